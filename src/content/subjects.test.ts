@@ -15,16 +15,14 @@ const TERMS = {
 
 const TOPICS_MAX = 3;
 
-const steps = scenarios
-  .filter(({ conclusion }) => conclusion === undefined)
-  .flatMap((scenario) =>
-    lessonStepsOf(scenario).map(({ beat: { label, text, subject = {} } }) => ({
-      place: `${scenario.id}/${label}`,
-      modelId: scenario.modelId,
-      text,
-      subject,
-    })),
-  );
+const steps = scenarios.flatMap((scenario) =>
+  lessonStepsOf(scenario).map(({ beat: { label, text, subject = {} } }) => ({
+    place: `${scenario.id}/${label}`,
+    modelId: scenario.modelId,
+    text,
+    subject,
+  })),
+);
 
 test.each(Object.entries(TERMS))(
   'a caption that mentions %s has it in its subject',

@@ -1,4 +1,4 @@
-import type { BrokerId } from './ids';
+import type { BrokerId, EndPoint } from './ids';
 
 /** What a picture can be about. Each topic stands for some marks and kinds of message. */
 export const TOPICS = [
@@ -72,8 +72,9 @@ const TOPIC_OF_REQUEST: Readonly<Record<string, Topic>> = {
   BrokerRegistration: 'heartbeats',
 };
 
-/** The topic of a kind of message. */
-export function topicOfMessage(kind: string): Topic {
+/** The topic of a message. */
+export function topicOfMessage({ kind, from }: { kind: string; from: EndPoint }): Topic {
+  if (from === 'client' && TOPIC_OF_REQUEST[kind] === 'fetch') return 'read';
   if (kind === 'FetchReply') return 'fetchResponse';
   return TOPIC_OF_REQUEST[kind.replace(/Reply$/, '')] ?? 'operator';
 }

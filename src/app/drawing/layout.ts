@@ -1,6 +1,6 @@
 // The sizes and texts of a drawing, for code that places one or says what it shows.
 export { captionText, type CaptionText } from './caption/layout/caption-text';
-export { boundaryX, cellBox, columnsOf, stageColumns } from './stage/layout/columns';
+export { boundaryX, cellBox, stageColumns } from './stage/layout/columns';
 export { describeFrame } from './stage/layout/describe';
 export {
   stageLayout,
@@ -11,5 +11,6 @@ export {
   type StageSize,
 } from './stage/layout/layout';
 export { showsCountdown } from './stage/layout/shows-countdown';
+export { contentsOf, type Scene } from './stage/layout/scene';
 export { clockText } from './timeline/layout/clock';
 export { timeline as timelineMessages } from './timeline/messages/timeline';

@@ -15,7 +15,7 @@ export {
 export { laneHead, type Icon, type LaneMark } from './stage/layout/lanes';
 export type { Lane } from './stage/layout/layout';
 export { linePath, polygonPath } from './stage/layout/paths';
-export type { Moving, Still } from './stage/layout/scene';
+export type { Sliding, Still } from './stage/layout/scene';
 export { labelPadding, type Watermark } from './stage/layout/watermarks';
 export { annotations as annotationMessages } from './stage/messages/annotations';
 export { cards as cardMessages } from './stage/messages/cards';

@@ -17,6 +17,8 @@ export interface Motion {
   readonly pace: Pace;
   /** Heartbeats and empty fetches are left out, unless they cause a frame or something holds them up. */
   readonly flights: readonly Flight[];
+  /** The same messages at the start of the phase. It is one object throughout a phase. */
+  readonly legs: readonly Flight[];
   /**
    * From 0 (the state of `moment.before`) to 1 (that of `moment.frame`), without easing. It stays 0 until the clock has
    * reached the frame. A message that causes the change stays in `flights`, at progress 1, until the change is complete.
@@ -40,6 +42,7 @@ export function motionOf({ frame, progress }: Moment): Motion {
       nowMs,
       elapsedMs: nowMs - startMs,
       pace: phase.pace,
+      legs: phase.flights,
       flights: phase.flights.map(({ endProgress, ...flight }) => ({
         ...flight,
         progress: between(flight.progress, endProgress),
@@ -49,5 +52,5 @@ export function motionOf({ frame, progress }: Moment): Motion {
   }
   const { nowMs } = view;
   const { flights } = transition;
-  return { nowMs, elapsedMs: nowMs - startMs, pace: 'still', flights, change: 1 };
+  return { nowMs, elapsedMs: nowMs - startMs, pace: 'still', flights, legs: flights, change: 1 };
 }

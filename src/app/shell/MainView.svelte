@@ -16,7 +16,7 @@
     readonly onshown: (shown: { readonly from: number; readonly to: number } | null) => void;
   }
   const { run, moment, width, height, phone, onshown }: Props = $props();
-  const { session, selector, view, detail } = getRunContext();
+  const { session, selector, view, detail, player } = getRunContext();
 </script>
 
 {#if view.current === 'space-time'}
@@ -35,6 +35,7 @@
     {height}
     {phone}
     internals={detail.internals}
+    isPaused={!player.playing}
     selection={selector.highlighted}
     onselect={selector.activate}
     onwindow={session.holdWindow}

@@ -13,12 +13,14 @@ export const scenario = defineScenario({
   keywords: ['high watermark', 'ISR', 'commit', 'log end offset', 'consumer visibility'],
   modelId: 'kafka',
   sources: [{ of: 'proposal', id: 'KAFKA-50' }],
+  withholds: ['minIsr', 'highWatermark'],
   config: kafkaCluster(),
   opensAt: 'start',
   start: {
     label: 'start',
     name: 'The in-sync replicas',
     text: 'The replicas that keep up with the leader are the in-sync replicas, or ISR. The ISR includes the leader. A record is committed once every member of the ISR has it.',
+    subject: { topics: ['isr'] },
   },
   steps: [
     { command: { type: 'setLink', from: 1, to: 3, state: 'open', delayMs: 20 } },
@@ -29,6 +31,7 @@ export const scenario = defineScenario({
         label: 'append',
         name: 'The leader appends',
         text: 'The leader appends “a” and “b”, which are not committed yet. Uncommitted records are hatched. They are on their way to both followers, but the link to broker 3 is slow.',
+        subject: { topics: ['uncommitted', 'fetchResponse'] },
       },
     },
     {
@@ -37,6 +40,7 @@ export const scenario = defineScenario({
         label: 'stored',
         name: 'Broker 2 fetches again',
         text: 'Broker 2 stores both records and fetches again, from offset 2. Followers send no separate acknowledgement. Asking for offset 2 tells the leader that broker 2 has every earlier record.',
+        subject: { topics: ['fetch'], brokers: [1, 2] },
       },
     },
     {
@@ -45,6 +49,7 @@ export const scenario = defineScenario({
         label: 'tracked',
         name: 'The leader tracks progress',
         text: 'The leader notes that broker 2 has reached offset 2. The numbered pins show each follower’s progress. The flag is the high watermark: records before it are committed. It follows the slowest ISR member.',
+        subject: { topics: ['highWatermark'] },
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
@@ -54,6 +59,7 @@ export const scenario = defineScenario({
         label: 'invisible',
         name: 'The consumer gets nothing',
         text: 'The consumer gets nothing, because it can read only committed records. Two brokers have “a” and “b”, but broker 3 is in the ISR too, and is still waiting for them.',
+        subject: { topics: ['read', 'highWatermark'] },
       },
     },
     {
@@ -62,6 +68,7 @@ export const scenario = defineScenario({
         label: 'all stored',
         name: 'Broker 3 stores the records',
         text: 'Broker 3 stores the records, but the leader does not know that yet. The leader will find out from broker 3’s next fetch, which has just been sent.',
+        subject: { topics: ['fetch', 'highWatermark'], brokers: [1, 3] },
       },
     },
     { command: { type: 'advanceClock', ms: 1 } },
@@ -71,6 +78,7 @@ export const scenario = defineScenario({
         label: 'committed',
         name: 'The records are committed',
         text: 'The high watermark advances to 2, so both records are committed. Like the log end offset, the high watermark points just past the last record that it covers.',
+        subject: { topics: ['highWatermark'] },
       },
       question: {
         ask: 'The records are at offsets 0 and 1. What is the high watermark once this fetch reaches the leader?',
@@ -92,6 +100,7 @@ export const scenario = defineScenario({
         label: 'read',
         name: 'Acknowledged and readable',
         text: 'The producer has its acknowledgement, and the consumer can now read both records. Followers learn the new high watermark from their next fetch response, so their copies stay hatched a little longer.',
+        subject: { topics: ['read', 'producer'] },
       },
     },
   ],

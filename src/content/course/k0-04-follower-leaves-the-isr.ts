@@ -21,13 +21,13 @@ export const scenario = defineScenario({
   ],
   modelId: 'kafka',
   sources: [{ of: 'proposal', id: 'KIP-497' }],
-  internals: ['metadataLog'],
   config: kafkaCluster({ lagMs: 10_000 }),
   opensAt: 'start',
   start: {
     label: 'start',
     name: 'The controller',
     text: 'One stuck follower must not block writes forever, so the ISR can shrink. The controller, which manages the cluster, keeps the official record of each partition’s leader and ISR.',
+    subject: { topics: ['controller', 'isr'] },
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -40,6 +40,7 @@ export const scenario = defineScenario({
         label: 'waiting',
         name: 'Broker 3 cannot fetch',
         text: 'Broker 3 loses its connection to the leader and cannot fetch “b”. Broker 3 is still in the ISR, so “b” is not committed, and the producer waits.',
+        subject: { topics: ['network', 'producer'], brokers: [1, 3] },
       },
     },
     {
@@ -48,6 +49,7 @@ export const scenario = defineScenario({
         label: 'lagging',
         name: 'The lag grows',
         text: 'The leader tracks how long ago each follower was last caught up. Lag is measured in time, not in records. The limit is replica.lag.time.max.ms: 10 s here, and 30 s by default.',
+        subject: { topics: ['lag'], brokers: [1, 3] },
       },
     },
     {
@@ -56,6 +58,7 @@ export const scenario = defineScenario({
         label: 'proposed',
         name: 'The leader proposes',
         text: 'The leader asks the controller to remove broker 3 from the ISR. This request is called AlterPartition. The leader checks its followers periodically, every 5 s here, and has just found broker 3 over the limit.',
+        subject: { topics: ['alterPartition', 'isr'], brokers: [1, 3] },
       },
     },
     {
@@ -64,6 +67,7 @@ export const scenario = defineScenario({
         label: 'accepted',
         name: 'The controller decides',
         text: 'The controller accepts, and writes the new ISR to its metadata log. That log records every change to the cluster. Until the controller confirms the change, the leader keeps waiting for broker 3.',
+        subject: { topics: ['metadata', 'isr'] },
       },
     },
     { command: { type: 'advanceClock', ms: 1 } },
@@ -73,6 +77,7 @@ export const scenario = defineScenario({
         label: 'confirmed',
         name: 'The write completes',
         text: 'The leader gets the confirmation, commits “b” and acknowledges it. Brokers 1 and 2 are now the whole ISR, and both have the record. The producer saw a 10 s delay, but no error.',
+        subject: { topics: ['produce', 'isr'], brokers: [1, 2] },
       },
       question: {
         ask: 'Broker 3 never received “b”. What response does the producer get once the controller confirms?',
@@ -94,6 +99,7 @@ export const scenario = defineScenario({
         label: 'propagated',
         name: 'Every broker learns',
         text: 'The other brokers learn the new ISR from the metadata log. Every broker fetches that log from the controller and applies the change a few milliseconds later. The leader does not notify anyone.',
+        subject: { topics: ['metadata'] },
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['c'] } },
@@ -103,6 +109,7 @@ export const scenario = defineScenario({
         label: 'metrics',
         name: 'The metrics move',
         text: 'Writes are fast again, but the partition is under-replicated. On the leader, IsrShrinksPerSec has counted one shrink, and UnderReplicatedPartitions is 1. UnderMinIsrPartitionCount stays at 0, because two replicas are still in sync.',
+        subject: { topics: ['isr', 'minIsr'], brokers: [3] },
       },
     },
   ],

@@ -27,6 +27,7 @@ export const scenario = defineScenario({
     label: 'start',
     name: 'Heartbeats and sessions',
     text: 'The controller keeps its own watch on the brokers. Each broker sends it a heartbeat every 2 s. After 9 s without one, that broker’s session expires.',
+    subject: { topics: ['heartbeats'] },
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -38,6 +39,7 @@ export const scenario = defineScenario({
         label: 'crash',
         name: 'Broker 3 crashes',
         text: 'Broker 3 crashes, and its heartbeats stop. It is still in the ISR. In this lesson, replica.lag.time.max.ms has its default value of 30 s.',
+        subject: { topics: ['heartbeats'] },
       },
     },
     { command: { type: 'advanceClock', ms: 1 } },
@@ -47,6 +49,7 @@ export const scenario = defineScenario({
         label: 'fenced',
         name: 'The controller removes it',
         text: 'The session expires, so the controller fences broker 3 and removes it from the ISR. A fenced broker cannot lead or join an ISR. UnderReplicatedPartitions rises to 1, but IsrShrinksPerSec counts only shrinks that the leader proposes.',
+        subject: { topics: ['heartbeats', 'isr'], brokers: [3] },
       },
       question: {
         ask: 'The lag limit is 30 s. What is the ISR 9 s after the crash?',
@@ -65,6 +68,7 @@ export const scenario = defineScenario({
         label: 'missed',
         name: 'Writes continue',
         text: 'Brokers 1 and 2 commit “b” and “c” without broker 3. To rejoin, broker 3 must first have every committed record, because any ISR member may become the next leader.',
+        subject: { topics: ['highWatermark', 'producer'], brokers: [1, 2] },
       },
     },
     { command: { type: 'start', node: 3 } },
@@ -74,6 +78,7 @@ export const scenario = defineScenario({
         label: 'caught up',
         name: 'Broker 3 catches up',
         text: 'Broker 3 restarts and fetches the records that it missed. A follower can fetch while it is outside the ISR. Broker 3 cannot rejoin yet, because it is still fenced.',
+        subject: { topics: ['fetchResponse'], brokers: [1, 3] },
       },
     },
     {
@@ -82,6 +87,7 @@ export const scenario = defineScenario({
         label: 'proposed',
         name: 'The leader proposes',
         text: 'The leader asks the controller to add broker 3 to the ISR. Broker 3 is no longer fenced, and its latest fetch has reached the high watermark. It need not reach the leader’s log end offset.',
+        subject: { topics: ['alterPartition', 'isr'], brokers: [1, 3] },
       },
     },
     {
@@ -90,6 +96,7 @@ export const scenario = defineScenario({
         label: 'rejoined',
         name: 'Broker 3 is back in the ISR',
         text: 'The controller accepts the AlterPartition request, and broker 3 is back in the ISR. The change reaches every broker just as a shrink does. On the leader, IsrExpandsPerSec counts one expansion, and UnderReplicatedPartitions returns to 0.',
+        subject: { topics: ['alterPartition', 'isr'], brokers: [1, 3] },
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['d'] } },
@@ -99,6 +106,7 @@ export const scenario = defineScenario({
         label: 'three copies',
         name: 'Three copies again',
         text: 'New records are committed with three copies again. If IsrShrinksPerSec and IsrExpandsPerSec keep moving in your cluster, a follower is flapping. Check its disk, network and garbage collection.',
+        subject: { topics: ['isr'] },
       },
     },
   ],

@@ -25,6 +25,7 @@ export const scenario = defineScenario({
     label: 'start',
     name: 'The leader epoch',
     text: 'Every leadership of a partition has a number, called the leader epoch. Broker 1 is the leader in epoch 0. Each record is stamped with the epoch in which it was written.',
+    subject: { topics: ['leaderEpoch'] },
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -35,6 +36,7 @@ export const scenario = defineScenario({
         label: 'crash',
         name: 'The leader crashes',
         text: 'The leader crashes after committing “a”. The followers lose their connections to it, but they do not hold a vote. Only the controller can choose a new leader.',
+        subject: { topics: [], brokers: [1] },
       },
     },
     {
@@ -43,6 +45,7 @@ export const scenario = defineScenario({
         label: 'unavailable',
         name: 'The partition is unavailable',
         text: 'Clients cannot write or read until the controller notices the crash. The controller sees only that heartbeats are missing, and waits for broker 1’s 9 s session to expire.',
+        subject: { topics: ['heartbeats'] },
       },
     },
     { command: { type: 'advanceClock', ms: 1 } },
@@ -52,6 +55,7 @@ export const scenario = defineScenario({
         label: 'elected',
         name: 'Broker 2 is elected',
         text: 'The controller fences broker 1 and elects broker 2 in leader epoch 1. It picks the first live ISR member in the partition’s replica list. Any member is safe, because each has every committed record.',
+        subject: { topics: ['leaderEpoch', 'controller'], brokers: [1, 2] },
       },
       question: {
         ask: 'Broker 1’s session is about to expire. What is the ISR after the controller has acted?',
@@ -69,6 +73,7 @@ export const scenario = defineScenario({
         label: 'takes over',
         name: 'Broker 2 takes over',
         text: 'Brokers 2 and 3 learn the result from the controller and switch roles. Broker 2 starts serving clients, and broker 3 now fetches from it. No data had to be moved.',
+        subject: { topics: ['metadata'], brokers: [2, 3] },
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['b'] } },
@@ -78,6 +83,7 @@ export const scenario = defineScenario({
         label: 'write',
         name: 'Writes resume in epoch 1',
         text: 'The producer finds the new leader, and “b” is committed in epoch 1. The new colour marks the new epoch. Nothing was lost, but the partition was unavailable for about 9 s.',
+        subject: { topics: ['produce', 'leaderEpoch'], brokers: [2, 3] },
       },
     },
     { command: { type: 'start', node: 1 } },
@@ -87,6 +93,7 @@ export const scenario = defineScenario({
         label: 'returns',
         name: 'Broker 1 returns',
         text: 'Broker 1 restarts as a follower, catches up and rejoins the ISR. It does not take the leadership back. As the first broker in the replica list, however, it is still the preferred leader.',
+        subject: { topics: ['isr'], brokers: [1, 2] },
       },
     },
     { command: { type: 'electLeader', election: 'preferred' } },
@@ -96,6 +103,7 @@ export const scenario = defineScenario({
         label: 'preferred',
         name: 'Broker 1 leads again',
         text: 'A preferred leader election makes broker 1 the leader again, in epoch 2. An epoch is never reused. By default, the controller runs such elections every five minutes to balance the load.',
+        subject: { topics: ['leaderEpoch', 'operator'], brokers: [1] },
       },
       question: {
         ask: 'An operator asks the controller to make broker 1 the leader again. What will the leader epoch be?',

@@ -28,6 +28,7 @@ export const scenario = defineScenario({
     label: 'start',
     name: 'A leader that seems dead',
     text: 'A leader that seems dead may only be unreachable. It can be replaced without knowing it. To keep it from doing harm, fetch and AlterPartition requests carry the sender’s leader epoch.',
+    subject: { topics: ['leaderEpoch'] },
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -42,6 +43,7 @@ export const scenario = defineScenario({
         label: 'partition',
         name: 'The network fails',
         text: 'A network fault separates broker 1 from the controller and from broker 2. Broker 1 appends “b”, and broker 3 copies it. The record cannot be committed without broker 2.',
+        subject: { topics: ['network'] },
       },
     },
     { command: { type: 'advanceClock', ms: 7_900 } },
@@ -52,6 +54,7 @@ export const scenario = defineScenario({
         label: 'deposed',
         name: 'Two brokers think they lead',
         text: 'The controller elects broker 2 in epoch 1, but broker 1 still thinks it leads. The news is slow to reach broker 3 as well, so broker 3 keeps fetching from broker 1.',
+        subject: { topics: ['leaderEpoch', 'controller'] },
       },
     },
     {
@@ -60,6 +63,7 @@ export const scenario = defineScenario({
         label: 'proposed',
         name: 'The old leader proposes',
         text: 'Broker 1 tries to remove broker 2, the real leader, from the ISR. Broker 1 sees only a lagging follower. If the request succeeded, broker 1 would acknowledge “b”, which the real leader does not have.',
+        subject: { topics: ['alterPartition'], brokers: [1] },
       },
     },
     { command: { type: 'setLink', from: 1, to: 'controller', state: 'open' } },
@@ -69,6 +73,7 @@ export const scenario = defineScenario({
         label: 'fenced',
         name: 'The controller rejects it',
         text: 'The controller rejects the AlterPartition request with FENCED_LEADER_EPOCH. The request carries leader epoch 0, and the current epoch is 1. The ISR does not change, so broker 1 cannot commit “b”.',
+        subject: { topics: ['alterPartition'], brokers: [1] },
       },
       question: {
         ask: 'The network now lets broker 1’s AlterPartition request through. How does the controller respond?',
@@ -92,6 +97,7 @@ export const scenario = defineScenario({
         label: 'steps down',
         name: 'The old leader steps down',
         text: 'Broker 1 learns of epoch 1 and steps down. The producer gets NOT_LEADER_OR_FOLLOWER for “b” instead of a false acknowledgement, and can retry. Broker 3 still has not heard, and sends another fetch.',
+        subject: { topics: ['produce', 'leaderEpoch'], brokers: [1] },
       },
       question: {
         ask: 'Broker 1 is about to hear from the controller. What response does the producer then get for “b”?',
@@ -112,6 +118,7 @@ export const scenario = defineScenario({
         label: 'stale fetch',
         name: 'A stale fetch is rejected',
         text: 'Broker 1 rejects broker 3’s fetch, also with FENCED_LEADER_EPOCH. The fetch carries epoch 0, and broker 1 now knows about epoch 1. The error makes broker 3 stop fetching until it learns the new leader.',
+        subject: { topics: ['fetch'], brokers: [1, 3] },
       },
     },
     { command: { type: 'reconnect', node: 1, peer: 2 } },
@@ -122,6 +129,7 @@ export const scenario = defineScenario({
         label: 'recovered',
         name: 'One leader again',
         text: 'The network recovers, and brokers 1 and 3 follow broker 2. Both have removed “b”, which was never committed. The next lesson shows how they knew what to remove.',
+        subject: { topics: ['truncation'] },
       },
     },
   ],

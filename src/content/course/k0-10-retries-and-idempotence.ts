@@ -26,7 +26,6 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'clients/timeout-duplicates' },
     { of: 'recording', run: 'clients/timeout-idempotent' },
   ],
-  internals: ['producerState'],
   config: {
     ...kafkaCluster(),
     clients: {
@@ -41,6 +40,7 @@ export const scenario = defineScenario({
     label: 'start',
     name: 'When a request fails',
     text: 'Producers retry after an error or a timeout, but the first attempt may have succeeded. This producer starts with enable.idempotence=false, to show what can go wrong.',
+    subject: { topics: ['producer'] },
   },
   steps: [
     { command: { type: 'pause', node: 3 } },
@@ -51,6 +51,7 @@ export const scenario = defineScenario({
         label: 'timeout',
         name: 'The request times out',
         text: 'Broker 3 pauses, and the acks=all request for “a” times out. This producer’s request.timeout.ms is 2 s. The timeout does not remove “a” from the leader’s log.',
+        subject: { topics: ['produce'], brokers: [1, 3] },
       },
     },
     { command: { type: 'resume', node: 3 } },
@@ -60,6 +61,7 @@ export const scenario = defineScenario({
         label: 'committed',
         name: 'It is committed anyway',
         text: 'Broker 3 resumes, and “a” is committed after all. The producer cannot know that. It saw only a timeout, so it will retry by itself after a backoff of 100 ms.',
+        subject: { topics: ['highWatermark', 'producer'] },
       },
     },
     {
@@ -68,6 +70,7 @@ export const scenario = defineScenario({
         label: 'duplicate',
         name: 'The retry is a duplicate',
         text: 'The leader appends “a” a second time. Nothing in the request marks it as a retry, and brokers do not compare the contents of records.',
+        subject: { topics: ['produce'], brokers: [1] },
       },
       question: {
         ask: 'The producer sends “a” again. What does the leader’s log contain afterwards?',
@@ -94,6 +97,7 @@ export const scenario = defineScenario({
         label: 'idempotent',
         name: 'Idempotence is turned on',
         text: 'Now the producer is idempotent: it labels each batch with a producer ID and sequence number. “b” has sequence 0. Both numbers are stored in the log and replicated with the record. Broker 3 has paused again.',
+        subject: { topics: ['sequenceNumbers', 'produce'] },
       },
     },
     { command: { type: 'advanceClock', ms: 1_990 } },
@@ -104,6 +108,7 @@ export const scenario = defineScenario({
         label: 'again',
         name: 'Another timeout',
         text: 'Once again, the request times out and the record is committed anyway. The producer will retry “b” with the same producer ID and the same sequence number.',
+        subject: { topics: ['producer', 'sequenceNumbers'] },
       },
     },
     {
@@ -112,6 +117,7 @@ export const scenario = defineScenario({
         label: 'recognized',
         name: 'The retry is recognized',
         text: 'The leader recognizes the retry and acknowledges it without appending anything. It has already stored sequence 0 from this producer, so it responds with the original offset, 2.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [1] },
       },
       question: {
         ask: 'The producer sends “b” again, with sequence 0. What does the application’s callback get?',
@@ -134,6 +140,7 @@ export const scenario = defineScenario({
         label: 'read',
         name: 'Only “a” is duplicated',
         text: 'The consumer reads “a” twice, but “b” and the next record, “c”, only once. Idempotence is on by default in the Java producer. It covers the producer’s own retries, but not your code calling send() twice.',
+        subject: { topics: ['read'], brokers: [1] },
       },
     },
   ],

@@ -16,6 +16,7 @@ import type {
   Requests,
 } from '../protocol';
 import { columnsOf, highlightResponse } from '../frames/queries';
+import { COMPARISON_SCRIPT } from '../frames/subject/script';
 import type { RunContext } from '../runs/run-context';
 import { withProgress } from '../tasks/long-task';
 import { worker as t } from '../messages/worker';
@@ -103,7 +104,7 @@ export class ComparisonRunner {
         durationMs: durationOf((placed[offset - 1] ?? instant).positions, instant.positions),
       }))
       .slice(first - start);
-    const window = { columns: columnsOf(columns) };
+    const window = { columns: columnsOf(columns), script: COMPARISON_SCRIPT };
     const frames = mapPair(tracks, (track, side) => {
       const positions = instants.map((instant) => instant.positions[side]);
       const range = {

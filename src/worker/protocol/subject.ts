@@ -18,8 +18,8 @@ export type CardName = 'producer' | 'consumer' | 'controller';
 
 /** What a scenario adds to the stage or keeps off it. It stays the same on the way to one of its steps. */
 export interface Staging {
-  /** False in a run that its user acts on, where every message and link stays within reach. */
-  readonly isScripted: boolean;
+  /** A lesson shows the least. In a run that the user acts on, every message and link stays within reach. */
+  readonly use: 'lesson' | 'comparison' | 'free play';
   /** The topics that the step names. */
   readonly named: readonly Topic[];
   /** The marks that have not been introduced yet. */
@@ -32,7 +32,7 @@ export interface MetricTile {
   /** Its JMX name. */
   readonly name: string;
   readonly kind: MetricKind;
-  /** Who reports it; null for the controller. */
+  /** The broker that it is about; null for a metric of the controller. */
   readonly broker: BrokerId | null;
   readonly value: MetricValue;
   /** The value before its latest change; null if it had none. */

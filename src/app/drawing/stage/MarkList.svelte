@@ -28,12 +28,22 @@
 
   const box = { x: 13, y: 2, width: 38, height: 38 };
   const wide = { x: 2, y: 9, width: 60, height: 24 };
-  const cell = { box, text: 'a', fontSize: 16, epoch: 0, startsEpoch: false };
+  const cell = { box, text: 'a', fontSize: 16, epoch: 0, corner: null };
 
   function pin(state: PinMark['state'], hollow = false): PinMark {
     const head = { x: 20, y: 14, width: 24, height: 24 };
     const tip = { x: 32, y: 4 };
-    return { follower: 2, leader: 1, offset: 0, state, hollow, tip, box: head, description: '' };
+    return {
+      follower: 2,
+      leader: 1,
+      offset: 0,
+      state,
+      hollow,
+      receded: false,
+      tip,
+      box: head,
+      description: '',
+    };
   }
 
   function label(text: string, look: LabelMark['look'], tone: LabelMark['tone']): LabelMark {
@@ -49,7 +59,7 @@
       <span inert aria-hidden="true">
         <svg width="64" height="42" stroke-linecap="round">
           {#if name === 'committed'}
-            <Cell cell={{ ...cell, startsEpoch: true }} solid />
+            <Cell cell={{ ...cell, corner: 'e0' }} solid />
           {:else if name === 'uncommitted' || name === 'truncated'}
             <Cell {cell} solid={false} truncated={name === 'truncated'} />
           {:else if name === 'slot'}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { Internal } from '../../../core/internals';
   import type { Selection } from '../../../core/model';
   import { brokerOf } from '../../../core/view';
@@ -8,8 +9,17 @@
   import type { Point } from '../../ui/layout/geometry';
   import { countdownMs, frameAt } from './layout/countdown';
   import { describeFrame } from './layout/describe';
+  import { emphasisOf } from './layout/emphasis';
   import { stageLayout } from './layout/layout';
-  import { movingOf, shownFrame, stillOf } from './layout/scene';
+  import {
+    contentsOf,
+    sceneOf,
+    shownFrame,
+    slidingOf,
+    travellingOf,
+    type Scene,
+  } from './layout/scene';
+  import { trafficOf } from './layout/traffic';
   import StageDrawing from './StageDrawing.svelte';
 
   interface Props {
@@ -22,6 +32,10 @@
     readonly phone?: boolean;
     /** The internals to draw; none at the Basic level, unless the scenario is about them. */
     readonly internals?: readonly Internal[];
+    /** Playback is off, so the picture keeps to its subject also on the way to a frame. */
+    readonly isPaused?: boolean;
+    /** More marks, drawn on the lanes and under the labels. */
+    readonly marks?: Snippet<[Scene]>;
     readonly selection: Selection;
     /** `anchor` is the point of the viewport that was clicked, or the mark's place for the keyboard. */
     readonly onselect: (selection: Selection, anchor?: Point) => void;
@@ -38,6 +52,8 @@
     selection,
     onselect,
     onwindow,
+    isPaused = false,
+    marks,
   }: Props = $props();
 
   /** What has not changed stays the same object, so its nodes are not touched. */
@@ -45,39 +61,46 @@
 
   const frame = $derived(moment.frame);
   const before = $derived(moment.before);
-  const contents = $derived(
-    keep('contents', {
-      brokers: frame.view.brokers.map(({ brokerId }) => brokerId),
-      hasController: frame.view.capabilities.controller,
-      internals,
-    }),
-  );
+  const contents = $derived(keep('contents', contentsOf(frame, internals)));
   const layout = $derived(stageLayout({ width, height, scale, phone, ...contents }));
   const motion = $derived(motionOf(moment));
+  const isAtRest = $derived(motion.pace === 'still');
+  const change = $derived(motion.change);
+  const legs = $derived(motion.legs);
   const shown = $derived(shownFrame(moment, motion));
   const nowMs = $derived(countdownMs(moment, motion));
-  const still = $derived(
-    keep(
-      'still',
-      stillOf(
-        nowMs === null || before === null ? shown : frameAt({ before, after: frame.view, nowMs }),
-        layout,
-      ),
-    ),
+  const emphasis = $derived(
+    keep('emphasis', emphasisOf({ frame, shown, internals, isAtRest, isPaused })),
   );
-  const moving = $derived(keep('moving', movingOf({ moment, motion, layout, still })));
+  const drawn = $derived(
+    nowMs === null || before === null ? shown : frameAt({ before, after: frame.view, nowMs }),
+  );
+  const scene = $derived(keep('scene', sceneOf(drawn, layout, emphasis)));
+  const { still, columns, ground, lines } = $derived(scene);
+  const traffic = $derived(
+    trafficOf({ frame, shown: drawn, flights: legs, emphasis, ground, lines }),
+  );
+  const previous = $derived(shown === frame && change < 1 ? before : null);
+  const sliding = $derived(
+    keep('sliding', slidingOf({ shown, previous, change, layout, columns, emphasis })),
+  );
+  const travelling = $derived(
+    keep('travelling', travellingOf(traffic, { moment, motion, layout, columns })),
+  );
 
   /** Records turn solid as the sliding watermark passes them. */
   function solidBelow(brokerId: number): number {
-    const sliding = moving.watermarks.find((each) => each.brokerId === brokerId);
-    return Math.round(sliding?.offset ?? brokerOf(shown.view, brokerId)?.highWatermark ?? 0);
+    if (emphasis.withheld.includes('uncommitted')) return Infinity;
+    const own = sliding.watermarks.find((each) => each.brokerId === brokerId);
+    return Math.round(own?.offset ?? brokerOf(shown.view, brokerId)?.highWatermark ?? 0);
   }
 </script>
 
 <StageDrawing
   {layout}
   {still}
-  {moving}
+  {sliding}
+  {travelling}
   description={describeFrame(frame)}
   {width}
   {height}
@@ -86,4 +109,6 @@
   {selection}
   {onselect}
   {onwindow}
-/>
+>
+  {@render marks?.(scene)}
+</StageDrawing>

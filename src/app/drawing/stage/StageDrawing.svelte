@@ -2,19 +2,21 @@
   import type { Snippet } from 'svelte';
   import type { Selection } from '../../../core/model';
   import { grow, type Point } from '../../ui/layout/geometry';
+  import { reusedKeys } from '../../ui/layout/reused-keys';
+  import { TRUNCATED_DROP } from './layout/lanes';
   import type { StageLayout } from './layout/layout';
-  import type { Moving, Still } from './layout/scene';
+  import type { Sliding, Still, Travelling } from './layout/scene';
   import Arrow from './marks/Arrow.svelte';
   import Card from './marks/Card.svelte';
   import { setStage } from './marks/context';
   import Flight from './marks/Flight.svelte';
+  import { markHasFocus } from './marks/focus';
   import Hatches from './marks/Hatches.svelte';
   import Label from './marks/Label.svelte';
   import Lane from './marks/Lane.svelte';
   import Link from './marks/Link.svelte';
   import MiniMap from './marks/MiniMap.svelte';
   import Pin from './marks/Pin.svelte';
-  import Rejection from './marks/Rejection.svelte';
   import Selectable from './marks/Selectable.svelte';
   import Texts from './marks/Texts.svelte';
   import Watermark from './marks/Watermark.svelte';
@@ -23,8 +25,9 @@
   /** Draws a scene that has been laid out, from a run or from a real cluster's logs. */
   interface Props {
     readonly layout: StageLayout;
-    readonly still: Omit<Still, 'columns' | 'obstacles' | 'labels'>;
-    readonly moving: Moving;
+    readonly still: Still;
+    readonly sliding: Sliding;
+    readonly travelling?: Travelling;
     /** The picture in sentences. */
     readonly description: string;
     /** Size in CSS pixels. */
@@ -43,7 +46,8 @@
   const {
     layout,
     still,
-    moving,
+    sliding,
+    travelling = { answered: [], flights: [] },
     description,
     width,
     height,
@@ -69,7 +73,11 @@
     },
   });
 
-  const { scroll, change } = $derived(moving);
+  const { scroll, change } = $derived(sliding);
+  const { answered, flights } = $derived(travelling);
+  const keysOf = reusedKeys(markHasFocus);
+  const keys = $derived(keysOf(flights.map(({ key }) => key)));
+  const firstSelectable = $derived(flights.findIndex(({ isSelectable }) => isSelectable));
 </script>
 
 <svg
@@ -88,11 +96,11 @@
     </clipPath>
   </defs>
   <path
-    d={moving.enclosure}
+    d={sliding.enclosure}
     data-testid="isr-enclosure"
-    fill="var(--isr)"
-    stroke="var(--accent)"
-    stroke-width="2"
+    fill={still.isIsrReceded ? 'transparent' : 'var(--isr)'}
+    stroke="var(--{still.isIsrReceded ? 'ink3' : 'accent'})"
+    stroke-width={still.isIsrReceded ? 1.2 : 2}
   >
     <title>{t().enclosure}</title>
   </path>
@@ -104,7 +112,7 @@
       {lane}
       {scroll}
       highWatermark={solidBelow?.(lane.brokerId) ?? 0}
-      drop={change * layout.cellSize * 0.22}
+      drop={change * layout.cellSize * TRUNCATED_DROP}
     />
   {/each}
   {@render children?.()}
@@ -117,16 +125,12 @@
     <path class="former" d="M{x} {y + length}V{y}h{distance * change}" />
   {/if}
 
-  {#each moving.rejections.flatMap(({ bounces }) => bounces) as { request, response }, index (index)}
-    <Arrow arrow={request} tone="ink" solid />
-    <Arrow arrow={response} tone="bad" solid />
-  {/each}
-  {#each moving.watermarks as watermark (watermark.brokerId)}<Watermark {watermark} />{/each}
+  {#each sliding.watermarks as watermark (watermark.brokerId)}<Watermark {watermark} />{/each}
 
-  {#each moving.pins as pin (pin.follower)}
-    <Pin {pin} lit={moving.answered.includes(pin.follower)} />
+  {#each sliding.pins as pin (pin.follower)}
+    <Pin {pin} lit={answered.includes(pin.follower)} />
   {/each}
-  {#each moving.labels as label (label.key)}
+  {#each still.labels as label (label.key)}
     {#if label.key === 'isr'}
       <Selectable
         selection={{ kind: 'isr', broker: null }}
@@ -141,14 +145,13 @@
       <Label {label} />
     {/if}
   {/each}
-  {#each moving.flights as { id: key, arrow, tone } (key)}<Arrow {arrow} {tone} />{/each}
-  <g role="group" aria-label={t().messagesInFlight} data-walk data-in-flight>
-    {#each moving.flights.filter(({ label, cargo }) => label !== null || cargo !== null) as flight, index (flight.id)}
-      <Flight {flight} tabindex={index === 0 ? 0 : -1} />
-    {/each}
+  <g pointer-events="none">
+    {#each flights as flight, index (index)}<Arrow {flight} />{/each}
   </g>
-  <g data-in-flight>
-    {#each moving.rejections as rejection, index (index)}<Rejection {rejection} />{/each}
+  <g role="group" aria-label={t().messagesInFlight} data-walk data-in-flight>
+    {#each flights as flight, index (keys[index])}
+      <Flight {flight} tabindex={index === firstSelectable ? 0 : -1} />
+    {/each}
   </g>
 </svg>
 

@@ -3,7 +3,6 @@
   import type { Difference } from '../../../engine/comparison/difference';
   import type { Moment } from '../../run/moment';
   import { Stage } from '../../drawing';
-  import { stageLayout } from '../../drawing/layout';
   import { differenceBoxes } from './layout/marks';
 
   /** The stage of one of two runs, with a ring around what differs. Nothing on it can be selected. */
@@ -18,15 +17,10 @@
   const { moment, width, height, scale, internals, difference }: Props = $props();
   const NOTHING = { kind: 'frame' } as const;
 
-  const marks = $derived.by(() => {
-    if (difference === null) return null;
-    // A run that is partway to its next frame still shows the state before it.
-    const frame = moment.progress < 1 ? (moment.before ?? moment.frame) : moment.frame;
-    const brokers = frame.view.brokers.map(({ brokerId }) => brokerId);
-    const hasController = frame.view.capabilities.controller;
-    const layout = stageLayout({ width, height, scale, brokers, hasController, internals });
-    return { layout, boxes: differenceBoxes(difference, { frame, layout }) };
-  });
+  // A run that is partway to its next frame still shows the state before it.
+  const { partition } = $derived(
+    (moment.progress < 1 ? (moment.before ?? moment.frame) : moment.frame).view,
+  );
 </script>
 
 <div inert>
@@ -38,31 +32,22 @@
     {internals}
     selection={NOTHING}
     onselect={() => undefined}
-  />
-  {#if marks !== null}
-    <svg {width} {height} viewBox="0 0 {marks.layout.width} {marks.layout.height}">
-      {#each marks.boxes as box, index (index)}
+  >
+    {#snippet marks(scene)}
+      {#each difference === null ? [] : differenceBoxes(difference, partition, scene) as box, index (index)}
         <g data-testid="difference-mark">
           <rect {...box} rx="10" />
           <g transform="translate({box.x + box.width} {box.y + box.height})">
-            <circle r="10" />
-            <path d="M-5 -2.2h10M-5 2.2h10M2.6 -6l-5.2 12" />
+            <circle r="8" />
+            <path d="M-4 -1.8h8M-4 1.8h8M2 -5l-4 10" />
           </g>
         </g>
       {/each}
-    </svg>
-  {/if}
+    {/snippet}
+  </Stage>
 </div>
 
 <style>
-  div {
-    position: relative;
-  }
-  svg {
-    position: absolute;
-    inset: 0;
-    overflow: visible;
-  }
   rect {
     fill: none;
     stroke: var(--e3);

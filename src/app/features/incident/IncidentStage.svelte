@@ -39,7 +39,7 @@
       <StageDrawing
         {layout}
         still={scene.still}
-        {moving}
+        sliding={moving}
         description={scene.description}
         {...size}
         {phone}

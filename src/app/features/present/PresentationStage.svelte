@@ -1,7 +1,7 @@
 <script lang="ts">
   import { brokerZoom, presentationScale, PROJECTOR_STAGE } from './layout/audience-view';
   import { Stage } from '../../drawing';
-  import { phoneStageHeight, stageColumns } from '../../drawing/layout';
+  import { contentsOf, phoneStageHeight, stageColumns } from '../../drawing/layout';
   import type { StagePoint } from './window-messages';
   import type { Presentation } from './presentation.svelte';
   import { observeSize } from '../../ui/observe-size';
@@ -39,9 +39,7 @@
       seen: height,
       scale,
       phone,
-      brokers: moment?.frame.view.brokers.map(({ brokerId }) => brokerId) ?? [],
-      hasController: moment?.frame.view.capabilities.controller ?? false,
-      internals: detail.internals,
+      ...(moment === null ? { brokers: [] } : contentsOf(moment.frame, detail.internals)),
       broker: presentation.zoom,
     }),
   );

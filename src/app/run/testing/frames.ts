@@ -113,7 +113,7 @@ function frameFrom(picture: StageSnapshot): FrameData {
     pausedAtMs: {},
     startMs: 0,
     subject: { topics: [], brokers: ids, events: [], arrivals: [] },
-    staging: { isScripted: false, named: [], withheld: [], unusedCards: [] },
+    staging: { use: 'free play', named: [], withheld: [], unusedCards: [] },
     tiles: [],
     transition: { durationMs: 0, phases: [], flights: [] },
   };

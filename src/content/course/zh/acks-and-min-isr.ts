@@ -44,7 +44,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     read: {
       name: '已确认却读不到',
-      text: '“e”虽然已被确认，消费者却读不到它。只要 ISR 小于 min.insync.replicas，高水位就不会推进，新记录也就不会提交。',
+      text: '“e”虽然已被确认，消费者却读不到它。从 Kafka 3.7 起，只要 ISR 小于 min.insync.replicas，高水位就不会推进，新记录也就不会提交。',
     },
   },
   conclusion: {

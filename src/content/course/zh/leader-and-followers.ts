@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '三个副本',
-      text: '这是一个分区，保存在三个 broker 上。每份拷贝称为一个副本。戴着王冠的 broker 1 是 leader，broker 2 和 3 是它的 follower。',
+      text: '这是一个分区，保存在三个 broker 上。每份拷贝称为一个副本。戴着王冠的 broker 1 是 leader，其余是 follower。虚线框标出下一条记录的位置。',
     },
     append: {
       name: 'leader 追加记录',

@@ -5,10 +5,10 @@ import { topicOfMessage, type Topic } from '../../../core/subject';
 import type { ClusterView } from '../../../core/view';
 
 const TOPICS_OF: Readonly<Record<EventType, readonly Topic[]>> = {
-  ClusterOpened: ['isr'],
+  ClusterOpened: [],
   ClusterClosed: [],
-  ClockAdvanced: ['lag'],
-  RunEnded: ['lag'],
+  ClockAdvanced: [],
+  RunEnded: [],
   Routine: [],
   CommandRejected: [],
   CommandNotApplicable: [],
@@ -75,7 +75,7 @@ const TOPICS_OF: Readonly<Record<EventType, readonly Topic[]>> = {
   RecordFailed: ['produce'],
   ProducerEpochBumped: ['producer', 'sequenceNumbers'],
   RecordsLost: ['producer', 'truncation'],
-  RecordMisplaced: ['producer'],
+  RecordMisplaced: ['produce'],
   PollStarted: ['read'],
   RecordsPolled: ['read'],
   PositionChanged: ['consumer'],
@@ -91,14 +91,17 @@ export function topicsOf(event: SimulationEvent): readonly Topic[] {
 function furtherTopics(event: SimulationEvent): readonly Topic[] {
   if ('error' in event && event.error !== null) {
     if (event.error.startsWith('NOT_ENOUGH_REPLICAS')) return ['isr', 'minIsr'];
-    if (event.error.endsWith('_LEADER_EPOCH')) return ['leaderEpoch', 'fetch'];
     if (/SEQUENCE|PRODUCER/.test(event.error)) return ['sequenceNumbers'];
-    return event.type === 'FetchAnswered' ? ['fetch'] : [];
+    return [
+      ...(event.type === 'FetchAnswered' ? (['fetch'] as const) : []),
+      ...(event.error.endsWith('_LEADER_EPOCH') ? (['leaderEpoch'] as const) : []),
+    ];
   }
   switch (event.type) {
     case 'IsrChangeProposed':
       return event.change === 'shrink' ? ['lag'] : [];
     case 'PartitionChanged':
+      if (event.cause === 'alterPartition') return ['metadata', 'alterPartition'];
       return event.election === null ? ['metadata'] : ['leaderEpoch', 'truncation'];
     case 'FetchAnswered':
       return event.diverging === null ? [] : ['truncation'];
@@ -111,7 +114,7 @@ function furtherTopics(event: SimulationEvent): readonly Topic[] {
       if (event.node === 'controller') return ['controller'];
       return event.lostFrom === null ? [] : ['disk', 'truncation'];
     case 'MessageChanged':
-      return [topicOfMessage(event.kind)];
+      return [topicOfMessage(event)];
     default:
       return [];
   }
@@ -126,6 +129,7 @@ export function brokersOf(event: SimulationEvent, view: ClusterView): readonly B
   const isAboutAll = TOPICS_OF[event.type].some(
     (topic) => topic === 'isr' || topic === 'controller',
   );
+  if (event.type === 'ClusterOpened') return all;
   const isOnALink = event.type === 'LinkChanged' || event.type === 'MessageChanged';
   const fields = isOnALink ? ['from', 'to'] : NAMING_FIELDS;
   const named: unknown[] = fields.flatMap((field): unknown => Reflect.get(event, field));

@@ -13,10 +13,14 @@ export interface Script {
   stepEndingAt(frame: FrameIndex): EndingStep | undefined;
 }
 
-const UNSTAGED: Staging = { isScripted: false, named: [], withheld: [], unusedCards: [] };
+const UNSTAGED: Staging = { use: 'free play', named: [], withheld: [], unusedCards: [] };
 
 /** The script of a run without a scenario. */
 export const NO_SCRIPT: Script = { stagingAt: () => UNSTAGED, stepEndingAt: () => undefined };
+
+const COMPARED: Staging = { ...UNSTAGED, use: 'comparison' };
+
+export const COMPARISON_SCRIPT: Script = { ...NO_SCRIPT, stagingAt: () => COMPARED };
 
 /** `shared`: how many of the run's leading commands are the scenario's. */
 export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: number): Script {
@@ -40,7 +44,7 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
   const unusedCards = keepsStage ? unusedCardsOf(scenario, track, topicsUpTo(Infinity)) : [];
   return {
     stagingAt: (frame) => ({
-      isScripted,
+      use: isScripted ? 'lesson' : 'free play',
       named: steps.find((step) => step.frame >= frame)?.named.topics ?? [],
       withheld: scenario.withholds?.filter((topic) => !topicsUpTo(frame).includes(topic)) ?? [],
       unusedCards,

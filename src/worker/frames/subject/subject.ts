@@ -3,7 +3,7 @@
  * command, and one that only moves the clock, are about the most telling event that led to them.
  */
 import { isLive } from '../../../core/command';
-import type { SimulationEvent } from '../../../core/event';
+import type { EventType, SimulationEvent } from '../../../core/event';
 import { firstIndex } from '../../../core/first-index';
 import { rejectionOf } from '../../../core/flight';
 import type { FrameIndex } from '../../../core/ids';
@@ -21,11 +21,19 @@ const FRAMES_BACK_MAX = 60;
 /** In live play, an event stays the subject for this much cluster time. */
 const LIVE_NEWS_MS = 1_000;
 
-/** A failed fetch or a link's fault matters less than what the cluster makes of it. */
-const DEMOTED: readonly Mark[] = ['fetchFailed', 'link'];
-const RANKING = MARKS.filter((mark) => !DEMOTED.includes(mark)).flatMap((mark) =>
-  mark === 'proposed' ? [mark, ...DEMOTED] : mark,
-);
+/** What only leads up to something matters less than what comes of it: each of these is ranked after another mark. */
+const RANKED_AFTER: Partial<Record<Mark, Mark>> = {
+  fetchFailed: 'proposed',
+  link: 'proposed',
+  fenced: 'proposed',
+  waiting: 'acknowledged',
+};
+
+function rankOf(mark: Mark | undefined): number {
+  if (mark === undefined || isIdle(mark)) return MARKS.length;
+  const after = RANKED_AFTER[mark];
+  return after === undefined ? MARKS.indexOf(mark) : MARKS.indexOf(after) + 0.5;
+}
 
 function isIdle(mark: Mark | undefined): boolean {
   return mark === 'clock' || mark === 'routine';
@@ -45,12 +53,10 @@ export function subjectOf(track: TrackHandle, frame: Frame, step?: EndingStep): 
     isNamed ? step.firstFrame : firstRelevant(track, frame, step),
   );
   const frames = from === index ? [frame] : track.frames({ from, to: index + 1 });
-  const rankOf = (each: Frame): number => {
-    const mark = track.rows.marks[each.index] ?? 'routine';
-    return isIdle(mark) ? RANKING.length : RANKING.indexOf(mark);
-  };
-  const main = frames.reduce((best, each) => (rankOf(each) <= rankOf(best) ? each : best));
   const { marks, kinds, nowMs, subjects } = track.rows;
+  const main = frames.reduce((best, each) =>
+    rankOf(marks[each.index]) <= rankOf(marks[best.index]) ? each : best,
+  );
   // What happens at once, such as the responses to two followers, is one subject.
   let first = main.index;
   while (first > 0 && nowMs[first - 1] === nowMs[main.index] && index - first < FRAMES_BACK_MAX)
@@ -87,13 +93,23 @@ function firstRelevant(track: TrackHandle, frame: Frame, step: EndingStep | unde
   return step !== undefined && start === index && isIdle(marks[index]) ? step.firstFrame : start;
 }
 
+const NEWS: ReadonlySet<EventType> = new Set([
+  'IsrChanged',
+  'IsrCommitted',
+  'PartitionChanged',
+  'LeaderElected',
+  'BecameFollower',
+  'LogTruncated',
+  'HighWatermarkAdvanced',
+  'RecordMisplaced',
+] as const);
+
 /** The events that the stage words in a note or draws as a rejection. */
 function isNews(event: SimulationEvent): boolean {
   return (
+    NEWS.has(event.type) ||
     ('error' in event && event.error !== null) ||
-    /^(Isr|Partition)Changed|IsrCommitted|LeaderElected|LogTruncated|HighWatermarkAdvanced|Became/.test(
-      event.type,
-    )
+    ('duplicate' in event && event.duplicate)
   );
 }
 

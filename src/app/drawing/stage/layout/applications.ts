@@ -14,7 +14,7 @@ import { seconds, type View } from './replicas';
 
 /** Errors take the room of two records. */
 const RECORD_ROWS = { plain: 5, withErrors: 3 };
-const VALUES_READ = 3;
+const VALUES_READ = 6;
 
 function stateOf({ state, retries, offset }: ProducedRecordView): Line {
   const line = (text: string, tone: Tone): Line => ({ text, tone, bold: true });
@@ -43,6 +43,11 @@ function describeRecord(record: ProducedRecordView): string {
 
 function rateOf({ intervalMs }: ProducerClientView): string {
   return intervalMs === 0 ? t().onCommand : t().rate(seconds(intervalMs));
+}
+
+function subtitleOf(producer: ProducerClientView): string {
+  if (producer.intervalMs > 0) return rateOf(producer);
+  return producer.settings['enable.idempotence'] === true ? t().idempotent : t().notIdempotent;
 }
 
 /** The records to show, the most important first, and the one among them whose errors are shown. */
@@ -74,7 +79,11 @@ function describeProducers(producers: readonly ProducerClientView[]): string {
 }
 
 /** The producer's card. Of the card for hand-made requests, the newest request stays. */
-export function withProducers(handMade: CardContent, { clients }: View): CardContent {
+export function withProducers(
+  handMade: CardContent,
+  { clients }: View,
+  namesError = true,
+): CardContent {
   const { producers = [] } = clients ?? {};
   const [first] = producers;
   if (first === undefined) return handMade;
@@ -83,12 +92,13 @@ export function withProducers(handMade: CardContent, { clients }: View): CardCon
     const error = (text: string | null, tone: Tone): Line[] =>
       text === null || record !== troubled ? [] : [{ text, tone }];
     const tooltip = describeRecord(record);
-    const notes = error(hiddenError(record), 'warn');
+    const notes = error(namesError ? hiddenError(record) : null, 'warn');
     return [
       {
         key: `record-${record.id}`,
         name: { text: valuesText([record.value]), mono: true, bold: true, size: 15 },
         value: stateOf(record),
+        isPast: record.state === 'acknowledged' && records.some(({ id }) => id > record.id),
         notes: error(record.exception, 'bad'),
         tooltip,
       },
@@ -105,7 +115,7 @@ export function withProducers(handMade: CardContent, { clients }: View): CardCon
   ];
   return {
     ...handMade,
-    subtitle: producers.length === 1 ? { text: rateOf(first), tone: 'ink2' } : null,
+    subtitle: producers.length === 1 ? { text: subtitleOf(first), tone: 'ink2' } : null,
     description: describeProducers(producers),
     ...(records.length > 0 && {
       rows: [...request, ...records.toSorted((a, b) => a.id - b.id).flatMap(rowsOf)],

@@ -22,6 +22,10 @@ export interface Row {
   readonly notes?: readonly Line[];
   /** The name only introduces the notes, so the row is left out with them. */
   readonly isOnlyNotes?: boolean;
+  /** A request whose outcome is no longer news. */
+  readonly isPast?: boolean;
+  /** Highlighted as the latest entry. */
+  readonly isNew?: boolean;
   /** How full the bar under the row is, from 0 to 1. */
   readonly bar?: number;
   readonly tooltip: string;
@@ -38,6 +42,7 @@ export interface CardContent {
   readonly rows: readonly Row[];
   /** The keys of the rows to keep first if not all fit; by default the top ones. */
   readonly priority?: readonly string[];
+  readonly isReceded?: boolean;
 }
 
 export interface PlacedRow extends Omit<Row, 'name' | 'value' | 'notes'> {
@@ -45,10 +50,17 @@ export interface PlacedRow extends Omit<Row, 'name' | 'value' | 'notes'> {
   readonly texts: readonly Text[];
 }
 
-export interface Card extends Pick<CardContent, 'name' | 'description' | 'selection'> {
+export interface Card extends Pick<CardContent, 'description' | 'selection'> {
+  readonly name: string;
+  /** The colour of its edge, from the faintest; `line2` by default. */
+  readonly outline?: 'line' | 'line2' | 'accent' | 'warn';
   readonly box: Box;
   readonly heading: readonly Text[];
   readonly rows: readonly PlacedRow[];
+}
+
+function titleOf({ title, isReceded = false }: CardContent): Line {
+  return { text: title, bold: true, tone: isReceded ? 'ink2' : 'ink' };
 }
 
 /** A card with its rows under one another. With `shrink`, it is only as tall as they are. */
@@ -58,8 +70,7 @@ export function listCard(content: CardContent, box: Box, shrink = false): Card {
   const padding = box.width >= 190 && !isSmall ? 15 : 10;
   const inner = { x: box.x + padding, width: box.width - 2 * padding };
   const title: Text = {
-    text: content.title,
-    bold: true,
+    ...titleOf(content),
     size: isSmall ? 15 : 17,
     x: inner.x,
     y: box.y + (isSmall ? 13 : 22),
@@ -109,7 +120,9 @@ export function listCard(content: CardContent, box: Box, shrink = false): Card {
       },
     ];
   });
-  const height = shrink ? Math.min(box.height, y + 10 - box.y) : box.height;
+  const height = shrink
+    ? Math.min(box.height, y + (rows.length === 0 ? 7 : 10) - box.y)
+    : box.height;
   return { name, description, selection, box: { ...box, height }, heading, rows };
 }
 
@@ -134,7 +147,10 @@ function linesOf(
   const below = notes.flatMap(wrapped).map((line) => [right(line)]);
   const room = width - (value === undefined ? 0 : widthOf(value) + 8);
   // Record values are shortened; words are wrapped.
-  const names = name.mono === true ? [fitted(name, room >= 26 ? room : width)] : wrapped(name);
+  const names =
+    name.mono === true
+      ? [fitted(name, room >= 26 && widthOf(name) > width / 2 ? room : width)]
+      : wrapped(name);
   const main = names.map((line) => [left(line)]);
   if (value === undefined) return { main, notes: below };
   if (widthOf(names.at(-1) ?? name) <= room) main.at(-1)?.push(right(value));
@@ -144,9 +160,9 @@ function linesOf(
 
 /** A wide, low card in which the rows follow the title like phrases in a paragraph. */
 export function stripCard(content: CardContent, box: Box): Card {
-  const { name, description, selection, subtitle, title } = content;
+  const { name, description, selection, subtitle } = content;
   const phrases: (Line & { row?: Row })[] = [
-    { text: title, bold: true },
+    titleOf(content),
     ...(subtitle === null ? [] : [subtitle]),
     ...content.rows
       .filter(({ isOnlyNotes }) => isOnlyNotes !== true)

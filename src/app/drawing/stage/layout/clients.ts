@@ -16,12 +16,17 @@ export function valuesText(values: readonly RecordValue[]): string {
     .join(' ');
 }
 
-function outcomeOf({ view, produceRequests }: FrameData, produce: TrackedProduce): Line {
+/** Until a lesson has introduced the ISR, neither it nor acks means anything. */
+function isIsrKnown({ withheld }: FrameData['staging']): boolean {
+  return !withheld.includes('isr');
+}
+
+function outcomeOf({ view, produceRequests, staging }: FrameData, produce: TrackedProduce): Line {
   const line = (text: string, tone: Tone): Line => ({ text, tone, bold: true });
   switch (produce.status) {
     case 'pending':
       return view.waiters.some(({ request }) => request === produce.request)
-        ? line(t().waitingForIsr, 'warn')
+        ? line(isIsrKnown(staging) ? t().waitingForIsr : t().waiting, 'warn')
         : line(t().awaitingResponse, 'ink2');
     case 'acknowledged':
       if (produceRequests.astray.includes(produce.request)) return line(t().notOnLeader, 'warn');
@@ -39,7 +44,11 @@ function outcomeOf({ view, produceRequests }: FrameData, produce: TrackedProduce
   }
 }
 
-export function producerContent(frame: FrameData, internals: readonly Internal[]): CardContent {
+export function producerContent(
+  frame: FrameData,
+  internals: readonly Internal[],
+  namesError = true,
+): CardContent {
   const { produceRequests, view } = frame;
   const produces = [
     ...produceRequests.promises.slice(0, -12).filter(({ status }) => status === 'lost'),
@@ -68,8 +77,9 @@ export function producerContent(frame: FrameData, internals: readonly Internal[]
       key: `${request}`,
       name: { text: valuesText(values), mono: true, bold: true, size: 15 },
       value: outcome,
+      isPast: produce !== latest && produce.status !== 'pending' && produce.status !== 'lost',
       notes: [
-        ...(error === null || (produce !== latest && !isDetailed)
+        ...(error === null || !namesError || (produce !== latest && !isDetailed)
           ? []
           : [{ text: error, tone: 'bad' } as const]),
         ...(shown.length === 0 ? [] : [{ text: series(shown), tone: 'ink2' } as const]),
@@ -86,7 +96,10 @@ export function producerContent(frame: FrameData, internals: readonly Internal[]
   return {
     name: 'producer',
     title: t().producer,
-    subtitle: sharedAcks === undefined ? null : { text: `acks=${sharedAcks}`, tone: 'ink2' },
+    subtitle:
+      sharedAcks === undefined || !isIsrKnown(frame.staging)
+        ? null
+        : { text: `acks=${sharedAcks}`, tone: 'ink2' },
     description: t().producerSummary(
       produceRequests.total,
       produceRequests.counts.acknowledged,

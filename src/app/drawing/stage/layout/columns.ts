@@ -3,6 +3,7 @@ import type { FrameData } from '../../../../worker/protocol';
 import { clamp, type Box } from '../../../ui/layout/geometry';
 import { textWidth } from '../../../ui/layout/text';
 import { stageLayout, type Lane, type StageLayout, type StageSize } from './layout';
+import { truncatedIn } from './truncation';
 
 /** The offsets that are shown. An offset has the same x in every lane. */
 export interface Columns {
@@ -20,14 +21,17 @@ export interface Columns {
 /** Cells get wider for long values, but not if fewer than this many would fit. */
 const FEWEST_COLUMNS = 4;
 const WIDEST_CELL = 104;
+/** The room that a log leaves for a note once it has to scroll anyway, in a lane that is too low for one under it. */
+const NOTE_ROOM = 110;
+const LOW_LANE = 84;
 
 function gapOf({ cellSize }: StageLayout): number {
   return cellSize >= 46 ? 8 : 6;
 }
 
-function columnCount(layout: StageLayout, cellWidth: number): number {
+function columnCount(layout: StageLayout, cellWidth: number, spared = 0): number {
   const gap = gapOf(layout);
-  return Math.max(2, Math.floor((layout.log.width + gap) / (cellWidth + gap) + 0.001));
+  return Math.max(2, Math.floor((layout.log.width - spared + gap) / (cellWidth + gap) + 0.001));
 }
 
 /** How many offsets the page should request for a stage of this size: the most that it can show. */
@@ -38,10 +42,12 @@ export function stageColumns(size: StageSize): number {
 
 /** The window of a frame: the end of the logs, unless the user has moved it. */
 export function columnsOf(frame: FrameData, layout: StageLayout): Columns {
-  const { view, event, held, windowFrom } = frame;
+  const { view, held, windowFrom } = frame;
   const logs = view.brokers.map(({ log }) => log);
-  const truncatedFrom = event.type === 'LogTruncated' ? event.from : 0;
-  const total = Math.max(truncatedFrom, ...logs.map(({ endOffset }) => endOffset)) + 1;
+  const truncatedEnds = view.brokers.map(
+    (broker) => (truncatedIn(frame, broker).at(-1)?.column ?? -1) + 1,
+  );
+  const total = Math.max(...truncatedEnds, ...logs.map(({ endOffset }) => endOffset + 1));
   const font = { size: 14, mono: true };
   const widest = Math.max(
     textWidth(`${total}`, font) - 8,
@@ -50,7 +56,10 @@ export function columnsOf(frame: FrameData, layout: StageLayout): Columns {
   const gap = gapOf(layout);
   const most = Math.min(WIDEST_CELL, (layout.log.width + gap) / FEWEST_COLUMNS - gap);
   const cellWidth = clamp(widest + 10, { min: layout.cellSize, max: most });
-  const count = columnCount(layout, cellWidth);
+  const fitting = columnCount(layout, cellWidth);
+  const isLow = (layout.lanes[0]?.box.height ?? 0) < LOW_LANE;
+  const fewer = Math.max(FEWEST_COLUMNS + 1, columnCount(layout, cellWidth, NOTE_ROOM));
+  const count = total > fitting && isLow ? Math.min(fitting, fewer) : fitting;
   const first = Math.max(windowFrom, Math.min(held?.from ?? total, total - count));
   return {
     first,

@@ -2,6 +2,7 @@
 import type { ControllerView, MetadataRecord } from '../../../../core/controller-view';
 import type { BrokerId, Ms } from '../../../../core/ids';
 import type { Internal } from '../../../../core/internals';
+import type { Topic } from '../../../../core/subject';
 import { lacksQuorum } from '../../../../core/zone-view';
 import { series } from '../../../../i18n/words';
 import { cards as t } from '../messages/cards';
@@ -34,15 +35,19 @@ export function silentBrokers({ controller, nowMs }: View): readonly BrokerId[] 
 /** A `compact` card drops its last rows first, so it lists the voters after the warnings. */
 export function controllerContent(
   view: View,
-  internals: readonly Internal[],
-  compact = false,
+  {
+    internals,
+    added,
+    compact,
+  }: { internals: readonly Internal[]; added: readonly Topic[]; compact: boolean },
 ): CardContent {
   const { controller, partition } = view;
   const producers = internals.includes('producerState') ? producerRows(view) : [];
   if (controller === null) return savedState(view, producers);
   const { leader, eligibleLeaderReplicas: eligible } = partition;
   const { none, off } = stage();
-  const rows = [
+  const showsChanges = added.includes('metadata') && !internals.includes('metadataLog');
+  const state = [
     plainRow('leader', t().leader, leader === null ? none : t().broker(leader), {
       tone: leader === null ? 'bad' : 'ink',
       tooltip: t().leaderTooltip,
@@ -52,7 +57,10 @@ export function controllerContent(
     }),
     plainRow('isr', 'ISR', series(partition.isr) || none, { tooltip: t().isrTooltip }),
   ];
-  if (partition.recovering === true)
+  const rows = showsChanges
+    ? latestChanges(controller)
+    : state.filter(({ key }) => key !== 'leader-epoch' || added.includes('leaderEpoch'));
+  if (partition.recovering === true && internals.length > 0)
     rows.push(plainRow('recovering', t().leaderState, t().recovering, { tone: 'warn' }));
   if (internals.includes('partitionEpoch'))
     rows.push(
@@ -70,18 +78,19 @@ export function controllerContent(
   const sessions = sessionRows(view, controller, internals);
   const warnings = sessions.filter(({ bar }) => bar !== undefined);
   const log = internals.includes('metadataLog') ? metadataRows(controller) : [];
-  const { state } = controller;
   const voters = voterRows(view);
   return {
     name: 'controller',
     title: t().controller,
     subtitle:
-      state === 'running'
-        ? null
+      controller.state === 'running'
+        ? leader === null
+          ? { text: t().partitionOffline, bold: true, tone: 'bad' }
+          : null
         : {
-            text: lacksQuorum(view) ? t().noQuorum : stage()[state],
+            text: lacksQuorum(view) ? t().noQuorum : stage()[controller.state],
             bold: true,
-            tone: state === 'crashed' ? 'bad' : 'warn',
+            tone: controller.state === 'crashed' ? 'bad' : 'warn',
           },
     description: describeController(view),
     selection: { kind: 'controller' },
@@ -123,12 +132,16 @@ function sessionRows(
         : stage().broker(brokerId);
       const tooltip = t().sessionTooltip(brokerId, brokerEpoch, seconds(sessionTimeoutMs));
       if (silence !== null && silent.includes(brokerId)) {
-        const text = t().noHeartbeat(name, seconds(silence), seconds(sessionTimeoutMs));
+        const text = t().noHeartbeat(
+          name,
+          seconds(Math.min(silence, sessionTimeoutMs)),
+          seconds(sessionTimeoutMs),
+        );
         const bar = Math.min(1, silence / sessionTimeoutMs);
         return [{ key, name: { text, tone: 'warn', bold: true }, bar, tooltip }];
       }
-      if (fenced) return [plainRow(key, name, t().isFenced, { tone: 'warn', tooltip })];
       if (!showsSessions && !showsEpochs) return [];
+      if (fenced) return [plainRow(key, name, t().isFenced, { tone: 'warn', tooltip })];
       const left = silence === null ? t().noSession : `${seconds(sessionTimeoutMs - silence)} s`;
       const value = shuttingDown ? t().shuttingDown : showsSessions ? left : t().active;
       return [plainRow(key, name, value, { tooltip })];
@@ -139,7 +152,44 @@ function sessionRows(
     name: { text: t().sessions, bold: true },
     tooltip: t().sessions,
   };
-  return showsSessions || showsEpochs ? [heading, ...rows] : rows;
+  if (showsSessions || showsEpochs) return [heading, ...rows];
+  const fenced = controller.brokers.flatMap(({ brokerId, fenced: isFenced }) =>
+    isFenced ? brokerId : [],
+  );
+  if (fenced.length === 0) return rows;
+  const names = fenced.length === 1 ? t().broker(fenced[0] ?? 0) : series(fenced);
+  return [
+    plainRow('fenced', stage().fenced, names, { tone: 'warn', tooltip: t().fencedTooltip }),
+    ...rows,
+  ];
+}
+
+/** The partition's two newest records in the metadata log, by what differs between them. */
+function latestChanges({ records }: ControllerView): Row[] {
+  const latest = records
+    .flatMap(({ offset, change }) =>
+      change.kind === 'partition' ? { offset, ...change.registration } : [],
+    )
+    .slice(-2)
+    .reverse();
+  const isElection = latest[0]?.leader !== latest.at(-1)?.leader;
+  return [
+    { key: 'log', name: { text: t().metadataLog, tone: 'ink2' }, tooltip: t().metadataLogTooltip },
+    ...latest.map(({ offset, leader, leaderEpoch, isr }, age): Row => {
+      const text = isElection
+        ? t().leaderRecord(leader ?? stage().none, leaderEpoch)
+        : `ISR ${series(isr) || stage().none}`;
+      const isNew = age === 0;
+      return {
+        key: `record-${offset}`,
+        name: { text, tone: isNew ? 'accent' : 'ink2', bold: isNew },
+        ...(isNew && !isElection && { value: { text: t().newRecord, tone: 'accent' } }),
+        isNew,
+        tooltip: t().metadataRecord(offset, text),
+        selection: { kind: 'metadata', offset },
+      };
+    }),
+  ];
 }
 
 /** The newest records first, so that a short card drops the oldest. */

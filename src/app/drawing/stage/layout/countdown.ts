@@ -5,7 +5,6 @@ import type { Moment } from '../../../run/moment';
 import type { Motion } from '../../../run/motion';
 import { silentBrokers } from './controller';
 import { followersOf, lagMsOf, type View } from './replicas';
-import { withLastTruncation } from './truncation';
 
 /** How often a countdown on the stage moves on while the clock fast-forwards to a frame. */
 const COUNTDOWN_STEPS = 40;
@@ -16,7 +15,6 @@ const COUNTDOWN_STEPS = 40;
  */
 export function countdownMs(moment: Moment, { nowMs, change }: Motion): Ms | null {
   const { before, frame } = moment;
-  if (withLastTruncation(moment) !== null) return null;
   if (before === null || change > 0 || nowMs - before.view.nowMs < 100) return null;
   const { view } = frame;
   const isCounting =
@@ -77,6 +75,7 @@ export function frameAt({
     ...before,
     // What the frame's event changed is no longer news.
     event: { type: 'ClockAdvanced', fromMs: view.nowMs, toMs: nowMs, why: before.event.why },
+    subject: { ...before.subject, events: [] },
     view: {
       ...view,
       nowMs,

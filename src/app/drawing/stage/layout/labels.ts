@@ -29,8 +29,6 @@ export interface Label {
   readonly tooltip: string;
   /** How full the ring before the text is, from 0 to 1. */
   readonly ring?: number;
-  /** It is left out where it would cover something, and it gives way to a rejection. */
-  readonly optional?: boolean;
 }
 
 export const SMALLEST_TYPE = 14;
@@ -65,6 +63,15 @@ export function overlapArea(one: Box, other: Box): number {
   const width = Math.min(one.x + one.width, other.x + other.width) - Math.max(one.x, other.x);
   const height = Math.min(one.y + one.height, other.y + other.height) - Math.max(one.y, other.y);
   return width > 0 && height > 0 ? width * height : 0;
+}
+
+export function intersects(one: Box, other: Box): boolean {
+  return (
+    one.x < other.x + other.width &&
+    other.x < one.x + one.width &&
+    one.y < other.y + other.height &&
+    other.y < one.y + one.height
+  );
 }
 
 /** The size of a label. `padding` is the space above and below its lines, in all. */
@@ -104,13 +111,12 @@ const LABEL_OVERLAP_COST = 50 * OVERLAP_COST;
 export function placeLabels(
   requests: readonly LabelRequest[],
   area: { width: number; height: number; obstacles: readonly Box[]; padding: number },
-  earlier: readonly Box[] = [],
 ): readonly Label[] {
-  const taken = [...area.obstacles, ...earlier];
+  const taken = [...area.obstacles];
   return requests.flatMap((request) => {
     const { wordings, x, align = 0, rows, within, ...label } = request;
     const labels = taken.slice(area.obstacles.length);
-    let best = { cost: Infinity, covered: 0, label: [] as Label[] };
+    let best = { cost: Infinity, label: [] as Label[] };
     wordings.forEach((lines, wording) => {
       const size = labelSize(lines, { padding: area.padding, hasRing: label.ring !== undefined });
       const max = Math.min(within?.max ?? Infinity, area.width - 2) - size.width;
@@ -134,11 +140,10 @@ export function placeLabels(
             Math.abs(box.x - wanted) +
             covered * OVERLAP_COST +
             onLabels * LABEL_OVERLAP_COST;
-          if (cost < best.cost) best = { cost, covered, label: [{ ...label, box, lines }] };
+          if (cost < best.cost) best = { cost, label: [{ ...label, box, lines }] };
         }
       });
     });
-    if (label.optional === true && best.covered > 0) return [];
     taken.push(...best.label.map(({ box }) => box));
     return best.label;
   });

@@ -2,12 +2,14 @@ import { range } from 'd3';
 import type { BrokerId, LeaderEpoch, Offset } from '../../../../core/ids';
 import type { LogRecord, RecordValue } from '../../../../core/log';
 import type { FrameData } from '../../../../worker/protocol';
-import { middleOf, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
+import { epochLook } from '../../../ui/layout/epoch-look';
+import { grow, middleOf, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { descriptions as d } from '../messages/descriptions';
 import { stage as t } from '../messages/stage';
 import { cellBox, isInWindow, type Columns } from './columns';
 import { describeBroker } from './describe';
 import { brokerDetails } from './details';
+import { brokerRecedes, greyed, isAbout, type Emphasis } from './emphasis';
 import { centerOf, flow, widthOf, type Line, type Text, type Tone } from './labels';
 import type { Lane, StageLayout } from './layout';
 import {
@@ -20,6 +22,7 @@ import {
   type View,
 } from './replicas';
 import { shortenValue } from './shorten-value';
+import { truncatedIn } from './truncation';
 import { withZone } from './zones';
 
 /** A record, in a log or in flight. */
@@ -29,8 +32,8 @@ export interface Cell {
   readonly fontSize: number;
   /** Null for a record that no leader has appended yet. */
   readonly epoch: LeaderEpoch | null;
-  /** Whether it shows its epoch's number. */
-  readonly startsEpoch: boolean;
+  /** Its epoch at the first cell of each, or its sequence number. */
+  readonly corner: string | null;
 }
 
 interface LogCell extends Cell {
@@ -39,6 +42,7 @@ interface LogCell extends Cell {
   readonly truncated: boolean;
   /** Below the log start offset. */
   readonly deleted: boolean;
+  readonly receded: boolean;
   readonly description: string;
 }
 
@@ -50,6 +54,9 @@ export interface LaneMark {
   readonly role: Role;
   readonly inIsr: boolean;
   readonly down: boolean;
+  readonly receded: boolean;
+  /** The outline around the records that are not flushed to disk. */
+  readonly unflushed: Box | null;
   readonly badge: Point | null;
   readonly icon: (Point & { readonly name: Icon }) | null;
   readonly head: readonly Text[];
@@ -61,6 +68,11 @@ export interface LaneMark {
   readonly details: readonly Text[];
   readonly description: string;
 }
+
+/** How far a truncated record drops out of its row, as a share of its height. */
+export const TRUNCATED_DROP = 0.22;
+/** A smaller cell has no corner to spare; its tooltip still names the epoch. */
+const CORNER_CELL = 34;
 
 const ROLE_TONES: Partial<Record<Role, Tone>> = {
   leader: 'accent',
@@ -75,60 +87,115 @@ const ROLE_ICONS: Partial<Record<Role, Icon>> = {
   crashed: 'cross',
 };
 
-export function laneMark(given: {
+interface LaneContext {
   readonly frame: FrameData;
   readonly layout: StageLayout;
   readonly columns: Columns;
   readonly lane: Lane;
   readonly broker: Broker;
-}): LaneMark {
-  const { frame, layout, columns, lane, broker } = given;
-  const { view, event } = frame;
+  readonly emphasis: Emphasis;
+}
+
+export function laneMark(given: LaneContext): LaneMark {
+  const { frame, layout, columns, lane, broker, emphasis } = given;
+  const { view } = frame;
   const { brokerId, log } = broker;
-  const removed = event.type === 'LogTruncated' && event.broker === brokerId ? event.removed : [];
-  const records = [...log.records, ...removed].filter(({ offset }) => isInWindow(columns, offset));
-  const cells = records.map((record, index): LogCell => {
-    const { offset, value, leaderEpoch } = record;
-    const box = cellBox(columns, lane, offset);
-    const truncated = offset >= log.endOffset;
-    return {
-      offset,
-      box,
-      ...cellText(value, { box, others: () => valuesIn(view) }),
-      epoch: leaderEpoch,
-      startsEpoch: records[index - 1]?.leaderEpoch !== leaderEpoch,
-      truncated,
-      deleted: offset < (broker.logStartOffset ?? 0),
-      description: describeRecord(record, broker, truncated),
-    };
-  });
+  const cells = cellsOf(given);
   const hasSlot =
     isInWindow(columns, log.endOffset) &&
-    removed.length === 0 &&
+    !cells.some(({ truncated }) => truncated) &&
     !isDown(broker) &&
     view.partition.replicas.includes(brokerId);
   const details = brokerDetails(view, broker, layout.internals);
+  const receded = brokerRecedes(emphasis, brokerId);
+  const shade = (texts: readonly Text[]) => (receded ? texts.map(greyed) : texts);
+  const { badge, icon, head } = headOf(given);
   return {
     brokerId,
     box: lane.box,
     role: roleOf(view, broker),
     inIsr: view.open && view.partition.isr.includes(brokerId),
     down: isDown(broker),
-    ...headOf({ frame, broker, lane, layout }),
+    receded,
+    badge,
+    icon,
+    head: shade(head),
     cells,
+    unflushed:
+      isAbout(emphasis, 'disk') && !receded && !isDown(broker) ? unflushedBox(cells, broker) : null,
     slot: hasSlot ? cellBox(columns, lane, log.endOffset) : null,
-    elsewhere:
-      log.endOffset < columns.first && cells.length === 0
-        ? {
-            text: t().logEndsEarlier(log.endOffset),
-            tone: 'ink2',
-            x: columns.x + 4,
-            y: lane.cellY + columns.cellHeight / 2,
-          }
-        : null,
-    details: lane.details === null ? [] : flow(details, lane.details),
+    elsewhere: elsewhereText(given, cells),
+    details: lane.details === null ? [] : shade(flow(details, lane.details)),
     description: describeBroker(view, broker, details),
   };
+}
+
+function cellsOf({ frame, columns, lane, broker, emphasis }: LaneContext): readonly LogCell[] {
+  const kept = broker.log.records.map((record) => ({
+    record,
+    column: record.offset,
+    truncated: false,
+  }));
+  const removed = truncatedIn(frame, broker).map((record) => ({
+    record,
+    column: record.column,
+    truncated: true,
+  }));
+  const shown = [...kept, ...removed].filter(({ column }) => isInWindow(columns, column));
+  const showsSequences = emphasis.added.includes('sequenceNumbers') && !emphasis.isComplete;
+  const receded =
+    brokerRecedes(emphasis, broker.brokerId) ||
+    (isDown(broker) && !isAbout(emphasis, 'truncation', 'disk'));
+  return shown.map(({ record, column, truncated }, index): LogCell => {
+    const { offset, value, leaderEpoch } = record;
+    const box = cellBox(columns, lane, column);
+    const deleted = offset < (broker.logStartOffset ?? 0);
+    const sequence = showsSequences && 'producer' in record ? record.producer.sequence : null;
+    const startsEpoch =
+      emphasis.added.includes('leaderEpoch') &&
+      shown[index - 1]?.record.leaderEpoch !== leaderEpoch;
+    const corner =
+      sequence === null
+        ? startsEpoch
+          ? epochLook(leaderEpoch).label
+          : null
+        : sequenceText(sequence, box);
+    return {
+      offset,
+      box,
+      ...cellText(value, { box, others: () => valuesIn(frame.view) }),
+      epoch: leaderEpoch,
+      corner: deleted || box.height < CORNER_CELL ? null : corner,
+      truncated,
+      deleted,
+      receded,
+      description: describeRecord(record, broker, truncated),
+    };
+  });
+}
+
+function sequenceText(sequence: number, { width }: Box): string | null {
+  return (
+    [t().sequence(sequence), `#${sequence}`].find((text) => widthOf({ text }) <= width - 7) ?? null
+  );
+}
+
+function unflushedBox(cells: readonly LogCell[], { flushedOffset = 0 }: Broker): Box | null {
+  const unflushed = cells.filter(({ offset, truncated }) => offset >= flushedOffset && !truncated);
+  const [first, last] = [unflushed[0]?.box, unflushed.at(-1)?.box];
+  return first && last ? grow({ ...first, width: rightOf(last) - first.x }, 4) : null;
+}
+
+/** A broker whose records have all scrolled out of view says so. */
+function elsewhereText(
+  { broker: { log }, columns, lane }: LaneContext,
+  cells: readonly LogCell[],
+): Text | null {
+  if (log.endOffset > columns.first || cells.length > 0 || columns.first === 0) return null;
+  // The empty slot can still be in view.
+  const indent = log.endOffset === columns.first ? columns.pitch : 0;
+  const text = t().logEndsEarlier(log.endOffset);
+  return { text, tone: 'ink2', x: columns.x + indent + 4, y: lane.cellY + columns.cellHeight / 2 };
 }
 
 function valuesIn({ brokers }: View): readonly string[] {
@@ -142,7 +209,7 @@ export function cellText(
 ): Pick<Cell, 'text' | 'fontSize'> {
   const text = value ?? 'null';
   const room = box.width - 4;
-  const largest = Math.min(box.height * 0.45, (room - 6) / widthOf({ text, mono: true, size: 1 }));
+  const largest = Math.min(box.height * 0.48, (room - 6) / widthOf({ text, mono: true, size: 1 }));
   const fontSize = Math.max(14, Math.floor(largest));
   return { text: shortenValue(text, { room, font: { size: 14, mono: true } }, others), fontSize };
 }
@@ -155,17 +222,12 @@ function describeRecord(record: LogRecord, broker: Broker, truncated: boolean): 
   return d().record(value ?? 'null', offset, broker.brokerId, leaderEpoch, state);
 }
 
-function headOf(given: {
-  frame: FrameData;
-  broker: Broker;
-  lane: Lane;
-  layout: StageLayout;
-}): Pick<LaneMark, 'badge' | 'icon' | 'head'> {
-  const { frame, broker, lane, layout } = given;
+function headOf(given: LaneContext): Pick<LaneMark, 'badge' | 'icon' | 'head'> {
+  const { frame, broker, lane, layout, emphasis } = given;
   const { view } = frame;
   return laneHead(lane, layout, {
     status: statusOf(frame, broker),
-    epoch: epochLine(view, broker, layout),
+    epoch: emphasis.added.includes('leaderEpoch') ? epochLine(view, broker, emphasis) : null,
     icon: broker.state === 'paused' ? 'pause' : ROLE_ICONS[roleOf(view, broker)],
     zones: view.zones,
   });
@@ -234,12 +296,13 @@ function statusOf({ view, pausedAtMs }: FrameData, broker: Broker): Line {
 }
 
 /** A follower's epoch matters only while it is out of date. */
-function epochLine(view: View, broker: Broker, { internals }: StageLayout): Line | null {
+function epochLine(view: View, broker: Broker, { isComplete }: Emphasis): Line | null {
   const epoch = epochKnownBy(view, broker);
   if (epoch === null || isDown(broker)) return null;
   const isCurrent = epoch === view.partition.leaderEpoch;
-  const matters = !isCurrent || roleOf(view, broker) === 'leader';
-  if (!matters && !internals.includes('metadataLog')) return null;
+  const role = roleOf(view, broker);
+  const matters = role === 'leader' || (!isCurrent && role !== 'elected');
+  if (!matters && !isComplete) return null;
   return { text: t().epoch(epoch), tone: isCurrent ? 'ink2' : 'warn' };
 }
 
@@ -248,7 +311,7 @@ export function ruler(columns: Columns, layout: StageLayout): readonly Text[] {
   const [lane] = layout.lanes;
   if (lane === undefined) return [];
   const common = { y: layout.rulerY, tone: 'ink2' } as const;
-  return range(columns.first, columns.end).map((offset) => ({
+  return range(columns.first, Math.min(columns.end, columns.total)).map((offset) => ({
     ...common,
     text: `${offset}`,
     x: centerOf(cellBox(columns, lane, offset)).x,
@@ -258,7 +321,8 @@ export function ruler(columns: Columns, layout: StageLayout): readonly Text[] {
 }
 
 /** The x at which a lane's free space begins. */
-export function logRight({ cells, slot }: LaneMark, columns: Columns): number {
+export function logRight({ cells, slot, elsewhere }: LaneMark, columns: Columns): number {
+  if (elsewhere !== null) return elsewhere.x + widthOf(elsewhere);
   const last = slot ?? cells.at(-1)?.box;
   return last === undefined ? columns.x : rightOf(last);
 }

@@ -1,11 +1,11 @@
 /**
  * Divides the stage into regions. They depend on its size and the brokers, never on the frame, so nothing jumps.
  *
- *   wide                                                        stacked (phones, small embeds)
- *                 min.insync.replicas  offset 0  1  2           [Producer] [Consumer]
- *   [Producer]   [ head | log               | details ]  [Controller]    offset 0  1
- *   [Consumer]   [ head | log               | details ]         [ head | log        ]
- *                [ head | log               | details ]         [ Controller        ]
+ *   wide                                                                   stacked (phones, small embeds)
+ *                 min.insync.replicas  offset 0  1  2                      [Producer] [Consumer]
+ *   [Producer]   [ head | log     note | details ]          [Controller]     offset 0  1
+ *   [Consumer]   [ head | log     note | details ]  traffic [Tiles     ]   [ head | log    note ] traffic
+ *                [ head | log     note | details ]                         [ Controller                 ]
  *
  * Lengths are in the stage's own units, in which the smallest type is 14. `scale` turns them into pixels.
  */
@@ -13,6 +13,7 @@ import { scaleBand } from 'd3';
 import type { BrokerId } from '../../../../core/ids';
 import type { Internal } from '../../../../core/internals';
 import { clamp, type Box } from '../../../ui/layout/geometry';
+import { TILE_ROW } from './tiles';
 
 export interface StageSize {
   /** In pixels. */
@@ -26,6 +27,8 @@ export interface StageSize {
   /** False leaves no room for the producer's and the consumer's cards. */
   readonly hasClients?: boolean;
   readonly internals?: readonly Internal[];
+  /** How many metrics the user has pinned. */
+  readonly pinnedTiles?: number;
 }
 
 /** One broker's row. */
@@ -63,20 +66,28 @@ export interface StageLayout {
   readonly hasCards: boolean;
   readonly producer: Box;
   readonly consumer: Box;
-  /** The most room that the controller's card may take; null if there is none. */
+  /** The most room that the controller's card may take, in the wide layout with the tiles; null if there is neither. */
   readonly controller: Box | null;
+  readonly hasThirdCard: boolean;
+  /** Where the page puts its Basic and Internals switch; null where it has none. */
+  readonly corner: Box | null;
+  /** The stacked layout's room for pinned metrics. */
+  readonly tiles: Box | null;
 }
 
 const WIDE_MIN_WIDTH = 860;
 const STACKED_MIN_WIDTH = 350;
 const LANES_MIN_WIDTH = 380;
 const SMALLEST_SCALE_WITH_CARDS = 0.7;
-const HEAD_WIDTH = { badge: 224, 'three-lines': 126, 'two-lines': 172 };
+const HEAD_WIDTH = { badge: 196, 'three-lines': 122, 'two-lines': 172 };
 /** The least height of a lane and of the gap under it, which holds pins and labels. */
 const WIDE_ROW = { lane: 34, gap: 19 };
 const STACKED_ROW = { lane: 54, gap: 22 };
 /** The page puts its Basic and Internals switch into the bottom right corner. A presentation, which sets the scale, has none. */
 const SWITCH_HEIGHT = 52;
+const SWITCH_WIDTH = 204;
+/** The stacked layout's margins. Messages run in the right one. */
+const STACKED_MARGIN = { left: 14, right: 26 };
 
 /** The internals that add lines to a lane, with the width that they need. The others appear on the cards. */
 const DETAIL_WIDTHS: Partial<Record<Internal, number>> = {
@@ -91,13 +102,15 @@ const DETAIL_WIDTHS: Partial<Record<Internal, number>> = {
 /** The internals that need a wider controller card. */
 const LONG_ROWS: readonly Internal[] = ['metadataLog', 'eligibleLeaderReplicas', 'brokerEpochs'];
 
-type Contents = Required<Pick<StageSize, 'hasController' | 'hasClients' | 'internals'>> & {
+type Contents = Required<
+  Pick<StageSize, 'hasController' | 'hasClients' | 'internals' | 'pinnedTiles'>
+> & {
   count: number;
 };
 
 /** Where the lanes of the stacked layout begin. */
 function stackedTop({ hasClients }: Contents): number {
-  return hasClients ? 112 : 50;
+  return hasClients ? 118 : 50;
 }
 
 function hasDetails({ hasController, internals }: Contents): boolean {
@@ -107,6 +120,11 @@ function hasDetails({ hasController, internals }: Contents): boolean {
 /** MiniKafka has no controller, but the internals that it saves take that card's place. */
 function hasThirdCard({ hasController, internals }: Contents): boolean {
   return hasController || internals.includes('savedState') || internals.includes('producerState');
+}
+
+/** The height that the stacked layout needs beside its lanes and its bottom card. */
+function stackedRest(contents: Contents): number {
+  return stackedTop(contents) + 24 + contents.pinnedTiles * TILE_ROW;
 }
 
 function rowsHeight(count: number, { lane, gap }: typeof WIDE_ROW): number {
@@ -125,7 +143,7 @@ function stackedExtras(contents: Contents): { card: number; details: number } {
 /** The same, as far as a given height allows: the lanes lose lines first, then the card. */
 function fittingExtras(height: number, contents: Contents): { card: number; details: number } {
   const { card, details } = stackedExtras(contents);
-  const spare = height - stackedTop(contents) - rowsHeight(contents.count, STACKED_ROW) - 24 + 0.01;
+  const spare = height - stackedRest(contents) - rowsHeight(contents.count, STACKED_ROW) + 0.01;
   const perLane = Math.min(details, (spare - card) / contents.count);
   return { card: Math.min(card, spare), details: perLane < 33 ? 0 : perLane };
 }
@@ -133,7 +151,7 @@ function fittingExtras(height: number, contents: Contents): { card: number; deta
 function stackedHeight(contents: Contents): number {
   const { card, details } = stackedExtras(contents);
   const row = { ...STACKED_ROW, lane: STACKED_ROW.lane + details };
-  return stackedTop(contents) + rowsHeight(contents.count, row) + 24 + card;
+  return stackedRest(contents) + rowsHeight(contents.count, row) + card;
 }
 
 /** The height in pixels that the stage needs on a phone. */
@@ -143,6 +161,7 @@ export function phoneStageHeight(brokers: number, internals: readonly Internal[]
     hasController: true,
     hasClients: true,
     internals,
+    pinnedTiles: 0,
   });
 }
 
@@ -154,10 +173,22 @@ export function stageScale(size: Pick<StageSize, 'width' | 'height' | 'phone'>):
 
 /** The regions for one size. If they do not fit at the requested scale, the whole picture shrinks. */
 export function stageLayout(size: StageSize): StageLayout {
-  const { brokers, hasController = true, hasClients = true, internals = [] } = size;
+  const {
+    brokers,
+    hasController = true,
+    hasClients = true,
+    internals = [],
+    pinnedTiles = 0,
+  } = size;
   const width = Math.max(1, size.width);
   const height = Math.max(1, size.height);
-  const contents = { count: Math.max(1, brokers.length), hasController, hasClients, internals };
+  const contents = {
+    count: Math.max(1, brokers.length),
+    hasController,
+    hasClients,
+    internals,
+    pinnedTiles,
+  };
   // Internals need every line that a low stage can give, so their type goes down to 13 px.
   const isCrowded = internals.length > 3 && height < 420 && size.phone !== true;
   const wanted = size.scale ?? (isCrowded ? 0.93 : stageScale(size));
@@ -181,7 +212,7 @@ export function stageLayout(size: StageSize): StageLayout {
   const regions = !hasCards
     ? lanesOnlyRegions(area, contents)
     : stacked
-      ? stackedRegions(area, { ...extras, count: contents.count, top: stackedTop(contents) })
+      ? stackedRegions(area, contents, extras)
       : wideRegions(area, contents, size.scale === undefined ? SWITCH_HEIGHT : 10);
   const { cluster, gap } = regions;
 
@@ -194,12 +225,15 @@ export function stageLayout(size: StageSize): StageLayout {
     stacked || !hasDetails(contents)
       ? 0
       : clamp(share, { min: Math.min(needed, 170), max: Math.min(400, cluster.width * 0.42) });
-  const roomy = logHeight >= 84 && cluster.width - detailsWidth >= 540;
+  const roomy = logHeight >= 84 && cluster.width - detailsWidth >= 640;
   const head = roomy ? 'badge' : logHeight >= 53.5 ? 'three-lines' : 'two-lines';
   const logX = cluster.x + HEAD_WIDTH[head];
-  const log = { x: logX, width: cluster.x + cluster.width - detailsWidth - 14 - logX };
+  const log = {
+    x: logX,
+    width: cluster.x + cluster.width - detailsWidth - (stacked ? 6 : 14) - logX,
+  };
   const cellSize = Math.round(
-    clamp(Math.min(logHeight * 0.47 + 10, logHeight - 6, log.width / 5 - 6), { min: 28, max: 54 }),
+    clamp(Math.min(logHeight * 0.47 + 12, logHeight - 6, log.width / 5 - 6), { min: 28, max: 56 }),
   );
   const linesHeight = Math.max(WIDE_ROW.lane, laneHeight - 6);
   const rows = scaleBand(brokers, [cluster.y, cluster.y + cluster.height])
@@ -233,6 +267,16 @@ export function stageLayout(size: StageSize): StageLayout {
     scale,
     stacked,
     hasCards,
+    hasThirdCard: hasThirdCard(contents),
+    corner:
+      stacked || size.scale !== undefined
+        ? null
+        : {
+            x: area.width - SWITCH_WIDTH,
+            y: area.height - SWITCH_HEIGHT,
+            width: SWITCH_WIDTH,
+            height: SWITCH_HEIGHT,
+          },
     spacious: !stacked && gap >= 28 && cluster.y >= 60,
     internals,
     lanes,
@@ -246,22 +290,26 @@ export function stageLayout(size: StageSize): StageLayout {
 type Area = Pick<Box, 'width' | 'height'>;
 type Regions = Pick<
   StageLayout,
-  'cluster' | 'gap' | 'rulerY' | 'producer' | 'consumer' | 'controller'
+  'cluster' | 'gap' | 'rulerY' | 'producer' | 'consumer' | 'controller' | 'tiles'
 >;
 
 function wideRegions({ width, height }: Area, contents: Contents, cornerHeight: number): Regions {
-  const { count, internals } = contents;
+  const { count, internals, pinnedTiles } = contents;
   const roomy = width >= 1200;
-  const margin = roomy ? 24 : 10;
-  const gutter = roomy ? (internals.length > 3 ? 40 : 60) : 28;
-  const clientWidth = roomy && internals.length <= 3 ? 200 : 164;
-  const cardWidth =
-    (roomy ? 192 : 164) + (internals.some((name) => LONG_ROWS.includes(name)) ? 36 : 0);
+  const isCrowded = internals.length > 3;
+  const margin = roomy ? 24 : 8;
+  const gutter = roomy && !isCrowded ? 64 : 46;
+  const clientWidth = roomy && !isCrowded ? 190 : hasDetails(contents) ? 156 : 172;
+  const hasLongRows = pinnedTiles > 0 || internals.some((name) => LONG_ROWS.includes(name));
+  const cardWidth = (roomy ? 196 : 156) + (hasLongRows ? (roomy ? 32 : 44) : 0);
+  const hasColumn = hasThirdCard(contents) || pinnedTiles > 0;
+  // Traffic with the controller has its own lane, as wide as the logs can spare.
+  const spare = width - (hasDetails(contents) ? 1260 : 1040);
+  const trafficLane =
+    contents.hasController && contents.hasClients ? clamp(spare / 2, { min: 52, max: 160 }) : 40;
   const x = contents.hasClients ? margin + clientWidth + gutter : 34;
-  const right =
-    width -
-    margin -
-    (hasThirdCard(contents) || roomy || cornerHeight === SWITCH_HEIGHT ? cardWidth + gutter : 8);
+  const isCornerTaken = cornerHeight === SWITCH_HEIGHT;
+  const right = width - margin - (hasColumn || isCornerTaken ? cardWidth + trafficLane : 30);
 
   const tight = height < 100 + count * 64;
   const top = tight ? 46 : 60;
@@ -287,9 +335,10 @@ function wideRegions({ width, height }: Area, contents: Contents, cornerHeight: 
       width: clientWidth,
       height: consumerHeight,
     },
-    controller: hasThirdCard(contents)
+    tiles: null,
+    controller: hasColumn
       ? {
-          x: right + gutter,
+          x: right + trafficLane,
           y: controllerY,
           width: cardWidth,
           height: height - controllerY - cornerHeight,
@@ -304,32 +353,44 @@ function lanesOnlyRegions({ width, height }: Area, { count }: Contents): Regions
   const lane = Math.min(80, (available + gap) / count - gap);
   const edge = { x: 20, y: 0, width: 0, height: 0 };
   return {
-    cluster: { x: 14, y: 46, width: width - 26, height: rowsHeight(count, { lane, gap }) },
+    cluster: { ...stackedSpan(width), y: 46, height: rowsHeight(count, { lane, gap }) },
     gap,
     rulerY: 18,
     producer: edge,
     consumer: edge,
     controller: { ...edge, y: height - 2 },
+    tiles: null,
   };
+}
+
+function stackedSpan(width: number): Pick<Box, 'x' | 'width'> {
+  return { x: STACKED_MARGIN.left, width: width - STACKED_MARGIN.left - STACKED_MARGIN.right };
 }
 
 function stackedRegions(
   { width, height }: Area,
-  { count, card, details, top }: Record<'count' | 'card' | 'details' | 'top', number>,
+  contents: Contents,
+  { card, details }: Record<'card' | 'details', number>,
 ): Regions {
-  const available = height - top - 24 - card;
+  const { count, pinnedTiles } = contents;
+  const top = stackedTop(contents);
+  const available = height - stackedRest(contents) - card;
   const gap = clamp((available / count - details) * 0.3, { min: STACKED_ROW.gap, max: 32 });
   const laneHeight = Math.min(110 + details, (available + gap) / count - gap);
   const clusterHeight = rowsHeight(count, { lane: laneHeight, gap });
   const producerWidth = (width - 20) * 0.6;
+  const bottom = { x: 6, y: top + clusterHeight + 22, width: width - 12 };
   return {
-    cluster: { x: 14, y: top, width: width - 26, height: clusterHeight },
+    cluster: { ...stackedSpan(width), y: top, height: clusterHeight },
     gap,
     rulerY: top - 30,
     producer: { x: 6, y: 2, width: producerWidth, height: 60 },
     consumer: { x: producerWidth + 14, y: 2, width: width - producerWidth - 20, height: 60 },
-    controller:
-      card === 0 ? null : { x: 6, y: top + clusterHeight + 22, width: width - 12, height: card },
+    controller: card === 0 ? null : { ...bottom, height: card },
+    tiles:
+      pinnedTiles === 0
+        ? null
+        : { ...bottom, y: bottom.y + card + 2, height: pinnedTiles * TILE_ROW },
   };
 }
 

@@ -1,158 +1,182 @@
-import type { EndPoint } from '../../../../core/ids';
+/**
+ * Faults of the network. Each has a sign at the edge of the broker that it cuts off, and a broken line from there to the
+ * other end. Both stay in the margins. In a lesson, the line is drawn only while the network is the subject.
+ */
+import { groups } from 'd3';
+import type { BrokerId, EndPoint } from '../../../../core/ids';
 import type { LinkView } from '../../../../core/view';
-import { capitalized, nodeNamed } from '../../../../i18n/words';
-import { bottomOf, middleOf, rightOf, type Point } from '../../../ui/layout/geometry';
+import { capitalized, nodeNamed, series } from '../../../../i18n/words';
+import type { FrameData } from '../../../../worker/protocol';
+import { bottomOf, rightOf, type Point } from '../../../ui/layout/geometry';
 import { traffic as t } from '../messages/traffic';
-import type { LabelRequest } from './labels';
-import { laneOf, type Lane, type StageLayout } from './layout';
+import { isAbout, recedes, type Emphasis } from './emphasis';
+import { laneOf, type Lane } from './layout';
+import { arrowOf, pathOf, type Arrow, type Path } from './paths';
 import { seconds, type View } from './replicas';
-import { arrowOf, pointOn, reversed, sCurve, type Arrow, type Curve } from './routes';
+import { bracket, marginX, routeOf, type Ground } from './routes';
+
+type State = 'open' | 'cut' | 'held' | 'slow';
 
 /** A connection with a fault, or a client's healthy connection to the leader. */
 export interface LinkMark {
   readonly key: string;
   readonly from: EndPoint;
   readonly to: EndPoint;
-  readonly state: 'open' | 'cut' | 'held' | 'slow';
+  readonly state: State;
   /** Only one direction is affected, and the arrowhead is drawn. */
   readonly oneWay: boolean;
-  readonly arrow: Arrow;
-  readonly ends: readonly Point[];
-  readonly middle: Point;
-  /** Where its words go, if `middle` can be beside the lane of a broker that has nothing to do with it. */
-  readonly anchor?: Point;
-  readonly words: string;
+  /** Null where the sign alone stands for it. */
+  readonly arrow: Arrow | null;
+  readonly sign: Point;
+  /** The end of the line that is not at the sign. */
+  readonly end: Point;
+  readonly receded: boolean;
   readonly description: string;
 }
 
-function fromClient(lane: Lane, layout: StageLayout, card = layout.producer): Curve {
-  const { box } = lane;
-  if (layout.stacked) {
-    const start = { x: card.x + 10, y: bottomOf(card) };
-    const end = { x: box.x, y: middleOf(box) };
-    return [start, { x: 4, y: start.y + 20 }, { x: 0, y: end.y }, end];
-  }
-  const y = middleOf(box) + (card === layout.producer ? -8 : 8);
-  return sCurve({ x: rightOf(card), y: card.y + 56 }, { x: box.x - 11, y }, 'x');
+interface Fault extends Pick<LinkMark, 'from' | 'to' | 'state' | 'oneWay'> {
+  /** The end that is cut off, and the other one. */
+  readonly owner: EndPoint;
+  readonly peer: EndPoint;
+  readonly words: string;
 }
 
-/** From the lower-ranking end to the higher: client, brokers from the top, controller. */
-function curveBetween(one: EndPoint, other: EndPoint, layout: StageLayout): Curve {
-  const { stacked, cluster, controller } = layout;
-  const [upper, lower] = [laneOf(layout, one), laneOf(layout, other)];
-  if (upper !== undefined && lower !== undefined) {
-    const distance = lower.index - upper.index;
-    const x = rightOf(cluster) - (upper.details !== null && !stacked ? 0 : distance > 1 ? 40 : 70);
-    const inset = Math.min(20, upper.box.height / 3);
-    const start = { x, y: bottomOf(upper.box) - inset };
-    const end = { x, y: lower.box.y + inset };
-    const bulge = 10 * (distance - 1) + (distance > 1 ? 20 : 0);
-    return [start, { ...start, x: x + bulge }, { ...end, x: x + bulge }, end];
-  }
-  if (lower !== undefined) return fromClient(lower, layout);
-  const card = controller ?? cluster;
-  if (upper === undefined)
-    return sCurve({ x: card.x + 40, y: card.y - 34 }, { x: card.x + 40, y: card.y }, 'y');
-  const y = upper.box.y + Math.min(20, upper.box.height / 2);
-  if (!stacked)
-    return sCurve(
-      { x: rightOf(cluster), y },
-      { x: card.x, y: card.y + 30 + 14 * upper.index },
-      'x',
-    );
-  return sCurve({ x: rightOf(cluster), y }, { x: rightOf(cluster), y: card.y }, 'y');
-}
+export const SIGN_RADIUS = 9;
+const MARGIN_TOPICS = ['alterPartition', 'metadata', 'heartbeats', 'operator'] as const;
 
-function stateOf({ state }: LinkView): LinkMark['state'] {
-  return state === 'open' ? 'slow' : state;
-}
-
-export function linkMarks({ links, partition }: View, layout: StageLayout): readonly LinkMark[] {
-  const rank = (end: EndPoint): number =>
-    laneOf(layout, end)?.index ?? (end === 'client' ? -1 : layout.lanes.length);
+function faultsOf({ links, partition }: View): readonly Fault[] {
   // The end with more faulty links is the one that is cut off; of two equal ends, the follower.
   const blame = (end: EndPoint): number =>
-    laneOf(layout, end) === undefined
-      ? -1
-      : links.filter(({ from, to }) => from === end || to === end).length +
-        (end === partition.leader ? 0 : 0.5);
-  const faults = links.flatMap((link): LinkMark[] => {
+    typeof end === 'number'
+      ? links.filter(({ from, to }) => from === end || to === end).length +
+        (end === partition.leader ? 0 : 0.5)
+      : -1;
+  return links.flatMap((link, index): Fault[] => {
     const { from, to, delayMs } = link;
-    const back = links.find((other) => other.from === to && other.to === from);
+    const backAt = links.findIndex((other) => other.from === to && other.to === from);
+    const back = links[backAt];
     const oneWay = back?.state !== link.state || back.delayMs !== delayMs;
-    const isForwards = rank(from) < rank(to);
-    if (!oneWay && !isForwards) return [];
-    const curve = isForwards
-      ? curveBetween(from, to, layout)
-      : reversed(curveBetween(to, from, layout));
-    const state = stateOf(link);
-    const words =
-      state === 'slow'
-        ? t().delayed(seconds(delayMs ?? 0))
-        : state === 'cut'
-          ? t().disconnected
-          : t().messagesHeld;
-    const sentence = oneWay ? t().oneWayLink : t().link;
-    const passesALane =
-      ![from, to].includes('client') &&
-      ([from, to].includes('controller') || Math.abs(rank(from) - rank(to)) > 1);
-    return [
-      {
-        ...(passesALane && { anchor: curve[blame(from) > blame(to) ? 0 : 3] }),
-        ...drawn(curve, back === undefined || !oneWay ? 0.5 : 0.25),
-        key: `${from} ${to}`,
-        from,
-        to,
-        state,
-        oneWay,
-        words: oneWay ? t().oneWay(words, String(from), String(to)) : words,
-        description: sentence(nodeNamed(from), nodeNamed(to), words),
-      },
-    ];
+    if (!oneWay && backAt < index) return [];
+    const [owner, peer] = blame(from) > blame(to) ? [from, to] : [to, from];
+    const state = link.state === 'open' ? 'slow' : link.state;
+    return [{ from, to, owner, peer, oneWay, state, words: wordsOf(link) }];
   });
-  const leader = laneOf(layout, partition.leader);
-  if (leader === undefined || layout.stacked) return faults;
-  const { brokerId } = leader;
-  if (faults.some(({ from, to }) => [from, to].includes('client') && [from, to].includes(brokerId)))
-    return faults;
-  const healthy = (['producer', 'consumer'] as const).map((card): LinkMark => ({
-    ...drawn(fromClient(leader, layout, layout[card]), 0.5),
-    key: card,
-    from: 'client',
-    to: brokerId,
-    state: 'open',
-    oneWay: false,
-    words: '',
-    description: capitalized(t().link(nodeNamed('client'), nodeNamed(brokerId), t().connected)),
-  }));
-  return [...healthy, ...faults];
 }
 
-function drawn(curve: Curve, share: number): Pick<LinkMark, 'arrow' | 'ends' | 'middle'> {
-  return { arrow: arrowOf(curve), ends: [curve[0], curve[3]], middle: pointOn(curve, share) };
+function wordsOf({ state, delayMs }: LinkView): string {
+  if (state === 'open') return t().delayed(seconds(delayMs ?? 0));
+  return state === 'cut' ? t().disconnected : t().messagesHeld;
 }
 
-/** Words beside the first link with each kind of fault; the others have the same sign. */
-export function linkLabels(links: readonly LinkMark[]): readonly LabelRequest[] {
-  return links
-    .filter(
-      ({ words }, index) =>
-        words !== '' && links.findIndex((each) => each.words === words) === index,
-    )
-    .map(({ key, state, words, middle, anchor = middle, description }) => {
-      const tone = state === 'cut' ? 'bad' : 'warn';
-      return {
-        key: `link ${key}`,
-        testId: 'link-label',
-        wordings: [[{ text: words, tone, bold: true }]],
-        tone,
-        look: 'note',
-        tooltip: description,
-        x: anchor.x - 16,
-        align: 1,
-        rows: [0, -20, 20].map((by) => anchor.y + by),
-        within: { min: anchor.x - 260, max: anchor.x + 260 },
-        optional: true,
-      };
-    });
+/** What a broker's row says about the faults that cut it off, in ever shorter words; none if there are none. */
+export function faultWordings(view: View, brokerId: BrokerId): readonly (readonly string[])[] {
+  const own = faultsOf(view).filter(({ owner }) => owner === brokerId);
+  const kinds = groups(own, ({ words }) => words).slice(0, 2);
+  if (kinds.length === 0) return [];
+  const full = kinds.map(([words, faults]) => {
+    const [first] = faults;
+    if (faults.length === 1 && first?.oneWay === true)
+      return t().faultOnTheWay(words, nodeNamed(first.from), nodeNamed(first.to));
+    const peers = faults.map(({ peer }) => peer);
+    if (first?.state !== 'cut') return t().faultWith(words, series(peers.map(nodeNamed)));
+    const isIsolated = view.brokers.every(
+      ({ brokerId: id }) => id === brokerId || peers.includes(id),
+    );
+    return isIsolated && peers.includes('controller')
+      ? t().isolated
+      : t().disconnectedFrom(series(peers.map(nodeNamed)));
+  });
+  const peers = series([...new Set(own.map(({ peer }) => nodeNamed(peer)))]);
+  const isCutOff = kinds.length > 1 && own.every(({ state }) => state !== 'slow');
+  return [
+    isCutOff ? [t().cutOff(peers)] : full,
+    kinds.map(([words]) => words),
+    kinds.slice(0, 1).map(([words]) => words),
+  ];
+}
+
+/** The height at which a lane's links begin: above its messages, and lower for each further kind of fault. */
+function linkY({ box }: Lane, place = 0): number {
+  return Math.min(box.y + 13 + place * (2 * SIGN_RADIUS + 3), bottomOf(box) + 4);
+}
+
+/** From the sign to the other end. */
+function lineOf({ owner, peer }: Fault, place: number, { layout, cards }: Ground): Path {
+  const lane = laneOf(layout, owner);
+  const { controller, producer } = cards;
+  const x = marginX(layout);
+  if (lane === undefined) {
+    const y = layout.stacked ? controller.y - 12 : controller.y + 14;
+    return layout.stacked
+      ? pathOf({ x, y }, { x, y: controller.y })
+      : pathOf({ x: controller.x - 24, y }, { x: controller.x, y });
+  }
+  const sign = { x, y: linkY(lane, place) };
+  const other = laneOf(layout, peer);
+  if (other !== undefined) return bracket(sign, x, { x: rightOf(other.box), y: linkY(other) });
+  if (layout.stacked)
+    return pathOf(sign, { x, y: peer === 'client' ? bottomOf(producer) : controller.y });
+  if (peer === 'controller')
+    return bracket(sign, controller.x - 14, { x: controller.x, y: controller.y + 20 });
+  const left = { x: lane.box.x - 24, y: sign.y + 6 };
+  return bracket(left, left.x, { x: rightOf(producer), y: producer.y + 20 });
+}
+
+export function linkMarks(
+  { view, tiles }: FrameData,
+  ground: Ground,
+  emphasis: Emphasis,
+): readonly LinkMark[] {
+  const hasTiles = tiles.length > 0;
+  // In a lesson, even the signs give way to a subject that needs the margins.
+  const needsMargins =
+    isAbout(emphasis, ...MARGIN_TOPICS) ||
+    hasTiles ||
+    (ground.layout.stacked && isAbout(emphasis, 'produce', 'read'));
+  if (emphasis.use !== 'free play' && recedes(emphasis, 'network') && needsMargins) return [];
+  const faults = faultsOf(view);
+  const hasLines =
+    emphasis.use === 'free play' || emphasis.isComplete || emphasis.added.includes('network');
+  const marks = faults.map((fault): LinkMark => {
+    const { from, to, owner, state, oneWay, words } = fault;
+    const states = new Set(faults.flatMap((each) => (each.owner === owner ? each.state : [])));
+    const line = lineOf(fault, [...states].indexOf(state), ground);
+    const [sign = { x: 0, y: 0 }] = line;
+    return {
+      key: `${from} ${to}`,
+      from,
+      to,
+      state,
+      oneWay: oneWay && owner === from,
+      arrow: hasLines ? arrowOf(line) : null,
+      sign,
+      end: line.at(-1) ?? sign,
+      receded: recedes(emphasis, 'network'),
+      description: (oneWay ? t().oneWayLink : t().link)(nodeNamed(from), nodeNamed(to), words),
+    };
+  });
+  return emphasis.use !== 'free play' ? marks : [...healthyLinks(view, faults, ground), ...marks];
+}
+
+/** The clients' connections to the leader, which the user can click to break them. */
+function healthyLinks(view: View, faults: readonly Fault[], ground: Ground): readonly LinkMark[] {
+  const { leader } = view.partition;
+  if (leader === null || ground.layout.stacked) return [];
+  if (faults.some(({ owner, peer }) => owner === leader && peer === 'client')) return [];
+  return (['producer', 'consumer'] as const).map((client): LinkMark => {
+    const path = routeOf({ from: 'client', to: leader, client, side: 0, isShared: false }, ground);
+    const [start = { x: 0, y: 0 }] = path;
+    return {
+      key: client,
+      from: 'client',
+      to: leader,
+      state: 'open',
+      oneWay: false,
+      arrow: arrowOf(path),
+      sign: { x: start.x + 12, y: start.y },
+      end: path.at(-1) ?? start,
+      receded: true,
+      description: capitalized(t().link(nodeNamed('client'), nodeNamed(leader), t().connected)),
+    };
+  });
 }

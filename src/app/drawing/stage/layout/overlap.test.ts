@@ -1,106 +1,117 @@
-import { describe, expect, test } from 'vitest';
-import { INTERNALS, type Internal } from '../../../../core/internals';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { scenarios } from '../../../../content/catalogue';
+import { INTERNALS, type Internal } from '../../../../core/internals';
+import { defined } from '../../../../core/testing/defined';
+import { loadLanguage } from '../../../../i18n/load';
+import { choose, ENGLISH } from '../../../../i18n/messages';
 import { roundRobinPlacement } from '../../../../models/kafka/zones/placement';
 import type { FrameData } from '../../../../worker/protocol';
-import { grow, type Box } from '../../../ui/layout/geometry';
-import { overlapArea, SMALLEST_TYPE, textBox, type Label, type Text } from './labels';
+import { slideLayout } from '../../../features/compare/layout/slide';
+import { SLIDE_STAGE } from '../../../features/pictures/slide-moments';
+import { presentationScale, PROJECTOR_STAGE } from '../../../features/present/layout/audience-view';
+import { SMALLEST_TYPE } from './labels';
 import { phoneStageHeight, stageLayout } from './layout';
-import { DESKTOP, framesOf, pictureOf, type Picture, type Size } from './testing/pictures';
+import {
+  DESKTOP,
+  framesOf,
+  momentAt,
+  pictureOf,
+  type Picture,
+  type Size,
+} from './testing/pictures';
+import { problemsOf, wordsOn } from './testing/problems';
 
 const SIX_BROKERS = [1, 2, 3, 40, 500, 999];
-const PRESENTATION = { width: 1280, height: 520, scale: 1.6 };
+const PRESENTATION = { ...PROJECTOR_STAGE, scale: presentationScale(PROJECTOR_STAGE) };
+const WORDS_MAX = 60;
+const course = scenarios.filter(({ chapter }) => chapter === 'The course');
 
-function sizesFor(
-  brokers: number,
-  own: readonly Internal[] = [],
-): readonly (readonly [string, Size])[] {
-  return [own, INTERNALS].flatMap((internals) => {
-    const level = internals === own ? 'Basic' : 'Internals';
-    const phone = { width: 390, height: phoneStageHeight(brokers, internals), phone: true };
-    return Object.entries({
-      desktop: DESKTOP,
-      inspector: { width: 1000, height: internals === own ? 444 : 380 },
-      presentation: PRESENTATION,
-      phone,
-    }).map(([name, size]) => [`${name}, ${level}`, { ...size, internals }] as const);
-  });
+function phoneFor(brokers: number, internals: readonly Internal[]): Size {
+  return { width: 390, height: phoneStageHeight(brokers, internals), phone: true };
 }
 
-interface Part {
-  readonly name: string;
-  readonly box: Box;
-  /** The box that it must stay in, if that is not just the stage. */
-  readonly inside?: Box;
-}
-
-function textParts(texts: readonly Text[], inside?: Box): readonly Part[] {
-  return texts.map((text) => ({ name: text.text, box: textBox(text), ...(inside && { inside }) }));
-}
-
-function labelPart({ lines, box }: Label): Part {
-  return { name: lines[0]?.text ?? '', box };
-}
-
-/** Everything that stands still. */
-function restingParts(picture: Picture): readonly Part[] {
+/** The places where a stage is drawn. `own`: the internals that the scenario shows at the Basic level. */
+function sizesFor(brokers: number, own: readonly Internal[] = []): (readonly [string, Size])[] {
+  const basic = {
+    desktop: DESKTOP,
+    presentation: PRESENTATION,
+    phone: phoneFor(brokers, own),
+    'half of a comparison': { width: 659, height: 495, scale: 1 },
+    'half of a projected comparison': slideLayout({ width: 1280, height: 720 }).stage,
+  };
+  const complete = {
+    'inspector, Internals': { width: 1000, height: 380 },
+    'phone, Internals': phoneFor(brokers, INTERNALS),
+  };
   return [
-    ...textParts(picture.ruler),
-    ...picture.cards.flatMap(({ heading, rows, box }) =>
-      textParts([...heading, ...rows.flatMap(({ texts }) => texts)], box),
+    ...Object.entries(basic).map(([name, size]) => [name, { ...size, internals: own }] as const),
+    ...Object.entries(complete).map(
+      ([name, size]) => [name, { ...size, internals: INTERNALS }] as const,
     ),
-    ...picture.lanes.flatMap(({ head, details, cells, slot, box: inside }) => [
-      ...textParts([...head, ...details], inside),
-      ...cells.map(({ text, box }) => ({ name: `cell ${text}`, box, inside })),
-      ...(slot === null ? [] : [{ name: 'slot', box: slot, inside }]),
-    ]),
-    ...picture.pins.map(({ follower, box }) => ({ name: `pin ${follower}`, box })),
-    ...picture.watermarks.flatMap(({ flag }) => (flag === null ? [] : labelPart(flag))),
-    ...picture.labels.map(labelPart),
   ];
 }
 
-function isInside(box: Box, outer: Box): boolean {
-  return overlapArea(box, grow(outer, 1)) >= box.width * box.height - 0.01;
+type Judge = (picture: Picture, name: string) => readonly string[];
+
+const overlaps: Judge = (picture, name) =>
+  problemsOf(picture, name.endsWith('Internals') ? Infinity : 1);
+
+/** What `judge` finds in the stills of some frames, at every size. */
+function findings(
+  frames: readonly FrameData[],
+  stills: readonly FrameData[],
+  own: readonly Internal[] | undefined,
+  judge = overlaps,
+): readonly string[] {
+  return stills.flatMap((frame) =>
+    sizesFor(frame.view.brokers.length, own).flatMap(([name, size]) =>
+      judge(
+        pictureOf({ before: frames[frame.index - 1] ?? null, frame, progress: 1 }, size),
+        name,
+      ).map((problem) => `frame ${frame.index} (${name}): ${problem}`),
+    ),
+  );
 }
 
-function problemsOf(picture: Picture): readonly string[] {
-  const stage = { x: 0, y: 0, width: picture.layout.width, height: picture.layout.height };
-  const resting = restingParts(picture);
-  const rejections = picture.rejections.flatMap(({ labels }) => labels.map(labelPart));
-  const flying = picture.flights.flatMap(({ label }) => (label === null ? [] : labelPart(label)));
-  const overlaps = (parts: readonly Part[]): string[] =>
-    parts.flatMap((one, index) => {
-      const inner = grow(one.box, -1);
-      return parts
-        .filter((other, at) => at > index && overlapArea(inner, other.box) > 0)
-        .map((other) => `${one.name} overlaps ${other.name}`);
-    });
-  return [
-    ...[...resting, ...rejections, ...flying]
-      .filter(({ box, inside = stage }) => !isInside(box, inside) || !isInside(box, stage))
-      .map(({ name }) => `${name} is clipped`),
-    ...overlaps(resting),
-    ...overlaps(rejections),
-  ];
-}
-
-/** The problems at the end of each step. */
+/** The problems at the end of each command. */
 function problemsIn(frames: readonly FrameData[], own?: readonly Internal[]): readonly string[] {
-  return frames
-    .filter(({ index, step }) => frames[index + 1]?.step !== step)
-    .flatMap((frame) =>
-      sizesFor(frame.view.brokers.length, own).flatMap(([name, size]) =>
-        problemsOf(
-          pictureOf({ before: frames[frame.index - 1] ?? null, frame, progress: 1 }, size),
-        ).map((problem) => `frame ${frame.index} (${name}): ${problem}`),
-      ),
-    );
+  return findings(
+    frames,
+    frames.filter(({ index, step }) => frames[index + 1]?.step !== step),
+    own,
+  );
 }
 
-describe('nothing overlaps or is clipped', { timeout: 30_000 }, () => {
+/** What `judge` finds at the steps of a lesson. */
+async function findingsAtSteps({ id, steps, internals }: (typeof course)[number], judge: Judge) {
+  const frames = await framesOf(id);
+  const stills = frames.filter(
+    ({ index, step }) =>
+      frames[index + 1]?.step !== step && (step === 0 || steps[step - 1]?.beat !== undefined),
+  );
+  return findings(frames, stills, internals, judge);
+}
+
+describe('in a still, nothing covers or crosses text', () => {
   test.each(scenarios)('at any step of $id', async ({ id, internals }) => {
     expect(problemsIn(await framesOf(id), internals)).toEqual([]);
+  });
+
+  test('in an exported picture, which has the stage of a presentation', () => {
+    expect(SLIDE_STAGE).toEqual(PRESENTATION);
+  });
+
+  test('at any frame of a run that the user acts on, with pinned metrics', async () => {
+    const { steps } = defined(scenarios.find(({ id }) => id === 'deposed-leader-is-fenced'));
+    const frames = await framesOf('slow-follower', {
+      commands: steps.map(({ command }) => command),
+      pinnedMetrics: [
+        'UnderMinIsrPartitionCount',
+        'ElectionFromEligibleLeaderReplicasPerSec',
+        'MaxLag',
+      ],
+    });
+    expect(findings(frames, frames, [])).toEqual([]);
   });
 
   test.each(['slow-follower', 'leader-crash', 'cut-off-leader'])(
@@ -136,28 +147,60 @@ describe('nothing overlaps or is clipped', { timeout: 30_000 }, () => {
     },
   );
 
+  describe('in Chinese', () => {
+    beforeAll(async () => {
+      choose(await loadLanguage('zh'));
+    });
+    afterAll(() => {
+      choose(ENGLISH);
+    });
+    test.each(course)('at the steps of $id', async (lesson) => {
+      const judge: Judge = (picture, name) => [
+        ...overlaps(picture, name),
+        ...(wordsOn(picture).includes('Producer') ? ['not translated'] : []),
+      ];
+      expect(await findingsAtSteps(lesson, judge)).toEqual([]);
+    });
+  });
+
   test('and the check notices when something does', async () => {
-    const [frame] = await framesOf('slow-follower');
-    if (frame === undefined) throw new Error('The scenario has no frames.');
-    const picture = pictureOf({ before: null, frame, progress: 1 });
-    const labels = picture.labels.map((label) => ({
-      ...label,
-      box: { ...label.box, x: -5, y: 0 },
-    }));
-    expect(problemsOf({ ...picture, labels })).toEqual(
-      expect.arrayContaining([
-        expect.stringContaining('clipped'),
-        expect.stringContaining('overlaps'),
-      ]),
-    );
+    const frames = await framesOf('slow-follower');
+    const picture = pictureOf(momentAt(frames, ({ event }) => event.type === 'IsrChangeProposed'));
+    const note = defined(picture.labels.at(-1));
+    const problemsAt = (place: { x: number; y: number }) =>
+      problemsOf({ ...picture, labels: [{ ...note, box: { ...note.box, ...place } }] }).join();
+    const { tip, label } = defined(picture.flights[0]);
+    expect(problemsAt({ x: -5, y: 0 })).toContain('clipped');
+    expect(problemsAt(defined(label).box)).toContain('overlaps');
+    expect(problemsAt({ x: tip.x - 20, y: tip.y - 10 })).toContain('crosses');
   });
 });
 
+test.each(course)(
+  'every step of $id has few words, and room for its message and its log',
+  async (lesson) => {
+    const judge: Judge = (picture, name) => {
+      if (name.endsWith('Internals')) return [];
+      const { length } = wordsOn(picture);
+      return [
+        ...(length > WORDS_MAX ? [`${length} words`] : []),
+        ...picture.unplaced.map((words) => `no room for “${words}”`),
+        ...(picture.miniMap === null ? [] : ['the log scrolls']),
+      ];
+    };
+    expect(await findingsAtSteps(lesson, judge)).toEqual([]);
+  },
+);
+
 test.each([1, 2, 3, 4, 5, 6])('type is large enough with %i brokers', (count) => {
   const brokers = SIX_BROKERS.slice(0, count);
-  for (const [name, size] of sizesFor(count)) {
+  const sizes = sizesFor(count).filter(([name]) => !name.includes('comparison'));
+  for (const [name, size] of [
+    ...sizes,
+    ['presentation', { ...PRESENTATION, internals: INTERNALS }] as const,
+  ]) {
     const pixels = stageLayout({ ...size, brokers }).scale * SMALLEST_TYPE;
-    expect(pixels, name).toBeGreaterThanOrEqual(name.startsWith('presentation') ? 20 : 13);
+    expect(pixels, name).toBeGreaterThanOrEqual(name === 'presentation' ? 20 : 13);
   }
 });
 

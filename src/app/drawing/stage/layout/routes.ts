@@ -1,170 +1,193 @@
-/** The paths along which messages travel. */
-import { pathRound } from 'd3';
-import type { EndPoint, Offset } from '../../../../core/ids';
-import {
-  bottomOf,
-  clamp,
-  middleOf,
-  rightOf,
-  type Box,
-  type Point,
-} from '../../../ui/layout/geometry';
-import { boundaryX, cellBox, type Columns } from './columns';
-import { centerOf } from './labels';
+/**
+ * The paths along which messages travel. Each kind of traffic has a margin that never holds text, and a path that
+ * enters the rows is taken only if it is free.
+ *
+ *   [Producer] ──▶ [ Broker 1  a b _ ◀──╮       ] ◀──┬── [Controller]
+ *                  [ Broker 2  a _      │       ] ◀──┤
+ *                  [ Broker 3  a _ ─────╯  note ] ◀──╯
+ *       client gutter                 trunk        controller's lane
+ */
+import type { EndPoint } from '../../../../core/ids';
+import { bottomOf, clamp, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
+import { intersects } from './labels';
 import { laneOf, type Lane, type StageLayout } from './layout';
-import { polygonPath } from './paths';
-
-/** A cubic Bézier curve. */
-export type Curve = readonly [Point, Point, Point, Point];
-
-/** A curve as SVG paths: the line, and the arrowhead at its end. */
-export interface Arrow {
-  readonly line: string;
-  readonly head: string;
-}
-
-export function pointOn([a, b, c, d]: Curve, t: number): Point {
-  const s = 1 - t;
-  const at = (axis: 'x' | 'y'): number =>
-    s ** 3 * a[axis] + 3 * s * s * t * b[axis] + 3 * s * t * t * c[axis] + t ** 3 * d[axis];
-  return { x: at('x'), y: at('y') };
-}
-
-export function reversed([a, b, c, d]: Curve): Curve {
-  return [d, c, b, a];
-}
-
-export function arrowOf(curve: Curve): Arrow {
-  const [start, first, second, tip] = curve;
-  const line = pathRound(1);
-  line.moveTo(start.x, start.y);
-  line.bezierCurveTo(first.x, first.y, second.x, second.y, tip.x, tip.y);
-  const behind = pointOn(curve, 0.92);
-  const angle = Math.atan2(behind.y - tip.y, behind.x - tip.x);
-  const barbs = [angle - 0.45, angle + 0.45].map((each) => ({
-    x: tip.x + 13 * Math.cos(each),
-    y: tip.y + 13 * Math.sin(each),
-  }));
-  return { line: line.toString(), head: polygonPath([tip, ...barbs]) };
-}
-
-/** An S-shaped curve that leaves and arrives along one axis. */
-export function sCurve(from: Point, to: Point, axis: 'x' | 'y'): Curve {
-  const third = (to[axis] - from[axis]) / 3;
-  return [from, { ...from, [axis]: from[axis] + third }, { ...to, [axis]: to[axis] - third }, to];
-}
+import { corridorOf, pathOf, type Path } from './paths';
 
 export interface Trip {
   readonly from: EndPoint;
   readonly to: EndPoint;
-  /** The offset that the message is about. */
-  readonly offset: Offset;
   /** The card at the client's end. */
   readonly client: 'producer' | 'consumer';
-  /** A fetch response starts at the follower's pin. */
-  readonly fromPin?: boolean;
+  /** 0 for a path of its own. Where a request and its response are both drawn, one is 1 and the other -1. */
+  readonly side: -1 | 0 | 1;
+  /** One of several with the same content, which share their path as far as they can. */
+  readonly isShared: boolean;
 }
 
-export function routeOf(trip: Trip, layout: StageLayout, columns: Columns): Curve {
-  const from = laneOf(layout, trip.from);
-  const to = laneOf(layout, trip.to);
-  if (from !== undefined && to !== undefined)
-    return betweenLogs({ from, to, trip, layout, columns });
+/** What a path has to find its way through. */
+export interface Ground {
+  readonly layout: StageLayout;
+  /** Where each lane's log ends, by the lane's index. */
+  readonly logEnds: readonly number[];
+  readonly cards: Readonly<Record<'producer' | 'consumer' | 'controller', Box>>;
+  /** Everything that holds text. */
+  readonly obstacles: readonly Box[];
+}
+
+/** The room between a path and any text. */
+export const CLEARANCE = 4;
+/** The distances of a trunk from the longest log, the best first. The first leaves room for a record on it. */
+const TRUNK_DISTANCES = [76, 104, 52, 30, 16];
+/** A path this long has room for its label. */
+const LABELLED_LENGTH = 230;
+
+/** The first free path of a trip. It avoids the trunks of `others` if it can. */
+export function routeOf(trip: Trip, ground: Ground, others: readonly Path[] = []): Path {
+  const all = candidatesOf(trip, ground);
+  const free = all.filter((path) =>
+    corridorOf(path, CLEARANCE - 1).every(
+      (box) => !ground.obstacles.some((obstacle) => intersects(box, obstacle)),
+    ),
+  );
+  const trunks = others.flatMap(trunksOf);
+  const isApart = (path: Path): boolean =>
+    trunksOf(path).every((one) => !trunks.some((other) => intersects(one, other)));
+  return free.find(isApart) ?? free[0] ?? all.at(-1) ?? [];
+}
+
+function trunksOf(path: Path): readonly Box[] {
+  return corridorOf(path, CLEARANCE).filter(({ width, height }) => height > width);
+}
+
+/** The possible paths, the best first. The last stays in the margins. */
+function candidatesOf(trip: Trip, ground: Ground): readonly Path[] {
+  const { layout } = ground;
+  const [from, to] = [laneOf(layout, trip.from), laneOf(layout, trip.to)];
   const lane = from ?? to;
-  if (lane === undefined) {
-    const curve = toControllerCard(layout);
-    return trip.from === 'client' ? curve : reversed(curve);
-  }
-  const curve =
-    trip.from === 'client' || trip.to === 'client'
-      ? toClient(cellBox(columns, lane, trip.offset), trip, layout)
-      : toController(lane, layout);
-  return from === undefined ? reversed(curve) : curve;
+  const paths =
+    from !== undefined && to !== undefined
+      ? betweenLogs([from, to], trip, ground)
+      : lane === undefined
+        ? fromOperator(ground)
+        : trip.from === 'client' || trip.to === 'client'
+          ? toClient(lane, trip, ground)
+          : toController(lane, trip, ground);
+  const isReversed = lane === undefined ? trip.from === 'controller' : from === undefined;
+  return isReversed ? paths.map((path) => path.toReversed()) : paths;
 }
 
-/** Straight down the column between neighbours that are far enough apart, otherwise in a bow. */
-function betweenLogs(given: {
-  from: Lane;
-  to: Lane;
-  trip: Trip;
-  layout: StageLayout;
-  columns: Columns;
-}): Curve {
-  const { from, to, trip, layout, columns } = given;
-  const source = cellBox(columns, from, trip.offset);
-  const target = cellBox(columns, to, trip.offset);
-  const isDownwards = to.index > from.index;
-  const distance = Math.abs(to.index - from.index);
-  const pin =
-    trip.fromPin === true
-      ? { x: boundaryX(columns, trip.offset), y: bottomOf(source) + 2.6 * layout.pinRadius }
-      : null;
-  const space = Math.abs(target.y - source.y) - source.height;
-  if (distance === 1 && (pin === null ? space >= 84 : isDownwards && space >= 106)) {
-    const { x } = centerOf(source);
-    return sCurve(
-      pin ?? { x, y: isDownwards ? bottomOf(source) : source.y },
-      { x, y: isDownwards ? target.y - 3 : bottomOf(target) + 5 },
-      'y',
-    );
-  }
-  // Bows to farther lanes are wider, so that messages which travel together stay apart.
-  const wanted = distance === 1 ? 84 : 120 + 45 * distance;
-  const roomRight = (layout.width - 30 - rightOf(source)) / 0.75;
-  const side = roomRight >= 110 ? 1 : -1;
-  const bulge = side * Math.min(wanted, side > 0 ? roomRight : source.x);
-  const edge = (box: Box): Point => ({
-    x: side > 0 ? rightOf(box) + 4 : box.x - 4,
-    y: middleOf(box),
-  });
-  const start = pin ?? edge(source);
-  const end = edge(target);
-  const lead = (end.y - start.y) * 0.15;
+/** The height at which paths enter and leave a lane. */
+function portOf({ cellY }: Lane, { cellSize }: StageLayout, side: number): number {
+  return cellY + cellSize / 2 + side * Math.min(13, cellSize / 4);
+}
+
+/** The height on a card's edge that is nearest to `y`. A path does not bend for a small difference. */
+function portOn(card: Box, y: number): number {
+  const inset = Math.min(24, card.height / 2);
+  const nearest = clamp(y, { min: card.y + inset, max: bottomOf(card) - inset });
+  return Math.abs(nearest - y) < 10 ? y : nearest;
+}
+
+/** The x of the line that runs along the right edge of the lanes. */
+export function marginX({ cluster, stacked }: StageLayout): number {
+  return rightOf(cluster) + (stacked ? 14 : 22);
+}
+
+/** A path that goes right, then up or down, and then left or right again. */
+export function bracket(from: Point, x: number, to: Point): Path {
+  return from.y === to.y ? pathOf(from, to) : pathOf(from, { x, y: from.y }, { x, y: to.y }, to);
+}
+
+/** Where a trunk may run past some lanes, inside them first. */
+function trunksPast(lanes: readonly Lane[], side: number, ground: Ground): readonly number[] {
+  const { layout, logEnds } = ground;
+  const start = Math.max(...lanes.map(({ index }) => logEnds[index] ?? 0));
+  const spread = side === 0 ? 0 : 14 * side;
   return [
-    start,
-    { x: end.x + bulge, y: start.y + lead },
-    { x: end.x + bulge, y: end.y - lead },
-    end,
+    ...TRUNK_DISTANCES.filter((by) => by - Math.abs(spread) >= 16)
+      .map((by) => start + by)
+      .filter((x) => x + Math.abs(spread) < rightOf(layout.cluster) - 8)
+      .map((x) => x + spread),
+    marginX(layout) + 5 * side,
   ];
 }
 
-/** From a cell to a client's card: a produce request passes over the log, and everything else under it. */
-function toClient(cell: Box, { client, from }: Trip, layout: StageLayout): Curve {
-  const card = layout[client];
-  const { x } = centerOf(cell);
-  if (layout.stacked)
-    return sCurve({ x, y: cell.y - 3 }, { x: centerOf(card).x, y: bottomOf(card) + 2 }, 'y');
-  const isAbove = client === 'producer' && from === 'client';
-  const start = { x, y: isAbove ? cell.y - 3 : bottomOf(cell) + 3 };
-  const y = isAbove ? Math.max(6, start.y - 70) : Math.min(layout.height + 10, start.y + 80);
-  const end = edgeOf(card, y + (isAbove ? 40 : -40));
-  return [start, { x: x - 30, y }, { x: end.x + 50, y }, end];
+function betweenLogs(ends: readonly [Lane, Lane], trip: Trip, ground: Ground): readonly Path[] {
+  const { layout, logEnds } = ground;
+  const [from, to] = ends;
+  const [upper, lower] = from.index < to.index ? [from, to] : [to, from];
+  // The outer path of two leaves the upper lane higher, and the lower lane lower, so that they do not cross.
+  const at = (lane: Lane, x = (logEnds[lane.index] ?? 0) + 6): Point => ({
+    x,
+    y: portOf(lane, layout, lane === upper ? -trip.side : trip.side),
+  });
+  const passed = trip.isShared ? layout.lanes : layout.lanes.slice(upper.index, lower.index + 1);
+  const edge = rightOf(layout.cluster) + 1;
+  return [
+    ...trunksPast(passed, trip.side, ground).map((x) => bracket(at(from), x, at(to))),
+    bracket(at(from, edge), marginX(layout) + 5 * trip.side, at(to, edge)),
+  ];
 }
 
-/** The point on a card's right edge that is nearest to a height. */
-export function edgeOf(card: Box, y: number): Point {
-  return { x: rightOf(card) + 3, y: clamp(y, { min: card.y + 24, max: bottomOf(card) - 24 }) };
-}
-
-function toController({ box }: Lane, { controller, stacked, width }: StageLayout): Curve {
-  const card = controller ?? { x: width, y: box.y, width: 0, height: 0 };
-  if (stacked) {
-    const x = rightOf(box) - 60;
-    return sCurve({ x, y: middleOf(box) }, { x, y: card.y - 3 }, 'y');
+function toClient(lane: Lane, { client, side }: Trip, ground: Ground): readonly Path[] {
+  const { layout, logEnds } = ground;
+  const card = ground.cards[client];
+  if (!layout.stacked) {
+    const y = portOf(lane, layout, -side);
+    const middle = portOf(lane, layout, 0);
+    const cardY = portOn(card, middle) + y - middle;
+    const trunk = (rightOf(card) + lane.box.x - 11) / 2 + (y > cardY ? 6 : -6) * side;
+    return [bracket({ x: lane.box.x - 2, y }, trunk, { x: rightOf(card) + 4, y: cardY })];
   }
-  // Along the top of the lane, a message covers neither records nor notes.
-  const start = { x: card.x - 280, y: box.y + 8 };
-  return sCurve(
-    start,
-    { x: card.x - 3, y: clamp(start.y, { min: card.y + 20, max: card.y + 110 }) },
-    'x',
-  );
+  // The cards are above the lanes, so a path comes down at the right of the logs.
+  const y = portOf(lane, layout, side);
+  const top = bottomOf(card) + 4;
+  const up = (start: number, x: number): Path => {
+    const cardX = clamp(x, { min: card.x + 24 + 8 * side, max: rightOf(card) - 24 + 8 * side });
+    const run = top + 9 - 3 * side;
+    const last =
+      cardX === x
+        ? []
+        : [
+            { x, y: run },
+            { x: cardX, y: run },
+          ];
+    return pathOf({ x: start, y }, { x, y }, ...last, { x: cardX, y: top });
+  };
+  return [
+    ...trunksPast(layout.lanes.slice(0, lane.index + 1), side, ground).map((x) =>
+      up((logEnds[lane.index] ?? 0) + 6, x),
+    ),
+    up(rightOf(lane.box) + 1, marginX(layout) + 5 * side),
+  ];
 }
 
-/** An operator has no card, so its requests come in from the side. */
-function toControllerCard({ controller, stacked, width }: StageLayout): Curve {
-  const { x, y } = controller ?? { x: width, y: 0 };
-  return stacked
-    ? sCurve({ x: x + 20, y: y - 70 }, { x: x + 150, y: y - 3 }, 'y')
-    : sCurve({ x: x - 260, y: y + 10 }, { x: x - 3, y: y + 22 }, 'x');
+function toController(lane: Lane, { side, isShared }: Trip, ground: Ground): readonly Path[] {
+  const { layout, logEnds, cards } = ground;
+  const card = cards.controller;
+  const edge = rightOf(lane.box) + 1;
+  const y = portOf(lane, layout, -side);
+  const first = portOf(layout.lanes[0] ?? lane, layout, 0);
+  const cardY = portOn(card, first) + y - portOf(lane, layout, 0);
+  const from = (x: number): Path => {
+    if (!layout.stacked)
+      return bracket({ x, y }, (edge + card.x) / 2 + 4 - 7 * side, { x: card.x - 4, y: cardY });
+    const trunk = marginX(layout) + 5 * side;
+    return pathOf({ x, y }, { x: trunk, y }, { x: trunk, y: card.y - 4 });
+  };
+  const wanted = (layout.stacked ? layout.width : card.x) - LABELLED_LENGTH;
+  const inside = Math.max(wanted, (logEnds[lane.index] ?? 0) + 30);
+  return isShared || inside > edge ? [from(edge)] : [from(inside), from(edge)];
+}
+
+/** An operator has no card, so its requests come out of the free room next to the controller. */
+function fromOperator({ layout, cards: { controller: card } }: Ground): readonly Path[] {
+  const x = layout.stacked ? marginX(layout) : card.x + card.width / 2;
+  if (layout.stacked) return [pathOf({ x, y: card.y - 70 }, { x, y: card.y - 4 })];
+  const below = Math.min(layout.height - 4, bottomOf(card) + 110);
+  const y = card.y + 14;
+  return [
+    ...(below > bottomOf(card) + 50 ? [pathOf({ x, y: below }, { x, y: bottomOf(card) + 4 })] : []),
+    pathOf({ x: rightOf(layout.cluster) + 16, y }, { x: card.x - 4, y }),
+  ];
 }

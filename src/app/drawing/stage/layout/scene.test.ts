@@ -8,7 +8,8 @@ import { centerOf, type Label } from './labels';
 import { firstAfterKey, firstAround } from './mini-map';
 import { DESKTOP, framesOf, momentAt, pictureOf, type Picture } from './testing/pictures';
 
-const slowFollower = await framesOf('slow-follower');
+/** As if a user had played it, so that no step names its subject. */
+const slowFollower = await framesOf('slow-follower', { isFreePlay: true });
 
 function is(type: EventType): (frame: FrameData) => boolean {
   return ({ event }) => event.type === type;
@@ -24,6 +25,10 @@ function wordsOf(labels: readonly (Label | null)[]): readonly string[] {
 
 function notesOf({ labels }: Picture, testId: string): readonly string[] {
   return wordsOf(labels.filter((label) => label.testId === testId));
+}
+
+function messageWords({ flights }: Picture): readonly string[] {
+  return wordsOf(flights.map(({ label }) => label));
 }
 
 function cardText({ cards }: Picture, name: string): string {
@@ -52,7 +57,9 @@ describe('pins', () => {
     const picture = pictureOf(momentAt(slowFollower, is('IsrChangeProposed')));
     expect(pinsOf(picture)).toEqual({ 2: 'in-sync at 3', 3: 'slowest at 1' });
     expect(picture.pins[0]?.tip.x).toBe(picture.watermarks[0]?.x);
-    expect(notesOf(picture, 'held-back')).toEqual(['Broker 3 holds the high watermark back']);
+    const waiting = slowFollower.findLast(is('ProduceWaiting'));
+    const { labels } = pictureOf(momentAt(slowFollower, (frame) => frame === waiting));
+    expect(labels.at(-1)?.key).toBe('held-back 3');
   });
 
   test('turn grey once the leader stops waiting for the follower', () => {
@@ -67,7 +74,7 @@ describe('a still says what has changed', () => {
   test('when an ISR change is pending', () => {
     const picture = pictureOf(momentAt(slowFollower, is('IsrChangeProposed')));
     expect(notesOf(picture, 'isr-pending')).toEqual([
-      'Removing broker 3',
+      'Leaving the ISR',
       'waiting for the controller',
     ]);
     expect(picture.pending).toEqual([picture.lanes[2]?.box]);
@@ -79,15 +86,15 @@ describe('a still says what has changed', () => {
       .map((frame) => pictureOf(momentAt(slowFollower, (each) => each === frame)))
       .map((picture) => [...notesOf(picture, 'isr-label'), ...notesOf(picture, 'isr-change')]);
     expect(changes).toEqual([
-      ['In-sync replicas (ISR): 1, 2', 'Broker 3 removed from the ISR'],
-      ['In-sync replicas (ISR): 1, 2, 3', 'Broker 3 added to the ISR'],
+      ['In-sync replicas (ISR): 1, 2', 'Removed from the ISR'],
+      ['In-sync replicas (ISR): 1, 2, 3', 'Added to the ISR'],
     ]);
   });
 
   test('when the high watermark advances, which it does gradually', () => {
     const at = (progress: number) =>
       pictureOf(momentAt(slowFollower, is('HighWatermarkAdvanced'), progress));
-    expect(notesOf(at(1), 'watermark-change')).toEqual(['High watermark advanced from 0 to 1']);
+    expect(notesOf(at(1), 'watermark-change')).toEqual(['High watermark advanced', 'from 0 to 1']);
     expect([0, 0.5, 1].map((progress) => at(progress).watermarks[0]?.offset)).toEqual([0, 0.5, 1]);
   });
 
@@ -95,7 +102,7 @@ describe('a still says what has changed', () => {
     const picture = pictureOf(momentAt(await framesOf('cut-off-leader'), is('LogTruncated')));
     const cells = picture.lanes[0]?.cells ?? [];
     expect(cells.filter(({ truncated }) => truncated).map(({ text }) => text)).toEqual(['b', 'c']);
-    expect(notesOf(picture, 'truncation')).toEqual(['Truncated to offset 1']);
+    expect(notesOf(picture, 'truncation')).toEqual(['Truncated to offset 1', 'deleted “b”, “c”']);
     expect(cardText(picture, 'producer')).toContain('b ✗ acked, then lost');
   });
 });
@@ -108,7 +115,7 @@ describe('messages', () => {
     expect(cargo?.box.y).toBeGreaterThan(
       bottomOf(lanes[0]?.cells[0]?.box ?? { x: 0, y: NaN, width: 0, height: 0 }),
     );
-    expect(cargo?.box.y).toBeLessThan(lanes[1]?.box.y ?? NaN);
+    expect(cargo?.box.x).toBeGreaterThan(rightOf(defined(lanes[1]?.slot)));
   });
 
   test('a record lands in the slot that it will occupy', () => {
@@ -123,14 +130,14 @@ describe('messages', () => {
     expect(wordsOf(flights.map(({ label }) => label))).toContain('Fetch offset 1');
   });
 
-  test('metadata is drawn only with its internal', () => {
-    const moment = momentAt(slowFollower, ({ view }) =>
-      view.messages.some(({ kind }) => kind === 'Metadata'),
-    );
+  test('metadata that is not the subject is drawn in full only at Internals', () => {
+    const moment = momentAt(slowFollower, is('IsrCommitted'));
     const count = (picture: Picture) =>
-      picture.flights.filter(({ description }) => description.startsWith('Metadata')).length;
+      picture.flights.filter(
+        ({ description, isFaint }) => description.startsWith('Metadata') && !isFaint,
+      ).length;
     expect(count(pictureOf(moment))).toBe(0);
-    expect(count(pictureOf(moment, { ...DESKTOP, internals: ['metadataLog'] }))).toBeGreaterThan(0);
+    expect(count(pictureOf(moment, { ...DESKTOP, internals: INTERNALS }))).toBeGreaterThan(0);
   });
 });
 
@@ -141,10 +148,8 @@ describe('a rejection names the error, the request and both epochs', () => {
     ['planned-move', 'Fetch offset 1'],
     ['shrink-recover-fence', 'Produce “stale”'],
   ])('in %s', async (id, request) => {
-    const { rejections } = pictureOf(momentAt(await framesOf(id), fails('FENCED_LEADER_EPOCH')));
-    expect(rejections.map(({ labels }) => wordsOf(labels))).toEqual([
-      [...FENCED, request, 'leader epoch 0'],
-    ]);
+    const picture = pictureOf(momentAt(await framesOf(id), fails('FENCED_LEADER_EPOCH')));
+    expect(messageWords(picture)).toEqual([...FENCED, request, 'leader epoch 0']);
   });
 
   test('when the controller fences a deposed leader', async () => {
@@ -170,23 +175,22 @@ describe('a rejection names the error, the request and both epochs', () => {
       'Thinks it leads',
     ]);
 
-    const { rejections, flights, layout } = pictureOf(
-      momentAt(frames, fails('FENCED_LEADER_EPOCH')),
-    );
-    expect(rejections.map(({ labels }) => wordsOf(labels))).toEqual([
-      [...FENCED, 'AlterPartition: ISR 1', 'leader epoch 0'],
+    const picture = pictureOf(momentAt(frames, fails('FENCED_LEADER_EPOCH')));
+    expect(messageWords(picture)).toEqual([
+      ...FENCED,
+      'AlterPartition',
+      'proposes ISR 1',
+      'leader epoch 0',
     ]);
-    expect(rejections.map(({ bar }) => rightOf(bar) + 3)).toEqual([layout.controller?.x]);
-    expect(flights.filter(({ description }) => description.startsWith('AlterPartition'))).toEqual(
-      [],
-    );
+    const bars = picture.flights.flatMap(({ bar }) => (bar === null ? [] : rightOf(bar) + 1));
+    expect(bars).toEqual([picture.layout.controller?.x]);
   });
 
   test('but a timeout after the append is an ordinary response', async () => {
     const picture = pictureOf(
       momentAt(await framesOf('timed-out-and-read'), fails('REQUEST_TIMED_OUT')),
     );
-    expect(picture.rejections).toEqual([]);
+    expect(picture.flights.map(({ bar }) => bar)).toEqual([null]);
     expect(cardText(picture, 'producer')).toContain('unknown');
   });
 });
@@ -245,7 +249,7 @@ test('Internals adds what Basic leaves out', () => {
   const basic = textOf(pictureOf(moment));
   const internals = textOf(pictureOf(moment, { ...DESKTOP, internals: INTERNALS }));
   for (const words of [
-    'Metadata log',
+    'broker 1 registered',
     'Metadata applied: 4 of 5',
     'Partition epoch',
     'Eligible leader replicas (ELR)',
@@ -275,7 +279,10 @@ test('only a model with a controller has its card', async () => {
   const names = (frames: readonly FrameData[]) =>
     pictureOf(momentAt(frames, () => true)).cards.map(({ name }) => name);
   expect(names(slowFollower)).toEqual(['producer', 'consumer', 'controller']);
-  expect(names(await framesOf('shrink-recover-fence'))).toEqual(['producer', 'consumer']);
+  expect(names(await framesOf('shrink-recover-fence', { isFreePlay: true }))).toEqual([
+    'producer',
+    'consumer',
+  ]);
 });
 
 test('a long log shows its end, tells similar values apart, and has a mini-map', async () => {
@@ -290,7 +297,7 @@ test('a long log shows its end, tells similar values apart, and has a mini-map',
   const texts = lanes[0]?.cells.map(({ text }) => text) ?? [];
   expect(texts.at(-1)).toMatch(/39$/);
   expect(new Set(texts).size).toBe(texts.length);
-  expect(lanes[1]?.elsewhere?.text).toBe('← ends at 0');
+  expect(lanes[1]?.elsewhere?.text).toBe('← log ends at 0');
   if (miniMap === null) throw new Error('There is no mini-map.');
   expect(['Home', 'ArrowLeft', 'End', 'x'].map((key) => firstAfterKey(miniMap, key))).toEqual([
     0,
@@ -313,7 +320,7 @@ test('a step that truncates ends with the removed records in view', async () => 
   expect([last.index, last.index + 1].map(showsRemoved)).toEqual([true, false]);
 });
 
-test('a link’s label is not in the lane of a broker that it only passes', async () => {
+test('a fault is named in the row of the broker that it cuts off', async () => {
   const frames = await framesOf('follower-leaves-the-isr');
   const picture = pictureOf(momentAt(frames, ({ view }) => view.links.length > 0));
   const label = defined(picture.labels.find(({ testId }) => testId === 'link-label'));
@@ -327,7 +334,11 @@ test('records below the log start are deleted, and a reassignment marks its repl
     brokers: last.view.brokers.map((broker) => ({ ...broker, logStartOffset: 1 })),
     partition: { ...last.view.partition, adding: [3], removing: [2] },
   };
-  const picture = pictureOf({ before: null, frame: { ...last, view }, progress: 1 });
+  const picture = pictureOf({
+    before: null,
+    frame: { ...last, view, subject: { ...last.subject, events: [] } },
+    progress: 1,
+  });
   expect(picture.lanes[0]?.cells.slice(0, 2).map(({ deleted }) => deleted)).toEqual([true, false]);
   expect(notesOf(picture, 'log-start')).toEqual(['Log start 1']);
   expect(notesOf(picture, 'reassignment').join()).toMatch(/^Adding.*Removing/);

@@ -1,34 +1,54 @@
 /**
- * The whole picture, in two parts. A `Still` is what a frame shows at rest; it is computed once per frame. `Moving` is
- * the little that is computed for every animation frame in between.
+ * The whole picture, in three parts. A `Still` is what a frame shows of the cluster; it is computed once per frame. The
+ * `Traffic` gives the messages their paths, once per phase of a transition. `Sliding` and `Travelling` are the little
+ * that is computed for every paint in between.
+ *
+ * Each part takes only the room that the earlier ones have left, which is why nothing covers text:
+ * lanes and cards, then the ISR's label, then one note per row, then arrows, and last their labels.
  */
 import type { EndPoint } from '../../../../core/ids';
+import type { Internal } from '../../../../core/internals';
 import type { FrameData } from '../../../../worker/protocol';
 import type { Moment } from '../../../run/moment';
 import type { Motion } from '../../../run/motion';
 import { grow, phase, rightOf, type Box } from '../../../ui/layout/geometry';
 import { stage as t } from '../messages/stage';
-import { withConsumers, withProducers } from './applications';
 import { between } from './between';
-import { listCard, stripCard, type Card } from './cards';
-import { consumerContent, producerContent } from './clients';
+import type { Card } from './cards';
 import { boundaryX, columnsOf, type Columns } from './columns';
-import { controllerContent } from './controller';
+import { brokerRecedes, isAbout, isComplete, recedes, type Emphasis } from './emphasis';
 import { enclosureCorners, roundedPath } from './enclosure';
-import { flightMarks, type FlightMark } from './flights';
-import { overlapArea, placeLabels, textBox, type Label, type Text } from './labels';
-import { laneMark, ruler, type LaneMark } from './lanes';
-import { laneOf, type StageLayout } from './layout';
-import { linkLabels, linkMarks, type LinkMark } from './links';
+import { isrLabels } from './isr-labels';
+import { intersects, placeLabels, textBox, type Label, type Text } from './labels';
+import { laneMark, logRight, ruler, TRUNCATED_DROP, type LaneMark } from './lanes';
+import { laneOf, type StageLayout, type StageSize } from './layout';
+import { linkMarks, SIGN_RADIUS, type LinkMark } from './links';
 import { miniMapOf, type MiniMap } from './mini-map';
-import { isrLabel, lagLabels, minIsrLabel, noteLabels } from './notes';
-import { rejectionMarks, type RejectionMark } from './rejections';
+import { notesOf } from './notes';
+import { corridorOf } from './paths';
 import { pendingChanges } from './replicas';
-import { withLastTruncation } from './truncation';
+import type { Ground } from './routes';
+import { rowNotes } from './row-notes';
+import { cardsOf } from './stage-cards';
+import type { Traffic } from './traffic';
+import { flightMarks, type FlightMark } from './travel';
 import { labelPadding, pinsOf, watermarksOf, type Pin, type Watermark } from './watermarks';
 
+/** What a frame needs of the layout. It is the same for all frames of a run. */
+export function contentsOf(
+  { view, staging, tiles }: FrameData,
+  internals: readonly Internal[],
+): Required<Pick<StageSize, 'brokers' | 'hasController' | 'internals' | 'pinnedTiles'>> {
+  const isUnused = staging.unusedCards.includes('controller') && !isComplete(internals);
+  return {
+    brokers: view.brokers.map(({ brokerId }) => brokerId),
+    hasController: view.capabilities.controller && !isUnused,
+    internals,
+    pinnedTiles: tiles.filter(({ isPinned }) => isPinned).length,
+  };
+}
+
 export interface Still {
-  readonly columns: Columns;
   readonly ruler: readonly Text[];
   readonly miniMap: MiniMap | null;
   readonly lanes: readonly LaneMark[];
@@ -38,47 +58,38 @@ export interface Still {
   readonly pending: readonly Box[];
   /** Where the high watermark was before this frame moved it. */
   readonly formerWatermark: Box | null;
-
   readonly labels: readonly Label[];
-  /** What a rejection's labels must not cover. */
-  readonly obstacles: readonly Box[];
+  readonly isIsrReceded: boolean;
 }
 
-export function stillOf(frame: FrameData, layout: StageLayout): Still {
+/** A still, and what the traffic and the motion need to know of it. */
+export interface Scene {
+  readonly still: Still;
+  readonly columns: Columns;
+  readonly ground: Ground;
+  /** The broken lines of links and their signs. */
+  readonly lines: readonly Box[];
+}
+
+export function sceneOf(frame: FrameData, layout: StageLayout, emphasis: Emphasis): Scene {
   const { view } = frame;
   const columns = columnsOf(frame, layout);
   const lanes = view.brokers.flatMap((broker) => {
     const lane = laneOf(layout, broker.brokerId);
-    return lane === undefined ? [] : [laneMark({ frame, layout, columns, lane, broker })];
+    return lane === undefined ? [] : [laneMark({ frame, layout, columns, lane, broker, emphasis })];
   });
-  const rest = { from: view, to: view, change: 1, layout, columns };
-  const pins = pinsOf(rest);
-  const cards = cardsOf(frame, layout);
-  const links = linkMarks(view, layout);
+  const rest = { from: view, to: view, change: 1, layout, columns, emphasis };
+  const cards = cardsOf(frame, layout, emphasis);
   const offsets = ruler(columns, layout);
   const obstacles = [
     ...lanes.flatMap(occupiedIn),
-    ...pins.map(({ box }) => box),
+    ...pinsOf(rest).map(({ box }) => box),
     ...watermarksOf(rest).flatMap(({ flag }) => (flag === null ? [] : [flag.box])),
     ...cards.map(({ box }) => box),
     ...offsets.map(textBox),
-    ...links
-      .filter(({ state }) => state !== 'open')
-      .map(({ middle }) => grow({ ...middle, width: 0, height: 0 }, 10)),
   ];
-  const context = { frame, layout, columns, lanes, pins };
-  const notes = noteLabels(context);
-  const labels = placeLabels(
-    [
-      isrLabel(context),
-      minIsrLabel(context),
-      ...notes.event,
-      ...lagLabels(context),
-      ...notes.state,
-      ...linkLabels(links),
-    ],
-    { ...layout, obstacles, padding: labelPadding(layout) },
-  );
+  const padding = labelPadding(layout);
+  const tags = placeLabels(isrLabels(view, layout, emphasis), { ...layout, obstacles, padding });
   const caption: Text = {
     text: t().offset,
     x: columns.x - 6,
@@ -86,56 +97,74 @@ export function stillOf(frame: FrameData, layout: StageLayout): Still {
     anchor: 'end',
     tone: 'ink2',
   };
-  const hasCaption = labels.every(({ box }) => overlapArea(box, textBox(caption)) === 0);
+  const captions = tags.some(({ box }) => intersects(box, textBox(caption))) ? [] : [caption];
+  obstacles.push(...tags.map(({ box }) => box), ...captions.map(textBox));
+  const logEnds = lanes.map((lane) => logRight(lane, columns));
+  const notes = rowNotes(notesOf(frame), { layout, emphasis, logEnds, obstacles });
+  obstacles.push(...notes.map(({ box }) => box));
+
+  const boxOf = (name: string, otherwise: Box): Box =>
+    cards.find((card) => card.name === name)?.box ?? otherwise;
+  const edge = layout.stacked
+    ? { x: 0, y: layout.height }
+    : { x: layout.width, y: layout.cluster.y };
+  const ground: Ground = {
+    layout,
+    logEnds,
+    obstacles,
+    cards: {
+      producer: boxOf('producer', layout.producer),
+      consumer: boxOf('consumer', layout.consumer),
+      controller: boxOf('controller', layout.controller ?? { ...edge, width: 0, height: 60 }),
+    },
+  };
+  const links = linkMarks(frame, ground, emphasis);
+  const isPendingShown = !recedes(emphasis, 'isr');
   return {
     columns,
-    ruler: hasCaption ? [...offsets, caption] : offsets,
-    miniMap: miniMapOf(view, columns, layout),
-    lanes,
-    cards,
-    links,
-    pending: pendingChanges(view).flatMap(({ brokerId }) => laneOf(layout, brokerId)?.box ?? []),
-    formerWatermark: formerWatermark(frame, layout, columns),
-    labels,
-    obstacles: [
-      ...obstacles,
-      ...labels.filter(({ optional }) => optional !== true).map(({ box }) => box),
-    ],
+    ground,
+    lines: links
+      .filter(({ state }) => state !== 'open')
+      .flatMap(({ sign, arrow }) => [
+        grow({ ...sign, width: 0, height: 0 }, SIGN_RADIUS),
+        ...(arrow?.parts.flatMap((part) => corridorOf(part, 1)) ?? []),
+      ]),
+    still: {
+      ruler: [...offsets, ...captions],
+      miniMap: miniMapOf(view, columns, layout),
+      lanes,
+      cards,
+      links,
+      pending: pendingChanges(view).flatMap(({ brokerId }) =>
+        isPendingShown && !brokerRecedes(emphasis, brokerId)
+          ? (laneOf(layout, brokerId)?.box ?? [])
+          : [],
+      ),
+      formerWatermark:
+        isAbout(emphasis, 'highWatermark') && !emphasis.withheld.includes('highWatermark')
+          ? formerWatermark(frame, layout, columns)
+          : null,
+      labels: [...tags, ...notes],
+      isIsrReceded: recedes(emphasis, 'isr'),
+    },
   };
 }
 
-function cardsOf(frame: FrameData, layout: StageLayout): readonly Card[] {
-  const { internals, controller, stacked } = layout;
-  if (!layout.hasCards) return [];
-  const clients = [
-    listCard(withProducers(producerContent(frame, internals), frame.view), layout.producer),
-    listCard(withConsumers(consumerContent(frame), frame.view), layout.consumer),
-  ];
-  if (controller === null) return clients;
-  const content = controllerContent(frame.view, internals, stacked);
-  return [
-    ...clients,
-    stacked ? stripCard(content, controller) : listCard(content, controller, true),
-  ];
-}
-
 /** The parts of a lane that are not empty. */
-function occupiedIn({
-  head,
-  badge,
-  icon,
-  cells,
-  slot,
-  details,
-  elsewhere,
-}: LaneMark): readonly Box[] {
-  const first = cells[0]?.box ?? slot;
-  const last = slot ?? cells.at(-1)?.box ?? null;
+function occupiedIn(lane: LaneMark): readonly Box[] {
+  const { head, badge, icon, cells, slot, details, elsewhere } = lane;
+  const boxes = [...cells.map(({ box }) => box), ...(slot === null ? [] : [slot])];
+  const [first] = boxes;
   return [
     ...[...head, ...details, ...(elsewhere === null ? [] : [elsewhere])].map(textBox),
     ...(badge === null ? [] : [grow({ ...badge, width: 0, height: 0 }, 20)]),
     ...(icon === null ? [] : [grow({ x: icon.x, y: icon.y, width: 0, height: 0 }, 7)]),
-    ...(first === null || last === null ? [] : [{ ...first, width: rightOf(last) - first.x }]),
+    ...(first === undefined
+      ? []
+      : [{ ...first, width: Math.max(...boxes.map(rightOf)) - first.x }]),
+    ...cells.flatMap(({ box, truncated }) =>
+      truncated ? { ...box, y: box.y + box.height * TRUNCATED_DROP } : [],
+    ),
   ];
 }
 
@@ -149,69 +178,70 @@ function formerWatermark(
   if (lane === undefined) return null;
   const x = boundaryX(columns, event.from);
   const width = boundaryX(columns, event.to) - x;
-  return width > 0 ? { x, y: lane.cellY - 6, width, height: columns.cellHeight + 10 } : null;
+  return width > 0 ? { x, y: lane.cellY - 3, width, height: columns.cellHeight + 6 } : null;
 }
 
 /** The frame whose state is drawn: the one before, until the change begins. */
-export function shownFrame(moment: Moment, { change }: Motion): FrameData {
-  const { before, frame } = moment;
-  return change > 0 || before === null ? (withLastTruncation(moment) ?? frame) : before;
+export function shownFrame({ before, frame }: Moment, { change }: Motion): FrameData {
+  return change > 0 || before === null ? frame : before;
 }
 
-export interface Moving {
+export interface Sliding {
   /** How far the logs are from their place while the window scrolls. */
   readonly scroll: number;
   readonly enclosure: string;
   readonly watermarks: readonly Watermark[];
   readonly pins: readonly Pin[];
-  /** The followers whose waiting fetch is being answered. */
-  readonly answered: readonly EndPoint[];
-  readonly flights: readonly FlightMark[];
-  readonly rejections: readonly RejectionMark[];
-  /** The still's labels, without those that give way to a rejection. */
-  readonly labels: readonly Label[];
   /** From 0 to 1 while the frame's change is shown, eased. */
   readonly change: number;
 }
 
-export function movingOf(given: {
-  moment: Moment;
-  motion: Motion;
+/** The marks that slide while the state changes. They stand still for the rest of a transition. */
+export function slidingOf(given: {
+  /** The frame whose state is drawn, and the one that it changes from; null unless it is changing. */
+  shown: FrameData;
+  previous: FrameData | null;
+  change: number;
   layout: StageLayout;
-  still: Still;
-}): Moving {
-  const { moment, motion, layout, still } = given;
-  const shown = shownFrame(moment, motion);
+  columns: Columns;
+  emphasis: Emphasis;
+}): Sliding {
+  const { shown, previous, layout, emphasis, columns: resting } = given;
   const { view } = shown;
-  const previous = shown === moment.frame && motion.change < 1 ? moment.before : null;
-  const change = previous === null ? 1 : phase(motion.change, { from: 0, to: 1 });
-  const earlier = previous === null ? still.columns : columnsOf(previous, layout);
-  const first = between({ from: earlier.first, to: still.columns.first }, change);
-  const columns = { ...still.columns, first, end: first + still.columns.end - still.columns.first };
-  const slide = { from: previous?.view ?? view, to: view, change, layout, columns };
-  const traffic = { moment, motion, view, layout, columns };
-  const rejections = rejectionMarks({ ...traffic, columns: still.columns }, still.obstacles);
-  const covering = rejections.flatMap(({ bar, labels }) => [bar, ...labels.map(({ box }) => box)]);
+  const change = previous === null ? 1 : phase(given.change, { from: 0, to: 1 });
+  const earlier = previous === null ? resting : columnsOf(previous, layout);
+  const first = between({ from: earlier.first, to: resting.first }, change);
+  const columns = { ...resting, first, end: first + resting.end - resting.first };
+  const slide = { from: previous?.view ?? view, to: view, change, layout, columns, emphasis };
+  const corners = emphasis.withheld.includes('isr') ? [] : enclosureCorners(slide);
   return {
-    scroll: (still.columns.first - first) * columns.pitch,
-    enclosure: roundedPath(enclosureCorners(slide), layout.spacious ? 18 : 12),
+    scroll: (resting.first - first) * columns.pitch,
+    enclosure: corners.length === 0 ? '' : roundedPath(corners, layout.spacious ? 18 : 12),
     watermarks: watermarksOf(slide),
     pins: pinsOf(slide),
-    answered: motion.flights
+    change,
+  };
+}
+
+export interface Travelling {
+  /** The followers whose waiting fetch is being answered. */
+  readonly answered: readonly EndPoint[];
+  readonly flights: readonly FlightMark[];
+}
+
+/** The messages at one moment. */
+export function travellingOf(
+  { ways }: Traffic,
+  given: { moment: Moment; motion: Motion; layout: StageLayout; columns: Columns },
+): Travelling {
+  return {
+    answered: (given.motion.pace === 'still'
+      ? ways.flatMap(({ flight }) => flight ?? [])
+      : given.motion.flights
+    )
       .filter(({ message, progress }) => message.kind === 'FetchReply' && progress < 0.3)
       .filter(({ rejection }) => rejection === null)
       .map(({ message }) => message.to),
-    flights: flightMarks(traffic, ({ from, to }) =>
-      rejections.some(
-        ({ receiver, bounces }) =>
-          receiver === to && bounces.some(({ requester }) => requester === from),
-      ),
-    ),
-    rejections,
-    labels: still.labels.filter(
-      ({ box, optional }) =>
-        optional !== true || covering.every((other) => overlapArea(box, other) === 0),
-    ),
-    change,
+    flights: flightMarks(ways, given),
   };
 }

@@ -1,17 +1,24 @@
+import type { LogRecord } from '../../../../core/log';
 import type { FrameData } from '../../../../worker/protocol';
-import type { Moment } from '../../../run/moment';
+import type { Broker } from './replicas';
 
-/** The stage computes a new still for every new object, so each frame is copied only once. */
-const copies = new WeakMap<FrameData, FrameData>();
+/** How many truncated records are drawn after a log that has grown again. */
+const REPLACED_SHOWN = 2;
 
 /**
- * A clock frame that follows a truncation in the same step, with the truncation as its event, so that the step ends
- * with the removed records in view. Null for any other frame.
+ * The records that a broker has just truncated, while that is the subject. Each is drawn in the column of its offset, or
+ * after the log if other records have taken its place.
  */
-export function withLastTruncation({ before, frame }: Moment): FrameData | null {
-  if (frame.event.type !== 'ClockAdvanced') return null;
-  if (before?.event.type !== 'LogTruncated' || before.step !== frame.step) return null;
-  const copy = copies.get(frame) ?? { ...frame, event: before.event };
-  copies.set(frame, copy);
-  return copy;
+export function truncatedIn(
+  { subject }: FrameData,
+  { brokerId, log }: Broker,
+): readonly (LogRecord & { readonly column: number })[] {
+  const event = subject.events.findLast(
+    (each) => each.type === 'LogTruncated' && each.broker === brokerId,
+  );
+  if (event?.type !== 'LogTruncated' || !subject.topics.includes('truncation')) return [];
+  const shift = Math.max(0, log.endOffset - event.to);
+  return event.removed
+    .slice(0, shift > 0 ? REPLACED_SHOWN : Infinity)
+    .map((record) => ({ ...record, column: record.offset + shift }));
 }

@@ -5,6 +5,7 @@ import { descriptions as d } from '../messages/descriptions';
 import { stage as t } from '../messages/stage';
 import { between } from './between';
 import { boundaryX, type Columns } from './columns';
+import { brokerRecedes, recedes, type Emphasis } from './emphasis';
 import { labelSize, type Label } from './labels';
 import { laneOf, type StageLayout } from './layout';
 import { actingLeader, followersOf, isDown, slowestFollowers, type View } from './replicas';
@@ -18,6 +19,7 @@ export interface Watermark {
   readonly top: number;
   readonly bottom: number;
   readonly flag: Label | null;
+  readonly receded: boolean;
   readonly tooltip: string;
 }
 
@@ -29,6 +31,7 @@ export interface Pin {
   readonly state: 'in-sync' | 'slowest' | 'outside';
   /** Its fetch waits at the leader for data. */
   readonly hollow: boolean;
+  readonly receded: boolean;
   /** The point at its offset, and its head, which makes way for other pins. */
   readonly tip: Point;
   readonly box: Box;
@@ -42,13 +45,25 @@ export interface Slide {
   readonly change: number;
   readonly layout: StageLayout;
   readonly columns: Columns;
+  readonly emphasis: Emphasis;
 }
+
+const FLAG = { tone: 'accent', look: 'flag' } as const;
+const RECEDED_FLAG = { tone: 'ink2', look: 'tag' } as const;
 
 export function labelPadding({ spacious }: StageLayout): number {
   return spacious ? 9 : 2;
 }
 
-export function watermarksOf({ from, to, change, layout, columns }: Slide): readonly Watermark[] {
+export function watermarksOf({
+  from,
+  to,
+  change,
+  layout,
+  columns,
+  emphasis,
+}: Slide): readonly Watermark[] {
+  if (emphasis.withheld.includes('highWatermark')) return [];
   const leader = actingLeader(to);
   return to.brokers.flatMap((broker) => {
     const { brokerId, highWatermark } = broker;
@@ -59,7 +74,8 @@ export function watermarksOf({ from, to, change, layout, columns }: Slide): read
     const offset = between({ from: previous, to: highWatermark }, change);
     const x = boundaryX(columns, offset);
     const bottom = lane.cellY + columns.cellHeight + 2;
-    const common = { brokerId, offset, x, bottom };
+    const receded = recedes(emphasis, 'highWatermark') || brokerRecedes(emphasis, brokerId);
+    const common = { brokerId, offset, x, bottom, receded };
     if (broker !== leader) {
       const tooltip = d().replicaWatermark(brokerId, highWatermark);
       return { ...common, top: lane.cellY - 3, flag: null, tooltip };
@@ -71,25 +87,35 @@ export function watermarksOf({ from, to, change, layout, columns }: Slide): read
         : highWatermark > columns.end
           ? `${words} →`
           : words;
-    const lines = [{ text, bold: true }];
-    const size = labelSize(lines, { padding: Math.min(7, labelPadding(layout)) });
+    const lines = [{ text, bold: !receded, tone: 'ink2' } as const];
+    const size = labelSize([{ text, bold: true }], { padding: Math.min(7, labelPadding(layout)) });
     // The flag leaves the space above the broker's name to the ISR's label.
     const max = layout.log.x + layout.log.width + 8 - size.width;
     const limits = { min: Math.min(columns.x - 7, max), max };
-    const y = Math.min(lane.box.y - size.height + 7, lane.cellY - size.height - 3);
+    const y = Math.min(lane.box.y - size.height + 7, lane.cellY - size.height - 5);
     const tooltip = d().leaderWatermark(highWatermark);
     const box = { x: clamp(x - size.width / 2, limits), y, ...size };
     return {
       ...common,
       top: y + size.height - 1,
-      flag: { key: 'flag', testId: 'flag', box, lines, tone: 'accent', look: 'flag', tooltip },
+      flag: {
+        key: 'flag',
+        testId: 'flag',
+        box,
+        lines,
+        tooltip,
+        ...(receded ? RECEDED_FLAG : FLAG),
+      },
       tooltip,
     };
   });
 }
 
-export function pinsOf({ from, to, change, layout, columns }: Slide): readonly Pin[] {
-  const pins = restingPins(to, layout, columns);
+export function pinsOf({ from, to, change, layout, columns, emphasis }: Slide): readonly Pin[] {
+  const receded = recedes(emphasis, 'highWatermark');
+  if (emphasis.withheld.includes('highWatermark') || (receded && emphasis.use === 'lesson'))
+    return [];
+  const pins = restingPins(to, layout, columns).map((pin) => ({ ...pin, receded }));
   if (change === 1) return pins;
   const earlier = restingPins(from, layout, columns);
   return pins.map((pin) => {
@@ -103,7 +129,11 @@ export function pinsOf({ from, to, change, layout, columns }: Slide): readonly P
   });
 }
 
-function restingPins(view: View, layout: StageLayout, columns: Columns): readonly Pin[] {
+function restingPins(
+  view: View,
+  layout: StageLayout,
+  columns: Columns,
+): readonly Omit<Pin, 'receded'>[] {
   const lane = laneOf(layout, view.partition.leader);
   if (lane === undefined) return [];
   const slowest = slowestFollowers(view);
@@ -116,7 +146,7 @@ function restingPins(view: View, layout: StageLayout, columns: Columns): readonl
   const tips = followers.map(({ offset }) => boundaryX(columns, offset));
   const heads = spread(tips, {
     distance: width + 2,
-    min: columns.x - 26,
+    min: columns.x - (view.zones === undefined ? 26 : 0),
     max: layout.width - width / 2 - 2,
   });
   const y = lane.cellY + columns.cellHeight;

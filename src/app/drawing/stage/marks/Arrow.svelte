@@ -1,20 +1,25 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import type { Tone } from '../layout/labels';
-  import type { Arrow } from '../layout/routes';
+  import type { FlightMark } from '../layout/travel';
+  import Icon from './Icon.svelte';
 
-  const { arrow, tone, solid = false }: { arrow: Arrow; tone: Tone; solid?: boolean } = $props();
+  const { flight }: { flight: FlightMark } = $props();
+
+  const { arrow, tip, isFaint, state: status } = $derived(flight);
+  const color = $derived(`var(--${isFaint ? 'ink3' : flight.tone})`);
 </script>
 
-<g pointer-events="none">
-  <path
-    d={arrow.line}
-    fill="none"
-    stroke="var(--{tone})"
-    stroke-width="2.4"
-    stroke-linecap={solid ? 'butt' : 'round'}
-    stroke-dasharray={solid ? undefined : '0.5 6'}
-  />
-  <path d={arrow.head} fill="var(--{tone})" stroke="var(--{tone})" />
-</g>
+<path
+  d={arrow.line}
+  fill="none"
+  stroke={color}
+  stroke-width={isFaint ? 1.2 : 2.4}
+  stroke-dasharray={status === 'moving' && !isFaint ? undefined : '5 4'}
+  data-testid="arrow"
+/>
+{#if status === 'lost'}
+  <Icon name="cross" {...tip} receded={isFaint} />
+{:else}
+  <path d={arrow.head} fill={color} stroke={color} />
+{/if}

@@ -7,10 +7,23 @@
   import Texts from './Texts.svelte';
 
   const { card }: { card: Card } = $props();
+  const outline = $derived(card.outline ?? 'line2');
 </script>
 
-{#snippet contents({ texts, box, bar }: PlacedRow)}
-  <rect {...box} fill="transparent" />
+{#snippet contents({ texts, box, bar, isNew }: PlacedRow)}
+  {#if isNew === true}
+    <rect
+      x={box.x - 5}
+      y={box.y - 3}
+      width={box.width + 10}
+      height={box.height + 6}
+      rx="6"
+      fill="var(--isr)"
+      stroke="var(--accent)"
+    />
+  {:else}
+    <rect {...box} fill="transparent" />
+  {/if}
   <Texts {texts} />
   {#if bar !== undefined}
     <rect x={box.x} y={bottomOf(box) - 4} width={box.width} height="4" rx="2" fill="var(--line)" />
@@ -20,7 +33,7 @@
       width={box.width * bar}
       height="4"
       rx="2"
-      fill="var(--warn)"
+      fill="var(--{outline === 'line' ? 'ink3' : 'warn'})"
     />
   {/if}
 {/snippet}
@@ -32,7 +45,13 @@
     testId="{card.name}-card"
     box={card.box}
   >
-    <rect {...card.box} rx="12" fill="var(--surface)" stroke="var(--line2)" />
+    <rect
+      {...card.box}
+      rx={Math.min(12, card.box.height / 4)}
+      fill="var(--{outline === 'line' ? 'bg' : 'surface'})"
+      stroke="var(--{outline})"
+      stroke-width={outline.startsWith('line') ? 1 : 2}
+    />
     <Texts texts={card.heading} />
     {#each card.rows.filter(({ selection }) => selection === undefined) as row (row.key)}
       <g data-testid="row-{row.key}"><title>{row.tooltip}</title>{@render contents(row)}</g>

@@ -10,18 +10,22 @@
     readonly solid: boolean;
     readonly truncated?: boolean;
     readonly deleted?: boolean;
+    readonly receded?: boolean;
   }
-  const { cell, solid, truncated = false, deleted = false }: Props = $props();
+  const { cell, solid, truncated = false, deleted = false, receded = false }: Props = $props();
 
   const { id } = getStage();
   const { width, height } = $derived(cell.box);
   const look = $derived(cell.epoch === null || deleted ? null : epochLook(cell.epoch));
   const hue = $derived(look?.hue ?? 'ink3');
-  const ink = $derived(solid && look !== null ? look.onFill : 'var(--ink)');
-  /** A small cell has no corner to spare; its tooltip still names the epoch. */
-  const numbered = $derived(cell.startsEpoch && !deleted && height >= 34);
+  const ink = $derived(
+    receded ? 'var(--ink2)' : solid && look !== null ? look.onFill : 'var(--ink)',
+  );
   const baseline = $derived(
-    Math.max(height / 2 + cell.fontSize * 0.35, numbered ? 15 + cell.fontSize * 0.85 : 0),
+    Math.max(
+      height / 2 + cell.fontSize * 0.35,
+      cell.corner !== null ? 15 + cell.fontSize * 0.85 : 0,
+    ),
   );
 </script>
 
@@ -32,10 +36,12 @@
     rx={height * 0.15}
     fill={deleted ? 'transparent' : solid ? `var(--${hue})` : `url(#${id}-${hue})`}
     stroke="var(--{truncated ? 'bad' : hue})"
+    fill-opacity={receded ? (solid ? 0.14 : 0.6) : undefined}
+    stroke-opacity={receded ? 0.5 : undefined}
     stroke-width="2"
     stroke-dasharray={truncated || deleted ? '5 3' : undefined}
   />
-  {#if numbered}<text x="4" y="13.5" font-size="14" fill={ink}>{look?.label}</text>{/if}
+  {#if cell.corner !== null}<text x="4" y="13.5" font-size="14" fill={ink}>{cell.corner}</text>{/if}
   <text
     x={width / 2}
     y={baseline}

@@ -1,25 +1,34 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import type { FlightMark } from '../layout/flights';
+  import { grow } from '../../../ui/layout/geometry';
+  import type { FlightMark } from '../layout/travel';
   import Cell from './Cell.svelte';
   import Label from './Label.svelte';
   import Selectable from './Selectable.svelte';
 
   const { flight, tabindex = 0 }: { flight: FlightMark; tabindex?: 0 | -1 } = $props();
 
-  const { id, cargo, label, description } = $derived(flight);
-  const box = $derived(cargo?.box ?? label?.box);
+  const { messageId, cargo, label, bar, dot, tip, tone, description } = $derived(flight);
+  const box = $derived(
+    cargo?.box ?? label?.box ?? bar ?? grow({ ...(dot ?? tip), width: 0, height: 0 }, 8),
+  );
 </script>
 
 {#snippet body()}
+  {#if bar !== null}<rect {...bar} rx="3" fill="var(--bad)" data-testid="rejection" />{/if}
+  {#if dot !== null}
+    <circle cx={dot.x} cy={dot.y} r={flight.isFaint ? 4.5 : 7} fill="var(--{tone})" />
+  {:else if cargo === null && label === null}
+    <rect {...box} fill="transparent" />
+  {/if}
   {#if cargo !== null}
     {@const { x, y, width, height } = cargo.box}
-    <rect x={x + 1} y={y + 5} {width} {height} rx="9" fill="#000" opacity="0.2" />
-    {#each cargo.stacked ? [8, 4] : [] as by (by)}
+    <rect x={x + 1} y={y + 4} {width} {height} rx="9" fill="#000" opacity="0.2" />
+    {#if cargo.stacked}
       <rect
-        x={x + by}
-        y={y - by}
+        x={x + 4}
+        y={y - 4}
         {width}
         {height}
         rx="8"
@@ -27,18 +36,20 @@
         stroke="var(--ink2)"
         stroke-width="1.5"
       />
-    {/each}
+    {/if}
     <Cell cell={cargo} solid={cargo.committed} />
   {/if}
   {#if label !== null}<Label {label} titled={false} />{/if}
 {/snippet}
 
 <!-- A model without a network only implies its messages, so there is nothing to select. -->
-{#if id < 0 || box === undefined}
-  <g data-testid="flight"><title>{description}</title>{@render body()}</g>
+{#if messageId === null || messageId < 0 || !flight.isSelectable}
+  <g role="img" aria-label={description} data-testid="flight"
+    ><title>{description}</title>{@render body()}</g
+  >
 {:else}
   <Selectable
-    selection={{ kind: 'message', message: id }}
+    selection={{ kind: 'message', message: messageId }}
     {description}
     testId="flight"
     {box}

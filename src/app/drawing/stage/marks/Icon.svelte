@@ -3,7 +3,14 @@
 <script lang="ts">
   import type { Icon } from '../layout/lanes';
 
-  const { name, x, y, size = 1 }: { name: Icon; x: number; y: number; size?: number } = $props();
+  interface Props {
+    readonly name: Icon;
+    readonly x: number;
+    readonly y: number;
+    readonly size?: number;
+    readonly receded?: boolean;
+  }
+  const { name, x, y, size = 1, receded = false }: Props = $props();
 
   const CROWN = 'M-8 5v-10l4.5 4L0-7l3.5 6L8-5V5z';
   const LOOKS = {
@@ -19,5 +26,6 @@
   transform="translate({x} {y}) scale({size})"
   stroke-linecap="round"
   stroke-linejoin="round"
+  {...receded ? { stroke: 'var(--ink3)', fill: name === 'crown' ? 'var(--ink3)' : 'none' } : {}}
   {...size > 1 ? { 'stroke-width': 3 / size } : {}}
 />

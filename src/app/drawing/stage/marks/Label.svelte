@@ -32,8 +32,8 @@
       {height}
       {rx}
       fill="var(--{fill})"
-      stroke="var(--{tone})"
-      stroke-width={look === 'note' ? 1 : 1.5}
+      stroke="var(--{look === 'tag' && tone === 'ink2' ? 'line2' : tone})"
+      stroke-width={look === 'note' ? 1 : look === 'message' ? 2 : 1.5}
     />
   {/if}
   {#if ring !== undefined}

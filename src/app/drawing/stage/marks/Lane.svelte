@@ -22,10 +22,10 @@
   const { lane, highWatermark, scroll, drop }: Props = $props();
 
   const { id } = getStage();
-  const { brokerId, box, badge, icon, slot } = $derived(lane);
+  const { brokerId, box, badge, icon, slot, receded } = $derived(lane);
   const keysOf = reusedKeys(markHasFocus);
   const keys = $derived(keysOf(lane.cells.map(({ offset }) => offset)));
-  const leads = $derived(lane.role === 'leader');
+  const leads = $derived(lane.role === 'leader' && !receded);
 </script>
 
 <g data-walk="reverse">
@@ -38,8 +38,8 @@
     <rect
       {...box}
       rx={Math.min(12, box.height / 5)}
-      fill="var(--{lane.down ? 'bg' : 'surface'})"
-      stroke="var(--{lane.inIsr ? 'line2' : 'ink3'})"
+      fill="var(--{lane.down || receded ? 'bg' : 'surface'})"
+      stroke="var(--{lane.role === 'crashed' && !receded ? 'bad' : lane.inIsr ? 'line2' : 'ink3'})"
       stroke-dasharray={lane.inIsr ? undefined : '6 5'}
     />
     {#if badge !== null}
@@ -48,7 +48,7 @@
         cy={badge.y}
         r="19"
         fill="var(--{leads ? 'accent' : 'surface'})"
-        stroke="var(--{leads ? 'accent' : 'ink2'})"
+        stroke="var(--{leads ? 'accent' : receded ? 'line2' : 'ink2'})"
         stroke-width="2"
       />
       <text
@@ -57,27 +57,32 @@
         font-size={brokerId > 999 ? 13 : brokerId > 99 ? 15 : 18}
         font-weight="700"
         text-anchor="middle"
-        fill="var(--{leads ? 'on-accent' : 'ink'})">{brokerId > 9999 ? '' : brokerId}</text
+        fill="var(--{leads ? 'on-accent' : receded ? 'ink2' : 'ink'})"
+        >{brokerId > 9999 ? '' : brokerId}</text
       >
     {/if}
     {#if icon !== null}<Icon
         {...icon}
+        {receded}
         size={badge !== null && icon.name === 'cross' ? 3 : 1}
       />{/if}
     <Texts
       texts={[...lane.head, ...lane.details, ...(lane.elsewhere === null ? [] : [lane.elsewhere])]}
     />
   </Selectable>
-  <g
-    clip-path={scroll === 0 ? undefined : `url(#${id}-log)`}
-    opacity={lane.down ? 0.55 : undefined}
-  >
+  <g clip-path={scroll === 0 ? undefined : `url(#${id}-log)`}>
     <g transform="translate({scroll} 0)">
       {#if slot !== null}<rect
           class="slot"
           data-testid="log-end"
           {...slot}
           rx={slot.height * 0.15}
+        />{/if}
+      {#if lane.unflushed !== null}<rect
+          class="unflushed"
+          data-testid="unflushed"
+          {...lane.unflushed}
+          rx="11"
         />{/if}
       {#each lane.cells as cell, place (keys[place])}
         {#if cell.truncated}
@@ -98,7 +103,12 @@
             box={cell.box}
             tabindex={-1}
           >
-            <Cell {cell} solid={cell.offset < highWatermark} deleted={cell.deleted} />
+            <Cell
+              {cell}
+              solid={cell.offset < highWatermark}
+              deleted={cell.deleted}
+              receded={cell.receded}
+            />
           </Selectable>
         {/if}
       {/each}
@@ -107,6 +117,12 @@
 </g>
 
 <style>
+  .unflushed {
+    fill: var(--warn-bg);
+    stroke: var(--warn);
+    stroke-width: 2;
+    stroke-dasharray: 7 4;
+  }
   .slot {
     fill: none;
     stroke: var(--ink3);

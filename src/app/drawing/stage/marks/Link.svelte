@@ -2,7 +2,7 @@
 
 <script lang="ts">
   import { grow } from '../../../ui/layout/geometry';
-  import type { LinkMark } from '../layout/links';
+  import { SIGN_RADIUS, type LinkMark } from '../layout/links';
   import Icon from './Icon.svelte';
   import Selectable from './Selectable.svelte';
 
@@ -10,36 +10,39 @@
 
   const COLORS = { open: 'line2', cut: 'bad', held: 'warn', slow: 'warn' };
 
-  const { from, to, state: status, arrow, middle } = $derived(link);
-  const color = $derived(`var(--${COLORS[status]})`);
+  const { from, to, state: status, arrow, sign, end, receded } = $derived(link);
+  const color = $derived(`var(--${receded && status !== 'open' ? 'ink3' : COLORS[status]})`);
 </script>
 
 <Selectable
   selection={{ kind: 'link', from, to }}
   description={link.description}
   testId="link-{status}"
-  box={grow({ ...middle, width: 0, height: 0 }, 10)}
+  box={grow({ ...sign, width: 0, height: 0 }, SIGN_RADIUS)}
   tabindex={link.key === 'consumer' ? -1 : 0}
 >
-  <path d={arrow.line} fill="none" stroke="transparent" stroke-width="22" />
-  <path d={arrow.line} fill="none" stroke={color} stroke-width="2" stroke-dasharray="5 4" />
+  {#if arrow !== null}
+    <path d={arrow.line} fill="none" stroke="transparent" stroke-width="16" />
+    <path d={arrow.line} fill="none" stroke={color} stroke-width="2" stroke-dasharray="5 4" />
+    {#if link.oneWay}
+      <path d={arrow.head} fill={color} />
+    {:else if status !== 'open'}
+      <circle cx={end.x} cy={end.y} r="4" fill={color} />
+    {/if}
+  {/if}
   {#if status !== 'open'}
-    {#each link.oneWay ? link.ends.slice(0, 1) : link.ends as { x, y }, index (index)}
-      <circle cx={x} cy={y} r="4" fill={color} />
-    {/each}
-    {#if link.oneWay}<path d={arrow.head} fill={color} />{/if}
     <circle
-      cx={middle.x}
-      cy={middle.y}
-      r="10"
+      cx={sign.x}
+      cy={sign.y}
+      r={SIGN_RADIUS}
       fill="var(--surface)"
       stroke={color}
       stroke-width="1.5"
     />
     {#if status === 'slow'}
-      <path d="M{middle.x} {middle.y - 6}v6l4 3" fill="none" stroke={color} stroke-width="2" />
+      <path d="M{sign.x} {sign.y - 5}v5l4 3" fill="none" stroke={color} stroke-width="2" />
     {:else}
-      <Icon name={status === 'cut' ? 'cross' : 'pause'} {...middle} size={0.8} />
+      <Icon name={status === 'cut' ? 'cross' : 'pause'} {...sign} size={0.75} {receded} />
     {/if}
   {/if}
 </Selectable>

@@ -14,7 +14,8 @@
 
   const stage = getStage();
   const { box, tip, state: status, hollow, follower } = $derived(pin);
-  const color = $derived(COLORS[status]);
+  const color = $derived(pin.receded ? 'var(--ink3)' : COLORS[status]);
+  const isPale = $derived(pin.receded || status === 'outside');
   const x = $derived(box.x + box.width / 2);
   const y = $derived(box.y + box.height / 2);
   const selection: Selection = $derived(
@@ -32,9 +33,9 @@
   <rect
     {...box}
     rx={status === 'slowest' ? 3 : box.height / 2}
-    fill={hollow ? 'var(--surface)' : status === 'outside' ? 'var(--line)' : color}
+    fill={hollow ? 'var(--surface)' : isPale ? 'var(--line)' : color}
     stroke={color}
-    stroke-width={status === 'outside' ? 1.5 : 2}
+    stroke-width={isPale ? 1.2 : 2}
     stroke-dasharray={status === 'outside' ? '4 2' : undefined}
     data-state={status}
   />
@@ -44,7 +45,7 @@
     font-size="14"
     font-weight="700"
     text-anchor="middle"
-    fill={hollow || status === 'outside' ? color : 'var(--surface)'}>{follower}</text
+    fill={isPale ? 'var(--ink2)' : hollow ? color : 'var(--surface)'}>{follower}</text
   >
 {/snippet}
 

@@ -7,13 +7,13 @@
 
   const { watermark }: { watermark: Watermark } = $props();
 
-  const { x, top, bottom, flag, tooltip } = $derived(watermark);
+  const { x, top, bottom, flag, tooltip, receded } = $derived(watermark);
 </script>
 
 {#if flag === null}
   <path
     d="M{x} {top}V{bottom + 1}"
-    stroke="var(--ink2)"
+    stroke="var(--{receded ? 'line2' : 'ink2'})"
     stroke-width="2"
     data-testid="watermark-tick"
   >
@@ -27,7 +27,11 @@
     spare="above"
     box={flag.box}
   >
-    <path d="M{x} {top}V{bottom}" stroke="var(--accent)" stroke-width="4" />
+    <path
+      d="M{x} {top}V{bottom}"
+      stroke="var(--{receded ? 'ink3' : 'accent'})"
+      stroke-width={receded ? 2 : 4}
+    />
     <Label label={flag} titled={false} />
   </Selectable>
 {/if}

@@ -21,4 +21,6 @@ export const applications = messages('applications', {
     `Producer ${name}: ${rate}. Records without an outcome: ${pending}.`,
   consumerSummary: (name: string, values: string, offset: Value) =>
     `Consumer ${name}. Last read: ${values}. Next offset: ${offset}.`,
+  idempotent: 'idempotent',
+  notIdempotent: 'not idempotent',
 });

@@ -21,4 +21,6 @@ export const applications: Translation<typeof english> = {
   producerSummary: (name, rate, pending) => `生产者 ${name}：${rate}。尚无结果的记录：${pending}。`,
   consumerSummary: (name, values, offset) =>
     `消费者 ${name}。上次读到：${values}。下一偏移量：${offset}。`,
+  idempotent: '已启用幂等',
+  notIdempotent: '未启用幂等',
 };

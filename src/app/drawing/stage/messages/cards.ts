@@ -85,4 +85,13 @@ export const cards = messages('cards', {
   votersInZones: (zones: string) => `in zones ${zones}`,
   votersTooltip: (connected: number, count: number, majority: number) =>
     `Voters up and connected: ${connected} of ${count}. The controller needs ${majority}.`,
+  leaderRecord: (leader: Value, epoch: number) => `Leader ${leader}, epoch ${epoch}`,
+  newRecord: 'new',
+  ofController: 'controller',
+  countOn: (owner: string) => `count, ${owner}`,
+  changed: (former: string, value: string) => `from ${former} to ${value}`,
+  metric: (name: string, owner: string, value: string) => `Metric ${name} (${owner}): ${value}.`,
+  waiting: 'waiting',
+  partitionOffline: 'Partition offline',
+  fencedTooltip: 'A fenced broker cannot lead or join an ISR.',
 });

@@ -78,4 +78,13 @@ export const cards: Translation<typeof english> = {
   votersInZones: (zones) => `位于可用区 ${zones}`,
   votersTooltip: (connected, count, majority) =>
     `${count} 个投票节点中有 ${connected} 个在线且连通。controller 需要 ${majority} 个。`,
+  leaderRecord: (leader, epoch) => `Leader ${leader}，epoch ${epoch}`,
+  newRecord: '新',
+  ofController: 'controller',
+  countOn: (owner) => `计数，${owner}`,
+  changed: (former, value) => `从 ${former} 变为 ${value}`,
+  metric: (name, owner, value) => `指标 ${name}（${owner}）：${value}。`,
+  waiting: '等待中',
+  partitionOffline: '分区离线',
+  fencedTooltip: '被隔离的 broker 不能担任 leader，也不能加入 ISR。',
 };

@@ -18,8 +18,9 @@ export const stage = messages('stage', {
   epoch: (epoch: number) => `epoch ${epoch}`,
   offset: 'offset',
   highWatermark: (offset: number) => `High watermark ${offset}`,
-  logEndsEarlier: (offset: number) => `← ends at ${offset}`,
+  logEndsEarlier: (offset: number) => `← log ends at ${offset}`,
   none: 'none',
   off: 'off',
   zone: (name: string) => `zone ${name}`,
+  sequence: (sequence: number) => `seq ${sequence}`,
 });

@@ -23,4 +23,5 @@ export const stage: Translation<typeof english> = {
   none: '无',
   off: '关闭',
   zone: (name) => `可用区 ${name}`,
+  sequence: (sequence) => `序 ${sequence}`,
 };

@@ -1,24 +1,24 @@
 import type { Difference } from '../../../../engine/comparison/difference';
-import type { FrameData } from '../../../../worker/protocol';
+import type { PartitionView } from '../../../../core/view';
 import { grow, type Box } from '../../../ui/layout/geometry';
-import { boundaryX, cellBox, columnsOf, laneOf, type StageLayout } from '../../../drawing/layout';
+import { boundaryX, cellBox, laneOf, type Scene } from '../../../drawing/layout';
 
 /** The parts of one run's stage that show a difference, in the stage's units. */
 export function differenceBoxes(
   difference: Difference,
-  { frame, layout }: { frame: FrameData; layout: StageLayout },
+  { leader, highWatermark }: PartitionView,
+  { columns, ground: { layout, cards } }: Scene,
 ): readonly Box[] {
-  const { leader, highWatermark } = frame.view.partition;
-  const columns = columnsOf(frame, layout);
   const headOf = (broker: number | null): readonly Box[] => {
     const box = laneOf(layout, broker)?.box;
-    return box === undefined ? [] : [grow({ ...box, width: layout.log.x - box.x - 8 }, -1)];
+    return box === undefined ? [] : [grow({ ...box, width: layout.log.x - box.x - 8 }, 1)];
   };
-  const card = (box: Box | null): readonly Box[] => (box === null || !layout.hasCards ? [] : [box]);
+  const card = (box: Box): readonly Box[] =>
+    box.width === 0 || !layout.hasCards ? [] : [grow(box, 2)];
   switch (difference.kind) {
     case 'leader':
     case 'leaderEpoch':
-      return leader === null ? card(layout.controller) : headOf(leader);
+      return leader === null ? card(cards.controller) : headOf(leader);
     case 'isr': {
       const [a, b] = difference.sides;
       return [...a, ...b]
@@ -27,9 +27,9 @@ export function differenceBoxes(
     }
     case 'highWatermark': {
       const lane = laneOf(layout, leader);
-      if (lane === undefined) return card(layout.controller);
+      if (lane === undefined) return card(cards.controller);
       const x = boundaryX(columns, highWatermark);
-      return [grow({ x, y: lane.cellY, width: 0, height: columns.cellHeight }, 9)];
+      return [grow({ x, y: lane.cellY, width: 0, height: columns.cellHeight }, 7)];
     }
     case 'log': {
       const lane = laneOf(layout, difference.broker);
@@ -37,8 +37,8 @@ export function differenceBoxes(
     }
     case 'produce':
     case 'score':
-      return card(layout.producer);
+      return card(cards.producer);
     case 'response':
-      return card(layout.consumer);
+      return card(cards.consumer);
   }
 }

@@ -64,7 +64,13 @@ export function offsetMarks(
     if (highWatermark === null) continue;
 
     const x = log.x + lengthOf(highWatermark);
-    const common = { brokerId: broker, offset: highWatermark, x, bottom: box.y + height + 3 };
+    const common = {
+      receded: false,
+      brokerId: broker,
+      offset: highWatermark,
+      x,
+      bottom: box.y + height + 3,
+    };
     if (situation.leader !== broker) {
       const tooltip = descriptions().replicaWatermark(broker, highWatermark);
       watermarks.push({ ...common, top: box.y - 4, flag: null, tooltip });

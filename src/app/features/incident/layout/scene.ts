@@ -26,14 +26,14 @@ import {
   type Icon,
   type LaneMark,
   type Lane,
-  type Moving,
+  type Sliding,
   type Still,
 } from '../../../drawing/parts';
 import { incidentStage as t } from '../messages/incident-stage';
 import { offsetMarks, type OffsetMarks } from './offsets';
 
 export interface Scene extends OffsetMarks {
-  readonly still: Omit<Still, 'columns' | 'obstacles'>;
+  readonly still: Still;
   readonly description: string;
 }
 
@@ -93,6 +93,7 @@ export function sceneOf(
       pending: pending.map(({ box }) => box),
       formerWatermark: null,
       labels,
+      isIsrReceded: false,
     },
     description: paragraph([event.headline, ...lanes.map(({ description }) => description)]),
   };
@@ -107,20 +108,16 @@ export function movingScene(
     progress,
     layout,
   }: { from: Situation; to: Situation; progress: number; layout: StageLayout },
-): Moving {
+): Sliding {
   const members = ({ isr }: Situation) => ({ open: true, partition: { isr: isr ?? [] } });
   const change = phase(progress, { from: 0, to: 1 });
   const corners = enclosureCorners({ from: members(from), to: members(to), change, layout });
   return {
     enclosure: roundedPath(corners, layout.spacious ? 18 : 12),
     watermarks: scene.watermarks,
-    labels: scene.still.labels,
     change,
     scroll: 0,
     pins: [],
-    answered: [],
-    flights: [],
-    rejections: [],
   };
 }
 
@@ -158,6 +155,8 @@ function laneMark(
     role: leads && !isAway ? 'leader' : 'follower',
     inIsr,
     down: isAway,
+    receded: false,
+    unflushed: null,
     ...laneHead(lane, layout, {
       status,
       epoch: leads && layout.head !== 'two-lines' ? epoch : null,

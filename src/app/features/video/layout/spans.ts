@@ -24,16 +24,20 @@ export function spansOf(before: FrameData, frame: FrameData): readonly Span[] {
 
 /** A heartbeat is drawn only when it is the subject, so a video does not rely on it. */
 function isSeenMoving({ message, progress, endProgress }: FlightLeg): boolean {
-  return endProgress !== progress && topicOfMessage(message.kind) !== 'heartbeats';
+  return endProgress !== progress && topicOfMessage(message) !== 'heartbeats';
 }
 
 /** Whether a frame's change is drawn gradually. Other changes, such as a crash, appear at once. */
 function slides(before: FrameData, frame: FrameData): boolean {
-  return frame.event.type === 'LogTruncated' || slidingMarks(before) !== slidingMarks(frame);
+  return (
+    frame.event.type === 'LogTruncated' ||
+    slidingMarks(before, frame) !== slidingMarks(frame, frame)
+  );
 }
 
-/** Where the ISR's enclosure, the high watermarks and the followers' pins are. */
-function slidingMarks({ view: { partition, brokers } }: FrameData): string {
+/** Where the ISR's enclosure, the high watermarks and the followers' pins are, as far as they are drawn on the way to `frame`. */
+function slidingMarks({ view: { partition, brokers } }: FrameData, frame: FrameData): string {
+  if (frame.staging.withheld.includes('highWatermark')) return JSON.stringify(partition.isr);
   return JSON.stringify([
     partition.isr,
     brokers.map(({ highWatermark, internals }) => [

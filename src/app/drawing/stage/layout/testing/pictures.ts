@@ -5,12 +5,26 @@ import { kafkaDefaults, settingsOf } from '../../../../../models/kafka/defaults'
 import type { Placement } from '../../../../../models/kafka/zones/placement';
 import { openTrack } from '../../../../../models/load';
 import { frameData } from '../../../../../worker/frames/frame-data';
+import { scriptOf } from '../../../../../worker/frames/subject/script';
+import { sharedSteps } from '../../../../../worker/scenarios/lesson';
 import type { FrameData } from '../../../../../worker/protocol';
 import type { Moment } from '../../../../run/moment';
 import { motionOf } from '../../../../run/motion';
+import type { Columns } from '../columns';
 import { countdownMs, frameAt } from '../countdown';
+import { emphasisOf } from '../emphasis';
 import { stageLayout, type StageLayout, type StageSize } from '../layout';
-import { movingOf, shownFrame, stillOf, type Moving, type Still } from '../scene';
+import {
+  contentsOf,
+  sceneOf,
+  shownFrame,
+  slidingOf,
+  travellingOf,
+  type Sliding,
+  type Still,
+  type Travelling,
+} from '../scene';
+import { trafficOf, type Traffic } from '../traffic';
 
 export type Size = Omit<StageSize, 'brokers' | 'hasController'>;
 
@@ -23,7 +37,15 @@ export async function framesOf(
     brokers,
     commands,
     placement,
-  }: { brokers?: readonly BrokerId[]; commands?: readonly Command[]; placement?: Placement } = {},
+    pinnedMetrics = [],
+    isFreePlay = false,
+  }: {
+    pinnedMetrics?: readonly string[];
+    isFreePlay?: boolean;
+    brokers?: readonly BrokerId[];
+    commands?: readonly Command[];
+    placement?: Placement;
+  } = {},
 ): Promise<readonly FrameData[]> {
   const scenario = scenarios.find(({ id }) => id === scenarioId);
   if (scenario === undefined) throw new Error(`There is no scenario ${scenarioId}.`);
@@ -39,8 +61,9 @@ export async function framesOf(
   const track = await openTrack(scenario.modelId, config);
   for (const command of commands ?? scenario.steps.map((step) => step.command))
     track.perform(command);
+  const script = scriptOf(isFreePlay ? null : scenario, track, sharedSteps(scenario, track));
   return Array.from(track.frames({ from: 0, to: track.frameCount }), (frame) =>
-    frameData(track, frame, { columns: 16 }),
+    frameData(track, frame, { columns: 16, script, pinnedMetrics }),
   );
 }
 
@@ -55,22 +78,32 @@ export function momentAt(
   return { before: frames[frame.index - 1] ?? null, frame, progress };
 }
 
-export type Picture = Still & Moving & { readonly layout: StageLayout };
+export type Picture = Still &
+  Sliding &
+  Travelling &
+  Pick<Traffic, 'unplaced'> & { readonly layout: StageLayout; readonly columns: Columns };
 
 /** What the stage draws at a moment. */
 export function pictureOf(moment: Moment, size: Size = DESKTOP): Picture {
   const { before, frame } = moment;
-  const layout = stageLayout({
-    ...size,
-    brokers: frame.view.brokers.map(({ brokerId }) => brokerId),
-    hasController: frame.view.capabilities.controller,
-  });
+  const { internals = [] } = size;
+  const layout = stageLayout({ ...size, ...contentsOf(frame, internals) });
   const motion = motionOf(moment);
+  const { change } = motion;
+  const shown = shownFrame(moment, motion);
   const nowMs = countdownMs(moment, motion);
-  const shown =
-    nowMs === null || before === null
-      ? shownFrame(moment, motion)
-      : frameAt({ before, after: frame.view, nowMs });
-  const still = stillOf(shown, layout);
-  return { ...still, ...movingOf({ moment, motion, layout, still }), layout };
+  const drawn =
+    nowMs === null || before === null ? shown : frameAt({ before, after: frame.view, nowMs });
+  const emphasis = emphasisOf({ frame, shown, internals, isAtRest: motion.pace === 'still' });
+  const { still, columns, ground, lines } = sceneOf(drawn, layout, emphasis);
+  const traffic = trafficOf({ frame, shown: drawn, flights: motion.legs, emphasis, ground, lines });
+  const previous = shown === frame && change < 1 ? before : null;
+  return {
+    ...still,
+    ...slidingOf({ shown, previous, change, layout, columns, emphasis }),
+    ...travellingOf(traffic, { moment, motion, layout, columns }),
+    unplaced: traffic.unplaced,
+    layout,
+    columns,
+  };
 }

@@ -1,0 +1,76 @@
+/** Which parts of the stage are at full strength, which recede, and which are not drawn at all. */
+import type { BrokerId } from '../../../../core/ids';
+import { INTERNALS, type Internal } from '../../../../core/internals';
+import type { Topic } from '../../../../core/subject';
+import type { FrameData, Staging } from '../../../../worker/protocol';
+import type { Line } from './labels';
+
+export interface Emphasis extends Staging {
+  readonly isAtRest: boolean;
+  /** Internals: everything is drawn. */
+  readonly isComplete: boolean;
+  /** What is not part of the subject recedes. During playback nothing does, or the picture would flicker. */
+  readonly isFocused: boolean;
+  readonly topics: readonly Topic[];
+  readonly brokers: readonly BrokerId[];
+  /** The topics whose own marks, such as heartbeats or sequence numbers, are added to the picture. */
+  readonly added: readonly Topic[];
+}
+
+export function isComplete(internals: readonly Internal[]): boolean {
+  return internals.length === INTERNALS.length;
+}
+
+/** `shown` is the frame whose state is drawn on the way to `frame`. */
+export function emphasisOf(given: {
+  frame: FrameData;
+  shown: FrameData;
+  internals: readonly Internal[];
+  isAtRest: boolean;
+  /** Playback is off, so the picture is in focus also between two frames. */
+  isPaused?: boolean;
+}): Emphasis {
+  const { frame, shown, internals, isAtRest, isPaused = false } = given;
+  const { named, use, withheld, unusedCards } = frame.staging;
+  const complete = isComplete(internals);
+  const { topics, brokers } = (isPaused ? frame : shown).subject;
+  // While nothing happens, the whole cluster is the subject.
+  const hasSubject = topics.length > 0 || brokers.length < frame.view.brokers.length;
+  const showsEpochs =
+    use !== 'lesson' || internals.includes('epochCache') || shown.view.partition.leaderEpoch > 0;
+  return {
+    isAtRest,
+    isComplete: complete,
+    isFocused: (isAtRest || isPaused) && hasSubject && !complete,
+    use,
+    named,
+    topics,
+    brokers,
+    added: [
+      ...named,
+      ...(isAtRest || isPaused ? topics : []),
+      ...(internals.includes('producerState') ? (['sequenceNumbers'] as const) : []),
+      ...(showsEpochs ? (['leaderEpoch'] as const) : []),
+    ],
+    withheld: complete ? [] : withheld,
+    unusedCards: complete ? [] : unusedCards,
+  };
+}
+
+export function isAbout({ topics }: Emphasis, ...wanted: Topic[]): boolean {
+  return wanted.some((topic) => topics.includes(topic));
+}
+
+/** Whether a mark that belongs to these topics recedes. */
+export function recedes(emphasis: Emphasis, ...topics: Topic[]): boolean {
+  return emphasis.isFocused && !isAbout(emphasis, ...topics);
+}
+
+export function brokerRecedes({ isFocused, brokers }: Emphasis, brokerId: BrokerId): boolean {
+  return isFocused && !brokers.includes(brokerId);
+}
+
+/** Receded text is grey, not faded, so that it keeps its contrast. */
+export function greyed<Given extends Line>(line: Given): Given {
+  return { ...line, tone: 'ink2', bold: false };
+}

@@ -1,0 +1,111 @@
+/** Finds room for a label or a record along a path. */
+import { range } from 'd3';
+import { clamp, grow, type Box, type Point } from '../../../ui/layout/geometry';
+import { intersects } from './labels';
+import { lengthOf, pointAlong, type Path } from './paths';
+
+type Size = Pick<Box, 'width' | 'height'>;
+
+export interface Room extends Size {
+  readonly obstacles: readonly Box[];
+}
+
+export interface Spot {
+  readonly box: Box;
+  /** The point of the path that it belongs to, as a share of its length. */
+  readonly share: number;
+  /** How far it is from where it should be, roughly in the stage's units. */
+  readonly cost: number;
+}
+
+const SAMPLE_DISTANCE = 9;
+/** Moving along the path costs less than leaving it. */
+const ALONG_COST = 0.15;
+
+/** The ways to shift a box from a point, in one direction, as [distance, cost]: on it, next to it, and farther away. */
+function shiftsOf(size: number): readonly (readonly [number, number])[] {
+  const away = [
+    [size / 4, 6],
+    [size / 2 + 8, 16],
+    [size / 2 + 30, 50],
+    [size / 2 + 60, 100],
+  ] as const;
+  return [[0, 0], ...away.flatMap(([by, cost]) => [[-by, cost] as const, [by, cost] as const])];
+}
+
+export function isFree(box: Box, obstacles: readonly Box[]): boolean {
+  const around = grow(box, 1);
+  return !obstacles.some((obstacle) => intersects(around, obstacle));
+}
+
+function sharesOf(path: Path): readonly number[] {
+  const count = Math.max(1, Math.ceil(lengthOf(path) / SAMPLE_DISTANCE));
+  return range(count + 1).map((index) => index / count);
+}
+
+/** A box around a point, kept on the stage. */
+export function boxAt({ x, y }: Point, { width, height }: Size, room: Size): Box {
+  return {
+    x: clamp(x - width / 2, { min: 2, max: room.width - width - 2 }),
+    y: clamp(y - height / 2, { min: 2, max: room.height - height - 4 }),
+    width,
+    height,
+  };
+}
+
+/** The free spot that is nearest to a share of the path; null if there is none that costs less than `costMax`. */
+export function spotNear(
+  path: Path,
+  { size, share: wanted, costMax = Infinity }: { size: Size; share: number; costMax?: number },
+  room: Room,
+): Spot | null {
+  if (size.width > room.width - 4) return null;
+  const length = lengthOf(path);
+  const samples = sharesOf(path)
+    .map((share) => ({
+      share,
+      point: pointAlong(path, share),
+      along: Math.abs(share - wanted) * length * ALONG_COST,
+    }))
+    .sort((one, other) => one.along - other.along);
+  const shifts = shiftsOf(size.width)
+    .flatMap(([dx, one]) =>
+      shiftsOf(size.height).map(([dy, other]) => ({ dx, dy, off: one + other })),
+    )
+    .sort((one, other) => one.off - other.off);
+  let best: Spot | null = null;
+  for (const { dx, dy, off } of shifts) {
+    for (const { share, point, along } of samples) {
+      const cost = off + along;
+      if (cost >= (best?.cost ?? costMax)) break;
+      const box = boxAt({ x: point.x + dx, y: point.y + dy }, size, room);
+      if (isFree(box, room.obstacles)) best = { box, share, cost };
+    }
+  }
+  return best;
+}
+
+/** The places that a box can slide through along its path without covering anything, in the path's direction. */
+export function runOf(path: Path, { box, share }: Spot, room: Room): readonly Box[] {
+  const origin = pointAlong(path, share);
+  const freeBoxes = (shares: readonly number[]): Box[] => {
+    const found: Box[] = [];
+    for (const each of shares) {
+      const { x, y } = pointAlong(path, each);
+      const center = {
+        x: box.x + box.width / 2 + x - origin.x,
+        y: box.y + box.height / 2 + y - origin.y,
+      };
+      const moved = boxAt(center, box, room);
+      if (!isFree(moved, room.obstacles)) break;
+      found.push(moved);
+    }
+    return found;
+  };
+  const shares = sharesOf(path);
+  return [
+    ...freeBoxes(shares.filter((each) => each < share).reverse()).reverse(),
+    box,
+    ...freeBoxes(shares.filter((each) => each > share)),
+  ];
+}

@@ -1,0 +1,446 @@
+/**
+ * Gives the chosen messages their paths and labels, once for each phase of a transition. Paths come first and avoid all
+ * text. Labels then avoid the text, the other paths and each other. A label that has no room is left out, never put on
+ * top of something.
+ */
+import { greatest, groups } from 'd3';
+import type { EndPoint } from '../../../../core/ids';
+import type { MessageView } from '../../../../core/view';
+import { nodeNamed } from '../../../../i18n/words';
+import { labelText } from '../../../../models/kafka/narration/message-label';
+import type { FrameData } from '../../../../worker/protocol';
+import type { Flight } from '../../../run/motion';
+import { grow, type Box } from '../../../ui/layout/geometry';
+import { traffic as t } from '../messages/traffic';
+import { isAbout, type Emphasis } from './emphasis';
+import { chooseFlights, isMissingHeartbeat, isProducers } from './flights';
+import { labelSize, type Label, type Line, type Tone } from './labels';
+import { wordsOf } from './message-words';
+import {
+  arrowOf,
+  boxAround,
+  corridorOf,
+  HEAD_LENGTH,
+  lengthOf,
+  pathUpTo,
+  type Arrow,
+  type Path,
+} from './paths';
+import {
+  errorWordings,
+  isBounce,
+  rejectedBy,
+  rejectionWords,
+  silentRejections,
+  type Rejected,
+} from './rejections';
+import { CLEARANCE, routeOf, type Ground, type Trip } from './routes';
+import { runOf, spotNear, type Spot } from './spots';
+import { labelPadding } from './watermarks';
+
+/** One arrow: a message, or one direction of a rejection. */
+export interface Way {
+  readonly key: string;
+  /** Null for a rejected request, which is no longer in flight. */
+  readonly flight: Flight | null;
+  readonly messageId: number | null;
+  readonly path: Path;
+  readonly arrow: Arrow;
+  readonly tone: Tone;
+  readonly isFaint: boolean;
+  readonly hasCargo: boolean;
+  /** In a still, where its records are. */
+  readonly cargoBox: Box | null;
+  /** Only one of the messages with the same content has a label. */
+  readonly label: Label | null;
+  /** The places that the label slides through. */
+  readonly run: readonly Box[];
+  /** The bar that a rejected request hits. */
+  readonly bar: Box | null;
+  readonly description: string;
+}
+
+export interface Traffic {
+  readonly ways: readonly Way[];
+  /** The words of the labels that found no room. */
+  readonly unplaced: readonly string[];
+}
+
+type Wordings = readonly (readonly Line[])[];
+
+/** Arrows that share a label, before they have paths. */
+interface Bundle {
+  readonly members: readonly (Pick<Way, 'key' | 'flight' | 'messageId' | 'description'> &
+    Pick<Trip, 'from' | 'to' | 'client'>)[];
+  readonly testId: 'message-label' | 'rejection-request' | 'rejection-error';
+  readonly tone: Tone;
+  readonly wordings: Wordings;
+  readonly hasCargo: boolean;
+  readonly isFaint: boolean;
+}
+
+export interface TrafficContext {
+  /** The frame that is being reached, and the one whose state is drawn. */
+  readonly frame: FrameData;
+  readonly shown: FrameData;
+  readonly flights: readonly Flight[];
+  readonly emphasis: Emphasis;
+  readonly ground: Ground;
+  /** What labels must avoid although it holds no text. */
+  readonly lines: readonly Box[];
+}
+
+/** More than this at once would bury the picture. Further messages keep their arrows. */
+const LABELS_MAX = { basic: 3, internals: 6 };
+const REJECTIONS_MAX = { basic: 1, internals: 2 };
+/** What a shorter wording costs, as a distance from the label's best spot. */
+const WORDING_COST = 55;
+/** A message starts this far along its path, so that a still shows it on the way in the frame that sends it. */
+export const HEAD_START = 0.4;
+
+export function trafficOf(context: TrafficContext): Traffic {
+  const { frame, shown, emphasis, ground } = context;
+  const { internals } = ground.layout;
+  const chosen = chooseFlights({ ...context, view: shown.view, internals });
+  const bounces = chosen.shown.filter((flight) => isBounce(flight, frame));
+  const rejections = rejectionBundles(bounces, context);
+  const isRejected = ({ message, progress }: Flight): boolean =>
+    progress === 1 &&
+    bounces.some(({ message: { from, to } }) => from === message.to && to === message.from);
+  const plain = chosen.shown.filter((flight) => !bounces.includes(flight) && !isRejected(flight));
+  const labelsMax = LABELS_MAX[emphasis.isComplete ? 'internals' : 'basic'];
+  const bundles = [
+    ...rejections,
+    ...messageBundles(plain, context).map((bundle, index) =>
+      index + rejections.length < labelsMax ? bundle : { ...bundle, wordings: [] },
+    ),
+    ...messageBundles(chosen.faint, context).map((bundle): Bundle => ({
+      ...bundle,
+      tone: 'ink2',
+      wordings: [],
+      hasCargo: false,
+      isFaint: true,
+    })),
+  ];
+  return bundles.length === 0
+    ? { ways: [], unplaced: [] }
+    : placed(routed(bundles, ground), context);
+}
+
+function messageBundles(flights: readonly Flight[], context: TrafficContext): readonly Bundle[] {
+  const { shown, emphasis, ground } = context;
+  const { view } = shown;
+  const wordsFor = (flight: Flight, count: number): readonly string[] =>
+    isMissingHeartbeat(flight)
+      ? [t().noHeartbeat]
+      : wordsOf(flight.message, {
+          view,
+          isDetailed: ground.layout.internals.includes('fetchTimers'),
+          showsSequences: emphasis.added.includes('sequenceNumbers'),
+          hasCargo: hasCargo(flight),
+          readNothing: shown.lastRead?.length === 0,
+          count,
+        });
+  // Records that have arrived are in the log by now, so a still keeps only their path.
+  const hasCargo = ({ message, progress }: Flight): boolean =>
+    message.records.length > 0 &&
+    message.kind !== 'ProduceReply' &&
+    !(emphasis.isAtRest && progress === 1);
+  // Messages that pile up on one path are drawn as one: the first that is held, or the newest metadata.
+  const piles = groups(flights, ({ held, message: { id, kind, from, to } }) =>
+    held || kind === 'Metadata' ? `${kind} ${from} ${to}` : `${id}`,
+  ).flatMap(([, pile]) => {
+    const flight = pile[0]?.message.kind === 'Metadata' ? pile.at(-1) : pile[0];
+    return flight === undefined ? [] : { flight, depth: pile.length };
+  });
+  return groups(piles, ({ flight, depth }) =>
+    [flight.held && depth, flight.lost, flight.message.kind, ...wordsFor(flight, 1)].join(),
+  ).flatMap(([, alike]): Bundle[] => {
+    const [first] = alike;
+    if (first === undefined) return [];
+    const { flight, depth } = first;
+    const { message, held, lost } = flight;
+    const tone = toneOf(flight);
+    const state = lost ? t().lost : held ? (depth > 1 ? t().heldMany(depth) : t().held) : null;
+    const [name = '', ...more] = wordsFor(flight, alike.length);
+    const status: Line[] =
+      state === null || isMissingHeartbeat(flight) ? [] : [{ text: state, tone, bold: true }];
+    const title: Line = { text: name, tone, bold: true };
+    // A single record that leaves the producer needs no words.
+    const isPlain = message.kind === 'Produce' && hasCargo(flight) && message.records.length === 1;
+    const isErrorName = /^[A-Z_]+$/.test(name);
+    const wordings: Wordings = isErrorName
+      ? errorWordings(name).map((lines) => [...lines, ...status])
+      : [
+          [title, ...more.map((text): Line => ({ text, tone: 'ink2' })), ...status],
+          ...(more.length > 0 ? [[title, ...status]] : []),
+          ...(name.includes(' ')
+            ? [[...halves(name).map((text) => ({ ...title, text })), ...status]]
+            : []),
+        ];
+    return [
+      {
+        members: alike.map(({ flight: each }) => ({
+          key: `${each.message.id}`,
+          flight: each,
+          messageId: each.message.id,
+          from: each.message.from,
+          to: each.message.to,
+          client: isProducers(each.message, view) ? 'producer' : 'consumer',
+          description: describe(each.message),
+        })),
+        testId: 'message-label',
+        tone,
+        wordings: isPlain && more.length + status.length === 0 ? [] : wordings,
+        hasCargo: hasCargo(flight),
+        isFaint: false,
+      },
+    ];
+  });
+}
+
+/** A text broken at the space nearest to its middle. */
+function halves(text: string): readonly string[] {
+  const spaces = Array.from(text.matchAll(/ /g), ({ index }) => index);
+  const at = greatest(spaces, (index) => -Math.abs(index - text.length / 2)) ?? text.length;
+  return [text.slice(0, at), text.slice(at + 1)];
+}
+
+function toneOf({ message: { summary }, held, lost }: Flight): Tone {
+  if (lost || summary.says === 'error') return 'bad';
+  if (held) return 'warn';
+  if (summary.says === 'metadata' || summary.says === 'reply') return 'accent';
+  return ['appended', 'registeredIsr', 'alive'].includes(summary.says) ? 'ok' : 'ink';
+}
+
+function describe({ kind, from, to, summary }: MessageView): string {
+  return t().message(kind, nodeNamed(from), nodeNamed(to), labelText(summary));
+}
+
+/** The error's bundle and then the request's, for each reason. The error matters more, so it gets its place first. */
+function rejectionBundles(bounces: readonly Flight[], context: TrafficContext): readonly Bundle[] {
+  const { frame, shown, emphasis } = context;
+  const all: { rejected: Rejected; flight: Flight | null }[] = [
+    ...bounces.map((flight) => ({ rejected: rejectedBy(flight, frame), flight })),
+    ...(isAbout(emphasis, 'produce') ? silentRejections(shown.event) : []).map((rejected) => ({
+      rejected,
+      flight: null,
+    })),
+  ];
+  const perExchange = new Map(
+    all.map((each) => [[each.rejected.requester, each.rejected.receiver].join(), each]),
+  );
+  const byReason = groups(perExchange.values(), ({ rejected }) =>
+    [rejected.receiver, rejected.error, rejected.request, rejected.leaderEpoch].join(),
+  );
+  return byReason
+    .slice(-REJECTIONS_MAX[emphasis.isComplete ? 'internals' : 'basic'])
+    .flatMap(([, alike]): Bundle[] => {
+      const [first] = alike;
+      if (first === undefined) return [];
+      const words = rejectionWords(first.rejected, shown.view);
+      const members = (isResponse: boolean): Bundle['members'] =>
+        alike.map(({ rejected: { requester, receiver, client, messageId }, flight }) => ({
+          key: `${isResponse ? 'error' : 'request'} ${requester} ${receiver}`,
+          flight: isResponse ? flight : null,
+          messageId,
+          from: isResponse ? receiver : requester,
+          to: isResponse ? requester : receiver,
+          client,
+          description: words.description,
+        }));
+      const common = { hasCargo: false, isFaint: false };
+      return [
+        {
+          ...common,
+          members: members(true),
+          testId: 'rejection-error',
+          tone: 'bad',
+          wordings: words.error,
+        },
+        {
+          ...common,
+          members: members(false),
+          testId: 'rejection-request',
+          tone: 'ink',
+          wordings: words.request,
+        },
+      ];
+    });
+}
+
+interface RoutedBundle extends Bundle {
+  readonly paths: readonly Path[];
+}
+
+function routed(bundles: readonly Bundle[], ground: Ground): readonly RoutedBundle[] {
+  const all = bundles.flatMap(({ members }) => members);
+  const taken: Path[] = [];
+  return bundles.map((bundle) => {
+    const paths = bundle.members.map((member) => {
+      const { from, to, client, flight } = member;
+      const isOpposed = all.some(
+        (other) => other.from === to && other.to === from && other.client === client,
+      );
+      const side = !isOpposed ? 0 : isRequest(from, flight) ? 1 : -1;
+      const isShared = bundle.members.length > 1;
+      const path = routeOf({ from, to, client, side, isShared }, ground, side === 0 ? taken : []);
+      return flight?.lost === true ? pathUpTo(path, lostShare(flight, path)) : path;
+    });
+    taken.push(...paths);
+    return { ...bundle, paths };
+  });
+}
+
+function isRequest(from: EndPoint, flight: Flight | null): boolean {
+  return from !== 'controller' && flight?.message.kind.endsWith('Reply') !== true;
+}
+
+/** A message that is being lost gets as far as the end of its leg, and a missing heartbeat to the edge of its row. */
+function lostShare(flight: Flight, path: Path): number {
+  const length = lengthOf(path);
+  if (isMissingHeartbeat(flight))
+    return Math.max(12, Math.min(lengthOf(path.slice(0, 2)) - 16, length - 40)) / length;
+  const end = 'endProgress' in flight ? Number(flight.endProgress) : flight.progress;
+  return Math.max(0.3, end);
+}
+
+function tipOf(path: Path): Box {
+  return grow(boxAround(path.slice(-1)), HEAD_LENGTH);
+}
+
+/** The bar across the end of a rejected request, which reaches over to where the response starts. */
+function barOf(request: Path, response: Path): Box {
+  const [tip = { x: 0, y: 0 }, behind = tip] = request.toReversed();
+  const [start = tip] = response;
+  const isUpright = tip.y === behind.y;
+  const line = boxAround([tip, isUpright ? { ...tip, y: start.y } : { ...tip, x: start.x }]);
+  const [dx, dy] = isUpright ? [3, 8] : [4, 3];
+  return {
+    x: line.x - dx,
+    y: line.y - dy,
+    width: line.width + 2 * dx,
+    height: line.height + 2 * dy,
+  };
+}
+
+function placed(bundles: readonly RoutedBundle[], context: TrafficContext): Traffic {
+  const { ground, emphasis, lines } = context;
+  const { layout } = ground;
+  const bars = bundles.map(({ testId, paths }, index) =>
+    testId === 'rejection-request'
+      ? barOf(paths[0] ?? [], bundles[index - 1]?.paths[0] ?? [])
+      : null,
+  );
+  const fixed = [
+    ...ground.obstacles,
+    ...lines,
+    ...(layout.corner === null ? [] : [layout.corner]),
+    ...bars.flatMap((bar) => bar ?? []),
+    ...bundles.flatMap(({ paths }) => paths.map(tipOf)),
+  ];
+  const taken = bundles.map((): Box[] => []);
+  const roomOf = (index: number, own: readonly Box[] = []) => ({
+    width: layout.width,
+    height: layout.height,
+    obstacles: [
+      ...own,
+      ...taken.flatMap((boxes, at) => (at === index ? [] : boxes)),
+      ...fixed,
+      ...bundles.flatMap(({ paths }, at) =>
+        at === index ? [] : paths.flatMap((path) => corridorOf(path, CLEARANCE - 1)),
+      ),
+    ],
+  });
+
+  const cargoBoxes = bundles.map(({ members, paths, hasCargo }, index) =>
+    paths.map((path, at) => {
+      if (!hasCargo || !emphasis.isAtRest) return null;
+      const progress = members[at]?.flight?.progress ?? 0;
+      // Records for several receivers are past the fork, so that each is seen on its own way.
+      const start = paths.length > 1 ? 0.75 : HEAD_START;
+      const room = roomOf(index, taken[index]);
+      for (const side of [layout.cellSize, 34, 26].filter((each) => each <= layout.cellSize)) {
+        const size = { width: side, height: side };
+        const spot = spotNear(
+          path,
+          { size, share: start + progress * (0.9 - start), costMax: 48 },
+          room,
+        );
+        if (spot === null) continue;
+        taken[index]?.push(grow(spot.box, 4));
+        return spot.box;
+      }
+      return null;
+    }),
+  );
+
+  const unplaced: string[] = [];
+  const sizeOf = (text: readonly Line[]) => {
+    const { width, height } = labelSize(text, { padding: labelPadding(layout) + 3 });
+    return { width: width + 6, height };
+  };
+  const labels = bundles.map(({ paths, wordings, hasCargo }, index) => {
+    const path = greatest(paths, lengthOf) ?? [];
+    // A label stays out of the way of the records that pass.
+    const cargoWays =
+      hasCargo && !emphasis.isAtRest
+        ? paths.flatMap((each) => corridorOf(each, layout.cellSize / 2))
+        : [];
+    const starts = paths.map((each) => grow(boxAround(each.slice(0, 1)), 6));
+    const room = roomOf(index, [...(taken[index] ?? []), ...cargoWays, ...starts]);
+    let best: { spot: Spot; lines: readonly Line[]; cost: number } | null = null;
+    for (const [rank, each] of wordings.entries()) {
+      const costMax: number = (best?.cost ?? Infinity) - rank * WORDING_COST;
+      const spot = spotNear(path, { size: sizeOf(each), share: 0.5, costMax }, room);
+      if (spot !== null) best = { spot, lines: each, cost: spot.cost + rank * WORDING_COST };
+    }
+    if (best === null) unplaced.push(...(wordings[0]?.slice(0, 1).map(({ text }) => text) ?? []));
+    else taken[index]?.push(grow(best.spot.box, 2));
+    return best === null ? null : { ...best, path, starts };
+  });
+
+  const ways = bundles.flatMap((bundle, index) => {
+    const { members, paths, testId, tone, hasCargo, isFaint } = bundle;
+    const found = labels[index] ?? null;
+    const slides = !emphasis.isAtRest && !hasCargo && testId === 'message-label';
+    const run =
+      found !== null && slides ? runOf(found.path, found.spot, roomOf(index, found.starts)) : [];
+    const gaps = slides ? [] : [...(taken[index] ?? [])];
+    taken[index]?.push(...run);
+    return members.map(({ key, flight, messageId, description }, at): Way => {
+      const path = paths[at] ?? [];
+      const label: Label | null =
+        found?.path === path
+          ? {
+              key,
+              testId,
+              box: found.spot.box,
+              lines: found.lines,
+              tone,
+              look: 'message',
+              tooltip: description,
+            }
+          : null;
+      return {
+        key,
+        flight,
+        messageId,
+        path,
+        arrow: arrowOf(
+          testId === 'rejection-request' ? pathUpTo(path, 1 - 4 / lengthOf(path)) : path,
+          gaps,
+        ),
+        tone,
+        isFaint,
+        hasCargo,
+        cargoBox: cargoBoxes[index]?.[at] ?? null,
+        label,
+        run: label === null ? [] : run,
+        bar: at === 0 ? (bars[index] ?? null) : null,
+        description,
+      };
+    });
+  });
+  return { ways, unplaced };
+}
