@@ -13,6 +13,9 @@ if (seed !== undefined) {
   fc.configureGlobal({ seed: Number(seed) });
 }
 
+// Node does not paint, like a hidden tab. A test that needs paints calls `stubPaints`.
+globalThis.requestAnimationFrame = () => 0;
+
 // Test files share their modules and globals (`isolate: false`), so the next file must not inherit these.
 afterAll(() => {
   vi.useRealTimers();

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { INTERNALS, type Internal } from '../core/internals';
+import type { Topic } from '../core/subject';
 import { scenarios } from './catalogue';
 import type { Scenario } from '../lessons/scenario';
 
@@ -19,6 +20,12 @@ const TERMS: Record<Internal, RegExp> = {
   producerState: /producer (id|epoch)|sequences? \d|idempotent/i,
 };
 
+/** The internals that a step can bring in with its subject instead. */
+const TOPICS: Partial<Record<Internal, Topic>> = {
+  metadataLog: 'metadata',
+  producerState: 'sequenceNumbers',
+};
+
 function narrationAndQuestions({ start, steps }: Scenario): string {
   return [start.text, ...steps.flatMap(({ beat, question }) => [beat?.text, question?.ask])].join(
     '\n',
@@ -29,6 +36,12 @@ test.each(scenarios)(
   '$number $id names the internals that its texts mention, and no others',
   (scenario) => {
     const text = narrationAndQuestions(scenario);
-    expect(scenario.internals ?? []).toEqual(INTERNALS.filter((name) => TERMS[name].test(text)));
+    const { internals = [], steps } = scenario;
+    const topics = steps.flatMap(({ beat }) => beat?.subject?.topics ?? []);
+    const needed = INTERNALS.filter((name) => TERMS[name].test(text));
+    const isDrawn = (name: Internal) =>
+      internals.includes(name) || topics.some((topic) => topic === TOPICS[name]);
+    expect(needed.filter((name) => !isDrawn(name))).toEqual([]);
+    expect(internals.filter((name) => !needed.includes(name))).toEqual([]);
   },
 );

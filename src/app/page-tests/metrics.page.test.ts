@@ -118,7 +118,7 @@ describe('the Metrics panel', () => {
     await click(button('Unpin IsrShrinksPerSec'));
     await reload();
     await tab('Metrics');
-    await expectText('pinned-metrics', /\(2 of 3\): ?LeaderCount ✕ ?PartitionCount ✕$/);
+    await expectText('pinned-metrics', /\(2 of 3\): ?LeaderCount × ?PartitionCount ×$/);
     expect(await pin('LeaderCount')).toHaveAttribute('aria-pressed', 'true');
   });
 });

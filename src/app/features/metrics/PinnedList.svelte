@@ -22,7 +22,7 @@
         onpin(name);
       }}
     >
-      {metricTitle(name)} <span aria-hidden="true">✕</span>
+      {metricTitle(name)} <span aria-hidden="true">×</span>
     </button>
   {/each}
 </div>

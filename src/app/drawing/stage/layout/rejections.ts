@@ -25,8 +25,6 @@ export interface Rejected {
   readonly client: 'producer' | 'consumer';
   /** The request in words. */
   readonly request: readonly string[];
-  /** The records in it, which stand for it where there is little room; empty if it has none. */
-  readonly values: string;
   readonly leaderEpoch: LeaderEpoch | null;
   readonly error: string;
 }
@@ -69,7 +67,6 @@ export function rejectedBy({ message, rejection }: Flight, frame: FrameData): Re
     receiver: from,
     client: isProducers(message, view) ? 'producer' : 'consumer',
     request: words[kind] ?? [rejection?.request ?? kind],
-    values,
     leaderEpoch: rejection?.leaderEpoch ?? null,
     error: rejection?.error ?? '',
   };
@@ -86,7 +83,6 @@ export function silentRejections(event: SimulationEvent): readonly Rejected[] {
       receiver: event.broker,
       client: 'producer',
       request: [t().produceValues(values)],
-      values,
       leaderEpoch: event.requestLeaderEpoch,
       error: event.error,
     },
@@ -104,7 +100,7 @@ export function errorWordings(error: string): Wordings {
 
 /** The two labels of a rejection, each in ever shorter words. Only an error about epochs names them. */
 export function rejectionWords(
-  { requester, receiver, request, values, leaderEpoch, error }: Rejected,
+  { requester, receiver, client, request, leaderEpoch, error }: Rejected,
   view: View,
 ): { request: Wordings; error: Wordings; description: string } {
   const broker = view.brokers.find(({ brokerId }) => brokerId === receiver);
@@ -121,12 +117,11 @@ export function rejectionWords(
   const lines = request.map((text, index): Line => ({ text, bold: index === 0 }));
   const [name = [], wrapped = []] = errorWordings(error);
   return {
-    request: [
-      [...lines, ...epoch],
-      [...lines.slice(0, 1), ...epoch],
-      lines.slice(0, 1),
-      ...(values === '' ? [] : [[{ text: values, bold: true }]]),
-    ],
+    // The producer's card names the request.
+    request:
+      client === 'producer' && requester === 'client' && epoch.length === 0
+        ? []
+        : [[...lines, ...epoch], [...lines.slice(0, 1), ...epoch], lines.slice(0, 1)],
     error: [
       ...(reason === null ? [] : [[...name, { text: reason, tone: 'bad' } as const]]),
       name,
