@@ -240,6 +240,7 @@ test('forced colours keep the page usable', async ({ simulator, page }) => {
     expect(shown).not.toBe('rgba(0, 0, 0, 0)');
     expect(new Set(await underline(false))).toEqual(new Set(['rgba(0, 0, 0, 0)']));
     // No line is seen through a label: its fill is opaque.
+    await simulator.open('#/kafka/slow-follower/20');
     const fills = await simulator.stage
       .locator('rect[fill="var(--accent)"]')
       .evaluateAll((rects) => rects.map((rect) => getComputedStyle(rect).fill));

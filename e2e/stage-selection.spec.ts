@@ -14,7 +14,7 @@ test('arrow keys move through the messages and logs of the stage', async ({ simu
     const messages = simulator.stage.getByTestId('flight');
     await expect(messages).toHaveCount(2);
     for (const message of await messages.all()) {
-      await message.getByTestId('message-label').click();
+      await message.locator('text').first().click();
       await expect(message).toHaveAttribute('aria-pressed', 'true');
       await simulator.press('Escape');
     }

@@ -7,7 +7,7 @@ export interface StageSnapshot {
   readonly step: string | null;
   /** The accessible names of the stage and its parts, one per line. */
   readonly description: string;
-  /** Texts that overlap or leave the stage. */
+  /** Texts that overlap, leave the stage or are crossed by an arrow. */
   readonly layoutProblems: readonly string[];
 }
 
@@ -43,23 +43,37 @@ export async function walkStage(
           .map((node) => ({
             text: node.textContent.trim(),
             box: boxOf(node),
-            flies: node.closest('[data-in-flight]') !== null,
           }))
           .filter(({ text, box }) => text !== '' && box.width > 0);
         const problems = [...stage.querySelectorAll('svg *')]
           .filter((node) => !(node instanceof SVGElement))
           .map((node) => `not an SVG element: ${node.localName}`);
         if (texts.length === 0) problems.push('the stage is empty');
-        texts.forEach(({ text, box, flies }, index) => {
+        const arrowPoints = [
+          ...stage.querySelectorAll<SVGPathElement>('[data-testid="arrow"]'),
+        ].flatMap((path) => {
+          const matrix = path.getScreenCTM() ?? undefined;
+          return Array.from({ length: Math.floor(path.getTotalLength() / 8) }, (_, at) => {
+            const { x, y } = path.getPointAtLength(8 * at + 4);
+            return new DOMPoint(x, y).matrixTransform(matrix);
+          });
+        });
+        texts.forEach(({ text, box }, index) => {
           const outside =
             box.left < bounds.left - 1 ||
             box.right > bounds.right + 1 ||
             box.top < bounds.top - 1 ||
             box.bottom > bounds.bottom + 1;
           if (outside) problems.push(`outside: ${text}`);
+          const inset = 0.2 * box.height;
+          if (
+            arrowPoints.some(
+              ({ x, y }) =>
+                x > box.left && x < box.right && y > box.top + inset && y < box.bottom - inset,
+            )
+          )
+            problems.push(`an arrow crosses: ${text}`);
           for (const other of texts.slice(index + 1)) {
-            // What is in flight may pass over anything.
-            if (flies || other.flies) continue;
             const width = Math.min(box.right, other.box.right) - Math.max(box.left, other.box.left);
             const height =
               Math.min(box.bottom, other.box.bottom) - Math.max(box.top, other.box.top);

@@ -8,6 +8,8 @@ import type { MessageView } from '../../core/view';
 export interface Subject {
   readonly topics: readonly Topic[];
   readonly brokers: readonly BrokerId[];
+  /** An author has named the topics, so even the marks that could be in grey are left out. */
+  readonly isNamed: boolean;
   /** What has just happened, oldest first: the frame's event, or at the end of a step the latest of each kind. */
   readonly events: readonly SimulationEvent[];
   /** The messages that arrived meanwhile, oldest first: the latest of each kind on each path. */

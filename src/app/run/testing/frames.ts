@@ -112,7 +112,7 @@ function frameFrom(picture: StageSnapshot): FrameData {
     lastRead: null,
     pausedAtMs: {},
     startMs: 0,
-    subject: { topics: [], brokers: ids, events: [], arrivals: [] },
+    subject: { topics: [], brokers: ids, isNamed: false, events: [], arrivals: [] },
     staging: { use: 'free play', named: [], withheld: [], unusedCards: [] },
     tiles: [],
     transition: { durationMs: 0, phases: [], flights: [] },

@@ -71,6 +71,7 @@ export function subjectOf(track: TrackHandle, frame: Frame, step?: EndingStep): 
   return {
     topics: step?.named.topics ?? [...new Set([...topicsOf(main.event), ...causeTopics])],
     brokers: step?.named.brokers ?? all.filter((id) => isNamed || involved.includes(id)),
+    isNamed,
     events: latestOfEach(frames, ({ index: at }) => `${kinds[at]} ${subjects[at]} ${marks[at]}`)
       .map(({ event }) => event)
       .filter(isNews),

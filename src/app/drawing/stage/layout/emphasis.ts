@@ -13,6 +13,7 @@ export interface Emphasis extends Staging {
   readonly isFocused: boolean;
   readonly topics: readonly Topic[];
   readonly brokers: readonly BrokerId[];
+  readonly isNamed: boolean;
   /** The topics whose own marks, such as heartbeats or sequence numbers, are added to the picture. */
   readonly added: readonly Topic[];
 }
@@ -33,7 +34,7 @@ export function emphasisOf(given: {
   const { frame, shown, internals, isAtRest, isPaused = false } = given;
   const { named, use, withheld, unusedCards } = frame.staging;
   const complete = isComplete(internals);
-  const { topics, brokers } = (isPaused ? frame : shown).subject;
+  const { topics, brokers, isNamed } = (isPaused ? frame : shown).subject;
   // While nothing happens, the whole cluster is the subject.
   const hasSubject = topics.length > 0 || brokers.length < frame.view.brokers.length;
   const showsEpochs =
@@ -46,6 +47,7 @@ export function emphasisOf(given: {
     named,
     topics,
     brokers,
+    isNamed,
     added: [
       ...named,
       ...(isAtRest || isPaused ? topics : []),

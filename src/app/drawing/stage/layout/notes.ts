@@ -28,8 +28,8 @@ export interface Note {
   /** Ways to say it, the longest first. Each is one or more lines. */
   readonly wordings: readonly (readonly string[])[];
   /**
-   * When it is shown while its topic is not the subject. `moving`: during playback. `quiet`: also in a still that the
-   * user acts on, in grey. `always`: in any still, in grey.
+   * When it is shown while its topic is not the subject. `moving`: during playback. `quiet`: also in a still whose
+   * subject no author has named, in grey. `always`: in any still, in grey.
    */
   readonly lasts?: 'moving' | 'quiet' | 'always';
   /** How full its ring is, from 0 to 1. */

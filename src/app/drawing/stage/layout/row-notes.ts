@@ -52,7 +52,7 @@ function candidates(
   { brokerId }: Lane,
   emphasis: Emphasis,
 ): readonly { note: Note; isQuiet: boolean }[] {
-  const { topics, isFocused, use, isComplete, withheld } = emphasis;
+  const { topics, isFocused, isNamed, isComplete, withheld } = emphasis;
   const own = notes.filter((note) => note.brokerId === brokerId && !withheld.includes(note.topic));
   // What only a still has time to say stays out of playback, or notes would come and go with every event.
   const isOnSubject = ({ topic, lasts, testId }: Note): boolean =>
@@ -67,7 +67,7 @@ function candidates(
     (note) =>
       !isOnSubject(note) &&
       note.lasts !== undefined &&
-      (!isFocused || note.lasts === 'always' || (note.lasts === 'quiet' && use !== 'lesson')),
+      (!isFocused || note.lasts === 'always' || (note.lasts === 'quiet' && !isNamed)),
   );
   return [
     ...main.map((note) => ({ note, isQuiet: false })),

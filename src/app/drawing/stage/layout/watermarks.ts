@@ -113,8 +113,7 @@ export function watermarksOf({
 
 export function pinsOf({ from, to, change, layout, columns, emphasis }: Slide): readonly Pin[] {
   const receded = recedes(emphasis, 'highWatermark');
-  if (emphasis.withheld.includes('highWatermark') || (receded && emphasis.named.length > 0))
-    return [];
+  if (emphasis.withheld.includes('highWatermark') || (receded && emphasis.isNamed)) return [];
   const pins = restingPins(to, layout, columns).map((pin) => ({ ...pin, receded }));
   if (change === 1) return pins;
   const earlier = restingPins(from, layout, columns);
