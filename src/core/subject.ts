@@ -51,9 +51,9 @@ export const METRIC_TILES_MAX = 3;
 
 /** What an author says that a step is about. */
 export interface NamedSubject {
-  /** Absent: they follow from the step's events. */
+  /** Absent or empty: they follow from the step's events. */
   readonly topics?: readonly Topic[];
-  /** Absent: all of them if `topics` is given, and otherwise those of the step's events. */
+  /** Absent or empty: all of them if `topics` is given, and otherwise those of the step's events. */
   readonly brokers?: readonly BrokerId[];
   /** JMX names, such as `UnderReplicatedPartitions`. Absent: those that the caption mentions. */
   readonly metrics?: readonly string[];

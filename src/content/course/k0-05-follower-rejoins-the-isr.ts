@@ -48,7 +48,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'fenced',
         name: 'The controller removes it',
-        text: 'The session expires, so the controller fences broker 3 and removes it from the ISR. A fenced broker cannot lead or join an ISR. UnderReplicatedPartitions rises to 1, but IsrShrinksPerSec counts only shrinks that the leader proposes.',
+        text: 'The session expires, so the controller fences broker 3 and removes it from the ISR. A fenced broker cannot lead or join an ISR. To rejoin, it must also have every committed record, because any ISR member may become the next leader.',
         subject: { topics: ['heartbeats', 'isr'], brokers: [3] },
       },
       question: {
@@ -67,8 +67,8 @@ export const scenario = defineScenario({
       beat: {
         label: 'missed',
         name: 'Writes continue',
-        text: 'Brokers 1 and 2 commit “b” and “c” without broker 3. To rejoin, broker 3 must first have every committed record, because any ISR member may become the next leader.',
-        subject: { topics: ['highWatermark', 'producer'], brokers: [1, 2] },
+        text: 'Brokers 1 and 2 commit “b” and “c” without broker 3. UnderReplicatedPartitions has risen to 1. IsrShrinksPerSec stays at 0, because it counts only the shrinks that the leader proposes.',
+        subject: { topics: ['producer', 'isr'], brokers: [1, 2] },
       },
     },
     { command: { type: 'start', node: 3 } },
@@ -96,7 +96,7 @@ export const scenario = defineScenario({
         label: 'rejoined',
         name: 'Broker 3 is back in the ISR',
         text: 'The controller accepts the AlterPartition request, and broker 3 is back in the ISR. The change reaches every broker just as a shrink does. On the leader, IsrExpandsPerSec counts one expansion, and UnderReplicatedPartitions returns to 0.',
-        subject: { topics: ['alterPartition', 'isr'], brokers: [1, 3] },
+        subject: { topics: ['isr'], brokers: [3] },
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['d'] } },

@@ -73,7 +73,7 @@ export const scenario = defineScenario({
         label: 'fenced',
         name: 'The controller rejects it',
         text: 'The controller rejects the AlterPartition request with FENCED_LEADER_EPOCH. The request carries leader epoch 0, and the current epoch is 1. The ISR does not change, so broker 1 cannot commit “b”.',
-        subject: { topics: ['alterPartition'], brokers: [1] },
+        subject: { topics: ['alterPartition', 'leaderEpoch'], brokers: [1] },
       },
       question: {
         ask: 'The network now lets broker 1’s AlterPartition request through. How does the controller respond?',

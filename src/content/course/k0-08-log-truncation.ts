@@ -41,7 +41,7 @@ export const scenario = defineScenario({
         label: 'elected',
         name: 'Broker 2 is elected',
         text: 'The controller elects broker 2, which has only “a”. This is a normal election: broker 2 has every committed record. But the two acknowledged records are now lost, because the new leader does not have them.',
-        subject: { topics: ['leaderEpoch', 'truncation', 'controller'], brokers: [1, 2] },
+        subject: { topics: ['leaderEpoch', 'producer'], brokers: [1, 2] },
       },
       question: {
         ask: 'Only broker 1 has the two acknowledged records. Which broker is the leader after its session expires?',

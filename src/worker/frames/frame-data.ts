@@ -3,6 +3,7 @@ import type { SimulationEvent } from '../../core/event';
 import { readableEnd } from '../../core/history';
 import type { FrameIndex, Offset } from '../../core/ids';
 import { WINDOW_RECORDS_MAX } from '../../core/limits';
+import { METRIC_TILES_MAX } from '../../core/subject';
 import { transitionTo } from '../../engine/playback/transition-to';
 import type { Frame } from '../../engine/frame';
 import type { TrackHandle } from '../../engine/track-handle';
@@ -65,6 +66,7 @@ export function frameData(
     subject: { ...subject, events: subject.events.map(lightEvent) },
     staging: script.stagingAt(frame.index),
     tiles: metricTiles(track, frame, { named: step?.named.metrics ?? [], pinned: pinnedMetrics }),
+    pinnedTiles: Math.min(pinnedMetrics.length, METRIC_TILES_MAX),
   };
 }
 

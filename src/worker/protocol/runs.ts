@@ -334,6 +334,8 @@ export interface FrameData {
   readonly subject: Subject;
   readonly staging: Staging;
   readonly tiles: readonly MetricTile[];
+  /** How many metrics the user has pinned. */
+  readonly pinnedTiles: number;
 }
 
 /** An explanation for Why, with the frame that caused it, if there is one. */

@@ -27,6 +27,8 @@ export interface Staging {
   /** The marks that have not been introduced yet. */
   readonly withheld: readonly Topic[];
   readonly unusedCards: readonly CardName[];
+  /** Whether any step has metrics, for which the stage then keeps room. */
+  readonly hasTiles: boolean;
 }
 
 /** A metric on the stage. */

@@ -113,8 +113,9 @@ function frameFrom(picture: StageSnapshot): FrameData {
     pausedAtMs: {},
     startMs: 0,
     subject: { topics: [], brokers: ids, isNamed: false, events: [], arrivals: [] },
-    staging: { use: 'free play', named: [], withheld: [], unusedCards: [] },
+    staging: { use: 'free play', named: [], withheld: [], unusedCards: [], hasTiles: false },
     tiles: [],
+    pinnedTiles: 0,
     transition: { durationMs: 0, phases: [], flights: [] },
   };
 }

@@ -16,7 +16,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     fenced: {
       name: 'controller 将其移出',
-      text: '会话过期，controller 隔离（fence）了 broker 3 并把它移出 ISR。被隔离的 broker 不能当 leader，也不能加入 ISR。UnderReplicatedPartitions 升为 1，而 IsrShrinksPerSec 只统计 leader 提议的收缩。',
+      text: '会话过期，controller 隔离（fence）了 broker 3 并把它移出 ISR。被隔离的 broker 不能当 leader，也不能加入 ISR。要重新加入，它还必须拥有全部已提交的记录，因为任何 ISR 成员都可能成为下一任 leader。',
       question: {
         ask: '滞后上限是 30 秒。崩溃 9 秒后，ISR 是什么？',
         ifOnly: [null, '只有 leader 的滞后检查才能移除 follower'],
@@ -24,7 +24,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     missed: {
       name: '写入继续',
-      text: 'broker 1 和 2 在没有 broker 3 的情况下提交了“b”和“c”。broker 3 必须先拿到所有已提交的记录才能回来，因为 ISR 的任何成员都可能成为下一任 leader。',
+      text: 'broker 1 和 2 在没有 broker 3 的情况下提交了“b”和“c”。UnderReplicatedPartitions 已升为 1。IsrShrinksPerSec 仍是 0，因为它只统计 leader 提议的收缩。',
     },
     'caught up': {
       name: 'broker 3 追上',

@@ -1,9 +1,11 @@
 /** What a run's scenario says about the picture of each frame. */
 import type { EventType } from '../../../core/event';
 import type { FrameIndex } from '../../../core/ids';
+import { jmxNamesOf } from '../../../core/metric-name';
 import type { NamedSubject, Topic } from '../../../core/subject';
 import type { TrackHandle } from '../../../engine/track-handle';
 import type { Scenario } from '../../../lessons/scenario';
+import { modelOf } from '../../../models';
 import type { CardName, Staging } from '../../protocol';
 import { metricNamesIn } from './metric-tiles';
 import type { EndingStep } from './subject';
@@ -13,7 +15,13 @@ export interface Script {
   stepEndingAt(frame: FrameIndex): EndingStep | undefined;
 }
 
-const UNSTAGED: Staging = { use: 'free play', named: [], withheld: [], unusedCards: [] };
+const UNSTAGED: Staging = {
+  use: 'free play',
+  named: [],
+  withheld: [],
+  unusedCards: [],
+  hasTiles: false,
+};
 
 /** The script of a run without a scenario. */
 export const NO_SCRIPT: Script = { stagingAt: () => UNSTAGED, stepEndingAt: () => undefined };
@@ -24,7 +32,7 @@ export const COMPARISON_SCRIPT: Script = { ...NO_SCRIPT, stagingAt: () => COMPAR
 
 /** `shared`: how many of the run's leading commands are the scenario's. */
 export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: number): Script {
-  if (scenario === null || shared === 0) return NO_SCRIPT;
+  if (scenario === null || (shared === 0 && scenario.start.subject === undefined)) return NO_SCRIPT;
   const isScripted = shared === track.commands.length && shared === scenario.steps.length;
   // The challenge of a lesson is played on the lesson's own stage.
   const keepsStage = isScripted || scenario.conclusion !== undefined;
@@ -42,12 +50,23 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
   const topicsUpTo = (frame: FrameIndex): readonly Topic[] =>
     steps.flatMap((step) => (step.firstFrame <= frame ? (step.named.topics ?? []) : []));
   const unusedCards = keepsStage ? unusedCardsOf(scenario, track, topicsUpTo(Infinity)) : [];
+  const known = jmxNamesOf(modelOf(track.modelId).metrics).map((name) => name.split(',')[0]);
+  const hasTiles = steps.some(({ named }) =>
+    named.metrics?.some((name) => known.includes(name.split(',')[0])),
+  );
+  // A branch shows every mark, unless it is the challenge of a whole lesson and leaves the leader and the ISR alone.
+  const lastShared = track.lastFrameOf(shared);
+  const upset = track.rows.isrChanges.find((frame) => frame > lastShared) ?? Infinity;
+  const withholdsUpTo = shared === scenario.steps.length && keepsStage ? upset - 1 : lastShared;
   return {
     stagingAt: (frame) => ({
       use: isScripted ? 'lesson' : 'free play',
       named: steps.find((step) => step.frame >= frame)?.named.topics ?? [],
-      withheld: scenario.withholds?.filter((topic) => !topicsUpTo(frame).includes(topic)) ?? [],
+      withheld: (scenario.withholds ?? []).filter(
+        (topic) => frame <= withholdsUpTo && !topicsUpTo(frame).includes(topic),
+      ),
       unusedCards,
+      hasTiles,
     }),
     stepEndingAt: (frame) => steps.find((step) => step.frame === frame),
   };

@@ -47,7 +47,8 @@ export interface EndingStep {
 
 export function subjectOf(track: TrackHandle, frame: Frame, step?: EndingStep): Subject {
   const { index, after } = frame;
-  const isNamed = step?.named.topics !== undefined;
+  const { topics: namedTopics = [], brokers: namedBrokers = [] } = step?.named ?? {};
+  const isNamed = step !== undefined && namedTopics.length > 0;
   const from = Math.max(
     index - FRAMES_BACK_MAX,
     isNamed ? step.firstFrame : firstRelevant(track, frame, step),
@@ -69,8 +70,9 @@ export function subjectOf(track: TrackHandle, frame: Frame, step?: EndingStep): 
   const causeTopics: Topic[] = cause !== null && marks[cause] === 'link' ? ['network'] : [];
   const all = after.view.brokers.map(({ brokerId }) => brokerId);
   return {
-    topics: step?.named.topics ?? [...new Set([...topicsOf(main.event), ...causeTopics])],
-    brokers: step?.named.brokers ?? all.filter((id) => isNamed || involved.includes(id)),
+    topics: isNamed ? namedTopics : [...new Set([...topicsOf(main.event), ...causeTopics])],
+    brokers:
+      namedBrokers.length > 0 ? namedBrokers : all.filter((id) => isNamed || involved.includes(id)),
     isNamed,
     events: latestOfEach(frames, ({ index: at }) => `${kinds[at]} ${subjects[at]} ${marks[at]}`)
       .map(({ event }) => event)

@@ -175,9 +175,9 @@ function latestChanges({ records }: ControllerView): Row[] {
   const isElection = latest[0]?.leader !== latest.at(-1)?.leader;
   return [
     { key: 'log', name: { text: t().metadataLog, tone: 'ink2' }, tooltip: t().metadataLogTooltip },
-    ...latest.map(({ offset, leader, leaderEpoch, isr }, age): Row => {
+    ...latest.map(({ offset, leader, isr }, age): Row => {
       const text = isElection
-        ? t().leaderRecord(leader ?? stage().none, leaderEpoch)
+        ? t().field(t().leader, leader === null ? stage().none : t().broker(leader))
         : `ISR ${series(isr) || stage().none}`;
       const isNew = age === 0;
       return {

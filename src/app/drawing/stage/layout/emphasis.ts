@@ -5,7 +5,7 @@ import type { Topic } from '../../../../core/subject';
 import type { FrameData, Staging } from '../../../../worker/protocol';
 import type { Line } from './labels';
 
-export interface Emphasis extends Staging {
+export interface Emphasis extends Omit<Staging, 'hasTiles'> {
   readonly isAtRest: boolean;
   /** Internals: everything is drawn. */
   readonly isComplete: boolean;
@@ -66,6 +66,11 @@ export function isAbout({ topics }: Emphasis, ...wanted: Topic[]): boolean {
 /** Whether a mark that belongs to these topics recedes. */
 export function recedes(emphasis: Emphasis, ...topics: Topic[]): boolean {
   return emphasis.isFocused && !isAbout(emphasis, ...topics);
+}
+
+/** Whether such a mark is not drawn at all. That takes an author, who knows what the step can do without. */
+export function isLeftOut(emphasis: Emphasis, ...topics: Topic[]): boolean {
+  return emphasis.isNamed && recedes(emphasis, ...topics);
 }
 
 export function brokerRecedes({ isFocused, brokers }: Emphasis, brokerId: BrokerId): boolean {

@@ -100,17 +100,21 @@ export function isMissingHeartbeat({ message, lost }: Flight): boolean {
 
 /** Heartbeats are too frequent and too brief to be caught in flight, so each broker's are drawn as one standing arrow. */
 function heartbeats(view: View, emphasis: Emphasis): readonly Flight[] {
-  if (view.controller === null || !emphasis.added.includes('heartbeats')) return [];
+  const { controller } = view;
+  if (controller === null || !emphasis.added.includes('heartbeats')) return [];
   const silent = silentBrokers(view);
   return view.brokers
     .filter(({ brokerId }) => !emphasis.isFocused || emphasis.brokers.includes(brokerId))
-    .map(({ brokerId: from, state }) => {
+    .flatMap(({ brokerId: from, state }) => {
       const lost =
         state !== 'running' ||
         silent.includes(from) ||
         view.links.some(
           (link) => link.from === from && link.to === 'controller' && link.state !== 'open',
         );
+      // The controller no longer waits for a broker that it has fenced.
+      if (lost && controller.brokers.some(({ brokerId, fenced }) => brokerId === from && fenced))
+        return [];
       const message: MessageView = {
         id: HEARTBEAT_IDS - from,
         kind: 'Heartbeat',

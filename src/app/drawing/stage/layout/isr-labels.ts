@@ -36,9 +36,9 @@ function isrLabel(view: View, layout: StageLayout, receded: boolean): LabelReque
     tone,
     look: 'tag',
     tooltip: describeIsr(view),
-    wordings: [t().inSyncReplicas(members), t().isr(members), ...counted].map((text) => [
-      { text, tone, bold: !receded },
-    ]),
+    wordings: [...(receded ? [] : [t().inSyncReplicas(members)]), t().isr(members), ...counted].map(
+      (text) => [{ text, tone, bold: !receded }],
+    ),
     x: layout.cluster.x - (layout.head === 'badge' ? 2 : 6),
     rows: [(first?.box.y ?? 0) - Math.max(9, enclosurePadding(layout))],
     within: { min: layout.cluster.x - 12, max: rightOf(layout.cluster) },
@@ -59,7 +59,7 @@ function minIsrLabel(view: View, layout: StageLayout, emphasis: Emphasis): Label
     look: 'plain',
     tooltip: t().minIsrTooltip(minimum),
     wordings: texts.map((text) => [{ text: isShort ? `✗ ${text}` : text, tone, bold: isNamed }]),
-    x: layout.log.x - 56,
+    x: layout.log.x - (layout.stacked ? 56 : 110),
     align: 1,
     rows: [layout.rulerY],
     within: { min: 2, max: layout.log.x + 10 },

@@ -29,6 +29,8 @@ export interface StageSize {
   readonly internals?: readonly Internal[];
   /** How many metrics the user has pinned. */
   readonly pinnedTiles?: number;
+  /** Whether any step has metrics. */
+  readonly hasTiles?: boolean;
 }
 
 /** One broker's row. */
@@ -103,7 +105,7 @@ const DETAIL_WIDTHS: Partial<Record<Internal, number>> = {
 const LONG_ROWS: readonly Internal[] = ['metadataLog', 'eligibleLeaderReplicas', 'brokerEpochs'];
 
 type Contents = Required<
-  Pick<StageSize, 'hasController' | 'hasClients' | 'internals' | 'pinnedTiles'>
+  Pick<StageSize, 'hasController' | 'hasClients' | 'internals' | 'pinnedTiles' | 'hasTiles'>
 > & {
   count: number;
 };
@@ -162,6 +164,7 @@ export function phoneStageHeight(brokers: number, internals: readonly Internal[]
     hasClients: true,
     internals,
     pinnedTiles: 0,
+    hasTiles: false,
   });
 }
 
@@ -179,6 +182,7 @@ export function stageLayout(size: StageSize): StageLayout {
     hasClients = true,
     internals = [],
     pinnedTiles = 0,
+    hasTiles = false,
   } = size;
   const width = Math.max(1, size.width);
   const height = Math.max(1, size.height);
@@ -188,6 +192,7 @@ export function stageLayout(size: StageSize): StageLayout {
     hasClients,
     internals,
     pinnedTiles,
+    hasTiles,
   };
   // Internals need every line that a low stage can give, so their type goes down to 13 px.
   const isCrowded = internals.length > 3 && height < 420 && size.phone !== true;
@@ -302,7 +307,7 @@ function wideRegions({ width, height }: Area, contents: Contents, cornerHeight: 
   const clientWidth = roomy && !isCrowded ? 190 : hasDetails(contents) ? 156 : 172;
   const hasLongRows = pinnedTiles > 0 || internals.some((name) => LONG_ROWS.includes(name));
   const cardWidth = (roomy ? 196 : 156) + (hasLongRows ? (roomy ? 32 : 44) : 0);
-  const hasColumn = hasThirdCard(contents) || pinnedTiles > 0;
+  const hasColumn = hasThirdCard(contents) || pinnedTiles > 0 || contents.hasTiles;
   // Traffic with the controller has its own lane, as wide as the logs can spare.
   const spare = width - (hasDetails(contents) ? 1260 : 1040);
   const trafficLane =

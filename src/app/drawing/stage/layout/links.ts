@@ -133,7 +133,8 @@ export function linkMarks(
     isAbout(emphasis, ...MARGIN_TOPICS) ||
     hasTiles ||
     (ground.layout.stacked && isAbout(emphasis, 'produce', 'read'));
-  if (emphasis.use !== 'free play' && recedes(emphasis, 'network') && needsMargins) return [];
+  const givesWay = emphasis.isNamed || needsMargins;
+  if (emphasis.use !== 'free play' && recedes(emphasis, 'network') && givesWay) return [];
   const faults = faultsOf(view);
   const hasLines =
     emphasis.use === 'free play' || emphasis.isComplete || emphasis.added.includes('network');
@@ -155,7 +156,14 @@ export function linkMarks(
       description: (oneWay ? t().oneWayLink : t().link)(nodeNamed(from), nodeNamed(to), words),
     };
   });
-  return emphasis.use !== 'free play' ? marks : [...healthyLinks(view, faults, ground), ...marks];
+  return emphasis.use !== 'free play'
+    ? marks
+    : [
+        ...healthyLinks(view, faults, ground).filter(
+          ({ key }) => !emphasis.unusedCards.some((card) => card === key),
+        ),
+        ...marks,
+      ];
 }
 
 /** The clients' connections to the leader, which the user can click to break them. */

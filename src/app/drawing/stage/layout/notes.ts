@@ -49,7 +49,7 @@ export function notesOf(frame: FrameData): readonly Note[] {
   const { view, subject } = frame;
   return [
     ...subject.events.toReversed().flatMap((event) => eventNotes(event, view)),
-    ...isrNotes(view),
+    ...isrNotes(view, subject.topics.includes('metadata')),
     ...lagNotes(view),
     ...divergenceNotes(frame),
     ...view.brokers.flatMap(({ brokerId }) => faultNote(view, brokerId)),
@@ -78,6 +78,17 @@ function eventNotes(event: SimulationEvent, view: View): readonly Note[] {
     const kind = { testId: 'election', topic: 'leaderEpoch', tone } as const;
     notes.push(note(leader, kind, [words, t().inEpoch(leaderEpoch)], words));
   }
+  if (
+    event.type === 'PartitionChanged' &&
+    event.cause === 'fenced' &&
+    event.broker !== null &&
+    !isr.includes(event.broker)
+  ) {
+    const kind = { testId: 'session-expired', topic: 'heartbeats', tone: 'warn' } as const;
+    const isStopped = brokerOf(view, event.broker)?.state === 'stopped';
+    if (!isStopped)
+      notes.push(note(event.broker, kind, [t().sessionExpired, t().soRemoved], t().sessionExpired));
+  }
   const { before = [], after = [] } = isrChange(event) ?? {};
   const pending = pendingChanges(view);
   for (const { brokerId: id } of view.brokers) {
@@ -102,11 +113,11 @@ function eventNotes(event: SimulationEvent, view: View): readonly Note[] {
   }
   if (event.type === 'LogTruncated') {
     const kind = { testId: 'truncation', topic: 'truncation', tone: 'bad' } as const;
-    const what = t().truncatedRecords(quoted(event.removed.slice(0, 3).map(({ value }) => value)));
     const isLost = event.cause === 'lostLog';
-    const words = isLost ? t().lostUnflushed : t().truncatedTo(event.to);
-    const full = event.removed.length > 3 || isLost ? words : [words, what];
-    notes.push(note(event.broker, kind, full, words, isLost ? t().lostWord : t().truncated));
+    const words = isLost
+      ? [t().lostUnflushed, t().lostWord]
+      : [t().truncatedTo(event.to), t().truncated];
+    notes.push(note(event.broker, kind, ...words));
   }
   if (
     event.type === 'HighWatermarkAdvanced' &&
@@ -149,7 +160,8 @@ function eventNotes(event: SimulationEvent, view: View): readonly Note[] {
   return notes;
 }
 
-function isrNotes(view: View): readonly Note[] {
+/** `isAnnounced`: the picture shows the change on its way to the leader. */
+function isrNotes(view: View, isAnnounced: boolean): readonly Note[] {
   const { isr, replicas, adding = [], removing = [] } = view.partition;
   const pending = { testId: 'isr-pending', topic: 'isr', tone: 'warn', lasts: 'moving' } as const;
   const moved = {
@@ -163,7 +175,13 @@ function isrNotes(view: View): readonly Note[] {
     ...pendingChanges(view).map(({ brokerId, change }) => {
       const first = t()[`${change}Short`];
       const second = change === 'removed' ? t().leaderStillWaits : t().waitingForController;
-      return note(brokerId, pending, [first, second], first, t()[`${change}Word`]);
+      return note(
+        brokerId,
+        pending,
+        isAnnounced ? first : [first, second],
+        first,
+        t()[`${change}Word`],
+      );
     }),
     ...adding.map((id) =>
       note(id, moved, [t().addingReplica, t().byReassignment], t().addingReplica, t().addingWord),
@@ -265,6 +283,7 @@ function divergenceNotes({ view, divergences, produceRequests }: FrameData): rea
         { ...kind, testId: 'lost-records', tone: 'bad' },
         [words, t().wasAcknowledged],
         words,
+        t().notOnLeaderShort,
       ),
     ];
   });

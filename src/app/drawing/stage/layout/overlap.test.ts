@@ -5,6 +5,7 @@ import { defined } from '../../../../core/testing/defined';
 import { loadLanguage } from '../../../../i18n/load';
 import { choose, ENGLISH } from '../../../../i18n/messages';
 import { roundRobinPlacement } from '../../../../models/kafka/zones/placement';
+import { COMPARISON_SCRIPT } from '../../../../worker/frames/subject/script';
 import type { FrameData } from '../../../../worker/protocol';
 import { slideLayout } from '../../../features/compare/layout/slide';
 import { SLIDE_STAGE } from '../../../features/pictures/slide-moments';
@@ -12,6 +13,7 @@ import { presentationScale, PROJECTOR_STAGE } from '../../../features/present/la
 import { SMALLEST_TYPE } from './labels';
 import { phoneStageHeight, stageLayout } from './layout';
 import {
+  derivedSubjectOf,
   DESKTOP,
   framesOf,
   momentAt,
@@ -36,8 +38,6 @@ function sizesFor(brokers: number, own: readonly Internal[] = []): (readonly [st
     desktop: DESKTOP,
     presentation: PRESENTATION,
     phone: phoneFor(brokers, own),
-    'half of a comparison': { width: 659, height: 495, scale: 1 },
-    'half of a projected comparison': slideLayout({ width: 1280, height: 720 }).stage,
   };
   const complete = {
     'inspector, Internals': { width: 1000, height: 380 },
@@ -51,6 +51,11 @@ function sizesFor(brokers: number, own: readonly Internal[] = []): (readonly [st
   ];
 }
 
+const HALVES = Object.entries({
+  'half of a comparison': { width: 659, height: 495, scale: 1 },
+  'half of a projected comparison': slideLayout({ width: 1280, height: 720 }).stage,
+});
+
 type Judge = (picture: Picture, name: string) => readonly string[];
 
 const overlaps: Judge = (picture, name) =>
@@ -63,14 +68,38 @@ function findings(
   own: readonly Internal[] | undefined,
   judge = overlaps,
 ): readonly string[] {
-  return stills.flatMap((frame) =>
-    sizesFor(frame.view.brokers.length, own).flatMap(([name, size]) =>
-      judge(
-        pictureOf({ before: frames[frame.index - 1] ?? null, frame, progress: 1 }, size),
+  return stills.flatMap((frame) => {
+    const compared = {
+      ...frame,
+      staging: COMPARISON_SCRIPT.stagingAt(0),
+      subject: derivedSubjectOf(frame),
+      tiles: [],
+      pinnedTiles: 0,
+    };
+    return [
+      ...sizesFor(frame.view.brokers.length, own).map(([name, size]) => ({
         name,
-      ).map((problem) => `frame ${frame.index} (${name}): ${problem}`),
-    ),
-  );
+        size,
+        shown: frame,
+      })),
+      ...HALVES.map(([name, size]) => ({
+        name,
+        size: { ...size, internals: own ?? [] },
+        shown: compared,
+      })),
+    ].flatMap(({ name, size, shown }) => {
+      const picture = pictureOf(
+        { before: frames[frame.index - 1] ?? null, frame: shown, progress: 1 },
+        size,
+      );
+      const missing = shown.tiles.filter(
+        (tile) => !picture.cards.some((card) => card.name === `metric-${tile.name}`),
+      );
+      return [...judge(picture, name), ...missing.map((tile) => `no tile for ${tile.name}`)].map(
+        (problem) => `frame ${frame.index} (${name}): ${problem}`,
+      );
+    });
+  });
 }
 
 /** The problems at the end of each command. */
@@ -180,7 +209,7 @@ test.each(course)(
   'every step of $id has few words, and room for its message and its log',
   async (lesson) => {
     const judge: Judge = (picture, name) => {
-      if (name.endsWith('Internals')) return [];
+      if (/Internals|comparison/.test(name)) return [];
       const { length } = wordsOn(picture);
       return [
         ...(length > WORDS_MAX ? [`${length} words`] : []),
@@ -194,7 +223,7 @@ test.each(course)(
 
 test.each([1, 2, 3, 4, 5, 6])('type is large enough with %i brokers', (count) => {
   const brokers = SIX_BROKERS.slice(0, count);
-  const sizes = sizesFor(count).filter(([name]) => !name.includes('comparison'));
+  const sizes = sizesFor(count);
   for (const [name, size] of [
     ...sizes,
     ['presentation', { ...PRESENTATION, internals: INTERNALS }] as const,

@@ -121,7 +121,7 @@ export function rejectionWords(
     request:
       client === 'producer' && requester === 'client' && epoch.length === 0
         ? []
-        : [[...lines, ...epoch], [...lines.slice(0, 1), ...epoch], lines.slice(0, 1)],
+        : [epoch.length > 0 ? [...lines.slice(0, 1), ...epoch] : lines, lines.slice(0, 1)],
     error: [
       ...(reason === null ? [] : [[...name, { text: reason, tone: 'bad' } as const]]),
       name,

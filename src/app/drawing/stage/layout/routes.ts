@@ -116,16 +116,18 @@ function betweenLogs(ends: readonly [Lane, Lane], trip: Trip, ground: Ground): r
   const { layout, logEnds } = ground;
   const [from, to] = ends;
   const [upper, lower] = from.index < to.index ? [from, to] : [to, from];
+  // A response takes the outer path, where its longer label has room.
+  const side = -trip.side;
   // The outer path of two leaves the upper lane higher, and the lower lane lower, so that they do not cross.
   const at = (lane: Lane, x = (logEnds[lane.index] ?? 0) + 6): Point => ({
     x,
-    y: portOf(lane, layout, lane === upper ? -trip.side : trip.side),
+    y: portOf(lane, layout, lane === upper ? -side : side),
   });
   const passed = trip.isShared ? layout.lanes : layout.lanes.slice(upper.index, lower.index + 1);
   const edge = rightOf(layout.cluster) + 1;
   return [
-    ...trunksPast(passed, trip.side, ground).map((x) => bracket(at(from), x, at(to))),
-    bracket(at(from, edge), marginX(layout) + 5 * trip.side, at(to, edge)),
+    ...trunksPast(passed, side, ground).map((x) => bracket(at(from), x, at(to))),
+    bracket(at(from, edge), marginX(layout) + 5 * side, at(to, edge)),
   ];
 }
 

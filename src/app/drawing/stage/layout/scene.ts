@@ -36,15 +36,18 @@ import { labelPadding, pinsOf, watermarksOf, type Pin, type Watermark } from './
 
 /** What a frame needs of the layout. It is the same for all frames of a run. */
 export function contentsOf(
-  { view, staging, tiles }: FrameData,
+  { view, staging, pinnedTiles }: FrameData,
   internals: readonly Internal[],
-): Required<Pick<StageSize, 'brokers' | 'hasController' | 'internals' | 'pinnedTiles'>> {
+): Required<
+  Pick<StageSize, 'brokers' | 'hasController' | 'internals' | 'pinnedTiles' | 'hasTiles'>
+> {
   const isUnused = staging.unusedCards.includes('controller') && !isComplete(internals);
   return {
     brokers: view.brokers.map(({ brokerId }) => brokerId),
     hasController: view.capabilities.controller && !isUnused,
     internals,
-    pinnedTiles: tiles.filter(({ isPinned }) => isPinned).length,
+    pinnedTiles,
+    hasTiles: staging.hasTiles,
   };
 }
 
@@ -89,7 +92,11 @@ export function sceneOf(frame: FrameData, layout: StageLayout, emphasis: Emphasi
     ...offsets.map(textBox),
   ];
   const padding = labelPadding(layout);
-  const tags = placeLabels(isrLabels(view, layout, emphasis), { ...layout, obstacles, padding });
+  const tags = placeLabels(isrLabels(view, layout, emphasis), {
+    ...layout,
+    obstacles,
+    padding,
+  });
   const caption: Text = {
     text: t().offset,
     x: columns.x - 6,

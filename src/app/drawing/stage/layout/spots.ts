@@ -21,6 +21,7 @@ export interface Spot {
 const SAMPLE_DISTANCE = 9;
 /** Moving along the path costs less than leaving it. */
 const ALONG_COST = 0.15;
+const SHUNNED_COST = 30;
 
 /** The ways to shift a box from a point, in one direction, as [distance, cost]: on it, next to it, and farther away. */
 function shiftsOf(size: number): readonly (readonly [number, number])[] {
@@ -53,10 +54,16 @@ export function boxAt({ x, y }: Point, { width, height }: Size, room: Size): Box
   };
 }
 
-/** The free spot that is nearest to a share of the path; null if there is none that costs less than `costMax`. */
+/** The free spot that is nearest to a share of the path; null if there is none that costs less than `costMax`.
+ * It is in one of the `shunned` boxes only if the others are much farther. */
 export function spotNear(
   path: Path,
-  { size, share: wanted, costMax = Infinity }: { size: Size; share: number; costMax?: number },
+  {
+    size,
+    share: wanted,
+    costMax = Infinity,
+    shunned = [],
+  }: { size: Size; share: number; costMax?: number; shunned?: readonly Box[] },
   room: Room,
 ): Spot | null {
   if (size.width > room.width - 4) return null;
@@ -79,7 +86,9 @@ export function spotNear(
       const cost = off + along;
       if (cost >= (best?.cost ?? costMax)) break;
       const box = boxAt({ x: point.x + dx, y: point.y + dy }, size, room);
-      if (isFree(box, room.obstacles)) best = { box, share, cost };
+      if (!isFree(box, room.obstacles)) continue;
+      const total = cost + (isFree(box, shunned) ? 0 : SHUNNED_COST);
+      if (total < (best?.cost ?? costMax)) best = { box, share, cost: total };
     }
   }
   return best;

@@ -6,14 +6,22 @@ import { withConsumers, withProducers } from './applications';
 import { listCard, stripCard, type Card, type CardContent, type Row } from './cards';
 import { consumerContent, producerContent } from './clients';
 import { controllerContent } from './controller';
-import { greyed, isAbout, recedes, type Emphasis } from './emphasis';
+import { greyed, isAbout, isLeftOut, recedes, type Emphasis } from './emphasis';
 import type { StageLayout } from './layout';
-import { tileCards } from './tiles';
+import { leastTilesHeight, TILE_ROW, tileCards } from './tiles';
 
 const TOPICS_OF: Readonly<Record<CardName, readonly Topic[]>> = {
   producer: ['producer', 'produce'],
   consumer: ['consumer', 'read'],
   controller: ['controller', 'alterPartition', 'metadata', 'heartbeats', 'operator'],
+};
+
+/** In a named subject, the controller's card has only the rows that belong to its topics. */
+const ROW_TOPICS: Readonly<Record<string, readonly Topic[]>> = {
+  leader: ['controller', 'leaderEpoch', 'operator', 'heartbeats', 'alterPartition'],
+  'leader-epoch': ['leaderEpoch'],
+  isr: ['controller'],
+  fenced: ['heartbeats'],
 };
 
 export function cardsOf(
@@ -23,53 +31,91 @@ export function cardsOf(
 ): readonly Card[] {
   if (!layout.hasCards) return [];
   const { view } = frame;
-  const { internals, stacked } = layout;
-  const tiles = frame.tiles.filter(({ isPinned }) => isPinned || emphasis.isAtRest);
-  const hasNamedTiles = tiles.some(({ isPinned }) => !isPinned);
-  const draw = (name: CardName, content: CardContent, box: Box): Card => {
+  const { internals, stacked, controller: box } = layout;
+  const draw = (name: CardName, place: Box, contentOf: () => CardContent): Card[] => {
+    const isTrimmed = name !== 'controller' || internals.length === 0;
+    if (emphasis.unusedCards.includes(name) && isTrimmed) return [];
     const isReceded = recedes(emphasis, ...TOPICS_OF[name]);
-    const kept = isFolded(name, emphasis, internals.length > 0)
-      ? folded(content, emphasis)
-      : content;
-    const shown = isReceded ? receded(kept) : emphasis.isFocused ? withPastReceded(kept) : kept;
+    const content = isTrimmed ? trimmed(name, contentOf(), emphasis) : contentOf();
+    if (isLeftOut(emphasis, ...TOPICS_OF[name]) && isBlank(content)) return [];
+    const shown = isReceded
+      ? receded(content)
+      : emphasis.isFocused
+        ? withPastReceded(content)
+        : content;
     const card =
       stacked && name === 'controller'
-        ? stripCard(shown, box)
-        : listCard(shown, box, box.height > 80);
-    return { ...card, outline: isReceded ? 'line' : emphasis.isFocused ? 'accent' : 'line2' };
+        ? stripCard(shown, place)
+        : listCard(shown, place, place.height > 80);
+    return [{ ...card, outline: isReceded ? 'line' : emphasis.isFocused ? 'accent' : 'line2' }];
   };
 
-  const uses = (name: CardName): boolean => !emphasis.unusedCards.includes(name);
   const wholeRow = { ...layout.producer, width: rightOf(layout.consumer) - layout.producer.x };
   const namesError = !showsProduceError(frame, emphasis);
-  const producer = withProducers(producerContent(frame, internals, namesError), view, namesError);
+  const isAlone = stacked && emphasis.unusedCards.includes('consumer');
   const clients = [
-    ...(uses('producer')
-      ? [draw('producer', producer, stacked && !uses('consumer') ? wholeRow : layout.producer)]
-      : []),
-    ...(uses('consumer')
-      ? [draw('consumer', withConsumers(consumerContent(frame), view), layout.consumer)]
-      : []),
+    ...draw('producer', isAlone ? wholeRow : layout.producer, () =>
+      withProducers(producerContent(frame, internals, namesError), view, namesError),
+    ),
+    ...draw('consumer', layout.consumer, () => withConsumers(consumerContent(frame), view)),
   ];
-  const box = layout.controller;
-  const content = controllerContent(view, { internals, added: emphasis.added, compact: stacked });
-  const third = box === null || !layout.hasThirdCard ? [] : [draw('controller', content, box)];
+  const thirdIn = (place: Box | null): Card[] =>
+    place === null || !layout.hasThirdCard
+      ? []
+      : draw('controller', place, () =>
+          controllerContent(view, { internals, added: emphasis.added, compact: stacked }),
+        );
 
-  if (tiles.length === 0) return [...clients, ...third];
-  // A step's tiles take the place of the cards that it is not about.
-  if (stacked)
-    return hasNamedTiles || layout.tiles === null
-      ? [...tileCards(tiles, wholeRow), ...third]
-      : [...clients, ...third, ...tileCards(tiles, layout.tiles)];
+  const tiles = frame.tiles.filter(({ isPinned }) => isPinned || emphasis.isAtRest);
+  if (tiles.length === 0) return [...clients, ...thirdIn(box)];
+  const needsController =
+    !tiles.some(({ isPinned }) => !isPinned) || !recedes(emphasis, ...TOPICS_OF.controller);
+  if (stacked) {
+    // A step's tiles take the place of the cards that it is not about.
+    const needsClients = isAbout(emphasis, ...TOPICS_OF.producer, ...TOPICS_OF.consumer);
+    const height = tiles.length * TILE_ROW;
+    if (layout.tiles !== null && layout.tiles.height >= height)
+      return [...clients, ...thirdIn(box), ...tileCards(tiles, layout.tiles)];
+    return needsClients && box !== null
+      ? [...clients, ...tileCards(tiles, { ...box, y: Math.min(box.y, layout.height - height) })]
+      : [...tileCards(tiles, wholeRow), ...thirdIn(box)];
+  }
   if (box === null) return clients;
-  const [above] = hasNamedTiles && recedes(emphasis, ...TOPICS_OF.controller) ? [] : third;
   const hasTraffic = !emphasis.isFocused || isAbout(emphasis, ...TOPICS_OF.controller.slice(1));
   const x = hasTraffic
     ? box.x
     : Math.min(box.x, Math.max(rightOf(layout.cluster) + 12, rightOf(box) - 220));
+  const area = { ...box, x, width: rightOf(box) - x };
+  // The controller's card drops rows, and then gives way, before a tile does.
+  const left = box.height - leastTilesHeight(tiles, area.width) - 8;
+  const [above] = needsController && left >= 60 ? thirdIn({ ...box, height: left }) : [];
   const y = above === undefined ? box.y : bottomOf(above.box) + 8;
-  const area = { x, y, width: rightOf(box) - x, height: bottomOf(box) - y };
-  return [...clients, ...(above === undefined ? [] : [above]), ...tileCards(tiles, area)];
+  return [
+    ...clients,
+    ...(above === undefined ? [] : [above]),
+    ...tileCards(tiles, { ...area, y, height: bottomOf(box) - y }),
+  ];
+}
+
+function isBlank({ rows, subtitle, name }: CardContent): boolean {
+  return name !== 'producer' && rows.length === 0 && subtitle === null;
+}
+
+/** A card without what a lesson's step can do without. */
+function trimmed(name: CardName, content: CardContent, emphasis: Emphasis): CardContent {
+  if (isFolded(name, emphasis)) return folded(content, emphasis);
+  if (!emphasis.isNamed || !emphasis.isFocused) return content;
+  const has = (key: string): boolean => content.rows.some((row) => row.key === key);
+  const hasLoss = content.rows.some(
+    ({ value, isPast }) => value?.tone === 'bad' && isPast !== true,
+  );
+  const matters = ({ key, isPast, value }: Row): boolean => {
+    if (name === 'consumer') return key !== 'readable' || !has('last-read');
+    if (name === 'producer')
+      return isPast !== true && (!hasLoss || value?.tone !== 'ok' || isAbout(emphasis, 'produce'));
+    return ROW_TOPICS[key] === undefined || isAbout(emphasis, ...ROW_TOPICS[key]);
+  };
+  return { ...content, rows: content.rows.filter(matters) };
 }
 
 /** Whether the picture has the error response itself, so that the card need not repeat its name. */
@@ -81,9 +127,9 @@ function showsProduceError({ subject, transition }: FrameData, emphasis: Emphasi
 }
 
 /** In a lesson, a card that the step is not about is folded. The producer's opens while records travel. */
-function isFolded(name: CardName, emphasis: Emphasis, hasInternals: boolean): boolean {
+function isFolded(name: CardName, emphasis: Emphasis): boolean {
   const { use, isComplete, isFocused, named } = emphasis;
-  if (use !== 'lesson' || isComplete || (name === 'controller' && hasInternals)) return false;
+  if (use !== 'lesson' || isComplete) return false;
   if (isFocused) return !isAbout(emphasis, ...TOPICS_OF[name]);
   return (
     name !== 'producer' &&
@@ -93,7 +139,7 @@ function isFolded(name: CardName, emphasis: Emphasis, hasInternals: boolean): bo
 }
 
 /** A folded card keeps its title, the producer's newest record, any failure, and during playback a session that runs out. */
-function folded(content: CardContent, { isFocused }: Emphasis): CardContent {
+function folded(content: CardContent, { isFocused, isNamed }: Emphasis): CardContent {
   const { name, subtitle, rows } = content;
   const stays = ({ bar, value, isPast }: Row): boolean =>
     isPast !== true &&
@@ -101,7 +147,7 @@ function folded(content: CardContent, { isFocused }: Emphasis): CardContent {
   return {
     ...content,
     subtitle: subtitle?.bold === true ? subtitle : null,
-    rows: rows.filter(stays),
+    rows: rows.filter(stays).slice(isFocused && isNamed ? -1 : 0),
   };
 }
 

@@ -60,6 +60,7 @@ describe('a still has one subject', () => {
     expect(messagesIn(picture)).toEqual(['NOT_LEADER_OR_FOLLOWER']);
     expect(notesIn(picture)).toEqual({ 1: 'Stepped down in epoch 1' });
     expect(litIn(picture)).toEqual([1, 'producer']);
+    expect([picture.links, picture.pins, picture.watermarks]).toEqual([[], [], []]);
     expect(new Set(picture.lanes[2]?.head.map(({ tone }) => tone))).toEqual(new Set(['ink2']));
   });
 

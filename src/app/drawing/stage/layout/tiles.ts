@@ -18,6 +18,11 @@ function hasChanged({ former, value }: MetricTile): boolean {
   return former !== null && former !== value;
 }
 
+/** A rise is usually what an alert is set for. */
+function toneOf({ former, value }: MetricTile): 'warn' | 'accent' {
+  return (value ?? 0) > (former ?? 0) ? 'warn' : 'accent';
+}
+
 function ownerOf({ broker, kind }: MetricTile): string {
   const owner = broker === null ? t().ofController : t().broker(broker);
   return kind === 'meter' ? t().countOn(owner) : owner;
@@ -29,7 +34,7 @@ function valuesAt(tile: MetricTile, { x, y, size }: Record<'x' | 'y' | 'size', n
     text: valueText(tile.value),
     size,
     bold: true,
-    tone: hasChanged(tile) ? 'warn' : 'ink',
+    tone: hasChanged(tile) ? toneOf(tile) : 'ink',
   };
   if (!hasChanged(tile)) return [{ ...now, x, y }];
   const former: Line = { text: `${valueText(tile.former)} →`, size, tone: 'ink2' };
@@ -51,22 +56,37 @@ function cardOf(tile: MetricTile, box: Box, heading: readonly Text[]): Card {
     box,
     heading,
     rows: [],
-    outline: hasChanged(tile) ? 'warn' : 'line2',
+    outline: hasChanged(tile) ? toneOf(tile) : 'line2',
   };
+}
+
+/** The lines of each tile's name, which is broken between its words if it must be. */
+function namesOf(tiles: readonly MetricTile[], room: number): readonly (readonly Line[])[] {
+  const look = { bold: tiles.every(({ name }) => widthOf({ text: name, bold: true }) <= room) };
+  return tiles.map(({ name }) => {
+    const parts = wrapWords(name.split(/(?=[A-Z])/), { room, font: fontOf(look) });
+    const texts =
+      widthOf({ ...look, text: name }) <= room
+        ? [name]
+        : parts.map((part) => part.replaceAll(' ', ''));
+    return texts.map((text): Line => ({ ...look, text }));
+  });
+}
+
+/** The height of a tile whose values have this size. */
+function needed(size: number, name: readonly Line[]): number {
+  return name.length * LINE_HEIGHT + size * 1.5 + 6;
+}
+
+export function leastTilesHeight(tiles: readonly MetricTile[], width: number): number {
+  return namesOf(tiles, width - 2 * PADDING).reduce((sum, name) => sum + needed(14, name) + 3, 0);
 }
 
 /** Tiles under one another in `area`. They take one line each where it is low and wide. */
 export function tileCards(tiles: readonly MetricTile[], area: Box): readonly Card[] {
   if (area.width >= 300) return tiles.map((tile, index) => rowTile(tile, index, area));
   const room = area.width - 2 * PADDING;
-  const look = { bold: tiles.every(({ name }) => widthOf({ text: name, bold: true }) <= room) };
-  const names = tiles.map(({ name }) => {
-    const humps = wrapWords(name.split(/(?=[A-Z])/), { room, font: fontOf(look) });
-    const texts = widthOf({ ...look, text: name }) <= room ? [name] : humps;
-    return texts.map((text): Line => ({ ...look, text: text.replaceAll(' ', '') }));
-  });
-  const needed = (size: number, lines: readonly Line[]): number =>
-    lines.length * LINE_HEIGHT + size * 1.5 + 6;
+  const names = namesOf(tiles, room);
   const size =
     [26, 20].find(
       (each) => names.reduce((sum, lines) => sum + needed(each, lines) + 8, 0) <= area.height,
@@ -95,7 +115,10 @@ export function tileCards(tiles: readonly MetricTile[], area: Box): readonly Car
 function rowTile(tile: MetricTile, index: number, area: Box): Card {
   const box = { ...area, y: area.y + index * TILE_ROW, height: TILE_ROW - 1 };
   const y = middleOf(box);
-  const x = rightOf(box) - 70;
+  const x =
+    rightOf(box) -
+    PADDING -
+    valuesAt(tile, { x: 0, y, size: 14 }).reduce((sum, text) => sum + widthOf(text) + 5, 0);
   const name = fitted<Line>({ text: tile.name, bold: true }, x - box.x - 2 * PADDING);
   return cardOf(tile, box, [
     { ...name, x: box.x + PADDING, y },

@@ -380,7 +380,7 @@ function placed(bundles: readonly RoutedBundle[], context: TrafficContext): Traf
     const { width, height } = labelSize(text, { padding: labelPadding(layout) + 3 });
     return { width: width + 6, height };
   };
-  const labels = bundles.map(({ paths, wordings, hasCargo }, index) => {
+  const labels = bundles.map(({ members, paths, wordings, hasCargo }, index) => {
     const path = greatest(paths, lengthOf) ?? [];
     // A label stays out of the way of the records that pass.
     const cargoWays =
@@ -389,10 +389,20 @@ function placed(bundles: readonly RoutedBundle[], context: TrafficContext): Traf
         : [];
     const starts = paths.map((each) => grow(boxAround(each.slice(0, 1)), 6));
     const room = roomOf(index, [...(taken[index] ?? []), ...cargoWays, ...starts]);
+    // It would seem to be about a broker whose row it lies in.
+    const ends = members.flatMap(({ from, to }) => [from, to]);
+    const passesRows = ends.every((end) => typeof end === 'number');
+    const strangers = layout.lanes.flatMap(({ brokerId, box }) =>
+      passesRows || ends.includes(brokerId) ? [] : [grow(box, -8)],
+    );
     let best: { spot: Spot; lines: readonly Line[]; cost: number } | null = null;
     for (const [rank, each] of wordings.entries()) {
       const costMax: number = (best?.cost ?? Infinity) - rank * WORDING_COST;
-      const spot = spotNear(path, { size: sizeOf(each), share: 0.5, costMax }, room);
+      const spot = spotNear(
+        path,
+        { size: sizeOf(each), share: 0.5, costMax, shunned: strangers },
+        room,
+      );
       if (spot !== null) best = { spot, lines: each, cost: spot.cost + rank * WORDING_COST };
     }
     if (best === null) unplaced.push(...(wordings[0]?.slice(0, 1).map(({ text }) => text) ?? []));

@@ -18,7 +18,7 @@ export interface FlightMark extends Pick<
   'key' | 'messageId' | 'arrow' | 'tone' | 'isFaint' | 'label' | 'bar' | 'description'
 > {
   readonly state: 'moving' | 'held' | 'lost';
-  /** False for a bare arrow, which is too small a target. */
+  /** False for a bare arrow, which is too small a target, and for a message that is only implied. */
   readonly isSelectable: boolean;
   /** Null where a label or a record stands for the message. */
   readonly dot: Point | null;
@@ -55,7 +55,8 @@ export function flightMarks(ways: readonly Way[], travel: Travel): readonly Flig
       bar,
       description,
       state,
-      isSelectable: way.flight !== null && (isTravelling || label !== null),
+      isSelectable:
+        way.flight !== null && (messageId ?? -1) >= 0 && (isTravelling || label !== null),
       label: label === null || run.length < 2 ? label : slid(label, run, share),
       dot: hasDot && (!isAtRest || isFaint) ? pointAlong(path, share) : null,
       tip: path.at(-1) ?? { x: 0, y: 0 },

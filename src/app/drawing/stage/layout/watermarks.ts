@@ -5,7 +5,7 @@ import { descriptions as d } from '../messages/descriptions';
 import { stage as t } from '../messages/stage';
 import { between } from './between';
 import { boundaryX, type Columns } from './columns';
-import { brokerRecedes, recedes, type Emphasis } from './emphasis';
+import { brokerRecedes, isLeftOut, recedes, type Emphasis } from './emphasis';
 import { labelSize, type Label } from './labels';
 import { laneOf, type StageLayout } from './layout';
 import { actingLeader, followersOf, isDown, slowestFollowers, type View } from './replicas';
@@ -55,6 +55,10 @@ export function labelPadding({ spacious }: StageLayout): number {
   return spacious ? 9 : 2;
 }
 
+function isHidden(emphasis: Emphasis): boolean {
+  return emphasis.withheld.includes('highWatermark') || isLeftOut(emphasis, 'highWatermark');
+}
+
 export function watermarksOf({
   from,
   to,
@@ -63,7 +67,7 @@ export function watermarksOf({
   columns,
   emphasis,
 }: Slide): readonly Watermark[] {
-  if (emphasis.withheld.includes('highWatermark')) return [];
+  if (isHidden(emphasis)) return [];
   const leader = actingLeader(to);
   return to.brokers.flatMap((broker) => {
     const { brokerId, highWatermark } = broker;
@@ -113,7 +117,7 @@ export function watermarksOf({
 
 export function pinsOf({ from, to, change, layout, columns, emphasis }: Slide): readonly Pin[] {
   const receded = recedes(emphasis, 'highWatermark');
-  if (emphasis.withheld.includes('highWatermark') || (receded && emphasis.isNamed)) return [];
+  if (isHidden(emphasis)) return [];
   const pins = restingPins(to, layout, columns).map((pin) => ({ ...pin, receded }));
   if (change === 1) return pins;
   const earlier = restingPins(from, layout, columns);

@@ -21,6 +21,7 @@
   const ink = $derived(
     receded ? 'var(--ink2)' : solid && look !== null ? look.onFill : 'var(--ink)',
   );
+  const isHatched = $derived(!receded && !truncated && !deleted);
   const baseline = $derived(
     Math.max(
       height / 2 + cell.fontSize * 0.35,
@@ -34,9 +35,15 @@
     {width}
     {height}
     rx={height * 0.15}
-    fill={deleted ? 'transparent' : solid ? `var(--${hue})` : `url(#${id}-${hue})`}
+    fill={solid && !deleted
+      ? `var(--${hue})`
+      : isHatched
+        ? `url(#${id}-${hue})`
+        : truncated
+          ? 'var(--bad-bg)'
+          : 'transparent'}
     stroke="var(--{truncated ? 'bad' : hue})"
-    fill-opacity={receded ? (solid ? 0.14 : 0.6) : undefined}
+    fill-opacity={receded ? 0.14 : undefined}
     stroke-opacity={receded ? 0.5 : undefined}
     stroke-width="2"
     stroke-dasharray={truncated || deleted ? '5 3' : undefined}
@@ -56,7 +63,7 @@
     <path
       d="M4 {height - 4}L{width - 4} 4"
       stroke="var(--bad)"
-      stroke-width="3"
+      stroke-width="1.5"
       stroke-linecap="round"
     />
   {/if}

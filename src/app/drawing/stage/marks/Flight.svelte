@@ -42,8 +42,7 @@
   {#if label !== null}<Label {label} titled={false} />{/if}
 {/snippet}
 
-<!-- A model without a network only implies its messages, so there is nothing to select. -->
-{#if messageId === null || messageId < 0 || !flight.isSelectable}
+{#if messageId === null || !flight.isSelectable}
   <g role="img" aria-label={description} data-testid="flight"
     ><title>{description}</title>{@render body()}</g
   >

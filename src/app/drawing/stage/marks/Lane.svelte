@@ -38,7 +38,7 @@
     <rect
       {...box}
       rx={Math.min(12, box.height / 5)}
-      fill="var(--{lane.down || receded ? 'bg' : 'surface'})"
+      fill="var(--{lane.down ? 'bg' : 'surface'})"
       stroke="var(--{lane.role === 'crashed' && !receded ? 'bad' : lane.inIsr ? 'line2' : 'ink3'})"
       stroke-dasharray={lane.inIsr ? undefined : '6 5'}
     />

@@ -48,7 +48,6 @@ export const annotations: Translation<typeof english> = {
   electedUnclean: 'unclean 选举',
   steppedDown: '已卸任',
   inEpoch: (epoch) => `当前 epoch ${epoch}`,
-  truncatedRecords: (values) => `已删除 ${values}`,
   lostUnflushed: '已丢失：从未刷盘',
   lostWord: '已丢失',
   holdsBack: '拖住了高水位',
@@ -68,4 +67,7 @@ export const annotations: Translation<typeof english> = {
   copies: (value, count) => `${value} 存了 ${count} 份`,
   retryRecognized: '识别出重试',
   notAppended: '没有再次追加',
+  sessionExpired: '会话已过期',
+  soRemoved: '已移出 ISR',
+  notOnLeaderShort: 'Leader 上没有',
 };

@@ -55,7 +55,7 @@ export const cards = messages('cards', {
   sessionTooltip: (id: number, epoch: number, seconds: string) =>
     `Broker ${id} is registered with broker epoch ${epoch}. The controller fences it after ${seconds} s without a heartbeat.`,
   noHeartbeat: (broker: string, seconds: string, limit: string) =>
-    `${broker}: no heartbeat for ${seconds} of ${limit} s`,
+    `${broker}: no\u00a0heartbeat for\u00a0${seconds}\u00a0of\u00a0${limit}\u00a0s`,
   sessions: 'Broker sessions',
   isFenced: 'fenced',
   noSession: 'no session',
@@ -85,7 +85,6 @@ export const cards = messages('cards', {
   votersInZones: (zones: string) => `in zones ${zones}`,
   votersTooltip: (connected: number, count: number, majority: number) =>
     `Voters up and connected: ${connected} of ${count}. The controller needs ${majority}.`,
-  leaderRecord: (leader: Value, epoch: number) => `Leader ${leader}, epoch ${epoch}`,
   newRecord: 'new',
   ofController: 'controller',
   countOn: (owner: string) => `count, ${owner}`,

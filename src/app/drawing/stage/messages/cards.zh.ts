@@ -78,7 +78,6 @@ export const cards: Translation<typeof english> = {
   votersInZones: (zones) => `位于可用区 ${zones}`,
   votersTooltip: (connected, count, majority) =>
     `${count} 个投票节点中有 ${connected} 个在线且连通。controller 需要 ${majority} 个。`,
-  leaderRecord: (leader, epoch) => `Leader ${leader}，epoch ${epoch}`,
   newRecord: '新',
   ofController: 'controller',
   countOn: (owner) => `计数，${owner}`,

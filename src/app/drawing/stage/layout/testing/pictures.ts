@@ -7,7 +7,8 @@ import { openTrack } from '../../../../../models/load';
 import { frameData } from '../../../../../worker/frames/frame-data';
 import { scriptOf } from '../../../../../worker/frames/subject/script';
 import { sharedSteps } from '../../../../../worker/scenarios/lesson';
-import type { FrameData } from '../../../../../worker/protocol';
+import { subjectOf } from '../../../../../worker/frames/subject/subject';
+import type { FrameData, Subject } from '../../../../../worker/protocol';
 import type { Moment } from '../../../../run/moment';
 import { motionOf } from '../../../../run/motion';
 import type { Columns } from '../columns';
@@ -62,9 +63,18 @@ export async function framesOf(
   for (const command of commands ?? scenario.steps.map((step) => step.command))
     track.perform(command);
   const script = scriptOf(isFreePlay ? null : scenario, track, sharedSteps(scenario, track));
-  return Array.from(track.frames({ from: 0, to: track.frameCount }), (frame) =>
-    frameData(track, frame, { columns: 16, script, pinnedMetrics }),
-  );
+  return Array.from(track.frames({ from: 0, to: track.frameCount }), (frame) => {
+    const data = frameData(track, frame, { columns: 16, script, pinnedMetrics });
+    derivations.set(data, () => subjectOf(track, frame));
+    return data;
+  });
+}
+
+const derivations = new WeakMap<FrameData, () => Subject>();
+
+/** The subject that a frame from `framesOf` has without its scenario, as in a comparison. */
+export function derivedSubjectOf(frame: FrameData): Subject {
+  return derivations.get(frame)?.() ?? frame.subject;
 }
 
 /** The moment on the way to the first frame that matches. */
