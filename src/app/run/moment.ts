@@ -10,4 +10,6 @@ export interface Moment {
   readonly before: FrameData | null;
   readonly frame: FrameData;
   readonly progress: number;
+  /** What `phaseOf` gives. The playhead's moment has it, so that a component can follow the phase without every paint. */
+  readonly phase?: number;
 }

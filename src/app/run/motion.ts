@@ -1,6 +1,7 @@
 import type { Flight } from '../../core/flight';
 import type { Ms } from '../../core/ids';
 import type { Phase } from '../../engine/playback/transition';
+import type { FrameData } from '../../worker/protocol';
 import type { Moment } from './moment';
 
 export type { Flight, Rejection } from '../../core/flight';
@@ -17,8 +18,6 @@ export interface Motion {
   readonly pace: Pace;
   /** Heartbeats and empty fetches are left out, unless they cause a frame or something holds them up. */
   readonly flights: readonly Flight[];
-  /** The same messages at the start of the phase. It is one object throughout a phase. */
-  readonly legs: readonly Flight[];
   /**
    * From 0 (the state of `moment.before`) to 1 (that of `moment.frame`), without easing. It stays 0 until the clock has
    * reached the frame. A message that causes the change stays in `flights`, at progress 1, until the change is complete.
@@ -26,31 +25,51 @@ export interface Motion {
   readonly change: number;
 }
 
-/** What moves at a moment. Pure, so that playing, scrubbing and video show the same pictures. */
-export function motionOf({ frame, progress }: Moment): Motion {
-  const { transition, startMs, view } = frame;
+/** The index of the transition's phase at a moment; the number of phases once the frame is at rest. */
+export function phaseOf(moment: Moment): number {
+  return moment.phase ?? placeOf(moment).index;
+}
+
+function placeOf({ frame: { transition }, progress }: Moment): { index: number; share: number } {
   let leftMs = progress < 1 ? progress * transition.durationMs : Infinity;
-  for (const phase of transition.phases) {
-    if (leftMs >= phase.durationMs) {
-      leftMs -= phase.durationMs;
-      continue;
-    }
-    const share = leftMs / phase.durationMs;
-    const between = (from: number, to: number): number => from + (to - from) * share;
-    const nowMs = between(phase.fromMs, phase.toMs);
+  for (const [index, { durationMs }] of transition.phases.entries()) {
+    if (leftMs < durationMs) return { index, share: leftMs / durationMs };
+    leftMs -= durationMs;
+  }
+  return { index: transition.phases.length, share: 1 };
+}
+
+/** The frame whose state is in the picture: the one before, until the last phase changes it. */
+export function shownFrame(moment: Moment): FrameData {
+  const { before, frame } = moment;
+  return before === null || phaseOf(moment) >= frame.transition.phases.length - 1 ? frame : before;
+}
+
+/** What moves at a moment. Pure, so that playing, scrubbing and video show the same pictures. */
+export function motionOf(moment: Moment): Motion {
+  const { transition, startMs, view } = moment.frame;
+  const { index, share } = placeOf(moment);
+  const phase = transition.phases[index];
+  if (phase === undefined) {
+    const { nowMs } = view;
     return {
       nowMs,
       elapsedMs: nowMs - startMs,
-      pace: phase.pace,
-      legs: phase.flights,
-      flights: phase.flights.map(({ endProgress, ...flight }) => ({
-        ...flight,
-        progress: between(flight.progress, endProgress),
-      })),
-      change: phase === transition.phases.at(-1) ? share : 0,
+      pace: 'still',
+      flights: transition.flights,
+      change: 1,
     };
   }
-  const { nowMs } = view;
-  const { flights } = transition;
-  return { nowMs, elapsedMs: nowMs - startMs, pace: 'still', flights, legs: flights, change: 1 };
+  const between = (from: number, to: number): number => from + (to - from) * share;
+  const nowMs = between(phase.fromMs, phase.toMs);
+  return {
+    nowMs,
+    elapsedMs: nowMs - startMs,
+    pace: phase.pace,
+    flights: phase.flights.map(({ endProgress, ...flight }) => ({
+      ...flight,
+      progress: between(flight.progress, endProgress),
+    })),
+    change: phase === transition.phases.at(-1) ? share : 0,
+  };
 }

@@ -1,6 +1,8 @@
+import { untrack } from 'svelte';
 import type { FrameData, RunInfo } from '../../worker/protocol';
-import { NO_FRAMES, type FrameStore } from './frame-store';
+import type { FrameStore } from './frame-store';
 import type { Moment } from './moment';
+import { phaseOf } from './motion';
 import type { RequestState } from './request-state.svelte';
 
 /** How long the playhead must rest after a jump before the neighbouring frames are fetched, in ms. */
@@ -24,22 +26,17 @@ export class Playhead {
    * whose frames arrive late from overriding a later seek.
    */
   wanted = 0;
-  /** A copy of the cached frames is taken only when the position changes, so prefetched frames cause no redraw. */
-  private drawn = $state.raw({
-    frames: NO_FRAMES,
-    position: 0,
-  });
-
-  readonly position = $derived(this.drawn.position);
+  /**
+   * Only `position` changes with every paint. The others are states of their own, not derived from it, because Svelte
+   * visits everything that depends on a state whenever that changes, which would be most of the page.
+   */
+  position = $state(0);
   /** The frame that is shown or being animated to. */
-  readonly index = $derived(Math.ceil(this.position));
-  readonly moment: Moment | null = $derived.by(() => {
-    const { frames, position } = this.drawn;
-    const index = Math.ceil(position);
-    const frame = frames.get(index);
-    if (frame === undefined) return null;
-    return { before: frames.get(index - 1) ?? null, frame, progress: 1 - (index - position) };
-  });
+  index = $state(0);
+  /** The same, but null on the way to it. */
+  restsAt = $state<number | null>(0);
+  moment = $state.raw<Moment | null>(null);
+  private phase = $state(0);
 
   constructor(
     private readonly requests: RequestState,
@@ -49,8 +46,36 @@ export class Playhead {
 
   /** Draws a position whose frames the store has just been given. */
   reset(position: number): void {
-    this.drawn = { frames: this.frameStore.frames, position };
+    this.draw(position);
     this.wanted = position;
+  }
+
+  private draw(position: number): void {
+    const index = Math.ceil(position);
+    const { frames } = this.frameStore;
+    const [before = null, frame] = [frames.get(index - 1), frames.get(index)];
+    this.position = position;
+    this.index = index;
+    this.restsAt = position === index ? index : null;
+    if (frame === undefined) {
+      this.moment = null;
+      return;
+    }
+    this.phase = phaseOf({ before, frame, progress: 1 - (index - position) });
+    const shown = untrack(() => this.moment);
+    if (shown?.frame === frame && shown.before === before) return;
+    const progress = (): number => 1 - (index - this.position);
+    const phase = (): number => this.phase;
+    this.moment = {
+      before,
+      frame,
+      get progress() {
+        return progress();
+      },
+      get phase() {
+        return phase();
+      },
+    };
   }
 
   /** Moves to a position, clamped to the run. Later calls win over earlier ones that still wait for frames. */
@@ -73,9 +98,7 @@ export class Playhead {
       if (!frameStore.has(ahead)) void this.requests.attempt(() => frameStore.prefetch(ahead));
     }
     const moved = index !== this.index;
-    const { frames } = frameStore;
-    if (frames === this.drawn.frames && target === this.position) return;
-    this.drawn = { frames, position: target };
+    this.draw(target);
     if (moved) this.owner.onFrameChanged();
   }
 

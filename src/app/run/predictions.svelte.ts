@@ -6,13 +6,10 @@ import type { Session } from './session.svelte';
 export class Predictions {
   private readonly choices = new SvelteMap<string, number>();
 
-  /**
-   * A question waits for its picture to be complete. The position is read only in a run with questions, because every
-   * mark of the timeline depends on this value.
-   */
+  /** A question waits for its picture to be complete. */
   readonly question: QuestionInfo | null = $derived.by(
     () =>
-      this.session.run?.questions.find(({ askedAt }) => askedAt === this.session.position) ?? null,
+      this.session.run?.questions.find(({ askedAt }) => askedAt === this.session.restsAt) ?? null,
   );
   private readonly key: string | null = $derived.by(() => {
     const { run } = this.session;

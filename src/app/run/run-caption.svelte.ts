@@ -1,5 +1,5 @@
 import type { FrameData, RunInfo, StepInfo } from '../../worker/protocol';
-import { motionOf } from './motion';
+import { shownFrame } from './motion';
 import { PacedCaption } from './paced-caption.svelte';
 import type { RunPlayer } from './run-player.svelte';
 import type { Session } from './session.svelte';
@@ -23,15 +23,13 @@ export class RunCaption {
   /** The last frame whose event is in the picture. While its cause is in flight, that is still the frame before. */
   private readonly pictured: FrameData | null = $derived.by(() => {
     const { moment } = this.session;
-    if (moment === null) return null;
-    return motionOf(moment).change > 0 ? moment.frame : (moment.before ?? moment.frame);
+    return moment === null ? null : shownFrame(moment);
   });
-  private readonly isBetweenFrames = $derived.by(() => !Number.isInteger(this.session.position));
   private readonly narrated: StepInfo | null = $derived.by(() => {
     const { run, index } = this.session;
     const { playing, isPaused } = this.player();
     if (run === null) return null;
-    if (playing || (isPaused && this.isBetweenFrames)) return stepOnTheWay(run, index);
+    if (playing || (isPaused && this.session.restsAt === null)) return stepOnTheWay(run, index);
     return (
       run.beats.find(({ frame, text }) => frame === this.pictured?.index && text !== null) ?? null
     );

@@ -99,6 +99,11 @@ export class Session {
     return this.shown.playhead.index;
   }
 
+  /** The frame that is shown; null on the way to one. */
+  get restsAt(): number | null {
+    return this.shown.playhead.restsAt;
+  }
+
   get moment(): Moment | null {
     return this.shown.playhead.moment;
   }

@@ -40,11 +40,11 @@
       session.run?.isOwn === false &&
       session.run.conclusion !== null,
   );
-  const atStart = $derived(session.position === 0);
-  const atEnd = $derived(session.position >= session.lastFrame);
+  const atStart = $derived(session.restsAt === 0);
+  const atEnd = $derived((session.restsAt ?? -1) >= session.lastFrame);
   /** During playback, a line that lasts one frame could not be read. The alert stays instead. */
   const violations = $derived(
-    player.playing && caption.step?.frame !== session.position ? [] : narrative.violations,
+    player.playing && caption.step?.frame !== session.restsAt ? [] : narrative.violations,
   );
   const { lostValues, violatedSoFar } = $derived(narrative);
 

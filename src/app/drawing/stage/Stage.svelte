@@ -4,17 +4,17 @@
   import type { Selection } from '../../../core/model';
   import { brokerOf } from '../../../core/view';
   import type { Moment } from '../../run/moment';
-  import { motionOf } from '../../run/motion';
+  import { motionOf, phaseOf, shownFrame } from '../../run/motion';
   import { shareUnchanged } from '../../run/structural-sharing';
   import type { Point } from '../../ui/layout/geometry';
-  import { countdownMs, frameAt } from './layout/countdown';
+  import { countdownMs, frameAt, hasCountdown } from './layout/countdown';
   import { describeFrame } from './layout/describe';
   import { emphasisOf } from './layout/emphasis';
   import { stageLayout } from './layout/layout';
   import {
     contentsOf,
+    NO_TRAVEL,
     sceneOf,
-    shownFrame,
     slidingOf,
     travellingOf,
     type Scene,
@@ -63,12 +63,14 @@
   const before = $derived(moment.before);
   const contents = $derived(keep('contents', contentsOf(frame, internals)));
   const layout = $derived(stageLayout({ width, height, scale, phone, ...contents }));
+  // Only what moves reads `motion`, which changes with every paint. The rest follows the phase.
   const motion = $derived(motionOf(moment));
-  const isAtRest = $derived(motion.pace === 'still');
-  const change = $derived(motion.change);
-  const legs = $derived(motion.legs);
-  const shown = $derived(shownFrame(moment, motion));
-  const nowMs = $derived(countdownMs(moment, motion));
+  const phase = $derived(frame.transition.phases[phaseOf(moment)]);
+  const isAtRest = $derived(phase === undefined);
+  const legs = $derived((phase ?? frame.transition).flights);
+  const shown = $derived(shownFrame(moment));
+  const isCounting = $derived(shown !== frame && hasCountdown(shown, frame));
+  const nowMs = $derived(isCounting ? countdownMs(shown, frame, motion.nowMs) : null);
   const emphasis = $derived(
     keep('emphasis', emphasisOf({ frame, shown, internals, isAtRest, isPaused })),
   );
@@ -80,12 +82,15 @@
   const traffic = $derived(
     trafficOf({ frame, shown: drawn, flights: legs, emphasis, ground, lines }),
   );
-  const previous = $derived(shown === frame && change < 1 ? before : null);
+  const previous = $derived(shown === frame && !isAtRest ? before : null);
+  const change = $derived(previous === null ? 1 : motion.change);
   const sliding = $derived(
     keep('sliding', slidingOf({ shown, previous, change, layout, columns, emphasis })),
   );
   const travelling = $derived(
-    keep('travelling', travellingOf(traffic, { moment, motion, layout, columns })),
+    traffic.ways.length === 0
+      ? NO_TRAVEL
+      : keep('travelling', travellingOf(traffic, { moment, motion, layout, columns })),
   );
 
   /** Records turn solid as the sliding watermark passes them. */

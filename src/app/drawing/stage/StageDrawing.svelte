@@ -5,7 +5,7 @@
   import { reusedKeys } from '../../ui/layout/reused-keys';
   import { TRUNCATED_DROP } from './layout/lanes';
   import type { StageLayout } from './layout/layout';
-  import type { Sliding, Still, Travelling } from './layout/scene';
+  import { NO_TRAVEL, type Sliding, type Still, type Travelling } from './layout/scene';
   import Arrow from './marks/Arrow.svelte';
   import Card from './marks/Card.svelte';
   import { setStage } from './marks/context';
@@ -47,7 +47,7 @@
     layout,
     still,
     sliding,
-    travelling = { answered: [], flights: [] },
+    travelling = NO_TRAVEL,
     description,
     width,
     height,
@@ -130,7 +130,7 @@
   {#each sliding.pins as pin (pin.follower)}
     <Pin {pin} lit={answered.includes(pin.follower)} />
   {/each}
-  {#each still.labels as label (label.key)}
+  {#each still.labels as label, index (index)}
     {#if label.key === 'isr'}
       <Selectable
         selection={{ kind: 'isr', broker: null }}

@@ -64,6 +64,7 @@
   {known}
   hiddenFrom={hiddenFrom < known ? until : room}
   position={session.position}
+  {index}
   {valueText}
   onseek={player.seek}
   ondrag={player.drag}

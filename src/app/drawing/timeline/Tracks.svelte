@@ -19,6 +19,8 @@
     /** Where the placeholder for hidden frames begins. */
     readonly hiddenFrom?: number;
     readonly position: number;
+    /** The position, rounded up. Given separately, it spares the steps' marks a look at every paint. */
+    readonly index?: number;
     readonly valueText: string;
     readonly onseek: (frame: number) => void;
     readonly ondrag?: (drags: boolean) => void;
@@ -35,6 +37,7 @@
     known = frames,
     hiddenFrom = frames,
     position,
+    index = Math.ceil(position),
     valueText,
     onseek,
     ondrag,
@@ -43,7 +46,6 @@
   }: Props = $props();
 
   const { layout, scale, bands, idle, markers } = $derived(drawn);
-  const index = $derived(Math.ceil(position));
   const fixedLabels = $derived(chooseLabels(markers, scale));
   const current = $derived(markers[reachedStep(markers, index) ?? -1]);
   const labels = $derived(withCurrent(fixedLabels, current, scale));

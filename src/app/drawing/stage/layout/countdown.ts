@@ -1,34 +1,33 @@
 /** Lag rings, sessions and pauses count on while the clock fast-forwards between two frames. */
 import type { Ms } from '../../../../core/ids';
 import type { FrameData } from '../../../../worker/protocol';
-import type { Moment } from '../../../run/moment';
-import type { Motion } from '../../../run/motion';
 import { silentBrokers } from './controller';
 import { followersOf, lagMsOf, type View } from './replicas';
 
 /** How often a countdown on the stage moves on while the clock fast-forwards to a frame. */
 const COUNTDOWN_STEPS = 40;
 
-/**
- * The time to show on countdowns while the clock runs from `before` to `frame`. It moves in steps, because each new
- * time means a new still, and it stays put if nothing counts down.
- */
-export function countdownMs(moment: Moment, { nowMs, change }: Motion): Ms | null {
-  const { before, frame } = moment;
-  if (before === null || change > 0 || nowMs - before.view.nowMs < 100) return null;
-  const { view } = frame;
-  const isCounting =
-    silentBrokers(view).length + silentBrokers(before.view).length > 0 ||
-    [view, before.view].some((each) =>
-      followersOf(each).some((one) => lagMsOf(each, one, each.nowMs) !== null),
-    ) ||
-    view.brokers.some(({ state }) => state === 'paused') ||
-    // A session has expired.
-    frame.event.type === 'BrokerRegistrationChanged' ||
-    frame.event.type === 'PartitionChanged';
-  if (!isCounting) return null;
+/** Whether anything can count down on the way from one frame to the next. */
+export function hasCountdown(before: FrameData, { view, event }: FrameData): boolean {
+  return (
+    view.nowMs - before.view.nowMs >= 100 &&
+    (silentBrokers(view).length + silentBrokers(before.view).length > 0 ||
+      [view, before.view].some((each) =>
+        followersOf(each).some((one) => lagMsOf(each, one, each.nowMs) !== null),
+      ) ||
+      view.brokers.some(({ state }) => state === 'paused') ||
+      // A session has expired.
+      event.type === 'BrokerRegistrationChanged' ||
+      event.type === 'PartitionChanged')
+  );
+}
+
+/** The time to show on countdowns, or null at first. It moves in steps, because each new time means a new still. */
+export function countdownMs(before: FrameData, { view }: FrameData, nowMs: Ms): Ms | null {
+  const passedMs = nowMs - before.view.nowMs;
+  if (passedMs < 100) return null;
   const stepMs = Math.max(100, (view.nowMs - before.view.nowMs) / COUNTDOWN_STEPS);
-  return before.view.nowMs + Math.floor((nowMs - before.view.nowMs) / stepMs) * stepMs;
+  return before.view.nowMs + Math.floor(passedMs / stepMs) * stepMs;
 }
 
 /**

@@ -188,11 +188,6 @@ function formerWatermark(
   return width > 0 ? { x, y: lane.cellY - 3, width, height: columns.cellHeight + 6 } : null;
 }
 
-/** The frame whose state is drawn: the one before, until the change begins. */
-export function shownFrame({ before, frame }: Moment, { change }: Motion): FrameData {
-  return change > 0 || before === null ? frame : before;
-}
-
 export interface Sliding {
   /** How far the logs are from their place while the window scrolls. */
   readonly scroll: number;
@@ -235,6 +230,8 @@ export interface Travelling {
   readonly answered: readonly EndPoint[];
   readonly flights: readonly FlightMark[];
 }
+
+export const NO_TRAVEL: Travelling = { answered: [], flights: [] };
 
 /** The messages at one moment. */
 export function travellingOf(

@@ -2,12 +2,22 @@
 
 <script lang="ts">
   import { bottomOf } from '../../../ui/layout/geometry';
+  import { reusedKeys } from '../../../ui/layout/reused-keys';
   import type { Card, PlacedRow } from '../layout/cards';
+  import { markHasFocus } from './focus';
   import Selectable from './Selectable.svelte';
   import Texts from './Texts.svelte';
 
   const { card }: { card: Card } = $props();
   const outline = $derived(card.outline ?? 'line2');
+  const plainRows = $derived(card.rows.filter(({ selection }) => selection === undefined));
+  const selectableRows = $derived(
+    card.rows.flatMap((row) =>
+      row.selection === undefined ? [] : { row, selection: row.selection },
+    ),
+  );
+  const keysOf = reusedKeys(markHasFocus);
+  const keys = $derived(keysOf(selectableRows.map(({ row }) => row.key)));
 </script>
 
 {#snippet contents({ texts, box, bar, isNew }: PlacedRow)}
@@ -53,21 +63,19 @@
       stroke-width={outline.startsWith('line') ? 1 : 2}
     />
     <Texts texts={card.heading} />
-    {#each card.rows.filter(({ selection }) => selection === undefined) as row (row.key)}
+    {#each plainRows as row, index (index)}
       <g data-testid="row-{row.key}"><title>{row.tooltip}</title>{@render contents(row)}</g>
     {/each}
   </Selectable>
-  {#each card.rows as row (row.key)}
-    {#if row.selection !== undefined}
-      <Selectable
-        selection={row.selection}
-        description={row.tooltip}
-        testId="{row.selection.kind}-row"
-        box={row.box}
-        tabindex={-1}
-      >
-        {@render contents(row)}
-      </Selectable>
-    {/if}
+  {#each selectableRows as { row, selection }, place (keys[place])}
+    <Selectable
+      {selection}
+      description={row.tooltip}
+      testId="{selection.kind}-row"
+      box={row.box}
+      tabindex={-1}
+    >
+      {@render contents(row)}
+    </Selectable>
   {/each}
 </g>

@@ -10,15 +10,14 @@ import { sharedSteps } from '../../../../../worker/scenarios/lesson';
 import { subjectOf } from '../../../../../worker/frames/subject/subject';
 import type { FrameData, Subject } from '../../../../../worker/protocol';
 import type { Moment } from '../../../../run/moment';
-import { motionOf } from '../../../../run/motion';
+import { motionOf, phaseOf, shownFrame } from '../../../../run/motion';
 import type { Columns } from '../columns';
-import { countdownMs, frameAt } from '../countdown';
+import { countdownMs, frameAt, hasCountdown } from '../countdown';
 import { emphasisOf } from '../emphasis';
 import { stageLayout, type StageLayout, type StageSize } from '../layout';
 import {
   contentsOf,
   sceneOf,
-  shownFrame,
   slidingOf,
   travellingOf,
   type Sliding,
@@ -100,13 +99,21 @@ export function pictureOf(moment: Moment, size: Size = DESKTOP): Picture {
   const layout = stageLayout({ ...size, ...contentsOf(frame, internals) });
   const motion = motionOf(moment);
   const { change } = motion;
-  const shown = shownFrame(moment, motion);
-  const nowMs = countdownMs(moment, motion);
+  const shown = shownFrame(moment);
+  const nowMs =
+    shown !== frame && hasCountdown(shown, frame) ? countdownMs(shown, frame, motion.nowMs) : null;
   const drawn =
     nowMs === null || before === null ? shown : frameAt({ before, after: frame.view, nowMs });
   const emphasis = emphasisOf({ frame, shown, internals, isAtRest: motion.pace === 'still' });
   const { still, columns, ground, lines } = sceneOf(drawn, layout, emphasis);
-  const traffic = trafficOf({ frame, shown: drawn, flights: motion.legs, emphasis, ground, lines });
+  const traffic = trafficOf({
+    frame,
+    shown: drawn,
+    flights: (frame.transition.phases[phaseOf(moment)] ?? frame.transition).flights,
+    emphasis,
+    ground,
+    lines,
+  });
   const previous = shown === frame && change < 1 ? before : null;
   return {
     ...still,
