@@ -78,7 +78,7 @@ export const scenario = defineScenario({
         label: 'unclean',
         name: 'An unclean election',
         text: 'An operator forces an unclean election, and broker 3 becomes the leader without “b”. The partition is back online, but a committed record is gone. With unclean.leader.election.enable=true, the controller does this by itself.',
-        subject: { topics: ['leaderEpoch', 'operator', 'producer'], brokers: [3] },
+        subject: { topics: ['leaderEpoch', 'producer'], brokers: [3] },
       },
     },
     { command: { type: 'produce', acks: '1', values: ['c'] } },

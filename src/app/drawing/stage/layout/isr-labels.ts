@@ -14,7 +14,7 @@ import type { View } from './replicas';
 export function isrLabels(view: View, layout: StageLayout, emphasis: Emphasis): LabelRequest[] {
   const { withheld } = emphasis;
   return [
-    ...(withheld.includes('isr') ? [] : [isrLabel(view, layout, recedes(emphasis, 'isr'))]),
+    ...(withheld.includes('isr') ? [] : [isrLabel(view, layout, emphasis)]),
     ...(withheld.includes('minIsr') ? [] : [minIsrLabel(view, layout, emphasis)]),
   ];
 }
@@ -24,7 +24,9 @@ function isTooSmall(view: View): boolean {
 }
 
 /** On the enclosure's top edge. */
-function isrLabel(view: View, layout: StageLayout, receded: boolean): LabelRequest {
+function isrLabel(view: View, layout: StageLayout, emphasis: Emphasis): LabelRequest {
+  const receded = recedes(emphasis, 'isr');
+  const isSpelledOut = !emphasis.isFocused || emphasis.topics[0] === 'isr';
   const { isr } = view.partition;
   const first = layout.lanes.find(({ brokerId }) => isr.includes(brokerId)) ?? layout.lanes[0];
   const members = view.open ? series(isr) || stage().none : t().notSaved;
@@ -36,9 +38,11 @@ function isrLabel(view: View, layout: StageLayout, receded: boolean): LabelReque
     tone,
     look: 'tag',
     tooltip: describeIsr(view),
-    wordings: [...(receded ? [] : [t().inSyncReplicas(members)]), t().isr(members), ...counted].map(
-      (text) => [{ text, tone, bold: !receded }],
-    ),
+    wordings: [
+      ...(isSpelledOut ? [t().inSyncReplicas(members)] : []),
+      t().isr(members),
+      ...counted,
+    ].map((text) => [{ text, tone, bold: !receded }]),
     x: layout.cluster.x - (layout.head === 'badge' ? 2 : 6),
     rows: [(first?.box.y ?? 0) - Math.max(9, enclosurePadding(layout))],
     within: { min: layout.cluster.x - 12, max: rightOf(layout.cluster) },

@@ -130,6 +130,11 @@ export function laneMark(given: LaneContext): LaneMark {
   };
 }
 
+/** A broker that a named subject is not about shows no epochs. */
+function isAside(emphasis: Emphasis, { brokerId }: Broker): boolean {
+  return emphasis.isNamed && brokerRecedes(emphasis, brokerId);
+}
+
 function cellsOf({ frame, columns, lane, broker, emphasis }: LaneContext): readonly LogCell[] {
   const kept = broker.log.records.map((record) => ({
     record,
@@ -153,6 +158,7 @@ function cellsOf({ frame, columns, lane, broker, emphasis }: LaneContext): reado
     const sequence = showsSequences && 'producer' in record ? record.producer.sequence : null;
     const startsEpoch =
       emphasis.added.includes('leaderEpoch') &&
+      !isAside(emphasis, broker) &&
       shown[index - 1]?.record.leaderEpoch !== leaderEpoch;
     const corner =
       sequence === null
@@ -225,9 +231,10 @@ function describeRecord(record: LogRecord, broker: Broker, truncated: boolean): 
 function headOf(given: LaneContext): Pick<LaneMark, 'badge' | 'icon' | 'head'> {
   const { frame, broker, lane, layout, emphasis } = given;
   const { view } = frame;
+  const showsEpoch = emphasis.added.includes('leaderEpoch') && !isAside(emphasis, broker);
   return laneHead(lane, layout, {
     status: statusOf(frame, broker),
-    epoch: emphasis.added.includes('leaderEpoch') ? epochLine(view, broker, emphasis) : null,
+    epoch: showsEpoch ? epochLine(view, broker, emphasis) : null,
     icon: broker.state === 'paused' ? 'pause' : ROLE_ICONS[roleOf(view, broker)],
     zones: view.zones,
   });

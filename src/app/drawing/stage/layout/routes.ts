@@ -22,6 +22,8 @@ export interface Trip {
   readonly side: -1 | 0 | 1;
   /** One of several with the same content, which share their path as far as they can. */
   readonly isShared: boolean;
+  /** It goes around the rows between its ends, where the margin is wide, so that it does not seem to concern them. */
+  readonly goesAround?: boolean;
 }
 
 /** What a path has to find its way through. */
@@ -125,7 +127,9 @@ function betweenLogs(ends: readonly [Lane, Lane], trip: Trip, ground: Ground): r
   });
   const passed = trip.isShared ? layout.lanes : layout.lanes.slice(upper.index, lower.index + 1);
   const edge = rightOf(layout.cluster) + 1;
+  const isAround = trip.goesAround === true && !layout.stacked && lower.index - upper.index > 1;
   return [
+    ...(isAround ? [bracket(at(from), marginX(layout) + 4 + 10 * side, at(to))] : []),
     ...trunksPast(passed, side, ground).map((x) => bracket(at(from), x, at(to))),
     bracket(at(from, edge), marginX(layout) + 5 * side, at(to, edge)),
   ];

@@ -142,8 +142,10 @@ export function sceneOf(frame: FrameData, layout: StageLayout, emphasis: Emphasi
       lanes,
       cards,
       links,
-      pending: pendingChanges(view).flatMap(({ brokerId }) =>
-        isPendingShown && !brokerRecedes(emphasis, brokerId)
+      pending: pendingChanges(view).flatMap(({ brokerId, change }) =>
+        isPendingShown &&
+        (change !== 'removed' || !emphasis.isFocused) &&
+        !brokerRecedes(emphasis, brokerId)
           ? (laneOf(layout, brokerId)?.box ?? [])
           : [],
       ),

@@ -1,13 +1,15 @@
 /** Finds room for a label or a record along a path. */
 import { range } from 'd3';
-import { clamp, grow, type Box, type Point } from '../../../ui/layout/geometry';
+import { bottomOf, clamp, grow, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { intersects } from './labels';
-import { lengthOf, pointAlong, type Path } from './paths';
+import { boxAround, lengthOf, pointAlong, type Path } from './paths';
 
 type Size = Pick<Box, 'width' | 'height'>;
 
 export interface Room extends Size {
   readonly obstacles: readonly Box[];
+  /** The other arrows. A label on the far side of one would seem to belong to it. */
+  readonly arrows: readonly Box[];
 }
 
 export interface Spot {
@@ -21,7 +23,8 @@ export interface Spot {
 const SAMPLE_DISTANCE = 9;
 /** Moving along the path costs less than leaving it. */
 const ALONG_COST = 0.15;
-const SHUNNED_COST = 30;
+const SHUNNED_COST = 45;
+const SEPARATED_COST = 120;
 
 /** The ways to shift a box from a point, in one direction, as [distance, cost]: on it, next to it, and farther away. */
 function shiftsOf(size: number): readonly (readonly [number, number])[] {
@@ -87,7 +90,13 @@ export function spotNear(
       if (cost >= (best?.cost ?? costMax)) break;
       const box = boxAt({ x: point.x + dx, y: point.y + dy }, size, room);
       if (!isFree(box, room.obstacles)) continue;
-      const total = cost + (isFree(box, shunned) ? 0 : SHUNNED_COST);
+      const nearest = {
+        x: clamp(point.x, { min: box.x, max: rightOf(box) }),
+        y: clamp(point.y, { min: box.y, max: bottomOf(box) }),
+      };
+      const isSeparated = !isFree(boxAround([point, nearest]), room.arrows);
+      const total =
+        cost + (isFree(box, shunned) ? 0 : SHUNNED_COST) + (isSeparated ? SEPARATED_COST : 0);
       if (total < (best?.cost ?? costMax)) best = { box, share, cost: total };
     }
   }

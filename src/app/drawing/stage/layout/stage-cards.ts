@@ -138,7 +138,7 @@ function isFolded(name: CardName, emphasis: Emphasis): boolean {
   );
 }
 
-/** A folded card keeps its title, the producer's newest record, any failure, and during playback a session that runs out. */
+/** A folded card keeps its title, the producer's newest records unless the subject is named, any failure, and during playback a session that runs out. */
 function folded(content: CardContent, { isFocused, isNamed }: Emphasis): CardContent {
   const { name, subtitle, rows } = content;
   const stays = ({ bar, value, isPast }: Row): boolean =>
@@ -147,7 +147,7 @@ function folded(content: CardContent, { isFocused, isNamed }: Emphasis): CardCon
   return {
     ...content,
     subtitle: subtitle?.bold === true ? subtitle : null,
-    rows: rows.filter(stays).slice(isFocused && isNamed ? -1 : 0),
+    rows: isFocused && isNamed && name === 'producer' ? [] : rows.filter(stays),
   };
 }
 

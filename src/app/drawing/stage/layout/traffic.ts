@@ -35,7 +35,7 @@ import {
   type Rejected,
 } from './rejections';
 import { CLEARANCE, routeOf, type Ground, type Trip } from './routes';
-import { runOf, spotNear, type Spot } from './spots';
+import { runOf, spotNear, type Room, type Spot } from './spots';
 import { labelPadding } from './watermarks';
 
 /** One arrow: a message, or one direction of a rejection. */
@@ -124,7 +124,7 @@ export function trafficOf(context: TrafficContext): Traffic {
   ];
   return bundles.length === 0
     ? { ways: [], unplaced: [] }
-    : placed(routed(bundles, ground), context);
+    : placed(routed(bundles, context), context);
 }
 
 function messageBundles(flights: readonly Flight[], context: TrafficContext): readonly Bundle[] {
@@ -273,7 +273,10 @@ interface RoutedBundle extends Bundle {
   readonly paths: readonly Path[];
 }
 
-function routed(bundles: readonly Bundle[], ground: Ground): readonly RoutedBundle[] {
+function routed(
+  bundles: readonly Bundle[],
+  { ground, emphasis }: TrafficContext,
+): readonly RoutedBundle[] {
   const all = bundles.flatMap(({ members }) => members);
   const taken: Path[] = [];
   return bundles.map((bundle) => {
@@ -284,7 +287,18 @@ function routed(bundles: readonly Bundle[], ground: Ground): readonly RoutedBund
       );
       const side = !isOpposed ? 0 : isRequest(from, flight) ? 1 : -1;
       const isShared = bundle.members.length > 1;
-      const path = routeOf({ from, to, client, side, isShared }, ground, side === 0 ? taken : []);
+      const path = routeOf(
+        {
+          from,
+          to,
+          client,
+          side,
+          isShared,
+          goesAround: emphasis.isFocused && emphasis.isNamed && !isShared,
+        },
+        ground,
+        side === 0 ? taken : [],
+      );
       return flight?.lost === true ? pathUpTo(path, lostShare(flight, path)) : path;
     });
     taken.push(...paths);
@@ -340,18 +354,20 @@ function placed(bundles: readonly RoutedBundle[], context: TrafficContext): Traf
     ...bundles.flatMap(({ paths }) => paths.map(tipOf)),
   ];
   const taken = bundles.map((): Box[] => []);
-  const roomOf = (index: number, own: readonly Box[] = []) => ({
-    width: layout.width,
-    height: layout.height,
-    obstacles: [
-      ...own,
-      ...taken.flatMap((boxes, at) => (at === index ? [] : boxes)),
-      ...fixed,
-      ...bundles.flatMap(({ paths }, at) =>
-        at === index ? [] : paths.flatMap((path) => corridorOf(path, CLEARANCE - 1)),
-      ),
-    ],
-  });
+  const corridors = bundles.map(({ paths }) =>
+    paths.flatMap((path) => corridorOf(path, CLEARANCE - 1)),
+  );
+  const roomOf = (index: number, own: readonly Box[] = []): Room => {
+    const ofOthers = (boxes: readonly (readonly Box[])[]): Box[] =>
+      boxes.flatMap((each, at) => (at === index ? [] : each));
+    const arrows = ofOthers(corridors);
+    return {
+      width: layout.width,
+      height: layout.height,
+      arrows,
+      obstacles: [...own, ...ofOthers(taken), ...fixed, ...arrows],
+    };
+  };
 
   const cargoBoxes = bundles.map(({ members, paths, hasCargo }, index) =>
     paths.map((path, at) => {
@@ -391,9 +407,9 @@ function placed(bundles: readonly RoutedBundle[], context: TrafficContext): Traf
     const room = roomOf(index, [...(taken[index] ?? []), ...cargoWays, ...starts]);
     // It would seem to be about a broker whose row it lies in.
     const ends = members.flatMap(({ from, to }) => [from, to]);
-    const passesRows = ends.every((end) => typeof end === 'number');
+    const passesRows = !emphasis.isNamed && ends.every((end) => typeof end === 'number');
     const strangers = layout.lanes.flatMap(({ brokerId, box }) =>
-      passesRows || ends.includes(brokerId) ? [] : [grow(box, -8)],
+      passesRows || ends.includes(brokerId) ? [] : [grow(box, -3)],
     );
     let best: { spot: Spot; lines: readonly Line[]; cost: number } | null = null;
     for (const [rank, each] of wordings.entries()) {

@@ -21,7 +21,7 @@
   const ink = $derived(
     receded ? 'var(--ink2)' : solid && look !== null ? look.onFill : 'var(--ink)',
   );
-  const isHatched = $derived(!receded && !truncated && !deleted);
+  const isHatched = $derived(!truncated && !deleted);
   const baseline = $derived(
     Math.max(
       height / 2 + cell.fontSize * 0.35,
@@ -43,7 +43,7 @@
           ? 'var(--bad-bg)'
           : 'transparent'}
     stroke="var(--{truncated ? 'bad' : hue})"
-    fill-opacity={receded ? 0.14 : undefined}
+    fill-opacity={receded ? (solid ? 0.14 : 0.55) : undefined}
     stroke-opacity={receded ? 0.5 : undefined}
     stroke-width="2"
     stroke-dasharray={truncated || deleted ? '5 3' : undefined}

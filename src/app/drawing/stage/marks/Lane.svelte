@@ -84,6 +84,7 @@
           {...lane.unflushed}
           rx="11"
         />{/if}
+      <!-- A broker that is down has no high watermark, so its dimmed records are all alike. -->
       {#each lane.cells as cell, place (keys[place])}
         {#if cell.truncated}
           <g
@@ -105,7 +106,7 @@
           >
             <Cell
               {cell}
-              solid={cell.offset < highWatermark}
+              solid={cell.offset < highWatermark || (lane.down && cell.receded)}
               deleted={cell.deleted}
               receded={cell.receded}
             />
