@@ -9,7 +9,7 @@ import { settingsOf } from '../../models/kafka/defaults';
 import { openTrack } from '../../models/load';
 import { frameData } from '../../worker/frames/frame-data';
 import type { FrameData } from '../../worker/protocol';
-import { countdownMs } from '../drawing/stage/layout/countdown';
+import { countdownMs, hasCountdown } from '../drawing/stage/layout/countdown';
 import { motionOf, type Flight, type Motion } from './motion';
 
 // Every duration in this file is playing time that the mapping computes. Nothing is measured with a clock.
@@ -245,7 +245,13 @@ function playingTimeOf(frames: readonly FrameData[]) {
       const motion = motionOf(moment);
       if (travelling(phase).length > 0 || (slides && motion.change > 0)) {
         time.moving += phase.durationMs;
-      } else if (countdownMs(moment, motion) !== null) time.counting += phase.durationMs;
+      } else if (
+        moment.before !== null &&
+        motion.change === 0 &&
+        hasCountdown(moment.before, moment.frame) &&
+        countdownMs(moment.before, moment.frame, motion.nowMs) !== null
+      )
+        time.counting += phase.durationMs;
       playedMs += phase.durationMs;
     }
     time.total += playedMs;

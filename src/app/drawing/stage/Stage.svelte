@@ -8,7 +8,7 @@
   import { shareUnchanged } from '../../run/structural-sharing';
   import type { Point } from '../../ui/layout/geometry';
   import { countdownMs, frameAt, hasCountdown } from './layout/countdown';
-  import { describeFrame } from './layout/describe';
+  import { describeStage } from './layout/describe';
   import { emphasisOf } from './layout/emphasis';
   import { stageLayout } from './layout/layout';
   import {
@@ -106,7 +106,7 @@
   {still}
   {sliding}
   {travelling}
-  description={describeFrame(frame)}
+  description={describeStage(frame, still.cards)}
   {width}
   {height}
   {phone}

@@ -31,6 +31,13 @@ export function describeFrame({ view, sentence }: FrameData): string {
   ]);
 }
 
+/** The frame, and the controller's facts if it has no card to tell them. */
+export function describeStage(frame: FrameData, cards: readonly { name: string }[]): string {
+  const isCovered =
+    frame.view.controller === null || cards.some(({ name }) => name === 'controller');
+  return paragraph([describeFrame(frame), ...(isCovered ? [] : [describeController(frame.view)])]);
+}
+
 export function describeBroker(view: View, broker: Broker, details: readonly Line[]): string {
   const { brokerId, state, log, highWatermark } = broker;
   const epoch = epochKnownBy(view, broker);

@@ -73,10 +73,7 @@ describe('pins', () => {
 describe('a still says what has changed', () => {
   test('when an ISR change is pending', () => {
     const picture = pictureOf(momentAt(slowFollower, is('IsrChangeProposed')));
-    expect(notesOf(picture, 'isr-pending')).toEqual([
-      'Leaving the ISR',
-      'waiting for the controller',
-    ]);
+    expect(notesOf(picture, 'isr-pending')).toEqual(['Leaving the ISR']);
     expect(picture.pending).toEqual([picture.lanes[2]?.box]);
   });
 
@@ -86,8 +83,8 @@ describe('a still says what has changed', () => {
       .map((frame) => pictureOf(momentAt(slowFollower, (each) => each === frame)))
       .map((picture) => [...notesOf(picture, 'isr-label'), ...notesOf(picture, 'isr-change')]);
     expect(changes).toEqual([
-      ['In-sync replicas (ISR): 1, 2', 'Removed from the ISR'],
-      ['In-sync replicas (ISR): 1, 2, 3', 'Added to the ISR'],
+      ['ISR: 1, 2', 'Removed from the ISR'],
+      ['ISR: 1, 2, 3', 'Added to the ISR'],
     ]);
   });
 
