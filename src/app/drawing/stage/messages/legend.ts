@@ -2,7 +2,8 @@ import { messages } from '../../../../i18n/messages';
 
 /** What the marks of the stage mean. */
 export const legend = messages('legend', {
-  committed: 'A committed record. Its colour and the number after “e” are its leader epoch.',
+  committed:
+    'A committed record. Its colour and “e0” give its leader epoch, and “seq 0” its sequence number.',
   uncommitted: 'A record that is not below this replica’s high watermark yet',
   slot: 'The log end offset, where the next record goes',
   truncated: 'A record that has just been truncated',
@@ -16,7 +17,7 @@ export const legend = messages('legend', {
   slowestPin: 'The follower holds the high watermark back',
   outsidePin: 'The follower is not in the ISR',
   lag: 'Lag. The ring is full at replica.lag.time.max.ms.',
-  message: 'A message in flight',
+  message: 'A message that is in flight or has just arrived',
   rejection: 'A rejected request',
-  disconnected: 'A disconnected link',
+  disconnected: 'A disconnected link. The sign is beside the affected broker.',
 });

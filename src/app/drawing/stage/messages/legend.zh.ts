@@ -3,7 +3,7 @@ import type { Translation } from '../../../../i18n/messages';
 
 /** Chinese of legend.ts. */
 export const legend: Translation<typeof english> = {
-  committed: '已提交的记录。颜色和“e”后面的数字表示它的 leader epoch。',
+  committed: '已提交的记录。颜色和“e0”表示它的 leader epoch，“序 0”表示它的序列号。',
   uncommitted: '尚未低于此副本高水位的记录',
   slot: '日志末端偏移量，下一条记录写在这里',
   truncated: '刚被截断的记录',
@@ -17,7 +17,7 @@ export const legend: Translation<typeof english> = {
   slowestPin: '这个 follower 拖住了高水位',
   outsidePin: '这个 follower 不在 ISR 中',
   lag: '落后时间。达到 replica.lag.time.max.ms 时圆环填满。',
-  message: '在途消息',
+  message: '在途或刚到达的消息',
   rejection: '被拒绝的请求',
-  disconnected: '断开的链路',
+  disconnected: '断开的链路。标记位于受影响的 broker 旁边。',
 };
