@@ -57,8 +57,6 @@ async function walk(page: Page, minFontPx: number, small: boolean): Promise<Walk
         readonly box: DOMRect;
         /** On the stage, not below it. */
         readonly drawn: boolean;
-        /** What is in flight may pass over other things. */
-        readonly inFlight: boolean;
         readonly px: number;
       }
       const { innerWidth: width, innerHeight: height } = window;
@@ -106,9 +104,8 @@ async function walk(page: Page, minFontPx: number, small: boolean): Promise<Walk
           const scale = parent instanceof SVGGraphicsElement ? (parent.getScreenCTM()?.a ?? 1) : 1;
           const px = parseFloat(getComputedStyle(parent).fontSize) * scale;
           const drawn = parent.closest('svg') !== null;
-          const inFlight = parent.closest('[data-in-flight]') !== null;
           for (const box of range.getClientRects()) {
-            if (box.width >= 1) seen.push({ text, box, drawn, inFlight, px });
+            if (box.width >= 1) seen.push({ text, box, drawn, px });
           }
         }
         return seen;
@@ -125,7 +122,7 @@ async function walk(page: Page, minFontPx: number, small: boolean): Promise<Walk
         );
       };
       const isOn = (a: Seen, b: Seen): boolean => {
-        if (a.inFlight || b.inFlight || (a.drawn && b.drawn && a.text === b.text)) return false;
+        if (a.drawn && b.drawn && a.text === b.text) return false;
         const wide = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left);
         const high =
           Math.min(a.box.bottom - a.box.height * 0.2, b.box.bottom - b.box.height * 0.2) -

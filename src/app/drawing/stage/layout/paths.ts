@@ -1,4 +1,4 @@
-import { curveLinearClosed, line, pairs, pathRound, sum } from 'd3';
+import { curveLinearClosed, line, pairs, pathRound } from 'd3';
 import { bottomOf, clamp, grow, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 
 const through = () =>
@@ -34,26 +34,36 @@ export function pathOf(...points: Point[]): Path {
 }
 
 export function lengthOf(path: Path): number {
-  return sum(pairs(path, distance));
+  return path.reduce((sum, point, index) => sum + distance(path[index - 1] ?? point, point), 0);
+}
+
+/** The point at a share of a path's length, and the index of the next corner. */
+function placeOn(path: Path, share: number): { point: Point; next: number } {
+  let left = share * lengthOf(path);
+  let [from = { x: 0, y: 0 }] = path;
+  for (const [next, to] of path.entries()) {
+    const length = distance(from, to);
+    if (left < length) {
+      const part = left / length;
+      return {
+        point: { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part },
+        next,
+      };
+    }
+    left -= length;
+    from = to;
+  }
+  return { point: from, next: path.length - 1 };
 }
 
 /** The beginning of a path, up to a share of its length. */
 export function pathUpTo(path: Path, share: number): Path {
-  let left = share * lengthOf(path);
-  for (const [index, [from, to]] of pairs(path).entries()) {
-    const length = distance(from, to);
-    if (left < length) {
-      const at = (axis: 'x' | 'y'): number =>
-        from[axis] + ((to[axis] - from[axis]) * left) / length;
-      return [...path.slice(0, index + 1), { x: at('x'), y: at('y') }];
-    }
-    left -= length;
-  }
-  return path;
+  const { point, next } = placeOn(path, share);
+  return [...path.slice(0, next), point];
 }
 
 export function pointAlong(path: Path, share: number): Point {
-  return pathUpTo(path, share).at(-1) ?? { x: 0, y: 0 };
+  return placeOn(path, share).point;
 }
 
 export function boxAround(points: readonly Point[]): Box {

@@ -12,6 +12,7 @@ import { bottomOf, clamp, rightOf, type Box, type Point } from '../../../ui/layo
 import { intersects } from './labels';
 import { laneOf, type Lane, type StageLayout } from './layout';
 import { corridorOf, pathOf, type Path } from './paths';
+import { isFree } from './spots';
 
 export interface Trip {
   readonly from: EndPoint;
@@ -46,15 +47,14 @@ const LABELLED_LENGTH = 230;
 /** The first free path of a trip. It avoids the trunks of `others` if it can. */
 export function routeOf(trip: Trip, ground: Ground, others: readonly Path[] = []): Path {
   const all = candidatesOf(trip, ground);
-  const free = all.filter((path) =>
-    corridorOf(path, CLEARANCE - 1).every(
-      (box) => !ground.obstacles.some((obstacle) => intersects(box, obstacle)),
-    ),
-  );
+  const isClear = (path: Path): boolean =>
+    corridorOf(path, CLEARANCE - 2).every((box) => isFree(box, ground.obstacles));
   const trunks = others.flatMap(trunksOf);
   const isApart = (path: Path): boolean =>
     trunksOf(path).every((one) => !trunks.some((other) => intersects(one, other)));
-  return free.find(isApart) ?? free[0] ?? all.at(-1) ?? [];
+  return (
+    all.find((path) => isClear(path) && isApart(path)) ?? all.find(isClear) ?? all.at(-1) ?? []
+  );
 }
 
 function trunksOf(path: Path): readonly Box[] {

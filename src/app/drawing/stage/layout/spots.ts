@@ -1,5 +1,5 @@
 /** Finds room for a label or a record along a path. */
-import { range } from 'd3';
+import { cross, range } from 'd3';
 import { bottomOf, clamp, grow, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { intersects } from './labels';
 import { boxAround, lengthOf, pointAlong, type Path } from './paths';
@@ -26,16 +26,22 @@ const ALONG_COST = 0.15;
 const SHUNNED_COST = 45;
 const SEPARATED_COST = 120;
 
-/** The ways to shift a box from a point, in one direction, as [distance, cost]: on it, next to it, and farther away. */
-function shiftsOf(size: number): readonly (readonly [number, number])[] {
-  const away = [
-    [size / 4, 6],
-    [size / 2 + 8, 16],
-    [size / 2 + 30, 50],
-    [size / 2 + 60, 100],
-  ] as const;
-  return [[0, 0], ...away.flatMap(([by, cost]) => [[-by, cost] as const, [by, cost] as const])];
-}
+/** The ways to shift a box from a point in one direction, by a share of its size and a distance: onto it, next to it, and farther away. */
+const SHIFTS = [
+  { share: 0, by: 0, cost: 0 },
+  ...[
+    { share: 0.25, by: 0, cost: 6 },
+    { share: 0.5, by: 8, cost: 16 },
+    { share: 0.5, by: 30, cost: 50 },
+    { share: 0.5, by: 60, cost: 100 },
+  ].flatMap(({ share, by, cost }) =>
+    [-1, 1].map((sign) => ({ share: sign * share, by: sign * by, cost })),
+  ),
+];
+/** The same in both directions, the cheapest first. */
+const OFFSETS = cross(SHIFTS, SHIFTS, (x, y) => ({ x, y, off: x.cost + y.cost })).sort(
+  (one, other) => one.off - other.off,
+);
 
 export function isFree(box: Box, obstacles: readonly Box[]): boolean {
   const around = grow(box, 1);
@@ -78,13 +84,10 @@ export function spotNear(
       along: Math.abs(share - wanted) * length * ALONG_COST,
     }))
     .sort((one, other) => one.along - other.along);
-  const shifts = shiftsOf(size.width)
-    .flatMap(([dx, one]) =>
-      shiftsOf(size.height).map(([dy, other]) => ({ dx, dy, off: one + other })),
-    )
-    .sort((one, other) => one.off - other.off);
   let best: Spot | null = null;
-  for (const { dx, dy, off } of shifts) {
+  for (const { x, y, off } of OFFSETS) {
+    if (off >= (best?.cost ?? costMax)) break;
+    const [dx, dy] = [x.share * size.width + x.by, y.share * size.height + y.by];
     for (const { share, point, along } of samples) {
       const cost = off + along;
       if (cost >= (best?.cost ?? costMax)) break;

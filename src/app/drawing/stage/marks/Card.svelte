@@ -32,7 +32,7 @@
       stroke="var(--accent)"
     />
   {:else}
-    <rect {...box} fill="transparent" />
+    <rect x={box.x} y={box.y} width={box.width} height={box.height} fill="transparent" />
   {/if}
   <Texts {texts} />
   {#if bar !== undefined}
@@ -56,7 +56,10 @@
     box={card.box}
   >
     <rect
-      {...card.box}
+      x={card.box.x}
+      y={card.box.y}
+      width={card.box.width}
+      height={card.box.height}
       rx={Math.min(12, card.box.height / 4)}
       fill="var(--{outline === 'line' ? 'bg' : 'surface'})"
       stroke="var(--{outline})"

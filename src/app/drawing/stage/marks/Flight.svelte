@@ -20,7 +20,7 @@
   {#if dot !== null}
     <circle cx={dot.x} cy={dot.y} r={flight.isFaint ? 4.5 : 7} fill="var(--{tone})" />
   {:else if cargo === null && label === null}
-    <rect {...box} fill="transparent" />
+    <rect x={box.x} y={box.y} width={box.width} height={box.height} fill="transparent" />
   {/if}
   {#if cargo !== null}
     {@const { x, y, width, height } = cargo.box}

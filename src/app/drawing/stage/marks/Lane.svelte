@@ -36,7 +36,10 @@
     {box}
   >
     <rect
-      {...box}
+      x={box.x}
+      y={box.y}
+      width={box.width}
+      height={box.height}
       rx={Math.min(12, box.height / 5)}
       fill="var(--{lane.down ? 'bg' : 'surface'})"
       stroke="var(--{lane.role === 'crashed' && !receded ? 'bad' : lane.inIsr ? 'line2' : 'ink3'})"
@@ -75,7 +78,10 @@
       {#if slot !== null}<rect
           class="slot"
           data-testid="log-end"
-          {...slot}
+          x={slot.x}
+          y={slot.y}
+          width={slot.width}
+          height={slot.height}
           rx={slot.height * 0.15}
         />{/if}
       {#if lane.unflushed !== null}<rect

@@ -26,12 +26,21 @@
 </script>
 
 {#snippet body()}
-  <rect {...grow(box, 3)} fill="transparent" />
+  <rect
+    x={box.x - 3}
+    y={box.y - 3}
+    width={box.width + 6}
+    height={box.height + 6}
+    fill="transparent"
+  />
   {#if lit}<rect {...grow(box, 6)} rx={box.height} fill="var(--accent)" opacity="0.3" />{/if}
   <path d="M{tip.x} {tip.y}L{x - 7} {y - 3}h14z" fill={color} />
   <!-- Shape repeats colour: the slowest pin is square, and one outside the ISR has a dashed rim. -->
   <rect
-    {...box}
+    x={box.x}
+    y={box.y}
+    width={box.width}
+    height={box.height}
     rx={status === 'slowest' ? 3 : box.height / 2}
     fill={hollow ? 'var(--surface)' : isPale ? 'var(--line)' : color}
     stroke={color}

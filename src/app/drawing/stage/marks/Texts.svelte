@@ -6,14 +6,39 @@
   const { texts }: { texts: readonly Text[] } = $props();
 </script>
 
-{#each texts as { text, x, y, size = SMALLEST_TYPE, tone = 'ink', bold, mono, anchor }, index (index)}
+<!-- Colours are classes, because the browser parses all of an element's presentation attributes again when one changes. -->
+{#each texts as text, index (index)}
   <text
-    {x}
-    y={y + size * 0.36}
-    font-size={size}
-    font-weight={bold === true ? 600 : undefined}
-    text-anchor={anchor}
-    class:mono
-    fill="var(--{tone})">{text}</text
+    x={text.x}
+    y={text.y + (text.size ?? SMALLEST_TYPE) * 0.36}
+    font-size={text.size ?? SMALLEST_TYPE}
+    text-anchor={text.anchor}
+    class="{text.tone ?? 'ink'} {text.bold === true ? 'bold' : ''} {text.mono === true
+      ? 'mono'
+      : ''}">{text.text}</text
   >
 {/each}
+
+<style>
+  .ink {
+    fill: var(--ink);
+  }
+  .ink2 {
+    fill: var(--ink2);
+  }
+  .accent {
+    fill: var(--accent);
+  }
+  .ok {
+    fill: var(--ok);
+  }
+  .warn {
+    fill: var(--warn);
+  }
+  .bad {
+    fill: var(--bad);
+  }
+  .bold {
+    font-weight: 600;
+  }
+</style>
