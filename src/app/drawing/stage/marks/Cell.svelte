@@ -15,56 +15,102 @@
   const { cell, solid, truncated = false, deleted = false, receded = false }: Props = $props();
 
   const { id } = getStage();
-  const { width, height } = $derived(cell.box);
-  const look = $derived(cell.epoch === null || deleted ? null : epochLook(cell.epoch));
-  const hue = $derived(look?.hue ?? 'ink3');
-  const ink = $derived(
-    receded ? 'var(--ink2)' : solid && look !== null ? look.onFill : 'var(--ink)',
+  const hue = $derived(cell.epoch === null || deleted ? 'ink3' : epochLook(cell.epoch).hue);
+  const look = $derived(
+    truncated ? 'truncated' : deleted ? 'deleted' : solid ? 'solid' : 'hatched',
   );
-  const isHatched = $derived(!truncated && !deleted);
-  const baseline = $derived(
-    Math.max(
-      height / 2 + cell.fontSize * 0.35,
-      cell.corner !== null ? 15 + cell.fontSize * 0.85 : 0,
-    ),
-  );
+
+  function baselineOf({ box, fontSize, corner }: Cell): number {
+    return Math.max(box.height / 2 + fontSize * 0.35, corner === null ? 0 : 15 + fontSize * 0.85);
+  }
 </script>
 
-<g transform="translate({cell.box.x} {cell.box.y})">
+<g transform="translate({cell.box.x} {cell.box.y})" class="{hue} {look} {receded ? 'receded' : ''}">
   <rect
-    {width}
-    {height}
-    rx={height * 0.15}
-    fill={solid && !deleted
-      ? `var(--${hue})`
-      : isHatched
-        ? `url(#${id}-${hue})`
-        : truncated
-          ? 'var(--bad-bg)'
-          : 'transparent'}
-    stroke="var(--{truncated ? 'bad' : hue})"
-    fill-opacity={receded ? (solid ? 0.14 : 0.55) : undefined}
-    stroke-opacity={receded ? 0.5 : undefined}
-    stroke-width="2"
-    stroke-dasharray={truncated || deleted ? '5 3' : undefined}
+    width={cell.box.width}
+    height={cell.box.height}
+    rx={cell.box.height * 0.15}
+    fill={look === 'hatched' ? `url(#${id}-${hue})` : undefined}
   />
-  {#if cell.corner !== null}<text x="4" y="13.5" font-size="14" fill={ink}>{cell.corner}</text>{/if}
-  <text
-    x={width / 2}
-    y={baseline}
-    font-size={cell.fontSize}
-    class="mono"
-    font-weight={deleted ? 400 : 700}
-    text-decoration={deleted ? 'line-through' : undefined}
-    text-anchor="middle"
-    fill={ink}>{cell.text}</text
+  {#if cell.corner !== null}<text x="4" y="13.5" font-size="14">{cell.corner}</text>{/if}
+  <text x={cell.box.width / 2} y={baselineOf(cell)} font-size={cell.fontSize} class="value mono"
+    >{cell.text}</text
   >
-  {#if truncated}
-    <path
-      d="M4 {height - 4}L{width - 4} 4"
-      stroke="var(--bad)"
-      stroke-width="1.5"
-      stroke-linecap="round"
-    />
-  {/if}
+  {#if truncated}<path d="M4 {cell.box.height - 4}L{cell.box.width - 4} 4" />{/if}
 </g>
+
+<style>
+  .e0 {
+    --hue: var(--e0);
+    --on-hue: var(--on-e0);
+  }
+  .e1 {
+    --hue: var(--e1);
+    --on-hue: var(--on-e1);
+  }
+  .e2 {
+    --hue: var(--e2);
+    --on-hue: var(--on-e2);
+  }
+  .e3 {
+    --hue: var(--e3);
+    --on-hue: var(--on-e3);
+  }
+  .e4 {
+    --hue: var(--e4);
+    --on-hue: var(--on-e4);
+  }
+  .e5 {
+    --hue: var(--e5);
+    --on-hue: var(--on-e5);
+  }
+  .ink3 {
+    --hue: var(--ink3);
+    --on-hue: var(--ink);
+  }
+  rect {
+    stroke: var(--hue);
+    stroke-width: 2;
+  }
+  text {
+    fill: var(--ink);
+  }
+  .value {
+    font-weight: 700;
+    text-anchor: middle;
+  }
+  path {
+    stroke: var(--bad);
+    stroke-width: 1.5;
+    stroke-linecap: round;
+  }
+  .solid rect {
+    fill: var(--hue);
+  }
+  .solid text {
+    fill: var(--on-hue);
+  }
+  .truncated rect {
+    fill: var(--bad-bg);
+    stroke: var(--bad);
+    stroke-dasharray: 5 3;
+  }
+  .deleted rect {
+    fill: transparent;
+    stroke-dasharray: 5 3;
+  }
+  .deleted .value {
+    font-weight: 400;
+    text-decoration: line-through;
+  }
+  .receded rect {
+    fill-opacity: 0.55;
+    stroke-opacity: 0.5;
+  }
+  .receded.solid rect {
+    fill-opacity: 0.14;
+  }
+  .receded text {
+    fill: var(--ink2);
+  }
+</style>
