@@ -139,8 +139,8 @@ describe.each(COURSE)('the lesson %s', (id) => {
   const lesson = lessonOf(id);
   const { takeaway, challenge, related } = defined(lesson.conclusion);
 
-  test('has at most eight steps, one or two predictions, and links to deeper scenarios', () => {
-    expect(lessonStepsOf(lesson).length).toBeLessThanOrEqual(8);
+  test('has at most ten steps, one or two predictions, and links to deeper scenarios', () => {
+    expect(lessonStepsOf(lesson).length).toBeLessThanOrEqual(10);
     expect([1, 2]).toContain(lesson.steps.filter(({ question }) => question).length);
     expect([2, 3]).toContain(related.length);
     const deeper = scenarios.slice(COURSE.length).map((scenario) => scenario.id);

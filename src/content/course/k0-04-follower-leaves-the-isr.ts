@@ -31,7 +31,15 @@ export const scenario = defineScenario({
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
-    { command: { type: 'advanceClock', ms: 600 } },
+    {
+      command: { type: 'advanceClock', ms: 600 },
+      beat: {
+        label: 'healthy',
+        name: 'All replicas store “a”',
+        text: 'The producer sends “a”, and all three replicas store it. The whole ISR keeps up, so the record is committed and acknowledged at once.',
+        subject: { topics: ['producer', 'isr'] },
+      },
+    },
     { command: { type: 'disconnect', node: 3, peer: 1 } },
     { command: { type: 'produce', acks: 'all', values: ['b'] } },
     {

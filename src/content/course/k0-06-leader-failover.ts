@@ -29,7 +29,15 @@ export const scenario = defineScenario({
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
-    { command: { type: 'advanceClock', ms: 600 } },
+    {
+      command: { type: 'advanceClock', ms: 600 },
+      beat: {
+        label: 'healthy',
+        name: 'All replicas store “a”',
+        text: 'The producer sends “a”, and all three replicas store it. The “e0” on the record stands for epoch 0.',
+        subject: { topics: ['producer', 'leaderEpoch'] },
+      },
+    },
     {
       command: { type: 'crash', node: 1 },
       beat: {

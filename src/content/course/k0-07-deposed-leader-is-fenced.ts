@@ -32,7 +32,15 @@ export const scenario = defineScenario({
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
-    { command: { type: 'advanceClock', ms: 600 } },
+    {
+      command: { type: 'advanceClock', ms: 600 },
+      beat: {
+        label: 'healthy',
+        name: 'All replicas store “a”',
+        text: 'The producer sends “a”, and all three replicas store it. They all agree that broker 1 is the leader in epoch 0.',
+        subject: { topics: ['producer', 'leaderEpoch'] },
+      },
+    },
     { command: { type: 'disconnect', node: 1, peer: 2 } },
     { command: { type: 'setLink', from: 1, to: 'controller', state: 'held' } },
     { command: { type: 'setLink', from: 'controller', to: 1, state: 'held' } },
@@ -128,7 +136,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'recovered',
         name: 'One leader again',
-        text: 'The network recovers, and brokers 1 and 3 follow broker 2. Both have removed “b”, which was never committed. The next lesson shows how they knew what to remove.',
+        text: 'The network recovers, and brokers 1 and 3 follow broker 2. Both have removed “b”, which was never committed. Leader epochs told them what to remove.',
         subject: { topics: ['truncation'] },
       },
     },

@@ -22,7 +22,15 @@ export const scenario = defineScenario({
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
-    { command: { type: 'advanceClock', ms: 600 } },
+    {
+      command: { type: 'advanceClock', ms: 600 },
+      beat: {
+        label: 'healthy',
+        name: 'All replicas store “a”',
+        text: 'The producer sends “a”, and all three replicas store it. So far, the three logs are identical.',
+        subject: { topics: ['producer', 'isr'] },
+      },
+    },
     { command: { type: 'disconnect', node: 1 } },
     { command: { type: 'produce', acks: '1', values: ['b', 'c'] } },
     {

@@ -28,7 +28,15 @@ export const scenario = defineScenario({
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
-    { command: { type: 'advanceClock', ms: 600 } },
+    {
+      command: { type: 'advanceClock', ms: 600 },
+      beat: {
+        label: 'healthy',
+        name: 'All replicas store “a”',
+        text: 'The producer sends “a”, and all three replicas store it. Any of them could now become the leader without losing a record.',
+        subject: { topics: ['producer', 'isr'] },
+      },
+    },
     { command: { type: 'crash', node: 3 } },
     { command: { type: 'advanceClock', ms: 9_000 } },
     { command: { type: 'produce', acks: 'all', values: ['b'] } },

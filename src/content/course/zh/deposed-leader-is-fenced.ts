@@ -11,6 +11,10 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       name: '看似宕机的 leader',
       text: '看似宕机的 leader 可能只是联系不上，它可能被替换了还不自知。为了防止它造成破坏，拉取请求和 AlterPartition 请求都带有发送方的 leader epoch。',
     },
+    healthy: {
+      name: '所有副本都存下“a”',
+      text: '生产者发送“a”，三个副本都存下了它。它们都认为 broker 1 是 epoch 0 的 leader。',
+    },
     partition: {
       name: '网络故障',
       text: '网络故障把 broker 1 与 controller、broker 2 隔开了。broker 1 追加了“b”，broker 3 也复制了它。但缺了 broker 2，这条记录无法提交。',
@@ -53,7 +57,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     recovered: {
       name: '只剩一个 leader',
-      text: '网络恢复，broker 1 和 3 都跟随 broker 2。它们都删除了从未提交的“b”。下一课会说明它们怎么知道该删什么。',
+      text: '网络恢复，broker 1 和 3 都跟随 broker 2。它们都删除了从未提交的“b”。是 leader epoch 告诉它们该删什么。',
     },
   },
   conclusion: {

@@ -10,6 +10,10 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       name: 'controller',
       text: '不能让一个卡住的 follower 永远阻塞写入，所以 ISR 可以收缩。controller 负责管理集群，每个分区的 leader 和 ISR 都以它的记录为准。',
     },
+    healthy: {
+      name: '所有副本都存下“a”',
+      text: '生产者发送“a”，三个副本都存下了它。整个 ISR 都跟得上，所以这条记录立刻被提交并确认。',
+    },
     waiting: {
       name: 'broker 3 无法拉取',
       text: 'broker 3 与 leader 的连接断了，拉取不到“b”。它仍在 ISR 中，所以“b”无法提交，生产者只能等待。',

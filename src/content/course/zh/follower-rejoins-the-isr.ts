@@ -10,6 +10,10 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       name: '心跳与会话',
       text: 'controller 自己也在监视各个 broker。每个 broker 每 2 秒向它发送一次心跳，9 秒没有心跳，该 broker 的会话就会过期。',
     },
+    healthy: {
+      name: '所有副本都存下“a”',
+      text: '生产者发送“a”，三个副本都存下了它。每个 broker 都在运行，也都在 ISR 中。',
+    },
     crash: {
       name: 'broker 3 崩溃',
       text: 'broker 3 崩溃，心跳随之停止。它目前仍在 ISR 中。本课的 replica.lag.time.max.ms 使用默认值 30 秒。',

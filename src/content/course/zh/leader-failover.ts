@@ -10,6 +10,10 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       name: 'leader epoch',
       text: '分区的每一任 leader 都有一个编号，叫 leader epoch。broker 1 是 epoch 0 的 leader。每条记录都带有写入时的 epoch。',
     },
+    healthy: {
+      name: '所有副本都存下“a”',
+      text: '生产者发送“a”，三个副本都存下了它。记录上的“e0”表示 epoch 0。',
+    },
     crash: {
       name: 'leader 崩溃',
       text: 'leader 提交“a”之后崩溃了。follower 与它的连接断开，但它们不会自行投票。只有 controller 才能选出新的 leader。',

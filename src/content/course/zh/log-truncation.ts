@@ -10,6 +10,10 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       name: '日志必须一致',
       text: 'follower 的日志必须与 leader 的逐个偏移量一致。故障转移之后，某个副本可能有新 leader 从未收到的记录。本课来看这些记录会怎样。',
     },
+    healthy: {
+      name: '所有副本都存下“a”',
+      text: '生产者发送“a”，三个副本都存下了它。到目前为止，三份日志完全相同。',
+    },
     isolated: {
       name: '只有 broker 1 有',
       text: 'broker 1 与集群断开了，却仍按 acks=1 确认了“b”和“c”。生产者连得上它，follower 连不上。这两条记录没有提交。',

@@ -10,6 +10,10 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       name: 'clean 选举',
       text: '到目前为止，每次选举都是 clean 的：新的 leader 拥有全部已提交的记录。本课来看没有这样的副本在运行时会怎样。',
     },
+    healthy: {
+      name: '所有副本都存下“a”',
+      text: '生产者发送“a”，三个副本都存下了它。此时任何一个副本成为 leader 都不会丢失记录。',
+    },
     'two copies': {
       name: 'broker 3 错过记录',
       text: 'broker 3 崩溃并离开 ISR，“b”在没有它的情况下提交了。生产者使用 acks=all，也收到了确认。只有 broker 1 和 2 保存着这条记录。',

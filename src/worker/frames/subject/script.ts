@@ -54,7 +54,7 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
   const hasTiles = steps.some(({ named }) =>
     named.metrics?.some((name) => known.includes(name.split(',')[0])),
   );
-  // A branch shows every mark, unless it is the challenge of a whole lesson and leaves the leader and the ISR alone.
+  // A branch shows every mark, unless it is the challenge of a whole lesson and leaves the ISR alone.
   const lastShared = track.lastFrameOf(shared);
   const upset = track.rows.isrChanges.find((frame) => frame > lastShared) ?? Infinity;
   const withholdsUpTo = shared === scenario.steps.length && keepsStage ? upset - 1 : lastShared;

@@ -58,7 +58,7 @@ export function controllerContent(
     plainRow('isr', 'ISR', series(partition.isr) || none, { tooltip: t().isrTooltip }),
   ];
   const rows = showsChanges
-    ? latestChanges(controller)
+    ? latestChanges(controller, view.nowMs)
     : state.filter(({ key }) => key !== 'leader-epoch' || added.includes('leaderEpoch'));
   if (partition.recovering === true && internals.length > 0)
     rows.push(plainRow('recovering', t().leaderState, t().recovering, { tone: 'warn' }));
@@ -164,22 +164,25 @@ function sessionRows(
   ];
 }
 
+/** How long a record of the metadata log is highlighted. */
+const NEW_RECORD_MS = 1_000;
+
 /** The partition's two newest records in the metadata log, by what differs between them. */
-function latestChanges({ records }: ControllerView): Row[] {
+function latestChanges({ records }: ControllerView, nowMs: Ms): Row[] {
   const latest = records
-    .flatMap(({ offset, change }) =>
-      change.kind === 'partition' ? { offset, ...change.registration } : [],
+    .flatMap(({ offset, writtenMs, change }) =>
+      change.kind === 'partition' ? { offset, writtenMs, ...change.registration } : [],
     )
     .slice(-2)
     .reverse();
   const isElection = latest[0]?.leader !== latest.at(-1)?.leader;
   return [
     { key: 'log', name: { text: t().metadataLog, tone: 'ink2' }, tooltip: t().metadataLogTooltip },
-    ...latest.map(({ offset, leader, isr }, age): Row => {
+    ...latest.map(({ offset, writtenMs, leader, isr }, age): Row => {
       const text = isElection
         ? t().field(t().leader, leader === null ? stage().none : t().broker(leader))
         : `ISR ${series(isr) || stage().none}`;
-      const isNew = age === 0;
+      const isNew = age === 0 && latest.length > 1 && nowMs - writtenMs < NEW_RECORD_MS;
       return {
         key: `record-${offset}`,
         name: { text, tone: isNew ? 'accent' : 'ink2', bold: isNew },

@@ -65,7 +65,7 @@ export function chooseFlights(given: {
 
   const matters = ({ message }: Flight): boolean => isOnSubject(message, view, emphasis);
   const travelling = drawn.filter(({ progress }) => progress < 1);
-  const shown = travelling.filter((flight) => emphasis.isComplete || matters(flight));
+  const shown = travelling.filter((flight) => !emphasis.isFocused || matters(flight));
   // A still keeps the last message of each exchange, so that it shows why the state has changed.
   const exchangeOf = ({ message }: Flight): string =>
     [topicOf(message, view), ...[message.from, message.to].sort()].join();

@@ -147,7 +147,9 @@ function cellsOf({ frame, columns, lane, broker, emphasis }: LaneContext): reado
     truncated: true,
   }));
   const shown = [...kept, ...removed].filter(({ column }) => isInWindow(columns, column));
-  const showsSequences = emphasis.added.includes('sequenceNumbers') && !emphasis.isComplete;
+  const showsSequences = emphasis.isComplete
+    ? isAbout(emphasis, 'sequenceNumbers')
+    : emphasis.added.includes('sequenceNumbers');
   const receded =
     brokerRecedes(emphasis, broker.brokerId) ||
     (isDown(broker) && !isAbout(emphasis, 'truncation', 'disk'));

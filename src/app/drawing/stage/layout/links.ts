@@ -1,6 +1,6 @@
 /**
  * Faults of the network. Each has a sign at the edge of the broker that it cuts off, and a broken line from there to the
- * other end. Both stay in the margins. In a lesson, the line is drawn only while the network is the subject.
+ * other end. Both stay in the margins. Except in free play, the line is drawn only while the network is the subject.
  */
 import { groups } from 'd3';
 import type { BrokerId, EndPoint } from '../../../../core/ids';
@@ -128,7 +128,7 @@ export function linkMarks(
   emphasis: Emphasis,
 ): readonly LinkMark[] {
   const hasTiles = tiles.length > 0;
-  // In a lesson, even the signs give way to a subject that needs the margins.
+  // Except in free play, even the signs give way to a named subject, and to one that needs the margins.
   const needsMargins =
     isAbout(emphasis, ...MARGIN_TOPICS) ||
     hasTiles ||

@@ -14,6 +14,7 @@ export interface WordContext {
   readonly showsSequences: boolean;
   /** Whether its records are drawn beside the label. */
   readonly hasCargo: boolean;
+  readonly hasArrived: boolean;
   /** Whether the consumer's latest read returned nothing. */
   readonly readNothing: boolean;
   /** How many messages share the label. */
@@ -22,7 +23,7 @@ export interface WordContext {
 
 /** The lines of a message's label. Where there is little room, only the first is shown. */
 export function wordsOf(message: MessageView, context: WordContext): readonly string[] {
-  const { view, isDetailed, showsSequences, hasCargo, readNothing, count } = context;
+  const { view, isDetailed, showsSequences, hasCargo, hasArrived, readNothing, count } = context;
   const { kind, summary, records } = message;
   const values = quoted(records.slice(0, 4).map(({ value }) => value));
   const total = 'count' in summary ? summary.count : records.length;
@@ -58,7 +59,10 @@ export function wordsOf(message: MessageView, context: WordContext): readonly st
     case 'readFrom':
       return [t().read(summary.offset)];
     case 'metadata':
-      return [metadataWords(summary.end, view), ...(count > 1 ? [t().fromMetadataLog] : [])];
+      return [
+        metadataWords(summary.end, view),
+        ...(count > 1 ? [hasArrived ? t().metadataRead : t().metadataOnTheWay] : []),
+      ];
     case 'error':
       return [summary.error === 'CONNECTION_LOST' ? t().connectionLost : summary.error];
     case 'ask':

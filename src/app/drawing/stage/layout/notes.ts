@@ -49,10 +49,7 @@ export function notesOf(frame: FrameData): readonly Note[] {
   const { view, subject } = frame;
   return [
     ...subject.events.toReversed().flatMap((event) => eventNotes(event, view)),
-    ...isrNotes(
-      view,
-      subject.topics.some((topic) => topic === 'metadata' || topic === 'alterPartition'),
-    ),
+    ...isrNotes(view, subject.topics.includes('alterPartition')),
     ...lagNotes(view),
     ...divergenceNotes(frame),
     ...view.brokers.flatMap(({ brokerId }) => faultNote(view, brokerId)),
@@ -163,7 +160,7 @@ function eventNotes(event: SimulationEvent, view: View): readonly Note[] {
   return notes;
 }
 
-/** `isAnnounced`: the picture shows the change on its way. */
+/** `isAnnounced`: the picture shows the request or its response. */
 function isrNotes(view: View, isAnnounced: boolean): readonly Note[] {
   const { isr, replicas, adding = [], removing = [] } = view.partition;
   const pending = { testId: 'isr-pending', topic: 'isr', tone: 'warn', lasts: 'moving' } as const;

@@ -52,7 +52,25 @@ describe('a still has one subject', () => {
     expect(picture.flights).toHaveLength(3);
     expect(messagesIn(picture)).toEqual(['New ISR: 1, 2']);
     expect(cardsIn(picture)['controller']).toBe('Controller Metadata log ISR 1, 2 new ISR 1, 2, 3');
-    expect(Object.keys(notesIn(picture))).toEqual(['3']);
+    expect(notesIn(picture)).toEqual({ 3: 'Removed from the ISR the leader does not know yet' });
+  });
+
+  test('a message says whether it has arrived', async () => {
+    const secondLine = async (label: string) =>
+      (await stillAt('follower-leaves-the-isr', label)).flights.flatMap(
+        (each) => each.label?.lines[1]?.text ?? [],
+      );
+    expect(await secondLine('accepted')).toEqual(['still on its way']);
+    expect(await secondLine('propagated')).toEqual(['read by the brokers']);
+  });
+
+  test('the message that a question asks about is in its picture', async () => {
+    const { frame } = await stepOf('how-a-record-is-committed', 'all stored');
+    const frames = await framesOf('how-a-record-is-committed');
+    const asked = frames.findLast(({ step }) => step === frame.step + 1);
+    expect(messagesIn(pictureOf(momentAt(frames, (each) => each === asked)))).toEqual([
+      'Fetch offset 2',
+    ]);
   });
 
   test('other messages, notes and faults are left out, and the rest is grey', async () => {

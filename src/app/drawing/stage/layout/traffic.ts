@@ -138,6 +138,7 @@ function messageBundles(flights: readonly Flight[], context: TrafficContext): re
           isDetailed: ground.layout.internals.includes('fetchTimers'),
           showsSequences: emphasis.added.includes('sequenceNumbers'),
           hasCargo: hasCargo(flight),
+          hasArrived: emphasis.isAtRest && flight.progress === 1,
           readNothing: shown.lastRead?.length === 0,
           count,
         });

@@ -116,5 +116,6 @@ function cellToCell(path: Path, { from, to, records }: MessageView, travel: Trav
     const lane = laneOf(layout, end);
     return lane === undefined ? [] : [centerOf(cellBox(columns, lane, offset))];
   };
-  return [...cellAt(from), ...path, ...cellAt(to)];
+  const isRejected = moment.frame.event.type === 'ProduceRejected' && from === 'client';
+  return [...cellAt(from), ...path, ...(isRejected ? [] : cellAt(to))];
 }

@@ -78,7 +78,9 @@ export function watermarksOf({
     const offset = between({ from: previous, to: highWatermark }, change);
     const x = boundaryX(columns, offset);
     const bottom = lane.cellY + columns.cellHeight + 2;
-    const receded = recedes(emphasis, 'highWatermark') || brokerRecedes(emphasis, brokerId);
+    const receded =
+      recedes(emphasis, 'highWatermark') ||
+      (broker !== leader && brokerRecedes(emphasis, brokerId));
     const common = { brokerId, offset, x, bottom, receded };
     if (broker !== leader) {
       const tooltip = d().replicaWatermark(brokerId, highWatermark);

@@ -43,7 +43,6 @@ export const traffic = messages('traffic', {
   newLeader: (broker: number) => `New leader: broker ${broker}`,
   noLeader: 'No leader',
   newMetadata: 'New metadata',
-  fromMetadataLog: 'every broker reads it',
   registeredBroker: (id: number) => `Broker ${id} registered`,
   fencedBroker: (id: number) => `Broker ${id} is fenced`,
   unfencedBroker: (id: number) => `Broker ${id} is unfenced`,
@@ -56,4 +55,6 @@ export const traffic = messages('traffic', {
   cutOff: (peers: string) => `Cut off from ${peers}`,
   sequence: (sequence: number) => `sequence ${sequence}`,
   noRecords: 'no records',
+  metadataOnTheWay: 'still on its way',
+  metadataRead: 'read by the brokers',
 });

@@ -43,7 +43,6 @@ export const traffic: Translation<typeof english> = {
   newLeader: (broker) => `新 leader：broker ${broker}`,
   noLeader: '没有 leader',
   newMetadata: '新的元数据',
-  fromMetadataLog: '每个 broker 都会读取',
   registeredBroker: (id) => `Broker ${id} 已注册`,
   fencedBroker: (id) => `Broker ${id} 已被隔离`,
   unfencedBroker: (id) => `Broker ${id} 已解除隔离`,
@@ -56,4 +55,6 @@ export const traffic: Translation<typeof english> = {
   cutOff: (peers) => `联系不上 ${peers}`,
   sequence: (sequence) => `序列号 ${sequence}`,
   noRecords: '没有记录',
+  metadataOnTheWay: '仍在途中',
+  metadataRead: '各 broker 已读取',
 };
