@@ -156,6 +156,13 @@ test('the notes list the sources of a scenario', async () => {
   }
 });
 
+test('a challenge that starts at a question shows its task', async () => {
+  await open('#/kafka/retries-and-idempotence/read');
+  await click(button(/^Next/, 'caption'));
+  await click(button(/^Try the challenge/, 'caption'));
+  await expectText('caption', 'Make broker 2 the leader first');
+});
+
 test('a lesson ends with a takeaway and a challenge, and leads to the next lesson', async () => {
   const choose = (name: RegExp) => click(button(name, 'caption'));
   await open('#/kafka/deposed-leader-is-fenced');

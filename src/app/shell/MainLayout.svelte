@@ -90,7 +90,7 @@
 
 {#snippet prompt(context: Snippet)}
   {#if run !== null}
-    {#if predictions.question !== null}
+    {#if predictions.question !== null && ending.part !== 'challenge'}
       {#key predictions.question}
         <Prediction
           question={predictions.question}

@@ -95,7 +95,7 @@ export const scenario = defineScenario({
         label: 'proposed',
         name: 'The leader proposes',
         text: 'The leader asks the controller to add broker 3 to the ISR. Broker 3 is no longer fenced, and its latest fetch has reached the high watermark. It need not reach the leader’s log end offset.',
-        subject: { topics: ['alterPartition', 'isr'], brokers: [1, 3] },
+        subject: { topics: ['alterPartition', 'isr', 'highWatermark'], brokers: [1, 3] },
       },
     },
     {

@@ -13,8 +13,8 @@ export class LessonEnding {
     () => this.context.session.run?.conclusion ?? null,
   );
   private readonly atLastStep: boolean = $derived.by(() => {
-    const { run, position, lastFrame } = this.context.session;
-    return this.conclusion !== null && run?.isOwn === false && position >= lastFrame;
+    const { run, restsAt, lastFrame } = this.context.session;
+    return this.conclusion !== null && run?.isOwn === false && restsAt === lastFrame;
   });
   /** What the caption shows instead of the narration. */
   readonly part: 'takeaway' | 'challenge' | null = $derived.by(() => {

@@ -5,7 +5,7 @@
 import { groups } from 'd3';
 import type { BrokerId, EndPoint } from '../../../../core/ids';
 import type { LinkView } from '../../../../core/view';
-import { capitalized, nodeNamed, series } from '../../../../i18n/words';
+import { capitalized, listed, nodeNamed } from '../../../../i18n/words';
 import type { FrameData } from '../../../../worker/protocol';
 import { bottomOf, rightOf, type Point } from '../../../ui/layout/geometry';
 import { traffic as t } from '../messages/traffic';
@@ -78,20 +78,21 @@ export function faultWordings(view: View, brokerId: BrokerId): readonly (readonl
     if (faults.length === 1 && first?.oneWay === true)
       return t().faultOnTheWay(words, nodeNamed(first.from), nodeNamed(first.to));
     const peers = faults.map(({ peer }) => peer);
-    if (first?.state !== 'cut') return t().faultWith(words, series(peers.map(nodeNamed)));
+    if (first?.state !== 'cut') return t().faultWith(words, listed(peers.map(nodeNamed)));
     const isIsolated = view.brokers.every(
       ({ brokerId: id }) => id === brokerId || peers.includes(id),
     );
     return isIsolated && peers.includes('controller')
       ? t().isolated
-      : t().disconnectedFrom(series(peers.map(nodeNamed)));
+      : t().disconnectedFrom(listed(peers.map(nodeNamed)));
   });
-  const peers = series([...new Set(own.map(({ peer }) => nodeNamed(peer)))]);
+  const peers = listed([...new Set(own.map(({ peer }) => nodeNamed(peer)))]);
   const isCutOff = kinds.length > 1 && own.every(({ state }) => state !== 'slow');
   return [
     isCutOff ? [t().cutOff(peers)] : full,
     kinds.map(([words]) => words),
     kinds.slice(0, 1).map(([words]) => words),
+    ...(own.some(({ state }) => state === 'cut') ? [[t().cutOffShort]] : []),
   ];
 }
 

@@ -21,6 +21,8 @@ interface Rows {
   readonly layout: StageLayout;
   readonly emphasis: Emphasis;
   readonly logEnds: readonly number[];
+  /** The empty slots, by the lane's index. A note on the subject takes a slot's place if it fits nowhere else. */
+  readonly slots: readonly (Box | null)[];
   readonly obstacles: readonly Box[];
 }
 
@@ -35,7 +37,16 @@ export function rowNotes(notes: readonly Note[], rows: Rows): readonly Label[] {
     const said = new Set<Topic>();
     for (const { note, isQuiet } of candidates(notes, lane, emphasis)) {
       if (said.has(note.topic)) continue;
-      const label = fit(note, isQuiet, lane, { ...rows, obstacles });
+      const slot = rows.slots[lane.index] ?? null;
+      const label =
+        fit(note, isQuiet, lane, { ...rows, obstacles }) ??
+        (slot === null || isQuiet || !emphasis.isFocused
+          ? null
+          : fit(note, isQuiet, lane, {
+              ...rows,
+              logEnds: rows.logEnds.with(lane.index, slot.x - 12),
+              obstacles: obstacles.filter((box) => box !== slot),
+            }));
       if (label === null) continue;
       placed.push(label);
       said.add(note.topic);

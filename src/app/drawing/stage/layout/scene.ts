@@ -29,6 +29,7 @@ import { corridorOf } from './paths';
 import { pendingChanges } from './replicas';
 import type { Ground } from './routes';
 import { rowNotes } from './row-notes';
+import { isFree } from './spots';
 import { cardsOf } from './stage-cards';
 import type { Traffic } from './traffic';
 import { flightMarks, type FlightMark } from './travel';
@@ -107,7 +108,13 @@ export function sceneOf(frame: FrameData, layout: StageLayout, emphasis: Emphasi
   const captions = tags.some(({ box }) => intersects(box, textBox(caption))) ? [] : [caption];
   obstacles.push(...tags.map(({ box }) => box), ...captions.map(textBox));
   const logEnds = lanes.map((lane) => logRight(lane, columns));
-  const notes = rowNotes(notesOf(frame), { layout, emphasis, logEnds, obstacles });
+  const notes = rowNotes(notesOf(frame), {
+    layout,
+    emphasis,
+    logEnds,
+    slots: lanes.map(({ slot }) => slot),
+    obstacles,
+  });
   obstacles.push(...notes.map(({ box }) => box));
 
   const boxOf = (name: string, otherwise: Box): Box =>
@@ -139,7 +146,15 @@ export function sceneOf(frame: FrameData, layout: StageLayout, emphasis: Emphasi
     still: {
       ruler: [...offsets, ...captions],
       miniMap: miniMapOf(view, columns, layout),
-      lanes,
+      lanes: lanes.map((lane) =>
+        lane.slot === null ||
+        isFree(
+          lane.slot,
+          notes.map(({ box }) => box),
+        )
+          ? lane
+          : { ...lane, slot: null },
+      ),
       cards,
       links,
       pending: pendingChanges(view).flatMap(({ brokerId, change }) =>
@@ -162,7 +177,7 @@ export function sceneOf(frame: FrameData, layout: StageLayout, emphasis: Emphasi
 /** The parts of a lane that are not empty. */
 function occupiedIn(lane: LaneMark): readonly Box[] {
   const { head, badge, icon, cells, slot, details, elsewhere } = lane;
-  const boxes = [...cells.map(({ box }) => box), ...(slot === null ? [] : [slot])];
+  const boxes = cells.map(({ box }) => box);
   const [first] = boxes;
   return [
     ...[...head, ...details, ...(elsewhere === null ? [] : [elsewhere])].map(textBox),
@@ -171,6 +186,7 @@ function occupiedIn(lane: LaneMark): readonly Box[] {
     ...(first === undefined
       ? []
       : [{ ...first, width: Math.max(...boxes.map(rightOf)) - first.x }]),
+    ...(slot === null ? [] : [slot]),
     ...cells.flatMap(({ box, truncated }) =>
       truncated ? { ...box, y: box.y + box.height * TRUNCATED_DROP } : [],
     ),

@@ -37,7 +37,10 @@ export function cardsOf(
     if (emphasis.unusedCards.includes(name) && isTrimmed) return [];
     const isReceded = recedes(emphasis, ...TOPICS_OF[name]);
     const content = isTrimmed ? trimmed(name, contentOf(), emphasis) : contentOf();
-    if (isLeftOut(emphasis, ...TOPICS_OF[name]) && isBlank(content)) return [];
+    const endsAFault =
+      isAbout(emphasis, 'network') &&
+      view.links.some(({ from, to }) => from === name || to === name);
+    if (isLeftOut(emphasis, ...TOPICS_OF[name]) && isBlank(content) && !endsAFault) return [];
     const shown = isReceded
       ? receded(content)
       : emphasis.isFocused
@@ -46,7 +49,7 @@ export function cardsOf(
     const card =
       stacked && name === 'controller'
         ? stripCard(shown, place)
-        : listCard(shown, place, place.height > 80);
+        : listCard(shown, place, place.height > 80 || shown.rows.length === 0);
     return [{ ...card, outline: isReceded ? 'line' : emphasis.isFocused ? 'accent' : 'line2' }];
   };
 

@@ -186,6 +186,19 @@ describe('what a caption names is in the picture', () => {
     ]);
   });
 
+  test('on a phone, where its note takes the place of the empty slot', async () => {
+    const phone = { width: 390, height: 394, phone: true };
+    const picture = pictureOf(await stepOf('follower-rejoins-the-isr', 'rejoined'), phone);
+    expect(notesIn(picture)[3]).toMatch(/^Added/);
+    expect(picture.lanes.map(({ slot }) => slot !== null)).toEqual([true, true, false]);
+  });
+
+  test('the controller, at the end of a broken link', async () => {
+    expect(Object.keys(cardsIn(await stillAt('deposed-leader-is-fenced', 'partition')))).toContain(
+      'controller',
+    );
+  });
+
   test('and an error that it does not name is not', async () => {
     expect(messagesIn(await stillAt('leader-failover', 'preferred'))).toEqual([
       'Preferred leader election',

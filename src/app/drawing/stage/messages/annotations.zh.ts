@@ -51,7 +51,7 @@ export const annotations: Translation<typeof english> = {
   lostUnflushed: '已丢失：从未刷盘',
   lostWord: '已丢失',
   holdsBack: '拖住了高水位',
-  holdsBackShort: '落后',
+  holdsBackShort: '被等待',
   notCommitted: '尚未提交',
   logEnd: (offset) => `日志末端偏移量 ${offset}`,
   inMemory: (count) => `${count} 条仅在内存中`,

@@ -51,10 +51,11 @@ export const traffic = messages('traffic', {
   isolated: 'Isolated from the cluster',
   disconnectedFrom: (peers: string) => `Disconnected from ${peers}`,
   faultWith: (fault: string, peers: string) => `${fault} to and from ${peers}`,
-  faultOnTheWay: (fault: string, from: string, to: string) => `${fault} from ${from} to ${to}`,
+  faultOnTheWay: (fault: string, from: string, to: string) => `${fault}: ${from} to ${to}`,
   cutOff: (peers: string) => `Cut off from ${peers}`,
   sequence: (sequence: number) => `sequence ${sequence}`,
   noRecords: 'no records',
   metadataOnTheWay: 'still on its way',
   metadataRead: 'read by the brokers',
+  cutOffShort: 'Cut off',
 });

@@ -57,4 +57,5 @@ export const traffic: Translation<typeof english> = {
   noRecords: '没有记录',
   metadataOnTheWay: '仍在途中',
   metadataRead: '各 broker 已读取',
+  cutOffShort: '断开',
 };
