@@ -26,3 +26,10 @@ test('keys stay in their places until they are to follow, and then go on from th
   follows = false;
   expect(keysOf([8, 9, 10, 11])).toEqual([1, 2, 0, 3]);
 });
+
+test('equal things get different keys', () => {
+  const keysOf = reusedKeys(() => true);
+  keysOf([0, 1]);
+  expect(keysOf([0, 1, 1])).toEqual([0, 1, 2]);
+  expect(keysOf([1, 1])).toEqual([1, 0]);
+});

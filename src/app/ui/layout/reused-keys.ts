@@ -10,7 +10,10 @@ export function reusedKeys(
   let keys: readonly number[] = [];
   let next = 0;
   return (things) => {
-    const kept = follows() ? things.map((thing) => keys[known.indexOf(thing)]) : [];
+    // Of equal things, such as a record and the truncated one at its offset, the first keeps the key.
+    const kept = (follows() ? things : []).map((thing, place) =>
+      things.indexOf(thing) === place ? keys[known.indexOf(thing)] : undefined,
+    );
     const free = keys.filter((key) => !kept.includes(key));
     keys = things.map((_, place) => kept[place] ?? free.shift() ?? next++);
     known = things;
