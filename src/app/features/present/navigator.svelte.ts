@@ -32,7 +32,8 @@ export interface UpcomingStep {
 /** The position in a presentation, which moves through the steps of one run or the items of a playlist. */
 export class PresentationNavigator {
   asking = $state(false);
-  private concluding = $state(false);
+  /** The scenario whose takeaway is asked for; a URL can open another one meanwhile. */
+  private concluded = $state<string | null>(null);
   private following = $state.raw<PlaylistPosition | null>(null);
   private asked = $state.raw<readonly string[]>([]);
   /** Runs that are being opened: what is pressed meanwhile comes after them. */
@@ -65,10 +66,9 @@ export class PresentationNavigator {
   /** The slide that takes the place of the stage. */
   readonly slide: PlaylistSlide | null = $derived.by(() => {
     if (this.item !== null) return isSlide(this.item) ? this.item : null;
-    // A URL can open another lesson while the takeaway is on screen.
-    return this.concluding && this.reached === this.context.session.lastFrame
-      ? this.takeaway
-      : null;
+    const { run, lastFrame } = this.context.session;
+    if (this.concluded === null) return null;
+    return this.concluded === run?.scenarioId && this.reached === lastFrame ? this.takeaway : null;
   });
   /** Where the presentation stands still: in the open run, or on the way to this item of the playlist. */
   readonly stops: readonly Stop[] = $derived.by(() => {
@@ -175,7 +175,7 @@ export class PresentationNavigator {
   /** One stop on or back, at once: the frames may still be on their way when the next press comes. */
   go(direction: -1 | 1): void {
     if (this.following === null && this.slide !== null) {
-      this.concluding = direction === 1;
+      if (direction === -1) this.concluded = null;
       return;
     }
     const stop = this.stopFrom(direction);
@@ -192,7 +192,7 @@ export class PresentationNavigator {
 
   goTo(stop: Stop): void {
     this.asking = stop.asks !== null;
-    this.concluding = false;
+    this.concluded = null;
     if (stop.asks !== null && !this.hasSeen(stop.asks)) {
       this.asked = [...this.asked, this.keyOf(stop.asks)];
     }
@@ -236,14 +236,14 @@ export class PresentationNavigator {
   private conclude(): void {
     if (this.takeaway === null) return;
     this.asking = false;
-    this.concluding = true;
+    this.concluded = this.context.session.run?.scenarioId ?? null;
     this.context.player.end('end');
   }
 
   /** What the other window has to know of this. */
-  state(): Pick<PresentationState, 'asking' | 'asked' | 'following' | 'concluding'> {
-    const { asking, asked, following, concluding } = this;
-    return { asking, asked, following, concluding };
+  state(): Pick<PresentationState, 'asking' | 'asked' | 'following' | 'concluded'> {
+    const { asking, asked, following, concluded } = this;
+    return { asking, asked, following, concluded };
   }
 
   /** Takes over what the other window shows; the run comes from elsewhere. */
@@ -251,11 +251,11 @@ export class PresentationNavigator {
     asking,
     asked,
     following,
-    concluding,
+    concluded,
   }: ReturnType<PresentationNavigator['state']>): void {
     this.asking = asking;
     this.asked = asked;
-    this.concluding = concluding;
+    this.concluded = concluded;
     this.following = following;
   }
 

@@ -212,4 +212,12 @@ test('a lesson’s takeaway is a slide after its last step, in both windows', as
   expect([presentation.slide, presentation.state()]).toEqual([null, before]);
   if (concluded !== null) await presentation.follow(concluded);
   expect(presentation.slide?.heading).toBe('Takeaway');
+
+  await session.start({ type: 'openScenario', scenarioId: 'leader-failover' });
+  await session.seek(session.lastFrame);
+  expect([session.run?.scenarioId, session.position]).toEqual([
+    'leader-failover',
+    session.lastFrame,
+  ]);
+  expect(presentation.slide).toBeNull();
 });

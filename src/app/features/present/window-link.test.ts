@@ -7,7 +7,7 @@ const START: PresentationState = {
   run: { runId: 'a', scenarioId: 'a', isOwn: false },
   frame: 3,
   asking: false,
-  concluding: false,
+  concluded: null,
   following: null,
   black: false,
   zoom: null,

@@ -20,8 +20,8 @@ export interface PresentationState {
   readonly run: RunReference;
   readonly frame: FrameIndex;
   readonly asking: boolean;
-  /** Whether the lesson's takeaway is on screen. */
-  readonly concluding: boolean;
+  /** The scenario whose takeaway is on screen, or null. */
+  readonly concluded: string | null;
   /** The playlist that the presentation follows; null: the run alone. */
   readonly following: PlaylistPosition | null;
   readonly black: boolean;
