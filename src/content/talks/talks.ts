@@ -76,6 +76,7 @@ const OUTLINES: readonly Outline[] = [
       },
       'follower-rejoins-the-isr': {
         fenced: 'rejoinFenced',
+        missed: 'rejoinMissed',
         'caught up': 'rejoinCaughtUp',
         proposed: 'rejoinProposed',
         rejoined: 'rejoinRejoined',

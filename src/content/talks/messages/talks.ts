@@ -105,10 +105,9 @@ export const talks = messages('talks', {
     'Give the operators a rule of thumb. Under-replicated means that the safety margin is shrinking. Under min ISR means that acks=all writes are already failing.',
   rejoinStart:
     'There is a second way out of the ISR. The leader watches fetches, and the controller watches heartbeats. Whichever timer expires first removes the follower.',
-  rejoinFenced:
-    'This time broker 3 has crashed, and the controller acts without being asked. Warn the operators: an alert on IsrShrinksPerSec alone can miss a dead broker.',
+  rejoinFenced: 'This time broker 3 has crashed, and the controller acts without being asked.',
   rejoinMissed:
-    'Point at the gap in broker 3’s log. If it were let back in now and then elected, two committed records would disappear.',
+    'Point at the gap in broker 3’s log. If it were let back in now and then elected, two committed records would disappear. Warn the operators: an alert on IsrShrinksPerSec alone can miss a dead broker.',
   rejoinCaughtUp:
     'A running broker is not necessarily in sync. In a rolling restart, wait for the ISR to be complete, not just for the process to start.',
   rejoinProposed:

@@ -102,10 +102,9 @@ export const talks: Translation<typeof english> = {
     '给运维一条经验法则：副本不足表示安全余量在变小；低于最小 ISR 则表示 acks=all 的写入已经在失败。',
   rejoinStart:
     '离开 ISR 还有第二条路。leader 盯着拉取，controller 盯着心跳。哪个计时器先到期，就由哪一方移除 follower。',
-  rejoinFenced:
-    '这一次 broker 3 是崩溃了，controller 不等请求就自己动手。提醒运维：只对 IsrShrinksPerSec 设告警，可能会漏掉宕机的 broker。',
+  rejoinFenced: '这一次 broker 3 是崩溃了，controller 不等请求就自己动手。',
   rejoinMissed:
-    '指一下 broker 3 日志里的缺口。如果现在就让它回来，随后它又当选，两条已提交的记录就会消失。',
+    '指一下 broker 3 日志里的缺口。如果现在就让它回来，随后它又当选，两条已提交的记录就会消失。提醒运维：只对 IsrShrinksPerSec 设告警，可能会漏掉宕机的 broker。',
   rejoinCaughtUp:
     'broker 在运行不等于它已同步。滚动重启时，要等 ISR 恢复完整，而不只是等进程启动。',
   rejoinProposed:
