@@ -87,12 +87,12 @@ export function faultWordings(view: View, brokerId: BrokerId): readonly (readonl
       : t().disconnectedFrom(listed(peers.map(nodeNamed)));
   });
   const peers = listed([...new Set(own.map(({ peer }) => nodeNamed(peer)))]);
-  const isCutOff = kinds.length > 1 && own.every(({ state }) => state !== 'slow');
+  const isUnreachable = kinds.length > 1 && own.every(({ state }) => state !== 'slow');
   return [
-    isCutOff ? [t().cutOff(peers)] : full,
+    isUnreachable ? [t().cannotReach(peers)] : full,
     kinds.map(([words]) => words),
     kinds.slice(0, 1).map(([words]) => words),
-    ...(own.some(({ state }) => state === 'cut') ? [[t().cutOffShort]] : []),
+    ...(own.some(({ state }) => state === 'cut') ? [[t().disconnectedShort]] : []),
   ];
 }
 

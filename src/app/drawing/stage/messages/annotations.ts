@@ -50,7 +50,7 @@ export const annotations = messages('annotations', {
   lostUnflushed: 'Lost: never flushed to disk',
   lostWord: 'Lost',
   holdsBack: 'Holds the high watermark back',
-  holdsBackShort: 'Awaited',
+  holdsBackShort: 'Behind',
   notCommitted: 'Not committed yet',
   logEnd: (offset: number) => `Log end offset ${offset}`,
   inMemory: (count: number) => `${count} only in memory`,

@@ -52,10 +52,10 @@ export const traffic = messages('traffic', {
   disconnectedFrom: (peers: string) => `Disconnected from ${peers}`,
   faultWith: (fault: string, peers: string) => `${fault} to and from ${peers}`,
   faultOnTheWay: (fault: string, from: string, to: string) => `${fault}: ${from} to ${to}`,
-  cutOff: (peers: string) => `Cut off from ${peers}`,
+  cannotReach: (peers: string) => `Cannot reach ${peers}`,
   sequence: (sequence: number) => `sequence ${sequence}`,
   noRecords: 'no records',
   metadataOnTheWay: 'still on its way',
   metadataRead: 'read by the brokers',
-  cutOffShort: 'Cut off',
+  disconnectedShort: 'Disconnected',
 });

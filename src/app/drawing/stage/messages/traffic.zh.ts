@@ -52,10 +52,10 @@ export const traffic: Translation<typeof english> = {
   disconnectedFrom: (peers) => `与 ${peers} 断开`,
   faultWith: (fault, peers) => `与 ${peers} 之间${fault}`,
   faultOnTheWay: (fault, from, to) => `从 ${from} 到 ${to} ${fault}`,
-  cutOff: (peers) => `联系不上 ${peers}`,
+  cannotReach: (peers) => `联系不上 ${peers}`,
   sequence: (sequence) => `序列号 ${sequence}`,
   noRecords: '没有记录',
   metadataOnTheWay: '仍在途中',
   metadataRead: '各 broker 已读取',
-  cutOffShort: '断开',
+  disconnectedShort: '断开',
 };
