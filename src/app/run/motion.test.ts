@@ -246,7 +246,6 @@ function playingTimeOf(frames: readonly FrameData[]) {
       if (travelling(phase).length > 0 || (slides && motion.change > 0)) {
         time.moving += phase.durationMs;
       } else if (
-        moment.before !== null &&
         motion.change === 0 &&
         hasCountdown(moment.before, moment.frame) &&
         countdownMs(moment.before, moment.frame, motion.nowMs) !== null

@@ -160,12 +160,10 @@ function unstored(
   values: readonly RecordValue[],
   stamp: ProducerStamp | null,
 ): readonly CarriedRecord[] {
-  return values
-    .slice(0, MESSAGE_RECORDS_SHOWN)
-    .map((value, place) => ({
-      value,
-      offset: null,
-      leaderEpoch: null,
-      ...sequenceFieldOf(stamp, place),
-    }));
+  return values.slice(0, MESSAGE_RECORDS_SHOWN).map((value, place) => ({
+    value,
+    offset: null,
+    leaderEpoch: null,
+    ...sequenceFieldOf(stamp, place),
+  }));
 }

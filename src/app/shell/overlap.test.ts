@@ -1,17 +1,17 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { scenarios } from '../../../../content/catalogue';
-import { INTERNALS, type Internal } from '../../../../core/internals';
-import { defined } from '../../../../core/testing/defined';
-import { loadLanguage } from '../../../../i18n/load';
-import { choose, ENGLISH } from '../../../../i18n/messages';
-import { roundRobinPlacement } from '../../../../models/kafka/zones/placement';
-import { COMPARISON_SCRIPT } from '../../../../worker/frames/subject/script';
-import type { FrameData } from '../../../../worker/protocol';
-import { slideLayout } from '../../../features/compare/layout/slide';
-import { SLIDE_STAGE } from '../../../features/pictures/slide-moments';
-import { presentationScale, PROJECTOR_STAGE } from '../../../features/present/layout/audience-view';
-import { SMALLEST_TYPE } from './labels';
-import { phoneStageHeight, stageLayout } from './layout';
+import { scenarios } from '../../content/catalogue';
+import { INTERNALS, type Internal } from '../../core/internals';
+import { defined } from '../../core/testing/defined';
+import { loadLanguage } from '../../i18n/load';
+import { choose, ENGLISH } from '../../i18n/messages';
+import { roundRobinPlacement } from '../../models/kafka/zones/placement';
+import { COMPARISON_SCRIPT } from '../../worker/frames/subject/script';
+import type { FrameData } from '../../worker/protocol';
+import { slideLayout } from '../features/compare/layout/slide';
+import { SLIDE_STAGE } from '../features/pictures/slide-moments';
+import { presentationScale, PROJECTOR_STAGE } from '../features/present/layout/audience-view';
+import { SMALLEST_TYPE } from '../drawing/stage/layout/labels';
+import { phoneStageHeight, stageLayout } from '../drawing/stage/layout/layout';
 import {
   derivedSubjectOf,
   DESKTOP,
@@ -20,8 +20,8 @@ import {
   pictureOf,
   type Picture,
   type Size,
-} from './testing/pictures';
-import { problemsOf, wordsOn } from './testing/problems';
+} from '../drawing/stage/layout/testing/pictures';
+import { problemsOf, wordsOn } from '../drawing/stage/layout/testing/problems';
 
 const SIX_BROKERS = [1, 2, 3, 40, 500, 999];
 const PRESENTATION = { ...PROJECTOR_STAGE, scale: presentationScale(PROJECTOR_STAGE) };
