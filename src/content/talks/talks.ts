@@ -76,7 +76,6 @@ const OUTLINES: readonly Outline[] = [
       },
       'follower-rejoins-the-isr': {
         fenced: 'rejoinFenced',
-        missed: 'rejoinMissed',
         'caught up': 'rejoinCaughtUp',
         proposed: 'rejoinProposed',
         rejoined: 'rejoinRejoined',

@@ -213,7 +213,7 @@ test('a lesson’s takeaway is a slide after its last step, in both windows', as
   if (concluded !== null) await presentation.follow(concluded);
   expect(presentation.slide?.heading).toBe('Takeaway');
 
-  await session.start({ type: 'openScenario', scenarioId: 'leader-failover' });
+  await session.start({ type: 'openScenario', scenarioId: 'leader-failover', at: 'start' });
   await session.seek(session.lastFrame);
   expect([session.run?.scenarioId, session.position]).toEqual([
     'leader-failover',
