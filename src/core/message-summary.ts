@@ -12,11 +12,13 @@ export type MessageSummary =
       readonly says: 'fetchFrom';
       readonly offset: Offset;
       readonly leaderEpoch: LeaderEpoch;
+      /** That of the follower's last record. Null for an empty log, and absent in MiniKafka. */
+      readonly lastFetchedEpoch?: LeaderEpoch | null;
     }
   /** To a follower: how many records, and the leader's high watermark, exclusive; -1 where it brings none. */
   | { readonly says: 'reply'; readonly count: number; readonly highWatermark: Offset }
-  /** To a follower: up to where its log may agree, exclusive. */
-  | { readonly says: 'diverging'; readonly offset: Offset }
+  /** To a follower: where an epoch ends in the leader's log, and so up to where its own may agree, exclusive. */
+  | { readonly says: 'diverging'; readonly epoch: LeaderEpoch; readonly offset: Offset }
   /** The exclusive end of the leader's log. */
   | { readonly says: 'end'; readonly offset: Offset }
   | { readonly says: 'proposedIsr'; readonly isr: readonly BrokerId[] }

@@ -1,5 +1,5 @@
 // The sizes and texts of a drawing, for code that places one or says what it shows.
-export { captionText, type CaptionText } from './caption/layout/caption-text';
+export { captionText, withUnitsJoined, type CaptionText } from './caption/layout/caption-text';
 export { boundaryX, cellBox, stageColumns } from './stage/layout/columns';
 export { describeFrame } from './stage/layout/describe';
 export {

@@ -79,7 +79,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'behind',
         name: 'Broker 3 falls behind',
-        text: 'Broker 3 pauses for garbage collection and falls one record behind. Each follower copies at its own pace. Brokers 1 and 2 have “c”, but broker 3 does not.',
+        text: 'Broker 3 pauses for garbage collection and falls one record behind. The offset that a log’s next record will get is its log end offset. Broker 3 does not have “c”, so its log end offset is only 2.',
         subject: { topics: ['logEndOffset'] },
       },
     },
@@ -89,7 +89,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'caught up',
         name: 'Broker 3 catches up',
-        text: 'Broker 3 resumes and continues where its log ends. That position, the offset of the next record, is called the log end offset. It is now 3 on every replica.',
+        text: 'Broker 3 resumes and continues where its log ends. Each follower copies at its own pace. The log end offset is now 3 on every replica.',
         subject: { topics: ['logEndOffset', 'fetchResponse'] },
       },
     },

@@ -77,7 +77,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'committed',
         name: 'The records are committed',
-        text: 'The high watermark advances to 2, so both records are committed. Like the log end offset, the high watermark points just past the last record that it covers.',
+        text: 'The high watermark advances to 2, so both records are committed. It points just past the last one. The followers do not know yet, so their copies stay hatched.',
         subject: { topics: ['highWatermark'] },
       },
       question: {
@@ -99,8 +99,8 @@ export const scenario = defineScenario({
       beat: {
         label: 'read',
         name: 'Acknowledged and readable',
-        text: 'The producer has its acknowledgement, and the consumer can now read both records. Followers learn the new high watermark from their next fetch response, so their copies stay hatched a little longer.',
-        subject: { topics: ['read', 'producer'] },
+        text: 'The producer has its acknowledgement, and the consumer can now read both records. Neither had to wait for the followers, which learn of the commit from their next fetch response.',
+        subject: { topics: ['read', 'producer'], brokers: [1] },
       },
     },
   ],

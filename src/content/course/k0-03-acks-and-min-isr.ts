@@ -73,7 +73,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'rejected',
         name: 'acks=all is rejected',
-        text: 'The leader rejects “d” with NOT_ENOUGH_REPLICAS and does not append it. Without min.insync.replicas=2, “all” could mean a single broker. The default is 1, so set it yourself.',
+        text: 'The leader rejects “d” with NOT_ENOUGH_REPLICAS and does not append it. Broker 2 has shut down too, so the ISR is too small. Without min.insync.replicas=2, “all” could mean a single broker. The default is 1, so set it yourself.',
         subject: { topics: ['produce', 'minIsr', 'isr'], brokers: [1] },
       },
       question: {

@@ -80,7 +80,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'takes over',
         name: 'Broker 2 takes over',
-        text: 'Brokers 2 and 3 learn the result from the controller and switch roles. Broker 2 starts serving clients, and broker 3 now fetches from it. No data had to be moved.',
+        text: 'Brokers 2 and 3 learn the result from the controller. Broker 2 starts serving clients, and broker 3 now fetches from it. No data had to be moved.',
         subject: { topics: ['metadata'], brokers: [2, 3] },
       },
     },

@@ -104,7 +104,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'steps down',
         name: 'The old leader steps down',
-        text: 'Broker 1 learns of epoch 1 and steps down. The producer gets NOT_LEADER_OR_FOLLOWER for “b” instead of a false acknowledgement, and can retry. Broker 3 still has not heard, and sends another fetch.',
+        text: 'Broker 1 learns of epoch 1 and steps down. The producer gets NOT_LEADER_OR_FOLLOWER for “b” instead of a false acknowledgement, and can retry.',
         subject: { topics: ['produce', 'leaderEpoch'], brokers: [1] },
       },
       question: {
@@ -125,7 +125,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'stale fetch',
         name: 'A stale fetch is rejected',
-        text: 'Broker 1 rejects broker 3’s fetch, also with FENCED_LEADER_EPOCH. The fetch carries epoch 0, and broker 1 now knows about epoch 1. The error makes broker 3 stop fetching until it learns the new leader.',
+        text: 'Broker 1 rejects broker 3’s fetch, also with FENCED_LEADER_EPOCH. Broker 3 has not heard of epoch 1, so its fetch still carries epoch 0. It now stops fetching until it learns the new leader.',
         subject: { topics: ['fetch'], brokers: [1, 3] },
       },
     },

@@ -19,6 +19,7 @@ export const scenario = defineScenario({
     label: 'start',
     name: 'Logs must match',
     text: 'A follower’s log must match the leader’s log, offset for offset. After a failover, a replica may have records that the new leader never received. This lesson shows what happens to them.',
+    subject: { topics: ['isr'] },
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },

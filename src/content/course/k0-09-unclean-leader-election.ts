@@ -25,6 +25,7 @@ export const scenario = defineScenario({
     label: 'start',
     name: 'Clean elections',
     text: 'So far, every election was clean: the new leader had every committed record. This lesson shows what happens when no such replica is running.',
+    subject: { topics: ['controller', 'isr'] },
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -56,7 +57,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'outage',
         name: 'The whole ISR crashes',
-        text: 'Brokers 1 and 2 both crash, just as broker 3 restarts. The only broker that will be running is the one that never received “b”.',
+        text: 'Brokers 1 and 2 both crash, just as broker 3 restarts. Broker 3 never received “b”. Its “a” is hatched again, because it crashed before it had saved its high watermark.',
         subject: { topics: ['isr'] },
       },
     },

@@ -10,13 +10,14 @@ export function summaryOf(content: Content): MessageSummary {
     case 'ProduceReply':
       return errorOr(content.error, { says: 'appended', offset: content.baseOffset });
     case 'Fetch': {
-      const { fetchOffset, leaderEpoch } = content.request;
-      return { says: 'fetchFrom', offset: fetchOffset, leaderEpoch };
+      const { fetchOffset, leaderEpoch, lastFetchedEpoch } = content.request;
+      return { says: 'fetchFrom', offset: fetchOffset, leaderEpoch, lastFetchedEpoch };
     }
     case 'FetchReply': {
       const { error, diverging, batches, highWatermark } = content.reply;
       if (diverging !== null) {
-        return errorOr(error, { says: 'diverging', offset: diverging.endOffset });
+        const { epoch, endOffset } = diverging;
+        return errorOr(error, { says: 'diverging', epoch, offset: endOffset });
       }
       const count = batches.reduce((sum, batch) => sum + batch.values.length, 0);
       return errorOr(error, { says: 'reply', count, highWatermark });

@@ -6,7 +6,7 @@
   import { getRunContext } from '../../run/context';
   import { keepFocus } from '../../ui/keep-focus';
   import type { CaptionButton } from './caption-button';
-  import { captionText } from './layout/caption-text';
+  import { captionText, withUnitsJoined } from './layout/caption-text';
   import { caption as t } from './messages/caption';
 
   /** What the stage shows, in words, with the buttons that move through a lesson. */
@@ -28,7 +28,7 @@
   /** A headline with more characters than this gets smaller type. */
   const LONG_HEADLINE = 90;
 
-  const text = $derived(caption.text);
+  const text = $derived(withUnitsJoined(caption.text));
   const { headline, explanation } = $derived(captionText(text));
   const lang = $derived(
     caption.step === null || session.run === null ? undefined : foreign(session.run.language),

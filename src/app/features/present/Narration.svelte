@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { captionText } from '../../drawing/layout';
+  import { captionText, withUnitsJoined } from '../../drawing/layout';
   import { captionStyle } from './layout/caption';
 
   /** The caption of a presentation or video: a headline and its explanation. */
@@ -31,9 +31,9 @@
       this={tag}
       class={['text', isQuiet && 'quiet', style.runIn && 'run-in']}
       data-testid="room-sentence"
-      ><span class="headline" style:--size={style.headline}>{headline}</span><span
+      ><span class="headline" style:--size={style.headline}>{withUnitsJoined(headline)}</span><span
         class="explanation"
-        style:--size={style.explanation}>{explanation}</span
+        style:--size={style.explanation}>{withUnitsJoined(explanation)}</span
       ></svelte:element
     >
   </div>
@@ -61,6 +61,7 @@
     font-size: max(var(--least, 0px), 20 * var(--u));
     font-weight: 400;
     line-height: 1.2;
+    text-wrap: pretty;
   }
   span {
     display: block;

@@ -16,6 +16,9 @@ test('cutText keeps what fits and never less than one character', () => {
 
 test('wrapError breaks after underscores', () => {
   expect(wrapError('NOT_ENOUGH_REPLICAS', { room: 90, font })).toEqual(['NOT_ENOUGH_', 'REPLICAS']);
+  expect(wrapError('REQUEST_TIMED_OUT', { room: textWidth('REQUEST_TIMED_', font), font })).toEqual(
+    ['REQUEST_', 'TIMED_OUT'],
+  );
   expect(wrapError('KEY_ERROR', { room: 90, font })).toEqual(['KEY_ERROR']);
 });
 

@@ -63,7 +63,7 @@ export function shortenText(text: string, { room, font }: { room: number; font: 
   return `${characters[0] ?? ''}…`;
 }
 
-/** An error's name in lines of at most `room`, broken after underscores; a longer part stays whole. */
+/** An error's name in even lines of at most `room`, broken after underscores; a longer part stays whole. */
 export function wrapError(name: string, { room, font }: { room: number; font: Font }): string[] {
   const parts = name.split(/(?<=_)/);
   const lines: string[] = [];
@@ -73,7 +73,10 @@ export function wrapError(name: string, { room, font }: { room: number; font: Fo
       lines[lines.length - 1] = last + part;
     } else lines.push(part);
   }
-  return lines;
+  const narrower = Math.max(...lines.map((line) => textWidth(line, font))) - 1;
+  if (lines.length === 1 || narrower > room - 1) return lines;
+  const evener = wrapError(name, { room: narrower, font });
+  return evener.length === lines.length ? evener : lines;
 }
 
 /** Words in lines of at most `room`; a longer word (it may have spaces of its own) stays whole. */

@@ -28,7 +28,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     rejected: {
       name: 'acks=all 被拒绝',
-      text: 'leader 以 NOT_ENOUGH_REPLICAS 拒绝了“d”，没有追加它。如果没有 min.insync.replicas=2，“all”可能只是一个 broker。默认值是 1，所以要自己设置。',
+      text: 'leader 以 NOT_ENOUGH_REPLICAS 拒绝了“d”，没有追加它。broker 2 也已关闭，ISR 太小了。如果没有 min.insync.replicas=2，“all”可能只是一个 broker。默认值是 1，所以要自己设置。',
       question: {
         ask: 'broker 2 也关闭了，ISR 只剩 leader。以 acks=all 发送的“d”会收到什么响应？',
         ifOnly: [null, 'min.insync.replicas 是 1', 'leader 会保留请求，直到有 follower 回来'],

@@ -41,7 +41,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     'steps down': {
       name: '旧 leader 卸任',
-      text: 'broker 1 得知 epoch 1，随即卸任。生产者的“b”得到的是 NOT_LEADER_OR_FOLLOWER，而不是虚假的确认，它可以重试。broker 3 仍不知情，又发出了一次拉取。',
+      text: 'broker 1 得知 epoch 1，随即卸任。生产者的“b”得到的是 NOT_LEADER_OR_FOLLOWER，而不是虚假的确认，它可以重试。',
       question: {
         ask: 'broker 1 即将收到 controller 的消息。之后，生产者的“b”会得到什么响应？',
         ifOnly: [
@@ -53,7 +53,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     'stale fetch': {
       name: '过期的拉取被拒绝',
-      text: 'broker 1 同样以 FENCED_LEADER_EPOCH 拒绝了 broker 3 的拉取。这个请求携带的是 epoch 0，而 broker 1 已经知道 epoch 1。收到这个错误后，broker 3 会暂停拉取，直到得知新的 leader。',
+      text: 'broker 1 同样以 FENCED_LEADER_EPOCH 拒绝了 broker 3 的拉取。broker 3 还不知道 epoch 1，所以它的请求仍携带 epoch 0。收到这个错误后，broker 3 会暂停拉取，直到得知新的 leader。',
     },
     recovered: {
       name: '只剩一个 leader',

@@ -32,7 +32,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     committed: {
       name: '记录已提交',
-      text: '高水位推进到 2，两条记录都已提交。和 LEO 一样，高水位指向它所覆盖的最后一条记录的下一个位置。',
+      text: '高水位推进到 2，两条记录都已提交。它指向最后一条记录的下一个位置。follower 还不知道这个新值，所以它们的副本仍带斜线。',
       question: {
         ask: '两条记录的偏移量是 0 和 1。这个拉取请求到达 leader 后，高水位是多少？',
         ifOnly: [null, '高水位是最后一条已提交记录的偏移量', 'ISR 中还有别的成员缺少这两条记录'],
@@ -40,7 +40,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     read: {
       name: '已确认，可读取',
-      text: '生产者收到了确认，消费者也读到了两条记录。follower 要从下一次拉取响应中才得知新的高水位，所以它们的副本还会带一会儿斜线。',
+      text: '生产者收到了确认，消费者也读到了两条记录。二者都不必再等 follower；follower 要从下一次拉取响应中才得知记录已提交。',
     },
   },
   conclusion: {

@@ -32,11 +32,11 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     behind: {
       name: 'broker 3 落后',
-      text: 'broker 3 因垃圾回收而暂停，落后了一条记录。每个 follower 都按自己的节奏复制。broker 1 和 2 已有“c”，broker 3 还没有。',
+      text: 'broker 3 因垃圾回收而暂停，落后了一条记录。日志中下一条记录将得到的偏移量，称为日志末端偏移量（LEO）。broker 3 还没有“c”，所以它的 LEO 只有 2。',
     },
     'caught up': {
       name: 'broker 3 追上',
-      text: 'broker 3 恢复运行，从自己日志的末尾继续复制。这个位置就是下一条记录的偏移量，称为日志末端偏移量（LEO）。现在每个副本的 LEO 都是 3。',
+      text: 'broker 3 恢复运行，从自己日志的末尾继续复制。每个 follower 都按自己的节奏复制。现在每个副本的 LEO 都是 3。',
     },
     read: {
       name: '消费者读取',

@@ -32,7 +32,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     'takes over': {
       name: 'broker 2 接任',
-      text: 'broker 2 和 3 从 controller 得知结果，随即切换角色。broker 2 开始为客户端服务，broker 3 改为向它拉取。整个过程不需要搬动数据。',
+      text: 'broker 2 和 3 从 controller 得知结果。broker 2 开始为客户端服务，broker 3 改为向它拉取。整个过程不需要搬动数据。',
     },
     write: {
       name: '在 epoch 1 恢复写入',

@@ -20,7 +20,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     outage: {
       name: '整个 ISR 崩溃',
-      text: '就在 broker 3 重启时，broker 1 和 2 双双崩溃。唯一能运行的，恰好是从未收到“b”的那个 broker。',
+      text: '就在 broker 3 重启时，broker 1 和 2 双双崩溃。broker 3 从未收到“b”。它的“a”又带上了斜线，因为它崩溃前还没来得及保存高水位。',
     },
     offline: {
       name: '分区离线',

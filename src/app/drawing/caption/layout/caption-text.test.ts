@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { captionText } from './caption-text';
+import { captionText, withUnitsJoined } from './caption-text';
 
 test.each([
   ['Broker 2 has “b”.', 'Broker 3 does not. The producer waits.'],
@@ -12,6 +12,18 @@ test.each([
   ['An unclosed “ keeps the text. It stays whole.', ''],
 ])('the headline is the first sentence: %s', (headline, explanation) => {
   expect(captionText(`${headline} ${explanation}`.trim())).toEqual({ headline, explanation });
+});
+
+test('a time stays on one line with its unit', () => {
+  expect(withUnitsJoined('After 9 s or 100 ms, broker 3 stops.').split(' ')).toEqual([
+    'After',
+    '9\u00a0s',
+    'or',
+    '100\u00a0ms,',
+    'broker',
+    '3',
+    'stops.',
+  ]);
 });
 
 test('a Chinese sentence ends without a space', () => {

@@ -32,7 +32,7 @@ export interface Cell {
   readonly fontSize: number;
   /** Null for a record that no leader has appended yet. */
   readonly epoch: LeaderEpoch | null;
-  /** Its epoch at the first cell of each, or its sequence number. */
+  /** Its epoch, usually only at the first cell of each, or its sequence number. */
   readonly corner: string | null;
 }
 
@@ -150,6 +150,8 @@ function cellsOf({ frame, columns, lane, broker, emphasis }: LaneContext): reado
   const showsSequences = emphasis.isComplete
     ? isAbout(emphasis, 'sequenceNumbers')
     : emphasis.added.includes('sequenceNumbers');
+  const showsEpochs = emphasis.added.includes('leaderEpoch') && !isAside(emphasis, broker);
+  const comparesLogs = emphasis.isNamed && isAbout(emphasis, 'truncation');
   const receded =
     brokerRecedes(emphasis, broker.brokerId) ||
     (isDown(broker) && !isAbout(emphasis, 'truncation', 'disk'));
@@ -158,16 +160,10 @@ function cellsOf({ frame, columns, lane, broker, emphasis }: LaneContext): reado
     const box = cellBox(columns, lane, column);
     const deleted = offset < (broker.logStartOffset ?? 0);
     const sequence = showsSequences && 'producer' in record ? record.producer.sequence : null;
-    const startsEpoch =
-      emphasis.added.includes('leaderEpoch') &&
-      !isAside(emphasis, broker) &&
-      shown[index - 1]?.record.leaderEpoch !== leaderEpoch;
-    const corner =
-      sequence === null
-        ? startsEpoch
-          ? epochLook(leaderEpoch).label
-          : null
-        : sequenceText(sequence, box);
+    const startsEpoch = shown[index - 1]?.record.leaderEpoch !== leaderEpoch;
+    const hasEpoch = showsEpochs && (startsEpoch || (comparesLogs && !truncated));
+    const epoch = hasEpoch ? epochLook(leaderEpoch).label : null;
+    const corner = sequence === null ? epoch : sequenceText(sequence, box);
     return {
       offset,
       box,

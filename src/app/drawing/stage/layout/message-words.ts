@@ -12,6 +12,8 @@ export interface WordContext {
   /** Adds the epoch of a fetch, and the high watermark of its response. */
   readonly isDetailed: boolean;
   readonly showsSequences: boolean;
+  /** A fetch then names the epoch of the follower's last record, if that is an older one. */
+  readonly isAboutEpochs: boolean;
   /** Whether its records are drawn beside the label. */
   readonly hasCargo: boolean;
   readonly hasArrived: boolean;
@@ -33,9 +35,12 @@ export function wordsOf(message: MessageView, context: WordContext): readonly st
   switch (summary.says) {
     case 'fetchFrom': {
       const showsEpoch = isDetailed || summary.leaderEpoch !== view.partition.leaderEpoch;
+      const lastEpoch = summary.lastFetchedEpoch ?? summary.leaderEpoch;
+      const showsLast = context.isAboutEpochs && lastEpoch < summary.leaderEpoch;
       return [
         t().fetch(summary.offset),
         ...(showsEpoch ? [t().leaderEpoch(summary.leaderEpoch)] : []),
+        ...(showsLast ? [t().lastFetchedEpoch(lastEpoch)] : []),
       ];
     }
     case 'reply': {
@@ -45,7 +50,7 @@ export function wordsOf(message: MessageView, context: WordContext): readonly st
       return [t().emptyFetchResponse, ...(view.capabilities.network ? watermark : [])];
     }
     case 'diverging':
-      return [t().diverges(summary.offset)];
+      return [t().epochEnds(summary.epoch, summary.offset)];
     case 'records':
       return [t().produceValues(contents.join('')).trim(), ...sequence];
     case 'appended':

@@ -156,10 +156,25 @@ describe('what a caption names is in the picture', () => {
     expect(picture.flights.map(({ state }) => state)).toEqual(['moving', 'moving', 'lost']);
   });
 
+  test('the epochs by which a follower finds where its log diverges', async () => {
+    const linesAt = async (label: string) =>
+      (await stillAt('log-truncation', label)).flights.flatMap(
+        (each) => each.label?.lines.map(({ text }) => text) ?? [],
+      );
+    const { lanes } = await stillAt('log-truncation', 'diverged');
+    expect(lanes.map(({ cells }) => cells.map(({ corner }) => corner))).toEqual([
+      ['e0', 'e0', 'e0'],
+      ['e0', 'e1'],
+      [null, null],
+    ]);
+    expect(await linesAt('steps down')).toEqual(['Fetch offset 3', 'last record: epoch 0']);
+    expect(await linesAt('truncated')).toEqual(['Epoch 0 ends at offset 1']);
+  });
+
   test('producer ids and sequence numbers', async () => {
     const picture = await stillAt('retries-and-idempotence', 'idempotent');
     expect(picture.lanes[1]?.cells.map(({ corner }) => corner)).toEqual([null, null, 'seq 0']);
-    expect(notesIn(picture)[1]).toMatch(/^Producer id \d+ last sequence 0$/);
+    expect(notesIn(picture)[1]).toMatch(/^Producer ID \d+ last sequence 0$/);
   });
 
   test('a duplicate, in the log and at the consumer', async () => {

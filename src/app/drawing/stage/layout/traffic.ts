@@ -137,6 +137,7 @@ function messageBundles(flights: readonly Flight[], context: TrafficContext): re
           view,
           isDetailed: ground.layout.internals.includes('fetchTimers'),
           showsSequences: emphasis.added.includes('sequenceNumbers'),
+          isAboutEpochs: isAbout(emphasis, 'leaderEpoch', 'truncation'),
           hasCargo: hasCargo(flight),
           hasArrived: emphasis.isAtRest && flight.progress === 1,
           readNothing: shown.lastRead?.length === 0,

@@ -14,6 +14,8 @@
   }
   const { cell, solid, truncated = false, deleted = false, receded = false }: Props = $props();
 
+  const CORNER_HEIGHT = 14;
+
   const { id } = getStage();
   const hue = $derived(cell.epoch === null || deleted ? 'ink3' : epochLook(cell.epoch).hue);
   const look = $derived(
@@ -21,7 +23,7 @@
   );
 
   function baselineOf({ box, fontSize, corner }: Cell): number {
-    return Math.max(box.height / 2 + fontSize * 0.35, corner === null ? 0 : 15 + fontSize * 0.85);
+    return (box.height + (corner === null ? 0 : CORNER_HEIGHT)) / 2 + fontSize * 0.35;
   }
 </script>
 

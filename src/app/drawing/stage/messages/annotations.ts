@@ -6,7 +6,7 @@ export const annotations = messages('annotations', {
   isr: (members: string) => `ISR: ${members}`,
   brokerCount: (count: number) => `${count} brokers`,
   notSaved: 'not saved',
-  minIsr: (minimum: number) => `Min ISR ${minimum}`,
+  minIsr: (minimum: number) => `Min ISR: ${minimum}`,
   minIsrTooltip: (minimum: number) =>
     `min.insync.replicas: a write with acks=all is rejected while the ISR has fewer members than ${minimum}.`,
   lagging: (seconds: string) => `Lagging for ${seconds} s`,
@@ -57,7 +57,7 @@ export const annotations = messages('annotations', {
   onDisk: (count: number) => `${count} flushed to disk`,
   notFlushed: 'Not flushed',
   allOnDisk: 'Flushed to disk',
-  producerId: (id: number) => `Producer id ${id}`,
+  producerId: (id: number) => `Producer ID ${id}`,
   lastSequence: (sequence: number) => `last sequence ${sequence}`,
   fromTo: (from: number, to: number) => `from ${from} to ${to}`,
   watermarkAdvanced: 'High watermark advanced',

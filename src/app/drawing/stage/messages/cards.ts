@@ -71,7 +71,7 @@ export const cards = messages('cards', {
   unfencedRecord: (id: number) => `broker ${id} unfenced`,
   shuttingDownRecord: (id: number) => `broker ${id} shutting down`,
   unregisteredRecord: (id: number) => `broker ${id} unregistered`,
-  producerId: (id: number) => `Producer id ${id}`,
+  producerId: (id: number) => `Producer ID ${id}`,
   lastSequence: (sequence: number) => `last sequence ${sequence}`,
   savedState: 'Saved state',
   survivesRestart: 'survives a restart',
