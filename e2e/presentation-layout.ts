@@ -12,7 +12,7 @@ interface Walked {
 
 /**
  * Presents each scenario and goes through all its steps and questions. Returns the layout problems, each with its
- * position. See `walk` for `minFontPx` and `small`.
+ * position. See `walk` for the font size and `small`.
  */
 export async function presentationProblems(
   simulator: SimulatorPage,
@@ -22,7 +22,7 @@ export async function presentationProblems(
   const { page } = simulator;
   await present(simulator, '#/minikafka/shrink-recover-fence/0');
   const problems: string[] = [];
-  for (const { id, modelId, steps, conclusion } of scenarios) {
+  for (const { id, modelId, config, steps, conclusion } of scenarios) {
     const hash = `#/${modelId}/${id}/0`;
     await page.evaluate((to) => {
       location.hash = to;
@@ -31,7 +31,7 @@ export async function presentationProblems(
     await simulator.idle();
     await expect(currentStep(page)).toBeVisible();
     await expect(simulator.stage.locator('svg text').first()).toBeVisible();
-    const walked = await walk(page, minFontPx, small);
+    const walked = await walk(page, { least: minFontPx, small, brokers: config.brokers });
     // No step or question was left out. The opening counts as a step, and so does a lesson's takeaway.
     expect({ id, beats: walked.beats, questions: walked.questions }).toEqual({
       id,
@@ -46,142 +46,144 @@ export async function presentationProblems(
 
 /**
  * Goes through the open scenario with PageDown and reports texts that are clipped, overlap or are too small. The loop
- * runs in the page to save round trips. `minFontPx` applies at a width of 1280 and scales with the window, unless
+ * runs in the page to save round trips. The font size `least` applies at a width of 1280 and scales with the window, unless
  * the window is `small`.
  */
-async function walk(page: Page, minFontPx: number, small: boolean): Promise<Walked> {
-  return await page.evaluate(
-    async ({ least, small }) => {
-      interface Seen {
-        readonly text: string;
-        readonly box: DOMRect;
-        /** On the stage, not below it. */
-        readonly drawn: boolean;
-        readonly px: number;
-      }
-      const { innerWidth: width, innerHeight: height } = window;
-      const unit = small ? 1 : Math.min(width / 1280, height / 720);
-      const stageBottom = (height * 520) / 720;
-      const leastDrawn = small ? 11 : least * unit;
-      const showsSlide = (): boolean => document.querySelector('[data-testid="slide"]') !== null;
-      /** The box that a text has to stay in: in a small window that of stage or words, what scrolls included. */
-      const boundsOf = (
-        drawn: boolean,
-      ): { top: number; bottom: number; left: number; right: number } => {
-        if (showsSlide()) return { top: -1, bottom: height + 1, left: -1, right: width + 1 };
-        if (!small) {
-          return {
-            top: drawn ? -1 : stageBottom - 1,
-            bottom: drawn ? stageBottom + 1 : height,
-            left: -1,
-            right: width + 1,
-          };
-        }
-        const part = document.querySelector(
-          drawn ? '[data-testid="stage"] > .part' : 'main > .lower',
-        );
-        if (part === null) return { top: 0, bottom: 0, left: 0, right: 0 };
-        const { left, right, top } = part.getBoundingClientRect();
-        const from = top - part.scrollTop;
+async function walk(
+  page: Page,
+  options: { least: number; small: boolean; brokers: readonly number[] },
+): Promise<Walked> {
+  return await page.evaluate(async ({ least, small, brokers }) => {
+    interface Seen {
+      readonly text: string;
+      readonly box: DOMRect;
+      /** On the stage, not below it. */
+      readonly drawn: boolean;
+      readonly px: number;
+    }
+    const { innerWidth: width, innerHeight: height } = window;
+    const unit = small ? 1 : Math.min(width / 1280, height / 720);
+    const stageBottom = (height * 520) / 720;
+    const leastDrawn = small ? 11 : least * unit;
+    const showsSlide = (): boolean => document.querySelector('[data-testid="slide"]') !== null;
+    /** The box that a text has to stay in: in a small window that of stage or words, what scrolls included. */
+    const boundsOf = (
+      drawn: boolean,
+    ): { top: number; bottom: number; left: number; right: number } => {
+      if (showsSlide()) return { top: -1, bottom: height + 1, left: -1, right: width + 1 };
+      if (!small) {
         return {
-          top: from - 1,
-          bottom: from + part.scrollHeight + 1,
-          left: left - 1,
-          right: right + 1,
+          top: drawn ? -1 : stageBottom - 1,
+          bottom: drawn ? stageBottom + 1 : height,
+          left: -1,
+          right: width + 1,
         };
-      };
-
-      const textsOf = (main: Element): readonly Seen[] => {
-        const seen: Seen[] = [];
-        const walker = document.createTreeWalker(main, NodeFilter.SHOW_TEXT);
-        for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
-          const parent = node.parentElement;
-          const text = (node.textContent ?? '').trim().slice(0, 40);
-          if (parent === null || text === '') continue;
-          const range = document.createRange();
-          range.selectNodeContents(node);
-          // The stage is drawn in its own units, which its viewBox scales.
-          const scale = parent instanceof SVGGraphicsElement ? (parent.getScreenCTM()?.a ?? 1) : 1;
-          const px = parseFloat(getComputedStyle(parent).fontSize) * scale;
-          const drawn = parent.closest('svg') !== null;
-          for (const box of range.getClientRects()) {
-            if (box.width >= 1) seen.push({ text, box, drawn, px });
-          }
-        }
-        return seen;
-      };
-      const isOutside = ({ box, drawn }: Seen): boolean => {
-        // Ascenders and descenders are within, the line's own leading need not be.
-        const inner = box.height * 0.15;
-        const { top, bottom, left, right } = boundsOf(drawn);
-        return (
-          box.top + inner < top ||
-          box.bottom - inner > bottom ||
-          box.left < left ||
-          box.right > right
-        );
-      };
-      const isOn = (a: Seen, b: Seen): boolean => {
-        if (a.drawn && b.drawn && a.text === b.text) return false;
-        const wide = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left);
-        const high =
-          Math.min(a.box.bottom - a.box.height * 0.2, b.box.bottom - b.box.height * 0.2) -
-          Math.max(a.box.top + a.box.height * 0.2, b.box.top + b.box.height * 0.2);
-        return wide > 1 && high > 1;
-      };
-      const problemsAt = (): readonly string[] => {
-        const root = document.documentElement;
-        const texts = textsOf(document.querySelector('main') ?? document.body);
-        const isPair = (a: Seen, b: Seen): boolean => !small || a.drawn === b.drawn;
-        return [
-          ...(root.scrollWidth > width || root.scrollHeight > height ? ['the page scrolls'] : []),
-          // An empty stage would pass the other checks.
-          ...(!showsSlide() && texts.filter(({ drawn }) => drawn).length < 12
-            ? ['the stage is not there']
-            : []),
-          ...texts.filter(isOutside).map(({ text }) => `clipped: ${text}`),
-          ...texts
-            .filter(({ drawn, px }) => px < (drawn ? leastDrawn : least * unit) - 0.1)
-            .map(({ text, px }) => `small: ${px} px: ${text}`),
-          ...texts.flatMap((a, at) =>
-            texts
-              .slice(at + 1)
-              .filter((b) => isPair(a, b) && isOn(a, b))
-              .map((b) => `overlap: ${a.text} / ${b.text}`),
-          ),
-        ];
-      };
-
-      const rested = async (): Promise<void> => {
-        do await new Promise((resolve) => requestAnimationFrame(resolve));
-        while (document.querySelector('[data-idle="true"]') === null);
-      };
-      const press = async (key: string): Promise<void> => {
-        document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
-        await rested();
-      };
-      /** The current step's name, or the current question. */
-      const stopNow = (): { readonly asks: boolean; readonly name: string } => {
-        const question = document.querySelector('[data-testid="room-question"] h1');
-        const beat = document.querySelector('[aria-label="Steps"] [aria-current="step"]');
-        return { asks: question !== null, name: (question ?? beat)?.textContent ?? '' };
-      };
-
-      await rested();
-      const problems: string[] = [];
-      const stops: string[] = [];
-      let questions = 0;
-      for (;;) {
-        const { asks, name } = stopNow();
-        const stop = `${asks ? 'question' : 'beat'} “${name}”`;
-        if (stop === stops.at(-1)) break;
-        stops.push(stop);
-        if (asks) questions += 1;
-        problems.push(...problemsAt().map((problem) => `${stop}: ${problem}`));
-        await press('PageDown');
       }
-      return { beats: stops.length - questions, questions, problems };
-    },
-    { least: minFontPx, small },
-  );
+      const part = document.querySelector(
+        drawn ? '[data-testid="stage"] > .part' : 'main > .lower',
+      );
+      if (part === null) return { top: 0, bottom: 0, left: 0, right: 0 };
+      const { left, right, top } = part.getBoundingClientRect();
+      const from = top - part.scrollTop;
+      return {
+        top: from - 1,
+        bottom: from + part.scrollHeight + 1,
+        left: left - 1,
+        right: right + 1,
+      };
+    };
+
+    const textsOf = (main: Element): readonly Seen[] => {
+      const seen: Seen[] = [];
+      const walker = document.createTreeWalker(main, NodeFilter.SHOW_TEXT);
+      for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+        const parent = node.parentElement;
+        const text = (node.textContent ?? '').trim().slice(0, 40);
+        if (parent === null || text === '') continue;
+        const range = document.createRange();
+        range.selectNodeContents(node);
+        // The stage is drawn in its own units, which its viewBox scales.
+        const scale = parent instanceof SVGGraphicsElement ? (parent.getScreenCTM()?.a ?? 1) : 1;
+        const px = parseFloat(getComputedStyle(parent).fontSize) * scale;
+        const drawn = parent.closest('svg') !== null;
+        for (const box of range.getClientRects()) {
+          if (box.width >= 1) seen.push({ text, box, drawn, px });
+        }
+      }
+      return seen;
+    };
+    const isOutside = ({ box, drawn }: Seen): boolean => {
+      // Ascenders and descenders are within, the line's own leading need not be.
+      const inner = box.height * 0.15;
+      const { top, bottom, left, right } = boundsOf(drawn);
+      return (
+        box.top + inner < top || box.bottom - inner > bottom || box.left < left || box.right > right
+      );
+    };
+    const isOn = (a: Seen, b: Seen): boolean => {
+      if (a.drawn && b.drawn && a.text === b.text) return false;
+      const wide = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left);
+      const high =
+        Math.min(a.box.bottom - a.box.height * 0.2, b.box.bottom - b.box.height * 0.2) -
+        Math.max(a.box.top + a.box.height * 0.2, b.box.top + b.box.height * 0.2);
+      return wide > 1 && high > 1;
+    };
+    const isDrawn = (broker: number): boolean => {
+      const row = document.querySelector(`main [data-testid="broker-${broker}"]`);
+      // A row has at least a name and a role.
+      return row !== null && textsOf(row).length >= 2;
+    };
+    const problemsAt = (): readonly string[] => {
+      const root = document.documentElement;
+      const texts = textsOf(document.querySelector('main') ?? document.body);
+      const isPair = (a: Seen, b: Seen): boolean => !small || a.drawn === b.drawn;
+      return [
+        ...(root.scrollWidth > width || root.scrollHeight > height ? ['the page scrolls'] : []),
+        // An empty stage would pass the other checks.
+        ...(showsSlide() ? [] : brokers)
+          .filter((id) => !isDrawn(id))
+          .map((id) => `broker ${id} is not there`),
+        ...texts.filter(isOutside).map(({ text }) => `clipped: ${text}`),
+        ...texts
+          .filter(({ drawn, px }) => px < (drawn ? leastDrawn : least * unit) - 0.1)
+          .map(({ text, px }) => `small: ${px} px: ${text}`),
+        ...texts.flatMap((a, at) =>
+          texts
+            .slice(at + 1)
+            .filter((b) => isPair(a, b) && isOn(a, b))
+            .map((b) => `overlap: ${a.text} / ${b.text}`),
+        ),
+      ];
+    };
+
+    const rested = async (): Promise<void> => {
+      do await new Promise((resolve) => requestAnimationFrame(resolve));
+      while (document.querySelector('[data-idle="true"]') === null);
+    };
+    const press = async (key: string): Promise<void> => {
+      document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+      await rested();
+    };
+    /** The current step's name, or the current question. */
+    const stopNow = (): { readonly asks: boolean; readonly name: string } => {
+      const question = document.querySelector('[data-testid="room-question"] h1');
+      const beat = document.querySelector('[aria-label="Steps"] [aria-current="step"]');
+      return { asks: question !== null, name: (question ?? beat)?.textContent ?? '' };
+    };
+
+    await rested();
+    const problems: string[] = [];
+    const stops: string[] = [];
+    let questions = 0;
+    for (;;) {
+      const { asks, name } = stopNow();
+      const stop = `${asks ? 'question' : 'beat'} “${name}”`;
+      if (stop === stops.at(-1)) break;
+      stops.push(stop);
+      if (asks) questions += 1;
+      problems.push(...problemsAt().map((problem) => `${stop}: ${problem}`));
+      await press('PageDown');
+    }
+    return { beats: stops.length - questions, questions, problems };
+  }, options);
 }
