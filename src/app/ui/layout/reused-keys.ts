@@ -10,7 +10,7 @@ export function reusedKeys(
   let keys: readonly number[] = [];
   let next = 0;
   return (things) => {
-    // Of equal things, such as a record and the truncated one at its offset, the first keeps the key.
+    // Of equal things, the first keeps the key.
     const kept = (follows() ? things : []).map((thing, place) =>
       things.indexOf(thing) === place ? keys[known.indexOf(thing)] : undefined,
     );

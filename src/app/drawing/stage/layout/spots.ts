@@ -85,6 +85,8 @@ export function spotNear(
     }))
     .sort((one, other) => one.along - other.along);
   let best: Spot | null = null;
+  // What is in the way of one candidate is usually in the way of the next.
+  let blocker: Box | undefined;
   for (const { x, y, off } of OFFSETS) {
     if (off >= (best?.cost ?? costMax)) break;
     const [dx, dy] = [x.share * size.width + x.by, y.share * size.height + y.by];
@@ -92,7 +94,10 @@ export function spotNear(
       const cost = off + along;
       if (cost >= (best?.cost ?? costMax)) break;
       const box = boxAt({ x: point.x + dx, y: point.y + dy }, size, room);
-      if (!isFree(box, room.obstacles)) continue;
+      const around = grow(box, 1);
+      if (blocker !== undefined && intersects(around, blocker)) continue;
+      blocker = room.obstacles.find((obstacle) => intersects(around, obstacle));
+      if (blocker !== undefined) continue;
       const nearest = {
         x: clamp(point.x, { min: box.x, max: rightOf(box) }),
         y: clamp(point.y, { min: box.y, max: bottomOf(box) }),

@@ -92,6 +92,8 @@ export interface TrafficContext {
 
 /** More than this at once would bury the picture. Further messages keep their arrows. */
 const LABELS_MAX = { basic: 3, internals: 6 };
+/** In a still, the same goes for the records that messages carry. */
+const CARGOES_MAX = 6;
 const REJECTIONS_MAX = { basic: 1, internals: 2 };
 /** What a shorter wording costs, as a distance from the label's best spot. */
 const WORDING_COST = 55;
@@ -373,7 +375,7 @@ function placed(bundles: readonly RoutedBundle[], context: TrafficContext): Traf
 
   const cargoBoxes = bundles.map(({ members, paths, hasCargo }, index) =>
     paths.map((path, at) => {
-      if (!hasCargo || !emphasis.isAtRest) return null;
+      if (!hasCargo || !emphasis.isAtRest || index >= CARGOES_MAX) return null;
       const progress = members[at]?.flight?.progress ?? 0;
       // Records for several receivers are past the fork, so that each is seen on its own way.
       const start = paths.length > 1 ? 0.75 : HEAD_START;
@@ -399,6 +401,7 @@ function placed(bundles: readonly RoutedBundle[], context: TrafficContext): Traf
     return { width: width + 6, height };
   };
   const labels = bundles.map(({ members, paths, wordings, hasCargo }, index) => {
+    if (wordings.length === 0) return null;
     const path = greatest(paths, lengthOf) ?? [];
     // A label stays out of the way of the records that pass.
     const cargoWays =

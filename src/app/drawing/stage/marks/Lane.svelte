@@ -24,7 +24,8 @@
   const { id } = getStage();
   const { brokerId, box, badge, icon, slot, receded } = $derived(lane);
   const keysOf = reusedKeys(markHasFocus);
-  const keys = $derived(keysOf(lane.cells.map(({ offset }) => offset)));
+  const kept = $derived(lane.cells.filter(({ truncated }) => !truncated));
+  const keys = $derived(keysOf(kept.map(({ offset }) => offset)));
   const leads = $derived(lane.role === 'leader' && !receded);
 </script>
 
@@ -91,33 +92,32 @@
           rx="11"
         />{/if}
       <!-- A broker that is down has no high watermark, so its dimmed records are all alike. -->
-      {#each lane.cells as cell, place (keys[place])}
-        {#if cell.truncated}
-          <g
-            transform="translate(0 {drop})"
-            role="img"
-            aria-label={cell.description}
-            data-testid="truncated-record"
-          >
-            <title>{cell.description}</title>
-            <Cell {cell} solid={false} truncated />
-          </g>
-        {:else}
-          <Selectable
-            selection={{ kind: 'record', broker: brokerId, offset: cell.offset }}
-            description={cell.description}
-            testId="record"
-            box={cell.box}
-            tabindex={-1}
-          >
-            <Cell
-              {cell}
-              solid={cell.offset < highWatermark || (lane.down && cell.receded)}
-              deleted={cell.deleted}
-              receded={cell.receded}
-            />
-          </Selectable>
-        {/if}
+      {#each kept as cell, place (keys[place])}
+        <Selectable
+          selection={{ kind: 'record', broker: brokerId, offset: cell.offset }}
+          description={cell.description}
+          testId="record"
+          box={cell.box}
+          tabindex={-1}
+        >
+          <Cell
+            {cell}
+            solid={cell.offset < highWatermark || (lane.down && cell.receded)}
+            deleted={cell.deleted}
+            receded={cell.receded}
+          />
+        </Selectable>
+      {/each}
+      {#each lane.cells.filter(({ truncated }) => truncated) as cell, place (place)}
+        <g
+          transform="translate(0 {drop})"
+          role="img"
+          aria-label={cell.description}
+          data-testid="truncated-record"
+        >
+          <title>{cell.description}</title>
+          <Cell {cell} solid={false} truncated />
+        </g>
       {/each}
     </g>
   </g>

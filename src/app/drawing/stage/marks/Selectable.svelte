@@ -34,12 +34,12 @@
 
   const stage = getStage();
   const selected = $derived(
-    selection.kind !== 'frame' &&
+    stage.selection.kind !== 'frame' &&
       Object.entries(selection).every(
         ([name, value]) => Reflect.get(stage.selection, name) === value,
       ),
   );
-  /** Most marks never need their ring, so it is made only once the pointer or the focus has been here. */
+  /** Most marks never need their ring and tooltip, so these are made only once the pointer or the focus has been here. */
   let visited = $state(false);
 
   function onkeydown(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
@@ -71,7 +71,6 @@
     onpointerover={() => (visited = true)}
     onfocusin={() => (visited = true)}
   >
-    <title>{description}</title>
     {#if stage.touch && Math.min(box.width, box.height) < FINGER}
       {@const width = Math.max(FINGER, box.width)}
       {@const height = Math.max(FINGER, box.height)}
@@ -84,7 +83,10 @@
       />
     {/if}
     {@render children()}
-    {#if selected || visited}<rect class="ring" {...grow(box, 2.5)} rx="11" />{/if}
+    {#if selected || visited}
+      <title>{description}</title>
+      <rect class="ring" {...grow(box, 2.5)} rx="11" />
+    {/if}
   </g>
 {/if}
 
