@@ -1,6 +1,7 @@
 import { flushSync, mount, unmount, type Component } from 'svelte';
 import { stylesheetText } from '../../../ui/stylesheet';
 import { writableAsXml } from '../../../ui/xml';
+import { collectGarbageSoon } from './collect-garbage';
 
 /** What a drawing is made for. */
 export interface RenderOptions {
@@ -69,6 +70,7 @@ export class FrameRenderer<Props extends object> {
     image.src = this.head + encodeURIComponent(`${this.body()}</foreignObject></svg>`);
     await image.decode();
     this.context.drawImage(image, 0, 0, width, height);
+    collectGarbageSoon();
     return this.canvas.transferToImageBitmap();
   }
 
