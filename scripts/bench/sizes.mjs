@@ -6,7 +6,7 @@ export const FULL_SIZE = {
   /** Changes to the check's default settings. */
   checkSettings: {},
   checkRows: ['one-crash', 'leader-isolated'],
-  video: { height: 1080, seconds: 30 },
+  video: { height: 1080, seconds: 30, pace: 1 },
 };
 
 /** Takes every measurement once, on the least input. The figures mean nothing, but show that the benchmark works. */
@@ -16,5 +16,5 @@ export const TINY_SIZE = {
   livePlayMs: 300,
   checkSettings: { replicas: 1 },
   checkRows: ['one-crash'],
-  video: { height: 360, seconds: 1 },
+  video: { height: 360, seconds: 1, pace: 4 },
 };

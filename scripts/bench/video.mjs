@@ -8,7 +8,7 @@ import { startedBytes, watchMemory } from '../record/memory.mjs';
 const SAMPLE = fileURLToPath(new URL('recorder-sample.mjs', import.meta.url));
 
 /** Exports one step through the page's dialog. The memory is what the export adds to the browser's. */
-export async function measureExport(context, url, { height }) {
+export async function measureExport(context, url, { height, pace }) {
   const page = await context.newPage();
   await page.goto(`${url}#/kafka/slow-follower/20`);
   await page.waitForSelector('[data-idle="true"]');
@@ -16,6 +16,7 @@ export async function measureExport(context, url, { height }) {
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('radio', { name: /^Step “/ }).check();
   await dialog.getByLabel('Size').selectOption(String(height));
+  await dialog.getByLabel('Speed').selectOption(String(pace));
   const save = dialog.getByRole('link', { name: 'Save video' });
   const before = startedBytes();
   const stopWatching = watchMemory(startedBytes);
