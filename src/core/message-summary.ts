@@ -18,7 +18,7 @@ export type MessageSummary =
   /** To a follower: how many records, and the leader's high watermark, exclusive; -1 where it brings none. */
   | { readonly says: 'reply'; readonly count: number; readonly highWatermark: Offset }
   /** To a follower: where an epoch ends in the leader's log, and so up to where its own may agree, exclusive. */
-  | { readonly says: 'diverging'; readonly epoch: LeaderEpoch; readonly offset: Offset }
+  | { readonly says: 'diverging'; readonly epoch: LeaderEpoch | null; readonly offset: Offset }
   /** The exclusive end of the leader's log. */
   | { readonly says: 'end'; readonly offset: Offset }
   | { readonly says: 'proposedIsr'; readonly isr: readonly BrokerId[] }

@@ -58,7 +58,7 @@ const LABELLED: readonly Labelled[] = [
     zh: ['无记录、HW -1', 'HW -1'],
   },
   {
-    summary: { says: 'diverging', offset: 4 },
+    summary: { says: 'diverging', epoch: 0, offset: 4 },
     en: ['diverging at 4', 'truncate to 4'],
     zh: ['在 4 处分叉', '截到 4'],
   },

@@ -49,8 +49,10 @@ export function wordsOf(message: MessageView, context: WordContext): readonly st
         return [t().fetchResponse, ...contents, ...(isDetailed ? watermark : [])];
       return [t().emptyFetchResponse, ...(view.capabilities.network ? watermark : [])];
     }
-    case 'diverging':
-      return [t().epochEnds(summary.epoch, summary.offset)];
+    case 'diverging': {
+      const { epoch, offset } = summary;
+      return [epoch === null ? t().diverges(offset) : t().epochEnds(epoch, offset)];
+    }
     case 'records':
       return [t().produceValues(contents.join('')).trim(), ...sequence];
     case 'appended':

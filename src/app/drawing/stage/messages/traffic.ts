@@ -8,6 +8,7 @@ export const traffic = messages('traffic', {
   recordCount: (count: number) => `${count} records`,
   leaderEpoch: (epoch: number) => `leader epoch ${epoch}`,
   highWatermark: (offset: number) => `high watermark ${offset}`,
+  diverges: (offset: number) => `Logs diverge at offset ${offset}`,
   lastFetchedEpoch: (epoch: number) => `last record: epoch ${epoch}`,
   epochEnds: (epoch: number, offset: number) => `Epoch ${epoch} ends at offset ${offset}`,
   produceValues: (values: string) => `Produce ${values}`,

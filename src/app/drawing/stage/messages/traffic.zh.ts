@@ -9,6 +9,7 @@ export const traffic: Translation<typeof english> = {
   recordCount: (count) => `${count} 条记录`,
   leaderEpoch: (epoch) => `leader epoch ${epoch}`,
   highWatermark: (offset) => `高水位 ${offset}`,
+  diverges: (offset) => `日志在偏移量 ${offset} 分叉`,
   lastFetchedEpoch: (epoch) => `最后一条记录：epoch ${epoch}`,
   epochEnds: (epoch, offset) => `epoch ${epoch} 止于偏移量 ${offset}`,
   produceValues: (values) => `生产 ${values}`,
