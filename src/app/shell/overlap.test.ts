@@ -122,8 +122,13 @@ async function findingsAtSteps({ id, steps, internals }: (typeof course)[number]
 }
 
 describe('in a still, nothing covers or crosses text', () => {
-  test.each(scenarios)('at any step of $id', async ({ id, internals }) => {
-    expect(problemsIn(await framesOf(id), internals)).toEqual([]);
+  test.each(scenarios)('at any step of $id', async (scenario) => {
+    // `npm run test:full` also checks the commands between the steps.
+    const problems =
+      process.env['FULL'] === undefined
+        ? await findingsAtSteps(scenario, overlaps)
+        : problemsIn(await framesOf(scenario.id), scenario.internals);
+    expect(problems).toEqual([]);
   });
 
   test('in an exported picture, which has the stage of a presentation', () => {
