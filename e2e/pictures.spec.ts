@@ -34,7 +34,8 @@ test('frames become SVG files and a handout', async ({ simulator, page }) => {
     await simulator.press('End');
     await simulator.press('r');
     await simulator.press('End');
-    const caption = await page.getByTestId('caption-text').locator('h2').innerText();
+    const headline = await page.getByTestId('caption-text').locator('h2').innerText();
+    const caption = headline.replaceAll('\u00a0', ' ');
     await page.getByRole('button', { name: 'Picture' }).click();
     const dialog = page.getByRole('dialog');
     const download = async () => {

@@ -39,7 +39,7 @@
         ([name, value]) => Reflect.get(stage.selection, name) === value,
       ),
   );
-  /** Most marks never need their ring and tooltip, so these are made only once the pointer or the focus has been here. */
+  /** Most marks never need their ring, so it is made only once the pointer or the focus has been here. */
   let visited = $state(false);
 
   function onkeydown(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
@@ -71,6 +71,7 @@
     onpointerover={() => (visited = true)}
     onfocusin={() => (visited = true)}
   >
+    <title>{description}</title>
     {#if stage.touch && Math.min(box.width, box.height) < FINGER}
       {@const width = Math.max(FINGER, box.width)}
       {@const height = Math.max(FINGER, box.height)}
@@ -83,10 +84,7 @@
       />
     {/if}
     {@render children()}
-    {#if selected || visited}
-      <title>{description}</title>
-      <rect class="ring" {...grow(box, 2.5)} rx="11" />
-    {/if}
+    {#if selected || visited}<rect class="ring" {...grow(box, 2.5)} rx="11" />{/if}
   </g>
 {/if}
 
