@@ -99,7 +99,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'read',
         name: 'Acknowledged and readable',
-        text: 'The producer has its acknowledgement, and the consumer can now read both records. Neither had to wait for the followers, which learn of the commit from their next fetch response.',
+        text: 'The producer has its acknowledgement, and the consumer can now read both records. The followers learn of the commit a little later, from their next fetch response.',
         subject: { topics: ['read', 'producer'], brokers: [1] },
       },
     },

@@ -40,7 +40,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     read: {
       name: '已确认，可读取',
-      text: '生产者收到了确认，消费者也读到了两条记录。二者都不必再等 follower；follower 要从下一次拉取响应中才得知记录已提交。',
+      text: '生产者收到了确认，消费者也读到了两条记录。follower 要稍后从下一次拉取响应中才得知记录已提交。',
     },
   },
   conclusion: {
