@@ -181,14 +181,14 @@ export class Session {
   }
 
   /** Sends a request that opens or changes a run, and shows the result. Returns false if it was rejected. */
-  async open(request: OpeningRequest, options: { keepFailure?: boolean } = {}): Promise<boolean> {
+  async open(request: OpeningRequest, { keepFailure = false } = {}): Promise<boolean> {
     if (request.type !== 'undo' && request.type !== 'redo') this.departures += 1;
-    const failure = options.keepFailure === true ? this.failure : null;
+    const failure = keepFailure ? this.failure : null;
     const done = await this.change(async () => {
-      await this.adopt(await this.request(request));
+      await this.adopt(await this.request(request), { keepFailure });
     });
     if (done) await this.refreshCatalogue();
-    if (failure !== null) this.failure = failure;
+    else if (failure !== null) this.failure = failure;
     return done;
   }
 
@@ -344,11 +344,11 @@ export class Session {
    * Shows a run that the worker opened, so that the session again holds exactly one reference. The previous run is
    * released last, because the page sends requests about it for as long as it is on screen.
    */
-  private async adopt(opened: Opened): Promise<void> {
+  private async adopt(opened: Opened, { keepFailure = false } = {}): Promise<void> {
     const previous = this.run;
     try {
-      await this.shown.show(opened, opened.frame);
-      this.failure = opened.warning ?? this.failure;
+      await this.shown.show(opened, opened.frame, { keepFailure });
+      if (!keepFailure) this.failure = opened.warning ?? this.failure;
     } finally {
       const unused = this.shown.revision === opened.revision ? previous : opened.run;
       // Not awaited: the worker handles requests in order, and the caller should continue before the next paint.

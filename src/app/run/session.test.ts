@@ -96,6 +96,19 @@ test('a wrong address keeps its explanation and opens the start', async () => {
   expect(session.run?.scenarioId).toBe(lesson.id);
 });
 
+test('an explanation stays while the fallback opens, and does not return once it is closed', async () => {
+  const { session, holding, release } = world();
+  holding.add('catalogue');
+  const started = session.start({ type: 'openScenario', scenarioId: 'nothing', at: null });
+  await expect.poll(() => session.run?.scenarioId).toBe(lesson.id);
+  expect(session.failure?.reason).toContain('nothing');
+  session.failure = null;
+  holding.clear();
+  release();
+  await started;
+  expect(session.failure).toBeNull();
+});
+
 test('a move ends when another run comes on the page', async () => {
   const { session, tell } = world();
   await session.start(START);

@@ -50,9 +50,14 @@ export class ShownRun {
 
   /**
    * Swaps the run, its overview and its frames at once, so that the screen never mixes two runs. Without a frame the
-   * position stays, or follows a seek that was requested in the meantime.
+   * position stays, or follows a seek that was requested in the meantime. A failure on screen goes with the old run,
+   * unless it is kept.
    */
-  async show({ run, revision }: RunSnapshot, frame: number | null): Promise<void> {
+  async show(
+    { run, revision }: RunSnapshot,
+    frame: number | null,
+    { keepFailure = false } = {},
+  ): Promise<void> {
     const { frameStore } = this;
     const { wanted } = this.playhead;
     const { runId } = run;
@@ -73,7 +78,7 @@ export class ShownRun {
     this.overview = overview;
     frameStore.replace(runId, frames);
     this.playhead.reset(target);
-    this.requests.failure = null;
+    if (!keepFailure) this.requests.failure = null;
     this.onFrameChanged();
     if (laterSeek !== null) await this.playhead.seek(laterSeek);
   }
