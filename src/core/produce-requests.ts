@@ -4,27 +4,29 @@ import { batchAt, holdsBatch, type Log } from './log';
 import { append, at, emptyVector, last, replaceAt, search, type Vector } from './vector';
 import { brokerOf, type ClusterView, type TrackedProduce } from './view';
 
-/** Every hand-made produce request, in the order of sending. The scoreboard covers those of simulated producers. */
+type CountsByStatus = Readonly<Record<TrackedProduce['status'], number>>;
+
+/** Every hand-made produce request, in the order of sending. Simulated producers keep a tally of their own. */
 export interface ProduceRequests {
   readonly promises: Vector<TrackedProduce>;
   /** How many have each status. */
-  readonly counts: Readonly<Record<TrackedProduce['status'], number>>;
+  readonly counts: CountsByStatus;
+  /** How many records those carry. */
+  readonly recordCounts: CountsByStatus;
 }
 
 /** The state before the first request. */
 export function noProduceRequests(): ProduceRequests {
-  return {
-    promises: emptyVector(),
-    counts: {
-      pending: 0,
-      acknowledged: 0,
-      refused: 0,
-      fenced: 0,
-      unknown: 0,
-      unanswered: 0,
-      lost: 0,
-    },
+  const none = {
+    pending: 0,
+    acknowledged: 0,
+    refused: 0,
+    fenced: 0,
+    unknown: 0,
+    unanswered: 0,
+    lost: 0,
   };
+  return { promises: emptyVector(), counts: none, recordCounts: none };
 }
 
 /** Starts to track a request when it is sent, in a model with a network. */
@@ -110,9 +112,27 @@ function record(
 }
 
 function opened(produceRequests: ProduceRequests, promise: TrackedProduce): ProduceRequests {
-  const counts = { ...produceRequests.counts };
-  counts[promise.status] += 1;
-  return { promises: append(produceRequests.promises, promise), counts };
+  return {
+    promises: append(produceRequests.promises, promise),
+    ...recounted(produceRequests, undefined, promise),
+  };
+}
+
+/** The counts after a request has been added, or has replaced an `old` one. */
+function recounted(
+  before: ProduceRequests,
+  old: TrackedProduce | undefined,
+  next: TrackedProduce,
+): Omit<ProduceRequests, 'promises'> {
+  const counts = { ...before.counts };
+  const recordCounts = { ...before.recordCounts };
+  if (old !== undefined) {
+    counts[old.status] -= 1;
+    recordCounts[old.status] -= old.values.length;
+  }
+  counts[next.status] += 1;
+  recordCounts[next.status] += next.values.length;
+  return { counts, recordCounts };
 }
 
 function settled(
@@ -139,11 +159,11 @@ function changed(
   index: number,
   promise: TrackedProduce,
 ): ProduceRequests {
-  const old = at(produceRequests.promises, index);
-  const counts = { ...produceRequests.counts };
-  if (old !== undefined) counts[old.status] -= 1;
-  counts[promise.status] += 1;
-  return { promises: replaceAt(produceRequests.promises, index, promise), counts };
+  const { promises } = produceRequests;
+  return {
+    promises: replaceAt(promises, index, promise),
+    ...recounted(produceRequests, at(promises, index), promise),
+  };
 }
 
 /**

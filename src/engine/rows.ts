@@ -1,7 +1,9 @@
 import type { EventType, SimulationEvent } from '../core/event';
 import type { BrokerId, FrameIndex, LeaderEpoch, Ms, NodeId, Offset } from '../core/ids';
+import { scoreboardOf } from '../core/scoreboard';
 import type { ClusterView } from '../core/view';
 import type { Capabilities } from '../core/capabilities';
+import type { Frame } from './frame';
 import type { Mark } from './mark';
 import {
   addScore,
@@ -69,9 +71,13 @@ export function emptyRows(view: ClusterView): Rows {
 }
 
 /** Adds the numbers of the next frame, all but its mark, which the model reads from them. */
-export function addRow(rows: Rows, event: SimulationEvent, view: ClusterView): void {
-  const { partition, clients } = view;
-  if (clients !== undefined) addScore(rows.scoreChanges, rows.kinds.length, clients.scoreboard);
+export function addRow(
+  rows: Rows,
+  { event, after: { view, history } }: Pick<Frame, 'event' | 'after'>,
+): void {
+  const { partition } = view;
+  const scoreboard = scoreboardOf(view, history.produceRequests);
+  if (scoreboard !== null) addScore(rows.scoreChanges, rows.kinds.length, scoreboard);
   rows.kinds.push(event.type);
   rows.subjects.push(subjectOf(event));
   rows.changes.push(changeOf(event));

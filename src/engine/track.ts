@@ -350,9 +350,9 @@ function record<State>(
     track.metricChanges[place]?.push(index);
   };
   for (const frame of frames) {
-    const { event, before, after } = frame;
+    const { before, after } = frame;
     checkInvariants(track, model, frame, index);
-    addRow(track.rows, event, after.view);
+    addRow(track.rows, frame);
     track.rows.marks.push(model.markOf(track.rows, index));
     // Before the first frame there is no cluster to compare with.
     if (index > 0) model.metrics.compare(before, after, noteChange);

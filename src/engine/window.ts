@@ -77,9 +77,8 @@ function recordsOf(batch: Batch): readonly WindowRecord[] {
 }
 
 /** The produce requests that are drawn, in the order of sending, with the counts of all of them. */
-export interface ProduceWindow {
+export interface ProduceWindow extends Pick<ProduceRequests, 'counts' | 'recordCounts'> {
   readonly promises: readonly TrackedProduce[];
-  readonly counts: Readonly<Record<ProduceStatus, number>>;
   readonly total: number;
   /** Requests among `promises` that were acknowledged and are not in the registered leader's log. */
   readonly astray: readonly StepNumber[];
@@ -91,7 +90,7 @@ export interface ProduceWindow {
  */
 export function produceWindow(produceRequests: ProduceRequests, view: ClusterView): ProduceWindow {
   const { waiters } = view;
-  const { promises, counts } = produceRequests;
+  const { promises, counts, recordCounts } = produceRequests;
   const wanted = {
     lost: Math.min(counts.lost, LOST_SHOWN),
     unknown: Math.min(counts.unknown, UNKNOWN_SHOWN),
@@ -116,7 +115,7 @@ export function produceWindow(produceRequests: ProduceRequests, view: ClusterVie
   const order = [...shown].sort((one, other) => one - other);
   const drawn = order.map((index) => at(promises, index)).filter((one) => one !== undefined);
   const astray = drawn.filter((promise) => isAstray(promise, view)).map(({ request }) => request);
-  return { promises: drawn, counts, total: promises.size, astray };
+  return { promises: drawn, counts, recordCounts, total: promises.size, astray };
 }
 
 /** Whether a promise was kept by the broker that it was made at, and the registered leader has something else there. */

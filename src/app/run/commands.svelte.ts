@@ -2,6 +2,7 @@ import type { Command, CommandType } from '../../core/command';
 import type { Experiment, StartedExperiment } from '../../core/experiment';
 import type { RunCondition } from '../../models/kafka/commands/time';
 import type { ClusterConfig } from '../../core/model';
+import { scoreboardOf } from '../../core/scoreboard';
 import { run as t } from './messages/run';
 import type { Outcome, Preview } from '../../worker/protocol';
 import type { RunPlayer } from './run-player.svelte';
@@ -101,10 +102,11 @@ export class Commands {
   readonly runExperiment = (experiment: Experiment): void => {
     this.enqueue(async () => {
       const after = this.session.index;
-      const before = this.session.moment?.frame.view.clients?.scoreboard;
+      const frame = this.session.moment?.frame;
+      const before = frame === undefined ? null : scoreboardOf(frame.view, frame.produceRequests);
       if (!(await this.session.open({ type: 'experiment', experiment, after }))) return;
       const { run, lastFrame } = this.session;
-      if (run !== null && before !== undefined) {
+      if (run !== null && before !== null) {
         this.experiment = { experiment, before, lastFrame, runId: run.runId };
       }
       this.player.playOn();

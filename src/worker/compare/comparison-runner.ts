@@ -1,4 +1,5 @@
 import type { FrameIndex } from '../../core/ids';
+import { scoreboardOf } from '../../core/scoreboard';
 import { mapPair, positionAt, type Pair } from '../../engine/comparison/axis';
 import { findingDifferences } from '../../engine/comparison/differences';
 import { lastEventFrame } from '../../engine/notable-frames';
@@ -61,7 +62,7 @@ export class ComparisonRunner {
         isProduct: /^(Mini)?Kafka( [\d.]+)?$/.test(names[side]) && names[0] !== names[1],
         brokers: rows.brokers,
         outcome: outcomes?.[side] ?? null,
-        scoreboard: end.view.clients?.scoreboard ?? null,
+        scoreboard: scoreboardOf(end.view, end.history.produceRequests),
       })),
       instants: instants.length,
       opensAt,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { EXPERIMENTS, type Experiment } from '../../core/experiment';
+import { scoreboardOf } from '../../core/scoreboard';
 import { experimentCommands } from '../../engine/experiments';
 import { busyKafka } from '../../models/kafka/testing/busy';
 import { openTrack } from '../../models/load';
@@ -79,4 +80,19 @@ it('lists the moments behind a count, up to the playhead', async () => {
   expect(moments[0]?.kind).toBe('RecordsLost');
   const upTo = (moments[0]?.index ?? 0) - 1;
   expect(scoreMoments(track, { count: 'lost', upTo }).moments).toEqual([]);
+});
+
+it('counts the records of hand-made requests, and lists their moments', async () => {
+  const track = await runningCluster('all', 1_000, 0);
+  const score = () => scoreboardOf(track.end.view, track.end.history.produceRequests);
+  track.perform({ type: 'produce', acks: 'all', values: ['x', 'y', 'z'] });
+  track.perform({ type: 'produce', acks: '1', values: ['to a follower'], broker: 2 });
+  track.perform({ type: 'advanceClock', ms: 1_000 });
+  expect(score()).toMatchObject({ acknowledged: 3, failed: 1, lost: 0 });
+  track.perform({ type: 'disconnect', node: 1 });
+  track.perform({ type: 'produce', acks: '1', values: ['v', 'w'] });
+  track.perform({ type: 'advanceClock', ms: 20_000 });
+  expect(score()).toMatchObject({ acknowledged: 5, failed: 1, lost: 2 });
+  const { moments } = scoreMoments(track, { count: 'lost', upTo: track.frameCount - 1 });
+  expect(moments).toHaveLength(1);
 });

@@ -105,7 +105,7 @@ function frameFrom(picture: StageSnapshot): FrameData {
     view,
     windowFrom,
     held: picture.held ?? null,
-    produceRequests: { promises: [], counts, total: 0, astray: [] },
+    produceRequests: { promises: [], counts, recordCounts: counts, total: 0, astray: [] },
     divergences: [],
     answer: { sentence: '', why, notes: [], cause: null },
     readableEnd: highWatermark,

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { EXPERIMENTS, obstacleTo } from '../../../../core/experiment';
+  import { scoreboardOf } from '../../../../core/scoreboard';
   import { modelOf } from '../../../../models';
   import {
     problemText,
@@ -21,7 +22,11 @@
   /** The settings, experiments and scoreboard of a cluster that runs by itself. */
   const { run }: { run: RunInfo } = $props();
   const { session, commands, runs, notify } = getRunContext();
-  const view = $derived(session.moment?.frame.view);
+  const frame = $derived(session.moment?.frame);
+  const view = $derived(frame?.view);
+  const scoreboard = $derived(
+    frame === undefined ? null : scoreboardOf(frame.view, frame.produceRequests),
+  );
   const settings = $derived(view === undefined ? [] : settingsOf(run, view));
   let showsSettings = $state(false);
 
@@ -76,10 +81,9 @@
     {/each}
     <button type="button" onclick={() => (showsSettings = true)}>{t().allSettings}</button>
   </div>
-  {#if view.clients === undefined}
+  {#if scoreboard === null}
     <SandboxBar {run} />
   {:else}
-    {@const { scoreboard } = view.clients}
     <SandboxBar {run} onrestart={startFresh}>
       {#snippet actions()}
         <MenuButton

@@ -20,8 +20,17 @@ test.each([
   const lastFrame = track.frameCount - 1;
   track.perform({ type: 'advanceClock', ms: 20_000 });
   const [first] = Array.from(track.frames({ from: 0, to: track.frameCount })).flatMap(
-    ({ index, after: { view } }) =>
-      conclusionOf({ experiment, before, lastFrame, runId: '' }, { index, view }) ?? [],
+    ({
+      index,
+      after: {
+        view,
+        history: { produceRequests },
+      },
+    }) =>
+      conclusionOf(
+        { experiment, before, lastFrame, runId: '' },
+        { index, view, produceRequests },
+      ) ?? [],
   );
   expect(first).toContain(loss);
   expect(first).toMatch(/Writes paused for \d/);

@@ -1,5 +1,7 @@
 import type { StartedExperiment } from '../../../../core/experiment';
 import type { FrameIndex } from '../../../../core/ids';
+import type { ProduceRequests } from '../../../../core/produce-requests';
+import { scoreboardOf } from '../../../../core/scoreboard';
 import { brokerOf, type ClusterView } from '../../../../core/view';
 import { paragraph, roundedDuration } from '../../../../i18n/words';
 import { liveSandbox as t } from '../messages/live-sandbox';
@@ -7,9 +9,17 @@ import { liveSandbox as t } from '../messages/live-sandbox';
 /** What an experiment cost the application. Null until its commands are over and writes succeed again. */
 export function conclusionOf(
   { experiment, before, lastFrame }: StartedExperiment,
-  { index, view }: { readonly index: FrameIndex; readonly view: ClusterView<unknown> },
+  {
+    index,
+    view,
+    produceRequests,
+  }: {
+    readonly index: FrameIndex;
+    readonly view: ClusterView<unknown>;
+    readonly produceRequests: Pick<ProduceRequests, 'recordCounts'>;
+  },
 ): string | null {
-  const after = view.clients?.scoreboard;
+  const after = scoreboardOf(view, produceRequests);
   const leader = brokerOf(view, view.partition.leader);
   // A record is known to be lost only once the new leader has taken over.
   const hasLeader = leader?.state === 'running' && leader.internals?.role === 'leader';
