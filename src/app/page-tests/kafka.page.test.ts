@@ -295,3 +295,14 @@ test('failing the larger of two zones by keyboard loses the quorum', async () =>
   await expectText(tracks, /Fail a zone|Zone fails/);
   expect(within(tracks).queryByText(/Crash/)).toBeNull();
 });
+
+test('the records of a crashed broker are neither solid nor hatched, also when they are the subject', async () => {
+  await open('#/kafka/unclean-leader-election/reused');
+  const stage = await find('stage');
+  const looksOn = (broker: number) =>
+    [...stage.querySelectorAll(`[data-testid="record"][aria-label*="broker ${broker}"] > g`)].map(
+      ({ classList }) => ['solid', 'hatched', 'stored'].find((look) => classList.contains(look)),
+    );
+  expect(looksOn(1)).toEqual(['stored', 'stored']);
+  expect(looksOn(3)).toEqual(['hatched', 'hatched']);
+});

@@ -8,18 +8,27 @@
   interface Props {
     readonly cell: Cell;
     readonly solid: boolean;
+    /** A broker that is down has no high watermark, so its records are neither solid nor hatched. */
+    readonly down?: boolean;
     readonly truncated?: boolean;
     readonly deleted?: boolean;
     readonly receded?: boolean;
   }
-  const { cell, solid, truncated = false, deleted = false, receded = false }: Props = $props();
+  const {
+    cell,
+    solid,
+    down = false,
+    truncated = false,
+    deleted = false,
+    receded = false,
+  }: Props = $props();
 
   const CORNER_HEIGHT = 14;
 
   const { id } = getStage();
   const hue = $derived(cell.epoch === null || deleted ? 'ink3' : epochLook(cell.epoch).hue);
   const look = $derived(
-    truncated ? 'truncated' : deleted ? 'deleted' : solid ? 'solid' : 'hatched',
+    truncated ? 'truncated' : deleted ? 'deleted' : down ? 'stored' : solid ? 'solid' : 'hatched',
   );
 
   function baselineOf({ box, fontSize, corner }: Cell): number {
@@ -86,7 +95,7 @@
     stroke-width: 1.5;
     stroke-linecap: round;
   }
-  .solid rect {
+  :is(.solid, .stored) rect {
     fill: var(--hue);
   }
   .solid text {
@@ -109,7 +118,8 @@
     fill-opacity: 0.55;
     stroke-opacity: 0.5;
   }
-  .receded.solid rect {
+  .stored rect,
+  .receded:is(.solid, .stored) rect {
     fill-opacity: 0.14;
   }
   .receded text {

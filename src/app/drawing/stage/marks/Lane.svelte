@@ -91,7 +91,6 @@
           {...lane.unflushed}
           rx="11"
         />{/if}
-      <!-- A broker that is down has no high watermark, so its dimmed records are all alike. -->
       {#each kept as cell, place (keys[place])}
         <Selectable
           selection={{ kind: 'record', broker: brokerId, offset: cell.offset }}
@@ -102,7 +101,8 @@
         >
           <Cell
             {cell}
-            solid={cell.offset < highWatermark || (lane.down && cell.receded)}
+            solid={cell.offset < highWatermark}
+            down={lane.down}
             deleted={cell.deleted}
             receded={cell.receded}
           />
