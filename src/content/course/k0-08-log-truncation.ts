@@ -49,7 +49,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'elected',
         name: 'Broker 2 is elected',
-        text: 'The controller elects broker 2, which has only “a”. This is a normal election: broker 2 has every committed record. But the two acknowledged records are now lost, because the new leader does not have them.',
+        text: 'Broker 2 is elected, although it has only “a”. This is a normal election: broker 2 has every committed record. But the two acknowledged records are now lost, because the new leader does not have them.',
         subject: { topics: ['leaderEpoch', 'producer'], brokers: [1, 2] },
       },
       question: {

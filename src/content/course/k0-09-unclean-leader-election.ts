@@ -96,7 +96,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'reused',
         name: 'Offset 1 is reused',
-        text: 'The new leader writes “c” at offset 1, the offset that “b” had. A consumer that had read “b” now knows a history that the partition no longer has.',
+        text: 'The new leader writes “c” at offset 1, the offset that “b” had. The producer uses acks=1, because the ISR is too small for acks=all. A consumer that had read “b” now knows a history that the partition no longer has.',
         subject: { topics: ['truncation'], brokers: [1, 3] },
       },
     },
@@ -110,7 +110,7 @@ export const scenario = defineScenario({
         subject: { topics: ['truncation'], brokers: [1, 3] },
       },
       question: {
-        ask: 'Broker 1 is restarting with the committed record “b” on its disk. What will its log contain once it has caught up?',
+        ask: 'Broker 1 restarts with the committed “b”, hatched because its saved high watermark is old. What will its log contain once it has caught up?',
         about: { of: 'values', broker: 1 },
         choices: [
           { answer: ['a', 'c'] },

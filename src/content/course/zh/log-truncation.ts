@@ -20,7 +20,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     elected: {
       name: 'broker 2 当选',
-      text: 'controller 选出了只有“a”的 broker 2。这是一次正常的选举：broker 2 拥有全部已提交的记录。但那两条已确认的记录就此丢失，因为新的 leader 没有它们。',
+      text: '只有“a”的 broker 2 当选了。这是一次正常的选举：broker 2 拥有全部已提交的记录。但那两条已确认的记录就此丢失，因为新的 leader 没有它们。',
       question: {
         ask: '那两条已确认的记录只有 broker 1 才有。它的会话过期之后，谁是 leader？',
         ifOnly: [

@@ -36,13 +36,13 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     reused: {
       name: '偏移量 1 被重用',
-      text: '新的 leader 把“c”写在偏移量 1，那原本是“b”的位置。读过“b”的消费者，所见的历史已经与分区不一致了。',
+      text: '新的 leader 把“c”写在偏移量 1，那原本是“b”的位置。ISR 太小，不能用 acks=all，所以生产者用了 acks=1。读过“b”的消费者，所见的历史已经与分区不一致了。',
     },
     truncated: {
       name: '丢失无法挽回',
       text: 'broker 1 回来后截断了“b”，在原位置复制了“c”。这条记录本来还在它的磁盘上，但永远以 leader 的日志为准。broker 2 回来时也会这样做。',
       question: {
-        ask: 'broker 1 正在重启，磁盘上还有已提交的“b”。追上之后，它的日志里是什么？',
+        ask: 'broker 1 带着已提交的“b”重启；它保存的高水位较旧，所以“b”带斜线。追上之后，它的日志里是什么？',
         ifOnly: [null, '副本从不截断已提交的记录', 'Kafka 会合并有分歧的日志'],
       },
     },
