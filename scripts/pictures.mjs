@@ -7,9 +7,9 @@ import { openStage } from './record/stage.mjs';
 import { importTypeScript } from './typescript.mjs';
 
 const FILE = 'docs/pictures/replication.gif';
-const SCENARIO = 'slow-follower';
+const SCENARIO = 'follower-leaves-the-isr';
 /** The steps to stay at, in ms: one record's journey, a held high watermark, and the ISR shrink. The last ends it. */
-const PAUSES = { start: 600, healthy: 1_000, waits: 1_500, proposed: 1_500, 'ack b': 3_000 };
+const PAUSES = { start: 600, healthy: 1_000, waiting: 1_500, proposed: 1_500, confirmed: 3_000 };
 const VIEW = { width: 1200, height: 460, theme: 'light' };
 /** 60 ms a frame, since a GIF counts in hundredths of a second. */
 const FPS = 1_000 / 60;
