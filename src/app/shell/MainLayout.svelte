@@ -11,7 +11,6 @@
   import { LessonEnding } from '../features/lesson/lesson-ending.svelte';
   import LessonConclusion from '../features/lesson/LessonConclusion.svelte';
   import Prediction from '../features/lesson/Prediction.svelte';
-  import ActionMenu from '../features/sandbox/ActionMenu.svelte';
   import BranchNotice from '../features/sandbox/BranchNotice.svelte';
   import { isLiveSandbox } from '../features/sandbox/is-live-sandbox';
   import type { TourState } from '../features/tour/tour-state.svelte';
@@ -21,7 +20,7 @@
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
   import { observeSize } from '../ui/observe-size';
   import SegmentedSwitch from '../ui/SegmentedSwitch.svelte';
-  import { inspectorPanel, lessonEditor, prefetched, sandboxControls } from './chunks';
+  import { actionMenu, inspectorPanel, lessonEditor, prefetched, sandboxControls } from './chunks';
   import type { Inspector } from './inspector.svelte';
   import MainView from './MainView.svelte';
   import { shell as t } from './messages/shell';
@@ -230,7 +229,11 @@
     </section>
   {/if}
 </main>
-<ActionMenu />
+{#if hasFrame}
+  <ChunkOutlet chunk={actionMenu}>
+    {#snippet children({ default: ActionMenu })}<ActionMenu />{/snippet}
+  </ChunkOutlet>
+{/if}
 {#if tour.step !== null && hasFrame}<Tour {tour} />{/if}
 
 <style>
