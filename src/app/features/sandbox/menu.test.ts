@@ -6,6 +6,7 @@ import { openTrack } from '../../../models/load';
 import { commandFrom, fieldsOf } from './command-form';
 import { menuOf } from './menu';
 import { type MenuItem } from './menu-item';
+import { newSandbox } from './new-sandbox';
 
 const BROKER: Selection = { kind: 'broker', broker: 2 };
 const LINK: Selection = { kind: 'link', from: 2, to: 1 };
@@ -141,3 +142,21 @@ test.each([
     }
   },
 );
+
+test('a record from the menu of a simulated producer is retried after a failover', async () => {
+  const track = await openTrack('kafka', newSandbox().config);
+  track.perform({ type: 'configureProducer', client: 'producer', intervalMs: 0 });
+  track.perform({ type: 'advanceClock', ms: 3_000 });
+  track.perform({ type: 'crash', node: 1 });
+  const acknowledged = () => track.end.view.clients?.scoreboard.acknowledged ?? 0;
+  const before = acknowledged();
+  const { items } = menuOf({ kind: 'client', role: 'producer' }, track.end.view, 0);
+  expect(items.map(({ label }) => label)).toEqual([
+    'Send a record',
+    'One request, without retries',
+  ]);
+  const action = items[0]?.action;
+  if (action?.kind === 'command') track.perform(action.command);
+  track.perform({ type: 'advanceClock', ms: 20_000 });
+  expect(acknowledged()).toBe(before + 1);
+});

@@ -43,7 +43,7 @@ export function menuOf(selection: Selection, view: View, produced: number): Menu
       return messageMenu(selection.message, view);
     case 'client':
       return selection.role === 'producer'
-        ? { title: t().producerTitle, items: producerItems(nextRecordValue(produced)) }
+        ? { title: t().producerTitle, items: producerItems(nextRecordValue(produced), view) }
         : { title: t().consumerTitle, items: consumerItems(view) };
     default:
       return { title: '', items: [] };
@@ -224,12 +224,24 @@ function messageMenu(message: MessageView['id'], view: View): Menu {
   return { title: t().pastMessageTitle, items: items.map((item) => ({ ...item, unavailable })) };
 }
 
-function producerItems(value: string): readonly MenuItem[] {
-  return [
+/** A simulated producer retries and a hand-made request does not, so the menu keeps them apart. */
+function producerItems(value: string, { clients }: View): readonly MenuItem[] {
+  const handMade = [
     ...['all', '1', '0'].map((acks) =>
       commandItem(t().produceWithAcks(value, acks), { type: 'produce', acks, values: [value] }),
     ),
     formItem(t().produceWithOptions, 'produce'),
+  ];
+  const producers = clients?.producers ?? [];
+  if (producers.length === 0) return handMade;
+  return [
+    ...producers.map(({ name: client }) =>
+      commandItem(producers.length === 1 ? t().sendRecord : t().sendRecordFrom(client), {
+        type: 'send',
+        client,
+      }),
+    ),
+    submenu(t().requestWithoutRetries, handMade),
   ];
 }
 
