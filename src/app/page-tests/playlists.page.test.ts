@@ -180,3 +180,13 @@ test('a ready-made talk is presented in one click, and its copy can be edited', 
   expect(await valueOf(field('Title'))).toMatch(/\(copy\)$/);
   expect(await field(/^Note for 1,/)).toHaveValue('My own opening');
 });
+
+test('the audience does not see the name of a step that answers an upcoming question', async () => {
+  await open('#/kafka/unclean-leader-election/outage');
+  await press('p');
+  const steps = await screen.findByRole('list', { name: 'Steps' });
+  expect(steps.textContent).toContain('The whole ISR crashes');
+  expect(steps.textContent).not.toContain('The partition is offline');
+  await click(await screen.findByRole('button', { name: 'Answer' }));
+  await expect.poll(() => steps.textContent).toContain('The partition is offline');
+});

@@ -118,6 +118,7 @@
         {at}
         askedFor={navigation.askedFor}
         {times}
+        showsAnswers
         most={small.current ? 3 : 9}
         onjump={presentation.jump}
       />

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { capitalized } from '../../../i18n/words';
   import { present as t } from './messages/present';
   import { progressBarSpace, progressBarWindow } from './layout/text-size';
   import type { AgendaStep } from './agenda';
@@ -13,6 +14,7 @@
     askedFor,
     times = null,
     most = 9,
+    showsAnswers = false,
     onjump,
   }: {
     beats: readonly AgendaStep[];
@@ -24,6 +26,8 @@
     times?: readonly string[] | null;
     /** The maximum number of steps shown. */
     most?: number;
+    /** Also names the upcoming steps that answer a question, which the audience must not read yet. */
+    showsAnswers?: boolean;
     onjump: (beat: number, to: 'beat' | 'question') => void;
   } = $props();
 
@@ -68,8 +72,9 @@
         onclick={() => {
           onjump(index, 'beat');
         }}
-        ><i></i><span>{name}</span>{#if times !== null}<small>{times[index] ?? ''}</small
-          >{/if}</button
+        ><i></i><span
+          >{isAsked && index > at && !showsAnswers ? capitalized(t().answer) : name}</span
+        >{#if times !== null}<small>{times[index] ?? ''}</small>{/if}</button
       >
     </li>
   {/each}
