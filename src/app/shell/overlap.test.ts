@@ -111,12 +111,13 @@ function problemsIn(frames: readonly FrameData[], own?: readonly Internal[]): re
   );
 }
 
-/** What `judge` finds at the steps of a lesson. */
+/** What `judge` finds at the steps and questions of a lesson. */
 async function findingsAtSteps({ id, steps, internals }: (typeof course)[number], judge: Judge) {
   const frames = await framesOf(id);
   const stills = frames.filter(
     ({ index, step }) =>
-      frames[index + 1]?.step !== step && (step === 0 || steps[step - 1]?.beat !== undefined),
+      frames[index + 1]?.step !== step &&
+      (step === 0 || steps[step - 1]?.beat !== undefined || steps[step]?.question !== undefined),
   );
   return findings(frames, stills, internals, judge);
 }

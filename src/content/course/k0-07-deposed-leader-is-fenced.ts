@@ -70,7 +70,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'proposed',
         name: 'The old leader proposes',
-        text: 'Broker 1 tries to remove broker 2, the real leader, from the ISR. Broker 1 sees only a lagging follower. If the request succeeded, broker 1 would acknowledge “b”, which the real leader does not have.',
+        text: 'Broker 1 tries to remove broker 2, the real leader, from the ISR. Broker 1 sees only a lagging follower. The network still holds the request. If it succeeded, broker 1 would acknowledge “b”, which the real leader does not have.',
         subject: { topics: ['alterPartition'], brokers: [1] },
       },
     },

@@ -97,7 +97,7 @@ export const scenario = defineScenario({
         label: 'reused',
         name: 'Offset 1 is reused',
         text: 'The new leader writes “c” at offset 1, the offset that “b” had. The producer uses acks=1, because the ISR is too small for acks=all. A consumer that had read “b” now knows a history that the partition no longer has.',
-        subject: { topics: ['truncation'], brokers: [1, 3] },
+        subject: { topics: ['truncation', 'produce'], brokers: [1, 3] },
       },
     },
     { command: { type: 'start', node: 1 } },

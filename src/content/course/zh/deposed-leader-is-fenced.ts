@@ -25,7 +25,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     proposed: {
       name: '旧 leader 发起提议',
-      text: 'broker 1 想把真正的 leader broker 2 移出 ISR。在它看来，broker 2 只是一个滞后的 follower。一旦成功，它就会确认“b”，而真正的 leader 并没有这条记录。',
+      text: 'broker 1 想把真正的 leader broker 2 移出 ISR。在它看来，broker 2 只是一个滞后的 follower。请求仍被网络扣留。一旦成功，broker 1 就会确认“b”，而真正的 leader 并没有这条记录。',
     },
     fenced: {
       name: 'controller 拒绝提议',

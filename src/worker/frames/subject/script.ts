@@ -47,6 +47,17 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
     firstFrame = found.frame + 1;
     return found;
   });
+  // A question between two steps has the topics of both, and no brokers, which could give the answer away.
+  const questions = scenario.steps.slice(0, shared).flatMap(({ question }, before) => {
+    if (question === undefined) return [];
+    const frame = track.lastFrameOf(before);
+    const previous = steps.findLast((step) => step.frame < frame);
+    const earlier = previous?.named.topics;
+    const later = steps.find((step) => step.frame > frame)?.named.topics;
+    if (previous === undefined || earlier === undefined || later === undefined) return [];
+    const topics = [...new Set([...earlier, ...later])];
+    return { firstFrame: previous.frame + 1, frame, named: { topics } };
+  });
   const topicsUpTo = (frame: FrameIndex): readonly Topic[] =>
     steps.flatMap((step) => (step.firstFrame <= frame ? (step.named.topics ?? []) : []));
   const unusedCards = keepsStage ? unusedCardsOf(scenario, track, topicsUpTo(Infinity)) : [];
@@ -68,7 +79,7 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
       unusedCards,
       hasTiles,
     }),
-    stepEndingAt: (frame) => steps.find((step) => step.frame === frame),
+    stepEndingAt: (frame) => [...steps, ...questions].find((step) => step.frame === frame),
   };
 }
 

@@ -36,6 +36,10 @@ function isOnSubject(message: MessageView, view: View, emphasis: Emphasis): bool
   );
 }
 
+function isOnHeldLink({ from, to }: MessageView, { links }: View): boolean {
+  return links.some((link) => link.from === from && link.to === to && link.state === 'held');
+}
+
 function isRoutineHeartbeat({ summary }: MessageView): boolean {
   return summary.says === 'alive' || summary.says === 'ok';
 }
@@ -64,7 +68,10 @@ export function chooseFlights(given: {
   if (!emphasis.isAtRest) return { shown: withHeartbeats(drawn), faint: [] };
 
   const matters = ({ message }: Flight): boolean => isOnSubject(message, view, emphasis);
-  const travelling = drawn.filter(({ progress }) => progress < 1);
+  // A message that has only just set out on a held link must not look as if it will arrive.
+  const travelling = drawn
+    .filter(({ progress }) => progress < 1)
+    .map((flight) => (isOnHeldLink(flight.message, view) ? { ...flight, held: true } : flight));
   const shown = travelling.filter((flight) => !emphasis.isFocused || matters(flight));
   // A still keeps the last message of each exchange, so that it shows why the state has changed.
   const exchangeOf = ({ message }: Flight): string =>

@@ -87,7 +87,9 @@ export function faultWordings(view: View, brokerId: BrokerId): readonly (readonl
       : t().disconnectedFrom(listed(peers.map(nodeNamed)));
   });
   const peers = listed([...new Set(own.map(({ peer }) => nodeNamed(peer)))]);
-  const isUnreachable = kinds.length > 1 && own.every(({ state }) => state !== 'slow');
+  const isUnreachable =
+    kinds.length > 1 &&
+    own.every(({ state, oneWay, from }) => state !== 'slow' && (!oneWay || from === brokerId));
   return [
     isUnreachable ? [t().cannotReach(peers)] : full,
     kinds.map(([words]) => words),

@@ -2,6 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { scenarios } from '../../../../content/catalogue';
 import { INTERNALS } from '../../../../core/internals';
 import { defined } from '../../../../core/testing/defined';
+import { grow } from '../../../ui/layout/geometry';
+import { intersects } from './labels';
+import { faultWordings } from './links';
+import { corridorOf } from './paths';
 import { DESKTOP, framesOf, momentAt, pictureOf, type Picture } from './testing/pictures';
 
 /** The moment at which a step of a scenario ends. */
@@ -244,4 +248,41 @@ describe('the course introduces a mark before it shows it', () => {
       [3, 2],
     ]);
   });
+});
+
+describe('a request on a held link', () => {
+  const LESSON = 'deposed-leader-is-fenced';
+
+  test('is drawn as held from the moment that it is sent', async () => {
+    const { flights } = await stillAt(LESSON, 'proposed');
+    expect(flights.map(({ state }) => state)).toEqual(['held']);
+  });
+
+  test('is the subject of the question about it, which singles out no broker', async () => {
+    const { frame: proposed } = await stepOf(LESSON, 'proposed');
+    const asked = momentAt(await framesOf(LESSON), ({ index }) => index === proposed.index + 1);
+    const picture = pictureOf(asked);
+    expect(messagesIn(picture)).toEqual(['AlterPartition']);
+    expect(picture.flights.map(({ state }) => state)).toEqual(['moving']);
+    expect(asked.frame.subject.brokers).toEqual([1, 2, 3]);
+  });
+
+  test('can reach the controller once only the way back is held', async () => {
+    const frames = await framesOf(LESSON);
+    const { frame: proposed } = await stepOf(LESSON, 'proposed');
+    const faultAt = (index: number) => faultWordings(defined(frames[index]).view, 1)[0]?.join();
+    expect(faultAt(proposed.index)).toBe('Cannot reach broker 2 and the controller');
+    expect(faultAt(proposed.index + 1)).toContain('Messages held: the controller to broker 1');
+  });
+});
+
+test('the cross of a missing heartbeat is on no other arrow', async () => {
+  const { flights } = await stillAt('leader-failover', 'unavailable');
+  const lost = defined(flights.find(({ state }) => state === 'lost'));
+  const cross = grow({ ...lost.tip, width: 0, height: 0 }, 7);
+  const others = flights
+    .filter((flight) => flight !== lost)
+    .flatMap(({ arrow }) => arrow.parts.flatMap((part) => corridorOf(part, 1)));
+  expect(others).not.toEqual([]);
+  expect(others.filter((box) => intersects(box, cross))).toEqual([]);
 });

@@ -10,7 +10,7 @@ import { nodeNamed } from '../../../../i18n/words';
 import { labelText } from '../../../../models/kafka/narration/message-label';
 import type { FrameData } from '../../../../worker/protocol';
 import type { Flight } from '../../../run/motion';
-import { grow, type Box } from '../../../ui/layout/geometry';
+import { grow, rightOf, type Box } from '../../../ui/layout/geometry';
 import { traffic as t } from '../messages/traffic';
 import { isAbout, type Emphasis } from './emphasis';
 import { chooseFlights, isMissingHeartbeat, isProducers } from './flights';
@@ -303,7 +303,7 @@ function routed(
         ground,
         side === 0 ? taken : [],
       );
-      return flight?.lost === true ? pathUpTo(path, lostShare(flight, path)) : path;
+      return flight?.lost === true ? pathUpTo(path, lostShare(flight, path, ground)) : path;
     });
     taken.push(...paths);
     return { ...bundle, paths };
@@ -314,11 +314,17 @@ function isRequest(from: EndPoint, flight: Flight | null): boolean {
   return from !== 'controller' && flight?.message.kind.endsWith('Reply') !== true;
 }
 
-/** A message that is being lost gets as far as the end of its leg, and a missing heartbeat to the edge of its row. */
-function lostShare(flight: Flight, path: Path): number {
+/**
+ * A message that is being lost gets as far as the end of its leg. A missing heartbeat stops before the middle of the
+ * controller's lane, where the other brokers' arrows join.
+ */
+function lostShare(flight: Flight, path: Path, { layout }: Ground): number {
   const length = lengthOf(path);
-  if (isMissingHeartbeat(flight))
-    return Math.max(12, Math.min(lengthOf(path.slice(0, 2)) - 16, length - 40)) / length;
+  if (isMissingHeartbeat(flight)) {
+    const halfLane = ((path.at(-1)?.x ?? 0) - rightOf(layout.cluster)) / 2;
+    const reach = Math.min(lengthOf(path.slice(0, 2)), length - Math.max(24, halfLane)) - 16;
+    return Math.max(12, reach) / length;
+  }
   const end = 'endProgress' in flight ? Number(flight.endProgress) : flight.progress;
   return Math.max(0.3, end);
 }

@@ -42,7 +42,8 @@ export function flightMarks(ways: readonly Way[], travel: Travel): readonly Flig
     const flight =
       travel.motion.flights.find(({ message }) => message.id === messageId) ?? way.flight;
     const isTravelling = way.flight !== null && flight !== null && flight.progress < 1;
-    const state = flight?.lost === true ? 'lost' : flight?.held === true ? 'held' : 'moving';
+    const isHeld = flight?.held === true || (isAtRest && way.flight?.held === true);
+    const state = flight?.lost === true ? 'lost' : isHeld ? 'held' : 'moving';
     const share = flight === null ? 1 : shareOf(flight, travel);
     const cargo = flight === null || !way.hasCargo ? null : cargoOf(way, flight, share, travel);
     const hasDot = isTravelling && cargo === null && !(isAtRest && label !== null);
