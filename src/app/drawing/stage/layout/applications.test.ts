@@ -61,3 +61,20 @@ test('a timeout shows the exception and the broker error that it hides', async (
     '✗ failed|TimeoutException|Hidden error:|NOT_ENOUGH_REPLICAS',
   );
 });
+
+test('a client’s line leads to the deposed leader for as long as the client takes it for the leader', async () => {
+  const frames = await run(
+    {},
+    { type: 'disconnect', node: 1 },
+    { type: 'advanceClock', ms: 40_000 },
+  );
+  const linesAt = (frame: FrameData | undefined) =>
+    pictureOf(momentAt(frames, (each) => each === frame))
+      .links.filter(({ state }) => state === 'open')
+      .map(({ key, to }) => `${key} ${to}`);
+  expect(linesAt(frames.find(({ view }) => view.partition.leader === 2))).toEqual([
+    'producer 1',
+    'consumer 1',
+  ]);
+  expect(linesAt(frames.at(-1))).toEqual(['producer 2', 'consumer 1']);
+});

@@ -169,12 +169,13 @@ export function linkMarks(
       ];
 }
 
-/** The clients' connections to the leader, which the user can click to break them. */
+/** Each client's connection to the broker that it takes for the leader. The user can click it to break it. */
 function healthyLinks(view: View, faults: readonly Fault[], ground: Ground): readonly LinkMark[] {
-  const { leader } = view.partition;
-  if (leader === null || ground.layout.stacked) return [];
-  if (faults.some(({ owner, peer }) => owner === leader && peer === 'client')) return [];
-  return (['producer', 'consumer'] as const).map((client): LinkMark => {
+  if (ground.layout.stacked) return [];
+  return (['producer', 'consumer'] as const).flatMap((client): LinkMark | [] => {
+    const { leader } = view.clients?.[`${client}s`][0] ?? view.partition;
+    if (leader === null) return [];
+    if (faults.some(({ owner, peer }) => owner === leader && peer === 'client')) return [];
     const path = routeOf({ from: 'client', to: leader, client, side: 0, isShared: false }, ground);
     const [start = { x: 0, y: 0 }] = path;
     return {
