@@ -68,7 +68,10 @@ export interface FormContext {
   readonly produced: number;
   /** The model time at which the timeline's clock shows 0. Defaults to 0. */
   readonly startMs?: number;
-  readonly view: Pick<ClusterView, 'nowMs' | 'messages' | 'timers' | 'zones' | 'quorum'> & {
+  readonly view: Pick<
+    ClusterView,
+    'nowMs' | 'messages' | 'timers' | 'zones' | 'quorum' | 'clients'
+  > & {
     readonly brokers: readonly Pick<BrokerView, 'brokerId' | 'state'>[];
   };
 }

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { BATCH_RECORDS_MAX, PRODUCER_NAME_MAX } from '../../core/limits';
+import type { ClusterView } from '../../core/view';
 import { milliseconds, quoted } from '../../i18n/words';
 import { brokerId, list, recordValue, signed, text, whole } from '../../input/schemas';
 import { defineCommand, type FormContext, type InputHints } from './command-definition';
@@ -43,17 +44,21 @@ export const produce = defineCommand({
 /** Offered in turn, so that records can be told apart. */
 const RECORD_VALUES = 'xyzwvutsrqp';
 
-/** The value to offer after a run has had this many produce requests. */
-export function nextRecordValue(produced: number): string {
-  return RECORD_VALUES.charAt(produced % RECORD_VALUES.length);
+/** The value to offer after this many produce requests. It is a capital beside simulated producers, which use a to z. */
+export function nextRecordValue(
+  produced: number,
+  { clients }: Pick<ClusterView, 'clients'>,
+): string {
+  const value = RECORD_VALUES.charAt(produced % RECORD_VALUES.length);
+  return clients === undefined ? value : value.toUpperCase();
 }
 
 /** The first inputs of a produce form. `acksAll` says what acks=all waits for in this model. */
-export function batchInputs({ produced }: FormContext, acksAll: string) {
+export function batchInputs({ produced, view }: FormContext, acksAll: string) {
   return {
     values: {
       label: t().recordsLabel,
-      start: nextRecordValue(produced),
+      start: nextRecordValue(produced, view),
       hint: t().recordsHint,
     },
     acks: {

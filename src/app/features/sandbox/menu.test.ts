@@ -160,3 +160,9 @@ test('a record from the menu of a simulated producer is retried after a failover
   track.perform({ type: 'advanceClock', ms: 20_000 });
   expect(acknowledged()).toBe(before + 1);
 });
+
+test('beside a simulated producer, the menu offers values that the producer never uses', async () => {
+  const { view } = (await openTrack('kafka', newSandbox().config)).end;
+  const { items } = menuOf({ kind: 'client', role: 'producer' }, view, 0);
+  expect(flattened(items).map(({ label }) => label)).toContain('Produce “X” with acks=all');
+});

@@ -43,7 +43,7 @@ export function menuOf(selection: Selection, view: View, produced: number): Menu
       return messageMenu(selection.message, view);
     case 'client':
       return selection.role === 'producer'
-        ? { title: t().producerTitle, items: producerItems(nextRecordValue(produced), view) }
+        ? { title: t().producerTitle, items: producerItems(nextRecordValue(produced, view), view) }
         : { title: t().consumerTitle, items: consumerItems(view) };
     default:
       return { title: '', items: [] };
