@@ -1,6 +1,6 @@
 import type { EventType, SharedEvent } from '../core/event';
 import type { FrameIndex } from '../core/ids';
-import { MARKS, type Mark } from './mark';
+import { MARKS, rankOf, type Mark } from './mark';
 import type { Rows } from './rows';
 
 /** The marks of the events that every model has. */
@@ -57,7 +57,7 @@ export function mostImportantFrame(
   let best: FrameIndex | null = null;
   let bestPriority = Infinity;
   for (let frame = from; frame < Math.min(to, marks.length); frame += 1) {
-    const priority = PRIORITY.get(marks[frame] ?? 'routine') ?? 0;
+    const priority = rankOf(marks[frame]);
     if (priority > bestPriority) continue;
     best = frame;
     bestPriority = priority;

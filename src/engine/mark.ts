@@ -44,3 +44,22 @@ export const MARKS = [
 
 /** Kind of an event mark on the timeline. */
 export type Mark = (typeof MARKS)[number];
+
+/** What only leads up to something matters less than what comes of it: each of these is ranked after another mark. */
+const RANKED_AFTER: Partial<Record<Mark, Mark>> = {
+  fetchFailed: 'proposed',
+  link: 'proposed',
+  fenced: 'proposed',
+  waiting: 'acknowledged',
+};
+
+/** How much a frame with this mark matters to a picture or a caption; 0 is the most. */
+export function rankOf(mark: Mark | undefined): number {
+  if (mark === undefined || isIdle(mark)) return MARKS.length;
+  const after = RANKED_AFTER[mark];
+  return after === undefined ? MARKS.indexOf(mark) : MARKS.indexOf(after) + 0.5;
+}
+
+export function isIdle(mark: Mark | undefined): boolean {
+  return mark === 'clock' || mark === 'routine';
+}

@@ -1,4 +1,4 @@
-import type { EventType, SimulationEvent } from '../core/event';
+import type { EventType } from '../core/event';
 import type { BrokerId, FrameIndex, LeaderEpoch, Ms, NodeId, Offset } from '../core/ids';
 import { scoreboardOf } from '../core/scoreboard';
 import type { ClusterView } from '../core/view';

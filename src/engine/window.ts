@@ -7,7 +7,6 @@ import {
   type ClusterView,
   type LogWindow,
   type TrackedProduce,
-  type ProduceStatus,
   type WindowRecord,
 } from '../core/view';
 

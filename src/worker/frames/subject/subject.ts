@@ -10,7 +10,7 @@ import type { FrameIndex } from '../../../core/ids';
 import type { NamedSubject, Topic } from '../../../core/subject';
 import type { MessageView } from '../../../core/view';
 import type { Frame } from '../../../engine/frame';
-import { MARKS, type Mark } from '../../../engine/mark';
+import { isIdle, rankOf } from '../../../engine/mark';
 import { isRoutine } from '../../../engine/playback/foreground';
 import type { TrackHandle } from '../../../engine/track-handle';
 import type { Subject } from '../../protocol';
@@ -20,24 +20,6 @@ import { brokersOf, topicsOf } from './event-subject';
 const FRAMES_BACK_MAX = 60;
 /** In live play, an event stays the subject for this much cluster time. */
 const LIVE_NEWS_MS = 1_000;
-
-/** What only leads up to something matters less than what comes of it: each of these is ranked after another mark. */
-const RANKED_AFTER: Partial<Record<Mark, Mark>> = {
-  fetchFailed: 'proposed',
-  link: 'proposed',
-  fenced: 'proposed',
-  waiting: 'acknowledged',
-};
-
-function rankOf(mark: Mark | undefined): number {
-  if (mark === undefined || isIdle(mark)) return MARKS.length;
-  const after = RANKED_AFTER[mark];
-  return after === undefined ? MARKS.indexOf(mark) : MARKS.indexOf(after) + 0.5;
-}
-
-function isIdle(mark: Mark | undefined): boolean {
-  return mark === 'clock' || mark === 'routine';
-}
 
 /** A step of a lesson that ends at the frame: its first frame, and what its author has named. */
 export interface EndingStep {
