@@ -103,7 +103,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'rejoined',
         name: 'Broker 3 is back in the ISR',
-        text: 'The controller accepts the AlterPartition request, and broker 3 is back in the ISR. The change reaches every broker just as a shrink does. On the leader, IsrExpandsPerSec counts one expansion, and UnderReplicatedPartitions returns to 0.',
+        text: 'Broker 3 is back in the ISR. The change was accepted and has reached every broker, just as a shrink does. On the leader, IsrExpandsPerSec counts one expansion, and UnderReplicatedPartitions returns to 0.',
         subject: { topics: ['isr'], brokers: [3] },
       },
     },

@@ -40,7 +40,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     rejoined: {
       name: 'broker 3 回到 ISR',
-      text: 'controller 接受了 AlterPartition 请求，broker 3 回到 ISR。这次变更和收缩一样传到每个 broker。leader 上的 IsrExpandsPerSec 记下一次扩大，UnderReplicatedPartitions 回到 0。',
+      text: 'broker 3 回到了 ISR。这次变更已被接受，并且和收缩一样传到了每个 broker。leader 上的 IsrExpandsPerSec 记下一次扩大，UnderReplicatedPartitions 回到 0。',
     },
     'three copies': {
       name: '恢复三份拷贝',
