@@ -40,6 +40,17 @@ function isOnHeldLink({ from, to }: MessageView, { links }: View): boolean {
   return links.some((link) => link.from === from && link.to === to && link.state === 'held');
 }
 
+/** On the way to a step that is about something else, metadata gives way to any other message, and held metadata always. */
+function withoutAsides(
+  flights: readonly Flight[],
+  view: View,
+  { use, named }: Emphasis,
+): readonly Flight[] {
+  if (use !== 'lesson' || named.length === 0 || named.includes('metadata')) return flights;
+  const others = flights.filter(({ message }) => message.kind !== 'Metadata');
+  return others.length > 0 ? others : flights.filter(({ message }) => !isOnHeldLink(message, view));
+}
+
 function isRoutineHeartbeat({ summary }: MessageView): boolean {
   return summary.says === 'alive' || summary.says === 'ok';
 }
@@ -65,7 +76,8 @@ export function chooseFlights(given: {
         !shown.some(({ message }) => message.from === from && message.to === 'controller'),
     ),
   ];
-  if (!emphasis.isAtRest) return { shown: withHeartbeats(drawn), faint: [] };
+  if (!emphasis.isAtRest)
+    return { shown: withHeartbeats(withoutAsides(drawn, view, emphasis)), faint: [] };
 
   const matters = ({ message }: Flight): boolean => isOnSubject(message, view, emphasis);
   // A message that has only just set out on a held link must not look as if it will arrive.

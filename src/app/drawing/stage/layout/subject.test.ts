@@ -250,7 +250,7 @@ describe('the course introduces a mark before it shows it', () => {
   });
 });
 
-describe('a request on a held link', () => {
+describe('a message on a held link', () => {
   const LESSON = 'deposed-leader-is-fenced';
 
   test('is drawn as held from the moment that it is sent', async () => {
@@ -265,6 +265,16 @@ describe('a request on a held link', () => {
     expect(messagesIn(picture)).toEqual(['AlterPartition']);
     expect(picture.flights.map(({ state }) => state)).toEqual(['moving']);
     expect(asked.frame.subject.brokers).toEqual([1, 2, 3]);
+  });
+
+  test('is left out on the way to a step if it is metadata that the step is not about', async () => {
+    const moment = await stepOf(LESSON, 'stale fetch', 0.3);
+    const held = moment.frame.view.messages.filter(
+      ({ kind, to }) => kind === 'Metadata' && to === 3,
+    );
+    const drawn = pictureOf(moment).flights.map(({ messageId }) => messageId);
+    expect(held).not.toEqual([]);
+    expect(held.filter(({ id }) => drawn.includes(id))).toEqual([]);
   });
 
   test('can reach the controller once only the way back is held', async () => {
