@@ -11,8 +11,8 @@ const WRITE: readonly Mark[] = [
   'clock',
 ];
 
-test('a wait is the most important event only until the write is acknowledged', () => {
-  expect(mostImportantFrame(WRITE, 0, 4)).toBe(1);
+test('of a write, the append and the acknowledgement are told, but not the wait between them', () => {
+  expect(mostImportantFrame(WRITE, 0, 3)).toBe(0);
   expect(mostImportantFrame(WRITE, 0, WRITE.length)).toBe(4);
 });
 

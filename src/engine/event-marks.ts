@@ -48,7 +48,10 @@ export function isrMark({ isrMasks }: Rows, at: FrameIndex): Mark | null {
 
 const PRIORITY = new Map<Mark, number>(MARKS.map((mark, index) => [mark, index]));
 
-/** The most important frame from `from` to `to` (exclusive); of equals, the last. Null if there is none. */
+/**
+ * The most important frame from `from` to `to` (exclusive); of equals, the last. Null if there is none. A wait counts
+ * as routine, because it is usually over before its caption has been read.
+ */
 export function mostImportantFrame(
   marks: readonly Mark[],
   from: FrameIndex,
@@ -57,7 +60,7 @@ export function mostImportantFrame(
   let best: FrameIndex | null = null;
   let bestPriority = Infinity;
   for (let frame = from; frame < Math.min(to, marks.length); frame += 1) {
-    const priority = rankOf(marks[frame]);
+    const priority = rankOf(marks[frame] === 'waiting' ? 'routine' : marks[frame]);
     if (priority > bestPriority) continue;
     best = frame;
     bestPriority = priority;

@@ -1,3 +1,4 @@
+import type { Ms } from '../../core/ids';
 import type { FrameData, RunInfo, StepInfo } from '../../worker/protocol';
 import { shownFrame } from './motion';
 import { PacedCaption } from './paced-caption.svelte';
@@ -8,6 +9,7 @@ interface Words {
   readonly text: string;
   /** The step whose narration this is; null for the sentence of an event. */
   readonly step: StepInfo | null;
+  readonly atMs?: Ms;
 }
 
 /**
@@ -42,6 +44,8 @@ export class RunCaption {
   readonly text: string = $derived(this.words.text);
   /** The step whose narration is shown, or null. */
   readonly step: StepInfo | null = $derived(this.words.step);
+  /** In free play, where the picture moves on while a caption is read: the clock's time at its event. Otherwise null. */
+  readonly atMs: Ms | null = $derived(this.words.atMs ?? null);
 
   constructor(
     private readonly session: Session,
@@ -55,8 +59,8 @@ export class RunCaption {
       highlight: async (range) => {
         // A failure of the worker is reported by the playback itself.
         const response = await session.request({ type: 'highlight', ...range }).catch(() => null);
-        const text = response?.sentence ?? null;
-        return text === null ? null : { text, step: null };
+        const found = response?.highlight ?? null;
+        return found === null ? null : { text: found.sentence, step: null, atMs: found.nowMs };
       },
     });
   }

@@ -29,12 +29,12 @@ async function open(scenarioId: string, { at = 0, reducedMotion = false } = {}) 
 
 /** The captions that are painted while `goesOn`, each with its time and the last event in the picture by then. */
 async function watch({ caption, session }: RunContext, goesOn: () => boolean) {
-  const seen: { text: string; at: number; pictured: number }[] = [];
+  const seen: { text: string; atMs: number | null; at: number; pictured: number }[] = [];
   do {
     await pass(PAINT_MS);
     if (caption.text === seen.at(-1)?.text || session.moment === null) continue;
     const pictured = session.index - (motionOf(session.moment).change > 0 ? 0 : 1);
-    seen.push({ text: caption.text, at: performance.now(), pictured });
+    seen.push({ text: caption.text, atMs: caption.atMs, at: performance.now(), pictured });
   } while (goesOn());
   return seen;
 }
@@ -113,7 +113,7 @@ test('the arrow keys show every event, once it is in the picture', async () => {
 });
 
 test.each([2, 5] as const)(
-  'in live play at speed %i, a caption stays, is never ahead, and names a crash',
+  'in live play at speed %i, a caption stays, is never ahead, and names a crash with its time',
   async (speed) => {
     const context = await open('leader-and-followers');
     const { session, player, commands } = context;
@@ -138,7 +138,10 @@ test.each([2, 5] as const)(
     for (const { text, pictured } of seen) {
       expect(sentences.slice(0, pictured + 1).map(({ sentence }) => sentence)).toContain(text);
     }
-    expect(seen.map(({ text }) => text).join()).toMatch(/Broker 3 crashe/);
+    const crash = sentences.find(({ sentence }) => sentence.includes('Broker 3 crashe'));
+    expect(seen).toContainEqual(
+      expect.objectContaining({ text: crash?.sentence, atMs: crash?.nowMs }),
+    );
   },
 );
 

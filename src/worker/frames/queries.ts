@@ -60,8 +60,8 @@ export function sentencesResponse(track: TrackHandle, range: FrameRange) {
 export function highlightResponse(track: TrackHandle, range: FrameRange) {
   const { from, to } = rangeOf(range, track.frameCount);
   const frame = mostImportantFrame(track.rows.marks, from, to);
-  const sentence = frame === null ? null : frameSentence(track, track.frame(frame)).sentence;
-  return { type: 'highlight', sentence } as const;
+  const highlight = frame === null ? null : frameSentence(track, track.frame(frame));
+  return { type: 'highlight', highlight } as const;
 }
 
 /** The playing time of the transitions to at most {@link SENTENCES_MAX} frames, in ms at normal speed. */

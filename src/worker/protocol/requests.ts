@@ -168,7 +168,7 @@ export interface Requests {
   overview: Call<OfRun & { columns: number }, Tagged<'overview', { overview: Overview }>>;
   spaceTime: Call<OfRun & FrameRange, Tagged<'spaceTime', { spaceTime: SpaceTime }>>;
   sentences: Call<OfRun & FrameRange, Tagged<'sentences', { sentences: readonly FrameSentence[] }>>;
-  highlight: Call<OfRun & FrameRange, Tagged<'highlight', { sentence: string | null }>>;
+  highlight: Call<OfRun & FrameRange, Tagged<'highlight', { highlight: FrameSentence | null }>>;
   durations: Call<OfRun & FrameRange, Tagged<'durations', { durations: readonly number[] }>>;
   explain: Call<
     OfRun & { frame: FrameIndex; selection: Selection },

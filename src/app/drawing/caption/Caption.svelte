@@ -5,6 +5,7 @@
   import { quoted } from '../../../i18n/words';
   import { getRunContext } from '../../run/context';
   import { keepFocus } from '../../ui/keep-focus';
+  import { clockText } from '../timeline/layout/clock';
   import type { CaptionButton } from './caption-button';
   import { captionText, withUnitsJoined } from './layout/caption-text';
   import { caption as t } from './messages/caption';
@@ -74,6 +75,9 @@
     {#if prompt !== undefined}
       {@render prompt(context)}
     {:else if text !== ''}
+      {#if caption.atMs !== null}
+        <p class="context" data-testid="caption-time">{t().at(clockText(caption.atMs, false))}</p>
+      {/if}
       <div data-testid="caption-text" {lang}>
         <h2 class:long={headline.length > LONG_HEADLINE}>{headline}</h2>
         <p class="explanation">{explanation}</p>

@@ -3,6 +3,7 @@ import { messages } from '../../../../i18n/messages';
 /** The caption under the stage. */
 export const caption = messages('caption', {
   region: 'Caption',
+  at: (time: string) => `Earlier, at ${time}:`,
   whyButton: 'Why?',
   backButton: 'Back',
   nextButton: 'Next',

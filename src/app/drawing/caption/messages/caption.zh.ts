@@ -3,6 +3,7 @@ import type { caption as english } from './caption';
 
 export const caption: Translation<typeof english> = {
   region: '解说',
+  at: (time) => `此前，在 ${time}：`,
   whyButton: '为什么？',
   backButton: '上一步',
   nextButton: '下一步',
