@@ -122,7 +122,9 @@ export class ComparisonRunner {
     const sentences = mapPair(tracks, (track, side) => {
       const after = (instant: number): FrameIndex =>
         (instants[instant - 1]?.frames[side] ?? -1) + 1;
-      return highlightResponse(track, { from: after(from), to: after(to) }).sentence;
+      return (
+        highlightResponse(track, { from: after(from), to: after(to) }).highlight?.sentence ?? null
+      );
     });
     return { type: 'comparedHighlights', sentences } as const;
   }
