@@ -1,5 +1,4 @@
 import type { Ms } from './ids';
-import type { ProduceRequests } from './produce-requests';
 
 /** A wait for an acknowledgement counts as an outage once it is longer than this. */
 export const OUTAGE_AFTER_MS = 1_000;
@@ -43,23 +42,3 @@ export const SCORE_COUNTS = [
 ] as const;
 
 export type ScoreCount = (typeof SCORE_COUNTS)[number];
-
-/**
- * The scoreboard that the page shows: that of the producers, with the records of hand-made produce requests added to
- * `acknowledged`, `failed` and `lost`. A hand-made request with acks=0 has no outcome, and does not count. Null for a
- * run without simulated clients.
- */
-export function scoreboardOf(
-  { clients }: { readonly clients?: { readonly scoreboard: Scoreboard } },
-  { recordCounts }: Pick<ProduceRequests, 'recordCounts'>,
-): Scoreboard | null {
-  if (clients === undefined) return null;
-  const ofProducers = clients.scoreboard;
-  const { acknowledged, lost, refused, fenced, unknown } = recordCounts;
-  return {
-    ...ofProducers,
-    acknowledged: ofProducers.acknowledged + acknowledged + lost,
-    failed: ofProducers.failed + refused + fenced + unknown,
-    lost: ofProducers.lost + lost,
-  };
-}

@@ -1,6 +1,6 @@
 import type { EventType } from '../core/event';
 import type { BrokerId, FrameIndex, LeaderEpoch, Ms, NodeId, Offset } from '../core/ids';
-import { scoreboardOf } from '../core/scoreboard';
+import { scoreboardOf } from '../core/scoreboard-of';
 import type { ClusterView } from '../core/view';
 import type { Capabilities } from '../core/capabilities';
 import type { Frame } from './frame';

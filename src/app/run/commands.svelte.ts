@@ -2,7 +2,7 @@ import type { Command, CommandType } from '../../core/command';
 import type { Experiment, StartedExperiment } from '../../core/experiment';
 import type { RunCondition } from '../../models/kafka/commands/time';
 import type { ClusterConfig } from '../../core/model';
-import { scoreboardOf } from '../../core/scoreboard';
+import { scoreboardOf } from '../../core/scoreboard-of';
 import { run as t } from './messages/run';
 import type { Outcome, Preview } from '../../worker/protocol';
 import type { RunPlayer } from './run-player.svelte';

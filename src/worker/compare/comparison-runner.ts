@@ -1,5 +1,5 @@
 import type { FrameIndex } from '../../core/ids';
-import { scoreboardOf } from '../../core/scoreboard';
+import { scoreboardOf } from '../../core/scoreboard-of';
 import { mapPair, positionAt, type Pair } from '../../engine/comparison/axis';
 import { findingDifferences } from '../../engine/comparison/differences';
 import { lastEventFrame } from '../../engine/notable-frames';

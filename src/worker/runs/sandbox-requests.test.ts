@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { EXPERIMENTS, type Experiment } from '../../core/experiment';
-import { scoreboardOf } from '../../core/scoreboard';
+import { scoreboardOf } from '../../core/scoreboard-of';
 import { experimentCommands } from '../../engine/experiments';
 import { busyKafka } from '../../models/kafka/testing/busy';
 import { openTrack } from '../../models/load';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { EXPERIMENTS, obstacleTo } from '../../../../core/experiment';
-  import { scoreboardOf } from '../../../../core/scoreboard';
+  import { scoreboardOf } from '../../../../core/scoreboard-of';
   import { modelOf } from '../../../../models';
   import {
     problemText,

@@ -1,7 +1,7 @@
 import type { StartedExperiment } from '../../../../core/experiment';
 import type { FrameIndex } from '../../../../core/ids';
 import type { ProduceRequests } from '../../../../core/produce-requests';
-import { scoreboardOf } from '../../../../core/scoreboard';
+import { scoreboardOf } from '../../../../core/scoreboard-of';
 import { brokerOf, type ClusterView } from '../../../../core/view';
 import { paragraph, roundedDuration } from '../../../../i18n/words';
 import { liveSandbox as t } from '../messages/live-sandbox';
