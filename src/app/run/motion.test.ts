@@ -43,7 +43,7 @@ async function miniKafka(commands: readonly Command[]): Promise<readonly FrameDa
 const at = (frame: FrameData, progress: number): Motion =>
   motionOf({ before: null, frame, progress });
 const atEnd = (frames: readonly FrameData[]): readonly Flight[] =>
-  frames.slice(-1).flatMap((frame) => at(frame, 1).flights);
+  frames.slice(-1).flatMap(({ transition }) => transition.flights);
 const phasesOf = (frames: readonly FrameData[]): readonly Phase[] =>
   frames.flatMap(({ transition }) => transition.phases);
 const sumOf = (phases: readonly Phase[]): number =>
@@ -176,7 +176,7 @@ describe('a message that is held up', () => {
 
 describe('a rejection names the request, its epoch and the error', () => {
   const rejectionsIn = (frames: readonly FrameData[]) =>
-    frames.flatMap((frame) => at(frame, 1).flights.map(({ rejection }) => rejection));
+    frames.flatMap(({ transition }) => transition.flights.map(({ rejection }) => rejection));
   const error = 'FENCED_LEADER_EPOCH';
 
   test("of a deposed leader's AlterPartition", async () => {
@@ -366,6 +366,7 @@ test.each(['slow-follower', 'frozen-leader', 'min-insync'])(
     const track = await trackOf(modelId, config, commands);
     for (const frame of played.toReversed()) {
       const sought = structuredClone(frameData(track, track.frame(frame.index), { columns: 8 }));
+      expect(sought.transition).toEqual(frame.transition);
       for (const share of [1, 0.8, 0.2]) expect(at(sought, share)).toEqual(at(frame, share));
     }
   },

@@ -1,6 +1,6 @@
 import type { Flight } from '../../core/flight';
 import type { Ms } from '../../core/ids';
-import type { Phase } from '../../engine/playback/transition';
+import type { FlightLeg, Phase } from '../../engine/playback/transition';
 import type { FrameData } from '../../worker/protocol';
 import type { Moment } from './moment';
 
@@ -16,13 +16,18 @@ export interface Motion {
   /** The same time, counted from the start of the run. */
   readonly elapsedMs: Ms;
   readonly pace: Pace;
-  /** Heartbeats and empty fetches are left out, unless they cause a frame or something holds them up. */
-  readonly flights: readonly Flight[];
+  /** How much of the phase has passed, from 0 to 1. Its flights move evenly with this. */
+  readonly share: number;
   /**
    * From 0 (the state of `moment.before`) to 1 (that of `moment.frame`), without easing. It stays 0 until the clock has
-   * reached the frame. A message that causes the change stays in `flights`, at progress 1, until the change is complete.
+   * reached the frame. A message that causes the change stays in flight, at progress 1, until the change is complete.
    */
   readonly change: number;
+}
+
+/** How far a flight gets in its phase. One that belongs to a frame at rest stays where it is. */
+export function endProgressOf(flight: Flight | FlightLeg): number {
+  return 'endProgress' in flight ? flight.endProgress : flight.progress;
 }
 
 /** The index of the transition's phase at a moment; the number of phases once the frame is at rest. */
@@ -32,11 +37,13 @@ export function phaseOf(moment: Moment): number {
 
 function placeOf({ frame: { transition }, progress }: Moment): { index: number; share: number } {
   let leftMs = progress < 1 ? progress * transition.durationMs : Infinity;
-  for (const [index, { durationMs }] of transition.phases.entries()) {
+  let index = 0;
+  for (const { durationMs } of transition.phases) {
     if (leftMs < durationMs) return { index, share: leftMs / durationMs };
     leftMs -= durationMs;
+    index += 1;
   }
-  return { index: transition.phases.length, share: 1 };
+  return { index, share: 1 };
 }
 
 /** The frame whose state is in the picture: the one before, until the last phase changes it. */
@@ -56,20 +63,16 @@ export function motionOf(moment: Moment): Motion {
       nowMs,
       elapsedMs: nowMs - startMs,
       pace: 'still',
-      flights: transition.flights,
+      share,
       change: 1,
     };
   }
-  const between = (from: number, to: number): number => from + (to - from) * share;
-  const nowMs = between(phase.fromMs, phase.toMs);
+  const nowMs = phase.fromMs + (phase.toMs - phase.fromMs) * share;
   return {
     nowMs,
     elapsedMs: nowMs - startMs,
     pace: phase.pace,
-    flights: phase.flights.map(({ endProgress, ...flight }) => ({
-      ...flight,
-      progress: between(flight.progress, endProgress),
-    })),
+    share,
     change: phase === transition.phases.at(-1) ? share : 0,
   };
 }

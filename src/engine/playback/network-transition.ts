@@ -8,7 +8,7 @@ import type { TrackHandle } from '../track-handle';
 import type { WaitDuration } from './durations';
 import { foregroundOf, type Prominence } from './foreground';
 import { changePhase, instantPhase, legsMs, standing, transitionWith } from './phases';
-import { faultyLinkOf, flightAt, flightOf, MIDWAY, stopMsOf } from './route';
+import { faultyLinkOf, flightAt, flightAtRest, flightOf, MIDWAY, stopMsOf } from './route';
 import type { FlightLeg, Phase, Transition } from './transition';
 
 /** How long a rejection stays at the requester, in cluster time and within its step. */
@@ -46,7 +46,7 @@ export function networkTransition(
   const flights = [
     ...after.view.messages
       .filter(({ id }) => shown.has(id))
-      .map((message) => flightAt(message, after.view, after.view.nowMs)),
+      .map((message) => flightAtRest(message, after.view)),
     ...earlier,
     ...rejectionsIn(own),
   ];

@@ -19,6 +19,12 @@ export function flightAt(message: MessageView, view: ClusterView, nowMs: Ms): Fl
   return { ...flightOf(message, progress), held: isStopped && waits };
 }
 
+/** The same in a still, where a message that has only just set out on a held link must not look as if it will arrive. */
+export function flightAtRest(message: MessageView, view: ClusterView): Flight {
+  const flight = flightAt(message, view, view.nowMs);
+  return isOnHeldLink(message, view) ? { ...flight, held: true } : flight;
+}
+
 /** A message that is neither held nor lost. */
 export function flightOf(message: MessageView, progress: number): Flight {
   return { message, progress, held: false, lost: false, rejection: rejectionOf(message) };
@@ -29,9 +35,15 @@ export function stopMsOf(message: MessageView, view: ClusterView): Ms {
   return message.sentMs + delayOf(message) * limitOf(message, view);
 }
 
+type Links = Pick<ClusterView, 'links'>;
+
 /** The link that a message takes, if that has a fault. */
-export function faultyLinkOf({ from, to }: MessageView, view: ClusterView): LinkView | undefined {
+export function faultyLinkOf({ from, to }: MessageView, view: Links): LinkView | undefined {
   return view.links.find((link) => link.from === from && link.to === to);
+}
+
+export function isOnHeldLink(message: MessageView, view: Links): boolean {
+  return faultyLinkOf(message, view)?.state === 'held';
 }
 
 export function stateOf(view: ClusterView, process: EndPoint): string {
@@ -40,7 +52,7 @@ export function stateOf(view: ClusterView, process: EndPoint): string {
 }
 
 function limitOf(message: MessageView, view: ClusterView): number {
-  if (message.dueMs === null || faultyLinkOf(message, view)?.state === 'held') return MIDWAY;
+  if (message.dueMs === null || isOnHeldLink(message, view)) return MIDWAY;
   return stateOf(view, message.to) === 'running' ? 1 : AT_THE_DOOR;
 }
 

@@ -18,7 +18,10 @@ export interface Transition {
   readonly durationMs: number;
   /** The last phase changes the state, and no other does. The first frame has no phases. */
   readonly phases: readonly Phase[];
-  /** What is in flight at the frame itself. */
+  /**
+   * What is in flight at the frame itself. Here and in the phases, heartbeats and empty fetches are left out, unless
+   * they cause a frame or something holds them up.
+   */
   readonly flights: readonly Flight[];
 }
 

@@ -6,7 +6,7 @@
   import type { Moment } from '../../run/moment';
   import { motionOf, phaseOf, shownFrame } from '../../run/motion';
   import { shareUnchanged } from '../../run/structural-sharing';
-  import type { Point } from '../../ui/layout/geometry';
+  import { phase as eased, type Point } from '../../ui/layout/geometry';
   import { countdownMs, frameAt, hasCountdown } from './layout/countdown';
   import { describeStage } from './layout/describe';
   import { emphasisOf } from './layout/emphasis';
@@ -15,6 +15,7 @@
     contentsOf,
     NO_TRAVEL,
     sceneOf,
+    slides,
     slidingOf,
     travellingOf,
     type Scene,
@@ -65,9 +66,9 @@
   const layout = $derived(stageLayout({ width, height, scale, phone, ...contents }));
   // Only what moves reads `motion`, which changes with every paint. The rest follows the phase.
   const motion = $derived(motionOf(moment));
-  const phase = $derived(frame.transition.phases[phaseOf(moment)]);
-  const isAtRest = $derived(phase === undefined);
-  const legs = $derived((phase ?? frame.transition).flights);
+  const phase = $derived(phaseOf(moment));
+  const isAtRest = $derived(phase === frame.transition.phases.length);
+  const legs = $derived((frame.transition.phases[phase] ?? frame.transition).flights);
   const shown = $derived(shownFrame(moment));
   const isCounting = $derived(shown !== frame && hasCountdown(shown, frame));
   const nowMs = $derived(isCounting ? countdownMs(shown, frame, motion.nowMs) : null);
@@ -83,14 +84,14 @@
     trafficOf({ frame, shown: drawn, flights: legs, emphasis, ground, lines }),
   );
   const previous = $derived(shown === frame && !isAtRest ? before : null);
-  const change = $derived(previous === null ? 1 : motion.change);
-  const sliding = $derived(
-    keep('sliding', slidingOf({ shown, previous, change, layout, columns, emphasis })),
-  );
+  const change = $derived(previous === null ? 1 : eased(motion.change, { from: 0, to: 1 }));
+  const stateChange = $derived({ shown, previous, layout, columns, emphasis });
+  const isSliding = $derived(slides(stateChange));
+  const sliding = $derived(keep('sliding', slidingOf(stateChange, isSliding ? change : 1)));
   const travelling = $derived(
     traffic.ways.length === 0
       ? NO_TRAVEL
-      : keep('travelling', travellingOf(traffic, { moment, motion, layout, columns })),
+      : keep('travelling', travellingOf(traffic, { before, frame, phase, layout, columns })),
   );
 
   /** Records turn solid as the sliding watermark passes them. */
@@ -105,7 +106,9 @@
   {layout}
   {still}
   {sliding}
+  {change}
   {travelling}
+  share={motion.share}
   description={describeStage(frame, still.cards)}
   {width}
   {height}

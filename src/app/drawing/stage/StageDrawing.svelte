@@ -5,7 +5,13 @@
   import { reusedKeys } from '../../ui/layout/reused-keys';
   import { TRUNCATED_DROP } from './layout/lanes';
   import type { StageLayout } from './layout/layout';
-  import { NO_TRAVEL, type Sliding, type Still, type Travelling } from './layout/scene';
+  import {
+    isSettingOut,
+    NO_TRAVEL,
+    type Sliding,
+    type Still,
+    type Travelling,
+  } from './layout/scene';
   import Arrow from './marks/Arrow.svelte';
   import Card from './marks/Card.svelte';
   import { setStage } from './marks/context';
@@ -28,6 +34,10 @@
     readonly still: Still;
     readonly sliding: Sliding;
     readonly travelling?: Travelling;
+    /** How much of the phase has passed. It changes with every paint, so only what moves reads it. */
+    readonly share?: number;
+    /** The same for the change of state, eased. */
+    readonly change?: number;
     /** The picture in sentences. */
     readonly description: string;
     /** Size in CSS pixels. */
@@ -47,7 +57,9 @@
     layout,
     still,
     sliding,
+    change = 1,
     travelling = NO_TRAVEL,
+    share = 1,
     description,
     width,
     height,
@@ -73,8 +85,8 @@
     },
   });
 
-  const { scroll, change } = $derived(sliding);
-  const { answered, flights } = $derived(travelling);
+  const { scroll } = $derived(sliding);
+  const { answers, flights } = $derived(travelling);
   const keysOf = reusedKeys(markHasFocus);
   const keys = $derived(keysOf(flights.map(({ key }) => key)));
   const firstSelectable = $derived(flights.findIndex(({ isSelectable }) => isSelectable));
@@ -128,7 +140,12 @@
   {#each sliding.watermarks as watermark (watermark.brokerId)}<Watermark {watermark} />{/each}
 
   {#each sliding.pins as pin (pin.follower)}
-    <Pin {pin} lit={answered.includes(pin.follower)} />
+    <Pin
+      {pin}
+      lit={answers.some(
+        (answer) => answer.message.to === pin.follower && isSettingOut(answer, share),
+      )}
+    />
   {/each}
   {#each still.labels as label, index (index)}
     {#if label.key === 'isr'}
@@ -150,7 +167,7 @@
   </g>
   <g role="group" aria-label={t().messagesInFlight} data-walk data-in-flight>
     {#each flights as flight, index (keys[index])}
-      <Flight {flight} tabindex={index === firstSelectable ? 0 : -1} />
+      <Flight {flight} {share} {layout} tabindex={index === firstSelectable ? 0 : -1} />
     {/each}
   </g>
 </svg>

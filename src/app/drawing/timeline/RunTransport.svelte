@@ -11,7 +11,8 @@
   const { session, player } = getRunContext();
 
   const motion = $derived(session.moment === null ? null : motionOf(session.moment));
-  const clock = $derived(clockText((motion?.nowMs ?? startMs) - startMs, detailed));
+  const elapsedMs = $derived(Math.round((motion?.nowMs ?? startMs) - startMs));
+  const clock = $derived(clockText(elapsedMs, detailed));
   // It takes the place of the speed's label.
   const hasLiveButton = $derived(
     player.canGoLive && (player.isLive || session.run?.live.from !== null),

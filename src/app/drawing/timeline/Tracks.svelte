@@ -65,12 +65,10 @@
     {@render details?.()}
     <Steps {markers} {labels} {current} {index} {layout} />
   </div>
-  <div
-    class="playhead"
-    data-playhead
-    style:height="{layout.ticksTop + 2}px"
-    style:transform="translateX({scale.center(position)}px)"
-  ></div>
+  <!-- The element that moves has almost no style, because that is computed again for every paint. -->
+  <div class="playhead" data-playhead style:transform="translateX({scale.center(position)}px)">
+    <div class="needle" style:height="{layout.ticksTop + 2}px"></div>
+  </div>
   <div
     class="slider"
     class:over-step={hovered?.isStep}
@@ -129,11 +127,13 @@
   .playhead {
     top: 4px;
     left: -1px;
-    width: 2px;
-    background: var(--ink);
     will-change: transform;
   }
-  .playhead::before {
+  .needle {
+    width: 2px;
+    background: var(--ink);
+  }
+  .needle::before {
     content: '';
     position: absolute;
     top: -3px;

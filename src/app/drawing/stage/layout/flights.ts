@@ -3,6 +3,7 @@ import { rejectionOf } from '../../../../core/flight';
 import type { Internal } from '../../../../core/internals';
 import { topicOfMessage, type Topic } from '../../../../core/subject';
 import type { MessageView } from '../../../../core/view';
+import { isOnHeldLink } from '../../../../engine/playback/route';
 import type { FrameData } from '../../../../worker/protocol';
 import type { Flight } from '../../../run/motion';
 import { silentBrokers } from './controller';
@@ -34,10 +35,6 @@ function isOnSubject(message: MessageView, view: View, emphasis: Emphasis): bool
       (end) => typeof end !== 'number' || emphasis.brokers.includes(end),
     )
   );
-}
-
-function isOnHeldLink({ from, to }: MessageView, { links }: View): boolean {
-  return links.some((link) => link.from === from && link.to === to && link.state === 'held');
 }
 
 /** On the way to a step that is about something else, metadata gives way to any other message, and held metadata always. */
@@ -80,10 +77,7 @@ export function chooseFlights(given: {
     return { shown: withHeartbeats(withoutAsides(drawn, view, emphasis)), faint: [] };
 
   const matters = ({ message }: Flight): boolean => isOnSubject(message, view, emphasis);
-  // A message that has only just set out on a held link must not look as if it will arrive.
-  const travelling = drawn
-    .filter(({ progress }) => progress < 1)
-    .map((flight) => (isOnHeldLink(flight.message, view) ? { ...flight, held: true } : flight));
+  const travelling = drawn.filter(({ progress }) => progress < 1);
   const shown = travelling.filter((flight) => !emphasis.isFocused || matters(flight));
   // A still keeps the last message of each exchange, so that it shows why the state has changed.
   const exchangeOf = ({ message }: Flight): string =>

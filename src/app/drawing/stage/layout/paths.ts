@@ -23,7 +23,7 @@ export function polygonPath(corners: readonly Point[]): string {
 export type Path = readonly Point[];
 
 function distance(one: Point, other: Point): number {
-  return Math.hypot(other.x - one.x, other.y - one.y);
+  return Math.sqrt((other.x - one.x) ** 2 + (other.y - one.y) ** 2);
 }
 
 /** A path through some points, without those that repeat. */
@@ -40,8 +40,9 @@ export function lengthOf(path: Path): number {
 /** The point at a share of a path's length, and the index of the next corner. */
 function placeOn(path: Path, share: number): { point: Point; next: number } {
   let left = share * lengthOf(path);
-  let [from = { x: 0, y: 0 }] = path;
-  for (const [next, to] of path.entries()) {
+  let from = path[0] ?? { x: 0, y: 0 };
+  for (let next = 1; next < path.length; next += 1) {
+    const to = path[next] ?? from;
     const length = distance(from, to);
     if (left < length) {
       const part = left / length;

@@ -1,17 +1,16 @@
 /**
  * The whole picture, in three parts. A `Still` is what a frame shows of the cluster; it is computed once per frame. The
- * `Traffic` gives the messages their paths, once per phase of a transition. `Sliding` and `Travelling` are the little
- * that is computed for every paint in between.
+ * `Traffic` gives the messages their paths and `Travelling` their marks, once per phase of a transition. `Sliding` and
+ * the places of those marks are the little that is computed for every paint in between.
  *
  * Each part takes only the room that the earlier ones have left, which is why nothing covers text:
  * lanes and cards, then the ISR's label, then one note per row, then arrows, and last their labels.
  */
-import type { EndPoint } from '../../../../core/ids';
 import type { Internal } from '../../../../core/internals';
 import type { FrameData } from '../../../../worker/protocol';
-import type { Moment } from '../../../run/moment';
-import type { Motion } from '../../../run/motion';
-import { grow, phase, rightOf, type Box } from '../../../ui/layout/geometry';
+import { endProgressOf, type Flight } from '../../../run/motion';
+import { isEqual } from '../../../run/structural-sharing';
+import { grow, rightOf, type Box } from '../../../ui/layout/geometry';
 import { stage as t } from '../messages/stage';
 import { between } from './between';
 import type { Card } from './cards';
@@ -32,7 +31,7 @@ import { rowNotes } from './row-notes';
 import { isFree } from './spots';
 import { cardsOf } from './stage-cards';
 import type { Traffic } from './traffic';
-import { flightMarks, type FlightMark } from './travel';
+import { flightMarks, type FlightMark, type Travel } from './travel';
 import { labelPadding, pinsOf, watermarksOf, type Pin, type Watermark } from './watermarks';
 
 /** What a frame needs of the layout. It is the same for all frames of a run. */
@@ -212,23 +211,26 @@ export interface Sliding {
   readonly enclosure: string;
   readonly watermarks: readonly Watermark[];
   readonly pins: readonly Pin[];
-  /** From 0 to 1 while the frame's change is shown, eased. */
-  readonly change: number;
 }
 
-/** The marks that slide while the state changes. They stand still for the rest of a transition. */
-export function slidingOf(given: {
+interface StateChange {
   /** The frame whose state is drawn, and the one that it changes from; null unless it is changing. */
-  shown: FrameData;
-  previous: FrameData | null;
-  change: number;
-  layout: StageLayout;
-  columns: Columns;
-  emphasis: Emphasis;
-}): Sliding {
+  readonly shown: FrameData;
+  readonly previous: FrameData | null;
+  readonly layout: StageLayout;
+  readonly columns: Columns;
+  readonly emphasis: Emphasis;
+}
+
+/** Many changes of state move no mark, and then a paint has nothing to compute. */
+export function slides(given: StateChange): boolean {
+  return given.previous !== null && !isEqual(slidingOf(given, 0), slidingOf(given, 1));
+}
+
+/** The marks that slide while the state changes, with `change` from 0 to 1. They stand still for the rest of a transition. */
+export function slidingOf(given: StateChange, change: number): Sliding {
   const { shown, previous, layout, emphasis, columns: resting } = given;
   const { view } = shown;
-  const change = previous === null ? 1 : phase(given.change, { from: 0, to: 1 });
   const earlier = previous === null ? resting : columnsOf(previous, layout);
   const first = between({ from: earlier.first, to: resting.first }, change);
   const columns = { ...resting, first, end: first + resting.end - resting.first };
@@ -239,31 +241,32 @@ export function slidingOf(given: {
     enclosure: corners.length === 0 ? '' : roundedPath(corners, layout.spacious ? 18 : 12),
     watermarks: watermarksOf(slide),
     pins: pinsOf(slide),
-    change,
   };
 }
 
 export interface Travelling {
-  /** The followers whose waiting fetch is being answered. */
-  readonly answered: readonly EndPoint[];
+  /** The responses to fetches, whose followers' pins light up as they set out. */
+  readonly answers: readonly Flight[];
   readonly flights: readonly FlightMark[];
 }
 
-export const NO_TRAVEL: Travelling = { answered: [], flights: [] };
+export const NO_TRAVEL: Travelling = { answers: [], flights: [] };
 
-/** The messages at one moment. */
-export function travellingOf(
-  { ways }: Traffic,
-  given: { moment: Moment; motion: Motion; layout: StageLayout; columns: Columns },
-): Travelling {
+/** The messages of one phase. */
+export function travellingOf({ ways }: Traffic, travel: Travel): Travelling {
+  const phase = travel.frame.transition.phases[travel.phase];
   return {
-    answered: (given.motion.pace === 'still'
-      ? ways.flatMap(({ flight }) => flight ?? [])
-      : given.motion.flights
-    )
-      .filter(({ message, progress }) => message.kind === 'FetchReply' && progress < 0.3)
-      .filter(({ rejection }) => rejection === null)
-      .map(({ message }) => message.to),
-    flights: flightMarks(ways, given),
+    answers: (phase?.flights ?? ways.flatMap(({ flight }) => flight ?? [])).filter(
+      (flight) =>
+        flight.message.kind === 'FetchReply' &&
+        flight.rejection === null &&
+        isSettingOut(flight, 0),
+    ),
+    flights: flightMarks(ways, travel),
   };
+}
+
+/** Whether a flight is still near its sender when `share` of the phase has passed. */
+export function isSettingOut(flight: Flight, share: number): boolean {
+  return between({ from: flight.progress, to: endProgressOf(flight) }, share) < 0.3;
 }

@@ -9,7 +9,7 @@ import type { MessageView } from '../../../../core/view';
 import { nodeNamed } from '../../../../i18n/words';
 import { labelText } from '../../../../models/kafka/narration/message-label';
 import type { FrameData } from '../../../../worker/protocol';
-import type { Flight } from '../../../run/motion';
+import { endProgressOf, type Flight } from '../../../run/motion';
 import { grow, rightOf, type Box } from '../../../ui/layout/geometry';
 import { traffic as t } from '../messages/traffic';
 import { isAbout, type Emphasis } from './emphasis';
@@ -325,8 +325,7 @@ function lostShare(flight: Flight, path: Path, { layout }: Ground): number {
     const reach = Math.min(lengthOf(path.slice(0, 2)), length - Math.max(24, halfLane)) - 16;
     return Math.max(12, reach) / length;
   }
-  const end = 'endProgress' in flight ? Number(flight.endProgress) : flight.progress;
-  return Math.max(0.3, end);
+  return Math.max(0.3, endProgressOf(flight));
 }
 
 function tipOf(path: Path): Box {

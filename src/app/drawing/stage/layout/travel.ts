@@ -1,14 +1,14 @@
-/** Where each message is on its path at one moment. This is all of the traffic that is computed for every paint. */
+/** How each message is drawn during one phase of a transition, or at rest. */
 import type { MessageView } from '../../../../core/view';
-import type { Moment } from '../../../run/moment';
-import type { Flight, Motion } from '../../../run/motion';
+import type { FrameData } from '../../../../worker/protocol';
+import { endProgressOf, type Flight } from '../../../run/motion';
 import type { Box, Point } from '../../../ui/layout/geometry';
-import { between } from './between';
 import { cellBox, type Columns } from './columns';
-import { centerOf, type Label } from './labels';
+import { isStanding, labelPointOn, pointOn, type Course, type Span } from './course';
+import { centerOf } from './labels';
 import { cellText, type Cell } from './lanes';
 import { laneOf, type StageLayout } from './layout';
-import { pointAlong, type Path } from './paths';
+import type { Path } from './paths';
 import { boxAt } from './spots';
 import { HEAD_START, type Way } from './traffic';
 
@@ -26,27 +26,33 @@ export interface FlightMark extends Pick<
   readonly tip: Point;
   /** The first record; a batch is a stack. */
   readonly cargo: (Cell & { readonly stacked: boolean; readonly committed: boolean }) | null;
+  /** Null if it stands still. Otherwise the dot, the cargo and the label are where the phase begins. */
+  readonly course: Course | null;
 }
 
-interface Travel {
-  readonly moment: Moment;
-  readonly motion: Motion;
+export interface Travel {
+  readonly before: FrameData | null;
+  readonly frame: FrameData;
+  /** The index of the transition's phase; the number of phases at rest. */
+  readonly phase: number;
   readonly layout: StageLayout;
   readonly columns: Columns;
 }
 
 export function flightMarks(ways: readonly Way[], travel: Travel): readonly FlightMark[] {
-  const isAtRest = travel.motion.pace === 'still';
+  const { transition } = travel.frame;
+  const phase = transition.phases[travel.phase];
+  const isAtRest = phase === undefined;
   return ways.map((way): FlightMark => {
-    const { key, messageId, arrow, tone, isFaint, bar, description, path, label, run } = way;
+    const { key, messageId, arrow, tone, isFaint, bar, description, path, label } = way;
     const flight =
-      travel.motion.flights.find(({ message }) => message.id === messageId) ?? way.flight;
+      (phase ?? transition).flights.find(({ message }) => message.id === messageId) ?? way.flight;
     const isTravelling = way.flight !== null && flight !== null && flight.progress < 1;
-    const isHeld = flight?.held === true || (isAtRest && way.flight?.held === true);
-    const state = flight?.lost === true ? 'lost' : isHeld ? 'held' : 'moving';
-    const share = flight === null ? 1 : shareOf(flight, travel);
-    const cargo = flight === null || !way.hasCargo ? null : cargoOf(way, flight, share, travel);
-    const hasDot = isTravelling && cargo === null && !(isAtRest && label !== null);
+    const course = courseOf(way, flight, travel);
+    const point = pointOn(course, 0);
+    const cargoBox = isAtRest ? way.cargoBox : cargoBoxAt(point, travel);
+    const cargo = flight === null || !way.hasCargo ? null : cargoOf(flight.message, cargoBox);
+    const hasDot = isTravelling && cargo === null && (!isAtRest || (isFaint && label === null));
     return {
       key,
       messageId,
@@ -55,47 +61,71 @@ export function flightMarks(ways: readonly Way[], travel: Travel): readonly Flig
       isFaint,
       bar,
       description,
-      state,
+      state: flight?.lost === true ? 'lost' : flight?.held === true ? 'held' : 'moving',
       isSelectable:
         way.flight !== null && (messageId ?? -1) >= 0 && (isTravelling || label !== null),
-      label: label === null || run.length < 2 ? label : slid(label, run, share),
-      dot: hasDot && (!isAtRest || isFaint) ? pointAlong(path, share) : null,
+      label: label && { ...label, box: { ...label.box, ...labelPointOn(course, 0) } },
+      dot: hasDot ? point : null,
       tip: path.at(-1) ?? { x: 0, y: 0 },
       cargo,
+      course: isStanding(course) ? null : course,
     };
   });
 }
 
-/** How far along its path a flight is drawn. The path of a lost one ends where it is lost, half-way. */
-function shareOf({ message, progress, lost }: Flight, { moment, motion }: Travel): number {
-  const isKnown = moment.before?.view.messages.some(({ id }) => id === message.id) ?? true;
-  const isSentNow = message.id >= 0 && message.sentMs === moment.frame.view.nowMs;
-  const launch = isKnown ? 1 : isSentNow ? motion.change : Math.min(1, progress * 3);
-  const start = (message.kind === 'Produce' ? HEAD_START / 4 : HEAD_START) * launch;
-  return between({ from: start, to: 1 }, lost ? Math.min(1, 2 * progress) : progress);
+/** Where the parts of a mark are. */
+export interface Places {
+  readonly dot: Point | null;
+  readonly cargo: Box | null;
+  readonly label: Point | null;
 }
 
-function slid(label: Label, run: readonly Box[], share: number): Label {
-  const place = share * (run.length - 1);
-  const from = run[Math.floor(place)] ?? label.box;
-  const to = run[Math.ceil(place)] ?? from;
-  const at = (axis: 'x' | 'y'): number => between({ from: from[axis], to: to[axis] }, place % 1);
-  return { ...label, box: { ...label.box, x: at('x'), y: at('y') } };
+/** The places of a mark's parts when `share` of the phase has passed. */
+export function placesOf(mark: FlightMark, share: number, layout: StageLayout): Places {
+  const { course, dot, cargo, label } = mark;
+  if (course === null) return { dot, cargo: cargo?.box ?? null, label: label?.box ?? null };
+  return {
+    dot: dot && pointOn(course, share),
+    cargo: cargo && boxAt(pointOn(course, share), cargo.box, layout),
+    label: label && (labelPointOn(course, share) ?? label.box),
+  };
 }
 
-function cargoOf(way: Way, flight: Flight, share: number, travel: Travel): FlightMark['cargo'] {
-  const { layout, columns, motion } = travel;
-  const { records, to } = flight.message;
+const DONE: Span = { from: 1, to: 1 };
+
+/** The path of a lost flight ends where it is lost, half-way. */
+function courseOf({ path, run, hasCargo }: Way, flight: Flight | null, travel: Travel): Course {
+  if (flight === null) return { path, run, progress: DONE, launch: DONE, headStart: 0 };
+  const { message, lost } = flight;
+  const isAtRest = travel.phase >= travel.frame.transition.phases.length;
+  return {
+    path: hasCargo && !lost && !isAtRest ? cellToCell(path, message, travel) : path,
+    run,
+    progress: progressTimes(lost ? 2 : 1, flight),
+    launch: launchOf(flight, travel),
+    headStart: message.kind === 'Produce' ? HEAD_START / 4 : HEAD_START,
+  };
+}
+
+function progressTimes(factor: number, flight: Flight): Span {
+  return { from: factor * flight.progress, to: factor * endProgressOf(flight) };
+}
+
+/** A message that the frame sends sets out with the change of state; any other new one, in the first third of its way. */
+function launchOf(flight: Flight, { before, frame, phase }: Travel): Span {
+  const { message } = flight;
+  if (before?.view.messages.some(({ id }) => id === message.id) ?? true) return DONE;
+  if (message.id < 0 || message.sentMs !== frame.view.nowMs) return progressTimes(3, flight);
+  const changePhase = frame.transition.phases.length - 1;
+  return { from: phase > changePhase ? 1 : 0, to: phase >= changePhase ? 1 : 0 };
+}
+
+function cargoBoxAt(point: Point, { columns, layout }: Travel): Box {
+  return boxAt(point, { width: columns.cellWidth, height: columns.cellHeight }, layout);
+}
+
+function cargoOf({ records, to }: MessageView, box: Box | null): FlightMark['cargo'] {
   const [record] = records;
-  const size = { width: columns.cellWidth, height: columns.cellHeight };
-  const box =
-    motion.pace === 'still'
-      ? way.cargoBox
-      : boxAt(
-          pointAlong(flight.lost ? way.path : cellToCell(way.path, flight.message, travel), share),
-          size,
-          layout,
-        );
   if (record === undefined || box === null) return null;
   return {
     box,
@@ -109,14 +139,14 @@ function cargoOf(way: Way, flight: Flight, share: number, travel: Travel): Fligh
 
 /** A record's whole way: from its cell in the sender's log to the slot where it will land. */
 function cellToCell(path: Path, { from, to, records }: MessageView, travel: Travel): Path {
-  const { layout, columns, moment } = travel;
-  const { brokers } = (moment.before ?? moment.frame).view;
+  const { layout, columns, before, frame } = travel;
+  const { brokers } = (before ?? frame).view;
   const offset =
     records[0]?.offset ?? brokers.find(({ brokerId }) => brokerId === to)?.log.endOffset ?? 0;
   const cellAt = (end: MessageView['to']): Point[] => {
     const lane = laneOf(layout, end);
     return lane === undefined ? [] : [centerOf(cellBox(columns, lane, offset))];
   };
-  const isRejected = moment.frame.event.type === 'ProduceRejected' && from === 'client';
+  const isRejected = frame.event.type === 'ProduceRejected' && from === 'client';
   return [...cellAt(from), ...path, ...(isRejected ? [] : cellAt(to))];
 }

@@ -1,10 +1,17 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
+  import type { Point } from '../../../ui/layout/geometry';
   import { LINE_HEIGHT, RING_WIDTH, SMALLEST_TYPE, type Label } from '../layout/labels';
 
-  /** With `titled` false, the tooltip is left to the mark around it. */
-  const { label, titled = true }: { label: Label; titled?: boolean } = $props();
+  interface Props {
+    readonly label: Label;
+    /** Its corner, while it slides. */
+    readonly at?: Point | null;
+    /** False leaves the tooltip to the mark around it. */
+    readonly titled?: boolean;
+  }
+  const { label, at, titled = true }: Props = $props();
 
   const TINTS = {
     ink: 'surface',
@@ -23,7 +30,7 @@
   const baseline = $derived((height - (lines.length - 1) * LINE_HEIGHT) / 2 + 5);
 </script>
 
-<g transform="translate({box.x} {box.y})" data-testid={label.testId}>
+<g transform="translate({(at ?? box).x} {(at ?? box).y})" data-testid={label.testId}>
   {#if titled}<title>{label.tooltip}</title>{/if}
   {#if look === 'message'}<rect y="3" {width} {height} {rx} fill="#000" opacity="0.16" />{/if}
   {#if look !== 'plain'}

@@ -30,7 +30,7 @@ export function frameScale(size: { left: number; width: number; frames: number }
     frames,
     column,
     start,
-    center: (frame) => start(frame + 0.5),
+    center: (frame) => left + (frame + 0.5) * column,
     frameAt: (x) => clamp(Math.floor(start.invert(x)), { min: 0, max: frames - 1 }),
   };
 }

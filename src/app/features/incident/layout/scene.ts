@@ -115,7 +115,6 @@ export function movingScene(
   return {
     enclosure: roundedPath(corners, layout.spacious ? 18 : 12),
     watermarks: scene.watermarks,
-    change,
     scroll: 0,
     pins: [],
   };

@@ -1,5 +1,5 @@
 import type { Command } from '../../../../../core/command';
-import type { BrokerId } from '../../../../../core/ids';
+import type { BrokerId, EndPoint } from '../../../../../core/ids';
 import { scenarios } from '../../../../../content/catalogue';
 import { kafkaDefaults, settingsOf } from '../../../../../models/kafka/defaults';
 import type { Placement } from '../../../../../models/kafka/zones/placement';
@@ -11,13 +11,16 @@ import { subjectOf } from '../../../../../worker/frames/subject/subject';
 import type { FrameData, Subject } from '../../../../../worker/protocol';
 import type { Moment } from '../../../../run/moment';
 import { motionOf, phaseOf, shownFrame } from '../../../../run/motion';
+import { phase as eased } from '../../../../ui/layout/geometry';
 import type { Columns } from '../columns';
 import { countdownMs, frameAt, hasCountdown } from '../countdown';
 import { emphasisOf } from '../emphasis';
 import { stageLayout, type StageLayout, type StageSize } from '../layout';
 import {
   contentsOf,
+  isSettingOut,
   sceneOf,
+  slides,
   slidingOf,
   travellingOf,
   type Sliding,
@@ -25,6 +28,7 @@ import {
   type Travelling,
 } from '../scene';
 import { trafficOf, type Traffic } from '../traffic';
+import { placesOf, type FlightMark, type Places } from '../travel';
 
 export type Size = Omit<StageSize, 'brokers' | 'hasController'>;
 
@@ -89,8 +93,12 @@ export function momentAt(
 
 export type Picture = Still &
   Sliding &
-  Travelling &
-  Pick<Traffic, 'unplaced'> & { readonly layout: StageLayout; readonly columns: Columns };
+  Pick<Travelling, 'flights'> &
+  Pick<Traffic, 'unplaced'> & {
+    readonly answered: readonly EndPoint[];
+    readonly layout: StageLayout;
+    readonly columns: Columns;
+  };
 
 /** What the stage draws at a moment. */
 export function pictureOf(moment: Moment, size: Size = DESKTOP): Picture {
@@ -98,7 +106,8 @@ export function pictureOf(moment: Moment, size: Size = DESKTOP): Picture {
   const { internals = [] } = size;
   const layout = stageLayout({ ...size, ...contentsOf(frame, internals) });
   const motion = motionOf(moment);
-  const { change } = motion;
+  const { change, share } = motion;
+  const phase = phaseOf(moment);
   const shown = shownFrame(moment);
   const nowMs =
     shown !== frame && hasCountdown(shown, frame) ? countdownMs(shown, frame, motion.nowMs) : null;
@@ -109,18 +118,31 @@ export function pictureOf(moment: Moment, size: Size = DESKTOP): Picture {
   const traffic = trafficOf({
     frame,
     shown: drawn,
-    flights: (frame.transition.phases[phaseOf(moment)] ?? frame.transition).flights,
+    flights: (frame.transition.phases[phase] ?? frame.transition).flights,
     emphasis,
     ground,
     lines,
   });
+  const { flights, answers } = travellingOf(traffic, { before, frame, phase, layout, columns });
   const previous = shown === frame && change < 1 ? before : null;
+  const stateChange = { shown, previous, layout, columns, emphasis };
   return {
     ...still,
-    ...slidingOf({ shown, previous, change, layout, columns, emphasis }),
-    ...travellingOf(traffic, { moment, motion, layout, columns }),
+    ...slidingOf(stateChange, slides(stateChange) ? eased(change, { from: 0, to: 1 }) : 1),
+    flights: flights.map((mark) => placed(mark, placesOf(mark, share, layout))),
+    answered: answers.filter((each) => isSettingOut(each, share)).map(({ message }) => message.to),
     unplaced: traffic.unplaced,
     layout,
     columns,
+  };
+}
+
+function placed(mark: FlightMark, places: Places): FlightMark {
+  const { cargo, label } = mark;
+  return {
+    ...mark,
+    dot: places.dot,
+    cargo: cargo && { ...cargo, box: places.cargo ?? cargo.box },
+    label: label && { ...label, box: { ...label.box, ...places.label } },
   };
 }
