@@ -63,7 +63,7 @@ test('Why answers for a broker and the high watermark, and lets the selection go
 });
 
 test.each([
-  ['kafka/leader-crash', 17],
+  ['kafka/leader-crash', 19],
   ['minikafka/shrink-recover-fence', 13],
 ])('the legend of %s draws each of its marks', async (scenario, count) => {
   await open(`#/${scenario}/3`);

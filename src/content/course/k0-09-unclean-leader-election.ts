@@ -110,7 +110,7 @@ export const scenario = defineScenario({
         subject: { topics: ['truncation'], brokers: [1, 3] },
       },
       question: {
-        ask: 'Broker 1 restarts with the committed “b”, hatched because its saved high watermark is old. What will its log contain once it has caught up?',
+        ask: 'Broker 1 restarts. Its “b” is hatched for now, but was committed. What will its log contain once it has caught up?',
         about: { of: 'values', broker: 1 },
         choices: [
           { answer: ['a', 'c'] },

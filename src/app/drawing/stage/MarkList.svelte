@@ -19,7 +19,14 @@
   const id = $props.id();
   setStage({ id, selection: { kind: 'frame' }, touch: false, select: () => undefined });
 
-  const NEED_A_NETWORK: readonly Name[] = ['deposed', 'pending', 'waitingPin', 'disconnected'];
+  const NEED_A_NETWORK: readonly Name[] = [
+    'stored',
+    'unflushed',
+    'deposed',
+    'pending',
+    'waitingPin',
+    'disconnected',
+  ];
   const names = $derived(
     (Object.keys(t()) as Name[]).filter(
       (name) => modelOf(modelId).capabilities.network || !NEED_A_NETWORK.includes(name),
@@ -62,6 +69,17 @@
             <Cell cell={{ ...cell, corner: 'e0' }} solid />
           {:else if name === 'uncommitted' || name === 'truncated'}
             <Cell {cell} solid={false} truncated={name === 'truncated'} />
+          {:else if name === 'stored'}
+            <Cell {cell} solid={false} down />
+          {:else if name === 'unflushed'}
+            <rect
+              {...wide}
+              rx="8"
+              fill="var(--warn-bg)"
+              stroke="var(--warn)"
+              stroke-width="2"
+              stroke-dasharray="7 4"
+            />
           {:else if name === 'slot'}
             <rect {...box} rx="6" fill="none" stroke="var(--ink3)" stroke-dasharray="4 4" />
           {:else if name === 'leader' || name === 'deposed'}

@@ -1,6 +1,7 @@
 import type { EventData } from '../../../core/event';
 import type { BrokerId } from '../../../core/ids';
 import type { LogRecord } from '../../../core/log';
+import { noProduceRequests } from '../../../core/produce-requests';
 import type { ClusterView, LogWindow } from '../../../core/view';
 import type { FrameData } from '../../../worker/protocol';
 import type { Moment } from '../moment';
@@ -88,15 +89,6 @@ function frameFrom(picture: StageSnapshot): FrameData {
     links: [],
   };
   const why = { rule: 'test', compared: [] };
-  const counts = {
-    pending: 0,
-    acknowledged: 0,
-    refused: 0,
-    fenced: 0,
-    unknown: 0,
-    unanswered: 0,
-    lost: 0,
-  };
   return {
     index: 1,
     step: 1,
@@ -105,7 +97,7 @@ function frameFrom(picture: StageSnapshot): FrameData {
     view,
     windowFrom,
     held: picture.held ?? null,
-    produceRequests: { promises: [], counts, recordCounts: counts, total: 0, astray: [] },
+    produceRequests: { ...noProduceRequests(), promises: [], total: 0, astray: [] },
     divergences: [],
     answer: { sentence: '', why, notes: [], cause: null },
     readableEnd: highWatermark,

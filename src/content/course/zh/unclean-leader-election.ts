@@ -42,7 +42,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       name: '丢失无法挽回',
       text: 'broker 1 回来后截断了“b”，在原位置复制了“c”。这条记录本来还在它的磁盘上，但永远以 leader 的日志为准。broker 2 回来时也会这样做。',
       question: {
-        ask: 'broker 1 带着已提交的“b”重启；它保存的高水位较旧，所以这条记录带斜线。追上之后，它的日志里是什么？',
+        ask: 'broker 1 重启了。它的“b”暂时带斜线，但曾经提交过。追上之后，它的日志里是什么？',
         ifOnly: [null, '副本从不截断已提交的记录', 'Kafka 会合并有分歧的日志'],
       },
     },

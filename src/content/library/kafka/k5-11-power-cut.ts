@@ -78,7 +78,7 @@ export const scenario = defineScenario({
         subject: { topics: ['disk', 'truncation'], brokers: [2] },
       },
       question: {
-        ask: 'Record “b” was acknowledged with acks=all, and now all three brokers lose power. Which of these is the least that broker 2 may keep?',
+        ask: 'Record “b” was acknowledged with acks=all, and now all three brokers lose power. In the worst case, which of these logs is broker 2 left with?',
         corrects: 'M13',
         about: { of: 'values', broker: 2 },
         choices: [

@@ -102,6 +102,14 @@ describe('a still says what has changed', () => {
     expect(notesOf(picture, 'truncation')).toEqual(['Truncated to offset 1']);
     expect(cardText(picture, 'producer')).toContain('b ✗ acked, then lost');
   });
+
+  test('where a truncated record was, once another has taken its place', async () => {
+    const frames = await framesOf('unclean-leader-election');
+    const replaced = frames.findLast(({ subject }) => subject.topics.includes('truncation'));
+    const picture = pictureOf(momentAt(frames, (frame) => frame === replaced));
+    expect(picture.lanes[0]?.cells.map(({ text }) => text)).toEqual(['a', 'c', 'b']);
+    expect(notesOf(picture, 'truncation')).toEqual(['Removed from offset 1']);
+  });
 });
 
 describe('messages', () => {
