@@ -186,6 +186,18 @@ describe('a rejection names the error, the request and both epochs', () => {
     expect(bars).toEqual([picture.layout.controller?.x]);
   });
 
+  test('and a held link stops the response, not the request that has arrived', async () => {
+    const frames = await framesOf('deposed-leader-is-fenced');
+    const states = frames.flatMap((frame) =>
+      pictureOf(momentAt(frames, (each) => each === frame)).flights.map(
+        ({ key, state }) => `${key}: ${state}`,
+      ),
+    );
+    expect(states).toContain('error 1 controller: held');
+    expect(states).toContain('request 1 controller: moving');
+    expect(states).not.toContain('request 1 controller: held');
+  });
+
   test('but a timeout after the append is an ordinary response', async () => {
     const picture = pictureOf(
       momentAt(await framesOf('timed-out-and-read'), fails('REQUEST_TIMED_OUT')),

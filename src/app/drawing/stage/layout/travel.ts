@@ -39,20 +39,20 @@ export interface Travel {
   readonly columns: Columns;
 }
 
+function isAtRest({ frame, phase }: Travel): boolean {
+  return phase === frame.transition.phases.length;
+}
+
 export function flightMarks(ways: readonly Way[], travel: Travel): readonly FlightMark[] {
-  const { transition } = travel.frame;
-  const phase = transition.phases[travel.phase];
-  const isAtRest = phase === undefined;
   return ways.map((way): FlightMark => {
-    const { key, messageId, arrow, tone, isFaint, bar, description, path, label } = way;
-    const flight =
-      (phase ?? transition).flights.find(({ message }) => message.id === messageId) ?? way.flight;
-    const isTravelling = way.flight !== null && flight !== null && flight.progress < 1;
-    const course = courseOf(way, flight, travel);
+    const { key, messageId, arrow, tone, isFaint, bar, description, path, label, flight } = way;
+    const isTravelling = flight !== null && flight.progress < 1;
+    const course = courseOf(way, travel);
     const point = pointOn(course, 0);
-    const cargoBox = isAtRest ? way.cargoBox : cargoBoxAt(point, travel);
+    const cargoBox = isAtRest(travel) ? way.cargoBox : cargoBoxAt(point, travel);
     const cargo = flight === null || !way.hasCargo ? null : cargoOf(flight.message, cargoBox);
-    const hasDot = isTravelling && cargo === null && (!isAtRest || (isFaint && label === null));
+    const hasDot =
+      isTravelling && cargo === null && (!isAtRest(travel) || (isFaint && label === null));
     return {
       key,
       messageId,
@@ -62,8 +62,7 @@ export function flightMarks(ways: readonly Way[], travel: Travel): readonly Flig
       bar,
       description,
       state: flight?.lost === true ? 'lost' : flight?.held === true ? 'held' : 'moving',
-      isSelectable:
-        way.flight !== null && (messageId ?? -1) >= 0 && (isTravelling || label !== null),
+      isSelectable: flight !== null && (messageId ?? -1) >= 0 && (isTravelling || label !== null),
       label: label && { ...label, box: { ...label.box, ...labelPointOn(course, 0) } },
       dot: hasDot ? point : null,
       tip: path.at(-1) ?? { x: 0, y: 0 },
@@ -94,12 +93,11 @@ export function placesOf(mark: FlightMark, share: number, layout: StageLayout): 
 const DONE: Span = { from: 1, to: 1 };
 
 /** The path of a lost flight ends where it is lost, half-way. */
-function courseOf({ path, run, hasCargo }: Way, flight: Flight | null, travel: Travel): Course {
+function courseOf({ path, run, hasCargo, flight }: Way, travel: Travel): Course {
   if (flight === null) return { path, run, progress: DONE, launch: DONE, headStart: 0 };
   const { message, lost } = flight;
-  const isAtRest = travel.phase >= travel.frame.transition.phases.length;
   return {
-    path: hasCargo && !lost && !isAtRest ? cellToCell(path, message, travel) : path,
+    path: hasCargo && !lost && !isAtRest(travel) ? cellToCell(path, message, travel) : path,
     run,
     progress: progressTimes(lost ? 2 : 1, flight),
     launch: launchOf(flight, travel),
