@@ -98,7 +98,11 @@
       data-testid="live"
       aria-disabled={live.isLive}
       title={live.isLive ? t().liveTooltip : t().goLiveTooltip}
-      onclick={live.goLive}>{live.isLive ? t().liveLabel : t().goLiveButton}</button
+      onclick={({ currentTarget, detail }) => {
+        live.goLive();
+        // After a click, Space should pause, not press this button again.
+        if (detail > 0) currentTarget.blur();
+      }}>{live.isLive ? t().liveLabel : t().goLiveButton}</button
     >
   {/if}
   {#if frames !== null}
