@@ -179,16 +179,20 @@ function latestChanges({ records }: ControllerView, nowMs: Ms): Row[] {
   return [
     { key: 'log', name: { text: t().metadataLog, tone: 'ink2' }, tooltip: t().metadataLogTooltip },
     ...latest.map(({ offset, writtenMs, leader, isr }, age): Row => {
-      const text = isElection
-        ? t().field(t().leader, leader === null ? stage().none : t().broker(leader))
+      const value = isElection
+        ? leader === null
+          ? stage().none
+          : t().broker(leader)
         : `ISR ${series(isr) || stage().none}`;
+      const current = isElection ? t().field(t().leader, value) : value;
+      const text = age === 0 ? current : t().field(t().earlierRecord, value);
       const isNew = age === 0 && latest.length > 1 && nowMs - writtenMs < NEW_RECORD_MS;
       return {
         key: `record-${offset}`,
         name: { text, tone: isNew ? 'accent' : 'ink2', bold: isNew },
         ...(isNew && !isElection && { value: { text: t().newRecord, tone: 'accent' } }),
         isNew,
-        tooltip: t().metadataRecord(offset, text),
+        tooltip: t().metadataRecord(offset, current),
         selection: { kind: 'metadata', offset },
       };
     }),

@@ -55,7 +55,9 @@ describe('a still has one subject', () => {
     const picture = await stillAt('follower-leaves-the-isr', 'accepted');
     expect(picture.flights).toHaveLength(3);
     expect(messagesIn(picture)).toEqual(['New ISR: 1, 2']);
-    expect(cardsIn(picture)['controller']).toBe('Controller Metadata log ISR 1, 2 new ISR 1, 2, 3');
+    expect(cardsIn(picture)['controller']).toBe(
+      'Controller Metadata log ISR 1, 2 new Before: ISR 1, 2, 3',
+    );
     expect(notesIn(picture)).toEqual({ 3: 'Removed from the ISR the leader does not know yet' });
   });
 

@@ -86,6 +86,7 @@ export const cards = messages('cards', {
   votersTooltip: (connected: number, count: number, majority: number) =>
     `Voters up and connected: ${connected} of ${count}. The controller needs ${majority}.`,
   newRecord: 'new',
+  earlierRecord: 'Before',
   ofController: 'controller',
   countOn: (owner: string) => `count, ${owner}`,
   changed: (former: string, value: string) => `from ${former} to ${value}`,
