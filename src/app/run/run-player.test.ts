@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { scenarios } from '../../content/catalogue';
 import { RunPlayer } from './run-player.svelte';
+import { Selector } from './selector.svelte';
 import { Session } from './session.svelte';
 import { fakeClock, PAINT_MS, pass, stubPaints } from './testing/paints';
 import { realSimulator } from './testing/real-simulator';
@@ -72,6 +73,21 @@ test('a pause leaves a message in flight, and schedules no more work', async () 
   player.toggle();
   await pass(2 * PAINT_MS);
   expect(session.position - position).toBeCloseTo(0.04, 1);
+});
+
+test('a click on a message between two frames keeps the state that is drawn', async () => {
+  const { session, player } = await open();
+  const frames = await Promise.all(
+    Array.from({ length: 10 }, (_, index) => session.frameAt(index)),
+  );
+  const arrival = frames.find((frame) => frame?.event.type === 'FollowerFetched');
+  // The response to the other follower is in flight in both frames.
+  const message = arrival?.view.messages.find(({ kind }) => kind === 'FetchReply');
+  if (!arrival || !message) throw new Error('no fetch response is in flight');
+  player.seek(arrival.index - 0.8);
+  new Selector(session, player).activate({ kind: 'message', message: message.id }, { x: 0, y: 0 });
+  await pass(PAINT_MS);
+  expect(session.position).toBe(arrival.index - 1);
 });
 
 test('from a paused transition, the arrow keys go to the frame on either side', async () => {

@@ -1,4 +1,5 @@
 import type { Selection } from '../../core/model';
+import { shownFrame } from './motion';
 import type { RunPlayer } from './run-player.svelte';
 import type { Session } from './session.svelte';
 
@@ -89,14 +90,15 @@ export class Selector {
     return JSON.stringify(selection) === JSON.stringify(this.session.selection);
   }
 
-  /** Stops at a frame that has the message in flight. One caught between two frames may have arrived in the later one. */
+  /** Stops at a frame that has the message in flight. Between two frames, that is the one whose state is drawn if possible. */
   private catchMessage(id: number): void {
-    const { before = null, frame = null } = this.session.moment ?? {};
-    const [wasInFlight, isInFlight] = [before, frame].map((at) =>
-      at?.view.messages.some((message) => message.id === id),
-    );
-    if (!this.player.isLive && before !== null && wasInFlight === true && isInFlight !== true)
-      this.player.seek(before.index);
+    const { moment } = this.session;
+    const frames =
+      moment === null || this.player.isLive
+        ? []
+        : [shownFrame(moment), moment.frame, moment.before];
+    const frame = frames.find((each) => each?.view.messages.some((message) => message.id === id));
+    if (frame && frame !== moment?.frame) this.player.seek(frame.index);
     else this.player.stop();
   }
 }

@@ -80,8 +80,9 @@
   );
   const scene = $derived(keep('scene', sceneOf(drawn, layout, emphasis)));
   const { still, columns, ground, lines } = $derived(scene);
+  const selected = $derived(selection.kind === 'message' ? selection.message : null);
   const traffic = $derived(
-    trafficOf({ frame, shown: drawn, flights: legs, emphasis, ground, lines }),
+    trafficOf({ frame, shown: drawn, flights: legs, selected, emphasis, ground, lines }),
   );
   const previous = $derived(shown === frame && !isAtRest ? before : null);
   const change = $derived(previous === null ? 1 : eased(motion.change, { from: 0, to: 1 }));

@@ -59,8 +59,9 @@ export function chooseFlights(given: {
   flights: readonly Flight[];
   emphasis: Emphasis;
   internals: readonly Internal[];
+  selected: number | null;
 }): ChosenFlights {
-  const { frame, view, flights, emphasis, internals } = given;
+  const { frame, view, flights, emphasis, internals, selected } = given;
   const drawn = flights.filter(
     ({ message }) =>
       (!isRoutineHeartbeat(message) || internals.includes('sessions')) &&
@@ -78,7 +79,11 @@ export function chooseFlights(given: {
 
   const matters = ({ message }: Flight): boolean => isOnSubject(message, view, emphasis);
   const travelling = drawn.filter(({ progress }) => progress < 1);
-  const shown = travelling.filter((flight) => !emphasis.isFocused || matters(flight));
+  const shown = drawn.filter(
+    (flight) =>
+      flight.message.id === selected ||
+      (travelling.includes(flight) && (!emphasis.isFocused || matters(flight))),
+  );
   // A still keeps the last message of each exchange, so that it shows why the state has changed.
   const exchangeOf = ({ message }: Flight): string =>
     [topicOf(message, view), ...[message.from, message.to].sort()].join();

@@ -95,6 +95,14 @@ describe('a still says what has changed', () => {
     expect([0, 0.5, 1].map((progress) => at(progress).watermarks[0]?.offset)).toEqual([0, 0.5, 1]);
   });
 
+  test('when the metadata log has a new leader, and which of its records is the old one', async () => {
+    const frames = await framesOf('leader-failover');
+    const cards = frames.map((frame) =>
+      cardText(pictureOf(momentAt(frames, (each) => each === frame)), 'controller'),
+    );
+    expect(cards).toContainEqual(expect.stringContaining('Leader: broker 2 Before: broker 1'));
+  });
+
   test('when a log is truncated', async () => {
     const picture = pictureOf(momentAt(await framesOf('cut-off-leader'), is('LogTruncated')));
     const cells = picture.lanes[0]?.cells ?? [];
@@ -128,6 +136,19 @@ describe('messages', () => {
     expect(landing.flights.map(({ cargo }) => cargo?.box)).toContainEqual(
       landing.lanes[1]?.cells[0]?.box,
     );
+  });
+
+  test('a selected message is drawn, although the still is about another broker', () => {
+    const moment = momentAt(slowFollower, is('FollowerFetched'));
+    const { id } = defined(
+      moment.frame.view.messages.find(({ kind, to }) => kind === 'FetchReply' && to === 3),
+    );
+    const isDrawn = ({ flights }: Picture) =>
+      flights.some(({ messageId, isSelectable }) => messageId === id && isSelectable);
+    expect([isDrawn(pictureOf(moment)), isDrawn(pictureOf(moment, DESKTOP, id))]).toEqual([
+      false,
+      true,
+    ]);
   });
 
   test('the fetch that moved a pin stays in the still', () => {

@@ -84,6 +84,8 @@ export interface TrafficContext {
   readonly frame: FrameData;
   readonly shown: FrameData;
   readonly flights: readonly Flight[];
+  /** The id of the message that the user has selected, which a still shows whatever its subject. */
+  readonly selected: number | null;
   readonly emphasis: Emphasis;
   readonly ground: Ground;
   /** What labels must avoid although it holds no text. */

@@ -101,7 +101,11 @@ export type Picture = Still &
   };
 
 /** What the stage draws at a moment. */
-export function pictureOf(moment: Moment, size: Size = DESKTOP): Picture {
+export function pictureOf(
+  moment: Moment,
+  size: Size = DESKTOP,
+  selected: number | null = null,
+): Picture {
   const { before, frame } = moment;
   const { internals = [] } = size;
   const layout = stageLayout({ ...size, ...contentsOf(frame, internals) });
@@ -119,6 +123,7 @@ export function pictureOf(moment: Moment, size: Size = DESKTOP): Picture {
     frame,
     shown: drawn,
     flights: (frame.transition.phases[phase] ?? frame.transition).flights,
+    selected,
     emphasis,
     ground,
     lines,
