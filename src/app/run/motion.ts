@@ -1,6 +1,5 @@
-import type { Flight } from '../../core/flight';
 import type { Ms } from '../../core/ids';
-import type { FlightLeg, Phase } from '../../engine/playback/transition';
+import type { Phase } from '../../engine/playback/transition';
 import type { FrameData } from '../../worker/protocol';
 import type { Moment } from './moment';
 
@@ -23,11 +22,6 @@ export interface Motion {
    * reached the frame. A message that causes the change stays in flight, at progress 1, until the change is complete.
    */
   readonly change: number;
-}
-
-/** How far a flight gets in its phase. One that belongs to a frame at rest stays where it is. */
-export function endProgressOf(flight: Flight | FlightLeg): number {
-  return 'endProgress' in flight ? flight.endProgress : flight.progress;
 }
 
 /** The index of the transition's phase at a moment; the number of phases once the frame is at rest. */

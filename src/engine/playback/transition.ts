@@ -39,3 +39,8 @@ export interface Phase {
 export interface FlightLeg extends Flight {
   readonly endProgress: number;
 }
+
+/** How far a flight gets in its phase. One that belongs to a frame at rest stays where it is. */
+export function endProgressOf(flight: Flight | FlightLeg): number {
+  return 'endProgress' in flight ? flight.endProgress : flight.progress;
+}

@@ -5,7 +5,7 @@
   import { brokerOf } from '../../../core/view';
   import type { Moment } from '../../run/moment';
   import { motionOf, phaseOf, shownFrame } from '../../run/motion';
-  import { shareUnchanged } from '../../run/structural-sharing';
+  import { shareUnchanged } from '../../ui/layout/structural-sharing';
   import { phase as eased, type Point } from '../../ui/layout/geometry';
   import { countdownMs, frameAt, hasCountdown } from './layout/countdown';
   import { describeStage } from './layout/describe';

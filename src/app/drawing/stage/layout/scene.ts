@@ -7,9 +7,10 @@
  * lanes and cards, then the ISR's label, then one note per row, then arrows, and last their labels.
  */
 import type { Internal } from '../../../../core/internals';
+import { endProgressOf } from '../../../../engine/playback/transition';
 import type { FrameData } from '../../../../worker/protocol';
-import { endProgressOf, type Flight } from '../../../run/motion';
-import { isEqual } from '../../../run/structural-sharing';
+import type { Flight } from '../../../run/motion';
+import { isEqual } from '../../../ui/layout/structural-sharing';
 import { grow, rightOf, type Box } from '../../../ui/layout/geometry';
 import { stage as t } from '../messages/stage';
 import { between } from './between';

@@ -6,10 +6,11 @@
 import { greatest, groups } from 'd3';
 import type { EndPoint } from '../../../../core/ids';
 import type { MessageView } from '../../../../core/view';
+import { endProgressOf } from '../../../../engine/playback/transition';
 import { nodeNamed } from '../../../../i18n/words';
 import { labelText } from '../../../../models/kafka/narration/message-label';
 import type { FrameData } from '../../../../worker/protocol';
-import { endProgressOf, type Flight } from '../../../run/motion';
+import type { Flight } from '../../../run/motion';
 import { grow, rightOf, type Box } from '../../../ui/layout/geometry';
 import { traffic as t } from '../messages/traffic';
 import { isAbout, type Emphasis } from './emphasis';

@@ -1,7 +1,8 @@
 /** How each message is drawn during one phase of a transition, or at rest. */
 import type { MessageView } from '../../../../core/view';
+import { endProgressOf } from '../../../../engine/playback/transition';
 import type { FrameData } from '../../../../worker/protocol';
-import { endProgressOf, type Flight } from '../../../run/motion';
+import type { Flight } from '../../../run/motion';
 import type { Box, Point } from '../../../ui/layout/geometry';
 import { cellBox, type Columns } from './columns';
 import { isStanding, labelPointOn, pointOn, type Course, type Span } from './course';
