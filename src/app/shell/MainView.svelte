@@ -35,7 +35,7 @@
     {height}
     {phone}
     internals={detail.internals}
-    isPaused={!player.playing}
+    isStepping={!player.playing && !player.isPaused}
     selection={selector.highlighted}
     onselect={selector.activate}
     onwindow={session.holdWindow}

@@ -33,8 +33,8 @@
     readonly phone?: boolean;
     /** The internals to draw; none at the Basic level, unless the scenario is about them. */
     readonly internals?: readonly Internal[];
-    /** Playback is off, so the picture keeps to its subject also on the way to a frame. */
-    readonly isPaused?: boolean;
+    /** The user steps from frame to frame, so the picture keeps to its subject also on the way to a frame. */
+    readonly isStepping?: boolean;
     /** More marks, drawn on the lanes and under the labels. */
     readonly marks?: Snippet<[Scene]>;
     readonly selection: Selection;
@@ -53,7 +53,7 @@
     selection,
     onselect,
     onwindow,
-    isPaused = false,
+    isStepping = false,
     marks,
   }: Props = $props();
 
@@ -72,17 +72,17 @@
   const shown = $derived(shownFrame(moment));
   const isCounting = $derived(shown !== frame && hasCountdown(shown, frame));
   const nowMs = $derived(isCounting ? countdownMs(shown, frame, motion.nowMs) : null);
+  const selected = $derived(selection.kind === 'message' ? selection.message : null);
   const emphasis = $derived(
-    keep('emphasis', emphasisOf({ frame, shown, internals, isAtRest, isPaused })),
+    keep('emphasis', emphasisOf({ frame, shown, internals, isAtRest, isStepping, selected })),
   );
   const drawn = $derived(
     nowMs === null || before === null ? shown : frameAt({ before, after: frame.view, nowMs }),
   );
   const scene = $derived(keep('scene', sceneOf(drawn, layout, emphasis)));
   const { still, columns, ground, lines } = $derived(scene);
-  const selected = $derived(selection.kind === 'message' ? selection.message : null);
   const traffic = $derived(
-    trafficOf({ frame, shown: drawn, flights: legs, selected, emphasis, ground, lines }),
+    trafficOf({ frame, shown: drawn, flights: legs, emphasis, ground, lines }),
   );
   const previous = $derived(shown === frame && !isAtRest ? before : null);
   const change = $derived(previous === null ? 1 : eased(motion.change, { from: 0, to: 1 }));

@@ -14,6 +14,8 @@ export interface Emphasis extends Omit<Staging, 'hasTiles'> {
   readonly topics: readonly Topic[];
   readonly brokers: readonly BrokerId[];
   readonly isNamed: boolean;
+  /** The id of a selected message in flight. In a still, it and its brokers stand out instead of the frame's. */
+  readonly selected: number | null;
   /** The topics whose own marks, such as heartbeats or sequence numbers, are added to the picture. */
   readonly added: readonly Topic[];
 }
@@ -28,13 +30,20 @@ export function emphasisOf(given: {
   shown: FrameData;
   internals: readonly Internal[];
   isAtRest: boolean;
-  /** Playback is off, so the picture is in focus also between two frames. */
-  isPaused?: boolean;
+  /** The user steps from frame to frame, so the picture is in focus also between them. */
+  isStepping?: boolean;
+  /** The id of the message that the user has selected. */
+  selected?: number | null;
 }): Emphasis {
-  const { frame, shown, internals, isAtRest, isPaused = false } = given;
+  const { frame, shown, internals, isAtRest, isStepping = false, selected } = given;
   const { named, use, withheld, unusedCards } = frame.staging;
   const complete = isComplete(internals);
-  const { topics, brokers, isNamed } = (isPaused ? frame : shown).subject;
+  const { topics, isNamed, ...subject } = (isStepping ? frame : shown).subject;
+  const message = isAtRest ? frame.view.messages.find(({ id }) => id === selected) : undefined;
+  const brokers =
+    message === undefined
+      ? subject.brokers
+      : [message.from, message.to].filter((end) => typeof end === 'number');
   // While nothing happens, the whole cluster is the subject.
   const hasSubject = topics.length > 0 || brokers.length < frame.view.brokers.length;
   const showsEpochs =
@@ -42,15 +51,16 @@ export function emphasisOf(given: {
   return {
     isAtRest,
     isComplete: complete,
-    isFocused: (isAtRest || isPaused) && hasSubject && !complete,
+    isFocused: (isAtRest || isStepping) && hasSubject && !complete,
     use,
     named,
     topics,
     brokers,
     isNamed,
+    selected: message?.id ?? null,
     added: [
       ...named,
-      ...(isAtRest || isPaused ? topics : []),
+      ...(isAtRest || isStepping ? topics : []),
       ...(internals.includes('producerState') ? (['sequenceNumbers'] as const) : []),
       ...(showsEpochs ? (['leaderEpoch'] as const) : []),
     ],

@@ -59,9 +59,8 @@ export function chooseFlights(given: {
   flights: readonly Flight[];
   emphasis: Emphasis;
   internals: readonly Internal[];
-  selected: number | null;
 }): ChosenFlights {
-  const { frame, view, flights, emphasis, internals, selected } = given;
+  const { frame, view, flights, emphasis, internals } = given;
   const drawn = flights.filter(
     ({ message }) =>
       (!isRoutineHeartbeat(message) || internals.includes('sessions')) &&
@@ -79,11 +78,17 @@ export function chooseFlights(given: {
 
   const matters = ({ message }: Flight): boolean => isOnSubject(message, view, emphasis);
   const travelling = drawn.filter(({ progress }) => progress < 1);
-  const shown = drawn.filter(
-    (flight) =>
-      flight.message.id === selected ||
-      (travelling.includes(flight) && (!emphasis.isFocused || matters(flight))),
-  );
+  const selected = drawn.filter(({ message }) => message.id === emphasis.selected);
+  const faintBeside = (shown: readonly Flight[]): readonly Flight[] =>
+    emphasis.use === 'free play' ? travelling.filter((flight) => !shown.includes(flight)) : [];
+  if (selected.length > 0 && !emphasis.isComplete)
+    return { shown: selected, faint: faintBeside(selected) };
+  const shown = [
+    ...new Set([
+      ...selected,
+      ...travelling.filter((flight) => !emphasis.isFocused || matters(flight)),
+    ]),
+  ];
   // A still keeps the last message of each exchange, so that it shows why the state has changed.
   const exchangeOf = ({ message }: Flight): string =>
     [topicOf(message, view), ...[message.from, message.to].sort()].join();
@@ -100,8 +105,7 @@ export function chooseFlights(given: {
   for (const flight of shown) latest.delete(exchangeOf(flight));
   return {
     shown: withHeartbeats([...latest.values(), ...shown]),
-    faint:
-      emphasis.use !== 'free play' ? [] : travelling.filter((flight) => !shown.includes(flight)),
+    faint: faintBeside(shown),
   };
 }
 

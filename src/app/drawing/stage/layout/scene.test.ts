@@ -138,17 +138,15 @@ describe('messages', () => {
     );
   });
 
-  test('a selected message is drawn, although the still is about another broker', () => {
-    const moment = momentAt(slowFollower, is('FollowerFetched'));
+  test('a selected message replaces the subject, and its label says whose it is', () => {
+    const moment = momentAt(slowFollower, is('FollowerProgressed'));
     const { id } = defined(
-      moment.frame.view.messages.find(({ kind, to }) => kind === 'FetchReply' && to === 3),
+      moment.frame.view.messages.find(({ kind, from }) => kind === 'Fetch' && from === 3),
     );
-    const isDrawn = ({ flights }: Picture) =>
-      flights.some(({ messageId, isSelectable }) => messageId === id && isSelectable);
-    expect([isDrawn(pictureOf(moment)), isDrawn(pictureOf(moment, DESKTOP, id))]).toEqual([
-      false,
-      true,
-    ]);
+    const picture = pictureOf(moment, DESKTOP, id);
+    expect(picture.flights.map(({ messageId }) => messageId)).toEqual([id]);
+    expect(messageWords(picture)).toEqual(['Fetch offset 1', 'broker 3 to broker 1']);
+    expect(picture.lanes.map(({ receded }) => receded)).toEqual([false, true, false]);
   });
 
   test('the fetch that moved a pin stays in the still', () => {

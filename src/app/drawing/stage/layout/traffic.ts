@@ -85,8 +85,6 @@ export interface TrafficContext {
   readonly frame: FrameData;
   readonly shown: FrameData;
   readonly flights: readonly Flight[];
-  /** The id of the message that the user has selected, which a still shows whatever its subject. */
-  readonly selected: number | null;
   readonly emphasis: Emphasis;
   readonly ground: Ground;
   /** What labels must avoid although it holds no text. */
@@ -135,6 +133,9 @@ export function trafficOf(context: TrafficContext): Traffic {
 function messageBundles(flights: readonly Flight[], context: TrafficContext): readonly Bundle[] {
   const { shown, emphasis, ground } = context;
   const { view } = shown;
+  // A label can stand for several messages, so that of a selected one says whose it is.
+  const routeWords = ({ message: { id, from, to } }: Flight): readonly string[] =>
+    id === emphasis.selected ? [t().route(nodeNamed(from), nodeNamed(to))] : [];
   const wordsFor = (flight: Flight, count: number): readonly string[] =>
     isMissingHeartbeat(flight)
       ? [t().noHeartbeat]
@@ -161,7 +162,13 @@ function messageBundles(flights: readonly Flight[], context: TrafficContext): re
     return flight === undefined ? [] : { flight, depth: pile.length };
   });
   return groups(piles, ({ flight, depth }) =>
-    [flight.held && depth, flight.lost, flight.message.kind, ...wordsFor(flight, 1)].join(),
+    [
+      flight.held && depth,
+      flight.lost,
+      flight.message.kind,
+      ...wordsFor(flight, 1),
+      ...routeWords(flight),
+    ].join(),
   ).flatMap(([, alike]): Bundle[] => {
     const [first] = alike;
     if (first === undefined) return [];
@@ -169,7 +176,7 @@ function messageBundles(flights: readonly Flight[], context: TrafficContext): re
     const { message, held, lost } = flight;
     const tone = toneOf(flight);
     const state = lost ? t().lost : held ? (depth > 1 ? t().heldMany(depth) : t().held) : null;
-    const [name = '', ...more] = wordsFor(flight, alike.length);
+    const [name = '', ...more] = [...wordsFor(flight, alike.length), ...routeWords(flight)];
     const status: Line[] =
       state === null || isMissingHeartbeat(flight) ? [] : [{ text: state, tone, bold: true }];
     const title: Line = { text: name, tone, bold: true };

@@ -24,6 +24,7 @@ export const traffic = messages('traffic', {
   heldMany: (count: number) => `${count} held`,
   message: (kind: string, from: string, to: string, content: string) =>
     `${kind} from ${from} to ${to}: ${content}`,
+  route: (from: string, to: string) => `${from} to ${to}`,
   rejectedInEpoch: (epoch: number) => `Rejected: the epoch is now ${epoch}`,
   rejectedUnknownEpoch: (epoch: number) => `Rejected: it knows only epoch ${epoch}`,
   rejection: (receiver: string, requester: string, request: string, error: string) =>

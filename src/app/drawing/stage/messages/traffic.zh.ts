@@ -24,6 +24,7 @@ export const traffic: Translation<typeof english> = {
   held: '被扣留',
   heldMany: (count) => `${count} 条被扣留`,
   message: (kind, from, to, content) => `从 ${from} 到 ${to} 的 ${kind}：${content}`,
+  route: (from, to) => `从 ${from} 到 ${to}`,
   rejectedInEpoch: (epoch) => `被拒绝：当前 epoch 是 ${epoch}`,
   rejectedUnknownEpoch: (epoch) => `被拒绝：它只知道 epoch ${epoch}`,
   rejection: (receiver, requester, request, error) =>

@@ -117,13 +117,18 @@ export function pictureOf(
     shown !== frame && hasCountdown(shown, frame) ? countdownMs(shown, frame, motion.nowMs) : null;
   const drawn =
     nowMs === null || before === null ? shown : frameAt({ before, after: frame.view, nowMs });
-  const emphasis = emphasisOf({ frame, shown, internals, isAtRest: motion.pace === 'still' });
+  const emphasis = emphasisOf({
+    frame,
+    shown,
+    internals,
+    isAtRest: motion.pace === 'still',
+    selected,
+  });
   const { still, columns, ground, lines } = sceneOf(drawn, layout, emphasis);
   const traffic = trafficOf({
     frame,
     shown: drawn,
     flights: (frame.transition.phases[phase] ?? frame.transition).flights,
-    selected,
     emphasis,
     ground,
     lines,
