@@ -79,16 +79,12 @@ export function chooseFlights(given: {
   const matters = ({ message }: Flight): boolean => isOnSubject(message, view, emphasis);
   const travelling = drawn.filter(({ progress }) => progress < 1);
   const selected = drawn.filter(({ message }) => message.id === emphasis.selected);
-  const faintBeside = (shown: readonly Flight[]): readonly Flight[] =>
-    emphasis.use === 'free play' ? travelling.filter((flight) => !shown.includes(flight)) : [];
+  const beside = (shown: readonly Flight[]): readonly Flight[] =>
+    travelling.filter((flight) => !shown.includes(flight));
   if (selected.length > 0 && !emphasis.isComplete)
-    return { shown: selected, faint: faintBeside(selected) };
-  const shown = [
-    ...new Set([
-      ...selected,
-      ...travelling.filter((flight) => !emphasis.isFocused || matters(flight)),
-    ]),
-  ];
+    return { shown: selected, faint: beside(selected) };
+  const onSubject = travelling.filter((flight) => !emphasis.isFocused || matters(flight));
+  const shown = [...new Set([...onSubject, ...selected])];
   // A still keeps the last message of each exchange, so that it shows why the state has changed.
   const exchangeOf = ({ message }: Flight): string =>
     [topicOf(message, view), ...[message.from, message.to].sort()].join();
@@ -105,7 +101,7 @@ export function chooseFlights(given: {
   for (const flight of shown) latest.delete(exchangeOf(flight));
   return {
     shown: withHeartbeats([...latest.values(), ...shown]),
-    faint: faintBeside(shown),
+    faint: emphasis.use === 'free play' ? beside(shown) : [],
   };
 }
 

@@ -149,6 +149,17 @@ describe('messages', () => {
     expect(picture.lanes.map(({ receded }) => receded)).toEqual([false, true, false]);
   });
 
+  test('the messages beside a selected one turn faint, and keep their order', async () => {
+    const moment = momentAt(await framesOf('second-fetch'), ({ index }) => index === 5);
+    const [first = null, second = null] = pictureOf(moment).flights.map(
+      ({ messageId }) => messageId,
+    );
+    expect(pictureOf(moment, DESKTOP, second).flights).toMatchObject([
+      { messageId: first, isFaint: true, isSelectable: true },
+      { messageId: second, isFaint: false },
+    ]);
+  });
+
   test('the fetch that moved a pin stays in the still', () => {
     const { flights } = pictureOf(momentAt(slowFollower, is('FollowerProgressed')));
     expect(wordsOf(flights.map(({ label }) => label))).toContain('Fetch offset 1');

@@ -3,7 +3,7 @@
  * text. Labels then avoid the text, the other paths and each other. A label that has no room is left out, never put on
  * top of something.
  */
-import { greatest, groups } from 'd3';
+import { greatest, groups, sort } from 'd3';
 import type { EndPoint } from '../../../../core/ids';
 import type { MessageView } from '../../../../core/view';
 import { endProgressOf } from '../../../../engine/playback/transition';
@@ -488,5 +488,9 @@ function placed(bundles: readonly RoutedBundle[], context: TrafficContext): Traf
       };
     });
   });
-  return { ways, unplaced };
+  // A selected message gets its room first, but keeps its place in the keyboard's order.
+  return {
+    ways: emphasis.selected === null ? ways : sort(ways, ({ messageId }) => messageId ?? 0),
+    unplaced,
+  };
 }
