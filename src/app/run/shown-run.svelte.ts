@@ -38,7 +38,6 @@ export class ShownRun {
   readonly pins = new PinnedMetrics();
   readonly frameStore: FrameStore;
   readonly playhead: Playhead;
-  readonly lastFrame = $derived((this.run?.frames ?? 1) - 1);
 
   constructor(
     private readonly requests: RequestState,
@@ -46,6 +45,11 @@ export class ShownRun {
   ) {
     this.frameStore = new FrameStore(requests);
     this.playhead = new Playhead(requests, this.frameStore, this);
+  }
+
+  /** Not `$derived`, because a response can still arrive after the component that made the session is gone. */
+  get lastFrame(): number {
+    return (this.run?.frames ?? 1) - 1;
   }
 
   /**
