@@ -30,7 +30,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'append',
         name: 'The leader appends',
-        text: 'The leader appends “a” and “b”, which are not committed yet. Uncommitted records are hatched. They are on their way to both followers, but the link to broker 3 is slow.',
+        text: 'The leader appends “a” and “b”, which are not committed yet. Uncommitted records are hatched. They are on their way to both followers, and will reach broker 2 first.',
         subject: { topics: ['uncommitted', 'fetchResponse'] },
       },
     },

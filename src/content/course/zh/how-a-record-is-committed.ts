@@ -12,7 +12,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     append: {
       name: 'leader 追加记录',
-      text: 'leader 追加了“a”和“b”，它们还没有提交。未提交的记录带有斜线。它们正发往两个 follower，但通往 broker 3 的链路很慢。',
+      text: 'leader 追加了“a”和“b”，它们还没有提交。未提交的记录带有斜线。它们正发往两个 follower，会先到达 broker 2。',
     },
     stored: {
       name: 'broker 2 再次拉取',

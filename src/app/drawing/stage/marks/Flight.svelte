@@ -45,7 +45,7 @@
         <rect
           x="4"
           y="-4"
-          {width}
+          width={width - 8}
           {height}
           rx="8"
           fill="var(--surface)"
