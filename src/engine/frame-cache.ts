@@ -77,6 +77,15 @@ export class FrameCache<State> {
     return traffic;
   }
 
+  /** A cache for a copy of the track's first part, with the replayed blocks that lie within that part. */
+  forCopy(copy: Track<State>): FrameCache<State> {
+    const cache = new FrameCache(copy, this.model);
+    for (const [block, frames] of this.blocks) {
+      if ((frames.at(-1)?.index ?? Infinity) < frameCount(copy)) cache.blocks.set(block, frames);
+    }
+    return cache;
+  }
+
   /** Forgets block `first` and all later ones, which were run again. */
   forgetFrom(first: number): void {
     this.joined = null;

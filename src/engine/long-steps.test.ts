@@ -50,7 +50,9 @@ describe.each(CLOCKS)('a long %j', (clock) => {
     expect(track.isSplit(3)).toBe(true);
     expect(eventsOf(track)).toEqual(whole);
     expect(track.end.view).toEqual(kafka.view(state));
-    expect(track.upTo(4).work).toBe(track.work);
+    const { work } = track;
+    track.perform(PRODUCE);
+    expect(track.upTo(4).work).toBe(work);
   });
 
   test('can be left between two slices, which leaves the track as it was', () => {

@@ -35,7 +35,7 @@ describe('a track handle', () => {
     expect(track.frame(track.frameCount - 1).event.type).toBe('ClockAdvanced');
   });
 
-  test.each([0, 1, 15, 16, 17, 128, 149])(
+  test.each([0, 1, 15, 16, 17, 128, 149, 150])(
     'cut after step %i is the run that ended there',
     (step) => {
       const cut = run(150).upTo(step);
@@ -56,6 +56,14 @@ describe('a track handle', () => {
     track.upTo(5).perform({ type: 'promote', broker: 2 });
     expect(allFrames(track)).toEqual(before);
     expect(track.commands).toHaveLength(10);
+  });
+
+  test.each([5, 16, 17, 40])('a branch at step %i gets no frame of the other future', (step) => {
+    const track = run(40);
+    allFrames(track);
+    const [branch, fresh] = [track.upTo(step), run(step)];
+    for (const each of [branch, fresh]) each.perform({ type: 'advanceClock', ms: 7 });
+    expect(allFrames(branch)).toEqual(allFrames(fresh));
   });
 
   test('shows what a command would do without doing it', () => {

@@ -101,8 +101,11 @@ export function openTrackOf<State>(
   return handleOf(model, createTrack(model, config));
 }
 
-function handleOf<State>(model: TimelineModel<State>, track: Track<State>): TrackHandle {
-  const cache = new FrameCache(track, model);
+function handleOf<State>(
+  model: TimelineModel<State>,
+  track: Track<State>,
+  cache = new FrameCache(track, model),
+): TrackHandle {
   const shown = { frame: -1, state: track.head.state };
   // Consecutive frames ask about the same step.
   let implied = { from: -1, messages: [] as readonly ImpliedMessage[] };
@@ -183,7 +186,10 @@ function handleOf<State>(model: TimelineModel<State>, track: Track<State>): Trac
     lastChanges: (frame) => lastChanges(track.metricChanges, frame),
     preview: (step, ...commands) =>
       previewSteps(model, stateAfter(lastFrameOf(track, step)), { after: step, commands }),
-    upTo: (step) => handleOf(model, trackUpTo(track, model, step)),
+    upTo(step) {
+      const copy = trackUpTo(track, model, step);
+      return handleOf(model, copy, cache.forCopy(copy));
+    },
   };
 }
 

@@ -239,9 +239,12 @@ export function trackUpTo<State>(
 ): Track<State> {
   const end = lastFrameOf(track, step);
   const block = blockOf(track, end);
-  let head: Checkpoint<State> = track.checkpoints[block] ?? track.head;
-  for (const slice of slicesOfBlock(track, block)) {
-    if (slice.step <= step) head = framesOf(model, head, slice).end;
+  let { head } = track;
+  if (step < track.commands.length) {
+    head = track.checkpoints[block] ?? head;
+    for (const slice of slicesOfBlock(track, block)) {
+      if (slice.step <= step) head = framesOf(model, head, slice).end;
+    }
   }
   return {
     modelId: track.modelId,
