@@ -10,7 +10,7 @@ const NODE_FLAGS = [...FRUGAL_NODE, '--no-turbo-inlining'];
 const LINTERS = [
   ['eslint', 'eslint', '.', '--max-warnings', '0'],
   ['oxlint', 'oxlint', '--type-aware'],
-  ['prettier', 'prettier', '--check', '.'],
+  ['oxfmt', 'oxfmt', '--check'],
   ['dependency-cruiser', 'depcruise', 'src', '--config', '.dependency-cruiser.cjs'],
 ];
 

@@ -45,7 +45,13 @@ export interface ProducerClientView extends ClientView {
  * - `lost`: acknowledged, but missing from the newest leader's log. The application does not know.
  */
 export type ProducedRecordState =
-  'blocked' | 'queued' | 'sending' | 'retrying' | 'acknowledged' | 'failed' | 'lost';
+  | 'blocked'
+  | 'queued'
+  | 'sending'
+  | 'retrying'
+  | 'acknowledged'
+  | 'failed'
+  | 'lost';
 
 /** One call of send(). */
 export interface ProducedRecordView {

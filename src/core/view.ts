@@ -279,7 +279,13 @@ export interface LogWindow {
 
 /** The status of a produce request. `lost` was acknowledged and is not in the log of the newest leader. */
 export type ProduceStatus =
-  'pending' | 'acknowledged' | 'refused' | 'fenced' | 'unknown' | 'unanswered' | 'lost';
+  | 'pending'
+  | 'acknowledged'
+  | 'refused'
+  | 'fenced'
+  | 'unknown'
+  | 'unanswered'
+  | 'lost';
 
 /** A produce request from its sending to its outcome. */
 export interface TrackedProduce {

@@ -248,7 +248,10 @@ export type PartitionFactDetails =
       /** Lines that cannot all be true of one partition. Both sides are among its lines. */
       readonly kind: 'contradiction';
       readonly reason:
-        'twoLeadersInEpoch' | 'twoIsrsInPartitionEpoch' | 'leaderOutsideIsr' | 'isrOutsideReplicas';
+        | 'twoLeadersInEpoch'
+        | 'twoIsrsInPartitionEpoch'
+        | 'leaderOutsideIsr'
+        | 'isrOutsideReplicas';
       readonly observed: Observed;
     }
   | { readonly kind: 'topicDeleted' };
@@ -360,7 +363,12 @@ export interface SkippedInput {
  * `brokerEvents`: later events were ignored. `dumpPeriod`: logs show states that a partition's metadata dump lacks.
  */
 export type Limit =
-  'observations' | 'partitions' | 'history' | 'quotedText' | 'brokerEvents' | 'dumpPeriod';
+  | 'observations'
+  | 'partitions'
+  | 'history'
+  | 'quotedText'
+  | 'brokerEvents'
+  | 'dumpPeriod';
 
 export const DOUBT_KINDS = [
   /** An output has fewer rows than its header announces. */
@@ -399,7 +407,12 @@ export interface Doubt {
 
 /** What is wrong with a line about replication. All but `mayBeCut` put the restart advice in doubt. */
 export type Damage =
-  'cutOff' | 'wrapped' | 'truncated' | 'noPartitionNumber' | 'noBroker' | 'mayBeCut';
+  | 'cutOff'
+  | 'wrapped'
+  | 'truncated'
+  | 'noPartitionNumber'
+  | 'noBroker'
+  | 'mayBeCut';
 
 /** A line for display, without the values of settings. */
 export type ShownLine = Pick<SourceLine, 'file' | 'line' | 'text'>;

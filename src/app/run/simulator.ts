@@ -17,7 +17,9 @@ export interface LongTask extends Progress {
 
 /** A null `progress` means that the long task has ended. */
 export type SimulatorNotice =
-  RunChanged | Crashed | { readonly type: 'progress'; readonly progress: LongTask | null };
+  | RunChanged
+  | Crashed
+  | { readonly type: 'progress'; readonly progress: LongTask | null };
 
 /** The worker as the page sees it: one response to each request, and notices. */
 export interface Simulator {

@@ -36,20 +36,26 @@
           type="button"
           onclick={() => {
             runs.openRun(runId);
-          }}>{t().openAnyway}</button
+          }}
         >
+          {t().openAnyway}
+        </button>
         <button
           type="button"
           onclick={() => {
             runs.exportRun(runId);
-          }}>{t().saveRun}</button
+          }}
         >
+          {t().saveRun}
+        </button>
         <button
           type="button"
           onclick={() => {
             dialogs.open({ kind: 'confirm-delete', runId });
-          }}>{t().deleteRun}</button
+          }}
         >
+          {t().deleteRun}
+        </button>
       </span>
     {/if}
     {#if rescued !== null}
@@ -57,16 +63,20 @@
         type="button"
         onclick={() => {
           saveFile('isrscope-run.json', rescued);
-        }}>{t().saveRun}</button
+        }}
       >
+        {t().saveRun}
+      </button>
     {/if}
     <button
       type="button"
       aria-label={t().closeMessage}
       onclick={() => {
         session.failure = null;
-      }}>×</button
+      }}
     >
+      ×
+    </button>
   </div>
 {/if}
 {#if trouble !== null}
@@ -78,8 +88,10 @@
       type="button"
       onclick={() => {
         runs.exportRun(trouble.runId);
-      }}>{t().saveRun}</button
+      }}
     >
+      {t().saveRun}
+    </button>
   </div>
 {/if}
 {#if offer !== 'none'}
@@ -87,9 +99,9 @@
     <p>
       {offer === 'ready' ? t().updateReady : t().updatedInAnotherTab}
     </p>
-    <button type="button" onclick={updates.useNow}
-      >{offer === 'ready' ? t().updateNow : t().reload}</button
-    >
+    <button type="button" onclick={updates.useNow}>
+      {offer === 'ready' ? t().updateNow : t().reload}
+    </button>
   </div>
 {/if}
 {#if run?.role === 'reader'}

@@ -115,8 +115,10 @@
         type="button"
         onclick={() => {
           runs.exportRun(deleting.runId);
-        }}>{t().saveAsFile}</button
+        }}
       >
+        {t().saveAsFile}
+      </button>
       <button
         type="button"
         class="primary"
@@ -124,8 +126,10 @@
           const { runId } = deleting;
           dialogs.close();
           runs.deleteRun(runId);
-        }}>{t().delete}</button
+        }}
       >
+        {t().delete}
+      </button>
       <button type="button" onclick={dialogs.close}>{common().cancel}</button>
     </p>
   </Dialog>

@@ -58,13 +58,15 @@
         tabindex={panel === shown ? 0 : -1}
         onclick={() => {
           inspector.panel = panel.id;
-        }}>{panel.title()}</button
+        }}
       >
+        {panel.title()}
+      </button>
     {/each}
   </div>
-  <button type="button" class="close" aria-label={t().closeInspector} onclick={inspector.close}
-    >×</button
-  >
+  <button type="button" class="close" aria-label={t().closeInspector} onclick={inspector.close}>
+    ×
+  </button>
 </div>
 {#if shown !== undefined}
   <div

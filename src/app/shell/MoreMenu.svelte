@@ -145,8 +145,8 @@
         <button type="button" onclick={theme.next}>{t().theme(theme.current)}</button>
         <button type="button" onclick={() => switchLanguage(context)}>
           {t().languageItem}
-          <span lang={t().otherLanguageTag}>{t().otherLanguageName}</span></button
-        >
+          <span lang={t().otherLanguageTag}>{t().otherLanguageName}</span>
+        </button>
         {@render item({
           name: t().keys,
           key: '?',

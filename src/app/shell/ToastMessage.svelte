@@ -18,9 +18,9 @@
   {#if toast.text !== null}
     <div class="message" bind:this={box}>
       <span>{toast.text}</span>
-      {#if toast.action !== null}<button type="button" onclick={toast.action.run}
-          >{toast.action.label}</button
-        >{/if}
+      {#if toast.action !== null}<button type="button" onclick={toast.action.run}>
+          {toast.action.label}
+        </button>{/if}
       <button type="button" aria-label={t().closeMessage} onclick={toast.dismiss}>×</button>
     </div>
   {/if}

@@ -69,8 +69,10 @@
       type="button"
       class="sandbox"
       aria-current={inSandbox ? 'page' : undefined}
-      onclick={() => void openSandbox(context)}>{t().sandbox}</button
+      onclick={() => void openSandbox(context)}
     >
+      {t().sandbox}
+    </button>
     <a href="#/library" aria-current={page === 'library' ? 'page' : undefined}>
       {contentTitle('library')}
     </a>

@@ -30,7 +30,9 @@
       type="button"
       onclick={() => {
         commands.perform({ type: 'produce', acks: '1', values: ['x'] });
-      }}>Produce</button
+      }}
     >
+      Produce
+    </button>
   {/if}
 </section>

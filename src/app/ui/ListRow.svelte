@@ -38,8 +38,10 @@
   {title}
   {lang}
   {@attach current ? reveal : null}
-  {onclick}>{@render children()}</button
+  {onclick}
 >
+  {@render children()}
+</button>
 
 <style>
   .row {

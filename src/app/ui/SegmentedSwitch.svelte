@@ -14,8 +14,10 @@
       aria-pressed={value === option.value}
       onclick={() => {
         value = option.value;
-      }}>{option.name}</button
+      }}
     >
+      {option.name}
+    </button>
   {/each}
 </div>
 

@@ -24,7 +24,9 @@ interface FactEntry {
   readonly item: PartitionFact;
 }
 export type Entry =
-  StateEntry | FactEntry | { readonly type: 'broker'; readonly item: BrokerEvent };
+  | StateEntry
+  | FactEntry
+  | { readonly type: 'broker'; readonly item: BrokerEvent };
 
 const OUTAGES: readonly BrokerEvent['kind'][] = [
   'fenced',

@@ -9,7 +9,10 @@ import type { ZoneEvent } from './zones/events';
 
 /** The events whose mark depends on what they changed. */
 type MarkedByChange =
-  'PartitionChanged' | 'NodeChanged' | 'BrokerRegistrationChanged' | ZoneEvent['type'];
+  | 'PartitionChanged'
+  | 'NodeChanged'
+  | 'BrokerRegistrationChanged'
+  | ZoneEvent['type'];
 
 const MARKS: Readonly<Record<Exclude<KafkaEvent['type'], MarkedByChange>, Mark>> = {
   ...SHARED_MARKS,

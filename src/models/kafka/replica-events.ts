@@ -3,7 +3,10 @@ import type { BrokerId, Offset, StepNumber } from '../../core/ids';
 
 /** The events of reassignments and of the log start offset. */
 export type ReplicaEvent =
-  ReassignmentAnswered | ReplicaDeleted | LogStartAdvanced | DeleteRecordsAnswered;
+  | ReassignmentAnswered
+  | ReplicaDeleted
+  | LogStartAdvanced
+  | DeleteRecordsAnswered;
 
 /** The controller's response to a reassignment has reached the operator. */
 export interface ReassignmentAnswered {

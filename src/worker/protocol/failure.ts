@@ -4,7 +4,14 @@
  */
 export interface Failure {
   readonly kind:
-    'input' | 'not-found' | 'reader' | 'version' | 'storage' | 'limit' | 'cancelled' | 'bug';
+    | 'input'
+    | 'not-found'
+    | 'reader'
+    | 'version'
+    | 'storage'
+    | 'limit'
+    | 'cancelled'
+    | 'bug';
   readonly field: string | null;
   readonly reason: string;
   readonly advice: string;

@@ -57,8 +57,8 @@ function whyNotReached(milestone: Milestone, explainer: TrackExplainer): WhyNot 
     return { reason: t().clockHasNotRun, remedy: t().runClock, needs: 'time' };
   const unmet = milestone.of === 'state' ? unmetFacts(milestone.expect, frame) : [];
   if (unmet.some(({ field, expected }) => field === 'promises.lost' && expected === 0)) {
-    const lost = slice(frame.after.history.produceRequests.promises).flatMap(
-      ({ status, values }) => (status === 'lost' ? values : []),
+    const lost = slice(frame.after.history.produceRequests.promises).flatMap(({ status, values }) =>
+      status === 'lost' ? values : [],
     );
     return {
       reason: t().recordLost(quoted(lost)),

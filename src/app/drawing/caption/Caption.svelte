@@ -134,8 +134,11 @@
             onstep();
             if (back === undefined) player.jump(-1);
             else back.perform();
-          }}><span aria-hidden="true">‹</span> {back?.label ?? t().backButton}</button
+          }}
         >
+          <span aria-hidden="true">‹</span>
+          {back?.label ?? t().backButton}
+        </button>
         <button
           type="button"
           id="next-button"
@@ -145,8 +148,10 @@
             onstep();
             if (next !== undefined) next.perform();
             else if (!atEnd) player.playToNextStop();
-          }}>{next?.label ?? t().nextButton} <span aria-hidden="true">›</span></button
+          }}
         >
+          {next?.label ?? t().nextButton} <span aria-hidden="true">›</span>
+        </button>
       {/if}
     </div>
   </div>

@@ -33,9 +33,9 @@
       {#each run.family as member (member.runId)}
         {@const point = pointOf(member.runId)}
         {@const name = branchName(member)}
-        <option value={member.runId}
-          >{point === undefined ? name : t().branchOption(name, point.divergesAfter)}</option
-        >
+        <option value={member.runId}>
+          {point === undefined ? name : t().branchOption(name, point.divergesAfter)}
+        </option>
       {/each}
     </select>
   </div>
@@ -51,9 +51,9 @@
           runs.openRun(other.runId, divergesAfter);
         }}
       >
-        <svg viewBox="0 0 16 16" aria-hidden="true"
-          ><path d="M4,1v3q0,5,5,5h5m-3,-3l3,3l-3,3" /></svg
-        >
+        <svg viewBox="0 0 16 16" aria-hidden="true">
+          <path d="M4,1v3q0,5,5,5h5m-3,-3l3,3l-3,3" />
+        </svg>
         {label}
       </button>
     {/each}

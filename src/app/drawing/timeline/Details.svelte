@@ -27,9 +27,10 @@
 
 <div class="names" style:top="{rows.offsets.top}px" style:width="{scale.left - 12}px">
   <span><abbr title={t().logEndOffsetName}>LEO</abbr> {leader?.log.endOffset ?? '–'}</span>
-  <span class="watermark" data-testid="timeline-watermark"
-    ><abbr title={t().highWatermarkName}>HW</abbr> {view?.partition.highWatermark}</span
-  >
+  <span class="watermark" data-testid="timeline-watermark">
+    <abbr title={t().highWatermarkName}>HW</abbr>
+    {view?.partition.highWatermark}
+  </span>
   <span>{t().eventsRow}</span>
 </div>
 <svg width="100%" height={rows.events.bottom} role="presentation">
@@ -37,8 +38,9 @@
     {#each [lines.logEndOffset, lines.highWatermark] as { path, values }, line (line)}
       <g class={line === 0 ? 'log-end' : 'watermark'}>
         <path d={path} />
-        {#each values as { frame, value, x, y } (frame)}<text class="mono" {x} {y}>{value}</text
-          >{/each}
+        {#each values as { frame, value, x, y } (frame)}<text class="mono" {x} {y}>
+            {value}
+          </text>{/each}
       </g>
     {/each}
   </g>

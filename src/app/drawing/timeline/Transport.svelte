@@ -102,8 +102,10 @@
         live.goLive();
         // After a click, Space should pause, not press this button again.
         if (detail > 0) currentTarget.blur();
-      }}>{live.isLive ? t().liveLabel : t().goLiveButton}</button
+      }}
     >
+      {live.isLive ? t().liveLabel : t().goLiveButton}
+    </button>
   {/if}
   {#if frames !== null}
     <div class="frames">

@@ -31,20 +31,19 @@
     {isCancelled || hasFailed ? t().fixNotSearched : t().fixSearching}
   {:else if fix.kind === 'found'}
     {@const { change } = fix}
-    <span {id} class="found"
-      >{paragraph([
-        fixText(settings, fix, isBlocked),
-        ...(needsDisks ? [t().fixNeedsDisks] : []),
-      ])}</span
-    >
+    <span {id} class="found">
+      {paragraph([fixText(settings, fix, isBlocked), ...(needsDisks ? [t().fixNeedsDisks] : [])])}
+    </span>
     <span class="actions">
       <button
         type="button"
         aria-describedby={`${nameId} ${id}`}
         onclick={() => {
           onapply(change);
-        }}>{t().applyFix}</button
+        }}
       >
+        {t().applyFix}
+      </button>
       {#await code then known}
         {@const href = known === null ? null : compareHash(known, settings, change)}
         {#if href !== null}<a
@@ -52,8 +51,10 @@
             aria-describedby={`${nameId} ${id}`}
             onclick={() => {
               visit.comparison = href;
-            }}>{t().compareFix}</a
-          >{/if}
+            }}
+          >
+            {t().compareFix}
+          </a>{/if}
       {/await}
     </span>
   {:else}

@@ -88,8 +88,10 @@
               aria-label={t().removeFile(file.name)}
               onclick={() => {
                 files = files.filter((other) => other !== file);
-              }}>×</button
+              }}
             >
+              ×
+            </button>
           </li>
         {/each}
       </ul>

@@ -56,8 +56,10 @@
   type="button"
   onclick={() => {
     isOpen = true;
-  }}>{t().pasteButton}</button
+  }}
 >
+  {t().pasteButton}
+</button>
 {#if isOpen}
   <PasteDialog
     bind:this={dialog}

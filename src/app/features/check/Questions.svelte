@@ -53,13 +53,15 @@
           onclick={({ detail }) => {
             // A double click must not answer the next question too.
             if (detail <= 1) onanswer({ [name]: value });
-          }}>{choiceTitle(name, value)}</button
+          }}
         >
+          {choiceTitle(name, value)}
+        </button>
       {/each}
       {#if names.length > 1}
-        <button type="button" class="skip" onclick={() => (skipped = [...skipped, name])}
-          >{t().skip(names.length - 1)}</button
-        >
+        <button type="button" class="skip" onclick={() => (skipped = [...skipped, name])}>
+          {t().skip(names.length - 1)}
+        </button>
       {/if}
     </div>
     <small>{t().answerBeforeSharing}</small>

@@ -55,8 +55,10 @@
       onclick={() => {
         if (status === 'searching') search.cancel();
         else search.resume();
-      }}>{t()[`${status}Button`]}</button
+      }}
     >
+      {t()[`${status}Button`]}
+    </button>
   {/if}
 </div>
 

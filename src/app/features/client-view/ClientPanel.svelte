@@ -92,21 +92,23 @@
       <table>
         <caption class="visually-hidden">{t().consumerTableCaption}</caption>
         <thead>
-          <tr
-            ><th scope="col">{t().brokerColumn}</th><th scope="col">{t().readableColumn}</th><th
-              scope="col">{t().fetch}</th
-            ><th scope="col">{t().latestOffsetColumn}</th></tr
-          >
+          <tr>
+            <th scope="col">{t().brokerColumn}</th><th scope="col">{t().readableColumn}</th><th
+              scope="col"
+            >
+              {t().fetch}
+            </th><th scope="col">{t().latestOffsetColumn}</th>
+          </tr>
         </thead>
         <tbody>
           {#each lines as line (line.broker)}
             <tr>
               <th scope="row">{line.leads ? t().leaderRow(line.broker) : line.broker}</th>
-              <td
-                >{line.readableEnd === null
+              <td>
+                {line.readableEnd === null
                   ? t().none
-                  : t().readableOfLogEnd(line.readableEnd, line.logEnd)}</td
-              >
+                  : t().readableOfLogEnd(line.readableEnd, line.logEnd)}
+              </td>
               <td><ClientResponseText answer={line.fetch} /></td>
               <td><ClientResponseText answer={line.latest} /></td>
             </tr>

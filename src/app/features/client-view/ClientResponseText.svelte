@@ -5,8 +5,9 @@
   const { answer }: { answer: ConsumerResponse } = $props();
 </script>
 
-{#if answer.kind === 'error'}<code><BreakableName text={responseText(answer)} /></code
-  >{:else}{responseText(answer)}{/if}
+{#if answer.kind === 'error'}<code>
+    <BreakableName text={responseText(answer)} />
+  </code>{:else}{responseText(answer)}{/if}
 
 <style>
   code {

@@ -75,9 +75,9 @@
       <label>
         {t().versionLabel}
         <select bind:value={chosenVersion}>
-          {#each versions as choice (choice.value)}<option value={choice.value}
-              >{choice.label}</option
-            >{/each}
+          {#each versions as choice (choice.value)}<option value={choice.value}>
+              {choice.label}
+            </option>{/each}
         </select>
       </label>
       <button type="submit">{t().compareButton}</button>
@@ -97,9 +97,9 @@
       {t().valueLabel}
       {#if choices.length > 0}
         <select bind:value>
-          {#each choices as choice (choice.value)}<option value={choice.value}
-              >{choice.label}</option
-            >{/each}
+          {#each choices as choice (choice.value)}<option value={choice.value}>
+              {choice.label}
+            </option>{/each}
         </select>
       {:else}
         <input
@@ -119,8 +119,9 @@
       <label>
         {t().runLabel}
         <select bind:value={otherId}>
-          {#each others as other (other.runId)}<option value={other.runId}>{other.title}</option
-            >{/each}
+          {#each others as other (other.runId)}<option value={other.runId}>
+              {other.title}
+            </option>{/each}
         </select>
       </label>
       <button type="submit">{t().compareButton}</button>

@@ -118,18 +118,18 @@
   <div class="screen" bind:this={screen}>
     <header>
       <div class="title">
-        {#if overview !== null}<a href={overview.href}>{overview.text}</a><span aria-hidden="true"
-            >›</span
-          >{/if}
+        {#if overview !== null}<a href={overview.href}>{overview.text}</a><span aria-hidden="true">
+            ›
+          </span>{/if}
         <h1 tabindex="-1" {lang}>{info.title}</h1>
       </div>
       <div class="actions">
-        <button type="button" onclick={() => shareComparison(context, ui, route)}
-          >{t().shareButton}</button
-        >
-        <button type="button" bind:this={presentButton} onclick={() => setPresenting(true)}
-          >{t().presentButton}</button
-        >
+        <button type="button" onclick={() => shareComparison(context, ui, route)}>
+          {t().shareButton}
+        </button>
+        <button type="button" bind:this={presentButton} onclick={() => setPresenting(true)}>
+          {t().presentButton}
+        </button>
         <button type="button" onclick={exportVideo}>{t().exportButton}</button>
       </div>
       {#if info.kip !== null}

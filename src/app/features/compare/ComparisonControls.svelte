@@ -71,16 +71,21 @@
         aria-disabled={!differences.some((at) => at < index)}
         onclick={() => {
           comparison.jumpToDifference(-1);
-        }}><span aria-hidden="true">‹</span> {t().previousDifferenceButton}</button
+        }}
       >
+        <span aria-hidden="true">‹</span>
+        {t().previousDifferenceButton}
+      </button>
       <button
         type="button"
         class="primary"
         aria-disabled={!differences.some((at) => at > index || (at === index && !moment.isAtRest))}
         onclick={() => {
           comparison.jumpToDifference(1);
-        }}>{t().nextDifferenceButton} <span aria-hidden="true">›</span></button
+        }}
       >
+        {t().nextDifferenceButton} <span aria-hidden="true">›</span>
+      </button>
     {/if}
   </div>
   <div

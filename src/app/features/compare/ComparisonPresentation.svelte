@@ -77,14 +77,18 @@
       type="button"
       onclick={() => {
         go(-1);
-      }}>{t().backButton}</button
+      }}
     >
+      {t().backButton}
+    </button>
     <button
       type="button"
       onclick={() => {
         go(1);
-      }}>{t().nextButton}</button
+      }}
     >
+      {t().nextButton}
+    </button>
     <button type="button" onclick={onexit}>{t().leavePresentationButton}</button>
   </div>
 </div>

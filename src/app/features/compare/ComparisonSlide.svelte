@@ -62,8 +62,9 @@
         {/if}
       </div>
       <div class="timeline">
-        <span class:step={moment.elapsedMs === null}>{timeText(info, index, moment.elapsedMs)}</span
-        >
+        <span class:step={moment.elapsedMs === null}>
+          {timeText(info, index, moment.elapsedMs)}
+        </span>
         <div><Track {info} {index} /></div>
       </div>
     </footer>

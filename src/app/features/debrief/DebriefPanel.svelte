@@ -59,8 +59,10 @@
             aria-current={session.index === cause.frame}
             onclick={() => {
               player.seek(cause.frame);
-            }}><span aria-hidden="true">{index + 1}</span>{causeText(cause)}</button
+            }}
           >
+            <span aria-hidden="true">{index + 1}</span>{causeText(cause)}
+          </button>
         </li>
       {/each}
     </ol>
@@ -94,8 +96,10 @@
           class="primary"
           onclick={() => {
             openComparison(run, changes);
-          }}>{t().compareWith(label)}</button
+          }}
         >
+          {t().compareWith(label)}
+        </button>
       {/if}
     </div>
   </div>

@@ -49,8 +49,10 @@
       type="button"
       name="down"
       disabled={step === steps.length}
-      onclick={move.bind(null, 1, 'down')}>{t().moveDown}</button
+      onclick={move.bind(null, 1, 'down')}
     >
+      {t().moveDown}
+    </button>
     <button type="button" onclick={remove}>{t().remove}</button>
   </div>
   {#if !isWait(command)}

@@ -12,15 +12,19 @@
     type="button"
     aria-label={t().previousEvent}
     title={t().previousEvent}
-    onclick={player.step.bind(player, -1)}>‹</button
+    onclick={player.step.bind(player, -1)}
   >
+    ‹
+  </button>
   <button type="button" class="primary" onclick={onaction}>{action}</button>
   <button
     type="button"
     aria-label={t().nextEvent}
     title={t().nextEvent}
-    onclick={player.step.bind(player, 1)}>›</button
+    onclick={player.step.bind(player, 1)}
   >
+    ›
+  </button>
 </footer>
 
 <style>

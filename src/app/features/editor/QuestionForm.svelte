@@ -62,8 +62,10 @@
               aria-label={t().removeChoice(label)}
               onclick={() => {
                 replace({ ...question, choices: question.choices.toSpliced(index, 1) });
-              }}>×</button
+              }}
             >
+              ×
+            </button>
           {/if}
         {/if}
       </li>

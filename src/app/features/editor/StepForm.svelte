@@ -64,8 +64,9 @@
       <button
         type="button"
         onclick={() => editor.edit((lesson) => ({ lesson: unmark(lesson, step) }))}
-        >{t().removeStep}</button
       >
+        {t().removeStep}
+      </button>
     </div>
   {/if}
 </div>

@@ -103,8 +103,10 @@
           type="button"
           onclick={() => {
             change({ topics: [], brokers: [], metrics: [] });
-          }}>{t().reset}</button
+          }}
         >
+          {t().reset}
+        </button>
       </div>
     {/if}
   </div>

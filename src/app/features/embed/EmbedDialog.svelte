@@ -113,9 +113,9 @@
         }}
       >
         <option value="frame">{t().thisFrame(index)}</option>
-        {#if narrative.reachedStep !== null && !run.isOwn}<option value="beat"
-            >{t().thisStep(narrative.reachedStep.name)}</option
-          >{/if}
+        {#if narrative.reachedStep !== null && !run.isOwn}<option value="beat">
+            {t().thisStep(narrative.reachedStep.name)}
+          </option>{/if}
         <option value="opening">{run.isOwn ? t().firstFrame : t().defaultStart}</option>
       </select>
     </label>
@@ -182,9 +182,9 @@
         aria-describedby={isHeight ? undefined : 'embed-height-problem'}
       />
       {#if !isHeight}
-        <small id="embed-height-problem"
-          >{t().invalidSize(SIZES.height.min, SIZES.height.max)}</small
-        >
+        <small id="embed-height-problem">
+          {t().invalidSize(SIZES.height.min, SIZES.height.max)}
+        </small>
       {/if}
     </label>
     <label class="wide">
@@ -201,26 +201,26 @@
       {#if !isOrigin}<small id="embed-origin-problem">{t().invalidOrigin}</small>{/if}
     </label>
   </div>
-  <label class="switch"
-    ><input
+  <label class="switch">
+    <input
       type="checkbox"
       checked={autoplay}
       onchange={(event) => {
         autoplay = event.currentTarget.checked;
       }}
     />
-    {t().autoplay}</label
-  >
-  <label class="switch"
-    ><input
+    {t().autoplay}
+  </label>
+  <label class="switch">
+    <input
       type="checkbox"
       checked={stores}
       onchange={(event) => {
         stores = event.currentTarget.checked;
       }}
     />
-    {t().store}</label
-  >
+    {t().store}
+  </label>
   {#if html !== null}<EmbedHtml {html} />{/if}
 </Dialog>
 

@@ -23,8 +23,10 @@
     class="primary"
     onclick={() => {
       void copy(html);
-    }}>{t().copy}</button
+    }}
   >
+    {t().copy}
+  </button>
   <span role="status">
     {#if outcome?.html === html}{outcome.done ? t().copied : t().copyFailed}{/if}
   </span>

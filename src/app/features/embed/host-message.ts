@@ -12,7 +12,8 @@ export interface Problem {
 
 /** A request from the host page. A seek gives either `frame`, counted from 0, or `beat`, a step label. */
 export type HostMessage =
-  { readonly type: 'play' | 'pause' } | { readonly type: 'seek'; readonly to: number | string };
+  | { readonly type: 'play' | 'pause' }
+  | { readonly type: 'seek'; readonly to: number | string };
 
 /** A step: `label` identifies it in every language, `name` is its display name, and `frame` is its last frame. */
 interface EmbedBeat {

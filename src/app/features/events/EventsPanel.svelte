@@ -72,9 +72,9 @@
             }}
           >
             <span class="number">{line.index}</span>
-            <span
-              >{line.sentence}{#if line.error !== null}<code>{line.error}</code>{/if}</span
-            >
+            <span>
+              {line.sentence}{#if line.error !== null}<code>{line.error}</code>{/if}
+            </span>
           </button>
         </li>
       {/each}

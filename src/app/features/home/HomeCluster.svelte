@@ -95,9 +95,9 @@
   <figcaption>
     {session.failure === null ? t().clusterCaption : common().chunkLoadFailed}
     {#if !prefersReducedMotion.current}
-      <button type="button" onclick={() => (paused = !paused)}
-        >{paused ? t().play : t().pause}</button
-      >
+      <button type="button" onclick={() => (paused = !paused)}>
+        {paused ? t().play : t().pause}
+      </button>
     {/if}
   </figcaption>
 </figure>

@@ -19,16 +19,21 @@
         aria-disabled={player.index === 0}
         onclick={() => {
           player.step(-1);
-        }}><span aria-hidden="true">‹</span> {t().backButton}</button
+        }}
       >
+        <span aria-hidden="true">‹</span>
+        {t().backButton}
+      </button>
       <button
         type="button"
         class:primary={player.index < player.lastFrame}
         aria-disabled={player.index === player.lastFrame}
         onclick={() => {
           player.step(1);
-        }}>{t().nextButton} <span aria-hidden="true">›</span></button
+        }}
       >
+        {t().nextButton} <span aria-hidden="true">›</span>
+      </button>
     </div>
   {/if}
 </div>

@@ -22,8 +22,10 @@
     class="jump"
     onclick={() => {
       player.seek(frame);
-    }}>{name}</button
+    }}
   >
+    {name}
+  </button>
 {/snippet}
 
 {#if from > 0}{@render jump(from - 1, t().earlierButton)}{/if}
@@ -39,9 +41,9 @@
           player.seek(from + place);
         }}
       >
-        <span class="time"
-          >{time === null || timeInherited ? '–' : timeParts(time).clock.slice(0, 8)}</span
-        >
+        <span class="time">
+          {time === null || timeInherited ? '–' : timeParts(time).clock.slice(0, 8)}
+        </span>
         <ToneMark {tone} />
         <span>{headline}</span>
       </button>

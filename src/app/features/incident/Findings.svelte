@@ -10,10 +10,10 @@
   {#each findings as { tone, text, lesson }, index (index)}
     <li>
       <ToneMark {tone} />
-      <span
-        >{text}
-        {#if lesson !== null}<LessonLink {lesson} short />{/if}</span
-      >
+      <span>
+        {text}
+        {#if lesson !== null}<LessonLink {lesson} short />{/if}
+      </span>
     </li>
   {/each}
 </ul>

@@ -26,9 +26,9 @@
   {:else}
     <a href="#/logs">{t().ownLogsLink}</a>
   {/if}
-  <button type="button" disabled={shared().length === 0} onclick={() => (dialog = 'share')}
-    >{t().shareButton}</button
-  >
+  <button type="button" disabled={shared().length === 0} onclick={() => (dialog = 'share')}>
+    {t().shareButton}
+  </button>
 </div>
 {#if dialog === 'add'}
   <Dialog title={t().addButton} onclose={close}>

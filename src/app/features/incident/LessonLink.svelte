@@ -15,9 +15,9 @@
   const full = $derived(title === undefined ? t().lessonLink : t().namedLessonLink(title));
 </script>
 
-<a href={lessonHash(lesson)} class:short title={short ? full : undefined}
-  >{short ? t().lessonLink : full}</a
->
+<a href={lessonHash(lesson)} class:short title={short ? full : undefined}>
+  {short ? t().lessonLink : full}
+</a>
 
 <style>
   a {

@@ -37,16 +37,20 @@
         type="button"
         onclick={() => {
           answer([...logs.newest, source]);
-        }}>{t().rivalButton(placeOf(source), source.difference)}</button
+        }}
       >
+        {t().rivalButton(placeOf(source), source.difference)}
+      </button>
     {/each}
     {#if logs.newest.length > 0}
       <button
         type="button"
         onclick={() => {
           answer([]);
-        }}>{t().changeAnswerButton}</button
+        }}
       >
+        {t().changeAnswerButton}
+      </button>
     {/if}
     <small>{t().newestHint}</small>
   </div>

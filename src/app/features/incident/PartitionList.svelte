@@ -69,11 +69,11 @@
     </table>
   {/if}
   <footer>
-    <span role="status" class:visually-hidden={rows.length === incident.overviews.length}
-      >{rows.length === 0
+    <span role="status" class:visually-hidden={rows.length === incident.overviews.length}>
+      {rows.length === 0
         ? t().noMatch(incident.query)
-        : t().shown(number(rows.length), number(matches.length))}</span
-    >
+        : t().shown(number(rows.length), number(matches.length))}
+    </span>
     {#if rows.length < matches.length}
       <button type="button" onclick={incident.showMore}>{t().moreButton}</button>
     {/if}

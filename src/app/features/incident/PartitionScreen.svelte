@@ -93,10 +93,10 @@
 <main data-testid="logs">
   <header>
     {#if !isAlone}
-      <a href={incident.hash}
-        ><span aria-hidden="true">‹</span>
-        {t().allPartitionsLink(number(incident.overviews.length))}</a
-      >
+      <a href={incident.hash}>
+        <span aria-hidden="true">‹</span>
+        {t().allPartitionsLink(number(incident.overviews.length))}
+      </a>
     {/if}
     <h1 tabindex="-1" {@attach visit}>{partitionName(partition)}</h1>
     <div class="provenance"><Provenance {incident} /></div>

@@ -23,9 +23,9 @@
   {/each}
 </ul>
 {#if advice.rows.length > ROWS_SHOWN}
-  <button type="button" aria-expanded={showsAll} onclick={() => (showsAll = !showsAll)}
-    >{t().allBrokersButton}</button
-  >
+  <button type="button" aria-expanded={showsAll} onclick={() => (showsAll = !showsAll)}>
+    {t().allBrokersButton}
+  </button>
 {/if}
 {#if advice.doubts.length > 0}<p class="doubts" data-testid="restart-doubts">
     {paragraph(isOwn ? [...advice.doubts, t().startOverHint] : advice.doubts)}

@@ -71,9 +71,9 @@
   <div class="share">
     <p>{t().contents}</p>
     <p><strong>{t().neverContains}</strong></p>
-    <label class="choice"
-      ><input type="checkbox" bind:checked={replaces} onchange={changed} />{t().replaceNames}</label
-    >
+    <label class="choice">
+      <input type="checkbox" bind:checked={replaces} onchange={changed} />{t().replaceNames}
+    </label>
     {#if replaces}
       <div class="names">
         {#each [...neutral].slice(0, TOPICS_LISTED) as [topic, name] (topic)}
@@ -98,8 +98,9 @@
       </div>
     {/if}
     <div class="buttons">
-      <button type="button" class="primary" onclick={() => void copyLink()}>{t().copyButton}</button
-      >
+      <button type="button" class="primary" onclick={() => void copyLink()}>
+        {t().copyButton}
+      </button>
       <button type="button" onclick={download}>{t().downloadButton}</button>
     </div>
     <p role="status">{status}</p>

@@ -8,9 +8,9 @@
   let open = $state(false);
 </script>
 
-<button type="button" aria-expanded={open} onclick={() => (open = !open)}
-  >{t().unrecognisedLines}</button
->
+<button type="button" aria-expanded={open} onclick={() => (open = !open)}>
+  {t().unrecognisedLines}
+</button>
 {#if open}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div role="group" aria-label={t().unrecognisedLines} aria-live="off" tabindex="0">

@@ -30,8 +30,10 @@
             type="button"
             onclick={() => {
               player.seek(broken.frame);
-            }}>{t().goToViolation(broken.frame)}</button
+            }}
           >
+            {t().goToViolation(broken.frame)}
+          </button>
         </div>
       {/if}
     {/each}

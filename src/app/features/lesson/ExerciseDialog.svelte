@@ -27,8 +27,10 @@
         type="button"
         onclick={() => {
           onshow(solvedBy.runId, solvedBy.frame);
-        }}>{t().showSolutionButton}</button
+        }}
       >
+        {t().showSolutionButton}
+      </button>
     </p>
   {/if}
   <details>

@@ -24,10 +24,13 @@
       type="button"
       onclick={() => {
         dialogs.open({ kind: 'exercise', exerciseId: exercise.id });
-      }}>{t().hintAndAnswer}</button
+      }}
     >
-    <button type="button" onclick={onstop}>{solved ? t().finishExercise : t().leaveExercise}</button
-    >
+      {t().hintAndAnswer}
+    </button>
+    <button type="button" onclick={onstop}>
+      {solved ? t().finishExercise : t().leaveExercise}
+    </button>
   </div>
   <p>{exercise.task}</p>
 </div>

@@ -43,8 +43,10 @@
           type="button"
           onclick={() => {
             showsHint = !showsHint;
-          }}>{showsHint ? t().hideHintButton : t().showHintButton}</button
+          }}
         >
+          {showsHint ? t().hideHintButton : t().showHintButton}
+        </button>
       </p>
       <p class="hint" aria-live="polite">{showsHint ? conclusion.hint : ''}</p>
     {:else if related.length > 0}

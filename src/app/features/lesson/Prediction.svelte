@@ -62,8 +62,10 @@
             onclick={() => {
               predictions.choose(index);
               void focusNext(nextButtonId);
-            }}>{choice.label}</button
+            }}
           >
+            {choice.label}
+          </button>
         {/each}
       </div>
     </div>
@@ -82,16 +84,20 @@
             class="primary"
             onclick={() => {
               player.seek(question.answeredAt);
-            }}>{t().showOutcomeButton}</button
+            }}
           >
+            {t().showOutcomeButton}
+          </button>
         {/if}
         <button
           type="button"
           onclick={() => {
             predictions.reset();
             void focusNext();
-          }}>{t().answerAgainButton}</button
+          }}
         >
+          {t().answerAgainButton}
+        </button>
       </p>
       {#if misconception !== null}
         <p class="belief">

@@ -42,8 +42,10 @@
           title={t().saveTooltip}
           onclick={() => {
             onexport(own.runId);
-          }}>↓</button
+          }}
         >
+          ↓
+        </button>
         <button
           type="button"
           class="small"
@@ -51,8 +53,10 @@
           title={t().deleteTooltip}
           onclick={() => {
             ondelete(own.runId);
-          }}>×</button
+          }}
         >
+          ×
+        </button>
       </li>
     {:else}
       <li class="quiet">{t().noRuns}</li>

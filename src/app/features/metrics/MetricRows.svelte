@@ -17,13 +17,13 @@
 <table>
   <caption class="visually-hidden">{t().tableCaption(group.name)}</caption>
   <thead>
-    <tr
-      ><th scope="col">{group.isBeans ? t().sourceColumn : t().metricColumn}</th><th scope="col"
-        >{t().beforeColumn}</th
-      ><th scope="col">{t().now}</th><th scope="col">{t().change}</th><th scope="col"
-        >{t().since}</th
-      ></tr
-    >
+    <tr>
+      <th scope="col">{group.isBeans ? t().sourceColumn : t().metricColumn}</th><th scope="col">
+        {t().beforeColumn}
+      </th><th scope="col">{t().now}</th><th scope="col">{t().change}</th><th scope="col">
+        {t().since}
+      </th>
+    </tr>
   </thead>
   {#each group.entries as entry (entry.name)}
     <tbody>
@@ -32,10 +32,10 @@
         <tr class="bean">
           <th scope="rowgroup" colspan={pinned === null ? 5 : 4}>
             <details>
-              <summary
-                >{#each entry.name.split(',') as part, place (place)}{place === 0 ? '' : ','}<wbr
-                  />{part}{/each}</summary
-              >
+              <summary>
+                {#each entry.name.split(',') as part, place (place)}{place === 0 ? '' : ','}<wbr
+                  />{part}{/each}
+              </summary>
               <p>{entry.meaning}</p>
             </details>
           </th>
@@ -48,17 +48,19 @@
                 aria-pressed={pinned.includes(jmxName)}
                 onclick={() => {
                   onpin(jmxName);
-                }}>{t().pin}</button
+                }}
               >
+                {t().pin}
+              </button>
             </td>
           {/if}
         </tr>
       {/if}
       {#each entry.lines as line (line.label)}
         <tr class:changed={line.change !== '' && !line.withClock}>
-          <th scope="row">{line.label}</th><td>{line.was}</td><td>{line.now}</td><td
-            >{line.change}</td
-          ><td>
+          <th scope="row">{line.label}</th><td>{line.was}</td><td>{line.now}</td><td>
+            {line.change}
+          </td><td>
             {#if line.withClock}{t().clock}
             {:else if line.since === null}{t().start}
             {:else if line.since === index}{t().here}
@@ -72,8 +74,10 @@
                 )}
                 onclick={() => {
                   onseek(since);
-                }}>{since}</button
+                }}
               >
+                {since}
+              </button>
             {/if}
           </td>
         </tr>

@@ -121,10 +121,10 @@
           }}
         >
           <span class="sign" aria-hidden="true">{isOpen(group) ? '▾' : '▸'}</span>
-          <span class:mono={group.isBeans} class="name"
-            >{#each group.name.split(':') as part, place (place)}{place === 0 ? '' : ':'}<wbr
-              />{part}{/each}</span
-          >
+          <span class:mono={group.isBeans} class="name">
+            {#each group.name.split(':') as part, place (place)}{place === 0 ? '' : ':'}<wbr
+              />{part}{/each}
+          </span>
           <span class="count" class:some={group.changed > 0}>{said(group)}</span>
         </button>
       </h2>

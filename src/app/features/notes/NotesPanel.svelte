@@ -36,8 +36,10 @@
             type="button"
             onclick={() => {
               player.seek(beat.frame);
-            }}>{beat.name}</button
+            }}
           >
+            {beat.name}
+          </button>
           <p><Terms text={beat.text ?? ''} /></p>
         </li>
       {/each}

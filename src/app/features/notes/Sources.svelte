@@ -16,11 +16,11 @@
         {#if href === null}
           {text}
         {:else}
-          <a {href} target="_blank" rel="noopener"
-            >{text}<span class="arrow" aria-hidden="true">↗</span><span class="visually-hidden"
-              >{t().newTabSuffix}</span
-            ></a
-          >
+          <a {href} target="_blank" rel="noopener">
+            {text}<span class="arrow" aria-hidden="true">↗</span><span class="visually-hidden">
+              {t().newTabSuffix}
+            </span>
+          </a>
         {/if}
       </li>
     {/each}

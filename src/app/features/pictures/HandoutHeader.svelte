@@ -22,8 +22,10 @@
     disabled={isLoading}
     onclick={() => {
       print();
-    }}>{t().print}</button
+    }}
   >
+    {t().print}
+  </button>
 </header>
 
 <style>

@@ -44,8 +44,10 @@
           {y}
           font-size={size}
           font-weight={isHeadline ? 600 : 400}
-          fill="var(--{isHeadline ? 'ink' : 'ink2'})">{text}</text
+          fill="var(--{isHeadline ? 'ink' : 'ink2'})"
         >
+          {text}
+        </text>
       {/each}
     </svg>
   </div>

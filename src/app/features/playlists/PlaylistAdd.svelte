@@ -61,16 +61,16 @@
   {#if scenario !== null}
     <div class="beats">
       {#each scenario.beats as { label, name, isAsked } (label)}
-        <label
-          ><input
+        <label>
+          <input
             type="checkbox"
             checked={picked.has(label)}
             onchange={(event) => {
               pick(label, event.currentTarget.checked);
             }}
           />
-          {isAsked ? t().stepWithQuestion(name) : name}</label
-        >
+          {isAsked ? t().stepWithQuestion(name) : name}
+        </label>
       {/each}
     </div>
     <p>
@@ -83,15 +83,19 @@
             scenario,
             all.filter((label) => picked.has(label)),
           );
-        }}>{t().addSelected}</button
+        }}
       >
+        {t().addSelected}
+      </button>
       <button
         type="button"
         disabled={room === 0}
         onclick={() => {
           add(scenario, all);
-        }}>{t().addAll(all.length)}</button
+        }}
       >
+        {t().addAll(all.length)}
+      </button>
       {#if room < 20}<span>{t().remainingCapacity(room)}</span>{/if}
     </p>
   {/if}

@@ -79,8 +79,8 @@
 </script>
 
 <p class="way"><a href="#/playlists">{t().allPlaylists}</a></p>
-<label class="title"
-  >{t().title}
+<label class="title">
+  {t().title}
   <input
     value={playlist.title}
     maxlength={TITLE_LENGTH_MAX}
@@ -105,21 +105,27 @@
       onclick={() => {
         location.hash = '#/playlists';
         playlistStore.remove(id);
-      }}>{t().confirmDelete}</button
+      }}
     >
+      {t().confirmDelete}
+    </button>
     <button
       type="button"
       onclick={() => {
         deleting = false;
-      }}>{t().cancelDelete}</button
+      }}
     >
+      {t().cancelDelete}
+    </button>
   {:else}
     <button
       type="button"
       onclick={() => {
         deleting = true;
-      }}>{t().askToDelete}</button
+      }}
     >
+      {t().askToDelete}
+    </button>
   {/if}
 </p>
 {#if link !== null}
@@ -132,9 +138,9 @@
 <p class="actions slides" role="group" aria-labelledby="add-slide">
   <b id="add-slide">{t().addSlide}</b>
   {#each SLIDE_KINDS as kind (kind)}
-    <button type="button" disabled={isFull} onclick={() => void addSlide(kind)}
-      >{slideKindName(kind)}</button
-    >
+    <button type="button" disabled={isFull} onclick={() => void addSlide(kind)}>
+      {slideKindName(kind)}
+    </button>
   {/each}
 </p>
 <PlaylistAdd

@@ -81,8 +81,10 @@
         class="undo"
         aria-label={t().undoRemovalOf(name)}
         aria-disabled={isFull}
-        onclick={() => void undo(at, item)}>{t().undoRemoval}</button
+        onclick={() => void undo(at, item)}
       >
+        {t().undoRemoval}
+      </button>
     </li>
   {/if}
 {/snippet}
@@ -95,8 +97,8 @@
     {@render undoRow(at)}
     <li class="item" class:slide={isSlide(item)}>
       <span class="number">{at + 1}</span>
-      <span class="what"
-        ><b>{beat}</b>
+      <span class="what">
+        <b>{beat}</b>
         <span>{itemOrigin(catalogue, item)}</span>
         {#if problem !== null}<span class="bad">{problem}</span>{/if}
       </span>
@@ -107,21 +109,27 @@
             class="move"
             disabled={at === 0}
             aria-label={t().moveUp(name)}
-            onclick={() => void move(at, -1)}>↑</button
+            onclick={() => void move(at, -1)}
           >
+            ↑
+          </button>
           <button
             type="button"
             class="move"
             disabled={at === items.length - 1}
             aria-label={t().moveDown(name)}
-            onclick={() => void move(at, 1)}>↓</button
+            onclick={() => void move(at, 1)}
           >
+            ↓
+          </button>
           <button
             type="button"
             class="remove"
             aria-label={t().remove(name)}
-            onclick={() => void remove(at, item)}>×</button
+            onclick={() => void remove(at, item)}
           >
+            ×
+          </button>
         {/if}
         <button
           type="button"
@@ -130,8 +138,10 @@
           title={t().presentFromHere}
           onclick={() => {
             onpresent({ playlist, item: at });
-          }}>▸</button
+          }}
         >
+          ▸
+        </button>
       </span>
       {#if isSlide(item) && onchange !== null}
         <small aria-hidden="true">{t().headingField}</small>

@@ -82,14 +82,18 @@
             type="button"
             onclick={() => {
               saveFile(`${kept.id}.json`, kept.text);
-            }}>{t().saveAsFile}</button
+            }}
           >
+            {t().saveAsFile}
+          </button>
           <button
             type="button"
             onclick={() => {
               playlistStore.remove(kept.id);
-            }}>{t().delete}</button
+            }}
           >
+            {t().delete}
+          </button>
         {/if}
       </li>
     {:else}
@@ -102,8 +106,10 @@
       class="primary"
       onclick={() => {
         goTo(playlistStore.add({ title: freeTitle(), items: [] }));
-      }}>{t().newPlaylist}</button
+      }}
     >
+      {t().newPlaylist}
+    </button>
     <label>
       {t().openFile}
       <input

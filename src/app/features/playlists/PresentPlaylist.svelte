@@ -21,15 +21,19 @@
   disabled={problem !== null}
   onclick={() => {
     onpresent({ playlist, item: 0 });
-  }}>{t().present}</button
+  }}
 >
+  {t().present}
+</button>
 {#if problem === null}
   <button
     type="button"
     onclick={() => {
       location.hash = `#/handout/${id}`;
-    }}>{t().handout}</button
+    }}
   >
+    {t().handout}
+  </button>
 {:else}<span>{problem}</span>{/if}
 
 <style>

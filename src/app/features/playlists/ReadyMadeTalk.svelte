@@ -31,8 +31,10 @@
     type="button"
     onclick={() => {
       oncopied(playlistStore.add({ ...playlist, title: t().copyTitle(playlist.title) }));
-    }}>{t().copyAndEdit}</button
+    }}
   >
+    {t().copyAndEdit}
+  </button>
 </p>
 <p class="hint">{t().notesHint}</p>
 <PlaylistItems onpresent={present} {catalogue} {playlist} />

@@ -27,8 +27,10 @@
           disabled={playlistProblem(catalogue, playlist) !== null}
           onclick={() => {
             onpresent({ playlist, item: 0, minutes });
-          }}>{t().present}</button
+          }}
         >
+          {t().present}
+        </button>
       </li>
     {/each}
   </ul>

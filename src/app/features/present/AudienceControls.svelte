@@ -64,8 +64,10 @@
       onclick={() => {
         if (action === null) onleave();
         else onact(action);
-      }}><svg viewBox="0 0 44 44" aria-hidden="true"><path d={path} /></svg></button
+      }}
     >
+      <svg viewBox="0 0 44 44" aria-hidden="true"><path d={path} /></svg>
+    </button>
   {/each}
 </div>
 

@@ -31,11 +31,14 @@
       this={tag}
       class={['text', isQuiet && 'quiet', style.runIn && 'run-in']}
       data-testid="room-sentence"
-      ><span class="headline" style:--size={style.headline}>{withUnitsJoined(headline)}</span><span
-        class="explanation"
-        style:--size={style.explanation}>{withUnitsJoined(explanation)}</span
-      ></svelte:element
     >
+      <span class="headline" style:--size={style.headline}>{withUnitsJoined(headline)}</span><span
+        class="explanation"
+        style:--size={style.explanation}
+      >
+        {withUnitsJoined(explanation)}
+      </span>
+    </svelte:element>
   </div>
 </div>
 

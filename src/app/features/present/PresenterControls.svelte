@@ -32,40 +32,52 @@
     type="button"
     onclick={() => {
       onact({ do: 'go', direction: -1 });
-    }}>{t().previousButton} <small>PgUp · {back}</small></button
+    }}
   >
+    {t().previousButton} <small>PgUp · {back}</small>
+  </button>
   <button
     type="button"
     class="primary"
     onclick={() => {
       onact({ do: 'go', direction: 1 });
-    }}>{t().nextButton} <small>PgDn · {next}</small></button
+    }}
   >
+    {t().nextButton} <small>PgDn · {next}</small>
+  </button>
   <button
     type="button"
     aria-pressed={black}
     onclick={() => {
       onact({ do: 'black' });
-    }}>{t().blackoutButton} <small>{black ? t().endBlackoutShortcut : 'B'}</small></button
+    }}
   >
+    {t().blackoutButton} <small>{black ? t().endBlackoutShortcut : 'B'}</small>
+  </button>
   <button
     type="button"
     aria-pressed={pointing}
     onclick={() => {
       onlaser(!pointing);
-    }}>{t().laser} <small>{t().laserShortcut}</small></button
+    }}
   >
+    {t().laser} <small>{t().laserShortcut}</small>
+  </button>
   <button
     type="button"
     aria-pressed={zoomed}
     onclick={() => {
       onact({ do: 'zoom' });
-    }}>{t().zoom} <small>{zoomed ? t().zoomOutShortcut : 'Z'}</small></button
+    }}
   >
+    {t().zoom} <small>{zoomed ? t().zoomOutShortcut : 'Z'}</small>
+  </button>
   <button
     type="button"
     onclick={() => {
       onact({ do: 'full' });
-    }}>{t().fullScreen} <small>F</small></button
+    }}
   >
+    {t().fullScreen} <small>F</small>
+  </button>
 </PresenterButtons>

@@ -42,10 +42,9 @@
       }}
     >
       <span>{name}</span>
-      <small
-        >{#await outcome then text}<BreakableName {text} />{:catch}{t()
-            .previewUnavailable}{/await}</small
-      >
+      <small>
+        {#await outcome then text}<BreakableName {text} />{:catch}{t().previewUnavailable}{/await}
+      </small>
     </button>
   {/each}
 </PresenterButtons>

@@ -35,8 +35,10 @@
           {@attach at === navigation.at ? reveal : null}
           onclick={() => {
             onjump(at);
-          }}><span>{at + 1}</span> <span class="name">{name}</span> <span>{times[at]}</span></button
+          }}
         >
+          <span>{at + 1}</span> <span class="name">{name}</span> <span>{times[at]}</span>
+        </button>
       </li>
     {/each}
   </ol>

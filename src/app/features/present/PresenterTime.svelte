@@ -27,8 +27,8 @@
 <div class="time">
   <b data-testid="elapsed" class:late>{clockText(passed)}</b>
   <div>
-    <label
-      >{t().targetTimeLabel}
+    <label>
+      {t().targetTimeLabel}
       <input
         type="number"
         min="1"
@@ -39,8 +39,8 @@
           presentation.setTarget(Number(event.currentTarget.value));
         }}
       />
-      {t().minutesUnit}</label
-    >
+      {t().minutesUnit}
+    </label>
     <button type="button" onclick={presentation.restart}>{t().resetTimer}</button>
     <small>{(late ? t().stepOverdue : t().stepDue)(clockText(until))}</small>
   </div>

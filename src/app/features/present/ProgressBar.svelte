@@ -60,8 +60,10 @@
           aria-current={on ? 'step' : undefined}
           onclick={() => {
             onjump(index, 'question');
-          }}><i></i><b aria-hidden="true">?</b></button
+          }}
         >
+          <i></i><b aria-hidden="true">?</b>
+        </button>
       {/if}
       <button
         type="button"
@@ -72,10 +74,11 @@
         onclick={() => {
           onjump(index, 'beat');
         }}
-        ><i></i><span
-          >{isAsked && index > at && !showsAnswers ? capitalized(t().answer) : name}</span
-        >{#if times !== null}<small>{times[index] ?? ''}</small>{/if}</button
       >
+        <i></i><span>
+          {isAsked && index > at && !showsAnswers ? capitalized(t().answer) : name}
+        </span>{#if times !== null}<small>{times[index] ?? ''}</small>{/if}
+      </button>
     </li>
   {/each}
 </ol>

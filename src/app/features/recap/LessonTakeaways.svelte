@@ -17,9 +17,9 @@
         <a href={startHash(lesson)}>{t().lessonTitle(lesson.number, lesson.title)}</a>
         <span class="status">
           <span class:done={reached === 'finished'}>{t()[reached]}</span> ·
-          <span class:done={isSolved}
-            >{isSolved ? t().challengeSolved : t().challengeNotSolved}</span
-          >
+          <span class:done={isSolved}>
+            {isSolved ? t().challengeSolved : t().challengeNotSolved}
+          </span>
         </span>
       </div>
       <p>{lesson.recap?.takeaway}</p>

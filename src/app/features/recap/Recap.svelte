@@ -21,9 +21,9 @@
 <p class="summary">
   {t().summary(COURSE.length - unfinished.length, solved, COURSE.length)}
   {#if next !== undefined}
-    <a href={startHash({ modelId: 'kafka', id: next })}
-      >{t().goToLesson(COURSE.indexOf(next) + 1)}</a
-    >
+    <a href={startHash({ modelId: 'kafka', id: next })}>
+      {t().goToLesson(COURSE.indexOf(next) + 1)}
+    </a>
   {/if}
 </p>
 {#if lessons.value !== null}

@@ -49,9 +49,10 @@
           <span class="who">{t().commonExplanationLabel}</span>
           <span>
             <span lang={foreign('en')}>{question.belief}</span>
-            <span class="verdict {question.verdict}"
-              ><span aria-hidden="true">{verdict.sign}</span> {verdict.words}</span
-            >
+            <span class="verdict {question.verdict}">
+              <span aria-hidden="true">{verdict.sign}</span>
+              {verdict.words}
+            </span>
           </span>
         </p>
         <p>

@@ -31,9 +31,9 @@
           <tr>
             <th scope="row">
               {#if paired.has(topic)}
-                <a href={formatContentRoute({ page: 'versus', id: topicId(topic), at: null })}
-                  >{title}</a
-                >
+                <a href={formatContentRoute({ page: 'versus', id: topicId(topic), at: null })}>
+                  {title}
+                </a>
               {:else}
                 {title}
               {/if}

@@ -16,8 +16,10 @@
         type="button"
         onclick={() => {
           runs.openRun(runId, frame);
-        }}>{isLesson ? t().backToLesson : t().backToRun}</button
+        }}
       >
+        {isLesson ? t().backToLesson : t().backToRun}
+      </button>
     </p>
   {/if}
 </div>

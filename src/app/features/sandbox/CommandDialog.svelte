@@ -103,8 +103,10 @@
               type="button"
               onclick={() => {
                 pick(candidate);
-              }}>{commandName(candidate)}</button
+              }}
             >
+              {commandName(candidate)}
+            </button>
           </li>
         {/each}
       </ul>
@@ -159,9 +161,9 @@
                 }}
               />
             {/if}
-            <small id={`hint-${field.name}`} class:bad={problem !== null}
-              >{problem ?? field.hint}</small
-            >
+            <small id={`hint-${field.name}`} class:bad={problem !== null}>
+              {problem ?? field.hint}
+            </small>
           </label>
         {/each}
       {/if}
@@ -184,8 +186,10 @@
           onclick={() => {
             if (opened === null) pick(null);
             else onclose();
-          }}>{opened === null ? t().otherCommand : common().cancel}</button
+          }}
         >
+          {opened === null ? t().otherCommand : common().cancel}
+        </button>
       </div>
     </form>
   {/if}

@@ -22,8 +22,10 @@
     // Safari does not focus a button that is clicked, and the menu returns the focus to where it was.
     currentTarget.focus();
     anchor = currentTarget.getBoundingClientRect();
-  }}>{label} <span aria-hidden="true">▾</span></button
+  }}
 >
+  {label} <span aria-hidden="true">▾</span>
+</button>
 {#if anchor !== null}
   <CommandMenu
     {title}

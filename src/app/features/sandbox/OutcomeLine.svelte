@@ -60,8 +60,10 @@
       aria-expanded={expanded}
       onclick={() => {
         expanded = !expanded;
-      }}>{expanded ? t().showLess : t().showAll}</button
+      }}
     >
+      {expanded ? t().showLess : t().showAll}
+    </button>
   {/if}
 </div>
 

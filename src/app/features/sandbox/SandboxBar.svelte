@@ -67,8 +67,10 @@
     type="button"
     onclick={() => {
       commands.choose(type);
-    }}>{label}</button
+    }}
   >
+    {label}
+  </button>
 {/snippet}
 
 {#snippet historyButton(which: 'undo' | 'redo', keys: string)}
@@ -81,8 +83,10 @@
     title="{label} ({keys})"
     onclick={() => {
       if (name !== null) commands.undoOrRedo(which);
-    }}>{t()[which]}</button
+    }}
   >
+    {t()[which]}
+  </button>
 {/snippet}
 
 <section aria-label={t().sandbox} data-testid="sandbox-bar" tabindex="-1" {@attach keepFocus}>
@@ -94,8 +98,10 @@
       aria-keyshortcuts="r"
       onclick={() => {
         commands.runClock(1_000);
-      }}>{t().runOneSecond}</button
+      }}
     >
+      {t().runOneSecond}
+    </button>
     <MenuButton label={t().runMenu} title={t().runMenu} items={clockItems} />
   {:else}
     {@render formButton(t().produce, 'produce')}

@@ -33,8 +33,9 @@
   <p>
     <button type="button" class="primary" onclick={copy}>{t().copy}</button>
     {#if canEmbed}
-      <button type="button" onclick={dialogs.open.bind(null, { kind: 'embed' })}>{t().embed}</button
-      >
+      <button type="button" onclick={dialogs.open.bind(null, { kind: 'embed' })}>
+        {t().embed}
+      </button>
     {/if}
     <span role="status">{outcome === null ? '' : t()[outcome]}</span>
   </p>

@@ -28,8 +28,10 @@
       disabled={!view.canZoom(-1)}
       onclick={() => {
         view.zoom(-1);
-      }}>−</button
+      }}
     >
+      −
+    </button>
     <button
       type="button"
       aria-label={t().showFewerFrames}
@@ -37,22 +39,28 @@
       disabled={!view.canZoom(1)}
       onclick={() => {
         view.zoom(1);
-      }}>+</button
+      }}
     >
+      +
+    </button>
     <button
       type="button"
       onclick={() => {
         print();
-      }}>{t().print}</button
+      }}
     >
+      {t().print}
+    </button>
     <button
       type="button"
       disabled={tooLong}
       title={tooLong ? t().tooLongToPrint(PRINTED_MAX) : null}
       onclick={() => {
         void onprintrun(STRIP);
-      }}>{t().printRunButton}</button
+      }}
     >
+      {t().printRunButton}
+    </button>
   </span>
   {#if !phone}
     <p>

@@ -103,16 +103,20 @@
         aria-disabled={at === 0}
         onclick={() => {
           if (at > 0) tour.step = at - 1;
-        }}>{t().back}</button
+        }}
       >
+        {t().back}
+      </button>
       <button
         type="button"
         class="primary"
         onclick={() => {
           if (isLast) end();
           else tour.step = at + 1;
-        }}>{isLast ? t().done : t().next}</button
+        }}
       >
+        {isLast ? t().done : t().next}
+      </button>
     </p>
   </div>
 {/if}

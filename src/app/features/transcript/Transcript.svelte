@@ -70,8 +70,10 @@
       disabled={!isWhole}
       onclick={() => {
         print();
-      }}>{t().print}</button
+      }}
     >
+      {t().print}
+    </button>
     <span role="status">{said}</span>
   </p>
   <div data-testid="lines" aria-busy={!isWhole}>
@@ -96,8 +98,10 @@
         onclick={() => {
           wanted += PAGE;
           void load();
-        }}>{t().moreFrames(frames - sentences.length)}</button
+        }}
       >
+        {t().moreFrames(frames - sentences.length)}
+      </button>
     </p>
   {/if}
 {/if}

@@ -45,8 +45,10 @@
             title={t().runUntilTooltip(milliseconds(at - startMs))}
             onclick={() => {
               commands.runUntil({ kind: 'time', atMs: at });
-            }}>▸</button
+            }}
           >
+            ▸
+          </button>
         {/if}
       </li>
     {/each}
@@ -81,8 +83,10 @@
       onclick={() => {
         player.stop();
         void showBackgroundTraffic(session, !backgroundShown);
-      }}>{backgroundShown ? t().hideBackgroundButton : t().showBackgroundButton}</button
+      }}
     >
+      {backgroundShown ? t().hideBackgroundButton : t().showBackgroundButton}
+    </button>
   {/if}
 </div>
 

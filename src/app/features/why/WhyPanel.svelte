@@ -162,8 +162,10 @@
       class="steps"
       onclick={() => {
         onseek(beat.firstFrame);
-      }}>{t().replayStepEvents(before)}</button
+      }}
     >
+      {t().replayStepEvents(before)}
+    </button>
   {/if}
 </div>
 

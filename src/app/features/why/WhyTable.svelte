@@ -19,9 +19,9 @@
   <table>
     <caption class="visually-hidden">{caption}</caption>
     <thead>
-      <tr
-        >{#each table.columns as column (column)}<th scope="col">{column}</th>{/each}</tr
-      >
+      <tr>
+        {#each table.columns as column (column)}<th scope="col">{column}</th>{/each}
+      </tr>
     </thead>
     {#each table.rows as row, index (index)}
       <tbody>

@@ -21,9 +21,9 @@
     {/if}
   {/if}
   <h1>{run?.title ?? 'isrscope'}</h1>
-  <a href={ownUrl(embedding.hash, language)} target="_blank" rel="noopener" title={t().newTabHint}
-    >{t().openInIsrscope}</a
-  >
+  <a href={ownUrl(embedding.hash, language)} target="_blank" rel="noopener" title={t().newTabHint}>
+    {t().openInIsrscope}
+  </a>
 </div>
 
 <style>

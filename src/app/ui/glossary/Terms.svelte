@@ -21,8 +21,10 @@
         if (onterm === undefined || event.ctrlKey || event.metaKey || event.shiftKey) return;
         event.preventDefault();
         onterm(part.id, event.currentTarget);
-      }}>{part.text}</a
-    >{/if}{/each}
+      }}
+    >
+      {part.text}
+    </a>{/if}{/each}
 
 <style>
   a {

@@ -143,7 +143,9 @@ interface PositionChanged {
 interface PollFailed {
   readonly type: 'PollFailed';
   readonly exception:
-    'NoOffsetForPartitionException' | 'OffsetOutOfRangeException' | 'LogTruncationException';
+    | 'NoOffsetForPartitionException'
+    | 'OffsetOutOfRangeException'
+    | 'LogTruncationException';
   readonly fetchOffset: Offset | null;
   /** Where the leader's log diverges from what was read, if the leader knows. */
   readonly divergence: { readonly offset: Offset; readonly leaderEpoch: LeaderEpoch } | null;

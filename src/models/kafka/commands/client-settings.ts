@@ -55,7 +55,8 @@ export interface SettingsProblem {
 }
 
 export type Resolved<Settings> =
-  { readonly settings: Settings } | { readonly problem: SettingsProblem };
+  | { readonly settings: Settings }
+  | { readonly problem: SettingsProblem };
 
 const CHOICES: Readonly<Record<string, readonly string[]>> = {
   acks: ['all', '-1', '0', '1'],

@@ -24,7 +24,8 @@ type ProcessState = 'running' | 'paused' | 'down';
 export function isInState(
   sim: Sim,
   command: { readonly type: CommandType } & (
-    { readonly node: NodeId } | { readonly broker: BrokerId }
+    | { readonly node: NodeId }
+    | { readonly broker: BrokerId }
   ),
   needed: ProcessState | 'up',
 ): boolean {

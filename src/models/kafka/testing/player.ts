@@ -32,7 +32,12 @@ const CONDITIONAL = new Set([
 
 /** What happened in a run after which Kafka itself promises less. */
 export type Excuse =
-  'dropped proposal' | 'min ISR raised' | 'unclean' | 'lastKnown' | 'lost log' | 'lossy crashes';
+  | 'dropped proposal'
+  | 'min ISR raised'
+  | 'unclean'
+  | 'lastKnown'
+  | 'lost log'
+  | 'lossy crashes';
 
 /** One run of Kafka with every invariant evaluated on every frame, and what excuses a broken promise. */
 export class Player {

@@ -44,9 +44,9 @@
     fill={look === 'hatched' ? `url(#${id}-${hue})` : undefined}
   />
   {#if cell.corner !== null}<text x="4" y="13.5" font-size="14">{cell.corner}</text>{/if}
-  <text x={cell.box.width / 2} y={baselineOf(cell)} font-size={cell.fontSize} class="value mono"
-    >{cell.text}</text
-  >
+  <text x={cell.box.width / 2} y={baselineOf(cell)} font-size={cell.fontSize} class="value mono">
+    {cell.text}
+  </text>
   {#if truncated}<path d="M4 {cell.box.height - 4}L{cell.box.width - 4} 4" />{/if}
 </g>
 

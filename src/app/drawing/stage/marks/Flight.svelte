@@ -31,9 +31,9 @@
 {#snippet body()}
   {#if bar !== null}<rect {...bar} rx="3" fill="var(--bad)" data-testid="rejection" />{/if}
   {#if dot !== null}
-    <g transform="translate({places.dot?.x} {places.dot?.y})"
-      ><circle r={flight.isFaint ? 4.5 : 7} fill="var(--{tone})" /></g
-    >
+    <g transform="translate({places.dot?.x} {places.dot?.y})">
+      <circle r={flight.isFaint ? 4.5 : 7} fill="var(--{tone})" />
+    </g>
   {:else if cargo === null && label === null}
     <rect {...boxOf(places)} fill="transparent" />
   {/if}
@@ -60,9 +60,9 @@
 {/snippet}
 
 {#if messageId === null || !flight.isSelectable}
-  <g role="img" aria-label={description} data-testid="flight"
-    ><title>{description}</title>{@render body()}</g
-  >
+  <g role="img" aria-label={description} data-testid="flight">
+    <title>{description}</title>{@render body()}
+  </g>
 {:else}
   <Selectable
     selection={{ kind: 'message', message: messageId }}

@@ -57,7 +57,9 @@
       font-size={SMALLEST_TYPE}
       font-weight={line.bold === true ? 600 : undefined}
       text-anchor="middle"
-      fill="var(--{look === 'flag' ? 'on-accent' : (line.tone ?? 'ink')})">{line.text}</text
+      fill="var(--{look === 'flag' ? 'on-accent' : (line.tone ?? 'ink')})"
     >
+      {line.text}
+    </text>
   {/each}
 </g>

@@ -63,8 +63,9 @@
         font-weight="700"
         text-anchor="middle"
         fill="var(--{leads ? 'on-accent' : receded ? 'ink2' : 'ink'})"
-        >{brokerId > 9999 ? '' : brokerId}</text
       >
+        {brokerId > 9999 ? '' : brokerId}
+      </text>
     {/if}
     {#if icon !== null}<Icon
         {...icon}

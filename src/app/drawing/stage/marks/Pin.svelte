@@ -54,15 +54,17 @@
     font-size="14"
     font-weight="700"
     text-anchor="middle"
-    fill={isPale ? 'var(--ink2)' : hollow ? color : 'var(--surface)'}>{follower}</text
+    fill={isPale ? 'var(--ink2)' : hollow ? color : 'var(--surface)'}
   >
+    {follower}
+  </text>
 {/snippet}
 
 <!-- Pins stand too close for a finger. Inspecting the follower gives the same facts. -->
 {#if stage.touch}
   <g role="img" aria-label={pin.description} data-testid="pin-{follower}">{@render body()}</g>
 {:else}
-  <Selectable {selection} description={pin.description} testId="pin-{follower}" {box}
-    >{@render body()}</Selectable
-  >
+  <Selectable {selection} description={pin.description} testId="pin-{follower}" {box}>
+    {@render body()}
+  </Selectable>
 {/if}

@@ -54,9 +54,9 @@
 </script>
 
 {#if stage.select === undefined}
-  <g role="img" aria-label={description} data-testid={testId}
-    ><title>{description}</title>{@render children()}</g
-  >
+  <g role="img" aria-label={description} data-testid={testId}>
+    <title>{description}</title>{@render children()}
+  </g>
 {:else}
   <g
     role="button"

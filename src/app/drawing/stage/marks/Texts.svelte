@@ -15,8 +15,10 @@
     text-anchor={text.anchor}
     class="{text.tone ?? 'ink'} {text.bold === true ? 'bold' : ''} {text.mono === true
       ? 'mono'
-      : ''}">{text.text}</text
+      : ''}"
   >
+    {text.text}
+  </text>
 {/each}
 
 <style>

@@ -7,7 +7,8 @@ import type { Call } from '../../../../rpc/call';
 
 /** A file with its path in the chosen folder, or pasted text with the name under which its lines are quoted. */
 export type ReadInput =
-  { readonly name: string; readonly file: Blob } | { readonly name: string; readonly text: string };
+  | { readonly name: string; readonly file: Blob }
+  | { readonly name: string; readonly text: string };
 
 export interface ReadRequest {
   readonly inputs: readonly ReadInput[];

@@ -77,8 +77,10 @@
         if (status.kind !== 'searching') void start();
         // The second click of a double click must not cancel.
         else if (detail < 2) cancel();
-      }}>{status.kind === 'searching' ? t().cancelButton : t().reproduceButton}</button
+      }}
     >
+      {status.kind === 'searching' ? t().cancelButton : t().reproduceButton}
+    </button>
     {#if status.kind === 'failed'}
       <p role="alert">{t().searchFailed}</p>
     {:else if status.kind === 'notFound'}
@@ -87,9 +89,9 @@
         {obstacleText(obstacle, goal)}
         {#if obstacle.kind === 'noHistory'}{t().noHistoryAdvice}{/if}
         {#if run !== null}
-          <button type="button" onclick={() => void open(run, goal)}
-            >{t().partialButton(run.matches.length)}</button
-          >
+          <button type="button" onclick={() => void open(run, goal)}>
+            {t().partialButton(run.matches.length)}
+          </button>
         {/if}
       </p>
     {/if}

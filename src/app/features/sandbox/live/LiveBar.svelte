@@ -97,8 +97,10 @@
         type="button"
         onclick={() => {
           commands.choose(type);
-        }}>{label}</button
+        }}
       >
+        {label}
+      </button>
     {/each}
     <MenuButton label={t().settings} title={t().settings} items={settingItems} />
     {#if scoreboard !== null}<Scoreboard {scoreboard} isTimed={run.capabilities.network} />{/if}
@@ -107,8 +109,9 @@
     {#if run.live.isFull && session.index >= run.endsFrom}
       <p class="full">
         {t().runIsFull}
-        <button type="button" class="primary" onclick={startFresh}>{sandboxBar().startFresh}</button
-        >
+        <button type="button" class="primary" onclick={startFresh}>
+          {sandboxBar().startFresh}
+        </button>
       </p>
     {/if}
   </div>

@@ -40,8 +40,10 @@
       type="button"
       class={['score', scoreboard[count] > 0 && count]}
       title={t()[`${count}Meaning`]}
-      onclick={() => void open(count)}>{t()[count]} <b>{valueOf(count)}</b></button
+      onclick={() => void open(count)}
     >
+      {t()[count]} <b>{valueOf(count)}</b>
+    </button>
   {/each}
 </div>
 

@@ -27,7 +27,8 @@ interface Band {
   readonly crown: Point | null;
   /** The epoch, written inside of a thick band. */
   readonly name:
-    (Point & { readonly text: string; readonly size: number; readonly box: Box }) | null;
+    | (Point & { readonly text: string; readonly size: number; readonly box: Box })
+    | null;
 }
 
 /** A stretch in which a process stands still or is down: a gap with both its ends. */

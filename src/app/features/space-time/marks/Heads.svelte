@@ -33,8 +33,10 @@
       text-anchor="middle"
       font-size={13 * k}
       font-weight="700"
-      fill="var({head.crown === 'leads' ? '--on-accent' : '--ink'})">{head.node}</text
+      fill="var({head.crown === 'leads' ? '--on-accent' : '--ink'})"
     >
+      {head.node}
+    </text>
     {#if head.crown !== null}
       <Crown
         foot={{ x: x - 7 * k, y: y - 14.5 * k }}
@@ -50,13 +52,15 @@
       text-anchor={head.name.anchor}
       font-size={(turned ? 11 : 12) * k}
       font-weight="600"
-      fill="var(--ink)">{head.name.text}</text
+      fill="var(--ink)"
     >
+      {head.name.text}
+    </text>
   {/if}
   {#if head.state !== null}
-    <text x={head.state.x} y={head.state.y} font-size={11 * k} fill="var(--ink2)"
-      >{head.state.text}</text
-    >
+    <text x={head.state.x} y={head.state.y} font-size={11 * k} fill="var(--ink2)">
+      {head.state.text}
+    </text>
   {/if}
 {/snippet}
 

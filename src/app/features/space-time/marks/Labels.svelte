@@ -21,8 +21,10 @@
     class:mono
     stroke={halo}
     stroke-width={size * 0.42}
-    fill="var(--{tone})">{text}</text
+    fill="var(--{tone})"
   >
+    {text}
+  </text>
 {/each}
 
 <style>

@@ -64,8 +64,10 @@
         text-anchor="middle"
         font-size={11 * k}
         font-weight="700"
-        fill="var({later ? '--accent' : '--on-accent'})">HW {highWatermark}</text
+        fill="var({later ? '--accent' : '--on-accent'})"
       >
+        HW {highWatermark}
+      </text>
     {/if}
   </Pick>
 {/each}
@@ -104,8 +106,9 @@
         stroke={chip.isBelow || isCut ? 'none' : 'var(--surface)'}
         stroke-width={3 * k}
         fill={isCut ? 'var(--bad)' : chip.isBelow && !later ? look.onFill : 'var(--ink)'}
-        >{text}</text
       >
+        {text}
+      </text>
     {/if}
     {#if isCut}
       <path
@@ -143,8 +146,10 @@
       text-anchor="middle"
       font-size={11 * k}
       font-weight="600"
-      fill="var(--bad)">{text}</text
+      fill="var(--bad)"
     >
+      {text}
+    </text>
   </Pick>
 {/each}
 {#each scene.records as { frame, box, text, isPartition, label } (frame)}
@@ -177,8 +182,10 @@
         text-anchor="middle"
         font-size={11 * k}
         font-weight="600"
-        fill="var(--ink)">{text}</text
+        fill="var(--ink)"
       >
+        {text}
+      </text>
     {/if}
   </Pick>
 {/each}

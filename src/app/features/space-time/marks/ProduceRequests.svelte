@@ -50,8 +50,10 @@
         font-size={11 * k}
         stroke="var(--bg)"
         stroke-width={6 * k}
-        fill="var(--ink)">{name.text}</text
+        fill="var(--ink)"
       >
+        {name.text}
+      </text>
     {/if}
     {#if outcome !== null}
       <text
@@ -62,8 +64,9 @@
         stroke="var(--bg)"
         stroke-width={4 * k}
         fill="var(--{isOpen ? 'ink2' : isLost ? 'bad' : outcome.tone})"
-        >{isLost ? outcome.lostText : outcome.text}</text
       >
+        {isLost ? outcome.lostText : outcome.text}
+      </text>
     {/if}
   </Pick>
 {/each}

@@ -72,9 +72,9 @@
   data-to={data.to}
 >
   <Hatches id={patterns} scale={k} />
-  <clipPath id="{patterns}-plot"
-    ><rect x={plot.x} y={plot.y} width={plot.width} height={plot.height} /></clipPath
-  >
+  <clipPath id="{patterns}-plot">
+    <rect x={plot.x} y={plot.y} width={plot.width} height={plot.height} />
+  </clipPath>
   <g clip-path="url(#{patterns}-plot)"><Background {scene} {layout} /></g>
   {#if isHere && blankAfter === null}
     <rect
@@ -110,8 +110,9 @@
         font-size={name.size}
         font-weight="600"
         fill={state.look === 'believes' || name.x > past ? 'var(--ink2)' : look.onFill}
-        >{name.text}</text
       >
+        {name.text}
+      </text>
     {/if}
   {/each}
   <g clip-path="url(#{patterns}-plot)" fill="none">
@@ -190,8 +191,10 @@
           font-size={11 * k}
           font-weight="700"
           stroke-width={5 * k}
-          fill="var(--ink)">{timeText(row.nowMs - data.startMs)}</text
+          fill="var(--ink)"
         >
+          {timeText(row.nowMs - data.startMs)}
+        </text>
       {/if}
     </g>
   {/if}

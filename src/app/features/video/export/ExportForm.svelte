@@ -119,10 +119,10 @@
       {#if beat === null}
         <span>{t().currentStep} <small>{t().noCurrentStep}</small></span>
       {:else}
-        <span
-          >{t().namedStep(beat.name)}
-          <small>{t().frameRange(beat.firstFrame, beat.frame)}</small></span
-        >
+        <span>
+          {t().namedStep(beat.name)}
+          <small>{t().frameRange(beat.firstFrame, beat.frame)}</small>
+        </span>
       {/if}
     </label>
     <div class="choice">
@@ -218,9 +218,9 @@
       {problem}
     {/if}
   </p>
-  <button type="submit" class="primary" disabled={problem !== null} {@attach focusedIf(again)}
-    >{t().export}</button
-  >
+  <button type="submit" class="primary" disabled={problem !== null} {@attach focusedIf(again)}>
+    {t().export}
+  </button>
 </form>
 
 <style>

@@ -40,9 +40,9 @@
 <ul>
   {#each phase.files as { name, url, bytes }, at (name)}
     <li>
-      <a class:primary={at === 0} href={url} download={name} {@attach focusedIf(at === 0)}
-        >{t().saveButton(phase.isGif ? t().gif : (names[at] ?? ''))}</a
-      >
+      <a class:primary={at === 0} href={url} download={name} {@attach focusedIf(at === 0)}>
+        {t().saveButton(phase.isGif ? t().gif : (names[at] ?? ''))}
+      </a>
       <span>{name}, {bytesText(bytes)}</span>
     </li>
   {/each}
