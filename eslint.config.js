@@ -52,8 +52,6 @@ export default defineConfig(
   ]),
   js.configs.recommended,
   ts.configs.strictTypeChecked,
-  svelte.configs.recommended,
-  svelte.configs.prettier,
   {
     languageOptions: {
       globals: globals.browser,
@@ -78,6 +76,7 @@ export default defineConfig(
   },
   {
     files: ['**/*.svelte', '**/*.svelte.ts'],
+    extends: [svelte.configs.recommended, svelte.configs.prettier],
     languageOptions: { parserOptions: { parser: ts.parser, svelteConfig } },
     // Maps and URLs here are replaced, never changed: $state.raw holds them.
     rules: { 'no-undef': 'off', 'svelte/prefer-svelte-reactivity': 'off' },

@@ -24,6 +24,9 @@ test('the example plays, and is reproduced in the sandbox, where an event shows 
   await simulator.open('#/logs');
   await page.getByText('Try an example').click();
   await expect(simulator.stage).toBeVisible();
+  await simulator.press('End');
+  await simulator.press('PageUp', 2);
+  await expect(simulator.caption).not.toContainText('Broker 1 rejoins the ISR.');
   await page.keyboard.press('5');
   await page.keyboard.press('Space');
   await expect(simulator.caption).toContainText('Broker 1 rejoins the ISR.', { timeout: 60_000 });

@@ -30,5 +30,6 @@ export const FRUGAL_NODE = [
   '--single-threaded-gc',
   '--min-semi-space-size=64',
   '--max-semi-space-size=64',
+  '--initial-old-space-size=1500',
   ...LATE_OPTIMIZATION,
 ];
