@@ -97,7 +97,7 @@ test('settings are checked, compared with their fix, and explained in either lan
 test('a link keeps ephemeral storage through a change of settings', async ({ simulator, page }) => {
   await simulator.open('#/check?replicas=1&acks=0&storage=ephemeral');
   const crash = page.locator('[data-row="one-crash"]');
-  await expect(crash).toContainText('That also takes persistent storage.', { timeout: 60_000 });
+  await expect(crash).toContainText('That also requires persistent storage.', { timeout: 60_000 });
   await crash.getByRole('button', { name: 'Apply' }).click();
   await expect(crash).toHaveAttribute('data-verdict', 'ephemeral', { timeout: 60_000 });
   expect(page.url()).toContain('storage=ephemeral');

@@ -35,7 +35,7 @@ test('reads a file, lets options override it, and shows bounds, losses and safer
   expect(code).toBe(0);
   expect(stdout).toMatch(/^replicas +1 +option$/m);
   expect(stdout).toMatch(/^min.insync.replicas +1 +Kafka’s default$/m);
-  expect(stdout).toMatch(/^enable.idempotence +true +.*default$/m);
+  expect(stdout).toMatch(/^enable.idempotence +true +UNCERTAIN$/m);
   expect(stdout).toMatch(/^one-crash +no loss was found +blocked +\d+ +2 records, 1 fault/m);
   expect(stdout).toMatch(/loss found in one-disk\n[^]*Broker 1 crashes and loses its disk/);
   expect(stdout).toContain('one-disk: No loss was found with replicas=2.');

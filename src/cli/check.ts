@@ -88,7 +88,7 @@ async function printFixes(
     const found = fixes[index];
     if (found === undefined) return [];
     const needsDisks = found.fix.kind === 'found' && lacksDisks(id, alternatives);
-    return `  ${id}: ${fixLine(settings, id, found.fix)}${needsDisks ? ' That also takes persistent storage.' : ''}`;
+    return `  ${id}: ${fixLine(settings, id, found.fix)}${needsDisks ? ' That also requires persistent storage.' : ''}`;
   });
   if (lines.length > 0) await context.print(['', 'Safer settings', ...lines].join('\n'));
 }

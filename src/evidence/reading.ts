@@ -10,7 +10,7 @@ import {
   type PartitionEvidence,
   type SkipReason,
 } from './evidence';
-import { groupBy } from './explain/group-by';
+import { groupBy } from '../core/group-by';
 import { allowancesOf } from './states/allowance';
 import { doubtsOf } from './states/doubts';
 import { partitionEvidence, type TopicEvidence } from './states/partition-evidence';

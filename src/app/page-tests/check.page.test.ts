@@ -71,6 +71,7 @@ test('an uncertain value is asked about, and keeps its rows from being green, al
   await expectText('check-question', 'Which acks does your producer use?');
   await click(button('acks=all', 'check-question'));
   await expect.poll(row('one-crash')).toContain('✓ No loss was found');
+  await click(button('Idempotence on', 'check-question'));
   await expectAbsent('check-question');
 });
 

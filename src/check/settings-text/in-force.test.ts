@@ -36,7 +36,15 @@ test('Bitnami’s values with a block of Confluent’s chart leave the settings 
 
 describe('producers', () => {
   test.each([
-    ['acks=all|1 idempotence=true', BROKER],
+    ['acks=all|1 idempotence=true|false', BROKER],
+    ['idempotence=true|false', 'spring.kafka.producer.acks=all'],
+    [
+      'idempotence=false',
+      'kafka-clients:2.8.1\nspring.cloud.stream.kafka.binder.required-acks=all',
+    ],
+    ['idempotence=true', 'kafka-clients:3.7.0\nnew KafkaProducer<>(props);'],
+    ['idempotence=false|true', "p = KafkaProducer(acks='all')"],
+    ['acks=1', 'public Acks Acks { get; set; } = Acks.Leader;'],
     ['acks=all|1', 'var p = new KafkaProducer<>(props);'],
     [
       'acks=1',
@@ -65,7 +73,7 @@ describe('producers', () => {
     ['acks=1', '%dev.mp.messaging.outgoing.a.acks=all'],
     ['acks=all|1', `${BROKER}spring.cloud.stream.bindings.a-in-0.destination=a`],
     [
-      'acks=all idempotence=true',
+      'acks=all idempotence=true|false',
       'import io.confluent.kafka.A;\np.put(ProducerConfig.ACKS_CONFIG, "all");',
     ],
     ['acks=1', 'to("kafka:a?brokers=b&requestRequiredAcks=1");'],
@@ -107,7 +115,8 @@ describe('brokers and controllers', () => {
       'kafka=4.1 elr=false',
       'kind: Kafka\nspec:\n  kafka:\n    version: 4.1.0\n    metadataVersion: 3.9-IV0',
     ],
-    ['minIsr=2|1', `process.roles=broker\n${BROKER}`],
+    ['unclean=false', SPLIT],
+    ['minIsr=2|1 unclean=false|true', `process.roles=broker\n${BROKER}`],
     ['unclean=true|false', `${SPLIT}unclean.leader.election.enable=true`],
     ['minIsr=1', compose(APACHE, 'KAFKA_CFG_MIN_INSYNC_REPLICAS=2')],
     [

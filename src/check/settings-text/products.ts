@@ -48,6 +48,8 @@ export interface Client extends Product {
   readonly inherits?: RegExp;
   /** Matches the keys of its consumers. With only those channels, there is no producer. */
   readonly consumes?: RegExp;
+  /** It is the Java client, or is built on it. */
+  readonly isJava?: true;
   /** It takes a map of properties, which source code may load from elsewhere. */
   readonly takesProperties?: true;
   /** Keys that override each other, the weakest first. */
@@ -64,6 +66,7 @@ const PLAIN_VARIABLES = /^KAFKA_(?!CFG_)/;
 
 export const JAVA_CLIENT: Client = {
   name: 'Java client',
+  isJava: true,
   source: 'apache/kafka: docs/upgrade.html, on KIP-679',
   mark: /\bProducerConfig[. ](?!\{)|\bKafkaProducer[<[]|new KafkaProducer/,
   creates: /\bnew (?:Default)?KafkaProducer(?:Factory)?\b/,
@@ -141,6 +144,7 @@ export const PRODUCTS: {
   clients: [
     {
       name: 'Spring Cloud Stream',
+      isJava: true,
       source:
         'spring-cloud/spring-cloud-stream: KafkaBinderConfigurationProperties and KafkaMessageChannelBinder',
       keys: /\bspring\.cloud\.stream\.(?:kafka\.(?!streams)|bindings\.)/,
@@ -159,6 +163,7 @@ export const PRODUCTS: {
     },
     {
       name: 'Spring Kafka',
+      isJava: true,
       source: 'spring-projects/spring-boot: KafkaProperties.buildProducerProperties',
       keys: /\bspring\.kafka\.(?:producer|template|properties)\./,
       precedence: [/\.kafka\.properties\./, /\.producer\.acks$/, /\.producer\.properties\./],
@@ -167,6 +172,7 @@ export const PRODUCTS: {
     },
     {
       name: 'Quarkus (SmallRye)',
+      isJava: true,
       source: 'smallrye/smallrye-reactive-messaging: the attribute acks of KafkaConnector',
       keys: /\bmp\.messaging\.outgoing\./,
       inherits: /\bmp\.messaging\.connector\.|^(?:%\w+\.)?kafka\.(?:acks|enable\.idempotence)$/,

@@ -78,8 +78,11 @@ export function resolveSettings(
   const [topic = inherited, topics] = choose(topicsOf(findings, inherited, given), choices.topic);
   const [producer, producers] = choose(producersOf(findings), choices.producer);
   const replicas = settle('replicas', topic.replicas);
-  const acks = settle('acks', producer?.acks ?? unknown('acks', t().noProducer));
-  const idempotence = settle('idempotence', producer?.idempotence ?? byDefault(true));
+  const acks = settle('acks', producer?.acks ?? unknown('acks', t().noProducer('acks')));
+  const idempotence = settle(
+    'idempotence',
+    producer?.idempotence ?? unknown('idempotence', t().noProducer('enable.idempotence')),
+  );
   const isRuledOut = acks.value !== 'all' || kafka.value === '0.10';
   const values: Values = {
     kafka,

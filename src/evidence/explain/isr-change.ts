@@ -3,7 +3,7 @@ import { braces, brokersNamed, capitalized, series } from '../../i18n/words';
 import type { Brokers } from '../evidence';
 import { absences, causeOf, type Change } from './change';
 import type { Explanation } from './explanation';
-import { groupBy } from './group-by';
+import { groupBy } from '../../core/group-by';
 import { LESSONS } from './lessons';
 import { logChanges as t } from './messages/log-changes';
 import { without } from './partition';

@@ -4,7 +4,7 @@ import {
   type PartitionEvidence,
   type PartitionState,
 } from '../evidence';
-import { groupBy } from './group-by';
+import { groupBy } from '../../core/group-by';
 import { proposalFor, withLinesOf } from './sequence';
 
 /**

@@ -58,7 +58,10 @@ describe('the present state', () => {
     expect(verdicts).toEqual(['1 offline', '2,3 needed']);
     for (const text of [advice?.doubts[0], summary, cluster]) expect(text).toContain('the worse');
     const text = writeIncident(evidence.partitions, evidence);
-    expect(adviseRestart(readAs('incident', { text, name: null }))).toEqual(advice);
+    expect(adviseRestart(readAs('incident', { text, name: null }))).toEqual({
+      ...advice,
+      doubts: advice?.doubts.map((doubt) => doubt.replace(/ See \d:\d\.$/, '')),
+    });
   });
 
   test('comes from the later of two outputs', () => {

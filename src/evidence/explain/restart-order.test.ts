@@ -61,6 +61,16 @@ test.each(
     'a later failure of kcat': `${HEALTHY}$ kcat -L\n% ERROR: Failed to acquire metadata`,
     'a later stop': `${HEALTHY}root@k3:~# systemctl stop kafka\n`,
     'a pod deleted later': `${HEALTHY}Then:\nkubectl -n a delete pod kafka-2\n`,
+    'a script of one’s own': `${HEALTHY}$ ./roll 2\n`,
+    'a script after a harmless command': `${HEALTHY}$ date && roll 2\n`,
+    'a command without a prompt': `${HEALTHY}terraform apply\n`,
+    'a command at the root prompt': `${HEALTHY}# iptables -A INPUT -j DROP\n`,
+    'a command below older logs': `${LATE}${HEALTHY}${LOG}helm upgrade kafka\n`,
+    'another tool’s output': `${HEALTHY}/dev/sdb  100G  100G  0 100% /data\n`,
+    'a metric': `${HEALTHY}kafka.replication.under_replicated_partitions: 4\n`,
+    'a report in a question': `${HEALTHY}Broker 3 crashed, can I restart 2?`,
+    'a report in Chinese': `${HEALTHY}三号挂了`,
+    'a reply above the output': `Broker 3 is down now. We want to restart 2.\n${HEALTHY}`,
     'more lines': `${HEALTHY}... (212 more lines)`,
     'omitted lines': `${HEALTHY}[output truncated]`,
   }),
@@ -82,6 +92,11 @@ test.each(
     'settings and prose': `${HEALTHY}We saw an ERROR at 10:15:00.\nlog4j.rootLogger=INFO, stdout`,
     'a prompt with a time': `[2025-03-04 10:00:00] me@host:~$ kafka-topics --describe\n${HEALTHY}`,
     'the tool’s noise': `[2025-03-04 10:15:00,000] WARN Unused (org.apache.kafka.clients.admin.AdminClientConfig)\n${HEALTHY}`,
+    'an earlier script': `$ ./roll 2\ndone in 3m\n${HEALTHY}`,
+    'the end of a mail': `${HEALTHY}\`\`\`\nWe plan to restart broker 2 tonight.\n\nThanks,\nOperations`,
+    'the end of a session': `${HEALTHY}[me@k1 ~]$ date\n${date('11:00:00 CET')}[me@k1 ~]$ `,
+    'a printed file': `${HEALTHY}$ cat server.properties\n# the id\nnode.id=1\nlog.dirs=/data # fast`,
+    'a continued query': `${HEALTHY}$ kafka-configs.sh \\\n --describe --all\nretention.ms=1 sensitive=false synonyms={}`,
     'a lowered minimum': rejected(3) + LATE + HEALTHY,
     'a confirmed command': `${ALTER} --add-config min.insync.replicas=2\n${HEALTHY}`,
   }),
@@ -94,6 +109,32 @@ test.each<[OutputOrder]>([['asGiven'], [[0]]])('the order %j covers only logs ab
   expectSafe(HEALTHY + LOG, [], order);
   expectSafe(LOG + EARLY + HEALTHY, [], order);
 });
+
+test.each([
+  ['$ ./roll 2\ndone', 'unknownLine', 1],
+  ['Then:\nansible-playbook roll.yml', 'unknownLine', 2],
+  ['$ date\n$ docker stop k2', 'possibleChange', 2],
+  [LOG + LOG.replace('03-04', '03-01'), 'laterLogs', 1],
+])('a doubt names its line in %j, except in a shared incident', (text, kind, line) => {
+  const evidence = readEvidence([
+    { name: 'a', text: EARLY + HEALTHY },
+    { name: 'secret', text },
+  ]);
+  expect(evidence.doubts).toEqual([{ kind, place: { file: 'secret', line } }]);
+  expect(adviseRestart(evidence)?.doubts[0]).toContain(`See secret:${line}.`);
+  expect(writeIncident(evidence.partitions, evidence)).not.toContain('secret');
+});
+
+test.each([`${LOG}  its second line {}`, 'min.insync.replicas=2\n# if it failed\n  user="a";'])(
+  'the other lines of a log or a configuration in its own file are no doubt (%#)',
+  (text) => {
+    const files = [
+      { name: 'a', text: LATE + HEALTHY },
+      { name: 'b', text },
+    ];
+    expect(readEvidence(files).doubts).toEqual([]);
+  },
+);
 
 test('a stop that the output shows is no doubt', () => {
   expectSafe(`$ docker stop k3\n${described('1,2')}`, [3]);

@@ -11,7 +11,7 @@ import {
   type PartitionState,
 } from '../evidence';
 import type { Tone } from './explanation';
-import { groupBy } from './group-by';
+import { groupBy } from '../../core/group-by';
 import { logDoubts } from './messages/log-doubts';
 import { logOverview as t } from './messages/log-overview';
 import { isBelowMinIsr, missingFromIsr } from './partition';
@@ -176,7 +176,8 @@ export function adviceOn(
     }
   }
 
-  const reasons = collected.sentences(doubtsOfInput());
+  const ofInput = doubtsOfInput();
+  const reasons = collected.sentences(ofInput);
   const verdicts = [...impacts]
     .sort(([one], [other]) => one - other)
     .map(([broker, impact]) => ({ broker, ...verdictOf(impact, reasons.length > 0) }));
@@ -193,7 +194,9 @@ export function adviceOn(
     }));
   });
   const doubts = [...reasons, ...contested.say(logDoubts().rivals)];
-  if (doubts.length > 0) doubts.push(logDoubts().remedy);
+  const hasLaterLogs = ofInput.some(({ kind }) => kind === 'laterLogs');
+  if (doubts.length > 0)
+    doubts.push(paragraph([logDoubts().remedy, ...(hasLaterLogs ? [logDoubts().printDate] : [])]));
   const unsettled = unconfirmed.say(t().minIsrUnconfirmed);
   const caveats = [
     t().restartScope(number(judged), judged),

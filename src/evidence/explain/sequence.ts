@@ -7,7 +7,7 @@ import type {
   PartitionState,
   Sourced,
 } from '../evidence';
-import { groupBy } from './group-by';
+import { groupBy } from '../../core/group-by';
 import { brokersOf, sameBrokers } from './partition';
 
 export type Proposal = Extract<PartitionFact, { kind: 'proposal' }>;

@@ -4,7 +4,7 @@ import { braces, brokersNamed, capitalized, paragraph, series } from '../../i18n
 import { NO_LEADER, type PartitionEvidence, type PartitionState } from '../evidence';
 import { outputDoubts } from './doubts';
 import type { EventKind, ExplainedEvent, Finding, Tone } from './explanation';
-import { groupBy } from './group-by';
+import { groupBy } from '../../core/group-by';
 import { leaderlessDetails } from './leader-change';
 import { LESSONS, type Lesson } from './lessons';
 import { logChanges } from './messages/log-changes';

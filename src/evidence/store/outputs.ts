@@ -2,7 +2,8 @@ import type { Doubt, LineForm, OutputOrder, OutputSource } from '../evidence';
 import type { Line } from '../forms/line';
 import { LIMITS } from '../limits';
 import { detach } from '../text/detach';
-import { hasTimeOfLog, isGivenBefore, isProvenBefore, momentOf, type Moment } from './moment';
+import { LaterLines } from './later-lines';
+import { hasTimeOfLog, isProvenBefore, momentOf, type Moment } from './moment';
 import type { Rows } from './rows';
 
 /** The lines of one output can each have a time of their own. */
@@ -21,8 +22,8 @@ export interface Output extends Moment {
   /** The time was printed for this output. Otherwise it only says that the output is no older. */
   readonly isDated: boolean;
   readonly isFiltered: boolean;
-  /** A broker was stopped above it, and no row has a replica outside the ISR. */
-  missesStop: boolean;
+  /** The line above it at which a broker was stopped, unless some row has a replica outside the ISR. */
+  missedStop: number | null;
   topicCount: number;
   /** An output that is not proven older repeats only some of its topics. */
   isPartlyRepeated: boolean;
@@ -38,8 +39,9 @@ interface Listing {
 
 /** Splits the rows of tools into outputs, and knows which of them are incomplete and which are outdated. */
 export class Outputs {
-  /** The open file has shown a stop, and no start since. */
-  isBrokerStopped = false;
+  /** The open file's last line that shows a stop, unless a start has followed. */
+  stopLine: number | null = null;
+  readonly later: LaterLines;
   private readonly all: Output[] = [];
   private readonly newestOfTopic = new Map<string, Output>();
   private readonly gaps: { output: Output; topic: string; doubt: Doubt }[] = [];
@@ -52,36 +54,18 @@ export class Outputs {
   private expectedTopics = 0;
   /** From `kafka-topics --list`. */
   private readonly listedTopics = new Set<string>();
-  /** By file, the line of the last command that may have changed the cluster. */
-  private readonly changes = new Map<number, number>();
-  /** The latest time and the last position of the log lines in each zone, and of those without a time. */
-  private readonly logEnds = new Map<string | null, Moment>();
 
   constructor(
     private readonly files: readonly string[],
     private readonly rows: Rows,
     private readonly order: OutputOrder,
     private readonly onBegin: (dateLine: string | null) => void,
-  ) {}
+  ) {
+    this.later = new LaterLines(files);
+  }
 
   get count(): number {
     return this.all.length;
-  }
-
-  noteLogLine(moment: Moment): void {
-    const { time, zone, file, line } = moment;
-    const key = time === null ? null : zone;
-    const old = this.logEnds.get(key) ?? moment;
-    this.logEnds.set(key, {
-      time: time === null ? null : Math.max(time, old.time ?? time),
-      zone,
-      file,
-      line: old.file === file ? Math.max(line, old.line) : line,
-    });
-  }
-
-  noteChange(file: number, line: number): void {
-    this.changes.set(file, line);
   }
 
   noteSelection(line: number): void {
@@ -125,7 +109,7 @@ export class Outputs {
   }
 
   noteShortIsr(): void {
-    if (this.current !== null) this.current.missesStop = false;
+    if (this.current !== null) this.current.missedStop = null;
   }
 
   cutOffRow(): void {
@@ -139,7 +123,7 @@ export class Outputs {
   }
 
   endFile(): void {
-    this.isBrokerStopped = false;
+    this.stopLine = null;
     this.announce(false);
     this.expectedTopics = 0;
   }
@@ -186,9 +170,7 @@ export class Outputs {
       )
     )
       doubts.push({ kind: 'partlyOutdated' });
-    if (!used.every((output) => this.followsLogs(output))) doubts.push({ kind: 'laterLogs' });
-    if (!used.every((output) => !output.missesStop && this.followsChanges(output)))
-      doubts.push({ kind: 'possibleChange' });
+    for (const output of used) doubts.push(...this.laterDoubts(output));
     const absent = [...this.listedTopics].filter((topic) => !this.newestOfTopic.has(topic)).length;
     if (absent > 0 && used.length > 0)
       doubts.push({ kind: 'missingTopics', absent, expected: this.listedTopics.size });
@@ -196,23 +178,12 @@ export class Outputs {
     return isFull ? [...doubts, { kind: 'unreadInput' }] : doubts;
   }
 
-  /** Whether times or the user prove that the output is newer than every log line. */
-  private followsLogs(output: Output): boolean {
-    const moment = output.isDated ? output : { ...output, time: null };
-    const isOrdered = this.isOrdered(output);
-    return [...this.logEnds.values()].every(
-      (end) => isProvenBefore(end, moment) || (isOrdered && isGivenBefore(end, moment)),
-    );
-  }
-
-  private followsChanges(output: Output): boolean {
-    return [...this.changes].every(([file, line]) =>
-      file === output.file ? line < output.line : file < output.file && this.isOrdered(output),
-    );
-  }
-
-  private isOrdered({ source }: Output): boolean {
-    return this.order === 'asGiven' || this.order.includes(source.id);
+  private laterDoubts(output: Output): Doubt[] {
+    const { file, missedStop, source, isDated } = output;
+    if (missedStop !== null)
+      return [this.later.doubtAt('possibleChange', { file, line: missedStop })];
+    const isOrdered = this.order === 'asGiven' || this.order.includes(source.id);
+    return this.later.doubtsAbout(isDated ? output : { ...output, time: null }, isOrdered);
   }
 
   private begin(form: LineForm, line: Line): Output {
@@ -224,7 +195,7 @@ export class Outputs {
       ...momentOf(line),
       ...{ form, firstRow: this.rows.count },
       isFiltered: this.isFiltered || number - this.selectionLine <= SELECTION_LINES,
-      missesStop: this.isBrokerStopped,
+      missedStop: this.stopLine,
       topicCount: 0,
       isPartlyRepeated: false,
       isDated: time !== null && (!timeInherited || !(sharesTime || hasTimeOfLog(line))),

@@ -13,6 +13,7 @@ import {
 } from './damage';
 import { KeywordFinder } from './keywords';
 import { ShellCommands } from './shell-commands';
+import { TrailingLines } from './trailing-lines';
 import { hasFullIsr, isToolLine, joined, unquoted } from './wrapped-rows';
 
 /** A reader may search the whole line, so a line that is full of keywords must not get an attempt for each. */
@@ -24,6 +25,7 @@ const BLANK = /^[\s>]*$/;
 /** Hands each unwrapped line of one file to the reader of its keyword, and counts the lines. */
 export class LineDispatcher {
   private readonly commands: ShellCommands;
+  private readonly trailing: TrailingLines;
   private readonly finder: KeywordFinder<LineReader>;
   private readonly line: Line;
   private nextReader: LineReader | undefined;
@@ -47,7 +49,8 @@ export class LineDispatcher {
       resumeAt: null,
       readNextLine: null,
     };
-    this.commands = new ShellCommands(findings.outputs, this.line.file);
+    this.trailing = new TrailingLines(findings, this.line.file);
+    this.commands = new ShellCommands(findings.outputs, this.line.file, this.trailing);
     this.finder = new KeywordFinder(readersOf(findings, this.line, name));
   }
 
@@ -98,7 +101,7 @@ export class LineDispatcher {
   }
 
   /** Without a final line feed, the text may have been cut off inside its last list. */
-  end(hasFinalLineFeed: boolean): void {
+  end(hasFinalLineFeed: boolean, isLog: boolean): void {
     const { held, line, findings } = this;
     const isOpen =
       held === 'message'
@@ -106,6 +109,7 @@ export class LineDispatcher {
         : held !== null && hasFullIsr(line.text) === false;
     if (this.release() && isOpen && !hasFinalLineFeed)
       findings.unread.report('mayBeCut', line.text, line.number);
+    this.trailing.end(isLog);
     findings.outputs.endFile();
   }
 
@@ -163,13 +167,13 @@ export class LineDispatcher {
     const text = this.line.text.slice(0, EXAMINED_CHARACTERS);
     findings.unrecognisedLines++;
     findings.unread.add(text, this.line.number);
-    if (this.followsToolLine && TOOL_FAILURE.test(text)) findings.hasToolError = true;
-    else this.commands.add(text, this.line.number);
     const damage =
       isTailOfRow(text) || (this.followsToolLine && isStump(text)) ? 'cutOff' : damageOf(text);
-    if (damage === null) return;
-    findings.unread.report(damage, text, this.line.number);
-    if (isRow(text)) findings.outputs.cutOffRow();
+    if (damage !== null) {
+      findings.unread.report(damage, text, this.line.number);
+      if (isRow(text)) findings.outputs.cutOffRow();
+    } else if (this.followsToolLine && TOOL_FAILURE.test(text)) findings.hasToolError = true;
+    else this.commands.add(text, this.line.number);
   }
 
   /** Reads a part of a long line, which is counted with its last part. */

@@ -5,6 +5,8 @@ const LENGTH = 23;
 
 /** The latest time in lines of one layout. Such times sort as text, so only the latest is parsed. */
 export class LatestStamp {
+  /** The line with the latest time, and the last line with any. */
+  latestLine = 0;
   lastLine = 0;
   private readonly codes = new Uint16Array(LENGTH);
 
@@ -26,8 +28,10 @@ export class LatestStamp {
     const from = pattern.lastIndex - LENGTH;
     let at = 0;
     while (at < LENGTH && text.charCodeAt(from + at) === codes[at]) at++;
-    if (at < LENGTH && text.charCodeAt(from + at) > (codes[at] ?? 0))
+    if (at < LENGTH && text.charCodeAt(from + at) > (codes[at] ?? 0)) {
       for (; at < LENGTH; at++) codes[at] = text.charCodeAt(from + at);
+      this.latestLine = line;
+    }
     this.lastLine = line;
     return true;
   }

@@ -2,12 +2,13 @@ import type { Findings } from '../store/findings';
 import { unwrapJson } from '../wrappers/json-line';
 import { hasMessage, isRow } from './damage';
 import { LatestStamp } from './latest-stamp';
+import { commandIn } from './prompt';
 import { lastTimeIn, zoneIn } from './time';
 
 const EXAMINED_CHARACTERS = 2000;
 /** Most lines of a large input: Kafka's or Strimzi's layout, or else JSON with a time in UTC at one end. */
 const ROUTINE =
-  /[^\n]{0,120}?\d\d\d\d-\d\d-\d\d \d\d:\d\d:\d\d,\d\d\d(?=\]? (?:INFO|DEBUG|TRACE) (?!\[?AdminClient))/y;
+  /[^\n]{0,120}?\d\d\d\d-\d\d-\d\d \d\d:\d\d:\d\d,\d\d\d(?=\]? (?:(?:INFO|DEBUG|TRACE) (?!\[?AdminClient)|(?:WARN|ERROR) (?![^\n]*AdminClient)))/y;
 const JSON_TIME =
   /\{(?:"log":[^\n]*,)?"@?time(?:stamp)?":"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}(?=\d*Z")/y;
 const BRACE = 123;
@@ -28,7 +29,7 @@ const UNSTAMPED = new RegExp(
 /** A tool's warnings about its own configuration or a bootstrap address say nothing about a broker. */
 const TOOL_NOISE =
   /AdminClientConfig|\[AdminClient .*[Nn]ode -\d|INFO \[AdminClient (?!.*[Nn]ode \d)|\|CONFWARN\|/;
-const PROMPT = /[$#%\u276f] +\S*(?:date|kafka-[a-z]+|kcat|kafkacat|kubectl|docker)\b/;
+const COMMAND = /^\S*(?:date|kafka-[a-z]+|kcat|kafkacat|kubectl|docker)\b/;
 
 /** Finds the latest log lines of one file by their shape, whether or not their messages are understood. */
 export class LogClock {
@@ -40,6 +41,10 @@ export class LogClock {
 
   constructor(private readonly findings: Findings) {
     this.file = findings.files.length - 1;
+  }
+
+  get hasStamp(): boolean {
+    return this.outputsAtStamp >= 0;
   }
 
   /** A line that no reader has seen is no part of an output. Returns whether it is a routine log line. */
@@ -60,8 +65,8 @@ export class LogClock {
   }
 
   end(): void {
-    for (const { time, zone, lastLine } of [this.routine, this.json])
-      if (lastLine > 0) this.note(time, zone, lastLine);
+    for (const { time, zone, latestLine, lastLine } of [this.routine, this.json])
+      if (lastLine > 0) for (const line of [latestLine, lastLine]) this.note(time, zone, line);
   }
 
   private examine(whole: string, number: number): void {
@@ -72,17 +77,14 @@ export class LogClock {
       return;
     }
     const hasTime = TIME_OF_DAY.test(text);
-    const isJson = text.startsWith('{') && /"(?:message|msg|log)"/.test(text);
-    if (!hasTime && !isJson && this.outputsAtStamp === this.findings.outputs.count) return;
+    if (!hasTime && !isJsonLog(text) && this.outputsAtStamp === this.findings.outputs.count) return;
     if (isOutput(text)) {
       // A chat may have joined a log line to the last row.
       const rest = hasTime ? whole.lastIndexOf('Isr:') : -1;
       if (rest > 0) this.examine(whole.slice(rest), number);
       return;
     }
-    const isLog =
-      isJson || (hasTime && STAMPED.test(text)) || UNSTAMPED.test(text) || hasMessage(text);
-    if (!isLog || TOOL_NOISE.test(text) || PROMPT.test(text)) return;
+    if (!isLogLine(text) || TOOL_NOISE.test(text)) return;
     const time = lastTimeIn(text);
     if (time !== null) this.note(time, zoneIn(text), number);
     else this.note(unwrapJson(whole)?.time ?? null, 'offset', number);
@@ -91,8 +93,21 @@ export class LogClock {
   private note(time: number | null, zone: string, line: number): void {
     const { outputs } = this.findings;
     if (time !== null) this.outputsAtStamp = outputs.count;
-    outputs.noteLogLine({ time, zone, file: this.file, line });
+    outputs.later.addLogLine({ time, zone, file: this.file, line });
   }
+}
+
+/** A prompt can show the time too. */
+export function isLogLine(text: string): boolean {
+  const isStamped = TIME_OF_DAY.test(text) && STAMPED.test(text);
+  return (
+    (isJsonLog(text) || isStamped || UNSTAMPED.test(text) || hasMessage(text)) &&
+    !COMMAND.test(commandIn(text) ?? '')
+  );
+}
+
+function isJsonLog(text: string): boolean {
+  return text.startsWith('{') && /"(?:message|msg|log)"/.test(text);
 }
 
 function isOutput(text: string): boolean {

@@ -8,10 +8,11 @@ import { LineEnds, LINES_EXAMINED } from './line-ends';
 import { LogClock } from './log-clock';
 import { lastTimeIn } from './time';
 
+const TAB = 9;
 const CR = 13;
 const SPACE = 32;
 const QUOTE_MARK = 62;
-const FRAME_OR_SETTING = /\t(?:at |[\w.]{1,200} = )/y;
+const EXCEPTION = /Caused by: |[\w.$]{1,200}(?:Exception|Error)\b/y;
 
 /**
  * Goes through one file's lines, and unwraps and dispatches those that have a keyword. The others are only counted:
@@ -28,6 +29,8 @@ export class Scanner {
   private readonly lineEnds: LineEnds;
   private readonly clock: LogClock;
   private mayHaveEscapes = false;
+  /** A line that is indented by a tab would continue a log line. */
+  private isInLogEntry = false;
 
   constructor(
     private readonly findings: Findings,
@@ -61,7 +64,7 @@ export class Scanner {
 
   end(hasFinalLineFeed: boolean): void {
     this.endCsv();
-    this.dispatcher.end(hasFinalLineFeed);
+    this.dispatcher.end(hasFinalLineFeed, this.clock.hasStamp);
     this.lineEnds.end();
     this.clock.end();
     this.findings.settings.endFile();
@@ -72,6 +75,7 @@ export class Scanner {
     const { unread } = this.findings;
     let keywordAt = -1;
     let passedFrom = from;
+    let passedTo = from;
     for (let start = from, next: number; start < to; start = next) {
       next = text.indexOf('\n', start) + 1;
       let end = next - 1;
@@ -83,7 +87,7 @@ export class Scanner {
       if (keywordAt < start && !wantsLine) keywordAt = dispatcher.nextKeyword(text, start);
       const mayBeHeader = mayBeCsvHeader(text, start, end);
       if (wantsLine || keywordAt < end || mayBeHeader) {
-        this.passed = passedFrom < start ? text.slice(passedFrom, start) : '';
+        this.passed = passedFrom < passedTo ? text.slice(passedFrom, passedTo) : '';
         const line = text.slice(start, end);
         if (mayBeHeader || this.csv !== null || line.includes('{') || this.mayHaveEscapes)
           this.readWrapped(line, mayBeHeader);
@@ -93,12 +97,18 @@ export class Scanner {
         dispatcher.pass();
         if (unread.hasRoom) unread.add(text.slice(start, end), this.lineNumber);
       }
+      // Stack traces and "KafkaConfig values" can be most of a log's lines.
+      if (this.isInLogEntry && text.charCodeAt(start) === TAB && isLowerCase(text, start + 1))
+        continue;
       const isPassed = passedFrom !== next;
       const isRoutine = this.clock.add(text, start, end, this.lineNumber, isPassed);
-      if (isPassed && !isRoutine && !continuesLog(text, start))
-        dispatcher.examine(text.slice(start, end), this.lineNumber);
+      if (isPassed && !isRoutine) dispatcher.examine(text.slice(start, end), this.lineNumber);
+      this.isInLogEntry =
+        (isRoutine || (this.isInLogEntry && isException(text, start))) &&
+        text.charCodeAt(start) !== TAB;
+      passedTo = next;
     }
-    this.passed = text.slice(passedFrom, to);
+    this.passed = text.slice(passedFrom, passedTo);
     this.inheritedTime();
   }
 
@@ -168,10 +178,14 @@ function timeOfWrapped(text: string): number | null {
   return json === null ? lastTimeIn(text) : (timeOfWrapped(json.text) ?? json.time);
 }
 
-/** A frame of a stack trace, or a setting of "KafkaConfig values". These can be most of a log's lines. */
-function continuesLog(text: string, start: number): boolean {
-  FRAME_OR_SETTING.lastIndex = start;
-  return FRAME_OR_SETTING.test(text);
+function isLowerCase(text: string, at: number): boolean {
+  const letter = text.charAt(at);
+  return letter >= 'a' && letter <= 'z';
+}
+
+function isException(text: string, start: number): boolean {
+  EXCEPTION.lastIndex = start;
+  return EXCEPTION.test(text);
 }
 
 function isBlank(text: string, start: number, end: number): boolean {

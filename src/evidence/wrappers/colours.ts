@@ -6,18 +6,28 @@ const ESCAPE_SEQUENCE = new RegExp(String.raw`${ESCAPE}\[[\d;?]{0,40}[A-Za-z]`, 
 /** A colour whose escape character was spelled out or lost, and the code that ends every such colour. */
 const SPELLED_COLOUR =
   /(?:\^\[|\\e|\\033|\\x1[bB]|\\u001[bB]|#033|ESC|[\u241b\ufffd])\[[\d;]{0,20}[mK]|\[\d[\d;]{0,20}m(?!s\])/g;
-const SPELLED_RESET = /\[(?:00?m|0;39m|m\W)/;
+const SPELLED_RESET = /\[(?:00?m|0;39m|m\W)/y;
 
 export function hasColours(text: string): boolean {
   return (
     text.includes(ESCAPE) ||
     text.includes(NO_BREAK_SPACE) ||
     text.includes(ZERO_WIDTH_SPACE) ||
-    SPELLED_RESET.test(text)
+    hasSpelledReset(text)
   );
 }
 
 /** Removes a terminal's escape sequences, and turns no-break spaces into blanks. */
+/** Going from bracket to bracket is several times faster than a search with the pattern. */
+function hasSpelledReset(text: string): boolean {
+  for (let at = text.indexOf('['); at >= 0; at = text.indexOf('[', at + 1)) {
+    if (text[at + 1] !== '0' && text[at + 1] !== 'm') continue;
+    SPELLED_RESET.lastIndex = at;
+    if (SPELLED_RESET.test(text)) return true;
+  }
+  return false;
+}
+
 export function withoutColours(text: string): string {
   if (!hasColours(text)) return text;
   return text

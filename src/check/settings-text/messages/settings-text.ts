@@ -56,9 +56,12 @@ export const settingsText = messages('settings-text', {
   ephemeral: (place: string) =>
     `The storage on ${place} is not persistent, so a replaced pod loses its disk.`,
   noZoneCount: 'The text does not show how many zones the brokers are in.',
-  noProducer: 'The text does not set acks, and its default depends on the client library.',
-  clientVersion: (client: string) =>
-    `The default of acks depends on the library’s version (${client}).`,
+  noProducer: (key: string) =>
+    `The text does not set ${key}, and its default depends on the client library.`,
+  acksByVersion: (client: string) =>
+    `The default of acks depends on the library’s version (${client}): it is 1 before 3.0, and all from then on.`,
+  idempotenceByVersion: (client: string) =>
+    `The default depends on the library’s version (${client}): idempotence is off before 3.0.`,
   idempotenceNeedsAcksAll: (acks: string) =>
     `A producer does not start with enable.idempotence=true and acks=${acks}. The check turns idempotence off.`,
 });

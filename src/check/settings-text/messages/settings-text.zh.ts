@@ -43,8 +43,9 @@ export const settingsText: Translation<typeof english> = {
     '两个副本时，“混合部署”指的是只有两个节点、无法故障转移的集群。如果你的集群有更多节点，请选择独立的 controller。',
   ephemeral: (place) => `${place}的存储不是持久的，所以 pod 被替换时会丢失磁盘。`,
   noZoneCount: '文本没有说明 broker 分布在几个可用区。',
-  noProducer: '文本没有设置 acks，其默认值取决于客户端库。',
-  clientVersion: (client) => `acks 的默认值取决于客户端库的版本（${client}）。`,
+  noProducer: (key) => `文本没有设置 ${key}，而其默认值取决于客户端库。`,
+  acksByVersion: (client) => `acks 的默认值取决于库（${client}）的版本：3.0 之前为 1，此后为 all。`,
+  idempotenceByVersion: (client) => `默认值取决于库（${client}）的版本：3.0 之前不启用幂等。`,
   idempotenceNeedsAcksAll: (acks) =>
     `enable.idempotence=true 且 acks=${acks} 时，生产者无法启动。检查会关闭幂等性。`,
 };

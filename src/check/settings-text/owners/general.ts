@@ -1,6 +1,6 @@
 import { SETTING_MAX } from '../../settings';
 import { say, type Fact, type Statement } from '../facts';
-import { groupBy } from '../group';
+import { groupBy } from '../../../core/group-by';
 import { releaseOf } from '../release';
 import type { Field } from '../syntax/fields';
 import { runsKafka } from './nodes';

@@ -1,5 +1,5 @@
 import { say, type Owner, type Statement } from '../facts';
-import { groupBy } from '../group';
+import { groupBy } from '../../../core/group-by';
 import type { Field } from '../syntax/fields';
 import { knownKey } from './keys';
 import { runsKafka } from './nodes';

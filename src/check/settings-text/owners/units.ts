@@ -1,4 +1,4 @@
-import { groupBy } from '../group';
+import { groupBy } from '../../../core/group-by';
 import { kafkaImageOf, type KafkaImage } from '../release';
 import type { Field } from '../syntax/fields';
 

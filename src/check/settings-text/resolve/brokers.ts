@@ -69,7 +69,9 @@ export function inheritedValue<Name extends TopicSetting>(
   if (name === 'minIsr' && !mayHaveElr) return ofBrokers;
   if (ofControllers === undefined) {
     const isHidden = brokers.some((node) => roleOf(node) === 'broker');
-    return doubted(ofBrokers, isHidden ? [(shared ?? fallback).value] : [], t().noController);
+    // For the other two settings, the default is the least safe value.
+    const theirs = name === 'unclean' && !shared ? USUAL[name] : [(shared ?? fallback).value];
+    return doubted(ofBrokers, isHidden ? theirs : [], t().noController);
   }
   if (name === 'minIsr') {
     const mayLackElr =

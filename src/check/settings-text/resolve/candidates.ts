@@ -2,7 +2,7 @@
 
 import { isAtLeast, type CheckSettings } from '../../settings';
 import type { Finding } from '../facts';
-import { groupBy } from '../group';
+import { groupBy } from '../../../core/group-by';
 import { settingsText as t } from '../messages/settings-text';
 import { JAVA_CLIENT, PRODUCTS } from '../products';
 import type { TopicSetting } from './brokers';
@@ -90,23 +90,30 @@ export function producersOf(findings: readonly Finding[]): Producer[] {
 
 function producerValues(finding: Finding, javaVersion: string | undefined): Omit<Producer, 'name'> {
   const client = PRODUCTS.clients.find(({ name }) => name === finding.product);
-  const isKnownJava = javaVersion !== undefined && client?.acks === JAVA_CLIENT.acks;
+  const isKnownJava = javaVersion !== undefined && client?.isJava === true;
   const isOldJava = isKnownJava && !isAtLeast(javaVersion, '3.0');
-  const idempotence =
-    lastOfEach([finding], 'idempotence')[0] ??
-    byDefault(!isOldJava && (client?.idempotence ?? true), client?.name);
+  const library = client?.isJava ? JAVA_CLIENT : client;
+  const idempotence = lastOfEach([finding], 'idempotence')[0] ?? defaultIdempotence();
+
+  function defaultIdempotence(): Values['idempotence'] {
+    if (library === undefined) return unknown('idempotence', t().noProducer('enable.idempotence'));
+    const value = byDefault(!isOldJava && library.idempotence, client?.name);
+    // KIP-679 changed both defaults together.
+    const hasChanged = library.acks.length > 1 && !isKnownJava;
+    return doubted(value, hasChanged ? [true, false] : [], t().idempotenceByVersion(library.name));
+  }
 
   function defaultAcks(): Values['acks'] {
     if (client?.acks.length === 1) return byDefault(client.acks[0], client.name);
     // Asking for idempotence has always implied acks=all.
     if (idempotence.origin.kind === 'read' && idempotence.value)
       return byDefault('all', client?.name);
-    if (client === undefined) return unknown('acks', t().noProducer);
+    if (client === undefined) return unknown('acks', t().noProducer('acks'));
     if (isKnownJava) return byDefault(isOldJava ? '1' : 'all', client.name);
     return doubted(
       byDefault(client.acks[0]),
       [client.acks[1] ?? client.acks[0]],
-      t().clientVersion(client.name),
+      t().acksByVersion((library ?? client).name),
     );
   }
   return { acks: lastOfEach([finding], 'acks')[0] ?? defaultAcks(), idempotence };

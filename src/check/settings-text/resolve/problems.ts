@@ -1,6 +1,6 @@
 import { SETTING_MAX, type SettingName } from '../../settings';
 import type { Fact, Finding, Statement } from '../facts';
-import { groupBy } from '../group';
+import { groupBy } from '../../../core/group-by';
 import { settingsText as t } from '../messages/settings-text';
 import { placeText, statementsOn } from './value';
 

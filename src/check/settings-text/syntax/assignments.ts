@@ -11,7 +11,7 @@ export interface Assignment {
 const WORD =
   /(?<=^|[\s,;{[("'`|>:?*+]|\w&|\\n|(?:^|[\s)])\.|--|\s-[DX]|(?:config|override|property|env|set)=)%?[A-Za-z][\w.-]{0,200}(?:\[[\w.-]{1,80}\][\w.-]{0,80})?/g;
 const SEPARATOR =
-  /^(?:" value(?==)|\\?["']\]?|[`*]{1,3})?\s*(?:=>|->|:=|=(?!=)|:(?!:)|(?<=\s)to\s(?="|\d|true|false))\s*/;
+  /^(?:" value(?==)|\\?["']\]?|[`*]{1,3}| \{ get;(?: \w+;)? \})?\s*(?:=>|->|:=|=(?!=)|:(?!:)|(?<=\s)to\s(?="|\d|true|false))\s*/;
 /** As in `put("acks", "all")`. */
 const ARGUMENT_SEPARATOR = /^["']?\s*,\s*/;
 const CAST =

@@ -16,7 +16,12 @@ export const logDoubts = messages('log-doubts', {
   laterLogs:
     'Some log lines are not proven older than the output: they are later, a time is missing, or the time zones may differ.',
   possibleChange:
-    'A command or status line suggests a stopped broker or a changed topic, which the output may not reflect.',
+    'A line suggests a stopped broker or a changed topic, which the output may not reflect.',
+  unknownLine:
+    'A line that may be newer than the output was not understood, and may show a change in the cluster.',
+  seeLine: (place: string) => `See ${place}.`,
+  printDate:
+    'To read it together with logs, run date "+%F %T" in the brokers’ time zone just before it.',
   severalIds:
     'A topic has more than one id, so the input is from several clusters, or the topic was created again.',
   toolFailed: 'The tool failed or was interrupted, so its output may be incomplete.',

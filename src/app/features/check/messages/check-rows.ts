@@ -53,7 +53,7 @@ export const checkRows = messages('check-rows', {
   appliesOnlyWith: (assumed: Value, losing: Value) =>
     `Does not apply with ${assumed}; can be lost with ${losing}.`,
   tooUncertain: 'Too much is uncertain to search it all. Answer the questions above.',
-  fixNeedsDisks: 'That also takes persistent storage.',
+  fixNeedsDisks: 'That also requires persistent storage.',
   needsDisks: 'The search assumes that disks survive, but your storage is not persistent.',
   noWrites: 'No write succeeds',
   writesRejected: 'Always rejected',
