@@ -2,7 +2,7 @@
 //         syntax/                       owners/
 
 import type { Finding, Owner } from './facts';
-import { generalStatements } from './owners/general';
+import { emptyDirOf, generalStatements } from './owners/general';
 import { nodesOf, runsKafka } from './owners/nodes';
 import { producersOf } from './owners/producers';
 import { skippedOf } from './owners/skipped';
@@ -70,6 +70,7 @@ function ownersOfPart(part: Part, units: readonly Unit[], unread: Set<Field>): O
       ...topicsOf(unit, unread),
       ...nodesOf(unit, part.name, unread),
     ]),
+    ...emptyDirOf(units, code),
     ...producersOf(
       files.flatMap(({ fields }) => fields),
       code,

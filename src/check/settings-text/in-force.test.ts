@@ -85,6 +85,17 @@ describe('producers', () => {
       'c := sarama.NewConfig()\nc.Producer.RequiredAcks = sarama.WaitForAll\nc.Producer.Idempotent = true',
     ],
     ['acks=1', 'a := sarama.NewConfig()\nb := sarama.NewConfig()\nb.Producer.RequiredAcks = -1'],
+    [
+      'acks=all|1',
+      'c := sarama.NewConfig()\nif durable {\n\tc.Producer.RequiredAcks = sarama.WaitForAll\n}',
+    ],
+    ['acks=all', "if __name__ == '__main__':\n  p = KafkaProducer(acks='all')"],
+    [
+      'acks=all|1',
+      "import confluent_kafka\nconf = {'bootstrap.servers': 'a'}\nconf.update(load())\np = Producer(conf)",
+    ],
+    ['acks=all|1', 'props.put("acks", "all");\nprops.putAll(more);'],
+    ['acks=all', 'props.putAll(more);\nprops.put("acks", "all");'],
     ['acks=1', 'p, err := sarama.NewSyncProducer(seeds, nil)'],
     ['acks=0', 'w := &kafka.Writer{\n\tTopic: "a",\n}'],
     ['acks=1', 'w := &kafka.Writer{\n\tRequiredAcks: kafka.RequireOne,\n}'],
@@ -209,6 +220,11 @@ describe('topics', () => {
       'replicas=2 minIsr=2',
       'TopicBuilder.name("a")\n  .replicas(2)\n  .config(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, "2").build();',
     ],
+    ['replicas=1', 'defaultReplicationFactor: 3\nprovisioning:\n  topics:\n  - name: a'],
+    [
+      'replicas=2',
+      'provisioning:\n  replicationFactor: 2\n  topics:\n  - name: a\n  - name: b\n    replicationFactor: 3',
+    ],
     ['replicas=2', `${BROKER}new NewTopic("a", 6, (short) 2);`],
     ['minIsr=2|1', `${BROKER}Topic: a PartitionCount: 1 ReplicationFactor: 3 Configs:`],
     [
@@ -258,6 +274,12 @@ test('skipped keys are listed by name, the similar ones first, without any piece
   const text = 'log.dirs=/hunter\nsasl.jaas.config=a \\\n hunter.two=b\nhunterTwo9==\nmin.isr=2';
   expect(read(text).skipped).toEqual(['min.isr', 'log.dirs', 'sasl.jaas.config']);
   expect(JSON.stringify(findSettings(text))).not.toContain('hunter');
+});
+
+test('a pod with only an emptyDir has no persistent storage', () => {
+  const pod = `kind: Pod\nspec:\n  containers:\n  - image: ${APACHE}\n  volumes:\n  - emptyDir: {}\n`;
+  expect(read(pod).alternatives.isEphemeral).toBe(true);
+  expect(read(`${pod}  - persistentVolumeClaim: {}`).alternatives.isEphemeral).toBeUndefined();
 });
 
 test('aliases that multiply are refused', () => {

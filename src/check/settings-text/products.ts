@@ -74,6 +74,13 @@ export const JAVA_CLIENT: Client = {
   idempotence: true,
 };
 
+/** The chart creates its listed topics with a replication factor of its own, whatever the brokers' default is. */
+export const BITNAMI_CHART = {
+  source: 'bitnami/charts: provisioning.replicationFactor in bitnami/kafka/README.md',
+  topic: /\bprovisioning\.topics\.#\d+(?:\.name)?$/,
+  replicas: 1,
+};
+
 export const PRODUCTS: {
   readonly images: readonly Image[];
   readonly platforms: readonly Platform[];

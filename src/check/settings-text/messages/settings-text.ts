@@ -30,7 +30,7 @@ export const settingsText = messages('settings-text', {
   unknownProducer: (name: string) => `The text has no producer named ${name}.`,
   namedAt: (name: string, place: string) => `${name} (${place})`,
   variable: (key: string, place: string) =>
-    `${key} on ${place} takes its value from somewhere else.`,
+    `${key} on ${place} may take its value from somewhere else.`,
   similar: (key: string, place: string) =>
     `The key on ${place} resembles ${key}, but may not be in force.`,
   partlySet: (key: string, place: string) => `${key} is set on ${place}, but not for every node.`,
@@ -59,7 +59,7 @@ export const settingsText = messages('settings-text', {
   noProducer: (key: string) =>
     `The text does not set ${key}, and its default depends on the client library.`,
   acksByVersion: (client: string) =>
-    `The default of acks depends on the library’s version (${client}): it is 1 before 3.0, and all from then on.`,
+    `The default of acks depends on the library’s version (${client}): acks=1 before 3.0, and acks=all from then on.`,
   idempotenceByVersion: (client: string) =>
     `The default depends on the library’s version (${client}): idempotence is off before 3.0.`,
   idempotenceNeedsAcksAll: (acks: string) =>

@@ -24,7 +24,7 @@ export const settingsText: Translation<typeof english> = {
   unknownTopic: (name) => `文本中没有名为 ${name} 的 topic。`,
   unknownProducer: (name) => `文本中没有名为 ${name} 的生产者。`,
   namedAt: (name, place) => `${name}（${place}）`,
-  variable: (key, place) => `${place}的 ${key} 从别处取值。`,
+  variable: (key, place) => `${place}的 ${key} 可能从别处取值。`,
   similar: (key, place) => `${place}的配置项很像 ${key}，但未必生效。`,
   partlySet: (key, place) => `${place}设置了 ${key}，但并非每个节点都设置了。`,
   notDescribed: 'broker 设置了最小值，但 topic 的描述里没有列出。',

@@ -1,7 +1,8 @@
 import { SETTING_MAX } from '../../settings';
-import { say, type Fact, type Statement } from '../facts';
+import { say, type Fact, type Owner, type Statement } from '../facts';
 import { groupBy } from '../../../core/group-by';
 import { releaseOf } from '../release';
+import type { Line } from '../syntax/entry';
 import type { Field } from '../syntax/fields';
 import { runsKafka } from './nodes';
 import type { Unit } from './units';
@@ -116,4 +117,19 @@ function managedStatements(fields: readonly Field[]): Statement[] {
     },
   );
   return [...zones, ...(tiered ? say('tiered', 'storage_mode', tiered, 'true') : [])];
+}
+
+/** A broker's pod that has an `emptyDir` and no persistent volume. */
+export function emptyDirOf(units: readonly Unit[], code: readonly Line[]): Owner[] {
+  const line = code.find(({ text }) => /\bemptyDir"?:/.test(text))?.number;
+  if (line === undefined || !units.some((unit) => unit.isContainer && runsKafka(unit))) return [];
+  if (code.some(({ text }) => /volumeClaimTemplates|persistentVolumeClaim|hostPath/.test(text)))
+    return [];
+  return [
+    {
+      scope: 'general',
+      line,
+      statements: [{ fact: 'ephemeral', key: 'emptyDir', line, value: true }],
+    },
+  ];
 }

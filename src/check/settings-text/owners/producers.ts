@@ -3,6 +3,7 @@ import { groupBy } from '../../../core/group-by';
 import { PRODUCTS, type Client } from '../products';
 import type { Line } from '../syntax/entry';
 import type { Field } from '../syntax/fields';
+import { isConditional, lastMerge } from './control-flow';
 import { knownKey } from './keys';
 
 interface Setting {
@@ -175,12 +176,18 @@ function codeProducers(
   }
   const showsProperties =
     mentions(/bootstrap.?servers|broker\.list|Producer\(\{/i) && !mentions(/\*\*\w|\.\.\.\w/);
+  const mergedAt = lastMerge(code);
   return all.map(({ client, own, line }) => {
     const owner = producer(client, own, line);
-    const isLoaded = client?.takesProperties && own.length === 0 && !showsProperties;
-    return isLoaded
-      ? { ...owner, statements: [{ fact: 'acks', key: 'acks', line, flaw: 'variable' }] }
-      : owner;
+    const acks = owner.statements.find(({ fact }) => fact === 'acks');
+    // A weak value is worth checking even if it may not be in force.
+    const isOpen =
+      acks === undefined
+        ? (mergedAt > 0 && client?.acks[0] === 'all') ||
+          (client?.takesProperties && own.length === 0 && !showsProperties)
+        : acks.value === 'all' && (mergedAt >= line || isConditional(code, line));
+    const open: Statement = { fact: 'acks', key: 'acks', line, flaw: 'variable' };
+    return isOpen ? { ...owner, statements: [...owner.statements, open] } : owner;
   });
 }
 

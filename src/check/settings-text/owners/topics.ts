@@ -1,6 +1,7 @@
 import { say, type Owner, type Statement } from '../facts';
 import { groupBy } from '../../../core/group-by';
 import type { Field } from '../syntax/fields';
+import { BITNAMI_CHART } from '../products';
 import { knownKey } from './keys';
 import { runsKafka } from './nodes';
 import { IDENTITY, type Unit } from './units';
@@ -27,6 +28,7 @@ export function topicsOf(unit: Unit, unread: Set<Field>): Owner[] {
     const { target, word, name } = field;
     if (target) return target.scope === 'topic' ? `@${target.name ?? field.line}` : null;
     if (kind === 'KafkaTopic') return '';
+    if (word === 'name' && BITNAMI_CHART.topic.test(name)) return name.slice(0, -'.name'.length);
     const known = knownKey(field);
     const prefix =
       known?.prefix ??
@@ -62,6 +64,8 @@ export function topicsOf(unit: Unit, unread: Set<Field>): Owner[] {
   const topics = [...groups].flatMap(([block, own]): Owner[] => {
     if (block === null) return [];
     const statements = topicStatements(own, unread);
+    if (BITNAMI_CHART.topic.test(block) && !statements.some(({ fact }) => fact === 'replicas'))
+      statements.push(...provisionedReplicas(fields, own[0]));
     // A command that only reads or writes a topic says nothing about its settings.
     const isDefined = !own[0].target || own.some(({ key }) => key === 'topic exists');
     if (statements.length === 0 && !isDefined) return [];
@@ -75,9 +79,6 @@ export function topicsOf(unit: Unit, unread: Set<Field>): Owner[] {
       },
     ];
   });
-  const allHaveReplicas = topics.every(({ statements }) =>
-    statements.some(({ fact }) => fact === 'replicas'),
-  );
   const others = (groups.get(null) ?? []).flatMap((field): Owner[] => {
     if (field.word === 'kafka.create.topics') return createdTopics(field, unit, unread);
     const known = knownKey(field);
@@ -87,10 +88,18 @@ export function topicsOf(unit: Unit, unread: Set<Field>): Owner[] {
     if (!isOfApplication && (hasBrokerKeys || !/^$|\bkafka$/.test(known.prefix))) return [];
     unread.delete(field);
     // In Bitnami's chart, it holds only for the listed topics that have no factor of their own.
-    if (known.prefix.endsWith('provisioning') && allHaveReplicas) return [];
+    if (known.prefix.endsWith('provisioning')) return [];
     return [{ scope: 'topics', line: field.line, statements: say('replicas', known.key, field) }];
   });
   return [...topics, ...others].filter(({ name = '' }) => !INTERNAL_TOPIC.test(name));
+}
+
+function provisionedReplicas(fields: readonly Field[], topic: Field): Statement[] {
+  const key = 'provisioning.replicationFactor';
+  const shared = fields.find(({ name }) => name.endsWith('provisioning.replication.factor'));
+  return shared
+    ? say('replicas', key, shared)
+    : say('replicas', key, topic, String(BITNAMI_CHART.replicas));
 }
 
 function topicStatements(fields: readonly Field[], unread: Set<Field>): Statement[] {

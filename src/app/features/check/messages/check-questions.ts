@@ -16,7 +16,7 @@ export const checkQuestions = messages('check-questions', {
   answerBeforeSharing:
     'Answer before you share this page: its link shows the assumed values as certain.',
   findOut: 'To find out:',
-  skip: (count: Value) => `Skip (${count} more)`,
+  skip: (count: Value) => `Next question (${count} more)`,
   topicChecked: 'Topic',
   producerChecked: 'Producer',
   leastSafe: (name: Value, count: Value) => `${name} (the least safe of ${count})`,

@@ -15,7 +15,7 @@ export const checkQuestions: Translation<typeof english> = {
   otherValues: '其他取值请在上方的列表中选择。',
   answerBeforeSharing: '请先回答再分享本页：链接会把假定值当作确定值显示。',
   findOut: '查询方法：',
-  skip: (count) => `跳过（还有 ${count} 项）`,
+  skip: (count) => `下一个问题（还有 ${count} 项）`,
   topicChecked: '主题',
   producerChecked: '生产者',
   leastSafe: (name, count) => `${name}（${count} 个中最不安全的）`,
