@@ -144,7 +144,7 @@ export class FrameCache<State> {
   }
 }
 
-/** Puts a block last, where those used last stand; the one that was not used for longest goes. */
+/** Marks a block as the most recently used, and evicts the least recently used one. */
 function keep<Value>(kept: Map<number, Value>, block: number, value: Value): void {
   kept.delete(block);
   kept.set(block, value);

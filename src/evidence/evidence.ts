@@ -384,7 +384,7 @@ export const DOUBT_KINDS = [
   'laterLogs',
   /** The output may not reflect a command or a status line of the terminal session. */
   'possibleChange',
-  /** A line that may be newer than the output is neither understood nor known to be harmless. */
+  /** An unrecognized line may show that the output is outdated or incomplete. */
   'unknownLine',
   /** One topic name has several ids. */
   'severalIds',
@@ -406,7 +406,7 @@ export interface Doubt {
   /** Rows that are there, but cannot be read. */
   readonly cutOff?: number | undefined;
   /** The line that raises the doubt. A shared incident leaves it out. */
-  readonly place?: Pick<SourceLine, 'file' | 'line'> | undefined;
+  readonly position?: Pick<SourceLine, 'file' | 'line'> | undefined;
 }
 
 /** What is wrong with a line about replication. All but `mayBeCut` put the restart advice in doubt. */

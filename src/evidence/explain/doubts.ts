@@ -13,24 +13,24 @@ export function doubtText({
   absent = 0,
   expected = 0,
   cutOff = 0,
-  place,
+  position,
 }: Doubt): string {
   if (kind === 'missingTopics') return t().missingTopics(absent, expected);
   if (kind !== 'missingPartitions')
-    return paragraph([t()[kind], ...(place ? [t().seeLine(placeText(place))] : [])]);
+    return paragraph([t()[kind], ...(position ? [t().seeLine(positionText(position))] : [])]);
   return paragraph([
     ...(absent > 0 ? [t().missingPartitions(oneLine(topic), absent, expected)] : []),
     ...(cutOff > 0 ? [t().rowsCutOff(oneLine(topic), cutOff)] : []),
   ]);
 }
 
-function placeText({ file, line }: NonNullable<Doubt['place']>): string {
+function positionText({ file, line }: NonNullable<Doubt['position']>): string {
   return `${oneLine(file)}:${line}`;
 }
 
 export function damageText({ damage, count, first }: DamagedLines): string {
   const more = count > 1 ? [t().moreLines(number(count - 1))] : [];
-  return paragraph([t()[damage](placeText(first)), ...more]);
+  return paragraph([t()[damage](positionText(first)), ...more]);
 }
 
 /** Why the last output of these partitions may not show the present. */

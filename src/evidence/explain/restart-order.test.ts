@@ -71,6 +71,19 @@ test.each(
     'a report in a question': `${HEALTHY}Broker 3 crashed, can I restart 2?`,
     'a report in Chinese': `${HEALTHY}三号挂了`,
     'a reply above the output': `Broker 3 is down now. We want to restart 2.\n${HEALTHY}`,
+    'an error below the output': `${HEALTHY}We saw an ERROR at 10:15:00.`,
+    maintenance: `${HEALTHY}I am patching broker 3 right now, which one can go next?`,
+    'a remark on other topics': `Here is just the orders topic, we have 40 more:\n${HEALTHY}`,
+    'a remark on its age': `This is from yesterday.\n$ kafka-topics --describe\n${HEALTHY}`,
+    'a topic that only kafka-configs has': `${HEALTHY}Dynamic configs for topic u are:\n`,
+    'a start of another broker': `$ docker stop k2\n$ docker stop k3\n$ docker start k3\n${HEALTHY}`,
+    'a pod deleted just before': `$ kubectl delete pod kafka-2\n${HEALTHY}`,
+    'a stop at a prompt with a time': `[2025-03-04 10:59:58] root@h:~# systemctl stop kafka\n${LATE}${HEALTHY}`,
+    'a failed query below older logs': `${LATE}${HEALTHY}${LOG}$ kafka-topics --describe\na.b.TimeoutException: late`,
+    'a script between two outputs': `${LATE}${HEALTHY}$ ./roll 2\n${EARLY}${HEALTHY}`,
+    'a status like YAML': `${HEALTHY}state: exited`,
+    'a command like a comment': `${HEALTHY}# halt`,
+    'a script in a pipe': `${HEALTHY}$ cat hosts|xargs ./roll`,
     'more lines': `${HEALTHY}... (212 more lines)`,
     'omitted lines': `${HEALTHY}[output truncated]`,
   }),
@@ -89,9 +102,11 @@ test.each(
     'one topic id': EARLY + withId('a') + LATE + withId('a'),
     'a count of none': `${HEALTHY}${COUNT}\n0\n$ `,
     'days between two zones': LOG.replace('03-04', '03-01') + date('11:00:00 CET') + HEALTHY,
-    'settings and prose': `${HEALTHY}We saw an ERROR at 10:15:00.\nlog4j.rootLogger=INFO, stdout`,
+    'settings and prose': `We saw an ERROR at 10:15:00.\n${HEALTHY}log4j.rootLogger=INFO, stdout`,
     'a prompt with a time': `[2025-03-04 10:00:00] me@host:~$ kafka-topics --describe\n${HEALTHY}`,
     'the tool’s noise': `[2025-03-04 10:15:00,000] WARN Unused (org.apache.kafka.clients.admin.AdminClientConfig)\n${HEALTHY}`,
+    'a stop that an earlier output shows': `$ kill 7\n${EARLY}${described('1,2')}$ ./up\n${LATE}${HEALTHY}`,
+    'a question in Chinese': `${HEALTHY}请问现在可以重启哪个 broker？`,
     'an earlier script': `$ ./roll 2\ndone in 3m\n${HEALTHY}`,
     'the end of a mail': `${HEALTHY}\`\`\`\nWe plan to restart broker 2 tonight.\n\nThanks,\nOperations`,
     'the end of a session': `${HEALTHY}[me@k1 ~]$ date\n${date('11:00:00 CET')}[me@k1 ~]$ `,
@@ -120,7 +135,7 @@ test.each([
     { name: 'a', text: EARLY + HEALTHY },
     { name: 'secret', text },
   ]);
-  expect(evidence.doubts).toEqual([{ kind, place: { file: 'secret', line } }]);
+  expect(evidence.doubts).toEqual([{ kind, position: { file: 'secret', line } }]);
   expect(adviseRestart(evidence)?.doubts[0]).toContain(`See secret:${line}.`);
   expect(writeIncident(evidence.partitions, evidence)).not.toContain('secret');
 });

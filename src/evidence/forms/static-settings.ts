@@ -87,6 +87,7 @@ export const staticSettings: Family = (findings, line) => {
     'configs for '(text, at) {
       const match = matchAt(DESCRIBED, text, at);
       if (match !== null) describedTopic = match[1] ?? null;
+      if (match?.[1] !== undefined) findings.outputs.expectTopic(match[1]);
       return match !== null;
     },
 

@@ -24,7 +24,7 @@ test.each(SAMPLE_NAMES)('%s is explained in the same way after sharing', (name) 
   expect(inExpectedShape(shared)).toEqual(inExpectedShape(evidence));
   expect(explained(shared)).toEqual(explained(evidence));
   // An incident has no file names, so it cannot ask which output is the newest.
-  const doubts = evidence.doubts.map((doubt) => ({ ...doubt, place: undefined }));
+  const doubts = evidence.doubts.map((doubt) => ({ ...doubt, position: undefined }));
   const advice = adviseRestart({ ...evidence, doubts });
   expect(adviseRestart(shared)).toEqual(advice && { ...advice, rivals: [] });
 });

@@ -2,7 +2,12 @@ import type { Doubt } from '../evidence';
 import { isGivenBefore, isProvenBefore, type Moment } from './moment';
 
 type Position = Pick<Moment, 'file' | 'line'>;
-type SessionLine = Position & { readonly kind: 'possibleChange' | 'unknownLine' };
+
+interface SessionLine extends Position {
+  readonly kind: 'possibleChange' | 'unknownLine';
+  /** The outputs that it puts in doubt: those above it in its file, also those of other files unless they are newer, or all. */
+  readonly affects: 'above' | 'unlessNewer' | 'all';
+}
 
 /** The lines that put an output in doubt unless it is newer than they are. */
 export class LaterLines {
@@ -27,8 +32,8 @@ export class LaterLines {
     });
   }
 
-  add(kind: SessionLine['kind'], file: number, line: number): void {
-    this.sessionLines.set(`${kind} ${file}`, { kind, file, line });
+  add(line: SessionLine): void {
+    this.sessionLines.set(`${line.kind} ${line.file}`, line);
   }
 
   /** `isOrdered`: the user says that the output is newer than the input before it. */
@@ -36,9 +41,11 @@ export class LaterLines {
     const log = [...this.logEnds.values()].find(
       (end) => !isProvenBefore(end, output) && !(isOrdered && isGivenBefore(end, output)),
     );
-    const other = [...this.sessionLines.values()].find(({ file, line }) =>
-      file === output.file ? line >= output.line : file > output.file || !isOrdered,
-    );
+    const other = [...this.sessionLines.values()].find(({ file, line, affects }) => {
+      if (affects === 'all') return true;
+      if (file === output.file) return line >= output.line;
+      return affects === 'unlessNewer' && (file > output.file || !isOrdered);
+    });
     return [
       ...(log === undefined ? [] : [this.doubtAt('laterLogs', log.latest)]),
       ...(other === undefined ? [] : [this.doubtAt(other.kind, other)]),
@@ -46,6 +53,6 @@ export class LaterLines {
   }
 
   doubtAt(kind: Doubt['kind'], { file, line }: Position): Doubt {
-    return { kind, place: { file: this.files[file] ?? '', line } };
+    return { kind, position: { file: this.files[file] ?? '', line } };
   }
 }

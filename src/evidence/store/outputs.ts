@@ -39,8 +39,8 @@ interface Listing {
 
 /** Splits the rows of tools into outputs, and knows which of them are incomplete and which are outdated. */
 export class Outputs {
-  /** The open file's last line that shows a stop, unless a start has followed. */
-  stopLine: number | null = null;
+  /** The lines of the open file that show a stop, by its target, until a start follows or an output shows an outage. */
+  readonly stops = new Map<string, number>();
   readonly later: LaterLines;
   private readonly all: Output[] = [];
   private readonly newestOfTopic = new Map<string, Output>();
@@ -52,7 +52,7 @@ export class Outputs {
   /** The line of the last command such as `grep`, until the next output is announced. */
   private selectionLine = -Infinity;
   private expectedTopics = 0;
-  /** From `kafka-topics --list`. */
+  /** From `kafka-topics --list` and `kafka-configs`. */
   private readonly listedTopics = new Set<string>();
 
   constructor(
@@ -110,6 +110,7 @@ export class Outputs {
 
   noteShortIsr(): void {
     if (this.current !== null) this.current.missedStop = null;
+    if (this.stops.size > 0) this.stops.clear();
   }
 
   cutOffRow(): void {
@@ -123,7 +124,7 @@ export class Outputs {
   }
 
   endFile(): void {
-    this.stopLine = null;
+    this.stops.clear();
     this.announce(false);
     this.expectedTopics = 0;
   }
@@ -193,9 +194,10 @@ export class Outputs {
     const output = {
       source: { id: this.all.length, file: this.files[file] ?? '', line: number },
       ...momentOf(line),
-      ...{ form, firstRow: this.rows.count },
+      form,
+      firstRow: this.rows.count,
       isFiltered: this.isFiltered || number - this.selectionLine <= SELECTION_LINES,
-      missedStop: this.stopLine,
+      missedStop: this.stops.values().next().value ?? null,
       topicCount: 0,
       isPartlyRepeated: false,
       isDated: time !== null && (!timeInherited || !(sharesTime || hasTimeOfLog(line))),

@@ -13,7 +13,7 @@ import {
 } from './damage';
 import { KeywordFinder } from './keywords';
 import { ShellCommands } from './shell-commands';
-import { TrailingLines } from './trailing-lines';
+import { UnknownLines } from './unknown-lines';
 import { hasFullIsr, isToolLine, joined, unquoted } from './wrapped-rows';
 
 /** A reader may search the whole line, so a line that is full of keywords must not get an attempt for each. */
@@ -25,7 +25,7 @@ const BLANK = /^[\s>]*$/;
 /** Hands each unwrapped line of one file to the reader of its keyword, and counts the lines. */
 export class LineDispatcher {
   private readonly commands: ShellCommands;
-  private readonly trailing: TrailingLines;
+  private readonly unknown: UnknownLines;
   private readonly finder: KeywordFinder<LineReader>;
   private readonly line: Line;
   private nextReader: LineReader | undefined;
@@ -49,8 +49,8 @@ export class LineDispatcher {
       resumeAt: null,
       readNextLine: null,
     };
-    this.trailing = new TrailingLines(findings, this.line.file);
-    this.commands = new ShellCommands(findings.outputs, this.line.file, this.trailing);
+    this.unknown = new UnknownLines(findings, this.line.file);
+    this.commands = new ShellCommands(findings.outputs, this.line.file, this.unknown);
     this.finder = new KeywordFinder(readersOf(findings, this.line, name));
   }
 
@@ -109,7 +109,7 @@ export class LineDispatcher {
         : held !== null && hasFullIsr(line.text) === false;
     if (this.release() && isOpen && !hasFinalLineFeed)
       findings.unread.report('mayBeCut', line.text, line.number);
-    this.trailing.end(isLog);
+    this.unknown.end(isLog);
     findings.outputs.endFile();
   }
 

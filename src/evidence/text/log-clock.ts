@@ -29,22 +29,21 @@ const UNSTAMPED = new RegExp(
 /** A tool's warnings about its own configuration or a bootstrap address say nothing about a broker. */
 const TOOL_NOISE =
   /AdminClientConfig|\[AdminClient .*[Nn]ode -\d|INFO \[AdminClient (?!.*[Nn]ode \d)|\|CONFWARN\|/;
-const COMMAND = /^\S*(?:date|kafka-[a-z]+|kcat|kafkacat|kubectl|docker)\b/;
+const COMMAND =
+  /^\S*(?:date|kafka-[a-z]+|kcat|kafkacat|kubectl|docker|systemctl|sudo|ssh|kill|\.sh)\b/;
 
 /** Finds the latest log lines of one file by their shape, whether or not their messages are understood. */
 export class LogClock {
+  /** Whether any log line has a time. It is known after `end`. */
+  hasStamp = false;
   private readonly routine = new LatestStamp(ROUTINE, '');
   private readonly json = new LatestStamp(JSON_TIME, 'offset');
-  /** The number of outputs at the last line with a time. Until the next output, lines without one continue that line. */
+  /** The number of outputs at the last line with a time. Until the next output or command, lines without one continue that line. */
   private outputsAtStamp = -1;
   private readonly file: number;
 
   constructor(private readonly findings: Findings) {
     this.file = findings.files.length - 1;
-  }
-
-  get hasStamp(): boolean {
-    return this.outputsAtStamp >= 0;
   }
 
   /** A line that no reader has seen is no part of an output. Returns whether it is a routine log line. */
@@ -58,6 +57,7 @@ export class LogClock {
       return true;
     }
     const line = text.slice(start, end);
+    if (startsCommand(line)) this.outputsAtStamp = -1;
     if (this.outputsAtStamp === this.findings.outputs.count && !line.includes(':')) return false;
     if (!line.includes('\\n') || !isOutput(line)) this.examine(line, number);
     else for (const part of line.split('\\n')) this.examine(part, number);
@@ -92,6 +92,7 @@ export class LogClock {
 
   private note(time: number | null, zone: string, line: number): void {
     const { outputs } = this.findings;
+    this.hasStamp ||= time !== null;
     if (time !== null) this.outputsAtStamp = outputs.count;
     outputs.later.addLogLine({ time, zone, file: this.file, line });
   }
@@ -102,8 +103,13 @@ export function isLogLine(text: string): boolean {
   const isStamped = TIME_OF_DAY.test(text) && STAMPED.test(text);
   return (
     (isJsonLog(text) || isStamped || UNSTAMPED.test(text) || hasMessage(text)) &&
-    !COMMAND.test(commandIn(text) ?? '')
+    !startsCommand(text)
   );
+}
+
+/** A log message can look like a prompt, so only the usual programs count. */
+function startsCommand(text: string): boolean {
+  return COMMAND.test(commandIn(text) ?? '');
 }
 
 function isJsonLog(text: string): boolean {

@@ -64,9 +64,9 @@ export class Scanner {
 
   end(hasFinalLineFeed: boolean): void {
     this.endCsv();
+    this.clock.end();
     this.dispatcher.end(hasFinalLineFeed, this.clock.hasStamp);
     this.lineEnds.end();
-    this.clock.end();
     this.findings.settings.endFile();
   }
 

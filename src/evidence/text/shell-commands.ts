@@ -1,11 +1,12 @@
 import type { Outputs } from '../store/outputs';
 import { isLogLine } from './log-clock';
 import { commandIn } from './prompt';
-import type { TrailingLines } from './trailing-lines';
+import type { UnknownLines } from './unknown-lines';
 
 /** A command can be wrapped, or continued with backslashes, over this many lines and characters. */
 const LINES_MAX = 24;
 const CHARACTERS_MAX = 2000;
+const STOPS_MAX = 1000;
 const OTHER_TOOL = /kafka-(?:configs|consumer|log-dirs|features|metadata)/;
 const SELECTOR = String.raw`(?:[efz]?grep|rg|head|tail|awk|sed|cut|findstr|Select-String)\b`;
 const FILTER = new RegExp(
@@ -27,12 +28,10 @@ const CHANGES_CLUSTER = new RegExp(
 /** What systemd, Kubernetes and Docker print for a process that is not running. */
 const DOWN =
   /\bActive: (?:failed|inactive|(?:de)?activating)|\b0\/\d +(?!Completed)[A-Z]|\d\/\d +(?:CrashLoop|Terminating|Error|OOM)|\b(?:Exited|Restarting) \(\d|\bContainer \S+ +(?:Stopped|Killed)/;
-/** Prose above an output that says that a broker is down at present. */
-const REPORTED_DOWN =
-  /\b(?:is|are|went|has|have|just|still|now) (?:been )?(?:down|dead|offline|crashed|died|stopped)\b|\b[Ss]ince then\b/;
-const STOPS = /\b(?:stop|p?kill|killall|pause|poweroff)\b/;
+/** Such a change is complete when its command returns, so an output below it shows the result. */
+const COMPLETES = /(?<!rollout) restart\b|kafka-(?:reassign|topics)/;
 const STARTS =
-  /(?<!\b(?:to|[Ii]|we|the|a|rolling) )\b(?:(?:re)?start|unpause|compose up|Active: active|(?:is|came) back|recovered)\b/;
+  /\b(?:systemctl|supervisorctl|docker|podman|service|init\.d)\b.{0,80} (?:(?:re)?start|unpause|up)\b|kafka-server-start/;
 
 /** Reads what the commands in one file's terminal session say about the outputs around them. */
 export class ShellCommands {
@@ -43,7 +42,7 @@ export class ShellCommands {
   constructor(
     private readonly outputs: Outputs,
     private readonly file: number,
-    private readonly trailing: TrailingLines,
+    private readonly unknown: UnknownLines,
   ) {}
 
   /** Takes a line that no reader has recognised. */
@@ -60,8 +59,7 @@ export class ShellCommands {
       this.outputs.expectTopic(text);
       return;
     }
-    this.trailing.add(text, number);
-    if (REPORTED_DOWN.test(text)) this.outputs.stopLine = number;
+    this.unknown.add(text, command, number);
     if (text.endsWith('?')) return;
     this.followProcesses(text, number);
     const isOpen = this.lines.length > 0;
@@ -88,10 +86,16 @@ export class ShellCommands {
     const { outputs } = this;
     const isDown = DOWN.test(text);
     if (isDown || CHANGES_CLUSTER.test(text)) {
-      outputs.later.add('possibleChange', this.file, number);
-      if (isDown || STOPS.test(text)) outputs.stopLine = number;
+      outputs.later.add({
+        kind: 'possibleChange',
+        file: this.file,
+        line: number,
+        affects: 'unlessNewer',
+      });
+      if ((isDown || !COMPLETES.test(text)) && outputs.stops.size < STOPS_MAX)
+        outputs.stops.set(targetOf(text), number);
     }
-    if (!isDown && STARTS.test(text)) outputs.stopLine = null;
+    if (!isDown && STARTS.test(text)) outputs.stops.delete(targetOf(text));
   }
 
   private interpret(): void {
@@ -103,4 +107,9 @@ export class ShellCommands {
     if (OTHER_TOOL.test(command) && !command.includes('kafka-topics')) return;
     if (/[\s-]-describe/.test(command)) this.outputs.announce(FILTER.test(command));
   }
+}
+
+/** Equal for the commands that stop and start one broker, going by the numbers in its name and its host's. */
+function targetOf(text: string): string {
+  return [...new Set(text.match(/kafka|(?<=[a-z]-?)\d+/g))].sort().join();
 }

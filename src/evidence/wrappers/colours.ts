@@ -17,7 +17,6 @@ export function hasColours(text: string): boolean {
   );
 }
 
-/** Removes a terminal's escape sequences, and turns no-break spaces into blanks. */
 /** Going from bracket to bracket is several times faster than a search with the pattern. */
 function hasSpelledReset(text: string): boolean {
   for (let at = text.indexOf('['); at >= 0; at = text.indexOf('[', at + 1)) {
@@ -28,6 +27,7 @@ function hasSpelledReset(text: string): boolean {
   return false;
 }
 
+/** Removes a terminal's escape sequences, and turns no-break spaces into blanks. */
 export function withoutColours(text: string): string {
   if (!hasColours(text)) return text;
   return text

@@ -18,10 +18,9 @@ export const logDoubts = messages('log-doubts', {
   possibleChange:
     'A line suggests a stopped broker or a changed topic, which the output may not reflect.',
   unknownLine:
-    'A line that may be newer than the output was not understood, and may show a change in the cluster.',
-  seeLine: (place: string) => `See ${place}.`,
-  printDate:
-    'To read it together with logs, run date "+%F %T" in the brokers’ time zone just before it.',
+    'An unrecognized line may show that the output is outdated or incomplete. If the line is harmless, leave it out.',
+  seeLine: (position: string) => `See ${position}.`,
+  printDate: "To compare the output with logs, first run date '+%F %T' in the brokers’ time zone.",
   severalIds:
     'A topic has more than one id, so the input is from several clusters, or the topic was created again.',
   toolFailed: 'The tool failed or was interrupted, so its output may be incomplete.',
@@ -38,7 +37,7 @@ export const logDoubts = messages('log-doubts', {
   rivals: (partitions: string) =>
     `Outputs disagree on ${partitions}, and no time says which is newer. One view may be stale, so the worst counts.`,
   remedy:
-    'To settle it, run kafka-topics.sh --bootstrap-server HOST:9092 --describe without a filter, and read its whole output on its own.',
+    'For a definite answer, run kafka-topics.sh --bootstrap-server HOST:9092 --describe without a filter, and give isrscope the whole output and nothing else.',
   noPartitionNumber: (place: string) =>
     `The line at ${place} is a known Kafka message, but names no partition number. Keep the number, as in orders-0.`,
   noBroker: (place: string) =>

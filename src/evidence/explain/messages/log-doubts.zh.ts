@@ -13,7 +13,7 @@ export const logDoubts: Translation<typeof english> = {
   filtered: '该命令只选择了部分主题或分区，而重启也会影响其余分区。',
   laterLogs: '无法证明某些日志行早于输出：它们的时间更晚、缺少时间，或时区可能不同。',
   possibleChange: '某一行表明可能有 broker 已停止或主题已更改，而输出未必反映了这一点。',
-  unknownLine: '有一行可能比输出更新，但无法理解，它可能表明集群发生了变化。',
+  unknownLine: '有一行未被识别，它可能表明输出已过时或不完整。如果该行无关紧要，请将其去掉。',
   seeLine: (place) => `见 ${place}。`,
   printDate: '若要与日志一起解读，请先在 broker 的时区下运行 date "+%F %T"。',
   severalIds: '某个主题有多个 id，因此输入来自多个集群，或该主题曾被重新创建。',

@@ -2,7 +2,7 @@ import { messages } from '../../../../i18n/messages';
 
 /** Giving logs to the page, and what became of them. */
 export const logInput = messages('log-input', {
-  intro: 'See what happened to your partitions: who led, who left the ISR, and why.',
+  intro: 'See what happened to your partitions and why, and which broker can be restarted.',
   pasteLabel: 'Paste kafka-topics --describe output or broker logs, or drop files here',
   pasteFirst: 'Paste some text first, or choose files.',
   placeholder: (sample: string) => `For example:\n${sample}`,

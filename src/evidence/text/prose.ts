@@ -1,0 +1,33 @@
+// Prose is not understood. These tests only tell sentences that say nothing about the cluster from those that may.
+
+/** Greetings, and the words of a question about a restart. None of them reports a state or an event. */
+const NEUTRAL_WORDS: ReadonlySet<string> = new Set(
+  `hi hello hey team all thanks thank thx regards best kind cheers please help advance any ideas advice thoughts
+  i we you it me us my our the a an this that these here one and or then so to for of in on from with
+  can could may should would do does is are be which what how want need plan like know tell look looks
+  restart reboot bounce roll stop run systemctl safe safely ok okay fine good healthy now next first today tonight
+  broker brokers node kafka cluster output describe config configs configuration settings log logs server properties
+  bash shell text yaml code noformat pre exit logout`.split(/\s+/),
+);
+const CHINESE_NEUTRAL = /请问|现在|可以|能否|安全|重启|哪一?[个台]|谢谢|你好|[我们能吗]/g;
+const ASKS_OR_PLANS = /[?？]|\b(?:can|could|should|want|need|plan|like)\b/i;
+const SENTENCE = /(?:\b[a-z']+,? ){2}[a-z]|\p{Script=Han}/iu;
+/** A particular broker, an outage, the age of the output or a gap in it. */
+const REMARK =
+  /\b(?:broker|node|kafka|pod)[- ]?\d+(?!\.?\d)|\b(?:down|dead|died|offline|crashed|stopped|maintenance|(?:am|is|are|m|re) (?:\w+ )?(?:patch|upgrad|restart|reboot|roll|drain)ing|yesterday|ago|earlier|old|since|last (?:night|week|month|\w+day)|this morning|omitted|excerpt|partial|brevity|trimmed|shortened|left out)\b|\b(?:only|just|other|more|rest|some|one|first|main)\b.{0,30}\b(?:topics?|output|lines)\b|[挂宕崩停]|下线|故障|昨|部分/i;
+
+export function isNeutral(text: string): boolean {
+  const words =
+    text
+      .toLowerCase()
+      .replace(CHINESE_NEUTRAL, '')
+      .match(/\p{L}+/gu) ?? [];
+  const mayReport =
+    /\d|restart|reboot|bounce|roll|stop|重启/i.test(text) && !ASKS_OR_PLANS.test(text);
+  return !mayReport && words.every((word) => NEUTRAL_WORDS.has(word));
+}
+
+/** Whether a sentence may say that the output below it is outdated or incomplete. */
+export function isRemark(text: string): boolean {
+  return SENTENCE.test(text) && REMARK.test(text) && !isNeutral(text);
+}

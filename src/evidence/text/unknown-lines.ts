@@ -1,0 +1,86 @@
+import type { Findings } from '../store/findings';
+import { isNeutral, isRemark } from './prose';
+import { lastTimeIn } from './time';
+
+const READ_ONLY_TOOL =
+  /^(?:sudo )?(?:date|cat|less|more|head|tail|[efz]?grep|wc|sort|journalctl|ls|cd|pwd|clear|exit|logout)(?: |$)|^(?:sudo )?(?:kubectl|oc|docker)\b.{0,80} logs |^(?:(?:sudo|ssh|kubectl|oc|docker)\b[^#]* )?\S*(?:kafka-(?:topics|configs)(?!-)|kcat|kafkacat)\b/;
+const CHANGING_OPTION = /--(?:create|alter|delete|add-config|execute)/;
+const OPTION = /(?:^|\s)--?[a-z]/;
+/** An empty prompt, a count of none, the end of ssh, a frame of a stack trace, or a chat's name and time. */
+const FILLER =
+  /^(?:(?:\S+ ){0,2}\S*(?:[$#\u276f✗]|(?<!\d)%)|(?:PS )?[A-Z]:\\.*>|0|Connection to \S+ closed\.|at [\w.$/<>]+\(.*|\.\.\. \d+ more|(?:\p{L}+ +){1,2}\[?\d\d?:\d\d(?: [AP]M)?\]?)$/u;
+const DATE = /^(?!.*[A-Za-z]{5})[\w\s,.:/+-]{8,40}$/;
+const PROPERTY =
+  /^(?!.*(?:under.?(?:replicated|min)|offline))(?:- |export )?(?:(?:[a-z][a-z\d]*(?:\.[\w-]+)+|listeners|acks|preallocate) ?=|KAFKA_\w+[=:])/;
+const COMMENT_OR_YAML = /^#|^(?:- )?[a-z][\w.-]*:(?: \S+)?$|^- \S+$/;
+const PRINTS_CONFIGURATION = /\bcat \S+\.(?:properties|ya?ml)$/;
+const SIGN_OFF = /^(?:(?:best|kind) )?(?:thanks|regards|cheers|best|--)[,!.]?$/i;
+const NAME_OR_PHONE = /^\p{Lu}\p{L}*(?:[ ,|]+\p{Lu}\p{L}*)*$|^\+[\d ]+$/u;
+
+/**
+ * Finds the unrecognized lines of one file that put an output in doubt. Below an output, that is every line that is not
+ * known to be harmless, because it may be a command that changed the cluster, or may show trouble.
+ */
+export class UnknownLines {
+  /** The first unknown line below the last output that has one, and the number of outputs above it. */
+  private unknown: { readonly line: number; readonly outputs: number } | null = null;
+  private remark: number | null = null;
+  private section: 'configuration' | 'signature' | null = null;
+  private hasPrompt = false;
+  private readonly before: { readonly outputs: number; readonly recognisedLines: number };
+
+  constructor(
+    private readonly findings: Findings,
+    private readonly file: number,
+  ) {
+    this.before = { outputs: findings.outputs.count, recognisedLines: findings.recognisedLines };
+  }
+
+  /** Takes a trimmed line that is no log line, and the command after its prompt. */
+  add(text: string, command: string | null, line: number): void {
+    const outputs = this.findings.outputs.count;
+    // A bare `#` is the root prompt, but more often a comment.
+    const isCommand = command !== null && (!text.startsWith('#') || OPTION.test(text));
+    this.hasPrompt ||= isCommand;
+    const mayBeProse = !this.hasPrompt && !text.startsWith('#') && !OPTION.test(text);
+    if (mayBeProse && this.remark === null && isRemark(text)) this.remark = line;
+    if (this.unknown?.outputs === outputs) return;
+    if (isCommand) this.section = PRINTS_CONFIGURATION.test(command) ? 'configuration' : null;
+    else if (SIGN_OFF.test(text)) this.section = 'signature';
+    if (!(isCommand ? isReadOnly(command) : this.isHarmless(text)))
+      this.unknown = { line, outputs };
+  }
+
+  /** A log or a configuration in a file of its own has many unknown lines, which are a part of it. */
+  end(isLog: boolean): void {
+    const { file, remark, unknown, before } = this;
+    const { outputs, recognisedLines } = this.findings;
+    const isSession = this.hasPrompt || outputs.count > before.outputs;
+    if (isLog && !isSession) return;
+    if (remark !== null)
+      outputs.later.add({ kind: 'unknownLine', file, line: remark, affects: 'all' });
+    else if (unknown !== null && (isSession || recognisedLines === before.recognisedLines)) {
+      const affects = unknown.outputs < outputs.count ? 'above' : 'unlessNewer';
+      outputs.later.add({ kind: 'unknownLine', file, line: unknown.line, affects });
+    }
+  }
+
+  private isHarmless(text: string): boolean {
+    if (this.section === 'configuration' && COMMENT_OR_YAML.test(text)) return true;
+    if (this.section === 'signature' && NAME_OR_PHONE.test(text)) return true;
+    if (OPTION.test(text) && isReadOnly(text)) return true;
+    if (DATE.test(text) && lastTimeIn(text) !== null) return true;
+    return PROPERTY.test(text) || FILLER.test(text) || isNeutral(text);
+  }
+}
+
+/** Options alone continue the command above them, which is judged by itself. */
+function isReadOnly(command: string): boolean {
+  return (
+    !CHANGING_OPTION.test(command) &&
+    command
+      .replace(/(?<=grep [^'"]{0,20})(['"]).*?\1/g, '')
+      .split(/ ?(?:;|&&|\|\|?) ?/)
+      .every((part) => part.startsWith('--') || READ_ONLY_TOOL.test(part))
+  );
+}
