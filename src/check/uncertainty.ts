@@ -11,7 +11,7 @@ export const SETTLING_COMMANDS: Readonly<Record<SettingName, string>> = {
   minIsr: TOPIC_CONFIG,
   unclean: TOPIC_CONFIG,
   kafka: 'grep "Kafka version" server.log',
-  elr: `kafka-features.sh ${SERVER} describe`,
+  elr: `kafka-features.sh ${SERVER} describe | grep eligible`,
   zones: `kafka-broker-api-versions.sh ${SERVER} | grep rack`,
   controllers: 'grep process.roles server.log',
   idempotence: 'grep -ri "idempoten" APPLICATION_LOG_OR_SOURCE',

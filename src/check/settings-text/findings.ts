@@ -3,7 +3,7 @@
 
 import type { Finding, Owner } from './facts';
 import { emptyDirOf, generalStatements } from './owners/general';
-import { nodesOf, runsKafka } from './owners/nodes';
+import { nodesOf, runsKafka, unconfiguredCluster } from './owners/nodes';
 import { producersOf } from './owners/producers';
 import { skippedOf } from './owners/skipped';
 import { topicsOf } from './owners/topics';
@@ -71,6 +71,7 @@ function ownersOfPart(part: Part, units: readonly Unit[], unread: Set<Field>): O
       ...nodesOf(unit, part.name, unread),
     ]),
     ...emptyDirOf(units, code),
+    ...unconfiguredCluster(platform, code),
     ...producersOf(
       files.flatMap(({ fields }) => fields),
       code,

@@ -22,6 +22,8 @@ const service = (name: string, image: string, ...variables: string[]) =>
 const compose = (image: string, ...variables: string[]) =>
   `services:\n${service('k', image, ...variables)}`;
 const msk = (body: string) => `resource "aws_msk_cluster" "a" {\n${body}\n}`;
+const MSK_CONFIGURATION =
+  'resource "aws_msk_configuration" "c" {\n  server_properties = <<E\nunclean.leader.election.enable=false\nE\n}\n';
 const APACHE = 'apache/kafka:3.9.0';
 const MINIMUM = 'KAFKA_MIN_INSYNC_REPLICAS=2';
 const BROKER = 'default.replication.factor=3\nmin.insync.replicas=2\n';
@@ -96,6 +98,9 @@ describe('producers', () => {
     ],
     ['acks=all|1', 'props.put("acks", "all");\nprops.putAll(more);'],
     ['acks=all', 'props.putAll(more);\nprops.put("acks", "all");'],
+    ['acks=all|1', 'a = AIOKafkaProducer(client_id="a")\nb = AIOKafkaProducer(acks="all")'],
+    ['acks=all', 'b = AIOKafkaProducer(acks="all")'],
+    ['acks=all|1', 'spring.kafka.producer.acks=${ACKS:all}'],
     ['acks=1', 'p, err := sarama.NewSyncProducer(seeds, nil)'],
     ['acks=0', 'w := &kafka.Writer{\n\tTopic: "a",\n}'],
     ['acks=1', 'w := &kafka.Writer{\n\tRequiredAcks: kafka.RequireOne,\n}'],
@@ -187,8 +192,16 @@ describe('brokers and controllers', () => {
       'replicas=3',
       'defaultReplicationFactor: 3\nprovisioning:\n  replicationFactor: 1\n  topics: []',
     ],
-    ['minIsr=1', msk('  server_properties = "a=b\\nmin.insync.replicas=1"')],
+    [
+      'minIsr=1',
+      msk('  configuration_info {}\n  server_properties = "a=b\\nmin.insync.replicas=1"'),
+    ],
     ['unclean=true|false', msk('  kafka_version = "3.6.0"\n  server_properties = file("a.txt")')],
+    ['unclean=true|false', MSK_CONFIGURATION + msk('')],
+    [
+      'unclean=false',
+      MSK_CONFIGURATION + msk('  configuration_info {\n    arn = aws_msk_configuration.c.arn\n  }'),
+    ],
     ['zones=3', msk('  client_subnets = [a.b[0].id, a.b[1].id, a.b[2].id]')],
     [
       'kafka=3.7 zones=3|2 minIsr=2|1',
@@ -280,6 +293,15 @@ test('a pod with only an emptyDir has no persistent storage', () => {
   const pod = `kind: Pod\nspec:\n  containers:\n  - image: ${APACHE}\n  volumes:\n  - emptyDir: {}\n`;
   expect(read(pod).alternatives.isEphemeral).toBe(true);
   expect(read(`${pod}  - persistentVolumeClaim: {}`).alternatives.isEphemeral).toBeUndefined();
+});
+
+test.each([
+  ['/var/lib/kafka/data', true],
+  ['/run', undefined],
+])('a tmpfs at %s: ephemeral is %s', (path, expected) => {
+  expect(read(`${compose(APACHE, MINIMUM)}    tmpfs: ${path}`).alternatives.isEphemeral).toBe(
+    expected,
+  );
 });
 
 test('aliases that multiply are refused', () => {

@@ -25,6 +25,8 @@ export interface Platform extends Product {
   /** Matches a text that uses it. */
   readonly mark: RegExp;
   readonly hasDedicatedControllers?: true;
+  /** A cluster in the text gets a configuration only through a reference to it. */
+  readonly attachment?: { readonly cluster: RegExp; readonly reference: RegExp };
   /** It always spreads the brokers over two or three zones. */
   readonly hasZones?: true;
   /** The values that a setting may have by default, the assumed one first. Kafka's default holds for the rest. */
@@ -140,6 +142,10 @@ export const PRODUCTS: {
       mark: /\baws_msk_(?:cluster|configuration)|AWS::MSK::|arn:aws:kafka:|\bmsk-(?:apache-)?kafka-cluster|\bbroker_?node_?(?:group_?info|client_subnets)|\.kafka\.[\w-]{1,20}\.amazonaws\.com/i,
       hasDedicatedControllers: true,
       hasZones: true,
+      attachment: {
+        cluster: /^resource "aws_msk_cluster"|AWS::MSK::Cluster\b/,
+        reference: /configuration_?info/i,
+      },
       defaults: ({ zones, isTiered }) => ({
         replicas: [zones >= 3 ? 3 : 2],
         minIsr: [zones >= 3 ? 2 : 1],

@@ -33,7 +33,8 @@ export const settingsText = messages('settings-text', {
     `${key} on ${place} may take its value from somewhere else.`,
   similar: (key: string, place: string) =>
     `The key on ${place} resembles ${key}, but may not be in force.`,
-  partlySet: (key: string, place: string) => `${key} is set on ${place}, but not for every node.`,
+  partlySet: (key: string, place: string) =>
+    `${key} is set on ${place}, but the text does not show that it reaches every node.`,
   notDescribed: 'The brokers set a minimum, but the topic’s description does not list it.',
   otherFile: 'The brokers take more settings from a file that is not in the text.',
   noBrokers: 'The text does not show the brokers’ configuration.',
@@ -54,7 +55,7 @@ export const settingsText = messages('settings-text', {
   twoVoters:
     'With two replicas, “combined” means a cluster of only two nodes, which cannot fail over. If yours has more nodes, choose dedicated controllers.',
   ephemeral: (place: string) =>
-    `The storage on ${place} is not persistent, so a replaced pod loses its disk.`,
+    `The storage on ${place} is not persistent, so a replaced pod or container loses its disk.`,
   noZoneCount: 'The text does not show how many zones the brokers are in.',
   noProducer: (key: string) =>
     `The text does not set ${key}, and its default depends on the client library.`,

@@ -26,7 +26,7 @@ export const settingsText: Translation<typeof english> = {
   namedAt: (name, place) => `${name}（${place}）`,
   variable: (key, place) => `${place}的 ${key} 可能从别处取值。`,
   similar: (key, place) => `${place}的配置项很像 ${key}，但未必生效。`,
-  partlySet: (key, place) => `${place}设置了 ${key}，但并非每个节点都设置了。`,
+  partlySet: (key, place) => `${place}设置了 ${key}，但文本没有表明它对每个节点都生效。`,
   notDescribed: 'broker 设置了最小值，但 topic 的描述里没有列出。',
   otherFile: 'broker 还从文本之外的文件读取配置。',
   noBrokers: '文本没有给出 broker 的配置。',

@@ -31,6 +31,7 @@ const SWITCHES: readonly (readonly [RegExp, Fact, string])[] = [
     'ephemeral',
     'persistence.enabled',
   ],
+  [/\btmpfs(?:\.#\d+)?=.*(?:kafka|kraft|data)|\bvolumes\..*\.type=tmpfs$/, 'ephemeral', 'tmpfs'],
   [/\bkraft\.enabled=false$/, 'zookeeper', 'kraft.enabled'],
 ];
 const SUBNETS = /^(.*\b(?:client\.subnets|subnet\.ids))(\.#\d+)?/;

@@ -1,5 +1,7 @@
 import { say, type Owner, type Statement } from '../facts';
 import { groupBy } from '../../../core/group-by';
+import type { Platform } from '../products';
+import type { Line } from '../syntax/entry';
 import type { Field } from '../syntax/fields';
 import { knownKey } from './keys';
 import { IDENTITY, type Unit } from './units';
@@ -110,6 +112,17 @@ export function nodesOf(unit: Unit, file: string | null, unread: Set<Field>): Ow
     ...blocks.map((own): Owner => ({ scope: 'shared', line, statements: own })),
     ...(refersToFile ? [{ scope: 'node', line, statements, inherits: 'file' } as const] : []),
   ];
+}
+
+/** A managed cluster that refers to no configuration has the defaults, whichever configuration the text defines. */
+export function unconfiguredCluster(
+  platform: Platform | undefined,
+  code: readonly Line[],
+): Owner[] {
+  const { cluster, reference } = platform?.attachment ?? {};
+  const line = code.find(({ text }) => cluster?.test(text))?.number;
+  if (line === undefined || code.some(({ text }) => reference?.test(text))) return [];
+  return [{ scope: 'node', line, statements: [] }];
 }
 
 function isServerFile(name: string, fields: readonly Field[]): boolean {

@@ -14,6 +14,8 @@ interface Setting {
 
 /** Matching settings to producers takes quadratic time. */
 const SETTINGS_MAX = 1000;
+/** How a library that is not in the table usually creates a producer. */
+const ANY_PRODUCER = /(?:=|\bwith|\breturn|\bnew) [\w.:]{0,80}Producer(?:\.new)?\(/;
 
 /** The producers of one file or container. Takes the fields that it understands out of `unread`. */
 export function producersOf(
@@ -41,7 +43,8 @@ export function producersOf(
   const hasSeveral = ['bootstrap.servers', 'client.id'].some(
     (key) => fields.filter(({ name }) => name === key).length > 1,
   );
-  const isCode = libraries.length > 0 || rest.some(({ field }) => field.isCode);
+  const isCode =
+    libraries.length > 0 || ANY_PRODUCER.test(text) || rest.some(({ field }) => field.isCode);
   return [
     ...frameworks.flatMap((client) => frameworkProducers(client, keyed, settingsOf(client))),
     ...(isCode || hasSeveral ? codeProducers(libraries, code, rest) : plainProducers(rest)),
@@ -155,7 +158,8 @@ function codeProducers(
   const onlyConsumes = mentions(/Consume/) && !mentions(/produce|Writer/i);
   const sites = code.flatMap(({ text, number: line }) => {
     const client = libraries.find(({ creates }) => creates?.test(text));
-    return client === undefined || onlyConsumes ? [] : [{ client, line }];
+    const creates = libraries.length > 0 ? client !== undefined : ANY_PRODUCER.test(text);
+    return creates && !onlyConsumes ? [{ client, line }] : [];
   });
   if (sites.length > SETTINGS_MAX) throw new RangeError('too many producers');
   const unmatched = new Set(sites);
@@ -164,7 +168,7 @@ function codeProducers(
     .map((setting) => {
       const { line } = setting.field;
       const site =
-        sites.findLast((each) => each.line <= line && each.client.constants) ??
+        sites.findLast((each) => each.line <= line && each.client?.constants) ??
         nearest([...unmatched], line);
       if (site) unmatched.delete(site);
       return { client: site?.client ?? libraries[0], line, own: [setting] };

@@ -40,6 +40,8 @@ export function fieldsOf(parts: readonly (readonly Entry[])[]): Field[][] {
     // A ConfigMap or a container sets it to something else, but the text does not prove that this reaches the reference.
     const set = environment.get(name) ?? [];
     const fallback = withFallbacks(whole);
+    // Any other value that a deployment gives this variable weakens acks.
+    if (fallback === 'all' && set.length === 0) return '${}';
     return set.length > COMPARED_MAX || set.some(({ value }) => value !== fallback) ? '${}' : whole;
   };
   const values = folded.map((entries) =>
