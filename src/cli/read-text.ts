@@ -11,6 +11,7 @@ import { explainPartition } from '../evidence/explain/explain';
 import type { ExplainedEvent, Situation } from '../evidence/explain/explanation';
 import { rankPartitions, summarizeCluster } from '../evidence/explain/overview';
 import { partitionName } from '../evidence/explain/partition';
+import { logOverview } from '../evidence/explain/messages/log-overview';
 import { adviseRestart } from '../evidence/explain/restart';
 import { timeParts } from '../evidence/explain/time';
 import { SETTING_NAMES } from '../evidence/store/settings';
@@ -101,8 +102,11 @@ function* brokerLines({ brokerEvents }: ClusterEvidence) {
 
 function* restartLines(evidence: Evidence) {
   const advice = adviseRestart(evidence);
-  if (advice === null) return;
-  yield '\nIs a restart safe?';
+  if (advice === null) {
+    if (evidence.partitions.length > 0) yield `\n${logOverview().needsOutput}`;
+    return;
+  }
+  yield '\nWhich broker can be restarted?';
   for (const { subject, answer, reason } of advice.rows) yield `  ${subject}: ${answer}. ${reason}`;
   for (const doubt of advice.doubts) yield `  ${doubt}`;
   if (advice.rivals.length > 0)

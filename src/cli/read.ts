@@ -18,7 +18,8 @@ import { EXIT, parseOptions, UsageError, type Context, type Subcommand } from '.
 const LINES_PER_WRITE = 500;
 
 export const subcommand: Subcommand = {
-  help: () => `Reads a real cluster's logs and tool output, and prints what happened to each partition.
+  help: () => `Reads a real cluster's logs and tool output, and prints what happened to each partition
+and which broker can be restarted.
 
   FILE|DIR   Text or gzip files, folders of them, or - for the standard input. All are read as one cluster.
              An incident file or link from Share is read on its own

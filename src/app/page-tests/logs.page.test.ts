@@ -65,6 +65,14 @@ test('a fresh output that is added to a log decides the advice', async () => {
   await expectText('findings', 'Either may be newer');
 });
 
+test('a log alone says what the restart advice needs', async () => {
+  await open('#/logs');
+  await read(
+    '[2025-03-04 10:15:00,000] INFO [Partition t-0 broker=1] ISR updated to 1,2  and version updated to 4 (kafka.cluster.Partition)',
+  );
+  await expectText(document.body, 'To see which broker can be restarted, add the output of');
+});
+
 test('text that is no log stays in the box, as text, and the commands are shown', async () => {
   const text = '<img src=x onerror=alert(1)> hello';
   await open('#/logs');

@@ -216,8 +216,8 @@ function departures(events: readonly ExplainedEvent[]): readonly Dated[] {
       findings.push({ finding: finding('warning', text, LESSONS.flapping), event: unplanned[0] });
       continue;
     }
-    const kind = own.every(({ event }) => event.kind === own[0]?.event.kind)
-      ? own[0]?.event.kind
+    const kind = own.every(({ event }) => event.kind === own[0].event.kind)
+      ? own[0].event.kind
       : null;
     const group = kind === 'leaderShrink' || kind === 'controllerRemoval' ? kind : 'shrink';
     others.set(group, [...(others.get(group) ?? []), broker]);

@@ -1,5 +1,5 @@
 import type { Line } from '../forms/line';
-import { zoneIn } from '../text/time';
+import { isBareDate, zoneIn } from '../text/time';
 
 /** Time zones range from UTC−12 to UTC+14. */
 const WIDEST_ZONE_GAP_MS = 26 * 3_600_000;
@@ -14,7 +14,12 @@ export interface Moment {
   readonly line: number;
 }
 
-export function momentOf({ time, datedBy, file, number }: Line): Moment {
+/** A date in a ticket or a login banner says nothing about when the lines below it were printed. */
+export function momentOf(line: Line): Moment {
+  const { timeInherited, datedBy, file, number } = line;
+  const isClock =
+    !timeInherited || hasTimeOfLog(line) || isBareDate(datedBy) || datedBy.includes('--describe');
+  const time = isClock ? line.time : null;
   return { time, zone: time === null ? '' : zoneIn(datedBy), file, line: number };
 }
 

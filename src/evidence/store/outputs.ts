@@ -22,8 +22,10 @@ export interface Output extends Moment {
   /** The time was printed for this output. Otherwise it only says that the output is no older. */
   readonly isDated: boolean;
   readonly isFiltered: boolean;
-  /** The line above it at which a broker was stopped, unless some row has a replica outside the ISR. */
-  missedStop: number | null;
+  /** The line above it at which a broker was stopped. */
+  readonly stopLine: number | null;
+  /** Some row has a replica outside the ISR. */
+  hasShortIsr: boolean;
   topicCount: number;
   /** An output that is not proven older repeats only some of its topics. */
   isPartlyRepeated: boolean;
@@ -41,11 +43,15 @@ interface Listing {
 export class Outputs {
   /** The lines of the open file that show a stop, by its target, until a start follows or an output shows an outage. */
   readonly stops = new Map<string, number>();
+  /** The last command prints a file, whose age is unknown. */
+  isSaved = false;
   readonly later: LaterLines;
   private readonly all: Output[] = [];
   private readonly newestOfTopic = new Map<string, Output>();
   private readonly gaps: { output: Output; topic: string; doubt: Doubt }[] = [];
   private current: Output | null = null;
+  /** The time of the current output's first line, whatever gave it. */
+  private beganAt: number | null = null;
   private readonly listings = new Map<string, Listing>();
   private listing: Listing | null = null;
   private isFiltered = false;
@@ -90,7 +96,7 @@ export class Outputs {
   }
 
   header(form: LineForm, topic: string, expected: number | null, line: Line): Listing {
-    const isLater = Math.abs((line.time ?? 0) - (this.current?.time ?? 0)) > SAME_OUTPUT_MS;
+    const isLater = Math.abs((line.time ?? 0) - (this.beganAt ?? 0)) > SAME_OUTPUT_MS;
     const isFull = this.listings.size >= LIMITS.partitions;
     if (this.current?.form !== form || this.listings.has(topic) || isLater || isFull) this.end();
     this.current ??= this.begin(form, line);
@@ -109,7 +115,7 @@ export class Outputs {
   }
 
   noteShortIsr(): void {
-    if (this.current !== null) this.current.missedStop = null;
+    if (this.current !== null) this.current.hasShortIsr = true;
     if (this.stops.size > 0) this.stops.clear();
   }
 
@@ -124,6 +130,7 @@ export class Outputs {
   }
 
   endFile(): void {
+    this.isSaved = false;
     this.stops.clear();
     this.announce(false);
     this.expectedTopics = 0;
@@ -160,7 +167,9 @@ export class Outputs {
   /** What is missing from the outputs that may be the newest of their topics. */
   doubts(): Doubt[] {
     const doubts = this.gaps
-      .filter(({ output, topic }) => !this.isNewer(this.newestOfTopic.get(topic) ?? output, output))
+      .filter(
+        ({ output, topic }) => !this.replaces(this.newestOfTopic.get(topic) ?? output, output),
+      )
       .map(({ doubt }) => doubt);
     const used = [...new Set(this.newestOfTopic.values())];
     const latest = used.reduce((most, { time }) => Math.max(most, time ?? 0), 0);
@@ -179,25 +188,35 @@ export class Outputs {
     return isFull ? [...doubts, { kind: 'unreadInput' }] : doubts;
   }
 
+  /** An output with full ISRs adds nothing to one below it, unless it is proven newer. */
+  private replaces(one: Output, other: Output): boolean {
+    const isBelow = one.file === other.file && one.line > other.line;
+    return this.isNewer(one, other) || (isBelow && !other.hasShortIsr && !this.isNewer(other, one));
+  }
+
   private laterDoubts(output: Output): Doubt[] {
-    const { file, missedStop, source, isDated } = output;
-    if (missedStop !== null)
-      return [this.later.doubtAt('possibleChange', { file, line: missedStop })];
+    const { file, stopLine, source, isDated } = output;
+    if (stopLine !== null && !output.hasShortIsr)
+      return [this.later.doubtAt('possibleChange', { file, line: stopLine })];
     const isOrdered = this.order === 'asGiven' || this.order.includes(source.id);
     return this.later.doubtsAbout(isDated ? output : { ...output, time: null }, isOrdered);
   }
 
   private begin(form: LineForm, line: Line): Output {
-    const { file, number, time, timeInherited, datedBy } = line;
+    const { file, number, timeInherited, datedBy } = line;
+    const moment = momentOf(this.isSaved ? { ...line, time: null } : line);
+    const { time } = moment;
+    this.beganAt = line.time;
     const previous = this.all.at(-1);
     const sharesTime = previous?.file === file && previous.time === time;
     const output = {
       source: { id: this.all.length, file: this.files[file] ?? '', line: number },
-      ...momentOf(line),
+      ...moment,
+      hasShortIsr: false,
       form,
       firstRow: this.rows.count,
       isFiltered: this.isFiltered || number - this.selectionLine <= SELECTION_LINES,
-      missedStop: this.stops.values().next().value ?? null,
+      stopLine: this.stops.values().next().value ?? null,
       topicCount: 0,
       isPartlyRepeated: false,
       isDated: time !== null && (!timeInherited || !(sharesTime || hasTimeOfLog(line))),
@@ -222,7 +241,7 @@ export class Outputs {
       if (newest !== undefined && newest.topicCount !== output.topicCount) {
         const [wider, narrower] =
           newest.topicCount > output.topicCount ? [newest, output] : [output, newest];
-        wider.isPartlyRepeated ||= !this.isNewer(wider, narrower);
+        wider.isPartlyRepeated ||= !this.replaces(wider, narrower);
       }
       if (
         newest === undefined

@@ -7,14 +7,13 @@ const NEUTRAL_WORDS: ReadonlySet<string> = new Set(
   can could may should would do does is are be which what how want need plan like know tell look looks
   restart reboot bounce roll stop run systemctl safe safely ok okay fine good healthy now next first today tonight
   broker brokers node kafka cluster output describe config configs configuration settings log logs server properties
+  just right current full complete whole fresh state topics below following s get see shows result command
   bash shell text yaml code noformat pre exit logout`.split(/\s+/),
 );
 const CHINESE_NEUTRAL = /请问|现在|可以|能否|安全|重启|哪一?[个台]|谢谢|你好|[我们能吗]/g;
 const ASKS_OR_PLANS = /[?？]|\b(?:can|could|should|want|need|plan|like)\b/i;
-const SENTENCE = /(?:\b[a-z']+,? ){2}[a-z]|\p{Script=Han}/iu;
-/** A particular broker, an outage, the age of the output or a gap in it. */
-const REMARK =
-  /\b(?:broker|node|kafka|pod)[- ]?\d+(?!\.?\d)|\b(?:down|dead|died|offline|crashed|stopped|maintenance|(?:am|is|are|m|re) (?:\w+ )?(?:patch|upgrad|restart|reboot|roll|drain)ing|yesterday|ago|earlier|old|since|last (?:night|week|month|\w+day)|this morning|omitted|excerpt|partial|brevity|trimmed|shortened|left out)\b|\b(?:only|just|other|more|rest|some|one|first|main)\b.{0,30}\b(?:topics?|output|lines)\b|[挂宕崩停]|下线|故障|昨|部分/i;
+const SENTENCE = /\b[a-z']+,? [\w'-]+,? [a-z]|\p{Script=Han}/iu;
+const MAIL_HEADER = /^(?:From|To|Cc|Date|Sent|Last login): | wrote:$/;
 
 export function isNeutral(text: string): boolean {
   const words =
@@ -27,7 +26,7 @@ export function isNeutral(text: string): boolean {
   return !mayReport && words.every((word) => NEUTRAL_WORDS.has(word));
 }
 
-/** Whether a sentence may say that the output below it is outdated or incomplete. */
+/** Whether the line is a sentence, which may say that the output below it is outdated or incomplete. */
 export function isRemark(text: string): boolean {
-  return SENTENCE.test(text) && REMARK.test(text) && !isNeutral(text);
+  return SENTENCE.test(text) && !MAIL_HEADER.test(text) && !isNeutral(text);
 }

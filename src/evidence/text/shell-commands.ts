@@ -38,6 +38,8 @@ export class ShellCommands {
   /** The last command without its prompt, and the lines below it, which may continue it. */
   private lines: string[] = [];
   private listsTopics = false;
+  /** The line of the last change that no query has followed. */
+  private changeLine: number | null = null;
 
   constructor(
     private readonly outputs: Outputs,
@@ -69,6 +71,7 @@ export class ShellCommands {
       (!isOpen && text.includes('--describe'))
     ) {
       this.lines = [command ?? text];
+      this.followFiles(command ?? text);
       if (SELECTS.test(command ?? text)) this.outputs.noteSelection(number);
     } else if (isOpen) this.lines.push(text);
     else return;
@@ -86,6 +89,7 @@ export class ShellCommands {
     const { outputs } = this;
     const isDown = DOWN.test(text);
     if (isDown || CHANGES_CLUSTER.test(text)) {
+      this.changeLine = number;
       outputs.later.add({
         kind: 'possibleChange',
         file: this.file,
@@ -96,6 +100,15 @@ export class ShellCommands {
         outputs.stops.set(targetOf(text), number);
     }
     if (!isDown && STARTS.test(text)) outputs.stops.delete(targetOf(text));
+  }
+
+  /** A file that is printed after a change may have been saved before it. */
+  private followFiles(command: string): void {
+    const { outputs } = this;
+    if (/--describe|kcat|kafkacat/.test(command)) this.changeLine = null;
+    outputs.isSaved = /^(?:sudo )?(?:cat|less|more) /.test(command);
+    if (outputs.isSaved && this.changeLine !== null) outputs.stops.set('file', this.changeLine);
+    else outputs.stops.delete('file');
   }
 
   private interpret(): void {

@@ -8,6 +8,9 @@ const NAMED_DATE = /(?<=([A-Z][a-z]{2})[a-z]{0,6} (\d\d?), (\d{4}),? (?:@ )?)/y;
 /** What `date` and `watch` print: `Mar  4 10:15:02 UTC 2025`. */
 const UNIX_DATE = /(?<=([A-Z][a-z]{2}) {1,2}(\d\d?) )[\d:]{8} (?:[A-Z]{3,5} )?(\d{4})(?![\w.-])/y;
 const ZONE = / ?([+-])(\d\d):?(\d\d)(?!\d)|([+-])(\d\d)(?![\d:])/y;
+const DATE_WORDS =
+  /Mon|Tue|Wed|Thu|Fri|Sat|Sun|Jan|Feb|Ma[ry]|Apr|Ju[nl]|Aug|Sep|Oct|Nov|Dec|(?<=\d ?)(?:[AP]M )?[A-Z]{1,5}/g;
+const DATE_LABEL = /\b(?:at|as of|taken|captured|snapshot|describe|output|time)\b/gi;
 const PRINTED_ZONE =
   /:\d\d:\d\d(?:[.,]\d+)?(?:(Z| ?[+-]\d\d:?\d\d|[+-]\d\d)| (UTC|MSK|[A-Z]{2,4}T|[A-Z]{3,5}(?= \d{4}$))\b)?/g;
 
@@ -102,4 +105,13 @@ function pair(text: string, at: number): number {
 
 function isDigit(code: number): boolean {
   return code >= 48 && code <= 57;
+}
+
+/** Whether a line has only a date, as `date` prints it, perhaps with a label such as “taken at”. */
+export function isBareDate(text: string): boolean {
+  return (
+    text.length <= 80 &&
+    !/\p{L}/u.test(text.replace(DATE_LABEL, '').replace(DATE_WORDS, '')) &&
+    lastTimeIn(text) !== null
+  );
 }

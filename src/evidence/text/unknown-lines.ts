@@ -1,6 +1,6 @@
 import type { Findings } from '../store/findings';
 import { isNeutral, isRemark } from './prose';
-import { lastTimeIn } from './time';
+import { isBareDate } from './time';
 
 const READ_ONLY_TOOL =
   /^(?:sudo )?(?:date|cat|less|more|head|tail|[efz]?grep|wc|sort|journalctl|ls|cd|pwd|clear|exit|logout)(?: |$)|^(?:sudo )?(?:kubectl|oc|docker)\b.{0,80} logs |^(?:(?:sudo|ssh|kubectl|oc|docker)\b[^#]* )?\S*(?:kafka-(?:topics|configs)(?!-)|kcat|kafkacat)\b/;
@@ -9,7 +9,6 @@ const OPTION = /(?:^|\s)--?[a-z]/;
 /** An empty prompt, a count of none, the end of ssh, a frame of a stack trace, or a chat's name and time. */
 const FILLER =
   /^(?:(?:\S+ ){0,2}\S*(?:[$#\u276f✗]|(?<!\d)%)|(?:PS )?[A-Z]:\\.*>|0|Connection to \S+ closed\.|at [\w.$/<>]+\(.*|\.\.\. \d+ more|(?:\p{L}+ +){1,2}\[?\d\d?:\d\d(?: [AP]M)?\]?)$/u;
-const DATE = /^(?!.*[A-Za-z]{5})[\w\s,.:/+-]{8,40}$/;
 const PROPERTY =
   /^(?!.*(?:under.?(?:replicated|min)|offline))(?:- |export )?(?:(?:[a-z][a-z\d]*(?:\.[\w-]+)+|listeners|acks|preallocate) ?=|KAFKA_\w+[=:])/;
 const COMMENT_OR_YAML = /^#|^(?:- )?[a-z][\w.-]*:(?: \S+)?$|^- \S+$/;
@@ -24,7 +23,8 @@ const NAME_OR_PHONE = /^\p{Lu}\p{L}*(?:[ ,|]+\p{Lu}\p{L}*)*$|^\+[\d ]+$/u;
 export class UnknownLines {
   /** The first unknown line below the last output that has one, and the number of outputs above it. */
   private unknown: { readonly line: number; readonly outputs: number } | null = null;
-  private remark: number | null = null;
+  /** The first prose outside a terminal session. It may be newer than an output below it. */
+  private readonly remarks: { sentence?: number; comment?: number } = {};
   private section: 'configuration' | 'signature' | null = null;
   private hasPrompt = false;
   private readonly before: { readonly outputs: number; readonly recognisedLines: number };
@@ -42,8 +42,9 @@ export class UnknownLines {
     // A bare `#` is the root prompt, but more often a comment.
     const isCommand = command !== null && (!text.startsWith('#') || OPTION.test(text));
     this.hasPrompt ||= isCommand;
-    const mayBeProse = !this.hasPrompt && !text.startsWith('#') && !OPTION.test(text);
-    if (mayBeProse && this.remark === null && isRemark(text)) this.remark = line;
+    const kind = text.startsWith('#') ? 'comment' : 'sentence';
+    if (!this.hasPrompt && !(kind in this.remarks) && isRemark(text) && !this.isHarmless(text))
+      this.remarks[kind] = line;
     if (this.unknown?.outputs === outputs) return;
     if (isCommand) this.section = PRINTS_CONFIGURATION.test(command) ? 'configuration' : null;
     else if (SIGN_OFF.test(text)) this.section = 'signature';
@@ -53,11 +54,13 @@ export class UnknownLines {
 
   /** A log or a configuration in a file of its own has many unknown lines, which are a part of it. */
   end(isLog: boolean): void {
-    const { file, remark, unknown, before } = this;
+    const { file, remarks, unknown, before } = this;
     const { outputs, recognisedLines } = this.findings;
-    const isSession = this.hasPrompt || outputs.count > before.outputs;
+    const hasOutput = outputs.count > before.outputs;
+    const isSession = this.hasPrompt || hasOutput;
+    const remark = remarks.sentence ?? (hasOutput ? remarks.comment : undefined);
     if (isLog && !isSession) return;
-    if (remark !== null)
+    if (remark !== undefined)
       outputs.later.add({ kind: 'unknownLine', file, line: remark, affects: 'all' });
     else if (unknown !== null && (isSession || recognisedLines === before.recognisedLines)) {
       const affects = unknown.outputs < outputs.count ? 'above' : 'unlessNewer';
@@ -69,7 +72,7 @@ export class UnknownLines {
     if (this.section === 'configuration' && COMMENT_OR_YAML.test(text)) return true;
     if (this.section === 'signature' && NAME_OR_PHONE.test(text)) return true;
     if (OPTION.test(text) && isReadOnly(text)) return true;
-    if (DATE.test(text) && lastTimeIn(text) !== null) return true;
+    if (isBareDate(text)) return true;
     return PROPERTY.test(text) || FILLER.test(text) || isNeutral(text);
   }
 }

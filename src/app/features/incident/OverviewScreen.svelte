@@ -7,6 +7,7 @@
   import IncidentActions from './IncidentActions.svelte';
   import { matching } from './layout/partition-rows';
   import { incidentPage as t } from './messages/incident-page';
+  import OutputHint from './OutputHint.svelte';
   import PartitionList from './PartitionList.svelte';
   import Provenance from './Provenance.svelte';
   import ReadStatus from './ReadStatus.svelte';
@@ -34,6 +35,7 @@
     <section>
       <h2>{t().summaryTitle}</h2>
       <Findings {findings} />
+      {#if advice === null && incident.origin === 'own'}<OutputHint />{/if}
     </section>
     {#if advice !== null}
       <section>

@@ -3,19 +3,24 @@
   import type { RestartAdvice as Advice } from '../../../evidence/explain/restart';
   import Findings from './Findings.svelte';
   import { incidentPage as t } from './messages/incident-page';
+  import OutputHint from './OutputHint.svelte';
   import RestartAdvice from './RestartAdvice.svelte';
 
   const {
     summary,
     advice,
     isOwn,
-  }: { summary: readonly Finding[]; advice: Advice | null; isOwn: boolean } = $props();
+    isAlone,
+  }: { summary: readonly Finding[]; advice: Advice | null; isOwn: boolean; isAlone: boolean } =
+    $props();
 </script>
 
 <Findings findings={summary} />
 {#if advice !== null}
   <h2>{t().restartTitle}</h2>
   <RestartAdvice {advice} {isOwn} />
+{:else if isOwn && isAlone}
+  <OutputHint />
 {/if}
 
 <style>

@@ -11,7 +11,7 @@ export const logOverview = messages('log-overview', {
   underReplicated: (count: string, size: number) =>
     `${count} ${size === 1 ? 'partition is' : 'partitions are'} under-replicated.`,
   missingFromAll: (broker: number) =>
-    `Broker ${broker} is in sync for none of its partitions here. It is probably down, fenced or still catching up.`,
+    `Broker ${broker} is not in any ISR here. It is probably down, fenced or still catching up.`,
   leaderChanged: (count: string, size: number) =>
     `The leader changed in ${count} ${size === 1 ? 'partition' : 'partitions'}.`,
   shrank: (count: string, size: number) =>
@@ -25,7 +25,8 @@ export const logOverview = messages('log-overview', {
   answerIf: (size: number) =>
     `Only if min.insync.replicas is ${size === 1 ? '1' : `at most ${size}`}`,
   answerStartIt: 'Bring it back',
-  safeReason: 'No partition loses an in-sync replica that it needs.',
+  safeReason:
+    'With one broker down at a time, no partition loses an in-sync replica that it needs.',
   conditionalReason: (size: number) =>
     `The smallest ISR would have ${size} ${size === 1 ? 'member' : 'members'}.`,
   offlineReason: (partitions: string) =>
@@ -43,8 +44,10 @@ export const logOverview = messages('log-overview', {
     `The present min.insync.replicas of ${partitions} is not proven, because lines disagree or only a command gives it. Read new output of kafka-topics --describe and kafka-configs --describe --all without the older input.`,
   rivalRow: (partition: string, state: string, replicas: string) =>
     `${partition} has ${state}${replicas === '' ? '' : `, with replicas ${replicas}`}`,
+  needsOutput:
+    'Logs do not show the present. To see which broker can be restarted, add the output of kafka-topics.sh --bootstrap-server HOST:9092 --describe.',
   findMinIsr:
-    'To settle min.insync.replicas, add the output of kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics.',
+    'To confirm min.insync.replicas, add the output of kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics.',
   answerIfNecessary: 'Only if necessary',
   neededReason: (partitions: string) =>
     `A restart blocks no further writes, but it delays catching up, and ${partitions} cannot reach min.insync.replicas until a missing replica is back.`,

@@ -18,7 +18,7 @@ export const logOverview: Translation<typeof english> = {
   answerNo: '不可以',
   answerIf: (size) => `仅当 min.insync.replicas 不超过 ${size}`,
   answerStartIt: '请先恢复',
-  safeReason: '没有分区会失去它所需要的同步副本。',
+  safeReason: '每次只停一个 broker 时，没有分区会失去它所需要的同步副本。',
   conditionalReason: (size) => `最小的 ISR 将有 ${size} 个成员。`,
   offlineReason: (partitions) => `它是 ${partitions} 唯一的同步副本，重启会使其离线。`,
   blocksWritesReason: (partitions) => `${partitions} 的 acks=all 写入会被拒绝。`,
@@ -32,6 +32,8 @@ export const logOverview: Translation<typeof english> = {
     `${partitions} 当前的 min.insync.replicas 未得到证实，因为各行不一致，或只有命令给出了该值。请去掉旧的输入，解读 kafka-topics --describe 和 kafka-configs --describe --all 的新输出。`,
   rivalRow: (partition, state, replicas) =>
     `${partition}：${state}${replicas === '' ? '' : `，副本 ${replicas}`}`,
+  needsOutput:
+    '日志不能说明当前状态。要了解哪个 broker 可以重启，请添加 kafka-topics.sh --bootstrap-server HOST:9092 --describe 的输出。',
   findMinIsr:
     '要确定 min.insync.replicas，请添加 kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics 的输出。',
   answerIfNecessary: '仅在必要时',
