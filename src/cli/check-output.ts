@@ -68,7 +68,7 @@ export function tableLines(chosen: ChosenSettings, rows: readonly JudgedRow[]): 
   });
   if (settingsJson(chosen).uncertain.length > 0)
     open.push(
-      'More uncertain settings may matter than a row names. Writes, runs and safer settings are those of the assumed values.',
+      'A row may also depend on uncertain settings that it does not name. Writes, runs and safer settings are those of the assumed values.',
       '',
     );
   const losses = rows.flatMap(({ result: row }) =>

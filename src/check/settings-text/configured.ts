@@ -2,7 +2,7 @@ import type { CheckSettings } from '../settings';
 import type { Finding, Place } from './facts';
 import { inheritedValue } from './resolve/brokers';
 import { elrOf, managedZonesOf, versionOf } from './resolve/cluster';
-import { lastOfEach } from './resolve/value';
+import { statementsOn } from './resolve/value';
 
 type Name = 'minIsr' | 'unclean';
 
@@ -24,9 +24,9 @@ export function configuredValues(
   const inherited = inheritedValue(findings, name, cluster).value;
   const values = new Map<string | null, Configured>();
   for (const finding of findings) {
-    const [stated] = lastOfEach([finding], name);
-    if (stated?.origin.kind !== 'read') continue;
-    const configured = { value: stated.value, place: stated.origin.place };
+    const stated = statementsOn(finding, name).at(-1);
+    if (stated?.value === undefined) continue;
+    const configured = { value: stated.value, place: { file: finding.file, line: stated.line } };
     const isOfTopic = finding.scope === 'topic' || finding.scope === 'topics';
     if (isOfTopic && finding.name !== undefined) values.set(finding.name, configured);
     else if (!isOfTopic && stated.value === inherited) values.set(null, configured);

@@ -34,6 +34,7 @@ export interface Statement<Name extends Fact = Fact> {
   readonly key: string;
   readonly line: number;
   readonly value?: Facts[Name];
+  readonly isFallback?: boolean;
   readonly flaw?: Flaw;
 }
 
@@ -115,7 +116,7 @@ const PARSERS: { readonly [Name in Fact]: (text: string) => Facts[Name] | undefi
 
 /** What a value says about a fact. Nothing if it leaves the key unset. */
 export function say(fact: Fact, key: string, entry: Entry, text = entry.value): Statement[] {
-  const { line, isCode = false } = entry;
+  const { line, isCode = false, isFallback = false } = entry;
   if (text === null) return [{ fact, key, line, flaw: 'variable' }];
   // Logs print a key that is not set as null or as an empty list, and -1 asks for the broker's default.
   const isOptional = ['rack', 'roles', 'protocol', 'kafka'].includes(fact);
@@ -126,7 +127,7 @@ export function say(fact: Fact, key: string, entry: Entry, text = entry.value): 
   )
     return [];
   const value = PARSERS[fact](text.replace(/^["']|["']?[,;]?$/g, ''));
-  if (value !== undefined) return [{ fact, key, line, value }];
+  if (value !== undefined) return [{ fact, key, line, value, isFallback }];
   const isVariable =
     fact === 'rack' ||
     /[${}<*%@!(_]|^[a-z]\w*[.[]|^latest$/i.test(text) ||

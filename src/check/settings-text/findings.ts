@@ -52,9 +52,7 @@ function ownersOfPart(part: Part, units: readonly Unit[], unread: Set<Field>): O
     isClient: /\b(?:Producer|Consumer|AdminClient|Streams)Config values:/.test(code[0]?.text ?? ''),
     isManaged: platform?.hasZones === true,
   };
-  const files = units.filter(
-    ({ label, isContainer, kind }) => !isContainer && kind !== 'Kafka' && !label.includes('.'),
-  );
+  const files = units.filter(({ label, isContainer }) => !isContainer && !label.includes('.'));
   // acks in a broker's own configuration reaches no producer.
   const applications = units.filter((unit) =>
     unit.isContainer ? !runsKafka(unit) : unit.label.includes('.'),
@@ -73,7 +71,10 @@ function ownersOfPart(part: Part, units: readonly Unit[], unread: Set<Field>): O
     ...emptyDirOf(units, code),
     ...unconfiguredCluster(platform, code),
     ...producersOf(
-      files.flatMap(({ fields }) => fields),
+      // Properties that were pasted below a Kafka resource are outside its blocks.
+      files.flatMap(({ fields, kind }) =>
+        fields.filter(({ path }) => kind !== 'Kafka' || path.length === 0),
+      ),
       code,
       unread,
     ),

@@ -101,6 +101,10 @@ describe('producers', () => {
     ['acks=all|1', 'a = AIOKafkaProducer(client_id="a")\nb = AIOKafkaProducer(acks="all")'],
     ['acks=all', 'b = AIOKafkaProducer(acks="all")'],
     ['acks=all|1', 'spring.kafka.producer.acks=${ACKS:all}'],
+    ['acks=all|1', 'p.put("acks", "all");\np.load(file);'],
+    ['acks=all|1', 'p.put("acks", "all");\nmore.forEach(p::put);'],
+    ['acks=all', 'p.put("acks", "all");\norders.update(row);'],
+    ['acks=1', 'kind: Kafka\nspec:\n  kafka:\n    version: 3.9.0\nacks=1'],
     ['acks=1', 'p, err := sarama.NewSyncProducer(seeds, nil)'],
     ['acks=0', 'w := &kafka.Writer{\n\tTopic: "a",\n}'],
     ['acks=1', 'w := &kafka.Writer{\n\tRequiredAcks: kafka.RequireOne,\n}'],
@@ -202,6 +206,7 @@ describe('brokers and controllers', () => {
       'unclean=false',
       MSK_CONFIGURATION + msk('  configuration_info {\n    arn = aws_msk_configuration.c.arn\n  }'),
     ],
+    ['minIsr=2|1', compose(APACHE, 'KAFKA_MIN_INSYNC_REPLICAS=${MINIMUM:-2}')],
     ['zones=3', msk('  client_subnets = [a.b[0].id, a.b[1].id, a.b[2].id]')],
     [
       'kafka=3.7 zones=3|2 minIsr=2|1',

@@ -77,7 +77,7 @@ describe('forms', () => {
     ['Java', 'props.put(ProducerConfig.ACKS_CONFIG, "0");', { acks: '0' }],
     ['JSON', '{"acks":"1","min.insync.replicas":2}', { acks: '1', minIsr: 2 }],
     ['a sentence', 'We run min.insync.replicas=2 and acks=all.', { acks: 'all', minIsr: 2 }],
-    ['a fallback', 'KAFKA_MIN_INSYNC_REPLICAS: ${MIN_ISR:-2}', { minIsr: 2 }],
+    ['a fallback', 'KAFKA_MIN_INSYNC_REPLICAS: ${MIN_ISR:-1}', { minIsr: 1 }],
     [
       'docker run',
       'docker run -e KAFKA_PROCESS_ROLES=broker,controller -e KAFKA_MIN_INSYNC_REPLICAS=2 apache/kafka:4.1.0',

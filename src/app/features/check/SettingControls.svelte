@@ -20,11 +20,9 @@
 </script>
 
 <div class="controls" role="group" aria-label={t().group}>
-  {#each SETTING_NAMES as name (name)}
+  {#each SETTING_NAMES.filter((name) => name !== 'elr' || possible.elr) as name (name)}
     {@const obstacle =
-      (name === 'idempotence' || name === 'elr') && !possible[name]
-        ? t()[`${name}Unavailable`]
-        : null}
+      name === 'idempotence' && !possible[name] ? t().idempotenceUnavailable : null}
     {@const origin = name in alternatives ? UNCERTAIN : reading?.origins[name]}
     <div class={['control', origin?.kind]}>
       <select

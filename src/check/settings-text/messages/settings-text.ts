@@ -31,6 +31,8 @@ export const settingsText = messages('settings-text', {
   namedAt: (name: string, place: string) => `${name} (${place})`,
   variable: (key: string, place: string) =>
     `${key} on ${place} may take its value from somewhere else.`,
+  fallback: (key: string, place: string) =>
+    `${key} on ${place} has this value only while its variable is not set.`,
   similar: (key: string, place: string) =>
     `The key on ${place} resembles ${key}, but may not be in force.`,
   partlySet: (key: string, place: string) =>

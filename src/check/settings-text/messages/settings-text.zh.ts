@@ -25,6 +25,7 @@ export const settingsText: Translation<typeof english> = {
   unknownProducer: (name) => `文本中没有名为 ${name} 的生产者。`,
   namedAt: (name, place) => `${name}（${place}）`,
   variable: (key, place) => `${place}的 ${key} 可能从别处取值。`,
+  fallback: (key, place) => `${place}的 ${key} 只有在其变量未设置时才取这个值。`,
   similar: (key, place) => `${place}的配置项很像 ${key}，但未必生效。`,
   partlySet: (key, place) => `${place}设置了 ${key}，但文本没有表明它对每个节点都生效。`,
   notDescribed: 'broker 设置了最小值，但 topic 的描述里没有列出。',
@@ -41,7 +42,7 @@ export const settingsText: Translation<typeof english> = {
   noRoles: '文本没有说明控制器是否同时是 broker。',
   twoVoters:
     '两个副本时，“混合部署”指的是只有两个节点、无法故障转移的集群。如果你的集群有更多节点，请选择独立的 controller。',
-  ephemeral: (place) => `${place}的存储不是持久的，所以 pod 被替换时会丢失磁盘。`,
+  ephemeral: (place) => `${place}的存储不是持久的，所以 pod 或容器被替换时会丢失磁盘。`,
   noZoneCount: '文本没有说明 broker 分布在几个可用区。',
   noProducer: (key) => `文本没有设置 ${key}，而其默认值取决于客户端库。`,
   acksByVersion: (client) => `acks 的默认值取决于库（${client}）的版本：3.0 之前为 1，此后为 all。`,

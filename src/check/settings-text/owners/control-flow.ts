@@ -4,14 +4,11 @@ import type { Line } from '../syntax/entry';
 
 const CONDITION =
   /^[\s}]*(?:if\b(?! __name__)|else\b|elif\b|case\b|default:|switch\b|when\b|match\b|unless\b)/;
-const CONFIGURATION = String.raw`\w{0,40}(?:conf|cfg|prop|setting|opt|param|kwargs|override|extra)\w{0,20}`;
-const MERGE = new RegExp(
-  [
-    String.raw`\b${CONFIGURATION}(?:\.(?:update|putAll|load|merge)\b| \|= |\[\w+\] ?=[^=]|\.(?:put|set\w*)\(\w{1,4}(?:\.getKey\(\))?,)`,
-    String.raw`(?:\*\*|\.\.\.|\b(?:Bind|assign|Unmarshal)\((?:.{1,60}, )?&?)${CONFIGURATION}`,
-  ].join('|'),
-  'i',
-);
+const USUAL_NAME = String.raw`\w{0,40}(?:conf|cfg|prop|setting|opt|param|kwargs|override|extra)\w{0,20}`;
+/** A variable that is given a map or a configuration, or gets a value put into it. */
+const VARIABLE =
+  /\b\w{1,40}(?=\.(?:put|setProperty)\(|\[["']| :?= (?:\{|dict\(|new (?:Properties|HashMap)|.{0,30}Config))/g;
+const VARIABLES_MAX = 50;
 
 /** Whether a line has a condition, or is directly inside one. */
 export function isConditional(code: readonly Line[], line: number): boolean {
@@ -26,5 +23,17 @@ export function isConditional(code: readonly Line[], line: number): boolean {
 
 /** The last line that copies settings from elsewhere into a configuration; 0 if there is none. */
 export function lastMerge(code: readonly Line[]): number {
-  return code.findLast(({ text }) => MERGE.test(text))?.number ?? 0;
+  const variables = new Set(code.flatMap(({ text }) => text.match(VARIABLE) ?? []));
+  const name =
+    variables.size > VARIABLES_MAX
+      ? String.raw`\w{1,40}`
+      : `(?:${[USUAL_NAME, ...variables].join('|')})`;
+  const merge = new RegExp(
+    [
+      String.raw`\b${name}(?:\.(?:update|putAll|load|merge)\b|::(?:put|set)| \|= |\[\w+\] ?=[^=]|\.(?:put|set\w*)\((?:\w{1,4}|\w+\.(?:getKey\(\)|Key)),)`,
+      String.raw`(?:\*\*|\.\.\.|\b(?:Bind|assign|Unmarshal)\((?:.{1,60}, )?&?)${name}\b`,
+    ].join('|'),
+    'i',
+  );
+  return code.findLast(({ text }) => merge.test(text))?.number ?? 0;
 }

@@ -46,7 +46,9 @@ export function generalStatements(
   const isTool = isContainer ? !runsKafka(unit) : /^Kafka(?:Connect|Mirror)/.test(kind ?? '');
   const statements = fields.flatMap((field) => {
     const said = isTool ? [] : statementOf(field, part.isClient);
-    if (said.length > 0) unread.delete(field);
+    const isReadElsewhere =
+      part.isManaged && /^(?:client\.subnets|server\.properties)$/.test(field.word);
+    if (said.length > 0 || isReadElsewhere) unread.delete(field);
     return said;
   });
   const roles = fields.filter(

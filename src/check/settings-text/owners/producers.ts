@@ -180,7 +180,7 @@ function codeProducers(
   }
   const showsProperties =
     mentions(/bootstrap.?servers|broker\.list|Producer\(\{/i) && !mentions(/\*\*\w|\.\.\.\w/);
-  const mergedAt = lastMerge(code);
+  const mergedAt = all.length === 0 ? 0 : lastMerge(code);
   return all.map(({ client, own, line }) => {
     const owner = producer(client, own, line);
     const acks = owner.statements.find(({ fact }) => fact === 'acks');

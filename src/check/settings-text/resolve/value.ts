@@ -131,9 +131,13 @@ export function lastOfEach<Name extends Fact & SettingName>(
     const { key, line } = last;
     const place = { file: finding.file, line };
     const value = last.value as CheckSettings[Name] | undefined;
-    return value === undefined
-      ? unknown(name, t().variable(key, placeText(place)))
-      : { value, origin: { kind: 'read', key, place } as const, alternatives: [] };
+    if (value === undefined) return unknown(name, t().variable(key, placeText(place)));
+    const weaker = USUAL[name].filter((usual) => safety(name, usual) < safety(name, value));
+    return doubted(
+      { value, origin: { kind: 'read', key, place }, alternatives: [] },
+      last.isFallback ? weaker : [],
+      t().fallback(key, placeText(place)),
+    );
   });
 }
 

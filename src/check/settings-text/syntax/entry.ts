@@ -15,6 +15,8 @@ export interface Entry {
   /** Counts from 1. */
   readonly line: number;
   readonly target?: Target | undefined;
+  /** The value holds only while a variable is not set, as in `${MIN_ISR:-2}`. */
+  readonly isFallback?: boolean;
   /** In source code, a bare word is a variable. */
   readonly isCode?: boolean;
 }

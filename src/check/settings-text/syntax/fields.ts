@@ -40,15 +40,16 @@ export function fieldsOf(parts: readonly (readonly Entry[])[]): Field[][] {
     // A ConfigMap or a container sets it to something else, but the text does not prove that this reaches the reference.
     const set = environment.get(name) ?? [];
     const fallback = withFallbacks(whole);
-    // Any other value that a deployment gives this variable weakens acks.
-    if (fallback === 'all' && set.length === 0) return '${}';
-    return set.length > COMPARED_MAX || set.some(({ value }) => value !== fallback) ? '${}' : whole;
+    if (set.length === 0) return whole;
+    return set.length > COMPARED_MAX || set.some(({ value }) => value !== fallback)
+      ? '${}'
+      : fallback;
   };
   const values = folded.map((entries) =>
     entries.map(({ key, value }) =>
       value === null || value.length > VALUE_MAX || hasAmbiguousFallback(key, value)
         ? null
-        : withFallbacks(value.replace(REFERENCE, fill)).trim(),
+        : value.replace(REFERENCE, fill).trim(),
     ),
   );
   const words = new Map<string, string>();
@@ -64,7 +65,7 @@ export function fieldsOf(parts: readonly (readonly Entry[])[]): Field[][] {
       line: entry.line,
       target: entry.target,
       isCode: entry.isCode ?? false,
-      value: values[part]?.[index] ?? null,
+      ...valueOrFallback(values[part]?.[index] ?? null),
       word: wordOf(entry.key),
       name: [...entry.path, entry.key].filter(Boolean).map(wordOf).join('.').slice(-400),
       isReferenced:
@@ -73,6 +74,11 @@ export function fieldsOf(parts: readonly (readonly Entry[])[]): Field[][] {
         definitions.has(variableOf(entry)),
     })),
   );
+}
+
+function valueOrFallback(text: string | null): Pick<Entry, 'value' | 'isFallback'> {
+  const value = text === null ? null : withFallbacks(text).trim();
+  return { value, isFallback: value !== text };
 }
 
 /** `${ACKS:-1}` falls back on -1 in Spring, and on 1 in a shell's environment variable. */

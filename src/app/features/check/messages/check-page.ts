@@ -17,7 +17,7 @@ export const checkPage = messages('check-page', {
   usePersistentStorage: 'Check with persistent storage',
   ephemeralCount: (count: Value) =>
     `Without persistent storage, a loss is still possible in ${count} more.`,
-  othersMayMatter: 'More settings may matter than a row names.',
+  othersMayMatter: 'A row may also depend on settings that it does not name.',
   assumedValues:
     'Writes, runs and safer settings are those of the values shown above, including the uncertain ones.',
   searching: 'Searching…',

@@ -33,7 +33,6 @@ export const checkSettings = messages('check-settings', {
   elrLabel: 'Eligible Leader Replicas',
   elrHint:
     'Eligible Leader Replicas are on in new clusters from Kafka 4.1, and off in upgraded ones until they are enabled',
-  elrUnavailable: 'Eligible Leader Replicas need Kafka 4.0 or later',
   elrOn: 'ELR on',
   elrOff: 'ELR off',
   readOrigin: 'From your text',

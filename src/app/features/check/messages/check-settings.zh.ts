@@ -30,7 +30,6 @@ export const checkSettings: Translation<typeof english> = {
   uncleanOff: '关闭 unclean 选举',
   elrLabel: '可当选 leader 的副本（ELR）',
   elrHint: '从 Kafka 4.1 起，新集群默认开启 ELR；升级而来的集群在手动开启前保持关闭',
-  elrUnavailable: 'ELR 需要 Kafka 4.0 或更新的版本',
   elrOn: '开启 ELR',
   elrOff: '关闭 ELR',
   readOrigin: '来自你的文本',
