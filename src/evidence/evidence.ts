@@ -142,6 +142,8 @@ export interface ToolOutput extends Pick<
   | 'offlineReplicas'
   | 'observers'
 > {
+  /** The time that was printed for the output. */
+  readonly takenAt: number | null;
   /** Null in a shared incident. */
   readonly source: OutputSource | null;
 }

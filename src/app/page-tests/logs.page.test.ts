@@ -65,6 +65,15 @@ test('a fresh output that is added to a log decides the advice', async () => {
   await expectText('findings', 'Either may be newer');
 });
 
+test('a doubt quotes its line as text, and sets the command as code', async () => {
+  await open('#/logs');
+  await read(`${describeRow(1, '1')}\n$ ./roll <b>`);
+  await expectText('restart-doubts', '$ ./roll <b>');
+  expect(document.querySelector('.doubts code')?.textContent).toBe(
+    'kafka-topics.sh --bootstrap-server HOST:9092 --describe',
+  );
+});
+
 test('a log alone says what the restart advice needs', async () => {
   await open('#/logs');
   await read(

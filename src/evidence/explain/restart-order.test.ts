@@ -90,6 +90,10 @@ test.each(
     'a planned date': `$ date\n${EARLY}${described('1')}Planned: ${LATE}${HEALTHY}`,
     'a file saved before a restart': `$ kafka-topics --describe > a\n$ docker restart k3\n$ cat a\n${HEALTHY}`,
     'a date above a saved file': `${EARLY}${described('1')}${LATE}$ cat a\n${HEALTHY}`,
+    'a last row without the others’ columns':
+      described('1,2,3\tElr: \tLastKnownElr: ') + described('1,2', 'u'),
+    'a script that names the only topic': `$ make describe TOPIC=t\n${HEALTHY}`,
+    'a refused connection above': `$ nc -z k3 9092\nnc: connect to k3 failed: Connection refused\n${HEALTHY}`,
     'more lines': `${HEALTHY}... (212 more lines)`,
     'omitted lines': `${HEALTHY}[output truncated]`,
   }),
@@ -159,6 +163,12 @@ test.each([`${LOG}  its second line {}`, 'min.insync.replicas=2\n# if it failed\
     expect(readEvidence(files).doubts).toEqual([]);
   },
 );
+
+test('a yes gives the time of a dated output', () => {
+  expect(adviseRestart(readEvidence(EARLY + HEALTHY))?.rows[0]?.answer).toBe(
+    'Yes, as of 2025-03-04 10:00',
+  );
+});
 
 test('a stop that the output shows is no doubt', () => {
   expectSafe(`$ docker stop k3\n${described('1,2')}`, [3]);

@@ -19,6 +19,7 @@ import { presentOf } from './present';
 import { RestartDoubts } from './restart-doubts';
 import { inShort } from './summary';
 import { Tally } from './tally';
+import { timeParts } from './time';
 
 export type Verdict =
   /** A partition would lose its only in-sync replica. */
@@ -51,7 +52,7 @@ export interface RestartAdvice {
     readonly answer: string;
     readonly reason: string;
   }[];
-  /** What prevents a yes, and how to settle it. */
+  /** What prevents a yes. The last item says how to settle it. */
   readonly doubts: readonly string[];
   /** The outputs that disagree, of which any may be the newest. */
   readonly rivals: readonly Rival[];
@@ -116,6 +117,7 @@ export function adviceOn(
   const rivals = new Map<number, Rival>();
   const unconfirmed = new Tally();
   let judged = 0;
+  let takenAt = Infinity;
   let assumed: number | null = null;
   for (const partition of partitions) {
     const present = presentOf(partition);
@@ -127,6 +129,7 @@ export function adviceOn(
     collected.add(partition, present);
     const isOfTopic = minIsr?.source === 'topic' || minIsr?.source === 'enforced';
     if (isOfTopic && !minIsr.certain) note(unconfirmed);
+    takenAt = Math.min(takenAt, lastOutput?.takenAt ?? Infinity);
     if (states.length > 0) judged += 1;
     if (lastOutput !== null && rivalOutputs.length > 0) {
       note(contested);
@@ -180,7 +183,7 @@ export function adviceOn(
   const reasons = collected.sentences(ofInput);
   const verdicts = [...impacts]
     .sort(([one], [other]) => one - other)
-    .map(([broker, impact]) => ({ broker, ...verdictOf(impact, reasons.length > 0) }));
+    .map(([broker, impact]) => ({ broker, ...verdictOf(impact, reasons.length > 0, takenAt) }));
   const rows = [...groupBy(verdicts, ({ reason }) => reason).values()].flatMap((group) => {
     const brokers = group.map(({ broker }) => broker);
     const subject = capitalized(brokersNamed(brokers));
@@ -221,6 +224,7 @@ function isJudgeable(state: PartitionState | null): state is PartitionState {
 function verdictOf(
   impact: Impact,
   isInDoubt: boolean,
+  takenAt: number,
 ): { verdict: Verdict; answer: string; reason: string } {
   for (const verdict of ['offline', 'blocksWrites', 'awaited'] as const) {
     const [reason] = impact[verdict].say(t()[`${verdict}Reason`]);
@@ -256,7 +260,10 @@ function verdictOf(
   }
   if (isInDoubt)
     return { verdict: 'unknown', answer: t().answerUnknown, reason: t().unknownReason };
+  const at = takenAt === Infinity ? null : timeParts(takenAt);
+  const answer =
+    at === null ? t().answerYes : t().answerYesAsOf(`${at.date} ${at.clock.slice(0, 5)}`);
   return isInSync
-    ? { verdict: 'safe', answer: t().answerYes, reason: t().safeReason }
-    : { verdict: 'outOfSync', answer: t().answerYes, reason: t().outOfSyncReason };
+    ? { verdict: 'safe', answer, reason: t().safeReason }
+    : { verdict: 'outOfSync', answer, reason: t().outOfSyncReason };
 }

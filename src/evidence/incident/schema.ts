@@ -72,6 +72,7 @@ const toolOutput = v.object({
   addingReplicas: known(brokers),
   lastKnownElr: known(brokers),
   offlineReplicas: known(brokers),
+  takenAt: known(signed),
   /** Dropped, because it names a file. */
   source: v.fallback(v.null(), null),
   observers: known(brokers),

@@ -37,6 +37,7 @@ export function latestOutputs({ rows, outputs }: Findings, chain: Int32Array): L
       addingReplicas: details.addingReplicas ?? null,
       offlineReplicas: details.offlineReplicas ?? null,
       observers: details.observers ?? null,
+      takenAt: output.isDated && output.time !== null ? Math.floor(output.time) : null,
       source: output.source,
     });
   }

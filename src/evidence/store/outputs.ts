@@ -22,6 +22,8 @@ export interface Output extends Moment {
   /** The time was printed for this output. Otherwise it only says that the output is no older. */
   readonly isDated: boolean;
   readonly isFiltered: boolean;
+  /** Its first topic is an argument of the command, which may be a script that describes only that topic. */
+  readonly isTopicNamed: boolean;
   /** The line above it at which a broker was stopped. */
   readonly stopLine: number | null;
   /** Some row has a replica outside the ISR. */
@@ -43,8 +45,8 @@ interface Listing {
 export class Outputs {
   /** The lines of the open file that show a stop, by its target, until a start follows or an output shows an outage. */
   readonly stops = new Map<string, number>();
-  /** The last command prints a file, whose age is unknown. */
-  isSaved = false;
+  /** The open file's last command. */
+  command = '';
   readonly later: LaterLines;
   private readonly all: Output[] = [];
   private readonly newestOfTopic = new Map<string, Output>();
@@ -74,6 +76,11 @@ export class Outputs {
     return this.all.length;
   }
 
+  /** Whether the last command prints a file, whose age is unknown. */
+  get isSaved(): boolean {
+    return /^(?:sudo )?(?:cat|less|more) /.test(this.command);
+  }
+
   noteSelection(line: number): void {
     this.end();
     this.selectionLine = line;
@@ -99,7 +106,7 @@ export class Outputs {
     const isLater = Math.abs((line.time ?? 0) - (this.beganAt ?? 0)) > SAME_OUTPUT_MS;
     const isFull = this.listings.size >= LIMITS.partitions;
     if (this.current?.form !== form || this.listings.has(topic) || isLater || isFull) this.end();
-    this.current ??= this.begin(form, line);
+    this.current ??= this.begin(form, topic, line);
     this.listing = { topic: detach(topic), expected, partitions: new Set(), cutOff: 0 };
     this.listings.set(this.listing.topic, this.listing);
     return this.listing;
@@ -130,7 +137,7 @@ export class Outputs {
   }
 
   endFile(): void {
-    this.isSaved = false;
+    this.command = '';
     this.stops.clear();
     this.announce(false);
     this.expectedTopics = 0;
@@ -202,7 +209,7 @@ export class Outputs {
     return this.later.doubtsAbout(isDated ? output : { ...output, time: null }, isOrdered);
   }
 
-  private begin(form: LineForm, line: Line): Output {
+  private begin(form: LineForm, topic: string, line: Line): Output {
     const { file, number, timeInherited, datedBy } = line;
     const moment = momentOf(this.isSaved ? { ...line, time: null } : line);
     const { time } = moment;
@@ -217,6 +224,7 @@ export class Outputs {
       firstRow: this.rows.count,
       isFiltered: this.isFiltered || number - this.selectionLine <= SELECTION_LINES,
       stopLine: this.stops.values().next().value ?? null,
+      isTopicNamed: this.command.split(/[^\w.-]/).includes(topic),
       topicCount: 0,
       isPartlyRepeated: false,
       isDated: time !== null && (!timeInherited || !(sharesTime || hasTimeOfLog(line))),
@@ -231,7 +239,8 @@ export class Outputs {
     if (output === null) return;
     output.topicCount = listings.size;
     const absent = expectedTopics - listings.size;
-    let ofOutput: Doubt | null = output.isFiltered ? { kind: 'filtered' } : null;
+    const isFiltered = output.isFiltered || (output.isTopicNamed && listings.size === 1);
+    let ofOutput: Doubt | null = isFiltered ? { kind: 'filtered' } : null;
     if (absent > 0) ofOutput = { kind: 'missingTopics', absent, expected: expectedTopics };
     for (const [topic, listing] of listings) {
       const doubt = gapIn(listing) ?? ofOutput;

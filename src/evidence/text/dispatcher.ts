@@ -32,6 +32,7 @@ export class LineDispatcher {
   /** What `line` is while it waits for the next line, which may continue it. */
   private held: 'toolLine' | 'message' | null = null;
   private followsToolLine = false;
+  private hasElrColumns = false;
   private headerLength = 0;
 
   constructor(
@@ -140,6 +141,7 @@ export class LineDispatcher {
     this.held = null;
     const isRecognised = this.dispatch(-1);
     this.count(isRecognised);
+    if (isRecognised && held === 'toolLine') this.checkColumns(line);
     if (
       isRecognised &&
       (held === 'message' ? hasDefaultLayout(line.text) : this.endsWithHeader(line.text))
@@ -149,6 +151,14 @@ export class LineDispatcher {
       this.findings.unread.report(damage, line.text, line.number);
     }
     return isRecognised;
+  }
+
+  /** Every row of an output has the same columns. */
+  private checkColumns({ text, number }: Line): void {
+    this.hasElrColumns &&= this.followsToolLine;
+    if (text.includes('LastKnownElr:')) this.hasElrColumns = true;
+    else if (this.hasElrColumns && text.includes('Isr:'))
+      this.findings.unread.report('cutOff', text, number);
   }
 
   /** A row with a short ISR that is exactly as long as its header was probably cut at that width. */

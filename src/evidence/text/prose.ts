@@ -7,13 +7,14 @@ const NEUTRAL_WORDS: ReadonlySet<string> = new Set(
   can could may should would do does is are be which what how want need plan like know tell look looks
   restart reboot bounce roll stop run systemctl safe safely ok okay fine good healthy now next first today tonight
   broker brokers node kafka cluster output describe config configs configuration settings log logs server properties
-  just right current full complete whole fresh state topics below following s get see shows result command
+  prod production just right current full complete whole fresh state topics below following s get see shows result command
   bash shell text yaml code noformat pre exit logout`.split(/\s+/),
 );
 const CHINESE_NEUTRAL = /请问|现在|可以|能否|安全|重启|哪一?[个台]|谢谢|你好|[我们能吗]/g;
 const ASKS_OR_PLANS = /[?？]|\b(?:can|could|should|want|need|plan|like)\b/i;
 const SENTENCE = /\b[a-z']+,? [\w'-]+,? [a-z]|\p{Script=Han}/iu;
-const MAIL_HEADER = /^(?:From|To|Cc|Date|Sent|Last login): | wrote:$/;
+/** Of a mail, a login or `watch`. */
+const HEADER = /^(?:From|To|Cc|Date|Sent|Last login|Every [\d.,]+s): | wrote:$/;
 
 export function isNeutral(text: string): boolean {
   const words =
@@ -28,5 +29,5 @@ export function isNeutral(text: string): boolean {
 
 /** Whether the line is a sentence, which may say that the output below it is outdated or incomplete. */
 export function isRemark(text: string): boolean {
-  return SENTENCE.test(text) && !MAIL_HEADER.test(text) && !isNeutral(text);
+  return SENTENCE.test(text) && !HEADER.test(text) && !isNeutral(text);
 }

@@ -25,9 +25,9 @@ const CHANGES_CLUSTER = new RegExp(
     .map(({ source }) => source)
     .join('|'),
 );
-/** What systemd, Kubernetes and Docker print for a process that is not running. */
+/** What systemd, Kubernetes, Docker and `nc` print for a process that is not running. */
 const DOWN =
-  /\bActive: (?:failed|inactive|(?:de)?activating)|\b0\/\d +(?!Completed)[A-Z]|\d\/\d +(?:CrashLoop|Terminating|Error|OOM)|\b(?:Exited|Restarting) \(\d|\bContainer \S+ +(?:Stopped|Killed)/;
+  /\bActive: (?:failed|inactive|(?:de)?activating)|\b0\/\d +(?!Completed)[A-Z]|\d\/\d +(?:CrashLoop|Terminating|Error|OOM)|\b(?:Exited|Restarting) \(\d|\bContainer \S+ +(?:Stopped|Killed)|^(?:nc|Ncat): .*(?:refused|timed out|No route)/;
 /** Such a change is complete when its command returns, so an output below it shows the result. */
 const COMPLETES = /(?<!rollout) restart\b|kafka-(?:reassign|topics)/;
 const STARTS =
@@ -106,7 +106,7 @@ export class ShellCommands {
   private followFiles(command: string): void {
     const { outputs } = this;
     if (/--describe|kcat|kafkacat/.test(command)) this.changeLine = null;
-    outputs.isSaved = /^(?:sudo )?(?:cat|less|more) /.test(command);
+    outputs.command = command;
     if (outputs.isSaved && this.changeLine !== null) outputs.stops.set('file', this.changeLine);
     else outputs.stops.delete('file');
   }

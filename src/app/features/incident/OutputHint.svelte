@@ -1,8 +1,9 @@
 <script lang="ts">
   import { logOverview } from '../../../evidence/explain/messages/log-overview';
+  import WithCommands from './WithCommands.svelte';
 </script>
 
-<p>{logOverview().needsOutput}</p>
+<p><WithCommands text={logOverview().needsOutput} /></p>
 
 <style>
   p {

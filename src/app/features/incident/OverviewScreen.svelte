@@ -40,7 +40,7 @@
     {#if advice !== null}
       <section>
         <h2>{t().restartTitle}</h2>
-        <RestartAdvice {advice} isOwn={incident.origin === 'own'} />
+        <RestartAdvice {advice} {incident} />
       </section>
     {/if}
   </div>

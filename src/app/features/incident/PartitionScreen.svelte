@@ -108,7 +108,7 @@
   {#if !hasSummaryTab}
     <section class="summary" aria-label={t().summaryTitle}>
       <h2>{t().summaryTitle}</h2>
-      <PartitionSummary {summary} {advice} {isAlone} isOwn={incident.origin === 'own'} />
+      <PartitionSummary {summary} {advice} {incident} />
     </section>
   {/if}
   {#if event !== undefined}
@@ -147,7 +147,7 @@
           tabindex="0"
         >
           {#if panel === 'summary'}
-            <PartitionSummary {summary} {advice} {isAlone} isOwn={incident.origin === 'own'} />
+            <PartitionSummary {summary} {advice} {incident} />
           {:else if panel === 'list'}
             <EventList {events} {player} />
           {:else}

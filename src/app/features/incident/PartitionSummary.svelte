@@ -2,6 +2,7 @@
   import type { Finding } from '../../../evidence/explain/explanation';
   import type { RestartAdvice as Advice } from '../../../evidence/explain/restart';
   import Findings from './Findings.svelte';
+  import type { Incident } from './incident.svelte';
   import { incidentPage as t } from './messages/incident-page';
   import OutputHint from './OutputHint.svelte';
   import RestartAdvice from './RestartAdvice.svelte';
@@ -9,17 +10,15 @@
   const {
     summary,
     advice,
-    isOwn,
-    isAlone,
-  }: { summary: readonly Finding[]; advice: Advice | null; isOwn: boolean; isAlone: boolean } =
-    $props();
+    incident,
+  }: { summary: readonly Finding[]; advice: Advice | null; incident: Incident } = $props();
 </script>
 
 <Findings findings={summary} />
 {#if advice !== null}
   <h2>{t().restartTitle}</h2>
-  <RestartAdvice {advice} {isOwn} />
-{:else if isOwn && isAlone}
+  <RestartAdvice {advice} {incident} />
+{:else if incident.origin === 'own' && incident.overviews.length === 1}
   <OutputHint />
 {/if}
 

@@ -2,12 +2,21 @@
   import type { RestartAdvice } from '../../../evidence/explain/restart';
   import { LESSONS } from '../../../evidence/explain/lessons';
   import { paragraph } from '../../../i18n/words';
+  import type { Incident } from './incident.svelte';
   import LessonLink from './LessonLink.svelte';
   import { incidentPage as t } from './messages/incident-page';
   import NewestOutput from './NewestOutput.svelte';
   import ToneMark from './ToneMark.svelte';
+  import WithCommands from './WithCommands.svelte';
 
-  const { advice, isOwn }: { advice: RestartAdvice; isOwn: boolean } = $props();
+  const { advice, incident }: { advice: RestartAdvice; incident: Incident } = $props();
+  const isOwn = $derived(incident.origin === 'own');
+  const { doubts, unrecognisedSample } = $derived(incident.evidence);
+  const quoted = $derived(
+    unrecognisedSample.filter(({ file, line }) =>
+      doubts.some(({ position }) => position?.file === file && position.line === line),
+    ),
+  );
 
   const ROWS_SHOWN = 6;
   let showsAll = $state(false);
@@ -27,10 +36,21 @@
     {t().allBrokersButton}
   </button>
 {/if}
-{#if advice.doubts.length > 0}<p class="doubts" data-testid="restart-doubts">
-    {paragraph(isOwn ? [...advice.doubts, t().startOverHint] : advice.doubts)}
-  </p>{/if}
-<p>{paragraph(advice.caveats)} <LessonLink lesson={LESSONS.restartTooEarly} short /></p>
+{#if advice.doubts.length > 0}
+  <div class="doubts" data-testid="restart-doubts">
+    <div>{paragraph(advice.doubts.slice(0, -1))}</div>
+    {#each quoted as { text }, index (index)}<blockquote>{text}</blockquote>{/each}
+    <div>
+      <WithCommands
+        text={paragraph([...advice.doubts.slice(-1), ...(isOwn ? [t().startOverHint] : [])])}
+      />
+    </div>
+  </div>
+{/if}
+<p>
+  <WithCommands text={paragraph(advice.caveats)} />
+  <LessonLink lesson={LESSONS.restartTooEarly} short />
+</p>
 
 <style>
   ul {
@@ -57,7 +77,16 @@
     color: var(--ink2);
     font-size: 13px;
   }
+  blockquote {
+    margin: 0;
+    padding-left: 10px;
+    border-left: 3px solid var(--warn);
+    font: 13px/1.5 var(--mono);
+  }
   .doubts {
+    display: grid;
+    gap: 6px;
+    margin-top: 10px;
     padding: 8px 12px;
     border-radius: 10px;
     background: var(--warn-bg);

@@ -35,7 +35,7 @@ export const logDoubts = messages('log-doubts', {
   impossible: (partitions: string) =>
     `The leader, the ISR and the replicas of ${partitions} contradict each other.`,
   rivals: (partitions: string) =>
-    `Outputs disagree on ${partitions}, and no time says which is newer. One view may be stale, so the worst counts.`,
+    `Outputs disagree on ${partitions}, and no time says which is newer. One view may be stale, so the worst state is assumed.`,
   remedy:
     'For a definite answer, run kafka-topics.sh --bootstrap-server HOST:9092 --describe without a filter, and give isrscope the whole output and nothing else.',
   noPartitionNumber: (place: string) =>

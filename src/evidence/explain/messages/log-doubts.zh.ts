@@ -15,7 +15,7 @@ export const logDoubts: Translation<typeof english> = {
   possibleChange: '某一行表明可能有 broker 已停止或主题已更改，而输出未必反映了这一点。',
   unknownLine: '有一行未被识别，它可能表明输出已过时或不完整。如果该行无关紧要，请将其去掉。',
   seeLine: (place) => `见 ${place}。`,
-  printDate: '若要与日志一起解读，请先在 broker 的时区下运行 date "+%F %T"。',
+  printDate: "若要与日志一起解读，请先在 broker 的时区下运行 date '+%F %T'。",
   severalIds: '某个主题有多个 id，因此输入来自多个集群，或该主题曾被重新创建。',
   toolFailed: '工具出错或被中断，因此其输出可能不完整。',
   damagedLines: '有些关于副本复制的行无法使用。',

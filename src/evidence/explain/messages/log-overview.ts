@@ -37,7 +37,7 @@ export const logOverview = messages('log-overview', {
   andOtherPartitions: (name: string, count: string, size: number) =>
     `${name} and ${count} other ${size === 1 ? 'partition' : 'partitions'}`,
   restartScope: (count: string, size: number) =>
-    `This holds for one broker at a time, and only for the ${size === 1 ? 'partition' : `${count} partitions`} here as last seen. Describe all topics just before you restart.`,
+    `This advice is for one broker at a time, and only for the ${size === 1 ? 'partition' : `${count} partitions`} here as last seen. Describe all topics just before you restart.`,
   restartAssumes: (minimum: number) =>
     `It assumes that the broker setting min.insync.replicas=${minimum} applies to every topic.`,
   minIsrUnconfirmed: (partitions: string) =>
@@ -45,7 +45,7 @@ export const logOverview = messages('log-overview', {
   rivalRow: (partition: string, state: string, replicas: string) =>
     `${partition} has ${state}${replicas === '' ? '' : `, with replicas ${replicas}`}`,
   needsOutput:
-    'Logs do not show the present. To see which broker can be restarted, add the output of kafka-topics.sh --bootstrap-server HOST:9092 --describe.',
+    "Logs do not show the present. To see which broker can be restarted, add the output of date '+%F %T'; kafka-topics.sh --bootstrap-server HOST:9092 --describe, run in the brokers’ time zone.",
   findMinIsr:
     'To confirm min.insync.replicas, add the output of kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics.',
   answerIfNecessary: 'Only if necessary',
@@ -61,6 +61,7 @@ export const logOverview = messages('log-overview', {
     `Broker ${broker} is missing from ${count} ${size === 1 ? 'ISR' : 'ISRs'} in the describe or kcat output, although other lines last show it in sync.`,
   restartDisputed:
     'The last describe or kcat output and the other lines disagree, so this advice follows the worse of the two.',
+  answerYesAsOf: (time: string) => `Yes, as of ${time}`,
   answerUnknown: 'Unknown',
   unknownReason: 'The input does not prove that a restart is safe.',
   evenThenUnknown: 'Even then, the input does not prove that a restart is safe.',

@@ -33,7 +33,7 @@ export const logOverview: Translation<typeof english> = {
   rivalRow: (partition, state, replicas) =>
     `${partition}：${state}${replicas === '' ? '' : `，副本 ${replicas}`}`,
   needsOutput:
-    '日志不能说明当前状态。要了解哪个 broker 可以重启，请添加 kafka-topics.sh --bootstrap-server HOST:9092 --describe 的输出。',
+    "日志不能说明当前状态。要了解哪个 broker 可以重启，请在 broker 的时区下运行 date '+%F %T'; kafka-topics.sh --bootstrap-server HOST:9092 --describe，并添加其输出。",
   findMinIsr:
     '要确定 min.insync.replicas，请添加 kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics 的输出。',
   answerIfNecessary: '仅在必要时',
@@ -47,6 +47,7 @@ export const logOverview: Translation<typeof english> = {
   missingFromOutput: (broker, count) =>
     `在 describe 或 kcat 输出中，broker ${broker} 不在 ${count} 个 ISR 中，但其他日志行最后显示它处于同步状态。`,
   restartDisputed: '最后一份 describe 或 kcat 输出与其他行不一致，因此本建议以较差者为准。',
+  answerYesAsOf: (time) => `可以（截至 ${time}）`,
   answerUnknown: '未知',
   unknownReason: '输入无法证明重启是安全的。',
   evenThenUnknown: '即便如此，输入也无法证明重启是安全的。',

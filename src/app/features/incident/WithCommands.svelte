@@ -1,0 +1,18 @@
+<script lang="ts">
+  /** A text whose shell commands are set as code, and selected by one click. */
+  const { text }: { text: string } = $props();
+
+  const COMMAND = /((?:date '[^']+'(?:; )?|kafka-\w+\.sh(?: (?:--[\w-]+|HOST:9092|topics))+)+)/;
+</script>
+
+{#each text.split(COMMAND) as part, index (index)}
+  {#if index % 2 === 1}<code>{part}</code>{:else}{part}{/if}
+{/each}
+
+<style>
+  code {
+    display: inline-block;
+    font: 13px/1.5 var(--mono);
+    user-select: all;
+  }
+</style>
