@@ -99,7 +99,7 @@ function questionLines({ settings, origins, alternatives }: SettingsReading): re
     );
     return [
       '',
-      `The value of ${LABELS[name]} is uncertain. ${origin.kind === 'uncertain' ? oneLine(origin.reason) : ''}`,
+      `The setting “${LABELS[name]}” is uncertain. ${origin.kind === 'uncertain' ? oneLine(origin.reason) : ''}`,
       `  To find out: ${SETTLING_COMMANDS[name]}`,
       `  Then pass the value, as in ${options.join(' or ')}.`,
     ];

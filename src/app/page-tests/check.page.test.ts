@@ -103,3 +103,11 @@ test('settings that accept no write say so, and their table is kept for this bui
   build.content = 'another';
   expect(readTables().size).toBe(0);
 });
+
+test('checking with persistent storage keeps what else was read', async () => {
+  await paste('persistence.enabled=false\nlog.dirs=/data\nacks=1');
+  await expectText(byRole('main'), 'is not persistent');
+  await click(button('Check with persistent storage'));
+  await expect.poll(() => textOf(document.body)).not.toContain('is not persistent');
+  expect(document.body.textContent).toContain('log.dirs');
+});

@@ -40,6 +40,13 @@ describe('producers', () => {
   test.each([
     ['acks=all|1 idempotence=true|false', BROKER],
     ['idempotence=true|false', 'spring.kafka.producer.acks=all'],
+    ['acks=1|all', 'spring.cloud.stream.kafka.binder.acks=all'],
+    ['acks=1|all', 'spring.cloud.stream.bindings.a-out-0.producer.acks=all'],
+    ['acks=1|all', 'spring.cloud.stream.bindings.a-out-0.producer.configuration.acks=all'],
+    ['acks=all', 'spring.cloud.stream.kafka.default.producer.configuration.acks=all'],
+    ['acks=1|all', 'mp.messaging.outgoing.a.producer.acks=all'],
+    ['acks=all|1', 'if (a) {\n  try {\n\n    props.put("acks", "all");\n  }\n}'],
+    ['acks=all', 'if (a) {\n  b();\n}\ntry {\n  props.put("acks", "all");\n}'],
     [
       'idempotence=false',
       'kafka-clients:2.8.1\nspring.cloud.stream.kafka.binder.required-acks=all',
@@ -201,6 +208,11 @@ describe('brokers and controllers', () => {
       msk('  configuration_info {}\n  server_properties = "a=b\\nmin.insync.replicas=1"'),
     ],
     ['unclean=true|false', msk('  kafka_version = "3.6.0"\n  server_properties = file("a.txt")')],
+    ['minIsr=1|2', `${compose(APACHE, MINIMUM)}    command: kafka-server-start.sh a`],
+    [
+      'minIsr=1|2',
+      `${compose(APACHE, MINIMUM)}    command: kafka-server-start.sh a --override min.insync.replicas=$$KAFKA_MIN_INSYNC_REPLICAS`,
+    ],
     ['unclean=true|false', MSK_CONFIGURATION + msk('')],
     [
       'unclean=false',
@@ -237,6 +249,10 @@ describe('topics', () => {
     [
       'replicas=2 minIsr=2',
       'TopicBuilder.name("a")\n  .replicas(2)\n  .config(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, "2").build();',
+    ],
+    [
+      'replicas=3',
+      'defaultReplicationFactor: 3\nprovisioning:\n  enabled: false\n  topics:\n  - name: a',
     ],
     ['replicas=1', 'defaultReplicationFactor: 3\nprovisioning:\n  topics:\n  - name: a'],
     [
@@ -304,9 +320,8 @@ test.each([
   ['/var/lib/kafka/data', true],
   ['/run', undefined],
 ])('a tmpfs at %s: ephemeral is %s', (path, expected) => {
-  expect(read(`${compose(APACHE, MINIMUM)}    tmpfs: ${path}`).alternatives.isEphemeral).toBe(
-    expected,
-  );
+  for (const mount of [`tmpfs: ${path}`, `volumes: [{ type: tmpfs, target: ${path} }]`])
+    expect(read(`${compose(APACHE, MINIMUM)}    ${mount}`).alternatives.isEphemeral).toBe(expected);
 });
 
 test('aliases that multiply are refused', () => {

@@ -54,7 +54,7 @@ export interface Client extends Product {
   readonly isJava?: true;
   /** It takes a map of properties, which source code may load from elsewhere. */
   readonly takesProperties?: true;
-  /** Keys that override each other, the weakest first. */
+  /** All the keys that reach its producers, the weakest first. */
   readonly precedence?: readonly RegExp[];
   /** The default. A second value is the default of other versions of the library. */
   readonly acks: readonly [Acks, Acks?];
@@ -65,6 +65,14 @@ export interface Client extends Product {
 }
 
 const PLAIN_VARIABLES = /^KAFKA_(?!CFG_)/;
+
+const propertiesIn = ({ source }: RegExp) =>
+  new RegExp(String.raw`${source}\.(?:acks|enable\.idempotence)$`);
+const SPRING_BOOT_KEYS = [
+  propertiesIn(/\bspring\.kafka\.properties/),
+  /\bspring\.kafka\.producer\.acks$/,
+  propertiesIn(/\bspring\.kafka\.producer\.properties/),
+];
 
 export const JAVA_CLIENT: Client = {
   name: 'Java client',
@@ -159,17 +167,17 @@ export const PRODUCTS: {
       name: 'Spring Cloud Stream',
       isJava: true,
       source:
-        'spring-cloud/spring-cloud-stream: KafkaBinderConfigurationProperties and KafkaMessageChannelBinder',
+        'spring-cloud/spring-cloud-stream: KafkaBinderConfigurationProperties and BindingUtils.createProducerConfigs',
       keys: /\bspring\.cloud\.stream\.(?:kafka\.(?!streams)|bindings\.)/,
       channel: /\.bindings\.(?![\w-]*(?:-in-\d|[iI]nput))([\w-]+)\./,
       inherits: /\bspring\.kafka\./,
       consumes: /\.bindings\.[\w.]*\b(?:in\.\d|input)/,
       precedence: [
-        /\.required\.acks$/,
-        /\.kafka\.properties\./,
-        /\.kafka\.producer\./,
-        /\.binder\.configuration\./,
-        /\.binder\.producer\.properties\./,
+        /\.kafka\.binder\.required\.acks$/,
+        ...SPRING_BOOT_KEYS,
+        propertiesIn(/\.kafka\.binder\.configuration/),
+        propertiesIn(/\.kafka\.binder\.producer\.properties/),
+        propertiesIn(/\.kafka\.(?:default|bindings\..+)\.producer\.configuration/),
       ],
       acks: ['1'],
       idempotence: true,
@@ -179,7 +187,7 @@ export const PRODUCTS: {
       isJava: true,
       source: 'spring-projects/spring-boot: KafkaProperties.buildProducerProperties',
       keys: /\bspring\.kafka\.(?:producer|template|properties)\./,
-      precedence: [/\.kafka\.properties\./, /\.producer\.acks$/, /\.producer\.properties\./],
+      precedence: SPRING_BOOT_KEYS,
       acks: JAVA_CLIENT.acks,
       idempotence: true,
     },
@@ -189,6 +197,13 @@ export const PRODUCTS: {
       source: 'smallrye/smallrye-reactive-messaging: the attribute acks of KafkaConnector',
       keys: /\bmp\.messaging\.outgoing\./,
       inherits: /\bmp\.messaging\.connector\.|^(?:%\w+\.)?kafka\.(?:acks|enable\.idempotence)$/,
+      precedence: [
+        propertiesIn(/^(?:%\w+\.)?kafka/),
+        propertiesIn(/\.connector\.smallrye\.kafka/),
+        propertiesIn(
+          /\.outgoing\.(?!.+\.(?:kafka|producer|properties|config|configuration|required)\.(?:acks|enable)).+/,
+        ),
+      ],
       channel: /[._]outgoing[._]((?<=\.)[\w-]+|[A-Z\d]+)[._]/i,
       acks: ['1'],
       idempotence: true,

@@ -21,6 +21,7 @@
     saveAlternatives,
     savedAlternatives,
     withChoices,
+    withPersistentStorage,
     type Pasted,
   } from './pasted';
   import PasteSettings from './PasteSettings.svelte';
@@ -87,8 +88,10 @@
   }
 
   function usePersistentStorage(): void {
-    const open = Object.entries(alternatives).filter(([name]) => name !== 'isEphemeral');
-    show(settings, Object.fromEntries(open), null);
+    if (pasted === null) {
+      const open = Object.entries(alternatives).filter(([name]) => name !== 'isEphemeral');
+      show(settings, Object.fromEntries(open), null);
+    } else showText(withPersistentStorage(pasted.findings), pasted.choices);
   }
 
   function run(): () => void {

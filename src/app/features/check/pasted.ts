@@ -18,6 +18,13 @@ export function withChoices(before: Choices, next: Choices): Choices {
   return { ...before, ...next, given: { ...Object.fromEntries(kept), ...next.given } };
 }
 
+export function withPersistentStorage(findings: readonly Finding[]): Finding[] {
+  return findings.map((finding) => ({
+    ...finding,
+    statements: finding.statements.filter(({ fact }) => fact !== 'ephemeral'),
+  }));
+}
+
 /** By the queries that they have led to. They are not stored. */
 export const pastedTexts = new Map<string, Pasted>();
 

@@ -10,15 +10,19 @@ const VARIABLE =
   /\b\w{1,40}(?=\.(?:put|setProperty)\(|\[["']| :?= (?:\{|dict\(|new (?:Properties|HashMap)|.{0,30}Config))/g;
 const VARIABLES_MAX = 50;
 
-/** Whether a line has a condition, or is directly inside one. */
-export function isConditional(code: readonly Line[], line: number): boolean {
-  const index = code.findLastIndex(({ number }) => number <= line);
-  const own = code[index]?.text ?? '';
-  const indent = own.search(/\S/);
-  const outer = code.findLast(
-    ({ text }, at) => at < index && text.search(/\S/) < indent && text.trim() !== '{',
-  );
-  return CONDITION.test(own) || CONDITION.test(outer?.text ?? '');
+/** The numbers of the lines that have a condition, or are inside one. */
+export function conditionalLines(code: readonly Line[]): Set<number> {
+  const lines = new Set<number>();
+  let outermost = Infinity;
+  for (const [index, { text, number }] of code.entries()) {
+    const indent = text.search(/\S/);
+    if (indent < 0 || text.trim() === '{') continue;
+    if (indent <= outermost) outermost = CONDITION.test(text) ? indent : Infinity;
+    // A statement can span several lines.
+    const next = code[index + 1]?.number ?? number + 1;
+    if (outermost !== Infinity) for (let line = number; line < next; line++) lines.add(line);
+  }
+  return lines;
 }
 
 /** The last line that copies settings from elsewhere into a configuration; 0 if there is none. */

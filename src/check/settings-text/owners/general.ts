@@ -7,6 +7,7 @@ import type { Field } from '../syntax/fields';
 import { runsKafka } from './nodes';
 import type { Unit } from './units';
 
+const LOG_DIRECTORY = /(?:kafka|kraft|data)/;
 /** The end of a field's name, what it says, our name for it, and the value if the field's own does not matter. */
 const RULES: readonly (readonly [RegExp, Fact, string, (string | null)?])[] = [
   [/\bspec\.kafka\.version$/, 'kafka', 'spec.kafka.version'],
@@ -31,7 +32,7 @@ const SWITCHES: readonly (readonly [RegExp, Fact, string])[] = [
     'ephemeral',
     'persistence.enabled',
   ],
-  [/\btmpfs(?:\.#\d+)?=.*(?:kafka|kraft|data)|\bvolumes\..*\.type=tmpfs$/, 'ephemeral', 'tmpfs'],
+  [new RegExp(String.raw`\btmpfs(?:\.#\d+)?=.*${LOG_DIRECTORY.source}`), 'ephemeral', 'tmpfs'],
   [/\bkraft\.enabled=false$/, 'zookeeper', 'kraft.enabled'],
 ];
 const SUBNETS = /^(.*\b(?:client\.subnets|subnet\.ids))(\.#\d+)?/;
@@ -63,6 +64,7 @@ export function generalStatements(
       : [];
   return [
     ...statements,
+    ...(isTool ? [] : tmpfsVolumes(fields)),
     ...(image?.release ? say(isTool ? 'tools' : 'kafka', 'image', image.field, image.release) : []),
     ...pools.flatMap((pool) =>
       say('roles', 'spec.roles', pool[0], pool.map(({ value }) => value).join()),
@@ -87,6 +89,23 @@ function statementOf(field: Field, isClient: boolean): Statement[] {
     ) || name === 'kafka.version';
   if (!isVersion || release === null || field.isReferenced) return [];
   return say(word.endsWith('versions') ? 'tools' : 'kafka', 'kafka_version', field, release);
+}
+
+/** Compose's long form of `tmpfs`. */
+function tmpfsVolumes(fields: readonly Field[]): Statement[] {
+  const volumes = new Set(
+    fields
+      .filter(({ key, value }) => key === 'type' && value === 'tmpfs')
+      .map(({ path }) => path.join()),
+  );
+  return fields
+    .filter(
+      ({ key, path, value }) =>
+        key === 'target' &&
+        volumes.has(path.join()) &&
+        (value === null || LOG_DIRECTORY.test(value)),
+    )
+    .flatMap((field) => say('ephemeral', 'tmpfs', field, 'true'));
 }
 
 /** Amazon MSK needs each subnet to be in another zone. */

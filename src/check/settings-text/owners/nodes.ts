@@ -12,6 +12,8 @@ const PREFIX =
 const OTHER_FILE = /\b(?:env\.file|env\.from|extends|existing\.configmap|configuration\.info)\b/;
 const MOUNTED_FILE =
   /(?:server|kafka|broker|controller)[\w-]{0,20}\.properties|\/mnt\/shared\/config|\/kafka\/config\/?(?::|$)/;
+/** An image's own script turns the environment into Kafka's configuration. */
+const START_SCRIPT = /docker\/run|run\.sh/;
 const VARIABLE = /^[A-Z][A-Z\d_]+$/;
 
 /** Whether a container runs a broker or controller. Kafka's images also serve to run its tools. */
@@ -32,15 +34,23 @@ export function runsKafka({ fields, image }: Unit): boolean {
           /^[${]|kafka(?!.?(?:ui|manager|rest|connect|exporter))/.test(value ?? '$'),
       )
     );
-  const commands = fields.filter(
-    ({ name }) =>
-      /\.(?:command|entrypoint|args)\b/.test(name) && !/probe|healthcheck|lifecycle/.test(name),
-  );
+  const command = commandOf(fields);
   return (
     hasSetting ||
-    commands.length === 0 ||
-    commands.some(({ value }) => /kafka-server-start|docker\/run|run\.sh/.test(value ?? ''))
+    command === '' ||
+    command.includes('kafka-server-start') ||
+    START_SCRIPT.test(command)
   );
+}
+
+function commandOf(fields: readonly Field[]): string {
+  return fields
+    .filter(
+      ({ name }) =>
+        /\.(?:command|entrypoint|args)\b/.test(name) && !/probe|healthcheck|lifecycle/.test(name),
+    )
+    .map(({ value }) => value ?? '$')
+    .join(' ');
 }
 
 /** The static and dynamic broker settings of a unit. Takes the fields that it understands out of `unread`. */
@@ -54,7 +64,12 @@ export function nodesOf(unit: Unit, file: string | null, unread: Set<Field>): Ow
   const groups = groupBy(fields, ({ target }) =>
     target ? `${target.scope} ${target.name ?? ''}` : '',
   );
-  const read = (own: readonly Field[]) => own.flatMap((field) => statementOf(field, unit, unread));
+  const command = commandOf(fields);
+  const skipsEnvironment = command.includes('kafka-server-start') && !START_SCRIPT.test(command);
+  const read = (own: readonly Field[]) =>
+    own
+      .filter(({ key }) => !(skipsEnvironment && VARIABLE.test(key)))
+      .flatMap((field) => statementOf(field, unit, unread));
   const dynamic = [...groups.values()].flatMap((own): Owner[] => {
     const { target } = own[0];
     if (target === undefined || target.scope === 'topic') return [];

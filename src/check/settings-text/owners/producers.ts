@@ -3,7 +3,7 @@ import { groupBy } from '../../../core/group-by';
 import { PRODUCTS, type Client } from '../products';
 import type { Line } from '../syntax/entry';
 import type { Field } from '../syntax/fields';
-import { isConditional, lastMerge } from './control-flow';
+import { conditionalLines, lastMerge } from './control-flow';
 import { knownKey } from './keys';
 
 interface Setting {
@@ -65,12 +65,15 @@ function settingOf(field: Field, isCode: boolean, unread: Set<Field>): Setting[]
     isCode: isCode || field.isCode === true || !(isPlain || prefix.includes('producer')),
   });
   // Under an unknown prefix, a weak value is worth checking, but a safe one proves nothing.
-  const isUnderstood =
-    (isPlain || /kafka|producer|required|outgoing/.test(prefix)) &&
-    !/\bspring\.kafka$/.test(prefix);
+  const isOfFramework = /\b(?:spring\.(?:kafka|cloud)|quarkus|mp\.messaging)\b/.test(prefix);
+  const isUnderstood = isOfFramework
+    ? PRODUCTS.clients.some(({ precedence }) =>
+        precedence?.some((pattern) => pattern.test(field.name)),
+      )
+    : isCode || isPlain || /kafka|producer|required|outgoing/.test(prefix);
   if (
     statement === undefined ||
-    !(isCode || isUnderstood || statement.value === '0' || statement.value === '1')
+    !(isUnderstood || statement.value === '0' || statement.value === '1')
   )
     return [];
   unread.delete(field);
@@ -181,6 +184,7 @@ function codeProducers(
   const showsProperties =
     mentions(/bootstrap.?servers|broker\.list|Producer\(\{/i) && !mentions(/\*\*\w|\.\.\.\w/);
   const mergedAt = all.length === 0 ? 0 : lastMerge(code);
+  const conditional = conditionalLines(code);
   return all.map(({ client, own, line }) => {
     const owner = producer(client, own, line);
     const acks = owner.statements.find(({ fact }) => fact === 'acks');
@@ -189,7 +193,7 @@ function codeProducers(
       acks === undefined
         ? (mergedAt > 0 && client?.acks[0] === 'all') ||
           (client?.takesProperties && own.length === 0 && !showsProperties)
-        : acks.value === 'all' && (mergedAt >= line || isConditional(code, line));
+        : acks.value === 'all' && (mergedAt >= line || conditional.has(line));
     const open: Statement = { fact: 'acks', key: 'acks', line, flaw: 'variable' };
     return isOpen ? { ...owner, statements: [...owner.statements, open] } : owner;
   });

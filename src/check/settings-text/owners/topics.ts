@@ -23,6 +23,11 @@ export function topicsOf(unit: Unit, unread: Set<Field>): Owner[] {
   const values = new Map(fields.map(({ name, value }) => [name, value]));
   const child = (block: string, key: string) => values.get(block === '' ? key : `${block}.${key}`);
 
+  const provisioning = (key: string) =>
+    fields.find(({ name }) => name.endsWith(`provisioning.${key}`));
+  const provisionedFactor = provisioning('replication.factor');
+  const isProvisioned = provisioning('enabled')?.value !== 'false';
+
   /** The block of the topic that a field belongs to. */
   function blockOf(field: Field): string | null {
     const { target, word, name } = field;
@@ -64,8 +69,10 @@ export function topicsOf(unit: Unit, unread: Set<Field>): Owner[] {
   const topics = [...groups].flatMap(([block, own]): Owner[] => {
     if (block === null) return [];
     const statements = topicStatements(own, unread);
-    if (BITNAMI_CHART.topic.test(block) && !statements.some(({ fact }) => fact === 'replicas'))
-      statements.push(...provisionedReplicas(fields, own[0]));
+    const isOfChart = BITNAMI_CHART.topic.test(block);
+    if (isOfChart && !isProvisioned) return [];
+    if (isOfChart && !statements.some(({ fact }) => fact === 'replicas'))
+      statements.push(...provisionedReplicas(provisionedFactor, own[0]));
     // A command that only reads or writes a topic says nothing about its settings.
     const isDefined = !own[0].target || own.some(({ key }) => key === 'topic exists');
     if (statements.length === 0 && !isDefined) return [];
@@ -87,16 +94,15 @@ export function topicsOf(unit: Unit, unread: Set<Field>): Owner[] {
     const isOfApplication = /\b(?:binder|streams|provisioning)\b/.test(known.prefix);
     if (!isOfApplication && (hasBrokerKeys || !/^$|\bkafka$/.test(known.prefix))) return [];
     unread.delete(field);
-    // In Bitnami's chart, it holds only for the listed topics that have no factor of their own.
+    // `provisionedReplicas` has applied it.
     if (known.prefix.endsWith('provisioning')) return [];
     return [{ scope: 'topics', line: field.line, statements: say('replicas', known.key, field) }];
   });
   return [...topics, ...others].filter(({ name = '' }) => !INTERNAL_TOPIC.test(name));
 }
 
-function provisionedReplicas(fields: readonly Field[], topic: Field): Statement[] {
+function provisionedReplicas(shared: Field | undefined, topic: Field): Statement[] {
   const key = 'provisioning.replicationFactor';
-  const shared = fields.find(({ name }) => name.endsWith('provisioning.replication.factor'));
   return shared
     ? say('replicas', key, shared)
     : say('replicas', key, topic, String(BITNAMI_CHART.replicas));
