@@ -109,6 +109,7 @@ function* restartLines(evidence: Evidence) {
   yield '\nWhich broker can be restarted?';
   for (const { subject, answer, reason } of advice.rows) yield `  ${subject}: ${answer}. ${reason}`;
   for (const doubt of advice.doubts) yield `  ${doubt}`;
+  if (advice.doubts.length > 0) yield `  ${advice.remedy}`;
   if (advice.rivals.length > 0)
     yield '  Or name the outputs from the oldest to the newest, and add --in-order.';
   for (const caveat of advice.caveats) yield `  ${caveat}`;

@@ -144,6 +144,8 @@ export interface ToolOutput extends Pick<
 > {
   /** The time that was printed for the output. */
   readonly takenAt: number | null;
+  /** Otherwise that time is local. */
+  readonly isUtc: boolean;
   /** Null in a shared incident. */
   readonly source: OutputSource | null;
 }
@@ -391,6 +393,7 @@ export const DOUBT_KINDS = [
   /** One topic name has several ids. */
   'severalIds',
   'toolFailed',
+  'emptyFile',
   'damagedLines',
   'unreadInput',
   /** An incident holds only some of the partitions that were read. */

@@ -79,7 +79,7 @@ test('a log alone says what the restart advice needs', async () => {
   await read(
     '[2025-03-04 10:15:00,000] INFO [Partition t-0 broker=1] ISR updated to 1,2  and version updated to 4 (kafka.cluster.Partition)',
   );
-  await expectText(document.body, 'To see which broker can be restarted, add the output of');
+  await expectText(document.body, 'To see which broker can be restarted, run this');
 });
 
 test('text that is no log stays in the box, as text, and the commands are shown', async () => {

@@ -16,8 +16,13 @@ export function doubtText({
   position,
 }: Doubt): string {
   if (kind === 'missingTopics') return t().missingTopics(absent, expected);
+  if (kind === 'emptyFile')
+    return t().emptyFile(position ? oneLine(position.file) : t().unnamedFile);
   if (kind !== 'missingPartitions')
-    return paragraph([t()[kind], ...(position ? [t().seeLine(positionText(position))] : [])]);
+    return paragraph([
+      t()[kind],
+      ...(position ? [t().seeLine(position.line, oneLine(position.file))] : []),
+    ]);
   return paragraph([
     ...(absent > 0 ? [t().missingPartitions(oneLine(topic), absent, expected)] : []),
     ...(cutOff > 0 ? [t().rowsCutOff(oneLine(topic), cutOff)] : []),

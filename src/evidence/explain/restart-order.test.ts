@@ -94,6 +94,17 @@ test.each(
       described('1,2,3\tElr: \tLastKnownElr: ') + described('1,2', 'u'),
     'a script that names the only topic': `$ make describe TOPIC=t\n${HEALTHY}`,
     'a refused connection above': `$ nc -z k3 9092\nnc: connect to k3 failed: Connection refused\n${HEALTHY}`,
+    'a short report above': `broker3 down\n${HEALTHY}`,
+    'a sentence inside a session': `$ date\n${EARLY}We lost a node since.\n$ kafka-topics --describe\n${HEALTHY}`,
+    'a report like a chat’s name': `${HEALTHY}broker hung 10:15`,
+    'a report like a time zone': `${HEALTHY}2025-03-04 11:00:00 GONE`,
+    'a report like a signature': `${HEALTHY}Thanks\nBroker Three Is Down`,
+    'a start of a similar name': `$ docker stop kafka-a\n$ docker start kafka-b\n${HEALTHY}`,
+    'a start on another host': `me@a:~$ systemctl stop kafka\nme@b:~$ systemctl start kafka\n${HEALTHY}`,
+    'a stop beside a restart': `$ docker restart k2 && docker stop k3\n${HEALTHY}`,
+    'a stop while another broker is missing': `$ docker stop k2\n${described('1,2')}`,
+    'a saved file after another tool’s query': `$ docker restart k3\n$ kafka-configs --describe\n$ cat a\n${HEALTHY}`,
+    'an earlier output with more partitions': HEALTHY.replace('Count: 1', 'Count: 5') + HEALTHY,
     'more lines': `${HEALTHY}... (212 more lines)`,
     'omitted lines': `${HEALTHY}[output truncated]`,
   }),
@@ -109,6 +120,9 @@ test.each(
     'a question about a command': `${HEALTHY}Can I run systemctl stop kafka?`,
     'another command’s pipe': `$ docker ps | grep kafka\nk1 Up\n$ cat all.txt\n${HEALTHY}`,
     'a stop and a start': `$ docker stop k3\n$ docker start k3\n${HEALTHY}`,
+    'a start of each stopped broker': `$ docker stop k2 k3\n$ docker start k2; docker start k3\n${HEALTHY}`,
+    'Kafka’s own scripts': `$ kafka-server-stop.sh\n$ kafka-server-start.sh -daemon a.properties\n${HEALTHY}`,
+    'a namespace named like the topic': `$ kubectl -n t exec k -- kafka-topics --describe\nDefaulted container "kafka" out of: kafka\n${HEALTHY}real 0m2.1s`,
     'one topic id': EARLY + withId('a') + LATE + withId('a'),
     'a count of none': `${HEALTHY}${COUNT}\n0\n$ `,
     'days between two zones': LOG.replace('03-04', '03-01') + date('11:00:00 CET') + HEALTHY,
@@ -149,7 +163,7 @@ test.each([
     { name: 'secret', text },
   ]);
   expect(evidence.doubts).toEqual([{ kind, position: { file: 'secret', line } }]);
-  expect(adviseRestart(evidence)?.doubts[0]).toContain(`See secret:${line}.`);
+  expect(adviseRestart(evidence)?.doubts[0]).toContain(`See line ${line} of secret.`);
   expect(writeIncident(evidence.partitions, evidence)).not.toContain('secret');
 });
 
@@ -164,10 +178,24 @@ test.each([`${LOG}  its second line {}`, 'min.insync.replicas=2\n# if it failed\
   },
 );
 
-test('a yes gives the time of a dated output', () => {
-  expect(adviseRestart(readEvidence(EARLY + HEALTHY))?.rows[0]?.answer).toBe(
-    'Yes, as of 2025-03-04 10:00',
-  );
+test.each([
+  ['Yes, as of 2025-03-04 10:00', EARLY + HEALTHY],
+  ['Yes, as of 2025-03-04 10:00', date('10:00:00 CET') + HEALTHY],
+  ['Yes, as of 2025-03-04 15:00 UTC', `2025-03-04T10:00:00-05:00\n${HEALTHY}`],
+  ['Yes', HEALTHY + LATE + described('1,2,3', 'u')],
+])('a yes gives the time of its oldest output: %s', (answer, text) => {
+  expect(adviseRestart(readEvidence(text))?.rows[0]?.answer).toBe(answer);
+});
+
+test.each([
+  ['after.txt', ['after.txt is empty, so the command that wrote it may have failed.']],
+  ['kafka-request.log', []],
+])('an empty %s raises the doubts %j', (name, doubts) => {
+  const files = [
+    { name: 'before.txt', text: HEALTHY },
+    { name, text: '' },
+  ];
+  expect(adviseRestart(readEvidence(files, 'asGiven'))?.doubts).toEqual(doubts);
 });
 
 test('a stop that the output shows is no doubt', () => {

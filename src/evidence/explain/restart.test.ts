@@ -95,7 +95,8 @@ test.each(
 )('says what is missing, and no yes, for %s', (_, texts) => {
   for (const evidence of [read(texts), shared(read(texts))]) {
     expect(safe(evidence)).toEqual([]);
-    expect(adviseRestart(evidence)?.doubts.at(-1)).toContain('--describe');
+    expect(adviseRestart(evidence)?.doubts.length).toBeGreaterThan(0);
+    expect(adviseRestart(evidence)?.remedy).toContain('--describe');
   }
 });
 

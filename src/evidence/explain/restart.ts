@@ -9,6 +9,7 @@ import {
   type OutputSource,
   type PartitionEvidence,
   type PartitionState,
+  type ToolOutput,
 } from '../evidence';
 import type { Tone } from './explanation';
 import { groupBy } from '../../core/group-by';
@@ -32,7 +33,7 @@ export type Verdict =
   | 'conditional'
   /** Nothing gets worse, but a partition without a leader or below min.insync.replicas lacks this broker. */
   | 'needed'
-  /** Nothing speaks against it, but the evidence is in doubt. */
+  /** Nothing rules it out, but the evidence is in doubt. */
   | 'unknown'
   | 'safe'
   | 'outOfSync';
@@ -52,8 +53,10 @@ export interface RestartAdvice {
     readonly answer: string;
     readonly reason: string;
   }[];
-  /** What prevents a yes. The last item says how to settle it. */
+  /** What prevents a yes. */
   readonly doubts: readonly string[];
+  /** How to settle the doubts. */
+  readonly remedy: string;
   /** The outputs that disagree, of which any may be the newest. */
   readonly rivals: readonly Rival[];
   readonly caveats: readonly string[];
@@ -117,7 +120,7 @@ export function adviceOn(
   const rivals = new Map<number, Rival>();
   const unconfirmed = new Tally();
   let judged = 0;
-  let takenAt = Infinity;
+  let oldest: ToolOutput | null = null;
   let assumed: number | null = null;
   for (const partition of partitions) {
     const present = presentOf(partition);
@@ -129,7 +132,11 @@ export function adviceOn(
     collected.add(partition, present);
     const isOfTopic = minIsr?.source === 'topic' || minIsr?.source === 'enforced';
     if (isOfTopic && !minIsr.certain) note(unconfirmed);
-    takenAt = Math.min(takenAt, lastOutput?.takenAt ?? Infinity);
+    if (
+      oldest === null ||
+      (lastOutput !== null && (lastOutput.takenAt ?? 0) < (oldest.takenAt ?? 0))
+    )
+      oldest = lastOutput;
     if (states.length > 0) judged += 1;
     if (lastOutput !== null && rivalOutputs.length > 0) {
       note(contested);
@@ -183,7 +190,7 @@ export function adviceOn(
   const reasons = collected.sentences(ofInput);
   const verdicts = [...impacts]
     .sort(([one], [other]) => one - other)
-    .map(([broker, impact]) => ({ broker, ...verdictOf(impact, reasons.length > 0, takenAt) }));
+    .map(([broker, impact]) => ({ broker, ...verdictOf(impact, reasons.length > 0, oldest) }));
   const rows = [...groupBy(verdicts, ({ reason }) => reason).values()].flatMap((group) => {
     const brokers = group.map(({ broker }) => broker);
     const subject = capitalized(brokersNamed(brokers));
@@ -198,8 +205,6 @@ export function adviceOn(
   });
   const doubts = [...reasons, ...contested.say(logDoubts().rivals)];
   const hasLaterLogs = ofInput.some(({ kind }) => kind === 'laterLogs');
-  if (doubts.length > 0)
-    doubts.push(paragraph([logDoubts().remedy, ...(hasLaterLogs ? [logDoubts().printDate] : [])]));
   const unsettled = unconfirmed.say(t().minIsrUnconfirmed);
   const caveats = [
     t().restartScope(number(judged), judged),
@@ -212,6 +217,7 @@ export function adviceOn(
   return {
     rows,
     doubts,
+    remedy: paragraph([logDoubts().remedy, ...(hasLaterLogs ? [logDoubts().printDate] : [])]),
     rivals: [...rivals.values()].sort((one, other) => one.id - other.id),
     caveats,
   };
@@ -224,7 +230,7 @@ function isJudgeable(state: PartitionState | null): state is PartitionState {
 function verdictOf(
   impact: Impact,
   isInDoubt: boolean,
-  takenAt: number,
+  oldest: ToolOutput | null,
 ): { verdict: Verdict; answer: string; reason: string } {
   for (const verdict of ['offline', 'blocksWrites', 'awaited'] as const) {
     const [reason] = impact[verdict].say(t()[`${verdict}Reason`]);
@@ -260,10 +266,14 @@ function verdictOf(
   }
   if (isInDoubt)
     return { verdict: 'unknown', answer: t().answerUnknown, reason: t().unknownReason };
-  const at = takenAt === Infinity ? null : timeParts(takenAt);
-  const answer =
-    at === null ? t().answerYes : t().answerYesAsOf(`${at.date} ${at.clock.slice(0, 5)}`);
+  const answer = yesAsOf(oldest);
   return isInSync
     ? { verdict: 'safe', answer, reason: t().safeReason }
     : { verdict: 'outOfSync', answer, reason: t().outOfSyncReason };
+}
+
+function yesAsOf(output: ToolOutput | null): string {
+  if (output === null || output.takenAt === null) return t().answerYes;
+  const { date, clock } = timeParts(output.takenAt);
+  return t().answerYesAsOf(`${date} ${clock.slice(0, 5)}${output.isUtc ? ' UTC' : ''}`);
 }

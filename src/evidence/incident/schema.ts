@@ -73,6 +73,7 @@ const toolOutput = v.object({
   lastKnownElr: known(brokers),
   offlineReplicas: known(brokers),
   takenAt: known(signed),
+  isUtc: flag,
   /** Dropped, because it names a file. */
   source: v.fallback(v.null(), null),
   observers: known(brokers),

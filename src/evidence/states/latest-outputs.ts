@@ -1,5 +1,6 @@
 import { isToolRow, type ToolOutput } from '../evidence';
 import type { Findings } from '../store/findings';
+import { isAbsolute } from '../store/moment';
 import type { Output } from '../store/outputs';
 
 export interface LatestOutputs {
@@ -38,6 +39,7 @@ export function latestOutputs({ rows, outputs }: Findings, chain: Int32Array): L
       offlineReplicas: details.offlineReplicas ?? null,
       observers: details.observers ?? null,
       takenAt: output.isDated && output.time !== null ? Math.floor(output.time) : null,
+      isUtc: isAbsolute(output),
       source: output.source,
     });
   }

@@ -94,7 +94,7 @@ export class Findings {
   /** A row of a tool's output. */
   observeRow(topic: string, partition: string, report: Report, line: Line): void {
     this.outputs.row(report.form, topic, Number(partition), line);
-    if ((report.isr?.length ?? 0) < (report.replicas?.length ?? 0)) this.outputs.noteShortIsr();
+    this.outputs.noteIsr(report);
     this.observe(`${topic}-${partition}`, report, line);
   }
 

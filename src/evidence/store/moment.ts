@@ -45,6 +45,6 @@ function areComparable(one: Moment, other: Moment): boolean {
   return one.zone === other.zone || (isAbsolute(one) && isAbsolute(other));
 }
 
-function isAbsolute({ zone }: Moment): boolean {
+export function isAbsolute({ zone }: Moment): boolean {
   return zone === 'UTC' || zone === 'offset';
 }

@@ -4,7 +4,10 @@ import { LIMITS } from '../limits';
 import { detach } from '../text/detach';
 import { LaterLines } from './later-lines';
 import { hasTimeOfLog, isProvenBefore, momentOf, type Moment } from './moment';
+import type { Report } from './observation';
+import { parseBrokers } from './pools';
 import type { Rows } from './rows';
+import { Stops } from './stops';
 
 /** The lines of one output can each have a time of their own. */
 const SAME_OUTPUT_MS = 5_000;
@@ -13,6 +16,7 @@ const SAME_MOMENT_MS = 300_000;
 
 /** An output this close below a command such as `grep` is what that command printed. */
 const SELECTION_LINES = 2;
+const NAMESPACE = /\b(?:kubectl|oc) .*? -- /;
 
 /** One run of a tool. */
 export interface Output extends Moment {
@@ -24,8 +28,8 @@ export interface Output extends Moment {
   readonly isFiltered: boolean;
   /** Its first topic is an argument of the command, which may be a script that describes only that topic. */
   readonly isTopicNamed: boolean;
-  /** The line above it at which a broker was stopped. */
-  readonly stopLine: number | null;
+  /** A line above it with a stop or a change that it may not reflect. */
+  stopLine: number | null;
   /** Some row has a replica outside the ISR. */
   hasShortIsr: boolean;
   topicCount: number;
@@ -43,8 +47,9 @@ interface Listing {
 
 /** Splits the rows of tools into outputs, and knows which of them are incomplete and which are outdated. */
 export class Outputs {
-  /** The lines of the open file that show a stop, by its target, until a start follows or an output shows an outage. */
-  readonly stops = new Map<string, number>();
+  stops = new Stops();
+  /** The line of the open file's last change that no query has followed. */
+  changeLine: number | null = null;
   /** The open file's last command. */
   command = '';
   readonly later: LaterLines;
@@ -121,9 +126,14 @@ export class Outputs {
     if (listing.partitions.size < LIMITS.partitions) listing.partitions.add(partition);
   }
 
-  noteShortIsr(): void {
-    if (this.current !== null) this.current.hasShortIsr = true;
-    if (this.stops.size > 0) this.stops.clear();
+  noteIsr({ isr, replicas }: Report): void {
+    const { current, stops } = this;
+    if (current === null || replicas === null || (isr?.length ?? 0) >= replicas.length) return;
+    current.hasShortIsr = true;
+    if (current.stopLine === null || this.isSaved) return;
+    const inSync = parseBrokers(isr ?? '');
+    stops.noteMissing(parseBrokers(replicas).filter((broker) => !inSync.includes(broker)));
+    current.stopLine = stops.firstLine;
   }
 
   cutOffRow(): void {
@@ -138,7 +148,8 @@ export class Outputs {
 
   endFile(): void {
     this.command = '';
-    this.stops.clear();
+    this.stops = new Stops();
+    this.changeLine = null;
     this.announce(false);
     this.expectedTopics = 0;
   }
@@ -174,9 +185,12 @@ export class Outputs {
   /** What is missing from the outputs that may be the newest of their topics. */
   doubts(): Doubt[] {
     const doubts = this.gaps
-      .filter(
-        ({ output, topic }) => !this.replaces(this.newestOfTopic.get(topic) ?? output, output),
-      )
+      .filter(({ output, topic, doubt }) => {
+        const newest = this.newestOfTopic.get(topic) ?? output;
+        return !(doubt.kind === 'filtered'
+          ? this.replaces(newest, output)
+          : this.isNewer(newest, output));
+      })
       .map(({ doubt }) => doubt);
     const used = [...new Set(this.newestOfTopic.values())];
     const latest = used.reduce((most, { time }) => Math.max(most, time ?? 0), 0);
@@ -203,8 +217,7 @@ export class Outputs {
 
   private laterDoubts(output: Output): Doubt[] {
     const { file, stopLine, source, isDated } = output;
-    if (stopLine !== null && !output.hasShortIsr)
-      return [this.later.doubtAt('possibleChange', { file, line: stopLine })];
+    if (stopLine !== null) return [this.later.doubtAt('possibleChange', { file, line: stopLine })];
     const isOrdered = this.order === 'asGiven' || this.order.includes(source.id);
     return this.later.doubtsAbout(isDated ? output : { ...output, time: null }, isOrdered);
   }
@@ -223,8 +236,11 @@ export class Outputs {
       form,
       firstRow: this.rows.count,
       isFiltered: this.isFiltered || number - this.selectionLine <= SELECTION_LINES,
-      stopLine: this.stops.values().next().value ?? null,
-      isTopicNamed: this.command.split(/[^\w.-]/).includes(topic),
+      stopLine: this.stops.firstLine ?? (this.isSaved ? this.changeLine : null),
+      isTopicNamed: this.command
+        .replace(NAMESPACE, '')
+        .split(/[^\w.-]/)
+        .includes(topic),
       topicCount: 0,
       isPartlyRepeated: false,
       isDated: time !== null && (!timeInherited || !(sharesTime || hasTimeOfLog(line))),

@@ -24,7 +24,7 @@ export class Pools {
   }
 
   orderedId(text: string): number {
-    return this.orderedIds.get(text) ?? this.add(this.orderedIds, text, parsed(text));
+    return this.orderedIds.get(text) ?? this.add(this.orderedIds, text, parseBrokers(text));
   }
 
   list(id: number): Brokers | null {
@@ -58,10 +58,10 @@ export class Pools {
   }
 }
 
-function parsed(text: string): number[] {
+export function parseBrokers(text: string): number[] {
   return text === '' ? [] : text.split(',').map(Number);
 }
 
 function sorted(text: string): number[] {
-  return parsed(text).sort((a, b) => a - b);
+  return parseBrokers(text).sort((a, b) => a - b);
 }

@@ -20,6 +20,8 @@ import { hasFullIsr, isToolLine, joined, unquoted } from './wrapped-rows';
 const FAILED_ATTEMPTS = 16;
 const EXAMINED_CHARACTERS = 2000;
 const TOOL_FAILURE = /Error while executing|^[\s>]*(?:\^[CZ]|Killed|Terminated|command terminated)/;
+/** Kafka leaves some of its logs empty. Any other empty file may be that of a tool that failed. */
+const MAY_BE_EMPTY = /\.(?:log|err)\b|kafkaServer\.out|(?:^|[/\\])\.\w+$/;
 const BLANK = /^[\s>]*$/;
 
 /** Hands each unwrapped line of one file to the reader of its keyword, and counts the lines. */
@@ -37,7 +39,7 @@ export class LineDispatcher {
 
   constructor(
     private readonly findings: Findings,
-    name: string,
+    private readonly name: string,
   ) {
     this.line = {
       file: findings.addFile(name),
@@ -111,6 +113,13 @@ export class LineDispatcher {
     if (this.release() && isOpen && !hasFinalLineFeed)
       findings.unread.report('mayBeCut', line.text, line.number);
     this.unknown.end(isLog);
+    if (line.ordinal === 0 && !MAY_BE_EMPTY.test(this.name))
+      findings.outputs.later.add({
+        kind: 'emptyFile',
+        file: line.file,
+        line: 1,
+        affects: 'unlessNewer',
+      });
     findings.outputs.endFile();
   }
 

@@ -12,7 +12,9 @@ const NEUTRAL_WORDS: ReadonlySet<string> = new Set(
 );
 const CHINESE_NEUTRAL = /请问|现在|可以|能否|安全|重启|哪一?[个台]|谢谢|你好|[我们能吗]/g;
 const ASKS_OR_PLANS = /[?？]|\b(?:can|could|should|want|need|plan|like)\b/i;
-const SENTENCE = /\b[a-z']+,? [\w'-]+,? [a-z]|\p{Script=Han}/iu;
+const SENTENCE = /\p{L}[\d':,]* [\p{L}\d'-]+,? \p{L}|\p{Script=Han}/u;
+const REPORT =
+  /(?<![\w./-])(?:down|dead|died|crashed|offline|unreachable|stale|outdated|old|yesterday|last (?:night|week|month)|partial|excerpt|sample)(?![\w/-]|\.\w)/i;
 /** Of a mail, a login or `watch`. */
 const HEADER = /^(?:From|To|Cc|Date|Sent|Last login|Every [\d.,]+s): | wrote:$/;
 
@@ -27,7 +29,12 @@ export function isNeutral(text: string): boolean {
   return !mayReport && words.every((word) => NEUTRAL_WORDS.has(word));
 }
 
-/** Whether the line is a sentence, which may say that the output below it is outdated or incomplete. */
+/** Whether the line has a word for an outage, or for an old or partial output. */
+export function isReport(text: string): boolean {
+  return REPORT.test(text);
+}
+
+/** Whether the line is prose, which may say that the output below it is outdated or incomplete. */
 export function isRemark(text: string): boolean {
-  return SENTENCE.test(text) && !HEADER.test(text) && !isNeutral(text);
+  return (SENTENCE.test(text) || isReport(text)) && !HEADER.test(text) && !isNeutral(text);
 }

@@ -9,7 +9,7 @@ const NAMED_DATE = /(?<=([A-Z][a-z]{2})[a-z]{0,6} (\d\d?), (\d{4}),? (?:@ )?)/y;
 const UNIX_DATE = /(?<=([A-Z][a-z]{2}) {1,2}(\d\d?) )[\d:]{8} (?:[A-Z]{3,5} )?(\d{4})(?![\w.-])/y;
 const ZONE = / ?([+-])(\d\d):?(\d\d)(?!\d)|([+-])(\d\d)(?![\d:])/y;
 const DATE_WORDS =
-  /Mon|Tue|Wed|Thu|Fri|Sat|Sun|Jan|Feb|Ma[ry]|Apr|Ju[nl]|Aug|Sep|Oct|Nov|Dec|(?<=\d ?)(?:[AP]M )?[A-Z]{1,5}/g;
+  /Mon|Tue|Wed|Thu|Fri|Sat|Sun|Jan|Feb|Ma[ry]|Apr|Ju[nl]|Aug|Sep|Oct|Nov|Dec|(?<=\d ?)(?:[AP]M ?)?(?:UTC|MSK|[A-Z]{2,4}T|[TZ])?/g;
 const DATE_LABEL = /\b(?:at|as of|taken|captured|snapshot|describe|output|time)\b/gi;
 const PRINTED_ZONE =
   /:\d\d:\d\d(?:[.,]\d+)?(?:(Z| ?[+-]\d\d:?\d\d|[+-]\d\d)| (UTC|MSK|[A-Z]{2,4}T|[A-Z]{3,5}(?= \d{4}$))\b)?/g;

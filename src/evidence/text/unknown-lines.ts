@@ -1,14 +1,19 @@
 import type { Findings } from '../store/findings';
-import { isNeutral, isRemark } from './prose';
+import { isNeutral, isRemark, isReport } from './prose';
 import { isBareDate } from './time';
 
 const READ_ONLY_TOOL =
   /^(?:sudo )?(?:date|cat|less|more|head|tail|[efz]?grep|wc|sort|journalctl|ls|cd|pwd|clear|exit|logout)(?: |$)|^(?:sudo )?(?:kubectl|oc|docker)\b.{0,80} logs |^(?:(?:sudo|ssh|kubectl|oc|docker)\b[^#]* )?\S*(?:kafka-(?:topics|configs)(?!-)|kcat|kafkacat)\b/;
 const CHANGING_OPTION = /--(?:create|alter|delete|add-config|execute)/;
 const OPTION = /(?:^|\s)--?[a-z]/;
-/** An empty prompt, a count of none, the end of ssh, a frame of a stack trace, or a chat's name and time. */
+/** What these print is recognized, so any other text below them was added by someone. */
+const QUERY = /^date\b|kafka-topics|kcat|kafkacat/;
+/** What ssh, sudo, kubectl, Java and `time` print around a tool's output. */
+const NOISE =
+  /^(?:Connection to \S+ closed|Warning: Permanently added|\[sudo\] password|Default(?:ed|ing) container|Unable to use a TTY|SLF4J|log4j:WARN|OpenJDK |Picked up \w+_OPTIONS|(?:real|user|sys)\s+\d+m)/;
+/** An empty prompt, a count of none, a frame of a stack trace, or a chat's name and time. */
 const FILLER =
-  /^(?:(?:\S+ ){0,2}\S*(?:[$#\u276f✗]|(?<!\d)%)|(?:PS )?[A-Z]:\\.*>|0|Connection to \S+ closed\.|at [\w.$/<>]+\(.*|\.\.\. \d+ more|(?:\p{L}+ +){1,2}\[?\d\d?:\d\d(?: [AP]M)?\]?)$/u;
+  /^(?:(?:\S+ ){0,2}\S*(?:[$#\u276f✗]|(?<!\d)%)|(?:PS )?[A-Z]:\\.*>|0|at [\w.$/<>]+\(.*|\.\.\. \d+ more|\p{L}+ +(?:\p{Lu}\p{L}* +)?\[?\d\d?:\d\d(?: [AP]M)?\]?)$/u;
 const PROPERTY =
   /^(?!.*(?:under.?(?:replicated|min)|offline))(?:- |export )?(?:(?:[a-z][a-z\d]*(?:\.[\w-]+)+|listeners|acks|preallocate) ?=|KAFKA_\w+[=:])/;
 const COMMENT_OR_YAML = /^#|^(?:- )?[a-z][\w.-]*:(?: \S+)?$|^- \S+$/;
@@ -23,10 +28,10 @@ const NAME_OR_PHONE = /^\p{Lu}\p{L}*(?:[ ,|]+\p{Lu}\p{L}*)*$|^\+[\d ]+$/u;
 export class UnknownLines {
   /** The first unknown line below the last output that has one, and the number of outputs above it. */
   private unknown: { readonly line: number; readonly outputs: number } | null = null;
-  /** The first prose outside a terminal session. It may be newer than an output below it. */
+  /** The first prose that no command has printed. It may be newer than an output below it. */
   private readonly remarks: { sentence?: number; comment?: number } = {};
   private section: 'configuration' | 'signature' | null = null;
-  private hasPrompt = false;
+  private command: string | null = null;
   private readonly before: { readonly outputs: number; readonly recognisedLines: number };
 
   constructor(
@@ -41,9 +46,9 @@ export class UnknownLines {
     const outputs = this.findings.outputs.count;
     // A bare `#` is the root prompt, but more often a comment.
     const isCommand = command !== null && (!text.startsWith('#') || OPTION.test(text));
-    this.hasPrompt ||= isCommand;
+    if (isCommand) this.command = command;
     const kind = text.startsWith('#') ? 'comment' : 'sentence';
-    if (!this.hasPrompt && !(kind in this.remarks) && isRemark(text) && !this.isHarmless(text))
+    if (!isCommand && !(kind in this.remarks) && this.isProse(text) && !this.isHarmless(text))
       this.remarks[kind] = line;
     if (this.unknown?.outputs === outputs) return;
     if (isCommand) this.section = PRINTS_CONFIGURATION.test(command) ? 'configuration' : null;
@@ -57,7 +62,7 @@ export class UnknownLines {
     const { file, remarks, unknown, before } = this;
     const { outputs, recognisedLines } = this.findings;
     const hasOutput = outputs.count > before.outputs;
-    const isSession = this.hasPrompt || hasOutput;
+    const isSession = this.command !== null || hasOutput;
     const remark = remarks.sentence ?? (hasOutput ? remarks.comment : undefined);
     if (isLog && !isSession) return;
     if (remark !== undefined)
@@ -68,12 +73,18 @@ export class UnknownLines {
     }
   }
 
+  private isProse(text: string): boolean {
+    if (this.command === null) return isRemark(text);
+    return QUERY.test(this.command) && !OPTION.test(text) ? isRemark(text) : isReport(text);
+  }
+
   private isHarmless(text: string): boolean {
     if (this.section === 'configuration' && COMMENT_OR_YAML.test(text)) return true;
+    if (PROPERTY.test(text) || NOISE.test(text)) return true;
+    if (isReport(text)) return false;
     if (this.section === 'signature' && NAME_OR_PHONE.test(text)) return true;
     if (OPTION.test(text) && isReadOnly(text)) return true;
-    if (isBareDate(text)) return true;
-    return PROPERTY.test(text) || FILLER.test(text) || isNeutral(text);
+    return isBareDate(text) || FILLER.test(text) || isNeutral(text);
   }
 }
 

@@ -38,12 +38,10 @@
 {/if}
 {#if advice.doubts.length > 0}
   <div class="doubts" data-testid="restart-doubts">
-    <div>{paragraph(advice.doubts.slice(0, -1))}</div>
+    <div>{paragraph(advice.doubts)}</div>
     {#each quoted as { text }, index (index)}<blockquote>{text}</blockquote>{/each}
     <div>
-      <WithCommands
-        text={paragraph([...advice.doubts.slice(-1), ...(isOwn ? [t().startOverHint] : [])])}
-      />
+      <WithCommands text={paragraph([advice.remedy, ...(isOwn ? [t().startOverHint] : [])])} />
     </div>
   </div>
 {/if}

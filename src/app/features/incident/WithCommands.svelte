@@ -6,13 +6,19 @@
 </script>
 
 {#each text.split(COMMAND) as part, index (index)}
-  {#if index % 2 === 1}<code>{part}</code>{:else}{part}{/if}
+  {#if index % 2 === 1}<code>
+      {#each part.split(/( )/) as word, at (at)}<span class:option={word.includes('-')}>
+          {word}
+        </span>{/each}
+    </code>{:else}{part}{/if}
 {/each}
 
 <style>
   code {
-    display: inline-block;
     font: 13px/1.5 var(--mono);
     user-select: all;
+  }
+  .option {
+    white-space: nowrap;
   }
 </style>

@@ -19,7 +19,9 @@ export const logDoubts = messages('log-doubts', {
     'A line suggests a stopped broker or a changed topic, which the output may not reflect.',
   unknownLine:
     'An unrecognized line may show that the output is outdated or incomplete. If the line is harmless, leave it out.',
-  seeLine: (position: string) => `See ${position}.`,
+  seeLine: (line: number, file: string) => `See line ${line} of ${file}.`,
+  emptyFile: (file: string) => `${file} is empty, so the command that wrote it may have failed.`,
+  unnamedFile: 'A file',
   printDate: "To compare the output with logs, first run date '+%F %T' in the brokers’ time zone.",
   severalIds:
     'A topic has more than one id, so the input is from several clusters, or the topic was created again.',
@@ -38,20 +40,20 @@ export const logDoubts = messages('log-doubts', {
     `Outputs disagree on ${partitions}, and no time says which is newer. One view may be stale, so the worst state is assumed.`,
   remedy:
     'For a definite answer, run kafka-topics.sh --bootstrap-server HOST:9092 --describe without a filter, and give isrscope the whole output and nothing else.',
-  noPartitionNumber: (place: string) =>
-    `The line at ${place} is a known Kafka message, but names no partition number. Keep the number, as in orders-0.`,
-  noBroker: (place: string) =>
-    `The line at ${place} says that a log directory failed, but names no broker. Add the lines before it.`,
+  noPartitionNumber: (position: string) =>
+    `The line at ${position} is a known Kafka message, but names no partition number. Keep the number, as in orders-0.`,
+  noBroker: (position: string) =>
+    `The line at ${position} says that a log directory failed, but names no broker. Add the lines before it.`,
   moreLines: (count: string) => `Further such lines: ${count}.`,
   partlyOutdated:
     'The outputs cover different topics, so the state of some topics may be outdated.',
-  truncated: (place: string) =>
-    `The text looks wrapped or cut off at a fixed width, as at ${place}, so events may be missing. Use the original file.`,
-  mayBeCut: (place: string) => `The end of the line at ${place} may be cut off.`,
-  cutOff: (place: string) =>
-    `The line at ${place} looks cut off, wrapped or edited, and could not be read in full.`,
-  wrapped: (place: string) =>
-    `The text looks wrapped at ${place}, and that line could not be read in full. Copy it again without line wrapping.`,
+  truncated: (position: string) =>
+    `The text looks wrapped or cut off at a fixed width, as at ${position}, so events may be missing. Use the original file.`,
+  mayBeCut: (position: string) => `The end of the line at ${position} may be cut off.`,
+  cutOff: (position: string) =>
+    `The line at ${position} looks cut off, wrapped or edited, and could not be read in full.`,
+  wrapped: (position: string) =>
+    `The text looks wrapped at ${position}, and that line could not be read in full. Copy it again without line wrapping.`,
   lateOutage: (brokers: string) =>
     `The input shows an outage or a restart of ${brokers} that the output may not reflect, so the present ISR is unknown.`,
 });

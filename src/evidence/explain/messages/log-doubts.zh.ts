@@ -14,7 +14,9 @@ export const logDoubts: Translation<typeof english> = {
   laterLogs: '无法证明某些日志行早于输出：它们的时间更晚、缺少时间，或时区可能不同。',
   possibleChange: '某一行表明可能有 broker 已停止或主题已更改，而输出未必反映了这一点。',
   unknownLine: '有一行未被识别，它可能表明输出已过时或不完整。如果该行无关紧要，请将其去掉。',
-  seeLine: (place) => `见 ${place}。`,
+  seeLine: (line, file) => `见 ${file} 的第 ${line} 行。`,
+  emptyFile: (file) => `${file} 是空的，因此写入它的命令可能已失败。`,
+  unnamedFile: '有一个文件',
   printDate: "若要与日志一起解读，请先在 broker 的时区下运行 date '+%F %T'。",
   severalIds: '某个主题有多个 id，因此输入来自多个集群，或该主题曾被重新创建。',
   toolFailed: '工具出错或被中断，因此其输出可能不完整。',
@@ -29,17 +31,18 @@ export const logDoubts: Translation<typeof english> = {
     `多份输出对 ${partitions} 的描述不一致，也没有时间表明哪份更新。其中一份可能已过时，因此以最差的为准。`,
   remedy:
     '要确定答案，请不带过滤条件运行 kafka-topics.sh --bootstrap-server HOST:9092 --describe，并单独解读其完整输出。',
-  noPartitionNumber: (place) =>
-    `${place} 处的行是已知的 Kafka 消息，但没有分区编号。请保留编号，例如 orders-0。`,
-  noBroker: (place) =>
-    `${place} 处的行表明有日志目录发生故障，但没有指明 broker。请添加它之前的行。`,
+  noPartitionNumber: (position) =>
+    `${position} 处的行是已知的 Kafka 消息，但没有分区编号。请保留编号，例如 orders-0。`,
+  noBroker: (position) =>
+    `${position} 处的行表明有日志目录发生故障，但没有指明 broker。请添加它之前的行。`,
   moreLines: (count) => `另有 ${count} 行也是如此。`,
   partlyOutdated: '各份输出涵盖的主题不同，因此部分主题的状态可能已过时。',
-  truncated: (place) =>
-    `文本似乎在固定宽度处折行或被截断（例如 ${place}），因此可能缺少事件。请使用原始文件。`,
-  mayBeCut: (place) => `${place} 处的行结尾可能被截断。`,
-  cutOff: (place) => `${place} 处的行似乎被截断、折行或改动过，无法完整读取。`,
-  wrapped: (place) => `文本似乎在 ${place} 处折行，该行无法完整读取。请关闭自动换行后重新复制。`,
+  truncated: (position) =>
+    `文本似乎在固定宽度处折行或被截断（例如 ${position}），因此可能缺少事件。请使用原始文件。`,
+  mayBeCut: (position) => `${position} 处的行结尾可能被截断。`,
+  cutOff: (position) => `${position} 处的行似乎被截断、折行或改动过，无法完整读取。`,
+  wrapped: (position) =>
+    `文本似乎在 ${position} 处折行，该行无法完整读取。请关闭自动换行后重新复制。`,
   lateOutage: (brokers) =>
     `输入显示 ${brokers} 曾下线或重启，而输出可能尚未反映这一点，因此当前的 ISR 未知。`,
 };

@@ -25,8 +25,7 @@ export const logOverview = messages('log-overview', {
   answerIf: (size: number) =>
     `Only if min.insync.replicas is ${size === 1 ? '1' : `at most ${size}`}`,
   answerStartIt: 'Bring it back',
-  safeReason:
-    'With one broker down at a time, no partition loses an in-sync replica that it needs.',
+  safeReason: 'Every partition keeps enough in-sync replicas, if only one broker is stopped.',
   conditionalReason: (size: number) =>
     `The smallest ISR would have ${size} ${size === 1 ? 'member' : 'members'}.`,
   offlineReason: (partitions: string) =>
@@ -45,7 +44,7 @@ export const logOverview = messages('log-overview', {
   rivalRow: (partition: string, state: string, replicas: string) =>
     `${partition} has ${state}${replicas === '' ? '' : `, with replicas ${replicas}`}`,
   needsOutput:
-    "Logs do not show the present. To see which broker can be restarted, add the output of date '+%F %T'; kafka-topics.sh --bootstrap-server HOST:9092 --describe, run in the brokers’ time zone.",
+    "Logs do not show the current state. To see which broker can be restarted, run this in the brokers’ time zone and add its output: date '+%F %T'; kafka-topics.sh --bootstrap-server HOST:9092 --describe",
   findMinIsr:
     'To confirm min.insync.replicas, add the output of kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics.',
   answerIfNecessary: 'Only if necessary',
@@ -73,5 +72,5 @@ export const logOverview = messages('log-overview', {
   offlineReplicas: (broker: number) =>
     `Broker ${broker} has replicas that are listed as offline, so the broker or one of its log directories is down.`,
   healthyButPartial:
-    'The partitions shown had a leader and were fully replicated, but the input may be incomplete.',
+    'The partitions shown had a leader and were fully replicated, but the input may be incomplete or outdated.',
 });

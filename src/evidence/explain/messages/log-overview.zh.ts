@@ -18,7 +18,7 @@ export const logOverview: Translation<typeof english> = {
   answerNo: '不可以',
   answerIf: (size) => `仅当 min.insync.replicas 不超过 ${size}`,
   answerStartIt: '请先恢复',
-  safeReason: '每次只停一个 broker 时，没有分区会失去它所需要的同步副本。',
+  safeReason: '只停止一个 broker 时，每个分区都仍有足够的同步副本。',
   conditionalReason: (size) => `最小的 ISR 将有 ${size} 个成员。`,
   offlineReason: (partitions) => `它是 ${partitions} 唯一的同步副本，重启会使其离线。`,
   blocksWritesReason: (partitions) => `${partitions} 的 acks=all 写入会被拒绝。`,
@@ -33,7 +33,7 @@ export const logOverview: Translation<typeof english> = {
   rivalRow: (partition, state, replicas) =>
     `${partition}：${state}${replicas === '' ? '' : `，副本 ${replicas}`}`,
   needsOutput:
-    "日志不能说明当前状态。要了解哪个 broker 可以重启，请在 broker 的时区下运行 date '+%F %T'; kafka-topics.sh --bootstrap-server HOST:9092 --describe，并添加其输出。",
+    "日志不能说明当前状态。要了解哪个 broker 可以重启，请在 broker 的时区下运行以下命令并添加其输出：date '+%F %T'; kafka-topics.sh --bootstrap-server HOST:9092 --describe",
   findMinIsr:
     '要确定 min.insync.replicas，请添加 kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics 的输出。',
   answerIfNecessary: '仅在必要时',
@@ -57,5 +57,5 @@ export const logOverview: Translation<typeof english> = {
     `Broker ${broker} 不在 ${count} 个 ISR 中，但在其他 ISR 中。输出没有说明原因：请在它的 server.log 中查找磁盘错误和拉取错误。`,
   offlineReplicas: (broker) =>
     `Broker ${broker} 有副本被列为离线，因此该 broker 或它的某个日志目录已不可用。`,
-  healthyButPartial: '所显示的分区都有 leader 且副本齐全，但输入可能不完整。',
+  healthyButPartial: '所显示的分区都有 leader 且副本齐全，但输入可能不完整或已过时。',
 };
