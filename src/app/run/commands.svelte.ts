@@ -98,8 +98,8 @@ export class Commands {
   readonly perform = (command: Command): void => {
     this.ui.dialogs.close();
     void this.enqueue(async (wasLive) => {
-      // A setting that is changed in a debrief is meant for the next experiment, which needs this one's faults repaired.
-      if (this.debriefing.isAfterExperiment && SETTING_CHANGES.has(command.type))
+      // A setting that is changed from a debrief on is meant for the next experiment, which needs this one's faults repaired.
+      if (this.debriefing.experimentPhase === 'fromDebrief' && SETTING_CHANGES.has(command.type))
         await this.session.seek(this.session.lastFrame);
       await this.performAndReplay(command, wasLive);
     });
@@ -117,10 +117,11 @@ export class Commands {
     });
   };
 
-  /** Gives the commands of an experiment at the moment shown or after the last one, and plays them up to its debrief. */
+  /** Gives the commands of an experiment at the moment shown, or after one that is under way, and plays them up to its debrief. */
   readonly runExperiment = (experiment: Experiment): void => {
     void this.enqueue(async () => {
-      const after = this.debriefing.isAfterExperiment ? this.session.lastFrame : this.session.index;
+      const { index, lastFrame } = this.session;
+      const after = this.debriefing.experimentPhase === null ? index : lastFrame;
       if (!(await this.session.open({ type: 'experiment', experiment, after }))) return;
       await this.debriefing.expect(after);
       this.player.playOn();

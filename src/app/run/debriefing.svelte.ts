@@ -11,8 +11,14 @@ export interface ShownDebrief {
   readonly steps: number;
   /** Where Keep playing continues. */
   readonly resumesAt: number;
-  /** The run then goes on beyond the debrief, to the repair of the experiment's faults. */
-  readonly isOfExperiment: boolean;
+}
+
+/** The frames of an experiment. It goes on beyond its debrief, to the repair of its faults. */
+interface ExperimentSpan {
+  readonly runId: string;
+  readonly from: number;
+  readonly debriefAt: number;
+  readonly end: number;
 }
 
 /** How many records before the affected one stay in view. */
@@ -23,20 +29,29 @@ export class Debriefing {
   shown = $state.raw<ShownDebrief | null>(null);
   /** That of an experiment which is still playing. */
   private awaited = $state.raw<ShownDebrief | null>(null);
+  /** The newest experiment, until it has been played to its end. */
+  private experiment = $state.raw<ExperimentSpan | null>(null);
 
   constructor(
     private readonly session: Session,
     private readonly player: RunPlayer,
   ) {}
 
-  get isAfterExperiment(): boolean {
-    return this.shown?.isOfExperiment ?? false;
+  /** Where the user is in an experiment that has not been played to its end; null outside one. */
+  get experimentPhase(): 'beforeDebrief' | 'fromDebrief' | null {
+    const { experiment, shown } = this;
+    const { run, index } = this.session;
+    if (experiment === null || experiment.runId !== run?.runId) return null;
+    if (shown !== null || index >= experiment.debriefAt) return 'fromDebrief';
+    return index > experiment.from ? 'beforeDebrief' : null;
   }
 
   /** Has playback pause at the moment that matters in an experiment, which the run holds from frame `from` to its end. */
   async expect(from: number): Promise<void> {
-    const debrief = await this.request({ from }, this.session.lastFrame);
-    this.awaited = debrief === null ? null : this.shownOf(debrief, debrief.frame, true);
+    const { run, lastFrame: end } = this.session;
+    const debrief = await this.request({ from }, end);
+    this.awaited = debrief === null ? null : this.shownOf(debrief, debrief.frame);
+    this.experiment = { runId: run?.runId ?? '', from, debriefAt: debrief?.frame ?? end, end };
     this.player.pauseAt(debrief?.frame ?? null);
   }
 
@@ -48,7 +63,7 @@ export class Debriefing {
     const index = Math.ceil(session.wanted);
     const resumesAt = Math.max(index, this.shown?.resumesAt ?? 0);
     const debrief = await this.request({ count }, upTo ?? resumesAt);
-    if (debrief !== null) this.show(this.shownOf(debrief, resumesAt, this.isAfterExperiment));
+    if (debrief !== null) this.show(this.shownOf(debrief, resumesAt));
     return debrief !== null;
   }
 
@@ -70,7 +85,7 @@ export class Debriefing {
 
   /** Attach this to the layout that shows debriefs. */
   readonly follow = (): void => {
-    const { shown, awaited, session, player } = this;
+    const { shown, awaited, experiment, session, player } = this;
     const { run, index } = session;
     const isCurrent = (one: ShownDebrief): boolean =>
       one.runId === run?.runId && one.steps === run.steps;
@@ -78,7 +93,11 @@ export class Debriefing {
       untrack(() => {
         this.close();
       });
-    if (awaited === null) return;
+    if (awaited === null) {
+      const end = Math.min(experiment?.end ?? Infinity, session.lastFrame);
+      if (shown === null && index >= end) this.experiment = null;
+      return;
+    }
     const hasArrived = !player.playing && !player.dragging && index >= awaited.debrief.frame;
     if (isCurrent(awaited) && !player.isLive && !hasArrived) return;
     untrack(() => {
@@ -98,9 +117,9 @@ export class Debriefing {
     return found;
   }
 
-  private shownOf(debrief: Debrief, resumesAt: number, isOfExperiment: boolean): ShownDebrief {
+  private shownOf(debrief: Debrief, resumesAt: number): ShownDebrief {
     const { runId = '', steps = 0 } = this.session.run ?? {};
-    return { debrief, runId, steps, resumesAt, isOfExperiment };
+    return { debrief, runId, steps, resumesAt };
   }
 
   /** Goes to the moment, with the affected record in view and ringed. */

@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { realSimulator } from '../run/testing/real-simulator';
 import { createAppState, type AppState } from './app-state';
 import { performKeyAction } from './key-actions';
@@ -47,7 +47,8 @@ test('commands and undo happen in the order of their presses, in one run', async
   ]);
 });
 
-test('a setting that is changed in a debrief comes after the repair of the faults', async () => {
+/** Free play, paused in the debrief of a crash. The crashed broker is restarted later in the run. */
+async function inDebrief() {
   const { app, session, player } = await freePlay();
   const { commands, debriefing } = app.run;
   await session.perform({ type: 'configureProducer', client: 'producer', intervalMs: 2_000 });
@@ -57,16 +58,70 @@ test('a setting that is changed in a debrief comes after the repair of the fault
   await session.seek(session.lastFrame);
   debriefing.follow();
   await session.settled();
-  expect(session.index).toBeLessThan(session.lastFrame);
-  commands.perform({ type: 'configureProducer', client: 'producer', config: { acks: '1' } });
-  await expect
-    .poll(() => session.run?.beats.at(-1)?.label, { timeout: 30_000 })
-    .toBe('configureProducer');
+  expect(debriefing.shown?.debrief.frame).toBeLessThan(session.lastFrame);
+  return { ...app.run, session, player };
+}
+
+describe.each<[string, (run: Awaited<ReturnType<typeof inDebrief>>) => void]>([
+  ['in a debrief', () => undefined],
+  [
+    'just after Keep playing',
+    ({ debriefing }) => {
+      debriefing.keepPlaying();
+      debriefing.follow();
+    },
+  ],
+])('%s', (_, before) => {
+  test('a setting comes after the repair of the faults', async () => {
+    const run = await inDebrief();
+    const { commands, session, player } = run;
+    before(run);
+    commands.perform({ type: 'configureProducer', client: 'producer', config: { acks: '1' } });
+    await expect
+      .poll(() => session.run?.beats.at(-1)?.label, { timeout: 30_000 })
+      .toBe('configureProducer');
+    player.stop();
+    expect([session.run?.title, session.moment?.frame.view.partition.isr.length]).toEqual([
+      'Mine',
+      3,
+    ]);
+  });
+
+  test('the next experiment comes after the repair of the faults', async () => {
+    const run = await inDebrief();
+    before(run);
+    expect(await runAfterSlowFollower(run)).toBe('Mine');
+  });
+});
+
+/** The title of the run that the experiment ends up in. */
+async function runAfterSlowFollower({ commands, session, player }) {
+  commands.runExperiment('slowFollower');
+  await vi.waitUntil(() => session.run?.beats.some(({ label }) => label === 'setLink'), {
+    timeout: 30_000,
+  });
+  await vi.waitUntil(() => player.playing, { timeout: 30_000 });
   player.stop();
-  expect([session.run?.title, session.moment?.frame.view.partition.isr.length]).toEqual([
-    'Mine',
-    3,
-  ]);
+  return session.run?.title;
+}
+
+test('an experiment that is chosen while another plays comes after it', async () => {
+  const run = await inDebrief();
+  const { debriefing, session } = run;
+  await session.seek(session.index - 1);
+  debriefing.close();
+  expect(await runAfterSlowFollower(run)).toBe('Mine');
+});
+
+test('an experiment branches from an earlier one that has been played to its end', async () => {
+  const run = await inDebrief();
+  const { debriefing, session } = run;
+  const { index } = session;
+  debriefing.close();
+  await session.seek(session.lastFrame);
+  debriefing.follow();
+  await session.seek(index);
+  expect(await runAfterSlowFollower(run)).toBe('Branch 1 of Mine');
 });
 
 test('a press that still waits does not follow into another run', async () => {

@@ -34,7 +34,7 @@
   function items(): readonly MenuItem[] {
     const experiments = experimentsOf(view.capabilities).map((experiment) => {
       // The next experiment starts at the end of the last one, where the cluster has recovered.
-      const obstacle = debriefing.isAfterExperiment ? null : obstacleTo(experiment, view);
+      const obstacle = debriefing.experimentPhase === null ? obstacleTo(experiment, view) : null;
       const [label, description] = wordsOf(experiment);
       return {
         ...callItem(label, () => {
