@@ -7,6 +7,7 @@ import type { TrackHandle } from '../../../engine/track-handle';
 import type { Scenario } from '../../../lessons/scenario';
 import { modelOf } from '../../../models';
 import type { CardName, Staging } from '../../protocol';
+import { progressOf } from '../../scenarios/conclusion';
 import { metricNamesIn } from './metric-tiles';
 import type { EndingStep } from './subject';
 
@@ -79,8 +80,25 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
       unusedCards,
       hasTiles,
     }),
-    stepEndingAt: (frame) => [...steps, ...questions].find((step) => step.frame === frame),
+    stepEndingAt: (frame) =>
+      frame > lastShared
+        ? solutionEndingAt(frame, scenario, track)
+        : [...steps, ...questions].find((step) => step.frame === frame),
   };
+}
+
+/** Where an event solves a challenge, the still after that command is about it, even if an election came before. */
+function solutionEndingAt(
+  frame: FrameIndex,
+  scenario: Scenario,
+  track: TrackHandle,
+): EndingStep | undefined {
+  if (scenario.conclusion?.challenge.goal.at(-1)?.of !== 'event') return undefined;
+  const { step } = track.frame(frame);
+  if (track.lastFrameOf(step) !== frame) return undefined;
+  const solvedAt = progressOf(scenario, track)?.solvedAt ?? null;
+  if (solvedAt === null || track.frame(solvedAt).step !== step) return undefined;
+  return { firstFrame: solvedAt, named: {}, isAboutFirstFrame: true };
 }
 
 const CONTROLLER_EVENTS: readonly EventType[] = [

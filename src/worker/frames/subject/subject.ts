@@ -25,21 +25,26 @@ const LIVE_NEWS_MS = 1_000;
 export interface EndingStep {
   readonly firstFrame: FrameIndex;
   readonly named: NamedSubject;
+  /** The first frame's event is the subject, however telling the later ones are. */
+  readonly isAboutFirstFrame?: boolean;
 }
 
 export function subjectOf(track: TrackHandle, frame: Frame, step?: EndingStep): Subject {
   const { index, after } = frame;
   const { topics: namedTopics = [], brokers: namedBrokers = [] } = step?.named ?? {};
   const isNamed = step !== undefined && namedTopics.length > 0;
+  const given = step?.isAboutFirstFrame === true ? track.frame(step.firstFrame) : null;
   const from = Math.max(
     index - FRAMES_BACK_MAX,
-    isNamed ? step.firstFrame : firstRelevant(track, frame, step),
+    isNamed ? step.firstFrame : (given?.index ?? firstRelevant(track, frame, step)),
   );
   const frames = from === index ? [frame] : track.frames({ from, to: index + 1 });
   const { marks, kinds, nowMs, subjects } = track.rows;
-  const main = frames.reduce((best, each) =>
-    rankOf(marks[each.index]) <= rankOf(marks[best.index]) ? each : best,
-  );
+  const main =
+    given ??
+    frames.reduce((best, each) =>
+      rankOf(marks[each.index]) <= rankOf(marks[best.index]) ? each : best,
+    );
   // What happens at once, such as the responses to two followers, is one subject.
   let first = main.index;
   while (first > 0 && nowMs[first - 1] === nowMs[main.index] && index - first < FRAMES_BACK_MAX)

@@ -311,3 +311,19 @@ test('background traffic is drawn once it is selected', async () => {
   expect(drawn(null)).not.toContain(id);
   expect(drawn(id)).toContain(id);
 });
+
+test('a solved challenge shows the event that solved it, not the election before it', async () => {
+  const id = 'retries-and-idempotence';
+  const { steps } = defined(scenarios.find((scenario) => scenario.id === id));
+  const start = steps.findIndex(({ beat }) => beat?.label === 'again') + 1;
+  const frames = await framesOf(id, {
+    commands: [
+      ...steps.slice(0, start).map(({ command }) => command),
+      { type: 'crash', node: 1 },
+      { type: 'runUntil', until: { kind: 'settled' }, limitMs: 120_000 },
+    ],
+  });
+  const picture = pictureOf(momentAt(frames, (frame) => frame === frames.at(-1)));
+  expect(litIn(picture)).toContain('producer');
+  expect(litIn(picture)).not.toContain('controller');
+});
