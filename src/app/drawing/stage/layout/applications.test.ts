@@ -40,6 +40,25 @@ test('the cards show the rate, the last records and what was read', async () => 
   );
 });
 
+test('a phone’s card has the record that has just been acknowledged, although newer ones wait', async () => {
+  const frames = await run(
+    {},
+    { type: 'disconnect', node: 1 },
+    { type: 'advanceClock', ms: 2_500 },
+    { type: 'reconnect', node: 1 },
+    { type: 'advanceClock', ms: 40_000 },
+  );
+  const moment = momentAt(
+    frames,
+    ({ event, view }) =>
+      event.type === 'RecordAcknowledged' && (view.clients?.producers[0]?.pending ?? 0) >= 2,
+  );
+  const { cards } = pictureOf(moment, { width: 390, height: 395, phone: true });
+  const rows = defined(cards.find(({ name }) => name === 'producer')).rows;
+  const { event } = moment.frame;
+  expect(rows.map(({ key }) => key)).toContain('record' in event && `record-${event.record}`);
+});
+
 test('records travel, and metadata requests are not drawn', async () => {
   const frames = await run({});
   const flights = frames.flatMap((frame) =>

@@ -4,6 +4,7 @@ import type {
   ProducedRecordView,
   ProducerClientView,
 } from '../../../../core/clients-view';
+import type { SimulationEvent } from '../../../../core/event';
 import { paragraph } from '../../../../i18n/words';
 import { applications as t } from '../messages/applications';
 import { cards } from '../messages/cards';
@@ -50,8 +51,18 @@ function subtitleOf(producer: ProducerClientView): string {
   return producer.settings['enable.idempotence'] === true ? t().idempotent : t().notIdempotent;
 }
 
+/** After a long wait, the record is no longer among the producer's newest. */
+function acknowledgedBy(event: SimulationEvent | null): ProducedRecordView | null {
+  if (event?.type !== 'RecordAcknowledged') return null;
+  const { record: id, value, retries, offset } = event;
+  return { id, value, state: 'acknowledged', retries, offset, exception: null, brokerError: null };
+}
+
 /** The records to show, the most important first, and the one among them whose errors are shown. */
-function recordsOf(producers: readonly ProducerClientView[]): {
+function recordsOf(
+  producers: readonly ProducerClientView[],
+  subject: ProducedRecordView | null = null,
+): {
   records: readonly ProducedRecordView[];
   troubled: ProducedRecordView | undefined;
 } {
@@ -65,7 +76,8 @@ function recordsOf(producers: readonly ProducerClientView[]): {
   });
   const count = troubled === undefined ? RECORD_ROWS.plain : RECORD_ROWS.withErrors;
   const lost = newest.filter(({ state }) => state === 'lost').slice(0, Math.floor(count / 2));
-  const all = [...(troubled === undefined ? [] : [troubled]), ...lost, ...newest];
+  const named = subject === null ? [] : [newest.find(({ id }) => id === subject.id) ?? subject];
+  const all = [...named, ...(troubled === undefined ? [] : [troubled]), ...lost, ...newest];
   const records = all.filter(({ id }, index) => all.findIndex((one) => one.id === id) === index);
   return { records: records.slice(0, count), troubled };
 }
@@ -78,16 +90,20 @@ function describeProducers(producers: readonly ProducerClientView[]): string {
   ]);
 }
 
-/** The producer's card. Of the card for hand-made requests, the newest request stays. */
+/**
+ * The producer's card. Of the card for hand-made requests, the newest request stays. The record that a still's `event`
+ * acknowledges is the last to give way.
+ */
 export function withProducers(
   handMade: CardContent,
   { clients }: View,
-  namesError = true,
+  { namesError, event }: { namesError: boolean; event: SimulationEvent | null },
 ): CardContent {
   const { producers = [] } = clients ?? {};
   const [first] = producers;
   if (first === undefined) return handMade;
-  const { records, troubled } = recordsOf(producers);
+  const subject = acknowledgedBy(event);
+  const { records, troubled } = recordsOf(producers, subject);
   const rowsOf = (record: ProducedRecordView): Row[] => {
     const error = (text: string | null, tone: Tone): Line[] =>
       text === null || record !== troubled ? [] : [{ text, tone }];
@@ -98,7 +114,10 @@ export function withProducers(
         key: `record-${record.id}`,
         name: { text: valuesText([record.value]), mono: true, bold: true, size: 15 },
         value: stateOf(record),
-        isPast: record.state === 'acknowledged' && records.some(({ id }) => id > record.id),
+        isPast:
+          record.state === 'acknowledged' &&
+          record.id !== subject?.id &&
+          records.some(({ id }) => id > record.id),
         notes: error(record.exception, 'bad'),
         tooltip,
       },

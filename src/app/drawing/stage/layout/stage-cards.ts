@@ -55,10 +55,11 @@ export function cardsOf(
 
   const wholeRow = { ...layout.producer, width: rightOf(layout.consumer) - layout.producer.x };
   const namesError = !showsProduceError(frame, emphasis);
+  const event = emphasis.isAtRest ? frame.event : null;
   const isAlone = stacked && emphasis.unusedCards.includes('consumer');
   const clients = [
     ...draw('producer', isAlone ? wholeRow : layout.producer, () =>
-      withProducers(producerContent(frame, internals, namesError), view, namesError),
+      withProducers(producerContent(frame, internals, namesError), view, { namesError, event }),
     ),
     ...draw('consumer', layout.consumer, () => withConsumers(consumerContent(frame), view)),
   ];
