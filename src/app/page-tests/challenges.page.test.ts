@@ -1,6 +1,18 @@
 import { expect, test } from 'vitest';
 import { COURSE } from '../../content/course/order';
-import { act, all, button, click, expectText, find, open, press, textOf } from '../testing/user';
+import { defined } from '../../core/testing/defined';
+import {
+  act,
+  all,
+  button,
+  byRole,
+  click,
+  expectText,
+  find,
+  open,
+  press,
+  textOf,
+} from '../testing/user';
 
 /** A mark on the stage, and the items to choose in its menu. */
 type Action = readonly [mark: string, ...items: (string | RegExp)[]];
@@ -110,3 +122,13 @@ test.each(COURSE)(
     expect(textOf(all('caption-alert')[0])).not.toContain('invariant');
   },
 );
+
+test('in a challenge, a broker’s record opens that broker’s menu', async () => {
+  await open('#/kafka/leader-failover/0');
+  await press('End');
+  await choose(/^Next/);
+  await choose(/^Try the challenge/);
+  await expectText('caption', 'Challenge:');
+  await click(defined(all('record')[0]));
+  expect(textOf(await byRole('menu'))).toContain('Crash broker 1');
+});

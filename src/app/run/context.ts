@@ -58,7 +58,6 @@ export function createRunContext(options: RunOptions): RunContext {
   );
   const { onplay, ontakeover } = caption;
   const player = new RunPlayer(session, { reducedMotion, asks: asksQuestions, onplay, ontakeover });
-  const selector = new Selector(session, player, onselect);
   const debriefing = new Debriefing(session, player);
   const narrative = new Narrative(session);
   const clearInputFailure = (): void => {
@@ -69,6 +68,8 @@ export function createRunContext(options: RunOptions): RunContext {
     clearInputFailure();
     ui.toast.show(text, action);
   };
+  const commands = new Commands(session, player, debriefing, ui, notify);
+  const selector = new Selector(session, player, () => commands.isInChallenge, onselect);
   return {
     simulator,
     session,
@@ -76,7 +77,7 @@ export function createRunContext(options: RunOptions): RunContext {
     narrative,
     caption,
     debriefing,
-    commands: new Commands(session, player, debriefing, ui, notify),
+    commands,
     selector,
     predictions: new Predictions(session, asksQuestions),
     view: new ViewSetting(),

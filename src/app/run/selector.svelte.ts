@@ -27,6 +27,7 @@ export class Selector {
   constructor(
     private readonly session: Session,
     private readonly player: RunPlayer,
+    private readonly isInChallenge: () => boolean,
     private readonly onselect?: () => void,
   ) {}
 
@@ -46,6 +47,11 @@ export class Selector {
     // The course says "click the producer", and its requests cover most of that card.
     if (selection.kind === 'request' && anchor !== undefined && session.run?.conclusion) {
       this.activate({ kind: 'client', role: 'producer' }, anchor);
+      return;
+    }
+    // A challenge says "click a broker", and on a phone its records cover the middle of its row.
+    if (selection.kind === 'record' && anchor !== undefined && this.isInChallenge()) {
+      this.activate({ kind: 'broker', broker: selection.broker }, anchor);
       return;
     }
     // Without a network, the messages on the stage only illustrate the frame's event.

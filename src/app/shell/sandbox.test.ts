@@ -1,4 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import type { RunContext } from '../run/context';
 import { realSimulator } from '../run/testing/real-simulator';
 import { createAppState, type AppState } from './app-state';
 import { performKeyAction } from './key-actions';
@@ -59,10 +60,10 @@ async function inDebrief() {
   debriefing.follow();
   await session.settled();
   expect(debriefing.shown?.debrief.frame).toBeLessThan(session.lastFrame);
-  return { ...app.run, session, player };
+  return app.run;
 }
 
-describe.each<[string, (run: Awaited<ReturnType<typeof inDebrief>>) => void]>([
+describe.each<[string, (run: RunContext) => void]>([
   ['in a debrief', () => undefined],
   [
     'just after Keep playing',
@@ -95,7 +96,7 @@ describe.each<[string, (run: Awaited<ReturnType<typeof inDebrief>>) => void]>([
 });
 
 /** The title of the run that the experiment ends up in. */
-async function runAfterSlowFollower({ commands, session, player }) {
+async function runAfterSlowFollower({ commands, session, player }: RunContext) {
   commands.runExperiment('slowFollower');
   await vi.waitUntil(() => session.run?.beats.some(({ label }) => label === 'setLink'), {
     timeout: 30_000,
