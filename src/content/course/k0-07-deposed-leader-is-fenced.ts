@@ -114,7 +114,7 @@ export const scenario = defineScenario({
           { answer: 'NOT_LEADER_OR_FOLLOWER' },
           {
             answer: 'acknowledged',
-            ifOnly: 'two copies were enough, even though broker 2 is in the ISR and has none',
+            ifOnly: 'acks=all did not have to wait for broker 2, which is in the ISR and lacks “b”',
           },
           { answer: 'none', ifOnly: 'broker 1 handed its waiting requests over to the new leader' },
         ],
@@ -148,7 +148,7 @@ export const scenario = defineScenario({
       task: 'Depose broker 2 without letting it find out. Then test whether it can still commit an acks=all record.',
       hint: 'Isolate broker 2 from the cluster. Then choose “Produce to this broker” in its menu, with acks=all.',
       success:
-        'Broker 2 appended the record, but no follower fetched it, and with its old epoch it cannot shrink the ISR. So it never acknowledged the write.',
+        'Broker 2 appended the acks=all record, but no follower fetched it, and with its old epoch it cannot shrink the ISR. So it never acknowledged that record.',
       waitMs: 120_000,
       goal: [
         { of: 'deposed', broker: 2 },

@@ -30,29 +30,27 @@ test.each([
   [
     'one-crash',
     { acks: '1' },
-    'Broker 1 acknowledged it at once, because acks=1. Broker 1 crashed before any follower had fetched it. Broker 2 became the leader without it. Broker 1 later truncated it',
+    'acknowledged and then lost. Broker 1 acknowledged it at once, because acks=1. Broker 1 crashed before any follower had fetched it. Broker 2 became the leader without it. Broker 1 later truncated it',
   ],
   [
     'alone-then-disk',
     {},
-    'Only broker 1 had it when it was acknowledged, which min.insync.replicas=1 allows. Broker 1 lost its disk.',
+    'acknowledged and then lost. Only broker 1 had it when it was acknowledged, which min.insync.replicas=1 allows. Broker 1 lost its disk.',
   ],
   [
     'power-loss',
     { minIsr: 2 },
-    'Broker 1 acknowledged it once every replica had it. Brokers 1 and 2 went down before flushing it to disk.',
+    'acknowledged and then lost. Broker 1 acknowledged it once every replica had it. Brokers 1 and 2 went down before flushing it to disk.',
   ],
   [
     'one-crash',
     { acks: '0' },
-    'Broker 1 crashed. The producer counted it as written without a response, because acks=0. No broker ever stored it.',
+    'counted as written and then lost. Broker 1 crashed. The producer counted it as written without a response, because acks=0. No broker ever stored it.',
   ],
 ] as const)(
   'the last caption of %s with %o says why the record was lost',
   async (id, change, why) => {
-    expect((await captionsOf(id, change)).at(-1)).toContain(
-      `” was acknowledged and then lost. ${why}`,
-    );
+    expect((await captionsOf(id, change)).at(-1)).toContain(`” was ${why}`);
   },
 );
 

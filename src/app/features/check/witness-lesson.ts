@@ -153,7 +153,7 @@ function captionOf(moment: Moment, settings: CheckSettings, loss: Debrief | null
       );
     case 'settled':
       if (loss !== null)
-        return caption(t().lostStep, outcomeText(loss.outcome), ...loss.causes.map(causeText));
+        return caption(t().lostStep, outcomeText(loss), ...loss.causes.map(causeText));
       return moment.acknowledged.length === 0
         ? caption(t().noLossStep, t().nothingAcknowledged)
         : caption(t().noLossStep, t().noLoss, t().noLossDetail(quoted(moment.acknowledged)));

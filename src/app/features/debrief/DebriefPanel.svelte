@@ -50,7 +50,7 @@
   {@attach takeFocus}
 >
   <div class="story">
-    <h2 id="debrief-outcome">{outcomeText(outcome)}</h2>
+    <h2 id="debrief-outcome">{outcomeText(shown.debrief)}</h2>
     <ol aria-label={t().causesName}>
       {#each causes as cause, index (index)}
         <li>

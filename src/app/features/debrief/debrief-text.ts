@@ -1,4 +1,4 @@
-import type { Cause, CauseData, DebriefOutcome, Fault } from '../../../engine/debrief/types';
+import type { Cause, CauseData, Debrief, Fault } from '../../../engine/debrief/types';
 import {
   brokersNamed,
   capitalized,
@@ -10,7 +10,7 @@ import {
 } from '../../../i18n/words';
 import { debrief as t } from './messages/debrief';
 
-export function outcomeText(outcome: DebriefOutcome): string {
+export function outcomeText({ outcome, causes }: Debrief): string {
   if (outcome.count === null) return t().harmless;
   if (outcome.count === 'outages') {
     const { ms, pauses, isOver, isLossless } = outcome;
@@ -20,7 +20,11 @@ export function outcomeText(outcome: DebriefOutcome): string {
     return paragraph([paused, ...(isLossless ? [t().nothingLost] : [])]);
   }
   const { count, value, more } = outcome;
-  return paragraph([t()[count](quoted([value])), ...(more === 0 ? [] : [t().sameFate(more)])]);
+  // With acks=0, no broker acknowledges anything.
+  const isSentOnly = causes.some((cause) => cause.kind === 'acknowledged' && cause.acks === '0');
+  const sentOnly = count === 'lost' ? t().sentAndLost : t().sent;
+  const headline = isSentOnly ? sentOnly : t()[count];
+  return paragraph([headline(quoted([value])), ...(more === 0 ? [] : [t().sameFate(more)])]);
 }
 
 export function causeText(cause: Cause): string {

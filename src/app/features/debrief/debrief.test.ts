@@ -35,7 +35,7 @@ async function read(track: TrackHandle, debrief: Debrief) {
   const remedy =
     outcome.count === null ? null : await remedyOf({ run, track }, { count: outcome.count, from });
   return {
-    outcome: outcomeText(outcome),
+    outcome: outcomeText(debrief),
     causes: causes.map(causeText),
     events: causes.map((cause) => track.rows.kinds[cause.frame]),
     remedy: remedy?.label ?? null,
@@ -74,6 +74,12 @@ describe('an experiment', () => {
       costsWrites: false,
       place: { broker: 1, offset: 3 },
     });
+  });
+
+  test('with acks=0 does not call the lost record acknowledged', async () => {
+    expect((await kafka('worstMomentCrash', '0')).outcome).toMatch(
+      /^“.” was counted as written and then lost\./,
+    );
   });
 
   test('that loses nothing says why, and offers no setting that would lose records', async () => {
@@ -234,7 +240,7 @@ describe('after faults made by hand', () => {
     const track = await sandbox('kafka', wait(5_000));
     const newest = defined(debriefOfCount(track, 'acknowledged', track.frameCount - 1));
     const earlier = defined(debriefOfCount(track, 'acknowledged', defined(newest.earlier)));
-    expect([newest, earlier].map(({ outcome }) => outcomeText(outcome))).toEqual([
+    expect([newest, earlier].map(outcomeText)).toEqual([
       '“c” was acknowledged.',
       '“b” was acknowledged.',
     ]);

@@ -46,7 +46,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
         ask: 'broker 1 即将收到 controller 的消息。之后，生产者的“b”会得到什么响应？',
         ifOnly: [
           null,
-          '有两份拷贝就够了，哪怕 ISR 中的 broker 2 没有',
+          'acks=all 不必等待 broker 2（它在 ISR 中，却没有“b”）',
           'broker 1 会把等待中的请求转交给新的 leader',
         ],
       },
@@ -66,6 +66,6 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     task: '让 broker 2 在不知情的情况下失去 leader 身份，再试试它是否还能提交 acks=all 的记录。',
     hint: '让 broker 2 与集群断开，再在它的菜单里选择“向这个 broker 发送”，并使用 acks=all。',
     success:
-      'broker 2 追加了记录，但没有 follower 来拉取，凭旧的 epoch 它也无法缩小 ISR。所以它始终没有确认这次写入。',
+      'broker 2 追加了这条 acks=all 记录，但没有 follower 来拉取，凭旧的 epoch 它也无法缩小 ISR。所以它始终没有确认这条记录。',
   },
 };

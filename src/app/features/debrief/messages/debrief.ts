@@ -18,6 +18,8 @@ export const debrief = messages('debrief', {
   // Outcomes.
   sameFate: (count: Value) => `The same happened to ${count} more.`,
   lost: (record: Value) => `${record} was acknowledged and then lost.`,
+  sentAndLost: (record: Value) => `${record} was counted as written and then lost.`,
+  sent: (record: Value) => `${record} was counted as written.`,
   acknowledged: (record: Value) => `${record} was acknowledged.`,
   failed: (record: Value) => `The write of ${record} failed.`,
   duplicated: (record: Value) => `${record} is in the log twice.`,
@@ -77,7 +79,7 @@ export const debrief = messages('debrief', {
   handoverElection: (broker: Value) =>
     `The controller moved the leadership to broker ${broker} before the old leader stopped.`,
   electedAfterSession: (time: Value, broker: Value) =>
-    `After ${time} without heartbeats, the controller elected broker ${broker}, which was in sync.`,
+    `The controller waited ${time} from the leader’s last heartbeat, then elected broker ${broker}, which was in sync.`,
   leaderless:
     'No replica that was known to have every committed record was available, so the partition had no leader.',
   lagShrink: (brokers: Value) => `${brokers} lagged for too long, and left the ISR.`,

@@ -17,6 +17,8 @@ export const debrief: Translation<typeof english> = {
   lessAvailable: '代价是写入等待更久或失败。',
   sameFate: (count) => `另有 ${count} 条也是如此。`,
   lost: (record) => `${record} 已被确认，随后却丢失了。`,
+  sentAndLost: (record) => `${record} 被算作已写入，随后却丢失了。`,
+  sent: (record) => `${record} 被算作已写入。`,
   acknowledged: (record) => `${record} 已被确认。`,
   failed: (record) => `${record} 写入失败。`,
   duplicated: (record) => `${record} 在日志中出现了两次。`,
@@ -65,7 +67,7 @@ export const debrief: Translation<typeof english> = {
   handoverElection: (broker) =>
     `controller 在旧 leader 停止之前把 leader 身份交给了 broker ${broker}。`,
   electedAfterSession: (time, broker) =>
-    `${time} 没有收到心跳之后，controller 选出了保持同步的 broker ${broker}。`,
+    `controller 从 leader 的最后一次心跳起等待了 ${time}，然后选出了保持同步的 broker ${broker}。`,
   leaderless: '确知拥有全部已提交记录的副本都不可用，所以分区没有 leader。',
   lagShrink: (brokers) => `${brokers} 滞后太久，离开了 ISR。`,
   sessionShrink: (brokers) => `心跳中断之后，controller 把 ${brokers} 移出了 ISR。`,
