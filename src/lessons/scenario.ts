@@ -99,7 +99,7 @@ export interface Conclusion<Label extends string = string> {
 interface Challenge<Label extends string = string> {
   readonly task: string;
   readonly hint: string;
-  /** Shown once the goal is reached: why the solution worked. */
+  /** Why the solution worked. Every solution gets it, so it says of the run only what the goal proves. */
   readonly success: string;
   /** The step that the learner starts from. Absent: the last one. */
   readonly from?: Label;

@@ -110,7 +110,8 @@ export const scenario = defineScenario({
     challenge: {
       task: 'Make broker 2 fall two records behind the leader.',
       hint: 'Click broker 2 and pause it. Then click the producer and produce a record, twice.',
-      success: 'Broker 2 has stopped fetching, so it falls further behind with every record.',
+      success:
+        'Broker 2 is at least two records behind. The leader pushes nothing, so a follower has only what it has fetched.',
       waitMs: 20,
       goal: [{ of: 'lag', broker: 2, records: 2 }],
     },

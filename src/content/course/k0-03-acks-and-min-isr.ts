@@ -123,7 +123,8 @@ export const scenario = defineScenario({
     challenge: {
       task: 'Get an acks=all record acknowledged again, with at least two copies.',
       hint: 'The ISR needs a second member. Click broker 2 and restart it. Then produce with acks=all.',
-      success: 'With a follower back in the ISR, acks=all works again, and “e” is committed too.',
+      success:
+        'The ISR has at least two members again, as min.insync.replicas=2 requires, so acks=all works again.',
       waitMs: 120_000,
       goal: [
         { of: 'isrSize', members: 2 },

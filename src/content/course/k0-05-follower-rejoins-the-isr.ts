@@ -125,7 +125,7 @@ export const scenario = defineScenario({
       task: 'Take broker 2 out of the ISR without a crash or a shutdown. Then bring it back.',
       hint: 'A long pause stops heartbeats too. Click broker 2 and pause it, and then resume it.',
       success:
-        'Once broker 2 was fetching again and had reached the high watermark, the leader proposed adding it again.',
+        'Broker 2 left the ISR and is back. A leader proposes adding a follower once it fetches again and has reached the high watermark.',
       waitMs: 120_000,
       goal: [
         { of: 'outOfSync', broker: 2 },

@@ -131,7 +131,7 @@ export const scenario = defineScenario({
       task: 'Make broker 3 the leader.',
       hint: 'The controller picks the first live ISR member in the order 1, 2, 3. Crash or shut down both of the others.',
       success:
-        'The controller elected broker 3 because it was the first live ISR member in the replica list. An election needs one in-sync replica, not a majority.',
+        'Broker 3 was elected. A normal election picks the first live ISR member in the replica list, so it needs one in-sync replica, not a majority.',
       waitMs: 120_000,
       goal: [{ of: 'state', expect: { leader: 3 } }],
     },

@@ -148,7 +148,7 @@ export const scenario = defineScenario({
       task: 'Depose broker 2 without letting it find out. Then test whether it can still commit an acks=all record.',
       hint: 'Isolate broker 2 from the cluster. Then choose “Produce to this broker” in its menu, with acks=all.',
       success:
-        'Broker 2 appended the acks=all record, but no follower fetched it, and with its old epoch it cannot shrink the ISR. So it never acknowledged that record.',
+        'Broker 2 appended the acks=all record, but never acknowledged it. A new leader does not fetch from the deposed one, whose old epoch cannot shrink the ISR.',
       waitMs: 120_000,
       goal: [
         { of: 'deposed', broker: 2 },

@@ -122,7 +122,7 @@ export const scenario = defineScenario({
       task: 'Make broker 2, the current leader, truncate a record.',
       hint: 'Isolate broker 2. Then choose “Produce to this broker” in its menu, and finally restore its connections.',
       success:
-        'Your record reached only the deposed leader, which removed it on becoming a follower.',
+        'Broker 2 had a record that the new leader lacks. As a follower, it removed that record, because the leader’s log always wins.',
       waitMs: 120_000,
       goal: [{ of: 'event', event: { type: 'LogTruncated', broker: 2, cause: 'divergence' } }],
     },

@@ -127,7 +127,7 @@ export const scenario = defineScenario({
       task: 'You are back before the outage, and broker 3 is down without “b”. Make it the leader without losing “b”.',
       hint: 'Restart broker 3 first, so that it copies “b” and rejoins the ISR. Only then stop brokers 1 and 2.',
       success:
-        'Broker 3 had copied “b” and rejoined the ISR before it was elected, so the election was clean.',
+        'Broker 3 had copied “b” before it was elected, so nothing was lost. An election from the ISR guarantees that; an unclean one does not.',
       from: 'two copies',
       waitMs: 120_000,
       goal: [{ of: 'state', expect: { leader: 3, promises: { lost: 0 } } }],

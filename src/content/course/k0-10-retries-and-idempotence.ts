@@ -151,7 +151,7 @@ export const scenario = defineScenario({
       task: 'The producer is about to retry “b”. Make broker 2 the leader first, and see whether it recognizes the retry.',
       hint: 'Click broker 1 and crash it. The producer keeps retrying until it finds the new leader.',
       success:
-        'Broker 2 had replicated the producer ID and sequence number along with “b”, so it acknowledged the retry and appended nothing.',
+        'Broker 2 had replicated the producer ID and sequence number along with the record, so it acknowledged the retry and appended nothing.',
       from: 'again',
       waitMs: 120_000,
       goal: [{ of: 'event', event: { type: 'RecordAcknowledged', duplicate: true, broker: 2 } }],

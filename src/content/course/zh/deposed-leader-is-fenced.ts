@@ -66,6 +66,6 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     task: '让 broker 2 在不知情的情况下失去 leader 身份，再试试它是否还能提交 acks=all 的记录。',
     hint: '让 broker 2 与集群断开，再在它的菜单里选择“向这个 broker 发送”，并使用 acks=all。',
     success:
-      'broker 2 追加了这条 acks=all 记录，但没有 follower 来拉取，凭旧的 epoch 它也无法缩小 ISR。所以它始终没有确认这条记录。',
+      'broker 2 追加了这条 acks=all 记录，但始终没有确认它。新 leader 不会从旧 leader 拉取，而旧 leader 凭旧的 epoch 也无法缩小 ISR。',
   },
 };

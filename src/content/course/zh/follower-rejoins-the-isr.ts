@@ -52,6 +52,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       'follower 解除隔离并追到高水位后，就能重新加入 ISR。同样是 leader 提议，controller 决定。',
     task: '不让 broker 2 崩溃或关闭，使它离开 ISR。然后让它重新加入。',
     hint: '长时间暂停同样会让心跳中断。点击 broker 2 并暂停它，然后让它恢复运行。',
-    success: 'broker 2 恢复拉取并追上高水位之后，leader 提议把它重新加入。',
+    success:
+      'broker 2 离开 ISR 后又回来了。follower 恢复拉取并追上高水位后，leader 就会提议把它重新加入。',
   },
 };

@@ -47,6 +47,6 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     takeaway: '所有写入都发往 leader。follower 按自己的节奏拉取 leader 的日志，因此可能落后。',
     task: '让 broker 2 落后 leader 两条记录。',
     hint: '点击 broker 2 并暂停它，再点击生产者，先后发送两条记录。',
-    success: 'broker 2 不再拉取，所以每写入一条记录，它就多落后一条。',
+    success: 'broker 2 至少落后了两条记录。leader 不会推送，所以 follower 只有自己拉取到的记录。',
   },
 };

@@ -57,6 +57,6 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     task: '让 broker 3 成为 leader。',
     hint: 'controller 按 1、2、3 的顺序选第一个存活的 ISR 成员。让另外两个 broker 崩溃或关闭。',
     success:
-      'broker 3 是副本列表中第一个存活的 ISR 成员，所以 controller 选出了它。选举只需要一个同步副本，不需要多数派。',
+      'broker 3 当选了。正常的选举选出副本列表中第一个存活的 ISR 成员，所以只需要一个同步副本，不需要多数派。',
   },
 };

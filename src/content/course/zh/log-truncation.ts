@@ -56,6 +56,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       'follower 借助 leader epoch 找到日志的分歧点，并从那里截断。正常选举之后，被删除的只会是未提交的记录。',
     task: '让现任 leader broker 2 截断一条记录。',
     hint: '让 broker 2 与集群断开，再在它的菜单里选择“向这个 broker 发送”，最后恢复它的连接。',
-    success: '你的记录只到达了已下台的旧 leader，它成为 follower 时删掉了这条记录。',
+    success:
+      'broker 2 有一条新 leader 没有的记录。成为 follower 后，它删掉了这条记录，因为总是以 leader 的日志为准。',
   },
 };

@@ -52,6 +52,6 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     task: '生产者马上要重试“b”。先让 broker 2 成为 leader，看看它能否认出这次重试。',
     hint: '点击 broker 1，让它崩溃。生产者会不断重试，直到找到新的 leader。',
     success:
-      'broker 2 复制“b”时也复制了生产者 ID 和序列号，所以它确认了这次重试，没有追加任何记录。',
+      'broker 2 复制记录时也复制了生产者 ID 和序列号，所以它确认了这次重试，没有追加任何记录。',
   },
 };

@@ -52,6 +52,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       'unclean 选举用已提交的记录换取可用性，即使是 acks=all 写入的记录也不例外。所以它默认是关闭的。',
     task: '回到故障之前：broker 3 已停机，而且没有“b”。请在不丢失“b”的前提下让它成为 leader。',
     hint: '先重启 broker 3，让它复制“b”并重新加入 ISR。之后再停掉 broker 1 和 2。',
-    success: 'broker 3 在当选之前已复制“b”并重新加入 ISR，所以这是一次干净的选举。',
+    success:
+      'broker 3 在当选之前已复制“b”，所以没有丢失记录。从 ISR 中选举能保证这一点，unclean 选举则不能。',
   },
 };
