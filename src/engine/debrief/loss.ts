@@ -11,6 +11,7 @@ import {
   lastAcknowledgement,
   lastAppend,
   recordOf,
+  type Acknowledgement,
   type FollowedRecord,
 } from './record';
 import { findAll, findLast, type FrameOf } from './search';
@@ -49,11 +50,10 @@ export function lossCauses(
   const append = lastAppend(track, at, id);
   const acknowledged = ack === null ? [] : [acknowledgedCause(track, ack, append)];
   if (append === null) {
-    // With a response, the append is just further back than the search goes.
-    const isUnconfirmed = ack?.event.acks === '0';
     return [
       ...acknowledged,
-      ...(isUnconfirmed ? [{ kind: 'neverStored', frame: at } as const] : []),
+      // With a response, the append is just further back than the search goes.
+      ...(ack?.event.acks === '0' ? [whyNeverStored(track, ack, at)] : []),
       ...faultCause(track, lastFault(track, { to: at })),
     ];
   }
@@ -68,6 +68,21 @@ export function lossCauses(
     ...(isExplained || election === null ? [] : leaderFault(track, append, election)),
     ...gone.filter(({ how }) => how === 'truncated'),
   ];
+}
+
+/** What became of a request with acks=0 that no broker appended. */
+function whyNeverStored(track: TrackHandle, ack: Acknowledgement, at: FrameIndex): Cause {
+  const { broker } = ack.event;
+  const value = recordOf(ack.event)?.value;
+  const rejection = findLast(
+    track,
+    { from: ack.index, to: at },
+    ['ProduceRejected'],
+    ({ event }) => event.broker === broker && event.acks === '0' && event.values[0] === value,
+  );
+  return rejection === null
+    ? { kind: 'neverStored', frame: at }
+    : { kind: 'rejectedUnseen', frame: rejection.index, broker, error: rejection.event.error };
 }
 
 /** One cause for each way in which copies disappeared. */

@@ -77,6 +77,8 @@ export type CauseData =
       readonly value?: RecordValue;
     }
   | { readonly kind: 'neverStored' }
+  /** With acks=0, the producer gets no error. */
+  | { readonly kind: 'rejectedUnseen'; readonly broker: BrokerId; readonly error: string }
   | {
       readonly kind: 'copiesGone';
       readonly how: 'disk' | 'unflushed' | 'truncated';
@@ -116,6 +118,7 @@ export type CauseData =
       readonly kind: 'resumed';
       readonly broker: BrokerId;
       readonly value: RecordValue;
+      readonly acks: Acks;
       /** `uncommitted`: an earlier attempt had been appended, and acks=all held back its acknowledgement. */
       readonly retry: 'none' | 'undelivered' | 'uncommitted';
     }

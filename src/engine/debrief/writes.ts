@@ -196,7 +196,7 @@ function resumption(track: TrackHandle, frame: FrameIndex): readonly Cause[] {
   const wasAppended =
     append !== null && (duplicate || lastAppend(track, append.index - 1, { record }) !== null);
   const retry = retries === 0 ? 'none' : wasAppended ? 'uncommitted' : 'undelivered';
-  return [{ kind: 'resumed', frame, broker, value, retry }];
+  return [{ kind: 'resumed', frame, broker, value, acks, retry }];
 }
 
 /** Why faults did no harm. */

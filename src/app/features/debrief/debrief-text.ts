@@ -49,6 +49,10 @@ function sentenceOf(cause: CauseData): string {
     case 'neverStored':
     case 'leaderless':
       return t()[cause.kind];
+    case 'rejectedUnseen':
+      return cause.error === 'NOT_LEADER_OR_FOLLOWER'
+        ? t().rejectedByFollower(cause.broker)
+        : t().rejectedUnseen(cause.broker, cause.error);
     case 'copiesGone':
       return t()[`${cause.how}Gone`](brokersNamed(cause.brokers), cause.brokers.length);
     case 'electedWithout':
@@ -75,6 +79,7 @@ function sentenceOf(cause: CauseData): string {
       if (cause.isIdempotent) return t().retryUnrecognized(cause.broker);
       return (cause.isLate ? t().appendedLate : t().appendedAgain)(cause.broker);
     case 'resumed':
+      if (cause.acks === '0') return t().resumedSending(cause.broker, quoted([cause.value]));
       return (cause.retry === 'none' ? t().resumed : t()[`${cause.retry}Retry`])(
         cause.broker,
         quoted([cause.value]),

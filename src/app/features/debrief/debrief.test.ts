@@ -76,10 +76,18 @@ describe('an experiment', () => {
     });
   });
 
-  test('with acks=0 does not call the lost record acknowledged', async () => {
-    expect((await kafka('worstMomentCrash', '0')).outcome).toMatch(
-      /^“.” was counted as written and then lost\./,
-    );
+  test.each(EXPERIMENTS)('%s with acks=0 calls no record acknowledged', async (experiment) => {
+    const { outcome, causes } = await kafka(experiment, '0');
+    expect([outcome, ...causes].join(' ')).not.toContain('acknowledged');
+  });
+
+  test('with acks=0 names the rejection that the producer never saw', async () => {
+    const { outcome, causes, events } = await kafka('rollingRestart', '0');
+    expect([outcome, causes.at(-1), events.at(-1)]).toEqual([
+      '“d” was counted as written and then lost. The same happened to 1 more.',
+      'Broker 1 was not the leader and rejected it, but with acks=0 the producer gets no error.',
+      'ProduceRejected',
+    ]);
   });
 
   test('that loses nothing says why, and offers no setting that would lose records', async () => {

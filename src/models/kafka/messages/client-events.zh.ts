@@ -31,6 +31,10 @@ export const clientEvents: Translation<typeof english> = {
   blockedTooLong: (value, exception) =>
     `发送 ${value} 的 send() 已阻塞了 max.block.ms。应用收到 ${exception}。`,
   epochBumped: (epoch) => `生产者启用生产者 epoch ${epoch}，并从 0 重新给批次编号。`,
+  sentAndLostOne: (value) =>
+    `记录 ${value} 已算作写入却丢失了。leader 的日志里没有它，应用也不会得知。`,
+  sentAndLostSeveral: (count, first) =>
+    `从 ${first} 起有 ${count} 条已算作写入的记录丢失。leader 的日志里没有它们，应用也不会得知。`,
   lostOne: (value) => `记录 ${value} 已确认却丢失了。leader 的日志里没有它，应用也不会得知。`,
   lostSeveral: (count, first) =>
     `从 ${first} 起有 ${count} 条已确认的记录丢失。leader 的日志里没有它们，应用也不会得知。`,

@@ -1,3 +1,4 @@
+import type { ClusterView } from '../../../core/view';
 import { milliseconds, paragraph, quoted, series } from '../../../i18n/words';
 import type { ClientEvent, ClientEventOf } from '../clients/events';
 import { rateText, settingsText } from '../commands/applications';
@@ -8,7 +9,7 @@ import { clientEvents as t } from '../messages/client-events';
 const VALUES_NAMED = 4;
 
 /** What a producer's or consumer's event says. */
-export function clientEventSentence(event: ClientEvent): string {
+export function clientEventSentence(event: ClientEvent, view: ClusterView): string {
   switch (event.type) {
     case 'ClientConfigured':
       return configuredSentence(event);
@@ -44,9 +45,7 @@ export function clientEventSentence(event: ClientEvent): string {
     case 'ProducerEpochBumped':
       return t().epochBumped(event.producerEpoch);
     case 'RecordsLost':
-      return event.count === 1
-        ? t().lostOne(quoted(event.values))
-        : t().lostSeveral(event.count, quoted(event.values.slice(0, 1)));
+      return lostSentence(event, view);
     case 'RecordMisplaced': {
       const value = quoted([event.value]);
       if (event.copies === 1) return t().reordered(value);
@@ -95,4 +94,17 @@ function failedSentence(event: ClientEventOf<'RecordFailed'>): string {
 function positionSentence({ client, reason, from, to }: ClientEventOf<'PositionChanged'>): string {
   if (reason === 'outOfRange' || to === null) return t().positionGone(client, from ?? '?');
   return reason === 'truncated' ? t().rewound(client, from ?? '?', to) : t()[reason](client, to);
+}
+
+function lostSentence(
+  { client, count, values }: ClientEventOf<'RecordsLost'>,
+  { clients }: ClusterView,
+): string {
+  const first = quoted(values.slice(0, 1));
+  // With acks=0, no broker acknowledges anything.
+  const isSentOnly = clients?.producers.some(
+    ({ name, settings }) => name === client && settings['acks'] === '0',
+  );
+  if (count === 1) return (isSentOnly === true ? t().sentAndLostOne : t().lostOne)(first);
+  return (isSentOnly === true ? t().sentAndLostSeveral : t().lostSeveral)(count, first);
 }

@@ -55,7 +55,7 @@ export function sentenceOf(
   before: ClusterView,
   after: ClusterView,
 ): string {
-  if (isClientEvent(event)) return clientEventSentence(event);
+  if (isClientEvent(event)) return clientEventSentence(event, after);
   switch (event.type) {
     case 'NodeChanged':
       return nodeSentence(event);

@@ -40,6 +40,17 @@ test('the cards show the rate, the last records and what was read', async () => 
   );
 });
 
+test('with acks=0, neither the card nor the caption calls a lost record acknowledged', async () => {
+  const frames = await run(
+    { acks: '0' },
+    { type: 'disconnect', node: 1 },
+    { type: 'advanceClock', ms: 40_000 },
+  );
+  const lost = defined(frames.findLast(({ event }) => event.type === 'RecordsLost'));
+  expect(cardAt(frames, 'producer', lost)).toContain('✗ sent, then lost');
+  expect(lost.sentence).toContain('counted as written');
+});
+
 test('a phone’s card has the record that has just been acknowledged, although newer ones wait', async () => {
   const frames = await run(
     {},

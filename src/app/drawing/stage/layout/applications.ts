@@ -19,12 +19,13 @@ const VALUES_READ = 6;
 
 function stateOf({ state, retries, offset }: ProducedRecordView): Line {
   const line = (text: string, tone: Tone): Line => ({ text, tone, bold: true });
-  if (state === 'lost') return line(cards().lost, 'bad');
+  // With acks=0, the callback reports success without any response.
+  const isSentOnly = offset === -1;
+  if (state === 'lost') return line(isSentOnly ? cards().sentAndLost : cards().lost, 'bad');
   if (state === 'failed') return line(t().failed, 'bad');
   if (state === 'retrying' || state === 'blocked') return line(t()[state], 'warn');
   if (state !== 'acknowledged') return line(t()[state], 'ink2');
-  // With acks=0, the callback reports success without any response.
-  if (offset === -1) return line(t().sent, 'ink2');
+  if (isSentOnly) return line(t().sent, 'ink2');
   return line(retries > 0 ? t().afterRetries(retries) : cards().acknowledged, 'ok');
 }
 

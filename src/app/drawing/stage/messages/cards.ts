@@ -15,6 +15,7 @@ export const cards = messages('cards', {
   outcomeUnknown: '? unknown',
   noResponse: 'no response',
   lost: '✗ acked, then lost',
+  sentAndLost: '✗ sent, then lost',
   toBroker: (broker: number) => `to broker ${broker}`,
   atOffset: (offset: number) => `offset ${offset}`,
   sequence: (sequence: number) => `sequence ${sequence}`,

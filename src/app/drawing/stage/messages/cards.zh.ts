@@ -16,6 +16,7 @@ export const cards: Translation<typeof english> = {
   outcomeUnknown: '? 结果未知',
   noResponse: '没有响应',
   lost: '✗ 确认后丢失',
+  sentAndLost: '✗ 发送后丢失',
   toBroker: (broker) => `发往 broker ${broker}`,
   atOffset: (offset) => `偏移量 ${offset}`,
   sequence: (sequence) => `序列号 ${sequence}`,

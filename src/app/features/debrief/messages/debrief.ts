@@ -64,6 +64,10 @@ export const debrief = messages('debrief', {
   acknowledgedByIsr: (record: Value, holders: Value, min: Value) =>
     `Only ${holders} had ${record} when it was acknowledged, which min.insync.replicas=${min} allows.`,
   neverStored: 'No broker ever stored it.',
+  rejectedByFollower: (broker: Value) =>
+    `Broker ${broker} was not the leader and rejected it, but with acks=0 the producer gets no error.`,
+  rejectedUnseen: (broker: Value, error: Value) =>
+    `Broker ${broker} rejected it with ${error}, but with acks=0 the producer gets no error.`,
   diskGone: (brokers: Value, count: Value) =>
     `${brokers} lost ${count === 1 ? 'its disk' : 'their disks'}.`,
   unflushedGone: (brokers: Value) => `${brokers} went down before flushing it to disk.`,
@@ -77,7 +81,7 @@ export const debrief = messages('debrief', {
   uncleanElection: (broker: Value) => `Broker ${broker} became the leader in an unclean election.`,
   lastKnownElection: (broker: Value) => `Broker ${broker} was elected as the last known leader.`,
   handoverElection: (broker: Value) =>
-    `The controller moved the leadership to broker ${broker} before the old leader stopped.`,
+    `The controller moved the leadership to broker ${broker} before the shutdown was complete.`,
   electedAfterSession: (time: Value, broker: Value) =>
     `The controller waited ${time} from the leader’s last heartbeat, then elected broker ${broker}, which was in sync.`,
   leaderless:
@@ -105,6 +109,8 @@ export const debrief = messages('debrief', {
     `Broker ${broker} did not recognize the retry, and appended it.`,
   resumed: (broker: Value, value: Value) =>
     `Broker ${broker} acknowledged ${value}, and writes went on.`,
+  resumedSending: (broker: Value, value: Value) =>
+    `The producer sent ${value} to broker ${broker}. With acks=0, that counts as written.`,
   undeliveredRetry: (broker: Value, value: Value) =>
     `The producer retried ${value} until broker ${broker} acknowledged it.`,
   uncommittedRetry: (broker: Value, value: Value) =>

@@ -55,6 +55,10 @@ export const debrief: Translation<typeof english> = {
   acknowledgedByIsr: (record, holders, min) =>
     `确认${record}时只有 ${holders} 有它，而 min.insync.replicas=${min} 允许这样。`,
   neverStored: '没有任何 broker 存下它。',
+  rejectedByFollower: (broker) =>
+    `broker ${broker} 不是 leader，拒绝了它，但因为 acks=0，生产者收不到错误。`,
+  rejectedUnseen: (broker, error) =>
+    `broker ${broker} 以 ${error} 拒绝了它，但因为 acks=0，生产者收不到错误。`,
   diskGone: (brokers) => `${brokers} 丢失了磁盘。`,
   unflushedGone: (brokers) => `${brokers} 在把它刷盘之前就停机了。`,
   truncatedGone: (brokers) => `${brokers} 后来为了与新 leader 一致而截断了它。`,
@@ -64,8 +68,7 @@ export const debrief: Translation<typeof english> = {
   cleanElection: (broker) => `broker ${broker} 成为了 leader。`,
   uncleanElection: (broker) => `broker ${broker} 通过 unclean 选举成为了 leader。`,
   lastKnownElection: (broker) => `broker ${broker} 作为最后已知的 leader 当选。`,
-  handoverElection: (broker) =>
-    `controller 在旧 leader 停止之前把 leader 身份交给了 broker ${broker}。`,
+  handoverElection: (broker) => `controller 在关闭完成之前把 leader 身份交给了 broker ${broker}。`,
   electedAfterSession: (time, broker) =>
     `controller 从 leader 的最后一次心跳起等待了 ${time}，然后选出了保持同步的 broker ${broker}。`,
   leaderless: '确知拥有全部已提交记录的副本都不可用，所以分区没有 leader。',
@@ -83,6 +86,8 @@ export const debrief: Translation<typeof english> = {
   appendedLate: (broker) => `因为生产者不是幂等的，broker ${broker} 把它追加在了更晚的记录之后。`,
   retryUnrecognized: (broker) => `broker ${broker} 没有认出这是重试，追加了它。`,
   resumed: (broker, value) => `broker ${broker} 确认了 ${value}，写入得以继续。`,
+  resumedSending: (broker, value) =>
+    `生产者把 ${value} 发给了 broker ${broker}。因为 acks=0，这就算作已写入。`,
   undeliveredRetry: (broker, value) => `生产者一直重试 ${value}，直到 broker ${broker} 确认了它。`,
   uncommittedRetry: (broker, value) =>
     `因为 acks=all，${value} 此前没有被确认，于是生产者向 broker ${broker} 重试了它。`,

@@ -103,7 +103,7 @@
       </button>
     {/each}
     <MenuButton label={t().settings} title={t().settings} items={settingItems} />
-    {#if scoreboard !== null}<Scoreboard {scoreboard} isTimed={run.capabilities.network} />{/if}
+    {#if scoreboard !== null}<Scoreboard {scoreboard} {view} />{/if}
   </section>
   <div role="status">
     {#if run.live.isFull && session.index >= run.endsFrom}

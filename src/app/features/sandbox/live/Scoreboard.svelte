@@ -1,11 +1,17 @@
 <script lang="ts">
   import { SCORE_COUNTS, type Scoreboard, type ScoreCount } from '../../../../core/scoreboard';
+  import type { ClusterView } from '../../../../core/view';
   import { grouped, paragraph, roundedDuration } from '../../../../i18n/words';
   import { getRunContext } from '../../../run/context';
   import { liveSandbox as t } from '../messages/live-sandbox';
 
+  interface Props {
+    scoreboard: Scoreboard;
+    view: Pick<ClusterView, 'capabilities' | 'clients'>;
+  }
+
   /** What the application has seen up to the playhead. Each count opens its debrief. */
-  const { scoreboard, isTimed }: { scoreboard: Scoreboard; isTimed: boolean } = $props();
+  const { scoreboard, view }: Props = $props();
   const { debriefing, notify } = getRunContext();
 
   /** The rarer counts appear once they have risen. */
@@ -15,8 +21,13 @@
         scoreboard[count] > 0 ||
         count === 'acknowledged' ||
         count === 'lost' ||
-        (count === 'outages' && isTimed),
+        (count === 'outages' && view.capabilities.network),
     ),
+  );
+
+  /** With acks=0, no broker acknowledges anything. */
+  const isSentOnly = $derived(
+    view.clients?.producers.some(({ settings }) => settings['acks'] === '0') ?? false,
   );
 
   function valueOf(count: ScoreCount): string {
@@ -42,7 +53,7 @@
       title={t()[`${count}Meaning`]}
       onclick={() => void open(count)}
     >
-      {t()[count]} <b>{valueOf(count)}</b>
+      {count === 'acknowledged' && isSentOnly ? t().sent : t()[count]} <b>{valueOf(count)}</b>
     </button>
   {/each}
 </div>

@@ -42,13 +42,14 @@ export const liveSandbox = messages('live-sandbox', {
   anotherSetting: 'Another setting or version…',
   scoreboard: 'Scoreboard',
   acknowledged: 'Acknowledged',
+  sent: 'Sent',
   acknowledgedMeaning:
     'Records that the application was told are written, including any that were lost later.',
   failed: 'Failed',
   failedMeaning:
     'Records for which the application got an exception. They may still be in the log.',
   lost: 'Lost',
-  lostMeaning: 'Records that were acknowledged but are missing from the newest leader’s log.',
+  lostMeaning: 'Records that counted as written but are missing from the newest leader’s log.',
   duplicated: 'Duplicated',
   duplicatedMeaning: 'Records that are in the leader’s log more than once.',
   reordered: 'Reordered',
