@@ -32,11 +32,13 @@ export function debriefOfCount(
   const rises = risesOf(track, count, upTo);
   const last = rises.at(-1);
   if (last === undefined) return null;
-  // What one election loses is one incident.
-  const { leaderEpochs } = track.rows;
-  const own =
-    count === 'lost' ? rises.filter((at) => leaderEpochs[at] === leaderEpochs[last]) : [last];
-  return debriefOf(track, count, own, upTo);
+  return debriefOf(track, count, count === 'lost' ? newestLosses(track, rises) : [last], upTo);
+}
+
+/** What one election loses is one incident. */
+function newestLosses({ rows }: TrackHandle, rises: readonly FrameIndex[]): readonly FrameIndex[] {
+  const epoch = rows.leaderEpochs[rises.at(-1) ?? 0];
+  return rises.filter((at) => rows.leaderEpochs[at] === epoch);
 }
 
 /** The worst that has happened after frame `from`, up to and including `upTo`. Without a later pause, one that goes on at `from` counts. */
@@ -78,7 +80,7 @@ function scoreAt(track: TrackHandle, frame: FrameIndex): Scoreboard | null {
   return scoreboardOf(view, history.produceRequests);
 }
 
-/** `rises` are the frames of one incident. The first of its records stands for all. */
+/** The first record of the newest incident stands for all `rises`, because that incident is on the stage. */
 function debriefOf(
   track: TrackHandle,
   count: ScoreCount,
@@ -90,21 +92,22 @@ function debriefOf(
   const earlier =
     framesBehind(track.rows.scoreChanges, count, { upTo: first - 1, limit: 1 })[0] ?? null;
   if (count === 'outages') return { ...outageDebrief(track, { first, last, upTo }), earlier };
-  const record = count === 'lost' ? lostRecordAt(track, first) : recordAt(track, first);
+  const at = count === 'lost' ? (newestLosses(track, rises)[0] ?? first) : first;
+  const record = count === 'lost' ? lostRecordAt(track, at) : recordAt(track, at);
   if (record === null) return null;
   const causes = {
-    lost: () => lossCauses(track, record, { at: first, upTo: Math.max(last, upTo) }),
-    acknowledged: () => acknowledgementCauses(track, record, first),
-    failed: () => failureCauses(track, first),
-    duplicated: () => misplacementCauses(track, record, { at: first, isLate: false }),
-    reordered: () => misplacementCauses(track, record, { at: first, isLate: true }),
+    lost: () => lossCauses(track, record, { at, upTo: Math.max(last, upTo) }),
+    acknowledged: () => acknowledgementCauses(track, record, at),
+    failed: () => failureCauses(track, at),
+    duplicated: () => misplacementCauses(track, record, { at, isLate: false }),
+    reordered: () => misplacementCauses(track, record, { at, isLate: true }),
   }[count]();
   const more = (scoreAt(track, last)?.[count] ?? 0) - (scoreAt(track, first - 1)?.[count] ?? 0) - 1;
   return {
     frame: last,
     outcome: { count, value: record.value, more: Math.max(0, more) },
     causes: chainOf(causes),
-    place: placeOf(track.frame(last).after.view, lastAppend(track, first, record.id)),
+    place: placeOf(track.frame(last).after.view, lastAppend(track, at, record.id)),
     earlier,
   };
 }

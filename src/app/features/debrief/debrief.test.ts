@@ -81,11 +81,11 @@ describe('an experiment', () => {
     expect([outcome, ...causes].join(' ')).not.toContain('acknowledged');
   });
 
-  test('with acks=0 names the rejection that the producer never saw', async () => {
+  test('with acks=0 names the rejection that the producer never saw, of the loss on the stage', async () => {
     const { outcome, causes, events } = await kafka('rollingRestart', '0');
     expect([outcome, causes.at(-1), events.at(-1)]).toEqual([
-      '“d” was counted as written and then lost. The same happened to 1 more.',
-      'Broker 1 was not the leader and rejected it, but with acks=0 the producer gets no error.',
+      '“k” was counted as written and then lost. The same happened to 1 more.',
+      'Broker 2 was not the leader and rejected it, but with acks=0 the producer gets no error.',
       'ProduceRejected',
     ]);
   });

@@ -47,9 +47,9 @@ export const clientEvents = messages('client-events', {
   epochBumped: (epoch: Value) =>
     `The producer starts producer epoch ${epoch} and numbers its batches from 0 again.`,
   sentAndLostOne: (value: Value) =>
-    `Record ${value} counted as written but is lost. The leader’s log does not have it, and the application is not told.`,
+    `Record ${value} was counted as written but is lost. The leader’s log does not have it, and the application is not told.`,
   sentAndLostSeveral: (count: Value, first: Value) =>
-    `${count} records that counted as written are lost, starting with ${first}. The leader’s log does not have them, and the application is not told.`,
+    `${count} records that were counted as written are lost, starting with ${first}. The leader’s log does not have them, and the application is not told.`,
   lostOne: (value: Value) =>
     `Record ${value} was acknowledged but is lost. The leader’s log does not have it, and the application is not told.`,
   lostSeveral: (count: Value, first: Value) =>
