@@ -107,6 +107,8 @@ export type CauseData =
     }
   | { readonly kind: 'heldBack'; readonly broker: BrokerId }
   | { readonly kind: 'unaware'; readonly broker: BrokerId; readonly ms: Ms }
+  /** The producer learned of the new leader only when its request to this broker timed out. */
+  | { readonly kind: 'timedOut'; readonly broker: BrokerId }
   | { readonly kind: 'retried'; readonly error: string }
   | {
       readonly kind: 'appendedAgain';

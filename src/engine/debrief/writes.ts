@@ -145,6 +145,40 @@ function faultBehindWait(track: TrackHandle, to: FrameIndex, needsIsr: boolean):
   });
 }
 
+/** The fault that keeps the controller from repairing anything at a frame. */
+function controllerFault(
+  track: TrackHandle,
+  to: FrameIndex,
+  known: FaultAt | null,
+): readonly Cause[] {
+  if ((track.frame(to).after.view.controller?.state ?? 'running') === 'running') return [];
+  const found = lastFault(
+    track,
+    { to },
+    ({ fault }) => 'node' in fault && fault.node === 'controller',
+  );
+  return found?.frame === known?.frame ? [] : faultCause(track, found);
+}
+
+/** A request to the old leader that outlasted the election. */
+function lateTimeout(
+  track: TrackHandle,
+  changes: readonly Cause[],
+  to: FrameIndex,
+): readonly Cause[] {
+  const election = changes.findLast((change) => change.kind === 'elected');
+  if (election === undefined) return [];
+  const retry = findLast(
+    track,
+    { from: election.frame, to },
+    ['RecordRetried'],
+    ({ event }) => event.brokerError === 'REQUEST_TIMED_OUT' && event.broker !== election.broker,
+  );
+  return retry === null
+    ? []
+    : [{ kind: 'timedOut', frame: retry.index, broker: retry.event.broker }];
+}
+
 export function failureCauses(track: TrackHandle, at: FrameIndex): readonly Cause[] {
   const { event } = track.frame(at);
   const hasRetried = event.type === 'RecordFailed' && event.reason !== 'error';
@@ -158,6 +192,7 @@ export function failureCauses(track: TrackHandle, at: FrameIndex): readonly Caus
   return [
     { kind: 'failed', frame: at, error, hasRetried },
     ...faultCause(track, fault),
+    ...(isOwnFault ? [] : controllerFault(track, at, fault)),
     ...mostTellingFirst([
       ...clusterChanges(track, { from, to: at }),
       ...heldBackAt(track, Math.max(0, at - 1)),
@@ -183,8 +218,10 @@ export function outageCauses(
   const resumed = resumption(track, to);
   // Below min.insync.replicas, the replica that rejoins ends the wait, and the acknowledgement only follows.
   return [
-    ...faultCause(track, fault),
+    ...faultCause(track, fault, telling.find(isBelowMinIsr)?.frame),
+    ...controllerFault(track, waitingAt, fault),
     ...(telling.some(isBelowMinIsr) ? [...telling, ...resumed] : [...resumed, ...telling]),
+    ...lateTimeout(track, changes, to),
   ];
 }
 

@@ -71,6 +71,8 @@ function sentenceOf(cause: CauseData): string {
       );
     case 'heldBack':
       return t().heldBack(cause.broker);
+    case 'timedOut':
+      return t().timedOut(cause.broker);
     case 'unaware':
       return t().unaware(cause.broker, roundedDuration(cause.ms));
     case 'retried':

@@ -220,6 +220,19 @@ describe('after faults made by hand', () => {
     expect((await byHand('outages', crash(node), other, wait(15_000))).causes[0]).toBe(cause);
   });
 
+  test('a pause names every fault that it needs', async () => {
+    const causesOf = async (...faults: Command[]) =>
+      (await byHand('outages', ...faults, wait(40_000))).causes;
+    expect(await causesOf({ type: 'crash', node: 'controller' }, crash(1))).toEqual([
+      'The controller crashed.',
+      'Broker 1 crashed.',
+    ]);
+    expect((await causesOf(crash(2), wait(4_000), crash(3)))[0]).toBe('Brokers 2 and 3 crashed.');
+    expect(
+      await causesOf(producer({ acks: '1' }), wait(100), { type: 'pause', node: 1 }),
+    ).toContain('The producer went on waiting for broker 1, until its request timed out.');
+  });
+
   test.each([5_000, 15_000])(
     'a pause with acks=1 is not blamed on the ISR, %i ms on',
     async (ms) => {

@@ -99,6 +99,8 @@ export const debrief = messages('debrief', {
     `For ${time}, broker ${broker} still thought that it led, so it did not send the producer elsewhere.`,
   isrGrewFirst: (brokers: Value) =>
     `${brokers} caught up and rejoined the ISR before the next broker stopped.`,
+  timedOut: (broker: Value) =>
+    `The producer went on waiting for broker ${broker}, until its request timed out.`,
   retried: (error: Value) =>
     `The producer got ${error} instead of an acknowledgement, and retried.`,
   appendedAgain: (broker: Value) =>
