@@ -74,7 +74,7 @@ const ATTEMPTS: Record<(typeof COURSE)[number], [Action[], ...[Action[], string]
     [[crash(2)], 'no longer thinks that it leads. Try again, and this time isolate broker 2'],
     [
       [isolate(2), produce('all')],
-      'no acks=all record has reached the deposed broker 2. Open broker 2’s menu',
+      'no acks=all record is waiting at the deposed broker 2. Open broker 2’s menu',
     ],
   ],
   'log-truncation': [
@@ -89,7 +89,7 @@ const ATTEMPTS: Record<(typeof COURSE)[number], [Action[], ...[Action[], string]
   ],
   'retries-and-idempotence': [
     [crash(1)],
-    [[crash(2)], 'the retry reached the old leader'],
+    [[crash(2)], 'the retry was answered before broker 2'],
     [[isolate(1)], 'this time crash or shut down the leader with your first action'],
   ],
 };

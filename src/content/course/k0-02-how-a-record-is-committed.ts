@@ -111,7 +111,7 @@ export const scenario = defineScenario({
       task: 'Keep a new acks=all record from being committed. Then let it commit.',
       hint: 'Click a follower and pause it. Click the producer and produce with acks=all. Then resume the follower.',
       success:
-        'The write had to wait, because the high watermark passes a record only once every ISR member has fetched it.',
+        'The write had to wait. The high watermark passes a record only once each ISR member has fetched it or left the ISR.',
       waitMs: 50,
       goal: [{ of: 'writeWaits' }, { of: 'event', event: { type: 'HighWatermarkAdvanced' } }],
     },

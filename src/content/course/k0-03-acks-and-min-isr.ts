@@ -124,7 +124,7 @@ export const scenario = defineScenario({
       task: 'Get an acks=all record acknowledged again, with at least two copies.',
       hint: 'The ISR needs a second member. Click broker 2 and restart it. Then produce with acks=all.',
       success:
-        'The ISR has at least two members again, as min.insync.replicas=2 requires, so acks=all works again.',
+        'acks=all waits for the whole ISR. That has at least two members again, so the record has at least two copies.',
       waitMs: 120_000,
       goal: [
         { of: 'isrSize', members: 2 },

@@ -128,7 +128,7 @@ export const scenario = defineScenario({
       task: 'Make the leader remove broker 2 from the ISR too, while broker 2 keeps running.',
       hint: 'Click broker 2 and disconnect it from broker 1. Then produce a record: a follower lags only if it is missing something.',
       success:
-        'The leader had not seen broker 2 catch up for more than 10 s, so it asked the controller to remove it.',
+        'The leader had not seen broker 2 catch up within replica.lag.time.max.ms, so it asked the controller to remove it.',
       waitMs: 120_000,
       goal: [{ of: 'removedByLeader', broker: 2 }],
     },

@@ -52,6 +52,6 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       'acks=all 等待整个 ISR；ISR 小于 min.insync.replicas 时写入会被拒绝。三副本时，请使用 acks=all 和 min.insync.replicas=2。',
     task: '让 acks=all 的记录重新得到确认，并且至少有两份拷贝。',
     hint: 'ISR 需要第二个成员。点击 broker 2 并重启它，然后以 acks=all 发送。',
-    success: 'ISR 又有了至少两个成员，满足 min.insync.replicas=2，所以 acks=all 恢复可用。',
+    success: 'acks=all 会等待整个 ISR。ISR 又有了至少两个成员，所以这条记录至少有两份副本。',
   },
 };

@@ -56,6 +56,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       'leader 发现滞后的 follower 并提议缩小 ISR。controller 做出决定，再通过元数据日志把变更传给每个 broker。',
     task: '在 broker 2 保持运行的前提下，让 leader 把它也移出 ISR。',
     hint: '点击 broker 2，断开它与 broker 1 的连接，再发送一条记录：follower 缺少记录时才算滞后。',
-    success: 'leader 已有超过 10 秒没有看到 broker 2 追上，于是请求 controller 将它移除。',
+    success:
+      'leader 在 replica.lag.time.max.ms 之内没有看到 broker 2 追上，于是请求 controller 将它移除。',
   },
 };

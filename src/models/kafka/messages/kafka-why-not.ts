@@ -74,11 +74,11 @@ export const kafkaWhyNot = messages('kafka-why-not', {
   responseNotSent: 'the leader has not responded yet',
   attemptUnderWay: 'the request or its response is still in flight',
   producerMissesLeader: 'the producer has not found the leader yet',
-  nothingWrittenSince: 'no acks=all record has been sent since such writes became possible',
+  awaitsNewWrite: 'the ISR is large enough now, but a new acks=all record is still needed',
   noWriteWaits: 'a follower has stopped fetching, but no acks=all record is waiting for it',
   commitsAtOnce: 'every in-sync replica keeps fetching, so each record is committed at once',
   retryIsOver: (broker: Value) =>
-    `the retry reached the old leader before broker ${broker} could take over`,
+    `the retry was answered before broker ${broker} could recognize it`,
   producerGaveUp: 'the producer has run out of time and stopped retrying',
   forgotLeadership: (broker: Value) =>
     `broker ${broker} is down, and a process that has ended no longer thinks that it leads`,
@@ -86,7 +86,8 @@ export const kafkaWhyNot = messages('kafka-why-not', {
     `broker ${broker} has heard from the controller, and knows that it no longer leads`,
   heartbeatsArrive: (broker: Value) =>
     `the controller still gets broker ${broker}’s heartbeats, so it elects no other leader`,
-  noWriteReached: (broker: Value) => `no acks=all record has reached the deposed broker ${broker}`,
+  noWriteReached: (broker: Value) =>
+    `no acks=all record is waiting at the deposed broker ${broker}`,
   leaderNeverTruncates: (broker: Value) =>
     `broker ${broker} is the leader, and only a follower truncates its log`,
   nothingDiverges: (broker: Value, leader: Value) =>

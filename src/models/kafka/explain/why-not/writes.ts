@@ -112,7 +112,7 @@ export function whyProducerWaits(
 export function whyNotAcknowledged(state: KafkaState, partition: Registration): WhyNot {
   const holder = brokerWithWaiters(state);
   if (holder !== undefined) return whyWriteWaits(state, partition, holder);
-  return appendObstacle(state, partition) ?? act(t().nothingWrittenSince, t().produceWithAll);
+  return appendObstacle(state, partition) ?? act(t().awaitsNewWrite, t().produceWithAll);
 }
 
 export function whyNoWriteWaits(state: KafkaState, partition: Registration): WhyNot {
