@@ -48,5 +48,5 @@ test('the sandbox is calm, and an experiment ends with a debrief that leads to a
   });
 
   await button('Compare with acks=all').click();
-  await expect(page.getByTestId('summary')).toHaveText([/1 lost/, /0 lost/]);
+  await expect(page.getByTestId('summary')).toHaveText([/1 of them lost/, /0 of them lost/]);
 });

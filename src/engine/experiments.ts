@@ -60,14 +60,19 @@ function finishWrites(script: Script): void {
 
 /** Runs the clock until writes succeed again, or in a run without writes until there is a leader. */
 function awaitRecovery(script: Script): void {
-  const { clients } = script.view;
+  const before = script.view;
+  const { clients } = before;
   const writes = clients?.producers.some(({ intervalMs }) => intervalMs > 0) ?? false;
   const hasRecovered = script.waitUntil((view) => {
     const leader = establishedLeader(view);
     const isDeposed = ({ internals }: BrokerView): boolean =>
       internals?.role === 'leader' && internals !== leader?.internals;
     const score = view.clients?.scoreboard;
-    const hasWritten = (score?.acknowledged ?? 0) > (clients?.scoreboard.acknowledged ?? 0);
+    // With acks=0, a record counts as written before it has reached a leader, which it may never do.
+    const hasWritten =
+      (score?.acknowledged ?? 0) > (clients?.scoreboard.acknowledged ?? 0) &&
+      (leader?.log.endOffset ?? 0) >
+        (brokerOf(before, leader?.brokerId ?? null)?.log.endOffset ?? 0);
     return (
       leader?.state === 'running' &&
       !view.brokers.some(isDeposed) &&

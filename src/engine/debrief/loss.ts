@@ -1,6 +1,7 @@
 /** Why an acknowledged record is not in the leader's log: who had it, and what became of each copy. */
 import type { BrokerId, FrameIndex } from '../../core/ids';
 import { slice } from '../../core/vector';
+import { brokerOf } from '../../core/view';
 import type { Frame } from '../frame';
 import type { TrackHandle } from '../track-handle';
 import { electionOf } from './cluster-changes';
@@ -54,7 +55,10 @@ export function lossCauses(
       ...acknowledged,
       // With a response, the append is just further back than the search goes.
       ...(ack?.event.acks === '0' ? [whyNeverStored(track, ack, at)] : []),
-      ...faultCause(track, lastFault(track, { to: at })),
+      ...faultCause(
+        track,
+        (ack && pauseOf(track, ack.event.broker, ack)) ?? lastFault(track, { to: at }),
+      ),
     ];
   }
   const gone = copiesGone(track, append, upTo);
@@ -66,8 +70,27 @@ export function lossCauses(
     ...destroyed,
     ...(election === null ? [] : [election]),
     ...(isExplained || election === null ? [] : leaderFault(track, append, election)),
+    ...(election === null ? [] : successorsPause(track, append, election.broker)),
     ...gone.filter(({ how }) => how === 'truncated'),
   ];
+}
+
+/** The pause that a broker is in at a frame. */
+function pauseOf(track: TrackHandle, broker: BrokerId, { index, after }: Frame): FaultAt | null {
+  if (brokerOf(after.view, broker)?.state !== 'paused') return null;
+  return lastFault(
+    track,
+    { to: index },
+    ({ fault }) => fault.of === 'pause' && fault.node === broker,
+  );
+}
+
+/** A pause that kept the next leader from fetching the record. */
+function successorsPause(track: TrackHandle, append: Append, broker: BrokerId): readonly Cause[] {
+  const pause = pauseOf(track, broker, append);
+  return pause === null
+    ? []
+    : [{ kind: 'fault', ...pause, unfetched: { by: broker, wasFirst: true } }];
 }
 
 /** What became of a request with acks=0 that no broker appended. */

@@ -34,6 +34,27 @@ test.each<[Command[], Selection, string | RegExp | undefined]>([
   ],
   [
     [on('pause', 3), write, wait(50)],
+    { kind: 'record', broker: 1, offset: 0 },
+    'Broker 3 is paused, so the high watermark cannot advance; resume broker 3.',
+  ],
+  [[write, wait(50)], { kind: 'record', broker: 1, offset: 0 }, undefined],
+  [
+    [
+      write,
+      wait(50),
+      on('crash', 3),
+      wait(12_000),
+      on('crash', 2),
+      on('crash', 1),
+      wait(12_000),
+      on('start', 3),
+      wait(15_000),
+    ],
+    { kind: 'controller' },
+    /record \(a broker that has restarted after a crash no longer counts\), and/,
+  ],
+  [
+    [on('pause', 3), write, wait(50)],
     { kind: 'client', role: 'producer' },
     'Broker 3 is paused, so the write is still waiting; resume broker 3.',
   ],

@@ -90,6 +90,15 @@ describe('an experiment', () => {
     ]);
   });
 
+  test.each(EXPERIMENTS)('%s with acks=0 loses nothing after its end', async (experiment) => {
+    const track = await sandbox('kafka', producer({ acks: '0' }), wait(5_000));
+    const lost = () => track.end.view.clients?.scoreboard.lost;
+    await afterExperiment(track, experiment);
+    const atEnd = lost();
+    track.perform(wait(10_000));
+    expect(lost()).toBe(atEnd);
+  });
+
   test('that loses nothing says why, and offers no setting that would lose records', async () => {
     const { outcome, causes, remedy } = await kafka('isolatedLeader', 'all');
     expect(outcome).toMatch(/^Writes paused for \d+ s\. No record was lost in that time\.$/);
@@ -187,6 +196,19 @@ describe('after faults made by hand', () => {
       remedy: 'acks=all',
       costsWrites: true,
     });
+  });
+
+  test('a loss names the pause that kept the record from a broker', async () => {
+    const on = (type: 'pause' | 'resume', ...nodes: number[]) =>
+      nodes.map((node) => ({ type, node }));
+    const unfetched = [...on('pause', 2, 3), wait(5_000), crash(1), ...on('resume', 2, 3)];
+    const unstored = [...on('pause', 1), wait(15_000), crash(1)];
+    const causesOf = async (acks: string, faults: Command[]) =>
+      (await byHand('lost', producer({ acks }), wait(2_000), ...faults, wait(20_000))).causes;
+    expect(await causesOf('1', unfetched)).toContain(
+      'Broker 2 was paused, so broker 2 could not fetch it.',
+    );
+    expect(await causesOf('0', unstored)).toContain('Broker 1 was paused.');
   });
 
   test('a duplicate', async () => {

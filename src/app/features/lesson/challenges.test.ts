@@ -14,9 +14,30 @@ import { clockAfterAction, verdictOf } from '../../../worker/scenarios/verdict';
 import { menuOf } from '../sandbox/menu';
 import type { MenuItem } from '../sandbox/menu-item';
 import { ATTEMPTS } from './testing/attempts';
+import { commandsFor } from './testing/follow-advice';
 
 /** Otherwise, of the first actions that get the same answer, only one is followed by every second action. */
 const IS_EXHAUSTIVE = process.env['FULL'] !== undefined;
+const ADVICE_STEPS_MAX = 10;
+/** Each makes the usual advice useless: no record arrives, a shutdown is pending, or nobody can take over. */
+const UNUSUAL: readonly (readonly Command[])[] = [
+  [
+    { type: 'disconnect', node: 2, peer: 1 },
+    { type: 'disconnect', node: 1, peer: 'client' },
+  ],
+  [
+    { type: 'disconnect', node: 2, peer: 'controller' },
+    { type: 'shutdown', broker: 2 },
+  ],
+  [
+    { type: 'crash', node: 1 },
+    { type: 'disconnect', node: 'controller' },
+  ],
+  [
+    { type: 'crash', node: 1 },
+    { type: 'crash', node: 3 },
+  ],
+];
 
 function commandsIn(items: readonly MenuItem[]): readonly Command[] {
   return items.flatMap(({ action, unavailable }) => {
@@ -64,6 +85,21 @@ describe.each(COURSE)('the challenge of %s', (id) => {
     return track;
   }
 
+  /** The advice that led neither to a solution nor to a new attempt; none if it did. */
+  async function endlessAdvice(start: TrackHandle): Promise<readonly string[]> {
+    const given: string[] = [];
+    let track = start;
+    while (given.length < ADVICE_STEPS_MAX) {
+      const verdict = await verdictOf(lesson, track);
+      if (verdict === null || verdict.needs === 'newAttempt') return [];
+      given.push(`${verdict.reason}; ${verdict.remedy}`);
+      if (verdict.needs === 'time') break;
+      for (const command of commandsFor(verdict.remedy, track.end.view))
+        track = await after(track, command);
+    }
+    return given;
+  }
+
   test.each(['right', 'wrong'] as const)('tells the %s attempts from the others', async (kind) => {
     const start = await atStart();
     for (const actions of ATTEMPTS[id][kind]) {
@@ -74,12 +110,21 @@ describe.each(COURSE)('the challenge of %s', (id) => {
     }
   });
 
+  test('has advice that ends, also after unusual attempts', async () => {
+    const start = await atStart();
+    for (const actions of UNUSUAL) {
+      let track = start;
+      for (const action of actions) track = await after(track, action);
+      expect(await endlessAdvice(track), JSON.stringify(actions)).toEqual([]);
+    }
+  });
+
   test('is not solved by waiting', async () => {
     const waited = await after(await atStart(), { type: 'advanceClock', ms: 60_000 });
     expect(await verdictOf(lesson, waited)).not.toBeNull();
   });
 
-  test('has a specific answer to every sequence of up to two menu actions', async () => {
+  test('has a specific answer to every sequence of up to two menu actions, and its advice ends', async () => {
     const start = await atStart();
     const answers = new Map<string, { verdict: Verdict; actions: Command[] }>();
     /** The answer as a text; null if the challenge is solved. */
@@ -87,6 +132,8 @@ describe.each(COURSE)('the challenge of %s', (id) => {
       const verdict = await verdictOf(lesson, track);
       if (verdict === null) return null;
       const text = `${verdict.reason}; ${verdict.remedy}`;
+      if (IS_EXHAUSTIVE || !answers.has(text))
+        expect(await endlessAdvice(track), JSON.stringify(actions)).toEqual([]);
       answers.set(text, { verdict, actions });
       return text;
     };

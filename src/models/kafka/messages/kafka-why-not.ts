@@ -36,6 +36,8 @@ export const kafkaWhyNot = messages('kafka-why-not', {
   noCandidate: 'no replica is known to have every committed record',
   onlySafe: (brokers: Value, count: Value) =>
     `only ${brokers} ${count === 1 ? 'is' : 'are'} known to have every committed record`,
+  notAfterCrash: (clause: Value) =>
+    `${clause} (a broker that has restarted after a crash no longer counts)`,
   awaitsLastLeader: 'the controller is waiting for the last known leader',
   leaderIsHealthy: (leader: Value, wanted: Value) =>
     `broker ${leader} leads and is healthy, so the controller has no reason to elect broker ${wanted}`,
@@ -77,8 +79,7 @@ export const kafkaWhyNot = messages('kafka-why-not', {
   awaitsNewWrite: 'the ISR is large enough now, but a new acks=all record is still needed',
   noWriteWaits: 'a follower has stopped fetching, but no acks=all record is waiting for it',
   commitsAtOnce: 'every in-sync replica keeps fetching, so each record is committed at once',
-  retryIsOver: (broker: Value) =>
-    `the retry was answered before broker ${broker} could recognize it`,
+  retryIsOver: (broker: Value) => `another broker answered the retry before broker ${broker} could`,
   producerGaveUp: 'the producer has run out of time and stopped retrying',
   forgotLeadership: (broker: Value) =>
     `broker ${broker} is down, and a process that has ended no longer thinks that it leads`,
@@ -88,6 +89,12 @@ export const kafkaWhyNot = messages('kafka-why-not', {
     `the controller still gets broker ${broker}’s heartbeats, so it elects no other leader`,
   noWriteReached: (broker: Value) =>
     `no acks=all record is waiting at the deposed broker ${broker}`,
+  isStillFollowed: (broker: Value) =>
+    `broker ${broker}’s followers have heard of no other leader, so they still fetch from it and it can still commit`,
+  needsNoFollower: (broker: Value) =>
+    `broker ${broker} was the only ISR member, so it commits without any follower`,
+  noSuccessor: (broker: Value) =>
+    `broker ${broker} leads, and no other ISR member could replace it`,
   leaderNeverTruncates: (broker: Value) =>
     `broker ${broker} is the leader, and only a follower truncates its log`,
   nothingDiverges: (broker: Value, leader: Value) =>
@@ -155,10 +162,11 @@ export const kafkaWhyNot = messages('kafka-why-not', {
     `produce ${count} more ${count === 1 ? 'record' : 'records'} with acks=1, since acks=all is being rejected`,
   produceWithAll: 'produce a record with acks=all',
   produceDirectly: (broker: Value) =>
-    `open broker ${broker}’s menu and produce to it, since the producer now writes to the new leader`,
+    `open broker ${broker}’s menu and produce to it with acks=1, since the producer now writes to the new leader`,
   produceDirectlyWithAll: (broker: Value) =>
     `open broker ${broker}’s menu, and produce to it with acks=all`,
   isolate: (broker: Value) => `isolate broker ${broker}, so that it is replaced without knowing it`,
+  isolateFromFollowers: (broker: Value) => `isolate broker ${broker} from its followers too`,
   disconnectFromController: (broker: Value) => `disconnect broker ${broker} from the controller`,
   disconnectThenResume: (broker: Value) =>
     `disconnect broker ${broker} from the controller, and only then resume it`,

@@ -31,6 +31,7 @@ export const kafkaWhyNot: Translation<typeof english> = {
   noLeader: '分区没有 leader',
   noCandidate: '无法确定哪个副本拥有全部已提交的记录',
   onlySafe: (brokers) => `只能确定 ${brokers} 拥有全部已提交的记录`,
+  notAfterCrash: (clause) => `${clause}（崩溃后重启的 broker 不算在内）`,
   awaitsLastLeader: 'controller 在等待最后已知的 leader',
   leaderIsHealthy: (leader, wanted) =>
     `broker ${leader} 是 leader 且运行正常，controller 没有理由选举 broker ${wanted}`,
@@ -65,12 +66,17 @@ export const kafkaWhyNot: Translation<typeof english> = {
   awaitsNewWrite: 'ISR 现在足够大了，但还需要一条新的 acks=all 记录',
   noWriteWaits: '有 follower 停止了拉取，但没有 acks=all 记录在等它',
   commitsAtOnce: '每个同步副本都在拉取，所以每条记录都会立即提交',
-  retryIsOver: (broker) => `broker ${broker} 还没来得及识别，重试就已得到响应`,
+  retryIsOver: (broker) => `另一个 broker 抢在 broker ${broker} 之前响应了重试`,
   producerGaveUp: '生产者已超时，不再重试',
   forgotLeadership: (broker) => `broker ${broker} 已停机，已结束的进程不会再以为自己是 leader`,
   knowsSuccessor: (broker) => `broker ${broker} 已收到 controller 的消息，知道自己不再是 leader`,
   heartbeatsArrive: (broker) => `controller 仍能收到 broker ${broker} 的心跳，所以不会另选 leader`,
   noWriteReached: (broker) => `已下台的 broker ${broker} 上没有正在等待的 acks=all 记录`,
+  isStillFollowed: (broker) =>
+    `broker ${broker} 的 follower 不知道有别的 leader，仍在向它拉取，所以它仍能提交`,
+  needsNoFollower: (broker) =>
+    `broker ${broker} 曾是 ISR 的唯一成员，所以它不需要 follower 就能提交`,
+  noSuccessor: (broker) => `broker ${broker} 是 leader，而 ISR 中没有其他成员能接替它`,
   leaderNeverTruncates: (broker) => `broker ${broker} 是 leader，而只有 follower 才会截断日志`,
   nothingDiverges: (broker, leader) =>
     `broker ${broker} 没有新 leader（broker ${leader}）缺少的记录`,
@@ -128,9 +134,11 @@ export const kafkaWhyNot: Translation<typeof english> = {
   produceMore: (count) => `再发送 ${count} 条记录`,
   produceWithoutWaiting: (count) => `用 acks=1 再发送 ${count} 条记录，因为 acks=all 正被拒绝`,
   produceWithAll: '用 acks=all 发送一条记录',
-  produceDirectly: (broker) => `打开 broker ${broker} 的菜单向它发送，因为生产者现在写往新 leader`,
+  produceDirectly: (broker) =>
+    `打开 broker ${broker} 的菜单，用 acks=1 向它发送，因为生产者现在写往新 leader`,
   produceDirectlyWithAll: (broker) => `打开 broker ${broker} 的菜单，用 acks=all 向它发送`,
   isolate: (broker) => `让 broker ${broker} 与集群断开，使它在不知情时被替换`,
+  isolateFromFollowers: (broker) => `把 broker ${broker} 与它的 follower 也隔开`,
   disconnectFromController: (broker) => `断开 broker ${broker} 与 controller 的连接`,
   disconnectThenResume: (broker) => `先断开 broker ${broker} 与 controller 的连接，再恢复它`,
 };

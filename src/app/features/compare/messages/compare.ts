@@ -36,7 +36,7 @@ export const compare = messages('compare', {
     duplicated: Value,
     reordered: Value,
   ) =>
-    `${acknowledged} succeeded, ${failed} failed, ${lost} lost, ${duplicated} duplicated, ${reordered} reordered.`,
+    `${acknowledged} succeeded (${lost} of them lost), ${failed} failed, ${duplicated} duplicated, ${reordered} reordered.`,
   withoutWrites: (duration: Value) => `Writes were unavailable for ${duration}.`,
   fullScenarioLabel: 'Full scenario:',
   recordedOnRealClusters: 'Recorded on real clusters:',

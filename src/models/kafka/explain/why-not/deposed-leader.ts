@@ -7,9 +7,11 @@ import { kafkaWhyNot as t } from '../../messages/kafka-why-not';
 import { minIsrOf } from '../../rules/high-watermark';
 import { brokerState, isAlive, type KafkaState } from '../../state';
 import { leadershipObstacle, sendsHeartbeats } from './leadership';
+import { withLargerIsr } from './membership';
 import {
   act,
   controllerObstacle,
+  fetchFault,
   fetchObstacle,
   linkObstacle,
   so,
@@ -56,7 +58,16 @@ export function whyNoWriteFailed(
   const min = minIsrOf(state, broker);
   if (isr.length < min)
     return tooLate(t().so(t().underMinIsr(isr.length, min), t().writesRejected), t().keepFollowers);
-  return act(t().noWriteReached(brokerId), t().produceDirectlyWithAll(brokerId));
+  const isFollowed = isr.every(
+    (id) =>
+      id === brokerId ||
+      (brokerState(state, id).fetcher?.leader === brokerId &&
+        fetchFault(state, id, brokerId) === null),
+  );
+  if (isr.length === 1) return tooLate(t().needsNoFollower(brokerId), t().keepFollowers);
+  return isFollowed
+    ? act(t().isStillFollowed(brokerId), t().isolateFromFollowers(brokerId))
+    : act(t().noWriteReached(brokerId), t().produceDirectlyWithAll(brokerId));
 }
 
 /** TR-4: a follower truncates only what its leader lacks, and only once it fetches from that leader. */
@@ -70,7 +81,10 @@ export function whyNotTruncated(
   if (leader === brokerId) {
     const obstacle = whyNotDeposed(state, partition, brokerId) ?? wait(t().noLeader);
     const isPlain = sendsHeartbeats(state, brokerId) && controllerObstacle(state) === null;
-    return isPlain ? act(t().leaderNeverTruncates(brokerId), t().isolate(brokerId)) : obstacle;
+    if (!isPlain) return obstacle;
+    return partition.isr.length > 1
+      ? act(t().leaderNeverTruncates(brokerId), t().isolate(brokerId))
+      : withLargerIsr(state, partition, t().noSuccessor(brokerId));
   }
   const leadership = leadershipObstacle(state, partition);
   if (leadership !== null || leader === null)

@@ -76,6 +76,13 @@ export function whyNotOf(state: KafkaState, selection: Selection): WhyNot | null
       return leaderless;
     case 'highWatermark':
       return leaderless ?? whyHighWatermarkStays(state, partition);
+    case 'record': {
+      const { broker, offset } = selection;
+      if (broker !== partition.leader) return null;
+      const { replica, disk } = brokerState(state, broker);
+      const isWaiting = offset >= replica.highWatermark && offset < disk.log.endOffset;
+      return isWaiting ? whyHighWatermarkStays(state, partition) : null;
+    }
     case 'request':
       return whyRequestWaits(state, partition, selection.request);
     case 'client':

@@ -35,8 +35,7 @@ function electionObstacle(state: KafkaState, partition: Registration): WhyNot {
   const brokers = awaited.map((id) => brokerState(state, id));
   // ELR-3: a broker that restarts after a crash leaves the ELR, so one that has not crashed is the quicker way.
   const quickest = brokers.find(({ process }) => process !== 'crashed');
-  const limit =
-    safe.length > 0 ? t().onlySafe(brokersNamed(safe), safe.length) : t().awaitsLastLeader;
+  const limit = safe.length > 0 ? onlySafe(state, safe) : t().awaitsLastLeader;
   if (quickest === undefined) {
     const named = brokersNamed(awaited);
     const reason = t().and(
@@ -51,6 +50,20 @@ function electionObstacle(state: KafkaState, partition: Registration): WhyNot {
     linkObstacle(state, brokerId, 'controller') ??
     wait(t().stillFenced(brokerId));
   return { ...obstacle, reason: t().and(limit, obstacle.reason) };
+}
+
+/** ELR-3 needs a word where a running replica has as many records as the safe ones. */
+function onlySafe(state: KafkaState, safe: readonly BrokerId[]): string {
+  const end = Math.max(...safe.map((id) => brokerState(state, id).disk.log.endOffset));
+  const seemsComplete = state.brokers.some(
+    (broker) =>
+      !safe.includes(broker.brokerId) &&
+      isAlive(broker) &&
+      end > 0 &&
+      broker.disk.log.endOffset >= end,
+  );
+  const clause = t().onlySafe(brokersNamed(safe), safe.length);
+  return seemsComplete ? t().notAfterCrash(clause) : clause;
 }
 
 export function whyNoLeader(state: KafkaState, partition: Registration): WhyNot | null {

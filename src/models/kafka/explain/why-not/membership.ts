@@ -16,6 +16,7 @@ import {
   fetchFault,
   fetchObstacle,
   processObstacle,
+  producerObstacle,
   sessionObstacle,
   so,
   soFor,
@@ -108,7 +109,10 @@ export function whyStillInIsr(
     return act(t().keepsFetching(broker), remedy);
   }
   const [isMissing, isLate] = outOfSyncComparisons(state, leader, remote);
-  if (isMissing?.holds === false) return act(t().missesNothing(broker), t().produceOne);
+  if (isMissing?.holds === false)
+    return (
+      producerObstacle(state, leader.brokerId) ?? act(t().missesNothing(broker), t().produceOne)
+    );
   const session = sessionObstacle(state, leader.brokerId);
   if (session !== null) return so(session, t().staysInside(broker));
   const lag = roundedDuration(state.nowMs - remote.lastCaughtUpMs);
@@ -136,7 +140,10 @@ export function whyNotBehind(
   );
   const isRejecting = partition.isr.length < minIsrOf(state, leader);
   const produce = isRejecting ? t().produceWithoutWaiting : t().produceMore;
-  return act(t().isOnlyBehind(broker, behind), produce(records - behind));
+  return (
+    producerObstacle(state, leader.brokerId) ??
+    act(t().isOnlyBehind(broker, behind), produce(records - behind))
+  );
 }
 
 export function whyNotLeader(

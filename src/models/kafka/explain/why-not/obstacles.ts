@@ -107,9 +107,16 @@ export function fetchFault(
   follower: BrokerId,
   leader: BrokerId,
 ): Obstacle | null {
-  return (
-    processObstacle(state, brokerState(state, follower)) ?? linkObstacle(state, follower, leader)
-  );
+  const broker = brokerState(state, follower);
+  // A broker goes on fetching while its controlled shutdown is pending.
+  const stop = broker.process === 'running' ? null : processObstacle(state, broker);
+  return stop ?? linkObstacle(state, follower, leader);
+}
+
+/** A link that keeps the producer's records from a leader. */
+export function producerObstacle(state: KafkaState, leader: BrokerId): WhyNot | null {
+  const link = isBlocked(state, 'client', leader) ? linkObstacle(state, 'client', leader) : null;
+  return link === null ? null : so(link, t().nothingAppended);
 }
 
 /** Such a fault, or anything else that holds up a follower's fetches. */

@@ -1,0 +1,39 @@
+import type { Command } from '../../../../core/command';
+import type { NodeId } from '../../../../core/ids';
+import type { ClusterView } from '../../../../core/view';
+
+const produce = (acks: string, more = {}): Command => ({
+  type: 'produce',
+  acks,
+  values: ['x'],
+  ...more,
+});
+
+/** What a learner does who follows a verdict's remedy to the letter. */
+export function commandsFor(remedy: string, { partition }: ClusterView): readonly Command[] {
+  const { leader, isr } = partition;
+  const numbers = (remedy.match(/(?<!=)\d+/g) ?? []).map(Number);
+  const node: NodeId = numbers[0] ?? 'controller';
+  const follower = isr.find((id) => id !== leader) ?? node;
+  const fromController: Command = { type: 'disconnect', node, peer: 'controller' };
+  const readings: readonly (readonly [RegExp, readonly Command[]])[] = [
+    [/^restart brokers/, numbers.map((each) => ({ type: 'start', node: each }))],
+    [/^restart/, [{ type: 'start', node }]],
+    [/^resume/, [{ type: 'resume', node }]],
+    [/^restore/, [{ type: 'reconnect', node }]],
+    [/^crash/, [{ type: 'crash', node }]],
+    [/^pause/, [{ type: 'pause', node }]],
+    [/^isolate/, [{ type: 'disconnect', node }]],
+    [/^disconnect.*leader only/, [{ type: 'disconnect', node, peer: leader ?? node }]],
+    [/^disconnect.*then resume/, [fromController, { type: 'resume', node }]],
+    [/^disconnect/, [fromController]],
+    [/^stop broker/, [{ type: 'pause', node }, produce('1')]],
+    [/^stop a follower/, [{ type: 'pause', node: follower }, produce('all')]],
+    [/^open broker/, [produce(remedy.includes('acks=1') ? '1' : 'all', { broker: node })]],
+    [/^produce.*with acks=1/, [produce('1')]],
+    [/^produce/, [produce('all')]],
+  ];
+  const found = readings.find(([pattern]) => pattern.test(remedy));
+  if (found === undefined) throw new Error(`No action is known for “${remedy}”.`);
+  return found[1];
+}
