@@ -58,13 +58,13 @@ export function whyNoWriteFailed(
   const min = minIsrOf(state, broker);
   if (isr.length < min)
     return tooLate(t().so(t().underMinIsr(isr.length, min), t().writesRejected), t().keepFollowers);
+  if (isr.length === 1) return tooLate(t().needsNoFollower(brokerId), t().keepFollowers);
   const isFollowed = isr.every(
     (id) =>
       id === brokerId ||
       (brokerState(state, id).fetcher?.leader === brokerId &&
         fetchFault(state, id, brokerId) === null),
   );
-  if (isr.length === 1) return tooLate(t().needsNoFollower(brokerId), t().keepFollowers);
   return isFollowed
     ? act(t().isStillFollowed(brokerId), t().isolateFromFollowers(brokerId))
     : act(t().noWriteReached(brokerId), t().produceDirectlyWithAll(brokerId));
