@@ -90,7 +90,7 @@ test('the links of c38ea4c4 open in an empty browser', async ({ simulator, page 
   await expect(simulator.captionText).toContainText(lesson.caption);
   await expect(failure).toBeHidden();
   await simulator.open(RELEASE_0_2.link('comparison'));
-  await expect(page.getByTestId('summary')).toContainText(['26 acknowledged', '26 acknowledged']);
+  await expect(page.getByTestId('summary')).toContainText(['26 succeeded', '26 succeeded']);
   await expect(failure).toBeHidden();
   await simulator.open(RELEASE_0_2.link('incident'));
   await expect(page.getByTestId('findings').getByRole('listitem')).toHaveCount(
