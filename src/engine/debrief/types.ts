@@ -19,7 +19,7 @@ export interface Debrief {
 export const CAUSES_MAX = 4;
 
 export type DebriefOutcome =
-  /** `more` further records had the same fate. */
+  /** `more` further records are in the same count, perhaps for other causes. */
   | {
       readonly count: Exclude<ScoreCount, 'outages'>;
       readonly value: RecordValue;

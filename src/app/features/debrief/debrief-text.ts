@@ -24,7 +24,9 @@ export function outcomeText({ outcome, causes }: Debrief): string {
   const isSentOnly = causes.some((cause) => cause.kind === 'acknowledged' && cause.acks === '0');
   const sentOnly = count === 'lost' ? t().sentAndLost : t().sent;
   const headline = isSentOnly ? sentOnly : t()[count];
-  return paragraph([headline(quoted([value])), ...(more === 0 ? [] : [t().sameFate(more)])]);
+  // The others may have other causes, so they are only counted.
+  const total = more === 0 ? [] : [t()[`${count}InAll`](more + 1)];
+  return paragraph([headline(quoted([value])), ...total]);
 }
 
 export function causeText(cause: Cause): string {

@@ -84,7 +84,7 @@ describe('an experiment', () => {
   test('with acks=0 names the rejection that the producer never saw, of the loss on the stage', async () => {
     const { outcome, causes, events } = await kafka('rollingRestart', '0');
     expect([outcome, causes.at(-1), events.at(-1)]).toEqual([
-      '“k” was counted as written and then lost. The same happened to 1 more.',
+      '“k” was counted as written and then lost. In all, 2 records were lost.',
       'Broker 2 was not the leader and rejected it, but with acks=0 the producer gets no error.',
       'ProduceRejected',
     ]);
@@ -177,7 +177,7 @@ describe('after faults made by hand', () => {
     expect(
       await byHand('lost', crash(3), wait(15_000), unclean, wait(3_000), ...outage),
     ).toMatchObject({
-      outcome: '“d” was acknowledged and then lost. The same happened to 8 more.',
+      outcome: '“d” was acknowledged and then lost. In all, 9 records were lost.',
       causes: [
         'Only brokers 1 and 2 had it when it was acknowledged, which min.insync.replicas=2 allows.',
         'Brokers 1 and 2 crashed.',

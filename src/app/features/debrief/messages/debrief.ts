@@ -16,7 +16,11 @@ export const debrief = messages('debrief', {
   lessSafe: 'Other faults can then lose records.',
   lessAvailable: 'Writes wait longer or fail instead.',
   // Outcomes.
-  sameFate: (count: Value) => `The same happened to ${count} more.`,
+  lostInAll: (count: Value) => `In all, ${count} records were lost.`,
+  acknowledgedInAll: (count: Value) => `In all, ${count} records were written.`,
+  failedInAll: (count: Value) => `In all, ${count} writes failed.`,
+  duplicatedInAll: (count: Value) => `In all, there are ${count} duplicates.`,
+  reorderedInAll: (count: Value) => `In all, ${count} records are out of order.`,
   lost: (record: Value) => `${record} was acknowledged and then lost.`,
   sentAndLost: (record: Value) => `${record} was counted as written and then lost.`,
   sent: (record: Value) => `${record} was counted as written.`,
