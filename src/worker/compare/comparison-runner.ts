@@ -77,7 +77,7 @@ export class ComparisonRunner {
   }
 
   /** A range of instants, and the frames that each run needs to draw them and the motion into them. */
-  async frames({ source, from, to, columns }: ComparedFramesParams) {
+  async frames({ source, from, to, columns, heldAt }: ComparedFramesParams) {
     const { tracks, instants: all } = (await this.comparisonOf(source)).runs;
     const first = Math.max(0, Math.floor(from));
     const start = Math.max(0, first - 1);
@@ -106,7 +106,7 @@ export class ComparisonRunner {
         durationMs: durationOf((placed[offset - 1] ?? instant).positions, instant.positions),
       }))
       .slice(first - start);
-    const window = { columns: columnsOf(columns), script: COMPARISON_SCRIPT };
+    const window = { columns: columnsOf(columns), heldAt, script: COMPARISON_SCRIPT };
     const frames = mapPair(tracks, (track, side) => {
       const positions = instants.map((instant) => instant.positions[side]);
       const range = {
@@ -118,7 +118,7 @@ export class ComparisonRunner {
     return { type: 'comparedFrames', instants, frames } as const;
   }
 
-  async highlights({ source, from, to }: Omit<ComparedFramesParams, 'columns'>) {
+  async highlights({ source, from, to }: Pick<ComparedFramesParams, 'source' | 'from' | 'to'>) {
     const { tracks, instants } = (await this.comparisonOf(source)).runs;
     const sentences = mapPair(tracks, (track, side) => {
       const after = (instant: number): FrameIndex =>

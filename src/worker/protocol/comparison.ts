@@ -1,4 +1,4 @@
-import type { BrokerId, Ms } from '../../core/ids';
+import type { BrokerId, Ms, Offset } from '../../core/ids';
 import type { Internal } from '../../core/internals';
 import type { Scoreboard } from '../../core/scoreboard';
 import type { Pair } from '../../engine/comparison/axis';
@@ -57,6 +57,8 @@ export interface ComparedFramesParams {
   readonly to: number;
   /** How many offsets of each log to include. */
   readonly columns: number;
+  /** The first offset to include; by default the window shows the end of the logs. */
+  readonly heldAt?: Offset | undefined;
 }
 
 export interface ComparedInstant {

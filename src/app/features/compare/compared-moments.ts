@@ -1,3 +1,4 @@
+import type { Offset } from '../../../core/ids';
 import { mapPair, type Pair, type SideIndex } from '../../../engine/comparison/axis';
 import type { ComparedInstant, ComparisonSource, FrameData } from '../../../worker/protocol';
 import type { Moment } from '../../run/moment';
@@ -28,7 +29,13 @@ export class ComparedMoments {
     private readonly source: ComparisonSource,
     /** How many offsets fit on one stage. */
     readonly columns: number,
+    private readonly heldAt?: Offset,
   ) {}
+
+  /** The same moments with both stages scrolled back, if need be, to an offset and the one before it. */
+  showing(offset: Offset): ComparedMoments {
+    return new ComparedMoments(this.session, this.source, this.columns, Math.max(0, offset - 1));
+  }
 
   /** Rejects with RejectedRequest, or with a RangeError outside the comparison. */
   async at(position: number): Promise<ComparedMoment> {
@@ -57,12 +64,13 @@ export class ComparedMoments {
   /** An instant. The one before it and their frames are cached afterwards. */
   async instant(index: number): Promise<ComparedInstant> {
     if (!this.instants.has(index) || (index > 0 && !this.instants.has(index - 1))) {
-      const { source, columns } = this;
+      const { source, columns, heldAt } = this;
       const range = { from: index - NEIGHBOURS, to: index + NEIGHBOURS };
       const { instants, frames } = await this.session.request({
         type: 'comparedFrames',
         source,
         columns,
+        heldAt,
         ...range,
       });
       this.instants = new Map(instants.map((instant) => [instant.index, instant]));

@@ -7,7 +7,7 @@ import type { Session } from '../../run/session.svelte';
 import { RejectedRequest } from '../../run/simulator';
 import { clamp } from '../../ui/layout/geometry';
 import { ComparedMoments, type ComparedMoment } from './compared-moments';
-import { stopsOf } from './layout/caption';
+import { differenceAt, stopsOf } from './layout/caption';
 
 /** Two runs on one playhead, whose frames are their shared instants. Play pauses at each difference. */
 export class PlayableComparison implements Playable {
@@ -126,7 +126,9 @@ export class PlayableComparison implements Playable {
     const { moments } = this;
     this.wanted = position;
     await this.attempt(async () => {
-      const moment = await moments.at(position);
+      const named = this.info === null ? undefined : differenceAt(this.info, position);
+      const source = named?.kind === 'log' ? moments.showing(named.offset) : moments;
+      const moment = await source.at(position);
       if (this.wanted !== position || this.moments !== moments) return;
       this.pictured = moment;
       this.position = position;

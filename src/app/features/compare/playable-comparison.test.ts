@@ -9,13 +9,16 @@ import { PlayableComparison } from './playable-comparison.svelte';
 
 stubPaints();
 
-/** A scenario beside the same with a shorter lag limit, at its start, on a fake clock. */
-async function open({ reducedMotion = false } = {}) {
+type Changed = { run: string; changes: Record<string, string> };
+const SHORTER_LAG_LIMIT = { run: 'slow-follower', changes: { replicaLagTimeMaxMs: '5000' } };
+
+/** A scenario beside the same with other settings, at its start, on a fake clock. */
+async function open({ reducedMotion = false, source = SHORTER_LAG_LIMIT as Changed } = {}) {
   const session = new Session(realSimulator(undefined, { scenarios }).simulator);
   const onseek = vi.fn<(instant: number) => void>();
   const comparison = new PlayableComparison(
     session,
-    { kind: 'changes', run: 'slow-follower', changes: { replicaLagTimeMaxMs: '5000' } },
+    { kind: 'changes', ...source },
     { reducedMotion: () => reducedMotion, onseek },
   );
   await comparison.open(0);
@@ -108,4 +111,25 @@ test('each run’s sentence stays for two seconds of playback, and a difference 
   player.seek(first);
   await pass(PAINT_MS);
   expect(arrived).toBe(sentences());
+});
+
+test('a difference between two logs brings its offset back onto both stages', async () => {
+  const { comparison, player } = await open({
+    source: { run: 'min-insync', changes: { acks: 'all' } },
+  });
+  comparison.fit(2);
+  const named = (comparison.info?.differences ?? []).flatMap(({ at, differences: [first] }) =>
+    first.kind === 'log' ? [{ at, offset: first.offset }] : [],
+  );
+  const scrolledBack = [];
+  for (const { at, offset } of named) {
+    player.seek(at);
+    await pass(0);
+    for (const { frame } of comparison.moment?.sides ?? []) {
+      expect(frame.windowFrom).toBeLessThanOrEqual(offset);
+      const end = Math.max(...frame.view.brokers.map(({ log }) => log.endOffset));
+      if (end - offset >= 2) scrolledBack.push(at);
+    }
+  }
+  expect(scrolledBack).not.toEqual([]);
 });

@@ -11,12 +11,20 @@ export interface ComparisonCaption {
   readonly text: string;
 }
 
+/** The difference that is explained at an instant. */
+export function differenceAt(
+  { differences }: ComparisonInfo,
+  index: number,
+): Difference | undefined {
+  return differences.find(({ at }) => at === index)?.differences[0];
+}
+
 /** What is said at an instant. A difference is named only once the motion to it has ended. */
 export function captionAt(info: ComparisonInfo, index: number, isAtRest = true): ComparisonCaption {
   const { differences, sides } = info;
-  const position = isAtRest ? differences.findIndex(({ at }) => at === index) : -1;
-  const difference = differences[position]?.differences[0];
+  const difference = isAtRest ? differenceAt(info, index) : undefined;
   if (difference !== undefined) {
+    const position = differences.findIndex(({ at }) => at === index);
     const lead =
       position === 0 ? t().firstDifference : t().nthDifference(position + 1, differences.length);
     return { difference, lead, text: differenceSentence(difference, sides) };
