@@ -1,8 +1,14 @@
-import type { Offset } from '../../../core/ids';
+import type { BrokerId, Offset } from '../../../core/ids';
 import { mapPair, type Pair, type SideIndex } from '../../../engine/comparison/axis';
-import type { ComparedInstant, ComparisonSource, FrameData } from '../../../worker/protocol';
+import type {
+  ComparedInstant,
+  ComparisonInfo,
+  ComparisonSource,
+  FrameData,
+} from '../../../worker/protocol';
 import type { Moment } from '../../run/moment';
 import type { Session } from '../../run/session.svelte';
+import { differenceAt } from './layout/caption';
 
 /** What both runs show at one position of their playhead. */
 export interface ComparedMoment {
@@ -15,6 +21,11 @@ export interface ComparedMoment {
   readonly sentences: Pair<string>;
 }
 
+interface Compared {
+  readonly source: ComparisonSource;
+  readonly info: Pick<ComparisonInfo, 'differences'>;
+}
+
 /** Instants that are fetched on each side of the requested one. */
 const NEIGHBOURS = 12;
 
@@ -23,22 +34,33 @@ export class ComparedMoments {
   private instants = new Map<number, ComparedInstant>();
   private frames: Pair<ReadonlyMap<number, FrameData>> = [new Map(), new Map()];
   private last: Pair<Moment> | null = null;
+  private lastLogDifference: ComparedMoment | null = null;
 
   constructor(
     private readonly session: Session,
-    private readonly source: ComparisonSource,
+    private readonly comparison: Compared,
     /** How many offsets fit on one stage. */
     readonly columns: number,
     private readonly heldAt?: Offset,
   ) {}
 
-  /** The same moments with both stages scrolled back, if need be, to an offset and the one before it. */
-  showing(offset: Offset): ComparedMoments {
-    return new ComparedMoments(this.session, this.source, this.columns, Math.max(0, offset - 1));
+  /**
+   * At a difference between two logs, both stages scroll back, if need be, to its offset and the one before. Rejects with
+   * RejectedRequest, or with a RangeError outside the comparison.
+   */
+  async at(position: number): Promise<ComparedMoment> {
+    const { session, comparison, columns } = this;
+    const named = differenceAt(comparison.info, position);
+    if (named?.kind !== 'log') return await this.plainAt(position);
+    if (this.lastLogDifference?.index === position) return this.lastLogDifference;
+    const held = new ComparedMoments(session, comparison, columns, Math.max(0, named.offset - 1));
+    const moment = await held.plainAt(position);
+    const sides = mapPair(moment.sides, (side) => beforeLanding(side, named.broker));
+    this.lastLogDifference = { ...moment, sides };
+    return this.lastLogDifference;
   }
 
-  /** Rejects with RejectedRequest, or with a RangeError outside the comparison. */
-  async at(position: number): Promise<ComparedMoment> {
+  private async plainAt(position: number): Promise<ComparedMoment> {
     const index = Math.ceil(position);
     const to = await this.instant(index);
     const from = this.instants.get(index - 1) ?? to;
@@ -64,11 +86,11 @@ export class ComparedMoments {
   /** An instant. The one before it and their frames are cached afterwards. */
   async instant(index: number): Promise<ComparedInstant> {
     if (!this.instants.has(index) || (index > 0 && !this.instants.has(index - 1))) {
-      const { source, columns, heldAt } = this;
+      const { comparison, columns, heldAt } = this;
       const range = { from: index - NEIGHBOURS, to: index + NEIGHBOURS };
       const { instants, frames } = await this.session.request({
         type: 'comparedFrames',
-        source,
+        source: comparison.source,
         columns,
         heldAt,
         ...range,
@@ -101,4 +123,14 @@ export class ComparedMoments {
     if (frame === undefined) throw new RangeError(`there is no frame ${index}`);
     return frame;
   }
+}
+
+/** A record that is about to land in a broker's log looks stored. The still before it shows that it is on its way. */
+function beforeLanding(moment: Moment, broker: BrokerId): Moment {
+  const { before, progress } = moment;
+  if (progress === 1 || before === null) return moment;
+  const isLanding = before.view.messages.some(
+    ({ to, dueMs, records }) => to === broker && dueMs !== null && records.length > 0,
+  );
+  return isLanding ? { before: null, frame: before, progress: 1 } : moment;
 }

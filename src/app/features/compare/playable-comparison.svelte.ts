@@ -1,3 +1,4 @@
+import { untrack } from 'svelte';
 import { mapPair, type Pair } from '../../../engine/comparison/axis';
 import type { ComparisonInfo, ComparisonSource } from '../../../worker/protocol';
 import { PacedCaption } from '../../run/paced-caption.svelte';
@@ -7,7 +8,7 @@ import type { Session } from '../../run/session.svelte';
 import { RejectedRequest } from '../../run/simulator';
 import { clamp } from '../../ui/layout/geometry';
 import { ComparedMoments, type ComparedMoment } from './compared-moments';
-import { differenceAt, stopsOf } from './layout/caption';
+import { stopsOf } from './layout/caption';
 
 /** Two runs on one playhead, whose frames are their shared instants. Play pauses at each difference. */
 export class PlayableComparison implements Playable {
@@ -40,7 +41,7 @@ export class PlayableComparison implements Playable {
     readonly source: ComparisonSource,
     private readonly world: { reducedMotion: () => boolean; onseek: (instant: number) => void },
   ) {
-    this.moments = new ComparedMoments(session, source, 8);
+    this.moments = this.momentsFor(8);
     this.player = new Player(this, {
       reducedMotion: world.reducedMotion,
       onplay: () => {
@@ -73,8 +74,8 @@ export class PlayableComparison implements Playable {
         // Only a change of language opens it a second time.
         reusesRuns: this.info !== null,
       });
-      this.moments = new ComparedMoments(this.session, this.source, this.moments.columns);
       this.info = comparison;
+      this.moments = this.momentsFor(this.moments.columns);
       await this.show(Math.min(at ?? comparison.opensAt, this.lastFrame));
     });
   }
@@ -82,7 +83,7 @@ export class PlayableComparison implements Playable {
   /** Sets how many offsets fit on one stage. */
   readonly fit = (columns: number): void => {
     if (columns === this.moments.columns) return;
-    this.moments = new ComparedMoments(this.session, this.source, columns);
+    this.moments = this.momentsFor(columns);
     void this.show(this.wanted);
   };
 
@@ -112,6 +113,11 @@ export class PlayableComparison implements Playable {
     return index === 0 ? 0 : Infinity;
   }
 
+  private momentsFor(columns: number): ComparedMoments {
+    const info = untrack(() => this.info) ?? { differences: [] };
+    return new ComparedMoments(this.session, { source: this.source, info }, columns);
+  }
+
   private async highlight(range: { from: number; to: number }): Promise<Pair<string> | null> {
     const { source } = this;
     const response = await this.attempt(() =>
@@ -126,9 +132,7 @@ export class PlayableComparison implements Playable {
     const { moments } = this;
     this.wanted = position;
     await this.attempt(async () => {
-      const named = this.info === null ? undefined : differenceAt(this.info, position);
-      const source = named?.kind === 'log' ? moments.showing(named.offset) : moments;
-      const moment = await source.at(position);
+      const moment = await moments.at(position);
       if (this.wanted !== position || this.moments !== moments) return;
       this.pictured = moment;
       this.position = position;

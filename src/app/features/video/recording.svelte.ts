@@ -73,7 +73,7 @@ export class Recording {
     this.comparedMoment = null;
     this.comparison = {
       info,
-      moments: new ComparedMoments(session, source, columnsFor(info, stage)),
+      moments: new ComparedMoments(session, { source, info }, columnsFor(info, stage)),
     };
     this.script = await scriptOfComparison(session, source, info);
     return this.script;

@@ -33,7 +33,7 @@ export async function scriptOfComparison(
   source: ComparisonSource,
   info: ComparisonInfo,
 ): Promise<VideoScript> {
-  const moments = new ComparedMoments(session, source, 1);
+  const moments = new ComparedMoments(session, { source, info }, 1);
   const frames: FrameSentence[] = [];
   const durations: number[] = [];
   for (let index = 0; index < info.instants; index += 1) {

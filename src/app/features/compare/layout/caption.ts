@@ -13,7 +13,7 @@ export interface ComparisonCaption {
 
 /** The difference that is explained at an instant. */
 export function differenceAt(
-  { differences }: ComparisonInfo,
+  { differences }: Pick<ComparisonInfo, 'differences'>,
   index: number,
 ): Difference | undefined {
   return differences.find(({ at }) => at === index)?.differences[0];

@@ -84,7 +84,7 @@ export function comparisonSubject(
       const size = layoutSize(options);
       const moments = new ComparedMoments(
         session,
-        source,
+        { source, info },
         columnsFor(info, slideLayout(size).stage),
       );
       const renderer = new FrameRenderer(ComparisonSlide, options);
