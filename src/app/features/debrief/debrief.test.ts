@@ -206,7 +206,7 @@ describe('after faults made by hand', () => {
     const causesOf = async (acks: string, faults: Command[]) =>
       (await byHand('lost', producer({ acks }), wait(2_000), ...faults, wait(20_000))).causes;
     expect(await causesOf('1', unfetched)).toContain(
-      'Broker 2 was paused, so broker 2 could not fetch it.',
+      'Broker 2 was paused, so broker 2 could not fetch the record.',
     );
     expect(await causesOf('0', unstored)).toContain('Broker 1 was paused.');
   });
@@ -275,7 +275,7 @@ describe('after faults made by hand', () => {
     );
     expect([outcome, causes[0]]).toEqual([
       '“Y” was acknowledged and then lost.',
-      'Broker 1 was isolated from the cluster, so no follower could fetch it.',
+      'Broker 1 was isolated from the cluster, so no follower could fetch the record.',
     ]);
   });
 

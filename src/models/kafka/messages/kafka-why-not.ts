@@ -76,7 +76,7 @@ export const kafkaWhyNot = messages('kafka-why-not', {
   responseNotSent: 'the leader has not responded yet',
   attemptUnderWay: 'the request or its response is still in flight',
   producerMissesLeader: 'the producer has not found the leader yet',
-  awaitsNewWrite: 'the ISR is large enough now, but a new acks=all record is still needed',
+  awaitsNewWrite: 'a new acks=all record is still needed, now that the ISR is large enough',
   noWriteWaits: 'a follower has stopped fetching, but no acks=all record is waiting for it',
   commitsAtOnce: 'every in-sync replica keeps fetching, so each record is committed at once',
   retryIsOver: (broker: Value) =>

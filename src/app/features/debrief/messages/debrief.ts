@@ -51,8 +51,9 @@ export const debrief = messages('debrief', {
   beforeAnyFetch: (fault: Value) => `${fault} before any follower had fetched it.`,
   beforeFetchOf: (fault: Value, broker: Value) =>
     `${fault} before broker ${broker} had fetched it.`,
-  soNoFetch: (fault: Value) => `${fault}, so no follower could fetch it.`,
-  soNoFetchOf: (fault: Value, broker: Value) => `${fault}, so broker ${broker} could not fetch it.`,
+  soNoFetch: (fault: Value) => `${fault}, so no follower could fetch the record.`,
+  soNoFetchOf: (fault: Value, broker: Value) =>
+    `${fault}, so broker ${broker} could not fetch the record.`,
   // Causes.
   it: 'it',
   theRecord: 'the record',
