@@ -121,3 +121,16 @@ test('a client’s line leads to the deposed leader for as long as the client ta
   ]);
   expect(linesAt(frames.at(-1))).toEqual(['producer 2', 'consumer 1']);
 });
+
+test('the note on lost records counts them if it cannot name them all', async () => {
+  const frames = await run(
+    { acks: '1' },
+    { type: 'disconnect', node: 1 },
+    { type: 'advanceClock', ms: 12_000 },
+  );
+  const moment = momentAt(frames, ({ event }) => event.type === 'RecordsLost');
+  const lost = defined(moment.frame.view.clients).scoreboard.lost;
+  expect(lost).toBeGreaterThan(4);
+  const { labels } = pictureOf(moment, { width: 1900, height: 600 });
+  expect(JSON.stringify(labels)).toContain(`The new leader lacks ${lost} records`);
+});

@@ -141,7 +141,11 @@ function eventNotes(event: SimulationEvent, view: View): readonly Note[] {
     const kind = { testId: 'lost-records', topic: 'truncation', tone: 'bad' } as const;
     for (const { brokerId, log } of view.brokers) {
       const held = event.values.filter((lost) => log.records.some(({ value }) => value === lost));
-      const words = t().notOnLeader(quoted(held));
+      // A list of only some would read as all of them.
+      const words =
+        held.length < event.count
+          ? t().manyNotOnLeader(event.count)
+          : t().notOnLeader(quoted(held));
       const longest =
         view.clients?.includesAcksZero === true ? words : [words, t().wasAcknowledged];
       if (held.length > 0 && brokerId !== leader)
@@ -289,7 +293,7 @@ function divergenceNotes({ view, divergences, produceRequests }: FrameData): rea
         ),
       ];
     if (lost.length === 0) return [];
-    const words = t().notOnLeader(quoted(lost.flatMap(({ values }) => values).slice(0, 4)));
+    const words = t().notOnLeader(quoted(lost.flatMap(({ values }) => values)));
     return [
       note(
         brokerId,

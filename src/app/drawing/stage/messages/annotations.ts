@@ -37,6 +37,7 @@ export const annotations = messages('annotations', {
   truncatedTo: (offset: number) => `Truncated to offset ${offset}`,
   notFetched: 'Did not fetch',
   notOnLeader: (values: string) => `The new leader lacks ${values}`,
+  manyNotOnLeader: (count: number) => `The new leader lacks ${count} records`,
   wasAcknowledged: 'despite the acknowledgement',
   diverges: (offset: number) => `Diverges from the leader at offset ${offset}`,
   divergesShort: (offset: number) => `Diverges at ${offset}`,

@@ -38,6 +38,7 @@ export const annotations: Translation<typeof english> = {
   truncatedTo: (offset) => `已截断到偏移量 ${offset}`,
   notFetched: '未轮到拉取',
   notOnLeader: (values) => `新 leader 上没有 ${values}`,
+  manyNotOnLeader: (count) => `新 leader 上缺少 ${count} 条记录`,
   wasAcknowledged: '尽管已经确认',
   diverges: (offset) => `在偏移量 ${offset} 与 leader 分叉`,
   divergesShort: (offset) => `在 ${offset} 分叉`,
