@@ -10,10 +10,13 @@ import { PlayableComparison } from './playable-comparison.svelte';
 stubPaints();
 
 type Changed = { run: string; changes: Record<string, string> };
-const SHORTER_LAG_LIMIT = { run: 'slow-follower', changes: { replicaLagTimeMaxMs: '5000' } };
+const SHORTER_LAG_LIMIT: Changed = {
+  run: 'slow-follower',
+  changes: { replicaLagTimeMaxMs: '5000' },
+};
 
 /** A scenario beside the same with other settings, at its start, on a fake clock. */
-async function open({ reducedMotion = false, source = SHORTER_LAG_LIMIT as Changed } = {}) {
+async function open({ reducedMotion = false, source = SHORTER_LAG_LIMIT } = {}) {
   const session = new Session(realSimulator(undefined, { scenarios }).simulator);
   const onseek = vi.fn<(instant: number) => void>();
   const comparison = new PlayableComparison(
