@@ -1,4 +1,4 @@
-import type { BrokerId, LeaderEpoch, Ms, Offset } from './ids';
+import type { BrokerId, LeaderEpoch, Ms, Offset, PartitionIndex } from './ids';
 import type { LogRecord, RecordValue } from './log';
 import type { Scoreboard } from './scoreboard';
 
@@ -60,6 +60,8 @@ export interface ProducedRecordView {
   /** Counts the records of all producers of the run, from 0. */
   readonly id: number;
   readonly value: RecordValue;
+  /** Where it was sent; 0 in a run with one. */
+  readonly partition: PartitionIndex;
   readonly state: ProducedRecordState;
   /** How many attempts failed and were retried. */
   readonly retries: number;

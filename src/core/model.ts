@@ -2,7 +2,7 @@ import type { ClusterConfig } from './config';
 import type { Command } from './command';
 import type { SimulationEvent } from './event';
 import type { History, HistoryTracker } from './history';
-import type { BrokerId, EndPoint, Offset, StepNumber } from './ids';
+import type { BrokerId, EndPoint, Offset, PartitionIndex, StepNumber } from './ids';
 import type { MetricIndex } from './metric';
 import type { Invariant } from './invariant';
 import type { MessageTransition } from './message-transition';
@@ -90,11 +90,41 @@ export interface Model<State, Config = ClusterConfig, Past extends History = His
   open(context: StepContext<State>): void;
   /** Emits at least one event; CommandNotApplicable for another model's command. */
   decide(context: StepContext<State>, command: Command): void;
+  /** With several partitions, the view of the first, or of the one that the state was scoped to. */
   view(state: State): ClusterView;
+  /** Only in a model whose runs can have several partitions. */
+  readonly partitions?: {
+    /** As in `orders-0`, by index. */
+    namesOf(state: State): readonly string[];
+    scopedTo(state: State, partition: PartitionIndex): State;
+    /** A sentence about one partition, with its name. */
+    named(name: string, sentence: string): string;
+    sentenceOfGroup(group: EventGroup): string;
+  };
   /** Throws an Error with the values when the state could only come from a bug. */
   assertWellFormed(state: State): void;
   /** What an event says, in one sentence; `before` and `after` are the cluster around it. */
   readonly sentenceOf: (event: SimulationEvent, before: ClusterView, after: ClusterView) => string;
+}
+
+/** All that one command, message or timer did in a run with several partitions. */
+export interface EventGroup {
+  readonly events: readonly SimulationEvent[];
+  /** The most important of them, and its own sentence. */
+  readonly main: SimulationEvent;
+  readonly sentence: string;
+  /** Each by partition. */
+  readonly names: readonly string[];
+  readonly before: readonly ClusterView[];
+  readonly after: readonly ClusterView[];
+}
+
+export function viewOfPartition<State>(
+  model: Model<State>,
+  state: State,
+  partition: PartitionIndex,
+): ClusterView {
+  return model.view(model.partitions?.scopedTo(state, partition) ?? state);
 }
 
 /** Input that cannot be accepted: names the field and the reason, and loses nothing. */

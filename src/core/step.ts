@@ -8,7 +8,11 @@ import type { MessageTransition } from './message-transition';
 export interface StepFrame<State> {
   readonly event: SimulationEvent;
   readonly state: State;
+  /** How many messages and timers its part of the step had handled. Frames with the same number have one cause. */
+  readonly handled: number;
 }
+
+type Part<State> = StepPart<State> & { readonly isSuspended: boolean; readonly handled: number };
 
 /**
  * Runs one command (or the opening, `null`) through a model and returns a frame for each event, in order, at
@@ -30,7 +34,7 @@ export function takePart<State>(
   model: Model<State>,
   before: State,
   { step, command }: { readonly step: StepNumber; readonly command: Command | null },
-  part: StepPart<State> & { readonly isSuspended: boolean },
+  part: Part<State>,
   tell?: (travel: MessageTransition, frames: number) => void,
 ): { readonly frames: readonly StepFrame<State>[]; readonly state: State } {
   return decideStep(model, new StepTurn(before, step, tell, part), command);
@@ -48,7 +52,7 @@ function decideStep<State>(
   const last = turn.frames.pop();
   if (last === undefined)
     throw new Error(`${model.id} answered step ${turn.step} without an event`);
-  turn.frames.push({ event: last.event, state: turn.state });
+  turn.frames.push({ event: last.event, state: turn.state, handled: last.handled });
   return turn;
 }
 
@@ -61,7 +65,7 @@ class StepTurn<State> implements StepContext<State> {
     public state: State,
     readonly step: StepNumber,
     tell: ((travel: MessageTransition, frames: number) => void) | undefined,
-    readonly part: (StepPart<State> & { readonly isSuspended: boolean }) | undefined,
+    readonly part: Part<State> | undefined,
   ) {
     this.tell =
       tell === undefined
@@ -76,6 +80,6 @@ class StepTurn<State> implements StepContext<State> {
   }
 
   emit(event: SimulationEvent): void {
-    this.frames.push({ event, state: this.state });
+    this.frames.push({ event, state: this.state, handled: this.part?.handled ?? 0 });
   }
 }

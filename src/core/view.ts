@@ -1,6 +1,15 @@
 import type { ClientsView } from './clients-view';
 import type { ControllerView, Registration } from './controller-view';
-import type { BrokerId, EndPoint, LeaderEpoch, Ms, NodeId, Offset, StepNumber } from './ids';
+import type {
+  BrokerId,
+  EndPoint,
+  LeaderEpoch,
+  Ms,
+  NodeId,
+  Offset,
+  PartitionIndex,
+  StepNumber,
+} from './ids';
 import type { MessageSummary } from './message-summary';
 import type { Batch, Log, LogRecord, RecordSequence, RecordValue } from './log';
 import type { Capabilities } from './capabilities';
@@ -225,6 +234,17 @@ export interface MessageView {
   readonly client?: string;
   /** Set on what a client repeats while nothing happens: metadata, fetches and empty responses. */
   readonly background?: boolean;
+  /**
+   * Only in a run with several partitions, and not on a message about a whole broker. The fields above then repeat the
+   * part that says the most.
+   */
+  readonly parts?: readonly MessagePart[];
+}
+
+/** What a message says about one partition. */
+export interface MessagePart extends Pick<MessageView, 'summary' | 'records'> {
+  readonly partition: PartitionIndex;
+  readonly requestLeaderEpoch: LeaderEpoch | null;
 }
 
 /** A record on its way; a producer's has neither offset nor epoch yet. */

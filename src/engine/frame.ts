@@ -1,12 +1,16 @@
 import type { SimulationEvent } from '../core/event';
-import type { FrameIndex, StepNumber } from '../core/ids';
+import type { FrameIndex, PartitionIndex, StepNumber } from '../core/ids';
 import type { Situation } from '../core/invariant';
 
-/** One event and the situation around it. */
+/** One event and the situation around it: with several partitions, that of its own or else of the first. */
 export interface Frame {
   readonly index: FrameIndex;
   readonly step: StepNumber;
   readonly event: SimulationEvent;
   readonly before: Situation;
   readonly after: Situation;
+  /** Only in a run with several partitions: the situation of any of them. */
+  readonly partitions?: Readonly<
+    Record<'before' | 'after', (partition: PartitionIndex) => Situation>
+  >;
 }

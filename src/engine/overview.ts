@@ -28,6 +28,8 @@ export interface Overview {
   /** Steps of the leader's LEO and of the high watermark: value from `frame` on. */
   readonly logEndOffset: readonly Level[];
   readonly highWatermark: readonly Level[];
+  /** How many partitions are under-replicated. Only the whole of a run with several has it, in place of the above. */
+  readonly underReplicated?: readonly Level[];
   /** Marks at their own frames, at most one a column when the run is long (the most telling one). */
   readonly marks: readonly { readonly frame: FrameIndex; readonly mark: Mark }[];
   /** Stretches of virtual time without a frame that are worth a word; of a long run the longest of each column. */
@@ -69,6 +71,9 @@ export function overviewOf(rows: Rows, columns: number): Overview {
     unassigned: maskBands(rows, samples, rows.unassignedMasks),
     logEndOffset: levels(samples, (at) => leaderEnd(rows, at)),
     highWatermark: levels(samples, (at) => rows.highWatermarks[at] ?? 0),
+    ...(rows.underReplicated.length > 0 && {
+      underReplicated: levels(samples, (at) => rows.underReplicated[at] ?? 0),
+    }),
     marks: eventMarks(rows.marks, columns),
     gaps: gaps(rows, columns),
   };

@@ -1,9 +1,10 @@
 import { isLive, type Command } from '../core/command';
 import type { SimulationEvent } from '../core/event';
-import type { StepNumber } from '../core/ids';
+import type { PartitionIndex, StepNumber } from '../core/ids';
 import { PREVIEW_EVENTS_MAX } from '../core/limits';
-import type { Model } from '../core/model';
+import { viewOfPartition, type Model } from '../core/model';
 import type { ClusterView } from '../core/view';
+import { concerns } from './situations';
 import { runSlice } from './slice';
 
 /** An event that would happen and the views around it. */
@@ -17,15 +18,18 @@ export interface PreviewedEvent {
 /** How far a slice reaches. A preview's size is checked between slices. */
 const SLICE_LENGTH = 1_000;
 
-/** What commands would do from a state on, up to {@link PREVIEW_EVENTS_MAX} events. */
+/**
+ * What commands would do from a state on, up to {@link PREVIEW_EVENTS_MAX} events. With `partition`, only what
+ * concerns that one.
+ */
 export function previewSteps<State>(
   model: Model<State>,
   first: State,
-  next: { after: StepNumber; commands: readonly Command[] },
+  next: { after: StepNumber; commands: readonly Command[]; partition?: PartitionIndex | undefined },
 ): readonly PreviewedEvent[] {
   const events: PreviewedEvent[] = [];
   let state = first;
-  let before = model.view(state);
+  let last = { state, partition: 0, view: model.view(state) };
   for (const [index, command] of next.commands.entries()) {
     const step = next.after + index + 1;
     const start = state;
@@ -34,10 +38,18 @@ export function previewSteps<State>(
       const slice = { step, command, start: from === 0 ? null : start, from, to };
       const result = runSlice(model, state, slice);
       for (const frame of result.frames) {
-        const after = model.view(frame.state);
-        events.push({ step, event: frame.event, before, after });
+        const { event } = frame;
+        const partition = next.partition ?? event.partition ?? 0;
+        if (!concerns(event, partition)) continue;
+        const before =
+          partition === last.partition ? last.view : viewOfPartition(model, last.state, partition);
+        last = {
+          state: frame.state,
+          partition,
+          view: viewOfPartition(model, frame.state, partition),
+        };
+        events.push({ step, event, before, after: last.view });
         if (events.length >= PREVIEW_EVENTS_MAX) return events;
-        before = after;
       }
       ({ state, endsStep: isOver } = result);
     }

@@ -1,5 +1,13 @@
 import type { EventType } from '../core/event';
-import type { BrokerId, FrameIndex, LeaderEpoch, Ms, NodeId, Offset } from '../core/ids';
+import type {
+  BrokerId,
+  FrameIndex,
+  LeaderEpoch,
+  Ms,
+  NodeId,
+  Offset,
+  PartitionIndex,
+} from '../core/ids';
 import { scoreboardOf } from '../core/scoreboard-of';
 import type { ClusterView } from '../core/view';
 import type { Capabilities } from '../core/capabilities';
@@ -16,6 +24,9 @@ import {
 /**
  * A few numbers of every frame, by column, so that the timeline and the search for causes need no replay. Index
  * is the frame. Broker columns are in the order of `brokers` (ascending).
+ *
+ * A run with several partitions leaves the columns from `leaders` to `scoreChanges` to its `PartitionRows`, and has the
+ * last three instead.
  */
 export interface Rows {
   readonly capabilities: Capabilities;
@@ -45,7 +56,26 @@ export interface Rows {
   /** Log end offsets, one list per broker. */
   readonly logEndOffsets: Offset[][];
   readonly scoreChanges: ScoreChanges;
+  /** The partition that the event concerns; null if it concerns all. */
+  readonly partitions: (PartitionIndex | null)[];
+  /** Whether the same command, message or timer made the frame before. */
+  readonly hasSameCause: boolean[];
+  /** How many partitions are under-replicated. */
+  readonly underReplicated: number[];
 }
+
+/** The columns with a partition's state, apart from its logs. */
+export const STATE_COLUMNS = [
+  'leaders',
+  'leaderEpochs',
+  'highWatermarks',
+  'isrMasks',
+  'pausedMasks',
+  'believerMasks',
+  'crashedMasks',
+  'stoppedMasks',
+  'unassignedMasks',
+] as const;
 
 /** No frames yet, of a run that starts with `view`. */
 export function emptyRows(view: ClusterView): Rows {
@@ -70,21 +100,30 @@ export function emptyRows(view: ClusterView): Rows {
     isrChanges: [],
     logEndOffsets: brokers.map(() => []),
     scoreChanges: noScoreChanges(),
+    partitions: [],
+    hasSameCause: [],
+    underReplicated: [],
   };
 }
 
-/** Adds the numbers of the next frame, all but its mark, which the model reads from them. */
-export function addRow(
+/** Adds what happened in the next frame, and when. */
+export function addEventColumns(
   rows: Rows,
-  { event, after: { view, history } }: Pick<Frame, 'event' | 'after'>,
+  { event, after }: Pick<Frame, 'event' | 'after'>,
 ): void {
-  const { partition } = view;
-  const scoreboard = scoreboardOf(view, history.produceRequests);
-  if (scoreboard !== null) addScore(rows.scoreChanges, rows.kinds.length, scoreboard);
   rows.kinds.push(event.type);
   rows.subjects.push(subjectOf(event));
   rows.changes.push(changeOf(event));
-  rows.nowMs.push(view.nowMs);
+  rows.nowMs.push(after.view.nowMs);
+}
+
+/** Adds the numbers of the next frame, all but its mark, which the model reads from them. */
+export function addRow(rows: Rows, frame: Pick<Frame, 'event' | 'after'>): void {
+  const { view, history } = frame.after;
+  const { partition } = view;
+  const scoreboard = scoreboardOf(view, history.produceRequests);
+  if (scoreboard !== null) addScore(rows.scoreChanges, rows.kinds.length, scoreboard);
+  addEventColumns(rows, frame);
   rows.leaders.push(partition.leader);
   rows.leaderEpochs.push(partition.leaderEpoch);
   rows.highWatermarks.push(partition.highWatermark);
@@ -136,6 +175,14 @@ function changeOf(event: About): string | null {
   return event.change ?? null;
 }
 
+/** The lowest end of a broker's log from a row on. */
+export function lowestLogEnd(rows: Rows, broker: BrokerId, from: number): Offset {
+  const ends = rows.logEndOffsets[rows.brokers.indexOf(broker)] ?? [];
+  let lowest = Infinity;
+  for (let at = from; at < ends.length; at += 1) lowest = Math.min(lowest, ends[at] ?? 0);
+  return lowest;
+}
+
 /** The first `frames` frames of the rows, as rows of their own. */
 export function rowsUpTo(rows: Rows, frames: number): Rows {
   return {
@@ -158,6 +205,9 @@ export function rowsUpTo(rows: Rows, frames: number): Rows {
     isrChanges: rows.isrChanges.filter((frame) => frame < frames),
     logEndOffsets: rows.logEndOffsets.map((ends) => ends.slice(0, frames)),
     scoreChanges: scoreChangesUpTo(rows.scoreChanges, frames),
+    partitions: rows.partitions.slice(0, frames),
+    hasSameCause: rows.hasSameCause.slice(0, frames),
+    underReplicated: rows.underReplicated.slice(0, frames),
   };
 }
 
@@ -169,16 +219,11 @@ export function truncateRows(rows: Rows, frames: number): void {
     rows.changes,
     rows.marks,
     rows.nowMs,
-    rows.leaders,
-    rows.leaderEpochs,
-    rows.highWatermarks,
-    rows.isrMasks,
-    rows.pausedMasks,
-    rows.believerMasks,
-    rows.crashedMasks,
-    rows.stoppedMasks,
-    rows.unassignedMasks,
+    ...STATE_COLUMNS.map((name) => rows[name]),
     ...rows.logEndOffsets,
+    rows.partitions,
+    rows.hasSameCause,
+    rows.underReplicated,
   ];
   for (const column of columns) column.length = Math.min(column.length, frames);
   while ((rows.isrChanges.at(-1) ?? -1) >= frames) rows.isrChanges.pop();

@@ -50,11 +50,11 @@ export function runSlice<State>(
     ? { ...command, ms: command.ms - from }
     : { type: 'advanceClock', ms: to - from, live: true };
   const { frames, state } = takePart(model, before, { step, command: clock }, part, tell);
-  const { work } = part;
+  const { work, handled } = part;
   const event = frames.at(-1)?.event;
   if (event?.type !== 'ClockAdvanced') return { frames, state, endsStep, work };
   // Only the end of the whole step has a frame that says where the clock stopped.
-  const closing = { event: { ...event, fromMs: event.fromMs - from }, state };
+  const closing = { event: { ...event, fromMs: event.fromMs - from }, state, handled };
   return {
     frames: endsStep ? frames.with(-1, closing) : frames.slice(0, -1),
     state,
@@ -66,20 +66,21 @@ export function runSlice<State>(
 class Part<State> implements StepPart<State> {
   isSuspended = false;
   work = 0;
+  handled = 0;
 
   constructor(
     readonly start: State | null,
-    /** How many more messages and timers it handles. */
-    private left: number,
+    /** How many messages and timers it handles. */
+    private readonly most: number,
   ) {}
 
   suspend(): boolean {
-    this.isSuspended = this.left <= 0;
+    this.isSuspended = this.handled >= this.most;
     return this.isSuspended;
   }
 
   count(kind: 'real' | 'trial'): void {
     this.work += 1;
-    if (kind === 'real') this.left -= 1;
+    if (kind === 'real') this.handled += 1;
   }
 }

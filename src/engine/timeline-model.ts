@@ -3,7 +3,7 @@ import type { ClusterConfig } from '../core/config';
 import type { SimulationEvent } from '../core/event';
 import type { ImpliedMessage } from '../core/flight';
 import type { History } from '../core/history';
-import type { FrameIndex, Ms } from '../core/ids';
+import type { FrameIndex, Ms, StepNumber } from '../core/ids';
 import type { Explanation, Model, Selection } from '../core/model';
 import type { Aim, WhyNot } from '../core/why-not';
 import type { Journey } from './journey';
@@ -47,8 +47,8 @@ export interface Effect {
   readonly event: SimulationEvent;
   /** The first frame of its step. */
   readonly stepStart: FrameIndex;
-  /** The first frame of each step; without them, a request is not traced back to its sending. */
-  readonly stepStarts?: readonly FrameIndex[];
+  /** The first frame of any step; without it, a request is not traced back to its sending. */
+  readonly startOfStep?: (step: StepNumber) => FrameIndex | undefined;
 }
 
 /** A message and when it was sent. */

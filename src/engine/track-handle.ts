@@ -2,14 +2,18 @@ import { isLive, type Command } from '../core/command';
 import { firstIndex } from '../core/first-index';
 import type { SimulationEvent } from '../core/event';
 import type { ImpliedMessage } from '../core/flight';
-import type { FrameIndex, Ms, StepNumber } from '../core/ids';
+import type { BrokerId, FrameIndex, Ms, Offset, PartitionIndex, StepNumber } from '../core/ids';
 import type { Invariant, Situation } from '../core/invariant';
-import type { ClusterConfig, Explanation, Selection } from '../core/model';
+import type { ClusterConfig, EventGroup, Explanation, Selection } from '../core/model';
 import type { ClusterView } from '../core/view';
 import type { Aim, WhyNot } from '../core/why-not';
 import { FrameCache } from './frame-cache';
 import { lastChanges } from './metric-changes';
-import type { Rows } from './rows';
+import { OnePartition } from './partitions/one-partition';
+import { causeIn, rowsBefore, spreadRows } from './partitions/partition-rows';
+import type { Violation } from './record-frame';
+import { emptyRows, lowestLogEnd, truncateRows, type Rows } from './rows';
+import { currentSituation } from './situations';
 import {
   appendingStep,
   appendStep,
@@ -17,13 +21,13 @@ import {
   createTrack,
   frameCount,
   frameCountsAhead,
+  framesOfBlock,
   isSplit,
   lastFrameOf,
   replaceClockStep,
   stateAt,
   stepOf,
   trackUpTo,
-  type Violation,
   type Track,
 } from './track';
 import type { Frame } from './frame';
@@ -75,12 +79,25 @@ export interface TrackHandle {
   causeOf(frame: Frame): FrameIndex | null;
   /** What an event says, in one sentence. */
   sentenceOf(event: SimulationEvent, before: ClusterView, after: ClusterView): string;
+  /** One caption for events of several partitions that have one cause. */
+  sentenceOfGroup(group: EventGroup): string;
+  /** The lowest end of a broker's log from a frame on; with several partitions, only for a handle that shows one. */
+  lowestLogEnd(broker: BrokerId, from: FrameIndex): Offset;
   /** The newest frame up to this one at which each metric changed, in the order of `listMetrics`; null: none did. */
   lastChanges(frame: FrameIndex): readonly (FrameIndex | null)[];
   /** What commands would do after `step`, one after the other, on a copy. A very long preview ends early. */
   preview(step: StepNumber, ...commands: readonly Command[]): readonly PreviewedEvent[];
   /** The first part of the track, up to and including `step`, as a track of its own. */
   upTo(step: StepNumber): TrackHandle;
+  /** The names of the partitions, by index; empty in a run with one. */
+  readonly partitionNames: readonly string[];
+  /** The one of several partitions that this handle shows; null if it shows the whole run. */
+  readonly partition: PartitionIndex | null;
+  /**
+   * The same run with the same frame numbers, as one of its partitions sees it; with null, the whole run. A run with one
+   * partition returns itself. Throws RangeError for a partition that it does not have.
+   */
+  inPartition(partition: PartitionIndex | null): TrackHandle;
 }
 
 /** The model's {@link Explainer}, asked about the state after a frame of one track. */
@@ -115,7 +132,85 @@ function handleOf<State>(
     if (shown.frame !== frame) Object.assign(shown, { frame, state: stateAt(track, model, frame) });
     return shown.state;
   };
-  return {
+  const partitionNames =
+    track.partitions.length === 0 ? [] : (model.partitions?.namesOf(track.head.state) ?? []);
+  const partitionHandles = new Map<PartitionIndex, TrackHandle>();
+  /** The rows of the partition that was asked for last. Those of all would take too much memory. */
+  let spread: { readonly partition: PartitionIndex; readonly rows: Rows } | null = null;
+
+  async function explainerOf(handle: TrackHandle): Promise<TrackExplainer> {
+    const explainer = await model.loadExplainer();
+    const stateOf = (frame: FrameIndex): State => {
+      const partition = handle.partition ?? track.rows.partitions[frame] ?? 0;
+      return model.partitions?.scopedTo(stateAfter(frame), partition) ?? stateAfter(frame);
+    };
+    return {
+      track: handle,
+      explain: (frame, selection) => explainer.explain(stateOf(frame), selection),
+      whyNotOf: (frame, selection) => explainer.whyNotOf(stateOf(frame), selection),
+      whyNot: (frame, aim) => explainer.whyNot?.(stateOf(frame), aim) ?? null,
+      messages: explainer.messages ?? null,
+    };
+  }
+
+  function preview(step: StepNumber, commands: readonly Command[], partition?: PartitionIndex) {
+    const state = stateAfter(lastFrameOf(track, step));
+    return previewSteps(model, state, { after: step, commands, partition });
+  }
+
+  function partitionHandle(partition: PartitionIndex): TrackHandle {
+    const own = track.partitions[partition];
+    if (own === undefined) throw new RangeError(`there is no partition ${partition}`);
+    const one = new OnePartition(partition, track.rows.partitions);
+    const handle: TrackHandle = {
+      ...whole,
+      partition,
+      get frameCount() {
+        return whole.frameCount;
+      },
+      get work() {
+        return whole.work;
+      },
+      get rows() {
+        if (spread?.partition !== partition)
+          spread = { partition, rows: emptyRows(track.head.view) };
+        if (spread.rows.kinds.length < whole.frameCount) spreadRows(spread.rows, own, track.rows);
+        return spread.rows;
+      },
+      get end() {
+        const { partitions } = track.head;
+        if (partitions === null) return whole.end;
+        return one.situation(currentSituation(model, partitions, partition));
+      },
+      frames: (range) => whole.frames(range).map((frame) => one.frame(frame)),
+      frame: (index) => one.frame(whole.frame(index)),
+      traffic: (range) => one.traffic(whole.traffic(range)),
+      loadExplainer: () => explainerOf(handle),
+      causeOf: (frame) => (one.frameBehind(frame.event) ? null : causeOf(frame, partition)),
+      sentenceOf(event, before, after) {
+        const other = one.frameBehind(event);
+        return other === undefined
+          ? model.sentenceOf(event, before, after)
+          : whole.sentenceOf(other.event, other.before.view, other.after.view);
+      },
+      lowestLogEnd: (broker, from) => lowestLogEnd(own.rows, broker, rowsBefore(own, from + 1) - 1),
+      lastChanges: (frame) => lastChanges(own.metricChanges, frame),
+      preview: (step, ...commands) => preview(step, commands, partition),
+      upTo: (step) => whole.upTo(step).inPartition(partition),
+    };
+    return handle;
+  }
+
+  function causeOf({ index, step, event }: Frame, partition: PartitionIndex): FrameIndex | null {
+    const startOfStep = (of: StepNumber) => track.stepStarts[of];
+    const effect = { index, event, stepStart: startOfStep(step) ?? 0, startOfStep };
+    const own = track.partitions[partition];
+    return own === undefined
+      ? model.causeOf(track.rows, effect)
+      : causeIn(own, model.causeOf, effect);
+  }
+
+  const whole: TrackHandle = {
     modelId: model.id,
     modelTitle: model.titleOf(track.config),
     invariants: model.invariants,
@@ -163,34 +258,39 @@ function handleOf<State>(
       try {
         replaceClockStep(track, model, command);
       } finally {
-        cache.forgetFrom(Math.min(blocks - 1, blockOf(track, frameCount(track) - 1)));
+        const block = Math.min(blocks - 1, blockOf(track, frameCount(track) - 1));
+        cache.forgetFrom(block);
+        if (spread !== null) truncateRows(spread.rows, framesOfBlock(track, block).from);
         shown.frame = -1;
         implied = { from: -1, messages: [] };
       }
     },
-    async loadExplainer() {
-      const explainer = await model.loadExplainer();
-      return {
-        track: this,
-        explain: (frame, selection) => explainer.explain(stateAfter(frame), selection),
-        whyNotOf: (frame, selection) => explainer.whyNotOf(stateAfter(frame), selection),
-        whyNot: (frame, aim) => explainer.whyNot?.(stateAfter(frame), aim) ?? null,
-        messages: explainer.messages ?? null,
-      };
+    loadExplainer: () => explainerOf(whole),
+    causeOf: (frame) => causeOf(frame, frame.event.partition ?? 0),
+    sentenceOf(event, before, after) {
+      const sentence = model.sentenceOf(event, before, after);
+      const name = partitionNames[event.partition ?? -1];
+      return name === undefined ? sentence : (model.partitions?.named(name, sentence) ?? sentence);
     },
-    causeOf({ index, step, event }) {
-      const { rows, stepStarts } = track;
-      return model.causeOf(rows, { index, event, stepStart: stepStarts[step] ?? 0, stepStarts });
-    },
-    sentenceOf: (event, before, after) => model.sentenceOf(event, before, after),
-    lastChanges: (frame) => lastChanges(track.metricChanges, frame),
-    preview: (step, ...commands) =>
-      previewSteps(model, stateAfter(lastFrameOf(track, step)), { after: step, commands }),
+    sentenceOfGroup: (group) => model.partitions?.sentenceOfGroup(group) ?? group.sentence,
+    lowestLogEnd: (broker, from) => lowestLogEnd(track.rows, broker, from),
+    lastChanges: (frame) =>
+      lastChanges(track.partitions[0]?.metricChanges ?? track.metricChanges, frame),
+    preview: (step, ...commands) => preview(step, commands),
     upTo(step) {
       const copy = trackUpTo(track, model, step);
       return handleOf(model, copy, cache.forCopy(copy));
     },
+    partitionNames,
+    partition: null,
+    inPartition(partition) {
+      if (partition === null || (partition === 0 && partitionNames.length === 0)) return whole;
+      const handle = partitionHandles.get(partition) ?? partitionHandle(partition);
+      partitionHandles.set(partition, handle);
+      return handle;
+    },
   };
+  return whole;
 }
 
 /** The frames of a frame's step; in a live step, only those at the same cluster time. `to` is exclusive. */

@@ -1,14 +1,23 @@
 import { isLive, type Command } from '../core/command';
-import type { History } from '../core/history';
 import type { FrameIndex, Ms, StepNumber } from '../core/ids';
-import type { Situation } from '../core/invariant';
 import type { ClusterConfig } from '../core/model';
-import type { ClusterView } from '../core/view';
-import type { Phrase } from '../core/phrase';
 import type { Frame } from './frame';
 import { lastUpTo } from './last-up-to';
-import { changesUpTo, noChanges, truncateChanges, type MetricChanges } from './metric-changes';
-import { addRow, emptyRows, rowsUpTo, truncateRows, type Rows } from './rows';
+import { changesUpTo, noChanges, truncateChanges } from './metric-changes';
+import {
+  emptyPartitionRows,
+  partitionRowsUpTo,
+  truncatePartitionRows,
+} from './partitions/partition-rows';
+import { recordFrame, type Recorded } from './record-frame';
+import { emptyRows, rowsUpTo, truncateRows } from './rows';
+import {
+  currentSituation,
+  firstCheckpoint,
+  observeSlice,
+  type Checkpoint,
+  type ObservedFrame,
+} from './situations';
 import { runSlice, type Slice } from './slice';
 import type { TimelineModel } from './timeline-model';
 import { finish } from './finish';
@@ -18,7 +27,7 @@ import { finish } from './finish';
  * replayed from the nearest checkpoint, so a long run stays small. Plain data (structuredClone changes nothing);
  * `appendingStep` and `replaceClockStep` are its only writers, and change only its end.
  */
-export interface Track<State> {
+export interface Track<State> extends Recorded {
   readonly modelId: string;
   readonly config: ClusterConfig;
   /** Command of step 1, 2, 3...; step 0 is the opening. */
@@ -27,19 +36,7 @@ export interface Track<State> {
   readonly stepStarts: FrameIndex[];
   /** What stood before some of the steps, the first included; see {@link CHECKPOINT_STEPS}. */
   readonly checkpoints: StepCheckpoint<State>[];
-  readonly rows: Rows;
-  readonly metricChanges: MetricChanges;
-  readonly breaks: Violation[];
   head: Checkpoint<State>;
-}
-
-/** What stands between two steps. */
-export interface Checkpoint<State> {
-  readonly state: State;
-  readonly view: ClusterView;
-  readonly history: History;
-  /** The messages and timers that have been handled so far. */
-  readonly work: number;
 }
 
 /** A checkpoint before a step, or inside a long one. Its view and history are those of the frame before it. */
@@ -53,13 +50,6 @@ export interface StepCheckpoint<State> extends Checkpoint<State> {
   readonly passedMs: Ms;
   /** The first frame after it. */
   readonly frame: FrameIndex;
-}
-
-/** The first frame at which an invariant broke, with the values that broke it. Once per invariant. */
-export interface Violation {
-  readonly invariant: string;
-  readonly frame: FrameIndex;
-  readonly finding: Phrase;
 }
 
 /**
@@ -80,9 +70,8 @@ export function createTrack<State>(
   model: TimelineModel<State>,
   config: ClusterConfig,
 ): Track<State> {
-  const state = model.create(config);
-  const view = model.view(state);
-  const head = { state, view, history: model.history.start(view), work: 0 };
+  const head = firstCheckpoint(model, model.create(config));
+  const { view, partitions } = head;
   const track: Track<State> = {
     modelId: model.id,
     config,
@@ -91,6 +80,7 @@ export function createTrack<State>(
     checkpoints: [],
     rows: emptyRows(view),
     metricChanges: noChanges(model.metrics, view.brokers.length),
+    partitions: partitions?.situations.map(() => emptyPartitionRows(view, model.metrics)) ?? [],
     breaks: [],
     head,
   };
@@ -173,9 +163,10 @@ function checkpointAt<State>(
   track: Track<State>,
   place: Pick<StepCheckpoint<State>, 'step' | 'start' | 'position' | 'passedMs'>,
 ): StepCheckpoint<State> {
-  const { state, view, history, work } = track.head;
+  const { state, view, history, work, partitions } = track.head;
   const { step, start, position, passedMs } = place;
-  return { state, view, history, work, step, start, position, passedMs, frame: frameCount(track) };
+  const frame = frameCount(track);
+  return { state, view, history, work, partitions, step, start, position, passedMs, frame };
 }
 
 /** Whether a step has checkpoints inside it. */
@@ -220,12 +211,13 @@ export function replaceClockStep<State>(
 
 /** Drops all frames and checkpoints after a checkpoint. */
 function rewind<State>(track: Track<State>, base: StepCheckpoint<State>): void {
-  const { frame, state, view, history, work } = base;
+  const { frame, state, view, history, work, partitions } = base;
   track.checkpoints.length = track.checkpoints.lastIndexOf(base) + 1;
   truncateRows(track.rows, frame);
   truncateChanges(track.metricChanges, frame);
+  for (const partition of track.partitions) truncatePartitionRows(partition, frame);
   while ((track.breaks.at(-1)?.frame ?? -1) >= frame) track.breaks.pop();
-  track.head = { state, view, history, work };
+  track.head = { state, view, history, work, partitions };
 }
 
 /**
@@ -243,7 +235,7 @@ export function trackUpTo<State>(
   if (step < track.commands.length) {
     head = track.checkpoints[block] ?? head;
     for (const slice of slicesOfBlock(track, block)) {
-      if (slice.step <= step) head = framesOf(model, head, slice).end;
+      if (slice.step <= step) head = observeSlice(model, head, slice).end;
     }
   }
   return {
@@ -254,6 +246,7 @@ export function trackUpTo<State>(
     checkpoints: track.checkpoints.slice(0, block + 1),
     rows: rowsUpTo(track.rows, end + 1),
     metricChanges: changesUpTo(track.metricChanges, end + 1),
+    partitions: track.partitions.map((partition) => partitionRowsUpTo(partition, end + 1)),
     breaks: track.breaks.filter(({ frame }) => frame <= end),
     head,
   };
@@ -346,21 +339,9 @@ function record<State>(
   model: TimelineModel<State>,
   slice: Slice<State>,
 ): boolean {
-  const { frames, end, endsStep } = framesOf(model, track.head, slice);
+  const { frames, end, endsStep } = observeSlice(model, track.head, slice);
   model.assertWellFormed(end.state);
-  let index = frameCount(track);
-  const noteChange = (place: number): void => {
-    track.metricChanges[place]?.push(index);
-  };
-  for (const frame of frames) {
-    const { before, after } = frame;
-    checkInvariants(track, model, frame, index);
-    addRow(track.rows, frame);
-    track.rows.marks.push(model.markOf(track.rows, index));
-    // Before the first frame there is no cluster to compare with.
-    if (index > 0) model.metrics.compare(before, after, noteChange);
-    index += 1;
-  }
+  for (const frame of frames) recordFrame(track, model, frame);
   track.head = end;
   return endsStep;
 }
@@ -375,47 +356,6 @@ function needsCheckpoint<State>(
     here.frame - last.frame >= CHECKPOINT_FRAMES ||
     here.passedMs - last.passedMs >= CHECKPOINT_MS
   );
-}
-
-type RawFrame = Pick<Frame, 'event' | 'before' | 'after'>;
-
-function framesOf<State>(
-  model: TimelineModel<State>,
-  from: Checkpoint<State>,
-  slice: Slice<State>,
-): { frames: readonly RawFrame[]; end: Checkpoint<State>; endsStep: boolean } {
-  let before: Situation = { view: from.view, history: from.history };
-  // Inside a step, the state has moved on since the last view was taken.
-  let viewed = slice.from === 0 ? from.state : null;
-  const result = runSlice(model, from.state, slice);
-  const frames = result.frames.map(({ event, state }) => {
-    const view: ClusterView = state === viewed ? before.view : model.view(state);
-    viewed = state;
-    const after = {
-      view,
-      history: model.history.observe(before.history, before.view, event, view),
-    };
-    const frame = { event, before, after };
-    before = after;
-    return frame;
-  });
-  const { view, history } = before;
-  const end = { state: result.state, view, history, work: from.work + result.work };
-  return { frames, end, endsStep: result.endsStep };
-}
-
-function checkInvariants<State>(
-  track: Track<State>,
-  model: TimelineModel<State>,
-  frame: RawFrame,
-  index: FrameIndex,
-): void {
-  for (const invariant of model.invariants) {
-    const finding = invariant.check(frame.before, frame.event, frame.after);
-    if (finding === null) continue;
-    if (track.breaks.some((known) => known.invariant === invariant.id)) continue;
-    track.breaks.push({ invariant: invariant.id, frame: index, finding });
-  }
 }
 
 /**
@@ -449,16 +389,36 @@ export function framesBetween<State>(
     index = framesOfBlock(track, block).from;
     for (const slice of slicesOfBlock(track, block)) {
       if (index >= to) break;
-      const replayed = framesOf(model, at, slice);
-      for (const { event, before, after } of replayed.frames) {
-        if (index >= from && index < to)
-          frames.push({ index, step: slice.step, event, before, after });
+      const replayed = observeSlice(model, at, slice);
+      for (const frame of replayed.frames) {
+        if (index >= from && index < to) frames.push(frameOf(model, frame, index, slice.step));
         index += 1;
       }
       at = replayed.end;
     }
   }
   return frames;
+}
+
+function frameOf<State>(
+  model: TimelineModel<State>,
+  { event, before, after, partitions }: ObservedFrame<State>,
+  index: FrameIndex,
+  step: StepNumber,
+): Frame {
+  if (partitions === undefined) return { index, step, event, before, after };
+  return {
+    index,
+    step,
+    event,
+    // Playback goes on from the frame before, which may have been another partition's.
+    before: currentSituation(model, partitions.before, event.partition ?? 0),
+    after,
+    partitions: {
+      before: (partition) => currentSituation(model, partitions.before, partition),
+      after: (partition) => currentSituation(model, partitions.after, partition),
+    },
+  };
 }
 
 /** The model's state after frame `index`; for questions that the view does not answer. */

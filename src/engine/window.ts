@@ -42,7 +42,8 @@ export function windowOf(view: ClusterView, columns: number, heldAt = Infinity):
   return { from, view: { ...view, brokers } };
 }
 
-function cutLog(log: Log, from: Offset, to: Offset): LogWindow {
+/** The records of a log from `from` to `to` (exclusive). */
+export function cutLog(log: Log, from: Offset, to: Offset): LogWindow {
   const records: WindowRecord[] = [];
   const batchEnds: Offset[] = [];
   for (let index = batchIndexAbove(log, from); index < log.batches.size; index += 1) {

@@ -1,4 +1,5 @@
 import { loadLanguageAndLessons } from '../content/load-language';
+import { partitionNamed, partitionNameOf } from '../engine/partitions/each-partition';
 import type { TrackHandle } from '../engine/track-handle';
 import { choose, chosen } from '../i18n/messages';
 import { isShareCode } from '../input/share-code';
@@ -21,7 +22,7 @@ import { catalogueOf } from './library/catalogue';
 import { lastVisit } from './library/last-visit';
 import { libraryEntryOf } from './library/library';
 import { openLink, portableId } from './links/requests';
-import type { OfRun, Opened, Requests, RequestType, ResponseTo } from './protocol';
+import type { OfPartition, OfRun, Opened, Requests, RequestType, ResponseTo } from './protocol';
 import { advanceLive, skipAheadResponse, trimLive } from './runs/live-play';
 import type { ActiveRun } from './runs/open-run';
 import type { RunContext } from './runs/run-context';
@@ -109,14 +110,11 @@ export const handlers: Handlers = {
   trimLive: queued(trimLive),
   skipAhead: query(skipAheadResponse),
   experiment: opening(runExperiment),
-  debrief: query(async (track, { of, upTo }) => {
-    const { debriefOfCount, debriefOfExperiment } = await loaded(import('../engine/debrief'));
-    const last = checkFrame(track, upTo, 'upTo');
-    const debrief =
-      'count' in of
-        ? debriefOfCount(track, of.count, last)
-        : debriefOfExperiment(track, checkFrame(track, of.from, 'from'), last);
-    return { type: 'debrief', debrief } as const;
+  debrief: partitionQuery(async (run, { of, upTo }) => {
+    const { debriefOfRun } = await loaded(import('../engine/debrief'));
+    if ('from' in of) checkFrame(run, of.from, 'from');
+    const { debrief, track } = debriefOfRun(run, of, checkFrame(run, upTo, 'upTo'));
+    return { type: 'debrief', debrief, partition: partitionNameOf(track) } as const;
   }),
   remedy: whenIdle(
     queued(async ({ runs }, { runId, count, from }) => {
@@ -177,16 +175,16 @@ export const handlers: Handlers = {
   frames: queued((context, params) => {
     const [scenario, track] = lessonRun(context, params.runId);
     const script = scriptOf(scenario, track, sharedSteps(scenario, track));
-    return framesResponse(track, params, script);
+    return framesResponse(partitionNamed(track, params.partition), params, script);
   }),
   notableFrames: query(notableFramesResponse),
-  overview: query(overviewResponse),
-  spaceTime: query(spaceTimeResponse),
-  sentences: query(sentencesResponse),
-  highlight: query(highlightResponse),
-  durations: query(durationsResponse),
-  explain: query(explainResponse),
-  metricChanges: query(metricChangesResponse),
+  overview: partitionQuery(overviewResponse),
+  spaceTime: partitionQuery(spaceTimeResponse),
+  sentences: partitionQuery(sentencesResponse),
+  highlight: partitionQuery(highlightResponse),
+  durations: partitionQuery(durationsResponse),
+  explain: partitionQuery(explainResponse),
+  metricChanges: partitionQuery(metricChangesResponse),
   async preview(...call) {
     // A lesson's first frame needs no preview.
     const { previewResponse } = await loaded(import('./frames/preview'));
@@ -222,6 +220,15 @@ function query<Params, Response>(
   read: (track: TrackHandle, params: Params) => Response | Promise<Response>,
 ): Handler<OfRun & Params, Response> {
   return queued(({ runs }, params) => read(runs.get(params.runId).open.track, params));
+}
+
+/** The same for a query that can be about one partition. */
+function partitionQuery<Params, Response>(
+  read: (track: TrackHandle, params: Params) => Response | Promise<Response>,
+): Handler<OfPartition & Params, Response> {
+  return query((track, params: OfPartition & Params) =>
+    read(partitionNamed(track, params.partition), params),
+  );
 }
 
 /** A handler that opens or changes a run, and hands the page a reference to the resulting run. */

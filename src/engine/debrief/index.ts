@@ -7,6 +7,7 @@ import type { FrameIndex } from '../../core/ids';
 import type { Scoreboard, ScoreCount } from '../../core/scoreboard';
 import { scoreboardOf } from '../../core/scoreboard-of';
 import { at as itemAt, search } from '../../core/vector';
+import { eachPartition } from '../partitions/each-partition';
 import { framesBehind } from '../score-frames';
 import type { TrackHandle } from '../track-handle';
 import { lossCauses, lostRecordAt } from './loss';
@@ -22,6 +23,28 @@ import {
 
 /** The counts that an experiment is judged by, the worst first. */
 const HARMS = ['lost', 'duplicated', 'reordered', 'failed', 'outages'] as const;
+
+/**
+ * Either of the two debriefs below, with the partition that it is about: of a whole cluster, the one with the worst
+ * outcome, and of those the newest.
+ */
+export function debriefOfRun(
+  run: TrackHandle,
+  of: { count: ScoreCount } | { from: FrameIndex },
+  upTo: FrameIndex,
+): { debrief: Debrief | null; track: TrackHandle } {
+  const found = (run.partition === null ? eachPartition(run) : [run]).flatMap((track) => {
+    const debrief =
+      'count' in of
+        ? debriefOfCount(track, of.count, upTo)
+        : debriefOfExperiment(track, of.from, upTo);
+    return debrief === null ? [] : { debrief, track };
+  });
+  const rank = ({ outcome }: Debrief): number =>
+    [...HARMS, 'acknowledged', null].indexOf(outcome.count);
+  found.sort(({ debrief: a }, { debrief: b }) => rank(a) - rank(b) || b.frame - a.frame);
+  return found[0] ?? { debrief: null, track: run };
+}
 
 /** The newest time that a count rose, up to and including a frame. Null if it never did. */
 export function debriefOfCount(

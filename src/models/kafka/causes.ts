@@ -137,7 +137,7 @@ function leaderLogStart(rows: Rows, before: FrameIndex): FrameIndex | null {
 /** The frame that sent a request. */
 function sendingOf(rows: Rows, effect: Effect, request: StepNumber): FrameIndex | null {
   if (isClientRequest(request)) return null;
-  const sent = effect.stepStarts?.[request];
+  const sent = effect.startOfStep?.(request);
   return sent !== undefined && sent < effect.index && rows.kinds[sent] === 'ProduceSent'
     ? sent
     : null;

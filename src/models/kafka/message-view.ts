@@ -1,8 +1,8 @@
 import type { LeaderEpoch } from '../../core/ids';
-import type { MessageView } from '../../core/view';
+import type { MessagePart, MessageView } from '../../core/view';
 import { recordsOf } from './message-records';
 import { summaryOf } from './message-summary';
-import { clientNameOf, type Content, type Message } from './protocol';
+import { clientNameOf, partsOf, type Content, type Message } from './protocol';
 
 /** A message as it can be drawn. */
 export function messageView({ id, from, to, sentMs, dueMs, content }: Message): MessageView {
@@ -13,6 +13,29 @@ export function messageView({ id, from, to, sentMs, dueMs, content }: Message): 
   const view = { id, kind, from, to, sentMs, dueMs, summary, records, requestLeaderEpoch };
   const client = clientNameOf(content);
   return client === undefined ? view : { ...view, client, background: isBackground(content) };
+}
+
+/** The same in a run with several partitions, where a message has a part for each that it covers. */
+export function sharedMessageView(message: Message): MessageView {
+  if (ABOUT_NO_PARTITION.test(message.content.kind)) return messageView(message);
+  const parts = partsOf(message).map(({ partition, content }) => ({
+    partition,
+    summary: summaryOf(content),
+    records: recordsOf(content),
+    requestLeaderEpoch: requestLeaderEpochOf(content),
+  }));
+  const weights = parts.map(weightOf);
+  const main = partsOf(message)[weights.indexOf(Math.max(...weights))] ?? message;
+  return { ...messageView({ ...message, content: main.content }), parts };
+}
+
+const ABOUT_NO_PARTITION =
+  /^(?:Heartbeat|BrokerRegistration|Metadata|ClientMetadata|AlterConfig|UnregisterBroker)/;
+
+/** Records say more than an error, and that more than an empty response. */
+function weightOf({ summary, records }: MessagePart): number {
+  if (records.length > 0) return 2;
+  return Number(summary.says === 'error' || summary.says === 'diverging');
 }
 
 function isBackground(content: Content): boolean {

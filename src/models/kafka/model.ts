@@ -8,10 +8,13 @@ import { KAFKA_4_4, olderRules } from './defaults';
 import { history, type KafkaHistory } from './history';
 import { INVARIANTS } from './invariants';
 import { markOf } from './marks';
+import { severalPartitions } from './messages/several-partitions';
 import { KAFKA_METRICS } from './metrics/metrics';
 import { sentenceOf } from './narration/events';
+import { sentenceOfGroup } from './narration/several-partitions';
 import { Sim } from './sim';
 import type { KafkaState } from './state';
+import { scopedTo } from './topics/scope';
 import { releaseOf } from './versions';
 import { view } from './view';
 import { assertWellFormed } from './well-formed';
@@ -40,6 +43,12 @@ export const kafka: TimelineModel<KafkaState, KafkaConfig, KafkaHistory> = {
     sim.finish();
   },
   view,
+  partitions: {
+    namesOf: ({ layout }) => layout.partitions.map(({ name }) => name),
+    scopedTo,
+    named: (name, sentence) => severalPartitions().named(name, sentence),
+    sentenceOfGroup,
+  },
   assertWellFormed,
   sentenceOf: sentenceOf,
   loadExplainer: async () => (await import('./explainer')).explainer,

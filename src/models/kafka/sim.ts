@@ -5,7 +5,7 @@ import type { StepContext } from '../../core/model';
 import type { BrokerMeters } from '../../core/view';
 import { because, type Why } from '../../core/why';
 import { delayOf, leastDelayOf } from './rules/delays';
-import { messageView } from './message-view';
+import { messageView, sharedMessageView } from './message-view';
 import type { Content, Message, Part } from './protocol';
 import { RULES } from './rule-catalogue';
 import {
@@ -280,7 +280,8 @@ export class Sim {
   }
 
   private tell(message: Message, change: MessageTransition['change']): void {
-    this.turn.tell?.({ message: messageView(message), change, nowMs: this.nowMs });
+    const viewOf = this.#state.replicas.length === 1 ? messageView : sharedMessageView;
+    this.turn.tell?.({ message: viewOf(message), change, nowMs: this.nowMs });
   }
 
   /** Tells what happened: a frame. */

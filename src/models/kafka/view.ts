@@ -15,7 +15,7 @@ import type {
 } from '../../core/view';
 import { clientsView } from './clients/view';
 import type { MetadataImage } from './metadata-image';
-import { messageView } from './message-view';
+import { messageView, sharedMessageView } from './message-view';
 import {
   maximalIsr,
   replicasOf,
@@ -35,7 +35,6 @@ import { CAPABILITIES } from './capabilities';
 import { topologyView } from './zones/view';
 import { endsOf } from '../../core/summary-list';
 import { MESSAGES_LISTED, WAITERS_LISTED } from '../../core/limits';
-import type { InFlight } from './in-flight';
 import type { Message } from './protocol';
 import { partitionOf, topicConfigOf } from './topics/scope';
 
@@ -213,23 +212,26 @@ function waiterViews({ brokerId, leading }: ReplicaState): readonly WaiterView[]
   }));
 }
 
-/** The views of messages in a backlog, which stay the same for many frames. */
-const backlogViews = new WeakMap<Message, MessageView>();
-
-function backlogView(message: Message): MessageView {
-  const known = backlogViews.get(message);
-  if (known !== undefined) return known;
-  const made = messageView(message);
-  backlogViews.set(message, made);
-  return made;
+/** For messages that stay the same in many views: those in a backlog, and those of several partitions. */
+function remembered(viewOf: typeof messageView): typeof messageView {
+  const views = new WeakMap<Message, MessageView>();
+  return (message) => {
+    const made = views.get(message) ?? viewOf(message);
+    views.set(message, made);
+    return made;
+  };
 }
 
+const backlogView = remembered(messageView);
+const sharedView = remembered(sharedMessageView);
+
 /** In the order of sending. */
-function messageViews(queues: InFlight): readonly MessageView[] {
+function messageViews({ inFlight: queues, replicas }: KafkaState): readonly MessageView[] {
   if (queues.length === 0) return NONE;
   const views: MessageView[] = [];
   for (const { messages } of queues) {
-    const viewOf = messages.size > MESSAGES_LISTED.oldest ? backlogView : messageView;
+    const single = messages.size > MESSAGES_LISTED.oldest ? backlogView : messageView;
+    const viewOf = replicas.length === 1 ? single : sharedView;
     for (const message of endsOf(messages, MESSAGES_LISTED)) views.push(viewOf(message));
   }
   return queues.length === 1 ? views : views.sort((one, other) => one.id - other.id);
@@ -317,7 +319,7 @@ export function view(state: KafkaState): ClusterView {
     if (own.length > 0) waiters = waiters.concat(own);
     unlistedWaiters += (replica.leading?.waiters.size ?? 0) - own.length;
   }
-  const messages = messageViews(state.inFlight);
+  const messages = messageViews(state);
   const unlistedMessages =
     state.inFlight.reduce((sum, queue) => sum + queue.messages.size, 0) - messages.length;
   let cluster: ClusterView = {

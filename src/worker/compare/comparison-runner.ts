@@ -1,5 +1,4 @@
 import type { FrameIndex } from '../../core/ids';
-import { scoreboardOf } from '../../core/scoreboard-of';
 import { mapPair, positionAt, type Pair } from '../../engine/comparison/axis';
 import { findingDifferences } from '../../engine/comparison/differences';
 import { lastEventFrame } from '../../engine/notable-frames';
@@ -9,6 +8,7 @@ import type { Comparison, ComparisonSummary } from '../../lessons/comparison';
 import { comparisons, recordedComparisons } from '../../content/comparisons';
 import { comparedRuns, type ComparedRuns } from './compared-runs';
 import { frameData, frameSentence } from '../frames/frame-data';
+import { finalScoreboard } from '../frames/whole-cluster';
 import type {
   ComparedFramesParams,
   ComparedInstant,
@@ -62,7 +62,7 @@ export class ComparisonRunner {
         isProduct: /^(Mini)?Kafka( [\d.]+)?$/.test(names[side]) && names[0] !== names[1],
         brokers: rows.brokers,
         outcome: outcomes?.[side] ?? null,
-        scoreboard: scoreboardOf(end.view, end.history.produceRequests),
+        scoreboard: finalScoreboard(tracks[side]),
         pending: end.view.clients?.producers.reduce((sum, each) => sum + each.pending, 0) ?? 0,
       })),
       instants: instants.length,

@@ -4,6 +4,9 @@ import { readableEnd } from '../../core/history';
 import type { FrameIndex, Offset } from '../../core/ids';
 import { WINDOW_RECORDS_MAX } from '../../core/limits';
 import { METRIC_TILES_MAX } from '../../core/subject';
+import { partitionNameOf } from '../../engine/partitions/each-partition';
+import { groupAround } from '../../engine/partitions/frame-group';
+import type { Transition } from '../../engine/playback/transition';
 import { transitionTo } from '../../engine/playback/transition-to';
 import type { Frame } from '../../engine/frame';
 import type { TrackHandle } from '../../engine/track-handle';
@@ -12,6 +15,13 @@ import type { Answer, FrameData, FrameSentence } from '../protocol';
 import { metricTiles } from './subject/metric-tiles';
 import { NO_SCRIPT, type Script } from './subject/script';
 import { subjectOf } from './subject/subject';
+import {
+  groupSentence,
+  groupTransition,
+  mainFrameOf,
+  showsWholeCluster,
+  wholeClusterOf,
+} from './whole-cluster';
 
 /** The frame in one sentence. */
 function sentenceOfFrame(track: TrackHandle, { event, before, after }: Frame): string {
@@ -39,17 +49,20 @@ export function frameData(
   frame: Frame,
   { columns: asked, heldAt, script = NO_SCRIPT, pinnedMetrics = [] }: FrameOptions,
 ): FrameData {
-  const { view, history } = frame.after;
+  const group = track.partitionNames.length === 0 ? null : groupAround(track, frame.index);
+  const whole = showsWholeCluster(track) ? group : null;
+  const { view, history } = (whole === null ? frame : track.frame(whole.last)).after;
   const columns = Math.max(asked, view.capabilities.controller ? CLUSTER_COLUMNS : 1);
   const { from, view: windowed } = windowOf(view, columns, heldAt);
-  const answer = frameAnswer(track, frame);
+  const answer = frameAnswer(track, whole === null ? frame : mainFrameOf(track, whole));
+  const partition = partitionNameOf(track);
   const step = script.stepEndingAt(frame.index);
   const subject = subjectOf(track, frame, step);
   return {
     index: frame.index,
     step: frame.step,
     event: lightEvent(frame.event),
-    sentence: answer.sentence,
+    sentence: whole === null ? answer.sentence : captionOf(track, frame),
     view: windowed,
     windowFrom: from,
     held: heldAt === undefined ? null : { from: heldAt, to: heldAt + columns },
@@ -62,12 +75,25 @@ export function frameData(
     lastRead: history.lastRead,
     pausedAtMs: history.pausedAtMs,
     startMs: startMsOf(track),
-    transition: transitionTo(track, frame),
+    transition: shownTransition(track, frame),
     subject: { ...subject, events: subject.events.map(lightEvent) },
     staging: script.stagingAt(frame.index),
     tiles: metricTiles(track, frame, { named: step?.named.metrics ?? [], pinned: pinnedMetrics }),
     pinnedTiles: Math.min(pinnedMetrics.length, METRIC_TILES_MAX),
+    ...(group !== null && { group }),
+    ...(whole !== null && { cluster: wholeClusterOf(track, whole) }),
+    ...(partition !== null && { partition }),
   };
+}
+
+/** The words under a frame's picture. */
+export function captionOf(track: TrackHandle, frame: Frame): string {
+  return showsWholeCluster(track) ? groupSentence(track, frame) : sentenceOfFrame(track, frame);
+}
+
+/** How playback reaches a frame's picture. */
+export function shownTransition(track: TrackHandle, frame: Frame): Transition {
+  return showsWholeCluster(track) ? groupTransition(track, frame) : transitionTo(track, frame);
 }
 
 /** The model time of the first frame, where the timeline's clock shows 0. */

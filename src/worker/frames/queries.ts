@@ -4,13 +4,12 @@ import type { Selection } from '../../core/model';
 import { mostImportantFrame } from '../../engine/event-marks';
 import { notableFrames } from '../../engine/notable-frames';
 import { overviewOf } from '../../engine/overview';
-import { transitionTo } from '../../engine/playback/transition-to';
 import { spaceTimeOf } from '../../engine/space-time';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { FrameRange, FramesParams } from '../protocol';
 import { loaded } from '../validation/rejection';
 import { explainSelection } from './explain-selection';
-import { frameData, frameSentence } from './frame-data';
+import { captionOf, frameData, frameSentence, shownTransition } from './frame-data';
 import type { Script } from './subject/script';
 import { checkFrame } from '../validation/check-frame';
 import { wrongInput } from '../validation/rejection';
@@ -45,7 +44,11 @@ export function columnsOf(columns: number): number {
 
 /** The data of the space-time diagram for at most {@link FRAMES_MAX} frames. */
 export function spaceTimeResponse(track: TrackHandle, range: FrameRange) {
-  return { type: 'spaceTime', spaceTime: spaceTimeOf(track, rangeOf(range, FRAMES_MAX)) } as const;
+  const spaceTime = spaceTimeOf(
+    track.inPartition(track.partition ?? 0),
+    rangeOf(range, FRAMES_MAX),
+  );
+  return { type: 'spaceTime', spaceTime } as const;
 }
 
 /** At most {@link SENTENCES_MAX} lines of the Events list. */
@@ -61,14 +64,16 @@ export function sentencesResponse(track: TrackHandle, range: FrameRange) {
 export function highlightResponse(track: TrackHandle, range: FrameRange) {
   const { from, to } = rangeOf(range, track.frameCount);
   const frame = mostImportantFrame(track.rows.marks, from, to);
-  const highlight = frame === null ? null : frameSentence(track, track.frame(frame));
+  if (frame === null) return { type: 'highlight', highlight: null } as const;
+  const found = track.frame(frame);
+  const highlight = { ...frameSentence(track, found), sentence: captionOf(track, found) };
   return { type: 'highlight', highlight } as const;
 }
 
 /** The playing time of the transitions to at most {@link SENTENCES_MAX} frames, in ms at normal speed. */
 export function durationsResponse(track: TrackHandle, range: FrameRange) {
   const frames = track.frames(rangeOf(range, SENTENCES_MAX));
-  const durations = frames.map((frame) => transitionTo(track, frame).durationMs);
+  const durations = frames.map((frame) => shownTransition(track, frame).durationMs);
   return { type: 'durations', durations } as const;
 }
 
@@ -94,8 +99,10 @@ export async function explainResponse(
   track: TrackHandle,
   { frame, selection }: { frame: FrameIndex; selection: Selection },
 ) {
-  const explainer = await loaded(track.loadExplainer());
-  const answer = explainSelection(explainer, checkFrame(track, frame, 'frame'), selection);
+  checkFrame(track, frame, 'frame');
+  const partition = track.partition ?? track.rows.partitions[frame] ?? 0;
+  const explainer = await loaded(track.inPartition(partition).loadExplainer());
+  const answer = explainSelection(explainer, frame, selection);
   return { type: 'explained', answer } as const;
 }
 

@@ -2,6 +2,7 @@ import type { FrameIndex } from '../../core/ids';
 import { recordsBetween } from '../../core/log';
 import { shortHash } from '../../core/short-hash';
 import type { ClusterView } from '../../core/view';
+import { eachPartition } from '../../engine/partitions/each-partition';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { Shared } from '../../files/share-code';
 
@@ -10,7 +11,10 @@ import type { Shared } from '../../files/share-code';
  * values, so a change of this function needs a new version of the share code.
  */
 export function checksumOf(track: TrackHandle, frame: FrameIndex | null): string {
-  const views = [...(frame === null ? [] : [track.frame(frame).after.view]), track.end.view];
+  const views = eachPartition(track).flatMap((each) => [
+    ...(frame === null ? [] : [each.frame(frame).after.view]),
+    each.end.view,
+  ]);
   return shortHash(JSON.stringify(views.map(stateOf)));
 }
 

@@ -4,6 +4,7 @@ import type { Failure } from './failure';
 import type { Requests } from './requests';
 import type { Opened, RunSnapshot } from './runs';
 
+export type * from './cluster';
 export type * from './comparison';
 export type * from './failure';
 export type * from './requests';
@@ -16,7 +17,7 @@ export type * from './runs';
  */
 
 /** Raise this when a message changes its shape. A worker responds to any other version with `failed`. */
-export const PROTOCOL_VERSION = 9;
+export const PROTOCOL_VERSION = 10;
 
 /** The name of a worker that stores nothing and does not coordinate with other tabs. */
 export const NO_STORE = 'memory';

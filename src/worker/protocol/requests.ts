@@ -43,6 +43,12 @@ export interface OfRun {
   readonly runId: string;
 }
 
+/** The parameter of a query that can be about one of a run's partitions. */
+export interface OfPartition extends OfRun {
+  /** Its name. Without it, or if the run has no such partition, the query is about the whole run. */
+  readonly partition?: string | null;
+}
+
 /** A command that is given after frame `after`. */
 interface CommandAt {
   readonly command: Command;
@@ -118,15 +124,15 @@ export interface Requests {
   /** Gives the commands of an experiment after frame `after`, on a branch where a single command would start one. */
   experiment: Call<OfRun & { experiment: Experiment; after: FrameIndex }, Opened>;
 
-  /** Explains the newest rise of a count of the scoreboard, or the worst of what an experiment did after frame `from`. */
+  /** Explains the newest rise of a count of the scoreboard, or the worst of what an experiment did after frame `from`. With several partitions, the response names the one that it is about. */
   debrief: Call<
-    OfRun & { upTo: FrameIndex; of: { count: ScoreCount } | { from: FrameIndex } },
-    Tagged<'debrief', { debrief: Debrief | null }>
+    OfPartition & { upTo: FrameIndex; of: { count: ScoreCount } | { from: FrameIndex } },
+    Tagged<'debrief', { debrief: Debrief | null; partition: string | null }>
   >;
 
   /** Replays the run under other settings, until one avoids what made a count rise from frame `from` on. */
   remedy: Call<
-    OfRun & { count: ScoreCount; from: FrameIndex },
+    OfPartition & { count: ScoreCount; from: FrameIndex },
     Tagged<'remedy', { remedy: Remedy | null }>
   >;
 
@@ -176,19 +182,25 @@ export interface Requests {
   >;
 
   // Queries about an open run. frames/queries.ts describes each.
-  frames: Call<OfRun & FramesParams, Tagged<'frames', { frames: readonly FrameData[] }>>;
+  frames: Call<OfPartition & FramesParams, Tagged<'frames', { frames: readonly FrameData[] }>>;
   notableFrames: Call<OfRun, Tagged<'notableFrames', { frames: readonly FrameIndex[] }>>;
-  overview: Call<OfRun & { columns: number }, Tagged<'overview', { overview: Overview }>>;
-  spaceTime: Call<OfRun & FrameRange, Tagged<'spaceTime', { spaceTime: SpaceTime }>>;
-  sentences: Call<OfRun & FrameRange, Tagged<'sentences', { sentences: readonly FrameSentence[] }>>;
-  highlight: Call<OfRun & FrameRange, Tagged<'highlight', { highlight: FrameSentence | null }>>;
-  durations: Call<OfRun & FrameRange, Tagged<'durations', { durations: readonly number[] }>>;
+  overview: Call<OfPartition & { columns: number }, Tagged<'overview', { overview: Overview }>>;
+  spaceTime: Call<OfPartition & FrameRange, Tagged<'spaceTime', { spaceTime: SpaceTime }>>;
+  sentences: Call<
+    OfPartition & FrameRange,
+    Tagged<'sentences', { sentences: readonly FrameSentence[] }>
+  >;
+  highlight: Call<
+    OfPartition & FrameRange,
+    Tagged<'highlight', { highlight: FrameSentence | null }>
+  >;
+  durations: Call<OfPartition & FrameRange, Tagged<'durations', { durations: readonly number[] }>>;
   explain: Call<
-    OfRun & { frame: FrameIndex; selection: Selection },
+    OfPartition & { frame: FrameIndex; selection: Selection },
     Tagged<'explained', { answer: Answer | null }>
   >;
   metricChanges: Call<
-    OfRun & { frame: FrameIndex },
+    OfPartition & { frame: FrameIndex },
     Tagged<'metricChanges', { last: readonly (FrameIndex | null)[] }>
   >;
 

@@ -13,6 +13,8 @@ import type { ConclusionTexts } from '../../i18n/lesson-texts';
 import type { Language } from '../../i18n/messages';
 import type { Transition } from '../../engine/playback/transition';
 import type { ProduceWindow } from '../../engine/window';
+import type { FrameGroup } from '../../engine/partitions/frame-group';
+import type { WholeCluster } from './cluster';
 import type { Failure } from './failure';
 import type { MetricTile, Staging, Subject } from './subject';
 
@@ -173,6 +175,8 @@ export interface RunInfo {
   readonly language: Language;
   readonly capabilities: Capabilities;
   readonly config: ClusterConfig;
+  /** The names of the partitions; empty in a run with one. */
+  readonly partitions: readonly string[];
   /** The commands that the model understands, in the order in which to offer them. */
   readonly commandTypes: readonly CommandType[];
   readonly steps: number;
@@ -284,6 +288,8 @@ export interface InvariantInfo {
     readonly frame: FrameIndex;
     readonly finding: string;
     readonly expected: boolean;
+    /** Only in a run with several. */
+    readonly partition?: string;
   } | null;
 }
 
@@ -339,6 +345,12 @@ export interface FrameData {
   readonly tiles: readonly MetricTile[];
   /** How many metrics the user has pinned. */
   readonly pinnedTiles: number;
+  /** Only in the cluster view. `view` is then that of any one partition, and good for what all of them share. */
+  readonly cluster?: WholeCluster;
+  /** Only where one of several partitions is open: its name. */
+  readonly partition?: string;
+  /** Only in a run with several partitions: the frames that stepping passes together with this one. */
+  readonly group?: FrameGroup;
 }
 
 /** An explanation for Why, with the frame that caused it, if there is one. */

@@ -39,6 +39,7 @@ export function runInfo(
     scenarioNumber: scenario === null || scenario.number === '' ? null : scenario.number,
     language: lesson.language,
     config: run.config,
+    partitions: track.partitionNames,
     commandTypes: offeredTypes(track.modelId),
     steps: track.commands.length,
     frames: track.frameCount,
@@ -56,7 +57,9 @@ export function runInfo(
       if (broken === undefined) return { ...invariant, broken: null };
       const { frame, finding } = broken;
       const expected = lesson.isExpected(id, frame);
-      return { ...invariant, broken: { frame, finding: textOf(finding), expected } };
+      const partition = track.partitionNames[broken.partition ?? -1];
+      const where = partition === undefined ? { frame } : { frame, partition };
+      return { ...invariant, broken: { ...where, finding: textOf(finding), expected } };
     }),
     forkedFrom: run.forkedFrom,
     origin: originOf(run, around.repository),

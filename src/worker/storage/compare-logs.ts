@@ -1,6 +1,6 @@
 import { inQuotes } from '../../i18n/words';
-import type { BrokerId, Offset } from '../../core/ids';
-import type { Batch, Log } from '../../core/log';
+import type { Offset } from '../../core/ids';
+import type { Batch } from '../../core/log';
 import { slice, type Vector } from '../../core/vector';
 import type { TrackHandle } from '../../engine/track-handle';
 import { rejections as t } from '../messages/rejections';
@@ -10,10 +10,11 @@ import { segmentText } from './run-writer';
 import {
   brokerKey,
   logKey,
-  metadataOf,
   SEGMENT_SIZE,
   segmentsFor,
+  storedReplicas,
   type BrokerMetadata,
+  type StoredReplica,
 } from './stored-format';
 import { batchList, brokerMetadata } from './stored-schemas';
 import { damageOf, StoreProblem } from './store-problem';
@@ -27,14 +28,15 @@ export async function compareStored(
   runId: string,
   track: TrackHandle,
 ): Promise<void> {
-  const brokers = track.end.view.brokers;
-  const keys = brokers.map(({ brokerId }) => brokerKey(runId, brokerId));
+  const replicas = storedReplicas(track);
+  const keys = replicas.map(({ id }) => brokerKey(runId, id));
   const texts = await keyValue.read(keys);
   const known = new SegmentTexts();
-  for (const [index, { brokerId, log }] of brokers.entries()) {
+  for (const [index, replica] of replicas.entries()) {
     const metadata = readMetadata(runId, keys[index] ?? '', texts[index]);
-    await compareLog(keyValue, { runId, brokerId, log, stored: metadata.batches, known });
-    compareMetadata(runId, { brokerId, stored: metadata, replayed: metadataOf(track, brokerId) });
+    const log = { ...replica, runId, stored: metadata.batches, known };
+    await compareLog(keyValue, log);
+    compareMetadata(log, metadata);
   }
 }
 
@@ -46,20 +48,18 @@ function readMetadata(runId: string, key: string, text: unknown): BrokerMetadata
   }
 }
 
-interface LogToCompare {
+interface LogToCompare extends StoredReplica {
   readonly runId: string;
-  readonly brokerId: BrokerId;
-  readonly log: Log;
   /** Number of stored batches, as the metadata says. */
   readonly stored: number;
   readonly known: SegmentTexts;
 }
 
 async function compareLog(keyValue: KeyValue, log: LogToCompare): Promise<void> {
-  const { runId, brokerId } = log;
+  const { runId, id } = log;
   // One more than replayed is enough to find a difference, whatever number is stored.
   const segments = Math.min(segmentsFor(log.stored), segmentsFor(log.log.batches.size) + 1);
-  const keys = Array.from({ length: segments }, (_, at) => logKey(runId, brokerId, at));
+  const keys = Array.from({ length: segments }, (_, at) => logKey(runId, id, at));
   const texts = await keyValue.read(keys);
   for (const [segment, key] of keys.entries()) {
     // Equal texts are equal logs; only other texts are worth reading.
@@ -99,7 +99,7 @@ function compareBatches(
       (value, at) => value !== stored.values[at] || replayed.leaderEpoch !== stored.leaderEpoch,
     );
     if (position >= 0) throw recordDifference(log, { offset: offset + position, stored, replayed });
-    throw difference(log.runId, t().batchAt(log.brokerId, offset), {
+    throw difference(log, t().batchAt(log.brokerId, offset), {
       stored: JSON.stringify(stored),
       replayed: JSON.stringify(replayed),
     });
@@ -116,10 +116,10 @@ function canonical(batch: Batch | undefined): unknown {
 }
 
 function recordDifference(
-  { runId, brokerId }: LogToCompare,
+  log: LogToCompare,
   at: { offset: Offset; stored?: Batch | undefined; replayed?: Batch | undefined },
 ): StoreProblem {
-  return difference(runId, t().recordAt(brokerId, at.offset), {
+  return difference(log, t().recordAt(log.brokerId, at.offset), {
     stored: recordText(at.stored, at.offset),
     replayed: recordText(at.replayed, at.offset),
   });
@@ -139,23 +139,21 @@ const METADATA_FIELDS = [
   'batches',
 ] as const;
 
-function compareMetadata(
-  runId: string,
-  of: { brokerId: BrokerId; stored: BrokerMetadata; replayed: BrokerMetadata },
-): void {
+function compareMetadata(log: LogToCompare, metadata: BrokerMetadata): void {
   for (const field of METADATA_FIELDS) {
-    const stored = String(of.stored[field]);
-    const replayed = String(of.replayed[field]);
+    const stored = String(metadata[field]);
+    const replayed = String(log.metadata[field]);
     if (stored === replayed) continue;
-    throw difference(runId, `broker ${of.brokerId}, ${field}`, { stored, replayed });
+    throw difference(log, `broker ${log.brokerId}, ${field}`, { stored, replayed });
   }
 }
 
 function difference(
-  runId: string,
-  field: string,
+  { runId, partition }: LogToCompare,
+  place: string,
   values: { stored: string; replayed: string },
 ): StoreProblem {
+  const field = partition === null ? place : `${partition}, ${place}`;
   return new StoreProblem('different', runId, { field, reason: t().differs, ...values });
 }
 

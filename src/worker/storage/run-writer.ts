@@ -1,6 +1,6 @@
 import { isLive } from '../../core/command';
-import type { BrokerId, FrameIndex, Offset } from '../../core/ids';
-import { batchIndexAbove, type Batch, type Log } from '../../core/log';
+import type { FrameIndex, Offset } from '../../core/ids';
+import { batchIndexAbove, type Batch } from '../../core/log';
 import { at as batchAt, slice, type Vector } from '../../core/vector';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { Change, KeyValue } from './key-value';
@@ -11,11 +11,12 @@ import {
   headKey,
   headOf,
   logKey,
-  metadataOf,
   playheadKey,
   SEGMENT_SIZE,
   segmentsFor,
+  storedReplicas,
   undoneKey,
+  type StoredReplica,
 } from './stored-format';
 
 type Put = Change['puts'][number];
@@ -30,8 +31,8 @@ export class RunWriter {
   private readonly runId: string;
   /** Steps that are stored; -1 when the run is not stored at all. */
   private steps: number;
-  /** Stored batches of each broker's log. */
-  private batches = new Map<BrokerId, Vector<Batch>>();
+  /** Stored batches of each replica's log. */
+  private batches = new Map<string, Vector<Batch>>();
   /** Frames that are stored. */
   private frames = 0;
   /** Whether the last stored step is a live one, which can change while the number of steps does not. */
@@ -57,10 +58,9 @@ export class RunWriter {
     this.addCommands(track, puts);
     // A tab without Web Locks may have undone commands meanwhile, and its count would now hide the new ones.
     if (this.steps >= 0 && track.commands.length > this.steps) deletes.push(undoneKey(this.runId));
-    for (const { brokerId, log } of track.end.view.brokers) {
-      this.addLog({ brokerId, log, end: this.lowestEnd(track, brokerId) }, puts, deletes);
-      const metadata = JSON.stringify(metadataOf(track, brokerId));
-      puts.push([brokerKey(this.runId, brokerId), metadata]);
+    for (const replica of storedReplicas(track)) {
+      this.addLog(replica, puts, deletes);
+      puts.push([brokerKey(this.runId, replica.id), JSON.stringify(replica.metadata)]);
     }
     if (extra.playhead !== null) {
       // One that still waits is older than this one.
@@ -109,9 +109,7 @@ export class RunWriter {
     this.steps = track.commands.length;
     this.frames = track.frameCount;
     this.endsLive = isLive(track.commands.at(-1));
-    this.batches = new Map(
-      track.end.view.brokers.map(({ brokerId, log }) => [brokerId, log.batches]),
-    );
+    this.batches = new Map(storedReplicas(track).map(({ id, log }) => [id, log.batches]));
   }
 
   private addCommands(track: TrackHandle, puts: Put[]): void {
@@ -125,27 +123,18 @@ export class RunWriter {
   }
 
   /** Lowest log end since the last commit: below it the stored log is as it was. */
-  private lowestEnd(track: TrackHandle, broker: BrokerId): Offset {
+  private lowestEnd({ track, brokerId }: StoredReplica): Offset {
     if (this.steps < 0) return 0;
-    const ends = track.rows.logEndOffsets[track.rows.brokers.indexOf(broker)] ?? [];
-    let lowest = Infinity;
     // The frame that closed a live step has been replaced.
-    const last = Math.min(this.frames, ends.length) - (this.endsLive ? 2 : 1);
-    for (let at = last; at < ends.length; at += 1) {
-      lowest = Math.min(lowest, ends[at] ?? 0);
-    }
-    return lowest;
+    const last = Math.min(this.frames, track.frameCount) - (this.endsLive ? 2 : 1);
+    return track.lowestLogEnd(brokerId, last);
   }
 
-  private addLog(
-    changed: { brokerId: BrokerId; log: Log; end: Offset },
-    puts: Put[],
-    deletes: string[],
-  ): void {
-    const { brokerId, log } = changed;
-    const before = this.batches.get(brokerId);
+  private addLog(replica: StoredReplica, puts: Put[], deletes: string[]): void {
+    const { id, log } = replica;
+    const before = this.batches.get(id);
     const stored = before?.size ?? 0;
-    let unchanged = Math.min(stored, batchIndexAbove(log, changed.end));
+    let unchanged = Math.min(stored, batchIndexAbove(log, this.lowestEnd(replica)));
     // A live step that was shortened no longer shows what it had truncated.
     while (
       this.endsLive &&
@@ -158,10 +147,10 @@ export class RunWriter {
     const { size } = log.batches;
     if (unchanged === size && size === stored) return;
     for (let at = Math.floor(unchanged / SEGMENT_SIZE); at < segmentsFor(size); at += 1) {
-      puts.push([logKey(this.runId, brokerId, at), segmentText(log.batches, at)]);
+      puts.push([logKey(this.runId, id, at), segmentText(log.batches, at)]);
     }
     for (let at = segmentsFor(size); at < segmentsFor(stored); at += 1) {
-      deletes.push(logKey(this.runId, brokerId, at));
+      deletes.push(logKey(this.runId, id, at));
     }
   }
 }

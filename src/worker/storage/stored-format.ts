@@ -1,6 +1,7 @@
 import type { BrokerId, StepNumber } from '../../core/ids';
+import { eachPartition, partitionNameOf } from '../../engine/partitions/each-partition';
 import type { TrackHandle } from '../../engine/track-handle';
-import { brokerOf } from '../../core/view';
+import type { Log } from '../../core/log';
 import type { Run } from './run';
 
 /**
@@ -17,7 +18,7 @@ import type { Run } from './run';
  *     run/ID/broker/B                metadata of broker B and how many batches its log has
  *     run/ID/log/B/N                 batches N * 256 and following of broker B's log
  *
- * Frames are never stored: they are replayed.
+ * In a run with several partitions, B is a broker and a partition's index, as in `2.5`. Frames are never stored: they are replayed.
  */
 export const STORE_VERSION = 1;
 
@@ -33,10 +34,10 @@ export const playheadKey = (runId: string): string => `run/${runId}/playhead`;
 export const undoneKey = (runId: string): string => `run/${runId}/undone`;
 export const commandsKey = (runId: string, segment: number): string =>
   `run/${runId}/commands/${segment}`;
-export const brokerKey = (runId: string, broker: BrokerId): string =>
-  `run/${runId}/broker/${broker}`;
-export const logKey = (runId: string, broker: BrokerId, segment: number): string =>
-  `run/${runId}/log/${broker}/${segment}`;
+export const brokerKey = (runId: string, replica: string): string =>
+  `run/${runId}/broker/${replica}`;
+export const logKey = (runId: string, replica: string, segment: number): string =>
+  `run/${runId}/log/${replica}/${segment}`;
 export const exerciseKey = (exerciseId: string): string => `exercise/${exerciseId}`;
 
 /** How many keys `count` commands or batches take. */
@@ -65,17 +66,33 @@ export function headOf(run: Run, track: TrackHandle): Head {
   return { version: STORE_VERSION, ...run, steps: track.commands.length, frames: track.frameCount };
 }
 
-/** The metadata that a broker has at the end of a track. */
-export function metadataOf(track: TrackHandle, broker: BrokerId): BrokerMetadata {
-  const { view } = track.end;
-  const found = brokerOf(view, broker);
-  if (found === undefined) throw new Error(`broker ${broker} is not in the view`);
-  const { leader, leaderEpoch } = found.believes ?? view.partition;
-  return {
-    leader,
-    leaderEpoch,
-    highWatermark: found.highWatermark,
-    logEndOffset: found.log.endOffset,
-    batches: found.log.batches.size,
-  };
+/** One broker's log of one partition, at the end of a run. */
+export interface StoredReplica {
+  /** Its part of a key. */
+  readonly id: string;
+  readonly brokerId: BrokerId;
+  /** The partition's name; null in a run with one. */
+  readonly partition: string | null;
+  /** The run as that partition sees it. */
+  readonly track: TrackHandle;
+  readonly log: Log;
+  readonly metadata: BrokerMetadata;
+}
+
+export function storedReplicas(run: TrackHandle): readonly StoredReplica[] {
+  return eachPartition(run).flatMap((track) => {
+    const { view } = track.end;
+    return view.brokers.map(({ brokerId, believes, highWatermark, log }) => {
+      const { leader, leaderEpoch } = believes ?? view.partition;
+      const size = { logEndOffset: log.endOffset, batches: log.batches.size };
+      return {
+        id: track.partition === null ? String(brokerId) : `${brokerId}.${track.partition}`,
+        brokerId,
+        partition: partitionNameOf(track),
+        track,
+        log,
+        metadata: { leader, leaderEpoch, highWatermark, ...size },
+      };
+    });
+  });
 }

@@ -55,8 +55,9 @@ function subtitleOf(producer: ProducerClientView): string {
 /** After a long wait, the record is no longer among the producer's newest. */
 function acknowledgedBy(event: SimulationEvent | null): ProducedRecordView | null {
   if (event?.type !== 'RecordAcknowledged') return null;
-  const { record: id, value, retries, offset } = event;
-  return { id, value, state: 'acknowledged', retries, offset, exception: null, brokerError: null };
+  const { record: id, value, retries, offset, partition = 0 } = event;
+  const outcome = { state: 'acknowledged', exception: null, brokerError: null } as const;
+  return { id, value, partition, retries, offset, ...outcome };
 }
 
 /** The records to show, the most important first, and the one among them whose errors are shown. */

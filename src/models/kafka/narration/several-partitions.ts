@@ -1,0 +1,111 @@
+import type { SimulationEvent } from '../../../core/event';
+import type { BrokerId } from '../../../core/ids';
+import type { EventGroup } from '../../../core/model';
+import { healthOf } from '../../../core/partition-health';
+import { brokerOf, type ClusterView } from '../../../core/view';
+import { capitalized, ended, listed, paragraph } from '../../../i18n/words';
+import type { PartitionChanged } from '../controller-events';
+import { severalPartitions as t } from '../messages/several-partitions';
+
+/** More partitions than this are counted instead of named. */
+const NAMED_MAX = 3;
+
+type Test = (before: ClusterView, after: ClusterView) => boolean;
+
+/** The caption of all that one command, message or timer did in a run with several partitions. */
+export function sentenceOfGroup(group: EventGroup): string {
+  const { names, events, main, sentence } = group;
+  if (main.type === 'ClusterOpened')
+    return t().opened(group.after[0]?.brokers.length ?? 0, names.length);
+  const change = events.find((event) => event.type === 'PartitionChanged');
+  if (change !== undefined) return metadataSentence(change, group);
+  if (main.type === 'NodeChanged' && main.node !== 'controller' && main.change === 'crashed')
+    return paragraph([t().crashed(main.node), leadsSentence(main.node, group, 'registered')]);
+  const learners = events.flatMap(learnerOf);
+  const [learner] = learners;
+  if (learner !== undefined && learners.length > 1)
+    return paragraph([t().learns(learner), leadsSentence(learner, group, 'believed')]);
+  const others = names.filter(
+    (_, index) =>
+      index !== main.partition &&
+      events.some(({ type, partition }) => type === main.type && partition === index),
+  );
+  return others.length === 0 ? sentence : paragraph([sentence, t().alsoIn(named(others))]);
+}
+
+function learnerOf(event: SimulationEvent): BrokerId[] {
+  return event.type === 'BecameLeader' || event.type === 'BecameFollower' ? [event.broker] : [];
+}
+
+function where({ names, before, after }: EventGroup, test: Test): readonly string[] {
+  return names.filter((_, index) => {
+    const [was, is] = [before[index], after[index]];
+    return was !== undefined && is !== undefined && test(was, is);
+  });
+}
+
+function named(names: readonly string[]): string {
+  return names.length > NAMED_MAX ? t().count(names.length) : listed(names);
+}
+
+function leadsSentence(broker: BrokerId, group: EventGroup, by: 'registered' | 'believed'): string {
+  const led = where(group, (_, view) =>
+    by === 'registered'
+      ? view.partition.leader === broker
+      : brokerOf(view, broker)?.internals?.role === 'leader',
+  );
+  if (led.length === 0) return t().leadsNone;
+  return by === 'registered' ? t().stillRegistered(named(led)) : t().leads(named(led));
+}
+
+/** What can come of a batch of the controller, the most important first. */
+const EFFECTS = [
+  [
+    'elected',
+    (was, is) => is.partition.leader !== null && is.partition.leader !== was.partition.leader,
+  ],
+  ['offline', (was, is) => is.partition.leader === null && was.partition.leader !== null],
+  ['shrank', (was, is) => is.partition.isr.length < was.partition.isr.length],
+  ['grew', (was, is) => is.partition.isr.length > was.partition.isr.length],
+  ['changed', (was, is) => is.partition.partitionEpoch !== was.partition.partitionEpoch],
+] as const satisfies readonly (readonly [string, Test])[];
+
+/** MP-8: one batch changes many partitions. The headline has its cause and its main effect. */
+function metadataSentence(change: PartitionChanged, group: EventGroup): string {
+  const effects = EFFECTS.map(([effect, test]) => ({ effect, names: where(group, test) }));
+  const main = effects.find(({ names }) => names.length > 0);
+  if (main === undefined) return group.sentence;
+  const { effect, names } = main;
+  const [only] = names;
+  const subject = names.length === 1 && only !== undefined ? only : t().count(names.length);
+  const turned = (health: string) =>
+    where(group, (was, is) => healthOf(is) === health && healthOf(was) !== health);
+  const offline = effect === 'offline' ? [] : turned('offline');
+  const rejecting = turned('belowMinIsr');
+  return paragraph([
+    ended(capitalized(t().causeAndEffect(causeText(change), t()[effect](subject, names.length)))),
+    ...(offline.length === 0 ? [] : [t().noLeaderFor(named(offline))]),
+    ...(rejecting.length === 0 ? [] : [t().rejecting(named(rejecting))]),
+  ]);
+}
+
+function causeText({ cause, broker }: PartitionChanged): string {
+  switch (cause) {
+    case 'fenced':
+    case 'unfenced':
+    case 'shutdown':
+    case 'registered':
+    case 'unregistered':
+    case 'alterPartition':
+      return t()[cause](broker ?? '?');
+    case 'preferredElection':
+    case 'uncleanElection':
+    case 'reassignment':
+    case 'reassignmentCancelled':
+    case 'minIsrChanged':
+    case 'created':
+      return t()[cause];
+    default:
+      return cause satisfies never;
+  }
+}

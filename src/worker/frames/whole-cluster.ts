@@ -1,0 +1,143 @@
+/** What the cluster view shows. All frames of a group have one picture, that of the last, and one caption. */
+import type { Situation } from '../../core/invariant';
+import { healthOf } from '../../core/partition-health';
+import type { Scoreboard } from '../../core/scoreboard';
+import { scoreboardOf } from '../../core/scoreboard-of';
+import { brokerOf, effectiveMinIsrOf, type BrokerView, type ClusterView } from '../../core/view';
+import { mostImportantFrame } from '../../engine/event-marks';
+import type { Frame } from '../../engine/frame';
+import { eachPartition } from '../../engine/partitions/each-partition';
+import { groupAround, type FrameGroup } from '../../engine/partitions/frame-group';
+import { changeMs } from '../../engine/playback/durations';
+import { standing, transitionWith } from '../../engine/playback/phases';
+import type { Transition } from '../../engine/playback/transition';
+import { transitionTo } from '../../engine/playback/transition-to';
+import type { TrackHandle } from '../../engine/track-handle';
+import { cutLog } from '../../engine/window';
+import type { PartitionSummary, ReplicaSummary, WholeCluster } from '../protocol';
+
+/** The most records that a replica shows in the cluster view. */
+const RECORDS_SHOWN = 6;
+/** The playing time of a frame whose picture is on screen already. */
+const PASSING_MS = 1;
+
+export function showsWholeCluster({ partitionNames, partition }: TrackHandle): boolean {
+  return partitionNames.length > 0 && partition === null;
+}
+
+function framesOf(track: TrackHandle, { first, last }: FrameGroup): readonly Frame[] {
+  return track.frames({ from: first, to: last + 1 });
+}
+
+function situationsOf(track: TrackHandle, frame: Frame, side: 'before' | 'after') {
+  return track.partitionNames.map((_, index) => frame.partitions?.[side](index) ?? frame[side]);
+}
+
+export function wholeClusterOf(track: TrackHandle, group: FrameGroup): WholeCluster {
+  const partitions = situationsOf(track, track.frame(group.last), 'after').map((situation, index) =>
+    summaryOf(track.partitionNames[index] ?? '', situation),
+  );
+  const owners = track.rows.partitions.slice(group.first, group.last + 1);
+  return {
+    partitions,
+    changed: [...new Set(owners.filter((owner) => owner !== null))],
+    scoreboard: totalOf(partitions.flatMap(({ scoreboard }) => scoreboard ?? [])),
+  };
+}
+
+/** The scoreboard at the end of a run, of all its partitions. */
+export function finalScoreboard(track: TrackHandle): Scoreboard | null {
+  return totalOf(
+    eachPartition(track).flatMap(
+      ({ end }) => scoreboardOf(end.view, end.history.produceRequests) ?? [],
+    ),
+  );
+}
+
+function totalOf(scoreboards: readonly Scoreboard[]): Scoreboard | null {
+  const [longest] = scoreboards.toSorted((a, b) => b.withoutWritesMs - a.withoutWritesMs);
+  if (longest === undefined) return null;
+  const total = { ...longest };
+  for (const count of ['acknowledged', 'failed', 'lost', 'duplicated', 'reordered'] as const)
+    total[count] = scoreboards.reduce((sum, each) => sum + each[count], 0);
+  return total;
+}
+
+function summaryOf(name: string, { view, history }: Situation): PartitionSummary {
+  const { leader, leaderEpoch, isr, replicas } = view.partition;
+  return {
+    name,
+    health: healthOf(view),
+    leader,
+    leaderEpoch,
+    isr,
+    minIsr: effectiveMinIsrOf(view),
+    replicas: replicas.flatMap((id) => {
+      const broker = brokerOf(view, id);
+      return broker === undefined ? [] : replicaOf(broker, view);
+    }),
+    scoreboard: scoreboardOf(view, history.produceRequests),
+  };
+}
+
+function replicaOf(broker: BrokerView, view: ClusterView): ReplicaSummary {
+  const { brokerId, log, highWatermark, logStartOffset = 0 } = broker;
+  const { endOffset } = log;
+  const { records } = cutLog(log, Math.max(logStartOffset, endOffset - RECORDS_SHOWN), endOffset);
+  return { brokerId, role: roleOf(broker, view), records, endOffset, highWatermark };
+}
+
+function roleOf(
+  { brokerId, state, believes }: BrokerView,
+  { partition }: ClusterView,
+): ReplicaSummary['role'] {
+  if (partition.leader === brokerId) return 'leader';
+  if (partition.isr.includes(brokerId)) return 'follower';
+  return state === 'running' && believes?.leader === brokerId ? 'deposed' : 'outOfSync';
+}
+
+/** The frame that stands for its group. */
+export function mainFrameOf(track: TrackHandle, { first, last }: FrameGroup): Frame {
+  return track.frame(mostImportantFrame(track.rows.marks, first, last + 1) ?? last);
+}
+
+/** The one caption of a frame's group. */
+export function groupSentence(track: TrackHandle, frame: Frame): string {
+  const group = groupAround(track, frame.index);
+  const { event, before, after } = mainFrameOf(track, group);
+  const views = (index: number, side: 'before' | 'after') =>
+    situationsOf(track, track.frame(index), side).map(({ view }) => view);
+  return track.sentenceOfGroup({
+    names: track.partitionNames,
+    events: framesOf(track, group).map((each) => each.event),
+    main: event,
+    sentence: track.sentenceOf(event, before.view, after.view),
+    before: views(group.first, 'before'),
+    after: views(group.last, 'after'),
+  });
+}
+
+/** The first frame of a group makes all its changes, and playback passes the others. */
+export function groupTransition(track: TrackHandle, frame: Frame): Transition {
+  const group = groupAround(track, frame.index);
+  if (group.first === group.last) return transitionTo(track, frame);
+  const { flights } = transitionTo(track, track.frame(group.last));
+  if (frame.index > group.first) {
+    const { nowMs } = frame.after.view;
+    const phase = { durationMs: PASSING_MS, fromMs: nowMs, toMs: nowMs };
+    return transitionWith(
+      [{ ...phase, pace: 'slow-motion', flights: flights.map(standing) }],
+      flights,
+    );
+  }
+  const { phases } = transitionTo(track, frame);
+  const durationMs = Math.max(
+    ...framesOf(track, group).map(({ before, after }) => changeMs(before.view, after.view)),
+  );
+  return transitionWith(
+    phases.map((phase) =>
+      phase === phases.at(-1) && phase.durationMs < durationMs ? { ...phase, durationMs } : phase,
+    ),
+    flights,
+  );
+}

@@ -1,0 +1,40 @@
+import type { BrokerId, LeaderEpoch, Offset, PartitionIndex } from '../../core/ids';
+import type { PartitionHealth } from '../../core/partition-health';
+import type { Scoreboard } from '../../core/scoreboard';
+import type { WindowRecord } from '../../core/view';
+
+/** Every partition of a run at one frame, as the cluster view draws it. */
+export interface WholeCluster {
+  /** By index. */
+  readonly partitions: readonly PartitionSummary[];
+  /** The partitions that the frame's events concern. Empty if they concern only brokers or the clock. */
+  readonly changed: readonly PartitionIndex[];
+  /** The sum of all partitions. The time without writes is that of the partition with the most. */
+  readonly scoreboard: Scoreboard | null;
+}
+
+/** One partition as the controller has registered it, and what its replicas hold. */
+export interface PartitionSummary {
+  /** As in `orders-0`. */
+  readonly name: string;
+  readonly health: PartitionHealth;
+  readonly leader: BrokerId | null;
+  readonly leaderEpoch: LeaderEpoch;
+  readonly isr: readonly BrokerId[];
+  /** The effective min.insync.replicas. */
+  readonly minIsr: number;
+  /** In the order of assignment, so the first is the preferred leader. */
+  readonly replicas: readonly ReplicaSummary[];
+  readonly scoreboard: Scoreboard | null;
+}
+
+export interface ReplicaSummary {
+  readonly brokerId: BrokerId;
+  /** A `deposed` one runs and thinks that it leads, although the controller has replaced it. */
+  readonly role: 'leader' | 'follower' | 'outOfSync' | 'deposed';
+  /** The newest records of its log, oldest first. */
+  readonly records: readonly WindowRecord[];
+  readonly endOffset: Offset;
+  /** What this replica knows of it. */
+  readonly highWatermark: Offset;
+}
