@@ -44,6 +44,8 @@
     readonly onselect: (selection: Selection, anchor?: Point) => void;
     /** Moves the window of the logs to an offset, or back to their end; without it the mini-map is a picture. */
     readonly onwindow?: (offset?: number) => void;
+    /** Opens a partition of the cluster view, or returns to that view with null; without it neither is a control. */
+    readonly onpartition?: (name: string | null) => void;
   }
   const {
     moment,
