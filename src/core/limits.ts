@@ -5,6 +5,10 @@ export const BROKERS_MAX = 6;
 /** Topics of one cluster, and partitions of all its topics. */
 export const TOPICS_MAX = 3;
 export const PARTITIONS_MAX = 12;
+/** Characters of a topic's name, as in Kafka. */
+export const TOPIC_NAME_MAX = 249;
+/** Keys that a producer uses in turn. */
+export const KEYS_MAX = 24;
 /** Largest broker id a person may configure; the stage writes ids in a small circle. */
 export const BROKER_ID_MAX = 999;
 /** Voters of the controller quorum. */

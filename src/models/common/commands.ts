@@ -5,6 +5,7 @@ import { milliseconds, quoted } from '../../i18n/words';
 import { brokerId, list, recordValue, signed, text, whole } from '../../input/schemas';
 import { defineCommand, type FormContext, type InputHints } from './command-definition';
 import { commonCommands as t } from './messages/common-commands';
+import { partitionEntries, recordEntries } from './target';
 
 /** The commands that every model has. A model adds the form that suits it, and ignores fields it has no use for. */
 
@@ -24,6 +25,7 @@ export const produce = defineCommand({
     broker: v.exactOptional(brokerId),
     /** The producer's request.timeout.ms; absent: 30 s. */
     timeoutMs: v.exactOptional(signed),
+    ...recordEntries,
   }),
   name: () => t().produceName,
   describe({ acks, values, leaderEpoch, producer, broker, timeoutMs }) {
@@ -96,6 +98,7 @@ export const read = defineCommand({
     leaderEpoch: v.exactOptional(signed),
     /** The epoch of the consumer's last record, by which the broker detects truncation. */
     lastFetchedEpoch: v.exactOptional(signed),
+    ...partitionEntries,
   }),
   name: () => t().readName,
   describe({ offset, max, broker, leaderEpoch, lastFetchedEpoch }) {

@@ -2,10 +2,12 @@ import * as v from 'valibot';
 import {
   CLIENTS_MAX,
   CLUSTER_TIME_MAX_MS,
+  KEYS_MAX,
   PRODUCER_NAME_MAX,
   SETTING_LENGTH_MAX,
 } from '../../core/limits';
 import { list, signed, text, whole } from '../../input/schemas';
+import { partitionEntries, recordKey, topicEntry } from '../common/target';
 
 export const clientName = text(PRODUCER_NAME_MAX, 1);
 
@@ -21,6 +23,9 @@ export const producerEntries = {
   config: v.exactOptional(clientConfig),
   /** The application sends a record this often, but at most every `SEND_INTERVAL_MIN_MS`. 0 turns that off. */
   intervalMs: v.exactOptional(whole(0, CLUSTER_TIME_MAX_MS)),
+  ...topicEntry,
+  /** The keys of the records that it sends by itself, used in turn. Without any, its records have no key. */
+  keys: v.exactOptional(list(recordKey, KEYS_MAX)),
 };
 
 export const consumerEntries = {
@@ -29,6 +34,7 @@ export const consumerEntries = {
   config: v.exactOptional(clientConfig),
   /** Whether the application polls continuously. */
   polling: v.exactOptional(v.boolean()),
+  ...partitionEntries,
 };
 
 /** The clients that a run starts with. */

@@ -9,7 +9,7 @@ import {
 import { list, signed, text, whole } from '../../input/schemas';
 import { commonConfigEntries } from '../common/config';
 import { initialClients } from './client-schemas';
-import type { TopicSetup } from './topics/topic-setup';
+import { topicSetup } from './topics/topic-setup';
 
 /** How long something takes. */
 const time = whole(0, CLUSTER_TIME_MAX_MS);
@@ -61,6 +61,8 @@ const behaviour = v.strictObject({
 const settings = v.strictObject({
   /** Assignment of the partition: order is preference. Brokers that are not in it hold no replica. */
   replicas: v.pipe(v.array(signed), v.maxLength(BROKERS_MAX), v.minLength(1), v.readonly()),
+  /** They take the place of `replicas`, `uncleanLeaderElection` and the configuration's `minInsyncReplicas`. */
+  topics: v.exactOptional(v.pipe(v.array(topicSetup), v.readonly())),
   /** broker.rack of each broker, in the order of `brokers`. Absent: the brokers are in no zone. */
   zones: v.exactOptional(list(zoneName, BROKERS_MAX)),
   /** The controller quorum; voters are numbered from 1 in this order. Absent: one controller, outside every zone. */
@@ -68,6 +70,8 @@ const settings = v.strictObject({
   uncleanLeaderElection: v.boolean(),
   /** auto.leader.rebalance.enable (OP-3). Off when absent. */
   autoLeaderRebalance: v.exactOptional(v.boolean()),
+  /** leader.imbalance.check.interval.seconds, in ms; five minutes if absent. */
+  leaderImbalanceCheckIntervalMs: v.exactOptional(interval),
   /** The leader learns of the new topic before its followers, so that none is backing off in the first frame. Off when absent. */
   startAtRest: v.exactOptional(v.boolean()),
   replicaFetchWaitMaxMs: interval,
@@ -105,15 +109,5 @@ export const configSchema = v.strictObject({
 });
 
 export type KafkaBehaviour = Readonly<v.InferOutput<typeof behaviour>>;
-export type KafkaSettings = Readonly<v.InferOutput<typeof settings>> & ClusterSettings;
-export type KafkaConfig = Readonly<Omit<v.InferOutput<typeof configSchema>, 'kafka'>> & {
-  readonly kafka?: KafkaSettings;
-};
-
-/** The page draws one partition, so the schema rejects these in files and links. Replays of recordings set them. */
-interface ClusterSettings {
-  /** They take the place of `replicas`, `uncleanLeaderElection` and the configuration's `minInsyncReplicas`. */
-  readonly topics?: readonly TopicSetup[];
-  /** leader.imbalance.check.interval.seconds, in ms; five minutes if absent. */
-  readonly leaderImbalanceCheckIntervalMs?: number;
-}
+export type KafkaSettings = Readonly<v.InferOutput<typeof settings>>;
+export type KafkaConfig = Readonly<v.InferOutput<typeof configSchema>>;

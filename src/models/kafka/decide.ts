@@ -1,4 +1,4 @@
-import { dispatch, type Command, type CommandHandlers, type CommandOf } from '../../core/command';
+import { dispatch, type Command, type CommandHandlers } from '../../core/command';
 import { because } from '../../core/why';
 import { phrasesOf } from '../../i18n/phrases';
 import { APPLICATION_HANDLERS } from './clients/commands';
@@ -32,7 +32,6 @@ import {
   hasKnownTarget,
   targetPartition,
   targetPartitions,
-  type Target,
   type TargetedCommand,
 } from './topics/target';
 import { ZONE_HANDLERS } from './zones/handlers';
@@ -130,7 +129,7 @@ const HANDLERS: CommandHandlers<Sim, KafkaCommand> = {
   alterConfig(sim, command) {
     sendToController(sim, { kind: 'AlterConfig', command });
   },
-  electLeader(sim, command: CommandOf<'electLeader'> & Target) {
+  electLeader(sim, command) {
     const content = {
       kind: 'ElectLeaders',
       request: sim.step,

@@ -11,7 +11,6 @@ import { configureConsumer, configureProducer } from './configure';
 import { seek } from './consumer/position';
 import { callSend, reportQueued } from './producer/accumulator';
 import { nextValue } from './producer/workload';
-import type { Target } from '../topics/target';
 import { partitionOfRecord } from './producer/partitioner';
 import { CLIENT_RULES } from './rule-catalogue';
 import type { Client } from './state';
@@ -28,7 +27,7 @@ export const APPLICATION_HANDLERS: CommandHandlers<Sim, ApplicationCommand> = {
   configureConsumer(sim, command) {
     if (mayConfigure(sim, command, 'consumer')) configureConsumer(sim, command);
   },
-  send(sim, command: Extract<ApplicationCommand, { type: 'send' }> & Target) {
+  send(sim, command) {
     if (!exists(sim, command, 'producer')) return;
     const { client, value = nextValue(sim) } = command;
     sim.inPartition(partitionOfRecord(sim, client, value, command), () => {

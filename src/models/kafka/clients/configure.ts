@@ -15,7 +15,7 @@ import { clientCommands as t } from '../messages/client-commands';
 import type { Sim } from '../sim';
 import { initProducerId } from './producer/sequencing';
 import { setSendInterval } from './producer/workload';
-import { targetPartition, type Target } from '../topics/target';
+import { targetPartition } from '../topics/target';
 import { CLIENT_RULES } from './rule-catalogue';
 import type { Client, ClientsState, NetworkClient } from './state';
 import { findClient, producerOf, updateConsumer, updateProducer } from './store';
@@ -121,7 +121,7 @@ export function configureProducer(sim: Sim, setup: ProducerSetup): void {
 }
 
 /** Creates a consumer, or changes its settings or its polling. It keeps its partition and its position. */
-export function configureConsumer(sim: Sim, setup: ConsumerSetup & Target): void {
+export function configureConsumer(sim: Sim, setup: ConsumerSetup): void {
   const { client: name, polling } = setup;
   const existing = findClient(sim, name);
   const config = setup.config ?? existing?.config ?? {};

@@ -4,6 +4,7 @@ import { parseWholeNumber } from '../../../input/whole-number';
 import { brokerInput } from '../../common/commands';
 import { brokerId, brokerList, whole } from '../../../input/schemas';
 import { defineCommand, type FieldValues } from '../../common/command-definition';
+import { partitionEntries, topicEntry } from '../../common/target';
 import { kafkaCommands as t } from '../messages/kafka-commands';
 import { replicaCommands } from '../messages/replica-commands';
 
@@ -20,6 +21,7 @@ export const ADMIN_COMMANDS = [
         name: v.picklist([MIN_ISR, UNCLEAN_ELECTION, RETENTION]),
         /** 0 and 1 stand for false and true. A retention of -1 has no limit. */
         value: whole(-1),
+        ...topicEntry,
       }),
       v.forward(
         v.check(
@@ -42,6 +44,7 @@ export const ADMIN_COMMANDS = [
     schema: v.strictObject({
       type: v.literal('electLeader'),
       election: v.picklist(['preferred', 'unclean']),
+      ...partitionEntries,
     }),
     name: () => t().electLeaderName,
     describe: ({ election }) => (election === 'preferred' ? t().electPreferred : t().electUnclean),
@@ -66,7 +69,11 @@ export const ADMIN_COMMANDS = [
   }),
 
   defineCommand({
-    schema: v.strictObject({ type: v.literal('reassign'), replicas: brokerList }),
+    schema: v.strictObject({
+      type: v.literal('reassign'),
+      replicas: brokerList,
+      ...partitionEntries,
+    }),
     name: () => replicaCommands().reassignName,
     describe: ({ replicas }) => replicaCommands().reassign(`[${replicas.join(', ')}]`),
     form: ({ view }) => ({
@@ -80,7 +87,7 @@ export const ADMIN_COMMANDS = [
   }),
 
   defineCommand({
-    schema: v.strictObject({ type: v.literal('cancelReassignment') }),
+    schema: v.strictObject({ type: v.literal('cancelReassignment'), ...partitionEntries }),
     name: () => replicaCommands().cancelName,
     describe: () => replicaCommands().cancel,
   }),
@@ -92,6 +99,7 @@ export const ADMIN_COMMANDS = [
       before: whole(-1),
       /** Defaults to the leader. */
       broker: v.exactOptional(brokerId),
+      ...partitionEntries,
     }),
     name: () => replicaCommands().deleteRecordsName,
     describe: ({ before }) =>

@@ -4,6 +4,7 @@ import { CLUSTER_STEP_MS_MAX, CLUSTER_TIME_MAX_MS } from '../../../core/limits';
 import { milliseconds, quoted, series } from '../../../i18n/words';
 import { recordValue, whole } from '../../../input/schemas';
 import { defineCommand, type FieldProblem } from '../../common/command-definition';
+import { recordEntries } from '../../common/target';
 import { clientName, consumerEntries, producerEntries } from '../client-schemas';
 import { clientCommands as t } from '../messages/client-commands';
 import {
@@ -44,6 +45,7 @@ export const APPLICATION_COMMANDS = [
       client: clientName,
       /** Absent: the next of a, b, c and so on. */
       value: v.exactOptional(recordValue),
+      ...recordEntries,
     }),
     name: () => t().sendName,
     describe: ({ client, value }) =>

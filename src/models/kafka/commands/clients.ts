@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import * as common from '../../common/commands';
 import { brokerId, signed } from '../../../input/schemas';
 import { defineCommand } from '../../common/command-definition';
+import { partitionEntries } from '../../common/target';
 import { kafkaCommands as t } from '../messages/kafka-commands';
 
 /** What Kafka's requests carry in place of an epoch. */
@@ -39,6 +40,7 @@ export const CLIENT_COMMANDS = [
       type: v.literal('listOffsets'),
       broker: brokerId,
       leaderEpoch: v.exactOptional(signed),
+      ...partitionEntries,
     }),
     name: () => t().listOffsetsName,
     describe: ({ broker, leaderEpoch }) => t().listOffsets(broker, inEpoch(leaderEpoch)),
@@ -55,6 +57,7 @@ export const CLIENT_COMMANDS = [
       broker: brokerId,
       leaderEpoch: signed,
       currentLeaderEpoch: v.exactOptional(signed),
+      ...partitionEntries,
     }),
     name: () => t().offsetForLeaderEpochName,
     describe: ({ broker, leaderEpoch, currentLeaderEpoch }) =>

@@ -4,6 +4,7 @@ import { milliseconds, nodeNamed } from '../../../i18n/words';
 import * as common from '../../common/commands';
 import { duration, nodeId, signed, text, whole } from '../../../input/schemas';
 import { defineCommand } from '../../common/command-definition';
+import { partitionEntries } from '../../common/target';
 import { kafkaCommands as t } from '../messages/kafka-commands';
 
 const runCondition = v.variant('kind', [
@@ -26,6 +27,7 @@ export const TIME_COMMANDS = [
       type: v.literal('runUntil'),
       until: runCondition,
       limitMs: whole(1, CLUSTER_STEP_MS_MAX),
+      ...partitionEntries,
     }),
     name: () => t().runUntilName,
     describe({ until, limitMs }) {
@@ -70,6 +72,7 @@ export const TIME_COMMANDS = [
       node: nodeId,
       timer: text(TIMER_NAME_MAX),
       ms: duration,
+      ...partitionEntries,
     }),
     name: () => t().setTimerName,
     describe: ({ timer, node, ms }) => t().setTimer(timer, nodeNamed(node), milliseconds(ms)),

@@ -33,8 +33,10 @@ test.each<[string, TopicSetup[]]>([
   expect(() => create(configOf({ kafka: { topics } }))).toThrow(reason);
 });
 
-test('a file cannot have topics, which the page could not draw', () => {
+test('a topic has either its replicas or a number of partitions', () => {
   const config = { ...configOf({}), startMs: 0 };
-  const withTopics = { ...config, kafka: { ...config.kafka, topics: [placed('a')] } };
-  expect([config, withTopics].map((each) => v.is(configSchema, each))).toEqual([true, false]);
+  const isAccepted = (topic: object): boolean =>
+    v.is(configSchema, { ...config, kafka: { ...config.kafka, topics: [topic] } });
+  const topics = [placed('a'), listed([1]), { ...placed('a'), ...listed([1]) }, { name: 'a' }];
+  expect(topics.map(isAccepted)).toEqual([true, true, false, false]);
 });

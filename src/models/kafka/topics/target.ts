@@ -1,25 +1,13 @@
 import type { PartitionIndex } from '../../../core/ids';
 import type { Command } from '../../../core/command';
 import { phrasesOf } from '../../../i18n/phrases';
+import type { Target } from '../../common/target';
 import { kafkaRejections } from '../messages/kafka-rejections';
 import { notApplicable } from '../rules/command-guards';
 import type { Sim } from '../sim';
 import type { TopicLayout } from './layout';
 
 const reasons = phrasesOf(kafkaRejections);
-
-/**
- * The partition that a command concerns. The page draws one partition, so the commands' schemas reject these fields in
- * files and links. Replays of recordings set them.
- */
-export interface Target {
-  /** The first topic if absent. */
-  readonly topic?: string;
-  /** Its number within the topic. If absent, a producer chooses, an election concerns all, and others take the first. */
-  readonly partition?: number;
-  /** Of a record that a producer sends. */
-  readonly key?: string;
-}
 
 export type TargetedCommand = Command & Target;
 

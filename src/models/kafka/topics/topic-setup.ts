@@ -1,12 +1,28 @@
-import type { BrokerId } from '../../../core/ids';
+import * as v from 'valibot';
+import { signed } from '../../../input/schemas';
+import { topicName } from '../../common/target';
+
+/** These schemas check the shape. check-topics.ts checks the numbers, and names the topic that is at fault. */
+const settings = {
+  name: topicName,
+  minInsyncReplicas: signed,
+  /** Off when absent. */
+  uncleanLeaderElection: v.exactOptional(v.boolean()),
+};
+
+const listed = v.strictObject({
+  ...settings,
+  /** For each partition, the preferred leader first. */
+  replicas: v.pipe(v.array(v.pipe(v.array(signed), v.readonly())), v.readonly()),
+});
+
+const placed = v.strictObject({ ...settings, partitions: signed, replicationFactor: signed });
 
 /** A topic that a run starts with. Its replicas are listed for each partition, or placed as Kafka places them. */
-export type TopicSetup = {
-  readonly name: string;
-  readonly minInsyncReplicas: number;
-  /** Off when absent. */
-  readonly uncleanLeaderElection?: boolean;
-} & (
-  | { readonly replicas: readonly (readonly BrokerId[])[] }
-  | { readonly partitions: number; readonly replicationFactor: number }
+export const topicSetup = v.lazy((input) =>
+  Object.keys(input ?? {}).some((key) => key.toLowerCase() === 'replicas') ? listed : placed,
 );
+
+export type TopicSetup =
+  | Readonly<v.InferOutput<typeof listed>>
+  | Readonly<v.InferOutput<typeof placed>>;

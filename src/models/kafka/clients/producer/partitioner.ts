@@ -1,10 +1,11 @@
 import type { PartitionIndex } from '../../../../core/ids';
 import type { RecordValue } from '../../../../core/log';
+import type { Target } from '../../../common/target';
 import { chance } from '../../chance';
 import { sizeOf } from '../../rules/produce';
 import type { Sim } from '../../sim';
 import type { TopicLayout } from '../../topics/layout';
-import { targetPartition, targetTopic, type Target } from '../../topics/target';
+import { targetPartition, targetTopic } from '../../topics/target';
 import type { Producer } from '../state';
 import { clientsOf, producerOf, updateProducer } from '../store';
 import { murmur2 } from './murmur2';

@@ -1,0 +1,28 @@
+import * as v from 'valibot';
+import { TOPIC_NAME_MAX, VALUE_LENGTH_MAX } from '../../core/limits';
+import { text, whole } from '../../input/schemas';
+
+/** The fields by which a command names a partition. One that the run does not have is the model's to reject. */
+
+export const topicName = text(TOPIC_NAME_MAX, 1);
+
+export const recordKey = text(VALUE_LENGTH_MAX);
+
+export const topicEntry = {
+  /** The first topic if absent. */
+  topic: v.exactOptional(topicName),
+};
+
+export const partitionEntries = {
+  ...topicEntry,
+  /** Its number within the topic. If absent, a producer chooses, an election or a wait concerns all, and others take the first. */
+  partition: v.exactOptional(whole(0)),
+};
+
+export const recordEntries = {
+  ...partitionEntries,
+  /** Chooses the partition, unless that is named. */
+  key: v.exactOptional(recordKey),
+};
+
+export type Target = Readonly<v.InferOutput<v.StrictObjectSchema<typeof recordEntries, undefined>>>;

@@ -1,0 +1,40 @@
+import type { Command } from '../../../core/command';
+import type { Target } from '../../common/target';
+
+/** The commands that always concern a partition. */
+const OF_PARTITION: ReadonlySet<Command['type']> = new Set([
+  'produce',
+  'read',
+  'listOffsets',
+  'offsetForLeaderEpoch',
+  'electLeader',
+  'reassign',
+  'cancelReassignment',
+  'deleteRecords',
+  'send',
+  'configureConsumer',
+]);
+
+/** The timers that can be set and that a broker has for each partition. */
+export const PARTITION_TIMERS: ReadonlySet<string> = new Set(['fetch', 'longPoll']);
+
+/**
+ * The command for a partition such as `orders-2`, or for its topic where the command concerns a topic. A command that
+ * concerns neither, or that names a topic, a partition or a key already, is returned as it is.
+ */
+export function aimedAt<Aimed extends Command>(command: Aimed, partitionName: string): Aimed {
+  const [, topic, number] = /^(.+)-(\d+)$/.exec(partitionName) ?? [];
+  if (topic === undefined || namesTarget(command)) return command;
+  if (command.type === 'alterConfig') return { ...command, topic };
+  return concernsPartition(command) ? { ...command, topic, partition: Number(number) } : command;
+}
+
+export function namesTarget({ topic, partition, key }: Target & Pick<Command, 'type'>): boolean {
+  return (topic ?? partition ?? key) !== undefined;
+}
+
+function concernsPartition(command: Command): boolean {
+  if (command.type === 'runUntil') return !['time', 'settled'].includes(command.until.kind);
+  if (command.type === 'setTimer') return PARTITION_TIMERS.has(command.timer);
+  return OF_PARTITION.has(command.type);
+}
