@@ -6,6 +6,7 @@ import { lessonSchema } from '../lessons/lesson-schema';
 import type { Scenario } from '../lessons/scenario';
 import { modelOf } from '../models';
 import { checkCommandTypes } from './command-types';
+import { lessonVersionOf } from './format-version';
 import { isObject, type Fields } from './json';
 import { lessonFile as t } from './messages/lesson-file';
 import { fieldOf, normalize } from './normalize';
@@ -13,8 +14,6 @@ import { withNumericAnswers } from './quoted-answers';
 import { readConfig } from './run-config';
 import { completeCommand } from './run-format';
 import { titleOf } from './title';
-
-const FORMAT = 'isrscope-lesson/1';
 
 /**
  * Reads the fields of a lesson file other than `format`. Throws InputError if they are malformed. A question without a
@@ -61,7 +60,8 @@ export function readLesson(fields: Fields, fileName: string | null): Scenario {
 
 /** A lesson as the text of a file. Each step is one line, so that two files can be compared by line. */
 export function writeLesson(lesson: Scenario): string {
-  const fields = Object.entries({ format: FORMAT, ...lesson }).map(([name, value]) => {
+  const format = `isrscope-lesson/${lessonVersionOf(lesson)}`;
+  const fields = Object.entries({ format, ...lesson }).map(([name, value]) => {
     const isLong = ['steps', 'unplaced', 'checks'].includes(name) && Array.isArray(value);
     const lines = isLong ? value.map((item) => `\n    ${JSON.stringify(item)}`) : [];
     return `  "${name}": ${lines.length > 0 ? `[${lines.join(',')}\n  ]` : JSON.stringify(value)}`;

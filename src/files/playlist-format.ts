@@ -19,7 +19,7 @@ import { titleOf } from './title';
 const playlistFile = v.strictObject({
   title: v.exactOptional(text(TITLE_LENGTH_MAX)),
   items: playlistItems,
-  // Versions 2 and 3 carry the lessons that are not built in.
+  // Versions 2 and later carry the lessons that are not built in.
   lessons: v.exactOptional(list(v.unknown(), PLAYLIST_LESSONS_MAX), []),
 });
 

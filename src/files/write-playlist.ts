@@ -6,6 +6,8 @@ export const FORMAT = 'isrscope-playlist/1';
 export const FORMAT_WITH_LESSONS = 'isrscope-playlist/2';
 /** The format of a playlist with slides. It may carry lessons too. */
 export const FORMAT_WITH_SLIDES = 'isrscope-playlist/3';
+/** The format of a playlist that carries a lesson of version 2. It may have slides too. */
+export const FORMAT_WITH_PARTITIONS = 'isrscope-playlist/4';
 
 /**
  * A playlist as a text: JSON, one item a line, fields in one order, so that two of them can be compared by line.
@@ -14,13 +16,19 @@ export const FORMAT_WITH_SLIDES = 'isrscope-playlist/3';
 export function writePlaylist({ title, items }: Playlist, lessons: readonly string[] = []): string {
   const lines = items.map((item) => `\n    ${JSON.stringify(fieldsOf(item))}`);
   const end = lines.length === 0 ? '' : '\n  ';
-  // The oldest format that can hold the playlist, so that older releases open it if they can.
-  const withoutSlides = lessons.length === 0 ? FORMAT : FORMAT_WITH_LESSONS;
-  const format = items.some(isSlide) ? FORMAT_WITH_SLIDES : withoutSlides;
+  const format = formatOf(items, lessons);
   const indented = lessons.map((lesson) => `\n${lesson.trimEnd()}`.replaceAll('\n', '\n    '));
   const carried = lessons.length === 0 ? '' : `,\n  "lessons": [${indented.join(',')}\n  ]`;
   const head = `  "format": ${JSON.stringify(format)},\n  "title": ${JSON.stringify(title)},\n`;
   return `{\n${head}  "items": [${lines.join(',')}${end}]${carried}\n}\n`;
+}
+
+/** The oldest format that can hold the playlist, so that older releases open it if they can. */
+function formatOf(items: readonly PlaylistItem[], lessons: readonly string[]): string {
+  if (lessons.some((lesson) => /^\{\s*"format": "isrscope-lesson\/2"/.test(lesson)))
+    return FORMAT_WITH_PARTITIONS;
+  if (items.some(isSlide)) return FORMAT_WITH_SLIDES;
+  return lessons.length === 0 ? FORMAT : FORMAT_WITH_LESSONS;
 }
 
 function fieldsOf(item: PlaylistItem): object {

@@ -1,8 +1,9 @@
-import { toJsonSchema } from '@valibot/to-json-schema';
+import { toJsonSchema, type JsonSchema } from '@valibot/to-json-schema';
 import * as v from 'valibot';
 import { expect, expectTypeOf, test } from 'vitest';
 import { ALL_COMMANDS, MODELS } from '../models';
 import { anyCommand } from '../models/command-schema';
+import { eitherTopicSetup, topicSetup } from '../models/kafka/topics/topic-setup';
 import { LESSON_PARTS, lessonEntries, type lessonSchema } from './lesson-schema';
 import type { Scenario } from './scenario';
 
@@ -32,13 +33,18 @@ test('the schema describes exactly the type of the built-in scenarios', () => {
 test('the published JSON Schema is current', async () => {
   const commands = v.union([...ALL_COMMANDS.values()].map(({ schema }) => schema));
   // JSON Schema cannot express checks that compare fields. The reader still applies them.
-  const convert = (schema: v.GenericSchema) => ({
-    ...toJsonSchema(schema, { errorMode: 'ignore' }),
+  const convert = (schema: v.GenericSchema): JsonSchema => ({
+    ...toJsonSchema(schema, {
+      errorMode: 'ignore',
+      overrideSchema: ({ valibotSchema }) =>
+        valibotSchema === topicSetup ? convert(eitherTopicSetup) : undefined,
+    }),
+    $defs: undefined,
     $schema: undefined,
   });
   const file = v.strictObject({
     $schema: v.exactOptional(v.string()),
-    format: v.literal('isrscope-lesson/1'),
+    format: v.picklist(['isrscope-lesson/1', 'isrscope-lesson/2']),
     ...lessonEntries(v.any()),
   });
   const published = {

@@ -1,10 +1,8 @@
+import { runVersionOf } from '../../files/format-version';
 import { validate } from '../../input/validate';
 import { commandList } from '../../models/command-schema';
 import { configSchemaFor } from '../validation/check-input';
 import type { RunSource } from '../storage/run';
-
-/** Names the kind and the version of a run file. */
-const FORMAT = 'isrscope-run/1';
 
 /**
  * A run as the text of a file: JSON, one command a line and fields in one order, so that two files can be
@@ -15,7 +13,7 @@ export function writeRunFile(source: RunSource): string {
   const config = validate(configSchemaFor(source.run), source.run.config, 'config');
   const commands = validate(commandList, source.commands, 'commands');
   const fields = [
-    ['format', FORMAT],
+    ['format', `isrscope-run/${runVersionOf(config, commands)}`],
     ['title', title],
     ['modelId', modelId],
     ['scenarioId', scenarioId],

@@ -36,6 +36,22 @@ describe('in IndexedDB', () => {
     expect(await second.ask({ type: 'catalogue' })).toEqual(await first.ask({ type: 'catalogue' }));
   });
 
+  test('only a run with topics has a head of version 2, and it is restored', async () => {
+    const topics = [{ name: 'a', minInsyncReplicas: 1, replicas: [[1], [2]] }];
+    const keyValue = new MemoryKeyValue();
+    const open = () => openTab({ openStore: () => Promise.resolve(keyValue) });
+    for (const [version, kafka] of [
+      [1, {}],
+      [2, { topics }],
+    ] as const) {
+      const text = JSON.stringify({ config: { kafka }, commands: [produce('a')] });
+      const { run } = await open().ask({ type: 'importRun', text });
+      expect(keyValue.values.get(`run/${run.runId}`)).toContain(`"version":${version}`);
+      const restored = await open().ask({ type: 'openLast' });
+      expect(restored.run).toMatchObject({ runId: run.runId, storage: { trouble: null } });
+    }
+  });
+
   test('of many playheads the latest is kept', async () => {
     const tab = openStored();
     await grownBranch(tab);

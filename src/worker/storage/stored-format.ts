@@ -2,6 +2,7 @@ import type { BrokerId, StepNumber } from '../../core/ids';
 import { eachPartition, partitionNameOf } from '../../engine/partitions/each-partition';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { Log } from '../../core/log';
+import { runVersionOf } from '../../files/format-version';
 import type { Run } from './run';
 
 /**
@@ -19,8 +20,10 @@ import type { Run } from './run';
  *     run/ID/log/B/N                 batches N * 256 and following of broker B's log
  *
  * In a run with several partitions, B is a broker and a partition's index, as in `2.5`. Frames are never stored: they are replayed.
+ *
+ * A head has the oldest version that can hold its run. This is the newest that can be read.
  */
-export const STORE_VERSION = 1;
+export const STORE_VERSION = 2;
 
 /** Commands or batches under one key. */
 export const SEGMENT_SIZE = 256;
@@ -63,7 +66,13 @@ export interface BrokerMetadata {
 
 /** The head that a run has with this track. */
 export function headOf(run: Run, track: TrackHandle): Head {
-  return { version: STORE_VERSION, ...run, steps: track.commands.length, frames: track.frameCount };
+  const { commands } = track;
+  return {
+    version: runVersionOf(run.config, commands),
+    ...run,
+    steps: commands.length,
+    frames: track.frameCount,
+  };
 }
 
 /** One broker's log of one partition, at the end of a run. */

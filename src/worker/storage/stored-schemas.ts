@@ -24,7 +24,7 @@ export const scenarioOnly = v.object({ scenarioId: v.nullable(id) });
 
 export const head: Schema<Head> = v.lazy((input) =>
   v.strictObject({
-    version: v.literal(STORE_VERSION),
+    version: whole(1, STORE_VERSION),
     runId: id,
     kind: v.picklist(['scenario', 'own']),
     title: runTitle,

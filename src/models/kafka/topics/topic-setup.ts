@@ -23,6 +23,7 @@ export const topicSetup = v.lazy((input) =>
   Object.keys(input ?? {}).some((key) => key.toLowerCase() === 'replicas') ? listed : placed,
 );
 
-export type TopicSetup =
-  | Readonly<v.InferOutput<typeof listed>>
-  | Readonly<v.InferOutput<typeof placed>>;
+/** The same for JSON Schema. Its errors do not name the field at fault. */
+export const eitherTopicSetup = v.union([listed, placed]);
+
+export type TopicSetup = Readonly<v.InferOutput<typeof eitherTopicSetup>>;

@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import { writeRunFile } from '../worker/runs/run-file';
+import { unstoredRun } from '../worker/links/write-link';
+import { writeLesson } from './lesson-format';
+import { readAs } from './read-file';
+import { writePlaylist } from './write-playlist';
+
+const TOPICS = [{ name: 'orders', minInsyncReplicas: 2, partitions: 3, replicationFactor: 3 }];
+const CLOCK = { type: 'advanceClock', ms: 10 };
+
+const source = (fields: object) => ({ text: JSON.stringify(fields), name: null });
+const formatOf = (text: string): unknown => (JSON.parse(text) as { format: unknown }).format;
+const lessonOf = (config: object, command: object) =>
+  readAs('lesson', source({ config, start: { label: 'start', text: '' }, steps: [{ command }] }));
+
+test.each<[version: number, config: object, command: object]>([
+  [1, {}, CLOCK],
+  [1, { clients: { producers: [{ client: 'p' }] } }, { type: 'send', client: 'p' }],
+  [2, { kafka: { topics: TOPICS } }, CLOCK],
+  [2, { kafka: { leaderImbalanceCheckIntervalMs: 5_000 } }, CLOCK],
+  [2, { clients: { producers: [{ client: 'p', keys: ['a'] }] } }, CLOCK],
+  [2, { clients: { consumers: [{ client: 'c', partition: 0 }] } }, CLOCK],
+  [2, {}, { type: 'read', partition: 0 }],
+  [2, {}, { type: 'electLeader', election: 'preferred', topic: 't' }],
+  [2, {}, { type: 'send', client: 'p', key: 'a' }],
+  [2, {}, { type: 'configureProducer', client: 'p', keys: [] }],
+])('version %i holds %j with %j, and is read back', (version, config, command) => {
+  const run = readAs('run', source({ config, commands: [command] }));
+  const runText = writeRunFile(unstoredRun(run));
+  expect(formatOf(runText)).toBe(`isrscope-run/${version}`);
+  expect(readAs('run', { text: runText, name: null })).toEqual(run);
+
+  const lesson = lessonOf(config, command);
+  const lessonText = writeLesson(lesson);
+  expect(formatOf(lessonText)).toBe(`isrscope-lesson/${version}`);
+  expect(readAs('lesson', { text: lessonText, name: null })).toEqual(lesson);
+
+  const playlistText = writePlaylist({ title: 'T', items: [] }, [lessonText]);
+  expect(formatOf(playlistText)).toBe(`isrscope-playlist/${version === 1 ? 2 : 4}`);
+  expect(readAs('playlist', { text: playlistText, name: null }).lessons).toEqual([lesson]);
+});
