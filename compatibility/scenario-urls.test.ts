@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseRoute, splitView } from '../src/app/ui/routes/route';
+import { parseRoute, splitDisplay } from '../src/app/ui/routes/route';
 import { scenarios } from '../src/content/catalogue';
 import { openTab } from '../src/worker/testing/worlds';
 import { RELEASES } from './release';
@@ -34,5 +34,5 @@ test.each([
 });
 
 test('a URL selects the space-time view', () => {
-  expect(splitView('#/kafka/slow-follower/38?view=space-time').view).toBe('space-time');
+  expect(splitDisplay('#/kafka/slow-follower/38?view=space-time').view).toBe('space-time');
 });

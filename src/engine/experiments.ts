@@ -2,6 +2,7 @@ import type { Command } from '../core/command';
 import { experimentsOf, obstacleTo, type Experiment } from '../core/experiment';
 import type { BrokerId, Ms } from '../core/ids';
 import { brokerOf, establishedLeader, type BrokerView, type ClusterView } from '../core/view';
+import { eachPartition } from './partitions/each-partition';
 import type { TrackHandle } from './track-handle';
 
 /** An experiment is a few ordinary commands. Their times are found by running the model ahead, on a copy. */
@@ -42,6 +43,21 @@ class Script {
       return true;
     }
     return false;
+  }
+
+  /** The brokers that hold a replica of any partition. */
+  get holders(): readonly BrokerId[] {
+    const partitions = eachPartition(this.track);
+    return [...new Set(partitions.flatMap(({ end }) => end.view.partition.replicas))];
+  }
+
+  /** Runs the clock until a broker is in the ISR of every partition of which it holds a replica. */
+  waitUntilInSync(broker: BrokerId): boolean {
+    return eachPartition(this.track).every((track) =>
+      new Script(track).waitUntil(
+        ({ partition }) => partition.isr.includes(broker) || !partition.replicas.includes(broker),
+      ),
+    );
   }
 }
 
@@ -87,7 +103,7 @@ function restartAfterFailover(script: Script, leader: BrokerId): void {
   script.waitUntil(({ partition }) => partition.leader !== leader);
   script.wait(HOLD_MS);
   script.give({ type: 'start', node: leader });
-  script.waitUntil(({ partition }) => partition.isr.includes(leader));
+  script.waitUntilInSync(leader);
 }
 
 /** The experiments of a model without a network, whose every call is a command. `follower` is in the ISR. */
@@ -128,13 +144,13 @@ const SCRIPTS: Record<Experiment, (script: Script, leader: BrokerId) => boolean>
   },
 
   rollingRestart(script) {
-    return script.view.partition.replicas.every((broker, index) => {
+    return script.holders.every((broker, index) => {
       const stateIn = (view: ClusterView) => brokerOf(view, broker)?.state;
       if (index > 0) script.wait(HOLD_MS);
       script.give({ type: 'shutdown', broker });
       if (!script.waitUntil((view) => stateIn(view) === 'stopped')) return false;
       script.give({ type: 'start', node: broker });
-      return script.waitUntil(({ partition }) => partition.isr.includes(broker));
+      return script.waitUntilInSync(broker);
     });
   },
 
@@ -153,7 +169,7 @@ const SCRIPTS: Record<Experiment, (script: Script, leader: BrokerId) => boolean>
     script.waitUntil(({ partition }) => partition.leader !== leader);
     script.wait(HOLD_MS);
     script.give({ type: 'reconnect', node: leader });
-    script.waitUntil(({ partition }) => partition.isr.includes(leader));
+    script.waitUntilInSync(leader);
     return true;
   },
 
@@ -164,13 +180,13 @@ const SCRIPTS: Record<Experiment, (script: Script, leader: BrokerId) => boolean>
   },
 };
 
-/** The commands of an experiment that starts after `step`; null if it cannot be run there. `track` is not changed. */
+/** The commands of an experiment that starts after `step`; null if it cannot be run there. `track` is not changed. The leader is that of the partition which it shows, or else of the first. */
 export function experimentCommands(
   track: TrackHandle,
   step: number,
   experiment: Experiment,
 ): readonly Command[] | null {
-  const copy = track.upTo(step);
+  const copy = track.upTo(step).inPartition(track.partition ?? 0);
   const script = new Script(copy);
   finishWrites(script);
   const { view } = script;

@@ -22,6 +22,18 @@ const CODE = /^z\d*\./;
 /** A code has only ASCII, so even words can be told from it in languages that put no space before them. */
 const AFTER_CODE = /[^\w+-]{0,12}([?&].*)?$/;
 export const VIEW = /(?:\?|%3F)view(?:=|%3D)(space-time.*)/i;
+/** The open partition comes last. Its name ends in its number, so whatever follows is not part of the link. */
+export const PARTITION =
+  /(?:\?|&(?:amp;)*|%3F|%26)partition(?:=|%3D)([\w.-]{1,249}-\d{1,3})(?![\w-]).*/is;
+
+/** The end of a run's hash, which says how the run is shown. */
+export function displayQuery(isSpaceTime: boolean, partition: string | null): string {
+  const parts = [
+    ...(isSpaceTime ? ['view=space-time'] : []),
+    ...(partition === null ? [] : [`partition=${partition}`]),
+  ];
+  return parts.length === 0 ? '' : `?${parts.join('&')}`;
+}
 
 /**
  * The hashes that a hash can stand for, to be tried in order. There are several only if the position ends in
@@ -35,6 +47,8 @@ export function readHash(hash: string): readonly [string, ...string[]] {
   const [, page, query] = /^(check|library)\/?\?(.*)/s.exec(route) ?? [];
   if (page !== undefined) return [`#/${page}?${queryOf(page, query ?? '')}`];
 
+  const partition = PARTITION.exec(route)?.[1] ?? null;
+  route = route.replace(PARTITION, '');
   const view = VIEW.exec(route);
   const hasView =
     view !== null && withoutTail(decoded(view[1] ?? '')).toLowerCase() === 'space-time';
@@ -47,7 +61,7 @@ export function readHash(hash: string): readonly [string, ...string[]] {
     .join('/')
     .replace(/\/$/, position === '' ? '' : '/');
   const hashAt = (at: string): string =>
-    `#/${name}${at === '' ? '' : `/${at}`}${hasView ? '?view=space-time' : ''}`;
+    `#/${name}${at === '' ? '' : `/${at}`}${displayQuery(hasView, partition)}`;
   const given = LINK_TEXT.test(head) ? '' : position;
   return [hashAt(given), ...repairedPositions(given).map(hashAt)];
 }

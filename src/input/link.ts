@@ -1,8 +1,10 @@
 import {
   decoded,
+  displayQuery,
   ENCODINGS_MAX,
   LAST_MARKS,
   LINK_TEXT,
+  PARTITION,
   plainQuery,
   readHash,
   VIEW,
@@ -77,9 +79,9 @@ function withoutBrackets(text: string): string {
 function withEmbedPosition(hash: string, base: string): string {
   const given = new URLSearchParams(plainQuery(base.split('?')[1] ?? ''));
   if (given.get('embed') !== '1') return hash;
-  const path = hash.replace(VIEW, '');
+  const path = hash.replace(PARTITION, '').replace(VIEW, '');
   const at = given.get('frame') ?? given.get('beat');
   const place = at === null ? path : [...path.split('/', 3), encodeURIComponent(at)].join('/');
-  const view = given.get('view') ?? (path === hash ? 'stage' : 'space-time');
-  return view === 'space-time' ? `${place}?view=${view}` : place;
+  const view = given.get('view') ?? (VIEW.test(hash) ? 'space-time' : 'stage');
+  return place + displayQuery(view === 'space-time', PARTITION.exec(hash)?.[1] ?? null);
 }

@@ -117,10 +117,11 @@ export const handlers: Handlers = {
     return { type: 'debrief', debrief, partition: partitionNameOf(track) } as const;
   }),
   remedy: whenIdle(
-    queued(async ({ runs }, { runId, count, from }) => {
+    queued(async ({ runs }, { runId, count, from, partition = null }) => {
       const { remedyOf } = await loaded(import('./compare/remedy'));
       const { open } = runs.get(runId);
-      const remedy = await remedyOf(open, { count, from: checkFrame(open.track, from, 'from') });
+      checkFrame(open.track, from, 'from');
+      const remedy = await remedyOf(open, { count, from, partition });
       return { type: 'remedy', remedy } as const;
     }),
   ),

@@ -1,6 +1,7 @@
 import type { Command, CommandType } from '../../core/command';
 import type { Experiment } from '../../core/experiment';
 import type { RunCondition } from '../../models/kafka/commands/time';
+import { aimedAt } from '../../models/kafka/topics/command-target';
 import type { ClusterConfig } from '../../core/model';
 import type { Debriefing } from './debriefing.svelte';
 import { run as t } from './messages/run';
@@ -128,6 +129,12 @@ export class Commands {
     });
   };
 
+  /** A command that is given while a partition is open concerns that one. */
+  private aimed(command: Command): Command {
+    const { partition } = this.session;
+    return partition === null ? command : aimedAt(command, partition);
+  }
+
   /** Whether the clock should start after a command in a paused run. */
   private startsClock({ type }: Command): boolean {
     const { run, moment } = this.session;
@@ -138,7 +145,7 @@ export class Commands {
   }
 
   private async performAndReplay(command: Command, wasLive = false): Promise<void> {
-    if (this.insert !== null && !this.isInChallenge) return this.insert(command);
+    if (this.insert !== null && !this.isInChallenge) return this.insert(this.aimed(command));
     const { selection, moment } = this.session;
     const isGone =
       selection.kind === 'message' &&
@@ -147,7 +154,7 @@ export class Commands {
     if (isGone) void this.session.select({ kind: 'frame' });
     await this.announceSolved(async () => {
       // The step is shown from its first frame to its last.
-      await this.session.perform(command, () => {
+      await this.session.perform(this.aimed(command), () => {
         const goesLive = this.player.canGoLive && (wasLive || this.startsClock(command));
         if (goesLive) this.player.continueLive();
         else this.player.replay();
@@ -161,7 +168,7 @@ export class Commands {
     const conclusion = this.session.run?.conclusion;
     const preview = await this.session.request({
       type: 'preview',
-      command,
+      command: this.aimed(command),
       after: at ?? this.frame,
       ...(this.isInChallenge && conclusion ? { withinMs: conclusion.waitMs } : {}),
     });

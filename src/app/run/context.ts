@@ -80,7 +80,7 @@ export function createRunContext(options: RunOptions): RunContext {
     commands,
     selector,
     predictions: new Predictions(session, asksQuestions),
-    view: new ViewSetting(),
+    view: new ViewSetting(session),
     detail: new Detail(() => session.run?.internals ?? []),
     runs: new RunActions(session, player, ui, onopen),
     notify,

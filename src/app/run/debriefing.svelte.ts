@@ -4,8 +4,13 @@ import type { Debrief } from '../../engine/debrief/types';
 import type { RunPlayer } from './run-player.svelte';
 import type { Session } from './session.svelte';
 
-export interface ShownDebrief {
+interface FoundDebrief {
   readonly debrief: Debrief;
+  /** The one of several partitions that it is about. */
+  readonly partition: string | null;
+}
+
+export interface ShownDebrief extends FoundDebrief {
   readonly runId: string;
   /** The number of the run's commands. Another command or an undo outdates the debrief. */
   readonly steps: number;
@@ -31,6 +36,8 @@ export class Debriefing {
   private awaited = $state.raw<ShownDebrief | null>(null);
   /** The newest experiment, until it has been played to its end. */
   private experiment = $state.raw<ExperimentSpan | null>(null);
+  /** Whether the debrief has taken the user out of the cluster view. */
+  private hasOpenedPartition = false;
 
   constructor(
     private readonly session: Session,
@@ -49,10 +56,11 @@ export class Debriefing {
   /** Has playback pause at the moment that matters in an experiment, which the run holds from frame `from` to its end. */
   async expect(from: number): Promise<void> {
     const { run, lastFrame: end } = this.session;
-    const debrief = await this.request({ from }, end);
-    this.awaited = debrief === null ? null : this.shownOf(debrief, debrief.frame);
-    this.experiment = { runId: run?.runId ?? '', from, debriefAt: debrief?.frame ?? end, end };
-    this.player.pauseAt(debrief?.frame ?? null);
+    const found = await this.request({ from }, end);
+    const frame = found?.debrief.frame ?? null;
+    this.awaited = found === null ? null : this.shownOf(found, found.debrief.frame);
+    this.experiment = { runId: run?.runId ?? '', from, debriefAt: frame ?? end, end };
+    this.player.pauseAt(frame);
   }
 
   /** Explains the newest rise of a count up to a frame, by default the one on screen or that of the open debrief. False if it has never risen. */
@@ -62,14 +70,16 @@ export class Debriefing {
     await session.settled();
     const index = Math.ceil(session.wanted);
     const resumesAt = Math.max(index, this.shown?.resumesAt ?? 0);
-    const debrief = await this.request({ count }, upTo ?? resumesAt);
-    if (debrief !== null) this.show(this.shownOf(debrief, resumesAt));
-    return debrief !== null;
+    const found = await this.request({ count }, upTo ?? resumesAt);
+    if (found !== null) this.show(this.shownOf(found, resumesAt));
+    return found !== null;
   }
 
   readonly keepPlaying = (): void => {
     const { shown, player } = this;
     this.close();
+    if (this.hasOpenedPartition) void this.session.openPartition(null);
+    this.hasOpenedPartition = false;
     if (shown !== null) player.seek(shown.resumesAt);
     player.toggle();
   };
@@ -109,24 +119,33 @@ export class Debriefing {
   private async request(
     of: { count: ScoreCount } | { from: number },
     upTo: number,
-  ): Promise<Debrief | null> {
-    let found: Debrief | null = null;
+  ): Promise<FoundDebrief | null> {
+    let found: FoundDebrief | null = null;
+    // An experiment is judged by what it does to any partition.
+    const scope = 'from' in of && { partition: null };
     await this.session.attempt(async () => {
-      found = (await this.session.request({ type: 'debrief', of, upTo })).debrief;
+      const request = { type: 'debrief', of, upTo, ...scope } as const;
+      const { debrief, partition } = await this.session.request(request);
+      found = debrief === null ? null : { debrief, partition };
     });
     return found;
   }
 
-  private shownOf(debrief: Debrief, resumesAt: number): ShownDebrief {
+  private shownOf(found: FoundDebrief, resumesAt: number): ShownDebrief {
     const { runId = '', steps = 0 } = this.session.run ?? {};
-    return { debrief, runId, steps, resumesAt };
+    return { ...found, runId, steps, resumesAt };
   }
 
   /** Goes to the moment, with the affected record in view and ringed. */
   private show(shown: ShownDebrief): void {
     const { session, player } = this;
-    const { frame, place } = shown.debrief;
+    const { frame, place, outcome } = shown.debrief;
+    this.hasOpenedPartition &&= this.shown !== null;
     this.close();
+    if (shown.partition !== null && outcome.count !== null) {
+      this.hasOpenedPartition ||= session.partition === null;
+      void session.openPartition(shown.partition);
+    }
     player.seek(frame);
     this.shown = shown;
     if (place === null) return;

@@ -28,9 +28,9 @@ export class FrameStore {
 
   constructor(private readonly requests: RequestState) {}
 
-  /** Identifies what is requested for each frame: the window of offsets and the pinned metrics. */
+  /** Identifies what is requested for each frame: the partition, the window of offsets and the pinned metrics. */
   get contents(): string {
-    return [this.columns, this.heldAt, ...this.pinnedMetrics].join(' ');
+    return [this.requests.partition, this.columns, this.heldAt, ...this.pinnedMetrics].join(' ');
   }
 
   /** Whether a frame can be drawn, which also takes the frame before it. */

@@ -1,3 +1,4 @@
+import type { FrameData } from '../../worker/protocol';
 import { CAPTION_MS } from './pacing';
 import type { Playable } from './playable';
 import type { Session } from './session.svelte';
@@ -53,6 +54,10 @@ export class PlayableRun implements Playable {
     if (this.questions.includes(frame)) return Infinity;
     const narration = this.session.run?.beats.find((beat) => beat.frame === frame)?.text ?? null;
     return narration === null ? 0 : READ_MS + READ_MS_PER_CHARACTER * narration.length;
+  }
+
+  groupOf(frame: number): FrameData['group'] {
+    return this.session.groupOf(frame);
   }
 
   stillMs(): number {

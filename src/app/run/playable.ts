@@ -24,6 +24,8 @@ export interface Playable {
   transitionMs(frame: number): Promise<number | null>;
   /** How long Play stays at one of `holds`, or at the start when it starts over. Infinity pauses there. */
   holdMs(frame: number): number;
+  /** The frames that a step passes at once with this one, both inclusive; undefined if it is alone. */
+  groupOf?(frame: number): { readonly first: number; readonly last: number } | undefined;
   /** With reduced motion, how long the frame on screen stays, if that is longer than `STILL_MS`. */
   stillMs?(): number;
 }

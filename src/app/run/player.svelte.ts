@@ -61,7 +61,7 @@ export class Player {
     return (this.isOutdated ? null : this.destination) ?? this.playable.wanted;
   }
 
-  /** One frame on (with motion) or back (at once). */
+  /** One frame, or one group of frames, on (with motion) or back (at once). */
   step(direction: -1 | 1): void {
     this.options.ontakeover?.();
     // A paused transition is resumed, and a running one is completed first.
@@ -69,7 +69,9 @@ export class Player {
     else this.beginMove();
     // Count from the requested position, so that a key press is not lost while frames are loading.
     const { wanted } = this.playable;
-    const target = direction === 1 ? Math.floor(wanted) + 1 : Math.ceil(wanted) - 1;
+    const passed = direction === 1 ? Math.floor(wanted) + 1 : Math.ceil(wanted);
+    const { first = passed, last = passed } = this.playable.groupOf?.(passed) ?? {};
+    const target = direction === 1 ? last : first - 1;
     const animates = direction === 1 && target <= this.lastFrame && !this.options.reducedMotion();
     void (animates ? this.animate(target) : this.playable.seek(target));
   }
@@ -257,6 +259,7 @@ export class Player {
     const { request, playable } = this;
     if (!this.options.reducedMotion()) return this.animate(target);
     for (let index = Math.floor(playable.wanted) + 1; index <= target; index += 1) {
+      index = Math.min(target, playable.groupOf?.(index)?.last ?? index);
       await playable.seek(index);
       if (this.isCancelled(request) || index === target) return;
       await wait(Math.max(STILL_MS, playable.stillMs?.() ?? 0) / this.rate);

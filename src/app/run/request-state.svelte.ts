@@ -1,11 +1,27 @@
 import type { Failure, Request, RequestType, ResponseTo } from '../../worker/protocol';
 import { sendRequest, RejectedRequest, type Simulator } from './simulator';
 
+/** The requests that are about the open partition. */
+const OF_PARTITION: ReadonlySet<RequestType> = new Set([
+  'frames',
+  'overview',
+  'spaceTime',
+  'sentences',
+  'highlight',
+  'durations',
+  'explain',
+  'metricChanges',
+  'debrief',
+  'experiment',
+] as const);
+
 /** Sends one session's requests, and tracks how many are pending and which failure to show. */
 export class RequestState {
   failure = $state.raw<Failure | null>(null);
   /** Requests in flight. 0 means that the screen shows what was requested. */
   pending = $state(0);
+  /** The name of the partition that requests are about unless they say otherwise; null for the whole run. */
+  partition: string | null = null;
 
   constructor(private readonly simulator: Simulator) {}
 
@@ -13,9 +29,14 @@ export class RequestState {
   async send<Type extends RequestType>(
     request: Request & { type: Type },
   ): Promise<ResponseTo<Type>> {
+    const { partition } = this;
+    const isOfPartition = partition !== null && OF_PARTITION.has(request.type);
     this.pending += 1;
     try {
-      return await sendRequest<Type>(this.simulator, request);
+      return await sendRequest<Type>(
+        this.simulator,
+        isOfPartition ? { partition, ...request } : request,
+      );
     } finally {
       this.pending -= 1;
     }

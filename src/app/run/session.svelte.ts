@@ -79,6 +79,11 @@ export class Session {
     return this.shown.overview;
   }
 
+  /** The one of several partitions that is open; null in the cluster view and in a run with one. */
+  get partition(): string | null {
+    return this.shown.partition;
+  }
+
   get lastFrame(): number {
     return this.shown.lastFrame;
   }
@@ -271,6 +276,21 @@ export class Session {
   frameAt(index: number): Promise<FrameData | null> {
     return this.shown.playhead.frameAt(index);
   }
+
+  /** The frames that stepping passes together with a frame; undefined if there are none, or it is not loaded. */
+  groupOf(index: number): FrameData['group'] {
+    return this.shown.frameStore.frames.get(index)?.group;
+  }
+
+  /** Opens a partition at the same moment. Null, or a name that the run does not have, shows the whole cluster. */
+  readonly openPartition = async (name: string | null): Promise<void> => {
+    const partition = this.run?.partitions.find((each) => each === name) ?? null;
+    if (partition === this.requests.partition) return;
+    this.requests.partition = partition;
+    this.shown.frameStore.heldAt = undefined;
+    this.selected.clear();
+    await this.change(() => this.shown.showPartition());
+  };
 
   /** Sets how many offsets fit on the stage for a given set of brokers, and refetches the frames if that changed. */
   async fit(columnsFor: (brokers: readonly BrokerId[]) => number): Promise<void> {

@@ -20,6 +20,8 @@ interface Listeners {
 export class ShownRun {
   run = $state.raw<RunInfo | null>(null);
   overview = $state.raw<Overview | null>(null);
+  /** The one of several partitions that is open; null in the cluster view and in a run with one. */
+  partition = $state<string | null>(null);
   /**
    * Increases whenever a run is shown or shown again. It keeps an animation that began before an undo or a change of
    * run from moving the position afterwards.
@@ -66,6 +68,9 @@ export class ShownRun {
     const { wanted } = this.playhead;
     const { runId } = run;
     const target = Math.min(frame ?? Math.ceil(wanted), run.frames - 1);
+    const continues = [runId, run.forkedFrom?.runId].includes(this.run?.runId ?? '');
+    if (!continues) this.requests.partition = null;
+    const { partition } = this.requests;
     frameStore.heldAt = undefined;
     frameStore.columns = this.columnsFor(run.config.brokers);
     frameStore.pinnedMetrics = this.pins.of(run) ?? [];
@@ -80,11 +85,27 @@ export class ShownRun {
     this.revision = revision;
     this.run = run;
     this.overview = overview;
+    this.partition = partition;
     frameStore.replace(runId, frames);
     this.playhead.reset(target);
     if (!keepFailure) this.requests.failure = null;
     this.onFrameChanged();
     if (laterSeek !== null) await this.playhead.seek(laterSeek);
+  }
+
+  /** Shows the partition that the requests are now about, without interrupting playback. */
+  async showPartition(): Promise<void> {
+    const { run, frameStore, playhead } = this;
+    const { partition } = this.requests;
+    if (run === null || partition === this.partition) return;
+    const [frames, { overview }] = await Promise.all([
+      frameStore.fetch(Math.ceil(playhead.wanted)),
+      this.requests.send({ type: 'overview', runId: run.runId, columns: OVERVIEW_COLUMNS }),
+    ]);
+    this.overview = overview;
+    this.partition = partition;
+    frameStore.replace(run.runId, frames);
+    await playhead.seek(playhead.wanted);
   }
 
   /** Shows a longer or shorter end of the same run, without interrupting playback. */
@@ -115,6 +136,7 @@ export class ShownRun {
     this.generation += 1;
     this.run = null;
     this.overview = null;
+    this.partition = this.requests.partition = null;
     this.frameStore.replace('', NO_FRAMES);
     this.playhead.reset(0);
   }

@@ -1,4 +1,5 @@
-import type { View } from '../ui/routes/route';
+import type { Display, View } from '../ui/routes/route';
+import type { Session } from './session.svelte';
 
 /** The zoom levels of the space-time view, in unscaled px per frame. */
 const FRAME_SIZES = [8, 14, 22, 32, 44, 60, 84] as const;
@@ -8,6 +9,13 @@ export class ViewSetting {
   current = $state<View>('stage');
   private zoomLevel = $state(4);
   readonly frameSize: number = $derived(FRAME_SIZES[this.zoomLevel] ?? 44);
+
+  constructor(private readonly session: Session) {}
+
+  /** What a link to this picture has to say besides the frame. */
+  get display(): Display {
+    return { view: this.current, partition: this.session.partition };
+  }
 
   readonly toggle = (): void => {
     this.current = this.current === 'stage' ? 'space-time' : 'stage';

@@ -41,5 +41,6 @@
     selection={selector.highlighted}
     onselect={selector.activate}
     onwindow={session.holdWindow}
+    onpartition={(name: string | null) => void session.openPartition(name)}
   />
 {/if}

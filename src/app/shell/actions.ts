@@ -1,5 +1,5 @@
 import { isLiveSandbox } from '../features/sandbox/is-live-sandbox';
-import { newSandbox } from '../features/sandbox/new-sandbox';
+import { newClusterSandbox, newSandbox } from '../features/sandbox/new-sandbox';
 import type { RunContext } from '../run/context';
 import type { UiContext } from '../ui/context';
 import { pageLanguage } from '../ui/language.svelte';
@@ -18,14 +18,14 @@ export async function switchLanguage({ session, notify }: RunContext): Promise<v
   await session.changeLanguage(next);
 }
 
-/** Runs the sandbox that is open, or else a new one, which is not stored until the user acts. */
-export async function openSandbox(context: RunContext): Promise<void> {
+/** Runs the sandbox that is open, or else a new one, which is not stored until the user acts. `isCluster` asks for several partitions. */
+export async function openSandbox(context: RunContext, { isCluster = false } = {}): Promise<void> {
   const { session, player, commands, runs } = context;
   const { run } = session;
-  if (run !== null && isLiveSandbox(run)) {
+  if (run !== null && isLiveSandbox(run) && (!isCluster || run.partitions.length > 0)) {
     if (await runs.takeOver(run.runId)) player.goLive();
   } else {
-    const { modelId, config, title } = newSandbox();
+    const { modelId, config, title } = isCluster ? newClusterSandbox() : newSandbox();
     await runs.startLive(modelId, config, { scenarioId: null, title, ephemeral: true });
   }
   if (commands.staysPaused) player.stop();

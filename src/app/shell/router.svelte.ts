@@ -17,7 +17,7 @@ export class Router {
     const { session, player, view } = this.run;
     if (session.run === null) return null;
     // Without a frame, a reload opens a live run at its end.
-    return frameHash(session.run, player.isLive ? null : session.index, view.current);
+    return frameHash(session.run, player.isLive ? null : session.index, view.display);
   });
   readonly hash: string | null = $derived.by(() =>
     this.content === null ? this.runHash : formatContentRoute(this.content),
@@ -41,7 +41,7 @@ export class Router {
     this.run.view.current = view;
     if (hasHome || route.kind !== 'none') this.content = contentOf(route);
     if (pageLanguage.current !== 'en') await session.setWorkerLanguage(pageLanguage.current);
-    if (route.kind === 'sandbox') await openSandbox(this.run);
+    if (route.kind === 'sandbox') await this.openSandbox(link);
     else if (this.content === null) await this.openRun(link);
     else await this.loadForContent();
     this.explainError(route);
@@ -58,7 +58,7 @@ export class Router {
     this.ui.dialogs.close();
     this.ui.toast.dismiss();
     this.dismissLinkFailure();
-    if (route.kind === 'sandbox') return openSandbox(this.run);
+    if (route.kind === 'sandbox') return this.openSandbox(link);
     if (this.content !== null) await this.loadForContent();
     // On the way back from a content page, the run is still as it was left.
     else if (hash === this.runHash) return;
@@ -98,7 +98,17 @@ export class Router {
     });
   }
 
-  private async openRun({ route, otherPositions }: ReadRoute): Promise<void> {
+  private async openSandbox({ route, partition }: ReadRoute): Promise<void> {
+    await openSandbox(this.run, { isCluster: 'isCluster' in route });
+    await this.run.session.openPartition(partition);
+  }
+
+  private async openRun(link: ReadRoute): Promise<void> {
+    await this.openPlace(link);
+    await this.run.session.openPartition(link.partition);
+  }
+
+  private async openPlace({ route, otherPositions }: ReadRoute): Promise<void> {
     const { session } = this.run;
     if (route.kind === 'scenario' && otherPositions.length > 0) {
       const positions = [route.at, ...otherPositions];

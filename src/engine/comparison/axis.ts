@@ -59,11 +59,16 @@ export function alignBySteps(
  * Where a run's own playhead is at an instant. A run without an event at that time is partway to its next frame, so
  * that its messages and countdowns are those of the same cluster time.
  */
-export function positionAt(track: TrackHandle, frame: FrameIndex, elapsedMs: Ms | null): number {
+export function positionAt(
+  track: TrackHandle,
+  frame: FrameIndex,
+  elapsedMs: Ms | null,
+  transitionOf = transitionTo,
+): number {
   const { nowMs } = track.rows;
   const atMs = (nowMs[0] ?? 0) + (elapsedMs ?? 0);
   if (elapsedMs === null || frame + 1 >= track.frameCount || atMs === nowMs[frame]) return frame;
-  const { phases, durationMs } = transitionTo(track, track.frame(frame + 1));
+  const { phases, durationMs } = transitionOf(track, track.frame(frame + 1));
   let playedMs = 0;
   // The last phase changes the state.
   for (const { fromMs, toMs, durationMs: phaseMs } of phases.slice(0, -1)) {

@@ -1,7 +1,13 @@
 import type { BrokerId, Offset } from '../../core/ids';
 import { recordsBetween, type Log, type RecordValue } from '../../core/log';
 import { mapPair, type Pair } from './axis';
-import type { ComparedCount, ConsumerResponse, Fact, ProduceOutcome } from './facts';
+import type {
+  ComparedCount,
+  ComparedHealth,
+  ConsumerResponse,
+  Fact,
+  ProduceOutcome,
+} from './facts';
 
 /** What differs between two runs, with the value in each. */
 export type Difference =
@@ -22,6 +28,8 @@ export type Difference =
       readonly sides: Pair<ProduceOutcome | null>;
     }
   | { readonly kind: 'score'; readonly count: ComparedCount; readonly sides: Pair<number> }
+  /** How many of several partitions are in that state. */
+  | { readonly kind: 'health'; readonly health: ComparedHealth; readonly sides: Pair<number> }
   | { readonly kind: 'response'; readonly sides: Pair<ConsumerResponse | null> };
 
 /** What a log has at an offset. It is `truncated` only if the other run has kept its record there. */
@@ -50,6 +58,8 @@ function stateDifferenceOf(a: Fact, b: Fact): Difference | null {
   if ('isr' in a && 'isr' in b) return { kind: 'isr', sides: [a.isr, b.isr] };
   if ('total' in a && 'total' in b)
     return { kind: 'score', count: a.count, sides: [a.total, b.total] };
+  if ('health' in a && 'health' in b)
+    return { kind: 'health', health: a.health, sides: [a.partitions, b.partitions] };
   if (a.kind !== 'log' || b.kind !== 'log') return null;
   const offset = firstDifferingOffset(a.log, b.log);
   // A record that was truncated and then fetched again was not kept.

@@ -1,5 +1,6 @@
 import type { TrackHandle } from '../track-handle';
 import { mapPair, type Instant, type Pair } from './axis';
+import { ClusterFactReader } from './cluster-facts';
 import { differenceOf, type Difference } from './difference';
 import { FactReader, type Fact } from './facts';
 
@@ -20,6 +21,7 @@ const TIMING_NOISE_MS = 1_000;
 
 /** Causes come before their effects. */
 const PRIORITY: readonly Difference['kind'][] = [
+  'health',
   'leader',
   'log',
   'isr',
@@ -76,6 +78,11 @@ export function* findingDifferences(
   return { stops, opensAt: stops[0]?.at ?? finder.lastClientChange };
 }
 
+/** Whether two runs are compared as whole clusters. */
+export function hasSeveralPartitions(tracks: Pair<TrackHandle>): boolean {
+  return tracks.some(({ partitionNames }) => partitionNames.length > 0);
+}
+
 class DifferenceFinder {
   lastClientChange = 0;
   private readonly readers: Pair<FactReader>;
@@ -90,7 +97,8 @@ class DifferenceFinder {
     tracks: Pair<TrackHandle>,
     private readonly instants: readonly Instant[],
   ) {
-    this.readers = mapPair(tracks, (track) => new FactReader(track));
+    const Reader = hasSeveralPartitions(tracks) ? ClusterFactReader : FactReader;
+    this.readers = mapPair(tracks, (track) => new Reader(track));
     this.hasNetwork = tracks.every(({ rows }) => rows.capabilities.network);
   }
 

@@ -1,6 +1,7 @@
 import type { SimulationEvent } from '../../core/event';
 import { isClientRequest, type BrokerId, type FrameIndex, type Offset } from '../../core/ids';
 import { batchAt, holdsBatch, recordsBetween, type Log, type RecordValue } from '../../core/log';
+import type { PartitionHealth } from '../../core/partition-health';
 import type { ProduceRequests } from '../../core/produce-requests';
 import type { ScoreCount } from '../../core/scoreboard';
 import { at } from '../../core/vector';
@@ -11,7 +12,7 @@ import type { TrackHandle } from '../track-handle';
 export type ProduceOutcome = Pick<TrackedProduce, 'status' | 'error'>;
 
 /** What the applications of simulated producers have seen, the worst first. */
-const COMPARED_COUNTS = [
+export const COMPARED_COUNTS = [
   'lost',
   'duplicated',
   'reordered',
@@ -19,6 +20,8 @@ const COMPARED_COUNTS = [
   'acknowledged',
 ] as const satisfies readonly ScoreCount[];
 export type ComparedCount = (typeof COMPARED_COUNTS)[number];
+
+export type ComparedHealth = Exclude<PartitionHealth, 'healthy'>;
 
 /** The response to a fetch or an offset lookup that a command sent. */
 export interface ConsumerResponse {
@@ -37,6 +40,7 @@ export type Fact = { readonly signature: string } & (
   | { readonly kind: 'produce'; readonly request: TrackedProduce }
   | { readonly kind: 'score'; readonly count: ComparedCount; readonly total: number }
   | { readonly kind: 'response'; readonly response: ConsumerResponse }
+  | { readonly kind: 'health'; readonly health: ComparedHealth; readonly partitions: number }
 );
 
 interface LogFact {
@@ -66,7 +70,7 @@ export class FactReader {
   private readonly sendCounts = new Map<string, number>();
   private readonly pending = new Set<number>();
 
-  constructor(private readonly track: TrackHandle) {}
+  constructor(protected readonly track: TrackHandle) {}
 
   /** Reads on to a frame and returns the keys of the facts that changed. */
   advanceTo(target: FrameIndex): readonly string[] {
@@ -84,7 +88,7 @@ export class FactReader {
     return this.changed;
   }
 
-  private read({ event, before, after }: Frame): void {
+  protected read({ event, before, after }: Frame): void {
     const { leader, leaderEpoch, isr, highWatermark } = after.view.partition;
     this.set('leader', { kind: 'leader', leader, signature: String(leader) });
     this.set('isr', { kind: 'isr', isr, signature: isr.join() });
@@ -142,7 +146,7 @@ export class FactReader {
     }
   }
 
-  private set(key: string, fact: Fact): void {
+  protected set(key: string, fact: Fact): void {
     if (this.facts.get(key)?.signature === fact.signature) return;
     this.facts.set(key, fact);
     this.changed.push(key);

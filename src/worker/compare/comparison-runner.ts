@@ -1,14 +1,13 @@
 import type { FrameIndex } from '../../core/ids';
 import { mapPair, positionAt, type Pair } from '../../engine/comparison/axis';
-import { findingDifferences } from '../../engine/comparison/differences';
+import { findingDifferences, hasSeveralPartitions } from '../../engine/comparison/differences';
 import { lastEventFrame } from '../../engine/notable-frames';
-import { transitionTo } from '../../engine/playback/transition-to';
+import { finalScoreboard } from '../../engine/partitions/totals';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { Comparison, ComparisonSummary } from '../../lessons/comparison';
 import { comparisons, recordedComparisons } from '../../content/comparisons';
 import { comparedRuns, type ComparedRuns } from './compared-runs';
-import { frameData, frameSentence } from '../frames/frame-data';
-import { finalScoreboard } from '../frames/whole-cluster';
+import { captionOf, frameData, shownTransition } from '../frames/frame-data';
 import type {
   ComparedFramesParams,
   ComparedInstant,
@@ -66,6 +65,7 @@ export class ComparisonRunner {
         pending: end.view.clients?.producers.reduce((sum, each) => sum + each.pending, 0) ?? 0,
       })),
       instants: instants.length,
+      isOfClusters: hasSeveralPartitions(tracks),
       opensAt,
       differences: stops,
       steps,
@@ -85,7 +85,9 @@ export class ComparisonRunner {
       .slice(start, Math.min(to, first + INSTANTS_MAX))
       .map(({ frames, elapsedMs }) => ({
         elapsedMs,
-        positions: mapPair(tracks, (track, side) => positionAt(track, frames[side], elapsedMs)),
+        positions: mapPair(tracks, (track, side) =>
+          positionAt(track, frames[side], elapsedMs, shownTransition),
+        ),
       }));
     const durationOf = (before: Pair<number>, after: Pair<number>): number =>
       Math.max(
@@ -93,7 +95,7 @@ export class ComparisonRunner {
           const share = after[side] - before[side];
           return share === 0
             ? 0
-            : share * transitionTo(track, track.frame(Math.ceil(after[side]))).durationMs;
+            : share * shownTransition(track, track.frame(Math.ceil(after[side]))).durationMs;
         }),
       );
     const instants = placed
@@ -140,7 +142,7 @@ export class ComparisonRunner {
 
 function lastEventOf(track: TrackHandle, frame: FrameIndex): string | null {
   const last = lastEventFrame(track.rows, frame);
-  return last === frame ? null : frameSentence(track, track.frame(last)).sentence;
+  return last === frame ? null : captionOf(track, track.frame(last));
 }
 
 function summaryOf(comparison: Comparison): ComparisonSummary {

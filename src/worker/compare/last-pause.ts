@@ -1,6 +1,7 @@
 import { LimitError } from '../../core/model';
 import type { ClusterView } from '../../core/view';
 import { mapPair, type Pair } from '../../engine/comparison/axis';
+import { eachPartition } from '../../engine/partitions/each-partition';
 import type { TrackHandle } from '../../engine/track-handle';
 
 /** How long a waiting producer is followed, in cluster time. */
@@ -13,14 +14,12 @@ const CATCH_UP_MS = 1_000;
  * would seem to have acknowledged less, only because the run ends while it retries.
  */
 export function withLastPause(tracks: Pair<TrackHandle>): Pair<TrackHandle> {
-  const [waiting, ...others] = tracks.filter(({ end }) => isPaused(end.view));
+  const [waiting, ...others] = tracks.filter((track) => pausedPartitions(track).length > 0);
   if (waiting === undefined || others.length > 0) return tracks;
   try {
-    const resumed = waiting
-      .preview(waiting.commands.length, { type: 'advanceClock', ms: PAUSE_MS_MAX })
-      .find(({ after }) => !isPaused(after));
-    if (resumed === undefined) return tracks;
-    const ms = resumed.after.nowMs - waiting.end.view.nowMs + CATCH_UP_MS;
+    const resumedMs = Math.max(...pausedPartitions(waiting).map(resumedAt));
+    if (resumedMs === Infinity) return tracks;
+    const ms = resumedMs - waiting.end.view.nowMs + CATCH_UP_MS;
     return mapPair(tracks, (track) => {
       const copy = track.upTo(track.commands.length);
       copy.perform({ type: 'advanceClock', ms });
@@ -30,6 +29,16 @@ export function withLastPause(tracks: Pair<TrackHandle>): Pair<TrackHandle> {
     if (error instanceof LimitError) return tracks;
     throw error;
   }
+}
+
+function pausedPartitions(track: TrackHandle): readonly TrackHandle[] {
+  return eachPartition(track).filter(({ end }) => isPaused(end.view));
+}
+
+/** When writes go on; Infinity if that is not in sight. */
+function resumedAt(track: TrackHandle): number {
+  const events = track.preview(track.commands.length, { type: 'advanceClock', ms: PAUSE_MS_MAX });
+  return events.find(({ after }) => !isPaused(after))?.after.nowMs ?? Infinity;
 }
 
 function isPaused({ clients }: ClusterView): boolean {

@@ -3,8 +3,9 @@ import { firstIndex } from '../../core/first-index';
 import type { FrameIndex } from '../../core/ids';
 import { LimitError } from '../../core/model';
 import type { ScoreCount } from '../../core/scoreboard';
-import { scoreboardOf } from '../../core/scoreboard-of';
 import type { ClusterView } from '../../core/view';
+import { eachPartition, partitionNamed } from '../../engine/partitions/each-partition';
+import { finalScoreboard } from '../../engine/partitions/totals';
 import { framesBehind } from '../../engine/score-frames';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { Remedy } from '../protocol';
@@ -18,17 +19,18 @@ const AFTERMATH_MS = 30_000;
 /** A pause that is longer by less than this is not worth a warning. */
 const NOTICEABLE_MS = 5_000;
 
-/** `from` is the frame of the first cause. Null if none of the settings that were tried helps. */
+/** `from` is the frame of the first cause, in `partition` if there are several. Null if none of the settings that were tried helps. */
 export async function remedyOf(
   source: { readonly run: Run; readonly track: TrackHandle },
-  { count, from }: { count: ScoreCount; from: FrameIndex },
+  { count, from, partition }: { count: ScoreCount; from: FrameIndex; partition?: string | null },
 ): Promise<Remedy | null> {
-  const { view } = source.track.frame(from).after;
-  for (const remedy of candidatesOf(count, view, source.track)) {
+  const original = partitionNamed(source.track, partition);
+  const { view } = original.frame(from).after;
+  for (const remedy of candidatesOf(count, view, original)) {
     try {
       const replayed = await replayChanged(source, remedy.changes);
       const isLessAvailable = hasMoreDowntime(replayed, source.track);
-      if (avoids(replayed, count, { original: source.track, fromMs: view.nowMs }))
+      if (avoids(partitionNamed(replayed, partition), count, { original, fromMs: view.nowMs }))
         return { ...remedy, isLessAvailable };
     } catch (error) {
       const isInapplicable = error instanceof Rejection || error instanceof LimitError;
@@ -39,8 +41,7 @@ export async function remedyOf(
 }
 
 function hasMoreDowntime(track: TrackHandle, original: TrackHandle): boolean {
-  const scoreOf = ({ end }: TrackHandle) => scoreboardOf(end.view, end.history.produceRequests);
-  const [now, before] = [scoreOf(track), scoreOf(original)];
+  const [now, before] = [finalScoreboard(track), finalScoreboard(original)];
   if (now === null || before === null) return false;
   return now.failed > before.failed || now.withoutWritesMs > before.withoutWritesMs + NOTICEABLE_MS;
 }
@@ -56,7 +57,7 @@ function avoids(
   count: ScoreCount,
   { original, fromMs }: { original: TrackHandle; fromMs: number },
 ): boolean {
-  const { rows } = track;
+  const { rows } = track.inPartition(null);
   const view = viewBefore(track, fromMs);
   // A pause that began earlier does not raise the count again.
   if (count === 'outages' && (view.clients?.scoreboard.outageSinceMs ?? null) !== null)
@@ -66,11 +67,17 @@ function avoids(
   if (rows.capabilities.network) track.perform({ type: 'advanceClock', ms: AFTERMATH_MS });
   // A producer whose settings conflict never starts, and that is no remedy.
   if (rows.kinds.includes('ClientConfigRejected')) return false;
-  const rises = (each: ScoreCount): boolean =>
-    framesBehind(rows.scoreChanges, each, { upTo: track.frameCount - 1, limit: 1 }).some(
-      (frame) => (rows.nowMs[frame] ?? 0) >= fromMs,
-    );
-  return ![count, 'lost' as const, 'duplicated' as const].some(rises);
+  return eachPartition(track).every((partition) =>
+    [count, 'lost' as const, 'duplicated' as const].every(
+      (each) => !rises(partition, each, fromMs),
+    ),
+  );
+}
+
+function rises({ rows, frameCount }: TrackHandle, count: ScoreCount, fromMs: number): boolean {
+  return framesBehind(rows.scoreChanges, count, { upTo: frameCount - 1, limit: 1 }).some(
+    (frame) => (rows.nowMs[frame] ?? 0) >= fromMs,
+  );
 }
 
 /** The settings that can matter to an outcome, the most usual first. */

@@ -1,13 +1,12 @@
 /** What the cluster view shows. All frames of a group have one picture, that of the last, and one caption. */
 import type { Situation } from '../../core/invariant';
 import { healthOf } from '../../core/partition-health';
-import type { Scoreboard } from '../../core/scoreboard';
 import { scoreboardOf } from '../../core/scoreboard-of';
 import { brokerOf, effectiveMinIsrOf, type BrokerView, type ClusterView } from '../../core/view';
 import { mostImportantFrame } from '../../engine/event-marks';
 import type { Frame } from '../../engine/frame';
-import { eachPartition } from '../../engine/partitions/each-partition';
 import { groupAround, type FrameGroup } from '../../engine/partitions/frame-group';
+import { situationsOf, totalScoreboard } from '../../engine/partitions/totals';
 import { changeMs } from '../../engine/playback/durations';
 import { standing, transitionWith } from '../../engine/playback/phases';
 import type { Transition } from '../../engine/playback/transition';
@@ -29,38 +28,17 @@ function framesOf(track: TrackHandle, { first, last }: FrameGroup): readonly Fra
   return track.frames({ from: first, to: last + 1 });
 }
 
-function situationsOf(track: TrackHandle, frame: Frame, side: 'before' | 'after') {
-  return track.partitionNames.map((_, index) => frame.partitions?.[side](index) ?? frame[side]);
-}
-
 export function wholeClusterOf(track: TrackHandle, group: FrameGroup): WholeCluster {
-  const partitions = situationsOf(track, track.frame(group.last), 'after').map((situation, index) =>
+  const situations = situationsOf(track, track.frame(group.last), 'after');
+  const partitions = situations.map((situation, index) =>
     summaryOf(track.partitionNames[index] ?? '', situation),
   );
   const owners = track.rows.partitions.slice(group.first, group.last + 1);
   return {
     partitions,
     changed: [...new Set(owners.filter((owner) => owner !== null))],
-    scoreboard: totalOf(partitions.flatMap(({ scoreboard }) => scoreboard ?? [])),
+    scoreboard: totalScoreboard(situations),
   };
-}
-
-/** The scoreboard at the end of a run, of all its partitions. */
-export function finalScoreboard(track: TrackHandle): Scoreboard | null {
-  return totalOf(
-    eachPartition(track).flatMap(
-      ({ end }) => scoreboardOf(end.view, end.history.produceRequests) ?? [],
-    ),
-  );
-}
-
-function totalOf(scoreboards: readonly Scoreboard[]): Scoreboard | null {
-  const [longest] = scoreboards.toSorted((a, b) => b.withoutWritesMs - a.withoutWritesMs);
-  if (longest === undefined) return null;
-  const total = { ...longest };
-  for (const count of ['acknowledged', 'failed', 'lost', 'duplicated', 'reordered'] as const)
-    total[count] = scoreboards.reduce((sum, each) => sum + each[count], 0);
-  return total;
 }
 
 function summaryOf(name: string, { view, history }: Situation): PartitionSummary {

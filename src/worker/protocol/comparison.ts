@@ -26,6 +26,8 @@ export interface ComparisonInfo {
   readonly title: string;
   readonly sides: Pair<ComparedSide>;
   readonly instants: number;
+  /** Whether a run has several partitions, so that only counts are compared. */
+  readonly isOfClusters: boolean;
   readonly opensAt: number;
   readonly differences: readonly DifferencesAt[];
   /** The labelled steps by which the runs are aligned; none if they are aligned by cluster time. */

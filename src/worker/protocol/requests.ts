@@ -122,7 +122,7 @@ export interface Requests {
   >;
 
   /** Gives the commands of an experiment after frame `after`, on a branch where a single command would start one. */
-  experiment: Call<OfRun & { experiment: Experiment; after: FrameIndex }, Opened>;
+  experiment: Call<OfPartition & { experiment: Experiment; after: FrameIndex }, Opened>;
 
   /** Explains the newest rise of a count of the scoreboard, or the worst of what an experiment did after frame `from`. With several partitions, the response names the one that it is about. */
   debrief: Call<

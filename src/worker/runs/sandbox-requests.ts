@@ -1,5 +1,3 @@
-import type { Experiment } from '../../core/experiment';
-import type { FrameIndex } from '../../core/ids';
 import { experimentCommands } from '../../engine/experiments';
 import { forkAt } from '../../engine/fork';
 import type { ActiveRun } from './open-run';
@@ -7,17 +5,20 @@ import { checkFrame } from '../validation/check-frame';
 import { Rejection } from '../validation/rejection';
 import type { RunContext } from './run-context';
 import { Cancelled } from '../tasks/long-task';
+import { partitionNamed } from '../../engine/partitions/each-partition';
+import type { Requests } from '../protocol';
 import { LimitError } from '../../core/model';
 
 /** Gives the commands of an experiment after frame `after`, and leaves the playhead there. */
 export async function runExperiment(
   { loader, runs }: RunContext,
-  { runId, after, experiment }: { runId: string; after: FrameIndex; experiment: Experiment },
+  { runId, after, experiment, partition }: Requests['experiment']['params'],
 ): Promise<ActiveRun> {
   const source = runs.get(runId);
   const { track } = source.open;
   const fork = forkAt(track, checkFrame(track, after, 'after'));
-  const [first, ...rest] = experimentCommands(fork.track, fork.step, experiment) ?? [];
+  const [first, ...rest] =
+    experimentCommands(partitionNamed(fork.track, partition), fork.step, experiment) ?? [];
   if (first === undefined) {
     throw new Rejection({ kind: 'not-found', field: null }, (t) => ({
       reason: t.experimentNotPossible,

@@ -18,11 +18,13 @@
 
   function findRemedy(): () => void {
     const [count, from] = [harm, causes[0]?.frame ?? frame];
+    const { partition } = shown;
     let isOpen = true;
     void untrack(async () => {
       await session.attempt(async () => {
         try {
-          if (count !== null) ({ remedy } = await session.request({ type: 'remedy', count, from }));
+          if (count !== null)
+            ({ remedy } = await session.request({ type: 'remedy', count, from, partition }));
         } catch (error) {
           // The run may have been closed while the request waited.
           if (isOpen) throw error;

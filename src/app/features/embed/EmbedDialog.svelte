@@ -50,8 +50,9 @@
     const px = sizeOf(height, 'height');
     if (scenarioId === null || px === null || !isWidth || !isOrigin) return null;
     if (parts.length === 0) return null;
+    const { partition } = session;
     const address = formatEmbedUrl({
-      place: { modelId, scenarioId, at },
+      place: { modelId, scenarioId, at, ...(partition !== null && { partition }) },
       ...{ parts, theme, view, autoplay, stores },
       language: language === '' ? null : language,
       origin: origin === '' ? null : origin,

@@ -2,7 +2,13 @@ import type { Problem } from './host-message';
 import { embed as t } from './messages/embed';
 import type { Language } from '../../../i18n/messages';
 import { plainQuery } from '../../../input/link-hash';
-import { readRoute, scenarioHash, type ReadRoute, type View } from '../../ui/routes/route';
+import {
+  readRoute,
+  scenarioHash,
+  withDisplay,
+  type ReadRoute,
+  type View,
+} from '../../ui/routes/route';
 import type { Theme } from '../../ui/theme.svelte';
 
 /** What of the page an embedded page can show, in the order in which it stands. */
@@ -28,6 +34,8 @@ export interface EmbedPosition {
   readonly at: number | string | null;
   /** The positions to try, in order, if the scenario lacks `at`. */
   readonly otherPositions?: ReadRoute['otherPositions'];
+  /** The one of several partitions that is open. */
+  readonly partition?: string;
 }
 
 /** How a scenario is embedded: what the address of an embedded page says. */
@@ -94,7 +102,8 @@ export function formatEmbedUrl(choice: EmbedChoice): string {
   const query = new URLSearchParams(fields)
     .toString()
     .replace(/%(2C|3A|2F)/g, (code) => decodeURIComponent(code));
-  return `?${query}${scenarioHash({ ...place, at: null })}`;
+  const display = { view: 'stage', partition: place.partition ?? null } as const;
+  return `?${query}${withDisplay(scenarioHash({ ...place, at: null }), display)}`;
 }
 
 /** An origin as a browser writes it, for http and https alone; null for any other text. */
@@ -109,12 +118,18 @@ export function originOf(text: string): string | null {
 
 /** The scenario that the part from `#` on names; a place in it counts where the other part names none. */
 function placeOf(
-  { route, otherPositions }: ReadRoute,
+  { route, otherPositions, partition }: ReadRoute,
   at: EmbedPosition['at'],
   reading: Reading,
 ): EmbedPosition | null {
   if (route.kind === 'scenario') {
-    const place = { modelId: route.modelId, scenarioId: route.scenarioId, at: at ?? route.at };
+    const { modelId, scenarioId } = route;
+    const place = {
+      modelId,
+      scenarioId,
+      at: at ?? route.at,
+      ...(partition !== null && { partition }),
+    };
     return at === null && otherPositions.length > 0 ? { ...place, otherPositions } : place;
   }
   if (route.kind === 'wrong') reading.say(route.field, route.reason);

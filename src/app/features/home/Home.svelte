@@ -2,7 +2,7 @@
   import { COURSE } from '../../../content/course/order';
   import { getRunContext } from '../../run/context';
   import { contentTitle } from '../../ui/routes/content-pages';
-  import { scenarioHash } from '../../ui/routes/route';
+  import { CLUSTER_SANDBOX_HASH, scenarioHash } from '../../ui/routes/route';
   import { libraryEntries, requestLocalized, startHash } from '../library/entries.svelte';
   import type { LessonProgress } from '../library/progress.svelte';
   import CourseCards from './CourseCards.svelte';
@@ -59,6 +59,7 @@
 </div>
 <CourseCards lessons={lessons.value ?? []} {progress} />
 <div class="more">
+  <p><b>{t().clusterQuestion}</b> <a href={CLUSTER_SANDBOX_HASH}>{t().clusterLink}</a></p>
   <p><b>{t().checkQuestion}</b> <a href="#/check">{t().checkLink}</a></p>
   <p><b>{t().logsQuestion}</b> <a href="#/logs">{t().logsLink}</a></p>
   <p><b>{t().bookQuestion}</b> <a href="#/chapter">{t().bookLink}</a></p>

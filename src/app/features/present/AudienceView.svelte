@@ -69,7 +69,7 @@
   });
 
   function openWindow(): void {
-    const hash = session.run === null ? '' : frameHash(session.run, session.index, view.current);
+    const hash = session.run === null ? '' : frameHash(session.run, session.index, view.display);
     if (!refused && openPresenter(presentation.link.room ?? '', hash)) return;
     if (refused) presentation.notes = !presentation.notes;
     else toast.show(t().popupBlocked);

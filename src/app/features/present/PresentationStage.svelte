@@ -102,6 +102,7 @@
           internals={detail.internals}
           selection={session.selection}
           onselect={presentation.select}
+          onpartition={presentation.openPartition}
         />
       </div>
     {/if}

@@ -168,6 +168,14 @@ export class Presentation {
     this.link.tell();
   };
 
+  /** Opens a partition in both windows, or with null returns to the cluster view. */
+  readonly openPartition = (name: string | null): void => {
+    this.zoom = null;
+    void this.context.session.openPartition(name).then(() => {
+      this.link.tell();
+    });
+  };
+
   readonly point = (at: StagePoint | null): void => {
     this.laser = at;
     this.link.point(at);
@@ -198,6 +206,7 @@ export class Presentation {
       ...this.navigation.state(),
       black,
       zoom,
+      partition: this.context.session.partition,
       startedAt,
       targetMinutes,
       origin,
@@ -240,6 +249,7 @@ export class Presentation {
     this.origin = state.origin;
     this.navigation.follow(state);
     await this.show(state.run, state.frame);
+    await this.context.session.openPartition(state.partition ?? null);
   }
 
   private async show(run: RunReference, frame: number): Promise<void> {
@@ -278,7 +288,8 @@ export class Presentation {
     else if (this.zoom !== null) {
       this.zoom = null;
       if (session.selection.kind === 'broker') void session.select({ kind: 'frame' });
-    } else if (this.notes) this.notes = false;
+    } else if (session.partition !== null) this.openPartition(null);
+    else if (this.notes) this.notes = false;
     else return false;
     this.link.tell();
     return true;

@@ -27,6 +27,8 @@ export interface PresentationState {
   readonly black: boolean;
   /** Broker that the stage is zoomed to; null: the whole stage. */
   readonly zoom: number | null;
+  /** The one of several partitions that is open. */
+  readonly partition?: string | null;
   /** The questions that the audience has seen, by run and step. */
   readonly asked: readonly string[];
   /** When the presentation began, in ms of this computer's clock, and how long it may take. */

@@ -7,7 +7,7 @@ import type { RunContext } from '../../run/context';
 import { copyToClipboard } from '../../ui/clipboard';
 import type { UiContext } from '../../ui/context';
 import { formatContentRoute, type ContentRoute } from '../../ui/routes/content-route';
-import { formatRoute, withView } from '../../ui/routes/route';
+import { formatRoute, withDisplay } from '../../ui/routes/route';
 import { downloadLesson } from '../editor/download';
 import { editing } from '../editor/editing.svelte';
 import { share as t } from './messages/share';
@@ -44,7 +44,7 @@ export async function shareRun(context: RunContext, ui: UiContext): Promise<void
     const place = { modelId, runId, scenarioId: id, ownRun: false };
     const hash = formatRoute({ ...place, frame: isShareCode(id) ? null : frame });
     await copyLink(context, ui, {
-      hash: withView(hash, view.current),
+      hash: withDisplay(hash, view.display),
       canEmbed: true,
       opensAtStart,
     });

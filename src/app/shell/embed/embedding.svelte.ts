@@ -14,7 +14,7 @@ import {
 import type { Host } from '../../features/embed/host';
 import { createRunContext, type RunContext } from '../../run/context';
 import { createUiContext } from '../../ui/context';
-import { formatRoute, withView } from '../../ui/routes/route';
+import { formatRoute, withDisplay } from '../../ui/routes/route';
 import { openAtFirstPosition } from '../open-position';
 
 /** Whether a run was opened, and what is wrong with the requested position. */
@@ -78,7 +78,7 @@ export class Embedding {
     if (session.run === null) return '';
     const { modelId, runId } = session.run;
     const place = { modelId, runId, scenarioId: this.openId, ownRun: false, frame: session.index };
-    return withView(formatRoute(place), view.current);
+    return withDisplay(formatRoute(place), view.display);
   }
 
   /** Opens what the URL names, notifies the host, and starts autoplay. */
@@ -158,6 +158,7 @@ export class Embedding {
     if (await openAtFirstPosition(session, scenarioId, [at, ...otherPositions])) {
       const { run } = session;
       this.openId = scenarioId;
+      await session.openPartition(place.partition ?? null);
       if (run === null || run.modelId === modelId) return { opened: true, problems: [] };
       const reason = t().wrongModel(modelId, run.modelTitle);
       return { opened: true, problems: [{ field: 'model', reason }] };

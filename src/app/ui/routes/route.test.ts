@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { formatContentRoute } from './content-route';
-import { formatRoute, parseRoute, readRoute, splitView, withView } from './route';
+import { formatRoute, parseRoute, readRoute, splitDisplay, withDisplay } from './route';
 
 describe('link', () => {
   test('an empty address names nothing', () => {
@@ -43,10 +43,25 @@ describe('link', () => {
   });
 
   test('the view comes after the place, and the stage is not named', () => {
-    expect(withView('#/kafka/x/5', 'stage')).toBe('#/kafka/x/5');
-    const address = withView('#/kafka/x/5', 'space-time');
-    expect(splitView(address)).toEqual({ place: '#/kafka/x/5', view: 'space-time' });
-    expect(splitView('#/kafka/x/5')).toEqual({ place: '#/kafka/x/5', view: 'stage' });
+    const place = '#/kafka/x/5';
+    for (const [view, partition, query] of [
+      ['stage', null, ''],
+      ['space-time', null, '?view=space-time'],
+      ['stage', 'my.orders-11', '?partition=my.orders-11'],
+      ['space-time', 'a-1-2', '?view=space-time&partition=a-1-2'],
+    ] as const) {
+      expect(withDisplay(place, { view, partition })).toBe(place + query);
+      expect(splitDisplay(place + query)).toEqual({ place, view, partition });
+    }
+  });
+
+  test.each([
+    '#/kafka/x/5?partition=orders-2).',
+    '#/kafka/x/5%3Fpartition%3Dorders-2',
+    '#/kafka/x/5?view=space-time&amp;partition=orders-2&utm_source=chat',
+    '#/kafka/x/5?partition=orders-2，请看',
+  ])('the open partition survives what mail and chat do to %s', (hash) => {
+    expect(readRoute(hash)).toMatchObject({ route: { at: 5 }, partition: 'orders-2' });
   });
 
   test('a wrong address says which part is wrong', () => {
@@ -75,7 +90,7 @@ test.each(['data loss', 'a/b?c&d=%#', '数据丢失', '?view=space-time'])(
   'the search “%s” survives the URL',
   (query) => {
     const place = { page: 'library', id: null, at: null, query } as const;
-    expect(parseRoute(splitView(formatContentRoute(place)).place)).toEqual({
+    expect(parseRoute(splitDisplay(formatContentRoute(place)).place)).toEqual({
       kind: 'learn',
       place,
     });

@@ -1,4 +1,4 @@
-import { readHash } from '../../../input/link-hash';
+import { displayQuery, PARTITION, readHash } from '../../../input/link-hash';
 import { linkNameOf, scenarioIdOf } from '../../../input/scenario-aliases';
 import { isShareCode } from '../../../input/share-code';
 import type { OpeningRequest, RunInfo } from '../../../worker/protocol';
@@ -8,6 +8,12 @@ import { routes as t } from '../messages/routes';
 /** How a run is drawn. */
 export type View = 'stage' | 'space-time';
 
+/** How a run is shown, and which of several partitions is open. */
+export interface Display {
+  readonly view: View;
+  readonly partition: string | null;
+}
+
 /**
  * What a URL hash names. `#/minikafka/shrink-recover-fence/5` is frame 5 of a scenario, and `#/run/ID/5` is a
  * run stored in this browser. The last part is optional, and for a scenario it may be a step's label. `#/kips`
@@ -15,7 +21,7 @@ export type View = 'stage' | 'space-time';
  */
 export type Route =
   | { readonly kind: 'none' }
-  | { readonly kind: 'sandbox' }
+  | { readonly kind: 'sandbox'; readonly isCluster?: true }
   | {
       readonly kind: 'scenario';
       readonly modelId: string;
@@ -33,6 +39,8 @@ export type Route =
 
 /** Opens a new cluster. It stays the hash of that run until the run is stored. */
 export const SANDBOX_HASH = '#/sandbox';
+/** The same with several partitions. */
+export const CLUSTER_SANDBOX_HASH = '#/sandbox/cluster';
 
 const FRAME = /^\d{1,9}$/;
 const NAME = /^[\w@.-]{1,120}$/;
@@ -46,6 +54,7 @@ export function parseRoute(hash: string): Route {
   const text = hash.replace(/^#?\/?/, '');
   if (text === '') return { kind: 'none' };
   if (/^sandbox\/?$/.test(text)) return { kind: 'sandbox' };
+  if (/^sandbox\/cluster\/?$/.test(text)) return { kind: 'sandbox', isCluster: true };
   if (text.startsWith('library?')) {
     const query = new URLSearchParams(text.slice(text.indexOf('?'))).get('q') ?? '';
     return { kind: 'learn', place: { page: 'library', id: null, at: null, query } };
@@ -85,9 +94,8 @@ export function parseRoute(hash: string): Route {
 }
 
 /** What a hash from outside the page stands for. */
-export interface ReadRoute {
+export interface ReadRoute extends Display {
   readonly route: Route;
-  readonly view: View;
   /** The positions to try, in order, if the scenario lacks that of `route`. */
   readonly otherPositions: readonly (number | string | null)[];
 }
@@ -95,12 +103,12 @@ export interface ReadRoute {
 /** Reads a hash that mail or chat may have changed. If no reading of it is valid, the least changed one is reported. */
 export function readRoute(hash: string): ReadRoute {
   const hashes = readHash(hash);
-  const { place, view } = splitView(hashes[0]);
+  const { place, ...display } = splitDisplay(hashes[0]);
   const [route = parseRoute(place), ...others] = hashes
-    .map((each) => parseRoute(splitView(each).place))
+    .map((each) => parseRoute(splitDisplay(each).place))
     .filter((each) => each.kind !== 'wrong' && !('invalidPosition' in each));
   const otherPositions = others.flatMap((each) => (each.kind === 'scenario' ? [each.at] : []));
-  return { route, view, otherPositions };
+  return { route, ...display, otherPositions };
 }
 
 /** The hash that names a frame of a run: by scenario when it is the scenario's own run, else by run. */
@@ -130,25 +138,25 @@ function hashOf(parts: readonly (number | string | null)[]): string {
   return ['#', ...parts.filter((part) => part !== null).map(encodeURIComponent)].join('/');
 }
 
-const SPACE_TIME = '?view=space-time';
-
-/** Splits a hash into the position in a run and the view. */
-export function splitView(hash: string): { readonly place: string; readonly view: View } {
-  return hash.endsWith(SPACE_TIME)
-    ? { place: hash.slice(0, -SPACE_TIME.length), view: 'space-time' }
-    : { place: hash, view: 'stage' };
+/** Splits a hash into the position in a run and how it is shown. */
+export function splitDisplay(hash: string): Display & { readonly place: string } {
+  const partition = PARTITION.exec(hash)?.[1] ?? null;
+  const rest = hash.replace(PARTITION, '');
+  const place = rest.replace(/\?view=space-time$/, '');
+  return { place, view: place === rest ? 'stage' : 'space-time', partition };
 }
 
-/** The inverse of {@link splitView}. */
-export function withView(place: string, view: View): string {
-  return view === 'stage' ? place : `${place}${SPACE_TIME}`;
+/** The inverse of {@link splitDisplay}. */
+export function withDisplay(place: string, { view, partition }: Display): string {
+  return place + displayQuery(view === 'space-time', partition);
 }
 
-/** The hash that names a frame of a run in a view. */
-export function frameHash(run: RunInfo, frame: number | null, view: View): string {
-  const { modelId, scenarioId, runId, isOwn } = run;
-  if (run.isEphemeral) return withView(SANDBOX_HASH, view);
-  return withView(formatRoute({ modelId, scenarioId, runId, ownRun: isOwn, frame }), view);
+/** The hash that names a frame of a run. */
+export function frameHash(run: RunInfo, frame: number | null, display: Display): string {
+  const { modelId, scenarioId, runId, isOwn, isEphemeral, partitions } = run;
+  const sandbox = partitions.length > 0 ? CLUSTER_SANDBOX_HASH : SANDBOX_HASH;
+  const place = { modelId, scenarioId, runId, ownRun: isOwn, frame };
+  return withDisplay(isEphemeral ? sandbox : formatRoute(place), display);
 }
 
 /** The request that opens a route, or null if the route is invalid or names no existing run. */

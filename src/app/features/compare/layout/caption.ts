@@ -32,10 +32,12 @@ export function captionAt(info: ComparisonInfo, index: number, isAtRest = true):
   const [first] = differences;
   const step = stepAt(info, index);
   const lead = step === undefined ? '' : t().stepName(step.name);
-  if (first === undefined) return { difference: null, lead, text: t().neverDiffer };
+  if (first === undefined)
+    return { difference: null, lead, text: info.isOfClusters ? t().sameCounts : t().neverDiffer };
+  const same = info.isOfClusters ? t().sameCountsSoFar : t().sameSoFar;
   // Within an authored step, the runs are not aligned.
   const isUndecided = step !== undefined && step.at === first.at;
-  const text = isUndecided ? '' : index > first.at ? t().diverged : t().sameSoFar;
+  const text = isUndecided ? '' : index > first.at ? t().diverged : same;
   return { difference: null, lead, text };
 }
 

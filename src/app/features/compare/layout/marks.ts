@@ -38,6 +38,8 @@ export function differenceBoxes(
     case 'produce':
     case 'score':
       return card(cards.producer);
+    case 'health':
+      return card(cards.controller);
     case 'response':
       return card(cards.consumer);
   }

@@ -25,6 +25,8 @@ export function differenceSentence(
       return t()[difference.kind](difference.sides[0], a, difference.sides[1], b);
     case 'score':
       return t()[`${difference.count}Count`](difference.sides[0], a, difference.sides[1], b);
+    case 'health':
+      return t()[`${difference.health}Count`](difference.sides[0], a, difference.sides[1], b);
     case 'isr':
       return t().isr(braces(difference.sides[0]), a, braces(difference.sides[1]), b);
     case 'log':

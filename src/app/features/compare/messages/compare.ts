@@ -20,6 +20,9 @@ export const compare = messages('compare', {
   diverged: 'The runs have diverged.',
   neverDiffer:
     'The runs have the same leaders, ISR, logs and client outcomes for as long as both last.',
+  sameCountsSoFar: 'So far, the runs have as many healthy partitions and the same client outcomes.',
+  sameCounts:
+    'The runs have as many healthy partitions and the same client outcomes for as long as both last.',
   stepName: (name: Value) => `Step: ${name}`,
   previousDifferenceButton: 'Previous difference',
   nextDifferenceButton: 'Next difference',

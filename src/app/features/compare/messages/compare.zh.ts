@@ -19,6 +19,8 @@ export const compare: Translation<typeof english> = {
   sameSoFar: '到目前为止两个运行相同。',
   diverged: '两个运行已经出现分歧。',
   neverDiffer: '在两个运行都未结束期间，它们的 leader、ISR、日志和客户端结果都相同。',
+  sameCountsSoFar: '到目前为止，两个运行的健康分区数和客户端结果都相同。',
+  sameCounts: '在两个运行都未结束期间，它们的健康分区数和客户端结果都相同。',
   stepName: (name) => `步骤：${name}`,
   previousDifferenceButton: '上一处差异',
   nextDifferenceButton: '下一处差异',

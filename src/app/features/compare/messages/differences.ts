@@ -35,6 +35,12 @@ export const differences = messages('differences', {
   noRecords: (run: Value) => `no records in ${run}`,
   offsetIn: (offset: Value, run: Value) => `offset ${offset} in ${run}`,
 
+  offlineCount: (inA: Value, a: Value, inB: Value, b: Value) =>
+    `The number of offline partitions is ${inA} in ${a}, but ${inB} in ${b}.`,
+  belowMinIsrCount: (inA: Value, a: Value, inB: Value, b: Value) =>
+    `The number of partitions below min.insync.replicas is ${inA} in ${a}, but ${inB} in ${b}.`,
+  underReplicatedCount: (inA: Value, a: Value, inB: Value, b: Value) =>
+    `The number of under-replicated partitions is ${inA} in ${a}, but ${inB} in ${b}.`,
   acknowledgedCount: (inA: Value, a: Value, inB: Value, b: Value) =>
     `The number of successful writes is ${inA} in ${a}, but ${inB} in ${b}.`,
   failedCount: (inA: Value, a: Value, inB: Value, b: Value) =>

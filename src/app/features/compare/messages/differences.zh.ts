@@ -29,6 +29,11 @@ export const differences: Translation<typeof english> = {
   noRecords: (run) => `在 ${run} 中没有记录`,
   offsetIn: (offset, run) => `在 ${run} 中是偏移量 ${offset}`,
 
+  offlineCount: (inA, a, inB, b) => `${a} 中有 ${inA} 个分区离线，而 ${b} 中有 ${inB} 个。`,
+  belowMinIsrCount: (inA, a, inB, b) =>
+    `${a} 中有 ${inA} 个分区低于 min.insync.replicas，而 ${b} 中有 ${inB} 个。`,
+  underReplicatedCount: (inA, a, inB, b) =>
+    `${a} 中有 ${inA} 个分区副本不足，而 ${b} 中有 ${inB} 个。`,
   acknowledgedCount: (inA, a, inB, b) =>
     `${a} 中有 ${inA} 条记录写入成功，而 ${b} 中有 ${inB} 条。`,
   failedCount: (inA, a, inB, b) => `${a} 中有 ${inA} 条记录失败，而 ${b} 中有 ${inB} 条。`,

@@ -17,6 +17,8 @@ export const home = messages('home', {
   courseLength: (count: Value, minutes: Value) => `${count} lessons, about ${minutes} minutes`,
   lessonFacts: (number: Value, minutes: Value) => `Lesson ${number} · ${minutes} min`,
   allScenarios: 'All scenarios',
+  clusterQuestion: 'Thinking in topics and partitions?',
+  clusterLink: 'Try a whole cluster: six partitions on four brokers',
   checkQuestion: 'Running Kafka?',
   checkLink: 'Check whether your configuration can lose data',
   logsQuestion: 'Had an incident?',

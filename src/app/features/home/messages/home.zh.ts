@@ -17,6 +17,8 @@ export const home: Translation<typeof english> = {
   courseLength: (count, minutes) => `共 ${count} 课，约 ${minutes} 分钟`,
   lessonFacts: (number, minutes) => `第 ${number} 课 · ${minutes} 分钟`,
   allScenarios: '全部场景',
+  clusterQuestion: '想看 topic 和分区的全貌？',
+  clusterLink: '试试整个集群：四个 broker 上的六个分区',
   checkQuestion: '正在运维 Kafka？',
   checkLink: '检查你的配置会不会丢数据',
   logsQuestion: '遇到了故障？',

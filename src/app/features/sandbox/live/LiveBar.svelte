@@ -24,7 +24,9 @@
   const frame = $derived(session.moment === null ? undefined : shownFrame(session.moment));
   const view = $derived(frame?.view);
   const scoreboard = $derived(
-    frame === undefined ? null : scoreboardOf(frame.view, frame.produceRequests),
+    frame === undefined
+      ? null
+      : (frame.cluster?.scoreboard ?? scoreboardOf(frame.view, frame.produceRequests)),
   );
   const settings = $derived(view === undefined ? [] : settingsOf(run, view));
   /** The two settings that decide most outcomes have buttons of their own. MiniKafka's calls take their place. */

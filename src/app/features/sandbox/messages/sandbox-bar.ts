@@ -23,6 +23,7 @@ export const sandboxBar = messages('sandbox-bar', {
   allCommands: 'All commands…',
   startFresh: 'Start fresh with these settings',
   newRun: (model: Value) => `New empty ${model} run`,
+  newClusterTitle: 'Sandbox, a whole cluster',
   newRunTitle: (model: Value) => `Sandbox, ${model}`,
   clockHint: 'Click a broker to act on it. Nothing happens until you run the clock.',
   actHint: 'Click a broker to act on it, or produce a record.',

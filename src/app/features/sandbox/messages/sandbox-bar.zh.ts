@@ -23,6 +23,7 @@ export const sandboxBar: Translation<typeof english> = {
   allCommands: '所有命令…',
   startFresh: '用这些设置重新开始',
   newRun: (model) => `新建空的 ${model} 运行`,
+  newClusterTitle: '沙盒，整个集群',
   newRunTitle: (model) => `沙盒，${model}`,
   clockHint: '点击 broker 即可操作它。时钟不走，什么都不会发生。',
   actHint: '点击 broker 即可操作它，也可以发送一条记录。',

@@ -1,0 +1,36 @@
+/** Sums over all partitions of a run. */
+import type { Situation } from '../../core/invariant';
+import type { Scoreboard } from '../../core/scoreboard';
+import { scoreboardOf } from '../../core/scoreboard-of';
+import type { Frame } from '../frame';
+import type { TrackHandle } from '../track-handle';
+import { eachPartition } from './each-partition';
+
+/** Each partition before or after a frame of a whole run. */
+export function situationsOf(
+  { partitionNames }: TrackHandle,
+  frame: Frame,
+  side: 'before' | 'after',
+): readonly Situation[] {
+  const { partitions } = frame;
+  if (partitions === undefined) return [frame[side]];
+  return partitionNames.map((_, index) => partitions[side](index));
+}
+
+/** The sum of the partitions' scoreboards. The time without writes is that of the partition with the most. */
+export function totalScoreboard(situations: readonly Situation[]): Scoreboard | null {
+  const scoreboards = situations.flatMap(
+    ({ view, history }) => scoreboardOf(view, history.produceRequests) ?? [],
+  );
+  const [longest] = scoreboards.toSorted((a, b) => b.withoutWritesMs - a.withoutWritesMs);
+  if (longest === undefined) return null;
+  const total = { ...longest };
+  for (const count of ['acknowledged', 'failed', 'lost', 'duplicated', 'reordered'] as const)
+    total[count] = scoreboards.reduce((sum, each) => sum + each[count], 0);
+  return total;
+}
+
+/** The scoreboard at the end of a run. */
+export function finalScoreboard(track: TrackHandle): Scoreboard | null {
+  return totalScoreboard(eachPartition(track).map(({ end }) => end));
+}
