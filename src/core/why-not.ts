@@ -13,6 +13,9 @@ export type Aim =
   | { readonly of: 'lag'; readonly broker: BrokerId; readonly records: number }
   /** Null: any broker. */
   | { readonly of: 'lead'; readonly broker: BrokerId | null }
+  | { readonly of: 'leadPreferred' }
+  /** The broker has completed a controlled shutdown. */
+  | { readonly of: 'shutDown'; readonly broker: BrokerId }
   /** The broker runs and still thinks that it leads, although it has been replaced. */
   | { readonly of: 'beDeposed'; readonly broker: BrokerId }
   | { readonly of: 'truncate'; readonly broker: BrokerId }

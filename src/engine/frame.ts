@@ -10,7 +10,9 @@ export interface Frame {
   readonly before: Situation;
   readonly after: Situation;
   /** Only in a run with several partitions: the situation of any of them. */
-  readonly partitions?: Readonly<
-    Record<'before' | 'after', (partition: PartitionIndex) => Situation>
-  >;
+  readonly partitions?: {
+    readonly names: () => readonly string[];
+    readonly before: (partition: PartitionIndex) => Situation;
+    readonly after: (partition: PartitionIndex) => Situation;
+  };
 }

@@ -54,7 +54,8 @@ export interface StepCheckpoint<State> extends Checkpoint<State> {
 
 /**
  * A checkpoint is kept before a step when this many steps, or {@link CHECKPOINT_FRAMES} frames, were made since the last
- * one. A frame therefore costs at most this many slices to replay.
+ * one. A frame therefore costs at most this many slices to replay. A checkpoint holds every partition, so with several
+ * both numbers are that many times larger.
  */
 export const CHECKPOINT_STEPS = 16;
 const CHECKPOINT_FRAMES = 64;
@@ -350,10 +351,11 @@ function needsCheckpoint<State>(
   last: StepCheckpoint<State> | undefined,
   here: StepCheckpoint<State>,
 ): boolean {
+  const size = here.partitions?.situations.length ?? 1;
   return (
     last === undefined ||
-    here.step - last.step >= CHECKPOINT_STEPS ||
-    here.frame - last.frame >= CHECKPOINT_FRAMES ||
+    here.step - last.step >= CHECKPOINT_STEPS * size ||
+    here.frame - last.frame >= CHECKPOINT_FRAMES * size ||
     here.passedMs - last.passedMs >= CHECKPOINT_MS
   );
 }
@@ -415,6 +417,7 @@ function frameOf<State>(
     before: currentSituation(model, partitions.before, event.partition ?? 0),
     after,
     partitions: {
+      names: () => model.partitions?.namesOf(partitions.after.state) ?? [],
       before: (partition) => currentSituation(model, partitions.before, partition),
       after: (partition) => currentSituation(model, partitions.after, partition),
     },

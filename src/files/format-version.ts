@@ -1,5 +1,6 @@
 import type { Command } from '../core/command';
 import type { ClusterConfig } from '../core/config';
+import { usesClusterFields } from '../lessons/cluster-fields';
 import type { Scenario } from '../lessons/scenario';
 
 /** The fields of commands and of clients that version 2 added. */
@@ -18,7 +19,9 @@ export function runVersionOf(config: ClusterConfig, commands: readonly Command[]
   return isNewer ? 2 : 1;
 }
 
-export function lessonVersionOf({ config, steps }: Scenario): 1 | 2 {
+export function lessonVersionOf(lesson: Scenario): 1 | 2 {
+  if (usesClusterFields(lesson)) return 2;
+  const { config, steps } = lesson;
   return runVersionOf(
     config,
     steps.map(({ command }) => command),

@@ -4,7 +4,7 @@ import type { ClusterView } from '../core/view';
 import type { Aim } from '../core/why-not';
 import { unmetFacts } from './goal';
 import type { LessonFrame } from './probe';
-import type { Expectation, Milestone } from './scenario';
+import type { Expectation, Milestone, PartitionCount } from './scenario';
 
 /** What to ask the model about a milestone that has not been reached. Null if the model has no such question. */
 export function aimOf(milestone: Milestone, frame: LessonFrame): Aim | null {
@@ -13,8 +13,10 @@ export function aimOf(milestone: Milestone, frame: LessonFrame): Aim | null {
       return aimOfEvent(milestone.event, frame.after.view);
     case 'state':
       return aimOfState(milestone.expect, frame);
-    case 'lag':
+    case 'shutDown':
       return milestone;
+    case 'lag':
+      return { of: 'lag', broker: milestone.broker, records: milestone.records };
     case 'outOfSync':
       return { of: 'leaveIsr', broker: milestone.broker, how: 'whileRunning' };
     case 'removedByLeader':
@@ -54,10 +56,10 @@ function aimOfEvent(event: Partial<SimulationEvent>, { partition }: ClusterView)
 
 function aimOfState(expect: Expectation<never>, frame: LessonFrame): Aim | null {
   const unmet = unmetFacts(expect, frame).map(({ field }) => field);
-  const { isr } = frame.after.view.partition;
   if (unmet.includes('leader') && typeof expect.leader === 'number')
     return { of: 'lead', broker: expect.leader };
-  if (unmet.includes('isr') && expect.isr !== undefined) return aimOfIsr(expect.isr, isr);
+  if (unmet.includes('isr') && expect.isr !== undefined)
+    return aimOfIsr(expect.isr, frame.after.view);
   if (unmet.includes('promises.pending') && expect.promises?.pending !== 0)
     return { of: 'keepWriteWaiting' };
   const believer = Object.entries(expect.beliefs ?? {}).find(
@@ -66,9 +68,24 @@ function aimOfState(expect: Expectation<never>, frame: LessonFrame): Aim | null 
   return believer === undefined ? null : { of: 'beDeposed', broker: Number(believer[0]) };
 }
 
-function aimOfIsr(wanted: readonly BrokerId[], isr: readonly BrokerId[]): Aim | null {
+function aimOfIsr(wanted: readonly BrokerId[], { partition }: ClusterView): Aim | null {
+  const { isr, leader } = partition;
   const missing = wanted.find((id) => !isr.includes(id));
   if (missing !== undefined) return { of: 'joinIsr', broker: missing };
   const extra = isr.find((id) => !wanted.includes(id));
-  return extra === undefined ? null : { of: 'leaveIsr', broker: extra, how: 'anyhow' };
+  if (extra === undefined) return null;
+  // A leader leaves the ISR only by being replaced.
+  const [successor] = wanted;
+  return extra === leader && successor !== undefined
+    ? { of: 'lead', broker: successor }
+    : { of: 'leaveIsr', broker: extra, how: 'anyhow' };
+}
+
+/** What would take a partition out of a count that includes it. */
+export function aimOfCount(count: PartitionCount, { partition }: ClusterView): Aim | null {
+  const { leader, isr, replicas } = partition;
+  if (leader === null) return { of: 'lead', broker: null };
+  if (count === 'imbalancedPartitions') return { of: 'leadPreferred' };
+  const missing = replicas.find((id) => !isr.includes(id));
+  return missing === undefined ? null : { of: 'joinIsr', broker: missing };
 }

@@ -1,5 +1,6 @@
 import type { ScoreCount } from '../core/scoreboard';
 import { brokerOf, type ClusterView, type ProduceStatus } from '../core/view';
+import { framesIn, leaderCountOf, partitionCountOf } from './partitions';
 import {
   answerOf,
   callbackOf,
@@ -12,7 +13,7 @@ import {
   type LessonFrame,
   type StepOfLabel,
 } from './probe';
-import type { Belief, Expectation } from './scenario';
+import type { Belief, Expectation, PartitionCount } from './scenario';
 
 /** One expected fact and what is so. `expected` is undefined where nothing is. */
 export interface Fact {
@@ -23,6 +24,30 @@ export interface Fact {
 
 /** The facts that an expectation names, as they are after the last of a step's frames; none without frames. */
 export function factsOf(
+  expect: Expectation,
+  frames: readonly LessonFrame[],
+  stepOf: StepOfLabel,
+): readonly Fact[] {
+  const last = frames.at(-1);
+  if (last === undefined) return [];
+  const { partitions = {}, counts, leaderCounts, ...ofFirst } = expect;
+  return [
+    ...factsInPartition(ofFirst, framesIn(frames), stepOf),
+    ...Object.entries(partitions).flatMap(([name, expected]): readonly Fact[] => {
+      const field = `partitions.${name}`;
+      const own = framesIn(frames, name);
+      if (own.length === 0) return [{ field, expected, got: null }];
+      return factsInPartition(expected, own, stepOf).map((fact) => ({
+        ...fact,
+        field: `${field}.${fact.field}`,
+      }));
+    }),
+    ...each('counts', counts, (count) => partitionCountOf(last, count as PartitionCount)),
+    ...each('leaderCounts', leaderCounts, (id) => leaderCountOf(last, Number(id))),
+  ];
+}
+
+function factsInPartition(
   expect: Expectation,
   frames: readonly LessonFrame[],
   stepOf: StepOfLabel,

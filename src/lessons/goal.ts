@@ -1,7 +1,8 @@
 import { brokerOf, type ClusterView } from '../core/view';
 import { factsOf, type Fact } from './facts';
+import { framesIn, partitionCountOf, partitionNamedBy } from './partitions';
 import type { LessonFrame } from './probe';
-import type { Expectation, Milestone } from './scenario';
+import type { Expectation, Milestone, PartitionCount } from './scenario';
 
 /** A function to call with each frame in order. It returns how many of the goal's milestones have been reached. */
 export function trackGoal(goal: readonly Milestone[]): (frame: LessonFrame) => number {
@@ -15,6 +16,17 @@ export function trackGoal(goal: readonly Milestone[]): (frame: LessonFrame) => n
   };
 }
 
+/** The first of the counts that a challenge avoids which is above 0 after a frame. */
+export function risenCount(
+  avoid: readonly PartitionCount[],
+  frame: LessonFrame,
+): PartitionCount | undefined {
+  // Only the controller's changes move these counts.
+  if (frame.event.type !== 'PartitionChanged' && frame.event.type !== 'ConfigChanged')
+    return undefined;
+  return avoid.find((count) => partitionCountOf(frame, count) > 0);
+}
+
 /** The facts of an expectation that are not so after a frame. */
 export function unmetFacts(expect: Expectation<never>, frame: LessonFrame): readonly Fact[] {
   return factsOf(expect, [frame], () => undefined).filter(
@@ -24,6 +36,8 @@ export function unmetFacts(expect: Expectation<never>, frame: LessonFrame): read
 
 function isReached(milestone: Milestone, frame: LessonFrame): boolean {
   const { event } = frame;
+  const isAboutEvent = milestone.of === 'event' || milestone.of === 'removedByLeader';
+  if (isAboutEvent && framesIn([frame], milestone.partition)[0]?.event !== event) return false;
   if (milestone.of === 'event') {
     return Object.entries(milestone.event).every(
       ([field, value]) => Reflect.get(event, field) === value,
@@ -43,7 +57,8 @@ function isReached(milestone: Milestone, frame: LessonFrame): boolean {
 
 /** Whether a milestone about a state holds after a frame. It counts only once the clock stops. */
 export function holdsAfter(milestone: Milestone, frame: LessonFrame): boolean {
-  const { view } = frame.after;
+  const view = framesIn([frame], partitionNamedBy(milestone))[0]?.after.view;
+  if (view === undefined) return false;
   const { leader, isr } = view.partition;
   switch (milestone.of) {
     case 'event':
@@ -51,6 +66,8 @@ export function holdsAfter(milestone: Milestone, frame: LessonFrame): boolean {
       return false;
     case 'state':
       return unmetFacts(milestone.expect, frame).length === 0;
+    case 'shutDown':
+      return brokerOf(view, milestone.broker)?.state === 'stopped';
     case 'lag':
       return endOffsetOf(view, leader) - endOffsetOf(view, milestone.broker) >= milestone.records;
     case 'outOfSync': {

@@ -1,6 +1,7 @@
 import { stepOfLabel } from './check';
 import { grading as t } from './messages/grading';
 import type { MisconceptionId } from './misconception-ids';
+import { framesIn, partitionNamedBy } from './partitions';
 import { probeStep, sameValue, type LessonFrame } from './probe';
 import type { Probe, ProbeValue, Question, Scenario } from './scenario';
 
@@ -48,7 +49,7 @@ export function gradeQuestions(
   };
 }
 
-/** The index of the choice that the model confirms; -1 if there is none, or if the question names a missing step. */
+/** The index of the choice that the model confirms; -1 if there is none, or if the question names a missing step or partition. */
 export function rightChoiceOf(
   lesson: Scenario,
   { about, choices }: Question,
@@ -56,6 +57,7 @@ export function rightChoiceOf(
 ): number {
   const stepOf = stepOfLabel(lesson);
   if ('sentAt' in about && stepOf(about.sentAt) === undefined) return -1;
+  if (framesIn(frames, partitionNamedBy(about)).length === 0) return -1;
   const value = probeStep(about, frames, stepOf);
   return choices.findIndex(({ answer }) => sameValue(answer, value));
 }

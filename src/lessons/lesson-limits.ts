@@ -11,3 +11,5 @@ export const CHOICES_MAX = 6;
 export const LESSON_LIST_MAX = 500;
 /** Lessons that one playlist carries. */
 export const PLAYLIST_LESSONS_MAX = 50;
+/** Kafka's longest topic name, a hyphen and two digits. */
+export const PARTITION_NAME_MAX = 252;

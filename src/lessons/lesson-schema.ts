@@ -16,10 +16,11 @@ import {
   LESSON_COMMANDS_MAX,
   LESSON_LIST_MAX,
   LESSON_TEXT_MAX,
+  PARTITION_NAME_MAX,
   STEP_NAME_MAX,
 } from './lesson-limits';
 import { MISCONCEPTION_IDS } from './misconception-ids';
-import { CHAPTERS, WITHHOLDABLE } from './scenario';
+import { CHAPTERS, PARTITION_COUNTS, WITHHOLDABLE } from './scenario';
 import { SITUATIONS } from './situations';
 
 /**
@@ -55,6 +56,11 @@ const probeValue = v.union([
   list(simpleValue, LESSON_COMMANDS_MAX),
 ]);
 
+/** A topic's name, a hyphen and a number. */
+const partitionName = text(PARTITION_NAME_MAX, 1);
+const inPartition = { partition: optional(partitionName) };
+const partitionCount = v.picklist(PARTITION_COUNTS);
+
 const probe = v.variant('of', [
   v.strictObject({
     of: v.picklist([
@@ -69,17 +75,31 @@ const probe = v.variant('of', [
       'reply',
       'readValues',
     ]),
+    ...inPartition,
   }),
   v.strictObject({
     of: v.picklist(['replicaHighWatermark', 'logStartOffset', 'logEndOffset', 'values']),
     broker: brokerId,
+    ...inPartition,
   }),
-  v.strictObject({ of: v.picklist(['request', 'answer', 'offset']), sentAt: label }),
-  v.strictObject({ of: v.picklist(['callback', 'callbackOffset']), value: text(VALUE_LENGTH_MAX) }),
+  v.strictObject({
+    of: v.picklist(['request', 'answer', 'offset']),
+    sentAt: label,
+    ...inPartition,
+  }),
+  v.strictObject({
+    of: v.picklist(['callback', 'callbackOffset']),
+    value: text(VALUE_LENGTH_MAX),
+    ...inPartition,
+  }),
   v.strictObject({
     of: v.literal('error'),
     in: v.picklist(['AlterPartitionAnswered', 'FetchAnswered']),
+    ...inPartition,
   }),
+  v.strictObject({ of: partitionCount }),
+  v.strictObject({ of: v.literal('leaderCount'), broker: brokerId }),
+  v.strictObject({ of: v.literal('recordPartition'), value: text(VALUE_LENGTH_MAX) }),
 ]);
 
 const question = v.strictObject({
@@ -104,7 +124,7 @@ const beat = v.strictObject({
   subject: optional(subject),
 });
 
-const expectation = v.strictObject({
+const partitionExpectation = v.strictObject({
   isr: optional(brokerList),
   highWatermark: optional(signed),
   leader: optional(v.nullable(brokerId)),
@@ -134,6 +154,13 @@ const expectation = v.strictObject({
   inFlight: optional(many(name)),
 });
 
+const expectation = v.strictObject({
+  ...partitionExpectation.entries,
+  partitions: optional(v.record(partitionName, partitionExpectation)),
+  counts: optional(v.record(partitionCount, whole(0))),
+  leaderCounts: optional(byBroker(whole(0))),
+});
+
 /** Events have no schema. A field that no event has is harmless, because it never matches. */
 const eventFields = v.record(
   name,
@@ -141,15 +168,16 @@ const eventFields = v.record(
 ) as unknown as Schema<Partial<SimulationEvent>>;
 
 const milestone = v.variant('of', [
-  v.strictObject({ of: v.literal('event'), event: eventFields }),
+  v.strictObject({ of: v.literal('event'), event: eventFields, ...inPartition }),
   v.strictObject({ of: v.literal('state'), expect: expectation }),
-  v.strictObject({ of: v.literal('lag'), broker: brokerId, records: whole(0) }),
-  v.strictObject({ of: v.literal('outOfSync'), broker: brokerId }),
-  v.strictObject({ of: v.literal('removedByLeader'), broker: brokerId }),
-  v.strictObject({ of: v.literal('inSync'), broker: brokerId }),
-  v.strictObject({ of: v.literal('writeWaits') }),
-  v.strictObject({ of: v.literal('isrSize'), members: whole(0) }),
-  v.strictObject({ of: v.literal('deposed'), broker: brokerId }),
+  v.strictObject({ of: v.literal('shutDown'), broker: brokerId }),
+  v.strictObject({ of: v.literal('lag'), broker: brokerId, records: whole(0), ...inPartition }),
+  v.strictObject({ of: v.literal('outOfSync'), broker: brokerId, ...inPartition }),
+  v.strictObject({ of: v.literal('removedByLeader'), broker: brokerId, ...inPartition }),
+  v.strictObject({ of: v.literal('inSync'), broker: brokerId, ...inPartition }),
+  v.strictObject({ of: v.literal('writeWaits'), ...inPartition }),
+  v.strictObject({ of: v.literal('isrSize'), members: whole(0), ...inPartition }),
+  v.strictObject({ of: v.literal('deposed'), broker: brokerId, ...inPartition }),
 ]);
 
 const conclusion = v.strictObject({
@@ -161,6 +189,7 @@ const conclusion = v.strictObject({
     from: optional(label),
     waitMs: whole(0, CLUSTER_STEP_MS_MAX),
     goal: many(milestone),
+    avoid: optional(many(partitionCount)),
   }),
   related: many(name),
 });

@@ -1,11 +1,18 @@
 import type { ProducedRecordView } from '../core/clients-view';
 import type { EventType, SimulationEvent } from '../core/event';
-import type { BrokerId, StepNumber } from '../core/ids';
+import type { BrokerId, PartitionIndex, StepNumber } from '../core/ids';
 import type { Situation } from '../core/invariant';
 import { ERROR_CODES } from '../core/error-codes';
 import { recordsBetween, type RecordValue } from '../core/log';
 import { at, search } from '../core/vector';
 import { brokerOf, type ClusterView, type TrackedProduce } from '../core/view';
+import {
+  framesIn,
+  leaderCountOf,
+  partitionCountOf,
+  partitionNamedBy,
+  partitionNamesOf,
+} from './partitions';
 import type { Probe, ProbeValue, RequestStatus } from './scenario';
 
 /** What content needs of a frame; the timeline's frames are such frames. */
@@ -14,6 +21,11 @@ export interface LessonFrame {
   readonly step: StepNumber;
   readonly event: SimulationEvent;
   readonly after: Situation;
+  /** Only in a run with several partitions. */
+  readonly partitions?: {
+    readonly names: () => readonly string[];
+    readonly after: (partition: PartitionIndex) => Situation;
+  };
 }
 
 /** Step of a beat by its label; undefined for a label that no beat has. */
@@ -21,15 +33,17 @@ export type StepOfLabel = (label: string) => StepNumber | undefined;
 
 /**
  * Reads a value off the frames of one step: state as it is after the step's last frame, outcome and read values
- * from its events. Throws RangeError without frames.
+ * from its events. `none` for a partition that the run does not have. Throws RangeError without frames.
  */
 export function probeStep(
   probe: Probe,
-  frames: readonly LessonFrame[],
+  ofStep: readonly LessonFrame[],
   stepOf: StepOfLabel,
 ): ProbeValue {
+  if (ofStep.length === 0) throw new RangeError('a step has at least one frame');
+  const frames = framesIn(ofStep, partitionNamedBy(probe));
   const last = frames.at(-1);
-  if (last === undefined) throw new RangeError('a step has at least one frame');
+  if (last === undefined) return 'none';
   const { view } = last.after;
   switch (probe.of) {
     case 'isr':
@@ -74,6 +88,15 @@ export function probeStep(
       return valuesOf(view, probe.broker).map((value) => value ?? 'null');
     case 'readValues':
       return readValuesOf(frames).map((value) => value ?? 'null');
+    case 'underReplicatedPartitions':
+    case 'underMinIsrPartitions':
+    case 'offlinePartitions':
+    case 'imbalancedPartitions':
+      return partitionCountOf(last, probe.of);
+    case 'leaderCount':
+      return leaderCountOf(last, probe.broker);
+    case 'recordPartition':
+      return partitionNamesOf(last)[producedRecordOf(view, probe.value)?.partition ?? -1] ?? 'none';
     default:
       return probe satisfies never;
   }

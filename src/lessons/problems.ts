@@ -2,6 +2,7 @@ import type { StepNumber } from '../core/ids';
 import { failedChecks, lessonStepsOf, stepOfLabel } from './check';
 import { labelOf, rightChoiceOf } from './grading';
 import { lessonProblems as t } from './messages/lesson-problems';
+import { partitionNamedBy, partitionNamesOf } from './partitions';
 import { probeStep, type LessonFrame } from './probe';
 import type { Scenario } from './scenario';
 
@@ -14,7 +15,7 @@ export interface Replay {
 
 /** Something in a lesson that disagrees with its run. The lesson still plays, without the part concerned. */
 export interface LessonProblem {
-  readonly kind: 'question' | 'check' | 'unplaced' | 'opensAt' | 'challenge' | 'invariant';
+  readonly kind: 'question' | 'check' | 'unplaced' | 'opensAt' | 'challenge' | 'goal' | 'invariant';
   /** The index in `steps`, `checks` or `unplaced`, depending on the kind; 0 for the other kinds. */
   readonly index: number;
   /** The path in the file. */
@@ -27,6 +28,7 @@ export function problemsOf(lesson: Scenario, replay: Replay): readonly LessonPro
     ...questionProblems(lesson, replay),
     ...checkProblems(lesson, replay),
     ...referenceProblems(lesson),
+    ...goalProblems(lesson, replay),
     ...invariantProblems(lesson, replay),
   ];
 }
@@ -47,10 +49,13 @@ function questionProblems(lesson: Scenario, replay: Replay): readonly LessonProb
     const frames = replay.framesOf(index + 1);
     if (rightChoiceOf(lesson, question, frames) !== -1) return [];
     const { about, ask } = question;
+    const partition = partitionNamedBy(about);
     const sentence =
       'sentAt' in about && stepOf(about.sentAt) === undefined
         ? t().questionAboutMissingStep(ask, about.sentAt)
-        : t().noRightChoice(ask, labelOf(about, probeStep(about, frames, stepOf)));
+        : partition !== undefined && !partitionNamesOf(frames[0]).includes(partition)
+          ? t().questionAboutMissingPartition(ask, partition)
+          : t().noRightChoice(ask, labelOf(about, probeStep(about, frames, stepOf)));
     return [{ kind: 'question', index, field: `steps[${index}].question`, sentence }];
   });
 }
@@ -94,6 +99,22 @@ function referenceProblems(lesson: Scenario): readonly LessonProblem[] {
     problems.push({ kind: 'challenge', index: 0, field: 'conclusion.challenge.from', sentence });
   }
   return problems;
+}
+
+function goalProblems({ conclusion }: Scenario, replay: Replay): readonly LessonProblem[] {
+  const named = (conclusion?.challenge.goal ?? []).flatMap((milestone) =>
+    milestone.of === 'state'
+      ? Object.keys(milestone.expect.partitions ?? {})
+      : (partitionNamedBy(milestone) ?? []),
+  );
+  return [...new Set(named)]
+    .filter((name) => !partitionNamesOf(replay.framesOf(0)[0]).includes(name))
+    .map((name) => ({
+      kind: 'goal',
+      index: 0,
+      field: 'conclusion.challenge.goal',
+      sentence: t().goalAboutMissingPartition(name),
+    }));
 }
 
 function invariantProblems(lesson: Scenario, replay: Replay): readonly LessonProblem[] {

@@ -107,13 +107,38 @@ interface Challenge<Label extends string = string> {
   readonly waitMs: number;
   /** What must happen, in this order. */
   readonly goal: readonly Milestone[];
+  /** Counts that must stay at 0 from the start. An attempt in which one rises, however briefly, has failed. */
+  readonly avoid?: readonly PartitionCount[];
 }
 
-/** Part of a goal. All but `event` and `removedByLeader` are tested only when the clock stops, so a state that passes by itself does not count. */
+/** What can be counted over all partitions. An imbalanced one is not led by its preferred leader. */
+export const PARTITION_COUNTS = [
+  'underReplicatedPartitions',
+  'underMinIsrPartitions',
+  'offlinePartitions',
+  'imbalancedPartitions',
+] as const;
+
+export type PartitionCount = (typeof PARTITION_COUNTS)[number];
+
+/** In a run with several partitions, the one that is meant, such as `orders-0`. */
+interface InPartition {
+  readonly partition?: string;
+}
+
+/**
+ * Part of a goal. All but `event` and `removedByLeader` are tested only when the clock stops, so a state that passes by
+ * itself does not count. Without a partition, those two accept any, and the others mean the first.
+ */
 export type Milestone =
+  | { readonly of: 'state'; readonly expect: Expectation<never> }
+  /** The broker has completed a controlled shutdown. */
+  | { readonly of: 'shutDown'; readonly broker: BrokerId }
+  | (PartitionMilestone & InPartition);
+
+type PartitionMilestone =
   /** An event that has all of these fields. */
   | { readonly of: 'event'; readonly event: Partial<SimulationEvent> }
-  | { readonly of: 'state'; readonly expect: Expectation<never> }
   /** The broker is at least this many records behind the leader. */
   | { readonly of: 'lag'; readonly broker: BrokerId; readonly records: number }
   /** The broker is outside the ISR although its process is up. */
@@ -165,11 +190,20 @@ interface Choice {
   readonly ifOnly?: string;
 }
 
-/**
- * Something that can be read off a step. `outcome` is the step's own answer: an error name, `acknowledged`,
- * `waiting`, or `done` (also for acks=0, which gets no answer).
- */
+/** Something that can be read off a step. */
 export type Probe<Label extends string = string> =
+  | (PartitionProbe<Label> & InPartition)
+  | { readonly of: PartitionCount }
+  /** How many partitions this broker leads. */
+  | { readonly of: 'leaderCount'; readonly broker: BrokerId }
+  /** The name of the partition that a producer chose for the record with this value, or `none`. */
+  | { readonly of: 'recordPartition'; readonly value: string };
+
+/**
+ * Without a partition, it reads the state of the first and the events of all. `outcome` is the step's own answer: an
+ * error name, `acknowledged`, `waiting`, or `done` (also for acks=0, which gets no answer).
+ */
+type PartitionProbe<Label extends string> =
   | { readonly of: 'isr' }
   | { readonly of: 'highWatermark' }
   /** What this replica itself knows of the high watermark. */
@@ -221,8 +255,16 @@ interface Check<Label extends string = string> {
 /** How a produce request of an earlier step stands. */
 export type RequestStatus = ProduceStatus | ErrorCode;
 
-/** Facts of one frame. */
-export interface Expectation<Label extends string = string> {
+/** Facts of one frame. In a run with several partitions, the state in the inherited fields is that of the first. */
+export interface Expectation<Label extends string = string> extends PartitionExpectation<Label> {
+  /** By the partition's name. */
+  readonly partitions?: Readonly<Record<string, PartitionExpectation<Label>>>;
+  readonly counts?: Partial<Readonly<Record<PartitionCount, number>>>;
+  /** How many partitions each broker leads. */
+  readonly leaderCounts?: Readonly<Record<BrokerId, number>>;
+}
+
+interface PartitionExpectation<Label extends string> {
   readonly isr?: readonly BrokerId[];
   readonly highWatermark?: Offset;
   /** Null: nobody leads. */

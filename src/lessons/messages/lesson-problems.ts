@@ -6,6 +6,10 @@ export const lessonProblems = messages('lesson-problems', {
     `The question “${question}” has no right choice, so it is skipped. The model’s answer is ${answer}.`,
   questionAboutMissingStep: (question: Value, label: Value) =>
     `The question “${question}” is about the step “${label}”, which no longer exists, so it is skipped.`,
+  questionAboutMissingPartition: (question: Value, partition: Value) =>
+    `The question “${question}” is about the partition ${partition}, which the run does not have, so it is skipped.`,
+  goalAboutMissingPartition: (partition: Value) =>
+    `The challenge’s goal is about the partition ${partition}, which the run does not have, so it cannot be solved.`,
   checkOfMissingStep: (label: Value) =>
     `An expectation refers to the step “${label}”, which no longer exists.`,
   checkFails: (step: Value, field: Value, got: Value, expected: Value) =>

@@ -6,6 +6,10 @@ export const lessonProblems: Translation<typeof english> = {
     `问题“${question}”没有正确选项，因此会被跳过。模型的答案是 ${answer}。`,
   questionAboutMissingStep: (question, label) =>
     `问题“${question}”涉及的步骤“${label}”已不存在，因此会被跳过。`,
+  questionAboutMissingPartition: (question, partition) =>
+    `问题“${question}”涉及的分区 ${partition} 不在这次运行中，因此会被跳过。`,
+  goalAboutMissingPartition: (partition) =>
+    `挑战的目标涉及的分区 ${partition} 不在这次运行中，因此挑战无法完成。`,
   checkOfMissingStep: (label) => `有一项预期引用了已不存在的步骤“${label}”。`,
   checkFails: (step, field, got, expected) =>
     `步骤“${step}”之后，${field} 是 ${got}，但课程预期为 ${expected}。`,

@@ -11,6 +11,23 @@ export const challengeVerdict = messages('challenge-verdict', {
   tryAnother: 'try another action',
   electOnlyComplete: 'let a replica catch up before it becomes the leader',
   notReached: 'the cluster is not in the state that the goal describes',
+  inPartition: (partition: Value, reason: Value) => `in ${partition}, ${reason}`,
+  noSuchPartition: (partition: Value) => `the run has no partition ${partition}`,
+  thePartition: 'the partition',
+  otherCount: (counted: Value, got: Value, wanted: Value) =>
+    `the number of ${counted} is ${got}, and the goal needs ${wanted}`,
+  otherLeaderCount: (broker: Value, got: Value, wanted: Value) =>
+    `broker ${broker} leads ${got} ${got === 1 ? 'partition' : 'partitions'}, and the goal needs ${wanted}`,
+  underReplicatedPartitions: 'under-replicated partitions',
+  underMinIsrPartitions: 'partitions below min.insync.replicas',
+  offlinePartitions: 'offline partitions',
+  imbalancedPartitions: 'partitions without their preferred leader',
+  underReplicatedPartitionsRose: (partition: Value) => `${partition} became under-replicated`,
+  underMinIsrPartitionsRose: (partition: Value) => `${partition} fell below min.insync.replicas`,
+  offlinePartitionsRose: (partition: Value) => `${partition} went offline`,
+  imbalancedPartitionsRose: (partition: Value) => `${partition} lost its preferred leader`,
+  oneAtATime: 'stop a broker only while no partition is under-replicated',
+  keepBrokersRunning: 'keep that partition’s brokers running and connected',
   solvedReleased:
     'This attempt solved an earlier version of the challenge. Try again for the new one.',
 });

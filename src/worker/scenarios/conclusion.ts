@@ -1,7 +1,7 @@
 import type { FrameIndex } from '../../core/ids';
 import type { TrackHandle } from '../../engine/track-handle';
 import { stepOfLabel } from '../../lessons/check';
-import { trackGoal } from '../../lessons/goal';
+import { risenCount, trackGoal } from '../../lessons/goal';
 import { localizeConclusion } from '../../lessons/localize';
 import type { LessonFrame } from '../../lessons/probe';
 import type { Milestone, Scenario } from '../../lessons/scenario';
@@ -16,6 +16,8 @@ interface Progress {
   /** How many milestones of the goal the run has reached. */
   readonly reached: number;
   readonly solvedAt: FrameIndex | null;
+  /** The frame at which a count that the challenge avoids rose. Nothing after it counts. */
+  readonly failedAt: FrameIndex | null;
   /** Whether it is a stored solution of the challenge that an earlier release had here. */
   readonly solvedReleased?: boolean;
 }
@@ -24,7 +26,7 @@ interface Progress {
 export function progressOf(scenario: Scenario | null, track: TrackHandle): Progress | null {
   if (scenario?.conclusion === undefined) return null;
   const { id, modelId, conclusion, steps } = scenario;
-  const { from, goal } = conclusion.challenge;
+  const { from, goal, avoid = [] } = conclusion.challenge;
   const startStep = from === undefined ? steps.length : stepOfLabel(scenario)(from);
   const shared = sharedSteps(scenario, track);
   if (startStep === undefined || shared < startStep) return null;
@@ -32,16 +34,19 @@ export function progressOf(scenario: Scenario | null, track: TrackHandle): Progr
   const follow = (milestones: readonly Milestone[]) => {
     const count = trackGoal(milestones);
     let reached = 0;
-    const solvedBy = (frame: LessonFrame): boolean =>
-      (reached = count(frame)) === milestones.length;
+    let failedAt: FrameIndex | null = null;
+    const solvedBy = (frame: LessonFrame): boolean => {
+      failedAt ??= risenCount(avoid, frame) === undefined ? null : frame.index;
+      return failedAt === null && (reached = count(frame)) === milestones.length;
+    };
     const solvedAt = solvedFrames([{ id, modelId, solvedBy }], track, startsAt + 1).get(id) ?? null;
-    return { startsAt, reached, solvedAt };
+    return { startsAt, reached, solvedAt, failedAt };
   };
   const released = releasedGoalOf(id, track.commands.slice(shared));
   const solvedAt = released === null ? null : follow(released).solvedAt;
   return solvedAt === null
     ? follow(goal)
-    : { startsAt, reached: goal.length, solvedAt, solvedReleased: true };
+    : { startsAt, reached: goal.length, solvedAt, failedAt: null, solvedReleased: true };
 }
 
 /** The takeaway and the challenge of a lesson or one of its branches, wherever {@link progressOf} knows one. */

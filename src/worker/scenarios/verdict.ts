@@ -1,16 +1,10 @@
 /** What a challenge says about an attempt that has not solved it, and how long the clock runs after an action. */
 import type { Command } from '../../core/command';
-import { slice } from '../../core/vector';
-import type { WhyNot } from '../../core/why-not';
-import type { TrackExplainer, TrackHandle } from '../../engine/track-handle';
-import { quoted } from '../../i18n/words';
-import { aimOf } from '../../lessons/aim';
-import { holdsAfter, unmetFacts } from '../../lessons/goal';
-import type { Milestone, Scenario } from '../../lessons/scenario';
-import { challengeVerdict as t } from '../messages/challenge-verdict';
+import type { TrackHandle } from '../../engine/track-handle';
+import type { Scenario } from '../../lessons/scenario';
 import type { Verdict } from '../protocol';
-import { loaded } from '../validation/rejection';
 import { progressOf } from './conclusion';
+import { whyFailed, whyNotReached } from './why-not-reached';
 
 /** Longer than any timeout that a challenge can be waiting for, in cluster time. */
 const SETTLE_MS = 120_000;
@@ -20,15 +14,12 @@ export async function verdictOf(
   scenario: Scenario | null,
   track: TrackHandle,
 ): Promise<Verdict | null> {
-  const goal = scenario?.conclusion?.challenge.goal ?? [];
-  const reached = progressOf(scenario, track)?.reached ?? goal.length;
+  const { goal = [], avoid = [] } = scenario?.conclusion?.challenge ?? {};
+  const { reached = goal.length, failedAt = null } = progressOf(scenario, track) ?? {};
   const next = goal[reached];
   if (next === undefined) return null;
-  return {
-    ...whyNotReached(next, await loaded(track.loadExplainer())),
-    reached,
-    parts: goal.length,
-  };
+  const failure = failedAt === null ? null : whyFailed(avoid, track.frame(failedAt));
+  return { ...(failure ?? (await whyNotReached(next, track, avoid))), reached, parts: goal.length };
 }
 
 /**
@@ -49,32 +40,4 @@ export async function clockAfterAction(
 
 function settle(limitMs: number): Command {
   return { type: 'runUntil', until: { kind: 'settled' }, limitMs };
-}
-
-function whyNotReached(milestone: Milestone, explainer: TrackExplainer): WhyNot {
-  const frame = explainer.track.frame(explainer.track.frameCount - 1);
-  if (holdsAfter(milestone, frame))
-    return { reason: t().clockHasNotRun, remedy: t().runClock, needs: 'time' };
-  const unmet = milestone.of === 'state' ? unmetFacts(milestone.expect, frame) : [];
-  if (unmet.some(({ field, expected }) => field === 'promises.lost' && expected === 0)) {
-    const lost = slice(frame.after.history.produceRequests.promises).flatMap(({ status, values }) =>
-      status === 'lost' ? values : [],
-    );
-    return {
-      reason: t().recordLost(quoted(lost)),
-      remedy: t().electOnlyComplete,
-      needs: 'newAttempt',
-    };
-  }
-  const aim = aimOf(milestone, frame);
-  const known = aim === null ? null : explainer.whyNot(frame.index, aim);
-  if (known !== null) return known;
-  const [fact] = unmet;
-  const type = milestone.of === 'event' ? milestone.event.type : undefined;
-  const general = type === undefined ? t().notReached : t().noSuchEvent(type);
-  const reason =
-    fact === undefined
-      ? general
-      : t().otherValue(fact.field, JSON.stringify(fact.got ?? null), JSON.stringify(fact.expected));
-  return { reason, remedy: t().tryAnother, needs: 'action' };
 }

@@ -66,7 +66,7 @@
     {:else if kind === 'unplaced'}
       {@render fix(t().placeAtPlayhead, placeAtPlayhead)}
       {@render fix(t().discard, (lesson) => ({ lesson: edit.discardUnplaced(lesson, index) }))}
-    {:else}
+    {:else if kind !== 'goal'}
       {@render fix(kind === 'opensAt' ? t().useFirstStep : t().useLastStep, (lesson) => ({
         lesson: withoutReference(lesson),
       }))}

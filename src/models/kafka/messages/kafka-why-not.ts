@@ -41,6 +41,9 @@ export const kafkaWhyNot = messages('kafka-why-not', {
   awaitsLastLeader: 'the controller is waiting for the last known leader',
   leaderIsHealthy: (leader: Value, wanted: Value) =>
     `broker ${leader} leads and is healthy, so the controller has no reason to elect broker ${wanted}`,
+  preferredFollows: (preferred: Value, leader: Value) =>
+    `the preferred leader, broker ${preferred}, is in sync, but broker ${leader} leads until the next election`,
+  isRunning: (broker: Value) => `broker ${broker} is still running`,
   sessionNotExpired: (broker: Value) => `broker ${broker}’s session has not expired yet`,
   noReplica: (broker: Value) => `broker ${broker} has no replica of the partition`,
   changeInFlight: 'the controller has not confirmed the leader’s ISR change yet',
@@ -106,6 +109,7 @@ export const kafkaWhyNot = messages('kafka-why-not', {
   staysInside: (broker: Value) => `broker ${broker} stays in the ISR`,
   notElectable: (who: Value) => `${who} is outside the ISR and cannot be elected safely`,
   cannotLead: (who: Value) => `${who} cannot lead`,
+  noControlledShutdown: (who: Value) => `${who} cannot complete a controlled shutdown`,
   nobodyElected: 'no other leader can be elected',
   nothingAppended: 'no record can be written',
   noResponse: 'no response reaches the producer',
@@ -139,6 +143,8 @@ export const kafkaWhyNot = messages('kafka-why-not', {
     `${remedy}, but since a crash can lose unflushed records, the controller then falls back on the last known leader, broker ${broker}, which is not guaranteed to be safe`,
   orUnclean: (remedy: Value) => `${remedy}, or risk losing records in an unclean election`,
   stopBroker: (broker: Value) => `crash or shut down broker ${broker}`,
+  shutDown: (broker: Value) => `shut down broker ${broker} cleanly`,
+  electPreferred: 'open the controller’s menu, and elect the preferred leader',
   reassign: (broker: Value) => `reassign a replica to broker ${broker}`,
   lowerMinIsr: 'lower min.insync.replicas',
   keepLeader: 'leave the leader alone, and act on the follower',

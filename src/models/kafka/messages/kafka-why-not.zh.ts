@@ -35,6 +35,9 @@ export const kafkaWhyNot: Translation<typeof english> = {
   awaitsLastLeader: 'controller 在等待最后已知的 leader',
   leaderIsHealthy: (leader, wanted) =>
     `broker ${leader} 是 leader 且运行正常，controller 没有理由选举 broker ${wanted}`,
+  preferredFollows: (preferred, leader) =>
+    `首选 leader（broker ${preferred}）已经同步，但在下次选举之前仍由 broker ${leader} 担任 leader`,
+  isRunning: (broker) => `broker ${broker} 仍在运行`,
   sessionNotExpired: (broker) => `broker ${broker} 的会话尚未过期`,
   noReplica: (broker) => `broker ${broker} 没有该分区的副本`,
   changeInFlight: 'controller 尚未确认 leader 的 ISR 变更',
@@ -85,6 +88,7 @@ export const kafkaWhyNot: Translation<typeof english> = {
   staysInside: (broker) => `broker ${broker} 仍留在 ISR 中`,
   notElectable: (who) => joined(who, '不在 ISR 中，不能被安全地选为 leader'),
   cannotLead: (who) => joined(who, '不能担任 leader'),
+  noControlledShutdown: (who) => `${who} 无法完成受控关闭`,
   nobodyElected: '无法选出别的 leader',
   nothingAppended: '无法写入任何记录',
   noResponse: '响应到不了生产者',
@@ -117,6 +121,8 @@ export const kafkaWhyNot: Translation<typeof english> = {
     `${remedy}；但崩溃可能丢失未刷盘的记录，所以 controller 随后会退而选择最后已知的 leader broker ${broker}，这不保证安全`,
   orUnclean: (remedy) => `${remedy}，或冒着丢失记录的风险执行 unclean 选举`,
   stopBroker: (broker) => `让 broker ${broker} 崩溃或关闭`,
+  shutDown: (broker) => `正常关闭 broker ${broker}`,
+  electPreferred: '打开 controller 的菜单，发起首选副本选举',
   reassign: (broker) => `把一个副本重新分配给 broker ${broker}`,
   lowerMinIsr: '调低 min.insync.replicas',
   keepLeader: '不要动 leader，而是对 follower 操作',

@@ -11,6 +11,7 @@ import { findWaiting } from '../../waiting-requests';
 import { whyNotDeposed, whyNotTruncated, whyNoWriteFailed } from './deposed-leader';
 import { whyNoLeader } from './leadership';
 import { whyNotBehind, whyNotInIsr, whyNotLeader, whyStillInIsr } from './membership';
+import { whyNotPreferred, whyNotShutDown } from './maintenance';
 import { act, linkObstacle, processObstacle, so, wait } from './obstacles';
 import {
   whyHighWatermarkStays,
@@ -42,6 +43,10 @@ export function whyNot(state: KafkaState, aim: Aim): WhyNot | null {
       return aim.broker === null
         ? whyNoLeader(state, partition)
         : whyNotLeader(state, partition, aim.broker);
+    case 'leadPreferred':
+      return whyNotPreferred(state, partition);
+    case 'shutDown':
+      return whyNotShutDown(state, aim.broker);
     case 'beDeposed':
       return whyNotDeposed(state, partition, aim.broker);
     case 'truncate':

@@ -1,0 +1,35 @@
+import { partitionNamedBy } from './partitions';
+import {
+  PARTITION_COUNTS,
+  type Expectation,
+  type Milestone,
+  type Probe,
+  type Scenario,
+} from './scenario';
+
+const NEWER_KINDS: readonly (Probe | Milestone)['of'][] = [
+  ...PARTITION_COUNTS,
+  'leaderCount',
+  'recordPartition',
+  'shutDown',
+];
+
+/** Whether a question, a check or the challenge uses something that lesson files have only since version 2. */
+export function usesClusterFields({ steps, unplaced = [], checks, conclusion }: Scenario): boolean {
+  const { goal = [], avoid } = conclusion?.challenge ?? {};
+  const probes = [...steps, ...unplaced].flatMap(({ question }) => question?.about ?? []);
+  const expectations: readonly Expectation[] = [
+    ...checks.map(({ expect }) => expect),
+    ...goal.flatMap((milestone) => (milestone.of === 'state' ? milestone.expect : [])),
+  ];
+  return (
+    avoid !== undefined ||
+    [...probes, ...goal].some(
+      (part) => NEWER_KINDS.includes(part.of) || partitionNamedBy(part) !== undefined,
+    ) ||
+    expectations.some(
+      ({ partitions, counts, leaderCounts }) =>
+        (partitions ?? counts ?? leaderCounts) !== undefined,
+    )
+  );
+}

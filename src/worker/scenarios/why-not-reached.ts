@@ -1,0 +1,142 @@
+/** Finds the partition that keeps a milestone from being reached, and asks the model about it. */
+import { slice } from '../../core/vector';
+import type { WhyNot } from '../../core/why-not';
+import { partitionNamed, partitionNameOf } from '../../engine/partitions/each-partition';
+import type { TrackHandle } from '../../engine/track-handle';
+import { quoted } from '../../i18n/words';
+import { aimOf, aimOfCount } from '../../lessons/aim';
+import { holdsAfter, risenCount, unmetFacts } from '../../lessons/goal';
+import {
+  isCounted,
+  leaderCountOf,
+  partitionCountOf,
+  partitionNamedBy,
+  partitionNamesOf,
+  partitionViewsOf,
+} from '../../lessons/partitions';
+import type { LessonFrame } from '../../lessons/probe';
+import {
+  PARTITION_COUNTS,
+  type Expectation,
+  type Milestone,
+  type PartitionCount,
+} from '../../lessons/scenario';
+import { challengeVerdict as t } from '../messages/challenge-verdict';
+import { loaded } from '../validation/rejection';
+
+/** Why an attempt has failed at a frame; null if none of the counts has risen there. */
+export function whyFailed(avoid: readonly PartitionCount[], frame: LessonFrame): WhyNot | null {
+  const count = risenCount(avoid, frame);
+  if (count === undefined) return null;
+  const partition = partitionViewsOf(frame).findIndex((view) => isCounted(count, view));
+  return {
+    reason: t()[`${count}Rose`](partitionNamesOf(frame)[partition] ?? t().thePartition),
+    remedy:
+      count === 'underMinIsrPartitions' || count === 'offlinePartitions'
+        ? t().oneAtATime
+        : t().keepBrokersRunning,
+    needs: 'newAttempt',
+  };
+}
+
+/** What is missing at the end of a run. `avoid` has the counts that the advice must not raise. */
+export async function whyNotReached(
+  milestone: Milestone,
+  track: TrackHandle,
+  avoid: readonly PartitionCount[],
+): Promise<WhyNot> {
+  if (holdsAfter(milestone, lastFrameOf(track)))
+    return { reason: t().clockHasNotRun, remedy: t().runClock, needs: 'time' };
+  if (milestone.of === 'state') return whyNotInState(milestone.expect, track);
+  if (milestone.of === 'shutDown') {
+    const risk = avoid.length === 0 ? null : await whyCounted('underReplicatedPartitions', track);
+    return risk ?? whyNotInPartition(milestone, track.inPartition(0));
+  }
+  return whyNotInNamed(milestone, track, partitionNamedBy(milestone));
+}
+
+async function whyNotInState(expect: Expectation<never>, track: TrackHandle): Promise<WhyNot> {
+  const frame = lastFrameOf(track);
+  const { partitions = {}, counts = {}, leaderCounts = {}, ...ofFirst } = expect;
+  if (unmetFacts(ofFirst, frame).length > 0)
+    return whyNotInNamed({ of: 'state', expect: ofFirst }, track, undefined);
+  for (const [name, own] of Object.entries(partitions)) {
+    if (unmetFacts({ partitions: { [name]: own } }, frame).length > 0)
+      return whyNotInNamed({ of: 'state', expect: own }, track, name);
+  }
+  for (const count of PARTITION_COUNTS) {
+    const [got, wanted] = [partitionCountOf(frame, count), counts[count]];
+    if (wanted === undefined || got === wanted) continue;
+    const known = got > wanted ? await whyCounted(count, track) : null;
+    return known ?? tryAnother(t().otherCount(t()[count], got, wanted));
+  }
+  for (const [broker, wanted] of Object.entries(leaderCounts)) {
+    const got = leaderCountOf(frame, Number(broker));
+    if (got !== wanted) return tryAnother(t().otherLeaderCount(broker, got, wanted));
+  }
+  return tryAnother(t().notReached);
+}
+
+/** Why the first partition that a count includes is still in it; null if there is none. */
+async function whyCounted(count: PartitionCount, track: TrackHandle): Promise<WhyNot | null> {
+  const frame = lastFrameOf(track);
+  const partition = partitionViewsOf(frame).findIndex((view) => isCounted(count, view));
+  if (partition < 0) return null;
+  const own = track.inPartition(partition);
+  const aim = aimOfCount(count, own.end.view);
+  const known = aim === null ? null : (await loaded(own.loadExplainer())).whyNot(frame.index, aim);
+  return known === null ? null : withPartitionName(known, own);
+}
+
+/** Without a name, the first partition. */
+async function whyNotInNamed(
+  milestone: Milestone,
+  track: TrackHandle,
+  name: string | undefined,
+): Promise<WhyNot> {
+  if (name !== undefined && !track.partitionNames.includes(name))
+    return tryAnother(t().noSuchPartition(name));
+  const own = name === undefined ? track.inPartition(0) : partitionNamed(track, name);
+  return withPartitionName(await whyNotInPartition(milestone, own), own);
+}
+
+/** `track` shows one partition. */
+async function whyNotInPartition(milestone: Milestone, track: TrackHandle): Promise<WhyNot> {
+  const frame = lastFrameOf(track);
+  const unmet = milestone.of === 'state' ? unmetFacts(milestone.expect, frame) : [];
+  if (unmet.some(({ field, expected }) => field === 'promises.lost' && expected === 0)) {
+    const lost = slice(frame.after.history.produceRequests.promises).flatMap(({ status, values }) =>
+      status === 'lost' ? values : [],
+    );
+    return {
+      reason: t().recordLost(quoted(lost)),
+      remedy: t().electOnlyComplete,
+      needs: 'newAttempt',
+    };
+  }
+  const aim = aimOf(milestone, frame);
+  const known =
+    aim === null ? null : (await loaded(track.loadExplainer())).whyNot(frame.index, aim);
+  if (known !== null) return known;
+  const [fact] = unmet;
+  const type = milestone.of === 'event' ? milestone.event.type : undefined;
+  const general = type === undefined ? t().notReached : t().noSuchEvent(type);
+  return tryAnother(
+    fact === undefined
+      ? general
+      : t().otherValue(fact.field, JSON.stringify(fact.got ?? null), JSON.stringify(fact.expected)),
+  );
+}
+
+function withPartitionName(whyNot: WhyNot, track: TrackHandle): WhyNot {
+  const name = partitionNameOf(track);
+  return name === null ? whyNot : { ...whyNot, reason: t().inPartition(name, whyNot.reason) };
+}
+
+function tryAnother(reason: string): WhyNot {
+  return { reason, remedy: t().tryAnother, needs: 'action' };
+}
+
+function lastFrameOf(track: TrackHandle): LessonFrame {
+  return track.frame(track.frameCount - 1);
+}
