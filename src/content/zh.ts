@@ -10,6 +10,7 @@ import { texts as leaderAndFollowers } from './course/zh/leader-and-followers';
 import { texts as leaderFailover } from './course/zh/leader-failover';
 import { texts as logTruncation } from './course/zh/log-truncation';
 import { texts as retriesAndIdempotence } from './course/zh/retries-and-idempotence';
+import { texts as topicAcrossBrokers } from './course/zh/topic-across-brokers';
 import { texts as uncleanLeaderElection } from './course/zh/unclean-leader-election';
 import { texts as capturedSet } from './library/minikafka/zh/captured-set';
 import { texts as minInsync } from './library/minikafka/zh/min-insync';
@@ -48,6 +49,7 @@ export const lessons: LessonTexts = {
     'log-truncation': logTruncation,
     'unclean-leader-election': uncleanLeaderElection,
     'retries-and-idempotence': retriesAndIdempotence,
+    'topic-across-brokers': topicAcrossBrokers,
     'shrink-recover-fence': shrinkRecoverFence,
     'three-predicates': threePredicates,
     'two-ways-acks-all-fails': twoWays,

@@ -1,0 +1,24 @@
+/** What the lessons of part two have in common. */
+import type { Command } from '../../core/command';
+import type { BrokerId } from '../../core/ids';
+import type { KafkaConfig } from '../../models/kafka/config-schema';
+import { kafkaCluster } from '../../models/kafka/scenario-config';
+import type { TopicSetup } from '../../models/kafka/topics/topic-setup';
+
+const PRODUCER = 'producer';
+
+/** A cluster with Kafka's defaults, these topics and one producer. */
+export function clusterWith(
+  brokers: readonly BrokerId[],
+  topics: readonly TopicSetup[],
+): KafkaConfig {
+  return {
+    ...kafkaCluster({ brokers, kafka: { topics, autoLeaderRebalance: true, startAtRest: true } }),
+    clients: { producers: [{ client: PRODUCER, config: {} }], consumers: [] },
+  };
+}
+
+/** Without a topic, the record goes to the first. */
+export function send(value: string, key: string, topic?: string): Command {
+  return { type: 'send', client: PRODUCER, value, key, ...(topic !== undefined && { topic }) };
+}

@@ -1,0 +1,189 @@
+import { defineScenario } from '../../lessons/scenario';
+import { clusterWith, send } from './cluster';
+
+/** Lesson 11. The replica lists are windows on a ring of brokers, as Kafka places them (MP-1). */
+export const scenario = defineScenario({
+  id: 'topic-across-brokers',
+  number: '11',
+  chapter: 'The course',
+  title: 'A topic is spread over the brokers',
+  summary:
+    'Each partition has its own replicas and its own leader. A record’s key decides which partition it goes to.',
+  level: 'beginner',
+  keywords: [
+    'multiple partitions',
+    'number of partitions',
+    'several topics',
+    'replica placement',
+    'replica assignment',
+    'partitioner',
+    'partition key',
+    'murmur2',
+    'ordering by key',
+  ],
+  modelId: 'kafka',
+  sources: [{ of: 'proposal', id: 'KAFKA-50' }],
+  config: clusterWith(
+    [1, 2, 3, 4],
+    [
+      {
+        name: 'orders',
+        minInsyncReplicas: 2,
+        replicas: [
+          [1, 2, 3],
+          [2, 3, 4],
+          [3, 4, 1],
+          [4, 1, 2],
+        ],
+      },
+      {
+        name: 'audit',
+        minInsyncReplicas: 1,
+        replicas: [
+          [1, 3],
+          [2, 4],
+        ],
+      },
+    ],
+  ),
+  opensAt: 'start',
+  start: {
+    label: 'start',
+    name: 'Six partitions',
+    text: 'A topic is split into partitions, and each is replicated separately. Each row is a broker, and each column is a partition. The topic orders has four partitions, and audit has two.',
+  },
+  steps: [
+    {
+      command: { type: 'advanceClock', ms: 100 },
+      beat: {
+        label: 'replicas',
+        name: 'Replicas and leaders',
+        text: 'Every broker leads some partitions and follows others. The replication factor belongs to the topic: orders has three replicas of each partition, and audit has two. No broker here holds everything.',
+      },
+    },
+    { command: send('a', 'alice') },
+    {
+      command: { type: 'advanceClock', ms: 100 },
+      beat: {
+        label: 'key',
+        name: 'A key picks the partition',
+        text: 'The producer hashes the key alice, and sends “a” to orders-1. Only that partition’s leader and followers store the record. Broker 1 never sees it.',
+        subject: { topics: ['produce'] },
+      },
+    },
+    { command: send('b', 'erin') },
+    { command: send('c', 'carol') },
+    {
+      command: { type: 'advanceClock', ms: 100 },
+      beat: {
+        label: 'other keys',
+        name: 'Other keys, other leaders',
+        text: 'The keys erin and carol hash to other partitions, so other brokers take those writes. This is how a topic outgrows one machine. Each partition counts its own offsets from 0.',
+        subject: { topics: ['produce'] },
+      },
+    },
+    {
+      command: send('d', 'alice'),
+      question: {
+        ask: 'The record “a” had the key alice. The producer now sends “d” with the same key. Which partition gets it?',
+        about: { of: 'recordPartition', value: 'd' },
+        choices: [
+          { answer: 'orders-1' },
+          {
+            answer: 'orders-3',
+            ifOnly: 'the producer chose the partition with the fewest records',
+          },
+          {
+            answer: 'orders-2',
+            ifOnly: 'the producer stayed with the partition that it used last',
+          },
+        ],
+      },
+      beat: {
+        label: 'same key',
+        name: 'The same key again',
+        text: 'The producer chooses orders-1 again. It takes the key’s hash modulo the number of partitions, so the choice changes only if that number does.',
+        subject: { topics: ['producer'] },
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 100 },
+      beat: {
+        label: 'ordered',
+        name: 'Order within a partition',
+        text: '“d” is stored behind “a”, so the records of one key keep their order. Kafka orders records only within a partition. There is no order between “b” and “c”.',
+        subject: { topics: ['produce'] },
+      },
+    },
+    { command: { type: 'shutdown', broker: 4 } },
+    {
+      command: { type: 'advanceClock', ms: 3_000 },
+      beat: {
+        label: 'shutdown',
+        name: 'Broker 4 shuts down',
+        text: 'Broker 4 shuts down, and the four partitions that it held are under-replicated. Only orders-3 needed a new leader. The partitions orders-0 and audit-0 have no replica there, and stay healthy.',
+      },
+      question: {
+        ask: 'Broker 4 is shutting down. How many of the six partitions will be under-replicated, with fewer ISR members than replicas?',
+        about: { of: 'underReplicatedPartitions' },
+        choices: [
+          { answer: 4 },
+          { answer: 1, ifOnly: 'only the partitions that broker 4 leads were affected' },
+          { answer: 6, ifOnly: 'every broker held a replica of every partition' },
+          { answer: 0, ifOnly: 'Kafka moved the replicas to other brokers by itself' },
+        ],
+      },
+    },
+  ],
+  conclusion: {
+    takeaway:
+      'Every partition has its own replicas, leader and ISR. A broker leads some partitions and follows others, and a key always goes to the same partition.',
+    challenge: {
+      task: 'Make broker 3 the leader of both orders-1 and audit-0.',
+      hint: 'Find the leader in each of the two columns. Crash or shut down those brokers.',
+      success:
+        'Broker 3 leads both. Each partition holds its own election among its own replicas, and a broker that stops affects every partition that it holds.',
+      from: 'ordered',
+      waitMs: 120_000,
+      goal: [
+        {
+          of: 'state',
+          expect: { partitions: { 'orders-1': { leader: 3 }, 'audit-0': { leader: 3 } } },
+        },
+      ],
+    },
+    related: ['raising-the-replication-factor', 'zone-failure'],
+  },
+  checks: [
+    { after: 'replicas', expect: { leaderCounts: { 1: 2, 2: 2, 3: 1, 4: 1 } } },
+    {
+      after: 'key',
+      expect: {
+        callbacks: { a: 'acknowledged' },
+        partitions: { 'orders-1': { values: { 1: [], 2: ['a'], 3: ['a'], 4: ['a'] } } },
+      },
+    },
+    {
+      after: 'other keys',
+      expect: {
+        partitions: { 'orders-0': { values: { 1: ['b'] } }, 'orders-2': { values: { 3: ['c'] } } },
+      },
+    },
+    {
+      after: 'ordered',
+      expect: { partitions: { 'orders-1': { values: { 2: ['a', 'd'] }, highWatermark: 2 } } },
+    },
+    {
+      after: 'shutdown',
+      expect: {
+        counts: { underReplicatedPartitions: 4, imbalancedPartitions: 1 },
+        partitions: {
+          'orders-0': { isr: [1, 2, 3] },
+          'orders-3': { leader: 1 },
+          'audit-0': { isr: [1, 3] },
+        },
+      },
+    },
+  ],
+  breaks: [],
+});

@@ -1,0 +1,59 @@
+import type { ScenarioTexts } from '../../../i18n/lesson-texts';
+import type { LabelOf } from '../../../lessons/scenario';
+import type { scenario } from '../k0-11-topic-across-brokers';
+
+export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
+  title: '主题分布在多个 broker 上',
+  summary: '每个分区都有自己的副本和 leader。记录的键决定它进入哪个分区。',
+  beats: {
+    start: {
+      name: '六个分区',
+      text: '主题被分成多个分区，每个分区单独复制。每一行是一个 broker，每一列是一个分区。主题 orders 有四个分区，audit 有两个。',
+    },
+    replicas: {
+      name: '副本与 leader',
+      text: '每个 broker 都是一些分区的 leader，同时是另一些分区的 follower。副本因子是主题的属性：orders 的每个分区有三个副本，audit 有两个。这里没有哪个 broker 存有全部数据。',
+    },
+    key: {
+      name: '键决定分区',
+      text: '生产者对键 alice 求哈希，把“a”发往 orders-1。只有这个分区的 leader 和 follower 会存下它。broker 1 不会见到这条记录。',
+    },
+    'other keys': {
+      name: '不同的键，不同的 leader',
+      text: '键 erin 和 carol 落在别的分区，所以由别的 broker 接收写入。主题就是这样突破单机容量的。每个分区的偏移量都各自从 0 开始。',
+    },
+    'same key': {
+      name: '还是同一个键',
+      text: '生产者再次选择 orders-1。它用键的哈希值对分区数取模，所以只要分区数不变，结果就不变。',
+      question: {
+        ask: '记录“a”的键是 alice。生产者现在用同一个键发送“d”。它会进入哪个分区？',
+        ifOnly: [null, '生产者选择记录最少的分区', '生产者沿用上一次的分区'],
+      },
+    },
+    ordered: {
+      name: '分区内有序',
+      text: '“d”存在“a”之后，所以同一个键的记录保持顺序。Kafka 只保证分区内的顺序。“b”和“c”之间没有先后之分。',
+    },
+    shutdown: {
+      name: 'broker 4 关闭',
+      text: 'broker 4 关闭，在它上面有副本的四个分区都变得副本不足。只有 orders-3 需要新的 leader。orders-0 和 audit-0 在它上面没有副本，不受影响。',
+      question: {
+        ask: 'broker 4 正在关闭。六个分区中会有几个副本不足，也就是 ISR 成员少于副本数？',
+        ifOnly: [
+          null,
+          '只有以 broker 4 为 leader 的分区受影响',
+          '每个 broker 都存有每个分区的副本',
+          'Kafka 会自动把副本搬到别的 broker 上',
+        ],
+      },
+    },
+  },
+  conclusion: {
+    takeaway:
+      '每个分区都有自己的副本、leader 和 ISR。一个 broker 领导一些分区，跟随另一些分区；同一个键总是进入同一个分区。',
+    task: '让 broker 3 同时成为 orders-1 和 audit-0 的 leader。',
+    hint: '在这两列中分别找到 leader，让这两个 broker 崩溃或关闭。',
+    success:
+      'broker 3 成了这两个分区的 leader。每个分区都在自己的副本中单独选举，而一个 broker 停止会影响它持有的所有分区。',
+  },
+};
