@@ -39,3 +39,10 @@ test.each<[version: number, config: object, command: object]>([
   expect(formatOf(playlistText)).toBe(`isrscope-playlist/${version === 1 ? 2 : 4}`);
   expect(readAs('playlist', { text: playlistText, name: null }).lessons).toEqual([lesson]);
 });
+
+test('a topic in a file takes what it omits from the configuration', () => {
+  const config = { minInsyncReplicas: 1, kafka: { topics: [{ name: 'a', partitions: '2' }] } };
+  expect(readAs('run', source({ config, commands: [] })).config).toMatchObject({
+    kafka: { topics: [{ name: 'a', minInsyncReplicas: 1, partitions: 2, replicationFactor: 3 }] },
+  });
+});

@@ -11,7 +11,7 @@ const TARGET_FIELDS = ['topic', 'partition', 'key', 'keys'];
  * it if they can replay it. Version 2 added topics with several partitions.
  */
 export function runVersionOf(config: ClusterConfig, commands: readonly Command[]): 1 | 2 {
-  const { topics, leaderImbalanceCheckIntervalMs } = config.kafka ?? {};
+  const { topics, leaderImbalanceCheckIntervalMs } = 'kafka' in config ? config.kafka : {};
   const { producers = [], consumers = [] } = 'clients' in config ? config.clients : {};
   const isNewer =
     (topics ?? leaderImbalanceCheckIntervalMs) !== undefined ||

@@ -11,6 +11,7 @@ import { withBrokerList, withKafkaNames } from './config-shorthand';
 import { isObject, type Fields } from './json';
 import { choose, fieldOf, normalize, withDefaults, withoutField } from './normalize';
 import { withPlacement } from './placement-shorthand';
+import { withTopicDefaults } from './topic-shorthand';
 
 /** The configuration in a run file, with the model's defaults for what the file omits. Throws InputError. */
 export function readConfig(model: ModelDefinition, typed: unknown): ClusterConfig {
@@ -33,7 +34,8 @@ export function readConfig(model: ModelDefinition, typed: unknown): ClusterConfi
     minInsyncReplicas: Math.min(model.defaultConfig.minInsyncReplicas, brokers.length),
     ...(isKafka ? { kafka: kafkaSettings(brokers.slice(0, BROKERS_MAX), version) } : {}),
   };
-  return validate(schema, withDefaults(schema, withBothClientLists(given), defaults), 'config');
+  const completed = withTopicDefaults(withBothClientLists(given), { ...defaults, brokers });
+  return validate(schema, withDefaults(schema, completed, defaults), 'config');
 }
 
 /** This is not among the defaults, which would give `clients` to a configuration that has none. */

@@ -2,6 +2,7 @@ import type { Command, CommandType } from '../core/command';
 import { InputError } from '../core/model';
 import { typeOf, type CommandDefinition } from './common/command-definition';
 import type { ModelDefinition } from './common/model-definition';
+import { withTarget, type Target } from './common/target';
 import { kafkaDefinition } from './kafka/definition';
 import { miniKafkaDefinition } from './minikafka/definition';
 
@@ -45,7 +46,8 @@ export function commandName(type: CommandType): string {
 
 /** What a command asks for, as an imperative sentence. */
 export function commandSentence(command: Command): string {
-  return ALL_COMMANDS.get(command.type)?.describe(command) ?? command.type;
+  const sentence = ALL_COMMANDS.get(command.type)?.describe(command) ?? command.type;
+  return withTarget(sentence, command as Command & Target);
 }
 
 function commandsOf({ commandGroups }: ModelDefinition): readonly CommandDefinition[] {

@@ -68,6 +68,8 @@ export interface FormContext {
   readonly produced: number;
   /** The model time at which the timeline's clock shows 0. Defaults to 0. */
   readonly startMs?: number;
+  /** The names of the run's partitions; absent or empty in a run with one. */
+  readonly partitions?: readonly string[];
   readonly view: Pick<
     ClusterView,
     'nowMs' | 'messages' | 'timers' | 'zones' | 'quorum' | 'clients'

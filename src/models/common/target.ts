@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { TOPIC_NAME_MAX, VALUE_LENGTH_MAX } from '../../core/limits';
 import { text, whole } from '../../input/schemas';
+import { targets as t } from './messages/targets';
 
 /** The fields by which a command names a partition. One that the run does not have is the model's to reject. */
 
@@ -26,3 +27,22 @@ export const recordEntries = {
 };
 
 export type Target = Readonly<v.InferOutput<v.StrictObjectSchema<typeof recordEntries, undefined>>>;
+
+/** The topic and the number in a name such as `orders-2`; null if it is no partition's name. */
+export function splitPartitionName(name: string): { topic: string; partition: number } | null {
+  const [, topic, number] = /^(.+)-(\d+)$/.exec(name) ?? [];
+  return topic === undefined ? null : { topic, partition: Number(number) };
+}
+
+/** A command's sentence, preceded by what the command names. */
+export function withTarget(sentence: string, target: Target): string {
+  const { key } = target;
+  const place = placeOf(target);
+  if (place === null) return key === undefined ? sentence : t().about(t().key(key), sentence);
+  return t().about(key === undefined ? place : t().withKey(place, key), sentence);
+}
+
+function placeOf({ topic, partition }: Target): string | null {
+  if (topic === undefined) return partition === undefined ? null : t().partition(partition);
+  return partition === undefined ? t().topic(topic) : `${topic}-${partition}`;
+}

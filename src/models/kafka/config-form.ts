@@ -14,35 +14,47 @@ import type { KafkaBehaviour, KafkaConfig, KafkaSettings } from './config-schema
 import { kafkaDefaults, settingsOf } from './defaults';
 import { kafkaConfig as t } from './messages/kafka-config';
 import { replicaCommands } from './messages/replica-commands';
+import { partitionCountOf, replicationFactorOf } from './topics/topic-setup';
+import { parseTopics, topicFields, withTopicSettings } from './topics/topics-form';
 import { GENERATIONS } from './versions';
 import { parsePlacement, placementFields } from './zones/placement-form';
 
 export const configForm: ConfigForm<KafkaConfig> = {
   fields: (config) => [
-    ...commonFields(config),
+    ...commonFields(withTopicSettings(config)),
     numberField(config, 'replicaLagTimeMaxMs', {
       label: 'replica.lag.time.max.ms',
       hint: t().lagTimeHint,
     }),
-    ...settingsFields(settingsOf(config), config.brokers),
+    ...topicFields(config),
+    ...settingsFields(settingsOf(withTopicSettings(config)), config.brokers),
     startField(config, { hint: t().startHint, group: t().displayGroup }),
   ],
   parse(values, base) {
-    const common = parseCommonFields(values, base);
+    const shown = withTopicSettings(base);
+    const common = parseCommonFields(values, shown);
     if ('problem' in common) return common;
-    const own = parseSettings(values, { brokers: common.config.brokers, before: settingsOf(base) });
+    const own = parseSettings(values, {
+      brokers: common.config.brokers,
+      before: settingsOf(shown),
+    });
     if ('problem' in own) return own;
     const placed = parsePlacement(values, { ...common.config, kafka: own.kafka }, base);
     if ('problem' in placed) return placed;
-    return {
-      config: { ...common.config, kafka: atRestIfReordered(placed.kafka, settingsOf(base)) },
-    };
+    const parsed = parseTopics(values, { ...common.config, kafka: placed.kafka }, base);
+    if ('problem' in parsed) return parsed;
+    const kafka = atRestIfReordered(settingsOf(parsed.config), settingsOf(base));
+    return { config: { ...parsed.config, kafka } };
   },
 };
 
 /** A changed assignment or metadata delay can make a follower learn of the topic before the leader does. */
 function atRestIfReordered(settings: KafkaSettings, before: KafkaSettings): KafkaSettings {
-  const order = ({ replicas, metadataMs }: KafkaSettings) => JSON.stringify([replicas, metadataMs]);
+  const order = ({ replicas, topics, metadataMs }: KafkaSettings) =>
+    JSON.stringify([
+      topics?.map((topic) => [partitionCountOf(topic), replicationFactorOf(topic)]) ?? replicas,
+      metadataMs,
+    ]);
   return order(settings) === order(before) ? settings : { ...settings, startAtRest: true };
 }
 
@@ -118,15 +130,16 @@ function settingsFields(
     group: TIMES.has(name) ? t().timesGroup : t().delaysGroup,
     choices: [],
   }));
+  const assignment = {
+    name: 'kafka.replicas',
+    label: replicaCommands().replicasLabel,
+    start: config.replicas.join() === brokers.join() ? '' : config.replicas.join(', '),
+    hint: replicaCommands().assignmentHint,
+    group: '',
+    choices: [],
+  };
   return [
-    {
-      name: 'kafka.replicas',
-      label: replicaCommands().replicasLabel,
-      start: config.replicas.join() === brokers.join() ? '' : config.replicas.join(', '),
-      hint: replicaCommands().assignmentHint,
-      group: '',
-      choices: [],
-    },
+    ...(config.topics === undefined ? [assignment] : []),
     toggle('uncleanLeaderElection', 'unclean.leader.election.enable', {
       on: config.uncleanLeaderElection,
       hint: t().uncleanElectionHint,

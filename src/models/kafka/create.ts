@@ -32,9 +32,9 @@ const EMPTY_DISK: Disk = {
 /** A cluster whose brokers are registered and unfenced; the topics do not exist yet. */
 export function create(config: KafkaConfig): KafkaState {
   checkConfig(config);
-  if (config.clients !== undefined) checkInitialClients(config.clients);
   const settings = settingsOf(config);
   const layout = layoutOf(config);
+  if (config.clients !== undefined) checkInitialClients(config.clients, layout);
   const ids = config.brokers.toSorted((one, other) => one - other);
   const nowMs = config.startMs;
   const registrations = ids.map((brokerId, index) => ({

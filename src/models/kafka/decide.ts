@@ -73,10 +73,13 @@ const HANDLERS: CommandHandlers<Sim, KafkaCommand> = {
     if (command.limitMs < 0 || isPast(sim, command)) reject(sim, command.type, null, 'VALUE_ERROR');
     else runUntil(sim, command);
   },
-  setTimer(sim, { type, node, timer, ms }) {
+  setTimer(sim, command) {
+    const { type, node, timer, ms } = command;
     if (!isKnown(sim, type, node)) return;
     const { nowMs } = sim;
-    if (!setTimer(sim, node, timer, nowMs + ms)) notApplicable(sim, type, reasons.noTimer(timer));
+    const wanted = { node, name: timer, dueMs: nowMs + ms };
+    if (!setTimer(sim, wanted, targetPartitions(sim, command)))
+      notApplicable(sim, type, reasons.noTimer(timer));
     else sim.emit({ type: 'ClockAdvanced', fromMs: nowMs, toMs: nowMs }, because(RULES.clock));
   },
 
@@ -173,7 +176,8 @@ const OF_PARTITION: ReadonlySet<Command['type']> = new Set([
 ]);
 
 export function decide(sim: Sim, command: TargetedCommand): void {
-  if (!hasKnownTarget(sim, command)) return;
+  // The target of `send` depends on its producer.
+  if (command.type !== 'send' && !hasKnownTarget(sim, command)) return;
   const run = (): boolean => dispatch(HANDLERS, sim, command);
   const isHandled = OF_PARTITION.has(command.type)
     ? sim.inPartition(targetPartition(sim, command), run)

@@ -217,6 +217,8 @@ export interface RunEnded {
   readonly limitMs: Ms;
   readonly before: RunValues;
   readonly after: RunValues;
+  /** Only in a run with several: the one that changed, or else all that were watched. The values are of the first. */
+  readonly partitionNames?: readonly string[];
   /** Settled: so long from `toMs` on nothing but routine would follow; else null. */
   readonly quietMs: Ms | null;
 }

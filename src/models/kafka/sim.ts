@@ -128,7 +128,10 @@ export class Sim {
   }
 
   /** Runs `act` for each part of a message, with the part's partition in scope. */
-  forEachPart<Of extends Content>(parts: readonly Part<Of>[], act: (content: Of) => void): void {
+  forEachPart<Of>(
+    parts: readonly { partition: PartitionIndex; content: Of }[],
+    act: (content: Of) => void,
+  ): void {
     const outer = this.#afterParts;
     this.#afterParts = parts.length > 1 ? [] : null;
     const waiting = this.#afterParts;

@@ -225,7 +225,13 @@ export interface Fetcher {
   /** When to fetch next; null while a request is on its way, or when it has failed for good. */
   readonly dueMs: Ms | null;
   /** The request that is not answered yet. */
-  readonly inFlight: { readonly id: number; readonly sentMs: Ms; readonly to: BrokerId } | null;
+  readonly inFlight: {
+    readonly id: number;
+    readonly sentMs: Ms;
+    readonly to: BrokerId;
+    /** The request was sent for other partitions, which have moved to another leader since (MP-4). */
+    readonly isInherited?: true;
+  } | null;
   /** Length of the back-off that this fetch state still carries (FF-11). */
   readonly backoffMs: Ms | null;
   readonly failed: boolean;

@@ -7,6 +7,7 @@ import { POLL_QUIET_MS, type APPLICATION_COMMANDS } from '../commands/applicatio
 import { clientCommands } from '../messages/client-commands';
 import { notApplicable } from '../rules/command-guards';
 import type { Sim } from '../sim';
+import { hasKnownTarget } from '../topics/target';
 import { configureConsumer, configureProducer } from './configure';
 import { seek } from './consumer/position';
 import { callSend, reportQueued } from './producer/accumulator';
@@ -14,7 +15,7 @@ import { nextValue } from './producer/workload';
 import { partitionOfRecord } from './producer/partitioner';
 import { CLIENT_RULES } from './rule-catalogue';
 import type { Client } from './state';
-import { consumerOf, findClient, updateConsumer } from './store';
+import { consumerOf, findClient, producerOf, updateConsumer } from './store';
 
 const reasons = phrasesOf(clientCommands);
 
@@ -29,8 +30,10 @@ export const APPLICATION_HANDLERS: CommandHandlers<Sim, ApplicationCommand> = {
   },
   send(sim, command) {
     if (!exists(sim, command, 'producer')) return;
+    const aimed = { topic: producerOf(sim, command.client).topic, ...command };
+    if (!hasKnownTarget(sim, aimed)) return;
     const { client, value = nextValue(sim) } = command;
-    sim.inPartition(partitionOfRecord(sim, client, value, command), () => {
+    sim.inPartition(partitionOfRecord(sim, client, value, aimed), () => {
       reportQueued(sim, client, callSend(sim, client, value), CLIENT_RULES.send);
     });
   },

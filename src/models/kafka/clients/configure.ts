@@ -15,10 +15,12 @@ import { clientCommands as t } from '../messages/client-commands';
 import type { Sim } from '../sim';
 import { initProducerId } from './producer/sequencing';
 import { setSendInterval } from './producer/workload';
-import { targetPartition } from '../topics/target';
+import type { Layout } from '../topics/layout';
+import { missingTarget, targetPartition, targetTopic } from '../topics/target';
+import { useTopicOf } from './network/metadata';
 import { CLIENT_RULES } from './rule-catalogue';
 import type { Client, ClientsState, NetworkClient } from './state';
-import { findClient, producerOf, updateConsumer, updateProducer } from './store';
+import { consumerOf, findClient, producerOf, updateConsumer, updateProducer } from './store';
 
 const NO_CLIENTS: ClientsState = {
   all: [],
@@ -34,11 +36,18 @@ const NO_CLIENTS: ClientsState = {
 };
 
 /** Throws InputError if a run cannot start with these clients. */
-export function checkInitialClients({ producers, consumers }: InitialClients): void {
+export function checkInitialClients(
+  { producers, consumers }: InitialClients,
+  layout: Layout,
+): void {
   const names = [...producers, ...consumers].map(({ client }) => client);
   if (names.length > CLIENTS_MAX) throw new InputError('clients', t().tooManyClients(CLIENTS_MAX));
   const repeated = names.find((name, index) => names.indexOf(name) !== index);
   if (repeated !== undefined) throw new InputError('clients', t().nameTaken(repeated));
+  for (const setup of [...producers, ...consumers]) {
+    const missing = missingTarget(layout, setup);
+    if (missing !== null) throw new InputError('clients', t().unknownTarget(setup.client, missing));
+  }
   for (const resolved of [
     ...producers.map(({ config = {} }) => resolveProducerSettings(config)),
     ...consumers.map(({ config = {} }) => resolveConsumerSettings(config)),
@@ -47,9 +56,10 @@ export function checkInitialClients({ producers, consumers }: InitialClients): v
   }
 }
 
-function networkClient({ nowMs }: Sim, name: string, config: ClientConfig): NetworkClient {
+function networkClient({ nowMs, state }: Sim, name: string, config: ClientConfig): NetworkClient {
   const refresh = { needed: true, notBeforeMs: nowMs, lastMs: nowMs, attempts: 0 };
-  return { name, config, metadata: [], refresh, connections: [], reconnects: {} };
+  const usedTopics = state.layout.topics.length === 1 ? [0] : [];
+  return { name, config, metadata: [], usedTopics, refresh, connections: [], reconnects: {} };
 }
 
 function add(sim: Sim, client: Client): void {
@@ -72,7 +82,7 @@ function reject(sim: Sim, client: string, problem: SettingsProblem): void {
   sim.emit({ type: 'ClientConfigRejected', client, problem }, why);
 }
 
-/** Creates a producer, or changes its settings or its rate. */
+/** Creates a producer, or changes its settings, its rate, its topic or its keys. */
 export function configureProducer(sim: Sim, setup: ProducerSetup): void {
   const { client: name } = setup;
   const existing = findClient(sim, name);
@@ -91,6 +101,10 @@ export function configureProducer(sim: Sim, setup: ProducerSetup): void {
       nextSettings: null,
       intervalMs: 0,
       nextSendMs: null,
+      topic: targetTopic(sim, setup).name,
+      keys: [],
+      nextKey: 0,
+      bumpedMs: null,
       records: emptyVector(),
       queues: sim.state.replicas.map(() => ({ first: null, size: 0 })),
       firstBlocked: 0,
@@ -106,6 +120,9 @@ export function configureProducer(sim: Sim, setup: ProducerSetup): void {
     updateProducer(sim, name, { config, nextSettings: isSame ? null : settings });
   }
   if (setup.intervalMs !== undefined) setSendInterval(sim, name, setup.intervalMs);
+  if (setup.topic !== undefined) updateProducer(sim, name, { topic: setup.topic });
+  if (setup.keys !== undefined) updateProducer(sim, name, { keys: setup.keys, nextKey: 0 });
+  const { intervalMs, topic, keys } = producerOf(sim, name);
   sim.emit(
     {
       type: 'ClientConfigured',
@@ -114,13 +131,21 @@ export function configureProducer(sim: Sim, setup: ProducerSetup): void {
       created: existing === undefined,
       config,
       idempotent: settings['enable.idempotence'],
-      intervalMs: producerOf(sim, name).intervalMs,
+      intervalMs,
+      ...(sim.state.replicas.length > 1 && { target: topic }),
+      ...(keys.length > 0 && { keys }),
     },
     because(CLIENT_RULES.settings),
   );
 }
 
-/** Creates a consumer, or changes its settings or its polling. It keeps its partition and its position. */
+/** What a consumer has of a partition that it was just assigned. */
+function assignment(sim: Sim, setup: ConsumerSetup) {
+  const partition = targetPartition(sim, setup);
+  return { partition, position: null, request: null, response: null, records: [] };
+}
+
+/** Creates a consumer, or changes its settings, its polling or its partition. On the same partition it keeps its position. */
 export function configureConsumer(sim: Sim, setup: ConsumerSetup): void {
   const { client: name, polling } = setup;
   const existing = findClient(sim, name);
@@ -136,17 +161,21 @@ export function configureConsumer(sim: Sim, setup: ConsumerSetup): void {
       ...networkClient(sim, name, config),
       ...fresh,
       role: 'consumer',
-      partition: targetPartition(sim, setup),
+      ...assignment(sim, setup),
       polling: polling ?? false,
       poll: null,
-      position: null,
-      request: null,
-      response: null,
       requestMs: sim.nowMs,
-      records: [],
       read: 0,
     });
   } else updateConsumer(sim, name, polling === undefined ? fresh : { ...fresh, polling });
+  const isAimed = (setup.topic ?? setup.partition) !== undefined;
+  if (isAimed && targetPartition(sim, setup) !== consumerOf(sim, name).partition) {
+    updateConsumer(sim, name, assignment(sim, setup));
+  }
+  const { partition } = consumerOf(sim, name);
+  useTopicOf(sim, name, partition);
+  const { partitions } = sim.state.layout;
+  const target = partitions.length > 1 ? partitions[partition]?.name : undefined;
   sim.emit(
     {
       type: 'ClientConfigured',
@@ -156,6 +185,7 @@ export function configureConsumer(sim: Sim, setup: ConsumerSetup): void {
       config,
       idempotent: null,
       intervalMs: null,
+      ...(target !== undefined && { target }),
     },
     because(CLIENT_RULES.position),
   );

@@ -36,6 +36,10 @@ interface ClientConfigured {
   readonly idempotent: boolean | null;
   /** Null for a consumer. */
   readonly intervalMs: Ms | null;
+  /** Only in a run with several partitions: a producer's topic, or a consumer's partition. */
+  readonly target?: string;
+  /** Only for a producer that has any. */
+  readonly keys?: readonly string[];
 }
 
 /** The client's constructor threw. An existing client keeps its settings. */

@@ -71,6 +71,8 @@ export interface NetworkClient {
   readonly config: ClientConfig;
   /** By partition index. Empty until a broker has described the topics. */
   readonly metadata: readonly KnownLeader[];
+  /** The topics that it has used, by index. Only their partitions make it refresh its metadata. */
+  readonly usedTopics: readonly number[];
   readonly refresh: MetadataRefresh;
   readonly connections: readonly Connection[];
   readonly reconnects: Readonly<Record<BrokerId, Reconnect>>;
@@ -117,6 +119,13 @@ export interface Producer extends NetworkClient {
   readonly nextSettings: ProducerSettings | null;
   readonly intervalMs: Ms;
   readonly nextSendMs: Ms | null;
+  /** Where its records go unless a command names another topic. */
+  readonly topic: string;
+  /** For the records that it sends by itself, and the index of the next one to use. */
+  readonly keys: readonly string[];
+  readonly nextKey: number;
+  /** When it last began a new epoch. */
+  readonly bumpedMs: Ms | null;
   /** Every call of send(). Those from `firstBlocked` on have not returned yet. */
   readonly records: Vector<ProducerRecord>;
   /** By partition index. */

@@ -22,7 +22,7 @@ let known:
       Pick<ClientsView, 'producers' | 'consumers'>)
   | null = null;
 
-/** The leader and the scoreboard are those of the partition in scope. */
+/** The leader, the consumers and the scoreboard are those of the partition in scope. */
 export function clientsView({ all, tallies }: ClientsState, state: KafkaState): ClientsView {
   const { scope, nowMs } = state;
   if (known?.all !== all || known.tallies !== tallies || known.scope !== scope) {
@@ -33,7 +33,10 @@ export function clientsView({ all, tallies }: ClientsState, state: KafkaState): 
       producers: all
         .filter((one) => one.role === 'producer')
         .map((one) => producerView(state, one, tallies)),
-      consumers: all.filter((one) => one.role === 'consumer').map(consumerView),
+      consumers: all
+        .filter((one) => one.role === 'consumer')
+        .filter(({ partition }) => partition === scope)
+        .map(consumerView),
     };
   }
   const { producers, consumers } = known;

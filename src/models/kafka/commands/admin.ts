@@ -4,9 +4,11 @@ import { parseWholeNumber } from '../../../input/whole-number';
 import { brokerInput } from '../../common/commands';
 import { brokerId, brokerList, whole } from '../../../input/schemas';
 import { defineCommand, type FieldValues } from '../../common/command-definition';
+import { targets } from '../../common/messages/targets';
 import { partitionEntries, topicEntry } from '../../common/target';
 import { kafkaCommands as t } from '../messages/kafka-commands';
 import { replicaCommands } from '../messages/replica-commands';
+import { partitionInputs, topicInput } from './target-inputs';
 
 const MIN_ISR = 'min.insync.replicas';
 const RETENTION = 'retention.ms';
@@ -34,7 +36,8 @@ export const ADMIN_COMMANDS = [
     name: () => t().alterConfigName,
     describe: ({ name, value }) =>
       t().alterConfig(name, String(name === UNCLEAN_ELECTION ? value !== 0 : value)),
-    form: () => ({
+    form: (context) => ({
+      ...topicInput(context),
       name: { label: t().settingLabel, start: MIN_ISR },
       value: { label: t().valueLabel, start: 1, hint: t().valueHint, parse: parseSetting },
     }),
@@ -48,7 +51,8 @@ export const ADMIN_COMMANDS = [
     }),
     name: () => t().electLeaderName,
     describe: ({ election }) => (election === 'preferred' ? t().electPreferred : t().electUnclean),
-    form: () => ({
+    form: (context) => ({
+      ...partitionInputs(context, targets().everyPartitionHint),
       election: {
         label: t().electionLabel,
         start: 'preferred',
@@ -76,11 +80,12 @@ export const ADMIN_COMMANDS = [
     }),
     name: () => replicaCommands().reassignName,
     describe: ({ replicas }) => replicaCommands().reassign(`[${replicas.join(', ')}]`),
-    form: ({ view }) => ({
+    form: (context) => ({
+      ...partitionInputs(context),
       replicas: {
         label: replicaCommands().replicasLabel,
         hint: replicaCommands().replicasHint,
-        start: view.brokers.map(({ brokerId: id }) => id).join(', '),
+        start: context.view.brokers.map(({ brokerId: id }) => id).join(', '),
         parse: parseReplicas,
       },
     }),
@@ -90,6 +95,7 @@ export const ADMIN_COMMANDS = [
     schema: v.strictObject({ type: v.literal('cancelReassignment'), ...partitionEntries }),
     name: () => replicaCommands().cancelName,
     describe: () => replicaCommands().cancel,
+    form: (context) => partitionInputs(context),
   }),
 
   defineCommand({
@@ -104,7 +110,8 @@ export const ADMIN_COMMANDS = [
     name: () => replicaCommands().deleteRecordsName,
     describe: ({ before }) =>
       before === -1 ? replicaCommands().deleteCommitted : replicaCommands().deleteRecords(before),
-    form: () => ({
+    form: (context) => ({
+      ...partitionInputs(context),
       before: {
         label: replicaCommands().beforeLabel,
         hint: replicaCommands().beforeHint,

@@ -1,9 +1,10 @@
 import * as v from 'valibot';
 import type { ClientConfig } from '../../../core/clients-view';
-import { CLUSTER_STEP_MS_MAX, CLUSTER_TIME_MAX_MS } from '../../../core/limits';
+import { CLUSTER_STEP_MS_MAX, CLUSTER_TIME_MAX_MS, KEYS_MAX } from '../../../core/limits';
 import { milliseconds, quoted, series } from '../../../i18n/words';
 import { recordValue, whole } from '../../../input/schemas';
 import { defineCommand, type FieldProblem } from '../../common/command-definition';
+import { targets } from '../../common/messages/targets';
 import { recordEntries } from '../../common/target';
 import { clientName, consumerEntries, producerEntries } from '../client-schemas';
 import { clientCommands as t } from '../messages/client-commands';
@@ -13,6 +14,7 @@ import {
   resolveProducerSettings,
   type Resolved,
 } from './client-settings';
+import { partitionInputs, recordInputs, topicInput } from './target-inputs';
 
 /** How long `poll` goes on without new records unless it is told otherwise, in ms. */
 export const POLL_QUIET_MS = 1_000;
@@ -23,18 +25,23 @@ export const APPLICATION_COMMANDS = [
     // Creates the producer or changes it. An absent field keeps its value.
     schema: v.strictObject({ type: v.literal('configureProducer'), ...producerEntries }),
     name: () => t().configureProducerName,
-    describe: ({ client, config, intervalMs }) =>
+    describe: ({ client, config, intervalMs, keys }) =>
       t().configureProducer(
         client,
         changesText([
           ...settingsText(config),
           ...(intervalMs === undefined ? [] : [rateText(intervalMs)]),
+          ...(keys === undefined ? [] : [keysText(keys)]),
         ]),
       ),
-    form: () => ({
+    form: (context) => ({
       client: { label: t().producerLabel, start: 'producer' },
       config: { label: t().settingsLabel, hint: t().producerSettingsHint, parse: parseSettings },
       intervalMs: { label: t().intervalLabel, hint: t().intervalHint, max: CLUSTER_TIME_MAX_MS },
+      ...topicInput(context),
+      ...('topic' in topicInput(context) && {
+        keys: { label: targets().keysLabel, hint: targets().keysHint, parse: parseKeys },
+      }),
     }),
     checkForm: ({ config = {} }) => formProblem(resolveProducerSettings(config)),
   }),
@@ -50,9 +57,10 @@ export const APPLICATION_COMMANDS = [
     name: () => t().sendName,
     describe: ({ client, value }) =>
       value === undefined ? t().sendNext(client) : t().send(client, quoted([value])),
-    form: () => ({
+    form: (context) => ({
       client: { label: t().producerLabel, start: 'producer' },
       value: { label: t().valueLabel, parse: (value) => (value === '' ? {} : { value }) },
+      ...recordInputs(context, targets().chosenPartitionHint),
     }),
   }),
 
@@ -68,7 +76,7 @@ export const APPLICATION_COMMANDS = [
           ...(polling === undefined ? [] : [polling ? t().pollsContinuously : t().pollsOnCommand]),
         ]),
       ),
-    form: () => ({
+    form: (context) => ({
       client: { label: t().consumerLabel, start: 'consumer' },
       config: { label: t().settingsLabel, hint: t().consumerSettingsHint, parse: parseSettings },
       polling: {
@@ -80,6 +88,7 @@ export const APPLICATION_COMMANDS = [
         ],
         parse: (choice) => (choice === '' ? {} : { polling: choice === 'true' }),
       },
+      ...partitionInputs(context, t().consumerPartitionHint),
     }),
     checkForm: ({ config = {} }) => formProblem(resolveConsumerSettings(config)),
   }),
@@ -117,6 +126,19 @@ export function settingsText(config: ClientConfig | undefined): readonly string[
 
 export function rateText(intervalMs: number): string {
   return intervalMs === 0 ? t().sendsOnCommand : t().sendsEvery(milliseconds(intervalMs));
+}
+
+export function keysText(keys: readonly string[]): string {
+  return keys.length === 0 ? t().withoutKeys : t().withKeys(quoted(keys));
+}
+
+function parseKeys(text: string): object | string {
+  const keys = text
+    .split(/[,，]/)
+    .map((key) => key.trim())
+    .filter(Boolean);
+  if (keys.length > KEYS_MAX) return targets().tooManyKeys(KEYS_MAX);
+  return text === '' ? {} : { keys };
 }
 
 function changesText(changes: readonly string[]): string {

@@ -4,6 +4,7 @@ import { brokerId, signed } from '../../../input/schemas';
 import { defineCommand } from '../../common/command-definition';
 import { partitionEntries } from '../../common/target';
 import { kafkaCommands as t } from '../messages/kafka-commands';
+import { partitionInputs, recordInputs } from './target-inputs';
 
 /** What Kafka's requests carry in place of an epoch. */
 const UNDEFINED_EPOCH = -1;
@@ -14,6 +15,7 @@ export const CLIENT_COMMANDS = [
     ...common.produce,
     form: (context) => ({
       ...common.batchInputs(context, t().acksAll),
+      ...recordInputs(context),
       broker: { label: t().produceBrokerLabel, hint: t().produceBrokerHint },
       timeoutMs: { label: t().timeoutLabel, hint: t().timeoutHint, min: 0 },
       ...common.producerInputs({ min: 0 }),
@@ -22,8 +24,9 @@ export const CLIENT_COMMANDS = [
 
   defineCommand({
     ...common.read,
-    form: () => ({
+    form: (context) => ({
       ...common.rangeInputs({ min: 0 }),
+      ...partitionInputs(context),
       broker: { label: t().readBrokerLabel, hint: t().readBrokerHint },
       leaderEpoch: { label: t().leaderEpochLabel, hint: t().readEpochHint, min: 0 },
       lastFetchedEpoch: {
@@ -46,6 +49,7 @@ export const CLIENT_COMMANDS = [
     describe: ({ broker, leaderEpoch }) => t().listOffsets(broker, inEpoch(leaderEpoch)),
     form: (context) => ({
       ...common.brokerInput(context),
+      ...partitionInputs(context),
       leaderEpoch: { label: t().leaderEpochLabel, min: 0 },
     }),
   }),
@@ -64,6 +68,7 @@ export const CLIENT_COMMANDS = [
       t().offsetForLeaderEpoch(broker, leaderEpoch, inEpoch(currentLeaderEpoch)),
     form: (context) => ({
       ...common.brokerInput(context),
+      ...partitionInputs(context),
       leaderEpoch: { label: t().endedEpochLabel, start: 0, min: UNDEFINED_EPOCH },
       currentLeaderEpoch: { label: t().leaderEpochLabel, min: 0 },
     }),

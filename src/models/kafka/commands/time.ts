@@ -4,8 +4,10 @@ import { milliseconds, nodeNamed } from '../../../i18n/words';
 import * as common from '../../common/commands';
 import { duration, nodeId, signed, text, whole } from '../../../input/schemas';
 import { defineCommand } from '../../common/command-definition';
+import { targets } from '../../common/messages/targets';
 import { partitionEntries } from '../../common/target';
 import { kafkaCommands as t } from '../messages/kafka-commands';
+import { partitionInputs } from './target-inputs';
 
 const runCondition = v.variant('kind', [
   v.strictObject({ kind: v.literal('time'), atMs: signed }),
@@ -41,7 +43,7 @@ export const TIME_COMMANDS = [
       };
       return sentences[until.kind](limit);
     },
-    form: ({ view, startMs = 0 }) => ({
+    form: ({ view, startMs = 0, partitions }) => ({
       'until.kind': {
         label: t().untilLabel,
         start: 'settled',
@@ -62,6 +64,7 @@ export const TIME_COMMANDS = [
         unexpected: t().timeUnexpected,
       },
       limitMs: { label: t().limitLabel, start: RUN_LIMIT_MS, hint: t().limitHint },
+      ...partitionInputs({ partitions }, targets().everyPartitionHint),
     }),
   }),
 

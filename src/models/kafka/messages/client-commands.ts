@@ -20,6 +20,14 @@ export const clientCommands = messages('client-commands', {
   seek: (client: Value, offset: Value) => `Move consumer “${client}” to offset ${offset}.`,
   sendsEvery: (time: Value) => `one record every ${time}`,
   sendsOnCommand: 'no automatic sending',
+  withKeys: (keys: Value) => `the keys ${keys} in turn`,
+  withoutKeys: 'records without keys',
+  writesTo: (topic: Value) => `writing to ${topic}`,
+  assignedTo: (partition: Value) => `assigned to ${partition}`,
+  consumerPartitionHint:
+    'A consumer reads one partition. Empty: the one that is open, or else the one that it has.',
+  unknownTarget: (client: Value, partition: Value) =>
+    `“${client}” uses ${partition}, which the run does not have`,
   pollsContinuously: 'continuous polling',
   pollsOnCommand: 'polling on command',
   producerLabel: 'Producer name',

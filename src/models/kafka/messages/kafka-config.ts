@@ -32,6 +32,14 @@ export const kafkaConfig = messages('kafka-config', {
   metadataDelaysHint: (delays: string) => `One delay per broker, in order. Default: ${delays}.`,
   backgroundTrafficLabel: 'show background traffic',
   backgroundTrafficHint: 'Adds frames for heartbeats, empty fetches and periodic checks.',
+  partitionsLabel: 'partitions',
+  partitionsHint: (max: number) =>
+    `1 to ${max}. Kafka’s placer spreads several partitions over the brokers.`,
+  replicationFactorLabel: 'replication factor',
+  replicationFactorHint:
+    'Empty: up to 3 with several partitions, and the listed replicas with one.',
+  fewerReplicasListed: (count: number) =>
+    `the list of replicas has only ${count}, so add brokers to it or empty it`,
   zonesLabel: 'zones (broker.rack)',
   zonesHint: 'Names such as “a, b, c”. The brokers take them in turn. Empty: no zones.',
   votersLabel: 'controller voters',

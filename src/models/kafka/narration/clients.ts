@@ -1,7 +1,8 @@
 import type { ClusterView } from '../../../core/view';
 import { milliseconds, paragraph, quoted, series } from '../../../i18n/words';
 import type { ClientEvent, ClientEventOf } from '../clients/events';
-import { rateText, settingsText } from '../commands/applications';
+import { clientCommands } from '../messages/client-commands';
+import { keysText, rateText, settingsText } from '../commands/applications';
 import { exceptionOf, problemText } from '../commands/client-settings';
 import { clientEvents as t } from '../messages/client-events';
 
@@ -69,11 +70,14 @@ export function clientEventSentence(event: ClientEvent, view: ClusterView): stri
 }
 
 function configuredSentence(event: ClientEventOf<'ClientConfigured'>): string {
-  const { client, role, config, intervalMs, idempotent } = event;
+  const { client, role, config, intervalMs, idempotent, target, keys } = event;
+  const { assignedTo, writesTo } = clientCommands();
   const given = settingsText(config);
   const settings = series([
     ...(given.length === 0 ? [t().defaultSettings] : given),
     ...(intervalMs === null || intervalMs === 0 ? [] : [rateText(intervalMs)]),
+    ...(target === undefined ? [] : [role === 'consumer' ? assignedTo(target) : writesTo(target)]),
+    ...(keys === undefined ? [] : [keysText(keys)]),
   ]);
   if (role === 'consumer') return t().consumerConfigured(client, settings);
   const isOffSilently = idempotent === false && !('enable.idempotence' in config);

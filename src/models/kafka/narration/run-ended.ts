@@ -1,15 +1,32 @@
 import { runEnded as ended } from '../messages/run-ended';
 import type { RunEnded } from '../events';
 import { braces, paragraph, roundedDuration } from '../../../i18n/words';
+import { targets } from '../../common/messages/targets';
 import { elapsedSentence } from '../../common/narration/events';
 
 /** The outcome of “run until”: its condition was met, or it reached its time limit. */
 export function runEndedSentence(event: RunEnded): string {
   if (!event.met) {
-    return paragraph([ended().limitReached(roundedDuration(event.limitMs)), unmetSentence(event)]);
+    return paragraph([
+      ended().limitReached(roundedDuration(event.limitMs)),
+      about(event, unmetSentence(event)),
+    ]);
   }
-  const met = metSentence(event);
+  const met = about(event, metSentence(event));
   return event.toMs === event.fromMs ? met : paragraph([elapsedSentence(event), met]);
+}
+
+/** With several partitions, a sentence about a change names its partition, or says that none of them changed. */
+function about({ until: { kind }, partitionNames = [] }: RunEnded, sentence: string): string {
+  const [name, ...others] = partitionNames;
+  if (name === undefined || kind === 'time' || kind === 'settled') return sentence;
+  if (others.length === 0) return targets().about(name, sentence);
+  const { noIsrChanged, noLeaderChanged, noHighWatermarkMoved } = ended();
+  return {
+    isrChange: noIsrChanged,
+    leaderChange: noLeaderChanged,
+    highWatermark: noHighWatermarkMoved,
+  }[kind];
 }
 
 function unmetSentence({ until, toMs, after }: RunEnded): string {

@@ -11,6 +11,7 @@ import {
   serveReplicaListOffsets,
 } from './follower-fetch';
 import { serveHeartbeat } from './heartbeat';
+import { endInheritedFetch } from './inherited-fetch';
 import { handleHeartbeatResponse } from './lifecycle';
 import { deliverClientMessage } from '../clients/run';
 import { clientNameOf, partsOf, partsOfKind, type Content, type Message } from '../protocol';
@@ -53,6 +54,8 @@ export function deliver(sim: Sim, message: Message): void {
       sim.forEachPart(partsOf(message), deliverPart);
     });
   } else sim.forEachPart(partsOf(message), deliverPart);
+  if ((kind === 'FetchReply' || kind === 'ListOffsetsReply') && typeof to === 'number')
+    endInheritedFetch(sim, to, content.request.id, 'responded');
   if (kind === 'AlterPartitionReply' && typeof to === 'number') sendWaitingProposals(sim, to);
 }
 

@@ -9,12 +9,14 @@ import { because } from '../../../core/why';
 import { becomeFollower } from './become-follower';
 import { becomeLeader } from './become-leader';
 import { publishTo } from './controller';
+import { inheritFetches } from './inherited-fetch';
 import { maybeAskUnfence } from './lifecycle';
 import { deleteReplica } from './reassignment';
 import { scheduleRetention } from './retention';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import type { MetadataImage } from '../metadata-image';
+import { replicasOn } from '../state';
 import { topicConfigOf } from '../topics/scope';
 
 /**
@@ -24,13 +26,16 @@ import { topicConfigOf } from '../topics/scope';
 export function applyMetadata(sim: Sim, brokerId: BrokerId, image: MetadataImage): void {
   const { image: before } = sim.broker(brokerId);
   sim.updateBroker(brokerId, { image });
-  sim.forEachPartition((index) => {
-    const partition = image.partitions[index];
-    if (partition === undefined || partition === before.partitions[index]) return;
+  const replicas = replicasOn(sim.state, brokerId);
+  const changes = image.partitions.flatMap((content, partition) =>
+    content === before.partitions[partition] ? [] : { partition, content },
+  );
+  sim.forEachPart(changes, (partition) => {
     if (!partition.replicas.includes(brokerId)) deleteReplica(sim, brokerId);
     else if (partition.leader === brokerId) becomeLeader(sim, brokerId, partition);
     else becomeFollower(sim, brokerId, partition);
   });
+  if (replicas.length > 1) inheritFetches(sim, brokerId, replicas);
   sim.forEachPartition(() => {
     applyMinIsr(sim, brokerId, topicConfigOf(sim.state, image).minInsyncReplicas);
   });

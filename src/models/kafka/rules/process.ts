@@ -25,6 +25,7 @@ import { alterPartitionLost } from './alter-partition';
 import { publish } from './controller';
 import { truncateEpochs } from './epoch-cache';
 import { fetchLost } from './follower-fetch';
+import { endInheritedFetch } from './inherited-fetch';
 import { producersOf } from './idempotence';
 import { checkpointLogStart, recoveredLogStart } from './log-start';
 import { partsOf, type Content, type Message } from '../protocol';
@@ -104,6 +105,9 @@ export function messageLost(sim: Sim, message: Message): void {
   sim.forEachPart(partsOf(message), (content) => {
     partLost(sim, message.from, content);
   });
+  const { content } = message;
+  if (content.kind === 'Fetch' || content.kind === 'ListOffsets')
+    endInheritedFetch(sim, content.request.follower, content.request.id, 'lost');
 }
 
 function partLost(sim: Sim, from: EndPoint, content: Content): void {

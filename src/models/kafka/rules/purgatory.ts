@@ -6,7 +6,7 @@
 // - FF-8 Long poll (DelayedFetch.tryComplete)
 // - BF-3 A former leader empties its purgatory (ReplicaManager.applyLocalFollowersDelta)
 
-import type { BrokerId } from '../../../core/ids';
+import type { BrokerId, PartitionIndex } from '../../../core/ids';
 import type { ErrorCode } from '../../../core/error-codes';
 import { because, compare, type Why } from '../../../core/why';
 import { sendProduceResponse } from '../clients/broker/produce-response';
@@ -136,22 +136,33 @@ export function expireParkedFetches(sim: Sim, leaderId: BrokerId): void {
   }
 }
 
-/** MP-5: one response completes a parked fetch for the partition in scope and for all its others. */
+/**
+ * MP-5: one response completes a parked fetch for the partition in scope and for all its others. It is read after the
+ * message in hand has changed all of them.
+ */
 function completeFetch(sim: Sim, brokerId: BrokerId, own: FetchRequest): void {
   const { scope } = sim.state;
   const isSame = ({ request }: ParkedFetch): boolean =>
     request.id === own.id && request.follower === own.follower;
-  sim.bundle('FetchReply', () => {
-    replicasOn(sim.state, brokerId).forEach(({ leading }, partition) => {
-      // A former leader has forgotten its own.
-      const request = partition === scope ? own : leading?.parked.find(isSame)?.request;
-      if (request === undefined) return;
-      sim.inPartition(partition, () => {
-        sim.updateLeading(brokerId, {
-          parked: (leading?.parked ?? []).filter((one) => !isSame(one)),
-        });
-        respondToFetch(sim, brokerId, request, readForFollower(sim.state, brokerId, request));
+  const parts: { partition: PartitionIndex; request: FetchRequest }[] = [];
+  replicasOn(sim.state, brokerId).forEach(({ leading }, partition) => {
+    // A former leader has forgotten its own.
+    const request = partition === scope ? own : leading?.parked.find(isSame)?.request;
+    if (request === undefined) return;
+    parts.push({ partition, request });
+    sim.inPartition(partition, () => {
+      sim.updateLeading(brokerId, {
+        parked: (leading?.parked ?? []).filter((one) => !isSame(one)),
       });
+    });
+  });
+  sim.afterParts(() => {
+    sim.bundle('FetchReply', () => {
+      for (const { partition, request } of parts) {
+        sim.inPartition(partition, () => {
+          respondToFetch(sim, brokerId, request, readForFollower(sim.state, brokerId, request));
+        });
+      }
     });
   });
 }

@@ -3,7 +3,7 @@
 
 import type { CommandOf } from '../../../core/command';
 import type { RunValues } from '../events';
-import type { Ms } from '../../../core/ids';
+import type { Ms, PartitionIndex } from '../../../core/ids';
 import { CLUSTER_STEP_MS_MAX } from '../../../core/limits';
 import { because } from '../../../core/why';
 import { outcomeDeadlines } from '../clients/run';
@@ -14,7 +14,8 @@ import { sameSet, type KafkaState } from '../state';
 import { timersOf, type TimerName } from './timers';
 import { partitionView } from '../view';
 import { lastDueMsOf } from '../in-flight';
-import { everyPartition, partitionOf, topicConfigOf } from '../topics/scope';
+import { everyPartition, partitionOf, scopedTo, topicConfigOf } from '../topics/scope';
+import { targetPartitions } from '../topics/target';
 
 /** Whether the command asks to run until a time in the past. */
 export function isPast(sim: Sim, { until }: CommandOf<'runUntil'>): boolean {
@@ -23,12 +24,18 @@ export function isPast(sim: Sim, { until }: CommandOf<'runUntil'>): boolean {
 
 /**
  * Advances the clock until a condition holds or the limit is reached. It stops at the event that satisfied the
- * condition; anything else due at that time is left for the next command.
+ * condition; anything else due at that time is left for the next command. A change in any partition that the command
+ * concerns satisfies it.
  */
-export function runUntil(sim: Sim, { until, limitMs }: CommandOf<'runUntil'>): void {
+export function runUntil(sim: Sim, command: CommandOf<'runUntil'>): void {
+  const { until, limitMs } = command;
   const start = sim.resumedFrom ?? sim.state;
   const fromMs = start.nowMs;
-  const before = valuesOf(start);
+  const watched = targetPartitions(sim, command).map((partition) => ({
+    partition,
+    before: valuesOf(start, partition),
+  }));
+  let changed: (typeof watched)[number] | undefined;
   const lastMs = fromMs + limitMs;
   let end: End;
   let quietMs: Ms | null = null;
@@ -40,13 +47,35 @@ export function runUntil(sim: Sim, { until, limitMs }: CommandOf<'runUntil'>): v
     if (end === 'met') quietMs = lookAheadMs(sim.state);
   } else {
     const hasChanged = CHANGED[until.kind];
-    end = runTo(sim, lastMs, () => hasChanged(before, valuesOf(sim.state)));
+    end = runTo(sim, lastMs, () => {
+      changed = watched.find(({ partition, before }) =>
+        hasChanged(before, valuesOf(sim.state, partition)),
+      );
+      return changed !== undefined;
+    });
   }
   if (end === 'suspended') return;
   const met = end === 'met';
-  const after = valuesOf(sim.state);
+  const { partition = 0, before = NOBODY } = changed ?? watched[0] ?? {};
+  const after = valuesOf(sim.state, partition);
+  const { partitions } = sim.state.layout;
+  const named = (changed === undefined ? watched : [changed]).flatMap(
+    (one) => partitions[one.partition]?.name ?? [],
+  );
+  const about = partitions.length > 1 && { partitionNames: named };
   sim.emit(
-    { type: 'RunEnded', until, met, fromMs, toMs: sim.nowMs, limitMs, before, after, quietMs },
+    {
+      type: 'RunEnded',
+      until,
+      met,
+      fromMs,
+      toMs: sim.nowMs,
+      limitMs,
+      before,
+      after,
+      quietMs,
+      ...about,
+    },
     because(RULES.clock),
   );
 }
@@ -61,7 +90,8 @@ const CHANGED = {
 const NOBODY: RunValues = { isr: [], leader: null, highWatermark: 0 };
 
 /** What the page shows of the partition: the controller's registration, and the high watermark that goes with it. */
-function valuesOf(state: KafkaState): RunValues {
+function valuesOf(whole: KafkaState, index: PartitionIndex): RunValues {
+  const state = scopedTo(whole, index);
   const partition = partitionOf(state);
   if (partition === null) return NOBODY;
   const { isr, leader, highWatermark } = partitionView(partition, state);

@@ -2,7 +2,7 @@
 // - RG-8 What survives a crash (LogLoader)
 // - OP-4 Periodic unclean election (ReplicationControlManager.maybeTriggerUncleanLeaderElectionForLeaderlessPartitions)
 
-import type { Ms, NodeId, PartitionIndex } from '../../../core/ids';
+import type { BrokerId, Ms, NodeId, PartitionIndex } from '../../../core/ids';
 import { sendAlterPartition } from './alter-partition';
 import { fetchLost, fetchTimeoutMs, nextFetchMs, sendFetch } from './follower-fetch';
 import { checkSessions, checkUncleanElection, sendHeartbeat } from './heartbeat';
@@ -16,7 +16,7 @@ import { checkpointLogStartIfDue } from './log-start';
 import { checkRetention } from './retention';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
-import type { BrokerState, KafkaState } from '../state';
+import { replicasOn, type BrokerState, type KafkaState } from '../state';
 
 /** unclean.leader.election.interval.ms, internal in Kafka (OP-4). */
 const UNCLEAN_ELECTION_INTERVAL_MS = 300_000;
@@ -179,8 +179,15 @@ export function fire(sim: Sim, { node, name }: Pick<Timer, 'node' | 'name'>): vo
   }
 }
 
-/** Sets when a periodic or waiting timer fires next; false where the process has no such timer to set. */
-export function setTimer(sim: Sim, node: NodeId, name: string, dueMs: Ms): boolean {
+/**
+ * Sets when a periodic or waiting timer fires next; false where the process has no such timer to set. A timer that
+ * belongs to a partition is set for each of `partitions` that has it.
+ */
+export function setTimer(
+  sim: Sim,
+  { node, name, dueMs }: { node: NodeId; name: string; dueMs: Ms },
+  partitions: readonly PartitionIndex[],
+): boolean {
   if (node === 'controller') {
     if (name === 'sessionCheck') sim.updateController({ sessionCheckMs: dueMs });
     else if (name === 'uncleanElection') sim.updateController({ uncleanElectionMs: dueMs });
@@ -190,20 +197,43 @@ export function setTimer(sim: Sim, node: NodeId, name: string, dueMs: Ms): boole
     return true;
   }
   const { timers } = sim.broker(node);
-  const { fetcher, leading } = sim.replica(node);
-  if (name === 'longPoll') {
-    if (leading === null || leading.parked.length === 0) return false;
-    const parked = leading.parked.map(({ request }) => ({ request, deadlineMs: dueMs }));
-    sim.updateLeading(node, { parked });
-    return true;
-  }
+  if (name === 'longPoll') return setLongPolls(sim, node, dueMs, partitions);
   const field = `${name}Ms`;
   if (field in timers) {
     if (timers[field as keyof typeof timers] === null) return false;
     sim.updateTimers(node, { [field]: dueMs });
     return true;
   }
-  if (name !== 'fetch' || (fetcher?.dueMs ?? null) === null) return false;
-  sim.updateFetcher(node, { dueMs });
+  if (name !== 'fetch') return false;
+  const replicas = replicasOn(sim.state, node);
+  const waiting = partitions.filter(
+    (partition) => (replicas[partition]?.fetcher?.dueMs ?? null) !== null,
+  );
+  for (const partition of waiting) {
+    sim.inPartition(partition, () => {
+      sim.updateFetcher(node, { dueMs });
+    });
+  }
+  return waiting.length > 0;
+}
+
+/** MP-5: a parked fetch has one deadline, so its other partitions get the new one too. */
+function setLongPolls(
+  sim: Sim,
+  leader: BrokerId,
+  deadlineMs: Ms,
+  partitions: readonly PartitionIndex[],
+): boolean {
+  const parkedIn = replicasOn(sim.state, leader).map(({ leading }) => leading?.parked ?? []);
+  const ids = partitions
+    .flatMap((partition) => parkedIn[partition] ?? [])
+    .map(({ request }) => request.id);
+  if (ids.length === 0) return false;
+  sim.forEachPartition((partition) => {
+    const parked = (parkedIn[partition] ?? []).map((one) =>
+      ids.includes(one.request.id) ? { ...one, deadlineMs } : one,
+    );
+    sim.updateLeading(leader, { parked });
+  });
   return true;
 }

@@ -2,7 +2,7 @@ import type { BrokerId } from '../../../core/ids';
 import { PARTITIONS_MAX, TOPICS_MAX } from '../../../core/limits';
 import { InputError } from '../../../core/model';
 import { kafkaTopics as t } from '../messages/kafka-topics';
-import type { TopicSetup } from './topic-setup';
+import { partitionCountOf, type TopicSetup } from './topic-setup';
 
 const FIELD = 'kafka.topics';
 /** Kafka's own rule for a topic's name (Topic.validate). */
@@ -12,9 +12,7 @@ const TOPIC_NAME = /^(?!\.\.?$)[\w.-]{1,249}$/;
 export function checkTopics(brokers: readonly BrokerId[], topics: readonly TopicSetup[]): void {
   if (topics.length === 0 || topics.length > TOPICS_MAX)
     throw new InputError(FIELD, t().topicsNeeded(TOPICS_MAX));
-  const sizeOf = (topic: TopicSetup): number =>
-    'replicas' in topic ? topic.replicas.length : topic.partitions;
-  if (topics.reduce((sum, topic) => sum + sizeOf(topic), 0) > PARTITIONS_MAX)
+  if (topics.reduce((sum, topic) => sum + partitionCountOf(topic), 0) > PARTITIONS_MAX)
     throw new InputError(FIELD, t().tooManyPartitions(PARTITIONS_MAX));
   topics.forEach((topic, index) => {
     const { name } = topic;
@@ -23,7 +21,7 @@ export function checkTopics(brokers: readonly BrokerId[], topics: readonly Topic
       ? t().invalidName
       : isRepeated
         ? t().repeatedName(name)
-        : isCount(sizeOf(topic))
+        : isCount(partitionCountOf(topic))
           ? problemOf(brokers, topic)
           : t().noPartitions(name);
     if (problem !== null) throw new InputError(`${FIELD}.${index}`, problem);

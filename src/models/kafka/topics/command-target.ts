@@ -1,5 +1,5 @@
 import type { Command } from '../../../core/command';
-import type { Target } from '../../common/target';
+import { splitPartitionName, type Target } from '../../common/target';
 
 /** The commands that always concern a partition. */
 const OF_PARTITION: ReadonlySet<Command['type']> = new Set([
@@ -16,20 +16,20 @@ const OF_PARTITION: ReadonlySet<Command['type']> = new Set([
 ]);
 
 /** The timers that can be set and that a broker has for each partition. */
-export const PARTITION_TIMERS: ReadonlySet<string> = new Set(['fetch', 'longPoll']);
+const PARTITION_TIMERS: ReadonlySet<string> = new Set(['fetch', 'longPoll']);
 
 /**
  * The command for a partition such as `orders-2`, or for its topic where the command concerns a topic. A command that
  * concerns neither, or that names a topic, a partition or a key already, is returned as it is.
  */
 export function aimedAt<Aimed extends Command>(command: Aimed, partitionName: string): Aimed {
-  const [, topic, number] = /^(.+)-(\d+)$/.exec(partitionName) ?? [];
-  if (topic === undefined || namesTarget(command)) return command;
-  if (command.type === 'alterConfig') return { ...command, topic };
-  return concernsPartition(command) ? { ...command, topic, partition: Number(number) } : command;
+  const target = splitPartitionName(partitionName);
+  if (target === null || namesTarget(command)) return command;
+  if (command.type === 'alterConfig') return { ...command, topic: target.topic };
+  return concernsPartition(command) ? { ...command, ...target } : command;
 }
 
-export function namesTarget({ topic, partition, key }: Target & Pick<Command, 'type'>): boolean {
+function namesTarget({ topic, partition, key }: Target & Pick<Command, 'type'>): boolean {
   return (topic ?? partition ?? key) !== undefined;
 }
 

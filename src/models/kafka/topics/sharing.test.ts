@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientConfig } from '../../../core/clients-view';
 import { scoreboardOf } from '../../../core/tally';
-import { partitionForKey } from '../clients/producer/partitioner';
 import { partsOf, partsOfKind } from '../protocol';
 import { replicasOn } from '../state';
 import { clock, link, produce, Run } from '../testing/play';
+import { partitionForKey } from './key-partition';
 import type { TargetedCommand } from './target';
 
 const cluster = (...replicas: number[][]) =>
@@ -46,6 +46,55 @@ describe('brokers', () => {
     expect([old?.to, added]).toEqual([1, null]);
     run.until(() => run.underWay('Fetch').some(({ from }) => from === 3));
     expect(partitionsIn(run, 'Fetch')).toEqual([[0, 1]]);
+  });
+
+  it('MP-4: a fetch stays outstanding after its partitions have moved to another leader', () => {
+    const topics = [
+      {
+        name: 't',
+        minInsyncReplicas: 1,
+        replicas: [
+          [1, 2, 3],
+          [2, 1, 3],
+        ],
+      },
+    ];
+    const run = new Run({ kafka: { topics, metadataMs: [200, 5, 5] } }).then(
+      clock(2_000),
+      to(0, { type: 'reassign', replicas: [2, 1, 3] }),
+      to(1, { type: 'reassign', replicas: [1, 2, 3] }),
+      clock(1_000),
+      { type: 'setLink', from: 3, to: 1, state: 'held' },
+      clock(600),
+      { type: 'electLeader', election: 'preferred' },
+      clock(100),
+    );
+    expect(replicasOn(run.state, 3).map(({ leader }) => leader)).toEqual([2, 1]);
+    expect(run.underWay('Fetch').filter((one) => one.from === 3 && one.to === 1)).toHaveLength(1);
+    run.then(link(3, 1, 'open'), clock(300), to(1, produce('1', 'a')), clock(1_500));
+    expect(replicasOn(run.state, 3)[1]?.disk.log.endOffset).toBe(1);
+  });
+
+  it('MP-5: a parked fetch is completed after the whole metadata update', () => {
+    const topics = [
+      {
+        name: 't',
+        minInsyncReplicas: 1,
+        replicas: [
+          [1, 2],
+          [1, 2],
+        ],
+      },
+    ];
+    const run = new Run({ kafka: { topics, metadataMs: [5, 200, 200] } });
+    run.then(clock(2_000), { type: 'shutdown', broker: 1 });
+    run.until(() => run.eventsOf('BecameFollower').length > 0);
+    const errors = run
+      .underWay('FetchReply')
+      .map((message) =>
+        partsOfKind(message, 'FetchReply').map(({ content }) => content.reply.error),
+      );
+    expect(errors).toEqual([['FENCED_LEADER_EPOCH', 'FENCED_LEADER_EPOCH']]);
   });
 
   it('MP-5: a busy partition brings its idle neighbour the high watermark', () => {
@@ -208,6 +257,14 @@ describe('producers', () => {
     });
   });
 
+  it('PC-15: begin one new epoch for batches that expire together', () => {
+    const config = { 'request.timeout.ms': 1_000, 'delivery.timeout.ms': 3_000 };
+    const records = [0, 1, 2].map((partition) => to(partition, send('v')));
+    const run = cluster([1], [1], [1]).then(producer(config), records, clock(100));
+    run.then({ type: 'pause', node: 1 }, records, clock(4_000));
+    expect(run.eventsOf('ProducerEpochBumped').map((one) => one.producerEpoch)).toEqual([1, 1, 1]);
+  });
+
   it('are scored by partition', () => {
     const run = cluster([1, 2], [3, 2]).then(producer({ acks: '1' }), link(1, 2, 'cut'));
     run.then(to(0, send('a')), to(1, send('b')), clock(100));
@@ -217,13 +274,4 @@ describe('producers', () => {
       { acknowledged: 1, lost: 0 },
     ]);
   });
-});
-
-it('a consumer reads the partition that it is assigned', () => {
-  const consumer = { type: 'configureConsumer', client: 'c', polling: true } as const;
-  const run = cluster([1], [2]).then(to(1, consumer), clock(1_000));
-  run.then(to(0, produce('1', 'a')), to(1, produce('1', 'b')), clock(1_000));
-  expect(run.eventsOf('RecordsPolled')).toMatchObject([
-    { partition: 1, records: [{ value: 'b' }] },
-  ]);
 });

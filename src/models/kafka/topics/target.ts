@@ -5,20 +5,25 @@ import type { Target } from '../../common/target';
 import { kafkaRejections } from '../messages/kafka-rejections';
 import { notApplicable } from '../rules/command-guards';
 import type { Sim } from '../sim';
-import type { TopicLayout } from './layout';
+import { partitionForKey } from './key-partition';
+import type { Layout, TopicLayout } from './layout';
 
 const reasons = phrasesOf(kafkaRejections);
 
 export type TargetedCommand = Command & Target;
 
-/** Whether the run has what the command names. If not, this emits the rejection. */
-export function hasKnownTarget(sim: Sim, { type, topic, partition }: TargetedCommand): boolean {
-  if (topic === undefined && partition === undefined) return true;
-  const { topics } = sim.state.layout;
+/** The name of the partition that is asked for and that the run does not have; null if it has it. */
+export function missingTarget({ topics }: Layout, { topic, partition }: Target): string | null {
   const found = topic === undefined ? topics[0] : topics.find(({ name }) => name === topic);
-  if (found?.partitions[partition ?? 0] !== undefined) return true;
-  notApplicable(sim, type, reasons.noPartition(`${found?.name ?? topic ?? ''}-${partition ?? 0}`));
-  return false;
+  if (found?.partitions[partition ?? 0] !== undefined) return null;
+  return `${found?.name ?? topic ?? ''}-${partition ?? 0}`;
+}
+
+/** Whether the run has what the command names. If not, this emits the rejection. */
+export function hasKnownTarget(sim: Sim, command: TargetedCommand): boolean {
+  const missing = missingTarget(sim.state.layout, command);
+  if (missing !== null) notApplicable(sim, command.type, reasons.noPartition(missing));
+  return missing === null;
 }
 
 export function targetTopic({ state }: Pick<Sim, 'state'>, { topic }: Target): TopicLayout {
@@ -28,7 +33,10 @@ export function targetTopic({ state }: Pick<Sim, 'state'>, { topic }: Target): T
 }
 
 export function targetPartition(sim: Pick<Sim, 'state'>, target: Target): PartitionIndex {
-  return targetTopic(sim, target).partitions[target.partition ?? 0] ?? 0;
+  const { partitions } = targetTopic(sim, target);
+  const { key, partition = key === undefined ? 0 : partitionForKey(key, partitions.length) } =
+    target;
+  return partitions[partition] ?? 0;
 }
 
 /** One partition, those of one topic, or all. */

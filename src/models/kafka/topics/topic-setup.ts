@@ -27,3 +27,16 @@ export const topicSetup = v.lazy((input) =>
 export const eitherTopicSetup = v.union([listed, placed]);
 
 export type TopicSetup = Readonly<v.InferOutput<typeof eitherTopicSetup>>;
+
+export function partitionCountOf(topic: TopicSetup): number {
+  return 'replicas' in topic ? topic.replicas.length : topic.partitions;
+}
+
+export function replicationFactorOf(topic: TopicSetup): number {
+  return 'replicas' in topic ? (topic.replicas[0]?.length ?? 0) : topic.replicationFactor;
+}
+
+/** Where a form or a file leaves it out. */
+export function defaultReplicationFactor(brokers: readonly unknown[]): number {
+  return Math.min(3, brokers.length);
+}

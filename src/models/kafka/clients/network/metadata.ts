@@ -1,4 +1,4 @@
-import type { BrokerId } from '../../../../core/ids';
+import type { BrokerId, PartitionIndex } from '../../../../core/ids';
 import { because, compare } from '../../../../core/why';
 import type { ClientMetadataResponseContent, CurrentLeader } from '../../protocol';
 import type { Sim } from '../../sim';
@@ -12,6 +12,15 @@ import { connect, connectionTo, isReachable, nextRequestId, sendRequest } from '
 export function requestMetadata(sim: Sim, name: string): void {
   const { refresh } = clientOf(sim, name);
   if (!refresh.needed) updateClient(sim, name, { refresh: { ...refresh, needed: true } });
+}
+
+/** PC-4: a client asks about a topic when it first uses it. */
+export function useTopicOf(sim: Sim, name: string, partition: PartitionIndex): void {
+  const { usedTopics } = clientOf(sim, name);
+  const topic = sim.state.layout.partitions[partition]?.topic ?? 0;
+  if (usedTopics.includes(topic)) return;
+  updateClient(sim, name, { usedTopics: [...usedTopics, topic] });
+  requestMetadata(sim, name);
 }
 
 /** PC-4: asks for metadata if it is suspect or older than metadata.max.age.ms. */
@@ -56,8 +65,11 @@ export function handleMetadataResponse(
       learnLeader(sim, name, known, broker);
     });
   });
-  const { metadata, refresh } = clientOf(sim, name);
-  const needed = metadata.length === 0 || metadata.some(({ leader }) => leader === null);
+  const { metadata, refresh, usedTopics } = clientOf(sim, name);
+  const lacksLeader = sim.state.layout.partitions.some(
+    ({ topic }, partition) => usedTopics.includes(topic) && metadata[partition]?.leader === null,
+  );
+  const needed = metadata.length === 0 || lacksLeader;
   updateClient(sim, name, { refresh: { ...refresh, needed, lastMs: sim.nowMs } });
 }
 

@@ -6,27 +6,23 @@ import { sizeOf } from '../../rules/produce';
 import type { Sim } from '../../sim';
 import type { TopicLayout } from '../../topics/layout';
 import { targetPartition, targetTopic } from '../../topics/target';
+import { useTopicOf } from '../network/metadata';
 import type { Producer } from '../state';
 import { clientsOf, producerOf, updateProducer } from '../store';
-import { murmur2 } from './murmur2';
 
 /** The partition that the application names, or that follows from the record's key or from its lack of one. */
 export function partitionOfRecord(
   sim: Sim,
   name: string,
   value: RecordValue,
-  target: Target = {},
+  target: Target,
 ): PartitionIndex {
-  const topic = targetTopic(sim, target);
-  const { key } = target;
-  if (target.partition !== undefined) return targetPartition(sim, target);
-  if (key === undefined) return stickyPartition(sim, name, topic, value);
-  return topic.partitions[partitionForKey(key, topic.partitions.length)] ?? 0;
-}
-
-/** MP-14: the number of a key's partition, whether or not that has a leader. */
-export function partitionForKey(key: string, partitions: number): number {
-  return (murmur2([...new TextEncoder().encode(key)]) & 0x7fffffff) % partitions;
+  const isNamed = (target.partition ?? target.key) !== undefined;
+  const partition = isNamed
+    ? targetPartition(sim, target)
+    : stickyPartition(sim, name, targetTopic(sim, target), value);
+  useTopicOf(sim, name, partition);
+  return partition;
 }
 
 /** MP-15: records without a key stay with one partition for about batch.size bytes. */

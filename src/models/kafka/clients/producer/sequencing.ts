@@ -53,14 +53,18 @@ export function isUnsettled({ unresolved, producerEpoch }: Sequencing, newest: n
 /** Starts a new producer epoch, and renumbers the unfinished batches of the partition in scope from 0. */
 export function bumpEpoch(sim: Sim, name: string, why: Why): void {
   const producer = producerOf(sim, name);
-  if (sequencingOf(sim, producer) === null) return;
-  const producerEpoch = newestEpoch(producer) + 1;
+  const sequencing = sequencingOf(sim, producer);
+  if (sequencing === null) return;
+  const newest = newestEpoch(producer);
+  // Partitions that need a new epoch together share it (TransactionManager.bumpIdempotentProducerEpoch).
+  const isShared = producer.bumpedMs === sim.nowMs && sequencing.producerEpoch < newest;
+  const producerEpoch = isShared ? newest : newest + 1;
   const own = batchesOf(sim.state, producer);
   const renumbered = own
     .toSorted((one, other) => one.index - other.index)
     .map((batch, sequence) => ({ ...batch, sequence, renumbered: true }));
   const others = producer.batches.filter((batch) => !own.includes(batch));
-  updateProducer(sim, name, { batches: [...others, ...renumbered] });
+  updateProducer(sim, name, { batches: [...others, ...renumbered], bumpedMs: sim.nowMs });
   updateSequencing(sim, name, { ...AT_START, producerEpoch, nextSequence: own.length });
   sim.emit({ type: 'ProducerEpochBumped', client: name, producerEpoch }, why);
 }

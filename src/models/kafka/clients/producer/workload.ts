@@ -30,11 +30,16 @@ export function setSendInterval(sim: Sim, name: string, wantedMs: Ms): void {
 /** The application sends its next record when that is due, unless its previous send() still blocks. */
 export function runWorkload(sim: Sim, name: string, alarm: Alarm): void {
   const producer = producerOf(sim, name);
-  const { nextSendMs, intervalMs, records, firstBlocked } = producer;
+  const { nextSendMs, intervalMs, records, firstBlocked, topic, keys, nextKey } = producer;
   if (nextSendMs === null || firstBlocked < records.size || !alarm.isDue(nextSendMs)) return;
-  updateProducer(sim, name, { nextSendMs: sim.nowMs + intervalMs });
+  updateProducer(sim, name, {
+    nextSendMs: sim.nowMs + intervalMs,
+    nextKey: (nextKey + 1) % Math.max(1, keys.length),
+  });
+  const key = keys[nextKey];
+  const target = key === undefined ? { topic } : { topic, key };
   const value = nextValue(sim);
-  sim.inPartition(partitionOfRecord(sim, name, value), () => {
+  sim.inPartition(partitionOfRecord(sim, name, value, target), () => {
     const index = callSend(sim, name, value);
     const leader = knownLeader(sim.state, producer)?.leader ?? null;
     if (leader === null || !isReachable(sim, leader)) {
