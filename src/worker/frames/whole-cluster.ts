@@ -1,6 +1,6 @@
 /** What the cluster view shows. All frames of a group have one picture, that of the last, and one caption. */
 import type { Situation } from '../../core/invariant';
-import { healthOf } from '../../core/partition-health';
+import { healthOf, isUnderReplicated } from '../../core/partition-health';
 import { scoreboardOf } from '../../core/scoreboard-of';
 import { brokerOf, effectiveMinIsrOf, type BrokerView, type ClusterView } from '../../core/view';
 import { mostImportantFrame } from '../../engine/event-marks';
@@ -12,7 +12,7 @@ import { standing, transitionWith } from '../../engine/playback/phases';
 import type { Transition } from '../../engine/playback/transition';
 import { transitionTo } from '../../engine/playback/transition-to';
 import type { TrackHandle } from '../../engine/track-handle';
-import { cutLog } from '../../engine/window';
+import { cutLog, produceWindow } from '../../engine/window';
 import type { PartitionSummary, ReplicaSummary, WholeCluster } from '../protocol';
 
 /** The most records that a replica shows in the cluster view. */
@@ -46,6 +46,7 @@ function summaryOf(name: string, { view, history }: Situation): PartitionSummary
   return {
     name,
     health: healthOf(view),
+    isUnderReplicated: isUnderReplicated(view),
     leader,
     leaderEpoch,
     isr,
@@ -54,6 +55,7 @@ function summaryOf(name: string, { view, history }: Situation): PartitionSummary
       const broker = brokerOf(view, id);
       return broker === undefined ? [] : replicaOf(broker, view);
     }),
+    produceRequests: produceWindow(history.produceRequests, view),
     scoreboard: scoreboardOf(view, history.produceRequests),
   };
 }

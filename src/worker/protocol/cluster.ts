@@ -2,6 +2,7 @@ import type { BrokerId, LeaderEpoch, Offset, PartitionIndex } from '../../core/i
 import type { PartitionHealth } from '../../core/partition-health';
 import type { Scoreboard } from '../../core/scoreboard';
 import type { WindowRecord } from '../../core/view';
+import type { ProduceWindow } from '../../engine/window';
 
 /** Every partition of a run at one frame, as the cluster view draws it. */
 export interface WholeCluster {
@@ -18,6 +19,8 @@ export interface PartitionSummary {
   /** As in `orders-0`. */
   readonly name: string;
   readonly health: PartitionHealth;
+  /** A partition that is offline or below min.insync.replicas is usually under-replicated too. */
+  readonly isUnderReplicated: boolean;
   readonly leader: BrokerId | null;
   readonly leaderEpoch: LeaderEpoch;
   readonly isr: readonly BrokerId[];
@@ -25,6 +28,8 @@ export interface PartitionSummary {
   readonly minIsr: number;
   /** In the order of assignment, so the first is the preferred leader. */
   readonly replicas: readonly ReplicaSummary[];
+  /** Its hand-made produce requests. */
+  readonly produceRequests: ProduceWindow;
   readonly scoreboard: Scoreboard | null;
 }
 

@@ -1,131 +1,18 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
-  import type { Internal } from '../../../core/internals';
-  import type { Selection } from '../../../core/model';
-  import { brokerOf } from '../../../core/view';
-  import type { Moment } from '../../run/moment';
-  import { motionOf, phaseOf, shownFrame } from '../../run/motion';
-  import { shareUnchanged } from '../../ui/layout/structural-sharing';
-  import { phase as eased, type Point } from '../../ui/layout/geometry';
-  import { countdownMs, frameAt, hasCountdown } from './layout/countdown';
-  import { describeStage } from './layout/describe';
-  import { emphasisOf } from './layout/emphasis';
-  import { stageLayout } from './layout/layout';
-  import {
-    contentsOf,
-    NO_TRAVEL,
-    sceneOf,
-    slides,
-    slidingOf,
-    travellingOf,
-    type Scene,
-  } from './layout/scene';
-  import { trafficOf } from './layout/traffic';
-  import StageDrawing from './StageDrawing.svelte';
+  import ClusterStage from '../cluster/ClusterStage.svelte';
+  import PartitionStage from './PartitionStage.svelte';
+  import type { StageProps } from './stage-props';
 
-  interface Props {
-    readonly moment: Moment;
-    /** Size in CSS pixels; the stage fills it. */
-    readonly width: number;
-    readonly height: number;
-    /** The smallest type is 14 px times this. By default it follows from the size, and it shrinks if it must. */
-    readonly scale?: number;
-    readonly phone?: boolean;
-    /** The internals to draw; none at the Basic level, unless the scenario is about them. */
-    readonly internals?: readonly Internal[];
-    /** The user steps from frame to frame, so the picture keeps to its subject also on the way to a frame. */
-    readonly isStepping?: boolean;
-    /** Nothing recedes, as under a lesson's takeaway or a challenge's task. */
-    readonly isOverview?: boolean;
-    /** More marks, drawn on the lanes and under the labels. */
-    readonly marks?: Snippet<[Scene]>;
-    readonly selection: Selection;
-    /** `anchor` is the point of the viewport that was clicked, or the mark's place for the keyboard. */
-    readonly onselect: (selection: Selection, anchor?: Point) => void;
-    /** Moves the window of the logs to an offset, or back to their end; without it the mini-map is a picture. */
-    readonly onwindow?: (offset?: number) => void;
-    /** Opens a partition of the cluster view, or returns to that view with null; without it neither is a control. */
-    readonly onpartition?: (name: string | null) => void;
-  }
-  const {
-    moment,
-    width,
-    height,
-    scale,
-    phone = false,
-    internals = [],
-    selection,
-    onselect,
-    onwindow,
-    isStepping = false,
-    isOverview = false,
-    marks,
-  }: Props = $props();
+  const props: StageProps = $props();
 
-  /** What has not changed stays the same object, so its nodes are not touched. */
-  const keep = shareUnchanged();
+  const frame = $derived(props.moment.frame);
+  const View = $derived(frame.cluster === undefined ? PartitionStage : ClusterStage);
+  let focused = $state<string | null>(null);
 
-  const frame = $derived(moment.frame);
-  const before = $derived(moment.before);
-  const contents = $derived(keep('contents', contentsOf(frame, internals)));
-  const layout = $derived(stageLayout({ width, height, scale, phone, ...contents }));
-  // Only what moves reads `motion`, which changes with every paint. The rest follows the phase.
-  const motion = $derived(motionOf(moment));
-  const phase = $derived(phaseOf(moment));
-  const isAtRest = $derived(phase === frame.transition.phases.length);
-  const legs = $derived((frame.transition.phases[phase] ?? frame.transition).flights);
-  const shown = $derived(shownFrame(moment));
-  const isCounting = $derived(shown !== frame && hasCountdown(shown, frame));
-  const nowMs = $derived(isCounting ? countdownMs(shown, frame, motion.nowMs) : null);
-  const selected = $derived(selection.kind === 'message' ? selection.message : null);
-  const emphasis = $derived(
-    keep(
-      'emphasis',
-      emphasisOf({ frame, shown, internals, isAtRest, isStepping, isOverview, selected }),
-    ),
-  );
-  const drawn = $derived(
-    nowMs === null || before === null ? shown : frameAt({ before, after: frame.view, nowMs }),
-  );
-  const scene = $derived(keep('scene', sceneOf(drawn, layout, emphasis)));
-  const { still, columns, ground, lines } = $derived(scene);
-  const traffic = $derived(
-    trafficOf({ frame, shown: drawn, flights: legs, emphasis, ground, lines }),
-  );
-  const previous = $derived(shown === frame && !isAtRest ? before : null);
-  const change = $derived(previous === null ? 1 : eased(motion.change, { from: 0, to: 1 }));
-  const stateChange = $derived({ shown, previous, layout, columns, emphasis });
-  const isSliding = $derived(slides(stateChange));
-  const sliding = $derived(keep('sliding', slidingOf(stateChange, isSliding ? change : 1)));
-  const travelling = $derived(
-    traffic.ways.length === 0
-      ? NO_TRAVEL
-      : keep('travelling', travellingOf(traffic, { before, frame, phase, layout, columns })),
-  );
-
-  /** Records turn solid as the sliding watermark passes them. */
-  function solidBelow(brokerId: number): number {
-    if (emphasis.withheld.includes('uncommitted')) return Infinity;
-    const own = sliding.watermarks.find((each) => each.brokerId === brokerId);
-    return Math.round(own?.offset ?? brokerOf(shown.view, brokerId)?.highWatermark ?? 0);
+  function onswitch(name: string | null, by: 'pointer' | 'keyboard'): void {
+    focused = by === 'keyboard' ? (name ?? frame.partition ?? null) : null;
+    props.onpartition?.(name);
   }
 </script>
 
-<StageDrawing
-  {layout}
-  {still}
-  {sliding}
-  {change}
-  {travelling}
-  share={motion.share}
-  description={describeStage(frame, still.cards)}
-  {width}
-  {height}
-  {phone}
-  {solidBelow}
-  {selection}
-  {onselect}
-  {onwindow}
->
-  {@render marks?.(scene)}
-</StageDrawing>
+<View {...props} onswitch={props.onpartition && onswitch} {focused} />

@@ -5,6 +5,7 @@ import type {
   ProducerClientView,
 } from '../../../../core/clients-view';
 import type { SimulationEvent } from '../../../../core/event';
+import type { PartitionIndex } from '../../../../core/ids';
 import { paragraph } from '../../../../i18n/words';
 import { applications as t } from '../messages/applications';
 import { cards } from '../messages/cards';
@@ -99,8 +100,14 @@ function describeProducers(producers: readonly ProducerClientView[]): string {
 export function withProducers(
   handMade: CardContent,
   { clients }: View,
-  { namesError, event }: { namesError: boolean; event: SimulationEvent | null },
+  given: {
+    namesError: boolean;
+    event: SimulationEvent | null;
+    /** Adds a record's partition to its outcome. */
+    outcomeIn?: (outcome: Line, partition: PartitionIndex) => Line;
+  },
 ): CardContent {
+  const { namesError, event, outcomeIn = (outcome) => outcome } = given;
   const { producers = [] } = clients ?? {};
   const [first] = producers;
   if (first === undefined) return handMade;
@@ -115,7 +122,7 @@ export function withProducers(
       {
         key: `record-${record.id}`,
         name: { text: valuesText([record.value]), mono: true, bold: true, size: 15 },
-        value: stateOf(record),
+        value: outcomeIn(stateOf(record), record.partition),
         isPast:
           record.state === 'acknowledged' &&
           record.id !== subject?.id &&

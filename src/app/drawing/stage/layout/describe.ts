@@ -4,6 +4,8 @@ import { lacksQuorum, zoneOfBroker } from '../../../../core/zone-view';
 import { ended, paragraph, series } from '../../../../i18n/words';
 import { processStates } from '../../../../models/common/messages/process-state';
 import type { FrameData } from '../../../../worker/protocol';
+import { describeCluster } from '../../cluster/layout/describe';
+import { cluster as clusterWords } from '../../cluster/messages/cluster';
 import { descriptions as t } from '../messages/descriptions';
 import { stage } from '../messages/stage';
 import { describeApplications } from './applications';
@@ -19,10 +21,12 @@ export function describeIsr(view: View): string {
   return t().isr(series(view.partition.isr) || stage().none, effectiveMinIsrOf(view));
 }
 
-export function describeFrame({ view, sentence }: FrameData): string {
+export function describeFrame({ view, sentence, cluster, partition }: FrameData): string {
+  if (cluster !== undefined) return describeCluster(sentence, view, cluster.partitions);
   const ends = view.brokers.map(({ brokerId, log }) => t().logEnd(brokerId, log.endOffset));
   return paragraph([
     sentence,
+    ...(partition === undefined ? [] : [clusterWords().openPartition(partition)]),
     describeLeader(view),
     describeIsr(view),
     t().highWatermark(view.partition.highWatermark),
@@ -57,14 +61,20 @@ export function describeBroker(view: View, broker: Broker, details: readonly Lin
   return paragraph([series(facts), ...details.map(({ text }) => text)].map(ended));
 }
 
-export function describeController(view: View): string {
-  const { partitionEpoch, eligibleLeaderReplicas, lastKnownLeader, recovering } = view.partition;
-  const { none, off } = stage();
+export function describeControllerState(view: View): string {
   return paragraph([
     lacksQuorum(view)
       ? t().noQuorum
       : t().controller(processStates()[view.controller?.state ?? 'running']),
     ...voterRows(view).map(({ tooltip }) => tooltip),
+  ]);
+}
+
+export function describeController(view: View): string {
+  const { partitionEpoch, eligibleLeaderReplicas, lastKnownLeader, recovering } = view.partition;
+  const { none, off } = stage();
+  return paragraph([
+    describeControllerState(view),
     describeLeader(view),
     t().registration(
       partitionEpoch ?? 0,

@@ -232,7 +232,7 @@ function headOf(given: LaneContext): Pick<LaneMark, 'badge' | 'icon' | 'head'> {
   const { view } = frame;
   const showsEpoch = emphasis.added.includes('leaderEpoch') && !isAside(emphasis, broker);
   return laneHead(lane, layout, {
-    status: statusOf(frame, broker),
+    status: processStatus(frame, broker) ?? roleLine(roleOf(view, broker)),
     epoch: showsEpoch ? epochLine(view, broker, emphasis) : null,
     icon: broker.state === 'paused' ? 'pause' : ROLE_ICONS[roleOf(view, broker)],
     zones: view.zones,
@@ -281,7 +281,8 @@ export function laneHead(
   return { badge, head, icon: icon === undefined ? null : { name: icon, ...iconAt } };
 }
 
-function statusOf({ view, pausedAtMs }: FrameData, broker: Broker): Line {
+/** What is wrong with a broker as a whole, whatever its role; null if nothing is. */
+export function processStatus({ view, pausedAtMs }: FrameData, broker: Broker): Line | null {
   if (broker.state === 'paused') {
     const pausedMs = view.nowMs - (pausedAtMs[broker.brokerId] ?? view.nowMs);
     return {
@@ -297,6 +298,10 @@ function statusOf({ view, pausedAtMs }: FrameData, broker: Broker): Line {
     if (registered?.fenced === true && role !== 'deposed')
       return { text: t().fenced, tone: 'warn' };
   }
+  return isDown(broker) || role === 'starting' ? roleLine(role) : null;
+}
+
+function roleLine(role: Role): Line {
   const tone = ROLE_TONES[role];
   return { text: t()[role], tone: tone ?? 'ink2', bold: tone !== undefined };
 }

@@ -31,6 +31,8 @@ export interface StageSize {
   readonly pinnedTiles?: number;
   /** Whether any step has metrics. */
   readonly hasTiles?: boolean;
+  /** Whether it shows one of several partitions, and so has its name and a way back. */
+  readonly hasPartitionBar?: boolean;
 }
 
 /** One broker's row. */
@@ -75,6 +77,7 @@ export interface StageLayout {
   readonly corner: Box | null;
   /** The stacked layout's room for pinned metrics. */
   readonly tiles: Box | null;
+  readonly partitionBar: Box | null;
 }
 
 const WIDE_MIN_WIDTH = 860;
@@ -88,6 +91,8 @@ const STACKED_ROW = { lane: 54, gap: 22 };
 /** The page puts its Internals button into the bottom right corner. A presentation, which sets the scale, has none. */
 const SWITCH_HEIGHT = 52;
 const SWITCH_WIDTH = 204;
+/** The wide layout has room for the partition bar above the producer. The others move down by this much. */
+const BAR_HEIGHT = 28;
 /** The stacked layout's margins. Messages run in the right one. */
 const STACKED_MARGIN = { left: 14, right: 26 };
 
@@ -108,11 +113,13 @@ type Contents = Required<
   Pick<StageSize, 'hasController' | 'hasClients' | 'internals' | 'pinnedTiles' | 'hasTiles'>
 > & {
   count: number;
+  /** The height of the partition bar; 0 without one. */
+  bar: number;
 };
 
 /** Where the lanes of the stacked layout begin. */
-function stackedTop({ hasClients }: Contents): number {
-  return hasClients ? 118 : 50;
+function stackedTop({ hasClients, bar }: Contents): number {
+  return bar + (hasClients ? 118 : 50);
 }
 
 function hasDetails({ hasController, internals }: Contents): boolean {
@@ -165,6 +172,7 @@ export function phoneStageHeight(brokers: number, internals: readonly Internal[]
     internals,
     pinnedTiles: 0,
     hasTiles: false,
+    bar: 0,
   });
 }
 
@@ -193,6 +201,7 @@ export function stageLayout(size: StageSize): StageLayout {
     internals,
     pinnedTiles,
     hasTiles,
+    bar: size.hasPartitionBar === true ? BAR_HEIGHT : 0,
   };
   // Internals need every line that a low stage can give, so their type goes down to 13 px.
   const isCrowded = internals.length > 3 && height < 420 && size.phone !== true;
@@ -211,7 +220,7 @@ export function stageLayout(size: StageSize): StageLayout {
   const stacked = !hasCards || prefersStacked;
   const scale = hasCards
     ? fullScale
-    : Math.min(wanted, width / LANES_MIN_WIDTH, height / lanesHeight);
+    : Math.min(wanted, width / LANES_MIN_WIDTH, height / (lanesHeight + contents.bar));
   const area = { width: width / scale, height: height / scale };
   const extras = hasCards ? fittingExtras(area.height, contents) : { card: 0, details: 0 };
   const regions = !hasCards
@@ -266,6 +275,8 @@ export function stageLayout(size: StageSize): StageLayout {
     };
   });
   const pinRadius = cellSize >= 46 ? 12 : 9;
+  const barX = stacked ? 6 : regions.producer.x;
+  const barWidth = (stacked ? area.width - 6 : logX - 90) - barX;
   return {
     ...area,
     ...regions,
@@ -281,6 +292,15 @@ export function stageLayout(size: StageSize): StageLayout {
             y: area.height - SWITCH_HEIGHT,
             width: SWITCH_WIDTH,
             height: SWITCH_HEIGHT,
+          },
+    partitionBar:
+      contents.bar === 0
+        ? null
+        : {
+            x: barX,
+            y: stacked ? 2 : regions.rulerY - 15,
+            width: barWidth,
+            height: stacked ? 24 : 26,
           },
     spacious: !stacked && gap >= 28 && cluster.y >= 60,
     internals,
@@ -352,15 +372,15 @@ function wideRegions({ width, height }: Area, contents: Contents, cornerHeight: 
   };
 }
 
-function lanesOnlyRegions({ width, height }: Area, { count }: Contents): Regions {
-  const available = height - 64;
+function lanesOnlyRegions({ width, height }: Area, { count, bar }: Contents): Regions {
+  const available = height - 64 - bar;
   const gap = clamp((available / count) * 0.3, { min: WIDE_ROW.gap, max: 30 });
   const lane = Math.min(80, (available + gap) / count - gap);
-  const edge = { x: 20, y: 0, width: 0, height: 0 };
+  const edge = { x: 20, y: bar, width: 0, height: 0 };
   return {
-    cluster: { ...stackedSpan(width), y: 46, height: rowsHeight(count, { lane, gap }) },
+    cluster: { ...stackedSpan(width), y: 46 + bar, height: rowsHeight(count, { lane, gap }) },
     gap,
-    rulerY: 18,
+    rulerY: 18 + bar,
     producer: edge,
     consumer: edge,
     controller: { ...edge, y: height - 2 },
@@ -377,7 +397,7 @@ function stackedRegions(
   contents: Contents,
   { card, details }: Record<'card' | 'details', number>,
 ): Regions {
-  const { count, pinnedTiles } = contents;
+  const { count, pinnedTiles, bar } = contents;
   const top = stackedTop(contents);
   const available = height - stackedRest(contents) - card;
   const gap = clamp((available / count - details) * 0.3, { min: STACKED_ROW.gap, max: 32 });
@@ -389,8 +409,8 @@ function stackedRegions(
     cluster: { ...stackedSpan(width), y: top, height: clusterHeight },
     gap,
     rulerY: top - 30,
-    producer: { x: 6, y: 2, width: producerWidth, height: 60 },
-    consumer: { x: producerWidth + 14, y: 2, width: width - producerWidth - 20, height: 60 },
+    producer: { x: 6, y: 2 + bar, width: producerWidth, height: 60 },
+    consumer: { x: producerWidth + 14, y: 2 + bar, width: width - producerWidth - 20, height: 60 },
     controller: card === 0 ? null : { ...bottom, height: card },
     tiles:
       pinnedTiles === 0

@@ -34,7 +34,7 @@ export interface LinkMark {
   readonly description: string;
 }
 
-interface Fault extends Pick<LinkMark, 'from' | 'to' | 'state' | 'oneWay'> {
+export interface Fault extends Pick<LinkMark, 'from' | 'to' | 'state' | 'oneWay'> {
   /** The end that is cut off, and the other one. */
   readonly owner: EndPoint;
   readonly peer: EndPoint;
@@ -44,7 +44,7 @@ interface Fault extends Pick<LinkMark, 'from' | 'to' | 'state' | 'oneWay'> {
 export const SIGN_RADIUS = 9;
 const MARGIN_TOPICS = ['alterPartition', 'metadata', 'heartbeats', 'operator'] as const;
 
-function faultsOf({ links, partition }: View): readonly Fault[] {
+export function faultsOf({ links, partition }: View): readonly Fault[] {
   // The end with more faulty links is the one that is cut off; of two equal ends, the follower.
   const blame = (end: EndPoint): number =>
     typeof end === 'number'

@@ -25,6 +25,7 @@ import { laneOf, type StageLayout, type StageSize } from './layout';
 import { linkMarks, SIGN_RADIUS, type LinkMark } from './links';
 import { miniMapOf, type MiniMap } from './mini-map';
 import { notesOf } from './notes';
+import { partitionBar, type PartitionBar } from './partition-bar';
 import { corridorOf } from './paths';
 import { pendingChanges } from './replicas';
 import type { Ground } from './routes';
@@ -37,10 +38,13 @@ import { labelPadding, pinsOf, watermarksOf, type Pin, type Watermark } from './
 
 /** What a frame needs of the layout. It is the same for all frames of a run. */
 export function contentsOf(
-  { view, staging, pinnedTiles }: FrameData,
+  { view, staging, pinnedTiles, partition }: FrameData,
   internals: readonly Internal[],
 ): Required<
-  Pick<StageSize, 'brokers' | 'hasController' | 'internals' | 'pinnedTiles' | 'hasTiles'>
+  Pick<
+    StageSize,
+    'brokers' | 'hasController' | 'internals' | 'pinnedTiles' | 'hasTiles' | 'hasPartitionBar'
+  >
 > {
   const isUnused = staging.unusedCards.includes('controller') && !isComplete(internals);
   return {
@@ -49,6 +53,7 @@ export function contentsOf(
     internals,
     pinnedTiles,
     hasTiles: staging.hasTiles,
+    hasPartitionBar: partition !== undefined,
   };
 }
 
@@ -69,6 +74,8 @@ export interface Still {
 /** A still, and what the traffic and the motion need to know of it. */
 export interface Scene {
   readonly still: Still;
+  /** Null unless this is one of several partitions. */
+  readonly bar: PartitionBar | null;
   readonly columns: Columns;
   readonly ground: Ground;
   /** The broken lines of links and their signs. */
@@ -85,7 +92,12 @@ export function sceneOf(frame: FrameData, layout: StageLayout, emphasis: Emphasi
   const rest = { from: view, to: view, change: 1, layout, columns, emphasis };
   const cards = cardsOf(frame, layout, emphasis);
   const offsets = ruler(columns, layout);
+  const bar =
+    frame.partition === undefined || layout.partitionBar === null
+      ? null
+      : partitionBar(frame.partition, layout.partitionBar);
   const obstacles = [
+    ...(bar === null ? [] : [bar.button, textBox(bar.name)]),
     ...lanes.flatMap(occupiedIn),
     ...pinsOf(rest).map(({ box }) => box),
     ...watermarksOf(rest).flatMap(({ flag }) => (flag === null ? [] : [flag.box])),
@@ -135,6 +147,7 @@ export function sceneOf(frame: FrameData, layout: StageLayout, emphasis: Emphasi
   const links = linkMarks(frame, ground, emphasis);
   const isPendingShown = !recedes(emphasis, 'isr');
   return {
+    bar,
     columns,
     ground,
     lines: links

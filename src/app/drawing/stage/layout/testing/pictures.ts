@@ -23,6 +23,7 @@ import {
   slides,
   slidingOf,
   travellingOf,
+  type Scene,
   type Sliding,
   type Still,
   type Travelling,
@@ -94,6 +95,7 @@ export function momentAt(
 export type Picture = Still &
   Sliding &
   Pick<Travelling, 'flights'> &
+  Pick<Scene, 'bar'> &
   Pick<Traffic, 'unplaced'> & {
     readonly answered: readonly EndPoint[];
     readonly layout: StageLayout;
@@ -124,7 +126,7 @@ export function pictureOf(
     isAtRest: motion.pace === 'still',
     selected,
   });
-  const { still, columns, ground, lines } = sceneOf(drawn, layout, emphasis);
+  const { still, bar, columns, ground, lines } = sceneOf(drawn, layout, emphasis);
   const traffic = trafficOf({
     frame,
     shown: drawn,
@@ -138,6 +140,7 @@ export function pictureOf(
   const stateChange = { shown, previous, layout, columns, emphasis };
   return {
     ...still,
+    bar,
     ...slidingOf(stateChange, slides(stateChange) ? eased(change, { from: 0, to: 1 }) : 1),
     flights: flights.map((mark) => placed(mark, placesOf(mark, share, layout))),
     answered: responses

@@ -5,14 +5,16 @@ import { SIGN_RADIUS } from '../links';
 import { corridorOf } from '../paths';
 import type { Picture } from './pictures';
 
-interface Part {
+export interface Part {
   readonly name: string;
   readonly box: Box;
   /** The box that it must stay in, if that is not just the stage. */
   readonly inside?: Box | undefined;
+  /** The boxes that are drawn over a mark, so that it does not cross what is in them. */
+  readonly coveredBy?: readonly Box[];
 }
 
-function textParts(texts: readonly Text[], inside?: Box): readonly Part[] {
+export function textParts(texts: readonly Text[], inside?: Box): readonly Part[] {
   return texts.map((text) => ({ name: text.text, box: textBox(text), inside }));
 }
 
@@ -33,6 +35,12 @@ function wordParts(picture: Picture): readonly Part[] {
   const notes = notesIn(picture);
   return [
     ...textParts(picture.ruler),
+    ...(picture.bar === null
+      ? []
+      : [
+          { name: picture.bar.label.text, box: picture.bar.button },
+          ...textParts([picture.bar.name]),
+        ]),
     ...picture.cards.flatMap(({ heading, rows, box }) =>
       textParts([...heading, ...rows.flatMap(({ texts }) => texts)], box),
     ),
@@ -48,6 +56,22 @@ function wordParts(picture: Picture): readonly Part[] {
 
 function isInside(box: Box, outer: Box): boolean {
   return overlapArea(box, grow(outer, 1)) >= box.width * box.height - 0.01;
+}
+
+/** Parts have text, which nothing may cover. Marks may cross each other. */
+export function collisionsOf(parts: readonly Part[], marks: readonly Part[], stage: Box): string[] {
+  const problems = [...parts, ...marks]
+    .filter(({ box, inside = stage }) => !isInside(box, inside) || !isInside(box, stage))
+    .map(({ name }) => `${name} is clipped`);
+  parts.forEach((one, index) => {
+    const inner = grow(one.box, -1);
+    for (const other of parts.slice(index + 1))
+      if (intersects(inner, other.box)) problems.push(`${one.name} overlaps ${other.name}`);
+    for (const mark of marks)
+      if (intersects(inner, mark.box) && !mark.coveredBy?.some((box) => box === one.inside))
+        problems.push(`${mark.name} crosses ${one.name}`);
+  });
+  return problems;
 }
 
 /** `notesMax` is the most notes that a row may have. */
@@ -83,16 +107,7 @@ export function problemsOf(picture: Picture, notesMax = 1): readonly string[] {
         ].map((box) => ({ name, box })),
       ),
   ];
-  const problems = [...parts, ...marks]
-    .filter(({ box, inside = stage }) => !isInside(box, inside) || !isInside(box, stage))
-    .map(({ name }) => `${name} is clipped`);
-  parts.forEach((one, index) => {
-    const inner = grow(one.box, -1);
-    for (const other of parts.slice(index + 1))
-      if (intersects(inner, other.box)) problems.push(`${one.name} overlaps ${other.name}`);
-    for (const mark of marks)
-      if (intersects(inner, mark.box)) problems.push(`${mark.name} crosses ${one.name}`);
-  });
+  const problems = collisionsOf(parts, marks, stage);
   const notes = notesIn(picture);
   for (const { brokerId, box } of lanes)
     if (notes.filter(({ inside }) => inside === box).length > notesMax)

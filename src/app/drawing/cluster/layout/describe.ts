@@ -1,0 +1,63 @@
+/** The cluster view in sentences, for screen readers and tooltips. */
+import { zoneOfBroker } from '../../../../core/zone-view';
+import { ended, paragraph, series } from '../../../../i18n/words';
+import { processStates } from '../../../../models/common/messages/process-state';
+import type { PartitionSummary, ReplicaSummary } from '../../../../worker/protocol';
+import { describeApplications } from '../../stage/layout/applications';
+import type { Broker, View } from '../../stage/layout/replicas';
+import { descriptions } from '../../stage/messages/descriptions';
+import { stage } from '../../stage/messages/stage';
+import { cluster as t } from '../messages/cluster';
+
+export function describeReplica(replica: ReplicaSummary): string {
+  const { brokerId, role, endOffset, highWatermark } = replica;
+  const words = role === 'outOfSync' ? t().outOfSync : stage()[role];
+  return t().replica(brokerId, words.toLowerCase(), endOffset, highWatermark);
+}
+
+function describeState({ name, health }: PartitionSummary): string {
+  return t().partitionState(name, t()[health]);
+}
+
+export function describePartition(partition: PartitionSummary): string {
+  const { leader, leaderEpoch, isr, minIsr } = partition;
+  return paragraph([
+    describeState(partition),
+    leader === null ? descriptions().noLeader : descriptions().leader(leader, leaderEpoch),
+    descriptions().isr(series(isr) || stage().none, minIsr),
+  ]);
+}
+
+/** `notes` are what its row says beside its state. */
+export function describeBroker(
+  { brokerId, state }: Broker,
+  given: { view: View; partitions: readonly PartitionSummary[]; notes: readonly string[] },
+): string {
+  const { view, partitions, notes } = given;
+  const zone = zoneOfBroker(view, brokerId);
+  const names = (test: (partition: PartitionSummary) => boolean): string =>
+    series(partitions.filter(test).map(({ name }) => name)) || stage().none;
+  const facts = [
+    stage().broker(brokerId),
+    ...(zone === undefined ? [] : [stage().zone(zone.name)]),
+    processStates()[state],
+  ];
+  return paragraph([
+    ...[series(facts), ...notes].map(ended),
+    t().leadsPartitions(names(({ leader }) => leader === brokerId)),
+    t().holdsReplicas(names(({ replicas }) => replicas.some((one) => one.brokerId === brokerId))),
+  ]);
+}
+
+export function describeCluster(
+  sentence: string,
+  view: View,
+  partitions: readonly PartitionSummary[],
+): string {
+  return paragraph([
+    sentence,
+    t().summary(partitions.length, view.brokers.length),
+    ...partitions.filter(({ health }) => health !== 'healthy').map(describeState),
+    ...describeApplications(view),
+  ]);
+}

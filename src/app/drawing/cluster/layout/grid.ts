@@ -1,0 +1,225 @@
+/**
+ * Divides the cluster view into regions. They depend on its size, the brokers and the partitions' names, never on the
+ * state, so nothing jumps.
+ *
+ *   wide                                          side                              stacked
+ *                      orders-0 orders-1          [Producer]          orders-0      [Producer] [Consumer]
+ *   [Producer] [ head  [a b]    [c]   ] [Contr.]  [Consumer]   [ head [a b]   ]            orders-0
+ *   [Consumer] [ head  [a b]          ] [Tiles ]  [Controller] [ head [a b]   ]     [ head [a b]        ]
+ *                                                                                   [ Controller        ]
+ *
+ * A `bare` view is too small for cards. Lengths are in the stage's units, in which the smallest type is 14.
+ */
+import type { BrokerId } from '../../../../core/ids';
+import { bottomOf, clamp, rightOf, type Box } from '../../../ui/layout/geometry';
+import { LINE_HEIGHT } from '../../stage/layout/labels';
+import { stageLayout, stageScale, type StageSize } from '../../stage/layout/layout';
+import { headingStyle, type HeadingStyle } from './headings';
+
+export interface GridSize extends Pick<
+  StageSize,
+  'width' | 'height' | 'scale' | 'phone' | 'brokers'
+> {
+  /** The partitions, by index. */
+  readonly names: readonly string[];
+  readonly hasConsumer: boolean;
+}
+
+type Arrangement = 'wide' | 'side' | 'stacked' | 'bare';
+
+export interface Row {
+  readonly brokerId: BrokerId;
+  readonly box: Box;
+}
+
+export interface Grid extends Record<'producer' | 'consumer' | 'controller', Box> {
+  /** Pixels per unit. */
+  readonly scale: number;
+  readonly width: number;
+  readonly height: number;
+  readonly arrangement: Arrangement;
+  /** The box around all rows, and the space between two of them. */
+  readonly area: Box;
+  readonly gap: number;
+  readonly rows: readonly Row[];
+  /** Each reaches from its heading to the last row. */
+  readonly columns: readonly Box[];
+  readonly heading: HeadingStyle;
+  /** The room for a broker's name and state, at the left end of its row. */
+  readonly head: { readonly width: number; readonly hasBadge: boolean };
+  /** A replica has its role above its records, or beside them, or it is only a mark. */
+  readonly look: 'log' | 'line' | 'mark';
+  readonly replica: Pick<Box, 'width' | 'height'>;
+  /** Where messages and links run up and down beside the rows. */
+  readonly margins: { readonly left: number; readonly right: number };
+}
+
+const WIDE_MIN_WIDTH = 1100;
+const SIDE_MIN_WIDTH = 860;
+const STACKED_MIN_WIDTH = 390;
+const SMALLEST_SCALE_WITH_CARDS = 0.7;
+const CARD = { client: 170, controller: 186, side: 168, stacked: 60, strip: 54 };
+const GUTTER = 24;
+const STACKED_MARGIN = { left: 12, right: 19 };
+/** The tallest heading, and the lowest row with its gap. */
+const LEAST = { heading: 80, row: 40 };
+const HEAD = { badge: 162, plain: 112, narrow: 71 };
+/** The width of a column: at least this for a finger, for a log, for all words; and at most. */
+const PITCH = { least: 24, log: 62, roomy: 122, most: 210 };
+
+function arrangementOf(size: GridSize): { arrangement: Arrangement; scale: number } {
+  const { width, height, brokers, names } = size;
+  const wanted = size.scale ?? stageScale(size);
+  const gridHeight = LEAST.heading + brokers.length * LEAST.row;
+  const fit = (across: number, down: number): number =>
+    Math.min(wanted, Math.max(1, width) / across, Math.max(1, height) / down);
+  const beside = fit(SIDE_MIN_WIDTH, Math.max(280, gridHeight + 8));
+  const stacked = fit(STACKED_MIN_WIDTH, gridHeight + CARD.stacked + CARD.strip + 8);
+  if (Math.max(beside, stacked) < SMALLEST_SCALE_WITH_CARDS * Math.min(1, wanted))
+    return { arrangement: 'bare', scale: fit(STACKED_MIN_WIDTH, gridHeight) };
+  if (stacked > beside * 1.12) return { arrangement: 'stacked', scale: stacked };
+  // The columns get the width of the controller's card before their words have to go.
+  const isWide = width / beside >= Math.max(WIDE_MIN_WIDTH, 570 + names.length * 98);
+  return { arrangement: isWide ? 'wide' : 'side', scale: beside };
+}
+
+/** The left and right end of the rows, and the heights between which the headings and the rows lie. */
+function roomOf(arrangement: Arrangement, width: number, height: number, corner: number): Box {
+  const between = (left: number, right: number, top: number, bottom: number): Box => ({
+    x: left,
+    y: top,
+    width: width - left - right,
+    height: height - top - bottom,
+  });
+  const { left, right } = STACKED_MARGIN;
+  switch (arrangement) {
+    case 'wide':
+      return between(2 * GUTTER + CARD.client, 2 * GUTTER + CARD.controller, 12, 16);
+    case 'side':
+      return between(8 + CARD.side + GUTTER, right, 4, Math.max(6, corner));
+    case 'stacked':
+      return between(left, right, CARD.stacked + 6, CARD.strip + 8);
+    case 'bare':
+      return between(left, right, 2, 4);
+  }
+}
+
+function headOf(width: number, count: number, rowHeight: number): Grid['head'] {
+  if (rowHeight >= 56 && width - HEAD.badge >= count * PITCH.roomy)
+    return { width: HEAD.badge, hasBadge: true };
+  const spare =
+    width - count * (width - HEAD.narrow >= count * PITCH.log ? PITCH.log : PITCH.least);
+  return { width: clamp(spare, { min: HEAD.narrow, max: HEAD.plain }), hasBadge: false };
+}
+
+/** Rows are far enough apart for a record to stop between two replicas. */
+function replicaOf(pitch: number, rowPitch: number): Pick<Grid, 'look' | 'replica'> {
+  const width = pitch - (pitch >= 110 ? 12 : 6);
+  if (pitch >= PITCH.log && rowPitch >= 68)
+    return { look: 'log', replica: { width, height: clamp(rowPitch - 34, { min: 50, max: 66 }) } };
+  if (pitch >= 76)
+    return { look: 'line', replica: { width, height: clamp(rowPitch - 22, { min: 28, max: 36 }) } };
+  const side = clamp(Math.min(pitch - 3, rowPitch - 18), { min: 20, max: 34 });
+  return { look: 'mark', replica: { width: side, height: side } };
+}
+
+export function gridOf(size: GridSize): Grid {
+  const { brokers, names } = size;
+  const { arrangement, scale } = arrangementOf(size);
+  const [width, height] = [Math.max(1, size.width) / scale, Math.max(1, size.height) / scale];
+  const corner = stageLayout(size).corner?.height ?? 0;
+  const room = roomOf(arrangement, width, height, corner);
+  const head = headOf(room.width, names.length, (room.height - LEAST.heading) / brokers.length);
+  const pitch = Math.min(PITCH.most, (room.width - head.width) / names.length - 0.3);
+  const heading = headingStyle(names, pitch);
+  const isTight = room.height < LEAST.heading + brokers.length * 76;
+  const y = room.y + heading.lines * (LINE_HEIGHT + 1) + (isTight ? 8 : 18);
+  const gap = isTight ? 6 : 10;
+  const rowPitch = Math.min(118, (bottomOf(room) - y + gap) / brokers.length);
+  const area = { ...room, y, height: brokers.length * rowPitch - gap };
+  const isBeside = arrangement === 'wide' || arrangement === 'side';
+  return {
+    scale,
+    width,
+    height,
+    arrangement,
+    area,
+    gap,
+    rows: brokers.map((brokerId, index) => ({
+      brokerId,
+      box: { ...area, y: y + index * rowPitch, height: rowPitch - gap },
+    })),
+    columns: names.map((_, index) => ({
+      x: area.x + head.width + index * pitch,
+      y: room.y,
+      width: pitch,
+      height: bottomOf(area) - room.y,
+    })),
+    heading,
+    head,
+    ...replicaOf(pitch, rowPitch),
+    margins: {
+      left: area.x - (isBeside ? GUTTER : STACKED_MARGIN.left) / 2,
+      right: rightOf(area) + (arrangement === 'wide' ? GUTTER : STACKED_MARGIN.right) / 2,
+    },
+    ...cardPlaces({ arrangement, width, height: height - corner, area }, size.hasConsumer),
+  };
+}
+
+function cardPlaces(
+  { arrangement, width, height, area }: Pick<Grid, 'arrangement' | 'width' | 'height' | 'area'>,
+  hasConsumer: boolean,
+): Pick<Grid, 'producer' | 'consumer' | 'controller'> {
+  const under = (box: Box, own: number): Box => ({ ...box, y: bottomOf(box) + 8, height: own });
+  switch (arrangement) {
+    case 'wide': {
+      const down = height - area.y - 6;
+      const clients = { x: GUTTER, y: area.y, width: CARD.client };
+      const producer = { ...clients, height: Math.min(216, down - (hasConsumer ? 92 : 0)) };
+      return {
+        producer,
+        consumer: under(producer, Math.min(120, down - producer.height - 8)),
+        controller: { x: rightOf(area) + GUTTER, y: area.y, width: CARD.controller, height: down },
+      };
+    }
+    case 'side': {
+      const shared = height - 18 - (hasConsumer ? 68 : 0);
+      const producer = { x: 8, y: 4, width: CARD.side, height: Math.min(200, shared * 0.46) };
+      const consumer = under(producer, 60);
+      const controller = under(hasConsumer ? consumer : producer, shared - producer.height);
+      return { producer, consumer, controller };
+    }
+    case 'stacked': {
+      const whole = { x: 2, y: 2, width: width - 4, height: CARD.stacked };
+      const producer = { ...whole, width: whole.width * (hasConsumer ? 0.6 : 1) };
+      const x = rightOf(producer) + 6;
+      return {
+        producer,
+        consumer: hasConsumer ? { ...whole, x, width: rightOf(whole) - x } : whole,
+        controller: { ...whole, y: bottomOf(area) + 6, height: CARD.strip },
+      };
+    }
+    case 'bare': {
+      const top = { x: 0, y: 0, width, height: 8 };
+      return { producer: top, consumer: top, controller: { ...top, y: height - 8 } };
+    }
+  }
+}
+
+export function rowOf({ rows }: Grid, brokerId: unknown): Row | undefined {
+  return rows.find((row) => row.brokerId === brokerId);
+}
+
+/** Where a row and a column meet. */
+export function replicaBox({ replica }: Grid, column: Box, row: Box): Box {
+  return {
+    x: column.x + (column.width - replica.width) / 2,
+    y: row.y + (row.height - replica.height) / 2,
+    ...replica,
+  };
+}
+
+/** Where the band of a column's ISR runs. */
+export function bandX({ look, replica }: Grid, column: Box): number {
+  return column.x + column.width / 2 + (look === 'mark' ? 0 : replica.width / 2 - 14);
+}

@@ -1,0 +1,130 @@
+/** A replica as a small log with its role. The replicas of a partition show the same offsets, so a lag is a gap. */
+import type { BrokerId } from '../../../../core/ids';
+import { brokerOf } from '../../../../core/view';
+import type { PartitionSummary, ReplicaSummary } from '../../../../worker/protocol';
+import { bottomOf, clamp, middleOf, type Box, type Point } from '../../../ui/layout/geometry';
+import { centerOf, widthOf, type Line, type Text } from '../../stage/layout/labels';
+import { cellText, type Cell } from '../../stage/layout/lanes';
+import { isDown, type View } from '../../stage/layout/replicas';
+import { stage } from '../../stage/messages/stage';
+import { cluster as t } from '../messages/cluster';
+import { describeReplica } from './describe';
+import { replicaBox, rowOf, type Grid } from './grid';
+
+export interface ReplicaMark extends Pick<ReplicaSummary, 'brokerId' | 'role'> {
+  readonly box: Box;
+  /** Its broker has crashed or stopped. */
+  readonly down: boolean;
+  /** Where the sign of its role is; null if the word alone says it. */
+  readonly sign: Point | null;
+  readonly texts: readonly Text[];
+  readonly cells: readonly (Cell & { readonly solid: boolean })[];
+  /** A replica without cells is hatched as a whole while it has uncommitted records. */
+  readonly hatched: boolean;
+  /** Where its next record lands, and where its newest one is. */
+  readonly next: Point;
+  readonly newest: Point;
+  readonly description: string;
+}
+
+/** As many as the worker sends. */
+const CELLS_MAX = 6;
+const CELL_GAP = 3;
+const SIGN_WIDTH = 22;
+
+/** The room for a replica's records. */
+function logBox({ look }: Grid, box: Box): Box {
+  const padding = box.width >= 100 && box.height >= 56 ? 7 : 4;
+  if (look === 'log') {
+    const height = clamp(box.height - 28 - padding, { min: 23, max: 30 });
+    const y = bottomOf(box) - padding - height;
+    return { x: box.x + padding + 1, y, width: box.width - 2 * padding - 2, height };
+  }
+  const x = box.x + SIGN_WIDTH + 3;
+  return { x, y: box.y + 4, width: box.width - SIGN_WIDTH - 8, height: box.height - 8 };
+}
+
+function roleOf(
+  { role }: ReplicaSummary,
+  { look }: Grid,
+  { box, log, down }: { box: Box; log: Box; down: boolean },
+): Pick<ReplicaMark, 'sign' | 'texts'> {
+  if (look === 'mark') return { sign: centerOf(box), texts: [] };
+  if (look === 'line') return { sign: { x: box.x + 13, y: middleOf(box) }, texts: [] };
+  const y = (box.y + log.y) / 2 + 1;
+  const sign = { x: log.x + 9, y };
+  const hasCrown = role === 'leader' || role === 'deposed';
+  const indent = hasCrown ? SIGN_WIDTH : 1;
+  const tone = !hasCrown || down ? 'ink2' : role === 'leader' ? 'accent' : 'warn';
+  const line = (role === 'outOfSync' ? [t().outOfSync, t().outOfSyncShort] : [stage()[role]])
+    .map((text): Line => ({ text, tone, bold: hasCrown }))
+    .find((each) => widthOf(each) <= log.width - indent + 2);
+  if (line === undefined) return { sign, texts: [] };
+  return { sign: hasCrown ? sign : null, texts: [{ ...line, x: log.x + indent, y }] };
+}
+
+export function replicaMarks(
+  { replicas }: PartitionSummary,
+  given: { grid: Grid; column: Box; view: View; showsUncommitted: boolean },
+): readonly ReplicaMark[] {
+  const { grid, column, view, showsUncommitted } = given;
+  const values = replicas.flatMap(({ records }) => records.map(({ value }) => value ?? 'null'));
+  const widest = Math.max(0, ...values.map((text) => widthOf({ text, mono: true }))) + 6;
+  const end = Math.max(...replicas.map(({ endOffset }) => endOffset));
+  return replicas.flatMap((replica): ReplicaMark | [] => {
+    const { brokerId, role, records, endOffset, highWatermark } = replica;
+    const [row, broker] = [rowOf(grid, brokerId), brokerOf(view, brokerId)];
+    if (row === undefined || broker === undefined) return [];
+    const box = replicaBox(grid, column, row.box);
+    const log = logBox(grid, box);
+    const down = isDown(broker);
+    const isSolid = (offset: number): boolean => !showsUncommitted || offset < highWatermark;
+    const { sign, texts } = roleOf(replica, grid, { box, log, down });
+    const common = { brokerId, role, box, down, sign, description: describeReplica(replica) };
+    if (grid.look === 'mark') {
+      const hatched = !down && !isSolid(endOffset - 1);
+      return { ...common, texts, cells: [], hatched, next: centerOf(box), newest: centerOf(box) };
+    }
+    const least = Math.min(log.width, Math.max(widest, log.height - 4));
+    const count = Math.min(CELLS_MAX, Math.floor((log.width + CELL_GAP) / (least + CELL_GAP)));
+    const pitch = Math.min((log.width + CELL_GAP) / count, Math.max(least, log.height) + CELL_GAP);
+    const first = Math.max(0, end - count);
+    const cellAt = (offset: number): Box => ({
+      ...log,
+      x: log.x + clamp(offset - first, { min: 0, max: count - 1 }) * pitch,
+      width: pitch - CELL_GAP,
+    });
+    const cells = records
+      .filter(({ offset }) => offset >= first)
+      .map(({ offset, value, leaderEpoch }) => ({
+        box: cellAt(offset),
+        ...cellText(value, { box: cellAt(offset), others: () => values }),
+        epoch: leaderEpoch,
+        corner: null,
+        solid: isSolid(offset),
+      }));
+    return {
+      ...common,
+      texts: first > 0 && endOffset <= first ? [...texts, ...behind(end - endOffset, log)] : texts,
+      cells,
+      hatched: false,
+      next: centerOf(cellAt(endOffset)),
+      newest: centerOf(cellAt(endOffset - 1)),
+    };
+  });
+}
+
+/** A replica whose records have all scrolled out of view says how many it lacks. */
+function behind(count: number, log: Box): readonly Text[] {
+  const text = [t().behind(count), `-${count}`].find(
+    (each) => widthOf({ text: each }) <= log.width,
+  );
+  return text === undefined ? [] : [{ text, tone: 'ink2', x: log.x + 1, y: middleOf(log) }];
+}
+
+export function replicaOn(
+  replicas: readonly ReplicaMark[],
+  brokerId: BrokerId | string,
+): ReplicaMark | undefined {
+  return replicas.find((replica) => replica.brokerId === brokerId);
+}

@@ -1,0 +1,55 @@
+/** Paths between the cards, the brokers and their replicas. They keep to the margins, the gaps and the bands. */
+import { bottomOf, middleOf, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
+import { pathOf, type Path } from '../../stage/layout/paths';
+import type { Grid } from './grid';
+
+export type CardName = 'producer' | 'consumer' | 'controller';
+
+/** The margin that a card is reached by. */
+export function marginOf({ arrangement, margins }: Grid, card: CardName): number {
+  const isRight =
+    arrangement === 'wide' ? card === 'controller' : arrangement !== 'side' && card !== 'producer';
+  return isRight ? margins.right : margins.left;
+}
+
+/** From the edge of a card into a margin. */
+function exitOf(grid: Grid, card: CardName, x: number): Point[] {
+  const box = grid[card];
+  if (x > box.x && x < rightOf(box)) return [{ x, y: box.y < grid.area.y ? bottomOf(box) : box.y }];
+  const y = box.y + 22;
+  return [
+    { x: x < box.x ? box.x : rightOf(box), y },
+    { x, y },
+  ];
+}
+
+/** From a card to a height in a margin. */
+export function cardToMargin(grid: Grid, card: CardName, to: Point): Path {
+  return pathOf(...exitOf(grid, card, to.x), to);
+}
+
+/** From a card to the end of a broker's row. */
+export function cardToRow(grid: Grid, card: CardName, row: Box): Path {
+  const [x, y] = [marginOf(grid, card), middleOf(row)];
+  return pathOf(...cardToMargin(grid, card, { x, y }), { x: x < row.x ? row.x : rightOf(row), y });
+}
+
+/** From a card along the gap above a row, and down to a replica's edge at `to`. */
+export function cardToReplica(grid: Grid, card: CardName, row: Box, to: Point): Path {
+  const y = row.y - grid.gap / 2;
+  const bend = { x: marginOf(grid, card), y };
+  return pathOf(...cardToMargin(grid, card, bend), { x: to.x, y }, to);
+}
+
+/** Along a band, from the edge of one replica to that of another. */
+export function replicaToReplica(x: number, from: Box, to: Box): Path {
+  return from.y < to.y
+    ? pathOf({ x, y: bottomOf(from) }, { x, y: to.y })
+    : pathOf({ x, y: from.y }, { x, y: bottomOf(to) });
+}
+
+/** From the controller to an operator, who has no card and stands at the far end of the margin. */
+export function controllerToOperator(grid: Grid): Path {
+  const y = grid.arrangement === 'wide' ? bottomOf(grid.area) : grid.area.y;
+  return cardToMargin(grid, 'controller', { x: marginOf(grid, 'controller'), y });
+}

@@ -1,0 +1,38 @@
+import type { Snippet } from 'svelte';
+import type { Internal } from '../../../core/internals';
+import type { Selection } from '../../../core/model';
+import type { Moment } from '../../run/moment';
+import type { Point } from '../../ui/layout/geometry';
+import type { Scene } from './layout/scene';
+
+export interface StageProps {
+  readonly moment: Moment;
+  /** Size in CSS pixels; the stage fills it. */
+  readonly width: number;
+  readonly height: number;
+  /** The smallest type is 14 px times this. By default it follows from the size, and it shrinks if it must. */
+  readonly scale?: number;
+  readonly phone?: boolean;
+  /** The internals to draw; none at the Basic level, unless the scenario is about them. */
+  readonly internals?: readonly Internal[];
+  /** The user steps from frame to frame, so the picture keeps to its subject also on the way to a frame. */
+  readonly isStepping?: boolean;
+  /** Nothing recedes, as under a lesson's takeaway or a challenge's task. */
+  readonly isOverview?: boolean;
+  /** More marks, drawn on the lanes and under the labels. The cluster view has none. */
+  readonly marks?: Snippet<[Scene]>;
+  readonly selection: Selection;
+  /** `anchor` is the point of the viewport that was clicked, or the mark's place for the keyboard. */
+  readonly onselect: (selection: Selection, anchor?: Point) => void;
+  /** Moves the window of the logs to an offset, or back to their end; without it the mini-map is a picture. */
+  readonly onwindow?: (offset?: number) => void;
+  /** Opens a partition of the cluster view, or returns to that view with null; without it neither is a control. */
+  readonly onpartition?: (name: string | null) => void;
+}
+
+/** How the cluster view and an open partition lead to each other. */
+export interface PartitionSwitch {
+  readonly onswitch: ((name: string | null, by: 'pointer' | 'keyboard') => void) | undefined;
+  /** The partition that the keyboard has just opened or left. Its control in the other view takes the focus. */
+  readonly focused: string | null;
+}
