@@ -82,6 +82,8 @@ export interface ProducedRecordView {
 export type ConsumerClientState = 'idle' | 'resetting' | 'validating' | 'fetching' | 'failed';
 
 export interface ConsumerClientView extends ClientView {
+  /** The one that it reads; absent in a run with one. */
+  readonly partition?: PartitionIndex;
   /** Whether the application polls continuously, instead of on command. */
   readonly polling: boolean;
   readonly state: ConsumerClientState;

@@ -1,4 +1,4 @@
-import type { BrokerId, LeaderEpoch, Ms } from './ids';
+import type { BrokerId, LeaderEpoch, Ms, PartitionIndex } from './ids';
 
 /** What the controller has registered for the partition. Sets ascending. */
 export interface Registration {
@@ -40,6 +40,8 @@ export interface MetadataRecord {
   readonly offset: number;
   readonly writtenMs: Ms;
   readonly change: MetadataChange;
+  /** Only in a run with several partitions: the partition or topic that it changes. */
+  readonly about?: { readonly name: string; readonly partitions: readonly PartitionIndex[] };
 }
 
 /** What a metadata record says. */

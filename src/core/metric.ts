@@ -14,7 +14,12 @@ export interface Reading {
   readonly lost: number;
   /** Log end of the registered leader; null: nobody leads. */
   readonly leaderEnd: Offset | null;
+  /** Only in a run with several partitions, of which `view` has one. */
+  readonly totals?: MetricTotals | undefined;
 }
+
+/** The value of each metric that has a `total`, by its place in {@link listMetrics}. */
+export type MetricTotals = Readonly<Record<number, number>>;
 
 /** What metrics are read from at a frame with this view. */
 export function readingOf(view: ClusterView<LogEnd>, lost: number): Reading {
@@ -41,6 +46,8 @@ interface Named {
   readonly kind: MetricKind;
   /** Moves with the clock alone: changes of it are not kept. */
   readonly withClock?: true;
+  /** For a metric over all partitions: how its values for each of them combine. */
+  readonly total?: 'sum' | 'max';
 }
 
 /** A metric that there is for each broker. */
@@ -110,8 +117,35 @@ export function listMetrics(set: MetricSet, brokers: readonly BrokerId[]): reado
     }),
   );
   const once = set.once.facets.flat();
-  return [...perBroker, ...once.map((metric): Metric => ({ ...metric, broker: null }))];
+  const all = [...perBroker, ...once.map((metric): Metric => ({ ...metric, broker: null }))];
+  return all.map((metric, place) =>
+    metric.total === undefined
+      ? metric
+      : { ...metric, read: (reading) => reading.totals?.[place] ?? metric.read(reading) },
+  );
 }
+
+/** Combines the readings of all partitions of one moment. */
+export function totalsOf(set: MetricSet, readings: readonly Reading[]): MetricTotals {
+  const brokers = readings[0]?.view.brokers.map(({ brokerId }) => brokerId) ?? [];
+  const totals: Record<number, number> = {};
+  listMetrics(set, brokers).forEach(({ total, read }, place) => {
+    if (total === undefined) return;
+    const values = readings.map(read).filter((value) => value !== null);
+    if (values.length === 0) return;
+    totals[place] =
+      total === 'max' ? Math.max(...values) : values.reduce((sum, value) => sum + value);
+  });
+  return totals;
+}
+
+/** Whether a metric is about one partition, and not about a whole broker or the controller. */
+export function isOfOnePartition({ kind, name }: Pick<Metric, 'kind' | 'name'>): boolean {
+  return kind === 'number' || name.includes(MBEAN_PARTITION);
+}
+
+/** The topic and partition in the name of an MBean, as they are in a run with one partition. */
+export const MBEAN_PARTITION = 'topic=t,partition=0';
 
 /** Where metrics changed, for a model's runs; it comes with the model, and nothing of it before. */
 export interface MetricIndex {

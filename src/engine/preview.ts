@@ -13,6 +13,8 @@ export interface PreviewedEvent {
   readonly event: SimulationEvent;
   readonly before: ClusterView;
   readonly after: ClusterView;
+  /** Only where several partitions are previewed, for an event of one. */
+  readonly partitionName?: string;
 }
 
 /** How far a slice reaches. A preview's size is checked between slices. */
@@ -28,6 +30,7 @@ export function previewSteps<State>(
   next: { after: StepNumber; commands: readonly Command[]; partition?: PartitionIndex | undefined },
 ): readonly PreviewedEvent[] {
   const events: PreviewedEvent[] = [];
+  const names = next.partition === undefined ? model.partitions?.namesOf(first) : [];
   let state = first;
   let last = { state, partition: 0, view: model.view(state) };
   for (const [index, command] of next.commands.entries()) {
@@ -48,7 +51,14 @@ export function previewSteps<State>(
           partition,
           view: viewOfPartition(model, frame.state, partition),
         };
-        events.push({ step, event, before, after: last.view });
+        const partitionName = names?.[event.partition ?? -1];
+        events.push({
+          step,
+          event,
+          before,
+          after: last.view,
+          ...(partitionName !== undefined && { partitionName }),
+        });
         if (events.length >= PREVIEW_EVENTS_MAX) return events;
       }
       ({ state, endsStep: isOver } = result);

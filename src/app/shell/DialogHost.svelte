@@ -82,6 +82,7 @@
       view: session.moment.frame.view,
       startMs: session.moment.frame.startMs,
       produced: session.moment.frame.produceRequests.total,
+      partitions: session.run.partitions,
     }}
     opened={dialog.type}
     start={dialog.values}

@@ -1,3 +1,4 @@
+import type { ControllerView, MetadataRecord } from '../../core/controller-view';
 import type { SimulationEvent } from '../../core/event';
 import type { FrameIndex, PartitionIndex } from '../../core/ids';
 import type { Situation } from '../../core/invariant';
@@ -46,7 +47,21 @@ export class OnePartition {
   }
 
   situation({ view, history }: Situation): Situation {
-    return { view: { ...view, messages: this.messages(view.messages) }, history };
+    const { clients, controller } = view;
+    const consumers =
+      clients?.consumers.filter(({ partition }) => partition === this.partition) ?? [];
+    const own = {
+      messages: this.messages(view.messages),
+      controller: controller && { ...controller, records: this.records(controller) },
+      ...(clients && { clients: { ...clients, consumers } }),
+    };
+    return { view: { ...view, ...own }, history };
+  }
+
+  /** The partition's current registration stays, even if other partitions' records have displaced it. */
+  private records({ records, registration }: ControllerView): readonly MetadataRecord[] {
+    const own = records.filter(({ about }) => about?.partitions.includes(this.partition) ?? true);
+    return registration === null || own.includes(registration) ? own : [registration, ...own];
   }
 
   traffic(whole: Traffic): Traffic {

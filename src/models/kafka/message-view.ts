@@ -17,7 +17,7 @@ export function messageView({ id, from, to, sentMs, dueMs, content }: Message): 
 
 /** The same in a run with several partitions, where a message has a part for each that it covers. */
 export function sharedMessageView(message: Message): MessageView {
-  if (ABOUT_NO_PARTITION.test(message.content.kind)) return messageView(message);
+  if (!isAboutPartitions(message.content)) return messageView(message);
   const parts = partsOf(message).map(({ partition, content }) => ({
     partition,
     summary: summaryOf(content),
@@ -27,6 +27,11 @@ export function sharedMessageView(message: Message): MessageView {
   const weights = parts.map(weightOf);
   const main = partsOf(message)[weights.indexOf(Math.max(...weights))] ?? message;
   return { ...messageView({ ...message, content: main.content }), parts };
+}
+
+/** Whether a message has a part for each partition that it covers. */
+export function isAboutPartitions({ kind }: Content): boolean {
+  return !ABOUT_NO_PARTITION.test(kind);
 }
 
 const ABOUT_NO_PARTITION =

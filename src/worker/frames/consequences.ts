@@ -4,6 +4,7 @@ import { checkLossesAbove, type ProduceRequests } from '../../core/produce-reque
 import { brokerOf, type PartitionView } from '../../core/view';
 import type { PreviewedEvent } from '../../engine/preview';
 import { brokersNamed, capitalized } from '../../i18n/words';
+import { targets } from '../../models/common/messages/targets';
 import { preview as t } from '../messages/preview';
 
 /** The most important first. */
@@ -43,7 +44,8 @@ export function consequencesOf(events: readonly PreviewedEvent[]): readonly Cons
   const first = new Map<string, Consequence>();
   for (const cause of events) {
     const { before, after } = cause;
-    for (const found of [...ofPartition(before.partition, after.partition), ...ofEvent(cause)]) {
+    for (const finding of [...ofPartition(before.partition, after.partition), ...ofEvent(cause)]) {
+      const found = named(finding, cause);
       if (!first.has(found.clause)) first.set(found.clause, { ...found, cause });
     }
   }
@@ -66,6 +68,17 @@ export function absentFrom(
 }
 
 type Finding = Omit<Consequence, 'cause'>;
+
+function named(finding: Finding, { partitionName }: PreviewedEvent): Finding {
+  if (partitionName === undefined) return finding;
+  const { kind, clause, ifPrevented } = finding;
+  const about = (text: string): string => targets().about(partitionName, text);
+  return {
+    kind,
+    clause: about(clause),
+    ...(ifPrevented !== undefined && { ifPrevented: about(ifPrevented) }),
+  };
+}
 
 function* ofPartition(before: PartitionView, after: PartitionView): Iterable<Finding> {
   const isMoving = ({ adding, removing }: PartitionView): boolean =>
@@ -110,12 +123,14 @@ function* ofEvent({ event }: PreviewedEvent): Iterable<Finding> {
   }
 }
 
+/** The hand-made requests of each partition. */
+export type HandMade = readonly ProduceRequests[];
+
 /** Whether a simulated producer loses records, or a new leader lacks one of the acknowledged hand-made requests. */
-function losesRecords(
-  { event, before, after }: PreviewedEvent,
-  handMade: ProduceRequests,
-): boolean {
+function losesRecords({ event, before, after }: PreviewedEvent, byPartition: HandMade): boolean {
   if (event.type === 'RecordsLost') return true;
+  const handMade = byPartition[event.partition ?? 0];
+  if (handMade === undefined) return false;
   const { leader } = after.partition;
   const log = leader === before.partition.leader ? undefined : brokerOf(after, leader)?.log;
   return log !== undefined && checkLossesAbove(handMade, log, 0).counts.lost > handMade.counts.lost;
@@ -125,7 +140,7 @@ function losesRecords(
 export function withHarm(
   clause: string,
   since: readonly PreviewedEvent[],
-  handMade: ProduceRequests,
+  handMade: HandMade,
 ): string {
   if (since.some((one) => losesRecords(one, handMade))) return t().andRecordsAreLost(clause);
   const error = 'NOT_ENOUGH_REPLICAS';

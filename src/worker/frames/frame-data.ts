@@ -1,11 +1,13 @@
 import { localizeWhy } from '../../models/common/operand-name';
 import type { SimulationEvent } from '../../core/event';
 import { readableEnd } from '../../core/history';
-import type { FrameIndex, Offset } from '../../core/ids';
+import type { FrameIndex, Offset, PartitionIndex } from '../../core/ids';
 import { WINDOW_RECORDS_MAX } from '../../core/limits';
 import { METRIC_TILES_MAX } from '../../core/subject';
 import { partitionNameOf } from '../../engine/partitions/each-partition';
 import { groupAround } from '../../engine/partitions/frame-group';
+import { metricTotalsAt } from '../../engine/partitions/metric-totals';
+import { modelOf } from '../../models';
 import type { Transition } from '../../engine/playback/transition';
 import { transitionTo } from '../../engine/playback/transition-to';
 import type { Frame } from '../../engine/frame';
@@ -58,12 +60,17 @@ export function frameData(
   const partition = partitionNameOf(track);
   const step = script.stepEndingAt(frame.index);
   const subject = subjectOf(track, frame, step);
+  const metricTotals = metricTotalsAt(
+    track,
+    modelOf(track.modelId).metrics,
+    whole?.last ?? frame.index,
+  );
   return {
     index: frame.index,
     step: frame.step,
     event: lightEvent(frame.event),
     sentence: whole === null ? answer.sentence : captionOf(track, frame),
-    view: windowed,
+    view: track.partition === null ? windowed : withRecordsOf(track.partition, windowed),
     windowFrom: from,
     held: heldAt === undefined ? null : { from: heldAt, to: heldAt + columns },
     produceRequests: produceWindow(history.produceRequests, view),
@@ -81,9 +88,23 @@ export function frameData(
     tiles: metricTiles(track, frame, { named: step?.named.metrics ?? [], pinned: pinnedMetrics }),
     pinnedTiles: Math.min(pinnedMetrics.length, METRIC_TILES_MAX),
     ...(group !== null && { group }),
+    ...(metricTotals !== undefined && { metricTotals }),
     ...(whole !== null && { cluster: wholeClusterOf(track, whole) }),
     ...(partition !== null && { partition }),
   };
+}
+
+/** A producer lists its newest records, whatever their partition. An open partition shows only its own. */
+function withRecordsOf(index: PartitionIndex, view: FrameData['view']): FrameData['view'] {
+  const { clients } = view;
+  if (clients === undefined) return view;
+  const producers = clients.producers.map(({ records, oldestPending, lastFailure, ...rest }) => ({
+    ...rest,
+    records: records.filter(({ partition }) => partition === index),
+    oldestPending: oldestPending?.partition === index ? oldestPending : null,
+    lastFailure: lastFailure?.partition === index ? lastFailure : null,
+  }));
+  return { ...view, clients: { ...clients, producers } };
 }
 
 /** The words under a frame's picture. */

@@ -5,6 +5,8 @@ import { changedNumbers } from '../../models/common/changes';
 import { requestFacts as t } from '../messages/request-facts';
 import { commandSentence } from '../../models';
 import { forkAt } from '../../engine/fork';
+import { eachPartition } from '../../engine/partitions/each-partition';
+import { targets } from '../../models/common/messages/targets';
 import { runsClock } from '../../engine/runs-clock';
 import type { TrackHandle } from '../../engine/track-handle';
 import { errorOf } from './frame-data';
@@ -100,6 +102,24 @@ export function outcomeResponse(
     command: command === undefined ? null : commandSentence(command),
     sentence: track.sentenceOf(reported.event, reported.before.view, reported.after.view),
     error: inCluster ? ownError(track, [reported], command) : errorOf(reported.event),
-    changes: [...failures(track, failed), ...changedNumbers(first.before.view, last.after.view)],
+    changes: [...failures(track, failed), ...changesBetween(track, first.index, last.index)],
   };
+}
+
+/** With several partitions, a change that not all of them share names its partition. */
+function changesBetween(
+  track: TrackHandle,
+  first: FrameIndex,
+  last: FrameIndex,
+): readonly string[] {
+  const each = eachPartition(track).map((one) =>
+    changedNumbers(one.frame(first).before.view, one.frame(last).after.view),
+  );
+  const shared = each[0]?.filter((change) => each.every((other) => other.includes(change))) ?? [];
+  const own = track.partitionNames.flatMap((name, index) =>
+    (each[index] ?? [])
+      .filter((change) => !shared.includes(change))
+      .map((change) => targets().about(name, change)),
+  );
+  return [...own, ...shared];
 }

@@ -10,8 +10,8 @@
 import type { Command } from '../../core/command';
 import type { FrameIndex, Ms, StepNumber } from '../../core/ids';
 import { PREVIEW_EVENTS_MAX } from '../../core/limits';
-import type { ProduceRequests } from '../../core/produce-requests';
 import { forkAt } from '../../engine/fork';
+import { eachPartition } from '../../engine/partitions/each-partition';
 import type { PreviewedEvent } from '../../engine/preview';
 import type { TrackHandle } from '../../engine/track-handle';
 import { ended, roundedDuration } from '../../i18n/words';
@@ -28,6 +28,7 @@ import {
   timeOf,
   withHarm,
   type Consequence,
+  type HandMade,
 } from './consequences';
 import { errorOf } from './frame-data';
 import { LOOK_AHEAD_MS } from './outcome';
@@ -45,7 +46,7 @@ interface Question {
   readonly step: StepNumber;
   readonly command: Command;
   /** The hand-made requests up to that step. */
-  readonly handMade: ProduceRequests;
+  readonly handMade: HandMade;
 }
 
 interface Summary {
@@ -63,7 +64,9 @@ export function previewResponse(
   const command = checkCommand(request.command, 'command');
   const { track, step, frame } = forkAt(run, after);
   checkGrowth(track, command, 'command');
-  const handMade = track.frame(track.lastFrameOf(step)).after.history.produceRequests;
+  const handMade = eachPartition(track).map(
+    (one) => one.frame(track.lastFrameOf(step)).after.history.produceRequests,
+  );
   const { summary, events } = summaryOf({ track, step, command, handMade }, request.withinMs);
   const listed = events.toSpliced(SENTENCES_LISTED, events.length - SENTENCES_LISTED - 1);
   return {
@@ -214,7 +217,7 @@ function lookAhead<Found>(
 function consequenceSummary(
   { clause, cause }: Consequence,
   events: readonly PreviewedEvent[],
-  handMade: ProduceRequests,
+  handMade: HandMade,
 ): Summary {
   const before = upTo(cause, events);
   const summary = ended(

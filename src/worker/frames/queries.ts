@@ -4,6 +4,8 @@ import type { Selection } from '../../core/model';
 import { mostImportantFrame } from '../../engine/event-marks';
 import { notableFrames } from '../../engine/notable-frames';
 import { overviewOf } from '../../engine/overview';
+import { lastMetricChanges } from '../../engine/partitions/metric-totals';
+import { modelOf } from '../../models';
 import { spaceTimeOf } from '../../engine/space-time';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { FrameRange, FramesParams } from '../protocol';
@@ -90,7 +92,11 @@ export function notableFramesResponse(track: TrackHandle) {
 
 /** The last frame, up to and including `frame`, at which each metric of `listMetrics` changed; null if it never did. */
 export function metricChangesResponse(track: TrackHandle, { frame }: { frame: FrameIndex }) {
-  const last = track.lastChanges(checkFrame(track, frame, 'frame'));
+  const last = lastMetricChanges(
+    track,
+    modelOf(track.modelId).metrics,
+    checkFrame(track, frame, 'frame'),
+  );
   return { type: 'metricChanges', last } as const;
 }
 

@@ -13,6 +13,7 @@ import type { ConclusionTexts } from '../../i18n/lesson-texts';
 import type { Language } from '../../i18n/messages';
 import type { Transition } from '../../engine/playback/transition';
 import type { ProduceWindow } from '../../engine/window';
+import type { MetricTotals } from '../../core/metric';
 import type { FrameGroup } from '../../engine/partitions/frame-group';
 import type { WholeCluster } from './cluster';
 import type { Failure } from './failure';
@@ -351,6 +352,8 @@ export interface FrameData {
   readonly partition?: string;
   /** Only in a run with several partitions: the frames that stepping passes together with this one. */
   readonly group?: FrameGroup;
+  /** Only in a run with several partitions: the metrics that count them. */
+  readonly metricTotals?: MetricTotals;
 }
 
 /** An explanation for Why, with the frame that caused it, if there is one. */

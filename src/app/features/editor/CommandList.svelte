@@ -40,6 +40,7 @@
       view: frame.view,
       startMs: frame.startMs,
       produced: frame.produceRequests.total,
+      partitions: session.run?.partitions ?? [],
     };
     const values = changed === null ? {} : formValuesOf(lesson.modelId, changed.command, context);
     dialog = { changed, frame: frame.index, context, values };

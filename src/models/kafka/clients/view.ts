@@ -22,7 +22,7 @@ let known:
       Pick<ClientsView, 'producers' | 'consumers'>)
   | null = null;
 
-/** The leader, the consumers and the scoreboard are those of the partition in scope. */
+/** The leader and the scoreboard are those of the partition in scope. */
 export function clientsView({ all, tallies }: ClientsState, state: KafkaState): ClientsView {
   const { scope, nowMs } = state;
   if (known?.all !== all || known.tallies !== tallies || known.scope !== scope) {
@@ -35,8 +35,11 @@ export function clientsView({ all, tallies }: ClientsState, state: KafkaState): 
         .map((one) => producerView(state, one, tallies)),
       consumers: all
         .filter((one) => one.role === 'consumer')
-        .filter(({ partition }) => partition === scope)
-        .map(consumerView),
+        .map((one) =>
+          tallies.length === 1
+            ? consumerView(one)
+            : { ...consumerView(one), partition: one.partition },
+        ),
     };
   }
   const { producers, consumers } = known;

@@ -1,4 +1,5 @@
 import { kafkaFacts as t } from '../messages/kafka-facts';
+import { targets } from '../../common/messages/targets';
 import { braces, milliseconds } from '../../../i18n/words';
 import type { BrokerId } from '../../../core/ids';
 import type { Explanation, Fact } from '../../../core/model';
@@ -8,7 +9,15 @@ import type { BrokerRegistration } from '../metadata-image';
 import { RULES } from '../rule-catalogue';
 import type { KafkaState } from '../state';
 import { explainLeaderless } from './election';
-import { changedFacts, fact, listed, registrationFacts, timeFact, word } from './facts';
+import {
+  changedFacts,
+  fact,
+  listed,
+  registrationFacts,
+  shortRegistration,
+  timeFact,
+  word,
+} from './facts';
 import { untilMs } from './words';
 import { explainQuorum } from './zones';
 import { topicConfigOf } from '../topics/scope';
@@ -52,7 +61,7 @@ export function explainController(state: KafkaState, registration: Registration)
       ...controller.records
         .slice(-RECORDS_LISTED)
         .toReversed()
-        .map((record) => fact(`record ${record.offset}`, shortOf(record))),
+        .map((record) => fact(`record ${record.offset}`, named(record, shortOf(record)))),
     ],
   };
 }
@@ -73,12 +82,14 @@ function brokerFact(state: KafkaState, broker: BrokerRegistration): Fact {
   );
 }
 
+function named({ about }: MetadataRecord, text: string): string {
+  return about === undefined ? text : targets().about(about.name, text);
+}
+
 function shortOf({ change }: MetadataRecord): string {
   switch (change.kind) {
-    case 'partition': {
-      const { leader, leaderEpoch, partitionEpoch, isr } = change.registration;
-      return t().shortPartition(leader ?? word('nobody'), leaderEpoch, partitionEpoch, braces(isr));
-    }
+    case 'partition':
+      return shortRegistration(change.registration);
     case 'broker':
       return t().shortBroker(
         change.broker,
@@ -94,18 +105,15 @@ function shortOf({ change }: MetadataRecord): string {
 /** What a record of the metadata log changed, and who has applied it. Null for one that is not remembered. */
 export function explainMetadata(state: KafkaState, offset: number): Explanation | null {
   const { records, registrations } = state.controller;
-  const registration = registrations[state.scope] ?? null;
-  const record =
-    records.find((known) => known.offset === offset) ??
-    (registration?.offset === offset ? registration : undefined);
+  const record = [...records, ...registrations].find((known) => known.offset === offset);
   if (record === undefined) return null;
   const applied = (has: boolean): readonly BrokerId[] =>
     state.brokers
       .filter(({ image }) => image.offset > offset === has)
       .map(({ brokerId }) => brokerId);
-  const current = record === registration;
+  const current = registrations.includes(record);
   return {
-    sentence: sentenceOf(record, current),
+    sentence: named(record, sentenceOf(record, current)),
     why: because(
       RULES.publish,
       ...state.brokers.map(({ brokerId, image }) =>
@@ -124,10 +132,13 @@ export function explainMetadata(state: KafkaState, offset: number): Explanation 
 
 function before(
   records: readonly MetadataRecord[],
-  { offset }: MetadataRecord,
+  { offset, about }: MetadataRecord,
 ): Registration | null {
   const older = records.findLast(
-    (record) => record.offset < offset && record.change.kind === 'partition',
+    (record) =>
+      record.offset < offset &&
+      record.change.kind === 'partition' &&
+      record.about?.name === about?.name,
   );
   return older?.change.kind === 'partition' ? older.change.registration : null;
 }

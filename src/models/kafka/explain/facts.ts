@@ -45,6 +45,16 @@ export function registrationFacts(registration: Registration): readonly Fact[] {
   ];
 }
 
+/** The same in one line. */
+export function shortRegistration({
+  leader,
+  leaderEpoch,
+  partitionEpoch,
+  isr,
+}: Registration): string {
+  return t().shortPartition(leader ?? word('nobody'), leaderEpoch, partitionEpoch, braces(isr));
+}
+
 /** The fields in which a registration differs from the one before it: `leader: 1 → 2`. */
 export function changedFacts(before: Registration, after: Registration): readonly Fact[] {
   const was = registrationFacts(before);

@@ -1,24 +1,37 @@
 import { kafkaFacts as t } from '../messages/kafka-facts';
 import { labelText } from '../narration/message-label';
-import { braces, messageNamed, milliseconds, nodeNamed } from '../../../i18n/words';
+import { braces, messageNamed, milliseconds, nodeNamed, series } from '../../../i18n/words';
 import type { Explanation, Fact } from '../../../core/model';
 import { because, type Why } from '../../../core/why';
 import { linkOf } from '../rules/links';
 import { summaryOf } from '../message-summary';
-import type { Content, FetchResponse, FetchRequest, Message } from '../protocol';
+import {
+  partsOf,
+  type Content,
+  type FetchResponse,
+  type FetchRequest,
+  type Message,
+} from '../protocol';
+import { isAboutPartitions } from '../message-view';
+import type { MetadataImage } from '../metadata-image';
+import { targets } from '../../common/messages/targets';
+import type { PartitionIndex } from '../../../core/ids';
 import { CLIENT_RULES } from '../clients/rule-catalogue';
 import { RULES } from '../rule-catalogue';
 import type { KafkaState } from '../state';
-import { fact, registrationFacts, timeFact, word } from './facts';
+import { fact, registrationFacts, shortRegistration, timeFact, word } from './facts';
 import { untilMs } from './words';
 import { findMessage } from '../in-flight';
-import { partitionOf } from '../topics/scope';
+import { partitionLayout, partitionOf, scopedTo, topicLayout } from '../topics/scope';
 
 /** What a message is, what it carries and when it arrives. Null when it is not on its way. */
 export function explainMessage(state: KafkaState, id: number): Explanation | null {
   const message = findMessage(state.inFlight, id);
   if (message === undefined) return null;
-  const { from, to, content, sentMs, dueMs } = message;
+  const { from, to, sentMs, dueMs } = message;
+  const parts = partsOf(message);
+  const { content } = parts.find(({ partition }) => partition === state.scope) ?? message;
+  const names = parts.map(({ partition }) => nameOf(state, partition));
   const due =
     dueMs === null ? fact('due', word('not while it is held')) : timeFact('due', dueMs, state);
   return {
@@ -29,9 +42,61 @@ export function explainMessage(state: KafkaState, id: number): Explanation | nul
       whenOf(state, message),
     ),
     why: whyOf(content),
-    notes: [],
-    facts: [...carried(state, content), timeFact('sent', sentMs, state), due],
+    notes: parts.length > 1 ? [t().coversPartitions(series(names))] : [],
+    facts: [...carriedByParts(state, message), timeFact('sent', sentMs, state), due],
   };
+}
+
+function nameOf(state: KafkaState, partition: PartitionIndex): string {
+  return partitionLayout(scopedTo(state, partition)).name;
+}
+
+/** With several partitions, each field is preceded by the name of its partition. */
+function carriedByParts(state: KafkaState, message: Message): readonly Fact[] {
+  const { content } = message;
+  if (state.replicas.length === 1) return carried(state, content);
+  if (content.kind === 'Metadata' || content.kind === 'ClientMetadataReply')
+    return describedPartitions(state, content);
+  if (content.kind === 'AlterConfig')
+    return under(topicLayout(scopedTo(state, message.partition)).name, carried(state, content));
+  if (!isAboutPartitions(content)) return carried(state, content);
+  return partsOf(message).flatMap((part) =>
+    under(nameOf(state, part.partition), carried(scopedTo(state, part.partition), part.content)),
+  );
+}
+
+function under(subject: string, facts: readonly Fact[]): readonly Fact[] {
+  return facts.map(({ name, value }) => ({ name: targets().about(subject, name), value }));
+}
+
+/** Metadata describes every partition, so each gets one line. */
+function describedPartitions(
+  state: KafkaState,
+  content: Extract<Content, { kind: 'Metadata' | 'ClientMetadataReply' }>,
+): readonly Fact[] {
+  const lines = (values: readonly string[]) =>
+    values.map((value, partition) => ({ name: nameOf(state, partition), value }));
+  if (content.kind === 'ClientMetadataReply') {
+    return lines(
+      content.partitions.map(({ leader, leaderEpoch }) =>
+        t().shortLeader(leader ?? word('nobody'), leaderEpoch),
+      ),
+    );
+  }
+  const { image } = content;
+  return imageFacts(image, lines(image.partitions.map(shortRegistration)));
+}
+
+function imageFacts(
+  { offset, brokers }: MetadataImage,
+  partitions: readonly Fact[],
+): readonly Fact[] {
+  const fenced = brokers.filter((broker) => broker.fenced).map(({ brokerId }) => brokerId);
+  return [
+    fact('metadata up to', offset - 1),
+    ...partitions,
+    fact('fenced brokers', braces(fenced)),
+  ];
 }
 
 /** When a message arrives, or what keeps it from arriving. */
@@ -178,14 +243,8 @@ function carried(state: KafkaState, content: Content): readonly Fact[] {
     case 'BrokerRegistrationReply':
       return errorOr(content.error, [fact('broker epoch', content.brokerEpoch)]);
     case 'Metadata': {
-      const { offset, brokers } = content.image;
       const partition = partitionOf(state, content.image);
-      const fenced = brokers.filter((broker) => broker.fenced).map(({ brokerId }) => brokerId);
-      return [
-        fact('metadata up to', offset - 1),
-        ...(partition === null ? [] : registrationFacts(partition)),
-        fact('fenced brokers', braces(fenced)),
-      ];
+      return imageFacts(content.image, partition === null ? [] : registrationFacts(partition));
     }
     case 'ClientRequest':
       return [

@@ -1,15 +1,13 @@
 import type { BrokerView, BrokerInternals } from '../../../core/view';
 import {
   facetsOf,
+  MBEAN_PARTITION,
   type BrokerMetric,
   type LogEnd,
   type MetricKind,
   type MetricValue,
 } from '../../../core/metric';
 import { brokerNumber } from '../../common/metrics';
-
-/** Topic and partition in MBean names: the page shows one partition. */
-const PARTITION = 'topic=t,partition=0';
 
 type Read = (internals: BrokerInternals, broker: BrokerView<LogEnd>) => MetricValue;
 
@@ -27,18 +25,29 @@ function bean(group: string, name: string, kind: MetricKind, read: Read): Broker
   };
 }
 
-const manager = (name: string, kind: MetricKind, read: Read): BrokerMetric =>
-  bean('kafka.server:type=ReplicaManager', name, kind, read);
+/** MP-12: `metric` reads one partition's share of what the broker reports for all. */
+const summed = (metric: BrokerMetric): BrokerMetric => ({ ...metric, total: 'sum' });
+
+/** Its gauges count partitions, and its meters are the broker's own. */
+function manager(name: string, kind: MetricKind, read: Read): BrokerMetric {
+  const metric = bean('kafka.server:type=ReplicaManager', name, kind, read);
+  return kind === 'gauge' ? summed(metric) : metric;
+}
 
 /** Whether the process has applied metadata that gives it a replica. */
 const hosts: Read = (_, { believes }) => (believes === null ? 0 : 1);
 
 /** One of Partition's gauges: there is none where no replica is, and it is 0 where this broker does not lead. */
 const partition = (name: string, read: Read): BrokerMetric =>
-  bean('kafka.cluster:type=Partition', `${name},${PARTITION}`, 'gauge', (internals, broker) => {
-    if (hosts(internals, broker) === 0) return null;
-    return internals.role === 'leader' ? read(internals, broker) : 0;
-  });
+  bean(
+    'kafka.cluster:type=Partition',
+    `${name},${MBEAN_PARTITION}`,
+    'gauge',
+    (internals, broker) => {
+      if (hosts(internals, broker) === 0) return null;
+      return internals.role === 'leader' ? read(internals, broker) : 0;
+    },
+  );
 
 /** As the leader counts: its followers and itself. */
 const replicas = ({ followers }: BrokerInternals): number => followers.length + 1;
@@ -64,7 +73,7 @@ const isAtMin = (internals: BrokerInternals): boolean =>
   internals.isr.length === minimum(internals);
 
 const log = (name: string, read: Read): BrokerMetric =>
-  bean('kafka.log:type=Log', `${name},${PARTITION}`, 'gauge', (internals, broker) =>
+  bean('kafka.log:type=Log', `${name},${MBEAN_PARTITION}`, 'gauge', (internals, broker) =>
     hosts(internals, broker) === 0 ? null : read(internals, broker),
   );
 
@@ -124,32 +133,39 @@ const METERS: readonly BrokerMetric[] = [
 ];
 
 const FETCHER: readonly BrokerMetric[] = [
-  bean(
-    'kafka.server:type=ReplicaFetcherManager',
-    'name=MaxLag,clientId=Replica',
-    'gauge',
-    ({ fetchLag }) => fetchLag ?? 0,
-  ),
-  bean(
-    'kafka.server:type=ReplicaFetcherManager',
-    'name=FailedPartitionsCount,clientId=Replica',
-    'gauge',
-    ({ fetchFailed }) => one(fetchFailed),
+  {
+    ...bean(
+      'kafka.server:type=ReplicaFetcherManager',
+      'name=MaxLag,clientId=Replica',
+      'gauge',
+      ({ fetchLag }) => fetchLag ?? 0,
+    ),
+    total: 'max',
+  },
+  summed(
+    bean(
+      'kafka.server:type=ReplicaFetcherManager',
+      'name=FailedPartitionsCount,clientId=Replica',
+      'gauge',
+      ({ fetchFailed }) => one(fetchFailed),
+    ),
   ),
   bean(
     'kafka.server:type=FetcherLagMetrics',
-    `name=ConsumerLag,clientId=ReplicaFetcherThread-0-L,${PARTITION}`,
+    `name=ConsumerLag,clientId=ReplicaFetcherThread-0-L,${MBEAN_PARTITION}`,
     'gauge',
     ({ fetchLag }) => fetchLag,
   ),
 ];
 
 const purgatory = (operation: string, read: Read): BrokerMetric =>
-  bean(
-    'kafka.server:type=DelayedOperationPurgatory',
-    `name=PurgatorySize,delayedOperation=${operation}`,
-    'gauge',
-    read,
+  summed(
+    bean(
+      'kafka.server:type=DelayedOperationPurgatory',
+      `name=PurgatorySize,delayedOperation=${operation}`,
+      'gauge',
+      read,
+    ),
   );
 
 /** Every facet: another process, role or replica. */

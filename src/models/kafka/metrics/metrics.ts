@@ -1,4 +1,5 @@
 import type { ControllerView, RegisteredBroker } from '../../../core/controller-view';
+import type { PartitionView } from '../../../core/view';
 import { brokerDiffers, KAFKA_BROKER_METRICS } from './broker-metrics';
 import {
   facetsOf,
@@ -62,6 +63,15 @@ function ofBroker(
 const count = (name: string, counts: (broker: RegisteredBroker) => boolean): ClusterMetric =>
   bean(CONTROLLER, name, 'gauge', ({ brokers }) => brokers.filter(counts).length);
 
+/** MP-12: counts the partitions for which something holds. */
+const partitions = (
+  name: string,
+  counts: (partition: PartitionView) => boolean,
+): ClusterMetric => ({
+  ...bean(CONTROLLER, name, 'gauge', (_, { view }) => (counts(view.partition) ? 1 : 0)),
+  total: 'sum',
+});
+
 /** Values of BrokerRegistrationState. */
 const FENCED = 10;
 const CONTROLLED_SHUTDOWN = 20;
@@ -104,11 +114,10 @@ export const KAFKA_METRICS: MetricSet = {
   once: facetsOf<ClusterMetric>(
     [
       bean(CONTROLLER, 'ActiveControllerCount', 'gauge', () => 1),
-      bean(CONTROLLER, 'OfflinePartitionsCount', 'gauge', (_, { view: { partition } }) =>
-        partition.leader === null ? 1 : 0,
-      ),
-      bean(CONTROLLER, 'PreferredReplicaImbalanceCount', 'gauge', (_, { view: { partition } }) =>
-        partition.leader === partition.replicas[0] ? 0 : 1,
+      partitions('OfflinePartitionsCount', ({ leader }) => leader === null),
+      partitions(
+        'PreferredReplicaImbalanceCount',
+        ({ leader, replicas }) => leader !== replicas[0],
       ),
       count('ActiveBrokerCount', ({ fenced }) => !fenced),
       count('FencedBrokerCount', ({ fenced }) => fenced),

@@ -22,8 +22,8 @@ import {
   type MetadataImage,
   type TopicConfig,
 } from '../metadata-image';
-import { effectiveMinIsr, isAlive } from '../state';
-import { partitionLayout, partitionOf, topicConfigOf } from '../topics/scope';
+import { effectiveMinIsr, isAlive, type KafkaState } from '../state';
+import { partitionLayout, partitionOf, topicConfigOf, topicLayout } from '../topics/scope';
 
 /** Appends a record to the metadata log and updates the image. Brokers receive the record once it is committed. */
 export function commit(
@@ -33,7 +33,12 @@ export function commit(
 ): void {
   const { controller, scope } = sim.state;
   const { image, records, registrations } = controller;
-  const record: MetadataRecord = { offset: image.offset, writtenMs: sim.nowMs, change: said };
+  const record: MetadataRecord = {
+    offset: image.offset,
+    writtenMs: sim.nowMs,
+    change: said,
+    ...subjectOf(sim.state, said),
+  };
   sim.updateController({
     image: { ...image, ...change, offset: image.offset + 1 },
     committedMs: sim.nowMs + sim.state.settings.commitMs,
@@ -41,6 +46,15 @@ export function commit(
     registrations:
       said.kind === 'partition' ? registrations.toSpliced(scope, 1, record) : registrations,
   });
+}
+
+function subjectOf(state: KafkaState, { kind }: MetadataChange): Pick<MetadataRecord, 'about'> {
+  if (kind === 'broker' || state.replicas.length === 1) return {};
+  const { name, partitions } =
+    kind === 'config'
+      ? topicLayout(state)
+      : { ...partitionLayout(state), partitions: [state.scope] };
+  return { about: { name, partitions } };
 }
 
 /** Changes a setting of the topic in scope. */

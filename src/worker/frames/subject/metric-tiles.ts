@@ -1,8 +1,15 @@
 import type { FrameIndex } from '../../../core/ids';
-import { listMetrics, readingOf, type Metric, type MetricValue } from '../../../core/metric';
+import {
+  listMetrics,
+  readingOf,
+  type Metric,
+  type MetricValue,
+  type Reading,
+} from '../../../core/metric';
 import { jmxNameOf, metricTitle } from '../../../core/metric-name';
 import { METRIC_TILES_MAX } from '../../../core/subject';
 import type { Frame } from '../../../engine/frame';
+import { lastMetricChanges, metricTotalsAt } from '../../../engine/partitions/metric-totals';
 import type { TrackHandle } from '../../../engine/track-handle';
 import { modelOf } from '../../../models';
 import type { MetricTile } from '../../protocol';
@@ -22,7 +29,8 @@ export function metricTiles(
   { named, pinned }: Record<'named' | 'pinned', readonly string[]>,
 ): readonly MetricTile[] {
   if (named.length + pinned.length === 0) return [];
-  const metrics = listMetrics(modelOf(track.modelId).metrics, track.rows.brokers);
+  const set = modelOf(track.modelId).metrics;
+  const metrics = listMetrics(set, track.rows.brokers);
   const names = metrics.map(jmxNameOf);
   // A caption says "PurgatorySize", which stands for the first MBean of that name.
   const resolved = (wanted: readonly string[]): readonly string[] =>
@@ -30,11 +38,16 @@ export function metricTiles(
       names.includes(name) ? name : (names.find((known) => known?.startsWith(`${name},`)) ?? []),
     );
   const ofStep = resolved(named);
-  const changes = track.lastChanges(frame.index);
+  const changes = lastMetricChanges(track, set, frame.index);
+  const readingAfter = ({ index, after: { view, history } }: Frame): Reading => ({
+    ...readingOf(view, history.produceRequests.counts.lost),
+    totals: metricTotalsAt(track, set, index),
+  });
+  const now = readingAfter(frame);
   return [...new Set([...ofStep, ...resolved(pinned)])].slice(0, METRIC_TILES_MAX).map((name) => {
     const candidates = metrics.flatMap((metric, place) =>
       names[place] === name
-        ? { metric, value: valueAfter(metric, frame), changedAt: changes[place] ?? 0 }
+        ? { metric, value: metric.read(now), changedAt: changes[place] ?? 0 }
         : [],
     );
     const { metric, value, changedAt } = mostTelling(candidates, frame);
@@ -43,7 +56,7 @@ export function metricTiles(
       kind: metric.kind,
       broker: metric.broker,
       value,
-      former: changedAt > 0 ? valueAfter(metric, track.frame(changedAt - 1)) : null,
+      former: changedAt > 0 ? metric.read(readingAfter(track.frame(changedAt - 1))) : null,
       isPinned: !ofStep.includes(name),
     };
   });
@@ -67,10 +80,6 @@ function mostTelling(candidates: readonly Candidate[], { after }: Frame): Candid
     const differences = rankOf(other).map((rank, at) => rank - (bestRank[at] ?? 0));
     return (differences.find((difference) => difference !== 0) ?? 0) > 0 ? other : best;
   });
-}
-
-function valueAfter({ read }: Metric, { after: { view, history } }: Frame): MetricValue {
-  return read(readingOf(view, history.produceRequests.counts.lost));
 }
 
 /** The words of a caption that look like JMX names. */

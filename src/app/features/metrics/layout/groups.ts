@@ -1,7 +1,9 @@
 import { series } from '../../../../i18n/words';
 import type { BrokerId, FrameIndex } from '../../../../core/ids';
 import {
+  isOfOnePartition,
   listMetrics,
+  MBEAN_PARTITION,
   readingOf,
   type Metric,
   type MetricValue,
@@ -9,6 +11,7 @@ import {
 } from '../../../../core/metric';
 import { jmxNameOf } from '../../../../core/metric-name';
 import { NUMBERS } from '../../../../models/common/metrics';
+import { splitPartitionName } from '../../../../models/common/target';
 import { brokerOf } from '../../../../core/view';
 import type { FrameData } from '../../../../worker/protocol';
 import type { Moment } from '../../../run/moment';
@@ -56,13 +59,14 @@ interface Measured {
   readonly since: FrameIndex | null | undefined;
 }
 
-function reading({ view, produceRequests }: FrameData): Reading {
-  return readingOf(view, produceRequests.counts.lost);
+function reading({ view, produceRequests, metricTotals }: FrameData): Reading {
+  return { ...readingOf(view, produceRequests.counts.lost), totals: metricTotals };
 }
 
 /**
  * Every metric of the frame with its value in the frame before, by group. `last` is the worker's answer, in the order
- * of `listMetrics`. `broker` keeps what is about one broker and what is about none; null keeps all.
+ * of `listMetrics`. `broker` keeps what is about one broker and what is about none; null keeps all. The cluster view
+ * has only the metrics of whole brokers and of the controller.
  */
 export function metricGroups(
   { before, frame }: Pick<Moment, 'before' | 'frame'>,
@@ -80,9 +84,12 @@ export function metricGroups(
     .map((metric, place): Measured => {
       return { metric, was: metric.read(was), now: metric.read(now), since: last[place] };
     })
-    .filter(({ metric }) => broker === null || metric.broker === null || metric.broker === broker);
+    .filter(({ metric }) => broker === null || metric.broker === null || metric.broker === broker)
+    .filter(({ metric }) => frame.cluster === undefined || !isOfOnePartition(metric));
   const names = [...new Set(measured.map(({ metric }) => metric.group))];
-  const ordered = [...names.filter((name) => name !== NUMBERS), NUMBERS];
+  const ordered = names.toSorted(
+    (one, other) => Number(one === NUMBERS) - Number(other === NUMBERS),
+  );
   return ordered.map((name) =>
     groupOf(
       name,
@@ -171,7 +178,14 @@ function entryOf(name: string, measured: readonly Measured[], frame: FrameData):
     return [lineOf(leader === null ? label : `${label}, L = ${leader}`, first)];
   });
   const jmxName = measured[0] === undefined ? null : jmxNameOf(measured[0].metric);
-  return { name, jmxName, meaning: meaningOf(name), lines };
+  return { name: withOpenPartition(name, frame), jmxName, meaning: meaningOf(name), lines };
+}
+
+function withOpenPartition(name: string, frame: FrameData): string {
+  const open = splitPartitionName(frame.partition ?? '');
+  return open === null
+    ? name
+    : name.replace(MBEAN_PARTITION, `topic=${open.topic},partition=${open.partition}`);
 }
 
 /** The leader id in the name of a fetcher's MBean; null for any other metric. */

@@ -3,7 +3,7 @@
 import type { Registration } from '../../../../core/controller-view';
 import type { BrokerId } from '../../../../core/ids';
 import { recordsBetween } from '../../../../core/log';
-import { listMetrics, readingOf } from '../../../../core/metric';
+import { listMetrics, readingOf, totalsOf } from '../../../../core/metric';
 import { registrationOf as brokerRegistration } from '../../metadata-image';
 import { KAFKA_METRICS } from '../../metrics/metrics';
 import { brokerState, replicaState, type BrokerState, type KafkaState } from '../../state';
@@ -95,19 +95,24 @@ function partitionResult(state: KafkaState): object {
   };
 }
 
-/** MP-12: gauges that count partitions, as the sums of the model's metrics for each. `broker` is null for the controller. */
+/** MP-12: gauges that count partitions, as the page shows them. `broker` is null for the controller. */
 function gaugesOf(
-  partitions: readonly KafkaState[],
+  state: KafkaState,
   broker: BrokerId | null,
   names: readonly string[],
 ): Readonly<Record<string, number>> {
-  const readings = partitions.map((scoped) => readingOf(view(scoped), 0));
-  const metrics = listMetrics(KAFKA_METRICS, broker === null ? [] : [broker]);
+  const readings = everyPartition(state).map((scoped) => readingOf(view(scoped), 0));
+  const totals = totalsOf(KAFKA_METRICS, readings);
+  const reading = { ...readingOf(view(state), 0), totals };
+  const metrics = listMetrics(
+    KAFKA_METRICS,
+    state.brokers.map(({ brokerId }) => brokerId),
+  );
   return Object.fromEntries(
     names.map((name) => {
       const metric = metrics.find((each) => each.broker === broker && each.name === `name=${name}`);
       if (metric === undefined) throw new Error(`the model has no gauge ${name}`);
-      return [name, readings.reduce((sum, reading) => sum + (metric.read(reading) ?? 0), 0)];
+      return [name, metric.read(reading) ?? 0];
     }),
   );
 }
@@ -115,7 +120,7 @@ function gaugesOf(
 function nodeResult(state: KafkaState, { brokerId, process }: BrokerState): object {
   const node = { state: statusOf(process), fenced: isFenced(state, brokerId) };
   if (process !== 'running') return node;
-  const gauges = gaugesOf(everyPartition(state), brokerId, BROKER_GAUGES);
+  const gauges = gaugesOf(state, brokerId, BROKER_GAUGES);
   // The model has no log directory that can fail.
   return { ...node, gauges: { ...gauges, OfflineLogDirectoryCount: 0 } };
 }
@@ -147,13 +152,12 @@ export function checkResult(state: KafkaState, events: readonly TimedEvent[]): o
     pending: pendingValues(events),
     partitions: byPartition(state, partitionResult),
     nodes: Object.fromEntries(brokers.map((each) => [each.brokerId, nodeResult(state, each)])),
-    controller: {
-      ...gaugesOf([state], null, ['ActiveBrokerCount', 'FencedBrokerCount']),
-      ...gaugesOf(everyPartition(state), null, [
-        'OfflinePartitionsCount',
-        'PreferredReplicaImbalanceCount',
-      ]),
-    },
+    controller: gaugesOf(state, null, [
+      'ActiveBrokerCount',
+      'FencedBrokerCount',
+      'OfflinePartitionsCount',
+      'PreferredReplicaImbalanceCount',
+    ]),
     listed: canList ? listedPartitions(state) : undefined,
   };
 }
