@@ -7,9 +7,12 @@ import { choose, ENGLISH } from '../../i18n/messages';
 import { roundRobinPlacement } from '../../models/kafka/zones/placement';
 import { COMPARISON_SCRIPT } from '../../worker/frames/subject/script';
 import type { FrameData } from '../../worker/protocol';
+import type { Moment } from '../run/moment';
 import { slideLayout } from '../features/compare/layout/slide';
 import { SLIDE_STAGE } from '../features/pictures/slide-moments';
 import { presentationScale, PROJECTOR_STAGE } from '../features/present/layout/audience-view';
+import { clusterPictureOf } from '../drawing/cluster/layout/testing/pictures';
+import { clusterProblemsOf, clusterWordsOn } from '../drawing/cluster/layout/testing/problems';
 import { SMALLEST_TYPE } from '../drawing/stage/layout/labels';
 import { phoneStageHeight, stageLayout } from '../drawing/stage/layout/layout';
 import {
@@ -18,7 +21,6 @@ import {
   framesOf,
   momentAt,
   pictureOf,
-  type Picture,
   type Size,
 } from '../drawing/stage/layout/testing/pictures';
 import { problemsOf, wordsOn } from '../drawing/stage/layout/testing/problems';
@@ -56,20 +58,47 @@ const HALVES = Object.entries({
   'half of a projected comparison': slideLayout({ width: 1280, height: 720 }).stage,
 });
 
-type Judge = (picture: Picture, name: string) => readonly string[];
+/** What can be judged of a still, on the ordinary stage or in the cluster view. */
+interface Still {
+  readonly problems: readonly string[];
+  readonly words: readonly string[];
+  /** What found no room. */
+  readonly shortages: readonly string[];
+  readonly cards: readonly { readonly name: string }[];
+}
 
-const overlaps: Judge = (picture, name) =>
-  problemsOf(picture, name.endsWith('Internals') ? Infinity : 1);
+function stillOf(moment: Moment, size: Size, name: string): Still {
+  if (moment.frame.cluster !== undefined) {
+    const picture = clusterPictureOf(moment, size);
+    const { cards } = picture;
+    return {
+      problems: clusterProblemsOf(picture),
+      words: clusterWordsOn(picture),
+      shortages: [],
+      cards,
+    };
+  }
+  const picture = pictureOf(moment, size);
+  return {
+    problems: problemsOf(picture, name.endsWith('Internals') ? Infinity : 1),
+    words: wordsOn(picture),
+    shortages: [
+      ...picture.unplaced.map((words) => `no room for “${words}”`),
+      ...(picture.miniMap === null ? [] : ['the log scrolls']),
+    ],
+    cards: picture.cards,
+  };
+}
+
+type Judge = (picture: Still, name: string) => readonly string[];
+
+const overlaps: Judge = ({ problems }) => problems;
 
 /** A step of the course must have few words, and room for its message and its log. */
 const crowding: Judge = (picture, name) => {
   if (/Internals|comparison/.test(name)) return [];
-  const { length } = wordsOn(picture);
-  return [
-    ...(length > WORDS_MAX ? [`${length} words`] : []),
-    ...picture.unplaced.map((words) => `no room for “${words}”`),
-    ...(picture.miniMap === null ? [] : ['the log scrolls']),
-  ];
+  const { length } = picture.words;
+  return [...(length > WORDS_MAX ? [`${length} words`] : []), ...picture.shortages];
 };
 
 /** What `judge` finds in the stills of some frames, at every size. */
@@ -99,9 +128,10 @@ function findings(
         shown: compared,
       })),
     ].flatMap(({ name, size, shown }) => {
-      const picture = pictureOf(
+      const picture = stillOf(
         { before: frames[frame.index - 1] ?? null, frame: shown, progress: 1 },
         size,
+        name,
       );
       const missing = shown.tiles.filter(
         (tile) => !picture.cards.some((card) => card.name === `metric-${tile.name}`),
@@ -208,7 +238,7 @@ describe('in a still, nothing covers or crosses text', () => {
     test.each(course)('at the steps of $id', async (lesson) => {
       const judge: Judge = (picture, name) => [
         ...overlaps(picture, name),
-        ...(wordsOn(picture).includes('Producer') ? ['not translated'] : []),
+        ...(picture.words.includes('Producer') ? ['not translated'] : []),
       ];
       expect(await findingsAtSteps(lesson, judge)).toEqual([]);
     });

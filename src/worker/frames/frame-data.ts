@@ -70,7 +70,7 @@ export function frameData(
     step: frame.step,
     event: lightEvent(frame.event),
     sentence: whole === null ? answer.sentence : captionOf(track, frame),
-    view: track.partition === null ? windowed : withRecordsOf(track.partition, windowed),
+    view: track.partition === null ? windowed : withClientsOf(track.partition, windowed),
     windowFrom: from,
     held: heldAt === undefined ? null : { from: heldAt, to: heldAt + columns },
     produceRequests: produceWindow(history.produceRequests, view),
@@ -89,13 +89,13 @@ export function frameData(
     pinnedTiles: Math.min(pinnedMetrics.length, METRIC_TILES_MAX),
     ...(group !== null && { group }),
     ...(metricTotals !== undefined && { metricTotals }),
-    ...(whole !== null && { cluster: wholeClusterOf(track, whole) }),
+    ...(whole !== null && { cluster: wholeClusterOf(track, whole, step?.firstFrame) }),
     ...(partition !== null && { partition }),
   };
 }
 
-/** A producer lists its newest records, whatever their partition. An open partition shows only its own. */
-function withRecordsOf(index: PartitionIndex, view: FrameData['view']): FrameData['view'] {
+/** A view has the consumers and the newest records of all partitions. An open partition shows only its own. */
+function withClientsOf(index: PartitionIndex, view: FrameData['view']): FrameData['view'] {
   const { clients } = view;
   if (clients === undefined) return view;
   const producers = clients.producers.map(({ records, oldestPending, lastFailure, ...rest }) => ({
@@ -104,7 +104,8 @@ function withRecordsOf(index: PartitionIndex, view: FrameData['view']): FrameDat
     oldestPending: oldestPending?.partition === index ? oldestPending : null,
     lastFailure: lastFailure?.partition === index ? lastFailure : null,
   }));
-  return { ...view, clients: { ...clients, producers } };
+  const consumers = clients.consumers.filter(({ partition }) => partition === index);
+  return { ...view, clients: { ...clients, producers, consumers } };
 }
 
 /** The words under a frame's picture. */

@@ -28,12 +28,17 @@ function framesOf(track: TrackHandle, { first, last }: FrameGroup): readonly Fra
   return track.frames({ from: first, to: last + 1 });
 }
 
-export function wholeClusterOf(track: TrackHandle, group: FrameGroup): WholeCluster {
+/** `stepStart` is the first frame of a lesson's step that ends with this group. */
+export function wholeClusterOf(
+  track: TrackHandle,
+  group: FrameGroup,
+  stepStart = group.first,
+): WholeCluster {
   const situations = situationsOf(track, track.frame(group.last), 'after');
   const partitions = situations.map((situation, index) =>
     summaryOf(track.partitionNames[index] ?? '', situation),
   );
-  const owners = track.rows.partitions.slice(group.first, group.last + 1);
+  const owners = track.rows.partitions.slice(Math.min(stepStart, group.first), group.last + 1);
   return {
     partitions,
     changed: [...new Set(owners.filter((owner) => owner !== null))],

@@ -8,7 +8,7 @@ import type { ProduceWindow } from '../../engine/window';
 export interface WholeCluster {
   /** By index. */
   readonly partitions: readonly PartitionSummary[];
-  /** The partitions that the frame's events concern. Empty if they concern only brokers or the clock. */
+  /** The partitions that the frame's events concern, or at a lesson's step those of the whole step. */
   readonly changed: readonly PartitionIndex[];
   /** The sum of all partitions. The time without writes is that of the partition with the most. */
   readonly scoreboard: Scoreboard | null;

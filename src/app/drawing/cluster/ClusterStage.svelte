@@ -14,7 +14,7 @@
   import { describeCluster } from './layout/describe';
   import { tokensOf } from './layout/flights';
   import { gridOf } from './layout/grid';
-  import { changedColumns, clusterOf, clusterScene, columnsOf, gridContents } from './layout/scene';
+  import { changedColumns, clusterScene, columnsOf, gridContents } from './layout/scene';
   import { bandPath, fadingReplicas } from './layout/transitions';
   import BrokerRow from './marks/BrokerRow.svelte';
   import PartitionButton from './marks/PartitionButton.svelte';
@@ -32,6 +32,7 @@
     onselect,
     isStepping = false,
     isOverview = false,
+    clusterMarks,
     onswitch,
     focused,
   }: StageProps & PartitionSwitch = $props();
@@ -72,7 +73,7 @@
   const selected = $derived(selection.kind === 'message' ? selection.message : null);
   const emphasis = $derived(emphasisOf({ frame, shown, internals: [], selected, ...mood }));
   const tokens = $derived(
-    keep('tokens', tokensOf({ before, frame, shown, phase, emphasis, grid, scene })),
+    keep('tokens', tokensOf({ before, frame, shown, phase, emphasis, isStepping, grid, scene })),
   );
   const firstSelectable = $derived(
     tokens.findIndex(({ messageId, shape }) => messageId !== null && shape !== null),
@@ -92,7 +93,7 @@
   {height}
   viewBox="0 0 {grid.width} {grid.height}"
   role="group"
-  aria-label={describeCluster(frame.sentence, frame.view, clusterOf(frame).partitions)}
+  aria-label={describeCluster(frame)}
   data-testid="cluster-view"
 >
   <defs><Hatches /></defs>
@@ -144,6 +145,7 @@
   <g opacity={1 - change} pointer-events="none" aria-hidden="true">
     {#each fading as replica, index (index)}<Replica {replica} />{/each}
   </g>
+  {@render clusterMarks?.(scene.cards)}
   {#each scene.links as link (link.key)}<Link {link} />{/each}
   <g role="group" aria-label={descriptions().messagesInFlight} data-walk data-in-flight>
     {#each tokens as token, index (token.key)}

@@ -3,6 +3,7 @@ import type { Internal } from '../../../core/internals';
 import type { Selection } from '../../../core/model';
 import type { Moment } from '../../run/moment';
 import type { Point } from '../../ui/layout/geometry';
+import type { Card } from './layout/cards';
 import type { Scene } from './layout/scene';
 
 export interface StageProps {
@@ -19,8 +20,10 @@ export interface StageProps {
   readonly isStepping?: boolean;
   /** Nothing recedes, as under a lesson's takeaway or a challenge's task. */
   readonly isOverview?: boolean;
-  /** More marks, drawn on the lanes and under the labels. The cluster view has none. */
+  /** More marks, drawn on the lanes and under the labels. */
   readonly marks?: Snippet<[Scene]>;
+  /** More marks in the cluster view, drawn over its cards. */
+  readonly clusterMarks?: Snippet<[readonly Card[]]>;
   readonly selection: Selection;
   /** `anchor` is the point of the viewport that was clicked, or the mark's place for the keyboard. */
   readonly onselect: (selection: Selection, anchor?: Point) => void;

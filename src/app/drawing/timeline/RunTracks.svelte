@@ -14,8 +14,10 @@
   import { violationMarks } from './layout/marks';
   import { frameScale } from './layout/scale';
   import { markersOf } from './layout/steps';
+  import { underReplicatedName } from './layout/under-replicated';
   import { timeline as t } from './messages/timeline';
   import Tracks from './Tracks.svelte';
+  import UnderReplicated from './UnderReplicated.svelte';
 
   /** The tracks of the run in context. */
   interface Props {
@@ -37,10 +39,20 @@
   const overview = $derived(until >= whole.frames ? whole : hideFuture(whole, until));
   const liveFrom = $derived(run.live.from);
   const room = $derived(liveFrom === null ? run.frames : roomFor(known));
-  const names = $derived(whole.brokers.map((broker) => t().brokerRow(broker)));
-  const layout = $derived(layoutOf({ width, names, detailed, touch }));
+  const isWholeCluster = $derived(whole.underReplicated !== undefined);
+  const brokers = $derived(isWholeCluster ? [] : whole.brokers);
+  const names = $derived(brokers.map((broker) => t().brokerRow(broker)));
+  const layout = $derived(
+    layoutOf({
+      width,
+      names: isWholeCluster ? underReplicatedName() : names,
+      detailed,
+      touch,
+      isWholeCluster,
+    }),
+  );
   const scale = $derived(frameScale({ left: layout.left, width: layout.width, frames: room }));
-  const bands = $derived(overview.brokers.map((broker) => bandOf(overview, broker, scale, until)));
+  const bands = $derived(brokers.map((broker) => bandOf(overview, broker, scale, until)));
   const idle = $derived(idleMarks(notableGaps(overview.gaps, liveFrom), scale));
   const violations = $derived(violationMarks(run.invariants, scale, until));
   const markers = $derived(markersOf(run, overview, scale, until));
@@ -49,7 +61,12 @@
   const frameMs = $derived(session.moment?.frame.view.nowMs ?? whole.startMs);
   const valueText = $derived.by(() => {
     const time = clockText(frameMs - whole.startMs, true);
-    const position = t().position(index, run.frames - 1, time);
+    const frame = t().position(index, run.frames - 1, time);
+    // The overview of a long run has only samples, so the count comes from the frame.
+    const count = session.moment?.frame.cluster?.partitions.filter(
+      (each) => each.isUnderReplicated,
+    ).length;
+    const position = count === undefined ? frame : t().positionUnderReplicated(frame, count);
     const step = run.beats[reachedStep(run.beats, index) ?? -1];
     if (step === undefined) return position;
     return (step.frame < index ? t().positionAfterStep : t().positionAtStep)(position, step.name);
@@ -70,7 +87,9 @@
   ondrag={player.drag}
 >
   {#snippet details()}
-    {#if layout.details !== null}
+    {#if isWholeCluster}
+      <UnderReplicated {overview} {layout} {scale} {until} />
+    {:else if layout.details !== null}
       <Details {overview} rows={layout.details} {scale} {until} />
     {/if}
   {/snippet}

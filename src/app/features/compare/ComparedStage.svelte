@@ -3,7 +3,8 @@
   import type { Difference } from '../../../engine/comparison/difference';
   import type { Moment } from '../../run/moment';
   import { Stage } from '../../drawing';
-  import { differenceBoxes } from './layout/marks';
+  import type { Box } from '../../ui/layout/geometry';
+  import { differenceBoxes, differenceCards } from './layout/marks';
 
   /** The stage of one of two runs, with a ring around what differs. Nothing on it can be selected. */
   interface Props {
@@ -23,6 +24,18 @@
   );
 </script>
 
+{#snippet rings(boxes: readonly Box[])}
+  {#each boxes as box, index (index)}
+    <g data-testid="difference-mark">
+      <rect {...box} rx="10" />
+      <g transform="translate({box.x + box.width} {box.y + box.height})">
+        <circle r="8" />
+        <path d="M-4 -1.8h8M-4 1.8h8M2 -5l-4 10" />
+      </g>
+    </g>
+  {/each}
+{/snippet}
+
 <div inert>
   <Stage
     {moment}
@@ -34,15 +47,10 @@
     onselect={() => undefined}
   >
     {#snippet marks(scene)}
-      {#each difference === null ? [] : differenceBoxes(difference, partition, scene) as box, index (index)}
-        <g data-testid="difference-mark">
-          <rect {...box} rx="10" />
-          <g transform="translate({box.x + box.width} {box.y + box.height})">
-            <circle r="8" />
-            <path d="M-4 -1.8h8M-4 1.8h8M2 -5l-4 10" />
-          </g>
-        </g>
-      {/each}
+      {@render rings(difference === null ? [] : differenceBoxes(difference, partition, scene))}
+    {/snippet}
+    {#snippet clusterMarks(cards)}
+      {@render rings(difference === null ? [] : differenceCards(difference, cards))}
     {/snippet}
   </Stage>
 </div>

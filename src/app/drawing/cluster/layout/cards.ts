@@ -17,6 +17,9 @@ import { HEALTH } from './headings';
 
 type Partitions = readonly PartitionSummary[];
 
+/** In a card this wide, more records fit side by side than under one another. */
+const STRIP_WIDTH = 330;
+
 /** An outcome with its partition, which takes the place of the word after a plain success or failure. */
 function outcomeIn(outcome: Line, partition: string | undefined): Line {
   if (partition === undefined) return outcome;
@@ -30,33 +33,18 @@ function outcomeIn(outcome: Line, partition: string | undefined): Line {
 
 /** The hand-made requests to all partitions. */
 function handMade(frame: FrameData, partitions: Partitions): CardContent {
-  const windows = partitions.map(({ produceRequests }) => produceRequests);
-  const sum = (count: (window: (typeof windows)[number]) => number): number =>
-    windows.reduce((total, window) => total + count(window), 0);
   const requests = partitions.flatMap(({ name, produceRequests }) =>
     produceRequests.promises.map((produce) => ({ name, produce })),
   );
-  const produceRequests = {
-    ...frame.produceRequests,
-    promises: requests.map(({ produce }) => produce).sort((a, b) => a.request - b.request),
-    astray: windows.flatMap(({ astray }) => astray),
-    total: sum(({ total }) => total),
-    counts: {
-      ...frame.produceRequests.counts,
-      acknowledged: sum(({ counts }) => counts.acknowledged),
-      lost: sum(({ counts }) => counts.lost),
-    },
-  };
-  const content = producerContent({ ...frame, produceRequests }, []);
+  const content = producerContent(frame, []);
   const waiting: Line = { text: cards().waiting, tone: 'warn', bold: true };
   return {
     ...content,
-    // Why can explain a request only in its own partition.
     rows: content.rows.map((row) => {
       const own = requests.find(({ produce }) => `${produce.request}` === row.key);
       if (own === undefined || row.value === undefined) return row;
       const outcome = own.produce.status === 'pending' ? waiting : row.value;
-      return { ...row, value: outcomeIn(outcome, own.name), selection: content.selection };
+      return { ...row, value: outcomeIn(outcome, own.name) };
     }),
   };
 }
@@ -67,12 +55,17 @@ function producerOf(frame: FrameData, partitions: Partitions, isAtRest: boolean)
     event: isAtRest ? frame.event : null,
     outcomeIn: (outcome, index) => outcomeIn(outcome, partitions[index]?.name),
   });
-  // The whole card is one target.
+  // Why can explain a request only in its own partition, so the whole card is one target.
   return { ...content, rows: content.rows.map(({ selection: _, ...row }) => row) };
 }
 
-function consumerOf({ view, ...frame }: FrameData): CardContent {
-  return withConsumers({ ...consumerContent({ ...frame, view }), rows: [] }, view);
+function consumerOf(frame: FrameData, partitions: Partitions): CardContent {
+  const read = new Set(frame.view.clients?.consumers.map(({ partition }) => partition));
+  const only = read.size === 1 ? partitions.find((_, index) => read.has(index)) : undefined;
+  return {
+    ...withConsumers({ ...consumerContent(frame), rows: [] }, frame.view),
+    subtitle: only === undefined ? null : { text: only.name, tone: 'ink2' },
+  };
 }
 
 function controllerOf({ view }: FrameData, partitions: Partitions, grid: Grid): CardContent {
@@ -109,6 +102,7 @@ function controllerOf({ view }: FrameData, partitions: Partitions, grid: Grid): 
   };
 }
 
+/** `frame` has the clients of all partitions. */
 export function cardsOf(
   frame: FrameData,
   given: { partitions: Partitions; grid: Grid; isAtRest: boolean },
@@ -117,12 +111,14 @@ export function cardsOf(
   const { arrangement, controller: box } = grid;
   if (arrangement === 'bare') return [];
   const list = (content: CardContent, place: Box): Card =>
-    listCard(content, place, place.height > 80);
+    place.width >= STRIP_WIDTH
+      ? stripCard(content, place)
+      : listCard(content, place, place.height > 80);
   const clients = [
     ...(frame.staging.unusedCards.includes('producer')
       ? []
       : [list(producerOf(frame, partitions, isAtRest), grid.producer)]),
-    ...(hasConsumer(frame) ? [list(consumerOf(frame), grid.consumer)] : []),
+    ...(hasConsumer(frame) ? [list(consumerOf(frame, partitions), grid.consumer)] : []),
   ];
   const content = controllerOf(frame, partitions, grid);
   const tiles = frame.tiles.filter(({ isPinned }) => isPinned || isAtRest);

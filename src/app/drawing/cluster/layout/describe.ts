@@ -2,12 +2,13 @@
 import { zoneOfBroker } from '../../../../core/zone-view';
 import { ended, paragraph, series } from '../../../../i18n/words';
 import { processStates } from '../../../../models/common/messages/process-state';
-import type { PartitionSummary, ReplicaSummary } from '../../../../worker/protocol';
+import type { FrameData, PartitionSummary, ReplicaSummary } from '../../../../worker/protocol';
 import { describeApplications } from '../../stage/layout/applications';
 import type { Broker, View } from '../../stage/layout/replicas';
 import { descriptions } from '../../stage/messages/descriptions';
 import { stage } from '../../stage/messages/stage';
 import { cluster as t } from '../messages/cluster';
+import { withAllClients } from './clients';
 
 export function describeReplica(replica: ReplicaSummary): string {
   const { brokerId, role, endOffset, highWatermark } = replica;
@@ -49,11 +50,9 @@ export function describeBroker(
   ]);
 }
 
-export function describeCluster(
-  sentence: string,
-  view: View,
-  partitions: readonly PartitionSummary[],
-): string {
+export function describeCluster(frame: FrameData): string {
+  const { sentence, view, cluster } = withAllClients(frame);
+  const partitions = cluster?.partitions ?? [];
   return paragraph([
     sentence,
     t().summary(partitions.length, view.brokers.length),

@@ -4,27 +4,17 @@
  * A token stops only where it covers no text: at the free place nearest to its progress. It takes the largest of its
  * shapes for which its path has such a place, down to a dot. Within a phase it moves evenly between two of these places.
  */
-import { range } from 'd3';
+import { topicOfMessage } from '../../../../core/subject';
 import type { MessageView } from '../../../../core/view';
 import { endProgressOf } from '../../../../engine/playback/transition';
-import { nodeNamed, paragraph } from '../../../../i18n/words';
+import { nodeNamed, series } from '../../../../i18n/words';
 import type { FrameData } from '../../../../worker/protocol';
 import type { Flight } from '../../../run/motion';
-import { clamp, grow, type Box, type Point } from '../../../ui/layout/geometry';
+import { clamp, type Box, type Point } from '../../../ui/layout/geometry';
 import { between } from '../../stage/layout/between';
 import type { Emphasis } from '../../stage/layout/emphasis';
 import { chooseFlights, isMissingHeartbeat, isProducers } from '../../stage/layout/flights';
-import {
-  intersects,
-  labelSize,
-  textBox,
-  widthOf,
-  type Line,
-  type Tone,
-} from '../../stage/layout/labels';
-import { cellText, type Cell } from '../../stage/layout/lanes';
-import { SIGN_RADIUS } from '../../stage/layout/links';
-import { wordsOf } from '../../stage/layout/message-words';
+import type { Tone } from '../../stage/layout/labels';
 import {
   arrowOf,
   lengthOf,
@@ -35,24 +25,32 @@ import {
 } from '../../stage/layout/paths';
 import type { View } from '../../stage/layout/replicas';
 import { traffic as t } from '../../stage/messages/traffic';
-import { topicOfMessage } from '../../../../core/subject';
 import { bandX, rowOf, type Grid } from './grid';
 import { replicaOn } from './replicas';
-import { cardToReplica, cardToRow, controllerToOperator, replicaToReplica } from './routes';
+import {
+  cardToReplica,
+  cardToRow,
+  controllerToOperator,
+  replicaToReplica,
+  type CardName,
+} from './routes';
 import { clusterOf, type ClusterScene } from './scene';
-
-/** Each box is centred on the origin. */
-export type Shape = { readonly box: Box } & (
-  | { readonly kind: 'record'; readonly cell: Cell; readonly isBatch: boolean }
-  | { readonly kind: 'label'; readonly line: Line }
-  | { readonly kind: 'dot' }
-);
+import {
+  boxAt,
+  DOT,
+  freeShare,
+  labelShape,
+  obstaclesOf,
+  recordShape,
+  wordingsOf,
+  type Shape,
+} from './token-shapes';
 
 export interface Token {
   readonly key: string;
   /** Null for one that cannot be selected. */
   readonly messageId: number | null;
-  /** Null once its records are in a log. */
+  /** Null once its records are in a log, and where only its arrow has room. */
   readonly shape: Shape | null;
   readonly tone: Tone;
   readonly state: 'moving' | 'held' | 'lost';
@@ -71,6 +69,8 @@ interface Traffic {
   readonly shown: FrameData;
   readonly phase: number;
   readonly emphasis: Emphasis;
+  /** The transition begins at a still, so tokens set out from where that has them. */
+  readonly isStepping: boolean;
   readonly grid: Grid;
   readonly scene: ClusterScene;
 }
@@ -81,13 +81,8 @@ interface Part {
   readonly partition: number | null;
 }
 
-const DOT: Shape = { kind: 'dot', box: around({ x: 0, y: 0 }, 10, 10) };
-/** The distance between two places that are tried. */
-const STEP = 3;
-
-function around({ x, y }: Point, width: number, height: number): Box {
-  return { x: x - width / 2, y: y - height / 2, width, height };
-}
+/** An error stays this near to the replica that it comes from. Its arrow shows the rest of the way. */
+const ERROR_REACH = 130;
 
 function hasCargo({ summary, records }: Pick<MessageView, 'summary' | 'records'>): boolean {
   return records.length > 0 && ['records', 'reply', 'answer'].includes(summary.says);
@@ -108,6 +103,12 @@ function partsOf(message: MessageView, changed: readonly number[]): readonly Par
   }));
 }
 
+function cardOf(message: MessageView, view: View): CardName {
+  if (message.from === 'controller' || message.to === 'controller') return 'controller';
+  const isOperators = message.client === undefined && topicOfMessage(message) === 'operator';
+  return isOperators || isProducers(message, view) ? 'producer' : 'consumer';
+}
+
 /** The path of a part's arrow, and the longer one of its records, which begin and end in a log. */
 function pathsOf({ message, partition }: Part, traffic: Traffic): { line: Path; path: Path } {
   const { grid, scene, shown } = traffic;
@@ -115,184 +116,144 @@ function pathsOf({ message, partition }: Part, traffic: Traffic): { line: Path; 
   const column = scene.columns[partition ?? -1];
   const x = column === undefined ? 0 : bandX(grid, column.box);
   const [sender, receiver] = [from, to].map((end) => replicaOn(column?.replicas ?? [], end));
-  const line = ((): Path => {
+  const lineOf = (): Path => {
     if (sender !== undefined && receiver !== undefined)
       return replicaToReplica(x, sender.box, receiver.box);
     if (typeof from === 'number' && typeof to === 'number') return [];
     const row = (rowOf(grid, from) ?? rowOf(grid, to))?.box;
-    const replica = sender ?? receiver;
-    const client = isProducers(message, shown.view) ? 'producer' : 'consumer';
-    const isOperators = message.client === undefined && topicOfMessage(message) === 'operator';
-    const card =
-      from === 'controller' || to === 'controller'
-        ? 'controller'
-        : isOperators
-          ? 'producer'
-          : client;
-    const outward =
-      row === undefined
+    if (row === undefined)
+      return from === 'controller'
         ? controllerToOperator(grid)
-        : replica === undefined
-          ? cardToRow(grid, card, row)
-          : cardToReplica(grid, card, row, { x, y: replica.box.y });
-    return typeof from === 'number' || (row === undefined && to === 'controller')
-      ? outward.toReversed()
-      : outward;
-  })();
+        : controllerToOperator(grid).toReversed();
+    const [card, replica] = [cardOf(message, shown.view), sender ?? receiver];
+    const outward =
+      replica === undefined
+        ? cardToRow(grid, card, row)
+        : cardToReplica(grid, card, row, { x, y: replica.box.y });
+    return typeof from === 'number' ? outward.toReversed() : outward;
+  };
+  const line = lineOf();
   if (!hasCargo(message) || line.length === 0) return { line, path: line };
   const start = sender === undefined ? [] : [sender.newest, { x, y: sender.newest.y }];
   const end = receiver === undefined ? [] : [{ x, y: receiver.next.y }, receiver.next];
   return { line, path: pathOf(...start, ...line, ...end) };
 }
 
-/** What a message says, in ever shorter words. */
-function wordingsOf(message: MessageView, view: View): readonly string[] {
-  const { kind, summary } = message;
-  if (summary.says === 'metadata') return [t().newMetadata];
-  if (summary.says === 'fetchFrom') return [t().fetch(summary.offset), kind];
-  const [words = kind] = wordsOf(message, {
-    view,
-    isDetailed: false,
-    showsSequences: false,
-    isAboutEpochs: false,
-    hasCargo: false,
-    hasArrived: false,
-    readNothing: false,
-    count: 1,
-  });
-  if (summary.says === 'error') return [words, '✗'];
-  return words.startsWith('✓') ? [words, '✓'] : [words];
+/** Two responses can arrive at once, and be stored in two frames. */
+function hasLanded({ message, partition }: Part, { frame, shown }: Traffic): boolean {
+  const offset = message.records[0]?.offset ?? null;
+  const { replicas = [] } = clusterOf(shown).partitions[partition ?? -1] ?? {};
+  const receiver = replicas.find(({ brokerId }) => brokerId === message.to);
+  return offset === null || receiver === undefined ? shown === frame : offset < receiver.endOffset;
 }
 
-function recordShape({ records, summary }: MessageView, size: number): Shape {
-  const { value = null, leaderEpoch = null } = records.at(-1) ?? {};
-  const width = clamp(widthOf({ text: value ?? 'null', mono: true }) + 8, { min: size, max: 64 });
-  const box = around({ x: 0, y: 0 }, width, size);
-  const cell = { box, ...cellText(value, { box }), epoch: leaderEpoch, corner: null };
-  return { kind: 'record', box, cell, isBatch: 'count' in summary && summary.count > 1 };
+/** A part on its way, before it has a shape and a place. */
+interface Traveller extends Part {
+  readonly flight: Flight;
+  readonly wordings: readonly string[];
+  /** It is not the subject, or an earlier one has its label. */
+  readonly isQuiet: boolean;
 }
 
-function labelShape(line: Line): Shape {
-  const { width, height } = labelSize([line], { padding: 3 });
-  return { kind: 'label', box: around({ x: 0, y: 0 }, width, height), line };
+/** Records come first, and all are drawn. Of other messages that say the same on one path, one is. */
+function travellersOf({ frame, shown: { view }, phase, emphasis }: Traffic): readonly Traveller[] {
+  const { flights } = frame.transition.phases[phase] ?? frame.transition;
+  const { shown, faint } = chooseFlights({ frame, view, flights, emphasis, internals: [] });
+  const [routes, labels] = [new Set<string>(), new Set<string | undefined>()];
+  return [...shown, ...faint]
+    .flatMap((flight) =>
+      partsOf(flight.message, clusterOf(frame).changed).flatMap((part): Traveller | [] => {
+        const { message, partition } = part;
+        const wordings = isMissingHeartbeat(flight) ? [t().noHeartbeat] : wordingsOf(message, view);
+        const route = [message.from, message.to, partition, wordings[0], stateOf(flight)].join();
+        if (routes.has(route) && !hasCargo(message)) return [];
+        const isQuiet = labels.has(wordings[0]) || faint.includes(flight);
+        routes.add(route);
+        labels.add(wordings[0]);
+        return { ...part, flight, wordings, isQuiet };
+      }),
+    )
+    .sort((a, b) => Number(hasCargo(b.message)) - Number(hasCargo(a.message)));
 }
 
-function obstaclesOf({ rows, topics, columns, cards, links, hint }: ClusterScene): readonly Box[] {
-  return [
-    ...[
-      ...rows.flatMap(({ texts }) => texts),
-      ...topics.map(({ text }) => text),
-      ...columns.flatMap(({ heading }) => heading),
-      ...hint,
-    ].map(textBox),
-    ...rows.flatMap(({ badge }) => (badge === null ? [] : around(badge, 40, 40))),
-    ...columns.flatMap(({ replicas }) => replicas.map(({ box }) => grow(box, -2))),
-    ...cards.map(({ box }) => grow(box, -3)),
-    ...links.map(({ sign }) => around(sign, 2 * SIGN_RADIUS, 2 * SIGN_RADIUS)),
-  ];
+function stateOf({ lost, held }: Flight): Token['state'] {
+  return lost ? 'lost' : held ? 'held' : 'moving';
 }
 
-export function boxAt({ box }: Shape, path: Path, share: number): Box {
-  return around(pointAlong(path, share), box.width, box.height);
+function toneOf({ message: { summary }, flight }: Traveller): Tone {
+  if (flight.lost || summary.says === 'error') return 'bad';
+  return flight.held ? 'warn' : summary.says === 'appended' ? 'ok' : 'ink2';
 }
 
-/** The share of a path, nearest to `wanted`, at which a shape covers nothing. */
-function freeShare(
-  shape: Shape,
-  { path, wanted, taken, grid }: { path: Path; wanted: number; taken: readonly Box[]; grid: Grid },
-): number | undefined {
-  const steps = Math.ceil(lengthOf(path) / STEP);
-  return range(steps + 1)
-    .flatMap((step) => [wanted + step / steps, wanted - step / steps])
-    .find((share) => {
-      if (share < 0 || share > 1) return false;
-      const box = boxAt(shape, path, share);
-      const isInside =
-        box.x >= 0 &&
-        box.y >= 0 &&
-        box.x + box.width <= grid.width &&
-        box.y + box.height <= grid.height;
-      return isInside && !taken.some((other) => intersects(box, other));
-    });
+/** The largest first. */
+function shapesOf(traveller: Traveller, { area, gap, rows, replica }: Grid): readonly Shape[] {
+  const { message, wordings, isQuiet } = traveller;
+  if (hasCargo(message)) {
+    const size = clamp((area.height + gap) / rows.length - replica.height, { min: 20, max: 30 });
+    return [recordShape(message, size), recordShape(message, 20), DOT];
+  }
+  const tone = toneOf(traveller);
+  const labels = wordings
+    .filter(({ length }) => !isQuiet || length === 1)
+    .map((text) => labelShape({ text, tone: tone === 'ink2' ? 'ink' : tone, bold: true }));
+  return [...labels, DOT];
 }
 
-function toneOf({ message: { summary }, lost, held }: Flight): Tone {
-  if (lost || summary.says === 'error') return 'bad';
-  return held ? 'warn' : summary.says === 'appended' ? 'ok' : 'ink2';
+function describe({ message, partition, flight, wordings }: Traveller, frame: FrameData): string {
+  const state = stateOf(flight);
+  const content = [
+    clusterOf(frame).partitions[partition ?? -1]?.name,
+    wordings[0],
+    state === 'moving' ? undefined : t()[state],
+  ].filter((each) => each !== undefined);
+  return t().message(message.kind, nodeNamed(message.from), nodeNamed(message.to), series(content));
 }
 
 /** The tokens of one phase of a transition, or of the frame at rest. */
 export function tokensOf(traffic: Traffic): readonly Token[] {
-  const { before, frame, shown, phase, emphasis, grid, scene } = traffic;
-  const { view } = shown;
-  const { phases } = frame.transition;
-  const { flights } = phases[phase] ?? frame.transition;
-  const chosen = chooseFlights({ frame, view, flights, emphasis, internals: [] });
-  const { changed, partitions } = clusterOf(frame);
-  const travellers = [...chosen.shown, ...chosen.faint]
-    .flatMap((flight) => partsOf(flight.message, changed).map((part) => ({ flight, part })))
-    .sort((a, b) => Number(hasCargo(b.part.message)) - Number(hasCargo(a.part.message)));
+  const { before, frame, shown, emphasis, isStepping, grid, scene } = traffic;
+  const travellers = travellersOf(traffic);
   if (travellers.length === 0) return [];
-
   const obstacles = obstaclesOf(scene);
   const [takenAtStart, takenAtEnd] = [[...obstacles], [...obstacles]];
-  const labelled = new Set<string>();
-  const rowPitch = (grid.area.height + grid.gap) / grid.rows.length;
-  const size = clamp(rowPitch - grid.replica.height, { min: 20, max: 30 });
-  return travellers.flatMap(({ flight, part }): Token | [] => {
-    const { message, partition } = part;
-    const { line, path } = pathsOf(part, traffic);
+  return travellers.flatMap((traveller): Token | [] => {
+    const { message, partition, flight } = traveller;
+    const { line, path } = pathsOf(traveller, traffic);
     if (line.length < 2) return [];
-    const [progress, endProgress] = [flight.progress, endProgressOf(flight)];
-    const tone = toneOf({ ...flight, message });
-    const state = flight.lost ? 'lost' : flight.held ? 'held' : 'moving';
-    const wordings = isMissingHeartbeat(flight) ? [t().noHeartbeat] : wordingsOf(message, view);
-    const [words = ''] = wordings;
-    const name = partitions[partition ?? -1]?.name;
-    const content = [name, words, state === 'moving' ? undefined : t()[state]];
-    const common = {
+    const token: Token = {
       key: `${message.id} ${partition}`,
-      messageId: view.messages.some(({ id }) => id === message.id) ? message.id : null,
-      tone,
-      state,
+      messageId: shown.view.messages.some(({ id }) => id === message.id) ? message.id : null,
+      shape: null,
+      tone: toneOf(traveller),
+      state: stateOf(flight),
       arrow: arrowOf(line),
       path,
-      description: t().message(
-        message.kind,
-        nodeNamed(message.from),
-        nodeNamed(message.to),
-        paragraph(content.filter((each) => each !== undefined)),
-      ),
-    } as const;
+      from: 1,
+      to: 1,
+      description: describe(traveller, frame),
+    };
     const isRecord = hasCargo(message);
-    if (isRecord && progress === 1 && shown === frame)
-      return { ...common, shape: null, from: 1, to: 1 };
+    if (isRecord && flight.progress === 1 && hasLanded(traveller, traffic)) return token;
 
-    // Messages with the same content share one label.
-    const isQuiet = labelled.has(words) || chosen.faint.includes(flight);
-    const shapes = isRecord
-      ? [size, 20].map((each) => recordShape(message, each))
-      : (isQuiet ? wordings.filter(({ length }) => length === 1) : wordings).map((text) =>
-          labelShape({ text, tone: tone === 'ink2' ? 'ink' : tone, bold: true }),
-        );
+    const reach = message.summary.says === 'error' ? Math.min(1, ERROR_REACH / lengthOf(path)) : 1;
+    const [start, end] = [flight.progress * reach, endProgressOf(flight) * reach];
+    const wasInStill =
+      isStepping &&
+      before?.transition.flights.some((one) => one.message.id === message.id) === true;
+    // In motion, a record leaves from its cell and lands in its slot.
     const stop = (shape: Shape, wanted: number, taken: readonly Box[]): number | undefined =>
-      isRecord && wanted === 1 ? 1 : freeShare(shape, { path, wanted, taken, grid });
-    const shape = shapes.find((each) => stop(each, endProgress, takenAtEnd) !== undefined) ?? DOT;
-    const to =
-      stop(shape, endProgress, takenAtEnd) ?? stop(shape, endProgress, obstacles) ?? endProgress;
-    const isNew =
-      progress === 0 &&
-      phase < phases.length &&
-      before?.transition.flights.some((each) => each.message.id === message.id) !== true;
-    const from = isNew
-      ? 0
-      : progress === endProgress
-        ? to
-        : (stop(shape, progress, takenAtStart) ?? progress);
-    if (shape.kind === 'label') labelled.add(words);
-    takenAtStart.push(boxAt(shape, path, from));
-    takenAtEnd.push(boxAt(shape, path, to));
-    return { ...common, shape, from, to };
+      isRecord && !emphasis.isAtRest && (wanted === 1 || (wanted === 0 && !wasInStill))
+        ? wanted
+        : freeShare(shape, { path, wanted, taken, grid });
+    for (const shape of shapesOf(traveller, grid)) {
+      const to = stop(shape, end, takenAtEnd);
+      if (to === undefined) continue;
+      const from = start === end ? to : (stop(shape, start, takenAtStart) ?? start);
+      takenAtStart.push(boxAt(shape, path, from));
+      takenAtEnd.push(boxAt(shape, path, to));
+      return { ...token, shape, from, to };
+    }
+    return token;
   });
 }
 

@@ -162,7 +162,10 @@ export function gridOf(size: GridSize): Grid {
       left: area.x - (isBeside ? GUTTER : STACKED_MARGIN.left) / 2,
       right: rightOf(area) + (arrangement === 'wide' ? GUTTER : STACKED_MARGIN.right) / 2,
     },
-    ...cardPlaces({ arrangement, width, height: height - corner, area }, size.hasConsumer),
+    ...cardPlaces(
+      { arrangement, width, height: height - (arrangement === 'wide' ? corner : 0), area },
+      size.hasConsumer,
+    ),
   };
 }
 

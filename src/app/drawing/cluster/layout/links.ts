@@ -1,6 +1,6 @@
 /** Faults of the network, as on the stage: a sign at the broker that is cut off, and a broken line to the other end. */
 import { nodeNamed } from '../../../../i18n/words';
-import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
+import { bottomOf, grow, rightOf, type Box } from '../../../ui/layout/geometry';
 import { faultsOf, SIGN_RADIUS, type Fault, type LinkMark } from '../../stage/layout/links';
 import { arrowOf, type Path } from '../../stage/layout/paths';
 import type { View } from '../../stage/layout/replicas';
@@ -33,11 +33,15 @@ function lineOf({ owner, peer }: Fault, place: number, grid: Grid): Path {
 
 export function linkMarks(view: View, grid: Grid): readonly LinkMark[] {
   const faults = faultsOf(view);
-  return faults.map((fault) => {
+  const lines = faults.map((fault) => {
+    const own = faults.filter(({ owner }) => owner === fault.owner);
+    const place = [...new Set(own.map(({ state }) => state))].indexOf(fault.state);
+    const line = lineOf(fault, place, grid);
+    return { fault, line, sign: line[0] ?? { x: 0, y: 0 } };
+  });
+  const signs = lines.map(({ sign }) => grow({ ...sign, width: 0, height: 0 }, SIGN_RADIUS));
+  return lines.map(({ fault, line, sign }) => {
     const { from, to, owner, state, oneWay, words } = fault;
-    const states = new Set(faults.flatMap((each) => (each.owner === owner ? each.state : [])));
-    const line = lineOf(fault, [...states].indexOf(state), grid);
-    const [sign = { x: 0, y: 0 }] = line;
     const describe = oneWay ? traffic().oneWayLink : traffic().link;
     return {
       key: `${from} ${to}`,
@@ -45,7 +49,7 @@ export function linkMarks(view: View, grid: Grid): readonly LinkMark[] {
       to,
       state,
       oneWay: oneWay && owner === from,
-      arrow: arrowOf(line),
+      arrow: arrowOf(line, signs),
       sign,
       end: line.at(-1) ?? sign,
       receded: false,

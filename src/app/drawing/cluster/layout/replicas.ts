@@ -85,7 +85,7 @@ export function replicaMarks(
       const hatched = !down && !isSolid(endOffset - 1);
       return { ...common, texts, cells: [], hatched, next: centerOf(box), newest: centerOf(box) };
     }
-    const least = Math.min(log.width, Math.max(widest, log.height - 4));
+    const least = Math.min(log.width, Math.max(widest, grid.look === 'line' ? 20 : log.height - 4));
     const count = Math.min(CELLS_MAX, Math.floor((log.width + CELL_GAP) / (least + CELL_GAP)));
     const pitch = Math.min((log.width + CELL_GAP) / count, Math.max(least, log.height) + CELL_GAP);
     const first = Math.max(0, end - count);

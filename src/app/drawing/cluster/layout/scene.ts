@@ -8,6 +8,7 @@ import type { LinkMark } from '../../stage/layout/links';
 import { cluster as t } from '../messages/cluster';
 import { rowMark, type RowMark } from './broker-rows';
 import { cardsOf, hasConsumer } from './cards';
+import { withAllClients } from './clients';
 import { describePartition } from './describe';
 import { bandX, rowOf, type Grid, type GridSize } from './grid';
 import { headingOf, topicHeadings, type TopicHeading } from './headings';
@@ -68,7 +69,7 @@ export function columnsOf(frame: FrameData, grid: Grid): readonly Column[] {
     };
     return {
       name: partition.name,
-      box: { ...column, y, height: bottomOf(column) + 3 - y },
+      box: { x: column.x + 1, y, width: column.width - 2, height: bottomOf(column) + 3 - y },
       heading,
       replicas: replicaMarks(partition, { grid, column, view, showsUncommitted }),
       band: members.length === 0 ? null : band,
@@ -82,7 +83,7 @@ export function clusterScene(given: FrameData, grid: Grid, isAtRest: boolean): C
   const view = { ...given.view, partition: { ...given.view.partition, leader: null } };
   const frame = { ...given, view };
   const { partitions } = clusterOf(frame);
-  const cards = cardsOf(frame, { partitions, grid, isAtRest });
+  const cards = cardsOf(withAllClients(frame), { partitions, grid, isAtRest });
   const names = partitions.map(({ name }) => name);
   return {
     rows: view.brokers.flatMap((broker) => {

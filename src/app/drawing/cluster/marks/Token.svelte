@@ -5,7 +5,8 @@
   import Icon from '../../stage/marks/Icon.svelte';
   import Selectable from '../../stage/marks/Selectable.svelte';
   import Texts from '../../stage/marks/Texts.svelte';
-  import { placeOf, type Shape, type Token } from '../layout/flights';
+  import { placeOf, type Token } from '../layout/flights';
+  import type { Shape } from '../layout/token-shapes';
 
   interface Props {
     readonly token: Token;

@@ -88,6 +88,8 @@ export function producerContent(
       selection: { kind: 'request', request },
     };
   });
+  // A producer's records for an open partition can be older than all that it lists.
+  const emptyText = frame.partition === undefined ? t().nothingSent : t().nothingRecent;
   const [newest, ...older] = produces.toReversed();
   const urgent = older.filter(({ status }) => status === 'lost' || status === 'pending');
   // With room for one row, a request that still waits matters more than a later one that succeeded.
@@ -106,7 +108,7 @@ export function producerContent(
       produceRequests.counts.lost,
     ),
     selection: { kind: 'client', role: 'producer' },
-    rows: rows.length > 0 ? rows : [plainRow('empty', t().nothingSent)],
+    rows: rows.length > 0 ? rows : [plainRow('empty', emptyText)],
     ...(rows.length > 0 ? { priority: Array.from(priority, ({ request }) => `${request}`) } : {}),
   };
 }

@@ -21,8 +21,9 @@ export function describeIsr(view: View): string {
   return t().isr(series(view.partition.isr) || stage().none, effectiveMinIsrOf(view));
 }
 
-export function describeFrame({ view, sentence, cluster, partition }: FrameData): string {
-  if (cluster !== undefined) return describeCluster(sentence, view, cluster.partitions);
+export function describeFrame(frame: FrameData): string {
+  if (frame.cluster !== undefined) return describeCluster(frame);
+  const { view, sentence, partition } = frame;
   const ends = view.brokers.map(({ brokerId, log }) => t().logEnd(brokerId, log.endOffset));
   return paragraph([
     sentence,

@@ -5,6 +5,7 @@ export const cards = messages('cards', {
   field: (name: string, value: string) => `${name}: ${value}`,
   producer: 'Producer',
   nothingSent: 'No records yet',
+  nothingRecent: 'No recent records',
   waitingForIsr: 'waiting for ISR',
   awaitingResponse: 'in flight',
   acknowledged: '✓ acknowledged',

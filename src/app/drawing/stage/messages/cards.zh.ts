@@ -6,6 +6,7 @@ export const cards: Translation<typeof english> = {
   field: (name, value) => `${name}：${value}`,
   producer: '生产者',
   nothingSent: '还没有记录',
+  nothingRecent: '最近没有记录',
   waitingForIsr: '等待 ISR',
   awaitingResponse: '在途',
   acknowledged: '✓ 已确认',

@@ -24,6 +24,7 @@ export function hideFuture(overview: Overview, until: number): Overview {
     beliefs: clip(overview.beliefs),
     logEndOffset: before(overview.logEndOffset),
     highWatermark: before(overview.highWatermark),
+    ...(overview.underReplicated && { underReplicated: before(overview.underReplicated) }),
     marks: before(overview.marks),
     gaps: before(overview.gaps),
   };

@@ -46,17 +46,30 @@ export function layoutOf(options: {
   /** The name of each broker's row. */
   names: readonly string[];
   detailed: boolean;
+  /** A whole cluster has one tall row, with `names` as the lines of its name, and no offsets. */
+  isWholeCluster?: boolean;
   /** Leaves more room around the steps, for a finger. */
   touch: boolean;
 }): Layout {
-  const { names, detailed, touch } = options;
-  const count = names.length;
-  const pitch = count <= 2 ? 26 : count === 3 ? 19 : count === 4 ? 17 : 15;
+  const { names, detailed, touch, isWholeCluster = false } = options;
+  const count = isWholeCluster ? 1 : names.length;
+  const pitch = isWholeCluster
+    ? BANDS_HEIGHT
+    : count <= 2
+      ? 26
+      : count === 3
+        ? 19
+        : count === 4
+          ? 17
+          : 15;
   const gap = count <= 3 ? 3 : 1;
   const top = detailed ? TOP.detailed : TOP.basic;
   const first = top + Math.max(0, Math.floor((BANDS_HEIGHT - count * pitch) / 2));
   const bandsEnd = top + Math.max(BANDS_HEIGHT, count * pitch) - gap;
-  const offsets = { top: bandsEnd + 4, bottom: bandsEnd + 4 + OFFSETS_HEIGHT };
+  const offsets = {
+    top: bandsEnd + 4,
+    bottom: bandsEnd + 4 + (isWholeCluster ? 0 : OFFSETS_HEIGHT),
+  };
   const events = { top: offsets.bottom, bottom: offsets.bottom + EVENTS_HEIGHT };
   const ticksTop = (detailed ? events.bottom : bandsEnd) + 3;
   const nameWidth = Math.max(60, ...names.map((name) => textWidth(name, { size: FONT_SIZE })));
@@ -65,7 +78,7 @@ export function layoutOf(options: {
     height: ticksTop + (touch ? 44 : 34),
     left,
     width: Math.max(1, options.width - left - (touch ? 12 : 24)),
-    bands: names.map((_, row) => ({
+    bands: names.slice(0, count).map((_, row) => ({
       top: first + row * pitch,
       bottom: first + (row + 1) * pitch - gap,
     })),

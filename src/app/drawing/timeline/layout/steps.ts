@@ -60,7 +60,7 @@ const TICK_REACH = 8;
  */
 export function markersOf(
   run: Pick<RunInfo, 'beats' | 'questions' | 'isOwn'>,
-  overview: Pick<Overview, 'marks' | 'unassigned'>,
+  overview: Pick<Overview, 'marks' | 'unassigned' | 'underReplicated'>,
   scale: FrameScale,
   until: number,
 ): readonly Marker[] {
@@ -83,7 +83,8 @@ export function markersOf(
   // A zone's failure names the crashes that it causes, up to the last frame of its command.
   let zoneFailureEnd = -1;
   const showsEvents = run.isOwn || lessonEnd < 0;
-  const reassignments = overview.unassigned
+  // In a whole cluster, the brokers without a replica are those of any one partition.
+  const reassignments = (overview.underReplicated === undefined ? overview.unassigned : [])
     .flatMap(({ from, to }) => [from, to])
     .filter((frame) => showsEvents && frame > Math.max(0, lessonEnd));
   // Fetches fail until every broker has heard of a reassignment. That is news only if a fault has come since.

@@ -20,7 +20,7 @@ export interface Target {
 
 /** Everything that the tracks show. */
 export interface Drawn {
-  /** Needed only for the rows of a detailed timeline. */
+  /** Needed only for the rows of a detailed timeline and of a whole cluster. */
   readonly overview?: Overview;
   readonly layout: Layout;
   readonly scale: FrameScale;
@@ -61,6 +61,9 @@ function describe(
   const isNear = (mark: { x: number }): boolean => Math.abs(mark.x - x) <= REACH;
   if (y < (layout.bands[0]?.top ?? 0)) return idle.find(isNear)?.description;
   const row = layout.bands.findIndex(({ bottom }) => y <= bottom + 2);
+  const levels = overview?.underReplicated;
+  if (levels !== undefined && y < (layout.details?.events.top ?? layout.ticksTop))
+    return t().underReplicatedTooltip(frame, valueAt(levels, frame) ?? 0);
   if (row >= 0) return bands[row]?.find(({ to }) => frame < to)?.description;
   if (overview === undefined || layout.details === null || y >= layout.ticksTop) return undefined;
   if (y < layout.details.offsets.bottom) {

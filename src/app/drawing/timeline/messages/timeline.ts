@@ -43,6 +43,16 @@ export const timeline = messages('timeline', {
   idleTime: (duration: string, frame: number) =>
     `${duration} of idle time skipped before frame ${frame}`,
 
+  underReplicatedRow: 'Under-replicated',
+  partitionCount: (count: number) => `${count} ${count === 1 ? 'partition' : 'partitions'}`,
+  underReplicatedTooltip: (frame: number, count: number) =>
+    `Frame ${frame}: ${count} under-replicated ${count === 1 ? 'partition' : 'partitions'}`,
+  positionUnderReplicated: (position: string, count: number) =>
+    `${position}, ${count} under-replicated ${count === 1 ? 'partition' : 'partitions'}`,
+  neverUnderReplicated: 'No partition has been under-replicated.',
+  mostUnderReplicated: (count: number, frame: number) =>
+    `The number of under-replicated partitions peaks at ${count}, from frame ${frame}.`,
+
   stepTooltip: (name: string, frame: number) => `${name} (frame ${frame})`,
   questionAtFrame: (frame: number) => `A question at frame ${frame}`,
   leaderlessEvent: 'No leader',

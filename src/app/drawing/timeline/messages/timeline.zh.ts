@@ -42,6 +42,13 @@ export const timeline: Translation<typeof english> = {
   hiddenFutureShort: '已隐藏',
   idleTime: (duration, frame) => `第 ${frame} 帧之前跳过了 ${duration} 的空闲时间`,
 
+  underReplicatedRow: '副本不足',
+  partitionCount: (count) => `${count} 个分区`,
+  underReplicatedTooltip: (frame, count) => `第 ${frame} 帧：${count} 个分区副本不足`,
+  positionUnderReplicated: (position, count) => `${position}，${count} 个分区副本不足`,
+  neverUnderReplicated: '没有分区出现过副本不足。',
+  mostUnderReplicated: (count, frame) => `副本不足的分区最多有 ${count} 个，从第 ${frame} 帧开始。`,
+
   stepTooltip: (name, frame) => `${name}（第 ${frame} 帧）`,
   questionAtFrame: (frame) => `第 ${frame} 帧的提问`,
   leaderlessEvent: '没有 leader',

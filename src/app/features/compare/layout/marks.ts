@@ -2,6 +2,7 @@ import type { Difference } from '../../../../engine/comparison/difference';
 import type { PartitionView } from '../../../../core/view';
 import { grow, type Box } from '../../../ui/layout/geometry';
 import { boundaryX, cellBox, laneOf, type Scene } from '../../../drawing/layout';
+import type { Card } from '../../../drawing/parts';
 
 /** The parts of one run's stage that show a difference, in the stage's units. */
 export function differenceBoxes(
@@ -43,4 +44,11 @@ export function differenceBoxes(
     case 'response':
       return card(cards.consumer);
   }
+}
+
+/** The same in the cluster view, where a difference is a count on a card. The ring is inside it, as cards can touch the edge. */
+export function differenceCards({ kind }: Difference, cards: readonly Card[]): readonly Box[] {
+  const isProducers = kind === 'produce' || kind === 'score';
+  const name = isProducers ? 'producer' : kind === 'response' ? 'consumer' : 'controller';
+  return cards.flatMap((card) => (card.name === name ? grow(card.box, -1) : []));
 }

@@ -52,7 +52,16 @@ export function clusterPictureOf(moment: Moment, size: Size = DESKTOP): ClusterP
   const [shown, isAtRest] = [shownFrame(moment), pace === 'still'];
   const scene = clusterScene(shown, grid, isAtRest);
   const emphasis = emphasisOf({ frame, shown, internals: [], isAtRest });
-  const tokens = tokensOf({ before, frame, shown, phase: phaseOf(moment), emphasis, grid, scene });
+  const tokens = tokensOf({
+    before,
+    frame,
+    shown,
+    phase: phaseOf(moment),
+    emphasis,
+    isStepping: false,
+    grid,
+    scene,
+  });
   return {
     ...scene,
     grid,

@@ -15,7 +15,7 @@ function wordParts({ rows, cards, hint, tokens, columns }: ClusterPicture): read
     ),
     ...textParts(hint),
     ...tokens.flatMap(({ shape, box }) =>
-      shape?.kind === 'label' && box !== null ? { name: shape.line.text, box } : [],
+      shape?.kind === 'label' && box !== null ? { name: shape.line.text, box, inside: box } : [],
     ),
   ];
 }
@@ -33,16 +33,17 @@ export function clusterProblemsOf(picture: ClusterPicture): readonly string[] {
     ]),
     ...tokens.flatMap(({ shape, box }) =>
       shape?.kind === 'record' && box !== null
-        ? { name: `record ${shape.cell.text} in flight`, box }
+        ? { name: `record ${shape.cell.text} in flight`, box, inside: box }
         : [],
     ),
   ];
   const lines = [...tokens, ...links].flatMap(({ arrow, description: name }) =>
     (arrow?.parts ?? []).flatMap((path) => corridorOf(path, 1)).map((box) => ({ name, box })),
   );
+  const coveredBy = [...replicas, ...tokens].flatMap(({ box }) => box ?? []);
   const marks: readonly Part[] = [
-    // Arrows pass behind replicas, as the bands do.
-    ...lines.map((line) => ({ ...line, coveredBy: replicas.map(({ box }) => box) })),
+    // Arrows pass behind replicas and tokens, as the bands do.
+    ...lines.map((line) => ({ ...line, coveredBy })),
     ...tokens.flatMap(({ shape, box, description: name }) =>
       shape?.kind === 'dot' && box !== null ? { name, box } : [],
     ),

@@ -1,0 +1,370 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { Command } from '../../../../core/command';
+import { defined } from '../../../../core/testing/defined';
+import { loadLanguage } from '../../../../i18n/load';
+import { choose, ENGLISH } from '../../../../i18n/messages';
+import { roundRobinPlacement } from '../../../../models/kafka/zones/placement';
+import type { FrameData } from '../../../../worker/protocol';
+import { middleOf } from '../../../ui/layout/geometry';
+import type { Card } from '../../stage/layout/cards';
+import { centerOf, SMALLEST_TYPE } from '../../stage/layout/labels';
+import { phoneStageHeight } from '../../stage/layout/layout';
+import { DESKTOP, momentAt, pictureOf, type Size } from '../../stage/layout/testing/pictures';
+import { problemsOf } from '../../stage/layout/testing/problems';
+import { describeCluster } from './describe';
+import { gridOf } from './grid';
+import { changedColumns } from './scene';
+import { clusterFrames, clusterPictureOf, type Setup } from './testing/pictures';
+import { clusterProblemsOf } from './testing/problems';
+import { bandPath, fadingReplicas } from './transitions';
+
+const clock = (ms: number): Command => ({ type: 'advanceClock', ms });
+const send = (value: string, partition: number, topic = 'orders'): Command => ({
+  type: 'send',
+  client: 'p',
+  value,
+  topic,
+  partition,
+});
+
+/** Broker 2 crashes, which leaves audit-0 below min.insync.replicas. */
+const SIX: Setup = {
+  brokers: [1, 2, 3, 4],
+  topics: [
+    {
+      name: 'orders',
+      minInsyncReplicas: 2,
+      replicas: [
+        [1, 2, 3],
+        [2, 3, 4],
+        [3, 4, 1],
+        [4, 1, 2],
+      ],
+    },
+    {
+      name: 'audit',
+      minInsyncReplicas: 2,
+      replicas: [
+        [2, 4],
+        [1, 3],
+      ],
+    },
+  ],
+  commands: [
+    clock(500),
+    send('a', 0),
+    clock(700),
+    { type: 'crash', node: 2 },
+    clock(6_000),
+    clock(5_000),
+    ...['b', 'c', 'd', 'e'].map((value) => send(value, 0)),
+    send('f', 2),
+    clock(700),
+    { type: 'produce', acks: 'all', values: ['g'], topic: 'audit', partition: 0 },
+    clock(100),
+    {
+      type: 'configureConsumer',
+      client: 'c',
+      polling: true,
+      partition: 2,
+      config: { 'auto.offset.reset': 'earliest' },
+    },
+    { type: 'setLink', from: 3, to: 'controller', state: 'cut' },
+    clock(300),
+  ],
+};
+
+function crowded(brokers: readonly number[], counts: readonly number[]): Setup {
+  const last = brokers.at(-1) ?? 1;
+  const names = ['orders', 'payments.settled.eu-central', 'audit'];
+  return {
+    brokers,
+    topics: counts.map((partitions, index) => ({
+      name: names[index] ?? '',
+      minInsyncReplicas: Math.min(2, brokers.length),
+      partitions,
+      replicationFactor: Math.max(1, Math.min(brokers.length, 3 - index)),
+    })),
+    ...(brokers.length > 2 && {
+      placement: roundRobinPlacement(brokers, ['eu-central-1a', 'eu-central-1b'], 'dedicated'),
+    }),
+    commands: [
+      { type: 'configureConsumer', client: 'c', polling: true },
+      send('a-rather-long-value', 0),
+      send('b', 1),
+      clock(300),
+      { type: 'setLink', from: 'client', to: last, state: 'held' },
+      { type: 'setLink', from: 1, to: 'controller', state: 'cut' },
+      { type: 'crash', node: last },
+      clock(6_000),
+      clock(4_000),
+    ],
+  };
+}
+
+const PRESENTATION = { width: 1280, height: 520, scale: 20 / 14 };
+
+function sizesFor(brokers: number): readonly (readonly [string, Size])[] {
+  return Object.entries({
+    desktop: DESKTOP,
+    inspector: { width: 1000, height: 380 },
+    presentation: PRESENTATION,
+    phone: { width: 390, height: phoneStageHeight(brokers), phone: true },
+    comparison: { width: 659, height: 489, scale: 1 },
+  });
+}
+
+/** The problems of every still that has a picture of its own, at every size. */
+function problemsIn(frames: readonly FrameData[]): readonly string[] {
+  return frames
+    .filter(({ index, group }) => index === group?.last)
+    .flatMap((frame) =>
+      sizesFor(frame.view.brokers.length).flatMap(([name, size]) => {
+        const moment = momentAt(frames, (each) => each === frame);
+        const problems =
+          frame.cluster === undefined
+            ? problemsOf(pictureOf(moment, size))
+            : clusterProblemsOf(clusterPictureOf(moment, size));
+        return problems.map((problem) => `frame ${frame.index} (${name}): ${problem}`);
+      }),
+    );
+}
+
+function linesOf(cards: readonly Card[], name: string): readonly string[] {
+  const { rows } = defined(cards.find((card) => card.name === name));
+  return rows.map(({ texts }) => texts.map(({ text }) => text).join(' '));
+}
+
+let frames: readonly FrameData[] = [];
+beforeAll(async () => {
+  frames = await clusterFrames(SIX);
+});
+const end = () => momentAt(frames, ({ index }) => index === frames.length - 1);
+const fencing = () => momentAt(frames, ({ cluster }) => cluster?.partitions[1]?.leader === 3);
+const afterStep = (step: number) =>
+  momentAt(frames, (frame) => frame.step === step && frames[frame.index + 1]?.step !== step);
+
+describe('a still', () => {
+  test('has a replica with its role wherever a broker holds one, and each state in words', () => {
+    const { columns, rows } = clusterPictureOf(fencing());
+    expect(columns.map(({ heading }) => heading.map(({ text }) => text).join(' '))).toEqual([
+      'orders-0 under-replicated',
+      'orders-1 under-replicated',
+      'orders-2 healthy',
+      'orders-3 under-replicated',
+      'audit-0 below min ISR',
+      'audit-1 healthy',
+    ]);
+    expect(columns[1]?.replicas.map(({ brokerId, texts }) => [brokerId, texts[0]?.text])).toEqual([
+      [2, 'Out of sync'],
+      [3, 'Leader'],
+      [4, 'Follower'],
+    ]);
+    expect(rows.map(({ texts }) => texts[1]?.text)).toEqual([
+      'Leads 2',
+      'Crashed',
+      'Leads 2',
+      'Leads 2',
+    ]);
+  });
+
+  test('counts partitions on the controller, and a session that runs out', () => {
+    expect(linesOf(clusterPictureOf(afterStep(5)).cards, 'controller').join()).toMatch(
+      /Broker 2: no\sheartbeat/,
+    );
+    expect(linesOf(clusterPictureOf(fencing()).cards, 'controller')).toEqual([
+      'Partitions 6',
+      'Under-replicated 4',
+      'Below min ISR 1',
+      'Offline 0',
+    ]);
+  });
+
+  test('lists the newest records of all partitions in the order of their sending', () => {
+    expect(linesOf(clusterPictureOf(afterStep(12)).cards, 'producer')).toEqual([
+      'b ✓ orders-0',
+      'c ✓ orders-0',
+      'd ✓ orders-0',
+      'e ✓ orders-0',
+      'f ✓ orders-2',
+    ]);
+  });
+
+  test('has the requests, the consumers and the faults of any partition', () => {
+    const { cards, links, rows } = clusterPictureOf(end());
+    expect(linesOf(cards, 'producer')[0]).toContain('g ✗ audit-0');
+    expect(linesOf(cards, 'consumer')[0]).toBe('Last read f');
+    expect(links).toMatchObject([{ from: 3, to: 'controller', state: 'cut' }]);
+    expect(rows[2]?.texts[1]?.text).toBe('Disconnected');
+  });
+
+  test('aligns the logs of a partition, and says how far one is behind once it is out of view', () => {
+    const [leader, crashed] = defined(clusterPictureOf(end()).columns[0]).replicas;
+    expect(leader?.cells.map(({ text }) => text)).toEqual(['c', 'd', 'e']);
+    expect([crashed?.cells, crashed?.texts.at(-1)?.text]).toEqual([[], '4 behind']);
+  });
+
+  test('hatches a record until it is committed', () => {
+    const solidAt = (highWatermark: number) => {
+      const moment = momentAt(frames, ({ cluster }) => {
+        const leader = cluster?.partitions[0]?.replicas[0];
+        return leader?.endOffset === 1 && leader.highWatermark === highWatermark;
+      });
+      return clusterPictureOf(moment).columns[0]?.replicas[0]?.cells[0]?.solid;
+    };
+    expect([solidAt(0), solidAt(1)]).toEqual([false, true]);
+  });
+
+  test('marks the partitions that changed, but not during playback', () => {
+    const changed = (isAtRest: boolean) =>
+      changedColumns(fencing().frame, { isAtRest, isStepping: false, isOverview: false });
+    expect([changed(true), changed(false)]).toEqual([[0, 1, 3, 4], []]);
+  });
+
+  test('is described in sentences', () => {
+    expect(describeCluster(fencing().frame)).toContain('Partition audit-0: below min ISR.');
+    const { columns, rows } = clusterPictureOf(fencing());
+    expect(columns[1]?.description).toContain('Broker 3 is the leader in epoch 1.');
+    expect(rows[2]?.description).toContain('Leader of: orders-1, orders-2.');
+  });
+});
+
+describe('motion', () => {
+  test('a record travels down the band to the slot where it lands', () => {
+    const moment = momentAt(
+      frames,
+      ({ cluster }) => cluster?.partitions[0]?.replicas[1]?.endOffset === 1,
+    );
+    const pictures = Array.from({ length: 40 }, (_, at) =>
+      clusterPictureOf({ ...moment, progress: at / 40 }),
+    );
+    const { band, replicas } = defined(pictures.at(-1)?.columns[0]);
+    const tokens = pictures
+      .flatMap((picture) => picture.tokens)
+      .filter(
+        ({ shape, description }) => shape?.kind === 'record' && description.includes('to broker 3'),
+      );
+    const places = tokens.map(({ box }) => centerOf(defined(box)));
+    const heights = places.map(({ y }) => y);
+    expect(heights).toEqual(heights.toSorted((a, b) => a - b));
+    expect(places.filter(({ x }) => Math.abs(x - defined(band).x) < 0.01).length).toBeGreaterThan(
+      2,
+    );
+    // Broker 3 stores it one frame after broker 2, so it waits in its slot.
+    expect(places.at(-1)).toEqual(replicas[2]?.next);
+  });
+
+  test('one produce request carries a record to each of its partitions', async () => {
+    const topics = [{ name: 'orders', minInsyncReplicas: 1, replicas: [[1], [1]] }];
+    const commands = [clock(500), send('a', 0), send('b', 1), clock(100)];
+    const run = await clusterFrames({ brokers: [1], topics, commands });
+    const { tokens, columns } = clusterPictureOf(
+      momentAt(run, ({ event }) => event.type === 'RecordsAppended', 0.3),
+    );
+    expect(
+      tokens.map(({ shape, path }) => [shape?.kind === 'record' && shape.cell.text, path.at(-1)]),
+    ).toEqual([
+      ['a', columns[0]?.replicas[0]?.next],
+      ['b', columns[1]?.replicas[0]?.next],
+    ]);
+  });
+
+  test('a band shrinks, and former roles fade', () => {
+    const { columns, rows } = clusterPictureOf(fencing());
+    const former = clusterPictureOf(afterStep(5)).columns;
+    const [second = 0, third = 0] = rows.slice(1).map(({ box }) => middleOf(box));
+    const { band } = defined(columns[1]);
+    expect([0, 0.5, 1].map((change) => bandPath(band, defined(former[1]).band, change))).toEqual(
+      [second, second / 2 + third / 2, third].map((top) => `M${band?.x} ${top}V${band?.bottom}`),
+    );
+    expect(fadingReplicas(former.slice(0, 2), columns).map(({ role }) => role)).toEqual([
+      'follower',
+      'leader',
+      'follower',
+    ]);
+  });
+});
+
+describe('nothing covers or crosses text', () => {
+  test('with six partitions on four brokers', () => {
+    expect(problemsIn(frames)).toEqual([]);
+  });
+
+  test.each([
+    [[1], [2]],
+    [[1, 2], [12]],
+    [
+      [1, 2, 3],
+      [2, 1],
+    ],
+    [
+      [1, 2, 3, 4, 5],
+      [5, 3],
+    ],
+    [
+      [1, 2, 3, 40, 500, 999],
+      [7, 4, 1],
+    ],
+  ])('on brokers %j with topics of %j partitions', async (brokers, counts) => {
+    expect(problemsIn(await clusterFrames(crowded(brokers, counts)))).toEqual([]);
+  });
+
+  describe('in Chinese', () => {
+    beforeAll(async () => {
+      choose(await loadLanguage('zh'));
+    });
+    afterAll(() => {
+      choose(ENGLISH);
+    });
+    test('with six partitions and with twelve', async () => {
+      const twelve = await clusterFrames(crowded([1, 2, 3, 4, 5, 6], [7, 4, 1]));
+      expect([...problemsIn([defined(frames[0])]), ...problemsIn(twelve)]).toEqual([]);
+      expect(clusterPictureOf(fencing()).columns[0]?.heading[1]?.text).toBe('副本不足');
+    });
+  });
+
+  test('and the check notices when something does', () => {
+    const picture = clusterPictureOf(fencing());
+    const row = defined(picture.rows[0]);
+    const cell = defined(picture.columns[0]?.replicas[0]?.cells[0]);
+    const texts = [{ text: 'Leads 2', ...centerOf(cell.box) }];
+    expect(clusterProblemsOf({ ...picture, rows: [{ ...row, texts }] })).toContain(
+      'Leads 2 overlaps record a',
+    );
+  });
+});
+
+test('type is large enough, and columns wide enough to tap, with any number of brokers and partitions', () => {
+  for (const count of [1, 2, 3, 4, 5, 6])
+    for (const partitions of [2, 6, 12])
+      for (const [name, size] of sizesFor(count)) {
+        const brokers = Array.from({ length: count }, (_, index) => index + 1);
+        const names = Array.from({ length: partitions }, (_, index) => `orders-${index}`);
+        const { scale, columns } = gridOf({ ...size, brokers, names, hasConsumer: true });
+        const least = name === 'presentation' ? 20 : 13;
+        expect(scale * SMALLEST_TYPE, `${name}, ${count}`).toBeGreaterThanOrEqual(least);
+        expect(scale * defined(columns[0]).width, `${name}, ${count}`).toBeGreaterThanOrEqual(23.5);
+      }
+});
+
+describe('an open partition', () => {
+  let open: readonly FrameData[] = [];
+  beforeAll(async () => {
+    open = await clusterFrames(SIX, 2);
+  });
+
+  test('has its name, only its own records, and no log where a broker holds no replica', () => {
+    const { bar, cards, lanes } = pictureOf(momentAt(open, ({ step }) => step === 1));
+    expect(bar?.name.text).toBe('orders-2');
+    expect(lanes[1]).toMatchObject({ role: 'noReplica', slot: null, inIsr: false });
+    expect(linesOf(cards, 'producer')).toEqual(['No recent records']);
+    const last = pictureOf(momentAt(open, ({ index }) => index === open.length - 1));
+    expect(linesOf(last.cards, 'producer')).toEqual(['f ✓ acknowledged']);
+  });
+
+  test('has nothing that covers text', () => {
+    expect(problemsIn(open.filter(({ index, step }) => open[index + 1]?.step !== step))).toEqual(
+      [],
+    );
+  });
+});
