@@ -1,7 +1,8 @@
 <script lang="ts">
-  import { onMount, tick } from 'svelte';
+  import { onMount, tick, untrack } from 'svelte';
   import type { AwaitedRecord } from '../../../lessons/awaited-record';
   import { withQuestion } from '../../../lessons/edit';
+  import { getRunContext } from '../../run/context';
   import { common } from '../../ui/messages/common';
   import type { LessonEditor } from './editor.svelte';
   import { editor as t } from './messages/editor';
@@ -10,9 +11,10 @@
   /** Adds a prediction: the author chooses what to ask about, and the model supplies the choices. */
   const { editor, step, onclose }: { editor: LessonEditor; step: number; onclose: () => void } =
     $props();
+  const { session } = getRunContext();
   let awaited = $state.raw<AwaitedRecord | null>(null);
-  const topics = $derived(topicsOf(editor.lesson, awaited));
-  let chosen = $state(t().leaderTopic);
+  const topics = $derived(topicsOf(editor.lesson, awaited, session.run?.partitions));
+  let chosen = $state(untrack(() => topics[0]?.name));
 
   onMount(() => {
     void editor.awaited(step).then((record) => (awaited = record));

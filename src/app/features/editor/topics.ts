@@ -1,8 +1,15 @@
+import type { BrokerId } from '../../../core/ids';
 import { inQuotes } from '../../../i18n/words';
 import type { AwaitedRecord } from '../../../lessons/awaited-record';
 import { CHOICES_MAX } from '../../../lessons/lesson-limits';
 import { sameValue } from '../../../lessons/probe';
-import type { Probe, ProbeValue, Question, Scenario } from '../../../lessons/scenario';
+import {
+  PARTITION_COUNTS,
+  type Probe,
+  type ProbeValue,
+  type Question,
+  type Scenario,
+} from '../../../lessons/scenario';
 import { modelOf } from '../../../models';
 import { editor as t } from './messages/editor';
 
@@ -15,11 +22,22 @@ export interface Topic {
   readonly about: Probe;
 }
 
-/** The topics for a step. The response to a write is among them only if the step has an `awaited` record. */
+/**
+ * The topics for a step. The response to a write is among them only if the step has an `awaited` record. `partitions`
+ * has the names of a run's partitions if it has several.
+ */
 export function topicsOf(
   { modelId, config }: Scenario,
   awaited: AwaitedRecord | null,
+  partitions: readonly string[] = [],
 ): readonly Topic[] {
+  if (partitions.length > 0) {
+    return [
+      ...clusterTopics(config.brokers),
+      ...responseTopics(awaited),
+      ...partitions.flatMap(partitionTopics),
+    ];
+  }
   const { controller, network } = modelOf(modelId).capabilities;
   const elr: Topic = { name: t().elrTopic, ask: t().elrQuestion, about: { of: 'elr' } };
   const outcome: Topic = {
@@ -44,6 +62,35 @@ export function topicsOf(
       },
     ]),
   ];
+}
+
+function clusterTopics(brokers: readonly BrokerId[]): readonly Topic[] {
+  return [
+    ...PARTITION_COUNTS.map((of) => ({
+      name: t()[`${of}Topic`],
+      ask: t()[`${of}Question`],
+      about: { of },
+    })),
+    ...brokers.map((broker): Topic => ({
+      name: t().leaderCountTopic(broker),
+      ask: t().leaderCountQuestion(broker),
+      about: { of: 'leaderCount', broker },
+    })),
+  ];
+}
+
+function partitionTopics(partition: string): readonly Topic[] {
+  const topics = [
+    ['leader', t().leaderTopic, t().leaderQuestion],
+    ['isr', t().isrTopic, t().isrQuestion],
+    ['highWatermark', t().watermarkTopic, t().watermarkQuestion],
+    ['leaderEpoch', t().epochTopic, t().epochQuestion],
+  ] as const;
+  return topics.map(([of, name, ask]) => ({
+    name: t().inPartition(partition, name),
+    ask: t().inPartition(partition, ask),
+    about: { of, partition },
+  }));
 }
 
 function responseTopics(awaited: AwaitedRecord | null): readonly Topic[] {
