@@ -4,7 +4,7 @@ import { parseArgs } from 'node:util';
 const FORMATS = ['webm', 'mp4', 'gif'];
 const SIZES = ['1280x720', '1920x1080', '3840x2160'];
 
-export const OPTIONS_HELP = `  --course          only the ten lessons of the course
+export const OPTIONS_HELP = `  --course          only the lessons of the course, both parts
   --join            with --course or one playlist: also joins the videos into one, with a chapter for each
   --model NAME      only scenarios of this model: minikafka or kafka
   --size WxH        ${SIZES.join(', ')} (1280x720), or another even size from 320x180 to 3840x2160;
@@ -49,7 +49,7 @@ export function optionsOf(args) {
   const selectsOthers = isLive || values.model !== undefined || positionals.length > 0;
   if (values.course && (selectsOthers || values.check))
     throw new Error(
-      '--course records the ten lessons and cannot be combined with a scenario, --model, --live or --check',
+      '--course records the lessons of the course and cannot be combined with a scenario, --model, --live or --check',
     );
   if (values.join && !values.course && positionals.length !== 1)
     throw new Error('--join needs --course or one playlist');

@@ -11,7 +11,7 @@ const { scenariosOf } = (await import(new URL('video.mjs', import.meta.url).href
 };
 const catalogue = { chapters: [{ scenarios }] };
 
-test('--course selects the ten lessons in order', () => {
+test('--course selects the lessons of both parts in order', () => {
   expect(scenariosOf(catalogue, optionsOf(['--course']))).toEqual(COURSE);
   expect(scenariosOf(catalogue, optionsOf([]))).toHaveLength(scenarios.length);
 });

@@ -13,6 +13,7 @@ const UNCHANGED_ON_PURPOSE: Record<string, readonly string[]> = {
     'K4.4 ack b',
   ],
   'acks=all and the high watermark wait for the whole ISR, not for min.insync.replicas': [
+    '12 follower',
     'K1.2 alone',
     'K1.2 two of 3',
     'K2.2 waits',
@@ -75,7 +76,11 @@ const UNCHANGED_ON_PURPOSE: Record<string, readonly string[]> = {
     'K4.1 leads',
     'K4.3 leads',
   ],
-  'The preferred leader does not take over when it returns': ['K3.7 whole', 'K4.6 back'],
+  'The preferred leader does not take over when it returns': [
+    '14 returns',
+    'K3.7 whole',
+    'K4.6 back',
+  ],
   'A live broker is not necessarily electable': [
     'K5.1 3 is back',
     'K5.2 two back',

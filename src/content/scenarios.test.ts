@@ -67,7 +67,7 @@ function framesOfStep(frames: readonly Frame[], step: number): readonly Frame[] 
 }
 
 function goldenLine(
-  { index, step, event, before, after }: Frame,
+  { index, step, event, before, after, partitions }: Frame,
   sentenceOf: Played['sentenceOf'],
 ): string {
   const { partition, nowMs, brokers } = after.view;
@@ -76,7 +76,8 @@ function goldenLine(
   const epochs = `e${partition.leaderEpoch}${partition.partitionEpoch === null ? '' : `/${partition.partitionEpoch}`}`;
   const state = `L${partition.leader ?? '-'} ${epochs}  ${isr}  HW ${partition.highWatermark}  LEO ${ends}`;
   const place = `${String(index).padStart(3)} ${String(step).padStart(3)}  t=${nowMs}`;
-  return `${place.padEnd(18)} ${state}  ${sentenceOf(event, before.view, after.view)}`;
+  const name = partitions === undefined ? '' : `${partitions.names()[event.partition ?? 0]}  `;
+  return `${place.padEnd(18)} ${name}${state}  ${sentenceOf(event, before.view, after.view)}`;
 }
 
 describe.each([template, ...scenarios].map((scenario) => [scenario.number, scenario] as const))(
@@ -170,8 +171,10 @@ describe('the chapters', () => {
   it('name valid sources, situations and misconceptions', () => {
     const recorded = [
       ...listRecordings(recordingsFolder('kafka')).map(({ name }) => name.replace(/\.jsonl$/, '')),
-      ...listRecordings(recordingsFolder('kafka-clients'), '.json').map(
-        ({ name }) => `clients/${name.replace(/\.json$/, '')}`,
+      ...['clients', 'cluster'].flatMap((set) =>
+        listRecordings(recordingsFolder(`kafka-${set}`), '.json').map(
+          ({ name }) => `${set}/${name.replace(/\.json$/, '')}`,
+        ),
       ),
     ];
     const sources = scenarios.flatMap((scenario) => scenario.sources ?? []);

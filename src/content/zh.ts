@@ -8,7 +8,10 @@ import { texts as followerRejoinsTheIsr } from './course/zh/follower-rejoins-the
 import { texts as howARecordIsCommitted } from './course/zh/how-a-record-is-committed';
 import { texts as leaderAndFollowers } from './course/zh/leader-and-followers';
 import { texts as leaderFailover } from './course/zh/leader-failover';
+import { texts as leaderImbalance } from './course/zh/leader-imbalance';
 import { texts as logTruncation } from './course/zh/log-truncation';
+import { texts as oneCrashManyPartitions } from './course/zh/one-crash-many-partitions';
+import { texts as restartingACluster } from './course/zh/restarting-a-cluster';
 import { texts as retriesAndIdempotence } from './course/zh/retries-and-idempotence';
 import { texts as topicAcrossBrokers } from './course/zh/topic-across-brokers';
 import { texts as uncleanLeaderElection } from './course/zh/unclean-leader-election';
@@ -50,6 +53,9 @@ export const lessons: LessonTexts = {
     'unclean-leader-election': uncleanLeaderElection,
     'retries-and-idempotence': retriesAndIdempotence,
     'topic-across-brokers': topicAcrossBrokers,
+    'one-crash-many-partitions': oneCrashManyPartitions,
+    'restarting-a-cluster': restartingACluster,
+    'leader-imbalance': leaderImbalance,
     'shrink-recover-fence': shrinkRecoverFence,
     'three-predicates': threePredicates,
     'two-ways-acks-all-fails': twoWays,

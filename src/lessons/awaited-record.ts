@@ -1,5 +1,6 @@
 import type { RecordValue } from '../core/log';
 import { last } from '../core/vector';
+import { framesIn, partitionNamesOf } from './partitions';
 import { callbackIn, type LessonFrame } from './probe';
 import type { Probe } from './scenario';
 
@@ -17,7 +18,18 @@ export function awaitedRecord(
   before: LessonFrame,
   frames: readonly LessonFrame[],
 ): AwaitedRecord | null {
-  return ofProduceCommand(before, frames) ?? ofProducer(before, frames);
+  return inAnyPartition(before, frames) ?? ofProducer(before, frames);
+}
+
+function inAnyPartition(before: LessonFrame, frames: readonly LessonFrame[]): AwaitedRecord | null {
+  const names = partitionNamesOf(before);
+  if (names.length === 0) return ofProduceCommand(before, frames);
+  for (const partition of names) {
+    const [own = before] = framesIn([before], partition);
+    const found = ofProduceCommand(own, framesIn(frames, partition));
+    if (found !== null) return { ...found, about: { of: 'produceResponse', partition } };
+  }
+  return null;
 }
 
 function ofProduceCommand(

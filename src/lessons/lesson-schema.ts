@@ -208,7 +208,14 @@ const source = v.variant('of', [
 const narration = { beat: optional(beat), question: optional(question) };
 
 /** The parts that the JSON Schema defines once and refers to. */
-export const LESSON_PARTS = { beat, question, expectation, probeValue, command: anyCommand };
+export const LESSON_PARTS = {
+  beat,
+  question,
+  expectation,
+  partitionExpectation,
+  probeValue,
+  command: anyCommand,
+};
 
 /** The fields of a lesson, in the order of a file. The schema of `config` depends on the model. */
 export function lessonEntries(config: Schema<ClusterConfig>) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { COURSE } from '../../content/course/order';
+import { PART_ONE } from '../../content/course/order';
 import { defined } from '../../core/testing/defined';
 import {
   act,
@@ -31,7 +31,7 @@ const produceTo = (broker: number, acks: string) =>
 const disconnectFromLeader = on(2, /^Disconnect from/, 'Broker 1');
 
 /** The solution of each challenge, and two plausible wrong attempts with a part of their answers. */
-const ATTEMPTS: Record<(typeof COURSE)[number], [Action[], ...[Action[], string][]]> = {
+const ATTEMPTS: Record<(typeof PART_ONE)[number], [Action[], ...[Action[], string][]]> = {
   'leader-and-followers': [
     [pause(2), produce('all'), produce('all')],
     [[produce('all')], 'broker 2 keeps fetching, so it copies each new record at once'],
@@ -101,7 +101,7 @@ async function attempt(actions: readonly Action[]): Promise<void> {
   await press('End');
 }
 
-test.each(COURSE)(
+test.each(PART_ONE)(
   'the challenge of %s explains wrong attempts, and accepts its solution',
   async (id) => {
     const [solution, ...wrong] = ATTEMPTS[id];

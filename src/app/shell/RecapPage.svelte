@@ -3,7 +3,9 @@
   import type { SitePageProps } from './site-page-props';
   import SitePage from './SitePage.svelte';
 
-  const { progress }: SitePageProps = $props();
+  const { route, progress }: SitePageProps = $props();
 </script>
 
-<SitePage page="recap"><Recap {progress} /></SitePage>
+<SitePage page="recap">
+  {#key route.id}<Recap partNumber={route.id} {progress} />{/key}
+</SitePage>

@@ -12,7 +12,8 @@ export const scenario = defineScenario({
   level: 'beginner',
   keywords: [
     'multiple partitions',
-    'number of partitions',
+    'how many partitions per broker',
+    'num.partitions',
     'several topics',
     'replica placement',
     'replica assignment',
@@ -22,7 +23,7 @@ export const scenario = defineScenario({
     'ordering by key',
   ],
   modelId: 'kafka',
-  sources: [{ of: 'proposal', id: 'KAFKA-50' }],
+  sources: [{ of: 'recording', run: 'cluster/crash-and-return' }],
   config: clusterWith(
     [1, 2, 3, 4],
     [
@@ -152,7 +153,7 @@ export const scenario = defineScenario({
         },
       ],
     },
-    related: ['raising-the-replication-factor', 'zone-failure'],
+    related: ['raising-the-replication-factor', 'rack-aware-placement'],
   },
   checks: [
     { after: 'replicas', expect: { leaderCounts: { 1: 2, 2: 2, 3: 1, 4: 1 } } },

@@ -1,9 +1,9 @@
-import type { COURSE } from '../course/order';
+import type { PART_ONE } from '../course/order';
 import { talks as t } from './messages/talks';
 import type { Playlist, PlaylistItem, PlaylistSlide } from '../../lessons/playlist';
 
 type Text = keyof ReturnType<typeof t>;
-type Lesson = (typeof COURSE)[number];
+type Lesson = (typeof PART_ONE)[number];
 
 interface Outline {
   readonly minutes: number;

@@ -1,8 +1,10 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
+  import { counterpartOf } from '../../../content/comparisons/scenario-pairs';
   import { configFormOf } from '../../../models/config-forms';
   import type { RunInfo, SettingChanges } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
+  import { scenarioOf } from '../../run/scenario-of';
   import { RejectedRequest } from '../../run/simulator';
   import Dialog from '../../ui/Dialog.svelte';
   import { compare as t } from './messages/compare';
@@ -12,7 +14,7 @@
   /** Asks what to show beside the open run. */
   const { run, onclose }: { run: RunInfo; onclose: () => void } = $props();
   const { session } = getRunContext();
-  const { modelId, config, runId, family, newestAcks } = untrack(() => run);
+  const { modelId, config, runId, scenarioId, family, newestAcks } = untrack(() => run);
 
   const fields = configFormOf(modelId).fields(config);
   const version = fields.find(({ name }) => name === 'generation');
@@ -20,7 +22,9 @@
     version?.choices.filter(({ value }) => value !== version.start && value !== 'mixed') ?? [];
   const producer = session.moment?.frame.view.clients?.producers[0];
   const settings = comparableSettings({ modelId, config, newestAcks }, producer?.settings);
+  const counterpart = scenarioOf(session.catalogue, counterpartOf(scenarioId) ?? '');
   const others = [
+    ...(counterpart === null ? [] : [{ runId: counterpart.id, title: counterpart.title }]),
     ...family,
     ...(session.catalogue?.runs.filter(({ problem }) => problem === null) ?? []),
   ].filter(

@@ -1,7 +1,9 @@
 <script lang="ts">
+  import { COURSE_PARTS, partOf } from '../../../content/course/order';
   import { foreign } from '../../../i18n/format';
   import type { LibraryEntry } from '../../../worker/protocol/library';
   import { startHash } from '../library/entries.svelte';
+  import { courseParts } from '../library/messages/course-parts';
   import type { LessonProgress } from '../library/progress.svelte';
   import ProgressMark from '../library/ProgressMark.svelte';
   import { home as t } from './messages/home';
@@ -17,19 +19,24 @@
     <p>{lessons.length === 0 ? '' : t().courseLength(lessons.length, minutes)}</p>
     <a href="#/library">{t().allScenarios} <span aria-hidden="true">›</span></a>
   </div>
-  <ol data-testid="course">
-    {#each lessons as lesson, at (lesson.id)}
-      <li>
-        <a href={startHash(lesson)} title={lesson.summary}>
-          <span>
-            {t().lessonFacts(at + 1, lesson.minutes)}
-            <ProgressMark progress={progress.progressOf(lesson.id)} />
-          </span>
-          <b lang={foreign(lesson.language)}>{lesson.title}</b>
-        </a>
-      </li>
+  <div data-testid="course">
+    {#each COURSE_PARTS as { number } (number)}
+      <h3>{courseParts()[`part${number}`]}</h3>
+      <ol class="part-{number}">
+        {#each lessons.filter(({ id }) => partOf(id)?.number === number) as lesson (lesson.id)}
+          <li>
+            <a href={startHash(lesson)} title={lesson.summary}>
+              <span>
+                {t().lessonFacts(lesson.number, lesson.minutes)}
+                <ProgressMark progress={progress.progressOf(lesson.id)} />
+              </span>
+              <b lang={foreign(lesson.language)}>{lesson.title}</b>
+            </a>
+          </li>
+        {/each}
+      </ol>
     {/each}
-  </ol>
+  </div>
 </section>
 
 <style>
@@ -38,11 +45,19 @@
     flex-wrap: wrap;
     align-items: baseline;
     gap: 0 12px;
-    margin-bottom: 8px;
   }
   h2 {
     margin: 0;
     font-size: 20px;
+  }
+  h3 {
+    margin: 6px 0;
+    color: var(--ink2);
+    font-size: 14px;
+    font-weight: 600;
+  }
+  ol + h3 {
+    margin-top: 12px;
   }
   p {
     flex: 1 0 auto;
@@ -64,6 +79,10 @@
     margin: 0;
     padding: 0;
     list-style: none;
+  }
+  .part-2 {
+    grid-template-columns: repeat(4, minmax(0, 1fr));
+    min-height: 65px;
   }
   li a {
     display: block;
@@ -92,7 +111,8 @@
     font-weight: 600;
   }
   @media (width < 1024px) {
-    ol {
+    ol,
+    .part-2 {
       grid-template-columns: repeat(2, minmax(0, 1fr));
     }
   }

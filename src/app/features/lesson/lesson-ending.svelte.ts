@@ -1,4 +1,4 @@
-import { COURSE } from '../../../content/course/order';
+import { COURSE_PARTS, partOf, type CoursePart } from '../../../content/course/order';
 import type { ConclusionInfo } from '../../../worker/protocol/runs';
 import type { RunContext } from '../../run/context';
 import type { CaptionButton } from '../../drawing';
@@ -28,10 +28,14 @@ export class LessonEnding {
   readonly isSolved: boolean = $derived.by(
     () => this.context.session.index >= (this.conclusion?.solvedAt ?? Infinity),
   );
-  /** The id of the following lesson; null after the last one. */
+  private readonly coursePart: CoursePart = $derived.by(
+    () => partOf(this.context.session.run?.scenarioId) ?? COURSE_PARTS[0],
+  );
+  /** The id of the following lesson; null after the last one of a part. */
   readonly nextLessonId: string | null = $derived.by(() => {
     const scenarioId = this.context.session.run?.scenarioId;
-    return COURSE[COURSE.findIndex((id) => id === scenarioId) + 1] ?? null;
+    const { lessons } = this.coursePart;
+    return lessons[lessons.findIndex((id) => id === scenarioId) + 1] ?? null;
   });
 
   constructor(
@@ -71,7 +75,7 @@ export class LessonEnding {
 
   readonly openNextLesson = (): void => {
     this.exercise.stop();
-    if (this.nextLessonId === null) location.hash = '#/recap';
+    if (this.nextLessonId === null) location.hash = this.coursePart.recap;
     else this.context.runs.openScenario(this.nextLessonId);
   };
 

@@ -6,8 +6,10 @@
 </script>
 
 <script lang="ts">
+  import { COURSE_PARTS, partOf } from '../../../content/course/order';
   import type { LibraryEntry, LibraryGroup } from '../../../worker/protocol/library';
   import { getRunContext } from '../../run/context';
+  import { courseParts } from './messages/course-parts';
   import { library as t } from './messages/library';
   import type { LessonProgress } from './progress.svelte';
   import ScenarioList from './ScenarioList.svelte';
@@ -51,7 +53,13 @@
     <div class="card">
       {#each chaptersOf(group) as { key, title, scenarios } (key)}
         {#if group === 'course'}
-          <ScenarioList entries={scenarios} {progress} />
+          {#each COURSE_PARTS as { number } (number)}
+            <h3>{courseParts()[`part${number}`]}</h3>
+            <ScenarioList
+              entries={scenarios.filter(({ id }) => partOf(id)?.number === number)}
+              {progress}
+            />
+          {/each}
         {:else}
           <details
             bind:open={
@@ -77,6 +85,16 @@
   h2 {
     margin: 0;
     font-size: 19px;
+  }
+  h3 {
+    margin: 0;
+    padding: 12px 16px;
+    border-bottom: 1px solid var(--line);
+    font-size: inherit;
+    font-weight: 600;
+  }
+  h3:not(:first-child) {
+    border-top: 1px solid var(--line);
   }
   p {
     margin: 2px 0 10px;

@@ -1,9 +1,11 @@
 <script lang="ts">
+  import { counterpartOf } from '../../../content/comparisons/scenario-pairs';
   import { reachedStep } from '../../../engine/reached-step';
   import { foreign } from '../../../i18n/format';
   import { modelOf } from '../../../models/index';
   import type { LibraryEntry } from '../../../worker/protocol/library';
   import { getRunContext } from '../../run/context';
+  import { comparisonHash } from '../../ui/routes/comparison-route';
   import { startHash } from './entries.svelte';
   import { library as t } from './messages/library';
   import type { LessonProgress } from './progress.svelte';
@@ -19,6 +21,7 @@
   const { session } = getRunContext();
   const open = $derived(session.run?.isOwn === false ? session.run : null);
   const isOpen = $derived(open?.scenarioId === entry.id);
+  const counterpart = $derived(counterpartOf(entry.id));
 
   function versionOf({ version, modelId }: LibraryEntry): string {
     if (version === null) return modelOf(modelId).name;
@@ -29,7 +32,12 @@
   }
 </script>
 
-<a href={startHash(entry)} aria-current={isOpen ? 'true' : undefined} data-scenario={entry.id}>
+<a
+  class="row"
+  href={startHash(entry)}
+  aria-current={isOpen ? 'true' : undefined}
+  data-scenario={entry.id}
+>
   <span class="number">{entry.number}</span>
   <span class="text">
     <b lang={foreign(entry.language)}>{entry.title}</b>
@@ -47,9 +55,13 @@
     <span data-testid="model">{versionOf(entry)}</span>
   </span>
 </a>
+{#if counterpart !== undefined}
+  {@const run = { runId: entry.id, scenarioId: entry.id, isOwn: false }}
+  <a class="comparison" href={comparisonHash(run, counterpart)}>{t().sideBySide}</a>
+{/if}
 
 <style>
-  a {
+  .row {
     display: grid;
     grid-template-columns: 44px minmax(0, 1fr) 176px;
     gap: 2px 12px;
@@ -61,13 +73,13 @@
     /* Error names can be wider than a phone. */
     overflow-wrap: anywhere;
   }
-  a:hover {
+  .row:hover {
     background: var(--bg);
   }
-  a:hover b {
+  .row:hover b {
     color: var(--accent);
   }
-  a[aria-current] {
+  .row[aria-current] {
     background: var(--isr);
     box-shadow: inset 3px 0 0 var(--accent);
   }
@@ -97,8 +109,18 @@
     flex-direction: column;
     text-align: right;
   }
+  .comparison {
+    display: inline-block;
+    margin: 0 16px 8px 72px;
+    padding-block: 3px;
+    color: var(--accent);
+    font-size: 14px;
+  }
   @media (width < 700px) {
-    a {
+    .comparison {
+      margin-left: 56px;
+    }
+    .row {
       grid-template-columns: 38px minmax(0, 1fr);
       column-gap: 6px;
       padding-inline: 12px;

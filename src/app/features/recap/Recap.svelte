@@ -1,29 +1,49 @@
 <script lang="ts">
-  import { COURSE } from '../../../content/course/order';
+  import { untrack } from 'svelte';
+  import { COURSE_PARTS, lessonNumberOf } from '../../../content/course/order';
   import { getRunContext } from '../../run/context';
   import { contentTitle } from '../../ui/routes/content-pages';
   import { libraryEntries, startHash } from '../library/entries.svelte';
+  import { courseParts } from '../library/messages/course-parts';
   import type { LessonProgress } from '../library/progress.svelte';
   import LessonTakeaways from './LessonTakeaways.svelte';
   import { recap as t } from './messages/recap';
   import NextSteps from './NextSteps.svelte';
   import WrongPredictions from './WrongPredictions.svelte';
 
-  /** The end of the course. It can be opened at any time, so it claims only what the user has done. */
-  const { progress }: { progress: LessonProgress } = $props();
-  const lessons = libraryEntries(getRunContext().session, COURSE);
-  const unfinished = $derived(COURSE.filter((id) => progress.progressOf(id) !== 'finished'));
-  const next = $derived(unfinished[0]);
-  const solved = $derived(COURSE.filter((id) => progress.hasSolvedChallenge(id)).length);
+  interface Props {
+    /** As in the URL. Anything but the number of a part means the first. It is read once. */
+    readonly partNumber: string | null;
+    readonly progress: LessonProgress;
+  }
+
+  /** The end of a part of the course. It can be opened at any time, so it claims only what the user has done. */
+  const { partNumber, progress }: Props = $props();
+  const part =
+    COURSE_PARTS.find(({ number }) => String(number) === untrack(() => partNumber)) ??
+    COURSE_PARTS[0];
+  const ids: readonly string[] = part.lessons;
+  const following = COURSE_PARTS.find(({ number }) => number === part.number + 1);
+  const lessons = libraryEntries(getRunContext().session, ids);
+  const unfinished = $derived(ids.filter((id) => progress.progressOf(id) !== 'finished'));
+  const next = $derived(
+    unfinished[0] ?? following?.lessons.find((id) => progress.progressOf(id) !== 'finished'),
+  );
+  const solved = $derived(ids.filter((id) => progress.hasSolvedChallenge(id)).length);
 </script>
 
 <h1 tabindex="-1" {@attach lessons.load}>{contentTitle('recap')}</h1>
-<p class="summary">
-  {t().summary(COURSE.length - unfinished.length, solved, COURSE.length)}
-  {#if next !== undefined}
-    <a href={startHash({ modelId: 'kafka', id: next })}>
-      {t().goToLesson(COURSE.indexOf(next) + 1)}
+<p class="parts">
+  {#each COURSE_PARTS as { number, recap } (number)}
+    <a href={recap} aria-current={number === part.number ? 'page' : undefined}>
+      {courseParts()[`part${number}`]}
     </a>
+  {/each}
+</p>
+<p class="summary">
+  {t().summary(ids.length - unfinished.length, solved, ids.length)}
+  {#if next !== undefined}
+    <a href={startHash({ modelId: 'kafka', id: next })}>{t().goToLesson(lessonNumberOf(next))}</a>
   {/if}
 </p>
 {#if lessons.value !== null}
@@ -50,6 +70,18 @@
     margin: 0;
     font-size: 28px;
     letter-spacing: -0.01em;
+  }
+  .parts {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 20px;
+    margin: 4px 0 0;
+    line-height: 28px;
+  }
+  a[aria-current] {
+    color: var(--ink);
+    font-weight: 600;
+    text-decoration: none;
   }
   .summary {
     margin: 6px 0 0;

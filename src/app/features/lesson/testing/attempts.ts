@@ -11,6 +11,8 @@ const act = (
   type: 'pause' | 'resume' | 'crash' | 'start' | 'disconnect' | 'reconnect',
   node: number,
 ): Command => ({ type, node });
+const shutDown = (broker: number): Command => ({ type: 'shutdown', broker });
+const ELECT_PREFERRED: Command = { type: 'electLeader', election: 'preferred' };
 
 /** For each challenge, attempts that solve it and plausible attempts that do not. The first solution follows the hint. */
 export const ATTEMPTS: Record<(typeof COURSE)[number], { right: Command[][]; wrong: Command[][] }> =
@@ -102,5 +104,25 @@ export const ATTEMPTS: Record<(typeof COURSE)[number], { right: Command[][]; wro
     'retries-and-idempotence': {
       right: [[act('crash', 1)], [{ type: 'shutdown', broker: 1 }]],
       wrong: [[act('crash', 2)], [act('pause', 3), act('crash', 1)]],
+    },
+    'topic-across-brokers': {
+      right: [[act('crash', 2), shutDown(1)]],
+      wrong: [[act('crash', 2)], [shutDown(1), shutDown(4)]],
+    },
+    'one-crash-many-partitions': {
+      right: [[act('crash', 4)], [shutDown(3), act('start', 3), shutDown(4)]],
+      wrong: [[act('crash', 3)], [act('crash', 1), act('crash', 4)]],
+    },
+    'restarting-a-cluster': {
+      right: [[shutDown(1), act('start', 1), shutDown(2), act('start', 2)]],
+      wrong: [
+        [shutDown(1), act('start', 1), shutDown(2)],
+        [act('crash', 1), act('start', 1), act('crash', 2), act('start', 2)],
+        [shutDown(1), shutDown(2), act('start', 1), act('start', 2), shutDown(2), act('start', 2)],
+      ],
+    },
+    'leader-imbalance': {
+      right: [[act('start', 3), ELECT_PREFERRED]],
+      wrong: [[act('start', 3)], [ELECT_PREFERRED, act('start', 3)]],
     },
   };

@@ -22,6 +22,8 @@ export function commandsFor(remedy: string, { partition }: ClusterView): readonl
     [/^resume/, [{ type: 'resume', node }]],
     [/^restore/, [{ type: 'reconnect', node }]],
     [/^crash/, [{ type: 'crash', node }]],
+    [/^shut down/, [{ type: 'shutdown', broker: numbers[0] ?? 0 }]],
+    [/elect the preferred/, [{ type: 'electLeader', election: 'preferred' }]],
     [/^pause/, [{ type: 'pause', node }]],
     [/^isolate/, [{ type: 'disconnect', node }]],
     [/^disconnect.*leader only/, [{ type: 'disconnect', node, peer: leader ?? node }]],

@@ -22,6 +22,7 @@ export const library = messages('library', {
   leftOutExplanation: 'isrscope does not model this.',
   loading: 'Loading the scenarios…',
 
+  sideBySide: 'Compare both scenarios side by side',
   courseHeading: 'The course',
   courseDescription: 'Start here if you have only used a Kafka client.',
   kafkaHeading: 'Kafka in depth',

@@ -22,6 +22,7 @@ export const library: Translation<typeof english> = {
   leftOutExplanation: 'isrscope 没有模拟这部分内容。',
   loading: '正在加载场景…',
 
+  sideBySide: '并排比较这两个场景',
   courseHeading: '课程',
   courseDescription: '如果你只用过 Kafka 客户端，请从这里开始。',
   kafkaHeading: '深入 Kafka',

@@ -1,11 +1,3 @@
-import { tokensOf } from './tokens';
-
-const QUANTITY = /\b(?:how many|number of|several|multiple|across) (?=partition|topic)/g;
-const REPLICATION_STATES: ReadonlySet<string> = new Set(
-  ['ISR', 'min ISR', 'under-replicated', 'offline', 'watermark', 'truncation', 'election'].flatMap(
-    tokensOf,
-  ),
-);
 const CONSUMER = /\b(?:consum|client|group|auto|manual|rack)/;
 
 /**
@@ -14,10 +6,6 @@ const CONSUMER = /\b(?:consum|client|group|auto|manual|rack)/;
  */
 export function inModelledSense(words: readonly string[]): readonly string[] {
   let text = words.join(' ');
-  // What happens to several partitions happens to each of them.
-  if (tokensOf(text).some((token) => REPLICATION_STATES.has(token))) {
-    text = text.replaceAll(QUANTITY, '');
-  }
   // The leader commits offsets too, and it receives fetches from its followers.
   if (!CONSUMER.test(text)) {
     text = text

@@ -45,6 +45,7 @@ export const SYNONYMS: readonly string[] = [
   'diverge, divergence, inconsistent, mismatch',
   'expand, expansion',
   'disk, drive, volume',
+  'imbalance, imbalanced, unbalanced, skew, uneven, unevenly',
 
   // Symptoms
   'loss, lose, lost, missing, disappear, vanish, gone',

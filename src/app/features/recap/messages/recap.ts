@@ -1,6 +1,6 @@
 import { messages, type Value } from '../../../../i18n/messages';
 
-/** The page that ends the course. */
+/** The page that ends a part of the course. */
 export const recap = messages('recap', {
   summary: (finished: Value, solved: Value, count: Value) =>
     `You have finished ${finished} of ${count} lessons and solved ${solved} of ${count} challenges.`,
@@ -13,7 +13,7 @@ export const recap = messages('recap', {
   challengeSolved: 'Challenge solved',
   challengeNotSolved: 'Challenge not solved',
   predictionsHeading: 'Your predictions',
-  noneAnswered: 'You have not answered any of the course’s predictions in this browser.',
+  noneAnswered: 'You have not answered any of this part’s predictions in this browser.',
   predictionsSummary: (answered: Value, count: Value, right: Value) =>
     `You have answered ${answered} of ${count} predictions, and got ${right} right on the first try.`,
   givenAnswer: 'Your answer',

@@ -13,7 +13,7 @@ export const recap: Translation<typeof english> = {
   challengeSolved: '挑战已完成',
   challengeNotSolved: '挑战未完成',
   predictionsHeading: '你的预测',
-  noneAnswered: '你还没有在这个浏览器里回答过课程中的预测题。',
+  noneAnswered: '你还没有在这个浏览器里回答过这一部分的预测题。',
   predictionsSummary: (answered, count, right) =>
     `${count} 道预测题中你回答了 ${answered} 道，其中 ${right} 道第一次就答对了。`,
   givenAnswer: '你的回答',

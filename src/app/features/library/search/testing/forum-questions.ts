@@ -36,7 +36,7 @@ export const TUNING_QUESTIONS: readonly ForumQuestion[] = [
   ['Why does my consumer group keep rebalancing?', ['left-out:Consumer groups']],
   ['how do transactions and read_committed work', ['left-out:Transactions']],
   ['compacted topic still has old values for a key', ['left-out:ompaction']],
-  ['How many partitions should my topic have?', ['left-out:Several']],
+  ['How many partitions should my topic have?', ['topic-across-brokers']],
 ];
 
 /** A second set for tuning, which guards against fitting the first one too closely. */

@@ -1,0 +1,215 @@
+import { defineScenario } from '../../lessons/scenario';
+import { clusterWith, send } from './cluster';
+
+/** Lesson 12. Broker 2 has a different role in each partition. Rules MP-8 and MP-14. */
+export const scenario = defineScenario({
+  id: 'one-crash-many-partitions',
+  number: '12',
+  chapter: 'The course',
+  title: 'One crash, many partitions',
+  summary:
+    'One broker crashes. Some keys never notice, some wait for the failover, and some are blocked until it returns.',
+  level: 'intermediate',
+  keywords: [
+    'offline partitions',
+    'OfflinePartitionsCount',
+    'partial outage',
+    'some keys fail',
+    'partition key',
+    'replication factor 1',
+    'blast radius',
+  ],
+  modelId: 'kafka',
+  sources: [
+    { of: 'recording', run: 'cluster/crash-and-return' },
+    { of: 'recording', run: 'cluster/keyed-offline' },
+  ],
+  config: clusterWith(
+    [1, 2, 3, 4],
+    [
+      {
+        name: 'orders',
+        minInsyncReplicas: 2,
+        replicas: [
+          [1, 2, 3],
+          [2, 3, 4],
+          [3, 4, 1],
+        ],
+      },
+      { name: 'clicks', minInsyncReplicas: 1, replicas: [[2], [4]] },
+    ],
+  ),
+  opensAt: 'start',
+  start: {
+    label: 'start',
+    name: 'The roles of broker 2',
+    text: 'Broker 2 has a different role in each partition. It follows in orders-0, leads orders-1, and holds nothing of orders-2. It also has the only replica of clicks-0.',
+  },
+  steps: [
+    {
+      command: { type: 'crash', node: 2 },
+      beat: {
+        label: 'crash',
+        name: 'Broker 2 crashes',
+        text: 'Broker 2 crashes, and the controller has not noticed yet. Until the broker’s 9 s session expires, it stays in its ISRs and is still registered as a leader.',
+        subject: { topics: ['heartbeats'] },
+      },
+    },
+    { command: send('a', 'carol') },
+    {
+      command: { type: 'advanceClock', ms: 100 },
+      beat: {
+        label: 'unaffected',
+        name: 'One key is not affected',
+        text: 'The key carol goes to orders-2, and “a” is acknowledged at once. That partition has no replica on broker 2, so its clients never notice the crash.',
+        subject: { topics: ['produce'] },
+      },
+    },
+    { command: send('b', 'alice') },
+    {
+      command: { type: 'advanceClock', ms: 3_000 },
+      beat: {
+        label: 'follower',
+        name: 'A crashed follower blocks',
+        text: '“b” waits in orders-0, although its leader is healthy. With acks=all, the leader waits for the whole ISR, and broker 2 is still a member.',
+        subject: { topics: ['produce', 'isr'] },
+      },
+      question: {
+        ask: 'The producer sends “b” with acks=all to orders-0, where broker 2 is only a follower. What is the state of “b” after 3 s?',
+        about: { of: 'callback', value: 'b' },
+        choices: [
+          { answer: 'pending' },
+          { answer: 'acknowledged', ifOnly: 'acks=all waited for only min.insync.replicas copies' },
+          {
+            answer: 'NotEnoughReplicasException',
+            ifOnly: 'the ISR were below min.insync.replicas and the producer did not retry',
+          },
+        ],
+      },
+    },
+    { command: send('c', 'dave') },
+    {
+      command: { type: 'advanceClock', ms: 3_000 },
+      beat: {
+        label: 'leader',
+        name: 'A crashed leader blocks',
+        text: 'The key dave goes to orders-1, whose leader has crashed. The producer cannot deliver “c”, so it keeps the record and asks for new metadata.',
+        subject: { topics: ['producer'] },
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 3_430 },
+      beat: {
+        label: 'fenced',
+        name: 'Broker 2 is fenced',
+        text: 'The controller fences broker 2, and changes three partitions at once. The ISR of orders-0 shrinks, and broker 3 takes over orders-1. With no other replica, clicks-0 goes offline.',
+        subject: { topics: ['controller', 'isr'] },
+      },
+      question: {
+        ask: 'The controller is about to fence broker 2. How many partitions will then be offline, without a leader?',
+        about: { of: 'offlinePartitions' },
+        choices: [
+          { answer: 1 },
+          { answer: 0, ifOnly: 'a broker without a replica could take over clicks-0' },
+          { answer: 2, ifOnly: 'orders-1 had no other in-sync replica' },
+          { answer: 3, ifOnly: 'a partition needed all of its replicas to have a leader' },
+        ],
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 2_000 },
+      beat: {
+        label: 'recovered',
+        name: 'The topic orders recovers',
+        text: '“b” and “c” are acknowledged, so the topic orders works again. Two of its partitions are under-replicated, but each still has the two replicas that min.insync.replicas requires.',
+        subject: { topics: ['produce'] },
+      },
+    },
+    { command: send('d', 'bob', 'clicks') },
+    { command: send('e', 'alice', 'clicks') },
+    {
+      command: { type: 'advanceClock', ms: 1_000 },
+      beat: {
+        label: 'offline',
+        name: 'A key is not rerouted',
+        text: 'In the topic clicks, “e” is acknowledged, while “d” waits for the offline clicks-0. The producer never moves a key to another partition, because that would break the key’s order.',
+        subject: { topics: ['producer'] },
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 119_100 },
+      beat: {
+        label: 'expired',
+        name: 'The record expires',
+        text: 'After two minutes, the default delivery.timeout.ms, “d” fails with a TimeoutException. With a replication factor of 1, every key of clicks-0 is blocked until broker 2 returns.',
+        subject: { topics: ['producer'] },
+      },
+    },
+  ],
+  conclusion: {
+    takeaway:
+      'A crash affects each partition according to the broker’s role in it. A key stays with its partition, so an outage blocks some keys and not others.',
+    challenge: {
+      task: 'Broker 2 is down. Stop one more broker, so that orders-1 is the only partition of orders below min.insync.replicas.',
+      hint: 'The ISR of orders-1 has brokers 3 and 4. One of them is also needed by orders-0.',
+      success:
+        'Without brokers 2 and 4, orders-1 has one in-sync replica and rejects acks=all writes. The other two partitions of orders have two each, which is enough.',
+      from: 'recovered',
+      waitMs: 120_000,
+      goal: [
+        {
+          of: 'state',
+          expect: {
+            partitions: {
+              'orders-0': { isr: [1, 3] },
+              'orders-1': { isr: [3] },
+              'orders-2': { isr: [1, 3] },
+            },
+          },
+        },
+      ],
+    },
+    related: ['dead-follower', 'leader-crash', 'rack-aware-placement'],
+  },
+  checks: [
+    {
+      after: 'unaffected',
+      expect: {
+        callbacks: { a: 'acknowledged' },
+        partitions: { 'orders-2': { highWatermark: 1 } },
+      },
+    },
+    {
+      after: 'follower',
+      expect: { partitions: { 'orders-0': { isr: [1, 2, 3], values: { 1: ['b'], 3: ['b'] } } } },
+    },
+    {
+      after: 'leader',
+      expect: { callbacks: { c: 'pending' }, partitions: { 'orders-1': { leader: 2 } } },
+    },
+    {
+      after: 'fenced',
+      expect: {
+        callbacks: { b: 'pending', c: 'pending' },
+        partitions: {
+          'orders-0': { leader: 1, isr: [1, 3] },
+          'orders-1': { leader: 3 },
+          'clicks-0': { leader: null },
+        },
+      },
+    },
+    {
+      after: 'recovered',
+      expect: {
+        callbacks: { b: 'acknowledged', c: 'acknowledged' },
+        partitions: { 'orders-1': { isr: [3, 4], values: { 3: ['c'] } } },
+      },
+    },
+    { after: 'offline', expect: { callbacks: { d: 'pending', e: 'acknowledged' } } },
+    {
+      after: 'expired',
+      expect: { callbacks: { d: 'TimeoutException' }, counts: { offlinePartitions: 1 } },
+    },
+  ],
+  breaks: [],
+});

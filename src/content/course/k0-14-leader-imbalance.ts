@@ -1,0 +1,194 @@
+import { defineScenario } from '../../lessons/scenario';
+import { clusterWith, send } from './cluster';
+
+/** Lesson 14. Rules MP-10 and MP-11. */
+export const scenario = defineScenario({
+  id: 'leader-imbalance',
+  number: '14',
+  chapter: 'The course',
+  title: 'Leader imbalance and the preferred election',
+  summary:
+    'After restarts, one broker leads everything. A preferred leader election spreads the leaders again.',
+  level: 'intermediate',
+  keywords: [
+    'leader skew',
+    'uneven load',
+    'hot broker',
+    'preferred replica election',
+    'auto.leader.rebalance.enable',
+    'leader.imbalance.check.interval.seconds',
+    'PreferredReplicaImbalanceCount',
+    'kafka-leader-election',
+  ],
+  modelId: 'kafka',
+  sources: [
+    { of: 'recording', run: 'cluster/rolling-restart' },
+    { of: 'recording', run: 'cluster/shutdown-single-replica' },
+  ],
+  config: clusterWith(
+    [1, 2, 3],
+    [
+      {
+        name: 'orders',
+        minInsyncReplicas: 2,
+        replicas: [
+          [1, 2, 3],
+          [2, 1, 3],
+          [3, 1, 2],
+        ],
+      },
+    ],
+  ),
+  opensAt: 'start',
+  start: {
+    label: 'start',
+    name: 'Preferred leaders',
+    text: 'The first broker in a partition’s replica list is its preferred leader. Kafka spreads the preferred leaders when it creates a topic. Here each broker leads one partition.',
+  },
+  steps: [
+    { command: { type: 'shutdown', broker: 2 } },
+    {
+      command: { type: 'advanceClock', ms: 10_000 },
+      beat: {
+        label: 'shutdown',
+        name: 'Broker 2 shuts down',
+        text: 'Broker 2 shuts down, and broker 1 takes over orders-1. The controller picks the next in-sync replica in the list. It does not consider how many partitions that broker already leads.',
+        subject: { topics: ['controller'] },
+      },
+    },
+    { command: { type: 'start', node: 2 } },
+    {
+      command: { type: 'advanceClock', ms: 5_000 },
+      beat: {
+        label: 'returns',
+        name: 'Broker 2 only follows',
+        text: 'Broker 2 rejoins every ISR, but it leads nothing. A returning broker causes an election only in partitions that have no leader.',
+        subject: { topics: ['isr'] },
+      },
+      question: {
+        ask: 'Broker 2 restarts. How many partitions will it lead once it has rejoined every ISR?',
+        about: { of: 'leaderCount', broker: 2 },
+        choices: [
+          { answer: 0 },
+          { answer: 1, ifOnly: 'a preferred leader took over as soon as it was in sync' },
+        ],
+      },
+    },
+    { command: { type: 'shutdown', broker: 3 } },
+    { command: { type: 'advanceClock', ms: 10_000 } },
+    { command: { type: 'start', node: 3 } },
+    {
+      command: { type: 'advanceClock', ms: 5_000 },
+      beat: {
+        label: 'imbalanced',
+        name: 'Broker 1 leads everything',
+        text: 'Broker 3 restarts too, and now broker 1 leads all three partitions. Every partition is healthy, so no alert on under-replicated partitions shows this leader imbalance.',
+        subject: { topics: ['controller'] },
+      },
+    },
+    { command: send('a', 'alice') },
+    { command: send('b', 'dave') },
+    { command: send('c', 'carol') },
+    {
+      command: { type: 'advanceClock', ms: 600 },
+      beat: {
+        label: 'load',
+        name: 'One broker takes all writes',
+        text: '“a”, “b” and “c” go to three partitions, but all through broker 1. It serves every producer and every follower, and by default every consumer too.',
+        subject: { topics: ['produce'] },
+      },
+    },
+    { command: { type: 'electLeader', election: 'preferred' } },
+    {
+      command: { type: 'advanceClock', ms: 100 },
+      beat: {
+        label: 'preferred',
+        name: 'A preferred election',
+        text: 'A preferred leader election gives each broker its partition back. No records are copied, because the preferred leaders are already in sync. An operator requests it with kafka-leader-election.sh.',
+        subject: { topics: ['operator', 'controller'] },
+      },
+    },
+    { command: { type: 'shutdown', broker: 3 } },
+    { command: { type: 'advanceClock', ms: 10_000 } },
+    { command: { type: 'start', node: 3 } },
+    {
+      command: { type: 'advanceClock', ms: 5_000 },
+      beat: {
+        label: 'waiting',
+        name: 'Broker 3 follows again',
+        text: 'Broker 3 restarts again, and this time no operator steps in. Broker 1 leads two partitions, and broker 3 none. The cluster has Kafka’s default settings.',
+        subject: { topics: ['isr'] },
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 255_000 },
+      beat: {
+        label: 'automatic',
+        name: 'The periodic election',
+        text: 'The controller runs a preferred election by itself every five minutes. Broker 3 leads orders-2 again. With auto.leader.rebalance.enable=false, the imbalance would stay until an operator acts.',
+        subject: { topics: ['controller'] },
+      },
+      question: {
+        ask: 'More than four minutes pass, and nobody touches the cluster. Which broker will lead orders-2?',
+        about: { of: 'leader', partition: 'orders-2' },
+        choices: [
+          { answer: 3 },
+          { answer: 1, ifOnly: 'auto.leader.rebalance.enable were false' },
+          { answer: 2, ifOnly: 'the controller rotated the leadership among the replicas' },
+        ],
+      },
+    },
+    { command: { type: 'shutdown', broker: 3 } },
+    { command: { type: 'advanceClock', ms: 10_000 } },
+    { command: { type: 'electLeader', election: 'preferred' } },
+    {
+      command: { type: 'advanceClock', ms: 100 },
+      beat: {
+        label: 'too early',
+        name: 'Only an ISR member can lead',
+        text: 'Broker 3 shuts down once more, and now a preferred election changes nothing. The preferred leader must be in the ISR, so orders-2 stays with broker 1.',
+        subject: { topics: ['operator', 'isr'] },
+      },
+    },
+  ],
+  conclusion: {
+    takeaway:
+      'A restarted broker returns as a follower, so restarts pile leaders onto the other brokers. A preferred election moves them back, on request or every five minutes.',
+    challenge: {
+      task: 'Broker 3 is shut down. Give every partition its preferred leader again, without waiting five minutes.',
+      hint: 'Restart broker 3 first, so that it is in the ISR. Then elect the preferred leader from the controller’s menu.',
+      success:
+        'Every partition has its preferred leader. Broker 3 had to rejoin the ISR first, and only an election could give it the leadership back.',
+      waitMs: 120_000,
+      goal: [{ of: 'state', expect: { counts: { imbalancedPartitions: 0 } } }],
+    },
+    related: ['planned-move', 'order-not-length', 'rolling-restart'],
+  },
+  checks: [
+    { after: 'start', expect: { leaderCounts: { 1: 1, 2: 1, 3: 1 } } },
+    { after: 'shutdown', expect: { partitions: { 'orders-1': { leader: 1 } } } },
+    { after: 'returns', expect: { counts: { underReplicatedPartitions: 0 } } },
+    {
+      after: 'imbalanced',
+      expect: { leaderCounts: { 1: 3 }, counts: { underReplicatedPartitions: 0 } },
+    },
+    {
+      after: 'load',
+      expect: {
+        partitions: {
+          'orders-0': { highWatermark: 1 },
+          'orders-1': { highWatermark: 1 },
+          'orders-2': { highWatermark: 1 },
+        },
+      },
+    },
+    { after: 'preferred', expect: { counts: { imbalancedPartitions: 0 } } },
+    {
+      after: 'waiting',
+      expect: { leaderCounts: { 1: 2 }, counts: { underReplicatedPartitions: 0 } },
+    },
+    { after: 'automatic', expect: { counts: { imbalancedPartitions: 0 } } },
+    { after: 'too early', expect: { partitions: { 'orders-2': { leader: 1 } } } },
+  ],
+  breaks: [],
+});

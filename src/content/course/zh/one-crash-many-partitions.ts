@@ -1,0 +1,71 @@
+import type { ScenarioTexts } from '../../../i18n/lesson-texts';
+import type { LabelOf } from '../../../lessons/scenario';
+import type { scenario } from '../k0-12-one-crash-many-partitions';
+
+export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
+  title: '一次崩溃，多个分区',
+  summary: '一个 broker 崩溃了。有的键毫无察觉，有的要等故障转移，有的则一直受阻，直到它归来。',
+  beats: {
+    start: {
+      name: 'broker 2 的角色',
+      text: 'broker 2 在每个分区中的角色都不同。它在 orders-0 中是 follower，在 orders-1 中是 leader，在 orders-2 中没有副本。clicks-0 唯一的副本也在它上面。',
+    },
+    crash: {
+      name: 'broker 2 崩溃',
+      text: 'broker 2 崩溃了，而 controller 还没有发现。在 9 秒的会话过期之前，它仍留在原来的 ISR 中，也仍被记为 leader。',
+    },
+    unaffected: {
+      name: '有的键不受影响',
+      text: '键 carol 进入 orders-2，“a”立即得到确认。这个分区在 broker 2 上没有副本，所以它的客户端察觉不到这次崩溃。',
+    },
+    follower: {
+      name: 'follower 崩溃也会阻塞',
+      text: 'orders-0 的 leader 运行正常，“b”却仍在等待。使用 acks=all 时，leader 要等整个 ISR，而 broker 2 仍是其中一员。',
+      question: {
+        ask: '生产者用 acks=all 把“b”发往 orders-0，broker 2 在那里只是 follower。3 秒后“b”处于什么状态？',
+        ifOnly: [
+          null,
+          'acks=all 只等 min.insync.replicas 个副本',
+          'ISR 已低于 min.insync.replicas，而且生产者不重试',
+        ],
+      },
+    },
+    leader: {
+      name: 'leader 崩溃造成阻塞',
+      text: '键 dave 进入 orders-1，它的 leader 已经崩溃。生产者无法送出“c”，于是留着这条记录，并请求新的元数据。',
+    },
+    fenced: {
+      name: 'broker 2 被隔离',
+      text: 'controller 隔离了 broker 2，一次改动三个分区。orders-0 的 ISR 收缩，broker 3 接手 orders-1。clicks-0 没有别的副本，只能离线。',
+      question: {
+        ask: 'controller 即将隔离 broker 2。之后会有几个分区没有 leader，也就是离线？',
+        ifOnly: [
+          null,
+          '没有副本的 broker 也能接手 clicks-0',
+          'orders-1 没有别的同步副本',
+          '分区必须全部副本都在才能有 leader',
+        ],
+      },
+    },
+    recovered: {
+      name: '主题 orders 恢复',
+      text: '“b”和“c”都得到确认，主题 orders 恢复了。它有两个分区副本不足，但各自仍有两个副本，满足 min.insync.replicas。',
+    },
+    offline: {
+      name: '键不会改道',
+      text: '在主题 clicks 中，“e”得到确认，“d”却在等待离线的 clicks-0。生产者不会把键改发到别的分区，否则这个键的顺序就乱了。',
+    },
+    expired: {
+      name: '记录过期',
+      text: '两分钟后，也就是默认的 delivery.timeout.ms 到期时，“d”以 TimeoutException 失败。副本因子为 1 时，clicks-0 的所有键都会受阻，直到 broker 2 归来。',
+    },
+  },
+  conclusion: {
+    takeaway:
+      '崩溃对每个分区的影响，取决于这个 broker 在其中的角色。键固定在自己的分区，所以一次故障只会阻塞一部分键。',
+    task: 'broker 2 已经宕机。再停掉一个 broker，让 orders 中只有 orders-1 低于 min.insync.replicas。',
+    hint: 'orders-1 的 ISR 中有 broker 3 和 4，其中一个也是 orders-0 所需要的。',
+    success:
+      '没有了 broker 2 和 4，orders-1 只剩一个同步副本，会拒绝 acks=all 的写入。orders 的另外两个分区各有两个，仍然够用。',
+  },
+};

@@ -1,0 +1,122 @@
+import { describe, expect, test } from 'vitest';
+import { scenario as keys } from '../../content/course/k0-11-topic-across-brokers';
+import { scenario as failover } from '../../content/course/k0-06-leader-failover';
+import type { Command } from '../../core/command';
+import { defined } from '../../core/testing/defined';
+import { lessonVersionOf } from '../../files/format-version';
+import { probeStep } from '../../lessons/probe';
+import type { Conclusion, Milestone, Probe, ProbeValue, Scenario } from '../../lessons/scenario';
+import { openTrack } from '../../models/load';
+import { awaitedAt, replayOf, reviewOf } from '../lessons/review';
+import { verdictOf } from './verdict';
+
+const WAIT: Command = { type: 'advanceClock', ms: 11_000 };
+const crash = (node: number): Command => ({ type: 'crash', node });
+
+/** Lesson 11's cluster: orders on [1,2,3], [2,3,4], [3,4,1] and [4,1,2], and audit on [1,3] and [2,4]. */
+async function play(...commands: Command[]) {
+  const track = await openTrack('kafka', keys.config);
+  for (const command of commands) track.perform(command);
+  return track;
+}
+
+function challenge(
+  goal: readonly Milestone[],
+  more: Partial<Conclusion['challenge']> = {},
+): Scenario {
+  const texts = { task: '', hint: '', success: '', waitMs: 0 };
+  const conclusion = { takeaway: '', related: [], challenge: { ...texts, goal, ...more } };
+  return { ...keys, steps: [], checks: [], conclusion };
+}
+
+describe('after brokers 2 and 4 have crashed', async () => {
+  const track = await play(crash(2), crash(4), WAIT);
+  const reasonOf = async (...goal: Milestone[]) =>
+    (await verdictOf(challenge(goal), track))?.reason;
+
+  test.each<[Probe, ProbeValue]>([
+    [{ of: 'isr' }, [1, 3]],
+    [{ of: 'isr', partition: 'orders-1' }, [3]],
+    [{ of: 'leader', partition: 'audit-1' }, 'none'],
+    [{ of: 'underReplicatedPartitions' }, 5],
+    [{ of: 'underMinIsrPartitions' }, 2],
+    [{ of: 'offlinePartitions' }, 1],
+    [{ of: 'imbalancedPartitions' }, 3],
+    [{ of: 'leaderCount', broker: 1 }, 3],
+  ])('%j is %j', (probe, value) => {
+    expect(probeStep(probe, replayOf(track).framesOf(3), () => undefined)).toEqual(value);
+  });
+
+  test('a verdict names the partition that is in the way', async () => {
+    expect(await reasonOf({ of: 'inSync', broker: 4, partition: 'orders-2' })).toBe(
+      'in orders-2, broker 4 has crashed, so it cannot join the ISR',
+    );
+    expect(await reasonOf({ of: 'state', expect: { counts: { offlinePartitions: 0 } } })).toMatch(
+      /^in audit-1, /,
+    );
+    expect(await reasonOf({ of: 'state', expect: { counts: { offlinePartitions: 2 } } })).toBe(
+      'the number of offline partitions is 1, and the goal needs 2',
+    );
+    expect(await reasonOf({ of: 'state', expect: { leaderCounts: { 3: 1 } } })).toBe(
+      'broker 3 leads 2 partitions, and the goal needs 1',
+    );
+  });
+
+  test('an event counts only in the partition that the goal names', async () => {
+    const event = { type: 'BecameLeader' } as const;
+    expect(await reasonOf({ of: 'event', event, partition: 'orders-1' })).toBeUndefined();
+    expect(await reasonOf({ of: 'event', event, partition: 'orders-0' })).toContain('BecameLeader');
+  });
+
+  test('an attempt that raised an avoided count has failed, even if it reaches the goal', async () => {
+    const goal: Milestone[] = [{ of: 'state', expect: { fenced: [2, 4] } }];
+    expect(await verdictOf(challenge(goal), track)).toBeNull();
+    expect(await verdictOf(challenge(goal, { avoid: ['offlinePartitions'] }), track)).toMatchObject(
+      {
+        reason: 'audit-1 went offline',
+        needs: 'newAttempt',
+      },
+    );
+  });
+});
+
+test('the review reports a partition that the run does not have', async () => {
+  const about = { of: 'leader', partition: 'orders-9' } as const;
+  const lesson: Scenario = {
+    ...challenge([{ of: 'inSync', broker: 1, partition: 'order-0' }]),
+    steps: [{ command: crash(1), question: { ask: 'Who?', about, choices: [{ answer: 'none' }] } }],
+    checks: [{ after: 'start', expect: { partitions: { 'audit-2': { leader: 1 } } } }],
+  };
+  const { problems } = reviewOf(lesson, await play(crash(1)));
+  expect(problems.map(({ kind, sentence }) => [kind, /\w+-\d/.exec(sentence)?.[0]])).toEqual([
+    ['question', 'orders-9'],
+    ['check', 'audit-2'],
+    ['goal', 'order-0'],
+  ]);
+});
+
+test('the editor can ask about the response to a write in any partition', async () => {
+  const track = await play({ type: 'produce', acks: 'all', values: ['x'], partition: 2 }, WAIT);
+  const { about } = defined(awaitedAt(track, 2));
+  expect(about).toEqual({ of: 'produceResponse', partition: 'orders-2' });
+  expect(probeStep(about, replayOf(track).framesOf(2), () => undefined)).toBe('acknowledged');
+});
+
+test('a lesson with one partition needs format version 2 only if it uses the newer fields', () => {
+  const conclusion = defined(failover.conclusion);
+  const withGoal = (milestone: Milestone): Scenario => ({
+    ...failover,
+    conclusion: { ...conclusion, challenge: { ...conclusion.challenge, goal: [milestone] } },
+  });
+  const lessons: Scenario[] = [
+    withGoal({ of: 'inSync', broker: 1 }),
+    withGoal({ of: 'shutDown', broker: 1 }),
+    withGoal({ of: 'state', expect: { counts: { offlinePartitions: 1 } } }),
+    { ...failover, checks: [{ after: 'start', expect: { leaderCounts: { 1: 1 } } }] },
+    {
+      ...failover,
+      unplaced: [{ question: { ask: '', about: { of: 'offlinePartitions' }, choices: [] } }],
+    },
+  ];
+  expect(lessons.map(lessonVersionOf)).toEqual([1, 2, 2, 2, 2]);
+});
