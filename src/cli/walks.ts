@@ -8,9 +8,11 @@ const OPTIONS = {
   first: { type: 'string', default: '1' },
   seeds: { type: 'string', default: '10' },
   walks: { type: 'string', default: '10000' },
+  partitions: { type: 'boolean', default: false },
 } as const;
 
-const USAGE = 'npm run walks -- [SWITCH ...] [--first SEED] [--seeds COUNT] [--walks MOST]';
+const USAGE =
+  'npm run walks -- [SWITCH ...] [--first SEED] [--seeds COUNT] [--walks MOST] [--partitions]';
 
 /** What the arguments ask for. */
 interface Plan {
@@ -18,6 +20,7 @@ interface Plan {
   readonly first: number;
   readonly seeds: number;
   readonly walksMax: number;
+  readonly hasTopics: boolean;
 }
 
 /**
@@ -33,11 +36,11 @@ export function main(args: readonly string[], out: Pick<Console, 'log' | 'error'
     out.error(`${error.message}\nUsage: ${USAGE}`);
     return 2;
   }
-  const { targets, first, seeds, walksMax } = plan;
+  const { targets, first, seeds, walksMax, hasTopics } = plan;
   const missing = new Set(targets);
   for (const target of targets) {
     for (let seed = first; seed < first + seeds; seed += 1) {
-      const find = search(target, { seed, skip: 0, walksMax });
+      const find = search(target, { seed, skip: 0, walksMax, hasTopics });
       if (find !== null) missing.delete(target);
       const run = find && shrink(target, find);
       const searched = { switched: target.switched, seed, walks: find?.walks ?? null };
@@ -60,6 +63,7 @@ function planOf(args: readonly string[]): Plan {
     first: wholeOption('--first', values.first),
     seeds: wholeOption('--seeds', values.seeds, 1),
     walksMax: wholeOption('--walks', values.walks, 1),
+    hasTopics: values.partitions,
   };
 }
 

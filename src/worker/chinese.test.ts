@@ -25,6 +25,8 @@ const STAYS = [
   'OffsetForLeaderEpoch|Metadata|ClientRequest|AlterConfig|UnregisterBroker',
   'leader|follower|broker|controller|epoch|partition|producer|unclean|produce|acks|all|id|ms',
   'null|true|false|MiniKafka|Kafka|ISR|HW|LEO|ELR',
+  // The topics of the scenarios with several partitions.
+  'orders|audit|clicks',
 ];
 const STAY = new RegExp(`(?<![A-Za-z.])(?:${STAYS.join('|')})(?![A-Za-z])`, 'g');
 /** Values of records are what somebody wrote, one word each. */

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { lacksQuorum } from '../../core/zone-view';
 import { kafka } from './model';
+import { replicasOn, type Fetcher, type KafkaState } from './state';
 import { anyWalk, anyZoneWalk, walk, WALK_STEPS } from './testing/walk';
 import { anyClusterWithTopics } from './testing/walk-clusters';
 import { wholeOption } from './testing/whole-option';
@@ -63,12 +64,29 @@ describe('any run of Kafka with zones and voters', () => {
   });
 });
 
+/** MP-4: a fetcher that nothing will wake, or one whose broker has a second request outstanding to the same leader. */
+function fetcherFaults(state: KafkaState): readonly Fetcher[] {
+  return state.brokers.flatMap(({ brokerId }) => {
+    const fetchers = replicasOn(state, brokerId).flatMap(({ fetcher }) => fetcher ?? []);
+    return fetchers.filter(({ inFlight, dueMs, failed }) =>
+      inFlight === null
+        ? dueMs === null && !failed
+        : fetchers.some(
+            (other) => other.inFlight?.to === inFlight.to && other.inFlight.id !== inFlight.id,
+          ),
+    );
+  });
+}
+
 describe('any run of Kafka with several partitions', () => {
   it('keeps the invariants of each, and loses no acknowledged record without an excuse', () => {
     const lead = new Set<number | undefined>();
     fc.assert(
       fc.property(anyWalk(WALK_STEPS, anyClusterWithTopics), ({ config, wishes }) => {
-        const { unexcused, commands, events, watches } = walk(config, wishes);
+        const { unexcused, commands, events, watches } = walk(config, wishes, (player) => {
+          expect(fetcherFaults(player.state)).toEqual([]);
+          return player.unexcused.length > 0;
+        });
         expect(unexcused, JSON.stringify(commands)).toEqual([]);
         for (const { type, partition } of events) {
           if (type === 'BecameLeader') lead.add(partition);

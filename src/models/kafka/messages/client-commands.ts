@@ -20,9 +20,9 @@ export const clientCommands = messages('client-commands', {
   seek: (client: Value, offset: Value) => `Move consumer “${client}” to offset ${offset}.`,
   sendsEvery: (time: Value) => `one record every ${time}`,
   sendsOnCommand: 'no automatic sending',
-  withKeys: (keys: Value) => `the keys ${keys} in turn`,
-  withoutKeys: 'records without keys',
-  writesTo: (topic: Value) => `writing to ${topic}`,
+  withKeys: (keys: Value) => `taking the keys ${keys} in turn`,
+  withoutKeys: 'sending without keys',
+  writesTo: (topic: Value) => `writing to topic ${topic}`,
   assignedTo: (partition: Value) => `assigned to ${partition}`,
   consumerPartitionHint:
     'A consumer reads one partition. Empty: the one that is open, or else the one that it has.',

@@ -5,7 +5,7 @@ import { wait } from './commands';
 import type { Excuse } from './partition-watch';
 import { play, type Player } from './player';
 import { anyWalk, walk, WALK_STEPS, type Walk } from './walk';
-import { anyPlainCluster } from './walk-clusters';
+import { anyPlainCluster, withTopics } from './walk-clusters';
 
 /** What is looked for: a break of this invariant while this switch, and no other, is as in older versions. */
 export interface Target {
@@ -28,14 +28,22 @@ const AFTERMATH = wait(60_000);
  */
 export function search(
   target: Target,
-  { seed, skip, walksMax }: { seed: number; skip: number; walksMax: number },
+  {
+    seed,
+    skip,
+    walksMax,
+    hasTopics = false,
+  }: { seed: number; skip: number; walksMax: number; hasTopics?: boolean },
 ): Find | null {
   const shown: Walk[] = [];
   const { failed, numRuns, errorInstance } = fc.check(
-    fc.property(anyWalk(WALK_STEPS, anyPlainCluster), (one) => {
-      if (shows(target, walkOlder(target, one))) shown.push(one);
-      return shown.length === 0;
-    }),
+    fc.property(
+      anyWalk(WALK_STEPS, hasTopics ? withTopics(anyPlainCluster) : anyPlainCluster),
+      (one) => {
+        if (shows(target, walkOlder(target, one))) shown.push(one);
+        return shown.length === 0;
+      },
+    ),
     { seed, path: String(skip), numRuns: walksMax, endOnFailure: true },
   );
   if (!failed) return null;

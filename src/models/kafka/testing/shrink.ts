@@ -104,7 +104,9 @@ function plainerThan(command: Command): readonly Command[] {
   if (command.type === 'crash' && command.keep !== undefined)
     return [{ type: 'crash', node: command.node }];
   if (command.type === 'produce' && (command.acks !== 'all' || command.timeoutMs !== undefined)) {
-    return [{ type: 'produce', acks: 'all', values: command.values.slice(0, 1) }];
+    const { topic, partition } = command;
+    const target = topic === undefined || partition === undefined ? {} : { topic, partition };
+    return [{ type: 'produce', acks: 'all', values: command.values.slice(0, 1), ...target }];
   }
   return command.type === 'runUntil' ? ROUND_MS.map(wait) : [];
 }

@@ -107,30 +107,37 @@ export function walkConfig(choice: WalkChoice): KafkaConfig {
 /** Any cluster of 4.4 that is walked through: up to five brokers, with Kafka's own times or with short ones. */
 export const anyCluster: fc.Arbitrary<KafkaConfig> = fc.oneof(anyPlainCluster, anyHastyCluster);
 
-/** Such a cluster with two topics and up to five partitions, and a producer that writes to the first without keys. */
+/** A cluster with two topics and up to five partitions. Its settings are those of the first. */
+export function withTopics(clusters: fc.Arbitrary<KafkaConfig>): fc.Arbitrary<KafkaConfig> {
+  return fc
+    .tuple(clusters, fc.integer({ min: 2, max: 3 }), fc.integer({ min: 1, max: 2 }))
+    .map(([config, first, second]) => {
+      const { brokers, minInsyncReplicas } = config;
+      const settings = settingsOf(config);
+      const topics = [
+        {
+          name: 'a',
+          partitions: first,
+          replicationFactor: Math.min(3, brokers.length),
+          minInsyncReplicas,
+          uncleanLeaderElection: settings.uncleanLeaderElection,
+        },
+        { name: 'b', partitions: second, replicationFactor: second, minInsyncReplicas: 1 },
+      ];
+      return { ...config, kafka: { ...settings, topics } };
+    });
+}
+
+/** Any cluster with topics, a producer that writes to the first with or without keys, and a consumer of one partition. */
 export const anyClusterWithTopics: fc.Arbitrary<KafkaConfig> = fc
-  .tuple(anyCluster, fc.integer({ min: 2, max: 3 }), fc.integer({ min: 1, max: 2 }), fc.boolean())
-  .map(([config, first, second, isIdempotent]) => {
-    const { brokers, minInsyncReplicas, replicaLagTimeMaxMs } = config;
-    const settings = settingsOf(config);
-    const topics = [
-      {
-        name: 'a',
-        partitions: first,
-        replicationFactor: Math.min(3, brokers.length),
-        minInsyncReplicas,
-        uncleanLeaderElection: settings.uncleanLeaderElection,
-      },
-      { name: 'b', partitions: second, replicationFactor: second, minInsyncReplicas: 1 },
-    ];
+  .tuple(withTopics(anyCluster), fc.boolean(), fc.constantFrom([], ['alice', 'carol', 'dave']))
+  .map(([config, isIdempotent, keys]) => {
     const producer = {
       client: 'p',
       config: { 'batch.size': 1, 'enable.idempotence': isIdempotent },
-      intervalMs: Math.ceil(replicaLagTimeMaxMs / 4),
+      intervalMs: Math.ceil(config.replicaLagTimeMaxMs / 4),
+      keys,
     };
-    return {
-      ...config,
-      kafka: { ...settings, topics },
-      clients: { producers: [producer], consumers: [] },
-    };
+    const consumer = { client: 'c', partition: 1, polling: true };
+    return { ...config, clients: { producers: [producer], consumers: [consumer] } };
   });

@@ -2,14 +2,14 @@ import fc from 'fast-check';
 import type { Command } from '../../../core/command';
 import type { KafkaConfig } from '../config-schema';
 import type { KafkaState } from '../state';
-import type { TargetedCommand } from '../topics/target';
+import { aimedAt } from '../topics/command-target';
 import { Player } from './player';
 import { ACTIONS, WRITES } from './walk-actions';
 import { anyCluster } from './walk-clusters';
 import { pick, type Dice, type Move } from './walk-move';
 import { WAITS } from './walk-waits';
 import { anyZonedCluster, ZONE_ACTIONS } from './walk-zones';
-import { partitionLayout, partitionOf, scopedTo, topicLayout } from '../topics/scope';
+import { partitionLayout, partitionOf, scopedTo } from '../topics/scope';
 
 /** Most wishes in a walk that looks for broken invariants. */
 export const WALK_STEPS = 60;
@@ -79,7 +79,7 @@ export function walk(
     const scoped = (): KafkaState => scopedTo(player.state, scope);
     for (const move of movesOf(wish, scoped())) {
       for (const command of [commandOf(move, scoped()) ?? []].flat()) {
-        player.take(aimedAt(scoped(), command));
+        player.take(forScope(scoped(), command));
         if (ends(player)) return player;
       }
     }
@@ -87,9 +87,10 @@ export function walk(
   return player;
 }
 
-function aimedAt(state: KafkaState, command: Command): TargetedCommand {
+/** An election concerns every partition. */
+function forScope(state: KafkaState, command: Command): Command {
   if (state.replicas.length === 1 || command.type === 'electLeader') return command;
-  return { ...command, topic: topicLayout(state).name, partition: partitionLayout(state).number };
+  return aimedAt(command, partitionLayout(state).name);
 }
 
 /**

@@ -22,7 +22,7 @@ test.each<[string, TopicSetup[]]>([
   ['1 to 3 topics', ['a', 'b', 'c', 'd'].map((name) => placed(name))],
   ['at most 12 partitions', [placed('a', 7), placed('b', 6)]],
   ['letters, digits', [placed('a b')]],
-  ['Two topics are named a', [placed('a'), placed('a')]],
+  ['two topics are named a', [placed('a'), placed('a')]],
   ['a needs at least one partition', [listed()]],
   ['min.insync.replicas of a', [{ ...placed('a'), minInsyncReplicas: 0 }]],
   ['from 1 to 3, the number of brokers', [placed('a', 1, 4)]],

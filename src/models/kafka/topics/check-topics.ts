@@ -24,7 +24,7 @@ export function checkTopics(brokers: readonly BrokerId[], topics: readonly Topic
         : isCount(partitionCountOf(topic))
           ? problemOf(brokers, topic)
           : t().noPartitions(name);
-    if (problem !== null) throw new InputError(`${FIELD}.${index}`, problem);
+    if (problem !== null) throw new InputError(`${FIELD}[${index}]`, problem);
   });
 }
 

@@ -1,6 +1,6 @@
 /** The rules for several partitions, as a topic of the Kafka model's rule reference. */
 export const clusterRuleTopics = {
-  'Several partitions (only in replays of recordings)': {
+  'Several partitions': {
     'MP-1': {
       name: 'Placing replicas',
       statement:
