@@ -1,7 +1,7 @@
 import type { Command, CommandType } from '../../core/command';
 import type { Experiment } from '../../core/experiment';
 import type { RunCondition } from '../../models/kafka/commands/time';
-import { aimedAt } from '../../models/kafka/topics/command-target';
+import { modelOf } from '../../models';
 import type { ClusterConfig } from '../../core/model';
 import type { Debriefing } from './debriefing.svelte';
 import { run as t } from './messages/run';
@@ -131,8 +131,9 @@ export class Commands {
 
   /** A command that is given while a partition is open concerns that one. */
   private aimed(command: Command): Command {
-    const { partition } = this.session;
-    return partition === null ? command : aimedAt(command, partition);
+    const { run, partition } = this.session;
+    if (run === null || partition === null) return command;
+    return modelOf(run.modelId).partitions?.aimedAt(command, partition) ?? command;
   }
 
   /** Whether the clock should start after a command in a paused run. */

@@ -1,3 +1,4 @@
+import type { Command } from '../../core/command';
 import type * as v from 'valibot';
 import type { Capabilities } from '../../core/capabilities';
 import type { ClusterConfig } from '../../core/config';
@@ -16,6 +17,15 @@ export interface ModelDefinition<Config extends ClusterConfig = ClusterConfig> {
   readonly configSchema: v.GenericSchema<unknown, Config>;
   /** The configuration of a new, empty run. */
   readonly defaultConfig: Config;
+  /** Only in a model whose runs can have several partitions. */
+  readonly partitions?: {
+    /** What a new run with several starts with. */
+    readonly defaultConfig: Config;
+    /** The command for a partition such as `orders-2`, if it concerns one and names none. */
+    aimedAt(command: Command, partitionName: string): Command;
+    /** One key for each partition of the first topic, in order. Empty in a run with one partition. */
+    keysFor(config: Config): readonly string[];
+  };
   /** Present if the model has background traffic, such as heartbeats, that a run may turn into frames. */
   readonly backgroundTraffic?: {
     isShown(config: Config): boolean;

@@ -1,6 +1,5 @@
 import type { ClusterConfig } from '../../../core/model';
 import { modelOf } from '../../../models';
-import { newRunSettings } from '../../../models/kafka/defaults';
 import { sandboxBar as t } from './messages/sandbox-bar';
 
 /** Slow enough for each record to be followed on the stage. */
@@ -23,12 +22,17 @@ export function newSandbox(modelId = 'kafka'): Sandbox {
   return { modelId, config, title: t().newRunTitle(name) };
 }
 
-/** A Kafka sandbox with one topic of six partitions on four brokers. */
+/** A Kafka sandbox with several partitions. */
 export function newClusterSandbox(): Sandbox {
-  const sandbox = newSandbox();
-  const brokers = [1, 2, 3, 4];
-  const { minInsyncReplicas } = sandbox.config;
-  const topics = [{ name: 'orders', partitions: 6, replicationFactor: 3, minInsyncReplicas }];
-  const config = { ...sandbox.config, brokers, kafka: { ...newRunSettings(brokers), topics } };
-  return { ...sandbox, config, title: t().newClusterTitle };
+  const { modelId, config } = newSandbox();
+  const cluster = { ...config, ...modelOf(modelId).partitions?.defaultConfig };
+  return { modelId, config: withKeys(modelId, cluster), title: t().newClusterTitle };
+}
+
+/** Has the producers write to each partition in turn. Without keys, they would stay with one for a long time. */
+export function withKeys(modelId: string, config: ClusterConfig): ClusterConfig {
+  const keys = modelOf(modelId).partitions?.keysFor(config) ?? [];
+  if (keys.length === 0 || !('clients' in config)) return config;
+  const producers = config.clients.producers.map((producer) => ({ ...producer, keys }));
+  return { ...config, clients: { ...config.clients, producers } };
 }

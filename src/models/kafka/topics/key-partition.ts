@@ -4,3 +4,12 @@ import { murmur2 } from '../clients/producer/murmur2';
 export function partitionForKey(key: string, partitions: number): number {
   return (murmur2([...new TextEncoder().encode(key)]) & 0x7fffffff) % partitions;
 }
+
+/** A key such as `key-7` for each partition of a topic, in order. */
+export function keysOfPartitions(partitions: number): readonly string[] {
+  return Array.from({ length: partitions }, (_, partition) => {
+    let number = 1;
+    while (partitionForKey(`key-${number}`, partitions) !== partition) number += 1;
+    return `key-${number}`;
+  });
+}

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import { eachPartition } from '../../../../engine/partitions/each-partition';
 import { openTrack } from '../../../../models/load';
-import { newSandbox } from '../new-sandbox';
+import { newClusterSandbox, newSandbox } from '../new-sandbox';
 import { settingsOf } from './settings';
 
 type Open = Awaited<ReturnType<typeof openTrack>>;
@@ -22,7 +23,13 @@ it('keeps what was changed in the running cluster when a choice starts a new one
   const chosen = ['min.insync.replicas=3', 'Unclean election on', 'acks=1', '5 records per second'];
   for (const label of [...chosen, '5 replicas', 'Kafka 3.6']) track = await choose(track, label);
   expect(track.commands).toEqual([]);
-  expect(labelsOf(track)).toEqual(['Kafka 3.6', '5 replicas', 'No zones', ...chosen]);
+  expect(labelsOf(track)).toEqual([
+    'Kafka 3.6',
+    '1 partition',
+    '5 replicas',
+    'No zones',
+    ...chosen,
+  ]);
 });
 
 it('lowers min.insync.replicas with the number of replicas, in MiniKafka too', async () => {
@@ -48,4 +55,30 @@ it('keeps zones and controllers when the number of replicas changes, and can rem
   });
   const { view } = (await choose(track, 'No zones')).end;
   expect([view.zones, view.quorum]).toEqual([undefined, undefined]);
+});
+
+it('changes the numbers of partitions, brokers and replicas, and returns to one partition', async () => {
+  let track = await openTrack('kafka', newSandbox().config);
+  const sizes = [];
+  for (const label of ['12 partitions', '6 brokers', '2 brokers', '4 replicas', '1 partition']) {
+    track = await choose(track, label);
+    const { brokers, partition } = track.end.view;
+    sizes.push([eachPartition(track).length, brokers.length, partition.replicas.length]);
+  }
+  expect(sizes).toEqual([
+    [12, 3, 3],
+    [12, 6, 3],
+    [12, 2, 2],
+    [12, 4, 4],
+    [1, 4, 4],
+  ]);
+});
+
+it('writes to every partition of a cluster in turn', async () => {
+  const preset = await openTrack('kafka', newClusterSandbox().config);
+  for (const track of [await choose(preset, '4 partitions'), preset]) {
+    track.perform({ type: 'advanceClock', ms: 2_000 * track.partitionNames.length + 1_000 });
+    for (const { end } of eachPartition(track))
+      expect(end.view.partition.highWatermark).toBeGreaterThan(0);
+  }
 });

@@ -5,7 +5,7 @@ import { modelOf } from '../../../../models';
 import { configFormOf } from '../../../../models/config-forms';
 import type { FieldValues } from '../../../../models/common/command-definition';
 import { liveSandbox as t } from '../messages/live-sandbox';
-import { newSandbox } from '../new-sandbox';
+import { newSandbox, withKeys } from '../new-sandbox';
 
 type View = ClusterView<unknown>;
 
@@ -15,9 +15,21 @@ export interface Cluster {
   readonly config: ClusterConfig;
 }
 
+/** Makes the change that starts a new cluster with other values in its configuration form. */
+type Restart = (changes: FieldValues) => () => Cluster;
+
 /** One button of the settings bar. */
 export interface Setting {
-  readonly id: 'version' | 'replicas' | 'zones' | 'minIsr' | 'acks' | 'unclean' | 'rate';
+  readonly id:
+    | 'version'
+    | 'partitions'
+    | 'brokers'
+    | 'replicas'
+    | 'zones'
+    | 'minIsr'
+    | 'acks'
+    | 'unclean'
+    | 'rate';
   readonly label: string;
   /** The heading of its menu. */
   readonly title: string;
@@ -30,6 +42,7 @@ export interface Setting {
 }
 
 const REPLICA_COUNTS = [1, 2, 3, 4, 5, 6];
+const PARTITION_COUNTS = [1, 2, 3, 4, 6, 8, 12];
 const ZONE_NAMES = ['a', 'b', 'c'];
 const ZONE_COUNTS = [3, 2, 1];
 const SEND_INTERVALS_MS = [0, 2_000, 1_000, 200, 50];
@@ -62,7 +75,7 @@ export function currentConfig(
     })),
     consumers: consumers.map(({ name, config, polling }) => ({ client: name, config, polling })),
   };
-  return { ...cluster, clients };
+  return withKeys(modelId, { ...cluster, clients });
 }
 
 /** The settings bar of a run at one frame. */
@@ -76,7 +89,7 @@ export function settingsOf(run: Cluster, view: View): readonly Setting[] {
   const { controller } = view;
   return [
     versionSetting(run, restart),
-    replicasSetting(view, restart),
+    ...sizeSettings(run, view, restart),
     ...(controller === null ? [] : [zonesSetting(view, restart)]),
     {
       id: 'minIsr',
@@ -96,7 +109,7 @@ export function settingsOf(run: Cluster, view: View): readonly Setting[] {
   ];
 }
 
-function versionSetting(run: Cluster, restart: (changes: FieldValues) => () => Cluster): Setting {
+function versionSetting(run: Cluster, restart: Restart): Setting {
   const versionField = ({ modelId, config }: Cluster) =>
     configFormOf(modelId)
       .fields(config)
@@ -126,10 +139,49 @@ function versionSetting(run: Cluster, restart: (changes: FieldValues) => () => C
   return { id: 'version', label, title: t().startsNewCluster, choices };
 }
 
-function replicasSetting(view: View, restart: (changes: FieldValues) => () => Cluster): Setting {
+/** With one partition, the number of brokers follows from that of the replicas. */
+function sizeSettings(run: Cluster, view: View, restart: Restart): readonly Setting[] {
+  const fields = configFormOf(run.modelId).fields(run.config);
+  const field = fields.find(({ name }) => name === 'kafka.partitions');
+  if (field === undefined) return [replicasSetting(view, restart)];
+  const partitions = Number(field.start);
+  const [brokers, replicas] = [view.brokers.length, view.partition.replicas.length];
+  const sized = (size: { partitions?: number; brokers?: number; replicas?: number }) => {
+    const count = size.brokers ?? Math.max(brokers, size.replicas ?? 0);
+    const factor = Math.min(count, size.replicas ?? replicas);
+    return restart({
+      ...(count !== brokers && { brokers: idsUpTo(count), 'kafka.metadataMs': '' }),
+      minInsyncReplicas: String(Math.min(factor, view.settings.minInsyncReplicas)),
+      'kafka.replicas': '',
+      'kafka.partitions': String(size.partitions ?? partitions),
+      'kafka.replicationFactor': String(factor),
+    });
+  };
+  const setting = (id: 'partitions' | 'brokers' | 'replicas', current: number): Setting => ({
+    id,
+    label: t()[id](current),
+    title: t().startsNewCluster,
+    choices: (id === 'partitions' ? PARTITION_COUNTS : REPLICA_COUNTS).map((count) => ({
+      label: t()[id](count),
+      isCurrent: count === current,
+      change: sized({ [id]: count }),
+    })),
+  });
+  return [
+    setting('partitions', partitions),
+    ...(partitions === 1
+      ? [replicasSetting(view, restart)]
+      : [setting('brokers', brokers), setting('replicas', replicas)]),
+  ];
+}
+
+function idsUpTo(count: number): string {
+  return REPLICA_COUNTS.slice(0, count).join();
+}
+
+function replicasSetting(view: View, restart: Restart): Setting {
   const current = view.partition.replicas.length;
   const hasSpare = view.brokers.length > current;
-  const idsUpTo = (count: number): string => REPLICA_COUNTS.slice(0, count).join();
   const choice = (replicas: number, withSpare: boolean) => ({
     label: withSpare ? t().withSpareBroker(t().replicas(replicas)) : t().replicas(replicas),
     isCurrent: replicas === current && withSpare === hasSpare,
@@ -152,7 +204,7 @@ function replicasSetting(view: View, restart: (changes: FieldValues) => () => Cl
   };
 }
 
-function zonesSetting(view: View, restart: (changes: FieldValues) => () => Cluster): Setting {
+function zonesSetting(view: View, restart: Restart): Setting {
   const count = view.zones?.length ?? 0;
   const voters = view.quorum?.voters ?? [];
   const current = voters.some(({ broker }) => broker === null) ? 'dedicated' : 'combined';

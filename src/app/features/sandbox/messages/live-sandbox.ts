@@ -10,6 +10,8 @@ export const liveSandbox = messages('live-sandbox', {
   currentChoice: (choice: Value) => `${choice} (current)`,
   withSpareBroker: (replicas: Value) => `${replicas} and a spare broker`,
   replicas: (count: number) => (count === 1 ? '1 replica' : `${count} replicas`),
+  partitions: (count: number) => (count === 1 ? '1 partition' : `${count} partitions`),
+  brokers: (count: number) => (count === 1 ? '1 broker' : `${count} brokers`),
   uncleanOn: 'Unclean election on',
   uncleanOff: 'Unclean election off',
   producerStopped: 'No writes',

@@ -10,6 +10,8 @@ export const liveSandbox: Translation<typeof english> = {
   currentChoice: (choice) => `${choice}（当前）`,
   withSpareBroker: (replicas) => `${replicas}和一个空闲 broker`,
   replicas: (count) => `${count} 个副本`,
+  partitions: (count) => `${count} 个分区`,
+  brokers: (count) => `${count} 个 broker`,
   uncleanOn: '允许 unclean 选举',
   uncleanOff: '禁止 unclean 选举',
   producerStopped: '不写入',
