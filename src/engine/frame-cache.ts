@@ -6,6 +6,8 @@ import type { TimelineModel } from './timeline-model';
 
 /** Replayed blocks that are kept; neighbours and causes of what is on the screen fit in. */
 const BLOCKS_KEPT = 32;
+/** With several partitions, blocks are longer and fewer are kept, but never fewer than this. */
+const BLOCKS_KEPT_MIN = 4;
 
 /** Of a long wait without frames, only the traffic of this many blocks at each end is replayed. */
 const IDLE_BLOCKS_REPLAYED = 2;
@@ -122,7 +124,7 @@ export class FrameCache<State> {
     // The last block grows with the run.
     const fresh =
       known?.to === to ? known : { to, traffic: trafficOfBlock(this.track, this.model, block) };
-    keep(this.traffics, block, fresh);
+    this.keep(this.traffics, block, fresh);
     return fresh.traffic;
   }
 
@@ -134,7 +136,7 @@ export class FrameCache<State> {
     // The last block grows with the run.
     const fresh = known !== undefined && index <= (known.at(-1)?.index ?? -1);
     const frames = fresh ? known : this.replay(block, known === undefined ? to : Infinity);
-    keep(this.blocks, block, frames);
+    this.keep(this.blocks, block, frames);
     return frames;
   }
 
@@ -142,12 +144,13 @@ export class FrameCache<State> {
     const { from, to } = framesOfBlock(this.track, block);
     return framesBetween(this.track, this.model, { from, to: Math.min(to, until) });
   }
-}
 
-/** Marks a block as the most recently used, and evicts the least recently used one. */
-function keep<Value>(kept: Map<number, Value>, block: number, value: Value): void {
-  kept.delete(block);
-  kept.set(block, value);
-  const [oldest] = kept.keys();
-  if (kept.size > BLOCKS_KEPT && oldest !== undefined) kept.delete(oldest);
+  /** Marks a block as the most recently used, and evicts the least recently used one. */
+  private keep<Value>(kept: Map<number, Value>, block: number, value: Value): void {
+    kept.delete(block);
+    kept.set(block, value);
+    const [oldest] = kept.keys();
+    const room = Math.max(BLOCKS_KEPT_MIN, BLOCKS_KEPT / Math.max(1, this.track.partitions.length));
+    if (kept.size > room && oldest !== undefined) kept.delete(oldest);
+  }
 }

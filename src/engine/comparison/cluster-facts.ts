@@ -1,5 +1,6 @@
 import { healthOf, isUnderReplicated } from '../../core/partition-health';
 import type { Frame } from '../frame';
+import { groupAround } from '../partitions/frame-group';
 import { situationsOf, totalScoreboard } from '../partitions/totals';
 import { COMPARED_COUNTS, FactReader } from './facts';
 
@@ -8,8 +9,11 @@ import { COMPARED_COUNTS, FactReader } from './facts';
  * compared: of the partitions in trouble, and of what the clients were told.
  */
 export class ClusterFactReader extends FactReader {
-  protected override read(frame: Frame): void {
-    const situations = situationsOf(this.track, frame, 'after');
+  protected override read({ index }: Frame): void {
+    const { track } = this;
+    if (track.rows.hasSameCause[index] === true) return;
+    // From its first frame on, the picture shows all that a group of frames does.
+    const situations = situationsOf(track, track.frame(groupAround(track, index).last), 'after');
     for (const health of ['offline', 'belowMinIsr', 'underReplicated'] as const) {
       const { length: partitions } = situations.filter(({ view }) =>
         health === 'underReplicated' ? isUnderReplicated(view) : healthOf(view) === health,

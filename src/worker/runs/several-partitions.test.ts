@@ -1,0 +1,175 @@
+import { describe, expect, test } from 'vitest';
+import type { Command } from '../../core/command';
+import { EXPERIMENTS } from '../../core/experiment';
+import type { ClusterConfig } from '../../core/model';
+import { isUnderReplicated } from '../../core/partition-health';
+import { defined } from '../../core/testing/defined';
+import { debriefOfRun } from '../../engine/debrief';
+import { experimentCommands } from '../../engine/experiments';
+import { eachPartition } from '../../engine/partitions/each-partition';
+import { groupAround } from '../../engine/partitions/frame-group';
+import { finalScoreboard } from '../../engine/partitions/totals';
+import { modelOf } from '../../models';
+import { newRunSettings } from '../../models/kafka/defaults';
+import { openTrack } from '../../models/load';
+import { remedyOf } from '../compare/remedy';
+import { captionOf } from '../frames/frame-data';
+import { MemoryKeyValue } from '../storage/memory-key-value';
+import type { Run } from '../storage/run';
+import { openTab, type Tab } from '../testing/worlds';
+
+const BROKERS = [1, 2, 3, 4];
+const REPLICAS = [
+  [1, 2, 3],
+  [2, 3, 4],
+  [2, 4, 1],
+  [3, 4, 1],
+];
+const CONFIG: ClusterConfig = {
+  ...modelOf('kafka').defaultConfig,
+  brokers: BROKERS,
+  kafka: {
+    ...newRunSettings(BROKERS),
+    topics: [{ name: 'orders', minInsyncReplicas: 2, replicas: REPLICAS }],
+  },
+};
+
+const wait = (ms: number): Command => ({ type: 'advanceClock', ms });
+const produce = (partition: number, value: string, acks = 'all'): Command => ({
+  type: 'produce',
+  acks,
+  values: [value],
+  partition,
+});
+/** Broker 2 acknowledges “lost” in orders-1 while nobody can fetch it, and truncates it when it returns. */
+const LOSS: readonly Command[] = [
+  { type: 'configureProducer', client: 'producer' },
+  ...REPLICAS.map((_, partition) => produce(partition, `r${partition}`)),
+  wait(1_000),
+  { type: 'disconnect', node: 2 },
+  produce(1, 'lost', '1'),
+  wait(12_000),
+  { type: 'reconnect', node: 2 },
+  wait(40_000),
+];
+
+async function trackOf(commands: readonly Command[], config = CONFIG) {
+  const track = await openTrack('kafka', config);
+  for (const command of commands) track.perform(command);
+  return track;
+}
+
+async function create(tab: Tab, commands: readonly Command[]) {
+  const request = { modelId: 'kafka', config: CONFIG, scenarioId: null, title: 'Cluster' };
+  let { run } = await tab.ask({ type: 'createRun', ...request });
+  for (const command of commands)
+    ({ run } = await tab.ask({ type: 'perform', command, after: run.frames - 1 }));
+  return run;
+}
+
+describe('a run with several partitions', () => {
+  test('has rows for each partition that agree with its frames, also after it has grown', async () => {
+    const track = await trackOf(LOSS.slice(0, -2));
+    for (const command of LOSS.slice(-2)) {
+      track.perform(command);
+      for (const partition of eachPartition(track)) {
+        const frames = partition.frames({ from: 0, to: track.frameCount });
+        const { kinds, leaders, logEndOffsets } = partition.rows;
+        expect(kinds).toEqual(frames.map(({ event }) => event.type));
+        expect(leaders).toEqual(frames.map(({ after }) => after.view.partition.leader));
+        expect(logEndOffsets[1]).toEqual(
+          frames.map(({ after }) => after.view.brokers[1]?.log.endOffset),
+        );
+      }
+    }
+  });
+
+  test('counts the under-replicated partitions at every frame', async () => {
+    const track = await trackOf(LOSS);
+    const counted = Array.from({ length: track.frameCount }, (_, frame) =>
+      eachPartition(track).filter((each) => isUnderReplicated(each.frame(frame).after.view)),
+    ).map(({ length }) => length);
+    expect(track.rows.underReplicated).toEqual(counted);
+    expect([Math.max(...counted), counted.at(-1)]).toEqual([3, 0]);
+  });
+
+  test('shows a fencing as one step with one caption', async () => {
+    const track = await trackOf([{ type: 'crash', node: 2 }, wait(10_000)]);
+    const changes = track.rows.kinds.flatMap((kind, at) => (kind === 'PartitionChanged' ? at : []));
+    const { first, last } = groupAround(track, defined(changes[0]));
+    expect(changes.filter((at) => at >= first && at <= last)).toHaveLength(3);
+    expect(new Set(changes.map((at) => captionOf(track, track.frame(at))))).toEqual(
+      new Set(['Broker 2 is fenced, and two partitions get a new leader.']),
+    );
+  });
+
+  test('names the partition in which an invariant breaks', async () => {
+    const track = await trackOf([
+      produce(1, 'committed'),
+      wait(1_000),
+      ...[2, 3, 4].flatMap((node): Command[] => [
+        { type: 'crash', node },
+        { type: 'loseLog', broker: node },
+        { type: 'start', node },
+      ]),
+      wait(30_000),
+    ]);
+    expect(track.breaks).toContainEqual(
+      expect.objectContaining({ invariant: 'ackedAllDurable', partition: 1 }),
+    );
+  });
+
+  test('debriefs the partition that has lost a record, and finds the remedy', async () => {
+    const track = await trackOf(LOSS);
+    const { debrief, track: about } = debriefOfRun(track, { count: 'lost' }, track.frameCount - 1);
+    expect([about.partition, debrief?.outcome]).toMatchObject([1, { value: 'lost' }]);
+    const run = { modelId: 'kafka', config: CONFIG, title: '' } as Run;
+    const from = defined(debrief?.causes[0]).frame;
+    expect(
+      await remedyOf({ run, track }, { count: 'lost', from, partition: 'orders-1' }),
+    ).toMatchObject({ label: 'acks=all' });
+  });
+
+  test('stores every replica’s log, and opens again with the same logs', async () => {
+    const keyValue = new MemoryKeyValue();
+    const openStore = () => Promise.resolve(keyValue);
+    const { runId, frames } = await create(openTab({ openStore }), LOSS);
+    const tab = openTab({ openStore });
+    await tab.ask({ type: 'openRun', runId, frame: null });
+    const [last] = (await tab.ask({ type: 'frames', from: frames - 1, to: frames, columns: 4 }))
+      .frames;
+    expect(
+      last?.cluster?.partitions.map(({ replicas }) =>
+        replicas.map(({ records }) => records.map(({ value }) => value).join()),
+      ),
+    ).toEqual(REPLICAS.map((replicas, partition) => replicas.map(() => `r${partition}`)));
+    expect(await keyValue.read([`run/${runId}/log/4.1/0`])).toEqual([
+      expect.stringContaining('r1'),
+    ]);
+  });
+
+  test('is compared with another by its counts', async () => {
+    const tab = openTab();
+    const { runId } = await create(tab, LOSS);
+    const source = { kind: 'changes', run: runId, changes: { minInsyncReplicas: '3' } } as const;
+    const { comparison } = await tab.ask({ type: 'openComparison', source });
+    expect(comparison.differences[0]?.differences[0]).toEqual({
+      kind: 'health',
+      health: 'belowMinIsr',
+      sides: [0, 3],
+    });
+  });
+
+  test.each(EXPERIMENTS)('is whole again after the experiment %s', async (experiment) => {
+    const producers = [{ client: 'producer', intervalMs: 500, keys: ['a', 'b', 'c', 'd', 'e'] }];
+    const config = { ...CONFIG, clients: { producers, consumers: [] } };
+    const track = await trackOf([wait(3_000)], config);
+    const commands = defined(experimentCommands(track.inPartition(2), 1, experiment));
+    for (const command of commands) track.perform(command);
+    expect([track.rows.underReplicated.at(-1), finalScoreboard(track)?.lost]).toEqual([0, 0]);
+    const stopped = commands.flatMap((command) => (command.type === 'start' ? command.node : []));
+    expect(stopped).toEqual(
+      { rollingRestart: BROKERS, worstMomentCrash: [2], lostDisk: [2] }[experiment as string] ?? [],
+    );
+  });
+});
