@@ -10,6 +10,8 @@ const ROWS = [
   'Worker heap, Kafka',
   'Live display frame, main-thread CPU',
   'Waiting requests, MiniKafka: memory',
+  'Playback frame of a cluster',
+  'Twelve with the same traffic',
   'Only ISR changes, 100,000 partitions',
   '`isrscope check`',
   '`one-crash`',

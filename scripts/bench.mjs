@@ -10,12 +10,19 @@ import { requireChromium } from './browsers.mjs';
 import { buildModelWorker } from './bench/build.mjs';
 import { checkComparison, checkReport } from './bench/check.mjs';
 import { Figures } from './bench/figures.mjs';
-import { measureGrowth } from './bench/growth.mjs';
+import { measureGrowth, measurePartitions } from './bench/growth.mjs';
 import { installTools } from './bench/in-page.mjs';
 import { measureLive } from './bench/live.mjs';
 import { logsReport } from './bench/logs.mjs';
 import { askModelWorker } from './bench/models.mjs';
-import { comparisonReport, growthTable, liveReport, report, videoReport } from './bench/report.mjs';
+import {
+  comparisonReport,
+  growthTable,
+  liveReport,
+  partitionsTable,
+  report,
+  videoReport,
+} from './bench/report.mjs';
 import { Sampler } from './bench/sampler.mjs';
 import { FULL_SIZE, TINY_SIZE } from './bench/sizes.mjs';
 import { measureExport, measureRecorder } from './bench/video.mjs';
@@ -30,6 +37,7 @@ const USAGE = `npm run bench -- [options]
   --built DIR     measure the page that is built in DIR, and do not build it
   --live          measure only live play
   --growth        measure only ten times the commands, held messages and waiting requests; needs no browser
+  --partitions    measure only several partitions against one; needs no browser
   --logs          measure only the log reader; needs no browser
   --check         measure only the configuration check; needs no browser
   --against DIR   compare the page with another build of it in DIR; can be repeated.
@@ -41,6 +49,10 @@ const { size } = options;
 const lengths = [Math.round(options.frames / 10), options.frames];
 if (options.growth) {
   console.log(`${describeMachine()}\n\n${await growthReport()}`);
+  process.exit(0);
+}
+if (options.partitions) {
+  console.log(`${describeMachine()}\n\n${await partitionsReport()}`);
   process.exit(0);
 }
 if (options.logs) {
@@ -100,6 +112,7 @@ async function run(builds) {
   console.log(report({ ...results, models, lengths }));
   console.log(`\n${await reportLive()}`);
   console.log(`\n${await growthReport()}`);
+  console.log(`\n${await partitionsReport()}`);
   console.log(`\n${await logsReport(options.frames / 500, size)}`);
   console.log(`\n${await checkReport(size)}`);
   if (options['no-films']) return;
@@ -117,6 +130,10 @@ async function growthReport() {
   );
 }
 
+async function partitionsReport() {
+  return partitionsTable(await measurePartitions(Math.ceil(options.frames / 200), size));
+}
+
 function readOptions() {
   try {
     const { values } = parseArgs({
@@ -127,6 +144,7 @@ function readOptions() {
         'no-films': { type: 'boolean', default: false },
         live: { type: 'boolean', default: false },
         growth: { type: 'boolean', default: false },
+        partitions: { type: 'boolean', default: false },
         logs: { type: 'boolean', default: false },
         check: { type: 'boolean', default: false },
         against: { type: 'string', multiple: true, default: [] },
@@ -145,6 +163,9 @@ function readOptions() {
       throw new Error('--logs cannot be combined with --live, --growth or --against.');
     if (values.check && (values.live || values.growth || values.logs))
       throw new Error('--check cannot be combined with --live, --growth or --logs.');
+    const others = [values.live, values.growth, values.logs, values.check, values.against.length];
+    if (values.partitions && others.some(Boolean))
+      throw new Error('--partitions cannot be combined with another part or with --against.');
     const noCheckout = values.against.find((folder) => !existsSync(join(folder, 'src/check')));
     if (values.check && noCheckout !== undefined)
       throw new Error(

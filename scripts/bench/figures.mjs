@@ -8,6 +8,9 @@ const SCENARIO = '#/kafka/slow-follower/0';
 /** The same scenario on both sides, so that both stages move in every frame. */
 const SIDE_BY_SIDE = '#/compare/slow-follower~slow-follower/0';
 
+/** Four brokers and six partitions. */
+const CLUSTER = '#/kafka/topic-across-brokers/0';
+
 /** The first frames of the scenario are not animated. */
 const PLAYBACK = { rounds: 40, roundsMin: 2 };
 
@@ -23,6 +26,8 @@ export class Figures {
   growth = [];
   /** The playback frames of one run and of two runs side by side. Other builds may have no such page. */
   oneAndTwo = null;
+  /** The same for the stage and the cluster view. */
+  stageAndCluster = null;
 
   /** Blank windows that can be used again. */
   spareWindows = [];
@@ -38,14 +43,18 @@ export class Figures {
   async measureAll(runFiles, lengths) {
     await this.installOffline();
     await this.playback();
-    if (this.urls.length === 1) await this.sideBySide();
+    if (this.urls.length === 1) {
+      this.oneAndTwo = await this.playbackBeside(SIDE_BY_SIDE);
+      this.stageAndCluster = await this.playbackBeside(CLUSTER);
+    }
     const kafkaRuns = await this.longRuns('Kafka', runFiles.kafka, lengths);
     await this.longRuns('MiniKafka', runFiles.miniKafka, lengths);
     await this.dragging(kafkaRuns, lengths[1]);
     await this.crowdedStage(JSON.stringify(crowdedRun(JSON.parse(runFiles.kafka[0]))));
     await this.openingScenarios();
     await this.firstVisit();
-    return { figures: this.figures, growth: this.growth, sideBySide: this.oneAndTwo };
+    const { figures, growth, oneAndTwo, stageAndCluster } = this;
+    return { figures, growth, sideBySide: oneAndTwo, cluster: stageAndCluster };
   }
 
   /** Gets the first visit's download for offline use out of the way. */
@@ -77,14 +86,17 @@ export class Figures {
     });
   }
 
-  async sideBySide() {
-    console.error('Measuring two runs side by side');
+  /** The playback frames of the ordinary stage and of another page. */
+  async playbackBeside(hash) {
+    console.error(`Measuring playback of ${hash}`);
     const [url] = this.urls;
-    await this.withPages([url + SCENARIO, url + SIDE_BY_SIDE], async (pages) => {
+    let frames;
+    await this.withPages([url + SCENARIO, url + hash], async (pages) => {
       const tasks = pages.map((page) => (key) => act(page, 'playFrame', key));
       const { samples } = await this.sampler.alternate(tasks, PLAYBACK);
-      this.oneAndTwo = samples.map((list) => list.filter(({ tag }) => tag === undefined));
+      frames = samples.map((list) => list.filter(({ tag }) => tag === undefined));
     });
+    return frames;
   }
 
   /** Measures seeking, memory and restoring at both lengths. Returns the long run's URL in each build. */

@@ -4,20 +4,15 @@ import { importTypeScript } from '../typescript.mjs';
 
 const ROUNDS = 3;
 
-/**
- * Measures in Node how CPU time and retained memory grow from `counts[0]` to `counts[1]` of something. A short sample
- * replays as many short runs as make up one long run and keeps them all, so that both sizes give the garbage collector
- * the same work. Short and long samples alternate.
- */
-export async function measureGrowth(counts, { roundsMax, settles }) {
+/** Returns a function that replays a run some number of times, and gives the CPU time and retained memory of one. */
+async function loadSampler(settles) {
   setFlagsFromString('--expose-gc');
   const gc = runInNewContext('gc');
   const collect = () => (settles ? gc() : gc({ type: 'minor' }));
-  const { GROWING_RUNS, replayGrowingRun } = await importTypeScript('src/bench/growth.ts');
+  const { replayGrowingRun } = await importTypeScript('src/bench/growth.ts');
 
-  function sample(run, count) {
+  return (run, count, copies) => {
     const commands = run.commands(count);
-    const copies = Math.round(counts[1] / count);
     const tracks = [];
     // The models cache the views of the last run, which would count as memory that this sample frees.
     replayGrowingRun(run, []);
@@ -31,8 +26,18 @@ export async function measureGrowth(counts, { roundsMax, settles }) {
     collect();
     const bytes = process.memoryUsage().heapUsed - heapBefore;
     return { ms: (user + system) / 1e3 / tracks.length, mb: bytes / 1e6 / tracks.length };
-  }
+  };
+}
 
+/**
+ * Measures in Node how CPU time and retained memory grow from `counts[0]` to `counts[1]` of something. A short sample
+ * replays as many short runs as make up one long run and keeps them all, so that both sizes give the garbage collector
+ * the same work. Short and long samples alternate.
+ */
+export async function measureGrowth(counts, { roundsMax, settles }) {
+  const { GROWING_RUNS } = await importTypeScript('src/bench/growth.ts');
+  const sampleCopies = await loadSampler(settles);
+  const sample = (run, count) => sampleCopies(run, count, Math.round(counts[1] / count));
   const rows = [];
   for (const run of GROWING_RUNS) {
     console.error(`Measuring ${run.name}`);
@@ -47,6 +52,19 @@ export async function measureGrowth(counts, { roundsMax, settles }) {
       { name: `${run.name}: time`, unit: 'ms', values: values('ms') },
       { name: `${run.name}: memory`, unit: 'MB', values: values('mb') },
     );
+  }
+  return rows;
+}
+
+/** Measures runs with more partitions in turns, each with `count` records for every partition that is not idle. */
+export async function measurePartitions(count, { roundsMax, settles }) {
+  console.error('Measuring partitions');
+  const { PARTITION_RUNS } = await importTypeScript('src/bench/partitions.ts');
+  const sample = await loadSampler(settles);
+  const rows = PARTITION_RUNS.map((run) => ({ run, name: run.name, samples: [] }));
+  if (settles) for (const { run } of rows) sample(run, count, 1);
+  for (let round = 0; round < Math.min(ROUNDS, roundsMax); round += 1) {
+    for (const { run, samples } of rows) samples.push(sample(run, count, 1));
   }
   return rows;
 }

@@ -3,7 +3,7 @@
 /** With fewer samples, the 95th percentile would only be the maximum. */
 const P95_SAMPLES_MIN = 40;
 
-export function report({ figures, growth, models, lengths, sideBySide }) {
+export function report({ figures, growth, models, lengths, sideBySide, cluster }) {
   const discrete = figures.filter(({ continuous }) => !continuous);
   const modelGrowth = models.map(({ name, times }) => ({ name, unit: 'ms', values: times }));
   return [
@@ -11,6 +11,7 @@ export function report({ figures, growth, models, lengths, sideBySide }) {
     ratioTable('Elapsed time until painted', 'elapsed', discrete),
     growthTable([...modelGrowth, ...growth], lengths),
     sideBySideTable(sideBySide),
+    clusterTable(cluster),
   ].join('\n\n');
 }
 
@@ -73,6 +74,27 @@ export function sideBySideTable(samples) {
   return table(
     ['Main-thread CPU time (median)', 'One run', 'Two runs', 'Factor (at most 2.2×)'],
     [['Playback frame', `${number(one)} ms`, `${number(two)} ms`, `${(two / one).toFixed(2)}×`]],
+  );
+}
+
+function clusterTable(samples) {
+  const [stage, cluster] = samples.map((list) => median(list.map(({ cpu }) => cpu)));
+  const factor = `${(cluster / stage).toFixed(2)}×`;
+  return table(
+    ['Main-thread CPU time (median)', 'Stage', 'Cluster view', 'Factor (at most 2×)'],
+    [['Playback frame of a cluster', `${number(stage)} ms`, `${number(cluster)} ms`, factor]],
+  );
+}
+
+export function partitionsTable(rows) {
+  const medianOf = ({ samples }, unit) => median(samples.map((sample) => sample[unit]));
+  const cells = (row, unit, label) => [
+    `${number(medianOf(row, unit))} ${label}`,
+    `${(medianOf(row, unit) / medianOf(rows[0], unit)).toFixed(2)}×`,
+  ];
+  return table(
+    ['Partitions (median)', 'Time', 'Factor', 'Memory', 'Factor'],
+    rows.map((row) => [row.name, ...cells(row, 'ms', 'ms'), ...cells(row, 'mb', 'MB')]),
   );
 }
 

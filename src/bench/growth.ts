@@ -7,7 +7,7 @@ import { miniKafka } from '../models/minikafka/model';
 import { kafkaLoad, MINIKAFKA_LOAD, type Workload } from './long-run';
 
 /** A run in which one quantity grows, and everything else stays the same. */
-interface GrowingRun {
+export interface GrowingRun {
   readonly name: string;
   readonly modelId: string;
   readonly config: ClusterConfig;
