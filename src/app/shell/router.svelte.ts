@@ -98,14 +98,21 @@ export class Router {
     });
   }
 
-  private async openSandbox({ route, partition }: ReadRoute): Promise<void> {
-    await openSandbox(this.run, { isCluster: 'isCluster' in route });
-    await this.run.session.openPartition(partition);
+  private openSandbox({ route, partition }: ReadRoute): Promise<void> {
+    const isCluster = 'isCluster' in route;
+    return this.withPartition(partition, () => openSandbox(this.run, { isCluster }));
   }
 
-  private async openRun(link: ReadRoute): Promise<void> {
-    await this.openPlace(link);
-    await this.run.session.openPartition(link.partition);
+  private openRun(link: ReadRoute): Promise<void> {
+    return this.withPartition(link.partition, () => this.openPlace(link));
+  }
+
+  /** A run is on screen before `open` has finished, so closing a partition afterwards would undo the user's click. */
+  private async withPartition(name: string | null, open: () => Promise<unknown>): Promise<void> {
+    const { session } = this.run;
+    if (name === null && session.partition !== null) await session.openPartition(null);
+    await open();
+    if (name !== null) await session.openPartition(name);
   }
 
   private async openPlace({ route, otherPositions }: ReadRoute): Promise<void> {
