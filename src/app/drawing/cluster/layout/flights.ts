@@ -83,6 +83,8 @@ interface Part {
 
 /** An error stays this near to the replica that it comes from. Its arrow shows the rest of the way. */
 const ERROR_REACH = 130;
+/** Other labels stop this far before the end, so that the arrowhead stays in sight. */
+const ARROWHEAD_ROOM = 120;
 
 function hasCargo({ summary, records }: Pick<MessageView, 'summary' | 'records'>): boolean {
   return records.length > 0 && ['records', 'reply', 'answer'].includes(summary.says);
@@ -185,6 +187,14 @@ function toneOf({ message: { summary }, flight }: Traveller): Tone {
   return flight.held ? 'warn' : summary.says === 'appended' ? 'ok' : 'ink2';
 }
 
+/** The share of its path that a token travels. */
+function reachOf(message: MessageView, length: number): number {
+  if (hasCargo(message)) return 1;
+  return message.summary.says === 'error'
+    ? Math.min(1, ERROR_REACH / length)
+    : Math.max(0.7, 1 - ARROWHEAD_ROOM / length);
+}
+
 /** The largest first. */
 function shapesOf(traveller: Traveller, { area, gap, rows, replica }: Grid): readonly Shape[] {
   const { message, wordings, isQuiet } = traveller;
@@ -235,7 +245,7 @@ export function tokensOf(traffic: Traffic): readonly Token[] {
     const isRecord = hasCargo(message);
     if (isRecord && flight.progress === 1 && hasLanded(traveller, traffic)) return token;
 
-    const reach = message.summary.says === 'error' ? Math.min(1, ERROR_REACH / lengthOf(path)) : 1;
+    const reach = reachOf(message, lengthOf(path));
     const [start, end] = [flight.progress * reach, endProgressOf(flight) * reach];
     const wasInStill =
       isStepping &&

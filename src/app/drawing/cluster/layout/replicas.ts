@@ -71,6 +71,7 @@ export function replicaMarks(
   const values = replicas.flatMap(({ records }) => records.map(({ value }) => value ?? 'null'));
   const widest = Math.max(0, ...values.map((text) => widthOf({ text, mono: true }))) + 6;
   const end = Math.max(...replicas.map(({ endOffset }) => endOffset));
+  const leader = replicas.find(({ role }) => role === 'leader');
   return replicas.flatMap((replica): ReplicaMark | [] => {
     const { brokerId, role, records, endOffset, highWatermark } = replica;
     const [row, broker] = [rowOf(grid, brokerId), brokerOf(view, brokerId)];
@@ -78,7 +79,12 @@ export function replicaMarks(
     const box = replicaBox(grid, column, row.box);
     const log = logBox(grid, box);
     const down = isDown(broker);
-    const isSolid = (offset: number): boolean => !showsUncommitted || offset < highWatermark;
+    // A follower hears of the high watermark late. What it shares with the leader is committed all the same.
+    const committed = Math.max(
+      highWatermark,
+      role === 'follower' ? (leader?.highWatermark ?? 0) : 0,
+    );
+    const isSolid = (offset: number): boolean => !showsUncommitted || offset < committed;
     const { sign, texts } = roleOf(replica, grid, { box, log, down });
     const common = { brokerId, role, box, down, sign, description: describeReplica(replica) };
     if (grid.look === 'mark') {

@@ -210,9 +210,10 @@ describe('a still', () => {
         const leader = cluster?.partitions[0]?.replicas[0];
         return leader?.endOffset === 1 && leader.highWatermark === highWatermark;
       });
-      return clusterPictureOf(moment).columns[0]?.replicas[0]?.cells[0]?.solid;
+      const { replicas } = defined(clusterPictureOf(moment).columns[0]);
+      return replicas.flatMap(({ cells }) => cells.map(({ solid }) => solid));
     };
-    expect([solidAt(0), solidAt(1)]).toEqual([false, true]);
+    expect([solidAt(0), solidAt(1)]).toEqual([[false], [true, true, true]]);
   });
 
   test('marks the partitions that changed, but not during playback', () => {
