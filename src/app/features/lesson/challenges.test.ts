@@ -67,6 +67,13 @@ function menuActions({ end: { view, history } }: TrackHandle): readonly Command[
   return [...new Map(commands.map((command) => [keyOf(command), command])).values()];
 }
 
+/** Settling several partitions costs far more, so only an exhaustive run tries every second action there. */
+function secondActions(track: TrackHandle): readonly Command[] {
+  const actions = menuActions(track);
+  if (IS_EXHAUSTIVE || track.partitionNames.length === 0) return actions;
+  return actions.filter(({ type }) => type === 'shutdown' || type === 'electLeader');
+}
+
 describe.each(COURSE)('the challenge of %s', (id) => {
   const lesson = defined(scenarios.find((scenario) => scenario.id === id));
   const { from } = defined(lesson.conclusion).challenge;
@@ -143,7 +150,7 @@ describe.each(COURSE)('the challenge of %s', (id) => {
       const text = await answerTo(once, first);
       if (text === null || (followedUp.has(text) && !IS_EXHAUSTIVE)) continue;
       followedUp.add(text);
-      for (const second of menuActions(once))
+      for (const second of secondActions(once))
         await answerTo(await after(once, second), first, second);
     }
     const { tryAnother, runClock } = challengeVerdict();

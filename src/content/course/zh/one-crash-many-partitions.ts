@@ -66,6 +66,6 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     task: 'broker 2 已经宕机。再停掉一个 broker，让 orders 中只有 orders-1 低于 min.insync.replicas。',
     hint: 'orders-1 的 ISR 中有 broker 3 和 4，其中一个也是 orders-0 所需要的。',
     success:
-      '没有了 broker 2 和 4，orders-1 只剩一个同步副本，会拒绝 acks=all 的写入。orders 的另外两个分区各有两个，仍然够用。',
+      'broker 2 和 4 都不再同步，orders-1 只剩一个同步副本，会拒绝 acks=all 的写入。orders 的另外两个分区各有两个，仍然够用。',
   },
 };

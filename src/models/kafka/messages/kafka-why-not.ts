@@ -163,6 +163,7 @@ export const kafkaWhyNot = messages('kafka-why-not', {
   stopFollowerThenProduce:
     'stop a follower from fetching, for example with a pause, and then produce with acks=all',
   produceOne: 'produce one',
+  produceOneTo: (partition: Value) => `open ${partition}, and produce one there`,
   produceRecord: 'produce another record',
   produceMore: (count: Value) => `produce ${count} more ${count === 1 ? 'record' : 'records'}`,
   produceWithoutWaiting: (count: Value) =>

@@ -136,6 +136,7 @@ export const kafkaWhyNot: Translation<typeof english> = {
   pauseThenProduce: (broker) => `让 broker ${broker} 停止拉取（例如暂停它），然后发送记录`,
   stopFollowerThenProduce: '让一个 follower 停止拉取（例如暂停它），然后用 acks=all 发送',
   produceOne: '发送一条记录',
+  produceOneTo: (partition) => `打开 ${partition}，在那里写入一条记录`,
   produceRecord: '再发送一条记录',
   produceMore: (count) => `再发送 ${count} 条记录`,
   produceWithoutWaiting: (count) => `用 acks=1 再发送 ${count} 条记录，因为 acks=all 正被拒绝`,

@@ -16,6 +16,7 @@ export function commandsFor(remedy: string, { partition }: ClusterView): readonl
   const node: NodeId = numbers[0] ?? 'controller';
   const follower = isr.find((id) => id !== leader) ?? node;
   const fromController: Command = { type: 'disconnect', node, peer: 'controller' };
+  const topic = /^open (\S+)-\d/.exec(remedy)?.[1];
   const readings: readonly (readonly [RegExp, readonly Command[]])[] = [
     [/^restart brokers/, numbers.map((each) => ({ type: 'start', node: each }))],
     [/^restart/, [{ type: 'start', node }]],
@@ -31,6 +32,7 @@ export function commandsFor(remedy: string, { partition }: ClusterView): readonl
     [/^disconnect/, [fromController]],
     [/^stop broker/, [{ type: 'pause', node }, produce('1')]],
     [/^stop a follower/, [{ type: 'pause', node: follower }, produce('all')]],
+    [/^open \S+-\d+, and produce/, [produce('all', { topic, partition: numbers[0] })]],
     [/^open broker/, [produce(remedy.includes('acks=1') ? '1' : 'all', { broker: node })]],
     [/^produce.*with acks=1/, [produce('1')]],
     [/^produce/, [produce('all')]],

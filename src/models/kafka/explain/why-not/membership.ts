@@ -9,6 +9,7 @@ import { minIsrOf } from '../../rules/high-watermark';
 import { inSyncComparisons } from '../../rules/isr-expand';
 import { outOfSyncComparisons } from '../../rules/isr-shrink';
 import { brokerState, isAlive, replicaState, type KafkaState } from '../../state';
+import { partitionLayout } from '../../topics/scope';
 import { leadershipObstacle, sendsHeartbeats, whyLeaderStays, whyNoLeader } from './leadership';
 import {
   about,
@@ -109,10 +110,11 @@ export function whyStillInIsr(
     return act(t().keepsFetching(broker), remedy);
   }
   const [isMissing, isLate] = outOfSyncComparisons(state, leader, remote);
-  if (isMissing?.holds === false)
-    return (
-      producerObstacle(state, leader.brokerId) ?? act(t().missesNothing(broker), t().produceOne)
-    );
+  if (isMissing?.holds === false) {
+    const isOnly = state.layout.partitions.length === 1;
+    const remedy = isOnly ? t().produceOne : t().produceOneTo(partitionLayout(state).name);
+    return producerObstacle(state, leader.brokerId) ?? act(t().missesNothing(broker), remedy);
+  }
   const session = sessionObstacle(state, leader.brokerId);
   if (session !== null) return so(session, t().staysInside(broker));
   const lag = roundedDuration(state.nowMs - remote.lastCaughtUpMs);
