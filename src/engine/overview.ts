@@ -72,7 +72,7 @@ export function overviewOf(rows: Rows, columns: number): Overview {
     logEndOffset: levels(samples, (at) => leaderEnd(rows, at)),
     highWatermark: levels(samples, (at) => rows.highWatermarks[at] ?? 0),
     ...(rows.underReplicated.length > 0 && {
-      underReplicated: levels(samples, (at) => rows.underReplicated[at] ?? 0),
+      underReplicated: levels(samples, (at) => underReplicatedAfterGroup(rows, at)),
     }),
     marks: eventMarks(rows.marks, columns),
     gaps: gaps(rows, columns),
@@ -184,4 +184,11 @@ function levels(
     if (found.at(-1)?.value !== value) found.push({ frame, value });
   }
   return found;
+}
+
+/** What one cause does to several partitions is one step. */
+function underReplicatedAfterGroup(rows: Rows, frame: FrameIndex): number {
+  let last = frame;
+  while (rows.hasSameCause[last + 1] === true) last += 1;
+  return rows.underReplicated[last] ?? 0;
 }

@@ -80,5 +80,7 @@ function escape({ run, ui, inspector, presentation, tour, router }: AppState): v
   else if (session.selection.kind !== 'frame') void session.select({ kind: 'frame' });
   else if (presentation.active) presentation.stop();
   else if (session.failure !== null) session.failure = null;
-  else if (router.content === null) inspector.close();
+  else if (router.content !== null) return;
+  else if (inspector.isOpen) inspector.close();
+  else void session.openPartition(null);
 }

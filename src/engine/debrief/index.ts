@@ -8,6 +8,7 @@ import type { Scoreboard, ScoreCount } from '../../core/scoreboard';
 import { scoreboardOf } from '../../core/scoreboard-of';
 import { at as itemAt, search } from '../../core/vector';
 import { eachPartition } from '../partitions/each-partition';
+import { groupAround } from '../partitions/frame-group';
 import { framesBehind } from '../score-frames';
 import type { TrackHandle } from '../track-handle';
 import { lossCauses, lostRecordAt } from './loss';
@@ -155,7 +156,9 @@ function outageDebrief(
   const hasEnded = (at: FrameIndex): boolean =>
     sinceMs === null || scoreAt(track, at)?.outageSinceMs !== sinceMs;
   const frame = Math.min(upTo, firstIndex(last, upTo + 1, hasEnded));
-  const [before, after] = [scoreAt(track, first - 1), scoreAt(track, frame)];
+  // The frames of other partitions just before may show the pause already.
+  const before = scoreAt(track, groupAround(track, first).first - 1);
+  const after = scoreAt(track, frame);
   const grown = (count: 'withoutWritesMs' | 'outages' | 'lost'): number =>
     (after?.[count] ?? 0) - (before?.[count] ?? 0);
   const { event, after: situation } = track.frame(frame);

@@ -6,9 +6,11 @@ import { isUnderReplicated } from '../../core/partition-health';
 import { defined } from '../../core/testing/defined';
 import { debriefOfRun } from '../../engine/debrief';
 import { experimentCommands } from '../../engine/experiments';
+import { overviewOf } from '../../engine/overview';
 import { eachPartition } from '../../engine/partitions/each-partition';
 import { groupAround } from '../../engine/partitions/frame-group';
 import { finalScoreboard } from '../../engine/partitions/totals';
+import type { TrackHandle } from '../../engine/track-handle';
 import { modelOf } from '../../models';
 import { newRunSettings } from '../../models/kafka/defaults';
 import { openTrack } from '../../models/load';
@@ -59,6 +61,8 @@ async function trackOf(commands: readonly Command[], config = CONFIG) {
   return track;
 }
 
+const finalOf = ({ end }: TrackHandle) => defined(end.view.clients).scoreboard;
+
 async function create(tab: Tab, commands: readonly Command[]) {
   const request = { modelId: 'kafka', config: CONFIG, scenarioId: null, title: 'Cluster' };
   let { run } = await tab.ask({ type: 'createRun', ...request });
@@ -90,7 +94,8 @@ describe('a run with several partitions', () => {
       eachPartition(track).filter((each) => isUnderReplicated(each.frame(frame).after.view)),
     ).map(({ length }) => length);
     expect(track.rows.underReplicated).toEqual(counted);
-    expect([Math.max(...counted), counted.at(-1)]).toEqual([3, 0]);
+    const steps = overviewOf(track.rows, 1_000).underReplicated?.map(({ value }) => value);
+    expect([...(steps?.slice(0, 2) ?? []), steps?.at(-1)]).toEqual([0, 3, 0]);
   });
 
   test('shows a fencing as one step with one caption', async () => {
@@ -128,6 +133,18 @@ describe('a run with several partitions', () => {
     expect(
       await remedyOf({ run, track }, { count: 'lost', from, partition: 'orders-1' }),
     ).toMatchObject({ label: 'acks=all' });
+  });
+
+  test('gives the whole length of a pause, although other partitions have frames during it', async () => {
+    const producers = [{ client: 'producer', intervalMs: 2_000, keys: ['a', 'b', 'c', 'd', 'e'] }];
+    const config = { ...CONFIG, clients: { producers, consumers: [] } };
+    const track = await trackOf([wait(3_000), { type: 'crash', node: 2 }, wait(20_000)], config);
+    const paused = eachPartition(track).filter((each) => finalOf(each).outages === 1);
+    expect(paused.length).toBeGreaterThan(1);
+    for (const each of paused) {
+      const { debrief } = debriefOfRun(each, { count: 'outages' }, track.frameCount - 1);
+      expect(debrief?.outcome).toMatchObject({ ms: finalOf(each).withoutWritesMs });
+    }
   });
 
   test('stores every replica’s log, and opens again with the same logs', async () => {

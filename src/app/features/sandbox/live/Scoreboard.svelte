@@ -12,7 +12,7 @@
 
   /** What the application has seen up to the playhead. Each count opens its debrief. */
   const { scoreboard, view }: Props = $props();
-  const { debriefing, notify } = getRunContext();
+  const { session, debriefing, notify } = getRunContext();
 
   /** The rarer counts appear once they have risen. */
   const counts = $derived(
@@ -44,6 +44,7 @@
 </script>
 
 <div class="scores" role="group" aria-label={t().scoreboard} data-testid="scoreboard">
+  {#if session.partition !== null}<b class="partition">{session.partition}</b>{/if}
   {#each counts as count (count)}
     <button
       type="button"
@@ -57,6 +58,10 @@
 </div>
 
 <style>
+  .partition {
+    align-self: center;
+    font-size: 14px;
+  }
   .scores {
     display: flex;
     flex-wrap: wrap;
