@@ -85,6 +85,30 @@ describe('run', () => {
     expect(frames).toEqual(frames.map((_, index) => index));
   });
 
+  test('prints the end state of each of several partitions, and what any of them has lost', async () => {
+    const replicas = [
+      [1, 2, 3],
+      [2, 3, 1],
+    ];
+    const commands = [
+      { type: 'disconnect', node: 2 },
+      { type: 'produce', acks: 1, values: ['b'], partition: 1 },
+      { type: 'advanceClock', ms: 20_000 },
+    ];
+    const config = { kafka: { topics: [{ name: 'orders', replicas }] } };
+    const text = JSON.stringify({ config, commands });
+    expect((await cli(['run', '-'], text)).lines.slice(-3)).toEqual([
+      'End state of orders-0: leader 1, leader epoch 0, ISR {1, 3}, high watermark 0',
+      'End state of orders-1: leader 3, leader epoch 1, ISR {1, 3}, high watermark 0',
+      '1 acknowledged record was lost: “b”.',
+    ]);
+    const { lines } = await cli(['run', '-', '--json'], text);
+    expect(JSON.parse(lines.at(-1) ?? '')).toMatchObject({
+      leader: 1,
+      partitions: [{ name: 'orders-0' }, { name: 'orders-1', leader: 3 }],
+    });
+  });
+
   test('reads the standard input, and prints -1 for no leader', async () => {
     const commands = [
       { type: 'crash', node: 1 },

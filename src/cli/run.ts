@@ -1,7 +1,7 @@
 import type { RecordValue } from '../core/log';
-import { at } from '../core/vector';
-import type { ClusterView } from '../core/view';
+import { slice } from '../core/vector';
 import type { Frame } from '../engine/frame';
+import { eachPartition, partitionNameOf } from '../engine/partitions/each-partition';
 import type { TrackHandle } from '../engine/track-handle';
 import { oneLine } from '../i18n/user-text';
 import { positionOfField } from '../files/json';
@@ -32,7 +32,8 @@ export const subcommand: Subcommand = {
   LINK       A link from Share, in quotes
   SCENARIO   The id of a built-in scenario, such as slow-follower
   --json     Print one JSON object per line. The last one is the end state:
-             {"leader":2,"leaderEpoch":1,"isr":[2,3],"highWatermark":3}, with leader -1 for none
+             {"leader":2,"leaderEpoch":1,"isr":[2,3],"highWatermark":3}, with leader -1 for none.
+             With several partitions, "partitions" has the same for each, with its "name"
   --list     Print the ids and titles of the built-in scenarios
 
 Exits with 1 if an expectation of the scenario or lesson fails or a link's result differs, and with 2 if the input cannot be read.`,
@@ -81,7 +82,7 @@ export async function printRun(
     );
     await context.print(frames.map((frame) => eventLine(track, frame, isJson)).join('\n'));
   }
-  await context.print(endLine(track.end.view, isJson));
+  await context.print(isJson ? endJson(track) : endLines(track));
   const loss = isJson ? null : lossLine(track, reportedLost);
   if (loss !== null) await context.print(loss);
   const isDifferent = 'link' in playable && differs(track, playable.link);
@@ -115,6 +116,7 @@ function eventLine(track: TrackHandle, frame: Frame, isJson: boolean): string {
       step,
       timeMs,
       type: event.type,
+      partition: track.partitionNames[track.rows.partitions[index] ?? -1],
       sentence,
       event: printed,
     });
@@ -124,21 +126,40 @@ function eventLine(track: TrackHandle, frame: Frame, isJson: boolean): string {
   return `${String(index).padStart(5)} ${clock.padStart(12)}  ${oneLine(sentence)}`;
 }
 
-function endLine({ partition }: ClusterView, isJson: boolean): string {
-  const { leader, leaderEpoch, isr, highWatermark } = partition;
-  if (isJson)
-    return JSON.stringify({ leader: leader ?? NO_LEADER, leaderEpoch, isr, highWatermark });
-  const who = leader === null ? 'no leader' : `leader ${leader}`;
-  return `End state: ${who}, leader epoch ${leaderEpoch}, ISR ${braces(isr)}, high watermark ${highWatermark}`;
+/** With several partitions, the fields at the top are those of the first. */
+function endJson(track: TrackHandle): string {
+  const stateOf = ({ end }: TrackHandle) => {
+    const { leader, leaderEpoch, isr, highWatermark } = end.view.partition;
+    return { leader: leader ?? NO_LEADER, leaderEpoch, isr, highWatermark };
+  };
+  const partitions = track.partitionNames.map((name, index) => ({
+    name,
+    ...stateOf(track.inPartition(index)),
+  }));
+  return JSON.stringify({
+    ...stateOf(track.inPartition(0)),
+    ...(partitions.length > 0 && { partitions }),
+  });
+}
+
+function endLines(run: TrackHandle): string {
+  const lines = eachPartition(run).map((track) => {
+    const { leader, leaderEpoch, isr, highWatermark } = track.end.view.partition;
+    const name = partitionNameOf(track);
+    const heading = name === null ? 'End state' : `End state of ${name}`;
+    const who = leader === null ? 'no leader' : `leader ${leader}`;
+    return `${heading}: ${who}, leader epoch ${leaderEpoch}, ISR ${braces(isr)}, high watermark ${highWatermark}`;
+  });
+  return lines.join('\n');
 }
 
 /** Null if no acknowledged record is missing at the end. `reported` has the values that the producers' events named. */
-function lossLine({ end }: TrackHandle, reported: readonly RecordValue[]): string | null {
-  const { promises } = end.history.produceRequests;
-  const ofCommands = Array.from({ length: promises.size }, (_, index) =>
-    at(promises, index),
-  ).flatMap((request) => (request?.status === 'lost' ? request.values : []));
-  const ofProducers = end.view.clients?.scoreboard.lost ?? 0;
+function lossLine(track: TrackHandle, reported: readonly RecordValue[]): string | null {
+  const ends = eachPartition(track).map(({ end }) => end);
+  const ofCommands = ends
+    .flatMap(({ history }) => slice(history.produceRequests.promises))
+    .flatMap(({ status, values }) => (status === 'lost' ? values : []));
+  const ofProducers = ends.reduce((sum, { view }) => sum + (view.clients?.scoreboard.lost ?? 0), 0);
   const count = ofCommands.length + ofProducers;
   if (count === 0) return null;
   const records = count === 1 ? '1 acknowledged record was' : `${count} acknowledged records were`;
