@@ -2,13 +2,22 @@ import { expect, test } from 'vitest';
 import {
   button,
   click,
+  command,
+  expectAbsent,
+  expectSentence,
+  expectText,
+  field,
+  fill,
   frame,
   link,
+  menuItem,
   open,
   press,
   reload,
   sentence,
   sharedLink,
+  stayPausedAfterActions,
+  tab,
 } from '../testing/user';
 
 const LESSON = '#/kafka/topic-across-brokers';
@@ -57,4 +66,29 @@ test('the home page leads to a cluster in one click', async () => {
   await click(link(/^Try a whole cluster/));
   await button(/^Partition orders-5/);
   expect(location.hash).toBe('#/sandbox/cluster');
+});
+
+test('the client view asks for a partition, and describes it as part of its topic', async () => {
+  await open(`${LESSON}/0`);
+  await tab('Client view');
+  await expectAbsent('describe');
+  await fill(field('Partition'), 'orders-2');
+  await expectText('describe', /^Topic: orders PartitionCount: 4 .* Partition: 2 Leader: 3 /);
+});
+
+test('the space-time view opens the first partition', async () => {
+  await open(`${LESSON}/0?view=space-time`);
+  await expect.poll(() => location.hash).toBe(`${LESSON}/0?view=space-time&partition=orders-0`);
+});
+
+test('an action on one partition needs it to be open, and then concerns that one', async () => {
+  stayPausedAfterActions();
+  await open(`${LESSON}/0`);
+  await click(button(/^The controller/));
+  expect((await menuItem(/^Reassign/)).getAttribute('aria-disabled')).toBe('true');
+  await press('Escape');
+  await click(button(/^Partition orders-2/));
+  await command('produce', { Records: 'mine' });
+  await click(button(/All partitions/));
+  await expectSentence(/^orders-2: .*“mine”/);
 });

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import OfOnePartition from '../features/partition/OfOnePartition.svelte';
   import type { PanelProps } from '../run/panel-props';
   import { keepFocus } from '../ui/keep-focus';
   import type { Inspector } from './inspector.svelte';
@@ -78,7 +79,11 @@
     {@attach keepFocus}
     {@attach takeFocus}
   >
-    <shown.component {run} {moment} />
+    {#if shown.isOfOnePartition}
+      <OfOnePartition {moment}><shown.component {run} {moment} /></OfOnePartition>
+    {:else}
+      <shown.component {run} {moment} />
+    {/if}
   </div>
 {/if}
 

@@ -16,6 +16,8 @@ interface Panel<Id extends string = string> {
   /** A function, so that the title follows the language. */
   readonly title: () => string;
   readonly component: Component<PanelProps> | Component;
+  /** Whether it needs an open partition in a run with several. */
+  readonly isOfOnePartition?: true;
   /** Whether a run has this panel. Without it, every run does. */
   readonly appliesTo?: (run: RunInfo) => boolean;
 }
@@ -23,10 +25,10 @@ interface Panel<Id extends string = string> {
 /** The tabs of the inspector, in order. */
 const PANELS = [
   { id: 'why', title: () => t().whyTab, component: WhyTab },
-  { id: 'next', title: () => t().nextTab, component: NextPanel },
+  { id: 'next', title: () => t().nextTab, component: NextPanel, isOfOnePartition: true },
   { id: 'events', title: () => t().eventsTab, component: EventsPanel },
   { id: 'metrics', title: () => t().metricsTab, component: MetricsPanel },
-  { id: 'client', title: () => t().clientTab, component: ClientPanel },
+  { id: 'client', title: () => t().clientTab, component: ClientPanel, isOfOnePartition: true },
   { id: 'config', title: () => t().configTab, component: ConfigTab },
   { id: 'invariants', title: () => t().invariantsTab, component: InvariantsPanel },
   { id: 'notes', title: () => t().notesTab, component: NotesPanel },

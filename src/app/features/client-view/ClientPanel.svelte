@@ -1,14 +1,14 @@
 <script lang="ts">
   import { client as t } from './messages/client';
-  import type { Moment } from '../../run/moment';
+  import type { PanelProps } from '../../run/panel-props';
   import { consumerLines } from './layout/consumer';
-  import { describeLines, describeTopic } from './layout/describe';
+  import { describeLines, describeTopic, placeOf } from './layout/describe';
   import { hiddenFacts } from './layout/hidden';
   import { produceLines } from './layout/produces';
   import ClientResponseText from './ClientResponseText.svelte';
   import ClientProduces from './ClientProduces.svelte';
 
-  const { moment }: { moment: Moment } = $props();
+  const { run, moment }: PanelProps = $props();
 
   /** The broker that the client asks for metadata; null: the first that answers, as a client with a list of them would. */
   let chosen = $state<number | null>(null);
@@ -54,7 +54,8 @@
         {@const settings = {
           uncleanLeaderElection: view.controller?.uncleanLeaderElection ?? false,
         }}
-        {@const parts = describeLines(described.description, settings)
+        {@const partition = placeOf(frame.partition, run.partitions)}
+        {@const parts = describeLines(described.description, settings, partition)
           .join('\n')
           .split(/([\t\n]+)/)}
         <!-- Unwrapped it scrolls sideways, also by keyboard. -->

@@ -24,6 +24,7 @@
       {#if broken !== null}
         <div class="failure">
           <b>{statement}</b>
+          {#if broken.partition !== undefined}<p>{broken.partition}</p>{/if}
           <p>{broken.finding}</p>
           {#if broken.expected}<p>{t().expectedViolation}</p>{/if}
           <button

@@ -12,7 +12,9 @@
   const { session, commands } = getRunContext();
   const { run, moment, index } = $derived(session);
   const faults = $derived(
-    run === null || moment === null ? [] : faultsOf(run.commandTypes, moment.frame.view),
+    run === null || moment === null
+      ? []
+      : faultsOf(run.commandTypes, moment.frame.view, moment.frame.cluster !== undefined),
   );
   const asked = $derived(
     faults.map(({ name, command }) => ({ name, command, outcome: outcomeAt(index, command) })),

@@ -11,11 +11,14 @@ export interface Fault {
 /** Far enough for the slowest of the usual timers: a session, or a lag of 10 s. */
 const CLOCK_MS = 11_000;
 const MOST = 5;
+/** In a whole cluster, these leave room for a start and the clock. */
+const CRASHES_MAX = 3;
 
 /** What a speaker may want to break at a frame: commands of the run's model that make sense now, at most five. */
 export function faultsOf(
   types: readonly CommandType[],
   view: ClusterView<unknown>,
+  isWholeCluster = false,
 ): readonly Fault[] {
   const { leader, isr } = view.partition;
   const brokers = view.brokers.map(({ brokerId }) => brokerId);
@@ -26,7 +29,7 @@ export function faultsOf(
   const down = view.brokers.find(isDown)?.brokerId ?? null;
   const of = (broker: number | null, make: (broker: number) => Fault): readonly Fault[] =>
     broker === null ? [] : [make(broker)];
-  const wanted: readonly Fault[] = [
+  const ofPartition: readonly Fault[] = [
     ...of(member, (broker) => ({
       name: t().removeFromIsr(broker),
       command: { type: 'removeFromIsr', broker },
@@ -49,6 +52,16 @@ export function faultsOf(
           name: t().blockFetches(broker, leader),
           command: { type: 'setLink', from: broker, to: leader, state: 'cut' },
         }))),
+  ];
+  const crashes = view.brokers
+    .filter((broker) => !isDown(broker))
+    .slice(0, CRASHES_MAX)
+    .map(({ brokerId: node }): Fault => ({
+      name: t().crashBroker(node),
+      command: { type: 'crash', node },
+    }));
+  const wanted: readonly Fault[] = [
+    ...(isWholeCluster ? crashes : ofPartition),
     ...of(down, (broker) => ({
       name: t().startBroker(broker),
       command: { type: 'start', node: broker },

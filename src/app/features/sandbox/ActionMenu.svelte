@@ -2,7 +2,7 @@
   import { onDestroy } from 'svelte';
   import { getRunContext } from '../../run/context';
   import CommandMenu from './CommandMenu.svelte';
-  import { menuOf } from './menu';
+  import { inClusterView, menuOf } from './menu';
   import { callItem } from './menu-item';
   import { actionMenu as t } from './messages/action-menu';
 
@@ -24,7 +24,10 @@
   {@const inspect = selector.inspect.bind(null, selection)}
   <CommandMenu
     {title}
-    items={[...items, callItem(t().inspect, inspect)]}
+    items={[
+      ...(frame.cluster === undefined ? items : inClusterView(items)),
+      callItem(t().inspect, inspect),
+    ]}
     anchor={{
       left: anchor.x - x,
       right: anchor.x + x,

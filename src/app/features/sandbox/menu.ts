@@ -1,3 +1,4 @@
+import type { CommandType } from '../../../core/command';
 import type { BrokerId, EndPoint, NodeId } from '../../../core/ids';
 import type { Selection } from '../../../core/model';
 import {
@@ -49,6 +50,27 @@ export function menuOf(selection: Selection, view: View, produced: number): Menu
     default:
       return { title: '', items: [] };
   }
+}
+
+/** Commands whose items are worded and enabled by the state of one partition. */
+const OF_ONE_PARTITION: ReadonlySet<CommandType> = new Set([
+  'produce',
+  'read',
+  'listOffsets',
+  'reassign',
+  'cancelReassignment',
+]);
+
+/** The items for the cluster view, where those about one partition ask for it to be opened. */
+export function inClusterView(items: readonly MenuItem[]): readonly MenuItem[] {
+  return items.map((item): MenuItem => {
+    const { action } = item;
+    if (action.kind === 'submenu')
+      return { ...item, action: { ...action, items: inClusterView(action.items) } };
+    if (action.kind === 'call') return item;
+    const type = action.kind === 'form' ? action.type : action.command.type;
+    return OF_ONE_PARTITION.has(type) ? { ...item, unavailable: t().needsPartition } : item;
+  });
 }
 
 function endName(end: EndPoint): string {

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { spaceTime as t } from './messages/space-time';
   import { getRunContext } from '../../run/context';
+  import PartitionSelect from '../partition/PartitionSelect.svelte';
 
   interface Props {
     /** Of the run. */
@@ -11,7 +12,7 @@
     readonly onprintrun: (count: number) => Promise<void>;
   }
   const { frames, phone, hasController, onprintrun }: Props = $props();
-  const { view } = getRunContext();
+  const { session, view } = getRunContext();
 
   /** Longer runs would fill too many sheets. */
   const PRINTED_MAX = 400;
@@ -62,7 +63,8 @@
       {t().printRunButton}
     </button>
   </span>
-  {#if !phone}
+  <span class="buttons choice"><PartitionSelect /></span>
+  {#if !phone && session.partition === null}
     <p>
       {hasController ? t().axisNote : t().atomicCallsNote}
     </p>
@@ -86,6 +88,12 @@
     display: flex;
     gap: 4px;
     pointer-events: auto;
+  }
+  .choice {
+    --gap-below: 0;
+  }
+  .choice:not(:has(:global(select))) {
+    display: none;
   }
   button {
     min-height: 24px;

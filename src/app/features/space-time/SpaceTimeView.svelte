@@ -96,7 +96,10 @@
   {@attach () => {
     const range = wanted;
     const now = shown;
+    // The diagram is that of one partition.
+    const partition = session.partition ?? run.partitions[0] ?? null;
     untrack(() => {
+      void session.openPartition(partition);
       void pages.want(range);
       onshown(now);
     });

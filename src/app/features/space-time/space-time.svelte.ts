@@ -67,8 +67,8 @@ export class SpaceTimePages {
   }
 
   private keyOf({ from, to }: Range): string {
-    const { run } = this.session;
-    return `${run?.runId ?? ''} ${run?.frames ?? 0} ${from} ${to}`;
+    const { run, partition } = this.session;
+    return `${run?.runId ?? ''} ${partition ?? ''} ${run?.frames ?? 0} ${from} ${to}`;
   }
 }
 

@@ -5,6 +5,7 @@
 
 <script lang="ts">
   import type { PanelProps } from '../../run/panel-props';
+  import OfOnePartition from '../partition/OfOnePartition.svelte';
   import BrokerLogLines from './BrokerLogLines.svelte';
   import { why as t } from './messages/why';
 
@@ -13,7 +14,9 @@
 
 <details bind:open={isOpen} data-testid="broker-log">
   <summary>{t().brokerLogSummary}</summary>
-  {#if isOpen}<BrokerLogLines {run} {moment} />{/if}
+  {#if isOpen}
+    <OfOnePartition {moment}><BrokerLogLines {run} {moment} /></OfOnePartition>
+  {/if}
 </details>
 
 <style>

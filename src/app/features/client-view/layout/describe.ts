@@ -3,6 +3,24 @@ import type { LogEnd } from '../../../../core/metric';
 import { brokerOf, type ClusterView } from '../../../../core/view';
 import { client as t } from '../messages/client';
 
+/** A partition's topic, its number there, and how many partitions that topic has. */
+interface Place {
+  readonly topic: string;
+  readonly number: number;
+  readonly count: number;
+}
+
+const ONLY_PARTITION: Place = { topic: 't', number: 0, count: 1 };
+
+/** The place of a partition such as `orders-2` among all of a run. */
+export function placeOf(name: string | undefined, all: readonly string[]): Place {
+  if (name === undefined) return ONLY_PARTITION;
+  const topicOf = (partition: string): string => partition.slice(0, partition.lastIndexOf('-'));
+  const topic = topicOf(name);
+  const ofTopic = all.filter((each) => topicOf(each) === topic);
+  return { topic, number: ofTopic.indexOf(name), count: ofTopic.length };
+}
+
 /** A broker's answer to DescribeTopicPartitions: what it has applied of the metadata log (FN-5). */
 export interface Description {
   /** As registered, also while its broker is fenced; -1: none. */
@@ -63,6 +81,7 @@ function silent(reason: string): DescribeResult {
 export function describeLines(
   description: Description,
   settings: { readonly uncleanLeaderElection: boolean },
+  place = ONLY_PARTITION,
 ): readonly [string, string] {
   const { leader, replicas, isr, elr, lastKnownElr, minInsyncReplicas } = description;
   // The tool looks the leader up among the live brokers.
@@ -72,14 +91,14 @@ export function describeLines(
     ...(settings.uncleanLeaderElection ? ['unclean.leader.election.enable=true'] : []),
   ];
   const topic = [
-    'Topic: t',
-    'PartitionCount: 1',
+    `Topic: ${place.topic}`,
+    `PartitionCount: ${place.count}`,
     `ReplicationFactor: ${replicas.length}`,
     `Configs: ${configs.join(',')}`,
   ];
   const partition = [
-    'Topic: t',
-    'Partition: 0',
+    `Topic: ${place.topic}`,
+    `Partition: ${place.number}`,
     `Leader: ${isLive ? leader : 'none'}`,
     `Replicas: ${replicas.join(',')}`,
     `Isr: ${isr.join(',')}`,

@@ -50,6 +50,7 @@ export const actionMenu = messages('action-menu', {
   readFromStart: 'Read from the beginning',
   readWithOptions: 'Read with options…',
   listOffsets: 'Ask for the latest offset…',
+  needsPartition: 'Open a partition first.',
   needsUp: 'The process is already down.',
   needsDown: 'The process must crash or shut down first.',
   needsRunning: 'The process is not running.',

@@ -50,6 +50,7 @@ export const actionMenu: Translation<typeof english> = {
   readFromStart: '从头读取',
   readWithOptions: '自定义读取…',
   listOffsets: '查询最新偏移量…',
+  needsPartition: '请先打开一个分区。',
   needsUp: '该进程已经停止。',
   needsDown: '该进程需要先崩溃或关闭。',
   needsRunning: '该进程没有在运行。',

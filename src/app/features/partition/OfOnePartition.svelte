@@ -1,0 +1,23 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { Moment } from '../../run/moment';
+  import { partitionChoice as t } from './messages/partition-choice';
+  import PartitionSelect from './PartitionSelect.svelte';
+
+  /** Wraps what is true of one partition only. In the cluster view, it asks for one instead. */
+  const { moment, children }: { moment: Moment; children: Snippet } = $props();
+</script>
+
+<PartitionSelect />
+{#if moment.frame.cluster === undefined}
+  {@render children()}
+{:else}
+  <p>{t().needsPartition}</p>
+{/if}
+
+<style>
+  p {
+    margin: 0;
+    color: var(--ink2);
+  }
+</style>

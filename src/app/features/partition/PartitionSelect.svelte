@@ -1,0 +1,39 @@
+<script lang="ts">
+  import { getRunContext } from '../../run/context';
+  import { partitionChoice as t } from './messages/partition-choice';
+
+  /** Opens one of the run's partitions. A run with one has no choice. */
+  const { session } = getRunContext();
+  const names = $derived(session.run?.partitions ?? []);
+</script>
+
+{#if names.length > 0}
+  <label>
+    {t().label}
+    <select
+      value={session.partition ?? ''}
+      onchange={(event) => void session.openPartition(event.currentTarget.value)}
+    >
+      {#if session.partition === null}<option value="">{t().choose}</option>{/if}
+      {#each names as name (name)}<option value={name}>{name}</option>{/each}
+    </select>
+  </label>
+{/if}
+
+<style>
+  label {
+    display: inline-flex;
+    align-items: center;
+    gap: 6px;
+    margin-bottom: var(--gap-below, 8px);
+  }
+  select {
+    min-height: 24px;
+    padding-block: 1px;
+  }
+  @media (width < 700px) {
+    select {
+      min-height: 44px;
+    }
+  }
+</style>
