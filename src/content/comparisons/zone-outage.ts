@@ -31,6 +31,8 @@ export function zonedCluster({ isRackAware }: { isRackAware: boolean }): KafkaCo
 
 export const OUTAGE = {
   fail: { type: 'failZone', zone: 'a' },
+  /** Separates a caption from the question after it. */
+  moment: { type: 'advanceClock', ms: 1 },
   awaitFencing: { type: 'advanceClock', ms: 11_000 },
   awaitWrites: { type: 'advanceClock', ms: 1_000 },
   restore: { type: 'restoreZone', zone: 'a' },

@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { defined } from '../../core/testing/defined';
 import { listMetrics, readingOf } from '../../core/metric';
+import { groupAround } from '../../engine/partitions/frame-group';
 import { choose, ENGLISH } from '../../i18n/messages';
 import { nonStandardWording } from '../../i18n/testing/dialect';
 import { KAFKA_METRICS } from '../../models/kafka/metrics/metrics';
@@ -8,7 +9,7 @@ import { openTrack } from '../../models/load';
 import { conclusionOf } from '../../worker/scenarios/conclusion';
 import { scenarios } from '../catalogue';
 import { lessonStepsOf, stepOfLabel } from '../../lessons/check';
-import { COURSE } from './order';
+import { COURSE, PART_TWO } from './order';
 import { loadLanguageAndLessons } from '../load-language';
 
 const lessonOf = (id: string) => defined(scenarios.find((scenario) => scenario.id === id));
@@ -56,6 +57,13 @@ describe.each(COURSE)('the lesson %s', (id) => {
       expect(text).toMatch(/\p{Script=Han}/u);
     }
   });
+});
+
+test.each(PART_TWO)('every step of %s ends with the last frame of a group', async (id) => {
+  const track = await play(id);
+  const ends = lessonStepsOf(lessonOf(id)).map(({ step }) => track.lastFrameOf(step));
+  expect(track.partitionNames.length).toBeGreaterThan(1);
+  expect(ends.map((frame) => groupAround(track, frame).last)).toEqual(ends);
 });
 
 test('a branch that leaves a lesson early has no challenge', async () => {

@@ -83,6 +83,7 @@ export const scenario = defineScenario({
         subject: { topics: ['produce'] },
       },
     },
+    { command: { type: 'advanceClock', ms: 1 } },
     {
       command: send('d', 'alice'),
       question: {
@@ -108,7 +109,7 @@ export const scenario = defineScenario({
       },
     },
     {
-      command: { type: 'advanceClock', ms: 100 },
+      command: { type: 'advanceClock', ms: 600 },
       beat: {
         label: 'ordered',
         name: 'Order within a partition',

@@ -97,8 +97,9 @@ export const scenario = defineScenario({
         subject: { topics: ['producer'] },
       },
     },
+    { command: { type: 'advanceClock', ms: 1 } },
     {
-      command: { type: 'advanceClock', ms: 3_430 },
+      command: { type: 'advanceClock', ms: 3_429 },
       beat: {
         label: 'fenced',
         name: 'Broker 2 is fenced',

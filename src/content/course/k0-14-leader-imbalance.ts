@@ -6,7 +6,7 @@ export const scenario = defineScenario({
   id: 'leader-imbalance',
   number: '14',
   chapter: 'The course',
-  title: 'Leader imbalance and the preferred election',
+  title: 'Leader imbalance',
   summary:
     'After restarts, one broker leads everything. A preferred leader election spreads the leaders again.',
   level: 'intermediate',
@@ -52,7 +52,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'shutdown',
         name: 'Broker 2 shuts down',
-        text: 'Broker 2 shuts down, and broker 1 takes over orders-1. The controller picks the next in-sync replica in the list. It does not consider how many partitions that broker already leads.',
+        text: 'Broker 2 shuts down, and broker 1 takes over orders-1. The controller picks the next in-sync replica in that partition’s list: 2, 1, 3. It does not consider how many partitions a broker already leads.',
         subject: { topics: ['controller'] },
       },
     },
@@ -95,7 +95,7 @@ export const scenario = defineScenario({
         label: 'load',
         name: 'One broker takes all writes',
         text: '“a”, “b” and “c” go to three partitions, but all through broker 1. It serves every producer and every follower, and by default every consumer too.',
-        subject: { topics: ['produce'] },
+        subject: { topics: ['producer'] },
       },
     },
     { command: { type: 'electLeader', election: 'preferred' } },
@@ -105,7 +105,7 @@ export const scenario = defineScenario({
         label: 'preferred',
         name: 'A preferred election',
         text: 'A preferred leader election gives each broker its partition back. No records are copied, because the preferred leaders are already in sync. An operator requests it with kafka-leader-election.sh.',
-        subject: { topics: ['operator', 'controller'] },
+        subject: { topics: ['controller'] },
       },
     },
     { command: { type: 'shutdown', broker: 3 } },
@@ -120,6 +120,7 @@ export const scenario = defineScenario({
         subject: { topics: ['isr'] },
       },
     },
+    { command: { type: 'advanceClock', ms: 1 } },
     {
       command: { type: 'advanceClock', ms: 255_000 },
       beat: {
@@ -140,13 +141,13 @@ export const scenario = defineScenario({
     },
     { command: { type: 'shutdown', broker: 3 } },
     { command: { type: 'advanceClock', ms: 10_000 } },
-    { command: { type: 'electLeader', election: 'preferred' } },
+    { command: { type: 'electLeader', election: 'preferred', partition: 2 } },
     {
       command: { type: 'advanceClock', ms: 100 },
       beat: {
         label: 'too early',
         name: 'Only an ISR member can lead',
-        text: 'Broker 3 shuts down once more, and now a preferred election changes nothing. The preferred leader must be in the ISR, so orders-2 stays with broker 1.',
+        text: 'Broker 3 shuts down once more, and now a preferred election for orders-2 fails. The preferred leader must be in the ISR, so the controller responds with PREFERRED_LEADER_NOT_AVAILABLE, and broker 1 keeps the partition.',
         subject: { topics: ['operator', 'isr'] },
       },
     },

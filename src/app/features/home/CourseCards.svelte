@@ -19,7 +19,7 @@
     <p>{lessons.length === 0 ? '' : t().courseLength(lessons.length, minutes)}</p>
     <a href="#/library">{t().allScenarios} <span aria-hidden="true">›</span></a>
   </div>
-  <div data-testid="course">
+  <div class="parts" data-testid="course">
     {#each COURSE_PARTS as { number } (number)}
       <h3>{courseParts()[`part${number}`]}</h3>
       <ol class="part-{number}">
@@ -50,14 +50,17 @@
     margin: 0;
     font-size: 20px;
   }
+  .parts {
+    display: grid;
+    grid-template: auto auto / minmax(0, 5fr) minmax(0, 2.2fr);
+    grid-auto-flow: column;
+    column-gap: 24px;
+  }
   h3 {
-    margin: 6px 0;
+    margin: 2px 0 6px;
     color: var(--ink2);
     font-size: 14px;
     font-weight: 600;
-  }
-  ol + h3 {
-    margin-top: 12px;
   }
   p {
     flex: 1 0 auto;
@@ -73,21 +76,21 @@
   ol {
     display: grid;
     grid-template-columns: repeat(5, minmax(0, 1fr));
-    gap: 10px;
+    grid-auto-rows: 1fr;
+    gap: 8px;
     /* Two rows, so that nothing moves when the lessons arrive. */
-    min-height: 140px;
+    min-height: 160px;
     margin: 0;
     padding: 0;
     list-style: none;
   }
   .part-2 {
-    grid-template-columns: repeat(4, minmax(0, 1fr));
-    min-height: 65px;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
   }
   li a {
     display: block;
     height: 100%;
-    padding: 10px 12px;
+    padding: 7px 10px;
     border: 1px solid var(--line2);
     border-radius: 10px;
     background: var(--surface);
@@ -107,12 +110,19 @@
     font-size: 13px;
   }
   b {
+    display: block;
+    line-height: 1.3;
     font-size: 14px;
     font-weight: 600;
   }
   @media (width < 1024px) {
-    ol,
-    .part-2 {
+    .parts {
+      display: block;
+    }
+    ol + h3 {
+      margin-top: 12px;
+    }
+    ol {
       grid-template-columns: repeat(2, minmax(0, 1fr));
     }
   }

@@ -3,7 +3,7 @@ import type { LabelOf } from '../../../lessons/scenario';
 import type { scenario } from '../k0-14-leader-imbalance';
 
 export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
-  title: 'Leader 不均衡与首选副本选举',
+  title: 'Leader 不均衡',
   summary: '几次重启之后，一个 broker 成了所有分区的 leader。首选副本选举让 leader 重新分散。',
   beats: {
     start: {
@@ -12,7 +12,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     shutdown: {
       name: 'broker 2 关闭',
-      text: 'broker 2 关闭，broker 1 接手 orders-1。controller 选的是列表中下一个同步副本，不考虑那个 broker 已经是多少分区的 leader。',
+      text: 'broker 2 关闭，broker 1 接手 orders-1。controller 选的是该分区列表（2、1、3）中下一个同步副本，不考虑那个 broker 已经是多少分区的 leader。',
     },
     returns: {
       name: 'broker 2 只当 follower',
@@ -52,7 +52,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     'too early': {
       name: '选举需要同步副本',
-      text: 'broker 3 再一次关闭，这时首选副本选举不会带来任何变化。首选 leader 必须在 ISR 中，所以 orders-2 仍归 broker 1。',
+      text: 'broker 3 再一次关闭，这时为 orders-2 发起的首选副本选举失败了。首选 leader 必须在 ISR 中，所以 controller 返回 PREFERRED_LEADER_NOT_AVAILABLE，分区仍归 broker 1。',
     },
   },
   conclusion: {

@@ -32,6 +32,7 @@ export const scenario = defineScenario({
         text: 'Zone a fails, and takes brokers 1 and 2 with it. The controller keeps its quorum, because two of its three voters are in other zones.',
       },
     },
+    { command: OUTAGE.moment },
     {
       command: OUTAGE.awaitFencing,
       beat: {
