@@ -1,7 +1,7 @@
 import type { EventType, SharedEvent } from '../core/event';
 import type { FrameIndex } from '../core/ids';
 import { MARKS, rankOf, type Mark } from './mark';
-import type { Rows } from './rows';
+import { valueBefore, type ModelRows } from './rows';
 
 /** The marks of the events that every model has. */
 export const SHARED_MARKS: Readonly<Record<SharedEvent['type'], Mark>> = {
@@ -23,25 +23,25 @@ export const SHARED_MARKS: Readonly<Record<SharedEvent['type'], Mark>> = {
 /** The mark of a frame, by the type of its event. A request that was only sent, or needs no response, has its own. */
 export function markByType(
   marks: Readonly<Partial<Record<EventType, Mark>>>,
-  { kinds, changes }: Rows,
+  { kinds, changes }: ModelRows,
   at: FrameIndex,
 ): Mark {
-  const change = changes[at];
+  const change = changes.at(at);
   if (change === 'sent' || change === 'unanswered') return change;
-  return marks[kinds[at] ?? 'CommandNotApplicable'] ?? 'rejected';
+  return marks[kinds.at(at) ?? 'CommandNotApplicable'] ?? 'rejected';
 }
 
 /** Somebody else leads, or nobody does; null when the leader stayed, also where a shrink raised its epoch. */
-export function leaderMark({ leaders }: Rows, at: FrameIndex): Mark | null {
-  const leader = leaders[at] ?? null;
-  if (leader === (leaders[at - 1] ?? null)) return null;
+export function leaderMark({ leaders }: ModelRows, at: FrameIndex): Mark | null {
+  const leader = leaders.at(at) ?? null;
+  if (leader === (valueBefore(leaders, at) ?? null)) return null;
   return leader === null ? 'leaderless' : 'elected';
 }
 
 /** Whether the ISR lost somebody or only grew; null when it stayed. */
-export function isrMark({ isrMasks }: Rows, at: FrameIndex): Mark | null {
-  const was = isrMasks[at - 1] ?? 0;
-  const is = isrMasks[at] ?? 0;
+export function isrMark({ isrMasks }: ModelRows, at: FrameIndex): Mark | null {
+  const was = valueBefore(isrMasks, at) ?? 0;
+  const is = isrMasks.at(at) ?? 0;
   if (was === is) return null;
   return (was & ~is) === 0 ? 'isrGrew' : 'isrShrank';
 }

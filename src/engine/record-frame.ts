@@ -3,7 +3,7 @@ import { isUnderReplicated } from '../core/partition-health';
 import type { Phrase } from '../core/phrase';
 import type { Frame } from './frame';
 import type { MetricChanges } from './metric-changes';
-import type { PartitionRows } from './partitions/partition-rows';
+import { addPartitionRow, modelRowsOf, type PartitionRows } from './partitions/partition-rows';
 import { addEventColumns, addRow, type Rows } from './rows';
 import { concerns, situationIn, type ObservedFrame } from './situations';
 import type { TimelineModel } from './timeline-model';
@@ -39,33 +39,36 @@ export function recordFrame<State>(
   const { event, partitions } = frame;
   if (partitions === undefined) {
     checkInvariants(breaks, model, frame, { frame: index });
-    recordChange(track, model, frame, index);
+    addRow(rows, frame);
+    rows.marks.push(model.markOf(rows, index));
+    addMetricChanges(track.metricChanges, model, frame, index);
     return;
   }
-  track.partitions.forEach((own, partition) => {
-    if (!concerns(event, partition)) return;
-    const before = situationIn(partitions.before, partition);
-    const change = { event, before, after: situationIn(partitions.after, partition) };
-    checkInvariants(breaks, model, change, { frame: index, partition });
-    own.frames.push(index);
-    recordChange(own, model, change, index);
-  });
   addEventColumns(rows, frame);
-  rows.marks.push(track.partitions[event.partition ?? 0]?.rows.marks.at(-1) ?? 'routine');
+  let underReplicated = 0;
+  track.partitions.forEach((own, partition) => {
+    const after = situationIn(partitions.after, partition);
+    if (isUnderReplicated(after.view)) underReplicated += 1;
+    if (!concerns(event, partition)) return;
+    const change = { event, before: situationIn(partitions.before, partition), after };
+    checkInvariants(breaks, model, change, { frame: index, partition });
+    addPartitionRow(own, index, after);
+    addMetricChanges(own.metricChanges, model, change, index);
+    // An event that concerns all partitions has the same mark in each.
+    if (partition === (event.partition ?? 0))
+      rows.marks.push(model.markOf(modelRowsOf(own, rows), own.frames.length - 1));
+  });
   rows.partitions.push(event.partition ?? null);
   rows.hasSameCause.push(partitions.hasSameCause);
-  const { situations } = partitions.after;
-  rows.underReplicated.push(situations.filter(({ view }) => isUnderReplicated(view)).length);
+  rows.underReplicated.push(underReplicated);
 }
 
-function recordChange<State>(
-  { rows, metricChanges }: Pick<Recorded, 'rows' | 'metricChanges'>,
+function addMetricChanges<State>(
+  metricChanges: MetricChanges,
   model: TimelineModel<State>,
   change: Change,
   index: FrameIndex,
 ): void {
-  addRow(rows, change);
-  rows.marks.push(model.markOf(rows, rows.kinds.length - 1));
   // Before the first frame there is no cluster to compare with.
   if (index === 0) return;
   model.metrics.compare(change.before, change.after, (place) => metricChanges[place]?.push(index));

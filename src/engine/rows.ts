@@ -64,18 +64,41 @@ export interface Rows {
   readonly underReplicated: number[];
 }
 
-/** The columns with a partition's state, apart from its logs. */
-export const STATE_COLUMNS = [
-  'leaders',
-  'leaderEpochs',
-  'highWatermarks',
-  'isrMasks',
-  'pausedMasks',
-  'believerMasks',
-  'crashedMasks',
-  'stoppedMasks',
-  'unassignedMasks',
-] as const;
+/** One value for each row. A row is never negative: an array would count it from its end. */
+export interface Column<Value> {
+  at(row: number): Value | undefined;
+}
+
+/** What a model reads to find marks and causes: the {@link Rows} of a run with one partition, or those of one of several. */
+export interface ModelRows {
+  readonly brokers: readonly BrokerId[];
+  readonly kinds: Column<EventType>;
+  readonly subjects: Column<BrokerId | null>;
+  readonly changes: Column<string | null>;
+  readonly leaders: Column<BrokerId | null>;
+  readonly leaderEpochs: Column<LeaderEpoch>;
+  readonly highWatermarks: Column<Offset>;
+  readonly isrMasks: Column<number>;
+  readonly isrChanges: readonly number[];
+  readonly logEndOffsets: readonly Column<Offset>[];
+}
+
+/** The value in the row before; the first row has none. */
+export function valueBefore<Value>(column: Column<Value>, row: number): Value | undefined {
+  return row > 0 ? column.at(row - 1) : undefined;
+}
+
+/** The part of a row that seldom changes: who leads, and the masks of {@link Rows}. */
+export interface Roles {
+  readonly leader: BrokerId | null;
+  readonly leaderEpoch: LeaderEpoch;
+  readonly isr: number;
+  readonly paused: number;
+  readonly believers: number;
+  readonly crashed: number;
+  readonly stopped: number;
+  readonly unassigned: number;
+}
 
 /** No frames yet, of a run that starts with `view`. */
 export function emptyRows(view: ClusterView): Rows {
@@ -120,36 +143,52 @@ export function addEventColumns(
 /** Adds the numbers of the next frame, all but its mark, which the model reads from them. */
 export function addRow(rows: Rows, frame: Pick<Frame, 'event' | 'after'>): void {
   const { view, history } = frame.after;
-  const { partition } = view;
   const scoreboard = scoreboardOf(view, history.produceRequests);
   if (scoreboard !== null) addScore(rows.scoreChanges, rows.kinds.length, scoreboard);
   addEventColumns(rows, frame);
-  rows.leaders.push(partition.leader);
-  rows.leaderEpochs.push(partition.leaderEpoch);
-  rows.highWatermarks.push(partition.highWatermark);
-  let mask = 0;
-  for (const member of partition.isr) mask |= 1 << rows.brokers.indexOf(member);
-  if (mask !== (rows.isrMasks.at(-1) ?? 0)) rows.isrChanges.push(rows.isrMasks.length);
-  rows.isrMasks.push(mask);
+  addRoles(rows, rolesOf(view));
+  addOffsets(rows, view);
+}
+
+export function rolesOf({ partition, brokers }: ClusterView): Roles {
+  const { leader, leaderEpoch } = partition;
+  let isr = 0;
   let paused = 0;
   let believers = 0;
   let crashed = 0;
   let stopped = 0;
   let unassigned = 0;
-  view.brokers.forEach(({ brokerId, state, believes, log }, index) => {
-    rows.logEndOffsets[index]?.push(log.endOffset);
-    if (state === 'paused') paused |= 1 << index;
-    if (state === 'crashed') crashed |= 1 << index;
-    if (state === 'stopped') stopped |= 1 << index;
-    if (!partition.replicas.includes(brokerId)) unassigned |= 1 << index;
-    if (state === 'running' && believes?.leader === brokerId && partition.leader !== brokerId)
-      believers |= 1 << index;
-  });
-  rows.pausedMasks.push(paused);
-  rows.believerMasks.push(believers);
-  rows.crashedMasks.push(crashed);
-  rows.stoppedMasks.push(stopped);
-  rows.unassignedMasks.push(unassigned);
+  let bit = 1;
+  for (const { brokerId, state, believes } of brokers) {
+    if (partition.isr.includes(brokerId)) isr |= bit;
+    if (state === 'paused') paused |= bit;
+    if (state === 'crashed') crashed |= bit;
+    if (state === 'stopped') stopped |= bit;
+    if (!partition.replicas.includes(brokerId)) unassigned |= bit;
+    if (state === 'running' && believes?.leader === brokerId && leader !== brokerId)
+      believers |= bit;
+    bit <<= 1;
+  }
+  return { leader, leaderEpoch, isr, paused, believers, crashed, stopped, unassigned };
+}
+
+export function addRoles(rows: Rows, roles: Roles): void {
+  rows.leaders.push(roles.leader);
+  rows.leaderEpochs.push(roles.leaderEpoch);
+  if (roles.isr !== (rows.isrMasks.at(-1) ?? 0)) rows.isrChanges.push(rows.isrMasks.length);
+  rows.isrMasks.push(roles.isr);
+  rows.pausedMasks.push(roles.paused);
+  rows.believerMasks.push(roles.believers);
+  rows.crashedMasks.push(roles.crashed);
+  rows.stoppedMasks.push(roles.stopped);
+  rows.unassignedMasks.push(roles.unassigned);
+}
+
+export type OffsetColumns = Pick<Rows, 'highWatermarks' | 'logEndOffsets'>;
+
+export function addOffsets(columns: OffsetColumns, { partition, brokers }: ClusterView): void {
+  columns.highWatermarks.push(partition.highWatermark);
+  brokers.forEach(({ log }, index) => columns.logEndOffsets[index]?.push(log.endOffset));
 }
 
 /** The fields by which events name whom they are about. */
@@ -175,9 +214,9 @@ function changeOf(event: About): string | null {
   return event.change ?? null;
 }
 
-/** The lowest end of a broker's log from a row on. */
-export function lowestLogEnd(rows: Rows, broker: BrokerId, from: number): Offset {
-  const ends = rows.logEndOffsets[rows.brokers.indexOf(broker)] ?? [];
+/** The lowest end of a broker's log from a row on. `column` is the broker's place in `brokers`. */
+export function lowestLogEnd(columns: OffsetColumns, column: number, from: number): Offset {
+  const ends = columns.logEndOffsets[column] ?? [];
   let lowest = Infinity;
   for (let at = from; at < ends.length; at += 1) lowest = Math.min(lowest, ends[at] ?? 0);
   return lowest;
@@ -219,7 +258,15 @@ export function truncateRows(rows: Rows, frames: number): void {
     rows.changes,
     rows.marks,
     rows.nowMs,
-    ...STATE_COLUMNS.map((name) => rows[name]),
+    rows.leaders,
+    rows.leaderEpochs,
+    rows.highWatermarks,
+    rows.isrMasks,
+    rows.pausedMasks,
+    rows.believerMasks,
+    rows.crashedMasks,
+    rows.stoppedMasks,
+    rows.unassignedMasks,
     ...rows.logEndOffsets,
     rows.partitions,
     rows.hasSameCause,

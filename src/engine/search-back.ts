@@ -1,6 +1,6 @@
 import type { EventType } from '../core/event';
 import type { BrokerId, FrameIndex, Offset } from '../core/ids';
-import type { Rows } from './rows';
+import { valueBefore, type ModelRows } from './rows';
 
 /**
  * Searches backwards through rows: each answers the newest frame at or before `from` for which something holds,
@@ -9,66 +9,67 @@ import type { Rows } from './rows';
 
 /** The newest event of one of these kinds. */
 export function lastKind(
-  rows: Rows,
+  rows: ModelRows,
   from: FrameIndex,
   ...kinds: readonly EventType[]
 ): FrameIndex | null {
   return searchBack(from, (at) => {
-    const kind = rows.kinds[at];
+    const kind = rows.kinds.at(at);
     return kind !== undefined && kinds.includes(kind);
   });
 }
 
 /** The newest event of one of these kinds about `broker`. */
 export function lastAbout(
-  rows: Rows,
+  rows: ModelRows,
   broker: BrokerId,
   from: FrameIndex,
   ...kinds: readonly EventType[]
 ): FrameIndex | null {
   return searchBack(from, (at) => {
-    const kind = rows.kinds[at];
-    return rows.subjects[at] === broker && kind !== undefined && kinds.includes(kind);
+    const kind = rows.kinds.at(at);
+    return rows.subjects.at(at) === broker && kind !== undefined && kinds.includes(kind);
   });
 }
 
 /** The newest change of the high watermark, in either direction. */
-export function lastHighWatermark(rows: Rows, from: FrameIndex): FrameIndex | null {
+export function lastHighWatermark(rows: ModelRows, from: FrameIndex): FrameIndex | null {
   const { highWatermarks } = rows;
-  return searchBack(from, (at) => highWatermarks[at] !== (highWatermarks[at - 1] ?? 0));
+  return searchBack(from, (at) => highWatermarks.at(at) !== (valueBefore(highWatermarks, at) ?? 0));
 }
 
 /** The newest change of the ISR. */
-export function lastIsr(rows: Rows, from: FrameIndex): FrameIndex | null {
+export function lastIsr(rows: ModelRows, from: FrameIndex): FrameIndex | null {
   return rows.isrChanges.findLast((at) => at <= from) ?? null;
 }
 
 /** The newest frame at which `broker` entered or left the ISR. */
-export function lastMember(rows: Rows, broker: BrokerId, from: FrameIndex): FrameIndex | null {
+export function lastMember(rows: ModelRows, broker: BrokerId, from: FrameIndex): FrameIndex | null {
   const column = rows.brokers.indexOf(broker);
   if (column === -1) return null;
   const changed = (at: FrameIndex): number =>
-    ((rows.isrMasks[at] ?? 0) ^ (rows.isrMasks[at - 1] ?? 0)) & (1 << column);
+    ((rows.isrMasks.at(at) ?? 0) ^ (valueBefore(rows.isrMasks, at) ?? 0)) & (1 << column);
   return rows.isrChanges.findLast((at) => at <= from && changed(at) !== 0) ?? null;
 }
 
 /** The newest election: another leader or leader epoch, whoever decided it; or an opening. */
-export function lastElection(rows: Rows, from: FrameIndex): FrameIndex | null {
+export function lastElection(rows: ModelRows, from: FrameIndex): FrameIndex | null {
   const { kinds, leaderEpochs } = rows;
   return searchBack(from, (at) => {
-    const kind = kinds[at];
-    if (kind === 'PartitionChanged') return leaderEpochs[at] !== leaderEpochs[at - 1];
+    const kind = kinds.at(at);
+    if (kind === 'PartitionChanged') return leaderEpochs.at(at) !== valueBefore(leaderEpochs, at);
     return kind === 'LeaderElected' || kind === 'ClusterOpened';
   });
 }
 
 /** The newest frame at which the high watermark came to `offset` or beyond. */
-export function lastReached(rows: Rows, offset: Offset, from: FrameIndex): FrameIndex | null {
+export function lastReached(rows: ModelRows, offset: Offset, from: FrameIndex): FrameIndex | null {
   const { highWatermarks } = rows;
   return searchBack(
     from,
     (at) =>
-      (highWatermarks[at] ?? 0) >= offset && (at === 0 || (highWatermarks[at - 1] ?? 0) < offset),
+      (highWatermarks.at(at) ?? 0) >= offset &&
+      (at === 0 || (highWatermarks.at(at - 1) ?? 0) < offset),
   );
 }
 
@@ -80,7 +81,7 @@ export function newest(frames: readonly (FrameIndex | null)[]): FrameIndex | nul
 
 /** The newest frame at which the log of `broker` grew past `offset`. */
 export function lastEnd(
-  rows: Rows,
+  rows: ModelRows,
   wanted: { broker: BrokerId; offset: Offset; from: FrameIndex },
 ): FrameIndex | null {
   const ends = rows.logEndOffsets[rows.brokers.indexOf(wanted.broker)];
@@ -88,7 +89,7 @@ export function lastEnd(
   const { offset } = wanted;
   return searchBack(
     wanted.from,
-    (at) => (ends[at] ?? 0) > offset && (at === 0 || (ends[at - 1] ?? 0) <= offset),
+    (at) => (ends.at(at) ?? 0) > offset && (at === 0 || (ends.at(at - 1) ?? 0) <= offset),
   );
 }
 

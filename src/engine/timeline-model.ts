@@ -8,7 +8,7 @@ import type { Explanation, Model, Selection } from '../core/model';
 import type { Aim, WhyNot } from '../core/why-not';
 import type { Journey } from './journey';
 import type { Mark } from './mark';
-import type { Rows } from './rows';
+import type { ModelRows, Rows } from './rows';
 import type { Frame } from './frame';
 
 /** A model, with what the timeline needs to know about its events. */
@@ -18,9 +18,9 @@ export interface TimelineModel<
   Past extends History = History,
 > extends Model<State, Config, Past> {
   /** The mark of a frame, read from the rows up to it. */
-  readonly markOf: (rows: Rows, frame: FrameIndex) => Mark;
+  readonly markOf: (rows: ModelRows, frame: FrameIndex) => Mark;
   /** The frame that made this one happen, or null when its own command did. Reads rows only, so nothing is replayed. */
-  readonly causeOf: (rows: Rows, effect: Effect) => FrameIndex | null;
+  readonly causeOf: (rows: ModelRows, effect: Effect) => FrameIndex | null;
   /** A chunk of its own, because no frame needs it. */
   readonly loadExplainer: () => Promise<Explainer<State>>;
   /** Only without the `network` capability: the messages that the frames of one step stand for. */

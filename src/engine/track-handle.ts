@@ -123,6 +123,7 @@ function handleOf<State>(
   track: Track<State>,
   cache = new FrameCache(track, model),
 ): TrackHandle {
+  const { brokers } = track.rows;
   const shown = { frame: -1, state: track.head.state };
   // Consecutive frames ask about the same step.
   let implied = { from: -1, messages: [] as readonly ImpliedMessage[] };
@@ -193,7 +194,8 @@ function handleOf<State>(
           ? model.sentenceOf(event, before, after)
           : whole.sentenceOf(other.event, other.before.view, other.after.view);
       },
-      lowestLogEnd: (broker, from) => lowestLogEnd(own.rows, broker, rowsBefore(own, from + 1) - 1),
+      lowestLogEnd: (broker, from) =>
+        lowestLogEnd(own, brokers.indexOf(broker), rowsBefore(own, from + 1) - 1),
       lastChanges: (frame) => lastChanges(own.metricChanges, frame),
       preview: (step, ...commands) => preview(step, commands, partition),
       upTo: (step) => whole.upTo(step).inPartition(partition),
@@ -207,7 +209,7 @@ function handleOf<State>(
     const own = track.partitions[partition];
     return own === undefined
       ? model.causeOf(track.rows, effect)
-      : causeIn(own, model.causeOf, effect);
+      : causeIn(own, track.rows, model.causeOf, effect);
   }
 
   const whole: TrackHandle = {
@@ -273,7 +275,7 @@ function handleOf<State>(
       return name === undefined ? sentence : (model.partitions?.named(name, sentence) ?? sentence);
     },
     sentenceOfGroup: (group) => model.partitions?.sentenceOfGroup(group) ?? group.sentence,
-    lowestLogEnd: (broker, from) => lowestLogEnd(track.rows, broker, from),
+    lowestLogEnd: (broker, from) => lowestLogEnd(track.rows, brokers.indexOf(broker), from),
     lastChanges: (frame) =>
       lastChanges(track.partitions[0]?.metricChanges ?? track.metricChanges, frame),
     preview: (step, ...commands) => preview(step, commands),

@@ -1,32 +1,97 @@
 /**
  * The rows of a run with several partitions. Each partition has rows for the frames that concern it and no others, so a
- * model reads them as those of a run with one partition. The run's own rows say what happened, when and where:
+ * model reads them as those of a run with one partition. The run's own rows say what happened, when and where, and a
+ * partition stores only its state:
  *
  *     frame        0       1        2        3       4
  *     the run      opened  append   append   crash   elected
- *     orders-0     opened  append            crash   elected
- *     orders-1     opened           append   crash
+ *     orders-0     row 0   row 1             row 2   row 3
+ *     orders-1     row 0            row 1    row 2
  */
 import { firstIndex } from '../../core/first-index';
 import type { FrameIndex } from '../../core/ids';
-import type { ClusterView } from '../../core/view';
+import type { Situation } from '../../core/invariant';
 import type { MetricIndex } from '../../core/metric';
-import { changesUpTo, noChanges, truncateChanges, type MetricChanges } from '../metric-changes';
-import { emptyRows, rowsUpTo, STATE_COLUMNS, truncateRows, type Rows } from '../rows';
 import { SCORE_COUNTS } from '../../core/scoreboard';
+import { scoreboardOf } from '../../core/scoreboard-of';
+import type { ClusterView } from '../../core/view';
+import { lastUpTo } from '../last-up-to';
+import { changesUpTo, noChanges, truncateChanges, type MetricChanges } from '../metric-changes';
+import {
+  addOffsets,
+  addRoles,
+  rolesOf,
+  type Column,
+  type ModelRows,
+  type OffsetColumns,
+  type Roles,
+  type Rows,
+} from '../rows';
+import {
+  addScore,
+  noScoreChanges,
+  scoreChangesUpTo,
+  truncateScoreChanges,
+  type ScoreChanges,
+} from '../score-frames';
 import type { Effect, TimelineModel } from '../timeline-model';
 
-export interface PartitionRows {
+export interface PartitionRows extends OffsetColumns {
   /** The frame of each row. */
   readonly frames: FrameIndex[];
-  readonly rows: Rows;
-  /** By frame, not by row. */
+  /** The first row, and each whose roles differ from those before it. */
+  readonly roleChanges: { readonly row: number; readonly roles: Roles }[];
+  /** The rows whose ISR differs from the one before. */
+  readonly isrChanges: number[];
+  /** These two are by frame, not by row. */
+  readonly scoreChanges: ScoreChanges;
   readonly metricChanges: MetricChanges;
 }
 
-export function emptyPartitionRows(view: ClusterView, metrics: MetricIndex): PartitionRows {
-  const metricChanges = noChanges(metrics, view.brokers.length);
-  return { frames: [], rows: emptyRows(view), metricChanges };
+export function emptyPartitionRows({ brokers }: ClusterView, metrics: MetricIndex): PartitionRows {
+  return {
+    frames: [],
+    highWatermarks: [],
+    logEndOffsets: brokers.map(() => []),
+    roleChanges: [],
+    isrChanges: [],
+    scoreChanges: noScoreChanges(),
+    metricChanges: noChanges(metrics, brokers.length),
+  };
+}
+
+/** Adds a row with the partition's situation after a frame. */
+export function addPartitionRow(
+  partition: PartitionRows,
+  frame: FrameIndex,
+  { view, history }: Situation,
+): void {
+  const row = partition.frames.length;
+  partition.frames.push(frame);
+  addOffsets(partition, view);
+  const scoreboard = scoreboardOf(view, history.produceRequests);
+  if (scoreboard !== null) addScore(partition.scoreChanges, frame, scoreboard);
+  const roles = rolesOf(view);
+  const before = partition.roleChanges.at(-1)?.roles;
+  if (before === undefined || !sameRoles(before, roles)) partition.roleChanges.push({ row, roles });
+  if (roles.isr !== (before?.isr ?? 0)) partition.isrChanges.push(row);
+}
+
+function sameRoles(one: Roles, other: Roles): boolean {
+  return (
+    one.leader === other.leader &&
+    one.leaderEpoch === other.leaderEpoch &&
+    one.isr === other.isr &&
+    one.paused === other.paused &&
+    one.believers === other.believers &&
+    one.crashed === other.crashed &&
+    one.stopped === other.stopped &&
+    one.unassigned === other.unassigned
+  );
+}
+
+function rolesAt({ roleChanges }: PartitionRows, row: number): Roles | undefined {
+  return roleChanges[lastUpTo(roleChanges, row, (change) => change.row)]?.roles;
 }
 
 /** How many rows come before a frame. */
@@ -39,25 +104,63 @@ export function partitionRowsUpTo(partition: PartitionRows, end: FrameIndex): Pa
   const count = rowsBefore(partition, end);
   return {
     frames: partition.frames.slice(0, count),
-    rows: rowsUpTo(partition.rows, count),
+    highWatermarks: partition.highWatermarks.slice(0, count),
+    logEndOffsets: partition.logEndOffsets.map((ends) => ends.slice(0, count)),
+    roleChanges: partition.roleChanges.filter(({ row }) => row < count),
+    isrChanges: partition.isrChanges.filter((row) => row < count),
+    scoreChanges: scoreChangesUpTo(partition.scoreChanges, end),
     metricChanges: changesUpTo(partition.metricChanges, end),
   };
 }
 
 /** Drops the rows from frame `end` on. */
 export function truncatePartitionRows(partition: PartitionRows, end: FrameIndex): void {
-  partition.frames.length = rowsBefore(partition, end);
-  truncateRows(partition.rows, partition.frames.length);
+  const { frames, highWatermarks, logEndOffsets, roleChanges, isrChanges } = partition;
+  const count = rowsBefore(partition, end);
+  for (const column of [frames, highWatermarks, ...logEndOffsets]) column.length = count;
+  while ((roleChanges.at(-1)?.row ?? -1) >= count) roleChanges.pop();
+  while ((isrChanges.at(-1) ?? -1) >= count) isrChanges.pop();
+  truncateScoreChanges(partition.scoreChanges, end);
   truncateChanges(partition.metricChanges, end);
+}
+
+const modelRows = new WeakMap<PartitionRows, ModelRows>();
+
+/** A partition's rows as its model reads them. They copy nothing, so they follow the run as it grows. */
+export function modelRowsOf(partition: PartitionRows, run: Rows): ModelRows {
+  const known = modelRows.get(partition);
+  if (known !== undefined) return known;
+  const { frames, highWatermarks, logEndOffsets, isrChanges } = partition;
+  const ofRun = <Value>(column: readonly Value[]): Column<Value> => ({
+    at: (row) => column[frames[row] ?? -1],
+  });
+  const ofRoles = <Name extends keyof Roles>(name: Name): Column<Roles[Name]> => ({
+    at: (row) => rolesAt(partition, row)?.[name],
+  });
+  const rows = {
+    brokers: run.brokers,
+    kinds: ofRun(run.kinds),
+    subjects: ofRun(run.subjects),
+    changes: ofRun(run.changes),
+    leaders: ofRoles('leader'),
+    leaderEpochs: ofRoles('leaderEpoch'),
+    isrMasks: ofRoles('isr'),
+    isrChanges,
+    highWatermarks,
+    logEndOffsets,
+  };
+  modelRows.set(partition, rows);
+  return rows;
 }
 
 /** The cause of a frame that concerns this partition. */
 export function causeIn(
   partition: PartitionRows,
+  run: Rows,
   causeOf: TimelineModel<unknown>['causeOf'],
   { index, event, stepStart, startOfStep }: Effect,
 ): FrameIndex | null {
-  const row = causeOf(partition.rows, {
+  const row = causeOf(modelRowsOf(partition, run), {
     index: rowsBefore(partition, index),
     event,
     stepStart: rowsBefore(partition, stepStart),
@@ -73,33 +176,33 @@ export function causeIn(
  * Extends `spread` to a row for every frame of the run. In a frame of another partition, only time passes for this one.
  */
 export function spreadRows(spread: Rows, partition: PartitionRows, run: Rows): void {
-  const { frames, rows } = partition;
+  const { frames, highWatermarks, logEndOffsets } = partition;
   const first = spread.kinds.length;
-  const firstRow = rowsBefore(partition, first);
-  for (let frame = first, row = firstRow - 1; frame < run.kinds.length; frame += 1) {
+  let row = rowsBefore(partition, first) - 1;
+  let roles = rolesAt(partition, row);
+  for (let frame = first; frame < run.kinds.length; frame += 1) {
     const isOwn = frames[row + 1] === frame;
-    if (isOwn) row += 1;
-    const copy = <Value>(column: (of: Rows) => Value[] | undefined, otherwise?: Value): void => {
-      const value = isOwn || otherwise === undefined ? column(rows)?.[row] : otherwise;
-      if (value !== undefined) column(spread)?.push(value);
-    };
-    copy(({ kinds }) => kinds, 'ClockAdvanced');
-    copy(({ subjects }) => subjects, null);
-    copy(({ changes }) => changes, null);
-    copy(({ marks }) => marks, 'routine');
+    if (isOwn) {
+      row += 1;
+      roles = rolesAt(partition, row);
+    }
+    const own = <Value>(column: readonly Value[]) => (isOwn ? column[frame] : undefined);
+    spread.kinds.push(own(run.kinds) ?? 'ClockAdvanced');
+    spread.subjects.push(own(run.subjects) ?? null);
+    spread.changes.push(own(run.changes) ?? null);
+    spread.marks.push(own(run.marks) ?? 'routine');
     spread.nowMs.push(run.nowMs[frame] ?? 0);
-    for (const name of STATE_COLUMNS) copy<number | null>((of) => of[name]);
-    rows.brokers.forEach((_, broker) => {
-      copy(({ logEndOffsets }) => logEndOffsets[broker]);
-    });
+    if (roles === undefined) throw new Error('the first frame must concern every partition');
+    addRoles(spread, roles);
+    spread.highWatermarks.push(highWatermarks[row] ?? 0);
+    for (const [broker, ends] of logEndOffsets.entries())
+      spread.logEndOffsets[broker]?.push(ends[row] ?? 0);
   }
-  const isNew = (row: number): boolean => row >= firstRow;
-  for (const row of rows.isrChanges.filter(isNew)) spread.isrChanges.push(frames[row] ?? 0);
   for (const count of SCORE_COUNTS) {
-    const { frames: changed, values } = rows.scoreChanges[count];
+    const { frames: changed, values } = partition.scoreChanges[count];
     const to = spread.scoreChanges[count];
     for (let at = to.frames.length; at < changed.length; at += 1) {
-      to.frames.push(frames[changed[at] ?? 0] ?? 0);
+      to.frames.push(changed[at] ?? 0);
       to.values.push(values[at] ?? 0);
     }
   }

@@ -3,7 +3,7 @@ import { isClientEvent } from './clients/marks';
 import type { IsrChangeProposed, PartitionChanged } from './controller-events';
 import type { EventOf } from '../../core/event';
 import { isClientRequest, type BrokerId, type FrameIndex, type StepNumber } from '../../core/ids';
-import type { Rows } from '../../engine/rows';
+import { valueBefore, type ModelRows } from '../../engine/rows';
 import {
   lastAbout,
   lastElection,
@@ -18,7 +18,7 @@ import {
 import { previousInStep, type Effect } from '../../engine/timeline-model';
 
 /** The frame that made this one happen, or null when its own command did. */
-export function causeOf(rows: Rows, effect: Effect): FrameIndex | null {
+export function causeOf(rows: ModelRows, effect: Effect): FrameIndex | null {
   const { event, index } = effect;
   const before = index - 1;
   if (isClientEvent(event)) return clientEventCause(rows, event, before);
@@ -126,25 +126,25 @@ export function causeOf(rows: Rows, effect: Effect): FrameIndex | null {
 }
 
 /** The newest frame in which a leader raised its log start offset. */
-function leaderLogStart(rows: Rows, before: FrameIndex): FrameIndex | null {
+function leaderLogStart(rows: ModelRows, before: FrameIndex): FrameIndex | null {
   const { kinds, subjects, leaders } = rows;
   return searchBack(
     before,
-    (at) => kinds[at] === 'LogStartAdvanced' && subjects[at] === leaders[at],
+    (at) => kinds.at(at) === 'LogStartAdvanced' && subjects.at(at) === leaders.at(at),
   );
 }
 
 /** The frame that sent a request. */
-function sendingOf(rows: Rows, effect: Effect, request: StepNumber): FrameIndex | null {
+function sendingOf(rows: ModelRows, effect: Effect, request: StepNumber): FrameIndex | null {
   if (isClientRequest(request)) return null;
   const sent = effect.startOfStep?.(request);
-  return sent !== undefined && sent < effect.index && rows.kinds[sent] === 'ProduceSent'
+  return sent !== undefined && sent < effect.index && rows.kinds.at(sent) === 'ProduceSent'
     ? sent
     : null;
 }
 
 /** The high watermark is looked at again after these, and only after these (HW-3). */
-function highWatermarkCause(rows: Rows, before: FrameIndex): FrameIndex | null {
+function highWatermarkCause(rows: ModelRows, before: FrameIndex): FrameIndex | null {
   return lastKind(
     rows,
     before,
@@ -157,7 +157,7 @@ function highWatermarkCause(rows: Rows, before: FrameIndex): FrameIndex | null {
 
 /** A response to acks=all comes from the high watermark, to acks=1 from the append. */
 function acknowledgementCause(
-  rows: Rows,
+  rows: ModelRows,
   event: EventOf<'ProduceAcknowledged'>,
   before: FrameIndex,
 ): FrameIndex | null {
@@ -169,7 +169,7 @@ function acknowledgementCause(
 
 /** What made a broker reject a request. */
 function rejectionCause(
-  rows: Rows,
+  rows: ModelRows,
   event: EventOf<'ProduceRejected'>,
   before: FrameIndex,
 ): FrameIndex | null {
@@ -187,7 +187,7 @@ function rejectionCause(
 
 /** What ended a waiting request: the end of the leadership, or the ISR; a time-out comes from the request itself. */
 function failureCause(
-  rows: Rows,
+  rows: ModelRows,
   event: EventOf<'ProduceFailed'>,
   before: FrameIndex,
 ): FrameIndex | null {
@@ -201,7 +201,7 @@ function failureCause(
 
 /** What made a broker lose records. */
 function truncationCause(
-  rows: Rows,
+  rows: ModelRows,
   event: EventOf<'LogTruncated'>,
   before: FrameIndex,
 ): FrameIndex | null {
@@ -219,7 +219,7 @@ function truncationCause(
 }
 
 function fetchAnswerCause(
-  rows: Rows,
+  rows: ModelRows,
   event: EventOf<'FetchAnswered'>,
   before: FrameIndex,
 ): FrameIndex | null {
@@ -235,7 +235,7 @@ function fetchAnswerCause(
 
 /** Who goes was last heard of by a cut or a crash, or by a fetch; who joins has just fetched far enough. */
 function proposalCause(
-  rows: Rows,
+  rows: ModelRows,
   event: IsrChangeProposed,
   before: FrameIndex,
 ): FrameIndex | null {
@@ -258,7 +258,7 @@ function proposalCause(
 }
 
 /** Why a broker is not heard of any more, or again: its process or a link changed. */
-function silenceCause(rows: Rows, broker: BrokerId, before: FrameIndex): FrameIndex | null {
+function silenceCause(rows: ModelRows, broker: BrokerId, before: FrameIndex): FrameIndex | null {
   return newest([
     lastAbout(rows, broker, before, 'NodeChanged'),
     lastKind(rows, before, 'LinkChanged', 'ConnectionChanged', 'ZoneChanged'),
@@ -266,7 +266,7 @@ function silenceCause(rows: Rows, broker: BrokerId, before: FrameIndex): FrameIn
 }
 
 function partitionCause(
-  rows: Rows,
+  rows: ModelRows,
   event: PartitionChanged,
   before: FrameIndex,
 ): FrameIndex | null {
@@ -297,7 +297,7 @@ function partitionCause(
 
 /** The newest registration of exactly this ISR. */
 function registrationOf(
-  rows: Rows,
+  rows: ModelRows,
   isr: readonly BrokerId[],
   before: FrameIndex,
 ): FrameIndex | null {
@@ -305,22 +305,22 @@ function registrationOf(
   return searchBack(
     before,
     (at) =>
-      rows.isrMasks[at] === mask &&
-      (rows.kinds[at] === 'PartitionChanged' || rows.kinds[at] === 'ClusterOpened'),
+      rows.isrMasks.at(at) === mask &&
+      (rows.kinds.at(at) === 'PartitionChanged' || rows.kinds.at(at) === 'ClusterOpened'),
   );
 }
 
 /** The frame that began a leader epoch. */
-function electionOf(rows: Rows, leaderEpoch: number, before: FrameIndex): FrameIndex | null {
+function electionOf(rows: ModelRows, leaderEpoch: number, before: FrameIndex): FrameIndex | null {
   const { leaderEpochs } = rows;
   return searchBack(
     before,
-    (at) => leaderEpochs[at] === leaderEpoch && (at === 0 || leaderEpochs[at - 1] !== leaderEpoch),
+    (at) => leaderEpochs.at(at) === leaderEpoch && valueBefore(leaderEpochs, at) !== leaderEpoch,
   );
 }
 
 function clientCause(
-  rows: Rows,
+  rows: ModelRows,
   event: EventOf<'ClientAnswered'>,
   before: FrameIndex,
 ): FrameIndex | null {

@@ -1,7 +1,7 @@
 import type { FrameIndex } from '../../core/ids';
 import { isrMark, leaderMark, markByType, SHARED_MARKS } from '../../engine/event-marks';
 import type { Mark } from '../../engine/mark';
-import type { Rows } from '../../engine/rows';
+import type { ModelRows } from '../../engine/rows';
 import { CLIENT_MARKS } from './clients/marks';
 import type { BrokerRegistrationChanged } from './controller-events';
 import type { KafkaEvent, NodeChanged } from './events';
@@ -68,8 +68,8 @@ const MARK_OF_CHANGE: Readonly<Record<string, Mark>> = {
 } satisfies Record<(NodeChanged | BrokerRegistrationChanged | ZoneEvent)['change'], Mark>;
 
 /** The timeline's mark for a frame. */
-export function markOf(rows: Rows, at: FrameIndex): Mark {
-  switch (rows.kinds[at]) {
+export function markOf(rows: ModelRows, at: FrameIndex): Mark {
+  switch (rows.kinds.at(at)) {
     case 'PartitionChanged':
       return leaderMark(rows, at) ?? isrMark(rows, at) ?? 'registered';
     case 'NodeChanged':
@@ -77,7 +77,7 @@ export function markOf(rows: Rows, at: FrameIndex): Mark {
     case 'VoterChanged':
     case 'QuorumChanged':
     case 'BrokerRegistrationChanged':
-      return MARK_OF_CHANGE[rows.changes[at] ?? ''] ?? 'registered';
+      return MARK_OF_CHANGE[rows.changes.at(at) ?? ''] ?? 'registered';
     default:
       return markByType(MARKS, rows, at);
   }

@@ -1,6 +1,6 @@
 import type { EventOf, SimulationEvent } from '../../core/event';
 import type { FrameIndex, Offset } from '../../core/ids';
-import type { Rows } from '../../engine/rows';
+import type { ModelRows } from '../../engine/rows';
 import {
   lastElection,
   lastEnd,
@@ -14,7 +14,7 @@ import { previousInStep, type Effect } from '../../engine/timeline-model';
 import { isrCause } from './isr-cause';
 
 /** The frame that made this one happen, or null when its own command did. */
-export function causeOf(rows: Rows, effect: Effect): FrameIndex | null {
+export function causeOf(rows: ModelRows, effect: Effect): FrameIndex | null {
   const { event, index } = effect;
   const before = index - 1;
   switch (event.type) {
@@ -63,7 +63,7 @@ export function causeOf(rows: Rows, effect: Effect): FrameIndex | null {
 }
 
 function truncationCause(
-  rows: Rows,
+  rows: ModelRows,
   { cause }: EventOf<'LogTruncated'>,
   before: FrameIndex,
 ): FrameIndex | null {
@@ -78,7 +78,7 @@ function truncationCause(
  * (the high watermark plays no part), else the leader's.
  */
 function acknowledgementCause(
-  rows: Rows,
+  rows: ModelRows,
   event: SimulationEvent & EventOf<'ProduceAcknowledged'>,
   from: FrameIndex,
 ): FrameIndex | null {
@@ -91,9 +91,9 @@ function acknowledgementCause(
 }
 
 /** The newest frame before `index` at which an in-sync log passed the old high watermark, or the ISR changed. */
-function highWatermarkCause(rows: Rows, offset: Offset, index: FrameIndex): FrameIndex | null {
+function highWatermarkCause(rows: ModelRows, offset: Offset, index: FrameIndex): FrameIndex | null {
   const from = index - 1;
-  const mask = rows.isrMasks[index] ?? 0;
+  const mask = rows.isrMasks.at(index) ?? 0;
   const members = rows.brokers.filter((_, column) => (mask & (1 << column)) !== 0);
   const ends = members.map((broker) => lastEnd(rows, { broker, offset, from }));
   return newest([...ends, lastIsr(rows, from)]);

@@ -2,7 +2,7 @@ import type { SimulationEvent } from '../../core/event';
 import type { IsrChanged } from './events';
 import type { BrokerId, FrameIndex } from '../../core/ids';
 import type { Comparison } from '../../core/why';
-import type { Rows } from '../../engine/rows';
+import type { ModelRows } from '../../engine/rows';
 import { lastAbout, lastHighWatermark, lastKind } from '../../engine/search-back';
 
 /** An ISR change and its place. */
@@ -17,7 +17,7 @@ interface Place {
  * fetch round: what made a predicate fail for who left (its `why` says which), or the visit of who came back; the
  * newest of these. A removal has no cause but its command.
  */
-export function isrCause(rows: Rows, place: Place, event: IsrChanged): FrameIndex | null {
+export function isrCause(rows: ModelRows, place: Place, event: IsrChanged): FrameIndex | null {
   const before = place.index - 1;
   switch (event.cause) {
     case 'promotion':
@@ -42,14 +42,14 @@ export function isrCause(rows: Rows, place: Place, event: IsrChanged): FrameInde
 }
 
 /** The visit that let `broker` back in, or the opening that gave it its place. */
-function returnCause(rows: Rows, broker: BrokerId, from: FrameIndex): FrameIndex | null {
+function returnCause(rows: ModelRows, broker: BrokerId, from: FrameIndex): FrameIndex | null {
   const visit = lastAbout(rows, broker, from, 'FollowerFetched', 'ReplicaRejoined');
   const opening = lastKind(rows, from, 'ClusterOpened');
   return visit === null || opening === null ? (visit ?? opening) : Math.max(visit, opening);
 }
 
 /** The newest frame that made one of `broker`'s failed predicates fail. */
-function failureCause(rows: Rows, place: Place, broker: BrokerId): FrameIndex | null {
+function failureCause(rows: ModelRows, place: Place, broker: BrokerId): FrameIndex | null {
   const before = place.index - 1;
   const failed = place.event.why.compared.filter(
     ({ subject, holds }) => subject === `broker ${broker}` && !holds,
@@ -60,7 +60,11 @@ function failureCause(rows: Rows, place: Place, broker: BrokerId): FrameIndex | 
   return causes.length === 0 ? null : Math.max(...causes);
 }
 
-function predicateCause(rows: Rows, { left }: Comparison, from: FrameIndex): FrameIndex | null {
+function predicateCause(
+  rows: ModelRows,
+  { left }: Comparison,
+  from: FrameIndex,
+): FrameIndex | null {
   if (left.name === 'lag') return lastKind(rows, from, 'RecordsAppended');
   if (left.name.startsWith('fetch age')) return lastKind(rows, from, 'ClockAdvanced');
   return lastHighWatermark(rows, from);

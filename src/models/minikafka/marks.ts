@@ -1,7 +1,7 @@
 import type { FrameIndex } from '../../core/ids';
 import { isrMark, markByType, SHARED_MARKS } from '../../engine/event-marks';
 import type { Mark } from '../../engine/mark';
-import type { Rows } from '../../engine/rows';
+import type { ModelRows } from '../../engine/rows';
 import type { MiniKafkaEvent } from './events';
 
 const MARKS: Readonly<Record<Exclude<MiniKafkaEvent['type'], 'IsrChanged'>, Mark>> = {
@@ -20,7 +20,7 @@ const MARKS: Readonly<Record<Exclude<MiniKafkaEvent['type'], 'IsrChanged'>, Mark
 };
 
 /** The timeline's mark for a frame. */
-export function markOf(rows: Rows, at: FrameIndex): Mark {
-  if (rows.kinds[at] === 'IsrChanged') return isrMark(rows, at) ?? 'isrGrew';
+export function markOf(rows: ModelRows, at: FrameIndex): Mark {
+  if (rows.kinds.at(at) === 'IsrChanged') return isrMark(rows, at) ?? 'isrGrew';
   return markByType(MARKS, rows, at);
 }

@@ -1,5 +1,5 @@
 import type { FrameIndex } from '../../../core/ids';
-import type { Rows } from '../../../engine/rows';
+import type { ModelRows } from '../../../engine/rows';
 import {
   lastAbout,
   lastElection,
@@ -11,7 +11,7 @@ import type { ClientEvent } from './events';
 
 /** The frame that made a client's event happen, or null when its own command or a timer did. */
 export function clientEventCause(
-  rows: Rows,
+  rows: ModelRows,
   event: ClientEvent,
   before: FrameIndex,
 ): FrameIndex | null {
