@@ -1,3 +1,4 @@
+import type { PartitionIndex } from '../../core/ids';
 import type { ClientsState } from './clients/state';
 import type { BrokerState, KafkaState, ReplicaState } from './state';
 
@@ -7,11 +8,15 @@ import type { BrokerState, KafkaState, ReplicaState } from './state';
 type EveryField<Type> = { [Field in keyof Required<Type>]: Type[Field] };
 
 export function changedState(state: KafkaState, change: Partial<KafkaState>): KafkaState {
+  return Object.assign(copiedState(state, state.scope), change);
+}
+
+export function copiedState(state: KafkaState, scope: PartitionIndex): KafkaState {
   const copy: EveryField<KafkaState> = {
     config: state.config,
     settings: state.settings,
     layout: state.layout,
-    scope: state.scope,
+    scope,
     nowMs: state.nowMs,
     open: state.open,
     nextMessageId: state.nextMessageId,
@@ -23,7 +28,7 @@ export function changedState(state: KafkaState, change: Partial<KafkaState>): Ka
     clients: state.clients,
     topology: state.topology,
   };
-  return Object.assign(copy, change);
+  return copy;
 }
 
 export function changedBroker(broker: BrokerState, change: Partial<BrokerState>): BrokerState {

@@ -83,6 +83,11 @@ export function findMessage(queues: InFlight, id: number): Message | undefined {
   return queues.flatMap(({ messages }) => itemsWhere(messages, containing(id), SCHEDULE))[0];
 }
 
+export function isInFlight(queues: InFlight, { id, from, to, content }: Message): boolean {
+  const queue = queueOf(queues, from, to, content.kind);
+  return queue !== undefined && itemsWhere(queue.messages, containing(id), SCHEDULE).length > 0;
+}
+
 /** The queues with a message that was just sent. */
 export function withMessage(queues: InFlight, message: Message): InFlight {
   const { from, to, content } = message;

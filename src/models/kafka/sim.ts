@@ -22,7 +22,7 @@ import {
   type ReplicaState,
 } from './state';
 import {
-  findMessage,
+  isInFlight,
   lastDueMsOf,
   messagesIn,
   queueOf,
@@ -103,7 +103,8 @@ export class Sim {
   /** Runs `act` with this partition in scope. In a run with several, its events name it. */
   inPartition<Result>(scope: PartitionIndex, act: () => Result): Result {
     if (this.#state.replicas.length === 1) return act();
-    const [outer, wasScoped] = [this.#state, this.#isScoped];
+    const outer = this.#state;
+    const wasScoped = this.#isScoped;
     const inner = scopedTo(outer, scope);
     this.#state = inner;
     this.#isScoped = true;
@@ -247,7 +248,7 @@ export class Sim {
     const extended = { ...message, dueMs, more: [...(message.more ?? []), part] };
     const { inFlight } = this.#state;
     // On a disconnected link, it is lost already.
-    if (findMessage(inFlight, message.id) === undefined) return extended;
+    if (!isInFlight(inFlight, message)) return extended;
     this.update({ inFlight: replaceMessage(inFlight, message, extended) });
     if (dueMs !== message.dueMs) this.tell(extended, 'retimed');
     return extended;

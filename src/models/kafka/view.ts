@@ -67,18 +67,28 @@ function parkedView({ request, deadlineMs }: ParkedFetch): ParkedFetchView {
   return { follower, fetchOffset, leaderEpoch, deadlineMs };
 }
 
-const appliedViews = new WeakMap<MetadataImage, AppliedMetadata>();
+/** The cache of the partition in scope. With one cache for all, the partitions would evict each other's views. */
+function cacheInScope<Cache>(
+  { scope }: KafkaState,
+  caches: Cache[],
+  Empty: new () => NoInfer<Cache>,
+): Cache {
+  return (caches[scope] ??= new Empty());
+}
+
+const appliedViews: WeakMap<MetadataImage, AppliedMetadata>[] = [];
 
 /** What a broker knows from metadata, made once for each image; null before the first. */
 function appliedView(state: KafkaState, image: MetadataImage): AppliedMetadata | null {
   if (image.offset === 0) return null;
   const partition = partitionOf(state, image);
-  const known = appliedViews.get(image);
+  const views = cacheInScope(state, appliedViews, WeakMap);
+  const known = views.get(image);
   if (known?.partition === partition) return known;
   const { minInsyncReplicas } = topicConfigOf(state, image);
   const fenced = image.brokers.filter((broker) => broker.fenced).map(({ brokerId }) => brokerId);
   const made = { partition, fenced, minInsyncReplicas };
-  appliedViews.set(image, made);
+  views.set(image, made);
   return made;
 }
 
@@ -89,8 +99,8 @@ interface KnownView {
   readonly view: BrokerView;
 }
 
-/** The view made last of each broker. Not a WeakMap by state: with keys that live for one frame it is slow to collect. */
-const brokerViews = new Map<BrokerId, KnownView>();
+/** By partition, the view made last of each broker. Not a WeakMap by state: with keys that live for one frame it is slow to collect. */
+const brokerViews: Map<BrokerId, KnownView>[] = [];
 
 /** A broker, including the leader's view of it as a follower. Unchanged inputs return the same object. */
 function brokerView(
@@ -100,7 +110,8 @@ function brokerView(
   counts: { maximal: boolean; uncapped: boolean },
 ): BrokerView {
   const replica = replicaState(state, broker.brokerId);
-  const known = brokerViews.get(broker.brokerId);
+  const views = cacheInScope(state, brokerViews, Map);
+  const known = views.get(broker.brokerId);
   if (known?.broker === broker && known.replica === replica && known.remote === remote)
     return known.view;
   const { brokerId, image, process } = broker;
@@ -142,16 +153,17 @@ function brokerView(
       producerIds: disk.producers.length,
     },
   };
-  brokerViews.set(brokerId, { broker, replica, remote, view });
+  views.set(brokerId, { broker, replica, remote, view });
   return view;
 }
 
-const controllerViews = new WeakMap<ControllerState, ControllerView>();
+const controllerViews: WeakMap<ControllerState, ControllerView>[] = [];
 
 function controllerView(state: KafkaState): ControllerView {
   const { controller, scope, settings } = state;
   const registration = controller.registrations[scope] ?? null;
-  const known = controllerViews.get(controller);
+  const views = cacheInScope(state, controllerViews, WeakMap);
+  const known = views.get(controller);
   if (known?.registration === registration) return known;
   const { process, image, sessions, meters, records } = controller;
   const { uncleanLeaderElection } = topicConfigOf(state);
@@ -179,7 +191,7 @@ function controllerView(state: KafkaState): ControllerView {
       };
     }),
   };
-  controllerViews.set(controller, view);
+  views.set(controller, view);
   return view;
 }
 
@@ -283,8 +295,8 @@ function timerViewsOf(state: KafkaState): readonly TimerView[] {
   const timers: TimerView[] = [];
   visitTimers(
     state,
-    (owner, name, dueMs, partition = state.scope) => {
-      if (dueMs === null || partition !== state.scope) return;
+    (owner, name, dueMs) => {
+      if (dueMs === null) return;
       let place = timers.length;
       for (; place > 0; place -= 1) {
         const earlier = timers[place - 1];
@@ -293,7 +305,7 @@ function timerViewsOf(state: KafkaState): readonly TimerView[] {
       }
       timers[place] = { owner, name, dueMs };
     },
-    { frozen: true },
+    { frozen: true, only: state.scope },
   );
   return timers;
 }

@@ -25,7 +25,7 @@ import { RULES } from '../rule-catalogue';
 import { epochRejection } from './fetch-read';
 import type { Sim } from '../sim';
 import type { Content, FetchResponse, FetchRequest } from '../protocol';
-import { replicasOn, type Disk, type Fetcher, type KafkaState, type ReplicaState } from '../state';
+import { replicasOn, type Disk, type Fetcher, type KafkaState } from '../state';
 import { truncateReplica, truncationPoint } from './truncation';
 
 /** MP-4: the partition in scope is due, and so the request covers every partition of its leader that is. */
@@ -63,15 +63,17 @@ function addToFetch(sim: Sim, brokerId: BrokerId, fetcher: Fetcher, id: number):
   sim.send(brokerId, fetcher.leader, { kind: 'Fetch', request });
 }
 
-/** MP-4: when a replica next fetches. Null while another partition's request to the same leader is outstanding. */
-export function nextFetchMs(state: KafkaState, replica: ReplicaState): Ms | null {
-  const { fetcher, brokerId } = replica;
-  const dueMs = fetcher?.dueMs ?? null;
-  if (dueMs === null || state.replicas.length === 1) return dueMs;
-  const isBusy = replicasOn(state, brokerId).some(
-    (other) => other !== replica && other.fetcher?.inFlight?.to === fetcher?.leader,
-  );
-  return isBusy ? null : dueMs;
+/**
+ * MP-4: when a replica next fetches. Null while another partition's request to the same leader is outstanding. `place` is
+ * its broker's place among the brokers.
+ */
+export function nextFetchMs({ replicas }: KafkaState, fetcher: Fetcher, place: number): Ms | null {
+  if (fetcher.dueMs === null) return null;
+  for (const ofPartition of replicas) {
+    const other = ofPartition[place]?.fetcher;
+    if (other !== fetcher && other?.inFlight?.to === fetcher.leader) return null;
+  }
+  return fetcher.dueMs;
 }
 
 /** When the fetch in flight times out, or null. */

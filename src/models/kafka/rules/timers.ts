@@ -61,18 +61,26 @@ type Visitor = (
 ) => void;
 
 /** The order decides between timers that are due at the same time. `index` is the broker's place among the brokers. */
-function visitBroker(state: KafkaState, broker: BrokerState, index: number, visit: Visitor): void {
+function visitBroker(
+  state: KafkaState,
+  broker: BrokerState,
+  index: number,
+  visit: Visitor,
+  only: PartitionIndex | undefined,
+): void {
   const { brokerId, timers } = broker;
   const { replicas, settings } = state;
+  const first = only ?? 0;
+  const last = only ?? replicas.length - 1;
   visit(brokerId, 'register', timers.registerMs);
   visit(brokerId, 'unfence', timers.unfenceMs);
   visit(brokerId, 'heartbeat', timers.heartbeatMs);
-  for (let partition = 0; partition < replicas.length; partition += 1) {
+  for (let partition = first; partition <= last; partition += 1) {
     const replica = replicas[partition]?.[index];
     if (replica === undefined) continue;
     const { fetcher, leading, alter } = replica;
     if (fetcher !== null) {
-      visit(brokerId, 'fetch', nextFetchMs(state, replica), partition);
+      visit(brokerId, 'fetch', nextFetchMs(state, fetcher, index), partition);
       const timeoutMs = fetchTimeoutMs(fetcher, settings.replicaSocketTimeoutMs);
       visit(brokerId, 'fetchTimeout', timeoutMs, partition);
     }
@@ -85,14 +93,18 @@ function visitBroker(state: KafkaState, broker: BrokerState, index: number, visi
   visit(brokerId, 'isrCheck', timers.isrCheckMs);
   visit(brokerId, 'checkpoint', timers.checkpointMs);
   visit(brokerId, 'retentionCheck', timers.retentionCheckMs ?? null);
-  for (let partition = 0; partition < replicas.length; partition += 1) {
+  for (let partition = first; partition <= last; partition += 1) {
     const dueMs = replicas[partition]?.[index]?.leading?.deletions?.summary?.deadlineMs;
     if (dueMs !== undefined) visit(brokerId, 'deleteRecordsTimeout', dueMs, partition);
   }
 }
 
-/** Calls `visit` for every timer of every process. `frozen` includes paused processes. */
-export function visitTimers(state: KafkaState, visit: Visitor, { frozen = false } = {}): void {
+/** Calls `visit` for every timer of every process. `frozen` includes paused processes, and `only` skips other partitions. */
+export function visitTimers(
+  state: KafkaState,
+  visit: Visitor,
+  { frozen = false, only }: { frozen?: boolean; only?: PartitionIndex } = {},
+): void {
   const { controller } = state;
   if (controller.process === 'running' || (frozen && controller.process === 'paused')) {
     visit('controller', 'sessionCheck', controller.sessionCheckMs);
@@ -102,7 +114,7 @@ export function visitTimers(state: KafkaState, visit: Visitor, { frozen = false 
   let index = 0;
   for (const broker of state.brokers) {
     if (broker.process === 'running' || (frozen && broker.process === 'paused'))
-      visitBroker(state, broker, index, visit);
+      visitBroker(state, broker, index, visit, only);
     index += 1;
   }
 }

@@ -2,14 +2,14 @@
 
 import type { Registration } from '../../../core/controller-view';
 import type { PartitionIndex } from '../../../core/ids';
-import { changedState } from '../copy-state';
+import { copiedState } from '../copy-state';
 import type { MetadataImage, TopicConfig } from '../metadata-image';
 import type { KafkaState } from '../state';
 import type { PartitionLayout, TopicLayout } from './layout';
 
 /** The same state with another partition in scope. */
 export function scopedTo(state: KafkaState, scope: PartitionIndex): KafkaState {
-  return scope === state.scope ? state : changedState(state, { scope });
+  return scope === state.scope ? state : copiedState(state, scope);
 }
 
 /** The state once for each partition. */
