@@ -57,9 +57,10 @@ const FEATURE_EDGES = {
   recap: ['library'],
   sandbox: ['configuration', 'debrief'],
   share: ['editor'],
+  'space-time': ['partition'],
   upcoming: ['configuration'],
   video: ['compare', 'present'],
-  why: ['lesson'],
+  why: ['lesson', 'partition'],
 };
 
 /** The worker's folders. Each may import only those before it, and none the files above them, so they form no circle. */

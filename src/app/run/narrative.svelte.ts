@@ -1,4 +1,5 @@
 import type { RecordValue } from '../../core/log';
+import { lostValuesOf } from '../../core/lost-values';
 import { lastUpTo } from '../../engine/last-up-to';
 import { reachedStep } from '../../engine/reached-step';
 import type { InvariantInfo, StepInfo } from '../../worker/protocol';
@@ -35,12 +36,11 @@ export class Narrative {
       ) ?? [],
   );
   /** The values of the most recent records that were acknowledged and then lost. */
-  readonly lostValues: readonly RecordValue[] = $derived.by(
-    () =>
-      this.session.moment?.frame.produceRequests.promises.flatMap(({ status, values }) =>
-        status === 'lost' ? values : [],
-      ) ?? [],
-  );
+  readonly lostValues: readonly RecordValue[] = $derived.by(() => {
+    const frame = this.session.moment?.frame;
+    if (frame === undefined) return [];
+    return frame.cluster?.lostValues ?? lostValuesOf(frame.produceRequests);
+  });
 
   constructor(private readonly session: Session) {}
 }

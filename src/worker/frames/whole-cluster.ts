@@ -1,5 +1,7 @@
 /** What the cluster view shows. All frames of a group have one picture, that of the last, and one caption. */
+import type { EventType } from '../../core/event';
 import type { Situation } from '../../core/invariant';
+import { lostValuesOf } from '../../core/lost-values';
 import { healthOf, isUnderReplicated } from '../../core/partition-health';
 import { scoreboardOf } from '../../core/scoreboard-of';
 import { brokerOf, effectiveMinIsrOf, type BrokerView, type ClusterView } from '../../core/view';
@@ -19,6 +21,12 @@ import type { PartitionSummary, ReplicaSummary, WholeCluster } from '../protocol
 const RECORDS_SHOWN = 6;
 /** The playing time of a frame whose picture is on screen already. */
 const PASSING_MS = 1;
+/** Events that change nothing in the cluster view. They often trail into a lesson's next step. */
+const UNSEEN: ReadonlySet<EventType | undefined> = new Set([
+  'FetchAnswered',
+  'FollowerProgressed',
+  'FollowerHighWatermarkMoved',
+]);
 
 export function showsWholeCluster({ partitionNames, partition }: TrackHandle): boolean {
   return partitionNames.length > 0 && partition === null;
@@ -38,10 +46,16 @@ export function wholeClusterOf(
   const partitions = situations.map((situation, index) =>
     summaryOf(track.partitionNames[index] ?? '', situation),
   );
-  const owners = track.rows.partitions.slice(Math.min(stepStart, group.first), group.last + 1);
+  const from = Math.min(stepStart, group.first);
+  const owners = track.rows.partitions
+    .slice(from, group.last + 1)
+    .filter((_, at) => from + at >= group.first || !UNSEEN.has(track.rows.kinds[from + at]));
   return {
     partitions,
     changed: [...new Set(owners.filter((owner) => owner !== null))],
+    lostValues: situations.flatMap(({ view, history }) =>
+      lostValuesOf(produceWindow(history.produceRequests, view)),
+    ),
     scoreboard: totalScoreboard(situations),
   };
 }

@@ -1,4 +1,5 @@
 import type { BrokerId, LeaderEpoch, Offset, PartitionIndex } from '../../core/ids';
+import type { RecordValue } from '../../core/log';
 import type { PartitionHealth } from '../../core/partition-health';
 import type { Scoreboard } from '../../core/scoreboard';
 import type { WindowRecord } from '../../core/view';
@@ -10,6 +11,8 @@ export interface WholeCluster {
   readonly partitions: readonly PartitionSummary[];
   /** The partitions that the frame's events concern, or at a lesson's step those of the whole step. */
   readonly changed: readonly PartitionIndex[];
+  /** The newest records of hand-made requests that were acknowledged and then lost, in any partition. */
+  readonly lostValues: readonly RecordValue[];
   /** The sum of all partitions. The time without writes is that of the partition with the most. */
   readonly scoreboard: Scoreboard | null;
 }

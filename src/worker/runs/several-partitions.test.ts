@@ -160,6 +160,7 @@ describe('a run with several partitions', () => {
         replicas.map(({ records }) => records.map(({ value }) => value).join()),
       ),
     ).toEqual(REPLICAS.map((replicas, partition) => replicas.map(() => `r${partition}`)));
+    expect(last?.cluster?.lostValues).toEqual(['lost']);
     expect(await keyValue.read([`run/${runId}/log/4.1/0`])).toEqual([
       expect.stringContaining('r1'),
     ]);
