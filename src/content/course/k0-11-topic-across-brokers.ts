@@ -54,14 +54,6 @@ export const scenario = defineScenario({
     text: 'A topic is split into partitions, and each is replicated separately. Each row is a broker, and each column is a partition. The topic orders has four partitions, and audit has two.',
   },
   steps: [
-    {
-      command: { type: 'advanceClock', ms: 100 },
-      beat: {
-        label: 'replicas',
-        name: 'Replicas and leaders',
-        text: 'Every broker leads some partitions and follows others. The replication factor belongs to the topic: orders has three replicas of each partition, and audit has two. No broker here holds everything.',
-      },
-    },
     { command: send('a', 'alice') },
     {
       command: { type: 'advanceClock', ms: 100 },
@@ -73,6 +65,7 @@ export const scenario = defineScenario({
       },
     },
     { command: send('b', 'erin') },
+    { command: { type: 'advanceClock', ms: 100 } },
     { command: send('c', 'carol') },
     {
       command: { type: 'advanceClock', ms: 100 },
@@ -117,6 +110,18 @@ export const scenario = defineScenario({
         subject: { topics: ['produce'] },
       },
     },
+    { command: send('e', 'alice', 'audit') },
+    { command: { type: 'advanceClock', ms: 100 } },
+    { command: send('f', 'bob', 'audit') },
+    {
+      command: { type: 'advanceClock', ms: 600 },
+      beat: {
+        label: 'replicas',
+        name: 'A topic with two replicas',
+        text: 'The replication factor belongs to the topic, so “e” and “f” get only two copies. Every broker leads some partitions and follows others. No broker here holds everything.',
+        subject: { topics: ['producer'] },
+      },
+    },
     { command: { type: 'shutdown', broker: 4 } },
     {
       command: { type: 'advanceClock', ms: 3_000 },
@@ -145,7 +150,7 @@ export const scenario = defineScenario({
       hint: 'Find the leader in each of the two columns. Crash or shut down those brokers.',
       success:
         'Broker 3 leads both. Each partition holds its own election among its own replicas, and a broker that stops affects every partition that it holds.',
-      from: 'ordered',
+      from: 'replicas',
       waitMs: 120_000,
       goal: [
         {
@@ -157,7 +162,7 @@ export const scenario = defineScenario({
     related: ['raising-the-replication-factor', 'rack-aware-placement'],
   },
   checks: [
-    { after: 'replicas', expect: { leaderCounts: { 1: 2, 2: 2, 3: 1, 4: 1 } } },
+    { after: 'start', expect: { leaderCounts: { 1: 2, 2: 2, 3: 1, 4: 1 } } },
     {
       after: 'key',
       expect: {
@@ -174,6 +179,15 @@ export const scenario = defineScenario({
     {
       after: 'ordered',
       expect: { partitions: { 'orders-1': { values: { 2: ['a', 'd'] }, highWatermark: 2 } } },
+    },
+    {
+      after: 'replicas',
+      expect: {
+        partitions: {
+          'audit-0': { values: { 1: ['f'], 3: ['f'] } },
+          'audit-1': { values: { 2: ['e'], 4: ['e'] } },
+        },
+      },
     },
     {
       after: 'shutdown',

@@ -46,8 +46,9 @@ export const scenario = defineScenario({
     text: 'Broker 2 has a different role in each partition. It follows in orders-0, leads orders-1, and holds nothing of orders-2. It also has the only replica of clicks-0.',
   },
   steps: [
+    { command: { type: 'crash', node: 2 } },
     {
-      command: { type: 'crash', node: 2 },
+      command: { type: 'advanceClock', ms: 4_000 },
       beat: {
         label: 'crash',
         name: 'Broker 2 crashes',
@@ -67,7 +68,7 @@ export const scenario = defineScenario({
     },
     { command: send('b', 'alice') },
     {
-      command: { type: 'advanceClock', ms: 3_000 },
+      command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'follower',
         name: 'A crashed follower blocks',
@@ -75,7 +76,7 @@ export const scenario = defineScenario({
         subject: { topics: ['produce', 'isr'] },
       },
       question: {
-        ask: 'The producer sends “b” with acks=all to orders-0, where broker 2 is only a follower. What is the state of “b” after 3 s?',
+        ask: 'The producer sends “b” with acks=all to orders-0, where broker 2 is only a follower. What is the state of “b” after 1 s?',
         about: { of: 'callback', value: 'b' },
         choices: [
           { answer: 'pending' },
@@ -89,7 +90,7 @@ export const scenario = defineScenario({
     },
     { command: send('c', 'dave') },
     {
-      command: { type: 'advanceClock', ms: 3_000 },
+      command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'leader',
         name: 'A crashed leader blocks',

@@ -22,7 +22,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       name: 'follower 崩溃也会阻塞',
       text: 'orders-0 的 leader 运行正常，“b”却仍在等待。使用 acks=all 时，leader 要等整个 ISR，而 broker 2 仍是其中一员。',
       question: {
-        ask: '生产者用 acks=all 把“b”发往 orders-0，broker 2 在那里只是 follower。3 秒后“b”处于什么状态？',
+        ask: '生产者用 acks=all 把“b”发往 orders-0，broker 2 在那里只是 follower。1 秒后“b”处于什么状态？',
         ifOnly: [
           null,
           'acks=all 只等 min.insync.replicas 个副本',

@@ -10,10 +10,6 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       name: '六个分区',
       text: '主题被分成多个分区，每个分区单独复制。每一行是一个 broker，每一列是一个分区。主题 orders 有四个分区，audit 有两个。',
     },
-    replicas: {
-      name: '副本与 leader',
-      text: '每个 broker 都是一些分区的 leader，同时是另一些分区的 follower。副本因子是主题的属性：orders 的每个分区有三个副本，audit 有两个。这里没有哪个 broker 存有全部数据。',
-    },
     key: {
       name: '键决定分区',
       text: '生产者对键 alice 求哈希，把“a”发往 orders-1。只有这个分区的 leader 和 follower 会存下它。broker 1 不会见到这条记录。',
@@ -33,6 +29,10 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     ordered: {
       name: '分区内有序',
       text: '“d”存在“a”之后，所以同一个键的记录保持顺序。Kafka 只保证分区内的顺序。“b”和“c”之间没有先后之分。',
+    },
+    replicas: {
+      name: '只有两个副本的主题',
+      text: '副本因子是主题的属性，所以“e”和“f”各只有两份。每个 broker 都是一些分区的 leader，同时是另一些分区的 follower。这里没有哪个 broker 存有全部数据。',
     },
     shutdown: {
       name: 'broker 4 关闭',

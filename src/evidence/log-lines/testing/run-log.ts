@@ -1,7 +1,9 @@
 import type { Command } from '../../../core/command';
 import type { Registration } from '../../../core/controller-view';
+import { viewOfPartition } from '../../../core/model';
 import { takeStep } from '../../../core/step';
 import { defined } from '../../../core/testing/defined';
+import { concerns } from '../../../engine/situations';
 import type { KafkaConfig } from '../../../models/kafka/config-schema';
 import { SETTLE_MS } from '../../../models/kafka/create';
 import { kafka } from '../../../models/kafka/model';
@@ -18,7 +20,7 @@ export interface RunLog {
   readonly appliedByLeader: ReadonlySet<number>;
 }
 
-/** Everything that the inspector would show for a run. */
+/** Everything that the inspector would show for a run, or for the first of its partitions. */
 export function runLog(config: KafkaConfig, commands: readonly Command[]): RunLog {
   const lines: RunLog['lines'][number][] = [];
   const remarks: RunLog['remarks'][number][] = [];
@@ -31,7 +33,8 @@ export function runLog(config: KafkaConfig, commands: readonly Command[]): RunLo
     for (const frame of takeStep(kafka, state, step, command)) {
       const { event } = frame;
       ({ state } = frame);
-      const scene = { event, before, after: kafka.view(state), version, startMs };
+      if (!concerns(event, 0)) continue;
+      const scene = { event, before, after: viewOfPartition(kafka, state, 0), version, startMs };
       const logged = logLinesOf(scene);
       for (const line of logged.lines) {
         lines.push({ file: `${line.node}/${line.file}`, text: textOf(line, scene) });
