@@ -1,5 +1,5 @@
 import type { FramedTransition, MessageTransition } from '../core/message-transition';
-import type { ClusterView } from '../core/view';
+import type { ClusterView, MessageView } from '../core/view';
 import { runSlice } from './slice';
 import { framesOfBlock, slicesOfBlock, type Track } from './track';
 import type { TimelineModel } from './timeline-model';
@@ -28,9 +28,15 @@ export function trafficOfBlock<State>(
     const { frames, state: next } = runSlice(model, state, slice, (travel, made) => {
       transitions.push([travel, made]);
     });
+    const later = new Map<number, MessageView>();
+    if (track.partitions.length > 0) {
+      for (const [{ message }] of transitions) later.set(message.id, message);
+      for (const message of model.view(next).messages) later.set(message.id, message);
+    }
     let madeAtArrival = 0;
     for (const [travel, made] of transitions) {
-      const { message, change, nowMs } = travel;
+      const { change, nowMs } = travel;
+      const message = withAllParts(travel.message, later.get(travel.message.id));
       // What is written after the last event of a step is seen with it.
       const frame = start + (slice.to === null ? Math.min(made, frames.length - 1) : made);
       travels.push({ message, change, nowMs, frame });
@@ -45,4 +51,10 @@ export function trafficOfBlock<State>(
     start += frames.length;
   }
   return { before: base.view.messages, travels, effects };
+}
+
+/** A message is reported as sent with its first part. The parts of other partitions join it before it travels. */
+function withAllParts(message: MessageView, later: MessageView | undefined): MessageView {
+  const hasGrown = (later?.parts?.length ?? 0) > (message.parts?.length ?? 0);
+  return later !== undefined && hasGrown ? { ...later, dueMs: message.dueMs } : message;
 }

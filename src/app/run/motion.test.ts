@@ -341,13 +341,16 @@ describe('in every scenario', () => {
         if (event.type !== 'FollowerProgressed') return [];
         const isSeen = phasesOf(frames.slice(0, index + 1))
           .flatMap(travelling)
-          .some(
-            ({ message: { summary, from }, endProgress }) =>
+          .some(({ message, endProgress }) => {
+            const part = message.parts?.find(({ partition }) => partition === event.partition);
+            const { summary } = part ?? message;
+            return (
               summary.says === 'fetchFrom' &&
               summary.offset === event.to &&
-              from === event.follower &&
-              endProgress === 1,
-          );
+              message.from === event.follower &&
+              endProgress === 1
+            );
+          });
         return isSeen ? [] : [`frame ${index}`];
       }),
     );
