@@ -56,7 +56,7 @@ function producerOf(frame: FrameData, partitions: Partitions, isAtRest: boolean)
     outcomeIn: (outcome, index) => outcomeIn(outcome, partitions[index]?.name),
   });
   // Why can explain a request only in its own partition, so the whole card is one target.
-  return { ...content, rows: content.rows.map(({ selection: _, ...row }) => row) };
+  return { ...content, rows: content.rows.map((row) => ({ ...row, selection: undefined })) };
 }
 
 function consumerOf(frame: FrameData, partitions: Partitions): CardContent {
@@ -97,7 +97,7 @@ function controllerOf({ view }: FrameData, partitions: Partitions, grid: Grid): 
       ...counts.map(({ sentence }) => sentence),
       ...countdowns.map(({ name }) => ended(name.text)),
     ]),
-    rows: !isStrip ? all : troubles.length + countdowns.length > 0 ? urgent : byPriority,
+    rows: isStrip && troubles.length + countdowns.length > 0 ? urgent : all,
     priority: byPriority.map(({ key }) => key),
   };
 }

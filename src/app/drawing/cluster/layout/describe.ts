@@ -10,9 +10,18 @@ import { stage } from '../../stage/messages/stage';
 import { cluster as t } from '../messages/cluster';
 import { withAllClients } from './clients';
 
-export function describeReplica(replica: ReplicaSummary): string {
+/** A replica's role, in ever shorter words. The preferred leader is named while it only follows. */
+export function roleWordings(
+  role: ReplicaSummary['role'],
+  isPreferred: boolean,
+): readonly string[] {
+  if (role === 'outOfSync') return [t().outOfSync, t().outOfSyncShort];
+  return [...(role === 'follower' && isPreferred ? [t().preferredFollower] : []), stage()[role]];
+}
+
+export function describeReplica(replica: ReplicaSummary, isPreferred: boolean): string {
   const { brokerId, role, endOffset, highWatermark } = replica;
-  const words = role === 'outOfSync' ? t().outOfSync : stage()[role];
+  const [words = ''] = roleWordings(role, isPreferred);
   return t().replica(brokerId, words.toLowerCase(), endOffset, highWatermark);
 }
 

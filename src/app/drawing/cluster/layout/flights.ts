@@ -13,7 +13,12 @@ import type { Flight } from '../../../run/motion';
 import { clamp, type Box, type Point } from '../../../ui/layout/geometry';
 import { between } from '../../stage/layout/between';
 import type { Emphasis } from '../../stage/layout/emphasis';
-import { chooseFlights, isMissingHeartbeat, isProducers } from '../../stage/layout/flights';
+import {
+  chooseFlights,
+  isMissingHeartbeat,
+  isProducers,
+  type ChosenFlights,
+} from '../../stage/layout/flights';
 import type { Tone } from '../../stage/layout/labels';
 import {
   arrowOf,
@@ -85,6 +90,8 @@ interface Part {
 const ERROR_REACH = 130;
 /** Other labels stop this far before the end, so that the arrowhead stays in sight. */
 const ARROWHEAD_ROOM = 120;
+/** The most messages that a still keeps after they have arrived. */
+const ARRIVALS_MAX = 3;
 
 function hasCargo({ summary, records }: Pick<MessageView, 'summary' | 'records'>): boolean {
   return records.length > 0 && ['records', 'reply', 'answer'].includes(summary.says);
@@ -157,10 +164,45 @@ interface Traveller extends Part {
   readonly isQuiet: boolean;
 }
 
+/** An operator's request is one message, which has succeeded if it has for any partition. */
+function asWhole(message: MessageView): MessageView {
+  const { from, to, parts = [] } = message;
+  if (typeof from === 'number' || typeof to === 'number') return message;
+  const { summary } = parts.find((part) => part.summary.says !== 'error') ?? message;
+  return { ...message, summary, parts: [] };
+}
+
+/** The messages that the stage would show, without most of those that a still keeps after their arrival. */
+function flightsOf({ frame, shown: { view }, phase, emphasis }: Traffic): ChosenFlights {
+  const { subject, transition } = frame;
+  const { shown, faint } = chooseFlights({
+    frame: { ...frame, subject: { ...subject, arrivals: subject.arrivals.map(asWhole) } },
+    flights: (transition.phases[phase] ?? transition).flights.map((flight) => ({
+      ...flight,
+      message: asWhole(flight.message),
+    })),
+    view,
+    emphasis,
+    internals: [],
+  });
+  const arrived = shown.filter(({ progress, message }) => progress === 1 && message.id >= 0);
+  const telling = arrived.filter(({ message }) => message.kind !== 'Metadata');
+  const kept = telling.length > 0 ? telling.slice(-ARRIVALS_MAX) : arrived;
+  const isLeftOut = (flight: Flight): boolean =>
+    emphasis.isAtRest &&
+    arrived.includes(flight) &&
+    !kept.includes(flight) &&
+    flight.message.id !== emphasis.selected;
+  return { shown: shown.filter((flight) => !isLeftOut(flight)), faint };
+}
+
 /** Records come first, and all are drawn. Of other messages that say the same on one path, one is. */
-function travellersOf({ frame, shown: { view }, phase, emphasis }: Traffic): readonly Traveller[] {
-  const { flights } = frame.transition.phases[phase] ?? frame.transition;
-  const { shown, faint } = chooseFlights({ frame, view, flights, emphasis, internals: [] });
+function travellersOf(traffic: Traffic): readonly Traveller[] {
+  const {
+    frame,
+    shown: { view },
+  } = traffic;
+  const { shown, faint } = flightsOf(traffic);
   const [routes, labels] = [new Set<string>(), new Set<string | undefined>()];
   return [...shown, ...faint]
     .flatMap((flight) =>

@@ -23,6 +23,7 @@ export interface GridSize extends Pick<
   /** The partitions, by index. */
   readonly names: readonly string[];
   readonly hasConsumer: boolean;
+  readonly hasZones?: boolean;
 }
 
 type Arrangement = 'wide' | 'side' | 'stacked' | 'bare';
@@ -63,9 +64,9 @@ const GUTTER = 24;
 const STACKED_MARGIN = { left: 12, right: 19 };
 /** The tallest heading, and the lowest row with its gap. */
 const LEAST = { heading: 80, row: 40 };
-const HEAD = { badge: 162, plain: 112, narrow: 71 };
+const HEAD = { badge: 162, plain: 112, zoned: 130, narrow: 71 };
 /** The width of a column: at least this for a finger, for a log, for all words; and at most. */
-const PITCH = { least: 24, log: 62, roomy: 122, most: 210 };
+const PITCH = { least: 24, log: 46, roomy: 122, most: 210 };
 
 function arrangementOf(size: GridSize): { arrangement: Arrangement; scale: number } {
   const { width, height, brokers, names } = size;
@@ -104,18 +105,22 @@ function roomOf(arrangement: Arrangement, width: number, height: number, corner:
   }
 }
 
-function headOf(width: number, count: number, rowHeight: number): Grid['head'] {
+function headOf({ names, hasZones }: GridSize, width: number, rowHeight: number): Grid['head'] {
+  const count = names.length;
   if (rowHeight >= 56 && width - HEAD.badge >= count * PITCH.roomy)
     return { width: HEAD.badge, hasBadge: true };
   const spare =
     width - count * (width - HEAD.narrow >= count * PITCH.log ? PITCH.log : PITCH.least);
-  return { width: clamp(spare, { min: HEAD.narrow, max: HEAD.plain }), hasBadge: false };
+  return {
+    width: clamp(spare, { min: HEAD.narrow, max: hasZones === true ? HEAD.zoned : HEAD.plain }),
+    hasBadge: false,
+  };
 }
 
 /** Rows are far enough apart for a record to stop between two replicas. */
 function replicaOf(pitch: number, rowPitch: number): Pick<Grid, 'look' | 'replica'> {
-  const width = pitch - (pitch >= 110 ? 12 : 6);
-  if (pitch >= PITCH.log && rowPitch >= 68)
+  const width = pitch - (pitch >= 110 ? 12 : pitch >= 70 ? 6 : 4);
+  if (Math.ceil(pitch) >= PITCH.log && rowPitch >= 68)
     return { look: 'log', replica: { width, height: clamp(rowPitch - 34, { min: 50, max: 66 }) } };
   if (pitch >= 76)
     return { look: 'line', replica: { width, height: clamp(rowPitch - 22, { min: 28, max: 36 }) } };
@@ -129,7 +134,7 @@ export function gridOf(size: GridSize): Grid {
   const [width, height] = [Math.max(1, size.width) / scale, Math.max(1, size.height) / scale];
   const corner = stageLayout(size).corner?.height ?? 0;
   const room = roomOf(arrangement, width, height, corner);
-  const head = headOf(room.width, names.length, (room.height - LEAST.heading) / brokers.length);
+  const head = headOf(size, room.width, (room.height - LEAST.heading) / brokers.length);
   const pitch = Math.min(PITCH.most, (room.width - head.width) / names.length - 0.3);
   const heading = headingStyle(names, pitch);
   const isTight = room.height < LEAST.heading + brokers.length * 76;

@@ -6,9 +6,8 @@ import { bottomOf, clamp, middleOf, type Box, type Point } from '../../../ui/lay
 import { centerOf, widthOf, type Line, type Text } from '../../stage/layout/labels';
 import { cellText, type Cell } from '../../stage/layout/lanes';
 import { isDown, type View } from '../../stage/layout/replicas';
-import { stage } from '../../stage/messages/stage';
 import { cluster as t } from '../messages/cluster';
-import { describeReplica } from './describe';
+import { describeReplica, roleWordings } from './describe';
 import { replicaBox, rowOf, type Grid } from './grid';
 
 export interface ReplicaMark extends Pick<ReplicaSummary, 'brokerId' | 'role'> {
@@ -35,10 +34,11 @@ const SIGN_WIDTH = 22;
 /** The room for a replica's records. */
 function logBox({ look }: Grid, box: Box): Box {
   const padding = box.width >= 100 && box.height >= 56 ? 7 : 4;
+  const inset = box.width < 60 ? 3 : padding + 1;
   if (look === 'log') {
     const height = clamp(box.height - 28 - padding, { min: 23, max: 30 });
     const y = bottomOf(box) - padding - height;
-    return { x: box.x + padding + 1, y, width: box.width - 2 * padding - 2, height };
+    return { x: box.x + inset, y, width: box.width - 2 * inset, height };
   }
   const x = box.x + SIGN_WIDTH + 3;
   return { x, y: box.y + 4, width: box.width - SIGN_WIDTH - 8, height: box.height - 8 };
@@ -47,16 +47,16 @@ function logBox({ look }: Grid, box: Box): Box {
 function roleOf(
   { role }: ReplicaSummary,
   { look }: Grid,
-  { box, log, down }: { box: Box; log: Box; down: boolean },
+  { box, log, down, isPreferred }: { box: Box; log: Box; down: boolean; isPreferred: boolean },
 ): Pick<ReplicaMark, 'sign' | 'texts'> {
   if (look === 'mark') return { sign: centerOf(box), texts: [] };
   if (look === 'line') return { sign: { x: box.x + 13, y: middleOf(box) }, texts: [] };
   const y = (box.y + log.y) / 2 + 1;
-  const sign = { x: log.x + 9, y };
+  const sign = { x: log.x + 10, y };
   const hasCrown = role === 'leader' || role === 'deposed';
   const indent = hasCrown ? SIGN_WIDTH : 1;
   const tone = !hasCrown || down ? 'ink2' : role === 'leader' ? 'accent' : 'warn';
-  const line = (role === 'outOfSync' ? [t().outOfSync, t().outOfSyncShort] : [stage()[role]])
+  const line = roleWordings(role, isPreferred)
     .map((text): Line => ({ text, tone, bold: hasCrown }))
     .find((each) => widthOf(each) <= log.width - indent + 2);
   if (line === undefined) return { sign, texts: [] };
@@ -79,19 +79,30 @@ export function replicaMarks(
     const box = replicaBox(grid, column, row.box);
     const log = logBox(grid, box);
     const down = isDown(broker);
+    const isPreferred = replica === replicas[0];
     // A follower hears of the high watermark late. What it shares with the leader is committed all the same.
     const committed = Math.max(
       highWatermark,
       role === 'follower' ? (leader?.highWatermark ?? 0) : 0,
     );
     const isSolid = (offset: number): boolean => !showsUncommitted || offset < committed;
-    const { sign, texts } = roleOf(replica, grid, { box, log, down });
-    const common = { brokerId, role, box, down, sign, description: describeReplica(replica) };
+    const { sign, texts } = roleOf(replica, grid, { box, log, down, isPreferred });
+    const common = {
+      brokerId,
+      role,
+      box,
+      down,
+      sign,
+      description: describeReplica(replica, isPreferred),
+    };
     if (grid.look === 'mark') {
       const hatched = !down && !isSolid(endOffset - 1);
       return { ...common, texts, cells: [], hatched, next: centerOf(box), newest: centerOf(box) };
     }
-    const least = Math.min(log.width, Math.max(widest, grid.look === 'line' ? 20 : log.height - 4));
+    const least = Math.min(
+      log.width,
+      Math.max(widest, log.width < 40 ? 16 : log.width < 80 ? 19 : log.height - 4),
+    );
     const count = Math.min(CELLS_MAX, Math.floor((log.width + CELL_GAP) / (least + CELL_GAP)));
     const pitch = Math.min((log.width + CELL_GAP) / count, Math.max(least, log.height) + CELL_GAP);
     const first = Math.max(0, end - count);

@@ -9,7 +9,13 @@ import { middleOf } from '../../../ui/layout/geometry';
 import type { Card } from '../../stage/layout/cards';
 import { centerOf, SMALLEST_TYPE } from '../../stage/layout/labels';
 import { phoneStageHeight } from '../../stage/layout/layout';
-import { DESKTOP, momentAt, pictureOf, type Size } from '../../stage/layout/testing/pictures';
+import {
+  DESKTOP,
+  framesOf,
+  momentAt,
+  pictureOf,
+  type Size,
+} from '../../stage/layout/testing/pictures';
 import { problemsOf } from '../../stage/layout/testing/problems';
 import { describeCluster } from './describe';
 import { gridOf } from './grid';
@@ -220,6 +226,49 @@ describe('a still', () => {
     const changed = (isAtRest: boolean) =>
       changedColumns(fencing().frame, { isAtRest, isStepping: false, isOverview: false });
     expect([changed(true), changed(false)]).toEqual([[0, 1, 3, 4], []]);
+  });
+
+  test('shows an election without the error of a partition that needed none', async () => {
+    const commands: Command[] = [
+      { type: 'shutdown', broker: 1 },
+      clock(3_000),
+      { type: 'start', node: 1 },
+      clock(10_000),
+      { type: 'electLeader', election: 'preferred' },
+      clock(100),
+    ];
+    const topics = [
+      {
+        name: 'orders',
+        minInsyncReplicas: 1,
+        replicas: [
+          [1, 2],
+          [2, 1],
+        ],
+      },
+    ];
+    const run = await clusterFrames({ brokers: [1, 2], topics, commands });
+    const pictures = run
+      .filter(({ step }) => step >= 5)
+      .flatMap((frame) =>
+        [0.1, 0.5, 1].map((progress) =>
+          clusterPictureOf(momentAt(run, (each) => each === frame, progress)),
+        ),
+      );
+    expect(pictures[0]?.columns[0]?.replicas[0]?.texts[0]?.text).toBe('Follower (preferred)');
+    const labels = pictures
+      .flatMap(({ tokens }) => tokens.map(({ description }) => description))
+      .join();
+    expect(labels).toContain('Preferred leader election');
+    expect(labels).toContain('ElectLeadersReply');
+    expect(labels).not.toContain('ELECTION_NOT_NEEDED');
+  });
+
+  test('marks, at a step of a lesson, the partitions that the whole step changed', async () => {
+    const lesson = await framesOf('topic-across-brokers');
+    const { cluster, event } = defined(lesson.at(-1));
+    expect(event.type).toBe('ClockAdvanced');
+    expect(cluster?.changed.toSorted((a, b) => a - b)).toEqual([1, 2, 3, 5]);
   });
 
   test('is described in sentences', () => {

@@ -36,7 +36,7 @@ export interface ClusterScene {
   readonly hint: readonly Text[];
 }
 
-const NO_CLUSTER: WholeCluster = { partitions: [], changed: [], scoreboard: null };
+const NO_CLUSTER: WholeCluster = { partitions: [], changed: [], lostValues: [], scoreboard: null };
 
 export function clusterOf({ cluster }: FrameData): WholeCluster {
   return cluster ?? NO_CLUSTER;
@@ -45,11 +45,12 @@ export function clusterOf({ cluster }: FrameData): WholeCluster {
 /** What a frame needs of the grid. */
 export function gridContents(
   frame: FrameData,
-): Pick<GridSize, 'brokers' | 'names' | 'hasConsumer'> {
+): Pick<GridSize, 'brokers' | 'names' | 'hasConsumer' | 'hasZones'> {
   return {
     brokers: frame.view.brokers.map(({ brokerId }) => brokerId),
     names: clusterOf(frame).partitions.map(({ name }) => name),
     hasConsumer: hasConsumer(frame),
+    hasZones: frame.view.zones !== undefined,
   };
 }
 

@@ -8,6 +8,7 @@ export const cluster = messages('cluster', {
   offline: 'offline',
   outOfSync: 'Out of sync',
   outOfSyncShort: 'Not in ISR',
+  preferredFollower: 'Follower (preferred)',
   stopping: 'Stopping',
   leads: (count: number) => `Leads ${count}`,
   behind: (count: number) => `${count} behind`,

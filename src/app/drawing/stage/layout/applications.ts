@@ -107,7 +107,7 @@ export function withProducers(
     outcomeIn?: (outcome: Line, partition: PartitionIndex) => Line;
   },
 ): CardContent {
-  const { namesError, event, outcomeIn = (outcome) => outcome } = given;
+  const { namesError, event, outcomeIn } = given;
   const { producers = [] } = clients ?? {};
   const [first] = producers;
   if (first === undefined) return handMade;
@@ -122,7 +122,7 @@ export function withProducers(
       {
         key: `record-${record.id}`,
         name: { text: valuesText([record.value]), mono: true, bold: true, size: 15 },
-        value: outcomeIn(stateOf(record), record.partition),
+        value: outcomeIn?.(stateOf(record), record.partition) ?? stateOf(record),
         isPast:
           record.state === 'acknowledged' &&
           record.id !== subject?.id &&

@@ -29,7 +29,7 @@ export interface Row {
   /** How full the bar under the row is, from 0 to 1. */
   readonly bar?: number;
   readonly tooltip: string;
-  readonly selection?: Selection;
+  readonly selection?: Selection | undefined;
 }
 
 export interface CardContent {

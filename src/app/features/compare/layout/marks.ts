@@ -50,5 +50,5 @@ export function differenceBoxes(
 export function differenceCards({ kind }: Difference, cards: readonly Card[]): readonly Box[] {
   const isProducers = kind === 'produce' || kind === 'score';
   const name = isProducers ? 'producer' : kind === 'response' ? 'consumer' : 'controller';
-  return cards.flatMap((card) => (card.name === name ? grow(card.box, -1) : []));
+  return cards.flatMap((card) => (card.name === name ? grow(card.box, -6) : []));
 }
