@@ -17,11 +17,9 @@ import {
   sentencesResponse,
   spaceTimeResponse,
 } from './frames/queries';
-import * as lessons from './lessons/requests';
 import { catalogueOf } from './library/catalogue';
 import { lastVisit } from './library/last-visit';
 import { libraryEntryOf } from './library/library';
-import { openLink, portableId } from './links/requests';
 import type { OfPartition, OfRun, Opened, Requests, RequestType, ResponseTo } from './protocol';
 import { advanceLive, skipAheadResponse, trimLive } from './runs/live-play';
 import type { ActiveRun } from './runs/open-run';
@@ -52,6 +50,10 @@ type Handler<Params, Response> = (
 type Handlers = {
   readonly [Type in RequestType]: Handler<Requests[Type]['params'], ResponseTo<Type>>;
 };
+
+// These read and write files, which a built-in lesson does not need.
+const lessons = () => loaded(import('./lessons/requests'));
+const links = () => loaded(import('./links/requests'));
 
 const DONE = { type: 'done' } as const;
 
@@ -90,11 +92,11 @@ export const handlers: Handlers = {
     if (!isShareCode(scenarioId)) {
       return await opened(context, await context.loader.openScenario(scenarioId, at));
     }
-    const { active, warning } = await openLink(context, scenarioId, at);
+    const { active, warning } = await (await links()).openLink(context, scenarioId, at);
     const response = await opened(context, active);
     return warning === null ? response : { ...response, warning };
   }),
-  portableId: queued(portableId),
+  portableId: lazy(async () => (await links()).portableId),
   openRun: opening(({ loader }, params) =>
     loader.openRun(params.runId, params.frame, params.ignoresSize),
   ),
@@ -160,19 +162,19 @@ export const handlers: Handlers = {
     await management.deleteRun(runId);
     return DONE;
   }),
-  ownLessons: queued(lessons.ownLessons),
-  addLesson: queued(lessons.addLesson),
-  lessonFromOpenRun: queued(lessons.lessonFromOpenRun),
-  copyLesson: queued(lessons.copyLesson),
-  loadLesson: queued(lessons.loadLesson),
-  saveLesson: queued(lessons.saveLesson),
-  renameLesson: queued(lessons.renameLesson),
-  exportLesson: queued(lessons.exportLesson),
-  deleteLesson: queued(lessons.deleteLesson),
-  restoreLesson: queued(lessons.restoreLesson),
-  lessonCut: queued(lessons.lessonCut),
-  lessonAwaited: queued(lessons.lessonAwaited),
-  lessonAnswers: queued(lessons.lessonAnswers),
+  ownLessons: lazy(async () => (await lessons()).ownLessons),
+  addLesson: lazy(async () => (await lessons()).addLesson),
+  lessonFromOpenRun: lazy(async () => (await lessons()).lessonFromOpenRun),
+  copyLesson: lazy(async () => (await lessons()).copyLesson),
+  loadLesson: lazy(async () => (await lessons()).loadLesson),
+  saveLesson: lazy(async () => (await lessons()).saveLesson),
+  renameLesson: lazy(async () => (await lessons()).renameLesson),
+  exportLesson: lazy(async () => (await lessons()).exportLesson),
+  deleteLesson: lazy(async () => (await lessons()).deleteLesson),
+  restoreLesson: lazy(async () => (await lessons()).restoreLesson),
+  lessonCut: lazy(async () => (await lessons()).lessonCut),
+  lessonAwaited: lazy(async () => (await lessons()).lessonAwaited),
+  lessonAnswers: lazy(async () => (await lessons()).lessonAnswers),
   frames: queued((context, params) => {
     const [scenario, track] = lessonRun(context, params.runId);
     const script = scriptOf(scenario, track, sharedSteps(scenario, track));
@@ -223,7 +225,14 @@ function query<Params, Response>(
   return queued(({ runs }, params) => read(runs.get(params.runId).open.track, params));
 }
 
-/** The same for a query that can be about one partition. */
+/** A queued handler whose code is loaded when it is first needed. */
+function lazy<Params, Response>(
+  load: () => Promise<(context: WorkerContext, params: Params) => Response | Promise<Response>>,
+): Handler<Params, Response> {
+  return queued(async (context, params: Params) => await (await load())(context, params));
+}
+
+/** A query that can be about one partition. */
 function partitionQuery<Params, Response>(
   read: (track: TrackHandle, params: Params) => Response | Promise<Response>,
 ): Handler<OfPartition & Params, Response> {

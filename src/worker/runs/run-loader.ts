@@ -9,7 +9,6 @@ import type { RunRepository } from './run-repository';
 import type { Source } from '../../files/read-file';
 import { checkCommand } from '../validation/check-input';
 import { createdRun, type CreatedRun, type NewRun } from './create-run';
-import { importedRun } from './import-run';
 import { redoTarget, undoneCount, undoTarget, type OpenRun, type ActiveRun } from './open-run';
 import type { NewRunOptions, StorageTrouble } from '../protocol';
 import { runCommand } from './run-commands';
@@ -17,6 +16,7 @@ import { rejections } from '../messages/rejections';
 import { checkFrame } from '../validation/check-frame';
 import {
   changedByAnotherTab,
+  loaded,
   notFound,
   nothingTo,
   lockedByAnotherTab,
@@ -110,6 +110,7 @@ export class RunLoader {
 
   /** Imports a run file as a user's run. */
   async importRun(source: Source): Promise<ActiveRun> {
+    const { importedRun } = await loaded(import('./import-run'));
     return await this.add(await importedRun(this.scenarios, source, (run) => this.named(run)));
   }
 

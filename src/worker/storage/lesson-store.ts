@@ -1,6 +1,6 @@
 import { InputError } from '../../core/model';
-import { readAs } from '../../files/read-file';
 import type { Scenario } from '../../lessons/scenario';
+import { loaded } from '../validation/rejection';
 import type { KeyValue } from './key-value';
 import { LESSON_KEY_PREFIX as PREFIX } from './stored-format';
 
@@ -50,7 +50,7 @@ export class LessonStore {
   }
 
   async write(id: string, text: string): Promise<void> {
-    this.parsed.set(id, parse(id, text));
+    this.parsed.set(id, await parse(id, text));
     const isStored = await this.keyValue()
       ?.write({ puts: [[PREFIX + id, text]], deletes: [] })
       .then(
@@ -79,12 +79,13 @@ export class LessonStore {
       const value = values?.[index];
       const text = typeof value === 'string' ? value : JSON.stringify(value);
       if (value === undefined) this.parsed.delete(id);
-      else if (text !== this.parsed.get(id)?.text) this.parsed.set(id, parse(id, text));
+      else if (text !== this.parsed.get(id)?.text) this.parsed.set(id, await parse(id, text));
     }
   }
 }
 
-function parse(id: string, text: string): StoredLesson {
+async function parse(id: string, text: string): Promise<StoredLesson> {
+  const { readAs } = await loaded(import('../../files/read-file'));
   try {
     return { id, text, lesson: { ...readAs('lesson', { text, name: null }), id }, problem: null };
   } catch (error) {
