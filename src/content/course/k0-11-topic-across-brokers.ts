@@ -51,7 +51,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Six partitions',
-    text: 'A topic is split into partitions, and each is replicated separately. Each row is a broker, and each column is a partition. The topic orders has four partitions, and audit has two.',
+    text: 'A topic is split into partitions, and each is replicated separately. Each row is a broker, and each column is a partition.',
   },
   steps: [
     { command: send('a', 'alice') },
@@ -60,36 +60,38 @@ export const scenario = defineScenario({
       beat: {
         label: 'key',
         name: 'A key picks the partition',
-        text: 'The producer hashes the key alice, and sends “a” to orders-1. Only that partition’s leader and followers store the record. Broker 1 never sees it.',
+        text: 'The producer hashes the key alice, and sends “a” to orders-1. Only the leader and followers of that partition, one of the topic’s four, store the record. Broker 1 never sees it.',
         subject: { topics: ['produce'] },
       },
     },
     { command: send('b', 'erin') },
     { command: { type: 'advanceClock', ms: 100 } },
     { command: send('c', 'carol') },
+    { command: { type: 'advanceClock', ms: 100 } },
+    { command: send('d', 'frank') },
     {
       command: { type: 'advanceClock', ms: 100 },
       beat: {
         label: 'other keys',
         name: 'Other keys, other leaders',
-        text: 'The keys erin and carol hash to other partitions, so other brokers take those writes. This is how a topic outgrows one machine. Each partition counts its own offsets from 0.',
+        text: 'Three other keys hash to other partitions, so other brokers take those writes. This is how a topic outgrows one machine. Each partition counts its own offsets from 0.',
         subject: { topics: ['produce'] },
       },
     },
     { command: { type: 'advanceClock', ms: 1 } },
     {
-      command: send('d', 'alice'),
+      command: send('e', 'alice'),
       question: {
-        ask: 'The record “a” had the key alice. The producer now sends “d” with the same key. Which partition gets it?',
-        about: { of: 'recordPartition', value: 'd' },
+        ask: 'The record “a” had the key alice. The producer now sends “e” with the same key. Which partition gets it?',
+        about: { of: 'recordPartition', value: 'e' },
         choices: [
           { answer: 'orders-1' },
           {
-            answer: 'orders-3',
-            ifOnly: 'the producer chose the partition with the fewest records',
+            answer: 'orders-0',
+            ifOnly: 'the producer went through the partitions in turn',
           },
           {
-            answer: 'orders-2',
+            answer: 'orders-3',
             ifOnly: 'the producer stayed with the partition that it used last',
           },
         ],
@@ -97,7 +99,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'same key',
         name: 'The same key again',
-        text: 'The producer chooses orders-1 again. It takes the key’s hash modulo the number of partitions, so the choice changes only if that number does.',
+        text: 'The producer chooses orders-1 again. It takes the key’s hash modulo the number of partitions.',
         subject: { topics: ['producer'] },
       },
     },
@@ -106,19 +108,19 @@ export const scenario = defineScenario({
       beat: {
         label: 'ordered',
         name: 'Order within a partition',
-        text: '“d” is stored behind “a”, so the records of one key keep their order. Kafka orders records only within a partition. There is no order between “b” and “c”.',
+        text: '“e” is stored behind “a”, so the records of one key keep their order. Kafka orders records only within a partition. There is no order between “b” and “c”. Adding partitions would move keys.',
         subject: { topics: ['produce'] },
       },
     },
-    { command: send('e', 'alice', 'audit') },
+    { command: send('f', 'alice', 'audit') },
     { command: { type: 'advanceClock', ms: 100 } },
-    { command: send('f', 'bob', 'audit') },
+    { command: send('g', 'bob', 'audit') },
     {
       command: { type: 'advanceClock', ms: 600 },
       beat: {
         label: 'replicas',
         name: 'A topic with two replicas',
-        text: 'The replication factor belongs to the topic, so “e” and “f” get only two copies. Every broker leads some partitions and follows others. No broker here holds everything.',
+        text: 'The topic audit has its own replication factor, so “f” and “g” get two copies. Every broker leads some partitions and follows others. No broker here holds everything.',
         subject: { topics: ['producer'] },
       },
     },
@@ -144,7 +146,7 @@ export const scenario = defineScenario({
   ],
   conclusion: {
     takeaway:
-      'Every partition has its own replicas, leader and ISR. A broker leads some partitions and follows others, and a key always goes to the same partition.',
+      'Every partition has its own replicas, leader and ISR. A record’s key decides its partition.',
     challenge: {
       task: 'Make broker 3 the leader of both orders-1 and audit-0.',
       hint: 'Find the leader in each of the two columns. Crash or shut down those brokers.',
@@ -173,19 +175,23 @@ export const scenario = defineScenario({
     {
       after: 'other keys',
       expect: {
-        partitions: { 'orders-0': { values: { 1: ['b'] } }, 'orders-2': { values: { 3: ['c'] } } },
+        partitions: {
+          'orders-0': { values: { 1: ['b'] } },
+          'orders-2': { values: { 3: ['c'] } },
+          'orders-3': { values: { 4: ['d'] } },
+        },
       },
     },
     {
       after: 'ordered',
-      expect: { partitions: { 'orders-1': { values: { 2: ['a', 'd'] }, highWatermark: 2 } } },
+      expect: { partitions: { 'orders-1': { values: { 2: ['a', 'e'] }, highWatermark: 2 } } },
     },
     {
       after: 'replicas',
       expect: {
         partitions: {
-          'audit-0': { values: { 1: ['f'], 3: ['f'] } },
-          'audit-1': { values: { 2: ['e'], 4: ['e'] } },
+          'audit-0': { values: { 1: ['g'], 3: ['g'] } },
+          'audit-1': { values: { 2: ['f'], 4: ['f'] } },
         },
       },
     },

@@ -134,7 +134,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'offline',
         name: 'A key is not rerouted',
-        text: 'In the topic clicks, “e” is acknowledged, while “d” waits for the offline clicks-0. The producer never moves a key to another partition, because that would break the key’s order.',
+        text: 'In the topic clicks, “e” is acknowledged, while “d” waits for the offline clicks-0. The producer never moves a key to another partition, because that would break the key’s order. This key is blocked until broker 2 returns.',
         subject: { topics: ['producer'] },
       },
     },
@@ -143,7 +143,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'expired',
         name: 'The record expires',
-        text: 'After two minutes, the default delivery.timeout.ms, “d” fails with a TimeoutException. With a replication factor of 1, every key of clicks-0 is blocked until broker 2 returns.',
+        text: 'After two minutes, the default delivery.timeout.ms, “d” fails with a TimeoutException.',
         subject: { topics: ['producer'] },
       },
     },

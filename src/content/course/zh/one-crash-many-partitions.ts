@@ -53,11 +53,11 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     offline: {
       name: '键不会改道',
-      text: '在主题 clicks 中，“e”得到确认，“d”却在等待离线的 clicks-0。生产者不会把键改发到别的分区，否则这个键的顺序就乱了。',
+      text: '在主题 clicks 中，“e”得到确认，“d”却在等待离线的 clicks-0。生产者不会把键改发到别的分区，否则这个键的顺序就乱了。在 broker 2 归来之前，这个键会一直受阻。',
     },
     expired: {
       name: '记录过期',
-      text: '两分钟后，也就是默认的 delivery.timeout.ms 到期时，“d”以 TimeoutException 失败。副本因子为 1 时，clicks-0 的所有键都会受阻，直到 broker 2 归来。',
+      text: '两分钟后，也就是默认的 delivery.timeout.ms 到期时，“d”以 TimeoutException 失败。',
     },
   },
   conclusion: {

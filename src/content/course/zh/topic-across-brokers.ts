@@ -8,31 +8,31 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '六个分区',
-      text: '主题被分成多个分区，每个分区单独复制。每一行是一个 broker，每一列是一个分区。主题 orders 有四个分区，audit 有两个。',
+      text: '主题被分成多个分区，每个分区单独复制。每一行是一个 broker，每一列是一个分区。',
     },
     key: {
       name: '键决定分区',
-      text: '生产者对键 alice 求哈希，把“a”发往 orders-1。只有这个分区的 leader 和 follower 会存下它。broker 1 不会见到这条记录。',
+      text: '生产者对键 alice 求哈希，把“a”发往 orders-1。它是该主题的四个分区之一，只有这个分区的 leader 和 follower 会存下这条记录，broker 1 不会见到它。',
     },
     'other keys': {
       name: '不同的键，不同的 leader',
-      text: '键 erin 和 carol 落在别的分区，所以由别的 broker 接收写入。主题就是这样突破单机容量的。每个分区的偏移量都各自从 0 开始。',
+      text: '另外三个键落在别的分区，所以由别的 broker 接收写入。主题就是这样突破单机容量的。每个分区的偏移量都各自从 0 开始。',
     },
     'same key': {
       name: '还是同一个键',
-      text: '生产者再次选择 orders-1。它用键的哈希值对分区数取模，所以只要分区数不变，结果就不变。',
+      text: '生产者再次选择 orders-1。它用键的哈希值对分区数取模。',
       question: {
-        ask: '记录“a”的键是 alice。生产者现在用同一个键发送“d”。它会进入哪个分区？',
-        ifOnly: [null, '生产者选择记录最少的分区', '生产者沿用上一次的分区'],
+        ask: '记录“a”的键是 alice。生产者现在用同一个键发送“e”。它会进入哪个分区？',
+        ifOnly: [null, '生产者轮流使用各个分区', '生产者沿用上一次的分区'],
       },
     },
     ordered: {
       name: '分区内有序',
-      text: '“d”存在“a”之后，所以同一个键的记录保持顺序。Kafka 只保证分区内的顺序。“b”和“c”之间没有先后之分。',
+      text: '“e”存在“a”之后，所以同一个键的记录保持顺序。Kafka 只保证分区内的顺序。“b”和“c”之间没有先后之分。增加分区会让键换到别的分区。',
     },
     replicas: {
       name: '只有两个副本的主题',
-      text: '副本因子是主题的属性，所以“e”和“f”各只有两份。每个 broker 都是一些分区的 leader，同时是另一些分区的 follower。这里没有哪个 broker 存有全部数据。',
+      text: '主题 audit 有自己的副本因子，所以“f”和“g”各只有两份。每个 broker 都是一些分区的 leader，同时是另一些分区的 follower。这里没有哪个 broker 存有全部数据。',
     },
     shutdown: {
       name: 'broker 4 关闭',
@@ -49,8 +49,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
   },
   conclusion: {
-    takeaway:
-      '每个分区都有自己的副本、leader 和 ISR。一个 broker 领导一些分区，跟随另一些分区；同一个键总是进入同一个分区。',
+    takeaway: '每个分区都有自己的副本、leader 和 ISR。记录的键决定它进入哪个分区。',
     task: '让 broker 3 同时成为 orders-1 和 audit-0 的 leader。',
     hint: '在这两列中分别找到 leader，让这两个 broker 崩溃或关闭。',
     success:
