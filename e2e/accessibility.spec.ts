@@ -40,6 +40,8 @@ test('axe finds nothing at a question, on the stage, on any tab or in the dialog
   }
   await simulator.open('#/kafka/planned-move/20');
   expect(await violationsInBothThemes(page, STAGE), 'a rejection').toEqual([]);
+  await simulator.open('#/kafka/one-crash-many-partitions/34');
+  expect(await violationsInBothThemes(page, STAGE), 'the cluster view').toEqual([]);
   await simulator.open('#/kafka/leader-crash/20');
   await simulator.showDetail('Internals');
   expect(await violationsInBothThemes(page, STAGE), 'Internals').toEqual([]);

@@ -57,7 +57,7 @@ export type ProducedRecordState =
 
 /** One call of send(). */
 export interface ProducedRecordView {
-  /** Counts the records of all producers of the run, from 0. */
+  /** Counts the records that all producers have sent to its partition, from 0. */
   readonly id: number;
   readonly value: RecordValue;
   /** Where it was sent; 0 in a run with one. */

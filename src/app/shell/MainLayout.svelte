@@ -57,7 +57,7 @@
   let height = $state(390);
   const stackedHeight = $derived(
     phone.current && !inSpaceTime
-      ? phoneStageHeight(run?.config.brokers.length ?? 3, detail.internals)
+      ? phoneStageHeight(run?.config.brokers.length ?? 3, detail.internals, run?.partitions)
       : STACKED_STAGE_HEIGHT,
   );
 
@@ -143,7 +143,7 @@
         ]}
         bind:value={view.current}
       />
-    {:else}
+    {:else if moment?.frame.cluster === undefined || detail.level === 'internals'}
       <button
         type="button"
         class="internals"

@@ -28,7 +28,14 @@
   /** Lanes keep their height in the phone layout, and scroll if the screen is too short. */
   const stageHeight = $derived(
     phone
-      ? Math.max(height, phoneStageHeight(moment?.frame.view.brokers.length ?? 0, detail.internals))
+      ? Math.max(
+          height,
+          phoneStageHeight(
+            moment?.frame.view.brokers.length ?? 0,
+            detail.internals,
+            session.run?.partitions,
+          ),
+        )
       : height,
   );
   const scale = $derived(presentationScale({ width, height, phone }));
@@ -40,7 +47,7 @@
       scale,
       phone,
       ...(moment === null ? { brokers: [] } : contentsOf(moment.frame, detail.internals)),
-      broker: presentation.zoom,
+      broker: moment?.frame.cluster === undefined ? presentation.zoom : null,
     }),
   );
   /** A press that was held points; it does not select what it ends on. */

@@ -144,7 +144,7 @@ export class Presentation {
         this.black = !this.black;
         break;
       case 'zoom':
-        this.zoom = this.zoom === null ? this.brokerInFocus() : null;
+        this.zoom = this.zoom === null && this.canZoom ? this.brokerInFocus() : null;
         break;
       case 'broker':
         this.zoomTo(action.broker);
@@ -267,9 +267,14 @@ export class Presentation {
     await this.navigation.hold(() => session.open(request));
   }
 
+  /** A row of the cluster view is as wide as the screen already. */
+  private get canZoom(): boolean {
+    return this.context.session.moment?.frame.cluster === undefined;
+  }
+
   private zoomTo(broker: number): void {
     const brokers = this.context.session.run?.config.brokers ?? [];
-    if (!brokers.includes(broker)) return;
+    if (!brokers.includes(broker) || !this.canZoom) return;
     this.zoom = this.zoom === broker ? null : broker;
   }
 

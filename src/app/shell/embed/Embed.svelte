@@ -59,7 +59,7 @@
   const leastHeight = $derived.by(() => {
     if (inSpaceTime) return phone ? SPACE_TIME : STAGE_HEIGHT;
     if (stageWidth >= WIDE_STAGE) return STAGE_HEIGHT;
-    return phoneStageHeight(run?.config.brokers.length ?? 3, detail.internals);
+    return phoneStageHeight(run?.config.brokers.length ?? 3, detail.internals, run?.partitions);
   });
   const isViewLoaded = $derived(!inSpaceTime || !embedding.has('stage') || spaceTimeView.settled);
   const idle = $derived(

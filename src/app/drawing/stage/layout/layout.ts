@@ -163,7 +163,11 @@ function stackedHeight(contents: Contents): number {
 }
 
 /** The height in pixels that the stage needs on a phone. */
-export function phoneStageHeight(brokers: number, internals: readonly Internal[] = []): number {
+export function phoneStageHeight(
+  brokers: number,
+  internals: readonly Internal[] = [],
+  partitions: readonly string[] = [],
+): number {
   return stackedHeight({
     count: Math.max(1, brokers),
     hasController: true,
@@ -171,7 +175,7 @@ export function phoneStageHeight(brokers: number, internals: readonly Internal[]
     internals,
     pinnedTiles: 0,
     hasTiles: false,
-    bar: 0,
+    bar: partitions.length > 0 ? BAR_HEIGHT : 0,
   });
 }
 
