@@ -5,7 +5,7 @@ import type { Frame } from './frame';
 import type { MetricChanges } from './metric-changes';
 import { addPartitionRow, modelRowsOf, type PartitionRows } from './partitions/partition-rows';
 import { addEventColumns, addRow, type Rows } from './rows';
-import { concerns, situationIn, type ObservedFrame } from './situations';
+import { situationIn, type ObservedFrame } from './situations';
 import type { TimelineModel } from './timeline-model';
 
 /** What a track keeps of every frame. */
@@ -45,19 +45,24 @@ export function recordFrame<State>(
     return;
   }
   addEventColumns(rows, frame);
-  let underReplicated = 0;
-  track.partitions.forEach((own, partition) => {
+  let underReplicated = rows.underReplicated.at(-1) ?? 0;
+  const first = event.partition ?? 0;
+  const last = event.partition ?? track.partitions.length - 1;
+  for (let partition = first; partition <= last; partition += 1) {
+    const own = track.partitions[partition];
+    if (own === undefined) throw new RangeError(`there is no partition ${partition}`);
+    const before = situationIn(partitions.before, partition);
     const after = situationIn(partitions.after, partition);
-    if (isUnderReplicated(after.view)) underReplicated += 1;
-    if (!concerns(event, partition)) return;
-    const change = { event, before: situationIn(partitions.before, partition), after };
+    const change = { event, before, after };
     checkInvariants(breaks, model, change, { frame: index, partition });
     addPartitionRow(own, index, after);
     addMetricChanges(own.metricChanges, model, change, index);
+    if (index > 0 && isUnderReplicated(before.view)) underReplicated -= 1;
+    if (isUnderReplicated(after.view)) underReplicated += 1;
     // An event that concerns all partitions has the same mark in each.
-    if (partition === (event.partition ?? 0))
+    if (partition === first)
       rows.marks.push(model.markOf(modelRowsOf(own, rows), own.frames.length - 1));
-  });
+  }
   rows.partitions.push(event.partition ?? null);
   rows.hasSameCause.push(partitions.hasSameCause);
   rows.underReplicated.push(underReplicated);

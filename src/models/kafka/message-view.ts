@@ -18,15 +18,22 @@ export function messageView({ id, from, to, sentMs, dueMs, content }: Message): 
 /** The same in a run with several partitions, where a message has a part for each that it covers. */
 export function sharedMessageView(message: Message): MessageView {
   if (!isAboutPartitions(message.content)) return messageView(message);
-  const parts = partsOf(message).map(({ partition, content }) => ({
-    partition,
-    summary: summaryOf(content),
-    records: recordsOf(content),
-    requestLeaderEpoch: requestLeaderEpochOf(content),
-  }));
-  const weights = parts.map(weightOf);
-  const main = partsOf(message)[weights.indexOf(Math.max(...weights))] ?? message;
-  return { ...messageView({ ...message, content: main.content }), parts };
+  let main = { content: message.content, weight: 0 };
+  const parts = partsOf(message).map(({ partition, content }) => {
+    const part = {
+      partition,
+      summary: summaryOf(content),
+      records: recordsOf(content),
+      requestLeaderEpoch: requestLeaderEpochOf(content),
+    };
+    const weight = weightOf(part);
+    if (weight > main.weight) main = { content, weight };
+    return part;
+  });
+  const { id, from, to, sentMs, dueMs, partition } = message;
+  const view = messageView({ id, from, to, sentMs, dueMs, partition, content: main.content });
+  // In V8, adding a field after a spread is several times slower.
+  return Object.assign(view, { parts });
 }
 
 /** Whether a message has a part for each partition that it covers. */

@@ -245,7 +245,8 @@ export class Sim {
   /** Adds a part to a message that was just sent, which then arrives no earlier than `earliestMs`. */
   private extend(message: Message, part: Part, earliestMs: Ms): Message {
     const dueMs = Math.max(message.dueMs ?? 0, earliestMs);
-    const extended = { ...message, dueMs, more: [...(message.more ?? []), part] };
+    const { id, from, to, sentMs, partition, content, more = [] } = message;
+    const extended = { id, from, to, sentMs, dueMs, partition, content, more: [...more, part] };
     const { inFlight } = this.#state;
     // On a disconnected link, it is lost already.
     if (!isInFlight(inFlight, message)) return extended;

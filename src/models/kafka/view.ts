@@ -14,6 +14,7 @@ import type {
   MessageView,
 } from '../../core/view';
 import { clientsView } from './clients/view';
+import type { InFlight } from './in-flight';
 import type { MetadataImage } from './metadata-image';
 import { messageView, sharedMessageView } from './message-view';
 import {
@@ -224,29 +225,47 @@ function waiterViews({ brokerId, leading }: ReplicaState): readonly WaiterView[]
   }));
 }
 
-/** For messages that stay the same in many views: those in a backlog, and those of several partitions. */
-function remembered(viewOf: typeof messageView): typeof messageView {
-  const views = new WeakMap<Message, MessageView>();
-  return (message) => {
-    const made = views.get(message) ?? viewOf(message);
-    views.set(message, made);
-    return made;
-  };
+const backlogViews = new WeakMap<Message, MessageView>();
+
+/** A message in a backlog stays the same in many views. */
+function backlogView(message: Message): MessageView {
+  const made = backlogViews.get(message) ?? messageView(message);
+  backlogViews.set(message, made);
+  return made;
 }
 
-const backlogView = remembered(messageView);
-const sharedView = remembered(sharedMessageView);
+const SHARED_VIEWS_KEPT = 256;
+/** By message id, modulo the length. Most of these messages are short-lived, which makes a WeakMap slow to collect. */
+const sharedViews = Array.from<{ message: Message; view: MessageView } | undefined>({
+  length: SHARED_VIEWS_KEPT,
+});
+
+/** With several partitions, a message stays the same in the frames of all the others. */
+function sharedView(message: Message): MessageView {
+  const place = message.id % SHARED_VIEWS_KEPT;
+  const known = sharedViews[place];
+  if (known?.message === message) return known.view;
+  const view = sharedMessageView(message);
+  sharedViews[place] = { message, view };
+  return view;
+}
+
+let lastListed: { readonly queues: InFlight; readonly views: readonly MessageView[] } | null = null;
 
 /** In the order of sending. */
 function messageViews({ inFlight: queues, replicas }: KafkaState): readonly MessageView[] {
   if (queues.length === 0) return NONE;
+  if (lastListed?.queues === queues) return lastListed.views;
   const views: MessageView[] = [];
   for (const { messages } of queues) {
     const single = messages.size > MESSAGES_LISTED.oldest ? backlogView : messageView;
     const viewOf = replicas.length === 1 ? single : sharedView;
     for (const message of endsOf(messages, MESSAGES_LISTED)) views.push(viewOf(message));
   }
-  return queues.length === 1 ? views : views.sort((one, other) => one.id - other.id);
+  if (views.some(({ id }, place) => id > (views[place + 1]?.id ?? id)))
+    views.sort((one, other) => one.id - other.id);
+  lastListed = { queues, views };
+  return views;
 }
 
 /** The broker whose log answers reads: the leader, else the last known one, else the first that was assigned. */

@@ -1,11 +1,5 @@
-import {
-  logStartOf,
-  replicasOf,
-  sameSet,
-  sorted,
-  type KafkaState,
-  type ReplicaState,
-} from './state';
+import type { BrokerId } from '../../core/ids';
+import { logStartOf, replicasOf, type KafkaState, type ReplicaState } from './state';
 import { everyPartition, partitionOf } from './topics/scope';
 
 /** Throws when a state could only come from a bug of ours: a malformed high watermark, registration or epoch cache. */
@@ -18,11 +12,7 @@ function assertPartition(state: KafkaState): void {
   const partition = partitionOf(state);
   if (partition === null) return;
   const { isr, elr, replicas, leader } = partition;
-  check(
-    sameSet(isr, sorted(isr)) && sameSet(elr, sorted(elr)),
-    'ISR and ELR are ascending sets',
-    partition,
-  );
+  check(isAscending(isr) && isAscending(elr), 'ISR and ELR are ascending sets', partition);
   check(
     // The ELR can keep replicas that a reassignment has removed (RA-9).
     isr.every((member) => replicas.includes(member)),
@@ -31,6 +21,10 @@ function assertPartition(state: KafkaState): void {
   );
   check(!isr.some((member) => elr.includes(member)), 'ISR and ELR are disjoint', partition);
   check(leader === null || isr.includes(leader), 'the leader is in the ISR', partition);
+}
+
+function isAscending(brokers: readonly BrokerId[]): boolean {
+  return brokers.every((broker, index) => broker < (brokers[index + 1] ?? Infinity));
 }
 
 function assertReplica(replica: ReplicaState): void {
