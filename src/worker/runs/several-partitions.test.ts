@@ -88,6 +88,38 @@ describe('a run with several partitions', () => {
     }
   });
 
+  test('forgets an election in a branch before it, and in a step that is shortened', async () => {
+    const crash: Command = { type: 'crash', node: 2 };
+    const live = (ms: number): Command => ({ type: 'advanceClock', ms, live: true });
+    const track = await trackOf([crash, live(12_000)]);
+    const branch = track.upTo(1);
+    branch.perform(live(100));
+    expect(track.inPartition(1).rows.leaders.at(-1)).toBe(3);
+    track.replaceClock(live(100));
+    const fresh = await trackOf([crash, live(100)]);
+    const [expected, ...others] = [fresh, branch, track].map((each) => {
+      for (const command of [...REPLICAS.map((_, at) => produce(at, 'r')), wait(12_000)])
+        each.perform(command);
+      return eachPartition(each).map((one) => ({
+        rows: one.rows,
+        causes: one.frames({ from: 0, to: one.frameCount }).map((frame) => one.causeOf(frame)),
+      }));
+    });
+    expect(others).toEqual([expected, expected]);
+  });
+
+  test('traces a new leader back to the election in its own partition', async () => {
+    const track = await trackOf([{ type: 'crash', node: 2 }, wait(12_000)]);
+    const causes = track
+      .frames({ from: defined(track.stepStarts[1]), to: track.frameCount })
+      .filter(({ event }) => event.type === 'BecameLeader')
+      .map((frame) => [frame.event.partition, track.frame(defined(track.causeOf(frame))).event]);
+    expect(Object.fromEntries(causes)).toMatchObject({
+      1: { type: 'PartitionChanged', partition: 1 },
+      2: { type: 'PartitionChanged', partition: 2 },
+    });
+  });
+
   test('counts the under-replicated partitions at every frame', async () => {
     const track = await trackOf(LOSS);
     const counted = Array.from({ length: track.frameCount }, (_, frame) =>
