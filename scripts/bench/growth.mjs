@@ -56,15 +56,20 @@ export async function measureGrowth(counts, { roundsMax, settles }) {
   return rows;
 }
 
-/** Measures runs with more partitions in turns, each with `count` records for every partition that is not idle. */
+/**
+ * Measures runs with more partitions in turns, each with `count` records for every partition that is not idle. A sample
+ * replays as many runs as it takes to write as many records as the busiest one. V8 optimizes the code again after each
+ * forced collection, and that would be most of the time of a single short run.
+ */
 export async function measurePartitions(count, { roundsMax, settles }) {
   console.error('Measuring partitions');
   const { PARTITION_RUNS } = await importTypeScript('src/bench/partitions.ts');
   const sample = await loadSampler(settles);
   const rows = PARTITION_RUNS.map((run) => ({ run, name: run.name, samples: [] }));
+  const busiest = Math.max(...PARTITION_RUNS.map(({ busy }) => busy));
   if (settles) for (const { run } of rows) sample(run, count, 1);
   for (let round = 0; round < Math.min(ROUNDS, roundsMax); round += 1) {
-    for (const { run, samples } of rows) samples.push(sample(run, count, 1));
+    for (const { run, samples } of rows) samples.push(sample(run, count, busiest / run.busy));
   }
   return rows;
 }
