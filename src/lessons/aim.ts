@@ -3,7 +3,7 @@ import type { BrokerId } from '../core/ids';
 import type { ClusterView } from '../core/view';
 import type { Aim } from '../core/why-not';
 import { unmetFacts } from './goal';
-import type { LessonFrame } from './probe';
+import type { LessonFrame } from './lesson-frame';
 import type { Expectation, Milestone, PartitionCount } from './scenario';
 
 /** What to ask the model about a milestone that has not been reached. Null if the model has no such question. */

@@ -1,7 +1,8 @@
 import type { RecordValue } from '../core/log';
 import { last } from '../core/vector';
 import { framesIn, partitionNamesOf } from './partitions';
-import { callbackIn, type LessonFrame } from './probe';
+import type { LessonFrame } from './lesson-frame';
+import { callbackIn } from './probe';
 import type { Probe } from './scenario';
 
 /** A write whose response a prediction can ask about, and the probe that reads the response. */

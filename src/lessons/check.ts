@@ -1,5 +1,6 @@
 import { factsOf } from './facts';
-import type { LessonFrame, StepOfLabel } from './probe';
+import type { LessonFrame } from './lesson-frame';
+import type { StepOfLabel } from './probe';
 import type { LessonStep, Expectation, Scenario } from './scenario';
 
 /** A check that does not hold: which beat, which field, and both values as text. */

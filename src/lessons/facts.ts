@@ -1,6 +1,7 @@
 import type { ScoreCount } from '../core/scoreboard';
 import { brokerOf, type ClusterView, type ProduceStatus } from '../core/view';
 import { framesIn, leaderCountOf, partitionCountOf } from './partitions';
+import type { LessonFrame } from './lesson-frame';
 import {
   answerOf,
   callbackOf,
@@ -10,7 +11,6 @@ import {
   readValuesOf,
   requestStatusOf,
   valuesOf,
-  type LessonFrame,
   type StepOfLabel,
 } from './probe';
 import type { Belief, Expectation, PartitionCount } from './scenario';

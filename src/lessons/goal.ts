@@ -1,7 +1,7 @@
 import { brokerOf, type ClusterView } from '../core/view';
 import { factsOf, type Fact } from './facts';
 import { framesIn, partitionCountOf, partitionNamedBy } from './partitions';
-import type { LessonFrame } from './probe';
+import type { LessonFrame } from './lesson-frame';
 import type { Expectation, Milestone, PartitionCount } from './scenario';
 
 /** A function to call with each frame in order. It returns how many of the goal's milestones have been reached. */

@@ -2,7 +2,8 @@ import { stepOfLabel } from './check';
 import { grading as t } from './messages/grading';
 import type { MisconceptionId } from './misconception-ids';
 import { framesIn, partitionNamedBy } from './partitions';
-import { probeStep, sameValue, type LessonFrame } from './probe';
+import type { LessonFrame } from './lesson-frame';
+import { probeStep, sameValue } from './probe';
 import type { Probe, ProbeValue, Question, Scenario } from './scenario';
 
 /** A question with what the model says of it. */

@@ -2,7 +2,7 @@
 import type { BrokerId } from '../core/ids';
 import { healthOf, isUnderReplicated } from '../core/partition-health';
 import type { ClusterView } from '../core/view';
-import type { LessonFrame } from './probe';
+import type { LessonFrame } from './lesson-frame';
 import type { Milestone, PartitionCount, Probe } from './scenario';
 
 /** By what the controller has registered, as the cluster view counts. Only a partition with a leader is below its minimum. */

@@ -1,11 +1,12 @@
 import type { ProducedRecordView } from '../core/clients-view';
-import type { EventType, SimulationEvent } from '../core/event';
-import type { BrokerId, PartitionIndex, StepNumber } from '../core/ids';
+import type { EventType } from '../core/event';
+import type { BrokerId, StepNumber } from '../core/ids';
 import type { Situation } from '../core/invariant';
 import { ERROR_CODES } from '../core/error-codes';
 import { recordsBetween, type RecordValue } from '../core/log';
 import { at, search } from '../core/vector';
 import { brokerOf, type ClusterView, type TrackedProduce } from '../core/view';
+import type { LessonFrame } from './lesson-frame';
 import {
   framesIn,
   leaderCountOf,
@@ -14,19 +15,6 @@ import {
   partitionNamesOf,
 } from './partitions';
 import type { Probe, ProbeValue, RequestStatus } from './scenario';
-
-/** What content needs of a frame; the timeline's frames are such frames. */
-export interface LessonFrame {
-  readonly index: number;
-  readonly step: StepNumber;
-  readonly event: SimulationEvent;
-  readonly after: Situation;
-  /** Only in a run with several partitions. */
-  readonly partitions?: {
-    readonly names: () => readonly string[];
-    readonly after: (partition: PartitionIndex) => Situation;
-  };
-}
 
 /** Step of a beat by its label; undefined for a label that no beat has. */
 export type StepOfLabel = (label: string) => StepNumber | undefined;

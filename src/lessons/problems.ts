@@ -3,7 +3,8 @@ import { failedChecks, lessonStepsOf, stepOfLabel } from './check';
 import { labelOf, rightChoiceOf } from './grading';
 import { lessonProblems as t } from './messages/lesson-problems';
 import { partitionNamedBy, partitionNamesOf } from './partitions';
-import { probeStep, type LessonFrame } from './probe';
+import type { LessonFrame } from './lesson-frame';
+import { probeStep } from './probe';
 import type { Scenario } from './scenario';
 
 /** What the model did with a lesson's commands. */

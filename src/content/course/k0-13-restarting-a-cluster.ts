@@ -1,7 +1,7 @@
 import { defineScenario } from '../../lessons/scenario';
 import { clusterWith, send } from './cluster';
 
-/** Lesson 13. Broker 3 stops while broker 2 is still starting. Rules MP-8, MP-10 and MP-17. */
+/** Lesson 13. Broker 3 stops while broker 2 is still starting. Rules MP-8 and MP-10. */
 export const scenario = defineScenario({
   id: 'restarting-a-cluster',
   number: '13',

@@ -25,14 +25,15 @@ export const COURSE = [...PART_ONE, ...PART_TWO] as const;
 
 export interface CoursePart {
   readonly number: 1 | 2;
+  readonly subject: 'partition' | 'cluster';
   readonly lessons: readonly string[];
   /** The hash of the page that ends it. */
   readonly recap: string;
 }
 
 export const COURSE_PARTS = [
-  { number: 1, lessons: PART_ONE, recap: '#/recap' },
-  { number: 2, lessons: PART_TWO, recap: '#/recap/2' },
+  { number: 1, subject: 'partition', lessons: PART_ONE, recap: '#/recap' },
+  { number: 2, subject: 'cluster', lessons: PART_TWO, recap: '#/recap/2' },
 ] as const satisfies readonly CoursePart[];
 
 /** The part that has a lesson. A user's own lesson is in none. */

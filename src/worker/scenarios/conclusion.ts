@@ -3,7 +3,7 @@ import type { TrackHandle } from '../../engine/track-handle';
 import { stepOfLabel } from '../../lessons/check';
 import { risenCount, trackGoal } from '../../lessons/goal';
 import { localizeConclusion } from '../../lessons/localize';
-import type { LessonFrame } from '../../lessons/probe';
+import type { LessonFrame } from '../../lessons/lesson-frame';
 import type { Milestone, Scenario } from '../../lessons/scenario';
 import { solvedFrames } from './exercises';
 import { sharedSteps } from './lesson';

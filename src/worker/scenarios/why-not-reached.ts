@@ -14,7 +14,7 @@ import {
   partitionNamesOf,
   partitionViewsOf,
 } from '../../lessons/partitions';
-import type { LessonFrame } from '../../lessons/probe';
+import type { LessonFrame } from '../../lessons/lesson-frame';
 import {
   PARTITION_COUNTS,
   type Expectation,

@@ -20,8 +20,8 @@
     <a href="#/library">{t().allScenarios} <span aria-hidden="true">›</span></a>
   </div>
   <div class="parts" data-testid="course">
-    {#each COURSE_PARTS as { number } (number)}
-      <h3>{courseParts()[`part${number}`]}</h3>
+    {#each COURSE_PARTS as { number, subject } (number)}
+      <h3>{courseParts()[subject]}</h3>
       <ol class="part-{number}">
         {#each lessons.filter(({ id }) => partOf(id)?.number === number) as lesson (lesson.id)}
           <li>

@@ -53,8 +53,8 @@
     <div class="card">
       {#each chaptersOf(group) as { key, title, scenarios } (key)}
         {#if group === 'course'}
-          {#each COURSE_PARTS as { number } (number)}
-            <h3>{courseParts()[`part${number}`]}</h3>
+          {#each COURSE_PARTS as { number, subject } (number)}
+            <h3>{courseParts()[subject]}</h3>
             <ScenarioList
               entries={scenarios.filter(({ id }) => partOf(id)?.number === number)}
               {progress}

@@ -34,9 +34,9 @@
 
 <h1 tabindex="-1" {@attach lessons.load}>{contentTitle('recap')}</h1>
 <p class="parts">
-  {#each COURSE_PARTS as { number, recap } (number)}
+  {#each COURSE_PARTS as { number, subject, recap } (number)}
     <a href={recap} aria-current={number === part.number ? 'page' : undefined}>
-      {courseParts()[`part${number}`]}
+      {courseParts()[subject]}
     </a>
   {/each}
 </p>

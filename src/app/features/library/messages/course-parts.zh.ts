@@ -2,6 +2,6 @@ import type { Translation } from '../../../../i18n/messages';
 import type { courseParts as english } from './course-parts';
 
 export const courseParts: Translation<typeof english> = {
-  part1: '第一部分：复制一个分区',
-  part2: '第二部分：运维集群',
+  partition: '第一部分：复制一个分区',
+  cluster: '第二部分：运维集群',
 };

@@ -1,0 +1,16 @@
+import type { SimulationEvent } from '../core/event';
+import type { PartitionIndex, StepNumber } from '../core/ids';
+import type { Situation } from '../core/invariant';
+
+/** What content needs of a frame; the timeline's frames are such frames. */
+export interface LessonFrame {
+  readonly index: number;
+  readonly step: StepNumber;
+  readonly event: SimulationEvent;
+  readonly after: Situation;
+  /** Only in a run with several partitions. */
+  readonly partitions?: {
+    readonly names: () => readonly string[];
+    readonly after: (partition: PartitionIndex) => Situation;
+  };
+}
