@@ -56,10 +56,8 @@ export class RunCaption {
   readonly step: StepInfo | null = $derived(this.words.step);
   /** In free play, where the picture moves on while a caption is read: the clock's time at its event. Otherwise null. */
   readonly atMs: Ms | null = $derived(this.words.atMs ?? null);
-  /** Whether playback is paused on the way to the step that is narrated, so that the words are ahead of the picture. */
-  readonly isAhead: boolean = $derived.by(
-    () => this.player().isPaused && (this.step?.frame ?? 0) > (this.pictured?.index ?? 0),
-  );
+  /** Whether playback is on the way to the step that is narrated, so that the words are ahead of the picture. */
+  readonly isAhead: boolean = $derived((this.step?.frame ?? 0) > (this.pictured?.index ?? 0));
 
   constructor(
     private readonly session: Session,

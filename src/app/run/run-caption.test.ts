@@ -67,6 +67,7 @@ test('a pause on the way keeps the step’s caption, and a scrub to the same pla
   const { player, session, caption, run } = await open('leader-and-followers', { at: 16 });
   player.playToNextStop();
   await pass(300);
+  expect(caption.isAhead).toBe(true);
   player.toggle();
   expect(caption.text).toBe(run.beats.find(({ frame }) => frame > 16)?.text);
   expect(caption.isAhead).toBe(true);

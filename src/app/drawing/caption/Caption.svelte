@@ -4,6 +4,7 @@
   import { foreign } from '../../../i18n/format';
   import { quoted } from '../../../i18n/words';
   import { getRunContext } from '../../run/context';
+  import { common } from '../../ui/messages/common';
   import { keepFocus } from '../../ui/keep-focus';
   import { clockText } from '../timeline/layout/clock';
   import type { CaptionButton } from './caption-button';
@@ -98,7 +99,7 @@
       {#if caption.atMs !== null}
         <p class="context" data-testid="caption-time">{t().at(clockText(caption.atMs, false))}</p>
       {:else if caption.isAhead}
-        <p class="context">{t().ahead}</p>
+        <p class="context">{player.playing ? common().endOfStepLabel : t().ahead}</p>
       {/if}
       <div data-testid="caption-text" {lang}>
         <h2 class:long={headline.length > LONG_HEADLINE}>{headline}</h2>
