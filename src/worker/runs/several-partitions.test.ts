@@ -89,14 +89,14 @@ describe('a run with several partitions', () => {
   });
 
   test('forgets an election in a branch before it, and in a step that is shortened', async () => {
-    const crash: Command = { type: 'crash', node: 2 };
+    const start: Command[] = [{ type: 'crash', node: 2 }, produce(0, 'waiting')];
     const live = (ms: number): Command => ({ type: 'advanceClock', ms, live: true });
-    const track = await trackOf([crash, live(12_000)]);
-    const branch = track.upTo(1);
+    const track = await trackOf([...start, live(12_000)]);
+    const branch = track.upTo(start.length);
     branch.perform(live(100));
     expect(track.inPartition(1).rows.leaders.at(-1)).toBe(3);
     track.replaceClock(live(100));
-    const fresh = await trackOf([crash, live(100)]);
+    const fresh = await trackOf([...start, live(100)]);
     const [expected, ...others] = [fresh, branch, track].map((each) => {
       for (const command of [...REPLICAS.map((_, at) => produce(at, 'r')), wait(12_000)])
         each.perform(command);
