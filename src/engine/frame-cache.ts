@@ -1,7 +1,7 @@
 import type { FrameIndex } from '../core/ids';
 import { blockOf, frameCount, framesBetween, framesOfBlock, type Track } from './track';
 import type { Frame } from './frame';
-import { trafficOfBlock, type Traffic } from './traffic';
+import { beforeGap, trafficOfBlock, type Traffic } from './traffic';
 import type { TimelineModel } from './timeline-model';
 
 /** Replayed blocks that are kept; neighbours and causes of what is on the screen fit in. */
@@ -69,7 +69,11 @@ export class FrameCache<State> {
     if (blocks.length === 1) return this.trafficAt(blocks[0] ?? 0);
     const key = [...blocks, frameCount(track)].join();
     if (this.joined?.key === key) return this.joined.traffic;
-    const parts = blocks.map((block) => this.trafficAt(block));
+    const parts = blocks.map((block, index) => {
+      const next = blocks[index + 1] ?? block + 1;
+      const own = this.trafficAt(block);
+      return next === block + 1 ? own : beforeGap(own, this.trafficAt(next));
+    });
     const traffic = {
       before: parts[0]?.before ?? [],
       travels: parts.flatMap(({ travels }) => travels),

@@ -58,3 +58,15 @@ function withAllParts(message: MessageView, later: MessageView | undefined): Mes
   const hasGrown = (later?.parts?.length ?? 0) > (message.parts?.length ?? 0);
   return later !== undefined && hasGrown ? { ...later, dueMs: message.dueMs } : message;
 }
+
+/** A block's traffic without the messages that end in blocks which are skipped after it. They would seem to be stuck. */
+export function beforeGap(traffic: Traffic, next: Traffic): Traffic {
+  const { travels } = traffic;
+  const followed = new Set([
+    ...next.before.map(({ id }) => id),
+    ...travels.flatMap(({ change, message }) =>
+      change === 'arrived' || change === 'lost' ? message.id : [],
+    ),
+  ]);
+  return { ...traffic, travels: travels.filter(({ message }) => followed.has(message.id)) };
+}

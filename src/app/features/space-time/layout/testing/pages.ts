@@ -10,14 +10,21 @@ export interface Played {
   frame(index: number): Promise<FrameData>;
 }
 
-/** Plays a scenario through the worker's own simulation. */
+/** Plays a scenario through the worker's own simulation. Of several partitions the second is open, as this view needs one. */
 export async function played(scenarioId: string): Promise<Played> {
-  const { tab, frames } = await openScenario(scenarioId);
+  const { tab, frames, partitions } = await openScenario(scenarioId);
+  const partition = partitions[1] ?? null;
   return {
     frames,
-    page: async (from, to) => (await tab.ask({ type: 'spaceTime', from, to })).spaceTime,
+    page: async (from, to) => (await tab.ask({ type: 'spaceTime', from, to, partition })).spaceTime,
     frame: async (index) => {
-      const reply = await tab.ask({ type: 'frames', from: index, to: index + 1, columns: 12 });
+      const reply = await tab.ask({
+        type: 'frames',
+        from: index,
+        to: index + 1,
+        columns: 12,
+        partition,
+      });
       const [frame] = reply.frames;
       if (frame === undefined) throw new Error(`no frame ${index}`);
       return frame;
