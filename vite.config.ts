@@ -21,9 +21,6 @@ const CONTENT_SECURITY_POLICY = [
   "form-action 'none'",
 ].join('; ');
 
-/** d3's index imports these, but only other chunks use them. */
-const D3_SCALES = /d3-(scale|color|interpolate|format)[\\/]/;
-
 /**
  * Everything that an entry imports statically goes into one file, because many small files compress worse and each
  * costs a request. The service worker is built with the page but stays a separate file.
@@ -33,8 +30,7 @@ const oneChunkPerEntry = {
     {
       name: 'index',
       tags: ['$initial' as const],
-      includeDependenciesRecursively: false,
-      test: (id: string) => !/src[\\/]offline[\\/]/.test(id) && !D3_SCALES.test(id),
+      test: (id: string) => !/src[\\/]offline[\\/]/.test(id),
     },
   ],
 };

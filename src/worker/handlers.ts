@@ -5,7 +5,6 @@ import { choose, chosen } from '../i18n/messages';
 import { isShareCode } from '../input/share-code';
 import type { Exercise } from '../lessons/exercise';
 import type { ComparisonRunner } from './compare/comparison-runner';
-import { nextEventResponse, outcomeResponse } from './frames/outcome';
 import {
   durationsResponse,
   explainResponse,
@@ -54,6 +53,8 @@ type Handlers = {
 // These read and write files, which a built-in lesson does not need.
 const lessons = () => loaded(import('./lessons/requests'));
 const links = () => loaded(import('./links/requests'));
+/** Only the user's own commands need this. */
+const outcomes = () => loaded(import('./frames/outcome'));
 
 const DONE = { type: 'done' } as const;
 
@@ -193,8 +194,8 @@ export const handlers: Handlers = {
     const { previewResponse } = await loaded(import('./frames/preview'));
     return await whenIdle(query(previewResponse))(...call);
   },
-  outcome: query(outcomeResponse),
-  nextEvent: query(nextEventResponse),
+  outcome: query(async (track, params) => (await outcomes()).outcomeResponse(track, params)),
+  nextEvent: query(async (track, params) => (await outcomes()).nextEventResponse(track, params)),
   comparisons: queued(async (context) => (await context.loadComparisons()).list()),
   openComparison: queued(async (context, params) => (await context.loadComparisons()).open(params)),
   comparedHighlights: queued(async (context, params) =>

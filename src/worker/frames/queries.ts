@@ -6,7 +6,6 @@ import { notableFrames } from '../../engine/notable-frames';
 import { overviewOf } from '../../engine/overview';
 import { lastMetricChanges } from '../../engine/partitions/metric-totals';
 import { modelOf } from '../../models';
-import { spaceTimeOf } from '../../engine/space-time';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { FrameRange, FramesParams } from '../protocol';
 import { loaded } from '../validation/rejection';
@@ -45,7 +44,8 @@ export function columnsOf(columns: number): number {
 }
 
 /** The data of the space-time diagram for at most {@link FRAMES_MAX} frames. */
-export function spaceTimeResponse(track: TrackHandle, range: FrameRange) {
+export async function spaceTimeResponse(track: TrackHandle, range: FrameRange) {
+  const { spaceTimeOf } = await loaded(import('../../engine/space-time'));
   const spaceTime = spaceTimeOf(
     track.inPartition(track.partition ?? 0),
     rangeOf(range, FRAMES_MAX),

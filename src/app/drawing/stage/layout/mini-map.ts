@@ -1,6 +1,6 @@
-import { linear } from '../../../ui/layout/linear';
+import { scaleLinear } from 'd3';
 import type { Offset } from '../../../../core/ids';
-import { clamp, rightOf, type Box } from '../../../ui/layout/geometry';
+import { rightOf, type Box } from '../../../ui/layout/geometry';
 import { descriptions as t } from '../messages/descriptions';
 import type { Columns } from './columns';
 import type { StageLayout } from './layout';
@@ -26,9 +26,7 @@ export function miniMapOf(view: View, columns: Columns, layout: StageLayout): Mi
   const { first, end, total } = columns;
   if (first === 0 && end >= total) return null;
   const bar = { x: layout.log.x, y: layout.rulerY - 16, width: layout.log.width, height: 6 };
-  const max = Math.max(1, total);
-  const place = linear([0, max], [bar.x, rightOf(bar)]);
-  const x = (offset: number): number => place(clamp(offset, { min: 0, max }));
+  const x = scaleLinear([0, Math.max(1, total)], [bar.x, rightOf(bar)]).clamp(true);
   const width = Math.max(SMALLEST_THUMB, x(end) - x(first));
   return {
     bar,

@@ -1,4 +1,4 @@
-import { linear } from '../../../ui/layout/linear';
+import { scaleLinear } from 'd3';
 import type { FrameIndex } from '../../../../core/ids';
 import { clamp } from '../../../ui/layout/geometry';
 
@@ -23,8 +23,7 @@ export function frameScale(size: { left: number; width: number; frames: number }
   const width = Math.max(1, size.width);
   const column = width / frames;
   // Defined by one column, not by the whole width, so that edges at whole px stay exact.
-  const start = linear([0, 1], [left, left + column]);
-  const frameUnder = linear([left, left + column], [0, 1]);
+  const start = scaleLinear([0, 1], [left, left + column]);
   return {
     left,
     right: left + width,
@@ -32,6 +31,6 @@ export function frameScale(size: { left: number; width: number; frames: number }
     column,
     start,
     center: (frame) => left + (frame + 0.5) * column,
-    frameAt: (x) => clamp(Math.floor(frameUnder(x)), { min: 0, max: frames - 1 }),
+    frameAt: (x) => clamp(Math.floor(start.invert(x)), { min: 0, max: frames - 1 }),
   };
 }

@@ -1,6 +1,5 @@
 /** The number of under-replicated partitions over time, as a stepped area. */
-import { area, max } from 'd3';
-import { linear } from '../../../ui/layout/linear';
+import { area, max, scaleLinear } from 'd3';
 import type { FrameIndex } from '../../../../core/ids';
 import type { Overview } from '../../../../worker/protocol';
 import { timeline as t } from '../messages/timeline';
@@ -33,7 +32,7 @@ export function underReplicatedMarks(
     ends: [frame, levels[index + 1]?.frame ?? until].map((at) => scale.start(at)),
   }));
   const most = max(intervals, ({ count }) => count) ?? 0;
-  const y = linear([0, Math.max(2, most)], [bottom, top + 2]);
+  const y = scaleLinear([0, Math.max(2, most)], [bottom, top + 2]);
   const corners = intervals.flatMap(({ count, ends }) => ends.map((x) => ({ x, count })));
   const outline = area<(typeof corners)[number]>()
     .defined(({ count }) => count > 0)
