@@ -180,7 +180,10 @@ const SCRIPTS: Record<Experiment, (script: Script, leader: BrokerId) => boolean>
   },
 };
 
-/** The commands of an experiment that starts after `step`; null if it cannot be run there. `track` is not changed. The leader is that of the partition which it shows, or else of the first. */
+/**
+ * The commands of an experiment that starts after `step`; null if it cannot be run there. `track` is not changed. The
+ * leader is that of the partition which it shows, or else of the first.
+ */
 export function experimentCommands(
   track: TrackHandle,
   step: number,

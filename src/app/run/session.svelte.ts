@@ -292,6 +292,11 @@ export class Session {
     await this.change(() => this.shown.showPartition());
   };
 
+  /** Opens the first partition, unless one is open or about to be. */
+  openAnyPartition(): void {
+    void this.openPartition(this.requests.partition ?? this.run?.partitions[0] ?? null);
+  }
+
   /** Sets how many offsets fit on the stage for a given set of brokers, and refetches the frames if that changed. */
   async fit(columnsFor: (brokers: readonly BrokerId[]) => number): Promise<void> {
     this.shown.columnsFor = columnsFor;

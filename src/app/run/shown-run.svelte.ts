@@ -96,6 +96,9 @@ export class ShownRun {
   /** Shows the partition that the requests are now about, without interrupting playback. */
   async showPartition(): Promise<void> {
     const { run, frameStore, playhead } = this;
+    // Another run may have opened since the partition was chosen.
+    if (run?.partitions.includes(this.requests.partition ?? '') !== true)
+      this.requests.partition = null;
     const { partition } = this.requests;
     if (run === null || partition === this.partition) return;
     const [frames, { overview }] = await Promise.all([

@@ -82,5 +82,5 @@ function escape({ run, ui, inspector, presentation, tour, router }: AppState): v
   else if (session.failure !== null) session.failure = null;
   else if (router.content !== null) return;
   else if (inspector.isOpen) inspector.close();
-  else void session.openPartition(null);
+  else if (run.view.current === 'stage') void session.openPartition(null);
 }

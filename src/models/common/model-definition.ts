@@ -23,7 +23,7 @@ export interface ModelDefinition<Config extends ClusterConfig = ClusterConfig> {
     readonly defaultConfig: Config;
     /** The command for a partition such as `orders-2`, if it concerns one and names none. */
     aimedAt(command: Command, partitionName: string): Command;
-    /** One key for each partition of the first topic, in order. Empty in a run with one partition. */
+    /** One key for each partition of the first topic, in order. Empty if the run lists no topics. */
     keysFor(config: Config): readonly string[];
   };
   /** Present if the model has background traffic, such as heartbeats, that a run may turn into frames. */

@@ -94,7 +94,7 @@ export function frameData(
   };
 }
 
-/** A view has the consumers and the newest records of all partitions. An open partition shows only its own. */
+/** A view has the newest records of all partitions. An open partition shows only its own. */
 function withClientsOf(index: PartitionIndex, view: FrameData['view']): FrameData['view'] {
   const { clients } = view;
   if (clients === undefined) return view;
@@ -104,8 +104,7 @@ function withClientsOf(index: PartitionIndex, view: FrameData['view']): FrameDat
     oldestPending: oldestPending?.partition === index ? oldestPending : null,
     lastFailure: lastFailure?.partition === index ? lastFailure : null,
   }));
-  const consumers = clients.consumers.filter(({ partition }) => partition === index);
-  return { ...view, clients: { ...clients, producers, consumers } };
+  return { ...view, clients: { ...clients, producers } };
 }
 
 /** The words under a frame's picture. */

@@ -23,9 +23,10 @@
     // The run is replaced when it grows or the language changes, and its sentences change with it.
     if (session.run === null) return;
     const range = { from: Math.max(0, index - LINES_AROUND), to: index + LINES_AROUND };
+    const { partition } = session;
     untrack(() => {
       void session.attempt(async () => {
-        all = (await session.request({ type: 'sentences', ...range })).sentences;
+        all = (await session.request({ type: 'sentences', ...range, partition })).sentences;
       });
     });
   }

@@ -69,7 +69,9 @@ export function inClusterView(items: readonly MenuItem[]): readonly MenuItem[] {
       return { ...item, action: { ...action, items: inClusterView(action.items) } };
     if (action.kind === 'call') return item;
     const type = action.kind === 'form' ? action.type : action.command.type;
-    return OF_ONE_PARTITION.has(type) ? { ...item, unavailable: t().needsPartition } : item;
+    // How many records a crash keeps is an offset in one log.
+    const isOfOne = OF_ONE_PARTITION.has(type) || (type === 'crash' && action.kind === 'form');
+    return isOfOne ? { ...item, unavailable: t().needsPartition } : item;
   });
 }
 

@@ -96,10 +96,9 @@
   {@attach () => {
     const range = wanted;
     const now = shown;
-    // The diagram is that of one partition.
-    const partition = session.partition ?? run.partitions[0] ?? null;
+    const needsPartition = session.partition === null && run.partitions.length > 0;
     untrack(() => {
-      void session.openPartition(partition);
+      if (needsPartition) session.openAnyPartition();
       void pages.want(range);
       onshown(now);
     });

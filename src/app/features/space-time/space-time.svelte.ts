@@ -54,7 +54,8 @@ export class SpaceTimePages {
     if (this.asked.has(key)) return null;
     this.asked.add(key);
     await session.attempt(async () => {
-      const { spaceTime } = await session.request({ type: 'spaceTime', ...range });
+      const { partition } = session;
+      const { spaceTime } = await session.request({ type: 'spaceTime', ...range, partition });
       // Another run may be open by now.
       if (this.keyOf(range) !== key) return;
       this.pages.set(key, spaceTime);

@@ -23,8 +23,9 @@ test.each<[Command, object]>([
   [{ type: 'runUntil', until: { kind: 'settled' }, limitMs: 1 }, {}],
   [{ type: 'setTimer', node: 1, timer: 'heartbeat', ms: 0 }, {}],
   [{ type: 'crash', node: 1 }, {}],
-  [{ type: 'send', client: 'p', key: 'alice' }, {}],
-  [{ type: 'read', offset: 0, max: 0, partition: 0 }, {}],
+  [{ type: 'send', client: 'p', key: 'alice' }, { topic: 'my-orders' }],
+  [{ type: 'read', offset: 0, max: 0, partition: 0 }, { topic: 'my-orders' }],
+  [{ type: 'read', offset: 0, max: 0, topic: 'my-orders' }, PARTITION],
 ])('aiming %j at my-orders-2 adds %j, which its schema accepts', (command, added) => {
   expect(v.parse(anyCommand, aimedAt(command, 'my-orders-2'))).toEqual({ ...command, ...added });
 });

@@ -20,17 +20,15 @@ const PARTITION_TIMERS: ReadonlySet<string> = new Set(['fetch', 'longPoll']);
 
 /**
  * The command for a partition such as `orders-2`, or for its topic where the command concerns a topic. A command that
- * concerns neither, or that names a topic, a partition or a key already, is returned as it is.
+ * concerns neither stays as it is, and so does what a command names itself.
  */
 export function aimedAt<Aimed extends Command>(command: Aimed, partitionName: string): Aimed {
   const target = splitPartitionName(partitionName);
-  if (target === null || namesTarget(command)) return command;
-  if (command.type === 'alterConfig') return { ...command, topic: target.topic };
-  return concernsPartition(command) ? { ...command, ...target } : command;
-}
-
-function namesTarget({ topic, partition, key }: Target & Pick<Command, 'type'>): boolean {
-  return (topic ?? partition ?? key) !== undefined;
+  if (target === null) return command;
+  if (command.type === 'alterConfig') return { topic: target.topic, ...command };
+  const { topic = target.topic, key }: Target & Pick<Command, 'type'> = command;
+  if (!concernsPartition(command) || topic !== target.topic) return command;
+  return { ...(key === undefined ? target : { topic }), ...command };
 }
 
 function concernsPartition(command: Command): boolean {

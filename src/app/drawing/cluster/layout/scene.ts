@@ -1,4 +1,4 @@
-/** What the cluster view shows of one frame. It is computed once per frame; bands.ts and flights.ts have what moves. */
+/** What the cluster view shows of one frame. It is computed once per frame; transitions.ts and flights.ts have what moves. */
 import type { FrameData, WholeCluster } from '../../../../worker/protocol';
 import { bottomOf, grow, middleOf, type Box } from '../../../ui/layout/geometry';
 import type { Card } from '../../stage/layout/cards';

@@ -9,6 +9,8 @@ export function metricNotes({ frame }: Pick<Moment, 'frame'>): readonly string[]
   if (!frame.view.capabilities.controller) {
     return [t().minikafkaNote];
   }
+  // The other notes are about one partition.
+  if (frame.cluster !== undefined) return silenceNotes(frame);
   return [
     ...leaderNotes(frame),
     ...pendingNotes(frame),

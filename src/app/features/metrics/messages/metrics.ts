@@ -90,7 +90,7 @@ export const metrics = messages('metrics', {
   elrElectionsHelp: 'Elections of a leader from the eligible leader replicas (ELR).',
   minikafkaNote: 'MiniKafka reports no metrics. The simulator reads these values from its state.',
   leaderNotActingNote: (leader: Value) =>
-    `Broker ${leader} is the elected leader but is not acting as one, so no broker counts the partition in UnderReplicatedPartitions, UnderMinIsrPartitionCount or AtMinIsrPartitionCount. OfflinePartitionsCount is 0, because the controller has a leader on record.`,
+    `Broker ${leader} is the elected leader but is not acting as one, so no broker counts the partition in UnderReplicatedPartitions, UnderMinIsrPartitionCount or AtMinIsrPartitionCount. OfflinePartitionsCount does not count it either, because the controller has a leader on record.`,
   leaderlessNote:
     'The partition has no leader, so no broker counts it in UnderReplicatedPartitions, UnderMinIsrPartitionCount or AtMinIsrPartitionCount. The controller counts it in OfflinePartitionsCount.',
   deposedWithoutSuccessorNote: (broker: Value) =>

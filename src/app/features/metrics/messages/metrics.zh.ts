@@ -81,7 +81,7 @@ export const metrics: Translation<typeof english> = {
   elrElectionsHelp: '当选者来自 ELR 的选举。',
   minikafkaNote: 'MiniKafka 自己不报告指标：这些是模拟器读出的数字。',
   leaderNotActingNote: (leader) =>
-    `Broker ${leader} 已当选 leader 但并未履行职责，因此没有 broker 把该分区计入 UnderReplicatedPartitions、UnderMinIsrPartitionCount 或 AtMinIsrPartitionCount。controller 记录中有 leader，所以 OfflinePartitionsCount 为 0。`,
+    `Broker ${leader} 已当选 leader 但并未履行职责，因此没有 broker 把该分区计入 UnderReplicatedPartitions、UnderMinIsrPartitionCount 或 AtMinIsrPartitionCount。controller 记录中有 leader，所以 OfflinePartitionsCount 也不计入它。`,
   leaderlessNote:
     '分区没有 leader，因此没有 broker 把它计入 UnderReplicatedPartitions、UnderMinIsrPartitionCount 或 AtMinIsrPartitionCount。controller 把它计入 OfflinePartitionsCount。',
   deposedWithoutSuccessorNote: (broker) =>

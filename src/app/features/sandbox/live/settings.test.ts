@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
 import { eachPartition } from '../../../../engine/partitions/each-partition';
 import { openTrack } from '../../../../models/load';
+import { frameData } from '../../../../worker/frames/frame-data';
 import { newClusterSandbox, newSandbox } from '../new-sandbox';
-import { settingsOf } from './settings';
+import { currentConfig, settingsOf } from './settings';
 
 type Open = Awaited<ReturnType<typeof openTrack>>;
 
@@ -81,4 +82,13 @@ it('writes to every partition of a cluster in turn', async () => {
     for (const { end } of eachPartition(track))
       expect(end.view.partition.highWatermark).toBeGreaterThan(0);
   }
+});
+
+it('keeps a consumer of another partition than the open one', async () => {
+  const track = (await openTrack('kafka', newClusterSandbox().config)).inPartition(3);
+  const { view } = frameData(track, track.frame(track.frameCount - 1), { columns: 4 });
+  expect(view.clients?.consumers).toEqual([]);
+  expect(currentConfig(track, view)).toMatchObject({
+    clients: { consumers: [{ client: 'consumer' }] },
+  });
 });

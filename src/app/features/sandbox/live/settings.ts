@@ -73,9 +73,19 @@ export function currentConfig(
       config,
       intervalMs,
     })),
-    consumers: consumers.map(({ name, config, polling }) => ({ client: name, config, polling })),
+    consumers: [
+      ...consumers.map(({ name, config, polling }) => ({ client: name, config, polling })),
+      // The view of an open partition has only its own consumers.
+      ...initialConsumersOf(cluster).filter(({ client }) =>
+        consumers.every(({ name }) => name !== client),
+      ),
+    ],
   };
   return withKeys(modelId, { ...cluster, clients });
+}
+
+function initialConsumersOf(config: ClusterConfig) {
+  return 'clients' in config ? config.clients.consumers : [];
 }
 
 /** The settings bar of a run at one frame. */
