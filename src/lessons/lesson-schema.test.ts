@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { expect, expectTypeOf, test } from 'vitest';
 import { ALL_COMMANDS, MODELS } from '../models';
 import { anyCommand } from '../models/command-schema';
-import { eitherTopicSetup, topicSetup } from '../models/kafka/topics/topic-setup';
+import { topicSetup } from '../models/kafka/topics/topic-setup';
 import { LESSON_PARTS, lessonEntries, type lessonSchema } from './lesson-schema';
 import type { Scenario } from './scenario';
 
@@ -32,12 +32,13 @@ test('the schema describes exactly the type of the built-in scenarios', () => {
 // After a change to a command, a configuration or the lesson schema, update the file with `npx vitest run -u` on this test.
 test('the published JSON Schema is current', async () => {
   const commands = v.union([...ALL_COMMANDS.values()].map(({ schema }) => schema));
+  const eitherTopic = v.union([topicSetup.getter({ replicas: [] }), topicSetup.getter({})]);
   // JSON Schema cannot express checks that compare fields. The reader still applies them.
   const convert = (schema: v.GenericSchema): JsonSchema => ({
     ...toJsonSchema(schema, {
       errorMode: 'ignore',
       overrideSchema: ({ valibotSchema }) =>
-        valibotSchema === topicSetup ? convert(eitherTopicSetup) : undefined,
+        valibotSchema === topicSetup ? convert(eitherTopic) : undefined,
     }),
     $defs: undefined,
     $schema: undefined,

@@ -7,6 +7,7 @@ import { series } from '../../i18n/words';
 import { configFormOf } from '../../models/config-forms';
 import { comparisons as t } from '../messages/comparisons';
 import type { SettingChanges } from '../protocol';
+import { followTopic } from '../runs/follow-topic';
 import { Rejection } from '../validation/rejection';
 
 interface Replayable {
@@ -51,8 +52,22 @@ export function withChanges(run: Replayable, changes: SettingChanges): Replayabl
     }
   }
   const parsed = configForm.parse(values, changed.config);
-  if ('config' in parsed) return { ...changed, config: parsed.config };
-  throw invalidSetting(run, parsed.problem);
+  if ('problem' in parsed) throw invalidSetting(run, parsed.problem);
+  const config = inEveryTopic(parsed.config, changes);
+  const commands = followTopic(changed.commands, { from: run.config, to: config });
+  return { ...changed, config, commands };
+}
+
+/** The form shows the first topic's settings, and takes a value that equals those for no change. */
+function inEveryTopic(config: ClusterConfig, changes: SettingChanges): ClusterConfig {
+  if (!('kafka' in config) || config.kafka.topics?.[0] === undefined) return config;
+  const { minInsyncReplicas, uncleanLeaderElection = false } = config.kafka.topics[0];
+  const settings = {
+    ...('minInsyncReplicas' in changes && { minInsyncReplicas }),
+    ...('kafka.uncleanLeaderElection' in changes && { uncleanLeaderElection }),
+  };
+  const topics = config.kafka.topics.map((topic) => ({ ...topic, ...settings }));
+  return { ...config, kafka: { ...config.kafka, topics } };
 }
 
 /** The Rejection for a value that the form or the model does not accept. */

@@ -4,6 +4,7 @@ import { InputError } from '../../core/model';
 import type { TrackHandle } from '../../engine/track-handle';
 import { checkConfig, checkTitle } from '../validation/check-input';
 import { sharedSteps } from '../scenarios/lesson';
+import { followTopic } from './follow-topic';
 import { replay } from './load-run';
 import type { NewRunOptions } from '../protocol';
 import type { OpenRun } from './open-run';
@@ -39,7 +40,8 @@ export async function createdRun(
   if (scenarioId !== null && scenario === null) throw notFound('scenario', scenarioId);
   const title = checkTitle(options.title);
   const config = checkConfig(modelId, options.config);
-  const commands = scenario?.steps.map((step) => step.command) ?? [];
+  const given = scenario?.steps.map((step) => step.command) ?? [];
+  const commands = followTopic(given, { from: scenario?.config ?? config, to: config });
   const run = named({ title, scenarioId, modelId, config, forkedFrom: null });
   return await replayNew(scenarios, run, commands);
 }
@@ -55,7 +57,8 @@ async function copiedRun(
   const config = checkConfig(run.modelId, of.options.config);
   const { scenarioId, modelId } = run;
   const copy = named({ title, scenarioId, modelId, config, forkedFrom: null });
-  const result = await replayNew(scenarios, copy, track.commands);
+  const commands = followTopic(track.commands, { from: track.config, to: config });
+  const result = await replayNew(scenarios, copy, commands);
   return { ...result, playhead: result.track.lastFrameOf(step) };
 }
 

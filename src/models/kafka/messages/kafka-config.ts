@@ -35,6 +35,8 @@ export const kafkaConfig = messages('kafka-config', {
   partitionsLabel: 'partitions',
   partitionsHint: (max: number) =>
     `1 to ${max}. Kafka’s placer spreads several partitions over the brokers.`,
+  partitionsOfTopicsHint: (topic: string) =>
+    `The total of all topics. A change adds partitions to ${topic} or removes them from it.`,
   replicationFactorLabel: 'replication factor',
   replicationFactorHint:
     'Empty: up to 3 with several partitions, and the listed replicas with one.',

@@ -33,6 +33,7 @@ export const kafkaConfig: Translation<typeof english> = {
   backgroundTrafficHint: '心跳、空拉取和检查也成为帧。',
   partitionsLabel: '分区数',
   partitionsHint: (max) => `1 到 ${max}。有多个分区时，按 Kafka 的放置算法分布到各 broker。`,
+  partitionsOfTopicsHint: (topic) => `所有主题的分区总数。修改后，只增减 ${topic} 的分区。`,
   replicationFactorLabel: '副本因子',
   replicationFactorHint: '留空：多个分区时最多为 3，单个分区时以副本列表为准。',
   fewerReplicasListed: (count) => `副本列表中只有 ${count} 个，请添加 broker 或将列表留空`,

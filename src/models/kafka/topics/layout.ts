@@ -3,7 +3,7 @@ import type { KafkaConfig } from '../config-schema';
 import { settingsOf } from '../defaults';
 import type { TopicConfig } from '../metadata-image';
 import { placeReplicas } from './placer';
-import type { TopicSetup } from './topic-setup';
+import { IMPLICIT_TOPIC, type TopicSetup } from './topic-setup';
 
 /** The topics of a run as they are created. All their partitions are numbered in one sequence. */
 export interface Layout {
@@ -32,7 +32,7 @@ export function layoutOf(config: KafkaConfig): Layout {
   const { topics, replicas, uncleanLeaderElection } = settingsOf(config);
   const { minInsyncReplicas } = config;
   const setups = topics ?? [
-    { name: 't', minInsyncReplicas, uncleanLeaderElection, replicas: [replicas] },
+    { name: IMPLICIT_TOPIC, minInsyncReplicas, uncleanLeaderElection, replicas: [replicas] },
   ];
   const partitions = setups.flatMap((setup, topic) =>
     assignmentOf(config, setup, topic).map((replicas, number) => ({

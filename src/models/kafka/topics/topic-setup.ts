@@ -2,6 +2,9 @@ import * as v from 'valibot';
 import { signed } from '../../../input/schemas';
 import { topicName } from '../../common/target';
 
+/** The topic of a configuration that lists none. */
+export const IMPLICIT_TOPIC = 't';
+
 /** These schemas check the shape. check-topics.ts checks the numbers, and names the topic that is at fault. */
 const settings = {
   name: topicName,
@@ -23,10 +26,7 @@ export const topicSetup = v.lazy((input) =>
   Object.keys(input ?? {}).some((key) => key.toLowerCase() === 'replicas') ? listed : placed,
 );
 
-/** The same for JSON Schema. Its errors do not name the field at fault. */
-export const eitherTopicSetup = v.union([listed, placed]);
-
-export type TopicSetup = Readonly<v.InferOutput<typeof eitherTopicSetup>>;
+export type TopicSetup = Readonly<v.InferOutput<typeof topicSetup>>;
 
 export function partitionCountOf(topic: TopicSetup): number {
   return 'replicas' in topic ? topic.replicas.length : topic.partitions;

@@ -54,7 +54,9 @@ test.each<[KafkaConfig, FieldValues, string[]]>([
   [TWO, { brokers: '1, 2' }, ['orders-0:2', 'orders-1:2']],
   [TWO, { 'kafka.partitions': '1' }, ['t-0:3']],
   [LISTED, { 'kafka.replicationFactor': '3' }, ['a-0:3', 'a-1:3', 'b-0:3']],
-  [LISTED, { 'kafka.partitions': '2' }, ['orders-0:3', 'orders-1:3']],
+  [LISTED, { 'kafka.partitions': '2' }, ['a-0:2', 'b-0:1']],
+  [LISTED, { 'kafka.partitions': '4' }, ['a-0:2', 'a-1:2', 'a-2:2', 'b-0:1']],
+  [LISTED, { 'kafka.partitions': '2', 'kafka.replicationFactor': '3' }, ['a-0:3', 'b-0:3']],
 ])(
   'case %#: the form gives these partitions and replication factors',
   (base, changes, expected) => {
@@ -63,9 +65,23 @@ test.each<[KafkaConfig, FieldValues, string[]]>([
 );
 
 test('one partition means no topics, and clients let go of what is gone', () => {
-  const { kafka, clients } = changed(LISTED, { 'kafka.partitions': '1' });
+  const producers = [{ client: 'p', topic: 'orders' }];
+  const base = { ...TWO, clients: { producers, consumers: [{ client: 'c', partition: 1 }] } };
+  const { kafka, clients } = changed(base, { 'kafka.partitions': '1' });
   expect(kafka).not.toHaveProperty('topics');
   expect(clients).toEqual({ producers: [{ client: 'p' }], consumers: [{ client: 'c' }] });
+});
+
+test('of several topics, only the first changes its number of partitions', () => {
+  const { kafka, clients } = changed(LISTED, { 'kafka.partitions': '2' });
+  expect(kafka?.topics?.[1]).toEqual(LISTED.kafka?.topics?.[1]);
+  expect(clients).toEqual({
+    producers: [{ client: 'p', topic: 'b' }],
+    consumers: [{ client: 'c' }],
+  });
+  expect(parse(LISTED, { 'kafka.partitions': '1' })).toMatchObject({
+    problem: { field: 'kafka.partitions' },
+  });
 });
 
 test('a changed topic setting applies to every topic, and their replicas stay', () => {

@@ -29,6 +29,7 @@ function startValues(config: KafkaConfig) {
 /** The inputs for the number of partitions and their replication factor. */
 export function topicFields(config: KafkaConfig): readonly ConfigField[] {
   const { partitions, factor } = startValues(config);
+  const [first, ...others] = settingsOf(config).topics ?? [];
   const plain = { group: '', choices: [] };
   return [
     {
@@ -36,7 +37,10 @@ export function topicFields(config: KafkaConfig): readonly ConfigField[] {
       name: PARTITIONS,
       label: t().partitionsLabel,
       start: String(partitions),
-      hint: t().partitionsHint(PARTITIONS_MAX),
+      hint:
+        first !== undefined && others.length > 0
+          ? t().partitionsOfTopicsHint(first.name)
+          : t().partitionsHint(PARTITIONS_MAX),
     },
     {
       ...plain,
@@ -63,8 +67,11 @@ export function parseTopics(
   base: KafkaConfig,
 ): { config: KafkaConfig } | { problem: FieldProblem } {
   const start = startValues(base);
+  const { topics = [], ...settings } = settingsOf(config);
+  const [first, ...others] = topics;
+  const inOthers = others.reduce((sum, topic) => sum + partitionCountOf(topic), 0);
   const partitions = parseWholeNumber(values[PARTITIONS] ?? String(start.partitions), {
-    min: 1,
+    min: inOthers + 1,
     max: PARTITIONS_MAX,
   });
   if (typeof partitions === 'string') return { problem: { field: PARTITIONS, reason: partitions } };
@@ -73,15 +80,19 @@ export function parseTopics(
     typed === '' ? undefined : parseWholeNumber(typed, { min: 1, max: config.brokers.length });
   if (typeof factor === 'string') return { problem: { field: FACTOR, reason: factor } };
 
-  const { topics = [], ...settings } = settingsOf(config);
   const replicationFactor = factor ?? defaultReplicationFactor(config.brokers);
-  if (topics.length > 0 && partitions === start.partitions) {
-    const followsBrokers = topics.length === 1 && topics.every((topic) => 'partitions' in topic);
-    const kept =
-      factor === start.factor && !followsBrokers
-        ? topics
-        : topics.map((topic) => placed(topic, partitionCountOf(topic), replicationFactor));
-    return { config: withChangedSettings(config, base, kept) };
+  if (first !== undefined && (others.length > 0 || partitions === start.partitions)) {
+    const followsBrokers = others.length === 0 && 'partitions' in first;
+    const keepsFactors = factor === start.factor && !followsBrokers;
+    const kept = topics.map((topic) => {
+      const count = topic === first ? partitions - inOthers : partitionCountOf(topic);
+      if (!keepsFactors) return placed(topic, count, replicationFactor);
+      return count === partitionCountOf(topic)
+        ? topic
+        : placed(topic, count, replicationFactorOf(topic));
+    });
+    const changed = withChangedSettings(config, base, kept);
+    return { config: partitions === start.partitions ? changed : retargeted(changed) };
   }
   if (partitions === 1) {
     const replicas = factor === undefined ? settings.replicas : settings.replicas.slice(0, factor);
@@ -93,8 +104,7 @@ export function parseTopics(
       config: topics.length === 0 ? { ...config, kafka } : retargeted({ ...config, kafka }),
     };
   }
-  const [only, ...others] = topics;
-  const name = only !== undefined && others.length === 0 ? only.name : NEW_TOPIC;
+  const name = first?.name ?? NEW_TOPIC;
   const { minInsyncReplicas } = config;
   const { uncleanLeaderElection } = settings;
   const topic = { name, minInsyncReplicas, uncleanLeaderElection, partitions, replicationFactor };
@@ -134,15 +144,17 @@ function withChangedSettings(
   };
 }
 
-/** For a configuration that is left with one topic: its clients use that topic, and only partitions that it has. */
+/** After a change to the number of partitions: clients name no topic if there is only one, and no partition that is gone. */
 function retargeted(config: KafkaConfig): KafkaConfig {
   const { clients } = config;
   if (clients === undefined) return config;
-  const { partitions } = startValues(config);
+  const { topics = [] } = settingsOf(config);
   const retarget = <Client extends Target>(client: Client): Client => {
     const copy: { topic?: string; partition?: number } & Client = { ...client };
-    delete copy.topic;
-    if ((copy.partition ?? 0) >= partitions) delete copy.partition;
+    if (topics.length < 2) delete copy.topic;
+    const topic = topics.find(({ name }) => name === (copy.topic ?? name));
+    if ((copy.partition ?? 0) >= (topic === undefined ? 1 : partitionCountOf(topic)))
+      delete copy.partition;
     return copy;
   };
   const { producers, consumers } = clients;
