@@ -176,8 +176,8 @@ const OF_PARTITION: ReadonlySet<Command['type']> = new Set([
 ]);
 
 export function decide(sim: Sim, command: TargetedCommand): void {
-  // The target of `send` depends on its producer.
-  if (command.type !== 'send' && !hasKnownTarget(sim, command)) return;
+  const dependsOnClient = command.type === 'send' || command.type === 'configureConsumer';
+  if (!dependsOnClient && !hasKnownTarget(sim, command)) return;
   const run = (): boolean => dispatch(HANDLERS, sim, command);
   const isHandled = OF_PARTITION.has(command.type)
     ? sim.inPartition(targetPartition(sim, command), run)

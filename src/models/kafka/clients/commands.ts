@@ -3,11 +3,13 @@ import { CLIENTS_MAX } from '../../../core/limits';
 import { because } from '../../../core/why';
 import { phrasesOf } from '../../../i18n/phrases';
 import type { CommandsOf } from '../../common/command-definition';
+import type { Target } from '../../common/target';
+import type { ConsumerSetup } from '../client-schemas';
 import { POLL_QUIET_MS, type APPLICATION_COMMANDS } from '../commands/applications';
 import { clientCommands } from '../messages/client-commands';
 import { notApplicable } from '../rules/command-guards';
 import type { Sim } from '../sim';
-import { hasKnownTarget } from '../topics/target';
+import { hasKnownTarget, targetOfPartition } from '../topics/target';
 import { configureConsumer, configureProducer } from './configure';
 import { seek } from './consumer/position';
 import { callSend, reportQueued } from './producer/accumulator';
@@ -26,7 +28,9 @@ export const APPLICATION_HANDLERS: CommandHandlers<Sim, ApplicationCommand> = {
     if (mayConfigure(sim, command, 'producer')) configureProducer(sim, command);
   },
   configureConsumer(sim, command) {
-    if (mayConfigure(sim, command, 'consumer')) configureConsumer(sim, command);
+    const aimed = { ...command, ...keptTarget(sim, command) };
+    if (hasKnownTarget(sim, aimed) && mayConfigure(sim, command, 'consumer'))
+      configureConsumer(sim, aimed);
   },
   send(sim, command) {
     if (!exists(sim, command, 'producer')) return;
@@ -50,6 +54,16 @@ export const APPLICATION_HANDLERS: CommandHandlers<Sim, ApplicationCommand> = {
     });
   },
 };
+
+/** What a consumer keeps of its topic and partition where a command leaves them out. In another topic it keeps nothing. */
+function keptTarget(sim: Sim, { client, topic, partition }: ConsumerSetup): Target {
+  const consumer = findClient(sim, client);
+  if (consumer?.role !== 'consumer') return {};
+  const own = targetOfPartition(sim.state.layout, consumer.partition);
+  return (topic ?? own.topic) === own.topic
+    ? { ...own, partition: partition ?? own.partition }
+    : {};
+}
 
 function exists(sim: Sim, { type, client }: ApplicationCommand, role: Client['role']): boolean {
   if (findClient(sim, client)?.role === role) return true;

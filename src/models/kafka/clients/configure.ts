@@ -145,7 +145,7 @@ function assignment(sim: Sim, setup: ConsumerSetup) {
   return { partition, position: null, request: null, response: null, records: [] };
 }
 
-/** Creates a consumer, or changes its settings, its polling or its partition. On the same partition it keeps its position. */
+/** Creates or changes a consumer, which then reads the target of `setup`. On the same partition it keeps its position. */
 export function configureConsumer(sim: Sim, setup: ConsumerSetup): void {
   const { client: name, polling } = setup;
   const existing = findClient(sim, name);
@@ -168,8 +168,7 @@ export function configureConsumer(sim: Sim, setup: ConsumerSetup): void {
       read: 0,
     });
   } else updateConsumer(sim, name, polling === undefined ? fresh : { ...fresh, polling });
-  const isAimed = (setup.topic ?? setup.partition) !== undefined;
-  if (isAimed && targetPartition(sim, setup) !== consumerOf(sim, name).partition) {
+  if (targetPartition(sim, setup) !== consumerOf(sim, name).partition) {
     updateConsumer(sim, name, assignment(sim, setup));
   }
   const { partition } = consumerOf(sim, name);

@@ -39,6 +39,18 @@ export function targetPartition(sim: Pick<Sim, 'state'>, target: Target): Partit
   return partitions[partition] ?? 0;
 }
 
+/** How a command names a partition. */
+export function targetOfPartition(
+  { topics, partitions }: Layout,
+  index: PartitionIndex,
+): { topic: string; partition: number } {
+  const partition = partitions[index];
+  const topic = topics[partition?.topic ?? -1];
+  if (partition === undefined || topic === undefined)
+    throw new RangeError(`there is no partition ${index}`);
+  return { topic: topic.name, partition: partition.number };
+}
+
 /** One partition, those of one topic, or all. */
 export function targetPartitions(sim: Sim, target: Target): readonly PartitionIndex[] {
   if (target.partition !== undefined) return [targetPartition(sim, target)];

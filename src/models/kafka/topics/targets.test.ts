@@ -61,6 +61,22 @@ describe('a consumer', () => {
     ]);
   });
 
+  it.each([
+    [{ topic: 'b' }, 'b-1'],
+    [{ partition: 0 }, 'b-0'],
+    [{ partition: 2 }, 'b-2'],
+    [{ topic: 'a' }, 'a-0'],
+  ])('of b-1 that is given only %j reads %s', (half, target) => {
+    const run = cluster().then({ ...consumer, topic: 'b', partition: 1 }, { ...consumer, ...half });
+    expect(run.eventsOf('ClientConfigured')).toMatchObject([{ target: 'b-1' }, { target }]);
+  });
+
+  it('stays where it is if its topic has no such partition', () => {
+    const run = cluster().then({ ...consumer, topic: 'b' }, { ...consumer, partition: 3 });
+    expect(run.eventsOf('ClientConfigured')).toHaveLength(1);
+    expect(run.eventsOf('CommandNotApplicable')).toHaveLength(1);
+  });
+
   it('PC-4: asks again about a partition without a leader only if it uses that topic', () => {
     const asksAgain = (topic: string) => {
       const run = cluster().then({ type: 'shutdown', broker: 3 }, clock(5_000));
