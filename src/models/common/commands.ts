@@ -7,7 +7,7 @@ import { defineCommand, type FormContext, type InputHints } from './command-defi
 import { commonCommands as t } from './messages/common-commands';
 import { partitionEntries, recordEntries } from './target';
 
-/** The commands that every model has. A model adds the form that suits it, and ignores fields it has no use for. */
+/** The commands that every model has. A model adds its form, and ignores fields it has no use for, except a target. */
 
 /** A producer's request with one batch. */
 export const produce = defineCommand({

@@ -37,7 +37,13 @@ const HANDLERS: CommandHandlers<StepContext<MiniKafkaState>, MiniKafkaCommand> =
 };
 
 export function decide(context: StepContext<MiniKafkaState>, command: Command): void {
-  if (!dispatch(HANDLERS, context, command)) notApplicable(context, command);
+  if (namesTarget(command)) notApplicable(context, command, 'noTarget');
+  else if (!dispatch(HANDLERS, context, command)) notApplicable(context, command);
+}
+
+function namesTarget(command: Command): boolean {
+  if (command.type !== 'produce' && command.type !== 'read') return false;
+  return 'topic' in command || 'partition' in command || 'key' in command;
 }
 
 /** Advances the clock, and makes the workload's calls that are due on the way. */

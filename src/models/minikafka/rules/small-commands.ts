@@ -66,11 +66,15 @@ export function truncateReplica(
 }
 
 /** Handles a command for processes, links or a controller, none of which MiniKafka has. */
-export function notApplicable(turn: StepContext<MiniKafkaState>, { type }: Command): void {
+export function notApplicable(
+  turn: StepContext<MiniKafkaState>,
+  { type }: Command,
+  reason = INSTEAD[type] ?? 'noSuchCommand',
+): void {
   turn.emit({
     type: 'CommandNotApplicable',
     command: type,
-    reason: reasons[INSTEAD[type] ?? 'noSuchCommand'],
+    reason: reasons[reason],
     why: because(RULES.open),
   });
 }
