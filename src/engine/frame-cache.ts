@@ -145,8 +145,12 @@ export class FrameCache<State> {
   }
 
   private replay(block: number, until: FrameIndex): readonly Frame[] {
-    const { from, to } = framesOfBlock(this.track, block);
-    return framesBetween(this.track, this.model, { from, to: Math.min(to, until) });
+    const { track, model } = this;
+    const { from, to } = framesOfBlock(track, block);
+    const frames = framesBetween(track, model, { from, to: Math.min(to, until) });
+    const [onlyPartition, ...others] = model.partitions?.namesOf(track.head.state) ?? [];
+    if (onlyPartition === undefined || others.length > 0) return frames;
+    return frames.map((frame) => ({ ...frame, onlyPartition }));
   }
 
   /** Marks a block as the most recently used, and evicts the least recently used one. */

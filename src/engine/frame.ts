@@ -9,6 +9,8 @@ export interface Frame {
   readonly event: SimulationEvent;
   readonly before: Situation;
   readonly after: Situation;
+  /** The name of the run's partition, if the model names partitions and the run has just one. */
+  readonly onlyPartition?: string;
   /** Only in a run with several partitions: the situation of any of them. */
   readonly partitions?: {
     readonly names: () => readonly string[];

@@ -8,6 +8,8 @@ export interface LessonFrame {
   readonly step: StepNumber;
   readonly event: SimulationEvent;
   readonly after: Situation;
+  /** The name of the run's partition, if it has just one. */
+  readonly onlyPartition?: string;
   /** Only in a run with several partitions. */
   readonly partitions?: {
     readonly names: () => readonly string[];

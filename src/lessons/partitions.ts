@@ -18,6 +18,11 @@ export function partitionNamesOf(frame: LessonFrame | undefined): readonly strin
   return frame?.partitions?.names() ?? [];
 }
 
+/** The names that a lesson may use, by index. They include that of a run's only partition. */
+export function knownNamesOf(frame: LessonFrame | undefined): readonly string[] {
+  return frame?.onlyPartition === undefined ? partitionNamesOf(frame) : [frame.onlyPartition];
+}
+
 export function partitionNamedBy(part: Probe | Milestone): string | undefined {
   return 'partition' in part ? part.partition : undefined;
 }
@@ -28,7 +33,7 @@ export function partitionNamedBy(part: Probe | Milestone): string | undefined {
  */
 export function framesIn(frames: readonly LessonFrame[], name?: string): readonly LessonFrame[] {
   const last = frames.at(-1);
-  const partition = name === undefined ? 0 : partitionNamesOf(last).indexOf(name);
+  const partition = name === undefined ? 0 : knownNamesOf(last).indexOf(name);
   if (last === undefined || partition < 0) return [];
   if (last.partitions === undefined) return frames;
   const isOwn = ({ event }: LessonFrame): boolean =>

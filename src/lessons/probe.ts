@@ -9,10 +9,10 @@ import { brokerOf, type ClusterView, type TrackedProduce } from '../core/view';
 import type { LessonFrame } from './lesson-frame';
 import {
   framesIn,
+  knownNamesOf,
   leaderCountOf,
   partitionCountOf,
   partitionNamedBy,
-  partitionNamesOf,
 } from './partitions';
 import type { Probe, ProbeValue, RequestStatus } from './scenario';
 
@@ -84,7 +84,7 @@ export function probeStep(
     case 'leaderCount':
       return leaderCountOf(last, probe.broker);
     case 'recordPartition':
-      return partitionNamesOf(last)[producedRecordOf(view, probe.value)?.partition ?? -1] ?? 'none';
+      return knownNamesOf(last)[producedRecordOf(view, probe.value)?.partition ?? -1] ?? 'none';
     default:
       return probe satisfies never;
   }

@@ -2,7 +2,7 @@ import type { StepNumber } from '../core/ids';
 import { failedChecks, lessonStepsOf, stepOfLabel } from './check';
 import { labelOf, rightChoiceOf } from './grading';
 import { lessonProblems as t } from './messages/lesson-problems';
-import { partitionNamedBy, partitionNamesOf } from './partitions';
+import { knownNamesOf, partitionNamedBy } from './partitions';
 import type { LessonFrame } from './lesson-frame';
 import { probeStep } from './probe';
 import type { Scenario } from './scenario';
@@ -54,7 +54,7 @@ function questionProblems(lesson: Scenario, replay: Replay): readonly LessonProb
     const sentence =
       'sentAt' in about && stepOf(about.sentAt) === undefined
         ? t().questionAboutMissingStep(ask, about.sentAt)
-        : partition !== undefined && !partitionNamesOf(frames[0]).includes(partition)
+        : partition !== undefined && !knownNamesOf(frames[0]).includes(partition)
           ? t().questionAboutMissingPartition(ask, partition)
           : t().noRightChoice(ask, labelOf(about, probeStep(about, frames, stepOf)));
     return [{ kind: 'question', index, field: `steps[${index}].question`, sentence }];
@@ -109,7 +109,7 @@ function goalProblems({ conclusion }: Scenario, replay: Replay): readonly Lesson
       : (partitionNamedBy(milestone) ?? []),
   );
   return [...new Set(named)]
-    .filter((name) => !partitionNamesOf(replay.framesOf(0)[0]).includes(name))
+    .filter((name) => !knownNamesOf(replay.framesOf(0)[0]).includes(name))
     .map((name) => ({
       kind: 'goal',
       index: 0,

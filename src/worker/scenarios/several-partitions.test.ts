@@ -6,6 +6,7 @@ import { defined } from '../../core/testing/defined';
 import { lessonVersionOf } from '../../files/format-version';
 import { probeStep } from '../../lessons/probe';
 import type { Conclusion, Milestone, Probe, ProbeValue, Scenario } from '../../lessons/scenario';
+import { settingsOf } from '../../models/kafka/defaults';
 import { openTrack } from '../../models/load';
 import { awaitedAt, replayOf, reviewOf } from '../lessons/review';
 import { verdictOf } from './verdict';
@@ -93,6 +94,37 @@ test('the review reports a partition that the run does not have', async () => {
     ['check', 'audit-2'],
     ['goal', 'order-0'],
   ]);
+});
+
+test('a lesson can name the only partition of its run', async () => {
+  const topics = [{ name: 'audit', minInsyncReplicas: 1, replicas: [[1, 2]] }];
+  const config = { ...keys.config, kafka: { ...settingsOf(keys.config), topics } };
+  const track = await openTrack('kafka', config);
+  track.perform(crash(2));
+  track.perform(WAIT);
+  const naming = (partition: string): Scenario => {
+    const question = {
+      ask: 'Who?',
+      about: { of: 'leader', partition } as const,
+      choices: [{ answer: 1 }],
+    };
+    return {
+      ...challenge([{ of: 'inSync', broker: 2, partition }]),
+      config,
+      steps: [{ command: crash(2), question }, { command: WAIT }],
+      checks: [{ after: 'start', expect: { partitions: { [partition]: { leader: 1 } } } }],
+    };
+  };
+  expect(reviewOf(naming('audit-0'), track).problems).toEqual([]);
+  expect(reviewOf(naming('audit-1'), track).problems).toHaveLength(3);
+  const reasonOf = async (partition?: string) =>
+    (
+      await verdictOf(
+        challenge([{ of: 'inSync', broker: 2, ...(partition && { partition }) }]),
+        track,
+      )
+    )?.reason;
+  expect(await reasonOf('audit-0')).toBe(defined(await reasonOf()));
 });
 
 test('the editor can ask about the response to a write in any partition', async () => {

@@ -1,4 +1,5 @@
 /** Finds the partition that keeps a milestone from being reached, and asks the model about it. */
+import { lostValuesOf } from '../../core/lost-values';
 import { slice } from '../../core/vector';
 import type { WhyNot } from '../../core/why-not';
 import { partitionNamed, partitionNameOf } from '../../engine/partitions/each-partition';
@@ -11,6 +12,7 @@ import {
   leaderCountOf,
   partitionCountOf,
   partitionNamedBy,
+  knownNamesOf,
   partitionNamesOf,
   partitionViewsOf,
 } from '../../lessons/partitions';
@@ -94,7 +96,7 @@ async function whyNotInNamed(
   track: TrackHandle,
   name: string | undefined,
 ): Promise<WhyNot> {
-  if (name !== undefined && !track.partitionNames.includes(name))
+  if (name !== undefined && !knownNamesOf(lastFrameOf(track)).includes(name))
     return tryAnother(t().noSuchPartition(name));
   const own = name === undefined ? track.inPartition(0) : partitionNamed(track, name);
   return withPartitionName(await whyNotInPartition(milestone, own), own);
@@ -105,9 +107,7 @@ async function whyNotInPartition(milestone: Milestone, track: TrackHandle): Prom
   const frame = lastFrameOf(track);
   const unmet = milestone.of === 'state' ? unmetFacts(milestone.expect, frame) : [];
   if (unmet.some(({ field, expected }) => field === 'promises.lost' && expected === 0)) {
-    const lost = slice(frame.after.history.produceRequests.promises).flatMap(({ status, values }) =>
-      status === 'lost' ? values : [],
-    );
+    const lost = lostValuesOf({ promises: slice(frame.after.history.produceRequests.promises) });
     return {
       reason: t().recordLost(quoted(lost)),
       remedy: t().electOnlyComplete,
