@@ -1,3 +1,4 @@
+import type { ProducedRecordState } from '../core/clients-view';
 import type { Command } from '../core/command';
 import { experimentsOf, obstacleTo, type Experiment } from '../core/experiment';
 import type { BrokerId, Ms } from '../core/ids';
@@ -15,6 +16,7 @@ const HOLD_MS = 3_000;
 const UNRECOVERED_MS = 12_000;
 const SLOW_LINK_MS = 2_000;
 const SLOW_FOR_MS = 12_000;
+const FINISHED: readonly ProducedRecordState[] = ['acknowledged', 'failed', 'lost'];
 
 /** Gives commands to a copy of a run. */
 class Script {
@@ -35,14 +37,39 @@ class Script {
   /** Runs the clock to the first moment at which a condition holds. If none is in sight, the clock stays. */
   waitUntil(holds: (view: ClusterView) => boolean, horizonsMs = LOOK_AHEAD_MS): boolean {
     if (holds(this.view)) return true;
+    const found = this.firstAhead(holds, horizonsMs);
+    if (found !== undefined) this.wait(found.nowMs - this.view.nowMs);
+    return found !== undefined;
+  }
+
+  private firstAhead(
+    holds: (view: ClusterView) => boolean,
+    horizonsMs: readonly Ms[],
+  ): ClusterView | undefined {
     for (const ms of horizonsMs) {
       const events = this.track.preview(this.track.commands.length, { type: 'advanceClock', ms });
       const found = events.find(({ after }) => holds(after));
-      if (found === undefined) continue;
-      this.wait(found.after.nowMs - this.view.nowMs);
-      return true;
+      if (found !== undefined) return found.after;
     }
-    return false;
+    return undefined;
+  }
+
+  /** Whether a producer keeps writing to the partition. Its topic or its keys may lead it only to others. */
+  expectsWrites(): boolean {
+    const { partition } = this.track;
+    const writersOf = ({ clients }: ClusterView) =>
+      clients?.producers.filter(({ intervalMs }) => intervalMs > 0) ?? [];
+    if (writersOf(this.view).length === 0) return false;
+    const isWriting = (view: ClusterView): boolean =>
+      writersOf(view).some(({ records }) => {
+        const newest = records.at(-1);
+        return newest?.partition === partition && !FINISHED.includes(newest.state);
+      });
+    return (
+      partition === null ||
+      isWriting(this.view) ||
+      this.firstAhead(isWriting, LOOK_AHEAD_MS) !== undefined
+    );
   }
 
   /** The brokers that hold a replica of any partition. */
@@ -74,11 +101,11 @@ function finishWrites(script: Script): void {
   );
 }
 
-/** Runs the clock until writes succeed again, or in a run without writes until there is a leader. */
+/** Runs the clock until writes succeed again, or in a partition without writes until there is a leader. */
 function awaitRecovery(script: Script): void {
   const before = script.view;
   const { clients } = before;
-  const writes = clients?.producers.some(({ intervalMs }) => intervalMs > 0) ?? false;
+  const writes = script.expectsWrites();
   const hasRecovered = script.waitUntil((view) => {
     const leader = establishedLeader(view);
     const isDeposed = ({ internals }: BrokerView): boolean =>
