@@ -17,7 +17,7 @@ export interface Recorded {
   readonly breaks: Violation[];
 }
 
-/** The first frame at which an invariant broke, with the values that broke it. Once per invariant. */
+/** The first frame at which an invariant broke, with the values that broke it. Once per invariant and partition. */
 export interface Violation {
   readonly invariant: string;
   readonly frame: FrameIndex;
@@ -88,7 +88,12 @@ function checkInvariants<State>(
   for (const invariant of model.invariants) {
     const finding = invariant.check(before, event, after);
     if (finding === null) continue;
-    if (breaks.some((known) => known.invariant === invariant.id)) continue;
+    if (
+      breaks.some(
+        (known) => known.invariant === invariant.id && known.partition === where.partition,
+      )
+    )
+      continue;
     breaks.push({ invariant: invariant.id, ...where, finding });
   }
 }

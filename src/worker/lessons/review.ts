@@ -12,9 +12,13 @@ import type { Probe, ProbeValue, Scenario } from '../../lessons/scenario';
 import type { LessonReview } from '../protocol/lessons';
 
 export function replayOf(track: TrackHandle): Replay {
+  // A lesson declares an invariant once, in however many partitions it breaks.
+  const firsts = track.breaks.filter(
+    (each, _, all) => each === all.find(({ invariant }) => invariant === each.invariant),
+  );
   return {
     framesOf: (step) => framesOf(track, step),
-    violations: track.breaks.map(({ invariant, frame }) => ({
+    violations: firsts.map(({ invariant, frame }) => ({
       invariant,
       step: track.stepOf(frame),
     })),

@@ -285,13 +285,17 @@ export interface InvariantInfo {
   readonly id: string;
   readonly statement: string;
   readonly source: string;
-  readonly broken: {
-    readonly frame: FrameIndex;
-    readonly finding: string;
-    readonly expected: boolean;
-    /** Only in a run with several. */
-    readonly partition?: string;
-  } | null;
+  readonly broken: Broken | null;
+}
+
+interface Broken {
+  readonly frame: FrameIndex;
+  readonly finding: string;
+  readonly expected: boolean;
+  /** Only in a run with several. */
+  readonly partition?: string;
+  /** Where it broke in further partitions, in order; absent if in none. */
+  readonly later?: readonly Pick<Broken, 'frame' | 'finding' | 'partition'>[];
 }
 
 /** Where the run is stored. With `trouble`, the run continues in memory. */

@@ -1,6 +1,7 @@
 import type { Grader } from '../../lessons/grading';
 import type { StepNumber } from '../../core/ids';
 import { last as newest } from '../../core/vector';
+import type { TrackHandle } from '../../engine/track-handle';
 import { textOf } from '../../i18n/phrases';
 import { commandName, offeredTypes } from '../../models';
 import type { Scenario } from '../../lessons/scenario';
@@ -53,13 +54,10 @@ export function runInfo(
     internals: scenario?.internals ?? [],
     invariants: track.invariants.map(({ id, statement, source }) => {
       const invariant = { id, statement: statement(), source };
-      const broken = track.breaks.find((found) => found.invariant === id);
-      if (broken === undefined) return { ...invariant, broken: null };
-      const { frame, finding } = broken;
-      const expected = lesson.isExpected(id, frame);
-      const partition = track.partitionNames[broken.partition ?? -1];
-      const where = partition === undefined ? { frame } : { frame, partition };
-      return { ...invariant, broken: { ...where, finding: textOf(finding), expected } };
+      const [first, ...later] = violationsOf(track, id);
+      if (first === undefined) return { ...invariant, broken: null };
+      const expected = lesson.isExpected(id, first.frame);
+      return { ...invariant, broken: { ...first, expected, ...(later.length > 0 && { later }) } };
     }),
     forkedFrom: run.forkedFrom,
     origin: originOf(run, around.repository),
@@ -71,6 +69,16 @@ export function runInfo(
     ...ends(active, scenarioCommandCount(scenario, track)),
     storage: { kind: isStored ? 'indexeddb' : 'memory', trouble },
   };
+}
+
+/** Where an invariant first broke in each partition, in order. */
+function violationsOf({ breaks, partitionNames }: TrackHandle, id: string) {
+  return breaks
+    .filter(({ invariant }) => invariant === id)
+    .map(({ frame, finding, partition: index = -1 }) => {
+      const partition = partitionNames[index];
+      return { frame, ...(partition !== undefined && { partition }), finding: textOf(finding) };
+    });
 }
 
 /** Follows a run's parents until one is a scenario, has no parent, or was deleted. */

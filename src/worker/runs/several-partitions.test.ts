@@ -13,6 +13,7 @@ import { finalScoreboard } from '../../engine/partitions/totals';
 import type { TrackHandle } from '../../engine/track-handle';
 import { modelOf } from '../../models';
 import { newRunSettings } from '../../models/kafka/defaults';
+import { partitionForKey } from '../../models/kafka/topics/key-partition';
 import { openTrack } from '../../models/load';
 import { remedyOf } from '../compare/remedy';
 import { captionOf } from '../frames/frame-data';
@@ -154,6 +155,50 @@ describe('a run with several partitions', () => {
     expect(track.breaks).toContainEqual(
       expect.objectContaining({ invariant: 'ackedAllDurable', partition: 1 }),
     );
+  });
+
+  test('reports an invariant once for each partition in which it breaks', async () => {
+    const { invariants } = await create(openTab(), [
+      ...[1, 1, 2].map((partition) => produce(partition, 'committed')),
+      wait(1_000),
+      ...BROKERS.flatMap((node): Command[] => [
+        { type: 'crash', node },
+        { type: 'loseLog', broker: node },
+        { type: 'start', node },
+      ]),
+      wait(30_000),
+    ]);
+    const { partition, later = [] } = defined(
+      invariants.find(({ id }) => id === 'ackedAllDurable')?.broken,
+    );
+    expect([partition, ...later.map((each) => each.partition)].sort()).toEqual([
+      'orders-1',
+      'orders-2',
+    ]);
+  });
+
+  test('keeps its commands’ topic when it is copied with one partition', async () => {
+    const tab = openTab();
+    const { frames } = await create(tab, [{ type: 'read', offset: 0, max: 0, topic: 'orders' }]);
+    const { defaultConfig: config } = modelOf('kafka');
+    const request = { modelId: 'kafka', config, scenarioId: null, title: 'One' };
+    const { run } = await tab.ask({ type: 'createRun', ...request, copyAt: frames - 1 });
+    const shown = await tab.ask({ type: 'frames', from: 0, to: run.frames, columns: 4 });
+    expect(run.steps).toBe(1);
+    expect(shown.frames.map(({ event }) => event.type)).not.toContain('CommandNotApplicable');
+  });
+
+  test('ends an experiment without waiting for a write to a partition that gets none', async () => {
+    const commandsWith = async (intervalMs: number) => {
+      const producers = [{ client: 'producer', intervalMs, keys: ['a'] }];
+      const track = await trackOf([wait(3_000)], {
+        ...CONFIG,
+        clients: { producers, consumers: [] },
+      });
+      const idle = track.inPartition((partitionForKey('a', REPLICAS.length) + 1) % REPLICAS.length);
+      return defined(experimentCommands(idle, 1, 'slowFollower'));
+    };
+    expect((await commandsWith(2_000)).at(-1)).toEqual((await commandsWith(0)).at(-1));
   });
 
   test('debriefs the partition that has lost a record, and finds the remedy', async () => {

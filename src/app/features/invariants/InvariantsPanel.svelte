@@ -24,17 +24,21 @@
       {#if broken !== null}
         <div class="failure">
           <b>{statement}</b>
-          {#if broken.partition !== undefined}<p>{broken.partition}</p>{/if}
-          <p>{broken.finding}</p>
-          {#if broken.expected}<p>{t().expectedViolation}</p>{/if}
-          <button
-            type="button"
-            onclick={() => {
-              player.seek(broken.frame);
-            }}
-          >
-            {t().goToViolation(broken.frame)}
-          </button>
+          {#each [broken, ...(broken.later ?? [])] as { frame, partition, finding }, index (partition)}
+            {#if frame <= narrative.index}
+              {#if partition !== undefined}<p>{partition}</p>{/if}
+              <p>{finding}</p>
+              {#if index === 0 && broken.expected}<p>{t().expectedViolation}</p>{/if}
+              <button
+                type="button"
+                onclick={() => {
+                  player.seek(frame);
+                }}
+              >
+                {t().goToViolation(frame)}
+              </button>
+            {/if}
+          {/each}
         </div>
       {/if}
     {/each}
