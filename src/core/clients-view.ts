@@ -6,6 +6,8 @@ import type { Scoreboard } from './scoreboard';
 export interface ClientsView {
   readonly producers: readonly ProducerClientView[];
   readonly consumers: readonly ConsumerClientView[];
+  /** Where one of several partitions is shown: the consumers that `consumers` leaves out, if any. */
+  readonly otherConsumers?: readonly ConsumerClientView[];
   readonly scoreboard: Scoreboard;
   /** Whether the scoreboard counts records that no broker acknowledged, even if acks has changed since. */
   readonly includesAcksZero: boolean;
@@ -29,6 +31,12 @@ interface ClientView {
 export interface ProducerClientView extends ClientView {
   /** The application sends a record this often; 0 if it only sends on command. */
   readonly intervalMs: Ms;
+  /** The topic that it writes to; only in a run with several. */
+  readonly topic?: string;
+  /** The keys that its automatic records take in turn; absent without any. */
+  readonly keys?: readonly string[];
+  /** How many records it has sent to all partitions; only in a run with several. */
+  readonly sent?: number;
   /** The newest records, oldest first; at most `CLIENT_RECORDS_SHOWN`. */
   readonly records: readonly ProducedRecordView[];
   /** The oldest record without an outcome, which the others wait for. It can be older than all of `records`. */
@@ -84,6 +92,8 @@ export type ConsumerClientState = 'idle' | 'resetting' | 'validating' | 'fetchin
 export interface ConsumerClientView extends ClientView {
   /** The one that it reads; absent in a run with one. */
   readonly partition?: PartitionIndex;
+  /** The same partition as a command names it. */
+  readonly target?: { readonly topic: string; readonly partition: number };
   /** Whether the application polls continuously, instead of on command. */
   readonly polling: boolean;
   readonly state: ConsumerClientState;

@@ -50,10 +50,12 @@ export class OnePartition {
     const { clients, controller } = view;
     const consumers =
       clients?.consumers.filter(({ partition }) => partition === this.partition) ?? [];
+    const otherConsumers = clients?.consumers.filter((each) => !consumers.includes(each)) ?? [];
+    const others = otherConsumers.length > 0 && { otherConsumers };
     const own = {
       messages: this.messages(view.messages),
       controller: controller && { ...controller, records: this.records(controller) },
-      ...(clients && { clients: { ...clients, consumers } }),
+      ...(clients && { clients: { ...clients, consumers, ...others } }),
     };
     return { view: { ...view, ...own }, history };
   }

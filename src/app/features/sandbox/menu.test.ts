@@ -6,7 +6,7 @@ import { openTrack } from '../../../models/load';
 import { commandFrom, fieldsOf } from './command-form';
 import { menuOf } from './menu';
 import { type MenuItem } from './menu-item';
-import { newSandbox } from './new-sandbox';
+import { newClusterSandbox, newSandbox } from './new-sandbox';
 
 const BROKER: Selection = { kind: 'broker', broker: 2 };
 const LINK: Selection = { kind: 'link', from: 2, to: 1 };
@@ -175,4 +175,16 @@ test('beside a simulated producer, the menu offers values that the producer neve
   const { view } = (await openTrack('kafka', newSandbox().config)).end;
   const { items } = menuOf({ kind: 'client', role: 'producer' }, view, 0);
   expect(flattened(items).map(({ label }) => label)).toContain('Produce “X” with acks=all');
+});
+
+test('records that are sent to different partitions get different names', async () => {
+  const clients = { producers: [{ client: 'producer' }], consumers: [] };
+  const track = await openTrack('kafka', { ...newClusterSandbox().config, clients });
+  for (const partition of [0, 1, 2]) {
+    const { items } = menuOf({ kind: 'client', role: 'producer' }, track.end.view, 0);
+    const action = items[0]?.action;
+    if (action?.kind === 'command' && action.command.type === 'send')
+      track.perform({ ...action.command, partition });
+  }
+  expect(track.commands).toMatchObject([{ value: 'x' }, { value: 'y' }, { value: 'z' }]);
 });

@@ -279,13 +279,17 @@ function producerItems(value: string, { clients }: View): readonly MenuItem[] {
   const handMade = produceItems(value);
   const producers = clients?.producers ?? [];
   if (producers.length === 0) return handMade;
+  // A record's id counts within its partition, so with several the producers' totals take its place.
+  const sentToAll = producers.reduce((sum, { sent = 0 }) => sum + sent, 0);
   return [
     ...producers.map(({ name: client, intervalMs, records }) =>
       commandItem(producers.length === 1 ? t().sendRecord : t().sendRecordFrom(client), {
         type: 'send',
         client,
         // A lesson names its records itself, so the producer's own names would start at “a” again.
-        ...(intervalMs === 0 && { value: nextRecordValue((records.at(-1)?.id ?? -1) + 1, {}) }),
+        ...(intervalMs === 0 && {
+          value: nextRecordValue(Math.max(sentToAll, (records.at(-1)?.id ?? -1) + 1), {}),
+        }),
       }),
     ),
     submenu(t().requestWithoutRetries, handMade),

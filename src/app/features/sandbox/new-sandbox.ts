@@ -26,13 +26,24 @@ export function newSandbox(modelId = 'kafka'): Sandbox {
 export function newClusterSandbox(): Sandbox {
   const { modelId, config } = newSandbox();
   const cluster = { ...config, ...modelOf(modelId).partitions?.defaultConfig };
-  return { modelId, config: withKeys(modelId, cluster), title: t().newClusterTitle };
+  return { modelId, config: withKeys(modelId, cluster, config), title: t().newClusterTitle };
 }
 
-/** Has the producers write to each partition in turn. Without keys, they would stay with one for a long time. */
-export function withKeys(modelId: string, config: ClusterConfig): ClusterConfig {
-  const keys = modelOf(modelId).partitions?.keysFor(config) ?? [];
-  if (keys.length === 0 || !('clients' in config)) return config;
-  const producers = config.clients.producers.map((producer) => ({ ...producer, keys }));
+/**
+ * Has the producers write to each partition in turn. Without keys, they would stay with one for a long time. `before` is
+ * the configuration that they come from: a producer that was given other keys or none there stays as it is.
+ */
+export function withKeys(
+  modelId: string,
+  config: ClusterConfig,
+  before: ClusterConfig,
+): ClusterConfig {
+  if (!('clients' in config)) return config;
+  const keysFor = (of: ClusterConfig) => modelOf(modelId).partitions?.keysFor(of) ?? [];
+  const [usual, fitting] = [keysFor(before).join(), keysFor(config)];
+  const producers = config.clients.producers.map(({ keys: own = [], ...producer }) => {
+    const keys = own.join() === usual ? fitting : own;
+    return keys.length === 0 ? producer : { ...producer, keys };
+  });
   return { ...config, clients: { ...config.clients, producers } };
 }

@@ -14,6 +14,7 @@ import type { ClientsState, Consumer, Producer, ProducerRecord } from './state';
 import type { KafkaState } from '../state';
 import { knownLeader } from './store';
 import { inScope } from '../topics/scope';
+import { targetOfPartition } from '../topics/target';
 
 /** The lists that were made last. Most frames change no client, and share them. */
 let known:
@@ -38,7 +39,11 @@ export function clientsView({ all, tallies }: ClientsState, state: KafkaState): 
         .map((one) =>
           tallies.length === 1
             ? consumerView(one)
-            : { ...consumerView(one), partition: one.partition },
+            : {
+                ...consumerView(one),
+                partition: one.partition,
+                target: targetOfPartition(state.layout, one.partition),
+              },
         ),
     };
   }
@@ -60,7 +65,7 @@ function producerView(
   producer: Producer,
   tallies: readonly Tally[],
 ): ProducerClientView {
-  const { name, config, intervalMs, records, lastFailure } = producer;
+  const { name, config, intervalMs, topic, keys, records, lastFailure } = producer;
   const metadata = knownLeader(state, producer);
   const newest = slice(records, records.size - CLIENT_RECORDS_SHOWN);
   return {
@@ -70,6 +75,9 @@ function producerView(
     leader: metadata?.leader ?? null,
     leaderEpoch: metadata?.leaderEpoch ?? null,
     intervalMs,
+    ...(state.layout.topics.length > 1 && { topic }),
+    ...(keys.length > 0 && { keys }),
+    ...(tallies.length > 1 && { sent: records.size }),
     records: newest.map((record) => recordView(record, tallies)),
     oldestPending: at(records, oldestBuffered(producer) ?? producer.firstBlocked) ?? null,
     pending: pendingCount(producer),

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { scenario as twoTopics } from '../../../../content/course/k0-11-topic-across-brokers';
 import { eachPartition } from '../../../../engine/partitions/each-partition';
 import { openTrack } from '../../../../models/load';
 import { frameData } from '../../../../worker/frames/frame-data';
@@ -91,4 +92,41 @@ it('keeps a consumer of another partition than the open one', async () => {
   expect(currentConfig(track, view)).toMatchObject({
     clients: { consumers: [{ client: 'consumer' }] },
   });
+});
+
+it('keeps the topics, partitions and keys that the clients were given', async () => {
+  const clients = { producers: [], consumers: [] };
+  const track = await openTrack('kafka', { ...twoTopics.config, clients });
+  const producer = { client: 'p', topic: 'audit', keys: ['alice'] };
+  const consumer = { client: 'c', topic: 'audit', partition: 1 };
+  track.perform({ type: 'configureProducer', ...producer });
+  track.perform({ type: 'configureConsumer', ...consumer });
+  for (const { end } of [track, track.inPartition(1)]) {
+    expect(currentConfig(track, end.view, { 'kafka.partitions': '4' })).toMatchObject({
+      clients: { producers: [producer], consumers: [consumer] },
+    });
+  }
+});
+
+it('moves a consumer whose partition the new cluster does not have', async () => {
+  const track = await openTrack('kafka', newClusterSandbox().config);
+  track.perform({ type: 'configureConsumer', client: 'consumer', partition: 3 });
+  const partitionAfter = async (label: string) =>
+    (await choose(track, label)).end.view.clients?.consumers[0]?.partition;
+  expect([await partitionAfter('4 partitions'), await partitionAfter('2 partitions')]).toEqual([
+    3, 0,
+  ]);
+  expect((await choose(track, '1 partition')).config).not.toHaveProperty(
+    'clients.producers.0.keys',
+  );
+});
+
+it('offers only numbers of partitions that leave every topic in place', async () => {
+  const track = await openTrack('kafka', twoTopics.config);
+  const setting = settingsOf(track, track.end.view).find(({ id }) => id === 'partitions');
+  expect(setting?.choices[0]?.label).toBe('3 partitions');
+  const replicas = eachPartition(await choose(track, '3 partitions')).map(
+    ({ end }) => end.view.partition.replicas.length,
+  );
+  expect(replicas).toEqual([3, 2, 2]);
 });

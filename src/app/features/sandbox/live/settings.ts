@@ -49,43 +49,45 @@ const SEND_INTERVALS_MS = [0, 2_000, 1_000, 200, 50];
 export const ACKS = ['all', '1', '0'];
 
 /** The configuration that starts a new cluster with the settings that are in effect now. */
-export function currentConfig(
-  { modelId, config }: Cluster,
-  view: View,
-  changes: FieldValues = {},
-): ClusterConfig {
-  const configForm = configFormOf(modelId);
-  const parsed = configForm.parse(
+export function currentConfig(run: Cluster, view: View, changes: FieldValues = {}): ClusterConfig {
+  const { modelId } = run;
+  const config = withCurrentClients(run.config, view);
+  const parsed = parseChanges(
+    { modelId, config },
     {
-      ...Object.fromEntries(configForm.fields(config).map(({ name, start }) => [name, start])),
       minInsyncReplicas: String(view.settings.minInsyncReplicas),
       'kafka.uncleanLeaderElection': String(view.controller?.uncleanLeaderElection ?? false),
       ...changes,
     },
-    config,
   );
-  const cluster = 'config' in parsed ? parsed.config : config;
+  return withKeys(modelId, 'config' in parsed ? parsed.config : config, config);
+}
+
+function parseChanges({ modelId, config }: Cluster, changes: FieldValues) {
+  const configForm = configFormOf(modelId);
+  const starts = configForm.fields(config).map(({ name, start }) => [name, start] as const);
+  return configForm.parse({ ...Object.fromEntries(starts), ...changes }, config);
+}
+
+function withCurrentClients(cluster: ClusterConfig, view: View): ClusterConfig {
   if (view.clients === undefined) return cluster;
-  const { producers, consumers } = view.clients;
+  const { producers, consumers, otherConsumers = [] } = view.clients;
   const clients = {
-    producers: producers.map(({ name, config, intervalMs }) => ({
+    producers: producers.map(({ name, config, intervalMs, topic, keys }) => ({
       client: name,
       config,
       intervalMs,
+      ...(topic !== undefined && { topic }),
+      ...(keys !== undefined && { keys }),
     })),
-    consumers: [
-      ...consumers.map(({ name, config, polling }) => ({ client: name, config, polling })),
-      // The view of an open partition has only its own consumers.
-      ...initialConsumersOf(cluster).filter(({ client }) =>
-        consumers.every(({ name }) => name !== client),
-      ),
-    ],
+    consumers: [...consumers, ...otherConsumers].map(({ name, config, polling, target }) => ({
+      client: name,
+      config,
+      polling,
+      ...target,
+    })),
   };
-  return withKeys(modelId, { ...cluster, clients });
-}
-
-function initialConsumersOf(config: ClusterConfig) {
-  return 'clients' in config ? config.clients.consumers : [];
+  return { ...cluster, clients };
 }
 
 /** The settings bar of a run at one frame. */
@@ -167,14 +169,20 @@ function sizeSettings(run: Cluster, view: View, restart: Restart): readonly Sett
       'kafka.replicationFactor': String(factor),
     });
   };
+  // With several topics, a new number of partitions must leave each topic a partition and its own replication factor.
+  const resized = (count: number) => ({ 'kafka.partitions': String(count) });
+  const hasTopics = 'kafka' in run.config && (run.config.kafka.topics?.length ?? 0) > 1;
+  const partitionCounts = PARTITION_COUNTS.filter(
+    (count) => !hasTopics || 'config' in parseChanges(run, resized(count)),
+  );
   const setting = (id: 'partitions' | 'brokers' | 'replicas', current: number): Setting => ({
     id,
     label: t()[id](current),
     title: t().startsNewCluster,
-    choices: (id === 'partitions' ? PARTITION_COUNTS : REPLICA_COUNTS).map((count) => ({
+    choices: (id === 'partitions' ? partitionCounts : REPLICA_COUNTS).map((count) => ({
       label: t()[id](count),
       isCurrent: count === current,
-      change: sized({ [id]: count }),
+      change: id === 'partitions' && hasTopics ? restart(resized(count)) : sized({ [id]: count }),
     })),
   });
   return [
