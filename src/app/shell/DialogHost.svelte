@@ -83,6 +83,7 @@
       startMs: session.moment.frame.startMs,
       produced: session.moment.frame.produceRequests.total,
       partitions: session.run.partitions,
+      isWholeCluster: session.moment.frame.cluster !== undefined,
     }}
     opened={dialog.type}
     start={dialog.values}

@@ -41,6 +41,7 @@
       startMs: frame.startMs,
       produced: frame.produceRequests.total,
       partitions: session.run?.partitions ?? [],
+      isWholeCluster: frame.cluster !== undefined,
     };
     const values = changed === null ? {} : formValuesOf(lesson.modelId, changed.command, context);
     dialog = { changed, frame: frame.index, context, values };

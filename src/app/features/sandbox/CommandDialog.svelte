@@ -9,7 +9,7 @@
   import type { Preview } from '../../../worker/protocol';
   import Dialog from '../../ui/Dialog.svelte';
   import PreviewText from './PreviewText.svelte';
-  import { targetOf, type Assignment } from './reassignment';
+  import { pickedBrokers, targetOf, type Assignment } from './reassignment';
   import ReplicaPicker from './ReplicaPicker.svelte';
 
   const {
@@ -24,7 +24,10 @@
     onclose,
   }: {
     modelId: string;
-    context: FormContext & { readonly view: { readonly partition: Assignment } };
+    context: FormContext & {
+      readonly view: { readonly partition: Assignment };
+      readonly isWholeCluster: boolean;
+    };
     /** Command whose form is open; null shows the list with a filter. */
     opened: CommandType | null;
     /** What its inputs hold at first, where that is not the usual. */
@@ -51,10 +54,7 @@
     ...(picked === null ? start : {}),
     ...values,
   });
-  /** The brokers that are picked for a reassignment; null in any other form. */
-  const target = $derived(
-    type === 'reassign' ? (filled['replicas']?.match(/\d+/g) ?? []).map(Number) : null,
-  );
+  const target = $derived(pickedBrokers(type, filled, context));
   const result = $derived(
     definition === null || target?.length === 0 ? null : commandFrom(definition, filled, context),
   );

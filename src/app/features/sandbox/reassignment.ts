@@ -1,5 +1,7 @@
+import type { CommandType } from '../../../core/command';
 import type { BrokerId } from '../../../core/ids';
 import type { PartitionView } from '../../../core/view';
+import type { FieldValues } from '../../../models/common/command-definition';
 
 export type Assignment = Pick<PartitionView, 'replicas' | 'adding' | 'removing'>;
 
@@ -21,4 +23,16 @@ export function movesTo(
     added: target.filter((broker) => !replicas.includes(broker) || adding.includes(broker)),
     removed: replicas.filter((broker) => !target.includes(broker)),
   };
+}
+
+/**
+ * The brokers that the picker shows as picked, or null where a form has ordinary inputs. The picker shows one
+ * partition's assignment, so in the cluster view a reassignment asks for its partition and replicas instead.
+ */
+export function pickedBrokers(
+  type: CommandType | null,
+  { replicas = '' }: FieldValues,
+  { isWholeCluster }: { readonly isWholeCluster: boolean },
+): readonly BrokerId[] | null {
+  return type === 'reassign' && !isWholeCluster ? (replicas.match(/\d+/g) ?? []).map(Number) : null;
 }
