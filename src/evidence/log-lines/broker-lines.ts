@@ -5,8 +5,8 @@ import { brokerOf } from '../../core/view';
 import {
   isSince,
   logged,
-  PARTITION,
   serverLine,
+  namesOf,
   silent,
   usesKRaft,
   type Logged,
@@ -52,11 +52,12 @@ export function processLines(scene: Scene, { node, change }: EventOf<'NodeChange
 }
 
 export function truncationLines(scene: Scene, event: EventOf<'LogTruncated'>): Logged {
+  const partition = namesOf(scene).name;
   const { broker, to, cause, belowHighWatermark } = event;
   if (cause === 'lostLog') return silent('crash');
   if (!isSince(scene, '2.0')) {
     return logged(
-      serverLine(broker, `Truncating log ${PARTITION} to offset ${to}.`, 'kafka.log.Log'),
+      serverLine(broker, `Truncating log ${partition} to offset ${to}.`, 'kafka.log.Log'),
     );
   }
   const leader = event.leader ?? brokerOf(scene.after, broker)?.believes?.leader ?? -1;
@@ -69,15 +70,15 @@ export function truncationLines(scene: Scene, event: EventOf<'LogTruncated'>): L
   const lines: LogLine[] = [];
   const reason = usesKRaft(scene) ? reasonOf(scene, event) : null;
   if (reason !== null) {
-    lines.push(fetcherLine(`partition ${PARTITION} with ${reason}`));
+    lines.push(fetcherLine(`partition ${partition} with ${reason}`));
   }
   const name = usesKRaft(scene) ? 'UnifiedLog' : 'Log';
   const folder = isSince(scene, '4.4') ? 'org.apache.kafka.storage.internals' : 'kafka';
-  const message = `[${name} partition=${PARTITION}, dir=/var/lib/kafka/data] Truncating to offset ${to}`;
+  const message = `[${name} partition=${partition}, dir=/var/lib/kafka/data] Truncating to offset ${to}`;
   lines.push(serverLine(broker, message, `${folder}.log.${name}`));
   if (belowHighWatermark !== undefined) {
     const warning = fetcherLine(
-      `${PARTITION} to offset ${to} below high watermark ${belowHighWatermark}`,
+      `${partition} to offset ${to} below high watermark ${belowHighWatermark}`,
     );
     lines.push({ ...warning, level: 'WARN' });
   }
@@ -85,11 +86,11 @@ export function truncationLines(scene: Scene, event: EventOf<'LogTruncated'>): L
 }
 
 /** Why the fetcher truncates, from the numbers that rule TR-4 compared. */
-function reasonOf({ event }: Scene, { to, cause }: EventOf<'LogTruncated'>): string | null {
+function reasonOf(scene: Scene, { to, cause }: EventOf<'LogTruncated'>): string | null {
   const state = (completed: boolean): string =>
     `TruncationState(offset=${to}, completed=${String(completed)})`;
   if (cause === 'highWatermark') return `${state(true)} due to local high watermark ${to}`;
-  const [end, epoch] = event.why.compared;
+  const [end, epoch] = scene.event.why.compared;
   if (cause !== 'divergence' || end === undefined || epoch?.left.name !== 'own epoch') return null;
-  return `${state(epoch.holds)} due to leader epoch and offset EpochEndOffset(errorCode=0, partition=0, leaderEpoch=${epoch.right.value}, endOffset=${end.right.value})`;
+  return `${state(epoch.holds)} due to leader epoch and offset EpochEndOffset(errorCode=0, partition=${namesOf(scene).number}, leaderEpoch=${epoch.right.value}, endOffset=${end.right.value})`;
 }

@@ -12,9 +12,8 @@ import {
   isSince,
   javaList,
   logged,
-  PARTITION,
+  namesOf,
   silent,
-  TOPIC_ID,
   usesKRaft,
   type Logged,
   type LogLine,
@@ -25,13 +24,15 @@ const REPLICATION = 'ReplicationControlManager';
 const HEARTBEATS = 'BrokerHeartbeatManager';
 
 export function creationLines(scene: Scene): readonly LogLine[] {
+  const { name, topicId } = namesOf(scene);
   const change = scene.after.controller?.registration?.change;
   if (!usesKRaft(scene) || change?.kind !== 'partition') return [];
-  const text = `Replayed PartitionRecord for new partition ${PARTITION} with topic ID ${TOPIC_ID} and ${registrationText(scene, change.registration)}.`;
+  const text = `Replayed PartitionRecord for new partition ${name} with topic ID ${topicId} and ${registrationText(scene, change.registration)}.`;
   return [controllerLine(scene, text, REPLICATION)];
 }
 
 export function partitionChangeLines(scene: Scene, event: EventOf<'PartitionChanged'>): Logged {
+  const { name, number, topicId } = namesOf(scene);
   const { before, after, election, cause, broker } = event;
   if (before === null) return logged(...creationLines(scene));
   if (!usesKRaft(scene)) return zooKeeperChangeLines(scene, event, before);
@@ -41,12 +42,12 @@ export function partitionChangeLines(scene: Scene, event: EventOf<'PartitionChan
       ? []
       : [controllerLine(scene, `${context}: changing 1 partition(s)`, REPLICATION)];
   if (election === 'unclean' || election === 'lastKnown') {
-    const text = `UNCLEAN partition change for ${PARTITION} with topic ID ${TOPIC_ID}: ${differenceOf(before, after)}`;
+    const text = `UNCLEAN partition change for ${name} with topic ID ${topicId}: ${differenceOf(before, after)}`;
     return logged(...counted, controllerLine(scene, text, REPLICATION));
   }
   if (election === 'elr' && isSince(scene, '4.4')) {
-    const record = `PartitionChangeRecord(partitionId=0, topicId=${TOPIC_ID}, isr=null, leader=-2, replicas=null, removingReplicas=null, addingReplicas=null, leaderRecoveryState=-1, directories=null, eligibleLeaderReplicas=null, lastKnownElr=null)`;
-    const message = `Setting new leader for topicId ${TOPIC_ID}, partition 0 to ${after.leader ?? -1} using ELR. Previous partition: ${registrationText(scene, before)}, change record: ${record}`;
+    const record = `PartitionChangeRecord(partitionId=${number}, topicId=${topicId}, isr=null, leader=-2, replicas=null, removingReplicas=null, addingReplicas=null, leaderRecoveryState=-1, directories=null, eligibleLeaderReplicas=null, lastKnownElr=null)`;
+    const message = `Setting new leader for topicId ${topicId}, partition ${number} to ${after.leader ?? -1} using ELR. Previous partition: ${registrationText(scene, before)}, change record: ${record}`;
     return logged({ ...controllerLine(scene, '', 'PartitionChangeBuilder'), message }, ...counted);
   }
   return { lines: counted, remark: 'changeNotLogged' };
@@ -101,7 +102,7 @@ function zooKeeperChangeLines(
     node: 'controller',
     file: 'state-change.log',
     level: isSince(scene, '2.7') ? 'INFO' : 'TRACE',
-    message: `[Controller id=${controllerIdOf(scene)} epoch=1] Changed partition ${PARTITION} from ${from} to OnlinePartition with state LeaderAndIsr(leader=${leader}, leaderEpoch=${leaderEpoch}, isr=List(${isr.join(', ')}), zkVersion=${partitionEpoch})`,
+    message: `[Controller id=${controllerIdOf(scene)} epoch=1] Changed partition ${namesOf(scene).name} from ${from} to OnlinePartition with state LeaderAndIsr(leader=${leader}, leaderEpoch=${leaderEpoch}, isr=List(${isr.join(', ')}), zkVersion=${partitionEpoch})`,
     logger: 'state.change.logger',
   });
 }
@@ -169,7 +170,7 @@ export function rejectionLines(scene: Scene, event: EventOf<'AlterPartitionAnswe
         ? `the current partition epoch is ${compared.right.value}, not ${compared.left.value}`
         : null;
   if (reason === null) return silent('notCovered');
-  const text = `Rejecting AlterPartition request from node ${leader} for ${PARTITION} because ${reason}.`;
+  const text = `Rejecting AlterPartition request from node ${leader} for ${namesOf(scene).name} because ${reason}.`;
   return logged(controllerLine(scene, text, REPLICATION));
 }
 

@@ -8,12 +8,10 @@ import {
   isSince,
   javaList,
   logged,
-  PARTITION,
   partitionLine,
   serverLine,
+  namesOf,
   silent,
-  TOPIC,
-  TOPIC_ID,
   usesKRaft,
   wallClockMs,
   type Logged,
@@ -111,22 +109,23 @@ export function failureLines(scene: Scene, event: EventOf<'AlterPartitionFailed'
 
 /** The model's event is the producer's receipt of the error, which the leader logged a moment earlier. */
 export function notEnoughReplicasLines(scene: Scene, leader: BrokerId | null): Logged {
+  const { name, topicId } = namesOf(scene);
   const isr = brokerOf(scene.after, leader)?.internals?.isr ?? [];
   const compared = scene.event.why.compared.find(({ left }) => left.name === 'ISR size');
   // If the ISR has changed since, its members at that moment are not known.
   if (leader === null || compared?.left.value !== isr.length) return silent('notCovered');
   const minIsr = compared.right.value;
   const set = `Set(${isr.join(', ')})`;
-  const insufficient = `is insufficient to satisfy the min.isr requirement of ${minIsr} for partition ${PARTITION}`;
+  const insufficient = `is insufficient to satisfy the min.isr requirement of ${minIsr} for partition ${name}`;
   const reason = isSince(scene, '4.4')
     ? `The size of the current ISR : ${isr.length} ${insufficient}, live replica(s) broker.id are : ${set}`
     : isSince(scene, '2.7')
       ? `The size of the current ISR ${set} ${insufficient}`
-      : `Number of insync replicas for partition ${PARTITION} is [${isr.length}], below required minimum [${minIsr}]`;
+      : `Number of insync replicas for partition ${name} is [${isr.length}], below required minimum [${minIsr}]`;
   const prefix = isSince(scene, '2.0')
     ? `[ReplicaManager broker=${leader}]`
     : `[Replica Manager on Broker ${leader}]:`;
-  const partition = isSince(scene, '4.4') ? `${TOPIC_ID}:${PARTITION}` : PARTITION;
+  const partition = isSince(scene, '4.4') ? `${topicId}:${name}` : name;
   const message = `${prefix} Error processing append operation on partition ${partition}`;
   return logged({
     ...serverLine(leader, message, 'kafka.server.ReplicaManager'),
@@ -148,7 +147,8 @@ export function brokerStates(
 }
 
 function changeText(scene: Scene, { isr, proposed }: IsrChange): string {
+  const { topic, number } = namesOf(scene);
   const verb = proposed.length < isr.length ? 'Shrinking' : 'Expanding';
-  const named = isSince(scene, '0.11') ? '' : ` for partition [${TOPIC},0]`;
+  const named = isSince(scene, '0.11') ? '' : ` for partition [${topic},${number}]`;
   return `${verb} ISR${named} from ${isr.join()} to ${proposed.join()}`;
 }

@@ -8,21 +8,18 @@ import {
   isSince,
   javaList,
   logged,
-  PARTITION,
   partitionLine,
+  namesOf,
   silent,
-  TOPIC,
-  TOPIC_ID,
   usesKRaft,
   type Logged,
   type LogLine,
   type Scene,
 } from './line';
 
-const WITH_ID = `${PARTITION} with topic id Some(${TOPIC_ID})`;
-
 /** A broker begins a leader epoch, as the leader or as a follower. */
 export function newEpochLines(scene: Scene, id: BrokerId): readonly LogLine[] {
+  const { name } = namesOf(scene);
   const broker = brokerOf(scene.after, id);
   const state = broker?.internals?.applied?.partition;
   if (!broker || !state) return [];
@@ -33,7 +30,7 @@ export function newEpochLines(scene: Scene, id: BrokerId): readonly LogLine[] {
   const earlierEpoch = earlier?.leaderEpoch ?? -1;
 
   if (!isSince(scene, '2.7')) {
-    const starts = `${PARTITION} starts at Leader Epoch ${leaderEpoch} from offset ${log.endOffset}. Previous Leader Epoch was: ${earlierEpoch}`;
+    const starts = `${name} starts at Leader Epoch ${leaderEpoch} from offset ${log.endOffset}. Previous Leader Epoch was: ${earlierEpoch}`;
     const logsStart = leader === id && isSince(scene, '0.11');
     return [
       ...(logsStart ? [partitionLine(scene, id, starts)] : []),
@@ -44,8 +41,8 @@ export function newEpochLines(scene: Scene, id: BrokerId): readonly LogLine[] {
   if (!usesKRaft(scene)) {
     const text =
       leader === id
-        ? `Leader ${PARTITION} ${starts} high watermark ${highWatermark} ISR [${isr.join()}] addingReplicas [${adding.join()}] removingReplicas [${removing.join()}].`
-        : `Follower ${PARTITION} ${starts} high watermark ${highWatermark}.`;
+        ? `Leader ${name} ${starts} high watermark ${highWatermark} ISR [${isr.join()}] addingReplicas [${adding.join()}] removingReplicas [${removing.join()}].`
+        : `Follower ${name} ${starts} high watermark ${highWatermark}.`;
     return [stateChangeLine(id, `${text} Previous leader epoch was ${earlierEpoch}.`)];
   }
   // Followers of 3.6 to 4.1 print the new leader and epoch as the previous ones.
@@ -53,8 +50,8 @@ export function newEpochLines(scene: Scene, id: BrokerId): readonly LogLine[] {
   const previousLeader = previous ? `Some(${previous.leader ?? -1})` : 'None';
   const text =
     leader === id
-      ? `Leader ${WITH_ID} ${starts} partition epoch ${partitionEpoch}, high watermark ${highWatermark}, ${setsText(state)} .`
-      : `Follower ${PARTITION} ${starts} partition epoch ${partitionEpoch} and high watermark ${highWatermark}. Current leader is ${leader ?? -1}.`;
+      ? `Leader ${withTopicId(scene)} ${starts} partition epoch ${partitionEpoch}, high watermark ${highWatermark}, ${setsText(state)} .`
+      : `Follower ${name} ${starts} partition epoch ${partitionEpoch} and high watermark ${highWatermark}. Current leader is ${leader ?? -1}.`;
   return [
     stateChangeLine(
       id,
@@ -72,11 +69,11 @@ export function skippedLines(scene: Scene, id: BrokerId): Logged {
   }
   const described = isSince(scene, '4.4')
     ? `, partition registration ${registrationText(scene, state)} and isNew=false`
-    : ` and partition state ${partitionStateText(state)}`;
+    : ` and partition state ${partitionStateText(scene, state)}`;
   const text =
     state.leader === id
-      ? `become-leader state change for ${WITH_ID}${described} since it is already the leader with leader epoch ${state.leaderEpoch}. Current high watermark ${broker.highWatermark}, ${setsText(state)}.`
-      : `become-follower state change for ${WITH_ID}${described} since it is already a follower with leader epoch ${state.leaderEpoch}.`;
+      ? `become-leader state change for ${withTopicId(scene)}${described} since it is already the leader with leader epoch ${state.leaderEpoch}. Current high watermark ${broker.highWatermark}, ${setsText(state)}.`
+      : `become-follower state change for ${withTopicId(scene)}${described} since it is already a follower with leader epoch ${state.leaderEpoch}.`;
   return logged(stateChangeLine(id, `Skipped the ${text}`));
 }
 
@@ -99,9 +96,15 @@ export function registrationText(scene: Scene, state: Registration): string {
   return `PartitionRegistration(${fields.join(', ')})`;
 }
 
-function partitionStateText(state: Registration): string {
+function partitionStateText(scene: Scene, state: Registration): string {
+  const { topic, number } = namesOf(scene);
   const { leader, leaderEpoch, isr, partitionEpoch, replicas, adding, removing } = state;
-  return `LeaderAndIsrPartitionState(topicName='${TOPIC}', partitionIndex=0, controllerEpoch=-1, leader=${leader ?? -1}, leaderEpoch=${leaderEpoch}, isr=${javaList(isr)}, partitionEpoch=${partitionEpoch}, replicas=${javaList(replicas)}, addingReplicas=${javaList(adding)}, removingReplicas=${javaList(removing)}, isNew=false, leaderRecoveryState=${state.recovering ? 1 : 0})`;
+  return `LeaderAndIsrPartitionState(topicName='${topic}', partitionIndex=${number}, controllerEpoch=-1, leader=${leader ?? -1}, leaderEpoch=${leaderEpoch}, isr=${javaList(isr)}, partitionEpoch=${partitionEpoch}, replicas=${javaList(replicas)}, addingReplicas=${javaList(adding)}, removingReplicas=${javaList(removing)}, isNew=false, leaderRecoveryState=${state.recovering ? 1 : 0})`;
+}
+
+function withTopicId(scene: Scene): string {
+  const { name, topicId } = namesOf(scene);
+  return `${name} with topic id Some(${topicId})`;
 }
 
 function setsText({ isr, adding = [], removing = [] }: Registration): string {
@@ -117,7 +120,7 @@ function cachedInfoLine(scene: Scene, id: BrokerId, state: Registration): LogLin
   const info = isSince(scene, '2.0')
     ? `[Broker id=${id}] Cached leader info PartitionState(controllerEpoch=1, leader=${leader}, leaderEpoch=${leaderEpoch}, isr=${javaList(isr)}, zkVersion=${partitionEpoch}, replicas=${javaList(replicas)}, offlineReplicas=${javaList(offline)})`
     : `Broker ${id} cached leader info (LeaderAndIsrInfo:(Leader:${leader},ISR:${isr.join()},LeaderEpoch:${leaderEpoch},ControllerEpoch:1),ReplicationFactor:${replicas.length}),AllReplicas:${replicas.join()})`;
-  const message = `${info} for partition ${PARTITION} in response to UpdateMetadata request sent by controller ${controllerIdOf(scene)} epoch 1 with correlation id ${partitionEpoch}`;
+  const message = `${info} for partition ${namesOf(scene).name} in response to UpdateMetadata request sent by controller ${controllerIdOf(scene)} epoch 1 with correlation id ${partitionEpoch}`;
   return { ...stateChangeLine(id, ''), level: 'TRACE', message };
 }
 

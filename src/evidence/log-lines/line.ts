@@ -2,6 +2,7 @@ import type { ClusterConfig } from '../../core/config';
 import type { SimulationEvent } from '../../core/event';
 import type { BrokerId, Ms, NodeId } from '../../core/ids';
 import type { ClusterView } from '../../core/view';
+import { splitPartitionName } from '../../models/common/target';
 import type { KafkaBehaviour } from '../../models/kafka/config-schema';
 import { settingsOf } from '../../models/kafka/defaults';
 import { GENERATION_NAMES, GENERATIONS, type GenerationName } from '../../models/kafka/versions';
@@ -14,6 +15,8 @@ export interface Scene {
   readonly version: GenerationName;
   /** The model time at which the run's clock shows 0. */
   readonly startMs: Ms;
+  /** The partition that the views show, as in `orders-2`; only in a run with several. */
+  readonly partition?: string | undefined;
 }
 
 export type View = ClusterView<{ readonly endOffset: number }>;
@@ -45,13 +48,19 @@ export interface Logged {
   readonly remark: Remark | null;
 }
 
-// The model has no names, so these are made up.
-export const TOPIC = 'orders';
-export const PARTITION = `${TOPIC}-0`;
-export const TOPIC_ID = 'b3JkZXJzLXRvcGljLWlkIQ';
+/** The made-up name of a run's only partition. */
+const ONLY_PARTITION = { topic: 'orders', partition: 0 };
 
 /** Midnight on 1 January 2025, so that a line's time of day is the run's clock. */
 const ORIGIN_MS = 1_735_689_600_000;
+
+/** How the lines name the scene's partition. The topic's id is made up from its name: 16 bytes in URL-safe Base64. */
+export function namesOf(scene: Scene) {
+  const { topic, partition: number } = splitPartitionName(scene.partition ?? '') ?? ONLY_PARTITION;
+  const bytes = `${topic}-topic-id`.padEnd(16, '!').slice(0, 16);
+  const topicId = btoa(bytes).slice(0, 22).replaceAll('+', '-').replaceAll('/', '_');
+  return { topic, number, topicId, name: `${topic}-${number}` };
+}
 
 export function logged(...lines: readonly LogLine[]): Logged {
   return { lines, remark: null };
@@ -66,9 +75,10 @@ export function serverLine(node: BrokerId, message: string, logger: string): Log
 }
 
 export function partitionLine(scene: Scene, broker: BrokerId, message: string): LogLine {
+  const { name, topic, number } = namesOf(scene);
   const prefix = isSince(scene, '2.0')
-    ? `[Partition ${PARTITION} broker=${broker}]`
-    : `Partition [${TOPIC},0] on broker ${broker}:`;
+    ? `[Partition ${name} broker=${broker}]`
+    : `Partition [${topic},${number}] on broker ${broker}:`;
   return serverLine(broker, `${prefix} ${message}`, 'kafka.cluster.Partition');
 }
 

@@ -46,6 +46,14 @@ describe.each(GENERATION_NAMES)('Kafka %s', (version) => {
     expect(versionOfRun(config)).toBe(version);
   });
 
+  it('names the partition that is shown, and its topic, in every line', () => {
+    const text = runLog(config, INCIDENT, 'audit-2')
+      .lines.map((line) => line.text)
+      .join('\n');
+    expect(text).toContain('audit-2');
+    expect(text).not.toMatch(/orders|b3JkZXJz|audit[-,]0|partition(Id|Index)?[= ]0/);
+  });
+
   it('logs an incident so that the reader finds its facts', () => {
     const { lines } = runLog(config, INCIDENT);
     const evidence = readEvidence(lines.map(({ text }) => text).join('\n'));

@@ -12,6 +12,7 @@
     after: frame.view,
     version: versionOfRun(run.config),
     startMs: frame.startMs,
+    partition: frame.partition,
   });
   const { lines, remark } = $derived(logLinesOf(scene));
 

@@ -20,8 +20,12 @@ export interface RunLog {
   readonly appliedByLeader: ReadonlySet<number>;
 }
 
-/** Everything that the inspector would show for a run, or for the first of its partitions. */
-export function runLog(config: KafkaConfig, commands: readonly Command[]): RunLog {
+/** Everything that the inspector would show for a run, or for the first of its partitions, shown as `partition`. */
+export function runLog(
+  config: KafkaConfig,
+  commands: readonly Command[],
+  partition?: string,
+): RunLog {
   const lines: RunLog['lines'][number][] = [];
   const remarks: RunLog['remarks'][number][] = [];
   const registrations: Registration[] = [];
@@ -34,7 +38,14 @@ export function runLog(config: KafkaConfig, commands: readonly Command[]): RunLo
       const { event } = frame;
       ({ state } = frame);
       if (!concerns(event, 0)) continue;
-      const scene = { event, before, after: viewOfPartition(kafka, state, 0), version, startMs };
+      const scene = {
+        event,
+        before,
+        after: viewOfPartition(kafka, state, 0),
+        version,
+        startMs,
+        partition,
+      };
       const logged = logLinesOf(scene);
       for (const line of logged.lines) {
         lines.push({ file: `${line.node}/${line.file}`, text: textOf(line, scene) });
