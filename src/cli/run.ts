@@ -1,4 +1,5 @@
 import type { RecordValue } from '../core/log';
+import { lostValuesOf } from '../core/lost-values';
 import { slice } from '../core/vector';
 import type { Frame } from '../engine/frame';
 import { eachPartition, partitionNameOf } from '../engine/partitions/each-partition';
@@ -156,9 +157,9 @@ function endLines(run: TrackHandle): string {
 /** Null if no acknowledged record is missing at the end. `reported` has the values that the producers' events named. */
 function lossLine(track: TrackHandle, reported: readonly RecordValue[]): string | null {
   const ends = eachPartition(track).map(({ end }) => end);
-  const ofCommands = ends
-    .flatMap(({ history }) => slice(history.produceRequests.promises))
-    .flatMap(({ status, values }) => (status === 'lost' ? values : []));
+  const ofCommands = lostValuesOf({
+    promises: ends.flatMap(({ history }) => slice(history.produceRequests.promises)),
+  });
   const ofProducers = ends.reduce((sum, { view }) => sum + (view.clients?.scoreboard.lost ?? 0), 0);
   const count = ofCommands.length + ofProducers;
   if (count === 0) return null;

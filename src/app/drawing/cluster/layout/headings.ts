@@ -1,6 +1,7 @@
 /** A column's heading has the partition's name and state. In narrow columns, partitions share their topic's name. */
 import { groups } from 'd3';
 import type { PartitionHealth } from '../../../../core/partition-health';
+import { splitPartitionName } from '../../../../models/common/target';
 import type { PartitionSummary } from '../../../../worker/protocol';
 import { rightOf, type Box } from '../../../ui/layout/geometry';
 import { fontOf, LINE_HEIGHT, widthOf, type Line, type Text } from '../../stage/layout/labels';
@@ -46,10 +47,6 @@ function lineY(column: Box, line: number): number {
   return column.y + 3 + (line + 0.5) * (LINE_HEIGHT + 1);
 }
 
-function topicOf(name: string): string {
-  return name.slice(0, name.lastIndexOf('-'));
-}
-
 export function headingOf(
   { name, health }: PartitionSummary,
   column: Box,
@@ -59,7 +56,7 @@ export function headingOf(
   const state = hasWords ? stateLines(health, column.width) : [sign];
   const lines: Line[] = [
     nameSize === null
-      ? { text: name.slice(topicOf(name).length + 1), bold: true }
+      ? { text: String(splitPartitionName(name)?.partition), bold: true }
       : { text: name, size: nameSize, bold: true },
     ...state.map((text) => ({ text, tone, bold: health !== 'healthy' })),
   ];
@@ -81,7 +78,7 @@ export function topicHeadings(
   names: readonly string[],
   columns: readonly Box[],
 ): readonly TopicHeading[] {
-  const topics = groups(columns, (_, index) => topicOf(names[index] ?? ''));
+  const topics = groups(columns, (_, index) => splitPartitionName(names[index] ?? '')?.topic ?? '');
   return topics.flatMap(([topic, own]) => {
     const [first, last] = [own[0], own.at(-1)];
     if (first === undefined || last === undefined) return [];

@@ -1,6 +1,7 @@
 import type { BrokerId, LeaderEpoch } from '../../../../core/ids';
 import type { LogEnd } from '../../../../core/metric';
 import { brokerOf, type ClusterView } from '../../../../core/view';
+import { splitPartitionName } from '../../../../models/common/target';
 import { client as t } from '../messages/client';
 
 /** A partition's topic, its number there, and how many partitions that topic has. */
@@ -14,11 +15,11 @@ const ONLY_PARTITION: Place = { topic: 't', number: 0, count: 1 };
 
 /** The place of a partition such as `orders-2` among all of a run. */
 export function placeOf(name: string | undefined, all: readonly string[]): Place {
-  if (name === undefined) return ONLY_PARTITION;
-  const topicOf = (partition: string): string => partition.slice(0, partition.lastIndexOf('-'));
-  const topic = topicOf(name);
-  const ofTopic = all.filter((each) => topicOf(each) === topic);
-  return { topic, number: ofTopic.indexOf(name), count: ofTopic.length };
+  const target = splitPartitionName(name ?? '');
+  if (target === null) return ONLY_PARTITION;
+  const { topic, partition } = target;
+  const ofTopic = all.filter((each) => splitPartitionName(each)?.topic === topic);
+  return { topic, number: partition, count: ofTopic.length };
 }
 
 /** A broker's answer to DescribeTopicPartitions: what it has applied of the metadata log (FN-5). */
