@@ -121,3 +121,21 @@ test.each([
   expect(run.session.run?.scenarioId).toBe(scenarioId);
   expect(run.session.catalogue).not.toBeNull();
 });
+
+test('a partition that the user opens while a link is still loading stays open', async () => {
+  const { router, run } = createAppState(realSimulator().simulator, () => true);
+  const { session, commands, runs } = run;
+  commands.staysPaused = true;
+  const startLive = runs.startLive.bind(runs);
+  vi.spyOn(runs, 'startLive').mockImplementation(async (...options) => {
+    const hasStarted = await startLive(...options);
+    await session.openPartition('orders-2');
+    return hasStarted;
+  });
+  await router.start('#/sandbox/cluster');
+  expect(session.partition).toBe('orders-2');
+
+  await router.follow('#/sandbox/cluster');
+  run.player.stop();
+  expect(session.partition).toBeNull();
+});
