@@ -28,7 +28,12 @@
       ? null
       : (frame.cluster?.scoreboard ?? scoreboardOf(frame.view, frame.produceRequests)),
   );
-  const settings = $derived(view === undefined ? [] : settingsOf(run, view));
+  const running = $derived({
+    modelId: run.modelId,
+    config: run.config,
+    openPartition: frame?.partition ?? null,
+  });
+  const settings = $derived(view === undefined ? [] : settingsOf(running, view));
   /** The two settings that decide most outcomes have buttons of their own. MiniKafka's calls take their place. */
   const featured = $derived(
     run.capabilities.network
@@ -48,7 +53,7 @@
   }
 
   function startFresh(): void {
-    if (view !== undefined) start({ modelId: run.modelId, config: currentConfig(run, view) });
+    if (view !== undefined) start({ modelId: run.modelId, config: currentConfig(running, view) });
   }
 
   function apply({ isCurrent, change }: Setting['choices'][number]): void {

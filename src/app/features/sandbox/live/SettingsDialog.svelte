@@ -23,7 +23,7 @@
   // The cluster keeps running behind the dialog, which must not reset what is being typed.
   const { modelId, config, producer, consumer } = untrack(() => ({
     modelId: run.modelId,
-    config: currentConfig(run, view),
+    config: currentConfig({ ...run, openPartition: session.partition }, view),
     producer: view.clients?.producers[0],
     consumer: view.clients?.consumers[0],
   }));

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { scenario as twoTopics } from '../../../../content/course/k0-11-topic-across-brokers';
 import { eachPartition } from '../../../../engine/partitions/each-partition';
+import { newRunSettings } from '../../../../models/kafka/defaults';
 import { openTrack } from '../../../../models/load';
 import { frameData } from '../../../../worker/frames/frame-data';
 import { newClusterSandbox, newSandbox } from '../new-sandbox';
@@ -129,4 +130,23 @@ it('offers only numbers of partitions that leave every topic in place', async ()
     ({ end }) => end.view.partition.replicas.length,
   );
   expect(replicas).toEqual([3, 2, 2]);
+});
+
+it('keeps each topic’s own settings while a partition of the second topic is open', async () => {
+  const topics = [
+    { name: 'a', minInsyncReplicas: 2, replicas: [[1, 2, 3]] },
+    { name: 'b', minInsyncReplicas: 3, replicas: [[1, 2, 3]] },
+  ];
+  const config = { ...twoTopics.config, kafka: { ...newRunSettings([1, 2, 3, 4]), topics } };
+  const track = await openTrack('kafka', config);
+  track.perform({ type: 'alterConfig', topic: 'b', name: 'min.insync.replicas', value: 1 });
+  track.perform({ type: 'advanceClock', ms: 500 });
+  const run = { modelId: 'kafka', config, openPartition: 'b-0' };
+  const choices = settingsOf(run, track.inPartition(1).end.view).flatMap((each) => each.choices);
+  for (const label of ['Kafka 3.6', '5 brokers']) {
+    const change = choices.find((choice) => choice.label === label)?.change;
+    expect(typeof change === 'function' && change().config).toMatchObject({
+      kafka: { topics: [{ minInsyncReplicas: 2 }, { minInsyncReplicas: 1 }] },
+    });
+  }
 });

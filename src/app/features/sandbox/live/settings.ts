@@ -4,6 +4,7 @@ import type { ClusterView } from '../../../../core/view';
 import { modelOf } from '../../../../models';
 import { configFormOf } from '../../../../models/config-forms';
 import type { FieldValues } from '../../../../models/common/command-definition';
+import { splitPartitionName } from '../../../../models/common/target';
 import { liveSandbox as t } from '../messages/live-sandbox';
 import { newSandbox, withKeys } from '../new-sandbox';
 
@@ -13,6 +14,11 @@ type View = ClusterView<unknown>;
 export interface Cluster {
   readonly modelId: string;
   readonly config: ClusterConfig;
+}
+
+/** A cluster whose view shows `openPartition`, or else its first partition. */
+interface Running extends Cluster {
+  readonly openPartition?: string | null;
 }
 
 /** Makes the change that starts a new cluster with other values in its configuration form. */
@@ -49,18 +55,32 @@ const SEND_INTERVALS_MS = [0, 2_000, 1_000, 200, 50];
 export const ACKS = ['all', '1', '0'];
 
 /** The configuration that starts a new cluster with the settings that are in effect now. */
-export function currentConfig(run: Cluster, view: View, changes: FieldValues = {}): ClusterConfig {
+export function currentConfig(run: Running, view: View, changes: FieldValues = {}): ClusterConfig {
   const { modelId } = run;
-  const config = withCurrentClients(run.config, view);
-  const parsed = parseChanges(
-    { modelId, config },
-    {
-      minInsyncReplicas: String(view.settings.minInsyncReplicas),
-      'kafka.uncleanLeaderElection': String(view.controller?.uncleanLeaderElection ?? false),
-      ...changes,
-    },
-  );
+  const config = withCurrentClients(withCurrentTopic(run, view), view);
+  const ofOnlyTopic = topicsOf(config).length < 2 && {
+    minInsyncReplicas: String(view.settings.minInsyncReplicas),
+    'kafka.uncleanLeaderElection': String(view.controller?.uncleanLeaderElection ?? false),
+  };
+  const parsed = parseChanges({ modelId, config }, { ...ofOnlyTopic, ...changes });
   return withKeys(modelId, 'config' in parsed ? parsed.config : config, config);
+}
+
+function topicsOf(config: ClusterConfig) {
+  return 'kafka' in config ? (config.kafka.topics ?? []) : [];
+}
+
+/** A view has the settings of one topic. The form would apply them to all, so with several they go to that topic here. */
+function withCurrentTopic({ config, openPartition }: Running, view: View): ClusterConfig {
+  const all = topicsOf(config);
+  if (!('kafka' in config) || all.length < 2) return config;
+  const shown = splitPartitionName(openPartition ?? '')?.topic ?? all[0]?.name;
+  const { minInsyncReplicas } = view.settings;
+  const uncleanLeaderElection = view.controller?.uncleanLeaderElection ?? false;
+  const topics = all.map((topic) =>
+    topic.name === shown ? { ...topic, minInsyncReplicas, uncleanLeaderElection } : topic,
+  );
+  return { ...config, kafka: { ...config.kafka, topics } };
 }
 
 function parseChanges({ modelId, config }: Cluster, changes: FieldValues) {
@@ -91,7 +111,7 @@ function withCurrentClients(cluster: ClusterConfig, view: View): ClusterConfig {
 }
 
 /** The settings bar of a run at one frame. */
-export function settingsOf(run: Cluster, view: View): readonly Setting[] {
+export function settingsOf(run: Running, view: View): readonly Setting[] {
   const restart = (changes: FieldValues) => (): Cluster => ({
     modelId: run.modelId,
     config: currentConfig(run, view, changes),
@@ -163,7 +183,7 @@ function sizeSettings(run: Cluster, view: View, restart: Restart): readonly Sett
     const factor = Math.min(count, size.replicas ?? replicas);
     return restart({
       ...(count !== brokers && { brokers: idsUpTo(count), 'kafka.metadataMs': '' }),
-      minInsyncReplicas: String(Math.min(factor, view.settings.minInsyncReplicas)),
+      ...(factor < view.settings.minInsyncReplicas && { minInsyncReplicas: String(factor) }),
       'kafka.replicas': '',
       'kafka.partitions': String(size.partitions ?? partitions),
       'kafka.replicationFactor': String(factor),
@@ -171,7 +191,7 @@ function sizeSettings(run: Cluster, view: View, restart: Restart): readonly Sett
   };
   // With several topics, a new number of partitions must leave each topic a partition and its own replication factor.
   const resized = (count: number) => ({ 'kafka.partitions': String(count) });
-  const hasTopics = 'kafka' in run.config && (run.config.kafka.topics?.length ?? 0) > 1;
+  const hasTopics = topicsOf(run.config).length > 1;
   const partitionCounts = PARTITION_COUNTS.filter(
     (count) => !hasTopics || 'config' in parseChanges(run, resized(count)),
   );
