@@ -69,16 +69,11 @@ function aimOfState(expect: Expectation<never>, frame: LessonFrame): Aim | null 
 }
 
 function aimOfIsr(wanted: readonly BrokerId[], { partition }: ClusterView): Aim | null {
-  const { isr, leader } = partition;
+  const { isr } = partition;
   const missing = wanted.find((id) => !isr.includes(id));
   if (missing !== undefined) return { of: 'joinIsr', broker: missing };
   const extra = isr.find((id) => !wanted.includes(id));
-  if (extra === undefined) return null;
-  // A leader leaves the ISR only by being replaced.
-  const [successor] = wanted;
-  return extra === leader && successor !== undefined
-    ? { of: 'lead', broker: successor }
-    : { of: 'leaveIsr', broker: extra, how: 'anyhow' };
+  return extra === undefined ? null : { of: 'leaveIsr', broker: extra, how: 'anyhow' };
 }
 
 /** What would take a partition out of a count that includes it. */

@@ -63,6 +63,13 @@ describe('after brokers 2 and 4 have crashed', async () => {
     );
   });
 
+  test('a verdict about an ISR asks for no election', async () => {
+    const expected = { partitions: { 'orders-0': { isr: [3] } } };
+    expect(await reasonOf({ of: 'state', expect: expected })).toBe(
+      'in orders-0, broker 1 leads and is healthy, so it stays in the ISR',
+    );
+  });
+
   test('an event counts only in the partition that the goal names', async () => {
     const event = { type: 'BecameLeader' } as const;
     expect(await reasonOf({ of: 'event', event, partition: 'orders-1' })).toBeUndefined();

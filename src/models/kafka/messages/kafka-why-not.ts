@@ -53,6 +53,8 @@ export const kafkaWhyNot = messages('kafka-why-not', {
   mustKeepRunning: (broker: Value) => `broker ${broker} is down, and its process must keep running`,
   fencedFirst: (broker: Value) =>
     `broker ${broker}’s heartbeats stopped, so the controller removed it before the leader could`,
+  leaderStaysInIsr: (broker: Value) =>
+    `broker ${broker} leads and is healthy, so it stays in the ISR`,
   isLeader: (broker: Value) => `broker ${broker} is now the leader itself`,
   keepsFetching: (broker: Value) =>
     `broker ${broker} keeps fetching from the leader, so it stays in sync`,

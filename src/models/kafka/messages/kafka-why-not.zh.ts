@@ -46,6 +46,7 @@ export const kafkaWhyNot: Translation<typeof english> = {
     `broker ${broker} 到达了偏移量 ${end}，而它必须到达偏移量 ${needed}`,
   mustKeepRunning: (broker) => `broker ${broker} 已停机，而它的进程必须保持运行`,
   fencedFirst: (broker) => `broker ${broker} 的心跳中断了，controller 抢在 leader 之前移除了它`,
+  leaderStaysInIsr: (broker) => `broker ${broker} 是 leader 且运行正常，所以仍留在 ISR 中`,
   isLeader: (broker) => `broker ${broker} 现在自己就是 leader`,
   keepsFetching: (broker) => `broker ${broker} 一直在向 leader 拉取，所以保持同步`,
   missesNothing: (broker) => `broker ${broker} 不缺任何记录，所以仍算同步`,

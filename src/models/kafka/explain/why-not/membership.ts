@@ -99,7 +99,10 @@ export function whyStillInIsr(
       state.controller.process === 'running' ? null : sessionObstacle(state, broker);
     return so(controller ?? wait(t().sessionNotExpired(broker)), t().staysInside(broker));
   }
-  if (partition.leader === broker) return tooLate(t().isLeader(broker), t().keepLeader);
+  if (partition.leader === broker)
+    return how === 'anyhow'
+      ? act(t().leaderStaysInIsr(broker), t().stopBroker(broker))
+      : tooLate(t().isLeader(broker), t().keepLeader);
   const obstacle = leadershipObstacle(state, partition);
   const pair = followed(state, partition, broker);
   if (obstacle !== null || pair === null)
