@@ -2,12 +2,15 @@
   import { present as t } from './messages/present';
   import type { PresentAction } from './keys';
 
-  /** The audience view's buttons. They never move, and are hidden while the pointer is idle. */
-  const {
-    awake,
-    onact,
-    onleave,
-  }: { awake: boolean; onact: (action: PresentAction) => void; onleave: () => void } = $props();
+  /** The audience view's buttons. They are hidden while the pointer is idle. */
+  interface Props {
+    readonly awake: boolean;
+    /** The cluster view has headings along its top, so the buttons go down its right margin. */
+    readonly isColumn: boolean;
+    readonly onact: (action: PresentAction) => void;
+    readonly onleave: () => void;
+  }
+  const { awake, isColumn, onact, onleave }: Props = $props();
 
   interface Button {
     readonly name: string;
@@ -55,7 +58,13 @@
   ]);
 </script>
 
-<div class="controls" class:awake role="toolbar" aria-label={t().presenting}>
+<div
+  class="controls"
+  class:awake
+  class:column={isColumn}
+  role="toolbar"
+  aria-label={t().presenting}
+>
   {#each BUTTONS as { name, title, path, action } (name)}
     <button
       type="button"
@@ -99,6 +108,14 @@
     min-height: 0;
     padding: 0;
     border-radius: 10px;
+  }
+  .column {
+    right: var(--u);
+    flex-direction: column;
+  }
+  .column button {
+    --size: max(24px, 26 * var(--u));
+    border-radius: 7px;
   }
   svg {
     display: block;

@@ -19,12 +19,13 @@
   import { frameHash } from '../../ui/routes/route';
   import { getRunContext } from '../../run/context';
   import { getUiContext } from '../../ui/context';
+  import { common } from '../../ui/messages/common';
 
   /** The audience view: the stage and its caption, or a slide, above the progress bar. */
   const { mode, onescape }: WindowProps = $props();
   const context = getRunContext();
   const ui = getUiContext();
-  const { session, view } = context;
+  const { session, view, caption } = context;
   const { theme, toast } = ui;
   // svelte-ignore state_referenced_locally
   const presentation = new Presentation(context, ui, 'room', mode.takePlaylist());
@@ -42,6 +43,12 @@
   const words = $derived(notes ?? presentation.sentence);
   const { slide } = $derived(presentation);
   const answered = $derived(notes === null ? navigation.answered : null);
+  const lead = $derived.by(() => {
+    if (answered !== null) return answerLine(answered);
+    if (notes !== null || caption.step === null) return null;
+    return caption.isAhead ? common().endOfStepLabel : '';
+  });
+  const showsCluster = $derived(slide === null && session.moment?.frame.cluster !== undefined);
 
   /** Letters keep a least size, and the parts share the window by what they need. */
   const small = new SmallScreen();
@@ -111,7 +118,12 @@
     {:else}
       <TextSlide {slide} tag="h1" />
     {/if}
-    <AudienceControls {awake} onact={performKeyAction} onleave={mode.stop} />
+    <AudienceControls
+      {awake}
+      isColumn={showsCluster && !small.current}
+      onact={performKeyAction}
+      onleave={mode.stop}
+    />
   </div>
   <!-- On a small screen a question may scroll, and it contains nothing else that is focusable. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -130,7 +142,7 @@
           <Narration
             text={words}
             letter={answered === null ? null : letterOf(answered.right)}
-            lead={answered === null ? null : answerLine(answered)}
+            {lead}
             tag={slide === null ? 'h1' : 'p'}
             isQuiet={notes !== null}
           />

@@ -31,7 +31,7 @@
   const sentences = $derived(
     longest([
       ...embedding.sentences.map(({ sentence }) => sentence),
-      ...texts.map((text) => captionText(text).headline),
+      ...texts.map((text) => `${common().endOfStepLabel} ${captionText(text).headline}`),
     ]),
   );
   const narrations = $derived(longest(texts));
@@ -39,8 +39,11 @@
 
 <section class="sentence" aria-label={t().sentence}>
   <div class="room">
-    <p class="frame" data-testid="sentence" lang={own === null ? undefined : foreign(run.language)}>
-      {own?.headline ?? caption.text}
+    <p class="frame">
+      {#if caption.isAhead}<span class="ahead">{common().endOfStepLabel}</span>{/if}
+      <span data-testid="sentence" lang={own === null ? undefined : foreign(run.language)}>
+        {own?.headline ?? caption.text}
+      </span>
     </p>
     {#each sentences as sentence, at (at)}
       <p class="frame ruler" aria-hidden="true">{sentence}</p>
@@ -84,6 +87,10 @@
     font-size: clamp(15px, 1.8vw, 20px);
     font-weight: 600;
     line-height: 1.3;
+  }
+  .ahead {
+    color: var(--ink2);
+    font-weight: 400;
   }
   .narration {
     color: var(--ink2);
