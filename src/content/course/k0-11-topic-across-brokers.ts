@@ -60,7 +60,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'key',
         name: 'A key picks the partition',
-        text: 'The producer hashes the key alice, and sends “a” to orders-1. Only the leader and followers of that partition, one of the topic’s four, store the record. Broker 1 never sees it.',
+        text: 'The record “a” has the key alice, which the producer hashes to orders-1. Only the leader and followers of that partition, one of the topic’s four, store the record. Broker 1 never sees it.',
         subject: { topics: ['produce'] },
       },
     },
@@ -74,7 +74,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'other keys',
         name: 'Other keys, other leaders',
-        text: 'Three other keys hash to other partitions, so other brokers take those writes. This is how a topic outgrows one machine. Each partition counts its own offsets from 0.',
+        text: '“b”, “c” and “d” have three other keys, which hash to other partitions. Other brokers take those writes. This is how a topic outgrows one machine. Each partition counts its own offsets from 0.',
         subject: { topics: ['produce'] },
       },
     },

@@ -62,7 +62,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'unaffected',
         name: 'One key is not affected',
-        text: 'The key carol goes to orders-2, and “a” is acknowledged at once. That partition has no replica on broker 2, so its clients never notice the crash.',
+        text: 'The record “a” goes to orders-2, and is acknowledged at once. Its key, carol, always selects that partition, which has no replica on broker 2. Records with this key are not affected by the crash.',
         subject: { topics: ['produce'] },
       },
     },
@@ -94,7 +94,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'leader',
         name: 'A crashed leader blocks',
-        text: 'The key dave goes to orders-1, whose leader has crashed. The producer cannot deliver “c”, so it keeps the record and asks for new metadata.',
+        text: '“c” is for orders-1, whose leader has crashed. Its key, dave, selects that partition. The producer cannot deliver the record, so it keeps it and asks for new metadata.',
         subject: { topics: ['producer'] },
       },
     },
@@ -134,7 +134,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'offline',
         name: 'A key is not rerouted',
-        text: 'In the topic clicks, “e” is acknowledged, while “d” waits for the offline clicks-0. The producer never moves a key to another partition, because that would break the key’s order. This key is blocked until broker 2 returns.',
+        text: 'In the topic clicks, “e” is acknowledged, while “d” waits for the offline clicks-0. The key of “d” selects that partition. Sending it elsewhere would break the key’s order, so this key is blocked until broker 2 returns.',
         subject: { topics: ['producer'] },
       },
     },

@@ -43,7 +43,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Preferred leaders',
-    text: 'The first broker in a partition’s replica list is its preferred leader. Kafka spreads the preferred leaders when it creates a topic. Here each broker leads one partition.',
+    text: 'The first broker in a partition’s replica list is its preferred leader. The list of orders-1 is 2, 1, 3, so broker 2 leads it. Kafka spreads the preferred leaders when it creates a topic.',
   },
   steps: [
     { command: { type: 'shutdown', broker: 2 } },
@@ -116,7 +116,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'waiting',
         name: 'Broker 3 follows again',
-        text: 'Broker 3 restarts again, and this time no operator steps in. Broker 1 leads two partitions, and broker 3 none. The cluster has Kafka’s default settings.',
+        text: 'Broker 3 restarts again, and this time no operator steps in. Broker 1 has taken over orders-2. By default, the controller also runs a preferred election by itself, every five minutes.',
         subject: { topics: ['isr'] },
       },
     },
@@ -126,11 +126,11 @@ export const scenario = defineScenario({
       beat: {
         label: 'automatic',
         name: 'The periodic election',
-        text: 'The controller runs a preferred election by itself every five minutes. Broker 3 leads orders-2 again. With auto.leader.rebalance.enable=false, the imbalance would stay until an operator acts.',
+        text: 'The controller’s periodic election gives orders-2 back to broker 3, its preferred leader. With auto.leader.rebalance.enable=false, the imbalance would stay until an operator acts.',
         subject: { topics: ['controller'] },
       },
       question: {
-        ask: 'More than four minutes pass, and nobody touches the cluster. Which broker will lead orders-2?',
+        ask: 'Nobody touches the cluster. Which broker will lead orders-2 after the controller’s next periodic election?',
         about: { of: 'leader', partition: 'orders-2' },
         choices: [
           { answer: 3 },
@@ -147,7 +147,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'too early',
         name: 'Only an ISR member can lead',
-        text: 'Broker 3 shuts down once more, and now a preferred election for orders-2 fails. The preferred leader must be in the ISR, so the controller responds with PREFERRED_LEADER_NOT_AVAILABLE, and broker 1 keeps the partition.',
+        text: 'Broker 3 shuts down once more, and now a preferred election for orders-2 fails. The preferred leader, broker 3, is not in the ISR. The operator gets PREFERRED_LEADER_NOT_AVAILABLE, and broker 1 keeps the partition.',
         subject: { topics: ['operator', 'isr'] },
       },
     },

@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '首选 leader',
-      text: '分区副本列表中的第一个 broker 是它的首选 leader。Kafka 创建主题时会把首选 leader 分散开。这里每个 broker 各是一个分区的 leader。',
+      text: '分区副本列表中的第一个 broker 是它的首选 leader。orders-1 的列表是 2、1、3，所以 broker 2 是它的 leader。Kafka 创建主题时会把首选 leader 分散开。',
     },
     shutdown: {
       name: 'broker 2 关闭',
@@ -36,13 +36,13 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     waiting: {
       name: 'broker 3 又成为 follower',
-      text: 'broker 3 又重启了一次，这次没有运维人员介入。broker 1 是两个分区的 leader，broker 3 一个也没有。集群使用 Kafka 的默认设置。',
+      text: 'broker 3 又重启了一次，这次没有运维人员介入。broker 1 接手了 orders-2。默认情况下，controller 每五分钟也会自动举行一次首选副本选举。',
     },
     automatic: {
       name: '定期选举',
-      text: 'controller 每五分钟自动举行一次首选副本选举。broker 3 再次成为 orders-2 的 leader。如果 auto.leader.rebalance.enable=false，不均衡会一直持续到有人处理。',
+      text: 'controller 的定期选举把 orders-2 还给它的首选 leader，即 broker 3。如果 auto.leader.rebalance.enable=false，不均衡会一直持续到有人处理。',
       question: {
-        ask: '四分多钟过去了，没有人操作集群。哪个 broker 会是 orders-2 的 leader？',
+        ask: '没有人操作集群。controller 下一次定期选举之后，哪个 broker 会是 orders-2 的 leader？',
         ifOnly: [
           null,
           'auto.leader.rebalance.enable 被关闭了',
@@ -52,7 +52,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     'too early': {
       name: '选举需要同步副本',
-      text: 'broker 3 再一次关闭，这时为 orders-2 发起的首选副本选举失败了。首选 leader 必须在 ISR 中，所以 controller 返回 PREFERRED_LEADER_NOT_AVAILABLE，分区仍归 broker 1。',
+      text: 'broker 3 再一次关闭，这时为 orders-2 发起的首选副本选举失败了。首选 leader 是 broker 3，它不在 ISR 中。运维人员收到 PREFERRED_LEADER_NOT_AVAILABLE，分区仍归 broker 1。',
     },
   },
   conclusion: {

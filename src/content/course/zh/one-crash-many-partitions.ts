@@ -16,7 +16,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     unaffected: {
       name: '有的键不受影响',
-      text: '键 carol 进入 orders-2，“a”立即得到确认。这个分区在 broker 2 上没有副本，所以它的客户端察觉不到这次崩溃。',
+      text: '记录“a”进入 orders-2，立即得到确认。它的键 carol 总是选中这个分区，而该分区在 broker 2 上没有副本。带这个键的记录不受崩溃影响。',
     },
     follower: {
       name: 'follower 崩溃也会阻塞',
@@ -32,7 +32,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     leader: {
       name: 'leader 崩溃造成阻塞',
-      text: '键 dave 进入 orders-1，它的 leader 已经崩溃。生产者无法送出“c”，于是留着这条记录，并请求新的元数据。',
+      text: '“c”要发往 orders-1，而那里的 leader 已经崩溃。这个分区是它的键 dave 选中的。生产者无法送出这条记录，于是留着它，并请求新的元数据。',
     },
     fenced: {
       name: 'broker 2 被隔离',
@@ -53,7 +53,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     offline: {
       name: '键不会改道',
-      text: '在主题 clicks 中，“e”得到确认，“d”却在等待离线的 clicks-0。生产者不会把键改发到别的分区，否则这个键的顺序就乱了。在 broker 2 归来之前，这个键会一直受阻。',
+      text: '在主题 clicks 中，“e”得到确认，“d”却在等待离线的 clicks-0。这个分区是“d”的键选中的，改发到别处会打乱这个键的顺序。在 broker 2 归来之前，这个键会一直受阻。',
     },
     expired: {
       name: '记录过期',

@@ -12,11 +12,11 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     key: {
       name: '键决定分区',
-      text: '生产者对键 alice 求哈希，把“a”发往 orders-1。它是该主题的四个分区之一，只有这个分区的 leader 和 follower 会存下这条记录，broker 1 不会见到它。',
+      text: '记录“a”的键是 alice，生产者按它的哈希值选中 orders-1。它是该主题的四个分区之一，只有这个分区的 leader 和 follower 会存下这条记录，broker 1 不会见到它。',
     },
     'other keys': {
       name: '不同的键，不同的 leader',
-      text: '另外三个键落在别的分区，所以由别的 broker 接收写入。主题就是这样突破单机容量的。每个分区的偏移量都各自从 0 开始。',
+      text: '“b”、“c”和“d”带有另外三个键，落在别的分区，所以由别的 broker 接收写入。主题就是这样突破单机容量的。每个分区的偏移量都各自从 0 开始。',
     },
     'same key': {
       name: '还是同一个键',
