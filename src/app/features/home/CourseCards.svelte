@@ -2,6 +2,7 @@
   import { COURSE_PARTS, partOf } from '../../../content/course/order';
   import { foreign } from '../../../i18n/format';
   import type { LibraryEntry } from '../../../worker/protocol/library';
+  import { CLUSTER_SANDBOX_HASH } from '../../ui/routes/route';
   import { startHash } from '../library/entries.svelte';
   import { courseParts } from '../library/messages/course-parts';
   import type { LessonProgress } from '../library/progress.svelte';
@@ -21,7 +22,10 @@
   </div>
   <div class="parts" data-testid="course">
     {#each COURSE_PARTS as { number, subject } (number)}
-      <h3>{courseParts()[subject]}</h3>
+      <div class="part-heading">
+        <h3>{courseParts()[subject]}</h3>
+        {#if number === 2}<a href={CLUSTER_SANDBOX_HASH}>{t().clusterLink}</a>{/if}
+      </div>
       <ol class="part-{number}">
         {#each lessons.filter(({ id }) => partOf(id)?.number === number) as lesson (lesson.id)}
           <li>
@@ -56,10 +60,21 @@
     grid-auto-flow: column;
     column-gap: 24px;
   }
-  h3 {
+  .part-heading {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    gap: 0 12px;
     margin: 2px 0 6px;
-    color: var(--ink2);
     font-size: 14px;
+  }
+  .part-heading a {
+    color: var(--accent);
+  }
+  h3 {
+    margin: 0;
+    color: var(--ink2);
+    font-size: inherit;
     font-weight: 600;
   }
   p {
@@ -119,7 +134,7 @@
     .parts {
       display: block;
     }
-    ol + h3 {
+    ol + .part-heading {
       margin-top: 12px;
     }
     ol {

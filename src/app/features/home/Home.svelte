@@ -2,7 +2,7 @@
   import { COURSE } from '../../../content/course/order';
   import { getRunContext } from '../../run/context';
   import { contentTitle } from '../../ui/routes/content-pages';
-  import { CLUSTER_SANDBOX_HASH, scenarioHash } from '../../ui/routes/route';
+  import { scenarioHash } from '../../ui/routes/route';
   import { libraryEntries, requestLocalized, startHash } from '../library/entries.svelte';
   import type { LessonProgress } from '../library/progress.svelte';
   import CourseCards from './CourseCards.svelte';
@@ -59,7 +59,6 @@
 </div>
 <CourseCards lessons={lessons.value ?? []} {progress} />
 <div class="more">
-  <p><b>{t().clusterQuestion}</b> <a href={CLUSTER_SANDBOX_HASH}>{t().clusterLink}</a></p>
   <p><b>{t().checkQuestion}</b> <a href="#/check">{t().checkLink}</a></p>
   <p><b>{t().logsQuestion}</b> <a href="#/logs">{t().logsLink}</a></p>
   <p><b>{t().bookQuestion}</b> <a href="#/chapter">{t().bookLink}</a></p>
@@ -135,8 +134,8 @@
     display: grid;
     grid-template-columns: auto auto;
     justify-content: space-between;
-    gap: 8px 32px;
-    margin-top: 18px;
+    gap: 6px 32px;
+    margin-top: 12px;
   }
   .more p {
     margin: 0;
