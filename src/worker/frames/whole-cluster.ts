@@ -26,6 +26,7 @@ const UNSEEN: ReadonlySet<EventType | undefined> = new Set([
   'FetchAnswered',
   'FollowerProgressed',
   'FollowerHighWatermarkMoved',
+  'LeaderDiscovered',
 ]);
 
 export function showsWholeCluster({ partitionNames, partition }: TrackHandle): boolean {

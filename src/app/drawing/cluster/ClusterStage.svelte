@@ -75,6 +75,7 @@
   const tokens = $derived(
     keep('tokens', tokensOf({ before, frame, shown, phase, emphasis, isStepping, grid, scene })),
   );
+  const operator = $derived(tokens.flatMap((token) => token.operator ?? []).slice(0, 1));
   const firstSelectable = $derived(
     tokens.findIndex(({ messageId, shape }) => messageId !== null && shape !== null),
   );
@@ -110,6 +111,7 @@
     {#each scene.topics as { text, rule }, index (index)}
       <Texts texts={[text]} /><rect {...rule} fill="var(--ink3)" />
     {/each}
+    <Texts texts={operator} />
     {#each tokens as { key, arrow, tone, state } (key)}
       <g stroke="var(--{tone})" data-testid="arrow">
         <path
@@ -130,7 +132,7 @@
       takesFocus={focused === name}
       onpress={onswitch &&
         ((by) => {
-          onswitch(name, by);
+          onswitch(name, by, { x: box.x / grid.width, width: box.width / grid.width });
         })}
     >
       <rect {...box} height={grid.area.y - box.y} fill="transparent" />

@@ -4,6 +4,7 @@
   import { shareUnchanged } from '../../ui/layout/structural-sharing';
   import { phase as eased } from '../../ui/layout/geometry';
   import PartitionBar from '../cluster/marks/PartitionBar.svelte';
+  import Widening from '../cluster/marks/Widening.svelte';
   import { countdownMs, frameAt, hasCountdown } from './layout/countdown';
   import { describeStage } from './layout/describe';
   import { emphasisOf } from './layout/emphasis';
@@ -29,6 +30,7 @@
     marks,
     onswitch,
     focused,
+    opened,
   }: StageProps & PartitionSwitch = $props();
 
   /** What has not changed stays the same object, so its nodes are not touched. */
@@ -105,6 +107,9 @@
           onswitch(null, by);
         })}
     />
+  {/if}
+  {#if opened !== null && opened.name === frame.partition}
+    <Widening from={opened} to={layout.cluster} />
   {/if}
   {@render marks?.(scene)}
 </StageDrawing>

@@ -2,7 +2,7 @@ import type { Snippet } from 'svelte';
 import type { Internal } from '../../../core/internals';
 import type { Selection } from '../../../core/model';
 import type { Moment } from '../../run/moment';
-import type { Point } from '../../ui/layout/geometry';
+import type { Box, Point } from '../../ui/layout/geometry';
 import type { Card } from './layout/cards';
 import type { Scene } from './layout/scene';
 
@@ -33,9 +33,16 @@ export interface StageProps {
   readonly onpartition?: (name: string | null) => void;
 }
 
+/** Where a column of the cluster view lies, in shares of the stage's width. */
+export type ColumnSpan = Pick<Box, 'x' | 'width'>;
+
 /** How the cluster view and an open partition lead to each other. */
 export interface PartitionSwitch {
-  readonly onswitch: ((name: string | null, by: 'pointer' | 'keyboard') => void) | undefined;
+  readonly onswitch:
+    | ((name: string | null, by: 'pointer' | 'keyboard', column?: ColumnSpan) => void)
+    | undefined;
   /** The partition that the keyboard has just opened or left. Its control in the other view takes the focus. */
   readonly focused: string | null;
+  /** The column that the user opened last. */
+  readonly opened: (ColumnSpan & { readonly name: string | null }) | null;
 }

@@ -72,14 +72,18 @@ function controllerOf({ view }: FrameData, partitions: Partitions, grid: Grid): 
   const isStrip = grid.arrangement === 'stacked';
   const base = controllerContent(view, { internals: [], added: [], compact: isStrip });
   const count = (health: Exclude<PartitionHealth, 'healthy'>) => {
-    const { length } = partitions.filter((partition) =>
+    const counted = partitions.filter((partition) =>
       health === 'underReplicated' ? partition.isUnderReplicated : partition.health === health,
     );
+    const { length } = counted;
+    const offline = counted.filter((each) => health !== 'offline' && each.health === 'offline');
+    const notes: Line[] =
+      offline.length === 0 ? [] : [{ text: t().includingOffline(offline.length), tone: 'ink2' }];
     const { sign, tone } = HEALTH[health];
     const name = capitalized(t()[health]);
     const more = { tooltip: t()[`${health}Tooltip`], tone: length > 0 ? tone : 'ink' } as const;
     const row = plainRow(health, grid.heading.hasWords ? name : `${sign} ${name}`, length, more);
-    return { row, length, sentence: ended(cards().field(name, `${length}`)) };
+    return { row: { ...row, notes }, length, sentence: ended(cards().field(name, `${length}`)) };
   };
   const counts = [count('underReplicated'), count('belowMinIsr'), count('offline')];
   const total = plainRow('partitions', t().partitions, partitions.length);

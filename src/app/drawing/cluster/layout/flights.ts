@@ -19,7 +19,7 @@ import {
   isProducers,
   type ChosenFlights,
 } from '../../stage/layout/flights';
-import type { Tone } from '../../stage/layout/labels';
+import { intersects, textBox, type Text, type Tone } from '../../stage/layout/labels';
 import {
   arrowOf,
   lengthOf,
@@ -30,6 +30,8 @@ import {
 } from '../../stage/layout/paths';
 import type { View } from '../../stage/layout/replicas';
 import { traffic as t } from '../../stage/messages/traffic';
+import { cluster } from '../messages/cluster';
+import { hasConsumer } from './cards';
 import { bandX, rowOf, type Grid } from './grid';
 import { replicaOn } from './replicas';
 import {
@@ -61,6 +63,8 @@ export interface Token {
   readonly state: 'moving' | 'held' | 'lost';
   readonly arrow: Arrow;
   readonly path: Path;
+  /** Names the end of its arrow, if that is an operator and the name has room. */
+  readonly operator: Text | null;
   /** Where it is at the start and at the end of the phase, as shares of the path. */
   readonly from: number;
   readonly to: number;
@@ -130,11 +134,13 @@ function pathsOf({ message, partition }: Part, traffic: Traffic): { line: Path; 
       return replicaToReplica(x, sender.box, receiver.box);
     if (typeof from === 'number' && typeof to === 'number') return [];
     const row = (rowOf(grid, from) ?? rowOf(grid, to))?.box;
-    if (row === undefined)
-      return from === 'controller'
-        ? controllerToOperator(grid)
-        : controllerToOperator(grid).toReversed();
+    if (row === undefined) {
+      const { path } = controllerToOperator(grid);
+      return from === 'controller' ? path : path.toReversed();
+    }
     const [card, replica] = [cardOf(message, shown.view), sender ?? receiver];
+    // A hand-made read has no card to come from in a run without consumers.
+    if (card === 'consumer' && !hasConsumer(shown)) return [];
     const outward =
       replica === undefined
         ? cardToRow(grid, card, row)
@@ -164,10 +170,14 @@ interface Traveller extends Part {
   readonly isQuiet: boolean;
 }
 
+function isWithOperator({ from, to }: MessageView): boolean {
+  return typeof from !== 'number' && typeof to !== 'number';
+}
+
 /** An operator's request is one message, which has succeeded if it has for any partition. */
 function asWhole(message: MessageView): MessageView {
-  const { from, to, parts = [] } = message;
-  if (typeof from === 'number' || typeof to === 'number') return message;
+  if (!isWithOperator(message)) return message;
+  const { parts = [] } = message;
   const { summary } = parts.find((part) => part.summary.says !== 'error') ?? message;
   return { ...message, summary, parts: [] };
 }
@@ -175,8 +185,9 @@ function asWhole(message: MessageView): MessageView {
 /** The messages that the stage would show, without most of those that a still keeps after their arrival. */
 function flightsOf({ frame, shown: { view }, phase, emphasis }: Traffic): ChosenFlights {
   const { subject, transition } = frame;
+  const arrivals = subject.arrivals.filter(({ kind }) => !kind.startsWith('ClientMetadata'));
   const { shown, faint } = chooseFlights({
-    frame: { ...frame, subject: { ...subject, arrivals: subject.arrivals.map(asWhole) } },
+    frame: { ...frame, subject: { ...subject, arrivals: arrivals.map(asWhole) } },
     flights: (transition.phases[phase] ?? transition).flights.map((flight) => ({
       ...flight,
       message: asWhole(flight.message),
@@ -261,13 +272,22 @@ function describe({ message, partition, flight, wordings }: Traveller, frame: Fr
   return t().message(message.kind, nodeNamed(message.from), nodeNamed(message.to), series(content));
 }
 
+function operatorName(grid: Grid, obstacles: readonly Box[]): Text | null {
+  const name = { text: cluster().operator, bold: true, ...controllerToOperator(grid).name };
+  return obstacles.some((box) => intersects(box, textBox(name))) ? null : name;
+}
+
 /** The tokens of one phase of a transition, or of the frame at rest. */
 export function tokensOf(traffic: Traffic): readonly Token[] {
   const { before, frame, shown, emphasis, isStepping, grid, scene } = traffic;
   const travellers = travellersOf(traffic);
   if (travellers.length === 0) return [];
   const obstacles = obstaclesOf(scene);
-  const [takenAtStart, takenAtEnd] = [[...obstacles], [...obstacles]];
+  const operator = travellers.some(({ message }) => isWithOperator(message))
+    ? operatorName(grid, obstacles)
+    : null;
+  const takenAtStart = [...obstacles, ...(operator === null ? [] : [textBox(operator)])];
+  const takenAtEnd = [...takenAtStart];
   return travellers.flatMap((traveller): Token | [] => {
     const { message, partition, flight } = traveller;
     const { line, path } = pathsOf(traveller, traffic);
@@ -280,6 +300,7 @@ export function tokensOf(traffic: Traffic): readonly Token[] {
       state: stateOf(flight),
       arrow: arrowOf(line),
       path,
+      operator: isWithOperator(message) ? operator : null,
       from: 1,
       to: 1,
       description: describe(traveller, frame),

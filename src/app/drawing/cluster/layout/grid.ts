@@ -138,7 +138,7 @@ export function gridOf(size: GridSize): Grid {
   const pitch = Math.min(PITCH.most, (room.width - head.width) / names.length - 0.3);
   const heading = headingStyle(names, pitch);
   const isTight = room.height < LEAST.heading + brokers.length * 76;
-  const y = room.y + heading.lines * (LINE_HEIGHT + 1) + (isTight ? 8 : 18);
+  const y = room.y + heading.lines * (LINE_HEIGHT + 1) + (isTight ? 8 : 24);
   const gap = isTight ? 6 : 10;
   const rowPitch = Math.min(118, (bottomOf(room) - y + gap) / brokers.length);
   const area = { ...room, y, height: brokers.length * rowPitch - gap };
@@ -183,7 +183,7 @@ function cardPlaces(
     case 'wide': {
       const down = height - area.y - 6;
       const clients = { x: GUTTER, y: area.y, width: CARD.client };
-      const producer = { ...clients, height: Math.min(216, down - (hasConsumer ? 92 : 0)) };
+      const producer = { ...clients, height: Math.min(216, down - (hasConsumer ? 112 : 0)) };
       return {
         producer,
         consumer: under(producer, Math.min(120, down - producer.height - 8)),

@@ -48,8 +48,23 @@ export function replicaToReplica(x: number, from: Box, to: Box): Path {
     : pathOf({ x, y: from.y }, { x, y: bottomOf(to) });
 }
 
-/** From the controller to an operator, who has no card and stands at the far end of the margin. */
-export function controllerToOperator(grid: Grid): Path {
-  const y = grid.arrangement === 'wide' ? bottomOf(grid.area) : grid.area.y;
-  return cardToMargin(grid, 'controller', { x: marginOf(grid, 'controller'), y });
+/**
+ * An operator has no card, only a name: below the controller's card, or else in the corner above the brokers' names.
+ * `name` is where that text begins.
+ */
+export function controllerToOperator(grid: Grid): { path: Path; name: Point } {
+  const { arrangement, area, margins, controller } = grid;
+  if (arrangement === 'wide') {
+    const y = Math.min(bottomOf(area), bottomOf(controller)) - 10;
+    const path = cardToMargin(grid, 'controller', { x: margins.right, y });
+    return {
+      path: pathOf(...path, { x: controller.x + 16, y }),
+      name: { x: controller.x + 21, y },
+    };
+  }
+  const end = { x: margins.left, y: area.y - 10 };
+  return {
+    path: cardToMargin(grid, 'controller', end),
+    name: { x: end.x - 4, y: end.y - 10 },
+  };
 }

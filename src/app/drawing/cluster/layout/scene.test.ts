@@ -271,6 +271,60 @@ describe('a still', () => {
     expect(cluster?.changed.toSorted((a, b) => a - b)).toEqual([1, 2, 3, 5]);
   });
 
+  test('at a step of a lesson, leaves out what the producer’s metadata requests did', async () => {
+    const restart = await framesOf('restarting-a-cluster');
+    const rejected = defined(restart.findLast(({ step }) => step === 15));
+    expect(rejected.cluster?.changed).toEqual([1]);
+    const crash = await framesOf('one-crash-many-partitions');
+    const recovered = crash.findLast(({ step }) => step === 11);
+    const { tokens, cards } = clusterPictureOf(momentAt(crash, (each) => each === recovered));
+    expect(tokens.map(({ tone }) => tone)).toEqual(['ok', 'ok']);
+    expect(linesOf(cards, 'controller')).toContain('Under-replicated 3 including 1 offline');
+  });
+
+  test('names the operator at the end of an arrow, at every size', async () => {
+    const lesson = await framesOf('leader-imbalance');
+    const moment = momentAt(lesson, (each) => each === lesson.at(-1));
+    for (const [name, size] of sizesFor(3)) {
+      const picture = clusterPictureOf(moment, size);
+      expect(
+        picture.tokens.map(({ operator }) => operator?.text),
+        name,
+      ).toEqual(['Operator']);
+      expect(clusterProblemsOf(picture), name).toEqual([]);
+    }
+  });
+
+  test('counts a session down with twelve partitions, at every size', async () => {
+    const run = await clusterFrames({
+      ...crowded([1, 2, 3, 4], [12]),
+      commands: [
+        { type: 'configureConsumer', client: 'c', polling: true },
+        { type: 'crash', node: 2 },
+        clock(6_000),
+      ],
+    });
+    const moment = momentAt(run, (each) => each === run.at(-1));
+    for (const [name, size] of [...sizesFor(4), ['low', { width: 1366, height: 300 }] as const]) {
+      const { cards } = clusterPictureOf(moment, size);
+      expect(linesOf(cards, 'controller').join(), name).toMatch(/no\sheartbeat/);
+    }
+  });
+
+  test('draws no read from a consumer that has no card', async () => {
+    const commands: Command[] = [
+      { type: 'read', offset: 0, max: 1, topic: 'orders', partition: 0 },
+      clock(100),
+    ];
+    const run = await clusterFrames({ ...SIX, commands });
+    const reading = run.filter(({ view }) => view.messages.some(({ from }) => from === 'client'));
+    expect(reading).not.toEqual([]);
+    const tokens = reading.flatMap(
+      (frame) => clusterPictureOf(momentAt(run, (each) => each === frame)).tokens,
+    );
+    expect(tokens).toEqual([]);
+  });
+
   test('is described in sentences', () => {
     expect(describeCluster(fencing().frame)).toContain('Partition audit-0: below min ISR.');
     const { columns, rows } = clusterPictureOf(fencing());

@@ -68,12 +68,10 @@ export function obstaclesOf({
   hint,
 }: ClusterScene): readonly Box[] {
   return [
-    ...[
-      ...rows.flatMap(({ texts }) => texts),
-      ...topics.map(({ text }) => text),
-      ...columns.flatMap(({ heading }) => heading),
-      ...hint,
-    ].map(textBox),
+    ...[...rows.flatMap(({ texts }) => texts), ...topics.map(({ text }) => text), ...hint].map(
+      textBox,
+    ),
+    ...columns.flatMap(({ heading }) => heading.map((text) => grow(textBox(text), 3))),
     ...rows.flatMap(({ badge }) => (badge === null ? [] : around(badge, 40, 40))),
     ...columns.flatMap(({ replicas }) => replicas.map(({ box }) => grow(box, -2))),
     ...cards.map(({ box }) => grow(box, -3)),

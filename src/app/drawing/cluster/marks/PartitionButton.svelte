@@ -24,7 +24,8 @@
     if (event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
     event.stopPropagation();
-    onpress?.('keyboard');
+    // The control that replaces this one takes the focus, so a held key would switch back and forth.
+    if (!event.repeat) onpress?.('keyboard');
   }
 
   function focus(element: SVGGElement): void {

@@ -12,8 +12,11 @@ export const cluster = messages('cluster', {
   stopping: 'Stopping',
   leads: (count: number) => `Leads ${count}`,
   behind: (count: number) => `${count} behind`,
+  operator: 'Operator',
   partitions: 'Partitions',
-  underReplicatedTooltip: 'Partitions whose ISR lacks a replica, with or without a leader.',
+  includingOffline: (count: number) => `including ${count} offline`,
+  underReplicatedTooltip:
+    'Partitions whose ISR lacks a replica, as kafka-topics lists them. The metric UnderReplicatedPartitions leaves out offline ones.',
   belowMinIsrTooltip:
     'Partitions with a leader and an ISR below min.insync.replicas. They reject writes with acks=all.',
   offlineTooltip: 'Partitions without a leader.',

@@ -13,8 +13,11 @@ export const cluster: Translation<typeof english> = {
   stopping: '关闭中',
   leads: (count) => `领导 ${count} 个`,
   behind: (count) => `落后 ${count} 条`,
+  operator: '运维人员',
   partitions: '分区',
-  underReplicatedTooltip: 'ISR 缺少副本的分区，无论是否有 leader。',
+  includingOffline: (count) => `其中 ${count} 个离线`,
+  underReplicatedTooltip:
+    'ISR 缺少副本的分区，与 kafka-topics 列出的一致。指标 UnderReplicatedPartitions 不计离线分区。',
   belowMinIsrTooltip:
     '有 leader、但 ISR 小于 min.insync.replicas 的分区。它们拒绝 acks=all 的写入。',
   offlineTooltip: '没有 leader 的分区。',

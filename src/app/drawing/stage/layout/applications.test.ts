@@ -101,7 +101,7 @@ test('a timeout shows the exception and the broker error that it hides', async (
     { type: 'advanceClock', ms: 25_000 },
   );
   expect(cardAt(frames, 'producer').replaceAll('_|', '_')).toContain(
-    '✗ failed|TimeoutException|Hidden error:|NOT_ENOUGH_REPLICAS',
+    '✗ failed|TimeoutException|Last error:|NOT_ENOUGH_REPLICAS',
   );
 });
 

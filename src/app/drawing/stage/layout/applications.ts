@@ -132,7 +132,7 @@ export function withProducers(
       },
       ...(notes.length === 0
         ? []
-        : [{ ...plainRow('hidden', t().hiddenError), notes, isOnlyNotes: true, tooltip }]),
+        : [{ ...plainRow('hidden', t().lastError), notes, isOnlyNotes: true, tooltip }]),
     ];
   };
   const request = handMade.rows.filter(({ selection }) => selection !== undefined).slice(-1);

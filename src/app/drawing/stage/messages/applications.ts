@@ -11,7 +11,7 @@ export const applications = messages('applications', {
   sent: 'sent, acks=0',
   afterRetries: (count: number) => `✓ after ${count} ${count === 1 ? 'retry' : 'retries'}`,
   failed: '✗ failed',
-  hiddenError: 'Hidden error:',
+  lastError: 'Last error:',
   nextOffset: 'Next offset',
   unknown: 'unknown',
   record: (value: string, state: string) => `Record ${value}: ${state}.`,

@@ -12,7 +12,7 @@ export const applications: Translation<typeof english> = {
   sent: '已发送，acks=0',
   afterRetries: (count) => `✓ 重试 ${count} 次后`,
   failed: '✗ 失败',
-  hiddenError: '被掩盖的错误：',
+  lastError: '最近的错误：',
   nextOffset: '下一偏移量',
   unknown: '未知',
   record: (value, state) => `记录 ${value}：${state}。`,

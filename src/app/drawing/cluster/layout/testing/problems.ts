@@ -14,6 +14,7 @@ function wordParts({ rows, cards, hint, tokens, columns }: ClusterPicture): read
       textParts([...heading, ...own.flatMap(({ texts }) => texts)], box),
     ),
     ...textParts(hint),
+    ...textParts(tokens.flatMap(({ operator }) => operator ?? []).slice(0, 1)),
     ...tokens.flatMap(({ shape, box }) =>
       shape?.kind === 'label' && box !== null ? { name: shape.line.text, box, inside: box } : [],
     ),
