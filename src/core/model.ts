@@ -101,8 +101,8 @@ export interface Model<State, Config = ClusterConfig, Past extends History = His
     named(name: string, sentence: string): string;
     sentenceOfGroup(group: EventGroup): string;
   };
-  /** Throws an Error with the values when the state could only come from a bug. */
-  assertWellFormed(state: State): void;
+  /** Throws an Error with the values when the state could only come from a bug. What it shares with `checked` can be skipped. */
+  assertWellFormed(state: State, checked?: State): void;
   /** What an event says, in one sentence; `before` and `after` are the cluster around it. */
   readonly sentenceOf: (event: SimulationEvent, before: ClusterView, after: ClusterView) => string;
 }

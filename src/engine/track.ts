@@ -341,7 +341,7 @@ function record<State>(
   slice: Slice<State>,
 ): boolean {
   const { frames, end, endsStep } = observeSlice(model, track.head, slice);
-  model.assertWellFormed(end.state);
+  model.assertWellFormed(end.state, slice.command === null ? undefined : track.head.state);
   for (const frame of frames) recordFrame(track, model, frame);
   track.head = end;
   return endsStep;

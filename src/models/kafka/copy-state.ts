@@ -1,6 +1,6 @@
 import type { PartitionIndex } from '../../core/ids';
-import type { ClientsState } from './clients/state';
-import type { BrokerState, KafkaState, ReplicaState } from './state';
+import type { ClientsState, Producer } from './clients/state';
+import type { BrokerState, Fetcher, KafkaState, Leading, ReplicaState } from './state';
 
 /** Every message and timer copies the state and a broker or a replica several times. Naming the fields is much faster than a spread. */
 
@@ -77,6 +77,63 @@ export function changedClients(clients: ClientsState, change: Partial<ClientsSta
     busySockets: clients.busySockets,
     partialResponses: clients.partialResponses,
     parkedFetches: clients.parkedFetches,
+  };
+  return Object.assign(copy, change);
+}
+
+export function changedProducer(producer: Producer, change: Partial<Producer>): Producer {
+  const copy: EveryField<Producer> = {
+    name: producer.name,
+    config: producer.config,
+    metadata: producer.metadata,
+    usedTopics: producer.usedTopics,
+    refresh: producer.refresh,
+    connections: producer.connections,
+    reconnects: producer.reconnects,
+    role: producer.role,
+    settings: producer.settings,
+    nextSettings: producer.nextSettings,
+    intervalMs: producer.intervalMs,
+    nextSendMs: producer.nextSendMs,
+    topic: producer.topic,
+    keys: producer.keys,
+    nextKey: producer.nextKey,
+    bumpedMs: producer.bumpedMs,
+    records: producer.records,
+    queues: producer.queues,
+    firstBlocked: producer.firstBlocked,
+    buffered: producer.buffered,
+    batches: producer.batches,
+    sequencing: producer.sequencing,
+    sticky: producer.sticky,
+    lastFailure: producer.lastFailure,
+  };
+  return Object.assign(copy, change);
+}
+
+export function changedLeading(leading: Leading, change: Partial<Leading>): Leading {
+  const copy: EveryField<Leading> = {
+    epochStartOffset: leading.epochStartOffset,
+    isr: leading.isr,
+    proposal: leading.proposal,
+    remotes: leading.remotes,
+    waiters: leading.waiters,
+    parked: leading.parked,
+    deletions: leading.deletions,
+  };
+  return Object.assign(copy, change);
+}
+
+export function changedFetcher(fetcher: Fetcher, change: Partial<Fetcher>): Fetcher {
+  const copy: EveryField<Fetcher> = {
+    leader: fetcher.leader,
+    leaderEpoch: fetcher.leaderEpoch,
+    dueMs: fetcher.dueMs,
+    inFlight: fetcher.inFlight,
+    backoffMs: fetcher.backoffMs,
+    failed: fetcher.failed,
+    lag: fetcher.lag,
+    sendsEpoch: fetcher.sendsEpoch,
   };
   return Object.assign(copy, change);
 }

@@ -38,11 +38,20 @@ export function sharedMessageView(message: Message): MessageView {
 
 /** Whether a message has a part for each partition that it covers. */
 export function isAboutPartitions({ kind }: Content): boolean {
-  return !ABOUT_NO_PARTITION.test(kind);
+  return !ABOUT_NO_PARTITION.has(kind);
 }
 
-const ABOUT_NO_PARTITION =
-  /^(?:Heartbeat|BrokerRegistration|Metadata|ClientMetadata|AlterConfig|UnregisterBroker)/;
+const ABOUT_NO_PARTITION: ReadonlySet<Content['kind']> = new Set([
+  'Heartbeat',
+  'HeartbeatReply',
+  'BrokerRegistration',
+  'BrokerRegistrationReply',
+  'UnregisterBroker',
+  'Metadata',
+  'ClientMetadata',
+  'ClientMetadataReply',
+  'AlterConfig',
+]);
 
 /** Records say more than an error, and that more than an empty response. */
 function weightOf({ summary, records }: MessagePart): number {

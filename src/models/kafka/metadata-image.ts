@@ -34,7 +34,8 @@ export function registrationOf(
   image: MetadataImage,
   brokerId: BrokerId,
 ): BrokerRegistration | undefined {
-  return image.brokers.find((broker) => broker.brokerId === brokerId);
+  for (const broker of image.brokers) if (broker.brokerId === brokerId) return broker;
+  return undefined;
 }
 
 /** CT-1: registered, not fenced, not in controlled shutdown. */

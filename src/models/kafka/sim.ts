@@ -31,7 +31,13 @@ import {
   type MessageQueue,
 } from './in-flight';
 import type { MessageTransition } from '../../core/message-transition';
-import { changedBroker, changedReplica, changedState } from './copy-state';
+import {
+  changedBroker,
+  changedFetcher,
+  changedLeading,
+  changedReplica,
+  changedState,
+} from './copy-state';
 import { scopedTo } from './topics/scope';
 
 /** What routine there is: a frame only when the configuration asks for it. */
@@ -193,13 +199,15 @@ export class Sim {
   /** Changes what a leader keeps; nothing where the broker does not lead. */
   updateLeading(brokerId: BrokerId, change: Partial<Leading>): void {
     const { leading } = this.replica(brokerId);
-    if (leading !== null) this.updateReplica(brokerId, { leading: { ...leading, ...change } });
+    if (leading !== null)
+      this.updateReplica(brokerId, { leading: changedLeading(leading, change) });
   }
 
   /** Changes a follower's fetching; nothing where the broker does not follow. */
   updateFetcher(brokerId: BrokerId, change: Partial<Fetcher>): void {
     const { fetcher } = this.replica(brokerId);
-    if (fetcher !== null) this.updateReplica(brokerId, { fetcher: { ...fetcher, ...change } });
+    if (fetcher !== null)
+      this.updateReplica(brokerId, { fetcher: changedFetcher(fetcher, change) });
   }
 
   /** Counts one more. */
@@ -248,10 +256,9 @@ export class Sim {
     const { id, from, to, sentMs, partition, content, more = [] } = message;
     const extended = { id, from, to, sentMs, dueMs, partition, content, more: [...more, part] };
     const { inFlight } = this.#state;
-    // On a disconnected link, it is lost already.
-    if (!isInFlight(inFlight, message)) return extended;
     this.update({ inFlight: replaceMessage(inFlight, message, extended) });
-    if (dueMs !== message.dueMs) this.tell(extended, 'retimed');
+    // On a disconnected link, it is lost already.
+    if (dueMs !== message.dueMs && isInFlight(inFlight, message)) this.tell(extended, 'retimed');
     return extended;
   }
 

@@ -158,14 +158,15 @@ function brokerView(
   return view;
 }
 
-const controllerViews: WeakMap<ControllerState, ControllerView>[] = [];
+/** By partition, the view made last. */
+const controllerViews: { readonly controller: ControllerState; readonly view: ControllerView }[] =
+  [];
 
 function controllerView(state: KafkaState): ControllerView {
   const { controller, scope, settings } = state;
   const registration = controller.registrations[scope] ?? null;
-  const views = cacheInScope(state, controllerViews, WeakMap);
-  const known = views.get(controller);
-  if (known?.registration === registration) return known;
+  const known = controllerViews[scope];
+  if (known?.controller === controller) return known.view;
   const { process, image, sessions, meters, records } = controller;
   const { uncleanLeaderElection } = topicConfigOf(state);
   const sessionMs = settings.brokerSessionTimeoutMs;
@@ -192,7 +193,7 @@ function controllerView(state: KafkaState): ControllerView {
       };
     }),
   };
-  views.set(controller, view);
+  controllerViews[scope] = { controller, view };
   return view;
 }
 
@@ -315,7 +316,6 @@ function timerViewsOf(state: KafkaState): readonly TimerView[] {
   visitTimers(
     state,
     (owner, name, dueMs) => {
-      if (dueMs === null) return;
       let place = timers.length;
       for (; place > 0; place -= 1) {
         const earlier = timers[place - 1];

@@ -1,10 +1,14 @@
 import type { BrokerId } from '../../core/ids';
 import { logStartOf, replicasOf, type KafkaState, type ReplicaState } from './state';
-import { everyPartition, partitionOf } from './topics/scope';
+import { partitionOf, scopedTo } from './topics/scope';
 
 /** Throws when a state could only come from a bug of ours: a malformed high watermark, registration or epoch cache. */
-export function assertWellFormed(state: KafkaState): void {
-  for (const scoped of everyPartition(state)) assertPartition(scoped);
+export function assertWellFormed(state: KafkaState, checked?: KafkaState): void {
+  const hasSameImage = checked?.controller.image === state.controller.image;
+  state.replicas.forEach((replicas, partition) => {
+    if (!hasSameImage || replicas !== checked.replicas[partition])
+      assertPartition(scopedTo(state, partition));
+  });
 }
 
 function assertPartition(state: KafkaState): void {

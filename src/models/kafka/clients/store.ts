@@ -1,6 +1,6 @@
 import type { Tally } from '../../../core/tally';
 import { at, replaceAt } from '../../../core/vector';
-import { changedClients } from '../copy-state';
+import { changedClients, changedProducer } from '../copy-state';
 import type { Sim } from '../sim';
 import type { KafkaState } from '../state';
 import type {
@@ -60,14 +60,14 @@ export function clientOf(sim: Sim, name: string): Client {
 }
 
 export function producerOf(sim: Sim, name: string): Producer {
-  const client = clientOf(sim, name);
-  if (client.role !== 'producer') throw new Error(`${name} is not a producer`);
+  const client = findClient(sim, name);
+  if (client?.role !== 'producer') throw new Error(`there is no producer ${name}`);
   return client;
 }
 
 export function consumerOf(sim: Sim, name: string): Consumer {
-  const client = clientOf(sim, name);
-  if (client.role !== 'consumer') throw new Error(`${name} is not a consumer`);
+  const client = findClient(sim, name);
+  if (client?.role !== 'consumer') throw new Error(`there is no consumer ${name}`);
   return client;
 }
 
@@ -77,11 +77,15 @@ function replace(sim: Sim, client: Client): void {
 }
 
 export function updateClient(sim: Sim, name: string, change: Partial<NetworkClient>): void {
-  replace(sim, { ...clientOf(sim, name), ...change });
+  const client = clientOf(sim, name);
+  replace(
+    sim,
+    client.role === 'producer' ? changedProducer(client, change) : { ...client, ...change },
+  );
 }
 
 export function updateProducer(sim: Sim, name: string, change: Partial<Producer>): void {
-  replace(sim, { ...producerOf(sim, name), ...change });
+  replace(sim, changedProducer(producerOf(sim, name), change));
 }
 
 export function updateConsumer(sim: Sim, name: string, change: Partial<Consumer>): void {

@@ -54,11 +54,15 @@ function nextOf(state: KafkaState, untilMs: Ms): Next | null {
     ({ dueMs } = candidate);
   }
   const found: DueTimer[] = [];
-  visitTimers(state, (node, name, due, partition) => {
-    if (due === null || due >= dueMs) return;
-    found[0] = { node, name, partition };
-    dueMs = due;
-  });
+  visitTimers(
+    state,
+    (node, name, due, partition) => {
+      if (due >= dueMs) return;
+      found[0] = { node, name, partition };
+      dueMs = due;
+    },
+    { beforeMs: dueMs },
+  );
   const wakeMs = state.clients?.wakeMs ?? dueMs;
   if (wakeMs < dueMs) return { kind: 'clients', dueMs: wakeMs };
   const [timer] = found;

@@ -23,6 +23,7 @@ import {
 } from './log-start';
 import { RULES } from '../rule-catalogue';
 import { epochRejection } from './fetch-read';
+import { changedFetcher } from '../copy-state';
 import type { Sim } from '../sim';
 import type { Content, FetchResponse, FetchRequest } from '../protocol';
 import { replicasOn, type Disk, type Fetcher, type KafkaState } from '../state';
@@ -213,7 +214,15 @@ function handleRecords(
   const from = replica.highWatermark;
   const inFlight = fetcher.inFlight?.id === request.id ? null : fetcher.inFlight;
   const lag = Math.max(0, reply.highWatermark - log.endOffset);
-  const next = { ...fetcher, inFlight, dueMs: sim.nowMs, backoffMs: null, lag, ...onceOnly(sim) };
+  // Before KIP-279, a follower asked for the end of its last epoch only once per leader epoch.
+  const sendsEpoch = fetcher.sendsEpoch && sim.behaviour.epochInReply;
+  const next = changedFetcher(fetcher, {
+    inFlight,
+    dueMs: sim.nowMs,
+    backoffMs: null,
+    lag,
+    sendsEpoch,
+  });
   sim.updateReplica(brokerId, {
     fetcher: next,
     disk:
@@ -260,11 +269,6 @@ function appended(disk: Disk, log: Log, batches: readonly Batch[]): Disk {
     epochs: assignEpochsOf(disk.epochs, batches),
     producers: batches.reduce(rememberBatch, disk.producers),
   };
-}
-
-/** Before KIP-279, a follower asked for the end of its last epoch only once per leader epoch. */
-function onceOnly(sim: Sim): Partial<Fetcher> {
-  return sim.behaviour.epochInReply ? {} : { sendsEpoch: false };
 }
 
 /**

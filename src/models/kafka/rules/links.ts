@@ -14,7 +14,8 @@ import { linkFaultsOf, setLinkFaults } from '../zones/network';
 
 /** The state of one direction of a link, or undefined if it has no fault. */
 export function linkOf(state: KafkaState, from: EndPoint, to: EndPoint): LinkView | undefined {
-  return state.links.find((link) => link.from === from && link.to === to);
+  for (const link of state.links) if (link.from === from && link.to === to) return link;
+  return undefined;
 }
 
 /** Holds, disconnects, slows or restores one direction of a link. Disconnecting drops the messages in flight. */

@@ -52,11 +52,11 @@ function soonest(list: readonly { readonly deadlineMs: Ms }[]): Ms | null {
   return due;
 }
 
-/** `partition` is absent for a timer of a whole process, and `dueMs` is null for one that is not running. */
-type Visitor = (
+/** `partition` is absent for a timer of a whole process. */
+type Visitor<Due = Ms> = (
   node: NodeId,
   name: TimerName,
-  dueMs: Ms | null,
+  dueMs: Due,
   partition?: PartitionIndex,
 ) => void;
 
@@ -65,7 +65,7 @@ function visitBroker(
   state: KafkaState,
   broker: BrokerState,
   index: number,
-  visit: Visitor,
+  visit: Visitor<Ms | null>,
   only: PartitionIndex | undefined,
 ): void {
   const { brokerId, timers } = broker;
@@ -99,12 +99,19 @@ function visitBroker(
   }
 }
 
-/** Calls `visit` for every timer of every process. `frozen` includes paused processes, and `only` skips other partitions. */
+/** Visits every running timer that is due before `beforeMs`. `frozen` includes paused processes, and `only` skips other partitions. */
 export function visitTimers(
   state: KafkaState,
-  visit: Visitor,
-  { frozen = false, only }: { frozen?: boolean; only?: PartitionIndex } = {},
+  visitor: Visitor,
+  {
+    frozen = false,
+    only,
+    beforeMs = Infinity,
+  }: { frozen?: boolean; only?: PartitionIndex; beforeMs?: Ms },
 ): void {
+  const visit: Visitor<Ms | null> = (node, name, dueMs, partition) => {
+    if (dueMs !== null && dueMs < beforeMs) visitor(node, name, dueMs, partition);
+  };
   const { controller } = state;
   if (controller.process === 'running' || (frozen && controller.process === 'paused')) {
     visit('controller', 'sessionCheck', controller.sessionCheckMs);
@@ -125,7 +132,7 @@ export function timersOf(state: KafkaState): readonly Timer[] {
   visitTimers(
     state,
     (node, name, dueMs) => {
-      if (dueMs !== null) timers.push({ node, name, dueMs });
+      timers.push({ node, name, dueMs });
     },
     { frozen: true },
   );

@@ -73,6 +73,7 @@ function isIsolated({ topology }: KafkaState, { broker }: Voter): boolean {
 export function connectedVoters(state: KafkaState): readonly Voter[] {
   const running = votersOf(state).filter((voter) => processOf(state, voter) === 'running');
   const linked = running.filter((voter) => !isIsolated(state, voter));
+  if (linked.length > 0 && state.topology?.partitioned.length === 0) return linked;
   const groups = [
     ...linked.map(({ zone }) =>
       linked.filter((other) => sideOf(state, other.zone) === sideOf(state, zone)),
