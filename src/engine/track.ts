@@ -65,6 +65,8 @@ const SLICE_MS = 100;
 const SLICE_WORK = 1_000;
 /** An idle cluster makes no frames, but its background traffic takes time to replay. */
 const CHECKPOINT_MS = 10_000;
+/** So does looking ahead to see whether it has settled. This many messages and timers are worth a checkpoint. */
+const CHECKPOINT_WORK = 1_000;
 
 /** A new track whose cluster was just opened (step 0). Throws InputError for a configuration the model refuses. */
 export function createTrack<State>(
@@ -356,7 +358,8 @@ function needsCheckpoint<State>(
     last === undefined ||
     here.step - last.step >= CHECKPOINT_STEPS * size ||
     here.frame - last.frame >= CHECKPOINT_FRAMES * size ||
-    here.passedMs - last.passedMs >= CHECKPOINT_MS
+    here.passedMs - last.passedMs >= CHECKPOINT_MS ||
+    here.work - last.work >= CHECKPOINT_WORK
   );
 }
 
