@@ -5,7 +5,7 @@
   import { stageColumns, phoneStageHeight } from '../drawing/layout';
   import { editing } from '../features/editor/editing.svelte';
   import { editorMenu } from '../features/editor/messages/editor-menu';
-  import ReproductionNotice from '../features/incident/reproduce/ReproductionNotice.svelte';
+  import { reproducedRuns } from '../features/incident/reproduce/reproduced.svelte';
   import type { ActiveExercise } from '../features/lesson/active-exercise.svelte';
   import ExerciseTask from '../features/lesson/ExerciseTask.svelte';
   import { LessonEnding } from '../features/lesson/lesson-ending.svelte';
@@ -27,6 +27,7 @@
     inspectorPanel,
     lessonEditor,
     prefetched,
+    reproductionNotice,
     sandboxControls,
   } from './chunks';
   import type { Inspector } from './inspector.svelte';
@@ -172,7 +173,11 @@
 >
   <div class="top">
     {#if ending.part === null}<BranchNotice />{/if}
-    <ReproductionNotice />
+    {#if reproducedRuns.get(run?.runId) !== undefined}
+      <ChunkOutlet chunk={reproductionNotice}>
+        {#snippet children({ default: ReproductionNotice })}<ReproductionNotice />{/snippet}
+      </ChunkOutlet>
+    {/if}
     {#if !stacked.current}{@render sandbox()}{/if}
   </div>
   <section class="picture" aria-label={t().stage} style:--stacked-height="{stackedHeight}px">

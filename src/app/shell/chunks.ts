@@ -46,6 +46,10 @@ export const sandboxControls = new Chunk(
 
 export const debriefPanel = new Chunk(() => import('../features/debrief/DebriefPanel.svelte'));
 
+export const reproductionNotice = new Chunk(
+  () => import('../features/incident/reproduce/ReproductionNotice.svelte'),
+);
+
 export const actionMenu = new Chunk(() => import('../features/sandbox/ActionMenu.svelte'));
 
 /**
