@@ -14,7 +14,6 @@
   import BranchNotice from '../features/sandbox/BranchNotice.svelte';
   import { isLiveSandbox } from '../features/sandbox/is-live-sandbox';
   import type { TourState } from '../features/tour/tour-state.svelte';
-  import Tour from '../features/tour/Tour.svelte';
   import UpcomingBar from '../features/upcoming/UpcomingBar.svelte';
   import { getRunContext } from '../run/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
@@ -28,6 +27,7 @@
     lessonEditor,
     prefetched,
     reproductionNotice,
+    tourDialog,
     sandboxControls,
   } from './chunks';
   import type { Inspector } from './inspector.svelte';
@@ -272,7 +272,11 @@
     {#snippet children({ default: ActionMenu })}<ActionMenu />{/snippet}
   </ChunkOutlet>
 {/if}
-{#if tour.step !== null && hasFrame}<Tour {tour} />{/if}
+{#if tour.step !== null && hasFrame}
+  <ChunkOutlet chunk={tourDialog}>
+    {#snippet children({ default: Tour })}<Tour {tour} />{/snippet}
+  </ChunkOutlet>
+{/if}
 
 <style>
   main {

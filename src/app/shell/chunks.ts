@@ -46,6 +46,8 @@ export const sandboxControls = new Chunk(
 
 export const debriefPanel = new Chunk(() => import('../features/debrief/DebriefPanel.svelte'));
 
+export const tourDialog = new Chunk(() => import('../features/tour/Tour.svelte'));
+
 export const reproductionNotice = new Chunk(
   () => import('../features/incident/reproduce/ReproductionNotice.svelte'),
 );
