@@ -1,6 +1,6 @@
 import type { EventType } from '../core/event';
 import type { BrokerId, FrameIndex, LeaderEpoch, Ms, Offset, StepNumber } from '../core/ids';
-import type { BrokerView } from '../core/view';
+import type { BrokerView, PartitionView } from '../core/view';
 import { journeysIn } from './journeys';
 import type { Journey } from './journey';
 import { produceSpans, type ProduceSpan } from './produce-spans';
@@ -56,6 +56,8 @@ export interface SpaceTimeRow {
 /** A broker at one frame. */
 interface ReplicaRow {
   readonly state: BrokerView['state'];
+  /** False if the partition is not assigned to it, and it neither leads nor follows. */
+  readonly hasReplica: boolean;
   /** Whether it leads as far as it knows. */
   readonly leads: boolean;
   /** Leader epoch that it has applied; -1 before the first, null while it is down. */
@@ -103,22 +105,20 @@ function rowOf(track: TrackHandle, frame: Frame): SpaceTimeRow {
     partitionEpoch,
     isr,
     highWatermark,
-    replicas: view.brokers.map((broker) => replicaRow(broker, { leader, leaderEpoch })),
+    replicas: view.brokers.map((broker) => replicaRow(broker, view.partition)),
     controller: view.controller?.state ?? null,
     facts: factsOf(frame),
   };
 }
 
-function replicaRow(
-  broker: BrokerView,
-  registered: { leader: BrokerId | null; leaderEpoch: LeaderEpoch },
-): ReplicaRow {
+function replicaRow(broker: BrokerView, registered: PartitionView): ReplicaRow {
   const { brokerId, state, believes, internals, highWatermark, log } = broker;
   const isDown = state === 'crashed' || state === 'stopped';
   const leads = internals === null ? registered.leader === brokerId : internals.role === 'leader';
   const epoch = believes === null ? registered.leaderEpoch : believes.leaderEpoch;
   return {
     state,
+    hasReplica: registered.replicas.includes(brokerId) || internals?.role !== 'none',
     leads: leads && !isDown,
     epoch: isDown ? null : epoch,
     highWatermark,

@@ -56,12 +56,14 @@ function staged({ view }: FrameData) {
     believes?.leaderEpoch ?? view.partition.leaderEpoch;
   const isRegistered = ({ brokerId }: (typeof running)[number]): boolean =>
     view.partition.leader === brokerId;
+  const hasReplica = ({ brokerId, internals }: (typeof running)[number]): boolean =>
+    view.partition.replicas.includes(brokerId) || internals?.role !== 'none';
   return {
     leads: leading.filter(isRegistered).map((each) => [each.brokerId, epochOf(each)]),
     believes: leading
       .filter((each) => !isRegistered(each))
       .map((each) => [each.brokerId, epochOf(each)]),
-    epochs: running.map((each) => [each.brokerId, epochOf(each)]),
+    epochs: running.filter(hasReplica).map((each) => [each.brokerId, epochOf(each)]),
   };
 }
 

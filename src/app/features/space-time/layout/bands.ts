@@ -57,6 +57,7 @@ export function brokerState(row: SpaceTimeRow, broker: BrokerId, column: number)
   const { state, leads, epoch } = replica;
   if (state === 'paused') return { look: 'paused', epoch };
   if (state !== 'running') return { look: 'down', epoch: null };
+  if (!replica.hasReplica) return { look: 'runs', epoch: null };
   const look = !leads ? 'follows' : row.leader === broker ? 'leads' : 'believes';
   return { look, epoch };
 }

@@ -91,6 +91,7 @@ function stateText(data: SpaceTime, row: SpaceTimeRow | null, node: EndPoint): s
   const replica = row.replicas[data.brokers.indexOf(node)];
   if (replica === undefined) return null;
   if (replica.state !== 'running') return processStates()[replica.state];
+  if (!replica.hasReplica) return t().noReplica;
   return `LEO ${replica.endOffset} · HW ${replica.highWatermark}`;
 }
 

@@ -3,6 +3,7 @@ import { loadLanguage } from '../../../../i18n/load';
 import { choose, ENGLISH } from '../../../../i18n/messages';
 import { rightOf, bottomOf, type Box } from '../../../ui/layout/geometry';
 import { legsOf } from './arrows';
+import { headMarks } from './heads';
 import { alongOf, lineOf } from './layout';
 import { sceneOf, type Scene } from './scene';
 import { pagesOf, played, SIZES } from './testing/pages';
@@ -147,4 +148,15 @@ it('names the answers of a resumed leader to its followers once', async () => {
     return sceneOf(data, layout).words.filter(({ key }) => keys.includes(key)).length;
   });
   expect(Math.max(...counts)).toBe(1);
+});
+
+it('shows a broker without a replica as running, and not as a follower', async () => {
+  // Broker 1 has no replica of orders-1.
+  const pages = await pagesOf(await played('one-crash-many-partitions'), SIZES[0]);
+  for (const { data, layout } of pages) {
+    const looks = sceneOf(data, layout).lines.bands.filter(({ node }) => node === 1);
+    expect(looks.map(({ state }) => state)).toEqual([{ look: 'runs', epoch: null }]);
+    const heads = headMarks(data, layout, data.rows[0] ?? null);
+    expect(heads.find(({ node }) => node === 1)?.label).toBe('broker 1: no replica');
+  }
 });

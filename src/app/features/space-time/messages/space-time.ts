@@ -36,6 +36,7 @@ export const spaceTime = messages('space-time', {
   messageRepeated: (count: Value) => `It was sent ${count} times.`,
   messageHeld: (time: Value) => `It was held from ${time}.`,
   down: 'down',
+  noReplica: 'no replica',
   paused: 'paused',
   messageAtPausedReceiver: (time: Value) => `It waited at a paused receiver from ${time}.`,
   messageInFlight: 'It is still in flight.',

@@ -28,6 +28,7 @@ export const spaceTime: Translation<typeof english> = {
   messageRepeated: (count) => `共发送 ${count} 次。`,
   messageHeld: (time) => `从 ${time} 起被滞留。`,
   down: '已停机',
+  noReplica: '没有副本',
   paused: '被冻结',
   messageAtPausedReceiver: (time) => `从 ${time} 起在已暂停的接收方等待。`,
   messageInFlight: '仍在传输中。',
