@@ -44,9 +44,15 @@ function horizonMs({ settings, brokers, controller, links }: KafkaState): number
 }
 
 /** Long enough for a leader to give up a follower, where one lacks something. */
-function untilShrink({ config, replicas }: KafkaState): Command | null {
-  const ends = new Set(replicas.flat().map(({ disk }) => disk.log.endOffset));
-  return ends.size === 1 ? null : wait(Math.ceil(1.5 * config.replicaLagTimeMaxMs));
+function untilShrink({ config, controller, replicas }: KafkaState): Command | null {
+  const lags = replicas.some((onBrokers, partition) => {
+    // With several partitions, most have a broker without a replica, whose log stays empty.
+    const assigned =
+      replicas.length > 1 ? controller.image.partitions[partition]?.replicas : undefined;
+    const compared = onBrokers.filter(({ brokerId }) => assigned?.includes(brokerId) ?? true);
+    return new Set(compared.map(({ disk }) => disk.log.endOffset)).size > 1;
+  });
+  return lags ? wait(Math.ceil(1.5 * config.replicaLagTimeMaxMs)) : null;
 }
 
 /** To the moment of one of the events that are to come, seen on a copy: the next fault falls between two hops. */
