@@ -14,6 +14,7 @@ import { serveHeartbeat } from './heartbeat';
 import { endInheritedFetch } from './inherited-fetch';
 import { handleHeartbeatResponse } from './lifecycle';
 import { deliverClientMessage } from '../clients/run';
+import { isAboutPartitions } from '../message-view';
 import { clientNameOf, partsOf, partsOfKind, type Content, type Message } from '../protocol';
 import { applyMetadata } from './metadata';
 import { serveAlterConfig, serveElectLeaders } from './operator';
@@ -23,16 +24,6 @@ import { serveDeleteRecords } from './delete-records';
 import { serveReassignment } from './reassignment';
 import { serveFetch } from './serve-fetch';
 import type { Sim } from '../sim';
-
-/** The messages that concern a whole broker, and no single partition. */
-const OF_BROKER: ReadonlySet<Content['kind']> = new Set([
-  'Heartbeat',
-  'HeartbeatReply',
-  'BrokerRegistration',
-  'BrokerRegistrationReply',
-  'UnregisterBroker',
-  'Metadata',
-]);
 
 /** Passes a message to its receiver's handler. */
 export function deliver(sim: Sim, message: Message): void {
@@ -45,7 +36,8 @@ export function deliver(sim: Sim, message: Message): void {
     else deliverToBroker(sim, to, from, part);
   };
   if (client !== undefined) deliverClientMessage(sim, client, message);
-  else if (OF_BROKER.has(kind)) deliverPart(content);
+  // AlterConfig finds its topic through the partition in scope.
+  else if (!isAboutPartitions(content) && kind !== 'AlterConfig') deliverPart(content);
   else if (kind === 'Fetch' && typeof to === 'number')
     serveFetch(sim, to, partsOfKind(message, kind));
   else if (kind === 'AlterPartition' || kind === 'ElectLeaders') {
