@@ -1,8 +1,10 @@
+import { within } from '@testing-library/dom';
 import { expect, test } from 'vitest';
 import {
   button,
   click,
   command,
+  dialog,
   expectAbsent,
   expectSentence,
   expectText,
@@ -66,6 +68,20 @@ test('the home page leads to a cluster in one click', async () => {
   await click(link(/^Try a whole cluster/));
   await button(/^Partition orders-5/);
   expect(location.hash).toBe('#/sandbox/cluster');
+});
+
+test('the Settings dialog gives the producer a key for each new partition', async () => {
+  stayPausedAfterActions();
+  await open('#/sandbox');
+  await click(button(/^Settings/, 'sandbox-bar'));
+  await click(menuItem(/^All settings/));
+  await click(within(await dialog()).findByText('Cluster'));
+  await fill(field(/^partitions/), '2');
+  await click(button(/^Start a run with/));
+  await button(/^Partition orders-1/);
+  await command('advance clock', { Milliseconds: '3000' });
+  await press('End');
+  await expectText('stage', /✓ orders-0.*✓ orders-1/);
 });
 
 test('the client view asks for a partition, and describes it as part of its topic', async () => {

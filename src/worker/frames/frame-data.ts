@@ -14,6 +14,7 @@ import type { Frame } from '../../engine/frame';
 import type { TrackHandle } from '../../engine/track-handle';
 import { CLUSTER_COLUMNS, produceWindow, windowOf } from '../../engine/window';
 import type { Answer, FrameData, FrameSentence } from '../protocol';
+import { liveTopicsOf } from './live-topics';
 import { metricTiles } from './subject/metric-tiles';
 import { NO_SCRIPT, type Script } from './subject/script';
 import { subjectOf } from './subject/subject';
@@ -87,7 +88,7 @@ export function frameData(
     staging: script.stagingAt(frame.index),
     tiles: metricTiles(track, frame, { named: step?.named.metrics ?? [], pinned: pinnedMetrics }),
     pinnedTiles: Math.min(pinnedMetrics.length, METRIC_TILES_MAX),
-    ...(group !== null && { group }),
+    ...(group !== null && { group, topics: liveTopicsOf(track, whole?.last ?? frame.index) }),
     ...(metricTotals !== undefined && { metricTotals }),
     ...(whole !== null && { cluster: wholeClusterOf(track, whole, step?.firstFrame) }),
     ...(partition !== null && { partition }),

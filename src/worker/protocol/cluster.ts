@@ -17,6 +17,15 @@ export interface WholeCluster {
   readonly scoreboard: Scoreboard | null;
 }
 
+/** A topic with the settings that are in effect. */
+export interface LiveTopic {
+  readonly name: string;
+  readonly minInsyncReplicas: number;
+  readonly uncleanLeaderElection: boolean;
+  /** Without the replicas that a reassignment is adding. */
+  readonly replicationFactor: number;
+}
+
 /** One partition as the controller has registered it, and what its replicas hold. */
 export interface PartitionSummary {
   /** As in `orders-0`. */

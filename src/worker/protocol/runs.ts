@@ -15,7 +15,7 @@ import type { Transition } from '../../engine/playback/transition';
 import type { ProduceWindow } from '../../engine/window';
 import type { MetricTotals } from '../../core/metric';
 import type { FrameGroup } from '../../engine/partitions/frame-group';
-import type { WholeCluster } from './cluster';
+import type { LiveTopic, WholeCluster } from './cluster';
 import type { Failure } from './failure';
 import type { MetricTile, Staging, Subject } from './subject';
 
@@ -295,7 +295,7 @@ interface Broken {
   /** Only in a run with several. */
   readonly partition?: string;
   /** Where it broke in further partitions, in order; absent if in none. */
-  readonly later?: readonly Pick<Broken, 'frame' | 'finding' | 'partition'>[];
+  readonly later?: readonly Omit<Broken, 'later'>[];
 }
 
 /** Where the run is stored. With `trouble`, the run continues in memory. */
@@ -354,6 +354,8 @@ export interface FrameData {
   readonly cluster?: WholeCluster;
   /** Only where one of several partitions is open: its name. */
   readonly partition?: string;
+  /** Only in a run with several partitions. */
+  readonly topics?: readonly LiveTopic[];
   /** Only in a run with several partitions: the frames that stepping passes together with this one. */
   readonly group?: FrameGroup;
   /** Only in a run with several partitions: the metrics that count them. */

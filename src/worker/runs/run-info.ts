@@ -54,10 +54,12 @@ export function runInfo(
     internals: scenario?.internals ?? [],
     invariants: track.invariants.map(({ id, statement, source }) => {
       const invariant = { id, statement: statement(), source };
-      const [first, ...later] = violationsOf(track, id);
+      const [first, ...later] = violationsOf(track, id).map((violation) => ({
+        ...violation,
+        expected: lesson.isExpected(id, violation.frame),
+      }));
       if (first === undefined) return { ...invariant, broken: null };
-      const expected = lesson.isExpected(id, first.frame);
-      return { ...invariant, broken: { ...first, expected, ...(later.length > 0 && { later }) } };
+      return { ...invariant, broken: { ...first, ...(later.length > 0 && { later }) } };
     }),
     forkedFrom: run.forkedFrom,
     origin: originOf(run, around.repository),

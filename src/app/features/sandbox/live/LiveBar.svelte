@@ -22,18 +22,12 @@
   const { run }: { run: RunInfo } = $props();
   const { session, commands, runs, notify } = getRunContext();
   const frame = $derived(session.moment === null ? undefined : shownFrame(session.moment));
-  const view = $derived(frame?.view);
   const scoreboard = $derived(
     frame === undefined
       ? null
       : (frame.cluster?.scoreboard ?? scoreboardOf(frame.view, frame.produceRequests)),
   );
-  const running = $derived({
-    modelId: run.modelId,
-    config: run.config,
-    openPartition: frame?.partition ?? null,
-  });
-  const settings = $derived(view === undefined ? [] : settingsOf(running, view));
+  const settings = $derived(frame === undefined ? [] : settingsOf(run, frame));
   /** The two settings that decide most outcomes have buttons of their own. MiniKafka's calls take their place. */
   const featured = $derived(
     run.capabilities.network
@@ -53,7 +47,7 @@
   }
 
   function startFresh(): void {
-    if (view !== undefined) start({ modelId: run.modelId, config: currentConfig(running, view) });
+    if (frame !== undefined) start({ modelId: run.modelId, config: currentConfig(run, frame) });
   }
 
   function apply({ isCurrent, change }: Setting['choices'][number]): void {
@@ -88,7 +82,8 @@
   }
 </script>
 
-{#if view !== undefined}
+{#if frame !== undefined}
+  {@const { view } = frame}
   <section
     aria-label={sandboxBar().sandbox}
     data-testid="sandbox-bar"
@@ -123,7 +118,7 @@
     {/if}
   </div>
   {#if showsSettings}
-    <SettingsDialog {run} {view} onclose={() => (showsSettings = false)} />
+    <SettingsDialog {run} {frame} onclose={() => (showsSettings = false)} />
   {/if}
 {/if}
 

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ClusterConfig } from '../../../../core/model';
-  import type { ClusterView } from '../../../../core/view';
   import {
     resolveConsumerSettings,
     resolveProducerSettings,
@@ -12,20 +11,21 @@
   import SegmentedSwitch from '../../../ui/SegmentedSwitch.svelte';
   import ConfigPanel from '../../configuration/ConfigPanel.svelte';
   import { liveSandbox as t } from '../messages/live-sandbox';
+  import { withKeys } from '../new-sandbox';
   import ClientSettings from './ClientSettings.svelte';
-  import { currentConfig } from './settings';
+  import { currentConfig, type ShownFrame } from './settings';
 
   /** Every setting of the clients and the cluster, under Kafka's names. */
-  const { run, view, onclose }: { run: RunInfo; view: ClusterView<unknown>; onclose: () => void } =
+  const { run, frame, onclose }: { run: RunInfo; frame: ShownFrame; onclose: () => void } =
     $props();
   const { session, commands, runs, clearInputFailure } = getRunContext();
 
   // The cluster keeps running behind the dialog, which must not reset what is being typed.
   const { modelId, config, producer, consumer } = untrack(() => ({
     modelId: run.modelId,
-    config: currentConfig({ ...run, openPartition: session.partition }, view),
-    producer: view.clients?.producers[0],
-    consumer: view.clients?.consumers[0],
+    config: currentConfig(run, frame),
+    producer: frame.view.clients?.producers[0],
+    consumer: frame.view.clients?.consumers[0],
   }));
   const parts = [
     ...(producer === undefined ? [] : (['producer'] as const)),
@@ -39,7 +39,8 @@
     scenarioId: string | null,
     title: string,
   ): Promise<void> {
-    if (await runs.startLive(modelId, next, { scenarioId, title })) onclose();
+    const fitted = withKeys(modelId, next, config);
+    if (await runs.startLive(modelId, fitted, { scenarioId, title })) onclose();
   }
 </script>
 

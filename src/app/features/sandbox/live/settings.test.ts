@@ -1,6 +1,7 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { scenario as twoTopics } from '../../../../content/course/k0-11-topic-across-brokers';
 import { eachPartition } from '../../../../engine/partitions/each-partition';
+import type { TrackHandle } from '../../../../engine/track-handle';
 import { newRunSettings } from '../../../../models/kafka/defaults';
 import { openTrack } from '../../../../models/load';
 import { frameData } from '../../../../worker/frames/frame-data';
@@ -9,10 +10,13 @@ import { currentConfig, settingsOf } from './settings';
 
 type Open = Awaited<ReturnType<typeof openTrack>>;
 
-const labelsOf = (track: Open) => settingsOf(track, track.end.view).map(({ label }) => label);
+const lastFrame = (track: TrackHandle) =>
+  frameData(track, track.frame(track.frameCount - 1), { columns: 4 });
+
+const labelsOf = (track: Open) => settingsOf(track, lastFrame(track)).map(({ label }) => label);
 
 async function choose(track: Open, label: string): Promise<Open> {
-  const choices = settingsOf(track, track.end.view).flatMap((setting) => setting.choices);
+  const choices = settingsOf(track, lastFrame(track)).flatMap((setting) => setting.choices);
   const change = choices.find((choice) => choice.label === label)?.change;
   if (change === undefined) throw new Error(`No choice ${label}`);
   if (typeof change === 'function') return await openTrack(change().modelId, change().config);
@@ -88,9 +92,9 @@ it('writes to every partition of a cluster in turn', async () => {
 
 it('keeps a consumer of another partition than the open one', async () => {
   const track = (await openTrack('kafka', newClusterSandbox().config)).inPartition(3);
-  const { view } = frameData(track, track.frame(track.frameCount - 1), { columns: 4 });
+  const { view } = lastFrame(track);
   expect(view.clients?.consumers).toEqual([]);
-  expect(currentConfig(track, view)).toMatchObject({
+  expect(currentConfig(track, { view })).toMatchObject({
     clients: { consumers: [{ client: 'consumer' }] },
   });
 });
@@ -103,7 +107,7 @@ it('keeps the topics, partitions and keys that the clients were given', async ()
   track.perform({ type: 'configureProducer', ...producer });
   track.perform({ type: 'configureConsumer', ...consumer });
   for (const { end } of [track, track.inPartition(1)]) {
-    expect(currentConfig(track, end.view, { 'kafka.partitions': '4' })).toMatchObject({
+    expect(currentConfig(track, end, { 'kafka.partitions': '4' })).toMatchObject({
       clients: { producers: [producer], consumers: [consumer] },
     });
   }
@@ -124,7 +128,7 @@ it('moves a consumer whose partition the new cluster does not have', async () =>
 
 it('offers only numbers of partitions that leave every topic in place', async () => {
   const track = await openTrack('kafka', twoTopics.config);
-  const setting = settingsOf(track, track.end.view).find(({ id }) => id === 'partitions');
+  const setting = settingsOf(track, lastFrame(track)).find(({ id }) => id === 'partitions');
   expect(setting?.choices[0]?.label).toBe('3 partitions');
   const replicas = eachPartition(await choose(track, '3 partitions')).map(
     ({ end }) => end.view.partition.replicas.length,
@@ -132,21 +136,86 @@ it('offers only numbers of partitions that leave every topic in place', async ()
   expect(replicas).toEqual([3, 2, 2]);
 });
 
-it('keeps each topic’s own settings while a partition of the second topic is open', async () => {
-  const topics = [
-    { name: 'a', minInsyncReplicas: 2, replicas: [[1, 2, 3]] },
-    { name: 'b', minInsyncReplicas: 3, replicas: [[1, 2, 3]] },
-  ];
-  const config = { ...twoTopics.config, kafka: { ...newRunSettings([1, 2, 3, 4]), topics } };
-  const track = await openTrack('kafka', config);
-  track.perform({ type: 'alterConfig', topic: 'b', name: 'min.insync.replicas', value: 1 });
-  track.perform({ type: 'advanceClock', ms: 500 });
-  const run = { modelId: 'kafka', config, openPartition: 'b-0' };
-  const choices = settingsOf(run, track.inPartition(1).end.view).flatMap((each) => each.choices);
-  for (const label of ['Kafka 3.6', '5 brokers']) {
-    const change = choices.find((choice) => choice.label === label)?.change;
-    expect(typeof change === 'function' && change().config).toMatchObject({
-      kafka: { topics: [{ minInsyncReplicas: 2 }, { minInsyncReplicas: 1 }] },
+describe('with two topics', () => {
+  const a = { name: 'a', minInsyncReplicas: 2, partitions: 2, replicationFactor: 3 };
+  const b = { ...a, name: 'b', minInsyncReplicas: 1, partitions: 1, replicationFactor: 1 };
+  const topics = [a, { ...b, uncleanLeaderElection: true }];
+  const open = () =>
+    openTrack('kafka', {
+      ...twoTopics.config,
+      clients: { producers: [], consumers: [] },
+      kafka: { ...newRunSettings([1, 2, 3, 4]), topics },
     });
-  }
+  const changeOf = (track: TrackHandle, label: string, frame = lastFrame(track)) => {
+    const choices = settingsOf(track, frame).flatMap((setting) => setting.choices);
+    const change = choices.find((choice) => choice.label === label)?.change;
+    return typeof change === 'function' ? change().config : change;
+  };
+
+  it('shows and changes the first topic in the cluster view, whichever topic the event concerns', async () => {
+    const track = await open();
+    track.perform({ type: 'produce', acks: 'all', values: ['x'], topic: 'b' });
+    track.perform({ type: 'advanceClock', ms: 200 });
+    const frames = track
+      .frames({ from: 0, to: track.frameCount })
+      .map((frame) => frameData(track, frame, { columns: 4 }));
+    expect(frames.map(({ view }) => view.settings.minInsyncReplicas)).toContain(1);
+    for (const frame of frames) {
+      expect(settingsOf(track, frame).map(({ label }) => label)).toEqual(
+        expect.arrayContaining([
+          'a: 3 replicas',
+          'a: min.insync.replicas=2',
+          'a: Unclean election off',
+        ]),
+      );
+      expect(changeOf(track, 'min.insync.replicas=3', frame)).toMatchObject({ topic: 'a' });
+      expect(changeOf(track, 'Kafka 3.6', frame)).toMatchObject({
+        kafka: { topics: [{ ...a, uncleanLeaderElection: false }, topics[1]] },
+      });
+    }
+  });
+
+  it('shows and changes the topic of the open partition', async () => {
+    const track = (await open()).inPartition(2);
+    expect(settingsOf(track, lastFrame(track)).map(({ label }) => label)).toContain('b: 1 replica');
+    expect(changeOf(track, 'Unclean election off')).toMatchObject({ topic: 'b', value: 0 });
+    expect(changeOf(track, '2 replicas')).toMatchObject({
+      kafka: { topics: [a, { ...b, replicationFactor: 2 }] },
+    });
+  });
+
+  it.each([null, 2])('keeps each replication factor that fits, with %s open', async (partition) => {
+    const track = (await open()).inPartition(partition);
+    expect(changeOf(track, '5 brokers')).toMatchObject({ kafka: { topics } });
+    expect(changeOf(track, '2 brokers')).toMatchObject({
+      kafka: { topics: [{ ...a, replicationFactor: 2 }, b] },
+    });
+    expect(changeOf(track, '1 broker')).toMatchObject({
+      kafka: { topics: [{ minInsyncReplicas: 1, replicationFactor: 1 }, b] },
+    });
+  });
+
+  it('places listed replicas again on fewer brokers', async () => {
+    const track = await choose(await openTrack('kafka', twoTopics.config), '2 brokers');
+    for (const { end } of eachPartition(track))
+      expect(end.view.partition.replicas.toSorted((one, other) => one - other)).toEqual([1, 2]);
+  });
+
+  it.each([null, 0, 2])('keeps live changes to every topic, with %s open', async (partition) => {
+    const track = await open();
+    track.perform({ type: 'alterConfig', topic: 'a', name: 'min.insync.replicas', value: 3 });
+    const name = 'unclean.leader.election.enable';
+    track.perform({ type: 'alterConfig', topic: 'b', name, value: 0 });
+    track.perform({ type: 'advanceClock', ms: 500 });
+    for (const label of ['Kafka 3.6', '5 brokers']) {
+      expect(changeOf(track.inPartition(partition), label)).toMatchObject({
+        kafka: {
+          topics: [
+            { minInsyncReplicas: 3 },
+            { minInsyncReplicas: 1, uncleanLeaderElection: false },
+          ],
+        },
+      });
+    }
+  });
 });

@@ -1,10 +1,12 @@
-import type { Command } from '../../../../core/command';
+import type { Command, CommandOf } from '../../../../core/command';
 import type { ClusterConfig } from '../../../../core/model';
 import type { ClusterView } from '../../../../core/view';
 import { modelOf } from '../../../../models';
 import { configFormOf } from '../../../../models/config-forms';
 import type { FieldValues } from '../../../../models/common/command-definition';
 import { splitPartitionName } from '../../../../models/common/target';
+import { partitionCountOf } from '../../../../models/kafka/topics/topic-setup';
+import type { LiveTopic } from '../../../../worker/protocol';
 import { liveSandbox as t } from '../messages/live-sandbox';
 import { newSandbox, withKeys } from '../new-sandbox';
 
@@ -16,9 +18,17 @@ export interface Cluster {
   readonly config: ClusterConfig;
 }
 
-/** A cluster whose view shows `openPartition`, or else its first partition. */
-interface Running extends Cluster {
-  readonly openPartition?: string | null;
+/** What the settings are read from. In the cluster view, `view` is that of any one partition. */
+export interface ShownFrame {
+  readonly view: View;
+  readonly topics?: readonly LiveTopic[];
+  readonly partition?: string;
+}
+
+/** The topic that the bar shows and changes. */
+interface ShownTopic extends Omit<LiveTopic, 'name'> {
+  /** Absent unless the run has several topics. */
+  readonly name?: string;
 }
 
 /** Makes the change that starts a new cluster with other values in its configuration form. */
@@ -55,9 +65,14 @@ const SEND_INTERVALS_MS = [0, 2_000, 1_000, 200, 50];
 export const ACKS = ['all', '1', '0'];
 
 /** The configuration that starts a new cluster with the settings that are in effect now. */
-export function currentConfig(run: Running, view: View, changes: FieldValues = {}): ClusterConfig {
+export function currentConfig(
+  run: Cluster,
+  frame: ShownFrame,
+  changes: FieldValues = {},
+): ClusterConfig {
   const { modelId } = run;
-  const config = withCurrentClients(withCurrentTopic(run, view), view);
+  const { view, topics = [] } = frame;
+  const config = withCurrentClients(withLiveTopics(run.config, topics), view);
   const ofOnlyTopic = topicsOf(config).length < 2 && {
     minInsyncReplicas: String(view.settings.minInsyncReplicas),
     'kafka.uncleanLeaderElection': String(view.controller?.uncleanLeaderElection ?? false),
@@ -70,17 +85,56 @@ function topicsOf(config: ClusterConfig) {
   return 'kafka' in config ? (config.kafka.topics ?? []) : [];
 }
 
-/** A view has the settings of one topic. The form would apply them to all, so with several they go to that topic here. */
-function withCurrentTopic({ config, openPartition }: Running, view: View): ClusterConfig {
-  const all = topicsOf(config);
-  if (!('kafka' in config) || all.length < 2) return config;
-  const shown = splitPartitionName(openPartition ?? '')?.topic ?? all[0]?.name;
-  const { minInsyncReplicas } = view.settings;
-  const uncleanLeaderElection = view.controller?.uncleanLeaderElection ?? false;
-  const topics = all.map((topic) =>
-    topic.name === shown ? { ...topic, minInsyncReplicas, uncleanLeaderElection } : topic,
-  );
+/** The form applies a setting to all topics, so with several, each gets its own here. */
+function withLiveTopics(config: ClusterConfig, live: readonly LiveTopic[]): ClusterConfig {
+  if (!('kafka' in config) || live.length < 2) return config;
+  const topics = topicsOf(config).map((topic, index) => {
+    const { minInsyncReplicas, uncleanLeaderElection = false } = live[index] ?? topic;
+    return { ...topic, minInsyncReplicas, uncleanLeaderElection };
+  });
   return { ...config, kafka: { ...config.kafka, topics } };
+}
+
+/** Places the replicas of these topics again. Their replication factor and min.insync.replicas are capped to fit. */
+function withPlaced(config: ClusterConfig, placed: readonly LiveTopic[]): ClusterConfig {
+  if (!('kafka' in config)) return config;
+  const topics = topicsOf(config).map((topic) => {
+    const live = placed.find(({ name }) => name === topic.name);
+    if (live === undefined) return topic;
+    const replicationFactor = Math.min(live.replicationFactor, config.brokers.length);
+    const minInsyncReplicas = Math.min(live.minInsyncReplicas, replicationFactor);
+    return { ...live, minInsyncReplicas, partitions: partitionCountOf(topic), replicationFactor };
+  });
+  return { ...config, kafka: { ...config.kafka, topics, startAtRest: true } };
+}
+
+/** That of the open partition, or else the first. */
+function shownTopic({ view, topics = [], partition = '' }: ShownFrame): ShownTopic {
+  const open = splitPartitionName(partition)?.topic;
+  const live = topics.find(({ name }) => name === open) ?? topics[0];
+  if (live !== undefined && topics.length > 1) return live;
+  return {
+    minInsyncReplicas: view.settings.minInsyncReplicas,
+    uncleanLeaderElection: view.controller?.uncleanLeaderElection ?? false,
+    replicationFactor: live?.replicationFactor ?? view.partition.replicas.length,
+  };
+}
+
+function labelFor({ name }: ShownTopic, label: string): string {
+  return name === undefined ? label : t().ofTopic(name, label);
+}
+
+function alterConfig(
+  topic: ShownTopic,
+  name: CommandOf<'alterConfig'>['name'],
+  value: number,
+): Command {
+  return {
+    type: 'alterConfig',
+    name,
+    value,
+    ...(topic.name !== undefined && { topic: topic.name }),
+  };
 }
 
 function parseChanges({ modelId, config }: Cluster, changes: FieldValues) {
@@ -111,32 +165,33 @@ function withCurrentClients(cluster: ClusterConfig, view: View): ClusterConfig {
 }
 
 /** The settings bar of a run at one frame. */
-export function settingsOf(run: Running, view: View): readonly Setting[] {
+export function settingsOf(run: Cluster, frame: ShownFrame): readonly Setting[] {
   const restart = (changes: FieldValues) => (): Cluster => ({
     modelId: run.modelId,
-    config: currentConfig(run, view, changes),
+    config: currentConfig(run, frame, changes),
   });
-  const replicas = view.partition.replicas.length;
-  const { minInsyncReplicas } = view.settings;
+  const topic = shownTopic(frame);
+  const { minInsyncReplicas, replicationFactor } = topic;
+  const { view } = frame;
   const { controller } = view;
   return [
     versionSetting(run, restart),
-    ...sizeSettings(run, view, restart),
+    ...sizeSettings(run, frame, restart),
     ...(controller === null ? [] : [zonesSetting(view, restart)]),
     {
       id: 'minIsr',
-      label: `min.insync.replicas=${minInsyncReplicas}`,
+      label: labelFor(topic, `min.insync.replicas=${minInsyncReplicas}`),
       title: controller === null ? t().startsNewCluster : t().changesTopic,
-      choices: REPLICA_COUNTS.slice(0, replicas).map((value) => ({
+      choices: REPLICA_COUNTS.slice(0, replicationFactor).map((value) => ({
         label: `min.insync.replicas=${value}`,
         isCurrent: value === minInsyncReplicas,
         change:
           controller === null
             ? restart({ minInsyncReplicas: String(value) })
-            : { type: 'alterConfig', name: 'min.insync.replicas', value },
+            : alterConfig(topic, 'min.insync.replicas', value),
       })),
     },
-    ...(controller === null ? [] : [uncleanSetting(controller.uncleanLeaderElection)]),
+    ...(controller === null ? [] : [uncleanSetting(topic)]),
     ...producerSettings(view),
   ];
 }
@@ -172,17 +227,32 @@ function versionSetting(run: Cluster, restart: Restart): Setting {
 }
 
 /** With one partition, the number of brokers follows from that of the replicas. */
-function sizeSettings(run: Cluster, view: View, restart: Restart): readonly Setting[] {
+function sizeSettings(run: Cluster, frame: ShownFrame, restart: Restart): readonly Setting[] {
+  const { view, topics = [] } = frame;
   const fields = configFormOf(run.modelId).fields(run.config);
   const field = fields.find(({ name }) => name === 'kafka.partitions');
   if (field === undefined) return [replicasSetting(view, restart)];
   const partitions = Number(field.start);
-  const [brokers, replicas] = [view.brokers.length, view.partition.replicas.length];
+  const topic = shownTopic(frame);
+  const [brokers, replicas] = [view.brokers.length, topic.replicationFactor];
+  const hasTopics = topics.length > 1;
   const sized = (size: { partitions?: number; brokers?: number; replicas?: number }) => {
     const count = size.brokers ?? Math.max(brokers, size.replicas ?? 0);
     const factor = Math.min(count, size.replicas ?? replicas);
+    const ofBrokers = count !== brokers && { brokers: idsUpTo(count), 'kafka.metadataMs': '' };
+    if (hasTopics) {
+      const placed = topics
+        .filter(({ name }) => name === topic.name || count !== brokers)
+        .map((each) => (each.name === topic.name ? { ...each, replicationFactor: factor } : each));
+      // The form has one replication factor for all topics, and rejects one that exceeds the brokers.
+      const changes = ofBrokers === false ? {} : { ...ofBrokers, 'kafka.replicationFactor': '' };
+      return () => ({
+        modelId: run.modelId,
+        config: withPlaced(currentConfig(run, frame, changes), placed),
+      });
+    }
     return restart({
-      ...(count !== brokers && { brokers: idsUpTo(count), 'kafka.metadataMs': '' }),
+      ...ofBrokers,
       ...(factor < view.settings.minInsyncReplicas && { minInsyncReplicas: String(factor) }),
       'kafka.replicas': '',
       'kafka.partitions': String(size.partitions ?? partitions),
@@ -191,13 +261,12 @@ function sizeSettings(run: Cluster, view: View, restart: Restart): readonly Sett
   };
   // With several topics, a new number of partitions must leave each topic a partition and its own replication factor.
   const resized = (count: number) => ({ 'kafka.partitions': String(count) });
-  const hasTopics = topicsOf(run.config).length > 1;
   const partitionCounts = PARTITION_COUNTS.filter(
     (count) => !hasTopics || 'config' in parseChanges(run, resized(count)),
   );
   const setting = (id: 'partitions' | 'brokers' | 'replicas', current: number): Setting => ({
     id,
-    label: t()[id](current),
+    label: id === 'replicas' ? labelFor(topic, t()[id](current)) : t()[id](current),
     title: t().startsNewCluster,
     choices: (id === 'partitions' ? partitionCounts : REPLICA_COUNTS).map((count) => ({
       label: t()[id](count),
@@ -269,16 +338,17 @@ function zonesSetting(view: View, restart: Restart): Setting {
   };
 }
 
-function uncleanSetting(isOn: boolean): Setting {
+function uncleanSetting(topic: ShownTopic): Setting {
+  const isOn = topic.uncleanLeaderElection;
   const labelOf = (on: boolean): string => (on ? t().uncleanOn : t().uncleanOff);
   return {
     id: 'unclean',
-    label: labelOf(isOn),
+    label: labelFor(topic, labelOf(isOn)),
     title: 'unclean.leader.election.enable',
     choices: [false, true].map((on) => ({
       label: labelOf(on),
       isCurrent: on === isOn,
-      change: { type: 'alterConfig', name: 'unclean.leader.election.enable', value: Number(on) },
+      change: alterConfig(topic, 'unclean.leader.election.enable', Number(on)),
     })),
   };
 }
