@@ -4,6 +4,7 @@ import { lastUpTo } from '../../engine/last-up-to';
 import { reachedStep } from '../../engine/reached-step';
 import type { InvariantInfo, StepInfo } from '../../worker/protocol';
 import type { Session } from './session.svelte';
+import { violationsIn } from './violations';
 
 /** What the lesson says at the playhead. */
 export class Narrative {
@@ -24,10 +25,19 @@ export class Narrative {
   readonly narration: string | null = $derived.by(() =>
     this.step?.frame === this.index ? this.step.text : null,
   );
-  /** The invariants that are first violated at exactly this frame. */
-  readonly violations: readonly InvariantInfo[] = $derived.by(
-    () => this.session.run?.invariants.filter(({ broken }) => broken?.frame === this.index) ?? [],
-  );
+  /** The invariants that are first violated in a shown partition at this frame, each with that violation. */
+  readonly violations: readonly InvariantInfo[] = $derived.by(() => {
+    const { run, moment, partition } = this.session;
+    // In the cluster view, the frames of a group share one picture and one caption.
+    const group = moment?.frame.cluster === undefined ? undefined : moment.frame.group;
+    const from = group?.first ?? this.index;
+    return (run?.invariants ?? []).flatMap((invariant) => {
+      const broken = violationsIn(invariant, partition).find(
+        ({ frame }) => frame >= from && frame <= this.index,
+      );
+      return broken === undefined ? [] : { ...invariant, broken };
+    });
+  });
   /** The invariants that were violated at or before this frame. */
   readonly violatedSoFar: readonly InvariantInfo[] = $derived.by(
     () =>

@@ -19,9 +19,9 @@
   <div class="since" style:left="{first.x}px" style:width="{right - first.x}px"></div>
 {/if}
 {#each violations as { frame, x, invariants } (frame)}
-  {@const names = series(
-    invariants.map(({ id, expected }) => (expected ? t().expectedViolation(id) : id)),
-  )}
+  {@const names = series([
+    ...new Set(invariants.map(({ id, expected }) => (expected ? t().expectedViolation(id) : id))),
+  ])}
   <button
     type="button"
     aria-label={t().violationButton(

@@ -54,7 +54,7 @@
   const scale = $derived(frameScale({ left: layout.left, width: layout.width, frames: room }));
   const bands = $derived(brokers.map((broker) => bandOf(overview, broker, scale, until)));
   const idle = $derived(idleMarks(notableGaps(overview.gaps, liveFrom), scale));
-  const violations = $derived(violationMarks(run.invariants, scale, until));
+  const violations = $derived(violationMarks(run.invariants, scale, until, session.partition));
   const markers = $derived(markersOf(run, overview, scale, until));
 
   const { index } = $derived(session);

@@ -26,7 +26,7 @@
           <b>{statement}</b>
           {#each [broken, ...(broken.later ?? [])] as { frame, partition, finding }, index (partition)}
             {#if frame <= narrative.index}
-              {#if partition !== undefined}<p>{partition}</p>{/if}
+              {#if partition !== undefined}<p><b>{partition}</b></p>{/if}
               <p>{finding}</p>
               {#if index === 0 && broken.expected}<p>{t().expectedViolation}</p>{/if}
               <button

@@ -82,6 +82,15 @@ describe('violationMarks', () => {
     ]);
   });
 
+  it('marks a violation in each partition, or only that of the open one', () => {
+    const first = { frame: 3, finding: 'first', expected: false, partition: 't-0' };
+    const later = [{ ...first, frame: 8, finding: 'later', partition: 't-1' }];
+    const invariants = [{ ...broken('a', null), broken: { ...first, later } }, broken('b', 5)];
+    const framesIn = (partition: string | null) =>
+      violationMarks(invariants, wide, 11, partition).map(({ frame }) => frame);
+    expect([null, 't-0', 't-1', 't-2'].map(framesIn)).toEqual([[3, 5, 8], [3, 5], [5, 8], [5]]);
+  });
+
   it('hides what breaks in the future', () => {
     expect(violationMarks([broken('a', 9)], wide, 5)).toEqual([]);
   });

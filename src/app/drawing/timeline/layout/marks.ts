@@ -1,5 +1,6 @@
 import type { FrameIndex } from '../../../../core/ids';
 import type { InvariantInfo, Overview } from '../../../../worker/protocol';
+import { violationsIn } from '../../../run/violations';
 import { priorityOf } from './glyphs';
 import type { FrameScale } from './scale';
 
@@ -25,17 +26,17 @@ interface Broken {
   readonly expected: boolean;
 }
 
-/** The invariants that break before frame `until`. */
+/** The invariants that break before frame `until`, in the open partition or else in any. */
 export function violationMarks(
   invariants: readonly InvariantInfo[],
   scale: FrameScale,
   until: number,
+  partition: string | null = null,
 ): readonly ViolationMark[] {
   const found: ViolationMark[] = [];
   const inOrder = invariants
-    .flatMap(({ id, broken }) =>
-      broken !== null && broken.frame < until ? [{ id, ...broken }] : [],
-    )
+    .flatMap((each) => violationsIn(each, partition).map((broken) => ({ id: each.id, ...broken })))
+    .filter(({ frame }) => frame < until)
     .sort((one, other) => one.frame - other.frame);
   for (const { frame, ...broken } of inOrder) {
     const x = scale.center(frame);
