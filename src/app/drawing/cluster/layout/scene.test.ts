@@ -3,6 +3,7 @@ import type { Command } from '../../../../core/command';
 import { defined } from '../../../../core/testing/defined';
 import { loadLanguage } from '../../../../i18n/load';
 import { choose, ENGLISH } from '../../../../i18n/messages';
+import { GENERATIONS } from '../../../../models/kafka/versions';
 import { roundRobinPlacement } from '../../../../models/kafka/zones/placement';
 import type { FrameData } from '../../../../worker/protocol';
 import { middleOf } from '../../../ui/layout/geometry';
@@ -280,6 +281,22 @@ describe('a still', () => {
     const { tokens, cards } = clusterPictureOf(momentAt(crash, (each) => each === recovered));
     expect(tokens.map(({ tone }) => tone)).toEqual(['ok', 'ok']);
     expect(linesOf(cards, 'controller')).toContain('Under-replicated 3 including 1 offline');
+  });
+
+  test('without ELR, does not count an offline partition with one replica as under-replicated', async () => {
+    const frames = await clusterFrames({
+      brokers: [1, 2, 3],
+      topics: [
+        { name: 'a', minInsyncReplicas: 1, replicas: [[1]] },
+        { name: 'b', minInsyncReplicas: 1, replicas: [[1, 2]] },
+      ],
+      commands: [{ type: 'crash', node: 1 }, { type: 'crash', node: 2 }, clock(15_000)],
+      behaviour: GENERATIONS['3.6'],
+    });
+    const { cards } = clusterPictureOf(momentAt(frames, (each) => each === frames.at(-1)));
+    expect(linesOf(cards, 'controller')).toEqual(
+      expect.arrayContaining(['Under-replicated 1 including 1 offline', 'Offline 2']),
+    );
   });
 
   test('names the operator at the end of an arrow, at every size', async () => {

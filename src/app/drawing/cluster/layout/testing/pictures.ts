@@ -1,5 +1,6 @@
 import type { Command } from '../../../../../core/command';
 import type { BrokerId } from '../../../../../core/ids';
+import type { KafkaBehaviour } from '../../../../../models/kafka/config-schema';
 import { kafkaCluster } from '../../../../../models/kafka/scenario-config';
 import type { TopicSetup } from '../../../../../models/kafka/topics/topic-setup';
 import type { Placement } from '../../../../../models/kafka/zones/placement';
@@ -20,15 +21,24 @@ export interface Setup {
   readonly topics: readonly TopicSetup[];
   readonly commands: readonly Command[];
   readonly placement?: Placement;
+  readonly behaviour?: KafkaBehaviour;
 }
 
 /** Every frame of a run with a producer named `p`, in the cluster view or with one partition open. */
 export async function clusterFrames(
-  { brokers, topics, commands, placement }: Setup,
+  { brokers, topics, commands, placement, behaviour }: Setup,
   partition: number | null = null,
 ): Promise<readonly FrameData[]> {
   const whole = await openTrack('kafka', {
-    ...kafkaCluster({ brokers, kafka: { topics, startAtRest: true, ...placement } }),
+    ...kafkaCluster({
+      brokers,
+      kafka: {
+        topics,
+        startAtRest: true,
+        ...placement,
+        ...(behaviour !== undefined && { behaviour }),
+      },
+    }),
     clients: { producers: [{ client: 'p', config: {} }], consumers: [] },
   });
   for (const command of commands) whole.perform(command);
