@@ -9,7 +9,6 @@ import { modelOf } from '../../models';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { FrameRange, FramesParams } from '../protocol';
 import { loaded } from '../validation/rejection';
-import { explainSelection } from './explain-selection';
 import { captionOf, frameData, frameSentence, shownTransition } from './frame-data';
 import type { Script } from './subject/script';
 import { checkFrame } from '../validation/check-frame';
@@ -106,9 +105,8 @@ export async function explainResponse(
   { frame, selection }: { frame: FrameIndex; selection: Selection },
 ) {
   checkFrame(track, frame, 'frame');
-  const partition = track.partition ?? track.rows.partitions[frame] ?? 0;
-  const explainer = await loaded(track.inPartition(partition).loadExplainer());
-  const answer = explainSelection(explainer, frame, selection);
+  const { explainInCluster } = await loaded(import('./explain-in-cluster'));
+  const answer = await explainInCluster(track, frame, selection);
   return { type: 'explained', answer } as const;
 }
 

@@ -1,0 +1,57 @@
+/** A model explains one partition at a time. In the cluster view, this picks the one that says the most, and names it. */
+import type { FrameIndex } from '../../core/ids';
+import type { Selection } from '../../core/model';
+import type { ClusterView } from '../../core/view';
+import { eachPartition } from '../../engine/partitions/each-partition';
+import type { TrackHandle } from '../../engine/track-handle';
+import { targets } from '../../models/common/messages/targets';
+import type { Answer } from '../protocol';
+import { loaded } from '../validation/rejection';
+import { explainSelection } from './explain-selection';
+
+/** Their explanations hold for the whole cluster, or name their partition already. */
+const UNNAMED: readonly Selection['kind'][] = ['frame', 'link', 'message', 'metadata'];
+
+/** Like `explainSelection`, for a whole run too. */
+export async function explainInCluster(
+  track: TrackHandle,
+  frame: FrameIndex,
+  selection: Selection,
+): Promise<Answer | null> {
+  if (track.partition !== null || track.partitionNames.length === 0)
+    return explainSelection(await loaded(track.loadExplainer()), frame, selection);
+  const own = track.rows.partitions[frame] ?? 0;
+  const explainers = await loaded(
+    Promise.all(eachPartition(track).map(async (one) => await one.loadExplainer())),
+  );
+  const ranks = explainers.map((explainer, partition) => {
+    const closeness = closenessOf(selection, explainer.track.frame(frame).after.view);
+    const isWaiting = closeness > 0 && explainer.whyNotOf(frame, selection) !== null;
+    return (isWaiting ? 8 : 0) + 2 * closeness + Number(partition === own);
+  });
+  const chosen = ranks.indexOf(Math.max(...ranks));
+  const explainer = explainers[chosen];
+  const answer = explainer === undefined ? null : explainSelection(explainer, frame, selection);
+  if (answer === null || UNNAMED.includes(selection.kind)) return answer;
+  const named = (text: string): string => targets().about(track.partitionNames[chosen] ?? '', text);
+  const { sentence, whyNot } = answer;
+  return {
+    ...answer,
+    sentence: named(sentence),
+    ...(whyNot !== undefined && { whyNot: named(whyNot) }),
+  };
+}
+
+/** How much the selected thing has to do with a partition, from 0 for nothing to 2. */
+function closenessOf(selection: Selection, { partition, messages, clients }: ClusterView): number {
+  if (selection.kind === 'frame') return 0;
+  if (selection.kind === 'broker') {
+    const { broker } = selection;
+    return partition.leader === broker ? 2 : Number(partition.replicas.includes(broker));
+  }
+  if (selection.kind === 'message')
+    return Number(messages.some(({ id }) => id === selection.message));
+  if (selection.kind !== 'client' || selection.role === 'producer') return 1;
+  const { consumers = [] } = clients ?? {};
+  return Number(consumers.some(({ name }) => name === (selection.name ?? name)));
+}
