@@ -67,6 +67,18 @@ export function absentFrom(
   );
 }
 
+/** The other partitions in which something of the same kind happens at the same instant. */
+export function partitionsSharing(
+  one: Consequence,
+  events: readonly PreviewedEvent[],
+): readonly string[] {
+  if (one.cause.partitionName === undefined || !isMajor(one)) return [];
+  const names = consequencesOf(events)
+    .filter((other) => other.kind === one.kind && timeOf(other) === timeOf(one))
+    .flatMap(({ cause }) => cause.partitionName ?? []);
+  return [...new Set(names)].filter((name) => name !== one.cause.partitionName);
+}
+
 type Finding = Omit<Consequence, 'cause'>;
 
 function named(finding: Finding, { partitionName }: PreviewedEvent): Finding {

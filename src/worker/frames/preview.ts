@@ -14,7 +14,7 @@ import { forkAt } from '../../engine/fork';
 import { eachPartition } from '../../engine/partitions/each-partition';
 import type { PreviewedEvent } from '../../engine/preview';
 import type { TrackHandle } from '../../engine/track-handle';
-import { ended, roundedDuration } from '../../i18n/words';
+import { ended, listed, paragraph, roundedDuration } from '../../i18n/words';
 import { preview as t } from '../messages/preview';
 import type { Preview } from '../protocol';
 import { checkFrame } from '../validation/check-frame';
@@ -24,6 +24,7 @@ import {
   absentFrom,
   consequencesOf,
   isMajor,
+  partitionsSharing,
   SAME_TIME_MS,
   timeOf,
   withHarm,
@@ -68,13 +69,13 @@ export function previewResponse(
     (one) => one.frame(track.lastFrameOf(step)).after.history.produceRequests,
   );
   const { summary, events } = summaryOf({ track, step, command, handMade }, request.withinMs);
-  const listed = events.toSpliced(SENTENCES_LISTED, events.length - SENTENCES_LISTED - 1);
+  const shown = events.toSpliced(SENTENCES_LISTED, events.length - SENTENCES_LISTED - 1);
   return {
     type: 'previewed',
     notBefore: frame === after ? null : frame,
     summary,
-    sentences: listed.map(({ event, before, after }) => track.sentenceOf(event, before, after)),
-    omitted: events.length - listed.length,
+    sentences: shown.map(({ event, before, after }) => track.sentenceOf(event, before, after)),
+    omitted: events.length - shown.length,
   };
 }
 
@@ -215,15 +216,18 @@ function lookAhead<Found>(
 }
 
 function consequenceSummary(
-  { clause, cause }: Consequence,
+  consequence: Consequence,
   events: readonly PreviewedEvent[],
   handMade: HandMade,
 ): Summary {
+  const { clause, cause } = consequence;
   const before = upTo(cause, events);
   const summary = ended(
     withHarm(timed(clause, cause, events), events.slice(before.length - 1), handMade),
   );
-  return { summary, events: before };
+  const others = partitionsSharing(consequence, events);
+  const also = others.length === 0 ? [] : [t().alsoIn(others.length, listed(others))];
+  return { summary: paragraph([summary, ...also]), events: before };
 }
 
 /** Whole seconds, since the timers move on while the user reads. Less than a second is not worth a word. */

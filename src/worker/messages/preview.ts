@@ -26,6 +26,8 @@ export const preview = messages('preview', {
     `${clause}, and writes are rejected with ${error}`,
 
   withError: (clause: Value, error: Value) => `${clause} (${error}).`,
+  alsoIn: (count: number, partitions: Value) =>
+    count > 3 ? `${count} more partitions are affected.` : `This also affects ${partitions}.`,
   leaderStays: 'The leader change that was due does not happen.',
   staysInIsr: (brokers: Value, count: number) =>
     `${brokers} ${count === 1 ? 'stays' : 'stay'} in the ISR.`,

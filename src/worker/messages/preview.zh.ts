@@ -23,6 +23,8 @@ export const preview: Translation<typeof english> = {
   andWritesAreRejected: (clause, error) => `${clause}，写入以 ${error} 被拒绝`,
 
   withError: (clause, error) => `${clause}（${error}）。`,
+  alsoIn: (count, partitions) =>
+    count > 3 ? `另有 ${count} 个分区受影响。` : `${partitions} 也受影响。`,
   leaderStays: '原本将要发生的 leader 变更不再发生。',
   staysInIsr: (brokers) => `${brokers} 留在 ISR 中。`,
   staysOutOfIsr: (brokers) => `${brokers} 仍在 ISR 之外。`,

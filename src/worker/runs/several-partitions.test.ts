@@ -16,6 +16,8 @@ import { newRunSettings } from '../../models/kafka/defaults';
 import { partitionForKey } from '../../models/kafka/topics/key-partition';
 import { openTrack } from '../../models/load';
 import { remedyOf } from '../compare/remedy';
+import { explainInCluster } from '../frames/explain-in-cluster';
+import { previewResponse } from '../frames/preview';
 import { captionOf } from '../frames/frame-data';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import type { Run } from '../storage/run';
@@ -139,6 +141,57 @@ describe('a run with several partitions', () => {
     expect(new Set(changes.map((at) => captionOf(track, track.frame(at))))).toEqual(
       new Set(['Broker 2 is fenced, and two partitions get a new leader.']),
     );
+  });
+
+  test('explains a broker by a partition that it holds, and names that partition', async () => {
+    const explain = async (track: TrackHandle) =>
+      await explainInCluster(track, track.frameCount - 1, { kind: 'broker', broker: 4 });
+    // Broker 4 has no replica of orders-0.
+    const healthy = await explain(await trackOf([wait(1_000)]));
+    expect(healthy?.sentence).toMatch(/^orders-1: /);
+    expect(healthy?.whyNot).toBeUndefined();
+    const down = await explain(await trackOf([{ type: 'crash', node: 4 }, wait(12_000)]));
+    expect(down?.whyNot).toMatch(/^orders-1: .*restart broker 4/);
+  });
+
+  test('previews a crash with every partition that gets a new leader', async () => {
+    const track = await trackOf([]);
+    const command = { type: 'crash', node: 2 } as const;
+    expect(previewResponse(track, { command, after: 0 }).summary).toMatch(
+      /^orders-1: Broker 3 .* This also affects orders-2\.$/,
+    );
+  });
+
+  test('says where a preferred election has failed, although it succeeded elsewhere', async () => {
+    const track = await trackOf([
+      { type: 'crash', node: 1 },
+      { type: 'crash', node: 3 },
+      wait(12_000),
+      { type: 'start', node: 1 },
+      wait(30_000),
+      { type: 'electLeader', election: 'preferred' },
+      wait(100),
+    ]);
+    const captionAt = (kind: (typeof track.rows.kinds)[number]) =>
+      captionOf(track, track.frame(track.rows.kinds.lastIndexOf(kind)));
+    expect(captionAt('PartitionChanged')).toContain('still does not lead orders-3.');
+    expect(captionAt('ElectionAnswered')).toMatch(
+      /failed for orders-3,.* succeeded for orders-0\.$/,
+    );
+  });
+
+  test('queues a record only behind those of its own partition', async () => {
+    const send = (partition: number): Command => ({ type: 'send', client: 'producer', partition });
+    const track = await trackOf([
+      { type: 'configureProducer', client: 'producer' },
+      wait(1_000),
+      { type: 'crash', node: 2 },
+      ...[1, 1, 0].map(send),
+    ]);
+    const ahead = track
+      .frames({ from: 0, to: track.frameCount })
+      .flatMap(({ event }) => (event.type === 'RecordQueued' ? event.ahead : []));
+    expect(ahead).toEqual([0, 1, 0]);
   });
 
   test('names the partition in which an invariant breaks', async () => {

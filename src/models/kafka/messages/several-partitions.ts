@@ -40,6 +40,11 @@ export const severalPartitions = messages('several-partitions', {
     count === 1 ? `the ISR of ${partitions} expands` : `the ISRs of ${partitions} expand`,
   changed: (partitions: Value, count: number) =>
     `${partitions} ${count === 1 ? 'changes' : 'change'}`,
+  notPreferred: (partitions: Value) => `The preferred replica still does not lead ${partitions}.`,
+  electionFailed: (partitions: Value) =>
+    `The election failed for ${partitions}, because no suitable replica was available.`,
+  electionSucceeded: (partitions: Value) => `The election succeeded for ${partitions}.`,
+  noElectionNeeded: 'No partition needed an election.',
   noLeaderFor: (partitions: Value) => `No replica can lead ${partitions}.`,
   rejecting: (partitions: Value) =>
     `Too few replicas of ${partitions} are in sync, so writes with acks=all are rejected there.`,

@@ -21,6 +21,7 @@ export function sentenceOfGroup(group: EventGroup): string {
   if (change !== undefined) return metadataSentence(change, group);
   if (main.type === 'NodeChanged' && main.node !== 'controller' && main.change === 'crashed')
     return paragraph([t().crashed(main.node), leadsSentence(main.node, group, 'registered')]);
+  if (main.type === 'ElectionAnswered' && events.length > 1) return electionSentence(group);
   const learners = events.flatMap(learnerOf);
   const [learner] = learners;
   if (learner !== undefined && learners.length > 1)
@@ -35,6 +36,23 @@ export function sentenceOfGroup(group: EventGroup): string {
 
 function learnerOf(event: SimulationEvent): BrokerId[] {
   return event.type === 'BecameLeader' || event.type === 'BecameFollower' ? [event.broker] : [];
+}
+
+/** MP-11: one response has a result for each partition. */
+function electionSentence({ names, events }: EventGroup): string {
+  const withResult = (test: (error: string | null) => boolean): readonly string[] =>
+    events.flatMap((event) =>
+      event.type === 'ElectionAnswered' && test(event.error)
+        ? (names[event.partition ?? -1] ?? [])
+        : [],
+    );
+  const elected = withResult((error) => error === null);
+  const failed = withResult((error) => error !== null && error !== 'ELECTION_NOT_NEEDED');
+  if (elected.length + failed.length === 0) return t().noElectionNeeded;
+  return paragraph([
+    ...(failed.length === 0 ? [] : [t().electionFailed(named(failed))]),
+    ...(elected.length === 0 ? [] : [t().electionSucceeded(named(elected))]),
+  ]);
 }
 
 function where({ names, before, after }: EventGroup, test: Test): readonly string[] {
@@ -82,10 +100,15 @@ function metadataSentence(change: PartitionChanged, group: EventGroup): string {
     where(group, (was, is) => healthOf(is) === health && healthOf(was) !== health);
   const offline = effect === 'offline' ? [] : turned('offline');
   const rejecting = turned('belowMinIsr');
+  const unbalanced =
+    change.cause === 'preferredElection'
+      ? where(group, (_, { partition }) => partition.leader !== partition.replicas[0])
+      : [];
   return paragraph([
     ended(capitalized(t().causeAndEffect(causeText(change), t()[effect](subject, names.length)))),
     ...(offline.length === 0 ? [] : [t().noLeaderFor(named(offline))]),
     ...(rejecting.length === 0 ? [] : [t().rejecting(named(rejecting))]),
+    ...(unbalanced.length === 0 ? [] : [t().notPreferred(named(unbalanced))]),
   ]);
 }
 

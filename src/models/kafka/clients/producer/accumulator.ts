@@ -7,6 +7,7 @@ import type { Alarm } from '../alarm';
 import { CLIENT_RULES } from '../rule-catalogue';
 import type { Producer, ProducerRecord, Queue } from '../state';
 import {
+  batchesOf,
   clientsOf,
   producerOf,
   recordOf,
@@ -76,8 +77,12 @@ export function reportQueued(sim: Sim, name: string, index: number, rule: string
   const producer = producerOf(sim, name);
   const { id: record, value, state } = recordOf(producer, index);
   const blocked = state === 'blocked';
-  const ahead = pendingCount(producer) - 1;
-  const room = compare('earlier batches', ahead, '<', 'buffer capacity', capacityOf(producer));
+  const earlier = pendingCount(producer) - 1;
+  // All partitions share the buffer, but a record that is in it waits only for its own.
+  const inPartition =
+    inScope(sim.state, producer.queues).size + batchesOf(sim.state, producer).length;
+  const ahead = blocked ? earlier : inPartition - 1;
+  const room = compare('earlier batches', earlier, '<', 'buffer capacity', capacityOf(producer));
   sim.emit(
     { type: 'RecordQueued', client: name, record, value, ahead, blocked },
     because(blocked ? CLIENT_RULES.send : rule, room),
