@@ -40,7 +40,7 @@
 
 {#if dialog?.kind === 'marks' && session.run !== null}
   <Dialog title={common().legend} onclose={dialogs.close}>
-    <MarkList modelId={session.run.modelId} />
+    <MarkList modelId={session.run.modelId} hasCluster={session.run.partitions.length > 0} />
   </Dialog>
 {:else if dialog?.kind === 'keys'}
   <KeysDialog

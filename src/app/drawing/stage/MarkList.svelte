@@ -12,7 +12,7 @@
   import { legend as t } from './messages/legend';
 
   /** The legend: every mark of the stage, with what it means. */
-  const { modelId }: { modelId: string } = $props();
+  const { modelId, hasCluster = false }: { modelId: string; hasCluster?: boolean } = $props();
 
   type Name = keyof ReturnType<typeof t>;
 
@@ -27,9 +27,12 @@
     'waitingPin',
     'disconnected',
   ];
+  const OF_CLUSTER: readonly Name[] = ['band', 'dots', 'health'];
   const names = $derived(
-    (Object.keys(t()) as Name[]).filter(
-      (name) => modelOf(modelId).capabilities.network || !NEED_A_NETWORK.includes(name),
+    (Object.keys(t()) as Name[]).filter((name) =>
+      OF_CLUSTER.includes(name)
+        ? hasCluster
+        : modelOf(modelId).capabilities.network || !NEED_A_NETWORK.includes(name),
     ),
   );
 
@@ -110,6 +113,13 @@
             <Label label={{ ...label('6 s', 'note', 'warn'), ring: 0.6 }} />
           {:else if name === 'message'}
             <Label label={label('Fetch', 'message', 'ink')} />
+          {:else if name === 'band'}
+            <path d="M32 4v34" stroke="var(--accent)" stroke-opacity="0.35" stroke-width="6" />
+          {:else if name === 'dots'}
+            <circle cx="22" cy="21" r="5" fill="var(--accent)" />
+            <circle cx="42" cy="21" r="4" fill="none" stroke="var(--ink3)" stroke-width="1.5" />
+          {:else if name === 'health'}
+            <Label label={label('!', 'note', 'warn')} />
           {:else if name === 'rejection'}
             <path d="M6 13h42l-7-4v8l7-4" fill="var(--ink)" stroke="var(--ink)" stroke-width="2" />
             <path

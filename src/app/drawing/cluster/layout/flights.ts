@@ -166,7 +166,7 @@ function hasLanded({ message, partition }: Part, { frame, shown }: Traffic): boo
 interface Traveller extends Part {
   readonly flight: Flight;
   readonly wordings: readonly string[];
-  /** It is not the subject, or an earlier one has its label. */
+  /** It is not the subject, it brings nothing, or an earlier one has its label. */
   readonly isQuiet: boolean;
 }
 
@@ -222,7 +222,10 @@ function travellersOf(traffic: Traffic): readonly Traveller[] {
         const wordings = isMissingHeartbeat(flight) ? [t().noHeartbeat] : wordingsOf(message, view);
         const route = [message.from, message.to, partition, wordings[0], stateOf(flight)].join();
         if (routes.has(route) && !hasCargo(message)) return [];
-        const isQuiet = labels.has(wordings[0]) || faint.includes(flight);
+        const isQuiet =
+          labels.has(wordings[0]) ||
+          faint.includes(flight) ||
+          wordings[0] === t().emptyFetchResponse;
         routes.add(route);
         labels.add(wordings[0]);
         return { ...part, flight, wordings, isQuiet };

@@ -66,7 +66,7 @@
     pointer-events: none;
   }
   g:hover > .ring {
-    stroke: var(--ink3);
+    stroke: var(--line2);
   }
   g:focus-visible > .ring {
     stroke: var(--focus, var(--accent));

@@ -22,4 +22,7 @@ export const legend = messages('legend', {
   message: 'A message that is in flight or has just arrived',
   rejection: 'A rejected request',
   disconnected: 'A disconnected link. The sign is beside the affected broker.',
+  band: 'In the cluster view, a band joins the in-sync replicas of a partition.',
+  dots: 'A small replica has a filled dot if it is in the ISR, and a hollow one if it is not.',
+  health: 'A partition is healthy (✓), under-replicated (!), below min ISR (!!) or offline (✗).',
 });

@@ -22,4 +22,7 @@ export const legend: Translation<typeof english> = {
   message: '在途或刚到达的消息',
   rejection: '被拒绝的请求',
   disconnected: '断开的链路。标记位于受影响的 broker 旁边。',
+  band: '在集群视图中，竖条连接一个分区的同步副本。',
+  dots: '较小的副本在 ISR 中时显示实心圆点，否则显示空心圆点。',
+  health: '分区的状态：正常（✓）、副本不足（!）、低于最小 ISR（!!）或离线（✗）。',
 };
