@@ -1,6 +1,5 @@
 <script lang="ts">
   import { experimentsOf, obstacleTo, type Experiment } from '../../../../core/experiment';
-  import type { ClusterView } from '../../../../core/view';
   import type { RunInfo, SettingChanges } from '../../../../worker/protocol';
   import { getRunContext } from '../../../run/context';
   import { getUiContext } from '../../../ui/context';
@@ -9,9 +8,11 @@
   import MenuButton from '../MenuButton.svelte';
   import { liveSandbox as t } from '../messages/live-sandbox';
   import { replayChoices } from './replay-choices';
+  import type { ShownFrame } from './settings';
 
   /** Ready-made faults, and this run's faults again under another setting. */
-  const { run, view }: { run: RunInfo; view: ClusterView<unknown> } = $props();
+  const { run, frame }: { run: RunInfo; frame: ShownFrame } = $props();
+  const view = $derived(frame.view);
   const { session, player, commands, debriefing } = getRunContext();
   const { dialogs } = getUiContext();
 
@@ -44,7 +45,7 @@
         unavailable: obstacle === null ? undefined : t()[obstacle],
       };
     });
-    const replays = replayChoices(view).map(({ label, changes }) =>
+    const replays = replayChoices(frame).map(({ label, changes }) =>
       callItem(label, () => void replay(changes)),
     );
     return [

@@ -90,7 +90,7 @@
     tabindex="-1"
     {@attach keepFocus}
   >
-    <ExperimentsMenu {run} {view} />
+    <ExperimentsMenu {run} {frame} />
     {#each featured as setting (setting.id)}
       <MenuButton label={setting.label} title={setting.title} items={() => choiceItems(setting)} />
     {/each}

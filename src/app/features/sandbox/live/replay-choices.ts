@@ -1,6 +1,6 @@
-import type { ClusterView } from '../../../../core/view';
 import { liveSandbox as t } from '../messages/live-sandbox';
 import { ACKS } from './settings';
+import { shownTopic, type ShownFrame } from './settings';
 
 interface ReplayChoice {
   readonly label: string;
@@ -8,9 +8,14 @@ interface ReplayChoice {
 }
 
 /** The other values of the settings that decide whether a write survives. */
-export function replayChoices(view: ClusterView<unknown>): readonly ReplayChoice[] {
+export function replayChoices(frame: ShownFrame): readonly ReplayChoice[] {
+  const { view } = frame;
+  const {
+    minInsyncReplicas,
+    replicationFactor,
+    uncleanLeaderElection: isUnclean,
+  } = shownTopic(frame);
   const acks = view.clients?.producers[0]?.settings['acks'];
-  const isUnclean = view.controller?.uncleanLeaderElection ?? false;
   const unclean = {
     label: isUnclean ? t().uncleanOff : t().uncleanOn,
     changes: { 'kafka.uncleanLeaderElection': String(!isUnclean) },
@@ -20,9 +25,8 @@ export function replayChoices(view: ClusterView<unknown>): readonly ReplayChoice
       label: `acks=${value}`,
       changes: { 'producer.acks': value },
     })),
-    ...view.partition.replicas
-      .map((_, index) => index + 1)
-      .filter((value) => value !== view.settings.minInsyncReplicas)
+    ...Array.from({ length: replicationFactor }, (_, index) => index + 1)
+      .filter((value) => value !== minInsyncReplicas)
       .map((value) => ({
         label: `min.insync.replicas=${value}`,
         changes: { minInsyncReplicas: String(value) },

@@ -109,7 +109,7 @@ function withPlaced(config: ClusterConfig, placed: readonly LiveTopic[]): Cluste
 }
 
 /** That of the open partition, or else the first. */
-function shownTopic({ view, topics = [], partition = '' }: ShownFrame): ShownTopic {
+export function shownTopic({ view, topics = [], partition = '' }: ShownFrame): ShownTopic {
   const open = splitPartitionName(partition)?.topic;
   const live = topics.find(({ name }) => name === open) ?? topics[0];
   if (live !== undefined && topics.length > 1) return live;
