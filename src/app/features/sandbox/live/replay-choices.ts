@@ -1,6 +1,5 @@
 import { liveSandbox as t } from '../messages/live-sandbox';
-import { ACKS } from './settings';
-import { shownTopic, type ShownFrame } from './settings';
+import { ACKS, shownTopic, type ShownFrame } from './settings';
 
 interface ReplayChoice {
   readonly label: string;
