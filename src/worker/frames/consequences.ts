@@ -67,18 +67,6 @@ export function absentFrom(
   );
 }
 
-/** The other partitions in which something of the same kind happens at the same instant. */
-export function partitionsSharing(
-  one: Consequence,
-  events: readonly PreviewedEvent[],
-): readonly string[] {
-  if (one.cause.partitionName === undefined || !isMajor(one)) return [];
-  const names = consequencesOf(events)
-    .filter((other) => other.kind === one.kind && timeOf(other) === timeOf(one))
-    .flatMap(({ cause }) => cause.partitionName ?? []);
-  return [...new Set(names)].filter((name) => name !== one.cause.partitionName);
-}
-
 type Finding = Omit<Consequence, 'cause'>;
 
 function named(finding: Finding, { partitionName }: PreviewedEvent): Finding {
@@ -139,7 +127,10 @@ function* ofEvent({ event }: PreviewedEvent): Iterable<Finding> {
 export type HandMade = readonly ProduceRequests[];
 
 /** Whether a simulated producer loses records, or a new leader lacks one of the acknowledged hand-made requests. */
-function losesRecords({ event, before, after }: PreviewedEvent, byPartition: HandMade): boolean {
+export function losesRecords(
+  { event, before, after }: PreviewedEvent,
+  byPartition: HandMade,
+): boolean {
   if (event.type === 'RecordsLost') return true;
   const handMade = byPartition[event.partition ?? 0];
   if (handMade === undefined) return false;

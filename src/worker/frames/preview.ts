@@ -14,7 +14,7 @@ import { forkAt } from '../../engine/fork';
 import { eachPartition } from '../../engine/partitions/each-partition';
 import type { PreviewedEvent } from '../../engine/preview';
 import type { TrackHandle } from '../../engine/track-handle';
-import { ended, listed, paragraph, roundedDuration } from '../../i18n/words';
+import { ended, paragraph, roundedDuration } from '../../i18n/words';
 import { preview as t } from '../messages/preview';
 import type { Preview } from '../protocol';
 import { checkFrame } from '../validation/check-frame';
@@ -24,7 +24,6 @@ import {
   absentFrom,
   consequencesOf,
   isMajor,
-  partitionsSharing,
   SAME_TIME_MS,
   timeOf,
   withHarm,
@@ -34,6 +33,7 @@ import {
 import { errorOf } from './frame-data';
 import { LOOK_AHEAD_MS } from './outcome';
 import { responseClause, responseTo } from './own-response';
+import { electionResults, partitionEffects } from './partition-effects';
 
 /** Each look replays from the start, so the near ones come first: a round trip, a broker session, and the rest. */
 const HORIZONS_MS = [3_000, 12_000, LOOK_AHEAD_MS];
@@ -148,6 +148,8 @@ function clusterSummary({ track, step, command, handMade }: Question, withinMs: 
   };
   const isWrite = command.type === 'produce' || command.type === 'send';
   const decisive = (events: readonly PreviewedEvent[]): Summary | undefined => {
+    const election = command.type === 'electLeader' ? electionSummary(events) : undefined;
+    if (election !== undefined) return election;
     const response = responseTo(command, events);
     const clause = response === undefined ? null : responseClause(response.event);
     if (response !== undefined && clause !== null) {
@@ -192,6 +194,16 @@ function clusterSummary({ track, step, command, handMade }: Question, withinMs: 
   return caused === undefined ? plain : consequenceSummary(caused, events, handMade);
 }
 
+/** The results of the first command's election, if it concerns several partitions. */
+function electionSummary(events: readonly PreviewedEvent[]): Summary | undefined {
+  const results = events.filter(
+    ({ event }) => event.type === 'ElectionAnswered' && event.request === events[0]?.step,
+  );
+  const last = results.at(-1);
+  if (last === undefined || results.length === 1) return undefined;
+  return { summary: electionResults(results), events: upTo(last, events) };
+}
+
 const REJECTIONS: readonly PreviewedEvent['event']['type'][] = [
   'CommandRejected',
   'CommandNotApplicable',
@@ -222,12 +234,12 @@ function consequenceSummary(
 ): Summary {
   const { clause, cause } = consequence;
   const before = upTo(cause, events);
-  const summary = ended(
-    withHarm(timed(clause, cause, events), events.slice(before.length - 1), handMade),
-  );
-  const others = partitionsSharing(consequence, events);
-  const also = others.length === 0 ? [] : [t().alsoIn(others.length, listed(others))];
-  return { summary: paragraph([summary, ...also]), events: before };
+  const main = timed(clause, cause, events);
+  const summary =
+    handMade.length === 1
+      ? ended(withHarm(main, events.slice(before.length - 1), handMade))
+      : paragraph([ended(main), ...partitionEffects(consequence, events, handMade)]);
+  return { summary, events: before };
 }
 
 /** Whole seconds, since the timers move on while the user reads. Less than a second is not worth a word. */

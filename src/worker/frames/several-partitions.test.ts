@@ -64,7 +64,9 @@ test('a preview and an outcome name the partition that changes', async () => {
   const track = await after();
   const command: Command = { type: 'shutdown', broker: 1 };
   const { summary } = previewResponse(track, { command, after: 0 });
-  expect(summary).toBe('a-0: Broker 2 becomes the leader.');
+  expect(summary).toBe(
+    'a-0: Broker 2 becomes the leader. Writes with acks=all are rejected in a-0, a-1 and a-2.',
+  );
   const fenced = await after(...FENCING);
   const { changes } = outcomeResponse(fenced, { at: last(fenced) });
   expect(changes.filter((change) => change.includes(': leader goes from 3'))).toEqual([

@@ -23,8 +23,14 @@ export const preview: Translation<typeof english> = {
   andWritesAreRejected: (clause, error) => `${clause}，写入以 ${error} 被拒绝`,
 
   withError: (clause, error) => `${clause}（${error}）。`,
-  alsoIn: (count, partitions) =>
-    count > 3 ? `另有 ${count} 个分区受影响。` : `${partitions} 也受影响。`,
+  partitionCount: (count) => `${count} 个分区`,
+  alsoIn: (partitions) => `还会影响 ${partitions}。`,
+  lostIn: (partitions) => `${partitions} 中已确认的记录丢失。`,
+  offlineIn: (partitions) => `没有副本能担任 ${partitions} 的 leader。`,
+  rejectedIn: (partitions) => `${partitions} 拒绝 acks=all 的写入。`,
+  noElectionNeeded: '没有分区需要选举。',
+  electedIn: (partitions) => `${partitions} 的选举成功。`,
+  notElectedIn: (partitions) => `${partitions} 的选举失败，因为没有合适的副本。`,
   leaderStays: '原本将要发生的 leader 变更不再发生。',
   staysInIsr: (brokers) => `${brokers} 留在 ISR 中。`,
   staysOutOfIsr: (brokers) => `${brokers} 仍在 ISR 之外。`,

@@ -18,6 +18,7 @@ import { openTrack } from '../../models/load';
 import { remedyOf } from '../compare/remedy';
 import { explainInCluster } from '../frames/explain-in-cluster';
 import { previewResponse } from '../frames/preview';
+import { highlightResponse } from '../frames/queries';
 import { captionOf } from '../frames/frame-data';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import type { Run } from '../storage/run';
@@ -154,11 +155,45 @@ describe('a run with several partitions', () => {
     expect(down?.whyNot).toMatch(/^orders-1: .*restart broker 4/);
   });
 
-  test('previews a crash with every partition that gets a new leader', async () => {
-    const track = await trackOf([]);
-    const command = { type: 'crash', node: 2 } as const;
-    expect(previewResponse(track, { command, after: 0 }).summary).toMatch(
-      /^orders-1: Broker 3 .* This also affects orders-2\.$/,
+  test('previews which partitions a second fault affects, and which of them reject writes', async () => {
+    const track = await trackOf([{ type: 'crash', node: 1 }, wait(12_000)]);
+    const commands = [
+      { type: 'crash', node: 2 },
+      { type: 'shutdown', broker: 2 },
+    ] as const;
+    for (const command of commands) {
+      expect(previewResponse(track, { command, after: track.frameCount - 1 }).summary).toMatch(
+        /^orders-0: Broker 3 becomes the leader[^.]*\. Writes with acks=all are rejected in orders-0 and orders-2\. This also affects orders-1\.$/,
+      );
+    }
+    // The batch changes orders-1 before orders-3, which is the one that gets a new leader.
+    const command = { type: 'crash', node: 3 } as const;
+    expect(previewResponse(await trackOf([]), { command, after: 0 }).summary).toMatch(
+      /^orders-3: .* This also affects orders-0 and orders-1\.$/,
+    );
+  });
+
+  test('previews the result of a preferred election for every partition', async () => {
+    const preview = async (...commands: Command[]) => {
+      const track = await trackOf(commands);
+      const command = { type: 'electLeader', election: 'preferred' } as const;
+      return previewResponse(track, { command, after: track.frameCount - 1 }).summary;
+    };
+    const crash = [{ type: 'crash', node: 2 }, wait(12_000)] as const;
+    expect(await preview()).toBe('No partition needs an election.');
+    expect(await preview(...crash)).toMatch(/^The election fails for orders-1 and orders-2,/);
+    expect(await preview(...crash, { type: 'start', node: 2 }, wait(30_000))).toBe(
+      'The election succeeds for orders-1 and orders-2.',
+    );
+  });
+
+  test('captions a failed election in free play, whatever records pass meanwhile', async () => {
+    const track = await trackOf([{ type: 'crash', node: 2 }, wait(12_000)]);
+    const from = track.frameCount;
+    track.perform({ type: 'electLeader', election: 'preferred' });
+    for (const command of [produce(0, 'a'), wait(1_000)]) track.perform(command);
+    expect(highlightResponse(track, { from, to: track.frameCount }).highlight?.sentence).toMatch(
+      /^The election failed for orders-1 and orders-2,/,
     );
   });
 

@@ -1,0 +1,75 @@
+/** What a preview adds in a run with several partitions: which others are affected, and which suffer. */
+import { healthOf, type PartitionHealth } from '../../core/partition-health';
+import type { ClusterView } from '../../core/view';
+import type { PreviewedEvent } from '../../engine/preview';
+import { listed, paragraph } from '../../i18n/words';
+import { preview as t } from '../messages/preview';
+import {
+  consequencesOf,
+  isMajor,
+  losesRecords,
+  SAME_TIME_MS,
+  timeOf,
+  type Consequence,
+  type HandMade,
+} from './consequences';
+import { errorOf } from './frame-data';
+
+/** More partitions than this are counted instead of named. */
+const NAMED_MAX = 3;
+
+/** The two most important sentences that follow the one about `main`. */
+export function partitionEffects(
+  main: Consequence,
+  events: readonly PreviewedEvent[],
+  handMade: HandMade,
+): readonly string[] {
+  // One batch changes many partitions, some of them before the one of `main`.
+  const since = events.filter(({ after }) => after.nowMs >= timeOf(main));
+  const losing = since.filter((one) => losesRecords(one, handMade));
+  const offline = turning('offline', since);
+  const rejecting = turning('belowMinIsr', since);
+  const named = [main.cause, ...losing, ...offline, ...rejecting].map((one) => one.partitionName);
+  const others = consequencesOf(since)
+    .filter((other) => isMajor(other) && timeOf(other) - timeOf(main) < SAME_TIME_MS)
+    .flatMap(({ cause }) => (named.includes(cause.partitionName) ? [] : cause));
+  const isSaid = main.cause.after.partition.leader === null && offline.length === 1;
+  return [
+    ...sentence(t().lostIn, losing),
+    ...sentence(t().offlineIn, isSaid ? [] : offline),
+    ...sentence(t().rejectedIn, rejecting),
+    ...sentence(t().alsoIn, isMajor(main) ? others : []),
+  ].slice(0, 2);
+}
+
+/** MP-11: an election has a result for each partition. */
+export function electionResults(results: readonly PreviewedEvent[]): string {
+  const needed = results.filter(({ event }) => errorOf(event) !== 'ELECTION_NOT_NEEDED');
+  if (needed.length === 0) return t().noElectionNeeded;
+  const elected = needed.filter(({ event }) => errorOf(event) === null);
+  const failed = needed.filter((one) => !elected.includes(one));
+  return paragraph([...sentence(t().electedIn, elected), ...sentence(t().notElectedIn, failed)]);
+}
+
+function sentence(say: (partitions: string) => string, events: readonly PreviewedEvent[]) {
+  const inOrder = events.toSorted((a, b) => (a.event.partition ?? 0) - (b.event.partition ?? 0));
+  const names = [...new Set(inOrder.flatMap(({ partitionName }) => partitionName ?? []))];
+  if (names.length === 0) return [];
+  return [say(names.length > NAMED_MAX ? t().partitionCount(names.length) : listed(names))];
+}
+
+/** The last event of each partition that comes into this state, and is still in it then. */
+function turning(
+  health: PartitionHealth,
+  events: readonly PreviewedEvent[],
+): readonly PreviewedEvent[] {
+  const spans = new Map<string, { before: ClusterView; last: PreviewedEvent }>();
+  for (const last of events) {
+    const { partitionName, before } = last;
+    if (partitionName !== undefined)
+      spans.set(partitionName, { before: spans.get(partitionName)?.before ?? before, last });
+  }
+  return [...spans.values()].flatMap(({ before, last }) =>
+    healthOf(before) !== health && healthOf(last.after) === health ? last : [],
+  );
+}
