@@ -274,7 +274,10 @@
 {/if}
 {#if tour.step !== null && hasFrame}
   <ChunkOutlet chunk={tourDialog}>
-    {#snippet children({ default: Tour })}<Tour {tour} />{/snippet}
+    {#snippet children({ default: Tour })}<Tour
+        {tour}
+        showsCluster={session.moment?.frame.cluster !== undefined}
+      />{/snippet}
   </ChunkOutlet>
 {/if}
 

@@ -29,7 +29,7 @@
   ];
   const OF_CLUSTER: readonly Name[] = ['band', 'dots', 'health'];
   const names = $derived(
-    (Object.keys(t()) as Name[]).filter((name) =>
+    [...new Set([...OF_CLUSTER, ...(Object.keys(t()) as Name[])])].filter((name) =>
       OF_CLUSTER.includes(name)
         ? hasCluster
         : modelOf(modelId).capabilities.network || !NEED_A_NETWORK.includes(name),

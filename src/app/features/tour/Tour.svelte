@@ -5,12 +5,13 @@
   import type { TourState } from './tour-state.svelte';
 
   /** The tour: a card beside the part it tells of. The page goes on working; Escape ends it. */
-  const { tour }: { tour: TourState } = $props();
+  const { tour, showsCluster }: { tour: TourState; showsCluster: boolean } = $props();
+  const steps = $derived(tourSteps(showsCluster));
 
   /** Which stop, from 0. */
   const at = $derived(tour.step ?? 0);
-  const step = $derived(tourSteps()[at]);
-  const isLast = $derived(at === tourSteps().length - 1);
+  const step = $derived(steps[at]);
+  const isLast = $derived(at === steps.length - 1);
   const CARD = { width: 320, height: 200, gap: 12 };
 
   let box = $state.raw<DOMRect | null>(null);
@@ -85,7 +86,7 @@
     class="card"
     class:narrow
     role="dialog"
-    aria-label={t().cardLabel(at + 1, tourSteps().length, step.title)}
+    aria-label={t().cardLabel(at + 1, steps.length, step.title)}
     aria-describedby="tour-text"
     tabindex="-1"
     data-testid="tour"
@@ -93,7 +94,7 @@
     style:top={place === null ? null : `${place.y}px`}
     {@attach arrive}
   >
-    <p class="head"><b>{step.title}</b><span>{t().position(at + 1, tourSteps().length)}</span></p>
+    <p class="head"><b>{step.title}</b><span>{t().position(at + 1, steps.length)}</span></p>
     <p id="tour-text" aria-live="polite">{step.text}</p>
     <p class="ways">
       <button type="button" onclick={end}>{t().end}</button>

@@ -7,8 +7,12 @@ export interface TourStep {
   readonly text: string;
 }
 
-export const tourSteps = (): readonly TourStep[] => [
-  { part: '[data-testid="stage"]', title: t().stageTitle, text: t().stageText },
+export const tourSteps = (showsCluster: boolean): readonly TourStep[] => [
+  {
+    part: '[data-testid="stage"]',
+    title: t().stageTitle,
+    text: showsCluster ? t().clusterText : t().stageText,
+  },
   { part: '[data-testid="caption"]', title: t().captionTitle, text: t().captionText },
   { part: '#why-button', title: t().inspectorTitle, text: t().inspectorText },
   { part: '[data-testid="timeline-area"]', title: t().timelineTitle, text: t().timelineText },

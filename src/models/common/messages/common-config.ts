@@ -3,7 +3,7 @@ import { messages } from '../../../i18n/messages';
 /** Texts that all configuration forms share. */
 export const commonConfig = messages('common-config', {
   brokersLabel: 'brokers',
-  brokersHint: 'Up to six broker ids. The first one is the initial leader.',
+  brokersHint: 'Up to six broker ids. With one partition, the first is the initial leader.',
   minIsrHint: 'Minimum ISR size for acks=all, including the leader.',
   startLabel: 'internal start time (ms)',
 });

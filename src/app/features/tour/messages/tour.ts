@@ -11,9 +11,11 @@ export const tour = messages('tour', {
   stageTitle: 'The stage',
   stageText:
     'Each row is a broker with its log. Brokers inside the blue outline are in the ISR. Click a broker, a link or a message to act on it. Acting starts a branch, and the lesson stays as it is.',
+  clusterText:
+    'Each row is a broker, and each column a partition. A band joins the replicas in its ISR. Click a partition to open it, or a broker to act on it.',
   captionTitle: 'The caption',
   captionText:
-    'The caption says what is happening. Next plays to the next step of the lesson. At some steps it first asks you to predict the outcome.',
+    'The caption says what is happening. In a lesson, Next plays to the next step. At some steps it first asks you to predict the outcome.',
   inspectorTitle: 'The inspector',
   inspectorText:
     'The inspector shows the rule behind each event and the numbers that it compared. It also has the events, metrics, configuration and invariants.',

@@ -12,6 +12,8 @@ export const tour: Translation<typeof english> = {
   stageTitle: '舞台',
   stageText:
     '每一行是一个 broker 和它的日志。蓝色轮廓内的 broker 在 ISR 中。点击 broker、链路或消息即可对它操作。操作会开出分支，课程本身保持不变。',
+  clusterText:
+    '每一行是一个 broker，每一列是一个分区。竖条连接 ISR 中的副本。点击分区可以打开它，点击 broker 可以对它操作。',
   captionTitle: '解说',
   captionText: '解说告诉你正在发生什么。“下一步”会播放到课程的下一步。有些步骤会先请你预测结果。',
   inspectorTitle: '检查器',
