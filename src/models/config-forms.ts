@@ -3,6 +3,8 @@ import type { ConfigForm } from './common/config-form';
 import { configForm as kafka } from './kafka/config-form';
 import { configForm as minikafka } from './minikafka/config-form';
 
+export { followTopic } from './kafka/topics/follow-topic';
+
 /** Apart from the definitions, because a lesson's first frame loads those and needs no form. */
 const CONFIG_FORMS: Readonly<Record<string, ConfigForm<ClusterConfig>>> = { kafka, minikafka };
 

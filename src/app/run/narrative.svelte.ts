@@ -4,7 +4,7 @@ import { lastUpTo } from '../../engine/last-up-to';
 import { reachedStep } from '../../engine/reached-step';
 import type { InvariantInfo, StepInfo } from '../../worker/protocol';
 import type { Session } from './session.svelte';
-import { violationsIn } from './violations';
+import { violationsIn } from '../../engine/violations-in';
 
 /** What the lesson says at the playhead. */
 export class Narrative {
@@ -32,7 +32,7 @@ export class Narrative {
     const group = moment?.frame.cluster === undefined ? undefined : moment.frame.group;
     const from = group?.first ?? this.index;
     return (run?.invariants ?? []).flatMap((invariant) => {
-      const broken = violationsIn(invariant, partition).find(
+      const broken = violationsIn(invariant.broken, partition).find(
         ({ frame }) => frame >= from && frame <= this.index,
       );
       return broken === undefined ? [] : { ...invariant, broken };

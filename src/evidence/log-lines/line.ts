@@ -2,7 +2,7 @@ import type { ClusterConfig } from '../../core/config';
 import type { SimulationEvent } from '../../core/event';
 import type { BrokerId, Ms, NodeId } from '../../core/ids';
 import type { ClusterView } from '../../core/view';
-import { splitPartitionName } from '../../models/common/target';
+import { splitPartitionName } from '../../core/partition-name';
 import type { KafkaBehaviour } from '../../models/kafka/config-schema';
 import { settingsOf } from '../../models/kafka/defaults';
 import { GENERATION_NAMES, GENERATIONS, type GenerationName } from '../../models/kafka/versions';

@@ -28,12 +28,6 @@ export const recordEntries = {
 
 export type Target = Readonly<v.InferOutput<v.StrictObjectSchema<typeof recordEntries, undefined>>>;
 
-/** The topic and the number in a name such as `orders-2`; null if it is no partition's name. */
-export function splitPartitionName(name: string): { topic: string; partition: number } | null {
-  const [, topic, number] = /^(.+)-(\d+)$/.exec(name) ?? [];
-  return topic === undefined ? null : { topic, partition: Number(number) };
-}
-
 /** A command's sentence, preceded by what the command names. */
 export function withTarget(sentence: string, target: Target): string {
   const { key } = target;

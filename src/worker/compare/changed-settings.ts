@@ -4,10 +4,9 @@ import type { ClusterConfig } from '../../core/model';
 import type { Pair } from '../../engine/comparison/axis';
 import type { TrackHandle } from '../../engine/track-handle';
 import { series } from '../../i18n/words';
-import { configFormOf } from '../../models/config-forms';
+import { configFormOf, followTopic } from '../../models/config-forms';
 import { comparisons as t } from '../messages/comparisons';
 import type { SettingChanges } from '../protocol';
-import { followTopic } from '../runs/follow-topic';
 import { Rejection } from '../validation/rejection';
 
 interface Replayable {

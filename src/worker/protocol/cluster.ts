@@ -20,6 +20,7 @@ export interface WholeCluster {
 /** A topic with the settings that are in effect. */
 export interface LiveTopic {
   readonly name: string;
+  readonly partitions: number;
   readonly minInsyncReplicas: number;
   readonly uncleanLeaderElection: boolean;
   /** Without the replicas that a reassignment is adding. */

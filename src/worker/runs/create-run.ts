@@ -4,7 +4,7 @@ import { InputError } from '../../core/model';
 import type { TrackHandle } from '../../engine/track-handle';
 import { checkConfig, checkTitle } from '../validation/check-input';
 import { sharedSteps } from '../scenarios/lesson';
-import { followTopic } from './follow-topic';
+import { followTopic } from '../../models/config-forms';
 import { replay } from './load-run';
 import type { NewRunOptions } from '../protocol';
 import type { OpenRun } from './open-run';

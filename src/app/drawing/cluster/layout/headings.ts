@@ -1,7 +1,7 @@
 /** A column's heading has the partition's name and state. In narrow columns, partitions share their topic's name. */
 import { groups } from 'd3';
 import type { PartitionHealth } from '../../../../core/partition-health';
-import { splitPartitionName } from '../../../../models/common/target';
+import { splitPartitionName } from '../../../../core/partition-name';
 import type { PartitionSummary } from '../../../../worker/protocol';
 import { rightOf, type Box } from '../../../ui/layout/geometry';
 import { fontOf, LINE_HEIGHT, widthOf, type Line, type Text } from '../../stage/layout/labels';

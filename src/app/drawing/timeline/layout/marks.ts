@@ -1,6 +1,6 @@
 import type { FrameIndex } from '../../../../core/ids';
 import type { InvariantInfo, Overview } from '../../../../worker/protocol';
-import { violationsIn } from '../../../run/violations';
+import { violationsIn } from '../../../../engine/violations-in';
 import { priorityOf } from './glyphs';
 import type { FrameScale } from './scale';
 
@@ -35,7 +35,9 @@ export function violationMarks(
 ): readonly ViolationMark[] {
   const found: ViolationMark[] = [];
   const inOrder = invariants
-    .flatMap((each) => violationsIn(each, partition).map((broken) => ({ id: each.id, ...broken })))
+    .flatMap((each) =>
+      violationsIn(each.broken, partition).map((broken) => ({ id: each.id, ...broken })),
+    )
     .filter(({ frame }) => frame < until)
     .sort((one, other) => one.frame - other.frame);
   for (const { frame, ...broken } of inOrder) {

@@ -11,7 +11,7 @@ import {
 } from '../../../../core/metric';
 import { jmxNameOf } from '../../../../core/metric-name';
 import { NUMBERS } from '../../../../models/common/metrics';
-import { splitPartitionName } from '../../../../models/common/target';
+import { splitPartitionName } from '../../../../core/partition-name';
 import { brokerOf } from '../../../../core/view';
 import type { FrameData } from '../../../../worker/protocol';
 import type { Moment } from '../../../run/moment';

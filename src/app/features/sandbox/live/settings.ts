@@ -4,8 +4,7 @@ import type { ClusterView } from '../../../../core/view';
 import { modelOf } from '../../../../models';
 import { configFormOf } from '../../../../models/config-forms';
 import type { FieldValues } from '../../../../models/common/command-definition';
-import { splitPartitionName } from '../../../../models/common/target';
-import { partitionCountOf } from '../../../../models/kafka/topics/topic-setup';
+import { splitPartitionName } from '../../../../core/partition-name';
 import type { LiveTopic } from '../../../../worker/protocol';
 import { liveSandbox as t } from '../messages/live-sandbox';
 import { newSandbox, withKeys } from '../new-sandbox';
@@ -26,7 +25,7 @@ export interface ShownFrame {
 }
 
 /** The topic that the bar shows and changes. */
-interface ShownTopic extends Omit<LiveTopic, 'name'> {
+interface ShownTopic extends Omit<LiveTopic, 'name' | 'partitions'> {
   /** Absent unless the run has several topics. */
   readonly name?: string;
 }
@@ -103,7 +102,7 @@ function withPlaced(config: ClusterConfig, placed: readonly LiveTopic[]): Cluste
     if (live === undefined) return topic;
     const replicationFactor = Math.min(live.replicationFactor, config.brokers.length);
     const minInsyncReplicas = Math.min(live.minInsyncReplicas, replicationFactor);
-    return { ...live, minInsyncReplicas, partitions: partitionCountOf(topic), replicationFactor };
+    return { ...live, minInsyncReplicas, replicationFactor };
   });
   return { ...config, kafka: { ...config.kafka, topics, startAtRest: true } };
 }

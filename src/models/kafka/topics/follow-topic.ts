@@ -1,7 +1,7 @@
-import type { Command } from '../../core/command';
-import type { ClusterConfig } from '../../core/model';
-import { settingsOf } from '../../models/kafka/defaults';
-import { IMPLICIT_TOPIC } from '../../models/kafka/topics/topic-setup';
+import type { Command } from '../../../core/command';
+import type { ClusterConfig } from '../../../core/model';
+import { settingsOf } from '../defaults';
+import { IMPLICIT_TOPIC } from './topic-setup';
 
 /**
  * A run's commands for another configuration. Between one partition and several, the only topic gets another name, and
