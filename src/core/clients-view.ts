@@ -11,6 +11,15 @@ export interface ClientsView {
   readonly scoreboard: Scoreboard;
   /** Whether the scoreboard counts records that no broker acknowledged, even if acks has changed since. */
   readonly includesAcksZero: boolean;
+  /** Only while this partition's records wait behind another partition's request. */
+  readonly blocked?: BlockedConnection;
+}
+
+/** A broker handles a connection's requests one at a time, and the one in hand waits for this partition's ISR. */
+export interface BlockedConnection {
+  readonly broker: BrokerId;
+  readonly partition: PartitionIndex;
+  readonly name: string;
 }
 
 /** Client settings under Kafka's names, such as `{ acks: '1', 'request.timeout.ms': 3000 }`. */

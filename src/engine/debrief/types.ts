@@ -109,6 +109,8 @@ export type CauseData =
   | { readonly kind: 'unaware'; readonly broker: BrokerId; readonly ms: Ms }
   /** The producer learned of the new leader only when its request to this broker timed out. */
   | { readonly kind: 'timedOut'; readonly broker: BrokerId }
+  /** The writes waited behind a request for another partition, on the same connection. */
+  | { readonly kind: 'blocked'; readonly broker: BrokerId; readonly partition: string }
   | { readonly kind: 'retried'; readonly error: string }
   | {
       readonly kind: 'appendedAgain';

@@ -1,6 +1,8 @@
 /** The causes of every outcome but a loss. Each function lists the most important first. */
-import { isClientRequest, type BrokerId, type FrameIndex } from '../../core/ids';
+import { isClientRequest, type BrokerId, type FrameIndex, type Ms } from '../../core/ids';
 import { holdsBatch } from '../../core/log';
+import { healthOf } from '../../core/partition-health';
+import { OUTAGE_AFTER_MS } from '../../core/scoreboard';
 import { brokerOf } from '../../core/view';
 import type { TrackHandle } from '../track-handle';
 import { clusterChanges, heldBackAt, lackingAt } from './cluster-changes';
@@ -145,6 +147,42 @@ function faultBehindWait(track: TrackHandle, to: FrameIndex, needsIsr: boolean):
   });
 }
 
+function isWritable(track: TrackHandle, frame: FrameIndex): boolean {
+  const health = healthOf(track.frame(frame).after.view);
+  return health === 'healthy' || health === 'underReplicated';
+}
+
+/** If the writes wait behind another partition's request at a frame: that, and the fault which that one waits for. */
+function blockedCauses(track: TrackHandle, frame: FrameIndex): readonly Cause[] {
+  const blocked = track.frame(frame).after.view.clients?.blocked;
+  if (blocked === undefined) return [];
+  const other = track.inPartition(blocked.partition);
+  return [
+    ...faultCause(other, faultBehindWait(other, frame, true)),
+    { kind: 'blocked', frame, broker: blocked.broker, partition: blocked.name },
+  ];
+}
+
+/** How many frames before the end of a wait are searched for another partition's request. */
+const BLOCK_SEARCH_FRAMES = 200;
+
+/** A wait that began for the partition's own reasons can go on behind another partition's request. */
+function lastBlocked(track: TrackHandle, { from, to }: Required<Range>): readonly Cause[] {
+  if (track.partition === null) return [];
+  const frames = track.frames({ from: Math.max(from, to - BLOCK_SEARCH_FRAMES), to: to + 1 });
+  let sinceMs: Ms | null = null;
+  let found: FrameIndex | null = null;
+  for (const { index, after } of frames) {
+    const { nowMs, clients } = after.view;
+    const isBlocked = clients?.blocked !== undefined;
+    // Every write waits a moment behind the one before it.
+    if (sinceMs !== null && nowMs - sinceMs >= OUTAGE_AFTER_MS)
+      found = isBlocked ? index : index - 1;
+    sinceMs = isBlocked ? (sinceMs ?? nowMs) : null;
+  }
+  return found === null ? [] : blockedCauses(track, found).slice(-1);
+}
+
 /** The fault that keeps the controller from repairing anything at a frame. */
 function controllerFault(
   track: TrackHandle,
@@ -183,6 +221,11 @@ export function failureCauses(track: TrackHandle, at: FrameIndex): readonly Caus
   const { event } = track.frame(at);
   const hasRetried = event.type === 'RecordFailed' && event.reason !== 'error';
   const error = 'exception' in event ? event.exception : 'error' in event ? event.error : null;
+  const blocked =
+    event.type === 'RecordFailed' && isWritable(track, at)
+      ? blockedCauses(track, Math.max(0, at - 1))
+      : [];
+  if (blocked.length > 0) return [{ kind: 'failed', frame: at, error, hasRetried }, ...blocked];
   // A request that was sent to a follower or is malformed fails in a healthy cluster, too.
   const isOwnFault = event.type === 'ProduceRejected' && !/^(NOT_ENOUGH|FENCED)/.test(event.error);
   const needsIsr = event.type !== 'RecordFailed' || usesAcksAll(track, at);
@@ -207,6 +250,8 @@ export function outageCauses(
 ): readonly Cause[] {
   // Frames are rare while everybody waits, so the outage may be noticed only at the frame that ends it.
   const waitingAt = Math.max(0, noticedAt - 1);
+  const blocked = isWritable(track, to) ? blockedCauses(track, waitingAt) : [];
+  if (blocked.length > 0) return [...blocked, ...resumption(track, to)];
   const needsIsr = usesAcksAll(track, noticedAt) || usesAcksAll(track, to);
   const fault = faultBehindWait(track, waitingAt, needsIsr);
   const changes = clusterChanges(track, { from: fault?.frame ?? waitingAt, to });
@@ -220,6 +265,7 @@ export function outageCauses(
   return [
     ...faultCause(track, fault, telling.find(isBelowMinIsr)?.frame),
     ...controllerFault(track, waitingAt, fault),
+    ...lastBlocked(track, { from: waitingAt, to }),
     ...(telling.some(isBelowMinIsr) ? [...telling, ...resumed] : [...resumed, ...telling]),
     ...lateTimeout(track, changes, to),
   ];

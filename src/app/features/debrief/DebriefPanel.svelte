@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { paragraph } from '../../../i18n/words';
+  import { targets } from '../../../models/common/messages/targets';
   import type { Remedy } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
   import type { ShownDebrief } from '../../run/debriefing.svelte';
@@ -12,6 +13,7 @@
   const { shown }: { shown: ShownDebrief } = $props();
   const { session, player, debriefing } = getRunContext();
   const { outcome, causes, earlier, frame } = $derived(shown.debrief);
+  const headline = $derived(outcomeText(shown.debrief));
   const harm = $derived(outcome.count === 'acknowledged' ? null : outcome.count);
   /** Undefined until the replays are done. */
   let remedy = $state.raw<Remedy | null>();
@@ -52,7 +54,9 @@
   {@attach takeFocus}
 >
   <div class="story">
-    <h2 id="debrief-outcome">{outcomeText(shown.debrief)}</h2>
+    <h2 id="debrief-outcome">
+      {shown.partition === null ? headline : targets().about(shown.partition, headline)}
+    </h2>
     <ol aria-label={t().causesName}>
       {#each causes as cause, index (index)}
         <li>

@@ -75,6 +75,8 @@ function sentenceOf(cause: CauseData): string {
       return t().heldBack(cause.broker);
     case 'timedOut':
       return t().timedOut(cause.broker);
+    case 'blocked':
+      return t().blocked(cause.partition, cause.broker);
     case 'unaware':
       return t().unaware(cause.broker, roundedDuration(cause.ms));
     case 'retried':

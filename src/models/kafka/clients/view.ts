@@ -7,6 +7,7 @@ import type {
 import { CLIENT_RECORDS_SHOWN } from '../../../core/limits';
 import { isLost, scoreboardOf, talliedRecord, type Tally } from '../../../core/tally';
 import { at, slice } from '../../../core/vector';
+import { blockedConnection } from './broker/blocked-connection';
 import { isPolling, phaseOf } from './consumer/position';
 import { pendingCount } from './producer/accumulator';
 import { oldestBuffered } from './producer/delivery-timeout';
@@ -50,7 +51,9 @@ export function clientsView({ all, tallies }: ClientsState, state: KafkaState): 
   const { producers, consumers } = known;
   const tally = inScope(state, tallies);
   const { includesAcksZero } = tally;
-  return { producers, consumers, scoreboard: scoreboardOf(tally, nowMs), includesAcksZero };
+  const view = { producers, consumers, scoreboard: scoreboardOf(tally, nowMs), includesAcksZero };
+  const blocked = blockedConnection(state);
+  return blocked === null ? view : { ...view, blocked };
 }
 
 function recordView(record: ProducerRecord, tallies: readonly Tally[]): ProducedRecordView {

@@ -80,6 +80,8 @@ export const kafkaWhyNot = messages('kafka-why-not', {
   isDeposed: (broker: Value) => `broker ${broker} has been deposed and cannot commit anything`,
   responseNotSent: 'the leader has not responded yet',
   attemptUnderWay: 'the request or its response is still in flight',
+  behindRequest: (broker: Value, partition: Value) =>
+    `broker ${broker} is still handling the producer’s earlier request for ${partition}`,
   producerMissesLeader: 'the producer has not found the leader yet',
   awaitsNewWrite: 'a new acks=all record is still needed, now that the ISR is large enough',
   noWriteWaits: 'a follower has stopped fetching, but no acks=all record is waiting for it',

@@ -66,6 +66,8 @@ export const kafkaWhyNot: Translation<typeof english> = {
   isDeposed: (broker) => `broker ${broker} 已失去 leader 身份，无法提交任何记录`,
   responseNotSent: 'leader 尚未响应',
   attemptUnderWay: '请求或其响应仍在途中',
+  behindRequest: (broker, partition) =>
+    `broker ${broker} 仍在处理生产者更早发给 ${partition} 的请求`,
   producerMissesLeader: '生产者还没有找到 leader',
   awaitsNewWrite: 'ISR 现在足够大了，但还需要一条新的 acks=all 记录',
   noWriteWaits: '有 follower 停止了拉取，但没有 acks=all 记录在等它',

@@ -87,6 +87,8 @@ export const debrief: Translation<typeof english> = {
     `在 ${time} 里，broker ${broker} 仍以为自己是 leader，所以没有让生产者改写别处。`,
   isrGrewFirst: (brokers) => `下一个 broker 停止之前，${brokers} 已追上并重新加入 ISR。`,
   timedOut: (broker) => `生产者继续等待 broker ${broker}，直到请求超时。`,
+  blocked: (partition, broker) =>
+    `写入排在一个发给 ${partition} 的请求之后，因为 broker ${broker} 逐个处理同一连接上的请求。`,
   retried: (error) => `生产者收到的是 ${error} 而不是确认，于是重试。`,
   appendedAgain: (broker) => `因为生产者不是幂等的，broker ${broker} 再次追加了它。`,
   appendedLate: (broker) => `因为生产者不是幂等的，broker ${broker} 把它追加在了更晚的记录之后。`,

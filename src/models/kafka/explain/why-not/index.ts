@@ -144,7 +144,7 @@ function whyClientWaits(state: KafkaState, partition: Registration, name?: strin
   if (producer?.role !== 'producer') return null;
   const isWaiting =
     oldestBuffered(producer) !== null || producer.firstBlocked < producer.records.size;
-  if (!isWaiting) return null;
+  if (!isWaiting || state.clients?.tallies[state.scope]?.pending === 0) return null;
   const knownLeader = producer.metadata[state.scope]?.leader ?? null;
   return whyProducerWaits(state, partition, { acks: producer.settings.acks, knownLeader });
 }

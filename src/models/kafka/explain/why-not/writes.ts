@@ -3,6 +3,7 @@ import type { Registration } from '../../../../core/controller-view';
 import type { BrokerId } from '../../../../core/ids';
 import { EMPTY_TALLY } from '../../../../core/tally';
 import type { WhyNot } from '../../../../core/why-not';
+import { blockedConnection } from '../../clients/broker/blocked-connection';
 import { kafkaWhyNot as t } from '../../messages/kafka-why-not';
 import { highWatermarkFinding, minIsrOf } from '../../rules/high-watermark';
 import {
@@ -106,9 +107,11 @@ export function whyProducerWaits(
   const holder = acks === 'all' ? replicaWithWaiters(state) : undefined;
   if (holder !== undefined) return whyWriteWaits(state, partition, holder);
   const { leader } = partition;
+  const blocked = blockedConnection(state);
   const obstacle =
     leadershipObstacle(state, partition) ??
     (leader === null ? null : linkObstacle(state, 'client', leader)) ??
+    (blocked === null ? null : wait(t().behindRequest(blocked.broker, blocked.name))) ??
     (acks === 'all' ? minIsrObstacle(state, partition) : null) ??
     wait(knownLeader === leader ? t().attemptUnderWay : t().producerMissesLeader);
   return so(obstacle, t().writeWaits);

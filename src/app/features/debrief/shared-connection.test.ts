@@ -1,0 +1,69 @@
+// In the cluster sandbox, broker 1 leads orders-3 and orders-4, and broker 4 leads orders-2 and orders-5.
+import { expect, test } from 'vitest';
+import type { Command } from '../../../core/command';
+import { defined } from '../../../core/testing/defined';
+import { debriefOfCount } from '../../../engine/debrief';
+import type { TrackHandle } from '../../../engine/track-handle';
+import { openTrack } from '../../../models/load';
+import { explainInCluster } from '../../../worker/frames/explain-in-cluster';
+import { previewResponse } from '../../../worker/frames/preview';
+import { newClusterSandbox } from '../sandbox/new-sandbox';
+import { causeText } from './debrief-text';
+
+const wait = (ms: number): Command => ({ type: 'advanceClock', ms });
+const DISCONNECT: Command = { type: 'disconnect', node: 1, peer: 3 };
+
+async function after(...commands: readonly Command[]): Promise<TrackHandle> {
+  const { modelId, config } = newClusterSandbox();
+  const track = await openTrack(modelId, config);
+  for (const command of commands) track.perform(command);
+  return track;
+}
+
+function outageCauses(track: TrackHandle, partition: number): readonly string[] {
+  const debrief = debriefOfCount(track.inPartition(partition), 'outages', track.frameCount - 1);
+  return defined(debrief).causes.map(causeText);
+}
+
+const behind = (partition: string, broker: number): string =>
+  `The writes waited behind one for ${partition}, because broker ${broker} handles a connection’s requests one at a time.`;
+
+test('a healthy partition’s outage is traced to the request that blocks its connection', async () => {
+  const track = await after(DISCONNECT, wait(25_000));
+  expect(outageCauses(track, 4)).toEqual([
+    'Broker 1 was disconnected from broker 3.',
+    behind('orders-3', 1),
+  ]);
+  expect(outageCauses(track, 3).join()).not.toContain('behind');
+  const producer = { kind: 'client', role: 'producer' } as const;
+  const answer = await explainInCluster(track.inPartition(4), track.frameCount - 1, producer);
+  expect(answer?.whyNot).toContain('still handling the producer’s earlier request for orders-3');
+  // The same holds once the writes have resumed.
+  track.perform(wait(30_000));
+  expect(outageCauses(track, 4)).toContain(behind('orders-3', 1));
+});
+
+test('so is one that two crashes cause', async () => {
+  const crash = (node: number): Command => ({ type: 'crash', node });
+  const track = await after(crash(1), wait(19_000), crash(2), wait(22_000));
+  expect(outageCauses(track, 5).at(-1)).toMatch(/^The writes waited behind one for orders-[24],/);
+  // Their own ISRs are too small, whatever else they wait for.
+  for (const partition of [2, 3])
+    expect(outageCauses(track, partition).join()).toContain('below min.insync.replicas');
+  expect(outageCauses(track, 3).join()).not.toContain('behind');
+});
+
+test('the preview of a disconnection names every partition that it affects', async () => {
+  const { summary } = previewResponse(await after(), { command: DISCONNECT, after: 0 });
+  expect(summary).toMatch(/^orders-[13]: Broker [13] leaves the ISR after about \d+ s\./);
+  expect(summary).toMatch(/This also affects orders-[13]\./);
+  expect(summary).toContain('Writes stall in orders-1, orders-3 and orders-4.');
+});
+
+test('a preview tells of stalled writes where nothing else changes', async () => {
+  const track = await after({ type: 'crash', node: 'controller' }, wait(1_000));
+  const command = { type: 'crash', node: 3 } as const;
+  expect(previewResponse(track, { command, after: track.frameCount - 1 }).summary).toBe(
+    'Broker 3 crashes. Writes stall in 6 partitions.',
+  );
+});
