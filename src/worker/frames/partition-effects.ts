@@ -4,23 +4,16 @@ import type { ClusterView } from '../../core/view';
 import type { PreviewedEvent } from '../../engine/preview';
 import { listed, paragraph } from '../../i18n/words';
 import { preview as t } from '../messages/preview';
-import {
-  consequencesOf,
-  isMajor,
-  losesRecords,
-  SAME_TIME_MS,
-  timeOf,
-  type Consequence,
-  type HandMade,
-} from './consequences';
+import { losesRecords, timeOf, type Consequence, type HandMade } from './consequences';
 import { errorOf } from './frame-data';
 
 /** More partitions than this are counted instead of named. */
 const NAMED_MAX = 3;
 
-/** The two most important sentences that follow the one about `main`. */
+/** The sentences that follow the one about `main`. `caused` are all major consequences of the command. */
 export function partitionEffects(
   main: Consequence,
+  caused: readonly Consequence[],
   events: readonly PreviewedEvent[],
   handMade: HandMade,
 ): readonly string[] {
@@ -29,17 +22,30 @@ export function partitionEffects(
   const losing = since.filter((one) => losesRecords(one, handMade));
   const offline = turning('offline', since);
   const rejecting = turning('belowMinIsr', since);
-  const named = [main.cause, ...losing, ...offline, ...rejecting].map((one) => one.partitionName);
-  const others = consequencesOf(since)
-    .filter((other) => isMajor(other) && timeOf(other) - timeOf(main) < SAME_TIME_MS)
-    .flatMap(({ cause }) => (named.includes(cause.partitionName) ? [] : cause));
+  const harmed = [...losing, ...offline, ...rejecting].map((one) => one.partitionName);
+  const stalling = stallingIn(events).filter((one) => !harmed.includes(one.partitionName));
+  const named = [main.cause.partitionName, ...harmed];
+  const others = caused.flatMap(({ cause }) => (named.includes(cause.partitionName) ? [] : cause));
   const isSaid = main.cause.after.partition.leader === null && offline.length === 1;
   return [
     ...sentence(t().lostIn, losing),
     ...sentence(t().offlineIn, isSaid ? [] : offline),
     ...sentence(t().rejectedIn, rejecting),
-    ...sentence(t().alsoIn, isMajor(main) ? others : []),
-  ].slice(0, 2);
+    ...sentence(t().alsoIn, others),
+    ...sentence(t().stalledIn, stalling),
+  ];
+}
+
+/** Where writes stall in one future and not in the other; nothing if nowhere. */
+export function newStalls(
+  events: readonly PreviewedEvent[],
+  otherwise: readonly PreviewedEvent[],
+): readonly string[] {
+  const anyway = new Set(stallingIn(otherwise).map(({ partitionName }) => partitionName));
+  return sentence(
+    t().stalledIn,
+    stallingIn(events).filter(({ partitionName }) => !anyway.has(partitionName)),
+  );
 }
 
 /** MP-11: an election has a result for each partition. */
@@ -72,4 +78,10 @@ function turning(
   return [...spans.values()].flatMap(({ before, last }) =>
     healthOf(before) !== health && healthOf(last.after) === health ? last : [],
   );
+}
+
+/** The events at which a simulated producer's writes to a partition have stopped, and had not before. */
+function stallingIn(events: readonly PreviewedEvent[]): readonly PreviewedEvent[] {
+  const startMs = events[0]?.before.nowMs ?? 0;
+  return events.filter(({ after }) => (after.clients?.scoreboard.outageSinceMs ?? -1) >= startMs);
 }

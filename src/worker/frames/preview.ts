@@ -33,7 +33,7 @@ import {
 import { errorOf } from './frame-data';
 import { LOOK_AHEAD_MS } from './outcome';
 import { responseClause, responseTo } from './own-response';
-import { electionResults, partitionEffects } from './partition-effects';
+import { electionResults, newStalls, partitionEffects } from './partition-effects';
 
 /** Each look replays from the start, so the near ones come first: a round trip, a broker session, and the rest. */
 const HORIZONS_MS = [3_000, 12_000, LOOK_AHEAD_MS];
@@ -141,10 +141,10 @@ function clusterSummary({ track, step, command, handMade }: Question, withinMs: 
   const clock = (ms: Ms): Command => ({ type: 'advanceClock', ms });
   const without = (ms: Ms) => consequencesOf(track.preview(step, clock(ms)));
   /** The comparison runs only as far as the last candidate. */
-  const causedOf = (found: readonly Consequence[]): Consequence | undefined => {
-    if (found.length === 0) return undefined;
+  const causedOf = (found: readonly Consequence[]): readonly Consequence[] => {
+    if (found.length === 0) return [];
     const untilMs = Math.max(...found.map(timeOf)) - first.before.nowMs + SAME_TIME_MS;
-    return absentFrom(without(untilMs), found)[0];
+    return absentFrom(without(untilMs), found);
   };
   const isWrite = command.type === 'produce' || command.type === 'send';
   const decisive = (events: readonly PreviewedEvent[]): Summary | undefined => {
@@ -157,8 +157,9 @@ function clusterSummary({ track, step, command, handMade }: Question, withinMs: 
     }
     if (response !== undefined && errorOf(response.event) !== null)
       return responseSummary(response, events);
-    const caused = isWrite ? undefined : causedOf(consequencesOf(events).filter(isMajor));
-    return caused === undefined ? undefined : consequenceSummary(caused, events, handMade);
+    const caused = isWrite ? [] : causedOf(consequencesOf(events).filter(isMajor));
+    const [main] = caused;
+    return main === undefined ? undefined : consequenceSummary(main, events, handMade, caused);
   };
   const responseSummary = (
     response: PreviewedEvent,
@@ -184,14 +185,17 @@ function clusterSummary({ track, step, command, handMade }: Question, withinMs: 
     return { ...plain, summary: t().noResponse(roundedDuration(ms)) };
   }
 
-  const [happens, otherwise] = [consequencesOf(events), without(ms)];
+  const undisturbed = track.preview(step, clock(ms));
+  const stalls = newStalls(events, undisturbed);
+  if (stalls.length > 0) return { ...plain, summary: paragraph([plain.summary, ...stalls]) };
+  const [happens, otherwise] = [consequencesOf(events), consequencesOf(undisturbed)];
   const [caused] = absentFrom(otherwise, happens);
   const prevented = otherwise.find(
     ({ kind, ifPrevented }) =>
       ifPrevented !== undefined && !happens.some((one) => one.kind === kind),
   );
   if (prevented?.ifPrevented !== undefined) return { ...plain, summary: prevented.ifPrevented };
-  return caused === undefined ? plain : consequenceSummary(caused, events, handMade);
+  return caused === undefined ? plain : consequenceSummary(caused, events, handMade, []);
 }
 
 /** The results of the first command's election, if it concerns several partitions. */
@@ -231,6 +235,7 @@ function consequenceSummary(
   consequence: Consequence,
   events: readonly PreviewedEvent[],
   handMade: HandMade,
+  caused: readonly Consequence[] = consequencesOf(events).filter(isMajor),
 ): Summary {
   const { clause, cause } = consequence;
   const before = upTo(cause, events);
@@ -238,7 +243,7 @@ function consequenceSummary(
   const summary =
     handMade.length === 1
       ? ended(withHarm(main, events.slice(before.length - 1), handMade))
-      : paragraph([ended(main), ...partitionEffects(consequence, events, handMade)]);
+      : paragraph([ended(main), ...partitionEffects(consequence, caused, events, handMade)]);
   return { summary, events: before };
 }
 
