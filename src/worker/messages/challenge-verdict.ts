@@ -12,6 +12,8 @@ export const challengeVerdict = messages('challenge-verdict', {
   electOnlyComplete: 'let a replica catch up before it becomes the leader',
   notReached: 'the cluster is not in the state that the goal describes',
   inPartition: (partition: Value, reason: Value) => `in ${partition}, ${reason}`,
+  belowMinIsrAnd: (partition: Value, reason: Value) =>
+    `${partition} is below min.insync.replicas, and ${reason}`,
   noSuchPartition: (partition: Value) => `the run has no partition ${partition}`,
   thePartition: 'the partition',
   otherCount: (counted: Value, got: Value, wanted: Value) =>

@@ -11,6 +11,7 @@ export const challengeVerdict: Translation<typeof english> = {
   electOnlyComplete: '先让副本追上，再让它成为 leader',
   notReached: '集群还没有达到目标所描述的状态',
   inPartition: (partition, reason) => `在 ${partition} 中，${reason}`,
+  belowMinIsrAnd: (partition, reason) => `${partition} 低于 min.insync.replicas，而且 ${reason}`,
   noSuchPartition: (partition) => `这次运行没有分区 ${partition}`,
   thePartition: '该分区',
   otherCount: (counted, got, wanted) => `${counted}有 ${got} 个，而目标需要 ${wanted} 个`,

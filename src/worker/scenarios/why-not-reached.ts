@@ -1,6 +1,7 @@
 /** Finds the partition that keeps a milestone from being reached, and asks the model about it. */
 import { lostValuesOf } from '../../core/lost-values';
 import { slice } from '../../core/vector';
+import { healthOf } from '../../core/partition-health';
 import type { WhyNot } from '../../core/why-not';
 import { partitionNamed, partitionNameOf } from '../../engine/partitions/each-partition';
 import type { TrackHandle } from '../../engine/track-handle';
@@ -130,7 +131,9 @@ async function whyNotInPartition(milestone: Milestone, track: TrackHandle): Prom
 
 function withPartitionName(whyNot: WhyNot, track: TrackHandle): WhyNot {
   const name = partitionNameOf(track);
-  return name === null ? whyNot : { ...whyNot, reason: t().inPartition(name, whyNot.reason) };
+  if (name === null) return whyNot;
+  const named = healthOf(track.end.view) === 'belowMinIsr' ? t().belowMinIsrAnd : t().inPartition;
+  return { ...whyNot, reason: named(name, whyNot.reason) };
 }
 
 function tryAnother(reason: string): WhyNot {

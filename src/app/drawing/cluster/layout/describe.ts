@@ -16,7 +16,10 @@ export function roleWordings(
   isPreferred: boolean,
 ): readonly string[] {
   if (role === 'outOfSync') return [t().outOfSync, t().outOfSyncShort];
-  return [...(role === 'follower' && isPreferred ? [t().preferredFollower] : []), stage()[role]];
+  return [
+    ...(role === 'follower' && isPreferred ? [t().preferredFollower, t().preferredShort] : []),
+    stage()[role],
+  ];
 }
 
 export function describeReplica(replica: ReplicaSummary, isPreferred: boolean): string {

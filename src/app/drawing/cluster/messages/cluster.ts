@@ -9,6 +9,7 @@ export const cluster = messages('cluster', {
   outOfSync: 'Out of sync',
   outOfSyncShort: 'Not in ISR',
   preferredFollower: 'Follower (preferred)',
+  preferredShort: 'Preferred',
   stopping: 'Stopping',
   leads: (count: number) => `Leads ${count}`,
   behind: (count: number) => `${count} behind`,

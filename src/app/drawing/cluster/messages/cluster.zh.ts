@@ -10,6 +10,7 @@ export const cluster: Translation<typeof english> = {
   outOfSync: '不同步',
   outOfSyncShort: '不在 ISR',
   preferredFollower: 'follower（首选副本）',
+  preferredShort: '首选副本',
   stopping: '关闭中',
   leads: (count) => `领导 ${count} 个`,
   behind: (count) => `落后 ${count} 条`,
