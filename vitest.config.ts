@@ -20,6 +20,7 @@ const SHARED = {
   execArgv: [...FRUGAL_NODE],
   // Random walks differ much in length, and no test is about time.
   testTimeout: 120_000,
+  hookTimeout: 120_000,
 };
 
 export default defineConfig({
