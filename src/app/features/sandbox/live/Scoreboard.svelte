@@ -28,6 +28,19 @@
   /** With acks=0, no broker acknowledges anything. */
   const isSentOnly = $derived(view.clients?.includesAcksZero === true);
 
+  /** The other counts of a whole cluster are sums. */
+  const isOfWorst = (count: ScoreCount): boolean =>
+    count === 'outages' && session.moment?.frame.cluster !== undefined;
+
+  function labelOf(count: ScoreCount): string {
+    if (isOfWorst(count)) return t().worstOutages;
+    return count === 'acknowledged' && isSentOnly ? t().sent : t()[count];
+  }
+
+  function meaningOf(count: ScoreCount): string {
+    return isOfWorst(count) ? t().worstOutagesMeaning : t()[`${count}Meaning`];
+  }
+
   function valueOf(count: ScoreCount): string {
     if (count !== 'outages') return grouped(scoreboard[count]);
     return scoreboard.outages === 0 ? '0 s' : roundedDuration(scoreboard.withoutWritesMs);
@@ -37,9 +50,7 @@
     // A debrief's cause can lead to a moment before the count rose.
     const mayHaveRisen = scoreboard[count] > 0 || debriefing.shown !== null;
     if (mayHaveRisen && (await debriefing.openCount(count))) return;
-    notify(
-      paragraph([t()[`${count}Meaning`], scoreboard[count] > 0 ? t().tooLongAgo : t().noneSoFar]),
-    );
+    notify(paragraph([meaningOf(count), scoreboard[count] > 0 ? t().tooLongAgo : t().noneSoFar]));
   }
 </script>
 
@@ -49,10 +60,10 @@
     <button
       type="button"
       class={['score', scoreboard[count] > 0 && count]}
-      title={t()[`${count}Meaning`]}
+      title={meaningOf(count)}
       onclick={() => void open(count)}
     >
-      {count === 'acknowledged' && isSentOnly ? t().sent : t()[count]} <b>{valueOf(count)}</b>
+      {labelOf(count)} <b>{valueOf(count)}</b>
     </button>
   {/each}
 </div>

@@ -59,6 +59,9 @@ export const liveSandbox = messages('live-sandbox', {
   reorderedMeaning: 'Records that are in the leader’s log after a record that was sent later.',
   outages: 'Without writes',
   outagesMeaning: 'The total of all pauses of more than 1 s in which no write succeeded.',
+  worstOutages: 'Without writes (worst partition)',
+  worstOutagesMeaning:
+    'For the partition that fared worst, the total of all pauses of more than 1 s in which no write succeeded. Open a partition to see its own.',
   runIsFull: 'This run has reached its maximum length. You can still replay it.',
   zones: (count: number) => (count === 0 ? 'No zones' : count === 1 ? '1 zone' : `${count} zones`),
   dedicatedIn: (zones: number) =>

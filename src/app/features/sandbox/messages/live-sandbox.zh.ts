@@ -55,6 +55,9 @@ export const liveSandbox: Translation<typeof english> = {
   reorderedMeaning: '在 leader 日志中排在更晚发送的记录之后的记录。',
   outages: '无法写入的时间',
   outagesMeaning: '没有任何写入成功且超过 1 秒的停顿时间之和。',
+  worstOutages: '无法写入的时间（最差分区）',
+  worstOutagesMeaning:
+    '在情况最差的分区中，所有超过 1 秒且没有写入成功的停顿的总时长。打开一个分区可以查看它自己的数值。',
   runIsFull: '这次运行已达到长度上限，你仍然可以回放它。',
   zones: (count) => (count === 0 ? '无可用区' : `${count} 个可用区`),
   dedicatedIn: (zones) => `${zones} 个可用区，controller 独立部署`,
