@@ -115,7 +115,13 @@ function debriefOf(
   if (first === undefined || last === undefined) return null;
   const earlier =
     framesBehind(track.rows.scoreChanges, count, { upTo: first - 1, limit: 1 })[0] ?? null;
-  if (count === 'outages') return { ...outageDebrief(track, { first, last, upTo }), earlier };
+  if (count === 'outages') {
+    // An earlier pause ends after the frame at which it was counted.
+    return {
+      ...outageDebrief(track, { first, last, upTo }),
+      earlier: earlier === null ? null : first - 1,
+    };
+  }
   const at = count === 'lost' ? (newestLosses(track, rises)[0] ?? first) : first;
   const record = count === 'lost' ? lostRecordAt(track, at) : recordAt(track, at);
   if (record === null) return null;

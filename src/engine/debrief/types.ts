@@ -12,7 +12,7 @@ export interface Debrief {
   readonly causes: readonly Cause[];
   /** Where the affected record is stored at that moment; null if it is nowhere. */
   readonly place: { readonly broker: BrokerId; readonly offset: Offset } | null;
-  /** The last frame before these at which the same count rose; null if there is none. */
+  /** The frame up to which to ask for the case before this one; null if there is none. */
   readonly earlier: FrameIndex | null;
 }
 

@@ -289,12 +289,24 @@ export function harmlessCauses(track: TrackHandle, range: Required<Range>): read
   const reaction =
     changes.find(({ kind }) => kind === 'elected') ??
     changes.find(({ kind }) => kind !== 'isrGrew');
-  const repair = changes.find((change) => change.kind === 'isrGrew');
-  const isBeforeNextFault = repair !== undefined && (faults[1]?.frame ?? 0) > repair.frame;
+  // In a rolling restart, other brokers may have had their turn before the leader.
+  const isHandover = reaction?.kind === 'elected' && reaction.election === 'handover';
+  const told = isHandover
+    ? Math.max(
+        0,
+        faults.findLastIndex(({ frame }) => frame <= reaction.frame),
+      )
+    : 0;
+  const [fault = null, next] = faults.slice(told);
+  const repair = changes.find(
+    (change): change is Cause & { kind: 'isrGrew' } =>
+      change.kind === 'isrGrew' && (told === 0 || change.frame > (fault?.frame ?? 0)),
+  );
+  const isBeforeNextFault = repair !== undefined && (next?.frame ?? 0) > repair.frame;
   const ack = findLast(track, range, ACKNOWLEDGEMENTS);
   const record = ack === null ? null : recordOf(ack.event);
   return [
-    ...faultCause(track, faults[0] ?? null),
+    ...faultCause(track, fault),
     ...(reaction === undefined ? [] : [reaction]),
     ...(repair === undefined ? [] : [{ ...repair, isBeforeNextFault }]),
     ...(ack === null || record === null

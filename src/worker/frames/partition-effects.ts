@@ -1,5 +1,6 @@
 /** What a preview adds in a run with several partitions: which others are affected, and which suffer. */
 import { healthOf, type PartitionHealth } from '../../core/partition-health';
+import { OUTAGE_AFTER_MS } from '../../core/scoreboard';
 import type { ClusterView } from '../../core/view';
 import type { PreviewedEvent } from '../../engine/preview';
 import { listed, paragraph } from '../../i18n/words';
@@ -82,6 +83,9 @@ function turning(
 
 /** The events at which a simulated producer's writes to a partition have stopped, and had not before. */
 function stallingIn(events: readonly PreviewedEvent[]): readonly PreviewedEvent[] {
-  const startMs = events[0]?.before.nowMs ?? 0;
-  return events.filter(({ after }) => (after.clients?.scoreboard.outageSinceMs ?? -1) >= startMs);
+  // A write that is under way at the start has not become an outage yet.
+  const fromMs = (events[0]?.before.nowMs ?? 0) - OUTAGE_AFTER_MS;
+  return events.filter(
+    ({ after }) => (after.clients?.scoreboard.outageSinceMs ?? -Infinity) >= fromMs,
+  );
 }

@@ -27,7 +27,7 @@ export const preview = messages('preview', {
 
   withError: (clause: Value, error: Value) => `${clause} (${error}).`,
   partitionCount: (count: number) => `${count} partitions`,
-  alsoIn: (partitions: Value) => `This also affects ${partitions}.`,
+  alsoIn: (partitions: Value) => `The leader or the ISR also changes in ${partitions}.`,
   stalledIn: (partitions: Value) => `Writes stall in ${partitions}.`,
   lostIn: (partitions: Value) => `Acknowledged records are lost in ${partitions}.`,
   offlineIn: (partitions: Value) => `No replica can lead ${partitions}.`,

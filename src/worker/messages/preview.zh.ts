@@ -24,7 +24,7 @@ export const preview: Translation<typeof english> = {
 
   withError: (clause, error) => `${clause}（${error}）。`,
   partitionCount: (count) => `${count} 个分区`,
-  alsoIn: (partitions) => `还会影响 ${partitions}。`,
+  alsoIn: (partitions) => `${partitions} 的 leader 或 ISR 也会变化。`,
   stalledIn: (partitions) => `${partitions} 的写入会停顿。`,
   lostIn: (partitions) => `${partitions} 中已确认的记录丢失。`,
   offlineIn: (partitions) => `没有副本能担任 ${partitions} 的 leader。`,

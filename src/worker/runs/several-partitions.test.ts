@@ -163,13 +163,13 @@ describe('a run with several partitions', () => {
     ] as const;
     for (const command of commands) {
       expect(previewResponse(track, { command, after: track.frameCount - 1 }).summary).toMatch(
-        /^orders-0: Broker 3 becomes the leader[^.]*\. Writes with acks=all are rejected in orders-0 and orders-2\. This also affects orders-1\.$/,
+        /^orders-0: Broker 3 becomes the leader[^.]*\. Writes with acks=all are rejected in orders-0 and orders-2\. The leader or the ISR also changes in orders-1\.$/,
       );
     }
     // The batch changes orders-1 before orders-3, which is the one that gets a new leader.
     const command = { type: 'crash', node: 3 } as const;
     expect(previewResponse(await trackOf([]), { command, after: 0 }).summary).toMatch(
-      /^orders-3: .* This also affects orders-0 and orders-1\.$/,
+      /^orders-3: .* The leader or the ISR also changes in orders-0 and orders-1\.$/,
     );
   });
 

@@ -13,7 +13,8 @@
   const { shown }: { shown: ShownDebrief } = $props();
   const { session, player, debriefing } = getRunContext();
   const { outcome, causes, earlier, frame } = $derived(shown.debrief);
-  const headline = $derived(outcomeText(shown.debrief));
+  const named = (text: string): string =>
+    shown.partition === null ? text : targets().about(shown.partition, text);
   const harm = $derived(outcome.count === 'acknowledged' ? null : outcome.count);
   /** Undefined until the replays are done. */
   let remedy = $state.raw<Remedy | null>();
@@ -55,7 +56,7 @@
 >
   <div class="story">
     <h2 id="debrief-outcome">
-      {shown.partition === null ? headline : targets().about(shown.partition, headline)}
+      {named(outcomeText(shown.debrief))}
     </h2>
     <ol aria-label={t().causesName}>
       {#each causes as cause, index (index)}
@@ -79,7 +80,7 @@
         <span aria-hidden="true">{t().checking}</span>
       {:else if harm !== null && remedy}
         {paragraph([
-          t()[`${harm}Remedy`](remedy.label),
+          named(t()[`${harm}Remedy`](remedy.label)),
           ...(remedy.isLessSafe ? [t().lessSafe] : []),
           ...(remedy.isLessAvailable ? [t().lessAvailable] : []),
         ])}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { getAbortSignal } from 'svelte';
   import type { Command } from '../../../core/command';
+  import { withUnitsJoined } from '../../drawing/layout';
   import { getRunContext } from '../../run/context';
   import type { MenuItem } from './menu-item';
   import { actionMenu as t } from './messages/action-menu';
@@ -48,7 +49,7 @@
       <p>{fixedText}</p>
     {:else if summary !== null}
       {#await summary then sentence}
-        <p><b>{t().previewLead}</b> {sentence}</p>
+        <p><b>{t().previewLead}</b> {withUnitsJoined(sentence)}</p>
         {#if !commands.continues}<p class="aside">{t().startsBranch}</p>{/if}
       {:catch}
         <p>{sandbox().previewFailed}</p>

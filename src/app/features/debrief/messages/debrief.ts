@@ -108,7 +108,7 @@ export const debrief = messages('debrief', {
   timedOut: (broker: Value) =>
     `The producer went on waiting for broker ${broker}, until its request timed out.`,
   blocked: (partition: Value, broker: Value) =>
-    `The writes waited behind one for ${partition}, because broker ${broker} handles a connection’s requests one at a time.`,
+    `The writes waited behind a request for ${partition}, because broker ${broker} handles a connection’s requests one at a time.`,
   retried: (error: Value) =>
     `The producer got ${error} instead of an acknowledgement, and retried.`,
   appendedAgain: (broker: Value) =>

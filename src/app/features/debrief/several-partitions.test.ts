@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Command } from '../../../core/command';
 import { defined } from '../../../core/testing/defined';
-import { debriefOfCount } from '../../../engine/debrief';
+import { debriefOfCount, debriefOfExperiment } from '../../../engine/debrief';
 import type { TrackHandle } from '../../../engine/track-handle';
 import { openTrack } from '../../../models/load';
 import { explainInCluster } from '../../../worker/frames/explain-in-cluster';
@@ -26,7 +26,7 @@ function outageCauses(track: TrackHandle, partition: number): readonly string[] 
 }
 
 const behind = (partition: string, broker: number): string =>
-  `The writes waited behind one for ${partition}, because broker ${broker} handles a connection’s requests one at a time.`;
+  `The writes waited behind a request for ${partition}, because broker ${broker} handles a connection’s requests one at a time.`;
 
 test('a healthy partition’s outage is traced to the request that blocks its connection', async () => {
   const track = await after(DISCONNECT, wait(25_000));
@@ -46,7 +46,9 @@ test('a healthy partition’s outage is traced to the request that blocks its co
 test('so is one that two crashes cause', async () => {
   const crash = (node: number): Command => ({ type: 'crash', node });
   const track = await after(crash(1), wait(19_000), crash(2), wait(22_000));
-  expect(outageCauses(track, 5).at(-1)).toMatch(/^The writes waited behind one for orders-[24],/);
+  expect(outageCauses(track, 5).at(-1)).toMatch(
+    /^The writes waited behind a request for orders-[24],/,
+  );
   // Their own ISRs are too small, whatever else they wait for.
   for (const partition of [2, 3])
     expect(outageCauses(track, partition).join()).toContain('below min.insync.replicas');
@@ -56,7 +58,7 @@ test('so is one that two crashes cause', async () => {
 test('the preview of a disconnection names every partition that it affects', async () => {
   const { summary } = previewResponse(await after(), { command: DISCONNECT, after: 0 });
   expect(summary).toMatch(/^orders-[13]: Broker [13] leaves the ISR after about \d+ s\./);
-  expect(summary).toMatch(/This also affects orders-[13]\./);
+  expect(summary).toMatch(/The leader or the ISR also changes in orders-[13]\./);
   expect(summary).toContain('Writes stall in orders-1, orders-3 and orders-4.');
 });
 
@@ -66,4 +68,36 @@ test('a preview tells of stalled writes where nothing else changes', async () =>
   expect(previewResponse(track, { command, after: track.frameCount - 1 }).summary).toBe(
     'Broker 3 crashes. Writes stall in 6 partitions.',
   );
+});
+
+test('a preview counts a write that is under way as stalling', async () => {
+  const track = await after({ type: 'send', client: 'producer', partition: 1 }, wait(1));
+  const command = { type: 'disconnect', node: 3, peer: 'client' } as const;
+  const { summary } = previewResponse(track, { command, after: track.frameCount - 1 });
+  expect(summary).toMatch(/Writes stall in orders-1\.$/);
+});
+
+test('a rolling restart’s debrief tells of the broker that handed its leadership over', async () => {
+  const restart = (broker: number): Command[] => [
+    { type: 'shutdown', broker },
+    wait(5_000),
+    { type: 'start', node: broker },
+    wait(20_000),
+  ];
+  // Broker 2 leads orders-0, and broker 3 only follows.
+  const track = await after(...restart(3), ...restart(2));
+  const { causes } = debriefOfExperiment(track.inPartition(0), 0, track.frameCount - 1);
+  expect(causes.map(causeText).slice(0, 3)).toEqual([
+    'Broker 2 began a controlled shutdown.',
+    expect.stringContaining('moved the leadership to broker 3'),
+    expect.stringMatching(/^Broker 2 /),
+  ]);
+});
+
+test('the case before a pause is an earlier pause with its end', async () => {
+  const faults = [{ type: 'crash', node: 1 }, wait(19_000), { type: 'crash', node: 2 }] as const;
+  const track = (await after(...faults, wait(22_000))).inPartition(3);
+  const newest = defined(debriefOfCount(track, 'outages', track.frameCount - 1));
+  const earlier = defined(debriefOfCount(track, 'outages', defined(newest.earlier)));
+  expect([earlier.outcome, newest.outcome]).toMatchObject([{ isOver: true }, { isOver: false }]);
 });
