@@ -27,7 +27,7 @@ const HARMS = ['lost', 'duplicated', 'reordered', 'failed', 'outages'] as const;
 
 /**
  * Either of the two debriefs below, with the partition that it is about: of a whole cluster, the one with the worst
- * outcome, and of those the newest.
+ * outcome, and of those the one that was longest without writes, or else the newest.
  */
 export function debriefOfRun(
   run: TrackHandle,
@@ -43,7 +43,17 @@ export function debriefOfRun(
   });
   const rank = ({ outcome }: Debrief): number =>
     [...HARMS, 'acknowledged', null].indexOf(outcome.count);
-  found.sort(({ debrief: a }, { debrief: b }) => rank(a) - rank(b) || b.frame - a.frame);
+  // A count on the scoreboard is a total, and an experiment has only its own pauses.
+  const pausedMs = ({ debrief: { outcome }, track }: (typeof found)[number]): number => {
+    if (outcome.count !== 'outages') return 0;
+    return 'count' in of ? (scoreAt(track, upTo)?.withoutWritesMs ?? 0) : outcome.ms;
+  };
+  found.sort(
+    (a, b) =>
+      rank(a.debrief) - rank(b.debrief) ||
+      pausedMs(b) - pausedMs(a) ||
+      b.debrief.frame - a.debrief.frame,
+  );
   return found[0] ?? { debrief: null, track: run };
 }
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Command } from '../../../core/command';
 import { defined } from '../../../core/testing/defined';
-import { debriefOfCount, debriefOfExperiment } from '../../../engine/debrief';
+import { debriefOfCount, debriefOfExperiment, debriefOfRun } from '../../../engine/debrief';
 import type { TrackHandle } from '../../../engine/track-handle';
 import { openTrack } from '../../../models/load';
 import { explainInCluster } from '../../../worker/frames/explain-in-cluster';
@@ -100,4 +100,10 @@ test('the case before a pause is an earlier pause with its end', async () => {
   const newest = defined(debriefOfCount(track, 'outages', track.frameCount - 1));
   const earlier = defined(debriefOfCount(track, 'outages', defined(newest.earlier)));
   expect([earlier.outcome, newest.outcome]).toMatchObject([{ isOver: true }, { isOver: false }]);
+});
+
+test('the cluster’s time without writes is explained by its worst partition, not by the newest pause', async () => {
+  const track = await after(wait(3_000), { type: 'crash', node: 1 }, wait(19_000));
+  for (const of of [{ count: 'outages' }, { from: 0 }] as const)
+    expect(debriefOfRun(track, of, track.frameCount - 1).track.partition).toBe(2);
 });
