@@ -30,8 +30,10 @@ export async function remedyOf(
     try {
       const replayed = await replayChanged(source, remedy.changes);
       const isLessAvailable = hasMoreDowntime(replayed, source.track);
-      if (avoids(partitionNamed(replayed, partition), count, { original, fromMs: view.nowMs }))
-        return { ...remedy, isLessAvailable };
+      if (!avoids(partitionNamed(replayed, partition), count, { original, fromMs: view.nowMs }))
+        continue;
+      const leavesEarlier = eachPartition(replayed).some((one) => rises(one, count, -Infinity));
+      return { ...remedy, isLessAvailable, leavesEarlier };
     } catch (error) {
       const isInapplicable = error instanceof Rejection || error instanceof LimitError;
       if (!isInapplicable || error instanceof Cancelled) throw error;
@@ -85,7 +87,7 @@ function candidatesOf(
   count: ScoreCount,
   view: ClusterView,
   track: TrackHandle,
-): readonly Omit<Remedy, 'isLessAvailable'>[] {
+): readonly Omit<Remedy, 'isLessAvailable' | 'leavesEarlier'>[] {
   const producer = view.clients?.producers[0]?.settings;
   const handMade = track.commands.flatMap((command) =>
     command.type === 'produce' ? command.acks : [],

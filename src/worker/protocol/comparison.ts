@@ -84,4 +84,6 @@ export interface Remedy {
   readonly isLessSafe: boolean;
   /** Whether more writes fail under it, or writes pause for longer. */
   readonly isLessAvailable: boolean;
+  /** Whether the count still rises under it, before the case that it avoids. */
+  readonly leavesEarlier: boolean;
 }

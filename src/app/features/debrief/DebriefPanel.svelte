@@ -13,8 +13,14 @@
   const { shown }: { shown: ShownDebrief } = $props();
   const { session, player, debriefing } = getRunContext();
   const { outcome, causes, earlier, frame } = $derived(shown.debrief);
-  const named = (text: string): string =>
-    shown.partition === null ? text : targets().about(shown.partition, text);
+  const headline = $derived.by(() => {
+    const [text, { partition }] = [outcomeText(shown.debrief), shown];
+    if (partition === null) return text;
+    // No harm is a result for the whole cluster.
+    return outcome.count === null
+      ? paragraph([text, t().stepsOf(partition)])
+      : targets().about(partition, text);
+  });
   const harm = $derived(outcome.count === 'acknowledged' ? null : outcome.count);
   /** Undefined until the replays are done. */
   let remedy = $state.raw<Remedy | null>();
@@ -56,7 +62,7 @@
 >
   <div class="story">
     <h2 id="debrief-outcome">
-      {named(outcomeText(shown.debrief))}
+      {headline}
     </h2>
     <ol aria-label={t().causesName}>
       {#each causes as cause, index (index)}
@@ -80,7 +86,7 @@
         <span aria-hidden="true">{t().checking}</span>
       {:else if harm !== null && remedy}
         {paragraph([
-          named(t()[`${harm}Remedy`](remedy.label)),
+          (remedy.leavesEarlier ? t().partialRemedy : t()[`${harm}Remedy`])(remedy.label),
           ...(remedy.isLessSafe ? [t().lessSafe] : []),
           ...(remedy.isLessAvailable ? [t().lessAvailable] : []),
         ])}

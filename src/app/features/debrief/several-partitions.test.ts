@@ -5,6 +5,8 @@ import { defined } from '../../../core/testing/defined';
 import { debriefOfCount, debriefOfExperiment, debriefOfRun } from '../../../engine/debrief';
 import type { TrackHandle } from '../../../engine/track-handle';
 import { openTrack } from '../../../models/load';
+import { remedyOf } from '../../../worker/compare/remedy';
+import type { Run } from '../../../worker/storage/run';
 import { explainInCluster } from '../../../worker/frames/explain-in-cluster';
 import { previewResponse } from '../../../worker/frames/preview';
 import { newClusterSandbox } from '../sandbox/new-sandbox';
@@ -106,4 +108,17 @@ test('the cluster’s time without writes is explained by its worst partition, n
   const track = await after(wait(3_000), { type: 'crash', node: 1 }, wait(19_000));
   for (const of of [{ count: 'outages' }, { from: 0 }] as const)
     expect(debriefOfRun(track, of, track.frameCount - 1).track.partition).toBe(2);
+});
+
+test('a remedy says whether it leaves an earlier pause', async () => {
+  const remedyAfter = async (...earlier: Command[]) => {
+    const track = await after(...earlier, { type: 'disconnect', node: 4, peer: 2 }, wait(25_000));
+    const run = { modelId: track.modelId, config: track.config, title: '' } as Run;
+    const from = defined(track.stepStarts[earlier.length + 1]);
+    return await remedyOf({ run, track }, { count: 'outages', from, partition: 'orders-0' });
+  };
+  expect(await remedyAfter(wait(12_500))).toMatchObject({ label: 'acks=1', leavesEarlier: false });
+  // A failover pauses writes under any setting.
+  const failover = [wait(12_500), { type: 'crash', node: 1 }, wait(26_000)] as const;
+  expect(await remedyAfter(...failover)).toMatchObject({ label: 'acks=1', leavesEarlier: true });
 });

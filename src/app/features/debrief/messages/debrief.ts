@@ -13,6 +13,9 @@ export const debrief = messages('debrief', {
   reorderedRemedy: (setting: Value) => `With ${setting}, the same faults reorder nothing.`,
   failedRemedy: (setting: Value) => `With ${setting}, the same faults fail no write.`,
   outagesRemedy: (setting: Value) => `With ${setting}, the same faults cause no pause.`,
+  partialRemedy: (setting: Value) =>
+    `With ${setting}, this case does not occur, but an earlier one still does.`,
+  stepsOf: (partition: Value) => `For example, in ${partition}:`,
   lessSafe: 'Other faults can then lose records.',
   lessAvailable: 'Writes wait longer or fail instead.',
   // Outcomes.
