@@ -24,11 +24,11 @@
   );
 </script>
 
-{#snippet rings(boxes: readonly Box[])}
+{#snippet rings(boxes: readonly Box[], badgeInset: number)}
   {#each boxes as box, index (index)}
     <g data-testid="difference-mark">
       <rect {...box} rx="10" />
-      <g transform="translate({box.x + box.width} {box.y + box.height})">
+      <g transform="translate({box.x + box.width - badgeInset} {box.y + box.height})">
         <circle r="8" />
         <path d="M-4 -1.8h8M-4 1.8h8M2 -5l-4 10" />
       </g>
@@ -47,10 +47,10 @@
     onselect={() => undefined}
   >
     {#snippet marks(scene)}
-      {@render rings(difference === null ? [] : differenceBoxes(difference, partition, scene))}
+      {@render rings(difference === null ? [] : differenceBoxes(difference, partition, scene), 0)}
     {/snippet}
     {#snippet clusterMarks(cards)}
-      {@render rings(difference === null ? [] : differenceCards(difference, cards))}
+      {@render rings(difference === null ? [] : differenceCards(difference, cards), 16)}
     {/snippet}
   </Stage>
 </div>

@@ -63,7 +63,11 @@
           />
         {/if}
       </div>
-      <SideSummary side={info.sides[side]} isEnglish={info.kip !== null} />
+      <SideSummary
+        side={info.sides[side]}
+        isEnglish={info.kip !== null}
+        isCluster={frame.topics !== undefined}
+      />
     </section>
   {/each}
 </div>

@@ -5,7 +5,12 @@
   import { compare as t } from './messages/compare';
 
   /** How one of two runs ends: its authored outcome, or the scoreboard of its clients. */
-  const { side, isEnglish }: { side: ComparedSide; isEnglish: boolean } = $props();
+  const {
+    side,
+    isEnglish,
+    isCluster,
+  }: { side: ComparedSide; isEnglish: boolean; isCluster: boolean } = $props();
+  const withoutWrites = $derived(isCluster ? t().worstWithoutWrites : t().withoutWrites);
   const { outcome, scoreboard: score, pending } = $derived(side);
 </script>
 
@@ -25,7 +30,7 @@
         score.reordered,
       ),
       ...(pending === 0 ? [] : [t().pending(pending)]),
-      ...(score.outages === 0 ? [] : [t().withoutWrites(roundedDuration(score.withoutWritesMs))]),
+      ...(score.outages === 0 ? [] : [withoutWrites(roundedDuration(score.withoutWritesMs))]),
     ])}
   </p>
 {/if}

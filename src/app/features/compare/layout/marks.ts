@@ -46,9 +46,9 @@ export function differenceBoxes(
   }
 }
 
-/** The same in the cluster view, where a difference is a count on a card. The ring is inside it, as cards can touch the edge. */
+/** The same in the cluster view, where a difference is a count on a card. The ring is its border, as cards can touch the edge. */
 export function differenceCards({ kind }: Difference, cards: readonly Card[]): readonly Box[] {
   const isProducers = kind === 'produce' || kind === 'score';
   const name = isProducers ? 'producer' : kind === 'response' ? 'consumer' : 'controller';
-  return cards.flatMap((card) => (card.name === name ? grow(card.box, -6) : []));
+  return cards.flatMap((card) => (card.name === name ? card.box : []));
 }
