@@ -115,7 +115,7 @@ test.each(PART_ONE)(
       await expectText('verdict', 'Not yet, because');
       expect(textOf(await find('verdict'))).toContain(answer);
       await choose(/^Try again/);
-      await expectText('verdict', 'Click a broker or a client');
+      await expectText('verdict', 'Click a broker, a client or the controller');
     }
     await attempt(solution);
     await expectText('caption', 'Solved');

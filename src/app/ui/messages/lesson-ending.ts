@@ -14,7 +14,8 @@ export const lessonEnding = messages('lesson-ending', {
   challengeButton: 'Try the challenge',
   nextLessonButton: 'Next lesson',
   finishButton: 'Finish',
-  howToAct: 'Click a broker or a client to act on it. The clock runs by itself after each action.',
+  howToAct:
+    'Click a broker, a client or the controller to act on it. The clock runs by itself after each action.',
   settling: 'The clock is running…',
   earlierMoment: 'This is an earlier moment of your attempt. An action continues from here.',
   notYetLead: 'Not yet,',

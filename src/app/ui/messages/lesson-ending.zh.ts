@@ -15,7 +15,7 @@ export const lessonEnding: Translation<typeof english> = {
   challengeButton: '开始挑战',
   nextLessonButton: '下一课',
   finishButton: '完成本部分',
-  howToAct: '点击 broker 或客户端进行操作。每次操作之后，时钟会自行运行。',
+  howToAct: '点击 broker、客户端或 controller 进行操作。每次操作之后，时钟会自行运行。',
   settling: '时钟正在运行…',
   earlierMoment: '这是你这次尝试中较早的时刻。操作会从这里继续。',
   notYetLead: '还没有完成，',
