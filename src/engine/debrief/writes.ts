@@ -291,16 +291,16 @@ export function harmlessCauses(track: TrackHandle, range: Required<Range>): read
     changes.find(({ kind }) => kind !== 'isrGrew');
   // In a rolling restart, other brokers may have had their turn before the leader.
   const isHandover = reaction?.kind === 'elected' && reaction.election === 'handover';
-  const told = isHandover
+  const chosen = isHandover
     ? Math.max(
         0,
         faults.findLastIndex(({ frame }) => frame <= reaction.frame),
       )
     : 0;
-  const [fault = null, next] = faults.slice(told);
+  const [fault = null, next] = faults.slice(chosen);
   const repair = changes.find(
     (change): change is Cause & { kind: 'isrGrew' } =>
-      change.kind === 'isrGrew' && (told === 0 || change.frame > (fault?.frame ?? 0)),
+      change.kind === 'isrGrew' && (chosen === 0 || change.frame > (fault?.frame ?? 0)),
   );
   const isBeforeNextFault = repair !== undefined && (next?.frame ?? 0) > repair.frame;
   const ack = findLast(track, range, ACKNOWLEDGEMENTS);

@@ -4,7 +4,11 @@ import type { FrameIndex } from '../../core/ids';
 import { LimitError } from '../../core/model';
 import type { ScoreCount } from '../../core/scoreboard';
 import type { ClusterView } from '../../core/view';
-import { eachPartition, partitionNamed } from '../../engine/partitions/each-partition';
+import {
+  eachPartition,
+  partitionNamed,
+  partitionNameOf,
+} from '../../engine/partitions/each-partition';
 import { finalScoreboard } from '../../engine/partitions/totals';
 import { framesBehind } from '../../engine/score-frames';
 import type { TrackHandle } from '../../engine/track-handle';
@@ -32,8 +36,9 @@ export async function remedyOf(
       const isLessAvailable = hasMoreDowntime(replayed, source.track);
       if (!avoids(partitionNamed(replayed, partition), count, { original, fromMs: view.nowMs }))
         continue;
-      const leavesEarlier = eachPartition(replayed).some((one) => rises(one, count, -Infinity));
-      return { ...remedy, isLessAvailable, leavesEarlier };
+      const left = eachPartition(replayed).filter((one) => rises(one, count, -Infinity));
+      const partitions = left.flatMap((one) => partitionNameOf(one) ?? []);
+      return { ...remedy, isLessAvailable, earlier: left.length === 0 ? null : { partitions } };
     } catch (error) {
       const isInapplicable = error instanceof Rejection || error instanceof LimitError;
       if (!isInapplicable || error instanceof Cancelled) throw error;
@@ -87,7 +92,7 @@ function candidatesOf(
   count: ScoreCount,
   view: ClusterView,
   track: TrackHandle,
-): readonly Omit<Remedy, 'isLessAvailable' | 'leavesEarlier'>[] {
+): readonly Omit<Remedy, 'isLessAvailable' | 'earlier'>[] {
   const producer = view.clients?.producers[0]?.settings;
   const handMade = track.commands.flatMap((command) =>
     command.type === 'produce' ? command.acks : [],

@@ -84,6 +84,6 @@ export interface Remedy {
   readonly isLessSafe: boolean;
   /** Whether more writes fail under it, or writes pause for longer. */
   readonly isLessAvailable: boolean;
-  /** Whether the count still rises under it, before the case that it avoids. */
-  readonly leavesEarlier: boolean;
+  /** Null unless the count still rises under it, before the case that it avoids. With one partition, it names none. */
+  readonly earlier: { readonly partitions: readonly string[] } | null;
 }

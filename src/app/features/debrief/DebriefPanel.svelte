@@ -6,7 +6,7 @@
   import { getRunContext } from '../../run/context';
   import type { ShownDebrief } from '../../run/debriefing.svelte';
   import { openComparison } from '../../ui/routes/comparison-route';
-  import { causeText, outcomeText } from './debrief-text';
+  import { causeText, outcomeText, remedyText } from './debrief-text';
   import { debrief as t } from './messages/debrief';
 
   /** Takes the caption's place: an outcome, its causes, and the setting that would have avoided it. */
@@ -86,7 +86,7 @@
         <span aria-hidden="true">{t().checking}</span>
       {:else if harm !== null && remedy}
         {paragraph([
-          (remedy.leavesEarlier ? t().partialRemedy : t()[`${harm}Remedy`])(remedy.label),
+          remedyText(remedy, harm),
           ...(remedy.isLessSafe ? [t().lessSafe] : []),
           ...(remedy.isLessAvailable ? [t().lessAvailable] : []),
         ])}

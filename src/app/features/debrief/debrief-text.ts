@@ -1,8 +1,11 @@
+import type { ScoreCount } from '../../../core/scoreboard';
+import type { Remedy } from '../../../worker/protocol';
 import type { Cause, CauseData, Debrief, Fault } from '../../../engine/debrief/types';
 import {
   brokersNamed,
   capitalized,
   ended,
+  listed,
   nodeNamed,
   paragraph,
   quoted,
@@ -27,6 +30,17 @@ export function outcomeText({ outcome, causes }: Debrief): string {
   // The others may have other causes, so they are only counted.
   const total = more === 0 ? [] : [t()[`${count}InAll`](more + 1)];
   return paragraph([headline(quoted([value])), ...total]);
+}
+
+export function remedyText(
+  { label, earlier }: Remedy,
+  count: Exclude<ScoreCount, 'acknowledged'>,
+): string {
+  if (earlier === null) return t()[`${count}Remedy`](label);
+  const { partitions } = earlier;
+  return partitions.length === 0
+    ? t().partialRemedy(label)
+    : t().partialRemedyIn(label, listed(partitions));
 }
 
 export function causeText(cause: Cause): string {

@@ -117,8 +117,11 @@ test('a remedy says whether it leaves an earlier pause', async () => {
     const from = defined(track.stepStarts[earlier.length + 1]);
     return await remedyOf({ run, track }, { count: 'outages', from, partition: 'orders-0' });
   };
-  expect(await remedyAfter(wait(12_500))).toMatchObject({ label: 'acks=1', leavesEarlier: false });
-  // A failover pauses writes under any setting.
+  expect(await remedyAfter(wait(12_500))).toMatchObject({ label: 'acks=1', earlier: null });
+  // The failover of broker 1's partitions pauses writes under any setting.
   const failover = [wait(12_500), { type: 'crash', node: 1 }, wait(26_000)] as const;
-  expect(await remedyAfter(...failover)).toMatchObject({ label: 'acks=1', leavesEarlier: true });
+  expect(await remedyAfter(...failover)).toMatchObject({
+    label: 'acks=1',
+    earlier: { partitions: ['orders-3', 'orders-4'] },
+  });
 });

@@ -15,6 +15,8 @@ export const debrief = messages('debrief', {
   outagesRemedy: (setting: Value) => `With ${setting}, the same faults cause no pause.`,
   partialRemedy: (setting: Value) =>
     `With ${setting}, this case does not occur, but an earlier one still does.`,
+  partialRemedyIn: (setting: Value, partitions: Value) =>
+    `With ${setting}, this case does not occur. Earlier ones remain only in ${partitions}.`,
   stepsOf: (partition: Value) => `For example, in ${partition}:`,
   lessSafe: 'Other faults can then lose records.',
   lessAvailable: 'Writes wait longer or fail instead.',

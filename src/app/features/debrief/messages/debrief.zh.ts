@@ -14,6 +14,8 @@ export const debrief: Translation<typeof english> = {
   failedRemedy: (setting) => `使用 ${setting} 时，同样的故障不会让写入失败。`,
   outagesRemedy: (setting) => `使用 ${setting} 时，同样的故障不会造成暂停。`,
   partialRemedy: (setting) => `使用 ${setting} 时，这一次不会发生，但更早的一次仍会发生。`,
+  partialRemedyIn: (setting, partitions) =>
+    `使用 ${setting} 时，这一次不会发生。更早的几次只在 ${partitions} 中仍会发生。`,
   stepsOf: (partition) => `以 ${partition} 为例：`,
   lessSafe: '但其他故障可能因此丢失记录。',
   lessAvailable: '代价是写入等待更久或失败。',
