@@ -112,7 +112,10 @@ test.each(PART_ONE)(
     await expectText('caption', 'Challenge:');
     for (const [actions, answer] of wrong) {
       await attempt(actions);
-      await expectText('verdict', 'Not yet, because');
+      await expectText(
+        'verdict',
+        /^(Not yet|Part \d of \d is done\. Part \d is still to do), because/,
+      );
       expect(textOf(await find('verdict'))).toContain(answer);
       await choose(/^Try again/);
       await expectText('verdict', 'Click a broker, a client or the controller');

@@ -33,8 +33,9 @@
     {t().earlierMoment}
   {:else if verdict !== null}
     {@const { reached, parts, reason, remedy, needs } = verdict}
-    {#if reached > 0 && needs !== 'newAttempt'}{t().partsDone(reached, parts)}{/if}
-    <b>{t().notYetLead}</b>{t().because(reason)}
+    {@const isUnderWay = reached > 0 && needs !== 'newAttempt'}
+    {#if isUnderWay}{t().partsDone(reached, parts)}{/if}
+    <b>{isUnderWay ? t().nextPartLead(reached + 1) : t().notYetLead}</b>{t().because(reason)}
     <b class="remedy">{capitalized(t()[`${needs}Remedy`](remedy))}</b>
   {/if}
 </span>

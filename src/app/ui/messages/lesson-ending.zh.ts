@@ -19,6 +19,7 @@ export const lessonEnding: Translation<typeof english> = {
   settling: '时钟正在运行…',
   earlierMoment: '这是你这次尝试中较早的时刻。操作会从这里继续。',
   notYetLead: '还没有完成，',
+  nextPartLead: (part) => `第 ${part} 部分还没有完成，`,
   because: (reason) => joined('因为', reason, '。'),
   partsDone: (done, parts) => `${parts} 个部分中已完成 ${done} 个。`,
   tryAgainButton: '再试一次',
