@@ -265,10 +265,28 @@ export function outageCauses(
   return [
     ...faultCause(track, fault, telling.find(isBelowMinIsr)?.frame),
     ...controllerFault(track, waitingAt, fault),
+    ...laterFault(
+      track,
+      fault,
+      telling.find(isBelowMinIsr)?.frame ?? Math.max(0, to - 1),
+      needsIsr,
+    ),
     ...lastBlocked(track, { from: waitingAt, to }),
     ...(telling.some(isBelowMinIsr) ? [...telling, ...resumed] : [...resumed, ...telling]),
     ...lateTimeout(track, changes, to),
   ];
+}
+
+/** A network fault after the first fault, if it keeps the writes waiting at a frame. */
+function laterFault(
+  track: TrackHandle,
+  first: FaultAt | null,
+  at: FrameIndex,
+  needsIsr: boolean,
+): readonly Cause[] {
+  const later = faultBehindWait(track, at, needsIsr);
+  if (first === null || later === null || later.frame <= first.frame) return [];
+  return 'from' in later.fault || later.fault.of === 'isolation' ? faultCause(track, later) : [];
 }
 
 function resumption(track: TrackHandle, frame: FrameIndex): readonly Cause[] {

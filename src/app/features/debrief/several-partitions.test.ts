@@ -125,3 +125,18 @@ test('a remedy says whether it leaves an earlier pause', async () => {
     earlier: { partitions: ['orders-3', 'orders-4'] },
   });
 });
+
+test('a pause names a disconnection that prolongs it', async () => {
+  const disconnect = { type: 'disconnect', node: 2, peer: 4 } as const;
+  const track = await after(
+    wait(500),
+    { type: 'crash', node: 1 },
+    wait(9_060),
+    disconnect,
+    wait(60_000),
+  );
+  const causes = outageCauses(track, 4);
+  expect(causes.slice(0, 1)).toEqual(['Broker 1 crashed.']);
+  expect(causes).toContain('Broker 2 was disconnected from broker 4.');
+  expect(causes.at(-1)).toContain('below min.insync.replicas');
+});

@@ -16,7 +16,8 @@ export const debrief = messages('debrief', {
   partialRemedy: (setting: Value) =>
     `With ${setting}, this case does not occur, but an earlier one still does.`,
   partialRemedyIn: (setting: Value, partitions: Value) =>
-    `With ${setting}, this case does not occur. Earlier ones remain only in ${partitions}.`,
+    `With ${setting}, this case does not occur. Earlier cases remain only in ${partitions}.`,
+  noRemedy: 'No single setting that was tried avoids all of this.',
   stepsOf: (partition: Value) => `For example, in ${partition}:`,
   lessSafe: 'Other faults can then lose records.',
   lessAvailable: 'Writes wait longer or fail instead.',
