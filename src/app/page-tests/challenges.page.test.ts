@@ -49,7 +49,8 @@ const ATTEMPTS: Record<(typeof PART_ONE)[number], [Action[], ...[Action[], strin
       [produce('all')],
       'min.insync.replicas is 2, so acks=all writes are rejected. Restart broker 2.',
     ],
-    [[on(3, 'Restart')], 'Produce a record with acks=all. Part 1 of 2 is done.'],
+    [[on(3, 'Restart')], 'Produce a record with acks=all.'],
+    [[on(2, 'Restart')], 'Part 1 of 2 is done. Part 2 is still to do'],
   ],
   'follower-leaves-the-isr': [
     [disconnectFromLeader, produce('all')],
