@@ -23,19 +23,38 @@ const AFTERMATH_MS = 30_000;
 /** A pause that is longer by less than this is not worth a warning. */
 const NOTICEABLE_MS = 5_000;
 
-/** `from` is the frame of the first cause, in `partition` if there are several. Null if none of the settings that were tried helps. */
+/**
+ * `from` is the frame of the first cause, in `partition` if there are several. A setting that avoids the outcome comes
+ * before one that at least halves a pause. Null if none of those that were tried helps.
+ */
 export async function remedyOf(
   source: { readonly run: Run; readonly track: TrackHandle },
   { count, from, partition }: { count: ScoreCount; from: FrameIndex; partition?: string | null },
 ): Promise<Remedy | null> {
   const original = partitionNamed(source.track, partition);
   const { view } = original.frame(from).after;
+  let shortening: Remedy | null = null;
   for (const remedy of candidatesOf(count, view, original)) {
     try {
       const replayed = await replayChanged(source, remedy.changes);
       const isLessAvailable = hasMoreDowntime(replayed, source.track);
-      if (!avoids(partitionNamed(replayed, partition), count, { original, fromMs: view.nowMs }))
+      const own = partitionNamed(replayed, partition);
+      const shortens = {
+        fromMs: pausedSince(original, view.nowMs),
+        toMs: pausedSince(own, view.nowMs),
+      };
+      if (!isSound(own, { original, fromMs: view.nowMs })) continue;
+      if (!avoids(own, count, view.nowMs)) {
+        const { fromMs, toMs } = shortens;
+        if (
+          count === 'outages' &&
+          toMs <= fromMs / 2 &&
+          fromMs - toMs >= NOTICEABLE_MS &&
+          toMs < (shortening?.shortens?.toMs ?? Infinity)
+        )
+          shortening = { ...remedy, isLessAvailable, earlier: null, shortens };
         continue;
+      }
       const left = eachPartition(replayed).filter((one) => rises(one, count, -Infinity));
       const partitions = left.flatMap((one) => partitionNameOf(one) ?? []);
       return { ...remedy, isLessAvailable, earlier: left.length === 0 ? null : { partitions } };
@@ -44,7 +63,15 @@ export async function remedyOf(
       if (!isInapplicable || error instanceof Cancelled) throw error;
     }
   }
-  return null;
+  return shortening;
+}
+
+/** The time without writes from a time to the end of a run. */
+function pausedSince(track: TrackHandle, fromMs: number): number {
+  const [before, after] = [viewBefore(track, fromMs), track.end.view].map(
+    ({ clients }) => clients?.scoreboard.withoutWritesMs ?? 0,
+  );
+  return (after ?? 0) - (before ?? 0);
 }
 
 function hasMoreDowntime(track: TrackHandle, original: TrackHandle): boolean {
@@ -58,27 +85,29 @@ function viewBefore(track: TrackHandle, ms: number): ClusterView {
   return track.frame(Math.max(0, next - 1)).after.view;
 }
 
-/** Whether a run is free of the outcome from a time on, without losing or duplicating records instead. */
-function avoids(
+/** Whether a replay meets the same faults from a time on, and loses or duplicates no record. It runs the aftermath. */
+function isSound(
   track: TrackHandle,
-  count: ScoreCount,
   { original, fromMs }: { original: TrackHandle; fromMs: number },
 ): boolean {
   const { rows } = track.inPartition(null);
-  const view = viewBefore(track, fromMs);
-  // A pause that began earlier does not raise the count again.
-  if (count === 'outages' && (view.clients?.scoreboard.outageSinceMs ?? null) !== null)
-    return false;
   // If the runs have parted before, a fault that hit the leader now hits a follower, and that is only luck.
-  if (view.partition.leader !== viewBefore(original, fromMs).partition.leader) return false;
+  if (viewBefore(track, fromMs).partition.leader !== viewBefore(original, fromMs).partition.leader)
+    return false;
   if (rows.capabilities.network) track.perform({ type: 'advanceClock', ms: AFTERMATH_MS });
   // A producer whose settings conflict never starts, and that is no remedy.
   if (rows.kinds.includes('ClientConfigRejected')) return false;
-  return eachPartition(track).every((partition) =>
-    [count, 'lost' as const, 'duplicated' as const].every(
-      (each) => !rises(partition, each, fromMs),
-    ),
+  return eachPartition(track).every(
+    (partition) => !rises(partition, 'lost', fromMs) && !rises(partition, 'duplicated', fromMs),
   );
+}
+
+/** Whether a run is free of the outcome from a time on. */
+function avoids(track: TrackHandle, count: ScoreCount, fromMs: number): boolean {
+  // A pause that began earlier does not raise the count again.
+  const { outageSinceMs = null } = viewBefore(track, fromMs).clients?.scoreboard ?? {};
+  if (count === 'outages' && outageSinceMs !== null) return false;
+  return eachPartition(track).every((partition) => !rises(partition, count, fromMs));
 }
 
 function rises({ rows, frameCount }: TrackHandle, count: ScoreCount, fromMs: number): boolean {

@@ -84,6 +84,8 @@ export interface Remedy {
   readonly isLessSafe: boolean;
   /** Whether more writes fail under it, or writes pause for longer. */
   readonly isLessAvailable: boolean;
+  /** Only for a setting that does not avoid a pause but shortens it: the time without writes from the first cause on. */
+  readonly shortens?: { readonly fromMs: number; readonly toMs: number };
   /** Null unless the count still rises under it, before the case that it avoids. With one partition, it names none. */
   readonly earlier: { readonly partitions: readonly string[] } | null;
 }

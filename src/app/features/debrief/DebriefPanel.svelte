@@ -24,7 +24,6 @@
   const harm = $derived(outcome.count === 'acknowledged' ? null : outcome.count);
   /** Undefined until the replays are done. */
   let remedy = $state.raw<Remedy | null>();
-  let hasTriedAll = $state(false);
 
   function findRemedy(): () => void {
     const [count, from] = [harm, causes[0]?.frame ?? frame];
@@ -33,9 +32,8 @@
     void untrack(async () => {
       await session.attempt(async () => {
         try {
-          if (count === null) return;
-          ({ remedy } = await session.request({ type: 'remedy', count, from, partition }));
-          hasTriedAll = true;
+          if (count !== null)
+            ({ remedy } = await session.request({ type: 'remedy', count, from, partition }));
         } catch (error) {
           // The run may have been closed while the request waited.
           if (isOpen) throw error;
@@ -92,8 +90,6 @@
           ...(remedy.isLessSafe ? [t().lessSafe] : []),
           ...(remedy.isLessAvailable ? [t().lessAvailable] : []),
         ])}
-      {:else if hasTriedAll && harm !== null}
-        {t().noRemedy}
       {/if}
     </p>
     <div class="buttons">

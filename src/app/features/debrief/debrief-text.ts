@@ -33,9 +33,11 @@ export function outcomeText({ outcome, causes }: Debrief): string {
 }
 
 export function remedyText(
-  { label, earlier }: Remedy,
+  { label, earlier, shortens }: Remedy,
   count: Exclude<ScoreCount, 'acknowledged'>,
 ): string {
+  if (shortens !== undefined)
+    return t().shortens(label, roundedDuration(shortens.toMs), roundedDuration(shortens.fromMs));
   if (earlier === null) return t()[`${count}Remedy`](label);
   const { partitions } = earlier;
   return partitions.length === 0

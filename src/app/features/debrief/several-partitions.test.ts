@@ -140,3 +140,18 @@ test('a pause names a disconnection that prolongs it', async () => {
   expect(causes).toContain('Broker 2 was disconnected from broker 4.');
   expect(causes.at(-1)).toContain('below min.insync.replicas');
 });
+
+test('a setting that cannot avoid a failover’s pause is offered if it shortens what follows', async () => {
+  const faults = [
+    { type: 'crash', node: 1 },
+    wait(6_600),
+    { type: 'disconnect', node: 2, peer: 4 },
+  ] as const;
+  const track = await after(wait(5_900), ...faults, wait(78_000));
+  const run = { modelId: track.modelId, config: track.config, title: '' } as Run;
+  const from = defined(track.stepStarts[2]);
+  const remedy = await remedyOf({ run, track }, { count: 'outages', from, partition: 'orders-4' });
+  expect(remedy).toMatchObject({ label: 'acks=1', isLessSafe: true });
+  expect(remedy?.shortens?.fromMs).toBeGreaterThan(80_000);
+  expect(remedy?.shortens?.toMs).toBeLessThan(10_000);
+});

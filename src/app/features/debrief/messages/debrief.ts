@@ -17,7 +17,8 @@ export const debrief = messages('debrief', {
     `With ${setting}, this case does not occur, but an earlier one still does.`,
   partialRemedyIn: (setting: Value, partitions: Value) =>
     `With ${setting}, this case does not occur. Earlier cases remain only in ${partitions}.`,
-  noRemedy: 'No single setting that was tried avoids all of this.',
+  shortens: (setting: Value, shorter: Value, longer: Value) =>
+    `With ${setting}, this partition’s pauses from then on total ${shorter} instead of ${longer}.`,
   stepsOf: (partition: Value) => `For example, in ${partition}:`,
   lessSafe: 'Other faults can then lose records.',
   lessAvailable: 'Writes wait longer or fail instead.',

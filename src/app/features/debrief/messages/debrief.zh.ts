@@ -16,7 +16,8 @@ export const debrief: Translation<typeof english> = {
   partialRemedy: (setting) => `使用 ${setting} 时，这一次不会发生，但更早的一次仍会发生。`,
   partialRemedyIn: (setting, partitions) =>
     `使用 ${setting} 时，这一次不会发生。更早的几次只在 ${partitions} 中仍会发生。`,
-  noRemedy: '试过的设置中，没有哪一项能单独完全避免这种情况。',
+  shortens: (setting, shorter, longer) =>
+    `使用 ${setting} 时，这个分区此后的暂停合计为 ${shorter}，而不是 ${longer}。`,
   stepsOf: (partition) => `以 ${partition} 为例：`,
   lessSafe: '但其他故障可能因此丢失记录。',
   lessAvailable: '代价是写入等待更久或失败。',
