@@ -69,7 +69,9 @@
     font-size: 14px;
   }
   .part-heading a {
+    margin-block: -2px;
     color: var(--accent);
+    line-height: 24px;
   }
   h3 {
     margin: 0;
