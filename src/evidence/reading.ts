@@ -11,10 +11,11 @@ import {
   type SkipReason,
 } from './evidence';
 import { groupBy } from '../core/group-by';
-import { allowancesOf } from './states/allowance';
+import { allowancesOf, WHOLE_HISTORY } from './states/allowance';
 import { doubtsOf } from './states/doubts';
+import type { Allowance } from './states/draft';
 import { partitionEvidence, type TopicEvidence } from './states/partition-evidence';
-import { partitionsOf } from './states/partitions';
+import { partitionsOf, type PartitionRows } from './states/partitions';
 import { summaryOf, type PartitionSummary } from './states/summary';
 import { Findings } from './store/findings';
 import { LineBuffer } from './text/line-buffer';
@@ -53,15 +54,32 @@ export class Reading {
     return this.findings.observed.size + this.findings.dumped.size;
   }
 
-  /** Includes the partitions that have facts but no state. */
-  *partitions(): Generator<PartitionEvidence> {
-    const { findings } = this;
-    const entries = partitionsOf(findings);
-    const allowanceOf = allowancesOf(
+  /**
+   * Includes the partitions that have facts but no state. The limit on states is shared among them, except that those
+   * named in `featured`, such as `orders-0`, keep their whole history.
+   */
+  partitions(featured: ReadonlySet<string> = new Set()): Generator<PartitionEvidence> {
+    const entries = partitionsOf(this.findings);
+    const shareOf = allowancesOf(
       Int32Array.from(entries, ({ observed, dumped }) =>
         dumped.reduce((sum, { count }) => sum + count, observed?.count ?? 0),
       ),
     );
+    return this.evidenceOf(entries, ({ topic, partition }, index) =>
+      featured.size > 0 && featured.has(`${topic}-${partition}`) ? WHOLE_HISTORY : shareOf(index),
+    );
+  }
+
+  /** With their whole histories, for a caller that keeps none of them. */
+  wholePartitions(): Generator<PartitionEvidence> {
+    return this.evidenceOf(partitionsOf(this.findings), () => WHOLE_HISTORY);
+  }
+
+  private *evidenceOf(
+    entries: readonly PartitionRows[],
+    allowanceOf: (entry: PartitionRows, index: number) => Allowance,
+  ): Generator<PartitionEvidence> {
+    const { findings } = this;
     const topicIds = new Map(Array.from(findings.topicNames, ([id, name]) => [name, id]));
     const news = {
       events: groupBy(findings.brokers.events(), ({ broker }) => broker),
@@ -79,7 +97,7 @@ export class Reading {
           elrClearings: findings.elrClearings.filter((each) => (each.topic ?? name) === name),
         };
       }
-      yield partitionEvidence(findings, entry, topic, allowanceOf(index), news);
+      yield partitionEvidence(findings, entry, topic, allowanceOf(entry, index), news);
     }
   }
 

@@ -5,6 +5,11 @@ import type { Allowance } from './draft';
 const BUSIEST = 100;
 const ENTRIES_OF_BUSIEST = 200;
 
+export const WHOLE_HISTORY: Allowance = {
+  entries: LIMITS.statesPerPartition,
+  linesPerEntry: LIMITS.linesPerEvent,
+};
+
 /** Shares the limit on states among the partitions, by their numbers of lines. Quiet ones keep everything. */
 export function allowancesOf(lineCounts: Int32Array): (index: number) => Allowance {
   const ascending = lineCounts.toSorted();
