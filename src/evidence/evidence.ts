@@ -266,6 +266,14 @@ export type PartitionFact = PartitionFactDetails &
     readonly afterState: number;
   };
 
+export interface ReplicaDirectory {
+  readonly broker: number;
+  /** A path if the input gives one, or else the directory's id. One broker's directories are all of one kind. */
+  readonly directory: string;
+}
+
+export const NO_DIRECTORIES: readonly ReplicaDirectory[] = [];
+
 export interface PartitionEvidence {
   /** The topic's id if the input has no name for it. */
   readonly topic: string;
@@ -273,6 +281,8 @@ export interface PartitionEvidence {
   readonly partition: number;
   /** The last list of replicas that was seen. */
   readonly replicas: Brokers | null;
+  /** The last known log directory of each replica for which the input gives one, ascending by broker. */
+  readonly directories: readonly ReplicaDirectory[];
   /** The states come from a dump of the metadata log, so none is missing between them. */
   readonly fromMetadataDump: boolean;
   readonly states: readonly PartitionState[];
@@ -337,6 +347,12 @@ export interface BrokerEvent extends Sourced {
   readonly broker: number;
   /** For `fenced`: true if the controller logged that the session timed out. */
   readonly sessionExpired: boolean | null;
+}
+
+export interface BrokerZone {
+  readonly broker: number;
+  /** The value of `broker.rack`. */
+  readonly zone: string;
 }
 
 /** The brokers that kcat listed. */
@@ -440,6 +456,8 @@ export interface ClusterEvidence {
   /** In time order. Reports of one event by several sources are merged. */
   readonly brokerEvents: readonly BrokerEvent[];
   readonly liveBrokers: readonly LiveBrokers[];
+  /** Ascending by broker. A broker whose zone the input does not give, or gives ambiguously, is left out. */
+  readonly zones: readonly BrokerZone[];
   readonly settings: ClusterSettings;
   /** Null if no line tells, or if lines of both kinds appear. */
   readonly mode: 'kraft' | 'zookeeper' | null;

@@ -117,6 +117,7 @@ export class Reading {
     return {
       brokerEvents: brokers.events(),
       liveBrokers: brokers.liveBrokers(),
+      zones: [],
       settings: settings.cluster(),
       mode,
       families: [...new Set(Array.from(forms, (form) => FAMILY_OF_FORM[form]))].sort(),

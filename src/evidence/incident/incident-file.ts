@@ -1,6 +1,14 @@
 /** An incident to share: the states that were read from logs, without the logs. */
 import { validate } from '../../input/validate';
-import type { Doubt, Evidence, LineForm, PartitionEvidence, Setting, Sourced } from '../evidence';
+import {
+  NO_DIRECTORIES,
+  type Doubt,
+  type Evidence,
+  type LineForm,
+  type PartitionEvidence,
+  type Setting,
+  type Sourced,
+} from '../evidence';
 import { brokersOf } from '../explain/partition';
 import { incidentSchema } from './schema';
 
@@ -45,6 +53,7 @@ export function readIncident(fields: unknown): Evidence {
   const all = file.partitions.map((partition): PartitionEvidence => ({
     ...partition,
     topicId: null,
+    directories: NO_DIRECTORIES,
     states: partition.states.map(withBlankLines),
     facts: partition.facts.map((fact) => withBlankLines(fact)),
     minIsr: settingOf(partition.minIsr),
@@ -55,6 +64,7 @@ export function readIncident(fields: unknown): Evidence {
     statelessPartitions: all.filter(({ states }) => states.length === 0),
     brokerEvents: file.brokerEvents.map(withBlankLines),
     liveBrokers: [],
+    zones: [],
     settings: {
       minIsr: settingOf(file.minIsr),
       uncleanElection: settingOf(file.uncleanElection),

@@ -1,4 +1,9 @@
-import type { PartitionEvidence, PartitionFact, SourceLine } from '../evidence';
+import {
+  NO_DIRECTORIES,
+  type PartitionEvidence,
+  type PartitionFact,
+  type SourceLine,
+} from '../evidence';
 import { laggingReplicasIn } from '../forms/isr';
 import type { ElrClearing, Findings } from '../store/findings';
 import { hasLateTrouble, lateOutages, type BrokerNews } from './after-output';
@@ -42,6 +47,7 @@ export function partitionEvidence(
     topicId: entry.topicId ?? topic.topicId,
     partition: entry.partition,
     replicas: (dump ?? log).replicas,
+    directories: NO_DIRECTORIES,
     fromMetadataDump: dump !== null,
     states: history.states,
     facts: history.facts,
