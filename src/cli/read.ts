@@ -1,3 +1,5 @@
+import { Cluster } from '../evidence/cluster/cluster';
+import { layoutOf } from '../evidence/cluster/layout';
 import type { Brokers } from '../evidence/evidence';
 import { doubtText } from '../evidence/explain/doubts';
 import { adviceOn, safeToRestart } from '../evidence/explain/restart';
@@ -104,7 +106,7 @@ Exits with 2 if no input can be read. Without --json, it exits with 1 if no line
 };
 
 function safeBrokers(result: Printable): Brokers {
-  return safeToRestart(adviceOn(result.partitions(), () => result.cluster().doubts));
+  return safeToRestart(adviceOn(new Cluster(layoutOf(result.partitions()), result.cluster())));
 }
 
 /** A section begins with a blank line, which the first one does not need. */

@@ -8,7 +8,9 @@ import {
   type SourceLine,
 } from '../evidence';
 
-export function partitionName({ topic, partition }: PartitionEvidence): string {
+export type PartitionId = Pick<PartitionEvidence, 'topic' | 'partition'>;
+
+export function partitionName({ topic, partition }: PartitionId): string {
   return `${topic}-${partition}`;
 }
 
@@ -60,6 +62,14 @@ export function lastStateOf(partition: PartitionEvidence): PartitionState | null
     };
   }
   return state;
+}
+
+/** The last of the largest ISRs, which stands in for the replicas where no line lists them. */
+export function fullestIsr({ states }: PartitionEvidence): Brokers {
+  return states.reduce<Brokers>(
+    (fullest, { isr }) => (isr !== null && isr.length >= fullest.length ? isr : fullest),
+    [],
+  );
 }
 
 /** The states, split where their order is unknown. */

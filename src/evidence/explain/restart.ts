@@ -1,25 +1,17 @@
 /** Which broker can be restarted, judged by the last tool output and the last state of every partition. */
 import { number } from '../../i18n/format';
 import { brokersNamed, capitalized, paragraph } from '../../i18n/words';
-import {
-  NO_LEADER,
-  type Brokers,
-  type Doubt,
-  type Evidence,
-  type OutputSource,
-  type PartitionEvidence,
-  type PartitionState,
-  type ToolOutput,
-} from '../evidence';
+import { Cluster } from '../cluster/cluster';
+import { awaitedBy, isJudgeable, layoutOf, type Layout } from '../cluster/layout';
+import { NO_LEADER, type Brokers, type Evidence, type OutputSource } from '../evidence';
 import type { Tone } from './explanation';
 import { groupBy } from '../../core/group-by';
 import { logDoubts } from './messages/log-doubts';
 import { logOverview as t } from './messages/log-overview';
-import { isBelowMinIsr, missingFromIsr } from './partition';
-import { presentOf } from './present';
-import { RestartDoubts } from './restart-doubts';
+import { partitionName } from './partition';
+import { restartDoubts } from './restart-doubts';
 import { inShort } from './summary';
-import { Tally } from './tally';
+import { sayOf, Tally } from './tally';
 import { timeParts } from './time';
 
 export type Verdict =
@@ -85,14 +77,9 @@ const TONES: Record<Verdict, Tone> = {
   outOfSync: 'neutral',
 };
 
-/** Null without describe or kcat output, because a log does not say that its last state still holds. */
-export function adviseRestart({
-  partitions,
-  statelessPartitions,
-  doubts,
-}: Evidence): RestartAdvice | null {
-  if (partitions.every(({ lastOutput }) => lastOutput === null)) return null;
-  return adviceOn([...partitions, ...statelessPartitions], () => doubts);
+export function adviseRestart(evidence: Evidence): RestartAdvice | null {
+  const layout = layoutOf([...evidence.partitions, ...evidence.statelessPartitions]);
+  return adviceOn(new Cluster(layout, evidence));
 }
 
 /** The brokers with an unconditional yes, ascending. */
@@ -104,74 +91,41 @@ export function safeToRestart(advice: RestartAdvice | null): Brokers {
     .sort((one, other) => one - other);
 }
 
-/** Goes through the partitions once. That can reach further limits, so the input's doubts are asked for afterwards. */
-export function adviceOn(
-  partitions: Iterable<PartitionEvidence>,
-  doubtsOfInput: () => readonly Doubt[],
-): RestartAdvice {
+/** Null without describe or kcat output, because a log does not say that its last state still holds. */
+export function adviceOn(cluster: Cluster): RestartAdvice | null {
+  const { partitions, oldestOutput, contested, rivalRows } = cluster.layout;
+  if (oldestOutput === null) return null;
   const impacts = new Map<number, Impact>();
   const impactOn = (broker: number): Impact => {
     const impact = impacts.get(broker) ?? new Impact();
     impacts.set(broker, impact);
     return impact;
   };
-  const collected = new RestartDoubts();
-  const contested = new Tally();
-  const rivals = new Map<number, Rival>();
   const unconfirmed = new Tally();
   let judged = 0;
-  let oldest: ToolOutput | null = null;
   let assumed: number | null = null;
   for (const partition of partitions) {
-    const present = presentOf(partition);
-    const states = [present.output, ...present.rivals, present.last].filter(isJudgeable);
-    const { minIsr, lastOutput, rivalOutputs } = partition;
+    const states = [partition, ...partition.others].filter(isJudgeable);
+    const { minIsr } = partition;
     const note = (tally: Tally): void => {
       tally.add(partition);
     };
-    collected.add(partition, present);
     const isOfTopic = minIsr?.source === 'topic' || minIsr?.source === 'enforced';
     if (isOfTopic && !minIsr.certain) note(unconfirmed);
-    if (
-      oldest === null ||
-      (lastOutput !== null && (lastOutput.takenAt ?? 0) < (oldest.takenAt ?? 0))
-    )
-      oldest = lastOutput;
     if (states.length > 0) judged += 1;
-    if (lastOutput !== null && rivalOutputs.length > 0) {
-      note(contested);
-      const outputs = [lastOutput, ...rivalOutputs];
-      if (outputs.some(({ source }) => source !== null && !rivals.has(source.id))) {
-        const showsReplicas = rivalOutputs.some(
-          ({ replicas }) => replicas?.join() !== lastOutput.replicas?.join(),
-        );
-        for (const { source, ...row } of outputs) {
-          const replicas = showsReplicas ? (row.replicas ?? []).join(', ') : '';
-          const difference = t().rivalRow(
-            `${partition.topic}-${partition.partition}`,
-            inShort(row),
-            replicas,
-          );
-          if (source !== null) rivals.set(source.id, { ...source, difference });
-        }
-      }
-    }
     for (const state of states) {
-      const { elr, lastKnownElr, leader, replicas } = state;
+      const { leader, replicas, missing } = state;
       const isr = state.isr ?? [];
       for (const broker of replicas ?? []) impactOn(broker);
       if (leader === NO_LEADER) {
-        const candidates = replicas?.length === 1 ? replicas : [...isr, ...(elr ?? [])];
-
-        for (const broker of candidates.length > 0 ? candidates : (lastKnownElr ?? []))
-          note(impactOn(broker).awaited);
+        for (const broker of awaitedBy(state)) note(impactOn(broker).awaited);
         for (const broker of replicas ?? []) note(impactOn(broker).leaderless);
         continue;
       }
-      if (isBelowMinIsr(state, partition) === true) {
-        for (const broker of missingFromIsr(state)) note(impactOn(broker).needed);
+      if (state.isBelowMinIsr) {
+        for (const broker of missing) note(impactOn(broker).needed);
       } else if (minIsr?.certain !== true) {
-        for (const impact of missingFromIsr(state).map(impactOn))
+        for (const impact of missing.map(impactOn))
           impact.smallest = Math.min(impact.smallest, Math.max(1, isr.length));
       }
       const remaining = isr.length - 1;
@@ -186,11 +140,9 @@ export function adviceOn(
     }
   }
 
-  const ofInput = doubtsOfInput();
-  const reasons = collected.sentences(ofInput);
   const verdicts = [...impacts]
     .sort(([one], [other]) => one - other)
-    .map(([broker, impact]) => ({ broker, ...verdictOf(impact, reasons.length > 0, oldest) }));
+    .map(([broker, impact]) => ({ broker, ...verdictOf(impact, cluster.isInDoubt, oldestOutput) }));
   const rows = [...groupBy(verdicts, ({ reason }) => reason).values()].flatMap((group) => {
     const brokers = group.map(({ broker }) => broker);
     const subject = capitalized(brokersNamed(brokers));
@@ -203,8 +155,8 @@ export function adviceOn(
       reason,
     }));
   });
-  const doubts = [...reasons, ...contested.say(logDoubts().rivals)];
-  const hasLaterLogs = ofInput.some(({ kind }) => kind === 'laterLogs');
+  const doubts = [...restartDoubts(cluster), ...sayOf(contested, logDoubts().rivals)];
+  const hasLaterLogs = cluster.evidence.doubts.some(({ kind }) => kind === 'laterLogs');
   const unsettled = unconfirmed.say(t().minIsrUnconfirmed);
   const caveats = [
     t().restartScope(number(judged), judged),
@@ -218,19 +170,18 @@ export function adviceOn(
     rows,
     doubts,
     remedy: paragraph([logDoubts().remedy, ...(hasLaterLogs ? [logDoubts().printDate] : [])]),
-    rivals: [...rivals.values()].sort((one, other) => one.id - other.id),
+    rivals: rivalRows.map((row) => ({
+      ...row.source,
+      difference: t().rivalRow(partitionName(row), inShort(row), row.replicas?.join(', ') ?? ''),
+    })),
     caveats,
   };
-}
-
-function isJudgeable(state: PartitionState | null): state is PartitionState {
-  return state !== null && (state.isr !== null || state.leader === NO_LEADER);
 }
 
 function verdictOf(
   impact: Impact,
   isInDoubt: boolean,
-  oldest: ToolOutput | null,
+  oldest: Layout['oldestOutput'],
 ): { verdict: Verdict; answer: string; reason: string } {
   for (const verdict of ['offline', 'blocksWrites', 'awaited'] as const) {
     const [reason] = impact[verdict].say(t()[`${verdict}Reason`]);
@@ -273,8 +224,14 @@ function verdictOf(
     : { verdict: 'outOfSync', answer, reason: t().outOfSyncReason };
 }
 
-function yesAsOf(output: ToolOutput | null): string {
-  if (output === null || output.takenAt === null) return t().answerYes;
+function yesAsOf(output: Layout['oldestOutput']): string {
+  const time = outputTime(output);
+  return time === null ? t().answerYes : t().answerYesAsOf(time);
+}
+
+/** When an output was taken, to the minute. Null if no time was printed for it. */
+export function outputTime(output: Layout['oldestOutput']): string | null {
+  if (output === null || output.takenAt === null) return null;
   const { date, clock } = timeParts(output.takenAt);
-  return t().answerYesAsOf(`${date} ${clock.slice(0, 5)}${output.isUtc ? ' UTC' : ''}`);
+  return `${date} ${clock.slice(0, 5)}${output.isUtc ? ' UTC' : ''}`;
 }

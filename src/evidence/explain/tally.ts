@@ -1,15 +1,15 @@
 import { number } from '../../i18n/format';
-import type { PartitionEvidence } from '../evidence';
+import { oneLine } from '../../i18n/user-text';
 import { logOverview as t } from './messages/log-overview';
-import { partitionName } from './partition';
+import { partitionName, type PartitionId } from './partition';
 
 /** Counts partitions and names the first, without holding them all in memory. */
 export class Tally {
   private first: string | null = null;
-  private last: PartitionEvidence | null = null;
+  private last: PartitionId | null = null;
   private others = -1;
 
-  add(partition: PartitionEvidence): void {
+  add(partition: PartitionId): void {
     if (this.last === partition) return;
     this.last = partition;
     this.first ??= partitionName(partition);
@@ -19,7 +19,25 @@ export class Tally {
   /** The sentence about these partitions; none if there are none. */
   say(sentence: (partitions: string) => string): string[] {
     const { first, others } = this;
-    if (first === null) return [];
-    return [sentence(others === 0 ? first : t().andOtherPartitions(first, number(others), others))];
+    return first === null ? [] : [sentence(firstAndOthers(first, others))];
   }
+}
+
+/** Partitions inside a sentence: `orders-0 and 2 other partitions`. */
+export function partitionsNamed(partitions: readonly PartitionId[]): string {
+  const [first] = partitions;
+  return first === undefined ? '' : firstAndOthers(partitionName(first), partitions.length - 1);
+}
+
+/** The sentence about these partitions; none if there are none. */
+export function sayOf(
+  partitions: readonly PartitionId[],
+  sentence: (partitions: string) => string,
+): string[] {
+  return partitions.length === 0 ? [] : [sentence(partitionsNamed(partitions))];
+}
+
+function firstAndOthers(first: string, others: number): string {
+  const name = oneLine(first);
+  return others === 0 ? name : t().andOtherPartitions(name, number(others), others);
 }

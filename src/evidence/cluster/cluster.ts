@@ -1,0 +1,64 @@
+import { NO_LEADER, type Brokers, type ClusterEvidence } from '../evidence';
+import { holdersOf, type Layout, type LayoutPartition } from './layout';
+
+/** The zone of each broker that has one. */
+export type Zones = ReadonlyMap<number, string>;
+
+/** A layout, indexed by broker, with the rest of the evidence. */
+export class Cluster {
+  /** Those that hold a replica or that kcat lists, ascending. */
+  readonly brokers: Brokers;
+  /** The brokers that lead a partition, or are in the ISR of one that has a leader. */
+  readonly serving = new Set<number>();
+  /** The evidence is not complete, not consistent or not the latest, which rules out every yes. */
+  readonly isInDoubt: boolean;
+  private readonly byBroker = new Map<number, LayoutPartition[]>();
+
+  constructor(
+    readonly layout: Layout,
+    readonly evidence: ClusterEvidence,
+  ) {
+    for (const broker of evidence.liveBrokers.at(-1)?.brokers ?? []) this.byBroker.set(broker, []);
+    for (const partition of layout.partitions) {
+      const { leader, isr, others } = partition;
+      for (const state of [partition, ...others]) {
+        for (const broker of holdersOf(state)) this.hold(broker, partition);
+        // A damaged row can have an ISR member that is no replica.
+        for (const broker of state.isr ?? []) this.hold(broker, partition);
+      }
+      if (leader === NO_LEADER) continue;
+      for (const broker of isr ?? (leader === null ? [] : [leader])) this.serving.add(broker);
+    }
+    this.brokers = [...this.byBroker.keys()].sort((one, other) => one - other);
+    const { lateOutages, disputed, troubled, impossible, notDescribed, oldestOutput } = layout;
+    this.isInDoubt =
+      oldestOutput === null ||
+      [evidence.doubts, lateOutages, disputed, troubled, impossible, notDescribed].some(
+        ({ length }) => length > 0,
+      );
+  }
+
+  /** The partitions that have a replica on the broker, in the layout's order. */
+  partitionsOn(broker: number): readonly LayoutPartition[] {
+    return this.byBroker.get(broker) ?? [];
+  }
+
+  /** The zones that the input gives. */
+  get zones(): Zones {
+    return new Map(this.evidence.zones.map(({ broker, zone }) => [broker, zone]));
+  }
+
+  private hold(broker: number, partition: LayoutPartition): void {
+    const held = this.byBroker.get(broker);
+    if (held === undefined) this.byBroker.set(broker, [partition]);
+    else if (held.at(-1) !== partition) held.push(partition);
+  }
+}
+
+/** The brokers of each zone, with the zones in the order of their names. */
+export function brokersByZone(brokers: Brokers, zones: Zones): ReadonlyMap<string, Brokers> {
+  const names = [...new Set(brokers.flatMap((broker) => zones.get(broker) ?? []))].sort();
+  return new Map(
+    names.map((name) => [name, brokers.filter((broker) => zones.get(broker) === name)]),
+  );
+}

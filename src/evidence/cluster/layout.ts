@@ -1,0 +1,186 @@
+/** The last known state of every partition, without its history or its lines. Plain data that a worker can post. */
+import {
+  NO_LEADER,
+  type Brokers,
+  type OutputSource,
+  type PartitionEvidence,
+  type PartitionState,
+  type ToolOutput,
+} from '../evidence';
+import {
+  fullestIsr,
+  isBelowMinIsr,
+  missingFromIsr,
+  without,
+  type PartitionId,
+} from '../explain/partition';
+import { isImpossible, presentOf } from '../explain/present';
+
+const NOBODY: Brokers = [];
+const NO_STATES: readonly LastState[] = [];
+
+export interface LastState extends Pick<
+  PartitionState,
+  'leader' | 'isr' | 'replicas' | 'elr' | 'lastKnownElr' | 'offlineReplicas'
+> {
+  /** The replicas that should be in the ISR and are not. Without a list of replicas, those of its largest ISR count. */
+  readonly missing: Brokers;
+  readonly isBelowMinIsr: boolean;
+}
+
+/** Its own fields are the worst of the states that may be the latest. */
+export interface LayoutPartition
+  extends LastState, PartitionId, Pick<PartitionEvidence, 'minIsr' | 'directories'> {
+  /** The other states that may be the latest. */
+  readonly others: readonly LastState[];
+}
+
+/** An output that may be the newest, with one of the rows on which it disagrees with another. */
+export interface RivalRow extends PartitionId, Pick<ToolOutput, 'leader' | 'isr'> {
+  readonly source: OutputSource;
+  /** Null unless the outputs disagree on the replicas. */
+  readonly replicas: Brokers | null;
+}
+
+export interface Layout {
+  /** Those that have a state and are not deleted. */
+  readonly partitions: readonly LayoutPartition[];
+  /** The oldest of the partitions' last outputs. Null without describe or kcat output. */
+  readonly oldestOutput: Pick<ToolOutput, 'takenAt' | 'isUtc'> | null;
+  /** Members of an output's ISR that were down at a time that is not proven to be before it. */
+  readonly lateOutages: Brokers;
+  /** The history ends with a state that no output shows. */
+  readonly disputed: readonly PartitionId[];
+  /** Outputs that may each be the newest disagree. */
+  readonly contested: readonly PartitionId[];
+  readonly rivalRows: readonly RivalRow[];
+  /** A line that may be newer than the output reports trouble. */
+  readonly troubled: readonly PartitionId[];
+  /** Kafka cannot have committed the state that an output shows. */
+  readonly impossible: readonly PartitionId[];
+  readonly notDescribed: readonly PartitionId[];
+}
+
+export class LayoutBuilder {
+  private readonly partitions: LayoutPartition[] = [];
+  private readonly lists: Record<
+    'disputed' | 'contested' | 'troubled' | 'impossible' | 'notDescribed',
+    PartitionId[]
+  > = { disputed: [], contested: [], troubled: [], impossible: [], notDescribed: [] };
+  private readonly lateOutages = new Set<number>();
+  private readonly rivalRows = new Map<number, RivalRow>();
+  private oldestOutput: ToolOutput | null = null;
+
+  /** Returns the partition's position in the layout, or null if it has none. */
+  add(evidence: PartitionEvidence): number | null {
+    const { output, rivals, last, worst, isDisputed } = presentOf(evidence);
+    const { topic, partition, lastOutput } = evidence;
+    const main = worst ?? output;
+    const added = main === null ? null : partitionOf(evidence, main, [output, ...rivals, last]);
+    const id = added ?? { topic, partition };
+
+    for (const broker of evidence.lateOutages) this.lateOutages.add(broker);
+    if (isDisputed) this.lists.disputed.push(id);
+    if (output === null) {
+      if (evidence.facts.at(-1)?.kind !== 'topicDeleted') this.lists.notDescribed.push(id);
+    } else if ([output, ...rivals].some(isImpossible)) this.lists.impossible.push(id);
+    else if (evidence.hasLateTrouble) this.lists.troubled.push(id);
+    if (lastOutput !== null) {
+      const oldest = this.oldestOutput;
+      if (oldest === null || (lastOutput.takenAt ?? 0) < (oldest.takenAt ?? 0))
+        this.oldestOutput = lastOutput;
+      if (rivals.length > 0) this.addRivals(id, [lastOutput, ...evidence.rivalOutputs]);
+    }
+    return added === null ? null : this.partitions.push(added) - 1;
+  }
+
+  finish(): Layout {
+    return {
+      partitions: this.partitions,
+      oldestOutput: this.oldestOutput,
+      lateOutages: [...this.lateOutages].sort((one, other) => one - other),
+      rivalRows: [...this.rivalRows.values()].sort((one, other) => one.source.id - other.source.id),
+      ...this.lists,
+    };
+  }
+
+  private addRivals(id: PartitionId, outputs: readonly ToolOutput[]): void {
+    this.lists.contested.push(id);
+    if (outputs.every(({ source }) => source === null || this.rivalRows.has(source.id))) return;
+    const { topic, partition } = id;
+    const isSame = new Set(outputs.map(({ replicas }) => replicas?.join())).size === 1;
+    for (const { source, leader, isr, replicas } of outputs) {
+      if (source === null) continue;
+      const row = { topic, partition, source, leader, isr, replicas: isSame ? null : replicas };
+      this.rivalRows.set(source.id, row);
+    }
+  }
+}
+
+export function layoutOf(partitions: Iterable<PartitionEvidence>): Layout {
+  const builder = new LayoutBuilder();
+  for (const partition of partitions) builder.add(partition);
+  return builder.finish();
+}
+
+/** Whether the state says who is in sync. */
+export function isJudgeable({ leader, isr }: Pick<LastState, 'leader' | 'isr'>): boolean {
+  return isr !== null || leader === NO_LEADER;
+}
+
+/** The replicas, or without a list of them, the brokers that are known to hold one. */
+export function holdersOf({ replicas, isr, leader, missing }: LastState): Brokers {
+  return (
+    replicas ?? [...(isr ?? (leader === null || leader === NO_LEADER ? [] : [leader])), ...missing]
+  );
+}
+
+/** The brokers for which the election of a partition without a leader waits. */
+export function awaitedBy({ replicas, isr, elr, lastKnownElr }: LastState): Brokers {
+  const candidates = replicas?.length === 1 ? replicas : [...(isr ?? []), ...(elr ?? [])];
+  return candidates.length > 0 ? candidates : (lastKnownElr ?? []);
+}
+
+function partitionOf(
+  evidence: PartitionEvidence,
+  main: PartitionState,
+  candidates: readonly (PartitionState | null)[],
+): LayoutPartition {
+  const { topic, partition, minIsr, directories } = evidence;
+  const others = [...new Set(candidates)].flatMap((state) =>
+    state === null || state === main || !isJudgeable(state) ? [] : lastStateOf(state, evidence),
+  );
+  // Spelled out, because an object that is built by spreading takes much more memory.
+  const { leader, isr, replicas, elr, lastKnownElr, offlineReplicas, missing, isBelowMinIsr } =
+    lastStateOf(main, evidence);
+  return {
+    topic,
+    partition,
+    minIsr,
+    directories,
+    leader,
+    isr,
+    replicas,
+    elr,
+    lastKnownElr,
+    offlineReplicas,
+    missing,
+    isBelowMinIsr,
+    others: others.length === 0 ? NO_STATES : others,
+  };
+}
+
+function lastStateOf(state: PartitionState, evidence: PartitionEvidence): LastState {
+  const { leader, isr, replicas, elr, lastKnownElr, offlineReplicas } = state;
+  const missing = replicas === null ? without(fullestIsr(evidence), isr) : missingFromIsr(state);
+  return {
+    leader,
+    isr,
+    replicas,
+    elr,
+    lastKnownElr,
+    offlineReplicas,
+    missing: missing.length === 0 ? NOBODY : missing,
+    isBelowMinIsr: isBelowMinIsr(state, evidence) === true,
+  };
+}
