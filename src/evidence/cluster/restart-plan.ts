@@ -1,0 +1,131 @@
+/** Which brokers can be restarted together, and which not at all (MP-17). */
+import { NO_LEADER, type Brokers } from '../evidence';
+import { partitionName } from '../explain/partition';
+import { fewBatches, type Group } from './batches';
+import { brokersByZone, type Cluster, type Zones } from './cluster';
+import {
+  holdersOf,
+  isJudgeable,
+  type LastState,
+  type Layout,
+  type LayoutPartition,
+} from './layout';
+
+/** The conditions of a partition that block a broker, the worst first. */
+const CONDITIONS = ['offline', 'belowMinIsr', 'atMinIsr'] as const;
+type Condition = (typeof CONDITIONS)[number];
+
+export interface BlockedBroker {
+  readonly broker: number;
+  /** The worst condition that an output shows. Without one, `inDoubt` comes before `unprovenMinIsr`. */
+  readonly reason: 'inDoubt' | 'unprovenMinIsr' | Condition;
+  /** Those in that condition. For `unprovenMinIsr`, all of the cluster that lack a proven minimum; for `inDoubt`, none. */
+  readonly partitions: readonly LayoutPartition[];
+}
+
+export interface RestartPlan {
+  /** Each is ascending, and they are ordered by their first id. Every ISR must have recovered before the next one. */
+  readonly batches: readonly Brokers[];
+  /** All other brokers, ascending. */
+  readonly blocked: readonly BlockedBroker[];
+  /** These have no more replicas than their minimum, so they cannot survive any restart and never block one. */
+  readonly unprotected: readonly LayoutPartition[];
+}
+
+export function restartPlan(cluster: Cluster, zones: Zones): RestartPlan {
+  const unprotected: LayoutPartition[] = [];
+  const unproven: LayoutPartition[] = [];
+  const groups: Group[] = [];
+  const obstacles = new Obstacles(cluster.layout);
+  let { isInDoubt } = cluster;
+
+  for (const partition of cluster.layout.partitions) {
+    const states = [partition, ...partition.others];
+    const minIsr = partition.minIsr?.certain === true ? partition.minIsr.value : null;
+    const isUnprotected = states.every(
+      ({ replicas }) => replicas !== null && replicas.length <= (minIsr ?? 1),
+    );
+    if (isUnprotected) unprotected.push(partition);
+    else {
+      if (minIsr === null) unproven.push(partition);
+      isInDoubt ||= !states.some(isJudgeable);
+      obstacles.add(partition, states, minIsr);
+    }
+    for (const { leader, isr } of states) {
+      if (leader === NO_LEADER || isr === null) continue;
+      // An unprotected partition rejects writes during the restart, but it can at least keep a leader.
+      const limit = isr.length - (isUnprotected ? 1 : (minIsr ?? Infinity));
+      if (limit > 0) groups.push({ members: isr, limit });
+    }
+  }
+
+  const blocked: BlockedBroker[] = [];
+  const free: number[] = [];
+  for (const broker of cluster.brokers) {
+    const obstacle = obstacles.worstOf(broker);
+    if (obstacle !== null) blocked.push(obstacle);
+    else if (isInDoubt) blocked.push({ broker, reason: 'inDoubt', partitions: [] });
+    else if (unproven.length > 0)
+      blocked.push({ broker, reason: 'unprovenMinIsr', partitions: unproven });
+    else free.push(broker);
+  }
+  const batches =
+    free.length === 0 ? [] : fewBatches(free, groups, [...brokersByZone(free, zones).values()]);
+  return { batches, blocked, unprotected };
+}
+
+/** The partitions that an output shows to block each broker. */
+class Obstacles {
+  private readonly found: Record<Condition, Map<number, LayoutPartition[]>> = {
+    offline: new Map(),
+    belowMinIsr: new Map(),
+    atMinIsr: new Map(),
+  };
+  /** The names of partitions that have no usable row, and of those with a state that only a log shows. Both are doubts. */
+  private readonly withoutRow: ReadonlySet<string>;
+  private readonly disputed: ReadonlySet<string>;
+
+  constructor({ notDescribed, impossible, disputed }: Layout) {
+    this.withoutRow = new Set([...notDescribed, ...impossible].map(partitionName));
+    this.disputed = new Set(disputed.map(partitionName));
+  }
+
+  add(partition: LayoutPartition, states: readonly LastState[], minIsr: number | null): void {
+    const blocks = states.map((state) => blockOf(state, minIsr));
+    if (blocks.every((block) => block === null)) return;
+    const name = partitionName(partition);
+    if (this.withoutRow.has(name)) return;
+    // The layout does not say which of the states is the output's, so all of them must agree.
+    const isShown = (broker: number): boolean =>
+      !this.disputed.has(name) || blocks.every((block) => block?.brokers.includes(broker));
+    for (const block of blocks) {
+      if (block === null) continue;
+      const byBroker = this.found[block.condition];
+      for (const broker of block.brokers.filter(isShown)) {
+        const partitions = byBroker.get(broker);
+        if (partitions === undefined) byBroker.set(broker, [partition]);
+        else if (partitions.at(-1) !== partition) partitions.push(partition);
+      }
+    }
+  }
+
+  worstOf(broker: number): BlockedBroker | null {
+    for (const reason of CONDITIONS) {
+      const partitions = this.found[reason].get(broker);
+      if (partitions !== undefined) return { broker, reason, partitions };
+    }
+    return null;
+  }
+}
+
+/** `minIsr` is null unless it is proven. */
+function blockOf(
+  state: LastState,
+  minIsr: number | null,
+): { readonly condition: Condition; readonly brokers: Brokers } | null {
+  const { leader, isr, isBelowMinIsr } = state;
+  if (leader === NO_LEADER) return { condition: 'offline', brokers: holdersOf(state) };
+  if (minIsr === null) return null;
+  if (isBelowMinIsr) return { condition: 'belowMinIsr', brokers: holdersOf(state) };
+  return isr !== null && isr.length <= minIsr ? { condition: 'atMinIsr', brokers: isr } : null;
+}
