@@ -1,16 +1,20 @@
 import type { Brokers } from '../evidence';
-import { detach } from '../text/detach';
 import { DETAIL_LISTS, type Details } from './observation';
 
-/** An estimate of the bytes that the pools may take. It is reached by about 300,000 different lists. */
-const BUDGET = 45_000_000;
+/** An estimate of the bytes that the pools may take. It is reached by about a million lists of three brokers. */
+const BUDGET = 90_000_000;
 const NO_DETAILS: Details = {};
+const COMMA = 44;
+const MINUS = 45;
+const ZERO = 48;
 
-/** Numbers the lists of brokers and the details, of which a cluster has few different ones. */
+/** Numbers the lists of brokers and the details, and keeps one copy of each. */
 export class Pools {
   private readonly lists: Brokers[] = [];
-  private readonly sortedIds = new Map<string, number>();
-  private readonly orderedIds = new Map<string, number>();
+  /** A hash table with linear probing, at most half full. A slot has a list's id plus 1. A Map's keys would double the memory. */
+  private slots = new Int32Array(1024);
+  /** Reused, because most lists are known already. */
+  private readonly parsed: number[] = [];
   private readonly allDetails: Details[] = [NO_DETAILS];
   private readonly detailIds = new Map<string, number>([['{}', 0]]);
   private bytes = 0;
@@ -20,11 +24,13 @@ export class Pools {
   }
 
   sortedId(text: string): number {
-    return this.sortedIds.get(text) ?? this.add(this.sortedIds, text, sorted(text));
+    const length = parseInto(this.parsed, text);
+    sortStart(this.parsed, length);
+    return this.idOfParsed(length);
   }
 
   orderedId(text: string): number {
-    return this.orderedIds.get(text) ?? this.add(this.orderedIds, text, parseBrokers(text));
+    return this.idOfParsed(parseInto(this.parsed, text));
   }
 
   list(id: number): Brokers | null {
@@ -49,19 +55,75 @@ export class Pools {
     return this.allDetails[id] ?? NO_DETAILS;
   }
 
-  private add(ids: Map<string, number>, text: string, list: Brokers): number {
-    const canonical = list.join();
-    const id = ids.get(canonical) ?? this.lists.push(list) - 1;
-    ids.set(canonical, id).set(detach(text), id);
-    this.bytes += 100 + 6 * text.length;
-    return id;
+  private idOfParsed(length: number): number {
+    const { lists, parsed } = this;
+    const slot = this.slotOf(parsed, length);
+    const known = this.slots[slot] ?? 0;
+    if (known > 0) return known - 1;
+    this.slots[slot] = lists.push(parsed.slice(0, length));
+    this.bytes += 64 + 8 * length;
+    if (2 * lists.length > this.slots.length) {
+      this.slots = new Int32Array(2 * this.slots.length);
+      for (const [id, list] of lists.entries()) this.slots[this.slotOf(list, list.length)] = id + 1;
+    }
+    return lists.length - 1;
+  }
+
+  /** The slot of the list that equals the first `length` brokers, or else the free slot for it. */
+  private slotOf(brokers: Brokers, length: number): number {
+    const { lists, slots } = this;
+    let hash = length;
+    for (let at = 0; at < length; at++) {
+      hash = Math.imul(hash + (brokers[at] ?? 0), 0x9e3779b1);
+      hash ^= hash >>> 15;
+    }
+    for (; ; hash++) {
+      const slot = hash & (slots.length - 1);
+      const taken = slots[slot] ?? 0;
+      if (taken === 0) return slot;
+      const list = lists[taken - 1];
+      if (list?.length === length && list.every((broker, at) => broker === brokers[at]))
+        return slot;
+    }
   }
 }
 
 export function parseBrokers(text: string): number[] {
-  return text === '' ? [] : text.split(',').map(Number);
+  const brokers: number[] = [];
+  parseInto(brokers, text);
+  return brokers;
 }
 
-function sorted(text: string): number[] {
-  return parseBrokers(text).sort((a, b) => a - b);
+/** Writes the numbers of a list such as `1, 2` to the start of `brokers`, and returns how many they are. */
+function parseInto(brokers: number[], text: string): number {
+  if (text === '') return 0;
+  let length = 0;
+  let value = 0;
+  let isNegative = false;
+  for (let at = 0; at <= text.length; at++) {
+    const code = at < text.length ? text.charCodeAt(at) : COMMA;
+    if (code >= ZERO) value = 10 * value + code - ZERO;
+    else if (code === MINUS) isNegative = true;
+    else if (code === COMMA) {
+      brokers[length++] = isNegative ? 0 - value : value;
+      value = 0;
+      isNegative = false;
+    }
+  }
+  return length;
+}
+
+/** An insertion sort, which is fastest for the usual three brokers. */
+function sortStart(brokers: number[], length: number): void {
+  if (length > 16) {
+    brokers.length = length;
+    brokers.sort((a, b) => a - b);
+    return;
+  }
+  for (let next = 1; next < length; next++) {
+    const broker = brokers[next] ?? 0;
+    let at = next;
+    for (; at > 0 && (brokers[at - 1] ?? 0) > broker; at--) brokers[at] = brokers[at - 1] ?? 0;
+    brokers[at] = broker;
+  }
 }
