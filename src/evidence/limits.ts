@@ -2,18 +2,27 @@ const MB = 1_000_000;
 
 /** What keeps time and memory bounded for any input. docs/logs.md lists these. */
 export const LIMITS = {
-  /** A longer line is skipped, unless it is kcat's JSON. */
+  /** A longer line is skipped, unless it is the JSON of kcat or kafka-log-dirs. */
   lineCharacters: 1 * MB,
-  /** Past each size, a gzip file must not have expanded by more than the factor. Logs expand by 10 to 50. */
+  /** Past each size, a gzip file or a whole bundle must not have expanded by more than the factor. Logs expand by 10 to 50. */
   expansion: [
     { bytes: 32 * MB, factor: 500 },
     { bytes: 250 * MB, factor: 100 },
     { bytes: 1000 * MB, factor: 0 },
   ],
+  /** Of a zip or tar file, including its directories and links. */
+  bundleEntries: 20_000,
+  /** The members of a bundle that wait to be read in the order of their names. */
+  heldBundleBytes: 64 * MB,
   /** Lines that say something about a partition. */
   observations: 2_000_000,
   partitions: 250_000,
   brokerEvents: 20_000,
+  /** Further zones and log directories stay unknown. A replica counts once for each kind of source that has it. */
+  brokers: 20_000,
+  directories: 50_000,
+  replicaDirectories: 2_000_000,
+  zoneCharacters: 200,
   /** Of one partition, and of all together. The same numbers limit the facts. */
   statesPerPartition: 10_000,
   states: 60_000,

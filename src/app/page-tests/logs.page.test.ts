@@ -37,7 +37,7 @@ test('an incident is shared without its lines, and a cut link is explained', asy
   await read(readFileSync('src/evidence/samples/pasted/log-csv-newest-first.txt', 'utf8'));
   await find('findings');
   await click(button('Share'));
-  await click(byRole('checkbox', /^Replace topic names/));
+  await click(byRole('checkbox', /^Replace topic and zone names/));
   await fill(byRole('textbox', /emails/), 'hidden');
   await click(button('Copy link'));
   const address = await valueOf(byRole('textbox', 'Link'));

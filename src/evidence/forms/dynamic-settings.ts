@@ -3,6 +3,7 @@ import type { Origin } from '../store/topic-values';
 import { settingsIn } from './known-settings';
 import type { Family, LineReader } from './family';
 import { matchAt, sticky, TOPIC } from './patterns';
+import { readCreatedLog } from './replica-paths';
 
 const UPDATED = sticky`(?<=Updating (?:topic (${TOPIC})|broker \d+) )with new configuration`;
 const CLUSTER = sticky`Updating cluster configuration`;
@@ -26,10 +27,14 @@ export const dynamicSettings: Family = (findings, line) => {
       return settings.length > 0;
     };
 
+  const readCreated = reader(CREATED, 'setting');
   return {
     'with new configuration': reader(UPDATED, 'setting'),
     'Updating cluster configuration': reader(CLUSTER, 'setting'),
-    'Created log for': reader(CREATED, 'setting'),
+    'Created log for'(text, at) {
+      readCreatedLog(findings, line, at);
+      return readCreated(text, at);
+    },
     'Replayed ConfigRecord': reader(REPLAYED, 'controllerConfig'),
     'Configs for topic': reader(ZOOKEEPER_TOOL, 'setting', 'tool'),
   };

@@ -4,16 +4,18 @@ import { describeOutput } from './describe';
 import { dynamicSettings } from './dynamic-settings';
 import { electionLines } from './elections';
 import { isrLines } from './isr';
-import { kcatJson } from './kcat-json';
 import { kcatList } from './kcat-list';
 import { leadershipLines } from './leadership';
 import type { Line } from './line';
 import type { Family, LineReader } from './family';
 import { logDirectories } from './log-directories';
+import { toolJson } from './log-dirs-json';
 import { metadataDump } from './metadata-dump';
+import { nodeLines } from './nodes';
 import { notEnoughReplicas } from './not-enough-replicas';
 import { partitionTable } from './partition-table';
 import { replicaFiles } from './replica-files';
+import { replicaPaths } from './replica-paths';
 import { staticSettings } from './static-settings';
 import { strimziOperator } from './strimzi';
 import { truncationLines } from './truncation';
@@ -22,7 +24,7 @@ import { wholeStateLines } from './whole-states';
 const FAMILIES: readonly Family[] = [
   describeOutput,
   kcatList,
-  kcatJson,
+  toolJson,
   partitionTable,
   isrLines,
   notEnoughReplicas,
@@ -30,7 +32,9 @@ const FAMILIES: readonly Family[] = [
   wholeStateLines,
   electionLines,
   brokerLines,
+  nodeLines,
   logDirectories,
+  replicaPaths,
   strimziOperator,
   truncationLines,
   metadataDump,

@@ -1,5 +1,6 @@
 import type { BrokerEvent } from '../evidence';
 import { Report } from '../store/observation';
+import { parseBrokers } from '../store/pools';
 import { parseObject } from '../wrappers/json-line';
 import { keyOfSetting } from './known-settings';
 import type { Family, LineReader } from './family';
@@ -9,7 +10,7 @@ type Data = Readonly<Record<string, unknown>>;
 
 const TYPE = sticky`(?<=(\{ ?"type": ?"([A-Z_]{1,60})))_RECORD"`;
 const POSITION = /\boffset: (\d+)(?: (?:isValid: \w+ crc: \w+ )?(?:Create|LogAppend)Time: (\d+))?/;
-const DUMPED_FILE = sticky`Dumping \S+\.(log|checkpoint)\b`;
+const DUMPED_FILE = sticky`Dumping \S+\.(?<=(?:(\d{20})-\d{10})?\.)(log|checkpoint)\b`;
 const NAME = new RegExp(`^${TOPIC}$`);
 /** The value of `leader` in a change that leaves it as it is. */
 const UNCHANGED = -2;
@@ -19,6 +20,8 @@ const RESOURCE = { topic: 2, broker: 4 };
 export const metadataDump: Family = (findings, line) => {
   /** In a snapshot, the times are those of the snapshot. */
   let isSnapshot = false;
+  /** A snapshot counts its own records from 0. Its name has the offset in the log at which it ends. */
+  let snapshotEnd = 0;
 
   function partitionRecord(data: Data, offset: number | null, isWhole: boolean): void {
     const topicId = name(data['topicId']);
@@ -42,6 +45,12 @@ export const metadataDump: Family = (findings, line) => {
       unclean: data['leaderRecoveryState'] === 1 || (isElection ? false : undefined),
     });
     findings.observeInDump(topicId, partition, report, line);
+    findings.directories.addDumped(
+      `${topicId}-${partition}`,
+      report.replicas === null ? null : parseBrokers(report.replicas),
+      Array.isArray(data['directories']) ? data['directories'].map((id) => name(id) ?? '') : null,
+      isSnapshot ? snapshotEnd - 0.5 : (offset ?? line.ordinal),
+    );
   }
 
   function brokerRecord(kind: BrokerEvent['kind'], data: Data): void {
@@ -71,6 +80,9 @@ export const metadataDump: Family = (findings, line) => {
     REGISTER_BROKER(data) {
       const broker = integer(data['brokerId']);
       if (broker === null) return;
+      const { rack, brokerEpoch } = data;
+      if (typeof rack === 'string' || rack === null)
+        findings.zones.register(broker, typeof brokerEpoch === 'number' ? brokerEpoch : -1, rack);
       const kind = findings.brokers.register(broker, name(data['incarnationId']));
       if (kind !== null) brokerRecord(kind, data);
     },
@@ -118,9 +130,11 @@ export const metadataDump: Family = (findings, line) => {
     // The same inside a line of JSON logging.
     '_RECORD\\': readRecord,
     'Dumping '(text, at) {
-      const [, extension] = matchAt(DUMPED_FILE, text, at) ?? [];
-      if (extension !== undefined) isSnapshot = extension === 'checkpoint';
-      return extension !== undefined;
+      const [, end = 0, extension] = matchAt(DUMPED_FILE, text, at) ?? [];
+      if (extension === undefined) return false;
+      isSnapshot = extension === 'checkpoint';
+      snapshotEnd = Number(end);
+      return true;
     },
   };
 };

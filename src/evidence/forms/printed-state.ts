@@ -7,6 +7,7 @@ import { LIST, matchAt, numberOrNull, sticky } from './patterns';
 const NUMBER = sticky`(-?\d+)[,)]`;
 /** `[1, 2]`, `List(1, 2)` or `1,2`. */
 const BROKERS = sticky`(?:\[|\w{3,16}\()(${LIST})?[\])]|(${LIST})?(?:, ?[a-z]|\))`;
+const DIRECTORIES = sticky`\[([\w, -]{22,2400})\]`;
 const BEFORE_1_0 = new RegExp(
   String.raw`\(Leader:(-?\d+),ISR:(${LIST})?,LeaderEpoch:(-?\d+),(?:[\w:,)]{0,80}?AllReplicas:(${LIST})?\))?`,
 );
@@ -56,6 +57,12 @@ export function printedIsr(text: string, from: number): string | undefined {
         .slice(start, end)
         .match(/(?<=brokerId=)\d+/g)
         ?.join() ?? '');
+}
+
+/** The directory ids of a PartitionRegistration, in the order of its replicas. */
+export function printedDirectories(text: string, from: number): string[] | null {
+  const at = valueAt(text, 'directories=', from);
+  return at < 0 ? null : (matchAt(DIRECTORIES, text, at)?.[1]?.split(/, ?/) ?? null);
 }
 
 function oldState(report: Report, text: string): Report | null {

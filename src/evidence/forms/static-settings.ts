@@ -5,6 +5,7 @@ import type { SettingKey } from '../store/settings';
 import type { Origin } from '../store/topic-values';
 import { keyOfSetting, KNOWN_NAMES, settingsIn } from './known-settings';
 import type { Family, LineReader } from './family';
+import { NodeSettings } from './node-settings';
 import { matchAt, sticky, TOPIC } from './patterns';
 
 /** What may stand before a key: a wrapper's prefix or a bit of YAML or shell, but neither prose nor a comment. */
@@ -15,7 +16,7 @@ const VALUE_FIELD = /\bvalue"?: ?(.*)/;
 const DESCRIPTION = /\ssensitive=\w+(?: synonyms=\{(\w*))?/;
 /** Words after a value make the line a sentence about the setting. */
 const SENTENCE = /^[\w.]+ ?[=:] ?\w+ [a-z]+(?: |$)/;
-const DESCRIBED = sticky`configs for (?:topic (${TOPIC}) are|brokers? )`;
+const DESCRIBED = sticky`configs for (?:topic (${TOPIC}) are|brokers? (?:(\d{1,10}) are)?)`;
 const ROLES = sticky`process\.roles ?= ?\[?([a-z, ]*)`;
 const VERSION = sticky`Kafka version ?: (\d+(?:\.\d+){1,3}(?:-\w{1,12})?)`;
 
@@ -24,6 +25,7 @@ export const staticSettings: Family = (findings, line) => {
   /** The topic that `kafka-configs` is describing. */
   let describedTopic: string | null = null;
   let isControllerOnly = false;
+  const node = new NodeSettings(findings, line);
 
   function set(
     key: SettingKey,
@@ -83,10 +85,13 @@ export const staticSettings: Family = (findings, line) => {
   const keywords = KNOWN_NAMES.flatMap((name) => [name, name.toUpperCase().replaceAll('.', '_')]);
   return {
     ...Object.fromEntries(keywords.map((keyword) => [keyword, readSetting])),
+    ...node.readers(),
 
     'configs for '(text, at) {
       const match = matchAt(DESCRIBED, text, at);
       if (match !== null) describedTopic = match[1] ?? null;
+      if (match === null || describedTopic !== null) node.describe(null);
+      else node.describe(match[2] === undefined ? 'default' : Number(match[2]));
       if (match?.[1] !== undefined) findings.outputs.expectTopic(match[1]);
       return match !== null;
     },
@@ -94,7 +99,7 @@ export const staticSettings: Family = (findings, line) => {
     'process.roles'(text, at) {
       const [, roles] = matchAt(ROLES, text, at) ?? [];
       if (roles !== undefined) isControllerOnly = roles.trim() === 'controller';
-      return false;
+      return node.read(text, at);
     },
 
     'Kafka version'(text, at) {

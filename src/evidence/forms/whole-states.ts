@@ -1,7 +1,8 @@
 import type { LineForm } from '../evidence';
+import { parseBrokers } from '../store/pools';
 import type { Family, LineReader } from './family';
 import { matchAt, numberOrNull, PARTITION, partitionName, sticky, writerBefore } from './patterns';
-import { printedState } from './printed-state';
+import { printedDirectories, printedState } from './printed-state';
 
 const SKIPPED = sticky`Skipped the become-\w+ state change for (?:partition )?(${PARTITION})`;
 const CHANGED = sticky`Changed partition (${PARTITION}) (?:state )?from \w+ to \w+ with state `;
@@ -24,6 +25,11 @@ export const wholeStateLines: Family = (findings, line) => {
       if (mode !== null) findings.modes.add(mode);
       else if (/controllerEpoch=-1|PartitionRegistration/.test(text)) findings.modes.add('kraft');
       findings.observe(partitionName(partition), report, line);
+      const ids = form === 'cachedLeaderInfo' ? null : printedDirectories(text, at);
+      if (ids !== null) {
+        const replicas = parseBrokers(report.replicas ?? '');
+        findings.directories.addRegistered(partition, replicas, ids, report.partitionEpoch ?? 0);
+      }
       return true;
     };
 

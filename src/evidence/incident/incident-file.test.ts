@@ -56,3 +56,26 @@ test('a damaged file names the field', () => {
     '{"format":"isrscope-incident/1","partitions":[{"topic":"t","partition":0,"states":[{"isr":"1"}]}]}';
   expect(() => open(text)).toThrow('partitions[0].states[0].isr');
 });
+
+test('zones are shared, under neutral names along with the topics, and directories are not', () => {
+  const evidence = readEvidence([
+    ...filesOfSample('clusters/leader-crash').filter(({ name }) =>
+      /state-change|describe/.test(name),
+    ),
+    ...['west', 'east', 'west', 'north'].map((zone, index) => ({
+      name: 'server.properties',
+      text: `node.id=${index + 1}\nbroker.rack=${zone}`,
+    })),
+  ]);
+  const zonesIn = (text: string) => open(text).zones.map(({ broker, zone }) => `${broker}=${zone}`);
+  const text = writeIncident(all(evidence), evidence);
+  expect(zonesIn(text)).toEqual(['1=west', '2=east', '3=west']);
+  expect(zonesIn(writeIncident(all(evidence), evidence, neutralNames(all(evidence))))).toEqual([
+    '1=zone1',
+    '2=zone2',
+    '3=zone1',
+  ]);
+  expect(evidence.partitions[0]?.directories).toHaveLength(3);
+  expect(text).not.toContain('director');
+  expect(zonesIn(text.replace('"zones"', '"unknown"'))).toEqual([]);
+});

@@ -2,6 +2,7 @@
 import { validate } from '../../input/validate';
 import {
   NO_DIRECTORIES,
+  type BrokerZone,
   type Doubt,
   type Evidence,
   type LineForm,
@@ -10,6 +11,7 @@ import {
   type Sourced,
 } from '../evidence';
 import { brokersOf } from '../explain/partition';
+import { Zones } from '../store/zones';
 import { incidentSchema } from './schema';
 
 export const INCIDENT_BYTES_MAX = 32 * 1024 * 1024;
@@ -20,13 +22,14 @@ interface Shared {
   readonly order: number | null;
 }
 
-/** The text of a file with these partitions. `names` replaces the names of topics. */
+/** The text of a file with these partitions. `names` replaces the names of topics, and zones then get neutral names. */
 export function writeIncident(
   partitions: readonly PartitionEvidence[],
   cluster: Evidence,
   names: ReadonlyMap<string, string> = new Map(),
 ): string {
   const brokers = new Set(partitions.flatMap(brokersOf));
+  const zones = cluster.zones.filter(({ broker }) => brokers.has(broker));
   const fields = {
     partitions: partitions.map((partition) => ({
       ...partition,
@@ -37,6 +40,7 @@ export function writeIncident(
     brokerEvents: cluster.brokerEvents
       .filter(({ broker }) => brokers.has(broker))
       .map(withoutLines),
+    zones: zones.length === 0 ? undefined : names.size === 0 ? zones : withNeutralNames(zones),
     ...cluster.settings,
     mode: cluster.mode,
     doubts: sharedDoubts(partitions, cluster, names),
@@ -59,12 +63,14 @@ export function readIncident(fields: unknown): Evidence {
     minIsr: settingOf(partition.minIsr),
     uncleanElection: settingOf(partition.uncleanElection),
   }));
+  const zones = new Zones();
+  for (const { broker, zone } of file.zones ?? []) zones.add(broker, zone);
   return {
     partitions: all.filter(({ states }) => states.length > 0),
     statelessPartitions: all.filter(({ states }) => states.length === 0),
     brokerEvents: file.brokerEvents.map(withBlankLines),
     liveBrokers: [],
-    zones: [],
+    zones: zones.all(),
     settings: {
       minIsr: settingOf(file.minIsr),
       uncleanElection: settingOf(file.uncleanElection),
@@ -91,6 +97,11 @@ export function neutralNames(
 ): ReadonlyMap<string, string> {
   const topics = [...new Set(partitions.map(({ topic }) => topic))];
   return new Map(topics.map((topic, index) => [topic, `topic${index + 1}`]));
+}
+
+function withNeutralNames(zones: readonly BrokerZone[]): BrokerZone[] {
+  const names = [...new Set(zones.map(({ zone }) => zone))];
+  return zones.map(({ broker, zone }) => ({ broker, zone: `zone${names.indexOf(zone) + 1}` }));
 }
 
 /** Every doubt is kept, but it names only a topic that is shared. Leaving partitions out adds one. */

@@ -1,10 +1,11 @@
 /**
  * The fields of `isrscope-incident/1`. Writing passes through this schema too, and drops whatever it does not list, so
- * the only free text that can leave the browser is a topic's name.
+ * the only free text that can leave the browser is the name of a topic or a zone.
  */
 import * as v from 'valibot';
 import { list, signed, text, whole } from '../../input/schemas';
 import { DOUBT_KINDS, FAMILY_OF_FORM, type LineForm } from '../evidence';
+import { LIMITS } from '../limits';
 
 const ITEMS_MAX = 1_000_000;
 /** Kafka's own limit. */
@@ -186,6 +187,9 @@ export const incidentSchema = v.object({
       sessionExpired: known(v.boolean()),
       ...sourced,
     }),
+  ),
+  zones: v.optional(
+    list(v.object({ broker: whole(0), zone: text(LIMITS.zoneCharacters, 1) }), LIMITS.brokers),
   ),
   ...topicSettings,
   doubts: v.optional(

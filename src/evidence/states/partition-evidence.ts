@@ -1,9 +1,4 @@
-import {
-  NO_DIRECTORIES,
-  type PartitionEvidence,
-  type PartitionFact,
-  type SourceLine,
-} from '../evidence';
+import type { PartitionEvidence, PartitionFact, SourceLine } from '../evidence';
 import { laggingReplicasIn } from '../forms/isr';
 import type { ElrClearing, Findings } from '../store/findings';
 import { hasLateTrouble, lateOutages, type BrokerNews } from './after-output';
@@ -42,12 +37,13 @@ export function partitionEvidence(
   if (draft.omittedStates + draft.omittedFacts > 0) findings.limitsReached.add('history');
   const history = withLines(draft, findings);
   const latest = latestOutputs(findings, chain);
+  const { replicas } = dump ?? log;
   return {
     topic: entry.topic,
     topicId: entry.topicId ?? topic.topicId,
     partition: entry.partition,
-    replicas: (dump ?? log).replicas,
-    directories: NO_DIRECTORIES,
+    replicas,
+    directories: findings.directories.of(entry.topic, entry.topicId, entry.partition, replicas),
     fromMetadataDump: dump !== null,
     states: history.states,
     facts: history.facts,
@@ -87,13 +83,14 @@ function dumpHistory(
 ): History {
   const history = new History(allowance, true);
   let cleared = 0;
-  function clearBefore(row: number): void {
-    for (let next; (next = elrClearings[cleared]) && next.beforeRow <= row; cleared++) {
+  function clearBefore(place: number): void {
+    for (let next; (next = elrClearings[cleared]); cleared++) {
+      if (rows.place(next.beforeRow, next.file) > place) return;
       history.clearElr(next.line, next.line.time);
     }
   }
   for (const step of dumpSteps(rows, rowsOf(rows, dumped))) {
-    clearBefore(step.seen.row);
+    clearBefore(rows.place(step.seen.row));
     history.add(step);
   }
   clearBefore(Infinity);

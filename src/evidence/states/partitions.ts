@@ -1,5 +1,6 @@
 import type { Chain, Findings } from '../store/findings';
 import type { Rows } from '../store/rows';
+import { sortRows } from './step';
 
 /** Where the rows of one partition are. */
 export interface PartitionRows {
@@ -41,11 +42,14 @@ export function partitionsOf({ observed, dumped, topicNames }: Findings): Partit
   });
 }
 
-/** The rows of the chains, in reading order. */
+/** The rows of the chains, in the order of the input. */
 export function rowsOf(store: Rows, chains: readonly Chain[]): Int32Array {
   const [first] = chains;
-  if (first !== undefined && chains.length === 1) return store.chain(first.last, first.count);
-  return Int32Array.from(chains.flatMap(({ last, count }) => [...store.chain(last, count)])).sort();
+  const rows =
+    first !== undefined && chains.length === 1
+      ? store.chain(first.last, first.count)
+      : Int32Array.from(chains.flatMap(({ last, count }) => [...store.chain(last, count)])).sort();
+  return store.hasMovedFiles ? sortRows(rows, (row) => store.place(row)) : rows;
 }
 
 function split(key: string): [string, number] {

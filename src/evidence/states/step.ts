@@ -32,5 +32,5 @@ export function replicasOf({ seen, verdict }: Step): Brokers | null {
 export function sortRows(rows: Int32Array, keyOf: (row: number) => number): Int32Array {
   let previous = -Infinity;
   const isSorted = rows.every((row) => previous <= (previous = keyOf(row)));
-  return isSorted ? rows : rows.slice().sort((a, b) => keyOf(a) - keyOf(b) || a - b);
+  return isSorted ? rows : rows.slice().sort((a, b) => keyOf(a) - keyOf(b));
 }

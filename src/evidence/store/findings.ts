@@ -10,12 +10,14 @@ import type { Line } from '../forms/line';
 import { LIMITS } from '../limits';
 import { detach } from '../text/detach';
 import { BrokerLog } from './brokers';
+import { Directories } from './directories';
 import type { Details, Report } from './observation';
 import { Outputs } from './outputs';
 import { shortened } from './quotes';
 import { Rows } from './rows';
 import { Settings, type FoundSetting } from './settings';
 import { UnreadLines } from './unread-lines';
+import { Zones } from './zones';
 
 /** How many lines of a partition keep their text however many follow. */
 const FIRST_LINES = 40;
@@ -31,6 +33,7 @@ export interface ElrClearing {
   readonly topic: string | null;
   /** The first row that follows it. */
   readonly beforeRow: number;
+  readonly file: number;
   readonly line: SourceLine;
 }
 
@@ -40,6 +43,8 @@ export class Findings {
   readonly rows = new Rows(this.files);
   readonly settings: Settings;
   readonly brokers = new BrokerLog();
+  readonly zones = new Zones();
+  readonly directories = new Directories();
   readonly outputs: Outputs;
   readonly unread = new UnreadLines();
   /** By `topic-partition`. */
@@ -55,6 +60,8 @@ export class Findings {
   readonly skipped: SkippedInput[] = [];
   recognisedLines = 0;
   unrecognisedLines = 0;
+  /** How often the output of a tool that lists brokers or log directories has begun. */
+  queryOutputs = 0;
   hasClientErrors = false;
   hasToolError = false;
   private lastForm: LineForm | null = null;
@@ -120,7 +127,7 @@ export class Findings {
   clearElr(topic: string | null, line: Line): void {
     if (this.elrClearings.length >= LIMITS.brokerEvents) return;
     const source = this.sourceLine('clearElrRecord', line);
-    this.elrClearings.push({ topic, beforeRow: this.rows.count, line: source });
+    this.elrClearings.push({ topic, beforeRow: this.rows.count, file: line.file, line: source });
   }
 
   sourceLine(form: LineForm, line: Line, text = line.text): SourceLine {

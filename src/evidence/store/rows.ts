@@ -1,3 +1,4 @@
+import { inFolderOrder } from '../bytes/folder-order';
 import { FAMILY_OF_FORM, type LineForm, type SourceLine } from '../evidence';
 import type { Line } from '../forms/line';
 import type { Observation, Report } from './observation';
@@ -50,6 +51,8 @@ export class Rows {
   /** Whether `sourceLine` was asked for a text that is no longer stored. */
   hasLostText = false;
   private readonly blocks: Block[] = [];
+  /** The places of the files that were not read in their order. */
+  private readonly movedFiles = new Map<number, number>();
   /** The first lines of each partition are kept apart, so that a noisy partition cannot displace a quiet one. */
   private readonly firstQuotes = new QuoteRing();
   private readonly latestQuotes = new QuoteRing();
@@ -88,6 +91,23 @@ export class Rows {
     floats[floatAt + HIGH_WATERMARK] = report.highWatermark ?? UNKNOWN;
     floats[floatAt + QUOTE] = (isFirstQuote ? this.firstQuotes : this.latestQuotes).add(line.text);
     return row;
+  }
+
+  /** The members of a large bundle are read in any order. This gives them the places that they have in a folder. */
+  sortFilesFrom(first: number): void {
+    const { files } = this;
+    const members = Array.from({ length: files.length - first }, (_, at) => first + at);
+    for (const [at, file] of inFolderOrder(members, (each) => files[each] ?? '').entries())
+      if (file !== first + at) this.movedFiles.set(file, first + at);
+  }
+
+  /** Ascends with the places of the files, and within a file in reading order. */
+  place(row: number, file = this.integer(row, TAG) >> FILE_SHIFT): number {
+    return (this.movedFiles.get(file) ?? file) * 2 ** 32 + row;
+  }
+
+  get hasMovedFiles(): boolean {
+    return this.movedFiles.size > 0;
   }
 
   /** The `count` rows that end with `last`, in reading order. */

@@ -21,7 +21,7 @@ const FAILED_ATTEMPTS = 16;
 const EXAMINED_CHARACTERS = 2000;
 const TOOL_FAILURE = /Error while executing|^[\s>]*(?:\^[CZ]|Killed|Terminated|command terminated)/;
 /** Kafka leaves some of its logs empty. Any other empty file may be that of a tool that failed. */
-const MAY_BE_EMPTY = /\.(?:log|err)\b|kafkaServer\.out|(?:^|[/\\])\.\w+$/;
+const MAY_BE_EMPTY = /(?:\.(?:log|err)\b|kafkaServer\.out)[^/\\]*$|(?:^|[/\\])\.\w+$/;
 const BLANK = /^[\s>]*$/;
 
 /** Hands each unwrapped line of one file to the reader of its keyword, and counts the lines. */

@@ -1,12 +1,12 @@
 import { LIMITS } from '../limits';
 import type { Scanner } from './scanner';
 
-const KCAT_JSON = /"originating_broker"|"isrs":/;
+const TOOL_JSON = /"originating_broker"|"isrs":|"isFuture":/;
 
 /** Turns chunks of text into blocks of whole lines, and never holds more of a line than the limit. */
 export class LineBuffer {
   private rest = '';
-  private longLine: 'skipped' | 'kcat' | null = null;
+  private longLine: 'skipped' | 'inParts' | null = null;
   private endsLinesWithCr: boolean | null = null;
 
   constructor(
@@ -45,10 +45,10 @@ export class LineBuffer {
     if (this.longLine === 'skipped') return;
     this.rest += text;
     if (this.rest.length <= LIMITS.lineCharacters) return;
-    // kcat prints a whole cluster on one line, which can be read in parts that end after an object.
-    const end = KCAT_JSON.test(this.rest) ? this.rest.lastIndexOf('},') + 2 : 0;
+    // kcat and kafka-log-dirs print a whole cluster on one line, which can be read in parts that end after an object.
+    const end = TOOL_JSON.test(this.rest) ? this.rest.lastIndexOf('},') + 2 : 0;
     if (end > this.rest.length / 2) {
-      this.longLine = 'kcat';
+      this.longLine = 'inParts';
       this.scanner.scanPartOfLine(this.rest.slice(0, end));
       this.rest = this.rest.slice(end);
     } else {

@@ -68,6 +68,8 @@ export class Scanner {
     this.dispatcher.end(hasFinalLineFeed, this.clock.hasStamp);
     this.lineEnds.end();
     this.findings.settings.endFile();
+    this.findings.zones.endBlocks();
+    this.findings.directories.endFile();
   }
 
   private scanPlain(text: string, from: number, to: number): void {

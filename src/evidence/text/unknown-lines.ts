@@ -4,11 +4,11 @@ import { isNeutral, isRemark, isReport } from './prose';
 import { isBareDate } from './time';
 
 const READ_ONLY_TOOL =
-  /^(?:sudo )?(?:date|cat|less|more|head|tail|[efz]?grep|wc|sort|journalctl|ls|cd|pwd|clear|exit|logout)(?: |$)|^(?:sudo )?(?:kubectl|oc|docker)\b.{0,80} logs |^(?:(?:sudo|ssh|kubectl|oc|docker)\b(?:(?! \.\/\S+ |\.sh )[^#])* )?\S*(?:kafka-(?:topics|configs)(?!-)|kcat|kafkacat)\b/;
+  /^(?:sudo )?(?:date|cat|less|more|head|tail|[efz]?grep|wc|sort|jq|journalctl|ls|cd|pwd|clear|exit|logout)(?: |$)|^(?:sudo )?(?:kubectl|oc|docker)\b.{0,80} logs |^(?:(?:sudo|ssh|kubectl|oc|docker)\b(?:(?! \.\/\S+ |\.sh )[^#])* )?\S*(?:kafka-(?:topics|configs|log-dirs|broker-api-versions)(?!-)|kafka-cluster(?:\.sh|\.bat)? list-endpoints|kcat|kafkacat)\b/;
 const CHANGING_OPTION = /--(?:create|alter|delete|add-config|execute)/;
 const OPTION = /(?:^|\s)--?[a-z]/;
 /** What these print is recognized, so any other text below them was added by someone. */
-const QUERY = /^date\b|kafka-topics|kcat|kafkacat/;
+const QUERY = /^date\b|kafka-(?:topics|log-dirs|broker-api-versions)|list-endpoints|kcat|kafkacat/;
 /** What ssh, sudo, kubectl, Compose, Java and `time` print around a tool's output. */
 const NOISE =
   /^(?:Connection to \S+ closed|Warning: Permanently added|\[sudo\] password|Default(?:ed|ing) container|Unable to use a TTY|SLF4J|log4j:WARN|OpenJDK |Picked up \w+_OPTIONS|(?:real|user|sys)\s+\d+m|[\u2714 ]*Container \S+ +(?:Start(?:ed|ing)|Restarting|Running|Healthy)\b)/;
@@ -33,13 +33,16 @@ export class UnknownLines {
   private readonly remarks: { sentence?: number; comment?: number } = {};
   private section: 'configuration' | 'signature' | null = null;
   private command: string | null = null;
-  private readonly before: { readonly outputs: number; readonly recognisedLines: number };
+  private readonly before: Pick<Findings, 'recognisedLines' | 'queryOutputs'> & {
+    readonly outputs: number;
+  };
 
   constructor(
     private readonly findings: Findings,
     private readonly file: number,
   ) {
-    this.before = { outputs: findings.outputs.count, recognisedLines: findings.recognisedLines };
+    const { outputs, recognisedLines, queryOutputs } = findings;
+    this.before = { outputs: outputs.count, recognisedLines, queryOutputs };
   }
 
   /** Takes a trimmed line that is no log line, and the command after its prompt. */
@@ -61,9 +64,9 @@ export class UnknownLines {
   /** A log or a configuration in a file of its own has many unknown lines, which are a part of it. */
   end(isLog: boolean): void {
     const { file, remarks, unknown, before } = this;
-    const { outputs, recognisedLines } = this.findings;
+    const { outputs, recognisedLines, queryOutputs } = this.findings;
     const hasOutput = outputs.count > before.outputs;
-    const isSession = this.command !== null || hasOutput;
+    const isSession = this.command !== null || hasOutput || queryOutputs > before.queryOutputs;
     const remark = remarks.sentence ?? (hasOutput ? remarks.comment : undefined);
     if (isLog && !isSession) return;
     if (remark !== undefined)
