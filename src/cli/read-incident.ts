@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { constants, createGunzip, gunzipSync } from 'node:zlib';
-import { contentOf } from '../evidence/bytes/sniff';
+import { contentOf, isBundle } from '../evidence/bytes/sniff';
 import type { Evidence } from '../evidence/evidence';
 import type { StreamInput } from '../evidence/read-streams';
 import type { Reading } from '../evidence/reading';
@@ -10,7 +10,10 @@ import { oneLine } from '../i18n/user-text';
 import { bytesOf, fileError } from './sources';
 
 /** What `isrscope read` prints: the result of reading logs, or an incident that was shared from such a result. */
-export type Printable = Pick<Reading, 'cluster' | 'partitionCount' | 'partitions' | 'summaries'>;
+export type Printable = Pick<
+  Reading,
+  'cluster' | 'partitionCount' | 'partitions' | 'wholePartitions' | 'summaries'
+>;
 
 /** An incident file or link among the inputs. */
 export interface SharedIncident {
@@ -48,10 +51,10 @@ export function divertingIncident(input: StreamInput, found: SharedIncident[]): 
 }
 
 function isIncident(firstChunk: Uint8Array): boolean {
+  const bytes = unpackedHead(firstChunk).subarray(0, HEAD_BYTES);
+  if (isBundle(bytes)) return false;
   // Without its zero bytes and its byte order mark, ASCII in UTF-16 is ASCII.
-  const head = new TextDecoder()
-    .decode(unpackedHead(firstChunk).subarray(0, HEAD_BYTES))
-    .replaceAll(/[\0\ufffd]/g, '');
+  const head = new TextDecoder().decode(bytes).replaceAll(/[\0\ufffd]/g, '');
   const isJson = /^\s*[{/`]/.test(head) && INCIDENT_FIELD.test(head);
   return isJson || linkRouteOf(head)?.kind === 'incident';
 }
@@ -95,6 +98,9 @@ function asPrintable(evidence: Evidence): Printable {
     cluster: () => evidence,
     partitionCount: all.length,
     *partitions() {
+      yield* all;
+    },
+    *wholePartitions() {
       yield* all;
     },
     *summaries() {

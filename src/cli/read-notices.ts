@@ -21,11 +21,21 @@ const SKIPPED: Readonly<Record<SkipReason, (files: string) => string>> = {
   longLines: (files) =>
     `Skipped lines of more than ${count(LIMITS.lineCharacters)} characters in ${files}.`,
   unsupportedArchive: (files) =>
-    `Skipped ${files}: of archives, only a gzip of one text file is read. Unpack it, and read the folder.`,
+    `Skipped ${files}: of archives, only zip, tar and gzip are read. Unpack it, and read the folder.`,
+  nestedArchive: (files) =>
+    `Skipped ${files}: an archive inside an archive is not read. Unpack the outer one, and read the result.`,
+  encrypted: (files) =>
+    `Skipped encrypted data in ${files}. Unpack the zip file with its password, and read the folder.`,
+  unsupportedMethod: (files) =>
+    `Skipped ${files}: the packing method is not supported. Unpack the archive, and read the folder.`,
+  brokenLink: (files) =>
+    `Skipped ${files}: the link’s target is not in the archive. Pack the files again with tar -h or zip -r, which follow links.`,
+  tooManyMembers: (files) =>
+    `Read only the first ${count(LIMITS.bundleEntries)} entries of ${files}. Unpack it, and read the folder.`,
   expandsTooFar: (files) =>
     `Read only the beginning of ${files}, which expands past ${count(LIMITS.expansion[2].bytes / 1e6)} MB or much further than logs do. Unpack it to read it all.`,
   damagedArchive: (files) =>
-    `Read only the beginning of ${files}, because the gzip data is truncated or damaged.`,
+    `Could not read all of ${files}, because the archive is truncated or damaged. Copy or pack it again.`,
   unreadable: (files) => `Cannot read ${files}. Check the path and its permissions.`,
 };
 

@@ -67,7 +67,7 @@ test('says that a client’s log is not enough', async () => {
 test.each([
   [[], '', 'Name a file or a folder'],
   [['missing.log'], '', 'There is no file or folder “missing.log”.'],
-  [['-'], 'PK\x03\x04', 'Unpack it, and read the folder.'],
+  [['-'], 'PK\x07\x08', 'Unpack it, and read the folder.'],
 ])('exits with 2 for %j', async (args, stdin, message) => {
   const { code, stdout, stderr } = await read(args, stdin);
   expect([code, stdout]).toEqual([2, '']);

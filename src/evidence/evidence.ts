@@ -364,11 +364,21 @@ export type SkipReason =
   | 'binary'
   /** Lines longer than `LIMITS.lineCharacters` were skipped, and the rest was read. */
   | 'longLines'
-  /** A zip, zstd, xz, bzip2 or 7z archive, which has to be unpacked first. */
+  /** A zstd, xz, bzip2, 7z, RAR or split zip archive, which has to be unpacked first. */
   | 'unsupportedArchive'
+  /** A zip or tar file in a bundle, or a gzip file in a gzip file. */
+  | 'nestedArchive'
+  /** A member of a zip file that needs a password. */
+  | 'encrypted'
+  /** A member of a zip file that is neither stored nor deflated, or a sparse member of a tar file. */
+  | 'unsupportedMethod'
+  /** A symbolic link in a bundle to a file that is not in the bundle. */
+  | 'brokenLink'
+  /** The bundle has more than `LIMITS.bundleEntries`. Those before the limit were read. */
+  | 'tooManyMembers'
   /** It expands past `LIMITS.expansion`. The part before that was read. */
   | 'expandsTooFar'
-  /** The compressed data is truncated or corrupt. The part before that was read. */
+  /** The archive is truncated or corrupt. What could be unpacked was read. */
   | 'damagedArchive'
   | 'unreadable';
 

@@ -39,6 +39,7 @@ test.each([
   ['UTF-16 without a mark', utf16(TEXT)],
   ['gzip', gzipSync(TEXT)],
   ['gzip of UTF-16', gzipSync(utf16(`\ufeff${TEXT}`))],
+  ['gzip that is padded with zeros', Buffer.concat([gzipSync(TEXT), Buffer.alloc(10_000)])],
   [
     'gzip with two members',
     Buffer.concat([TEXT.slice(0, 30), TEXT.slice(30)].map((part) => gzipSync(part))),
@@ -70,15 +71,12 @@ test('the size of the chunks changes nothing in a mixture of all samples', async
 });
 
 describe('skips', () => {
-  const tar = Buffer.alloc(1024);
-  tar.write('ustar\0', 257);
-
   test.each([
     ['binary', Buffer.from(Array.from({ length: 5000 }, (_, index) => (index * 37) % 256))],
     ['binary', Buffer.alloc(100)],
-    ['unsupportedArchive', Buffer.from(`PK\x03\x04${TEXT}`)],
-    ['unsupportedArchive', gzipSync(tar)],
-    ['unsupportedArchive', gzipSync(gzipSync(TEXT))],
+    ['unsupportedArchive', Buffer.from(`PK\x07\x08${TEXT}`)],
+    ['unsupportedArchive', gzipSync(Buffer.from(`\xfd7zXZ${TEXT}`, 'latin1'))],
+    ['nestedArchive', gzipSync(gzipSync(TEXT))],
     ['damagedArchive', Buffer.from(`\x1f\x8b${TEXT}`, 'latin1')],
   ])('%s', async (reason, bytes) => {
     expect(await read(bytes)).toMatchObject({ states: '', reasons: [reason] });
@@ -90,6 +88,13 @@ describe('skips', () => {
       states: '1/?/1,2',
       reasons: ['damagedArchive'],
     });
+  });
+
+  test.each(['first', 'last'])('a gzip whose %s member has a wrong checksum', async (which) => {
+    const intact = gzipSync(`${TEXT}\n`, { level: 0 });
+    const changed = Buffer.from(intact).fill('F', 500, 501);
+    const members = which === 'first' ? [changed, intact] : [intact, changed];
+    expect((await read(Buffer.concat(members))).reasons).toEqual(['damagedArchive']);
   });
 
   test('the rest of a gzip that expands too far', async () => {

@@ -23,16 +23,29 @@ import { Scanner } from './text/scanner';
 
 /** Takes inputs one after another, and then gives what they prove, one partition at a time. */
 export class Reading {
+  /** Whether an input is a zip or tar file. Its members have no order, so it is skipped if the order is `asGiven`. */
+  hasBundle = false;
   private readonly findings: Findings;
 
-  constructor(order: OutputOrder = []) {
+  constructor(private readonly order: OutputOrder = []) {
     this.findings = new Findings(order);
   }
 
   /** End each file before opening the next. */
   openFile(name: string): ByteSink {
-    return fileSink(this.linesOf(name), (reason) => {
-      this.skip(name, reason);
+    const firstFile = this.findings.files.length;
+    return fileSink(name, {
+      linesOf: (file) => this.linesOf(file),
+      skip: (file, reason) => {
+        this.skip(file, reason);
+      },
+      beginBundle: () => {
+        this.hasBundle = true;
+        return this.order !== 'asGiven';
+      },
+      endBundle: () => {
+        this.findings.rows.sortFilesFrom(firstFile);
+      },
     });
   }
 
@@ -85,6 +98,10 @@ export class Reading {
       events: groupBy(findings.brokers.events(), ({ broker }) => broker),
       live: findings.brokers.liveBrokers().at(-1),
     };
+    const { rows } = findings;
+    const elrClearings = findings.elrClearings.toSorted(
+      (a, b) => rows.place(a.beforeRow, a.file) - rows.place(b.beforeRow, b.file),
+    );
     let topic: (TopicEvidence & { readonly name: string }) | undefined;
     for (const [index, entry] of entries.entries()) {
       const name = entry.topic;
@@ -94,7 +111,7 @@ export class Reading {
           topicId: topicIds.get(name) ?? null,
           minIsr: findings.settings.minIsr(name),
           uncleanElection: findings.settings.uncleanElection(name),
-          elrClearings: findings.elrClearings.filter((each) => (each.topic ?? name) === name),
+          elrClearings: elrClearings.filter((each) => (each.topic ?? name) === name),
         };
       }
       yield partitionEvidence(findings, entry, topic, allowanceOf(entry, index), news);
@@ -117,7 +134,7 @@ export class Reading {
     return {
       brokerEvents: brokers.events(),
       liveBrokers: brokers.liveBrokers(),
-      zones: [],
+      zones: this.findings.zones.all(),
       settings: settings.cluster(),
       mode,
       families: [...new Set(Array.from(forms, (form) => FAMILY_OF_FORM[form]))].sort(),

@@ -1,56 +1,77 @@
 import { Gunzip } from 'fflate';
-import type { SkipReason } from '../evidence';
-import { LIMITS } from '../limits';
-import type { ByteSink } from './sink';
+import { crc32 } from './crc';
+import { BYTES_WITHOUT_OUTPUT, STEP_BYTES, type Expansion } from './expansion';
+import { concatenate, viewOf, type ByteSink } from './sink';
 
-/** A step expands at most about a thousand times, which bounds the memory. */
-const STEP_BYTES = 1 << 13;
-/** The inflater buffers a header until it ends, which a damaged one never does. */
-const BYTES_WITHOUT_OUTPUT = 1 << 20;
+const TRAILER_BYTES = 8;
+/** A trailer is looked for after the next header, which has a file's name. */
+const BYTES_KEPT = 1024;
+
+const isZero = (byte: number) => byte === 0;
 
 /** Unpacks all members of a gzip file. After damage or a limit, what was unpacked so far still counts. */
-export function gunzipSink(next: ByteSink, skip: (reason: SkipReason) => void): ByteSink {
+export function gunzipSink(next: ByteSink, expansion: Expansion, onDamage: () => void): ByteSink {
   const output: Uint8Array[] = [];
-  const gunzip = new Gunzip((bytes) => output.push(bytes));
-  let packed = 0;
-  let packedAtLastOutput = 0;
-  let expanded = 0;
+  let member = { crc: 0, size: 0 };
+  let recent: Uint8Array = new Uint8Array(0);
+  let withoutOutput = 0;
+  let isDamaged = false;
+  let isInPadding = false;
   let isStopped = false;
 
-  function stop(reason: SkipReason | null): false {
-    if (reason !== null) skip(reason);
-    isStopped = true;
-    return false;
+  const gunzip = new Gunzip((bytes) => {
+    member = { crc: crc32(member.crc, bytes), size: (member.size + bytes.length) >>> 0 };
+    output.push(bytes);
+  });
+  gunzip.onmember = () => {
+    isDamaged ||= endOfTrailer() < 0;
+    member = { crc: 0, size: 0 };
+  };
+
+  /** fflate neither checks a member's trailer nor tells where it is, so the expected one is searched for. */
+  function endOfTrailer(): number {
+    const view = viewOf(recent);
+    for (let at = recent.length - TRAILER_BYTES; at >= 0; at--) {
+      if (view.getUint32(at, true) === member.crc && view.getUint32(at + 4, true) === member.size)
+        return at + TRAILER_BYTES;
+    }
+    return -1;
+  }
+
+  function inflate(bytes: Uint8Array, isFinal: boolean): void {
+    recent = concatenate(recent.subarray(-BYTES_KEPT), bytes);
+    try {
+      gunzip.push(new Uint8Array(bytes), isFinal);
+      if (!isFinal) return;
+    } catch {
+      // This is either damage, or the zeros with which BSD tar pads what it writes to a pipe.
+    }
+    const end = endOfTrailer();
+    isInPadding = end >= 0 && recent.subarray(end).every(isZero);
+    isDamaged ||= !isInPadding;
   }
 
   function step(bytes: Uint8Array, isFinal: boolean): boolean {
-    let isDamaged = false;
-    try {
-      gunzip.push(bytes, isFinal);
-    } catch {
-      isDamaged = true;
+    if (isInPadding) isDamaged ||= !bytes.every(isZero);
+    else if (!expansion.isTooFar) {
+      inflate(bytes, isFinal);
+      withoutOutput += bytes.length;
     }
-    packed += bytes.length;
     for (const part of output.splice(0)) {
-      if (part.length > 0) packedAtLastOutput = packed;
-      expanded += part.length;
-      if (!next.push(part)) return stop(null);
+      if (part.length > 0) withoutOutput = 0;
+      expansion.addExpanded(part.length);
+      if (!next.push(part)) return false;
     }
-    if (isDamaged || packed - packedAtLastOutput > BYTES_WITHOUT_OUTPUT) {
-      return stop('damagedArchive');
-    }
-    const isTooLarge = LIMITS.expansion.some(
-      (limit) => expanded > Math.max(limit.bytes, packed * limit.factor),
-    );
-    return !isTooLarge || stop('expandsTooFar');
+    if (!isDamaged && withoutOutput <= BYTES_WITHOUT_OUTPUT) return !expansion.isTooFar;
+    onDamage();
+    return false;
   }
 
   return {
     push(bytes) {
-      for (let at = 0; at < bytes.length; at += STEP_BYTES) {
-        if (!step(new Uint8Array(bytes.subarray(at, at + STEP_BYTES)), false)) return false;
-      }
-      return true;
+      for (let at = 0; at < bytes.length && !isStopped; at += STEP_BYTES)
+        isStopped = !step(bytes.subarray(at, at + STEP_BYTES), false);
+      return !isStopped;
     },
     end(isComplete) {
       next.end(isComplete && !isStopped && step(new Uint8Array(0), true));

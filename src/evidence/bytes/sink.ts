@@ -11,3 +11,9 @@ export function concatenate(first: Uint8Array, second: Uint8Array): Uint8Array {
   both.set(second, first.length);
   return both;
 }
+
+export function viewOf(bytes: Uint8Array): DataView {
+  return new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+}
+
+export const IGNORING_SINK: ByteSink = { push: () => false, end: () => undefined };

@@ -1,21 +1,25 @@
+import { isTarHeader } from './tar';
+
 /** How much of a file decides what it is. */
 export const HEAD_BYTES = 4096;
 
 export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
-export type Content = Encoding | 'gzip' | 'unsupportedArchive' | 'binary';
+export type Content = Encoding | 'gzip' | 'zip' | 'tar' | 'unsupportedArchive' | 'binary';
 
 const SIGNATURES: readonly (readonly [offset: number, bytes: string, content: Content])[] = [
   [0, '\x1f\x8b', 'gzip'],
   [0, '\xff\xfe', 'utf-16le'],
   [0, '\xfe\xff', 'utf-16be'],
-  [0, 'PK\x03\x04', 'unsupportedArchive'],
-  [0, 'PK\x05\x06', 'unsupportedArchive'],
+  [0, 'PK\x03\x04', 'zip'],
+  [0, 'PK\x05\x06', 'zip'],
+  [0, 'PK\x07\x08', 'unsupportedArchive'], // the first part of a split zip
+  [0, 'Rar!\x1a\x07', 'unsupportedArchive'],
   [0, '\x28\xb5\x2f\xfd', 'unsupportedArchive'], // zstd
   [0, '\xfd7zXZ', 'unsupportedArchive'],
   [0, '7z\xbc\xaf', 'unsupportedArchive'],
   [4, '1AY&SY', 'unsupportedArchive'], // bzip2
-  [257, 'ustar\x00', 'unsupportedArchive'],
-  [257, 'ustar  \x00', 'unsupportedArchive'],
+  [257, 'ustar\x00', 'tar'],
+  [257, 'ustar  \x00', 'tar'],
 ];
 
 /** Backspace to carriage return, and escape. */
@@ -26,6 +30,7 @@ export function contentOf(head: Uint8Array): Content {
   const text = String.fromCharCode(...head.subarray(0, 300));
   const signature = SIGNATURES.find(([offset, bytes]) => text.startsWith(bytes, offset));
   if (signature !== undefined) return signature[2];
+  if (isTarHeader(head)) return 'tar';
   const controls = [0, 0];
   for (const [index, byte] of head.entries()) {
     if (byte < 32 && !isTextControl(byte)) controls[index % 2] = (controls[index % 2] ?? 0) + 1;
@@ -37,4 +42,10 @@ export function contentOf(head: Uint8Array): Content {
   if (even <= few && odd > head.length * 0.4) return 'utf-16le';
   if (odd <= few && even > head.length * 0.4) return 'utf-16be';
   return 'binary';
+}
+
+/** Whether these first bytes are those of a zip or tar file. */
+export function isBundle(bytes: Uint8Array): boolean {
+  const content = contentOf(bytes.subarray(0, HEAD_BYTES));
+  return content === 'zip' || content === 'tar';
 }

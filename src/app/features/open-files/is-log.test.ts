@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { tarOf, zipOf } from '../../../evidence/bytes/testing/archives';
 import { filesOfSample, SAMPLE_NAMES } from '../../../evidence/testing/sample-files';
 import { isLog } from './is-log';
 
@@ -25,4 +26,11 @@ test.each([
   'https://example.org/#/logs/z.abc',
 ])('%s is not a log, even on the logs page', async (text) => {
   expect(await isLog(text, true)).toBe(false);
+});
+
+test('a bundle is a log on any page, whatever its name and its first member', async () => {
+  const members = [{ name: 'a.json', data: '{"format": "isrscope-incident/1"}' }];
+  for (const bytes of [tarOf(members), zipOf(members, { method: 0 })]) {
+    expect(await isLog(new File([new Uint8Array(bytes)], 'download'), false)).toBe(true);
+  }
 });

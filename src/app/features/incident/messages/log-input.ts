@@ -17,7 +17,7 @@ export const logInput = messages('log-input', {
 
   usableTitle: 'Which commands produce usable output?',
   usableIntro:
-    'Any mixture of these works, from Kafka 0.10 to 4.x. Whole log files and .gz files are fine, and so is output from Docker, kubectl, journald or a log search.',
+    'Any mixture of these works, from Kafka 0.10 to 4.x. Whole log files and .gz, .zip, .tar and .tar.gz files are fine, and so is output from Docker, kubectl, journald or a log search.',
   forDescribe: 'What is wrong now, and which broker can be restarted',
   forKcat: 'The same with kcat',
   forLogs: 'What happened, from the logs of every broker and controller',
@@ -49,10 +49,20 @@ export const logInput = messages('log-input', {
     `${file} has lines that are too long to be log lines. The rest was read.`,
   unsupportedArchive: (file: string) =>
     `${file} is an archive that the page cannot open. Unpack it first.`,
+  nestedArchive: (file: string) =>
+    `${file} is an archive inside an archive. Unpack the outer one first.`,
+  encrypted: (file: string) =>
+    `${file} is encrypted. Unpack the zip file with its password, and choose the folder.`,
+  unsupportedMethod: (file: string) =>
+    `${file} is packed with a method that the page cannot read. Unpack the archive, and choose the folder.`,
+  brokenLink: (file: string) =>
+    `${file} is a link to a file that is not in the archive. Pack the files again with tar -h or zip -r, which follow links.`,
+  tooManyMembers: (file: string) =>
+    `${file} has too many entries, so only the first ones were read. Unpack it, and choose the folder.`,
   expandsTooFar: (file: string) =>
-    `${file} expands past the size limit. Only its beginning was read.`,
+    `${file} expands past the size limit, so only its beginning was read. Unpack it to read it all.`,
   damagedArchive: (file: string) =>
-    `${file} is incomplete or damaged. Only its beginning was read.`,
+    `${file} is incomplete or damaged, so not all of it could be read. Copy or pack it again.`,
   unreadable: (file: string) =>
     `${file} could not be read. It may have changed since you chose it.`,
   observationsLimit:

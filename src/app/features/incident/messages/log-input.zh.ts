@@ -18,7 +18,7 @@ export const logInput: Translation<typeof english> = {
 
   usableTitle: '哪些命令的输出可以解读？',
   usableIntro:
-    '以下内容可以任意混合，支持 Kafka 0.10 到 4.x。完整的日志文件和 .gz 文件都可以，来自 Docker、kubectl、journald 或日志搜索的输出也可以。',
+    '以下内容可以任意混合，支持 Kafka 0.10 到 4.x。完整的日志文件以及 .gz、.zip、.tar 和 .tar.gz 文件都可以，来自 Docker、kubectl、journald 或日志搜索的输出也可以。',
   forDescribe: '现在有什么问题，哪个 broker 可以重启',
   forKcat: '用 kcat 得到同样的信息',
   forLogs: '发生了什么：来自每个 broker 和 controller 的日志',
@@ -41,8 +41,14 @@ export const logInput: Translation<typeof english> = {
   binary: (file) => `${file} 不是文本文件。日志段请先用 kafka-dump-log 转储。`,
   longLines: (file) => `${file} 中有些行太长，不可能是日志行。其余部分已读取。`,
   unsupportedArchive: (file) => `${file} 是本页无法打开的压缩包。请先解压。`,
-  expandsTooFar: (file) => `${file} 解压后超过大小限制，只读取了开头部分。`,
-  damagedArchive: (file) => `${file} 不完整或已损坏，只读取了开头部分。`,
+  nestedArchive: (file) => `${file} 是压缩包中的压缩包。请先解压外层压缩包。`,
+  encrypted: (file) => `${file} 已加密。请用密码解压该 zip 文件，再选择文件夹。`,
+  unsupportedMethod: (file) => `${file} 使用了本页无法读取的打包方式。请先解压，再选择文件夹。`,
+  brokenLink: (file) =>
+    `${file} 是一个链接，它指向的文件不在压缩包中。请用会跟随链接的 tar -h 或 zip -r 重新打包。`,
+  tooManyMembers: (file) => `${file} 中的条目太多，只读取了前面的部分。请先解压，再选择文件夹。`,
+  expandsTooFar: (file) => `${file} 解压后超过大小限制，只读取了开头部分。要全部读取，请先解压。`,
+  damagedArchive: (file) => `${file} 不完整或已损坏，无法全部读取。请重新复制或打包。`,
   unreadable: (file) => `无法读取 ${file}。它可能在你选择之后发生了变化。`,
   observationsLimit: '日志行太多，后面的已被忽略。请按主题或时间过滤日志。',
   partitionsLimit: '分区太多，部分已被忽略。请按主题过滤输入。',

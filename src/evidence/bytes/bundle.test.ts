@@ -1,0 +1,227 @@
+import { gzipSync } from 'node:zlib';
+import { afterEach, describe, expect, test } from 'vitest';
+import type { OutputOrder } from '../evidence';
+import { LIMITS } from '../limits';
+import { readEvidence } from '../read-evidence';
+import { readStreams } from '../read-streams';
+import { filesOfSample } from '../testing/sample-files';
+import { described, record, shortStates } from '../testing/short-states';
+import { tarOf, zipOf, type Member, type ZipStyle } from './testing/archives';
+
+const DEFAULTS = { ...LIMITS };
+afterEach(() => Object.assign(LIMITS, DEFAULTS));
+
+const OUTPUT: Member = { name: 'describe.txt', data: described('1,2,3') };
+const OTHER: Member = { name: 'other.txt', data: described('1,2', 'u') };
+
+async function read(bytes: Uint8Array, size = 1 << 16, order?: OutputOrder) {
+  // The buffer is reused, as on the command line.
+  const buffer = new Uint8Array(size);
+  let bytesRead = 0;
+  function* chunks() {
+    while (bytesRead < bytes.length) {
+      const chunk = bytes.subarray(bytesRead, (bytesRead += size));
+      buffer.set(chunk);
+      yield buffer.subarray(0, chunk.length);
+    }
+  }
+  const reading = await readStreams([{ name: 'b', chunks }], order);
+  const evidence = reading.evidence();
+  return {
+    evidence,
+    bytesRead,
+    hasBundle: reading.hasBundle,
+    topics: evidence.partitions.map(({ topic }) => topic).join(),
+    names: evidence.partitions.map(({ lastOutput }) => lastOutput?.source?.file),
+    skipped: evidence.skipped.map(({ file, reason }) => `${file} ${reason}`),
+    doubts: evidence.doubts.map(({ kind }) => kind),
+  };
+}
+
+const zip = (style: ZipStyle) => (members: Member[]) => zipOf(members, style);
+const FORMATS: [string, (members: Member[]) => Buffer][] = [
+  ['zip', zipOf],
+  ['stored zip', zip({ method: 0 })],
+  ['zip64', zip({ isZip64: true })],
+  ['streamed zip', zip({ descriptor: 'signed' })],
+  ['streamed and stored zip64', zip({ descriptor: 'signed', method: 0, isZip64: true })],
+  ['streamed zip without signatures', zip({ descriptor: 'bare' })],
+  ['tar', tarOf],
+  ['tar.gz', (members) => gzipSync(tarOf(members))],
+];
+
+describe.each(FORMATS)('a %s file', (_, pack) => {
+  test('gives what its folder gives, in chunks of any size', async () => {
+    const files = filesOfSample('clusters/leader-crash')
+      .filter(({ name }) => !name.endsWith('server.log'))
+      .sort((a, b) => (a.name < b.name ? -1 : 1));
+    const folder = readEvidence(files.map(({ name, text }) => ({ name: `b/${name}`, text })));
+    const bytes = pack(files.map(({ name, text }) => ({ name, data: text })).reverse());
+    for (const size of [61, 1 << 16]) expect((await read(bytes, size)).evidence).toEqual(folder);
+  });
+
+  test('has rotated logs, and ignores directories and what macOS adds', async () => {
+    const junk = ['__MACOSX/a/x', 'a/._x', 'a/.DS_Store'].map((name) => ({ name, data: 'down' }));
+    const rotated = { name: './a/server.log.1.gz', data: gzipSync(OUTPUT.data) };
+    expect(await read(pack([{ name: 'a/', data: '' }, ...junk, rotated]))).toMatchObject({
+      names: ['b/a/server.log.1.gz'],
+      evidence: { files: 1 },
+      skipped: [],
+      doubts: [],
+    });
+  });
+
+  test('skips archives inside it, and reads on', async () => {
+    const inner = [
+      { name: 'a.zip', data: zipOf([OTHER, OTHER], { descriptor: 'signed' }) },
+      { name: 'b.tgz', data: gzipSync(tarOf([OTHER])) },
+    ];
+    expect(await read(pack([...inner, OUTPUT]))).toMatchObject({
+      topics: 't',
+      skipped: ['b/a.zip nestedArchive', 'b/b.tgz nestedArchive'],
+      doubts: ['unreadInput'],
+    });
+  });
+
+  test('reports only the links that lead out of it', async () => {
+    const links = Object.entries({
+      'a/file': '../data/describe.txt',
+      'a/folder': '../data',
+      'a/through': 'folder/describe.txt',
+      'a/absolute': '/data/describe.txt',
+      'a/missing': 'describe.txt',
+      'a/outside': '../../data',
+    }).map(([name, data]) => ({ name, data, isLink: true }));
+    expect(await read(pack([...links, { ...OUTPUT, name: 'data/describe.txt' }]))).toMatchObject({
+      evidence: { files: 1 },
+      skipped: ['absolute', 'missing', 'outside'].map((name) => `b/a/${name} brokenLink`),
+    });
+  });
+
+  test('is in doubt wherever it breaks off', async () => {
+    const bytes = pack([OUTPUT, OTHER]);
+    // A tar file is complete with the first of its two final blocks.
+    const isPlainTar = bytes.length % 512 === 0;
+    const lengths = isPlainTar ? [300, 512, 600, 1024, 2048] : [4, 40, 150, 200, -30, -22, -1];
+    for (const length of lengths) {
+      const { skipped, doubts } = await read(bytes.subarray(0, length));
+      expect(skipped).toEqual(['b damagedArchive']);
+      expect(doubts).toContain('unreadInput');
+    }
+  });
+
+  test('is read up to the limit on entries', async () => {
+    Object.assign(LIMITS, { bundleEntries: 2 });
+    expect((await read(pack([OUTPUT, OTHER]))).skipped).toEqual([]);
+    expect(await read(pack([OUTPUT, { name: 'a/', data: '' }, OTHER]))).toMatchObject({
+      topics: 't',
+      skipped: ['b tooManyMembers'],
+    });
+  });
+
+  test('has one limit on expansion for all its gzip members', async () => {
+    Object.assign(LIMITS, { expansion: [{ bytes: 250_000, factor: 0 }] });
+    const data = gzipSync(Buffer.alloc(100_000));
+    const members = ['a', 'b', 'c', 'd'].map((name) => ({ name, data }));
+    expect((await read(pack(members.slice(0, 2)))).doubts).toEqual([]);
+    const { skipped, doubts } = await read(pack(members));
+    expect(skipped.filter((each) => !each.endsWith('binary'))).toEqual(['b expandsTooFar']);
+    expect(doubts).toEqual(['unreadInput']);
+  });
+});
+
+test.each(FORMATS.filter(([name]) => /^(?:zip|streamed zip|tar.gz)$/.test(name)))(
+  'a %s bomb is rejected without reading the rest',
+  async (_, pack) => {
+    Object.assign(LIMITS, { expansion: [{ bytes: 100_000, factor: 20 }] });
+    const noise = Array.from({ length: 20_000 }, (_, at) => Math.sin(at)).join();
+    const bomb = { name: 'bomb', data: Buffer.alloc(1_000_000) };
+    const bytes = pack([OUTPUT, bomb, { name: 'noise', data: noise }, OTHER]);
+    const { topics, skipped, bytesRead } = await read(bytes, 8192);
+    expect([topics, bytesRead]).toEqual(['t', 8192]);
+    expect(skipped).toContain('b expandsTooFar');
+  },
+);
+
+test.each([0, 1000, LIMITS.heldBundleBytes])(
+  'the dumps of one log are applied in the order of their names when %i bytes are held',
+  async (heldBundleBytes) => {
+    Object.assign(LIMITS, { heldBundleBytes });
+    const id = { topicId: 'id', partitionId: 0 };
+    const whole = { ...id, replicas: [1, 2], isr: [1, 2], leader: 1, leaderEpoch: 0 };
+    const members = [
+      record(1, 'PARTITION', whole),
+      record(2, 'PARTITION_CHANGE', { ...id, isr: [2], leader: 2, eligibleLeaderReplicas: [1] }),
+      record(3, 'CLEAR_ELR', {}),
+      record(4, 'PARTITION_CHANGE', { ...id, isr: [1, 2] }),
+    ].map((line, at) => ({ name: `${at}.txt`, data: `${line}\n`.padEnd(400 + at, '\n') }));
+    for (const packed of [members.toReversed(), [...members.slice(2), ...members.slice(0, 2)]]) {
+      const { partitions } = (await read(tarOf(packed), 100)).evidence;
+      expect(partitions.map(shortStates)).toEqual(['1/0/1,2 2/1/2 2/1/1,2']);
+      expect(partitions[0]?.facts).toMatchObject([{ elr: [], afterState: 1 }]);
+    }
+  },
+);
+
+test.each([
+  ['encrypted', { flags: 1 }],
+  ['encrypted', { flags: 1, method: 99, descriptor: 'signed' }],
+  ['unsupportedMethod', { method: 12 }],
+] as const)('a zip member is skipped as %s with %j', async (reason, style) => {
+  expect(await read(zipOf([{ ...OTHER, style }, OUTPUT]))).toMatchObject({
+    topics: 't',
+    skipped: [`b/other.txt ${reason}`],
+    doubts: ['unreadInput'],
+  });
+});
+
+test.each([0, 8])('a changed byte in a zip member with method %i is noticed', async (method) => {
+  const bytes = zipOf([OTHER, OUTPUT], { method });
+  bytes.writeUint8(bytes.readUint8(60) ^ 1, 60);
+  const { skipped, names } = await read(bytes);
+  expect(skipped).toContain('b/other.txt damagedArchive');
+  expect(names).toContain('b/describe.txt');
+});
+
+test('a second archive is read after a tar file, and reported after a zip file', async () => {
+  expect((await read(Buffer.concat([tarOf([OUTPUT]), tarOf([OTHER])]))).topics).toBe('t,u');
+  const zips = Buffer.concat([zipOf([OUTPUT]), zipOf([OTHER])]);
+  expect((await read(zips)).skipped).toEqual(['b damagedArchive']);
+});
+
+test('a damaged tar header ends the reading', async () => {
+  const bytes = tarOf([OUTPUT, OTHER]).fill('x', 1024, 1025);
+  expect(await read(bytes)).toMatchObject({ topics: 't', skipped: ['b damagedArchive'] });
+});
+
+test.each(['gnu', 'pax', 'ustar'] as const)('reads a long name in a %s tar', async (format) => {
+  const name = `${'é'.repeat(60)}/${'x'.repeat(90)}`;
+  const { names } = await read(tarOf([{ ...OUTPUT, name }, OTHER], format));
+  expect(names).toEqual([`b/${name}`, 'b/other.txt']);
+});
+
+test('reads a tar without a signature, and the backslashes of Windows', async () => {
+  expect((await read(tarOf([OUTPUT], 'v7'))).names).toEqual(['b/describe.txt']);
+  const members = [
+    { name: 'a\\', data: '' },
+    { ...OUTPUT, name: 'a\\b.txt' },
+  ];
+  expect(await read(zipOf(members))).toMatchObject({ names: ['b/a/b.txt'], doubts: [] });
+});
+
+test('an empty member is a doubt even below a name that looks like a log’s', async () => {
+  const { doubts } = await read(zipOf([OUTPUT, { name: 'server.log.d/second.txt', data: '' }]));
+  expect(doubts).toEqual(['emptyFile']);
+});
+
+test('a bundle is never taken as an order', async () => {
+  expect(await read(zipOf([OUTPUT]), 4096, 'asGiven')).toMatchObject({
+    hasBundle: true,
+    topics: '',
+    doubts: ['unreadInput'],
+  });
+  expect(await read(gzipSync(OUTPUT.data), 4096, 'asGiven')).toMatchObject({
+    hasBundle: false,
+    topics: 't',
+  });
+});
