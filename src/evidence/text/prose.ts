@@ -8,7 +8,7 @@ const NEUTRAL_WORDS: ReadonlySet<string> = new Set(
   restart reboot bounce roll stop run systemctl safe safely ok okay fine good healthy now next first today tonight
   broker brokers node kafka cluster output describe config configs configuration settings log logs server properties
   prod production just right current full complete whole fresh state topics below following s get see shows result command
-  bash shell text yaml code noformat pre exit logout`.split(/\s+/),
+  bash shell text yaml json code noformat pre exit logout`.split(/\s+/),
 );
 const CHINESE_NEUTRAL = /请问|现在|可以|能否|安全|重启|哪一?[个台]|谢谢|你好|[我们能吗]/g;
 const ASKS_OR_PLANS = /[?？]|\b(?:can|could|should|want|need|plan|like)\b/i;
