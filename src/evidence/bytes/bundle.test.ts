@@ -189,6 +189,18 @@ test('a second archive is read after a tar file, and reported after a zip file',
   expect((await read(zips)).skipped).toEqual(['b damagedArchive']);
 });
 
+test('a bundle whose start is damaged is known by its name', async () => {
+  const names = ['a.zip', 'a/b.tar.gz', 'a/._b.zip', 'a.zip/0.index'];
+  const bytes = zipOf([OUTPUT]).fill(0, 0, 4);
+  const reading = await readStreams(names.map((name) => ({ name, chunks: () => [bytes] })));
+  expect(
+    reading
+      .cluster()
+      .skipped.map(({ reason }) => reason)
+      .join(),
+  ).toBe('damagedArchive,damagedArchive,binary,binary');
+});
+
 test('a damaged tar header ends the reading', async () => {
   const bytes = tarOf([OUTPUT, OTHER]).fill('x', 1024, 1025);
   expect(await read(bytes)).toMatchObject({ topics: 't', skipped: ['b damagedArchive'] });

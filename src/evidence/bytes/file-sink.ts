@@ -10,6 +10,9 @@ import { contentOf, HEAD_BYTES, type Content } from './sniff';
 import { parseTar } from './tar';
 import { parseZip } from './zip';
 
+/** Damage at its start makes a bundle look like any binary file, which would raise no doubt. `._` marks macOS metadata. */
+const BUNDLE_NAME = /(?:^|[/\\])(?!\._)[^/\\]*\.(?:zip|tgz|tar(?:\.gz)?)$/i;
+
 /** Where the files of an input go. */
 export interface Destination {
   /** Begins a file. The one before it has ended. */
@@ -61,6 +64,7 @@ export function fileSink(inputName: string, destination: Destination): ByteSink 
   function sinkFor(name: string, content: Content, layers: Layers): ByteSink {
     switch (content) {
       case 'binary':
+        return skipped(name, BUNDLE_NAME.test(name) ? 'damagedArchive' : content);
       case 'unsupportedArchive':
         return skipped(name, content);
       case 'gzip':
