@@ -14,15 +14,19 @@ import type { Brokers } from '../evidence';
 export interface Group {
   readonly members: Brokers;
   readonly limit: number;
+  /** The partition's list of replicas. Its order only guides the search. */
+  readonly replicas?: Brokers | null;
 }
 
 const USUAL_ZONES = 3;
 /** Bounds in table entries visited: for as many batches as the usual zones, and for all other numbers together. */
 const WORK_FOR_USUAL_ZONES = 60_000_000;
 const WORK_FOR_OTHERS = 20_000_000;
+/** For checking a guess about the zones. */
+const WORK_FOR_GUESSES = 20_000_000;
 /** A small cluster gets less, because its search has long been repeating itself by then. */
 const WORK_PER_BROKER_SQUARED = 4_000;
-const BACKTRACKING_SHARE = 0.2;
+const BACKTRACKING_SHARE = 1 / 3;
 const UNPLACED = -1;
 
 /** The batch of each broker. Here and below, a broker is its position in the ascending list. */
@@ -34,10 +38,10 @@ type Assignment = Int32Array;
  */
 export function fewBatches(
   brokers: Brokers,
-  groups: Iterable<Group>,
+  groups: readonly Group[],
   preferred: readonly Brokers[] = [],
 ): readonly Brokers[] {
-  const limits = new Limits(brokers, groups);
+  const limits = Limits.of(brokers, groups);
   const batchOf = new Map(preferred.flatMap((ids, batch) => ids.map((id) => [id, batch])));
   const given = Int32Array.from(brokers, (id) => batchOf.get(id) ?? UNPLACED);
   const greedy = firstFit(limits);
@@ -48,7 +52,11 @@ export function fewBatches(
   });
   let { fewestPossible } = limits;
   if (fewestPossible <= USUAL_ZONES && countOf(best) > USUAL_ZONES) {
-    const found = search(limits, USUAL_ZONES, workOf(WORK_FOR_USUAL_ZONES));
+    let found: Assignment | null = null;
+    for (const guided of withGuesses(limits, brokers, groups)) {
+      found = search(guided, USUAL_ZONES, workOf(WORK_FOR_USUAL_ZONES));
+      if (found !== null) break;
+    }
     if (found === null) fewestPossible = USUAL_ZONES + 1;
     else best = found;
   }
@@ -66,15 +74,46 @@ interface Work {
   left: number;
 }
 
+/**
+ * The limits with guesses about zones added, the boldest first, and then as they are. A limit above 1 forces too little
+ * to lead a search to the zones, but the order of replicas does: StripedReplicaPlacer takes the zones in turn, and
+ * AdminUtils at least gives the first replicas a zone each.
+ */
+function* withGuesses(limits: Limits, ids: Brokers, groups: readonly Group[]): Generator<Limits> {
+  const longest = groups.reduce((most, { replicas }) => Math.max(most, replicas?.length ?? 0), 0);
+  for (const length of longest > USUAL_ZONES ? [longest, USUAL_ZONES] : []) {
+    const guesses = Limits.of(ids, neighboursIn(groups, length));
+    // A wrong guess usually fails at once by itself, where steps are cheap.
+    if (search(guesses, USUAL_ZONES, { left: WORK_FOR_GUESSES }) !== null)
+      yield limits.and(guesses);
+  }
+  yield limits;
+}
+
+/** Every three replicas in a row, among the first `length` of each list. */
+function* neighboursIn(groups: readonly Group[], length: number): Generator<Group> {
+  for (const { replicas } of groups) {
+    if (replicas === null || replicas === undefined) continue;
+    const last = Math.max(0, Math.min(length, replicas.length) - USUAL_ZONES);
+    for (let first = 0; first <= last; first += 1)
+      yield { members: replicas.slice(first, first + USUAL_ZONES), limit: 1 };
+  }
+}
+
 /** The distinct groups that a batch could exceed. A group with a limit of 1 is stored as its pairs, of which there are few. */
 class Limits {
   readonly brokers: number;
-  /** For each broker, its groups one after the other: the limit, the number of other members, and those members. */
-  readonly rows: readonly Int32Array[];
-  /** No assignment has fewer batches. */
-  readonly fewestPossible: number;
 
-  constructor(ids: Brokers, groups: Iterable<Group>) {
+  private constructor(
+    /** For each broker, its groups one after the other: the limit, the number of other members, and those members. */
+    private readonly rows: readonly Int32Array[],
+    /** No assignment has fewer batches. */
+    readonly fewestPossible: number,
+  ) {
+    this.brokers = rows.length;
+  }
+
+  static of(ids: Brokers, groups: Iterable<Group>): Limits {
     const positions = new Map(ids.map((id, broker) => [id, broker]));
     const rivals = ids.map(() => new Set<number>());
     const rows = ids.map((): number[] => []);
@@ -102,12 +141,23 @@ class Limits {
         for (const other of members) if (one !== other) row.push(other);
       }
     }
-    this.brokers = ids.length;
-    this.fewestPossible = fewestPossible;
-    this.rows = rows.map((row, broker) => {
+    for (const [broker, row] of rows.entries())
       for (const rival of rivals[broker] ?? []) row.push(1, 1, rival);
-      return Int32Array.from(row);
+    return new Limits(
+      rows.map((row) => new Int32Array(row)),
+      fewestPossible,
+    );
+  }
+
+  and(other: Limits): Limits {
+    const rows = this.rows.map((row, broker) => {
+      const more = other.rowOf(broker);
+      const both = new Int32Array(row.length + more.length);
+      both.set(row);
+      both.set(more, row.length);
+      return both;
     });
+    return new Limits(rows, Math.max(this.fewestPossible, other.fewestPossible));
   }
 
   rowOf(broker: number): Int32Array {

@@ -51,11 +51,11 @@ export function restartPlan(cluster: Cluster, zones: Zones): RestartPlan {
       isInDoubt ||= !states.some(isJudgeable);
       obstacles.add(partition, states, minIsr);
     }
-    for (const { leader, isr } of states) {
+    for (const { leader, isr, replicas } of states) {
       if (leader === NO_LEADER || isr === null) continue;
       // An unprotected partition rejects writes during the restart, but it can at least keep a leader.
       const limit = isr.length - (isUnprotected ? 1 : (minIsr ?? Infinity));
-      if (limit > 0) groups.push({ members: isr, limit });
+      if (limit > 0) groups.push({ members: isr, limit, replicas });
     }
   }
 
