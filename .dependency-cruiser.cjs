@@ -111,7 +111,7 @@ const TABLE = [
     name: 'evidence',
     path: src('evidence'),
     except: src('evidence/reproduce', 'evidence/log-lines'),
-    may: [...BASE, SETTINGS_READER, npm('fflate')],
+    may: [...BASE, SETTINGS_READER, D3, npm('fflate')],
   },
   {
     name: 'evidence-and-kafka',
@@ -285,7 +285,18 @@ module.exports = {
       name: 'reproduction-stays-in-its-worker',
       severity: 'error',
       from: { path: src('app'), pathNot: TEST },
-      to: { path: '^src/evidence/reproduce/(?!(goal|reproduction)[.]ts$)' },
+      to: { path: '^src/evidence/reproduce/(?!(goal|reproduction|sample)[.]ts$)' },
+    },
+    {
+      name: 'sample-needs-no-model',
+      comment: 'The page calls it directly.',
+      severity: 'error',
+      from: { path: '^src/evidence/reproduce/sample(-choice)?[.]ts$' },
+      to: {
+        path: src('models', 'engine', 'evidence/reproduce', 'evidence/log-lines'),
+        pathNot: '/sample-choice[.]ts$',
+        dependencyTypesNot: ['type-only'],
+      },
     },
     {
       name: 'oracles-stay-out-of-the-page',
