@@ -110,7 +110,10 @@ test('rack-aware placement over three zones needs at most three batches', () => 
 });
 
 test.each<[string, Partial<ClusterShape>]>([
-  ['too few pairs to force a choice', { partitions: 520, replicationFactor: 2, minIsr: 1 }],
+  [
+    'too few pairs to force a choice',
+    { partitions: 520, partitionsPerTopic: 100, replicationFactor: 2, minIsr: 1, seed: 3 },
+  ],
   ['two replicas in each zone', { partitions: 400, replicationFactor: 6, minIsr: 4 }],
   [
     'five replicas from AdminUtils',

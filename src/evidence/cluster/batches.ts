@@ -14,7 +14,7 @@ import type { Brokers } from '../evidence';
 export interface Group {
   readonly members: Brokers;
   readonly limit: number;
-  /** The partition's list of replicas. Its order only guides the search. */
+  /** The partition's list of replicas. Its order, and that of the groups, only guide the search. */
   readonly replicas?: Brokers | null;
 }
 
@@ -27,6 +27,9 @@ const WORK_FOR_GUESSES = 20_000_000;
 /** A small cluster gets less, because its search has long been repeating itself by then. */
 const WORK_PER_BROKER_SQUARED = 4_000;
 const BACKTRACKING_SHARE = 1 / 3;
+/** With more groups for each broker than this, a search needs no guess about leaders. */
+const SPARSE_MAX = 10;
+const GUIDED_ATTEMPTS = 20;
 const UNPLACED = -1;
 
 /** The batch of each broker. Here and below, a broker is its position in the ascending list. */
@@ -47,20 +50,13 @@ export function fewBatches(
   const greedy = firstFit(limits);
   let best = limits.allow(given) && countOf(given) <= countOf(greedy) ? given : greedy;
 
-  const workOf = (most: number): Work => ({
-    left: Math.min(most, WORK_PER_BROKER_SQUARED * brokers.length ** 2),
-  });
   let { fewestPossible } = limits;
   if (fewestPossible <= USUAL_ZONES && countOf(best) > USUAL_ZONES) {
-    let found: Assignment | null = null;
-    for (const guided of withGuesses(limits, brokers, groups)) {
-      found = search(guided, USUAL_ZONES, workOf(WORK_FOR_USUAL_ZONES));
-      if (found !== null) break;
-    }
+    const found = findZones(limits, brokers, groups);
     if (found === null) fewestPossible = USUAL_ZONES + 1;
     else best = found;
   }
-  const work = workOf(WORK_FOR_OTHERS);
+  const work = workFor(limits, WORK_FOR_OTHERS);
   while (countOf(best) > fewestPossible) {
     const found = search(limits, countOf(best) - 1, work);
     if (found === null) break;
@@ -70,33 +66,59 @@ export function fewBatches(
   return [...batches.values()].map((batch) => batch.map(([, id]) => id));
 }
 
+/** A whole number from 0 to `bound` (exclusive). */
+type Random = (bound: number) => number;
+
 interface Work {
   left: number;
 }
 
-/**
- * The limits with guesses about zones added, the boldest first, and then as they are. A limit above 1 forces too little
- * to lead a search to the zones, but the order of replicas does: StripedReplicaPlacer takes the zones in turn, and
- * AdminUtils at least gives the first replicas a zone each.
- */
-function* withGuesses(limits: Limits, ids: Brokers, groups: readonly Group[]): Generator<Limits> {
-  const longest = groups.reduce((most, { replicas }) => Math.max(most, replicas?.length ?? 0), 0);
-  for (const length of longest > USUAL_ZONES ? [longest, USUAL_ZONES] : []) {
-    const guesses = Limits.of(ids, neighboursIn(groups, length));
-    // A wrong guess usually fails at once by itself, where steps are cheap.
-    if (search(guesses, USUAL_ZONES, { left: WORK_FOR_GUESSES }) !== null)
-      yield limits.and(guesses);
-  }
-  yield limits;
+function workFor({ brokers }: Limits, most: number): Work {
+  return { left: Math.min(most, WORK_PER_BROKER_SQUARED * brokers ** 2) };
 }
 
-/** Every three replicas in a row, among the first `length` of each list. */
-function* neighboursIn(groups: readonly Group[], length: number): Generator<Group> {
-  for (const { replicas } of groups) {
-    if (replicas === null || replicas === undefined) continue;
-    const last = Math.max(0, Math.min(length, replicas.length) - USUAL_ZONES);
+/**
+ * Looks for as many batches as the usual zones. Where the limits force too little to lead a search there, it adds guesses
+ * from how Kafka places replicas. A wrong guess costs only time, because every result respects the limits.
+ */
+function findZones(limits: Limits, ids: Brokers, groups: readonly Group[]): Assignment | null {
+  const lists = groups.map(({ replicas }) => replicas ?? []);
+  const longest = lists.reduce((most, { length }) => Math.max(most, length), 0);
+  // StripedReplicaPlacer takes the zones in turn for a whole list, and AdminUtils at least for its first replicas.
+  for (const length of longest > USUAL_ZONES ? [longest, USUAL_ZONES] : []) {
+    const guesses = Limits.of(ids, neighboursIn(lists, length));
+    // A wrong guess usually fails at once by itself, where steps are cheap.
+    if (search(guesses, USUAL_ZONES, workFor(limits, WORK_FOR_GUESSES)) === null) continue;
+    const found = search(limits.and(guesses), USUAL_ZONES, workFor(limits, WORK_FOR_USUAL_ZONES));
+    if (found !== null) return found;
+  }
+
+  const work = workFor(limits, WORK_FOR_USUAL_ZONES);
+  const found = search(limits, USUAL_ZONES, work);
+  const isImpossible = work.left > 0;
+  if (found !== null || isImpossible || lists.length > SPARSE_MAX * ids.length) return found;
+
+  // Both take the zones in turn for the preferred leaders of a topic. That has exceptions, so it gives only a start.
+  const leaders = lists.flatMap((replicas) => replicas.slice(0, 1));
+  const guesses = Limits.of(ids, neighboursIn([leaders], leaders.length));
+  const randomBelow = seededRandom();
+  for (let attempt = 0; attempt < GUIDED_ATTEMPTS; attempt += 1) {
+    const share = (): Work => workFor(limits, WORK_FOR_USUAL_ZONES / GUIDED_ATTEMPTS / 2);
+    const start = new Draft(limits.and(guesses), USUAL_ZONES, share());
+    tabuSearch(start, randomBelow);
+    const draft = new Draft(limits, USUAL_ZONES, share());
+    for (const [broker, batch] of start.assignment.entries()) draft.move(broker, batch);
+    if (tabuSearch(draft, randomBelow)) return draft.assignment;
+  }
+  return null;
+}
+
+/** Every three brokers in a row, among the first `length` of each list. */
+function* neighboursIn(lists: readonly Brokers[], length: number): Generator<Group> {
+  for (const list of lists) {
+    const last = Math.max(0, Math.min(length, list.length) - USUAL_ZONES);
     for (let first = 0; first <= last; first += 1)
-      yield { members: replicas.slice(first, first + USUAL_ZONES), limit: 1 };
+      yield { members: list.slice(first, first + USUAL_ZONES), limit: 1 };
   }
 }
 
@@ -267,7 +289,9 @@ function search(limits: Limits, batches: number, work: Work): Assignment | null 
   work.left -= allowance - draft.work.left;
   if (isFound) return draft.assignment;
   const isImpossible = draft.work.left > 0;
-  return isImpossible ? null : tabuSearch(new Draft(limits, batches, work));
+  if (isImpossible) return null;
+  const second = new Draft(limits, batches, work);
+  return tabuSearch(second, seededRandom()) ? second.assignment : null;
 }
 
 /** Places the remaining brokers. `used` batches have a member, and `deadEnds` counts how often each broker had no batch. */
@@ -310,12 +334,15 @@ function mostConstrained(draft: Draft, deadEnds: Int32Array): number | null {
   return chosen;
 }
 
-/** TabuCol: makes the move that removes the most conflicts, and forbids undoing it for a while. */
-function tabuSearch(draft: Draft): Assignment | null {
+/**
+ * TabuCol: completes the draft, and then repeats the move that removes the most conflicts, which it may not undo for a
+ * while. Returns whether no conflict is left.
+ */
+function tabuSearch(draft: Draft, randomBelow: Random): boolean {
   const { assignment, batches, work } = draft;
-  const randomBelow = seededRandom();
   const forbiddenUntil = new Int32Array(assignment.length * batches);
   for (const broker of assignment.keys()) {
+    if (assignment[broker] !== UNPLACED) continue;
     let best = randomBelow(batches);
     for (let batch = 0; batch < batches; batch += 1)
       if (draft.conflictsOf(broker, batch) < draft.conflictsOf(broker, best)) best = batch;
@@ -340,7 +367,7 @@ function tabuSearch(draft: Draft): Assignment | null {
         if (randomBelow(ties) === 0) chosen = entry;
       }
     }
-    if (inConflict === 0) return assignment;
+    if (inConflict === 0) return true;
     work.left -= assignment.length + inConflict * batches;
     if (chosen === UNPLACED) continue;
     const broker = Math.floor(chosen / batches);
@@ -348,11 +375,11 @@ function tabuSearch(draft: Draft): Assignment | null {
     forbiddenUntil[broker * batches + (assignment[broker] ?? 0)] = step + tenure;
     draft.move(broker, chosen % batches);
   }
-  return null;
+  return false;
 }
 
-/** Whole numbers from 0 to `bound` (exclusive), always in the same sequence. */
-function seededRandom(): (bound: number) => number {
+/** Always the same sequence. */
+function seededRandom(): Random {
   let state = 1;
   return (bound) => {
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) | 0;
