@@ -159,7 +159,14 @@ const TABLE = [
     name: 'feature',
     path: src('app/features'),
     except: '^src/app/features/([^/]+/layout|video/encoder)/',
-    may: [...PAGE, src('content', 'app/ui', 'app/run'), DRAWING, CHECK_FRONT, VIRTUAL],
+    may: [
+      ...PAGE,
+      src('content', 'app/ui', 'app/run'),
+      DRAWING,
+      CHECK_FRONT,
+      VIRTUAL,
+      npm('fflate'),
+    ],
     types: [PROTOCOL],
   },
   {

@@ -6,7 +6,7 @@ import { writePlaylist } from '../files/write-playlist';
 import { linkNameOf } from '../input/scenario-aliases';
 import { scenarioLoaders } from '../content/scenario-loaders';
 import { shareCodeOf, type LinkContent } from '../worker/links/write-link';
-import { DEFAULT_PORT } from './serve';
+import { DEFAULT_PAGE_URL } from './serve';
 import { inputOf, playablesIn, replay, type Playable } from './sources';
 import {
   CliError,
@@ -17,20 +17,18 @@ import {
   type Subcommand,
 } from './subcommand';
 
-const DEFAULT_BASE = `http://127.0.0.1:${DEFAULT_PORT}/`;
-
 export const subcommand: Subcommand = {
   help: () => `Prints the link that Share copies in the page. The link carries the whole file, so it needs no server of its own.
 
   FILE         A run, lesson or playlist file, or - for the standard input. A scenario's id or a link also works
-  --base URL   Where the page is served (${DEFAULT_BASE}, as by isrscope serve)
+  --base URL   Where the page is served (${DEFAULT_PAGE_URL}, as by isrscope serve)
   --frame N    The frame at which a run or lesson opens (0), or "end"
 
 Exits with 1 if the file is too large for a link, and with 2 if it cannot be read.`,
 
   async run(args, context) {
     const { values, positionals } = parseOptions(args, {
-      base: { type: 'string', default: DEFAULT_BASE },
+      base: { type: 'string', default: DEFAULT_PAGE_URL },
       frame: { type: 'string' },
     });
     const [name] = positionals;

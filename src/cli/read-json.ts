@@ -1,14 +1,15 @@
+import type { Item } from '../evidence/cluster/story/item';
+import { storyOf } from '../evidence/cluster/story/story';
 import type { Brokers } from '../evidence/evidence';
-import type { PartitionSummary } from '../evidence/states/summary';
+import { lessonHash } from '../evidence/explain/lessons';
+import { adviceOn, safeToRestart } from '../evidence/explain/restart';
+import type { ClusterInput } from './read-cluster';
 
 /** One JSON object, with a line for each state. */
-export function* jsonLines(
-  summaries: Iterable<PartitionSummary>,
-  safeToRestart: () => Brokers,
-): Generator<string> {
+export function* jsonLines(input: ClusterInput): Generator<string> {
   yield '{"partitions": [';
   let isFirst = true;
-  for (const { topic, partition, replicas, states } of summaries) {
+  for (const { topic, partition, replicas, states } of input.source.summaries()) {
     if (!isFirst) yield '  ]},';
     isFirst = false;
     yield `  {"topic": ${JSON.stringify(topic)}, "partition": ${partition}, "replicas": ${list(replicas)}, "states": [`;
@@ -20,7 +21,51 @@ export function* jsonLines(
     yield previous;
   }
   if (!isFirst) yield '  ]}';
-  yield `], "safeToRestart": ${list(safeToRestart())}}`;
+  const { story, brokers } = storyFields(input);
+  yield `], "safeToRestart": ${list(safeToRestart(adviceOn(input.cluster)))},`;
+  yield `"story": ${JSON.stringify(story)},`;
+  yield `"brokers": ${JSON.stringify(brokers)}}`;
+}
+
+function storyFields({ cluster, history, zones }: ClusterInput) {
+  if (cluster.layout.partitions.length === 0) return { story: null, brokers: [] };
+  const story = storyOf(cluster, history, { zones, episodesMax: Infinity });
+  return {
+    story: {
+      headline: story.headline,
+      series: story.series,
+      episodes: history.episodes.map(({ brokers, time, counts }, index) => ({
+        ...itemFields(story.episodes[index]),
+        time,
+        brokers,
+        counts,
+      })),
+      findings: story.findings.map(itemFields),
+      caveats: story.caveats,
+    },
+    brokers: story.brokers.map(({ broker, status, replicas, leaders, ...row }) => ({
+      id: broker,
+      zone: zones.get(broker) ?? null,
+      status,
+      replicas,
+      leaders,
+      preferredLeaders: row.preferredLeaders,
+      missingFromIsrs: row.missingFrom.length,
+    })),
+  };
+}
+
+function itemFields(item: Item | undefined) {
+  if (item === undefined) return {};
+  const { kind, title, details, example, steps, lesson } = item;
+  return {
+    kind,
+    title,
+    details,
+    example: example && { topic: example.topic, partition: example.partition },
+    steps,
+    lesson: lessonHash(lesson),
+  };
 }
 
 function list(brokers: Brokers | null): string {

@@ -1,50 +1,59 @@
+import type { Cluster } from '../evidence/cluster/cluster';
+import { someBrokers } from '../evidence/cluster/story/factors';
+import { caveatsOf } from '../evidence/cluster/story/story';
 import {
   evidenceOf,
   NO_LEADER,
   type ClusterEvidence,
-  type Evidence,
   type PartitionEvidence,
   type SourceLine,
 } from '../evidence/evidence';
 import { explainBrokerEvents } from '../evidence/explain/broker-event';
-import { besideDoubts } from '../evidence/explain/doubts';
 import { explainPartition } from '../evidence/explain/explain';
 import type { ExplainedEvent, Situation } from '../evidence/explain/explanation';
-import { rankPartitions, summarizeCluster } from '../evidence/explain/overview';
+import { rankPartitions } from '../evidence/explain/overview';
 import { partitionName } from '../evidence/explain/partition';
 import { logOverview } from '../evidence/explain/messages/log-overview';
-import { adviseRestart, type RestartAdvice } from '../evidence/explain/restart';
+import { adviceOn, safeToRestart } from '../evidence/explain/restart';
 import { timeParts } from '../evidence/explain/time';
 import { SETTING_NAMES } from '../evidence/store/settings';
 import { oneLine } from '../i18n/user-text';
 import { braces } from '../i18n/words';
-import type { Printable } from './read-incident';
+import { doubtsAbout, type ClusterInput } from './read-cluster';
 
-/** Ranking and summarizing need all partitions in memory. More than this are printed by name as they come. */
+/** Ranking needs all partitions in memory. More than this are printed by name as they come. */
 const RANKED_PARTITIONS = 20_000;
 const CITED_LINES = 3;
 
-/** The timeline of every partition in words, the most eventful first, and then a summary. */
-export function* textLines(reading: Printable): Generator<string> {
-  const cluster = reading.cluster();
-  if (reading.partitionCount > RANKED_PARTITIONS) {
-    for (const partition of reading.partitions()) yield* partitionLines(partition, cluster);
-    yield `\nThere is no summary of more than ${RANKED_PARTITIONS.toLocaleString('en')} partitions.`;
-    return;
-  }
-  const partitions = [...reading.partitions()];
-  const evidence = evidenceOf(reading.cluster(), partitions);
-  const ranked = rankPartitions(evidence);
-  for (const { partition } of ranked) yield* partitionLines(partition, cluster);
-  if (ranked.length === 0) yield* brokerLines(cluster);
-  const advice = adviseRestart(evidence);
-  if (ranked.length > 1) {
-    yield '\nSummary';
-    for (const { text } of besideDoubts(summarizeCluster(ranked, evidence), advice?.doubts))
-      yield `  ${text}`;
-  }
-  yield* restartLines(evidence, advice);
-  yield* settingLines(cluster);
+/** The timeline of every partition in words, the most eventful first, and then the advice on restarts. */
+export function* partitionsLines({ source, cluster }: ClusterInput): Generator<string> {
+  const { evidence } = cluster;
+  const partitions =
+    source.partitionCount > RANKED_PARTITIONS
+      ? source.partitions()
+      : rankPartitions(evidenceOf(evidence, [...source.partitions()])).map(
+          ({ partition }) => partition,
+        );
+  for (const partition of partitions) yield* partitionLines(partition, evidence);
+  if (source.partitionCount === 0) yield* brokerLines(evidence);
+  yield* restartLines(cluster);
+  yield* settingLines(evidence);
+}
+
+/** The advice on restarts in short. */
+export function* safetyLines(cluster: Cluster): Generator<string> {
+  const safe = safeToRestart(adviceOn(cluster));
+  const doubts = doubtsAbout(cluster).filter((doubt) => !caveatsOf(cluster).includes(doubt));
+  const which =
+    safe.length === 0
+      ? doubts.length > 0 || cluster.layout.contested.length > 0
+        ? 'No broker is known to be safe to restart.'
+        : 'Stopping any broker would harm or delay some partition.'
+      : safe.length === cluster.brokers.length
+        ? 'Any one broker can be restarted.'
+        : `Any one of these can be restarted: ${someBrokers(safe)}.`;
+  yield `\n${which} See isrscope what-if and isrscope restart-plan.`;
+  yield* doubts;
 }
 
 function* partitionLines(partition: PartitionEvidence, cluster: ClusterEvidence) {
@@ -103,18 +112,15 @@ function* brokerLines({ brokerEvents }: ClusterEvidence) {
   }
 }
 
-function* restartLines(evidence: Evidence, advice: RestartAdvice | null) {
+function* restartLines(cluster: Cluster) {
+  const advice = adviceOn(cluster);
   if (advice === null) {
-    if (evidence.partitions.length > 0) yield `\n${logOverview().needsOutput}`;
+    if (cluster.layout.partitions.length > 0) yield `\n${logOverview().needsOutput}`;
     return;
   }
   yield '\nWhich broker can be restarted?';
   for (const { subject, answer, reason } of advice.rows) yield `  ${subject}: ${answer}. ${reason}`;
-  for (const doubt of advice.doubts) yield `  ${doubt}`;
-  if (advice.doubts.length > 0) yield `  ${advice.remedy}`;
-  if (advice.rivals.length > 0)
-    yield '  Or name the outputs from the oldest to the newest, and add --in-order.';
-  for (const caveat of advice.caveats) yield `  ${caveat}`;
+  for (const note of [...doubtsAbout(cluster), ...advice.caveats]) yield `  ${note}`;
 }
 
 function* settingLines({ settings }: ClusterEvidence) {

@@ -16,16 +16,18 @@ const read = (args: string[], stdin: string | Buffer = '') => cli(['read', ...ar
 
 test.each(SAMPLE_NAMES)('--json prints the expected states of %s', async (name) => {
   const { code, stdout } = await read([pathOfSample(name), '--json']);
-  expect([code, JSON.parse(stdout)]).toEqual([
+  const { story, brokers, ...rest } = JSON.parse(stdout) as Record<string, unknown>;
+  expect([code, rest]).toEqual([
     0,
     { ...expectedOfSample(name), safeToRestart: expect.any(Array) as number[] },
   ]);
+  expect(JSON.stringify([story, brokers])).not.toMatch(/undefined|NaN|[Bb]roker -1/);
 });
 
 test('prints the timeline with the lines that prove it', async () => {
   const { code, stdout } = await read([pathOfSample('pasted/log-3.6-unclean-election')]);
   expect(code).toBe(0);
-  expect(stdout).toMatch(/^sensor\.temp-0/);
+  expect(stdout).toMatch(/^1 partition had an unclean election[^]*\n\nsensor\.temp-0/);
   expect(stdout).toMatch(/02:41:09\.774 .*unclean.*\n +Leader 3, epoch 15, ISR \{3\}/i);
   expect(stdout).toContain('log-3.6-unclean-election.txt:2');
   expect(stdout).toContain('Read 5 lines: 5 recognized, 0 not recognized.');
@@ -51,7 +53,7 @@ test('says which commands to run when it recognizes nothing', async () => {
   const json = await read(['-', '--json'], 'hello');
   expect([json.code, JSON.parse(json.stdout), json.stderr]).toEqual([
     0,
-    { partitions: [], safeToRestart: [] },
+    { partitions: [], safeToRestart: [], story: null, brokers: [] },
     text.stderr,
   ]);
 });

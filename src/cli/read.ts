@@ -1,35 +1,36 @@
-import { Cluster } from '../evidence/cluster/cluster';
-import { layoutOf } from '../evidence/cluster/layout';
-import type { Brokers } from '../evidence/evidence';
+import { reportOf } from '../evidence/cluster/story/report';
+import { storyOf } from '../evidence/cluster/story/story';
 import { doubtText } from '../evidence/explain/doubts';
-import { adviceOn, safeToRestart } from '../evidence/explain/restart';
-import { readStreams } from '../evidence/read-streams';
 import { oneLine } from '../i18n/user-text';
 import {
-  divertingIncident,
-  printableOf,
-  type Printable,
-  type SharedIncident,
-} from './read-incident';
-import { inputsOf } from './read-inputs';
+  INPUT_HELP,
+  INPUT_OPTIONS,
+  nothingFound,
+  readCluster,
+  type ClusterInput,
+} from './read-cluster';
 import { jsonLines } from './read-json';
-import { CLIENT_LOG, countsOf, noticesOf, USABLE_OUTPUT } from './read-notices';
-import { textLines } from './read-text';
+import { countsOf, noticesOf, USABLE_OUTPUT } from './read-notices';
+import { partitionsLines, safetyLines } from './read-text';
+import { DEFAULT_PAGE_URL } from './serve';
+import { storyLines } from './story-text';
 import { EXIT, parseOptions, UsageError, type Context, type Subcommand } from './subcommand';
 
 const LINES_PER_WRITE = 500;
+const FORMATS = ['json', 'markdown', 'summary'] as const;
+type Format = (typeof FORMATS)[number] | 'text';
 
 export const subcommand: Subcommand = {
-  help: () => `Reads a real cluster's logs and tool output, and prints what happened to each partition
-and which broker can be restarted.
+  help: () => `Reads a real cluster's logs and tool output. It prints the cluster's story, what happened to each
+partition, and which broker can be restarted.
 
-  FILE|DIR   Text or gzip files, folders of them, or - for the standard input. All are read as one cluster.
-             An incident file or link from Share is read on its own
-  --json     Print each partition's states instead. null is unknown, and leader -1 is none:
+${INPUT_HELP}
+  --summary  Print the story alone
+  --markdown Print the story as a report, with a chart, all brokers and a restart plan
+  --json     Print each partition's states, the story and the brokers. null is unknown, and leader -1 is none:
              {"partitions": [{"topic": "orders", "partition": 0, "replicas": [1, 2, 3],
-               "states": [{"leader": 1, "leaderEpoch": 4, "isr": [1, 2]}]}], "safeToRestart": [3]}
-  --in-order Take logs and outputs as given from the oldest to the newest where their times prove no
-             order. Otherwise a restart is safe only if it is safe in any order
+               "states": [{"leader": 1, "leaderEpoch": 4, "isr": [1, 2]}]}], "safeToRestart": [3],
+              "story": {...}, "brokers": [...]}
   --unrecognized
              List the first unrecognized lines of each file on stderr
 
@@ -39,74 +40,50 @@ Exits with 2 if no input can be read. Without --json, it exits with 1 if no line
 
   async run(args, context) {
     const { values, positionals } = parseOptions(args, {
-      json: { type: 'boolean', default: false },
-      'in-order': { type: 'boolean', default: false },
+      ...INPUT_OPTIONS,
+      summary: { type: 'boolean', default: false },
+      markdown: { type: 'boolean', default: false },
       unrecognized: { type: 'boolean', default: false },
     });
-    if (positionals.length === 0) {
-      throw new UsageError('Name a file or a folder, or - for the standard input.');
-    }
-    const print = (result: Printable, mayHaveOutput: boolean) =>
-      printAll(
-        values.json
-          ? jsonLines(result.summaries(), () => (mayHaveOutput ? safeBrokers(result) : []))
-          : textLines(result),
-        context,
-      );
-    const inputs = inputsOf(positionals, context);
-    if (values['in-order'] && inputs.length > positionals.length) {
-      throw new UsageError(
-        'A folder has no order. With --in-order, name its files from the oldest to the newest.',
-      );
-    }
-    const incidents: SharedIncident[] = [];
-    const reading = await readStreams(
-      inputs.map((input) => divertingIncident(input, incidents)),
-      values['in-order'] ? 'asGiven' : [],
-    );
-    if (inputs.length === 1 && incidents[0] !== undefined) {
-      await print(await printableOf(incidents[0]), true);
-      return EXIT.ok;
-    }
-    const beforePrinting = reading.cluster();
-    await print(
-      reading,
-      beforePrinting.families.some((family) => family === 'describe' || family === 'kcat'),
-    );
-    for (const { name } of incidents) {
-      context.warn(
-        `isrscope: Skipped ${oneLine(name)}, because an incident cannot be combined with other input. Read it on its own.`,
-      );
-    }
+    const [format = 'text', second] = FORMATS.filter((name) => values[name]);
+    if (second !== undefined) throw new UsageError(`Give either --${format} or --${second}.`);
+    const input = await readCluster(positionals, values, context);
+    await printAll(linesOf(input, format), context);
+    if (input.isIncident) return EXIT.ok;
 
-    // The limits of a history do not apply to JSON, which has every state.
-    const cluster = values.json ? beforePrinting : reading.cluster();
-    const { recognisedLines, unrecognisedLines, skipped } = cluster;
+    // Only the partitions in words are limited to a part of their history.
+    const evidence = input.source.cluster();
+    const limitsReached = evidence.limitsReached.filter(
+      (limit) => limit !== 'history' || format === 'text',
+    );
+    const { recognisedLines, unrecognisedLines, skipped } = evidence;
     const isAllSkipped = recognisedLines + unrecognisedLines === 0 && skipped.length > 0;
-    if (!values.json && !isAllSkipped) await context.print(`\n${countsOf(cluster)}`);
-    for (const notice of noticesOf(cluster)) context.warn(`isrscope: ${notice}`);
-    for (const doubt of values.json ? cluster.doubts : []) {
+    if ((format === 'text' || format === 'summary') && !isAllSkipped)
+      await context.print(`\n${countsOf(evidence)}`);
+    for (const notice of noticesOf({ ...evidence, limitsReached }))
+      context.warn(`isrscope: ${notice}`);
+    for (const doubt of values.json ? evidence.doubts : []) {
       if (doubt.expected !== undefined) context.warn(`isrscope: ${doubtText(doubt)}`);
     }
-    for (const { file, line, text } of values.unrecognized ? cluster.unrecognisedSample : []) {
+    for (const { file, line, text } of values.unrecognized ? evidence.unrecognisedSample : []) {
       context.warn(`${oneLine(file)}:${line}: ${oneLine(text)}`);
     }
     if (isAllSkipped) return EXIT.badInput;
-    if (reading.partitionCount === 0) {
-      const problem =
-        cluster.damaged.length > 0
-          ? 'No line gives a partition’s state.'
-          : recognisedLines === 0
-            ? 'No line was recognized.'
-            : 'No line names a leader or an ISR.';
-      context.warn(`isrscope: ${cluster.hasClientErrors ? CLIENT_LOG : problem} ${USABLE_OUTPUT}`);
-    }
+    if (input.source.partitionCount === 0) context.warn(`isrscope: ${nothingFound(evidence)}`);
     return recognisedLines === 0 && !values.json ? EXIT.failed : EXIT.ok;
   },
 };
 
-function safeBrokers(result: Printable): Brokers {
-  return safeToRestart(adviceOn(new Cluster(layoutOf(result.partitions()), result.cluster())));
+function* linesOf(input: ClusterInput, format: Format): Generator<string> {
+  const { cluster, history, zones } = input;
+  const hasStory = cluster.layout.partitions.length > 0;
+  if (format === 'json') yield* jsonLines(input);
+  else if (format === 'markdown' && hasStory)
+    yield reportOf(cluster, history, { zones, pageUrl: DEFAULT_PAGE_URL }).trimEnd();
+  else {
+    if (hasStory) yield* storyLines(storyOf(cluster, history, { zones }), zones);
+    yield* format === 'summary' && hasStory ? safetyLines(cluster) : partitionsLines(input);
+  }
 }
 
 /** A section begins with a blank line, which the first one does not need. */

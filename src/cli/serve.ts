@@ -2,7 +2,8 @@ import { serveFolder } from './static-server';
 import { CliError, codeOf, EXIT, parseOptions, UsageError, type Subcommand } from './subcommand';
 
 /** The same as `npm start`. A browser keeps stored runs by port, so the server never moves to another one unasked. */
-export const DEFAULT_PORT = 4173;
+const DEFAULT_PORT = 4173;
+export const DEFAULT_PAGE_URL = `http://127.0.0.1:${DEFAULT_PORT}/`;
 const PORT_MAX = 65_535;
 
 export const subcommand: Subcommand = {

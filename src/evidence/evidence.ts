@@ -120,6 +120,8 @@ export interface PartitionState extends Sourced {
   readonly offsets: readonly ReplicaOffsets[];
   /** True if the election that began this state is marked unclean, false if its record has no such mark. */
   readonly unclean: boolean | null;
+  /** The leader before the election that began this state, if its line names another broker. */
+  readonly previousLeader: number | null;
   /** Whether the leader marked this ISR `(under-min-isr)`, or rejected a write because of it. */
   readonly underMinIsr: boolean | null;
   /** Only a broker that believed it was the leader reports this state. */
@@ -491,6 +493,8 @@ export interface Evidence extends ClusterEvidence {
   readonly partitions: readonly PartitionEvidence[];
   /** Partitions with facts but no state, such as a truncation alone. */
   readonly statelessPartitions: readonly PartitionEvidence[];
+  /** Of both kinds. */
+  readonly partitionCount: number;
 }
 
 export function evidenceOf(cluster: ClusterEvidence, all: readonly PartitionEvidence[]): Evidence {
@@ -498,5 +502,6 @@ export function evidenceOf(cluster: ClusterEvidence, all: readonly PartitionEvid
     ...cluster,
     partitions: all.filter(({ states }) => states.length > 0),
     statelessPartitions: all.filter(({ states }) => states.length === 0),
+    partitionCount: all.length,
   };
 }

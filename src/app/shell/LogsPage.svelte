@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import ClusterScreen from '../features/incident/cluster/ClusterScreen.svelte';
   import { logs } from '../features/incident/logs.svelte';
-  import OverviewScreen from '../features/incident/OverviewScreen.svelte';
   import PartitionScreen from '../features/incident/PartitionScreen.svelte';
   import StartScreen from '../features/incident/StartScreen.svelte';
   import type { SitePageProps } from './site-page-props';
@@ -11,8 +11,8 @@
 
   const id = $derived(router.content?.page === 'logs' ? router.content.id : null);
   const incident = $derived(logs.incidentAt(id));
-  const position = $derived(incident?.overviews.length === 1 ? 0 : (router.content?.at ?? -1));
-  const opened = $derived(incident?.overviews[position]);
+  const position = $derived(incident?.partitions.ids.length === 1 ? 0 : (router.content?.at ?? -1));
+  const opened = $derived(incident?.partitions.at([position])[0]);
 
   function follow(): void {
     const wanted = id;
@@ -22,12 +22,12 @@
 
 <svelte:body {@attach follow} />
 
-{#if incident === null || incident.overviews.length === 0}
+{#if incident === null || incident.partitions.ids.length === 0}
   <SitePage page="logs"><StartScreen {incident} /></SitePage>
 {:else if opened === undefined}
-  <SitePage page="logs"><OverviewScreen {incident} /></SitePage>
+  <SitePage page="logs"><ClusterScreen {incident} /></SitePage>
 {:else}
-  {#each [{ incident, position, partition: opened.partition }] as shown (shown.partition)}
+  {#each [{ incident, position, partition: opened }] as shown (shown.partition)}
     <PartitionScreen {...shown} />
   {/each}
 {/if}

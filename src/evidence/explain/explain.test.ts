@@ -5,9 +5,10 @@ import { choose, ENGLISH } from '../../i18n/messages';
 import { scenarioLoaders } from '../../content/scenario-loaders';
 import { readEvidence } from '../read-evidence';
 import { filesOfSample, SAMPLE_NAMES } from '../testing/sample-files';
+import { storyIn } from '../testing/story-of';
 import { explainPartition } from './explain';
 import { LESSONS } from './lessons';
-import { rankPartitions, summarizeCluster } from './overview';
+import { rankPartitions } from './overview';
 import { partitionName } from './partition';
 import { adviseRestart } from './restart';
 
@@ -175,7 +176,7 @@ describe('pasted lines', () => {
       for (const language of ['en', 'zh'] as const) {
         choose(await loadLanguage(language));
         const overviews = rankPartitions(evidence);
-        const texts = summarizeCluster(overviews, evidence).map(({ text }) => text);
+        const texts = storyIn(evidence).sentences;
         for (const { partition } of overviews) {
           const { summary, events } = explainPartition(partition, evidence);
           expect(events.flatMap(({ stateIndex }) => stateIndex ?? [])).toEqual([

@@ -1,8 +1,9 @@
 // Plain-language explanations of evidence, in the chosen language. They never claim more than the lines prove.
 //
 //   explainPartition(partition, evidence)   a summary, and every event with its lines
-//   rankPartitions(evidence)                in overview.ts, with summarizeCluster
+//   rankPartitions(evidence)                in overview.ts
 //   adviseRestart(evidence)                 in restart.ts
+//   storyOf(cluster, history)               in ../cluster/story, for the whole cluster
 import type { ClusterEvidence, PartitionEvidence } from '../evidence';
 import { explainEvents } from './events';
 import type { ExplainedEvent, Finding } from './explanation';

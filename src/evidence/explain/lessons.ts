@@ -27,6 +27,16 @@ export const LESSONS = {
   minIsr: { id: 'acks-and-min-isr', step: 'two left' },
   minIsrTooHigh: { id: 'more-than-there-are', step: 'start' },
   reassignment: { id: 'raising-the-replication-factor', step: 'adding' },
+  brokerCrash: { id: 'one-crash-many-partitions', step: 'fenced' },
+  clusterRestart: { id: 'restarting-a-cluster', step: 'shutdown' },
+  leaderImbalance: { id: 'leader-imbalance', step: 'imbalanced' },
+  preferredElection: { id: 'leader-imbalance', step: 'preferred' },
+  diskFailure: { id: 'disk-failure', step: 'offline' },
+  slowDisk: { id: 'slow-disk-flapping', step: 'out' },
+  slowLeader: { id: 'slow-leader-disk', step: 'alone' },
+  zoneFailure: { id: 'rack-aware-placement', step: 'fenced' },
+  placement: { id: 'placement-without-racks', step: 'fenced' },
+  throttle: { id: 'throttle-too-low', step: 'behind' },
 } as const satisfies Record<string, Lesson>;
 
 /** The URL hash that opens a lesson at its step. */

@@ -1,21 +1,13 @@
 /** All partitions at a glance. It reads each state once, so it suits tens of thousands of partitions. */
-import { number } from '../../i18n/format';
 import {
   NO_LEADER,
   type Brokers,
-  type ClusterEvidence,
   type Evidence,
   type PartitionEvidence,
   type PartitionState,
 } from '../evidence';
-import { outputDoubts } from './doubts';
-import type { Finding } from './explanation';
-import { LESSONS, type Lesson } from './lessons';
-import { logBrokers } from './messages/log-brokers';
-import { logOverview as t } from './messages/log-overview';
-import { isBelowMinIsr, missingFromIsr, orderedRuns, without } from './partition';
+import { isBelowMinIsr, orderedRuns, without } from './partition';
 import { healthOf, presentOf, SEVERITY, type Health } from './present';
-import { finding } from './summary';
 
 export interface PartitionOverview {
   readonly partition: PartitionEvidence;
@@ -35,8 +27,6 @@ export interface PartitionOverview {
   readonly score: number;
 }
 
-const BROKERS_NAMED = 3;
-
 /** Every partition, the most eventful first. */
 export function rankPartitions({
   partitions,
@@ -47,7 +37,7 @@ export function rankPartitions({
     .sort((one, other) => other.score - one.score);
 }
 
-function overviewOf(partition: PartitionEvidence): PartitionOverview {
+export function overviewOf(partition: PartitionEvidence): PartitionOverview {
   const counts = {
     leaderChanges: 0,
     leaderLosses: 0,
@@ -86,93 +76,4 @@ function overviewOf(partition: PartitionEvidence): PartitionOverview {
     4 * counts.shrinks +
     counts.expansions;
   return { partition, last, isDisputed, health, ...counts, score: score + SEVERITY[health] };
-}
-
-/** What is wrong, and what happened, across all partitions. */
-export function summarizeCluster(
-  overviews: readonly PartitionOverview[],
-  { brokerEvents, doubts }: ClusterEvidence,
-): readonly Finding[] {
-  const findings: Finding[] = [];
-  const report = (
-    tone: Finding['tone'],
-    say: (count: string, size: number) => string,
-    lesson: Lesson | null,
-    holds: (overview: PartitionOverview) => boolean,
-  ): void => {
-    const { length } = overviews.filter(holds);
-    if (length > 0) findings.push(finding(tone, say(number(length), length), lesson));
-  };
-  report('bad', t().unclean, LESSONS.uncleanElection, (each) => each.uncleanElections > 0);
-  report('bad', t().noLeader, LESSONS.noLeader, ({ health }) => health === 'noLeader');
-  report('bad', t().belowMinIsr, LESSONS.minIsr, ({ health }) => health === 'belowMinIsr');
-  report(
-    'warning',
-    t().underReplicated,
-    LESSONS.shrink,
-    ({ last }) => last !== null && last.leader !== NO_LEADER && missingFromIsr(last).length > 0,
-  );
-  report('warning', t().disputed, null, ({ isDisputed }) => isDisputed);
-  const failedDisks = new Set(
-    brokerEvents.flatMap(({ kind, broker }) => (kind === 'logDirFailed' ? broker : [])),
-  );
-  for (const broker of failedDisks)
-    findings.push(finding('bad', logBrokers().hadLogDirFailure(broker)));
-  findings.push(
-    ...outputDoubts(overviews.map(({ partition }) => partition)),
-    ...missingBrokers(overviews, failedDisks),
-  );
-  report('neutral', t().leaderLost, LESSONS.noLeader, (each) => each.leaderLosses > 0);
-  report('neutral', t().leaderChanged, LESSONS.failover, (each) => each.leaderChanges > 0);
-  report('neutral', t().shrank, LESSONS.shrink, (each) => each.shrinks > 0);
-  if (overviews.every(({ health }) => health === 'healthy'))
-    findings.push(
-      doubts.length > 0 && overviews.some(({ partition }) => partition.lastOutput !== null)
-        ? finding('neutral', t().healthyButPartial)
-        : finding('good', t().allHealthy),
-    );
-  else if (findings.length === 0) findings.push(finding('neutral', t().nothingFound));
-  return findings;
-}
-
-/** The brokers that most ISRs lack. Those in `explained` have a finding already. */
-function missingBrokers(
-  overviews: readonly PartitionOverview[],
-  explained: ReadonlySet<number>,
-): readonly Finding[] {
-  const missing = new Map<number, number>();
-  const offline = new Set<number>();
-  const inSync = new Set<number>();
-  const inSyncInLogs = new Set<number>();
-  for (const { partition } of overviews) {
-    const { output, last } = presentOf(partition);
-    if (last === null) continue;
-    for (const broker of servingIn(last)) inSyncInLogs.add(broker);
-    // The last states of a log can be hours apart, so they prove neither an outage nor lag.
-    if (output === null) continue;
-    for (const broker of output.offlineReplicas ?? []) offline.add(broker);
-    // Without a leader, nobody can fetch or join the ISR.
-    if (output.leader === NO_LEADER) continue;
-    for (const broker of missingFromIsr(output))
-      missing.set(broker, (missing.get(broker) ?? 0) + 1);
-    for (const broker of servingIn(output)) inSync.add(broker);
-  }
-  return [...missing]
-    .filter(([broker]) => !explained.has(broker))
-    .sort(([, one], [, other]) => other - one)
-    .slice(0, BROKERS_NAMED)
-    .map(([broker, count]) => {
-      if (offline.has(broker))
-        return finding('warning', t().offlineReplicas(broker), LESSONS.fencing);
-      if (!inSync.has(broker) && !inSyncInLogs.has(broker)) {
-        return finding('warning', t().missingFromAll(broker), LESSONS.fencing);
-      }
-      const say = inSync.has(broker) ? t().missingFromSome : t().missingFromOutput;
-      return finding('warning', say(broker, number(count), count), LESSONS.shrink);
-    });
-}
-
-function servingIn({ leader, isr }: PartitionState): Brokers {
-  if (leader === NO_LEADER) return [];
-  return isr ?? (leader === null ? [] : [leader]);
 }

@@ -5,8 +5,9 @@ import { writeIncident } from '../incident/incident-file';
 import { readEvidence } from '../read-evidence';
 import { filesOfSample } from '../testing/sample-files';
 import { at, leads, record, row, shrinking, updated } from '../testing/short-states';
+import { storyIn } from '../testing/story-of';
 import { explainPartition } from './explain';
-import { rankPartitions, summarizeCluster } from './overview';
+import { rankPartitions } from './overview';
 import { adviseRestart } from './restart';
 
 const HEADER = 'Topic: t PartitionCount: 1 ReplicationFactor: 3 Configs: min.insync.replicas=2';
@@ -39,9 +40,7 @@ function read(...files: string[][]) {
     advice,
     kinds: events.map(({ kind }) => kind),
     summary: summary.map(({ text }) => text).join('\n'),
-    cluster: summarizeCluster(overviews, evidence)
-      .map(({ text }) => text)
-      .join('\n'),
+    cluster: storyIn(evidence).text,
     verdicts: advice?.rows.map(({ brokers, verdict }) => `${brokers.join()} ${verdict}`),
   };
 }
@@ -84,7 +83,7 @@ describe('the present state', () => {
       ['Topic: b Partition: 0 Leader: 2 Replicas: 2,1 Isr: 2'],
       [at(1, updated(1, '1', 1))],
     );
-    expect(cluster).toContain('Broker 1 is missing from 1 ISR');
+    expect(cluster).toContain('The missing follower is broker 1.');
     expect(cluster).not.toContain('probably down');
   });
 });
@@ -124,7 +123,7 @@ describe('counts', () => {
     const { cluster, summary } = read([
       't/0 will be under-replicated (ISR={1,2}, replicas=[3,1,2], min.insync.replicas=2) if broker 2 is restarted.',
     ]);
-    expect(cluster).toContain('1 partition is under-replicated.');
+    expect(cluster).toContain('1 partition is under-replicated');
     expect(summary).not.toContain('is the leader');
   });
 });

@@ -43,9 +43,17 @@ export function presentOf(partition: PartitionEvidence): Present {
   if (lastOutput === null || base === undefined) {
     return { output: null, rivals: [], last: end, worst: end, isDisputed: false };
   }
+  // Spreading the row would add fields, which makes this many times slower.
   const stateOf = (row: ToolOutput): PartitionState => ({
     ...base,
-    ...row,
+    leader: row.leader,
+    isr: row.isr,
+    replicas: row.replicas,
+    elr: row.elr,
+    lastKnownElr: row.lastKnownElr,
+    addingReplicas: row.addingReplicas,
+    offlineReplicas: row.offlineReplicas,
+    observers: row.observers,
     underMinIsr: null,
     believed: false,
   });

@@ -6,7 +6,8 @@ import { readEvidence } from '../read-evidence';
 import { filesOfSample, SAMPLE_NAMES } from '../testing/sample-files';
 import { at, described, row, shrinking, updated } from '../testing/short-states';
 import { besideDoubts } from './doubts';
-import { rankPartitions, summarizeCluster } from './overview';
+import { explainPartition } from './explain';
+import { rankPartitions } from './overview';
 import { adviseRestart, safeToRestart } from './restart';
 
 const HEALTHY = described('1,2,3');
@@ -157,10 +158,12 @@ test('two tools that list the replicas differently prove no reassignment', () =>
 test('a summary beside advice in doubt is not green, and does not repeat the doubt', () => {
   const tonesFor = (text: string) => {
     const evidence = readEvidence(text);
-    const findings = summarizeCluster(rankPartitions(evidence), evidence);
+    const findings = evidence.partitions.flatMap(
+      (each) => explainPartition(each, evidence).summary,
+    );
     return besideDoubts(findings, adviseRestart(evidence)?.doubts).map(({ tone }) => tone);
   };
-  expect(tonesFor(HEALTHY + OTHER)).toEqual(['good']);
+  expect(tonesFor(HEALTHY + OTHER)).toEqual(['good', 'good']);
   const disagreeing = HEALTHY + OTHER + HEALTHY.replace('Leader: 1', 'Leader: 2') + OTHER;
   expect(new Set(tonesFor(disagreeing))).toEqual(new Set(['neutral']));
 });

@@ -51,6 +51,8 @@ export interface RestartAdvice {
   readonly remedy: string;
   /** The outputs that disagree, of which any may be the newest. */
   readonly rivals: readonly Rival[];
+  /** How to prove min.insync.replicas, if the input does not. */
+  readonly minIsrAdvice: readonly string[];
   readonly caveats: readonly string[];
 }
 
@@ -102,6 +104,7 @@ export function adviceOn(cluster: Cluster): RestartAdvice | null {
     return impact;
   };
   const unconfirmed = new Tally();
+  let lacksMinIsr = false;
   let judged = 0;
   let assumed: number | null = null;
   for (const partition of partitions) {
@@ -112,6 +115,7 @@ export function adviceOn(cluster: Cluster): RestartAdvice | null {
     };
     const isOfTopic = minIsr?.source === 'topic' || minIsr?.source === 'enforced';
     if (isOfTopic && !minIsr.certain) note(unconfirmed);
+    lacksMinIsr ||= minIsr?.certain !== true && partition.replicas?.length !== 1;
     if (states.length > 0) judged += 1;
     for (const state of states) {
       const { leader, replicas, missing } = state;
@@ -161,10 +165,6 @@ export function adviceOn(cluster: Cluster): RestartAdvice | null {
   const caveats = [
     t().restartScope(number(judged), judged),
     ...(assumed === null ? [] : [t().restartAssumes(assumed)]),
-    ...unsettled,
-    ...(unsettled.length === 0 && rows.some(({ verdict }) => verdict === 'conditional')
-      ? [t().findMinIsr]
-      : []),
   ];
   return {
     rows,
@@ -174,6 +174,7 @@ export function adviceOn(cluster: Cluster): RestartAdvice | null {
       ...row.source,
       difference: t().rivalRow(partitionName(row), inShort(row), row.replicas?.join(', ') ?? ''),
     })),
+    minIsrAdvice: unsettled.length === 0 && lacksMinIsr ? [t().findMinIsr] : unsettled,
     caveats,
   };
 }

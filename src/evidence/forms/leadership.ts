@@ -14,9 +14,10 @@ import {
 const SUBJECT = sticky`(?<=((?:(Leader|Follower) )?(?<![\w.-])(${PARTITION})(?: with topic id \S{1,60})? ))`;
 const START = sticky`starts at [Ll]eader [Ee]poch (\d+) from offset (-?\d+)(?: with (?:partition epoch (\d+)(?:,| and) )?high watermark (-?\d+))?`;
 const LEADER_REST = sticky`,? ISR \[(${LIST})?\](?:,? adding ?[Rr]eplicas \[(${LIST})?\](?: and)? removing ?[Rr]eplicas \[(${LIST})?\](\s*\(under-min-isr\))?)?`;
+const PREVIOUS_LEADER = sticky` ?\. Previous leader (?:Some\(|Optional\[)(\d{1,9})[)\]]`;
 const FOLLOWER_REST = sticky`\. (?:Current leader is (-?\d+)|Previous)`;
 
-/** What a broker logs when it becomes leader or follower. The part about the previous leader is wrong in some versions. */
+/** What a broker logs when it becomes leader or follower. Some versions name the new leader as the previous one. */
 export const leadershipLines: Family = (findings, line) => {
   function completeLeader(report: Report, text: string, at: number): boolean {
     const match = matchAt(LEADER_REST, text, at);
@@ -24,7 +25,9 @@ export const leadershipLines: Family = (findings, line) => {
     const [whole, isr = '', adding = '', removing = '', mark] = match;
     report.isr = isr;
     if (!whole.includes('removing')) return true;
+    const previous = numberOrNull(matchAt(PREVIOUS_LEADER, text, at + whole.length)?.[1]);
     report.details = findings.details({
+      previousLeader: previous === null || previous === report.leader ? undefined : previous,
       addingReplicas: adding,
       removingReplicas: removing,
       underMinIsr: mark === undefined ? undefined : true,

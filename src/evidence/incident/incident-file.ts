@@ -10,7 +10,7 @@ import {
   type Setting,
   type Sourced,
 } from '../evidence';
-import { brokersOf } from '../explain/partition';
+import { brokersOf, type PartitionId } from '../explain/partition';
 import { Zones } from '../store/zones';
 import { incidentSchema } from './schema';
 
@@ -22,10 +22,12 @@ interface Shared {
   readonly order: number | null;
 }
 
+type WholeInput = Omit<Evidence, 'partitions' | 'statelessPartitions'>;
+
 /** The text of a file with these partitions. `names` replaces the names of topics, and zones then get neutral names. */
 export function writeIncident(
   partitions: readonly PartitionEvidence[],
-  cluster: Evidence,
+  cluster: WholeInput,
   names: ReadonlyMap<string, string> = new Map(),
 ): string {
   const brokers = new Set(partitions.flatMap(brokersOf));
@@ -68,6 +70,7 @@ export function readIncident(fields: unknown): Evidence {
   return {
     partitions: all.filter(({ states }) => states.length > 0),
     statelessPartitions: all.filter(({ states }) => states.length === 0),
+    partitionCount: all.length,
     brokerEvents: file.brokerEvents.map(withBlankLines),
     liveBrokers: [],
     zones: zones.all(),
@@ -92,9 +95,7 @@ export function readIncident(fields: unknown): Evidence {
 }
 
 /** A neutral name for each topic, in the order of their first appearance. */
-export function neutralNames(
-  partitions: readonly PartitionEvidence[],
-): ReadonlyMap<string, string> {
+export function neutralNames(partitions: readonly PartitionId[]): ReadonlyMap<string, string> {
   const topics = [...new Set(partitions.map(({ topic }) => topic))];
   return new Map(topics.map((topic, index) => [topic, `topic${index + 1}`]));
 }
@@ -107,7 +108,7 @@ function withNeutralNames(zones: readonly BrokerZone[]): BrokerZone[] {
 /** Every doubt is kept, but it names only a topic that is shared. Leaving partitions out adds one. */
 function sharedDoubts(
   shared: readonly PartitionEvidence[],
-  all: Evidence,
+  all: WholeInput,
   names: ReadonlyMap<string, string>,
 ): Doubt[] {
   const doubts = all.doubts.map(({ topic, ...doubt }) =>
@@ -115,7 +116,7 @@ function sharedDoubts(
       ? { ...doubt, topic: names.get(topic) ?? topic }
       : doubt,
   );
-  const isWhole = shared.length === all.partitions.length + all.statelessPartitions.length;
+  const isWhole = shared.length === all.partitionCount;
   return isWhole ? doubts : [...doubts, { kind: 'partlyShared' }];
 }
 

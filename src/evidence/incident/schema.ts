@@ -59,6 +59,7 @@ const state = v.object({
   highWatermark: known(offset),
   offsets: many(v.object({ broker, endOffset: offset, highWatermark: known(offset) })),
   unclean: known(v.boolean()),
+  previousLeader: known(broker),
   underMinIsr: known(v.boolean()),
   believed: flag,
   timeInherited: flag,

@@ -88,7 +88,7 @@ test('a large cluster fits into six brokers, with its zones and without its name
     undefined,
   ]);
   expect(config.kafka.zones).toEqual(
-    config.brokers.map((id) => `zone-${Number(zones.get(id)?.at(-1)) + 1}`),
+    config.brokers.map((id) => String(Number(zones.get(id)?.at(-1)) + 1)),
   );
   expect(JSON.stringify([config, commands])).not.toMatch(/topic-|rack-/);
 });

@@ -194,5 +194,5 @@ function thenWait(ms: number, commands: readonly Command[]): readonly Command[] 
 function neutralZones(brokers: Brokers, zones: Zones): Pick<KafkaSettings, 'zones'> {
   const members = [...brokersByZone(brokers, zones).values()];
   const numbers = brokers.map((broker) => members.findIndex((ids) => ids.includes(broker)) + 1);
-  return numbers.includes(0) ? {} : { zones: numbers.map((number) => `zone-${number}`) };
+  return numbers.includes(0) ? {} : { zones: numbers.map((number) => String(number)) };
 }

@@ -114,6 +114,7 @@ export class History {
     state.believed &&= isBelief;
     state.observers ??= seen.details.observers ?? null;
     if (isNew || !this.isDump) state.unclean ??= seen.details.unclean ?? null;
+    state.previousLeader ??= seen.details.previousLeader ?? null;
     state.underMinIsr ??= seen.details.underMinIsr ?? null;
     addOffsets(state, seen);
     cite(state, seen.row, this.allowance);
@@ -198,6 +199,7 @@ function emptyState({ time, timeInherited }: Observation): StateDraft {
     highWatermark: null,
     offsets: NO_OFFSETS,
     unclean: null,
+    previousLeader: null,
     underMinIsr: null,
     believed: true,
     timeInherited: timeInherited && time !== null,

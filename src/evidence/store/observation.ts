@@ -16,6 +16,7 @@ export type Details<List = Brokers> = Readonly<
   Partial<Record<(typeof DETAIL_LISTS)[number], List | undefined>>
 > & {
   readonly unclean?: boolean | undefined;
+  readonly previousLeader?: number | undefined;
   readonly underMinIsr?: true | undefined;
   /** A proposal in the old form, which the leader wrote to ZooKeeper at once. */
   readonly synchronous?: true;

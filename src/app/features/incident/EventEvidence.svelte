@@ -3,6 +3,7 @@
   import { number } from '../../../i18n/format';
   import LessonLink from './LessonLink.svelte';
   import { incidentPage as t } from './messages/incident-page';
+  import SourceLines from './SourceLines.svelte';
 
   /** The causes that fit an event, its lesson, and the lines that it came from. */
   const { event, hasLines }: { event: ExplainedEvent; hasLines: boolean } = $props();
@@ -11,15 +12,6 @@
   /** Further lines are one click away. */
   const LINES_OPEN = 2;
 </script>
-
-{#snippet quoted(some: ExplainedEvent['lines'])}
-  {#each some as { file, line, text }, index (index)}
-    <figure data-testid="source-line">
-      <figcaption>{t().linePlace(file, number(line))}</figcaption>
-      <code>{text || t().lineNotKept}</code>
-    </figure>
-  {/each}
-{/snippet}
 
 <div class="evidence" data-testid="event-evidence">
   {#if causes !== undefined}
@@ -33,11 +25,11 @@
   {/if}
   {#if lesson !== null}<p><LessonLink {lesson} /></p>{/if}
   {#if hasLines}
-    {@render quoted(lines.slice(0, LINES_OPEN))}
+    <SourceLines lines={lines.slice(0, LINES_OPEN)} />
     {#if lineCount > LINES_OPEN}
       <details>
         <summary>{t().moreLines(number(lineCount - LINES_OPEN), lineCount - LINES_OPEN)}</summary>
-        {@render quoted(lines.slice(LINES_OPEN))}
+        <SourceLines lines={lines.slice(LINES_OPEN)} />
         {#if lineCount > lines.length}<p>
             {t().linesNotListed(number(lineCount - lines.length))}
           </p>{/if}
@@ -55,8 +47,7 @@
     overflow-wrap: anywhere;
   }
   h3,
-  p,
-  figure {
+  p {
     margin: 0;
   }
   h3,
@@ -68,26 +59,13 @@
     margin: 2px 0 6px;
     padding-left: 20px;
   }
-  figcaption,
   summary {
     color: var(--ink2);
     font-size: 13px;
-  }
-  summary {
     padding: 3px 0;
     cursor: pointer;
   }
-  details > :not(summary) {
+  details > :global(:not(summary)) {
     margin-top: 8px;
-  }
-  code {
-    display: block;
-    margin-top: 2px;
-    padding: 6px 8px;
-    border: 1px solid var(--line);
-    border-radius: 6px;
-    background: var(--bg);
-    font: 12px/1.45 var(--mono);
-    white-space: pre-wrap;
   }
 </style>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PartitionEvidence } from '../../../evidence/evidence';
+  import type { Snippet } from 'svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import type { Incident } from './incident.svelte';
   import LogInput from './LogInput.svelte';
@@ -9,9 +9,14 @@
   import ShareDialog from './ShareDialog.svelte';
   import UsableOutput from './UsableOutput.svelte';
 
-  /** `shared` gives the partitions that Share offers. */
-  const { incident, shared }: { incident: Incident; shared: () => readonly PartitionEvidence[] } =
-    $props();
+  interface Props {
+    readonly incident: Incident;
+    /** The positions of the partitions that Share offers. */
+    readonly shared: readonly number[];
+    /** Further buttons. */
+    readonly children?: Snippet;
+  }
+  const { incident, shared, children }: Props = $props();
 
   let dialog = $state<'add' | 'share' | null>(null);
   const close = (): void => {
@@ -26,7 +31,8 @@
   {:else}
     <a href="#/logs">{t().ownLogsLink}</a>
   {/if}
-  <button type="button" disabled={shared().length === 0} onclick={() => (dialog = 'share')}>
+  {@render children?.()}
+  <button type="button" disabled={shared.length === 0} onclick={() => (dialog = 'share')}>
     {t().shareButton}
   </button>
 </div>
@@ -36,7 +42,7 @@
     <UsableOutput />
   </Dialog>
 {:else if dialog === 'share'}
-  <ShareDialog partitions={shared()} cluster={incident.evidence} onclose={close} />
+  <ShareDialog {incident} positions={shared} onclose={close} />
 {/if}
 
 <style>
@@ -46,7 +52,7 @@
     align-items: center;
     gap: 8px;
   }
-  button {
+  .actions > :global(button) {
     padding: 6px 14px;
     font-size: 14px;
   }

@@ -61,7 +61,6 @@
     display: flex;
     flex-wrap: wrap;
     gap: 6px 8px;
-    margin-bottom: 10px;
     padding: 10px 12px;
     border: 1px solid var(--line2);
     border-radius: 10px;

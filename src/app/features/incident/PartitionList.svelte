@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { overviewOf } from '../../../evidence/explain/overview';
   import { number } from '../../../i18n/format';
   import type { Incident } from './incident.svelte';
   import { cellsOf } from './layout/partition-rows';
@@ -24,12 +25,12 @@
     unknown: 'neutral',
   } as const;
 
+  const listed = $derived(matches.slice(0, incident.pages * PAGE_ROWS));
   const rows = $derived(
-    matches.slice(0, incident.pages * PAGE_ROWS).flatMap((index) => {
-      const overview = incident.overviews[index];
-      if (overview === undefined) return [];
+    incident.partitions.at(listed).map((partition, row) => {
+      const overview = overviewOf(partition);
       const health = isInDoubt && overview.health === 'healthy' ? 'unknown' : overview.health;
-      return { index, tone: TONES[health], ...cellsOf(overview) };
+      return { index: listed[row] ?? 0, tone: TONES[health], ...cellsOf(overview) };
     }),
   );
   const hasHistory = $derived(rows.some(({ history }) => history !== ''));
@@ -76,7 +77,7 @@
     </table>
   {/if}
   <footer>
-    <span role="status" class:visually-hidden={rows.length === incident.overviews.length}>
+    <span role="status" class:visually-hidden={rows.length === incident.partitions.ids.length}>
       {rows.length === 0
         ? t().noMatch(incident.query)
         : t().shown(number(rows.length), number(matches.length))}

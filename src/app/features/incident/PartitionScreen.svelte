@@ -4,7 +4,7 @@
   import type { PartitionEvidence } from '../../../evidence/evidence';
   import { explainPartition } from '../../../evidence/explain/explain';
   import { brokersOf, partitionName } from '../../../evidence/explain/partition';
-  import { adviseRestart } from '../../../evidence/explain/restart';
+  import { adviceOn } from '../../../evidence/explain/restart';
   import { number } from '../../../i18n/format';
   import { performPlayerKey } from '../../run/player-keys';
   import { Player } from '../../run/player.svelte';
@@ -39,14 +39,17 @@
 
   const { summary, events } = $derived(explainPartition(partition, incident.evidence));
   const brokers = $derived(brokersOf(partition));
-  const isAlone = $derived(incident.overviews.length === 1);
-  // With several partitions, the overview gives this advice, because it depends on all of them.
-  const advice = $derived(isAlone ? adviseRestart(incident.evidence) : null);
+  const isAlone = $derived(incident.partitions.ids.length === 1);
+  // With several partitions, the cluster's story gives this advice, because it depends on all of them.
+  const advice = $derived(isAlone ? adviceOn(incident.cluster) : null);
   /** Whether the user has moved the playhead since choosing a panel. */
   let hasMoved = $state(untrack(() => incident.positions.has(position)));
   const player = untrack(() => {
+    const wanted = incident.positions.get(position) ?? { state: 0 };
     const startsAt =
-      incident.positions.get(position) ?? events.findIndex(({ stateIndex }) => stateIndex === 0);
+      'event' in wanted
+        ? wanted.event
+        : events.findLastIndex(({ stateIndex }) => (stateIndex ?? NaN) <= wanted.state);
     return new Player(new PlayableEvents(events, startsAt), {
       reducedMotion: () => reducedMotion.current,
       onmove: () => (hasMoved = true),
@@ -77,7 +80,7 @@
     const [{ positions }, own] = untrack(() => [incident, position] as const);
     return () => {
       player.stop();
-      positions.set(own, player.index);
+      positions.set(own, { event: player.index });
     };
   }
 
@@ -95,12 +98,14 @@
     {#if !isAlone}
       <a href={incident.hash}>
         <span aria-hidden="true">‹</span>
-        {t().allPartitionsLink(number(incident.overviews.length))}
+        {incident.choices.tab === 'partitions'
+          ? t().allPartitionsLink(number(incident.partitions.ids.length))
+          : t().clusterLink}
       </a>
     {/if}
     <h1 tabindex="-1" {@attach visit}>{partitionName(partition)}</h1>
     <div class="provenance"><Provenance {incident} /></div>
-    <IncidentActions {incident} shared={() => [partition]} />
+    <IncidentActions {incident} shared={[position]} />
     {#if partition.states.length > 0}
       <div class="reproduce"><ReproduceButton {partition} cluster={incident.evidence} /></div>{/if}
   </header>

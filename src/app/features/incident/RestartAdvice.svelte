@@ -3,26 +3,17 @@
   import { LESSONS } from '../../../evidence/explain/lessons';
   import { paragraph } from '../../../i18n/words';
   import type { Incident } from './incident.svelte';
+  import InputDoubts from './InputDoubts.svelte';
   import LessonLink from './LessonLink.svelte';
   import { incidentPage as t } from './messages/incident-page';
-  import NewestOutput from './NewestOutput.svelte';
   import ToneMark from './ToneMark.svelte';
-  import WithCommands from './WithCommands.svelte';
 
   const { advice, incident }: { advice: RestartAdvice; incident: Incident } = $props();
-  const isOwn = $derived(incident.origin === 'own');
-  const { doubts, unrecognisedSample } = $derived(incident.evidence);
-  const quoted = $derived(
-    unrecognisedSample.filter(({ file, line }) =>
-      doubts.some(({ position }) => position?.file === file && position.line === line),
-    ),
-  );
 
   const ROWS_SHOWN = 6;
   let showsAll = $state(false);
 </script>
 
-{#if isOwn}<NewestOutput rivals={advice.rivals} />{/if}
 <ul data-testid="restart-advice">
   {#each showsAll ? advice.rows : advice.rows.slice(0, ROWS_SHOWN) as { subject, tone, answer, reason } (subject)}
     <li>
@@ -36,17 +27,9 @@
     {t().allBrokersButton}
   </button>
 {/if}
-{#if advice.doubts.length > 0}
-  <div class="doubts" data-testid="restart-doubts">
-    <div>{paragraph(advice.doubts)}</div>
-    {#each quoted as { text }, index (index)}<blockquote>{text}</blockquote>{/each}
-    <div>
-      <WithCommands text={paragraph([advice.remedy, ...(isOwn ? [t().startOverHint] : [])])} />
-    </div>
-  </div>
-{/if}
+<InputDoubts {advice} {incident} />
 <p>
-  <WithCommands text={paragraph(advice.caveats)} />
+  {paragraph(advice.caveats)}
   <LessonLink lesson={LESSONS.restartTooEarly} short />
 </p>
 
@@ -68,28 +51,11 @@
     font-weight: 600;
   }
   button {
-    margin-top: 8px;
+    justify-self: start;
   }
   p {
-    margin: 10px 0 0;
+    margin: 0;
     color: var(--ink2);
     font-size: 13px;
-  }
-  blockquote {
-    margin: 0;
-    padding-left: 10px;
-    border-left: 3px solid var(--warn);
-    font: 13px/1.5 var(--mono);
-  }
-  .doubts {
-    display: grid;
-    gap: 6px;
-    margin-top: 10px;
-    padding: 8px 12px;
-    border-radius: 10px;
-    background: var(--warn-bg);
-    color: var(--ink);
-    font-size: 14px;
-    overflow-wrap: anywhere;
   }
 </style>

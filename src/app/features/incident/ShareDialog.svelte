@@ -1,6 +1,5 @@
 <script lang="ts">
   import { PLAYLIST_BYTES_MAX } from '../../../core/limits';
-  import type { Evidence, PartitionEvidence } from '../../../evidence/evidence';
   import {
     INCIDENT_BYTES_MAX,
     neutralNames,
@@ -12,24 +11,30 @@
   import { saveFile } from '../../run/run-files';
   import { copyToClipboard } from '../../ui/clipboard';
   import Dialog from '../../ui/Dialog.svelte';
+  import type { Incident } from './incident.svelte';
   import { incidentLink } from './incident-link';
   import { incidentShare as t } from './messages/incident-share';
 
   interface Props {
-    readonly partitions: readonly PartitionEvidence[];
-    readonly cluster: Evidence;
+    readonly incident: Incident;
+    /** Of the partitions to share. */
+    readonly positions: readonly number[];
     readonly onclose: () => void;
   }
-  const { partitions, cluster, onclose }: Props = $props();
+  const { incident, positions, onclose }: Props = $props();
 
   /** Further topics keep their neutral names. */
   const TOPICS_LISTED = 20;
+  /** The size is estimated from this many partitions, so that far too many are rejected at once. */
+  const SAMPLED = 100;
 
   let replaces = $state(false);
   let typed = $state.raw<ReadonlyMap<string, string>>(new Map());
   let link = $state('');
   let status = $state('');
-  const neutral = $derived(neutralNames(partitions));
+  const neutral = $derived(
+    neutralNames(positions.flatMap((at) => incident.partitions.ids[at] ?? [])),
+  );
 
   function changed(): void {
     link = '';
@@ -41,7 +46,22 @@
     const names = new Map(
       [...neutral].map(([topic, name]) => [topic, typed.get(topic)?.trim() || name]),
     );
-    const text = writeIncident(partitions, cluster, replaces ? names : undefined);
+    const { evidence, partitions, choices } = incident;
+    const cluster = {
+      ...evidence,
+      zones: Array.from(choices.zones, ([broker, zone]) => ({ broker, zone })),
+      partitionCount: partitions.ids.length,
+    };
+    const textOf = (some: readonly number[], brokerEvents = cluster.brokerEvents): string =>
+      writeIncident(
+        partitions.at(some),
+        { ...cluster, brokerEvents },
+        replaces ? names : undefined,
+      );
+    const stride = Math.floor(positions.length / SAMPLED);
+    const sample = positions.filter((_, index) => index % stride === stride - 1);
+    if (stride > 1 && textOf(sample, []).length * stride > 1.5 * bytesMax) return null;
+    const text = textOf(positions);
     return new Blob([text]).size > bytesMax ? null : text;
   }
 
@@ -67,7 +87,7 @@
   }
 </script>
 
-<Dialog title={t().title(number(partitions.length), partitions.length)} {onclose}>
+<Dialog title={t().title(number(positions.length), positions.length)} {onclose}>
   <div class="share">
     <p>{t().contents}</p>
     <p><strong>{t().neverContains}</strong></p>

@@ -1,22 +1,46 @@
-import type { Evidence } from '../../../evidence/evidence';
-import { rankPartitions, type PartitionOverview } from '../../../evidence/explain/overview';
+import { Cluster } from '../../../evidence/cluster/cluster';
+import type { ClusterHistory } from '../../../evidence/cluster/history/episode';
+import type { ClusterEvidence } from '../../../evidence/evidence';
+import type { PartitionId } from '../../../evidence/explain/partition';
+import { ClusterChoices } from './cluster/choices.svelte';
+import type { PartitionStore } from './reading/partition-store';
+import type { ReadResult } from './reading/read';
 
 /** What was read, and where the user is in it. It outlives the page, so that Back returns from a lesson to the same event. */
 export class Incident {
-  readonly overviews: readonly PartitionOverview[];
+  readonly evidence: ClusterEvidence;
+  readonly cluster: Cluster;
+  readonly history: ClusterHistory;
+  readonly choices: ClusterChoices;
+  readonly partitions: PartitionStore;
   query = $state('');
   /** How many pages of the list are shown. */
   pages = $state(1);
-  /** The event that was shown last, by the partition's position in `overviews`. */
-  readonly positions = new Map<number, number>();
+  /** Where each partition opens, by its position in `partitions`: at the event that was shown last, or at a state. */
+  readonly positions = new Map<number, { event: number } | { state: number }>();
+  /** The positions, by topic and number. */
+  private readonly byId = new Map<string, Map<number, number>>();
 
-  /** `id` is the part of the URL after `#/logs/`. It never names a topic, because browsers keep URLs. */
+  /**
+   * `id` is the part of the URL after `#/logs/`. It never names a topic, because browsers keep URLs. `before` was read
+   * from a part of the same input.
+   */
   constructor(
-    readonly evidence: Evidence,
+    { evidence, survey, partitions }: ReadResult,
     readonly origin: 'own' | 'example' | 'shared',
     readonly id: string,
+    before: Incident | null = null,
   ) {
-    this.overviews = rankPartitions(evidence);
+    this.evidence = evidence;
+    this.cluster = new Cluster(survey.layout, evidence);
+    this.history = survey.history;
+    this.choices = new ClusterChoices(this.cluster, before?.choices);
+    this.partitions = partitions;
+    for (const [position, { topic, partition }] of partitions.ids.entries())
+      this.byId.set(
+        topic,
+        (this.byId.get(topic) ?? new Map<number, number>()).set(partition, position),
+      );
   }
 
   search(query: string): void {
@@ -34,5 +58,9 @@ export class Incident {
 
   partitionHash(index: number): string {
     return `#/logs/${this.id}/${index}`;
+  }
+
+  positionOf({ topic, partition }: PartitionId): number {
+    return this.byId.get(topic)?.get(partition) ?? -1;
   }
 }

@@ -1,18 +1,18 @@
 import { InputError } from '../../../core/model';
-import type { Evidence, OutputSource } from '../../../evidence/evidence';
+import type { ClusterEvidence, Evidence, OutputSource } from '../../../evidence/evidence';
 import { isLinkCode } from '../../../files/link-code';
 import { Incident } from './incident.svelte';
 import { incidentOfCode } from './incident-link';
 import { logInput as t } from './messages/log-input';
 import { withAdded } from './reading/order';
 import type { ReadInput, ReadProgress } from './reading/protocol';
-import { read } from './reading/read';
+import { read, resultOf, type ReadResult } from './reading/read';
 
 const OWN = 'partition';
 const EXAMPLE = 'example';
 const FILE = 'file';
 
-const doubtsFromLines = ({ doubts }: Evidence): number =>
+const doubtsFromLines = ({ doubts }: ClusterEvidence): number =>
   doubts.filter(({ kind }) => kind !== 'unreadInput').length;
 
 /** The logs of this visit. They are only ever in memory. */
@@ -23,7 +23,7 @@ class Logs {
   /** Why the last input or link led nowhere. A function, so that it follows the language. */
   problem = $state.raw<(() => string) | null>(null);
   /** The last input, if no line of it was recognised. */
-  unrecognised = $state.raw<Evidence | null>(null);
+  unrecognised = $state.raw<ClusterEvidence | null>(null);
   /** The outputs that the user has named as the newest. More input makes the question open again. */
   newest = $state.raw<readonly OutputSource[]>([]);
   private own = $state.raw<Incident | null>(null);
@@ -47,11 +47,11 @@ class Logs {
     if (id === null) return;
     if (this.incidentAt(id) !== null) return;
     if (id === EXAMPLE) {
-      const evidence = await this.read(async () => (await import('./example/example')).EXAMPLE);
-      if (evidence !== null) this.other = new Incident(evidence, 'example', id);
+      const result = await this.read(async () => (await import('./example/example')).EXAMPLE);
+      if (result !== null) this.other = new Incident(result, 'example', id);
     } else if (isLinkCode(id)) {
       try {
-        this.other = new Incident(await incidentOfCode(id), 'shared', id);
+        this.other = new Incident(resultOf(await incidentOfCode(id)), 'shared', id);
       } catch (error) {
         if (!(error instanceof InputError)) throw error;
         this.problem = this.linkProblem = () => t().linkFailed(error.reason);
@@ -68,8 +68,9 @@ class Logs {
       this.problem = () => (added.length === 0 ? t().noFiles : t().alreadyRead);
       return;
     }
-    const evidence = await this.read(() => Promise.resolve(inputs), pending);
-    if (evidence === null) return;
+    const result = await this.read(() => Promise.resolve(inputs), pending);
+    if (result === null) return;
+    const { evidence } = result;
     const before = this.own?.evidence;
     // A damaged or later line can put earlier advice in doubt, so it is kept although it was not recognised.
     const addsDoubt = before !== undefined && doubtsFromLines(evidence) > doubtsFromLines(before);
@@ -89,21 +90,21 @@ class Logs {
     }
     this.inputs = inputs;
     this.newest = [];
-    this.own = new Incident(evidence, 'own', OWN);
+    this.own = new Incident(result, 'own', OWN, this.own);
     if (added.includes(this.draft)) this.draft = '';
   }
 
   /** Reads the same input again, with these outputs as the newest. */
   async reorder(newest: readonly OutputSource[]): Promise<void> {
-    const evidence = await this.read(() => Promise.resolve(this.inputs), [], newest);
-    if (evidence === null) return;
+    const result = await this.read(() => Promise.resolve(this.inputs), [], newest);
+    if (result === null) return;
     this.newest = newest;
-    this.own = new Incident(evidence, 'own', OWN);
+    this.own = new Incident(result, 'own', OWN, this.own);
   }
 
   /** Shows an incident file. */
   openShared(evidence: Evidence): void {
-    this.other = new Incident(evidence, 'shared', FILE);
+    this.other = new Incident(resultOf(evidence), 'shared', FILE);
     location.hash = this.other.hash;
   }
 
@@ -132,7 +133,7 @@ class Logs {
     load: () => Promise<readonly ReadInput[]>,
     pending: readonly ReadInput[] = [],
     newest: readonly OutputSource[] = [],
-  ): Promise<Evidence | null> {
+  ): Promise<ReadResult | null> {
     this.cancel();
     this.dismiss();
     const reading = (this.reading = new AbortController());

@@ -1,25 +1,7 @@
 import { messages } from '../../../i18n/messages';
 
-/** The summary of all real partitions, and the advice on restarts. */
+/** The advice on restarts. */
 export const logOverview = messages('log-overview', {
-  unclean: (count: string, size: number) =>
-    `${count} ${size === 1 ? 'partition' : 'partitions'} had an unclean election, so acknowledged records may be lost.`,
-  noLeader: (count: string, size: number) =>
-    `${count} ${size === 1 ? 'partition has' : 'partitions have'} no leader, and can be neither written nor read.`,
-  belowMinIsr: (count: string, size: number) =>
-    `${count} ${size === 1 ? 'partition is' : 'partitions are'} below min.insync.replicas, which blocks acks=all writes.`,
-  underReplicated: (count: string, size: number) =>
-    `${count} ${size === 1 ? 'partition is' : 'partitions are'} under-replicated.`,
-  missingFromAll: (broker: number) =>
-    `Broker ${broker} is not in the ISR of any partition that has a leader. It is probably down, fenced or still catching up.`,
-  leaderChanged: (count: string, size: number) =>
-    `The leader changed in ${count} ${size === 1 ? 'partition' : 'partitions'}.`,
-  shrank: (count: string, size: number) =>
-    `The ISR shrank in ${count} ${size === 1 ? 'partition' : 'partitions'}.`,
-  allHealthy: 'When last seen, every partition had a leader and was fully replicated.',
-  nothingFound:
-    'The lines prove no change of a leader or an ISR. Open a partition to see what they do show.',
-
   answerYes: 'Yes',
   answerNo: 'No',
   answerIf: (size: number) =>
@@ -55,10 +37,6 @@ export const logOverview = messages('log-overview', {
     `A restart also delays catching up on ${partitions}, where the ISR is below min.insync.replicas.`,
   disputed: (count: string, size: number) =>
     `The last describe or kcat output and the other lines disagree on ${count} ${size === 1 ? 'partition' : 'partitions'}. Either may be newer, so the worse state is shown.`,
-  leaderLost: (count: string, size: number) =>
-    `${count} ${size === 1 ? 'partition lost its' : 'partitions lost their'} leader at some point.`,
-  missingFromOutput: (broker: number, count: string, size: number) =>
-    `Broker ${broker} is missing from ${count} ${size === 1 ? 'ISR' : 'ISRs'} in the describe or kcat output, although other lines last show it in sync.`,
   restartDisputed:
     'The last describe or kcat output and the other lines disagree, so this advice follows the worse of the two.',
   answerYesAsOf: (time: string) => `Yes, as of ${time}`,
@@ -69,10 +47,4 @@ export const logOverview = messages('log-overview', {
   awaitedReason: (partitions: string) => `The election of a leader for ${partitions} waits for it.`,
   leaderlessReason: (partitions: string) =>
     `The replicas there may be needed to end the outage of ${partitions}.`,
-  missingFromSome: (broker: number, count: string, size: number) =>
-    `Broker ${broker} is missing from ${count} ${size === 1 ? 'ISR' : 'ISRs'} but is in others. The output does not say why: check its server.log for disk and fetch errors.`,
-  offlineReplicas: (broker: number) =>
-    `Broker ${broker} has replicas that are listed as offline, so the broker or one of its log directories is down.`,
-  healthyButPartial:
-    'The partitions shown had a leader and were fully replicated, but the input may be incomplete or outdated.',
 });

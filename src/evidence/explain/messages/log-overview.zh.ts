@@ -3,17 +3,6 @@ import type { logOverview as english } from './log-overview';
 
 /** Chinese of log-overview.ts. */
 export const logOverview: Translation<typeof english> = {
-  unclean: (count) => `${count} 个分区发生过 unclean 选举，已确认的记录可能丢失。`,
-  noLeader: (count) => `${count} 个分区没有 leader，既不能写入也不能读取。`,
-  belowMinIsr: (count) => `${count} 个分区小于 min.insync.replicas，这会阻止 acks=all 的写入。`,
-  underReplicated: (count) => `${count} 个分区副本不足。`,
-  missingFromAll: (broker) =>
-    `Broker ${broker} 在所有有 leader 的分区上都未同步。它很可能已宕机、被隔离或仍在追赶。`,
-  leaderChanged: (count) => `${count} 个分区的 leader 发生过变化。`,
-  shrank: (count) => `${count} 个分区的 ISR 收缩过。`,
-  allHealthy: '最后看到时，每个分区都有 leader 且副本齐全。',
-  nothingFound: '这些日志行不能证明 leader 或 ISR 发生过变化。打开一个分区即可查看它们显示了什么。',
-
   answerYes: '可以',
   answerNo: '不可以',
   answerIf: (size) => `仅当 min.insync.replicas 不超过 ${size}`,
@@ -43,9 +32,6 @@ export const logOverview: Translation<typeof english> = {
     `重启还会推迟 ${partitions} 的追赶，其 ISR 已小于 min.insync.replicas。`,
   disputed: (count) =>
     `最后一份 describe 或 kcat 输出与其他日志行在 ${count} 个分区上不一致。两者都可能更新，因此显示较差的状态。`,
-  leaderLost: (count) => `${count} 个分区曾失去 leader。`,
-  missingFromOutput: (broker, count) =>
-    `在 describe 或 kcat 输出中，broker ${broker} 不在 ${count} 个 ISR 中，但其他日志行最后显示它处于同步状态。`,
   restartDisputed: '最后一份 describe 或 kcat 输出与其他行不一致，因此本建议以较差者为准。',
   answerYesAsOf: (time) => `可以（截至 ${time}）`,
   answerUnknown: '未知',
@@ -53,9 +39,4 @@ export const logOverview: Translation<typeof english> = {
   alsoNeedsMinimum: (size) => `即使在最好的情况下，也需要 min.insync.replicas 不超过 ${size}。`,
   awaitedReason: (partitions) => `${partitions} 的 leader 选举正在等待它。`,
   leaderlessReason: (partitions) => `可能需要它的副本来恢复 ${partitions}。`,
-  missingFromSome: (broker, count) =>
-    `Broker ${broker} 不在 ${count} 个 ISR 中，但在其他 ISR 中。输出没有说明原因：请在它的 server.log 中查找磁盘错误和拉取错误。`,
-  offlineReplicas: (broker) =>
-    `Broker ${broker} 有副本被列为离线，因此该 broker 或它的某个日志目录已不可用。`,
-  healthyButPartial: '所显示的分区都有 leader 且副本齐全，但输入可能不完整或已过时。',
 };

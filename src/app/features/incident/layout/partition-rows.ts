@@ -1,16 +1,14 @@
 import { NO_LEADER, type Brokers } from '../../../../evidence/evidence';
 import type { PartitionOverview } from '../../../../evidence/explain/overview';
-import { partitionName } from '../../../../evidence/explain/partition';
+import { partitionName, type PartitionId } from '../../../../evidence/explain/partition';
 import { series } from '../../../../i18n/words';
 import { partitionList as t } from '../messages/partition-list';
 
 /** The positions of the partitions whose name contains every word of the query. */
-export function matching(
-  overviews: readonly PartitionOverview[],
-  query: string,
-): readonly number[] {
+export function matching(ids: readonly PartitionId[], query: string): readonly number[] {
   const words = query.toLowerCase().split(/\s+/).filter(Boolean);
-  return overviews.flatMap(({ partition }, index) => {
+  if (words.length === 0) return [...ids.keys()];
+  return ids.flatMap((partition, index) => {
     const name = partitionName(partition).toLowerCase();
     return words.every((word) => name.includes(word)) ? index : [];
   });

@@ -2,7 +2,6 @@ import { messages } from '../../../../i18n/messages';
 
 /** The screens that show what logs prove. */
 export const incidentPage = messages('incident-page', {
-  overviewTitle: (count: string) => `${count} partitions found`,
   summaryTitle: 'Summary',
   restartTitle: 'Which broker can be restarted?',
   restartAnswer: (brokers: string, answer: string) => `${brokers}: ${answer}.`,
@@ -13,6 +12,7 @@ export const incidentPage = messages('incident-page', {
   shareButton: 'Share',
   ownLogsLink: 'Read your own logs',
   allPartitionsLink: (count: string) => `All ${count} partitions`,
+  clusterLink: 'Whole cluster',
   backButton: 'Back',
   nextButton: 'Next',
   evidenceTitle: 'Evidence',

@@ -3,7 +3,6 @@ import type { incidentPage as english } from './incident-page';
 
 /** Chinese of incident-page.ts. */
 export const incidentPage: Translation<typeof english> = {
-  overviewTitle: (count) => `找到 ${count} 个分区`,
   summaryTitle: '摘要',
   restartTitle: '哪个 broker 可以重启？',
   restartAnswer: (brokers, answer) => `${brokers}：${answer}。`,
@@ -14,6 +13,7 @@ export const incidentPage: Translation<typeof english> = {
   shareButton: '分享',
   ownLogsLink: '解读你自己的日志',
   allPartitionsLink: (count) => `全部 ${count} 个分区`,
+  clusterLink: '整个集群',
   backButton: '上一步',
   nextButton: '下一步',
   evidenceTitle: '证据',

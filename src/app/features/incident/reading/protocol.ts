@@ -1,9 +1,7 @@
-import type {
-  ClusterEvidence,
-  OutputOrder,
-  PartitionEvidence,
-} from '../../../../evidence/evidence';
+import type { Survey } from '../../../../evidence/cluster/survey';
+import type { ClusterEvidence, OutputOrder } from '../../../../evidence/evidence';
 import type { Call } from '../../../../rpc/call';
+import type { PackedPartitions } from './partition-store';
 
 /** A file with its path in the chosen folder, or pasted text with the name under which its lines are quoted. */
 export type ReadInput =
@@ -23,9 +21,10 @@ export interface ReadProgress {
   readonly name: string;
 }
 
-/** The worker reports the partitions in batches, so that it never holds a second copy of them all. */
-export type ReadReport = ReadProgress | { readonly partitions: readonly PartitionEvidence[] };
-
 export interface ReadCalls {
-  read: Call<ReadRequest, ClusterEvidence, ReadReport>;
+  read: Call<
+    ReadRequest,
+    { evidence: ClusterEvidence; survey: Survey; partitions: PackedPartitions },
+    ReadProgress
+  >;
 }

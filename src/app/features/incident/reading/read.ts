@@ -1,27 +1,38 @@
-import { evidenceOf, type Evidence, type PartitionEvidence } from '../../../../evidence/evidence';
+import { surveyOf, type Survey } from '../../../../evidence/cluster/survey';
+import type { ClusterEvidence, Evidence } from '../../../../evidence/evidence';
 import { WorkerClient } from '../../../../rpc/client';
 import { browserPort } from '../../../../rpc/ports';
+import { packedStore, plainStore, type PartitionStore } from './partition-store';
 import type { ReadCalls, ReadProgress, ReadRequest } from './protocol';
+
+export interface ReadResult {
+  readonly evidence: ClusterEvidence;
+  readonly survey: Survey;
+  readonly partitions: PartitionStore;
+}
 
 /** Reads the inputs in a worker of their own. Aborting ends the worker and rejects with an `AbortError`. */
 export async function read(
   request: ReadRequest,
   onProgress: (progress: ReadProgress) => void,
   signal: AbortSignal,
-): Promise<Evidence> {
+): Promise<ReadResult> {
   const worker = new Worker(new URL('./read.worker.ts', import.meta.url), { type: 'module' });
   const client = new WorkerClient<ReadCalls>(browserPort(worker));
-  const partitions: PartitionEvidence[] = [];
   try {
-    const cluster = await client.call('read', request, {
-      signal,
-      onProgress: (report) => {
-        if ('partitions' in report) partitions.push(...report.partitions);
-        else onProgress(report);
-      },
-    });
-    return evidenceOf(cluster, partitions);
+    const { partitions, ...rest } = await client.call('read', request, { signal, onProgress });
+    return { ...rest, partitions: packedStore(partitions) };
   } finally {
     void client.close();
   }
+}
+
+/** The same for a shared incident. */
+export function resultOf(evidence: Evidence): ReadResult {
+  const all = [...evidence.partitions, ...evidence.statelessPartitions];
+  return {
+    evidence,
+    survey: surveyOf(all, evidence.brokerEvents),
+    partitions: plainStore(evidence),
+  };
 }

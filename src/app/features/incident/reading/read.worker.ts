@@ -1,34 +1,25 @@
-import type { ClusterEvidence, PartitionEvidence } from '../../../../evidence/evidence';
+import { featuredIn, surveyOf } from '../../../../evidence/cluster/survey';
 import { readStreams, type StreamInput } from '../../../../evidence/read-streams';
 import { serve, type CallContext } from '../../../../rpc/serve';
-import type { ReadCalls, ReadInput, ReadReport, ReadRequest } from './protocol';
+import { packPartitions } from './partition-store';
+import type { ReadCalls, ReadInput, ReadProgress } from './protocol';
 
 const CHUNK_BYTES = 1 << 20;
 const PROGRESS_INTERVAL_MS = 100;
-const ENTRIES_PER_BATCH = 2000;
 
-type Caller = CallContext<ReadReport>;
+type Caller = CallContext<ReadProgress>;
 
-serve<ReadCalls>(self, { read });
-
-async function read(
-  { inputs, order }: ReadRequest,
-  { progress }: Caller,
-): Promise<ClusterEvidence> {
-  const reading = await readStreams(streamsOf(inputs, progress), order);
-  let partitions: PartitionEvidence[] = [];
-  let entries = 0;
-  for (const partition of reading.partitions()) {
-    partitions.push(partition);
-    entries += partition.states.length + partition.facts.length;
-    if (entries < ENTRIES_PER_BATCH) continue;
-    void progress({ partitions });
-    partitions = [];
-    entries = 0;
-  }
-  void progress({ partitions });
-  return reading.cluster();
-}
+serve<ReadCalls>(self, {
+  async read({ inputs, order }, { progress }) {
+    const reading = await readStreams(streamsOf(inputs, progress), order);
+    // Without a size, the page shows that work goes on, but not how much is left.
+    void progress({ name: '', bytesRead: 0, totalBytes: 0 });
+    // The page keeps only a part of a long history, so the story is found here.
+    const survey = surveyOf(reading.wholePartitions(), reading.cluster().brokerEvents);
+    const partitions = await packPartitions(reading.partitions(featuredIn(survey)));
+    return { evidence: reading.cluster(), survey, partitions };
+  },
+});
 
 function* streamsOf(
   inputs: readonly ReadInput[],

@@ -4,14 +4,14 @@
   import type { Obstacle, ReproducedRun } from '../../../../evidence/reproduce/reproduction';
   import { getRunContext } from '../../../run/context';
   import { reproduce as t } from './messages/reproduce';
-  import { reproducedRuns } from './reproduced.svelte';
+  import { openAsRun } from './open-as-run';
   import { search } from './search';
   import { caveatsOf, departsFrom, obstacleText } from './wording';
 
   /** Searches for a run with the partition's states and opens it. It must be inside the page's own run context. */
   const { partition, cluster }: { partition: PartitionEvidence; cluster: ClusterEvidence } =
     $props();
-  const { session, runs } = getRunContext();
+  const context = getRunContext();
 
   type Status =
     | { readonly kind: 'idle' | 'failed' }
@@ -43,23 +43,13 @@
   }
 
   async function open(run: ReproducedRun, goal: Goal): Promise<void> {
-    const { config, commands, matches } = run;
-    const origin = location.hash;
-    const file = {
-      format: 'isrscope-run/1',
-      title: t().runTitle,
-      modelId: 'kafka',
-      config,
-      commands,
-    };
-    const isOpen = await runs.importRun({ text: JSON.stringify(file), name: null });
-    if (!isOpen || session.run === null) return;
-    reproducedRuns.add(session.run.runId, {
-      origin,
+    const isOpen = await openAsRun(context, t().runTitle, run, {
       departs: departsFrom(goal, run),
+      label: () => t().noticeLabel,
+      explanation: () => t().noticeExplanation,
       caveats: () => caveatsOf(run, goal),
     });
-    await session.seek(matches[0]?.frame ?? 0);
+    if (isOpen) await context.session.seek(run.matches[0]?.frame ?? 0);
   }
 </script>
 

@@ -3,7 +3,7 @@
   import { reproductionNotice as t } from './messages/reproduction-notice';
   import { reproducedRuns } from './reproduced.svelte';
 
-  /** Says that the open run is only one way to explain the user's logs. Shows nothing for any other run. */
+  /** Says how a run that was made from the user's logs relates to them. Shows nothing for any other run. */
   const { session } = getRunContext();
   const reproduced = $derived(reproducedRuns.get(session.run?.runId));
 </script>
@@ -11,7 +11,7 @@
 {#if reproduced !== undefined}
   <div data-testid="reproduction-notice">
     <details open={reproduced.departs}>
-      <summary><b>{t().label}</b> {t().explanation}</summary>
+      <summary><b>{reproduced.label()}</b> {reproduced.explanation()}</summary>
       <ul>
         {#each reproduced.caveats() as caveat (caveat)}<li>{caveat}</li>{/each}
       </ul>

@@ -1,5 +1,7 @@
-interface Reproduced {
-  /** How the run relates to the evidence. A function, so that the sentences follow the language. */
+export interface Reproduced {
+  /** How the run relates to the evidence. Functions, so that the sentences follow the language. */
+  readonly label: () => string;
+  readonly explanation: () => string;
   readonly caveats: () => readonly string[];
   /** Whether the run differs from the evidence in a way that the user must not miss. */
   readonly departs: boolean;

@@ -10,6 +10,9 @@ export const reproduce = messages('reproduce', {
     'Builds a run with these leaders and ISRs, to see what another setting would have done',
   searching: 'Searching for a history…',
   cancelButton: 'Cancel',
+  noticeLabel: 'One possible history.',
+  noticeExplanation:
+    'The leaders and ISRs come from your logs. The rest is simulated, and times are shortened.',
   runTitle: 'One possible history of an incident',
   searchFailed: 'The search could not run. Check your connection and try again.',
   tooManyBrokers: (brokers: Value, most: Value) =>

@@ -7,6 +7,8 @@ export const reproduce: Translation<typeof english> = {
   reproduceHint: '构建一次具有这些 leader 和 ISR 的运行，看看换一种设置会怎样',
   searching: '正在搜索可能的经过…',
   cancelButton: '取消',
+  noticeLabel: '一种可能的经过。',
+  noticeExplanation: 'leader 和 ISR 来自你的日志，其余都是模拟的，时间也已缩短。',
   runTitle: '一次故障的一种可能经过',
   searchFailed: '搜索无法运行。请检查网络连接后重试。',
   tooManyBrokers: (brokers, most) =>

@@ -1,0 +1,23 @@
+import { number } from '../../../../../i18n/format';
+import { messages } from '../../../../../i18n/messages';
+
+/** The run that shows a what-if. */
+export const clusterSample = messages('cluster-sample', {
+  watchButton: 'Watch it happen',
+  runTitle: (brokers: string) => `Sample: stopping ${brokers}`,
+  label: 'A sample.',
+  explanation: (count: number, total: number) =>
+    `It simulates ${count} of your ${number(total)} partitions, with their real replicas and ISRs.`,
+  column: (name: string, real: string) => `${name} (your ${real})`,
+  offline: (column: string) => `${column} goes offline.`,
+  belowMinIsr: (column: string) => `${column} rejects writes.`,
+  newLeader: (column: string) => `${column} gets a new leader.`,
+  underReplicated: (column: string) => `${column} loses a follower.`,
+  unaffected: (column: string) => `${column} is not affected.`,
+  alreadyDown: (brokers: string) =>
+    `The run begins with ${brokers} down, because your input has no ISR that includes them.`,
+  assumesMinIsr: 'min.insync.replicas is assumed where your input does not prove it.',
+  notShown: (effects: string) => `The sample has no partition for: ${effects}.`,
+  noSample:
+    'There is nothing to simulate: either this stop changes no partition, or the input lacks the replicas and ISRs that a run needs. Choose other brokers, or add describe output.',
+});

@@ -1,0 +1,23 @@
+import { number } from '../../../../../i18n/format';
+import type { Translation } from '../../../../../i18n/messages';
+import type { clusterSample as english } from './cluster-sample';
+
+/** Chinese of cluster-sample.ts. */
+export const clusterSample: Translation<typeof english> = {
+  watchButton: '观看过程',
+  runTitle: (brokers) => `抽样：停止 ${brokers}`,
+  label: '这只是抽样。',
+  explanation: (count, total) =>
+    `它按真实的副本和 ISR，模拟了你的 ${number(total)} 个分区中的 ${count} 个。`,
+  column: (name, real) => `${name}（即你的 ${real}）`,
+  offline: (column) => `${column}离线。`,
+  belowMinIsr: (column) => `${column}拒绝写入。`,
+  newLeader: (column) => `${column}更换 leader。`,
+  underReplicated: (column) => `${column}失去一个 follower。`,
+  unaffected: (column) => `${column}不受影响。`,
+  alreadyDown: (brokers) => `输入中没有任何 ISR 包含 ${brokers}，因此运行开始时已将其停止。`,
+  assumesMinIsr: '输入未证实的 min.insync.replicas 使用假定值。',
+  notShown: (effects) => `抽样中没有体现以下结果：${effects}。`,
+  noSample:
+    '没有可模拟的内容：要么这次停止不影响任何分区，要么输入缺少运行所需的副本和 ISR。请选择其他 broker，或添加 describe 输出。',
+};

@@ -1,0 +1,85 @@
+/** A cluster's story for a terminal, in about a screen. */
+import type { Zones } from '../evidence/cluster/cluster';
+import { brokerTable } from '../evidence/cluster/story/broker-table';
+import type { Item } from '../evidence/cluster/story/item';
+import { clusterReport as t } from '../evidence/cluster/story/messages/cluster-report';
+import { nextSteps } from '../evidence/cluster/story/messages/next-steps';
+import type { Step } from '../evidence/cluster/story/steps';
+import type { Story } from '../evidence/cluster/story/story';
+import { textChart } from '../evidence/cluster/story/text-chart';
+import { lessonHash } from '../evidence/explain/lessons';
+import { partitionName } from '../evidence/explain/partition';
+import { timeParts } from '../evidence/explain/time';
+import { oneLine } from '../i18n/user-text';
+import { paragraph } from '../i18n/words';
+import { aligned } from './aligned';
+import { DEFAULT_PAGE_URL } from './serve';
+
+/** Of more brokers, only those that need a look are listed. */
+const BROKERS_LISTED = 6;
+
+export function* storyLines(story: Story, zones: Zones): Generator<string> {
+  const { episodes, omittedEpisodes, findings, caveats } = story;
+  yield oneLine(story.headline);
+  yield story.scope;
+  yield* textChart(story.series);
+
+  if (episodes.length > 0) yield `\n${t().episodesTitle}`;
+  const isOneDay = new Set(episodes.map(({ time }) => time && timeParts(time).date)).size === 1;
+  for (const item of episodes) {
+    const { date, clock } = timeParts(item.time ?? 0);
+    const when = item.time === null ? '' : `${isOneDay ? '' : `${date} `}${clock.slice(0, 8)}  `;
+    yield* itemLines(item, when);
+  }
+  if (omittedEpisodes > 0) yield `  ${t().omittedEpisodes(omittedEpisodes)}`;
+
+  if (findings.length + caveats.length > 0) yield `\n${t().findingsTitle}`;
+  for (const caveat of caveats) yield `  ${caveat}`;
+  const printed = new Set<string>();
+  for (const item of findings) {
+    yield* itemLines(item, '');
+    const steps = item.steps.filter(({ command }) => printed.size < printed.add(command).size);
+    for (const step of steps) yield* stepLines(step, '      ');
+    yield `      ${t().labelled(t().lesson, DEFAULT_PAGE_URL + lessonHash(item.lesson))}`;
+  }
+  yield* brokerLines(story, zones);
+}
+
+function* itemLines({ title, details, example, lines }: Item, when: string): Generator<string> {
+  const [line] = lines.filter(({ file }) => file !== '');
+  const sentences = [
+    ...details,
+    ...(example === null ? [] : [t().example(oneLine(partitionName(example)))]),
+    ...(line === undefined ? [] : [`From ${oneLine(line.file)}:${line.line}`]),
+  ];
+  yield `  ${when}${title}.`;
+  yield `      ${paragraph(sentences)}`;
+}
+
+/** A command that only looks needs no explanation. Any other has its risk on the line above it. */
+export function* stepLines({ risk, purpose, command }: Step, indent: string): Generator<string> {
+  if (risk !== 'looks') yield `${indent}${t().labelled(nextSteps()[risk], purpose)}`;
+  yield `${indent}$ ${command}`;
+}
+
+function* brokerLines({ brokers }: Story, zones: Zones): Generator<string> {
+  const excessOf = ({ leaders, preferredLeaders }: Story['brokers'][number]): number =>
+    Math.abs(leaders - (preferredLeaders ?? leaders));
+  const listed =
+    brokers.length <= BROKERS_LISTED
+      ? brokers
+      : brokers
+          .filter((row) => row.status !== 'inSync' || excessOf(row) > 0)
+          .sort(
+            (one, other) =>
+              other.missingFrom.length - one.missingFrom.length || excessOf(other) - excessOf(one),
+          )
+          .slice(0, BROKERS_LISTED);
+  yield '';
+  if (listed.length > 0) yield* aligned(brokerTable(listed, zones));
+  if (listed.length < brokers.length) {
+    const isRestInSync = brokers.every((row) => listed.includes(row) || row.status === 'inSync');
+    const rest = `${brokers.length - listed.length}${listed.length > 0 ? ' other' : ''}`;
+    yield `${rest} brokers ${isRestInSync ? 'were in sync when last seen' : 'are not listed'}. --markdown lists them all.`;
+  }
+}

@@ -1,0 +1,129 @@
+/** The cluster by broker. */
+import { NO_LEADER, type BrokerEvent, type Brokers } from '../evidence';
+import { brokersByZone, type Cluster, type Zones } from './cluster';
+import { holdersOf, type LayoutPartition } from './layout';
+import { whatIf, type WhatIf } from './what-if';
+
+export type BrokerStatus =
+  | 'inSync'
+  | 'partlyInSync'
+  /** In no ISR, and no line says why. */
+  | 'outOfSync'
+  | 'fenced'
+  | 'sessionLost'
+  | 'shutDown'
+  | 'logDirFailed'
+  /** Its replicas are listed as offline, or kcat does not list it. */
+  | 'offline'
+  /** Started or unfenced, and in no ISR yet. */
+  | 'started'
+  | 'unknown';
+
+export interface BrokerRow {
+  readonly broker: number;
+  readonly status: BrokerStatus;
+  /** Of the line that gives the status, if one does. */
+  readonly since: number | null;
+  readonly replicas: number;
+  readonly leaders: number;
+  /** The partitions whose first replica it is. Null if some list of replicas is unknown. */
+  readonly preferredLeaders: number | null;
+  /** Those with a leader whose ISR lacks it. */
+  readonly missingFrom: readonly LayoutPartition[];
+}
+
+const STATUSES: Readonly<Record<BrokerEvent['kind'], BrokerStatus>> = {
+  fenced: 'fenced',
+  zkSessionLost: 'sessionLost',
+  controlledShutdown: 'shutDown',
+  stopped: 'shutDown',
+  logDirFailed: 'logDirFailed',
+  unfenced: 'started',
+  registered: 'started',
+  restarted: 'started',
+};
+
+/** `lastEvents` are those of `ClusterHistory`. */
+export function brokerRows(cluster: Cluster, lastEvents: readonly BrokerEvent[]): BrokerRow[] {
+  const events = new Map(lastEvents.map((event) => [event.broker, event]));
+  const { oldestOutput, lateOutages } = cluster.layout;
+  const live = cluster.evidence.liveBrokers.at(-1)?.brokers;
+  return cluster.brokers.map((broker) => {
+    const held = cluster.partitionsOn(broker).filter((each) => holdersOf(each).includes(broker));
+    const missingFrom = held.filter(
+      ({ leader, missing }) => leader !== NO_LEADER && missing.includes(broker),
+    );
+    const isServing = cluster.serving.has(broker);
+    const last = events.get(broker);
+    const ofEvent = last && STATUSES[last.kind];
+    // An output that is proven newer than the event, and has the broker in an ISR, replaces it.
+    const isOutdated =
+      isServing &&
+      (ofEvent === 'started' ||
+        (ofEvent === 'logDirFailed'
+          ? oldestOutput !== null && missingFrom.length === 0 && !lateOutages.includes(broker)
+          : oldestOutput !== null && !lateOutages.includes(broker)));
+    const event = isOutdated ? undefined : last;
+    const isOffline =
+      live?.includes(broker) === false ||
+      (!isServing && held.some(({ offlineReplicas }) => offlineReplicas?.includes(broker)));
+    const ofIsrs = isServing
+      ? missingFrom.length > 0
+        ? 'partlyInSync'
+        : 'inSync'
+      : missingFrom.length > 0
+        ? 'outOfSync'
+        : 'unknown';
+    return {
+      broker,
+      status: event === undefined ? (isOffline ? 'offline' : ofIsrs) : STATUSES[event.kind],
+      since: event?.time ?? null,
+      replicas: held.length,
+      leaders: held.filter(({ leader }) => leader === broker).length,
+      preferredLeaders: held.some(({ replicas }) => replicas === null)
+        ? null
+        : held.filter(({ replicas }) => replicas?.[0] === broker).length,
+      missingFrom,
+    };
+  });
+}
+
+/** What a stop comes to, from the worst to the best. */
+export type StopVerdict =
+  | 'offline'
+  | 'blocksWrites'
+  | 'unknown'
+  /** Nothing gets worse, but a partition that is offline or below its minimum has a replica there. */
+  | 'needed'
+  | 'safe';
+
+export function verdictOf({ safe, affected, needing }: WhatIf): StopVerdict {
+  if (safe === null) return 'unknown';
+  if (!safe) return affected.offline.length > 0 ? 'offline' : 'blocksWrites';
+  return needing.length > 0 ? 'needed' : 'safe';
+}
+
+/** A broker, or the brokers of a zone, and the partitions that go offline without them. */
+export interface SinglePoint {
+  readonly brokers: Brokers;
+  readonly zone: string | null;
+  readonly partitions: readonly LayoutPartition[];
+}
+
+/** A zone lists only the partitions that none of its brokers takes offline alone. */
+export function singlePoints(cluster: Cluster, zones: Zones): SinglePoint[] {
+  const pointOf = (brokers: Brokers, zone: string | null): SinglePoint => ({
+    brokers,
+    zone,
+    partitions: whatIf(cluster, brokers).affected.offline,
+  });
+  const ofBrokers = cluster.brokers.map((broker) => pointOf([broker], null));
+  const listed = new Set(ofBrokers.flatMap(({ partitions }) => partitions));
+  const ofZones = [...brokersByZone(cluster.brokers, zones)]
+    .filter(([, brokers]) => brokers.length > 1)
+    .map(([zone, brokers]) => {
+      const point = pointOf(brokers, zone);
+      return { ...point, partitions: point.partitions.filter((each) => !listed.has(each)) };
+    });
+  return [...ofBrokers, ...ofZones].filter(({ partitions }) => partitions.length > 0);
+}

@@ -1,0 +1,189 @@
+/** Splits the history of one partition into changes, and finds the cause of each. */
+import { groupBy } from '../../../core/group-by';
+import {
+  NO_LEADER,
+  type Brokers,
+  type PartitionEvidence,
+  type PartitionState,
+} from '../../evidence';
+import {
+  fullestIsr,
+  isBelowMinIsr,
+  isSnapshotLine,
+  missingFromIsr,
+  without,
+} from '../../explain/partition';
+import { proposalFor } from '../../explain/sequence';
+import { beginningOf, type Cause, type Outages } from './outages';
+
+/** What a change does to a partition, as bits, with the most telling last. */
+export const EFFECTS = {
+  rejoined: 1,
+  lostReplica: 2,
+  regainedLeader: 4,
+  newLeader: 8,
+  belowMinIsr: 16,
+  offline: 32,
+} as const;
+export type Effect = keyof typeof EFFECTS;
+
+/** The kinds of change that no line about a broker explains. */
+export type OwnCause =
+  /** A leader removes a follower, or takes it back. */
+  | 'lag'
+  /** A broker leaves an ISR, and the lines do not say why. */
+  | 'departure'
+  | 'rejoin'
+  | 'preferredElection'
+  | 'leaderMove'
+  | 'uncleanElection'
+  | 'reassignment';
+
+export interface Change {
+  readonly cause: Cause | OwnCause;
+  readonly effects: number;
+  /** The broker that left, joined or took over. */
+  readonly broker: number;
+  readonly leader: number | null;
+  readonly time: number | null;
+  readonly state: PartitionState;
+  readonly stateIndex: number;
+}
+
+/** A partition's condition from a time on. */
+export interface Condition {
+  readonly time: number;
+  readonly isUnderReplicated: boolean;
+  readonly isOffline: boolean;
+}
+
+export interface ChangeListener {
+  change(change: Change): void;
+  condition(condition: Condition): void;
+}
+
+/** The last values that any line gave. */
+interface Known {
+  readonly leader: number | null;
+  readonly isr: Brokers | null;
+  readonly adding: Brokers | null;
+  readonly isBelowMinIsr: boolean;
+}
+
+/** `hasBrokerRecords`: a metadata dump would show every fencing, so a shrink without one is the leader's. */
+export function findChanges(
+  partition: PartitionEvidence,
+  { outages, hasBrokerRecords }: { outages: Outages; hasBrokerRecords: boolean },
+  listener: ChangeListener,
+): void {
+  const { states, facts, fromMetadataDump } = partition;
+  const factsAfter = facts.length === 0 ? null : groupBy(facts, ({ afterState }) => afterState);
+  const fullSize = partition.replicas === null ? fullestIsr(partition).length : 0;
+  const lagging = new Set<number>();
+  let known: Known | null = null;
+
+  for (const [stateIndex, state] of states.entries()) {
+    const before: Known =
+      known === null || state.orderUnknown ? beforeFirst(state, partition, outages) : known;
+    const leader: number | null = state.leader ?? before.leader;
+    const lastLeader = before.leader === NO_LEADER ? null : before.leader;
+    const isLeaderGone = lastLeader !== null && leader !== lastLeader;
+    // Only the new leader logs the ISR, and a leader that has left an ISR because of an outage is in none.
+    const leaderOutage = isLeaderGone ? outageOfLeader(lastLeader, state, outages) : undefined;
+    const isr: Brokers | null =
+      state.isr ??
+      (leaderOutage && before.isr ? without(before.isr, [leaderOutage.broker]) : before.isr);
+    const replicas = state.replicas ?? partition.replicas;
+    const isBelow = isr !== null && isBelowMinIsr({ ...state, leader, isr }, partition) === true;
+    const isOffline = leader === NO_LEADER;
+    // A broker logs that there was no leader only when it is back.
+    const time = isOffline && leaderOutage ? beginningOf(leaderOutage) : state.time;
+    const report = (cause: Change['cause'], effects: number, broker: number): void => {
+      listener.change({ cause, effects, broker, leader, time, state, stateIndex });
+    };
+
+    const leaving = new Set(without(before.isr, isr));
+    if (isLeaderGone && (isOffline || leaderOutage)) leaving.add(lastLeader);
+    for (const broker of leaving) {
+      const wasLeader = isLeaderGone && broker === lastLeader;
+      const cause = (wasLeader ? leaderOutage : outages.causing(broker, time))?.departure;
+      const isByLeader =
+        !wasLeader &&
+        (state.lines.some(({ form }) => form === 'isrUpdated') ||
+          proposalFor(state, factsAfter?.get(stateIndex - 1) ?? []) !== null ||
+          (fromMetadataDump && hasBrokerRecords));
+      const isUnassigned = state.replicas?.includes(broker) === false;
+      const ofLeader = isOffline ? EFFECTS.offline : EFFECTS.newLeader;
+      if (cause === undefined && isByLeader && !isUnassigned) lagging.add(broker);
+      // The unclean election has a change of its own.
+      if (cause === undefined && state.unclean === true) continue;
+      report(
+        isUnassigned ? 'reassignment' : (cause ?? (isByLeader ? 'lag' : 'departure')),
+        EFFECTS.lostReplica |
+          (wasLeader ? ofLeader : 0) |
+          (isBelow && !before.isBelowMinIsr ? EFFECTS.belowMinIsr : 0),
+        broker,
+      );
+    }
+
+    const reportReturn = (broker: number, effect: number): void => {
+      const outage = outages.latest(broker, time);
+      const isAfterLag = lagging.delete(broker);
+      if (outage !== undefined && !isAfterLag)
+        outage.servedAt = Math.min(outage.servedAt ?? Infinity, time ?? 0);
+      report(isAfterLag ? 'lag' : (outage?.comeback ?? 'rejoin'), effect, broker);
+    };
+    const isElected = leader !== null && !isOffline && leader !== before.leader;
+    if (leader !== null && state.unclean === true)
+      report('uncleanElection', EFFECTS.newLeader, leader);
+    else if (isElected && before.leader === NO_LEADER) reportReturn(leader, EFFECTS.regainedLeader);
+    else if (isElected && lastLeader !== null && !leaving.has(lastLeader)) {
+      const isPreferred = replicas?.[0] === leader && state.isr !== null;
+      report(isPreferred ? 'preferredElection' : 'leaderMove', EFFECTS.newLeader, leader);
+    }
+    for (const broker of without(isr, before.isr)) {
+      if (before.adding?.includes(broker) === true)
+        report('reassignment', EFFECTS.rejoined, broker);
+      // A broker that is elected from outside the ISR has not caught up with anyone.
+      else if (!(isElected && broker === leader && isr?.length === 1))
+        reportReturn(broker, EFFECTS.rejoined);
+    }
+
+    const details = factsAfter?.get(stateIndex)?.findLast(({ kind }) => kind === 'detailsChanged');
+    const adding = details?.kind === 'detailsChanged' ? details.addingReplicas : null;
+    known = { leader, isr, adding: adding ?? state.addingReplicas, isBelowMinIsr: isBelow };
+    if (time === null) continue;
+    const isShort =
+      isr !== null &&
+      (replicas === null
+        ? isr.length < fullSize
+        : missingFromIsr({ ...state, isr, replicas }).length > 0);
+    listener.condition({ time, isOffline, isUnderReplicated: isShort });
+  }
+
+  const last = facts.at(-1);
+  if (last?.kind === 'topicDeleted' && last.time !== null)
+    listener.condition({ time: last.time, isOffline: false, isUnderReplicated: false });
+}
+
+function outageOfLeader(broker: number, { leader, time }: PartitionState, outages: Outages) {
+  const outage = outages.causing(broker, time);
+  if (outage !== undefined || leader !== NO_LEADER) return outage;
+  const latest = outages.latest(broker, time);
+  return latest?.departure === null ? undefined : latest;
+}
+
+/**
+ * What held just before a partition's first line. Logs that begin with an incident have no earlier state, but a broker
+ * that is missing in a state logged as it went away was in the ISR, and the new leader names the one before it.
+ */
+function beforeFirst(state: PartitionState, partition: PartitionEvidence, outages: Outages): Known {
+  const { leader, isr, time, lines, addingReplicas: adding } = state;
+  const same = { leader, isr, adding, isBelowMinIsr: false };
+  if (time === null || isr === null || lines.slice(0, 1).some(isSnapshotLine)) return same;
+  const named = state.previousLeader ?? leader;
+  const holders = new Set([...(state.replicas ?? partition.replicas ?? []), named ?? NO_LEADER]);
+  const gone = without([...holders], isr).filter((broker) => outages.causing(broker, time));
+  const isNamedKnown = named !== null && (isr.includes(named) || gone.includes(named));
+  return { ...same, leader: isNamedKnown ? named : leader, isr: [...isr, ...gone] };
+}

@@ -1,0 +1,191 @@
+/** Collects the changes of all partitions by their cause. It keeps a few numbers for each, since there can be millions. */
+import { NO_LEADER, type SourceLine } from '../../evidence';
+import type { PartitionId } from '../../explain/partition';
+import { hasKnownUsers } from '../known-topics';
+import { EFFECTS, type Change, type Effect, type OwnCause } from './changes';
+import type { Episode, Typical } from './episode';
+import type { Cause, Outage } from './outages';
+
+/** Changes of one kind, without a broker's event as their cause, are separate episodes after this much quiet. */
+const QUIET_MS = 5 * 60_000;
+const LINES_KEPT = { ofBrokers: 4, ofPartition: 2 };
+/** Stands for the time of a change that has none. */
+const UNDATED = -1;
+/** A change is stored as these numbers. */
+const [PARTITION, EFFECT_BITS, BROKER, LEADER, COLUMNS] = [0, 1, 2, 3, 4];
+
+interface Example {
+  readonly typical: Typical;
+  readonly effects: number;
+  readonly lines: readonly SourceLine[];
+}
+
+/** The changes of one cause within one period of `QUIET_MS`. */
+class Period {
+  readonly changes: number[] = [];
+  readonly blockedTopics = new Set<string>();
+  example: Example | null = null;
+  from = Infinity;
+  to = -Infinity;
+
+  add(id: PartitionId, position: number, change: Change): void {
+    const { effects, broker, leader, state, stateIndex } = change;
+    const time = change.time ?? UNDATED;
+    this.changes.push(position, effects, broker, leader ?? NO_LEADER);
+    this.from = Math.min(this.from, time);
+    this.to = Math.max(this.to, time);
+    if (effects >= EFFECTS.belowMinIsr && hasKnownUsers(id.topic)) this.blockedTopics.add(id.topic);
+    if (rankOf({ effects, lines: state.lines }) <= rankOf(this.example)) return;
+    const typical = { topic: id.topic, partition: id.partition, stateIndex };
+    this.example = { typical, effects, lines: state.lines.slice(0, LINES_KEPT.ofPartition) };
+  }
+}
+
+/** The most telling change makes the best example, and among those one whose line has kept its text. */
+function rankOf(example: Omit<Example, 'typical'> | null): number {
+  return example === null ? -1 : 2 * example.effects + (example.lines[0]?.text ? 1 : 0);
+}
+
+export class EpisodeBuilder {
+  private readonly groups = new Map<Cause | string, Map<number, Period>>();
+
+  /** `position` tells the partitions apart. */
+  add(id: PartitionId, position: number, change: Change): void {
+    const { cause, broker, time } = change;
+    const key = cause === 'departure' || cause === 'rejoin' ? `${cause} ${broker}` : cause;
+    const periods = this.groups.get(key) ?? new Map<number, Period>();
+    const index = Math.floor((time ?? UNDATED) / QUIET_MS);
+    const period = periods.get(index) ?? new Period();
+    this.groups.set(key, periods.set(index, period));
+    period.add(id, position, change);
+  }
+
+  /** In order. Changes without a time count only if none has one, because they may be the same changes. */
+  finish(causes: readonly Cause[]): Episode[] {
+    const isDated = [...this.groups.values()].some((periods) =>
+      [...periods.keys()].some((index) => index >= 0),
+    );
+    const periodsOf = (key: Cause | string): Period[] =>
+      [...(this.groups.get(key)?.values() ?? [])]
+        .filter(({ from }) => !isDated || from !== UNDATED)
+        .sort((one, other) => one.from - other.from);
+    const own = [...this.groups.keys()].flatMap((key) =>
+      typeof key === 'string'
+        ? splitByQuiet(periodsOf(key)).map((run) => episodeOf(key.split(' ')[0] as OwnCause, run))
+        : [],
+    );
+    const ofBrokers = causes.flatMap((cause) => {
+      const periods = periodsOf(cause);
+      return periods.length > 0 || isNews(cause) ? episodeOfBrokers(cause, periods) : [];
+    });
+    return [...ofBrokers, ...own].sort(
+      (one, other) =>
+        (one.time ?? 0) - (other.time ?? 0) ||
+        (one.typical?.stateIndex ?? 0) - (other.typical?.stateIndex ?? 0),
+    );
+  }
+}
+
+/** A first start is no news unless it changes a partition. */
+function isNews({ kind, outages }: Cause): boolean {
+  if (kind !== 'return') return outages.length > 0;
+  return outages.some(
+    ({ departure, start, unfencing }) =>
+      start?.kind === 'restarted' || (departure !== null && (start ?? unfencing) !== null),
+  );
+}
+
+function splitByQuiet(periods: readonly Period[]): Period[][] {
+  const runs: Period[][] = [];
+  for (const period of periods) {
+    const run = runs.at(-1);
+    if (period.from - (run?.at(-1)?.to ?? -Infinity) <= QUIET_MS) run?.push(period);
+    else runs.push([period]);
+  }
+  return runs;
+}
+
+function episodeOf(kind: Episode['kind'], periods: readonly Period[]): Episode {
+  const effectsOf = new Map<number, number>();
+  const brokers = new Set<number>();
+  const shrinks: number[] = [];
+  const followersOf = new Map<number, Set<number>>();
+  let removals = 0;
+  for (const { changes } of periods) {
+    for (let at = 0; at < changes.length; at += COLUMNS) {
+      const [partition, effects, broker] = [
+        changes[at + PARTITION] ?? 0,
+        changes[at + EFFECT_BITS] ?? 0,
+        changes[at + BROKER] ?? 0,
+      ];
+      effectsOf.set(partition, (effectsOf.get(partition) ?? 0) | effects);
+      brokers.add(broker);
+      if ((effects & EFFECTS.lostReplica) === 0) continue;
+      removals += 1;
+      if (kind !== 'lag') continue;
+      const left = followersOf.get(broker) ?? new Set();
+      if (!left.has(partition)) shrinks.push(partition, changes[at + LEADER] ?? NO_LEADER, broker);
+      followersOf.set(broker, left.add(partition));
+    }
+  }
+  const counts = Object.fromEntries(
+    Object.entries(EFFECTS).map(([effect, bit]) => {
+      let count = 0;
+      for (const effects of effectsOf.values()) if (effects & bit) count += 1;
+      return [effect, count];
+    }),
+  ) as Record<Effect, number>;
+  const example = periods.reduce<Example | null>(
+    (best, { example: next }) => (rankOf(next) > rankOf(best) ? next : best),
+    null,
+  );
+  const timeOf = (time: number | undefined) => (time === UNDATED ? null : (time ?? null));
+  return {
+    kind,
+    brokers: [...brokers].sort((one, other) => one - other),
+    time: timeOf(periods[0]?.from),
+    endTime: timeOf(periods.at(-1)?.to),
+    counts,
+    removals,
+    shrinks,
+    blockedTopics: [...new Set(periods.flatMap(({ blockedTopics }) => [...blockedTopics]))],
+    typical: example?.typical ?? null,
+    lines: example?.lines ?? [],
+    outage: null,
+  };
+}
+
+function episodeOfBrokers({ kind, outages }: Cause, periods: readonly Period[]): Episode {
+  const episode = episodeOf(kind, periods);
+  const events = outages.flatMap(({ leaving, start, unfencing }) =>
+    kind === 'return' ? [start ?? [], unfencing ?? []].flat() : leaving.slice(0, 1),
+  );
+  const lengths = outages.map(lengthOf);
+  const [first] = outages;
+  const time = events[0]?.time ?? episode.time;
+  return {
+    ...episode,
+    brokers: [...new Set(outages.map(({ broker }) => broker))].sort((one, other) => one - other),
+    time,
+    endTime: episode.endTime ?? time,
+    lines: [
+      ...events.slice(0, LINES_KEPT.ofBrokers).flatMap(({ lines }) => lines.slice(0, 1)),
+      ...episode.lines,
+    ],
+    outage:
+      first === undefined || first.departure === null
+        ? null
+        : {
+            wasPlanned: ['shutdown', 'rollingRestart'].includes(first.departure.kind),
+            sessionExpired: outages.every(({ leaving }) => leaving[0]?.sessionExpired === true),
+            hasRestarted: outages.every(({ start }) => start !== null),
+            ms: lengths.includes(null) ? null : Math.max(...lengths.map((ms) => ms ?? 0)),
+          },
+  };
+}
+
+function lengthOf({ leaving, start, unfencing, servedAt }: Outage): number | null {
+  const from = leaving[0]?.time ?? null;
+  const to = unfencing?.time ?? servedAt ?? start?.time ?? null;
+  return from === null || to === null || to <= from ? null : to - from;
+}

@@ -1,0 +1,82 @@
+import type { BrokerEvent, Brokers, SourceLine } from '../../evidence';
+import type { PartitionId } from '../../explain/partition';
+import type { Effect, OwnCause } from './changes';
+import type { CauseKind } from './outages';
+import type { Point } from './series';
+
+/** All the changes that share one cause. */
+export interface Episode {
+  readonly kind: CauseKind | OwnCause;
+  /** Those that left, came back or took over, ascending. */
+  readonly brokers: Brokers;
+  /** Of its first line, and of its last change. */
+  readonly time: number | null;
+  readonly endTime: number | null;
+  /** How many partitions had each effect. */
+  readonly counts: Readonly<Record<Effect, number>>;
+  /** How often a broker left an ISR. It exceeds `shrinks` if followers flap. */
+  readonly removals: number;
+  /** For lag: three numbers for each follower that left an ISR. See `shrinksOf`. */
+  readonly shrinks: readonly number[];
+  /** The topics with known users that went offline or below their minimum. */
+  readonly blockedTopics: readonly string[];
+  readonly typical: Typical | null;
+  /** The lines about its brokers, and then those of the typical partition. */
+  readonly lines: readonly SourceLine[];
+  /** The outage that it begins or ends. */
+  readonly outage: {
+    readonly wasPlanned: boolean;
+    readonly sessionExpired: boolean;
+    /** A new process started, so that it was neither a pause nor a network fault. */
+    readonly hasRestarted: boolean;
+    /** Until all of its brokers were back. Null if no line shows that. */
+    readonly ms: number | null;
+  } | null;
+}
+
+/** A partition that shows the episode, at the state that the episode began. */
+export interface Typical extends PartitionId {
+  readonly stateIndex: number;
+}
+
+export interface ClusterHistory {
+  /** In order. */
+  readonly episodes: readonly Episode[];
+  /** How many less important ones were left out. */
+  readonly omittedEpisodes: number;
+  /** Some partition has lost the beginning of its history, so episodes may be missing or too small. */
+  readonly isShortened: boolean;
+  readonly series: readonly Point[];
+  /** Each broker's last event, unless it has joined an ISR since. */
+  readonly lastEvents: readonly BrokerEvent[];
+}
+
+/** `partition` is a position in the layout. */
+export function* shrinksOf({ shrinks }: Episode) {
+  for (let at = 0; at < shrinks.length; at += 3) {
+    const [partition = 0, leader = 0, follower = 0] = shrinks.slice(at, at + 3);
+    yield { partition, leader, follower };
+  }
+}
+
+/** Higher for an episode that matters more: by the worst that it did, and then by how many partitions it changed. */
+export function weightOf({ kind, counts, outage }: Episode): number {
+  const harms = [
+    kind === 'uncleanElection',
+    counts.offline > 0,
+    counts.belowMinIsr > 0,
+    kind === 'logDirFailed',
+    outage?.wasPlanned === false,
+  ];
+  const rank = harms.includes(true) ? harms.length - harms.indexOf(true) : 0;
+  const size = Math.max(...Object.values(counts));
+  return rank + size / (size + 1);
+}
+
+/** Keeps their order. */
+export function mostImportant(episodes: readonly Episode[], count: number): readonly Episode[] {
+  const kept = new Set(
+    episodes.toSorted((one, other) => weightOf(other) - weightOf(one)).slice(0, count),
+  );
+  return episodes.filter((episode) => kept.has(episode));
+}

@@ -1,0 +1,156 @@
+/** Words an episode. */
+import { capitalized, inQuotes } from '../../../i18n/words';
+import type { Tone } from '../../explain/explanation';
+import { LESSONS } from '../../explain/lessons';
+import { logBrokers } from '../../explain/messages/log-brokers';
+import { lengthText } from '../../explain/time';
+import type { Cluster, Zones } from '../cluster';
+import { groupsOf } from '../common-factor';
+import { shrinksOf, type Episode } from '../history/episode';
+import { consequences, diagnose, someBrokers, type Diagnosis } from './factors';
+import type { Item } from './item';
+import { clusterEpisodes as t } from './messages/cluster-episodes';
+import { STEPS } from './steps';
+
+export function describeEpisode(episode: Episode, cluster: Cluster, zones: Zones): Item {
+  const { kind, time, typical, lines, blockedTopics } = episode;
+  const { details, steps, lesson } = diagnosisOf(episode, cluster, zones);
+  return {
+    kind,
+    tone: toneOf(episode),
+    time,
+    title: titleOf(episode),
+    details: [...effectsOf(episode), ...consequences(blockedTopics), ...details],
+    example: typical,
+    lines,
+    steps,
+    lesson,
+  };
+}
+
+function toneOf({ kind, counts }: Episode): Tone {
+  const isHarmful = counts.offline + counts.belowMinIsr > 0;
+  if (isHarmful || kind === 'uncleanElection' || kind === 'logDirFailed') return 'bad';
+  return ['fenced', 'sessionLost', 'lag', 'departure'].includes(kind) ? 'warning' : 'neutral';
+}
+
+function titleOf({ kind, brokers, counts, outage, removals, shrinks }: Episode): string {
+  const named = someBrokers(brokers);
+  const subject = [capitalized(named), brokers.length] as const;
+  switch (kind) {
+    case 'fenced':
+    case 'logDirFailed':
+    case 'rollingRestart':
+      return t()[kind](named);
+    case 'sessionLost':
+    case 'shutdown':
+    case 'departure':
+    case 'rejoin':
+      return t()[kind](...subject);
+    case 'return':
+      if (outage?.hasRestarted !== true) return t().returns(...subject);
+      return (outage.sessionExpired ? t().returnsAfterCrash : t().startsAgain)(...subject);
+    case 'lag':
+      if (counts.lostReplica === 0) return t().catchesUp(...subject);
+      return removals > shrinks.length / 3 ? t().flapping(...subject) : t().lag(named);
+    case 'preferredElection':
+      return t().preferredElection(named);
+    case 'leaderMove':
+    case 'uncleanElection':
+    case 'reassignment':
+      return t()[kind];
+  }
+}
+
+function effectsOf({ kind, counts, time, endTime, removals, shrinks }: Episode): string[] {
+  const { lostReplica, newLeader, offline, belowMinIsr, rejoined, regainedLeader } = counts;
+  if (Object.values(counts).every((count) => count === 0)) return [t().noChanges];
+  if (kind === 'reassignment') return [t().reassigned(Math.max(lostReplica, rejoined))];
+  const ms = time === null || endTime === null ? 0 : endTime - time;
+  const when = (condition: boolean, sentence: () => string) => (condition ? [sentence()] : []);
+  return [
+    ...when(lostReplica > 0 && newLeader > 0, () => t().lostAndNewLeader(lostReplica, newLeader)),
+    ...when(lostReplica > 0 && newLeader === 0, () => t().lostReplica(lostReplica)),
+    ...when(lostReplica === 0 && newLeader > 0, () => t().newLeader(newLeader)),
+    ...when(kind === 'lag' && removals > shrinks.length / 3, () => t().removals(removals)),
+    ...when(offline > 0, () => t().offline(offline)),
+    ...when(belowMinIsr > 0, () => t().belowMinIsr(belowMinIsr)),
+    ...when(regainedLeader > 0, () => t().regainedLeader(regainedLeader)),
+    ...when(rejoined > 0, () =>
+      ms > 0 ? t().rejoinedWithin(rejoined, lengthText(ms)) : t().rejoined(rejoined),
+    ),
+  ];
+}
+
+function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosis {
+  const { kind, brokers, outage, typical } = episode;
+  const [zone, ...otherZones] = new Set(brokers.map((broker) => zones.get(broker)));
+  const isZone = zone !== undefined && otherZones.length === 0 && brokers.length > 1;
+  const look = typical === null ? STEPS.describeAll() : STEPS.describeTopic(typical.topic);
+  const waiting = [STEPS.underReplicated()];
+  switch (kind) {
+    case 'fenced':
+    case 'sessionLost':
+      return {
+        details: [
+          ...(isZone ? [t().sameZone(inQuotes(zone))] : []),
+          outage?.hasRestarted === true ? t().fitsCrash : t().fitsAnyOutage,
+        ],
+        steps: [STEPS.liveBrokers(), ...waiting],
+        lesson: isZone ? LESSONS.zoneFailure : LESSONS.brokerCrash,
+      };
+    case 'logDirFailed':
+      return {
+        details: [logBrokers().logDirRule],
+        steps: [STEPS.logDirectories(brokers)],
+        lesson: LESSONS.diskFailure,
+      };
+    case 'shutdown':
+      return { details: [], steps: waiting, lesson: LESSONS.clusterRestart };
+    case 'rollingRestart': {
+      const isTooFast = episode.counts.offline + episode.counts.belowMinIsr > 0;
+      const details = isTooFast ? [t().restartTooFast] : [];
+      return { details, steps: waiting, lesson: LESSONS.clusterRestart };
+    }
+    case 'return':
+    case 'rejoin':
+      return { details: [], steps: waiting, lesson: LESSONS.rejoin };
+    case 'departure':
+      return {
+        details: [t().causeUnknown],
+        steps: [STEPS.liveBrokers(), ...waiting],
+        lesson: LESSONS.brokerCrash,
+      };
+    case 'lag':
+      return diagnoseLag(episode, cluster, zones);
+    case 'preferredElection':
+      return { details: [t().fitsPreferred], steps: [look], lesson: LESSONS.preferredElection };
+    case 'leaderMove':
+      return { details: [t().moveUnknown], steps: [look], lesson: LESSONS.failover };
+    case 'uncleanElection':
+      return {
+        details: [t().uncleanLoses],
+        steps: [...(typical ? [STEPS.topicSettings(typical.topic)] : []), STEPS.consumerGroups()],
+        lesson: LESSONS.uncleanElection,
+      };
+    case 'reassignment':
+      return { details: [], steps: [STEPS.reassignments()], lesson: LESSONS.reassignment };
+  }
+}
+
+function diagnoseLag(episode: Episode, cluster: Cluster, zones: Zones): Diagnosis {
+  const followers = [...shrinksOf(episode)].flatMap(({ partition: position, leader, follower }) => {
+    const partition = cluster.layout.partitions[position];
+    return partition === undefined ? [] : { partition, leader, broker: follower };
+  });
+  const [group] = groupsOf(followers, cluster, zones, 1);
+  if (group === undefined)
+    return { details: [], steps: [STEPS.underReplicated()], lesson: LESSONS.rejoin };
+  const diagnosis = diagnose(group, zones);
+  const size = new Set(group.followers.map(({ partition }) => partition)).size;
+  const isPart = group.followers.length < followers.length;
+  return {
+    ...diagnosis,
+    details: [...(isPart ? [t().shareCause(size)] : []), ...diagnosis.details],
+  };
+}

@@ -1,0 +1,225 @@
+/** What is wrong in the last known state, the worst first. */
+import { groupBy } from '../../../core/group-by';
+import { capitalized, inQuotes } from '../../../i18n/words';
+import { NO_LEADER } from '../../evidence';
+import { LESSONS } from '../../explain/lessons';
+import { logSummary } from '../../explain/messages/log-summary';
+import { partitionsNamed } from '../../explain/tally';
+import type { BrokerRow, SinglePoint } from '../brokers';
+import type { Cluster, Zones } from '../cluster';
+import { groupsOf, type Follower } from '../common-factor';
+import { awaitedBy, type LayoutPartition } from '../layout';
+import {
+  brokersIn,
+  consequences,
+  diagnose,
+  diagnoseAbsence,
+  someBrokers,
+  type Diagnosis,
+} from './factors';
+import type { Item } from './item';
+import { clusterFindings as t } from './messages/cluster-findings';
+import { commonFactors } from './messages/common-factors';
+import { STEPS } from './steps';
+
+const UNDATED = { time: null, lines: [] } as const;
+/** A broker leads too much if it has this many times its even share, among at least this many partitions. */
+const SKEW = { factor: 2, partitions: 3 };
+
+export function offlineFinding({ layout }: Cluster): Item[] {
+  const offline = layout.partitions.filter(({ leader }) => leader === NO_LEADER);
+  const [example] = offline;
+  if (example === undefined) return [];
+  const awaited = [...new Set(offline.flatMap(awaitedBy))].sort((one, other) => one - other);
+  const canElectUncleanly = offline.find(({ replicas }) => replicas?.length !== 1);
+  return [
+    {
+      ...UNDATED,
+      kind: 'offline',
+      tone: 'bad',
+      title: t().offline(offline.length),
+      details: [
+        t().offlineMeans,
+        ...aboutTopics(offline),
+        ...(awaited.length > 0 ? [t().startAwaited(someBrokers(awaited))] : []),
+      ],
+      example,
+      steps: [
+        STEPS.offline(),
+        STEPS.liveBrokers(),
+        ...(canElectUncleanly ? [STEPS.uncleanElection(canElectUncleanly)] : []),
+      ],
+      lesson: LESSONS.noLeader,
+    },
+  ];
+}
+
+export function belowMinIsrFinding({ layout }: Cluster): Item[] {
+  const below = layout.partitions.filter(({ isBelowMinIsr }) => isBelowMinIsr);
+  const [example] = below;
+  if (example === undefined) return [];
+  const assumed = below.find(({ minIsr }) => minIsr?.certain === false)?.minIsr;
+  const smallest = below.reduce(
+    (size, { topic, isr }) => (topic === example.topic ? Math.min(size, isr?.length ?? 1) : size),
+    Infinity,
+  );
+  return [
+    {
+      ...UNDATED,
+      kind: 'belowMinIsr',
+      tone: 'bad',
+      title: t().belowMinIsr(below.length),
+      details: [
+        t().belowMinIsrMeans,
+        ...aboutTopics(below),
+        ...(assumed ? [logSummary().assumesMinIsr(assumed.value)] : []),
+      ],
+      example,
+      steps: [STEPS.belowMinIsr(), STEPS.lowerMinIsr(example.topic, Math.max(1, smallest))],
+      lesson: LESSONS.minIsr,
+    },
+  ];
+}
+
+function aboutTopics(partitions: readonly LayoutPartition[]): string[] {
+  const topics = new Set(partitions.map(({ topic }) => topic));
+  const [only = ''] = topics;
+  const isOneTopic = topics.size === 1 && partitions.length > 1;
+  return [...(isOneTopic ? [commonFactors().topic(inQuotes(only))] : []), ...consequences(topics)];
+}
+
+/** One finding for each group of missing followers with something in common. Without a leader, nobody can fetch. */
+export function underReplicatedFindings(cluster: Cluster, zones: Zones): Item[] {
+  const { partitions, oldestOutput } = cluster.layout;
+  const followers = partitions.flatMap((partition) =>
+    partition.leader === NO_LEADER
+      ? []
+      : partition.missing.map((broker) => ({
+          partition,
+          leader: partition.leader ?? NO_LEADER,
+          broker,
+        })),
+  );
+  // The last states of a log can be hours apart, so they prove no outage.
+  const byPresence = groupBy(
+    followers,
+    ({ broker }) => oldestOutput === null || cluster.serving.has(broker),
+  );
+  const absent = byPresence.get(false);
+  const groups: { followers: readonly Follower[]; diagnosis: Diagnosis; isCommon: boolean }[] =
+    groupsOf(byPresence.get(true) ?? [], cluster, zones).map((group) => ({
+      followers: group.followers,
+      diagnosis: diagnose(group, zones),
+      isCommon: group.kind !== null,
+    }));
+  if (absent !== undefined) {
+    const isOffline = absent.every(({ partition, broker }) =>
+      partition.offlineReplicas?.includes(broker),
+    );
+    const diagnosis = diagnoseAbsence(brokersIn(absent), zones, isOffline);
+    groups.unshift({ followers: absent, diagnosis, isCommon: true });
+  }
+  const sizeOf = (some: readonly Follower[]) => new Set(some.map((each) => each.partition)).size;
+  const total = sizeOf(followers);
+  return groups.map(({ followers: members, diagnosis, isCommon }) => ({
+    ...UNDATED,
+    ...diagnosis,
+    kind: 'underReplicated',
+    tone: 'warning',
+    title:
+      groups.length === 1
+        ? t().underReplicated(total)
+        : (isCommon ? t().partOfUnderReplicated : t().restOfUnderReplicated)(
+            sizeOf(members),
+            total,
+          ),
+    example: members[0]?.partition ?? null,
+  }));
+}
+
+export function leadershipFinding(cluster: Cluster, rows: readonly BrokerRow[]): Item[] {
+  const { partitions, oldestOutput } = cluster.layout;
+  const displaced = partitions.filter(
+    ({ leader, replicas }) =>
+      leader !== null && leader !== NO_LEADER && leader !== (replicas?.[0] ?? leader),
+  );
+  // While the preferred leader is out of the ISR, no election can help, and another finding says why it is out.
+  const movable = displaced.filter(({ replicas, isr }) =>
+    isr?.includes(replicas?.[0] ?? NO_LEADER),
+  );
+  const excessOf = ({ leaders, preferredLeaders }: BrokerRow) =>
+    movable.length > 0 ? leaders - (preferredLeaders ?? leaders) : leaders;
+  const [busiest] = rows.toSorted((one, other) => excessOf(other) - excessOf(one));
+  if (busiest === undefined) return [];
+  const { broker, leaders, preferredLeaders } = busiest;
+  // One broker's log names only its own partitions.
+  const leadsAll = oldestOutput !== null && leaders === partitions.length && leaders > 1;
+  const load = leadsAll
+    ? t().leadsAll(broker, leaders)
+    : t().leadsSome(broker, leaders, preferredLeaders ?? 0);
+  const [example] = movable;
+  if (example !== undefined) {
+    return [
+      {
+        ...UNDATED,
+        kind: 'notOnPreferredLeader',
+        tone: 'warning',
+        title: t().notOnPreferred(displaced.length),
+        details: [
+          ...(excessOf(busiest) > 0 ? [load] : []),
+          t().leadershipStays,
+          ...(movable.length < displaced.length ? [t().onlySomeMovable(movable.length)] : []),
+        ],
+        example,
+        steps: [STEPS.describeTopic(example.topic), STEPS.preferredElection()],
+        lesson: LESSONS.leaderImbalance,
+      },
+    ];
+  }
+  const isSkewed =
+    !cluster.isInDoubt &&
+    rows.length > 1 &&
+    leaders === preferredLeaders &&
+    leaders >= SKEW.partitions &&
+    (leadsAll || leaders > (SKEW.factor * partitions.length) / rows.length);
+  if (!isSkewed) return [];
+  return [
+    {
+      ...UNDATED,
+      kind: 'unevenLeaders',
+      tone: 'warning',
+      title: t().unevenLeaders(broker, leaders, partitions.length),
+      details: [t().unevenAssignment],
+      example: cluster.partitionsOn(broker).find(({ leader }) => leader === broker) ?? null,
+      steps: [STEPS.describeAll()],
+      lesson: LESSONS.leaderImbalance,
+    },
+  ];
+}
+
+export function singlePointFinding(points: readonly SinglePoint[]): Item[] {
+  const partitions = points.flatMap((point) => point.partitions);
+  const [example] = partitions;
+  if (example === undefined) return [];
+  const byReason = groupBy(partitions, ({ replicas, isr }) =>
+    replicas?.length === 1 ? 'oneReplica' : isr?.length === 1 ? 'oneInSync' : 'oneZone',
+  );
+  const hasZone = byReason.has('oneZone');
+  return [
+    {
+      ...UNDATED,
+      kind: 'singlePointOfFailure',
+      tone: 'warning',
+      title: (hasZone ? t().singleZone : t().singleBroker)(partitions.length),
+      details: [...byReason].map(([reason, some]) => t()[reason](partitionsNamed(some))),
+      example,
+      steps: [STEPS.describeTopic(example.topic)],
+      lesson: hasZone ? LESSONS.placement : LESSONS.reassignment,
+    },
+  ];
+}
+
+/** The broker or the zone of a single point of failure, as a sentence begins with it. */
+export function pointName({ brokers, zone }: SinglePoint): string {
+  return zone === null ? capitalized(someBrokers(brokers)) : t().zoneName(inQuotes(zone));
+}

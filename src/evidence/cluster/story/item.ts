@@ -1,0 +1,22 @@
+import type { SourceLine } from '../../evidence';
+import type { Tone } from '../../explain/explanation';
+import type { Lesson } from '../../explain/lessons';
+import type { PartitionId } from '../../explain/partition';
+import type { Step } from './steps';
+
+/** An episode or a finding, in words. */
+export interface Item {
+  readonly kind: string;
+  readonly tone: Tone;
+  /** Null for a finding, and for an episode without a time. */
+  readonly time: number | null;
+  readonly title: string;
+  /** Whole sentences. */
+  readonly details: readonly string[];
+  /** A partition that shows it. Without `stateIndex`, its last state does. */
+  readonly example: (PartitionId & { readonly stateIndex?: number }) | null;
+  readonly lines: readonly SourceLine[];
+  /** Those that only look come first. */
+  readonly steps: readonly Step[];
+  readonly lesson: Lesson;
+}

@@ -1,0 +1,62 @@
+import { counted } from '../../../../i18n/counted';
+import { number } from '../../../../i18n/format';
+import { messages } from '../../../../i18n/messages';
+
+const s = (size: number): string => (size === 1 ? 's' : '');
+
+/** The episodes of a real cluster. `size` is the number of brokers. */
+export const clusterEpisodes = messages('cluster-episodes', {
+  fenced: (brokers: string) => `The controller fences ${brokers}`,
+  sessionLost: (brokers: string, size: number) => `${brokers} disappear${s(size)} from ZooKeeper`,
+  shutdown: (brokers: string, size: number) => `${brokers} shut${s(size)} down`,
+  logDirFailed: (brokers: string) => `A log directory fails on ${brokers}`,
+  rollingRestart: (brokers: string) => `A rolling restart of ${brokers}`,
+  returns: (brokers: string, size: number) => `${brokers} return${s(size)}`,
+  returnsAfterCrash: (brokers: string, size: number) =>
+    `${brokers} return${s(size)} after an unclean shutdown`,
+  startsAgain: (brokers: string, size: number) => `${brokers} start${s(size)} again`,
+  departure: (brokers: string, size: number) => `${brokers} drop${s(size)} out of sync`,
+  rejoin: (brokers: string, size: number) => `${brokers} ${size === 1 ? 'is' : 'are'} back in sync`,
+  lag: (brokers: string) => `Leaders remove ${brokers} for lagging`,
+  flapping: (brokers: string, size: number) =>
+    `${brokers} keep${s(size)} leaving and rejoining ISRs`,
+  catchesUp: (brokers: string, size: number) => `${brokers} ${size === 1 ? 'catches' : 'catch'} up`,
+  preferredElection: (brokers: string) =>
+    `A preferred leader election moves leadership to ${brokers}`,
+  leaderMove: 'Leadership moves',
+  uncleanElection: 'An unclean leader election',
+  reassignment: 'A reassignment moves replicas',
+
+  noChanges: 'The input shows no change of a partition for this.',
+  lostReplica: (count: number) =>
+    `${counted(count, 'partition loses', 'partitions lose')} a replica.`,
+  lostAndNewLeader: (count: number, leaders: number) =>
+    `${counted(count, 'partition loses', 'partitions lose')} a replica, and ${counted(leaders, 'gets', 'get')} a new leader.`,
+  newLeader: (count: number) =>
+    `${counted(count, 'partition gets', 'partitions get')} a new leader.`,
+  removals: (count: number) => `A follower is removed ${number(count)} times in all.`,
+  offline: (count: number) => `${counted(count, 'partition goes', 'partitions go')} offline.`,
+  belowMinIsr: (count: number) =>
+    `${counted(count, 'partition falls', 'partitions fall')} below min.insync.replicas, which blocks acks=all writes.`,
+  regainedLeader: (count: number) =>
+    `${counted(count, 'offline partition gets', 'offline partitions get')} a leader again.`,
+  rejoined: (count: number) =>
+    `${counted(count, 'partition gets', 'partitions get')} a replica back.`,
+  rejoinedWithin: (count: number, length: string) =>
+    `${counted(count, 'partition gets', 'partitions get')} a replica back within ${length}.`,
+  reassigned: (count: number) => `The ISR changes in ${counted(count, 'partition')}.`,
+
+  sameZone: (zone: string) =>
+    `All of these brokers are in zone ${zone}, which suggests that the zone or its network failed.`,
+  fitsCrash:
+    'A new process starts later, and no controlled shutdown is logged, which fits a crash.',
+  fitsAnyOutage: 'A crash, a long pause or a network fault would all fit.',
+  restartTooFast:
+    'Either a broker was stopped before the previous one was in sync, or these partitions have too few replicas for a restart.',
+  causeUnknown:
+    'The input does not say why. Add controller.log for an outage, and the leaders’ server.log for a slow follower.',
+  fitsPreferred: 'Each new leader is the first replica, and the old one stays in sync.',
+  moveUnknown: 'The input does not say why. Add controller.log and describe output.',
+  uncleanLoses: 'A replica that was not in sync took over, so acknowledged records may be lost.',
+  shareCause: (count: number) => `The following holds for ${number(count)} of the partitions.`,
+});

@@ -1,0 +1,49 @@
+import { number } from '../../../../i18n/format';
+import type { Translation } from '../../../../i18n/messages';
+import type { clusterEpisodes as english } from './cluster-episodes';
+
+/** Chinese of cluster-episodes.ts. */
+export const clusterEpisodes: Translation<typeof english> = {
+  fenced: (brokers) => `Controller 隔离 ${brokers}`,
+  sessionLost: (brokers) => `${brokers} 从 ZooKeeper 中消失`,
+  shutdown: (brokers) => `${brokers} 关闭`,
+  logDirFailed: (brokers) => `${brokers} 的日志目录发生故障`,
+  rollingRestart: (brokers) => `滚动重启 ${brokers}`,
+  returns: (brokers) => `${brokers} 恢复`,
+  returnsAfterCrash: (brokers) => `${brokers} 在非正常关闭后恢复`,
+  startsAgain: (brokers) => `${brokers} 重新启动`,
+  departure: (brokers) => `${brokers} 不再同步`,
+  rejoin: (brokers) => `${brokers} 恢复同步`,
+  lag: (brokers) => `${brokers} 因滞后被 leader 移出 ISR`,
+  flapping: (brokers) => `${brokers} 反复离开并重新加入 ISR`,
+  catchesUp: (brokers) => `${brokers} 追上 leader`,
+  preferredElection: (brokers) => `首选 leader 选举把 leader 身份交给 ${brokers}`,
+  leaderMove: 'Leader 发生变更',
+  uncleanElection: '发生 unclean 选举',
+  reassignment: '重分配迁移副本',
+
+  noChanges: '输入中没有与此对应的分区变化。',
+  lostReplica: (count) => `${number(count)} 个分区失去一个副本。`,
+  lostAndNewLeader: (count, leaders) =>
+    `${number(count)} 个分区失去一个副本，${number(leaders)} 个分区更换 leader。`,
+  newLeader: (count) => `${number(count)} 个分区更换 leader。`,
+  removals: (count) => `follower 共被移出 ${number(count)} 次。`,
+  offline: (count) => `${number(count)} 个分区离线。`,
+  belowMinIsr: (count) =>
+    `${number(count)} 个分区的 ISR 小于 min.insync.replicas，acks=all 写入因此被阻止。`,
+  regainedLeader: (count) => `${number(count)} 个离线分区重新有了 leader。`,
+  rejoined: (count) => `${number(count)} 个分区的副本重新加入 ISR。`,
+  rejoinedWithin: (count, length) => `${number(count)} 个分区的副本在 ${length} 内重新加入 ISR。`,
+  reassigned: (count) => `${number(count)} 个分区的 ISR 发生变化。`,
+
+  sameZone: (zone) => `这些 broker 都在可用区 ${zone}，可能是该可用区或其网络发生了故障。`,
+  fitsCrash: '之后有新进程启动，且日志中没有受控关闭，这符合崩溃的特征。',
+  fitsAnyOutage: '崩溃、长时间停顿或网络故障都有可能。',
+  restartTooFast: '要么上一个 broker 还没同步就停止了下一个，要么这些分区的副本太少，经不起重启。',
+  causeUnknown:
+    '输入没有说明原因。请添加 controller.log 以确认是否宕机，添加 leader 的 server.log 以确认 follower 是否滞后。',
+  fitsPreferred: '每个新 leader 都是第一个副本，原 leader 仍保持同步。',
+  moveUnknown: '输入没有说明原因。请添加 controller.log 和 describe 输出。',
+  uncleanLoses: '未同步的副本成为了 leader，已确认的记录可能丢失。',
+  shareCause: (count) => `其中 ${number(count)} 个分区有如下共同点。`,
+};

@@ -1,0 +1,43 @@
+import { counted } from '../../../../i18n/counted';
+import { number } from '../../../../i18n/format';
+import { messages } from '../../../../i18n/messages';
+
+/** What is wrong in a real cluster's last known state. */
+export const clusterFindings = messages('cluster-findings', {
+  offline: (count: number) => `${counted(count, 'partition has', 'partitions have')} no leader`,
+  offlineMeans: 'A partition without a leader can be neither written nor read.',
+  startAwaited: (brokers: string) =>
+    `Bring back ${brokers} first, so that a leader can be elected.`,
+  belowMinIsr: (count: number) =>
+    `${counted(count, 'partition is', 'partitions are')} below min.insync.replicas`,
+  belowMinIsrMeans:
+    'Producers with acks=all get NOT_ENOUGH_REPLICAS until a missing follower has caught up.',
+  underReplicated: (count: number) =>
+    `${counted(count, 'partition is', 'partitions are')} under-replicated`,
+  partOfUnderReplicated: (count: number, total: number) =>
+    `${number(count)} of the ${number(total)} under-replicated partitions`,
+  restOfUnderReplicated: (count: number, _total: number) =>
+    counted(count, 'further under-replicated partition'),
+  notOnPreferred: (count: number) =>
+    `${counted(count, 'partition is not on its', 'partitions are not on their')} preferred leader`,
+  leadsAll: (broker: number, count: number) =>
+    `Broker ${broker} leads all ${number(count)} partitions, so it takes every write.`,
+  leadsSome: (broker: number, count: number, preferred: number) =>
+    `Broker ${broker} leads ${counted(count, 'partition')}, and is the preferred leader of ${number(preferred)}.`,
+  leadershipStays:
+    'A broker that returns leads again only after a preferred leader election, which by default runs every 5 minutes.',
+  onlySomeMovable: (count: number) =>
+    `An election can move only ${number(count)} now, because the preferred leader of the others is not in sync.`,
+  unevenLeaders: (broker: number, count: number, total: number) =>
+    `Broker ${broker} leads ${number(count)} of the ${number(total)} partitions`,
+  unevenAssignment:
+    'It is the first replica of each, so an election would change nothing. Only a reassignment can spread the leaders.',
+  singleBroker: (count: number) =>
+    `${counted(count, 'partition goes', 'partitions go')} offline if a single broker fails`,
+  singleZone: (count: number) =>
+    `${counted(count, 'partition goes', 'partitions go')} offline if a single broker or zone fails`,
+  oneReplica: (partitions: string) => `There is only one replica of ${partitions}.`,
+  oneInSync: (partitions: string) => `Only the leader is in sync for ${partitions}.`,
+  oneZone: (partitions: string) => `One zone holds the whole ISR of ${partitions}.`,
+  zoneName: (zone: string) => `Zone ${zone}`,
+});

@@ -1,0 +1,34 @@
+import { number } from '../../../../i18n/format';
+import type { Translation } from '../../../../i18n/messages';
+import type { clusterFindings as english } from './cluster-findings';
+
+/** Chinese of cluster-findings.ts. */
+export const clusterFindings: Translation<typeof english> = {
+  offline: (count) => `${number(count)} 个分区没有 leader`,
+  offlineMeans: '没有 leader 的分区既不能写入也不能读取。',
+  startAwaited: (brokers) => `请先恢复 ${brokers}，才能选出 leader。`,
+  belowMinIsr: (count) => `${number(count)} 个分区的 ISR 小于 min.insync.replicas`,
+  belowMinIsrMeans: '在缺失的 follower 追上之前，acks=all 的生产者会收到 NOT_ENOUGH_REPLICAS。',
+  underReplicated: (count) => `${number(count)} 个分区副本不足`,
+  partOfUnderReplicated: (count, total) =>
+    `${number(total)} 个副本不足的分区中的 ${number(count)} 个`,
+  restOfUnderReplicated: (count) => `另外 ${number(count)} 个副本不足的分区`,
+  notOnPreferred: (count) => `${number(count)} 个分区的 leader 不是首选 leader`,
+  leadsAll: (broker, count) =>
+    `Broker ${broker} 是全部 ${number(count)} 个分区的 leader，因此承担所有写入。`,
+  leadsSome: (broker, count, preferred) =>
+    `Broker ${broker} 是 ${number(count)} 个分区的 leader，是 ${number(preferred)} 个分区的首选 leader。`,
+  leadershipStays:
+    '恢复的 broker 要等到首选 leader 选举（默认每 5 分钟一次）之后才会重新成为 leader。',
+  onlySomeMovable: (count) =>
+    `现在选举只能切换其中 ${number(count)} 个，因为其余分区的首选 leader 尚未同步。`,
+  unevenLeaders: (broker, count, total) =>
+    `${number(total)} 个分区中有 ${number(count)} 个的 leader 是 broker ${broker}`,
+  unevenAssignment: '它是这些分区的第一个副本，选举不会带来改变。只有重分配才能分散 leader。',
+  singleBroker: (count) => `单个 broker 故障就会使 ${number(count)} 个分区离线`,
+  singleZone: (count) => `单个 broker 或可用区故障就会使 ${number(count)} 个分区离线`,
+  oneReplica: (partitions) => `${partitions} 只有一个副本。`,
+  oneInSync: (partitions) => `${partitions} 只有 leader 处于同步状态。`,
+  oneZone: (partitions) => `${partitions} 的整个 ISR 都在同一个可用区。`,
+  zoneName: (zone) => `可用区 ${zone}`,
+};

@@ -1,0 +1,47 @@
+import { counted } from '../../../../i18n/counted';
+import { number } from '../../../../i18n/format';
+import { messages } from '../../../../i18n/messages';
+
+const was = (size: number): string => (size === 1 ? 'was' : 'were');
+
+/** The clauses of a cluster's headline, and the line under it. */
+export const clusterHeadline = messages('cluster-headline', {
+  both: (past: string, present: string) => `${past}, and ${present}`,
+
+  hadUncleanElection: (count: number) => `${counted(count, 'partition')} had an unclean election`,
+  wasDown: (brokers: string, size: number, length: string) =>
+    `${brokers} ${was(size)} down for ${length}`,
+  wasAway: (brokers: string, size: number, length: string) =>
+    `${brokers} ${was(size)} unavailable for ${length}`,
+  fenced: (brokers: string, size: number) => `${brokers} ${was(size)} fenced`,
+  sessionLost: (brokers: string, _size: number) => `${brokers} disappeared from ZooKeeper`,
+  shutdown: (brokers: string, size: number) => `${brokers} ${was(size)} shut down`,
+  logDirFailed: (brokers: string, _size: number) => `a log directory failed on ${brokers}`,
+  rollingRestart: (brokers: string, _size: number) => `${brokers} were restarted in turn`,
+  leftIsrs: (brokers: string, count: number) => `${brokers} left ${counted(count, 'ISR')}`,
+
+  offline: (count: number) => `${counted(count, 'partition is', 'partitions are')} offline`,
+  mayBeOffline: (count: number) => `${counted(count, 'partition')} may still be offline`,
+  rejectWrites: (count: number) =>
+    `${counted(count, 'partition rejects', 'partitions reject')} acks=all writes`,
+  mayRejectWrites: (count: number) =>
+    `${counted(count, 'partition')} may still reject acks=all writes`,
+  underReplicated: (count: number) =>
+    `${counted(count, 'partition is', 'partitions are')} under-replicated`,
+  mayBeUnderReplicated: (count: number) =>
+    `${counted(count, 'partition')} may still be under-replicated`,
+  noneSeenShort: 'no partition was last seen under-replicated',
+  unknown: 'the present state is unknown',
+  leadsAll: (broker: number, count: number) =>
+    `broker ${broker} leads all ${number(count)} partitions`,
+  healthy: (count: number) =>
+    `${count === 1 ? 'the partition is' : `all ${number(count)} partitions are`} fully replicated`,
+
+  brokers: (count: number) => counted(count, 'broker'),
+  brokersInZones: (count: number, zones: number) =>
+    `${counted(count, 'broker')} in ${counted(zones, 'zone')}`,
+  partitions: (count: number) => counted(count, 'partition'),
+  shortened:
+    'Some partitions keep only their latest states, so the chart and the episodes may count too few.',
+  period: (from: string, to: string) => `${from} to ${to}`,
+});

@@ -1,0 +1,35 @@
+import { number } from '../../../../i18n/format';
+import type { Translation } from '../../../../i18n/messages';
+import type { clusterHeadline as english } from './cluster-headline';
+
+/** Chinese of cluster-headline.ts. */
+export const clusterHeadline: Translation<typeof english> = {
+  both: (past, present) => `${past}，${present}`,
+
+  hadUncleanElection: (count) => `${number(count)} 个分区发生过 unclean 选举`,
+  wasDown: (brokers, _size, length) => `${brokers} 曾宕机 ${length}`,
+  wasAway: (brokers, _size, length) => `${brokers} 曾有 ${length} 不可用`,
+  fenced: (brokers) => `${brokers} 被隔离`,
+  sessionLost: (brokers) => `${brokers} 从 ZooKeeper 中消失`,
+  shutdown: (brokers) => `${brokers} 被关闭`,
+  logDirFailed: (brokers) => `${brokers} 的日志目录发生故障`,
+  rollingRestart: (brokers) => `${brokers} 依次重启`,
+  leftIsrs: (brokers, count) => `${brokers} 曾离开 ${number(count)} 个 ISR`,
+
+  offline: (count) => `目前 ${number(count)} 个分区离线`,
+  mayBeOffline: (count) => `${number(count)} 个分区可能仍然离线`,
+  rejectWrites: (count) => `目前 ${number(count)} 个分区拒绝 acks=all 写入`,
+  mayRejectWrites: (count) => `${number(count)} 个分区可能仍在拒绝 acks=all 写入`,
+  underReplicated: (count) => `目前 ${number(count)} 个分区副本不足`,
+  mayBeUnderReplicated: (count) => `${number(count)} 个分区可能仍然副本不足`,
+  noneSeenShort: '最后看到时没有分区副本不足',
+  unknown: '当前状态未知',
+  leadsAll: (broker, count) => `broker ${broker} 是全部 ${number(count)} 个分区的 leader`,
+  healthy: (count) => `目前全部 ${number(count)} 个分区副本齐全`,
+
+  brokers: (count) => `${number(count)} 个 broker`,
+  brokersInZones: (count, zones) => `${number(count)} 个 broker，分布在 ${zones} 个可用区`,
+  partitions: (count) => `${number(count)} 个分区`,
+  shortened: '部分分区只保留了最近的状态，因此图表和事件中的数量可能偏少。',
+  period: (from, to) => `${from} 至 ${to}`,
+};

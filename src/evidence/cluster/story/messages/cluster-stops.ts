@@ -1,0 +1,64 @@
+import { counted } from '../../../../i18n/counted';
+import { number } from '../../../../i18n/format';
+import { messages } from '../../../../i18n/messages';
+
+/** What stopping brokers would do, and the plan for a rolling restart. */
+export const clusterStops = messages('cluster-stops', {
+  without: (brokers: string) => `Without ${brokers}`,
+  offline: 'Go offline',
+  belowMinIsr: 'Reject writes with acks=all',
+  underReplicated: 'Become under-replicated',
+  newLeader: 'Get a new leader',
+  atLeast: (count: string) => `at least ${count}`,
+  unknownCount: 'unknown',
+  already: (count: string) => `${count} already`,
+
+  offlineAnswer: 'Not safe: partitions would go offline.',
+  blocksWritesAnswer: 'Not safe: partitions would reject writes.',
+  unknownAnswer: 'It is unknown whether this is safe.',
+  neededAnswer: 'No further partition would fail, but stop this only if necessary.',
+  safeAnswer: 'Safe: every partition keeps enough in-sync replicas.',
+  notProven: 'The input does not prove the present state of every partition.',
+  harmPossible: (partitions: string) =>
+    `In the worst state that the input shows, the stop would harm ${partitions}.`,
+  assumesMinIsr: (minimum: number) =>
+    `This assumes that min.insync.replicas=${minimum} applies to those topics.`,
+  needsMinIsr: (size: number) =>
+    `min.insync.replicas is not proven for some topics. They keep accepting acks=all writes only if it is ${size === 1 ? '1' : `at most ${size}`}.`,
+  fromElr: (partitions: string) =>
+    `The new leader of ${partitions} would have to come from the eligible leader replicas (ELR).`,
+  needing: (partitions: string) =>
+    `The stop would delay the recovery of ${partitions}, where writes fail already.`,
+
+  planTitle: 'Rolling restart plan',
+  wholePlan: (brokers: number, batches: number) =>
+    `${counted(brokers, 'broker')} can be restarted in ${counted(batches, 'batch', 'batches')}.`,
+  partialPlan: (brokers: number, total: number) =>
+    `Only ${number(brokers)} of the ${number(total)} brokers can be restarted now.`,
+  noPlan: 'No broker is known to be safe to restart now.',
+  batch: (position: number) => `Batch ${position}`,
+  batchOfZone: (position: number, zone: string) => `Batch ${position} (zone ${zone})`,
+  betweenTitle: 'Between batches',
+  waitForAll:
+    'Wait until no partition is under-replicated. A broker that has started is not yet in sync. After the last batch, run a preferred leader election.',
+  waitForBatch: (count: number) =>
+    `Wait until the batch’s brokers are back in all of their ISRs, so that only the present ${counted(count, 'partition is', 'partitions are')} under-replicated. After the last batch, run a preferred leader election.`,
+  blockedTitle: 'Must not be stopped now',
+  blocked: (brokers: string, reason: string) => `${brokers}: ${reason}`,
+  inDoubtReason: 'The input does not prove the present state of every partition.',
+  unprovenMinIsrReason: (partitions: string) =>
+    `min.insync.replicas is not proven for ${partitions}.`,
+  atMinIsrReason: (partitions: string) =>
+    `The ISR of ${partitions} is exactly at min.insync.replicas.`,
+  belowMinIsrReason: (partitions: string) =>
+    `The ISR of ${partitions} is below min.insync.replicas already.`,
+  offlineReason: (partitions: string) => `There is no leader for ${partitions}.`,
+  warningsTitle: 'Cannot survive any restart',
+  goesOffline: (partitions: string) =>
+    `${partitions} will be offline while the only in-sync replica restarts.`,
+  rejectsWrites: (partitions: string) =>
+    `${partitions} will reject acks=all writes while any replica restarts, because min.insync.replicas needs them all.`,
+  moreWarnings: (count: number) => `The same holds for ${counted(count, 'more topic')}.`,
+  planScope:
+    'The plan considers only partitions. Check that the other brokers can take the load, and that no batch holds a majority of the KRaft controllers.',
+});

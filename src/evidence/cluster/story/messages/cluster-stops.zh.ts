@@ -1,0 +1,55 @@
+import { number } from '../../../../i18n/format';
+import type { Translation } from '../../../../i18n/messages';
+import type { clusterStops as english } from './cluster-stops';
+
+/** Chinese of cluster-stops.ts. */
+export const clusterStops: Translation<typeof english> = {
+  without: (brokers) => `停止 ${brokers} 后`,
+  offline: '离线',
+  belowMinIsr: '拒绝 acks=all 写入',
+  underReplicated: '变为副本不足',
+  newLeader: '更换 leader',
+  atLeast: (count) => `至少 ${count}`,
+  unknownCount: '未知',
+  already: (count) => `已有 ${count} 个`,
+
+  offlineAnswer: '不安全：会有分区离线。',
+  blocksWritesAnswer: '不安全：会有分区拒绝写入。',
+  unknownAnswer: '无法确定这样做是否安全。',
+  neededAnswer: '不会有更多分区出现故障，但请仅在必要时停止。',
+  safeAnswer: '安全：每个分区都仍有足够的同步副本。',
+  notProven: '输入无法证明每个分区的当前状态。',
+  harmPossible: (partitions) => `按输入中最差的状态，停止会影响 ${partitions}。`,
+  assumesMinIsr: (minimum) => `这里假定 min.insync.replicas=${minimum} 适用于这些主题。`,
+  needsMinIsr: (size) =>
+    `部分主题的 min.insync.replicas 未得到证实。只有它不超过 ${size}，这些主题才能继续接受 acks=all 写入。`,
+  fromElr: (partitions) => `${partitions} 的新 leader 只能从 ELR（有资格的 leader 副本）中选出。`,
+  needing: (partitions) => `${partitions} 的写入已经在失败，停止会推迟其恢复。`,
+
+  planTitle: '滚动重启计划',
+  wholePlan: (brokers, batches) => `${number(brokers)} 个 broker 可以分 ${batches} 批重启。`,
+  partialPlan: (brokers, total) =>
+    `${number(total)} 个 broker 中，现在只有 ${number(brokers)} 个可以重启。`,
+  noPlan: '目前无法确定任何 broker 可以安全重启。',
+  batch: (position) => `第 ${position} 批`,
+  batchOfZone: (position, zone) => `第 ${position} 批（可用区 ${zone}）`,
+  betweenTitle: '两批之间',
+  waitForAll:
+    '请等到没有副本不足的分区。broker 已启动并不表示它已同步。最后一批完成后，执行首选 leader 选举。',
+  waitForBatch: (count) =>
+    `请等到这一批 broker 回到它们所有的 ISR，只剩现有的 ${number(count)} 个分区副本不足。最后一批完成后，执行首选 leader 选举。`,
+  blockedTitle: '现在不能停止',
+  blocked: (brokers, reason) => `${brokers}：${reason}`,
+  inDoubtReason: '输入无法证明每个分区的当前状态。',
+  unprovenMinIsrReason: (partitions) => `${partitions} 的 min.insync.replicas 未得到证实。`,
+  atMinIsrReason: (partitions) => `${partitions} 的 ISR 恰好等于 min.insync.replicas。`,
+  belowMinIsrReason: (partitions) => `${partitions} 的 ISR 已经小于 min.insync.replicas。`,
+  offlineReason: (partitions) => `${partitions} 没有 leader。`,
+  warningsTitle: '经不起任何重启的分区',
+  goesOffline: (partitions) => `唯一的同步副本重启期间，${partitions} 会离线。`,
+  rejectsWrites: (partitions) =>
+    `min.insync.replicas 要求所有副本同步，因此任一副本重启期间，${partitions} 都会拒绝 acks=all 写入。`,
+  moreWarnings: (count) => `另有 ${number(count)} 个主题也是如此。`,
+  planScope:
+    '本计划只考虑分区。请确认其余 broker 能承担负载，且没有一批包含过半数的 KRaft controller。',
+};

@@ -1,0 +1,57 @@
+import { number } from '../../../../i18n/format';
+import { messages } from '../../../../i18n/messages';
+
+/** What affected partitions have in common, what that suggests, and what else would fit. */
+export const commonFactors = messages('common-factors', {
+  manyBrokers: (count: number) => `${number(count)} brokers`,
+  missingFollowers: (brokers: string, size: number) =>
+    `The missing ${size === 1 ? 'follower is' : 'followers are'} on ${brokers}.`,
+
+  absent: (brokers: string, size: number) =>
+    `${brokers} ${size === 1 ? 'is' : 'are'} not in the ISR of any partition that has a leader.`,
+  absentInZone: (zone: string) =>
+    `All of them are in zone ${zone}, which suggests that the zone or its network failed.`,
+  absentSuggests: (size: number) =>
+    `${size === 1 ? 'It is' : 'They are'} probably down or fenced. A recent restart or a failed disk would fit too.`,
+  absentAndOffline:
+    'The replicas there are listed as offline, so a broker or its log directories are down.',
+
+  follower: (broker: number) => `The missing follower is broker ${broker}.`,
+  followerSuggests: (broker: number) =>
+    `That points to broker ${broker} itself: a slow or failed disk, long pauses, or its network.`,
+  followerOtherwise: 'Catching up after a restart would fit too.',
+  leader: (leader: number) =>
+    `All are led by broker ${leader}, and different followers are missing.`,
+  leaderSuggests: (leader: number) =>
+    `That points to the leader: with a slow disk or long pauses, broker ${leader} removes healthy followers.`,
+  leaderOtherwise: 'A fault in the leader’s network would fit too.',
+  pair: (leader: number, follower: number) =>
+    `All are led by broker ${leader}, and the missing follower is broker ${follower}.`,
+  pairBothWays: (brokers: string) => `In each, one of ${brokers} leads and the other is missing.`,
+  pairSuggests: (follower: number, leader: number) =>
+    `That points to the link from broker ${follower} to broker ${leader}.`,
+  pairOtherwise: (follower: number) =>
+    `A stuck fetcher thread on broker ${follower} would fit too, since it has separate ones for each leader.`,
+  zone: (zone: string, brokers: string) =>
+    `All missing followers are in zone ${zone}, on ${brokers}.`,
+  zoneSuggests: 'That points to the zone’s network.',
+  zoneOtherwise: 'Shared storage, or a restart of the zone’s brokers, would fit too.',
+  directory: (directory: string, broker: number) =>
+    `All missing replicas are in the log directory ${directory} of broker ${broker}.`,
+  directorySuggests: 'That points to a full or failed disk.',
+  directoryOtherwise: 'A disk that is only slow would fit too.',
+  topic: (topic: string) => `All belong to the topic ${topic}.`,
+  topicSuggests: 'That points to a burst of writes to this topic.',
+  topicOtherwise: 'A replication throttle that was left behind would fit too.',
+  nothingInCommon:
+    'They share no broker, zone, log directory or topic, which fits a cluster-wide overload or several separate faults.',
+
+  consumerGroups:
+    'The failing partitions include some of __consumer_offsets, so some consumer groups cannot commit offsets.',
+  transactions:
+    'The failing partitions include some of __transaction_state, so some transactions cannot begin or commit.',
+  schemaRegistry:
+    'The failing partitions include that of _schemas, so Schema Registry cannot register schemas.',
+  connect:
+    'A failing topic is named like one of Kafka Connect’s, so connectors may be unable to save their state.',
+});

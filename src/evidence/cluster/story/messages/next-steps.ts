@@ -1,0 +1,26 @@
+import { messages } from '../../../../i18n/messages';
+
+/** What each suggested command is for. */
+export const nextSteps = messages('next-steps', {
+  underReplicated: 'List the partitions that are under-replicated now.',
+  belowMinIsr: 'List the partitions that are below min.insync.replicas now.',
+  offline: 'List the partitions that have no leader now.',
+  describeAll: 'Show the leaders, replicas and ISRs of all partitions.',
+  describeTopic: (topic: string) => `Show the leaders, replicas and ISRs of ${topic}.`,
+  topicSettings: (topic: string) => `Show the settings of ${topic}.`,
+  liveBrokers: 'List the brokers that are up, with their zones.',
+  logDirectories: (brokers: string) => `Show the log directories of ${brokers}, with any errors.`,
+  fetcherLines: (follower: number, leader: number) =>
+    `On broker ${follower}, look for errors in fetching from broker ${leader}.`,
+  reassignments: 'List the reassignments in progress.',
+  consumerGroups: 'Look for consumer groups whose offset is beyond the end of a log.',
+  preferredElection:
+    'Move leadership to the preferred leaders. Recent writes with acks=1 can be lost in the move.',
+  uncleanElection: (partition: string) =>
+    `As a last resort, elect a replica of ${partition} that is not in sync. This can lose acknowledged records.`,
+  lowerMinIsr: (topic: string) =>
+    `As a last resort, accept writes to ${topic} with fewer copies. One more failure can then lose acknowledged records, so set it back afterwards.`,
+  looks: 'Read-only',
+  changes: 'Changes the cluster',
+  losesData: 'Can lose data',
+});

@@ -1,0 +1,58 @@
+/** Words a restart plan. */
+import { groupBy } from '../../../core/group-by';
+import { brokersNamed, capitalized } from '../../../i18n/words';
+import type { Brokers } from '../../evidence';
+import { partitionsNamed } from '../../explain/tally';
+import { brokersByZone, type Cluster, type Zones } from '../cluster';
+import type { RestartPlan } from '../restart-plan';
+import { countsOf } from '../what-if';
+import { clusterStops as t } from './messages/cluster-stops';
+import { STEPS, type Step } from './steps';
+
+export interface PlanInWords {
+  readonly summary: string;
+  /** `zone` is set if the batch is exactly one zone. */
+  readonly batches: readonly { readonly brokers: Brokers; readonly zone: string | null }[];
+  /** What to wait for after each batch, and how to see it. Null without a batch. */
+  readonly between: { readonly text: string; readonly steps: readonly Step[] } | null;
+  /** One sentence for each reason. */
+  readonly blocked: readonly string[];
+  /** One sentence for each topic that cannot survive a restart. */
+  readonly warnings: readonly string[];
+  readonly caveats: readonly string[];
+}
+
+export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones): PlanInWords {
+  const { batches, blocked, unprotected } = plan;
+  const zoneOf = new Map(
+    [...brokersByZone(cluster.brokers, zones)].map(([zone, brokers]) => [brokers.join(), zone]),
+  );
+  const { underReplicated } = countsOf(cluster);
+  const reasons = groupBy(blocked, ({ reason, partitions }) =>
+    reason === 'inDoubt' ? t().inDoubtReason : t()[`${reason}Reason`](partitionsNamed(partitions)),
+  );
+  return {
+    summary:
+      batches.length === 0
+        ? t().noPlan
+        : blocked.length === 0
+          ? t().wholePlan(cluster.brokers.length, batches.length)
+          : t().partialPlan(cluster.brokers.length - blocked.length, cluster.brokers.length),
+    batches: batches.map((brokers) => ({ brokers, zone: zoneOf.get(brokers.join()) ?? null })),
+    between:
+      batches.length === 0
+        ? null
+        : {
+            text: underReplicated === 0 ? t().waitForAll : t().waitForBatch(underReplicated),
+            steps: [STEPS.underReplicated(), STEPS.preferredElection()],
+          },
+    blocked: [...reasons].map(([reason, group]) =>
+      t().blocked(capitalized(brokersNamed(group.map(({ broker }) => broker))), reason),
+    ),
+    warnings: [...groupBy(unprotected, ({ topic }) => topic).values()].map((partitions) => {
+      const isAlone = partitions.every(({ isr }) => (isr?.length ?? 0) <= 1);
+      return (isAlone ? t().goesOffline : t().rejectsWrites)(partitionsNamed(partitions));
+    }),
+    caveats: batches.length === 0 ? [] : [t().planScope],
+  };
+}

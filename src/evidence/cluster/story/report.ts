@@ -1,0 +1,179 @@
+/** The story as a Markdown document for a post-mortem. Everything that comes from the input stays text. */
+import { oneLine } from '../../../i18n/user-text';
+import { brokersNamed, paragraph, series } from '../../../i18n/words';
+import { lessonHash } from '../../explain/lessons';
+import { logOverview } from '../../explain/messages/log-overview';
+import { partitionName } from '../../explain/partition';
+import { adviceOn } from '../../explain/restart';
+import { timeParts } from '../../explain/time';
+import type { Cluster, Zones } from '../cluster';
+import type { ClusterHistory } from '../history/episode';
+import { restartPlan } from '../restart-plan';
+import { brokerTable } from './broker-table';
+import { chartOf, MARK_RADIUS } from './chart';
+import { pointName } from './findings';
+import type { Item } from './item';
+import { clusterReport as t } from './messages/cluster-report';
+import { clusterStops } from './messages/cluster-stops';
+import { nextSteps } from './messages/next-steps';
+import { describePlan } from './plan';
+import type { Step } from './steps';
+import { storyOf, type Story } from './story';
+import { textChart } from './text-chart';
+
+const CHART = { width: 860, height: 200 };
+const LISTED = { episodes: 20, partitions: 20, warnings: 50 };
+
+/** `pageUrl` is where the lessons are. */
+export function reportOf(
+  cluster: Cluster,
+  history: ClusterHistory,
+  { zones, pageUrl }: { zones: Zones; pageUrl: string },
+): string {
+  const story = storyOf(cluster, history, { zones, episodesMax: LISTED.episodes });
+  const { episodes, findings, omittedEpisodes, singlePoints } = story;
+  const hasChart = story.series.length > 0;
+  const section = (title: string, blocks: readonly string[]): string[] =>
+    blocks.length === 0 ? [] : [`## ${title}`, ...blocks];
+  const [head = [], ...rows] = brokerTable(story.brokers, zones).map((row) => row.map(text));
+  const advice = adviceOn(cluster);
+  const doubts =
+    advice === null
+      ? [logOverview().needsOutput]
+      : [
+          ...advice.doubts,
+          ...(advice.doubts.length > 0 ? [advice.remedy] : []),
+          ...advice.minIsrAdvice,
+        ];
+  const blocks = [
+    `# ${text(story.headline)}`,
+    text(story.scope),
+    // Some viewers, such as GitHub's, show no embedded picture.
+    ...(hasChart ? [`![${t().chartTitle}][chart]`, code(textChart(story.series))] : []),
+    ...section(t().episodesTitle, [
+      ...episodes.flatMap((item, index) => itemBlocks(item, `${index + 1}. `, pageUrl)),
+      ...(omittedEpisodes > 0 ? [t().omittedEpisodes(omittedEpisodes)] : []),
+    ]),
+    ...section(t().findingsTitle, [
+      ...story.caveats.map(text),
+      ...findings.flatMap((item) => itemBlocks(item, '', pageUrl)),
+    ]),
+    ...section(t().brokersTitle, [
+      [head, head.map(() => '---'), ...rows].map((row) => `| ${row.join(' | ')} |`).join('\n'),
+    ]),
+    ...section(
+      t().singlePointsTitle,
+      list(
+        singlePoints.map((point) => {
+          const names = point.partitions.slice(0, LISTED.partitions).map(partitionName);
+          const more = point.partitions.length - names.length;
+          const listed = more > 0 ? t().andMore(series(names), more) : series(names);
+          return t().labelled(pointName(point), listed);
+        }),
+      ),
+    ),
+    ...section(clusterStops().planTitle, planBlocks(cluster, zones)),
+    ...section(t().doubtsTitle, list(doubts)),
+    ...(hasChart ? [`[chart]: data:image/svg+xml;base64,${base64(chartSvg(story))}`] : []),
+  ];
+  return `${blocks.join('\n\n')}\n`;
+}
+
+function itemBlocks(item: Item, numbering: string, pageUrl: string): string[] {
+  const { time, title, details, example, lines, steps, lesson } = item;
+  const when = time === null ? null : timeParts(time);
+  const quoted = lines
+    .filter(({ file }) => file !== '')
+    .map(({ file, line, text: quote }) => `${file}:${line}: ${quote}`);
+  return [
+    `### ${numbering}${text(when ? t().labelled(`${when.date} ${when.clock.slice(0, 8)}`, title) : title)}`,
+    text(paragraph([...details, ...(example ? [t().example(partitionName(example))] : [])])),
+    ...(quoted.length > 0 ? [code(quoted)] : []),
+    ...steps.flatMap(stepBlocks),
+    `[${t().lesson}](<${pageUrl}${lessonHash(lesson)}>)`,
+  ];
+}
+
+function stepBlocks({ risk, purpose, command }: Step): string[] {
+  return [t().labelled(`**${nextSteps()[risk]}**`, text(purpose)), code([command], 'sh')];
+}
+
+function planBlocks(cluster: Cluster, zones: Zones): string[] {
+  const plan = describePlan(cluster, restartPlan(cluster, zones), zones);
+  const { batch, betweenTitle, blockedTitle, warningsTitle, moreWarnings } = clusterStops();
+  const titled = (title: string, blocks: readonly string[]): string[] =>
+    blocks.length === 0 ? [] : [`### ${title}`, ...blocks];
+  const more = plan.warnings.length - LISTED.warnings;
+  return [
+    text(paragraph([plan.summary, ...plan.caveats])),
+    ...list(
+      plan.batches.map(({ brokers }, index) =>
+        t().labelled(batch(index + 1), brokersNamed(brokers)),
+      ),
+    ),
+    ...titled(
+      betweenTitle,
+      plan.between ? [text(plan.between.text), ...plan.between.steps.flatMap(stepBlocks)] : [],
+    ),
+    ...titled(blockedTitle, list(plan.blocked)),
+    ...titled(
+      warningsTitle,
+      list([...plan.warnings.slice(0, LISTED.warnings), ...(more > 0 ? [moreWarnings(more)] : [])]),
+    ),
+  ];
+}
+
+/** Escapes whatever Markdown or HTML could take for markup, and what a viewer would turn into a link or a mention. */
+function text(plain: string): string {
+  return oneLine(plain)
+    .replaceAll(/[\\`*_[\]<>|&~#$@!]|:(?=\/\/)|(?<=www)\./gi, String.raw`\$&`)
+    .replace(/^([-+=]|\d+(?=[.)] ))/, (start) => (/\d/.test(start) ? `${start}\\` : `\\${start}`));
+}
+
+function list(items: readonly string[]): string[] {
+  return items.length === 0 ? [] : [items.map((item) => `- ${text(item)}`).join('\n')];
+}
+
+/** The fence is longer than any run of backticks inside it. */
+function code(lines: readonly string[], language = 'text'): string {
+  const body = lines.map(oneLine).join('\n');
+  const fence = '`'.repeat(
+    Math.max(2, ...(body.match(/`+/g) ?? []).map(({ length }) => length)) + 1,
+  );
+  return `${fence}${language}\n${body}\n${fence}`;
+}
+
+function chartSvg(story: Story): string {
+  const { width, height } = CHART;
+  const chart = chartOf(story, CHART);
+  const label = (x: number, y: number, content: string | number, attributes: string): string =>
+    `<text x="${x.toFixed(1)}" y="${y.toFixed(1)}" ${attributes}>${content}</text>`;
+  const legend = 24;
+  return [
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height + legend}" viewBox="0 ${-legend} ${width} ${height + legend}" font-family="sans-serif" font-size="13" fill="#53616f">`,
+    `<rect y="${-legend}" width="100%" height="100%" fill="#fff"/>`,
+    label(chart.left, -6, `□ ${t().underReplicated}`, 'fill="#8a5a00"'),
+    `<path d="${chart.underReplicated}" fill="#fff4dc" stroke="#8a5a00"/>`,
+    ...(chart.offline === null
+      ? []
+      : [
+          label(chart.left + 180, -6, `■ ${t().offline}`, 'fill="#c4313b"'),
+          `<path d="${chart.offline}" fill="#c4313b"/>`,
+        ]),
+    ...chart.counts.map(({ y, label: count }) =>
+      label(chart.left - 14, y + 4, count, 'text-anchor="end"'),
+    ),
+    ...chart.times.map(({ x, label: time }) => label(x, height - 5, time, 'text-anchor="middle"')),
+    ...chart.marks.flatMap(({ x, y, label: position }) => [
+      `<circle cx="${x.toFixed(1)}" cy="${y.toFixed(1)}" r="${MARK_RADIUS}" fill="#16202c"/>`,
+      label(x, y + 4.5, position, 'text-anchor="middle" fill="#fff"'),
+    ]),
+    '</svg>',
+  ].join('');
+}
+
+function base64(content: string): string {
+  return btoa(
+    Array.from(new TextEncoder().encode(content), (byte) => String.fromCharCode(byte)).join(''),
+  );
+}

@@ -1,0 +1,70 @@
+/** Words the result of a what-if. */
+import { number } from '../../../i18n/format';
+import type { Tone } from '../../explain/explanation';
+import { partitionsNamed, sayOf } from '../../explain/tally';
+import { verdictOf, type StopVerdict } from '../brokers';
+import type { Cluster } from '../cluster';
+import type { LayoutPartition } from '../layout';
+import type { WhatIf } from '../what-if';
+import { consequences } from './factors';
+import { clusterStops as t } from './messages/cluster-stops';
+
+export const VERDICT_TONES: Readonly<Record<StopVerdict, Tone>> = {
+  offline: 'bad',
+  blocksWrites: 'bad',
+  unknown: 'warning',
+  needed: 'warning',
+  safe: 'good',
+};
+
+/** The effects of a stop, the worst first. */
+const EFFECTS = ['offline', 'belowMinIsr', 'underReplicated', 'newLeader'] as const;
+
+export interface StopAnswer {
+  readonly verdict: StopVerdict;
+  readonly answer: string;
+  readonly effects: readonly {
+    readonly effect: (typeof EFFECTS)[number];
+    readonly name: string;
+    readonly count: string;
+    /** How many other partitions are in that condition already. Null if there are none. */
+    readonly already: string | null;
+    readonly partitions: readonly LayoutPartition[];
+  }[];
+  /** Whole sentences. The doubts about the input are not among them. */
+  readonly reasons: readonly string[];
+}
+
+export function describeStop(cluster: Cluster, result: WhatIf): StopAnswer {
+  const { affected, fromElr, needing, smallestUnprovenIsr, safe } = result;
+  const verdict = verdictOf(result);
+  const harmed = [...affected.offline, ...affected.belowMinIsr];
+  const assumed = affected.belowMinIsr.find(({ minIsr }) => minIsr?.certain === false)?.minIsr;
+  return {
+    verdict,
+    answer: t()[`${verdict}Answer`],
+    effects: EFFECTS.map((effect) => {
+      const partitions = affected[effect];
+      const known = number(partitions.length);
+      const isOpen = effect === 'belowMinIsr' && smallestUnprovenIsr !== null;
+      const already = effect === 'newLeader' ? 0 : result.before[effect];
+      return {
+        effect,
+        name: t()[effect],
+        count: !isOpen ? known : partitions.length > 0 ? t().atLeast(known) : t().unknownCount,
+        already: already > 0 ? t().already(number(already)) : null,
+        partitions,
+      };
+    }),
+    reasons: [
+      ...(safe === null && (cluster.isInDoubt || cluster.layout.contested.length > 0)
+        ? [harmed.length > 0 ? t().harmPossible(partitionsNamed(harmed)) : t().notProven]
+        : []),
+      ...consequences(harmed.map(({ topic }) => topic)),
+      ...(assumed ? [t().assumesMinIsr(assumed.value)] : []),
+      ...(smallestUnprovenIsr === null ? [] : [t().needsMinIsr(smallestUnprovenIsr)]),
+      ...sayOf(fromElr, t().fromElr),
+      ...sayOf(needing, t().needing),
+    ],
+  };
+}

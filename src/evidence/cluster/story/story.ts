@@ -1,0 +1,103 @@
+/** The story of a cluster in the chosen language: a headline, its episodes, and what is wrong now. */
+import { number } from '../../../i18n/format';
+import { brokersNamed } from '../../../i18n/words';
+import { logDoubts } from '../../explain/messages/log-doubts';
+import { logOverview } from '../../explain/messages/log-overview';
+import { sayOf } from '../../explain/tally';
+import { timeParts } from '../../explain/time';
+import { brokerRows, singlePoints, type BrokerRow, type SinglePoint } from '../brokers';
+import { brokersByZone, type Cluster, type Zones } from '../cluster';
+import { mostImportant, type ClusterHistory } from '../history/episode';
+import type { Point } from '../history/series';
+import { describeEpisode } from './episodes';
+import {
+  belowMinIsrFinding,
+  leadershipFinding,
+  offlineFinding,
+  singlePointFinding,
+  underReplicatedFindings,
+} from './findings';
+import { headlineOf } from './headline';
+import type { Item } from './item';
+import { clusterHeadline as t } from './messages/cluster-headline';
+
+/** How many episodes make a short list. */
+const EPISODES_SHOWN = 5;
+
+export interface Story {
+  readonly headline: string;
+  /** The size of the cluster, and the period. */
+  readonly scope: string;
+  /** Empty if no partition was under-replicated or offline at any known time. */
+  readonly series: readonly Point[];
+  /** The most important, in order. */
+  readonly episodes: readonly Item[];
+  readonly omittedEpisodes: number;
+  readonly findings: readonly Item[];
+  /** Why the story may be outdated or incomplete. */
+  readonly caveats: readonly string[];
+  readonly brokers: readonly BrokerRow[];
+  readonly singlePoints: readonly SinglePoint[];
+}
+
+export function storyOf(
+  cluster: Cluster,
+  history: ClusterHistory,
+  {
+    zones = cluster.zones,
+    episodesMax = EPISODES_SHOWN,
+  }: { zones?: Zones; episodesMax?: number } = {},
+): Story {
+  const { episodes, series, lastEvents, omittedEpisodes } = history;
+  const brokers = brokerRows(cluster, lastEvents);
+  // Only an output shows the present ISRs.
+  const points = cluster.layout.oldestOutput === null ? [] : singlePoints(cluster, zones);
+  const shown = mostImportant(episodes, episodesMax);
+  return {
+    headline: headlineOf(cluster, episodes, brokers),
+    scope: scopeOf(cluster, series, zones),
+    series: series.some((point) => point.underReplicated + point.offline > 0) ? series : [],
+    episodes: shown.map((episode) => describeEpisode(episode, cluster, zones)),
+    omittedEpisodes: omittedEpisodes + episodes.length - shown.length,
+    findings: [
+      ...offlineFinding(cluster),
+      ...belowMinIsrFinding(cluster),
+      ...underReplicatedFindings(cluster, zones),
+      ...leadershipFinding(cluster, brokers),
+      ...singlePointFinding(points),
+    ],
+    caveats: [...caveatsOf(cluster), ...(history.isShortened ? [t().shortened] : [])],
+    brokers,
+    singlePoints: points,
+  };
+}
+
+function scopeOf({ brokers, layout }: Cluster, series: readonly Point[], zones: Zones): string {
+  const zoneCount = brokersByZone(brokers, zones).size;
+  const [from, to] = [series[0], series.at(-1)].map((point) => point && timeParts(point.time));
+  const minute = (clock: string): string => clock.slice(0, 5);
+  return [
+    zoneCount > 0 ? t().brokersInZones(brokers.length, zoneCount) : t().brokers(brokers.length),
+    t().partitions(layout.partitions.length),
+    ...(from && to
+      ? [
+          t().period(
+            `${from.date} ${minute(from.clock)}`,
+            to.date === from.date ? minute(to.clock) : `${to.date} ${minute(to.clock)}`,
+          ),
+        ]
+      : []),
+  ].join(' · ');
+}
+
+export function caveatsOf({ layout }: Cluster): string[] {
+  const { disputed, lateOutages, troubled, contested } = layout;
+  return [
+    ...(disputed.length > 0
+      ? [logOverview().disputed(number(disputed.length), disputed.length)]
+      : []),
+    ...(lateOutages.length > 0 ? [logDoubts().lateOutage(brokersNamed(lateOutages))] : []),
+    ...sayOf(troubled, logDoubts().lateTrouble),
+    ...sayOf(contested, logDoubts().rivals),
+  ];
+}

@@ -1,0 +1,72 @@
+/** One pass over all partitions, which keeps what the views of the whole cluster need and none of the partitions. */
+import type { BrokerEvent, PartitionEvidence } from '../evidence';
+import { partitionName } from '../explain/partition';
+import { findChanges } from './history/changes';
+import { mostImportant, type ClusterHistory } from './history/episode';
+import { EpisodeBuilder } from './history/episode-builder';
+import { Outages } from './history/outages';
+import { SeriesBuilder } from './history/series';
+import { LayoutBuilder, type Layout } from './layout';
+
+/** The most important episodes that are kept. */
+const EPISODES_MAX = 100;
+
+/** Plain data that a worker can post. */
+export interface Survey {
+  readonly layout: Layout;
+  readonly history: ClusterHistory;
+}
+
+export function surveyOf(
+  partitions: Iterable<PartitionEvidence>,
+  brokerEvents: readonly BrokerEvent[],
+): Survey {
+  const outages = new Outages(brokerEvents);
+  const hasBrokerRecords = brokerEvents.some(({ lines }) =>
+    lines.some(({ form }) => form === 'brokerRecord'),
+  );
+  const [layout, builder, series] = [
+    new LayoutBuilder(),
+    new EpisodeBuilder(),
+    new SeriesBuilder(),
+  ];
+  let unplaced = 0;
+  let isShortened = false;
+  for (const partition of partitions) {
+    const position = layout.add(partition) ?? --unplaced;
+    isShortened ||= partition.omittedStates > 0;
+    series.beginPartition();
+    findChanges(
+      partition,
+      { outages, hasBrokerRecords },
+      {
+        change: (change) => {
+          builder.add(partition, position, change);
+        },
+        condition: (condition) => {
+          series.add(condition);
+        },
+      },
+    );
+  }
+  const all = builder.finish(outages.causes);
+  const episodes = mostImportant(all, EPISODES_MAX);
+  for (const { time } of episodes) if (time !== null) series.cover(time);
+  return {
+    layout: layout.finish(),
+    history: {
+      episodes,
+      omittedEpisodes: all.length - episodes.length,
+      isShortened,
+      series: series.finish(),
+      lastEvents: outages.lastEvents(),
+    },
+  };
+}
+
+/** The partitions that the episodes open, which must keep their whole history. */
+export function featuredIn({ history }: Survey): Set<string> {
+  return new Set(
+    history.episodes.flatMap(({ typical }) => (typical ? partitionName(typical) : [])),
+  );
+}
