@@ -68,8 +68,11 @@ test('describe output pasted on another page gets advice, and more can be added'
     const event = new Event('paste', { bubbles: true });
     document.body.dispatchEvent(Object.defineProperty(event, 'clipboardData', { value }));
   }, sample('describe-zookeeper-no-leader'));
-  await expect(page.getByRole('heading', { name: '4 partitions found' })).toBeVisible();
-  await expect(page.getByTestId('restart-advice')).toContainText('Broker 1001: No.');
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('offline');
+  await page.getByRole('button', { name: /^Broker 1001/ }).click();
+  await expect(page.getByTestId('stop-result')).toContainText('Not safe');
+  await page.getByText('Next step').first().click();
+  expect(await violationsInBothThemes(page)).toEqual([]);
 
   await page.getByRole('button', { name: 'Add more logs' }).click();
   await page.getByTestId('log-files').setInputFiles([
@@ -80,6 +83,7 @@ test('describe output pasted on another page gets advice, and more can be added'
     },
     { name: '0.index', mimeType: 'application/octet-stream', buffer: Buffer.alloc(4096) },
   ]);
+  await page.getByRole('button', { name: 'All 5 partitions' }).click();
   const links = page.getByTestId('partitions').getByRole('link');
   await expect(links.first()).toHaveText('sensor.temp-0');
   await expect(page.getByTestId('read-counts')).toContainText('1 file was skipped');
@@ -102,13 +106,33 @@ test(
       mimeType: 'text/plain',
       buffer: Buffer.from(rows.join('\n')),
     });
+    await page.getByRole('button', { name: 'All 50,000 partitions' }).click({ timeout: 60_000 });
     const links = page.getByTestId('partitions').getByRole('link');
-    await expect(links).toHaveCount(50, { timeout: 60_000 });
+    await expect(links).toHaveCount(50);
     await expect(links.first()).toHaveText('t312-34');
     await page.getByRole('button', { name: 'Show more' }).click();
     await expect(links).toHaveCount(100);
     await page.getByRole('searchbox').fill('t499-99');
     await expect(links).toHaveText(['t499-99']);
+  },
+);
+
+test(
+  'the views of a cluster are accessible, and fit a phone',
+  FULL,
+  async ({ simulator, page }) => {
+    await simulator.open('#/logs/cluster-example');
+    await page.getByRole('button', { name: 'Zone a' }).click();
+    await page.getByText('Log lines and next step').first().click();
+    for (const width of [1366, 390]) {
+      await page.setViewportSize({ width, height: 844 });
+      for (const name of ['Story', 'Brokers', 'Restart plan']) {
+        await page.getByRole('button', { name, exact: true }).click();
+        expect(await violationsInBothThemes(page), name).toEqual([]);
+        const main = page.getByRole('main');
+        expect(await main.evaluate((each) => each.scrollWidth - each.clientWidth), name).toBe(0);
+      }
+    }
   },
 );
 
@@ -129,9 +153,9 @@ test('a later log line takes a yes back, although the line is not recognized', a
     'Topic: t\tPartitionCount: 2\tReplicationFactor: 3\tConfigs: min.insync.replicas=2';
   await simulator.open('#/logs');
   await read(page, `2025-03-04 10:00:00\n${header}\n${row(0)}${row(1)}`);
-  const advice = page.getByTestId('restart-advice');
-  await expect(advice).toContainText('Yes');
+  const advice = page.getByTestId('broker-tiles');
+  await expect(advice).toContainText('Safe');
   await page.getByRole('button', { name: 'Add more logs' }).click();
   await read(page, '[2025-03-04 10:05:00,000] ERROR Out of memory (kafka.Kafka$)');
-  await expect(advice).not.toContainText('Yes');
+  await expect(advice).not.toContainText('Safe');
 });

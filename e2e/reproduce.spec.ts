@@ -22,7 +22,7 @@ test('the example plays, and is reproduced in the sandbox, where an event shows 
 }) => {
   test.slow();
   await simulator.open('#/logs');
-  await page.getByText('Try an example').click();
+  await page.getByText('Example: one partition').click();
   await expect(simulator.stage).toBeVisible();
   await simulator.press('End');
   await simulator.press('PageUp', 2);

@@ -87,7 +87,7 @@ test('a broker crashes in the sandbox, and the stored run opens after a reload',
 
 test('the log reader’s worker reads the example', async ({ webKit }) => {
   await webKit.open('#/logs');
-  await webKit.click('a, button', 'Try an example');
+  await webKit.click('a, button', 'Example: one partition');
   await webKit.waitFor(byId('findings'));
   await webKit.expectNoWarning();
 });

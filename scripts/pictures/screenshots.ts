@@ -19,6 +19,10 @@ const SCREENSHOTS: Readonly<Record<string, readonly [hash: string, prepare?: Pre
       await page.keyboard.press('PageDown');
     },
   ],
+  'cluster-story': [
+    '#/logs/cluster-example',
+    (page) => page.getByRole('button', { name: 'Zone a' }).click(),
+  ],
   lessons: [
     '#/kafka/leader-failover/elected',
     async (page) => {

@@ -18,7 +18,7 @@ import { adviceOn, safeToRestart } from '../evidence/explain/restart';
 import { timeParts } from '../evidence/explain/time';
 import { SETTING_NAMES } from '../evidence/store/settings';
 import { oneLine } from '../i18n/user-text';
-import { braces } from '../i18n/words';
+import { braces, capitalized } from '../i18n/words';
 import { doubtsAbout, type ClusterInput } from './read-cluster';
 
 /** Ranking needs all partitions in memory. More than this are printed by name as they come. */
@@ -51,7 +51,7 @@ export function* safetyLines(cluster: Cluster): Generator<string> {
         : 'Stopping any broker would harm or delay some partition.'
       : safe.length === cluster.brokers.length
         ? 'Any one broker can be restarted.'
-        : `Any one of these can be restarted: ${someBrokers(safe)}.`;
+        : `${capitalized(someBrokers(safe))} can be restarted${safe.length > 1 ? ', one at a time' : ''}.`;
   yield `\n${which} See isrscope what-if and isrscope restart-plan.`;
   yield* doubts;
 }

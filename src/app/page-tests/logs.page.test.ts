@@ -95,7 +95,7 @@ test('text that is no log stays in the box, as text, and the commands are shown'
 
 test('the example lists its events, and its file opens again', async () => {
   await open('#/logs');
-  await click(link(/^Try an example/));
+  await click(link('Example: one partition'));
   await click(button(/^All \d+ events/));
   await click(button(/loses its leader/));
   await expectText('broker-1', 'Fenced');
@@ -114,6 +114,7 @@ test('many partitions are listed a page at a time, the worst first, and can be s
   );
   await open('#/logs');
   await upload('log-files', 'all.txt', rows.join('\n'));
+  await click(button('All 300 partitions'));
   await expect.poll(partitions).toHaveLength(50);
   expect(partitions()[0]).toBe('t1-34');
   await click(button(/^Show more/));

@@ -64,7 +64,7 @@ export function lastStateOf(partition: PartitionEvidence): PartitionState | null
   return state;
 }
 
-/** The last of the largest ISRs, which stands in for the replicas where no line lists them. */
+/** The last of the largest ISRs, which is used for the replicas where no line lists them. */
 export function fullestIsr({ states }: PartitionEvidence): Brokers {
   return states.reduce<Brokers>(
     (fullest, { isr }) => (isr !== null && isr.length >= fullest.length ? isr : fullest),

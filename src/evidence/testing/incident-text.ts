@@ -1,7 +1,9 @@
 /** The lines that Kafka 4.4 logs when brokers of a cluster of any size leave and return. */
+import { timeParts } from '../explain/time';
 import { placedTopics, topicText, type ClusterShape } from './cluster-text';
 
-const START_MS = Date.UTC(2025, 2, 4, 10);
+/** 2025-03-04 10:00 UTC. */
+const START_MS = 1_741_082_400_000;
 
 interface Partition {
   readonly topic: string;
@@ -175,5 +177,6 @@ export class IncidentText {
 }
 
 function stamp(second: number): string {
-  return new Date(START_MS + second * 1000).toISOString().replace('T', ' ').slice(0, -1);
+  const { date, clock } = timeParts(START_MS + second * 1000);
+  return `${date} ${clock}`;
 }

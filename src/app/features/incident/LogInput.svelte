@@ -74,7 +74,12 @@
     <button type="submit" class="primary">{t().readButton}</button>
     <button type="button" onclick={() => filePicker?.click()}>{t().filesButton}</button>
     <button type="button" onclick={() => folderPicker?.click()}>{t().folderButton}</button>
-    {#if offersExample}<a href="#/logs/example">{t().exampleLink}</a>{/if}
+    {#if offersExample}
+      <span>
+        <a href="#/logs/cluster-example">{t().clusterExampleLink}</a>
+        <a href="#/logs/example">{t().exampleLink}</a>
+      </span>
+    {/if}
   </div>
   <p id="{id}-privacy"><strong>{t().privacy}</strong> {t().privacyDetail}</p>
   <input
@@ -127,8 +132,13 @@
     padding: 9px 18px;
     font-size: 15px;
   }
-  a {
+  span {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 20px;
     margin-left: auto;
+  }
+  a {
     padding: 10px 0;
     color: var(--accent);
     font-weight: 600;

@@ -10,7 +10,13 @@
 {#if incident.origin === 'own'}
   <ReadCounts evidence={incident.evidence} />
 {:else}
-  <p>{incident.origin === 'example' ? t().exampleNote : t().sharedNote}</p>
+  <p>
+    {incident.origin === 'shared'
+      ? t().sharedNote
+      : incident.partitions.ids.length === 1
+        ? t().exampleNote
+        : t().clusterExampleNote}
+  </p>
 {/if}
 
 <style>

@@ -9,7 +9,10 @@ import type { ReadInput, ReadProgress } from './reading/protocol';
 import { read, resultOf, type ReadResult } from './reading/read';
 
 const OWN = 'partition';
-const EXAMPLE = 'example';
+const EXAMPLES = new Map([
+  ['example', () => import('./example/example')],
+  ['cluster-example', () => import('./example/cluster-example')],
+]);
 const FILE = 'file';
 
 const doubtsFromLines = ({ doubts }: ClusterEvidence): number =>
@@ -27,7 +30,7 @@ class Logs {
   /** The outputs that the user has named as the newest. More input makes the question open again. */
   newest = $state.raw<readonly OutputSource[]>([]);
   private own = $state.raw<Incident | null>(null);
-  /** The example or someone's incident, which leaves the user's own logs as they are. */
+  /** An example or someone's incident, which leaves the user's own logs as they are. */
   private other = $state.raw<Incident | null>(null);
   private linkProblem: (() => string) | null = null;
   private inputs: readonly ReadInput[] = [];
@@ -46,8 +49,9 @@ class Logs {
     if (id !== null || this.problem === this.linkProblem) this.problem = null;
     if (id === null) return;
     if (this.incidentAt(id) !== null) return;
-    if (id === EXAMPLE) {
-      const result = await this.read(async () => (await import('./example/example')).EXAMPLE);
+    const example = EXAMPLES.get(id);
+    if (example !== undefined) {
+      const result = await this.read(async () => (await example()).EXAMPLE);
       if (result !== null) this.other = new Incident(result, 'example', id);
     } else if (isLinkCode(id)) {
       try {

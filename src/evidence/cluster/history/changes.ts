@@ -83,8 +83,11 @@ export function findChanges(
   let known: Known | null = null;
 
   for (const [stateIndex, state] of states.entries()) {
+    // An undated output comes first in the history, whenever it was taken.
+    const isFirstDated = state.time !== null && states[stateIndex - 1]?.time === null;
+    const isUnordered = state.orderUnknown || (isFirstDated && !fromMetadataDump);
     const before: Known =
-      known === null || state.orderUnknown ? beforeFirst(state, partition, outages) : known;
+      known === null || isUnordered ? beforeFirst(state, partition, outages) : known;
     const leader: number | null = state.leader ?? before.leader;
     const lastLeader = before.leader === NO_LEADER ? null : before.leader;
     const isLeaderGone = lastLeader !== null && leader !== lastLeader;

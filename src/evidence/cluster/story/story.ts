@@ -75,15 +75,16 @@ export function storyOf(
 function scopeOf({ brokers, layout }: Cluster, series: readonly Point[], zones: Zones): string {
   const zoneCount = brokersByZone(brokers, zones).size;
   const [from, to] = [series[0], series.at(-1)].map((point) => point && timeParts(point.time));
-  const minute = (clock: string): string => clock.slice(0, 5);
+  const isShort = (series.at(-1)?.time ?? 0) - (series[0]?.time ?? 0) < 60_000;
+  const shown = (clock: string): string => clock.slice(0, isShort ? 8 : 5);
   return [
     zoneCount > 0 ? t().brokersInZones(brokers.length, zoneCount) : t().brokers(brokers.length),
     t().partitions(layout.partitions.length),
     ...(from && to
       ? [
           t().period(
-            `${from.date} ${minute(from.clock)}`,
-            to.date === from.date ? minute(to.clock) : `${to.date} ${minute(to.clock)}`,
+            `${from.date} ${shown(from.clock)}`,
+            to.date === from.date ? shown(to.clock) : `${to.date} ${shown(to.clock)}`,
           ),
         ]
       : []),

@@ -5,6 +5,9 @@ import {
   filesOfSample,
   inExpectedShape,
 } from '../../../../evidence/testing/sample-files';
+import { recordedFiles } from '../../../../evidence/testing/recorded-cluster';
+import { storyIn } from '../../../../evidence/testing/story-of';
+import { EXAMPLE as CLUSTER_EXAMPLE } from './cluster-example';
 import { EXAMPLE } from './example';
 
 const RECORDING = 'clusters/elr-election';
@@ -19,4 +22,18 @@ test.each(excerpts)('every line of $name is in the recording', ({ name, text }) 
 
 test('the excerpt proves the same states as the recording', () => {
   expect(inExpectedShape(readEvidence(excerpts))).toEqual(expectedOfSample(RECORDING));
+});
+
+test('the excerpt of the cluster has only recorded lines, and tells the same story', () => {
+  const cluster = CLUSTER_EXAMPLE.flatMap((input) => ('text' in input ? input : []));
+  const recorded = recordedFiles(/./).flatMap(({ text }) => text.split('\n'));
+  const lines = cluster.flatMap(({ text }) => text.split('\n'));
+  expect(lines.filter((line) => !recorded.includes(line))).toEqual(['2026-12-26 06:18:00']);
+  const [excerpt, whole] = [cluster, recordedFiles(/gz$/)].map((files) =>
+    storyIn(readEvidence(files)),
+  );
+  expect(excerpt?.history.episodes.map(({ counts }) => counts)).toEqual(
+    whole?.history.episodes.map(({ counts }) => counts),
+  );
+  expect(excerpt?.cluster.isInDoubt).toBe(false);
 });

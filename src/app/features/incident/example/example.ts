@@ -1,4 +1,5 @@
 import type { ReadInput } from '../reading/protocol';
+import { inputsOf } from './example-inputs';
 
 const files = import.meta.glob<string>('./*.txt', {
   eager: true,
@@ -6,8 +7,5 @@ const files = import.meta.glob<string>('./*.txt', {
   import: 'default',
 });
 
-/** Unchanged lines of the recorded cluster `elr-election`. `broker-1.server.txt` stands for `broker-1/server.log`. */
-export const EXAMPLE: readonly ReadInput[] = Object.entries(files).map(([path, text]) => ({
-  name: path.slice(2).replace(/\.([\w-]+)\.txt$/, '/$1.log'),
-  text,
-}));
+/** Unchanged lines of the recorded cluster `elr-election`. */
+export const EXAMPLE: readonly ReadInput[] = inputsOf(files);

@@ -7,6 +7,7 @@ export const incidentPage = messages('incident-page', {
   restartAnswer: (brokers: string, answer: string) => `${brokers}: ${answer}.`,
   allBrokersButton: 'All brokers',
   exampleNote: 'Example: three brokers of a real Kafka 4.4 cluster go down, one after another.',
+  clusterExampleNote: 'Example: the logs of a real Kafka 4.4 cluster.',
   sharedNote: 'A shared incident, which holds states but no log lines.',
   addButton: 'Add more logs',
   shareButton: 'Share',

@@ -8,6 +8,7 @@ export const incidentPage: Translation<typeof english> = {
   restartAnswer: (brokers, answer) => `${brokers}：${answer}。`,
   allBrokersButton: '所有 broker',
   exampleNote: '示例：一个真实 Kafka 4.4 集群的三个 broker 相继下线。',
+  clusterExampleNote: '示例：一个真实 Kafka 4.4 集群的日志。',
   sharedNote: '这是分享的事件，只包含状态，不包含日志行。',
   addButton: '添加更多日志',
   shareButton: '分享',

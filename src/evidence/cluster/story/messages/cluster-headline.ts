@@ -9,6 +9,8 @@ export const clusterHeadline = messages('cluster-headline', {
   both: (past: string, present: string) => `${past}, and ${present}`,
 
   hadUncleanElection: (count: number) => `${counted(count, 'partition')} had an unclean election`,
+  wentOffline: (count: number) => `${counted(count, 'partition')} went offline`,
+  atLeast: (length: string) => `at least ${length}`,
   wasDown: (brokers: string, size: number, length: string) =>
     `${brokers} ${was(size)} down for ${length}`,
   wasAway: (brokers: string, size: number, length: string) =>
@@ -30,12 +32,13 @@ export const clusterHeadline = messages('cluster-headline', {
     `${counted(count, 'partition is', 'partitions are')} under-replicated`,
   mayBeUnderReplicated: (count: number) =>
     `${counted(count, 'partition')} may still be under-replicated`,
-  noneSeenShort: 'no partition was last seen under-replicated',
+  logsEndWell: 'the logs end with no partition under-replicated',
+  outputInDoubt: 'the output does not prove that the cluster is healthy',
   unknown: 'the present state is unknown',
   leadsAll: (broker: number, count: number) =>
     `broker ${broker} leads all ${number(count)} partitions`,
   healthy: (count: number) =>
-    `${count === 1 ? 'the partition is' : `all ${number(count)} partitions are`} fully replicated`,
+    `${count === 1 ? 'the partition is' : count === 2 ? 'both partitions are' : `all ${number(count)} partitions are`} fully replicated`,
 
   brokers: (count: number) => counted(count, 'broker'),
   brokersInZones: (count: number, zones: number) =>

@@ -7,6 +7,8 @@ export const clusterHeadline: Translation<typeof english> = {
   both: (past, present) => `${past}，${present}`,
 
   hadUncleanElection: (count) => `${number(count)} 个分区发生过 unclean 选举`,
+  wentOffline: (count) => `${number(count)} 个分区曾经离线`,
+  atLeast: (length) => `至少 ${length}`,
   wasDown: (brokers, _size, length) => `${brokers} 曾宕机 ${length}`,
   wasAway: (brokers, _size, length) => `${brokers} 曾有 ${length} 不可用`,
   fenced: (brokers) => `${brokers} 被隔离`,
@@ -22,7 +24,8 @@ export const clusterHeadline: Translation<typeof english> = {
   mayRejectWrites: (count) => `${number(count)} 个分区可能仍在拒绝 acks=all 写入`,
   underReplicated: (count) => `目前 ${number(count)} 个分区副本不足`,
   mayBeUnderReplicated: (count) => `${number(count)} 个分区可能仍然副本不足`,
-  noneSeenShort: '最后看到时没有分区副本不足',
+  logsEndWell: '日志结束时没有分区副本不足',
+  outputInDoubt: '输出无法证明集群是健康的',
   unknown: '当前状态未知',
   leadsAll: (broker, count) => `broker ${broker} 是全部 ${number(count)} 个分区的 leader`,
   healthy: (count) => `目前全部 ${number(count)} 个分区副本齐全`,

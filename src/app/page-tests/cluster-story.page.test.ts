@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest';
+import { clusterText, topicText } from '../../evidence/testing/cluster-text';
+import {
+  all,
+  button,
+  byRole,
+  click,
+  expectText,
+  field,
+  fill,
+  link,
+  open,
+  savedFile,
+  textOf,
+  upload,
+} from '../testing/user';
+
+test('an episode opens its typical partition at its lines, and a what-if opens a sample', async () => {
+  await open('#/logs');
+  await click(link('Example: a cluster'));
+  await byRole(
+    'heading',
+    'Broker 1 was down for at least 55 s, and all 6 partitions are fully replicated',
+  );
+  await expectText('episodes', /fences broker 1.*Fencing broker 1.*returns.*preferred leader/);
+  await click(all('episodes')[0]?.querySelector('a') ?? 'a link');
+  await expectText('caption', 'Broker 3 replaces broker 1 as the leader.');
+  await expectText('source-line', 'starts at leader epoch 1');
+  await click(link(/Whole cluster/));
+
+  await click(button('Zone a'));
+  await expectText('stop-result', /Without brokers 1 and 4.*acks=all 2.*Not safe/);
+  await click(button('Watch it happen'));
+  await expectText('reproduction-notice', /A sample\..*of your 6 partitions.*audit-\d\) rejects/);
+  await click(link(/Back to your logs/, 'reproduction-notice'));
+  await expectText('stop-result', 'Without brokers 1 and 4');
+
+  await click(button('Plan a rolling restart'));
+  await expectText('restart-plan', /in 3 batches.*Brokers 1 and 4.*audit-0 and 1 other/);
+  expect(await savedFile(button('Save report'))).toMatch(/^# Broker 1 was down[^]*data:image\/svg/);
+});
+
+test('zones can be assigned, survive more input, and show what a zone takes offline', async () => {
+  await open('#/logs');
+  await upload('log-files', 'describe.txt', clusterText({ brokers: 4, partitions: 8 }));
+  await click(button('Assign zones'));
+  await fill(field('Zone'), '<b>west</b>');
+  await fill(field('Broker ids'), '1-3, 9');
+  await click(button('Assign'));
+  await expectText(document.body, 'The input has no broker 9.');
+  await fill(field('Broker ids'), '1-3');
+  await click(button('Assign'));
+  await expectText('single-points', /Zone “<b>west<\/b>”: \d partitions?/);
+
+  await click(button('Add more logs'));
+  await upload('log-files', 'more.txt', topicText('lonely', 1, [{ replicas: [4] }]));
+  await expectText('single-points', /Broker 4: 1 partition.*lonely-0.*west/);
+});
+
+test('incomplete output makes no broker safe', async () => {
+  await open('#/logs');
+  const rows = clusterText({ brokers: 3, partitions: 6 }).split('\n').slice(0, -2);
+  await upload('log-files', 'describe.txt', `${rows.join('\n')}\n`);
+  await click(button(/^Broker 1/));
+  await expectText('stop-result', 'It is unknown whether this is safe.');
+  await expectText('restart-doubts', '1 of the 6 partitions');
+  expect(textOf(all('broker-tiles')[0])).not.toContain('Safe');
+  await click(button('Brokers'));
+  await expectText('brokers', 'In sync');
+  expect(document.querySelectorAll('main .good')).toHaveLength(0);
+});

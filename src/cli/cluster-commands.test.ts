@@ -1,0 +1,128 @@
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { clusterText, topicText } from '../evidence/testing/cluster-text';
+import { IncidentText } from '../evidence/testing/incident-text';
+import { RECORDED_CLUSTER } from '../evidence/testing/recorded-cluster';
+import { cli } from './testing/terminal';
+
+const HEALTHY = clusterText({ brokers: 6, partitions: 60, zones: 3 });
+const PARTIAL = HEALTHY.replace(/\tTopic.*\n/, '');
+const DOWN = join(RECORDED_CLUSTER, 'describe-2-broker-down.txt');
+
+async function json(args: string[], stdin = '') {
+  const { code, stdout } = await cli([...args, '--json'], stdin);
+  return [code, JSON.parse(stdout) as Record<string, unknown>] as const;
+}
+
+describe('read', () => {
+  const text = new IncidentText({ brokers: 30, partitions: 500, zones: 3 }).fence(60, 3);
+  text.start(200, 3).rejoin([210, 300], 3, ({ topic }) => topic !== 'topic-1');
+  const input = `${text.log}${text.describe(900)}`;
+
+  test('prints the story first, and --summary prints it alone in about a screen', async () => {
+    const [whole, summary] = [
+      await cli(['read', '-'], input),
+      await cli(['read', '-', '--summary'], input),
+    ];
+    expect(summary.lines[0]).toMatch(/^Broker 3 was down for 2 min, and \d+ partitions are under/);
+    expect(summary.lines.length).toBeLessThan(40);
+    expect(whole.lines.slice(0, 20)).toEqual(summary.lines.slice(0, 20));
+    expect(whole.stdout).toMatch(/\ntopic-0-0, replicas[^]*Which broker can be restarted/);
+  });
+
+  test('--json gains the story and the brokers', async () => {
+    const [, result] = await json(['read', DOWN, '--zone', 'a=1,4']);
+    expect(Object.keys(result)).toEqual(['partitions', 'safeToRestart', 'story', 'brokers']);
+    expect(result['brokers']).toContainEqual({
+      id: 1,
+      zone: 'a',
+      status: 'outOfSync',
+      replicas: 3,
+      leaders: 0,
+      preferredLeaders: 2,
+      missingFromIsrs: 3,
+    });
+  });
+
+  test('--markdown prints only the report, and excludes the other formats', async () => {
+    expect((await cli(['read', DOWN, '--markdown'])).stdout).toMatch(
+      /^# 1 partition rejects(?![^]*Read 8 lines)/,
+    );
+    expect((await cli(['read', DOWN, '--markdown', '--json'])).code).toBe(2);
+  });
+});
+
+describe('what-if', () => {
+  test('prints totals', async () => {
+    expect(await json(['what-if', DOWN, '--stop', '3'])).toEqual([
+      1,
+      {
+        safe: false,
+        before: { offline: 0, belowMinIsr: 1, underReplicated: 3 },
+        after: { offline: 1, belowMinIsr: 2, underReplicated: 5 },
+        newLeader: 1,
+      },
+    ]);
+  });
+
+  test.each([
+    ['one broker', HEALTHY, '2', 0, true],
+    ['too many', HEALTHY, '1, 2,3', 1, false],
+    ['incomplete output', PARTIAL, '2', 1, null],
+    ['a broker that incomplete output lacks', PARTIAL, '9', 1, null],
+    ['no known minimum', clusterText({ brokers: 3, partitions: 3, minIsr: null }), '2', 1, null],
+  ])('%s', async (_, input, stop, code, safe) => {
+    expect(await json(['what-if', '-', '--stop', stop], input)).toMatchObject([code, { safe }]);
+  });
+
+  test('takes a zone, and names the partitions', async () => {
+    const { stdout } = await cli(['what-if', DOWN, '--zone', 'c=3', '--stop', 'c']);
+    expect(stdout).toMatch(/^Without broker 3:\n {2}Go offline +1 +audit-0\n[^]*Not safe/);
+  });
+
+  test.each([
+    [['--stop', '9'], HEALTHY, 'Broker 9 holds no replica'],
+    [['--stop', 'west'], HEALTHY, 'neither a broker id nor a zone'],
+    [['--stop', '1,'], HEALTHY, 'Name the brokers'],
+    [[], HEALTHY, 'Name the brokers'],
+    [['--stop', '1', '--zone', 'a'], HEALTHY, '--zone a=1,4'],
+    [['--stop', '1'], 'hello', 'No line was recognized'],
+  ])('rejects %j', async (args, input, message) => {
+    const { code, stdout, stderr } = await cli(['what-if', '-', ...args], input);
+    expect([code, stdout, stderr]).toEqual([2, '', expect.stringContaining(message)]);
+  });
+});
+
+describe('restart-plan', () => {
+  test('finds three batches, and only warns of a single replica', async () => {
+    const [code, plan] = await json(
+      ['restart-plan', '-'],
+      HEALTHY + topicText('one', 1, [{ replicas: [1] }]),
+    );
+    expect([code, plan]).toEqual([
+      0,
+      {
+        batches: Array<unknown>(3).fill([expect.any(Number), expect.any(Number)]),
+        blocked: [],
+        warnings: [expect.stringMatching(/^one-0 will be offline/)],
+      },
+    ]);
+  });
+
+  test('blocks all brokers for incomplete output', async () => {
+    expect(await json(['restart-plan', '-'], PARTIAL)).toEqual([
+      1,
+      { batches: [], blocked: [1, 2, 3, 4, 5, 6], warnings: [] },
+    ]);
+  });
+
+  test('says what to wait for, and why a broker is blocked', async () => {
+    const { code, stdout } = await cli(['restart-plan', DOWN]);
+    expect([code, stdout]).toEqual([
+      1,
+      expect.stringMatching(
+        /Batch 1: brokers 1 and 4[^]*Wait until[^]*Brokers 2 and 3: The ISR of orders-0/,
+      ),
+    ]);
+  });
+});

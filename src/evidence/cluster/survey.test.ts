@@ -1,0 +1,147 @@
+import { describe, expect, test } from 'vitest';
+import { defined } from '../../core/testing/defined';
+import { readEvidence } from '../read-evidence';
+import { zonesOf } from '../testing/cluster-text';
+import { IncidentText } from '../testing/incident-text';
+import { recordedFiles } from '../testing/recorded-cluster';
+import { filesOfSample } from '../testing/sample-files';
+import { storyIn } from '../testing/story-of';
+import { countsOf } from './what-if';
+
+const SHAPE = { brokers: 6, partitions: 120, zones: 3 };
+const incident = () => new IncidentText(SHAPE).begin(0);
+const storyOfLog = ({ log }: IncidentText) => storyIn(readEvidence(log), zonesOf(SHAPE));
+const kindsIn = (text: IncidentText) =>
+  storyOfLog(text).history.episodes.map(({ kind, brokers }) => `${kind} ${brokers.join()}`);
+
+describe('the recorded cluster', () => {
+  const story = storyIn(readEvidence(recordedFiles(/gz$/)));
+  const outputs = recordedFiles(/^describe/).map((file) => storyIn(readEvidence([file])).cluster);
+
+  test('reads as a crash, a return and a preferred election', () => {
+    expect(story.headline).toMatch(/^Broker 1 was down for at least 55 s/);
+    expect(story.episodes.map(({ title }) => title)).toEqual([
+      'The controller fences broker 1',
+      'Broker 1 returns after an unclean shutdown',
+      'A preferred leader election moves leadership to broker 1',
+    ]);
+    expect(story.episodes[0]?.details.join()).toContain('fits a crash');
+    expect(story.episodes[0]?.lines[0]?.text).toContain('Fencing broker 1');
+  });
+
+  test.each([0, 1, 2])('episode %i has the differences between two describe outputs', (index) => {
+    const [before = [], after = []] = [index, index + 1].map(
+      (at) => outputs[at]?.layout.partitions,
+    );
+    type Row = (typeof before)[number];
+    const count = (holds: (old: Row, row: Row) => boolean) =>
+      after.filter((row, at) => holds(defined(before[at]), row)).length;
+    expect(story.history.episodes[index]?.counts).toEqual({
+      lostReplica: count((old, row) => row.missing.length > old.missing.length),
+      rejoined: count((old, row) => row.missing.length < old.missing.length),
+      newLeader: count((old, row) => row.leader !== old.leader),
+      belowMinIsr: count((old, row) => row.isBelowMinIsr && !old.isBelowMinIsr),
+      offline: 0,
+      regainedLeader: 0,
+    });
+  });
+
+  test('has the outputs’ counts in its chart, just before each episode and at the end', () => {
+    const times = [...story.episodes.map(({ time }) => defined(time)), Infinity];
+    expect(
+      times.map((end) => story.series.findLast(({ time }) => time < end)?.underReplicated),
+    ).toEqual(outputs.map((cluster) => countsOf(cluster).underReplicated));
+  });
+
+  test.each([
+    ['with the outputs', recordedFiles(/./)],
+    ['from the outputs alone', recordedFiles(/^describe/)],
+  ])('has the same counts %s', (_, files) => {
+    const { episodes } = storyIn(readEvidence(files, 'asGiven')).history;
+    expect(episodes.map(({ counts }) => counts)).toEqual(
+      story.history.episodes.map(({ counts }) => counts),
+    );
+  });
+
+  test('has no episode if nothing orders its outputs', () => {
+    const { episodes, headline } = storyIn(readEvidence(recordedFiles(/^describe/)));
+    expect([episodes, headline]).toEqual([[], '1 partition may still reject acks=all writes']);
+  });
+});
+
+describe('an episode', () => {
+  test('is counted in logs that begin with it', () => {
+    const text = new IncidentText(SHAPE);
+    const on = text.partitions.filter(({ replicas }) => replicas.includes(3));
+    const newLeader = on.filter(({ leader }) => leader === 3).length;
+    expect(storyOfLog(text.fence(60, 3)).history.episodes).toMatchObject([
+      { kind: 'fenced', counts: { lostReplica: on.length, newLeader } },
+    ]);
+  });
+
+  test('joins the brokers of a zone that fail together, and names the zone', () => {
+    const text = incident();
+    const zone = [...zonesOf(SHAPE)].filter(([, name]) => name === 'rack-1').map(([id]) => id);
+    for (const [index, broker] of zone.entries()) text.fence(60 + index, broker);
+    const { episodes } = storyOfLog(text);
+    expect(episodes).toHaveLength(1);
+    expect(episodes[0]?.details.join(' ')).toMatch(/^120 partitions lose.*zone “rack-1”/);
+  });
+
+  test('joins a rolling restart', () => {
+    const text = incident();
+    for (const broker of [1, 2, 3, 4]) {
+      const at = 200 * broker;
+      text
+        .shutDown(at, broker)
+        .start(at + 30, broker)
+        .rejoin([at + 40, at + 50], broker);
+    }
+    expect(kindsIn(text)).toEqual(['rollingRestart 1,2,3,4']);
+    expect(storyOfLog(text).history.episodes[0]?.counts).toMatchObject({ belowMinIsr: 0 });
+  });
+
+  test('joins flapping, but not the same lag an hour later', () => {
+    const text = incident().lag(60, 2).rejoin([70, 75], 2).lag(120, 2).rejoin([130, 135], 2);
+    expect(storyOfLog(text.lag(4000, 2)).episodes.map(({ title }) => title)).toEqual([
+      'Broker 2 keeps leaving and rejoining ISRs',
+      'Leaders remove broker 2 for lagging',
+    ]);
+  });
+
+  test('includes the lag just before a fencing, but not that before a planned stop', () => {
+    expect(kindsIn(incident().lag(60, 2).fence(70, 2))).toEqual(['fenced 2']);
+    expect(kindsIn(incident().lag(60, 2).shutDown(70, 2))).toEqual(['lag 2', 'shutdown 2']);
+  });
+
+  test('does not blame an old outage for later lag', () => {
+    const text = incident().fence(60, 2).start(90, 2).rejoin([100, 105], 2).lag(130, 2);
+    expect(kindsIn(text.rejoin([140, 141], 2))).toEqual(['fenced 2', 'return 2', 'lag 2']);
+  });
+
+  test('names the users of an internal topic that it blocks', () => {
+    const text = new IncidentText({ brokers: 3, partitions: 6 }, () => '__consumer_offsets');
+    text.begin(0).fence(60, 1).fence(600, 2);
+    const { episodes } = storyIn(readEvidence(`${text.log}${text.describe(900)}`));
+    expect(episodes.map(({ details }) => details.join().includes('cannot commit'))).toEqual([
+      false,
+      true,
+    ]);
+  });
+
+  test('shows an outage and the election from the ELR that ends it', () => {
+    const { history, series } = storyIn(readEvidence(filesOfSample('clusters/elr-election')));
+    const total = (effect: 'offline' | 'regainedLeader') =>
+      history.episodes.reduce((sum, { counts }) => sum + counts[effect], 0);
+    expect([total('offline'), total('regainedLeader')]).toEqual([1, 1]);
+    expect(series.map(({ offline }) => offline).join('')).toMatch(/^0+1+0+$/);
+  });
+});
+
+test('a long list keeps the episodes that did most harm', () => {
+  const text = incident();
+  for (let round = 0; round < 8; round += 1)
+    text.lag(1000 * round + 10, 2).rejoin([1000 * round + 20, 1000 * round + 21], 2);
+  const { episodes, omittedEpisodes } = storyOfLog(text.fence(9000, 3));
+  expect([episodes.length, omittedEpisodes, episodes.at(-1)?.kind]).toEqual([5, 4, 'fenced']);
+});
