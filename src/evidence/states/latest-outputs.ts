@@ -2,6 +2,7 @@ import { isToolRow, type ToolOutput } from '../evidence';
 import type { Findings } from '../store/findings';
 import { isAbsolute } from '../store/moment';
 import type { Output } from '../store/outputs';
+import type { Rows } from '../store/rows';
 
 export interface LatestOutputs {
   readonly lastOutput: ToolOutput | null;
@@ -23,28 +24,35 @@ export function latestOutputs({ rows, outputs }: Findings, chain: Int32Array): L
   const newest = all.reduce((best, next) =>
     outputs.isNewer(best.output, next.output) ? best : next,
   );
+  if (all.length === 1) {
+    const { row, output } = newest;
+    return { lastOutput: toolOutputOf(rows, row, output), rivalOutputs: [], time: output.time };
+  }
   const distinct = new Map<string, ToolOutput>();
   for (const { row, output } of [newest, ...all.reverse()]) {
     if (outputs.isNewer(newest.output, output)) continue;
     const key = rows.valuesKey(row);
-    if (distinct.has(key)) continue;
-    const { leader, isr, replicas, details } = rows.get(row);
-    distinct.set(key, {
-      leader,
-      isr,
-      replicas: replicas?.length === 0 ? null : replicas,
-      elr: details.elr ?? null,
-      lastKnownElr: details.lastKnownElr ?? null,
-      addingReplicas: details.addingReplicas ?? null,
-      offlineReplicas: details.offlineReplicas ?? null,
-      observers: details.observers ?? null,
-      takenAt: output.isDated && output.time !== null ? Math.floor(output.time) : null,
-      isUtc: isAbsolute(output),
-      source: output.source,
-    });
+    if (!distinct.has(key)) distinct.set(key, toolOutputOf(rows, row, output));
   }
   const [lastOutput = null, ...rivalOutputs] = distinct.values();
   return { lastOutput, rivalOutputs, time: newest.output.time };
+}
+
+function toolOutputOf(rows: Rows, row: number, output: Output): ToolOutput {
+  const { leader, isr, replicas, details } = rows.get(row);
+  return {
+    leader,
+    isr,
+    replicas: replicas?.length === 0 ? null : replicas,
+    elr: details.elr ?? null,
+    lastKnownElr: details.lastKnownElr ?? null,
+    addingReplicas: details.addingReplicas ?? null,
+    offlineReplicas: details.offlineReplicas ?? null,
+    observers: details.observers ?? null,
+    takenAt: output.isDated && output.time !== null ? Math.floor(output.time) : null,
+    isUtc: isAbsolute(output),
+    source: output.source,
+  };
 }
 
 /** Whether two rows are views by different tools or in different files that nothing orders. */

@@ -3,6 +3,7 @@ import { LIMITS } from '../limits';
 const PAGE_BYTES = 262_144;
 const PAGES = Math.floor(LIMITS.quotedBytes / PAGE_BYTES);
 const LINE_FEED = 10;
+const NOT_ASCII = /[\x80-\xff]/;
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
@@ -41,8 +42,14 @@ export class QuoteRing {
     const page = this.pages[pageOf(position) % PAGES];
     if (page === undefined || pageOf(this.end) - pageOf(position) >= PAGES) return null;
     const start = position % PAGE_BYTES;
-    return decoder.decode(page.subarray(start, page.indexOf(LINE_FEED, start)));
+    return textOf(page.subarray(start, page.indexOf(LINE_FEED, start)));
   }
+}
+
+/** Chromium keeps each result of a TextDecoder outside the heap until a full collection, so ASCII does without one. */
+function textOf(bytes: Uint8Array): string {
+  const text = Reflect.apply(String.fromCharCode, null, bytes) as string;
+  return NOT_ASCII.test(text) ? decoder.decode(bytes) : text;
 }
 
 function pageOf(position: number): number {

@@ -3,6 +3,7 @@ import { groupBy } from '../../../../core/group-by';
 import type { Evidence, PartitionEvidence } from '../../../../evidence/evidence';
 import { overviewOf, rankPartitions } from '../../../../evidence/explain/overview';
 import type { PartitionId } from '../../../../evidence/explain/partition';
+import { DeltaDecoder, DeltaEncoder, packList, unpackList, type PackedList } from './deltas';
 
 /** The partitions that were read, the most eventful first. */
 export interface PartitionStore {
@@ -13,49 +14,61 @@ export interface PartitionStore {
 
 /** As objects, 200,000 partitions would take hundreds of megabytes, so the page keeps them as compressed JSON. */
 export interface PackedPartitions {
-  readonly ids: readonly PackedId[];
-  readonly batches: readonly Uint8Array[];
+  /** In the order of the batches' lines. */
+  readonly ids: PackedList<PartitionId>;
+  /** For each position in the store, the partition's line, counted through all batches. */
+  readonly lines: Int32Array;
+  readonly batches: readonly Batch[];
 }
 
-interface PackedId extends PartitionId {
-  readonly batch: number;
-  readonly index: number;
+/** A batch has a line of JSON for each partition, and is inflated whole. */
+interface Batch {
+  readonly firstLine: number;
+  readonly bytes: Uint8Array;
 }
 
-/** A batch has a line of JSON for each partition, and is unpacked whole. */
 const BATCH_BYTES = 500_000;
+/** So many lines of a batch share an encoder, so a line needs those before it in its group. */
+const GROUP_LINES = 32;
 /** The most bytes that one UTF-16 unit takes in UTF-8. */
 const BYTES_PER_UNIT = 3;
 
 export async function packPartitions(
   partitions: Iterable<PartitionEvidence>,
 ): Promise<PackedPartitions> {
-  const scored: { id: PackedId; score: number; hasState: boolean }[] = [];
-  const batches: Uint8Array[] = [];
-  const encoder = new TextEncoder();
+  const ids: PartitionId[] = [];
+  const ranks: number[] = [];
+  const batches: Batch[] = [];
+  const utf8 = new TextEncoder();
+  let encoder = new DeltaEncoder();
   // One buffer serves all batches, because browsers are slow to free large ones.
-  let buffer = new Uint8Array(BATCH_BYTES);
-  let [length, index] = [0, 0];
+  let buffer = new Uint8Array(2 * BATCH_BYTES);
+  let [length, firstLine] = [0, 0];
   const endBatch = async (): Promise<void> => {
-    batches.push(await deflated(buffer.subarray(0, length)));
-    [length, index] = [0, 0];
+    batches.push({ firstLine, bytes: await deflated(buffer.subarray(0, length)) });
+    [length, firstLine] = [0, ids.length];
   };
   for (const evidence of partitions) {
-    const line = `${JSON.stringify(evidence)}\n`;
-    const room = BYTES_PER_UNIT * line.length;
-    if (length > 0 && length + room > BATCH_BYTES) await endBatch();
-    if (room > buffer.length) buffer = new Uint8Array(room);
-    length += encoder.encodeInto(line, buffer.subarray(length)).written;
+    if (length >= BATCH_BYTES) await endBatch();
+    if ((ids.length - firstLine) % GROUP_LINES === 0) encoder = new DeltaEncoder();
+    const line = `${JSON.stringify(encoder.encode(evidence))}\n`;
+    const end = length + BYTES_PER_UNIT * line.length;
+    if (end > buffer.length) {
+      const written = buffer.subarray(0, length);
+      buffer = new Uint8Array(end + BATCH_BYTES);
+      buffer.set(written);
+    }
+    length += utf8.encodeInto(line, buffer.subarray(length)).written;
     const { topic, partition, states } = evidence;
-    const id = { topic, partition, batch: batches.length, index: index++ };
-    scored.push({ id, score: overviewOf(evidence).score, hasState: states.length > 0 });
+    ids.push({ topic, partition });
+    // The same order as that of `rankPartitions`: by the score, which is whole, and then those with a state first.
+    ranks.push(2 * overviewOf(evidence).score + Number(states.length > 0));
   }
   await endBatch();
-  // The same order as that of `rankPartitions`.
-  scored.sort(
-    (one, other) => other.score - one.score || Number(other.hasState) - Number(one.hasState),
+  const lines = Int32Array.from(ids.keys()).sort(
+    (one, other) => (ranks[other] ?? 0) - (ranks[one] ?? 0),
   );
-  return { ids: scored.map(({ id }) => id), batches };
+  return { ids: packList(ids), lines, batches };
 }
 
 async function deflated(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array> {
@@ -69,20 +82,39 @@ async function deflated(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array> {
   return new Uint8Array(packed);
 }
 
-export function packedStore({ ids, batches }: PackedPartitions): PartitionStore {
+export function packedStore({ ids, lines, batches }: PackedPartitions): PartitionStore {
   return {
-    ids,
+    ids: picked(unpackList(ids), lines),
     at(positions) {
-      const wanted = positions.flatMap((position) => ids[position] ?? []);
-      const found = new Map<PackedId, PartitionEvidence>();
-      for (const [batch, members] of groupBy(wanted, (id) => id.batch)) {
-        const lines = strFromU8(inflateSync(batches[batch] ?? new Uint8Array())).split('\n');
-        for (const id of members)
-          found.set(id, JSON.parse(lines[id.index] ?? '') as PartitionEvidence);
-      }
-      return wanted.flatMap((id) => found.get(id) ?? []);
+      const wanted = positions.flatMap((position) => lines[position] ?? []);
+      const found = new Map<number, PartitionEvidence>();
+      const batchOf = (line: number) => batches.findLast(({ firstLine }) => firstLine <= line);
+      for (const [batch, members] of groupBy(wanted, batchOf))
+        if (batch !== undefined) unpackInto(found, batch, members);
+      return wanted.flatMap((line) => found.get(line) ?? []);
     },
   };
+}
+
+function picked<Item>(items: readonly Item[], positions: Int32Array): Item[] {
+  return Array.from(positions, (at) => items[at]).filter((item) => item !== undefined);
+}
+
+function unpackInto(
+  found: Map<number, PartitionEvidence>,
+  { firstLine, bytes }: Batch,
+  wanted: readonly number[],
+): void {
+  const texts = strFromU8(inflateSync(bytes)).split('\n');
+  const startOf = (line: number): number => line - ((line - firstLine) % GROUP_LINES);
+  for (const [start, members] of groupBy(wanted, startOf)) {
+    const decoder = new DeltaDecoder();
+    const last = members.reduce((most, line) => Math.max(most, line));
+    for (let line = start; line <= last; line++) {
+      const evidence = decoder.decode(JSON.parse(texts[line - firstLine] ?? ''));
+      if (members.includes(line)) found.set(line, evidence as PartitionEvidence);
+    }
+  }
 }
 
 /** For a shared incident, whose size is limited. */

@@ -1,6 +1,6 @@
-import type { Survey } from '../../../../evidence/cluster/survey';
 import type { ClusterEvidence, OutputOrder } from '../../../../evidence/evidence';
 import type { Call } from '../../../../rpc/call';
+import type { PackedSurvey } from './packed-survey';
 import type { PackedPartitions } from './partition-store';
 
 /** A file with its path in the chosen folder, or pasted text with the name under which its lines are quoted. */
@@ -21,10 +21,12 @@ export interface ReadProgress {
   readonly name: string;
 }
 
+export interface PackedReading {
+  readonly evidence: ClusterEvidence;
+  readonly survey: PackedSurvey;
+  readonly partitions: PackedPartitions;
+}
+
 export interface ReadCalls {
-  read: Call<
-    ReadRequest,
-    { evidence: ClusterEvidence; survey: Survey; partitions: PackedPartitions },
-    ReadProgress
-  >;
+  read: Call<ReadRequest, PackedReading, ReadProgress>;
 }

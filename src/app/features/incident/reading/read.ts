@@ -2,6 +2,7 @@ import { surveyOf, type Survey } from '../../../../evidence/cluster/survey';
 import type { ClusterEvidence, Evidence } from '../../../../evidence/evidence';
 import { WorkerClient } from '../../../../rpc/client';
 import { browserPort } from '../../../../rpc/ports';
+import { unpackSurvey } from './packed-survey';
 import { packedStore, plainStore, type PartitionStore } from './partition-store';
 import type { ReadCalls, ReadProgress, ReadRequest } from './protocol';
 
@@ -19,12 +20,11 @@ export async function read(
 ): Promise<ReadResult> {
   const worker = new Worker(new URL('./read.worker.ts', import.meta.url), { type: 'module' });
   const client = new WorkerClient<ReadCalls>(browserPort(worker));
-  try {
-    const { partitions, ...rest } = await client.call('read', request, { signal, onProgress });
-    return { ...rest, partitions: packedStore(partitions) };
-  } finally {
-    void client.close();
-  }
+  // The worker ends first, so that its memory is free before the result is unpacked.
+  const { evidence, survey, partitions } = await client
+    .call('read', request, { signal, onProgress })
+    .finally(() => void client.close());
+  return { evidence, survey: unpackSurvey(survey), partitions: packedStore(partitions) };
 }
 
 /** The same for a shared incident. */

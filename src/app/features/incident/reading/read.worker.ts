@@ -1,7 +1,6 @@
-import { featuredIn, surveyOf } from '../../../../evidence/cluster/survey';
 import { readStreams, type StreamInput } from '../../../../evidence/read-streams';
 import { serve, type CallContext } from '../../../../rpc/serve';
-import { packPartitions } from './partition-store';
+import { packReading } from './pack-reading';
 import type { ReadCalls, ReadInput, ReadProgress } from './protocol';
 
 const CHUNK_BYTES = 1 << 20;
@@ -14,10 +13,7 @@ serve<ReadCalls>(self, {
     const reading = await readStreams(streamsOf(inputs, progress), order);
     // Without a size, the page shows that work goes on, but not how much is left.
     void progress({ name: '', bytesRead: 0, totalBytes: 0 });
-    // The page keeps only a part of a long history, so the story is found here.
-    const survey = surveyOf(reading.wholePartitions(), reading.cluster().brokerEvents);
-    const partitions = await packPartitions(reading.partitions(featuredIn(survey)));
-    return { evidence: reading.cluster(), survey, partitions };
+    return packReading(reading);
   },
 });
 

@@ -1,0 +1,113 @@
+/**
+ * Shortens a sequence of plain data for JSON. Neighbouring partitions agree in most fields, so an object keeps only
+ * the fields that differ from the previous object with the same keys.
+ *
+ *   { topic: 'a', partition: 0, isr: [1, 2] }   →   { topic: 'a', partition: 0, isr: [-1, 1, 2] }
+ *   { topic: 'a', partition: 1, isr: [2, 3] }   →   [0, 1, 1, 2, [-1, 2, 3]]
+ *
+ * The first object with some keys stays an object, and defines the next shape. A later one is the number of its shape,
+ * followed by the position and the value of each field that differs. What neighbours share is shared after decoding too.
+ */
+
+/** These take the place of a shape's number. */
+const LIST = -1;
+const UNDEFINED = -2;
+
+type Fields = Record<string, unknown>;
+
+interface Shape {
+  readonly keys: readonly string[];
+  /** Of its previous object. */
+  values: readonly unknown[];
+}
+
+export class DeltaEncoder {
+  private readonly shapes: Shape[] = [];
+
+  /** The value must not change afterwards, because the next one is compared with it. */
+  encode(value: unknown): unknown {
+    if (value === undefined) return [UNDEFINED];
+    if (typeof value !== 'object' || value === null) return value;
+    if (!Array.isArray(value)) return this.encodeObject(value as Fields);
+    const list: unknown[] = [LIST];
+    for (const item of value) list.push(this.encode(item));
+    return list;
+  }
+
+  private encodeObject(object: Fields): unknown {
+    const keys = Object.keys(object);
+    const values = Object.values(object);
+    const number = this.shapes.findIndex((shape) => areEqual(shape.keys, keys));
+    const shape = this.shapes[number];
+    if (shape === undefined) {
+      const first = Object.fromEntries(keys.map((key) => [key, this.encode(object[key])]));
+      this.shapes.push({ keys, values });
+      return first;
+    }
+    const previous = shape.values;
+    const delta: unknown[] = [number];
+    for (let at = 0; at < values.length; at++) {
+      const value = values[at];
+      if (value !== previous[at] && !(isEmptyList(value) && isEmptyList(previous[at])))
+        delta.push(at, this.encode(value));
+    }
+    shape.values = values;
+    return delta;
+  }
+}
+
+/** Takes the results of one encoder in their order, and uses them up. */
+export class DeltaDecoder {
+  private readonly shapes: { readonly keys: readonly string[]; previous: Fields }[] = [];
+
+  decode(encoded: unknown): unknown {
+    if (typeof encoded !== 'object' || encoded === null) return encoded;
+    if (!Array.isArray(encoded)) return this.decodeFirst(encoded as Fields);
+    const number = encoded[0] as number;
+    if (number === UNDEFINED) return undefined;
+    if (number === LIST) return encoded.slice(1).map((item) => this.decode(item));
+    const shape = this.shapes[number];
+    if (shape === undefined) throw new RangeError(`Shape ${number} has not been defined.`);
+    const object = { ...shape.previous };
+    for (let at = 1; at < encoded.length; at += 2)
+      object[shape.keys[encoded[at] as number] ?? ''] = this.decode(encoded[at + 1]);
+    return (shape.previous = object);
+  }
+
+  private decodeFirst(object: Fields): Fields {
+    const keys = Object.keys(object);
+    for (const key of keys) object[key] = this.decode(object[key]);
+    this.shapes.push({ keys, previous: object });
+    return object;
+  }
+}
+
+const ITEMS_PER_TEXT = 500;
+
+/** A long list as a few strings, which take much less memory to post than its objects. */
+export interface PackedList<Item> {
+  readonly texts: readonly string[];
+  /** Never set. It only carries the type. */
+  readonly item?: Item;
+}
+
+export function packList<Item>(items: readonly Item[]): PackedList<Item> {
+  const encoder = new DeltaEncoder();
+  const texts: string[] = [];
+  for (let at = 0; at < items.length; at += ITEMS_PER_TEXT)
+    texts.push(JSON.stringify(encoder.encode(items.slice(at, at + ITEMS_PER_TEXT))));
+  return { texts };
+}
+
+export function unpackList<Item>({ texts }: PackedList<Item>): Item[] {
+  const decoder = new DeltaDecoder();
+  return texts.flatMap((text) => decoder.decode(JSON.parse(text)) as Item[]);
+}
+
+function areEqual(one: readonly string[], other: readonly string[]): boolean {
+  return one.length === other.length && one.every((key, at) => key === other[at]);
+}
+
+function isEmptyList(value: unknown): boolean {
+  return Array.isArray(value) && value.length === 0;
+}
