@@ -43,6 +43,7 @@ const NARROW_DOWN = 'Use grep to select a topic or a period.';
 const LIMIT_REACHED: Readonly<Record<Limit, string | null>> = {
   observations: `The input has too many lines about partitions, so the later ones were ignored. ${NARROW_DOWN}`,
   partitions: `Only the first ${count(LIMITS.partitions)} partitions were read. ${NARROW_DOWN}`,
+  brokers: `The input names more than ${count(LIMITS.brokers)} brokers, so a part of it was ignored. Read one cluster at a time.`,
   history: `Some partitions show only their latest events. --json prints every state. ${NARROW_DOWN}`,
   brokerEvents: `Only the first ${count(LIMITS.brokerEvents)} lines about brokers were read. ${NARROW_DOWN}`,
   dumpPeriod:

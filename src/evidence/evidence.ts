@@ -393,10 +393,12 @@ export interface SkippedInput {
  * `observations` and `partitions`: later lines, or lines about further partitions, were ignored. `history`: partitions
  * keep only their latest states and facts. `quotedText`: later lines have a file and a number, but no text.
  * `brokerEvents`: later events were ignored. `dumpPeriod`: logs show states that a partition's metadata dump lacks.
+ * `brokers`: the input names too many, so later lines about partitions, or a list of live brokers, were ignored.
  */
 export type Limit =
   | 'observations'
   | 'partitions'
+  | 'brokers'
   | 'history'
   | 'quotedText'
   | 'brokerEvents'

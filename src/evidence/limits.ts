@@ -17,9 +17,12 @@ export const LIMITS = {
   /** Lines that say something about a partition. */
   observations: 2_000_000,
   partitions: 250_000,
+  /** Different ids. The page draws a tile for each, and the search for batches compares them in pairs. */
+  brokers: 2_000,
+  /** Rows of tools that a limit has left out of one file. After so many, the rest of the file is not read. */
+  ignoredRows: 10_000,
   brokerEvents: 20_000,
-  /** Further zones and log directories stay unknown. A replica counts once for each kind of source that has it. */
-  brokers: 20_000,
+  /** Further log directories stay unknown. A replica counts once for each kind of source that has it. */
   directories: 50_000,
   replicaDirectories: 2_000_000,
   zoneCharacters: 200,

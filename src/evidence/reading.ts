@@ -129,6 +129,7 @@ export class Reading {
   cluster(): ClusterEvidence {
     const { brokers, rows, settings, modes, forms, files, limitsReached, skipped } = this.findings;
     if (brokers.isFull) limitsReached.add('brokerEvents');
+    if (brokers.hasLongList || this.findings.hasTooManyBrokers) limitsReached.add('brokers');
     if (rows.hasLostText) limitsReached.add('quotedText');
     const [mode = null] = modes.size === 1 ? modes : [];
     return {

@@ -3,7 +3,13 @@ import type { Findings } from '../store/findings';
 
 const DOUBTS_PER_KIND = 3;
 /** The limits that can hide a partition's latest state. */
-const HIDING: readonly Limit[] = ['observations', 'partitions', 'brokerEvents', 'dumpPeriod'];
+const HIDING: readonly Limit[] = [
+  'observations',
+  'partitions',
+  'brokers',
+  'brokerEvents',
+  'dumpPeriod',
+];
 
 /** Why the input may not show the whole cluster, with the first few examples of each kind. */
 export function doubtsOf({

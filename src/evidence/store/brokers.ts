@@ -26,6 +26,8 @@ interface Merged extends BrokerEvent {
 /** What happened to the brokers. */
 export class BrokerLog {
   isFull = false;
+  /** A list of live brokers was ignored for its length. */
+  hasLongList = false;
   private readonly live: LiveBrokers[] = [];
   private readonly reported: Reported[] = [];
   private readonly incarnations = new Map<number, Set<string | null>>();
@@ -36,6 +38,10 @@ export class BrokerLog {
   }
 
   addLive(brokers: number[], line: SourceLine): void {
+    if (brokers.length > LIMITS.brokers) {
+      this.hasLongList = true;
+      return;
+    }
     if (this.live.length >= LIVE_LISTS) this.live.shift();
     brokers.sort((a, b) => a - b);
     this.live.push({ brokers, time: line.time, lines: [line], lineCount: 1 });

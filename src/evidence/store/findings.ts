@@ -65,6 +65,7 @@ export class Findings {
   hasClientErrors = false;
   hasToolError = false;
   private lastForm: LineForm | null = null;
+  private ignoredRows = 0;
 
   constructor(order: OutputOrder) {
     this.outputs = new Outputs(this.files, this.rows, order, (dateLine) => {
@@ -75,7 +76,17 @@ export class Findings {
     this.settings = new Settings(this.files, order === 'asGiven');
   }
 
+  /** Whether the open file has output so far past a limit that reading on would only take time. */
+  get isFileAbandoned(): boolean {
+    return this.ignoredRows >= LIMITS.ignoredRows;
+  }
+
+  get hasTooManyBrokers(): boolean {
+    return this.rows.pools.brokers.size > LIMITS.brokers;
+  }
+
   addFile(name: string): number {
+    this.ignoredRows = 0;
     this.unread.beginFile(name);
     return this.files.push(name) - 1;
   }
@@ -102,7 +113,7 @@ export class Findings {
   observeRow(topic: string, partition: string, report: Report, line: Line): void {
     this.outputs.row(report.form, topic, Number(partition), line);
     this.outputs.noteIsr(report);
-    this.observe(`${topic}-${partition}`, report, line);
+    if (!this.append(this.observed, `${topic}-${partition}`, report, line)) this.ignoredRows++;
   }
 
   observeInDump(topicId: string, partition: number, report: Report, line: Line): void {
@@ -142,21 +153,24 @@ export class Findings {
     };
   }
 
-  private append(chains: Map<string, Chain>, key: string, report: Report, line: Line): void {
+  /** False if a limit leaves the line out. */
+  private append(chains: Map<string, Chain>, key: string, report: Report, line: Line): boolean {
     if (report.form !== this.lastForm) this.saw((this.lastForm = report.form));
     if (this.rows.count >= LIMITS.observations || this.rows.pools.isFull) {
       this.limitsReached.add('observations');
-      return;
+      return false;
     }
+    if (this.hasTooManyBrokers) return false;
     let chain = chains.get(key);
     if (chain === undefined) {
       if (this.observed.size + this.dumped.size >= LIMITS.partitions) {
         this.limitsReached.add('partitions');
-        return;
+        return false;
       }
       chain = { last: -1, count: 0 };
       chains.set(detach(key), chain);
     }
     chain.last = this.rows.add(report, line, chain.last, chain.count++ < FIRST_LINES);
+    return true;
   }
 }

@@ -43,6 +43,7 @@ interface Listing {
   expected: number | null;
   readonly partitions: Set<number>;
   cutOff: number;
+  isAbandoned?: true;
 }
 
 /** Splits the rows of tools into outputs, and knows which of them are incomplete and which are outdated. */
@@ -135,6 +136,11 @@ export class Outputs {
     const missing = parseBrokers(replicas).filter((broker) => !inSync.includes(broker));
     stops.noteMissing(missing, isSaved);
     if (current.stopLine !== null && !isSaved) current.stopLine = stops.firstLine;
+  }
+
+  /** Reading ends within the topic, which therefore lacks rows through no fault of the output. */
+  abandonTopic(): void {
+    if (this.listing !== null) this.listing.isAbandoned = true;
   }
 
   cutOffRow(): void {
@@ -289,11 +295,11 @@ function isDatedAfter(one: Output, other: Output): boolean {
   return other.isDated || (one.file === other.file && one.source.id > other.source.id);
 }
 
-function gapIn({ topic, expected, partitions, cutOff }: Listing): Doubt | null {
+function gapIn({ topic, expected, partitions, cutOff, isAbandoned }: Listing): Doubt | null {
   if (expected === null) return { kind: 'noHeader' };
   // A header that announces fewer partitions belongs to another output.
   for (const partition of partitions) if (partition >= expected) return { kind: 'noHeader' };
-  if (partitions.size === expected) return null;
+  if (partitions.size === expected || isAbandoned) return null;
   const absent = Math.max(0, expected - partitions.size - cutOff);
   return { kind: 'missingPartitions', topic, expected, absent, cutOff };
 }

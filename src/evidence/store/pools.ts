@@ -10,6 +10,8 @@ const ZERO = 48;
 
 /** Numbers the lists of brokers and the details, and keeps one copy of each. */
 export class Pools {
+  /** Every broker that is in a list or has led a partition. */
+  readonly brokers = new Set<number>();
   private readonly lists: Brokers[] = [];
   /** A hash table with linear probing, at most half full. A slot has a list's id plus 1. A Map's keys would double the memory. */
   private slots = new Int32Array(1024);
@@ -61,6 +63,7 @@ export class Pools {
     const known = this.slots[slot] ?? 0;
     if (known > 0) return known - 1;
     this.slots[slot] = lists.push(parsed.slice(0, length));
+    for (let at = 0; at < length; at++) this.brokers.add(parsed[at] ?? 0);
     this.bytes += 64 + 8 * length;
     if (2 * lists.length > this.slots.length) {
       this.slots = new Int32Array(2 * this.slots.length);

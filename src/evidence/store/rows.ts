@@ -67,6 +67,7 @@ export class Rows {
     });
     const { pools } = this;
     const { isr, replicas, proposedIsr } = report;
+    if (report.leader !== null && report.leader >= 0) pools.brokers.add(report.leader);
     const isFirstQuote = isAmongFirst && !this.firstQuotes.isFull;
     const at = (row % BLOCK_ROWS) * INTEGERS;
     integers[at + PREVIOUS] = previous;

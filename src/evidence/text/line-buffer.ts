@@ -15,6 +15,7 @@ export class LineBuffer {
   ) {}
 
   push(chunk: string): void {
+    if (this.scanner.isAbandoned) return;
     const text = this.withLineFeeds(chunk);
     const first = text.indexOf('\n') + 1;
     if (first === 0) {
@@ -29,6 +30,7 @@ export class LineBuffer {
 
   /** If the input broke off, its last line is dropped, because a number or a list in it may be incomplete. */
   end(isComplete: boolean): void {
+    if (this.scanner.isAbandoned) this.rest = '';
     const hasFinalLineFeed = !isComplete || this.rest === '';
     if (isComplete && (this.rest !== '' || this.longLine !== null)) this.endLine('\n');
     this.scanner.end(hasFinalLineFeed);

@@ -41,6 +41,11 @@ export class Scanner {
     this.lineEnds = new LineEnds(findings.unread);
   }
 
+  /** The rest of the file need not be scanned. */
+  get isAbandoned(): boolean {
+    return this.findings.isFileAbandoned;
+  }
+
   /** `from` and `to` enclose whole lines, with their line feeds. */
   scan(chunk: string, from: number, to: number): void {
     let text = chunk.slice(from, to);
@@ -64,6 +69,7 @@ export class Scanner {
 
   end(hasFinalLineFeed: boolean): void {
     this.endCsv();
+    if (this.isAbandoned) this.findings.outputs.abandonTopic();
     this.clock.end();
     this.dispatcher.end(hasFinalLineFeed, this.clock.hasStamp);
     this.lineEnds.end();

@@ -70,6 +70,8 @@ export const logInput = messages('log-input', {
     'There were too many lines to keep, so later ones were ignored. Filter the logs by topic or time.',
   partitionsLimit:
     'There were too many partitions, so some were ignored. Filter the input by topic.',
+  brokersLimit:
+    'There were too many brokers, so a part of the input was ignored. Read one cluster at a time.',
   historyLimit: 'Some histories were too long, so only their latest events were kept.',
   quotedTextLimit: 'Later events show a file and a line number, but not the line’s text.',
   brokerEventsLimit: 'There were too many broker events, so later ones were ignored.',

@@ -53,6 +53,7 @@ export const logInput: Translation<typeof english> = {
   unreadable: (file) => `无法读取 ${file}。它可能在你选择之后发生了变化。`,
   observationsLimit: '日志行太多，后面的已被忽略。请按主题或时间过滤日志。',
   partitionsLimit: '分区太多，部分已被忽略。请按主题过滤输入。',
+  brokersLimit: 'Broker 太多，部分输入已被忽略。请一次只读取一个集群。',
   historyLimit: '部分历史太长，只保留了最近的事件。',
   quotedTextLimit: '后面的事件只显示文件和行号，不显示该行的内容。',
   brokerEventsLimit: 'Broker 事件太多，后面的已被忽略。',
