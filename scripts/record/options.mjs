@@ -18,8 +18,8 @@ export const OPTIONS_HELP = `  --course          only the lessons of the course,
   --check           records nothing: compares the stage with the screenshots in e2e/pictures
   --update          with --check: retakes the screenshots, and adds one for a named scenario that has none
   --pictures DIR    with --check: another folder than e2e/pictures
-  --seconds N       only the first N seconds of each film
-  --built DIR       films the page that is built there instead of building it`;
+  --seconds N       only the first N seconds of each video
+  --built DIR       records the page that is built there instead of building it`;
 
 /** The options in `args`. Throws with a sentence for the first that is wrong. */
 export function optionsOf(args) {

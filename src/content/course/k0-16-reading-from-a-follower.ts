@@ -130,7 +130,7 @@ export const scenario = defineScenario({
       task: 'Make the leader remove broker 3 from the ISR, while the consumer keeps reading from broker 3.',
       hint: 'Broker 3 must keep running, and stay connected to the controller and the clients. Disconnect it from broker 1 only, and then send a record.',
       success:
-        'The leader removed broker 3 from the ISR, and the consumer stayed with it. A follower that lags serves stale data without any error, for up to five minutes.',
+        'The leader removed broker 3 from the ISR, but the consumer kept reading there. A follower that lags serves stale data without any error, for up to five minutes.',
       waitMs: 120_000,
       goal: [
         { of: 'removedByLeader', broker: 3 },

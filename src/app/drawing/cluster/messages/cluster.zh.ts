@@ -12,7 +12,7 @@ export const cluster: Translation<typeof english> = {
   preferredShort: '首选副本',
   replicaList: (brokers) => `副本：${brokers}`,
   stopping: '关闭中',
-  leads: (count) => `领导 ${count} 个`,
+  leads: (count) => `${count} 个 leader`,
   behind: (count) => `落后 ${count} 条`,
   operator: '运维人员',
   partitions: '分区',

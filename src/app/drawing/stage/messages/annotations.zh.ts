@@ -27,7 +27,7 @@ export const annotations: Translation<typeof english> = {
   removingWord: '正在移除',
   addingWord: '正在加入',
   addingReplica: '正在添加此副本',
-  removingReplica: '即将移除',
+  removingReplica: '待移除',
   byReassignment: '重新分配进行中',
   logStart: (offset) => `日志起点 ${offset}`,
   waitingForController: '等待 controller',

@@ -6,7 +6,7 @@ export const throttle = messages('throttle', {
   copiedShort: (count: number, all: number) => `${count} of ${all}`,
   copying: (percent: number) => `Copied ${percent}%`,
   throttledTo: (rate: string) => `throttled to ${rate}`,
-  outpaced: 'Producers write faster than it copies',
+  outpaced: 'Writes outpace the copy',
   outpacedShort: 'Falling behind',
   rates: (written: string, spare: string) =>
     `Producers write ${written}, and the throttle leaves ${spare} for new replicas.`,

@@ -7,7 +7,7 @@ export const throttle: Translation<typeof english> = {
   copiedShort: (count, all) => `${count}/${all}`,
   copying: (percent) => `已复制 ${percent}%`,
   throttledTo: (rate) => `限流 ${rate}`,
-  outpaced: '写入比它的复制更快',
+  outpaced: '复制跟不上写入',
   outpacedShort: '越落越远',
   rates: (written, spare) => `生产者写入 ${written}，而限流只给新副本留下 ${spare}。`,
   recordSize: '每条记录按 1 MB 计。',

@@ -163,7 +163,7 @@ export const debrief = messages('debrief', {
   backlog: (records: Value) =>
     `The disk was still slow, so each write had to wait, and ${records} records had piled up in the producer. A real producer would batch them.`,
   pausedBetweenWrites: (count: Value, total: Value, time: Value) =>
-    `Writes paused ${count} times, for ${total} in all, and this time for ${time}.`,
+    `Writes paused ${count} times, for ${total} in all. This pause lasted ${time}.`,
   diskRepaired: (broker: Value) => `Broker ${broker}’s disk was repaired.`,
   failedMeanwhile: (count: number) =>
     `${count} ${count === 1 ? 'write' : 'writes'} failed meanwhile.`,
