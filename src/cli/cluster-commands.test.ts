@@ -75,6 +75,20 @@ describe('what-if', () => {
     expect(await json(['what-if', '-', '--stop', stop], input)).toMatchObject([code, { safe }]);
   });
 
+  test('a zone is not safe to stop while some broker has none', async () => {
+    const stop = (...zones: string[]) =>
+      json(['what-if', '-', '--stop', 'a', ...zones.flatMap((zone) => ['--zone', zone])], HEALTHY);
+    expect(await stop('a=1')).toMatchObject([1, { safe: null }]);
+    expect(await stop('a=1', 'b=2,3,4,5,6')).toMatchObject([0, { safe: true }]);
+  });
+
+  test('a missing follower may be needed while the minimum is unknown', async () => {
+    const input = topicText('t', null, [{ replicas: [1, 2, 3], isr: [1] }]);
+    expect((await cli(['what-if', '-', '--stop', '3'], input)).stdout).toContain(
+      'only if necessary',
+    );
+  });
+
   test('takes a zone, and names the partitions', async () => {
     const { stdout } = await cli(['what-if', DOWN, '--zone', 'c=3', '--stop', 'c']);
     expect(stdout).toMatch(/^Without broker 3:\n {2}Go offline +1 +audit-0\n[^]*Not safe/);
@@ -86,6 +100,7 @@ describe('what-if', () => {
     [['--stop', '1,'], HEALTHY, 'Name the brokers'],
     [[], HEALTHY, 'Name the brokers'],
     [['--stop', '1', '--zone', 'a'], HEALTHY, '--zone a=1,4'],
+    [['--stop', 'a', '--zone', 'a=1,44'], HEALTHY, 'names broker 44'],
     [['--stop', '1'], 'hello', 'No line was recognized'],
   ])('rejects %j', async (args, input, message) => {
     const { code, stdout, stderr } = await cli(['what-if', '-', ...args], input);
@@ -106,6 +121,14 @@ describe('restart-plan', () => {
         blocked: [],
         warnings: [expect.stringMatching(/^one-0 will be offline/)],
       },
+    ]);
+  });
+
+  test('warns that one partition of a topic goes offline, and another only rejects writes', async () => {
+    const input = topicText('t', 2, [{ replicas: [1, 2] }, { replicas: [1, 2], isr: [1] }]);
+    expect((await json(['restart-plan', '-'], input))[1]['warnings']).toEqual([
+      expect.stringMatching(/^t-1 will be offline/),
+      expect.stringMatching(/^t-0 will reject/),
     ]);
   });
 

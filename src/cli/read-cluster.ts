@@ -4,8 +4,7 @@ import { Cluster, type Zones } from '../evidence/cluster/cluster';
 import type { ClusterHistory } from '../evidence/cluster/history/episode';
 import { surveyOf } from '../evidence/cluster/survey';
 import type { ClusterEvidence } from '../evidence/evidence';
-import { logOverview } from '../evidence/explain/messages/log-overview';
-import { adviceOn } from '../evidence/explain/restart';
+import { adviceOn, openQuestions } from '../evidence/explain/restart';
 import { readStreams } from '../evidence/read-streams';
 import { oneLine } from '../i18n/user-text';
 import {
@@ -76,6 +75,9 @@ export async function readCluster(
   const source = incident === undefined ? reading : await printableOf(incident);
   const { layout, history } = surveyOf(source.wholePartitions(), source.cluster().brokerEvents);
   const cluster = new Cluster(layout, source.cluster());
+  const [stranger] = assigned.find(([broker]) => !cluster.brokers.includes(broker)) ?? [];
+  if (stranger !== undefined && !cluster.isInDoubt)
+    throw new CliError(`--zone names broker ${stranger}, which holds no replica in this input.`);
   const zones = new Map([...cluster.zones, ...assigned]);
   return { source, isIncident: incident !== undefined, cluster, history, zones };
 }
@@ -107,16 +109,12 @@ export function requirePartitions({ cluster }: ClusterInput, context: Context): 
   if (cluster.layout.partitions.length === 0) throw new CliError(nothingFound(cluster.evidence));
 }
 
-/** What keeps the input from proving the present state, and how to settle it. */
+/** The open questions about the input, with what the command line offers for them. */
 export function doubtsAbout(cluster: Cluster): string[] {
-  const advice = adviceOn(cluster);
-  if (advice === null) return [logOverview().needsOutput];
   return [
-    ...advice.doubts,
-    ...(advice.doubts.length > 0 ? [advice.remedy] : []),
-    ...(advice.rivals.length > 0
-      ? ['Or name the outputs from the oldest to the newest, and add --in-order.']
+    ...openQuestions(adviceOn(cluster)),
+    ...(cluster.layout.rivalRows.length > 0
+      ? ['To order the outputs, name them from the oldest to the newest, and add --in-order.']
       : []),
-    ...advice.minIsrAdvice,
   ];
 }

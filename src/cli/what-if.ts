@@ -1,4 +1,5 @@
 import { brokersByZone } from '../evidence/cluster/cluster';
+import { someBrokers } from '../evidence/cluster/story/factors';
 import { clusterStops as t } from '../evidence/cluster/story/messages/cluster-stops';
 import { describeStop } from '../evidence/cluster/story/stop';
 import { whatIf } from '../evidence/cluster/what-if';
@@ -48,13 +49,21 @@ if one does, or if the input cannot tell, in which case "safe" is null.`,
     requirePartitions(input, context);
     const { cluster } = input;
     const stopped = [...new Set(names.flatMap((name) => brokersCalled(name, input)))];
-    const result = whatIf(
+    const ofBrokers = whatIf(
       cluster,
       stopped.sort((one, other) => one - other),
     );
+    // A broker without a zone may be in the one that stops.
+    const unplaced = names.every(isId) ? [] : cluster.brokers.filter((id) => !input.zones.has(id));
+    const isOpen = ofBrokers.safe === true && unplaced.some((id) => !stopped.includes(id));
+    const result = isOpen ? { ...ofBrokers, safe: null } : ofBrokers;
     const { safe, before, after, affected } = result;
     const { answer, reasons, effects } = describeStop(cluster, result);
-    const notes = [...reasons, ...doubtsAbout(cluster)];
+    const notes = [
+      ...reasons,
+      ...(unplaced.length > 0 ? [t().mayBeInZone(someBrokers(unplaced))] : []),
+      ...doubtsAbout(cluster),
+    ];
 
     if (values.json) {
       const newLeader = affected.newLeader.length;
@@ -76,13 +85,15 @@ if one does, or if the input cannot tell, in which case "safe" is null.`,
   },
 };
 
+const isId = (name: string): boolean => /^\d{1,9}$/.test(name);
+
 /** A mistyped id must not look safe. Incomplete input may lack a broker, but gives no yes anyway. */
 function brokersCalled(name: string, { cluster, zones }: ClusterInput): Brokers {
-  const isId = /^\d{1,9}$/.test(name);
-  if (isId && (cluster.brokers.includes(Number(name)) || cluster.isInDoubt)) return [Number(name)];
+  if (isId(name) && (cluster.brokers.includes(Number(name)) || cluster.isInDoubt))
+    return [Number(name)];
   const byZone = brokersByZone(cluster.brokers, zones);
   const ofZone = byZone.get(name);
-  if (ofZone !== undefined && !isId) return ofZone;
+  if (ofZone !== undefined && !isId(name)) return ofZone;
   const { brokers } = cluster;
   const ids =
     brokers.slice(0, BROKERS_NAMED).join(', ') + (brokers.length > BROKERS_NAMED ? ', …' : '');
@@ -91,7 +102,7 @@ function brokersCalled(name: string, { cluster, zones }: ClusterInput): Brokers 
       ? `The zones are ${oneLine([...byZone.keys()].join(', '))}.`
       : 'The input names no zones, but --zone can.';
   throw new CliError(
-    isId
+    isId(name)
       ? `Broker ${name} holds no replica in this input. The brokers are ${ids}.`
       : `“${oneLine(name)}” is neither a broker id nor a zone. The brokers are ${ids}. ${ofZones}`,
   );

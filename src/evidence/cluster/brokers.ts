@@ -55,14 +55,12 @@ export function brokerRows(cluster: Cluster, lastEvents: readonly BrokerEvent[])
     );
     const isServing = cluster.serving.has(broker);
     const last = events.get(broker);
-    const ofEvent = last && STATUSES[last.kind];
     // An output that is proven newer than the event, and has the broker in an ISR, replaces it.
     const isOutdated =
       isServing &&
-      (ofEvent === 'started' ||
-        (ofEvent === 'logDirFailed'
-          ? oldestOutput !== null && missingFrom.length === 0 && !lateOutages.includes(broker)
-          : oldestOutput !== null && !lateOutages.includes(broker)));
+      oldestOutput !== null &&
+      !lateOutages.includes(broker) &&
+      (last?.kind !== 'logDirFailed' || missingFrom.length === 0);
     const event = isOutdated ? undefined : last;
     const isOffline =
       live?.includes(broker) === false ||

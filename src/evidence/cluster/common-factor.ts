@@ -17,11 +17,11 @@ export interface Follower {
 
 /** From the simplest to the most specific. Of two that fit equally well, the simpler wins. */
 const KINDS = ['follower', 'leader', 'zone', 'topic', 'directory', 'pair'] as const;
-export type FactorKind = (typeof KINDS)[number];
+type FactorKind = (typeof KINDS)[number];
 
 export interface Group {
-  /** Null for followers with nothing in common. */
-  readonly kind: FactorKind | null;
+  /** The rest is `unrelated` if it has nothing in common, and `unsearched` if there were too many groups. */
+  readonly kind: FactorKind | 'unrelated' | 'unsearched';
   readonly followers: readonly [Follower, ...Follower[]];
 }
 
@@ -45,7 +45,8 @@ export function groupsOf(
     rest = rest.filter((follower) => !explained.has(follower));
   }
   const [first, ...others] = rest;
-  return first === undefined ? groups : [...groups, { kind: null, followers: [first, ...others] }];
+  const kind = groups.length < groupsMax ? 'unrelated' : 'unsearched';
+  return first === undefined ? groups : [...groups, { kind, followers: [first, ...others] }];
 }
 
 export function directoryOf({ partition, broker }: Follower): string | undefined {
@@ -62,8 +63,13 @@ function bestGroup(missing: readonly Follower[], cluster: Cluster, zones: Zones)
     const followers: Group['followers'] = [first, ...others];
     if (!isEvidenceFor(kind, followers)) continue;
     const key = keyOf(first);
-    let picked = 0;
-    for (const follower of candidates(kind, first, cluster)) if (keyOf(follower) === key) picked++;
+    let [picked, passed] = [0, 0];
+    for (const follower of candidates(kind, first, cluster)) {
+      if (keyOf(follower) === key) picked += 1;
+      else passed += 1;
+    }
+    // The only topic, or the only zone, is common to everything.
+    if (passed === 0 && (kind === 'topic' || kind === 'zone')) continue;
     const ofMissing = followers.length / missing.length;
     const ofPicked = followers.length / Math.max(picked, followers.length);
     const isEnough =
@@ -129,7 +135,6 @@ function* candidates(kind: FactorKind, example: Follower, cluster: Cluster): Gen
       : cluster.partitionsOn(kind === 'leader' ? example.leader : example.broker);
   for (const partition of partitions) {
     const leader = partition.leader ?? NO_LEADER;
-    if (kind === 'topic' && partition.topic !== example.partition.topic) continue;
     for (const broker of holdersOf(partition)) {
       if (broker !== leader) yield { partition, leader, broker };
     }

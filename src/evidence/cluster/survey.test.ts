@@ -22,7 +22,7 @@ describe('the recorded cluster', () => {
     expect(story.headline).toMatch(/^Broker 1 was down for at least 55 s/);
     expect(story.episodes.map(({ title }) => title)).toEqual([
       'The controller fences broker 1',
-      'Broker 1 returns after an unclean shutdown',
+      'Broker 1 returns after a restart',
       'A preferred leader election moves leadership to broker 1',
     ]);
     expect(story.episodes[0]?.details.join()).toContain('fits a crash');
@@ -65,7 +65,7 @@ describe('the recorded cluster', () => {
 
   test('has no episode if nothing orders its outputs', () => {
     const { episodes, headline } = storyIn(readEvidence(recordedFiles(/^describe/)));
-    expect([episodes, headline]).toEqual([[], '1 partition may still reject acks=all writes']);
+    expect([episodes, headline]).toEqual([[], '1 partition may reject acks=all writes']);
   });
 });
 
@@ -144,4 +144,38 @@ test('a long list keeps the episodes that did most harm', () => {
     text.lag(1000 * round + 10, 2).rejoin([1000 * round + 20, 1000 * round + 21], 2);
   const { episodes, omittedEpisodes } = storyOfLog(text.fence(9000, 3));
   expect([episodes.length, omittedEpisodes, episodes.at(-1)?.kind]).toEqual([5, 4, 'fenced']);
+});
+
+describe('the story claims no more than the lines prove', () => {
+  test('a stop of the whole cluster is no rolling restart', () => {
+    const text = incident().shutDown(60, 1).shutDown(120, 2).shutDown(180, 3);
+    for (const broker of [1, 2, 3]) text.start(9000, broker);
+    expect(kindsIn(text).join()).not.toContain('rollingRestart');
+    expect(storyOfLog(text).brokers[0]?.status).toBe('started');
+  });
+
+  test('a fencing that a controlled shutdown follows is no crash', () => {
+    expect(storyOfLog(incident().fence(60, 1).start(200, 1)).text).toContain('fits a crash');
+    const text = incident().fence(60, 1).shutDown(100, 1).start(200, 1);
+    expect(storyOfLog(text).text).not.toContain('fits a crash');
+  });
+
+  test('outages of different lengths give the longest as a bound', () => {
+    const text = incident().fence(60, 1).fence(61, 2).start(75, 1).start(7260, 2);
+    expect(storyOfLog(text).headline).toMatch(/^Brokers 1 and 2 were down for up to 2 h/);
+  });
+
+  test('logs that end during an outage give no all-clear', () => {
+    const lines = new IncidentText(SHAPE).fence(60, 1).log.split('\n');
+    const story = storyIn(
+      readEvidence(lines.filter((line) => !line.includes('Skipped')).join('\n')),
+    );
+    expect(story.headline).toBe('Broker 1 was fenced, and the present state is unknown');
+    expect(story.series.at(-1)?.underReplicated).toBeGreaterThan(0);
+  });
+
+  test('a broker that is still fenced is not called slow', () => {
+    const [finding] = storyOfLog(incident().fence(60, 1)).findings;
+    expect(finding?.details).toEqual([expect.stringContaining('no line shows a return')]);
+  });
 });

@@ -22,7 +22,7 @@ export interface WhatIf {
   readonly affected: Affected;
   /** These keep a leader only by an election from the ELR, which a failed log directory would prevent (SF-5). */
   readonly fromElr: readonly LayoutPartition[];
-  /** These are offline or below their minimum already, and have a replica on a stopped broker. */
+  /** These need a replica on a stopped broker, because they are offline or may be below their minimum already. */
   readonly needing: readonly LayoutPartition[];
   /** The smallest ISR that shrinks and whose min.insync.replicas is not proven. Null if there is none. */
   readonly smallestUnprovenIsr: number | null;
@@ -74,8 +74,13 @@ export function whatIf(cluster: Cluster, stopped: Brokers): WhatIf {
 
   for (const partition of candidates) {
     const { leader, others, minIsr } = partition;
-    if ((leader === NO_LEADER || partition.isBelowMinIsr) && holdersOf(partition).some(stop.has))
-      needing.push(partition);
+    const needed =
+      leader === NO_LEADER || partition.isBelowMinIsr
+        ? holdersOf(partition)
+        : minIsr?.certain === true
+          ? []
+          : partition.missing;
+    if (needed.some(stop.has)) needing.push(partition);
 
     let harms = 0;
     for (let index = -1; index < others.length; index += 1) {

@@ -2,7 +2,7 @@
 //
 //   explainPartition(partition, evidence)   a summary, and every event with its lines
 //   rankPartitions(evidence)                in overview.ts
-//   adviseRestart(evidence)                 in restart.ts
+//   adviceOn(cluster)                       in restart.ts
 //   storyOf(cluster, history)               in ../cluster/story, for the whole cluster
 import type { ClusterEvidence, PartitionEvidence } from '../evidence';
 import { explainEvents } from './events';

@@ -32,7 +32,6 @@ export const LESSONS = {
   leaderImbalance: { id: 'leader-imbalance', step: 'imbalanced' },
   preferredElection: { id: 'leader-imbalance', step: 'preferred' },
   diskFailure: { id: 'disk-failure', step: 'offline' },
-  slowDisk: { id: 'slow-disk-flapping', step: 'out' },
   slowLeader: { id: 'slow-leader-disk', step: 'alone' },
   zoneFailure: { id: 'rack-aware-placement', step: 'fenced' },
   placement: { id: 'placement-without-racks', step: 'fenced' },

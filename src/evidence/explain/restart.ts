@@ -84,6 +84,13 @@ export function adviseRestart(evidence: Evidence): RestartAdvice | null {
   return adviceOn(new Cluster(layout, evidence));
 }
 
+/** What keeps the input from proving the present state, and how to settle it. */
+export function openQuestions(advice: RestartAdvice | null): string[] {
+  if (advice === null) return [t().needsOutput];
+  const { doubts, remedy, minIsrAdvice } = advice;
+  return [...doubts, ...(doubts.length > 0 ? [remedy] : []), ...minIsrAdvice];
+}
+
 /** The brokers with an unconditional yes, ascending. */
 export function safeToRestart(advice: RestartAdvice | null): Brokers {
   return (advice?.rows ?? [])

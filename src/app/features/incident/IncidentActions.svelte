@@ -61,4 +61,13 @@
     color: var(--accent);
     font-size: 14px;
   }
+  @media (width < 700px) {
+    .actions {
+      gap: 6px;
+    }
+    .actions > :global(button) {
+      flex: auto;
+      padding-inline: 7px;
+    }
+  }
 </style>

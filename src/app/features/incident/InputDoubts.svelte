@@ -4,7 +4,6 @@
   import { paragraph } from '../../../i18n/words';
   import type { Incident } from './incident.svelte';
   import { incidentPage as t } from './messages/incident-page';
-  import NewestOutput from './NewestOutput.svelte';
   import WithCommands from './WithCommands.svelte';
 
   /** What keeps the input from proving the present state, and how to settle it. `advice` is null without an output. */
@@ -21,7 +20,6 @@
 {#if advice === null}
   <p><WithCommands text={logOverview().needsOutput} /></p>
 {:else}
-  {#if isOwn}<NewestOutput rivals={advice.rivals} />{/if}
   {#if advice.doubts.length > 0}
     <div class="doubts" data-testid="restart-doubts">
       <div>{paragraph(advice.doubts)}</div>

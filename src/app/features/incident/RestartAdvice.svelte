@@ -6,6 +6,7 @@
   import InputDoubts from './InputDoubts.svelte';
   import LessonLink from './LessonLink.svelte';
   import { incidentPage as t } from './messages/incident-page';
+  import NewestOutput from './NewestOutput.svelte';
   import ToneMark from './ToneMark.svelte';
 
   const { advice, incident }: { advice: RestartAdvice; incident: Incident } = $props();
@@ -14,6 +15,7 @@
   let showsAll = $state(false);
 </script>
 
+{#if incident.origin === 'own'}<NewestOutput rivals={advice.rivals} />{/if}
 <ul data-testid="restart-advice">
   {#each showsAll ? advice.rows : advice.rows.slice(0, ROWS_SHOWN) as { subject, tone, answer, reason } (subject)}
     <li>

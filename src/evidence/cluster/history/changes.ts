@@ -78,7 +78,7 @@ export function findChanges(
 ): void {
   const { states, facts, fromMetadataDump } = partition;
   const factsAfter = facts.length === 0 ? null : groupBy(facts, ({ afterState }) => afterState);
-  const fullSize = partition.replicas === null ? fullestIsr(partition).length : 0;
+  let fullSize = partition.replicas === null ? fullestIsr(partition).length : 0;
   const lagging = new Set<number>();
   let known: Known | null = null;
 
@@ -88,6 +88,7 @@ export function findChanges(
     const isUnordered = state.orderUnknown || (isFirstDated && !fromMetadataDump);
     const before: Known =
       known === null || isUnordered ? beforeFirst(state, partition, outages) : known;
+    fullSize = Math.max(fullSize, before.isr?.length ?? 0);
     const leader: number | null = state.leader ?? before.leader;
     const lastLeader = before.leader === NO_LEADER ? null : before.leader;
     const isLeaderGone = lastLeader !== null && leader !== lastLeader;
@@ -164,6 +165,9 @@ export function findChanges(
     listener.condition({ time, isOffline, isUnderReplicated: isShort });
   }
 
+  const end = states.at(-1);
+  if (end?.isr && end.time !== null && end.leader !== NO_LEADER)
+    outages.noteInSync(end.isr, end.time);
   const last = facts.at(-1);
   if (last?.kind === 'topicDeleted' && last.time !== null)
     listener.condition({ time: last.time, isOffline: false, isUnderReplicated: false });

@@ -160,7 +160,7 @@ function episodeOfBrokers({ kind, outages }: Cause, periods: readonly Period[]):
   const events = outages.flatMap(({ leaving, start, unfencing }) =>
     kind === 'return' ? [start ?? [], unfencing ?? []].flat() : leaving.slice(0, 1),
   );
-  const lengths = outages.map(lengthOf);
+  const lengths = outages.flatMap((outage) => lengthOf(outage) ?? []);
   const [first] = outages;
   const time = events[0]?.time ?? episode.time;
   return {
@@ -177,9 +177,16 @@ function episodeOfBrokers({ kind, outages }: Cause, periods: readonly Period[]):
         ? null
         : {
             wasPlanned: ['shutdown', 'rollingRestart'].includes(first.departure.kind),
-            sessionExpired: outages.every(({ leaving }) => leaving[0]?.sessionExpired === true),
+            hasShutDown: outages.some(({ leaving }) =>
+              leaving.some(
+                (event) => event.kind === 'controlledShutdown' || event.kind === 'stopped',
+              ),
+            ),
             hasRestarted: outages.every(({ start }) => start !== null),
-            ms: lengths.includes(null) ? null : Math.max(...lengths.map((ms) => ms ?? 0)),
+            ms:
+              lengths.length < outages.length
+                ? null
+                : { shortest: Math.min(...lengths), longest: Math.max(...lengths) },
           },
   };
 }

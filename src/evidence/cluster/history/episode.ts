@@ -26,11 +26,12 @@ export interface Episode {
   /** The outage that it begins or ends. */
   readonly outage: {
     readonly wasPlanned: boolean;
-    readonly sessionExpired: boolean;
+    /** A line shows a controlled shutdown, even if only after a fencing. */
+    readonly hasShutDown: boolean;
     /** A new process started, so that it was neither a pause nor a network fault. */
     readonly hasRestarted: boolean;
-    /** Until all of its brokers were back. Null if no line shows that. */
-    readonly ms: number | null;
+    /** Until its brokers were back. Null unless lines show that for all of them. */
+    readonly ms: { readonly shortest: number; readonly longest: number } | null;
   } | null;
 }
 
@@ -47,7 +48,7 @@ export interface ClusterHistory {
   /** Some partition has lost the beginning of its history, so episodes may be missing or too small. */
   readonly isShortened: boolean;
   readonly series: readonly Point[];
-  /** Each broker's last event, unless it has joined an ISR since. */
+  /** Each broker's last event, unless it has been in an ISR since its return. */
   readonly lastEvents: readonly BrokerEvent[];
 }
 

@@ -1,6 +1,7 @@
 /** Turns the events of brokers into outages, and those into the causes that changes of partitions can have. */
+import { bisector } from 'd3';
 import { groupBy } from '../../../core/group-by';
-import type { BrokerEvent } from '../../evidence';
+import type { BrokerEvent, Brokers } from '../../evidence';
 import { isOutage } from '../../explain/sequence';
 
 /** Brokers that leave, or come back, within this time of each other share a cause. */
@@ -38,9 +39,14 @@ export interface Outage {
   unfencing: BrokerEvent | null;
   /** When the broker first joined an ISR or was elected afterwards. */
   servedAt: number | null;
+  /** Some ISR that was logged after its return has it. */
+  isSeenInSync: boolean;
   departure: Cause | null;
   comeback: Cause | null;
 }
+
+/** Outages without a time come first. */
+const byBeginning = bisector((outage: Outage) => beginningOf(outage) ?? -Infinity);
 
 export class Outages {
   readonly causes: Cause[] = [];
@@ -66,19 +72,32 @@ export class Outages {
 
   /** The last outage that began before this time. With `mayBeEarly`, also one that was logged a little later. */
   latest(broker: number, time: number | null, mayBeEarly = false): Outage | undefined {
-    return this.byBroker.get(broker)?.findLast((outage) => {
-      const began = beginningOf(outage);
-      if (time === null || began === null) return time === began;
-      const isPlanned = outage.leaving[0]?.kind === 'controlledShutdown';
-      return began - (mayBeEarly ? EARLY_MS[isPlanned ? 'planned' : 'unplanned'] : 0) <= time;
-    });
+    const outages = this.byBroker.get(broker) ?? [];
+    const limit = time === null ? -Infinity : time + EARLY_MS.unplanned;
+    for (let index = byBeginning.right(outages, limit) - 1; index >= 0; index -= 1) {
+      const outage = outages[index];
+      const began = outage === undefined ? null : beginningOf(outage);
+      if (time === null || began === null) return time === began ? outage : undefined;
+      const isPlanned = outage?.leaving[0]?.kind === 'controlledShutdown';
+      const earlyMs = mayBeEarly ? EARLY_MS[isPlanned ? 'planned' : 'unplanned'] : 0;
+      if (began - earlyMs <= time) return outage;
+    }
+    return undefined;
   }
 
-  /** Each broker's last event, unless it has joined an ISR since. */
+  /** Takes a partition's last ISR, which was logged at this time. */
+  noteInSync(isr: Brokers, time: number): void {
+    for (const broker of isr) {
+      const last = this.byBroker.get(broker)?.at(-1);
+      if (last !== undefined && (returnOf(last) ?? Infinity) <= time) last.isSeenInSync = true;
+    }
+  }
+
+  /** Each broker's last event, unless it has been in an ISR since its return. */
   lastEvents(): BrokerEvent[] {
     return [...this.byBroker.values()].flatMap((outages) => {
       const last = outages.at(-1);
-      if (last?.servedAt !== null) return [];
+      if (last?.servedAt !== null || last.isSeenInSync) return [];
       const isDiskFailure = last.leaving[0]?.kind === 'logDirFailed';
       return last.unfencing ?? last.start ?? last.leaving.at(isDiskFailure ? -1 : 0) ?? [];
     });
@@ -104,7 +123,8 @@ export class Outages {
     for (const cause of this.causes.filter(({ kind }) => kind === 'shutdown')) {
       const run = runs.at(-1);
       const before = run?.at(-1)?.outages[0];
-      const isBack = before !== undefined && before.start !== null;
+      const nextStop = cause.outages[0] === undefined ? null : beginningOf(cause.outages[0]);
+      const isBack = (before?.start?.time ?? Infinity) <= (nextStop ?? -Infinity) + TOGETHER_MS;
       if (isBack && isWithin(ROLLING.gapMs, before, cause.outages[0])) run?.push(cause);
       else runs.push([cause]);
     }
@@ -155,6 +175,7 @@ function outagesIn(events: readonly BrokerEvent[]): Outage[] {
         start: null,
         unfencing: null,
         servedAt: null,
+        isSeenInSync: false,
         departure: null,
         comeback: null,
       };

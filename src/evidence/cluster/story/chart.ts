@@ -7,6 +7,8 @@ import type { Story } from './story';
 
 export const MARK_RADIUS = 11;
 const MARGIN = { top: 16, right: 20, bottom: 26 };
+/** A mark that others would push further than this from its time is left out. */
+const MARK_SHIFT_MAX = 80;
 const DIGIT_WIDTH = 8;
 const TICK_WIDTH = 110;
 const [MINUTE_MS, DAY_MS] = [60_000, 86_400_000];
@@ -60,6 +62,7 @@ export function chartOf(
     // The changes follow their cause by a moment.
     const level = series.findLast((point) => x(point.time) <= x(time) + 3)?.underReplicated ?? 0;
     const at = Math.max(x(time), nextFree);
+    if (at - x(time) > MARK_SHIFT_MAX) return [];
     nextFree = at + 2 * MARK_RADIUS + 1;
     return { x: at, y: Math.min(y(level), bottom - 4), label: index + 1 };
   });

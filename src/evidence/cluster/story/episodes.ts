@@ -7,9 +7,10 @@ import { lengthText } from '../../explain/time';
 import type { Cluster, Zones } from '../cluster';
 import { groupsOf } from '../common-factor';
 import { shrinksOf, type Episode } from '../history/episode';
-import { consequences, diagnose, someBrokers, type Diagnosis } from './factors';
+import { consequences, diagnose, someBrokers, zoneOfAll, type Diagnosis } from './factors';
 import type { Item } from './item';
 import { clusterEpisodes as t } from './messages/cluster-episodes';
+import { commonFactors } from './messages/common-factors';
 import { STEPS } from './steps';
 
 export function describeEpisode(episode: Episode, cluster: Cluster, zones: Zones): Item {
@@ -48,8 +49,7 @@ function titleOf({ kind, brokers, counts, outage, removals, shrinks }: Episode):
     case 'rejoin':
       return t()[kind](...subject);
     case 'return':
-      if (outage?.hasRestarted !== true) return t().returns(...subject);
-      return (outage.sessionExpired ? t().returnsAfterCrash : t().startsAgain)(...subject);
+      return (outage?.hasRestarted === true ? t().returnsAfterRestart : t().returns)(...subject);
     case 'lag':
       if (counts.lostReplica === 0) return t().catchesUp(...subject);
       return removals > shrinks.length / 3 ? t().flapping(...subject) : t().lag(named);
@@ -84,8 +84,7 @@ function effectsOf({ kind, counts, time, endTime, removals, shrinks }: Episode):
 
 function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosis {
   const { kind, brokers, outage, typical } = episode;
-  const [zone, ...otherZones] = new Set(brokers.map((broker) => zones.get(broker)));
-  const isZone = zone !== undefined && otherZones.length === 0 && brokers.length > 1;
+  const zone = zoneOfAll(brokers, zones);
   const look = typical === null ? STEPS.describeAll() : STEPS.describeTopic(typical.topic);
   const waiting = [STEPS.underReplicated()];
   switch (kind) {
@@ -93,11 +92,11 @@ function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
     case 'sessionLost':
       return {
         details: [
-          ...(isZone ? [t().sameZone(inQuotes(zone))] : []),
-          outage?.hasRestarted === true ? t().fitsCrash : t().fitsAnyOutage,
+          ...(zone === null ? [] : [commonFactors().absentInZone(inQuotes(zone))]),
+          outage?.hasRestarted === true && !outage.hasShutDown ? t().fitsCrash : t().fitsAnyOutage,
         ],
         steps: [STEPS.liveBrokers(), ...waiting],
-        lesson: isZone ? LESSONS.zoneFailure : LESSONS.brokerCrash,
+        lesson: zone === null ? LESSONS.brokerCrash : LESSONS.zoneFailure,
       };
     case 'logDirFailed':
       return {

@@ -18,7 +18,7 @@ export function someBrokers(brokers: Brokers): string {
   return brokers.length > BROKERS_NAMED ? t().manyBrokers(brokers.length) : brokersNamed(brokers);
 }
 
-export function brokersIn(followers: readonly Follower[]): Brokers {
+function brokersIn(followers: readonly Follower[]): Brokers {
   return [...new Set(followers.map(({ broker }) => broker))].sort((one, other) => one - other);
 }
 
@@ -86,30 +86,57 @@ export function diagnose({ kind, followers }: Group, zones: Zones): Diagnosis {
         steps: [STEPS.fetcherLines(broker, leader), STEPS.underReplicated()],
         lesson: LESSONS.shrink,
       };
-    case null:
+    case 'unrelated':
+    case 'unsearched':
       return {
-        details: [missing, t().nothingInCommon],
+        details: kind === 'unrelated' ? [missing, t().nothingInCommon] : [missing],
         steps: [STEPS.underReplicated(), STEPS.reassignments()],
         lesson: LESSONS.shrink,
       };
   }
 }
 
-/** For brokers that are in no ISR at all. */
+/** What shows that a broker is away: its last log line, replicas listed as offline, or only that no ISR has it. */
+export type Absence = 'logged' | 'logDirFailed' | 'listedOffline' | 'inNoIsr';
+
 export function diagnoseAbsence(
-  brokers: Brokers,
+  absence: Absence,
+  followers: readonly Follower[],
   zones: Zones,
-  isListedOffline: boolean,
 ): Diagnosis {
-  const [zone, ...otherZones] = new Set(brokers.map((broker) => zones.get(broker)));
-  const isZone = zone !== undefined && otherZones.length === 0 && brokers.length > 1;
+  const brokers = brokersIn(followers);
+  const named = someBrokers(brokers);
+  if (absence === 'logDirFailed') {
+    const [directory, ...others] = new Set(followers.map(directoryOf));
+    const [broker = 0] = brokers;
+    const isOne = directory !== undefined && others.length === 0 && brokers.length === 1;
+    return {
+      details: [
+        t().missingAfterDiskFailure(named),
+        ...(isOne ? [t().directory(inQuotes(directory), broker)] : []),
+      ],
+      steps: [STEPS.logDirectories(brokers)],
+      lesson: LESSONS.diskFailure,
+    };
+  }
+  const zone = zoneOfAll(brokers, zones);
   return {
     details: [
-      t().absent(capitalized(someBrokers(brokers)), brokers.length),
-      ...(isZone ? [t().absentInZone(inQuotes(zone))] : []),
-      isListedOffline ? t().absentAndOffline : t().absentSuggests(brokers.length),
+      absence === 'logged'
+        ? t().absentInLogs(named)
+        : t().absent(capitalized(named), brokers.length),
+      ...(zone === null ? [] : [t().absentInZone(inQuotes(zone))]),
+      ...(absence === 'listedOffline' ? [t().absentAndOffline] : []),
+      ...(absence === 'inNoIsr' ? [t().absentSuggests(brokers.length)] : []),
     ],
     steps: [STEPS.liveBrokers(), STEPS.underReplicated()],
-    lesson: isZone ? LESSONS.zoneFailure : LESSONS.brokerCrash,
+    lesson: zone === null ? LESSONS.brokerCrash : LESSONS.zoneFailure,
   };
+}
+
+/** The zone that several brokers share, unless it is the only one. */
+export function zoneOfAll(brokers: Brokers, zones: Zones): string | null {
+  const [zone, ...others] = new Set(brokers.map((broker) => zones.get(broker)));
+  const isShared = zone !== undefined && others.length === 0 && brokers.length > 1;
+  return isShared && new Set(zones.values()).size > 1 ? zone : null;
 }

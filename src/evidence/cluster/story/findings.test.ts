@@ -59,7 +59,7 @@ describe('what under-replicated partitions have in common', () => {
     [
       'nothing',
       ({ topic, partition, broker }) => (7 * topic + 5 * partition + broker) % 23 === 0,
-      /share no broker/,
+      /No broker, zone.* stands out/,
     ],
   ])('%s', (name, isMissing, expected) => {
     const found = shortIn(without(isMissing));
@@ -101,6 +101,14 @@ describe('what under-replicated partitions have in common', () => {
   test('one leader’s log does not blame the link to that leader', () => {
     const { log } = new IncidentText(SHAPE).lag(60, 3, ({ leader }) => leader === ACROSS);
     expect(shortIn(log)).toEqual([expect.stringMatching(/^The missing follower is broker 3\./)]);
+  });
+
+  test('the only topic is no common factor', () => {
+    const rows = TOPICS.flat().map((replicas, index) => ({
+      replicas,
+      isr: replicas.slice(0, index % 23 === 0 ? 2 : 3),
+    }));
+    expect(storyOfRows(rows).text).toContain('stands out');
   });
 
   test('two brokers that are down do not blame the leader that is left', () => {

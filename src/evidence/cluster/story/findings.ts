@@ -9,14 +9,7 @@ import type { BrokerRow, SinglePoint } from '../brokers';
 import type { Cluster, Zones } from '../cluster';
 import { groupsOf, type Follower } from '../common-factor';
 import { awaitedBy, type LayoutPartition } from '../layout';
-import {
-  brokersIn,
-  consequences,
-  diagnose,
-  diagnoseAbsence,
-  someBrokers,
-  type Diagnosis,
-} from './factors';
+import { consequences, diagnose, diagnoseAbsence, someBrokers, type Absence } from './factors';
 import type { Item } from './item';
 import { clusterFindings as t } from './messages/cluster-findings';
 import { commonFactors } from './messages/common-factors';
@@ -89,8 +82,12 @@ function aboutTopics(partitions: readonly LayoutPartition[]): string[] {
 }
 
 /** One finding for each group of missing followers with something in common. Without a leader, nobody can fetch. */
-export function underReplicatedFindings(cluster: Cluster, zones: Zones): Item[] {
-  const { partitions, oldestOutput } = cluster.layout;
+export function underReplicatedFindings(
+  cluster: Cluster,
+  rows: readonly BrokerRow[],
+  zones: Zones,
+): Item[] {
+  const { partitions } = cluster.layout;
   const followers = partitions.flatMap((partition) =>
     partition.leader === NO_LEADER
       ? []
@@ -100,25 +97,24 @@ export function underReplicatedFindings(cluster: Cluster, zones: Zones): Item[] 
           broker,
         })),
   );
-  // The last states of a log can be hours apart, so they prove no outage.
-  const byPresence = groupBy(
-    followers,
-    ({ broker }) => oldestOutput === null || cluster.serving.has(broker),
-  );
-  const absent = byPresence.get(false);
-  const groups: { followers: readonly Follower[]; diagnosis: Diagnosis; isCommon: boolean }[] =
-    groupsOf(byPresence.get(true) ?? [], cluster, zones).map((group) => ({
+  const absences = new Map(rows.map((row) => [row.broker, absenceOf(row, cluster)]));
+  const byAbsence = groupBy(followers, ({ broker }) => absences.get(broker) ?? null);
+  const groups = [
+    ...[...byAbsence].flatMap(([absence, some]) =>
+      absence === null
+        ? []
+        : {
+            followers: some,
+            diagnosis: diagnoseAbsence(absence, some, zones),
+            isCommon: true,
+          },
+    ),
+    ...groupsOf(byAbsence.get(null) ?? [], cluster, zones).map((group) => ({
       followers: group.followers,
       diagnosis: diagnose(group, zones),
-      isCommon: group.kind !== null,
-    }));
-  if (absent !== undefined) {
-    const isOffline = absent.every(({ partition, broker }) =>
-      partition.offlineReplicas?.includes(broker),
-    );
-    const diagnosis = diagnoseAbsence(brokersIn(absent), zones, isOffline);
-    groups.unshift({ followers: absent, diagnosis, isCommon: true });
-  }
+      isCommon: group.kind !== 'unrelated' && group.kind !== 'unsearched',
+    })),
+  ];
   const sizeOf = (some: readonly Follower[]) => new Set(some.map((each) => each.partition)).size;
   const total = sizeOf(followers);
   return groups.map(({ followers: members, diagnosis, isCommon }) => ({
@@ -135,6 +131,14 @@ export function underReplicatedFindings(cluster: Cluster, zones: Zones): Item[] 
           ),
     example: members[0]?.partition ?? null,
   }));
+}
+
+function absenceOf({ broker, status }: BrokerRow, { layout, serving }: Cluster): Absence | null {
+  if (status === 'fenced' || status === 'sessionLost' || status === 'shutDown') return 'logged';
+  if (status === 'logDirFailed') return status;
+  // The last states of a log can be hours apart, so they prove no outage.
+  if (layout.oldestOutput === null || serving.has(broker)) return null;
+  return status === 'offline' ? 'listedOffline' : 'inNoIsr';
 }
 
 export function leadershipFinding(cluster: Cluster, rows: readonly BrokerRow[]): Item[] {

@@ -10,6 +10,8 @@ import { someBrokers } from './factors';
 import { clusterHeadline as t } from './messages/cluster-headline';
 
 const SHORT_OUTAGE_MS = 120_000;
+/** Outages count as equally long if the shortest is this share of the longest. */
+const SIMILAR = 0.7;
 
 export function headlineOf(
   cluster: Cluster,
@@ -19,16 +21,13 @@ export function headlineOf(
   const [past] = episodes
     .toSorted((one, other) => weightOf(other) - weightOf(one))
     .flatMap((episode) => pastClause(episode) ?? []);
-  const present = presentClause(cluster, rows, past !== undefined);
+  const present = presentClause(cluster, episodes, rows);
   return capitalized(past === undefined ? present : t().both(past, present));
 }
 
 function pastClause({ kind, brokers, counts, outage }: Episode): string | null {
   const subject = [someBrokers(brokers), brokers.length] as const;
-  const ms = outage?.ms ?? null;
-  // A broker that has failed is gone for a session timeout before any line says so, which matters in a short outage.
-  const isBound = ms !== null && ms < SHORT_OUTAGE_MS && outage?.wasPlanned === false;
-  const length = ms === null ? null : isBound ? t().atLeast(lengthText(ms)) : lengthText(ms);
+  const length = lengthOf(outage);
   switch (kind) {
     case 'uncleanElection':
       return t().hadUncleanElection(counts.newLeader);
@@ -53,7 +52,20 @@ function pastClause({ kind, brokers, counts, outage }: Episode): string | null {
   }
 }
 
-function presentClause(cluster: Cluster, rows: readonly BrokerRow[], hasPast: boolean): string {
+function lengthOf(outage: Episode['outage']): string | null {
+  if (outage === null || outage.ms === null) return null;
+  const { shortest, longest } = outage.ms;
+  if (shortest < SIMILAR * longest) return t().upTo(lengthText(longest));
+  // A broker that has failed is gone for a session timeout before any line says so, which matters in a short outage.
+  const isBound = longest < SHORT_OUTAGE_MS && !outage.wasPlanned;
+  return isBound ? t().atLeast(lengthText(shortest)) : lengthText(longest);
+}
+
+function presentClause(
+  cluster: Cluster,
+  episodes: readonly Episode[],
+  rows: readonly BrokerRow[],
+): string {
   const { partitions, oldestOutput, contested, disputed, lateOutages, troubled } = cluster.layout;
   const { offline, belowMinIsr } = countsOf(cluster);
   const short = partitions.filter(
@@ -61,15 +73,27 @@ function presentClause(cluster: Cluster, rows: readonly BrokerRow[], hasPast: bo
   ).length;
   const isKnown = oldestOutput !== null && contested.length + disputed.length === 0;
   if (offline > 0) return (isKnown ? t().offline : t().mayBeOffline)(offline);
-  if (belowMinIsr > 0) return (isKnown ? t().rejectWrites : t().mayRejectWrites)(belowMinIsr);
+  if (belowMinIsr > 0) {
+    const isAssumed = partitions.some(
+      (each) => each.isBelowMinIsr && each.minIsr?.certain === false,
+    );
+    return (isKnown && !isAssumed ? t().rejectWrites : t().mayRejectWrites)(belowMinIsr);
+  }
   if (short > 0) return (isKnown ? t().underReplicated : t().mayBeUnderReplicated)(short);
   if (cluster.isInDoubt || !isKnown) {
     const mayBeOutdated = lateOutages.length + troubled.length > 0;
-    if (mayBeOutdated || partitions.some(({ isr }) => isr === null)) return t().unknown;
+    if (mayBeOutdated || partitions.length === 0 || partitions.some(({ isr }) => isr === null))
+      return t().unknown;
     if (oldestOutput !== null) return t().outputInDoubt;
-    // Without a list of replicas, only a change shows how large an ISR should be.
-    const isSizeKnown = hasPast || partitions.every(({ replicas }) => replicas !== null);
-    return isSizeKnown ? t().logsEndWell : t().unknown;
+    // Without a list of replicas, only a rejoin for every removal shows that an ISR is whole again.
+    const total = (effect: 'lostReplica' | 'rejoined'): number =>
+      episodes.reduce((sum, { counts }) => sum + counts[effect], 0);
+    const isWhole =
+      partitions.every(({ replicas }) => replicas !== null) ||
+      (total('lostReplica') > 0 && total('rejoined') >= total('lostReplica'));
+    return isWhole && rows.every(({ status }) => status === 'inSync')
+      ? t().logsEndWell
+      : t().unknown;
   }
   const sole = rows.find(({ leaders }) => leaders === partitions.length);
   return sole !== undefined && rows.length > 1 && partitions.length > 2

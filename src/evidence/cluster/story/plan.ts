@@ -1,9 +1,10 @@
 /** Words a restart plan. */
 import { groupBy } from '../../../core/group-by';
 import { brokersNamed, capitalized } from '../../../i18n/words';
-import type { Brokers } from '../../evidence';
+import { NO_LEADER, type Brokers } from '../../evidence';
 import { partitionsNamed } from '../../explain/tally';
 import { brokersByZone, type Cluster, type Zones } from '../cluster';
+import type { LayoutPartition } from '../layout';
 import type { RestartPlan } from '../restart-plan';
 import { countsOf } from '../what-if';
 import { clusterStops as t } from './messages/cluster-stops';
@@ -17,7 +18,7 @@ export interface PlanInWords {
   readonly between: { readonly text: string; readonly steps: readonly Step[] } | null;
   /** One sentence for each reason. */
   readonly blocked: readonly string[];
-  /** One sentence for each topic that cannot survive a restart. */
+  /** About the partitions that cannot survive a restart, by topic, the worst first. */
   readonly warnings: readonly string[];
   readonly caveats: readonly string[];
 }
@@ -49,10 +50,17 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
     blocked: [...reasons].map(([reason, group]) =>
       t().blocked(capitalized(brokersNamed(group.map(({ broker }) => broker))), reason),
     ),
-    warnings: [...groupBy(unprotected, ({ topic }) => topic).values()].map((partitions) => {
-      const isAlone = partitions.every(({ isr }) => (isr?.length ?? 0) <= 1);
-      return (isAlone ? t().goesOffline : t().rejectsWrites)(partitionsNamed(partitions));
+    warnings: (['staysOffline', 'goesOffline', 'rejectsWrites'] as const).flatMap((fate) => {
+      const some = unprotected.filter((partition) => fateOf(partition) === fate);
+      return Array.from(groupBy(some, ({ topic }) => topic).values(), (partitions) =>
+        t()[fate](partitionsNamed(partitions)),
+      );
     }),
     caveats: batches.length === 0 ? [] : [t().planScope],
   };
+}
+
+function fateOf({ leader, isr }: LayoutPartition) {
+  if (leader === NO_LEADER) return 'staysOffline';
+  return (isr?.length ?? 0) <= 1 ? 'goesOffline' : 'rejectsWrites';
 }

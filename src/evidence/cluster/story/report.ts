@@ -2,9 +2,8 @@
 import { oneLine } from '../../../i18n/user-text';
 import { brokersNamed, paragraph, series } from '../../../i18n/words';
 import { lessonHash } from '../../explain/lessons';
-import { logOverview } from '../../explain/messages/log-overview';
 import { partitionName } from '../../explain/partition';
-import { adviceOn } from '../../explain/restart';
+import { adviceOn, openQuestions } from '../../explain/restart';
 import { timeParts } from '../../explain/time';
 import type { Cluster, Zones } from '../cluster';
 import type { ClusterHistory } from '../history/episode';
@@ -36,15 +35,6 @@ export function reportOf(
   const section = (title: string, blocks: readonly string[]): string[] =>
     blocks.length === 0 ? [] : [`## ${title}`, ...blocks];
   const [head = [], ...rows] = brokerTable(story.brokers, zones).map((row) => row.map(text));
-  const advice = adviceOn(cluster);
-  const doubts =
-    advice === null
-      ? [logOverview().needsOutput]
-      : [
-          ...advice.doubts,
-          ...(advice.doubts.length > 0 ? [advice.remedy] : []),
-          ...advice.minIsrAdvice,
-        ];
   const blocks = [
     `# ${text(story.headline)}`,
     text(story.scope),
@@ -73,7 +63,7 @@ export function reportOf(
       ),
     ),
     ...section(clusterStops().planTitle, planBlocks(cluster, zones)),
-    ...section(t().doubtsTitle, list(doubts)),
+    ...section(t().doubtsTitle, list(openQuestions(adviceOn(cluster)))),
     ...(hasChart ? [`[chart]: data:image/svg+xml;base64,${base64(chartSvg(story))}`] : []),
   ];
   return `${blocks.join('\n\n')}\n`;

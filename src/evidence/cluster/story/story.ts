@@ -62,7 +62,7 @@ export function storyOf(
     findings: [
       ...offlineFinding(cluster),
       ...belowMinIsrFinding(cluster),
-      ...underReplicatedFindings(cluster, zones),
+      ...underReplicatedFindings(cluster, brokers, zones),
       ...leadershipFinding(cluster, brokers),
       ...singlePointFinding(points),
     ],

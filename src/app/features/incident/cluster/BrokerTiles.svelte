@@ -161,4 +161,10 @@
     color: var(--ink2);
     font-size: 13px;
   }
+  @media (width < 700px) {
+    .zones,
+    .zone {
+      grid-template-columns: repeat(auto-fit, minmax(100px, 1fr));
+    }
+  }
 </style>

@@ -136,6 +136,7 @@
   thead th {
     position: sticky;
     top: 0;
+    z-index: 1;
     background: var(--surface);
     color: var(--ink2);
     font-size: 14px;
@@ -144,6 +145,11 @@
   }
   tbody :is(th, td) {
     border-top: 1px solid var(--line);
+  }
+  tbody th {
+    position: sticky;
+    left: 0;
+    background: var(--surface);
   }
   .count {
     font-variant-numeric: tabular-nums;

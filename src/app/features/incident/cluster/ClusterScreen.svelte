@@ -9,6 +9,7 @@
   import IncidentActions from '../IncidentActions.svelte';
   import { matching } from '../layout/partition-rows';
   import { incidentPage } from '../messages/incident-page';
+  import NewestOutput from '../NewestOutput.svelte';
   import PartitionList from '../PartitionList.svelte';
   import Provenance from '../Provenance.svelte';
   import ReadStatus from '../ReadStatus.svelte';
@@ -58,7 +59,9 @@
   <header>
     <h1 tabindex="-1">{story.headline}</h1>
     <div class="scope">
-      <p>{story.scope}</p>
+      <p>
+        {#each story.scope.split(/(?<=· )/) as part, index (index)}<span>{part}</span>{/each}
+      </p>
       <Provenance {incident} />
     </div>
   </header>
@@ -71,6 +74,7 @@
     </IncidentActions>
   </div>
   <ReadStatus />
+  {#if advice !== null && incident.origin === 'own'}<NewestOutput rivals={advice.rivals} />{/if}
   {#if choices.tab === 'story'}
     <div class="columns">
       <StoryView {story} {incident} {isInDoubt} />
@@ -106,6 +110,10 @@
   p {
     margin: 0;
     color: var(--ink2);
+  }
+  p span {
+    display: inline-block;
+    white-space: pre-wrap;
   }
   .bar {
     display: flex;

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { brokersByZone } from '../../../../evidence/cluster/cluster';
   import { someBrokers } from '../../../../evidence/cluster/story/factors';
   import { clusterStops as t } from '../../../../evidence/cluster/story/messages/cluster-stops';
   import { describeStop, VERDICT_TONES } from '../../../../evidence/cluster/story/stop';
@@ -14,6 +15,13 @@
   const { cluster, choices } = $derived(incident);
   const { verdict, answer, reasons, effects } = $derived(
     describeStop(cluster, whatIf(cluster, choices.stopped)),
+  );
+  const { zones, stopped } = $derived(choices);
+  const unplaced = $derived(
+    cluster.brokers.filter((id) => !zones.has(id) && !stopped.includes(id)),
+  );
+  const isZoneStopped = $derived(
+    [...brokersByZone(cluster.brokers, zones).values()].some((ids) => choices.isStopped(ids)),
   );
 </script>
 
@@ -41,6 +49,9 @@
     <ToneMark tone={VERDICT_TONES[verdict]} />
     <span><strong>{answer}</strong> {paragraph(reasons)}</span>
   </p>
+  {#if isZoneStopped && unplaced.length > 0}
+    <p><ToneMark tone="warning" /> {t().mayBeInZone(someBrokers(unplaced))}</p>
+  {/if}
 </div>
 
 <style>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { outputTime, type RestartAdvice } from '../../../../evidence/explain/restart';
+  import { paragraph } from '../../../../i18n/words';
   import type { Incident } from '../incident.svelte';
   import InputDoubts from '../InputDoubts.svelte';
   import BrokerTiles from './BrokerTiles.svelte';
@@ -30,8 +31,10 @@
   <header>
     <h2 tabindex="-1" bind:this={heading}>{t().whatIfTitle}</h2>
     <p>
-      {#if time !== null}{t().asOf(time)}{/if}
-      {choices.zones.size > 0 ? t().chooseBrokersOrZone : t().chooseBrokers}
+      {paragraph([
+        ...(time === null ? [] : [t().asOf(time)]),
+        choices.zones.size > 0 ? t().chooseBrokersOrZone : t().chooseBrokers,
+      ])}
       {#if choices.zones.size === 0}
         <button
           type="button"

@@ -12,9 +12,8 @@ export const clusterEpisodes = messages('cluster-episodes', {
   logDirFailed: (brokers: string) => `A log directory fails on ${brokers}`,
   rollingRestart: (brokers: string) => `A rolling restart of ${brokers}`,
   returns: (brokers: string, size: number) => `${brokers} return${s(size)}`,
-  returnsAfterCrash: (brokers: string, size: number) =>
-    `${brokers} return${s(size)} after an unclean shutdown`,
-  startsAgain: (brokers: string, size: number) => `${brokers} start${s(size)} again`,
+  returnsAfterRestart: (brokers: string, size: number) =>
+    `${brokers} return${s(size)} after a restart`,
   departure: (brokers: string, size: number) => `${brokers} drop${s(size)} out of sync`,
   rejoin: (brokers: string, size: number) => `${brokers} ${size === 1 ? 'is' : 'are'} back in sync`,
   lag: (brokers: string) => `Leaders remove ${brokers} for lagging`,
@@ -46,8 +45,6 @@ export const clusterEpisodes = messages('cluster-episodes', {
     `${counted(count, 'partition gets', 'partitions get')} a replica back within ${length}.`,
   reassigned: (count: number) => `The ISR changes in ${counted(count, 'partition')}.`,
 
-  sameZone: (zone: string) =>
-    `All of these brokers are in zone ${zone}, which suggests that the zone or its network failed.`,
   fitsCrash:
     'A new process starts later, and no controlled shutdown is logged, which fits a crash.',
   fitsAnyOutage: 'A crash, a long pause or a network fault would all fit.',

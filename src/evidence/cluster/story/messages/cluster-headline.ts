@@ -11,6 +11,7 @@ export const clusterHeadline = messages('cluster-headline', {
   hadUncleanElection: (count: number) => `${counted(count, 'partition')} had an unclean election`,
   wentOffline: (count: number) => `${counted(count, 'partition')} went offline`,
   atLeast: (length: string) => `at least ${length}`,
+  upTo: (length: string) => `up to ${length}`,
   wasDown: (brokers: string, size: number, length: string) =>
     `${brokers} ${was(size)} down for ${length}`,
   wasAway: (brokers: string, size: number, length: string) =>
@@ -26,8 +27,7 @@ export const clusterHeadline = messages('cluster-headline', {
   mayBeOffline: (count: number) => `${counted(count, 'partition')} may still be offline`,
   rejectWrites: (count: number) =>
     `${counted(count, 'partition rejects', 'partitions reject')} acks=all writes`,
-  mayRejectWrites: (count: number) =>
-    `${counted(count, 'partition')} may still reject acks=all writes`,
+  mayRejectWrites: (count: number) => `${counted(count, 'partition')} may reject acks=all writes`,
   underReplicated: (count: number) =>
     `${counted(count, 'partition is', 'partitions are')} under-replicated`,
   mayBeUnderReplicated: (count: number) =>

@@ -8,9 +8,10 @@ export const clusterHeadline: Translation<typeof english> = {
 
   hadUncleanElection: (count) => `${number(count)} 个分区发生过 unclean 选举`,
   wentOffline: (count) => `${number(count)} 个分区曾经离线`,
-  atLeast: (length) => `至少 ${length}`,
+  atLeast: (length) => `${length} 以上`,
+  upTo: (length) => `${length}（最长）`,
   wasDown: (brokers, _size, length) => `${brokers} 曾宕机 ${length}`,
-  wasAway: (brokers, _size, length) => `${brokers} 曾有 ${length} 不可用`,
+  wasAway: (brokers, _size, length) => `${brokers} 曾不可用 ${length}`,
   fenced: (brokers) => `${brokers} 被隔离`,
   sessionLost: (brokers) => `${brokers} 从 ZooKeeper 中消失`,
   shutdown: (brokers) => `${brokers} 被关闭`,

@@ -17,8 +17,10 @@ export const clusterStops = messages('cluster-stops', {
   blocksWritesAnswer: 'Not safe: partitions would reject writes.',
   unknownAnswer: 'It is unknown whether this is safe.',
   neededAnswer: 'No further partition would fail, but stop this only if necessary.',
-  safeAnswer: 'Safe: every partition keeps enough in-sync replicas.',
+  safeAnswer: 'Safe: no further partition would go offline or reject writes.',
   notProven: 'The input does not prove the present state of every partition.',
+  mayBeInZone: (brokers: string) =>
+    `The zone of ${brokers} is unknown, so losing the whole zone may do more.`,
   harmPossible: (partitions: string) =>
     `In the worst state that the input shows, the stop would harm ${partitions}.`,
   assumesMinIsr: (minimum: number) =>
@@ -28,7 +30,7 @@ export const clusterStops = messages('cluster-stops', {
   fromElr: (partitions: string) =>
     `The new leader of ${partitions} would have to come from the eligible leader replicas (ELR).`,
   needing: (partitions: string) =>
-    `The stop would delay the recovery of ${partitions}, where writes fail already.`,
+    `The stop would delay the recovery of ${partitions}, where writes may be failing already.`,
 
   planTitle: 'Rolling restart plan',
   wholePlan: (brokers: number, batches: number) =>
@@ -42,7 +44,7 @@ export const clusterStops = messages('cluster-stops', {
   waitForAll:
     'Wait until no partition is under-replicated. A broker that has started is not yet in sync. After the last batch, run a preferred leader election.',
   waitForBatch: (count: number) =>
-    `Wait until the batch’s brokers are back in all of their ISRs, so that only the present ${counted(count, 'partition is', 'partitions are')} under-replicated. After the last batch, run a preferred leader election.`,
+    `Wait until the batch’s brokers are back in all of their ISRs. The number of under-replicated partitions must fall to the present ${number(count)} or below. After the last batch, run a preferred leader election.`,
   blockedTitle: 'Must not be stopped now',
   blocked: (brokers: string, reason: string) => `${brokers}: ${reason}`,
   inDoubtReason: 'The input does not prove the present state of every partition.',
@@ -54,11 +56,14 @@ export const clusterStops = messages('cluster-stops', {
     `The ISR of ${partitions} is below min.insync.replicas already.`,
   offlineReason: (partitions: string) => `There is no leader for ${partitions}.`,
   warningsTitle: 'Cannot survive any restart',
+  staysOffline: (partitions: string) =>
+    `There is no leader for ${partitions} already, and a restart delays the recovery.`,
   goesOffline: (partitions: string) =>
     `${partitions} will be offline while the only in-sync replica restarts.`,
   rejectsWrites: (partitions: string) =>
     `${partitions} will reject acks=all writes while any replica restarts, because min.insync.replicas needs them all.`,
-  moreWarnings: (count: number) => `The same holds for ${counted(count, 'more topic')}.`,
+  moreWarnings: (count: number) =>
+    `${counted(count, 'more warning is', 'more warnings are')} not listed.`,
   planScope:
     'The plan considers only partitions. Check that the other brokers can take the load, and that no batch holds a majority of the KRaft controllers.',
 });

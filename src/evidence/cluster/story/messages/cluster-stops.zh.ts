@@ -17,14 +17,15 @@ export const clusterStops: Translation<typeof english> = {
   blocksWritesAnswer: '不安全：会有分区拒绝写入。',
   unknownAnswer: '无法确定这样做是否安全。',
   neededAnswer: '不会有更多分区出现故障，但请仅在必要时停止。',
-  safeAnswer: '安全：每个分区都仍有足够的同步副本。',
+  safeAnswer: '安全：不会有更多分区离线或拒绝写入。',
   notProven: '输入无法证明每个分区的当前状态。',
+  mayBeInZone: (brokers) => `${brokers} 的可用区未知，因此整个可用区故障的影响可能更大。`,
   harmPossible: (partitions) => `按输入中最差的状态，停止会影响 ${partitions}。`,
   assumesMinIsr: (minimum) => `这里假定 min.insync.replicas=${minimum} 适用于这些主题。`,
   needsMinIsr: (size) =>
     `部分主题的 min.insync.replicas 未得到证实。只有它不超过 ${size}，这些主题才能继续接受 acks=all 写入。`,
   fromElr: (partitions) => `${partitions} 的新 leader 只能从 ELR（有资格的 leader 副本）中选出。`,
-  needing: (partitions) => `${partitions} 的写入已经在失败，停止会推迟其恢复。`,
+  needing: (partitions) => `${partitions} 的写入可能已经在失败，停止会推迟其恢复。`,
 
   planTitle: '滚动重启计划',
   wholePlan: (brokers, batches) => `${number(brokers)} 个 broker 可以分 ${batches} 批重启。`,
@@ -37,7 +38,7 @@ export const clusterStops: Translation<typeof english> = {
   waitForAll:
     '请等到没有副本不足的分区。broker 已启动并不表示它已同步。最后一批完成后，执行首选 leader 选举。',
   waitForBatch: (count) =>
-    `请等到这一批 broker 回到它们所有的 ISR，只剩现有的 ${number(count)} 个分区副本不足。最后一批完成后，执行首选 leader 选举。`,
+    `请等到这一批 broker 回到它们所有的 ISR，副本不足的分区数应降到目前的 ${number(count)} 个或更少。最后一批完成后，执行首选 leader 选举。`,
   blockedTitle: '现在不能停止',
   blocked: (brokers, reason) => `${brokers}：${reason}`,
   inDoubtReason: '输入无法证明每个分区的当前状态。',
@@ -46,10 +47,11 @@ export const clusterStops: Translation<typeof english> = {
   belowMinIsrReason: (partitions) => `${partitions} 的 ISR 已经小于 min.insync.replicas。`,
   offlineReason: (partitions) => `${partitions} 没有 leader。`,
   warningsTitle: '经不起任何重启的分区',
+  staysOffline: (partitions) => `${partitions} 已经没有 leader，重启会推迟其恢复。`,
   goesOffline: (partitions) => `唯一的同步副本重启期间，${partitions} 会离线。`,
   rejectsWrites: (partitions) =>
     `min.insync.replicas 要求所有副本同步，因此任一副本重启期间，${partitions} 都会拒绝 acks=all 写入。`,
-  moreWarnings: (count) => `另有 ${number(count)} 个主题也是如此。`,
+  moreWarnings: (count) => `另有 ${number(count)} 条警告未列出。`,
   planScope:
     '本计划只考虑分区。请确认其余 broker 能承担负载，且没有一批包含过半数的 KRaft controller。',
 };

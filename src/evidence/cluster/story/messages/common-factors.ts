@@ -9,12 +9,16 @@ export const commonFactors = messages('common-factors', {
 
   absent: (brokers: string, size: number) =>
     `${brokers} ${size === 1 ? 'is' : 'are'} not in the ISR of any partition that has a leader.`,
+  absentInLogs: (brokers: string) =>
+    `The missing replicas are on ${brokers}, and no line shows a return after the fencing or shutdown.`,
+  missingAfterDiskFailure: (brokers: string) =>
+    `The missing replicas are on ${brokers}, where a log directory failed. Repair it, and restart the broker.`,
   absentInZone: (zone: string) =>
-    `All of them are in zone ${zone}, which suggests that the zone or its network failed.`,
+    `All of these brokers are in zone ${zone}, which suggests that the zone or its network failed.`,
   absentSuggests: (size: number) =>
     `${size === 1 ? 'It is' : 'They are'} probably down or fenced. A recent restart or a failed disk would fit too.`,
   absentAndOffline:
-    'The replicas there are listed as offline, so a broker or its log directories are down.',
+    'The output lists the replicas there as offline or lacks the broker, so a broker or its log directories are down.',
 
   follower: (broker: number) => `The missing follower is broker ${broker}.`,
   followerSuggests: (broker: number) =>
@@ -44,7 +48,7 @@ export const commonFactors = messages('common-factors', {
   topicSuggests: 'That points to a burst of writes to this topic.',
   topicOtherwise: 'A replication throttle that was left behind would fit too.',
   nothingInCommon:
-    'They share no broker, zone, log directory or topic, which fits a cluster-wide overload or several separate faults.',
+    'No broker, zone, log directory or topic stands out, which fits a cluster-wide overload or several separate faults.',
 
   consumerGroups:
     'The failing partitions include some of __consumer_offsets, so some consumer groups cannot commit offsets.',

@@ -8,9 +8,13 @@ export const commonFactors: Translation<typeof english> = {
   missingFollowers: (brokers) => `缺失的 follower 在 ${brokers} 上。`,
 
   absent: (brokers) => `在所有有 leader 的分区中，${brokers} 都不在 ISR 里。`,
-  absentInZone: (zone) => `它们都在可用区 ${zone}，可能是该可用区或其网络发生了故障。`,
+  absentInLogs: (brokers) => `缺失的副本在 ${brokers} 上，日志没有显示它在被隔离或关闭之后恢复。`,
+  missingAfterDiskFailure: (brokers) =>
+    `缺失的副本在 ${brokers} 上，那里有日志目录发生了故障。请修复后重启该 broker。`,
+  absentInZone: (zone) => `这些 broker 都在可用区 ${zone}，可能是该可用区或其网络发生了故障。`,
   absentSuggests: (_size) => '原因很可能是宕机或被隔离，也可能是刚刚重启或磁盘故障。',
-  absentAndOffline: '那里的副本被列为离线，因此 broker 或其日志目录已不可用。',
+  absentAndOffline:
+    '输出把那里的副本列为离线，或者没有列出该 broker，因此 broker 或其日志目录已不可用。',
 
   follower: (broker) => `缺失的 follower 是 broker ${broker}。`,
   followerSuggests: (broker) =>
@@ -37,10 +41,10 @@ export const commonFactors: Translation<typeof english> = {
   topicSuggests: '可能是该主题的写入量突增。',
   topicOtherwise: '也可能是遗留了复制限流。',
   nothingInCommon:
-    '它们没有共同的 broker、可用区、日志目录或主题，可能是整个集群过载，或有几个互不相关的故障。',
+    '没有哪个 broker、可用区、日志目录或主题特别突出，可能是整个集群过载，或有几个互不相关的故障。',
 
-  consumerGroups: '其中包括 __consumer_offsets，它不可写时消费者组无法提交偏移量。',
-  transactions: '其中包括 __transaction_state，它不可写时事务无法开始或提交。',
-  schemaRegistry: '其中包括 _schemas，它不可写时 Schema Registry 无法注册 schema。',
-  connect: '其中似乎包括 Kafka Connect 的内部主题，它不可写时连接器无法保存状态。',
+  consumerGroups: '出故障的分区包括 __consumer_offsets，因此部分消费者组无法提交偏移量。',
+  transactions: '出故障的分区包括 __transaction_state，因此部分事务无法开始或提交。',
+  schemaRegistry: '出故障的分区包括 _schemas，因此 Schema Registry 无法注册 schema。',
+  connect: '出故障的分区似乎包括 Kafka Connect 的内部主题，因此连接器可能无法保存状态。',
 };

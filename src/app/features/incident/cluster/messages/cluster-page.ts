@@ -38,10 +38,10 @@ export const clusterPage = messages('cluster-page', {
   neededTile: 'Needed',
   unknownTile: 'Unknown',
   blocksWritesTile: 'Blocks writes',
-  offlineTile: 'Causes outage',
+  offlineTile: 'Outage',
   clearButton: 'Clear',
   planButton: 'Plan a rolling restart',
-  allWarningsButton: (count: number) => `All ${number(count)} topics`,
+  allWarningsButton: (count: number) => `All ${number(count)} warnings`,
 
   assignZonesTitle: 'Assign zones',
   zoneField: 'Zone',

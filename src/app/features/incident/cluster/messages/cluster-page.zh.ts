@@ -41,7 +41,7 @@ export const clusterPage: Translation<typeof english> = {
   offlineTile: '会使分区离线',
   clearButton: '清除',
   planButton: '规划滚动重启',
-  allWarningsButton: (count) => `全部 ${number(count)} 个主题`,
+  allWarningsButton: (count) => `全部 ${number(count)} 条警告`,
 
   assignZonesTitle: '指定可用区',
   zoneField: '可用区',

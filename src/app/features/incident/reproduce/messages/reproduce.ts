@@ -1,7 +1,5 @@
+import { counted } from '../../../../../i18n/counted';
 import { messages, type Value } from '../../../../../i18n/messages';
-
-const counted = (count: number, noun: string): string =>
-  `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 /** Reproducing an incident in the sandbox. */
 export const reproduce = messages('reproduce', {
