@@ -41,7 +41,7 @@ function storyFields({ cluster, history, zones }: ClusterInput) {
         counts,
       })),
       findings: story.findings.map(itemFields),
-      caveats: story.caveats,
+      caveats: [...story.historyCaveats, ...story.caveats],
     },
     brokers: story.brokers.map(({ broker, status, replicas, leaders, ...row }) => ({
       id: broker,

@@ -25,6 +25,7 @@ export function* storyLines(story: Story, zones: Zones): Generator<string> {
   yield* textChart(story.series);
 
   if (episodes.length > 0) yield `\n${t().episodesTitle}`;
+  for (const caveat of story.historyCaveats) yield `  ${caveat}`;
   const isOneDay = new Set(episodes.map(({ time }) => time && timeParts(time).date)).size === 1;
   for (const item of episodes) {
     const { date, clock } = timeParts(item.time ?? 0);

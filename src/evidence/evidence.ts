@@ -422,6 +422,7 @@ export const DOUBT_KINDS = [
   'unknownLine',
   /** One topic name has several ids. */
   'severalIds',
+  'failedDirectory',
   'toolFailed',
   'emptyFile',
   'damagedLines',
@@ -472,6 +473,8 @@ export interface ClusterEvidence {
   readonly liveBrokers: readonly LiveBrokers[];
   /** Ascending by broker. A broker whose zone the input does not give, or gives ambiguously, is left out. */
   readonly zones: readonly BrokerZone[];
+  /** The log directories that `kafka-log-dirs` lists with an error. */
+  readonly failedDirectories: readonly ReplicaDirectory[];
   readonly settings: ClusterSettings;
   /** Null if no line tells, or if lines of both kinds appear. */
   readonly mode: 'kraft' | 'zookeeper' | null;

@@ -136,6 +136,7 @@ export class Reading {
       brokerEvents: brokers.events(),
       liveBrokers: brokers.liveBrokers(),
       zones: this.findings.zones.all(),
+      failedDirectories: this.findings.directories.failed,
       settings: settings.cluster(),
       mode,
       families: [...new Set(Array.from(forms, (form) => FAMILY_OF_FORM[form]))].sort(),

@@ -1,5 +1,5 @@
 /** The cluster by broker. */
-import { NO_LEADER, type BrokerEvent, type Brokers } from '../evidence';
+import { NO_LEADER, type BrokerEvent, type Brokers, type Doubt } from '../evidence';
 import { brokersByZone, type Cluster, type Zones } from './cluster';
 import { holdersOf, type LayoutPartition } from './layout';
 import { whatIf, type WhatIf } from './what-if';
@@ -9,6 +9,8 @@ export type BrokerStatus =
   | 'partlyInSync'
   /** In no ISR, and no line says why. */
   | 'outOfSync'
+  /** In none of the ISRs of an input that may lack some partitions. */
+  | 'missing'
   | 'fenced'
   | 'sessionLost'
   | 'shutDown'
@@ -43,6 +45,22 @@ const STATUSES: Readonly<Record<BrokerEvent['kind'], BrokerStatus>> = {
   restarted: 'started',
 };
 
+const PARTITIONS_MISSING: readonly Doubt['kind'][] = [
+  'missingPartitions',
+  'missingTopics',
+  'noHeader',
+  'filtered',
+  'partlyShared',
+];
+
+/** False without an output, and for one that a filter such as `--under-replicated-partitions` may have shortened. */
+export function isEveryPartitionListed({ layout, evidence }: Cluster): boolean {
+  return (
+    layout.oldestOutput !== null &&
+    !evidence.doubts.some(({ kind }) => PARTITIONS_MISSING.includes(kind))
+  );
+}
+
 /** `lastEvents` are those of `ClusterHistory`. */
 export function brokerRows(cluster: Cluster, lastEvents: readonly BrokerEvent[]): BrokerRow[] {
   const events = new Map(lastEvents.map((event) => [event.broker, event]));
@@ -70,11 +88,15 @@ export function brokerRows(cluster: Cluster, lastEvents: readonly BrokerEvent[])
         ? 'partlyInSync'
         : 'inSync'
       : missingFrom.length > 0
-        ? 'outOfSync'
+        ? isEveryPartitionListed(cluster)
+          ? 'outOfSync'
+          : 'missing'
         : 'unknown';
+    const hasFailedDisk = cluster.evidence.failedDirectories.some((each) => each.broker === broker);
+    const ofTools = hasFailedDisk ? 'logDirFailed' : isOffline ? 'offline' : ofIsrs;
     return {
       broker,
-      status: event === undefined ? (isOffline ? 'offline' : ofIsrs) : STATUSES[event.kind],
+      status: event === undefined ? ofTools : STATUSES[event.kind],
       since: event?.time ?? null,
       replicas: held.length,
       leaders: held.filter(({ leader }) => leader === broker).length,

@@ -5,6 +5,7 @@ import { zonesOf } from '../testing/cluster-text';
 import { IncidentText } from '../testing/incident-text';
 import { recordedFiles } from '../testing/recorded-cluster';
 import { filesOfSample } from '../testing/sample-files';
+import { at, described, updated } from '../testing/short-states';
 import { storyIn } from '../testing/story-of';
 import { countsOf } from './what-if';
 
@@ -165,6 +166,46 @@ describe('the story claims no more than the lines prove', () => {
     expect(storyOfLog(text).headline).toMatch(/^Brokers 1 and 2 were down for up to 2 h/);
   });
 
+  test('a rolling restart that was too fast, or is stuck, says so in the headline', () => {
+    const text = new IncidentText({ brokers: 4, partitions: 40 }).begin(0);
+    text.shutDown(100, 1).start(110, 1).rejoin([120, 130], 1);
+    text.shutDown(200, 2).start(210, 2).shutDown(215, 3).start(220, 3);
+    text.rejoin([230, 240], 2).rejoin([240, 250], 3);
+    const fast = storyIn(readEvidence(`${text.log}${text.describe(300)}`));
+    expect(fast.headline).toMatch(/^A rolling restart blocked writes to \d+ partitions/);
+    expect(fast.text).toContain('Broker 3 was stopped while another replica was still out');
+
+    const stuck = incident();
+    for (const id of [1, 2, 3])
+      stuck
+        .shutDown(200 * id, id)
+        .start(200 * id + 9, id)
+        .rejoin([200 * id + 20, 200 * id + 30], id);
+    expect(storyOfLog(stuck.shutDown(800, 4)).headline).toMatch(/^Broker 4 was shut down/);
+  });
+
+  test('repeated outages are counted, with the longest', () => {
+    const text = incident().fence(60, 2).start(120, 2).rejoin([130, 140], 2);
+    expect(storyOfLog(text.fence(600, 2).start(900, 2)).headline).toMatch(
+      /^Broker 2 was unavailable twice, for up to 5 min/,
+    );
+  });
+
+  test('counts from some of the logs are called too low', () => {
+    const lacking = 'Without the brokers’ state-change.log';
+    expect(storyIn(readEvidence(recordedFiles(/gz$/))).text).not.toMatch(/too low/);
+    expect(storyIn(readEvidence(recordedFiles(/server|controller/))).text).toContain(lacking);
+    const files = recordedFiles(/controller|broker-2|describe-4/);
+    expect(storyIn(readEvidence(files)).text).toMatch(/no change for \d other.*may be too low/);
+  });
+
+  test('a leader that is first seen at work was not elected then', () => {
+    const lines = [at(1, updated(2, '1,2,3', 4)), at(30, updated(1, '1,2', 9)), described('1,2')];
+    expect(storyIn(readEvidence(lines.join('\n'))).episodes.map(({ kind }) => kind)).toEqual([
+      'lag',
+    ]);
+  });
+
   test('logs that end during an outage give no all-clear', () => {
     const lines = new IncidentText(SHAPE).fence(60, 1).log.split('\n');
     const story = storyIn(
@@ -176,6 +217,6 @@ describe('the story claims no more than the lines prove', () => {
 
   test('a broker that is still fenced is not called slow', () => {
     const [finding] = storyOfLog(incident().fence(60, 1)).findings;
-    expect(finding?.details).toEqual([expect.stringContaining('no line shows a return')]);
+    expect(finding?.details).toContainEqual(expect.stringContaining('no line shows a return'));
   });
 });

@@ -75,14 +75,18 @@ test.each([
 });
 
 test.each([
-  [
-    'has a failed directory',
-    JSON.stringify(listing([directory('/a', [], 'KafkaStorageException')])),
-  ],
   ['is cut off', JSON.stringify(LISTING).slice(0, 150)],
   ['has a remark', `${JSON.stringify(LISTING)} and then broker 2 went down`],
 ])('kafka-log-dirs output that %s is a doubt', (_, json) => {
   expect(read(OUTPUT, `${PREAMBLE}${json}\n`).doubts).toMatchObject([{ kind: 'unknownLine' }]);
+});
+
+test.each([0, 2])('reads a failed directory as a doubt, with an indentation of %i', (indent) => {
+  const failed = listing([directory('/a', [])], [directory('/b', [], 'KafkaStorageException')]);
+  expect(read(OUTPUT, `${PREAMBLE}${JSON.stringify(failed, null, indent)}\n`)).toMatchObject({
+    doubts: [{ kind: 'failedDirectory' }],
+    failedDirectories: [{ broker: 2, directory: '/b' }],
+  });
 });
 
 test('reads kafka-log-dirs on a line of any length', () => {

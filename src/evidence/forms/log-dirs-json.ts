@@ -23,8 +23,7 @@ const DEPTH = { closed: 0, broker: 2, directory: 3, replica: 4 };
 
 /**
  * The JSON of `kafka-log-dirs`, and that of kcat, which has some of the same keys. It is read token by token, because it
- * may be huge or indented. A line that is cut off or reports a failed directory stays unrecognized, so that it puts a
- * describe output in doubt.
+ * may be huge or indented. A line that is cut off stays unrecognized, so that it puts a describe output in doubt.
  */
 export const toolJson: Family = (findings, line, fileName) => {
   let depth = DEPTH.closed;
@@ -34,6 +33,8 @@ export const toolJson: Family = (findings, line, fileName) => {
   let partition: string | null = null;
   let isCurrent = false;
   let hasError = false;
+  /** A directory has failed, but its broker was not named before it. */
+  let hasUnplacedError = false;
   /** The line before was a part of a line that is too long to be held. */
   let isInsideLine = false;
   let last = { ordinal: -1, isRecognised: false };
@@ -43,7 +44,7 @@ export const toolJson: Family = (findings, line, fileName) => {
     else if (key === 'partition') partition = quoted ?? null;
     else if (key === 'isFuture') isCurrent = bare === 'false';
     else if (key === 'logDir') path = quoted === undefined ? null : unescaped(quoted);
-    else hasError ||= bare !== 'null';
+    else hasError = bare !== 'null';
   }
 
   function closeObject(): void {
@@ -54,7 +55,9 @@ export const toolJson: Family = (findings, line, fileName) => {
     } else if (depth === DEPTH.directory) {
       if (broker !== null && path !== null)
         for (const each of partitions) findings.directories.addListed(each, broker, path);
-      [path, partitions] = [null, []];
+      if (hasError && broker !== null) findings.directories.addFailed(broker, path ?? '');
+      else hasUnplacedError ||= hasError;
+      [path, partitions, hasError] = [null, [], false];
     } else if (depth === DEPTH.broker) broker = null;
     depth--;
   }
@@ -71,8 +74,8 @@ export const toolJson: Family = (findings, line, fileName) => {
     isInsideLine = text.length > LIMITS.lineCharacters / 2 && text.endsWith('},');
     const continues = depth > DEPTH.closed && (isInsideLine || INDENTED.test(text));
     line.readNextLine = continues ? readNext : null;
-    last = { ordinal, isRecognised: (isEnded || continues) && !hasError };
-    hasError &&= isInsideLine;
+    last = { ordinal, isRecognised: (isEnded || continues) && !hasUnplacedError };
+    hasUnplacedError &&= isInsideLine;
     return last.isRecognised;
   }
 

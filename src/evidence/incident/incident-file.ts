@@ -73,6 +73,7 @@ export function readIncident(fields: unknown): Evidence {
     partitionCount: all.length,
     brokerEvents: file.brokerEvents.map(withBlankLines),
     liveBrokers: [],
+    failedDirectories: [],
     zones: zones.all(),
     settings: {
       minIsr: settingOf(file.minIsr),

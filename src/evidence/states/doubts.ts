@@ -19,9 +19,11 @@ export function doubtsOf({
   limitsReached,
   hasToolError,
   topicNames,
+  directories,
 }: Findings): Doubt[] {
   const all = outputs.doubts();
   if (new Set(topicNames.values()).size < topicNames.size) all.push({ kind: 'severalIds' });
+  if (directories.failed.length > 0) all.push({ kind: 'failedDirectory' });
   if (hasToolError) all.push({ kind: 'toolFailed' });
   if ([...unread.damaged.keys()].some((damage) => damage !== 'mayBeCut'))
     all.push({ kind: 'damagedLines' });

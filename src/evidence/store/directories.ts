@@ -17,6 +17,7 @@ const COLUMNS = 4;
 const NONE = -1;
 
 const MENTIONS_PER_PARTITION = 400;
+const FAILED_MAX = 1000;
 const LONGEST_PATH = 1000;
 /** The first 100 ids are reserved, for example for a replica that is unassigned, lost or migrating. */
 const DIRECTORY_ID = /^(?!A{20})[\w-]{22}$/;
@@ -35,6 +36,8 @@ interface LoggedPath {
 
 /** The log directory of each replica. Each mention has a rank, so that the order of the input does not matter. */
 export class Directories {
+  /** Those that `kafka-log-dirs` lists with an error. */
+  readonly failed: ReplicaDirectory[] = [];
   private readonly entries: ReplicaDirectory[] = [];
   private readonly brokers = new Map<number, BrokerDirectories>();
   /** The first mention, by `topic-partition`, or by `topicId-partition` for a dump. */
@@ -49,6 +52,13 @@ export class Directories {
   private writer: number | 'several' | null = null;
 
   /** From `kafka-log-dirs`. Outputs that disagree leave the directory unknown. */
+  addFailed(broker: number, path: string): void {
+    const directory = detach(path.slice(0, LONGEST_PATH));
+    if (this.failed.length >= FAILED_MAX) return;
+    if (!this.failed.some((each) => each.broker === broker && each.directory === directory))
+      this.failed.push({ broker, directory });
+  }
+
   addListed(partition: string, broker: number, path: string): void {
     this.add(partition, broker, LISTED, path, 0);
   }

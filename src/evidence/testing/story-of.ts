@@ -10,7 +10,11 @@ export function storyIn(evidence: Evidence, zones?: Zones) {
   const cluster = new Cluster(layout, evidence);
   const story = storyOf(cluster, history, { zones: zones ?? cluster.zones });
   const items = [...story.episodes, ...story.findings];
-  const sentences = [...story.caveats, ...items.flatMap(({ details }) => details)];
+  const sentences = [
+    ...story.historyCaveats,
+    ...story.caveats,
+    ...items.flatMap(({ details }) => details),
+  ];
   const text = [story.headline, ...items.map(({ title }) => title), ...sentences].join('\n');
   return { ...story, cluster, history, sentences, text };
 }

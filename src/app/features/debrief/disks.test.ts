@@ -91,7 +91,7 @@ test.each([1, 3])(
     expect(causes).toMatch(/[23]\d records had piled up/);
     expect(causes).not.toContain('went on');
     expect(outcomeText(defined(debrief))).toMatch(
-      /^Writes paused \d\d times, for \d+ s in all, and this time/,
+      /^Writes paused \d\d times, for \d+ s in all\. This pause lasted/,
     );
   },
 );

@@ -3,6 +3,7 @@ import { groupBy } from '../../../core/group-by';
 import {
   NO_LEADER,
   type Brokers,
+  type LineForm,
   type PartitionEvidence,
   type PartitionState,
 } from '../../evidence';
@@ -44,6 +45,8 @@ export interface Change {
   readonly effects: number;
   /** The broker that left, joined or took over. */
   readonly broker: number;
+  /** The ISR lacked a replica before this change. */
+  readonly wasShort: boolean;
   readonly leader: number | null;
   readonly time: number | null;
   readonly state: PartitionState;
@@ -69,6 +72,13 @@ interface Known {
   readonly adding: Brokers | null;
   readonly isBelowMinIsr: boolean;
 }
+
+const LEADER_AT_WORK: readonly LineForm[] = [
+  'shrinkingIsr',
+  'expandingIsr',
+  'isrUpdated',
+  'notEnoughReplicas',
+];
 
 /** `hasBrokerRecords`: a metadata dump would show every fencing, so a shrink without one is the leader's. */
 export function findChanges(
@@ -102,8 +112,9 @@ export function findChanges(
     const isOffline = leader === NO_LEADER;
     // A broker logs that there was no leader only when it is back.
     const time = isOffline && leaderOutage ? beginningOf(leaderOutage) : state.time;
+    const wasShort = before.isr !== null && before.isr.length < (replicas?.length ?? fullSize);
     const report = (cause: Change['cause'], effects: number, broker: number): void => {
-      listener.change({ cause, effects, broker, leader, time, state, stateIndex });
+      listener.change({ cause, effects, broker, wasShort, leader, time, state, stateIndex });
     };
 
     const leaving = new Set(without(before.isr, isr));
@@ -142,8 +153,11 @@ export function findChanges(
       report('uncleanElection', EFFECTS.newLeader, leader);
     else if (isElected && before.leader === NO_LEADER) reportReturn(leader, EFFECTS.regainedLeader);
     else if (isElected && lastLeader !== null && !leaving.has(lastLeader)) {
-      const isPreferred = replicas?.[0] === leader && state.isr !== null;
-      report(isPreferred ? 'preferredElection' : 'leaderMove', EFFECTS.newLeader, leader);
+      const epochs = (state.leaderEpoch ?? 0) - (states[stateIndex - 1]?.leaderEpoch ?? Infinity);
+      const isPreferred = replicas?.[0] === leader && state.isr !== null && epochs <= 1;
+      // A leader writes these lines at any time after its election, so they show neither when nor why it moved.
+      if (!state.lines.slice(0, 1).some(({ form }) => LEADER_AT_WORK.includes(form)))
+        report(isPreferred ? 'preferredElection' : 'leaderMove', EFFECTS.newLeader, leader);
     }
     for (const broker of without(isr, before.isr)) {
       if (before.adding?.includes(broker) === true)

@@ -24,6 +24,7 @@ interface Example {
 class Period {
   readonly changes: number[] = [];
   readonly blockedTopics = new Set<string>();
+  readonly leftTooEarly = new Set<number>();
   example: Example | null = null;
   from = Infinity;
   to = -Infinity;
@@ -35,6 +36,7 @@ class Period {
     this.from = Math.min(this.from, time);
     this.to = Math.max(this.to, time);
     if (effects >= EFFECTS.belowMinIsr && hasKnownUsers(id.topic)) this.blockedTopics.add(id.topic);
+    if (effects >= EFFECTS.belowMinIsr && change.wasShort) this.leftTooEarly.add(broker);
     if (rankOf({ effects, lines: state.lines }) <= rankOf(this.example)) return;
     const typical = { topic: id.topic, partition: id.partition, stateIndex };
     this.example = { typical, effects, lines: state.lines.slice(0, LINES_KEPT.ofPartition) };
@@ -149,6 +151,9 @@ function episodeOf(kind: Episode['kind'], periods: readonly Period[]): Episode {
     removals,
     shrinks,
     blockedTopics: [...new Set(periods.flatMap(({ blockedTopics }) => [...blockedTopics]))],
+    leftTooEarly: [...new Set(periods.flatMap(({ leftTooEarly }) => [...leftTooEarly]))].sort(
+      (one, other) => one - other,
+    ),
     typical: example?.typical ?? null,
     lines: example?.lines ?? [],
     outage: null,

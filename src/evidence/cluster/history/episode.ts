@@ -20,6 +20,8 @@ export interface Episode {
   readonly shrinks: readonly number[];
   /** The topics with known users that went offline or below their minimum. */
   readonly blockedTopics: readonly string[];
+  /** The brokers that blocked writes by leaving an ISR that lacked a replica already. */
+  readonly leftTooEarly: Brokers;
   readonly typical: Typical | null;
   /** The lines about its brokers, and then those of the typical partition. */
   readonly lines: readonly SourceLine[];
@@ -67,6 +69,7 @@ export function weightOf({ kind, counts, outage }: Episode): number {
     counts.offline > 0,
     counts.belowMinIsr > 0,
     kind === 'logDirFailed',
+    kind !== 'return' && outage?.ms === null,
     outage?.wasPlanned === false,
   ];
   const rank = harms.includes(true) ? harms.length - harms.indexOf(true) : 0;

@@ -110,7 +110,9 @@ export class Outages {
       if (event === undefined) continue;
       const kind = DEPARTURES[event.kind] ?? 'shutdown';
       const last = open.get(kind);
-      const isTogether = last !== undefined && isWithin(TOGETHER_MS, last.outages[0], outage);
+      const [first] = last?.outages ?? [];
+      const hasStarted = (first?.start?.time ?? Infinity) < (event.time ?? -Infinity);
+      const isTogether = last !== undefined && !hasStarted && isWithin(TOGETHER_MS, first, outage);
       outage.departure = isTogether ? last : this.add(kind);
       outage.departure.outages.push(outage);
       open.set(kind, outage.departure);
@@ -129,6 +131,8 @@ export class Outages {
       else runs.push([cause]);
     }
     for (const run of runs) {
+      // Brokers that have not come back are an outage of their own.
+      if (run.at(-1)?.outages.some(({ start }) => start === null) === true) run.pop();
       const outages = run.flatMap((cause) => cause.outages);
       const brokers = new Set(outages.map(({ broker }) => broker));
       if (Math.min(run.length, brokers.size) < ROLLING.shutdowns) continue;

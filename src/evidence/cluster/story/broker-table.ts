@@ -11,6 +11,7 @@ export const STATUS_TONES: Readonly<Record<BrokerStatus, Tone>> = {
   inSync: 'good',
   partlyInSync: 'warning',
   outOfSync: 'bad',
+  missing: 'warning',
   fenced: 'bad',
   sessionLost: 'bad',
   shutDown: 'warning',

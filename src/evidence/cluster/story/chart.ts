@@ -53,6 +53,11 @@ export function chartOf(
       bottom,
       (point) => y(point[name]),
     )
+      // An outage that is too short to have an area still has an outline.
+      .defined(
+        (point, index) =>
+          name !== 'offline' || point.offline + (drawn[index - 1]?.offline ?? 0) > 0,
+      )
       .curve(curveStepAfter)
       .digits(1)(drawn) ?? '';
   const ticks = x.ticks(Math.max(2, Math.floor((right - left) / TICK_WIDTH))).map(Number);

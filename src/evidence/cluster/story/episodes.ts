@@ -21,7 +21,12 @@ export function describeEpisode(episode: Episode, cluster: Cluster, zones: Zones
     tone: toneOf(episode),
     time,
     title: titleOf(episode),
-    details: [...effectsOf(episode), ...consequences(blockedTopics), ...details],
+    details: [
+      ...effectsOf(episode),
+      ...unseenIn(episode, cluster),
+      ...consequences(blockedTopics),
+      ...details,
+    ],
     example: typical,
     lines,
     steps,
@@ -82,6 +87,13 @@ function effectsOf({ kind, counts, time, endTime, removals, shrinks }: Episode):
   ];
 }
 
+/** An outage affects every partition of its brokers, so the logs lack the lines of any others. */
+function unseenIn({ kind, brokers, counts }: Episode, cluster: Cluster): string[] {
+  if (!['fenced', 'sessionLost', 'shutdown'].includes(kind) || counts.lostReplica === 0) return [];
+  const held = new Set(brokers.flatMap((broker) => cluster.partitionsOn(broker))).size;
+  return held > counts.lostReplica ? [t().unseen(held - counts.lostReplica)] : [];
+}
+
 function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosis {
   const { kind, brokers, outage, typical } = episode;
   const zone = zoneOfAll(brokers, zones);
@@ -107,8 +119,12 @@ function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
     case 'shutdown':
       return { details: [], steps: waiting, lesson: LESSONS.clusterRestart };
     case 'rollingRestart': {
-      const isTooFast = episode.counts.offline + episode.counts.belowMinIsr > 0;
-      const details = isTooFast ? [t().restartTooFast] : [];
+      const { counts, leftTooEarly: early } = episode;
+      const why =
+        early.length > 0
+          ? t().stoppedTooEarly(capitalized(someBrokers(early)), early.length)
+          : t().tooFewReplicas;
+      const details = counts.offline + counts.belowMinIsr > 0 ? [why] : [];
       return { details, steps: waiting, lesson: LESSONS.clusterRestart };
     }
     case 'return':

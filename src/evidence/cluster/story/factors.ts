@@ -2,7 +2,7 @@
 import { inQuotes, brokersNamed, capitalized } from '../../../i18n/words';
 import type { Brokers } from '../../evidence';
 import { LESSONS } from '../../explain/lessons';
-import type { Zones } from '../cluster';
+import type { Cluster, Zones } from '../cluster';
 import { directoryOf, type Follower, type Group } from '../common-factor';
 import { usersOf } from '../known-topics';
 import type { Item } from './item';
@@ -102,6 +102,7 @@ export type Absence = 'logged' | 'logDirFailed' | 'listedOffline' | 'inNoIsr';
 export function diagnoseAbsence(
   absence: Absence,
   followers: readonly Follower[],
+  cluster: Cluster,
   zones: Zones,
 ): Diagnosis {
   const brokers = brokersIn(followers);
@@ -110,10 +111,14 @@ export function diagnoseAbsence(
     const [directory, ...others] = new Set(followers.map(directoryOf));
     const [broker = 0] = brokers;
     const isOne = directory !== undefined && others.length === 0 && brokers.length === 1;
+    const failed = cluster.evidence.failedDirectories
+      .filter((each) => brokers.includes(each.broker))
+      .slice(0, BROKERS_NAMED)
+      .map((each) => t().listedAsFailed(inQuotes(each.directory), each.broker));
     return {
       details: [
         t().missingAfterDiskFailure(named),
-        ...(isOne ? [t().directory(inQuotes(directory), broker)] : []),
+        ...(failed.length === 0 && isOne ? [t().directory(inQuotes(directory), broker)] : failed),
       ],
       steps: [STEPS.logDirectories(brokers)],
       lesson: LESSONS.diskFailure,

@@ -91,6 +91,14 @@ describe('what under-replicated partitions have in common', () => {
     ).toEqual([expect.stringContaining('log directory “/disk1” of broker 3')]);
   });
 
+  test('a directory that is listed as failed', () => {
+    const logDirs = [{ logDir: '/disk1', error: 'KafkaStorageException', partitions: [] }];
+    const json = JSON.stringify({ version: 1, brokers: [{ broker: 3, logDirs }] });
+    expect(
+      shortIn(`${without(({ broker, topic }) => broker === 3 && topic < 3)}${json}\n`),
+    ).toEqual([expect.stringContaining('reports an error for “/disk1” on broker 3')]);
+  });
+
   test('two faults are told apart', () => {
     expect(shortIn(without(({ broker, topic }) => broker === 3 || topic === 2))).toEqual([
       expect.stringContaining('follower is broker 3'),
@@ -101,6 +109,13 @@ describe('what under-replicated partitions have in common', () => {
   test('one leader’s log does not blame the link to that leader', () => {
     const { log } = new IncidentText(SHAPE).lag(60, 3, ({ leader }) => leader === ACROSS);
     expect(shortIn(log)).toEqual([expect.stringMatching(/^The missing follower is broker 3\./)]);
+  });
+
+  test('filtered output does not prove that a broker is in no ISR', () => {
+    const rows = without(({ leader }) => leader === 5).split('\n');
+    expect(shortIn(rows.filter((row) => row.includes('Leader: 5')).join('\n'))).toEqual([
+      expect.stringMatching(/^All are led by broker 5.*describe all topics/),
+    ]);
   });
 
   test('the only topic is no common factor', () => {

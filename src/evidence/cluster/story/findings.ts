@@ -5,7 +5,12 @@ import { NO_LEADER } from '../../evidence';
 import { LESSONS } from '../../explain/lessons';
 import { logSummary } from '../../explain/messages/log-summary';
 import { partitionsNamed } from '../../explain/tally';
-import type { BrokerRow, SinglePoint } from '../brokers';
+import {
+  isEveryPartitionListed,
+  type BrokerRow,
+  type BrokerStatus,
+  type SinglePoint,
+} from '../brokers';
 import type { Cluster, Zones } from '../cluster';
 import { groupsOf, type Follower } from '../common-factor';
 import { awaitedBy, type LayoutPartition } from '../layout';
@@ -97,7 +102,7 @@ export function underReplicatedFindings(
           broker,
         })),
   );
-  const absences = new Map(rows.map((row) => [row.broker, absenceOf(row, cluster)]));
+  const absences = new Map(rows.map(({ broker, status }) => [broker, ABSENCES[status]]));
   const byAbsence = groupBy(followers, ({ broker }) => absences.get(broker) ?? null);
   const groups = [
     ...[...byAbsence].flatMap(([absence, some]) =>
@@ -105,7 +110,7 @@ export function underReplicatedFindings(
         ? []
         : {
             followers: some,
-            diagnosis: diagnoseAbsence(absence, some, zones),
+            diagnosis: diagnoseAbsence(absence, some, cluster, zones),
             isCommon: true,
           },
     ),
@@ -120,6 +125,10 @@ export function underReplicatedFindings(
   return groups.map(({ followers: members, diagnosis, isCommon }) => ({
     ...UNDATED,
     ...diagnosis,
+    details: [
+      ...diagnosis.details,
+      ...(isEveryPartitionListed(cluster) ? [] : [t().onlySomeListed]),
+    ],
     kind: 'underReplicated',
     tone: 'warning',
     title:
@@ -133,16 +142,17 @@ export function underReplicatedFindings(
   }));
 }
 
-function absenceOf({ broker, status }: BrokerRow, { layout, serving }: Cluster): Absence | null {
-  if (status === 'fenced' || status === 'sessionLost' || status === 'shutDown') return 'logged';
-  if (status === 'logDirFailed') return status;
-  // The last states of a log can be hours apart, so they prove no outage.
-  if (layout.oldestOutput === null || serving.has(broker)) return null;
-  return status === 'offline' ? 'listedOffline' : 'inNoIsr';
-}
+const ABSENCES: Partial<Record<BrokerStatus, Absence>> = {
+  fenced: 'logged',
+  sessionLost: 'logged',
+  shutDown: 'logged',
+  logDirFailed: 'logDirFailed',
+  offline: 'listedOffline',
+  outOfSync: 'inNoIsr',
+};
 
 export function leadershipFinding(cluster: Cluster, rows: readonly BrokerRow[]): Item[] {
-  const { partitions, oldestOutput } = cluster.layout;
+  const { partitions } = cluster.layout;
   const displaced = partitions.filter(
     ({ leader, replicas }) =>
       leader !== null && leader !== NO_LEADER && leader !== (replicas?.[0] ?? leader),
@@ -156,8 +166,8 @@ export function leadershipFinding(cluster: Cluster, rows: readonly BrokerRow[]):
   const [busiest] = rows.toSorted((one, other) => excessOf(other) - excessOf(one));
   if (busiest === undefined) return [];
   const { broker, leaders, preferredLeaders } = busiest;
-  // One broker's log names only its own partitions.
-  const leadsAll = oldestOutput !== null && leaders === partitions.length && leaders > 1;
+  // One broker's log, or a filter, can list only the partitions that it leads.
+  const leadsAll = isEveryPartitionListed(cluster) && leaders === partitions.length && leaders > 1;
   const load = leadsAll
     ? t().leadsAll(broker, leaders)
     : t().leadsSome(broker, leaders, preferredLeaders ?? 0);

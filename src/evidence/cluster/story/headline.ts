@@ -4,7 +4,7 @@ import { NO_LEADER } from '../../evidence';
 import { lengthText } from '../../explain/time';
 import type { BrokerRow } from '../brokers';
 import type { Cluster } from '../cluster';
-import { weightOf, type Episode } from '../history/episode';
+import { shrinksOf, weightOf, type Episode } from '../history/episode';
 import { countsOf } from '../what-if';
 import { someBrokers } from './factors';
 import { clusterHeadline as t } from './messages/cluster-headline';
@@ -20,12 +20,13 @@ export function headlineOf(
 ): string {
   const [past] = episodes
     .toSorted((one, other) => weightOf(other) - weightOf(one))
-    .flatMap((episode) => pastClause(episode) ?? []);
+    .flatMap((episode) => pastClause(episode, episodes) ?? []);
   const present = presentClause(cluster, episodes, rows);
   return capitalized(past === undefined ? present : t().both(past, present));
 }
 
-function pastClause({ kind, brokers, counts, outage }: Episode): string | null {
+function pastClause(episode: Episode, all: readonly Episode[]): string | null {
+  const { kind, brokers, counts, outage } = episode;
   const subject = [someBrokers(brokers), brokers.length] as const;
   const length = lengthOf(outage);
   switch (kind) {
@@ -33,13 +34,28 @@ function pastClause({ kind, brokers, counts, outage }: Episode): string | null {
       return t().hadUncleanElection(counts.newLeader);
     case 'fenced':
     case 'sessionLost':
-    case 'shutdown':
+    case 'shutdown': {
       if (length === null) return t()[kind](...subject);
+      const alike = all.filter(
+        (other) => other.kind === kind && other.brokers.join() === brokers.join(),
+      );
+      const longest = Math.max(...alike.map((other) => other.outage?.ms?.longest ?? 0));
+      if (alike.length > 1) return t().wasAwayOften(...subject, alike.length, lengthText(longest));
       return (outage?.hasRestarted === true ? t().wasDown : t().wasAway)(...subject, length);
+    }
     case 'logDirFailed':
+      return t().logDirFailed(...subject);
     case 'rollingRestart':
-      return t()[kind](...subject);
-    case 'lag':
+      if (counts.offline > 0) return t().restartTookOffline(counts.offline);
+      if (counts.belowMinIsr > 0) return t().restartBlockedWrites(counts.belowMinIsr);
+      return t().rollingRestart(...subject);
+    case 'lag': {
+      const [leader, ...others] = new Set(Array.from(shrinksOf(episode), (each) => each.leader));
+      if (leader === undefined) return null;
+      return others.length === 0 && brokers.length > 1 && leader !== NO_LEADER
+        ? t().removedFollowers(leader, counts.lostReplica)
+        : t().leftIsrs(subject[0], counts.lostReplica);
+    }
     case 'departure':
       if (counts.offline > 0) return t().wentOffline(counts.offline);
       return counts.lostReplica > 0 ? t().leftIsrs(subject[0], counts.lostReplica) : null;

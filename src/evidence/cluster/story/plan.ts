@@ -6,7 +6,7 @@ import { partitionsNamed } from '../../explain/tally';
 import { brokersByZone, type Cluster, type Zones } from '../cluster';
 import type { LayoutPartition } from '../layout';
 import type { RestartPlan } from '../restart-plan';
-import { countsOf } from '../what-if';
+import { someBrokers } from './factors';
 import { clusterStops as t } from './messages/cluster-stops';
 import { STEPS, type Step } from './steps';
 
@@ -28,7 +28,7 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
   const zoneOf = new Map(
     [...brokersByZone(cluster.brokers, zones)].map(([zone, brokers]) => [brokers.join(), zone]),
   );
-  const { underReplicated } = countsOf(cluster);
+  const missing = new Set(cluster.layout.partitions.flatMap((partition) => partition.missing));
   const reasons = groupBy(blocked, ({ reason, partitions }) =>
     reason === 'inDoubt' ? t().inDoubtReason : t()[`${reason}Reason`](partitionsNamed(partitions)),
   );
@@ -44,7 +44,7 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
       batches.length === 0
         ? null
         : {
-            text: underReplicated === 0 ? t().waitForAll : t().waitForBatch(underReplicated),
+            text: missing.size === 0 ? t().waitForAll : t().waitForBatch,
             steps: [STEPS.underReplicated(), STEPS.preferredElection()],
           },
     blocked: [...reasons].map(([reason, group]) =>
@@ -56,7 +56,15 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
         t()[fate](partitionsNamed(partitions)),
       );
     }),
-    caveats: batches.length === 0 ? [] : [t().planScope],
+    caveats:
+      batches.length === 0
+        ? []
+        : [
+            ...(missing.size > 0
+              ? [t().missingNow(someBrokers(cluster.brokers.filter((id) => missing.has(id))))]
+              : []),
+            t().planScope,
+          ],
   };
 }
 

@@ -41,6 +41,7 @@ export function reportOf(
     // Some viewers, such as GitHub's, show no embedded picture.
     ...(hasChart ? [`![${t().chartTitle}][chart]`, code(textChart(story.series))] : []),
     ...section(t().episodesTitle, [
+      ...story.historyCaveats.map(text),
       ...episodes.flatMap((item, index) => itemBlocks(item, `${index + 1}. `, pageUrl)),
       ...(omittedEpisodes > 0 ? [t().omittedEpisodes(omittedEpisodes)] : []),
     ]),
@@ -148,7 +149,7 @@ function chartSvg(story: Story): string {
       ? []
       : [
           label(chart.left + 180, -6, `■ ${t().offline}`, 'fill="#c4313b"'),
-          `<path d="${chart.offline}" fill="#c4313b"/>`,
+          `<path d="${chart.offline}" fill="#c4313b" stroke="#c4313b" stroke-width="3"/>`,
         ]),
     ...chart.counts.map(({ y, label: count }) =>
       label(chart.left - 14, y + 4, count, 'text-anchor="end"'),

@@ -33,8 +33,10 @@ export interface Story {
   /** The most important, in order. */
   readonly episodes: readonly Item[];
   readonly omittedEpisodes: number;
+  /** Why the chart and the episodes may count too few. */
+  readonly historyCaveats: readonly string[];
   readonly findings: readonly Item[];
-  /** Why the story may be outdated or incomplete. */
+  /** Why the findings may not hold any more. */
   readonly caveats: readonly string[];
   readonly brokers: readonly BrokerRow[];
   readonly singlePoints: readonly SinglePoint[];
@@ -66,14 +68,15 @@ export function storyOf(
       ...leadershipFinding(cluster, brokers),
       ...singlePointFinding(points),
     ],
-    caveats: [...caveatsOf(cluster), ...(history.isShortened ? [t().shortened] : [])],
+    historyCaveats: historyCaveatsOf(cluster, history),
+    caveats: caveatsOf(cluster),
     brokers,
     singlePoints: points,
   };
 }
 
 function scopeOf({ brokers, layout }: Cluster, series: readonly Point[], zones: Zones): string {
-  const zoneCount = brokersByZone(brokers, zones).size;
+  const zoneCount = brokers.every((id) => zones.has(id)) ? brokersByZone(brokers, zones).size : 0;
   const [from, to] = [series[0], series.at(-1)].map((point) => point && timeParts(point.time));
   const isShort = (series.at(-1)?.time ?? 0) - (series[0]?.time ?? 0) < 60_000;
   const shown = (clock: string): string => clock.slice(0, isShort ? 8 : 5);
@@ -89,6 +92,15 @@ function scopeOf({ brokers, layout }: Cluster, series: readonly Point[], zones: 
         ]
       : []),
   ].join(' · ');
+}
+
+function historyCaveatsOf({ evidence: { families } }: Cluster, history: ClusterHistory): string[] {
+  const hasLogs = families.includes('serverLog') || families.includes('controllerLog');
+  const hasStates = families.includes('stateChangeLog') || families.includes('metadataDump');
+  return [
+    ...(hasLogs && !hasStates && history.episodes.length > 0 ? [t().noStateChangeLog] : []),
+    ...(history.isShortened ? [t().shortened] : []),
+  ];
 }
 
 export function caveatsOf({ layout }: Cluster): string[] {

@@ -25,6 +25,8 @@ export const logDoubts = messages('log-doubts', {
   printDate: "To compare the output with logs, first run date '+%F %T' in the brokers’ time zone.",
   severalIds:
     'A topic has more than one id, so the input is from several clusters, or the topic was created again.',
+  failedDirectory:
+    'kafka-log-dirs reports a failed log directory, which the describe output may not reflect.',
   toolFailed: 'The tool failed or was interrupted, so its output may be incomplete.',
   damagedLines: 'Some lines about replication could not be used.',
   unreadInput: 'A part of the input was skipped or not used.',

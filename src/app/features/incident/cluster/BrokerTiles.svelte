@@ -13,9 +13,19 @@
 
   /** More brokers get only their id and a sign, with a legend. */
   const LARGE_TILES_MAX = 12;
+  const TONES = { ...VERDICT_TONES, idle: 'neutral' } as const;
   const isCompact = $derived(cluster.brokers.length > LARGE_TILES_MAX);
   const verdicts = $derived(
-    new Map(cluster.brokers.map((broker) => [broker, verdictOf(whatIf(cluster, [broker]))])),
+    new Map(
+      cluster.brokers.map((broker) => {
+        const verdict = verdictOf(whatIf(cluster, [broker]));
+        // A broker that is probably down must not look healthy.
+        return [
+          broker,
+          verdict === 'safe' && !cluster.serving.has(broker) ? 'idle' : verdict,
+        ] as const;
+      }),
+    ),
   );
   const groups = $derived(
     [
@@ -52,7 +62,7 @@
         {@const label = t()[`${verdict}Tile`]}
         <button
           type="button"
-          class="tile {VERDICT_TONES[verdict]}"
+          class="tile {TONES[verdict]}"
           aria-pressed={choices.isStopped([broker])}
           aria-label={isCompact ? t().tileName(broker, label) : undefined}
           title={isCompact ? label : undefined}
@@ -61,7 +71,7 @@
           }}
         >
           <strong>{isCompact ? broker : t().brokerButton(broker)}</strong>
-          <span><ToneMark tone={VERDICT_TONES[verdict]} />{isCompact ? '' : label}</span>
+          <span><ToneMark tone={TONES[verdict]} />{isCompact ? '' : label}</span>
         </button>
       {/each}
     </div>
@@ -70,7 +80,7 @@
 {#if isCompact}
   <p>
     {#each new Set(verdicts.values()) as verdict (verdict)}
-      <span><ToneMark tone={VERDICT_TONES[verdict]} /> {t()[`${verdict}Tile`]}</span>
+      <span><ToneMark tone={TONES[verdict]} /> {t()[`${verdict}Tile`]}</span>
     {/each}
   </p>
 {/if}

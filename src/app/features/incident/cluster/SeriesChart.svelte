@@ -87,6 +87,8 @@
   }
   path.offline {
     fill: var(--bad);
+    stroke: var(--bad);
+    stroke-width: 3;
   }
   text {
     fill: var(--ink2);

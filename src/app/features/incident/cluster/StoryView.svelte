@@ -19,6 +19,9 @@
 </script>
 
 <div class="story">
+  {#if story.historyCaveats.length > 0}
+    <p><ToneMark tone="warning" /> {paragraph(story.historyCaveats)}</p>
+  {/if}
   {#if story.series.length > 0}<SeriesChart {story} />{/if}
   {#if episodes.length > 0}
     <h2 class="visually-hidden">{clusterReport().episodesTitle}</h2>

@@ -27,6 +27,8 @@ export const clusterEpisodes = messages('cluster-episodes', {
   reassignment: 'A reassignment moves replicas',
 
   noChanges: 'The input shows no change of a partition for this.',
+  unseen: (count: number) =>
+    `The input shows no change for ${counted(count, 'other partition')} with a replica there, so these counts may be too low.`,
   lostReplica: (count: number) =>
     `${counted(count, 'partition loses', 'partitions lose')} a replica.`,
   lostAndNewLeader: (count: number, leaders: number) =>
@@ -48,8 +50,9 @@ export const clusterEpisodes = messages('cluster-episodes', {
   fitsCrash:
     'A new process starts later, and no controlled shutdown is logged, which fits a crash.',
   fitsAnyOutage: 'A crash, a long pause or a network fault would all fit.',
-  restartTooFast:
-    'Either a broker was stopped before the previous one was in sync, or these partitions have too few replicas for a restart.',
+  stoppedTooEarly: (brokers: string, size: number) =>
+    `${brokers} ${size === 1 ? 'was' : 'were'} stopped while another replica was still out of sync.`,
+  tooFewReplicas: 'Those partitions have too few replicas to survive any restart.',
   causeUnknown:
     'The input does not say why. Add controller.log for an outage, and the leaders’ server.log for a slow follower.',
   fitsPreferred: 'Each new leader is the first replica, and the old one stays in sync.',

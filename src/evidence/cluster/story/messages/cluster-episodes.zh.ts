@@ -22,6 +22,8 @@ export const clusterEpisodes: Translation<typeof english> = {
   reassignment: '重分配迁移副本',
 
   noChanges: '输入中没有与此对应的分区变化。',
+  unseen: (count) =>
+    `另有 ${number(count)} 个分区也在那里有副本，但输入没有显示它们的变化，因此这些数量可能偏少。`,
   lostReplica: (count) => `${number(count)} 个分区失去一个副本。`,
   lostAndNewLeader: (count, leaders) =>
     `${number(count)} 个分区失去一个副本，${number(leaders)} 个分区更换 leader。`,
@@ -37,7 +39,8 @@ export const clusterEpisodes: Translation<typeof english> = {
 
   fitsCrash: '之后有新进程启动，且日志中没有受控关闭，这符合崩溃的特征。',
   fitsAnyOutage: '崩溃、长时间停顿或网络故障都有可能。',
-  restartTooFast: '要么上一个 broker 还没同步就停止了下一个，要么这些分区的副本太少，经不起重启。',
+  stoppedTooEarly: (brokers) => `停止 ${brokers} 时，另一个副本还没有同步。`,
+  tooFewReplicas: '这些分区的副本太少，经不起任何重启。',
   causeUnknown:
     '输入没有说明原因。请添加 controller.log 以确认是否宕机，添加 leader 的 server.log 以确认 follower 是否滞后。',
   fitsPreferred: '每个新 leader 都是第一个副本，原 leader 仍保持同步。',

@@ -15,9 +15,11 @@ export const clusterFindings = messages('cluster-findings', {
   underReplicated: (count: number) =>
     `${counted(count, 'partition is', 'partitions are')} under-replicated`,
   partOfUnderReplicated: (count: number, total: number) =>
-    `${number(count)} of the ${number(total)} under-replicated partitions`,
+    `${number(count)} of the ${number(total)} under-replicated partitions ${count === 1 ? 'has its own cause' : 'have something in common'}`,
   restOfUnderReplicated: (count: number, _total: number) =>
-    counted(count, 'further under-replicated partition'),
+    `${counted(count, 'further partition is', 'further partitions are')} under-replicated`,
+  onlySomeListed:
+    'The input may lack the healthy partitions, so describe all topics to confirm this.',
   notOnPreferred: (count: number) =>
     `${counted(count, 'partition is not on its', 'partitions are not on their')} preferred leader`,
   leadsAll: (broker: number, count: number) =>

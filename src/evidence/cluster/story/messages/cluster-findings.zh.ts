@@ -11,8 +11,9 @@ export const clusterFindings: Translation<typeof english> = {
   belowMinIsrMeans: '在缺失的 follower 追上之前，acks=all 的生产者会收到 NOT_ENOUGH_REPLICAS。',
   underReplicated: (count) => `${number(count)} 个分区副本不足`,
   partOfUnderReplicated: (count, total) =>
-    `${number(total)} 个副本不足的分区中的 ${number(count)} 个`,
-  restOfUnderReplicated: (count) => `另外 ${number(count)} 个副本不足的分区`,
+    `${number(total)} 个副本不足的分区中，有 ${number(count)} 个属于同一类`,
+  restOfUnderReplicated: (count) => `另有 ${number(count)} 个分区副本不足`,
+  onlySomeListed: '输入可能不含健康的分区，请 describe 所有主题来确认。',
   notOnPreferred: (count) => `${number(count)} 个分区的 leader 不是首选 leader`,
   leadsAll: (broker, count) =>
     `Broker ${broker} 是全部 ${number(count)} 个分区的 leader，因此承担所有写入。`,

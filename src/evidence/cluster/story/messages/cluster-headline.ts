@@ -16,6 +16,14 @@ export const clusterHeadline = messages('cluster-headline', {
     `${brokers} ${was(size)} down for ${length}`,
   wasAway: (brokers: string, size: number, length: string) =>
     `${brokers} ${was(size)} unavailable for ${length}`,
+  wasAwayOften: (brokers: string, size: number, times: number, length: string) =>
+    `${brokers} ${was(size)} unavailable ${times === 2 ? 'twice' : `${times} times`}, for up to ${length}`,
+  restartTookOffline: (count: number) =>
+    `a rolling restart took ${counted(count, 'partition')} offline`,
+  restartBlockedWrites: (count: number) =>
+    `a rolling restart blocked writes to ${counted(count, 'partition')}`,
+  removedFollowers: (leader: number, count: number) =>
+    `broker ${leader} removed followers from ${counted(count, 'ISR')}`,
   fenced: (brokers: string, size: number) => `${brokers} ${was(size)} fenced`,
   sessionLost: (brokers: string, _size: number) => `${brokers} disappeared from ZooKeeper`,
   shutdown: (brokers: string, size: number) => `${brokers} ${was(size)} shut down`,
@@ -38,12 +46,14 @@ export const clusterHeadline = messages('cluster-headline', {
   leadsAll: (broker: number, count: number) =>
     `broker ${broker} leads all ${number(count)} partitions`,
   healthy: (count: number) =>
-    `${count === 1 ? 'the partition is' : count === 2 ? 'both partitions are' : `all ${number(count)} partitions are`} fully replicated`,
+    `${count === 1 ? 'the partition is' : count === 2 ? 'both partitions are' : `all ${number(count)} partitions are`} fully replicated now`,
 
   brokers: (count: number) => counted(count, 'broker'),
   brokersInZones: (count: number, zones: number) =>
     `${counted(count, 'broker')} in ${counted(zones, 'zone')}`,
   partitions: (count: number) => counted(count, 'partition'),
+  noStateChangeLog:
+    'Without the brokers’ state-change.log, most elections and removals by the controller are missing, so the counts are too low. Add that log.',
   shortened:
     'Some partitions keep only their latest states, so the chart and the episodes may count too few.',
   period: (from: string, to: string) => `${from} to ${to}`,

@@ -12,6 +12,12 @@ export const clusterHeadline: Translation<typeof english> = {
   upTo: (length) => `${length}（最长）`,
   wasDown: (brokers, _size, length) => `${brokers} 曾宕机 ${length}`,
   wasAway: (brokers, _size, length) => `${brokers} 曾不可用 ${length}`,
+  wasAwayOften: (brokers, _size, times, length) =>
+    `${brokers} 曾 ${times} 次不可用，最长 ${length}`,
+  restartTookOffline: (count) => `滚动重启曾使 ${number(count)} 个分区离线`,
+  restartBlockedWrites: (count) => `滚动重启曾阻止 ${number(count)} 个分区的写入`,
+  removedFollowers: (leader, count) =>
+    `broker ${leader} 曾把 follower 移出 ${number(count)} 个 ISR`,
   fenced: (brokers) => `${brokers} 被隔离`,
   sessionLost: (brokers) => `${brokers} 从 ZooKeeper 中消失`,
   shutdown: (brokers) => `${brokers} 被关闭`,
@@ -34,6 +40,8 @@ export const clusterHeadline: Translation<typeof english> = {
   brokers: (count) => `${number(count)} 个 broker`,
   brokersInZones: (count, zones) => `${number(count)} 个 broker，分布在 ${zones} 个可用区`,
   partitions: (count) => `${number(count)} 个分区`,
+  noStateChangeLog:
+    '缺少各 broker 的 state-change.log，controller 执行的选举和移除大多看不到，因此数量偏少。请添加该日志。',
   shortened: '部分分区只保留了最近的状态，因此图表和事件中的数量可能偏少。',
   period: (from, to) => `${from} 至 ${to}`,
 };

@@ -32,6 +32,7 @@ export const clusterReport = messages('cluster-report', {
   inSyncStatus: 'In sync',
   partlyInSyncStatus: 'Partly in sync',
   outOfSyncStatus: 'In no ISR',
+  missingStatus: 'Missing from ISRs',
   fencedStatus: 'Fenced',
   sessionLostStatus: 'Lost its ZooKeeper session',
   shutDownStatus: 'Shut down',

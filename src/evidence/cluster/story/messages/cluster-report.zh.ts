@@ -31,6 +31,7 @@ export const clusterReport: Translation<typeof english> = {
   inSyncStatus: '已同步',
   partlyInSyncStatus: '部分同步',
   outOfSyncStatus: '不在任何 ISR 中',
+  missingStatus: '不在部分 ISR 中',
   fencedStatus: '被隔离',
   sessionLostStatus: 'ZooKeeper 会话丢失',
   shutDownStatus: '已关闭',

@@ -43,8 +43,10 @@ export const clusterStops = messages('cluster-stops', {
   betweenTitle: 'Between batches',
   waitForAll:
     'Wait until no partition is under-replicated. A broker that has started is not yet in sync. After the last batch, run a preferred leader election.',
-  waitForBatch: (count: number) =>
-    `Wait until the batch’s brokers are back in all of their ISRs. The number of under-replicated partitions must fall to the present ${number(count)} or below. After the last batch, run a preferred leader election.`,
+  waitForBatch:
+    'Wait until each of the batch’s brokers is in all of its ISRs, including those that it is missing from now. If one does not rejoin, stop and make a new plan. After the last batch, run a preferred leader election.',
+  missingNow: (brokers: string) =>
+    `Some ISRs lack ${brokers} already. It is safest to fix that before any restart.`,
   blockedTitle: 'Must not be stopped now',
   blocked: (brokers: string, reason: string) => `${brokers}: ${reason}`,
   inDoubtReason: 'The input does not prove the present state of every partition.',

@@ -37,8 +37,9 @@ export const clusterStops: Translation<typeof english> = {
   betweenTitle: '两批之间',
   waitForAll:
     '请等到没有副本不足的分区。broker 已启动并不表示它已同步。最后一批完成后，执行首选 leader 选举。',
-  waitForBatch: (count) =>
-    `请等到这一批 broker 回到它们所有的 ISR，副本不足的分区数应降到目前的 ${number(count)} 个或更少。最后一批完成后，执行首选 leader 选举。`,
+  waitForBatch:
+    '请等到这一批的每个 broker 都进入它所有的 ISR，包括它现在缺席的那些。如果有 broker 未能重新加入，请停下来重新规划。最后一批完成后，执行首选 leader 选举。',
+  missingNow: (brokers) => `部分 ISR 现在就缺少 ${brokers}。最稳妥的做法是先解决这个问题再重启。`,
   blockedTitle: '现在不能停止',
   blocked: (brokers, reason) => `${brokers}：${reason}`,
   inDoubtReason: '输入无法证明每个分区的当前状态。',

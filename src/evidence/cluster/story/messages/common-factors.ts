@@ -13,6 +13,8 @@ export const commonFactors = messages('common-factors', {
     `The missing replicas are on ${brokers}, and no line shows a return after the fencing or shutdown.`,
   missingAfterDiskFailure: (brokers: string) =>
     `The missing replicas are on ${brokers}, where a log directory failed. Repair it, and restart the broker.`,
+  listedAsFailed: (directory: string, broker: number) =>
+    `kafka-log-dirs reports an error for ${directory} on broker ${broker}.`,
   absentInZone: (zone: string) =>
     `All of these brokers are in zone ${zone}, which suggests that the zone or its network failed.`,
   absentSuggests: (size: number) =>
@@ -23,7 +25,7 @@ export const commonFactors = messages('common-factors', {
   follower: (broker: number) => `The missing follower is broker ${broker}.`,
   followerSuggests: (broker: number) =>
     `That points to broker ${broker} itself: a slow or failed disk, long pauses, or its network.`,
-  followerOtherwise: 'Catching up after a restart would fit too.',
+  followerOtherwise: 'A recent outage or restart, after which it has not caught up, would fit too.',
   leader: (leader: number) =>
     `All are led by broker ${leader}, and different followers are missing.`,
   leaderSuggests: (leader: number) =>
@@ -51,11 +53,11 @@ export const commonFactors = messages('common-factors', {
     'No broker, zone, log directory or topic stands out, which fits a cluster-wide overload or several separate faults.',
 
   consumerGroups:
-    'The failing partitions include some of __consumer_offsets, so some consumer groups cannot commit offsets.',
+    '__consumer_offsets is affected, so some consumer groups cannot commit offsets for as long as that lasts.',
   transactions:
-    'The failing partitions include some of __transaction_state, so some transactions cannot begin or commit.',
+    '__transaction_state is affected, so some transactions cannot begin or commit for as long as that lasts.',
   schemaRegistry:
-    'The failing partitions include that of _schemas, so Schema Registry cannot register schemas.',
+    '_schemas is affected, so Schema Registry cannot register schemas for as long as that lasts.',
   connect:
-    'A failing topic is named like one of Kafka Connect’s, so connectors may be unable to save their state.',
+    'One of the topics is named like Kafka Connect’s own, so connectors may be unable to save their state.',
 });

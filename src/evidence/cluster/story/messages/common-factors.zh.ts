@@ -11,6 +11,8 @@ export const commonFactors: Translation<typeof english> = {
   absentInLogs: (brokers) => `缺失的副本在 ${brokers} 上，日志没有显示它在被隔离或关闭之后恢复。`,
   missingAfterDiskFailure: (brokers) =>
     `缺失的副本在 ${brokers} 上，那里有日志目录发生了故障。请修复后重启该 broker。`,
+  listedAsFailed: (directory, broker) =>
+    `kafka-log-dirs 报告 broker ${broker} 上的 ${directory} 有错误。`,
   absentInZone: (zone) => `这些 broker 都在可用区 ${zone}，可能是该可用区或其网络发生了故障。`,
   absentSuggests: (_size) => '原因很可能是宕机或被隔离，也可能是刚刚重启或磁盘故障。',
   absentAndOffline:
@@ -19,7 +21,7 @@ export const commonFactors: Translation<typeof english> = {
   follower: (broker) => `缺失的 follower 是 broker ${broker}。`,
   followerSuggests: (broker) =>
     `问题可能出在 broker ${broker} 自身：磁盘缓慢或故障、长时间停顿，或者它的网络。`,
-  followerOtherwise: '也可能是它在重启后仍在追赶。',
+  followerOtherwise: '也可能是它不久前宕机或重启过，还没有追上。',
   leader: (leader) => `它们的 leader 都是 broker ${leader}，缺失的 follower 各不相同。`,
   leaderSuggests: (leader) =>
     `问题可能出在 leader：磁盘缓慢或长时间停顿时，broker ${leader} 会移除健康的 follower。`,
@@ -43,8 +45,8 @@ export const commonFactors: Translation<typeof english> = {
   nothingInCommon:
     '没有哪个 broker、可用区、日志目录或主题特别突出，可能是整个集群过载，或有几个互不相关的故障。',
 
-  consumerGroups: '出故障的分区包括 __consumer_offsets，因此部分消费者组无法提交偏移量。',
-  transactions: '出故障的分区包括 __transaction_state，因此部分事务无法开始或提交。',
-  schemaRegistry: '出故障的分区包括 _schemas，因此 Schema Registry 无法注册 schema。',
+  consumerGroups: '出故障的分区包括 __consumer_offsets，在此期间部分消费者组无法提交偏移量。',
+  transactions: '出故障的分区包括 __transaction_state，在此期间部分事务无法开始或提交。',
+  schemaRegistry: '出故障的分区包括 _schemas，在此期间 Schema Registry 无法注册 schema。',
   connect: '出故障的分区似乎包括 Kafka Connect 的内部主题，因此连接器可能无法保存状态。',
 };

@@ -35,6 +35,7 @@ export const clusterPage = messages('cluster-page', {
   brokerButton: (broker: number) => `Broker ${broker}`,
   tileName: (broker: number, verdict: string) => `Broker ${broker}: ${verdict}`,
   safeTile: 'Safe alone',
+  idleTile: 'In no ISR',
   neededTile: 'Needed',
   unknownTile: 'Unknown',
   blocksWritesTile: 'Blocks writes',

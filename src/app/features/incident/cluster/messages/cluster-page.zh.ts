@@ -35,6 +35,7 @@ export const clusterPage: Translation<typeof english> = {
   brokerButton: (broker) => `Broker ${broker}`,
   tileName: (broker, verdict) => `Broker ${broker}：${verdict}`,
   safeTile: '可单独停止',
+  idleTile: '不在 ISR 中',
   neededTile: '恢复需要它',
   unknownTile: '未知',
   blocksWritesTile: '会阻止写入',
