@@ -20,7 +20,7 @@ test('an episode opens its typical partition at its lines, and a what-if opens a
   await click(link('Example: a cluster'));
   await byRole(
     'heading',
-    'Broker 1 was down for at least 55 s, and all 6 partitions are fully replicated now',
+    'Broker 1 was down for at least 55 s, but all 6 partitions are fully replicated now',
   );
   await expectText('episodes', /fences broker 1.*Fencing broker 1.*returns.*preferred leader/);
   await click(all('episodes')[0]?.querySelector('a') ?? 'a link');

@@ -51,7 +51,6 @@ export class Directories {
   private readonly loaded = new Map<string, LoggedPath>();
   private writer: number | 'several' | null = null;
 
-  /** From `kafka-log-dirs`. Outputs that disagree leave the directory unknown. */
   addFailed(broker: number, path: string): void {
     const directory = detach(path.slice(0, LONGEST_PATH));
     if (this.failed.length >= FAILED_MAX) return;
@@ -59,6 +58,7 @@ export class Directories {
       this.failed.push({ broker, directory });
   }
 
+  /** From `kafka-log-dirs`. Outputs that disagree leave the directory unknown. */
   addListed(partition: string, broker: number, path: string): void {
     this.add(partition, broker, LISTED, path, 0);
   }

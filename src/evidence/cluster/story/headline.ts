@@ -22,7 +22,9 @@ export function headlineOf(
     .toSorted((one, other) => weightOf(other) - weightOf(one))
     .flatMap((episode) => pastClause(episode, episodes) ?? []);
   const present = presentClause(cluster, episodes, rows);
-  return capitalized(past === undefined ? present : t().both(past, present));
+  if (past === undefined) return capitalized(present);
+  const isOver = [t().healthy(cluster.layout.partitions.length), t().logsEndWell].includes(present);
+  return capitalized((isOver ? t().but : t().both)(past, present));
 }
 
 function pastClause(episode: Episode, all: readonly Episode[]): string | null {

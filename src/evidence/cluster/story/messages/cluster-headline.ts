@@ -6,6 +6,7 @@ const was = (size: number): string => (size === 1 ? 'was' : 'were');
 
 /** The clauses of a cluster's headline, and the line under it. */
 export const clusterHeadline = messages('cluster-headline', {
+  but: (past: string, present: string) => `${past}, but ${present}`,
   both: (past: string, present: string) => `${past}, and ${present}`,
 
   hadUncleanElection: (count: number) => `${counted(count, 'partition')} had an unclean election`,

@@ -4,6 +4,7 @@ import type { clusterHeadline as english } from './cluster-headline';
 
 /** Chinese of cluster-headline.ts. */
 export const clusterHeadline: Translation<typeof english> = {
+  but: (past, present) => `${past}，但${present}`,
   both: (past, present) => `${past}，${present}`,
 
   hadUncleanElection: (count) => `${number(count)} 个分区发生过 unclean 选举`,
