@@ -75,7 +75,7 @@ function itemBlocks(item: Item, numbering: string, pageUrl: string): string[] {
   const when = time === null ? null : timeParts(time);
   const quoted = lines
     .filter(({ file }) => file !== '')
-    .map(({ file, line, text: quote }) => `${file}:${line}: ${quote}`);
+    .map(({ file, line, text: quote }) => `${file}:${line}: ${quote.replaceAll('\t', ' ')}`);
   return [
     `### ${numbering}${text(when ? t().labelled(`${when.date} ${when.clock.slice(0, 8)}`, title) : title)}`,
     text(paragraph([...details, ...(example ? [t().example(partitionName(example))] : [])])),

@@ -24,12 +24,13 @@
     failed = sample === null ? choices.stopped : null;
     if (sample === null || isOpening) return;
     isOpening = true;
+    const chosen = choices.stopped.length;
     const total = cluster.layout.partitions.length;
     const isOpen = await openAsRun(context, t().runTitle(someBrokers(sample.stopped)), sample, {
       departs: true,
       label: () => t().label,
       explanation: () => t().explanation(sample.partitions.length, total),
-      caveats: () => caveatsOf(sample),
+      caveats: () => caveatsOf(sample, chosen),
     });
     isOpening = false;
     if (!isOpen) return;
@@ -39,13 +40,16 @@
     if (!prefersReducedMotion.current) player.playOn();
   }
 
-  function caveatsOf({ partitions, alreadyDown, assumesMinIsr, notShown }: Sample): string[] {
+  function caveatsOf(sample: Sample, chosen: number): string[] {
+    const { partitions, stopped, alreadyDown, assumesMinIsr, notShown, commands } = sample;
     return [
       paragraph(
         partitions.map(({ name, real, effects }) =>
           t()[effects[0] ?? 'unaffected'](t().column(name, partitionName(real))),
         ),
       ),
+      ...(stopped.length < chosen ? [t().onlySomeStop(brokersNamed(stopped))] : []),
+      ...(commands.some(({ type }) => type === 'setLink') ? [t().heldFetches] : []),
       ...(alreadyDown.length > 0 ? [t().alreadyDown(brokersNamed(alreadyDown))] : []),
       ...(assumesMinIsr ? [t().assumesMinIsr] : []),
       ...(notShown.length > 0

@@ -14,8 +14,11 @@ export const clusterSample = messages('cluster-sample', {
   newLeader: (column: string) => `${column} gets a new leader.`,
   underReplicated: (column: string) => `${column} loses a follower.`,
   unaffected: (column: string) => `${column} is not affected.`,
+  onlySomeStop: (brokers: string) =>
+    `Of the brokers that you chose, only the stop of ${brokers} affects these partitions.`,
+  heldFetches: 'To keep a follower out of the ISR, as in your cluster, the run holds its fetches.',
   alreadyDown: (brokers: string) =>
-    `The run begins with ${brokers} down, because your input has no ISR that includes them.`,
+    `Your input has no ISR with ${brokers}, so the run begins with that outage.`,
   assumesMinIsr: 'min.insync.replicas is assumed where your input does not prove it.',
   notShown: (effects: string) => `The sample has no partition for: ${effects}.`,
   noSample:
