@@ -166,8 +166,13 @@ function partitionOf(
     offlineReplicas,
     missing,
     isBelowMinIsr,
-    others: others.length === 0 ? NO_STATES : others,
+    others: others.length === 0 ? NO_STATES : fitted(others),
   };
+}
+
+/** An array that has grown, as by `filter`, has room for 17 items. A copy has none to spare. */
+function fitted<Item>(items: readonly Item[]): Item[] {
+  return items.slice();
 }
 
 function lastStateOf(state: PartitionState, evidence: PartitionEvidence): LastState {
@@ -180,7 +185,7 @@ function lastStateOf(state: PartitionState, evidence: PartitionEvidence): LastSt
     elr,
     lastKnownElr,
     offlineReplicas,
-    missing: missing.length === 0 ? NOBODY : missing,
+    missing: missing.length === 0 ? NOBODY : fitted(missing),
     isBelowMinIsr: isBelowMinIsr(state, evidence) === true,
   };
 }

@@ -18,8 +18,12 @@ const NO_CHAINS: readonly Chain[] = [];
 /** Sorted by topic and number. A dump's topic ids are replaced by names where the input has them. */
 export function partitionsOf({ observed, dumped, topicNames }: Findings): PartitionRows[] {
   const all: PartitionRows[] = [];
+  // The partitions of a topic share one string, which also makes them quick to compare.
+  const topics = new Map<string, string>();
   for (const [key, chain] of observed) {
-    const [topic, partition] = split(key);
+    const [name, partition] = split(key);
+    const topic = topics.get(name) ?? name;
+    topics.set(topic, topic);
     all.push({ topic, partition, topicId: null, observed: chain, dumped: NO_CHAINS });
   }
   for (const [key, chain] of dumped) {

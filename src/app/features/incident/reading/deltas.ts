@@ -8,6 +8,7 @@
  * The first object with some keys stays an object, and defines the next shape. A later one is the number of its shape,
  * followed by the position and the value of each field that differs. What neighbours share is shared after decoding too.
  */
+import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 
 /** These take the place of a shape's number. */
 const LIST = -1;
@@ -82,26 +83,30 @@ export class DeltaDecoder {
   }
 }
 
-const ITEMS_PER_TEXT = 500;
+const ITEMS_PER_PART = 2000;
 
-/** A long list as a few strings, which take much less memory to post than its objects. */
+/** A long list as parts of compressed JSON, which take much less memory to post than its objects. */
 export interface PackedList<Item> {
-  readonly texts: readonly string[];
+  readonly parts: readonly Uint8Array[];
   /** Never set. It only carries the type. */
   readonly item?: Item;
 }
 
 export function packList<Item>(items: readonly Item[]): PackedList<Item> {
   const encoder = new DeltaEncoder();
-  const texts: string[] = [];
-  for (let at = 0; at < items.length; at += ITEMS_PER_TEXT)
-    texts.push(JSON.stringify(encoder.encode(items.slice(at, at + ITEMS_PER_TEXT))));
-  return { texts };
+  const parts: Uint8Array[] = [];
+  for (let at = 0; at < items.length; at += ITEMS_PER_PART) {
+    const text = JSON.stringify(encoder.encode(items.slice(at, at + ITEMS_PER_PART)));
+    parts.push(deflateSync(strToU8(text), { level: 1 }));
+  }
+  return { parts };
 }
 
-export function unpackList<Item>({ texts }: PackedList<Item>): Item[] {
+export function unpackList<Item>({ parts }: PackedList<Item>): Item[] {
   const decoder = new DeltaDecoder();
-  return texts.flatMap((text) => decoder.decode(JSON.parse(text)) as Item[]);
+  return parts.flatMap(
+    (part) => decoder.decode(JSON.parse(strFromU8(inflateSync(part)))) as Item[],
+  );
 }
 
 function areEqual(one: readonly string[], other: readonly string[]): boolean {

@@ -24,7 +24,7 @@ export interface PackedPartitions {
 /** A batch has a line of JSON for each partition, and is inflated whole. */
 interface Batch {
   readonly firstLine: number;
-  readonly bytes: Uint8Array;
+  readonly bytes: Uint8Array<ArrayBuffer>;
 }
 
 const BATCH_BYTES = 500_000;
@@ -71,7 +71,7 @@ export async function packPartitions(
   return { ids: packList(ids), lines, batches };
 }
 
-async function deflated(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array> {
+async function deflated(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array<ArrayBuffer>> {
   const stream = new CompressionStream('deflate-raw');
   const writer = stream.writable.getWriter();
   const [packed] = await Promise.all([

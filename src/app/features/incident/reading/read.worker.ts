@@ -3,17 +3,20 @@ import { serve, type CallContext } from '../../../../rpc/serve';
 import { packReading } from './pack-reading';
 import type { ReadCalls, ReadInput, ReadProgress } from './protocol';
 
-const CHUNK_BYTES = 1 << 20;
+/** A larger chunk outlives the young generation, and then stays in memory until a full collection. */
+const CHUNK_BYTES = 1 << 18;
 const PROGRESS_INTERVAL_MS = 100;
 
 type Caller = CallContext<ReadProgress>;
 
 serve<ReadCalls>(self, {
-  async read({ inputs, order }, { progress }) {
+  async read({ inputs, order }, { progress, transfer }) {
     const reading = await readStreams(streamsOf(inputs, progress), order);
     // Without a size, the page shows that work goes on, but not how much is left.
     void progress({ name: '', bytesRead: 0, totalBytes: 0 });
-    return packReading(reading);
+    const packed = await packReading(reading);
+    for (const { bytes } of packed.partitions.batches) transfer(bytes.buffer);
+    return packed;
   },
 });
 
