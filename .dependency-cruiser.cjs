@@ -7,6 +7,7 @@ const any = (patterns) => patterns.join('|');
 const SVELTE = [npm('svelte'), '[.]css$'];
 const D3 = npm('d3[a-z-]*');
 const MODEL_TABLE = '^src/models/index[.]ts$';
+const CLUSTER_INPUTS = '^src/bench/cluster-inputs[.]ts$';
 const PROTOCOL = '^src/worker/protocol/';
 const MOTION = '^src/app/run/motion[.]ts$';
 /** Data that a plugin in vite/ makes when the page is built. */
@@ -314,8 +315,15 @@ module.exports = {
     {
       name: 'nothing-imports-tests',
       severity: 'error',
-      from: { path: '^src/', pathNot: any([TEST, '^src/cli/walks[.]ts$']) },
+      from: { path: '^src/', pathNot: any([TEST, '^src/cli/walks[.]ts$', CLUSTER_INPUTS]) },
       to: { path: TEST },
+    },
+    {
+      name: 'bench-imports-only-generators',
+      comment: 'The benchmark writes its clusters with the generators that the tests use.',
+      severity: 'error',
+      from: { path: CLUSTER_INPUTS },
+      to: { path: TEST, pathNot: '^src/evidence/testing/(cluster|incident)-text[.]ts$' },
     },
     {
       name: 'known-folders-only',

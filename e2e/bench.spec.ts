@@ -13,6 +13,8 @@ const ROWS = [
   'Playback frame of a cluster',
   'Twelve with the same traffic',
   'Only ISR changes, 100,000 partitions',
+  'Describe output, 200 partitions',
+  'With the logs of a crash, 200 partitions',
   '`isrscope check`',
   '`one-crash`',
   'Export from the page (memory added)',

@@ -9,6 +9,7 @@ import { preview } from 'vite';
 import { requireChromium } from './browsers.mjs';
 import { buildModelWorker } from './bench/build.mjs';
 import { checkComparison, checkReport } from './bench/check.mjs';
+import { clusterReport } from './bench/cluster.mjs';
 import { Figures } from './bench/figures.mjs';
 import { measureGrowth, measurePartitions } from './bench/growth.mjs';
 import { installTools } from './bench/in-page.mjs';
@@ -39,6 +40,7 @@ const USAGE = `npm run bench -- [options]
   --growth        measure only ten times the commands, held messages and waiting requests; needs no browser
   --partitions    measure only several partitions against one; needs no browser
   --logs          measure only the log reader; needs no browser
+  --cluster       measure only the story, what-ifs and restart plan of a whole cluster; needs no browser
   --check         measure only the configuration check; needs no browser
   --against DIR   compare the page with another build of it in DIR; can be repeated.
                   With --check, DIR is another checkout, and only the default table is measured`;
@@ -57,6 +59,10 @@ if (options.partitions) {
 }
 if (options.logs) {
   console.log(`${describeMachine()}\n\n${await logsReport(options.frames / 500, size)}`);
+  process.exit(0);
+}
+if (options.cluster) {
+  console.log(`${describeMachine()}\n\n${await clusterReport(size)}`);
   process.exit(0);
 }
 if (options.check) {
@@ -114,6 +120,7 @@ async function run(builds) {
   console.log(`\n${await growthReport()}`);
   console.log(`\n${await partitionsReport()}`);
   console.log(`\n${await logsReport(options.frames / 500, size)}`);
+  console.log(`\n${await clusterReport(size)}`);
   console.log(`\n${await checkReport(size)}`);
   if (options['no-films']) return;
   console.error('Measuring video');
@@ -146,6 +153,7 @@ function readOptions() {
         growth: { type: 'boolean', default: false },
         partitions: { type: 'boolean', default: false },
         logs: { type: 'boolean', default: false },
+        cluster: { type: 'boolean', default: false },
         check: { type: 'boolean', default: false },
         against: { type: 'string', multiple: true, default: [] },
       },
@@ -166,6 +174,8 @@ function readOptions() {
     const others = [values.live, values.growth, values.logs, values.check, values.against.length];
     if (values.partitions && others.some(Boolean))
       throw new Error('--partitions cannot be combined with another part or with --against.');
+    if (values.cluster && [values.partitions, ...others].some(Boolean))
+      throw new Error('--cluster cannot be combined with another part or with --against.');
     const noCheckout = values.against.find((folder) => !existsSync(join(folder, 'src/check')));
     if (values.check && noCheckout !== undefined)
       throw new Error(

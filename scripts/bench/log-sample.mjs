@@ -1,11 +1,12 @@
-// One sample of logs.mjs, in a process of its own so that the peak memory is its own: FILE [READER_BUNDLE]
+// One sample of logs.mjs, in a process of its own so that the peak memory is its own: FILE [READER_BUNDLE PACKER_BUNDLE]
 import { createReadStream } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import { peakMegabytes } from './peak-memory.mjs';
 
-const [file, bundle] = process.argv.slice(2);
+const [file, bundle, packerBundle] = process.argv.slice(2);
 const reader = bundle === undefined ? null : await import(pathToFileURL(bundle).href);
+const packer = packerBundle === undefined ? null : await import(pathToFileURL(packerBundle).href);
 
 async function splitIntoLines() {
   let count = 0;
@@ -27,13 +28,11 @@ async function* chunks() {
   await handle.close();
 }
 
-/** Does what the page's worker does, except posting the partitions. */
+/** Does what the page's worker does, except posting the result. */
 async function read() {
   const reading = await reader.readStreams([{ name: file, chunks }]);
-  let count = 0;
-  for (const { states } of reading.partitions()) count += states.length;
-  reading.cluster();
-  return count;
+  const { partitions } = await packer.packReading(reading);
+  return partitions.lines.length;
 }
 
 const start = process.cpuUsage();

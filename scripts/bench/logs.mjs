@@ -13,7 +13,13 @@ const SAMPLE = fileURLToPath(new URL('log-sample.mjs', import.meta.url));
 export async function logsReport(megabytes, { roundsMax }) {
   const folder = mkdtempSync(join(tmpdir(), 'isrscope-logs-'));
   try {
-    await buildCommandLine({ reader: 'src/evidence/read-streams.ts' }, folder);
+    await buildCommandLine(
+      {
+        reader: 'src/evidence/read-streams.ts',
+        packer: 'src/app/features/incident/reading/pack-reading.ts',
+      },
+      folder,
+    );
     const rows = LOG_WORKLOADS.map((workload) =>
       measure(workload, megabytes, folder, Math.min(ROUNDS, roundsMax)),
     );
@@ -31,12 +37,12 @@ export async function logsReport(megabytes, { roundsMax }) {
 }
 
 function measure({ name, piece }, megabytes, folder, roundCount) {
-  const [long, short, bundle] = ['long.log', 'short.log', 'reader.js'].map((file) =>
-    join(folder, file),
+  const [long, short, ...bundles] = ['long.log', 'short.log', 'reader.js', 'packer.js'].map(
+    (file) => join(folder, file),
   );
   write(long, piece, megabytes * 1e6);
   write(short, piece, megabytes * 1e5);
-  const kinds = [[long], [long, bundle], [short, bundle]];
+  const kinds = [[long], [long, ...bundles], [short, ...bundles]];
   const rounds = Array.from({ length: roundCount }, () => kinds.map(sample));
   const [split, read, tenth] = kinds.map((_, kind) =>
     median(rounds.map((round) => round[kind].ms)),

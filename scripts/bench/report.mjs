@@ -98,6 +98,34 @@ export function partitionsTable(rows) {
   );
 }
 
+export function wholeClusterTable(brokers, rows) {
+  const medianOf = ({ samples }, part) => median(samples.map((sample) => sample[part]));
+  const share = (row, part) =>
+    `${number((100 * medianOf(row, part)) / medianOf(row, 'reading'))} % (${number(medianOf(row, part))} ms)`;
+  return table(
+    [
+      `${brokers} brokers`,
+      'Input',
+      'Reading',
+      'Against a tenth',
+      'What-if, a broker',
+      'What-if, a zone',
+      'Restart plan',
+      'Peak memory',
+    ],
+    rows.map((row) => [
+      `${row.name}, ${row.partitions.toLocaleString('en')} partitions`,
+      `${number(row.bytes / 1e6)} MB`,
+      `${number(medianOf(row, 'reading'))} ms`,
+      row.tenth ? `${number(medianOf(row, 'reading') / medianOf(row.tenth, 'reading'))}×` : '',
+      share(row, 'broker'),
+      share(row, 'zone'),
+      `${number(medianOf(row, 'plan'))} ms`,
+      `${number(Math.max(...row.samples.map(({ mb }) => mb)))} MB`,
+    ]),
+  );
+}
+
 export function growthTable(rows, lengths, label = (length) => `${number(length)} events`) {
   return table(
     ['Growth (median)', ...lengths.map((length) => label(length)), 'Factor'],

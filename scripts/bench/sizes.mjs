@@ -14,6 +14,8 @@ export const FULL_SIZE = {
   checkSettings: {},
   checkRounds: 5,
   checkRows: ['one-crash', 'leader-isolated'],
+  /** The larger of the two clusters. The other has a tenth of its partitions. */
+  cluster: { brokers: 200, partitions: 200_000 },
   video: { height: 1080, seconds: 30, pace: 1 },
 };
 
@@ -29,5 +31,6 @@ export const TINY_SIZE = {
   checkSettings: { replicas: 1 },
   checkRounds: 1,
   checkRows: ['one-crash'],
+  cluster: { brokers: 6, partitions: 200 },
   video: { height: 360, seconds: 0.1, pace: 4, onlyFrame: 20 },
 };

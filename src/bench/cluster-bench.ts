@@ -1,0 +1,37 @@
+import { Cluster } from '../evidence/cluster/cluster';
+import { restartPlan } from '../evidence/cluster/restart-plan';
+import { storyOf } from '../evidence/cluster/story/story';
+import { surveyOf } from '../evidence/cluster/survey';
+import { whatIf } from '../evidence/cluster/what-if';
+import type { Brokers } from '../evidence/evidence';
+import { readStreams, type StreamInput } from '../evidence/read-streams';
+
+/** Elapsed milliseconds. */
+export type ClusterTimes = Readonly<Record<'reading' | 'broker' | 'zone' | 'plan', number>>;
+
+/** Reads as the command line does, and then asks each question once, so that no answer gains from a repetition. */
+export async function timeCluster(
+  inputs: readonly StreamInput[],
+  zone: Brokers,
+): Promise<ClusterTimes> {
+  const start = performance.now();
+  const source = await readStreams(inputs);
+  const { layout, history } = surveyOf(source.wholePartitions(), source.cluster().brokerEvents);
+  const cluster = new Cluster(layout, source.cluster());
+  storyOf(cluster, history);
+  const reading = performance.now() - start;
+  // A doubt would block every broker, and the plan would need no search.
+  if (cluster.isInDoubt) throw new Error('The benchmark’s input raises a doubt.');
+  return {
+    reading,
+    broker: timeOf(() => whatIf(cluster, zone.slice(0, 1))),
+    zone: timeOf(() => whatIf(cluster, zone)),
+    plan: timeOf(() => restartPlan(cluster, cluster.zones)),
+  };
+}
+
+function timeOf(work: () => unknown): number {
+  const start = performance.now();
+  work();
+  return performance.now() - start;
+}
