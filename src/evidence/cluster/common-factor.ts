@@ -25,19 +25,15 @@ export interface Group {
   readonly followers: readonly [Follower, ...Follower[]];
 }
 
+const GROUPS_MAX = 3;
 /** A factor must pick out this share of the missing followers, or else this share of those that it picks out must be missing. */
 const ENOUGH = { ofMissing: 0.8, ofPicked: 0.5 };
 
 /** The groups with a common factor, the best first, and then the rest. */
-export function groupsOf(
-  missing: readonly Follower[],
-  cluster: Cluster,
-  zones: Zones,
-  groupsMax = 3,
-): Group[] {
+export function groupsOf(missing: readonly Follower[], cluster: Cluster, zones: Zones): Group[] {
   const groups: Group[] = [];
   let rest = missing;
-  while (groups.length < groupsMax) {
+  while (groups.length < GROUPS_MAX) {
     const group = bestGroup(rest, cluster, zones);
     if (group === null) break;
     groups.push(group);
@@ -45,7 +41,7 @@ export function groupsOf(
     rest = rest.filter((follower) => !explained.has(follower));
   }
   const [first, ...others] = rest;
-  const kind = groups.length < groupsMax ? 'unrelated' : 'unsearched';
+  const kind = groups.length < GROUPS_MAX ? 'unrelated' : 'unsearched';
   return first === undefined ? groups : [...groups, { kind, followers: [first, ...others] }];
 }
 

@@ -184,6 +184,53 @@ describe('the story claims no more than the lines prove', () => {
     expect(storyOfLog(stuck.shutDown(800, 4)).headline).toMatch(/^Broker 4 was shut down/);
   });
 
+  test.each([
+    ['after earlier states', (lines: string[]) => lines],
+    ['that begin with it', (lines: string[]) => lines.filter((line) => !line.includes('10:00:00'))],
+  ])('an outage of a whole ISR is offline although no broker logs it, in logs %s', (_, select) => {
+    const text = new IncidentText({ brokers: 3, partitions: 9, replicationFactor: 1 }).begin(0);
+    const healthy = text.describe(9000);
+    const lines = text.fence(60, 1).start(360, 1).log.split('\n');
+    const logged = select(lines.filter((line) => !line.includes('leader is -1')));
+    const { headline, series } = storyIn(readEvidence(`${logged.join('\n')}${healthy}`));
+    expect(headline).toMatch(/^The outage of broker 1 took 3 partitions offline, but/);
+    const [from, to] = [3, 0].map((count) =>
+      series.findIndex(
+        ({ offline }, at) => offline === count && (count > 0 || (series[at - 1]?.offline ?? 0) > 0),
+      ),
+    );
+    expect(defined(series[defined(to)]).time - defined(series[defined(from)]).time).toBe(302_000);
+  });
+
+  test('two causes of lag in one episode are both named', () => {
+    const text = incident().lag(60, 5).rejoin([100, 101], 5);
+    for (const broker of [1, 2, 4, 5, 6]) text.lag(200, broker, ({ leader }) => leader === 3);
+    const [episode] = storyOfLog(text).episodes;
+    expect(episode?.title).toMatch(/^Leaders remove/);
+    expect(episode?.details.join(' ')).toMatch(/follower is broker 5.*led by broker 3/);
+  });
+
+  test('a difference between two outputs proves neither its cause nor its time', () => {
+    const text = incident().shutDown(60, 1).rejoin([70, 80], 1);
+    const outputs = text.describe(100) + text.electPreferred(200).describe(900);
+    expect(storyIn(readEvidence(outputs)).text).toMatch(
+      /Leadership is back with the preferred[^]*at some time before[^]*restart of the old leaders/,
+    );
+  });
+
+  test('a ZooKeeper controller’s election counts as a partition’s first line', () => {
+    const lines = [
+      at(1, '[Controller id=1] Broker failure callback for 3'),
+      at(
+        2,
+        '[Controller id=1 epoch=4] Changed partition t-0 from OfflinePartition to OnlinePartition with state LeaderAndIsr(leader=1, leaderEpoch=5, isr=List(1, 2), zkVersion=7)',
+      ),
+    ];
+    expect(storyIn(readEvidence(`${lines.join('\n')}\n`)).history.episodes).toMatchObject([
+      { kind: 'sessionLost', counts: { lostReplica: 1, newLeader: 1 } },
+    ]);
+  });
+
   test('repeated outages are counted, with the longest', () => {
     const text = incident().fence(60, 2).start(120, 2).rejoin([130, 140], 2);
     expect(storyOfLog(text.fence(600, 2).start(900, 2)).headline).toMatch(

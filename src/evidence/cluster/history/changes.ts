@@ -7,14 +7,9 @@ import {
   type PartitionEvidence,
   type PartitionState,
 } from '../../evidence';
-import {
-  fullestIsr,
-  isBelowMinIsr,
-  isSnapshotLine,
-  missingFromIsr,
-  without,
-} from '../../explain/partition';
+import { fullestIsr, isBelowMinIsr, missingFromIsr, without } from '../../explain/partition';
 import { proposalFor } from '../../explain/sequence';
+import { beforeFirst, withBlackouts } from './inferred';
 import { beginningOf, type Cause, type Outages } from './outages';
 
 /** What a change does to a partition, as bits, with the most telling last. */
@@ -92,12 +87,14 @@ export function findChanges(
   const lagging = new Set<number>();
   let known: Known | null = null;
 
-  for (const [stateIndex, state] of states.entries()) {
+  let previous: PartitionState | undefined;
+  let wasInferred = false;
+  for (const { state, stateIndex, isInferred } of withBlackouts(partition, outages)) {
     // An undated output comes first in the history, whenever it was taken.
-    const isFirstDated = state.time !== null && states[stateIndex - 1]?.time === null;
-    const isUnordered = state.orderUnknown || (isFirstDated && !fromMetadataDump);
+    const isFirstDated = state.time !== null && previous?.time === null && !fromMetadataDump;
+    const isUnordered = (state.orderUnknown && !wasInferred) || isFirstDated;
     const before: Known =
-      known === null || isUnordered ? beforeFirst(state, partition, outages) : known;
+      known === null || isUnordered ? firstKnown(state, partition, outages) : known;
     fullSize = Math.max(fullSize, before.isr?.length ?? 0);
     const leader: number | null = state.leader ?? before.leader;
     const lastLeader = before.leader === NO_LEADER ? null : before.leader;
@@ -153,7 +150,7 @@ export function findChanges(
       report('uncleanElection', EFFECTS.newLeader, leader);
     else if (isElected && before.leader === NO_LEADER) reportReturn(leader, EFFECTS.regainedLeader);
     else if (isElected && lastLeader !== null && !leaving.has(lastLeader)) {
-      const epochs = (state.leaderEpoch ?? 0) - (states[stateIndex - 1]?.leaderEpoch ?? Infinity);
+      const epochs = (state.leaderEpoch ?? 0) - (previous?.leaderEpoch ?? Infinity);
       const isPreferred = replicas?.[0] === leader && state.isr !== null && epochs <= 1;
       // A leader writes these lines at any time after its election, so they show neither when nor why it moved.
       if (!state.lines.slice(0, 1).some(({ form }) => LEADER_AT_WORK.includes(form)))
@@ -169,7 +166,14 @@ export function findChanges(
 
     const details = factsAfter?.get(stateIndex)?.findLast(({ kind }) => kind === 'detailsChanged');
     const adding = details?.kind === 'detailsChanged' ? details.addingReplicas : null;
-    known = { leader, isr, adding: adding ?? state.addingReplicas, isBelowMinIsr: isBelow };
+    [previous, wasInferred] = [state, isInferred];
+    // Who ended a time without a leader is only a guess, which must not count as a move later.
+    known = {
+      leader: isInferred && !isOffline ? null : leader,
+      isr,
+      adding: adding ?? state.addingReplicas,
+      isBelowMinIsr: isBelow,
+    };
     if (time === null) continue;
     const isShort =
       isr !== null &&
@@ -187,24 +191,14 @@ export function findChanges(
     listener.condition({ time: last.time, isOffline: false, isUnderReplicated: false });
 }
 
+function firstKnown(state: PartitionState, partition: PartitionEvidence, outages: Outages): Known {
+  const { leader, isr } = beforeFirst(state, partition, outages);
+  return { leader, isr, adding: state.addingReplicas, isBelowMinIsr: false };
+}
+
 function outageOfLeader(broker: number, { leader, time }: PartitionState, outages: Outages) {
   const outage = outages.causing(broker, time);
   if (outage !== undefined || leader !== NO_LEADER) return outage;
   const latest = outages.latest(broker, time);
   return latest?.departure === null ? undefined : latest;
-}
-
-/**
- * What held just before a partition's first line. Logs that begin with an incident have no earlier state, but a broker
- * that is missing in a state logged as it went away was in the ISR, and the new leader names the one before it.
- */
-function beforeFirst(state: PartitionState, partition: PartitionEvidence, outages: Outages): Known {
-  const { leader, isr, time, lines, addingReplicas: adding } = state;
-  const same = { leader, isr, adding, isBelowMinIsr: false };
-  if (time === null || isr === null || lines.slice(0, 1).some(isSnapshotLine)) return same;
-  const named = state.previousLeader ?? leader;
-  const holders = new Set([...(state.replicas ?? partition.replicas ?? []), named ?? NO_LEADER]);
-  const gone = without([...holders], isr).filter((broker) => outages.causing(broker, time));
-  const isNamedKnown = named !== null && (isr.includes(named) || gone.includes(named));
-  return { ...same, leader: isNamedKnown ? named : leader, isr: [...isr, ...gone] };
 }

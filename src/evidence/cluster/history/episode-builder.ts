@@ -1,6 +1,6 @@
 /** Collects the changes of all partitions by their cause. It keeps a few numbers for each, since there can be millions. */
 import { NO_LEADER, type SourceLine } from '../../evidence';
-import type { PartitionId } from '../../explain/partition';
+import { isSnapshotLine, type PartitionId } from '../../explain/partition';
 import { hasKnownUsers } from '../known-topics';
 import { EFFECTS, type Change, type Effect, type OwnCause } from './changes';
 import type { Episode, Typical } from './episode';
@@ -25,6 +25,8 @@ class Period {
   readonly changes: number[] = [];
   readonly blockedTopics = new Set<string>();
   readonly leftTooEarly = new Set<number>();
+  /** How many changes are only a difference that an output shows. */
+  fromOutputs = 0;
   example: Example | null = null;
   from = Infinity;
   to = -Infinity;
@@ -37,15 +39,18 @@ class Period {
     this.to = Math.max(this.to, time);
     if (effects >= EFFECTS.belowMinIsr && hasKnownUsers(id.topic)) this.blockedTopics.add(id.topic);
     if (effects >= EFFECTS.belowMinIsr && change.wasShort) this.leftTooEarly.add(broker);
+    if (state.lines.slice(0, 1).some(isSnapshotLine)) this.fromOutputs += 1;
     if (rankOf({ effects, lines: state.lines }) <= rankOf(this.example)) return;
     const typical = { topic: id.topic, partition: id.partition, stateIndex };
     this.example = { typical, effects, lines: state.lines.slice(0, LINES_KEPT.ofPartition) };
   }
 }
 
-/** The most telling change makes the best example, and among those one whose line has kept its text. */
+/** The most telling change that has a line makes the best example, and among those one whose line has kept its text. */
 function rankOf(example: Omit<Example, 'typical'> | null): number {
-  return example === null ? -1 : 2 * example.effects + (example.lines[0]?.text ? 1 : 0);
+  if (example === null) return -1;
+  const [line] = example.lines;
+  return line === undefined ? 0 : 2 * example.effects + (line.text === '' ? 0 : 1);
 }
 
 export class EpisodeBuilder {
@@ -146,7 +151,10 @@ function episodeOf(kind: Episode['kind'], periods: readonly Period[]): Episode {
     kind,
     brokers: [...brokers].sort((one, other) => one - other),
     time: timeOf(periods[0]?.from),
-    endTime: timeOf(periods.at(-1)?.to),
+    endTime: periods.some(({ fromOutputs }) => fromOutputs > 0) ? null : timeOf(periods.at(-1)?.to),
+    isFromOutputs:
+      periods.length > 0 &&
+      periods.every(({ fromOutputs, changes }) => fromOutputs * COLUMNS === changes.length),
     counts,
     removals,
     shrinks,
@@ -172,7 +180,7 @@ function episodeOfBrokers({ kind, outages }: Cause, periods: readonly Period[]):
     ...episode,
     brokers: [...new Set(outages.map(({ broker }) => broker))].sort((one, other) => one - other),
     time,
-    endTime: episode.endTime ?? time,
+    isFromOutputs: episode.isFromOutputs && events.length === 0,
     lines: [
       ...events.slice(0, LINES_KEPT.ofBrokers).flatMap(({ lines }) => lines.slice(0, 1)),
       ...episode.lines,

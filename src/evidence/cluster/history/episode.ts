@@ -9,9 +9,11 @@ export interface Episode {
   readonly kind: CauseKind | OwnCause;
   /** Those that left, came back or took over, ascending. */
   readonly brokers: Brokers;
-  /** Of its first line, and of its last change. */
+  /** Of its first line, and of its last change if a log dates all of them. */
   readonly time: number | null;
   readonly endTime: number | null;
+  /** Only an output shows it, so it happened at some time before `time`. */
+  readonly isFromOutputs: boolean;
   /** How many partitions had each effect. */
   readonly counts: Readonly<Record<Effect, number>>;
   /** How often a broker left an ISR. It exceeds `shrinks` if followers flap. */
@@ -62,7 +64,7 @@ export function* shrinksOf({ shrinks }: Episode) {
   }
 }
 
-/** Higher for an episode that matters more: by the worst that it did, and then by how many partitions it changed. */
+/** Higher for an episode that matters more: by the worst that it did, and then by its size and length. */
 export function weightOf({ kind, counts, outage }: Episode): number {
   const harms = [
     kind === 'uncleanElection',
@@ -73,7 +75,8 @@ export function weightOf({ kind, counts, outage }: Episode): number {
     outage?.wasPlanned === false,
   ];
   const rank = harms.includes(true) ? harms.length - harms.indexOf(true) : 0;
-  const size = Math.max(...Object.values(counts));
+  const minutes = (outage?.ms?.longest ?? 0) / 60_000;
+  const size = Math.max(...Object.values(counts)) * Math.max(1, minutes);
   return rank + size / (size + 1);
 }
 

@@ -50,11 +50,14 @@ const byBeginning = bisector((outage: Outage) => beginningOf(outage) ?? -Infinit
 
 export class Outages {
   readonly causes: Cause[] = [];
+  /** Those that some line is about. */
+  readonly brokers: Brokers;
   private readonly byBroker: ReadonlyMap<number, readonly Outage[]>;
 
   constructor(events: readonly BrokerEvent[]) {
     const outages = outagesIn(events);
     this.byBroker = groupBy(outages, ({ broker }) => broker);
+    this.brokers = [...this.byBroker.keys()];
     this.addDepartures(outages);
     this.addComebacks(outages);
   }
@@ -83,6 +86,12 @@ export class Outages {
       if (began - earlyMs <= time) return outage;
     }
     return undefined;
+  }
+
+  /** The broker's outages that began after `from`, up to and including `to`. */
+  between(broker: number, from: number, to: number): readonly Outage[] {
+    const outages = this.byBroker.get(broker) ?? [];
+    return outages.slice(byBeginning.right(outages, from), byBeginning.right(outages, to));
   }
 
   /** Takes a partition's last ISR, which was logged at this time. */
@@ -211,7 +220,7 @@ export function beginningOf({ leaving, start, unfencing }: Outage): number | nul
   return (leaving[0] ?? start ?? unfencing)?.time ?? null;
 }
 
-function returnOf(outage: Outage | undefined): number | null {
+export function returnOf(outage: Outage | undefined): number | null {
   return (outage?.unfencing ?? outage?.start)?.time ?? null;
 }
 

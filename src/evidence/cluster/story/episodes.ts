@@ -13,7 +13,12 @@ import { clusterEpisodes as t } from './messages/cluster-episodes';
 import { commonFactors } from './messages/common-factors';
 import { STEPS } from './steps';
 
-export function describeEpisode(episode: Episode, cluster: Cluster, zones: Zones): Item {
+export function describeEpisode(
+  episode: Episode,
+  earlier: readonly Episode[],
+  cluster: Cluster,
+  zones: Zones,
+): Item {
   const { kind, time, typical, lines, blockedTopics } = episode;
   const { details, steps, lesson } = diagnosisOf(episode, cluster, zones);
   return {
@@ -23,7 +28,8 @@ export function describeEpisode(episode: Episode, cluster: Cluster, zones: Zones
     title: titleOf(episode),
     details: [
       ...effectsOf(episode),
-      ...unseenIn(episode, cluster),
+      ...unseenIn(episode, earlier, cluster),
+      ...(episode.isFromOutputs && time !== null ? [t().seenInOutput] : []),
       ...consequences(blockedTopics),
       ...details,
     ],
@@ -40,7 +46,15 @@ function toneOf({ kind, counts }: Episode): Tone {
   return ['fenced', 'sessionLost', 'lag', 'departure'].includes(kind) ? 'warning' : 'neutral';
 }
 
-function titleOf({ kind, brokers, counts, outage, removals, shrinks }: Episode): string {
+function titleOf({
+  kind,
+  brokers,
+  counts,
+  outage,
+  removals,
+  shrinks,
+  isFromOutputs,
+}: Episode): string {
   const named = someBrokers(brokers);
   const subject = [capitalized(named), brokers.length] as const;
   switch (kind) {
@@ -57,9 +71,12 @@ function titleOf({ kind, brokers, counts, outage, removals, shrinks }: Episode):
       return (outage?.hasRestarted === true ? t().returnsAfterRestart : t().returns)(...subject);
     case 'lag':
       if (counts.lostReplica === 0) return t().catchesUp(...subject);
-      return removals > shrinks.length / 3 ? t().flapping(...subject) : t().lag(named);
+      // Of several brokers, most must have left again.
+      return removals / (shrinks.length / 3) > (brokers.length === 1 ? 1 : 1.5)
+        ? t().flapping(...subject)
+        : t().lag(named);
     case 'preferredElection':
-      return t().preferredElection(named);
+      return (isFromOutputs ? t().backWithPreferred : t().preferredElection)(named);
     case 'leaderMove':
     case 'uncleanElection':
     case 'reassignment':
@@ -71,7 +88,7 @@ function effectsOf({ kind, counts, time, endTime, removals, shrinks }: Episode):
   const { lostReplica, newLeader, offline, belowMinIsr, rejoined, regainedLeader } = counts;
   if (Object.values(counts).every((count) => count === 0)) return [t().noChanges];
   if (kind === 'reassignment') return [t().reassigned(Math.max(lostReplica, rejoined))];
-  const ms = time === null || endTime === null ? 0 : endTime - time;
+  const ms = kind !== 'return' || time === null || endTime === null ? 0 : endTime - time;
   const when = (condition: boolean, sentence: () => string) => (condition ? [sentence()] : []);
   return [
     ...when(lostReplica > 0 && newLeader > 0, () => t().lostAndNewLeader(lostReplica, newLeader)),
@@ -88,10 +105,15 @@ function effectsOf({ kind, counts, time, endTime, removals, shrinks }: Episode):
 }
 
 /** An outage affects every partition of its brokers, so the logs lack the lines of any others. */
-function unseenIn({ kind, brokers, counts }: Episode, cluster: Cluster): string[] {
+function unseenIn(episode: Episode, earlier: readonly Episode[], cluster: Cluster): string[] {
+  const { kind, brokers, counts } = episode;
   if (!['fenced', 'sessionLost', 'shutdown'].includes(kind) || counts.lostReplica === 0) return [];
   const held = new Set(brokers.flatMap((broker) => cluster.partitionsOn(broker))).size;
-  return held > counts.lostReplica ? [t().unseen(held - counts.lostReplica)] : [];
+  const outAlready = earlier
+    .filter((other) => other.brokers.some((broker) => brokers.includes(broker)))
+    .reduce((sum, other) => sum + other.counts.lostReplica - other.counts.rejoined, 0);
+  const unseen = held - counts.lostReplica - Math.max(0, outAlready);
+  return unseen > 0 ? [t().unseen(unseen)] : [];
 }
 
 function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosis {
@@ -139,7 +161,11 @@ function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
     case 'lag':
       return diagnoseLag(episode, cluster, zones);
     case 'preferredElection':
-      return { details: [t().fitsPreferred], steps: [look], lesson: LESSONS.preferredElection };
+      return {
+        details: [episode.isFromOutputs ? t().preferredOrFailover : t().fitsPreferred],
+        steps: [look],
+        lesson: LESSONS.preferredElection,
+      };
     case 'leaderMove':
       return { details: [t().moveUnknown], steps: [look], lesson: LESSONS.failover };
     case 'uncleanElection':
@@ -158,14 +184,20 @@ function diagnoseLag(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
     const partition = cluster.layout.partitions[position];
     return partition === undefined ? [] : { partition, leader, broker: follower };
   });
-  const [group] = groupsOf(followers, cluster, zones, 1);
-  if (group === undefined)
-    return { details: [], steps: [STEPS.underReplicated()], lesson: LESSONS.rejoin };
-  const diagnosis = diagnose(group, zones);
-  const size = new Set(group.followers.map(({ partition }) => partition)).size;
-  const isPart = group.followers.length < followers.length;
+  const groups = groupsOf(followers, cluster, zones);
+  const diagnoses = groups.map((group) => {
+    const { details, steps, lesson } = diagnose(group, zones);
+    const size = new Set(group.followers.map(({ partition }) => partition)).size;
+    return {
+      steps,
+      lesson,
+      details: groups.length > 1 ? [t().shareCause(size), ...details] : details,
+    };
+  });
+  const steps = [...diagnoses.flatMap((each) => each.steps), STEPS.underReplicated()];
   return {
-    ...diagnosis,
-    details: [...(isPart ? [t().shareCause(size)] : []), ...diagnosis.details],
+    details: diagnoses.flatMap(({ details }) => details),
+    steps: [...new Map(steps.map((step) => [step.command, step])).values()],
+    lesson: diagnoses[0]?.lesson ?? LESSONS.rejoin,
   };
 }

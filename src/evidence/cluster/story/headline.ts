@@ -37,6 +37,7 @@ function pastClause(episode: Episode, all: readonly Episode[]): string | null {
     case 'fenced':
     case 'sessionLost':
     case 'shutdown': {
+      if (counts.offline > 0) return t().outageTookOffline(subject[0], counts.offline);
       if (length === null) return t()[kind](...subject);
       const alike = all.filter(
         (other) => other.kind === kind && other.brokers.join() === brokers.join(),

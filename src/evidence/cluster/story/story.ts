@@ -59,7 +59,9 @@ export function storyOf(
     headline: headlineOf(cluster, episodes, brokers),
     scope: scopeOf(cluster, series, zones),
     series: series.some((point) => point.underReplicated + point.offline > 0) ? series : [],
-    episodes: shown.map((episode) => describeEpisode(episode, cluster, zones)),
+    episodes: shown.map((episode) =>
+      describeEpisode(episode, episodes.slice(0, episodes.indexOf(episode)), cluster, zones),
+    ),
     omittedEpisodes: omittedEpisodes + episodes.length - shown.length,
     findings: [
       ...offlineFinding(cluster),

@@ -16,7 +16,8 @@ export function brokersTyped(text: string, known: Brokers): TypedBrokers {
   for (const word of words.length === 0 ? [''] : words) {
     const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(word) ?? [];
     if (first === undefined) return { problem: 'notAnId', word };
-    const within = known.filter((broker) => broker >= Number(first) && broker <= Number(last));
+    const [low = 0, high = 0] = [Number(first), Number(last)].sort((one, other) => one - other);
+    const within = known.filter((broker) => broker >= low && broker <= high);
     if (within.length === 0) return { problem: 'noSuchBroker', word };
     brokers.push(...within);
   }

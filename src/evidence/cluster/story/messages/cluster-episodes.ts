@@ -22,6 +22,11 @@ export const clusterEpisodes = messages('cluster-episodes', {
   catchesUp: (brokers: string, size: number) => `${brokers} ${size === 1 ? 'catches' : 'catch'} up`,
   preferredElection: (brokers: string) =>
     `A preferred leader election moves leadership to ${brokers}`,
+  backWithPreferred: (brokers: string) =>
+    `Leadership is back with the preferred leaders, on ${brokers}`,
+  seenInOutput: 'Only an output shows this, so it happened at some time before the one given here.',
+  preferredOrFailover:
+    'A preferred leader election would fit, and so would a restart of the old leaders.',
   leaderMove: 'Leadership moves',
   uncleanElection: 'An unclean leader election',
   reassignment: 'A reassignment moves replicas',
@@ -56,7 +61,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   causeUnknown:
     'The input does not say why. Add controller.log for an outage, and the leaders’ server.log for a slow follower.',
   fitsPreferred: 'Each new leader is the first replica, and the old one stays in sync.',
-  moveUnknown: 'The input does not say why. Add controller.log and describe output.',
+  moveUnknown: 'The input does not say why. Add controller.log and the brokers’ state-change.log.',
   uncleanLoses: 'A replica that was not in sync took over, so acknowledged records may be lost.',
   shareCause: (count: number) => `The following holds for ${number(count)} of the partitions.`,
 });

@@ -17,6 +17,9 @@ export const clusterEpisodes: Translation<typeof english> = {
   flapping: (brokers) => `${brokers} 反复离开并重新加入 ISR`,
   catchesUp: (brokers) => `${brokers} 追上 leader`,
   preferredElection: (brokers) => `首选 leader 选举把 leader 身份交给 ${brokers}`,
+  backWithPreferred: (brokers) => `Leader 身份回到首选 leader，即 ${brokers}`,
+  seenInOutput: '只有输出显示了这一变化，因此它发生在这里所示时间之前的某个时刻。',
+  preferredOrFailover: '可能是首选 leader 选举，也可能是原 leader 重启过。',
   leaderMove: 'Leader 发生变更',
   uncleanElection: '发生 unclean 选举',
   reassignment: '重分配迁移副本',
@@ -44,7 +47,7 @@ export const clusterEpisodes: Translation<typeof english> = {
   causeUnknown:
     '输入没有说明原因。请添加 controller.log 以确认是否宕机，添加 leader 的 server.log 以确认 follower 是否滞后。',
   fitsPreferred: '每个新 leader 都是第一个副本，原 leader 仍保持同步。',
-  moveUnknown: '输入没有说明原因。请添加 controller.log 和 describe 输出。',
+  moveUnknown: '输入没有说明原因。请添加 controller.log 和各 broker 的 state-change.log。',
   uncleanLoses: '未同步的副本成为了 leader，已确认的记录可能丢失。',
   shareCause: (count) => `其中 ${number(count)} 个分区有如下共同点。`,
 };

@@ -15,6 +15,7 @@ export const clusterHeadline: Translation<typeof english> = {
   wasAway: (brokers, _size, length) => `${brokers} 曾不可用 ${length}`,
   wasAwayOften: (brokers, _size, times, length) =>
     `${brokers} 曾 ${times} 次不可用，最长 ${length}`,
+  outageTookOffline: (brokers, count) => `${brokers} 不可用曾使 ${number(count)} 个分区离线`,
   restartTookOffline: (count) => `滚动重启曾使 ${number(count)} 个分区离线`,
   restartBlockedWrites: (count) => `滚动重启曾阻止 ${number(count)} 个分区的写入`,
   removedFollowers: (leader, count) =>

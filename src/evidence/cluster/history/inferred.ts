@@ -1,0 +1,143 @@
+/** The states of a partition that no line gives, but that follow from the outages of its brokers. */
+import {
+  NO_LEADER,
+  type Brokers,
+  type PartitionEvidence,
+  type PartitionState,
+} from '../../evidence';
+import { isSnapshotLine, without } from '../../explain/partition';
+import { beginningOf, returnOf, type Outage, type Outages } from './outages';
+
+/** How far the clocks of brokers can differ, and how soon after its return a broker logs what it leads. */
+const SKEW_MS = 5_000;
+const LOGGED_WITHIN_MS = 120_000;
+
+export interface Step {
+  readonly state: PartitionState;
+  /** For an inferred state, that of the nearest real one. */
+  readonly stateIndex: number;
+  readonly isInferred: boolean;
+}
+
+/** A time during which all brokers that could lead were away. `last` is the one that left last. */
+interface Blackout {
+  readonly last: Outage;
+  readonly from: number;
+  /** When the first of them was back. */
+  readonly firstReturn: number | null;
+}
+
+/**
+ * The partition's states, and between them the times without a leader. No broker logs those, because none that holds an
+ * in-sync replica is running.
+ */
+export function withBlackouts(partition: PartitionEvidence, outages: Outages): Step[] {
+  const { states, replicas, fromMetadataDump } = partition;
+  const real = states.map((state, stateIndex) => ({ state, stateIndex, isInferred: false }));
+  if (fromMetadataDump || outages.causes.length === 0) return real;
+  const steps: Step[] = [];
+  for (let index = 0; index <= states.length; index += 1) {
+    const [before, next] = [states[index - 1], states[index]];
+    const since = before?.time ?? null;
+    const template = before ?? next;
+    // Leader epoch 0 may be a partition that was created after the outage.
+    const isOpen =
+      since === null
+        ? next !== undefined && next.time !== null && next.leaderEpoch !== 0
+        : before?.leader !== NO_LEADER && next?.time !== null;
+    const members = (since === null ? null : before?.isr) ?? replicas;
+    if (isOpen && members !== null && template !== undefined) {
+      const stateIndex = Math.max(0, index - 1);
+      const infer = (values: Partial<PartitionState>): void => {
+        const state = { ...template, ...UNLOGGED, ...values };
+        steps.push({ state, stateIndex, isInferred: true });
+      };
+      const until = next?.time ?? Infinity;
+      for (const blackout of blackoutsOf(members, { since, until }, outages)) {
+        if (!fits(blackout, next)) continue;
+        const { broker } = blackout.last;
+        const end = returnOf(blackout.last);
+        infer({ leader: NO_LEADER, isr: [], time: blackout.from, previousLeader: broker });
+        if (end !== null && end + LOGGED_WITHIN_MS < until && next?.leader !== NO_LEADER)
+          infer({ leader: broker, isr: [broker], time: end });
+      }
+    }
+    const step = real[index];
+    if (step !== undefined) steps.push(step);
+  }
+  return steps;
+}
+
+const UNLOGGED = {
+  leaderEpoch: null,
+  previousLeader: null,
+  unclean: null,
+  underMinIsr: null,
+  orderUnknown: false,
+  lines: [],
+} as const;
+
+function blackoutsOf(
+  members: Brokers,
+  { since, until }: { since: number | null; until: number },
+  outages: Outages,
+): Blackout[] {
+  const earliest = (since ?? -Infinity) - SKEW_MS;
+  const blackouts = members.flatMap((broker) =>
+    outages.between(broker, since ?? -Infinity, until).flatMap((last) => {
+      const from = beginningOf(last) ?? NaN;
+      const all = members.map((member) => outages.latest(member, from));
+      const isAway = (outage: Outage | undefined): boolean =>
+        outage !== undefined &&
+        outage.departure !== null &&
+        outage.departure.kind !== 'logDirFailed' &&
+        (beginningOf(outage) ?? -Infinity) >= earliest &&
+        (returnOf(outage) ?? Infinity) > from;
+      if (!all.every(isAway)) return [];
+      const firstReturn = Math.min(...all.map((outage) => returnOf(outage) ?? Infinity));
+      return { last, from, firstReturn: firstReturn === Infinity ? null : firstReturn };
+    }),
+  );
+  return blackouts.sort((one, other) => one.from - other.from);
+}
+
+/** A leader in the next state, before any of the brokers was back, shows that the last ISR was out of date. */
+function fits({ firstReturn }: Blackout, next: PartitionState | undefined): boolean {
+  if (next === undefined || next.leader === NO_LEADER || next.unclean === true) return true;
+  return firstReturn !== null && (next.time ?? 0) >= firstReturn - SKEW_MS;
+}
+
+/**
+ * What held just before a partition's first line. Logs that begin with an incident have no earlier state, but a broker
+ * that is missing in a state logged as it went away was in the ISR, and the new leader names the one before it.
+ */
+export function beforeFirst(
+  state: PartitionState,
+  partition: PartitionEvidence,
+  outages: Outages,
+): Pick<PartitionState, 'leader' | 'isr'> {
+  const { leader, leaderEpoch, isr, time, lines, previousLeader } = state;
+  if (time === null || isr === null || lines.slice(0, 1).some(isSnapshotLine)) return state;
+  // A ZooKeeper controller logs this only for an election, and does not name the old leader.
+  const isElection = leaderEpoch !== 0 && lines.some(({ form }) => form === 'changedPartition');
+  const holders =
+    state.replicas ??
+    partition.replicas ??
+    (isElection ? outages.brokers : [previousLeader ?? NO_LEADER]);
+  const gone = without(holders, isr).filter((broker) => outages.causing(broker, time));
+  const named = previousLeader ?? (isElection ? lastToLeave(gone, time, outages) : null);
+  const isNamedKnown = named !== null && (isr.includes(named) || gone.includes(named));
+  const isGuess = isElection && (state.replicas ?? partition.replicas) === null;
+  return {
+    leader: isNamedKnown ? named : leader,
+    isr: [...isr, ...gone.filter((broker) => !isGuess || broker === named)],
+  };
+}
+
+function lastToLeave(brokers: Brokers, time: number, outages: Outages): number | null {
+  const leftAt = (broker: number): number => {
+    const outage = outages.causing(broker, time);
+    return (outage && beginningOf(outage)) ?? -Infinity;
+  };
+  return brokers.toSorted((one, other) => leftAt(other) - leftAt(one))[0] ?? null;
+}
