@@ -4,6 +4,7 @@ import { isSnapshotLine, type PartitionId } from '../../explain/partition';
 import { hasKnownUsers } from '../known-topics';
 import { EFFECTS, type Change, type Effect, type OwnCause } from './changes';
 import type { Episode, Typical } from './episode';
+import { NumberList } from './number-list';
 import type { Cause, Outage } from './outages';
 
 /** Changes of one kind, without a broker's event as their cause, are separate episodes after this much quiet. */
@@ -22,7 +23,7 @@ interface Example {
 
 /** The changes of one cause within one period of `QUIET_MS`. */
 class Period {
-  readonly changes: number[] = [];
+  readonly changes = new NumberList(Int32Array);
   readonly blockedTopics = new Set<string>();
   readonly leftTooEarly = new Set<number>();
   /** How many changes are only a difference that an output shows. */
@@ -34,7 +35,7 @@ class Period {
   add(id: PartitionId, position: number, change: Change): void {
     const { effects, broker, leader, state, stateIndex } = change;
     const time = change.time ?? UNDATED;
-    this.changes.push(position, effects, broker, leader ?? NO_LEADER);
+    for (const value of [position, effects, broker, leader ?? NO_LEADER]) this.changes.push(value);
     this.from = Math.min(this.from, time);
     this.to = Math.max(this.to, time);
     if (effects >= EFFECTS.belowMinIsr && hasKnownUsers(id.topic)) this.blockedTopics.add(id.topic);
@@ -118,7 +119,8 @@ function episodeOf(kind: Episode['kind'], periods: readonly Period[]): Episode {
   const shrinks: number[] = [];
   const followersOf = new Map<number, Set<number>>();
   let removals = 0;
-  for (const { changes } of periods) {
+  for (const period of periods) {
+    const changes = period.changes.values;
     for (let at = 0; at < changes.length; at += COLUMNS) {
       const [partition, effects, broker] = [
         changes[at + PARTITION] ?? 0,
@@ -154,7 +156,7 @@ function episodeOf(kind: Episode['kind'], periods: readonly Period[]): Episode {
     endTime: periods.some(({ fromOutputs }) => fromOutputs > 0) ? null : timeOf(periods.at(-1)?.to),
     isFromOutputs:
       periods.length > 0 &&
-      periods.every(({ fromOutputs, changes }) => fromOutputs * COLUMNS === changes.length),
+      periods.every(({ fromOutputs, changes }) => fromOutputs * COLUMNS === changes.values.length),
     counts,
     removals,
     shrinks,

@@ -1,4 +1,5 @@
 import type { Condition } from './changes';
+import { NumberList } from './number-list';
 
 /** The counts from a time on. */
 export interface Point {
@@ -19,7 +20,7 @@ const STEPS = [
 
 /** Counts the under-replicated and the offline partitions over time. */
 export class SeriesBuilder {
-  private readonly steps: number[] = [];
+  private readonly steps = new NumberList(Float64Array);
   private from = Infinity;
   private to = -Infinity;
   private last: Condition | null = null;
@@ -50,7 +51,7 @@ export class SeriesBuilder {
   finish(): Point[] {
     const { from, to } = this;
     if (!(from < to)) return [];
-    const steps = Float64Array.from(this.steps).sort();
+    const steps = this.steps.values.sort();
     const timeOf = (step: number | undefined) => Math.floor((step ?? Infinity) / STEPS.length);
     const counts = { underReplicated: 0, offline: 0 };
     const periods = new Map<number, { peak: Point; last: Point }>();
