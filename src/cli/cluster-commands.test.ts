@@ -101,6 +101,7 @@ describe('what-if', () => {
     [[], HEALTHY, 'Name the brokers'],
     [['--stop', '1', '--zone', 'a'], HEALTHY, '--zone a=1,4'],
     [['--stop', 'a', '--zone', 'a=1,44'], HEALTHY, 'names broker 44'],
+    [['--stop', 'a', '--zone', 'a=1', '--zone', 'b=1'], HEALTHY, 'in two zones'],
     [['--stop', '1'], 'hello', 'No line was recognized'],
   ])('rejects %j', async (args, input, message) => {
     const { code, stdout, stderr } = await cli(['what-if', '-', ...args], input);

@@ -48,6 +48,9 @@ export async function readCluster(
     throw new UsageError('Name a file or a folder, or - for the standard input.');
   }
   const assigned = (options.zone ?? []).flatMap(parseZone);
+  const zoneOf = new Map(assigned);
+  const [twice] = assigned.find(([broker, zone]) => zoneOf.get(broker) !== zone) ?? [];
+  if (twice !== undefined) throw new UsageError(`--zone puts broker ${twice} in two zones.`);
   const inputs = inputsOf(paths, context);
   if (options['in-order'] && inputs.length > paths.length) {
     throw new UsageError(

@@ -48,9 +48,11 @@ export function* storyLines(story: Story, zones: Zones): Generator<string> {
 
 function* itemLines({ title, details, example, lines }: Item, when: string): Generator<string> {
   const [line] = lines.filter(({ file }) => file !== '');
+  const name = example === null ? '' : oneLine(partitionName(example));
+  const isNamed = details.some((sentence) => sentence.includes(name));
   const sentences = [
     ...details,
-    ...(example === null ? [] : [t().example(oneLine(partitionName(example)))]),
+    ...(example === null || isNamed ? [] : [t().example(name)]),
     ...(line === undefined ? [] : [`From ${oneLine(line.file)}:${line.line}`]),
   ];
   yield `  ${when}${title}.`;

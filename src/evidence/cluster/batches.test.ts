@@ -105,7 +105,7 @@ test('rack-aware placement over three zones needs at most three batches', () => 
       fc.pre(respects(groups, (id) => zones.get(id)));
       expect(countFor(brokers, groups)).toBeLessThanOrEqual(3);
     }),
-    { seed, numRuns, unbiased: true },
+    { seed, numRuns, plugins: [fc.unbiased()] },
   );
 });
 

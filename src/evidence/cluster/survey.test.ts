@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { defined } from '../../core/testing/defined';
 import { readEvidence } from '../read-evidence';
-import { zonesOf } from '../testing/cluster-text';
+import { topicText, zonesOf } from '../testing/cluster-text';
 import { IncidentText } from '../testing/incident-text';
 import { recordedFiles } from '../testing/recorded-cluster';
 import { filesOfSample } from '../testing/sample-files';
-import { at, described, updated } from '../testing/short-states';
+import { at, described, leads, updated } from '../testing/short-states';
 import { storyIn } from '../testing/story-of';
 import { countsOf } from './what-if';
 
@@ -184,22 +184,31 @@ describe('the story claims no more than the lines prove', () => {
     expect(storyOfLog(stuck.shutDown(800, 4)).headline).toMatch(/^Broker 4 was shut down/);
   });
 
-  test.each([
-    ['after earlier states', (lines: string[]) => lines],
-    ['that begin with it', (lines: string[]) => lines.filter((line) => !line.includes('10:00:00'))],
-  ])('an outage of a whole ISR is offline although no broker logs it, in logs %s', (_, select) => {
-    const text = new IncidentText({ brokers: 3, partitions: 9, replicationFactor: 1 }).begin(0);
-    const healthy = text.describe(9000);
-    const lines = text.fence(60, 1).start(360, 1).log.split('\n');
-    const logged = select(lines.filter((line) => !line.includes('leader is -1')));
-    const { headline, series } = storyIn(readEvidence(`${logged.join('\n')}${healthy}`));
-    expect(headline).toMatch(/^The outage of broker 1 took 3 partitions offline, but/);
-    const [from, to] = [3, 0].map((count) =>
-      series.findIndex(
-        ({ offline }, at) => offline === count && (count > 0 || (series[at - 1]?.offline ?? 0) > 0),
-      ),
+  describe('while a whole ISR is down, no broker logs anything', () => {
+    const fencing = at(
+      10,
+      '[QuorumController id=9] Fencing broker 1 because its session has timed out.',
     );
-    expect(defined(series[defined(to)]).time - defined(series[defined(from)]).time).toBe(302_000);
+    const unfencing = at(
+      40,
+      '[QuorumController id=9] The request from broker 1 to unfence has been granted.',
+    );
+    const output = `2025-03-06 10:00:00\n${topicText('t', 1, [{ replicas: [1] }])}`;
+    const storyWith = (...lines: string[]) => storyIn(readEvidence([...lines, output].join('\n')));
+
+    test.each([
+      ['an earlier state', [at(1, leads(1, 0, 0, '1')), fencing, unfencing]],
+      ['its election afterwards', [fencing, unfencing, at(40, leads(1, 2, 2, '1'))]],
+    ])('a partition is offline if %s shows that it existed', (_, lines) => {
+      const { headline, series } = storyWith(...lines);
+      expect(headline).toMatch(/^The outage of broker 1 took 1 partition offline, but/);
+      const from = series.findIndex(({ offline }) => offline === 1);
+      expect(defined(series[from + 1]).time - defined(series[from]).time).toBe(30_000);
+    });
+
+    test('a partition that only a later output shows may be newer than the outage', () => {
+      expect(storyWith(fencing, unfencing).text).not.toContain('took');
+    });
   });
 
   test('two causes of lag in one episode are both named', () => {

@@ -167,7 +167,7 @@ function check(
       seed: SEED,
       numRuns: RARE.length + numRuns,
       examples: RARE.map((given) => [given]),
-      unbiased: true,
+      plugins: [fc.unbiased()],
     },
   );
   expect(expected.filter((name) => !seen.has(name))).toEqual([]);

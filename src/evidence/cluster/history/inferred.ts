@@ -40,10 +40,9 @@ export function withBlackouts(partition: PartitionEvidence, outages: Outages): S
     const [before, next] = [states[index - 1], states[index]];
     const since = before?.time ?? null;
     const template = before ?? next;
-    // Leader epoch 0 may be a partition that was created after the outage.
     const isOpen =
       since === null
-        ? next !== undefined && next.time !== null && next.leaderEpoch !== 0
+        ? next !== undefined && next.time !== null
         : before?.leader !== NO_LEADER && next?.time !== null;
     const members = (since === null ? null : before?.isr) ?? replicas;
     if (isOpen && members !== null && template !== undefined) {
@@ -54,7 +53,7 @@ export function withBlackouts(partition: PartitionEvidence, outages: Outages): S
       };
       const until = next?.time ?? Infinity;
       for (const blackout of blackoutsOf(members, { since, until }, outages)) {
-        if (!fits(blackout, next)) continue;
+        if (!fits(blackout, next) || (since === null && !showsItExisted(next, blackout))) continue;
         const { broker } = blackout.last;
         const end = returnOf(blackout.last);
         infer({ leader: NO_LEADER, isr: [], time: blackout.from, previousLeader: broker });
@@ -105,6 +104,14 @@ function blackoutsOf(
 function fits({ firstReturn }: Blackout, next: PartitionState | undefined): boolean {
   if (next === undefined || next.leader === NO_LEADER || next.unclean === true) return true;
   return firstReturn !== null && (next.time ?? 0) >= firstReturn - SKEW_MS;
+}
+
+/** A partition that first appears after an outage may have been created since, unless it is still without a leader or then gets one. */
+function showsItExisted(first: PartitionState | undefined, { last }: Blackout): boolean {
+  if (first === undefined) return false;
+  if (first.leader === NO_LEADER) return true;
+  const isAtReturn = (first.time ?? Infinity) <= (returnOf(last) ?? Infinity) + LOGGED_WITHIN_MS;
+  return isAtReturn && (first.leaderEpoch ?? 0) > 0;
 }
 
 /**

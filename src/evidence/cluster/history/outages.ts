@@ -135,13 +135,15 @@ export class Outages {
       const run = runs.at(-1);
       const before = run?.at(-1)?.outages[0];
       const nextStop = cause.outages[0] === undefined ? null : beginningOf(cause.outages[0]);
-      const isBack = (before?.start?.time ?? Infinity) <= (nextStop ?? -Infinity) + TOGETHER_MS;
+      const isBack =
+        ((before?.start ?? before?.unfencing)?.time ?? Infinity) <=
+        (nextStop ?? -Infinity) + TOGETHER_MS;
       if (isBack && isWithin(ROLLING.gapMs, before, cause.outages[0])) run?.push(cause);
       else runs.push([cause]);
     }
     for (const run of runs) {
       // Brokers that have not come back are an outage of their own.
-      if (run.at(-1)?.outages.some(({ start }) => start === null) === true) run.pop();
+      if (run.at(-1)?.outages.some((outage) => returnOf(outage) === null) === true) run.pop();
       const outages = run.flatMap((cause) => cause.outages);
       const brokers = new Set(outages.map(({ broker }) => broker));
       if (Math.min(run.length, brokers.size) < ROLLING.shutdowns) continue;

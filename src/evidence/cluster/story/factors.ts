@@ -77,9 +77,20 @@ export function diagnose({ kind, followers }: Group, zones: Zones): Diagnosis {
         lesson: LESSONS.diskFailure,
       };
     case 'pair':
+      if (brokers.length > 1) {
+        return {
+          details: [
+            t().pairBothWays(brokersNamed(brokers)),
+            t().pairBothWaysSuggests,
+            t().pairBothWaysOtherwise,
+          ],
+          steps: [STEPS.fetcherLines(broker, leader), STEPS.fetcherLines(leader, broker)],
+          lesson: LESSONS.shrink,
+        };
+      }
       return {
         details: [
-          brokers.length === 1 ? t().pair(leader, broker) : t().pairBothWays(brokersNamed(brokers)),
+          t().pair(leader, broker),
           t().pairSuggests(broker, leader),
           t().pairOtherwise(broker),
         ],

@@ -54,6 +54,11 @@ describe('what under-replicated partitions have in common', () => {
       ({ leader, broker }) => broker === 3 && leader === ACROSS,
       new RegExp(`link from broker 3 to broker ${ACROSS}`),
     ],
+    [
+      'one pair, both ways',
+      ({ leader, broker }) => [leader, broker].every((id) => id === 3 || id === ACROSS),
+      /in both directions(?!.*fetcher)/,
+    ],
     ['one zone', ({ broker }) => ZONES.get(broker) === 'rack-1', /in zone “rack-1”/],
     ['one topic', ({ topic }) => topic === 2, /^All belong to the topic “t2”/],
     [

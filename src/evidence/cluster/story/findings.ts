@@ -120,6 +120,7 @@ export function underReplicatedFindings(
       isCommon: group.kind !== 'unrelated' && group.kind !== 'unsearched',
     })),
   ];
+  const hasOffline = partitions.some(({ leader }) => leader === NO_LEADER);
   const sizeOf = (some: readonly Follower[]) => new Set(some.map((each) => each.partition)).size;
   const total = sizeOf(followers);
   return groups.map(({ followers: members, diagnosis, isCommon }) => ({
@@ -127,6 +128,7 @@ export function underReplicatedFindings(
     ...diagnosis,
     details: [
       ...diagnosis.details,
+      ...(hasOffline && groups.length === 1 ? [t().offlineNotCounted] : []),
       ...(isEveryPartitionListed(cluster) ? [] : [t().onlySomeListed]),
     ],
     kind: 'underReplicated',
@@ -138,7 +140,7 @@ export function underReplicatedFindings(
             sizeOf(members),
             total,
           ),
-    example: members[0]?.partition ?? null,
+    example: members[0].partition,
   }));
 }
 

@@ -18,13 +18,19 @@ export function headlineOf(
   episodes: readonly Episode[],
   rows: readonly BrokerRow[],
 ): string {
-  const [past] = episodes
+  const [main] = episodes
     .toSorted((one, other) => weightOf(other) - weightOf(one))
-    .flatMap((episode) => pastClause(episode, episodes) ?? []);
+    .filter((episode) => pastClause(episode, episodes) !== null);
   const present = presentClause(cluster, episodes, rows);
-  if (past === undefined) return capitalized(present);
+  if (main === undefined) return capitalized(present);
+  const past = pastClause(main, episodes) ?? '';
+  const { offline, belowMinIsr } = main.counts;
+  const isAboutOffline = !['uncleanElection', 'logDirFailed', 'lag'].includes(main.kind);
+  if (isAboutOffline && present === t().offline(offline))
+    return capitalized(t().both(past, t().stillOffline(offline)));
   const isOver = [t().healthy(cluster.layout.partitions.length), t().logsEndWell].includes(present);
-  return capitalized((isOver ? t().but : t().both)(past, present));
+  const wasTrouble = main.outage?.wasPlanned !== true || offline + belowMinIsr > 0;
+  return capitalized((isOver && wasTrouble ? t().but : t().both)(past, present));
 }
 
 function pastClause(episode: Episode, all: readonly Episode[]): string | null {
@@ -38,7 +44,8 @@ function pastClause(episode: Episode, all: readonly Episode[]): string | null {
     case 'sessionLost':
     case 'shutdown': {
       if (counts.offline > 0) return t().outageTookOffline(subject[0], counts.offline);
-      if (length === null) return t()[kind](...subject);
+      if (length === null)
+        return kind === 'sessionLost' ? t().sessionLost(subject[0]) : t()[kind](...subject);
       const alike = all.filter(
         (other) => other.kind === kind && other.brokers.join() === brokers.join(),
       );
@@ -47,11 +54,11 @@ function pastClause(episode: Episode, all: readonly Episode[]): string | null {
       return (outage?.hasRestarted === true ? t().wasDown : t().wasAway)(...subject, length);
     }
     case 'logDirFailed':
-      return t().logDirFailed(...subject);
+      return t().logDirFailed(subject[0]);
     case 'rollingRestart':
       if (counts.offline > 0) return t().restartTookOffline(counts.offline);
       if (counts.belowMinIsr > 0) return t().restartBlockedWrites(counts.belowMinIsr);
-      return t().rollingRestart(...subject);
+      return t().rollingRestart(subject[0]);
     case 'lag': {
       const [leader, ...others] = new Set(Array.from(shrinksOf(episode), (each) => each.leader));
       if (leader === undefined) return null;

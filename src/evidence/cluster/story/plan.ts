@@ -50,12 +50,14 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
     blocked: [...reasons].map(([reason, group]) =>
       t().blocked(capitalized(brokersNamed(group.map(({ broker }) => broker))), reason),
     ),
-    warnings: (['staysOffline', 'goesOffline', 'rejectsWrites'] as const).flatMap((fate) => {
-      const some = unprotected.filter((partition) => fateOf(partition) === fate);
-      return Array.from(groupBy(some, ({ topic }) => topic).values(), (partitions) =>
-        t()[fate](partitionsNamed(partitions)),
-      );
-    }),
+    warnings: (['staysOffline', 'shouldWait', 'goesOffline', 'rejectsWrites'] as const).flatMap(
+      (fate) => {
+        const some = unprotected.filter((partition) => fateOf(partition) === fate);
+        return Array.from(groupBy(some, ({ topic }) => topic).values(), (partitions) =>
+          t()[fate](partitionsNamed(partitions)),
+        );
+      },
+    ),
     caveats:
       batches.length === 0
         ? []
@@ -68,7 +70,8 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
   };
 }
 
-function fateOf({ leader, isr }: LayoutPartition) {
+function fateOf({ leader, isr, missing }: LayoutPartition) {
   if (leader === NO_LEADER) return 'staysOffline';
-  return (isr?.length ?? 0) <= 1 ? 'goesOffline' : 'rejectsWrites';
+  if ((isr?.length ?? 0) > 1) return 'rejectsWrites';
+  return missing.length > 0 ? 'shouldWait' : 'goesOffline';
 }

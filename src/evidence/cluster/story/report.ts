@@ -91,15 +91,19 @@ function stepBlocks({ risk, purpose, command }: Step): string[] {
 
 function planBlocks(cluster: Cluster, zones: Zones): string[] {
   const plan = describePlan(cluster, restartPlan(cluster, zones), zones);
-  const { batch, betweenTitle, blockedTitle, warningsTitle, moreWarnings } = clusterStops();
+  const { batch, batchOfZone, betweenTitle, blockedTitle, warningsTitle, moreWarnings } =
+    clusterStops();
   const titled = (title: string, blocks: readonly string[]): string[] =>
     blocks.length === 0 ? [] : [`### ${title}`, ...blocks];
   const more = plan.warnings.length - LISTED.warnings;
   return [
     text(paragraph([plan.summary, ...plan.caveats])),
     ...list(
-      plan.batches.map(({ brokers }, index) =>
-        t().labelled(batch(index + 1), brokersNamed(brokers)),
+      plan.batches.map(({ brokers, zone }, index) =>
+        t().labelled(
+          zone === null ? batch(index + 1) : batchOfZone(index + 1, zone),
+          brokersNamed(brokers),
+        ),
       ),
     ),
     ...titled(

@@ -3,7 +3,6 @@ import type { Registration } from '../../../core/controller-view';
 import { takeStep } from '../../../core/step';
 import { defined } from '../../../core/testing/defined';
 import { readAs } from '../../../files/read-file';
-import type { KafkaConfig } from '../../../models/kafka/config-schema';
 import { kafka } from '../../../models/kafka/model';
 import type { KafkaState } from '../../../models/kafka/state';
 import { everyPartition, partitionOf, topicConfigOf } from '../../../models/kafka/topics/scope';
@@ -62,7 +61,7 @@ export function runOf({ config, commands }: Sample) {
 /** Replays a sample. Each column must be in its real state before the stop, and end as the what-if predicts. */
 export function expectToAgree(sample: Sample, cluster: Cluster, stopped: Brokers) {
   const { config, commands } = runOf(sample);
-  let state = kafka.create(config as KafkaConfig);
+  let state = kafka.create(config);
   const states: KafkaState[] = [];
   const events = [null, ...commands].map((command, step) => {
     const frames = takeStep(kafka, state, step, command);

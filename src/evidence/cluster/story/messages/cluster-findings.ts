@@ -16,8 +16,9 @@ export const clusterFindings = messages('cluster-findings', {
     `${counted(count, 'partition is', 'partitions are')} under-replicated`,
   partOfUnderReplicated: (count: number, total: number) =>
     `${number(count)} of the ${number(total)} under-replicated partitions ${count === 1 ? 'has its own cause' : 'have something in common'}`,
-  restOfUnderReplicated: (count: number, _total: number) =>
+  restOfUnderReplicated: (count: number) =>
     `${counted(count, 'further partition is', 'further partitions are')} under-replicated`,
+  offlineNotCounted: 'This count leaves out the offline partitions.',
   onlySomeListed:
     'The input may lack the healthy partitions, so describe all topics to confirm this.',
   notOnPreferred: (count: number) =>

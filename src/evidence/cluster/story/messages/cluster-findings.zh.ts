@@ -13,6 +13,7 @@ export const clusterFindings: Translation<typeof english> = {
   partOfUnderReplicated: (count, total) =>
     `${number(total)} 个副本不足的分区中，有 ${number(count)} 个属于同一类`,
   restOfUnderReplicated: (count) => `另有 ${number(count)} 个分区副本不足`,
+  offlineNotCounted: '此数量不含离线的分区。',
   onlySomeListed: '输入可能不含健康的分区，请 describe 所有主题来确认。',
   notOnPreferred: (count) => `${number(count)} 个分区的 leader 不是首选 leader`,
   leadsAll: (broker, count) =>

@@ -28,13 +28,14 @@ export const clusterHeadline = messages('cluster-headline', {
   removedFollowers: (leader: number, count: number) =>
     `broker ${leader} removed followers from ${counted(count, 'ISR')}`,
   fenced: (brokers: string, size: number) => `${brokers} ${was(size)} fenced`,
-  sessionLost: (brokers: string, _size: number) => `${brokers} disappeared from ZooKeeper`,
+  sessionLost: (brokers: string) => `${brokers} disappeared from ZooKeeper`,
   shutdown: (brokers: string, size: number) => `${brokers} ${was(size)} shut down`,
-  logDirFailed: (brokers: string, _size: number) => `a log directory failed on ${brokers}`,
-  rollingRestart: (brokers: string, _size: number) => `${brokers} were restarted in turn`,
+  logDirFailed: (brokers: string) => `a log directory failed on ${brokers}`,
+  rollingRestart: (brokers: string) => `${brokers} were restarted in turn`,
   leftIsrs: (brokers: string, count: number) => `${brokers} left ${counted(count, 'ISR')}`,
 
   offline: (count: number) => `${counted(count, 'partition is', 'partitions are')} offline`,
+  stillOffline: (count: number) => `${counted(count, 'is', 'are')} still offline`,
   mayBeOffline: (count: number) => `${counted(count, 'partition')} may still be offline`,
   rejectWrites: (count: number) =>
     `${counted(count, 'partition rejects', 'partitions reject')} acks=all writes`,

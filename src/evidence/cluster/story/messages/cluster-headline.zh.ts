@@ -28,6 +28,7 @@ export const clusterHeadline: Translation<typeof english> = {
   leftIsrs: (brokers, count) => `${brokers} 曾离开 ${number(count)} 个 ISR`,
 
   offline: (count) => `目前 ${number(count)} 个分区离线`,
+  stillOffline: (count) => `目前仍有 ${number(count)} 个离线`,
   mayBeOffline: (count) => `${number(count)} 个分区可能仍然离线`,
   rejectWrites: (count) => `目前 ${number(count)} 个分区拒绝 acks=all 写入`,
   mayRejectWrites: (count) => `${number(count)} 个分区可能仍在拒绝 acks=all 写入`,

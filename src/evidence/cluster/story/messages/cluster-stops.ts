@@ -60,6 +60,8 @@ export const clusterStops = messages('cluster-stops', {
   warningsTitle: 'Cannot survive any restart',
   staysOffline: (partitions: string) =>
     `There is no leader for ${partitions} already, and a restart delays the recovery.`,
+  shouldWait: (partitions: string) =>
+    `${partitions} will be offline while the only in-sync replica restarts. To avoid that, wait until a missing follower has rejoined.`,
   goesOffline: (partitions: string) =>
     `${partitions} will be offline while the only in-sync replica restarts.`,
   rejectsWrites: (partitions: string) =>

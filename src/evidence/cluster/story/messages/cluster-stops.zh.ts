@@ -49,6 +49,8 @@ export const clusterStops: Translation<typeof english> = {
   offlineReason: (partitions) => `${partitions} 没有 leader。`,
   warningsTitle: '经不起任何重启的分区',
   staysOffline: (partitions) => `${partitions} 已经没有 leader，重启会推迟其恢复。`,
+  shouldWait: (partitions) =>
+    `唯一的同步副本重启期间，${partitions} 会离线。等缺失的 follower 重新加入后再重启即可避免。`,
   goesOffline: (partitions) => `唯一的同步副本重启期间，${partitions} 会离线。`,
   rejectsWrites: (partitions) =>
     `min.insync.replicas 要求所有副本同步，因此任一副本重启期间，${partitions} 都会拒绝 acks=all 写入。`,

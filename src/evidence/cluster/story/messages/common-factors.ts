@@ -34,6 +34,9 @@ export const commonFactors = messages('common-factors', {
   pair: (leader: number, follower: number) =>
     `All are led by broker ${leader}, and the missing follower is broker ${follower}.`,
   pairBothWays: (brokers: string) => `In each, one of ${brokers} leads and the other is missing.`,
+  pairBothWaysSuggests: 'That points to the network between the two, in both directions.',
+  pairBothWaysOtherwise:
+    'A firewall rule, or a certificate that one of them rejects, would fit too.',
   pairSuggests: (follower: number, leader: number) =>
     `That points to the link from broker ${follower} to broker ${leader}.`,
   pairOtherwise: (follower: number) =>

@@ -14,7 +14,7 @@ export const commonFactors: Translation<typeof english> = {
   listedAsFailed: (directory, broker) =>
     `kafka-log-dirs 报告 broker ${broker} 上的 ${directory} 有错误。`,
   absentInZone: (zone) => `这些 broker 都在可用区 ${zone}，可能是该可用区或其网络发生了故障。`,
-  absentSuggests: (_size) => '原因很可能是宕机或被隔离，也可能是刚刚重启或磁盘故障。',
+  absentSuggests: () => '原因很可能是宕机或被隔离，也可能是刚刚重启或磁盘故障。',
   absentAndOffline:
     '输出把那里的副本列为离线，或者没有列出该 broker，因此 broker 或其日志目录已不可用。',
 
@@ -29,6 +29,8 @@ export const commonFactors: Translation<typeof english> = {
   pair: (leader, follower) =>
     `它们的 leader 都是 broker ${leader}，缺失的 follower 都是 broker ${follower}。`,
   pairBothWays: (brokers) => `在每个分区中，${brokers} 都是一个任 leader，另一个缺失。`,
+  pairBothWaysSuggests: '问题可能出在两者之间的网络，两个方向都受影响。',
+  pairBothWaysOtherwise: '也可能是防火墙规则，或其中一方拒绝了对方的证书。',
   pairSuggests: (follower, leader) =>
     `问题可能出在从 broker ${follower} 到 broker ${leader} 的链路。`,
   pairOtherwise: (follower) =>

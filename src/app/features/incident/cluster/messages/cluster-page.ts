@@ -39,7 +39,7 @@ export const clusterPage = messages('cluster-page', {
   neededTile: 'Needed',
   unknownTile: 'Unknown',
   blocksWritesTile: 'Blocks writes',
-  offlineTile: 'Outage',
+  offlineTile: 'Causes outage',
   clearButton: 'Clear',
   planButton: 'Plan a rolling restart',
   allWarningsButton: (count: number) => `All ${number(count)} warnings`,
