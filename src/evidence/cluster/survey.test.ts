@@ -247,6 +247,24 @@ describe('the story claims no more than the lines prove', () => {
     );
   });
 
+  test('the headline names a broker that is still missing, if another one had the worst outage', () => {
+    const text = incident().fence(60, 3).start(400, 3).rejoin([410, 420], 3).lag(900, 2);
+    expect(storyOfLog(text).headline).toMatch(/^Broker 3 was down .* without broker 2$/);
+  });
+
+  test('the last ISR member of a partition without a leader has not returned', () => {
+    const lines = [
+      at(1, '[Partition t-0 broker=2] ISR updated to 2  and version updated to 4'),
+      at(40, 'Fencing broker 2 at epoch 7 because its session has timed out.'),
+      at(59, '').slice(1, 20),
+      'Topic: t\tPartitionCount: 1\tReplicationFactor: 2\tConfigs: min.insync.replicas=1',
+      '\tTopic: t\tPartition: 0\tLeader: none\tReplicas: 2,1\tIsr: 2',
+    ];
+    const story = storyIn(readEvidence(`${lines.join('\n')}\n`));
+    expect(story.history.episodes).toMatchObject([{ kind: 'fenced', counts: { offline: 1 } }]);
+    expect(story.history.lastEvents).toMatchObject([{ kind: 'fenced', broker: 2 }]);
+  });
+
   test('counts from some of the logs are called too low', () => {
     const lacking = 'Without the brokers’ state-change.log';
     expect(storyIn(readEvidence(recordedFiles(/gz$/))).text).not.toMatch(/too low/);

@@ -156,7 +156,8 @@ export function findChanges(
       if (!state.lines.slice(0, 1).some(({ form }) => LEADER_AT_WORK.includes(form)))
         report(isPreferred ? 'preferredElection' : 'leaderMove', EFFECTS.newLeader, leader);
     }
-    for (const broker of without(isr, before.isr)) {
+    // Without ELR, a partition that has no leader still lists its last member, which has not come back.
+    for (const broker of isOffline ? [] : without(isr, before.isr)) {
       if (before.adding?.includes(broker) === true)
         report('reassignment', EFFECTS.rejoined, broker);
       // A broker that is elected from outside the ISR has not caught up with anyone.

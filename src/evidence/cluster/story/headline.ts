@@ -10,7 +10,7 @@ import { someBrokers } from './factors';
 import { clusterHeadline as t } from './messages/cluster-headline';
 
 const SHORT_OUTAGE_MS = 120_000;
-/** Outages count as equally long if the shortest is this share of the longest. */
+/** The shortest outage stands for all only if it is this share of the longest. */
 const SIMILAR = 0.7;
 
 export function headlineOf(
@@ -21,7 +21,7 @@ export function headlineOf(
   const [main] = episodes
     .toSorted((one, other) => weightOf(other) - weightOf(one))
     .filter((episode) => pastClause(episode, episodes) !== null);
-  const present = presentClause(cluster, episodes, rows);
+  const present = presentClause(cluster, episodes, rows, main);
   if (main === undefined) return capitalized(present);
   const past = pastClause(main, episodes) ?? '';
   const { offline, belowMinIsr } = main.counts;
@@ -84,13 +84,16 @@ function lengthOf(outage: Episode['outage']): string | null {
   if (shortest < SIMILAR * longest) return t().upTo(lengthText(longest));
   // A broker that has failed is gone for a session timeout before any line says so, which matters in a short outage.
   const isBound = longest < SHORT_OUTAGE_MS && !outage.wasPlanned;
-  return isBound ? t().atLeast(lengthText(shortest)) : lengthText(longest);
+  if (isBound) return t().atLeast(lengthText(shortest));
+  const length = lengthText(longest);
+  return lengthText(shortest) === length ? length : t().upTo(length);
 }
 
 function presentClause(
   cluster: Cluster,
   episodes: readonly Episode[],
   rows: readonly BrokerRow[],
+  main: Episode | undefined,
 ): string {
   const { partitions, oldestOutput, contested, disputed, lateOutages, troubled } = cluster.layout;
   const { offline, belowMinIsr } = countsOf(cluster);
@@ -105,7 +108,15 @@ function presentClause(
     );
     return (isKnown && !isAssumed ? t().rejectWrites : t().mayRejectWrites)(belowMinIsr);
   }
-  if (short > 0) return (isKnown ? t().underReplicated : t().mayBeUnderReplicated)(short);
+  if (short > 0) {
+    const absent = rows.flatMap(({ broker, missingFrom }) =>
+      missingFrom.length > 0 ? broker : [],
+    );
+    // The first clause must not seem to be the cause of what other brokers do.
+    return main === undefined || absent.every((broker) => main.brokers.includes(broker))
+      ? (isKnown ? t().underReplicated : t().mayBeUnderReplicated)(short)
+      : (isKnown ? t().lack : t().mayLack)(short, someBrokers(absent));
+  }
   if (cluster.isInDoubt || !isKnown) {
     const mayBeOutdated = lateOutages.length + troubled.length > 0;
     if (mayBeOutdated || partitions.length === 0 || partitions.some(({ isr }) => isr === null))

@@ -44,6 +44,10 @@ export const clusterHeadline = messages('cluster-headline', {
     `${counted(count, 'partition is', 'partitions are')} under-replicated`,
   mayBeUnderReplicated: (count: number) =>
     `${counted(count, 'partition')} may still be under-replicated`,
+  lack: (count: number, brokers: string) =>
+    `${counted(count, 'partition is', 'partitions are')} under-replicated now, without ${brokers}`,
+  mayLack: (count: number, brokers: string) =>
+    `${counted(count, 'partition')} may still be under-replicated, without ${brokers}`,
   logsEndWell: 'the logs end with no partition under-replicated',
   outputInDoubt: 'the output does not prove that the cluster is healthy',
   unknown: 'the present state is unknown',

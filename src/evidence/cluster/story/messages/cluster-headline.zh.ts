@@ -34,6 +34,8 @@ export const clusterHeadline: Translation<typeof english> = {
   mayRejectWrites: (count) => `${number(count)} 个分区可能仍在拒绝 acks=all 写入`,
   underReplicated: (count) => `目前 ${number(count)} 个分区副本不足`,
   mayBeUnderReplicated: (count) => `${number(count)} 个分区可能仍然副本不足`,
+  lack: (count, brokers) => `目前 ${number(count)} 个分区副本不足，缺少 ${brokers}`,
+  mayLack: (count, brokers) => `${number(count)} 个分区可能仍然副本不足，缺少 ${brokers}`,
   logsEndWell: '日志结束时没有分区副本不足',
   outputInDoubt: '输出无法证明集群是健康的',
   unknown: '当前状态未知',
