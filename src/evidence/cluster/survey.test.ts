@@ -249,7 +249,7 @@ describe('the story claims no more than the lines prove', () => {
 
   test('the headline names a broker that is still missing, if another one had the worst outage', () => {
     const text = incident().fence(60, 3).start(400, 3).rejoin([410, 420], 3).lag(900, 2);
-    expect(storyOfLog(text).headline).toMatch(/^Broker 3 was down .* without broker 2$/);
+    expect(storyOfLog(text).headline).toMatch(/^Broker 3 was down .* lacking broker 2$/);
   });
 
   test('the last ISR member of a partition without a leader has not returned', () => {
@@ -271,6 +271,15 @@ describe('the story claims no more than the lines prove', () => {
     expect(storyIn(readEvidence(recordedFiles(/server|controller/))).text).toContain(lacking);
     const files = recordedFiles(/controller|broker-2|describe-4/);
     expect(storyIn(readEvidence(files)).text).toMatch(/no change for \d other.*may be too low/);
+  });
+
+  test('one follower’s log dates a short ISR from the line that shows it, and names the missing logs', () => {
+    const story = storyIn(readEvidence(recordedFiles(/broker-2.state|describe-4/)));
+    const start = story.series.find(({ underReplicated }) => underReplicated > 0);
+    expect(new Date(defined(start).time).toISOString()).toContain('06:16:26');
+    expect(story.history.episodes[0]).toMatchObject({ brokers: [1], counts: { lostReplica: 2 } });
+    expect(story.text).toContain('no state-change.log lines from brokers 1, 3 and 4');
+    expect(storyIn(readEvidence(recordedFiles(/./))).historyCaveats).toEqual([]);
   });
 
   test('a leader that is first seen at work was not elected then', () => {

@@ -6,6 +6,7 @@ import { mostImportant, type ClusterHistory } from './history/episode';
 import { EpisodeBuilder } from './history/episode-builder';
 import { Outages } from './history/outages';
 import { SeriesBuilder } from './history/series';
+import { StateChangeWriters } from './history/writers';
 import { LayoutBuilder, type Layout } from './layout';
 
 /** The most important episodes that are kept. */
@@ -30,11 +31,13 @@ export function surveyOf(
     new EpisodeBuilder(),
     new SeriesBuilder(),
   ];
+  const writers = new StateChangeWriters();
   let unplaced = 0;
   let isShortened = false;
   for (const partition of partitions) {
     const position = layout.add(partition) ?? --unplaced;
     isShortened ||= partition.omittedStates > 0;
+    writers.add(partition);
     series.beginPartition();
     findChanges(
       partition,
@@ -58,6 +61,7 @@ export function surveyOf(
       episodes,
       omittedEpisodes: all.length - episodes.length,
       isShortened,
+      loggingBrokers: writers.finish(),
       series: series.finish(),
       lastEvents: outages.lastEvents(),
     },

@@ -119,12 +119,19 @@ function mainChange(change: Change): Explanation {
       lesson: LESSONS.failover,
     };
   }
-  const details = leader === NO_LEADER ? leaderlessDetails(after) : [t().noChangeProven];
+  const missing = leader !== NO_LEADER && change.lastIsr === null ? missingFromIsr(after) : [];
+  const known =
+    missing.length > 0
+      ? [
+          t().underReplicated(capitalized(brokersNamed(missing)), missing.length),
+          t().earlierIsrUnknown,
+        ]
+      : [t().noChangeProven];
   return {
     kind: 'sameState',
-    tone: 'neutral',
+    tone: missing.length > 0 ? 'warning' : 'neutral',
     headline: stateSentence(after),
-    details,
+    details: leader === NO_LEADER ? leaderlessDetails(after) : known,
     lesson: null,
   };
 }

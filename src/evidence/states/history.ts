@@ -1,4 +1,4 @@
-import type { Brokers, PartitionFactDetails } from '../evidence';
+import { isToolRow, type Brokers, type PartitionFactDetails } from '../evidence';
 import type { Observation } from '../store/observation';
 import { Consistency } from './consistency';
 import { cite, trim, type Allowance, type Draft, type LineRef, type StateDraft } from './draft';
@@ -96,14 +96,15 @@ export class History {
     const { states } = this.draft;
     const previous = states.at(-1);
     this.consistency.findGap(seen, this.note);
-    const state = verdict === 'merged' && previous !== undefined ? previous : emptyState(seen);
+    const isAppended = verdict === 'appended' || (!this.isDump && showsLaterIsr(seen, previous));
+    const state = isAppended || previous === undefined ? emptyState(seen) : previous;
     const isNew = state !== previous;
     if (isNew) {
       state.orderUnknown = !this.isDump && seen.time !== null && hasNoPlace(previous);
       state.orderUnknown ||= previous !== undefined && this.areUnordered(this.lastRow, seen.row);
       states.push(state);
     }
-    if (verdict === 'appended') this.newStates++;
+    if (isAppended) this.newStates++;
     // The state began with a step that was omitted, and has been counted.
     else if (isNew) this.draft.omittedStates--;
     state.leader = summary.leader;
@@ -208,6 +209,14 @@ function emptyState({ time, timeInherited }: Observation): StateDraft {
     lines: [],
     lineCount: 0,
   };
+}
+
+/** Whether a line gives the first ISR of a state, but is too late to prove that the state began with it. */
+function showsLaterIsr(seen: Observation, state: StateDraft | undefined): boolean {
+  if (state?.isr !== null || seen.isr === null) return false;
+  if (state.partitionEpoch !== null && seen.partitionEpoch !== null)
+    return seen.partitionEpoch > state.partitionEpoch;
+  return isToolRow(seen.form) && (seen.time ?? -Infinity) > (state.time ?? Infinity);
 }
 
 function hasNoPlace(state: StateDraft | undefined): boolean {

@@ -201,3 +201,10 @@ describe('a metadata dump', () => {
     ]);
   });
 });
+
+test('an ISR that only a later output shows is not dated from a follower’s start', () => {
+  const lines = [at(1, `${follows(4)} Current leader is 1.`), '2025-03-04 16:00:00', row(1, '1')];
+  const states = readEvidence(lines.join('\n')).partitions[0]?.states ?? [];
+  expect(states.map(({ isr }) => isr)).toEqual([null, [1]]);
+  expect(states[1]?.time).toBe(Date.UTC(2025, 2, 4, 16));
+});

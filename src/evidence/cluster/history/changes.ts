@@ -9,7 +9,7 @@ import {
 } from '../../evidence';
 import { fullestIsr, isBelowMinIsr, missingFromIsr, without } from '../../explain/partition';
 import { proposalFor } from '../../explain/sequence';
-import { beforeFirst, withBlackouts } from './inferred';
+import { beforeFirst, firstIsr, withBlackouts } from './inferred';
 import { beginningOf, type Cause, type Outages } from './outages';
 
 /** What a change does to a partition, as bits, with the most telling last. */
@@ -94,7 +94,9 @@ export function findChanges(
     const isFirstDated = state.time !== null && previous?.time === null && !fromMetadataDump;
     const isUnordered = (state.orderUnknown && !wasInferred) || isFirstDated;
     const before: Known =
-      known === null || isUnordered ? firstKnown(state, partition, outages) : known;
+      known === null || isUnordered
+        ? firstKnown(state, partition, outages)
+        : { ...known, isr: known.isr ?? firstIsr(state, previous, partition, outages) };
     fullSize = Math.max(fullSize, before.isr?.length ?? 0);
     const leader: number | null = state.leader ?? before.leader;
     const lastLeader = before.leader === NO_LEADER ? null : before.leader;

@@ -141,6 +141,24 @@ export function beforeFirst(
   };
 }
 
+/** The ISR before `state`, if earlier lines give none. A new partition's ISR has every replica that is running. */
+export function firstIsr(
+  state: PartitionState,
+  previous: PartitionState | undefined,
+  partition: PartitionEvidence,
+  outages: Outages,
+): Brokers | null {
+  const isFirstChange = previous?.partitionEpoch === 0 && state.partitionEpoch === 1;
+  const replicas = state.replicas ?? partition.replicas;
+  const isCreatedWhole =
+    isFirstChange &&
+    replicas?.every((broker) => {
+      const outage = outages.latest(broker, previous.time);
+      return outage === undefined || (returnOf(outage) ?? Infinity) <= (previous.time ?? 0);
+    });
+  return isCreatedWhole === true ? replicas : beforeFirst(state, partition, outages).isr;
+}
+
 function lastToLeave(brokers: Brokers, time: number, outages: Outages): number | null {
   const leftAt = (broker: number): number => {
     const outage = outages.causing(broker, time);

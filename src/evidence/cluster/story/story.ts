@@ -3,6 +3,7 @@ import { number } from '../../../i18n/format';
 import { brokersNamed } from '../../../i18n/words';
 import { logDoubts } from '../../explain/messages/log-doubts';
 import { logOverview } from '../../explain/messages/log-overview';
+import { without } from '../../explain/partition';
 import { sayOf } from '../../explain/tally';
 import { timeParts } from '../../explain/time';
 import { brokerRows, singlePoints, type BrokerRow, type SinglePoint } from '../brokers';
@@ -10,6 +11,7 @@ import { brokersByZone, type Cluster, type Zones } from '../cluster';
 import { mostImportant, type ClusterHistory } from '../history/episode';
 import type { Point } from '../history/series';
 import { describeEpisode } from './episodes';
+import { someBrokers } from './factors';
 import {
   belowMinIsrFinding,
   leadershipFinding,
@@ -96,11 +98,16 @@ function scopeOf({ brokers, layout }: Cluster, series: readonly Point[], zones: 
   ].join(' · ');
 }
 
-function historyCaveatsOf({ evidence: { families } }: Cluster, history: ClusterHistory): string[] {
+function historyCaveatsOf({ evidence, brokers }: Cluster, history: ClusterHistory): string[] {
+  const { families } = evidence;
+  const { loggingBrokers, series } = history;
+  const silent =
+    loggingBrokers.length > 0 && series.length > 0 ? without(brokers, loggingBrokers) : [];
   const hasLogs = families.includes('serverLog') || families.includes('controllerLog');
   const hasStates = families.includes('stateChangeLog') || families.includes('metadataDump');
   return [
     ...(hasLogs && !hasStates && history.episodes.length > 0 ? [t().noStateChangeLog] : []),
+    ...(silent.length > 0 ? [t().noLogOf(someBrokers(silent))] : []),
     ...(history.isShortened ? [t().shortened] : []),
   ];
 }

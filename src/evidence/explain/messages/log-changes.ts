@@ -13,6 +13,7 @@ export const logChanges = messages('log-changes', {
   hasNoLeader: 'The partition has no leader.',
   firstInLogs: 'This is the earliest state that the lines show.',
   snapshotOnly: 'This output shows one moment, but not how it came about.',
+  earlierIsrUnknown: 'No line gives the ISR before this.',
   noChangeProven: 'These lines add to what is known, but prove no change of the leader or the ISR.',
   onlyBelieved:
     'Only the broker itself reports this state, and it may have been replaced without knowing it.',

@@ -12,6 +12,7 @@ export const logChanges: Translation<typeof english> = {
   hasNoLeader: '分区没有 leader。',
   firstInLogs: '这是这些日志行显示的最早状态。',
   snapshotOnly: '这份输出只显示某一时刻的状态，不显示其成因。',
+  earlierIsrUnknown: '没有日志行给出此前的 ISR。',
   noChangeProven: '这些日志行补充了已知信息，但不能证明 leader 或 ISR 发生了变化。',
   onlyBelieved: '只有该 broker 自己报告了这个状态，它可能已被取代而不自知。',
   underReplicated: (brokers) => `${brokers} 不在 ISR 中，因此分区副本不足。`,

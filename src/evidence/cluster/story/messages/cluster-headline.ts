@@ -45,9 +45,9 @@ export const clusterHeadline = messages('cluster-headline', {
   mayBeUnderReplicated: (count: number) =>
     `${counted(count, 'partition')} may still be under-replicated`,
   lack: (count: number, brokers: string) =>
-    `${counted(count, 'partition is', 'partitions are')} under-replicated now, without ${brokers}`,
+    `${counted(count, 'partition is', 'partitions are')} under-replicated now, lacking ${brokers}`,
   mayLack: (count: number, brokers: string) =>
-    `${counted(count, 'partition')} may still be under-replicated, without ${brokers}`,
+    `${counted(count, 'partition')} may still be under-replicated, lacking ${brokers}`,
   logsEndWell: 'the logs end with no partition under-replicated',
   outputInDoubt: 'the output does not prove that the cluster is healthy',
   unknown: 'the present state is unknown',
@@ -62,6 +62,8 @@ export const clusterHeadline = messages('cluster-headline', {
   partitions: (count: number) => counted(count, 'partition'),
   noStateChangeLog:
     'Without the brokers’ state-change.log, most elections and removals by the controller are missing, so the counts are too low. Add that log.',
+  noLogOf: (brokers: string) =>
+    `The input has no state-change.log lines from ${brokers}, so the chart and the episodes may miss changes.`,
   shortened:
     'Some partitions keep only their latest states, so the chart and the episodes may count too few.',
   period: (from: string, to: string) => `${from} to ${to}`,

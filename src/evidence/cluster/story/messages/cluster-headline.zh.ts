@@ -47,6 +47,8 @@ export const clusterHeadline: Translation<typeof english> = {
   partitions: (count) => `${number(count)} 个分区`,
   noStateChangeLog:
     '缺少各 broker 的 state-change.log，controller 执行的选举和移除大多看不到，因此数量偏少。请添加该日志。',
+  noLogOf: (brokers) =>
+    `输入中没有 ${brokers} 的 state-change.log 日志行，因此图表和事件可能遗漏变化。`,
   shortened: '部分分区只保留了最近的状态，因此图表和事件中的数量可能偏少。',
   period: (from, to) => `${from} 至 ${to}`,
 };
