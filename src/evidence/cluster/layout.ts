@@ -61,8 +61,13 @@ export interface Layout {
   readonly notDescribed: readonly PartitionId[];
 }
 
+/** Takes the layout's partitions in their order. */
+export interface PartitionSink {
+  push(partition: LayoutPartition): unknown;
+}
+
 export class LayoutBuilder {
-  private readonly partitions: LayoutPartition[] = [];
+  private count = 0;
   private readonly lists: Record<
     'disputed' | 'contested' | 'troubled' | 'impossible' | 'notDescribed',
     PartitionId[]
@@ -70,6 +75,8 @@ export class LayoutBuilder {
   private readonly lateOutages = new Set<number>();
   private readonly rivalRows = new Map<number, RivalRow>();
   private oldestOutput: ToolOutput | null = null;
+
+  constructor(private readonly partitions: PartitionSink) {}
 
   /** Returns the partition's position in the layout, or null if it has none. */
   add(evidence: PartitionEvidence): number | null {
@@ -91,12 +98,13 @@ export class LayoutBuilder {
         this.oldestOutput = lastOutput;
       if (rivals.length > 0) this.addRivals(id, [lastOutput, ...evidence.rivalOutputs]);
     }
-    return added === null ? null : this.partitions.push(added) - 1;
+    if (added === null) return null;
+    this.partitions.push(added);
+    return this.count++;
   }
 
-  finish(): Layout {
+  finish(): Omit<Layout, 'partitions'> {
     return {
-      partitions: this.partitions,
       oldestOutput: this.oldestOutput,
       lateOutages: [...this.lateOutages].sort((one, other) => one - other),
       rivalRows: [...this.rivalRows.values()].sort((one, other) => one.source.id - other.source.id),
@@ -117,10 +125,11 @@ export class LayoutBuilder {
   }
 }
 
-export function layoutOf(partitions: Iterable<PartitionEvidence>): Layout {
-  const builder = new LayoutBuilder();
-  for (const partition of partitions) builder.add(partition);
-  return builder.finish();
+export function layoutOf(evidence: Iterable<PartitionEvidence>): Layout {
+  const partitions: LayoutPartition[] = [];
+  const builder = new LayoutBuilder(partitions);
+  for (const partition of evidence) builder.add(partition);
+  return { partitions, ...builder.finish() };
 }
 
 /** Whether the state says who is in sync. */

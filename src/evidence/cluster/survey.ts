@@ -7,7 +7,7 @@ import { EpisodeBuilder } from './history/episode-builder';
 import { Outages } from './history/outages';
 import { SeriesBuilder } from './history/series';
 import { StateChangeWriters } from './history/writers';
-import { LayoutBuilder, type Layout } from './layout';
+import { LayoutBuilder, type Layout, type LayoutPartition, type PartitionSink } from './layout';
 
 /** The most important episodes that are kept. */
 const EPISODES_MAX = 100;
@@ -19,15 +19,26 @@ export interface Survey {
 }
 
 export function surveyOf(
-  partitions: Iterable<PartitionEvidence>,
+  evidence: Iterable<PartitionEvidence>,
   brokerEvents: readonly BrokerEvent[],
 ): Survey {
+  const partitions: LayoutPartition[] = [];
+  const { layout, history } = surveyInto(partitions, evidence, brokerEvents);
+  return { layout: { partitions, ...layout }, history };
+}
+
+/** The same, but the layout's partitions go to `sink`. */
+export function surveyInto(
+  sink: PartitionSink,
+  partitions: Iterable<PartitionEvidence>,
+  brokerEvents: readonly BrokerEvent[],
+): { layout: Omit<Layout, 'partitions'>; history: ClusterHistory } {
   const outages = new Outages(brokerEvents);
   const hasBrokerRecords = brokerEvents.some(({ lines }) =>
     lines.some(({ form }) => form === 'brokerRecord'),
   );
   const [layout, builder, series] = [
-    new LayoutBuilder(),
+    new LayoutBuilder(sink),
     new EpisodeBuilder(),
     new SeriesBuilder(),
   ];
@@ -69,7 +80,7 @@ export function surveyOf(
 }
 
 /** The partitions that the episodes open, which must keep their whole history. */
-export function featuredIn({ history }: Survey): Set<string> {
+export function featuredIn({ history }: Pick<Survey, 'history'>): Set<string> {
   return new Set(
     history.episodes.flatMap(({ typical }) => (typical ? partitionName(typical) : [])),
   );

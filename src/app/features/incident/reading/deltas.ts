@@ -92,14 +92,32 @@ export interface PackedList<Item> {
   readonly item?: Item;
 }
 
-export function packList<Item>(items: readonly Item[]): PackedList<Item> {
-  const encoder = new DeltaEncoder();
-  const parts: Uint8Array[] = [];
-  for (let at = 0; at < items.length; at += ITEMS_PER_PART) {
-    const text = JSON.stringify(encoder.encode(items.slice(at, at + ITEMS_PER_PART)));
-    parts.push(deflateSync(strToU8(text), { level: 1 }));
+/** Packs items as they come, so that none has to be kept. */
+export class ListPacker<Item> {
+  private readonly encoder = new DeltaEncoder();
+  private readonly parts: Uint8Array[] = [];
+  private texts: string[] = [];
+
+  push(item: Item): void {
+    this.texts.push(JSON.stringify(this.encoder.encode(item)));
+    if (this.texts.length === ITEMS_PER_PART) this.endPart();
   }
-  return { parts };
+
+  finish(): PackedList<Item> {
+    if (this.texts.length > 0) this.endPart();
+    return { parts: this.parts };
+  }
+
+  private endPart(): void {
+    this.parts.push(deflateSync(strToU8(`[${LIST},${this.texts.join()}]`), { level: 1 }));
+    this.texts = [];
+  }
+}
+
+export function packList<Item>(items: readonly Item[]): PackedList<Item> {
+  const packer = new ListPacker<Item>();
+  for (const item of items) packer.push(item);
+  return packer.finish();
 }
 
 export function unpackList<Item>({ parts }: PackedList<Item>): Item[] {

@@ -55,6 +55,7 @@ test('a packed list keeps nested shapes, missing values and lists of numbers', (
 
 test('neighbours that share an object still share it after unpacking', () => {
   const setting = { value: 2 };
-  const items = unpackList(packList(Array.from({ length: 1200 }, (_, id) => ({ id, setting }))));
+  const items = unpackList(packList(Array.from({ length: 4500 }, (_, id) => ({ id, setting }))));
+  expect(items.map(({ id }) => id)).toEqual([...Array(4500).keys()]);
   expect(new Set(items.map((item) => item.setting)).size).toBe(1);
 });

@@ -1,7 +1,8 @@
 import type { Layout, LayoutPartition } from '../../../../evidence/cluster/layout';
-import type { Survey } from '../../../../evidence/cluster/survey';
+import { surveyInto, type Survey } from '../../../../evidence/cluster/survey';
 import type { PartitionId } from '../../../../evidence/explain/partition';
-import { packList, unpackList, type PackedList } from './deltas';
+import type { Reading } from '../../../../evidence/reading';
+import { ListPacker, packList, unpackList, type PackedList } from './deltas';
 
 /** The layout's lists that can name every partition. */
 const ID_LISTS = ['disputed', 'contested', 'troubled', 'impossible', 'notDescribed'] as const;
@@ -15,12 +16,18 @@ export interface PackedSurvey {
   readonly lists: Readonly<Record<IdList, PackedList<PartitionId>>>;
 }
 
-export function packSurvey({ layout, history }: Survey): PackedSurvey {
-  const { partitions, oldestOutput, lateOutages, rivalRows } = layout;
+export function packedSurveyOf(reading: Reading): PackedSurvey {
+  const packer = new ListPacker<LayoutPartition>();
+  const { layout, history } = surveyInto(
+    packer,
+    reading.wholePartitions(),
+    reading.cluster().brokerEvents,
+  );
+  const { oldestOutput, lateOutages, rivalRows } = layout;
   return {
     history,
     rest: { oldestOutput, lateOutages, rivalRows },
-    partitions: packList(partitions),
+    partitions: packer.finish(),
     lists: byList((name) =>
       packList(layout[name].map(({ topic, partition }) => ({ topic, partition }))),
     ),

@@ -3,7 +3,7 @@ import { groupBy } from '../../../../core/group-by';
 import type { Evidence, PartitionEvidence } from '../../../../evidence/evidence';
 import { overviewOf, rankPartitions } from '../../../../evidence/explain/overview';
 import type { PartitionId } from '../../../../evidence/explain/partition';
-import { DeltaDecoder, DeltaEncoder, packList, unpackList, type PackedList } from './deltas';
+import { DeltaDecoder, DeltaEncoder, ListPacker, unpackList, type PackedList } from './deltas';
 
 /** The partitions that were read, the most eventful first. */
 export interface PartitionStore {
@@ -36,7 +36,7 @@ const BYTES_PER_UNIT = 3;
 export async function packPartitions(
   partitions: Iterable<PartitionEvidence>,
 ): Promise<PackedPartitions> {
-  const ids: PartitionId[] = [];
+  const ids = new ListPacker<PartitionId>();
   const ranks: number[] = [];
   const batches: Batch[] = [];
   const utf8 = new TextEncoder();
@@ -46,11 +46,11 @@ export async function packPartitions(
   let [length, firstLine] = [0, 0];
   const endBatch = async (): Promise<void> => {
     batches.push({ firstLine, bytes: await deflated(buffer.subarray(0, length)) });
-    [length, firstLine] = [0, ids.length];
+    [length, firstLine] = [0, ranks.length];
   };
   for (const evidence of partitions) {
     if (length >= BATCH_BYTES) await endBatch();
-    if ((ids.length - firstLine) % GROUP_LINES === 0) encoder = new DeltaEncoder();
+    if ((ranks.length - firstLine) % GROUP_LINES === 0) encoder = new DeltaEncoder();
     const line = `${JSON.stringify(encoder.encode(evidence))}\n`;
     const end = length + BYTES_PER_UNIT * line.length;
     if (end > buffer.length) {
@@ -65,10 +65,10 @@ export async function packPartitions(
     ranks.push(2 * overviewOf(evidence).score + Number(states.length > 0));
   }
   await endBatch();
-  const lines = Int32Array.from(ids.keys()).sort(
+  const lines = Int32Array.from(ranks.keys()).sort(
     (one, other) => (ranks[other] ?? 0) - (ranks[one] ?? 0),
   );
-  return { ids: packList(ids), lines, batches };
+  return { ids: ids.finish(), lines, batches };
 }
 
 async function deflated(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array<ArrayBuffer>> {
