@@ -14,6 +14,7 @@ const LINES_KEPT = { ofBrokers: 4, ofPartition: 2 };
 const UNDATED = -1;
 /** A change is stored as these numbers. */
 const [PARTITION, EFFECT_BITS, BROKER, LEADER, COLUMNS] = [0, 1, 2, 3, 4];
+const EFFECT_COUNT = Object.keys(EFFECTS).length;
 
 interface Example {
   readonly typical: Typical;
@@ -114,7 +115,6 @@ function splitByQuiet(periods: readonly Period[]): Period[][] {
 }
 
 function episodeOf(kind: Episode['kind'], periods: readonly Period[]): Episode {
-  const effectsOf = new Map<number, number>();
   const brokers = new Set<number>();
   const shrinks: number[] = [];
   const followersOf = new Map<number, Set<number>>();
@@ -127,7 +127,6 @@ function episodeOf(kind: Episode['kind'], periods: readonly Period[]): Episode {
         changes[at + EFFECT_BITS] ?? 0,
         changes[at + BROKER] ?? 0,
       ];
-      effectsOf.set(partition, (effectsOf.get(partition) ?? 0) | effects);
       brokers.add(broker);
       if ((effects & EFFECTS.lostReplica) === 0) continue;
       removals += 1;
@@ -137,13 +136,6 @@ function episodeOf(kind: Episode['kind'], periods: readonly Period[]): Episode {
       followersOf.set(broker, left.add(partition));
     }
   }
-  const counts = Object.fromEntries(
-    Object.entries(EFFECTS).map(([effect, bit]) => {
-      let count = 0;
-      for (const effects of effectsOf.values()) if (effects & bit) count += 1;
-      return [effect, count];
-    }),
-  ) as Record<Effect, number>;
   const example = periods.reduce<Example | null>(
     (best, { example: next }) => (rankOf(next) > rankOf(best) ? next : best),
     null,
@@ -157,7 +149,7 @@ function episodeOf(kind: Episode['kind'], periods: readonly Period[]): Episode {
     isFromOutputs:
       periods.length > 0 &&
       periods.every(({ fromOutputs, changes }) => fromOutputs * COLUMNS === changes.values.length),
-    counts,
+    counts: countsIn(periods),
     removals,
     shrinks,
     blockedTopics: [...new Set(periods.flatMap(({ blockedTopics }) => [...blockedTopics]))],
@@ -168,6 +160,31 @@ function episodeOf(kind: Episode['kind'], periods: readonly Period[]): Episode {
     lines: example?.lines ?? [],
     outage: null,
   };
+}
+
+/** How many partitions had each effect. Sorting takes a fraction of the memory of a map. */
+function countsIn(periods: readonly Period[]): Record<Effect, number> {
+  const keys = new NumberList(Int32Array);
+  for (const period of periods) {
+    const changes = period.changes.values;
+    for (let at = 0; at < changes.length; at += COLUMNS)
+      keys.push(
+        ((changes[at + PARTITION] ?? 0) << EFFECT_COUNT) | (changes[at + EFFECT_BITS] ?? 0),
+      );
+  }
+  const sorted = keys.values.sort();
+  const countOf = (bit: number): number => {
+    let [count, last] = [0, NaN];
+    for (const key of sorted) {
+      if ((key & bit) === 0 || key >> EFFECT_COUNT === last) continue;
+      count += 1;
+      last = key >> EFFECT_COUNT;
+    }
+    return count;
+  };
+  return Object.fromEntries(
+    Object.entries(EFFECTS).map(([effect, bit]) => [effect, countOf(bit)]),
+  ) as Record<Effect, number>;
 }
 
 function episodeOfBrokers({ kind, outages }: Cause, periods: readonly Period[]): Episode {

@@ -9,7 +9,8 @@ export class NumberList<Numbers extends Int32Array | Float64Array> {
 
   push(value: number): void {
     if (this.length === this.numbers.length) {
-      const larger = new this.Type(Math.ceil(1.5 * this.length));
+      // Large steps leave few copies behind, and the room that is never written takes no memory.
+      const larger = new this.Type(4 * this.length);
       larger.set(this.numbers);
       this.numbers = larger;
     }
