@@ -69,3 +69,10 @@ test('incomplete output makes no broker safe', async () => {
   await expectText('brokers', 'In sync');
   expect(document.querySelectorAll('main .good')).toHaveLength(0);
 });
+
+test('text in the box is read together with the files that are chosen next', async () => {
+  await open('#/logs');
+  await fill(field(/^Paste/), topicText('pasted', 1, [{ replicas: [1, 2] }]));
+  await upload('log-files', 'describe.txt', clusterText({ brokers: 4, partitions: 8 }));
+  await expectText(document.body, '4 brokers · 9 partitions');
+});

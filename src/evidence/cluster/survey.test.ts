@@ -240,6 +240,25 @@ describe('the story claims no more than the lines prove', () => {
     ]);
   });
 
+  test.each([
+    ['3', 9, true],
+    ['3, 2', 9, false],
+    ['3', 10, false],
+  ])(
+    'after ISR %s in version 8, electing broker 2 in version %i may be unclean: %s',
+    (isr, version, may) => {
+      const changed = (leader: number, epoch: number, members: string, zkVersion: number) =>
+        `[Controller id=1 epoch=4] Changed partition t-0 from OfflinePartition to OnlinePartition with state LeaderAndIsr(leader=${leader}, leaderEpoch=${epoch}, isr=List(${members}), zkVersion=${zkVersion})`;
+      const lines = [
+        at(1, changed(3, 5, isr, 8)),
+        at(50, '[Controller id=1] Broker failure callback for 3'),
+        at(51, changed(2, 6, '2', version)),
+      ];
+      const { headline } = storyIn(readEvidence(`${lines.join('\n')}\n`));
+      expect(headline.startsWith('1 partition may have had an unclean election')).toBe(may);
+    },
+  );
+
   test('repeated outages are counted, with the longest', () => {
     const text = incident().fence(60, 2).start(120, 2).rejoin([130, 140], 2);
     expect(storyOfLog(text.fence(600, 2).start(900, 2)).headline).toMatch(
@@ -278,7 +297,7 @@ describe('the story claims no more than the lines prove', () => {
     const start = story.series.find(({ underReplicated }) => underReplicated > 0);
     expect(new Date(defined(start).time).toISOString()).toContain('06:16:26');
     expect(story.history.episodes[0]).toMatchObject({ brokers: [1], counts: { lostReplica: 2 } });
-    expect(story.text).toContain('no state-change.log lines from brokers 1, 3 and 4');
+    expect(story.text).toContain('lack the state-change.log of brokers 1, 3 and 4');
     expect(storyIn(readEvidence(recordedFiles(/./))).historyCaveats).toEqual([]);
   });
 

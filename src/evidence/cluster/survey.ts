@@ -37,6 +37,9 @@ export function surveyInto(
   const hasBrokerRecords = brokerEvents.some(({ lines }) =>
     lines.some(({ form }) => form === 'brokerRecord'),
   );
+  const hasKraftController = brokerEvents.some(
+    ({ kind, lines }) => kind === 'fenced' && lines.some(({ form }) => form === 'controllerBroker'),
+  );
   const [layout, builder, series] = [
     new LayoutBuilder(sink),
     new EpisodeBuilder(),
@@ -52,7 +55,7 @@ export function surveyInto(
     series.beginPartition();
     findChanges(
       partition,
-      { outages, hasBrokerRecords },
+      { outages, hasBrokerRecords, hasKraftController },
       {
         change: (change) => {
           builder.add(partition, position, change);

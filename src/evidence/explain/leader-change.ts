@@ -84,7 +84,9 @@ export function explainElection(change: Change, leader: number): Explanation {
       causes: {
         candidates: [
           ...(isDirect && lastIsr !== null ? [] : [t().causeWasInSync(leader)]),
-          ...(lastElr === null ? [t().causeEligible(leader)] : []),
+          ...(lastElr === null && change.cluster.mode !== 'zookeeper'
+            ? [t().causeEligible(leader)]
+            : []),
           t().causeUnclean,
         ],
         check: t().checkUnclean,

@@ -1,6 +1,7 @@
 /** An incident to share: the states that were read from logs, without the logs. */
 import { validate } from '../../input/validate';
 import {
+  FAMILY_OF_FORM,
   NO_DIRECTORIES,
   type BrokerZone,
   type Doubt,
@@ -65,6 +66,10 @@ export function readIncident(fields: unknown): Evidence {
     minIsr: settingOf(partition.minIsr),
     uncleanElection: settingOf(partition.uncleanElection),
   }));
+  const forms = [
+    ...file.brokerEvents,
+    ...file.partitions.flatMap(({ states, facts }) => [...states, ...facts]),
+  ].flatMap((item) => item.forms);
   const zones = new Zones();
   for (const { broker, zone } of file.zones ?? []) zones.add(broker, zone);
   return {
@@ -82,7 +87,7 @@ export function readIncident(fields: unknown): Evidence {
       version: settingOf(file.version),
     },
     mode: file.mode,
-    families: [],
+    families: [...new Set(forms.map((form) => FAMILY_OF_FORM[form]))].sort(),
     files: 0,
     recognisedLines: 0,
     unrecognisedLines: 0,

@@ -24,6 +24,10 @@
     onsubmit?.();
   }
 
+  function openWithDraft(inputs: readonly (File | string)[]): void {
+    open([...(logs.draft.trim() === '' ? [] : [logs.draft]), ...inputs]);
+  }
+
   function submit(event: Event): void {
     event.preventDefault();
     isEmpty = logs.draft.trim() === '';
@@ -34,7 +38,7 @@
   function picked({ currentTarget }: { currentTarget: HTMLInputElement }): void {
     const files = [...(currentTarget.files ?? [])];
     currentTarget.value = '';
-    if (files.length > 0) open(files);
+    if (files.length > 0) openWithDraft(files);
   }
 
   function paste(event: ClipboardEvent): void {
@@ -44,10 +48,7 @@
     const text = event.clipboardData?.getData('text/plain') ?? '';
     if (files.length === 0 && text.length <= SHOWN_CHARACTERS) return;
     event.preventDefault();
-    open([
-      ...(logs.draft.trim() === '' ? [] : [logs.draft]),
-      ...(files.length > 0 ? files : [text]),
-    ]);
+    openWithDraft(files.length > 0 ? files : [text]);
   }
 </script>
 

@@ -10,6 +10,7 @@ import {
 import { fullestIsr, isBelowMinIsr, missingFromIsr, without } from '../../explain/partition';
 import { proposalFor } from '../../explain/sequence';
 import { beforeFirst, firstIsr, withBlackouts } from './inferred';
+import { isElectedOutsideIsr } from './outside-isr';
 import { beginningOf, type Cause, type Outages } from './outages';
 
 /** What a change does to a partition, as bits, with the most telling last. */
@@ -33,6 +34,8 @@ export type OwnCause =
   | 'preferredElection'
   | 'leaderMove'
   | 'uncleanElection'
+  /** No line marks it as unclean. */
+  | 'electionOutsideIsr'
   | 'reassignment';
 
 export interface Change {
@@ -75,10 +78,17 @@ const LEADER_AT_WORK: readonly LineForm[] = [
   'notEnoughReplicas',
 ];
 
-/** `hasBrokerRecords`: a metadata dump would show every fencing, so a shrink without one is the leader's. */
+export interface Sources {
+  readonly outages: Outages;
+  /** A metadata dump would show every fencing, so a shrink without one is the leader's. */
+  readonly hasBrokerRecords: boolean;
+  /** A KRaft controller would log every unclean election. */
+  readonly hasKraftController: boolean;
+}
+
 export function findChanges(
   partition: PartitionEvidence,
-  { outages, hasBrokerRecords }: { outages: Outages; hasBrokerRecords: boolean },
+  { outages, hasBrokerRecords, hasKraftController }: Sources,
   listener: ChangeListener,
 ): void {
   const { states, facts, fromMetadataDump } = partition;
@@ -158,6 +168,13 @@ export function findChanges(
       if (!state.lines.slice(0, 1).some(({ form }) => LEADER_AT_WORK.includes(form)))
         report(isPreferred ? 'preferredElection' : 'leaderMove', EFFECTS.newLeader, leader);
     }
+    if (
+      isElected &&
+      !isInferred &&
+      !hasKraftController &&
+      isElectedOutsideIsr(partition, stateIndex)
+    )
+      report('electionOutsideIsr', EFFECTS.newLeader, leader);
     // Without ELR, a partition that has no leader still lists its last member, which has not come back.
     for (const broker of isOffline ? [] : without(isr, before.isr)) {
       if (before.adding?.includes(broker) === true)

@@ -70,6 +70,7 @@ export function* shrinksOf({ shrinks }: Episode) {
 export function weightOf({ kind, counts, outage }: Episode): number {
   const harms = [
     kind === 'uncleanElection',
+    kind === 'electionOutsideIsr',
     counts.offline > 0,
     counts.belowMinIsr > 0,
     kind === 'logDirFailed',

@@ -7,7 +7,9 @@ export class StateChangeWriters {
 
   add({ states, fromMetadataDump }: PartitionEvidence): void {
     this.hasController ||= fromMetadataDump;
-    for (const { lines } of states) {
+    for (const { lines, offsets } of states) {
+      // A shared incident keeps the offsets, but not who wrote a line.
+      for (const { broker } of offsets) this.brokers.add(broker);
       for (const { form, writer } of lines) {
         if (form === 'changedPartition' || form === 'cachedLeaderInfo') this.hasController = true;
         else if (writer !== null && FAMILY_OF_FORM[form] === 'stateChangeLog')

@@ -43,7 +43,9 @@ export function describeEpisode(
 function toneOf({ kind, counts }: Episode): Tone {
   const isHarmful = counts.offline + counts.belowMinIsr > 0;
   if (isHarmful || kind === 'uncleanElection' || kind === 'logDirFailed') return 'bad';
-  return ['fenced', 'sessionLost', 'lag', 'departure'].includes(kind) ? 'warning' : 'neutral';
+  return ['fenced', 'sessionLost', 'lag', 'departure', 'electionOutsideIsr'].includes(kind)
+    ? 'warning'
+    : 'neutral';
 }
 
 function titleOf({
@@ -79,6 +81,7 @@ function titleOf({
       return (isFromOutputs ? t().backWithPreferred : t().preferredElection)(named);
     case 'leaderMove':
     case 'uncleanElection':
+    case 'electionOutsideIsr':
     case 'reassignment':
       return t()[kind];
   }
@@ -169,8 +172,9 @@ function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
     case 'leaderMove':
       return { details: [t().moveUnknown], steps: [look], lesson: LESSONS.failover };
     case 'uncleanElection':
+    case 'electionOutsideIsr':
       return {
-        details: [t().uncleanLoses],
+        details: [kind === 'uncleanElection' ? t().uncleanLoses : t().outsideIsrLoses],
         steps: [...(typical ? [STEPS.topicSettings(typical.topic)] : []), STEPS.consumerGroups()],
         lesson: LESSONS.uncleanElection,
       };

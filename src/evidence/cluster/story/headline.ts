@@ -25,7 +25,9 @@ export function headlineOf(
   if (main === undefined) return capitalized(present);
   const past = pastClause(main, episodes) ?? '';
   const { offline, belowMinIsr } = main.counts;
-  const isAboutOffline = !['uncleanElection', 'logDirFailed', 'lag'].includes(main.kind);
+  const isAboutOffline = !['uncleanElection', 'electionOutsideIsr', 'logDirFailed', 'lag'].includes(
+    main.kind,
+  );
   if (isAboutOffline && present === t().offline(offline))
     return capitalized(t().both(past, t().stillOffline(offline)));
   const isOver = [t().healthy(cluster.layout.partitions.length), t().logsEndWell].includes(present);
@@ -40,6 +42,8 @@ function pastClause(episode: Episode, all: readonly Episode[]): string | null {
   switch (kind) {
     case 'uncleanElection':
       return t().hadUncleanElection(counts.newLeader);
+    case 'electionOutsideIsr':
+      return t().mayHaveHadUncleanElection(counts.newLeader);
     case 'fenced':
     case 'sessionLost':
     case 'shutdown': {

@@ -33,12 +33,7 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
     reason === 'inDoubt' ? t().inDoubtReason : t()[`${reason}Reason`](partitionsNamed(partitions)),
   );
   return {
-    summary:
-      batches.length === 0
-        ? t().noPlan
-        : blocked.length === 0
-          ? t().wholePlan(cluster.brokers.length, batches.length)
-          : t().partialPlan(cluster.brokers.length - blocked.length, cluster.brokers.length),
+    summary: summaryOf(cluster, plan),
     batches: batches.map((brokers) => ({ brokers, zone: zoneOf.get(brokers.join()) ?? null })),
     between:
       batches.length === 0
@@ -68,6 +63,14 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
             t().planScope,
           ],
   };
+}
+
+function summaryOf({ brokers }: Cluster, { batches, blocked, unprotected }: RestartPlan): string {
+  if (batches.length === 0) return t().noPlan;
+  if (blocked.length > 0) return t().partialPlan(brokers.length - blocked.length, brokers.length);
+  return unprotected.length === 0
+    ? t().wholePlan(brokers.length, batches.length)
+    : t().planWithWarnings(brokers.length, batches.length, unprotected.length);
 }
 
 function fateOf({ leader, isr, missing }: LayoutPartition) {

@@ -143,16 +143,18 @@ function chartSvg(story: Story): string {
   const chart = chartOf(story, CHART);
   const label = (x: number, y: number, content: string | number, attributes: string): string =>
     `<text x="${x.toFixed(1)}" y="${y.toFixed(1)}" ${attributes}>${content}</text>`;
+  const key = (x: number, name: string, fill: string, ink: string): string =>
+    `<rect x="${x}" y="-16" width="10" height="10" fill="${fill}" stroke="${ink}"/>${label(x + 16, -6, name, `fill="${ink}"`)}`;
   const legend = 24;
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height + legend}" viewBox="0 ${-legend} ${width} ${height + legend}" font-family="sans-serif" font-size="13" fill="#53616f">`,
     `<rect y="${-legend}" width="100%" height="100%" fill="#fff"/>`,
-    label(chart.left, -6, `□ ${t().underReplicated}`, 'fill="#8a5a00"'),
+    key(chart.left, t().underReplicated, '#fff4dc', '#8a5a00'),
     `<path d="${chart.underReplicated}" fill="#fff4dc" stroke="#8a5a00"/>`,
     ...(chart.offline === null
       ? []
       : [
-          label(chart.left + 180, -6, `■ ${t().offline}`, 'fill="#c4313b"'),
+          key(chart.left + 180, t().offline, '#c4313b', '#c4313b'),
           `<path d="${chart.offline}" fill="#c4313b" stroke="#c4313b" stroke-width="3"/>`,
         ]),
     ...chart.counts.map(({ y, label: count }) =>

@@ -4,7 +4,7 @@ import { clusterReport as t } from './messages/cluster-report';
 
 const COLUMNS = 48;
 /** From none to the peak. */
-const BARS = '_▁▂▃▄▅▆▇█';
+const BARS = '_.:=#';
 
 /** The series as a line of bars for each count that ever rises above zero. A column shows the peak of its period. */
 export function textChart(series: readonly Point[]): string[] {

@@ -150,7 +150,7 @@ describe('the stage', () => {
     const { note, frame } = await stageOf(RUNS.copying, 'throttle');
     const copied = frame.view.brokers[3]?.log.endOffset;
     expect(note(4)).toBe(`Copied ${copied} of 20 records throttled to 1 MB/s`);
-    expect((await stageOf(RUNS.outpaced, 'throttle')).note(4)).toMatch(/^Producers write faster/);
+    expect((await stageOf(RUNS.outpaced, 'throttle')).note(4)).toMatch(/^Writes outpace the copy/);
   });
 });
 

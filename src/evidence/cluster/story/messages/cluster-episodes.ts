@@ -29,6 +29,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
     'A preferred leader election would fit, and so would a restart of the old leaders.',
   leaderMove: 'Leadership moves',
   uncleanElection: 'An unclean leader election',
+  electionOutsideIsr: 'An election that may have been unclean',
   reassignment: 'A reassignment moves replicas',
 
   noChanges: 'The input shows no change of a partition for this.',
@@ -63,5 +64,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   fitsPreferred: 'Each new leader is the first replica, and the old one stays in sync.',
   moveUnknown: 'The input does not say why. Add controller.log and the brokers’ state-change.log.',
   uncleanLoses: 'A replica that was not in sync took over, so acknowledged records may be lost.',
+  outsideIsrLoses:
+    'The new leader was not in the last ISR that the lines show, so acknowledged records may be lost. Look for “Truncating” in the old leader’s server.log.',
   shareCause: (count: number) => `The following holds for ${number(count)} of the partitions.`,
 });

@@ -21,6 +21,7 @@ export const clusterEpisodes: Translation<typeof english> = {
   seenInOutput: '只有输出显示了这一变化，因此它发生在这里所示时间之前的某个时刻。',
   preferredOrFailover: '可能是首选 leader 选举，也可能是原 leader 重启过。',
   leaderMove: 'Leader 发生变更',
+  electionOutsideIsr: '一次可能是 unclean 的选举',
   uncleanElection: '发生 unclean 选举',
   reassignment: '重分配迁移副本',
 
@@ -49,5 +50,7 @@ export const clusterEpisodes: Translation<typeof english> = {
   fitsPreferred: '每个新 leader 都是第一个副本，原 leader 仍保持同步。',
   moveUnknown: '输入没有说明原因。请添加 controller.log 和各 broker 的 state-change.log。',
   uncleanLoses: '未同步的副本成为了 leader，已确认的记录可能丢失。',
+  outsideIsrLoses:
+    '新 leader 不在日志显示的最后一个 ISR 中，已确认的记录可能丢失。请在原 leader 的 server.log 中查找“Truncating”。',
   shareCause: (count) => `其中 ${number(count)} 个分区有如下共同点。`,
 };

@@ -10,6 +10,8 @@ export const clusterHeadline = messages('cluster-headline', {
   both: (past: string, present: string) => `${past}, and ${present}`,
 
   hadUncleanElection: (count: number) => `${counted(count, 'partition')} had an unclean election`,
+  mayHaveHadUncleanElection: (count: number) =>
+    `${counted(count, 'partition')} may have had an unclean election`,
   wentOffline: (count: number) => `${counted(count, 'partition')} went offline`,
   atLeast: (length: string) => `at least ${length}`,
   upTo: (length: string) => `up to ${length}`,
@@ -63,7 +65,7 @@ export const clusterHeadline = messages('cluster-headline', {
   noStateChangeLog:
     'Without the brokers’ state-change.log, most elections and removals by the controller are missing, so the counts are too low. Add that log.',
   noLogOf: (brokers: string) =>
-    `The input has no state-change.log lines from ${brokers}, so the chart and the episodes may miss changes.`,
+    `The input seems to lack the state-change.log of ${brokers}, so the chart and the episodes may miss changes.`,
   shortened:
     'Some partitions keep only their latest states, so the chart and the episodes may count too few.',
   period: (from: string, to: string) => `${from} to ${to}`,

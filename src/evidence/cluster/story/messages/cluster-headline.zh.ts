@@ -8,6 +8,7 @@ export const clusterHeadline: Translation<typeof english> = {
   both: (past, present) => `${past}，${present}`,
 
   hadUncleanElection: (count) => `${number(count)} 个分区发生过 unclean 选举`,
+  mayHaveHadUncleanElection: (count) => `${number(count)} 个分区可能发生过 unclean 选举`,
   wentOffline: (count) => `${number(count)} 个分区曾经离线`,
   atLeast: (length) => `${length} 以上`,
   upTo: (length) => `${length}（最长）`,
@@ -48,7 +49,7 @@ export const clusterHeadline: Translation<typeof english> = {
   noStateChangeLog:
     '缺少各 broker 的 state-change.log，controller 执行的选举和移除大多看不到，因此数量偏少。请添加该日志。',
   noLogOf: (brokers) =>
-    `输入中没有 ${brokers} 的 state-change.log 日志行，因此图表和事件可能遗漏变化。`,
+    `输入中似乎缺少 ${brokers} 的 state-change.log，因此图表和事件可能遗漏变化。`,
   shortened: '部分分区只保留了最近的状态，因此图表和事件中的数量可能偏少。',
   period: (from, to) => `${from} 至 ${to}`,
 };

@@ -35,6 +35,8 @@ export const clusterStops = messages('cluster-stops', {
   planTitle: 'Rolling restart plan',
   wholePlan: (brokers: number, batches: number) =>
     `${counted(brokers, 'broker')} can be restarted in ${counted(batches, 'batch', 'batches')}.`,
+  planWithWarnings: (brokers: number, batches: number, count: number) =>
+    `${counted(brokers, 'broker')} can be restarted in ${counted(batches, 'batch', 'batches')}, but that interrupts ${counted(count, 'partition')}.`,
   partialPlan: (brokers: number, total: number) =>
     `Only ${number(brokers)} of the ${number(total)} brokers can be restarted now.`,
   noPlan: 'No broker is known to be safe to restart now.',

@@ -29,6 +29,8 @@ export const clusterStops: Translation<typeof english> = {
 
   planTitle: '滚动重启计划',
   wholePlan: (brokers, batches) => `${number(brokers)} 个 broker 可以分 ${batches} 批重启。`,
+  planWithWarnings: (brokers, batches, count) =>
+    `${number(brokers)} 个 broker 可以分 ${batches} 批重启，但会中断 ${number(count)} 个分区的服务。`,
   partialPlan: (brokers, total) =>
     `${number(total)} 个 broker 中，现在只有 ${number(brokers)} 个可以重启。`,
   noPlan: '目前无法确定任何 broker 可以安全重启。',
