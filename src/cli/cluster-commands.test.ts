@@ -99,6 +99,7 @@ describe('what-if', () => {
     [['--stop', 'west'], HEALTHY, 'neither a broker id nor a zone'],
     [['--stop', '1,'], HEALTHY, 'Name the brokers'],
     [[], HEALTHY, 'Name the brokers'],
+    [['--stop', '1', '4'], HEALTHY, 'as in --stop 1,4'],
     [['--stop', '1', '--zone', 'a'], HEALTHY, '--zone a=1,4'],
     [['--stop', 'a', '--zone', 'a=1,44'], HEALTHY, 'names broker 44'],
     [['--stop', 'a', '--zone', 'a=1', '--zone', 'b=1'], HEALTHY, 'in two zones'],

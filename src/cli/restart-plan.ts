@@ -1,6 +1,7 @@
 import { restartPlan } from '../evidence/cluster/restart-plan';
 import { clusterStops as t } from '../evidence/cluster/story/messages/cluster-stops';
 import { describePlan, type PlanInWords } from '../evidence/cluster/story/plan';
+import { sayOf } from '../evidence/explain/tally';
 import { oneLine } from '../i18n/user-text';
 import { brokersNamed } from '../i18n/words';
 import {
@@ -42,7 +43,9 @@ Exits with 1 if any broker is blocked. Incomplete input blocks them all.`,
       await context.print(
         JSON.stringify({ batches: plan.batches, blocked, warnings: words.warnings }),
       );
-      for (const note of [...words.blocked, ...notes]) context.warn(`isrscope: ${note}`);
+      const waiting = sayOf(cluster.layout.reassignments, t().waitForReassignment);
+      for (const note of [...words.blocked, ...notes, ...waiting])
+        context.warn(`isrscope: ${note}`);
     } else await context.print([...planLines(words, notes)].join('\n'));
     return plan.blocked.length > 0 ? EXIT.failed : EXIT.ok;
   },

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { brokersByZone } from '../evidence/cluster/cluster';
 import { someBrokers } from '../evidence/cluster/story/factors';
 import { clusterStops as t } from '../evidence/cluster/story/messages/cluster-stops';
@@ -45,6 +46,11 @@ if one does, or if the input cannot tell, in which case "safe" is null.`,
     if (names.length === 0 || names.includes('')) {
       throw new UsageError('Name the brokers to stop, as in --stop 1,4.');
     }
+    const stray = positionals.find((name) => isId(name) && !existsSync(name));
+    if (stray !== undefined)
+      throw new UsageError(
+        `Separate brokers with commas, as in --stop ${[...names, stray].map(oneLine).join()}.`,
+      );
     const input = await readCluster(positionals, values, context);
     requirePartitions(input, context);
     const { cluster } = input;

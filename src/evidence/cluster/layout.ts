@@ -15,6 +15,7 @@ import {
   type PartitionId,
 } from '../explain/partition';
 import { isImpossible, presentOf } from '../explain/present';
+import { reassignmentOf, type Reassignment } from './reassignment';
 
 const NOBODY: Brokers = [];
 const NO_STATES: readonly LastState[] = [];
@@ -59,6 +60,7 @@ export interface Layout {
   /** Kafka cannot have committed the state that an output shows. */
   readonly impossible: readonly PartitionId[];
   readonly notDescribed: readonly PartitionId[];
+  readonly reassignments: readonly Reassignment[];
 }
 
 /** Takes the layout's partitions in their order. */
@@ -72,6 +74,7 @@ export class LayoutBuilder {
     'disputed' | 'contested' | 'troubled' | 'impossible' | 'notDescribed',
     PartitionId[]
   > = { disputed: [], contested: [], troubled: [], impossible: [], notDescribed: [] };
+  private readonly reassignments: Reassignment[] = [];
   private readonly lateOutages = new Set<number>();
   private readonly rivalRows = new Map<number, RivalRow>();
   private oldestOutput: ToolOutput | null = null;
@@ -87,6 +90,8 @@ export class LayoutBuilder {
     const id = added ?? { topic, partition };
 
     for (const broker of evidence.lateOutages) this.lateOutages.add(broker);
+    const reassignment = reassignmentOf(evidence);
+    if (reassignment !== null) this.reassignments.push(reassignment);
     if (isDisputed) this.lists.disputed.push(id);
     if (output === null) {
       if (evidence.facts.at(-1)?.kind !== 'topicDeleted') this.lists.notDescribed.push(id);
@@ -108,6 +113,7 @@ export class LayoutBuilder {
       oldestOutput: this.oldestOutput,
       lateOutages: [...this.lateOutages].sort((one, other) => one - other),
       rivalRows: [...this.rivalRows.values()].sort((one, other) => one.source.id - other.source.id),
+      reassignments: this.reassignments,
       ...this.lists,
     };
   }

@@ -5,12 +5,15 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { wholeOption } from '../../models/kafka/testing/whole-option';
 import { partitionName } from '../explain/partition';
+import { readEvidence } from '../read-evidence';
 import { anyOutputs, clusterOf } from '../testing/cluster-of';
 import { clusterText, topicText, zonesOf, type Row } from '../testing/cluster-text';
 import { SAMPLES } from '../testing/sample-files';
 import { at, updated } from '../testing/short-states';
+import { storyIn } from '../testing/story-of';
 import { brokersByZone, type Zones } from './cluster';
 import { restartPlan } from './restart-plan';
+import { describePlan } from './story/plan';
 import { whatIf } from './what-if';
 
 const numRuns = wholeOption('PLAN_RUNS', process.env.PLAN_RUNS ?? '100', 1);
@@ -151,4 +154,17 @@ test('every broker is in the plan once, and a batch harms only unprotected parti
     { seed, numRuns },
   );
   expect(sharedBatches).toBeGreaterThan(numRuns / 10);
+});
+
+test('batches are safe both during a reassignment and after it', () => {
+  const text = t(2, { replicas: [1, 2, 4, 3], isr: [1, 2, 3] }).replace(
+    /Isr: 1,2,3/,
+    '$&\tAdding Replicas: 4\tRemoving Replicas: 3',
+  );
+  expect(planOf([text])).toEqual(['1 | 2 | 3,4']);
+  const cluster = clusterOf(text);
+  const { caveats } = describePlan(cluster, restartPlan(cluster, new Map()), new Map());
+  expect(caveats[0]).toContain('A reassignment of t-0 is running');
+  const { headline, findings } = storyIn(readEvidence(text));
+  expect([headline, findings[0]?.title]).toEqual(Array(2).fill('1 partition is being reassigned'));
 });

@@ -59,6 +59,12 @@ export function restartPlan(cluster: Cluster, zones: Zones): RestartPlan {
     }
   }
 
+  for (const { targetIsr, minIsr } of cluster.layout.reassignments) {
+    if (targetIsr.length < 2) continue;
+    const limit = Math.max(1, targetIsr.length - (minIsr ?? Infinity));
+    groups.push({ members: targetIsr, limit, replicas: targetIsr });
+  }
+
   const blocked: BlockedBroker[] = [];
   const free: number[] = [];
   for (const broker of cluster.brokers) {

@@ -126,7 +126,8 @@ export function findChanges(
       listener.change({ cause, effects, broker, wasShort, leader, time, state, stateIndex });
     };
 
-    const leaving = new Set(without(before.isr, isr));
+    // The last member of a partition without a leader had left already, although the ISR listed it.
+    const leaving = new Set(before.leader === NO_LEADER ? [] : without(before.isr, isr));
     if (isLeaderGone && (isOffline || leaderOutage)) leaving.add(lastLeader);
     for (const broker of leaving) {
       const wasLeader = isLeaderGone && broker === lastLeader;
@@ -160,21 +161,24 @@ export function findChanges(
     const isElected = leader !== null && !isOffline && leader !== before.leader;
     if (leader !== null && state.unclean === true)
       report('uncleanElection', EFFECTS.newLeader, leader);
-    else if (isElected && before.leader === NO_LEADER) reportReturn(leader, EFFECTS.regainedLeader);
-    else if (isElected && lastLeader !== null && !leaving.has(lastLeader)) {
-      const epochs = (state.leaderEpoch ?? 0) - (previous?.leaderEpoch ?? Infinity);
-      const isPreferred = replicas?.[0] === leader && state.isr !== null && epochs <= 1;
-      // A leader writes these lines at any time after its election, so they show neither when nor why it moved.
-      if (!state.lines.slice(0, 1).some(({ form }) => LEADER_AT_WORK.includes(form)))
-        report(isPreferred ? 'preferredElection' : 'leaderMove', EFFECTS.newLeader, leader);
-    }
-    if (
+    else if (
       isElected &&
       !isInferred &&
       !hasKraftController &&
       isElectedOutsideIsr(partition, stateIndex)
     )
       report('electionOutsideIsr', EFFECTS.newLeader, leader);
+    else if (isElected && before.leader === NO_LEADER) {
+      // A follower that was removed for lagging cannot have caught up without a leader.
+      if (lagging.delete(leader)) report('leaderMove', EFFECTS.regainedLeader, leader);
+      else reportReturn(leader, EFFECTS.regainedLeader);
+    } else if (isElected && lastLeader !== null && !leaving.has(lastLeader)) {
+      const epochs = (state.leaderEpoch ?? 0) - (previous?.leaderEpoch ?? Infinity);
+      const isPreferred = replicas?.[0] === leader && state.isr !== null && epochs <= 1;
+      // A leader writes these lines at any time after its election, so they show neither when nor why it moved.
+      if (!state.lines.slice(0, 1).some(({ form }) => LEADER_AT_WORK.includes(form)))
+        report(isPreferred ? 'preferredElection' : 'leaderMove', EFFECTS.newLeader, leader);
+    }
     // Without ELR, a partition that has no leader still lists its last member, which has not come back.
     for (const broker of isOffline ? [] : without(isr, before.isr)) {
       if (before.adding?.includes(broker) === true)

@@ -213,6 +213,23 @@ export function leadershipFinding(cluster: Cluster, rows: readonly BrokerRow[]):
   ];
 }
 
+export function reassignmentFinding({ layout: { reassignments } }: Cluster): Item[] {
+  const [example] = reassignments;
+  if (example === undefined) return [];
+  return [
+    {
+      ...UNDATED,
+      kind: 'reassignment',
+      tone: 'warning',
+      title: t().beingReassigned(reassignments.length),
+      details: [t().reassignmentMeans],
+      example,
+      steps: [STEPS.reassignments()],
+      lesson: LESSONS.reassignment,
+    },
+  ];
+}
+
 export function singlePointFinding(points: readonly SinglePoint[]): Item[] {
   const partitions = points.flatMap((point) => point.partitions);
   const [example] = partitions;

@@ -7,6 +7,7 @@ import type { Cluster } from '../cluster';
 import { shrinksOf, weightOf, type Episode } from '../history/episode';
 import { countsOf } from '../what-if';
 import { someBrokers } from './factors';
+import { clusterFindings } from './messages/cluster-findings';
 import { clusterHeadline as t } from './messages/cluster-headline';
 
 const SHORT_OUTAGE_MS = 120_000;
@@ -136,6 +137,8 @@ function presentClause(
       ? t().logsEndWell
       : t().unknown;
   }
+  const { reassignments } = cluster.layout;
+  if (reassignments.length > 0) return clusterFindings().beingReassigned(reassignments.length);
   const sole = rows.find(({ leaders }) => leaders === partitions.length);
   return sole !== undefined && rows.length > 1 && partitions.length > 2
     ? t().leadsAll(sole.broker, partitions.length)

@@ -2,7 +2,7 @@
 import { groupBy } from '../../../core/group-by';
 import { brokersNamed, capitalized } from '../../../i18n/words';
 import { NO_LEADER, type Brokers } from '../../evidence';
-import { partitionsNamed } from '../../explain/tally';
+import { partitionsNamed, sayOf } from '../../explain/tally';
 import { brokersByZone, type Cluster, type Zones } from '../cluster';
 import type { LayoutPartition } from '../layout';
 import type { RestartPlan } from '../restart-plan';
@@ -57,6 +57,7 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
       batches.length === 0
         ? []
         : [
+            ...sayOf(cluster.layout.reassignments, t().waitForReassignment),
             ...(missing.size > 0
               ? [t().missingNow(someBrokers(cluster.brokers.filter((id) => missing.has(id))))]
               : []),

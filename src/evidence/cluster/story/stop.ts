@@ -65,6 +65,7 @@ export function describeStop(cluster: Cluster, result: WhatIf): StopAnswer {
       ...(smallestUnprovenIsr === null ? [] : [t().needsMinIsr(smallestUnprovenIsr)]),
       ...sayOf(fromElr, t().fromElr),
       ...sayOf(needing, t().needing),
+      ...sayOf(cluster.layout.reassignments, t().waitForReassignment),
     ],
   };
 }

@@ -16,6 +16,7 @@ import {
   belowMinIsrFinding,
   leadershipFinding,
   offlineFinding,
+  reassignmentFinding,
   singlePointFinding,
   underReplicatedFindings,
 } from './findings';
@@ -69,6 +70,7 @@ export function storyOf(
       ...offlineFinding(cluster),
       ...belowMinIsrFinding(cluster),
       ...underReplicatedFindings(cluster, brokers, zones),
+      ...reassignmentFinding(cluster),
       ...leadershipFinding(cluster, brokers),
       ...singlePointFinding(points),
     ],

@@ -23,10 +23,10 @@ export function packedSurveyOf(reading: Reading): PackedSurvey {
     reading.wholePartitions(),
     reading.cluster().brokerEvents,
   );
-  const { oldestOutput, lateOutages, rivalRows } = layout;
+  const { oldestOutput, lateOutages, rivalRows, reassignments } = layout;
   return {
     history,
-    rest: { oldestOutput, lateOutages, rivalRows },
+    rest: { oldestOutput, lateOutages, rivalRows, reassignments },
     partitions: packer.finish(),
     lists: byList((name) =>
       packList(layout[name].map(({ topic, partition }) => ({ topic, partition }))),

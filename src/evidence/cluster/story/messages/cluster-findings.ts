@@ -21,6 +21,10 @@ export const clusterFindings = messages('cluster-findings', {
   offlineNotCounted: 'This count leaves out the offline partitions.',
   onlySomeListed:
     'The input may lack the healthy partitions, so describe all topics to confirm this.',
+  beingReassigned: (count: number) =>
+    `${counted(count, 'partition is', 'partitions are')} being reassigned`,
+  reassignmentMeans:
+    'Once the new replicas have caught up, Kafka removes those that they replace. A stop that is safe now may not be safe then.',
   notOnPreferred: (count: number) =>
     `${counted(count, 'partition is not on its', 'partitions are not on their')} preferred leader`,
   leadsAll: (broker: number, count: number) =>

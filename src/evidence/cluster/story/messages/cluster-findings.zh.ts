@@ -15,6 +15,9 @@ export const clusterFindings: Translation<typeof english> = {
   restOfUnderReplicated: (count) => `另有 ${number(count)} 个分区副本不足`,
   offlineNotCounted: '此数量不含离线的分区。',
   onlySomeListed: '输入可能不含健康的分区，请 describe 所有主题来确认。',
+  beingReassigned: (count) => `${number(count)} 个分区正在重新分配`,
+  reassignmentMeans:
+    '新副本追上之后，Kafka 会移除被替换的副本。现在可以安全停止的 broker，届时未必仍然安全。',
   notOnPreferred: (count) => `${number(count)} 个分区的 leader 不是首选 leader`,
   leadsAll: (broker, count) =>
     `Broker ${broker} 是全部 ${number(count)} 个分区的 leader，因此承担所有写入。`,

@@ -70,6 +70,8 @@ export const clusterStops = messages('cluster-stops', {
     `${partitions} will reject acks=all writes while any replica restarts, because min.insync.replicas needs them all.`,
   moreWarnings: (count: number) =>
     `${counted(count, 'more warning is', 'more warnings are')} not listed.`,
+  waitForReassignment: (partitions: string) =>
+    `A reassignment of ${partitions} is running, and changes the ISR when it ends. If you can, wait for that and describe the topics again.`,
   planScope:
     'The plan considers only partitions. Check that the other brokers can take the load, and that no batch holds a majority of the KRaft controllers.',
 });

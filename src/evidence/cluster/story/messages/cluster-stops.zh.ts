@@ -57,6 +57,8 @@ export const clusterStops: Translation<typeof english> = {
   rejectsWrites: (partitions) =>
     `min.insync.replicas 要求所有副本同步，因此任一副本重启期间，${partitions} 都会拒绝 acks=all 写入。`,
   moreWarnings: (count) => `另有 ${number(count)} 条警告未列出。`,
+  waitForReassignment: (partitions) =>
+    `${partitions} 正在重新分配，完成时 ISR 会改变。请尽量等它完成，再重新查看主题。`,
   planScope:
     '本计划只考虑分区。请确认其余 broker 能承担负载，且没有一批包含过半数的 KRaft controller。',
 };
