@@ -165,6 +165,11 @@ test('batches are safe both during a reassignment and after it', () => {
   const cluster = clusterOf(text);
   const { caveats } = describePlan(cluster, restartPlan(cluster, new Map()), new Map());
   expect(caveats[0]).toContain('A reassignment of t-0 is running');
+  expect(caveats[1]).toContain('covers only the topic “t”');
   const { headline, findings } = storyIn(readEvidence(text));
   expect([headline, findings[0]?.title]).toEqual(Array(2).fill('1 partition is being reassigned'));
+});
+
+test('the missing one of two replicas is restarted before the other, and apart from it', () => {
+  expect(planOf([t(2, { replicas: [1, 2], isr: [1] })])).toEqual(['2 | 1', 'unprotected t-0']);
 });

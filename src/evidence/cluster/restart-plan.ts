@@ -24,7 +24,7 @@ export interface BlockedBroker {
 }
 
 export interface RestartPlan {
-  /** Each is ascending, and they are ordered by their first id. Every ISR must have recovered before the next one. */
+  /** Each is ascending. Those that bring back a second replica come first, then by their first id. Every ISR must have recovered before the next one. */
   readonly batches: readonly Brokers[];
   /** All other brokers, ascending. */
   readonly blocked: readonly BlockedBroker[];
@@ -36,6 +36,7 @@ export function restartPlan(cluster: Cluster, zones: Zones): RestartPlan {
   const unprotected: LayoutPartition[] = [];
   const unproven: LayoutPartition[] = [];
   const groups: Group[] = [];
+  const awaited = new Set<number>();
   const obstacles = new Obstacles(cluster.layout);
   let { isInDoubt } = cluster;
 
@@ -51,8 +52,13 @@ export function restartPlan(cluster: Cluster, zones: Zones): RestartPlan {
       isInDoubt ||= !states.some(isJudgeable);
       obstacles.add(partition, states, minIsr);
     }
-    for (const { leader, isr, replicas } of states) {
+    for (const { leader, isr, replicas, missing } of states) {
       if (leader === NO_LEADER || isr === null) continue;
+      if (isUnprotected && isr.length === 1 && missing.length > 0) {
+        // It keeps a leader only if a missing replica is back before its last one stops.
+        groups.push({ members: [...isr, ...missing], limit: missing.length, replicas });
+        for (const broker of missing) awaited.add(broker);
+      }
       // An unprotected partition rejects writes during the restart, but it can at least keep a leader.
       const limit = isr.length - (isUnprotected ? 1 : (minIsr ?? Infinity));
       if (limit > 0) groups.push({ members: isr, limit, replicas });
@@ -77,7 +83,12 @@ export function restartPlan(cluster: Cluster, zones: Zones): RestartPlan {
   }
   const batches =
     free.length === 0 ? [] : fewBatches(free, groups, [...brokersByZone(free, zones).values()]);
-  return { batches, blocked, unprotected };
+  const rankOf = (batch: Brokers): number => (batch.some((broker) => awaited.has(broker)) ? 0 : 1);
+  return {
+    batches: batches.toSorted((one, other) => rankOf(one) - rankOf(other)),
+    blocked,
+    unprotected,
+  };
 }
 
 /** The partitions that an output shows to block each broker. */

@@ -9,6 +9,7 @@ import type { RestartPlan } from '../restart-plan';
 import { someBrokers } from './factors';
 import { clusterStops as t } from './messages/cluster-stops';
 import { STEPS, type Step } from './steps';
+import { onlyTopicOf } from './stop';
 
 export interface PlanInWords {
   readonly summary: string;
@@ -61,6 +62,7 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
             ...(missing.size > 0
               ? [t().missingNow(someBrokers(cluster.brokers.filter((id) => missing.has(id))))]
               : []),
+            ...onlyTopicOf(cluster),
             t().planScope,
           ],
   };

@@ -1,5 +1,6 @@
 /** Words the result of a what-if. */
 import { number } from '../../../i18n/format';
+import { inQuotes } from '../../../i18n/words';
 import type { Tone } from '../../explain/explanation';
 import { partitionsNamed, sayOf } from '../../explain/tally';
 import { verdictOf, type StopVerdict } from '../brokers';
@@ -64,8 +65,16 @@ export function describeStop(cluster: Cluster, result: WhatIf): StopAnswer {
       ...(assumed ? [t().assumesMinIsr(assumed.value)] : []),
       ...(smallestUnprovenIsr === null ? [] : [t().needsMinIsr(smallestUnprovenIsr)]),
       ...sayOf(fromElr, t().fromElr),
+      ...(safe === true ? onlyTopicOf(cluster) : []),
       ...sayOf(needing, t().needing),
       ...sayOf(cluster.layout.reassignments, t().waitForReassignment),
     ],
   };
+}
+
+/** Output for one topic looks the same as that of a cluster with no other. */
+export function onlyTopicOf({ layout: { partitions } }: Cluster): string[] {
+  const topic = partitions[0]?.topic;
+  const isOnly = topic !== undefined && partitions.every((each) => each.topic === topic);
+  return isOnly ? [t().onlyTopic(inQuotes(topic))] : [];
 }

@@ -72,6 +72,8 @@ export const clusterStops = messages('cluster-stops', {
     `${counted(count, 'more warning is', 'more warnings are')} not listed.`,
   waitForReassignment: (partitions: string) =>
     `A reassignment of ${partitions} is running, and changes the ISR when it ends. If you can, wait for that and describe the topics again.`,
+  onlyTopic: (topic: string) =>
+    `This covers only the topic ${topic}. If the cluster has others, describe them all.`,
   planScope:
     'The plan considers only partitions. Check that the other brokers can take the load, and that no batch holds a majority of the KRaft controllers.',
 });
