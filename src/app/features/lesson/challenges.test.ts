@@ -19,7 +19,7 @@ import { commandsFor } from './testing/follow-advice';
 /** Otherwise, of the first actions that get the same answer, only one is followed by every second action. */
 const IS_EXHAUSTIVE = process.env['FULL'] !== undefined;
 const ADVICE_STEPS_MAX = 10;
-/** Each makes the usual advice useless: no record arrives, a shutdown is pending, or nobody can take over. */
+/** Each makes the usual advice useless: no record arrives, a shutdown is pending, nobody can take over, or a disk is slow. */
 const UNUSUAL: readonly (readonly Command[])[] = [
   [
     { type: 'disconnect', node: 2, peer: 1 },
@@ -36,6 +36,22 @@ const UNUSUAL: readonly (readonly Command[])[] = [
   [
     { type: 'crash', node: 1 },
     { type: 'crash', node: 3 },
+  ],
+  [
+    { type: 'disconnect', node: 2 },
+    { type: 'failFetcherPartition', broker: 2 },
+  ],
+  [
+    { type: 'crash', node: 1 },
+    { type: 'slowLogDir', broker: 1, delayMs: 60_000 },
+  ],
+  [
+    { type: 'slowLogDir', broker: 1, delayMs: 20_000 },
+    { type: 'crash', node: 'controller' },
+  ],
+  [
+    { type: 'disconnect', node: 3, peer: 1 },
+    { type: 'slowLogDir', broker: 2, delayMs: 60_000 },
   ],
 ];
 

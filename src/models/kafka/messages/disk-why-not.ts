@@ -33,6 +33,8 @@ export const diskWhyNot = messages('disk-why-not', {
     'raise the throttle above the write rate times the number of followers, or produce more slowly',
   awaitOrRaiseThrottle: 'wait, or raise the throttle',
   awaitOrVerify: 'wait, or verify the reassignment, which removes its throttle',
+  onlyDelayed: (broker: Value) =>
+    `a slow disk only delays broker ${broker}, which is in the ISR whenever it has caught up`,
   withinLagTime: (broker: Value, time: Value, limit: Value) =>
     `broker ${broker}’s disk takes only ${time}, and the lag limit is ${limit}`,
 });

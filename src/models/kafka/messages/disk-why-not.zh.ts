@@ -29,6 +29,7 @@ export const diskWhyNot: Translation<typeof english> = {
   raiseThrottle: '把限流值提高到写入速率乘以 follower 数以上，或者放慢写入',
   awaitOrRaiseThrottle: '等待，或者提高限流值',
   awaitOrVerify: '等待，或者验证重分配以移除限流',
+  onlyDelayed: (broker) => `慢磁盘只会拖慢 broker ${broker}，它一追上就会回到 ISR`,
   withinLagTime: (broker, time, limit) =>
     `broker ${broker} 的磁盘只耗时 ${time}，而落后时间上限是 ${limit}`,
 };

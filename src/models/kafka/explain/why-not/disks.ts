@@ -1,4 +1,5 @@
 /** How disks, failed partitions and throttles can be in the way. Each function gives what it finds, or null. */
+import type { Registration } from '../../../../core/controller-view';
 import type { BrokerId } from '../../../../core/ids';
 import { isOutpaced } from '../../../../core/throttle-view';
 import type { WhyNot } from '../../../../core/why-not';
@@ -102,6 +103,14 @@ export function slowReplica(
     slowLogDir(brokerState(state, follower), own.logDir ?? 0, 'append') ??
     slowLogDir(brokerState(state, leader), leaders.logDir ?? 0, 'read')
   );
+}
+
+/** The disk of an ISR member that will hold the next record up for longer than the lag limit. */
+export function slowMember(state: KafkaState, { leader, isr }: Registration): WhyNot | null {
+  const slow = isr.find((id) => replicaDir(state, id).delayMs > state.config.replicaLagTimeMaxMs);
+  if (slow === undefined) return null;
+  const dir = replicaState(state, slow).disk.logDir ?? 0;
+  return slowLogDir(brokerState(state, slow), dir, slow === leader ? 'read' : 'append');
 }
 
 /** TH-3 to TH-5: a throttle on a follower that is outside the ISR and behind. */

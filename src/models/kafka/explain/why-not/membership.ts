@@ -131,20 +131,22 @@ export function whyStillInIsr(
   const isHeldUp =
     slowIoBetween(state, broker, leader.brokerId) !== undefined ||
     Math.max(delayMs, replicaDir(state, leader.brokerId).delayMs) > replicaLagTimeMaxMs;
-  if (!isHeldUp && fetchFault(state, broker, leader.brokerId) === null) {
+  const canFetch = fetchFault(state, broker, leader.brokerId) === null;
+  if (!isHeldUp && canFetch) {
     const remedy = byLeader ? t().blockFetches(broker) : t().silence(broker);
     if (delayMs === 0) return act(t().keepsFetching(broker), remedy);
     const times = [roundedDuration(delayMs), roundedDuration(replicaLagTimeMaxMs)] as const;
     return act(diskWhyNot().withinLagTime(broker, ...times), remedy);
   }
   const [isMissing, isLate] = outOfSyncComparisons(state, leader, remote);
+  const session = sessionObstacle(state, leader.brokerId);
+  if (session !== null) return so(session, t().staysInside(broker));
   if (isMissing?.holds === false) {
+    if (canFetch && !byLeader) return act(diskWhyNot().onlyDelayed(broker), t().silence(broker));
     const isOnly = state.layout.partitions.length === 1;
     const remedy = isOnly ? t().produceOne : t().produceOneTo(partitionLayout(state).name);
     return producerObstacle(state, leader.brokerId) ?? act(t().missesNothing(broker), remedy);
   }
-  const session = sessionObstacle(state, leader.brokerId);
-  if (session !== null) return so(session, t().staysInside(broker));
   const lag = roundedDuration(state.nowMs - remote.lastCaughtUpMs);
   const limit = roundedDuration(replicaLagTimeMaxMs);
   return wait(

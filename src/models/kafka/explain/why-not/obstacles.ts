@@ -138,9 +138,17 @@ export function fetchFault(
   return (
     stop ??
     logDirObstacle(state, broker) ??
-    failedPartition(state, follower) ??
+    failedFetcher(state, follower) ??
     linkObstacle(state, follower, leader)
   );
+}
+
+/** The remedy is a controlled shutdown, which needs the controller. */
+function failedFetcher(state: KafkaState, follower: BrokerId): Obstacle | null {
+  const failed = failedPartition(state, follower);
+  const session = failed === null ? null : sessionObstacle(state, follower);
+  if (failed === null || session === null) return failed;
+  return { ...session, reason: t().and(failed.reason, session.reason) };
 }
 
 /** A link that keeps the producer's records from a leader. */

@@ -14,7 +14,7 @@ import {
   type ReplicaState,
 } from '../../state';
 import { hasOfflineReplica } from '../disks';
-import { offlineFollowerStall } from './disks';
+import { offlineFollowerStall, slowMember } from './disks';
 import { leadershipObstacle } from './leadership';
 import { whyNotLeader, withLargerIsr } from './membership';
 import {
@@ -128,7 +128,11 @@ export function whyProducerWaits(
 export function whyNotAcknowledged(state: KafkaState, partition: Registration): WhyNot {
   const holder = replicaWithWaiters(state);
   if (holder !== undefined) return whyWriteWaits(state, partition, holder);
-  return appendObstacle(state, partition) ?? act(t().awaitsNewWrite, t().produceWithAll);
+  return (
+    appendObstacle(state, partition) ??
+    slowMember(state, partition) ??
+    act(t().awaitsNewWrite, t().produceWithAll)
+  );
 }
 
 export function whyNoWriteWaits(state: KafkaState, partition: Registration): WhyNot {
