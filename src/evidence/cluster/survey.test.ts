@@ -259,6 +259,25 @@ describe('the story claims no more than the lines prove', () => {
     },
   );
 
+  test.each([
+    ['no controller.log', null, true],
+    ['a controller.log of that time', '10:15:50', false],
+    ['a controller.log that ends earlier', '09:00:00', true],
+    ['a controller.log that begins later', '11:00:00', true],
+  ])(
+    'with %s, an unmarked election from outside the ISR is told unless the log could mark it',
+    (_, clock, isTold) => {
+      const fencing = `[2025-03-04 ${clock},000] INFO [QuorumController id=9] Fencing broker 3 because its session has timed out.`;
+      const lines = [at(1, leads(3, 5, 8, '3')), at(51, leads(2, 6, 9, '2'))];
+      const files = [lines, clock === null ? [] : [fencing]].map((some, index) => ({
+        name: `${index}.log`,
+        text: `${some.join('\n')}\n`,
+      }));
+      const { episodes } = storyIn(readEvidence(files)).history;
+      expect(episodes.some(({ kind }) => kind === 'electionOutsideIsr')).toBe(isTold);
+    },
+  );
+
   test('repeated outages are counted, with the longest', () => {
     const text = incident().fence(60, 2).start(120, 2).rejoin([130, 140], 2);
     expect(storyOfLog(text.fence(600, 2).start(900, 2)).headline).toMatch(

@@ -5,6 +5,7 @@ import { findChanges } from './history/changes';
 import { mostImportant, type ClusterHistory } from './history/episode';
 import { EpisodeBuilder } from './history/episode-builder';
 import { Outages } from './history/outages';
+import { controllerLogIn } from './history/outside-isr';
 import { SeriesBuilder } from './history/series';
 import { StateChangeWriters } from './history/writers';
 import { LayoutBuilder, type Layout, type LayoutPartition, type PartitionSink } from './layout';
@@ -37,9 +38,7 @@ export function surveyInto(
   const hasBrokerRecords = brokerEvents.some(({ lines }) =>
     lines.some(({ form }) => form === 'brokerRecord'),
   );
-  const hasKraftController = brokerEvents.some(
-    ({ kind, lines }) => kind === 'fenced' && lines.some(({ form }) => form === 'controllerBroker'),
-  );
+  const sources = { outages, hasBrokerRecords, hasControllerLogAt: controllerLogIn(brokerEvents) };
   const [layout, builder, series] = [
     new LayoutBuilder(sink),
     new EpisodeBuilder(),
@@ -53,18 +52,14 @@ export function surveyInto(
     isShortened ||= partition.omittedStates > 0;
     writers.add(partition);
     series.beginPartition();
-    findChanges(
-      partition,
-      { outages, hasBrokerRecords, hasKraftController },
-      {
-        change: (change) => {
-          builder.add(partition, position, change);
-        },
-        condition: (condition) => {
-          series.add(condition);
-        },
+    findChanges(partition, sources, {
+      change: (change) => {
+        builder.add(partition, position, change);
       },
-    );
+      condition: (condition) => {
+        series.add(condition);
+      },
+    });
   }
   const all = builder.finish(outages.causes);
   const episodes = mostImportant(all, EPISODES_MAX);

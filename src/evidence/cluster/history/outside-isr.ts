@@ -1,13 +1,17 @@
-import { NO_LEADER, type PartitionEvidence } from '../../evidence';
+import { bisectLeft } from 'd3';
+import { NO_LEADER, type BrokerEvent, type PartitionEvidence } from '../../evidence';
 import { isNextState } from '../../explain/partition';
 
-/** Whether a state's leader was in neither the ISR nor the ELR before, in an election that is not marked clean or unclean. */
+/** How long before and after a broker's line about an election the controller can have logged its cause. */
+const CAUSE_MS = { before: 120_000, after: 5_000 };
+
+/** Whether a state's leader was in neither the ISR nor the ELR before (EL-2), in an election that is not marked clean or unclean. */
 export function isElectedOutsideIsr(partition: PartitionEvidence, stateIndex: number): boolean {
   const { states, facts, uncleanElection } = partition;
   const [before, after] = [states[stateIndex - 1], states[stateIndex]];
   if (before === undefined || after?.unclean !== null || after.orderUnknown) return false;
   const { leader, isr } = after;
-  // An unclean election leaves only the new leader in the ISR.
+  // An unclean election leaves only the new leader in the ISR (EL-4).
   if (leader === null || (isr?.length ?? 1) > 1) return false;
   const last = before.leader === NO_LEADER && !before.isr?.length ? states[stateIndex - 2] : before;
   if (!last?.isr?.length) return false;
@@ -15,6 +19,7 @@ export function isElectedOutsideIsr(partition: PartitionEvidence, stateIndex: nu
     last.isr,
     last.elr,
     before.elr,
+    before.addingReplicas,
     ...facts.map((fact) =>
       fact.kind === 'detailsChanged' && fact.afterState === stateIndex - 1 ? fact.elr : null,
     ),
@@ -25,4 +30,19 @@ export function isElectedOutsideIsr(partition: PartitionEvidence, stateIndex: nu
     isNextState(before, after, partition) &&
     (last === before || isNextState(last, before, partition));
   return isDirect || uncleanElection?.value === true;
+}
+
+/**
+ * Tells whether a KRaft controller's log covers an election, by a fencing or an unfencing just before it. A log of another
+ * period, or one that has a gap there, proves nothing.
+ */
+export function controllerLogIn(events: readonly BrokerEvent[]): (time: number | null) => boolean {
+  const times = events
+    .filter(({ kind }) => kind === 'fenced' || kind === 'unfenced')
+    .flatMap(({ lines }) => lines.filter(({ form }) => form === 'controllerBroker'))
+    .flatMap(({ time }) => time ?? [])
+    .sort((one, other) => one - other);
+  return (time) =>
+    time !== null &&
+    (times[bisectLeft(times, time - CAUSE_MS.before)] ?? Infinity) <= time + CAUSE_MS.after;
 }

@@ -1,0 +1,134 @@
+/** What differs from one state of a partition to the next, with the values that a line lacks filled in. */
+import { groupBy } from '../../../core/group-by';
+import {
+  NO_LEADER,
+  type Brokers,
+  type PartitionEvidence,
+  type PartitionFact,
+  type PartitionState,
+} from '../../evidence';
+import { fullestIsr, isBelowMinIsr, missingFromIsr, without } from '../../explain/partition';
+import { beforeFirst, firstIsr, type Step } from './inferred';
+import { beginningOf, type Outage, type Outages } from './outages';
+
+/** The last values that any line gave. */
+interface Known {
+  readonly leader: number | null;
+  readonly isr: Brokers | null;
+  readonly adding: Brokers | null;
+  readonly isBelowMinIsr: boolean;
+}
+
+export interface Transition extends Step {
+  readonly previous: PartitionState | undefined;
+  readonly before: Known;
+  /** Those since the previous state began. */
+  readonly factsBefore: readonly PartitionFact[];
+  readonly time: number | null;
+  readonly leader: number | null;
+  readonly isr: Brokers | null;
+  /** The broker that stops leading, and the outage that explains it. */
+  readonly formerLeader: number | null;
+  readonly leaderOutage: Outage | undefined;
+  /** The brokers that stop being in sync. */
+  readonly leaving: Brokers;
+  /** The ISR lacked a replica before. */
+  readonly wasShort: boolean;
+  readonly fallsBelowMinIsr: boolean;
+  readonly isUnderReplicated: boolean;
+}
+
+/** Takes the steps of one partition in their order. */
+export class Transitions {
+  private readonly factsAfter: ReadonlyMap<number, readonly PartitionFact[]> | null;
+  /** Stands for the number of replicas where no line lists them. */
+  private fullSize: number;
+  private last: (Step & { readonly known: Known }) | null = null;
+
+  constructor(
+    private readonly partition: PartitionEvidence,
+    private readonly outages: Outages,
+  ) {
+    const { facts, replicas } = partition;
+    this.factsAfter = facts.length === 0 ? null : groupBy(facts, ({ afterState }) => afterState);
+    this.fullSize = replicas === null ? fullestIsr(partition).length : 0;
+  }
+
+  to({ state, stateIndex, isInferred }: Step): Transition {
+    const before = this.knownBefore(state);
+    const previous = this.last?.state;
+    this.fullSize = Math.max(this.fullSize, before.isr?.length ?? 0);
+    const leader = state.leader ?? before.leader;
+    const isOffline = leader === NO_LEADER;
+    const formerLeader =
+      before.leader === NO_LEADER || before.leader === leader ? null : before.leader;
+    const leaderOutage = formerLeader === null ? undefined : this.outageOf(formerLeader, state);
+    // Only the new leader logs the ISR, and a leader that has left an ISR because of an outage is in none.
+    const isr =
+      state.isr ??
+      (leaderOutage && before.isr ? without(before.isr, [leaderOutage.broker]) : before.isr);
+    // The last member of a partition without a leader had left already, although the ISR listed it.
+    const removed = before.leader === NO_LEADER ? [] : without(before.isr, isr);
+    const isLeaderOut = formerLeader !== null && (isOffline || leaderOutage !== undefined);
+    const replicas = state.replicas ?? this.partition.replicas;
+    const isBelow =
+      isr !== null && isBelowMinIsr({ ...state, leader, isr }, this.partition) === true;
+
+    const known = {
+      // Who ended a time without a leader is only a guess, which must not count as a move later.
+      leader: isInferred && !isOffline ? null : leader,
+      isr,
+      adding: this.addingAfter(stateIndex) ?? state.addingReplicas,
+      isBelowMinIsr: isBelow,
+    };
+    this.last = { state, stateIndex, isInferred, known };
+    return {
+      state,
+      stateIndex,
+      isInferred,
+      previous,
+      before,
+      factsBefore: this.factsAfter?.get(stateIndex - 1) ?? [],
+      // A broker logs that there was no leader only when it is back.
+      time: isOffline && leaderOutage ? beginningOf(leaderOutage) : state.time,
+      leader,
+      isr,
+      formerLeader,
+      leaderOutage,
+      leaving:
+        isLeaderOut && !removed.includes(formerLeader) ? [...removed, formerLeader] : removed,
+      wasShort: before.isr !== null && before.isr.length < (replicas?.length ?? this.fullSize),
+      fallsBelowMinIsr: isBelow && !before.isBelowMinIsr,
+      isUnderReplicated:
+        isr !== null &&
+        (replicas === null
+          ? isr.length < this.fullSize
+          : missingFromIsr({ ...state, isr, replicas }).length > 0),
+    };
+  }
+
+  private knownBefore(state: PartitionState): Known {
+    const { last, partition, outages } = this;
+    // An undated output comes first in the history, whenever it was taken.
+    const isFirstDated =
+      state.time !== null && last?.state.time === null && !partition.fromMetadataDump;
+    if (last === null || isFirstDated || (state.orderUnknown && !last.isInferred)) {
+      const { leader, isr } = beforeFirst(state, partition, outages);
+      return { leader, isr, adding: state.addingReplicas, isBelowMinIsr: false };
+    }
+    if (last.known.isr !== null) return last.known;
+    return { ...last.known, isr: firstIsr(state, last.state, partition, outages) };
+  }
+
+  private addingAfter(stateIndex: number): Brokers | null | undefined {
+    return this.factsAfter?.get(stateIndex)?.findLast((fact) => fact.kind === 'detailsChanged')
+      ?.addingReplicas;
+  }
+
+  private outageOf(formerLeader: number, { leader, time }: PartitionState): Outage | undefined {
+    const outage = this.outages.causing(formerLeader, time);
+    if (outage !== undefined || leader !== NO_LEADER) return outage;
+    const latest = this.outages.latest(formerLeader, time);
+    return latest?.departure === null ? undefined : latest;
+  }
+}
