@@ -1,9 +1,9 @@
 import type { Brokers, PartitionEvidence } from '../evidence';
 import { without, type PartitionId } from '../explain/partition';
 
-/** A reassignment that the last output shows as running. Kafka completes it by itself, at any moment. */
+/** A reassignment that the last output shows as running. Kafka completes it by itself, at any moment (RA-4). */
 export interface Reassignment extends PartitionId {
-  /** The ISR once it is complete. */
+  /** The ISR once it is complete (RA-5). */
   readonly targetIsr: Brokers;
   /** Null unless it is proven. */
   readonly minIsr: number | null;

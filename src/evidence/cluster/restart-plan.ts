@@ -1,4 +1,4 @@
-/** Which brokers can be restarted together, and which not at all. docs/cluster.md has the rules. */
+/** Which brokers can be restarted together, and which not at all (MP-17). docs/cluster.md has the rules. */
 import { NO_LEADER, type Brokers } from '../evidence';
 import { partitionName } from '../explain/partition';
 import { fewBatches, type Group } from './batches';

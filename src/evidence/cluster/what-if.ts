@@ -1,4 +1,4 @@
-/** What stopping some brokers would do to each partition (MP-8), counted as Kafka's gauges do (MP-12). */
+/** What stopping some brokers would do to each partition (MP-8, MP-9), counted as Kafka's gauges do (MP-12). */
 import { NO_LEADER, type Brokers } from '../evidence';
 import type { Cluster } from './cluster';
 import { holdersOf, type LastState, type LayoutPartition } from './layout';

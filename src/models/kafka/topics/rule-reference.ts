@@ -52,6 +52,12 @@ export const clusterRuleTopics = {
         'Fencing or a controlled shutdown changes every partition that has the broker in its ISR. Each partition that it led holds its own election, even if that leaves it without a leader.',
       sources: ['ReplicationControlManager.generateLeaderAndIsrUpdates'],
     },
+    'MP-9': {
+      name: 'A shutdown is never refused',
+      statement:
+        'A controlled shutdown completes even if the broker is the last member of an ISR. That partition loses its leader, and the broker enters its ELR.',
+      sources: ['ReplicationControlManager.handleBrokerInControlledShutdown'],
+    },
     'MP-10': {
       name: 'A broker returns as a follower',
       statement:
@@ -93,6 +99,12 @@ export const clusterRuleTopics = {
       statement:
         'A request carries one batch for each ready partition of its leader. The results are separate, but the response waits for the slowest, and so do later requests on that connection.',
       sources: ['RecordAccumulator.drain', 'DelayedProduce.tryComplete'],
+    },
+    'MP-17': {
+      name: 'Whether a broker can be restarted',
+      statement:
+        'Strimzi’s operator does not restart a broker that is in an ISR at min.insync.replicas, or that holds a replica of a partition below it. It ignores partitions with no more replicas than that minimum. Kafka itself makes no such check.',
+      sources: ['KafkaAvailability.wouldAffectAvailability'],
     },
   },
 } as const;
