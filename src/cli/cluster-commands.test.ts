@@ -110,6 +110,14 @@ describe('what-if', () => {
   });
 });
 
+test.each([['what-if', '--stop', '2'], ['restart-plan'], ['read', '--markdown']])(
+  '%s says when the output was taken',
+  async (command, ...options) => {
+    const { stdout } = await cli([command, '-', ...options], `2025-03-06 10:00:00\n${HEALTHY}`);
+    expect(stdout).toContain('As of 2025-03-06 10:00.');
+  },
+);
+
 describe('restart-plan', () => {
   test('finds three batches, and only warns of a single replica', async () => {
     const [code, plan] = await json(

@@ -1,7 +1,7 @@
 /** A cluster's story for a terminal, in about a screen. */
 import type { Zones } from '../evidence/cluster/cluster';
 import { brokerTable } from '../evidence/cluster/story/broker-table';
-import type { Item } from '../evidence/cluster/story/item';
+import { sentencesOf, type Item } from '../evidence/cluster/story/item';
 import { clusterReport as t } from '../evidence/cluster/story/messages/cluster-report';
 import { nextSteps } from '../evidence/cluster/story/messages/next-steps';
 import type { Step } from '../evidence/cluster/story/steps';
@@ -32,7 +32,7 @@ export function* storyLines(story: Story, zones: Zones): Generator<string> {
     const when = item.time === null ? '' : `${isOneDay ? '' : `${date} `}${clock.slice(0, 8)}  `;
     yield* itemLines(item, when);
   }
-  if (omittedEpisodes > 0) yield `  ${t().omittedEpisodes(omittedEpisodes)}`;
+  if (omittedEpisodes > 0) yield `  ${t().omittedEpisodes(omittedEpisodes)} --markdown lists more.`;
 
   if (findings.length + caveats.length > 0) yield `\n${t().findingsTitle}`;
   for (const caveat of caveats) yield `  ${caveat}`;
@@ -46,7 +46,9 @@ export function* storyLines(story: Story, zones: Zones): Generator<string> {
   yield* brokerLines(story, zones);
 }
 
-function* itemLines({ title, details, example, lines }: Item, when: string): Generator<string> {
+function* itemLines(item: Item, when: string): Generator<string> {
+  const { title, example, lines } = item;
+  const details = sentencesOf(item);
   const [line] = lines.filter(({ file }) => file !== '');
   const name = example === null ? '' : oneLine(partitionName(example));
   const isNamed = details.some((sentence) => sentence.includes(name));

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { brokersByZone } from '../evidence/cluster/cluster';
 import { someBrokers } from '../evidence/cluster/story/factors';
 import { clusterStops as t } from '../evidence/cluster/story/messages/cluster-stops';
-import { describeStop } from '../evidence/cluster/story/stop';
+import { asOf, describeStop } from '../evidence/cluster/story/stop';
 import { whatIf } from '../evidence/cluster/what-if';
 import type { Brokers } from '../evidence/evidence';
 import { partitionName } from '../evidence/explain/partition';
@@ -85,7 +85,9 @@ if one does, or if the input cannot tell, in which case "safe" is null.`,
         ];
       });
       const title = `${t().without(brokersNamed(stopped))}:`;
-      await context.print([title, ...aligned(rows), '', answer, ...notes].join('\n'));
+      await context.print(
+        [title, ...aligned(rows), '', answer, ...notes, ...asOf(cluster)].join('\n'),
+      );
     }
     return safe === true ? EXIT.ok : EXIT.failed;
   },

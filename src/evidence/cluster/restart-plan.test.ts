@@ -173,3 +173,11 @@ test('batches are safe both during a reassignment and after it', () => {
 test('the missing one of two replicas is restarted before the other, and apart from it', () => {
   expect(planOf([t(2, { replicas: [1, 2], isr: [1] })])).toEqual(['2 | 1', 'unprotected t-0']);
 });
+
+test('a blocked broker that may be down is told apart from those that are running', () => {
+  const cluster = clusterOf(t(2, { replicas: [1, 2, 3], isr: [1] }, { replicas: [1, 2] }));
+  const { blocked } = describePlan(cluster, restartPlan(cluster, new Map()), new Map());
+  expect(blocked).toEqual([
+    expect.stringMatching(/^Brokers 1, 2 and 3: .* Broker 3 is not in sync .* started first\.$/),
+  ]);
+});

@@ -287,7 +287,9 @@ describe('the story claims no more than the lines prove', () => {
 
   test('the headline names a broker that is still missing, if another one had the worst outage', () => {
     const text = incident().fence(60, 3).start(400, 3).rejoin([410, 420], 3).lag(900, 2);
-    expect(storyOfLog(text).headline).toMatch(/^Broker 3 was down .* lacking broker 2$/);
+    expect(storyOfLog(text).headline).toMatch(
+      /^Broker 3 was down .* broker 2 may now be missing from \d+ ISRs$/,
+    );
   });
 
   test('the last ISR member of a partition without a leader has not returned', () => {
@@ -316,7 +318,7 @@ describe('the story claims no more than the lines prove', () => {
     const start = story.series.find(({ underReplicated }) => underReplicated > 0);
     expect(new Date(defined(start).time).toISOString()).toContain('06:16:26');
     expect(story.history.episodes[0]).toMatchObject({ brokers: [1], counts: { lostReplica: 2 } });
-    expect(story.text).toContain('lack the state-change.log of brokers 1, 3 and 4');
+    expect(story.text).toContain('no state-change.log line from brokers 1, 3 and 4');
     expect(storyIn(readEvidence(recordedFiles(/./))).historyCaveats).toEqual([]);
   });
 

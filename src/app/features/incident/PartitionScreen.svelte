@@ -99,7 +99,7 @@
       <a href={incident.hash}>
         <span aria-hidden="true">‹</span>
         {incident.choices.tab === 'partitions'
-          ? t().allPartitionsLink(number(incident.partitions.ids.length))
+          ? t().allPartitionsLink(incident.partitions.ids.length)
           : t().clusterLink}
       </a>
     {/if}

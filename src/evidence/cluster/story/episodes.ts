@@ -20,7 +20,7 @@ export function describeEpisode(
   zones: Zones,
 ): Item {
   const { kind, time, typical, lines, blockedTopics } = episode;
-  const { details, steps, lesson } = diagnosisOf(episode, cluster, zones);
+  const { details, ...advice } = diagnosisOf(episode, cluster, zones);
   return {
     kind,
     tone: toneOf(episode),
@@ -35,8 +35,7 @@ export function describeEpisode(
     ],
     example: typical,
     lines,
-    steps,
-    lesson,
+    ...advice,
   };
 }
 
@@ -126,18 +125,22 @@ function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
   const waiting = [STEPS.underReplicated()];
   switch (kind) {
     case 'fenced':
-    case 'sessionLost':
+    case 'sessionLost': {
+      const fitsCrash = outage?.hasRestarted === true && !outage.hasShutDown;
       return {
         details: [
           ...(zone === null ? [] : [commonFactors().absentInZone(inQuotes(zone))]),
-          outage?.hasRestarted === true && !outage.hasShutDown ? t().fitsCrash : t().fitsAnyOutage,
+          ...(fitsCrash ? [t().fitsCrash] : []),
         ],
+        reasoning: [fitsCrash ? t().signsOfCrash : t().fitsAnyOutage],
         steps: [STEPS.liveBrokers(), ...waiting],
         lesson: zone === null ? LESSONS.brokerCrash : LESSONS.zoneFailure,
       };
+    }
     case 'logDirFailed':
       return {
-        details: [logBrokers().logDirRule],
+        details: [],
+        reasoning: [logBrokers().logDirRule],
         steps: [STEPS.logDirectories(brokers)],
         lesson: LESSONS.diskFailure,
       };
@@ -165,7 +168,8 @@ function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
       return diagnoseLag(episode, cluster, zones);
     case 'preferredElection':
       return {
-        details: [episode.isFromOutputs ? t().preferredOrFailover : t().fitsPreferred],
+        details: [],
+        reasoning: [episode.isFromOutputs ? t().preferredOrFailover : t().fitsPreferred],
         steps: [look],
         lesson: LESSONS.preferredElection,
       };

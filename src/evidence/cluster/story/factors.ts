@@ -9,7 +9,7 @@ import type { Item } from './item';
 import { commonFactors as t } from './messages/common-factors';
 import { STEPS } from './steps';
 
-export type Diagnosis = Pick<Item, 'details' | 'steps' | 'lesson'>;
+export type Diagnosis = Pick<Item, 'details' | 'reasoning' | 'steps' | 'lesson'>;
 
 const BROKERS_NAMED = 6;
 
@@ -18,7 +18,7 @@ export function someBrokers(brokers: Brokers): string {
   return brokers.length > BROKERS_NAMED ? t().manyBrokers(brokers.length) : brokersNamed(brokers);
 }
 
-function brokersIn(followers: readonly Follower[]): Brokers {
+export function brokersIn(followers: readonly Follower[]): Brokers {
   return [...new Set(followers.map(({ broker }) => broker))].sort((one, other) => one - other);
 }
 

@@ -14,7 +14,14 @@ import {
 import type { Cluster, Zones } from '../cluster';
 import { groupsOf, type Follower } from '../common-factor';
 import { awaitedBy, type LayoutPartition } from '../layout';
-import { consequences, diagnose, diagnoseAbsence, someBrokers, type Absence } from './factors';
+import {
+  brokersIn,
+  consequences,
+  diagnose,
+  diagnoseAbsence,
+  someBrokers,
+  type Absence,
+} from './factors';
 import type { Item } from './item';
 import { clusterFindings as t } from './messages/cluster-findings';
 import { commonFactors } from './messages/common-factors';
@@ -139,6 +146,7 @@ export function underReplicatedFindings(
         : (isCommon ? t().partOfUnderReplicated : t().restOfUnderReplicated)(
             sizeOf(members),
             total,
+            someBrokers(brokersIn(members)),
           ),
     example: members[0].partition,
   }));

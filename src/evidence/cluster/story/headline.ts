@@ -14,6 +14,13 @@ const SHORT_OUTAGE_MS = 120_000;
 /** The shortest outage stands for all only if it is this share of the longest. */
 const SIMILAR = 0.7;
 
+interface Present {
+  readonly text: string;
+  /** How many partitions are proven to be offline, if any are. */
+  readonly offline?: number;
+  readonly isWell?: true;
+}
+
 export function headlineOf(
   cluster: Cluster,
   episodes: readonly Episode[],
@@ -23,17 +30,16 @@ export function headlineOf(
     .toSorted((one, other) => weightOf(other) - weightOf(one))
     .filter((episode) => pastClause(episode, episodes) !== null);
   const present = presentClause(cluster, episodes, rows, main);
-  if (main === undefined) return capitalized(present);
+  if (main === undefined) return capitalized(present.text);
   const past = pastClause(main, episodes) ?? '';
   const { offline, belowMinIsr } = main.counts;
   const isAboutOffline = !['uncleanElection', 'electionOutsideIsr', 'logDirFailed', 'lag'].includes(
     main.kind,
   );
-  if (isAboutOffline && present === t().offline(offline))
+  if (isAboutOffline && present.offline === offline)
     return capitalized(t().both(past, t().stillOffline(offline)));
-  const isOver = [t().healthy(cluster.layout.partitions.length), t().logsEndWell].includes(present);
   const wasTrouble = main.outage?.wasPlanned !== true || offline + belowMinIsr > 0;
-  return capitalized((isOver && wasTrouble ? t().but : t().both)(past, present));
+  return capitalized((present.isWell && wasTrouble ? t().but : t().both)(past, present.text));
 }
 
 function pastClause(episode: Episode, all: readonly Episode[]): string | null {
@@ -99,48 +105,58 @@ function presentClause(
   episodes: readonly Episode[],
   rows: readonly BrokerRow[],
   main: Episode | undefined,
-): string {
-  const { partitions, oldestOutput, contested, disputed, lateOutages, troubled } = cluster.layout;
+): Present {
+  const { partitions, oldestOutput, contested, disputed, reassignments } = cluster.layout;
   const { offline, belowMinIsr } = countsOf(cluster);
   const short = partitions.filter(
     ({ leader, missing }) => leader !== NO_LEADER && missing.length > 0,
   ).length;
   const isKnown = oldestOutput !== null && contested.length + disputed.length === 0;
-  if (offline > 0) return (isKnown ? t().offline : t().mayBeOffline)(offline);
+  if (offline > 0)
+    return isKnown ? { text: t().offline(offline), offline } : { text: t().mayBeOffline(offline) };
   if (belowMinIsr > 0) {
     const isAssumed = partitions.some(
       (each) => each.isBelowMinIsr && each.minIsr?.certain === false,
     );
-    return (isKnown && !isAssumed ? t().rejectWrites : t().mayRejectWrites)(belowMinIsr);
+    return { text: (isKnown && !isAssumed ? t().rejectWrites : t().mayRejectWrites)(belowMinIsr) };
   }
   if (short > 0) {
     const absent = rows.flatMap(({ broker, missingFrom }) =>
       missingFrom.length > 0 ? broker : [],
     );
     // The first clause must not seem to be the cause of what other brokers do.
-    return main === undefined || absent.every((broker) => main.brokers.includes(broker))
-      ? (isKnown ? t().underReplicated : t().mayBeUnderReplicated)(short)
-      : (isKnown ? t().lack : t().mayLack)(short, someBrokers(absent));
+    const text =
+      main === undefined || absent.every((broker) => main.brokers.includes(broker))
+        ? (isKnown ? t().underReplicated : t().mayBeUnderReplicated)(short)
+        : (isKnown ? t().missing : t().mayBeMissing)(someBrokers(absent), absent.length, short);
+    return { text };
   }
-  if (cluster.isInDoubt || !isKnown) {
-    const mayBeOutdated = lateOutages.length + troubled.length > 0;
-    if (mayBeOutdated || partitions.length === 0 || partitions.some(({ isr }) => isr === null))
-      return t().unknown;
-    if (oldestOutput !== null) return t().outputInDoubt;
-    // Without a list of replicas, only a rejoin for every removal shows that an ISR is whole again.
-    const total = (effect: 'lostReplica' | 'rejoined'): number =>
-      episodes.reduce((sum, { counts }) => sum + counts[effect], 0);
-    const isWhole =
-      partitions.every(({ replicas }) => replicas !== null) ||
-      (total('lostReplica') > 0 && total('rejoined') >= total('lostReplica'));
-    return isWhole && rows.every(({ status }) => status === 'inSync')
-      ? t().logsEndWell
-      : t().unknown;
-  }
-  const { reassignments } = cluster.layout;
-  if (reassignments.length > 0) return clusterFindings().beingReassigned(reassignments.length);
+  if (cluster.isInDoubt || !isKnown) return unprovenClause(cluster, episodes, rows);
+  if (reassignments.length > 0)
+    return { text: clusterFindings().beingReassigned(reassignments.length) };
   const sole = rows.find(({ leaders }) => leaders === partitions.length);
   return sole !== undefined && rows.length > 1 && partitions.length > 2
-    ? t().leadsAll(sole.broker, partitions.length)
-    : t().healthy(partitions.length);
+    ? { text: t().leadsAll(sole.broker, partitions.length) }
+    : { text: t().healthy(partitions.length), isWell: true };
+}
+
+/** For an input that shows no problem, but does not prove the present state. */
+function unprovenClause(
+  { layout: { partitions, oldestOutput, lateOutages, troubled } }: Cluster,
+  episodes: readonly Episode[],
+  rows: readonly BrokerRow[],
+): Present {
+  const mayBeOutdated = lateOutages.length + troubled.length > 0;
+  if (mayBeOutdated || partitions.length === 0 || partitions.some(({ isr }) => isr === null))
+    return { text: t().unknown };
+  if (oldestOutput !== null) return { text: t().outputInDoubt };
+  // Without a list of replicas, only a rejoin for every removal shows that an ISR is whole again.
+  const total = (effect: 'lostReplica' | 'rejoined'): number =>
+    episodes.reduce((sum, { counts }) => sum + counts[effect], 0);
+  const isWhole =
+    partitions.every(({ replicas }) => replicas !== null) ||
+    (total('lostReplica') > 0 && total('rejoined') >= total('lostReplica'));
+  return isWhole && rows.every(({ status }) => status === 'inSync')
+    ? { text: t().logsEndWell, isWell: true }
+    : { text: t().unknown };
 }

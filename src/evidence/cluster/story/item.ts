@@ -13,10 +13,16 @@ export interface Item {
   readonly title: string;
   /** Whole sentences. */
   readonly details: readonly string[];
+  /** Further sentences, which the page shows only on request. */
+  readonly reasoning?: readonly string[];
   /** A partition that shows it. Without `stateIndex`, its last state does. */
   readonly example: (PartitionId & { readonly stateIndex?: number }) | null;
   readonly lines: readonly SourceLine[];
   /** Those that only look come first. */
   readonly steps: readonly Step[];
   readonly lesson: Lesson;
+}
+
+export function sentencesOf({ details, reasoning = [] }: Item): string[] {
+  return [...details, ...reasoning];
 }

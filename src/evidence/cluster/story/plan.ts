@@ -1,15 +1,15 @@
 /** Words a restart plan. */
 import { groupBy } from '../../../core/group-by';
-import { brokersNamed, capitalized } from '../../../i18n/words';
+import { brokersNamed, capitalized, paragraph } from '../../../i18n/words';
 import { NO_LEADER, type Brokers } from '../../evidence';
 import { partitionsNamed, sayOf } from '../../explain/tally';
 import { brokersByZone, type Cluster, type Zones } from '../cluster';
 import type { LayoutPartition } from '../layout';
-import type { RestartPlan } from '../restart-plan';
+import type { BlockedBroker, RestartPlan } from '../restart-plan';
 import { someBrokers } from './factors';
 import { clusterStops as t } from './messages/cluster-stops';
 import { STEPS, type Step } from './steps';
-import { onlyTopicOf } from './stop';
+import { asOf, onlyTopicOf } from './stop';
 
 export interface PlanInWords {
   readonly summary: string;
@@ -43,9 +43,10 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
             text: missing.size === 0 ? t().waitForAll : t().waitForBatch,
             steps: [STEPS.underReplicated(), STEPS.preferredElection()],
           },
-    blocked: [...reasons].map(([reason, group]) =>
-      t().blocked(capitalized(brokersNamed(group.map(({ broker }) => broker))), reason),
-    ),
+    blocked: [...reasons].map(([reason, group]) => {
+      const named = capitalized(brokersNamed(group.map(({ broker }) => broker)));
+      return paragraph([t().blocked(named, reason), ...mayBeDown(cluster, group)]);
+    }),
     warnings: (['staysOffline', 'shouldWait', 'goesOffline', 'rejectsWrites'] as const).flatMap(
       (fate) => {
         const some = unprotected.filter((partition) => fateOf(partition) === fate);
@@ -58,6 +59,7 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
       batches.length === 0
         ? []
         : [
+            ...asOf(cluster),
             ...sayOf(cluster.layout.reassignments, t().waitForReassignment),
             ...(missing.size > 0
               ? [t().missingNow(someBrokers(cluster.brokers.filter((id) => missing.has(id))))]
@@ -74,6 +76,14 @@ function summaryOf({ brokers }: Cluster, { batches, blocked, unprotected }: Rest
   return unprotected.length === 0
     ? t().wholePlan(brokers.length, batches.length)
     : t().planWithWarnings(brokers.length, batches.length, unprotected.length);
+}
+
+/** “Must not be stopped” is no advice for a broker that has stopped already. */
+function mayBeDown({ serving }: Cluster, blocked: readonly BlockedBroker[]): string[] {
+  const idle = blocked.flatMap(({ broker, reason }) =>
+    (reason === 'offline' || reason === 'belowMinIsr') && !serving.has(broker) ? broker : [],
+  );
+  return idle.length === 0 ? [] : [t().mayBeDown(capitalized(someBrokers(idle)), idle.length)];
 }
 
 function fateOf({ leader, isr, missing }: LayoutPartition) {

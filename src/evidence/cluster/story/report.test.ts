@@ -79,6 +79,6 @@ test('the chart as text keeps a short peak', () => {
     offline: 0,
   }));
   expect(textChart(series)).toEqual([
-    expect.stringMatching(/^_+#_+ {2}Under-replicated, at most 9$/),
+    expect.stringMatching(/^_+#_+ {2}Under-replicated \(peak: 9\)$/),
   ]);
 });

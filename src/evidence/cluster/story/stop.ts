@@ -2,6 +2,7 @@
 import { number } from '../../../i18n/format';
 import { inQuotes } from '../../../i18n/words';
 import type { Tone } from '../../explain/explanation';
+import { outputTime } from '../../explain/restart';
 import { partitionsNamed, sayOf } from '../../explain/tally';
 import { verdictOf, type StopVerdict } from '../brokers';
 import type { Cluster } from '../cluster';
@@ -70,6 +71,12 @@ export function describeStop(cluster: Cluster, result: WhatIf): StopAnswer {
       ...sayOf(cluster.layout.reassignments, t().waitForReassignment),
     ],
   };
+}
+
+/** The time of the output on which an answer rests, if it has one. */
+export function asOf({ layout }: Cluster): string[] {
+  const time = outputTime(layout.oldestOutput);
+  return time === null ? [] : [t().asOf(time)];
 }
 
 /** Output for one topic looks the same as that of a cluster with no other. */

@@ -23,6 +23,6 @@ export function textChart(series: readonly Point[]): string[] {
     const peak = Math.max(...peaks);
     if (peak === 0) return [];
     const bars = peaks.map((count) => BARS[Math.ceil((count / peak) * (BARS.length - 1))]);
-    return `${bars.join('')}  ${t().atMost(t()[name], number(peak))}`;
+    return `${bars.join('')}  ${t().peak(t()[name], number(peak))}`;
   });
 }

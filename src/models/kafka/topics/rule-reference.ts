@@ -53,7 +53,7 @@ export const clusterRuleTopics = {
       sources: ['ReplicationControlManager.generateLeaderAndIsrUpdates'],
     },
     'MP-9': {
-      name: 'A shutdown is never refused',
+      name: 'A shutdown always completes',
       statement:
         'A controlled shutdown completes even if the broker is the last member of an ISR. That partition loses its leader, and the broker enters its ELR.',
       sources: ['ReplicationControlManager.handleBrokerInControlledShutdown'],

@@ -15,21 +15,12 @@
     $props();
   const { zones } = $derived(incident.choices);
   const hasAllZones = $derived(story.brokers.every(({ broker }) => zones.has(broker)));
-  const hasZonesInInput = $derived(incident.evidence.zones.length > 0);
   const imbalance = $derived(story.findings.find(({ kind }) => kind === 'notOnPreferredLeader'));
   const id = $props.id();
   /** The broker whose missing ISRs are listed. */
   let opened = $state<number | null>(null);
 </script>
 
-{#snippet zoneForm()}
-  <section class="card">
-    <h2>{clusterPage().assignZonesTitle}</h2>
-    <ZoneForm {incident} />
-  </section>
-{/snippet}
-
-{#if !hasZonesInInput}{@render zoneForm()}{/if}
 <section class="card">
   <h2 {id}>{t().brokersTitle}</h2>
   {#if story.caveats.length > 0}<p>{paragraph(story.caveats)}</p>{/if}
@@ -104,7 +95,10 @@
   {/each}
   {#if !hasAllZones}<p>{clusterPage().zonesUnknown}</p>{/if}
 </section>
-{#if hasZonesInInput}{@render zoneForm()}{/if}
+<section class="card">
+  <h2>{clusterPage().assignZonesTitle}</h2>
+  <ZoneForm {incident} />
+</section>
 
 <style>
   h2 {

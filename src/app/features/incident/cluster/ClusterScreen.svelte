@@ -2,7 +2,6 @@
   import { reportOf } from '../../../../evidence/cluster/story/report';
   import { storyOf } from '../../../../evidence/cluster/story/story';
   import { adviceOn } from '../../../../evidence/explain/restart';
-  import { number } from '../../../../i18n/format';
   import { saveFile } from '../../../run/run-files';
   import SegmentedSwitch from '../../../ui/SegmentedSwitch.svelte';
   import type { Incident } from '../incident.svelte';
@@ -38,7 +37,7 @@
     { value: 'story', name: t().storyTab },
     { value: 'brokers', name: t().brokersTab },
     { value: 'plan', name: t().planTab },
-    { value: 'partitions', name: incidentPage().allPartitionsLink(number(partitions.ids.length)) },
+    { value: 'partitions', name: incidentPage().allPartitionsLink(partitions.ids.length) },
   ]);
   let switcher = $state<HTMLElement>();
 

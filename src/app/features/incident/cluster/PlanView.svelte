@@ -3,7 +3,7 @@
   import { clusterStops as t } from '../../../../evidence/cluster/story/messages/cluster-stops';
   import { describePlan } from '../../../../evidence/cluster/story/plan';
   import { LESSONS } from '../../../../evidence/explain/lessons';
-  import { outputTime, type RestartAdvice } from '../../../../evidence/explain/restart';
+  import type { RestartAdvice } from '../../../../evidence/explain/restart';
   import { brokersNamed, capitalized, paragraph } from '../../../../i18n/words';
   import type { Incident } from '../incident.svelte';
   import InputDoubts from '../InputDoubts.svelte';
@@ -17,7 +17,6 @@
   const { summary, batches, between, blocked, warnings, caveats } = $derived(
     describePlan(cluster, restartPlan(cluster, choices.zones), choices.zones),
   );
-  const time = $derived(outputTime(cluster.layout.oldestOutput));
 
   const WARNINGS_LISTED = 10;
   let showsAll = $state(false);
@@ -27,7 +26,7 @@
   <section class="card">
     <h2>{summary}</h2>
     {#if batches.length > 0}
-      <p>{paragraph([...(time === null ? [] : [clusterPage().asOf(time)]), ...caveats])}</p>
+      <p>{paragraph(caveats)}</p>
       <ol>
         {#each batches as { brokers, zone }, index (index)}
           <li>

@@ -18,7 +18,7 @@
     readonly showsDates?: boolean;
   }
   const { item, incident, position, showsDates = false }: Props = $props();
-  const { title, details, example, tone, steps, lesson } = $derived(item);
+  const { title, details, reasoning, example, tone, steps, lesson } = $derived(item);
   const when = $derived(item.time === null ? null : timeParts(item.time));
   const lines = $derived(item.lines.filter(({ file }) => file !== ''));
   const id = $props.id();
@@ -45,6 +45,7 @@
   <details>
     <summary>{lines.length > 0 ? t().linesAndNextStep : t().nextStep}</summary>
     <div>
+      {#if reasoning !== undefined}<p>{paragraph(reasoning)}</p>{/if}
       <SourceLines {lines} />
       <NextSteps {steps} />
       <LessonLink {lesson} />
@@ -90,12 +91,12 @@
     font-weight: 600;
     white-space: nowrap;
   }
-  p,
+  li > p,
   details {
     grid-column: 2 / -1;
-    margin: 0;
   }
   p {
+    margin: 0;
     color: var(--ink2);
   }
   summary {
@@ -117,7 +118,7 @@
       grid-area: 1 / 3;
     }
     h3,
-    p,
+    li > p,
     details {
       grid-column: 1 / -1;
     }

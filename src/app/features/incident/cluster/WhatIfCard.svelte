@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { outputTime, type RestartAdvice } from '../../../../evidence/explain/restart';
+  import { asOf } from '../../../../evidence/cluster/story/stop';
+  import type { RestartAdvice } from '../../../../evidence/explain/restart';
   import { paragraph } from '../../../../i18n/words';
   import type { Incident } from '../incident.svelte';
   import InputDoubts from '../InputDoubts.svelte';
@@ -16,7 +17,6 @@
   }
   const { incident, advice, onshow }: Props = $props();
   const { cluster, choices } = $derived(incident);
-  const time = $derived(outputTime(cluster.layout.oldestOutput));
   const isChosen = $derived(choices.stopped.length > 0);
   let heading = $state<HTMLElement>();
 
@@ -32,7 +32,7 @@
     <h2 tabindex="-1" bind:this={heading}>{t().whatIfTitle}</h2>
     <p>
       {paragraph([
-        ...(time === null ? [] : [t().asOf(time)]),
+        ...asOf(cluster),
         choices.zones.size > 0 ? t().chooseBrokersOrZone : t().chooseBrokers,
       ])}
       {#if choices.zones.size === 0}

@@ -1,3 +1,4 @@
+import { number } from '../../../../i18n/format';
 import { messages } from '../../../../i18n/messages';
 
 /** The screens that show what logs prove. */
@@ -12,7 +13,8 @@ export const incidentPage = messages('incident-page', {
   addButton: 'Add more logs',
   shareButton: 'Share',
   ownLogsLink: 'Read your own logs',
-  allPartitionsLink: (count: string) => `All ${count} partitions`,
+  allPartitionsLink: (count: number) =>
+    count === 2 ? 'Both partitions' : `All ${number(count)} partitions`,
   clusterLink: 'Whole cluster',
   backButton: 'Back',
   nextButton: 'Next',

@@ -1,3 +1,4 @@
+import { number } from '../../../../i18n/format';
 import type { Translation } from '../../../../i18n/messages';
 import type { incidentPage as english } from './incident-page';
 
@@ -13,7 +14,7 @@ export const incidentPage: Translation<typeof english> = {
   addButton: '添加更多日志',
   shareButton: '分享',
   ownLogsLink: '解读你自己的日志',
-  allPartitionsLink: (count) => `全部 ${count} 个分区`,
+  allPartitionsLink: (count) => `全部 ${number(count)} 个分区`,
   clusterLink: '整个集群',
   backButton: '上一步',
   nextButton: '下一步',

@@ -53,8 +53,8 @@ export const clusterEpisodes = messages('cluster-episodes', {
     `${counted(count, 'partition gets', 'partitions get')} a replica back within ${length}.`,
   reassigned: (count: number) => `The ISR changes in ${counted(count, 'partition')}.`,
 
-  fitsCrash:
-    'A new process starts later, and no controlled shutdown is logged, which fits a crash.',
+  fitsCrash: 'This fits a crash.',
+  signsOfCrash: 'A new process starts later, and no controlled shutdown is logged.',
   fitsAnyOutage: 'A crash, a long pause or a network fault would all fit.',
   stoppedTooEarly: (brokers: string, size: number) =>
     `${brokers} ${size === 1 ? 'was' : 'were'} stopped while another replica was still out of sync.`,

@@ -41,7 +41,8 @@ export const clusterEpisodes: Translation<typeof english> = {
   rejoinedWithin: (count, length) => `${number(count)} 个分区的副本重新加入 ISR，用时 ${length}。`,
   reassigned: (count) => `${number(count)} 个分区的 ISR 发生变化。`,
 
-  fitsCrash: '之后有新进程启动，且日志中没有受控关闭，这符合崩溃的特征。',
+  fitsCrash: '这符合崩溃的特征。',
+  signsOfCrash: '之后有新进程启动，且日志中没有受控关闭。',
   fitsAnyOutage: '崩溃、长时间停顿或网络故障都有可能。',
   stoppedTooEarly: (brokers) => `停止 ${brokers} 时，另一个副本还没有同步。`,
   tooFewReplicas: '这些分区的副本太少，经不起任何重启。',

@@ -14,8 +14,8 @@ export const clusterFindings = messages('cluster-findings', {
     'Producers with acks=all get NOT_ENOUGH_REPLICAS until a missing follower has caught up.',
   underReplicated: (count: number) =>
     `${counted(count, 'partition is', 'partitions are')} under-replicated`,
-  partOfUnderReplicated: (count: number, total: number) =>
-    `${number(count)} of the ${number(total)} under-replicated partitions ${count === 1 ? 'has its own cause' : 'have something in common'}`,
+  partOfUnderReplicated: (count: number, total: number, brokers: string) =>
+    `${number(count)} of the ${number(total)} under-replicated partitions ${count === 1 ? 'is' : 'are'} missing a replica on ${brokers}`,
   restOfUnderReplicated: (count: number) =>
     `${counted(count, 'further partition is', 'further partitions are')} under-replicated`,
   offlineNotCounted: 'This count leaves out the offline partitions.',

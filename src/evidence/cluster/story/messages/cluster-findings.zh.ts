@@ -10,8 +10,8 @@ export const clusterFindings: Translation<typeof english> = {
   belowMinIsr: (count) => `${number(count)} 个分区的 ISR 小于 min.insync.replicas`,
   belowMinIsrMeans: '在缺失的 follower 追上之前，acks=all 的生产者会收到 NOT_ENOUGH_REPLICAS。',
   underReplicated: (count) => `${number(count)} 个分区副本不足`,
-  partOfUnderReplicated: (count, total) =>
-    `${number(total)} 个副本不足的分区中，有 ${number(count)} 个属于同一类`,
+  partOfUnderReplicated: (count, total, brokers) =>
+    `${number(total)} 个副本不足的分区中，有 ${number(count)} 个缺少 ${brokers} 上的副本`,
   restOfUnderReplicated: (count) => `另有 ${number(count)} 个分区副本不足`,
   offlineNotCounted: '此数量不含离线的分区。',
   onlySomeListed: '输入可能不含健康的分区，请 describe 所有主题来确认。',

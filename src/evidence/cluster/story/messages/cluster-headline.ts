@@ -46,10 +46,10 @@ export const clusterHeadline = messages('cluster-headline', {
     `${counted(count, 'partition is', 'partitions are')} under-replicated`,
   mayBeUnderReplicated: (count: number) =>
     `${counted(count, 'partition')} may still be under-replicated`,
-  lack: (count: number, brokers: string) =>
-    `${counted(count, 'partition is', 'partitions are')} under-replicated now, lacking ${brokers}`,
-  mayLack: (count: number, brokers: string) =>
-    `${counted(count, 'partition')} may still be under-replicated, lacking ${brokers}`,
+  missing: (brokers: string, size: number, count: number) =>
+    `${brokers} ${size === 1 ? 'is' : 'are'} now missing from ${counted(count, 'ISR')}`,
+  mayBeMissing: (brokers: string, _size: number, count: number) =>
+    `${brokers} may now be missing from ${counted(count, 'ISR')}`,
   logsEndWell: 'the logs end with no partition under-replicated',
   outputInDoubt: 'the output does not prove that the cluster is healthy',
   unknown: 'the present state is unknown',
@@ -65,8 +65,7 @@ export const clusterHeadline = messages('cluster-headline', {
   noStateChangeLog:
     'Without the brokers’ state-change.log, most elections and removals by the controller are missing, so the counts are too low. Add that log.',
   noLogOf: (brokers: string) =>
-    `The input seems to lack the state-change.log of ${brokers}, so the chart and the episodes may miss changes.`,
-  shortened:
-    'Some partitions keep only their latest states, so the chart and the episodes may count too few.',
+    `The input has no state-change.log line from ${brokers}. If that log was left out, the counts may be too low.`,
+  shortened: 'Some partitions keep only their latest states, so the counts may be too low.',
   period: (from: string, to: string) => `${from} to ${to}`,
 });

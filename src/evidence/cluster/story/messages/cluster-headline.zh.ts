@@ -35,8 +35,8 @@ export const clusterHeadline: Translation<typeof english> = {
   mayRejectWrites: (count) => `${number(count)} 个分区可能仍在拒绝 acks=all 写入`,
   underReplicated: (count) => `目前 ${number(count)} 个分区副本不足`,
   mayBeUnderReplicated: (count) => `${number(count)} 个分区可能仍然副本不足`,
-  lack: (count, brokers) => `目前 ${number(count)} 个分区副本不足，缺少 ${brokers}`,
-  mayLack: (count, brokers) => `${number(count)} 个分区可能仍然副本不足，缺少 ${brokers}`,
+  missing: (brokers, _size, count) => `目前 ${number(count)} 个 ISR 缺少 ${brokers}`,
+  mayBeMissing: (brokers, _size, count) => `${number(count)} 个 ISR 目前可能缺少 ${brokers}`,
   logsEndWell: '日志结束时没有分区副本不足',
   outputInDoubt: '输出无法证明集群是健康的',
   unknown: '当前状态未知',
@@ -49,7 +49,7 @@ export const clusterHeadline: Translation<typeof english> = {
   noStateChangeLog:
     '缺少各 broker 的 state-change.log，controller 执行的选举和移除大多看不到，因此数量偏少。请添加该日志。',
   noLogOf: (brokers) =>
-    `输入中似乎缺少 ${brokers} 的 state-change.log，因此图表和事件可能遗漏变化。`,
+    `输入中没有来自 ${brokers} 的 state-change.log 日志行。如果漏掉了该日志，数量可能偏少。`,
   shortened: '部分分区只保留了最近的状态，因此图表和事件中的数量可能偏少。',
   period: (from, to) => `${from} 至 ${to}`,
 };

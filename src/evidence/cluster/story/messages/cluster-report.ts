@@ -7,7 +7,7 @@ export const clusterReport = messages('cluster-report', {
   chartTitle: 'Under-replicated and offline partitions over time',
   underReplicated: 'Under-replicated',
   offline: 'Offline',
-  atMost: (name: string, count: string) => `${name}, at most ${count}`,
+  peak: (name: string, count: string) => `${name} (peak: ${count})`,
   episodesTitle: 'What happened',
   omittedEpisodes: (count: number) =>
     `${counted(count, 'smaller episode is', 'smaller episodes are')} not listed.`,

@@ -7,7 +7,7 @@ export const clusterReport: Translation<typeof english> = {
   chartTitle: '副本不足和离线的分区数随时间的变化',
   underReplicated: '副本不足',
   offline: '离线',
-  atMost: (name, count) => `${name}，最多 ${count} 个`,
+  peak: (name, count) => `${name}（峰值：${count}）`,
   episodesTitle: '事件经过',
   omittedEpisodes: (count) => `另有 ${number(count)} 个较小的事件未列出。`,
   findingsTitle: '最后看到的状态',

@@ -4,6 +4,7 @@ import { messages } from '../../../../i18n/messages';
 
 /** What stopping brokers would do, and the plan for a rolling restart. */
 export const clusterStops = messages('cluster-stops', {
+  asOf: (time: string) => `As of ${time}.`,
   without: (brokers: string) => `Without ${brokers}`,
   offline: 'Go offline',
   belowMinIsr: 'Reject writes with acks=all',
@@ -59,6 +60,8 @@ export const clusterStops = messages('cluster-stops', {
   belowMinIsrReason: (partitions: string) =>
     `The ISR of ${partitions} is below min.insync.replicas already.`,
   offlineReason: (partitions: string) => `There is no leader for ${partitions}.`,
+  mayBeDown: (brokers: string, size: number) =>
+    `${brokers} ${size === 1 ? 'is' : 'are'} not in sync for any partition. A broker that is down should be started first.`,
   warningsTitle: 'Cannot survive any restart',
   staysOffline: (partitions: string) =>
     `There is no leader for ${partitions} already, and a restart delays the recovery.`,

@@ -4,6 +4,7 @@ import type { clusterStops as english } from './cluster-stops';
 
 /** Chinese of cluster-stops.ts. */
 export const clusterStops: Translation<typeof english> = {
+  asOf: (time) => `截至 ${time}。`,
   without: (brokers) => `停止 ${brokers} 后`,
   offline: '离线',
   belowMinIsr: '拒绝 acks=all 写入',
@@ -49,6 +50,7 @@ export const clusterStops: Translation<typeof english> = {
   atMinIsrReason: (partitions) => `${partitions} 的 ISR 恰好等于 min.insync.replicas。`,
   belowMinIsrReason: (partitions) => `${partitions} 的 ISR 已经小于 min.insync.replicas。`,
   offlineReason: (partitions) => `${partitions} 没有 leader。`,
+  mayBeDown: (brokers) => `${brokers} 在任何分区中都未同步。已宕机的 broker 应当先启动。`,
   warningsTitle: '经不起任何重启的分区',
   staysOffline: (partitions) => `${partitions} 已经没有 leader，重启会推迟其恢复。`,
   shouldWait: (partitions) =>

@@ -55,12 +55,9 @@ export const commonFactors = messages('common-factors', {
   nothingInCommon:
     'No broker, zone, log directory or topic stands out, which fits a cluster-wide overload or several separate faults.',
 
-  consumerGroups:
-    '__consumer_offsets is affected, so some consumer groups cannot commit offsets for as long as that lasts.',
-  transactions:
-    '__transaction_state is affected, so some transactions cannot begin or commit for as long as that lasts.',
-  schemaRegistry:
-    '_schemas is affected, so Schema Registry cannot register schemas for as long as that lasts.',
+  consumerGroups: '__consumer_offsets is affected, so some consumer groups cannot commit offsets.',
+  transactions: '__transaction_state is affected, so some transactions cannot begin or commit.',
+  schemaRegistry: '_schemas is affected, so Schema Registry cannot register schemas.',
   connect:
     'One of the topics is named like Kafka Connect’s own, so connectors may be unable to save their state.',
 });

@@ -27,7 +27,6 @@ export const clusterPage = messages('cluster-page', {
   copyByHand: 'The browser did not allow copying. Select the command and copy it yourself.',
 
   whatIfTitle: 'What if I stop…',
-  asOf: (time: string) => `As of ${time}.`,
   chooseBrokers: 'Choose brokers.',
   chooseBrokersOrZone: 'Choose brokers or a zone.',
   zoneButton: (zone: string) => `Zone ${zone}`,

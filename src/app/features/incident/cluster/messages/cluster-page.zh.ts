@@ -27,7 +27,6 @@ export const clusterPage: Translation<typeof english> = {
   copyByHand: '浏览器不允许复制。请选中命令后手动复制。',
 
   whatIfTitle: '如果停止……',
-  asOf: (time) => `截至 ${time}。`,
   chooseBrokers: '请选择 broker。',
   chooseBrokersOrZone: '请选择 broker 或可用区。',
   zoneButton: (zone) => `可用区 ${zone}`,
