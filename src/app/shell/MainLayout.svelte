@@ -5,7 +5,7 @@
   import { stageColumns, phoneStageHeight } from '../drawing/layout';
   import { editing } from '../features/editor/editing.svelte';
   import { editorMenu } from '../features/editor/messages/editor-menu';
-  import { reproducedRuns } from '../features/incident/reproduce/reproduced.svelte';
+  import { reproducedRuns } from '../run/reproduced-runs.svelte';
   import type { ActiveExercise } from '../features/lesson/active-exercise.svelte';
   import ExerciseTask from '../features/lesson/ExerciseTask.svelte';
   import { LessonEnding } from '../features/lesson/lesson-ending.svelte';

@@ -16,6 +16,7 @@
   import PresentationStage from './PresentationStage.svelte';
   import TextSlide from './TextSlide.svelte';
   import type { WindowProps } from './window-props';
+  import { reproducedRuns } from '../../run/reproduced-runs.svelte';
   import { frameHash } from '../../ui/routes/route';
   import { getRunContext } from '../../run/context';
   import { getUiContext } from '../../ui/context';
@@ -45,8 +46,10 @@
   const answered = $derived(notes === null ? navigation.answered : null);
   const lead = $derived.by(() => {
     if (answered !== null) return answerLine(answered);
-    if (notes !== null || caption.step === null) return null;
-    return caption.isAhead ? common().endOfStepLabel : '';
+    // The audience must not take a run that was made from logs for what happened.
+    const origin = reproducedRuns.get(session.run?.runId)?.label();
+    if (notes !== null || caption.step === null) return origin ?? null;
+    return caption.isAhead ? common().endOfStepLabel : (origin ?? '');
   });
   const showsCluster = $derived(slide === null && session.moment?.frame.cluster !== undefined);
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { getRunContext } from '../../../run/context';
   import { reproductionNotice as t } from './messages/reproduction-notice';
-  import { reproducedRuns } from './reproduced.svelte';
+  import { reproducedRuns } from '../../../run/reproduced-runs.svelte';
 
   /** Says how a run that was made from the user's logs relates to them. Shows nothing for any other run. */
   const { session } = getRunContext();

@@ -1,5 +1,5 @@
 import type { RunContext } from '../../../run/context';
-import { reproducedRuns, type Reproduced } from './reproduced.svelte';
+import { reproducedRuns, type Reproduced } from '../../../run/reproduced-runs.svelte';
 
 /** Opens a Kafka run that was made from logs, under a notice that says so. Resolves with whether it opened. */
 export async function openAsRun(
