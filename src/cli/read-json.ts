@@ -1,4 +1,4 @@
-import type { Item } from '../evidence/cluster/story/item';
+import { sentencesOf, type Item } from '../evidence/cluster/story/item';
 import { storyOf } from '../evidence/cluster/story/story';
 import type { Brokers } from '../evidence/evidence';
 import { lessonHash } from '../evidence/explain/lessons';
@@ -57,11 +57,11 @@ function storyFields({ cluster, history, zones }: ClusterInput) {
 
 function itemFields(item: Item | undefined) {
   if (item === undefined) return {};
-  const { kind, title, details, example, steps, lesson } = item;
+  const { kind, title, example, steps, lesson } = item;
   return {
     kind,
     title,
-    details,
+    details: sentencesOf(item),
     example: example && { topic: example.topic, partition: example.partition },
     steps,
     lesson: lessonHash(lesson),

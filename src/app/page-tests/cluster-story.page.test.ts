@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { clusterText, topicText } from '../../evidence/testing/cluster-text';
+import { IncidentText } from '../../evidence/testing/incident-text';
 import {
   all,
   button,
@@ -59,6 +60,14 @@ test('zones can be assigned, survive more input, and show what a zone takes offl
   await click(button('Add more logs'));
   await upload('log-files', 'more.txt', topicText('lonely', 1, [{ replicas: [4] }]));
   await expectText('single-points', /Broker 4: 1 partition.*lonely-0.*west/);
+});
+
+test('the chart counts the partitions that went offline', async () => {
+  await open('#/logs');
+  const text = new IncidentText({ brokers: 3, partitions: 6 }).begin(0);
+  for (const broker of [1, 2, 3]) text.fence(60 * broker, broker);
+  await upload('log-files', 'all.log', text.log + text.describe(300));
+  await expectText('series-chart', 'Offline (peak: 6)');
 });
 
 test('incomplete output makes no broker safe', async () => {

@@ -18,7 +18,7 @@
   <figcaption>
     <span class="short">{clusterPage().underReplicatedLegend}</span>
     {#if chart.offline !== null}
-      <span class="offline">{t().atMost(t().offline, number(peaks.offline))}</span>
+      <span class="offline">{t().peak(t().offline, number(peaks.offline))}</span>
     {/if}
   </figcaption>
   <div bind:clientWidth={measured}>
