@@ -94,9 +94,15 @@ export const isrLines: Family = (findings, line) => {
 
 /** The followers that a "Shrinking ISR" line lists. */
 export function laggingReplicasIn(text: string): LaggingReplica[] {
-  return Array.from(text.matchAll(LAGGING), ([, broker, endOffset, time]) => ({
-    broker: Number(broker),
-    endOffset: Number(endOffset),
-    lastCaughtUpTime: Number(time) > 0 ? Number(time) : null,
-  }));
+  const replicas: LaggingReplica[] = [];
+  // `matchAll` would copy the pattern for each line.
+  for (let match = matchAt(LAGGING, text, 0); match !== null; match = LAGGING.exec(text)) {
+    const time = Number(match[3]);
+    replicas.push({
+      broker: Number(match[1]),
+      endOffset: Number(match[2]),
+      lastCaughtUpTime: time > 0 ? time : null,
+    });
+  }
+  return replicas;
 }

@@ -110,7 +110,8 @@ function withLines(draft: Draft, { rows }: Findings): Pick<PartitionEvidence, 's
   }
   return {
     states: draft.states.map((state) => ({ ...state, lines: state.lines.map(lineOf) })),
-    facts: draft.facts.map(({ details, time, lineCount, ...fact }): PartitionFact => {
+    facts: draft.facts.map((fact): PartitionFact => {
+      const { details, time, lineCount } = fact;
       const lines = fact.lines.map(lineOf);
       const cited = { time, lines, lineCount, afterState: fact.afterState - draft.omittedStates };
       if (details.kind !== 'proposal') return Object.assign(cited, details);

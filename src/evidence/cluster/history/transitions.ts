@@ -71,8 +71,8 @@ export class Transitions {
     const removed = before.leader === NO_LEADER ? [] : without(before.isr, isr);
     const isLeaderOut = formerLeader !== null && (isOffline || leaderOutage !== undefined);
     const replicas = state.replicas ?? this.partition.replicas;
-    const isBelow =
-      isr !== null && isBelowMinIsr({ ...state, leader, isr }, this.partition) === true;
+    const filled = leader === state.leader && isr === state.isr ? state : { ...state, leader, isr };
+    const isBelow = isr !== null && isBelowMinIsr(filled, this.partition) === true;
 
     const known = {
       // Who ended a time without a leader is only a guess, which must not count as a move later.
