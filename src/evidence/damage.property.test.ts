@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { adviseRestart, safeToRestart } from './explain/restart';
+import { safeToRestart } from './explain/restart';
+import { adviseRestart } from './testing/cluster-of';
 import { readEvidence } from './read-evidence';
 import { LOSSY, REVERSIBLE } from './testing/damages';
 import { filesOfSample, inExpectedShape, SAMPLE_NAMES } from './testing/sample-files';

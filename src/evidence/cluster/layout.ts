@@ -131,13 +131,6 @@ export class LayoutBuilder {
   }
 }
 
-export function layoutOf(evidence: Iterable<PartitionEvidence>): Layout {
-  const partitions: LayoutPartition[] = [];
-  const builder = new LayoutBuilder(partitions);
-  for (const partition of evidence) builder.add(partition);
-  return { partitions, ...builder.finish() };
-}
-
 /** Whether the state says who is in sync. */
 export function isJudgeable({ leader, isr }: Pick<LastState, 'leader' | 'isr'>): boolean {
   return isr !== null || leader === NO_LEADER;

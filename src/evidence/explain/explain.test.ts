@@ -10,7 +10,7 @@ import { explainPartition } from './explain';
 import { LESSONS } from './lessons';
 import { rankPartitions } from './overview';
 import { partitionName } from './partition';
-import { adviseRestart } from './restart';
+import { adviseRestart } from '../testing/cluster-of';
 
 /** The most eventful partition of an input. */
 function explain(input: Parameters<typeof readEvidence>[0]) {

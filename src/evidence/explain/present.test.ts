@@ -8,7 +8,7 @@ import { at, leads, record, row, shrinking, updated } from '../testing/short-sta
 import { storyIn } from '../testing/story-of';
 import { explainPartition } from './explain';
 import { rankPartitions } from './overview';
-import { adviseRestart } from './restart';
+import { adviseRestart } from '../testing/cluster-of';
 
 const HEADER = 'Topic: t PartitionCount: 1 ReplicationFactor: 3 Configs: min.insync.replicas=2';
 const output = (leader: number | string, isr: string) => [HEADER, row(leader, isr)];

@@ -5,7 +5,8 @@ import { writeIncident } from '../incident/incident-file';
 import { readEvidence } from '../read-evidence';
 import { at, described, updated } from '../testing/short-states';
 import { explainPartition } from './explain';
-import { adviseRestart, safeToRestart } from './restart';
+import { adviseRestart } from '../testing/cluster-of';
+import { safeToRestart } from './restart';
 
 const HEALTHY = described('1,2,3');
 const [EARLY, LATE] = ['2025-03-04 10:00:00\n', '2025-03-04 11:00:00\n'];

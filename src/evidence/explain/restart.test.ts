@@ -8,7 +8,8 @@ import { at, described, row, shrinking, updated } from '../testing/short-states'
 import { besideDoubts } from './doubts';
 import { explainPartition } from './explain';
 import { rankPartitions } from './overview';
-import { adviseRestart, safeToRestart } from './restart';
+import { adviseRestart } from '../testing/cluster-of';
+import { safeToRestart } from './restart';
 
 const HEALTHY = described('1,2,3');
 const OTHER = described('1,2,3', 'u');

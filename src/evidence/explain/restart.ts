@@ -1,9 +1,9 @@
 /** Which broker can be restarted, judged by the last tool output and the last state of every partition. */
 import { number } from '../../i18n/format';
 import { brokersNamed, capitalized, paragraph } from '../../i18n/words';
-import { Cluster } from '../cluster/cluster';
-import { awaitedBy, isJudgeable, layoutOf, type Layout } from '../cluster/layout';
-import { NO_LEADER, type Brokers, type Evidence, type OutputSource } from '../evidence';
+import type { Cluster } from '../cluster/cluster';
+import { awaitedBy, isJudgeable, type Layout } from '../cluster/layout';
+import { NO_LEADER, type Brokers, type OutputSource } from '../evidence';
 import type { Tone } from './explanation';
 import { groupBy } from '../../core/group-by';
 import { logDoubts } from './messages/log-doubts';
@@ -78,11 +78,6 @@ const TONES: Record<Verdict, Tone> = {
   safe: 'good',
   outOfSync: 'neutral',
 };
-
-export function adviseRestart(evidence: Evidence): RestartAdvice | null {
-  const layout = layoutOf([...evidence.partitions, ...evidence.statelessPartitions]);
-  return adviceOn(new Cluster(layout, evidence));
-}
 
 /** What keeps the input from proving the present state, and how to settle it. */
 export function openQuestions(advice: RestartAdvice | null): string[] {

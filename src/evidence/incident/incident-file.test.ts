@@ -3,7 +3,7 @@ import { linkCode } from '../../files/link-code';
 import { identify, readAs } from '../../files/read-file';
 import type { Evidence } from '../evidence';
 import { explainPartition } from '../explain/explain';
-import { adviseRestart } from '../explain/restart';
+import { adviseRestart } from '../testing/cluster-of';
 import { readEvidence } from '../read-evidence';
 import { filesOfSample, inExpectedShape, SAMPLE_NAMES } from '../testing/sample-files';
 import { neutralNames, writeIncident } from './incident-file';

@@ -1,13 +1,23 @@
 import fc from 'fast-check';
 import { Cluster } from '../cluster/cluster';
-import { layoutOf } from '../cluster/layout';
+import { surveyOf } from '../cluster/survey';
+import type { Evidence } from '../evidence';
+import { adviceOn } from '../explain/restart';
 import { readEvidence } from '../read-evidence';
 import { topicText } from './cluster-text';
 
 /** The cluster that some files show. */
 export function clusterOf(...texts: string[]): Cluster {
-  const evidence = readEvidence(texts.map((text, index) => ({ name: `${index}`, text })));
-  return new Cluster(layoutOf([...evidence.partitions, ...evidence.statelessPartitions]), evidence);
+  return clusterIn(readEvidence(texts.map((text, index) => ({ name: `${index}`, text }))));
+}
+
+export function adviseRestart(evidence: Evidence) {
+  return adviceOn(clusterIn(evidence));
+}
+
+function clusterIn(evidence: Evidence): Cluster {
+  const partitions = [...evidence.partitions, ...evidence.statelessPartitions];
+  return new Cluster(surveyOf(partitions, evidence.brokerEvents).layout, evidence);
 }
 
 const replicas = fc.shuffledSubarray([1, 2, 3, 4, 5, 6, 7], { minLength: 1, maxLength: 4 });
