@@ -1,14 +1,13 @@
 /** A cluster's story for a terminal, in about a screen. */
 import type { Zones } from '../evidence/cluster/cluster';
 import { brokerTable } from '../evidence/cluster/story/broker-table';
-import { sentencesOf, type Item } from '../evidence/cluster/story/item';
+import { sentencesWithExample, type Item } from '../evidence/cluster/story/item';
 import { clusterReport as t } from '../evidence/cluster/story/messages/cluster-report';
 import { nextSteps } from '../evidence/cluster/story/messages/next-steps';
 import type { Step } from '../evidence/cluster/story/steps';
 import type { Story } from '../evidence/cluster/story/story';
 import { textChart } from '../evidence/cluster/story/text-chart';
 import { lessonHash } from '../evidence/explain/lessons';
-import { partitionName } from '../evidence/explain/partition';
 import { timeParts } from '../evidence/explain/time';
 import { oneLine } from '../i18n/user-text';
 import { paragraph } from '../i18n/words';
@@ -47,17 +46,12 @@ export function* storyLines(story: Story, zones: Zones): Generator<string> {
 }
 
 function* itemLines(item: Item, when: string): Generator<string> {
-  const { title, example, lines } = item;
-  const details = sentencesOf(item);
-  const [line] = lines.filter(({ file }) => file !== '');
-  const name = example === null ? '' : oneLine(partitionName(example));
-  const isNamed = details.some((sentence) => sentence.includes(name));
+  const [line] = item.lines.filter(({ file }) => file !== '');
   const sentences = [
-    ...details,
-    ...(example === null || isNamed ? [] : [t().example(name)]),
+    ...sentencesWithExample(item),
     ...(line === undefined ? [] : [`From ${oneLine(line.file)}:${line.line}`]),
   ];
-  yield `  ${when}${title}.`;
+  yield `  ${when}${item.title}.`;
   yield `      ${paragraph(sentences)}`;
 }
 

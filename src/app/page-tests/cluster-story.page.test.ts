@@ -49,6 +49,7 @@ test('zones can be assigned, survive more input, and show what a zone takes offl
   await open('#/logs');
   await upload('log-files', 'describe.txt', clusterText({ brokers: 4, partitions: 8 }));
   await click(button('Assign zones'));
+  expect(await field('Zone')).toHaveFocus();
   await fill(field('Zone'), '<b>west</b>');
   await fill(field('Broker ids'), '1-3, 9');
   await click(button('Assign'));

@@ -181,3 +181,9 @@ test('a blocked broker that may be down is told apart from those that are runnin
     expect.stringMatching(/^Brokers 1, 2 and 3: .* Broker 3 is not in sync .* started first\.$/),
   ]);
 });
+
+test('a broker in a batch that may be down is to be started first', () => {
+  const cluster = clusterOf(t(1, { replicas: [1, 2, 3], isr: [1, 2] }));
+  const { caveats } = describePlan(cluster, restartPlan(cluster, new Map()), new Map());
+  expect(caveats).toContainEqual(expect.stringMatching(/^Broker 3 is not in sync .* first\.$/));
+});

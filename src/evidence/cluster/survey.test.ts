@@ -115,6 +115,12 @@ describe('an episode', () => {
     expect(kindsIn(incident().lag(60, 2).shutDown(70, 2))).toEqual(['lag 2', 'shutdown 2']);
   });
 
+  test('has all rejoins after a restart, also those of a follower that had lagged before it', () => {
+    const text = incident().lag(60, 2, ({ leader }) => leader === 3);
+    text.fence(600, 2).start(700, 2).rejoin([710, 711], 2);
+    expect(kindsIn(text)).toEqual(['lag 2', 'fenced 2', 'return 2']);
+  });
+
   test('does not blame an old outage for later lag', () => {
     const text = incident().fence(60, 2).start(90, 2).rejoin([100, 105], 2).lag(130, 2);
     expect(kindsIn(text.rejoin([140, 141], 2))).toEqual(['fenced 2', 'return 2', 'lag 2']);
@@ -137,6 +143,15 @@ describe('an episode', () => {
     expect([total('offline'), total('regainedLeader')]).toEqual([1, 1]);
     expect(series.map(({ offline }) => offline).join('')).toMatch(/^0+1+0+$/);
   });
+});
+
+test('the chart goes on until a later output only if the trouble does', () => {
+  const lengthOf = (text: IncidentText) => {
+    const { series } = storyIn(readEvidence(text.log + text.describe(9000)));
+    return (defined(series.at(-1)).time - defined(series[0]).time) / 1000;
+  };
+  expect(lengthOf(incident().fence(60, 2))).toBe(9000);
+  expect(lengthOf(incident().fence(60, 2).start(90, 2).rejoin([100, 101], 2))).toBeLessThan(200);
 });
 
 test('a long list keeps the episodes that did most harm', () => {

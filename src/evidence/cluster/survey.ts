@@ -64,8 +64,11 @@ export function surveyInto(
   const all = builder.finish(outages.causes);
   const episodes = mostImportant(all, EPISODES_MAX);
   for (const { time } of episodes) if (time !== null) series.cover(time);
+  const rest = layout.finish();
+  const takenAt = rest.oldestOutput?.takenAt ?? null;
+  if (takenAt !== null) series.holdUntil(takenAt);
   return {
-    layout: layout.finish(),
+    layout: rest,
     history: {
       episodes,
       omittedEpisodes: all.length - episodes.length,

@@ -8,7 +8,7 @@ import {
 import { without } from '../../explain/partition';
 import { proposalFor } from '../../explain/sequence';
 import { withBlackouts } from './inferred';
-import type { Cause, Outages } from './outages';
+import type { Cause, Outage, Outages } from './outages';
 import { isElectedOutsideIsr } from './outside-isr';
 import { Transitions, type Transition } from './transitions';
 
@@ -104,8 +104,8 @@ export function findChanges(
 }
 
 class ChangeFinder {
-  /** The followers that a leader has removed, and that are not back. */
-  private readonly lagging = new Set<number>();
+  /** The followers that a leader has removed and that are not back, each with its latest outage before that. */
+  private readonly lagging = new Map<number, Outage | undefined>();
 
   constructor(
     private readonly partition: PartitionEvidence,
@@ -121,7 +121,8 @@ class ChangeFinder {
       const cause = outage?.departure;
       const isByLeader = !wasLeader && this.isByLeader(transition);
       const isUnassigned = state.replicas?.includes(broker) === false;
-      if (cause === undefined && isByLeader && !isUnassigned) this.lagging.add(broker);
+      if (cause === undefined && isByLeader && !isUnassigned)
+        this.lagging.set(broker, this.sources.outages.latest(broker, time));
       // The unclean election has a change of its own.
       if (cause === undefined && state.unclean === true) continue;
       const ofLeader = leader === NO_LEADER ? EFFECTS.offline : EFFECTS.newLeader;
@@ -195,7 +196,9 @@ class ChangeFinder {
   private reportReturn(transition: Transition, broker: number, effect: number): void {
     const { time } = transition;
     const outage = this.sources.outages.latest(broker, time);
-    const isAfterLag = this.lagging.delete(broker);
+    // A follower that went down after its removal comes back from that outage.
+    const isAfterLag = this.lagging.has(broker) && this.lagging.get(broker) === outage;
+    this.lagging.delete(broker);
     if (outage !== undefined && !isAfterLag)
       outage.servedAt = Math.min(outage.servedAt ?? Infinity, time ?? 0);
     this.report(transition, isAfterLag ? 'lag' : (outage?.comeback ?? 'rejoin'), effect, broker);

@@ -24,6 +24,8 @@ export class SeriesBuilder {
   private from = Infinity;
   private to = -Infinity;
   private last: Condition | null = null;
+  /** The partitions whose last condition is not healthy. */
+  private troubled = 0;
 
   beginPartition(): void {
     this.last = null;
@@ -37,6 +39,7 @@ export class SeriesBuilder {
       this.steps.push(time * STEPS.length + (isUnderReplicated ? 2 : 0));
     if (isOffline !== (this.last?.isOffline ?? false))
       this.steps.push(time * STEPS.length + (isOffline ? 3 : 1));
+    this.troubled += Number(isTroubled(condition)) - Number(isTroubled(this.last));
     this.last = { time, isUnderReplicated, isOffline };
     this.cover(time);
   }
@@ -45,6 +48,11 @@ export class SeriesBuilder {
   cover(time: number): void {
     this.from = Math.min(this.from, time);
     this.to = Math.max(this.to, time);
+  }
+
+  /** Makes a series that ends in trouble go on until this time, at which an output still shows it. */
+  holdUntil(time: number): void {
+    if (this.troubled > 0) this.to = Math.max(this.to, time);
   }
 
   /** Empty unless the states have different times. */
@@ -81,4 +89,8 @@ export class SeriesBuilder {
       ...(points.at(-1)?.time === to ? [] : [{ time: to, ...counts }]),
     ];
   }
+}
+
+function isTroubled(condition: Condition | null): boolean {
+  return condition !== null && (condition.isUnderReplicated || condition.isOffline);
 }

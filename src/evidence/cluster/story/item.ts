@@ -1,7 +1,9 @@
+import { oneLine } from '../../../i18n/user-text';
 import type { SourceLine } from '../../evidence';
 import type { Tone } from '../../explain/explanation';
 import type { Lesson } from '../../explain/lessons';
-import type { PartitionId } from '../../explain/partition';
+import { partitionName, type PartitionId } from '../../explain/partition';
+import { clusterReport as t } from './messages/cluster-report';
 import type { Step } from './steps';
 
 /** An episode or a finding, in words. */
@@ -25,4 +27,12 @@ export interface Item {
 
 export function sentencesOf({ details, reasoning = [] }: Item): string[] {
   return [...details, ...reasoning];
+}
+
+/** For text without links, which has to name the example. */
+export function sentencesWithExample(item: Item): string[] {
+  const sentences = sentencesOf(item);
+  const name = item.example === null ? null : oneLine(partitionName(item.example));
+  const isNew = name !== null && !sentences.some((sentence) => sentence.includes(name));
+  return isNew ? [...sentences, t().example(name)] : sentences;
 }

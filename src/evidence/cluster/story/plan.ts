@@ -5,7 +5,7 @@ import { NO_LEADER, type Brokers } from '../../evidence';
 import { partitionsNamed, sayOf } from '../../explain/tally';
 import { brokersByZone, type Cluster, type Zones } from '../cluster';
 import type { LayoutPartition } from '../layout';
-import type { BlockedBroker, RestartPlan } from '../restart-plan';
+import type { RestartPlan } from '../restart-plan';
 import { someBrokers } from './factors';
 import { clusterStops as t } from './messages/cluster-stops';
 import { STEPS, type Step } from './steps';
@@ -45,7 +45,10 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
           },
     blocked: [...reasons].map(([reason, group]) => {
       const named = capitalized(brokersNamed(group.map(({ broker }) => broker)));
-      return paragraph([t().blocked(named, reason), ...mayBeDown(cluster, group)]);
+      const needed = group.flatMap((each) =>
+        each.reason === 'offline' || each.reason === 'belowMinIsr' ? each.broker : [],
+      );
+      return paragraph([t().blocked(named, reason), ...mayBeDown(cluster, needed)]);
     }),
     warnings: (['staysOffline', 'shouldWait', 'goesOffline', 'rejectsWrites'] as const).flatMap(
       (fate) => {
@@ -64,6 +67,10 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
             ...(missing.size > 0
               ? [t().missingNow(someBrokers(cluster.brokers.filter((id) => missing.has(id))))]
               : []),
+            ...mayBeDown(
+              cluster,
+              batches.flat().filter((id) => missing.has(id)),
+            ),
             ...onlyTopicOf(cluster),
             t().planScope,
           ],
@@ -78,11 +85,9 @@ function summaryOf({ brokers }: Cluster, { batches, blocked, unprotected }: Rest
     : t().planWithWarnings(brokers.length, batches.length, unprotected.length);
 }
 
-/** “Must not be stopped” is no advice for a broker that has stopped already. */
-function mayBeDown({ serving }: Cluster, blocked: readonly BlockedBroker[]): string[] {
-  const idle = blocked.flatMap(({ broker, reason }) =>
-    (reason === 'offline' || reason === 'belowMinIsr') && !serving.has(broker) ? broker : [],
-  );
+/** Neither “restart it” nor “do not stop it” is advice for a broker that has stopped already. */
+function mayBeDown({ serving }: Cluster, brokers: Brokers): string[] {
+  const idle = brokers.filter((broker) => !serving.has(broker));
   return idle.length === 0 ? [] : [t().mayBeDown(capitalized(someBrokers(idle)), idle.length)];
 }
 

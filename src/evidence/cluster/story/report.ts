@@ -11,7 +11,7 @@ import { restartPlan } from '../restart-plan';
 import { brokerTable } from './broker-table';
 import { chartOf, MARK_RADIUS } from './chart';
 import { pointName } from './findings';
-import { sentencesOf, type Item } from './item';
+import { sentencesWithExample, type Item } from './item';
 import { clusterReport as t } from './messages/cluster-report';
 import { clusterStops } from './messages/cluster-stops';
 import { nextSteps } from './messages/next-steps';
@@ -71,16 +71,14 @@ export function reportOf(
 }
 
 function itemBlocks(item: Item, numbering: string, pageUrl: string): string[] {
-  const { time, title, example, lines, steps, lesson } = item;
+  const { time, title, lines, steps, lesson } = item;
   const when = time === null ? null : timeParts(time);
   const quoted = lines
     .filter(({ file }) => file !== '')
     .map(({ file, line, text: quote }) => `${file}:${line}: ${quote.replaceAll('\t', ' ')}`);
   return [
     `### ${numbering}${text(when ? t().labelled(`${when.date} ${when.clock.slice(0, 8)}`, title) : title)}`,
-    text(
-      paragraph([...sentencesOf(item), ...(example ? [t().example(partitionName(example))] : [])]),
-    ),
+    text(paragraph(sentencesWithExample(item))),
     ...(quoted.length > 0 ? [code(quoted)] : []),
     ...steps.flatMap(stepBlocks),
     `[${t().lesson}](<${pageUrl}${lessonHash(lesson)}>)`,

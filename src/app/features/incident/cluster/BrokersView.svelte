@@ -19,6 +19,11 @@
   const id = $props.id();
   /** The broker whose missing ISRs are listed. */
   let opened = $state<number | null>(null);
+  let zoneCard = $state<HTMLElement>();
+
+  export function focusZoneForm(): void {
+    zoneCard?.querySelector('input')?.focus();
+  }
 </script>
 
 <section class="card">
@@ -95,7 +100,7 @@
   {/each}
   {#if !hasAllZones}<p>{clusterPage().zonesUnknown}</p>{/if}
 </section>
-<section class="card">
+<section class="card" bind:this={zoneCard}>
   <h2>{clusterPage().assignZonesTitle}</h2>
   <ZoneForm {incident} />
 </section>

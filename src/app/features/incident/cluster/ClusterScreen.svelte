@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { flushSync } from 'svelte';
   import { reportOf } from '../../../../evidence/cluster/story/report';
   import { storyOf } from '../../../../evidence/cluster/story/story';
   import { adviceOn } from '../../../../evidence/explain/restart';
@@ -40,11 +41,18 @@
     { value: 'partitions', name: incidentPage().allPartitionsLink(partitions.ids.length) },
   ]);
   let switcher = $state<HTMLElement>();
+  let brokersView = $state<{ focusZoneForm(): void }>();
 
-  /** For a button in one view that opens another, and so disappears. */
-  function show(tab: ClusterTab): void {
-    choices.tab = tab;
-    switcher?.querySelectorAll('button')[tabs.findIndex(({ value }) => value === tab)]?.focus();
+  // The buttons that call these two disappear with their view, so the focus needs a new place.
+  function showPlan(): void {
+    choices.tab = 'plan';
+    switcher?.querySelectorAll('button')[tabs.findIndex(({ value }) => value === 'plan')]?.focus();
+  }
+
+  function showZoneForm(): void {
+    choices.tab = 'brokers';
+    flushSync();
+    brokersView?.focusZoneForm();
   }
 
   function saveReport(): void {
@@ -77,10 +85,10 @@
   {#if choices.tab === 'story'}
     <div class="columns">
       <StoryView {story} {incident} {isInDoubt} />
-      <WhatIfCard {incident} {advice} onshow={show} />
+      <WhatIfCard {incident} {advice} onassignzones={showZoneForm} onplan={showPlan} />
     </div>
   {:else if choices.tab === 'brokers'}
-    <BrokersView {story} {incident} {isInDoubt} />
+    <BrokersView bind:this={brokersView} {story} {incident} {isInDoubt} />
   {:else if choices.tab === 'plan'}
     <PlanView {incident} {advice} />
   {:else}

@@ -5,7 +5,6 @@
   import type { Incident } from '../incident.svelte';
   import InputDoubts from '../InputDoubts.svelte';
   import BrokerTiles from './BrokerTiles.svelte';
-  import type { ClusterTab } from './choices.svelte';
   import { clusterPage as t } from './messages/cluster-page';
   import StopResult from './StopResult.svelte';
   import WatchButton from './WatchButton.svelte';
@@ -13,9 +12,10 @@
   interface Props {
     readonly incident: Incident;
     readonly advice: RestartAdvice | null;
-    readonly onshow: (tab: ClusterTab) => void;
+    readonly onassignzones: () => void;
+    readonly onplan: () => void;
   }
-  const { incident, advice, onshow }: Props = $props();
+  const { incident, advice, onassignzones, onplan }: Props = $props();
   const { cluster, choices } = $derived(incident);
   const isChosen = $derived(choices.stopped.length > 0);
   let heading = $state<HTMLElement>();
@@ -36,13 +36,7 @@
         choices.zones.size > 0 ? t().chooseBrokersOrZone : t().chooseBrokers,
       ])}
       {#if choices.zones.size === 0}
-        <button
-          type="button"
-          class="link"
-          onclick={() => {
-            onshow('brokers');
-          }}
-        >
+        <button type="button" class="link" onclick={onassignzones}>
           {t().assignZonesTitle}
         </button>
       {/if}
@@ -54,12 +48,7 @@
   </div>
   <div class="buttons">
     {#if isChosen}<WatchButton {incident} />{/if}
-    <button
-      type="button"
-      onclick={() => {
-        onshow('plan');
-      }}
-    >
+    <button type="button" onclick={onplan}>
       {t().planButton}
     </button>
   </div>

@@ -32,7 +32,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   electionOutsideIsr: 'An election that may have been unclean',
   reassignment: 'A reassignment moves replicas',
 
-  noChanges: 'The input shows no change of a partition for this.',
+  noChanges: 'No line shows an effect on any partition.',
   unseen: (count: number) =>
     `The input shows no change for ${counted(count, 'other partition')} with a replica there, so these counts may be too low.`,
   lostReplica: (count: number) =>
@@ -53,7 +53,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
     `${counted(count, 'partition gets', 'partitions get')} a replica back within ${length}.`,
   reassigned: (count: number) => `The ISR changes in ${counted(count, 'partition')}.`,
 
-  fitsCrash: 'This fits a crash.',
+  fitsCrash: 'The outage fits a crash.',
   signsOfCrash: 'A new process starts later, and no controlled shutdown is logged.',
   fitsAnyOutage: 'A crash, a long pause or a network fault would all fit.',
   stoppedTooEarly: (brokers: string, size: number) =>

@@ -62,7 +62,7 @@ export const clusterStops = messages('cluster-stops', {
   offlineReason: (partitions: string) => `There is no leader for ${partitions}.`,
   mayBeDown: (brokers: string, size: number) =>
     `${brokers} ${size === 1 ? 'is' : 'are'} not in sync for any partition. A broker that is down should be started first.`,
-  warningsTitle: 'Cannot survive any restart',
+  warningsTitle: 'Interrupted by any restart',
   staysOffline: (partitions: string) =>
     `There is no leader for ${partitions} already, and a restart delays the recovery.`,
   shouldWait: (partitions: string) =>

@@ -51,7 +51,7 @@ export const clusterStops: Translation<typeof english> = {
   belowMinIsrReason: (partitions) => `${partitions} 的 ISR 已经小于 min.insync.replicas。`,
   offlineReason: (partitions) => `${partitions} 没有 leader。`,
   mayBeDown: (brokers) => `${brokers} 在任何分区中都未同步。已宕机的 broker 应当先启动。`,
-  warningsTitle: '经不起任何重启的分区',
+  warningsTitle: '任何重启都会中断服务的分区',
   staysOffline: (partitions) => `${partitions} 已经没有 leader，重启会推迟其恢复。`,
   shouldWait: (partitions) =>
     `唯一的同步副本重启期间，${partitions} 会离线。等缺失的 follower 重新加入后再重启即可避免。`,

@@ -55,9 +55,10 @@ export const commonFactors = messages('common-factors', {
   nothingInCommon:
     'No broker, zone, log directory or topic stands out, which fits a cluster-wide overload or several separate faults.',
 
-  consumerGroups: '__consumer_offsets is affected, so some consumer groups cannot commit offsets.',
-  transactions: '__transaction_state is affected, so some transactions cannot begin or commit.',
-  schemaRegistry: '_schemas is affected, so Schema Registry cannot register schemas.',
+  consumerGroups:
+    'While __consumer_offsets is affected, some consumer groups cannot commit offsets.',
+  transactions: 'While __transaction_state is affected, some transactions cannot begin or commit.',
+  schemaRegistry: 'While _schemas is affected, Schema Registry cannot register schemas.',
   connect:
     'One of the topics is named like Kafka Connect’s own, so connectors may be unable to save their state.',
 });
