@@ -1,5 +1,17 @@
-import type { FrameIndex } from '../core/ids';
-import { blockOf, frameCount, framesBetween, framesOfBlock, type Track } from './track';
+import { isLive, type Command } from '../core/command';
+import type { FrameIndex, Ms, StepNumber } from '../core/ids';
+import type { ObservedFrame } from './situations';
+import {
+  appendingStep,
+  blockOf,
+  frameCount,
+  frameOf,
+  framesBetween,
+  framesOfBlock,
+  lastFrameOf,
+  stepOf,
+  type Track,
+} from './track';
 import type { Frame } from './frame';
 import { beforeGap, trafficOfBlock, type Traffic } from './traffic';
 import type { TimelineModel } from './timeline-model';
@@ -12,6 +24,17 @@ const BLOCKS_KEPT_MIN = 4;
 /** Of a long wait without frames, only the traffic of this many blocks at each end is replayed. */
 const IDLE_BLOCKS_REPLAYED = 2;
 
+/** The newest steps whose frames are kept as they were recorded, and how many frames such a step may have. */
+const STEPS_KEPT = 32;
+const STEP_FRAMES_MAX = 128;
+
+interface KeptStep<State> {
+  readonly first: FrameIndex;
+  readonly recorded: readonly ObservedFrame<State>[];
+  /** Made from `recorded` when they are first wanted. */
+  frames?: readonly Frame[];
+}
+
 /** What travelled in a block while it had frames up to `to` (exclusive). */
 interface BlockTraffic {
   readonly to: FrameIndex;
@@ -22,12 +45,17 @@ interface BlockTraffic {
  * Frames of a track, replayed a block (the steps between two checkpoints) at a time. Moving on by a frame then
  * costs nothing, and a jump costs one block at most, whatever the length of the run: it is replayed as far as the jump
  * needs, and whole when more of it is wanted.
+ *
+ * A `runUntil` step handles thousands of messages for a few frames, and replaying a later step of its block would
+ * run it again. From the first such step on, the frames of the newest steps are therefore kept as they were recorded.
  */
 export class FrameCache<State> {
   private readonly track: Track<State>;
   private readonly model: TimelineModel<State>;
   /** Least recently used first. */
   private readonly blocks = new Map<number, readonly Frame[]>();
+  /** Oldest first. */
+  private readonly steps = new Map<StepNumber, KeptStep<State>>();
   private readonly traffics = new Map<number, BlockTraffic>();
   /** The traffic of several blocks that was asked for last. */
   private joined: { readonly key: string; readonly traffic: Traffic } | null = null;
@@ -37,9 +65,28 @@ export class FrameCache<State> {
     this.model = model;
   }
 
+  /** {@link appendingStep} on the track. */
+  *appending(command: Command): Generator<Ms, void> {
+    const { track, model, steps } = this;
+    if (isLive(command) || (command.type !== 'runUntil' && steps.size === 0)) {
+      yield* appendingStep(track, model, command);
+      return;
+    }
+    const first = frameCount(track);
+    const recorded: ObservedFrame<State>[] = [];
+    const isShort = (): boolean => frameCount(track) - first <= STEP_FRAMES_MAX;
+    yield* appendingStep(track, model, command, (frames) => {
+      if (isShort()) recorded.push(...frames);
+    });
+    if (!isShort()) return;
+    steps.set(track.commands.length, { first, recorded });
+    const [oldest] = steps.keys();
+    if (steps.size > STEPS_KEPT && oldest !== undefined) steps.delete(oldest);
+  }
+
   /** Frame `index`; throws RangeError outside the track. */
   at(index: FrameIndex): Frame {
-    const frames = index < 0 ? [] : this.blockAt(index);
+    const frames = index < 0 ? [] : this.framesAround(index, index + 1);
     const frame = frames[index - (frames[0]?.index ?? 0)];
     if (frame === undefined) {
       throw new RangeError(`no frame ${index} in a run of ${frameCount(this.track)}`);
@@ -52,7 +99,7 @@ export class FrameCache<State> {
     const found: Frame[] = [];
     const to = Math.min(range.to, frameCount(this.track));
     for (let from = Math.max(0, range.from); from < to;) {
-      const block = this.blockAt(from, to);
+      const block = this.framesAround(from, to);
       const start = block[0]?.index ?? 0;
       const part = block.slice(from - start, to - start);
       for (const frame of part) found.push(frame);
@@ -89,12 +136,16 @@ export class FrameCache<State> {
     for (const [block, frames] of this.blocks) {
       if ((frames.at(-1)?.index ?? Infinity) < frameCount(copy)) cache.blocks.set(block, frames);
     }
+    for (const [step, kept] of this.steps) {
+      if (step <= copy.commands.length) cache.steps.set(step, kept);
+    }
     return cache;
   }
 
-  /** Forgets block `first` and all later ones, which were run again. */
+  /** Forgets block `first` and all later ones, which were run again as part of the last step. */
   forgetFrom(first: number): void {
     this.joined = null;
+    this.steps.delete(this.track.commands.length);
     for (const kept of [this.blocks, this.traffics]) {
       for (const block of kept.keys()) if (block >= first) kept.delete(block);
     }
@@ -132,8 +183,25 @@ export class FrameCache<State> {
     return fresh.traffic;
   }
 
+  /** Consecutive frames that include `index`; `to` (exclusive) is what is wanted. */
+  private framesAround(index: FrameIndex, to: FrameIndex): readonly Frame[] {
+    const { track, model, steps } = this;
+    if (steps.size === 0) return this.blockAt(index, to);
+    const step = stepOf(track, index);
+    const kept = steps.get(step);
+    if (kept !== undefined) {
+      kept.frames ??= this.named(
+        kept.recorded.map((frame, at) => frameOf(model, frame, kept.first + at, step)),
+      );
+      return kept.frames;
+    }
+    const nextKept = [...steps.keys()].find((each) => each > step);
+    const end = nextKept === undefined ? to : Math.min(to, lastFrameOf(track, nextKept - 1) + 1);
+    return this.blockAt(index, end);
+  }
+
   /** The frames of the block of `index` from its first on, at least to `index`; `to` (exclusive) is what is wanted. */
-  private blockAt(index: FrameIndex, to = index + 1): readonly Frame[] {
+  private blockAt(index: FrameIndex, to: FrameIndex): readonly Frame[] {
     if (index >= frameCount(this.track)) return [];
     const block = blockOf(this.track, index);
     const known = this.blocks.get(block);
@@ -147,8 +215,12 @@ export class FrameCache<State> {
   private replay(block: number, until: FrameIndex): readonly Frame[] {
     const { track, model } = this;
     const { from, to } = framesOfBlock(track, block);
-    const frames = framesBetween(track, model, { from, to: Math.min(to, until) });
-    const [onlyPartition, ...others] = model.partitions?.namesOf(track.head.state) ?? [];
+    return this.named(framesBetween(track, model, { from, to: Math.min(to, until) }));
+  }
+
+  /** Adds the partition's name in a run whose only partition has one. */
+  private named(frames: readonly Frame[]): readonly Frame[] {
+    const [onlyPartition, ...others] = this.model.partitions?.namesOf(this.track.head.state) ?? [];
     if (onlyPartition === undefined || others.length > 0) return frames;
     return frames.map((frame) => ({ ...frame, onlyPartition }));
   }

@@ -1,10 +1,12 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import type { Command } from '../core/command';
 import { kafkaDefaults } from '../models/kafka/defaults';
 import { InputError } from '../core/model';
 import { openTrack } from '../models/load';
 import { miniKafka } from '../models/minikafka/model';
 import { MINIKAFKA_LOAD } from '../bench/long-run';
+import { kafka } from '../models/kafka/model';
+import { appendStep, createTrack, framesBetween } from './track';
 import { openTrackOf, type TrackHandle } from './track-handle';
 
 function run(steps: number): TrackHandle {
@@ -116,6 +118,41 @@ describe('a track handle', () => {
     const grown = track.traffic(all).travels;
     expect(grown.length).toBeGreaterThan(first.length);
     expect(grown.slice(0, first.length)).toEqual(first);
+  });
+
+  describe('with steps that run until the cluster has settled', () => {
+    const brokers = [1, 2, 3];
+    const config = { ...MINIKAFKA_LOAD.config, brokers, kafka: kafkaDefaults(brokers) };
+    const settle: Command = { type: 'runUntil', until: { kind: 'settled' }, limitMs: 120_000 };
+    const crash = (node: number): Command => ({ type: 'crash', node });
+
+    function replayed(commands: readonly Command[]) {
+      const track = createTrack(kafka, config);
+      for (const command of commands) appendStep(track, kafka, command);
+      return framesBetween(track, kafka, { from: 0, to: Infinity });
+    }
+
+    test('gives the frames of a replay without running those steps again', () => {
+      const decide = vi.fn(kafka.decide.bind(kafka));
+      const track = openTrackOf({ ...kafka, decide }, config);
+      for (const command of [crash(1), settle, crash(2), settle]) track.perform(command);
+      decide.mockClear();
+      expect(allFrames(track)).toMatchObject(replayed(track.commands));
+      expect(decide.mock.calls.map(([, command]) => command)).toEqual([crash(1)]);
+      expect(() => track.frame(track.frameCount)).toThrow(RangeError);
+    });
+
+    test('gives a branch and a replaced step their own frames', () => {
+      const track = openTrackOf(kafka, config);
+      for (const command of [crash(1), settle]) track.perform(command);
+      const branch = track.upTo(1);
+      branch.perform(crash(2));
+      expect(allFrames(branch)).toMatchObject(replayed(branch.commands));
+      track.perform({ type: 'runUntil', until: { kind: 'isrChange' }, limitMs: 300_000 });
+      expect(track.isSplit(3)).toBe(true);
+      track.replaceClock({ type: 'advanceClock', ms: 1_000 });
+      expect(allFrames(track)).toMatchObject(replayed(track.commands));
+    });
   });
 
   test('is refused for an unknown model and for a configuration that the model refuses', async () => {

@@ -7,6 +7,7 @@ import type { Invariant, Situation } from '../core/invariant';
 import type { ClusterConfig, EventGroup, Explanation, Selection } from '../core/model';
 import type { ClusterView } from '../core/view';
 import type { Aim, WhyNot } from '../core/why-not';
+import { finish } from './finish';
 import { FrameCache } from './frame-cache';
 import { lastChanges } from './metric-changes';
 import { OnePartition } from './partitions/one-partition';
@@ -15,8 +16,6 @@ import type { Violation } from './record-frame';
 import { emptyRows, lowestLogEnd, truncateRows, type Rows } from './rows';
 import { currentSituation } from './situations';
 import {
-  appendingStep,
-  appendStep,
   blockOf,
   createTrack,
   frameCount,
@@ -250,9 +249,9 @@ function handleOf<State>(
     },
     frame: (index) => cache.at(index),
     perform: (command) => {
-      appendStep(track, model, command);
+      finish(cache.appending(command));
     },
-    performing: (command) => appendingStep(track, model, command),
+    performing: (command) => cache.appending(command),
     frameCountsAhead: (command) => frameCountsAhead(track, model, command),
     isSplit: (step) => isSplit(track, step),
     replaceClock(command) {

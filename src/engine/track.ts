@@ -100,14 +100,18 @@ export function appendStep<State>(
   finish(appendingStep(track, model, command));
 }
 
+type FramesListener<State> = (frames: readonly ObservedFrame<State>[]) => void;
+
 /**
  * Like {@link appendStep}, but yields after each slice with the cluster time of the step that has passed. Until it is
- * done, only the size of the track may be read. Leaving it early removes the step again.
+ * done, only the size of the track may be read. Leaving it early removes the step again. `onFrames` gets the frames of
+ * each slice.
  */
 export function* appendingStep<State>(
   track: Track<State>,
   model: TimelineModel<State>,
   command: Command | null,
+  onFrames?: FramesListener<State>,
 ): Generator<Ms, void> {
   const { checkpoints } = track;
   const { length } = checkpoints;
@@ -115,7 +119,7 @@ export function* appendingStep<State>(
   checkpoints.push(base);
   let isDone = false;
   try {
-    yield* runSlices(track, model, command, base);
+    yield* runSlices(track, model, command, base, onFrames);
     isDone = true;
   } finally {
     if (!isDone) {
@@ -313,6 +317,7 @@ function* runSlices<State>(
   model: TimelineModel<State>,
   command: Command | null,
   base: StepCheckpoint<State>,
+  onFrames?: FramesListener<State>,
 ): Generator<Ms, void> {
   const { step } = base;
   const start = base.start ?? base.state;
@@ -321,7 +326,7 @@ function* runSlices<State>(
   for (let from = base.position; ;) {
     const position = sliceEnd(command, from);
     const slice = { step, command, start: from === 0 ? null : start, from, to: position };
-    if (record(track, model, slice) || position === null) break;
+    if (record(track, model, slice, onFrames) || position === null) break;
     from = position;
     const passedMs =
       live === null
@@ -341,11 +346,13 @@ function record<State>(
   track: Track<State>,
   model: TimelineModel<State>,
   slice: Slice<State>,
+  onFrames?: FramesListener<State>,
 ): boolean {
   const { frames, end, endsStep } = observeSlice(model, track.head, slice);
   model.assertWellFormed(end.state, slice.command === null ? undefined : track.head.state);
   for (const frame of frames) recordFrame(track, model, frame);
   track.head = end;
+  onFrames?.(frames);
   return endsStep;
 }
 
@@ -405,7 +412,7 @@ export function framesBetween<State>(
   return frames;
 }
 
-function frameOf<State>(
+export function frameOf<State>(
   model: TimelineModel<State>,
   { event, before, after, partitions }: ObservedFrame<State>,
   index: FrameIndex,
