@@ -48,6 +48,9 @@ export const challengeVerdict = messages('challenge-verdict', {
     `the consumer does not read from broker ${broker}, and the leader redirects it only to an ISR member`,
   keepReadReplica: (broker: Value) =>
     `keep broker ${broker} running and connected to the clients, and leave the leader alone`,
+  readReplicaUnreachable: (broker: Value) =>
+    `the consumer cannot reach broker ${broker}, so it does not read from that broker`,
+  reconnectBroker: (broker: Value) => `restore broker ${broker}’s connections`,
   solvedReleased:
     'This attempt solved an earlier version of the challenge. Try again for the new one.',
 });

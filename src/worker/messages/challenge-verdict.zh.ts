@@ -43,5 +43,7 @@ export const challengeVerdict: Translation<typeof english> = {
   lostReadReplica: (broker) =>
     `消费者没有从 broker ${broker} 读取，而 leader 只会把它重定向到 ISR 成员`,
   keepReadReplica: (broker) => `让 broker ${broker} 保持运行并与客户端连通，也不要动 leader`,
+  readReplicaUnreachable: (broker) => `消费者连不上 broker ${broker}，所以没有从它读取`,
+  reconnectBroker: (broker) => `恢复 broker ${broker} 的连接`,
   solvedReleased: '这次尝试完成的是旧版挑战。想做新的挑战，请再试一次。',
 };

@@ -1,4 +1,5 @@
 /** Advice on the facts that a person arranges: where replicas are, whether they are throttled, and who serves a consumer. */
+import type { EndPoint } from '../../core/ids';
 import type { ClusterView } from '../../core/view';
 import type { WhyNot } from '../../core/why-not';
 import type { Expectation } from '../../lessons/scenario';
@@ -21,22 +22,28 @@ export function whyNotPlaced(
       : (controllerFault(view) ?? act(t().stillThrottled, t().removeThrottle));
   }
   for (const [client, broker] of Object.entries(readReplicas)) {
-    if (broker === null || view.partition.isr.includes(broker)) continue;
-    if (!unmet.includes(`readReplicas.${client}`)) continue;
-    const reason = t().lostReadReplica(broker);
-    return { reason, remedy: t().keepReadReplica(broker), needs: 'newAttempt' };
+    if (broker === null || !unmet.includes(`readReplicas.${client}`)) continue;
+    if (!view.partition.isr.includes(broker)) {
+      const reason = t().lostReadReplica(broker);
+      return { reason, remedy: t().keepReadReplica(broker), needs: 'newAttempt' };
+    }
+    if (isBlocked(view, 'client', broker) || isBlocked(view, broker, 'client'))
+      return act(t().readReplicaUnreachable(broker), t().reconnectBroker(broker));
   }
   return null;
 }
 
 /** Why an operator's request would not be carried out. */
-function controllerFault({ controller, links }: ClusterView): WhyNot | null {
+function controllerFault(view: ClusterView): WhyNot | null {
+  const { controller } = view;
   if (controller?.state === 'paused') return act(t().controllerPaused, t().resumeController);
   if (controller?.state === 'crashed') return act(t().controllerDown, t().restartController);
-  const isUnreachable = links.some(
-    ({ from, to, state }) => from === 'client' && to === 'controller' && state !== 'open',
-  );
+  const isUnreachable = isBlocked(view, 'client', 'controller');
   return isUnreachable ? act(t().controllerUnreachable, t().reconnectController) : null;
+}
+
+function isBlocked({ links }: ClusterView, from: EndPoint, to: EndPoint): boolean {
+  return links.some((link) => link.from === from && link.to === to && link.state !== 'open');
 }
 
 function act(reason: string, remedy: string): WhyNot {

@@ -47,15 +47,16 @@ function joinObstacle(state: KafkaState, partition: Registration, broker: Broker
     processObstacle(state, own) ??
     logDirObstacle(state, own) ??
     leadershipObstacle(state, partition);
-  const pair = followed(state, partition, broker);
-  if (first !== null || pair === null) return first ?? wait(t().leaderMissesReplica(broker));
-  const { leader, remote } = pair;
+  if (first !== null || partition.leader === null) return first ?? wait(t().noLeader);
   const fault =
-    fetchFault(state, broker, leader.brokerId) ??
+    fetchFault(state, broker, partition.leader) ??
     (isActive(state.controller.image, broker) ? null : sessionObstacle(state, broker)) ??
-    sessionObstacle(state, leader.brokerId) ??
-    fetchObstacle(state, broker, leader.brokerId);
-  if (fault !== null) return fault;
+    sessionObstacle(state, partition.leader);
+  const pair = followed(state, partition, broker);
+  if (fault !== null || pair === null) return fault ?? wait(t().leaderMissesReplica(broker));
+  const { leader, remote } = pair;
+  const delay = fetchObstacle(state, broker, leader.brokerId);
+  if (delay !== null) return delay;
   if (!isActive(brokerState(state, leader.brokerId).image, broker))
     return about(broker, wait(t().stillFenced(broker), t().awaitUnfencing));
   if ((leader.leading?.proposal ?? null) !== null) return wait(t().changeInFlight);
