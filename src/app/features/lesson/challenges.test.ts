@@ -7,13 +7,13 @@ import { defined } from '../../../core/testing/defined';
 import type { TrackHandle } from '../../../engine/track-handle';
 import { nonStandardWording } from '../../../i18n/testing/dialect';
 import { stepOfLabel } from '../../../lessons/check';
-import { openTrack } from '../../../models/load';
 import { challengeVerdict } from '../../../worker/messages/challenge-verdict';
 import type { Verdict } from '../../../worker/protocol';
 import { clockAfterAction, verdictOf } from '../../../worker/scenarios/verdict';
 import { menuOf } from '../sandbox/menu';
 import type { MenuItem } from '../sandbox/menu-item';
 import { ATTEMPTS } from './testing/attempts';
+import { openFingerprinted } from './testing/fingerprinted-run';
 import { commandsFor } from './testing/follow-advice';
 
 /** Otherwise, of the first actions that get the same answer, only one is followed by every second action. */
@@ -54,6 +54,18 @@ const UNUSUAL: readonly (readonly Command[])[] = [
     { type: 'slowLogDir', broker: 2, delayMs: 60_000 },
   ],
 ];
+/** The same for a single lesson. */
+const UNUSUAL_IN: Readonly<Record<string, typeof UNUSUAL>> = {
+  // The follower rejoins the ISR, but the consumer cannot reach it.
+  'reading-from-a-follower': [
+    [
+      { type: 'disconnect', node: 3, peer: 'client' },
+      { type: 'slowLogDir', broker: 3, delayMs: 60_000 },
+    ],
+  ],
+  // The cluster settles before the leader has learned of the new replica.
+  'moving-a-replica': [[{ type: 'disconnect', node: 3 }]],
+};
 
 function commandsIn(items: readonly MenuItem[]): readonly Command[] {
   return items.flatMap(({ action, unavailable }) => {
@@ -90,95 +102,130 @@ function secondActions(id: string, track: TrackHandle): readonly Command[] {
   return actions.filter(({ type }) => type === 'shutdown' || type === 'electLeader');
 }
 
+/** The verdicts that a learner gets who follows the advice. Null means that the challenge is solved. */
+type Verdicts = readonly (Verdict | null)[];
+
+const textOf = ({ reason, remedy }: Verdict): string => `${reason}; ${remedy}`;
+
+/** The advice that led neither to a solution nor to a new attempt; none if it did. */
+function endlessAdvice(verdicts: Verdicts): readonly string[] {
+  const open = verdicts.filter((verdict) => verdict !== null && verdict.needs !== 'newAttempt');
+  return open.length < verdicts.length ? [] : open.map((verdict) => textOf(defined(verdict)));
+}
+
 describe.each(COURSE)('the challenge of %s', (id) => {
   const lesson = defined(scenarios.find((scenario) => scenario.id === id));
   const { from } = defined(lesson.conclusion).challenge;
+  const { track: start, perform } = openFingerprinted(lesson);
+  const steps = from === undefined ? undefined : stepOfLabel(lesson)(from);
+  for (const { command } of lesson.steps.slice(0, steps)) start.perform(command);
+  /** Advice that has ended, by the fingerprint of the attempt before the clock ran. Many actions commute. */
+  const ended = new Map<string, Verdicts>();
 
-  async function after(before: TrackHandle, action: Command): Promise<TrackHandle> {
+  async function after(before: TrackHandle, ...actions: readonly Command[]): Promise<TrackHandle> {
     const track = before.upTo(before.commands.length);
-    track.perform(action);
-    track.perform(await clockAfterAction(lesson, track));
-    return track;
-  }
-
-  async function atStart(): Promise<TrackHandle> {
-    const track = await openTrack(lesson.modelId, lesson.config);
-    const steps = from === undefined ? undefined : stepOfLabel(lesson)(from);
-    for (const { command } of lesson.steps.slice(0, steps)) track.perform(command);
-    return track;
-  }
-
-  /** The advice that led neither to a solution nor to a new attempt; none if it did. */
-  async function endlessAdvice(start: TrackHandle): Promise<readonly string[]> {
-    const given: string[] = [];
-    let track = start;
-    while (given.length < ADVICE_STEPS_MAX) {
-      const verdict = await verdictOf(lesson, track);
-      if (verdict === null || verdict.needs === 'newAttempt') return [];
-      given.push(`${verdict.reason}; ${verdict.remedy}`);
-      if (verdict.needs === 'time') break;
-      for (const command of commandsFor(verdict.remedy, track.end.view))
-        track = await after(track, command);
+    for (const action of actions) {
+      track.perform(action);
+      track.perform(await clockAfterAction(lesson, track));
     }
-    return given;
+    return track;
+  }
+
+  async function verdictsAt(track: TrackHandle, most = ADVICE_STEPS_MAX): Promise<Verdicts> {
+    const verdict = await verdictOf(lesson, track);
+    if (verdict?.needs !== 'action' || most === 1) return [verdict];
+    const remedy = commandsFor(verdict.remedy, track.end.view);
+    return [verdict, ...(await verdictsAfter(track, remedy, most - 1))];
+  }
+
+  async function verdictsAfter(
+    before: TrackHandle,
+    actions: readonly Command[],
+    most = ADVICE_STEPS_MAX,
+  ): Promise<Verdicts> {
+    const track = await after(before, ...actions.slice(0, -1));
+    const fingerprint = perform(track, defined(actions.at(-1)));
+    const known = ended.get(fingerprint);
+    if (known !== undefined) return known.slice(0, most);
+    track.perform(await clockAfterAction(lesson, track));
+    const verdicts = await verdictsAt(track, most);
+    if (endlessAdvice(verdicts).length === 0) ended.set(fingerprint, verdicts);
+    return verdicts;
   }
 
   test.each(['right', 'wrong'] as const)('tells the %s attempts from the others', async (kind) => {
-    const start = await atStart();
     for (const actions of ATTEMPTS[id][kind]) {
-      let track = start;
-      for (const action of actions) track = await after(track, action);
-      const isSolved = (await verdictOf(lesson, track)) === null;
+      const isSolved = (await verdictOf(lesson, await after(start, ...actions))) === null;
       expect(isSolved, JSON.stringify(actions)).toBe(kind === 'right');
     }
   });
 
   test('has advice that ends, also after unusual attempts', async () => {
-    const start = await atStart();
-    for (const actions of UNUSUAL) {
-      let track = start;
-      for (const action of actions) track = await after(track, action);
-      expect(await endlessAdvice(track), JSON.stringify(actions)).toEqual([]);
+    for (const actions of [...UNUSUAL, ...(UNUSUAL_IN[id] ?? [])]) {
+      const verdicts = await verdictsAfter(start, actions);
+      expect(endlessAdvice(verdicts), JSON.stringify(actions)).toEqual([]);
     }
   });
 
   test('is not solved by waiting', async () => {
-    const waited = await after(await atStart(), { type: 'advanceClock', ms: 60_000 });
+    const waited = await after(start, { type: 'advanceClock', ms: 60_000 });
     expect(await verdictOf(lesson, waited)).not.toBeNull();
   });
 
-  test('has a specific answer to every sequence of up to two menu actions, and its advice ends', async () => {
-    const start = await atStart();
-    const answers = new Map<string, { verdict: Verdict; actions: Command[] }>();
-    /** The answer as a text; null if the challenge is solved. */
-    const answerTo = async (track: TrackHandle, ...actions: Command[]) => {
-      const verdict = await verdictOf(lesson, track);
-      if (verdict === null) return null;
-      const text = `${verdict.reason}; ${verdict.remedy}`;
-      if (IS_EXHAUSTIVE || !answers.has(text))
-        expect(await endlessAdvice(track), JSON.stringify(actions)).toEqual([]);
-      answers.set(text, { verdict, actions });
-      return text;
-    };
-    const followedUp = new Set<string>();
-    for (const first of menuActions(start)) {
-      const once = await after(start, first);
-      const text = await answerTo(once, first);
-      if (text === null || (followedUp.has(text) && !IS_EXHAUSTIVE)) continue;
-      followedUp.add(text);
-      for (const second of secondActions(id, once))
-        await answerTo(await after(once, second), first, second);
-    }
-    const { tryAnother, runClock } = challengeVerdict();
-    for (const [text, { verdict, actions }] of answers) {
-      const attempt = `${JSON.stringify(actions)}: ${text}`;
-      expect([tryAnother, runClock], attempt).not.toContain(verdict.remedy);
-      // The clock has run for as long as waiting could help.
-      expect(verdict.needs, attempt).not.toBe('time');
-      expect(text, attempt).toMatch(/broker|controller|ISR|acks|replica/);
-      expect(text, attempt).not.toMatch(/ELR|LEO|HW|unclean|undefined/);
-      expect(nonStandardWording(text), attempt).toEqual([]);
-    }
-    expect(answers.size).toBeGreaterThan(0);
-  }, 300_000);
+  const firstActions = menuActions(start);
+
+  test('has a menu action that does not solve it', async () => {
+    let verdict: Verdict | null = null;
+    for (const action of firstActions)
+      verdict ??= await verdictOf(lesson, await after(start, action));
+    expect(verdict).not.toBeNull();
+  });
+
+  const groups: readonly (readonly [string, readonly Command[]])[] = IS_EXHAUSTIVE
+    ? firstActions.map((first) => [JSON.stringify(first), [first]])
+    : [['any action', firstActions]];
+
+  test.each(groups)(
+    'has a specific answer to up to two menu actions that begin with %s, and its advice ends',
+    async (_, firsts) => {
+      const answers = new Map<string, { verdict: Verdict; actions: Command[] }>();
+      /** The answer as a text; null if the challenge is solved. */
+      const check = (verdicts: Verdicts, actions: Command[]): string | null => {
+        const [verdict = null] = verdicts;
+        if (verdict === null) return null;
+        expect.soft(endlessAdvice(verdicts), JSON.stringify(actions)).toEqual([]);
+        answers.set(textOf(verdict), { verdict, actions });
+        return textOf(verdict);
+      };
+      const answerTo = async (track: TrackHandle, ...actions: Command[]) => {
+        const verdict = await verdictOf(lesson, track);
+        if (verdict === null || IS_EXHAUSTIVE || !answers.has(textOf(verdict)))
+          return check(await verdictsAt(track), actions);
+        answers.set(textOf(verdict), { verdict, actions });
+        return textOf(verdict);
+      };
+      const followedUp = new Set<string>();
+      for (const first of firsts) {
+        const once = await after(start, first);
+        const text = await answerTo(once, first);
+        if (text === null || followedUp.has(text)) continue;
+        followedUp.add(text);
+        for (const second of secondActions(id, once)) {
+          if (IS_EXHAUSTIVE) check(await verdictsAfter(once, [second]), [first, second]);
+          else await answerTo(await after(once, second), first, second);
+        }
+      }
+      const { tryAnother, runClock } = challengeVerdict();
+      for (const [text, { verdict, actions }] of answers) {
+        const attempt = `${JSON.stringify(actions)}: ${text}`;
+        expect([tryAnother, runClock], attempt).not.toContain(verdict.remedy);
+        // The clock has run for as long as waiting could help.
+        expect(verdict.needs, attempt).not.toBe('time');
+        expect(text, attempt).toMatch(/broker|controller|ISR|acks|replica/);
+        expect(text, attempt).not.toMatch(/ELR|LEO|HW|unclean|undefined/);
+        expect(nonStandardWording(text), attempt).toEqual([]);
+      }
+    },
+    300_000,
+  );
 });
