@@ -152,16 +152,6 @@ export class SimulatorPage {
     await this.idle();
   }
 
-  /** Starts an empty Kafka run from the sandbox, whose own cluster never stands still. */
-  async sandbox(): Promise<void> {
-    await this.page.locator('header nav button').click();
-    await expect(this.page.getByTestId('scoreboard')).toBeVisible();
-    await this.page.getByTestId('sandbox-bar').getByRole('button', { name: 'More' }).click();
-    await this.page.getByRole('menuitem', { name: 'New empty Apache Kafka run' }).click();
-    await expect(this.page.getByTestId('scoreboard')).toBeHidden();
-    await this.idle();
-  }
-
   /** Opens the action menu of a mark on the stage and chooses Inspect. */
   async inspect(mark: Locator): Promise<void> {
     await mark.press('Enter');

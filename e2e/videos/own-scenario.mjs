@@ -28,7 +28,8 @@ export default {
     };
 
     await tour.chapter('The sandbox');
-    await click(page.getByRole('navigation'), 'Sandbox');
+    await tour.say('Press B to branch off a scenario. From there you can start an empty run.');
+    await tour.press('b');
     await tour.click(bar.getByRole('button', { name: /^More/ }), '“More”');
     await choose('New empty Apache Kafka run');
     await tour.say('Three empty replicas are in the ISR. The clock is paused.');
