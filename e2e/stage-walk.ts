@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import type { Point } from '../src/app/ui/layout/geometry';
 
 /** What the main layout shows at one frame. */
 export interface StageSnapshot {
@@ -28,6 +29,19 @@ export async function walkStage(
       };
       const isFirefox = navigator.userAgent.includes('Firefox');
 
+      /** In the cluster view, a message's label lies on its arrow, and hides it with an opaque background. */
+      const isBehindLabel = (arrow: Element, { x, y }: Point, text: Element): boolean => {
+        const background = text.previousElementSibling;
+        if (!background?.matches('[data-testid="cluster-view"] [data-testid="flight"] rect'))
+          return false;
+        const { fill, fillOpacity, opacity } = getComputedStyle(background);
+        const isOpaque = fill.startsWith('rgb(') && fillOpacity === '1' && opacity === '1';
+        const isAbove =
+          arrow.compareDocumentPosition(background) === Node.DOCUMENT_POSITION_FOLLOWING;
+        const { left, right, top, bottom } = background.getBoundingClientRect();
+        return isOpaque && isAbove && x > left && x < right && y > top && y < bottom;
+      };
+
       const layoutProblems = (stage: Element): readonly string[] => {
         const bounds = stage.getBoundingClientRect();
         // Firefox measures a text as high as its font's tallest accented letter, so consecutive lines would overlap.
@@ -43,6 +57,7 @@ export async function walkStage(
           .map((node) => ({
             text: node.textContent.trim(),
             box: boxOf(node),
+            node,
           }))
           .filter(({ text, box }) => text !== '' && box.width > 0);
         const problems = [...stage.querySelectorAll('svg *')]
@@ -55,10 +70,10 @@ export async function walkStage(
           const matrix = path.getScreenCTM() ?? undefined;
           return Array.from({ length: Math.floor(path.getTotalLength() / 8) }, (_, at) => {
             const { x, y } = path.getPointAtLength(8 * at + 4);
-            return new DOMPoint(x, y).matrixTransform(matrix);
+            return { path, point: new DOMPoint(x, y).matrixTransform(matrix) };
           });
         });
-        texts.forEach(({ text, box }, index) => {
+        texts.forEach(({ text, box, node }, index) => {
           const outside =
             box.left < bounds.left - 1 ||
             box.right > bounds.right + 1 ||
@@ -68,8 +83,12 @@ export async function walkStage(
           const inset = 0.2 * box.height;
           if (
             arrowPoints.some(
-              ({ x, y }) =>
-                x > box.left && x < box.right && y > box.top + inset && y < box.bottom - inset,
+              ({ path, point: { x, y } }) =>
+                x > box.left &&
+                x < box.right &&
+                y > box.top + inset &&
+                y < box.bottom - inset &&
+                !isBehindLabel(path, { x, y }, node),
             )
           )
             problems.push(`an arrow crosses: ${text}`);

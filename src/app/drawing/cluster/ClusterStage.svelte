@@ -113,12 +113,13 @@
     {/each}
     <Texts texts={operator} />
     {#each tokens as { key, arrow, tone, state } (key)}
-      <g stroke="var(--{tone})" data-testid="arrow">
+      <g stroke="var(--{tone})">
         <path
           d={arrow.line}
           fill="none"
           stroke-width="1.6"
           stroke-dasharray={state === 'moving' ? undefined : '5 4'}
+          data-testid="arrow"
         />
         {#if state !== 'lost'}<path d={arrow.head} fill="var(--{tone})" />{/if}
       </g>
