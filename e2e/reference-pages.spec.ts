@@ -1,6 +1,9 @@
 import { violationsInBothThemes } from './axe';
 import { goBack } from './history';
+import { preventFirefoxFullscreen } from './presentation';
 import { expect, test, type SimulatorPage } from './simulator-page';
+
+test.beforeEach(preventFirefoxFullscreen);
 
 const PAGES = [
   ['#/kips', 'What each KIP changed'],
