@@ -1,6 +1,7 @@
 import { violationsInBothThemes } from './axe';
 import { goBack } from './history';
 import { preventFirefoxFullscreen } from './presentation';
+import { isFullScreen } from './shared-page';
 import { expect, test, type SimulatorPage } from './simulator-page';
 
 test.beforeEach(preventFirefoxFullscreen);
@@ -49,7 +50,7 @@ test('each reference page opens by URL and by link, is accessible, and Back retu
   }
 });
 
-test('reference pages lead to runs and back', async ({ simulator, page }) => {
+test('reference pages lead to runs and back', async ({ simulator, page, browserName }) => {
   await test.step('c opens the comparisons, and Back returns', async () => {
     await simulator.open('#/kafka/slow-follower/proposed');
     await simulator.page.keyboard.press('c');
@@ -105,8 +106,11 @@ test('reference pages lead to runs and back', async ({ simulator, page }) => {
     await read(simulator, '#/kips/lost-record');
     await page.getByRole('button', { name: 'Present' }).click();
     await expect(page.getByRole('banner')).toBeHidden();
+    await expect.poll(() => isFullScreen(page)).toBe(browserName !== 'firefox');
     await page.keyboard.press('Escape');
     await expect(page.getByRole('banner')).toBeVisible();
+    // The next step resizes the window, which fails until it has left full screen.
+    await expect.poll(() => isFullScreen(page)).toBe(false);
   });
 
   await test.step('on a phone nothing is cut off sideways, and both stages are there', async () => {
