@@ -56,5 +56,7 @@
   button small {
     font-family: inherit;
     line-height: 1.1;
+    /* In Firefox, the last line's descenders reach below so tight a line box. */
+    padding-bottom: 1px;
   }
 </style>
