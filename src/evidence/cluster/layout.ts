@@ -60,6 +60,8 @@ export interface Layout {
   /** Kafka cannot have committed the state that an output shows. */
   readonly impossible: readonly PartitionId[];
   readonly notDescribed: readonly PartitionId[];
+  /** No line shows them without a leader, but their whole last ISR is down. */
+  readonly presumedOffline: readonly PartitionId[];
   readonly reassignments: readonly Reassignment[];
 }
 
@@ -71,9 +73,16 @@ export interface PartitionSink {
 export class LayoutBuilder {
   private count = 0;
   private readonly lists: Record<
-    'disputed' | 'contested' | 'troubled' | 'impossible' | 'notDescribed',
+    'disputed' | 'contested' | 'troubled' | 'impossible' | 'notDescribed' | 'presumedOffline',
     PartitionId[]
-  > = { disputed: [], contested: [], troubled: [], impossible: [], notDescribed: [] };
+  > = {
+    disputed: [],
+    contested: [],
+    troubled: [],
+    impossible: [],
+    notDescribed: [],
+    presumedOffline: [],
+  };
   private readonly reassignments: Reassignment[] = [];
   private readonly lateOutages = new Set<number>();
   private readonly rivalRows = new Map<number, RivalRow>();
@@ -81,18 +90,24 @@ export class LayoutBuilder {
 
   constructor(private readonly partitions: PartitionSink) {}
 
-  /** Returns the partition's position in the layout, or null if it has none. */
-  add(evidence: PartitionEvidence): number | null {
+  /**
+   * Returns the partition's position in the layout, or null if it has none. `awaited` is set if its whole ISR is down, to
+   * the broker that left last.
+   */
+  add(evidence: PartitionEvidence, awaited: number | null): number | null {
     const { output, rivals, last, worst, isDisputed } = presentOf(evidence);
     const { topic, partition, lastOutput } = evidence;
-    const main = worst ?? output;
+    const shown = worst ?? output;
+    const isPresumed = awaited !== null && shown !== null && shown.leader !== NO_LEADER;
+    const main = isPresumed ? { ...shown, leader: NO_LEADER, isr: [awaited], elr: null } : shown;
     const added = main === null ? null : partitionOf(evidence, main, [output, ...rivals, last]);
     const id = added ?? { topic, partition };
 
     for (const broker of evidence.lateOutages) this.lateOutages.add(broker);
     const reassignment = reassignmentOf(evidence);
     if (reassignment !== null) this.reassignments.push(reassignment);
-    if (isDisputed) this.lists.disputed.push(id);
+    if (isPresumed) this.lists.presumedOffline.push(id);
+    if (isDisputed || (isPresumed && output !== null)) this.lists.disputed.push(id);
     if (output === null) {
       if (evidence.facts.at(-1)?.kind !== 'topicDeleted') this.lists.notDescribed.push(id);
     } else if ([output, ...rivals].some(isImpossible)) this.lists.impossible.push(id);

@@ -26,7 +26,7 @@ describe('the recorded cluster', () => {
       'Broker 1 returns after a restart',
       'A preferred leader election moves leadership to broker 1',
     ]);
-    expect(story.episodes[0]?.details.join()).toContain('fits a crash');
+    expect(story.episodes[0]?.details.join()).toContain('looks like a crash');
     expect(story.episodes[0]?.lines[0]?.text).toContain('Fencing broker 1');
   });
 
@@ -171,9 +171,9 @@ describe('the story claims no more than the lines prove', () => {
   });
 
   test('a fencing that a controlled shutdown follows is no crash', () => {
-    expect(storyOfLog(incident().fence(60, 1).start(200, 1)).text).toContain('fits a crash');
+    expect(storyOfLog(incident().fence(60, 1).start(200, 1)).text).toContain('looks like a crash');
     const text = incident().fence(60, 1).shutDown(100, 1).start(200, 1);
-    expect(storyOfLog(text).text).not.toContain('fits a crash');
+    expect(storyOfLog(text).text).not.toContain('looks like a crash');
   });
 
   test('outages of different lengths give the longest as a bound', () => {
@@ -219,6 +219,23 @@ describe('the story claims no more than the lines prove', () => {
       expect(headline).toMatch(/^The outage of broker 1 took 1 partition offline, but/);
       const from = series.findIndex(({ offline }) => offline === 1);
       expect(defined(series[from + 1]).time - defined(series[from]).time).toBe(30_000);
+    });
+
+    test.each([
+      ['logs alone', ''],
+      ['an older output', `2025-03-04 10:15:05\n${topicText('t', 1, [{ replicas: [1] }])}`],
+    ])('a partition is still offline if the broker is not back, in %s', (_, older) => {
+      const story = storyIn(readEvidence(`${at(1, leads(1, 0, 0, '1'))}\n${older}${fencing}\n`));
+      expect(story.headline).toMatch(/1 partition may still be offline$/);
+      expect(story.findings.map(({ kind }) => kind)).toEqual(['offline']);
+      expect(story.text).toMatch(/this is inferred[^]*Bring back broker 1/);
+      expect(story.brokers).toMatchObject([{ status: 'fenced', leaders: 0 }]);
+    });
+
+    test('a later output with a leader ends it, although no line shows the return', () => {
+      const { series, cluster } = storyWith(at(1, leads(1, 0, 0, '1')), fencing);
+      expect(series.map(({ offline }) => offline)).toEqual([0, 1, 0]);
+      expect(countsOf(cluster).offline).toBe(0);
     });
 
     test('a partition that only a later output shows may be newer than the outage', () => {
@@ -305,6 +322,33 @@ describe('the story claims no more than the lines prove', () => {
     expect(storyOfLog(text).headline).toMatch(
       /^Broker 3 was down .* broker 2 may now be missing from \d+ ISRs$/,
     );
+  });
+
+  describe('of several outages, the headline names', () => {
+    const text = () => new IncidentText({ brokers: 3, partitions: 9 }).begin(0);
+    /** Also has `count` partitions whose only replica is on the broker. */
+    const only = (broker: number, count: number) =>
+      Array.from({ length: count }, (_, index) => {
+        const message = leads(broker, 0, 0, `${broker}`).replace('t-0', `on${broker}-${index}`);
+        return `[2025-03-04 00:00:00,000] INFO ${message}\n`;
+      }).join('');
+    const headlineOf = (input: string) => storyIn(readEvidence(input)).headline;
+
+    test('one that blocks writes now, not a worse one that is over', () => {
+      const both = text().fence(60, 3).start(160, 3).rejoin([170, 180], 3);
+      both.fence(5000, 1).fence(6000, 2);
+      expect(headlineOf(only(3, 1) + both.log + both.describe(9000))).toMatch(
+        /^Broker 2 was fenced/,
+      );
+    });
+
+    test('the one that took more partitions offline', () => {
+      const both = text().fence(60, 3).start(400, 3).rejoin([410, 420], 3);
+      both.fence(5000, 1).start(5200, 1).rejoin([5210, 5220], 1);
+      expect(headlineOf(only(3, 1) + only(1, 3) + both.log)).toMatch(
+        /^The outage of broker 1 took 3/,
+      );
+    });
   });
 
   test('the last ISR member of a partition without a leader has not returned', () => {

@@ -4,6 +4,7 @@ import { partitionName } from '../explain/partition';
 import { findChanges } from './history/changes';
 import { mostImportant, type ClusterHistory } from './history/episode';
 import { EpisodeBuilder } from './history/episode-builder';
+import { lastToLead, withBlackouts } from './history/inferred';
 import { Outages } from './history/outages';
 import { controllerLogIn } from './history/outside-isr';
 import { SeriesBuilder } from './history/series';
@@ -48,11 +49,12 @@ export function surveyInto(
   let unplaced = 0;
   let isShortened = false;
   for (const partition of partitions) {
-    const position = layout.add(partition) ?? --unplaced;
+    const steps = withBlackouts(partition, outages);
+    const position = layout.add(partition, lastToLead(steps)) ?? --unplaced;
     isShortened ||= partition.omittedStates > 0;
     writers.add(partition);
     series.beginPartition();
-    findChanges(partition, sources, {
+    findChanges(partition, steps, sources, {
       change: (change) => {
         builder.add(partition, position, change);
       },

@@ -7,7 +7,7 @@ import {
 } from '../../evidence';
 import { without } from '../../explain/partition';
 import { proposalFor } from '../../explain/sequence';
-import { withBlackouts } from './inferred';
+import type { Step } from './inferred';
 import type { Cause, Outage, Outages } from './outages';
 import { isElectedOutsideIsr } from './outside-isr';
 import { Transitions, type Transition } from './transitions';
@@ -79,13 +79,14 @@ export interface Sources {
 
 export function findChanges(
   partition: PartitionEvidence,
+  steps: readonly Step[],
   sources: Sources,
   listener: ChangeListener,
 ): void {
   const { states, facts } = partition;
   const finder = new ChangeFinder(partition, sources, listener);
   const transitions = new Transitions(partition, sources.outages);
-  for (const step of withBlackouts(partition, sources.outages)) {
+  for (const step of steps) {
     const transition = transitions.to(step);
     finder.departures(transition);
     finder.election(transition);

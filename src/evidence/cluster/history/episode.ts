@@ -66,21 +66,28 @@ export function* shrinksOf({ shrinks }: Episode) {
   }
 }
 
-/** Higher for an episode that matters more: by the worst that it did, and then by its size and length. */
-export function weightOf({ kind, counts, outage }: Episode): number {
+/** Higher for an episode that matters more: by the worst that it did, and then by how many suffered that, and for how long. */
+export function weightOf(episode: Episode): number {
+  const { kind, counts, outage } = episode;
   const harms = [
     kind === 'uncleanElection',
     kind === 'electionOutsideIsr',
     counts.offline > 0,
     counts.belowMinIsr > 0,
     kind === 'logDirFailed',
-    kind !== 'return' && outage?.ms === null,
+    isUnended(episode),
     outage?.wasPlanned === false,
   ];
   const rank = harms.includes(true) ? harms.length - harms.indexOf(true) : 0;
   const minutes = (outage?.ms?.longest ?? 0) / 60_000;
-  const size = Math.max(...Object.values(counts)) * Math.max(1, minutes);
-  return rank + size / (size + 1);
+  const harmed = counts.offline || counts.belowMinIsr || Math.max(...Object.values(counts));
+  const size = harmed * Math.max(1, minutes);
+  return 2 * rank + Number(isUnended(episode)) + size / (size + 1);
+}
+
+/** It begins an outage whose end no line shows. */
+export function isUnended({ kind, outage }: Episode): boolean {
+  return kind !== 'return' && outage?.ms === null;
 }
 
 /** Keeps their order. */

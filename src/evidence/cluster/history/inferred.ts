@@ -59,12 +59,30 @@ export function withBlackouts(partition: PartitionEvidence, outages: Outages): S
         infer({ leader: NO_LEADER, isr: [], time: blackout.from, previousLeader: broker });
         if (end !== null && end + LOGGED_WITHIN_MS < until && next?.leader !== NO_LEADER)
           infer({ leader: broker, isr: [broker], time: end });
+        // An output that repeats the last state has no step of its own.
+        else if (next === undefined && isLedInLaterOutput(partition, broker))
+          infer({ leader: broker, isr: [broker], time: partition.lastOutput?.takenAt ?? null });
       }
     }
     const step = real[index];
     if (step !== undefined) steps.push(step);
   }
   return steps;
+}
+
+function isLedInLaterOutput(
+  { lastOutput, lateOutages }: PartitionEvidence,
+  broker: number,
+): boolean {
+  return lastOutput !== null && lastOutput.leader !== NO_LEADER && !lateOutages.includes(broker);
+}
+
+/** If the steps end with an inferred time without a leader, the broker that left last. */
+export function lastToLead(steps: readonly Step[]): number | null {
+  const last = steps.at(-1);
+  return last?.isInferred === true && last.state.leader === NO_LEADER
+    ? last.state.previousLeader
+    : null;
 }
 
 const UNLOGGED = {

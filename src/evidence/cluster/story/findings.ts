@@ -4,7 +4,7 @@ import { capitalized, inQuotes } from '../../../i18n/words';
 import { NO_LEADER } from '../../evidence';
 import { LESSONS } from '../../explain/lessons';
 import { logSummary } from '../../explain/messages/log-summary';
-import { partitionsNamed } from '../../explain/tally';
+import { partitionsNamed, sayOf } from '../../explain/tally';
 import {
   isEveryPartitionListed,
   type BrokerRow,
@@ -45,6 +45,7 @@ export function offlineFinding({ layout }: Cluster): Item[] {
       title: t().offline(offline.length),
       details: [
         t().offlineMeans,
+        ...sayOf(layout.presumedOffline, t().presumedOffline),
         ...aboutTopics(offline),
         ...(awaited.length > 0 ? [t().startAwaited(someBrokers(awaited))] : []),
       ],

@@ -4,7 +4,7 @@ import { NO_LEADER } from '../../evidence';
 import { lengthText } from '../../explain/time';
 import type { BrokerRow } from '../brokers';
 import type { Cluster } from '../cluster';
-import { shrinksOf, weightOf, type Episode } from '../history/episode';
+import { isUnended, shrinksOf, weightOf, type Episode } from '../history/episode';
 import { countsOf } from '../what-if';
 import { someBrokers } from './factors';
 import { clusterFindings } from './messages/cluster-findings';
@@ -26,9 +26,7 @@ export function headlineOf(
   episodes: readonly Episode[],
   rows: readonly BrokerRow[],
 ): string {
-  const [main] = episodes
-    .toSorted((one, other) => weightOf(other) - weightOf(one))
-    .filter((episode) => pastClause(episode, episodes) !== null);
+  const main = mainEpisode(episodes, rows);
   const present = presentClause(cluster, episodes, rows, main);
   if (main === undefined) return capitalized(present.text);
   const past = pastClause(main, episodes) ?? '';
@@ -40,6 +38,23 @@ export function headlineOf(
     return capitalized(t().both(past, t().stillOffline(offline)));
   const wasTrouble = main.outage?.wasPlanned !== true || offline + belowMinIsr > 0;
   return capitalized((present.isWell && wasTrouble ? t().but : t().both)(past, present.text));
+}
+
+/** An outage that is over must not seem to cause the harm of one that goes on. Only a possible loss of records comes first. */
+function mainEpisode(
+  episodes: readonly Episode[],
+  rows: readonly BrokerRow[],
+): Episode | undefined {
+  const told = episodes
+    .toSorted((one, other) => weightOf(other) - weightOf(one))
+    .filter((episode) => pastClause(episode, episodes) !== null);
+  const [worst] = told;
+  if (worst?.kind === 'uncleanElection' || worst?.kind === 'electionOutsideIsr') return worst;
+  const goesOn = (episode: Episode): boolean =>
+    isUnended(episode) &&
+    episode.counts.offline + episode.counts.belowMinIsr > 0 &&
+    rows.some(({ broker, status }) => status !== 'inSync' && episode.brokers.includes(broker));
+  return told.find(goesOn) ?? worst;
 }
 
 function pastClause(episode: Episode, all: readonly Episode[]): string | null {

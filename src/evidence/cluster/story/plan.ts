@@ -29,7 +29,9 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
   const zoneOf = new Map(
     [...brokersByZone(cluster.brokers, zones)].map(([zone, brokers]) => [brokers.join(), zone]),
   );
-  const missing = new Set(cluster.layout.partitions.flatMap((partition) => partition.missing));
+  const missing = new Set(
+    cluster.layout.partitions.flatMap((each) => (each.leader === NO_LEADER ? [] : each.missing)),
+  );
   const reasons = groupBy(blocked, ({ reason, partitions }) =>
     reason === 'inDoubt' ? t().inDoubtReason : t()[`${reason}Reason`](partitionsNamed(partitions)),
   );

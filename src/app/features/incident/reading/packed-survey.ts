@@ -5,7 +5,14 @@ import type { Reading } from '../../../../evidence/reading';
 import { ListPacker, packList, unpackList, type PackedList } from './deltas';
 
 /** The layout's lists that can name every partition. */
-const ID_LISTS = ['disputed', 'contested', 'troubled', 'impossible', 'notDescribed'] as const;
+const ID_LISTS = [
+  'disputed',
+  'contested',
+  'troubled',
+  'impossible',
+  'notDescribed',
+  'presumedOffline',
+] as const;
 type IdList = (typeof ID_LISTS)[number];
 
 /** Posting 200,000 objects as they are takes over 100 MB, at the moment when the worker is at its largest. */

@@ -53,7 +53,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
     `${counted(count, 'partition gets', 'partitions get')} a replica back within ${length}.`,
   reassigned: (count: number) => `The ISR changes in ${counted(count, 'partition')}.`,
 
-  fitsCrash: 'The outage fits a crash.',
+  fitsCrash: 'It looks like a crash.',
   signsOfCrash: 'A new process starts later, and no controlled shutdown is logged.',
   fitsAnyOutage: 'A crash, a long pause or a network fault would all fit.',
   stoppedTooEarly: (brokers: string, size: number) =>

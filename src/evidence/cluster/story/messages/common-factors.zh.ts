@@ -8,7 +8,7 @@ export const commonFactors: Translation<typeof english> = {
   missingFollowers: (brokers) => `缺失的 follower 在 ${brokers} 上。`,
 
   absent: (brokers) => `在所有有 leader 的分区中，${brokers} 都不在 ISR 里。`,
-  absentInLogs: (brokers) => `缺失的副本在 ${brokers} 上，日志没有显示它在被隔离或关闭之后恢复。`,
+  absentInLogs: (brokers) => `缺失的副本在 ${brokers} 上，日志中没有隔离或关闭之后恢复的记录。`,
   missingAfterDiskFailure: (brokers) =>
     `缺失的副本在 ${brokers} 上，那里有日志目录发生了故障。请修复后重启该 broker。`,
   listedAsFailed: (directory, broker) =>
