@@ -176,6 +176,13 @@ describe('the story claims no more than the lines prove', () => {
     expect(storyOfLog(text).text).not.toContain('looks like a crash');
   });
 
+  test('an output gives no length to an outage whose end is not logged', () => {
+    const text = incident().fence(60, 1);
+    const { log } = text;
+    const output = text.start(90, 1).rejoin([100, 101], 1).describe(9000);
+    expect(storyIn(readEvidence(log + output)).headline).toMatch(/^Broker 1 was fenced, but all/);
+  });
+
   test('outages of different lengths give the longest as a bound', () => {
     const text = incident().fence(60, 1).fence(61, 2).start(75, 1).start(7260, 2);
     expect(storyOfLog(text).headline).toMatch(/^Brokers 1 and 2 were down for up to 2 h/);
@@ -236,6 +243,32 @@ describe('the story claims no more than the lines prove', () => {
       const { series, cluster } = storyWith(at(1, leads(1, 0, 0, '1')), fencing);
       expect(series.map(({ offline }) => offline)).toEqual([0, 1, 0]);
       expect(countsOf(cluster).offline).toBe(0);
+    });
+
+    test('an output that shows the ISR whole again keeps the outage, without a length', () => {
+      const healthy = `2025-03-06 10:00:00\n${topicText('t', 1, [{ replicas: [1, 2] }])}`;
+      const lines = [at(1, leads(1, 0, 3, '1')), fencing, healthy];
+      const story = storyIn(readEvidence(lines.join('\n')));
+      expect(story.headline).toMatch(/^The outage of broker 1 took 1 partition offline, but/);
+      expect(story.history.episodes[0]?.outage?.ms).toBeNull();
+      expect(story.historyCaveats).toContainEqual(expect.stringContaining('later than they'));
+    });
+
+    test('the broker that left last took it offline, whoever had led it', () => {
+      const later = fencing.replace('10:15:10', '10:25:00').replace('broker 1', 'broker 2');
+      const lines = [at(1, leads(1, 0, 0, '1,2')), fencing, later];
+      expect(storyIn(readEvidence(`${lines.join('\n')}\n`)).history.episodes).toMatchObject([
+        { kind: 'fenced', brokers: [1], counts: { lostReplica: 1, offline: 0 } },
+        { kind: 'fenced', brokers: [2], counts: { lostReplica: 1, offline: 1 } },
+      ]);
+    });
+
+    test('an outage that is over is not blamed for another partition that is offline', () => {
+      const other = topicText('u', 1, [{ replicas: [2], isr: [2], leader: null }]);
+      const lines = [at(1, leads(1, 0, 0, '1')), fencing, unfencing, output + other];
+      expect(storyIn(readEvidence(lines.join('\n'))).headline).toBe(
+        'The outage of broker 1 took 1 partition offline, and 1 partition is offline now',
+      );
     });
 
     test('a partition that only a later output shows may be newer than the outage', () => {

@@ -48,6 +48,7 @@ export interface Change {
   readonly time: number | null;
   readonly state: PartitionState;
   readonly stateIndex: number;
+  readonly isFromOutput: boolean;
 }
 
 /** A partition's condition from a time on. */
@@ -115,15 +116,17 @@ class ChangeFinder {
   ) {}
 
   departures(transition: Transition): void {
-    const { state, time, leader, formerLeader, leaderOutage, fallsBelowMinIsr } = transition;
+    const { state, isInferred, time, leader, formerLeader, leaderOutage } = transition;
+    const { outages } = this.sources;
     for (const broker of transition.leaving) {
       const wasLeader = broker === formerLeader;
-      const outage = wasLeader ? leaderOutage : this.sources.outages.causing(broker, time);
-      const cause = outage?.departure;
+      // An inferred state takes out brokers that may have left long before it.
+      const outage = isInferred ? outages.latest(broker, time) : outages.causing(broker, time);
+      const cause = (wasLeader ? leaderOutage : outage)?.departure;
       const isByLeader = !wasLeader && this.isByLeader(transition);
       const isUnassigned = state.replicas?.includes(broker) === false;
       if (cause === undefined && isByLeader && !isUnassigned)
-        this.lagging.set(broker, this.sources.outages.latest(broker, time));
+        this.lagging.set(broker, outages.latest(broker, time));
       // The unclean election has a change of its own.
       if (cause === undefined && state.unclean === true) continue;
       const ofLeader = leader === NO_LEADER ? EFFECTS.offline : EFFECTS.newLeader;
@@ -132,7 +135,7 @@ class ChangeFinder {
         isUnassigned ? 'reassignment' : (cause ?? (isByLeader ? 'lag' : 'departure')),
         EFFECTS.lostReplica |
           (wasLeader ? ofLeader : 0) |
-          (fallsBelowMinIsr ? EFFECTS.belowMinIsr : 0),
+          (transition.fallsBelowMinIsr ? EFFECTS.belowMinIsr : 0),
         broker,
       );
     }
@@ -195,22 +198,34 @@ class ChangeFinder {
   }
 
   private reportReturn(transition: Transition, broker: number, effect: number): void {
-    const { time } = transition;
+    const { time, isFromOutput } = transition;
     const outage = this.sources.outages.latest(broker, time);
     // A follower that went down after its removal comes back from that outage.
     const isAfterLag = this.lagging.has(broker) && this.lagging.get(broker) === outage;
     this.lagging.delete(broker);
-    if (outage !== undefined && !isAfterLag)
-      outage.servedAt = Math.min(outage.servedAt ?? Infinity, time ?? 0);
+    if (outage !== undefined && !isAfterLag) {
+      outage.isSeenInSync = true;
+      if (!isFromOutput) outage.servedAt = Math.min(outage.servedAt ?? Infinity, time ?? 0);
+    }
     this.report(transition, isAfterLag ? 'lag' : (outage?.comeback ?? 'rejoin'), effect, broker);
   }
 
   private report(
-    { wasShort, leader, time, state, stateIndex }: Transition,
+    { wasShort, leader, time, state, stateIndex, isFromOutput }: Transition,
     cause: Change['cause'],
     effects: number,
     broker: number,
   ): void {
-    this.listener.change({ cause, effects, broker, wasShort, leader, time, state, stateIndex });
+    this.listener.change({
+      cause,
+      effects,
+      broker,
+      wasShort,
+      leader,
+      time,
+      state,
+      stateIndex,
+      isFromOutput,
+    });
   }
 }

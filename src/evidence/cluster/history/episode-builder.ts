@@ -1,6 +1,6 @@
 /** Collects the changes of all partitions by their cause. It keeps a few numbers for each, since there can be millions. */
 import { NO_LEADER, type SourceLine } from '../../evidence';
-import { isSnapshotLine, type PartitionId } from '../../explain/partition';
+import type { PartitionId } from '../../explain/partition';
 import { hasKnownUsers } from '../known-topics';
 import { EFFECTS, type Change, type Effect, type OwnCause } from './changes';
 import type { Episode, Typical } from './episode';
@@ -41,7 +41,7 @@ class Period {
     this.to = Math.max(this.to, time);
     if (effects >= EFFECTS.belowMinIsr && hasKnownUsers(id.topic)) this.blockedTopics.add(id.topic);
     if (effects >= EFFECTS.belowMinIsr && change.wasShort) this.leftTooEarly.add(broker);
-    if (state.lines.slice(0, 1).some(isSnapshotLine)) this.fromOutputs += 1;
+    if (change.isFromOutput) this.fromOutputs += 1;
     if (rankOf({ effects, lines: state.lines }) <= rankOf(this.example)) return;
     const typical = { topic: id.topic, partition: id.partition, stateIndex };
     this.example = { typical, effects, lines: state.lines.slice(0, LINES_KEPT.ofPartition) };

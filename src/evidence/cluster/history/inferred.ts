@@ -17,6 +17,8 @@ export interface Step {
   /** For an inferred state, that of the nearest real one. */
   readonly stateIndex: number;
   readonly isInferred: boolean;
+  /** Only an output shows it, so it began at some time before its own. */
+  readonly isFromOutput: boolean;
 }
 
 /** A time during which all brokers that could lead were away. `last` is the one that left last. */
@@ -33,7 +35,12 @@ interface Blackout {
  */
 export function withBlackouts(partition: PartitionEvidence, outages: Outages): Step[] {
   const { states, replicas, fromMetadataDump } = partition;
-  const real = states.map((state, stateIndex) => ({ state, stateIndex, isInferred: false }));
+  const real = states.map((state, stateIndex) => ({
+    state,
+    stateIndex,
+    isInferred: false,
+    isFromOutput: isFromOutput(state),
+  }));
   if (fromMetadataDump || outages.causes.length === 0) return real;
   const steps: Step[] = [];
   for (let index = 0; index <= states.length; index += 1) {
@@ -47,9 +54,9 @@ export function withBlackouts(partition: PartitionEvidence, outages: Outages): S
     const members = (since === null ? null : before?.isr) ?? replicas;
     if (isOpen && members !== null && template !== undefined) {
       const stateIndex = Math.max(0, index - 1);
-      const infer = (values: Partial<PartitionState>): void => {
+      const infer = (values: Partial<PartitionState>, isOutput = false): void => {
         const state = { ...template, ...UNLOGGED, ...values };
-        steps.push({ state, stateIndex, isInferred: true });
+        steps.push({ state, stateIndex, isInferred: true, isFromOutput: isOutput });
       };
       const until = next?.time ?? Infinity;
       for (const blackout of blackoutsOf(members, { since, until }, outages)) {
@@ -61,7 +68,10 @@ export function withBlackouts(partition: PartitionEvidence, outages: Outages): S
           infer({ leader: broker, isr: [broker], time: end });
         // An output that repeats the last state has no step of its own.
         else if (next === undefined && isLedInLaterOutput(partition, broker))
-          infer({ leader: broker, isr: [broker], time: partition.lastOutput?.takenAt ?? null });
+          infer(
+            { leader: broker, isr: [broker], time: partition.lastOutput?.takenAt ?? null },
+            true,
+          );
       }
     }
     const step = real[index];
@@ -83,6 +93,10 @@ export function lastToLead(steps: readonly Step[]): number | null {
   return last?.isInferred === true && last.state.leader === NO_LEADER
     ? last.state.previousLeader
     : null;
+}
+
+function isFromOutput({ lines }: PartitionState): boolean {
+  return lines.slice(0, 1).some(isSnapshotLine);
 }
 
 const UNLOGGED = {
@@ -119,9 +133,12 @@ function blackoutsOf(
 }
 
 /** A leader in the next state, before any of the brokers was back, shows that the last ISR was out of date. */
-function fits({ firstReturn }: Blackout, next: PartitionState | undefined): boolean {
+function fits({ last, from, firstReturn }: Blackout, next: PartitionState | undefined): boolean {
   if (next === undefined || next.leader === NO_LEADER || next.unclean === true) return true;
-  return firstReturn !== null && (next.time ?? 0) >= firstReturn - SKEW_MS;
+  if (firstReturn !== null) return (next.time ?? 0) >= firstReturn - SKEW_MS;
+  // The logs can end before the return, which a later ISR then proves.
+  const isLater = isFromOutput(next) || (next.time ?? 0) > from + LOGGED_WITHIN_MS;
+  return isLater && next.isr?.includes(last.broker) === true;
 }
 
 /** A partition that first appears after an outage may have been created since, unless it is still without a leader or then gets one. */
@@ -142,7 +159,7 @@ export function beforeFirst(
   outages: Outages,
 ): Pick<PartitionState, 'leader' | 'isr'> {
   const { leader, leaderEpoch, isr, time, lines, previousLeader } = state;
-  if (time === null || isr === null || lines.slice(0, 1).some(isSnapshotLine)) return state;
+  if (time === null || isr === null || isFromOutput(state)) return state;
   // A ZooKeeper controller logs this only for an election, and does not name the old leader.
   const isElection = leaderEpoch !== 0 && lines.some(({ form }) => form === 'changedPartition');
   const holders =

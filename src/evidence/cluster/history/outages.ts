@@ -37,9 +37,9 @@ export interface Outage {
   readonly leaving: BrokerEvent[];
   start: BrokerEvent | null;
   unfencing: BrokerEvent | null;
-  /** When the broker first joined an ISR or was elected afterwards. */
+  /** When a log first shows the broker joining an ISR or being elected afterwards. */
   servedAt: number | null;
-  /** Some ISR that was logged after its return has it. */
+  /** Some ISR after its return has it. */
   isSeenInSync: boolean;
   departure: Cause | null;
   comeback: Cause | null;
@@ -106,7 +106,7 @@ export class Outages {
   lastEvents(): BrokerEvent[] {
     return [...this.byBroker.values()].flatMap((outages) => {
       const last = outages.at(-1);
-      if (last?.servedAt !== null || last.isSeenInSync) return [];
+      if (last === undefined || last.isSeenInSync) return [];
       const isDiskFailure = last.leaving[0]?.kind === 'logDirFailed';
       return last.unfencing ?? last.start ?? last.leaving.at(isDiskFailure ? -1 : 0) ?? [];
     });

@@ -43,7 +43,7 @@ export class Transitions {
   private readonly factsAfter: ReadonlyMap<number, readonly PartitionFact[]> | null;
   /** Stands for the number of replicas where no line lists them. */
   private fullSize: number;
-  private last: (Step & { readonly known: Known }) | null = null;
+  private last: (Pick<Step, 'state' | 'isInferred'> & { readonly known: Known }) | null = null;
 
   constructor(
     private readonly partition: PartitionEvidence,
@@ -54,14 +54,15 @@ export class Transitions {
     this.fullSize = replicas === null ? fullestIsr(partition).length : 0;
   }
 
-  to({ state, stateIndex, isInferred }: Step): Transition {
+  to({ state, stateIndex, isInferred, isFromOutput }: Step): Transition {
     const before = this.knownBefore(state);
     const previous = this.last?.state;
     this.fullSize = Math.max(this.fullSize, before.isr?.length ?? 0);
     const leader = state.leader ?? before.leader;
     const isOffline = leader === NO_LEADER;
-    const formerLeader =
-      before.leader === NO_LEADER || before.leader === leader ? null : before.leader;
+    // If the whole ISR went down unlogged, the broker that left last had taken over.
+    const lastLeader = isInferred && isOffline ? state.previousLeader : before.leader;
+    const formerLeader = before.leader === NO_LEADER || lastLeader === leader ? null : lastLeader;
     const leaderOutage = formerLeader === null ? undefined : this.outageOf(formerLeader, state);
     // Only the new leader logs the ISR, and a leader that has left an ISR because of an outage is in none.
     const isr =
@@ -81,11 +82,12 @@ export class Transitions {
       adding: this.addingAfter(stateIndex) ?? state.addingReplicas,
       isBelowMinIsr: isBelow,
     };
-    this.last = { state, stateIndex, isInferred, known };
+    this.last = { state, isInferred, known };
     return {
       state,
       stateIndex,
       isInferred,
+      isFromOutput,
       previous,
       before,
       factsBefore: this.factsAfter?.get(stateIndex - 1) ?? [],

@@ -2,7 +2,7 @@
 import { capitalized } from '../../../i18n/words';
 import { NO_LEADER } from '../../evidence';
 import { lengthText } from '../../explain/time';
-import type { BrokerRow } from '../brokers';
+import type { BrokerRow, BrokerStatus } from '../brokers';
 import type { Cluster } from '../cluster';
 import { isUnended, shrinksOf, weightOf, type Episode } from '../history/episode';
 import { countsOf } from '../what-if';
@@ -10,6 +10,7 @@ import { someBrokers } from './factors';
 import { clusterFindings } from './messages/cluster-findings';
 import { clusterHeadline as t } from './messages/cluster-headline';
 
+const SERVING: readonly BrokerStatus[] = ['inSync', 'partlyInSync'];
 const SHORT_OUTAGE_MS = 120_000;
 /** The shortest outage stands for all only if it is this share of the longest. */
 const SIMILAR = 0.7;
@@ -31,10 +32,7 @@ export function headlineOf(
   if (main === undefined) return capitalized(present.text);
   const past = pastClause(main, episodes) ?? '';
   const { offline, belowMinIsr } = main.counts;
-  const isAboutOffline = !['uncleanElection', 'electionOutsideIsr', 'logDirFailed', 'lag'].includes(
-    main.kind,
-  );
-  if (isAboutOffline && present.offline === offline)
+  if (main.kind !== 'logDirFailed' && goesOn(main, rows) && present.offline === offline)
     return capitalized(t().both(past, t().stillOffline(offline)));
   const wasTrouble = main.outage?.wasPlanned !== true || offline + belowMinIsr > 0;
   return capitalized((present.isWell && wasTrouble ? t().but : t().both)(past, present.text));
@@ -45,16 +43,22 @@ function mainEpisode(
   episodes: readonly Episode[],
   rows: readonly BrokerRow[],
 ): Episode | undefined {
-  const told = episodes
+  const ranked = episodes
     .toSorted((one, other) => weightOf(other) - weightOf(one))
     .filter((episode) => pastClause(episode, episodes) !== null);
-  const [worst] = told;
+  const [worst] = ranked;
   if (worst?.kind === 'uncleanElection' || worst?.kind === 'electionOutsideIsr') return worst;
-  const goesOn = (episode: Episode): boolean =>
-    isUnended(episode) &&
-    episode.counts.offline + episode.counts.belowMinIsr > 0 &&
-    rows.some(({ broker, status }) => status !== 'inSync' && episode.brokers.includes(broker));
-  return told.find(goesOn) ?? worst;
+  return ranked.find((episode) => goesOn(episode, rows)) ?? worst;
+}
+
+/** Whether it has stopped writes to some partition, and one of its brokers is not back. */
+function goesOn(episode: Episode, rows: readonly BrokerRow[]): boolean {
+  const { kind, counts, brokers } = episode;
+  return (
+    (isUnended(episode) || kind === 'departure') &&
+    counts.offline + counts.belowMinIsr > 0 &&
+    rows.some(({ broker, status }) => !SERVING.includes(status) && brokers.includes(broker))
+  );
 }
 
 function pastClause(episode: Episode, all: readonly Episode[]): string | null {

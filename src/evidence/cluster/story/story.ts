@@ -57,7 +57,9 @@ export function storyOf(
   const brokers = brokerRows(cluster, lastEvents);
   // Only an output shows the present ISRs.
   const points = cluster.layout.oldestOutput === null ? [] : singlePoints(cluster, zones);
-  const shown = mostImportant(episodes, episodesMax);
+  // Saying that one is left out would take as much room as listing it.
+  const shown =
+    episodes.length <= episodesMax + 1 ? episodes : mostImportant(episodes, episodesMax);
   return {
     headline: headlineOf(cluster, episodes, brokers),
     scope: scopeOf(cluster, series, zones),
@@ -110,6 +112,9 @@ function historyCaveatsOf({ evidence, brokers }: Cluster, history: ClusterHistor
   return [
     ...(hasLogs && !hasStates && history.episodes.length > 0 ? [t().noStateChangeLog] : []),
     ...(silent.length > 0 ? [t().noLogOf(someBrokers(silent))] : []),
+    ...(series.length > 0 && history.episodes.some((each) => each.isFromOutputs)
+      ? [t().gapToOutput]
+      : []),
     ...(history.isShortened ? [t().shortened] : []),
   ];
 }

@@ -36,7 +36,7 @@ export const clusterHeadline = messages('cluster-headline', {
   rollingRestart: (brokers: string) => `${brokers} were restarted in turn`,
   leftIsrs: (brokers: string, count: number) => `${brokers} left ${counted(count, 'ISR')}`,
 
-  offline: (count: number) => `${counted(count, 'partition is', 'partitions are')} offline`,
+  offline: (count: number) => `${counted(count, 'partition is', 'partitions are')} offline now`,
   stillOffline: (count: number) => `${counted(count, 'is', 'are')} still offline`,
   mayBeOffline: (count: number) => `${counted(count, 'partition')} may still be offline`,
   rejectWrites: (count: number) =>
@@ -66,6 +66,8 @@ export const clusterHeadline = messages('cluster-headline', {
     'Without the brokers’ state-change.log, most elections and removals by the controller are missing, so the counts are too low. Add that log.',
   noLogOf: (brokers: string) =>
     `The input has no state-change.log line from ${brokers}. If that log was left out, the counts may be too low.`,
+  gapToOutput:
+    'Some changes appear only in an output, so the chart may show them later than they happened.',
   shortened: 'Some partitions keep only their latest states, so the counts may be too low.',
   period: (from: string, to: string) => `${from} to ${to}`,
 });

@@ -50,6 +50,7 @@ export const clusterHeadline: Translation<typeof english> = {
     '缺少各 broker 的 state-change.log，controller 执行的选举和移除大多看不到，因此数量偏少。请添加该日志。',
   noLogOf: (brokers) =>
     `输入中没有来自 ${brokers} 的 state-change.log 日志行。如果漏掉了该日志，数量可能偏少。`,
+  gapToOutput: '有些变化只出现在输出中，因此图表显示的时间可能晚于实际发生的时间。',
   shortened: '部分分区只保留了最近的状态，因此图表和事件中的数量可能偏少。',
   period: (from, to) => `${from} 至 ${to}`,
 };
