@@ -28,13 +28,15 @@ export interface Group {
 const GROUPS_MAX = 3;
 /** A factor must pick out this share of the missing followers, or else this share of those that it picks out must be missing. */
 const ENOUGH = { ofMissing: 0.8, ofPicked: 0.5 };
+/** A topic stands out only if it misses this many times the share of followers that the other topics miss. */
+const TOPIC_CONTRAST = 2;
 
 /** The groups with a common factor, the best first, and then the rest. */
 export function groupsOf(missing: readonly Follower[], cluster: Cluster, zones: Zones): Group[] {
   const groups: Group[] = [];
   let rest = missing;
   while (groups.length < GROUPS_MAX) {
-    const group = bestGroup(rest, cluster, zones);
+    const group = bestGroup(rest, missing.length, cluster, zones);
     if (group === null) break;
     groups.push(group);
     const explained = new Set(group.followers);
@@ -49,7 +51,13 @@ export function directoryOf({ partition, broker }: Follower): string | undefined
   return partition.directories.find((each) => each.broker === broker)?.directory;
 }
 
-function bestGroup(missing: readonly Follower[], cluster: Cluster, zones: Zones): Group | null {
+/** `total` also counts the missing followers of earlier groups. */
+function bestGroup(
+  missing: readonly Follower[],
+  total: number,
+  cluster: Cluster,
+  zones: Zones,
+): Group | null {
   let best: Group | null = null;
   let bestScore = 0;
   for (const kind of KINDS) {
@@ -68,6 +76,8 @@ function bestGroup(missing: readonly Follower[], cluster: Cluster, zones: Zones)
     if (passed === 0 && (kind === 'topic' || kind === 'zone')) continue;
     const ofMissing = followers.length / missing.length;
     const ofPicked = followers.length / Math.max(picked, followers.length);
+    if (kind === 'topic' && ofPicked < TOPIC_CONTRAST * ((total - followers.length) / passed))
+      continue;
     const isEnough =
       ofMissing >= ENOUGH.ofMissing || (ofPicked >= ENOUGH.ofPicked && others.length > 0);
     const score = (ofMissing * ofPicked) / (ofMissing + ofPicked);

@@ -5,7 +5,7 @@ import { topicText, zonesOf } from '../testing/cluster-text';
 import { IncidentText } from '../testing/incident-text';
 import { recordedFiles } from '../testing/recorded-cluster';
 import { filesOfSample } from '../testing/sample-files';
-import { at, described, leads, updated } from '../testing/short-states';
+import { at, described, leads, shrinking, updated } from '../testing/short-states';
 import { storyIn } from '../testing/story-of';
 import { countsOf } from './what-if';
 
@@ -428,6 +428,39 @@ describe('the story claims no more than the lines prove', () => {
     );
     expect(story.headline).toBe('Broker 1 was fenced, and the present state is unknown');
     expect(story.series.at(-1)?.underReplicated).toBeGreaterThan(0);
+  });
+
+  test('a follower that logs a shrink before the leader’s proposal shows no rejoin', () => {
+    const early = `[Broker id=2] Skipped the become-follower state change for t-0 with topic id Some(a) and partition state LeaderAndIsrPartitionState(topicName='t', partitionIndex=0, controllerEpoch=-1, leader=1, leaderEpoch=0, isr=[1, 2], partitionEpoch=1, replicas=[1, 2, 3], addingReplicas=[], removingReplicas=[], isNew=false) since it is already a follower with leader epoch 0.`;
+    const lines = [
+      leads(1, 0, 0, '1,2,3'),
+      early,
+      shrinking(1, '1,2,3', '1,2'),
+      updated(1, '1,2', 1),
+    ];
+    const evidence = readEvidence(lines.map((line, second) => `${at(second, line)}\n`).join(''));
+    expect(evidence.partitions[0]?.states[1]?.partitionEpoch).toBe(1);
+    expect(storyIn(evidence).history.episodes).toMatchObject([
+      { kind: 'lag', counts: { lostReplica: 1, rejoined: 0 } },
+    ]);
+  });
+
+  test('followers that are still catching up after a restart are not blamed on their topics', () => {
+    const text = incident();
+    for (const id of [1, 2, 3, 4])
+      text
+        .shutDown(200 * id, id)
+        .start(200 * id + 9, id)
+        .rejoin([200 * id + 20, 200 * id + 30], id, ({ name }) => /[0-3]$/.test(name));
+    const { findings } = storyIn(readEvidence(text.log + text.describe(900)));
+    const details = findings
+      .filter(({ kind }) => kind === 'underReplicated')
+      .flatMap((each) => each.details);
+    expect(details).toEqual([
+      'Brokers 1, 2, 3 and 4 were away earlier, and may not have caught up yet.',
+      expect.stringContaining('would fit too'),
+      'This count leaves out the offline partitions.',
+    ]);
   });
 
   test('a broker that is still fenced is not called slow', () => {

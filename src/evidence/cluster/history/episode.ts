@@ -97,3 +97,15 @@ export function mostImportant(episodes: readonly Episode[], count: number): read
   );
   return episodes.filter((episode) => kept.has(episode));
 }
+
+/** The brokers that have come back from an outage, and have left no ISR since. */
+export function returnedIn(episodes: readonly Episode[]): Brokers {
+  const returned = new Set<number>();
+  for (const { kind, brokers, counts } of episodes) {
+    for (const broker of brokers) {
+      if (kind === 'return' || kind === 'rollingRestart') returned.add(broker);
+      else if (counts.lostReplica > 0) returned.delete(broker);
+    }
+  }
+  return [...returned];
+}

@@ -5,7 +5,7 @@ import {
   type PartitionEvidence,
   type PartitionState,
 } from '../../evidence';
-import { isSnapshotLine, without } from '../../explain/partition';
+import { isSnapshotLine, sameBrokers, without } from '../../explain/partition';
 import { beginningOf, returnOf, type Outage, type Outages } from './outages';
 
 /** How far the clocks of brokers can differ, and how soon after its return a broker logs what it leads. */
@@ -41,7 +41,8 @@ export function withBlackouts(partition: PartitionEvidence, outages: Outages): S
     isInferred: false,
     isFromOutput: isFromOutput(state),
   }));
-  if (fromMetadataDump || outages.causes.length === 0) return real;
+  const isKept = ({ stateIndex }: Step): boolean => !isEarlyCopy(states, stateIndex);
+  if (fromMetadataDump || outages.causes.length === 0) return real.filter(isKept);
   const steps: Step[] = [];
   for (let index = 0; index <= states.length; index += 1) {
     const [before, next] = [states[index - 1], states[index]];
@@ -75,7 +76,7 @@ export function withBlackouts(partition: PartitionEvidence, outages: Outages): S
       }
     }
     const step = real[index];
-    if (step !== undefined) steps.push(step);
+    if (step !== undefined && isKept(step)) steps.push(step);
   }
   return steps;
 }
@@ -93,6 +94,22 @@ export function lastToLead(steps: readonly Step[]): number | null {
   return last?.isInferred === true && last.state.leader === NO_LEADER
     ? last.state.previousLeader
     : null;
+}
+
+/**
+ * With a clock that is a little behind, a follower logs a new ISR before the leader proposes it. The proposal names the old
+ * ISR, which then seems to return, and the same partition epoch follows again.
+ */
+function isEarlyCopy(states: readonly PartitionState[], index: number): boolean {
+  const [early, proposed, again] = [states[index], states[index + 1], states[index + 2]];
+  return (
+    early !== undefined &&
+    early.partitionEpoch !== null &&
+    proposed?.partitionEpoch === null &&
+    again?.partitionEpoch === early.partitionEpoch &&
+    again.leader === early.leader &&
+    sameBrokers(again.isr, early.isr)
+  );
 }
 
 function isFromOutput({ lines }: PartitionState): boolean {

@@ -107,8 +107,8 @@ export function diagnose({ kind, followers }: Group, zones: Zones): Diagnosis {
   }
 }
 
-/** What shows that a broker is away: its last log line, replicas listed as offline, or only that no ISR has it. */
-export type Absence = 'logged' | 'logDirFailed' | 'listedOffline' | 'inNoIsr';
+/** What shows that a broker is away: its last log line, replicas listed as offline, or only that no ISR has it. `returned` is one of several that are back, but not in all their ISRs. */
+export type Absence = 'logged' | 'logDirFailed' | 'listedOffline' | 'inNoIsr' | 'returned';
 
 export function diagnoseAbsence(
   absence: Absence,
@@ -118,6 +118,13 @@ export function diagnoseAbsence(
 ): Diagnosis {
   const brokers = brokersIn(followers);
   const named = someBrokers(brokers);
+  if (absence === 'returned') {
+    return {
+      details: [t().notCaughtUp(capitalized(named)), t().notCaughtUpOtherwise],
+      steps: [STEPS.underReplicated(), STEPS.logDirectories(brokers)],
+      lesson: LESSONS.clusterRestart,
+    };
+  }
   if (absence === 'logDirFailed') {
     const [directory, ...others] = new Set(followers.map(directoryOf));
     const [broker = 0] = brokers;

@@ -222,3 +222,18 @@ describe('the view by broker', () => {
     ]);
   });
 });
+
+test('a topic is no common factor if the others are affected as much', () => {
+  const rows = (count: number) =>
+    Array.from({ length: count }, (_, index) => {
+      const replicas = [0, 1 + (index % 2), 3 + (index % 3)].map(
+        (step) => 1 + ((index + step) % 7),
+      );
+      return { replicas, isr: replicas.slice(0, 2) };
+    });
+  const { text } = storyIn(
+    readEvidence(topicText('big', 2, rows(84)) + topicText('small', 2, rows(14))),
+  );
+  expect(text).toContain('under-replicated');
+  expect(text).not.toContain('burst of writes');
+});

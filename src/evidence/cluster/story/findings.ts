@@ -1,7 +1,7 @@
 /** What is wrong in the last known state, the worst first. */
 import { groupBy } from '../../../core/group-by';
 import { capitalized, inQuotes } from '../../../i18n/words';
-import { NO_LEADER } from '../../evidence';
+import { NO_LEADER, type Brokers } from '../../evidence';
 import { LESSONS } from '../../explain/lessons';
 import { logSummary } from '../../explain/messages/log-summary';
 import { partitionsNamed, sayOf } from '../../explain/tally';
@@ -13,7 +13,7 @@ import {
 } from '../brokers';
 import type { Cluster, Zones } from '../cluster';
 import { groupsOf, type Follower } from '../common-factor';
-import { awaitedBy, type LayoutPartition } from '../layout';
+import { awaitedBy, holdersOf, type LayoutPartition } from '../layout';
 import {
   brokersIn,
   consequences,
@@ -36,7 +36,7 @@ export function offlineFinding({ layout }: Cluster): Item[] {
   const [example] = offline;
   if (example === undefined) return [];
   const awaited = [...new Set(offline.flatMap(awaitedBy))].sort((one, other) => one - other);
-  const canElectUncleanly = offline.find(({ replicas }) => replicas?.length !== 1);
+  const canElectUncleanly = offline.find((partition) => holdersOf(partition).length > 1);
   return [
     {
       ...UNDATED,
@@ -99,6 +99,7 @@ export function underReplicatedFindings(
   cluster: Cluster,
   rows: readonly BrokerRow[],
   zones: Zones,
+  returned: Brokers,
 ): Item[] {
   const { partitions } = cluster.layout;
   const followers = partitions.flatMap((partition) =>
@@ -111,6 +112,12 @@ export function underReplicatedFindings(
         })),
   );
   const absences = new Map(rows.map(({ broker, status }) => [broker, ABSENCES[status]]));
+  const behind = rows.filter(
+    ({ broker, status }) =>
+      (status === 'partlyInSync' || status === 'started') && returned.includes(broker),
+  );
+  // For a single broker, the search for a common factor says more.
+  if (behind.length > 1) for (const { broker } of behind) absences.set(broker, 'returned');
   const byAbsence = groupBy(followers, ({ broker }) => absences.get(broker) ?? null);
   const groups = [
     ...[...byAbsence].flatMap(([absence, some]) =>

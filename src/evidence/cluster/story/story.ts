@@ -8,7 +8,7 @@ import { sayOf } from '../../explain/tally';
 import { timeParts } from '../../explain/time';
 import { brokerRows, singlePoints, type BrokerRow, type SinglePoint } from '../brokers';
 import { brokersByZone, type Cluster, type Zones } from '../cluster';
-import { mostImportant, type ClusterHistory } from '../history/episode';
+import { mostImportant, returnedIn, type ClusterHistory } from '../history/episode';
 import type { Point } from '../history/series';
 import { describeEpisode } from './episodes';
 import { someBrokers } from './factors';
@@ -71,7 +71,7 @@ export function storyOf(
     findings: [
       ...offlineFinding(cluster),
       ...belowMinIsrFinding(cluster),
-      ...underReplicatedFindings(cluster, brokers, zones),
+      ...underReplicatedFindings(cluster, brokers, zones, returnedIn(episodes)),
       ...reassignmentFinding(cluster),
       ...leadershipFinding(cluster, brokers),
       ...singlePointFinding(points),

@@ -52,6 +52,8 @@ export const commonFactors = messages('common-factors', {
   topic: (topic: string) => `All belong to the topic ${topic}.`,
   topicSuggests: 'That points to a burst of writes to this topic.',
   topicOtherwise: 'A replication throttle that was left behind would fit too.',
+  notCaughtUp: (brokers: string) => `${brokers} were away earlier, and may not have caught up yet.`,
+  notCaughtUpOtherwise: 'If the count does not fall, a throttle or a slow leader would fit too.',
   nothingInCommon:
     'No broker, zone, log directory or topic stands out, which fits a cluster-wide overload or several separate faults.',
 

@@ -44,6 +44,8 @@ export const commonFactors: Translation<typeof english> = {
   topic: (topic) => `它们都属于主题 ${topic}。`,
   topicSuggests: '可能是该主题的写入量突增。',
   topicOtherwise: '也可能是遗留了复制限流。',
+  notCaughtUp: (brokers) => `${brokers} 此前曾不可用，可能还没有追上。`,
+  notCaughtUpOtherwise: '如果数量没有下降，也可能是限流或 leader 缓慢。',
   nothingInCommon:
     '没有哪个 broker、可用区、日志目录或主题特别突出，可能是整个集群过载，或有几个互不相关的故障。',
 

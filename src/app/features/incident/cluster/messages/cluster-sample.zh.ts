@@ -17,7 +17,8 @@ export const clusterSample: Translation<typeof english> = {
   unaffected: (column) => `${column}不受影响。`,
   onlySomeStop: (brokers) => `在你选择的 broker 中，这些分区只涉及 ${brokers}。`,
   heldFetches: '为了像你的集群那样让 follower 留在 ISR 之外，运行中扣住了它的拉取请求。',
-  alreadyDown: (brokers) => `输入中有 leader 的分区都没有 ${brokers} 的同步副本，因此运行开始时已将其停止。`,
+  alreadyDown: (brokers) =>
+    `输入中有 leader 的分区都没有 ${brokers} 的同步副本，因此运行开始时已将其停止。`,
   assumesMinIsr: '输入未证实的 min.insync.replicas 使用假定值。',
   notShown: (effects) => `抽样中没有体现以下结果：${effects}。`,
   noSample:
