@@ -1,5 +1,6 @@
 import type { Cluster } from '../evidence/cluster/cluster';
 import { someBrokers } from '../evidence/cluster/story/factors';
+import { mayBeDown } from '../evidence/cluster/story/plan';
 import { caveatsOf } from '../evidence/cluster/story/story';
 import {
   evidenceOf,
@@ -53,6 +54,10 @@ export function* safetyLines(cluster: Cluster): Generator<string> {
         ? 'Any one broker can be restarted.'
         : `${capitalized(someBrokers(safe))} can be restarted${safe.length > 1 ? ', one at a time' : ''}.`;
   yield `\n${which} See isrscope what-if and isrscope restart-plan.`;
+  yield* mayBeDown(
+    cluster,
+    safe.filter((broker) => cluster.partitionsOn(broker).length > 0),
+  );
   yield* doubts;
 }
 

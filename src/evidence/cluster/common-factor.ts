@@ -5,7 +5,9 @@
  * factor picks out most of the missing followers and few others. So "broker 3" wins if all of its replicas are missing,
  * and "brokers 3 and 5" wins if only those that broker 5 leads are.
  */
+import { groupBy } from '../../core/group-by';
 import { NO_LEADER } from '../evidence';
+import { isEveryPartitionListed } from './brokers';
 import type { Cluster, Zones } from './cluster';
 import { holdersOf, type LayoutPartition } from './layout';
 
@@ -18,6 +20,8 @@ export interface Follower {
 /** From the simplest to the most specific. Of two that fit equally well, the simpler wins. */
 const KINDS = ['follower', 'leader', 'zone', 'topic', 'directory', 'pair'] as const;
 type FactorKind = (typeof KINDS)[number];
+/** These blame the follower's side. */
+const OF_FOLLOWER: readonly FactorKind[] = ['follower', 'zone', 'directory'];
 
 export interface Group {
   /** The rest is `unrelated` if it has nothing in common, and `unsearched` if there were too many groups. */
@@ -34,9 +38,10 @@ const TOPIC_CONTRAST = 2;
 /** The groups with a common factor, the best first, and then the rest. */
 export function groupsOf(missing: readonly Follower[], cluster: Cluster, zones: Zones): Group[] {
   const groups: Group[] = [];
+  const whole = { count: missing.length, failing: failingFollowers(missing, cluster) };
   let rest = missing;
   while (groups.length < GROUPS_MAX) {
-    const group = bestGroup(rest, missing.length, cluster, zones);
+    const group = bestGroup(rest, whole, cluster, zones);
     if (group === null) break;
     groups.push(group);
     const explained = new Set(group.followers);
@@ -51,18 +56,37 @@ export function directoryOf({ partition, broker }: Follower): string | undefined
   return partition.directories.find((each) => each.broker === broker)?.directory;
 }
 
-/** `total` also counts the missing followers of earlier groups. */
+/** The brokers that are missing wherever they follow, under several leaders. No leader, link or topic explains that. */
+function failingFollowers(missing: readonly Follower[], cluster: Cluster): Set<number> {
+  const failing = new Set<number>();
+  // Otherwise the input may list only the partitions in trouble.
+  if (!isEveryPartitionListed(cluster) && cluster.layout.oldestOutput !== null) return failing;
+  for (const [broker, some] of groupBy(missing, (each) => each.broker)) {
+    const followed = cluster
+      .partitionsOn(broker)
+      .filter(({ leader }) => leader !== broker && leader !== NO_LEADER);
+    const hasSeveralLeaders = some.some(({ leader }) => leader !== some[0].leader);
+    if (hasSeveralLeaders && some.length >= followed.length) failing.add(broker);
+  }
+  return failing;
+}
+
+/** `whole` is about all missing followers, including those of earlier groups. */
 function bestGroup(
   missing: readonly Follower[],
-  total: number,
+  whole: { readonly count: number; readonly failing: ReadonlySet<number> },
   cluster: Cluster,
   zones: Zones,
 ): Group | null {
   let best: Group | null = null;
   let bestScore = 0;
+  const unexplained = missing.filter(({ broker }) => !whole.failing.has(broker));
   for (const kind of KINDS) {
     const keyOf = keyFor(kind, zones);
-    const [first, ...others] = mostCommon(missing, keyOf);
+    const [first, ...others] = mostCommon(
+      OF_FOLLOWER.includes(kind) ? missing : unexplained,
+      keyOf,
+    );
     if (first === undefined) continue;
     const followers: Group['followers'] = [first, ...others];
     if (!isEvidenceFor(kind, followers)) continue;
@@ -76,7 +100,7 @@ function bestGroup(
     if (passed === 0 && (kind === 'topic' || kind === 'zone')) continue;
     const ofMissing = followers.length / missing.length;
     const ofPicked = followers.length / Math.max(picked, followers.length);
-    if (kind === 'topic' && ofPicked < TOPIC_CONTRAST * ((total - followers.length) / passed))
+    if (kind === 'topic' && ofPicked < TOPIC_CONTRAST * ((whole.count - followers.length) / passed))
       continue;
     const isEnough =
       ofMissing >= ENOUGH.ofMissing || (ofPicked >= ENOUGH.ofPicked && others.length > 0);

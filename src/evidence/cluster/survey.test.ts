@@ -154,6 +154,16 @@ test('the chart goes on until a later output only if the trouble does', () => {
   expect(lengthOf(incident().fence(60, 2).start(90, 2).rejoin([100, 101], 2))).toBeLessThan(200);
 });
 
+test('an outage whose return is not listed says when it ends', () => {
+  const text = incident();
+  for (const id of [1, 2, 3, 4])
+    text
+      .fence(1000 * id, id)
+      .start(1000 * id + 298, id)
+      .rejoin([1000 * id + 310, 1000 * id + 320], id);
+  expect(storyOfLog(text).episodes[0]?.details).toContain('The outage ends after 5 min.');
+});
+
 test('a long list keeps the episodes that did most harm', () => {
   const text = incident();
   for (let round = 0; round < 8; round += 1)

@@ -15,7 +15,7 @@ import { STEPS } from './steps';
 
 export function describeEpisode(
   episode: Episode,
-  earlier: readonly Episode[],
+  { earlier, hidesReturns }: { earlier: readonly Episode[]; hidesReturns: boolean },
   cluster: Cluster,
   zones: Zones,
 ): Item {
@@ -28,6 +28,7 @@ export function describeEpisode(
     title: titleOf(episode),
     details: [
       ...effectsOf(episode),
+      ...(hidesReturns ? endOf(episode) : []),
       ...unseenIn(episode, earlier, cluster),
       ...(episode.isFromOutputs && time !== null ? [t().seenInOutput] : []),
       ...consequences(blockedTopics),
@@ -104,6 +105,12 @@ function effectsOf({ kind, counts, time, endTime, removals, shrinks }: Episode):
       ms > 0 ? t().rejoinedWithin(rejoined, lengthText(ms)) : t().rejoined(rejoined),
     ),
   ];
+}
+
+/** Without this, a broker whose return is not listed would seem to be down still. */
+function endOf({ kind, outage }: Episode): string[] {
+  const ms = kind === 'return' || kind === 'rollingRestart' ? undefined : outage?.ms?.longest;
+  return ms === undefined ? [] : [t().endsAfter(lengthText(ms))];
 }
 
 /** An outage affects every partition of its brokers, so the logs lack the lines of any others. */

@@ -237,3 +237,16 @@ test('a topic is no common factor if the others are affected as much', () => {
   expect(text).toContain('under-replicated');
   expect(text).not.toContain('burst of writes');
 });
+
+test('two followers that are missing everywhere are not blamed on the leader that has most of them', () => {
+  const many = (count: number, replicas: number[], isr: number[]) =>
+    Array.from({ length: count }, () => ({ replicas, isr }));
+  const rows = [
+    ...many(10, [2, 3, 4], [2]),
+    ...many(2, [3, 4, 1], [3, 1]),
+    ...many(2, [4, 3, 1], [4, 1]),
+  ];
+  const { text } = storyIn(readEvidence(topicText('t', 1, rows)));
+  for (const broker of [3, 4]) expect(text).toContain(`points to broker ${broker} itself`);
+  expect(text).not.toContain('points to the leader');
+});

@@ -88,7 +88,7 @@ function summaryOf({ brokers }: Cluster, { batches, blocked, unprotected }: Rest
 }
 
 /** Neither “restart it” nor “do not stop it” is advice for a broker that has stopped already. */
-function mayBeDown({ serving }: Cluster, brokers: Brokers): string[] {
+export function mayBeDown({ serving }: Cluster, brokers: Brokers): string[] {
   const idle = brokers.filter((broker) => !serving.has(broker));
   return idle.length === 0 ? [] : [t().mayBeDown(capitalized(someBrokers(idle)), idle.length)];
 }

@@ -60,12 +60,18 @@ export function storyOf(
   // Saying that one is left out would take as much room as listing it.
   const shown =
     episodes.length <= episodesMax + 1 ? episodes : mostImportant(episodes, episodesMax);
+  const hidesReturns = episodes.some((each) => each.kind === 'return' && !shown.includes(each));
   return {
     headline: headlineOf(cluster, episodes, brokers),
     scope: scopeOf(cluster, series, zones),
     series: series.some((point) => point.underReplicated + point.offline > 0) ? series : [],
     episodes: shown.map((episode) =>
-      describeEpisode(episode, episodes.slice(0, episodes.indexOf(episode)), cluster, zones),
+      describeEpisode(
+        episode,
+        { earlier: episodes.slice(0, episodes.indexOf(episode)), hidesReturns },
+        cluster,
+        zones,
+      ),
     ),
     omittedEpisodes: omittedEpisodes + episodes.length - shown.length,
     findings: [
