@@ -273,6 +273,23 @@ describe('the story claims no more than the lines prove', () => {
       ]);
     });
 
+    test('the return of an eligible replica outside the ISR ends it too', () => {
+      const of2 = (line: string) => line.replace('broker 1', 'broker 2');
+      const lines = [
+        at(0, leads(1, 0, 0, '1,2')),
+        of2(fencing).replace('10:15:10', '10:15:02'),
+        at(3, leads(1, 1, 1, '1')),
+        fencing.replace('10:15:10', '10:15:35'),
+        of2(unfencing).replace('10:15:40', '10:25:00'),
+        at(0, leads(2, 3, 3, '2')).replace('10:15', '10:25'),
+      ];
+      expect(storyIn(readEvidence(`${lines.join('\n')}\n`)).history.episodes).toMatchObject([
+        { kind: 'fenced', brokers: [2] },
+        { kind: 'fenced', brokers: [1], counts: { offline: 1 } },
+        { kind: 'return', brokers: [2], counts: { regainedLeader: 1 } },
+      ]);
+    });
+
     test('an outage that is over is not blamed for another partition that is offline', () => {
       const other = topicText('u', 1, [{ replicas: [2], isr: [2], leader: null }]);
       const lines = [at(1, leads(1, 0, 0, '1')), fencing, unfencing, output + other];
@@ -363,7 +380,7 @@ describe('the story claims no more than the lines prove', () => {
   test('the headline names a broker that is still missing, if another one had the worst outage', () => {
     const text = incident().fence(60, 3).start(400, 3).rejoin([410, 420], 3).lag(900, 2);
     expect(storyOfLog(text).headline).toMatch(
-      /^Broker 3 was down .* broker 2 may now be missing from \d+ ISRs$/,
+      /^Broker 3 was down .* \d+ partitions may now be missing a replica on broker 2$/,
     );
   });
 
@@ -382,6 +399,15 @@ describe('the story claims no more than the lines prove', () => {
       both.fence(5000, 1).fence(6000, 2);
       expect(headlineOf(only(3, 1) + both.log + both.describe(9000))).toMatch(
         /^Broker 2 was fenced/,
+      );
+    });
+
+    test('lag that blocks writes now, not an outage that is over', () => {
+      const both = text().fence(60, 3).start(160, 3).rejoin([170, 180], 3);
+      const isLedBy1 = ({ leader }: { leader: number | null }) => leader === 1;
+      both.lag(5000, 2, isLedBy1).lag(6000, 3, isLedBy1);
+      expect(headlineOf(only(3, 1) + both.log + both.describe(9000))).toMatch(
+        /^Broker 3 left \d ISRs/,
       );
     });
 

@@ -76,7 +76,8 @@ export function weightOf(episode: Episode): number {
     counts.belowMinIsr > 0,
     kind === 'logDirFailed',
     isUnended(episode),
-    outage?.wasPlanned === false,
+    kind !== 'return' && outage?.wasPlanned === false,
+    counts.lostReplica > 0,
   ];
   const rank = harms.includes(true) ? harms.length - harms.indexOf(true) : 0;
   const minutes = (outage?.ms?.longest ?? 0) / 60_000;

@@ -61,7 +61,8 @@ export function withBlackouts(partition: PartitionEvidence, outages: Outages): S
       };
       const until = next?.time ?? Infinity;
       for (const blackout of blackoutsOf(members, { since, until }, outages)) {
-        if (!fits(blackout, next) || (since === null && !showsItExisted(next, blackout))) continue;
+        if (!fits(blackout, next, outages) || (since === null && !showsItExisted(next, blackout)))
+          continue;
         const { broker } = blackout.last;
         const end = returnOf(blackout.last);
         infer({ leader: NO_LEADER, isr: [], time: blackout.from, previousLeader: broker });
@@ -150,8 +151,16 @@ function blackoutsOf(
 }
 
 /** A leader in the next state, before any of the brokers was back, shows that the last ISR was out of date. */
-function fits({ last, from, firstReturn }: Blackout, next: PartitionState | undefined): boolean {
+function fits(
+  { last, from, firstReturn }: Blackout,
+  next: PartitionState | undefined,
+  outages: Outages,
+): boolean {
   if (next === undefined || next.leader === NO_LEADER || next.unclean === true) return true;
+  // A broker that was away itself did not lead meanwhile. It was elected on its return, as from the ELR.
+  const ofLeader = next.leader === null ? undefined : outages.latest(next.leader, from);
+  const leaderReturn = ofLeader?.departure ? (returnOf(ofLeader) ?? -Infinity) : -Infinity;
+  if (leaderReturn > from && (next.time ?? 0) >= leaderReturn - SKEW_MS) return true;
   if (firstReturn !== null) return (next.time ?? 0) >= firstReturn - SKEW_MS;
   // The logs can end before the return, which a later ISR then proves.
   const isLater = isFromOutput(next) || (next.time ?? 0) > from + LOGGED_WITHIN_MS;

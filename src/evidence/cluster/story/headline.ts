@@ -54,10 +54,16 @@ function mainEpisode(
 /** Whether it has stopped writes to some partition, and one of its brokers is not back. */
 function goesOn(episode: Episode, rows: readonly BrokerRow[]): boolean {
   const { kind, counts, brokers } = episode;
+  const own = rows.filter(({ broker }) => brokers.includes(broker));
+  if (kind === 'lag')
+    return (
+      counts.belowMinIsr > 0 &&
+      own.some(({ missingFrom }) => missingFrom.some((each) => each.isBelowMinIsr))
+    );
   return (
     (isUnended(episode) || kind === 'departure') &&
     counts.offline + counts.belowMinIsr > 0 &&
-    rows.some(({ broker, status }) => !SERVING.includes(status) && brokers.includes(broker))
+    own.some(({ status }) => !SERVING.includes(status))
   );
 }
 
@@ -147,7 +153,7 @@ function presentClause(
     const text =
       main === undefined || absent.every((broker) => main.brokers.includes(broker))
         ? (isKnown ? t().underReplicated : t().mayBeUnderReplicated)(short)
-        : (isKnown ? t().missing : t().mayBeMissing)(someBrokers(absent), absent.length, short);
+        : (isKnown ? t().missing : t().mayBeMissing)(short, someBrokers(absent));
     return { text };
   }
   if (cluster.isInDoubt || !isKnown) return unprovenClause(cluster, episodes, rows);

@@ -47,9 +47,9 @@ export function describeStop(cluster: Cluster, result: WhatIf): StopAnswer {
     answer: t()[`${verdict}Answer`],
     effects: EFFECTS.map((effect) => {
       const partitions = affected[effect];
-      const known = number(partitions.length);
       const isOpen = effect === 'belowMinIsr' && smallestUnprovenIsr !== null;
       const already = effect === 'newLeader' ? 0 : result.before[effect];
+      const known = (already > 0 ? '+' : '') + number(partitions.length);
       return {
         effect,
         name: t()[effect],

@@ -59,7 +59,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   fitsAnyOutage: 'A crash, a long pause or a network fault would all fit.',
   stoppedTooEarly: (brokers: string, size: number) =>
     `${brokers} ${size === 1 ? 'was' : 'were'} stopped while another replica was still out of sync.`,
-  tooFewReplicas: 'The interrupted partitions have too few replicas for any restart.',
+  tooFewReplicas: 'Some partitions have so few replicas that any restart interrupts them.',
   causeUnknown:
     'The input does not say why. Add controller.log for an outage, and the leaders’ server.log for a slow follower.',
   fitsPreferred: 'Each new leader is the first replica, and the old one stays in sync.',

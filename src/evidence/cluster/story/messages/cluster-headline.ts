@@ -40,16 +40,16 @@ export const clusterHeadline = messages('cluster-headline', {
   stillOffline: (count: number) => `${counted(count, 'is', 'are')} still offline`,
   mayBeOffline: (count: number) => `${counted(count, 'partition')} may still be offline`,
   rejectWrites: (count: number) =>
-    `${counted(count, 'partition rejects', 'partitions reject')} acks=all writes`,
+    `${counted(count, 'partition rejects', 'partitions reject')} acks=all writes now`,
   mayRejectWrites: (count: number) => `${counted(count, 'partition')} may reject acks=all writes`,
   underReplicated: (count: number) =>
     `${counted(count, 'partition is', 'partitions are')} under-replicated`,
   mayBeUnderReplicated: (count: number) =>
     `${counted(count, 'partition')} may still be under-replicated`,
-  missing: (brokers: string, size: number, count: number) =>
-    `${brokers} ${size === 1 ? 'is' : 'are'} now missing from ${counted(count, 'ISR')}`,
-  mayBeMissing: (brokers: string, _size: number, count: number) =>
-    `${brokers} may now be missing from ${counted(count, 'ISR')}`,
+  missing: (count: number, brokers: string) =>
+    `${counted(count, 'partition is', 'partitions are')} now missing a replica on ${brokers}`,
+  mayBeMissing: (count: number, brokers: string) =>
+    `${counted(count, 'partition')} may now be missing a replica on ${brokers}`,
   logsEndWell: 'the logs end with no partition under-replicated',
   outputInDoubt: 'the output does not prove that the cluster is healthy',
   unknown: 'the present state is unknown',
