@@ -193,6 +193,20 @@ describe('the story claims no more than the lines prove', () => {
     expect(storyIn(readEvidence(log + output)).headline).toMatch(/^Broker 1 was fenced, but all/);
   });
 
+  test('an outage that is not over explains an output that was taken much later', () => {
+    const text = incident();
+    const before = text.describe(10);
+    const fencing = text
+      .fence(60, 1)
+      .log.split('\n')
+      .filter((line) => line.includes('Fencing'));
+    const story = storyIn(readEvidence(`${before}${fencing.join('')}\n${text.describe(9000)}`));
+    expect(story.history.episodes).toMatchObject([{ kind: 'fenced', counts: { lostReplica: 60 } }]);
+    expect(story.series.find(({ underReplicated }) => underReplicated > 0)?.time).toBe(
+      story.episodes[0]?.time,
+    );
+  });
+
   test('outages of different lengths give the longest as a bound', () => {
     const text = incident().fence(60, 1).fence(61, 2).start(75, 1).start(7260, 2);
     expect(storyOfLog(text).headline).toMatch(/^Brokers 1 and 2 were down for up to 2 h/);

@@ -116,13 +116,11 @@ class ChangeFinder {
   ) {}
 
   departures(transition: Transition): void {
-    const { state, isInferred, time, leader, formerLeader, leaderOutage } = transition;
+    const { state, time, leader, formerLeader } = transition;
     const { outages } = this.sources;
-    for (const broker of transition.leaving) {
+    for (const { broker, outage } of transition.leaving) {
       const wasLeader = broker === formerLeader;
-      // An inferred state takes out brokers that may have left long before it.
-      const outage = isInferred ? outages.latest(broker, time) : outages.causing(broker, time);
-      const cause = (wasLeader ? leaderOutage : outage)?.departure;
+      const cause = outage?.departure;
       const isByLeader = !wasLeader && this.isByLeader(transition);
       const isUnassigned = state.replicas?.includes(broker) === false;
       if (cause === undefined && isByLeader && !isUnassigned)
@@ -160,7 +158,7 @@ class ChangeFinder {
       if (this.lagging.delete(leader))
         this.report(transition, 'leaderMove', EFFECTS.regainedLeader, leader);
       else this.reportReturn(transition, leader, EFFECTS.regainedLeader);
-    } else if (formerLeader !== null && !leaving.includes(formerLeader))
+    } else if (formerLeader !== null && leaving.every(({ broker }) => broker !== formerLeader))
       this.reportMove(transition, leader);
   }
 

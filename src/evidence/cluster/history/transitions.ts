@@ -9,7 +9,7 @@ import {
 } from '../../evidence';
 import { fullestIsr, isBelowMinIsr, missingFromIsr, without } from '../../explain/partition';
 import { beforeFirst, firstIsr, type Step } from './inferred';
-import { beginningOf, type Outage, type Outages } from './outages';
+import { beginningOf, returnOf, type Outage, type Outages } from './outages';
 
 /** The last values that any line gave. */
 interface Known {
@@ -27,11 +27,10 @@ export interface Transition extends Step {
   readonly time: number | null;
   readonly leader: number | null;
   readonly isr: Brokers | null;
-  /** The broker that stops leading, and the outage that explains it. */
+  /** The broker that stops leading. */
   readonly formerLeader: number | null;
-  readonly leaderOutage: Outage | undefined;
-  /** The brokers that stop being in sync. */
-  readonly leaving: Brokers;
+  /** The brokers that stop being in sync, each with the outage that explains it. */
+  readonly leaving: readonly { readonly broker: number; readonly outage: Outage | undefined }[];
   /** The ISR lacked a replica before. */
   readonly wasShort: boolean;
   readonly fallsBelowMinIsr: boolean;
@@ -54,7 +53,8 @@ export class Transitions {
     this.fullSize = replicas === null ? fullestIsr(partition).length : 0;
   }
 
-  to({ state, stateIndex, isInferred, isFromOutput }: Step): Transition {
+  to(step: Step): Transition {
+    const { state, stateIndex, isInferred, isFromOutput } = step;
     const before = this.knownBefore(state);
     const previous = this.last?.state;
     this.fullSize = Math.max(this.fullSize, before.isr?.length ?? 0);
@@ -63,7 +63,8 @@ export class Transitions {
     // If the whole ISR went down unlogged, the broker that left last had taken over.
     const lastLeader = isInferred && isOffline ? state.previousLeader : before.leader;
     const formerLeader = before.leader === NO_LEADER || lastLeader === leader ? null : lastLeader;
-    const leaderOutage = formerLeader === null ? undefined : this.outageOf(formerLeader, state);
+    const leaderOutage =
+      formerLeader === null ? undefined : this.outageOf(formerLeader, step, true);
     // Only the new leader logs the ISR, and a leader that has left an ISR because of an outage is in none.
     const isr =
       state.isr ??
@@ -71,6 +72,17 @@ export class Transitions {
     // The last member of a partition without a leader had left already, although the ISR listed it.
     const removed = before.leader === NO_LEADER ? [] : without(before.isr, isr);
     const isLeaderOut = formerLeader !== null && (isOffline || leaderOutage !== undefined);
+    const leaving = (
+      isLeaderOut && !removed.includes(formerLeader) ? [...removed, formerLeader] : removed
+    ).map((broker) => ({
+      broker,
+      outage: broker === formerLeader ? leaderOutage : this.outageOf(broker, step, false),
+    }));
+    const isOnlyLoss = isFromOutput && without(isr, before.isr).length === 0;
+    const time =
+      isOffline && leaderOutage
+        ? beginningOf(leaderOutage)
+        : ((isOnlyLoss ? timeOfOutages(leaving) : null) ?? state.time);
     const replicas = state.replicas ?? this.partition.replicas;
     const filled = leader === state.leader && isr === state.isr ? state : { ...state, leader, isr };
     const isBelow = isr !== null && isBelowMinIsr(filled, this.partition) === true;
@@ -91,14 +103,11 @@ export class Transitions {
       previous,
       before,
       factsBefore: this.factsAfter?.get(stateIndex - 1) ?? [],
-      // A broker logs that there was no leader only when it is back.
-      time: isOffline && leaderOutage ? beginningOf(leaderOutage) : state.time,
+      time,
       leader,
       isr,
       formerLeader,
-      leaderOutage,
-      leaving:
-        isLeaderOut && !removed.includes(formerLeader) ? [...removed, formerLeader] : removed,
+      leaving,
       wasShort: before.isr !== null && before.isr.length < (replicas?.length ?? this.fullSize),
       fallsBelowMinIsr: isBelow && !before.isBelowMinIsr,
       isUnderReplicated:
@@ -127,10 +136,27 @@ export class Transitions {
       ?.addingReplicas;
   }
 
-  private outageOf(formerLeader: number, { leader, time }: PartitionState): Outage | undefined {
-    const outage = this.outages.causing(formerLeader, time);
-    if (outage !== undefined || leader !== NO_LEADER) return outage;
-    const latest = this.outages.latest(formerLeader, time);
-    return latest?.departure === null ? undefined : latest;
+  /** The outage that explains why a broker has left the ISR. */
+  private outageOf(
+    broker: number,
+    { state, isInferred, isFromOutput }: Step,
+    wasLeader: boolean,
+  ): Outage | undefined {
+    const outage = this.outages.causing(broker, state.time);
+    const latest = this.outages.latest(broker, state.time);
+    if (outage !== undefined || latest === undefined || latest.departure === null) return outage;
+    // These show a departure long after it happened. A broker logs that there was no leader only when it is back.
+    const isLate = isInferred || (wasLeader && state.leader === NO_LEADER);
+    const hasBegunSince =
+      (beginningOf(latest) ?? -Infinity) >= (this.last?.state.time ?? -Infinity);
+    return isLate || (isFromOutput && hasBegunSince && returnOf(latest) === null)
+      ? latest
+      : undefined;
   }
+}
+
+/** An output shows a change at any later time, so the outages that explain all of it date it better. */
+function timeOfOutages(leaving: Transition['leaving']): number | null {
+  const times = leaving.flatMap(({ outage }) => (outage && beginningOf(outage)) ?? []);
+  return times.length > 0 && times.length === leaving.length ? Math.max(...times) : null;
 }

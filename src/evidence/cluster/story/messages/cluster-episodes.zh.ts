@@ -39,7 +39,7 @@ export const clusterEpisodes: Translation<typeof english> = {
   regainedLeader: (count) => `${number(count)} 个离线分区重新有了 leader。`,
   rejoined: (count) => `${number(count)} 个分区的副本重新加入 ISR。`,
   rejoinedWithin: (count, length) => `${number(count)} 个分区的副本重新加入 ISR，用时 ${length}。`,
-  endsAfter: (length) => `故障在 ${length} 后结束。`,
+  endsAfter: (length) => `故障在 ${length}后结束。`,
   reassigned: (count) => `${number(count)} 个分区的 ISR 发生变化。`,
 
   fitsCrash: '这符合崩溃的特征。',
