@@ -121,6 +121,20 @@ describe('an episode', () => {
     expect(kindsIn(text)).toEqual(['lag 2', 'fenced 2', 'return 2']);
   });
 
+  test('of a shared return begins with the first broker that is back', () => {
+    const text = incident().fence(60, 1).fence(70, 2);
+    text.start(300, 2).rejoin([305, 310], 2).start(400, 1).rejoin([405, 410], 1);
+    const [fenced, back] = storyOfLog(text).episodes;
+    expect(defined(back?.time) - defined(fenced?.time)).toBe(240_000);
+  });
+
+  test('says that its harm took an earlier outage too', () => {
+    const text = incident().fence(60, 1).fence(600, 2).fence(1200, 3);
+    const { episodes } = storyIn(readEvidence(text.log + text.describe(1300)));
+    const said = episodes.map(({ details }) => details.join().includes('lost another replica'));
+    expect([said[0], said.includes(true)]).toEqual([false, true]);
+  });
+
   test('does not blame an old outage for later lag', () => {
     const text = incident().fence(60, 2).start(90, 2).rejoin([100, 105], 2).lag(130, 2);
     expect(kindsIn(text.rejoin([140, 141], 2))).toEqual(['fenced 2', 'return 2', 'lag 2']);

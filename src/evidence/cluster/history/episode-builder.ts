@@ -189,9 +189,12 @@ function countsIn(periods: readonly Period[]): Record<Effect, number> {
 
 function episodeOfBrokers({ kind, outages }: Cause, periods: readonly Period[]): Episode {
   const episode = episodeOf(kind, periods);
-  const events = outages.flatMap(({ leaving, start, unfencing }) =>
-    kind === 'return' ? [start ?? [], unfencing ?? []].flat() : leaving.slice(0, 1),
-  );
+  // Brokers need not return in the order in which they left.
+  const events = outages
+    .flatMap(({ leaving, start, unfencing }) =>
+      kind === 'return' ? [start ?? [], unfencing ?? []].flat() : leaving.slice(0, 1),
+    )
+    .sort((one, other) => (one.time ?? 0) - (other.time ?? 0));
   const lengths = outages.flatMap((outage) => lengthOf(outage) ?? []);
   const [first] = outages;
   const time = events[0]?.time ?? episode.time;

@@ -13,6 +13,8 @@ import { clusterEpisodes as t } from './messages/cluster-episodes';
 import { commonFactors } from './messages/common-factors';
 import { STEPS } from './steps';
 
+const BROKER_OUTAGES: readonly Episode['kind'][] = ['fenced', 'sessionLost', 'shutdown'];
+
 export function describeEpisode(
   episode: Episode,
   { earlier, hidesReturns }: { earlier: readonly Episode[]; hidesReturns: boolean },
@@ -28,6 +30,7 @@ export function describeEpisode(
     title: titleOf(episode),
     details: [
       ...effectsOf(episode),
+      ...(episode.leftTooEarly.length > 0 && isOneOutage(episode) ? [t().wasShortAlready] : []),
       ...(hidesReturns ? endOf(episode) : []),
       ...unseenIn(episode, earlier, cluster),
       ...(episode.isFromOutputs && time !== null ? [t().seenInOutput] : []),
@@ -107,6 +110,10 @@ function effectsOf({ kind, counts, time, endTime, removals, shrinks }: Episode):
   ];
 }
 
+function isOneOutage({ kind, brokers }: Episode): boolean {
+  return BROKER_OUTAGES.includes(kind) && brokers.length === 1;
+}
+
 /** Without this, a broker whose return is not listed would seem to be down still. */
 function endOf({ kind, outage }: Episode): string[] {
   const ms = kind === 'return' || kind === 'rollingRestart' ? undefined : outage?.ms?.longest;
@@ -116,7 +123,7 @@ function endOf({ kind, outage }: Episode): string[] {
 /** An outage affects every partition of its brokers, so the logs lack the lines of any others. */
 function unseenIn(episode: Episode, earlier: readonly Episode[], cluster: Cluster): string[] {
   const { kind, brokers, counts } = episode;
-  if (!['fenced', 'sessionLost', 'shutdown'].includes(kind) || counts.lostReplica === 0) return [];
+  if (!BROKER_OUTAGES.includes(kind) || counts.lostReplica === 0) return [];
   const held = new Set(brokers.flatMap((broker) => cluster.partitionsOn(broker))).size;
   const outAlready = earlier
     .filter((other) => other.brokers.some((broker) => brokers.includes(broker)))

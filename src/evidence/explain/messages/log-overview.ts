@@ -36,7 +36,7 @@ export const logOverview = messages('log-overview', {
   alsoNeeded: (partitions: string) =>
     `A restart also delays catching up on ${partitions}, where the ISR is below min.insync.replicas.`,
   disputed: (count: string, size: number) =>
-    `The last describe or kcat output and the other lines disagree on ${count} ${size === 1 ? 'partition' : 'partitions'}. Either may be newer, so the worse state is shown.`,
+    `The last describe or kcat output and the other lines disagree on ${count} ${size === 1 ? 'partition' : 'partitions'}, so the worse state is shown.`,
   restartDisputed:
     'The last describe or kcat output and the other lines disagree, so this advice follows the worse of the two.',
   answerYesAsOf: (time: string) => `Yes, as of ${time}`,

@@ -31,7 +31,7 @@ export const logOverview: Translation<typeof english> = {
   alsoNeeded: (partitions) =>
     `重启还会推迟 ${partitions} 的追赶，其 ISR 已小于 min.insync.replicas。`,
   disputed: (count) =>
-    `最后一份 describe 或 kcat 输出与其他日志行在 ${count} 个分区上不一致。两者都可能更新，因此显示较差的状态。`,
+    `最后一份 describe 或 kcat 输出与其他日志行在 ${count} 个分区上不一致，因此显示较差的状态。`,
   restartDisputed: '最后一份 describe 或 kcat 输出与其他行不一致，因此本建议以较差者为准。',
   answerYesAsOf: (time) => `可以（截至 ${time}）`,
   answerUnknown: '未知',
