@@ -15,6 +15,7 @@ import {
   type PartitionId,
 } from '../explain/partition';
 import { isImpossible, presentOf } from '../explain/present';
+import { isOvertaken } from './outdated-output';
 import { reassignmentOf, type Reassignment } from './reassignment';
 
 const NOBODY: Brokers = [];
@@ -29,7 +30,7 @@ export interface LastState extends Pick<
   readonly isBelowMinIsr: boolean;
 }
 
-/** Its own fields are the worst of the states that may be the latest. */
+/** Its own fields are the worst of the states that may be the latest, unless it is `outdated`. */
 export interface LayoutPartition
   extends LastState, PartitionId, Pick<PartitionEvidence, 'minIsr' | 'directories'> {
   /** The other states that may be the latest. */
@@ -52,6 +53,8 @@ export interface Layout {
   readonly lateOutages: Brokers;
   /** The history ends with a state that no output shows. */
   readonly disputed: readonly PartitionId[];
+  /** Those of them whose logs go on after the output, and which therefore have the logs' last state. */
+  readonly outdated: readonly PartitionId[];
   /** Outputs that may each be the newest disagree. */
   readonly contested: readonly PartitionId[];
   readonly rivalRows: readonly RivalRow[];
@@ -73,7 +76,13 @@ export interface PartitionSink {
 export class LayoutBuilder {
   private count = 0;
   private readonly lists: Record<
-    'disputed' | 'contested' | 'troubled' | 'impossible' | 'notDescribed' | 'presumedOffline',
+    | 'disputed'
+    | 'contested'
+    | 'troubled'
+    | 'impossible'
+    | 'notDescribed'
+    | 'presumedOffline'
+    | 'outdated',
     PartitionId[]
   > = {
     disputed: [],
@@ -82,6 +91,7 @@ export class LayoutBuilder {
     impossible: [],
     notDescribed: [],
     presumedOffline: [],
+    outdated: [],
   };
   private readonly reassignments: Reassignment[] = [];
   private readonly lateOutages = new Set<number>();
@@ -97,7 +107,8 @@ export class LayoutBuilder {
   add(evidence: PartitionEvidence, awaited: number | null): number | null {
     const { output, rivals, last, worst, isDisputed } = presentOf(evidence);
     const { topic, partition, lastOutput } = evidence;
-    const shown = worst ?? output;
+    const isOutdated = isDisputed && rivals.length === 0 && isOvertaken(evidence);
+    const shown = isOutdated ? last : (worst ?? output);
     const isPresumed = awaited !== null && shown !== null && shown.leader !== NO_LEADER;
     const main = isPresumed ? { ...shown, leader: NO_LEADER, isr: [awaited], elr: null } : shown;
     const added = main === null ? null : partitionOf(evidence, main, [output, ...rivals, last]);
@@ -106,6 +117,7 @@ export class LayoutBuilder {
     for (const broker of evidence.lateOutages) this.lateOutages.add(broker);
     const reassignment = reassignmentOf(evidence);
     if (reassignment !== null) this.reassignments.push(reassignment);
+    if (isOutdated) this.lists.outdated.push(id);
     if (isPresumed) this.lists.presumedOffline.push(id);
     if (isDisputed || (isPresumed && output !== null)) this.lists.disputed.push(id);
     if (output === null) {

@@ -7,7 +7,7 @@ import { recordedFiles } from '../testing/recorded-cluster';
 import { filesOfSample } from '../testing/sample-files';
 import { at, described, leads, shrinking, updated } from '../testing/short-states';
 import { storyIn } from '../testing/story-of';
-import { countsOf } from './what-if';
+import { countsOf, whatIf } from './what-if';
 
 const SHAPE = { brokers: 6, partitions: 120, zones: 3 };
 const incident = () => new IncidentText(SHAPE).begin(0);
@@ -221,6 +221,24 @@ describe('the story claims no more than the lines prove', () => {
     );
   });
 
+  describe('an output from the middle of an incident', () => {
+    const text = incident().fence(60, 1);
+    const output = text.describe(100);
+    const { log } = text.start(200, 1).rejoin([210, 220], 1);
+
+    test('gives way to the later lines, but makes no stop safe', () => {
+      const { cluster, caveats } = storyIn(readEvidence(log + output));
+      expect(countsOf(cluster).underReplicated).toBe(0);
+      expect(caveats[0]).toContain('The output is older than the logs');
+      expect(cluster.brokers.map((id) => whatIf(cluster, [id]).safe)).not.toContain(true);
+    });
+
+    test('stands if the logs show something else at its time, as in another time zone', () => {
+      const shifted = output.replace(/^2025-03-04 10/, '2025-03-04 02');
+      expect(countsOf(storyIn(readEvidence(log + shifted)).cluster).underReplicated).toBe(60);
+    });
+  });
+
   test('outages of different lengths give the longest as a bound', () => {
     const text = incident().fence(60, 1).fence(61, 2).start(75, 1).start(7260, 2);
     expect(storyOfLog(text).headline).toMatch(/^Brokers 1 and 2 were down for up to 2 h/);
@@ -299,6 +317,13 @@ describe('the story claims no more than the lines prove', () => {
         { kind: 'fenced', brokers: [1], counts: { lostReplica: 1, offline: 0 } },
         { kind: 'fenced', brokers: [2], counts: { lostReplica: 1, offline: 1 } },
       ]);
+    });
+
+    test('an output from that time gives way to the election that ends it', () => {
+      const during = `2025-03-04 10:15:20\n${topicText('t', 1, [{ replicas: [1], isr: [1], leader: null }])}`;
+      const log = [at(1, leads(1, 0, 0, '1')), fencing, unfencing, at(40, leads(1, 2, 2, '1'))];
+      const { cluster } = storyIn(readEvidence(`${log.join('\n')}\n${during}`));
+      expect([countsOf(cluster).offline, cluster.isInDoubt]).toEqual([0, true]);
     });
 
     test('the return of an eligible replica outside the ISR ends it too', () => {

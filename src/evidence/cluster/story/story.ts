@@ -126,11 +126,11 @@ function historyCaveatsOf({ evidence, brokers }: Cluster, history: ClusterHistor
 }
 
 export function caveatsOf({ layout }: Cluster): string[] {
-  const { disputed, lateOutages, troubled, contested } = layout;
+  const { disputed, outdated, lateOutages, troubled, contested } = layout;
+  const open = disputed.length - outdated.length;
   return [
-    ...(disputed.length > 0
-      ? [logOverview().disputed(number(disputed.length), disputed.length)]
-      : []),
+    ...(outdated.length > 0 ? [t().outdatedOutput(outdated.length)] : []),
+    ...(open > 0 ? [logOverview().disputed(number(open), open)] : []),
     ...(lateOutages.length > 0 ? [logDoubts().lateOutage(brokersNamed(lateOutages))] : []),
     ...sayOf(troubled, logDoubts().lateTrouble),
     ...sayOf(contested, logDoubts().rivals),

@@ -12,6 +12,7 @@ const ID_LISTS = [
   'impossible',
   'notDescribed',
   'presumedOffline',
+  'outdated',
 ] as const;
 type IdList = (typeof ID_LISTS)[number];
 

@@ -51,7 +51,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
     `${counted(count, 'partition gets', 'partitions get')} a replica back.`,
   rejoinedWithin: (count: number, length: string) =>
     `${counted(count, 'partition gets', 'partitions get')} a replica back within ${length}.`,
-  wasShortAlready: 'Some of those had lost another replica before.',
+  wasShortAlready: 'Some of the interrupted partitions had lost another replica before.',
   endsAfter: (length: string) => `The outage ends after ${length}.`,
   reassigned: (count: number) => `The ISR changes in ${counted(count, 'partition')}.`,
 

@@ -39,7 +39,7 @@ export const clusterEpisodes: Translation<typeof english> = {
   regainedLeader: (count) => `${number(count)} 个离线分区重新有了 leader。`,
   rejoined: (count) => `${number(count)} 个分区的副本重新加入 ISR。`,
   rejoinedWithin: (count, length) => `${number(count)} 个分区的副本重新加入 ISR，用时 ${length}。`,
-  wasShortAlready: '其中一些分区此前已失去另一个副本。',
+  wasShortAlready: '部分中断服务的分区此前已失去另一个副本。',
   endsAfter: (length) => `故障在 ${length}后结束。`,
   reassigned: (count) => `${number(count)} 个分区的 ISR 发生变化。`,
 

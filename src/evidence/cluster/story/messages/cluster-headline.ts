@@ -68,6 +68,8 @@ export const clusterHeadline = messages('cluster-headline', {
     `The input has no state-change.log line from ${brokers}. If that log was left out, the counts may be too low.`,
   gapToOutput:
     'Some changes appear only in an output, so the chart may show them later than they happened.',
+  outdatedOutput: (count: number) =>
+    `The output is older than the logs, so ${counted(count, 'partition is', 'partitions are')} shown as last logged. Describe the topics again.`,
   shortened: 'Some partitions keep only their latest states, so the counts may be too low.',
   period: (from: string, to: string) => `${from} to ${to}`,
 });

@@ -51,6 +51,8 @@ export const clusterHeadline: Translation<typeof english> = {
   noLogOf: (brokers) =>
     `输入中没有来自 ${brokers} 的 state-change.log 日志行。如果漏掉了该日志，数量可能偏少。`,
   gapToOutput: '有些变化只出现在输出中，因此图表显示的时间可能晚于实际发生的时间。',
+  outdatedOutput: (count) =>
+    `输出早于日志，因此 ${number(count)} 个分区显示的是日志中最后的状态。请重新 describe 主题。`,
   shortened: '部分分区只保留了最近的状态，因此图表和事件中的数量可能偏少。',
   period: (from, to) => `${from} 至 ${to}`,
 };
