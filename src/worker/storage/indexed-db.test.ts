@@ -54,3 +54,33 @@ test('a write that is aborted without an error, as in Safari, is reported as ful
   const error = await store.write(put('large')).catch((thrown: unknown) => thrown);
   expect(browserTrouble(error, null).kind).toBe('quota');
 });
+
+test('a transaction starts only after the one before it has ended, whatever its outcome', async () => {
+  const store = await IndexedDbKeyValue.open();
+  const events: string[] = [];
+  const start = Reflect.get(IDBDatabase.prototype, 'transaction');
+  vi.spyOn(IDBDatabase.prototype, 'transaction').mockImplementation(function (
+    this: IDBDatabase,
+    ...parameters
+  ) {
+    const transaction = start.apply(this, parameters);
+    events.push('start');
+    transaction.addEventListener('complete', () => events.push('end'));
+    return transaction;
+  });
+  const outcomes = await Promise.allSettled([
+    store.write(put('first')),
+    store.read(['first']),
+    store.write({ ...put('refused'), guard: { key: 'first', holds: () => false } }),
+    store.write(put('second')),
+    store.keys(),
+  ]);
+  expect(events).toEqual(outcomes.flatMap(() => ['start', 'end']));
+  expect(outcomes).toMatchObject([
+    { status: 'fulfilled' },
+    { value: ['text'] },
+    { reason: { name: 'Superseded' } },
+    { status: 'fulfilled' },
+    { value: ['first', 'second'] },
+  ]);
+});

@@ -1,4 +1,5 @@
 import { getMany, keys, promisifyRequest, type UseStore } from 'idb-keyval';
+import { RequestQueue } from '../tasks/request-queue';
 import { Superseded, type Change, type KeyValue } from './key-value';
 
 const DATABASE = 'isrscope';
@@ -10,6 +11,11 @@ const CONNECTION_ERRORS = ['InvalidStateError', 'UnknownError', 'AbortError'];
 /** IndexedDB through idb-keyval. A write is durable before it resolves: the browser has flushed it to the disk. */
 export class IndexedDbKeyValue implements KeyValue {
   private connection: IDBDatabase;
+  /**
+   * One transaction at a time. If a reload ends a worker that has two, WebKit may never start another transaction on
+   * the database, in any tab: https://bugs.webkit.org/show_bug.cgi?id=324094
+   */
+  private readonly queue = new RequestQueue(Promise.resolve());
 
   private constructor(connection: IDBDatabase) {
     this.connection = connection;
@@ -36,23 +42,21 @@ export class IndexedDbKeyValue implements KeyValue {
       if (guard?.holds(value) === false) throw new Superseded(value);
       for (const [key, text] of puts) store.put(text, key);
       for (const key of deletes) store.delete(key);
-      await committed(store.transaction);
     });
   }
+
+  private readonly store: UseStore = (mode, callback) =>
+    this.queue.run(() => this.withConnection((database) => transact(database, mode, callback)));
 
   /**
    * Runs a transaction, and repeats it once on a new connection if the connection was lost. Safari closes idle
    * connections, not always with a `close` event. A failed transaction wrote nothing, so repeating it is safe.
    */
-  private readonly store: UseStore = async (mode, callback) => {
-    // idb-keyval's createStore has no durability option.
-    const attempt = async (database: IDBDatabase) =>
-      await callback(
-        database.transaction(STORE, mode, { durability: 'strict' }).objectStore(STORE),
-      );
-    const { connection } = this;
+  private async withConnection<Result>(
+    attempt: (database: IDBDatabase) => Promise<Result>,
+  ): Promise<Result> {
     try {
-      return await attempt(connection);
+      return await attempt(this.connection);
     } catch (error) {
       if (!(error instanceof Error && CONNECTION_ERRORS.includes(error.name))) throw error;
       const reopened = await openDatabase();
@@ -60,7 +64,26 @@ export class IndexedDbKeyValue implements KeyValue {
       this.connection = reopened;
       return await attempt(reopened);
     }
-  };
+  }
+}
+
+/** Settles once the transaction has ended, which is later than the result of its last request. */
+async function transact<Result>(
+  database: IDBDatabase,
+  mode: IDBTransactionMode,
+  callback: (store: IDBObjectStore) => Result | PromiseLike<Result>,
+): Promise<Result> {
+  // idb-keyval's createStore has no durability option.
+  const transaction = database.transaction(STORE, mode, { durability: 'strict' });
+  const commit = committed(transaction);
+  const ended = commit.catch(() => undefined);
+  try {
+    const result = await callback(transaction.objectStore(STORE));
+    await commit;
+    return result;
+  } finally {
+    await ended;
+  }
 }
 
 /** Resolves when the transaction has committed. Safari aborts without an error when the storage is full. */
