@@ -24,6 +24,15 @@ export class WebKitPage {
     await this.driver.navigate().refresh();
   }
 
+  /** Goes to another document, which puts this one in the back/forward cache. */
+  async leave(): Promise<void> {
+    await this.driver.get('about:blank');
+  }
+
+  async back(): Promise<void> {
+    await this.driver.navigate().back();
+  }
+
   async hash(): Promise<string> {
     return new URL(await this.driver.getCurrentUrl()).hash;
   }

@@ -85,9 +85,39 @@ test('a broker crashes in the sandbox, and the stored run opens after a reload',
   await webKit.expectNoWarning();
 });
 
-test('the log reader’s worker reads the example', async ({ webKit }) => {
+test('a page that was left does not keep its run from the next visit', async ({ webKit }) => {
+  await webKit.open('#/kafka/slow-follower/5');
+  await webKit.waitFor(IDLE);
+  await webKit.leave();
+  await webKit.open('#/kafka/slow-follower/5');
+  await webKit.waitFor(IDLE);
+  await webKit.expectNoWarning();
+});
+
+test('a run goes on after Back from another site', async ({ webKit }) => {
+  await webKit.open('#/kafka/slow-follower/5');
+  await webKit.waitFor(IDLE);
+  await webKit.leave();
+  await webKit.back();
+  // The page reloads itself, so the first key can be lost.
+  await expect(async () => {
+    await webKit.press(TIMELINE, Key.END);
+    await webKit.waitFor(IDLE);
+    const last = await webKit.attribute(TIMELINE, 'aria-valuemax');
+    expect(Number(last)).toBeGreaterThan(5);
+    expect(await webKit.attribute(TIMELINE, 'aria-valuenow')).toBe(last);
+  }).toPass();
+  await webKit.expectNoWarning();
+});
+
+test('the log reader’s worker reads the example, which is still there after Back', async ({
+  webKit,
+}) => {
   await webKit.open('#/logs');
   await webKit.click('a, button', 'Example: one partition');
   await webKit.waitFor(byId('findings'));
   await webKit.expectNoWarning();
+  await webKit.leave();
+  await webKit.back();
+  await webKit.waitFor(byId('findings'));
 });

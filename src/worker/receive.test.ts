@@ -8,7 +8,7 @@ import { PROTOCOL_VERSION, type Notice, type SimulatorCalls } from './protocol';
 import { simulatorHandlers } from './receive';
 import { scenarioRunId } from './storage/run';
 import { lesson } from './testing/lesson';
-import { testSimulation } from './testing/worlds';
+import { testClient, testSimulation } from './testing/worlds';
 
 describe('what arrives at the worker', () => {
   test.each([
@@ -60,6 +60,22 @@ describe('the client', () => {
     const notice: Notice = { type: 'crashed', runId: null, failure, text: null };
     worker.scope.postMessage(notice, []);
     expect(heard).toEqual([notice]);
+  });
+
+  test('is in use while a request waits, and until a run is closed as often as it was opened', async () => {
+    const client = testClient();
+    const close = () => client.ask({ type: 'closeRun', runId: scenarioRunId(lesson) });
+    const waiting = client.ask({ type: 'catalogue' });
+    expect(client.isInUse).toBe(true);
+    await waiting;
+    expect(client.isInUse).toBe(false);
+    expect(await close()).toMatchObject({ type: 'failed' });
+    await client.ask({ type: 'openLast' });
+    await client.ask({ type: 'openLast' });
+    await close();
+    expect(client.isInUse).toBe(true);
+    await close();
+    expect(client.isInUse).toBe(false);
   });
 
   test('answers everything with failed when the worker broke', async () => {

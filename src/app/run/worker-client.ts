@@ -9,6 +9,7 @@ import {
   type SimulatorCalls,
   type WorkerResponse,
 } from '../../worker/protocol';
+import { endWhenCached } from './back-forward-cache';
 import { run as t } from './messages/run';
 import type { Simulator, SimulatorNotice } from './simulator';
 
@@ -21,6 +22,9 @@ export class SimulatorClient implements Simulator {
   private readonly listeners = new Set<(notice: SimulatorNotice) => void>();
   /** The long task that was reported last. */
   private reported: AbortController | null = null;
+  private pendingRequests = 0;
+  /** Runs that were opened and not closed. A run counts once for each session that shows it. */
+  private openRuns = 0;
 
   constructor(port: WorkerPort) {
     this.worker = new WorkerClient(port, {
@@ -36,11 +40,17 @@ export class SimulatorClient implements Simulator {
     });
   }
 
+  /** Whether the worker has an open run or a request to answer. */
+  get isInUse(): boolean {
+    return this.openRuns > 0 || this.pendingRequests > 0;
+  }
+
   /** Sends a request and resolves with its response. */
   async ask(request: Request): Promise<WorkerResponse> {
     const controller = new AbortController();
+    this.pendingRequests += 1;
     try {
-      return await this.worker.call(
+      const response = await this.worker.call(
         'request',
         { version: PROTOCOL_VERSION, request },
         {
@@ -51,9 +61,13 @@ export class SimulatorClient implements Simulator {
           },
         },
       );
+      if (response.type === 'opened') this.openRuns += 1;
+      else if (request.type === 'closeRun' && response.type !== 'failed') this.openRuns -= 1;
+      return response;
     } catch (error) {
       return { type: 'failed', failure: failureOf(error) };
     } finally {
+      this.pendingRequests -= 1;
       if (this.reported === controller) this.notify({ type: 'progress', progress: null });
     }
   }
@@ -86,5 +100,7 @@ export function startSimulator(stores = true): SimulatorClient {
     // Passed as the name, because the worker opens its store before the first request.
     name: stores ? 'simulator' : NO_STORE,
   });
-  return new SimulatorClient(browserPort(worker));
+  const client = new SimulatorClient(browserPort(worker));
+  if (stores) endWhenCached(worker, () => client.isInUse);
+  return client;
 }
