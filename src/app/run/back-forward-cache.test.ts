@@ -12,7 +12,7 @@ test.each([
 ])('%s', (_, persisted, isInUse, times) => {
   const page = new EventTarget();
   const [terminate, reload] = [vi.fn(), vi.fn()];
-  vi.stubGlobal('addEventListener', page.addEventListener.bind(page));
+  vi.stubGlobal('window', page);
   vi.stubGlobal('location', { reload });
   endWhenCached({ terminate }, () => isInUse);
 

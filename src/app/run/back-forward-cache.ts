@@ -3,10 +3,10 @@
  * WebKit would freeze the worker with its Web Lock and its IndexedDB transaction, and other tabs would wait for them.
  */
 export function endWhenCached(worker: Pick<Worker, 'terminate'>, isInUse: () => boolean): void {
-  addEventListener('pagehide', ({ persisted }) => {
+  window.addEventListener('pagehide', ({ persisted }) => {
     if (!persisted || !isInUse()) return;
     worker.terminate();
-    addEventListener('pageshow', () => {
+    window.addEventListener('pageshow', () => {
       location.reload();
     });
   });
