@@ -15,7 +15,7 @@ import {
   type PartitionId,
 } from '../explain/partition';
 import { isImpossible, presentOf } from '../explain/present';
-import { isOvertaken } from './outdated-output';
+import { isOutputOutdated } from './outdated-output';
 import { reassignmentOf, type Reassignment } from './reassignment';
 
 const NOBODY: Brokers = [];
@@ -63,9 +63,27 @@ export interface Layout {
   /** Kafka cannot have committed the state that an output shows. */
   readonly impossible: readonly PartitionId[];
   readonly notDescribed: readonly PartitionId[];
-  /** No line shows them without a leader, but their whole last ISR is down. */
+  /** No line shows them without a leader, but every broker of their last ISR left, and none is logged as back. */
   readonly presumedOffline: readonly PartitionId[];
   readonly reassignments: readonly Reassignment[];
+}
+
+/** The layout's lists that can name every partition. */
+export type IdList = {
+  [Name in keyof Layout]: PartitionId[] extends Layout[Name] ? Name : never;
+}[keyof Layout];
+
+/** One value for each {@link IdList}. */
+export function byIdList<Value>(valueOf: (name: IdList) => Value): Record<IdList, Value> {
+  return {
+    disputed: valueOf('disputed'),
+    outdated: valueOf('outdated'),
+    contested: valueOf('contested'),
+    troubled: valueOf('troubled'),
+    impossible: valueOf('impossible'),
+    notDescribed: valueOf('notDescribed'),
+    presumedOffline: valueOf('presumedOffline'),
+  };
 }
 
 /** Takes the layout's partitions in their order. */
@@ -75,24 +93,7 @@ export interface PartitionSink {
 
 export class LayoutBuilder {
   private count = 0;
-  private readonly lists: Record<
-    | 'disputed'
-    | 'contested'
-    | 'troubled'
-    | 'impossible'
-    | 'notDescribed'
-    | 'presumedOffline'
-    | 'outdated',
-    PartitionId[]
-  > = {
-    disputed: [],
-    contested: [],
-    troubled: [],
-    impossible: [],
-    notDescribed: [],
-    presumedOffline: [],
-    outdated: [],
-  };
+  private readonly lists = byIdList((): PartitionId[] => []);
   private readonly reassignments: Reassignment[] = [];
   private readonly lateOutages = new Set<number>();
   private readonly rivalRows = new Map<number, RivalRow>();
@@ -107,7 +108,7 @@ export class LayoutBuilder {
   add(evidence: PartitionEvidence, awaited: number | null): number | null {
     const { output, rivals, last, worst, isDisputed } = presentOf(evidence);
     const { topic, partition, lastOutput } = evidence;
-    const isOutdated = isDisputed && rivals.length === 0 && isOvertaken(evidence);
+    const isOutdated = isDisputed && rivals.length === 0 && isOutputOutdated(evidence);
     const shown = isOutdated ? last : (worst ?? output);
     const isPresumed = awaited !== null && shown !== null && shown.leader !== NO_LEADER;
     const main = isPresumed ? { ...shown, leader: NO_LEADER, isr: [awaited], elr: null } : shown;

@@ -5,7 +5,7 @@ import { isSnapshotLine, sameBrokers } from '../explain/partition';
  * Whether the logs show the last output's state at its time, and later states. Times alone do not suffice, because a shell
  * and a broker can be in different time zones.
  */
-export function isOvertaken({ lastOutput, states }: PartitionEvidence): boolean {
+export function isOutputOutdated({ lastOutput, states }: PartitionEvidence): boolean {
   const takenAt = lastOutput?.takenAt ?? null;
   if (lastOutput === null || takenAt === null || states.at(-1)?.believed !== false) return false;
   const index = states.findLastIndex(({ time }) => time !== null && time <= takenAt);
@@ -13,7 +13,7 @@ export function isOvertaken({ lastOutput, states }: PartitionEvidence): boolean 
   if (then === undefined || next === undefined) return false;
   if (then.leader !== lastOutput.leader || !sameBrokers(then.isr, lastOutput.isr)) return false;
   if (then.lines.some((line) => !isSnapshotLine(line))) return true;
-  // No broker logs a time without a leader, but losing one and electing one each take an epoch.
+  // No broker logs a time without a leader, but losing one and electing one each take an epoch (EL-9).
   return (
     then.leader === NO_LEADER && (next.leaderEpoch ?? 0) - (before?.leaderEpoch ?? Infinity) >= 2
   );

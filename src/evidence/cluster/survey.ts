@@ -4,7 +4,7 @@ import { partitionName } from '../explain/partition';
 import { findChanges } from './history/changes';
 import { mostImportant, type ClusterHistory } from './history/episode';
 import { EpisodeBuilder } from './history/episode-builder';
-import { lastToLead, withBlackouts } from './history/inferred';
+import { lastToLead, withOfflinePeriods } from './history/inferred';
 import { Outages } from './history/outages';
 import { controllerLogIn } from './history/outside-isr';
 import { SeriesBuilder } from './history/series';
@@ -49,7 +49,7 @@ export function surveyInto(
   let unplaced = 0;
   let isShortened = false;
   for (const partition of partitions) {
-    const steps = withBlackouts(partition, outages);
+    const steps = withOfflinePeriods(partition, outages);
     const position = layout.add(partition, lastToLead(steps)) ?? --unplaced;
     isShortened ||= partition.omittedStates > 0;
     writers.add(partition);

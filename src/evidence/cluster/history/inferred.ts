@@ -22,7 +22,7 @@ export interface Step {
 }
 
 /** A time during which all brokers that could lead were away. `last` is the one that left last. */
-interface Blackout {
+interface OfflinePeriod {
   readonly last: Outage;
   readonly from: number;
   /** When the first of them was back. */
@@ -30,10 +30,10 @@ interface Blackout {
 }
 
 /**
- * The partition's states, and between them the times without a leader. No broker logs those, because none that holds an
- * in-sync replica is running.
+ * The partition's states, and between them the times without a leader (EL-7). No broker logs those, because none that
+ * holds an in-sync replica is running.
  */
-export function withBlackouts(partition: PartitionEvidence, outages: Outages): Step[] {
+export function withOfflinePeriods(partition: PartitionEvidence, outages: Outages): Step[] {
   const { states, replicas, fromMetadataDump } = partition;
   const real = states.map((state, stateIndex) => ({
     state,
@@ -60,12 +60,12 @@ export function withBlackouts(partition: PartitionEvidence, outages: Outages): S
         steps.push({ state, stateIndex, isInferred: true, isFromOutput: isOutput });
       };
       const until = next?.time ?? Infinity;
-      for (const blackout of blackoutsOf(members, { since, until }, outages)) {
-        if (!fits(blackout, next, outages) || (since === null && !showsItExisted(next, blackout)))
+      for (const period of offlinePeriodsOf(members, { since, until }, outages)) {
+        if (!fits(period, next, outages) || (since === null && !showsItExisted(next, period)))
           continue;
-        const { broker } = blackout.last;
-        const end = returnOf(blackout.last);
-        infer({ leader: NO_LEADER, isr: [], time: blackout.from, previousLeader: broker });
+        const { broker } = period.last;
+        const end = returnOf(period.last);
+        infer({ leader: NO_LEADER, isr: [], time: period.from, previousLeader: broker });
         if (end !== null && end + LOGGED_WITHIN_MS < until && next?.leader !== NO_LEADER)
           infer({ leader: broker, isr: [broker], time: end });
         // An output that repeats the last state has no step of its own.
@@ -126,13 +126,13 @@ const UNLOGGED = {
   lines: [],
 } as const;
 
-function blackoutsOf(
+function offlinePeriodsOf(
   members: Brokers,
   { since, until }: { since: number | null; until: number },
   outages: Outages,
-): Blackout[] {
+): OfflinePeriod[] {
   const earliest = (since ?? -Infinity) - SKEW_MS;
-  const blackouts = members.flatMap((broker) =>
+  const periods = members.flatMap((broker) =>
     outages.between(broker, since ?? -Infinity, until).flatMap((last) => {
       const from = beginningOf(last) ?? NaN;
       const all = members.map((member) => outages.latest(member, from));
@@ -147,12 +147,12 @@ function blackoutsOf(
       return { last, from, firstReturn: firstReturn === Infinity ? null : firstReturn };
     }),
   );
-  return blackouts.sort((one, other) => one.from - other.from);
+  return periods.sort((one, other) => one.from - other.from);
 }
 
 /** A leader in the next state, before any of the brokers was back, shows that the last ISR was out of date. */
 function fits(
-  { last, from, firstReturn }: Blackout,
+  { last, from, firstReturn }: OfflinePeriod,
   next: PartitionState | undefined,
   outages: Outages,
 ): boolean {
@@ -168,7 +168,7 @@ function fits(
 }
 
 /** A partition that first appears after an outage may have been created since, unless it is still without a leader or then gets one. */
-function showsItExisted(first: PartitionState | undefined, { last }: Blackout): boolean {
+function showsItExisted(first: PartitionState | undefined, { last }: OfflinePeriod): boolean {
   if (first === undefined) return false;
   if (first.leader === NO_LEADER) return true;
   const isAtReturn = (first.time ?? Infinity) <= (returnOf(last) ?? Infinity) + LOGGED_WITHIN_MS;

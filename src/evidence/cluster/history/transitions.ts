@@ -143,8 +143,9 @@ export class Transitions {
     wasLeader: boolean,
   ): Outage | undefined {
     const outage = this.outages.causing(broker, state.time);
+    if (outage !== undefined) return outage;
     const latest = this.outages.latest(broker, state.time);
-    if (outage !== undefined || latest === undefined || latest.departure === null) return outage;
+    if (!latest?.departure) return undefined;
     // These show a departure long after it happened. A broker logs that there was no leader only when it is back.
     const isLate = isInferred || (wasLeader && state.leader === NO_LEADER);
     const hasBegunSince =

@@ -55,7 +55,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   endsAfter: (length: string) => `The outage ends after ${length}.`,
   reassigned: (count: number) => `The ISR changes in ${counted(count, 'partition')}.`,
 
-  fitsCrash: 'It looks like a crash.',
+  fitsCrash: 'The outage looks like a crash.',
   signsOfCrash: 'A new process starts later, and no controlled shutdown is logged.',
   fitsAnyOutage: 'A crash, a long pause or a network fault would all fit.',
   stoppedTooEarly: (brokers: string, size: number) =>

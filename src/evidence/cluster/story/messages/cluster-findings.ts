@@ -7,7 +7,7 @@ export const clusterFindings = messages('cluster-findings', {
   offline: (count: number) => `${counted(count, 'partition has', 'partitions have')} no leader`,
   offlineMeans: 'A partition without a leader can be neither written nor read.',
   presumedOffline: (partitions: string) =>
-    `For ${partitions}, this is inferred: every broker of the last ISR is down, so none can log it.`,
+    `For ${partitions}, this is inferred: every broker of the last ISR left, and none is logged as back.`,
   startAwaited: (brokers: string) =>
     `Bring back ${brokers} first, so that a leader can be elected.`,
   belowMinIsr: (count: number) =>

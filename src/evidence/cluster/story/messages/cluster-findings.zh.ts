@@ -7,7 +7,7 @@ export const clusterFindings: Translation<typeof english> = {
   offline: (count) => `${number(count)} 个分区没有 leader`,
   offlineMeans: '没有 leader 的分区既不能写入也不能读取。',
   presumedOffline: (partitions) =>
-    `对 ${partitions}，这是推断的结果：最后的 ISR 中所有 broker 都已不可用，因此没有日志记录。`,
+    `对 ${partitions}，这是推断的结果：最后的 ISR 中所有 broker 都已离开，日志中也没有它们恢复的记录。`,
   startAwaited: (brokers) => `请先恢复 ${brokers}，才能选出 leader。`,
   belowMinIsr: (count) => `${number(count)} 个分区的 ISR 小于 min.insync.replicas`,
   belowMinIsrMeans: '在缺失的 follower 追上之前，acks=all 的生产者会收到 NOT_ENOUGH_REPLICAS。',

@@ -25,7 +25,7 @@ export const commonFactors = messages('common-factors', {
   follower: (broker: number) => `The missing follower is broker ${broker}.`,
   followerSuggests: (broker: number) =>
     `That points to broker ${broker} itself: a slow or failed disk, long pauses, or its network.`,
-  followerOtherwise: 'A recent outage or restart, after which it has not caught up, would fit too.',
+  followerOtherwise: 'Catching up after an outage or a restart would fit too.',
   leader: (leader: number) =>
     `All are led by broker ${leader}, and different followers are missing.`,
   leaderSuggests: (leader: number) =>

@@ -21,7 +21,7 @@ export const commonFactors: Translation<typeof english> = {
   follower: (broker) => `缺失的 follower 是 broker ${broker}。`,
   followerSuggests: (broker) =>
     `问题可能出在 broker ${broker} 自身：磁盘缓慢或故障、长时间停顿，或者它的网络。`,
-  followerOtherwise: '也可能是它不久前宕机或重启过，还没有追上。',
+  followerOtherwise: '也可能是它在宕机或重启之后追赶进度。',
   leader: (leader) => `它们的 leader 都是 broker ${leader}，缺失的 follower 各不相同。`,
   leaderSuggests: (leader) =>
     `问题可能出在 leader：磁盘缓慢或长时间停顿时，broker ${leader} 会移除健康的 follower。`,

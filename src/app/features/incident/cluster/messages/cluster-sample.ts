@@ -18,7 +18,7 @@ export const clusterSample = messages('cluster-sample', {
     `Of the brokers that you chose, only the stop of ${brokers} affects these partitions.`,
   heldFetches: 'To keep a follower out of the ISR, as in your cluster, the run holds its fetches.',
   alreadyDown: (brokers: string) =>
-    `In your input, no partition with a leader has ${brokers} in sync, so the run begins with that outage.`,
+    `Your input shows ${brokers} out of sync everywhere, so the run begins with that outage.`,
   assumesMinIsr: 'min.insync.replicas is assumed where your input does not prove it.',
   notShown: (effects: string) => `The sample has no partition for: ${effects}.`,
   noSample:
