@@ -41,7 +41,7 @@
       <thead>
         <tr>
           <th scope="col">{t().brokerColumn}</th>
-          <th scope="col">{t().zoneColumn}</th>
+          {#if zones.size > 0}<th scope="col">{t().zoneColumn}</th>{/if}
           <th scope="col">{t().statusColumn}</th>
           <th scope="col" class="count">{t().replicasColumn}</th>
           <th scope="col" class="count">{t().leadersColumn}</th>
@@ -54,7 +54,7 @@
           {@const { broker, status, leaders, preferredLeaders, missingFrom } = row}
           <tr>
             <th scope="row">{broker}</th>
-            <td>{zones.get(broker) ?? t().unknown}</td>
+            {#if zones.size > 0}<td>{zones.get(broker) ?? t().unknown}</td>{/if}
             <td>
               <ToneMark
                 tone={isInDoubt && status === 'inSync' ? 'neutral' : STATUS_TONES[status]}
@@ -81,7 +81,11 @@
             </td>
           </tr>
           {#if opened === broker}
-            <tr><td colspan="7"><PartitionLinks {incident} partitions={missingFrom} /></td></tr>
+            <tr>
+              <td colspan={zones.size > 0 ? 7 : 6}>
+                <PartitionLinks {incident} partitions={missingFrom} />
+              </td>
+            </tr>
           {/if}
         {/each}
       </tbody>
@@ -124,8 +128,8 @@
   }
   table {
     width: 100%;
-    min-width: 620px;
     border-spacing: 0;
+    overflow-wrap: normal;
   }
   th,
   td {
@@ -140,7 +144,6 @@
     color: var(--ink2);
     font-size: 14px;
     font-weight: 600;
-    overflow-wrap: normal;
   }
   tbody :is(th, td) {
     border-top: 1px solid var(--line);
@@ -153,7 +156,9 @@
   .count {
     font-variant-numeric: tabular-nums;
     text-align: right;
-    overflow-wrap: normal;
+  }
+  td[colspan] {
+    overflow-wrap: anywhere;
   }
   .off {
     color: var(--warn);
@@ -167,5 +172,15 @@
     width: fit-content;
     padding: 3px 0;
     cursor: pointer;
+  }
+  @media (width < 700px) {
+    table,
+    thead th {
+      font-size: 13px;
+    }
+    th,
+    td {
+      padding-inline: 3px;
+    }
   }
 </style>

@@ -131,7 +131,7 @@
   }
   .columns {
     display: grid;
-    grid-template-columns: minmax(0, 1fr) 430px;
+    grid-template-columns: minmax(0, 1fr) 450px;
     align-items: start;
     gap: 20px;
   }
