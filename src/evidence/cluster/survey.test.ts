@@ -404,6 +404,75 @@ describe('the story claims no more than the lines prove', () => {
     },
   );
 
+  describe('in ZooKeeper mode, broker 2 is elected some time after broker 3, the whole ISR, is lost', () => {
+    const controller = (second: number, message: string) =>
+      at(second, `[Controller id=1] ${message}`);
+    const failure = (strategy: string) =>
+      controller(21, `Failed to elect leader for partition t-0 under strategy ${strategy}`);
+    const storyWith = (...lines: string[]) => {
+      const all = [
+        at(5, updated(3, '3', 8)),
+        controller(20, 'Broker failure callback for 3'),
+        ...lines,
+        controller(
+          59,
+          'Changed partition t-0 from OfflinePartition to OnlinePartition with state LeaderAndIsr(leader=2, leaderEpoch=7, isr=List(2), zkVersion=10)',
+        ),
+      ];
+      return storyIn(readEvidence(`${all.sort().join('\n')}\n`));
+    };
+
+    test.each([
+      [
+        'it was down too',
+        controller(4, 'Broker failure callback for 2'),
+        controller(50, 'New broker startup callback for 2'),
+      ],
+      ['an election had failed', failure('OfflinePartitionLeaderElectionStrategy(false)')],
+    ])('which may be unclean, and ends a time offline, if %s', (_, ...lines) => {
+      const { headline, history } = storyWith(...lines);
+      expect(headline).toMatch(/^1 partition may have had an unclean election/);
+      expect(history.episodes).toContainEqual(
+        expect.objectContaining({ counts: expect.objectContaining({ offline: 1 }) }),
+      );
+    });
+
+    test('which a failed preferred election does not make unclean', () => {
+      const { headline } = storyWith(failure('PreferredReplicaPartitionLeaderElectionStrategy'));
+      expect(headline).not.toContain('unclean');
+    });
+  });
+
+  test.each([
+    [20, 0],
+    [59, 1],
+  ])(
+    'an unclean election at second %i after a fencing at second 20 has %i offline partitions',
+    (second, offline) => {
+      const lines = [
+        at(1, leads(3, 5, 8, '3')),
+        at(20, '[QuorumController id=9] Fencing broker 3 because its session has timed out.'),
+        at(
+          second,
+          '[QuorumController id=9] UNCLEAN partition change for t-0 with topic ID id: isr: [3] -> [2], leader: 3 -> 2, leaderEpoch: 5 -> 6, partitionEpoch: 8 -> 9',
+        ),
+      ];
+      const { episodes } = storyIn(readEvidence(`${lines.join('\n')}\n`)).history;
+      expect(episodes.map(({ kind }) => kind)).toContain('uncleanElection');
+      expect(Math.max(...episodes.map(({ counts }) => counts.offline))).toBe(offline);
+    },
+  );
+
+  test.each([
+    ['1', 9, 'lag'],
+    ['1', 10, 'departure'],
+    ['1,3', 10, 'departure'],
+  ])('after ISR 1,2 in version 8, an update to %s in version %i is a %s', (isr, version, kind) => {
+    const lines = [at(1, updated(1, '1,2', 8)), at(50, updated(1, isr, version))];
+    const { episodes } = storyIn(readEvidence(`${lines.join('\n')}\n`)).history;
+    expect(episodes.find(({ brokers }) => brokers.includes(2))?.kind).toBe(kind);
+  });
+
   test.each([
     ['no controller.log', null, true],
     ['a controller.log of that time', '10:15:50', false],
@@ -506,7 +575,7 @@ describe('the story claims no more than the lines prove', () => {
   test('a leader that is first seen at work was not elected then', () => {
     const lines = [at(1, updated(2, '1,2,3', 4)), at(30, updated(1, '1,2', 9)), described('1,2')];
     expect(storyIn(readEvidence(lines.join('\n'))).episodes.map(({ kind }) => kind)).toEqual([
-      'lag',
+      'departure',
     ]);
   });
 

@@ -149,7 +149,7 @@ class ChangeFinder {
     if (leader === NO_LEADER || leader === before.leader) return;
     if (
       !isInferred &&
-      isElectedOutsideIsr(this.partition, stateIndex) &&
+      isElectedOutsideIsr(this.partition, stateIndex, transition.wasIsrDown) &&
       !this.sources.hasControllerLogAt(state.time)
     )
       this.report(transition, 'electionOutsideIsr', EFFECTS.newLeader, leader);
@@ -175,9 +175,12 @@ class ChangeFinder {
     }
   }
 
-  private isByLeader({ state, factsBefore }: Transition): boolean {
+  private isByLeader({ state, previous, before, factsBefore }: Transition): boolean {
+    // A leader's update either shrinks or expands. Any other difference, or a skipped version, may be the controller's.
+    const versions = (state.partitionEpoch ?? 0) - (previous?.partitionEpoch ?? Infinity);
+    const isOneShrink = without(state.isr, before.isr).length === 0 && versions <= 1;
     return (
-      state.lines.some(({ form }) => form === 'isrUpdated') ||
+      (isOneShrink && state.lines.some(({ form }) => form === 'isrUpdated')) ||
       proposalFor(state, factsBefore) !== null ||
       (this.partition.fromMetadataDump && this.sources.hasBrokerRecords)
     );

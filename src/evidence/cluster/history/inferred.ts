@@ -61,8 +61,8 @@ export function withOfflinePeriods(partition: PartitionEvidence, outages: Outage
       };
       const until = next?.time ?? Infinity;
       for (const period of offlinePeriodsOf(members, { since, until }, outages)) {
-        if (!fits(period, next, outages) || (since === null && !showsItExisted(next, period)))
-          continue;
+        const isProven = fits(period, next, outages) || hasFailedElection(partition, index - 1);
+        if (!isProven || (since === null && !showsItExisted(next, period))) continue;
         const { broker } = period.last;
         const end = returnOf(period.last);
         infer({ leader: NO_LEADER, isr: [], time: period.from, previousLeader: broker });
@@ -80,6 +80,16 @@ export function withOfflinePeriods(partition: PartitionEvidence, outages: Outage
     if (step !== undefined && isKept(step)) steps.push(step);
   }
   return steps;
+}
+
+/** Whether a ZooKeeper controller found no running member of the ISR after a state. */
+export function hasFailedElection({ facts }: PartitionEvidence, stateIndex: number): boolean {
+  return facts.some(
+    (fact) =>
+      fact.afterState === stateIndex &&
+      fact.kind === 'failedElection' &&
+      fact.strategy?.startsWith('OfflinePartition') === true,
+  );
 }
 
 function isLedInLaterOutput(
@@ -156,7 +166,9 @@ function fits(
   next: PartitionState | undefined,
   outages: Outages,
 ): boolean {
-  if (next === undefined || next.leader === NO_LEADER || next.unclean === true) return true;
+  if (next === undefined || next.leader === NO_LEADER) return true;
+  // A topic that allows it gets an unclean leader at once (EL-6).
+  if (next.unclean === true) return (next.time ?? Infinity) > from + SKEW_MS;
   // A broker that was away itself did not lead meanwhile. It was elected on its return, as from the ELR.
   const ofLeader = next.leader === null ? undefined : outages.latest(next.leader, from);
   const leaderReturn = ofLeader?.departure ? (returnOf(ofLeader) ?? -Infinity) : -Infinity;

@@ -1,12 +1,20 @@
 import { bisectLeft } from 'd3';
 import { NO_LEADER, type BrokerEvent, type PartitionEvidence } from '../../evidence';
 import { isNextState } from '../../explain/partition';
+import { hasFailedElection } from './inferred';
 
 /** How long before and after a broker's line about an election the controller can have logged its cause. */
 const CAUSE_MS = { before: 120_000, after: 5_000 };
 
-/** Whether a state's leader was in neither the ISR nor the ELR before (EL-2), in an election that is not marked clean or unclean. */
-export function isElectedOutsideIsr(partition: PartitionEvidence, stateIndex: number): boolean {
+/**
+ * Whether a state's leader was in neither the ISR nor the ELR before (EL-2), in an election that is not marked clean or
+ * unclean. `wasIsrDown` says that every member of the last ISR is logged as gone before the election.
+ */
+export function isElectedOutsideIsr(
+  partition: PartitionEvidence,
+  stateIndex: number,
+  wasIsrDown: boolean,
+): boolean {
   const { states, facts, uncleanElection } = partition;
   const [before, after] = [states[stateIndex - 1], states[stateIndex]];
   if (before === undefined || after?.unclean !== null || after.orderUnknown) return false;
@@ -25,6 +33,8 @@ export function isElectedOutsideIsr(partition: PartitionEvidence, stateIndex: nu
     ),
   ];
   if (eligible.some((brokers) => brokers?.includes(leader))) return false;
+  // Losing the leader takes a version that no broker logs, and no replica can rejoin without a leader.
+  if (wasIsrDown || hasFailedElection(partition, stateIndex - 1)) return true;
   // If a state may be missing in between, a rejoin is the likelier reason, unless the topic allows unclean elections.
   const isDirect =
     isNextState(before, after, partition) &&

@@ -22,6 +22,8 @@ interface Known {
 export interface Transition extends Step {
   readonly previous: PartitionState | undefined;
   readonly before: Known;
+  /** The previous step is an inferred time without a leader. */
+  readonly wasIsrDown: boolean;
   /** Those since the previous state began. */
   readonly factsBefore: readonly PartitionFact[];
   readonly time: number | null;
@@ -57,6 +59,7 @@ export class Transitions {
     const { state, stateIndex, isInferred, isFromOutput } = step;
     const before = this.knownBefore(state);
     const previous = this.last?.state;
+    const wasIsrDown = this.last?.isInferred === true && before.leader === NO_LEADER;
     this.fullSize = Math.max(this.fullSize, before.isr?.length ?? 0);
     const leader = state.leader ?? before.leader;
     const isOffline = leader === NO_LEADER;
@@ -102,6 +105,7 @@ export class Transitions {
       isFromOutput,
       previous,
       before,
+      wasIsrDown,
       factsBefore: this.factsAfter?.get(stateIndex - 1) ?? [],
       time,
       leader,

@@ -130,6 +130,7 @@
     width: 100%;
     border-spacing: 0;
     overflow-wrap: normal;
+    word-break: keep-all;
   }
   th,
   td {

@@ -78,5 +78,5 @@ export const clusterStops = messages('cluster-stops', {
   onlyTopic: (topic: string) =>
     `This covers only the topic ${topic}. If the cluster has others, describe them all.`,
   planScope:
-    'The plan considers only partitions. Check that the other brokers can take the load, and that no batch holds a majority of the KRaft controllers.',
+    'The plan considers only partitions. Check that the other brokers can take the load, and that no batch holds a majority of the KRaft controllers or ZooKeeper servers.',
 });

@@ -63,5 +63,5 @@ export const clusterStops: Translation<typeof english> = {
     `${partitions} 正在重新分配，完成时 ISR 会改变。请尽量等它完成，再重新查看主题。`,
   onlyTopic: (topic) => `此结论只涵盖主题 ${topic}。如果集群还有其他主题，请查看全部主题。`,
   planScope:
-    '本计划只考虑分区。请确认其余 broker 能承担负载，且没有一批包含过半数的 KRaft controller。',
+    '本计划只考虑分区。请确认其余 broker 能承担负载，且没有一批包含过半数的 KRaft controller 或 ZooKeeper 服务器。',
 };
