@@ -113,7 +113,8 @@ export class LayoutBuilder {
     const isPresumed = awaited !== null && shown !== null && shown.leader !== NO_LEADER;
     const main = isPresumed ? { ...shown, leader: NO_LEADER, isr: [awaited], elr: null } : shown;
     const added = main === null ? null : partitionOf(evidence, main, [output, ...rivals, last]);
-    const id = added ?? { topic, partition };
+    // Not `added`, which a sink that packs it must be able to free.
+    const id = { topic, partition };
 
     for (const broker of evidence.lateOutages) this.lateOutages.add(broker);
     const reassignment = reassignmentOf(evidence);

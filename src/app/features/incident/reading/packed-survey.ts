@@ -29,9 +29,7 @@ export function packedSurveyOf(reading: Reading): PackedSurvey {
     history,
     rest: { oldestOutput, lateOutages, rivalRows, reassignments },
     partitions: packer.finish(),
-    lists: byIdList((name) =>
-      packList(layout[name].map(({ topic, partition }) => ({ topic, partition }))),
-    ),
+    lists: byIdList((name) => packList(layout[name])),
   };
 }
 
