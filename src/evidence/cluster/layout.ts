@@ -7,13 +7,7 @@ import {
   type PartitionState,
   type ToolOutput,
 } from '../evidence';
-import {
-  fullestIsr,
-  isBelowMinIsr,
-  missingFromIsr,
-  without,
-  type PartitionId,
-} from '../explain/partition';
+import { isBelowMinIsr, missingFromIsr, without, type PartitionId } from '../explain/partition';
 import { isImpossible, presentOf } from '../explain/present';
 import { isOutputOutdated } from './outdated-output';
 import { reassignmentOf, type Reassignment } from './reassignment';
@@ -25,7 +19,7 @@ export interface LastState extends Pick<
   PartitionState,
   'leader' | 'isr' | 'replicas' | 'elr' | 'lastKnownElr' | 'offlineReplicas'
 > {
-  /** The replicas that should be in the ISR and are not. Without a list of replicas, those of its largest ISR count. */
+  /** The replicas that should be in the ISR and are not. Without a list of replicas, the presumed ones count. */
   readonly missing: Brokers;
   readonly isBelowMinIsr: boolean;
 }
@@ -105,14 +99,21 @@ export class LayoutBuilder {
    * Returns the partition's position in the layout, or null if it has none. `awaited` is set if its whole ISR is down, to
    * the broker that left last.
    */
-  add(evidence: PartitionEvidence, awaited: number | null): number | null {
+  add(
+    evidence: PartitionEvidence,
+    presumedReplicas: Brokers,
+    awaited: number | null,
+  ): number | null {
     const { output, rivals, last, worst, isDisputed } = presentOf(evidence);
     const { topic, partition, lastOutput } = evidence;
     const isOutdated = isDisputed && rivals.length === 0 && isOutputOutdated(evidence);
     const shown = isOutdated ? last : (worst ?? output);
     const isPresumed = awaited !== null && shown !== null && shown.leader !== NO_LEADER;
     const main = isPresumed ? { ...shown, leader: NO_LEADER, isr: [awaited], elr: null } : shown;
-    const added = main === null ? null : partitionOf(evidence, main, [output, ...rivals, last]);
+    const added =
+      main === null
+        ? null
+        : partitionOf(evidence, presumedReplicas, main, [output, ...rivals, last]);
     // Not `added`, which a sink that packs it must be able to free.
     const id = { topic, partition };
 
@@ -180,16 +181,19 @@ export function awaitedBy({ replicas, isr, elr, lastKnownElr }: LastState): Brok
 
 function partitionOf(
   evidence: PartitionEvidence,
+  presumedReplicas: Brokers,
   main: PartitionState,
   candidates: readonly (PartitionState | null)[],
 ): LayoutPartition {
   const { topic, partition, minIsr, directories } = evidence;
   const others = [...new Set(candidates)].flatMap((state) =>
-    state === null || state === main || !isJudgeable(state) ? [] : lastStateOf(state, evidence),
+    state === null || state === main || !isJudgeable(state)
+      ? []
+      : lastStateOf(state, evidence, presumedReplicas),
   );
   // Spelled out, because an object that is built by spreading takes much more memory.
   const { leader, isr, replicas, elr, lastKnownElr, offlineReplicas, missing, isBelowMinIsr } =
-    lastStateOf(main, evidence);
+    lastStateOf(main, evidence, presumedReplicas);
   return {
     topic,
     partition,
@@ -212,9 +216,13 @@ function fitted<Item>(items: readonly Item[]): Item[] {
   return items.slice();
 }
 
-function lastStateOf(state: PartitionState, evidence: PartitionEvidence): LastState {
+function lastStateOf(
+  state: PartitionState,
+  evidence: PartitionEvidence,
+  presumedReplicas: Brokers,
+): LastState {
   const { leader, isr, replicas, elr, lastKnownElr, offlineReplicas } = state;
-  const missing = replicas === null ? without(fullestIsr(evidence), isr) : missingFromIsr(state);
+  const missing = replicas === null ? without(presumedReplicas, isr) : missingFromIsr(state);
   return {
     leader,
     isr,

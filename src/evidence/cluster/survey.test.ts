@@ -492,6 +492,30 @@ describe('the story claims no more than the lines prove', () => {
     },
   );
 
+  test('a failed election shows a partition as offline, although no outage is logged', () => {
+    const failure =
+      'Failed to elect leader for partition t-0 under strategy OfflinePartitionLeaderElectionStrategy(false)';
+    const lines = [at(1, updated(2, '2', 8)), at(20, failure)];
+    expect(storyIn(readEvidence(lines.join('\n'))).headline).toMatch(/may still be offline$/);
+  });
+
+  test.each([
+    ['one left and another one joined', [2], [updated(3, '3', 9), updated(3, '1,3', 10)]],
+    ['a version is missing', [2], [updated(3, '1,3', 10)]],
+    ['a reassignment swapped them', [], [updated(3, '1,3', 9)]],
+  ])('without a list of replicas, if %s, the missing ones are %j', (_, missing, later) => {
+    const lines = [updated(3, '2,3', 8), ...later].map((line, index) => at(10 * index, line));
+    const { cluster } = storyIn(readEvidence(`${lines.join('\n')}\n`));
+    expect(cluster.layout.partitions.map((each) => each.missing)).toEqual([missing]);
+  });
+
+  test('a leader that was lost before a partition’s first line is missing from its ISR', () => {
+    const fencing = '[QuorumController id=9] Fencing broker 7 because its session has timed out.';
+    const lines = [at(1, fencing), at(2, leads(2, 2, 3, '2,3'))];
+    const { cluster } = storyIn(readEvidence(`${lines.join('\n')}\n`));
+    expect(cluster.layout.partitions.map((each) => each.missing)).toEqual([[7]]);
+  });
+
   test('repeated outages are counted, with the longest', () => {
     const text = incident().fence(60, 2).start(120, 2).rejoin([130, 140], 2);
     expect(storyOfLog(text.fence(600, 2).start(900, 2)).headline).toMatch(
@@ -584,8 +608,18 @@ describe('the story claims no more than the lines prove', () => {
     const story = storyIn(
       readEvidence(lines.filter((line) => !line.includes('Skipped')).join('\n')),
     );
-    expect(story.headline).toBe('Broker 1 was fenced, and the present state is unknown');
-    expect(story.series.at(-1)?.underReplicated).toBeGreaterThan(0);
+    const led = incident().partitions.filter(({ leader }) => leader === 1).length;
+    expect(story.headline).toBe(
+      `Broker 1 was fenced, and ${led} partitions may still be under-replicated`,
+    );
+    expect(story.series.at(-1)?.underReplicated).toBe(led);
+    const unnamed = lines
+      .filter((line) => !line.includes('Skipped'))
+      .join('\n')
+      .replaceAll('Previous leader Some(1)', 'Previous leader None');
+    expect(storyIn(readEvidence(unnamed)).headline).toBe(
+      'Broker 1 was fenced, and the present state is unknown',
+    );
   });
 
   test('a follower that logs a shrink before the leader’s proposal shows no rejoin', () => {

@@ -7,6 +7,7 @@ import { EpisodeBuilder } from './history/episode-builder';
 import { lastToLead, withOfflinePeriods } from './history/inferred';
 import { Outages } from './history/outages';
 import { controllerLogIn } from './history/outside-isr';
+import { presumedReplicas } from './history/presumed-replicas';
 import { SeriesBuilder } from './history/series';
 import { StateChangeWriters } from './history/writers';
 import { LayoutBuilder, type Layout, type LayoutPartition, type PartitionSink } from './layout';
@@ -50,11 +51,12 @@ export function surveyInto(
   let isShortened = false;
   for (const partition of partitions) {
     const steps = withOfflinePeriods(partition, outages);
-    const position = layout.add(partition, lastToLead(steps)) ?? --unplaced;
+    const replicas = presumedReplicas(partition, outages);
+    const position = layout.add(partition, replicas, lastToLead(steps)) ?? --unplaced;
     isShortened ||= partition.omittedStates > 0;
     writers.add(partition);
     series.beginPartition();
-    findChanges(partition, steps, sources, {
+    findChanges(partition, { steps, replicas }, sources, {
       change: (change) => {
         builder.add(partition, position, change);
       },

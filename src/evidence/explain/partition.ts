@@ -64,14 +64,6 @@ export function lastStateOf(partition: PartitionEvidence): PartitionState | null
   return state;
 }
 
-/** The last of the largest ISRs, which is used for the replicas where no line lists them. */
-export function fullestIsr({ states }: PartitionEvidence): Brokers {
-  return states.reduce<Brokers>(
-    (fullest, { isr }) => (isr !== null && isr.length >= fullest.length ? isr : fullest),
-    [],
-  );
-}
-
 /** The states, split where their order is unknown. */
 export function orderedRuns(
   states: readonly PartitionState[],

@@ -16,10 +16,14 @@ const START = sticky`starts at [Ll]eader [Ee]poch (\d+) from offset (-?\d+)(?: w
 const LEADER_REST = sticky`,? ISR \[(${LIST})?\](?:,? adding ?[Rr]eplicas \[(${LIST})?\](?: and)? removing ?[Rr]eplicas \[(${LIST})?\](\s*\(under-min-isr\))?)?`;
 const PREVIOUS_LEADER = sticky` ?\. Previous leader (?:Some\(|Optional\[)(\d{1,9})[)\]]`;
 const FOLLOWER_REST = sticky`\. (?:Current leader is (-?\d+)|Previous)`;
+const RECOVERING = sticky`(?<=(The topic partition (${PARTITION}) ))was marked as RECOVERING`;
 
 /** What a broker logs when it becomes leader or follower. Some versions name the new leader as the previous one. */
 export const leadershipLines: Family = (findings, line) => {
-  function completeLeader(report: Report, text: string, at: number): boolean {
+  /** A leader logs this mark of an unclean election (EL-8) just before its start. */
+  let recovering: string | null = null;
+
+  function completeLeader(report: Report, text: string, at: number, isMarked: boolean): boolean {
     const match = matchAt(LEADER_REST, text, at);
     if (match === null) return false;
     const [whole, isr = '', adding = '', removing = '', mark] = match;
@@ -31,6 +35,7 @@ export const leadershipLines: Family = (findings, line) => {
       addingReplicas: adding,
       removingReplicas: removing,
       underMinIsr: mark === undefined ? undefined : true,
+      unclean: isMarked || undefined,
     });
     return true;
   }
@@ -54,11 +59,23 @@ export const leadershipLines: Family = (findings, line) => {
     report.offset = Number(match[2]);
     report.partitionEpoch = numberOrNull(match[3]);
     report.highWatermark = numberOrNull(match[4]);
-    if (role === 'Leader' && !completeLeader(report, text, START.lastIndex)) return false;
+    const isMarked = recovering === `${report.writer} ${partition}`;
+    if (isMarked) recovering = null;
+    if (role === 'Leader' && !completeLeader(report, text, START.lastIndex, isMarked)) return false;
     if (role === 'Follower' && !completeFollower(report, text, START.lastIndex)) return false;
     findings.observe(partitionName(partition), report, line);
     return true;
   };
 
-  return { 'starts at leader epoch': read, 'starts at Leader Epoch': read };
+  return {
+    'starts at leader epoch': read,
+    'starts at Leader Epoch': read,
+
+    'was marked as RECOVERING'(text, at) {
+      const [, subject = '', partition] = matchAt(RECOVERING, text, at) ?? [];
+      if (partition === undefined) return false;
+      recovering = `${writerBefore(text, at - subject.length)} ${partition}`;
+      return true;
+    },
+  };
 };

@@ -1,6 +1,7 @@
 /** Splits the history of one partition into changes, and finds the cause of each. */
 import {
   NO_LEADER,
+  type Brokers,
   type LineForm,
   type PartitionEvidence,
   type PartitionState,
@@ -80,13 +81,13 @@ export interface Sources {
 
 export function findChanges(
   partition: PartitionEvidence,
-  steps: readonly Step[],
+  { steps, replicas }: { steps: readonly Step[]; replicas: Brokers },
   sources: Sources,
   listener: ChangeListener,
 ): void {
   const { states, facts } = partition;
   const finder = new ChangeFinder(partition, sources, listener);
-  const transitions = new Transitions(partition, sources.outages);
+  const transitions = new Transitions(partition, sources.outages, replicas);
   for (const step of steps) {
     const transition = transitions.to(step);
     finder.departures(transition);

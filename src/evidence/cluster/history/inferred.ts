@@ -1,4 +1,4 @@
-/** The states of a partition that no line gives, but that follow from the outages of its brokers. */
+/** The states of a partition that no line gives, but that follow from the outages of its brokers and from failed elections. */
 import {
   NO_LEADER,
   type Brokers,
@@ -42,7 +42,8 @@ export function withOfflinePeriods(partition: PartitionEvidence, outages: Outage
     isFromOutput: isFromOutput(state),
   }));
   const isKept = ({ stateIndex }: Step): boolean => !isEarlyCopy(states, stateIndex);
-  if (fromMetadataDump || outages.causes.length === 0) return real.filter(isKept);
+  const failures = failedElections(partition);
+  if (fromMetadataDump || outages.causes.length + failures.size === 0) return real.filter(isKept);
   const steps: Step[] = [];
   for (let index = 0; index <= states.length; index += 1) {
     const [before, next] = [states[index - 1], states[index]];
@@ -60,12 +61,21 @@ export function withOfflinePeriods(partition: PartitionEvidence, outages: Outage
         steps.push({ state, stateIndex, isInferred: true, isFromOutput: isOutput });
       };
       const until = next?.time ?? Infinity;
-      for (const period of offlinePeriodsOf(members, { since, until }, outages)) {
-        const isProven = fits(period, next, outages) || hasFailedElection(partition, index - 1);
-        if (!isProven || (since === null && !showsItExisted(next, period))) continue;
-        const { broker } = period.last;
-        const end = returnOf(period.last);
-        infer({ leader: NO_LEADER, isr: [], time: period.from, previousLeader: broker });
+      const periods = offlinePeriodsOf(members, { since, until }, outages)
+        .filter(
+          (each) => fits(each, next, outages) && (since !== null || showsItExisted(next, each)),
+        )
+        .map(({ last, from }) => ({ broker: last.broker, from, end: returnOf(last) }));
+      const [failedAt, leader] = [failures.get(index - 1), before?.leader ?? NO_LEADER];
+      if (
+        periods.length === 0 &&
+        failedAt !== undefined &&
+        leader !== NO_LEADER &&
+        next?.leader !== NO_LEADER
+      )
+        periods.push({ broker: leader, from: failedAt, end: null });
+      for (const { broker, from, end } of periods) {
+        infer({ leader: NO_LEADER, isr: [], time: from, previousLeader: broker });
         if (end !== null && end + LOGGED_WITHIN_MS < until && next?.leader !== NO_LEADER)
           infer({ leader: broker, isr: [broker], time: end });
         // An output that repeats the last state has no step of its own.
@@ -82,14 +92,16 @@ export function withOfflinePeriods(partition: PartitionEvidence, outages: Outage
   return steps;
 }
 
-/** Whether a ZooKeeper controller found no running member of the ISR after a state. */
-export function hasFailedElection({ facts }: PartitionEvidence, stateIndex: number): boolean {
-  return facts.some(
-    (fact) =>
-      fact.afterState === stateIndex &&
-      fact.kind === 'failedElection' &&
-      fact.strategy?.startsWith('OfflinePartition') === true,
-  );
+/** When a ZooKeeper controller first found no running member of the ISR, by the state before. */
+function failedElections({ facts }: PartitionEvidence): ReadonlyMap<number, number> {
+  const times = new Map<number, number>();
+  for (const fact of facts) {
+    const isOffline =
+      fact.kind === 'failedElection' && fact.strategy?.startsWith('OfflinePartition');
+    if (isOffline === true && fact.time !== null && !times.has(fact.afterState))
+      times.set(fact.afterState, fact.time);
+  }
+  return times;
 }
 
 function isLedInLaterOutput(

@@ -1,14 +1,13 @@
 import { bisectLeft } from 'd3';
 import { NO_LEADER, type BrokerEvent, type PartitionEvidence } from '../../evidence';
 import { isNextState } from '../../explain/partition';
-import { hasFailedElection } from './inferred';
 
 /** How long before and after a broker's line about an election the controller can have logged its cause. */
 const CAUSE_MS = { before: 120_000, after: 5_000 };
 
 /**
  * Whether a state's leader was in neither the ISR nor the ELR before (EL-2), in an election that is not marked clean or
- * unclean. `wasIsrDown` says that every member of the last ISR is logged as gone before the election.
+ * unclean. `wasIsrDown` says that every member of the last ISR was gone before the election.
  */
 export function isElectedOutsideIsr(
   partition: PartitionEvidence,
@@ -34,7 +33,7 @@ export function isElectedOutsideIsr(
   ];
   if (eligible.some((brokers) => brokers?.includes(leader))) return false;
   // Losing the leader takes a version that no broker logs, and no replica can rejoin without a leader.
-  if (wasIsrDown || hasFailedElection(partition, stateIndex - 1)) return true;
+  if (wasIsrDown) return true;
   // If a state may be missing in between, a rejoin is the likelier reason, unless the topic allows unclean elections.
   const isDirect =
     isNextState(before, after, partition) &&

@@ -7,7 +7,7 @@ import {
   type PartitionFact,
   type PartitionState,
 } from '../../evidence';
-import { fullestIsr, isBelowMinIsr, missingFromIsr, without } from '../../explain/partition';
+import { isBelowMinIsr, missingFromIsr, without } from '../../explain/partition';
 import { beforeFirst, firstIsr, type Step } from './inferred';
 import { beginningOf, returnOf, type Outage, type Outages } from './outages';
 
@@ -49,10 +49,11 @@ export class Transitions {
   constructor(
     private readonly partition: PartitionEvidence,
     private readonly outages: Outages,
+    presumedReplicas: Brokers,
   ) {
-    const { facts, replicas } = partition;
+    const { facts } = partition;
     this.factsAfter = facts.length === 0 ? null : groupBy(facts, ({ afterState }) => afterState);
-    this.fullSize = replicas === null ? fullestIsr(partition).length : 0;
+    this.fullSize = presumedReplicas.length;
   }
 
   to(step: Step): Transition {
