@@ -432,9 +432,7 @@ describe('the story claims no more than the lines prove', () => {
     ])('which may be unclean, and ends a time offline, if %s', (_, ...lines) => {
       const { headline, history } = storyWith(...lines);
       expect(headline).toMatch(/^1 partition may have had an unclean election/);
-      expect(history.episodes).toContainEqual(
-        expect.objectContaining({ counts: expect.objectContaining({ offline: 1 }) }),
-      );
+      expect(history.episodes.map(({ counts }) => counts.offline)).toContain(1);
     });
 
     test('which a failed preferred election does not make unclean', () => {
