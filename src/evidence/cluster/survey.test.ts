@@ -497,23 +497,6 @@ describe('the story claims no more than the lines prove', () => {
     expect(storyIn(readEvidence(lines.join('\n'))).headline).toMatch(/may still be offline$/);
   });
 
-  test.each([
-    ['one left and another one joined', [2], [updated(3, '3', 9), updated(3, '1,3', 10)]],
-    ['a version is missing', [2], [updated(3, '1,3', 10)]],
-    ['a reassignment swapped them', [], [updated(3, '1,3', 9)]],
-  ])('without a list of replicas, if %s, the missing ones are %j', (_, missing, later) => {
-    const lines = [updated(3, '2,3', 8), ...later].map((line, index) => at(10 * index, line));
-    const { cluster } = storyIn(readEvidence(`${lines.join('\n')}\n`));
-    expect(cluster.layout.partitions.map((each) => each.missing)).toEqual([missing]);
-  });
-
-  test('a leader that was lost before a partition’s first line is missing from its ISR', () => {
-    const fencing = '[QuorumController id=9] Fencing broker 7 because its session has timed out.';
-    const lines = [at(1, fencing), at(2, leads(2, 2, 3, '2,3'))];
-    const { cluster } = storyIn(readEvidence(`${lines.join('\n')}\n`));
-    expect(cluster.layout.partitions.map((each) => each.missing)).toEqual([[7]]);
-  });
-
   test('repeated outages are counted, with the longest', () => {
     const text = incident().fence(60, 2).start(120, 2).rejoin([130, 140], 2);
     expect(storyOfLog(text.fence(600, 2).start(900, 2)).headline).toMatch(

@@ -1,13 +1,13 @@
 /** One pass over all partitions, which keeps what the views of the whole cluster need and none of the partitions. */
 import type { BrokerEvent, PartitionEvidence } from '../evidence';
 import { partitionName } from '../explain/partition';
+import { Assignments } from './history/assignments';
 import { findChanges } from './history/changes';
 import { mostImportant, type ClusterHistory } from './history/episode';
 import { EpisodeBuilder } from './history/episode-builder';
 import { lastToLead, withOfflinePeriods } from './history/inferred';
 import { Outages } from './history/outages';
 import { controllerLogIn } from './history/outside-isr';
-import { presumedReplicas } from './history/presumed-replicas';
 import { SeriesBuilder } from './history/series';
 import { StateChangeWriters } from './history/writers';
 import { LayoutBuilder, type Layout, type LayoutPartition, type PartitionSink } from './layout';
@@ -51,12 +51,12 @@ export function surveyInto(
   let isShortened = false;
   for (const partition of partitions) {
     const steps = withOfflinePeriods(partition, outages);
-    const replicas = presumedReplicas(partition, outages);
-    const position = layout.add(partition, replicas, lastToLead(steps)) ?? --unplaced;
+    const assignments = new Assignments(partition, outages);
+    const position = layout.add(partition, assignments.last, lastToLead(steps)) ?? --unplaced;
     isShortened ||= partition.omittedStates > 0;
     writers.add(partition);
     series.beginPartition();
-    findChanges(partition, { steps, replicas }, sources, {
+    findChanges(partition, { steps, assignments }, sources, {
       change: (change) => {
         builder.add(partition, position, change);
       },

@@ -42,28 +42,6 @@ export function brokersOf({ replicas, states, facts }: PartitionEvidence): Broke
   return [...brokers].sort((one, other) => one - other);
 }
 
-/** The last state, with the replicas and the other details that changed after it began. */
-export function lastStateOf(partition: PartitionEvidence): PartitionState | null {
-  const { states, facts, replicas } = partition;
-  const last = states.at(-1);
-  if (last === undefined) return null;
-  let state = { ...last, replicas: replicas ?? last.replicas };
-  for (const fact of facts) {
-    if (fact.afterState !== states.length - 1) continue;
-    if (fact.kind === 'topicDeleted') return null;
-    if (fact.kind !== 'detailsChanged') continue;
-    state = {
-      ...state,
-      elr: fact.elr ?? state.elr,
-      lastKnownElr: fact.lastKnownElr ?? state.lastKnownElr,
-      addingReplicas: fact.addingReplicas ?? state.addingReplicas,
-      removingReplicas: fact.removingReplicas ?? state.removingReplicas,
-      offlineReplicas: fact.offlineReplicas ?? state.offlineReplicas,
-    };
-  }
-  return state;
-}
-
 /** The states, split where their order is unknown. */
 export function orderedRuns(
   states: readonly PartitionState[],

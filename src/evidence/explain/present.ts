@@ -5,13 +5,8 @@ import {
   type PartitionState,
   type ToolOutput,
 } from '../evidence';
-import {
-  isBelowMinIsr,
-  isSnapshotLine,
-  lastStateOf,
-  missingFromIsr,
-  sameBrokers,
-} from './partition';
+import { isBelowMinIsr, isSnapshotLine, missingFromIsr, sameBrokers } from './partition';
+import { lastAssignment } from './reassignments';
 
 export type Health = 'noLeader' | 'belowMinIsr' | 'underReplicated' | 'healthy' | 'unknown';
 
@@ -78,6 +73,29 @@ export function presentOf(partition: PartitionEvidence): Present {
     return worseBy > 0 ? other : one;
   }, output);
   return { output, rivals, last, worst, isDisputed };
+}
+
+/** The last state, with the replicas and the other details that changed after it began. */
+function lastStateOf(partition: PartitionEvidence): PartitionState | null {
+  const { states, facts } = partition;
+  const last = states.at(-1);
+  if (last === undefined) return null;
+  const { replicas, addingReplicas } = lastAssignment(partition);
+  let state = { ...last, replicas: replicas ?? last.replicas, addingReplicas };
+  for (const fact of facts) {
+    if (fact.afterState !== states.length - 1) continue;
+    if (fact.kind === 'topicDeleted') return null;
+    if (fact.kind !== 'detailsChanged') continue;
+    state = {
+      ...state,
+      elr: fact.elr ?? state.elr,
+      lastKnownElr: fact.lastKnownElr ?? state.lastKnownElr,
+      addingReplicas: fact.addingReplicas ?? state.addingReplicas,
+      removingReplicas: fact.removingReplicas ?? state.removingReplicas,
+      offlineReplicas: fact.offlineReplicas ?? state.offlineReplicas,
+    };
+  }
+  return state;
 }
 
 export function mayBeOutdated({ lateOutages, hasLateTrouble }: PartitionEvidence): boolean {

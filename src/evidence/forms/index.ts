@@ -18,6 +18,7 @@ import { replicaFiles } from './replica-files';
 import { replicaPaths } from './replica-paths';
 import { staticSettings } from './static-settings';
 import { strimziOperator } from './strimzi';
+import { topicDeletions } from './topic-deletions';
 import { truncationLines } from './truncation';
 import { wholeStateLines } from './whole-states';
 
@@ -31,6 +32,7 @@ const FAMILIES: readonly Family[] = [
   leadershipLines,
   wholeStateLines,
   electionLines,
+  topicDeletions,
   brokerLines,
   nodeLines,
   logDirectories,

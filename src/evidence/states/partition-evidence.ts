@@ -11,6 +11,8 @@ import { logSteps } from './log-steps';
 import { rowsOf, type PartitionRows } from './partitions';
 
 const LINES_PER_STATE = 3;
+/** How long a broker can still log about a topic that the controller has deleted. */
+const DELETION_DELAY_MS = 1_000;
 
 /** What all partitions of a topic share. */
 export interface TopicEvidence extends Pick<
@@ -29,6 +31,9 @@ export function partitionEvidence(
 ): PartitionEvidence {
   const chain = rowsOf(findings.rows, entry.observed === null ? [] : [entry.observed]);
   const log = logHistory(findings, chain, allowance);
+  const deletion = findings.deletedTopics.get(entry.topic);
+  if (deletion !== undefined && endsBy(findings, chain, deletion))
+    log.deleteTopic(deletion, deletion.time);
   const dump = entry.topicId === null ? null : dumpHistory(findings, entry, topic, allowance);
   const draft = (dump ?? log).finish();
   if (dump !== null && !annotateDump(draft, log.finish(), allowance)) {
@@ -55,6 +60,11 @@ export function partitionEvidence(
     minIsr: topic.minIsr,
     uncleanElection: topic.uncleanElection,
   };
+}
+
+/** A later line is about a new topic of the same name. */
+function endsBy({ rows }: Findings, chain: Int32Array, { time }: SourceLine): boolean {
+  return time !== null && chain.every((row) => rows.time(row) <= time + DELETION_DELAY_MS);
 }
 
 function logHistory(findings: Findings, chain: Int32Array, allowance: Allowance): History {

@@ -52,7 +52,10 @@ export class Findings {
   /** By `topicId-partition`. */
   readonly dumped = new Map<string, Chain>();
   readonly topicNames = new Map<string, string>();
+  /** By topic id, from a dump. */
   readonly removedTopics = new Map<string, SourceLine>();
+  /** By name, the latest that a controller logged. */
+  readonly deletedTopics = new Map<string, SourceLine>();
   readonly elrClearings: ElrClearing[] = [];
   readonly forms = new Set<LineForm>();
   readonly modes = new Set<'kraft' | 'zookeeper'>();
@@ -133,6 +136,13 @@ export class Findings {
   removeTopic(topicId: string, line: Line): void {
     if (this.removedTopics.size >= LIMITS.brokerEvents) return;
     this.removedTopics.set(topicId, this.sourceLine('topicRecord', line));
+  }
+
+  deleteTopic(topic: string, line: Line): void {
+    const known = this.deletedTopics.get(topic);
+    if (known === undefined && this.deletedTopics.size >= LIMITS.brokerEvents) return;
+    if ((line.time ?? -Infinity) > (known?.time ?? -Infinity))
+      this.deletedTopics.set(detach(topic), this.sourceLine('topicDeletion', line));
   }
 
   clearElr(topic: string | null, line: Line): void {

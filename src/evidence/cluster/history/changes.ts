@@ -1,13 +1,13 @@
 /** Splits the history of one partition into changes, and finds the cause of each. */
 import {
   NO_LEADER,
-  type Brokers,
   type LineForm,
   type PartitionEvidence,
   type PartitionState,
 } from '../../evidence';
 import { without } from '../../explain/partition';
 import { proposalFor } from '../../explain/sequence';
+import type { Assignments } from './assignments';
 import type { Step } from './inferred';
 import type { Cause, Outage, Outages } from './outages';
 import { isElectedOutsideIsr } from './outside-isr';
@@ -81,13 +81,13 @@ export interface Sources {
 
 export function findChanges(
   partition: PartitionEvidence,
-  { steps, replicas }: { steps: readonly Step[]; replicas: Brokers },
+  { steps, assignments }: { steps: readonly Step[]; assignments: Assignments },
   sources: Sources,
   listener: ChangeListener,
 ): void {
   const { states, facts } = partition;
-  const finder = new ChangeFinder(partition, sources, listener);
-  const transitions = new Transitions(partition, sources.outages, replicas);
+  const finder = new ChangeFinder(partition, assignments, sources, listener);
+  const transitions = new Transitions(partition, sources.outages, assignments);
   for (const step of steps) {
     const transition = transitions.to(step);
     finder.departures(transition);
@@ -112,18 +112,21 @@ class ChangeFinder {
 
   constructor(
     private readonly partition: PartitionEvidence,
+    private readonly assignments: Assignments,
     private readonly sources: Sources,
     private readonly listener: ChangeListener,
   ) {}
 
   departures(transition: Transition): void {
-    const { state, time, leader, formerLeader } = transition;
+    const { state, stateIndex, time, leader, formerLeader } = transition;
     const { outages } = this.sources;
     for (const { broker, outage } of transition.leaving) {
       const wasLeader = broker === formerLeader;
       const cause = outage?.departure;
       const isByLeader = !wasLeader && this.isByLeader(transition);
-      const isUnassigned = state.replicas?.includes(broker) === false;
+      const isUnassigned =
+        state.replicas?.includes(broker) === false ||
+        this.assignments.removedBy(stateIndex).includes(broker);
       if (cause === undefined && isByLeader && !isUnassigned)
         this.lagging.set(broker, outages.latest(broker, time));
       // The unclean election has a change of its own.
@@ -164,13 +167,13 @@ class ChangeFinder {
   }
 
   rejoins(transition: Transition): void {
-    const { before, leader, isr } = transition;
+    const { stateIndex, before, leader, isr } = transition;
     // Without ELR, a partition that has no leader still lists its last member, which has not come back.
     if (leader === NO_LEADER) return;
     for (const broker of without(isr, before.isr)) {
       // A broker that is elected from outside the ISR has not caught up with anyone.
       const isElectedAlone = broker === leader && leader !== before.leader && isr?.length === 1;
-      if (before.adding?.includes(broker) === true)
+      if (this.assignments.beingAdded(stateIndex - 1).includes(broker))
         this.report(transition, 'reassignment', EFFECTS.rejoined, broker);
       else if (!isElectedAlone) this.reportReturn(transition, broker, EFFECTS.rejoined);
     }

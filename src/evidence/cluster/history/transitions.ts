@@ -8,6 +8,7 @@ import {
   type PartitionState,
 } from '../../evidence';
 import { isBelowMinIsr, missingFromIsr, without } from '../../explain/partition';
+import type { Assignments } from './assignments';
 import { beforeFirst, firstIsr, type Step } from './inferred';
 import { beginningOf, returnOf, type Outage, type Outages } from './outages';
 
@@ -15,7 +16,6 @@ import { beginningOf, returnOf, type Outage, type Outages } from './outages';
 interface Known {
   readonly leader: number | null;
   readonly isr: Brokers | null;
-  readonly adding: Brokers | null;
   readonly isBelowMinIsr: boolean;
 }
 
@@ -42,18 +42,15 @@ export interface Transition extends Step {
 /** Takes the steps of one partition in their order. */
 export class Transitions {
   private readonly factsAfter: ReadonlyMap<number, readonly PartitionFact[]> | null;
-  /** Stands for the number of replicas where no line lists them. */
-  private fullSize: number;
   private last: (Pick<Step, 'state' | 'isInferred'> & { readonly known: Known }) | null = null;
 
   constructor(
     private readonly partition: PartitionEvidence,
     private readonly outages: Outages,
-    presumedReplicas: Brokers,
+    private readonly assignments: Assignments,
   ) {
     const { facts } = partition;
     this.factsAfter = facts.length === 0 ? null : groupBy(facts, ({ afterState }) => afterState);
-    this.fullSize = presumedReplicas.length;
   }
 
   to(step: Step): Transition {
@@ -61,7 +58,6 @@ export class Transitions {
     const before = this.knownBefore(state);
     const previous = this.last?.state;
     const wasIsrDown = this.last?.isInferred === true && before.leader === NO_LEADER;
-    this.fullSize = Math.max(this.fullSize, before.isr?.length ?? 0);
     const leader = state.leader ?? before.leader;
     const isOffline = leader === NO_LEADER;
     // If the whole ISR went down unlogged, the broker that left last had taken over.
@@ -87,7 +83,6 @@ export class Transitions {
       isOffline && leaderOutage
         ? beginningOf(leaderOutage)
         : ((isOnlyLoss ? timeOfOutages(leaving) : null) ?? state.time);
-    const replicas = state.replicas ?? this.partition.replicas;
     const filled = leader === state.leader && isr === state.isr ? state : { ...state, leader, isr };
     const isBelow = isr !== null && isBelowMinIsr(filled, this.partition) === true;
 
@@ -95,7 +90,6 @@ export class Transitions {
       // Who ended a time without a leader is only a guess, which must not count as a move later.
       leader: isInferred && !isOffline ? null : leader,
       isr,
-      adding: this.addingAfter(stateIndex) ?? state.addingReplicas,
       isBelowMinIsr: isBelow,
     };
     this.last = { state, isInferred, known };
@@ -113,14 +107,17 @@ export class Transitions {
       isr,
       formerLeader,
       leaving,
-      wasShort: before.isr !== null && before.isr.length < (replicas?.length ?? this.fullSize),
+      wasShort: before.isr !== null && before.isr.length < this.assignments.sizeAt(stateIndex),
       fallsBelowMinIsr: isBelow && !before.isBelowMinIsr,
-      isUnderReplicated:
-        isr !== null &&
-        (replicas === null
-          ? isr.length < this.fullSize
-          : missingFromIsr({ ...state, isr, replicas }).length > 0),
+      isUnderReplicated: isr !== null && this.isUnderReplicated(step, isr),
     };
+  }
+
+  private isUnderReplicated({ state, stateIndex }: Step, isr: Brokers): boolean {
+    const adding = this.assignments.beingAdded(stateIndex);
+    return state.replicas === null
+      ? without(isr, adding).length < this.assignments.sizeAt(stateIndex)
+      : without(missingFromIsr({ ...state, isr }), adding).length > 0;
   }
 
   private knownBefore(state: PartitionState): Known {
@@ -130,15 +127,10 @@ export class Transitions {
       state.time !== null && last?.state.time === null && !partition.fromMetadataDump;
     if (last === null || isFirstDated || (state.orderUnknown && !last.isInferred)) {
       const { leader, isr } = beforeFirst(state, partition, outages);
-      return { leader, isr, adding: state.addingReplicas, isBelowMinIsr: false };
+      return { leader, isr, isBelowMinIsr: false };
     }
     if (last.known.isr !== null) return last.known;
     return { ...last.known, isr: firstIsr(state, last.state, partition, outages) };
-  }
-
-  private addingAfter(stateIndex: number): Brokers | null | undefined {
-    return this.factsAfter?.get(stateIndex)?.findLast((fact) => fact.kind === 'detailsChanged')
-      ?.addingReplicas;
   }
 
   /** The outage that explains why a broker has left the ISR. */

@@ -1,0 +1,95 @@
+import { describe, expect, test } from 'vitest';
+import { healthOf, presentOf } from '../../explain/present';
+import { readEvidence } from '../../read-evidence';
+import { at, described, leads, updated } from '../../testing/short-states';
+import { storyIn } from '../../testing/story-of';
+
+const textOf = (lines: string[]) =>
+  `${lines.map((line, index) => at(10 * index, line)).join('\n')}\n`;
+const storyOf = (...lines: string[]) => storyIn(readEvidence(textOf(lines)));
+const missingIn = ({ cluster }: ReturnType<typeof storyIn>) =>
+  cluster.layout.partitions.map(({ missing }) => missing);
+const peakOf = ({ series }: ReturnType<typeof storyIn>) =>
+  Math.max(0, ...series.map(({ underReplicated }) => underReplicated));
+
+/** With KRaft, a reassignment begins in the same leader epoch. */
+const begins = (replicas: string, isr: string, adding: string, removing: string) =>
+  `[Broker id=1] Skipped the become-leader state change for t-0 with topic id Some(id), partition registration PartitionRegistration(replicas=[${replicas}], isr=[${isr}], removingReplicas=[${removing}], addingReplicas=[${adding}], elr=[], lastKnownElr=[], leader=1, leaderRecoveryState=RECOVERED, leaderEpoch=0, partitionEpoch=1) and isNew=false since it is already the leader with leader epoch 0.`;
+const zooKeeperLeads = (epoch: number, isr: string, adding = '', removing = '') =>
+  `[Broker id=1] Leader t-0 starts at leader epoch ${epoch} from offset 9 with high watermark 9 ISR [${isr}] addingReplicas [${adding}] removingReplicas [${removing}]. Previous leader epoch was 0.`;
+
+describe('without a list of replicas', () => {
+  test.each([
+    ['one left and another one joined', [2], [updated(3, '3', 9), updated(3, '1,3', 10)]],
+    ['a version is missing', [2], [updated(3, '1,3', 10)]],
+    ['a reassignment swapped them', [], [updated(3, '1,3', 9)]],
+  ])('if %s, the missing ones are %j', (_, missing, later) => {
+    const lines = [updated(3, '2,3', 8), ...later].map((line, index) => at(10 * index, line));
+    const { cluster } = storyIn(readEvidence(`${lines.join('\n')}\n`));
+    expect(cluster.layout.partitions.map((each) => each.missing)).toEqual([missing]);
+  });
+
+  test('a leader that was lost before a partition’s first line is missing from its ISR', () => {
+    const fencing = '[QuorumController id=9] Fencing broker 7 because its session has timed out.';
+    const lines = [at(1, fencing), at(2, leads(2, 2, 3, '2,3'))];
+    const { cluster } = storyIn(readEvidence(`${lines.join('\n')}\n`));
+    expect(cluster.layout.partitions.map((each) => each.missing)).toEqual([[7]]);
+  });
+
+  test('a leader is missing although the first line has no ISR', () => {
+    const follows =
+      '[Broker id=2] Follower t-0 starts at leader epoch 1 from offset 5 with partition epoch 2 and high watermark 5. Current leader is 7.';
+    const fencing = '[QuorumController id=9] Fencing broker 7 because its session has timed out.';
+    expect(missingIn(storyOf(follows, fencing, leads(2, 2, 3, '2')))).toEqual([[7]]);
+  });
+});
+
+describe('a reassignment', () => {
+  const start = leads(1, 0, 0, '1,2,4');
+  const moving = begins('1, 2, 3, 4', '1, 2, 4', '3', '4');
+
+  test.each([
+    ['moves a replica', [start, moving, leads(1, 1, 2, '1,2,3')]],
+    ['ends with a leader’s update', [start, moving, updated(1, '1,2,3', 2)]],
+    [
+      'adds a replica',
+      [leads(1, 0, 0, '1,2'), begins('1, 2, 3', '1, 2', '3', ''), updated(1, '1,2,3', 2)],
+    ],
+    [
+      'moves a replica in ZooKeeper mode',
+      [
+        zooKeeperLeads(0, '1,2,4'),
+        zooKeeperLeads(1, '1,2,4', '3', '4'),
+        updated(1, '1,2,3,4', 2),
+        zooKeeperLeads(2, '1,2,3'),
+      ],
+    ],
+  ])('that %s is no outage, with or without an output', (_, lines) => {
+    for (const output of ['', `2025-03-04 11:00:00\n${described('1,2,3')}`]) {
+      const story = storyIn(readEvidence(textOf(lines) + output));
+      expect(story.episodes.map(({ kind }) => kind)).toEqual(['reassignment']);
+      expect(peakOf(story)).toBe(0);
+      expect(missingIn(story)).toEqual([[]]);
+    }
+  });
+
+  test.each([
+    ['completed', leads(1, 1, 2, '1,2,3'), [1, 2, 3], 'healthy'],
+    ['cancelled', leads(1, 1, 2, '1,2,4'), [1, 2, 4], 'healthy'],
+    ['cancelled without an old replica', leads(1, 1, 3, '1,2'), [1, 2, 4], 'underReplicated'],
+    ['running without an old replica', updated(1, '1,4', 2), [1, 2, 3, 4], 'underReplicated'],
+  ])('that is %s leaves the partition with its true replicas', (_, last, replicas, health) => {
+    const { partitions } = readEvidence(textOf([start, moving, last]));
+    const presents = partitions.map((partition) => {
+      const state = presentOf(partition).last;
+      return [state?.replicas, healthOf(state, partition)];
+    });
+    expect(presents).toEqual([[replicas, health]]);
+  });
+
+  test('does not excuse an old replica that falls behind, or blame the new one', () => {
+    const story = storyOf(start, moving, updated(1, '1,4', 2));
+    expect(missingIn(story)).toEqual([[2]]);
+    expect(peakOf(story)).toBe(1);
+  });
+});

@@ -1,0 +1,86 @@
+/** Finds the reassignments in a partition's history. The line that ends one often has no list of replicas. */
+import { groupBy } from '../../core/group-by';
+import type { Brokers, PartitionEvidence, PartitionState } from '../evidence';
+import { isNextState, without } from './partition';
+
+export interface ReassignmentPeriod {
+  readonly adding: Brokers;
+  readonly removing: Brokers;
+  /** The index of the state during which it is first seen. */
+  readonly from: number;
+  /** The index of the state with which it ends. Null while it runs. */
+  readonly to: number | null;
+  /** False while it runs, and if it was cancelled. */
+  readonly isCompleted: boolean;
+}
+
+type Lists = Pick<PartitionState, 'addingReplicas' | 'removingReplicas'>;
+
+/** In their order. Only the last can be running. */
+export function reassignmentsIn(partition: PartitionEvidence): ReassignmentPeriod[] {
+  const details = groupBy(
+    partition.facts.filter((fact) => fact.kind === 'detailsChanged'),
+    ({ afterState }) => afterState,
+  );
+  const periods: ReassignmentPeriod[] = [];
+  for (const [index, state] of partition.states.entries()) {
+    const swap = periods.at(-1)?.to === null ? null : swapAt(partition, index);
+    if (swap !== null) periods.push(swap);
+    follow(periods, state, state.isr, index);
+    for (const fact of details.get(index) ?? []) follow(periods, fact, state.isr, index);
+  }
+  return periods;
+}
+
+/** Begins, changes or ends the last period by the lists of a line. */
+function follow(
+  periods: ReassignmentPeriod[],
+  lists: Lists,
+  isr: Brokers | null,
+  index: number,
+): void {
+  const running = periods.at(-1)?.to === null ? periods.pop() : undefined;
+  const adding = lists.addingReplicas ?? running?.adding ?? [];
+  const removing = lists.removingReplicas ?? running?.removing ?? [];
+  const hasAll = without(running?.adding ?? [], isr).length === 0;
+  const isListed = Boolean(lists.addingReplicas?.length) || Boolean(lists.removingReplicas?.length);
+  // Once the new replicas are in sync, the controller removes the old ones (RA-4, RA-5).
+  const isDone = !isListed && hasAll && isr?.every((broker) => !removing.includes(broker)) === true;
+  if (adding.length + removing.length > 0 && !isDone)
+    periods.push({ adding, removing, from: running?.from ?? index, to: null, isCompleted: false });
+  else if (running !== undefined) periods.push({ ...running, to: index, isCompleted: hasAll });
+}
+
+/** No other change both adds and removes members, except an election that leaves only one (EL-4). */
+function swapAt(partition: PartitionEvidence, index: number): ReassignmentPeriod | null {
+  const [before, after] = [partition.states[index - 1], partition.states[index]];
+  if (!before?.isr || !after?.isr || after.isr.length < 2 || !isNextState(before, after, partition))
+    return null;
+  const [adding, removing] = [without(after.isr, before.isr), without(before.isr, after.isr)];
+  return adding.length > 0 && removing.length > 0
+    ? { adding, removing, from: index - 1, to: index, isCompleted: true }
+    : null;
+}
+
+/** The replicas after the reassignments that ended since a line listed them, and those that are still being added. */
+export function lastAssignment(
+  partition: PartitionEvidence,
+): Pick<PartitionState, 'replicas' | 'addingReplicas'> {
+  const { replicas, states, facts } = partition;
+  const addingReplicas = states.at(-1)?.addingReplicas ?? null;
+  if (replicas === null || states.at(-1)?.replicas) return { replicas, addingReplicas };
+  const listedAt = Math.max(
+    states.findLastIndex((state) => state.replicas !== null),
+    facts.findLast((fact) => fact.kind === 'detailsChanged' && fact.replicas !== null)
+      ?.afterState ?? -1,
+  );
+  let list = replicas;
+  for (const { adding, removing, to, isCompleted } of reassignmentsIn(partition)) {
+    if (to === null) return { replicas: list, addingReplicas: adding };
+    if (to <= listedAt) continue;
+    list = isCompleted
+      ? without([...list, ...without(adding, list)], removing)
+      : without(list, adding);
+  }
+  return { replicas: list, addingReplicas };
+}

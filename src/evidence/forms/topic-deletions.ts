@@ -1,0 +1,20 @@
+import type { Family, LineReader } from './family';
+import { matchAt, sticky, TOPIC } from './patterns';
+
+const REPLAYED = sticky`Replayed RemoveTopicRecord for topic (${TOPIC}) with ID`;
+const COMPLETED = sticky`Deletion of topic (${TOPIC}) successfully completed`;
+
+/** What a controller logs once a topic is deleted, with KRaft and with ZooKeeper. */
+export const topicDeletions: Family = (findings, line) => {
+  const reader =
+    (pattern: RegExp): LineReader =>
+    (text, at) => {
+      const [, topic] = matchAt(pattern, text, at) ?? [];
+      if (topic !== undefined) findings.deleteTopic(topic, line);
+      return topic !== undefined;
+    };
+  return {
+    'Replayed RemoveTopicRecord': reader(REPLAYED),
+    'Deletion of topic ': reader(COMPLETED),
+  };
+};
