@@ -5,6 +5,7 @@ import { Assignments } from './history/assignments';
 import { findChanges } from './history/changes';
 import { mostImportant, type ClusterHistory } from './history/episode';
 import { EpisodeBuilder } from './history/episode-builder';
+import { incarnationsOf } from './history/incarnations';
 import { lastToLead, withOfflinePeriods } from './history/inferred';
 import { Outages } from './history/outages';
 import { controllerLogIn } from './history/outside-isr';
@@ -49,21 +50,27 @@ export function surveyInto(
   const writers = new StateChangeWriters();
   let unplaced = 0;
   let isShortened = false;
-  for (const partition of partitions) {
-    const steps = withOfflinePeriods(partition, outages);
-    const assignments = new Assignments(partition, outages);
-    const position = layout.add(partition, assignments.last, lastToLead(steps)) ?? --unplaced;
-    isShortened ||= partition.omittedStates > 0;
-    writers.add(partition);
-    series.beginPartition();
-    findChanges(partition, { steps, assignments }, sources, {
-      change: (change) => {
-        builder.add(partition, position, change);
-      },
-      condition: (condition) => {
-        series.add(condition);
-      },
-    });
+  for (const whole of partitions) {
+    isShortened ||= whole.omittedStates > 0;
+    writers.add(whole);
+    let position: number | undefined;
+    // The last one comes first, because only it has a place in the layout.
+    for (const { partition, firstState } of incarnationsOf(whole).reverse()) {
+      const steps = withOfflinePeriods(partition, outages);
+      const assignments = new Assignments(partition, outages);
+      position ??= layout.add(partition, assignments.last, lastToLead(steps)) ?? --unplaced;
+      const place = position;
+      series.beginPartition();
+      findChanges(partition, { steps, assignments }, sources, {
+        change: (change) => {
+          const stateIndex = firstState + change.stateIndex;
+          builder.add(partition, place, firstState === 0 ? change : { ...change, stateIndex });
+        },
+        condition: (condition) => {
+          series.add(condition);
+        },
+      });
+    }
   }
   const all = builder.finish(outages.causes);
   const episodes = mostImportant(all, EPISODES_MAX);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readEvidence } from '../read-evidence';
-import { at, described, updated } from '../testing/short-states';
+import { at, described, leads, updated } from '../testing/short-states';
 import { storyIn } from '../testing/story-of';
 
 const DELETION = '[QuorumController id=9] Replayed RemoveTopicRecord for topic t with ID a-_b.';
@@ -28,11 +28,50 @@ test.each([DELETION, '[Topic Deletion Manager 1], Deletion of topic t successful
 
 test.each([
   ['no deletion', []],
-  ['a deletion before its last line', [at(5, DELETION)]],
+  ['a deletion before its lines', [at(5, DELETION).replace('10:15', '10:14')]],
   ['the deletion of another topic', [at(20, DELETION.replace('topic t', 'topic t2'))]],
 ])('with %s, a topic that no output describes may still be in trouble', (_, lines) => {
   const story = storyWith(...lines);
   expect(topicsIn(story)).toEqual(['other', 't']);
   expect(story.cluster.isInDoubt).toBe(true);
   expect(story.headline).toMatch(/may still be under-replicated$/);
+});
+
+const FENCING = '[QuorumController id=9] Fencing broker 1 because its session has timed out.';
+
+test.each([
+  ['before', 15, 0],
+  ['after', 40, 1],
+])(
+  'a topic that is deleted %s its only ISR member is fenced ends healthy',
+  (_, second, offline) => {
+    const { history, series } = storyWith(at(second, DELETION), at(30, FENCING));
+    expect(history.episodes.find(({ kind }) => kind === 'fenced')?.counts.offline).toBe(offline);
+    expect(series.at(-1)).toMatchObject({ offline: 0, underReplicated: 0 });
+  },
+);
+
+test('a topic that is created again starts anew, and the old one keeps its story', () => {
+  const lines = [
+    ...SHRINK,
+    at(20, DELETION),
+    at(20, DELETION.replace('id=9', 'id=8')),
+    at(30, leads(4, 0, 0, '4,5')),
+    at(40, updated(4, '4', 1)),
+  ];
+  const { cluster, history, series } = storyIn(readEvidence(`${lines.join('\n')}\n`));
+  expect(cluster.layout.partitions).toMatchObject([{ leader: 4, isr: [4], missing: [5] }]);
+  expect(history.episodes).toMatchObject([{ kind: 'lag', brokers: [2, 5], removals: 2 }]);
+  expect(series.map(({ underReplicated }) => underReplicated)).toEqual([0, 1, 0, 1]);
+});
+
+test('an episode of the new topic opens its own state', () => {
+  const lines = [
+    at(1, updated(1, '1,2', 8)),
+    at(20, DELETION),
+    at(30, leads(4, 0, 0, '4,5')),
+    at(40, updated(4, '4', 1)),
+  ];
+  const { episodes } = storyIn(readEvidence(`${lines.join('\n')}\n`)).history;
+  expect(episodes.map(({ typical }) => typical?.stateIndex)).toEqual([2]);
 });

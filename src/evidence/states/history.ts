@@ -31,12 +31,14 @@ const RECENT_FACTS = 6;
 export class History {
   replicas: Brokers | null = null;
   private readonly draft: Draft = { states: [], facts: [], omittedStates: 0, omittedFacts: 0 };
-  private readonly consistency = new Consistency();
+  private consistency = new Consistency();
   /** The latest values within the current state. */
   private lists: Lists = { ...NO_LISTS };
   private time: number | null = null;
   private newStates = 0;
   private lastRow = -1;
+  /** The next step is that of a new topic. */
+  private isDeleted = false;
 
   /** In a dump, a list that a record does not mention is unchanged. Elsewhere it is unknown. */
   constructor(
@@ -48,7 +50,7 @@ export class History {
   add(step: Step): void {
     const { seen, verdict, state } = step;
     this.time = seen.time;
-    this.replicas = replicasOf(step) ?? this.replicas;
+    this.followReplicas(step);
     if (verdict === 'appended' || verdict === 'merged') {
       if (state !== null) this.keep(step, state);
     } else if (verdict !== 'none') {
@@ -63,7 +65,7 @@ export class History {
 
   /** Counts a step that comes before everything that is kept. */
   omit(step: Step): void {
-    this.replicas = replicasOf(step) ?? this.replicas;
+    this.followReplicas(step);
     if (step.verdict === 'appended') this.draft.omittedStates++;
   }
 
@@ -84,12 +86,19 @@ export class History {
 
   deleteTopic(line: LineRef, time: number | null): void {
     this.time = time;
+    this.consistency = new Consistency();
+    this.isDeleted = true;
     this.note({ kind: 'topicDeleted' }, [line]);
   }
 
   finish(): Draft {
     trim(this.draft, this.allowance.entries);
     return this.draft;
+  }
+
+  private followReplicas(step: Step): void {
+    this.replicas = replicasOf(step) ?? (this.isDeleted ? null : this.replicas);
+    this.isDeleted = false;
   }
 
   private keep({ seen, verdict, isBelief }: Step, summary: StateSummary): void {

@@ -3,6 +3,7 @@ import { laggingReplicasIn } from '../forms/isr';
 import type { ElrClearing, Findings } from '../store/findings';
 import { hasLateTrouble, lateOutages, type BrokerNews } from './after-output';
 import { annotateDump } from './annotate-dump';
+import { splitAtDeletions } from './deletions';
 import type { Allowance, Draft, LineRef } from './draft';
 import { dumpSteps } from './dump-steps';
 import { History } from './history';
@@ -11,8 +12,6 @@ import { logSteps } from './log-steps';
 import { rowsOf, type PartitionRows } from './partitions';
 
 const LINES_PER_STATE = 3;
-/** How long a broker can still log about a topic that the controller has deleted. */
-const DELETION_DELAY_MS = 1_000;
 
 /** What all partitions of a topic share. */
 export interface TopicEvidence extends Pick<
@@ -20,6 +19,8 @@ export interface TopicEvidence extends Pick<
   'topicId' | 'minIsr' | 'uncleanElection'
 > {
   readonly elrClearings: readonly ElrClearing[];
+  /** In the order of their times. */
+  readonly deletions: readonly SourceLine[];
 }
 
 export function partitionEvidence(
@@ -30,10 +31,7 @@ export function partitionEvidence(
   news: BrokerNews,
 ): PartitionEvidence {
   const chain = rowsOf(findings.rows, entry.observed === null ? [] : [entry.observed]);
-  const log = logHistory(findings, chain, allowance);
-  const deletion = findings.deletedTopics.get(entry.topic);
-  if (deletion !== undefined && endsBy(findings, chain, deletion))
-    log.deleteTopic(deletion, deletion.time);
+  const log = logHistory(findings, chain, topic.deletions, allowance);
   const dump = entry.topicId === null ? null : dumpHistory(findings, entry, topic, allowance);
   const draft = (dump ?? log).finish();
   if (dump !== null && !annotateDump(draft, log.finish(), allowance)) {
@@ -62,20 +60,24 @@ export function partitionEvidence(
   };
 }
 
-/** A later line is about a new topic of the same name. */
-function endsBy({ rows }: Findings, chain: Int32Array, { time }: SourceLine): boolean {
-  return time !== null && chain.every((row) => rows.time(row) <= time + DELETION_DELAY_MS);
-}
-
-function logHistory(findings: Findings, chain: Int32Array, allowance: Allowance): History {
+function logHistory(
+  findings: Findings,
+  chain: Int32Array,
+  deletions: readonly SourceLine[],
+  allowance: Allowance,
+): History {
+  const parts = splitAtDeletions(findings.rows, chain, deletions);
   function historyFrom(first: number): History {
     const history = new History(allowance, false, (one, other) =>
       areUnordered(findings, one, other),
     );
     let index = 0;
-    for (const step of logSteps(findings.rows, chain, (row) => placeOf(findings, row))) {
-      if (index++ < first) history.omit(step);
-      else history.add(step);
+    for (const { rows, deletion } of parts) {
+      for (const step of logSteps(findings.rows, rows, (row) => placeOf(findings, row))) {
+        if (index++ < first) history.omit(step);
+        else history.add(step);
+      }
+      if (deletion !== null) history.deleteTopic(deletion, deletion.time);
     }
     return history;
   }

@@ -54,8 +54,8 @@ export class Findings {
   readonly topicNames = new Map<string, string>();
   /** By topic id, from a dump. */
   readonly removedTopics = new Map<string, SourceLine>();
-  /** By name, the latest that a controller logged. */
-  readonly deletedTopics = new Map<string, SourceLine>();
+  /** By name, the dated lines of controllers. */
+  readonly deletedTopics = new Map<string, SourceLine[]>();
   readonly elrClearings: ElrClearing[] = [];
   readonly forms = new Set<LineForm>();
   readonly modes = new Set<'kraft' | 'zookeeper'>();
@@ -69,6 +69,7 @@ export class Findings {
   hasToolError = false;
   private lastForm: LineForm | null = null;
   private ignoredRows = 0;
+  private deletions = 0;
 
   constructor(order: OutputOrder) {
     this.outputs = new Outputs(this.files, this.rows, order, (dateLine) => {
@@ -139,10 +140,10 @@ export class Findings {
   }
 
   deleteTopic(topic: string, line: Line): void {
-    const known = this.deletedTopics.get(topic);
-    if (known === undefined && this.deletedTopics.size >= LIMITS.brokerEvents) return;
-    if ((line.time ?? -Infinity) > (known?.time ?? -Infinity))
-      this.deletedTopics.set(detach(topic), this.sourceLine('topicDeletion', line));
+    if (line.time === null || this.deletions++ >= LIMITS.brokerEvents) return;
+    const lines = this.deletedTopics.get(topic) ?? [];
+    if (lines.push(this.sourceLine('topicDeletion', line)) === 1)
+      this.deletedTopics.set(detach(topic), lines);
   }
 
   clearElr(topic: string | null, line: Line): void {

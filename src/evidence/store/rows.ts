@@ -44,6 +44,8 @@ interface Block {
   readonly floats: Float64Array;
 }
 
+const NO_BLOCK: Block = { integers: new Int32Array(0), floats: new Float64Array(0) };
+
 /** Every observation, in 72 bytes. Each row points to the previous row of its partition. */
 export class Rows {
   readonly pools = new Pools();
@@ -146,23 +148,26 @@ export class Rows {
 
   get(row: number): Observation {
     const { pools } = this;
-    const tag = this.integer(row, TAG);
-    const list = pools.list(this.integer(row, LIST));
+    // Looking the block up once, and not for each column, is measurably faster.
+    const { integers, floats } = this.blocks[row >> BLOCK_BITS] ?? NO_BLOCK;
+    const [at, floatAt] = [(row % BLOCK_ROWS) * INTEGERS, (row % BLOCK_ROWS) * FLOATS];
+    const tag = integers[at + TAG] ?? 0;
+    const list = pools.list(integers[at + LIST] ?? UNKNOWN);
     return {
       row,
-      form: this.form(row),
-      time: unpacked(Math.floor(this.time(row))),
+      form: FORMS[tag & FORM_MASK] ?? 'setting',
+      time: unpacked(Math.floor(floats[floatAt + TIME] ?? UNKNOWN)),
       timeInherited: (tag & TIME_INHERITED) !== 0,
-      writer: this.writer(row),
-      leader: unpacked(this.integer(row, LEADER)),
-      leaderEpoch: unpacked(this.integer(row, EPOCH)),
-      partitionEpoch: unpacked(this.integer(row, VERSION)),
-      isr: pools.list(this.integer(row, ISR)),
+      writer: unpacked(integers[at + WRITER]),
+      leader: unpacked(integers[at + LEADER]),
+      leaderEpoch: unpacked(integers[at + EPOCH]),
+      partitionEpoch: unpacked(integers[at + VERSION]),
+      isr: pools.list(integers[at + ISR] ?? UNKNOWN),
       replicas: tag & IS_PROPOSAL ? null : list,
       proposedIsr: tag & IS_PROPOSAL ? list : null,
-      offset: unpacked(this.offset(row)),
-      highWatermark: unpacked(this.float(row, HIGH_WATERMARK)),
-      details: pools.details(this.integer(row, DETAILS)),
+      offset: unpacked(floats[floatAt + OFFSET]),
+      highWatermark: unpacked(floats[floatAt + HIGH_WATERMARK]),
+      details: pools.details(integers[at + DETAILS] ?? 0),
     };
   }
 
@@ -197,6 +202,6 @@ function packed(value: number | null): number {
   return value !== null && value === (value | 0) ? value : UNKNOWN;
 }
 
-function unpacked(value: number): number | null {
+function unpacked(value = UNKNOWN): number | null {
   return value === UNKNOWN ? null : value;
 }

@@ -87,6 +87,20 @@ describe('a reassignment', () => {
     expect(presents).toEqual([[replicas, health]]);
   });
 
+  test('that is cancelled takes a new replica out of the ISR again', () => {
+    const twoNew = begins('1, 3, 5, 2, 4', '1, 2, 4', '3, 5', '2, 4');
+    const story = storyOf(start, twoNew, updated(1, '1,2,3,4', 2), leads(1, 1, 3, '1,2,4'));
+    expect(story.episodes.map(({ kind }) => kind)).toEqual(['reassignment']);
+    expect(peakOf(story)).toBe(0);
+  });
+
+  test('that only removes is offered as a cause, if no outage is logged', () => {
+    const lines = [start, leads(1, 1, 1, '1,2')];
+    const fencing = '[QuorumController id=9] Fencing broker 4 because its session has timed out.';
+    expect(storyOf(...lines).text).toContain('lowers the replication factor');
+    expect(storyOf(...lines.toSpliced(1, 0, fencing)).text).not.toContain('replication factor');
+  });
+
   test('does not excuse an old replica that falls behind, or blame the new one', () => {
     const story = storyOf(start, moving, updated(1, '1,4', 2));
     expect(missingIn(story)).toEqual([[2]]);

@@ -14,9 +14,9 @@ const NOBODY: Brokers = [];
 export class Assignments {
   /** The replicas that should be in sync at the end. */
   readonly last: Brokers;
-  /** By the index of a state, the reassignment that runs during it, and the one that it completes. */
+  /** By the index of a state, the reassignment that runs during it, and the one that it ends. */
   private readonly running: (ReassignmentPeriod | undefined)[] = [];
-  private readonly completed: (ReassignmentPeriod | undefined)[] = [];
+  private readonly ended: (ReassignmentPeriod | undefined)[] = [];
   private readonly sizes: number[];
 
   constructor(partition: PartitionEvidence, outages: Outages) {
@@ -24,7 +24,7 @@ export class Assignments {
     for (const period of reassignmentsIn(partition)) {
       const end = period.to ?? states.length;
       for (let index = period.from; index < end; index++) this.running[index] = period;
-      if (period.isCompleted) this.completed[end] = period;
+      if (period.to !== null) this.ended[end] = period;
     }
     const replicas = lastAssignment(partition).replicas ?? this.isrMembers(partition, outages);
     this.last = without(replicas, this.beingAdded(states.length - 1));
@@ -33,7 +33,8 @@ export class Assignments {
       const listed = states[index]?.replicas;
       if (listed) size = without(listed, this.beingAdded(index)).length;
       this.sizes[index] = size;
-      size += this.removedBy(index).length - this.addedBy(index).length;
+      const period = this.ended[index];
+      if (period?.isCompleted === true) size += period.removing.length - period.adding.length;
     }
   }
 
@@ -47,12 +48,10 @@ export class Assignments {
     return this.running[stateIndex]?.adding ?? NOBODY;
   }
 
-  addedBy(stateIndex: number): Brokers {
-    return this.completed[stateIndex]?.adding ?? NOBODY;
-  }
-
+  /** A cancellation removes the replicas that were being added. */
   removedBy(stateIndex: number): Brokers {
-    return this.completed[stateIndex]?.removing ?? NOBODY;
+    const period = this.ended[stateIndex];
+    return (period?.isCompleted === true ? period.removing : period?.adding) ?? NOBODY;
   }
 
   /** The members of any ISR, except those that a reassignment took out since. */

@@ -8,6 +8,7 @@ import {
 import { without } from '../../explain/partition';
 import { proposalFor } from '../../explain/sequence';
 import type { Assignments } from './assignments';
+import { deletionTime } from './incarnations';
 import type { Step } from './inferred';
 import type { Cause, Outage, Outages } from './outages';
 import { isElectedOutsideIsr } from './outside-isr';
@@ -85,7 +86,6 @@ export function findChanges(
   sources: Sources,
   listener: ChangeListener,
 ): void {
-  const { states, facts } = partition;
   const finder = new ChangeFinder(partition, assignments, sources, listener);
   const transitions = new Transitions(partition, sources.outages, assignments);
   for (const step of steps) {
@@ -98,12 +98,12 @@ export function findChanges(
       listener.condition({ time, isOffline: leader === NO_LEADER, isUnderReplicated });
   }
 
-  const end = states.at(-1);
+  const end = partition.states.at(-1);
   if (end?.isr && end.time !== null && end.leader !== NO_LEADER)
     sources.outages.noteInSync(end.isr, end.time);
-  const last = facts.at(-1);
-  if (last?.kind === 'topicDeleted' && last.time !== null)
-    listener.condition({ time: last.time, isOffline: false, isUnderReplicated: false });
+  const deletedAt = deletionTime(partition);
+  if (deletedAt !== null)
+    listener.condition({ time: deletedAt, isOffline: false, isUnderReplicated: false });
 }
 
 class ChangeFinder {

@@ -6,6 +6,7 @@ import {
   type PartitionState,
 } from '../../evidence';
 import { isSnapshotLine, sameBrokers, without } from '../../explain/partition';
+import { deletionTime } from './incarnations';
 import { beginningOf, returnOf, type Outage, type Outages } from './outages';
 
 /** How far the clocks of brokers can differ, and how soon after its return a broker logs what it leads. */
@@ -60,7 +61,7 @@ export function withOfflinePeriods(partition: PartitionEvidence, outages: Outage
         const state = { ...template, ...UNLOGGED, ...values };
         steps.push({ state, stateIndex, isInferred: true, isFromOutput: isOutput });
       };
-      const until = next?.time ?? Infinity;
+      const until = next?.time ?? deletionTime(partition) ?? Infinity;
       const periods = offlinePeriodsOf(members, { since, until }, outages)
         .filter(
           (each) => fits(each, next, outages) && (since !== null || showsItExisted(next, each)),
@@ -79,7 +80,7 @@ export function withOfflinePeriods(partition: PartitionEvidence, outages: Outage
         if (end !== null && end + LOGGED_WITHIN_MS < until && next?.leader !== NO_LEADER)
           infer({ leader: broker, isr: [broker], time: end });
         // An output that repeats the last state has no step of its own.
-        else if (next === undefined && isLedInLaterOutput(partition, broker))
+        else if (until === Infinity && isLedInLaterOutput(partition, broker))
           infer(
             { leader: broker, isr: [broker], time: partition.lastOutput?.takenAt ?? null },
             true,

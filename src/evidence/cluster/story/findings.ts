@@ -136,6 +136,7 @@ export function underReplicatedFindings(
     })),
   ];
   const hasOffline = partitions.some(({ leader }) => leader === NO_LEADER);
+  const isUnexplained = ({ broker }: Follower) => (absences.get(broker) ?? 'inNoIsr') === 'inNoIsr';
   const sizeOf = (some: readonly Follower[]) => new Set(some.map((each) => each.partition)).size;
   const total = sizeOf(followers);
   return groups.map(({ followers: members, diagnosis, isCommon }) => ({
@@ -144,6 +145,9 @@ export function underReplicatedFindings(
     details: [
       ...diagnosis.details,
       ...(hasOffline && groups.length === 1 ? [t().offlineNotCounted] : []),
+      ...(cluster.layout.oldestOutput === null && members.some(isUnexplained)
+        ? [t().mayBeReassigned]
+        : []),
       ...(isEveryPartitionListed(cluster) ? [] : [t().onlySomeListed]),
     ],
     kind: 'underReplicated',

@@ -21,6 +21,8 @@ export const clusterFindings = messages('cluster-findings', {
   restOfUnderReplicated: (count: number) =>
     `${counted(count, 'further partition is', 'further partitions are')} under-replicated`,
   offlineNotCounted: 'This count leaves out the offline partitions.',
+  mayBeReassigned:
+    'Logs can look the same after a reassignment that lowers the replication factor. Describe output tells the two apart.',
   onlySomeListed:
     'The input may lack the healthy partitions, so describe all topics to confirm this.',
   beingReassigned: (count: number) =>

@@ -16,6 +16,7 @@ export const clusterFindings: Translation<typeof english> = {
     `${number(total)} 个副本不足的分区中，有 ${number(count)} 个缺少 ${brokers} 上的副本`,
   restOfUnderReplicated: (count) => `另有 ${number(count)} 个分区副本不足`,
   offlineNotCounted: '此数量不含离线的分区。',
+  mayBeReassigned: '降低副本因子的重新分配也可能留下同样的日志。describe 输出可以区分这两种情况。',
   onlySomeListed: '输入可能不含健康的分区，请 describe 所有主题来确认。',
   beingReassigned: (count) => `${number(count)} 个分区正在重新分配`,
   reassignmentMeans:
