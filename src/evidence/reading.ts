@@ -111,9 +111,7 @@ export class Reading {
           topicId: topicIds.get(name) ?? null,
           minIsr: findings.settings.minIsr(name),
           uncleanElection: findings.settings.uncleanElection(name),
-          deletions: (findings.deletedTopics.get(name) ?? []).toSorted(
-            (one, other) => (one.time ?? 0) - (other.time ?? 0),
-          ),
+          deletions: findings.deletions.of(name),
           elrClearings: elrClearings.filter((each) => (each.topic ?? name) === name),
         };
       }

@@ -8,6 +8,7 @@ import {
   partitionName,
   partitionPrefix,
   sticky,
+  topicIdAt,
   writerBefore,
 } from './patterns';
 
@@ -64,6 +65,8 @@ export const leadershipLines: Family = (findings, line) => {
     if (role === 'Leader' && !completeLeader(report, text, START.lastIndex, isMarked)) return false;
     if (role === 'Follower' && !completeFollower(report, text, START.lastIndex)) return false;
     findings.observe(partitionName(partition), report, line);
+    const afterPartition = start + subject.indexOf(partition) + partition.length;
+    if (role === 'Leader') findings.noteTopicId(partition, topicIdAt(text, afterPartition), line);
     return true;
   };
 

@@ -1,6 +1,8 @@
 export const TOPIC = String.raw`[\w.-]{1,249}`;
 /** `t-0`, or `[t,0]` in old versions. `partitionName` turns both into the first. */
 export const PARTITION = String.raw`(?:${TOPIC}-\d{1,9}(?![\w-])|\[${TOPIC},\d{1,9}\])`;
+/** A UUID in base64. The one of all zeros means none. */
+export const TOPIC_ID = String.raw`(?!A{22})[\w-]{22}(?![\w-])`;
 /** One or more broker ids. */
 export const LIST = String.raw`\d{1,10}(?:, ?\d{1,10}){0,99}`;
 
@@ -59,4 +61,11 @@ export function endsInsideIsr(leader: number, replicas: string, isr: string): bo
   const last = isr.slice(isr.lastIndexOf(',') + 1).trim();
   const ids = replicas.split(/, ?/);
   return !ids.includes(last) && ids.some((id) => id.startsWith(last));
+}
+
+const WITH_TOPIC_ID = sticky` with topic (?:id|ID) (?:Some\(|Optional\[)?(${TOPIC_ID})`;
+
+/** The id in ` with topic id Some(…)` at the position. */
+export function topicIdAt(text: string, at: number): string | undefined {
+  return matchAt(WITH_TOPIC_ID, text, at)?.[1];
 }

@@ -18,6 +18,7 @@ export function printedState(
   text: string,
   from: number,
   findings: Findings,
+  topicId?: string,
 ): Report | null {
   const report = new Report(form);
   const leader = numberField(text, 'leader=', from);
@@ -42,6 +43,7 @@ export function printedState(
     offlineReplicas: listField(text, 'offlineReplicas=', from),
     observers: listField(text, 'observers=', from),
     unclean: recovery >= 0 && isRecovering ? true : undefined,
+    topicId,
   });
   return report;
 }

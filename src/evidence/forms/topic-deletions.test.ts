@@ -1,9 +1,10 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { readEvidence } from '../read-evidence';
 import { at, described, leads, updated } from '../testing/short-states';
 import { storyIn } from '../testing/story-of';
 
-const DELETION = '[QuorumController id=9] Replayed RemoveTopicRecord for topic t with ID a-_b.';
+const [OLD_ID, NEW_ID] = ['old-_'.padEnd(22, 'x'), 'new-_'.padEnd(22, 'x')];
+const DELETION = `[QuorumController id=9] Replayed RemoveTopicRecord for topic t with ID ${OLD_ID}.`;
 const SHRINK = [at(1, updated(1, '1,2', 8)), at(10, updated(1, '1', 9))];
 
 const storyWith = (...lines: string[]) =>
@@ -74,4 +75,40 @@ test('an episode of the new topic opens its own state', () => {
   ];
   const { episodes } = storyIn(readEvidence(`${lines.join('\n')}\n`)).history;
   expect(episodes.map(({ typical }) => typical?.stateIndex)).toEqual([2]);
+});
+
+describe('topic ids tell a new topic from the old one', () => {
+  const withId = (id: string, line: string) => line.replace('a-_b', id);
+  const created = (id: string, brokers: string) =>
+    `[QuorumController id=9] Replayed PartitionRecord for new partition t-0 with topic ID ${id} and PartitionRegistration(replicas=[${brokers}], isr=[${brokers}], removingReplicas=[], addingReplicas=[], elr=[], lastKnownElr=[], leader=${brokers[0]}, leaderRecoveryState=RECOVERED, leaderEpoch=0, partitionEpoch=0).`;
+  const old = at(1, withId(OLD_ID, leads(1, 7, 9, '1,2,3')));
+  const fresh = at(20, withId(NEW_ID, leads(4, 0, 0, '4,5')));
+  const replay = [created(OLD_ID, '1, 2, 3'), DELETION, created(NEW_ID, '4, 5')].map((line) =>
+    at(30, line),
+  );
+  const lastIn = (lines: string[]) => {
+    const { cluster, history } = storyIn(readEvidence(`${lines.join('\n')}\n`));
+    return {
+      partitions: cluster.layout.partitions,
+      kinds: history.episodes.map(({ kind }) => kind),
+    };
+  };
+
+  test.each([
+    ['without a controller’s log', [old, fresh]],
+    ['within a second of the deletion', [old, at(20, DELETION).replace(',123', ',000'), fresh]],
+    ['when a controller replays the deletion', [old, at(10, DELETION), fresh, ...replay]],
+    ['when the logs have only that replay', [fresh, ...replay]],
+  ])('%s', (_, lines) => {
+    expect(lastIn([...lines, at(40, updated(4, '4', 1))])).toMatchObject({
+      partitions: [{ leader: 4, isr: [4], missing: [5] }],
+      kinds: ['lag'],
+    });
+  });
+
+  test('but not if both go on, as in the logs of two clusters', () => {
+    const later = at(50, withId(OLD_ID, leads(1, 8, 10, '1,2,3')));
+    const [partition] = readEvidence([old, fresh, later].join('\n')).partitions;
+    expect(partition?.facts.map(({ kind }) => kind)).toEqual(['stale']);
+  });
 });

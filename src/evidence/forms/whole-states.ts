@@ -1,7 +1,15 @@
 import type { LineForm } from '../evidence';
 import { parseBrokers } from '../store/pools';
 import type { Family, LineReader } from './family';
-import { matchAt, numberOrNull, PARTITION, partitionName, sticky, writerBefore } from './patterns';
+import {
+  matchAt,
+  numberOrNull,
+  PARTITION,
+  partitionName,
+  sticky,
+  topicIdAt,
+  writerBefore,
+} from './patterns';
 import { printedDirectories, printedState } from './printed-state';
 
 const SKIPPED = sticky`Skipped the become-\w+ state change for (?:partition )?(${PARTITION})`;
@@ -16,8 +24,11 @@ export const wholeStateLines: Family = (findings, line) => {
     (text, at) => {
       const [, partition] = matchAt(pattern, text, at) ?? [];
       if (partition === undefined) return false;
-      const report = printedState(form, text, at, findings);
+      const topicId = topicIdAt(text, pattern.lastIndex);
+      const isReplayed = form === 'replayedPartition';
+      const report = printedState(form, text, at, findings, isReplayed ? topicId : undefined);
       if (report === null) return false;
+      if (!isReplayed) findings.noteTopicId(partition, topicId, line);
       report.writer = writerBefore(text, at);
       if (form === 'skippedBecomeLeader') {
         report.highWatermark = numberOrNull(/Current high watermark (\d+),/.exec(text)?.[1]);

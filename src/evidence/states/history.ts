@@ -84,11 +84,11 @@ export class History {
     this.note({ kind: 'detailsChanged', ...NO_LISTS, elr, lastKnownElr }, [line]);
   }
 
-  deleteTopic(line: LineRef, time: number | null): void {
+  deleteTopic(line: LineRef | null, time: number | null): void {
     this.time = time;
     this.consistency = new Consistency();
     this.isDeleted = true;
-    this.note({ kind: 'topicDeleted' }, [line]);
+    this.note({ kind: 'topicDeleted' }, line === null ? [] : [line]);
   }
 
   finish(): Draft {

@@ -1,6 +1,7 @@
 import type { PartitionEvidence, PartitionFact, SourceLine } from '../evidence';
 import { laggingReplicasIn } from '../forms/isr';
 import type { ElrClearing, Findings } from '../store/findings';
+import type { Deletion } from '../store/topic-deletions';
 import { hasLateTrouble, lateOutages, type BrokerNews } from './after-output';
 import { annotateDump } from './annotate-dump';
 import { splitAtDeletions } from './deletions';
@@ -19,8 +20,7 @@ export interface TopicEvidence extends Pick<
   'topicId' | 'minIsr' | 'uncleanElection'
 > {
   readonly elrClearings: readonly ElrClearing[];
-  /** In the order of their times. */
-  readonly deletions: readonly SourceLine[];
+  readonly deletions: readonly Deletion[];
 }
 
 export function partitionEvidence(
@@ -63,7 +63,7 @@ export function partitionEvidence(
 function logHistory(
   findings: Findings,
   chain: Int32Array,
-  deletions: readonly SourceLine[],
+  deletions: readonly Deletion[],
   allowance: Allowance,
 ): History {
   const parts = splitAtDeletions(findings.rows, chain, deletions);
@@ -77,7 +77,7 @@ function logHistory(
         if (index++ < first) history.omit(step);
         else history.add(step);
       }
-      if (deletion !== null) history.deleteTopic(deletion, deletion.time);
+      if (deletion !== null) history.deleteTopic(deletion.line, deletion.time);
     }
     return history;
   }

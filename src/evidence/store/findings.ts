@@ -16,6 +16,7 @@ import { Outputs } from './outputs';
 import { shortened } from './quotes';
 import { Rows } from './rows';
 import { Settings, type FoundSetting } from './settings';
+import { TopicDeletions } from './topic-deletions';
 import { UnreadLines } from './unread-lines';
 import { Zones } from './zones';
 
@@ -54,8 +55,7 @@ export class Findings {
   readonly topicNames = new Map<string, string>();
   /** By topic id, from a dump. */
   readonly removedTopics = new Map<string, SourceLine>();
-  /** By name, the dated lines of controllers. */
-  readonly deletedTopics = new Map<string, SourceLine[]>();
+  readonly deletions = new TopicDeletions();
   readonly elrClearings: ElrClearing[] = [];
   readonly forms = new Set<LineForm>();
   readonly modes = new Set<'kraft' | 'zookeeper'>();
@@ -69,7 +69,6 @@ export class Findings {
   hasToolError = false;
   private lastForm: LineForm | null = null;
   private ignoredRows = 0;
-  private deletions = 0;
 
   constructor(order: OutputOrder) {
     this.outputs = new Outputs(this.files, this.rows, order, (dateLine) => {
@@ -139,11 +138,10 @@ export class Findings {
     this.removedTopics.set(topicId, this.sourceLine('topicRecord', line));
   }
 
-  deleteTopic(topic: string, line: Line): void {
-    if (line.time === null || this.deletions++ >= LIMITS.brokerEvents) return;
-    const lines = this.deletedTopics.get(topic) ?? [];
-    if (lines.push(this.sourceLine('topicDeletion', line)) === 1)
-      this.deletedTopics.set(detach(topic), lines);
+  /** A broker's line gives the id of a partition's topic. */
+  noteTopicId(partition: string, id: string | undefined, { time }: Line): void {
+    if (id !== undefined && time !== null)
+      this.deletions.addId(partition.slice(0, partition.lastIndexOf('-')), id, Math.floor(time));
   }
 
   clearElr(topic: string | null, line: Line): void {

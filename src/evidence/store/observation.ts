@@ -26,6 +26,8 @@ export type Details<List = Brokers> = Readonly<
   readonly outcome?: TruncationOutcome;
   readonly minIsr?: number | undefined;
   readonly isrSize?: number;
+  /** Of a record that a controller replays, which can be long after the topic's deletion. */
+  readonly topicId?: string | undefined;
   /** The broker that the operator wants to restart. */
   readonly broker?: number | undefined;
 };
