@@ -101,6 +101,18 @@ describe('a reassignment', () => {
     expect(storyOf(...lines.toSpliced(1, 0, fencing)).text).not.toContain('replication factor');
   });
 
+  test('does not hide an earlier outage of the broker that it drains', () => {
+    const fencing = '[QuorumController id=9] Fencing broker 7 because its session has timed out.';
+    const lines = [fencing, leads(1, 1, 1, '1,2'), updated(1, '1,2,7', 2), leads(1, 2, 3, '1,2,3')];
+    const { history } = storyIn(
+      readEvidence(`${textOf(lines)}2025-03-04 11:00:00\n${described('1,2,3')}`),
+    );
+    expect(history.episodes[0]).toMatchObject({
+      kind: 'fenced',
+      counts: { lostReplica: 1, newLeader: 1 },
+    });
+  });
+
   test('does not excuse an old replica that falls behind, or blame the new one', () => {
     const story = storyOf(start, moving, updated(1, '1,4', 2));
     expect(missingIn(story)).toEqual([[2]]);

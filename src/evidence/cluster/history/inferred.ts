@@ -213,14 +213,19 @@ export function beforeFirst(
   if (time === null || isr === null || isFromOutput(state)) return state;
   // A ZooKeeper controller logs this only for an election, and does not name the old leader.
   const isElection = leaderEpoch !== 0 && lines.some(({ form }) => form === 'changedPartition');
-  const holders =
+  // A later list can be from after a reassignment, so the first is the best, and the old leader counts in any case.
+  const listed =
     state.replicas ??
-    partition.replicas ??
-    (isElection ? outages.brokers : [previousLeader ?? NO_LEADER]);
-  const gone = without(holders, isr).filter((broker) => outages.causing(broker, time));
+    partition.states.find(({ replicas }) => replicas !== null)?.replicas ??
+    partition.replicas;
+  const holders = new Set([
+    ...(listed ?? (isElection ? outages.brokers : [])),
+    previousLeader ?? NO_LEADER,
+  ]);
+  const gone = without([...holders], isr).filter((broker) => outages.causing(broker, time));
   const named = previousLeader ?? (isElection ? lastToLeave(gone, time, outages) : null);
   const isNamedKnown = named !== null && (isr.includes(named) || gone.includes(named));
-  const isGuess = isElection && (state.replicas ?? partition.replicas) === null;
+  const isGuess = isElection && listed === null;
   return {
     leader: isNamedKnown ? named : leader,
     isr: [...isr, ...gone.filter((broker) => !isGuess || broker === named)],
