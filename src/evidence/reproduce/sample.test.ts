@@ -87,6 +87,9 @@ test('a large cluster fits into six brokers, with its zones and without its name
     'underReplicated',
     undefined,
   ]);
+  expect(config.kafka.zones?.map((zone) => sample.realZones[Number(zone) - 1])).toEqual(
+    config.brokers.map((id) => zones.get(id)),
+  );
   expect(config.kafka.zones).toEqual(
     config.brokers.map((id) => String(Number(zones.get(id)?.at(-1)) + 1)),
   );
@@ -96,6 +99,7 @@ test('a large cluster fits into six brokers, with its zones and without its name
 test('has no zones unless each of its brokers has one', () => {
   const sample = sampleOf(t(1, on(1, 2), on(2, 1)), [1], new Map([[1, 'a']]));
   expect(defined(sample).config.kafka).not.toHaveProperty('zones');
+  expect(defined(sample).realZones).toEqual([]);
 });
 
 test.each<[string, Row, number | null]>([

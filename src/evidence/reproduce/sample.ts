@@ -29,6 +29,8 @@ export interface Sample {
     readonly name: string;
     readonly effects: readonly Effect[];
   }[];
+  /** The real names of the run's zones, which it numbers from 1. */
+  readonly realZones: readonly string[];
   /** The index in `commands` of the first shutdown of `stopped`. Steps count from 1, so it is also the step before it. */
   readonly stopStep: number;
   /** The chosen brokers that the run has and that shut down from `stopStep` on, ascending. */
@@ -105,6 +107,7 @@ export function sampleRun(cluster: Cluster, stopped: Brokers, zones: Zones): Sam
     ...fallBehind(columns, 'heldLast'),
     ...writeTo(columns, isRejecting),
   ];
+  const zoneSettings = neutralZones(brokers, zones);
 
   return {
     config: {
@@ -117,7 +120,7 @@ export function sampleRun(cluster: Cluster, stopped: Brokers, zones: Zones): Sam
           minInsyncReplicas: firstMinIsr,
           replicas: members.map(({ leader, replicas }) => [...new Set([leader, ...replicas])]),
         })),
-        ...neutralZones(brokers, zones),
+        ...zoneSettings,
       },
       clients: { producers: [PRODUCER], consumers: [] },
     },
@@ -127,6 +130,7 @@ export function sampleRun(cluster: Cluster, stopped: Brokers, zones: Zones): Sam
       name: partitionName(id),
       effects,
     })),
+    realZones: zoneSettings.zones ? [...brokersByZone(brokers, zones).keys()] : [],
     stopStep: beforeStop.length,
     stopped: stopping,
     alreadyDown,

@@ -4,7 +4,7 @@
   import { clusterStops } from '../../../../evidence/cluster/story/messages/cluster-stops';
   import { partitionName } from '../../../../evidence/explain/partition';
   import { sampleRun, type Sample } from '../../../../evidence/reproduce/sample';
-  import { brokersNamed, paragraph, series } from '../../../../i18n/words';
+  import { brokersNamed, inQuotes, paragraph, series } from '../../../../i18n/words';
   import { getRunContext } from '../../../run/context';
   import type { Incident } from '../incident.svelte';
   import { openAsRun } from '../reproduce/open-as-run';
@@ -41,13 +41,15 @@
   }
 
   function caveatsOf(sample: Sample, chosen: number): string[] {
-    const { partitions, stopped, alreadyDown, assumesMinIsr, notShown, commands } = sample;
+    const { partitions, realZones, stopped, alreadyDown, assumesMinIsr, notShown, commands } =
+      sample;
     return [
-      paragraph(
-        partitions.map(({ name, real, effects }) =>
+      paragraph([
+        ...partitions.map(({ name, real, effects }) =>
           t()[effects[0] ?? 'unaffected'](t().column(name, partitionName(real))),
         ),
-      ),
+        ...realZones.map((real, index) => t().zone(index + 1, inQuotes(real))),
+      ]),
       ...(stopped.length < chosen ? [t().onlySomeStop(brokersNamed(stopped))] : []),
       ...(commands.some(({ type }) => type === 'setLink') ? [t().heldFetches] : []),
       ...(alreadyDown.length > 0 ? [t().alreadyDown(brokersNamed(alreadyDown))] : []),
