@@ -53,6 +53,7 @@ export const FAMILY_OF_FORM = {
   replayedPartition: 'controllerLog',
   controllerBroker: 'controllerLog',
   controllerConfig: 'controllerLog',
+  assignmentChange: 'controllerLog',
   topicDeletion: 'controllerLog',
   strimziAvailability: 'operatorLog',
   partitionRecord: 'metadataDump',

@@ -7,7 +7,13 @@ import {
   type PartitionState,
   type ToolOutput,
 } from '../evidence';
-import { isBelowMinIsr, missingFromIsr, without, type PartitionId } from '../explain/partition';
+import {
+  isBelowMinIsr,
+  missingFromIsr,
+  partitionName,
+  without,
+  type PartitionId,
+} from '../explain/partition';
 import { isImpossible, presentOf } from '../explain/present';
 import { isOutputOutdated } from './outdated-output';
 import { reassignmentOf, type Reassignment } from './reassignment';
@@ -159,6 +165,20 @@ export class LayoutBuilder {
       this.rivalRows.set(source.id, row);
     }
   }
+}
+
+/** The partitions that lack a leader or a replica, and that no output has. They may have recovered, or have been deleted. */
+export function troubledOnlyInLogs({
+  partitions,
+  notDescribed,
+  oldestOutput,
+}: Layout): LayoutPartition[] {
+  if (oldestOutput === null || notDescribed.length === 0) return [];
+  const names = new Set(notDescribed.map(partitionName));
+  return partitions.filter(
+    (each) =>
+      (each.leader === NO_LEADER || each.missing.length > 0) && names.has(partitionName(each)),
+  );
 }
 
 /** Whether the state says who is in sync. */

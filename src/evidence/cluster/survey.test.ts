@@ -497,6 +497,33 @@ describe('the story claims no more than the lines prove', () => {
     expect(storyIn(readEvidence(lines.join('\n'))).headline).toMatch(/may still be offline$/);
   });
 
+  test('without controller.log, logs that begin with an outage have it, and say that its count is too low', () => {
+    const text = new IncidentText(SHAPE).fence(60, 1).rejoin([200, 210], 1);
+    const lines = text.log.split('\n').filter((line) => !line.includes('QuorumController'));
+    const { history, historyCaveats } = storyIn(
+      readEvidence(lines.join('\n') + text.describe(300)),
+    );
+    const held = incident().partitions.filter(({ replicas }) => replicas.includes(1));
+    const led = held.filter(({ leader }) => leader === 1).length;
+    expect(history.episodes[0]).toMatchObject({
+      kind: 'departure',
+      brokers: [1],
+      counts: { newLeader: led },
+    });
+    expect(historyCaveats.join()).toContain(
+      `${held.length - led} partitions lack a replica in their first line`,
+    );
+    expect(storyOfLog(text).historyCaveats.join()).not.toContain('first line');
+  });
+
+  test('a partition without a leader or a known ISR waits for the brokers that are down', () => {
+    const follows =
+      '[Broker id=2] Follower t-0 starts at leader epoch 6 from offset 5 with partition epoch 9 and high watermark 5. Current leader is -1.';
+    expect(storyIn(readEvidence(`${at(1, follows)}\n`)).text).toContain(
+      'Bring back the brokers that are down first',
+    );
+  });
+
   test('repeated outages are counted, with the longest', () => {
     const text = incident().fence(60, 2).start(120, 2).rejoin([130, 140], 2);
     expect(storyOfLog(text.fence(600, 2).start(900, 2)).headline).toMatch(

@@ -50,6 +50,7 @@ export function surveyInto(
   const writers = new StateChangeWriters();
   let unplaced = 0;
   let isShortened = false;
+  let shortAtStart = 0;
   for (const whole of partitions) {
     isShortened ||= whole.omittedStates > 0;
     writers.add(whole);
@@ -69,6 +70,9 @@ export function surveyInto(
         condition: (condition) => {
           series.add(condition);
         },
+        beginsShort: () => {
+          shortAtStart += 1;
+        },
       });
     }
   }
@@ -84,6 +88,7 @@ export function surveyInto(
       episodes,
       omittedEpisodes: all.length - episodes.length,
       isShortened,
+      shortAtStart,
       loggingBrokers: writers.finish(),
       series: series.finish(),
       lastEvents: outages.lastEvents(),

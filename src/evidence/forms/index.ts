@@ -1,4 +1,5 @@
 import type { Findings } from '../store/findings';
+import { assignmentChanges } from './assignment-changes';
 import { brokerLines } from './brokers';
 import { describeOutput } from './describe';
 import { dynamicSettings } from './dynamic-settings';
@@ -32,6 +33,7 @@ const FAMILIES: readonly Family[] = [
   leadershipLines,
   wholeStateLines,
   electionLines,
+  assignmentChanges,
   topicDeletions,
   brokerLines,
   nodeLines,

@@ -88,7 +88,7 @@ function numberField(text: string, key: string, from: number): number | null {
   return at < 0 ? null : numberOrNull(matchAt(NUMBER, text, at)?.[1]);
 }
 
-function listField(text: string, key: string, from: number): string | undefined {
+export function listField(text: string, key: string, from: number): string | undefined {
   const at = valueAt(text, key, from);
   const match = at < 0 ? null : matchAt(BROKERS, text, at);
   return match === null ? undefined : (match[1] ?? match[2] ?? '');

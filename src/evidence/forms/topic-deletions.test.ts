@@ -36,6 +36,7 @@ test.each([
   expect(topicsIn(story)).toEqual(['other', 't']);
   expect(story.cluster.isInDoubt).toBe(true);
   expect(story.headline).toMatch(/may still be under-replicated$/);
+  expect(story.caveats.join()).toContain('No output has t-0. If the topic was deleted');
 });
 
 const FENCING = '[QuorumController id=9] Fencing broker 1 because its session has timed out.';
@@ -78,7 +79,7 @@ test('an episode of the new topic opens its own state', () => {
 });
 
 describe('topic ids tell a new topic from the old one', () => {
-  const withId = (id: string, line: string) => line.replace('a-_b', id);
+  const withId = (id: string, line: string) => line.replace('a-_b', id).replace('Some(7)', 'None');
   const created = (id: string, brokers: string) =>
     `[QuorumController id=9] Replayed PartitionRecord for new partition t-0 with topic ID ${id} and PartitionRegistration(replicas=[${brokers}], isr=[${brokers}], removingReplicas=[], addingReplicas=[], elr=[], lastKnownElr=[], leader=${brokers[0]}, leaderRecoveryState=RECOVERED, leaderEpoch=0, partitionEpoch=0).`;
   const old = at(1, withId(OLD_ID, leads(1, 7, 9, '1,2,3')));

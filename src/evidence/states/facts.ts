@@ -1,4 +1,5 @@
 import type { Observed, PartitionFactDetails } from '../evidence';
+import { NO_LISTS } from './lists';
 import { commits, DELETED } from './log-steps';
 import type { Step } from './step';
 
@@ -39,6 +40,10 @@ export function factOf({ seen, answer }: Step): PartitionFactDetails | null {
       offset: offset ?? 0,
       highWatermark,
     };
+  }
+  if (form === 'assignmentChange') {
+    const { addingReplicas = null, removingReplicas = null } = details;
+    return { kind: 'detailsChanged', ...NO_LISTS, addingReplicas, removingReplicas };
   }
   if (form === 'failedElection') return { kind: 'failedElection', strategy: details.label ?? null };
   if (form === 'strimziAvailability') {

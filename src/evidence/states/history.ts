@@ -3,27 +3,10 @@ import type { Observation } from '../store/observation';
 import { Consistency } from './consistency';
 import { cite, trim, type Allowance, type Draft, type LineRef, type StateDraft } from './draft';
 import { factOf, observedOf, repeats } from './facts';
+import { CHANGING_LISTS, NO_LISTS, type Lists } from './lists';
 import { differ } from './log-steps';
 import { replicasOf, type StateSummary, type Step } from './step';
 
-const CHANGING_LISTS = [
-  'replicas',
-  'elr',
-  'lastKnownElr',
-  'addingReplicas',
-  'removingReplicas',
-  'offlineReplicas',
-] as const;
-type Lists = Record<(typeof CHANGING_LISTS)[number], Brokers | null>;
-
-const NO_LISTS: Readonly<Lists> = {
-  replicas: null,
-  elr: null,
-  lastKnownElr: null,
-  addingReplicas: null,
-  removingReplicas: null,
-  offlineReplicas: null,
-};
 /** How far back a fact is compared with others that it may repeat. */
 const RECENT_FACTS = 6;
 

@@ -14,6 +14,7 @@ const ISR_LINES = new Set<LineForm>([
   'cachedZkVersion',
 ]);
 const STATELESS = new Set<LineForm>([
+  'assignmentChange',
   'cachedZkVersion',
   'failedToAlter',
   'failedElection',

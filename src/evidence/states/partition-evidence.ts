@@ -1,4 +1,9 @@
-import type { PartitionEvidence, PartitionFact, SourceLine } from '../evidence';
+import {
+  FAMILY_OF_FORM,
+  type PartitionEvidence,
+  type PartitionFact,
+  type SourceLine,
+} from '../evidence';
 import { laggingReplicasIn } from '../forms/isr';
 import type { ElrClearing, Findings } from '../store/findings';
 import type { Deletion } from '../store/topic-deletions';
@@ -66,7 +71,7 @@ function logHistory(
   deletions: readonly Deletion[],
   allowance: Allowance,
 ): History {
-  const parts = splitAtDeletions(findings.rows, chain, deletions);
+  const parts = splitAtDeletions(findings.rows, withoutRepeatedChanges(findings, chain), deletions);
   function historyFrom(first: number): History {
     const history = new History(allowance, false, (one, other) =>
       areUnordered(findings, one, other),
@@ -85,6 +90,14 @@ function logHistory(
   const first = chain.length - LINES_PER_STATE * (allowance.entries + 1);
   const latest = first > 0 ? historyFrom(first) : null;
   return latest?.overflows ? latest : historyFrom(0);
+}
+
+/** Brokers log a reassignment with its epochs, so a controller's line counts only where they log nothing. */
+function withoutRepeatedChanges({ rows, forms }: Findings, chain: Int32Array): Int32Array {
+  const isLogged = (row: number): boolean => FAMILY_OF_FORM[rows.form(row)] === 'stateChangeLog';
+  return forms.has('assignmentChange') && chain.some(isLogged)
+    ? chain.filter((row) => rows.form(row) !== 'assignmentChange')
+    : chain;
 }
 
 function dumpHistory(

@@ -113,6 +113,27 @@ describe('a reassignment', () => {
     });
   });
 
+  describe('that only a controller logs', () => {
+    const controller = (message: string) => `[QuorumController id=9] ${message}`;
+    const created = controller(
+      'Replayed PartitionRecord for new partition t-0 with topic ID id and PartitionRegistration(replicas=[7], isr=[7], removingReplicas=[], addingReplicas=[], elr=[], lastKnownElr=[], leader=7, leaderRecoveryState=RECOVERED, leaderEpoch=0, partitionEpoch=0).',
+    );
+    const changed = controller(
+      'Replayed partition assignment change PartitionChangeRecord(partitionId=0, topicId=id, isr=null, leader=-2, replicas=[3, 7], removingReplicas=[7], addingReplicas=[3], leaderRecoveryState=-1) for topic t',
+    );
+    const fencing = controller('Fencing broker 7 because its session has timed out.');
+
+    test('keeps the stop of the old replicas from counting as an outage', () => {
+      expect(storyOf(created, fencing).headline).toContain('offline');
+      expect(storyOf(created, changed, fencing).text).not.toContain('offline');
+    });
+
+    test('does not begin again if it is replayed after the brokers’ lines', () => {
+      const story = storyOf(start, moving, leads(1, 1, 2, '1,2,3'), updated(1, '1,2', 3), changed);
+      expect(missingIn(story)).toEqual([[3]]);
+    });
+  });
+
   test('does not excuse an old replica that falls behind, or blame the new one', () => {
     const story = storyOf(start, moving, updated(1, '1,4', 2));
     expect(missingIn(story)).toEqual([[2]]);

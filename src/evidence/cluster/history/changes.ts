@@ -63,6 +63,8 @@ export interface Condition {
 export interface ChangeListener {
   change(change: Change): void;
   condition(condition: Condition): void;
+  /** A replica was missing before the partition's first log line. */
+  beginsShort(): void;
 }
 
 const LEADER_AT_WORK: readonly LineForm[] = [
@@ -90,6 +92,7 @@ export function findChanges(
   const transitions = new Transitions(partition, sources.outages, assignments);
   for (const step of steps) {
     const transition = transitions.to(step);
+    if (step === steps[0] && transition.wasShort && !step.isFromOutput) listener.beginsShort();
     finder.departures(transition);
     finder.election(transition);
     finder.rejoins(transition);

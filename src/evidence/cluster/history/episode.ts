@@ -51,6 +51,8 @@ export interface ClusterHistory {
   readonly omittedEpisodes: number;
   /** Some partition has lost the beginning of its history, so episodes may be missing or too small. */
   readonly isShortened: boolean;
+  /** How many partitions lack a replica in their first log line, for no reason that a line gives. */
+  readonly shortAtStart: number;
   /** The brokers whose state-change.log gives a state. Empty if a dump or a controller's lines cover all brokers. */
   readonly loggingBrokers: Brokers;
   readonly series: readonly Point[];

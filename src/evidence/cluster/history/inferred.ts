@@ -45,6 +45,12 @@ export function withOfflinePeriods(partition: PartitionEvidence, outages: Outage
   const isKept = ({ stateIndex }: Step): boolean => !isEarlyCopy(states, stateIndex);
   const failures = failedElections(partition);
   if (fromMetadataDump || outages.causes.length + failures.size === 0) return real.filter(isKept);
+  // With only a controller's log, the ISR after a reassignment is unknown.
+  const reassigned = new Set(
+    partition.facts.flatMap(({ lines, afterState }) =>
+      lines[0]?.form === 'assignmentChange' ? afterState : [],
+    ),
+  );
   const steps: Step[] = [];
   for (let index = 0; index <= states.length; index += 1) {
     const [before, next] = [states[index - 1], states[index]];
@@ -55,7 +61,7 @@ export function withOfflinePeriods(partition: PartitionEvidence, outages: Outage
         ? next !== undefined && next.time !== null
         : before?.leader !== NO_LEADER && next?.time !== null;
     const members = (since === null ? null : before?.isr) ?? replicas;
-    if (isOpen && members !== null && template !== undefined) {
+    if (isOpen && members !== null && template !== undefined && !reassigned.has(index - 1)) {
       const stateIndex = Math.max(0, index - 1);
       const infer = (values: Partial<PartitionState>, isOutput = false): void => {
         const state = { ...template, ...UNLOGGED, ...values };
@@ -222,7 +228,12 @@ export function beforeFirst(
     ...(listed ?? (isElection ? outages.brokers : [])),
     previousLeader ?? NO_LEADER,
   ]);
-  const gone = without([...holders], isr).filter((broker) => outages.causing(broker, time));
+  // It has left the ISR in this change, although no line may say why.
+  const isFormerLeader = (broker: number): boolean =>
+    leaderEpoch !== 0 && broker === previousLeader && listed?.includes(broker) !== false;
+  const gone = without([...holders], isr).filter(
+    (broker) => isFormerLeader(broker) || outages.causing(broker, time),
+  );
   const named = previousLeader ?? (isElection ? lastToLeave(gone, time, outages) : null);
   const isNamedKnown = named !== null && (isr.includes(named) || gone.includes(named));
   const isGuess = isElection && listed === null;

@@ -47,7 +47,7 @@ export function offlineFinding({ layout }: Cluster): Item[] {
         t().offlineMeans,
         ...sayOf(layout.presumedOffline, t().presumedOffline),
         ...aboutTopics(offline),
-        ...(awaited.length > 0 ? [t().startAwaited(someBrokers(awaited))] : []),
+        ...(awaited.length > 0 ? [t().startAwaited(someBrokers(awaited))] : [t().startLastLeader]),
       ],
       example,
       steps: [

@@ -1,12 +1,11 @@
 /** One sentence: the most important thing that happened, and the worst that still holds. */
 import { capitalized } from '../../../i18n/words';
 import { NO_LEADER } from '../../evidence';
-import { partitionName } from '../../explain/partition';
 import { lengthText } from '../../explain/time';
 import type { BrokerRow, BrokerStatus } from '../brokers';
 import type { Cluster } from '../cluster';
 import { isUnended, shrinksOf, weightOf, type Episode } from '../history/episode';
-import type { Layout } from '../layout';
+import { troubledOnlyInLogs } from '../layout';
 import { countsOf } from '../what-if';
 import { someBrokers } from './factors';
 import { clusterFindings } from './messages/cluster-findings';
@@ -141,7 +140,7 @@ function presentClause(
   const isKnown =
     oldestOutput !== null &&
     contested.length + disputed.length === 0 &&
-    !hasTroubleOnlyInLogs(cluster.layout);
+    troubledOnlyInLogs(cluster.layout).length === 0;
   if (offline > 0)
     return isKnown ? { text: t().offline(offline), offline } : { text: t().mayBeOffline(offline) };
   if (belowMinIsr > 0) {
@@ -168,18 +167,6 @@ function presentClause(
   return sole !== undefined && rows.length > 1 && partitions.length > 2
     ? { text: t().leadsAll(sole.broker, partitions.length) }
     : { text: t().healthy(partitions.length), isWell: true };
-}
-
-/** Such a partition may have recovered, or have been deleted. */
-function hasTroubleOnlyInLogs({ partitions, notDescribed }: Layout): boolean {
-  const names = new Set(notDescribed.map(partitionName));
-  return (
-    names.size > 0 &&
-    partitions.some(
-      (each) =>
-        (each.leader === NO_LEADER || each.missing.length > 0) && names.has(partitionName(each)),
-    )
-  );
 }
 
 /** For an input that shows no problem, but does not prove the present state. */

@@ -9,6 +9,7 @@ import { timeParts } from '../../explain/time';
 import { brokerRows, singlePoints, type BrokerRow, type SinglePoint } from '../brokers';
 import { brokersByZone, type Cluster, type Zones } from '../cluster';
 import { mostImportant, returnedIn, type ClusterHistory } from '../history/episode';
+import { troubledOnlyInLogs } from '../layout';
 import type { Point } from '../history/series';
 import { describeEpisode } from './episodes';
 import { someBrokers } from './factors';
@@ -121,6 +122,7 @@ function historyCaveatsOf({ evidence, brokers }: Cluster, history: ClusterHistor
     ...(series.length > 0 && history.episodes.some((each) => each.isFromOutputs)
       ? [t().gapToOutput]
       : []),
+    ...(history.shortAtStart > 0 ? [t().shortAtStart(history.shortAtStart)] : []),
     ...(history.isShortened ? [t().shortened] : []),
   ];
 }
@@ -132,6 +134,7 @@ export function caveatsOf({ layout }: Cluster): string[] {
     ...(outdated.length > 0 ? [t().outdatedOutput(outdated.length)] : []),
     ...(open > 0 ? [logOverview().disputed(number(open), open)] : []),
     ...(lateOutages.length > 0 ? [logDoubts().lateOutage(brokersNamed(lateOutages))] : []),
+    ...sayOf(troubledOnlyInLogs(layout), t().onlyInLogs),
     ...sayOf(troubled, logDoubts().lateTrouble),
     ...sayOf(contested, logDoubts().rivals),
   ];

@@ -10,6 +10,8 @@ export const clusterFindings = messages('cluster-findings', {
     `For ${partitions}, this is inferred: every broker of the last ISR left, and none is logged as back.`,
   startAwaited: (brokers: string) =>
     `Bring back ${brokers} first, so that a leader can be elected.`,
+  startLastLeader:
+    'Bring back the brokers that are down first. A partition waits for one that was last in sync.',
   belowMinIsr: (count: number) =>
     `${counted(count, 'partition is', 'partitions are')} below min.insync.replicas`,
   belowMinIsrMeans:

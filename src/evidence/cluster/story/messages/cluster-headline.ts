@@ -70,6 +70,10 @@ export const clusterHeadline = messages('cluster-headline', {
     'Some changes appear only in an output, so the chart may show them later than they happened.',
   outdatedOutput: (count: number) =>
     `The output is older than the logs, so ${counted(count, 'partition is', 'partitions are')} shown as last logged. Describe the topics again.`,
+  shortAtStart: (count: number) =>
+    `${counted(count, 'partition lacks a replica in its', 'partitions lack a replica in their')} first line, so an outage may be missing or counted too low. Add controller.log and earlier logs.`,
+  onlyInLogs: (partitions: string) =>
+    `No output has ${partitions}. If the topic was deleted, ignore what is said about it below. Adding controller.log would show a deletion.`,
   shortened: 'Some partitions keep only their latest states, so the counts may be too low.',
   period: (from: string, to: string) => `${from} to ${to}`,
 });

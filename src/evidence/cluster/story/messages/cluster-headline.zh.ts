@@ -53,6 +53,10 @@ export const clusterHeadline: Translation<typeof english> = {
   gapToOutput: '有些变化只出现在输出中，因此图表显示的时间可能晚于实际发生的时间。',
   outdatedOutput: (count) =>
     `输出早于日志，因此 ${number(count)} 个分区显示的是日志中最后的状态。请重新 describe 主题。`,
+  shortAtStart: (count) =>
+    `${number(count)} 个分区在第一行日志中就已缺少副本，因此可能遗漏或低估了某次故障。请添加 controller.log 和更早的日志。`,
+  onlyInLogs: (partitions) =>
+    `任何输出中都没有 ${partitions}。如果该主题已被删除，请忽略下面关于它的内容。添加 controller.log 可以看出是否删除。`,
   shortened: '部分分区只保留了最近的状态，因此图表和事件中的数量可能偏少。',
   period: (from, to) => `${from} 至 ${to}`,
 };
