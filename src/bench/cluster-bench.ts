@@ -16,7 +16,7 @@ export async function timeCluster(
 ): Promise<ClusterTimes> {
   const start = performance.now();
   const source = await readStreams(inputs);
-  const { layout, history } = surveyOf(source.wholePartitions(), source.cluster().brokerEvents);
+  const { layout, history } = surveyOf(source.wholePartitions(), source.cluster());
   const cluster = new Cluster(layout, source.cluster());
   storyOf(cluster, history);
   const reading = performance.now() - start;

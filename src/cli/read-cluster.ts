@@ -76,7 +76,7 @@ export async function readCluster(
     );
   }
   const source = incident === undefined ? reading : await printableOf(incident);
-  const { layout, history } = surveyOf(source.wholePartitions(), source.cluster().brokerEvents);
+  const { layout, history } = surveyOf(source.wholePartitions(), source.cluster());
   const cluster = new Cluster(layout, source.cluster());
   const [stranger] = assigned.find(([broker]) => !cluster.brokers.includes(broker)) ?? [];
   if (stranger !== undefined && !cluster.isInDoubt)

@@ -524,6 +524,36 @@ describe('the story claims no more than the lines prove', () => {
     );
   });
 
+  test.each([
+    ['another partition dates it', [at(10, leads(2, 2, 3, '2').replace('t-0', 'u-0'))], 10],
+    ['nothing dates it, and the story says so', [], 50],
+  ])('if a returning broker logs a partition as offline, %s', (_, others, second) => {
+    const follows =
+      '[Broker id=7] Follower t-0 starts at leader epoch 1 from offset 5 with partition epoch 1 and high watermark 5. Current leader is -1.';
+    const lines = [
+      at(1, leads(7, 0, 0, '7')),
+      ...others,
+      at(50, follows),
+      at(55, leads(7, 2, 2, '7')),
+    ];
+    const { history, series, historyCaveats } = storyIn(readEvidence(`${lines.join('\n')}\n`));
+    const time = Date.UTC(2025, 2, 4, 10, 15, second, 123);
+    expect(history.episodes.filter(({ kind }) => kind === 'departure')).toMatchObject([
+      { time, counts: { offline: 1 } },
+    ]);
+    expect(series.find(({ offline }) => offline > 0)?.time).toBe(time);
+    expect(Math.max(...series.map(({ offline }) => offline))).toBe(1);
+    expect(historyCaveats.join().includes('earlier than shown')).toBe(others.length === 0);
+  });
+
+  test('a partition that the outputs lack is not taken to go offline after its last line', () => {
+    const fencing = '[QuorumController id=9] Fencing broker 7 because its session has timed out.';
+    const log = `${at(1, leads(7, 0, 0, '7'))}\n${at(30, fencing)}\n`;
+    expect(storyIn(readEvidence(log)).headline).toContain('offline');
+    const output = `2025-03-04 11:00:00\n${described('1,2,3', 'other')}`;
+    expect(storyIn(readEvidence(log + output)).headline).not.toContain('offline');
+  });
+
   test('repeated outages are counted, with the longest', () => {
     const text = incident().fence(60, 2).start(120, 2).rejoin([130, 140], 2);
     expect(storyOfLog(text.fence(600, 2).start(900, 2)).headline).toMatch(

@@ -1,12 +1,13 @@
 /** One pass over all partitions, which keeps what the views of the whole cluster need and none of the partitions. */
-import type { BrokerEvent, PartitionEvidence } from '../evidence';
+import type { ClusterEvidence, PartitionEvidence } from '../evidence';
 import { partitionName } from '../explain/partition';
 import { Assignments } from './history/assignments';
-import { findChanges } from './history/changes';
+import { EFFECTS, findChanges } from './history/changes';
 import { mostImportant, type ClusterHistory } from './history/episode';
 import { EpisodeBuilder } from './history/episode-builder';
 import { incarnationsOf } from './history/incarnations';
 import { lastToLead, withOfflinePeriods } from './history/inferred';
+import { LateDepartures } from './history/late-departures';
 import { Outages } from './history/outages';
 import { controllerLogIn } from './history/outside-isr';
 import { SeriesBuilder } from './history/series';
@@ -16,18 +17,17 @@ import { LayoutBuilder, type Layout, type LayoutPartition, type PartitionSink } 
 /** The most important episodes that are kept. */
 const EPISODES_MAX = 100;
 
+type ClusterFacts = Pick<ClusterEvidence, 'brokerEvents' | 'families'>;
+
 /** Plain data that a worker can post. */
 export interface Survey {
   readonly layout: Layout;
   readonly history: ClusterHistory;
 }
 
-export function surveyOf(
-  evidence: Iterable<PartitionEvidence>,
-  brokerEvents: readonly BrokerEvent[],
-): Survey {
+export function surveyOf(evidence: Iterable<PartitionEvidence>, cluster: ClusterFacts): Survey {
   const partitions: LayoutPartition[] = [];
-  const { layout, history } = surveyInto(partitions, evidence, brokerEvents);
+  const { layout, history } = surveyInto(partitions, evidence, cluster);
   return { layout: { partitions, ...layout }, history };
 }
 
@@ -35,12 +35,13 @@ export function surveyOf(
 export function surveyInto(
   sink: PartitionSink,
   partitions: Iterable<PartitionEvidence>,
-  brokerEvents: readonly BrokerEvent[],
+  { brokerEvents, families }: ClusterFacts,
 ): { layout: Omit<Layout, 'partitions'>; history: ClusterHistory } {
   const outages = new Outages(brokerEvents);
   const hasBrokerRecords = brokerEvents.some(({ lines }) =>
     lines.some(({ form }) => form === 'brokerRecord'),
   );
+  const hasOutputs = families.includes('describe') || families.includes('kcat');
   const sources = { outages, hasBrokerRecords, hasControllerLogAt: controllerLogIn(brokerEvents) };
   const [layout, builder, series] = [
     new LayoutBuilder(sink),
@@ -48,6 +49,7 @@ export function surveyInto(
     new SeriesBuilder(),
   ];
   const writers = new StateChangeWriters();
+  const late = new LateDepartures();
   let unplaced = 0;
   let isShortened = false;
   let shortAtStart = 0;
@@ -57,7 +59,7 @@ export function surveyInto(
     let position: number | undefined;
     // The last one comes first, because only it has a place in the layout.
     for (const { partition, firstState } of incarnationsOf(whole).reverse()) {
-      const steps = withOfflinePeriods(partition, outages);
+      const steps = withOfflinePeriods(partition, outages, hasOutputs);
       const assignments = new Assignments(partition, outages);
       position ??= layout.add(partition, assignments.last, lastToLead(steps)) ?? --unplaced;
       const place = position;
@@ -65,7 +67,8 @@ export function surveyInto(
       findChanges(partition, { steps, assignments }, sources, {
         change: (change) => {
           const stateIndex = firstState + change.stateIndex;
-          builder.add(partition, place, firstState === 0 ? change : { ...change, stateIndex });
+          const placed = firstState === 0 ? change : { ...change, stateIndex };
+          if (!late.add(partition, place, placed)) builder.add(partition, place, placed);
         },
         condition: (condition) => {
           series.add(condition);
@@ -75,6 +78,13 @@ export function surveyInto(
         },
       });
     }
+  }
+  let undatedOffline = 0;
+  for (const { id, position, change, leftAt } of late.finish()) {
+    builder.add(id, position, { ...change, time: leftAt ?? change.time });
+    if (change.effects < EFFECTS.offline) continue;
+    if (leftAt === null) undatedOffline += 1;
+    else series.addOffline(leftAt, change.time ?? leftAt, change.wasShort);
   }
   const all = builder.finish(outages.causes);
   const episodes = mostImportant(all, EPISODES_MAX);
@@ -89,6 +99,7 @@ export function surveyInto(
       omittedEpisodes: all.length - episodes.length,
       isShortened,
       shortAtStart,
+      undatedOffline,
       loggingBrokers: writers.finish(),
       series: series.finish(),
       lastEvents: outages.lastEvents(),

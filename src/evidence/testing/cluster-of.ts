@@ -17,7 +17,7 @@ export function adviseRestart(evidence: Evidence) {
 
 function clusterIn(evidence: Evidence): Cluster {
   const partitions = [...evidence.partitions, ...evidence.statelessPartitions];
-  return new Cluster(surveyOf(partitions, evidence.brokerEvents).layout, evidence);
+  return new Cluster(surveyOf(partitions, evidence).layout, evidence);
 }
 
 const replicas = fc.shuffledSubarray([1, 2, 3, 4, 5, 6, 7], { minLength: 1, maxLength: 4 });

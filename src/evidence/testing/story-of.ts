@@ -7,7 +7,7 @@ import type { Evidence } from '../evidence';
 /** The story of some evidence, with all its words as `text`. */
 export function storyIn(evidence: Evidence, zones?: Zones) {
   const partitions = [...evidence.partitions, ...evidence.statelessPartitions];
-  const { layout, history } = surveyOf(partitions, evidence.brokerEvents);
+  const { layout, history } = surveyOf(partitions, evidence);
   const cluster = new Cluster(layout, evidence);
   const story = storyOf(cluster, history, { zones: zones ?? cluster.zones });
   const items = [...story.episodes, ...story.findings];

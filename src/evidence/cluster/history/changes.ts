@@ -51,6 +51,8 @@ export interface Change {
   readonly state: PartitionState;
   readonly stateIndex: number;
   readonly isFromOutput: boolean;
+  /** Set if a broker logs that there is no leader, which may have been so since any time after this one. */
+  readonly lastLedAt: number | null;
 }
 
 /** A partition's condition from a time on. */
@@ -219,7 +221,7 @@ class ChangeFinder {
   }
 
   private report(
-    { wasShort, leader, time, state, stateIndex, isFromOutput }: Transition,
+    { wasShort, leader, time, state, previous, stateIndex, isFromOutput }: Transition,
     cause: Change['cause'],
     effects: number,
     broker: number,
@@ -234,6 +236,10 @@ class ChangeFinder {
       state,
       stateIndex,
       isFromOutput,
+      lastLedAt:
+        leader === NO_LEADER && state.lines[0]?.form === 'followerStarts'
+          ? (previous?.time ?? null)
+          : null,
     });
   }
 }

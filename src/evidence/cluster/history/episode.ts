@@ -53,6 +53,8 @@ export interface ClusterHistory {
   readonly isShortened: boolean;
   /** How many partitions lack a replica in their first log line, for no reason that a line gives. */
   readonly shortAtStart: number;
+  /** How many partitions may have gone offline earlier than any line shows. */
+  readonly undatedOffline: number;
   /** The brokers whose state-change.log gives a state. Empty if a dump or a controller's lines cover all brokers. */
   readonly loggingBrokers: Brokers;
   readonly series: readonly Point[];

@@ -34,7 +34,11 @@ interface OfflinePeriod {
  * The partition's states, and between them the times without a leader (EL-7). No broker logs those, because none that
  * holds an in-sync replica is running.
  */
-export function withOfflinePeriods(partition: PartitionEvidence, outages: Outages): Step[] {
+export function withOfflinePeriods(
+  partition: PartitionEvidence,
+  outages: Outages,
+  hasOutputs: boolean,
+): Step[] {
   const { states, replicas, fromMetadataDump } = partition;
   const real = states.map((state, stateIndex) => ({
     state,
@@ -51,8 +55,14 @@ export function withOfflinePeriods(partition: PartitionEvidence, outages: Outage
       lines[0]?.form === 'assignmentChange' ? afterState : [],
     ),
   );
+  // A partition that the outputs lack may have been deleted after its last line.
+  const mayBeGone =
+    hasOutputs &&
+    partition.lastOutput === null &&
+    deletionTime(partition) === null &&
+    !failures.has(states.length - 1);
   const steps: Step[] = [];
-  for (let index = 0; index <= states.length; index += 1) {
+  for (let index = 0; index <= states.length - Number(mayBeGone); index += 1) {
     const [before, next] = [states[index - 1], states[index]];
     const since = before?.time ?? null;
     const template = before ?? next;

@@ -44,6 +44,13 @@ export class SeriesBuilder {
     this.cover(time);
   }
 
+  /** Adds a time without a leader to a partition whose other conditions have been added. */
+  addOffline(from: number, to: number, wasUnderReplicated: boolean): void {
+    this.beginPartition();
+    this.add({ time: from, isOffline: true, isUnderReplicated: !wasUnderReplicated });
+    this.add({ time: to, isOffline: false, isUnderReplicated: false });
+  }
+
   /** Makes the series begin no later, and end no earlier, than this time. */
   cover(time: number): void {
     this.from = Math.min(this.from, time);

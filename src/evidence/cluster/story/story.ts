@@ -123,6 +123,7 @@ function historyCaveatsOf({ evidence, brokers }: Cluster, history: ClusterHistor
       ? [t().gapToOutput]
       : []),
     ...(history.shortAtStart > 0 ? [t().shortAtStart(history.shortAtStart)] : []),
+    ...(history.undatedOffline > 0 ? [t().undatedOffline(history.undatedOffline)] : []),
     ...(history.isShortened ? [t().shortened] : []),
   ];
 }

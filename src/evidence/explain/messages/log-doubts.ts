@@ -35,7 +35,7 @@ export const logDoubts = messages('log-doubts', {
   lateTrouble: (partitions: string) =>
     `Lines that may be newer than the output report trouble with ${partitions}.`,
   notDescribed: (partitions: string) =>
-    `The logs mention ${partitions}, which no output describes.`,
+    `The logs mention ${partitions}, which no output describes. If the topic was deleted, add controller.log.`,
   impossible: (partitions: string) =>
     `The leader, the ISR and the replicas of ${partitions} contradict each other.`,
   rivals: (partitions: string) =>

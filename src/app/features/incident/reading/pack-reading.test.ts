@@ -36,7 +36,7 @@ test('the store gives back every partition, the most eventful first', async () =
 
 test.each([true, false])('the survey is unchanged (described: %s)', async (isDescribed) => {
   const reading = readingOf(60, isDescribed);
-  const survey = surveyOf(reading.wholePartitions(), reading.cluster().brokerEvents);
+  const survey = surveyOf(reading.wholePartitions(), reading.cluster());
   const unpacked = unpackSurvey(structuredClone((await packReading(reading)).survey));
   expect(survey).toMatchObject(unpacked);
   expect(unpacked.layout.partitions).toEqual(survey.layout.partitions);

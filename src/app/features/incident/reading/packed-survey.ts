@@ -19,11 +19,7 @@ export interface PackedSurvey {
 
 export function packedSurveyOf(reading: Reading): PackedSurvey {
   const packer = new ListPacker<LayoutPartition>();
-  const { layout, history } = surveyInto(
-    packer,
-    reading.wholePartitions(),
-    reading.cluster().brokerEvents,
-  );
+  const { layout, history } = surveyInto(packer, reading.wholePartitions(), reading.cluster());
   const { oldestOutput, lateOutages, rivalRows, reassignments } = layout;
   return {
     history,

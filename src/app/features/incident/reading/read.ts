@@ -32,7 +32,7 @@ export function resultOf(evidence: Evidence): ReadResult {
   const all = [...evidence.partitions, ...evidence.statelessPartitions];
   return {
     evidence,
-    survey: surveyOf(all, evidence.brokerEvents),
+    survey: surveyOf(all, evidence),
     partitions: plainStore(evidence),
   };
 }

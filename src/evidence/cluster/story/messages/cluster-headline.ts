@@ -74,6 +74,8 @@ export const clusterHeadline = messages('cluster-headline', {
     `${counted(count, 'partition lacks a replica in its', 'partitions lack a replica in their')} first line, so an outage may be missing or counted too low. Add controller.log and earlier logs.`,
   onlyInLogs: (partitions: string) =>
     `No output has ${partitions}. If the topic was deleted, ignore what is said about it below. Adding controller.log would show a deletion.`,
+  undatedOffline: (count: number) =>
+    `${counted(count, 'partition')} may have gone offline earlier than shown, because a broker that is down logs nothing. Add controller.log.`,
   shortened: 'Some partitions keep only their latest states, so the counts may be too low.',
   period: (from: string, to: string) => `${from} to ${to}`,
 });

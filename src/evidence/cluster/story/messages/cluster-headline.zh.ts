@@ -57,6 +57,8 @@ export const clusterHeadline: Translation<typeof english> = {
     `${number(count)} 个分区在第一行日志中就已缺少副本，因此可能遗漏或低估了某次故障。请添加 controller.log 和更早的日志。`,
   onlyInLogs: (partitions) =>
     `任何输出中都没有 ${partitions}。如果该主题已被删除，请忽略下面关于它的内容。添加 controller.log 可以看出是否删除。`,
+  undatedOffline: (count) =>
+    `${number(count)} 个分区实际离线的时间可能比显示的更早，因为宕机的 broker 不会写日志。请添加 controller.log。`,
   shortened: '部分分区只保留了最近的状态，因此图表和事件中的数量可能偏少。',
   period: (from, to) => `${from} 至 ${to}`,
 };
