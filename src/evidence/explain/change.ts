@@ -1,3 +1,4 @@
+import { series } from '../../i18n/words';
 import type {
   BrokerEvent,
   Brokers,
@@ -6,6 +7,7 @@ import type {
   PartitionState,
 } from '../evidence';
 import { logBrokers as t } from './messages/log-brokers';
+import { logChanges } from './messages/log-changes';
 import type { Proposal } from './sequence';
 
 /** A new state, with what was known when it began. */
@@ -24,6 +26,8 @@ export interface Change {
   readonly removed: Brokers;
   readonly added: Brokers;
   readonly proposal: Proposal | null;
+  /** The reassignment that `after` ends, with the replicas from then on if they are known. */
+  readonly reassignment: { readonly removed: Brokers; readonly replicas: Brokers | null } | null;
   /** For each broker that is away, the event with which its outage began. */
   readonly outages: ReadonlyMap<number, BrokerEvent>;
   /** For each broker that left the ISR, the state in which it did. */
@@ -53,4 +57,17 @@ export function absences({ outages, after }: Change, brokers: Brokers): readonly
     if (kind !== undefined) return t().wasShuttingDown(broker);
     return after.offlineReplicas?.includes(broker) === true ? t().listedOffline(broker) : [];
   });
+}
+
+/** Whether the change has taken the broker out of the replicas. */
+export function isUnassigned({ after, reassignment }: Change, broker: number): boolean {
+  return (
+    after.replicas?.includes(broker) === false || reassignment?.removed.includes(broker) === true
+  );
+}
+
+/** A sentence with the replicas after a reassignment, if they are known. */
+export function newReplicas({ after, reassignment }: Change): string[] {
+  const replicas = after.replicas ?? reassignment?.replicas ?? null;
+  return replicas === null ? [] : [logChanges().replicasNow(series(replicas))];
 }

@@ -19,6 +19,12 @@ import type {
 } from './explanation';
 import { explainFact, proposedBrokers } from './fact';
 import { isBelowMinIsr, isNextState, without } from './partition';
+import {
+  reassignmentsIn,
+  removedBy,
+  replicasAfter,
+  type ReassignmentPeriod,
+} from './reassignments';
 import { isOutage, sequenceOf, withLinesOf, type Proposal, type StateEntry } from './sequence';
 import { explainChange, explainFirstState, explainUnorderedLeader } from './state';
 
@@ -64,11 +70,15 @@ class History {
   private lastIsr: Brokers | null = null;
   private readonly outages = new Map<number, BrokerEvent>();
   private readonly leftAt = new Map<number, PartitionState>();
+  /** By the index of the state that ends them. */
+  private readonly reassignments: ReadonlyMap<number | null, ReassignmentPeriod>;
 
   constructor(
     private readonly partition: PartitionEvidence,
     private readonly cluster: ClusterEvidence,
-  ) {}
+  ) {
+    this.reassignments = new Map(reassignmentsIn(partition).map((period) => [period.to, period]));
+  }
 
   state({ item: after, index, proposal }: StateEntry): ExplainedEvent {
     if (after.orderUnknown) {
@@ -79,6 +89,10 @@ class History {
     const removed = without(lastIsr, after.isr);
     const added = without(after.isr, lastIsr);
     const { leader, leaderEpoch, partitionEpoch, isr, elr, observers, believed } = after;
+    const ended = this.reassignments.get(index);
+    const known = this.situation.replicas;
+    const replicas = after.replicas ?? (ended && known ? replicasAfter(ended, known) : known);
+    const reassignment = ended === undefined ? null : { removed: removedBy(ended), replicas };
     const explanation =
       before === null
         ? explainFirstState(after, partition)
@@ -86,6 +100,7 @@ class History {
             ...{ partition, cluster, before, after, lastLeader, lastIsr, removed, added },
             ...{
               proposal,
+              reassignment,
               outages,
               leftAt,
               lastEpoch: this.lastEpoch,
@@ -115,7 +130,7 @@ class History {
     this.lastIsr = isr ?? lastIsr;
     this.situation = {
       ...{ leader, leaderEpoch, partitionEpoch, isr, elr, observers, believed },
-      replicas: after.replicas ?? this.situation.replicas,
+      replicas,
       belowMinIsr: isBelowMinIsr(after, partition),
       statuses: this.situation.statuses,
     };

@@ -1,24 +1,22 @@
 /** Explains a change of the ISR under the same leader. */
-import { braces, brokersNamed, capitalized, series } from '../../i18n/words';
+import { braces, brokersNamed, capitalized } from '../../i18n/words';
 import type { Brokers } from '../evidence';
-import { absences, causeOf, type Change } from './change';
+import { absences, causeOf, isUnassigned, newReplicas, type Change } from './change';
 import type { Explanation } from './explanation';
 import { groupBy } from '../../core/group-by';
 import { LESSONS } from './lessons';
 import { logChanges as t } from './messages/log-changes';
-import { without } from './partition';
 import type { Proposal } from './sequence';
 import { lengthText, msBetween } from './time';
 
 export function explainIsrChange(change: Change): Explanation {
   const { removed, added, after, before, lastIsr } = change;
-  const unassigned = without(removed, after.replicas);
-  if (unassigned.length > 0 && unassigned.length === removed.length) {
+  if (removed.length > 0 && removed.every((broker) => isUnassigned(change, broker))) {
     return {
       kind: 'reassignment',
       tone: 'neutral',
       headline: t().reassigned(brokersNamed(removed)),
-      details: [t().replicasNow(series(after.replicas ?? []))],
+      details: newReplicas(change),
       lesson: LESSONS.reassignment,
     };
   }

@@ -1,11 +1,10 @@
 /** Explains an election, or the loss of the leader. */
 import { brokersNamed, series } from '../../i18n/words';
 import { NO_LEADER, type PartitionState } from '../evidence';
-import { absences, causeOf, type Change } from './change';
+import { absences, causeOf, isUnassigned, newReplicas, type Change } from './change';
 import type { Explanation } from './explanation';
 import { LESSONS } from './lessons';
 import { logChanges as t } from './messages/log-changes';
-import { without } from './partition';
 import { lengthText, msBetween } from './time';
 
 export function explainLeaderLoss(change: Change): Explanation {
@@ -62,15 +61,12 @@ export function explainElection(change: Change, leader: number): Explanation {
     };
   }
   const wasAdded = before.addingReplicas?.includes(leader) === true;
-  if (previous !== null && without([previous], after.replicas).length > 0) {
+  if (previous !== null && isUnassigned(change, previous)) {
     return {
       kind: 'reassignment',
       tone: 'neutral',
       headline: t().takesOver(leader, previous),
-      details: [
-        t().reassigned(brokersNamed([previous])),
-        t().replicasNow(series(after.replicas ?? [])),
-      ],
+      details: [t().reassigned(brokersNamed([previous])), ...newReplicas(change)],
       lesson: LESSONS.reassignment,
     };
   }

@@ -75,12 +75,18 @@ export function lastAssignment(
       ?.afterState ?? -1,
   );
   let list = replicas;
-  for (const { adding, removing, to, isCompleted } of reassignmentsIn(partition)) {
-    if (to === null) return { replicas: list, addingReplicas: adding };
-    if (to <= listedAt) continue;
-    list = isCompleted
-      ? without([...list, ...without(adding, list)], removing)
-      : without(list, adding);
+  for (const period of reassignmentsIn(partition)) {
+    if (period.to === null) return { replicas: list, addingReplicas: period.adding };
+    if (period.to > listedAt) list = replicasAfter(period, list);
   }
   return { replicas: list, addingReplicas };
+}
+
+/** A cancellation removes the replicas that were being added. */
+export function removedBy({ adding, removing, isCompleted }: ReassignmentPeriod): Brokers {
+  return isCompleted ? removing : adding;
+}
+
+export function replicasAfter(period: ReassignmentPeriod, before: Brokers): Brokers {
+  return without([...before, ...without(period.adding, before)], removedBy(period));
 }

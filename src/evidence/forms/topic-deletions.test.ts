@@ -113,3 +113,13 @@ describe('topic ids tell a new topic from the old one', () => {
     expect(partition?.facts.map(({ kind }) => kind)).toEqual(['stale']);
   });
 });
+
+test.each([
+  ['every replica', [20, 21], ['other']],
+  ['only one replica', [20], ['other', 't']],
+  ['replicas at the last change', [10, 11], ['other', 't']],
+])('after brokers delete %s, at seconds %j, the topics are %j', (_, seconds, topics) => {
+  const renamed =
+    'Log for partition t-0 is renamed to /data/t-0.0a1b-delete and is scheduled for deletion';
+  expect(topicsIn(storyWith(...seconds.map((second) => at(second, renamed))))).toEqual(topics);
+});

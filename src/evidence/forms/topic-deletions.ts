@@ -3,8 +3,9 @@ import { matchAt, sticky, TOPIC, TOPIC_ID } from './patterns';
 
 const REPLAYED = sticky`Replayed RemoveTopicRecord for topic (${TOPIC}) with ID (${TOPIC_ID})?`;
 const COMPLETED = sticky`Deletion of topic (${TOPIC}) successfully completed`;
+const RENAMED = sticky`Log for partition (${TOPIC}-\d{1,9}) is renamed to .{1,1000}?-delete and is scheduled for deletion`;
 
-/** What a controller logs once a topic is deleted, with KRaft and with ZooKeeper. */
+/** What a controller logs once a topic is deleted, with KRaft and with ZooKeeper, and what a broker logs for each replica. */
 export const topicDeletions: Family = (findings, line) => {
   const reader =
     (pattern: RegExp): LineReader =>
@@ -17,5 +18,12 @@ export const topicDeletions: Family = (findings, line) => {
   return {
     'Replayed RemoveTopicRecord': reader(REPLAYED),
     'Deletion of topic ': reader(COMPLETED),
+
+    'Log for partition '(text, at) {
+      const [, partition] = matchAt(RENAMED, text, at) ?? [];
+      if (partition === undefined || line.time === null) return false;
+      findings.deletedReplicas.add(partition, Math.floor(line.time));
+      return true;
+    },
   };
 };

@@ -10,6 +10,7 @@ import type { Line } from '../forms/line';
 import { LIMITS } from '../limits';
 import { detach } from '../text/detach';
 import { BrokerLog } from './brokers';
+import { DeletedReplicas } from './deleted-replicas';
 import { Directories } from './directories';
 import type { Details, Report } from './observation';
 import { Outputs } from './outputs';
@@ -56,6 +57,7 @@ export class Findings {
   /** By topic id, from a dump. */
   readonly removedTopics = new Map<string, SourceLine>();
   readonly deletions = new TopicDeletions();
+  readonly deletedReplicas = new DeletedReplicas();
   readonly elrClearings: ElrClearing[] = [];
   readonly forms = new Set<LineForm>();
   readonly modes = new Set<'kraft' | 'zookeeper'>();

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { explainEvents } from '../../explain/events';
 import { healthOf, presentOf } from '../../explain/present';
 import { readEvidence } from '../../read-evidence';
 import { at, described, leads, updated } from '../../testing/short-states';
@@ -132,6 +133,27 @@ describe('a reassignment', () => {
       const story = storyOf(start, moving, leads(1, 1, 2, '1,2,3'), updated(1, '1,2', 3), changed);
       expect(missingIn(story)).toEqual([[3]]);
     });
+  });
+
+  test.each([
+    ['a follower', [start, moving, leads(1, 1, 2, '1,2,3')], [1, 2, 3]],
+    [
+      'the leader',
+      [start, begins('3, 2, 4, 1', '1, 2, 4', '3', '1'), leads(3, 1, 2, '2,3,4')],
+      [2, 3, 4],
+    ],
+    [
+      'a follower in ZooKeeper mode',
+      [zooKeeperLeads(1, '1,2,4', '3', '4'), zooKeeperLeads(2, '1,2,3')],
+      null,
+    ],
+  ])('that removes %s is explained as one on the partition’s timeline', (_, lines, replicas) => {
+    const evidence = readEvidence(textOf(lines));
+    const [last] = evidence.partitions.map((partition) =>
+      explainEvents(partition, evidence).at(-1),
+    );
+    expect(last?.kind).toBe('reassignment');
+    expect(last?.situation.replicas?.toSorted() ?? null).toEqual(replicas);
   });
 
   test('does not excuse an old replica that falls behind, or blame the new one', () => {

@@ -4,6 +4,7 @@ import { without } from '../../explain/partition';
 import {
   lastAssignment,
   reassignmentsIn,
+  removedBy,
   type ReassignmentPeriod,
 } from '../../explain/reassignments';
 import { beforeFirst } from './inferred';
@@ -48,10 +49,9 @@ export class Assignments {
     return this.running[stateIndex]?.adding ?? NOBODY;
   }
 
-  /** A cancellation removes the replicas that were being added. */
   removedBy(stateIndex: number): Brokers {
     const period = this.ended[stateIndex];
-    return (period?.isCompleted === true ? period.removing : period?.adding) ?? NOBODY;
+    return period === undefined ? NOBODY : removedBy(period);
   }
 
   /** The members of any ISR, except those that a reassignment took out since. */
