@@ -27,7 +27,7 @@ export interface Present {
   readonly last: PartitionState | null;
   /** The worst of them. Null without a state, and for a deleted topic. */
   readonly worst: PartitionState | null;
-  /** Whether the history ends with a leader or an ISR that none of the outputs shows. */
+  /** Whether the history ends with a deletion, a leader or an ISR that none of the outputs shows. */
   readonly isDisputed: boolean;
 }
 
@@ -54,7 +54,7 @@ export function presentOf(partition: PartitionEvidence): Present {
   });
   const output = stateOf(lastOutput);
   const rivals = partition.rivalOutputs.map(stateOf);
-  if (end === null) return { output, rivals, last: null, worst: null, isDisputed: false };
+  if (end === null) return { output, rivals, last: null, worst: null, isDisputed: true };
   const isFromOutput =
     lastOutput.source !== null &&
     end.lineCount === end.lines.length &&

@@ -114,12 +114,43 @@ describe('topic ids tell a new topic from the old one', () => {
   });
 });
 
-test.each([
-  ['every replica', [20, 21], ['other']],
-  ['only one replica', [20], ['other', 't']],
-  ['replicas at the last change', [10, 11], ['other', 't']],
-])('after brokers delete %s, at seconds %j, the topics are %j', (_, seconds, topics) => {
-  const renamed =
-    'Log for partition t-0 is renamed to /data/t-0.0a1b-delete and is scheduled for deletion';
-  expect(topicsIn(storyWith(...seconds.map((second) => at(second, renamed))))).toEqual(topics);
+describe('deletions in the brokers’ own logs', () => {
+  const renamed = (second: number, folder: number) =>
+    at(
+      second,
+      `Log for partition t-0 is renamed to /data/t-0.${folder.toString(16).padStart(32, 'a')}-delete and is scheduled for deletion`,
+    );
+
+  test.each([
+    ['every replica', [renamed(20, 1), renamed(21, 2)], ['other']],
+    ['only one replica', [renamed(20, 1)], ['other', 't']],
+    ['replicas at the last change', [renamed(10, 1), renamed(11, 2)], ['other', 't']],
+    ['one replica, logged twice', [renamed(20, 1), renamed(20, 1)], ['other', 't']],
+    [
+      'replicas at the last change, with copies that have later times',
+      [renamed(40, 1), renamed(10, 1), renamed(11, 2), renamed(41, 2)],
+      ['other', 't'],
+    ],
+    [
+      'every replica, after many earlier moves',
+      [...Array.from({ length: 30 }, (_, n) => renamed(0, 3 + n)), renamed(20, 1), renamed(21, 2)],
+      ['other'],
+    ],
+  ])('of %s', (_, lines, topics) => {
+    expect(topicsIn(storyWith(...lines))).toEqual(topics);
+  });
+
+  test.each([
+    ['brokers', [renamed(20, 1), renamed(21, 2)]],
+    ['a controller', [at(20, DELETION)]],
+  ])('an output that still has a topic which %s deleted is in doubt', (_, lines) => {
+    const story = storyIn(
+      readEvidence([
+        { name: 'server.log', text: `${[...SHRINK, ...lines].join('\n')}\n` },
+        { name: 'describe.txt', text: `2025-03-04 09:00:00\n${described('1,2,3')}` },
+      ]),
+    );
+    expect(story.cluster.layout.disputed).toEqual([{ topic: 't', partition: 0 }]);
+    expect(story.caveats.join()).toContain('disagree on 1 partition');
+  });
 });

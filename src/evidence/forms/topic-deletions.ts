@@ -3,7 +3,7 @@ import { matchAt, sticky, TOPIC, TOPIC_ID } from './patterns';
 
 const REPLAYED = sticky`Replayed RemoveTopicRecord for topic (${TOPIC}) with ID (${TOPIC_ID})?`;
 const COMPLETED = sticky`Deletion of topic (${TOPIC}) successfully completed`;
-const RENAMED = sticky`Log for partition (${TOPIC}-\d{1,9}) is renamed to .{1,1000}?-delete and is scheduled for deletion`;
+const RENAMED = sticky`Log for partition (${TOPIC}-\d{1,9}) is renamed to .{1,1000}?([0-9a-f]{1,7})-delete and is scheduled for deletion`;
 
 /** What a controller logs once a topic is deleted, with KRaft and with ZooKeeper, and what a broker logs for each replica. */
 export const topicDeletions: Family = (findings, line) => {
@@ -20,9 +20,9 @@ export const topicDeletions: Family = (findings, line) => {
     'Deletion of topic ': reader(COMPLETED),
 
     'Log for partition '(text, at) {
-      const [, partition] = matchAt(RENAMED, text, at) ?? [];
+      const [, partition, folderId = ''] = matchAt(RENAMED, text, at) ?? [];
       if (partition === undefined || line.time === null) return false;
-      findings.deletedReplicas.add(partition, Math.floor(line.time));
+      findings.deletedReplicas.add(partition, parseInt(folderId, 16), Math.floor(line.time));
       return true;
     },
   };

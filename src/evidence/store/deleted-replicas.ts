@@ -1,26 +1,42 @@
 import { LIMITS } from '../limits';
 import { detach } from '../text/detach';
 
-const TIMES_PER_PARTITION = 20;
+/** The latest deletions that are kept of a partition. */
+const PER_PARTITION = 20;
+
+interface DeletedReplica {
+  readonly folderId: number;
+  readonly time: number;
+}
 
 /** When brokers deleted their logs of a partition. The line does not name the broker, and a reassignment causes it too. */
 export class DeletedReplicas {
-  private readonly times = new Map<string, number[]>();
+  private readonly byPartition = new Map<string, readonly DeletedReplica[]>();
 
-  add(partition: string, time: number): void {
-    const known = this.times.get(partition);
+  /** A broker gives each folder that it deletes a random id, which tells another replica from a copy of the line. */
+  add(partition: string, folderId: number, time: number): void {
+    const known = this.byPartition.get(partition);
     if (known === undefined) {
-      if (this.times.size < LIMITS.partitions) this.times.set(detach(partition), [time]);
-    } else if (known.length < TIMES_PER_PARTITION) known.push(time);
+      if (this.byPartition.size < LIMITS.partitions)
+        this.byPartition.set(detach(partition), [{ folderId, time }]);
+      return;
+    }
+    // Copies can have different time zones, and the earlier time proves less.
+    if (known.some((each) => each.folderId === folderId && each.time <= time)) return;
+    const all = [...known.filter((each) => each.folderId !== folderId), { folderId, time }];
+    this.byPartition.set(
+      partition,
+      all.sort((one, other) => one.time - other.time).slice(-PER_PARTITION),
+    );
   }
 
   /** The first of at least `count` deletions after `since`, or null. */
   firstOf(partition: string, count: number, since: number): number | null {
-    const later = this.times.get(partition)?.filter((time) => time > since) ?? [];
-    return later.length >= count ? Math.min(...later) : null;
+    const later = this.byPartition.get(partition)?.filter(({ time }) => time > since) ?? [];
+    return later.length >= count ? (later[0]?.time ?? null) : null;
   }
 
   get isEmpty(): boolean {
-    return this.times.size === 0;
+    return this.byPartition.size === 0;
   }
 }
