@@ -72,6 +72,11 @@ export function isSnapshotLine({ form }: SourceLine): boolean {
   return isToolRow(form);
 }
 
+/** Whether only an output shows the state's beginning, which was therefore at some time before its own. */
+export function isFromOutput({ lines }: PartitionState): boolean {
+  return lines.slice(0, 1).some(isSnapshotLine);
+}
+
 /** Whether `after` is proven to be the very next state, with no change in between. */
 export function isNextState(
   before: PartitionState,

@@ -7,7 +7,7 @@ import {
   removedBy,
   type ReassignmentPeriod,
 } from '../../explain/reassignments';
-import { beforeFirst } from './inferred';
+import { beforeFirst } from './before-first';
 import type { Outages } from './outages';
 
 const NOBODY: Brokers = [];

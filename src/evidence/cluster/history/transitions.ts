@@ -9,7 +9,8 @@ import {
 } from '../../evidence';
 import { isBelowMinIsr, missingFromIsr, without } from '../../explain/partition';
 import type { Assignments } from './assignments';
-import { beforeFirst, firstIsr, type Step } from './inferred';
+import { beforeFirst, firstIsr } from './before-first';
+import type { Step } from './inferred';
 import { beginningOf, returnOf, type Outage, type Outages } from './outages';
 
 /** The last values that any line gave. */
