@@ -511,9 +511,9 @@ describe('the story claims no more than the lines prove', () => {
       counts: { newLeader: led },
     });
     expect(historyCaveats.join()).toContain(
-      `${held.length - led} partitions lack a replica in their first line`,
+      `${held.length - led} partitions are already under-replicated when first logged`,
     );
-    expect(storyOfLog(text).historyCaveats.join()).not.toContain('first line');
+    expect(storyOfLog(text).historyCaveats.join()).not.toContain('when first logged');
   });
 
   test('a partition without a leader or a known ISR waits for the brokers that are down', () => {

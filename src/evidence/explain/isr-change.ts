@@ -17,7 +17,7 @@ export function explainIsrChange(change: Change): Explanation {
       tone: 'neutral',
       headline: t().reassigned(brokersNamed(removed)),
       details: newReplicas(change),
-      lesson: LESSONS.reassignment,
+      lesson: LESSONS.reassignmentEnd,
     };
   }
   if (removed.length > 0 && added.length > 0) {

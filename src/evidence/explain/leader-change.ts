@@ -67,7 +67,7 @@ export function explainElection(change: Change, leader: number): Explanation {
       tone: 'neutral',
       headline: t().takesOver(leader, previous),
       details: [t().reassigned(brokersNamed([previous])), ...newReplicas(change)],
-      lesson: LESSONS.reassignment,
+      lesson: LESSONS.reassignmentEnd,
     };
   }
   const headline = previous === null ? t().becomesLeader(leader) : t().takesOver(leader, previous);

@@ -64,7 +64,7 @@ export function summarize(
       event ? { finding: finding('bad', event.headline), event } : [],
     ),
     {
-      finding: finding('neutral', t().reassignmentCompleted, LESSONS.reassignment),
+      finding: finding('neutral', t().reassignmentCompleted, LESSONS.reassignmentEnd),
       event: first('reassignment'),
     },
     ...orderedRuns(partition.states).flatMap((run) => leaders(run, eventOf)),
@@ -296,7 +296,7 @@ function endState(state: PartitionState, partition: PartitionEvidence): readonly
       finding('warning', t().minIsrTooHigh(minIsr.value, replicas.length), LESSONS.minIsrTooHigh),
     );
   } else if (replicas.length === 1)
-    findings.push(finding('warning', t().singleReplica, LESSONS.reassignment));
+    findings.push(finding('warning', t().singleReplica, LESSONS.replicationFactor));
   else if (minIsr?.value === 1 && isr.length === 1)
     findings.push(finding('warning', t().lastInSync, LESSONS.noLeader));
   else if (minIsr?.value === isr.length)

@@ -36,7 +36,9 @@ test.each([
   expect(topicsIn(story)).toEqual(['other', 't']);
   expect(story.cluster.isInDoubt).toBe(true);
   expect(story.headline).toMatch(/may still be under-replicated$/);
-  expect(story.caveats.join()).toContain('No output has t-0. If the topic was deleted');
+  expect(story.caveats.join()).toContain(
+    'The logs mention t-0, but the describe or kcat output does not. If the topic was deleted',
+  );
 });
 
 const FENCING = '[QuorumController id=9] Fencing broker 1 because its session has timed out.';

@@ -267,7 +267,7 @@ export function singlePointFinding(points: readonly SinglePoint[]): Item[] {
       details: [...byReason].map(([reason, some]) => t()[reason](partitionsNamed(some))),
       example,
       steps: [STEPS.describeTopic(example.topic)],
-      lesson: hasZone ? LESSONS.placement : LESSONS.reassignment,
+      lesson: hasZone ? LESSONS.placement : LESSONS.replicationFactor,
     },
   ];
 }

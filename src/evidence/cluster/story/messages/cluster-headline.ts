@@ -71,9 +71,9 @@ export const clusterHeadline = messages('cluster-headline', {
   outdatedOutput: (count: number) =>
     `The output is older than the logs, so ${counted(count, 'partition is', 'partitions are')} shown as last logged. Describe the topics again.`,
   shortAtStart: (count: number) =>
-    `${counted(count, 'partition lacks a replica in its', 'partitions lack a replica in their')} first line, so an outage may be missing or counted too low. Add controller.log and earlier logs.`,
+    `${counted(count, 'partition is', 'partitions are')} already under-replicated when first logged, so an outage may be missing or counted too low. Add controller.log and earlier logs.`,
   onlyInLogs: (partitions: string) =>
-    `No output has ${partitions}. If the topic was deleted, ignore what is said about it below. Adding controller.log would show a deletion.`,
+    `The logs mention ${partitions}, but the describe or kcat output does not. If the topic was deleted, ignore its findings, or add controller.log to confirm the deletion.`,
   undatedOffline: (count: number) =>
     `${counted(count, 'partition')} may have gone offline earlier than shown, because a broker that is down logs nothing. Add controller.log.`,
   shortened: 'Some partitions keep only their latest states, so the counts may be too low.',

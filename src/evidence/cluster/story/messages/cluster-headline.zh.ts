@@ -54,9 +54,9 @@ export const clusterHeadline: Translation<typeof english> = {
   outdatedOutput: (count) =>
     `输出早于日志，因此 ${number(count)} 个分区显示的是日志中最后的状态。请重新 describe 主题。`,
   shortAtStart: (count) =>
-    `${number(count)} 个分区在第一行日志中就已缺少副本，因此可能遗漏或低估了某次故障。请添加 controller.log 和更早的日志。`,
+    `${number(count)} 个分区在日志中首次出现时就已副本不足，因此可能遗漏或低估了某次故障。请添加 controller.log 和更早的日志。`,
   onlyInLogs: (partitions) =>
-    `任何输出中都没有 ${partitions}。如果该主题已被删除，请忽略下面关于它的内容。添加 controller.log 可以看出是否删除。`,
+    `日志提到了 ${partitions}，但 describe 或 kcat 的输出中没有。如果该主题已被删除，请忽略有关它的结论，或添加 controller.log 以确认删除。`,
   undatedOffline: (count) =>
     `${number(count)} 个分区实际离线的时间可能比显示的更早，因为宕机的 broker 不会写日志。请添加 controller.log。`,
   shortened: '部分分区只保留了最近的状态，因此图表和事件中的数量可能偏少。',

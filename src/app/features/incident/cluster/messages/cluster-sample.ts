@@ -9,7 +9,7 @@ export const clusterSample = messages('cluster-sample', {
   explanation: (count: number, total: number) =>
     `It simulates ${count} of your ${number(total)} partitions, with their real replicas and ISRs.`,
   column: (name: string, real: string) => `${name} (your ${real})`,
-  zone: (position: number, real: string) => `Zone ${position} is your ${real}.`,
+  zone: (position: number, real: string) => `Zone ${position} stands for your zone ${real}.`,
   offline: (column: string) => `${column} goes offline.`,
   belowMinIsr: (column: string) => `${column} rejects writes.`,
   newLeader: (column: string) => `${column} gets a new leader.`,

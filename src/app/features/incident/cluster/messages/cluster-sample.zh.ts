@@ -10,7 +10,7 @@ export const clusterSample: Translation<typeof english> = {
   explanation: (count, total) =>
     `它按真实的副本和 ISR，模拟了你的 ${number(total)} 个分区中的 ${count} 个。`,
   column: (name, real) => `${name}（即你的 ${real}）`,
-  zone: (position, real) => `可用区 ${position} 即你的${real}。`,
+  zone: (position, real) => `可用区 ${position} 代表你的可用区${real}。`,
   offline: (column) => `${column}离线。`,
   belowMinIsr: (column) => `${column}拒绝写入。`,
   newLeader: (column) => `${column}更换 leader。`,
