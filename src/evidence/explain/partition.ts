@@ -72,7 +72,7 @@ export function isSnapshotLine({ form }: SourceLine): boolean {
   return isToolRow(form);
 }
 
-/** Whether only an output shows the state's beginning, which was therefore at some time before its own. */
+/** Whether an output is the first to show the state, which may then have begun long before. */
 export function isFromOutput({ lines }: PartitionState): boolean {
   return lines.slice(0, 1).some(isSnapshotLine);
 }

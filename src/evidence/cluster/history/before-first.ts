@@ -9,8 +9,8 @@ import { isFromOutput, without } from '../../explain/partition';
 import { beginningOf, returnOf, type Outages } from './outages';
 
 /**
- * Logs that begin with an incident have no earlier state, but a broker
- * that is missing in a state logged as it went away was in the ISR, and the new leader names the one before it.
+ * Logs that begin with an incident have no earlier state, but a broker that is missing in a state logged as it went away was in
+ * the ISR, and the new leader names the one before it.
  */
 export function beforeFirst(
   state: PartitionState,
