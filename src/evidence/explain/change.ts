@@ -27,7 +27,11 @@ export interface Change {
   readonly added: Brokers;
   readonly proposal: Proposal | null;
   /** The reassignment that `after` ends, with the replicas from then on if they are known. */
-  readonly reassignment: { readonly removed: Brokers; readonly replicas: Brokers | null } | null;
+  readonly reassignment: {
+    readonly adding: Brokers;
+    readonly removed: Brokers;
+    readonly replicas: Brokers | null;
+  } | null;
   /** For each broker that is away, the event with which its outage began. */
   readonly outages: ReadonlyMap<number, BrokerEvent>;
   /** For each broker that left the ISR, the state in which it did. */

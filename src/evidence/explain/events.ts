@@ -19,12 +19,8 @@ import type {
 } from './explanation';
 import { explainFact, proposedBrokers } from './fact';
 import { isBelowMinIsr, isNextState, without } from './partition';
-import {
-  reassignmentsIn,
-  removedBy,
-  replicasAfter,
-  type ReassignmentPeriod,
-} from './reassignments';
+import { removedBy, replicasAfter, type ReassignmentPeriod } from './reassignment-period';
+import { reassignmentsIn } from './reassignments';
 import { isOutage, sequenceOf, withLinesOf, type Proposal, type StateEntry } from './sequence';
 import { explainChange, explainFirstState, explainUnorderedLeader } from './state';
 
@@ -92,7 +88,8 @@ class History {
     const ended = this.reassignments.get(index);
     const known = this.situation.replicas;
     const replicas = after.replicas ?? (ended && known ? replicasAfter(ended, known) : known);
-    const reassignment = ended === undefined ? null : { removed: removedBy(ended), replicas };
+    const reassignment =
+      ended === undefined ? null : { adding: ended.adding, removed: removedBy(ended), replicas };
     const explanation =
       before === null
         ? explainFirstState(after, partition)

@@ -31,7 +31,8 @@ export function explainIsrChange(change: Change): Explanation {
   }
   if (removed.length > 0) return explainShrink(change);
   const named = capitalized(brokersNamed(added));
-  const isNew = added.every((broker) => before.addingReplicas?.includes(broker) === true);
+  const adding = change.reassignment?.adding ?? before.addingReplicas;
+  const isNew = added.every((broker) => adding?.includes(broker) === true);
   return {
     kind: 'rejoin',
     tone: 'good',

@@ -2,22 +2,21 @@
 import { groupBy } from '../../core/group-by';
 import type { Brokers, PartitionEvidence, PartitionState } from '../evidence';
 import { isNextState, without } from './partition';
-
-export interface ReassignmentPeriod {
-  readonly adding: Brokers;
-  readonly removing: Brokers;
-  /** The index of the state during which it is first seen. */
-  readonly from: number;
-  /** The index of the state with which it ends. Null while it runs. */
-  readonly to: number | null;
-  /** False while it runs, and if it was cancelled. */
-  readonly isCompleted: boolean;
-}
+import { replicasAfter, type ReassignmentPeriod } from './reassignment-period';
+import { unloggedMovesIn } from './unlogged-moves';
 
 type Lists = Pick<PartitionState, 'addingReplicas' | 'removingReplicas'>;
 
 /** In their order. Only the last can be running. */
 export function reassignmentsIn(partition: PartitionEvidence): ReassignmentPeriod[] {
+  const logged = loggedReassignmentsIn(partition);
+  if (partition.states.length < 2) return logged;
+  return [...logged, ...unloggedMovesIn(partition, logged)].sort(
+    (one, other) => one.from - other.from,
+  );
+}
+
+function loggedReassignmentsIn(partition: PartitionEvidence): ReassignmentPeriod[] {
   const details = groupBy(
     partition.facts.filter((fact) => fact.kind === 'detailsChanged'),
     ({ afterState }) => afterState,
@@ -75,18 +74,9 @@ export function lastAssignment(
       ?.afterState ?? -1,
   );
   let list = replicas;
-  for (const period of reassignmentsIn(partition)) {
+  for (const period of loggedReassignmentsIn(partition)) {
     if (period.to === null) return { replicas: list, addingReplicas: period.adding };
     if (period.to > listedAt) list = replicasAfter(period, list);
   }
   return { replicas: list, addingReplicas };
-}
-
-/** A cancellation removes the replicas that were being added. */
-export function removedBy({ adding, removing, isCompleted }: ReassignmentPeriod): Brokers {
-  return isCompleted ? removing : adding;
-}
-
-export function replicasAfter(period: ReassignmentPeriod, before: Brokers): Brokers {
-  return without([...before, ...without(period.adding, before)], removedBy(period));
 }

@@ -114,6 +114,102 @@ describe('a reassignment', () => {
     });
   });
 
+  describe('that only a changed list of replicas shows', () => {
+    const output = (hour: string, replicas: string) =>
+      `2025-03-04 ${hour}:00:00\n${described(replicas).replace('Replicas: 1,2,3', `Replicas: ${replicas}`)}`;
+    const evidenceOf = (old: string | null, isrs: string[], now = '1,2,3') =>
+      readEvidence([
+        ...(old === null ? [] : [{ name: 'old.txt', text: output('09', old) }]),
+        ...(isrs.length === 0
+          ? []
+          : [
+              {
+                name: 'server.log',
+                text: textOf(isrs.map((isr, n) => updated(1, isr, 2 * n + 2))),
+              },
+            ]),
+        { name: 'new.txt', text: output('11', now) },
+      ]);
+
+    test.each([
+      ['1,2,4', []],
+      ['1,2,4', ['1,2,3']],
+      ['1,2,4', ['1,2,3,4', '1,2,3']],
+      ['1,2', ['1,2,3']],
+      [null, ['1,2,4', '1,2,3']],
+      [null, ['1,2,4', '1,2,3,4', '1,2,3']],
+    ])('is no outage, from the replicas %s with the logged ISRs %j', (old, isrs) => {
+      const story = storyIn(evidenceOf(old, isrs));
+      expect(story.episodes.map(({ kind }) => kind)).toEqual(['reassignment']);
+      expect(peakOf(story)).toBe(0);
+    });
+
+    test.each(['1,2,4', null])('keeps the loss of the broker that it replaces, from %s', (old) => {
+      const story = storyIn(evidenceOf(old, ['1,2,4', '1,2', '1,2,3']));
+      expect(story.history.episodes).toMatchObject([
+        { kind: 'departure', brokers: [4] },
+        { kind: 'reassignment', brokers: [3] },
+      ]);
+      expect(peakOf(story)).toBe(1);
+    });
+
+    test('is not presumed of a follower that only returns', () => {
+      const story = storyIn(evidenceOf(null, ['1,2', '1,2,3']));
+      expect(story.episodes.map(({ kind }) => kind)).toEqual(['rejoin']);
+      expect(story.text).toContain('a reassignment would look the same');
+    });
+
+    test('is not read from outputs in an unknown order', () => {
+      const undated = ['1,2,4', '1,2,3'].map((replicas) => ({
+        name: `${replicas}.txt`,
+        text: output('09', replicas).replace(/.*\n/, ''),
+      }));
+      expect(storyIn(readEvidence(undated)).episodes).toEqual([]);
+    });
+
+    test.each([
+      ['b', true],
+      ['a', false],
+    ])('may be a new topic if its id goes from a to %s: %s', (id, isOffered) => {
+      const withId = (letter: string, text: string) =>
+        text.replace('\tPartitionCount', `\tTopicId: ${letter.repeat(22)}\tPartitionCount`);
+      const text = withId('a', output('09', '1,2,4')) + withId(id, output('11', '1,2,3'));
+      const [episode] = storyIn(readEvidence(text)).episodes;
+      expect(episode?.details.join().includes('deleted and created again')).toBe(isOffered);
+    });
+
+    test('has a new replica join the ISR on the partition’s timeline, not rejoin it', () => {
+      const evidence = evidenceOf('1,2', ['1,2,3']);
+      const [last] = evidence.partitions.map((each) => explainEvents(each, evidence).at(-1));
+      expect(last?.headline).toBe('Broker 3 joins the ISR.');
+    });
+  });
+
+  test.each([
+    ['has drained', '1,2,4', /^Broker 3 was unavailable/],
+    ['has not touched', '1,2,3', /^Broker 4 was fenced/],
+  ])('decides whether the stop of a broker that it %s makes the headline', (_, first, headline) => {
+    const controller = (message: string) => `[QuorumController id=9] ${message}`;
+    const fencing = (id: number) =>
+      controller(`Fencing broker ${id} because its session has timed out.`);
+    const lines = [
+      at(0, leads(1, 0, 1, first)),
+      at(0, leads(1, 1, 2, '1,2,3')),
+      at(1, fencing(3)),
+      at(2, updated(1, '1,2', 3)),
+      at(
+        20,
+        controller(
+          'The request from broker 3 to unfence has been granted because it has caught up with the offset of its register broker record 9.',
+        ),
+      ),
+      at(21, updated(1, '1,2,3', 4)),
+      at(1, fencing(4)).replace('10:15', '10:30'),
+      `2025-03-04 11:00:00\n${described('1,2,3')}`,
+    ];
+    expect(storyIn(readEvidence(lines.join('\n'))).headline).toMatch(headline);
+  });
+
   describe('that only a controller logs', () => {
     const controller = (message: string) => `[QuorumController id=9] ${message}`;
     const created = controller(

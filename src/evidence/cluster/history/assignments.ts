@@ -1,12 +1,8 @@
 /** Which brokers hold a partition at each of its states. Few lines list them, and a reassignment changes them. */
 import type { Brokers, PartitionEvidence } from '../../evidence';
 import { without } from '../../explain/partition';
-import {
-  lastAssignment,
-  reassignmentsIn,
-  removedBy,
-  type ReassignmentPeriod,
-} from '../../explain/reassignments';
+import { removedBy, type ReassignmentPeriod } from '../../explain/reassignment-period';
+import { lastAssignment, reassignmentsIn } from '../../explain/reassignments';
 import { beforeFirst } from './before-first';
 import type { Outages } from './outages';
 

@@ -170,11 +170,12 @@ function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
       return { details, steps: waiting, lesson: LESSONS.clusterRestart };
     }
     case 'return':
-    case 'rejoin':
       return { details: [], steps: waiting, lesson: LESSONS.rejoin };
+    case 'rejoin':
+      return { details: unseenMove(episode, cluster), steps: waiting, lesson: LESSONS.rejoin };
     case 'departure':
       return {
-        details: [t().causeUnknown],
+        details: [t().causeUnknown, ...unseenMove(episode, cluster)],
         steps: [STEPS.liveBrokers(), ...waiting],
         lesson: LESSONS.brokerCrash,
       };
@@ -196,9 +197,18 @@ function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
         steps: [...(typical ? [STEPS.topicSettings(typical.topic)] : []), STEPS.consumerGroups()],
         lesson: LESSONS.uncleanElection,
       };
-    case 'reassignment':
-      return { details: [], steps: [STEPS.reassignments()], lesson: LESSONS.reassignment };
+    case 'reassignment': {
+      const hasTwoIds = cluster.evidence.doubts.some((doubt) => doubt.kind === 'severalIds');
+      const details = hasTwoIds ? [t().fitsNewTopic] : [];
+      return { details, steps: [STEPS.reassignments()], lesson: LESSONS.reassignment };
+    }
   }
+}
+
+/** A leader's own lines give only the ISR. */
+function unseenMove({ isFromOutputs }: Episode, { evidence: { families } }: Cluster): string[] {
+  const showsMoves = families.includes('stateChangeLog') || families.includes('metadataDump');
+  return isFromOutputs || showsMoves ? [] : [t().fitsReassignment];
 }
 
 function diagnoseLag(episode: Episode, cluster: Cluster, zones: Zones): Diagnosis {

@@ -47,9 +47,21 @@ function mainEpisode(
   const ranked = episodes
     .toSorted((one, other) => weightOf(other) - weightOf(one))
     .filter((episode) => pastClause(episode, episodes) !== null);
-  const [worst] = ranked;
+  const worst = ranked.find((episode) => !isOfDrainedBrokers(episode, episodes, rows)) ?? ranked[0];
   if (worst?.kind === 'uncleanElection' || worst?.kind === 'electionOutsideIsr') return worst;
   return ranked.find((episode) => goesOn(episode, rows)) ?? worst;
+}
+
+/** Whether it changed nothing, because a reassignment had left its brokers without a replica. */
+function isOfDrainedBrokers(
+  { brokers, counts }: Episode,
+  all: readonly Episode[],
+  rows: readonly BrokerRow[],
+): boolean {
+  const isDrained = (id: number): boolean =>
+    all.some((other) => other.kind === 'reassignment' && other.brokers.includes(id)) &&
+    rows.every(({ broker, replicas }) => broker !== id || replicas === 0);
+  return Object.values(counts).every((count) => count === 0) && brokers.every(isDrained);
 }
 
 /** Whether it has stopped writes to some partition, and one of its brokers is not back. */

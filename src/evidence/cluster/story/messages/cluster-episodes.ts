@@ -63,6 +63,8 @@ export const clusterEpisodes = messages('cluster-episodes', {
   tooFewReplicas: 'Some partitions have so few replicas that any restart interrupts them.',
   causeUnknown:
     'The input does not say why. Add controller.log for an outage, and the leaders’ server.log for a slow follower.',
+  fitsReassignment: 'Without state-change.log, a reassignment would look the same.',
+  fitsNewTopic: 'One topic has two ids, so it may have been deleted and created again instead.',
   fitsPreferred: 'Each new leader is the first replica, and the old one stays in sync.',
   moveUnknown: 'The input does not say why. Add controller.log and the brokers’ state-change.log.',
   uncleanLoses: 'A replica that was not in sync took over, so acknowledged records may be lost.',

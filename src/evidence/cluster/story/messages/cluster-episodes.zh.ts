@@ -50,6 +50,8 @@ export const clusterEpisodes: Translation<typeof english> = {
   tooFewReplicas: '这些分区的副本太少，经不起任何重启。',
   causeUnknown:
     '输入没有说明原因。请添加 controller.log 以确认是否宕机，添加 leader 的 server.log 以确认 follower 是否滞后。',
+  fitsReassignment: '缺少 state-change.log 时，重分配看起来也是这样。',
+  fitsNewTopic: '有一个主题有两个 id，因此它也可能是被删除后重新创建的。',
   fitsPreferred: '每个新 leader 都是第一个副本，原 leader 仍保持同步。',
   moveUnknown: '输入没有说明原因。请添加 controller.log 和各 broker 的 state-change.log。',
   uncleanLoses: '未同步的副本成为了 leader，已确认的记录可能丢失。',
