@@ -187,6 +187,11 @@ test('a long list keeps the episodes that did most harm', () => {
 });
 
 describe('the story claims no more than the lines prove', () => {
+  test('an update that follows an output is not put down to lag, because an output has no version', () => {
+    const text = `2025-03-04 10:00:00\n${described('1,2,3')}${at(4, updated(1, '1,2', 3))}\n`;
+    expect(storyIn(readEvidence(text)).episodes.map(({ kind }) => kind)).toEqual(['departure']);
+  });
+
   test('a stop of the whole cluster is no rolling restart', () => {
     const text = incident().shutDown(60, 1).shutDown(120, 2).shutDown(180, 3);
     for (const broker of [1, 2, 3]) text.start(9000, broker);

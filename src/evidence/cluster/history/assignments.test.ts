@@ -186,29 +186,38 @@ describe('a reassignment', () => {
   });
 
   test.each([
-    ['has drained', '1,2,4', /^Broker 3 was unavailable/],
-    ['has not touched', '1,2,3', /^Broker 4 was fenced/],
-  ])('decides whether the stop of a broker that it %s makes the headline', (_, first, headline) => {
-    const controller = (message: string) => `[QuorumController id=9] ${message}`;
-    const fencing = (id: number) =>
-      controller(`Fencing broker ${id} because its session has timed out.`);
-    const lines = [
-      at(0, leads(1, 0, 1, first)),
-      at(0, leads(1, 1, 2, '1,2,3')),
-      at(1, fencing(3)),
-      at(2, updated(1, '1,2', 3)),
-      at(
-        20,
-        controller(
-          'The request from broker 3 to unfence has been granted because it has caught up with the offset of its register broker record 9.',
+    ['has drained', '1,2,4', false, /^Broker 3 was unavailable/],
+    [
+      'has drained before the logs, as an output shows,',
+      '1,2,3',
+      true,
+      /^Broker 3 was unavailable/,
+    ],
+    ['may not have drained', '1,2,3', false, /^Broker 4 was fenced/],
+  ])(
+    'decides whether the stop of a broker that it %s makes the headline',
+    (_, first, hasOutput, headline) => {
+      const controller = (message: string) => `[QuorumController id=9] ${message}`;
+      const fencing = (id: number) =>
+        controller(`Fencing broker ${id} because its session has timed out.`);
+      const lines = [
+        at(0, leads(1, 0, 1, first)),
+        at(0, leads(1, 1, 2, '1,2,3')),
+        at(1, fencing(3)),
+        at(2, updated(1, '1,2', 3)),
+        at(
+          20,
+          controller(
+            'The request from broker 3 to unfence has been granted because it has caught up with the offset of its register broker record 9.',
+          ),
         ),
-      ),
-      at(21, updated(1, '1,2,3', 4)),
-      at(1, fencing(4)).replace('10:15', '10:30'),
-      `2025-03-04 11:00:00\n${described('1,2,3')}`,
-    ];
-    expect(storyIn(readEvidence(lines.join('\n'))).headline).toMatch(headline);
-  });
+        at(21, updated(1, '1,2,3', 4)),
+        at(1, fencing(4)).replace('10:15', '10:30'),
+        hasOutput ? `2025-03-04 11:00:00\n${described('1,2,3')}` : '',
+      ];
+      expect(storyIn(readEvidence(lines.join('\n'))).headline).toMatch(headline);
+    },
+  );
 
   describe('that only a controller logs', () => {
     const controller = (message: string) => `[QuorumController id=9] ${message}`;

@@ -5,7 +5,7 @@ import {
   type PartitionEvidence,
   type PartitionState,
 } from '../../evidence';
-import { without } from '../../explain/partition';
+import { isNextState, without } from '../../explain/partition';
 import { proposalFor } from '../../explain/sequence';
 import type { Assignments } from './assignments';
 import { deletionTime } from './incarnations';
@@ -185,9 +185,9 @@ class ChangeFinder {
   }
 
   private isByLeader({ state, previous, before, factsBefore }: Transition): boolean {
-    // A leader's update either shrinks or expands. Any other difference, or a skipped version, may be the controller's.
-    const versions = (state.partitionEpoch ?? 0) - (previous?.partitionEpoch ?? Infinity);
-    const isOneShrink = without(state.isr, before.isr).length === 0 && versions <= 1;
+    // A leader's update either shrinks or expands. Any other difference, or a change in between, may be the controller's.
+    const isNext = previous !== undefined && isNextState(previous, state, this.partition);
+    const isOneShrink = isNext && without(state.isr, before.isr).length === 0;
     return (
       (isOneShrink && state.lines.some(({ form }) => form === 'isrUpdated')) ||
       proposalFor(state, factsBefore) !== null ||

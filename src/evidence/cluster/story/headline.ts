@@ -28,7 +28,7 @@ export function headlineOf(
   episodes: readonly Episode[],
   rows: readonly BrokerRow[],
 ): string {
-  const main = mainEpisode(episodes, rows);
+  const main = mainEpisode(cluster, episodes, rows);
   const present = presentClause(cluster, episodes, rows, main);
   if (main === undefined) return capitalized(present.text);
   const past = pastClause(main, episodes) ?? '';
@@ -41,25 +41,29 @@ export function headlineOf(
 
 /** An outage that is over must not seem to cause the harm of one that goes on. Only a possible loss of records comes first. */
 function mainEpisode(
+  cluster: Cluster,
   episodes: readonly Episode[],
   rows: readonly BrokerRow[],
 ): Episode | undefined {
   const ranked = episodes
     .toSorted((one, other) => weightOf(other) - weightOf(one))
     .filter((episode) => pastClause(episode, episodes) !== null);
-  const worst = ranked.find((episode) => !isOfDrainedBrokers(episode, episodes, rows)) ?? ranked[0];
+  const worst =
+    ranked.find((episode) => !isOfDrainedBrokers(episode, episodes, rows, cluster)) ?? ranked[0];
   if (worst?.kind === 'uncleanElection' || worst?.kind === 'electionOutsideIsr') return worst;
   return ranked.find((episode) => goesOn(episode, rows)) ?? worst;
 }
 
-/** Whether it changed nothing, because a reassignment had left its brokers without a replica. */
+/** Whether it changed nothing, and a reassignment or a sound output explains why its brokers have no replica. */
 function isOfDrainedBrokers(
   { brokers, counts }: Episode,
   all: readonly Episode[],
   rows: readonly BrokerRow[],
+  { isInDoubt }: Cluster,
 ): boolean {
   const isDrained = (id: number): boolean =>
-    all.some((other) => other.kind === 'reassignment' && other.brokers.includes(id)) &&
+    (!isInDoubt ||
+      all.some((other) => other.kind === 'reassignment' && other.brokers.includes(id))) &&
     rows.every(({ broker, replicas }) => broker !== id || replicas === 0);
   return Object.values(counts).every((count) => count === 0) && brokers.every(isDrained);
 }
