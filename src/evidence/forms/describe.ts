@@ -72,7 +72,7 @@ export const describeOutput: Family = (findings, line) => {
       if (topic === undefined) return false;
       findings.saw('describeHeader');
       findings.outputs.header('describeRow', topic, numberOrNull(count), line);
-      if (topicId !== undefined) findings.nameTopic(topicId, topic);
+      if (topicId !== undefined) findings.describeTopic(topicId, topic);
       for (const [key, value] of settingsIn(restOf(text, at))) {
         findings.setting(
           { key, value, source: 'topic', topic, origin: 'tool' },

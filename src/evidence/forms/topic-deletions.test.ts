@@ -109,6 +109,17 @@ describe('topic ids tell a new topic from the old one', () => {
     });
   });
 
+  test.each([
+    ['another id', OLD_ID, []],
+    ['the same id', NEW_ID, ['departure', 'rejoin']],
+  ])('if an older output has %s', (_, id, kinds) => {
+    const output = described('1,2,3').replace(
+      '\tPartitionCount',
+      `\tTopicId: ${id}\tPartitionCount`,
+    );
+    expect([...new Set(lastIn(['2025-03-04 10:00:00', output, fresh]).kinds)]).toEqual(kinds);
+  });
+
   test('but not if both go on, as in the logs of two clusters', () => {
     const later = at(50, withId(OLD_ID, leads(1, 8, 10, '1,2,3')));
     const [partition] = readEvidence([old, fresh, later].join('\n')).partitions;
@@ -140,6 +151,38 @@ describe('deletions in the brokers’ own logs', () => {
     ],
   ])('of %s', (_, lines, topics) => {
     expect(topicsIn(storyWith(...lines))).toEqual(topics);
+  });
+
+  test.each([
+    ['all at once', [20, 21], updated(1, '1,4', 1), 1],
+    ['one after the other', [20, 30], updated(1, '1,4', 12), 0],
+    ['as they all move', [20, 21], updated(4, '4,5', 12), 0],
+    ['just before the next change', [46, 47], updated(1, '1,4', 12), 0],
+  ])('of every replica %s, before the partition goes on', (_, seconds, next, deletions) => {
+    const lines = [...SHRINK, ...seconds.map(renamed), at(50, next)];
+    const [partition] = readEvidence(lines.join('\n')).partitions;
+    expect(partition?.facts.filter(({ kind }) => kind === 'topicDeleted')).toHaveLength(deletions);
+    expect(partition?.states).toHaveLength(3);
+  });
+
+  test('count once with the controller’s line', () => {
+    const lines = [
+      ...SHRINK,
+      at(19, DELETION),
+      renamed(20, 1),
+      renamed(21, 2),
+      at(50, updated(1, '1,4', 1)),
+    ];
+    const [partition] = readEvidence(lines.join('\n')).partitions;
+    expect(partition?.facts).toMatchObject([{ kind: 'topicDeleted', lineCount: 1 }]);
+  });
+
+  test('end a topic whose lines have its id', () => {
+    const created = at(
+      0,
+      `[QuorumController id=9] Replayed PartitionRecord for new partition t-0 with topic ID ${OLD_ID} and PartitionRegistration(replicas=[1, 2], isr=[1, 2], removingReplicas=[], addingReplicas=[], elr=[], lastKnownElr=[], leader=1, leaderRecoveryState=RECOVERED, leaderEpoch=0, partitionEpoch=0).`,
+    );
+    expect(topicsIn(storyWith(created, renamed(20, 1), renamed(21, 2)))).toEqual(['other']);
   });
 
   test.each([

@@ -1,11 +1,15 @@
 import { groupBy } from '../../core/group-by';
+import type { Brokers } from '../evidence';
 import type { Findings } from '../store/findings';
+import type { Observation } from '../store/observation';
 import type { Rows } from '../store/rows';
 import type { Deletion } from '../store/topic-deletions';
+import { sortRows } from './step';
 
 const OUTDATED = -1;
-/** The replicas that a reassignment removes are deleted this soon after its last state. */
-const REMOVED_WITHIN_MS = 5_000;
+const NOBODY: Brokers = [];
+/** The replicas that a reassignment removes are deleted this close to its last state, and those of a topic this close together. */
+const MARGIN_MS = 5_000;
 
 /** A topic that is created again counts its epochs from 0, so its rows cannot be compared with the old one's. */
 export function splitAtDeletions(
@@ -17,9 +21,13 @@ export function splitAtDeletions(
   function partOf(row: number): number {
     const { topicId } = store.get(row).details;
     const isInTime = ({ until }: Deletion): boolean => store.time(row) <= until;
-    const index = deletions.findIndex((each) =>
-      topicId === undefined ? isInTime(each) : each.id === topicId,
-    );
+    const own = deletions.findIndex(({ id }) => id === topicId);
+    const index =
+      own >= 0
+        ? own
+        : deletions.findIndex(
+            (each) => (topicId === undefined || each.id === null) && isInTime(each),
+          );
     const deletion = deletions[index];
     if (deletion === undefined) return deletions.length;
     return isInTime(deletion) ? index : OUTDATED;
@@ -30,14 +38,48 @@ export function splitAtDeletions(
     .map(([index, rows]) => ({ rows: Int32Array.from(rows), deletion: deletions[index] ?? null }));
 }
 
-/** When all replicas of a partition were deleted after its last row, which shows a deletion without a controller's line. */
-export function deletionOfReplicas(
+/** Adds the deletions that only the brokers' lines show: those of all replicas, between two rows or after the last. */
+export function withDeletionsOfReplicas(
   { rows, deletedReplicas }: Findings,
   name: string,
   chain: Int32Array,
-  replicaCount: number | null,
+  known: readonly Deletion[],
+): readonly Deletion[] {
+  const times = deletedReplicas.timesOf(name);
+  if (times.length === 0) return known;
+  const sorted = sortRows(chain, (row) => rows.time(row));
+  const found: Deletion[] = [];
+  let [listed, largestIsr] = [NOBODY, NOBODY];
+  for (const [index, row] of sorted.entries()) {
+    const { isr, replicas } = rows.get(row);
+    if (replicas?.length) listed = replicas;
+    if (isr !== null && isr.length >= largestIsr.length) largestIsr = isr;
+    const next = sorted[index + 1];
+    const [from, to] = [rows.time(row), next === undefined ? Infinity : rows.time(next)];
+    const between = times.filter((time) => time > from + MARGIN_MS && time < to - MARGIN_MS);
+    const holders = listed.length > 0 ? listed : largestIsr;
+    const isKnown = known.some(({ until }) => until >= from && until <= to + MARGIN_MS);
+    const time =
+      isKnown || from < 0
+        ? null
+        : timeOfAll(between, holders, next === undefined ? null : rows.get(next));
+    if (time !== null) found.push({ id: null, time, until: time, line: null });
+    if (time !== null || isKnown) listed = largestIsr = NOBODY;
+  }
+  return [...known, ...found].sort((one, other) => one.until - other.until || 0);
+}
+
+/** When the holders deleted their replicas. If the partition goes on, moves must not explain that. */
+function timeOfAll(
+  times: readonly number[],
+  holders: Brokers,
+  next: Observation | null,
 ): number | null {
-  if (replicaCount === null || replicaCount === 0) return null;
-  const last = chain.reduce((latest, row) => Math.max(latest, rows.time(row)), -Infinity);
-  return last < 0 ? null : deletedReplicas.firstOf(name, replicaCount, last + REMOVED_WITHIN_MS);
+  const isKept = (broker: number): boolean =>
+    broker === next?.leader || broker === next?.writer || next?.isr?.includes(broker) === true;
+  if (next !== null && !holders.some(isKept)) return null;
+  const span = next === null ? Infinity : MARGIN_MS;
+  const isFirstOfAll = (time: number, index: number): boolean =>
+    (times[index + holders.length - 1] ?? NaN) - time <= span;
+  return holders.length === 0 ? null : (times.find(isFirstOfAll) ?? null);
 }

@@ -57,15 +57,6 @@ export class History {
     return this.newStates > this.allowance.entries;
   }
 
-  /** How many replicas the partition has at least. Null after a deletion, and without a state. */
-  get replicaCount(): number | null {
-    const { states } = this.draft;
-    if (this.isDeleted || states.length === 0) return null;
-    return (
-      this.replicas?.length ?? states.reduce((most, { isr }) => Math.max(most, isr?.length ?? 0), 0)
-    );
-  }
-
   clearElr(line: LineRef, time: number | null): void {
     this.time = time;
     const cleared = (list: Brokers | null) => (list !== null && list.length > 0 ? [] : null);

@@ -9,7 +9,7 @@ import type { ElrClearing, Findings } from '../store/findings';
 import type { Deletion } from '../store/topic-deletions';
 import { hasLateTrouble, lateOutages, type BrokerNews } from './after-output';
 import { annotateDump } from './annotate-dump';
-import { deletionOfReplicas, splitAtDeletions } from './deletions';
+import { splitAtDeletions, withDeletionsOfReplicas } from './deletions';
 import type { Allowance, Draft, LineRef } from './draft';
 import { dumpSteps } from './dump-steps';
 import { History } from './history';
@@ -36,11 +36,15 @@ export function partitionEvidence(
   news: BrokerNews,
 ): PartitionEvidence {
   const chain = rowsOf(findings.rows, entry.observed === null ? [] : [entry.observed]);
-  const log = logHistory(findings, chain, topic.deletions, allowance);
-  const deletedAt = findings.deletedReplicas.isEmpty
-    ? null
-    : deletionOfReplicas(findings, `${entry.topic}-${entry.partition}`, chain, log.replicaCount);
-  if (deletedAt !== null) log.deleteTopic(null, deletedAt);
+  const deletions = findings.deletedReplicas.isEmpty
+    ? topic.deletions
+    : withDeletionsOfReplicas(
+        findings,
+        `${entry.topic}-${entry.partition}`,
+        chain,
+        topic.deletions,
+      );
+  const log = logHistory(findings, chain, deletions, allowance);
   const dump = entry.topicId === null ? null : dumpHistory(findings, entry, topic, allowance);
   const draft = (dump ?? log).finish();
   if (dump !== null && !annotateDump(draft, log.finish(), allowance)) {

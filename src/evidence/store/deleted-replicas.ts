@@ -30,10 +30,9 @@ export class DeletedReplicas {
     );
   }
 
-  /** The first of at least `count` deletions after `since`, or null. */
-  firstOf(partition: string, count: number, since: number): number | null {
-    const later = this.byPartition.get(partition)?.filter(({ time }) => time > since) ?? [];
-    return later.length >= count ? (later[0]?.time ?? null) : null;
+  /** Ascending. */
+  timesOf(partition: string): number[] {
+    return this.byPartition.get(partition)?.map(({ time }) => time) ?? [];
   }
 
   get isEmpty(): boolean {

@@ -135,6 +135,13 @@ export class Findings {
     this.topicNames.set(detach(topicId), detach(name));
   }
 
+  /** The open output gives a topic's id. */
+  describeTopic(topicId: string, name: string): void {
+    this.nameTopic(topicId, name);
+    const { currentDate } = this.outputs;
+    if (currentDate !== null) this.deletions.addDescribedId(name, topicId, currentDate);
+  }
+
   removeTopic(topicId: string, line: Line): void {
     if (this.removedTopics.size >= LIMITS.brokerEvents) return;
     this.removedTopics.set(topicId, this.sourceLine('topicRecord', line));

@@ -108,6 +108,11 @@ export class Outputs {
     this.expectedTopics = count;
   }
 
+  /** The time that was printed for the open output. */
+  get currentDate(): number | null {
+    return this.current?.isDated === true ? this.current.time : null;
+  }
+
   header(form: LineForm, topic: string, expected: number | null, line: Line): Listing {
     const isLater = Math.abs((line.time ?? 0) - (this.beganAt ?? 0)) > SAME_OUTPUT_MS;
     const isFull = this.listings.size >= LIMITS.partitions;

@@ -27,9 +27,11 @@ export interface Deletion {
   readonly line: SourceLine | null;
 }
 
-/** Finds when topics were deleted, from the controllers' lines and from the topic ids that brokers log. */
+/** Finds when topics were deleted, from the controllers' lines and from the topic ids that brokers log and outputs show. */
 export class TopicDeletions {
   private readonly byName = new Map<string, Topic[]>();
+  /** By name, the id in the earliest dated output. */
+  private readonly described = new Map<string, { readonly id: string; readonly time: number }>();
   private count = 0;
   private lines = 0;
 
@@ -38,6 +40,12 @@ export class TopicDeletions {
     if (topic === null) return;
     topic.first = Math.min(topic.first, time);
     topic.last = Math.max(topic.last, time);
+  }
+
+  addDescribedId(name: string, id: string, time: number): void {
+    const known = this.described.get(name);
+    if (known === undefined ? this.described.size < LIMITS.partitions : time < known.time)
+      this.described.set(detach(name), { id: detach(id), time });
   }
 
   addDeletion(name: string, id: string | null, line: SourceLine): void {
@@ -53,7 +61,18 @@ export class TopicDeletions {
     const topics = this.byName.get(name) ?? [];
     return topics
       .flatMap((topic) => deletionOf(topic, topics) ?? [])
+      .concat(this.deletionOfDescribed(name, topics) ?? [])
       .sort((one, other) => one.until - other.until || 0);
+  }
+
+  /** A topic that only an output names is gone once brokers log another id. */
+  private deletionOfDescribed(name: string, topics: readonly Topic[]): Deletion | null {
+    const described = this.described.get(name);
+    if (described === undefined || topics.some(({ id }) => id === null || id === described.id))
+      return null;
+    const time = Math.min(...topics.map(({ first }) => first));
+    const isReplaced = time > described.time && time < Infinity;
+    return isReplaced ? { id: described.id, time, until: time - 1, line: null } : null;
   }
 
   private find(name: string, id: string | null): Topic | null {
