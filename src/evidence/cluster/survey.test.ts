@@ -187,6 +187,17 @@ test('a long list keeps the episodes that did most harm', () => {
 });
 
 describe('the story claims no more than the lines prove', () => {
+  test('an undated output of the first logged state does not hide the outage behind it', () => {
+    const fencing = '[QuorumController id=9] Fencing broker 3 because its session has timed out.';
+    const { history } = storyIn(
+      readEvidence([
+        { name: 'describe.txt', text: described('1,2') },
+        { name: 'server.log', text: `${at(1, fencing)}\n${at(2, leads(1, 1, 1, '1,2'))}\n` },
+      ]),
+    );
+    expect(history.episodes).toMatchObject([{ kind: 'fenced', counts: { lostReplica: 1 } }]);
+  });
+
   test('an update that follows an output is not put down to lag, because an output has no version', () => {
     const text = `2025-03-04 10:00:00\n${described('1,2,3')}${at(4, updated(1, '1,2', 3))}\n`;
     expect(storyIn(readEvidence(text)).episodes.map(({ kind }) => kind)).toEqual(['departure']);

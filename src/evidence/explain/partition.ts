@@ -74,7 +74,9 @@ export function isSnapshotLine({ form }: SourceLine): boolean {
 
 /** Whether an output is the first to show the state, which may then have begun long before. */
 export function isFromOutput({ lines }: PartitionState): boolean {
-  return lines.slice(0, 1).some(isSnapshotLine);
+  // An undated output comes first in a history, whenever it was taken.
+  const first = lines.find(({ time }) => time !== null) ?? lines[0];
+  return first !== undefined && isSnapshotLine(first);
 }
 
 /** Whether `after` is proven to be the very next state, with no change in between. */

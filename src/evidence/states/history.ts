@@ -20,6 +20,8 @@ export class History {
   private time: number | null = null;
   private newStates = 0;
   private lastRow = -1;
+  /** The last list of replicas is from a line without a time. */
+  private hasUndatedReplicas = false;
   /** The next step is that of a new topic. */
   private isDeleted = false;
 
@@ -123,6 +125,11 @@ export class History {
       if (!('addingReplicas' in seen.details)) return;
     }
     const { lists } = this;
+    if (seen.replicas?.length && !this.isDump) {
+      // An undated output can be from after a reassignment, so a dated list replaces its own without being a change.
+      if (this.hasUndatedReplicas && seen.time !== null) state.replicas = lists.replicas = null;
+      this.hasUndatedReplicas = seen.time === null;
+    }
     let changes: Lists | null = null;
     for (const name of CHANGING_LISTS) {
       const printed = name === 'replicas' ? seen.replicas : seen.details[name];

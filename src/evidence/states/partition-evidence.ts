@@ -16,6 +16,7 @@ import { History } from './history';
 import { areUnordered, latestOutputs, placeOf } from './latest-outputs';
 import { logSteps } from './log-steps';
 import { rowsOf, type PartitionRows } from './partitions';
+import { replicasAtEnd, withLastReplicas } from './undated-output';
 
 const LINES_PER_STATE = 3;
 
@@ -53,7 +54,9 @@ export function partitionEvidence(
   if (draft.omittedStates + draft.omittedFacts > 0) findings.limitsReached.add('history');
   const history = withLines(draft, findings);
   const latest = latestOutputs(findings, chain);
-  const { replicas } = dump ?? log;
+  const atEnd = dump === null ? replicasAtEnd(history.states, latest.lastOutput) : null;
+  const replicas = atEnd ?? (dump ?? log).replicas;
+  const states = atEnd === null ? history.states : withLastReplicas(history.states, atEnd);
   return {
     topic: entry.topic,
     topicId: entry.topicId ?? topic.topicId,
@@ -61,7 +64,7 @@ export function partitionEvidence(
     replicas,
     directories: findings.directories.of(entry.topic, entry.topicId, entry.partition, replicas),
     fromMetadataDump: dump !== null,
-    states: history.states,
+    states,
     facts: history.facts,
     lastOutput: latest.lastOutput,
     rivalOutputs: latest.rivalOutputs,

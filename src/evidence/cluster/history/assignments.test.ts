@@ -159,6 +159,29 @@ describe('a reassignment', () => {
       expect(story.text).toContain('a reassignment would look the same');
     });
 
+    test.each(['asGiven', undefined] as const)(
+      'lowers the replication factor with an undated output, ordered %s',
+      (order) => {
+        const lists = (isr: string, version: number) =>
+          begins('1, 2, 3', isr, '', '').replace('partitionEpoch=1', `partitionEpoch=${version}`);
+        const log = textOf([lists('1, 2', 1), lists('1, 2, 3', 2), leads(1, 1, 3, '1,2')]);
+        const undated = output('11', '1,2').replace(/.*\n/, '');
+        const evidence = readEvidence(
+          [
+            { name: 'state-change.log', text: log },
+            { name: 'new.txt', text: undated },
+          ],
+          order,
+        );
+        const story = storyIn(evidence);
+        expect(evidence.partitions.map(({ replicas }) => replicas)).toEqual([[1, 2]]);
+        expect(missingIn(story)).toEqual([[]]);
+        expect(story.episodes.map(({ kind }) => kind)).toEqual(['rejoin', 'reassignment']);
+        expect(story.series.map(({ underReplicated }) => underReplicated)).toEqual([1, 0, 0]);
+        expect(story.cluster.isInDoubt).toBe(order === undefined);
+      },
+    );
+
     test('is not read from outputs in an unknown order', () => {
       const undated = ['1,2,4', '1,2,3'].map((replicas) => ({
         name: `${replicas}.txt`,
