@@ -114,7 +114,8 @@ export class LayoutBuilder {
     const { topic, partition, lastOutput } = evidence;
     const isOutdated = isDisputed && rivals.length === 0 && isOutputOutdated(evidence);
     const shown = isOutdated ? last : (worst ?? output);
-    const isPresumed = awaited !== null && shown !== null && shown.leader !== NO_LEADER;
+    const isPresumed =
+      awaited !== null && last !== null && shown !== null && shown.leader !== NO_LEADER;
     const main = isPresumed ? { ...shown, leader: NO_LEADER, isr: [awaited], elr: null } : shown;
     const added =
       main === null

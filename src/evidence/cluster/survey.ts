@@ -1,11 +1,11 @@
 /** One pass over all partitions, which keeps what the views of the whole cluster need and none of the partitions. */
 import type { ClusterEvidence, PartitionEvidence } from '../evidence';
+import { incarnationsOf } from '../explain/incarnations';
 import { partitionName } from '../explain/partition';
 import { Assignments } from './history/assignments';
 import { EFFECTS, findChanges } from './history/changes';
 import { mostImportant, type ClusterHistory } from './history/episode';
 import { EpisodeBuilder } from './history/episode-builder';
-import { incarnationsOf } from './history/incarnations';
 import { lastToLead, withOfflinePeriods } from './history/inferred';
 import { LateDepartures } from './history/late-departures';
 import { Outages } from './history/outages';

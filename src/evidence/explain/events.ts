@@ -18,6 +18,7 @@ import type {
   Situation,
 } from './explanation';
 import { explainFact, proposedBrokers } from './fact';
+import { incarnationsOf, type Incarnation } from './incarnations';
 import { isBelowMinIsr, isNextState, without } from './partition';
 import { removedBy, replicasAfter, type ReassignmentPeriod } from './reassignment-period';
 import { reassignmentsIn } from './reassignments';
@@ -68,31 +69,37 @@ class History {
   private readonly leftAt = new Map<number, PartitionState>();
   /** By the index of the state that ends them. */
   private readonly reassignments: ReadonlyMap<number | null, ReassignmentPeriod>;
+  private readonly incarnations: readonly Incarnation[];
 
   constructor(
     private readonly partition: PartitionEvidence,
     private readonly cluster: ClusterEvidence,
   ) {
     this.reassignments = new Map(reassignmentsIn(partition).map((period) => [period.to, period]));
+    this.incarnations = incarnationsOf(partition);
   }
 
   state({ item: after, index, proposal }: StateEntry): ExplainedEvent {
-    if (after.orderUnknown) {
+    const incarnation = this.incarnations.findLast(({ firstState }) => firstState <= index);
+    const partition = incarnation?.partition ?? this.partition;
+    const isNewTopic = index > 0 && incarnation?.firstState === index;
+    if (after.orderUnknown || isNewTopic) {
       this.before = this.lastLeader = this.lastIsr = null;
       this.leftAt.clear();
     }
-    const { partition, cluster, before, lastLeader, lastIsr, outages, leftAt } = this;
+    if (isNewTopic) this.lastEpoch = null;
+    const { cluster, before, lastLeader, lastIsr, outages, leftAt } = this;
     const removed = without(lastIsr, after.isr);
     const added = without(after.isr, lastIsr);
     const { leader, leaderEpoch, partitionEpoch, isr, elr, observers, believed } = after;
     const ended = this.reassignments.get(index);
-    const known = this.situation.replicas;
+    const known = isNewTopic ? null : this.situation.replicas;
     const replicas = after.replicas ?? (ended && known ? replicasAfter(ended, known) : known);
     const reassignment =
       ended === undefined ? null : { adding: ended.adding, removed: removedBy(ended), replicas };
     const explanation =
       before === null
-        ? explainFirstState(after, partition)
+        ? explainFirstState(after, partition, isNewTopic)
         : explainChange({
             ...{ partition, cluster, before, after, lastLeader, lastIsr, removed, added },
             ...{

@@ -46,7 +46,7 @@ export function overviewOf(partition: PartitionEvidence): PartitionOverview {
     expansions: 0,
   };
   let score = Math.min(partition.facts.length, 3);
-  for (const run of orderedRuns(partition.states)) {
+  for (const run of orderedRuns(partition)) {
     let leader: number | null = null;
     let lastBroker: number | null = null;
     let isr: Brokers | null = null;

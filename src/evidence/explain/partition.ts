@@ -42,12 +42,16 @@ export function brokersOf({ replicas, states, facts }: PartitionEvidence): Broke
   return [...brokers].sort((one, other) => one - other);
 }
 
-/** The states, split where their order is unknown. */
-export function orderedRuns(
-  states: readonly PartitionState[],
-): readonly (readonly PartitionState[])[] {
+/** The states, split where their order is unknown and where the topic was deleted. */
+export function orderedRuns({
+  states,
+  facts,
+}: PartitionEvidence): readonly (readonly PartitionState[])[] {
+  const deletions = facts.filter(({ kind }) => kind === 'topicDeleted');
   const starts = states.flatMap(({ orderUnknown }, index) =>
-    orderUnknown || index === 0 ? index : [],
+    orderUnknown || index === 0 || deletions.some(({ afterState }) => afterState === index - 1)
+      ? index
+      : [],
   );
   return starts.map((start, index) => states.slice(start, starts[index + 1]));
 }

@@ -21,6 +21,7 @@ export function stateSentence({ leader, leaderEpoch, isr, believed }: PartitionS
 export function explainFirstState(
   state: PartitionState,
   partition: PartitionEvidence,
+  isNewTopic: boolean,
 ): Explanation {
   const { leader, addingReplicas, offlineReplicas } = state;
   const first = {
@@ -40,7 +41,8 @@ export function explainFirstState(
   const named = brokersNamed(missing);
   const isBelow = isBelowMinIsr(state, partition) === true;
   const isMoving = addingReplicas !== null && addingReplicas.length > 0;
-  const origin = state.lines.every(isSnapshotLine) ? t().snapshotOnly : t().firstInLogs;
+  const inLogs = isNewTopic ? t().firstOfNewTopic : t().firstInLogs;
+  const origin = state.lines.every(isSnapshotLine) ? t().snapshotOnly : inLogs;
   const details = [
     ...order,
     ...(state.unclean === true && leader !== null ? [t().uncleanRule(leader)] : []),

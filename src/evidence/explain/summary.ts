@@ -6,6 +6,7 @@ import { outputDoubts } from './doubts';
 import type { EventKind, ExplainedEvent, Finding, Tone } from './explanation';
 import { groupBy } from '../../core/group-by';
 import { leaderlessDetails } from './leader-change';
+import { incarnationsOf } from './incarnations';
 import { LESSONS, type Lesson } from './lessons';
 import { logChanges } from './messages/log-changes';
 import { logSummary as t } from './messages/log-summary';
@@ -54,6 +55,7 @@ export function summarize(
   const stateEvents = events.filter(({ stateIndex }) => stateIndex !== null);
   const eventOf = (state: PartitionState | undefined) =>
     state && stateEvents[partition.states.indexOf(state)];
+  const topics = incarnationsOf(partition).map((each) => each.partition);
   const past: Dated[] = [
     {
       finding: finding('bad', t().unclean(unclean), LESSONS.uncleanElection),
@@ -67,9 +69,9 @@ export function summarize(
       finding: finding('neutral', t().reassignmentCompleted, LESSONS.reassignmentEnd),
       event: first('reassignment'),
     },
-    ...orderedRuns(partition.states).flatMap((run) => leaders(run, eventOf)),
+    ...orderedRuns(partition).flatMap((run) => leaders(run, eventOf)),
     ...departures(events),
-    ...outages(partition, eventOf),
+    ...topics.flatMap((each) => outages(each, eventOf)),
     { finding: finding('bad', t().writesRejected, LESSONS.minIsr), event: first('rejectedWrite') },
     { finding: finding('warning', t().truncated, LESSONS.truncation), event: first('truncation') },
     { finding: finding('warning', t().outOfDateLeader, LESSONS.deposedLeader), event: stale },
@@ -79,7 +81,7 @@ export function summarize(
       .flatMap(({ finding, event }) => (event ? { finding, at: events.indexOf(event) } : []))
       .sort((one, other) => one.at - other.at)
       .map(({ finding }) => finding),
-    ...(worst === null ? [] : endState(worst, partition)),
+    ...(worst === null ? [] : endState(worst, topics.at(-1) ?? partition)),
     ...(isDisputed && output !== null && last !== null
       ? [finding('warning', t().disputed(inShort(output), inShort(last)))]
       : []),

@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { defined } from '../../core/testing/defined';
+import { explainPartition } from '../explain/explain';
 import { readEvidence } from '../read-evidence';
 import { at, described, leads, updated } from '../testing/short-states';
 import { storyIn } from '../testing/story-of';
@@ -55,6 +57,12 @@ test.each([
   },
 );
 
+test('a deleted topic that an older output has is not presumed to be offline still', () => {
+  const log = [...SHRINK, at(15, FENCING), at(20, DELETION)].join('\n');
+  const { cluster } = storyIn(readEvidence(`2025-03-04 09:00:00\n${described('1,2,3')}${log}\n`));
+  expect(cluster.layout).toMatchObject({ presumedOffline: [], disputed: [{ topic: 't' }] });
+});
+
 test('a topic that is created again starts anew, and the old one keeps its story', () => {
   const lines = [
     ...SHRINK,
@@ -67,6 +75,51 @@ test('a topic that is created again starts anew, and the old one keeps its story
   expect(cluster.layout.partitions).toMatchObject([{ leader: 4, isr: [4], missing: [5] }]);
   expect(history.episodes).toMatchObject([{ kind: 'lag', brokers: [2, 5], removals: 2 }]);
   expect(series.map(({ underReplicated }) => underReplicated)).toEqual([0, 1, 0, 1]);
+});
+
+describe('a topic that is created again with other replicas and another minimum', () => {
+  const lines = [
+    ...SHRINK,
+    at(15, updated(1, '1,2', 10)),
+    at(20, DELETION),
+    at(30, leads(1, 0, 0, '1,3')),
+  ];
+  const evidence = readEvidence(`${lines.join('\n')}\n2025-03-04 11:00:00\n${described('1,3')}`);
+  const { summary, events } = explainPartition(defined(evidence.partitions[0]), evidence);
+
+  test('begins anew on the timeline', () => {
+    expect(events.slice(-2).map(({ kind }) => kind)).toEqual(['topicDeleted', 'firstState']);
+    expect(events.at(-1)?.details.join()).toContain('since the topic was created again');
+  });
+
+  test('does not lend the old one its minimum', () => {
+    expect(events.map(({ situation }) => situation.belowMinIsr)).toEqual([
+      null,
+      null,
+      null,
+      null,
+      false,
+    ]);
+    expect(summary.map(({ text }) => text).join()).not.toContain('was below');
+    expect(storyIn(evidence).history.episodes).toMatchObject([
+      { kind: 'lag', counts: { belowMinIsr: 0 } },
+    ]);
+  });
+});
+
+test.each([
+  ['after', '11:00', ['other']],
+  ['before', '10:00', ['other', 't']],
+])('with a second output %s a deletion, at %s, the topics are %j', (_, time, topics) => {
+  const story = storyIn(
+    readEvidence([
+      { name: 'old.txt', text: `2025-03-04 09:00:00\n${described('1,2,3')}` },
+      { name: 'controller.log', text: `${at(20, DELETION)}\n` },
+      { name: 'new.txt', text: `2025-03-04 ${time}:00\n${described('1,2,3', 'other')}` },
+    ]),
+  );
+  expect(topicsIn(story)).toEqual(topics);
+  expect(story.cluster.isInDoubt).toBe(true);
 });
 
 test('an episode of the new topic opens its own state', () => {

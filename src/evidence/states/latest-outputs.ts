@@ -13,14 +13,27 @@ export interface LatestOutputs {
 
 const NONE: LatestOutputs = { lastOutput: null, rivalOutputs: [], time: null };
 
-/** The different rows of a partition that no other output is proven to replace. `chain` is in reading order. */
-export function latestOutputs({ rows, outputs }: Findings, chain: Int32Array): LatestOutputs {
+/**
+ * The different rows of a partition that no other output is proven to replace. `chain` is in reading order. If the history
+ * ends with a deletion, any output after it replaces those before it.
+ */
+export function latestOutputs(
+  { rows, outputs }: Findings,
+  chain: Int32Array,
+  deletedAt: number | null,
+): LatestOutputs {
   const all: { row: number; output: Output }[] = [];
   for (const row of chain) {
     const output = isToolRow(rows.form(row)) ? outputs.of(row) : undefined;
     if (output !== undefined) all.push({ row, output });
   }
-  if (all.length === 0) return NONE;
+  const isReplaced = ({ output: { isDated, time } }: { output: Output }): boolean =>
+    deletedAt !== null &&
+    isDated &&
+    time !== null &&
+    time < deletedAt &&
+    deletedAt < outputs.latestDate;
+  if (all.every(isReplaced)) return NONE;
   const newest = all.reduce((best, next) =>
     outputs.isNewer(best.output, next.output) ? best : next,
   );

@@ -4,6 +4,7 @@ import {
   type PartitionFact,
   type SourceLine,
 } from '../evidence';
+import { deletionTime } from '../explain/incarnations';
 import { laggingReplicasIn } from '../forms/isr';
 import type { ElrClearing, Findings } from '../store/findings';
 import type { Deletion } from '../store/topic-deletions';
@@ -53,7 +54,7 @@ export function partitionEvidence(
   }
   if (draft.omittedStates + draft.omittedFacts > 0) findings.limitsReached.add('history');
   const history = withLines(draft, findings);
-  const latest = latestOutputs(findings, chain);
+  const latest = latestOutputs(findings, chain, deletionTime(history));
   const atEnd = dump === null ? replicasAtEnd(history.states, latest.lastOutput) : null;
   const replicas = atEnd ?? (dump ?? log).replicas;
   const states = atEnd === null ? history.states : withLastReplicas(history.states, atEnd);

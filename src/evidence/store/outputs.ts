@@ -54,6 +54,8 @@ export class Outputs {
   /** The open file's last command. */
   command = '';
   readonly later: LaterLines;
+  /** The latest time that was printed for any output. */
+  latestDate = -Infinity;
   private readonly all: Output[] = [];
   private readonly newestOfTopic = new Map<string, Output>();
   private readonly gaps: { output: Output; topic: string; doubt: Doubt }[] = [];
@@ -258,6 +260,7 @@ export class Outputs {
       isPartlyRepeated: false,
       isDated: time !== null && (!timeInherited || !(sharesTime || hasTimeOfLog(line))),
     };
+    if (output.isDated) this.latestDate = Math.max(this.latestDate, time ?? -Infinity);
     this.onBegin(output.isDated ? datedBy : null);
     if (this.all.length < LIMITS.partitions) this.all.push(output);
     return output;

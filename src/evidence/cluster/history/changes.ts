@@ -5,10 +5,10 @@ import {
   type PartitionEvidence,
   type PartitionState,
 } from '../../evidence';
+import { deletionTime } from '../../explain/incarnations';
 import { isNextState, without } from '../../explain/partition';
 import { proposalFor } from '../../explain/sequence';
 import type { Assignments } from './assignments';
-import { deletionTime } from './incarnations';
 import type { Step } from './inferred';
 import type { Cause, Outage, Outages } from './outages';
 import { isElectedOutsideIsr } from './outside-isr';

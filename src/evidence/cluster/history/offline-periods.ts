@@ -8,8 +8,8 @@ import {
   type PartitionEvidence,
   type PartitionState,
 } from '../../evidence';
+import { deletionTime } from '../../explain/incarnations';
 import { isFromOutput } from '../../explain/partition';
-import { deletionTime } from './incarnations';
 import { beginningOf, returnOf, type Outage, type Outages } from './outages';
 
 /** How far the clocks of brokers can differ. */

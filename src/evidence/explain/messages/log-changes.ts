@@ -11,6 +11,7 @@ export const logChanges = messages('log-changes', {
   epochOnly: (epoch: number) => `The leader epoch is ${epoch}, and the leader is unknown.`,
   nothingKnown: 'The leader and the ISR are unknown.',
   hasNoLeader: 'The partition has no leader.',
+  firstOfNewTopic: 'This is the earliest state since the topic was created again.',
   firstInLogs: 'This is the earliest state that the lines show.',
   snapshotOnly: 'This output shows one moment, but not how it came about.',
   earlierIsrUnknown: 'No line gives the ISR before this.',

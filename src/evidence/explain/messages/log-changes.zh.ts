@@ -10,6 +10,7 @@ export const logChanges: Translation<typeof english> = {
   epochOnly: (epoch) => `Leader epoch 为 ${epoch}，leader 未知。`,
   nothingKnown: 'Leader 和 ISR 均未知。',
   hasNoLeader: '分区没有 leader。',
+  firstOfNewTopic: '这是主题重新创建后最早的状态。',
   firstInLogs: '这是这些日志行显示的最早状态。',
   snapshotOnly: '这份输出只显示某一时刻的状态，不显示其成因。',
   earlierIsrUnknown: '没有日志行给出此前的 ISR。',

@@ -1,4 +1,4 @@
-import type { PartitionEvidence } from '../../evidence';
+import type { PartitionEvidence } from '../evidence';
 
 /** A partition's history from one creation of its topic to the deletion. */
 export interface Incarnation {
@@ -7,7 +7,7 @@ export interface Incarnation {
   readonly firstState: number;
 }
 
-/** More than one if the topic was deleted and created again. Only the last has the outputs. */
+/** More than one if the topic was deleted and created again. Only the last has the outputs and the known minimum ISR. */
 export function incarnationsOf(whole: PartitionEvidence): Incarnation[] {
   const { states, facts } = whole;
   const ends = facts.flatMap(({ kind, afterState }, index) =>
@@ -25,13 +25,17 @@ export function incarnationsOf(whole: PartitionEvidence): Incarnation[] {
         .map((fact) => ({ ...fact, afterState: fact.afterState - start.state })),
     };
     const replicas = own.states.findLast((state) => state.replicas !== null)?.replicas ?? null;
-    const ofDeleted = end === undefined ? {} : { replicas, lastOutput: null, rivalOutputs: [] };
+    const ofDeleted =
+      end === undefined ? {} : { replicas, minIsr: null, lastOutput: null, rivalOutputs: [] };
     return { partition: { ...whole, ...own, ...ofDeleted }, firstState: start.state };
   });
 }
 
 /** When the topic was deleted, if that ends the history. */
-export function deletionTime({ facts, states }: PartitionEvidence): number | null {
+export function deletionTime({
+  facts,
+  states,
+}: Pick<PartitionEvidence, 'facts' | 'states'>): number | null {
   const last = facts.at(-1);
   return last?.kind === 'topicDeleted' && last.afterState === states.length - 1 ? last.time : null;
 }
