@@ -187,6 +187,17 @@ test('a long list keeps the episodes that did most harm', () => {
 });
 
 describe('the story claims no more than the lines prove', () => {
+  test('a broker that is still fenced explains a state that is logged much later', () => {
+    const fencing = '[QuorumController id=9] Fencing broker 3 because its session has timed out.';
+    const lines = [
+      at(0, updated(1, '1,2,3', 1)),
+      at(1, fencing),
+      at(2, updated(1, '1,2', 5)).replace('10:15', '10:40'),
+    ];
+    const { history } = storyIn(readEvidence(lines.join('\n')));
+    expect(history.episodes).toMatchObject([{ kind: 'fenced', counts: { lostReplica: 1 } }]);
+  });
+
   test('an undated output of the first logged state does not hide the outage behind it', () => {
     const fencing = '[QuorumController id=9] Fencing broker 3 because its session has timed out.';
     const { history } = storyIn(

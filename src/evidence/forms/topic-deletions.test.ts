@@ -173,6 +173,29 @@ describe('topic ids tell a new topic from the old one', () => {
     expect([...new Set(lastIn(['2025-03-04 10:00:00', output, fresh]).kinds)]).toEqual(kinds);
   });
 
+  const oldOutput = `2025-03-04 10:00:00\n${described('1,2,3').replace('\tPartitionCount', `\tTopicId: ${OLD_ID}\tPartitionCount`)}`;
+  const follows =
+    '[Broker id=5] Follower t-0 starts at leader epoch 0 from offset 0 with partition epoch 0 and high watermark 0. Current leader is 4.';
+  const creating = `[Broker id=5] Creating new partition t-0 with topic id ${NEW_ID}.`;
+  const renamed = [1, 2, 3].map((n) =>
+    at(
+      5,
+      `Log for partition t-0 is renamed to /data/t-0.a${n}-delete and is scheduled for deletion`,
+    ),
+  );
+
+  test.each([
+    ['a moment before its leader', [at(20, follows).replace(',123', ',100')], 20],
+    ['after its own line with the id', [at(15, creating), at(15, follows)], 15],
+    ['after the old replicas were deleted', [...renamed, at(15, creating), at(15, follows)], 5],
+  ])('if a follower of the new topic logs %s', (_, lines, second) => {
+    const [partition] = readEvidence([oldOutput, ...lines, fresh].join('\n')).partitions;
+    expect(partition?.states.map(({ leader }) => leader)).toEqual([1, 4]);
+    expect(partition?.facts).toMatchObject([
+      { kind: 'topicDeleted', afterState: 0, time: Date.UTC(2025, 2, 4, 10, 15, second, 123) },
+    ]);
+  });
+
   test('but not if both go on, as in the logs of two clusters', () => {
     const later = at(50, withId(OLD_ID, leads(1, 8, 10, '1,2,3')));
     const [partition] = readEvidence([old, fresh, later].join('\n')).partitions;

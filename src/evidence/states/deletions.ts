@@ -48,7 +48,7 @@ export function withDeletionsOfReplicas(
   const times = deletedReplicas.timesOf(name);
   if (times.length === 0) return known;
   const sorted = sortRows(chain, (row) => rows.time(row));
-  const found: Deletion[] = [];
+  const all = new Set(known);
   let [listed, largestIsr] = [NOBODY, NOBODY];
   for (const [index, row] of sorted.entries()) {
     const { isr, replicas } = rows.get(row);
@@ -58,18 +58,20 @@ export function withDeletionsOfReplicas(
     const [from, to] = [rows.time(row), next === undefined ? Infinity : rows.time(next)];
     const between = times.filter((time) => time > from + MARGIN_MS && time < to - MARGIN_MS);
     const holders = listed.length > 0 ? listed : largestIsr;
-    const isKnown = known.some(({ until }) => until >= from && until <= to + MARGIN_MS);
-    const time =
-      isKnown || from < 0
-        ? null
-        : timeOfAll(between, holders, next === undefined ? null : rows.get(next));
-    if (time !== null) found.push({ id: null, time, until: time, line: null });
-    if (time !== null || isKnown) listed = largestIsr = NOBODY;
+    const same = known.find(({ until }) => until >= from && until <= to + MARGIN_MS);
+    const goesOn = next === undefined || same !== undefined ? null : rows.get(next);
+    const time = from < 0 ? null : timeOfAll(between, holders, goesOn);
+    // A new id shows a deletion only once the topic is created again.
+    if (time !== null && !same?.line) {
+      if (same !== undefined) all.delete(same);
+      all.add({ id: same?.id ?? null, time, until: time, line: null });
+    }
+    if (time !== null || same !== undefined) listed = largestIsr = NOBODY;
   }
-  return [...known, ...found].sort((one, other) => one.until - other.until || 0);
+  return [...all].sort((one, other) => one.until - other.until || 0);
 }
 
-/** When the holders deleted their replicas. If the partition goes on, moves must not explain that. */
+/** When the holders deleted their replicas. If the partition may go on in `next`, moves must not explain that. */
 function timeOfAll(
   times: readonly number[],
   holders: Brokers,

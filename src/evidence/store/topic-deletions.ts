@@ -71,8 +71,11 @@ export class TopicDeletions {
     if (described === undefined || topics.some(({ id }) => id === null || id === described.id))
       return null;
     const time = Math.min(...topics.map(({ first }) => first));
-    const isReplaced = time > described.time && time < Infinity;
-    return isReplaced ? { id: described.id, time, until: time - 1, line: null } : null;
+    // A follower's line has no id, and can come a moment before the leader's.
+    const until = time - DELAY_MS;
+    return until >= described.time && time < Infinity
+      ? { id: described.id, time, until, line: null }
+      : null;
   }
 
   private find(name: string, id: string | null): Topic | null {

@@ -148,9 +148,9 @@ export class Transitions {
     const isLate = isInferred || (wasLeader && state.leader === NO_LEADER);
     const hasBegunSince =
       (beginningOf(latest) ?? -Infinity) >= (this.last?.state.time ?? -Infinity);
-    return isLate || (isFromOutput && hasBegunSince && returnOf(latest) === null)
-      ? latest
-      : undefined;
+    const back = returnOf(latest);
+    const isAway = back === null || (!isFromOutput && back > (state.time ?? Infinity));
+    return isLate || (hasBegunSince && isAway) ? latest : undefined;
   }
 }
 
