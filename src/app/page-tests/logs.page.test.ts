@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { screen } from '@testing-library/dom';
 import { expect, test } from 'vitest';
-import { described } from '../../evidence/testing/short-states';
+import { at, described, leads, updated } from '../../evidence/testing/short-states';
 import {
   all,
   button,
@@ -138,6 +138,31 @@ test('without a history, the change is named and the part before it opens', asyn
   expect(textOf(document.body)).not.toContain('secret');
   await click(link(/Back to your logs/, 'reproduction-notice'));
   await screen.findByRole('heading', { name: /^secret-0/ });
+});
+
+test('a deleted topic and its successor are drawn and reproduced apart', async () => {
+  const lines = [
+    at(1, updated(1, '1,2', 8)),
+    at(10, updated(1, '1', 9)),
+    at(20, '[Topic Deletion Manager 1], Deletion of topic t successfully completed'),
+    at(30, leads(1, 0, 0, '1,2,3')),
+  ];
+  await open('#/logs');
+  await read(`${lines.join('\n')}\n2025-03-04 11:00:00\n${described('1,2,3')}`);
+  await find('findings');
+  await press('End');
+  await expectText('min-isr', 'min.insync.replicas = 2');
+  await press('ArrowLeft');
+  await expectText('caption', 'The topic is deleted.');
+  await expectText('stage', 'No replica');
+  expect(textOf(await find('stage'))).not.toContain('unknown');
+  await press('ArrowLeft');
+  await expectText('min-isr', 'min.insync.replicas unknown');
+
+  await click(button('Reproduce in the sandbox'));
+  await expectText('reproduction-notice', 'passes through all 2 states');
+  await expectText('reproduction-notice', 'covers only the topic that was on the stage');
+  await expectText('reproduction-notice', /assumed: .*min\.insync\.replicas=1/);
 });
 
 test('asks which of two outputs is the newest, and follows the answer', async () => {

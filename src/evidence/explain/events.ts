@@ -35,6 +35,7 @@ const UNKNOWN: Situation = {
   observers: null,
   belowMinIsr: null,
   believed: false,
+  isDeleted: false,
   statuses: new Map(),
 };
 
@@ -68,19 +69,24 @@ class History {
   private readonly outages = new Map<number, BrokerEvent>();
   private readonly leftAt = new Map<number, PartitionState>();
   /** By the index of the state that ends them. */
-  private readonly reassignments: ReadonlyMap<number | null, ReassignmentPeriod>;
+  private readonly reassignments = new Map<number, ReassignmentPeriod>();
   private readonly incarnations: readonly Incarnation[];
+  private incarnation = 0;
 
   constructor(
     private readonly partition: PartitionEvidence,
     private readonly cluster: ClusterEvidence,
   ) {
-    this.reassignments = new Map(reassignmentsIn(partition).map((period) => [period.to, period]));
     this.incarnations = incarnationsOf(partition);
+    for (const { partition: own, firstState } of this.incarnations) {
+      for (const period of reassignmentsIn(own))
+        if (period.to !== null) this.reassignments.set(firstState + period.to, period);
+    }
   }
 
   state({ item: after, index, proposal }: StateEntry): ExplainedEvent {
-    const incarnation = this.incarnations.findLast(({ firstState }) => firstState <= index);
+    this.incarnation = this.incarnations.findLastIndex(({ firstState }) => firstState <= index);
+    const incarnation = this.incarnations[this.incarnation];
     const partition = incarnation?.partition ?? this.partition;
     const isNewTopic = index > 0 && incarnation?.firstState === index;
     if (after.orderUnknown || isNewTopic) {
@@ -136,6 +142,7 @@ class History {
       ...{ leader, leaderEpoch, partitionEpoch, isr, elr, observers, believed },
       replicas,
       belowMinIsr: isBelowMinIsr(after, partition),
+      isDeleted: false,
       statuses: this.situation.statuses,
     };
     return {
@@ -156,10 +163,11 @@ class History {
   }
 
   fact(fact: PartitionFact): ExplainedEvent {
-    if (fact.kind === 'gap' || fact.kind === 'topicDeleted') {
+    if (fact.kind === 'topicDeleted')
+      this.situation = { ...UNKNOWN, isDeleted: true, statuses: this.situation.statuses };
+    if (fact.kind === 'gap') {
       const { replicas, statuses } = this.situation;
       this.situation = { ...UNKNOWN, replicas, statuses };
-      if (fact.kind === 'topicDeleted') return this.event(explainFact(fact), fact);
       // A gap has no time of its own, and the states on its two sides prove it.
       const lines = this.partition.states
         .slice(Math.max(0, fact.afterState), fact.afterState + 2)
@@ -210,6 +218,7 @@ class History {
     return {
       ...explanation,
       ...{ time, lines, lineCount, timeInherited: false, stateIndex: null },
+      incarnation: this.incarnation,
       ...{ situation: this.situation, offsets: [], removed: [], added: [], proposed: [] },
     };
   }

@@ -7,8 +7,9 @@
 import type { ClusterEvidence, PartitionEvidence } from '../evidence';
 import { explainEvents } from './events';
 import type { ExplainedEvent, Finding } from './explanation';
+import { incarnationsOf } from './incarnations';
 import { withCausesDated } from './late-reports';
-import { withMinIsrMarks } from './partition';
+import { statesWithMinIsrMarks } from './partition';
 import { summarize } from './summary';
 
 export interface ExplainedPartition {
@@ -20,7 +21,8 @@ export function explainPartition(
   partition: PartitionEvidence,
   cluster: ClusterEvidence,
 ): ExplainedPartition {
-  const dated = withCausesDated(withMinIsrMarks(partition), cluster);
+  const states = incarnationsOf(partition).flatMap((each) => statesWithMinIsrMarks(each.partition));
+  const dated = withCausesDated({ ...partition, states }, cluster);
   const events = explainEvents(dated, cluster);
   return { summary: summarize(dated, events), events };
 }

@@ -73,7 +73,17 @@ export interface Situation {
   readonly belowMinIsr: boolean | null;
   /** Only the broker itself reports that it leads. */
   readonly believed: boolean;
+  readonly isDeleted: boolean;
   readonly statuses: ReadonlyMap<number, BrokerStatus>;
+}
+
+/** Whether the broker is known to have no replica of the partition. */
+export function lacksReplica(
+  { isDeleted, replicas, leader, isr }: Situation,
+  broker: number,
+): boolean {
+  if (broker === leader || isr?.includes(broker) === true) return false;
+  return isDeleted || replicas?.includes(broker) === false;
 }
 
 /** The offsets that an event's lines print for one broker. */
@@ -88,6 +98,8 @@ export interface ExplainedEvent extends Explanation, Sourced {
   readonly timeInherited: boolean;
   /** The index of the state that begins here. Null for any other event, whose situation is the one last seen. */
   readonly stateIndex: number | null;
+  /** The index in `incarnationsOf` of the topic that it belongs to. */
+  readonly incarnation: number;
   readonly situation: Situation;
   readonly offsets: readonly PrintedOffsets[];
   /** The brokers that left and joined the ISR, and those for which a change was only proposed. */

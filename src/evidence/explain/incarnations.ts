@@ -7,7 +7,14 @@ export interface Incarnation {
   readonly firstState: number;
 }
 
-/** More than one if the topic was deleted and created again. Only the last has the outputs and the known minimum ISR. */
+const UNKNOWN_ONCE_DELETED = {
+  minIsr: null,
+  uncleanElection: null,
+  lastOutput: null,
+  rivalOutputs: [],
+} as const satisfies Partial<PartitionEvidence>;
+
+/** More than one if the topic was deleted and created again. Only the last has the outputs and the known settings. */
 export function incarnationsOf(whole: PartitionEvidence): Incarnation[] {
   const { states, facts } = whole;
   const ends = facts.flatMap(({ kind, afterState }, index) =>
@@ -25,8 +32,7 @@ export function incarnationsOf(whole: PartitionEvidence): Incarnation[] {
         .map((fact) => ({ ...fact, afterState: fact.afterState - start.state })),
     };
     const replicas = own.states.findLast((state) => state.replicas !== null)?.replicas ?? null;
-    const ofDeleted =
-      end === undefined ? {} : { replicas, minIsr: null, lastOutput: null, rivalOutputs: [] };
+    const ofDeleted = end === undefined ? {} : { replicas, ...UNKNOWN_ONCE_DELETED };
     return { partition: { ...whole, ...own, ...ofDeleted }, firstState: start.state };
   });
 }

@@ -6,6 +6,7 @@ import {
   type PartitionEvidence,
   type PartitionState,
 } from '../evidence';
+import { incarnationsOf } from './incarnations';
 import { isBelowMinIsr, orderedRuns, without } from './partition';
 import { healthOf, presentOf, SEVERITY, type Health } from './present';
 
@@ -46,7 +47,10 @@ export function overviewOf(partition: PartitionEvidence): PartitionOverview {
     expansions: 0,
   };
   let score = Math.min(partition.facts.length, 3);
-  for (const run of orderedRuns(partition)) {
+  const runs = incarnationsOf(partition).flatMap(({ partition: own }) =>
+    orderedRuns(own).map((run) => ({ run, own })),
+  );
+  for (const { run, own } of runs) {
     let leader: number | null = null;
     let lastBroker: number | null = null;
     let isr: Brokers | null = null;
@@ -62,7 +66,7 @@ export function overviewOf(partition: PartitionEvidence): PartitionOverview {
         if (without(isr, state.isr).some(isOther)) counts.shrinks += 1;
         if (without(state.isr, isr).some(isOther)) counts.expansions += 1;
       }
-      if (state.leader === NO_LEADER || isBelowMinIsr(state, partition) === true) score += 10;
+      if (state.leader === NO_LEADER || isBelowMinIsr(state, own) === true) score += 10;
       leader = state.leader ?? leader;
       if (leader !== NO_LEADER) lastBroker = leader;
       isr = state.isr ?? isr;

@@ -42,16 +42,10 @@ export function brokersOf({ replicas, states, facts }: PartitionEvidence): Broke
   return [...brokers].sort((one, other) => one - other);
 }
 
-/** The states, split where their order is unknown and where the topic was deleted. */
-export function orderedRuns({
-  states,
-  facts,
-}: PartitionEvidence): readonly (readonly PartitionState[])[] {
-  const deletions = facts.filter(({ kind }) => kind === 'topicDeleted');
+/** The states of one incarnation, split where their order is unknown. */
+export function orderedRuns({ states }: PartitionEvidence): readonly (readonly PartitionState[])[] {
   const starts = states.flatMap(({ orderUnknown }, index) =>
-    orderUnknown || index === 0 || deletions.some(({ afterState }) => afterState === index - 1)
-      ? index
-      : [],
+    orderUnknown || index === 0 ? index : [],
   );
   return starts.map((start, index) => states.slice(start, starts[index + 1]));
 }
@@ -94,16 +88,15 @@ export function isNextState(
 }
 
 /** Once a broker has marked an ISR `(under-min-isr)`, its version is known to do so, and an unmarked one is large enough. */
-export function withMinIsrMarks(partition: PartitionEvidence): PartitionEvidence {
+export function statesWithMinIsrMarks(partition: PartitionEvidence): readonly PartitionState[] {
   const isUpdate = ({ lines }: PartitionState): boolean =>
     lines.some(({ form }) => form === 'isrUpdated');
   const marked = partition.states.filter((state) => state.underMinIsr === true && isUpdate(state));
-  if (partition.minIsr !== null || marked.length === 0) return partition;
+  if (partition.minIsr !== null || marked.length === 0) return partition.states;
   const largest = marked.reduce((size, { isr }) => Math.max(size, isr?.length ?? 0), 0);
-  const states = partition.states.map((state) =>
+  return partition.states.map((state) =>
     isUpdate(state) && (state.isr?.length ?? 0) > largest
       ? { ...state, underMinIsr: false }
       : state,
   );
-  return { ...partition, states };
 }

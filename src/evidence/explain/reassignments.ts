@@ -1,17 +1,17 @@
 /** Finds the reassignments in a partition's history. The line that ends one often has no list of replicas. */
 import { groupBy } from '../../core/group-by';
 import type { Brokers, PartitionEvidence, PartitionState } from '../evidence';
+import { inferredReassignmentsIn } from './inferred-reassignments';
 import { isNextState, without } from './partition';
 import { replicasAfter, type ReassignmentPeriod } from './reassignment-period';
-import { unloggedMovesIn } from './unlogged-moves';
 
 type Lists = Pick<PartitionState, 'addingReplicas' | 'removingReplicas'>;
 
-/** In their order. Only the last can be running. */
+/** Those of one incarnation, in their order. Only the last can be running. */
 export function reassignmentsIn(partition: PartitionEvidence): ReassignmentPeriod[] {
   const logged = loggedReassignmentsIn(partition);
   if (partition.states.length < 2) return logged;
-  return [...logged, ...unloggedMovesIn(partition, logged)].sort(
+  return [...logged, ...inferredReassignmentsIn(partition, logged)].sort(
     (one, other) => one.from - other.from,
   );
 }

@@ -10,7 +10,7 @@ import { incarnationsOf } from './incarnations';
 import { LESSONS, type Lesson } from './lessons';
 import { logChanges } from './messages/log-changes';
 import { logSummary as t } from './messages/log-summary';
-import { isBelowMinIsr, isSnapshotLine, missingFromIsr, orderedRuns, without } from './partition';
+import { isBelowMinIsr, isFromOutput, missingFromIsr, orderedRuns, without } from './partition';
 import { healthOf, presentOf } from './present';
 import { belowMinIsr, stateSentence } from './state';
 import { lengthText, msBetween } from './time';
@@ -69,7 +69,7 @@ export function summarize(
       finding: finding('neutral', t().reassignmentCompleted, LESSONS.reassignmentEnd),
       event: first('reassignment'),
     },
-    ...orderedRuns(partition).flatMap((run) => leaders(run, eventOf)),
+    ...topics.flatMap(orderedRuns).flatMap((run) => leaders(run, eventOf)),
     ...departures(events),
     ...topics.flatMap((each) => outages(each, eventOf)),
     { finding: finding('bad', t().writesRejected, LESSONS.minIsr), event: first('rejectedWrite') },
@@ -157,7 +157,7 @@ function periods(
       const length = msBetween(start, state);
       first ??= start;
       count += 1;
-      isBound ||= state.lines.slice(0, 1).some(isSnapshotLine);
+      isBound ||= isFromOutput(state);
       ms = ms === null || length === null ? null : ms + length;
       start = null;
     }

@@ -39,7 +39,7 @@ test.each([
   expect(story.cluster.isInDoubt).toBe(true);
   expect(story.headline).toMatch(/may still be under-replicated$/);
   expect(story.caveats.join()).toContain(
-    'The logs mention t-0, but the describe or kcat output does not. If the topic was deleted',
+    'Only the logs mention t-0. Ignore the findings about a topic that was deleted.',
   );
 });
 
@@ -105,6 +105,23 @@ describe('a topic that is created again with other replicas and another minimum'
       { kind: 'lag', counts: { belowMinIsr: 0 } },
     ]);
   });
+});
+
+test('a mark of too small an ISR says nothing about another topic of that name', () => {
+  const lines = [
+    at(1, updated(1, '1,2', 8)),
+    at(20, DELETION),
+    at(30, updated(1, '1,3', 1)),
+    at(40, updated(1, '1 (under-min-isr)', 2).replace('  and', ' and')),
+  ];
+  const evidence = readEvidence(`${lines.join('\n')}\n`);
+  const { events } = explainPartition(defined(evidence.partitions[0]), evidence);
+  expect(events.map(({ incarnation, situation }) => [incarnation, situation.belowMinIsr])).toEqual([
+    [0, null],
+    [0, null],
+    [1, false],
+    [1, true],
+  ]);
 });
 
 test.each([

@@ -1,4 +1,5 @@
 import type { Brokers, PartitionState, ToolOutput } from '../evidence';
+import { sameBrokers } from '../explain/partition';
 
 /**
  * An undated output comes first in a history, so a list in the logs would outlast its own. It is taken to be from the end if it
@@ -12,7 +13,7 @@ export function replicasAtEnd(
   if (output?.takenAt !== null || last?.replicas !== null || last.leader !== output.leader)
     return null;
   const { isr, replicas } = output;
-  if (replicas === null || isr === null || isr.join() !== last.isr?.join()) return null;
+  if (replicas === null || !sameBrokers(isr, last.isr)) return null;
   const isGone = (broker: number): boolean => !replicas.includes(broker);
   return states.some((state) => (state.replicas ?? state.isr)?.some(isGone)) ? replicas : null;
 }

@@ -3,6 +3,7 @@
   import { MediaQuery } from 'svelte/reactivity';
   import type { PartitionEvidence } from '../../../evidence/evidence';
   import { explainPartition } from '../../../evidence/explain/explain';
+  import { incarnationsOf } from '../../../evidence/explain/incarnations';
   import { brokersOf, partitionName } from '../../../evidence/explain/partition';
   import { adviceOn } from '../../../evidence/explain/restart';
   import { number } from '../../../i18n/format';
@@ -56,6 +57,9 @@
     });
   });
   const event = $derived(events[player.index]);
+  const incarnations = $derived(incarnationsOf(partition));
+  /** A topic that is created again shares only its name with the old one. */
+  const shown = $derived(incarnations[event?.incarnation ?? 0]?.partition ?? partition);
 
   type Panel = 'summary' | 'event' | 'list';
   /** Beside the stage, the summary comes first and gives way to the event once the playhead moves. */
@@ -107,7 +111,14 @@
     <div class="provenance"><Provenance {incident} /></div>
     <IncidentActions {incident} shared={[position]} />
     {#if partition.states.length > 0}
-      <div class="reproduce"><ReproduceButton {partition} cluster={incident.evidence} /></div>{/if}
+      <div class="reproduce">
+        <ReproduceButton
+          partition={shown}
+          cluster={incident.evidence}
+          isRecreated={incarnations.length > 1}
+        />
+      </div>
+    {/if}
   </header>
   <div class="status"><ReadStatus /></div>
   {#if !hasSummaryTab}
@@ -123,7 +134,7 @@
         before={events[player.index - 1] ?? event}
         progress={1 - (player.index - player.position)}
         {brokers}
-        minIsr={partition.minIsr}
+        minIsr={shown.minIsr}
         phone={phone.current}
       />
       <EventCaption {event} {player} />

@@ -153,6 +153,16 @@ describe('a reassignment', () => {
       expect(peakOf(story)).toBe(1);
     });
 
+    test.each([
+      ['1,2', true],
+      ['1,2,4', false],
+    ])('is offered as the cause of a departure if the replicas end as %s: %s', (now, isOffered) => {
+      const log = textOf([start, leads(1, 1, 1, '1,2'), updated(1, '1', 2), updated(1, '1,2', 3)]);
+      const { episodes } = storyIn(readEvidence(log + output('11', now)));
+      const departure = episodes.find(({ kind }) => kind === 'departure');
+      expect(departure?.details.join().includes('omits broker 4')).toBe(isOffered);
+    });
+
     test('is not presumed of a follower that only returns', () => {
       const story = storyIn(evidenceOf(null, ['1,2', '1,2,3']));
       expect(story.episodes.map(({ kind }) => kind)).toEqual(['rejoin']);

@@ -3,6 +3,7 @@ import { capitalized, inQuotes } from '../../../i18n/words';
 import type { Tone } from '../../explain/explanation';
 import { LESSONS } from '../../explain/lessons';
 import { logBrokers } from '../../explain/messages/log-brokers';
+import { without } from '../../explain/partition';
 import { lengthText } from '../../explain/time';
 import type { Cluster, Zones } from '../cluster';
 import { groupsOf } from '../common-factor';
@@ -172,10 +173,17 @@ function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
     case 'return':
       return { details: [], steps: waiting, lesson: LESSONS.rejoin };
     case 'rejoin':
-      return { details: unseenMove(episode, cluster), steps: waiting, lesson: LESSONS.rejoin };
+      return {
+        details: unseenReassignment(episode, cluster),
+        steps: waiting,
+        lesson: LESSONS.rejoin,
+      };
     case 'departure':
       return {
-        details: [t().causeUnknown, ...unseenMove(episode, cluster)],
+        details: [
+          t().causeUnknown,
+          ...(removedSince(episode, cluster) ?? unseenReassignment(episode, cluster)),
+        ],
         steps: [STEPS.liveBrokers(), ...waiting],
         lesson: LESSONS.brokerCrash,
       };
@@ -205,8 +213,21 @@ function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
   }
 }
 
+/** A reassignment that only removes replicas can end at once, and its lines then show just a smaller ISR. */
+function removedSince({ typical, brokers }: Episode, { layout }: Cluster): string[] | null {
+  if (typical === null) return null;
+  const replicas = layout.partitions.find(
+    ({ topic, partition }) => partition === typical.partition && topic === typical.topic,
+  )?.replicas;
+  const removed = without(brokers, replicas ?? null);
+  return removed.length > 0 ? [t().fitsRemoval(someBrokers(removed))] : null;
+}
+
 /** A leader's own lines give only the ISR. */
-function unseenMove({ isFromOutputs }: Episode, { evidence: { families } }: Cluster): string[] {
+function unseenReassignment(
+  { isFromOutputs }: Episode,
+  { evidence: { families } }: Cluster,
+): string[] {
   const showsMoves = families.includes('stateChangeLog') || families.includes('metadataDump');
   return isFromOutputs || showsMoves ? [] : [t().fitsReassignment];
 }

@@ -1,6 +1,10 @@
 /** Lays out an event of a real partition as the stage's own shapes. What the lines do not prove says “unknown”. */
 import { NO_LEADER, type Brokers } from '../../../../evidence/evidence';
-import type { ExplainedEvent, Situation } from '../../../../evidence/explain/explanation';
+import {
+  lacksReplica,
+  type ExplainedEvent,
+  type Situation,
+} from '../../../../evidence/explain/explanation';
 import { ended, paragraph, series } from '../../../../i18n/words';
 import { grow, middleOf, phase, rightOf, bottomOf } from '../../../ui/layout/geometry';
 import { stageLayout, type StageLayout } from '../../../drawing/layout';
@@ -73,8 +77,9 @@ export function sceneOf(
   ];
   const labels = placeLabels(
     [
-      isrLabel(event.situation, layout),
-      minIsrLabel(event.situation, minIsr, layout),
+      ...(event.situation.isDeleted
+        ? []
+        : [isrLabel(event.situation, layout), minIsrLabel(event.situation, minIsr, layout)]),
       ...layout.lanes.flatMap((lane) => noteOn(lane, event, layout)),
     ],
     { ...layout, obstacles, padding: labelPadding(layout) },
@@ -137,9 +142,8 @@ function laneMark(
   const isAway = statuses.has(brokerId);
   const icon: Icon = believed || isAway ? 'hollow-crown' : 'crown';
   const own = offsets.find(({ broker }) => broker === brokerId);
-  const facts = [
-    stage().broker(brokerId),
-    status.text,
+  const isEmpty = lacksReplica(situation, brokerId) && own === undefined;
+  const ofReplica = [
     ...(leads ? [epoch.text] : []),
     isr === null ? t().membershipUnknown : inIsr ? t().inIsr : t().notInIsr,
     ...(own === undefined
@@ -164,24 +168,24 @@ function laneMark(
     cells: [],
     slot: null,
     elsewhere:
-      own === undefined
+      own === undefined && !isEmpty
         ? { text: t().offsetsUnknown, tone: 'ink2', x: layout.log.x + 4, y: middleOf(box) }
         : null,
     details: [],
-    description: ended(series(facts)),
+    description: ended(
+      series([stage().broker(brokerId), status.text, ...(isEmpty ? [] : ofReplica)]),
+    ),
   };
 }
 
-function statusLine(
-  { leader, isr, replicas, observers, believed, statuses }: Situation,
-  broker: number,
-): Line {
+function statusLine(situation: Situation, broker: number): Line {
+  const { leader, isr, observers, believed, statuses } = situation;
   const status = statuses.get(broker);
   if (status !== undefined) return { text: t()[status], tone: 'warn', bold: true };
   if (leader === broker)
     return { text: believed ? stage().deposed : stage().leader, tone: 'accent', bold: true };
   const plain = (text: string): Line => ({ text, tone: 'ink2' });
-  if (replicas?.includes(broker) === false) return plain(stage().noReplica);
+  if (lacksReplica(situation, broker)) return plain(stage().noReplica);
   if (observers?.includes(broker) === true) return plain(t().observer);
   if (isr?.includes(broker) === false) return plain(t().outOfSync);
   if (isr === null || leader === null) return plain(t().roleUnknown);
@@ -197,7 +201,7 @@ function partitionCard(
   layout: StageLayout,
 ): readonly Card[] {
   const { leader, leaderEpoch, partitionEpoch, isr, replicas, elr } = situation;
-  if (layout.controller === null || !layout.hasCards) return [];
+  if (layout.controller === null || !layout.hasCards || situation.isDeleted) return [];
   const row = (
     key: string,
     name: string,

@@ -1,9 +1,10 @@
 /** Lays out the events of a real partition as the timeline's own bands and markers, one frame for each event. */
 import type { Brokers } from '../../../../evidence/evidence';
-import type {
-  EventKind,
-  ExplainedEvent,
-  Situation,
+import {
+  lacksReplica,
+  type EventKind,
+  type ExplainedEvent,
+  type Situation,
 } from '../../../../evidence/explain/explanation';
 import { lengthText, msBetween } from '../../../../evidence/explain/time';
 import { timelineMessages as timeline } from '../../../drawing/layout';
@@ -126,18 +127,16 @@ function bandOf(
   });
 }
 
-function standingOf(
-  { leader, leaderEpoch, isr, replicas, statuses }: Situation,
-  broker: number,
-): Standing {
+function standingOf(situation: Situation, broker: number): Standing {
+  const { leader, leaderEpoch, isr, isDeleted, statuses } = situation;
   const words = timeline();
   const status = statuses.get(broker);
   const role =
     leader === broker
       ? 'leader'
-      : isr === null
+      : isr === null && !isDeleted
         ? 'unknown'
-        : isr.includes(broker)
+        : isr?.includes(broker) === true
           ? 'in-sync'
           : 'out-of-sync';
   const common = { role, leaderEpoch: role === 'leader' ? leaderEpoch : null } as const;
@@ -171,7 +170,7 @@ function standingOf(
       return {
         ...common,
         state: role,
-        wordings: [replicas?.includes(broker) === false ? t().noReplica : words.outOfSync],
+        wordings: [lacksReplica(situation, broker) ? t().noReplica : words.outOfSync],
       };
     case 'unknown':
       return { ...common, state: role, wordings: [t().unknown, '?'] };

@@ -9,8 +9,13 @@
   import { caveatsOf, departsFrom, obstacleText } from './wording';
 
   /** Searches for a run with the partition's states and opens it. It must be inside the page's own run context. */
-  const { partition, cluster }: { partition: PartitionEvidence; cluster: ClusterEvidence } =
-    $props();
+  interface Props {
+    readonly partition: PartitionEvidence;
+    readonly cluster: ClusterEvidence;
+    /** Whether the logs have another topic of the same name, which `partition` leaves out. */
+    readonly isRecreated: boolean;
+  }
+  const { partition, cluster, isRecreated }: Props = $props();
   const context = getRunContext();
 
   type Status =
@@ -43,11 +48,13 @@
   }
 
   async function open(run: ReproducedRun, goal: Goal): Promise<void> {
+    // The notice outlives this component and its props.
+    const isPartial = isRecreated;
     const isOpen = await openAsRun(context, t().runTitle, run, {
-      departs: departsFrom(goal, run),
+      departs: isPartial || departsFrom(goal, run),
       label: () => t().noticeLabel,
       explanation: () => t().noticeExplanation,
-      caveats: () => caveatsOf(run, goal),
+      caveats: () => [...(isPartial ? [t().oneTopic] : []), ...caveatsOf(run, goal)],
     });
     if (isOpen) await context.session.seek(run.matches[0]?.frame ?? 0);
   }

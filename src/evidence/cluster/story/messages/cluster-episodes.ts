@@ -64,6 +64,8 @@ export const clusterEpisodes = messages('cluster-episodes', {
   causeUnknown:
     'The input does not say why. Add controller.log for an outage, and the leaders’ server.log for a slow follower.',
   fitsReassignment: 'Without state-change.log, a reassignment would look the same.',
+  fitsRemoval: (brokers: string) =>
+    `A later list of replicas omits ${brokers}, so a reassignment would fit too.`,
   fitsNewTopic: 'One topic has two ids, so it may have been deleted and created again instead.',
   fitsPreferred: 'Each new leader is the first replica, and the old one stays in sync.',
   moveUnknown: 'The input does not say why. Add controller.log and the brokers’ state-change.log.',

@@ -51,6 +51,7 @@ export const clusterEpisodes: Translation<typeof english> = {
   causeUnknown:
     '输入没有说明原因。请添加 controller.log 以确认是否宕机，添加 leader 的 server.log 以确认 follower 是否滞后。',
   fitsReassignment: '缺少 state-change.log 时，重分配看起来也是这样。',
+  fitsRemoval: (brokers) => `之后的副本列表中没有 ${brokers}，因此也可能是重分配。`,
   fitsNewTopic: '有一个主题有两个 id，因此它也可能是被删除后重新创建的。',
   fitsPreferred: '每个新 leader 都是第一个副本，原 leader 仍保持同步。',
   moveUnknown: '输入没有说明原因。请添加 controller.log 和各 broker 的 state-change.log。',

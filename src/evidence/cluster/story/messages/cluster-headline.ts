@@ -73,7 +73,7 @@ export const clusterHeadline = messages('cluster-headline', {
   shortAtStart: (count: number) =>
     `${counted(count, 'partition is', 'partitions are')} already under-replicated when first logged, so an outage may be missing or counted too low. Add controller.log and earlier logs.`,
   onlyInLogs: (partitions: string) =>
-    `The logs mention ${partitions}, but the describe or kcat output does not. If the topic was deleted, ignore its findings, or add controller.log to confirm the deletion.`,
+    `Only the logs mention ${partitions}. Ignore the findings about a topic that was deleted.`,
   undatedOffline: (count: number) =>
     `${counted(count, 'partition')} may have gone offline earlier than shown, because a broker that is down logs nothing. Add controller.log.`,
   shortened: 'Some partitions keep only their latest states, so the counts may be too low.',

@@ -28,6 +28,8 @@ export const reproduce = messages('reproduce', {
   noLeader: 'no leader',
   leader: (broker: Value) => `leader ${broker}`,
   leaderEpoch: (epoch: Value) => `leader epoch ${epoch}`,
+  oneTopic:
+    'The topic was deleted and created again. This run covers only the topic that was on the stage.',
   allStatesMatch: (count: number) =>
     count === 1
       ? 'A replay confirmed that the run reaches the state in your logs.'

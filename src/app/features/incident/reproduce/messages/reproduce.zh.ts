@@ -23,6 +23,7 @@ export const reproduce: Translation<typeof english> = {
   noLeader: '没有 leader',
   leader: (broker) => `leader 为 ${broker}`,
   leaderEpoch: (epoch) => `leader epoch 为 ${epoch}`,
+  oneTopic: '该主题被删除后又重新创建。这次运行只涵盖刚才舞台上显示的那个主题。',
   allStatesMatch: (count) => `重放已确认：这次运行按顺序经过了你的日志中的全部 ${count} 个状态。`,
   firstStatesMatch: (count, total) =>
     `重放已确认：这次运行经过了你的日志中 ${total} 个状态的前 ${count} 个，并到此结束。`,

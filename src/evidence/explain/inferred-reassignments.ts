@@ -4,30 +4,28 @@ import { without } from './partition';
 import type { ReassignmentPeriod } from './reassignment-period';
 
 /** In their order, and apart from the `logged` ones. */
-export function unloggedMovesIn(
-  { states, facts }: PartitionEvidence,
+export function inferredReassignmentsIn(
+  { states }: PartitionEvidence,
   logged: readonly ReassignmentPeriod[],
 ): ReassignmentPeriod[] {
   // Nothing before one of these states can be compared with it.
-  const beginnings = new Set(
-    facts.flatMap(({ kind, afterState }) => (kind === 'topicDeleted' ? afterState + 1 : [])),
-  );
+  const beginnings = new Set<number>();
   for (const { from, to } of logged)
     for (let index = from; index <= (to ?? states.length); index++) beginnings.add(index);
-  const moves: ReassignmentPeriod[] = [];
+  const periods: ReassignmentPeriod[] = [];
   let start = 0;
   for (const [end, { orderUnknown, replicas }] of states.entries()) {
     if (orderUnknown || beginnings.has(end)) start = end;
     if (replicas === null || end === start) continue;
-    const move = moveIn(states.slice(start, end + 1), replicas, start);
-    if (move !== null) moves.push(move);
+    const period = reassignmentIn(states.slice(start, end + 1), replicas, start);
+    if (period !== null) periods.push(period);
     start = end;
   }
-  return moves;
+  return periods;
 }
 
 /** The last of the states lists `replicas`, and the first has the index `start`. */
-function moveIn(
+function reassignmentIn(
   states: readonly PartitionState[],
   replicas: Brokers,
   start: number,
