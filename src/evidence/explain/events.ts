@@ -19,7 +19,7 @@ import type {
 } from './explanation';
 import { explainFact, proposedBrokers } from './fact';
 import { incarnationsOf, type Incarnation } from './incarnations';
-import { isBelowMinIsr, isNextState, without } from './partition';
+import { brokersOf, isBelowMinIsr, isNextState, without } from './partition';
 import { removedBy, replicasAfter, type ReassignmentPeriod } from './reassignment-period';
 import { reassignmentsIn } from './reassignments';
 import { isOutage, sequenceOf, withLinesOf, type Proposal, type StateEntry } from './sequence';
@@ -36,6 +36,7 @@ const UNKNOWN: Situation = {
   belowMinIsr: null,
   believed: false,
   isDeleted: false,
+  ofOtherTopics: [],
   statuses: new Map(),
 };
 
@@ -99,6 +100,10 @@ class History {
     const added = without(after.isr, lastIsr);
     const { leader, leaderEpoch, partitionEpoch, isr, elr, observers, believed } = after;
     const ended = this.reassignments.get(index);
+    const ofOtherTopics =
+      incarnation?.firstState === index
+        ? without(brokersOf(this.partition), brokersOf(partition))
+        : this.situation.ofOtherTopics;
     const known = isNewTopic ? null : this.situation.replicas;
     const replicas = after.replicas ?? (ended && known ? replicasAfter(ended, known) : known);
     const reassignment =
@@ -143,6 +148,7 @@ class History {
       replicas,
       belowMinIsr: isBelowMinIsr(after, partition),
       isDeleted: false,
+      ofOtherTopics,
       statuses: this.situation.statuses,
     };
     return {
@@ -166,8 +172,8 @@ class History {
     if (fact.kind === 'topicDeleted')
       this.situation = { ...UNKNOWN, isDeleted: true, statuses: this.situation.statuses };
     if (fact.kind === 'gap') {
-      const { replicas, statuses } = this.situation;
-      this.situation = { ...UNKNOWN, replicas, statuses };
+      const { replicas, ofOtherTopics, statuses } = this.situation;
+      this.situation = { ...UNKNOWN, replicas, ofOtherTopics, statuses };
       // A gap has no time of its own, and the states on its two sides prove it.
       const lines = this.partition.states
         .slice(Math.max(0, fact.afterState), fact.afterState + 2)

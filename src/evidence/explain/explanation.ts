@@ -74,6 +74,8 @@ export interface Situation {
   /** Only the broker itself reports that it leads. */
   readonly believed: boolean;
   readonly isDeleted: boolean;
+  /** The brokers that the lines tie only to an earlier or later topic of the same name. */
+  readonly ofOtherTopics: Brokers;
   readonly statuses: ReadonlyMap<number, BrokerStatus>;
 }
 

@@ -71,6 +71,10 @@ export function summarize(
     },
     ...topics.flatMap(orderedRuns).flatMap((run) => leaders(run, eventOf)),
     ...departures(events),
+    {
+      finding: finding('neutral', topics.length > 1 ? t().recreated : t().deleted),
+      event: first('topicDeleted'),
+    },
     ...topics.flatMap((each) => outages(each, eventOf)),
     { finding: finding('bad', t().writesRejected, LESSONS.minIsr), event: first('rejectedWrite') },
     { finding: finding('warning', t().truncated, LESSONS.truncation), event: first('truncation') },

@@ -90,6 +90,7 @@ describe('a topic that is created again with other replicas and another minimum'
   test('begins anew on the timeline', () => {
     expect(events.slice(-2).map(({ kind }) => kind)).toEqual(['topicDeleted', 'firstState']);
     expect(events.at(-1)?.details.join()).toContain('since the topic was created again');
+    expect(summary.map(({ text }) => text)).toContain('The topic was deleted and created again.');
   });
 
   test('does not lend the old one its minimum', () => {

@@ -63,5 +63,7 @@ export const logSummary = messages('log-summary', {
     `The last describe or kcat output shows ${output}, but the other lines end with ${other}. Either may be newer, so the worse one counts as last seen.`,
   shortLeader: (leader: number) => `leader ${leader}`,
   shortNoLeader: 'no leader',
+  deleted: 'The topic was deleted.',
+  recreated: 'The topic was deleted and created again.',
   reassignmentCompleted: 'A reassignment completed.',
 });

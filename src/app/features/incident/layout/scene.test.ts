@@ -4,6 +4,7 @@ import { explainPartition } from '../../../../evidence/explain/explain';
 import { brokersOf } from '../../../../evidence/explain/partition';
 import { readEvidence } from '../../../../evidence/read-evidence';
 import { filesOfSample, SAMPLE_NAMES } from '../../../../evidence/testing/sample-files';
+import { at, leads, updated } from '../../../../evidence/testing/short-states';
 import { overlapArea, textBox } from '../../../drawing/stage/layout/labels';
 import { incidentLayout, leastStageHeight, movingScene, sceneOf } from './scene';
 import { tracksOf } from './tracks';
@@ -96,4 +97,23 @@ test.each(SAMPLE_NAMES)('no words cover each other in %s', (name) => {
       expect(covered, description).toEqual([]);
     }
   }
+});
+
+test('the brokers of a deleted topic and of its successor are not out of sync in the other', () => {
+  const lines = [
+    at(1, updated(1, '1,2', 8)),
+    at(20, '[Topic Deletion Manager 1], Deletion of topic t successfully completed'),
+    at(30, leads(3, 0, 0, '3')),
+  ];
+  const { scenes, events, brokers } = defined(draw(`${lines.join('\n')}\n`)[0]);
+  expect(scenes.map(({ still }) => still.lanes[1]?.description.split(', ')[1])).toEqual([
+    'Follower',
+    'No replica.',
+    'Role unknown',
+  ]);
+  const { bands } = tracksOf(events, { brokers, width: 900, touch: false });
+  expect(bands.slice(1).map((band) => band.map(({ label }) => label))).toEqual([
+    ['in sync', 'no replica', 'unknown'],
+    ['unknown', 'no replica', 'leader, epoch 0'],
+  ]);
 });

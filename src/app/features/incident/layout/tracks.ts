@@ -128,13 +128,14 @@ function bandOf(
 }
 
 function standingOf(situation: Situation, broker: number): Standing {
-  const { leader, leaderEpoch, isr, isDeleted, statuses } = situation;
+  const { leader, leaderEpoch, isr, ofOtherTopics, statuses } = situation;
+  const isUnassigned = lacksReplica(situation, broker);
   const words = timeline();
   const status = statuses.get(broker);
   const role =
     leader === broker
       ? 'leader'
-      : isr === null && !isDeleted
+      : !isUnassigned && (isr === null || ofOtherTopics.includes(broker))
         ? 'unknown'
         : isr?.includes(broker) === true
           ? 'in-sync'
@@ -170,7 +171,7 @@ function standingOf(situation: Situation, broker: number): Standing {
       return {
         ...common,
         state: role,
-        wordings: [lacksReplica(situation, broker) ? t().noReplica : words.outOfSync],
+        wordings: [isUnassigned ? t().noReplica : words.outOfSync],
       };
     case 'unknown':
       return { ...common, state: role, wordings: [t().unknown, '?'] };
