@@ -49,7 +49,7 @@ test('either window drives both, and one goes on without the other', async ({ si
   await presenter.page.getByRole('button', { name: 'Black' }).click();
   // A fault starts a branch in both windows, and Back returns to the step.
   await presenter.page.getByRole('button', { name: 'Promote broker 2' }).click();
-  await expect(currentStep(page)).toHaveText('promote');
+  await expect(currentStep(page)).toHaveText('Promote');
   await presenter.page.keyboard.press('PageUp');
   await expect(currentStep(page)).toHaveText('Broker 2 leaves the ISR');
   await expect(number).toHaveText('Step 3 of 7');

@@ -28,7 +28,7 @@ describe('runs of one’s own', () => {
     // “refuse” would be wrong: with a minimum of 1 the request is accepted.
     const labels = ['opening', 'produce', 'refreshIsr', 'produce', 'fetchFollowers'];
     expect(run.beats.map(({ label }) => label)).toEqual(labels);
-    expect(run.beats[2]?.name).toBe('refresh ISR');
+    expect(run.beats[2]?.name).toBe('Refresh ISR');
     expect(run.beats.every(({ text }) => text === null)).toBe(true);
     expect(run.questions).toEqual([]);
     expect(run.exercises).toHaveLength(1);

@@ -6,6 +6,7 @@ import type { Scenario, Source } from '../../lessons/scenario';
 import { localizeScenario } from '../../lessons/localize';
 import { isUserLessonId } from '../../lessons/user-lesson';
 import { chosen, type Language } from '../../i18n/messages';
+import { capitalized } from '../../i18n/words';
 import type { TrackHandle } from '../../engine/track-handle';
 import { worker as t } from '../messages/worker';
 import type { StepInfo, QuestionInfo } from '../protocol';
@@ -95,7 +96,7 @@ function userSteps(track: TrackHandle, after: StepNumber): readonly StepInfo[] {
     if (isLive(command)) return [];
     const { type } = command;
     // “Run until” says nothing without its condition.
-    const name = commandName(type === 'runUntil' ? 'advanceClock' : type);
+    const name = capitalized(commandName(type === 'runUntil' ? 'advanceClock' : type));
     return stepInfo(track, after + index + 1, { label: type, name, text: null });
   });
 }
