@@ -106,10 +106,12 @@ export class Reading {
     for (const [index, entry] of entries.entries()) {
       const name = entry.topic;
       if (topic?.name !== name) {
+        const minIsr = findings.settings.minIsr(name);
         topic = {
           name,
           topicId: topicIds.get(name) ?? null,
-          minIsr: findings.settings.minIsr(name),
+          minIsr,
+          minIsrSince: findings.settings.minIsrSince(name, minIsr),
           uncleanElection: findings.settings.uncleanElection(name),
           deletions: findings.deletions.of(name),
           elrClearings: elrClearings.filter((each) => (each.topic ?? name) === name),

@@ -19,7 +19,7 @@ import type {
 } from './explanation';
 import { explainFact, proposedBrokers } from './fact';
 import { incarnationsOf, type Incarnation } from './incarnations';
-import { brokersOf, isBelowMinIsr, isNextState, without } from './partition';
+import { brokersOf, isBelowMinIsr, isNextState, minIsrOf, without } from './partition';
 import { removedBy, replicasAfter, type ReassignmentPeriod } from './reassignment-period';
 import { reassignmentsIn } from './reassignments';
 import { isOutage, sequenceOf, withLinesOf, type Proposal, type StateEntry } from './sequence';
@@ -33,10 +33,11 @@ const UNKNOWN: Situation = {
   replicas: null,
   elr: null,
   observers: null,
+  minIsr: null,
   belowMinIsr: null,
   believed: false,
   isDeleted: false,
-  ofOtherTopics: [],
+  mayLackReplica: [],
   statuses: new Map(),
 };
 
@@ -62,7 +63,7 @@ export function explainEvents(
 }
 
 class History {
-  private situation = UNKNOWN;
+  private situation: Situation;
   private before: PartitionState | null = null;
   private lastLeader: number | null = null;
   private lastEpoch: number | null = null;
@@ -79,6 +80,8 @@ class History {
     private readonly cluster: ClusterEvidence,
   ) {
     this.incarnations = incarnationsOf(partition);
+    const first = this.incarnations[0]?.partition ?? partition;
+    this.situation = { ...UNKNOWN, minIsr: withoutSource(minIsrOf(first.states[0], first)) };
     for (const { partition: own, firstState } of this.incarnations) {
       for (const period of reassignmentsIn(own))
         if (period.to !== null) this.reassignments.set(firstState + period.to, period);
@@ -100,10 +103,10 @@ class History {
     const added = without(after.isr, lastIsr);
     const { leader, leaderEpoch, partitionEpoch, isr, elr, observers, believed } = after;
     const ended = this.reassignments.get(index);
-    const ofOtherTopics =
+    const unproven =
       incarnation?.firstState === index
-        ? without(brokersOf(this.partition), brokersOf(partition))
-        : this.situation.ofOtherTopics;
+        ? this.unprovenHolders(partition)
+        : this.situation.mayLackReplica;
     const known = isNewTopic ? null : this.situation.replicas;
     const replicas = after.replicas ?? (ended && known ? replicasAfter(ended, known) : known);
     const reassignment =
@@ -146,9 +149,10 @@ class History {
     this.situation = {
       ...{ leader, leaderEpoch, partitionEpoch, isr, elr, observers, believed },
       replicas,
+      minIsr: withoutSource(minIsrOf(after, partition)),
       belowMinIsr: isBelowMinIsr(after, partition),
       isDeleted: false,
-      ofOtherTopics,
+      mayLackReplica: replicas === null ? without(unproven, isr ?? []) : [],
       statuses: this.situation.statuses,
     };
     return {
@@ -172,8 +176,8 @@ class History {
     if (fact.kind === 'topicDeleted')
       this.situation = { ...UNKNOWN, isDeleted: true, statuses: this.situation.statuses };
     if (fact.kind === 'gap') {
-      const { replicas, ofOtherTopics, statuses } = this.situation;
-      this.situation = { ...UNKNOWN, replicas, ofOtherTopics, statuses };
+      const { replicas, minIsr, mayLackReplica, statuses } = this.situation;
+      this.situation = { ...UNKNOWN, replicas, minIsr, mayLackReplica, statuses };
       // A gap has no time of its own, and the states on its two sides prove it.
       const lines = this.partition.states
         .slice(Math.max(0, fact.afterState), fact.afterState + 2)
@@ -186,6 +190,7 @@ class History {
       this.situation = {
         ...this.situation,
         replicas: fact.replicas ?? replicas,
+        ...(fact.replicas === null ? {} : { mayLackReplica: [] }),
         elr: fact.elr ?? elr,
       };
       if (this.before !== null && fact.addingReplicas !== null) {
@@ -220,6 +225,11 @@ class History {
     return this.event(explainBrokerEvent(event, earlier), event);
   }
 
+  private unprovenHolders(own: PartitionEvidence): Brokers {
+    const added = reassignmentsIn(own).flatMap(({ adding }) => adding);
+    return [...added, ...without(brokersOf(this.partition), brokersOf(own))];
+  }
+
   private event(explanation: Explanation, { time, lines, lineCount }: Sourced): ExplainedEvent {
     return {
       ...explanation,
@@ -245,6 +255,10 @@ class History {
       if (!this.situation.statuses.has(broker)) this.setStatus(broker, 'offline');
     }
   }
+}
+
+function withoutSource(minIsr: Situation['minIsr']): Situation['minIsr'] {
+  return minIsr && { value: minIsr.value, certain: minIsr.certain };
 }
 
 function stateOffsets({

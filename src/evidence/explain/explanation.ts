@@ -1,4 +1,4 @@
-import type { Brokers, Sourced } from '../evidence';
+import type { Brokers, Setting, Sourced } from '../evidence';
 import type { Lesson } from './lessons';
 
 export type Tone = 'neutral' | 'good' | 'warning' | 'bad';
@@ -70,12 +70,13 @@ export interface Situation {
   readonly replicas: Brokers | null;
   readonly elr: Brokers | null;
   readonly observers: Brokers | null;
+  readonly minIsr: Pick<Setting<number>, 'value' | 'certain'> | null;
   readonly belowMinIsr: boolean | null;
   /** Only the broker itself reports that it leads. */
   readonly believed: boolean;
   readonly isDeleted: boolean;
-  /** The brokers that the lines tie only to an earlier or later topic of the same name. */
-  readonly ofOtherTopics: Brokers;
+  /** Without a list of replicas, the brokers that a later reassignment adds, or that only another topic of this name has. */
+  readonly mayLackReplica: Brokers;
   readonly statuses: ReadonlyMap<number, BrokerStatus>;
 }
 

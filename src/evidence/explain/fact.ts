@@ -1,5 +1,5 @@
 /** Explains what a partition's lines report beside its states. */
-import { brokersNamed, series } from '../../i18n/words';
+import { braces, brokersNamed, series } from '../../i18n/words';
 import { NO_LEADER, type Brokers, type PartitionFact } from '../evidence';
 import type { Explanation } from './explanation';
 import { lagOf } from './isr-change';
@@ -150,7 +150,7 @@ function explainTruncation({
 }
 
 function explainDetails(fact: Fact<'detailsChanged'>): Explanation {
-  const list = (brokers: Brokers): string => series(brokers) || t().empty;
+  const list = (brokers: Brokers): string => (brokers.length === 0 ? t().empty : braces(brokers));
   const fields = [
     'replicas',
     'addingReplicas',
@@ -161,7 +161,9 @@ function explainDetails(fact: Fact<'detailsChanged'>): Explanation {
   ] as const;
   const [headline = t().detailsChange, ...details] = fields.flatMap((field) => {
     const brokers = fact[field];
-    return brokers === null ? [] : t()[field](list(brokers));
+    return brokers === null
+      ? []
+      : t()[field](field === 'replicas' ? series(brokers) : list(brokers));
   });
   const isMove = fact.replicas !== null || fact.addingReplicas !== null;
   return {

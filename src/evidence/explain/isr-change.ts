@@ -37,9 +37,15 @@ export function explainIsrChange(change: Change): Explanation {
     kind: 'rejoin',
     tone: 'good',
     headline: (isNew ? t().joins : t().rejoins)(named, added.length),
-    details: [t().caughtUp, ...timesOut(change)],
+    details: [t().caughtUp, ...timesOut(change), ...unassigned(change)],
     lesson: LESSONS.rejoin,
   };
+}
+
+/** The replicas that a reassignment removes can be out of the ISR already. */
+function unassigned(change: Change): readonly string[] {
+  const removed = change.reassignment?.removed ?? [];
+  return removed.length > 0 ? [t().reassigned(brokersNamed(removed)), ...newReplicas(change)] : [];
 }
 
 function timesOut({ added, after, leftAt }: Change): readonly string[] {

@@ -56,13 +56,22 @@ export function missingFromIsr(state: PartitionState): Brokers {
   return without(without(state.replicas, state.isr), excused);
 }
 
+/** The minimum ISR during a state. */
+export function minIsrOf(
+  state: PartitionState | undefined,
+  { minIsr }: PartitionEvidence,
+): PartitionEvidence['minIsr'] {
+  return state?.predatesMinIsr === true ? null : minIsr;
+}
+
 /** Whether a partition with a leader rejects acks=all writes. Since Kafka 3.7 the minimum is capped at the replicas. */
 export function isBelowMinIsr(state: PartitionState, partition: PartitionEvidence): boolean | null {
   if (state.leader === NO_LEADER) return null;
   if (state.underMinIsr !== null) return state.underMinIsr;
-  if (state.isr === null || partition.minIsr === null) return null;
+  const minIsr = minIsrOf(state, partition);
+  if (state.isr === null || minIsr === null) return null;
   const replicas = (state.replicas ?? partition.replicas)?.length ?? Infinity;
-  return state.isr.length < Math.min(partition.minIsr.value, replicas);
+  return state.isr.length < Math.min(minIsr.value, replicas);
 }
 
 /** Whether the line was printed by a tool that asks the cluster, rather than logged when something changed. */
@@ -89,13 +98,13 @@ export function isNextState(
 
 /** Once a broker has marked an ISR `(under-min-isr)`, its version is known to do so, and an unmarked one is large enough. */
 export function statesWithMinIsrMarks(partition: PartitionEvidence): readonly PartitionState[] {
-  const isUpdate = ({ lines }: PartitionState): boolean =>
-    lines.some(({ form }) => form === 'isrUpdated');
-  const marked = partition.states.filter((state) => state.underMinIsr === true && isUpdate(state));
-  if (partition.minIsr !== null || marked.length === 0) return partition.states;
+  const needsMark = (state: PartitionState): boolean =>
+    minIsrOf(state, partition) === null && state.lines.some(({ form }) => form === 'isrUpdated');
+  const marked = partition.states.filter((state) => state.underMinIsr === true && needsMark(state));
+  if (marked.length === 0) return partition.states;
   const largest = marked.reduce((size, { isr }) => Math.max(size, isr?.length ?? 0), 0);
   return partition.states.map((state) =>
-    isUpdate(state) && (state.isr?.length ?? 0) > largest
+    needsMark(state) && (state.isr?.length ?? 0) > largest
       ? { ...state, underMinIsr: false }
       : state,
   );

@@ -7,7 +7,7 @@ import { explainIsrChange } from './isr-change';
 import { explainElection, explainLeaderLoss, leaderlessDetails } from './leader-change';
 import { LESSONS } from './lessons';
 import { logChanges as t } from './messages/log-changes';
-import { isBelowMinIsr, isSnapshotLine, missingFromIsr } from './partition';
+import { isBelowMinIsr, minIsrOf, isSnapshotLine, missingFromIsr } from './partition';
 
 /** The leader and the ISR in one sentence. */
 export function stateSentence({ leader, leaderEpoch, isr, believed }: PartitionState): string {
@@ -139,7 +139,8 @@ function mainChange(change: Change): Explanation {
 }
 
 /** The sentence for a state whose ISR is too small. */
-export function belowMinIsr(state: PartitionState, { minIsr }: PartitionEvidence): string {
+export function belowMinIsr(state: PartitionState, partition: PartitionEvidence): string {
+  const minIsr = minIsrOf(state, partition);
   if (minIsr === null || minIsr.value <= (state.isr?.length ?? 0)) return t().belowUnknownMinIsr;
   const isProven = minIsr.certain || state.underMinIsr === true;
   return (isProven ? t().belowMinIsr : t().belowAssumedMinIsr)(minIsr.value);

@@ -64,6 +64,7 @@ const state = v.object({
   believed: flag,
   timeInherited: flag,
   orderUnknown: flag,
+  predatesMinIsr: v.optional(v.literal(true)),
 });
 
 const toolOutput = v.object({

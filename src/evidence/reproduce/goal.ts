@@ -83,7 +83,10 @@ export function goalOf(partition: PartitionEvidence, cluster: ClusterEvidence): 
         lastsMs: stays.get(index) ?? 0,
       };
     }),
-    minIsr: minIsr && { value: minIsr.value, certain: minIsr.certain },
+    minIsr: minIsr && {
+      value: minIsr.value,
+      certain: minIsr.certain && states[0]?.predatesMinIsr !== true,
+    },
     uncleanElection: uncleanElection && {
       value: uncleanElection.value,
       certain: uncleanElection.certain,

@@ -3,12 +3,13 @@ import type { Observation } from '../store/observation';
 import { Consistency } from './consistency';
 import { cite, trim, type Allowance, type Draft, type LineRef, type StateDraft } from './draft';
 import { factOf, observedOf, repeats } from './facts';
-import { CHANGING_LISTS, NO_LISTS, type Lists } from './lists';
+import { CHANGING_LISTS, newsIn, NO_LISTS, type Lists } from './lists';
 import { differ } from './log-steps';
 import { replicasOf, type StateSummary, type Step } from './step';
 
 /** How far back a fact is compared with others that it may repeat. */
 const RECENT_FACTS = 6;
+const NOBODY: Brokers = [];
 
 /** Builds a partition's states and facts, with their lines, from its steps. */
 export class History {
@@ -93,6 +94,7 @@ export class History {
     const isAppended = verdict === 'appended' || (!this.isDump && showsLaterIsr(seen, previous));
     const state = isAppended || previous === undefined ? emptyState(seen) : previous;
     const isNew = state !== previous;
+    const isLate = !isNew && !this.isDump && isLaterThan(state, seen);
     if (isNew) {
       state.orderUnknown = !this.isDump && seen.time !== null && hasNoPlace(previous);
       state.orderUnknown ||= previous !== undefined && this.areUnordered(this.lastRow, seen.row);
@@ -113,13 +115,13 @@ export class History {
     state.underMinIsr ??= seen.details.underMinIsr ?? null;
     addOffsets(state, seen);
     cite(state, seen.row, this.allowance);
-    this.updateLists(state, seen, isNew);
+    this.updateLists(state, seen, isNew, isLate);
     this.lastRow = seen.row;
     const isNewLeader = isNew && differ(state.leader, previous?.leader ?? null);
     this.consistency.check(seen, isNew, isNewLeader, this.note);
   }
 
-  private updateLists(state: StateDraft, seen: Observation, isNew: boolean): void {
+  private updateLists(state: StateDraft, seen: Observation, isNew: boolean, isLate: boolean): void {
     if (isNew && !this.isDump) this.lists = { ...NO_LISTS };
     if (seen.replicas === null && !this.isDump && !('elr' in seen.details)) {
       if (!('addingReplicas' in seen.details)) return;
@@ -130,15 +132,17 @@ export class History {
       if (this.hasUndatedReplicas && seen.time !== null) state.replicas = lists.replicas = null;
       this.hasUndatedReplicas = seen.time === null;
     }
+    const news = isLate ? newsIn(seen.details, state) : [];
     let changes: Lists | null = null;
     for (const name of CHANGING_LISTS) {
       const printed = name === 'replicas' ? seen.replicas : seen.details[name];
       const list = name === 'replicas' && printed?.length === 0 ? null : (printed ?? null);
-      if (!isNew && list !== null && lists[name] !== null && !isSameList(list, lists[name])) {
+      const known = lists[name] ?? (news.includes(name) ? NOBODY : null);
+      if (!isNew && list !== null && known !== null && !isSameList(list, known)) {
         (changes ??= { ...NO_LISTS })[name] = list;
       }
+      if (known === null || this.isDump) state[name] ??= list ?? known;
       lists[name] = list ?? lists[name];
-      state[name] ??= lists[name];
     }
     if (changes !== null && !this.areUnordered(this.lastRow, seen.row))
       this.note({ kind: 'detailsChanged', ...changes }, [seen.row]);
@@ -212,7 +216,11 @@ function emptyState({ time, timeInherited }: Observation): StateDraft {
 
 /** Whether a line gives the first ISR of a state, but is too late to prove that the state began with it. */
 function showsLaterIsr(seen: Observation, state: StateDraft | undefined): boolean {
-  if (state?.isr !== null || seen.isr === null) return false;
+  return state?.isr === null && seen.isr !== null && isLaterThan(state, seen);
+}
+
+/** Whether a line is from after the beginning of the state, although it shows the same leader and ISR. */
+function isLaterThan(state: StateDraft, seen: Observation): boolean {
   if (state.partitionEpoch !== null && seen.partitionEpoch !== null)
     return seen.partitionEpoch > state.partitionEpoch;
   return isToolRow(seen.form) && (seen.time ?? -Infinity) > (state.time ?? Infinity);

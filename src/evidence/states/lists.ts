@@ -1,4 +1,5 @@
 import type { Brokers } from '../evidence';
+import type { Details } from '../store/observation';
 
 /** The lists that can change within one state. */
 export const CHANGING_LISTS = [
@@ -19,3 +20,14 @@ export const NO_LISTS: Readonly<Lists> = {
   removingReplicas: null,
   offlineReplicas: null,
 };
+
+/** The lists of a later line that may not have held when the state began: those of a reassignment, and offline replicas. */
+export function newsIn(later: Details<Brokers>, state: Lists): (keyof Lists)[] {
+  const isReassigning = ({ addingReplicas, removingReplicas }: Details<Brokers> | Lists): boolean =>
+    Boolean(addingReplicas?.length) || Boolean(removingReplicas?.length);
+  const hasBegun = isReassigning(later) && !isReassigning(state);
+  return [
+    ...(hasBegun ? (['replicas', 'addingReplicas', 'removingReplicas'] as const) : []),
+    ...(later.offlineReplicas?.length ? (['offlineReplicas'] as const) : []),
+  ];
+}

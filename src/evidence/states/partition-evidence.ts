@@ -2,6 +2,7 @@ import {
   FAMILY_OF_FORM,
   type PartitionEvidence,
   type PartitionFact,
+  type PartitionState,
   type SourceLine,
 } from '../evidence';
 import { deletionTime } from '../explain/incarnations';
@@ -26,6 +27,7 @@ export interface TopicEvidence extends Pick<
   PartitionEvidence,
   'topicId' | 'minIsr' | 'uncleanElection'
 > {
+  readonly minIsrSince: number | null;
   readonly elrClearings: readonly ElrClearing[];
   readonly deletions: readonly Deletion[];
 }
@@ -65,7 +67,7 @@ export function partitionEvidence(
     replicas,
     directories: findings.directories.of(entry.topic, entry.topicId, entry.partition, replicas),
     fromMetadataDump: dump !== null,
-    states,
+    states: topic.minIsrSince === null ? states : predating(states, topic.minIsrSince),
     facts: history.facts,
     lastOutput: latest.lastOutput,
     rivalOutputs: latest.rivalOutputs,
@@ -75,6 +77,14 @@ export function partitionEvidence(
     minIsr: topic.minIsr,
     uncleanElection: topic.uncleanElection,
   };
+}
+
+/** The last state is never marked, so that advice on the present keeps the latest minimum. */
+function predating(states: readonly PartitionState[], minIsrSince: number): PartitionState[] {
+  const inForce = states.findLastIndex(({ time }) => time !== null && time <= minIsrSince);
+  return states.map((state, index) =>
+    index < inForce ? { ...state, predatesMinIsr: true } : state,
+  );
 }
 
 function logHistory(

@@ -101,6 +101,13 @@ export class Settings {
     return this.resolve('minIsr', topic, Number);
   }
 
+  /** From when the topic's minimum ISR is known to hold, if it had another one before. */
+  minIsrSince(topic: string, minIsr: Setting<number> | null): number | null {
+    return (
+      minIsr && this.values.replacedOthersAt(idOf('minIsr', 'topic', topic), `${minIsr.value}`)
+    );
+  }
+
   uncleanElection(topic: string | null): Setting<boolean> | null {
     return this.resolve('uncleanElection', topic, (value) => value === 'true');
   }

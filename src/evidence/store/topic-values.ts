@@ -47,6 +47,19 @@ export class TopicValues<Entry extends Mention> {
     );
   }
 
+  /** When the value is first mentioned after every other one. Null if there is no other, or a time is missing. */
+  replacedOthersAt(id: string, value: string): number | null {
+    const all = (this.mentions.get(id) ?? []).filter(({ origin }) => origin !== 'command');
+    const others = all.filter((each) => each.value !== value);
+    if (others.length === 0) return null;
+    const times = all.flatMap(({ value: own, moment }) =>
+      own === value && others.every((other) => isProvenBefore(other.moment, moment))
+        ? (moment.time ?? [])
+        : [],
+    );
+    return times.length === 0 ? null : Math.min(...times);
+  }
+
   hasCommand(id: string): boolean {
     return this.mentions.get(id)?.some(({ origin }) => origin === 'command') === true;
   }

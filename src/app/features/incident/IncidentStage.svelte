@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Brokers, PartitionEvidence } from '../../../evidence/evidence';
+  import type { Brokers } from '../../../evidence/evidence';
   import type { ExplainedEvent } from '../../../evidence/explain/explanation';
   import { observeSize } from '../../ui/observe-size';
   import { StageDrawing } from '../../drawing';
@@ -13,14 +13,13 @@
     /** From 0 (`before`) to 1 (`event` at rest). */
     readonly progress: number;
     readonly brokers: Brokers;
-    readonly minIsr: PartitionEvidence['minIsr'];
     readonly phone: boolean;
   }
-  const { event, before, progress, brokers, minIsr, phone }: Props = $props();
+  const { event, before, progress, brokers, phone }: Props = $props();
 
   let size = $state.raw({ width: 0, height: 0 });
   const layout = $derived(incidentLayout({ ...size, brokers, phone }));
-  const scene = $derived(sceneOf(event, minIsr, layout));
+  const scene = $derived(sceneOf(event, layout));
   const moving = $derived(
     movingScene(scene, { from: before.situation, to: event.situation, progress, layout }),
   );

@@ -134,7 +134,6 @@
         before={events[player.index - 1] ?? event}
         progress={1 - (player.index - player.position)}
         {brokers}
-        minIsr={shown.minIsr}
         phone={phone.current}
       />
       <EventCaption {event} {player} />

@@ -95,6 +95,48 @@ describe('a reassignment', () => {
     expect(peakOf(story)).toBe(0);
   });
 
+  test.each([
+    ['a broker', at(40, moving.replace('partitionEpoch=1', 'partitionEpoch=2'))],
+    [
+      'an output',
+      '2025-03-04 10:15:40\nTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1,2,3,4\tIsr: 1,2,4\tAdding Replicas: 3\tRemoving Replicas: 4',
+    ],
+  ])('that %s reports later does not begin with the state before it', (_, later) => {
+    const evidence = readEvidence(`${at(0, leads(1, 0, 1, '1,2,4'))}\n${later}\n`);
+    const events = evidence.partitions.flatMap((each) => explainEvents(each, evidence));
+    expect(events.map(({ kind, situation }) => [kind, situation.replicas])).toEqual([
+      ['firstState', null],
+      ['details', [1, 2, 3, 4]],
+    ]);
+    expect(events.map(({ situation }) => situation.mayLackReplica)).toEqual([[3], []]);
+    expect(events[1]?.details).toContain('The list of replicas being added is now {3}.');
+    expect(missingIn(storyIn(evidence))).toEqual([[]]);
+  });
+
+  test('does not hide that the leader which it replaces was lost first', () => {
+    const election = leads(1, 1, 0, '1,2');
+    const moves = begins('1, 2, 3, 7', '1, 2', '3', '7').replace('leaderEpoch=0', 'leaderEpoch=1');
+    const { history } = storyIn(
+      readEvidence(
+        `${textOf([election, moves, leads(1, 2, 2, '1,2,3')])}2025-03-04 11:00:00\n${described('1,2,3')}`,
+      ),
+    );
+    expect(history.episodes).toMatchObject([
+      { kind: 'departure', brokers: [7] },
+      { kind: 'reassignment' },
+    ]);
+  });
+
+  test('that replaces a broker which is out of sync says so as the new one joins', () => {
+    const lines = [begins('1, 2, 3, 4', '1, 2', '3', '4'), leads(1, 1, 2, '1,2,3')];
+    const evidence = readEvidence(textOf(lines));
+    const events = evidence.partitions.flatMap((each) => explainEvents(each, evidence));
+    expect(events.at(-1)?.details.slice(1)).toEqual([
+      'A reassignment moves the partition off broker 4.',
+      'The replicas are now 1, 2, 3.',
+    ]);
+  });
+
   test('that only removes is offered as a cause, if no outage is logged', () => {
     const lines = [start, leads(1, 1, 1, '1,2')];
     const fencing = '[QuorumController id=9] Fencing broker 4 because its session has timed out.';

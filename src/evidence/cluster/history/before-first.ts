@@ -22,10 +22,7 @@ export function beforeFirst(
   // A ZooKeeper controller logs this only for an election, and does not name the old leader.
   const isElection = leaderEpoch !== 0 && lines.some(({ form }) => form === 'changedPartition');
   // A later list can be from after a reassignment, so the first is the best, and the old leader counts in any case.
-  const listed =
-    state.replicas ??
-    partition.states.find(({ replicas }) => replicas !== null)?.replicas ??
-    partition.replicas;
+  const listed = state.replicas ?? firstListIn(partition);
   const holders = new Set([
     ...(listed ?? (isElection ? outages.brokers : [])),
     previousLeader ?? NO_LEADER,
@@ -61,6 +58,15 @@ export function firstIsr(
       return outage === undefined || (returnOf(outage) ?? Infinity) <= (previous.time ?? 0);
     });
   return isCreatedWhole === true ? replicas : beforeFirst(state, partition, outages).isr;
+}
+
+function firstListIn({ states, facts, replicas }: PartitionEvidence): Brokers | null {
+  const listedAt = states.findIndex((state) => state.replicas !== null);
+  for (const fact of facts) {
+    if (listedAt >= 0 && fact.afterState >= listedAt) break;
+    if (fact.kind === 'detailsChanged' && fact.replicas !== null) return fact.replicas;
+  }
+  return states[listedAt]?.replicas ?? replicas;
 }
 
 function lastToLeave(brokers: Brokers, time: number, outages: Outages): number | null {

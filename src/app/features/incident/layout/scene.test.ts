@@ -22,7 +22,7 @@ function draw(input: Parameters<typeof readEvidence>[0], phone = false) {
       layout,
       events,
       brokers,
-      scenes: events.map((event) => sceneOf(event, partition.minIsr, layout)),
+      scenes: events.map((event) => sceneOf(event, layout)),
     };
   });
 }

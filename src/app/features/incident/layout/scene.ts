@@ -56,11 +56,7 @@ export function leastStageHeight(brokers: number, phone: boolean): number {
   return phone ? 130 + 80 * brokers : Math.max(260, 58 + 48 * brokers);
 }
 
-export function sceneOf(
-  event: ExplainedEvent,
-  minIsr: { value: number; certain: boolean } | null,
-  layout: StageLayout,
-): Scene {
+export function sceneOf(event: ExplainedEvent, layout: StageLayout): Scene {
   const offsets = offsetMarks(event, layout);
   const lanes = layout.lanes.map((lane) => laneMark(event, lane, layout));
   const card = partitionCard(event, layout);
@@ -79,7 +75,7 @@ export function sceneOf(
     [
       ...(event.situation.isDeleted
         ? []
-        : [isrLabel(event.situation, layout), minIsrLabel(event.situation, minIsr, layout)]),
+        : [isrLabel(event.situation, layout), minIsrLabel(event.situation, layout)]),
       ...layout.lanes.flatMap((lane) => noteOn(lane, event, layout)),
     ],
     { ...layout, obstacles, padding: labelPadding(layout) },
@@ -179,14 +175,14 @@ function laneMark(
 }
 
 function statusLine(situation: Situation, broker: number): Line {
-  const { leader, isr, observers, believed, ofOtherTopics, statuses } = situation;
+  const { leader, isr, observers, believed, mayLackReplica, statuses } = situation;
   const status = statuses.get(broker);
   if (status !== undefined) return { text: t()[status], tone: 'warn', bold: true };
   if (leader === broker)
     return { text: believed ? stage().deposed : stage().leader, tone: 'accent', bold: true };
   const plain = (text: string): Line => ({ text, tone: 'ink2' });
   if (lacksReplica(situation, broker)) return plain(stage().noReplica);
-  if (ofOtherTopics.includes(broker)) return plain(t().roleUnknown);
+  if (mayLackReplica.includes(broker)) return plain(t().roleUnknown);
   if (observers?.includes(broker) === true) return plain(t().observer);
   if (isr?.includes(broker) === false) return plain(t().outOfSync);
   if (isr === null || leader === null) return plain(t().roleUnknown);
@@ -278,11 +274,7 @@ function isrLabel({ isr, belowMinIsr, leader }: Situation, layout: StageLayout):
   };
 }
 
-function minIsrLabel(
-  { belowMinIsr }: Situation,
-  minIsr: { value: number; certain: boolean } | null,
-  layout: StageLayout,
-): LabelRequest {
+function minIsrLabel({ minIsr, belowMinIsr }: Situation, layout: StageLayout): LabelRequest {
   const isShort = belowMinIsr === true;
   const tone = isShort ? 'bad' : 'ink2';
   const text =

@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import { defined } from '../../core/testing/defined';
+import type { Evidence } from '../evidence';
+import { readIncident, writeIncident } from '../incident/incident-file';
+import { readEvidence } from '../read-evidence';
+import { goalOf } from '../reproduce/goal';
+import { at, described, updated } from '../testing/short-states';
+import { storyIn } from '../testing/story-of';
+import { explainPartition } from './explain';
+
+const sets = (value: number) =>
+  `[QuorumController id=9] Replayed ConfigRecord for ConfigResource(type=TOPIC, name='t') which set configuration min.insync.replicas to ${value}`;
+
+/** The ISR has one member from second 10 to 20. The output, an hour later, has a minimum of 2. */
+function evidenceWith(lastIsr: string, ...settings: string[]) {
+  const log = [
+    at(5, updated(1, '1,2', 1)),
+    at(10, updated(1, '1', 2)),
+    at(20, updated(1, lastIsr, 3)),
+  ];
+  return readEvidence([
+    { name: 'server.log', text: `${[...log, ...settings].sort().join('\n')}\n` },
+    { name: 'describe.txt', text: `2025-03-04 11:15:00\n${described(lastIsr)}` },
+  ]);
+}
+
+function minimumsIn(evidence: Evidence) {
+  const { events } = explainPartition(defined(evidence.partitions[0]), evidence);
+  return events.map(({ situation }) => situation.minIsr?.value ?? null);
+}
+
+test.each([
+  ['never changed', [at(1, sets(2))], [2, 2, 2], 1],
+  ['raised before the shrink', [at(1, sets(1)), at(7, sets(2))], [2, 2, 2], 1],
+  ['raised during the shrink', [at(1, sets(1)), at(15, sets(2))], [null, 2, 2], 1],
+  ['raised after the shrink', [at(1, sets(1)), at(30, sets(2))], [null, null, 2], 0],
+  ['raised at an unknown time', [at(1, sets(1))], [null, null, 2], 0],
+])('a minimum that was %s applies from then on', (_, settings, minimums, blocked) => {
+  const evidence = evidenceWith('1,2', ...settings);
+  expect(minimumsIn(evidence)).toEqual(minimums);
+  expect(storyIn(evidence).history.episodes[0]?.counts.belowMinIsr).toBe(blocked);
+});
+
+test('a minimum that was raised after the last change holds for the present', () => {
+  const evidence = evidenceWith('1', at(1, sets(1)), at(30, sets(2)));
+  expect(storyIn(evidence).cluster.layout.partitions).toMatchObject([{ isBelowMinIsr: true }]);
+});
+
+test('a shared incident and a reproduction do not take the latest minimum for the earlier one', () => {
+  const evidence = evidenceWith('1,2', at(1, sets(1)), at(30, sets(2)));
+  const shared = readIncident(JSON.parse(writeIncident(evidence.partitions, evidence)));
+  expect(minimumsIn(shared)).toEqual([null, null, 2]);
+  expect(goalOf(defined(evidence.partitions[0]), evidence).minIsr).toEqual({
+    value: 2,
+    certain: false,
+  });
+});
