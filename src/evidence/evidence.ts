@@ -132,7 +132,7 @@ export interface PartitionState extends Sourced {
   readonly timeInherited: boolean;
   /** Neither a time nor an epoch orders this state and the one before it, which may just as well have come later. */
   readonly orderUnknown: boolean;
-  /** The topic's minimum ISR was changed, and this state ended before the latest value is first seen. */
+  /** The topic's minimum ISR was changed, and this state began before the latest value is first seen. */
   readonly predatesMinIsr?: true | undefined;
 }
 

@@ -1,7 +1,7 @@
 /** One pass over all partitions, which keeps what the views of the whole cluster need and none of the partitions. */
 import type { ClusterEvidence, PartitionEvidence } from '../evidence';
 import { incarnationsOf } from '../explain/incarnations';
-import { partitionName } from '../explain/partition';
+import { hadOtherMinIsr, partitionName } from '../explain/partition';
 import { Assignments } from './history/assignments';
 import { EFFECTS, findChanges } from './history/changes';
 import { mostImportant, type ClusterHistory } from './history/episode';
@@ -53,12 +53,14 @@ export function surveyInto(
   let unplaced = 0;
   let isShortened = false;
   let shortAtStart = 0;
+  let underOtherMinIsr = 0;
   for (const whole of partitions) {
     isShortened ||= whole.omittedStates > 0;
     writers.add(whole);
     let position: number | undefined;
     // The last one comes first, because only it has a place in the layout.
     for (const { partition, firstState } of incarnationsOf(whole).reverse()) {
+      if (hadOtherMinIsr(partition)) underOtherMinIsr += 1;
       const steps = withOfflinePeriods(partition, outages, hasOutputs);
       const assignments = new Assignments(partition, outages);
       position ??= layout.add(partition, assignments.last, lastToLead(steps)) ?? --unplaced;
@@ -100,6 +102,7 @@ export function surveyInto(
       isShortened,
       shortAtStart,
       undatedOffline,
+      underOtherMinIsr,
       loggingBrokers: writers.finish(),
       series: series.finish(),
       lastEvents: outages.lastEvents(),

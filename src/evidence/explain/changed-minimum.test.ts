@@ -31,14 +31,18 @@ function minimumsIn(evidence: Evidence) {
 
 test.each([
   ['never changed', [at(1, sets(2))], [2, 2, 2], 1],
-  ['raised before the shrink', [at(1, sets(1)), at(7, sets(2))], [2, 2, 2], 1],
-  ['raised during the shrink', [at(1, sets(1)), at(15, sets(2))], [null, 2, 2], 1],
-  ['raised after the shrink', [at(1, sets(1)), at(30, sets(2))], [null, null, 2], 0],
-  ['raised at an unknown time', [at(1, sets(1))], [null, null, 2], 0],
+  ['raised before the shrink', [at(1, sets(1)), at(7, sets(2))], [null, 2, 2], 1],
+  ['raised during the shrink', [at(1, sets(1)), at(15, sets(2))], [null, null, 2], 0],
+  ['raised after the shrink', [at(1, sets(1)), at(30, sets(2))], [null, null, null], 0],
+  ['raised at an unknown time', [at(1, sets(1))], [null, null, null], 0],
 ])('a minimum that was %s applies from then on', (_, settings, minimums, blocked) => {
   const evidence = evidenceWith('1,2', ...settings);
   expect(minimumsIn(evidence)).toEqual(minimums);
-  expect(storyIn(evidence).history.episodes[0]?.counts.belowMinIsr).toBe(blocked);
+  const { history, historyCaveats } = storyIn(evidence);
+  expect(history.episodes[0]?.counts.belowMinIsr).toBe(blocked);
+  expect(historyCaveats.join().includes('was changed for 1 partition')).toBe(
+    minimums.includes(null),
+  );
 });
 
 test('a minimum that was raised after the last change holds for the present', () => {
@@ -46,10 +50,24 @@ test('a minimum that was raised after the last change holds for the present', ()
   expect(storyIn(evidence).cluster.layout.partitions).toMatchObject([{ isBelowMinIsr: true }]);
 });
 
+test('the length of blocked writes is only a bound if the minimum was lowered in between', () => {
+  const rejected = at(
+    12,
+    'NotEnoughReplicasException: The size of the current ISR Set(1) is insufficient to satisfy the min.isr requirement of 2 for partition t-0',
+  );
+  const summaryWith = (...settings: string[]) => {
+    const evidence = evidenceWith('1,2', rejected, ...settings);
+    const { summary } = explainPartition(defined(evidence.partitions[0]), evidence);
+    return summary.find(({ text }) => text.includes('was below'))?.text;
+  };
+  expect(summaryWith()).not.toContain('at most');
+  expect(summaryWith(at(14, sets(1)), at(40, sets(2)))).toMatch(/at most .*10 s/);
+});
+
 test('a shared incident and a reproduction do not take the latest minimum for the earlier one', () => {
   const evidence = evidenceWith('1,2', at(1, sets(1)), at(30, sets(2)));
   const shared = readIncident(JSON.parse(writeIncident(evidence.partitions, evidence)));
-  expect(minimumsIn(shared)).toEqual([null, null, 2]);
+  expect(minimumsIn(shared)).toEqual([null, null, null]);
   expect(goalOf(defined(evidence.partitions[0]), evidence).minIsr).toEqual({
     value: 2,
     certain: false,

@@ -56,12 +56,17 @@ export function missingFromIsr(state: PartitionState): Brokers {
   return without(without(state.replicas, state.isr), excused);
 }
 
-/** The minimum ISR during a state. */
+/** The minimum ISR when a state began. */
 export function minIsrOf(
   state: PartitionState | undefined,
   { minIsr }: PartitionEvidence,
 ): PartitionEvidence['minIsr'] {
   return state?.predatesMinIsr === true ? null : minIsr;
+}
+
+/** Whether some change of the partition came under a minimum ISR that is unknown, because it was replaced. */
+export function hadOtherMinIsr({ minIsr, states }: PartitionEvidence): boolean {
+  return minIsr !== null && states.length > 1 && states[0]?.predatesMinIsr === true;
 }
 
 /** Whether a partition with a leader rejects acks=all writes. Since Kafka 3.7 the minimum is capped at the replicas. */

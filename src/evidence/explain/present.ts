@@ -34,7 +34,7 @@ export interface Present {
 export function presentOf(partition: PartitionEvidence): Present {
   const { lastOutput, states } = partition;
   const end = lastStateOf(partition);
-  const base = end ?? states.at(-1);
+  const base = end ?? underLatestMinIsr(states.at(-1));
   if (lastOutput === null || base === undefined) {
     return { output: null, rivals: [], last: end, worst: end, isDisputed: false };
   }
@@ -78,7 +78,7 @@ export function presentOf(partition: PartitionEvidence): Present {
 /** The last state, with the replicas and the other details that changed after it began. */
 function lastStateOf(partition: PartitionEvidence): PartitionState | null {
   const { states, facts } = partition;
-  const last = states.at(-1);
+  const last = underLatestMinIsr(states.at(-1));
   if (last === undefined) return null;
   const { replicas, addingReplicas } = lastAssignment(partition);
   let state = { ...last, replicas: replicas ?? last.replicas, addingReplicas };
@@ -96,6 +96,10 @@ function lastStateOf(partition: PartitionEvidence): PartitionState | null {
     };
   }
   return state;
+}
+
+function underLatestMinIsr(state: PartitionState | undefined): PartitionState | undefined {
+  return state?.predatesMinIsr === true ? { ...state, predatesMinIsr: undefined } : state;
 }
 
 export function mayBeOutdated({ lateOutages, hasLateTrouble }: PartitionEvidence): boolean {

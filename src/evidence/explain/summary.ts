@@ -10,7 +10,14 @@ import { incarnationsOf } from './incarnations';
 import { LESSONS, type Lesson } from './lessons';
 import { logChanges } from './messages/log-changes';
 import { logSummary as t } from './messages/log-summary';
-import { isBelowMinIsr, isFromOutput, missingFromIsr, orderedRuns, without } from './partition';
+import {
+  hadOtherMinIsr,
+  isBelowMinIsr,
+  isFromOutput,
+  missingFromIsr,
+  orderedRuns,
+  without,
+} from './partition';
 import { healthOf, presentOf } from './present';
 import { belowMinIsr, stateSentence } from './state';
 import { lengthText, msBetween } from './time';
@@ -38,12 +45,14 @@ export function summarize(
     events.filter(({ kind }) => kinds.includes(kind)).length;
   const unclean = partition.states.filter((state) => state.unclean === true).length;
   const { worst, output, last, isDisputed } = presentOf(partition);
+  const topics = incarnationsOf(partition).map((each) => each.partition);
   const doubts = [
     ...(count('gap') > 0 ? [t().gaps(count('gap'))] : []),
     ...(count('contradiction') > 0 ? [t().contradictions(count('contradiction'))] : []),
     ...(count('orderUnknown') > 0 && !isDisputed && partition.rivalOutputs.length === 0
       ? [t().orderUnknown]
       : []),
+    ...(topics.some(hadOtherMinIsr) ? [t().minIsrChanged] : []),
     ...(partition.omittedStates > 0 ? [t().omitted(number(partition.omittedStates))] : []),
   ];
   const unanswered = events.at(-1)?.kind === 'proposal' && events.at(-1)?.causes !== undefined;
@@ -55,7 +64,6 @@ export function summarize(
   const stateEvents = events.filter(({ stateIndex }) => stateIndex !== null);
   const eventOf = (state: PartitionState | undefined) =>
     state && stateEvents[partition.states.indexOf(state)];
-  const topics = incarnationsOf(partition).map((each) => each.partition);
   const past: Dated[] = [
     {
       finding: finding('bad', t().unclean(unclean), LESSONS.uncleanElection),
@@ -127,10 +135,12 @@ function outages(partition: PartitionEvidence, eventOf: EventOf): readonly Dated
     });
   }
   if (below.count > 0) {
+    // A lower minimum can have ended the period before the ISR grew.
+    const isBound = below.isBound || below.first?.predatesMinIsr === true;
     const text =
       below.ms === null
         ? t().belowMinTimes(below.count)
-        : t()[below.isBound ? 'belowMinAtMost' : 'belowMinFor'](lengthText(below.ms));
+        : t()[isBound ? 'belowMinAtMost' : 'belowMinFor'](lengthText(below.ms));
     const assumed = minIsr?.certain === false ? [t().assumesMinIsr(minIsr.value)] : [];
     findings.push({
       finding: finding('bad', paragraph([text, ...assumed]), LESSONS.minIsr),

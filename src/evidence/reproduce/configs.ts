@@ -100,9 +100,11 @@ function behaviourOf({ states, version, usesZooKeeper, usesElr }: Goal): KafkaBe
   const hasElr = usesElr === true || states.some(({ isr }) => isr?.length === 0);
   const bumpsEpoch =
     usesZooKeeper === true ||
-    states.some(({ leader, leaderEpoch }, index) => {
+    states.some(({ leader, leaderEpoch, isr }, index) => {
       const before = states[index - 1];
       if (leader === null || leaderEpoch === null) return false;
+      // Every version begins a new epoch when a reassignment ends with its new replica joining.
+      if (isr?.some((broker) => before?.isr?.includes(broker) === false) === true) return false;
       return before?.leader === leader && before.leaderEpoch === leaderEpoch - 1;
     });
   const guessed = bumpsEpoch && !hasElr ? '2.7' : keepsLastMember ? '4.0' : '4.4';

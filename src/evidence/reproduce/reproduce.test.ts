@@ -20,6 +20,15 @@ function goal(text: string, more: Partial<Goal> = {}): Goal {
   return { replicas: [1, 2, 3], states: states(text), lagTimeMs: 4_000, ...more };
 }
 
+it.each([
+  ['a shrink', '1@0{1,2,3} 1@1{1,2}', 'Kafka 2.7'],
+  ['a reassignment', '1@0{1,2,3} 1@1{1,2,4}', 'Kafka 4.4'],
+])('%s that begins a leader epoch, as in %s, is run as %s', (_, text, version) => {
+  const last = defined(states(text).at(-1)).isr ?? [];
+  const wanted = withLast(goal(text), { replicas: last.length === 3 ? last : null });
+  expect(reproduced(wanted).assumed).toContain(version);
+});
+
 function withLast(base: Goal, more: Partial<Target>): Goal {
   return { ...base, states: base.states.with(-1, { ...defined(base.states.at(-1)), ...more }) };
 }

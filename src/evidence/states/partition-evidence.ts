@@ -79,12 +79,9 @@ export function partitionEvidence(
   };
 }
 
-/** The last state is never marked, so that advice on the present keeps the latest minimum. */
 function predating(states: readonly PartitionState[], minIsrSince: number): PartitionState[] {
-  const inForce = states.findLastIndex(({ time }) => time !== null && time <= minIsrSince);
-  return states.map((state, index) =>
-    index < inForce ? { ...state, predatesMinIsr: true } : state,
-  );
+  const last = states.findLastIndex(({ time }) => time !== null && time < minIsrSince);
+  return states.map((state, index) => (index <= last ? { ...state, predatesMinIsr: true } : state));
 }
 
 function logHistory(

@@ -95,17 +95,18 @@ function scopeOf({ brokers, layout }: Cluster, series: readonly Point[], zones: 
   const [from, to] = [series[0], series.at(-1)].map((point) => point && timeParts(point.time));
   const isShort = (series.at(-1)?.time ?? 0) - (series[0]?.time ?? 0) < 60_000;
   const shown = (clock: string): string => clock.slice(0, isShort ? 8 : 5);
+  function periodOf(first: ReturnType<typeof timeParts>, last: typeof first): string {
+    const [start, end] = [
+      `${first.date} ${shown(first.clock)}`,
+      `${last.date} ${shown(last.clock)}`,
+    ];
+    if (start === end) return start;
+    return t().period(start, first.date === last.date ? shown(last.clock) : end);
+  }
   return [
     zoneCount > 0 ? t().brokersInZones(brokers.length, zoneCount) : t().brokers(brokers.length),
     t().partitions(layout.partitions.length),
-    ...(from && to
-      ? [
-          t().period(
-            `${from.date} ${shown(from.clock)}`,
-            to.date === from.date ? shown(to.clock) : `${to.date} ${shown(to.clock)}`,
-          ),
-        ]
-      : []),
+    ...(from && to ? [periodOf(from, to)] : []),
   ].join(' · ');
 }
 
@@ -124,6 +125,7 @@ function historyCaveatsOf({ evidence, brokers }: Cluster, history: ClusterHistor
       : []),
     ...(history.shortAtStart > 0 ? [t().shortAtStart(history.shortAtStart)] : []),
     ...(history.undatedOffline > 0 ? [t().undatedOffline(history.undatedOffline)] : []),
+    ...(history.underOtherMinIsr > 0 ? [t().minIsrChanged(history.underOtherMinIsr)] : []),
     ...(history.isShortened ? [t().shortened] : []),
   ];
 }

@@ -74,6 +74,8 @@ export const clusterHeadline = messages('cluster-headline', {
     `${counted(count, 'partition is', 'partitions are')} already under-replicated when first logged, so an outage may be missing or counted too low. Add controller.log and earlier logs.`,
   onlyInLogs: (partitions: string) =>
     `Only the logs mention ${partitions}. Ignore the findings about a topic that was deleted.`,
+  minIsrChanged: (count: number) =>
+    `min.insync.replicas was changed for ${counted(count, 'partition')}, so writes may have been blocked at other times than shown.`,
   undatedOffline: (count: number) =>
     `${counted(count, 'partition')} may have gone offline earlier than shown, because a broker that is down logs nothing. Add controller.log.`,
   shortened: 'Some partitions keep only their latest states, so the counts may be too low.',
