@@ -11,6 +11,9 @@ import { explainPartition } from './explain';
 const sets = (value: number) =>
   `[QuorumController id=9] Replayed ConfigRecord for ConfigResource(type=TOPIC, name='t') which set configuration min.insync.replicas to ${value}`;
 
+const setsDefault = (value: number) => sets(value).replace("TOPIC, name='t'", "BROKER, name=''");
+const TOPIC_RECORD = '[QuorumController id=9] Replayed TopicRecord for topic t with topic ID a.';
+
 /** The ISR has one member from second 10 to 20. The output, an hour later, has a minimum of 2. */
 function evidenceWith(lastIsr: string, ...settings: string[]) {
   const log = [
@@ -30,6 +33,15 @@ function minimumsIn(evidence: Evidence) {
 }
 
 test.each([
+  ['first set after the shrink', [at(30, sets(2))], [null, null, null], 0],
+  ['only replayed after the shrink', [at(29, TOPIC_RECORD), at(30, sets(2))], [2, 2, 2], 1],
+  ['set before the shrink and again after it', [at(1, sets(2)), at(30, sets(2))], [2, 2, 2], 1],
+  [
+    'inherited from a default that changed',
+    [at(1, setsDefault(1)), at(30, setsDefault(2))],
+    [null, null, null],
+    0,
+  ],
   ['never changed', [at(1, sets(2))], [2, 2, 2], 1],
   ['raised before the shrink', [at(1, sets(1)), at(7, sets(2))], [null, 2, 2], 1],
   ['raised during the shrink', [at(1, sets(1)), at(15, sets(2))], [null, null, 2], 0],
@@ -40,7 +52,7 @@ test.each([
   expect(minimumsIn(evidence)).toEqual(minimums);
   const { history, historyCaveats } = storyIn(evidence);
   expect(history.episodes[0]?.counts.belowMinIsr).toBe(blocked);
-  expect(historyCaveats.join().includes('was changed for 1 partition')).toBe(
+  expect(historyCaveats.join().includes('may have changed for 1 partition')).toBe(
     minimums.includes(null),
   );
 });
@@ -48,6 +60,14 @@ test.each([
 test('a minimum that was raised after the last change holds for the present', () => {
   const evidence = evidenceWith('1', at(1, sets(1)), at(30, sets(2)));
   expect(storyIn(evidence).cluster.layout.partitions).toMatchObject([{ isBelowMinIsr: true }]);
+});
+
+test('a minimum that was lowered after the last change ends its blocked writes', () => {
+  const marked = at(20, updated(1, '1,2 (under-min-isr)', 3).replace('  and', ' and'));
+  const isBlockedWith = (...settings: string[]) =>
+    storyIn(evidenceWith('1,2', marked, ...settings)).cluster.layout.partitions[0]?.isBelowMinIsr;
+  expect(isBlockedWith()).toBe(true);
+  expect(isBlockedWith(at(1, sets(3)), at(30, sets(2)))).toBe(false);
 });
 
 test('the length of blocked writes is only a bound if the minimum was lowered in between', () => {
@@ -68,8 +88,5 @@ test('a shared incident and a reproduction do not take the latest minimum for th
   const evidence = evidenceWith('1,2', at(1, sets(1)), at(30, sets(2)));
   const shared = readIncident(JSON.parse(writeIncident(evidence.partitions, evidence)));
   expect(minimumsIn(shared)).toEqual([null, null, null]);
-  expect(goalOf(defined(evidence.partitions[0]), evidence).minIsr).toEqual({
-    value: 2,
-    certain: false,
-  });
+  expect(goalOf(defined(evidence.partitions[0]), evidence).minIsr).toBeNull();
 });

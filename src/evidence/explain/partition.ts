@@ -64,9 +64,13 @@ export function minIsrOf(
   return state?.predatesMinIsr === true ? null : minIsr;
 }
 
-/** Whether some change of the partition came under a minimum ISR that is unknown, because it was replaced. */
-export function hadOtherMinIsr({ minIsr, states }: PartitionEvidence): boolean {
-  return minIsr !== null && states.length > 1 && states[0]?.predatesMinIsr === true;
+/** Whether the ISR may have lacked a replica under a minimum that has been replaced since. */
+export function hadOtherMinIsr({ minIsr, states, replicas }: PartitionEvidence): boolean {
+  const mayBeShort = (state: PartitionState): boolean =>
+    (state.isr?.length ?? 0) < ((state.replicas ?? replicas)?.length ?? Infinity);
+  return (
+    minIsr !== null && states.some((state) => state.predatesMinIsr === true && mayBeShort(state))
+  );
 }
 
 /** Whether a partition with a leader rejects acks=all writes. Since Kafka 3.7 the minimum is capped at the replicas. */

@@ -98,8 +98,11 @@ function lastStateOf(partition: PartitionEvidence): PartitionState | null {
   return state;
 }
 
+/** A line's mark of too small an ISR may be from before the minimum changed. */
 function underLatestMinIsr(state: PartitionState | undefined): PartitionState | undefined {
-  return state?.predatesMinIsr === true ? { ...state, predatesMinIsr: undefined } : state;
+  return state?.predatesMinIsr === true
+    ? { ...state, predatesMinIsr: undefined, underMinIsr: null }
+    : state;
 }
 
 export function mayBeOutdated({ lateOutages, hasLateTrouble }: PartitionEvidence): boolean {

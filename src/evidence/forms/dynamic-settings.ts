@@ -11,8 +11,12 @@ const CREATED = sticky`Created log for partition \[?(${TOPIC})[-,]\d+\]? in `;
 const REPLAYED = sticky`Replayed ConfigRecord for ConfigResource\(type=(?:TOPIC, name='(${TOPIC})'|BROKER)`;
 const ZOOKEEPER_TOOL = sticky`Configs for topic '(${TOPIC})' are`;
 
+/** A setting this soon after a topic's record is part of its creation, or of what a controller replays as it starts. */
+const REPLAY_MS = 10_000;
+
 /** Log lines that list a topic's settings, or those set at run time. The first group of a pattern is the topic. */
 export const dynamicSettings: Family = (findings, line) => {
+  let topicRecordAt = -Infinity;
   const reader =
     (pattern: RegExp, form: LineForm, origin: Origin = 'other'): LineReader =>
     (text, at) => {
@@ -21,8 +25,10 @@ export const dynamicSettings: Family = (findings, line) => {
       const topic = match[1] ?? null;
       const source = topic === null ? 'dynamic' : 'topic';
       const settings = settingsIn(text.slice(at));
+      const isChange =
+        pattern === REPLAYED && topic !== null && (line.time ?? 0) > topicRecordAt + REPLAY_MS;
       for (const [key, value] of settings) {
-        findings.setting({ key, value, source, topic, origin }, form, line);
+        findings.setting({ key, value, source, topic, origin, isChange }, form, line);
       }
       return settings.length > 0;
     };
@@ -34,6 +40,10 @@ export const dynamicSettings: Family = (findings, line) => {
     'Created log for'(text, at) {
       readCreatedLog(findings, line, at);
       return readCreated(text, at);
+    },
+    'Replayed TopicRecord'() {
+      topicRecordAt = line.time ?? topicRecordAt;
+      return false;
     },
     'Replayed ConfigRecord': reader(REPLAYED, 'controllerConfig'),
     'Configs for topic': reader(ZOOKEEPER_TOOL, 'setting', 'tool'),

@@ -6,6 +6,7 @@ import {
   type PartitionEvidence,
   type PartitionState,
 } from '../evidence';
+import { hadOtherMinIsr } from '../explain/partition';
 import { msBetween } from '../explain/time';
 
 /** How a broker left the ISR: by the leader's shrink, by fencing, or by a controlled shutdown. */
@@ -58,7 +59,8 @@ const UNKNOWN_STAY_MS = 30_000;
 const LONG_STAYS = 3;
 
 export function goalOf(partition: PartitionEvidence, cluster: ClusterEvidence): Goal {
-  const { minIsr, uncleanElection, states } = partition;
+  const { uncleanElection, states } = partition;
+  const minIsr = hadOtherMinIsr(partition) ? null : partition.minIsr;
   const { lagTimeMs, version } = cluster.settings;
   const shrinks = shrinksOf(partition);
   const stays = staysOf(partition);
@@ -83,10 +85,7 @@ export function goalOf(partition: PartitionEvidence, cluster: ClusterEvidence): 
         lastsMs: stays.get(index) ?? 0,
       };
     }),
-    minIsr: minIsr && {
-      value: minIsr.value,
-      certain: minIsr.certain && states[0]?.predatesMinIsr !== true,
-    },
+    minIsr: minIsr && { value: minIsr.value, certain: minIsr.certain },
     uncleanElection: uncleanElection && {
       value: uncleanElection.value,
       certain: uncleanElection.certain,

@@ -29,6 +29,7 @@ export interface FoundSetting {
   readonly source: SettingSource;
   readonly topic: string | null;
   readonly origin?: Origin;
+  readonly isChange?: boolean;
 }
 
 interface Entry extends Mention {
@@ -56,7 +57,7 @@ export class Settings {
   }
 
   add(
-    { key, value: printed, source, topic, origin = 'other' }: FoundSetting,
+    { key, value: printed, source, topic, origin = 'other', isChange = false }: FoundSetting,
     form: LineForm,
     line: Line,
   ): void {
@@ -67,7 +68,17 @@ export class Settings {
     const time = line.time === null ? null : Math.floor(line.time);
     const isUndated = origin === 'command' || (origin === 'tool' && hasTimeOfLog(line));
     const moment = momentOf(isUndated ? { ...line, time: null } : line);
-    const entry = { value, origin, moment, isDisputed: false, form, file, line: number, time };
+    const entry = {
+      value,
+      origin,
+      moment,
+      isChange,
+      isDisputed: false,
+      form,
+      file,
+      line: number,
+      time,
+    };
     if (source !== 'static') this.values.add(idOf(key, 'topic', topic), entry);
     else if (time === null) this.configurationFile = file;
     if (printed === null) {
@@ -101,11 +112,12 @@ export class Settings {
     return this.resolve('minIsr', topic, Number);
   }
 
-  /** From when the topic's minimum ISR is known to hold, if it had another one before. */
+  /** From when the topic's minimum ISR is known to hold, if it or the cluster's default was changed to that value. */
   minIsrSince(topic: string, minIsr: Setting<number> | null): number | null {
-    return (
-      minIsr && this.values.replacedOthersAt(idOf('minIsr', 'topic', topic), `${minIsr.value}`)
-    );
+    if (minIsr === null) return null;
+    const changedAt = (scope: string | null) =>
+      this.values.changedAt(idOf('minIsr', 'topic', scope), `${minIsr.value}`);
+    return changedAt(topic) ?? changedAt(null);
   }
 
   uncleanElection(topic: string | null): Setting<boolean> | null {

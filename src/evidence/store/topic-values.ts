@@ -11,11 +11,15 @@ export interface Mention {
   readonly value: string;
   readonly origin: Origin;
   readonly moment: Moment;
+  /** The line shows that the value was set then, and not just that it held. */
+  readonly isChange: boolean;
 }
 
 /** When each value of a topic's setting was last mentioned, so that a newer output can settle a disagreement. */
 export class TopicValues<Entry extends Mention> {
   private readonly mentions = new Map<string, Entry[]>();
+  /** The earliest mention of each value that has several. */
+  private readonly firstMentions = new Map<string, Mention[]>();
 
   constructor(private readonly isInOrder: boolean) {}
 
@@ -35,7 +39,11 @@ export class TopicValues<Entry extends Mention> {
     );
     if (alike === undefined) {
       if (all.length < MENTIONS_PER_SETTING) all.push(entry);
-    } else if ((alike.moment.time ?? 0) <= (time ?? 0)) all[all.indexOf(alike)] = entry;
+      return;
+    }
+    const isLater = (alike.moment.time ?? 0) <= (time ?? 0);
+    if (isLater) all[all.indexOf(alike)] = entry;
+    if (time !== null) this.keepIfFirst(id, isLater ? alike : entry);
   }
 
   /** The value from a tool that is newer than every mention of another value. */
@@ -47,17 +55,17 @@ export class TopicValues<Entry extends Mention> {
     );
   }
 
-  /** When the value is first mentioned after every other one. Null if there is no other, or a time is missing. */
-  replacedOthersAt(id: string, value: string): number | null {
-    const all = (this.mentions.get(id) ?? []).filter(({ origin }) => origin !== 'command');
-    const others = all.filter((each) => each.value !== value);
-    if (others.length === 0) return null;
-    const times = all.flatMap(({ value: own, moment }) =>
-      own === value && others.every((other) => isProvenBefore(other.moment, moment))
-        ? (moment.time ?? [])
-        : [],
+  /** When the value is first mentioned after every other one. Null unless dated lines show that it replaced another. */
+  changedAt(id: string, value: string): number | null {
+    const all = [...(this.mentions.get(id) ?? []), ...(this.firstMentions.get(id) ?? [])].filter(
+      ({ origin, moment }) => origin !== 'command' && moment.time !== null,
     );
-    return times.length === 0 ? null : Math.min(...times);
+    const others = all.filter((each) => each.value !== value);
+    const [first] = all
+      .filter((each) => each.value === value)
+      .filter(({ moment }) => others.every((other) => isProvenBefore(other.moment, moment)))
+      .sort((one, other) => (one.moment.time ?? 0) - (other.moment.time ?? 0));
+    return first !== undefined && (first.isChange || others.length > 0) ? first.moment.time : null;
   }
 
   hasCommand(id: string): boolean {
@@ -69,6 +77,14 @@ export class TopicValues<Entry extends Mention> {
     return (this.mentions.get(id) ?? []).every(
       (other) => other.origin !== 'command' || this.stands(entry, other),
     );
+  }
+
+  private keepIfFirst(id: string, mention: Mention): void {
+    const firsts = this.firstMentions.get(id);
+    const known = firsts?.find(({ value }) => value === mention.value);
+    if (firsts === undefined) this.firstMentions.set(detach(id), [mention]);
+    else if (known === undefined) firsts.push(mention);
+    else if (isProvenBefore(mention.moment, known.moment)) firsts[firsts.indexOf(known)] = mention;
   }
 
   private stands({ value, moment }: Entry, other: Entry): boolean {

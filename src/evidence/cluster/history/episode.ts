@@ -55,7 +55,7 @@ export interface ClusterHistory {
   readonly shortAtStart: number;
   /** How many partitions may have gone offline earlier than any line shows. */
   readonly undatedOffline: number;
-  /** How many partitions changed under a minimum ISR that is not the latest. */
+  /** How many partitions may have lacked a replica under a minimum ISR that is not the latest. */
   readonly underOtherMinIsr: number;
   /** The brokers whose state-change.log gives a state. Empty if a dump or a controller's lines cover all brokers. */
   readonly loggingBrokers: Brokers;

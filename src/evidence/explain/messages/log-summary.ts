@@ -63,8 +63,7 @@ export const logSummary = messages('log-summary', {
     `The last describe or kcat output shows ${output}, but the other lines end with ${other}. Either may be newer, so the worse one counts as last seen.`,
   shortLeader: (leader: number) => `leader ${leader}`,
   shortNoLeader: 'no leader',
-  minIsrChanged:
-    'min.insync.replicas was changed, so writes may have been blocked at other times than shown.',
+  minIsrChanged: 'min.insync.replicas may have changed, so this summary can omit blocked writes.',
   deleted: 'The topic was deleted.',
   recreated: 'The topic was deleted and created again.',
   reassignmentCompleted: 'A reassignment completed.',

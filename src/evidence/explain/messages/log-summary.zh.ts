@@ -47,7 +47,7 @@ export const logSummary: Translation<typeof english> = {
     `最后一份 describe 或 kcat 输出显示 ${output}，而其他日志行最后显示 ${other}。两者都可能更新，因此以较差的一个作为最后的状态。`,
   shortLeader: (leader) => `leader 为 ${leader}`,
   shortNoLeader: '没有 leader',
-  minIsrChanged: 'min.insync.replicas 被修改过，因此写入被阻止的时间可能与显示的不同。',
+  minIsrChanged: 'min.insync.replicas 可能被修改过，因此摘要可能遗漏被阻止的写入。',
   deleted: '该主题已被删除。',
   recreated: '该主题被删除后又重新创建。',
   reassignmentCompleted: '一次副本重新分配已完成。',

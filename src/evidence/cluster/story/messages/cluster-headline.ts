@@ -75,7 +75,7 @@ export const clusterHeadline = messages('cluster-headline', {
   onlyInLogs: (partitions: string) =>
     `Only the logs mention ${partitions}. Ignore the findings about a topic that was deleted.`,
   minIsrChanged: (count: number) =>
-    `min.insync.replicas was changed for ${counted(count, 'partition')}, so writes may have been blocked at other times than shown.`,
+    `min.insync.replicas may have changed for ${counted(count, 'partition')}, so the episodes can omit blocked writes.`,
   undatedOffline: (count: number) =>
     `${counted(count, 'partition')} may have gone offline earlier than shown, because a broker that is down logs nothing. Add controller.log.`,
   shortened: 'Some partitions keep only their latest states, so the counts may be too low.',

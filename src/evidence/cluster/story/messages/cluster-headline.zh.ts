@@ -58,7 +58,7 @@ export const clusterHeadline: Translation<typeof english> = {
   onlyInLogs: (partitions) =>
     `只有日志提到了 ${partitions}。如果该主题已被删除，请忽略有关它的结论。`,
   minIsrChanged: (count) =>
-    `${number(count)} 个分区的 min.insync.replicas 被修改过，因此写入被阻止的时间可能与显示的不同。`,
+    `${number(count)} 个分区的 min.insync.replicas 可能被修改过，因此事件中可能遗漏被阻止的写入。`,
   undatedOffline: (count) =>
     `${number(count)} 个分区实际离线的时间可能比显示的更早，因为宕机的 broker 不会写日志。请添加 controller.log。`,
   shortened: '部分分区只保留了最近的状态，因此图表和事件中的数量可能偏少。',
