@@ -8,7 +8,7 @@ import { at, described, updated } from '../testing/short-states';
 import { storyIn } from '../testing/story-of';
 import { explainPartition } from './explain';
 
-const sets = (value: number) =>
+const sets = (value: number | null) =>
   `[QuorumController id=9] Replayed ConfigRecord for ConfigResource(type=TOPIC, name='t') which set configuration min.insync.replicas to ${value}`;
 
 const setsDefault = (value: number) => sets(value).replace("TOPIC, name='t'", "BROKER, name=''");
@@ -35,6 +35,13 @@ function minimumsIn(evidence: Evidence) {
 test.each([
   ['first set after the shrink', [at(30, sets(2))], [null, null, null], 0],
   ['only replayed after the shrink', [at(29, TOPIC_RECORD), at(30, sets(2))], [2, 2, 2], 1],
+  [
+    'set just after another topic’s creation',
+    [at(29, TOPIC_RECORD.replace('topic t', 'topic u')), at(30, sets(2))],
+    [null, null, null],
+    0,
+  ],
+  ['removed after the shrink', [at(30, sets(null))], [null, null, null], 0],
   ['set before the shrink and again after it', [at(1, sets(2)), at(30, sets(2))], [2, 2, 2], 1],
   [
     'inherited from a default that changed',

@@ -73,7 +73,16 @@ export const describeOutput: Family = (findings, line) => {
       findings.saw('describeHeader');
       findings.outputs.header('describeRow', topic, numberOrNull(count), line);
       if (topicId !== undefined) findings.describeTopic(topicId, topic);
-      for (const [key, value] of settingsIn(restOf(text, at))) {
+      const rest = restOf(text, at);
+      const settings = settingsIn(rest);
+      // Older tools can list only the topic's own settings, and print no id.
+      if (
+        topicId !== undefined &&
+        rest.includes('Configs:') &&
+        settings.every(([key]) => key !== 'minIsr')
+      )
+        findings.settings.lacksMinIsr(topic, 'header', line);
+      for (const [key, value] of settings) {
         findings.setting(
           { key, value, source: 'topic', topic, origin: 'tool' },
           'describeHeader',

@@ -1,6 +1,8 @@
 import type { LineForm } from '../evidence';
-import type { Origin } from '../store/topic-values';
-import { settingsIn } from './known-settings';
+import { LIMITS } from '../limits';
+import type { FoundSetting } from '../store/settings';
+import { detach } from '../text/detach';
+import { keyOfSetting, settingsIn } from './known-settings';
 import type { Family, LineReader } from './family';
 import { matchAt, sticky, TOPIC } from './patterns';
 import { readCreatedLog } from './replica-paths';
@@ -9,30 +11,42 @@ const UPDATED = sticky`(?<=Updating (?:topic (${TOPIC})|broker \d+) )with new co
 const CLUSTER = sticky`Updating cluster configuration`;
 const CREATED = sticky`Created log for partition \[?(${TOPIC})[-,]\d+\]? in `;
 const REPLAYED = sticky`Replayed ConfigRecord for ConfigResource\(type=(?:TOPIC, name='(${TOPIC})'|BROKER)`;
+const REMOVED = /which set configuration ([\w.]{1,100}) to null\b/;
+const TOPIC_RECORD = sticky`Replayed TopicRecord for topic (${TOPIC}) `;
 const ZOOKEEPER_TOOL = sticky`Configs for topic '(${TOPIC})' are`;
 
-/** A setting this soon after a topic's record is part of its creation, or of what a controller replays as it starts. */
+/** A setting this soon after topic records is part of its topic's creation, or of what a controller replays as it starts. */
 const REPLAY_MS = 10_000;
 
 /** Log lines that list a topic's settings, or those set at run time. The first group of a pattern is the topic. */
 export const dynamicSettings: Family = (findings, line) => {
-  let topicRecordAt = -Infinity;
+  /** The topics of the latest run of topic records, and when it ended. */
+  const recorded = new Set<string>();
+  let recordedAt = -Infinity;
+
   const reader =
-    (pattern: RegExp, form: LineForm, origin: Origin = 'other'): LineReader =>
+    (
+      pattern: RegExp,
+      form: LineForm,
+      extras: (topic: string | null) => Pick<FoundSetting, 'origin' | 'isChange'> = () => ({}),
+    ): LineReader =>
     (text, at) => {
       const match = matchAt(pattern, text, at);
       if (match === null) return false;
       const topic = match[1] ?? null;
       const source = topic === null ? 'dynamic' : 'topic';
-      const settings = settingsIn(text.slice(at));
-      const isChange =
-        pattern === REPLAYED && topic !== null && (line.time ?? 0) > topicRecordAt + REPLAY_MS;
+      const rest = text.slice(at);
+      const removed = pattern === REPLAYED ? keyOfSetting(REMOVED.exec(rest)?.[1] ?? '') : null;
+      const settings = removed === null ? settingsIn(rest) : [[removed, null] as const];
       for (const [key, value] of settings) {
-        findings.setting({ key, value, source, topic, origin, isChange }, form, line);
+        findings.setting({ key, value, source, topic, ...extras(topic) }, form, line);
       }
+      if (pattern === UPDATED && topic !== null && settings.every(([key]) => key !== 'minIsr'))
+        findings.settings.lacksMinIsr(topic, 'overrides', line);
       return settings.length > 0;
     };
 
+  const isRecent = (): boolean => (line.time ?? 0) <= recordedAt + REPLAY_MS;
   const readCreated = reader(CREATED, 'setting');
   return {
     'with new configuration': reader(UPDATED, 'setting'),
@@ -41,11 +55,17 @@ export const dynamicSettings: Family = (findings, line) => {
       readCreatedLog(findings, line, at);
       return readCreated(text, at);
     },
-    'Replayed TopicRecord'() {
-      topicRecordAt = line.time ?? topicRecordAt;
+    'Replayed TopicRecord'(text, at) {
+      const [, topic] = matchAt(TOPIC_RECORD, text, at) ?? [];
+      if (topic === undefined || line.time === null) return false;
+      if (!isRecent()) recorded.clear();
+      if (recorded.size < LIMITS.partitions) recorded.add(detach(topic));
+      recordedAt = line.time;
       return false;
     },
-    'Replayed ConfigRecord': reader(REPLAYED, 'controllerConfig'),
-    'Configs for topic': reader(ZOOKEEPER_TOOL, 'setting', 'tool'),
+    'Replayed ConfigRecord': reader(REPLAYED, 'controllerConfig', (topic) => ({
+      isChange: topic !== null && !(isRecent() && recorded.has(topic)),
+    })),
+    'Configs for topic': reader(ZOOKEEPER_TOOL, 'setting', () => ({ origin: 'tool' })),
   };
 };

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { readEvidence } from '../read-evidence';
 import { filesOfSample } from '../testing/sample-files';
 import { at, record, row } from '../testing/short-states';
@@ -92,6 +92,54 @@ test('a deleted topic setting no longer applies', () => {
   const config = { resourceType: 2, resourceName: 't', name: 'min.insync.replicas' };
   const [set, deleted] = ['2', null].map((value) => record(1, 'CONFIG', { ...config, value }));
   expect(minIsrIn(set ?? '', deleted ?? '')).toBeNull();
+});
+
+describe('a minimum that was removed from the topic', () => {
+  const sets = (second: number, value: number | null) =>
+    at(
+      second,
+      `Replayed ConfigRecord for ConfigResource(type=TOPIC, name='t') which set configuration min.insync.replicas to ${value}`,
+    );
+  const updates = (second: number, list: string) =>
+    at(second, `Updating topic t with new configuration : ${list}`);
+  const header = (minute: number, configs: string) =>
+    `2025-03-04 10:${minute}:00\nTopic: t\tTopicId: ${'a'.repeat(22)}\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: ${configs}`;
+  const enforced = at(
+    1,
+    'Number of insync replicas for partition t-0 is [1], below required minimum [2]',
+  );
+
+  test.each([
+    ['a record sets it to null', [sets(1, 1), sets(2, null)], undefined],
+    ['that record follows a rejected write', [enforced, sets(2, null)], undefined],
+    [
+      'that record follows an output',
+      [header(10, 'min.insync.replicas=3'), sets(2, null)],
+      undefined,
+    ],
+    ['a broker lists the other settings', [sets(1, 3), updates(2, 'retention.ms -> 5')], undefined],
+    ['a later header lacks it', [sets(1, 3), header(20, 'retention.ms=5')], undefined],
+    [
+      'a later header has an inherited one',
+      [sets(1, 3), sets(2, null), header(20, 'min.insync.replicas=2')],
+      2,
+    ],
+    ['it is set again', [sets(1, 3), sets(2, null), sets(3, 3)], 3],
+    ['only an earlier header lacks it', [header(10, ''), sets(1, 3)], 3],
+    [
+      'a later header omits only the default',
+      [header(10, 'min.insync.replicas=1'), header(20, '')],
+      1,
+    ],
+    ['an inherited one was applied', [enforced, updates(2, ''), header(20, '')], 2],
+  ])('if %s, in any order of the files', (_, texts, value) => {
+    const files = [...texts, row(1, '1')].map((text, index) => ({
+      name: `${index}`,
+      text: `${text}\n`,
+    }));
+    for (const input of [files, files.toReversed()])
+      expect(readEvidence(input).partitions.map(({ minIsr }) => minIsr?.value)).toEqual([value]);
+  });
 });
 
 test('the topic’s value beats what the recorded brokers print, and the controller’s lag time is ignored', () => {

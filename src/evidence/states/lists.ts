@@ -22,8 +22,8 @@ export const NO_LISTS: Readonly<Lists> = {
 };
 
 /** The lists of a later line that may not have held when the state began: those of a reassignment, and offline replicas. */
-export function newsIn(later: Details<Brokers>, state: Lists): (keyof Lists)[] {
-  const isReassigning = ({ addingReplicas, removingReplicas }: Details<Brokers> | Lists): boolean =>
+export function newsIn(later: Details, state: Lists): (keyof Lists)[] {
+  const isReassigning = ({ addingReplicas, removingReplicas }: Details | Lists): boolean =>
     Boolean(addingReplicas?.length) || Boolean(removingReplicas?.length);
   const hasBegun = isReassigning(later) && !isReassigning(state);
   return [

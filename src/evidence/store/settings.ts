@@ -4,7 +4,7 @@ import { LIMITS } from '../limits';
 import { detach } from '../text/detach';
 import { Configurations } from './configurations';
 import { hasTimeOfLog, momentOf } from './moment';
-import { TopicValues, type Mention, type Origin } from './topic-values';
+import { TopicValues, type Listing, type Mention, type Origin } from './topic-values';
 
 export const SETTING_NAMES = {
   minIsr: 'min.insync.replicas',
@@ -82,7 +82,9 @@ export class Settings {
     if (source !== 'static') this.values.add(idOf(key, 'topic', topic), entry);
     else if (time === null) this.configurationFile = file;
     if (printed === null) {
-      if (origin !== 'command') this.entries.delete(id);
+      // A controller's log can be read before or after the lines that its removal outdates.
+      if (origin !== 'command' && (form !== 'controllerConfig' || time === null))
+        this.entries.delete(id);
       return;
     }
     const old = this.entries.get(id);
@@ -92,6 +94,12 @@ export class Settings {
     const isDisputed = old !== undefined && (old.isDisputed || !overrides);
     const isOlder = old !== undefined && time !== null && time < (old.time ?? 0);
     this.entries.set(detach(id), { ...(isOlder ? old : entry), isDisputed });
+  }
+
+  /** Notes a complete list of a topic's settings that has no minimum ISR. */
+  lacksMinIsr(topic: string, listing: Listing, line: Line): void {
+    if (!hasTimeOfLog(line))
+      this.values.addAbsence(idOf('minIsr', 'topic', topic), listing, momentOf(line));
   }
 
   endFile(): void {
@@ -117,11 +125,29 @@ export class Settings {
     if (minIsr === null) return null;
     const changedAt = (scope: string | null) =>
       this.values.changedAt(idOf('minIsr', 'topic', scope), `${minIsr.value}`);
-    return changedAt(topic) ?? changedAt(null);
+    const override = this.entries.get(idOf('minIsr', 'topic', topic));
+    const removedAt = override && this.removedAt('minIsr', 'topic', topic, override);
+    return changedAt(topic) ?? removedAt ?? changedAt(null);
   }
 
   uncleanElection(topic: string | null): Setting<boolean> | null {
     return this.resolve('uncleanElection', topic, (value) => value === 'true');
+  }
+
+  private removedAt(
+    key: SettingKey,
+    source: SettingSource,
+    topic: string | null,
+    { value, origin }: Entry,
+  ): number | null {
+    if (source === 'static') return null;
+    // An applied or described value may be inherited, and a header omits Kafka's default of 1.
+    const listings: Listing[] = [
+      ...(source === 'topic' && origin !== 'tool' ? (['overrides'] as const) : []),
+      ...(source === 'topic' && value !== '1' ? (['header'] as const) : []),
+    ];
+    const id = idOf(key, 'topic', source === 'dynamic' ? null : topic);
+    return this.values.removedAt(id, value, listings);
   }
 
   /** A line of a configuration file may be overridden, ignored by the image, or meant for another topic. */
@@ -156,6 +182,7 @@ export class Settings {
             ? this.inScope(stored, key, topic)
             : stored;
       if (entry === undefined || (source === 'enforced' && isReplaced(entry))) continue;
+      if (this.removedAt(key, source, topic, entry) !== null) continue;
       const dependsOnCommand =
         (settled === undefined && this.values.hasCommand(id)) ||
         !this.values.outlastsCommands(settled ?? entry, idOf(key, 'topic', null));

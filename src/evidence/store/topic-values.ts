@@ -7,6 +7,9 @@ const MENTIONS_PER_SETTING = 32;
 /** A tool's output shows the value in force. A command may have failed, or may have been undone. */
 export type Origin = 'tool' | 'command' | 'other';
 
+/** A broker logs only a topic's own settings. A describe header also has the inherited ones, except Kafka's defaults. */
+export type Listing = 'overrides' | 'header';
+
 export interface Mention {
   readonly value: string;
   readonly origin: Origin;
@@ -20,6 +23,8 @@ export class TopicValues<Entry extends Mention> {
   private readonly mentions = new Map<string, Entry[]>();
   /** The earliest mention of each value that has several. */
   private readonly firstMentions = new Map<string, Mention[]>();
+  /** When each kind of listing last lacked the setting. */
+  private readonly absences = new Map<string, Partial<Record<Listing, Moment>>>();
 
   constructor(private readonly isInOrder: boolean) {}
 
@@ -44,6 +49,27 @@ export class TopicValues<Entry extends Mention> {
     const isLater = (alike.moment.time ?? 0) <= (time ?? 0);
     if (isLater) all[all.indexOf(alike)] = entry;
     if (time !== null) this.keepIfFirst(id, isLater ? alike : entry);
+  }
+
+  addAbsence(id: string, listing: Listing, moment: Moment): void {
+    const known = this.absences.get(id);
+    const last = known?.[listing];
+    if (moment.time === null || (last !== undefined && !isProvenBefore(last, moment))) return;
+    if (known !== undefined) known[listing] = moment;
+    else if (this.absences.size < LIMITS.partitions)
+      this.absences.set(detach(id), { [listing]: moment });
+  }
+
+  /** The time of a removal, or of one of these listings without the setting, that follows every mention of the value. */
+  removedAt(id: string, value: string, listings: readonly Listing[]): number | null {
+    const all = (this.mentions.get(id) ?? []).filter(({ origin }) => origin !== 'command');
+    const own = all.filter((each) => each.value === value);
+    const ends = [
+      ...all.flatMap((each) => (each.value === '' ? each.moment : [])),
+      ...listings.flatMap((listing) => this.absences.get(id)?.[listing] ?? []),
+    ];
+    const isAfterAll = (end: Moment) => own.every(({ moment }) => isProvenBefore(moment, end));
+    return own.length === 0 ? null : (ends.find(isAfterAll)?.time ?? null);
   }
 
   /** The value from a tool that is newer than every mention of another value. */
