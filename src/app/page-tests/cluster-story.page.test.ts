@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { clusterText, topicText } from '../../evidence/testing/cluster-text';
 import { IncidentText } from '../../evidence/testing/incident-text';
+import { at, updated } from '../../evidence/testing/short-states';
 import {
   all,
   button,
@@ -16,6 +17,20 @@ import {
   textOf,
   upload,
 } from '../testing/user';
+
+test('an episode opens a partition that no line shows offline at the fencing', async () => {
+  const log = [
+    at(1, updated(1, '1', 8)),
+    at(2, updated(2, '2,3', 8).replace('t-0', 't-1')),
+    at(40, '[QuorumController id=9] Fencing broker 1 because its session has timed out.'),
+  ];
+  await open('#/logs');
+  await fill(byRole('textbox'), log.join('\n'));
+  await click(button('Read'));
+  await expectText('episodes', /fences broker 1.*offline/);
+  await click(all('episodes')[0]?.querySelector('a') ?? 'a link');
+  await expectText('caption', 'The controller fences broker 1.');
+});
 
 test('an episode opens its typical partition at its lines, and a what-if opens a sample', async () => {
   await open('#/logs');

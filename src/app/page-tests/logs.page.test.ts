@@ -160,7 +160,7 @@ test('a deleted topic and its successor are drawn and reproduced apart', async (
   await expectText('min-isr', 'min.insync.replicas unknown');
 
   await click(button('Reproduce in the sandbox'));
-  await expectText('reproduction-notice', 'passes through all 2 states');
+  await expectText('reproduction-notice', 'passes through both states');
   await expectText('reproduction-notice', 'covers only the topic that was on the stage');
   await expectText('reproduction-notice', /assumed: .*min\.insync\.replicas=1/);
 });

@@ -57,10 +57,11 @@ export function surveyInto(
   for (const whole of partitions) {
     isShortened ||= whole.omittedStates > 0;
     writers.add(whole);
+    const incarnations = incarnationsOf(whole);
+    if (incarnations.some(({ partition }) => hadOtherMinIsr(partition))) underOtherMinIsr += 1;
     let position: number | undefined;
     // The last one comes first, because only it has a place in the layout.
-    for (const { partition, firstState } of incarnationsOf(whole).reverse()) {
-      if (hadOtherMinIsr(partition)) underOtherMinIsr += 1;
+    for (const { partition, firstState } of incarnations.reverse()) {
       const steps = withOfflinePeriods(partition, outages, hasOutputs);
       const assignments = new Assignments(partition, outages);
       position ??= layout.add(partition, assignments.last, lastToLead(steps)) ?? --unplaced;

@@ -67,6 +67,13 @@ test.each([
 test('a minimum that was raised after the last change holds for the present', () => {
   const evidence = evidenceWith('1', at(1, sets(1)), at(30, sets(2)));
   expect(storyIn(evidence).cluster.layout.partitions).toMatchObject([{ isBelowMinIsr: true }]);
+  expect(goalOf(defined(evidence.partitions[0]), evidence).minIsr?.value).toBe(2);
+});
+
+test('the story says that the minimum changed if it was removed and none is known now', () => {
+  const log = [at(1, sets(3)), at(10, updated(1, '1', 2)), at(30, sets(null))];
+  const { historyCaveats } = storyIn(readEvidence(`${log.join('\n')}\n`));
+  expect(historyCaveats.join()).toContain('may have changed for 1 partition');
 });
 
 test('a minimum that was lowered after the last change ends its blocked writes', () => {

@@ -65,12 +65,10 @@ export function minIsrOf(
 }
 
 /** Whether the ISR may have lacked a replica under a minimum that has been replaced since. */
-export function hadOtherMinIsr({ minIsr, states, replicas }: PartitionEvidence): boolean {
+export function hadOtherMinIsr({ states, replicas }: PartitionEvidence): boolean {
   const mayBeShort = (state: PartitionState): boolean =>
     (state.isr?.length ?? 0) < ((state.replicas ?? replicas)?.length ?? Infinity);
-  return (
-    minIsr !== null && states.some((state) => state.predatesMinIsr === true && mayBeShort(state))
-  );
+  return states.some((state) => state.predatesMinIsr === true && mayBeShort(state));
 }
 
 /** Whether a partition with a leader rejects acks=all writes. Since Kafka 3.7 the minimum is capped at the replicas. */

@@ -7,6 +7,7 @@ import {
   type PartitionState,
 } from '../evidence';
 import { hadOtherMinIsr } from '../explain/partition';
+import { healthOf, presentOf } from '../explain/present';
 import { msBetween } from '../explain/time';
 
 /** How a broker left the ISR: by the leader's shrink, by fencing, or by a controlled shutdown. */
@@ -41,6 +42,8 @@ export interface Goal {
   readonly replicas: Brokers | null;
   readonly states: readonly Target[];
   readonly minIsr?: KnownValue<number> | null;
+  /** The topic may have had another minimum during some of the states. */
+  readonly hasMinIsrChanged?: boolean;
   readonly uncleanElection?: KnownValue<boolean> | null;
   readonly lagTimeMs?: number | null;
   readonly version?: string | null;
@@ -60,7 +63,11 @@ const LONG_STAYS = 3;
 
 export function goalOf(partition: PartitionEvidence, cluster: ClusterEvidence): Goal {
   const { uncleanElection, states } = partition;
-  const minIsr = hadOtherMinIsr(partition) ? null : partition.minIsr;
+  const hasMinIsrChanged = hadOtherMinIsr(partition);
+  // A run has one minimum. The latest would invent blocked writes, unless it blocks them now.
+  const isLatestUsed =
+    !hasMinIsrChanged || healthOf(presentOf(partition).worst, partition) === 'belowMinIsr';
+  const minIsr = isLatestUsed ? partition.minIsr : null;
   const { lagTimeMs, version } = cluster.settings;
   const shrinks = shrinksOf(partition);
   const stays = staysOf(partition);
@@ -86,6 +93,7 @@ export function goalOf(partition: PartitionEvidence, cluster: ClusterEvidence): 
       };
     }),
     minIsr: minIsr && { value: minIsr.value, certain: minIsr.certain },
+    hasMinIsrChanged,
     uncleanElection: uncleanElection && {
       value: uncleanElection.value,
       certain: uncleanElection.certain,

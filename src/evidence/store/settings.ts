@@ -120,11 +120,10 @@ export class Settings {
     return this.resolve('minIsr', topic, Number);
   }
 
-  /** From when the topic's minimum ISR is known to hold, if it or the cluster's default was changed to that value. */
+  /** From when the topic's latest minimum ISR holds, if it or the cluster's default was changed or removed. */
   minIsrSince(topic: string, minIsr: Setting<number> | null): number | null {
-    if (minIsr === null) return null;
     const changedAt = (scope: string | null) =>
-      this.values.changedAt(idOf('minIsr', 'topic', scope), `${minIsr.value}`);
+      minIsr && this.values.changedAt(idOf('minIsr', 'topic', scope), `${minIsr.value}`);
     const override = this.entries.get(idOf('minIsr', 'topic', topic));
     const removedAt = override && this.removedAt('minIsr', 'topic', topic, override);
     return changedAt(topic) ?? removedAt ?? changedAt(null);

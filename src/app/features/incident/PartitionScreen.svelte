@@ -50,7 +50,10 @@
     const startsAt =
       'event' in wanted
         ? wanted.event
-        : events.findLastIndex(({ stateIndex }) => (stateIndex ?? NaN) <= wanted.state);
+        : events.findLastIndex(
+            ({ stateIndex, time }) =>
+              (stateIndex ?? NaN) <= wanted.state || (time ?? NaN) <= (wanted.time ?? NaN),
+          );
     return new Player(new PlayableEvents(events, startsAt), {
       reducedMotion: () => reducedMotion.current,
       onmove: () => (hasMoved = true),

@@ -16,8 +16,11 @@ export class Incident {
   query = $state('');
   /** How many pages of the list are shown. */
   pages = $state(1);
-  /** Where each partition opens, by its position in `partitions`: at the event that was shown last, or at a state. */
-  readonly positions = new Map<number, { event: number } | { state: number }>();
+  /** Where each partition opens, by its position in `partitions`: at the event that was shown last, or at a state or a time after it. */
+  readonly positions = new Map<
+    number,
+    { event: number } | { state: number; time?: number | undefined }
+  >();
   /** The positions, by topic and number. */
   private readonly byId = new Map<string, Map<number, number>>();
 

@@ -43,7 +43,9 @@ class Period {
     if (effects >= EFFECTS.belowMinIsr && change.wasShort) this.leftTooEarly.add(broker);
     if (change.isFromOutput) this.fromOutputs += 1;
     if (rankOf({ effects, lines: state.lines }) <= rankOf(this.example)) return;
-    const typical = { topic: id.topic, partition: id.partition, stateIndex };
+    const inferred =
+      state.lines.length === 0 && change.time !== null ? { inferredAt: change.time } : {};
+    const typical = { topic: id.topic, partition: id.partition, stateIndex, ...inferred };
     this.example = { typical, effects, lines: state.lines.slice(0, LINES_KEPT.ofPartition) };
   }
 }

@@ -42,6 +42,8 @@ export interface Episode {
 /** A partition that shows the episode, at the state that the episode began. */
 export interface Typical extends PartitionId {
   readonly stateIndex: number;
+  /** When the change happened, if no line gives it. `stateIndex` is then that of the state before. */
+  readonly inferredAt?: number;
 }
 
 export interface ClusterHistory {

@@ -4,6 +4,7 @@ import type { Tone } from '../../explain/explanation';
 import type { Lesson } from '../../explain/lessons';
 import { partitionName, type PartitionId } from '../../explain/partition';
 import { clusterReport as t } from './messages/cluster-report';
+import type { Typical } from '../history/episode';
 import type { Step } from './steps';
 
 /** An episode or a finding, in words. */
@@ -18,7 +19,7 @@ export interface Item {
   /** Further sentences, which the page shows only on request. */
   readonly reasoning?: readonly string[];
   /** A partition that shows it. Without `stateIndex`, its last state does. */
-  readonly example: (PartitionId & { readonly stateIndex?: number }) | null;
+  readonly example: (PartitionId & Partial<Typical>) | null;
   readonly lines: readonly SourceLine[];
   /** Those that only look come first. */
   readonly steps: readonly Step[];

@@ -19,7 +19,11 @@
 <a
   href={incident.partitionHash(position)}
   aria-describedby={describedBy}
-  onclick={() => incident.positions.set(position, { state: partition.stateIndex ?? Infinity })}
+  onclick={() =>
+    incident.positions.set(position, {
+      state: partition.stateIndex ?? Infinity,
+      time: partition.inferredAt,
+    })}
 >
   {#if children}{@render children()}{:else}{partitionName(partition)}{/if}
 </a>

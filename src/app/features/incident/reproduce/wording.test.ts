@@ -32,3 +32,10 @@ it('a failure names the change', () => {
     'No history was found for state 2 of 2: the change from (leader 1, ISR {1, 2, 3}) to (leader 3, ISR {1, 2}).',
   );
 });
+
+it('a minimum that may have changed is pointed out', () => {
+  const wanted = { ...goal('1{1,2,3} 1{1,2}', true), hasMinIsrChanged: true };
+  const run = reproduced(wanted);
+  expect(departsFrom(wanted, run)).toBe(true);
+  expect(caveatsOf(run, wanted).join(' ')).toContain('The run keeps it at 1');
+});

@@ -23,7 +23,10 @@ function stateText({ leader, leaderEpoch, isr }: Target): string {
 }
 
 /** What the run shares with the evidence, and everything that it adds. */
-export function caveatsOf(run: ReproducedRun, { states }: Goal): readonly string[] {
+export function caveatsOf(
+  run: ReproducedRun,
+  { states, hasMinIsrChanged }: Goal,
+): readonly string[] {
   const [first, ...later] = run.matches;
   const count = run.matches.length;
   const isExact = (index: number): boolean => states[index + 1]?.followsDirectly === true;
@@ -45,14 +48,16 @@ export function caveatsOf(run: ReproducedRun, { states }: Goal): readonly string
     ...counted(run.otherCauses, t().otherCauses),
     ...counted(run.unprovenUncleanElections, t().unprovenUncleanElections),
     ...counted(run.reorderings, t().reorderings),
+    ...(hasMinIsrChanged === true ? [t().oneMinIsr(run.config.minInsyncReplicas)] : []),
     t().assumedSettings(series(run.assumed)),
     t().notReproduced,
   ];
 }
 
-/** Whether the run leaves states out, adds some between them, or has causes that the evidence does not. */
-export function departsFrom({ states }: Goal, run: ReproducedRun): boolean {
+/** Whether the run leaves states out, adds some between them, or has causes or a minimum ISR that the evidence does not. */
+export function departsFrom({ states, hasMinIsrChanged }: Goal, run: ReproducedRun): boolean {
   return (
+    hasMinIsrChanged === true ||
     run.matches.length < states.length ||
     run.matches.slice(1).some(({ statesBefore }) => statesBefore > 0) ||
     run.otherCauses + run.unprovenUncleanElections + run.reorderings > 0

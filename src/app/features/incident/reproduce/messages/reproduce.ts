@@ -33,7 +33,7 @@ export const reproduce = messages('reproduce', {
   allStatesMatch: (count: number) =>
     count === 1
       ? 'A replay confirmed that the run reaches the state in your logs.'
-      : `A replay confirmed that the run passes through all ${count} states in your logs, in order.`,
+      : `A replay confirmed that the run passes through ${count === 2 ? 'both' : `all ${count}`} states in your logs, in order.`,
   firstStatesMatch: (count: Value, total: Value) =>
     `A replay confirmed that the run passes through the first ${count} of the ${total} states in your logs. It ends there.`,
   leadIn: (frame: Value) =>
@@ -49,6 +49,8 @@ export const reproduce = messages('reproduce', {
     `The run has ${counted(count, 'unclean election')} that your logs do not prove.`,
   reorderings: (count: number) =>
     `The run reorders the replicas for ${counted(count, 'election')}, whose winner their order does not explain.`,
+  oneMinIsr: (minimum: Value) =>
+    `min.insync.replicas may have changed during the incident or after it. The run keeps it at ${minimum}, so it can accept or reject other writes than your cluster did.`,
   assumedSettings: (settings: string) =>
     `Your logs do not prove these settings, so they are assumed: ${settings}.`,
   notReproduced: 'Times, offsets and epoch numbers are the run’s own.',

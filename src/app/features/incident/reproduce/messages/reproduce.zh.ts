@@ -37,6 +37,8 @@ export const reproduce: Translation<typeof english> = {
   unprovenUncleanElections: (count) =>
     `这次运行有 ${count} 次 unclean 选举，你的日志并未证明这一点。`,
   reorderings: (count) => `这次运行为 ${count} 次选举调整了副本顺序，因为原顺序无法解释当选者。`,
+  oneMinIsr: (minimum) =>
+    `min.insync.replicas 可能在故障期间或之后被修改过。这次运行始终使用 ${minimum}，因此接受或拒绝的写入可能与你的集群不同。`,
   assumedSettings: (settings) => `你的日志未能证明以下设置，因此它们是假定的：${settings}。`,
   notReproduced: '时间、偏移量和 epoch 编号是这次运行自己的。',
 };
