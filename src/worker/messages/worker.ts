@@ -3,7 +3,7 @@ import { messages, type Value } from '../../i18n/messages';
 /** The worker’s progress messages and size limits. */
 export const worker = messages('worker', {
   guestChapter: 'Lessons from links',
-  opening: 'opening',
+  opening: 'Opening',
   branchOf: (number: Value, title: string) => `Branch ${number} of ${title}`,
   commandsMost: (most: Value) =>
     `a run can have at most ${most} commands. Use fewer commands, or start a new run`,

@@ -50,7 +50,7 @@ export const reproduce = messages('reproduce', {
   reorderings: (count: number) =>
     `The run reorders the replicas for ${counted(count, 'election')}, whose winner their order does not explain.`,
   oneMinIsr: (minimum: Value) =>
-    `min.insync.replicas may have changed during the incident or after it. The run keeps it at ${minimum}, so it can accept or reject other writes than your cluster did.`,
+    `min.insync.replicas may have changed during the incident or after it. The run keeps it at ${minimum}, so its writes may succeed where yours failed, or the reverse.`,
   assumedSettings: (settings: string) =>
     `Your logs do not prove these settings, so they are assumed: ${settings}.`,
   notReproduced: 'Times, offsets and epoch numbers are the run’s own.',
