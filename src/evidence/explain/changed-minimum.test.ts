@@ -12,6 +12,8 @@ const sets = (value: number | null) =>
   `[QuorumController id=9] Replayed ConfigRecord for ConfigResource(type=TOPIC, name='t') which set configuration min.insync.replicas to ${value}`;
 
 const setsDefault = (value: number) => sets(value).replace("TOPIC, name='t'", "BROKER, name=''");
+const FEATURE_RECORD =
+  '[QuorumController id=9] Replayed a FeatureLevelRecord setting metadata.version to 4.0-IV3';
 const TOPIC_RECORD = '[QuorumController id=9] Replayed TopicRecord for topic t with topic ID a.';
 
 /** The ISR has one member from second 10 to 20. The output, an hour later, has a minimum of 2. */
@@ -48,6 +50,24 @@ test.each([
     [at(1, setsDefault(1)), at(30, setsDefault(2))],
     [null, null, null],
     0,
+  ],
+  [
+    'inherited from a default that was first set later',
+    [at(30, setsDefault(2))],
+    [null, null, null],
+    0,
+  ],
+  [
+    'inherited from a default that is replayed',
+    [at(29, FEATURE_RECORD), at(30, setsDefault(2))],
+    [2, 2, 2],
+    1,
+  ],
+  [
+    'the topic’s own before it became the default',
+    [at(1, sets(2)), at(30, setsDefault(2))],
+    [2, 2, 2],
+    1,
   ],
   ['never changed', [at(1, sets(2))], [2, 2, 2], 1],
   ['raised before the shrink', [at(1, sets(1)), at(7, sets(2))], [null, 2, 2], 1],

@@ -15,12 +15,12 @@ const REMOVED = /which set configuration ([\w.]{1,100}) to null\b/;
 const TOPIC_RECORD = sticky`Replayed TopicRecord for topic (${TOPIC}) `;
 const ZOOKEEPER_TOOL = sticky`Configs for topic '(${TOPIC})' are`;
 
-/** A setting this soon after topic records is part of its topic's creation, or of what a controller replays as it starts. */
+/** A setting this soon after topic or feature records is part of a creation, or of what a controller replays as it starts. */
 const REPLAY_MS = 10_000;
 
 /** Log lines that list a topic's settings, or those set at run time. The first group of a pattern is the topic. */
 export const dynamicSettings: Family = (findings, line) => {
-  /** The topics of the latest run of topic records, and when it ended. */
+  /** The topics of the latest run of topic and feature records, and when it ended. */
   const recorded = new Set<string>();
   let recordedAt = -Infinity;
 
@@ -47,6 +47,14 @@ export const dynamicSettings: Family = (findings, line) => {
     };
 
   const isRecent = (): boolean => (line.time ?? 0) <= recordedAt + REPLAY_MS;
+  /** The line itself is not used, so it stays unrecognized. */
+  function noteRecord(topic: string | null): false {
+    if (!isRecent()) recorded.clear();
+    if (topic !== null && recorded.size < LIMITS.partitions) recorded.add(detach(topic));
+    recordedAt = line.time ?? recordedAt;
+    return false;
+  }
+
   const readCreated = reader(CREATED, 'setting');
   return {
     'with new configuration': reader(UPDATED, 'setting'),
@@ -57,14 +65,11 @@ export const dynamicSettings: Family = (findings, line) => {
     },
     'Replayed TopicRecord'(text, at) {
       const [, topic] = matchAt(TOPIC_RECORD, text, at) ?? [];
-      if (topic === undefined || line.time === null) return false;
-      if (!isRecent()) recorded.clear();
-      if (recorded.size < LIMITS.partitions) recorded.add(detach(topic));
-      recordedAt = line.time;
-      return false;
+      return topic !== undefined && noteRecord(topic);
     },
+    'FeatureLevelRecord setting': () => noteRecord(null),
     'Replayed ConfigRecord': reader(REPLAYED, 'controllerConfig', (topic) => ({
-      isChange: topic !== null && !(isRecent() && recorded.has(topic)),
+      isChange: !isRecent() || (topic !== null && !recorded.has(topic)),
     })),
     'Configs for topic': reader(ZOOKEEPER_TOOL, 'setting', () => ({ origin: 'tool' })),
   };

@@ -103,11 +103,7 @@ export const metadataDump: Family = (findings, line) => {
       if (key === null || (topic === null && resourceType !== RESOURCE.broker)) return;
       const value = typeof printed === 'string' ? printed : null;
       const source = topic === null ? 'dynamic' : 'topic';
-      findings.setting(
-        { key, value, source, topic, isChange: topic !== null },
-        'configRecord',
-        line,
-      );
+      findings.setting({ key, value, source, topic, isChange: true }, 'configRecord', line);
     },
   };
 

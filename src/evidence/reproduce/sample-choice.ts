@@ -9,7 +9,7 @@ import type { Brokers } from '../evidence';
 const EFFECTS = ['offline', 'belowMinIsr', 'newLeader', 'underReplicated'] as const;
 export type Effect = (typeof EFFECTS)[number];
 
-/** A cluster view needs this many. */
+/** A cluster view needs this many. A run with one partition is the last resort. */
 const PARTITIONS_MIN = 2;
 /** The choice starts again from another partition until it shows everything, or has reached one of these bounds. */
 const ATTEMPTS_MAX = 60;
@@ -45,7 +45,7 @@ export interface Choice {
   readonly notShown: readonly Effect[];
 }
 
-/** Null if the stop has no effect that a run with two or more of the partitions can show. */
+/** Null if the stop has no effect that a run can show. */
 export function choosePartitions(cluster: Cluster, stopped: Brokers): Choice | null {
   const { partitions } = cluster.layout;
   const { affected } = whatIf(cluster, stopped);
@@ -78,39 +78,38 @@ export function choosePartitions(cluster: Cluster, stopped: Brokers): Choice | n
     wanted.filter((effect) => affected[effect].includes(real));
   let best: Choice | null = null;
   let bestScore = 0;
-  // An effect is given up first if its partitions leave no room for a second column.
-  for (let skipped = 0; skipped < lists.length && best === null; skipped += 1) {
-    for (
-      let attempt = 0;
-      attempt < ATTEMPTS_MAX && (attempt === 0 || visits.left > 0);
-      attempt += 1
-    ) {
-      const selection = new Selection(cluster, stopping, attempt, visits);
-      for (const { effect, mainly, also } of lists.slice(skipped)) {
-        if (selection.addOneOf(mainly)) continue;
-        if (!selection.columns.flatMap(effectsOf).includes(effect)) selection.addOneOf(also);
-      }
-      const distinct = selection.columns.length;
-      if (distinct === 0) break;
-      const hasContrast = selection.addOneOf(unaffected);
-      if (selection.columns.length < PARTITIONS_MIN && !selection.addOneOf(partitions)) continue;
-
-      const columns = selection.columns.map((column) => ({
-        ...column,
-        effects: effectsOf(column),
-      }));
-      const notShown = wanted.filter((effect) =>
-        columns.every(({ effects }) => !effects.includes(effect)),
-      );
-      const isComplete = [
-        ...wanted.map((effect) => !notShown.includes(effect)),
-        hasContrast || unaffected.length === 0,
-        distinct >= lists.filter(({ mainly }) => mainly.length > 0).length,
-      ];
-      if (isComplete.every(Boolean)) return { columns, notShown };
-      const score = isComplete.reduce((sum, holds) => 2 * sum + Number(holds), 0);
-      if (score > bestScore) [best, bestScore] = [{ columns, notShown }, score];
+  for (
+    let attempt = 0;
+    attempt < ATTEMPTS_MAX && (attempt === 0 || visits.left > 0);
+    attempt += 1
+  ) {
+    const selection = new Selection(cluster, stopping, attempt, visits);
+    for (const { effect, mainly, also } of lists) {
+      if (selection.addOneOf(mainly)) continue;
+      if (!selection.columns.flatMap(effectsOf).includes(effect)) selection.addOneOf(also);
     }
+    const distinct = selection.columns.length;
+    if (distinct === 0) break;
+    const hasContrast = selection.addOneOf(unaffected);
+    const isClusterView =
+      selection.columns.length >= PARTITIONS_MIN || selection.addOneOf(partitions);
+
+    const columns = selection.columns.map((column) => ({
+      ...column,
+      effects: effectsOf(column),
+    }));
+    const notShown = wanted.filter((effect) =>
+      columns.every(({ effects }) => !effects.includes(effect)),
+    );
+    const isComplete = [
+      ...wanted.map((effect) => !notShown.includes(effect)),
+      isClusterView,
+      hasContrast || unaffected.length === 0,
+      distinct >= lists.filter(({ mainly }) => mainly.length > 0).length,
+    ];
+    if (isComplete.every(Boolean)) return { columns, notShown };
+    const score = isComplete.reduce((sum, holds) => 2 * sum + Number(holds), 0);
+    if (score > bestScore) [best, bestScore] = [{ columns, notShown }, score];
   }
   return best;
 }

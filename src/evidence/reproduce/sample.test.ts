@@ -130,13 +130,31 @@ test('tries another partition if the first leaves no room for the other effects'
   ]);
 });
 
-test.each([
-  ['too many replicas', topicText('wide', 7, [on(2, 1, 3, 4, 5, 6, 7)]), ['belowMinIsr']],
-  ['no room beside it', topicText('wide', 6, [on(4, 1, 5, 6, 7, 8)]), ['belowMinIsr']],
-])('names an effect whose partition has %s', (_, wide, notShown) => {
+test('names an effect whose partition has too many replicas', () => {
+  const wide = topicText('wide', 7, [on(2, 1, 3, 4, 5, 6, 7)]);
   const sample = sampleOf(t(2, on(1, 2, 3), on(2, 3, 1)) + wide, [1]);
-  expect(sample?.notShown).toEqual(notShown);
+  expect(sample?.notShown).toEqual(['belowMinIsr']);
   expect(columnsOf(sample)).toEqual(['t-0 newLeader', 't-1 underReplicated']);
+});
+
+test.each([
+  ['is the only one', t(2, on(1, 2, 3)), 't-0 newLeader', []],
+  [
+    'has no room beside it',
+    t(2, on(1, 2, 3), on(2, 3, 1)) + topicText('wide', 6, [on(4, 1, 5, 6, 7, 8)]),
+    'wide-0 belowMinIsr',
+    ['newLeader'],
+  ],
+  [
+    'is the last with a leader',
+    t(2, { ...on(2, 3), leader: -1, isr: [2] }, { ...on(1, 2), isr: [1] }),
+    't-1 offline',
+    [],
+  ],
+])('the worst partition runs alone if it %s', (_, text, column, notShown) => {
+  const { sample } = replayed(text, [1]);
+  expect(columnsOf(sample)).toEqual([column]);
+  expect(sample.notShown).toEqual(notShown);
 });
 
 test('has at most three topics', () => {
@@ -156,7 +174,6 @@ test('says that it assumes an unknown minimum', () => {
 
 test.each([
   ['a stop without an effect', t(2, on(2, 3, 4), on(3, 4, 2))],
-  ['a single partition', t(2, on(1, 2, 3))],
   ['impossible rows', t(1, { ...on(1, 2), leader: 3 }, { replicas: [1, 2], isr: [1, 3] })],
   ['unknown replicas', at(1, updated(1, '1,2', 4))],
 ])('there is no sample for %s', (_, text) => {

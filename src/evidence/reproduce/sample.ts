@@ -60,7 +60,7 @@ const PRODUCER = {
 /** A column with its topic and number in the run. */
 type Placed = Column & { readonly id: PartitionId };
 
-/** Null if the stop has no effect, or if no two partitions that show one fit into a run. */
+/** Null if the stop has no effect, or if no partition that shows one fits into a run. */
 export function sampleRun(cluster: Cluster, stopped: Brokers, zones: Zones): Sample | null {
   const choice = choosePartitions(cluster, stopped);
   if (choice === null) return null;

@@ -122,11 +122,16 @@ export class Settings {
 
   /** From when the topic's latest minimum ISR holds, if it or the cluster's default was changed or removed. */
   minIsrSince(topic: string, minIsr: Setting<number> | null): number | null {
-    const changedAt = (scope: string | null) =>
-      minIsr && this.values.changedAt(idOf('minIsr', 'topic', scope), `${minIsr.value}`);
-    const override = this.entries.get(idOf('minIsr', 'topic', topic));
-    const removedAt = override && this.removedAt('minIsr', 'topic', topic, override);
-    return changedAt(topic) ?? removedAt ?? changedAt(null);
+    const { values } = this;
+    const [id, value] = [idOf('minIsr', 'topic', topic), `${minIsr?.value ?? 'unknown'}`];
+    const override = this.entries.get(id);
+    const own =
+      values.changedAt(id, value) ??
+      (override && this.removedAt('minIsr', 'topic', topic, override));
+    const ofDefault = values.changedAt(idOf('minIsr', 'topic', null), value);
+    return (
+      own ?? (ofDefault !== null && values.heldBefore(id, value, ofDefault) ? null : ofDefault)
+    );
   }
 
   uncleanElection(topic: string | null): Setting<boolean> | null {

@@ -83,15 +83,17 @@ export class TopicValues<Entry extends Mention> {
 
   /** When the value is first mentioned after every other one. Null unless dated lines show that it replaced another. */
   changedAt(id: string, value: string): number | null {
-    const all = [...(this.mentions.get(id) ?? []), ...(this.firstMentions.get(id) ?? [])].filter(
-      ({ origin, moment }) => origin !== 'command' && moment.time !== null,
-    );
+    const all = this.dated(id);
     const others = all.filter((each) => each.value !== value);
     const [first] = all
       .filter((each) => each.value === value)
       .filter(({ moment }) => others.every((other) => isProvenBefore(other.moment, moment)))
       .sort((one, other) => (one.moment.time ?? 0) - (other.moment.time ?? 0));
     return first !== undefined && (first.isChange || others.length > 0) ? first.moment.time : null;
+  }
+
+  heldBefore(id: string, value: string, time: number): boolean {
+    return this.dated(id).some((each) => each.value === value && (each.moment.time ?? 0) < time);
   }
 
   hasCommand(id: string): boolean {
@@ -102,6 +104,12 @@ export class TopicValues<Entry extends Mention> {
   outlastsCommands(entry: Entry, id: string): boolean {
     return (this.mentions.get(id) ?? []).every(
       (other) => other.origin !== 'command' || this.stands(entry, other),
+    );
+  }
+
+  private dated(id: string): Mention[] {
+    return [...(this.mentions.get(id) ?? []), ...(this.firstMentions.get(id) ?? [])].filter(
+      ({ origin, moment }) => origin !== 'command' && moment.time !== null,
     );
   }
 

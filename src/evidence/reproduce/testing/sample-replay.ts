@@ -105,7 +105,8 @@ export function expectToAgree(sample: Sample, cluster: Cluster, stopped: Brokers
       expect(end.isr).toEqual(start.isr.filter((broker) => !stopped.includes(broker)));
     const { offline, belowMinIsr } = conditionsOf(end);
     const results = afterStop
-      .filter(({ partition }) => partition === index)
+      // The events of a run with one partition do not name it.
+      .filter(({ partition }) => partition === index || sample.partitions.length === 1)
       .map(({ type }) => type)
       .filter((type) => type === 'RecordAcknowledged' || type === 'RecordFailed');
     expect(results).toEqual([offline || belowMinIsr ? 'RecordFailed' : 'RecordAcknowledged']);

@@ -7,7 +7,9 @@ export const clusterSample = messages('cluster-sample', {
   runTitle: (brokers: string) => `Sample: stopping ${brokers}`,
   label: 'A sample.',
   explanation: (count: number, total: number) =>
-    `It simulates ${count} of your ${number(total)} partitions, with their real replicas and ISRs.`,
+    count === 1
+      ? `It simulates ${total === 1 ? 'your partition' : `1 of your ${number(total)} partitions`}, with its real replicas and ISR.`
+      : `It simulates ${count} of your ${number(total)} partitions, with their real replicas and ISRs.`,
   column: (name: string, real: string) => `${name} (your ${real})`,
   zone: (position: number, real: string) => `Zone ${position} stands for your zone ${real}.`,
   offline: (column: string) => `${column} goes offline.`,
@@ -21,7 +23,8 @@ export const clusterSample = messages('cluster-sample', {
   alreadyDown: (brokers: string) =>
     `Your input shows ${brokers} out of sync everywhere, so the run begins with that outage.`,
   assumesMinIsr: 'min.insync.replicas is assumed where your input does not prove it.',
-  notShown: (effects: string) => `The sample has no partition for: ${effects}.`,
+  notShown: (effects: string) =>
+    `The sample omits “${effects}”, because no such partition fits into the same run.`,
   noSample:
-    'There is nothing to simulate: either this stop changes no partition, or the input lacks the replicas and ISRs that a run needs. Choose other brokers, or add describe output.',
+    'This stop changes no partition that can be simulated. A run needs a partition with a leader, an ISR and at most six known replicas. Choose other brokers, or add describe output.',
 });

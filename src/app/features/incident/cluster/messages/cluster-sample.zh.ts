@@ -21,7 +21,7 @@ export const clusterSample: Translation<typeof english> = {
   alreadyDown: (brokers) =>
     `输入中有 leader 的分区都没有 ${brokers} 的同步副本，因此运行开始时已将其停止。`,
   assumesMinIsr: '输入未证实的 min.insync.replicas 使用假定值。',
-  notShown: (effects) => `抽样中没有体现以下结果：${effects}。`,
+  notShown: (effects) => `抽样省略了“${effects}”，因为这类分区无法放进同一次运行。`,
   noSample:
-    '没有可模拟的内容：要么这次停止不影响任何分区，要么输入缺少运行所需的副本和 ISR。请选择其他 broker，或添加 describe 输出。',
+    '这次停止不影响任何可以模拟的分区。运行需要一个有 leader、有 ISR 且最多有六个已知副本的分区。请选择其他 broker，或添加 describe 输出。',
 };
