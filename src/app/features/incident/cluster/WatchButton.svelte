@@ -46,7 +46,10 @@
     return [
       paragraph([
         ...partitions.map(({ name, real, effects }) =>
-          t()[effects[0] ?? 'unaffected'](t().column(name, partitionName(real))),
+          t()[effects[0] ?? 'unaffected'](
+            // The stage names no partition if it has only one.
+            partitions.length === 1 ? partitionName(real) : t().column(name, partitionName(real)),
+          ),
         ),
         ...realZones.map((real, index) => t().zone(index + 1, inQuotes(real))),
       ]),
