@@ -102,6 +102,33 @@ describe('an episode', () => {
     expect(storyOfLog(text).history.episodes[0]?.counts).toMatchObject({ belowMinIsr: 0 });
   });
 
+  test.each([
+    [4, '4 times'],
+    [110, 'at least 100 times'],
+  ])('does not join %i short outages of one broker', (count, times) => {
+    const text = incident();
+    for (let at = 60; at < 60 + 20 * count; at += 20)
+      text
+        .fence(at, 2)
+        .start(at + 4, 2)
+        .rejoin([at + 8, at + 10], 2);
+    const { headline, history } = storyOfLog(text);
+    expect(headline).toContain(`Broker 2 was unavailable ${times}`);
+    const fencings = history.episodes.filter(({ kind }) => kind === 'fenced');
+    expect(new Set(fencings.map(({ counts }) => counts.lostReplica))).toEqual(new Set([60]));
+  });
+
+  test('does not join a broker that leaves just after another is unfenced', () => {
+    const log = [
+      at(1, leads(1, 0, 0, '1,2,3')),
+      at(10, 'Fencing broker 2 at epoch 9 because its session has timed out.'),
+      at(18, 'The request from broker 2 to unfence has been granted.'),
+      at(30, 'Fencing broker 3 at epoch 9 because its session has timed out.'),
+    ];
+    const { episodes } = storyIn(readEvidence(`${log.join('\n')}\n`)).history;
+    expect(episodes.map(({ brokers }) => brokers)).toEqual([[2], [2], [3]]);
+  });
+
   test('joins flapping, but not the same lag an hour later', () => {
     const text = incident().lag(60, 2).rejoin([70, 75], 2).lag(120, 2).rejoin([130, 135], 2);
     expect(storyOfLog(text.lag(4000, 2)).episodes.map(({ title }) => title)).toEqual([

@@ -73,7 +73,7 @@ export class Outages {
     return time <= end ? outage : undefined;
   }
 
-  /** The last outage that began before this time. With `mayBeEarly`, also one that was logged a little later. */
+  /** The last outage that began before this time. With `mayBeEarly`, also one that was logged a little later, if the one before is over. */
   latest(broker: number, time: number | null, mayBeEarly = false): Outage | undefined {
     const outages = this.byBroker.get(broker) ?? [];
     const limit = time === null ? -Infinity : time + EARLY_MS.unplanned;
@@ -82,7 +82,9 @@ export class Outages {
       const began = outage === undefined ? null : beginningOf(outage);
       if (time === null || began === null) return time === began ? outage : undefined;
       const isPlanned = outage?.leaving[0]?.kind === 'controlledShutdown';
-      const earlyMs = mayBeEarly ? EARLY_MS[isPlanned ? 'planned' : 'unplanned'] : 0;
+      const isStillAway = time <= (returnOf(outages[index - 1]) ?? -Infinity);
+      const earlyMs =
+        mayBeEarly && !isStillAway ? EARLY_MS[isPlanned ? 'planned' : 'unplanned'] : 0;
       if (began - earlyMs <= time) return outage;
     }
     return undefined;
@@ -120,8 +122,13 @@ export class Outages {
       const kind = DEPARTURES[event.kind] ?? 'shutdown';
       const last = open.get(kind);
       const [first] = last?.outages ?? [];
-      const hasStarted = (first?.start?.time ?? Infinity) < (event.time ?? -Infinity);
-      const isTogether = last !== undefined && !hasStarted && isWithin(TOGETHER_MS, first, outage);
+      const isBack =
+        ((first?.start ?? first?.unfencing)?.time ?? Infinity) < (event.time ?? -Infinity);
+      const isTogether =
+        last !== undefined &&
+        !isBack &&
+        isWithin(TOGETHER_MS, first, outage) &&
+        last.outages.every(({ broker }) => broker !== outage.broker);
       outage.departure = isTogether ? last : this.add(kind);
       outage.departure.outages.push(outage);
       open.set(kind, outage.departure);

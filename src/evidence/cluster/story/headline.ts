@@ -1,10 +1,17 @@
 /** One sentence: the most important thing that happened, and the worst that still holds. */
 import { capitalized } from '../../../i18n/words';
 import { NO_LEADER } from '../../evidence';
+import { without } from '../../explain/partition';
 import { lengthText } from '../../explain/time';
 import type { BrokerRow, BrokerStatus } from '../brokers';
 import type { Cluster } from '../cluster';
-import { isUnended, shrinksOf, weightOf, type Episode } from '../history/episode';
+import {
+  isUnended,
+  shrinksOf,
+  weightOf,
+  type ClusterHistory,
+  type Episode,
+} from '../history/episode';
 import { troubledOnlyInLogs } from '../layout';
 import { countsOf } from '../what-if';
 import { someBrokers } from './factors';
@@ -25,13 +32,13 @@ interface Present {
 
 export function headlineOf(
   cluster: Cluster,
-  episodes: readonly Episode[],
+  { episodes, omittedEpisodes }: ClusterHistory,
   rows: readonly BrokerRow[],
 ): string {
   const main = mainEpisode(cluster, episodes, rows);
   const present = presentClause(cluster, episodes, rows, main);
   if (main === undefined) return capitalized(present.text);
-  const past = pastClause(main, episodes) ?? '';
+  const past = pastClause(main, episodes, omittedEpisodes > 0) ?? '';
   const { offline, belowMinIsr } = main.counts;
   if (main.kind !== 'logDirFailed' && goesOn(main, rows) && present.offline === offline)
     return capitalized(t().both(past, t().stillOffline(offline)));
@@ -84,7 +91,7 @@ function goesOn(episode: Episode, rows: readonly BrokerRow[]): boolean {
   );
 }
 
-function pastClause(episode: Episode, all: readonly Episode[]): string | null {
+function pastClause(episode: Episode, all: readonly Episode[], hasOmitted = false): string | null {
   const { kind, brokers, counts, outage } = episode;
   const subject = [someBrokers(brokers), brokers.length] as const;
   const length = lengthOf(outage);
@@ -103,7 +110,12 @@ function pastClause(episode: Episode, all: readonly Episode[]): string | null {
         (other) => other.kind === kind && other.brokers.join() === brokers.join(),
       );
       const longest = Math.max(...alike.map((other) => other.outage?.ms?.longest ?? 0));
-      if (alike.length > 1) return t().wasAwayOften(...subject, alike.length, lengthText(longest));
+      const shared = all.filter(
+        (other) => other.kind === kind && without(brokers, other.brokers).length === 0,
+      );
+      const isLow = hasOmitted || shared.length > alike.length;
+      if (alike.length > 1)
+        return t().wasAwayOften(...subject, alike.length, isLow, lengthText(longest));
       return (outage?.hasRestarted === true ? t().wasDown : t().wasAway)(...subject, length);
     }
     case 'logDirFailed':

@@ -63,7 +63,7 @@ export function storyOf(
     episodes.length <= episodesMax + 1 ? episodes : mostImportant(episodes, episodesMax);
   const hidesReturns = episodes.some((each) => each.kind === 'return' && !shown.includes(each));
   return {
-    headline: headlineOf(cluster, episodes, brokers),
+    headline: headlineOf(cluster, history, brokers),
     scope: scopeOf(cluster, series, zones),
     series: series.some((point) => point.underReplicated + point.offline > 0) ? series : [],
     episodes: shown.map((episode) =>

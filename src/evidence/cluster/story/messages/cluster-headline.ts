@@ -19,8 +19,8 @@ export const clusterHeadline = messages('cluster-headline', {
     `${brokers} ${was(size)} down for ${length}`,
   wasAway: (brokers: string, size: number, length: string) =>
     `${brokers} ${was(size)} unavailable for ${length}`,
-  wasAwayOften: (brokers: string, size: number, times: number, length: string) =>
-    `${brokers} ${was(size)} unavailable ${times === 2 ? 'twice' : `${times} times`}, for up to ${length}`,
+  wasAwayOften: (brokers: string, size: number, times: number, isLow: boolean, length: string) =>
+    `${brokers} ${was(size)} unavailable ${isLow ? 'at least ' : ''}${times === 2 ? 'twice' : `${times} times`}, for up to ${length}`,
   outageTookOffline: (brokers: string, count: number) =>
     `the outage of ${brokers} took ${counted(count, 'partition')} offline`,
   restartTookOffline: (count: number) =>

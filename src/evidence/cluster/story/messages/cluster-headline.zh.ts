@@ -14,8 +14,8 @@ export const clusterHeadline: Translation<typeof english> = {
   upTo: (length) => `${length}（最长）`,
   wasDown: (brokers, _size, length) => `${brokers} 曾宕机 ${length}`,
   wasAway: (brokers, _size, length) => `${brokers} 曾不可用 ${length}`,
-  wasAwayOften: (brokers, _size, times, length) =>
-    `${brokers} 曾 ${times} 次不可用，最长 ${length}`,
+  wasAwayOften: (brokers, _size, times, isLow, length) =>
+    `${brokers} 曾${isLow ? '至少' : ''} ${times} 次不可用，最长 ${length}`,
   outageTookOffline: (brokers, count) => `${brokers} 不可用曾使 ${number(count)} 个分区离线`,
   restartTookOffline: (count) => `滚动重启曾使 ${number(count)} 个分区离线`,
   restartBlockedWrites: (count) => `滚动重启曾阻止 ${number(count)} 个分区的写入`,

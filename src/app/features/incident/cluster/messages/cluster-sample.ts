@@ -16,7 +16,7 @@ export const clusterSample = messages('cluster-sample', {
   belowMinIsr: (column: string) => `${column} rejects writes.`,
   newLeader: (column: string) => `${column} gets a new leader.`,
   underReplicated: (column: string) => `${column} loses a follower.`,
-  unaffected: (column: string) => `${column} is not affected.`,
+  unaffected: (column: string) => `${column} is not affected by this stop.`,
   onlySomeStop: (brokers: string) =>
     `Of the brokers that you chose, only the stop of ${brokers} affects these partitions.`,
   heldFetches: 'To keep a follower out of the ISR, as in your cluster, the run holds its fetches.',

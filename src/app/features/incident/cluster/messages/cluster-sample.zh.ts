@@ -15,7 +15,7 @@ export const clusterSample: Translation<typeof english> = {
   belowMinIsr: (column) => `${column}拒绝写入。`,
   newLeader: (column) => `${column}更换 leader。`,
   underReplicated: (column) => `${column}失去一个 follower。`,
-  unaffected: (column) => `${column}不受影响。`,
+  unaffected: (column) => `${column}不受这次停止的影响。`,
   onlySomeStop: (brokers) => `在你选择的 broker 中，这些分区只涉及 ${brokers}。`,
   heldFetches: '为了像你的集群那样让 follower 留在 ISR 之外，运行中扣住了它的拉取请求。',
   alreadyDown: (brokers) =>
