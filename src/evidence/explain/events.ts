@@ -107,6 +107,8 @@ class History {
       incarnation?.firstState === index
         ? this.unprovenHolders(partition)
         : this.situation.mayLackReplica;
+    // After a gap or a time without a leader, a broker can have left long before an ISR shows it.
+    const isRemovalDated = this.situation.isr !== null && this.situation.leader !== NO_LEADER;
     const known = isNewTopic ? null : this.situation.replicas;
     const replicas = after.replicas ?? (ended && known ? replicasAfter(ended, known) : known);
     const reassignment =
@@ -140,7 +142,7 @@ class History {
       outages.delete(broker);
       leftAt.delete(broker);
     }
-    for (const broker of removed) leftAt.set(broker, after);
+    for (const broker of isRemovalDated ? removed : []) leftAt.set(broker, after);
     this.markOffline(after.offlineReplicas);
     this.before = after;
     this.lastLeader = leader ?? lastLeader;

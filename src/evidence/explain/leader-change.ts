@@ -3,6 +3,7 @@ import { brokersNamed, series } from '../../i18n/words';
 import { NO_LEADER, type PartitionState } from '../evidence';
 import { absences, causeOf, isUnassigned, newReplicas, type Change } from './change';
 import type { Explanation } from './explanation';
+import { mayHaveBegunEarlier } from './late-reports';
 import { LESSONS } from './lessons';
 import { logChanges as t } from './messages/log-changes';
 import { lengthText, msBetween } from './time';
@@ -39,7 +40,8 @@ export function explainElection(change: Change, leader: number): Explanation {
   const previous = lastLeader === NO_LEADER ? null : lastLeader;
   const offlineMs = before.leader === NO_LEADER ? msBetween(before, after) : null;
   const away = previous === null ? [] : absences(change, [previous]);
-  const context = offlineMs === null ? away : [t().wasLeaderlessFor(lengthText(offlineMs))];
+  const sayLength = t()[mayHaveBegunEarlier(before) ? 'wasLeaderlessAtLeast' : 'wasLeaderlessFor'];
+  const context = offlineMs === null ? away : [sayLength(lengthText(offlineMs))];
 
   if (after.unclean === true) {
     return {

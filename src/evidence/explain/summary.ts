@@ -7,6 +7,7 @@ import type { EventKind, ExplainedEvent, Finding, Tone } from './explanation';
 import { groupBy } from '../../core/group-by';
 import { leaderlessDetails } from './leader-change';
 import { incarnationsOf } from './incarnations';
+import { mayHaveBegunEarlier } from './late-reports';
 import { LESSONS, type Lesson } from './lessons';
 import { logChanges } from './messages/log-changes';
 import { logSummary as t } from './messages/log-summary';
@@ -125,10 +126,13 @@ function outages(partition: PartitionEvidence, eventOf: EventOf): readonly Dated
   );
   const findings: Dated[] = [];
   if (leaderless.count > 0) {
+    const { count, ms, isBound } = leaderless;
+    const isLow = states.some(mayHaveBegunEarlier);
+    const say = isLow
+      ? logChanges().wasLeaderlessAtLeast
+      : t()[isBound ? 'leaderlessAtMost' : 'leaderlessFor'];
     const text =
-      leaderless.ms === null
-        ? t().leaderlessTimes(leaderless.count)
-        : t()[leaderless.isBound ? 'leaderlessAtMost' : 'leaderlessFor'](lengthText(leaderless.ms));
+      ms === null || (isLow && isBound) ? t().leaderlessTimes(count) : say(lengthText(ms));
     findings.push({
       finding: finding('bad', text, LESSONS.noLeader),
       event: eventOf(leaderless.first),

@@ -76,6 +76,8 @@ export const logChanges = messages('log-changes', {
   unavailable: 'Clients can neither write nor read.',
   waitsForLastMember: (brokers: string) =>
     `The ISR still lists ${brokers}, because Kafka keeps the last member even while it is down. A clean election needs it back.`,
+  wasLeaderlessAtLeast: (duration: string) =>
+    `The partition had no leader for at least ${duration}.`,
   wasLeaderlessFor: (duration: string) => `The partition had no leader for about ${duration}.`,
   becomesLeader: (leader: number) => `Broker ${leader} becomes the leader.`,
   takesOver: (leader: number, previous: number) =>

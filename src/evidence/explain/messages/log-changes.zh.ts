@@ -62,6 +62,7 @@ export const logChanges: Translation<typeof english> = {
   unavailable: '客户端既不能写入也不能读取。',
   waitsForLastMember: (brokers) =>
     `ISR 仍列出 ${brokers}，因为即使最后一个成员宕机，Kafka 也会保留它。干净的选举需要它恢复。`,
+  wasLeaderlessAtLeast: (duration) => `分区至少有 ${duration} 没有 leader。`,
   wasLeaderlessFor: (duration) => `分区约有 ${duration} 没有 leader。`,
   becomesLeader: (leader) => `Broker ${leader} 成为 leader。`,
   takesOver: (leader, previous) => `Broker ${leader} 接替 broker ${previous} 成为 leader。`,
