@@ -4,6 +4,7 @@ import { isLinkCode } from '../../../files/link-code';
 import { Incident } from './incident.svelte';
 import { incidentOfCode } from './incident-link';
 import { logInput as t } from './messages/log-input';
+import { withoutKnownFiles } from './reading/known-files';
 import { withAdded } from './reading/order';
 import type { ReadInput, ReadProgress } from './reading/protocol';
 import { read, resultOf, type ReadResult } from './reading/read';
@@ -66,7 +67,8 @@ class Logs {
   /** Reads files or pasted texts together with what was read before. */
   async add(added: readonly (ReadInput | string)[]): Promise<void> {
     location.hash = '#/logs';
-    const inputs = withAdded([...this.inputs, ...this.pending], added, t().pastedText);
+    const fresh = await withoutKnownFiles(added, [...this.inputs, ...this.pending]);
+    const inputs = withAdded([...this.inputs, ...this.pending], fresh, t().pastedText);
     const pending = inputs.slice(this.inputs.length);
     if (pending.length === 0) {
       this.problem = () => (added.length === 0 ? t().noFiles : t().alreadyRead);

@@ -127,6 +127,13 @@ describe('a reassignment', () => {
     ]);
   });
 
+  test('that is the first change of a new partition takes no broker out of its ISR', () => {
+    const follows =
+      '[Broker id=2] Follower t-0 starts at leader epoch 0 from offset 0 with partition epoch 0 and high watermark 0. Current leader is 1.';
+    const story = storyOf(follows, moving, leads(1, 1, 2, '1,2,3'));
+    expect(story.episodes.map(({ kind }) => kind)).toEqual(['reassignment']);
+  });
+
   test('that replaces a broker which is out of sync says so as the new one joins', () => {
     const lines = [begins('1, 2, 3, 4', '1, 2', '3', '4'), leads(1, 1, 2, '1,2,3')];
     const evidence = readEvidence(textOf(lines));

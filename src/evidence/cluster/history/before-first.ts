@@ -6,6 +6,7 @@ import {
   type PartitionState,
 } from '../../evidence';
 import { isFromOutput, without } from '../../explain/partition';
+import { reassignmentsIn } from '../../explain/reassignments';
 import { beginningOf, returnOf, type Outages } from './outages';
 
 /**
@@ -50,7 +51,13 @@ export function firstIsr(
   outages: Outages,
 ): Brokers | null {
   const isFirstChange = previous?.partitionEpoch === 0 && state.partitionEpoch === 1;
-  const replicas = state.replicas ?? partition.replicas;
+  const listed = isFirstChange ? (state.replicas ?? firstListIn(partition)) : null;
+  const replicas =
+    listed &&
+    without(
+      listed,
+      reassignmentsIn(partition).flatMap(({ adding }) => adding),
+    );
   const isCreatedWhole =
     isFirstChange &&
     replicas?.every((broker) => {
