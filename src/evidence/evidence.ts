@@ -11,6 +11,9 @@
 /** Broker ids. An ISR or ELR is sorted; replicas are in printed order, the preferred leader first. */
 export type Brokers = readonly number[];
 
+/** Shared, so that an empty list takes no memory. */
+export const NO_BROKERS: Brokers = [];
+
 /** The value of `leader` for a partition that has none. */
 export const NO_LEADER = -1;
 

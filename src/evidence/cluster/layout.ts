@@ -1,5 +1,6 @@
 /** The last known state of every partition, without its history or its lines. Plain data that a worker can post. */
 import {
+  NO_BROKERS,
   NO_LEADER,
   type Brokers,
   type OutputSource,
@@ -18,7 +19,6 @@ import { isImpossible, presentOf } from '../explain/present';
 import { isOutputOutdated } from './outdated-output';
 import { reassignmentOf, type Reassignment } from './reassignment';
 
-const NOBODY: Brokers = [];
 const NO_STATES: readonly LastState[] = [];
 
 export interface LastState extends Pick<
@@ -251,7 +251,7 @@ function lastStateOf(
     elr,
     lastKnownElr,
     offlineReplicas,
-    missing: missing.length === 0 ? NOBODY : fitted(missing),
+    missing: missing.length === 0 ? NO_BROKERS : fitted(missing),
     isBelowMinIsr: isBelowMinIsr(state, evidence) === true,
   };
 }

@@ -44,6 +44,8 @@ describe('the recorded cluster', () => {
       belowMinIsr: count((old, row) => row.isBelowMinIsr && !old.isBelowMinIsr),
       offline: 0,
       regainedLeader: 0,
+      deletedOffline: 0,
+      deletedUnderReplicated: 0,
     });
   });
 

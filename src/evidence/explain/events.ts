@@ -21,7 +21,7 @@ import { explainFact, proposedBrokers } from './fact';
 import { incarnationsOf, type Incarnation } from './incarnations';
 import { brokersOf, isBelowMinIsr, isNextState, minIsrOf, without } from './partition';
 import { removedBy, replicasAfter, type ReassignmentPeriod } from './reassignment-period';
-import { reassignmentsIn } from './reassignments';
+import { addedByReassignments, reassignmentsIn } from './reassignments';
 import { isOutage, sequenceOf, withLinesOf, type Proposal, type StateEntry } from './sequence';
 import { explainChange, explainFirstState, explainUnorderedLeader } from './state';
 
@@ -37,7 +37,7 @@ const UNKNOWN: Situation = {
   belowMinIsr: null,
   believed: false,
   isDeleted: false,
-  mayLackReplica: [],
+  unprovenReplicas: [],
   statuses: new Map(),
 };
 
@@ -106,7 +106,7 @@ class History {
     const unproven =
       incarnation?.firstState === index
         ? this.unprovenHolders(partition)
-        : this.situation.mayLackReplica;
+        : this.situation.unprovenReplicas;
     // After a gap or a time without a leader, a broker can have left long before an ISR shows it.
     const isRemovalDated = this.situation.isr !== null && this.situation.leader !== NO_LEADER;
     const known = isNewTopic ? null : this.situation.replicas;
@@ -154,7 +154,7 @@ class History {
       minIsr: withoutSource(minIsrOf(after, partition)),
       belowMinIsr: isBelowMinIsr(after, partition),
       isDeleted: false,
-      mayLackReplica: replicas === null ? without(unproven, isr ?? []) : [],
+      unprovenReplicas: replicas === null ? without(unproven, isr ?? []) : [],
       statuses: this.situation.statuses,
     };
     return {
@@ -178,8 +178,8 @@ class History {
     if (fact.kind === 'topicDeleted')
       this.situation = { ...UNKNOWN, isDeleted: true, statuses: this.situation.statuses };
     if (fact.kind === 'gap') {
-      const { replicas, minIsr, mayLackReplica, statuses } = this.situation;
-      this.situation = { ...UNKNOWN, replicas, minIsr, mayLackReplica, statuses };
+      const { replicas, minIsr, unprovenReplicas, statuses } = this.situation;
+      this.situation = { ...UNKNOWN, replicas, minIsr, unprovenReplicas, statuses };
       // A gap has no time of its own, and the states on its two sides prove it.
       const lines = this.partition.states
         .slice(Math.max(0, fact.afterState), fact.afterState + 2)
@@ -192,7 +192,7 @@ class History {
       this.situation = {
         ...this.situation,
         replicas: fact.replicas ?? replicas,
-        ...(fact.replicas === null ? {} : { mayLackReplica: [] }),
+        ...(fact.replicas === null ? {} : { unprovenReplicas: [] }),
         elr: fact.elr ?? elr,
       };
       if (this.before !== null && fact.addingReplicas !== null) {
@@ -228,8 +228,7 @@ class History {
   }
 
   private unprovenHolders(own: PartitionEvidence): Brokers {
-    const added = reassignmentsIn(own).flatMap(({ adding }) => adding);
-    return [...added, ...without(brokersOf(this.partition), brokersOf(own))];
+    return [...addedByReassignments(own), ...without(brokersOf(this.partition), brokersOf(own))];
   }
 
   private event(explanation: Explanation, { time, lines, lineCount }: Sourced): ExplainedEvent {

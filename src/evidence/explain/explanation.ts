@@ -76,7 +76,7 @@ export interface Situation {
   readonly believed: boolean;
   readonly isDeleted: boolean;
   /** Without a list of replicas, the brokers that a later reassignment adds, or that only another topic of this name has. */
-  readonly mayLackReplica: Brokers;
+  readonly unprovenReplicas: Brokers;
   readonly statuses: ReadonlyMap<number, BrokerStatus>;
 }
 

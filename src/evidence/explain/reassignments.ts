@@ -16,6 +16,10 @@ export function reassignmentsIn(partition: PartitionEvidence): ReassignmentPerio
   );
 }
 
+export function addedByReassignments(partition: PartitionEvidence): Brokers {
+  return reassignmentsIn(partition).flatMap(({ adding }) => adding);
+}
+
 function loggedReassignmentsIn(partition: PartitionEvidence): ReassignmentPeriod[] {
   const details = groupBy(
     partition.facts.filter((fact) => fact.kind === 'detailsChanged'),

@@ -18,33 +18,31 @@ const ZOOKEEPER_TOOL = sticky`Configs for topic '(${TOPIC})' are`;
 /** A setting this soon after topic or feature records is part of a creation, or of what a controller replays as it starts. */
 const REPLAY_MS = 10_000;
 
-/** Log lines that list a topic's settings, or those set at run time. The first group of a pattern is the topic. */
+/** The first group of the pattern is the topic. */
+function reader(pattern: RegExp, use: (topic: string | null, rest: string) => boolean): LineReader {
+  return (text, at) => {
+    const match = matchAt(pattern, text, at);
+    return match !== null && use(match[1] ?? null, text.slice(at));
+  };
+}
+
+/** Log lines that list a topic's settings, or those set at run time. */
 export const dynamicSettings: Family = (findings, line) => {
   /** The topics of the latest run of topic and feature records, and when it ended. */
   const recorded = new Set<string>();
   let recordedAt = -Infinity;
 
-  const reader =
-    (
-      pattern: RegExp,
-      form: LineForm,
-      extras: (topic: string | null) => Pick<FoundSetting, 'origin' | 'isChange'> = () => ({}),
-    ): LineReader =>
-    (text, at) => {
-      const match = matchAt(pattern, text, at);
-      if (match === null) return false;
-      const topic = match[1] ?? null;
-      const source = topic === null ? 'dynamic' : 'topic';
-      const rest = text.slice(at);
-      const removed = pattern === REPLAYED ? keyOfSetting(REMOVED.exec(rest)?.[1] ?? '') : null;
-      const settings = removed === null ? settingsIn(rest) : [[removed, null] as const];
-      for (const [key, value] of settings) {
-        findings.setting({ key, value, source, topic, ...extras(topic) }, form, line);
-      }
-      if (pattern === UPDATED && topic !== null && settings.every(([key]) => key !== 'minIsr'))
-        findings.settings.lacksMinIsr(topic, 'overrides', line);
-      return settings.length > 0;
-    };
+  function report(
+    topic: string | null,
+    settings: readonly (readonly [FoundSetting['key'], FoundSetting['value']])[],
+    form: LineForm = 'setting',
+    extras: Pick<FoundSetting, 'origin' | 'isChange'> = {},
+  ): boolean {
+    const source = topic === null ? 'dynamic' : 'topic';
+    for (const [key, value] of settings)
+      findings.setting({ key, value, source, topic, ...extras }, form, line);
+    return settings.length > 0;
+  }
 
   const isRecent = (): boolean => (line.time ?? 0) <= recordedAt + REPLAY_MS;
   /** The line itself is not used, so it stays unrecognized. */
@@ -55,10 +53,17 @@ export const dynamicSettings: Family = (findings, line) => {
     return false;
   }
 
-  const readCreated = reader(CREATED, 'setting');
+  const readCreated = reader(CREATED, (topic, rest) => report(topic, settingsIn(rest)));
   return {
-    'with new configuration': reader(UPDATED, 'setting'),
-    'Updating cluster configuration': reader(CLUSTER, 'setting'),
+    'with new configuration': reader(UPDATED, (topic, rest) => {
+      const settings = settingsIn(rest);
+      if (topic !== null && settings.every(([key]) => key !== 'minIsr'))
+        findings.settings.lacksMinIsr(topic, 'overrides', line);
+      return report(topic, settings);
+    }),
+    'Updating cluster configuration': reader(CLUSTER, (topic, rest) =>
+      report(topic, settingsIn(rest)),
+    ),
     'Created log for'(text, at) {
       readCreatedLog(findings, line, at);
       return readCreated(text, at);
@@ -68,9 +73,14 @@ export const dynamicSettings: Family = (findings, line) => {
       return topic !== undefined && noteRecord(topic);
     },
     'FeatureLevelRecord setting': () => noteRecord(null),
-    'Replayed ConfigRecord': reader(REPLAYED, 'controllerConfig', (topic) => ({
-      isChange: !isRecent() || (topic !== null && !recorded.has(topic)),
-    })),
-    'Configs for topic': reader(ZOOKEEPER_TOOL, 'setting', () => ({ origin: 'tool' })),
+    'Replayed ConfigRecord': reader(REPLAYED, (topic, rest) => {
+      const removed = keyOfSetting(REMOVED.exec(rest)?.[1] ?? '');
+      const settings = removed === null ? settingsIn(rest) : [[removed, null] as const];
+      const isChange = !isRecent() || (topic !== null && !recorded.has(topic));
+      return report(topic, settings, 'controllerConfig', { isChange });
+    }),
+    'Configs for topic': reader(ZOOKEEPER_TOOL, (topic, rest) =>
+      report(topic, settingsIn(rest), 'setting', { origin: 'tool' }),
+    ),
   };
 };

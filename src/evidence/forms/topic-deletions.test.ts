@@ -57,6 +57,56 @@ test.each([
   },
 );
 
+describe('the deletion of a partition that has not recovered', () => {
+  const recreated = [
+    at(30, leads(2, 0, 0, '2,3')),
+    '2025-03-04 11:00:00',
+    described('2,3')
+      .replace('Leader: 1', 'Leader: 2')
+      .replace('1,2,3', '2,3')
+      .replace('Factor: 3', 'Factor: 2'),
+  ];
+
+  test.each([
+    ['for good', []],
+    ['and created again', recreated],
+  ])('is an episode, and no recovery, if an offline topic is deleted %s', (_, later) => {
+    const { headline, episodes, history } = storyWith(at(15, FENCING), at(20, DELETION), ...later);
+    expect(headline).toBe(
+      'The outage of broker 1 took 1 partition offline, and 1 partition was deleted while offline',
+    );
+    expect(episodes.at(-1)).toMatchObject({
+      title: 'Partitions are deleted before they recover',
+      tone: 'bad',
+      time: Date.UTC(2025, 2, 4, 10, 15, 20, 123),
+      example: { topic: 't', stateIndex: 1, laterAt: Date.UTC(2025, 2, 4, 10, 15, 20, 123) },
+      lines: [{ form: 'topicDeletion' }],
+    });
+    expect(episodes.at(-1)?.details[0]).toBe('1 offline partition is deleted with its topic.');
+    expect(history.episodes.at(-1)?.brokers).toEqual([]);
+  });
+
+  test('leaves the headline alone if the partition had a leader', () => {
+    const { headline, episodes } = storyWith(at(20, DELETION));
+    expect(headline).not.toContain('deleted');
+    expect(episodes.at(-1)?.details[0]).toBe(
+      '1 under-replicated partition is deleted with its topic.',
+    );
+  });
+
+  test('does not hide a problem that still holds', () => {
+    const log = [...SHRINK, at(15, FENCING), at(20, DELETION)].join('\n');
+    const output = described('2,3', 'other').replace('Leader: 1', 'Leader: 2');
+    const { headline } = storyIn(readEvidence(`${log}\n2025-03-04 11:00:00\n${output}`));
+    expect(headline).toMatch(/, and 1 partition is under-replicated$/);
+  });
+
+  test('is the only one that makes an episode', () => {
+    const { episodes } = storyWith(at(15, updated(1, '1,2', 10)), at(20, DELETION));
+    expect(episodes.map(({ kind }) => kind)).toEqual(['lag']);
+  });
+});
+
 test('a deleted topic that an older output has is not presumed to be offline still', () => {
   const log = [...SHRINK, at(15, FENCING), at(20, DELETION)].join('\n');
   const { cluster } = storyIn(readEvidence(`2025-03-04 09:00:00\n${described('1,2,3')}${log}\n`));
@@ -73,7 +123,10 @@ test('a topic that is created again starts anew, and the old one keeps its story
   ];
   const { cluster, history, series } = storyIn(readEvidence(`${lines.join('\n')}\n`));
   expect(cluster.layout.partitions).toMatchObject([{ leader: 4, isr: [4], missing: [5] }]);
-  expect(history.episodes).toMatchObject([{ kind: 'lag', brokers: [2, 5], removals: 2 }]);
+  expect(history.episodes).toMatchObject([
+    { kind: 'lag', brokers: [2, 5], removals: 2 },
+    { kind: 'deletion', counts: { deletedUnderReplicated: 1 } },
+  ]);
   expect(series.map(({ underReplicated }) => underReplicated)).toEqual([0, 1, 0, 1]);
 });
 

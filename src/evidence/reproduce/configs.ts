@@ -103,7 +103,7 @@ function behaviourOf({ states, version, usesZooKeeper, usesElr }: Goal): KafkaBe
     states.some(({ leader, leaderEpoch, isr }, index) => {
       const before = states[index - 1];
       if (leader === null || leaderEpoch === null) return false;
-      // Every version begins a new epoch when a reassignment ends with its new replica joining.
+      // Every version begins a new epoch when a reassignment ends with its new replica joining (RA-5).
       if (isr?.some((broker) => before?.isr?.includes(broker) === false) === true) return false;
       return before?.leader === leader && before.leaderEpoch === leaderEpoch - 1;
     });

@@ -1,5 +1,6 @@
 /** What may have happened since a partition's last output, without a line that gives the new state. */
 import {
+  NO_BROKERS,
   isToolRow,
   NO_LEADER,
   type BrokerEvent,
@@ -13,7 +14,6 @@ import type { LatestOutputs } from './latest-outputs';
 /** How long an output can still list a broker as in sync after its fencing, and after any other sign of an outage. */
 const FENCING_SPREADS_MS = 5_000;
 const OUTAGE_SPREADS_MS = 60_000;
-const NOBODY: Brokers = [];
 
 export interface BrokerNews {
   readonly events: ReadonlyMap<number, readonly BrokerEvent[]>;
@@ -27,7 +27,7 @@ export function lateOutages(
   { states }: History,
   { events, live }: BrokerNews,
 ): Brokers {
-  if (lastOutput === null || lastOutput.leader === NO_LEADER) return NOBODY;
+  if (lastOutput === null || lastOutput.leader === NO_LEADER) return NO_BROKERS;
   const last = states.at(-1);
   const isLogged = last?.believed === false && last.lines.some(({ form }) => !isToolRow(form));
   const alive = isBefore(live?.time ?? null, (time ?? -Infinity) - FENCING_SPREADS_MS)

@@ -1,5 +1,5 @@
 import { groupBy } from '../../core/group-by';
-import type { Brokers } from '../evidence';
+import { NO_BROKERS, type Brokers } from '../evidence';
 import type { Findings } from '../store/findings';
 import type { Observation } from '../store/observation';
 import type { Rows } from '../store/rows';
@@ -7,7 +7,6 @@ import type { Deletion } from '../store/topic-deletions';
 import { sortRows } from './step';
 
 const OUTDATED = -1;
-const NOBODY: Brokers = [];
 /** The replicas that a reassignment removes are deleted this close to its last state, and those of a topic this close together. */
 const MARGIN_MS = 5_000;
 
@@ -49,7 +48,7 @@ export function withDeletionsOfReplicas(
   if (times.length === 0) return known;
   const sorted = sortRows(chain, (row) => rows.time(row));
   const all = new Set(known);
-  let [listed, largestIsr] = [NOBODY, NOBODY];
+  let [listed, largestIsr] = [NO_BROKERS, NO_BROKERS];
   for (const [index, row] of sorted.entries()) {
     const { isr, replicas } = rows.get(row);
     if (replicas?.length) listed = replicas;
@@ -66,7 +65,7 @@ export function withDeletionsOfReplicas(
       if (same !== undefined) all.delete(same);
       all.add({ id: same?.id ?? null, time, until: time, line: null });
     }
-    if (time !== null || same !== undefined) listed = largestIsr = NOBODY;
+    if (time !== null || same !== undefined) listed = largestIsr = NO_BROKERS;
   }
   return [...all].sort((one, other) => one.until - other.until || 0);
 }

@@ -1,15 +1,14 @@
-import { isToolRow, type Brokers, type PartitionFactDetails } from '../evidence';
+import { NO_BROKERS, isToolRow, type Brokers, type PartitionFactDetails } from '../evidence';
 import type { Observation } from '../store/observation';
 import { Consistency } from './consistency';
 import { cite, trim, type Allowance, type Draft, type LineRef, type StateDraft } from './draft';
 import { factOf, observedOf, repeats } from './facts';
-import { CHANGING_LISTS, newsIn, NO_LISTS, type Lists } from './lists';
+import { CHANGING_LISTS, listsAddedBy, NO_LISTS, type Lists } from './lists';
 import { differ } from './log-steps';
 import { replicasOf, type StateSummary, type Step } from './step';
 
 /** How far back a fact is compared with others that it may repeat. */
 const RECENT_FACTS = 6;
-const NOBODY: Brokers = [];
 
 /** Builds a partition's states and facts, with their lines, from its steps. */
 export class History {
@@ -132,12 +131,12 @@ export class History {
       if (this.hasUndatedReplicas && seen.time !== null) state.replicas = lists.replicas = null;
       this.hasUndatedReplicas = seen.time === null;
     }
-    const news = isLate ? newsIn(seen.details, state) : [];
+    const added = isLate ? listsAddedBy(seen.details, state) : [];
     let changes: Lists | null = null;
     for (const name of CHANGING_LISTS) {
       const printed = name === 'replicas' ? seen.replicas : seen.details[name];
       const list = name === 'replicas' && printed?.length === 0 ? null : (printed ?? null);
-      const known = lists[name] ?? (news.includes(name) ? NOBODY : null);
+      const known = lists[name] ?? (added.includes(name) ? NO_BROKERS : null);
       if (!isNew && list !== null && known !== null && !isSameList(list, known)) {
         (changes ??= { ...NO_LISTS })[name] = list;
       }

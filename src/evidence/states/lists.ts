@@ -22,7 +22,7 @@ export const NO_LISTS: Readonly<Lists> = {
 };
 
 /** The lists of a later line that may not have held when the state began: those of a reassignment, and offline replicas. */
-export function newsIn(later: Details, state: Lists): (keyof Lists)[] {
+export function listsAddedBy(later: Details, state: Lists): (keyof Lists)[] {
   const isReassigning = ({ addingReplicas, removingReplicas }: Details | Lists): boolean =>
     Boolean(addingReplicas?.length) || Boolean(removingReplicas?.length);
   const hasBegun = isReassigning(later) && !isReassigning(state);

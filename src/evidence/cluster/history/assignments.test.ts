@@ -108,7 +108,7 @@ describe('a reassignment', () => {
       ['firstState', null],
       ['details', [1, 2, 3, 4]],
     ]);
-    expect(events.map(({ situation }) => situation.mayLackReplica)).toEqual([[3], []]);
+    expect(events.map(({ situation }) => situation.unprovenReplicas)).toEqual([[3], []]);
     expect(events[1]?.details).toContain('The list of replicas being added is now {3}.');
     expect(missingIn(storyIn(evidence))).toEqual([[]]);
   });

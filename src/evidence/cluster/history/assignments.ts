@@ -1,12 +1,10 @@
 /** Which brokers hold a partition at each of its states. Few lines list them, and a reassignment changes them. */
-import type { Brokers, PartitionEvidence } from '../../evidence';
+import { NO_BROKERS, type Brokers, type PartitionEvidence } from '../../evidence';
 import { without } from '../../explain/partition';
 import { removedBy, type ReassignmentPeriod } from '../../explain/reassignment-period';
 import { lastAssignment, reassignmentsIn } from '../../explain/reassignments';
 import { beforeFirst } from './before-first';
 import type { Outages } from './outages';
-
-const NOBODY: Brokers = [];
 
 export class Assignments {
   /** The replicas that should be in sync at the end. */
@@ -42,12 +40,12 @@ export class Assignments {
 
   /** These need not be in sync yet. */
   beingAdded(stateIndex: number): Brokers {
-    return this.running[stateIndex]?.adding ?? NOBODY;
+    return this.running[stateIndex]?.adding ?? NO_BROKERS;
   }
 
   removedBy(stateIndex: number): Brokers {
     const period = this.ended[stateIndex];
-    return period === undefined ? NOBODY : removedBy(period);
+    return period === undefined ? NO_BROKERS : removedBy(period);
   }
 
   /** The members of any ISR, except those that a reassignment took out since. */
@@ -57,7 +55,7 @@ export class Assignments {
     const members = new Set(first && beforeFirst(first, partition, outages).isr);
     for (const [index, { isr }] of states.entries()) {
       for (const broker of this.removedBy(index)) members.delete(broker);
-      for (const broker of isr ?? NOBODY) members.add(broker);
+      for (const broker of isr ?? NO_BROKERS) members.add(broker);
     }
     return [...members];
   }

@@ -6,7 +6,7 @@ import {
   type PartitionState,
 } from '../../evidence';
 import { isFromOutput, without } from '../../explain/partition';
-import { reassignmentsIn } from '../../explain/reassignments';
+import { addedByReassignments } from '../../explain/reassignments';
 import { beginningOf, returnOf, type Outages } from './outages';
 
 /**
@@ -52,12 +52,7 @@ export function firstIsr(
 ): Brokers | null {
   const isFirstChange = previous?.partitionEpoch === 0 && state.partitionEpoch === 1;
   const listed = isFirstChange ? (state.replicas ?? firstListIn(partition)) : null;
-  const replicas =
-    listed &&
-    without(
-      listed,
-      reassignmentsIn(partition).flatMap(({ adding }) => adding),
-    );
+  const replicas = listed && without(listed, addedByReassignments(partition));
   const isCreatedWhole =
     isFirstChange &&
     replicas?.every((broker) => {

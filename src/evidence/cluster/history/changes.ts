@@ -16,12 +16,14 @@ import { Transitions, type Transition } from './transitions';
 
 /** What a change does to a partition, as bits, with the most telling last. */
 export const EFFECTS = {
-  rejoined: 1,
-  lostReplica: 2,
-  regainedLeader: 4,
-  newLeader: 8,
-  belowMinIsr: 16,
-  offline: 32,
+  deletedUnderReplicated: 1,
+  deletedOffline: 2,
+  rejoined: 4,
+  lostReplica: 8,
+  regainedLeader: 16,
+  newLeader: 32,
+  belowMinIsr: 64,
+  offline: 128,
 } as const;
 export type Effect = keyof typeof EFFECTS;
 
@@ -37,12 +39,14 @@ export type OwnCause =
   | 'uncleanElection'
   /** No line marks it as unclean. */
   | 'electionOutsideIsr'
-  | 'reassignment';
+  | 'reassignment'
+  /** A topic is deleted while its partition is offline or under-replicated. */
+  | 'deletion';
 
 export interface Change {
   readonly cause: Cause | OwnCause;
   readonly effects: number;
-  /** The broker that left, joined or took over. */
+  /** The broker that left, joined or took over, or `NO_LEADER` for a deletion. */
   readonly broker: number;
   /** The ISR lacked a replica before this change. */
   readonly wasShort: boolean;
@@ -92,8 +96,10 @@ export function findChanges(
 ): void {
   const finder = new ChangeFinder(partition, assignments, sources, listener);
   const transitions = new Transitions(partition, sources.outages, assignments);
+  let last: Transition | undefined;
   for (const step of steps) {
     const transition = transitions.to(step);
+    last = transition;
     if (step === steps[0] && transition.wasShort && !step.isFromOutput) listener.beginsShort();
     finder.departures(transition);
     finder.election(transition);
@@ -107,8 +113,9 @@ export function findChanges(
   if (end?.isr && end.time !== null && end.leader !== NO_LEADER)
     sources.outages.noteInSync(end.isr, end.time);
   const deletedAt = deletionTime(partition);
-  if (deletedAt !== null)
-    listener.condition({ time: deletedAt, isOffline: false, isUnderReplicated: false });
+  if (deletedAt === null || last === undefined) return;
+  finder.deletion(last, deletedAt);
+  listener.condition({ time: deletedAt, isOffline: false, isUnderReplicated: false });
 }
 
 class ChangeFinder {
@@ -182,6 +189,15 @@ class ChangeFinder {
         this.report(transition, 'reassignment', EFFECTS.rejoined, broker);
       else if (!isElectedAlone) this.reportReturn(transition, broker, EFFECTS.rejoined);
     }
+  }
+
+  /** The end of a partition that is in trouble would otherwise read as its recovery. */
+  deletion(last: Transition, time: number): void {
+    const isOffline = last.leader === NO_LEADER;
+    if (!isOffline && !last.isUnderReplicated) return;
+    const state = { ...last.state, lines: this.partition.facts.at(-1)?.lines ?? [] };
+    const effect = isOffline ? EFFECTS.deletedOffline : EFFECTS.deletedUnderReplicated;
+    this.report({ ...last, state, time, isFromOutput: false }, 'deletion', effect, NO_LEADER);
   }
 
   private isByLeader({ state, previous, before, factsBefore }: Transition): boolean {

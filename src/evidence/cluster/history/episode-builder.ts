@@ -43,9 +43,9 @@ class Period {
     if (effects >= EFFECTS.belowMinIsr && change.wasShort) this.leftTooEarly.add(broker);
     if (change.isFromOutput) this.fromOutputs += 1;
     if (rankOf({ effects, lines: state.lines }) <= rankOf(this.example)) return;
-    const inferred =
-      state.lines.length === 0 && change.time !== null ? { inferredAt: change.time } : {};
-    const typical = { topic: id.topic, partition: id.partition, stateIndex, ...inferred };
+    const isAfterState = state.lines.length === 0 || change.cause === 'deletion';
+    const later = isAfterState && change.time !== null ? { laterAt: change.time } : {};
+    const typical = { topic: id.topic, partition: id.partition, stateIndex, ...later };
     this.example = { typical, effects, lines: state.lines.slice(0, LINES_KEPT.ofPartition) };
   }
 }
@@ -129,7 +129,7 @@ function episodeOf(kind: Episode['kind'], periods: readonly Period[]): Episode {
         changes[at + EFFECT_BITS] ?? 0,
         changes[at + BROKER] ?? 0,
       ];
-      brokers.add(broker);
+      if (broker !== NO_LEADER) brokers.add(broker);
       if ((effects & EFFECTS.lostReplica) === 0) continue;
       removals += 1;
       if (kind !== 'lag') continue;

@@ -42,8 +42,8 @@ export interface Episode {
 /** A partition that shows the episode, at the state that the episode began. */
 export interface Typical extends PartitionId {
   readonly stateIndex: number;
-  /** When the change happened, if no line gives it. `stateIndex` is then that of the state before. */
-  readonly inferredAt?: number;
+  /** The time of a change that has no state of its own. `stateIndex` is then that of the state before. */
+  readonly laterAt?: number;
 }
 
 export interface ClusterHistory {
@@ -80,7 +80,7 @@ export function weightOf(episode: Episode): number {
   const harms = [
     kind === 'uncleanElection',
     kind === 'electionOutsideIsr',
-    counts.offline > 0,
+    counts.offline + counts.deletedOffline > 0,
     counts.belowMinIsr > 0,
     kind === 'logDirFailed',
     isUnended(episode),

@@ -45,7 +45,7 @@ export function describeEpisode(
 }
 
 function toneOf({ kind, counts }: Episode): Tone {
-  const isHarmful = counts.offline + counts.belowMinIsr > 0;
+  const isHarmful = counts.offline + counts.belowMinIsr + counts.deletedOffline > 0;
   if (isHarmful || kind === 'uncleanElection' || kind === 'logDirFailed') return 'bad';
   return ['fenced', 'sessionLost', 'lag', 'departure', 'electionOutsideIsr'].includes(kind)
     ? 'warning'
@@ -87,12 +87,14 @@ function titleOf({
     case 'uncleanElection':
     case 'electionOutsideIsr':
     case 'reassignment':
+    case 'deletion':
       return t()[kind];
   }
 }
 
 function effectsOf({ kind, counts, time, endTime, removals, shrinks }: Episode): string[] {
   const { lostReplica, newLeader, offline, belowMinIsr, rejoined, regainedLeader } = counts;
+  const { deletedOffline, deletedUnderReplicated } = counts;
   if (Object.values(counts).every((count) => count === 0)) return [t().noChanges];
   if (kind === 'reassignment') return [t().reassigned(Math.max(lostReplica, rejoined))];
   const ms = kind !== 'return' || time === null || endTime === null ? 0 : endTime - time;
@@ -104,6 +106,8 @@ function effectsOf({ kind, counts, time, endTime, removals, shrinks }: Episode):
     ...when(kind === 'lag' && removals > shrinks.length / 3, () => t().removals(removals)),
     ...when(offline > 0, () => t().offline(offline)),
     ...when(belowMinIsr > 0, () => t().belowMinIsr(belowMinIsr)),
+    ...when(deletedOffline > 0, () => t().deletedOffline(deletedOffline)),
+    ...when(deletedUnderReplicated > 0, () => t().deletedUnderReplicated(deletedUnderReplicated)),
     ...when(regainedLeader > 0, () => t().regainedLeader(regainedLeader)),
     ...when(rejoined > 0, () =>
       ms > 0 ? t().rejoinedWithin(rejoined, lengthText(ms)) : t().rejoined(rejoined),
@@ -210,10 +214,12 @@ function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
       const details = hasTwoIds ? [t().fitsNewTopic] : [];
       return { details, steps: [STEPS.reassignments()], lesson: LESSONS.reassignment };
     }
+    case 'deletion':
+      return { details: [t().startsEmpty], steps: [STEPS.describeAll()], lesson: LESSONS.noLeader };
   }
 }
 
-/** A reassignment that only removes replicas can end at once, and its lines then show just a smaller ISR. */
+/** A reassignment that only removes replicas can end at once (RA-4, RA-5), and its lines then show just a smaller ISR. */
 function removedSince({ typical, brokers }: Episode, { layout }: Cluster): string[] | null {
   if (typical === null) return null;
   const replicas = layout.partitions.find(

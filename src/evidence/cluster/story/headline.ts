@@ -5,6 +5,7 @@ import { without } from '../../explain/partition';
 import { lengthText } from '../../explain/time';
 import type { BrokerRow, BrokerStatus } from '../brokers';
 import type { Cluster } from '../cluster';
+import type { Effect } from '../history/changes';
 import {
   isUnended,
   shrinksOf,
@@ -37,8 +38,12 @@ export function headlineOf(
 ): string {
   const main = mainEpisode(cluster, episodes, rows);
   const present = presentClause(cluster, episodes, rows, main);
-  if (main === undefined) return capitalized(present.text);
+  const deleted = totalIn(episodes, 'deletedOffline');
+  // Health must not read as the recovery of partitions that are gone.
+  const loss = present.isWell && deleted > 0 ? t().deletedOffline(deleted) : null;
+  if (main === undefined) return capitalized(loss ? t().both(loss, present.text) : present.text);
   const past = pastClause(main, episodes, omittedEpisodes > 0) ?? '';
+  if (loss !== null) return capitalized(t().both(past, loss));
   const { offline, belowMinIsr } = main.counts;
   if (main.kind !== 'logDirFailed' && goesOn(main, rows) && present.offline === offline)
     return capitalized(t().both(past, t().stillOffline(offline)));
@@ -113,9 +118,9 @@ function pastClause(episode: Episode, all: readonly Episode[], hasOmitted = fals
       const shared = all.filter(
         (other) => other.kind === kind && without(brokers, other.brokers).length === 0,
       );
-      const isLow = hasOmitted || shared.length > alike.length;
+      const mayBeMore = hasOmitted || shared.length > alike.length;
       if (alike.length > 1)
-        return t().wasAwayOften(...subject, alike.length, isLow, lengthText(longest));
+        return t().wasAwayOften(...subject, alike.length, mayBeMore, lengthText(longest));
       return (outage?.hasRestarted === true ? t().wasDown : t().wasAway)(...subject, length);
     }
     case 'logDirFailed':
@@ -139,6 +144,7 @@ function pastClause(episode: Episode, all: readonly Episode[], hasOmitted = fals
     case 'preferredElection':
     case 'leaderMove':
     case 'reassignment':
+    case 'deletion':
       return null;
   }
 }
@@ -197,6 +203,10 @@ function presentClause(
     : { text: t().healthy(partitions.length), isWell: true };
 }
 
+function totalIn(episodes: readonly Episode[], effect: Effect): number {
+  return episodes.reduce((sum, { counts }) => sum + counts[effect], 0);
+}
+
 /** For an input that shows no problem, but does not prove the present state. */
 function unprovenClause(
   { layout: { partitions, oldestOutput, lateOutages, troubled } }: Cluster,
@@ -208,11 +218,10 @@ function unprovenClause(
     return { text: t().unknown };
   if (oldestOutput !== null) return { text: t().outputInDoubt };
   // Without a list of replicas, only a rejoin for every removal shows that an ISR is whole again.
-  const total = (effect: 'lostReplica' | 'rejoined'): number =>
-    episodes.reduce((sum, { counts }) => sum + counts[effect], 0);
+  const lost = totalIn(episodes, 'lostReplica');
   const isWhole =
     partitions.every(({ replicas }) => replicas !== null) ||
-    (total('lostReplica') > 0 && total('rejoined') >= total('lostReplica'));
+    (lost > 0 && totalIn(episodes, 'rejoined') >= lost);
   return isWhole && rows.every(({ status }) => status === 'inSync')
     ? { text: t().logsEndWell, isWell: true }
     : { text: t().unknown };

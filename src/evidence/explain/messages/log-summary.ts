@@ -63,7 +63,8 @@ export const logSummary = messages('log-summary', {
     `The last describe or kcat output shows ${output}, but the other lines end with ${other}. Either may be newer, so the worse one counts as last seen.`,
   shortLeader: (leader: number) => `leader ${leader}`,
   shortNoLeader: 'no leader',
-  minIsrChanged: 'min.insync.replicas may have changed, so this summary can omit blocked writes.',
+  minIsrChanged:
+    'min.insync.replicas may have changed, so this summary may not show every blocked write.',
   deleted: 'The topic was deleted.',
   recreated: 'The topic was deleted and created again.',
   reassignmentCompleted: 'A reassignment completed.',

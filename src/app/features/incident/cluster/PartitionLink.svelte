@@ -22,7 +22,7 @@
   onclick={() =>
     incident.positions.set(position, {
       state: partition.stateIndex ?? Infinity,
-      time: partition.inferredAt,
+      time: partition.laterAt,
     })}
 >
   {#if children}{@render children()}{:else}{partitionName(partition)}{/if}

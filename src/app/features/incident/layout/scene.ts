@@ -175,14 +175,14 @@ function laneMark(
 }
 
 function statusLine(situation: Situation, broker: number): Line {
-  const { leader, isr, observers, believed, mayLackReplica, statuses } = situation;
+  const { leader, isr, observers, believed, unprovenReplicas, statuses } = situation;
   const status = statuses.get(broker);
   if (status !== undefined) return { text: t()[status], tone: 'warn', bold: true };
   if (leader === broker)
     return { text: believed ? stage().deposed : stage().leader, tone: 'accent', bold: true };
   const plain = (text: string): Line => ({ text, tone: 'ink2' });
   if (lacksReplica(situation, broker)) return plain(stage().noReplica);
-  if (mayLackReplica.includes(broker)) return plain(t().roleUnknown);
+  if (unprovenReplicas.includes(broker)) return plain(t().roleUnknown);
   if (observers?.includes(broker) === true) return plain(t().observer);
   if (isr?.includes(broker) === false) return plain(t().outOfSync);
   if (isr === null || leader === null) return plain(t().roleUnknown);

@@ -128,14 +128,14 @@ function bandOf(
 }
 
 function standingOf(situation: Situation, broker: number): Standing {
-  const { leader, leaderEpoch, isr, mayLackReplica, statuses } = situation;
+  const { leader, leaderEpoch, isr, unprovenReplicas, statuses } = situation;
   const isUnassigned = lacksReplica(situation, broker);
   const words = timeline();
   const status = statuses.get(broker);
   const role =
     leader === broker
       ? 'leader'
-      : !isUnassigned && (isr === null || mayLackReplica.includes(broker))
+      : !isUnassigned && (isr === null || unprovenReplicas.includes(broker))
         ? 'unknown'
         : isr?.includes(broker) === true
           ? 'in-sync'

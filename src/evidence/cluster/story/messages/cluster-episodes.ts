@@ -31,6 +31,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   uncleanElection: 'An unclean leader election',
   electionOutsideIsr: 'An election that may have been unclean',
   reassignment: 'A reassignment moves replicas',
+  deletion: 'Partitions are deleted before they recover',
 
   noChanges: 'No line shows an effect on any partition.',
   unseen: (count: number) =>
@@ -45,6 +46,10 @@ export const clusterEpisodes = messages('cluster-episodes', {
   offline: (count: number) => `${counted(count, 'partition goes', 'partitions go')} offline.`,
   belowMinIsr: (count: number) =>
     `${counted(count, 'partition falls', 'partitions fall')} below min.insync.replicas, which blocks acks=all writes.`,
+  deletedOffline: (count: number) =>
+    `${counted(count, 'offline partition is deleted with its topic', 'offline partitions are deleted with their topic')}.`,
+  deletedUnderReplicated: (count: number) =>
+    `${counted(count, 'under-replicated partition is deleted with its topic', 'under-replicated partitions are deleted with their topic')}.`,
   regainedLeader: (count: number) =>
     `${counted(count, 'offline partition gets', 'offline partitions get')} a leader again.`,
   rejoined: (count: number) =>
@@ -62,15 +67,17 @@ export const clusterEpisodes = messages('cluster-episodes', {
     `${brokers} ${size === 1 ? 'was' : 'were'} stopped while another replica was still out of sync.`,
   tooFewReplicas: 'Some partitions have so few replicas that any restart interrupts them.',
   causeUnknown:
-    'The input does not say why. Add controller.log for an outage, and the leaders’ server.log for a slow follower.',
+    'The input does not say why. Add logs from that time: controller.log for an outage, and the leaders’ server.log for a slow follower.',
   fitsReassignment: 'Without state-change.log, a reassignment would look the same.',
   fitsRemoval: (brokers: string) =>
     `A later list of replicas omits ${brokers}, so a reassignment would fit too.`,
   fitsNewTopic: 'One topic has two ids, so it may have been deleted and created again instead.',
   fitsPreferred: 'Each new leader is the first replica, and the old one stays in sync.',
-  moveUnknown: 'The input does not say why. Add controller.log and the brokers’ state-change.log.',
+  moveUnknown:
+    'The input does not say why. Add controller.log and the brokers’ state-change.log from that time.',
   uncleanLoses: 'A replica that was not in sync took over, so acknowledged records may be lost.',
   outsideIsrLoses:
     'The new leader was not in the last ISR that the lines show, so acknowledged records may be lost. Look for “Truncating” in the old leader’s server.log.',
+  startsEmpty: 'A topic that is created again with the same name starts empty.',
   shareCause: (count: number) => `The following holds for ${number(count)} of the partitions.`,
 });

@@ -24,6 +24,7 @@ export const clusterEpisodes: Translation<typeof english> = {
   electionOutsideIsr: '一次可能是 unclean 的选举',
   uncleanElection: '发生 unclean 选举',
   reassignment: '重分配迁移副本',
+  deletion: '分区在恢复之前被删除',
 
   noChanges: '输入中没有与此对应的分区变化。',
   unseen: (count) =>
@@ -36,6 +37,8 @@ export const clusterEpisodes: Translation<typeof english> = {
   offline: (count) => `${number(count)} 个分区离线。`,
   belowMinIsr: (count) =>
     `${number(count)} 个分区的 ISR 小于 min.insync.replicas，acks=all 写入因此被阻止。`,
+  deletedOffline: (count) => `${number(count)} 个离线分区随主题一起被删除。`,
+  deletedUnderReplicated: (count) => `${number(count)} 个副本不足的分区随主题一起被删除。`,
   regainedLeader: (count) => `${number(count)} 个离线分区重新有了 leader。`,
   rejoined: (count) => `${number(count)} 个分区的副本重新加入 ISR。`,
   rejoinedWithin: (count, length) => `${number(count)} 个分区的副本重新加入 ISR，用时 ${length}。`,
@@ -49,14 +52,15 @@ export const clusterEpisodes: Translation<typeof english> = {
   stoppedTooEarly: (brokers) => `停止 ${brokers} 时，另一个副本还没有同步。`,
   tooFewReplicas: '这些分区的副本太少，经不起任何重启。',
   causeUnknown:
-    '输入没有说明原因。请添加 controller.log 以确认是否宕机，添加 leader 的 server.log 以确认 follower 是否滞后。',
+    '输入没有说明原因。请添加当时的日志：controller.log 可确认是否宕机，leader 的 server.log 可确认 follower 是否滞后。',
   fitsReassignment: '缺少 state-change.log 时，重分配看起来也是这样。',
   fitsRemoval: (brokers) => `之后的副本列表中没有 ${brokers}，因此也可能是重分配。`,
   fitsNewTopic: '有一个主题有两个 id，因此它也可能是被删除后重新创建的。',
   fitsPreferred: '每个新 leader 都是第一个副本，原 leader 仍保持同步。',
-  moveUnknown: '输入没有说明原因。请添加 controller.log 和各 broker 的 state-change.log。',
+  moveUnknown: '输入没有说明原因。请添加当时的 controller.log 和各 broker 的 state-change.log。',
   uncleanLoses: '未同步的副本成为了 leader，已确认的记录可能丢失。',
   outsideIsrLoses:
     '新 leader 不在日志显示的最后一个 ISR 中，已确认的记录可能丢失。请在原 leader 的 server.log 中查找“Truncating”。',
+  startsEmpty: '以同一名称重新创建的主题是空的。',
   shareCause: (count) => `其中 ${number(count)} 个分区有如下共同点。`,
 };

@@ -19,10 +19,18 @@ export const clusterHeadline = messages('cluster-headline', {
     `${brokers} ${was(size)} down for ${length}`,
   wasAway: (brokers: string, size: number, length: string) =>
     `${brokers} ${was(size)} unavailable for ${length}`,
-  wasAwayOften: (brokers: string, size: number, times: number, isLow: boolean, length: string) =>
-    `${brokers} ${was(size)} unavailable ${isLow ? 'at least ' : ''}${times === 2 ? 'twice' : `${times} times`}, for up to ${length}`,
+  wasAwayOften: (
+    brokers: string,
+    size: number,
+    times: number,
+    mayBeMore: boolean,
+    length: string,
+  ) =>
+    `${brokers} ${was(size)} unavailable ${mayBeMore ? 'at least ' : ''}${times === 2 ? 'twice' : `${times} times`}, for up to ${length}`,
   outageTookOffline: (brokers: string, count: number) =>
     `the outage of ${brokers} took ${counted(count, 'partition')} offline`,
+  deletedOffline: (count: number) =>
+    `${counted(count, 'partition was', 'partitions were')} deleted while offline`,
   restartTookOffline: (count: number) =>
     `a rolling restart took ${counted(count, 'partition')} offline`,
   restartBlockedWrites: (count: number) =>
@@ -71,13 +79,13 @@ export const clusterHeadline = messages('cluster-headline', {
   outdatedOutput: (count: number) =>
     `The output is older than the logs, so ${counted(count, 'partition is', 'partitions are')} shown as last logged. Describe the topics again.`,
   shortAtStart: (count: number) =>
-    `${counted(count, 'partition is', 'partitions are')} already under-replicated when first logged, so an outage may be missing or counted too low. Add controller.log and earlier logs.`,
+    `${counted(count, 'partition is', 'partitions are')} already under-replicated when first logged, so an outage may be missing or counted too low. Add earlier logs, including controller.log.`,
   onlyInLogs: (partitions: string) =>
     `Only the logs mention ${partitions}. Ignore the findings about a topic that was deleted.`,
   minIsrChanged: (count: number) =>
-    `min.insync.replicas may have changed for ${counted(count, 'partition')}, so the episodes can omit blocked writes.`,
+    `min.insync.replicas may have changed for ${counted(count, 'partition')}, so the episodes may not show every blocked write.`,
   undatedOffline: (count: number) =>
-    `${counted(count, 'partition')} may have gone offline earlier than shown, because a broker that is down logs nothing. Add controller.log.`,
+    `${counted(count, 'partition')} may have gone offline earlier than shown, because a broker that is down logs nothing. Add the controller.log from that time.`,
   shortened: 'Some partitions keep only their latest states, so the counts may be too low.',
   period: (from: string, to: string) => `${from} to ${to}`,
 });

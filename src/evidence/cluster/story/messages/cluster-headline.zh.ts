@@ -14,9 +14,10 @@ export const clusterHeadline: Translation<typeof english> = {
   upTo: (length) => `${length}（最长）`,
   wasDown: (brokers, _size, length) => `${brokers} 曾宕机 ${length}`,
   wasAway: (brokers, _size, length) => `${brokers} 曾不可用 ${length}`,
-  wasAwayOften: (brokers, _size, times, isLow, length) =>
-    `${brokers} 曾${isLow ? '至少' : ''} ${times} 次不可用，最长 ${length}`,
+  wasAwayOften: (brokers, _size, times, mayBeMore, length) =>
+    `${brokers} 曾${mayBeMore ? '至少' : ''} ${times} 次不可用，最长 ${length}`,
   outageTookOffline: (brokers, count) => `${brokers} 不可用曾使 ${number(count)} 个分区离线`,
+  deletedOffline: (count) => `${number(count)} 个分区在离线期间被删除`,
   restartTookOffline: (count) => `滚动重启曾使 ${number(count)} 个分区离线`,
   restartBlockedWrites: (count) => `滚动重启曾阻止 ${number(count)} 个分区的写入`,
   removedFollowers: (leader, count) =>
@@ -54,13 +55,13 @@ export const clusterHeadline: Translation<typeof english> = {
   outdatedOutput: (count) =>
     `输出早于日志，因此 ${number(count)} 个分区显示的是日志中最后的状态。请重新 describe 主题。`,
   shortAtStart: (count) =>
-    `${number(count)} 个分区在日志中首次出现时就已副本不足，因此可能遗漏或低估了某次故障。请添加 controller.log 和更早的日志。`,
+    `${number(count)} 个分区在日志中首次出现时就已副本不足，因此可能遗漏或低估了某次故障。请添加更早的日志，包括 controller.log。`,
   onlyInLogs: (partitions) =>
     `只有日志提到了 ${partitions}。如果该主题已被删除，请忽略有关它的结论。`,
   minIsrChanged: (count) =>
     `${number(count)} 个分区的 min.insync.replicas 可能被修改过，因此事件中可能遗漏被阻止的写入。`,
   undatedOffline: (count) =>
-    `${number(count)} 个分区实际离线的时间可能比显示的更早，因为宕机的 broker 不会写日志。请添加 controller.log。`,
+    `${number(count)} 个分区实际离线的时间可能比显示的更早，因为宕机的 broker 不会写日志。请添加当时的 controller.log。`,
   shortened: '部分分区只保留了最近的状态，因此图表和事件中的数量可能偏少。',
   period: (from, to) => `${from} 至 ${to}`,
 };

@@ -23,8 +23,7 @@ export const clusterSample = messages('cluster-sample', {
   alreadyDown: (brokers: string) =>
     `Your input shows ${brokers} out of sync everywhere, so the run begins with that outage.`,
   assumesMinIsr: 'min.insync.replicas is assumed where your input does not prove it.',
-  notShown: (effects: string) =>
-    `The sample omits “${effects}”, because no such partition fits into the same run.`,
+  notShown: (effects: string) => `No partition counted under “${effects}” fits into this run.`,
   noSample:
     'This stop changes no partition that can be simulated. A run needs a partition with a leader, an ISR and at most six known replicas. Choose other brokers, or add describe output.',
 });
