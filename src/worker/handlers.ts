@@ -97,6 +97,7 @@ export const handlers: Handlers = {
     const response = await opened(context, active);
     return warning === null ? response : { ...response, warning };
   }),
+  copyScenario: opening(({ loader }, { scenarioId, at }) => loader.copyScenario(scenarioId, at)),
   portableId: lazy(async () => (await links()).portableId),
   openRun: opening(({ loader }, params) =>
     loader.openRun(params.runId, params.frame, params.ignoresSize),

@@ -160,6 +160,25 @@ test('slides are added and edited, travel in a link, and stay plain text', async
   await expectText('slide', /^<i>Sum<\/i>\s*\*\*One\*\*\s*<img src=x>$/);
 });
 
+test.each([
+  ['on a first visit', '#/', 0],
+  ['in a lesson of the talk', '#/kafka/how-a-record-is-committed/3', 1],
+])('a talk’s handout keeps the place to continue from, %s', async (_, before, offers) => {
+  async function offered() {
+    await load('#/');
+    return all('resume').map(textOf);
+  }
+  await open(before);
+  const expected = await offered();
+  expect(expected).toHaveLength(offers);
+  await load('#/handout/talk-15');
+  await expect
+    .poll(() => document.querySelector('article')?.getAttribute('aria-busy'))
+    .toBe('false');
+  expect(document.querySelectorAll('figure').length).toBeGreaterThan(5);
+  expect(await offered()).toEqual(expected);
+});
+
 test('a ready-made talk is presented in one click, and its copy can be edited', async () => {
   await open('');
   await click(link(/^Ready-made talks/));

@@ -92,8 +92,9 @@ export class Router {
       const { visit } = await session.request({ type: 'lastVisit' });
       // The user may have opened a run in the meantime.
       if (this.content === null) return;
-      if (visit !== null || content.page === 'transcript' || content.page === 'handout')
-        await session.start({ type: 'openLast' });
+      const showsRun =
+        content.page === 'transcript' || (content.page === 'handout' && content.id === null);
+      if (visit !== null || showsRun) await session.start({ type: 'openLast' });
       else await session.refreshCatalogue();
     });
   }

@@ -94,6 +94,9 @@ export interface Requests {
    */
   openScenario: Call<{ scenarioId: string; at: FrameIndex | string | null }, Opened>;
 
+  /** Opens an ephemeral copy of a scenario's run. */
+  copyScenario: Call<{ scenarioId: string; at: FrameIndex | string | null }, Opened>;
+
   /** Names a scenario or a run in a way that works in any browser. */
   portableId: Call<
     { id: string; frame: FrameIndex | null },

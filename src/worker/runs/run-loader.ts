@@ -9,6 +9,7 @@ import type { RunRepository } from './run-repository';
 import type { Source } from '../../files/read-file';
 import { checkCommand } from '../validation/check-input';
 import type { CreatedRun, NewRun } from './create-run';
+import { replay } from './load-run';
 import { redoTarget, undoneCount, undoTarget, type OpenRun, type ActiveRun } from './open-run';
 import type { NewRunOptions, StorageTrouble } from '../protocol';
 import { runCommand } from './run-commands';
@@ -71,6 +72,19 @@ export class RunLoader {
     const scenario = await this.scenarios.find(scenarioId);
     if (scenario === null) throw notFound('scenario', scenarioId);
     return await this.openOwnRunOf(scenario, (track) => frameIn(scenario, track, at));
+  }
+
+  /** An ephemeral copy of a scenario's run, which leaves the user's position in it and their last run as they are. */
+  async copyScenario(scenarioId: string, at: FrameIndex | string | null): Promise<ActiveRun> {
+    const scenario = await this.scenarios.find(scenarioId);
+    if (scenario === null) throw notFound('scenario', scenarioId);
+    const source = scenarioRun(scenario);
+    const track = await replay(source);
+    return await this.runs.add(this.named(source.run), track, {
+      playhead: frameIn(scenario, track, at),
+      from: track.frameCount,
+      isEphemeral: true,
+    });
   }
 
   /** A stored run at a frame, or where it was left. One that cannot be used is shown as its scenario. */

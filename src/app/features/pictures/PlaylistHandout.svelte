@@ -36,7 +36,7 @@
       const { scenarioId, beat } = item;
       const isOpen =
         session.run?.scenarioId === scenarioId ||
-        (await session.open({ type: 'openScenario', scenarioId, at: beat }));
+        (await session.open({ type: 'copyScenario', scenarioId, at: beat }));
       const { run } = session;
       const step = run?.beats.find(({ label }) => label === beat);
       if (!isOpen || run === null || step === undefined) return;
