@@ -215,7 +215,12 @@ function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
       return { details, steps: [STEPS.reassignments()], lesson: LESSONS.reassignment };
     }
     case 'deletion':
-      return { details: [t().startsEmpty], steps: [STEPS.describeAll()], lesson: LESSONS.noLeader };
+      return {
+        details: [],
+        reasoning: [t().startsEmpty],
+        steps: [STEPS.describeAll()],
+        lesson: LESSONS.noLeader,
+      };
   }
 }
 
