@@ -7,7 +7,7 @@ export const settingsText = messages('settings-text', {
   nothingFound:
     'None of the checked settings was found. Include a line such as min.insync.replicas=2 or acks=all. Comments do not count.',
   invalidCount: (key: string, place: string, max: Value) =>
-    `${key} on ${place} must be a whole number from 1 to ${max}. The model has at most ${max} brokers.`,
+    `${key} on ${place} must be a whole number from 1 to ${max} for this check, whose model has at most ${max} brokers.`,
   invalidFlag: (key: string, place: string) => `${key} on ${place} must be true or false.`,
   invalidAcks: (place: string) => `acks on ${place} must be 0, 1, all or -1.`,
   invalidRoles: (key: string, place: string) =>

@@ -7,7 +7,7 @@ export const settingsText: Translation<typeof english> = {
   nothingFound:
     '没有找到任何要检查的配置项。请包含 min.insync.replicas=2 或 acks=all 这样的行。注释不算在内。',
   invalidCount: (key, place, max) =>
-    `${place}的 ${key} 必须是 1 到 ${max} 的整数。模型最多有 ${max} 个 broker。`,
+    `${place}的 ${key} 必须是 1 到 ${max} 的整数才能检查，因为模型最多有 ${max} 个 broker。`,
   invalidFlag: (key, place) => `${place}的 ${key} 必须是 true 或 false。`,
   invalidAcks: (place) => `${place}的 acks 必须是 0、1、all 或 -1。`,
   invalidRoles: (key, place) => `${place}的 ${key} 必须是 broker、controller 或两者兼有。`,
