@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
+import { defined } from '../../core/testing/defined';
 import { clusterText, topicText } from '../../evidence/testing/cluster-text';
 import { IncidentText } from '../../evidence/testing/incident-text';
-import { at, updated } from '../../evidence/testing/short-states';
+import { at, described, updated } from '../../evidence/testing/short-states';
 import {
   all,
   button,
@@ -104,4 +105,27 @@ test('text in the box is read together with the files that are chosen next', asy
   await fill(field(/^Paste/), topicText('pasted', 1, [{ replicas: [1, 2] }]));
   await upload('log-files', 'describe.txt', clusterText({ brokers: 4, partitions: 8 }));
   await expectText(document.body, '4 brokers · 9 partitions');
+});
+
+test('a deleted topic opens at its deletion, and is listed as deleted', async () => {
+  await open('#/logs');
+  const log = [
+    at(1, updated(1, '1,2', 8)),
+    at(10, updated(1, '1', 9)),
+    at(
+      20,
+      `[QuorumController id=9] Replayed RemoveTopicRecord for topic t with ID ${'x'.repeat(22)}.`,
+    ),
+  ];
+  const output = `2025-03-04 11:00:00\n${described('1,2,3', 'other')}`;
+  await upload('log-files', 'input.txt', `${log.join('\n')}\n${output}`);
+  await expectText('episodes', '1 deleted partition was last seen under-replicated.');
+  await click(defined([...document.querySelectorAll('.example a')][1]));
+  await expectText(document.body, /The topic is deleted\.[^]*RemoveTopicRecord/);
+  await click(link(/Whole cluster/));
+  await click(button('Both partitions'));
+  await expectText(
+    'partitions',
+    /t-0.*Deleted\s*none\s*none\s*none\s*1 ISR shrink, 1 topic deletion/,
+  );
 });

@@ -24,6 +24,8 @@ export interface PartitionOverview {
   /** Without the changes of the ISR that belong to an election or to the loss of the leader. */
   readonly shrinks: number;
   readonly expansions: number;
+  /** Of its topic. */
+  readonly deletions: number;
   /** Higher for a partition that is more worth a look. */
   readonly score: number;
 }
@@ -45,6 +47,7 @@ export function overviewOf(partition: PartitionEvidence): PartitionOverview {
     uncleanElections: 0,
     shrinks: 0,
     expansions: 0,
+    deletions: partition.facts.filter(({ kind }) => kind === 'topicDeleted').length,
   };
   let score = Math.min(partition.facts.length, 3);
   const runs = incarnationsOf(partition).flatMap(({ partition: own }) =>

@@ -73,25 +73,23 @@ describe('the deletion of a partition that has not recovered', () => {
   ])('is an episode, and no recovery, if an offline topic is deleted %s', (_, later) => {
     const { headline, episodes, history } = storyWith(at(15, FENCING), at(20, DELETION), ...later);
     expect(headline).toBe(
-      'The outage of broker 1 took 1 partition offline, and 1 partition was deleted while offline',
+      'The outage of broker 1 took 1 partition offline, and 1 partition was deleted with no sign of recovery',
     );
     expect(episodes.at(-1)).toMatchObject({
-      title: 'Partitions are deleted before they recover',
+      title: 'Partitions are deleted with no sign of recovery',
       tone: 'bad',
       time: Date.UTC(2025, 2, 4, 10, 15, 20, 123),
       example: { topic: 't', stateIndex: 1, laterAt: Date.UTC(2025, 2, 4, 10, 15, 20, 123) },
       lines: [{ form: 'topicDeletion' }],
     });
-    expect(episodes.at(-1)?.details[0]).toBe('1 offline partition is deleted with its topic.');
+    expect(episodes.at(-1)?.details[0]).toBe('1 deleted partition was last seen offline.');
     expect(history.episodes.at(-1)?.brokers).toEqual([]);
   });
 
   test('leaves the headline alone if the partition had a leader', () => {
     const { headline, episodes } = storyWith(at(20, DELETION));
     expect(headline).not.toContain('deleted');
-    expect(episodes.at(-1)?.details[0]).toBe(
-      '1 under-replicated partition is deleted with its topic.',
-    );
+    expect(episodes.at(-1)?.details[0]).toBe('1 deleted partition was last seen under-replicated.');
   });
 
   test('does not hide a problem that still holds', () => {

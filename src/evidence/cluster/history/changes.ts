@@ -40,7 +40,7 @@ export type OwnCause =
   /** No line marks it as unclean. */
   | 'electionOutsideIsr'
   | 'reassignment'
-  /** A topic is deleted while its partition is offline or under-replicated. */
+  /** A topic is deleted, and its partition was last seen offline or under-replicated. */
   | 'deletion';
 
 export interface Change {

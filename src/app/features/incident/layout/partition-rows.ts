@@ -21,19 +21,22 @@ export function cellsOf(
   const { partition, last, health, leaderChanges, uncleanElections, shrinks, expansions } =
     overview;
   const { leader = null, isr = null, replicas = null } = last ?? {};
+  const isDeleted = last === null && overview.deletions > 0;
+  const absent = isDeleted ? t().none : t().unknown;
   const listed = (brokers: Brokers | null): string =>
-    brokers === null ? t().unknown : series(brokers) || t().none;
+    brokers === null ? absent : series(brokers) || t().none;
   const history = [
     ...(uncleanElections > 0 ? [t().uncleanElections(uncleanElections)] : []),
     ...(leaderChanges > 0 ? [t().leaderChanges(leaderChanges)] : []),
     ...(overview.leaderLosses > 0 ? [t().leaderLosses(overview.leaderLosses)] : []),
     ...(shrinks > 0 ? [t().shrinks(shrinks)] : []),
     ...(expansions > 0 ? [t().expansions(expansions)] : []),
+    ...(overview.deletions > 0 ? [t().deletions(overview.deletions)] : []),
   ];
   return {
     name: partitionName(partition),
-    health: t()[health],
-    leader: leader === null ? t().unknown : leader === NO_LEADER ? t().none : `${leader}`,
+    health: t()[isDeleted ? 'deleted' : health],
+    leader: leader === null ? absent : leader === NO_LEADER ? t().none : `${leader}`,
     isr: listed(isr),
     replicas: listed(replicas),
     history: series(history),

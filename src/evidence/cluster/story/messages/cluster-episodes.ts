@@ -31,7 +31,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   uncleanElection: 'An unclean leader election',
   electionOutsideIsr: 'An election that may have been unclean',
   reassignment: 'A reassignment moves replicas',
-  deletion: 'Partitions are deleted before they recover',
+  deletion: 'Partitions are deleted with no sign of recovery',
 
   noChanges: 'No line shows an effect on any partition.',
   unseen: (count: number) =>
@@ -47,9 +47,9 @@ export const clusterEpisodes = messages('cluster-episodes', {
   belowMinIsr: (count: number) =>
     `${counted(count, 'partition falls', 'partitions fall')} below min.insync.replicas, which blocks acks=all writes.`,
   deletedOffline: (count: number) =>
-    `${counted(count, 'offline partition is deleted with its topic', 'offline partitions are deleted with their topic')}.`,
+    `${counted(count, 'deleted partition was', 'deleted partitions were')} last seen offline.`,
   deletedUnderReplicated: (count: number) =>
-    `${counted(count, 'under-replicated partition is deleted with its topic', 'under-replicated partitions are deleted with their topic')}.`,
+    `${counted(count, 'deleted partition was', 'deleted partitions were')} last seen under-replicated.`,
   regainedLeader: (count: number) =>
     `${counted(count, 'offline partition gets', 'offline partitions get')} a leader again.`,
   rejoined: (count: number) =>

@@ -24,7 +24,7 @@ export const clusterEpisodes: Translation<typeof english> = {
   electionOutsideIsr: '一次可能是 unclean 的选举',
   uncleanElection: '发生 unclean 选举',
   reassignment: '重分配迁移副本',
-  deletion: '分区在恢复之前被删除',
+  deletion: '分区未见恢复就被删除',
 
   noChanges: '输入中没有与此对应的分区变化。',
   unseen: (count) =>
@@ -37,8 +37,8 @@ export const clusterEpisodes: Translation<typeof english> = {
   offline: (count) => `${number(count)} 个分区离线。`,
   belowMinIsr: (count) =>
     `${number(count)} 个分区的 ISR 小于 min.insync.replicas，acks=all 写入因此被阻止。`,
-  deletedOffline: (count) => `${number(count)} 个离线分区随主题一起被删除。`,
-  deletedUnderReplicated: (count) => `${number(count)} 个副本不足的分区随主题一起被删除。`,
+  deletedOffline: (count) => `${number(count)} 个被删除的分区最后处于离线状态。`,
+  deletedUnderReplicated: (count) => `${number(count)} 个被删除的分区最后处于副本不足的状态。`,
   regainedLeader: (count) => `${number(count)} 个离线分区重新有了 leader。`,
   rejoined: (count) => `${number(count)} 个分区的副本重新加入 ISR。`,
   rejoinedWithin: (count, length) => `${number(count)} 个分区的副本重新加入 ISR，用时 ${length}。`,

@@ -30,7 +30,7 @@ export const clusterHeadline = messages('cluster-headline', {
   outageTookOffline: (brokers: string, count: number) =>
     `the outage of ${brokers} took ${counted(count, 'partition')} offline`,
   deletedOffline: (count: number) =>
-    `${counted(count, 'partition was', 'partitions were')} deleted while offline`,
+    `${counted(count, 'partition was', 'partitions were')} deleted with no sign of recovery`,
   restartTookOffline: (count: number) =>
     `a rolling restart took ${counted(count, 'partition')} offline`,
   restartBlockedWrites: (count: number) =>

@@ -17,7 +17,7 @@ export const clusterHeadline: Translation<typeof english> = {
   wasAwayOften: (brokers, _size, times, mayBeMore, length) =>
     `${brokers} 曾${mayBeMore ? '至少' : ''} ${times} 次不可用，最长 ${length}`,
   outageTookOffline: (brokers, count) => `${brokers} 不可用曾使 ${number(count)} 个分区离线`,
-  deletedOffline: (count) => `${number(count)} 个分区在离线期间被删除`,
+  deletedOffline: (count) => `${number(count)} 个分区未见恢复就被删除`,
   restartTookOffline: (count) => `滚动重启曾使 ${number(count)} 个分区离线`,
   restartBlockedWrites: (count) => `滚动重启曾阻止 ${number(count)} 个分区的写入`,
   removedFollowers: (leader, count) =>
