@@ -147,3 +147,8 @@ export function singlePoints(cluster: Cluster, zones: Zones): SinglePoint[] {
     });
   return [...ofBrokers, ...ofZones].filter(({ partitions }) => partitions.length > 0);
 }
+
+/** Whether it was last seen in some ISR. */
+export function isServing({ status }: BrokerRow): boolean {
+  return status === 'inSync' || status === 'partlyInSync';
+}

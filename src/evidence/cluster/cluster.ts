@@ -12,6 +12,8 @@ export class Cluster {
   readonly serving = new Set<number>();
   /** The evidence is not complete, not consistent or not the latest, which rules out every yes. */
   readonly isInDoubt: boolean;
+  /** Some topic is known only from an output that another may have replaced. */
+  readonly isPartlyOutdated: boolean;
   private readonly byBroker = new Map<number, LayoutPartition[]>();
 
   constructor(
@@ -31,6 +33,7 @@ export class Cluster {
     }
     this.brokers = [...this.byBroker.keys()].sort((one, other) => one - other);
     const { lateOutages, disputed, troubled, impossible, notDescribed, oldestOutput } = layout;
+    this.isPartlyOutdated = evidence.doubts.some(({ kind }) => kind === 'partlyOutdated');
     this.isInDoubt =
       oldestOutput === null ||
       [evidence.doubts, lateOutages, disputed, troubled, impossible, notDescribed].some(

@@ -63,6 +63,8 @@ export interface Layout {
   /** Kafka cannot have committed the state that an output shows. */
   readonly impossible: readonly PartitionId[];
   readonly notDescribed: readonly PartitionId[];
+  /** The logs end with their deletion. One that an output still has is disputed, and stays in `partitions`. */
+  readonly deleted: readonly PartitionId[];
   /** No line shows them without a leader, but every broker of their last ISR left, and none is logged as back. */
   readonly presumedOffline: readonly PartitionId[];
   readonly reassignments: readonly Reassignment[];
@@ -82,6 +84,7 @@ export function byIdList<Value>(valueOf: (name: IdList) => Value): Record<IdList
     troubled: valueOf('troubled'),
     impossible: valueOf('impossible'),
     notDescribed: valueOf('notDescribed'),
+    deleted: valueOf('deleted'),
     presumedOffline: valueOf('presumedOffline'),
   };
 }
@@ -130,8 +133,10 @@ export class LayoutBuilder {
     if (isOutdated) this.lists.outdated.push(id);
     if (isPresumed) this.lists.presumedOffline.push(id);
     if (isDisputed || (isPresumed && output !== null)) this.lists.disputed.push(id);
+    const isDeleted = evidence.facts.at(-1)?.kind === 'topicDeleted';
+    if (isDeleted && last === null) this.lists.deleted.push(id);
     if (output === null) {
-      if (evidence.facts.at(-1)?.kind !== 'topicDeleted') this.lists.notDescribed.push(id);
+      if (!isDeleted) this.lists.notDescribed.push(id);
     } else if ([output, ...rivals].some(isImpossible)) this.lists.impossible.push(id);
     else if (evidence.hasLateTrouble) this.lists.troubled.push(id);
     if (lastOutput !== null) {
@@ -180,6 +185,13 @@ export function troubledOnlyInLogs({
     (each) =>
       (each.leader === NO_LEADER || each.missing.length > 0) && names.has(partitionName(each)),
   );
+}
+
+/** The partitions that the logs show as deleted, and that an output still has. */
+export function deletedButDescribed({ deleted, disputed }: Layout): PartitionId[] {
+  if (deleted.length === 0) return [];
+  const names = new Set(deleted.map(partitionName));
+  return disputed.filter((each) => names.has(partitionName(each)));
 }
 
 /** Whether the state says who is in sync. */

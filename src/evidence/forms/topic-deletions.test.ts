@@ -73,10 +73,10 @@ describe('the deletion of a partition that has not recovered', () => {
   ])('is an episode, and no recovery, if an offline topic is deleted %s', (_, later) => {
     const { headline, episodes, history } = storyWith(at(15, FENCING), at(20, DELETION), ...later);
     expect(headline).toBe(
-      'The outage of broker 1 took 1 partition offline, and 1 partition was deleted with no sign of recovery',
+      'The outage of broker 1 took 1 partition offline, and 1 partition was deleted before any sign of recovery',
     );
     expect(episodes.at(-1)).toMatchObject({
-      title: 'Partitions are deleted with no sign of recovery',
+      title: 'Partitions are deleted before any sign of recovery',
       tone: 'bad',
       time: Date.UTC(2025, 2, 4, 10, 15, 20, 123),
       example: { topic: 't', stateIndex: 1, laterAt: Date.UTC(2025, 2, 4, 10, 15, 20, 123) },
@@ -102,6 +102,20 @@ describe('the deletion of a partition that has not recovered', () => {
   test('is the only one that makes an episode', () => {
     const { episodes } = storyWith(at(15, updated(1, '1,2', 10)), at(20, DELETION));
     expect(episodes.map(({ kind }) => kind)).toEqual(['lag']);
+  });
+});
+
+test('an outage opens a partition that went offline, although only another has a line', () => {
+  const ofOther = (message: string) => message.replace('t-0', 'other-0');
+  const { history } = storyWith(
+    at(1, ofOther(leads(2, 3, 3, '1,2,3'))),
+    at(15, FENCING),
+    at(16, ofOther(updated(2, '2,3', 4))),
+    at(20, DELETION),
+  );
+  expect(history.episodes.find(({ kind }) => kind === 'fenced')).toMatchObject({
+    counts: { lostReplica: 2, offline: 1 },
+    typical: { topic: 't' },
   });
 });
 

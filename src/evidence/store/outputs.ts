@@ -279,9 +279,11 @@ export class Outputs {
       if (doubt !== null && this.gaps.length < LIMITS.partitions)
         this.gaps.push({ output, topic, doubt });
       const newest = newestOfTopic.get(topic);
-      if (newest !== undefined && newest.topicCount !== output.topicCount) {
-        const [wider, narrower] =
-          newest.topicCount > output.topicCount ? [newest, output] : [output, newest];
+      if (newest !== undefined) {
+        // Of two with as many topics, the older one stays in use only if it has one that the other lacks.
+        const excess = newest.topicCount - output.topicCount;
+        const isWider = excess === 0 ? !this.isNewer(newest, output) : excess > 0;
+        const [wider, narrower] = isWider ? [newest, output] : [output, newest];
         wider.isPartlyRepeated ||= !this.replaces(wider, narrower);
       }
       if (

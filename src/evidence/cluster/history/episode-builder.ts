@@ -50,11 +50,15 @@ class Period {
   }
 }
 
-/** The most telling change that has a line makes the best example, and among those one whose line has kept its text. */
+/**
+ * The most telling change that has a line makes the best example, and among those one whose line has kept its text. Going
+ * offline is often not logged, and comes before any lesser change even then.
+ */
 function rankOf(example: Omit<Example, 'typical'> | null): number {
   if (example === null) return -1;
   const [line] = example.lines;
-  return line === undefined ? 0 : 2 * example.effects + (line.text === '' ? 0 : 1);
+  if (line === undefined) return example.effects >= EFFECTS.offline ? 2 * EFFECTS.offline : 0;
+  return 2 * example.effects + (line.text === '' ? 0 : 1);
 }
 
 export class EpisodeBuilder {

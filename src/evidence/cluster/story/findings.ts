@@ -7,6 +7,7 @@ import { logSummary } from '../../explain/messages/log-summary';
 import { partitionsNamed, sayOf } from '../../explain/tally';
 import {
   isEveryPartitionListed,
+  isServing,
   type BrokerRow,
   type BrokerStatus,
   type SinglePoint,
@@ -31,7 +32,7 @@ const UNDATED = { time: null, lines: [] } as const;
 /** A broker leads too much if it has this many times its even share, among at least this many partitions. */
 const SKEW = { factor: 2, partitions: 3 };
 
-export function offlineFinding({ layout }: Cluster): Item[] {
+export function offlineFinding({ layout }: Cluster, rows: readonly BrokerRow[]): Item[] {
   const offline = layout.partitions.filter(({ leader }) => leader === NO_LEADER);
   const [example] = offline;
   if (example === undefined) return [];
@@ -47,7 +48,7 @@ export function offlineFinding({ layout }: Cluster): Item[] {
         t().offlineMeans,
         ...sayOf(layout.presumedOffline, t().presumedOffline),
         ...aboutTopics(offline),
-        ...(awaited.length > 0 ? [t().startAwaited(someBrokers(awaited))] : [t().startLastLeader]),
+        adviceOnAwaited(awaited, rows),
       ],
       example,
       steps: [
@@ -58,6 +59,12 @@ export function offlineFinding({ layout }: Cluster): Item[] {
       lesson: LESSONS.noLeader,
     },
   ];
+}
+
+function adviceOnAwaited(awaited: Brokers, rows: readonly BrokerRow[]): string {
+  if (awaited.length === 0) return t().startLastLeader;
+  const isUp = rows.filter(({ broker }) => awaited.includes(broker)).every(isServing);
+  return (isUp ? t().awaitedIsUp : t().startAwaited)(someBrokers(awaited));
 }
 
 export function belowMinIsrFinding({ layout }: Cluster): Item[] {

@@ -3,7 +3,7 @@ import { capitalized } from '../../../i18n/words';
 import { NO_LEADER } from '../../evidence';
 import { without } from '../../explain/partition';
 import { lengthText } from '../../explain/time';
-import type { BrokerRow, BrokerStatus } from '../brokers';
+import { isServing, type BrokerRow } from '../brokers';
 import type { Cluster } from '../cluster';
 import type { Effect } from '../history/changes';
 import {
@@ -19,7 +19,6 @@ import { someBrokers } from './factors';
 import { clusterFindings } from './messages/cluster-findings';
 import { clusterHeadline as t } from './messages/cluster-headline';
 
-const SERVING: readonly BrokerStatus[] = ['inSync', 'partlyInSync'];
 const SHORT_OUTAGE_MS = 120_000;
 /** The shortest outage stands for all only if it is this share of the longest. */
 const SIMILAR = 0.7;
@@ -92,7 +91,7 @@ function goesOn(episode: Episode, rows: readonly BrokerRow[]): boolean {
   return (
     (isUnended(episode) || kind === 'departure') &&
     counts.offline + counts.belowMinIsr > 0 &&
-    own.some(({ status }) => !SERVING.includes(status))
+    !own.every(isServing)
   );
 }
 
@@ -136,9 +135,13 @@ function pastClause(episode: Episode, all: readonly Episode[], hasOmitted = fals
         ? t().removedFollowers(leader, counts.lostReplica)
         : t().leftIsrs(subject[0], counts.lostReplica);
     }
-    case 'departure':
-      if (counts.offline > 0) return t().wentOffline(counts.offline);
-      return counts.lostReplica > 0 ? t().leftIsrs(subject[0], counts.lostReplica) : null;
+    case 'departure': {
+      if (counts.offline === 0)
+        return counts.lostReplica > 0 ? t().leftIsrs(subject[0], counts.lostReplica) : null;
+      // Each broker has an episode of its own, even if one output shows them all.
+      const together = all.filter((other) => other.kind === kind && other.time === episode.time);
+      return t().wentOffline(totalIn(together, 'offline'));
+    }
     case 'return':
     case 'rejoin':
     case 'preferredElection':
@@ -173,6 +176,7 @@ function presentClause(
   ).length;
   const isKnown =
     oldestOutput !== null &&
+    !cluster.isPartlyOutdated &&
     contested.length + disputed.length === 0 &&
     troubledOnlyInLogs(cluster.layout).length === 0;
   if (offline > 0)

@@ -9,7 +9,7 @@ import { timeParts } from '../../explain/time';
 import { brokerRows, singlePoints, type BrokerRow, type SinglePoint } from '../brokers';
 import { brokersByZone, type Cluster, type Zones } from '../cluster';
 import { mostImportant, returnedIn, type ClusterHistory } from '../history/episode';
-import { troubledOnlyInLogs } from '../layout';
+import { deletedButDescribed, troubledOnlyInLogs } from '../layout';
 import type { Point } from '../history/series';
 import { describeEpisode } from './episodes';
 import { someBrokers } from './factors';
@@ -76,7 +76,7 @@ export function storyOf(
     ),
     omittedEpisodes: omittedEpisodes + episodes.length - shown.length,
     findings: [
-      ...offlineFinding(cluster),
+      ...offlineFinding(cluster, brokers),
       ...belowMinIsrFinding(cluster),
       ...underReplicatedFindings(cluster, brokers, zones, returnedIn(episodes)),
       ...reassignmentFinding(cluster),
@@ -92,6 +92,7 @@ export function storyOf(
 
 function scopeOf({ brokers, layout }: Cluster, series: readonly Point[], zones: Zones): string {
   const zoneCount = brokers.every((id) => zones.has(id)) ? brokersByZone(brokers, zones).size : 0;
+  const gone = layout.deleted.length - deletedButDescribed(layout).length;
   const [from, to] = [series[0], series.at(-1)].map((point) => point && timeParts(point.time));
   const isShort = (series.at(-1)?.time ?? 0) - (series[0]?.time ?? 0) < 60_000;
   const shown = (clock: string): string => clock.slice(0, isShort ? 8 : 5);
@@ -105,7 +106,9 @@ function scopeOf({ brokers, layout }: Cluster, series: readonly Point[], zones: 
   }
   return [
     zoneCount > 0 ? t().brokersInZones(brokers.length, zoneCount) : t().brokers(brokers.length),
-    t().partitions(layout.partitions.length),
+    gone > 0
+      ? t().partitionsAndDeleted(layout.partitions.length, gone)
+      : t().partitions(layout.partitions.length),
     ...(from && to ? [periodOf(from, to)] : []),
   ].join(' · ');
 }
@@ -130,12 +133,14 @@ function historyCaveatsOf({ evidence, brokers }: Cluster, history: ClusterHistor
   ];
 }
 
-export function caveatsOf({ layout }: Cluster): string[] {
+export function caveatsOf({ layout, isPartlyOutdated }: Cluster): string[] {
   const { disputed, outdated, lateOutages, troubled, contested } = layout;
   const open = disputed.length - outdated.length;
   return [
     ...(outdated.length > 0 ? [t().outdatedOutput(outdated.length)] : []),
     ...(open > 0 ? [logOverview().disputed(number(open), open)] : []),
+    ...sayOf(deletedButDescribed(layout), t().deletedButDescribed),
+    ...(isPartlyOutdated ? [logDoubts().partlyOutdated] : []),
     ...(lateOutages.length > 0 ? [logDoubts().lateOutage(brokersNamed(lateOutages))] : []),
     ...sayOf(troubledOnlyInLogs(layout), t().onlyInLogs),
     ...sayOf(troubled, logDoubts().lateTrouble),

@@ -38,7 +38,7 @@ export const logDoubts: Translation<typeof english> = {
   noBroker: (position) =>
     `${position} 处的行表明有日志目录发生故障，但没有指明 broker。请添加它之前的行。`,
   moreLines: (count) => `另有 ${count} 行也是如此。`,
-  partlyOutdated: '各份输出涵盖的主题不同，因此部分主题的状态可能已过时。',
+  partlyOutdated: '各份输出包含的主题不同，因此只出现在较早输出中的主题可能已经变化或被删除。',
   truncated: (position) =>
     `文本似乎在固定宽度处折行或被截断（例如 ${position}），因此可能缺少事件。请使用原始文件。`,
   mayBeCut: (position) => `${position} 处的行结尾可能被截断。`,

@@ -31,7 +31,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   uncleanElection: 'An unclean leader election',
   electionOutsideIsr: 'An election that may have been unclean',
   reassignment: 'A reassignment moves replicas',
-  deletion: 'Partitions are deleted with no sign of recovery',
+  deletion: 'Partitions are deleted before any sign of recovery',
 
   noChanges: 'No line shows an effect on any partition.',
   unseen: (count: number) =>

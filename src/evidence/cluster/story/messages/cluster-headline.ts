@@ -30,7 +30,7 @@ export const clusterHeadline = messages('cluster-headline', {
   outageTookOffline: (brokers: string, count: number) =>
     `the outage of ${brokers} took ${counted(count, 'partition')} offline`,
   deletedOffline: (count: number) =>
-    `${counted(count, 'partition was', 'partitions were')} deleted with no sign of recovery`,
+    `${counted(count, 'partition was', 'partitions were')} deleted before any sign of recovery`,
   restartTookOffline: (count: number) =>
     `a rolling restart took ${counted(count, 'partition')} offline`,
   restartBlockedWrites: (count: number) =>
@@ -70,6 +70,8 @@ export const clusterHeadline = messages('cluster-headline', {
   brokersInZones: (count: number, zones: number) =>
     `${counted(count, 'broker')} in ${counted(zones, 'zone')}`,
   partitions: (count: number) => counted(count, 'partition'),
+  partitionsAndDeleted: (count: number, deleted: number) =>
+    `${counted(count, 'partition')} and ${counted(deleted, 'deleted one')}`,
   noStateChangeLog:
     'Without the brokers’ state-change.log, most elections and removals by the controller are missing, so the counts are too low. Add that log.',
   noLogOf: (brokers: string) =>
@@ -82,6 +84,8 @@ export const clusterHeadline = messages('cluster-headline', {
     `${counted(count, 'partition is', 'partitions are')} already under-replicated when first logged, so an outage may be missing or counted too low. Add earlier logs, including controller.log.`,
   onlyInLogs: (partitions: string) =>
     `Only the logs mention ${partitions}. Ignore the findings about a topic that was deleted.`,
+  deletedButDescribed: (partitions: string) =>
+    `The logs show the deletion of ${partitions}. If the output is older, ignore the findings about what was deleted.`,
   minIsrChanged: (count: number) =>
     `min.insync.replicas may have changed for ${counted(count, 'partition')}, so the episodes may not show every blocked write.`,
   undatedOffline: (count: number) =>

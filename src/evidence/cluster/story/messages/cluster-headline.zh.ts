@@ -47,6 +47,8 @@ export const clusterHeadline: Translation<typeof english> = {
   brokers: (count) => `${number(count)} 个 broker`,
   brokersInZones: (count, zones) => `${number(count)} 个 broker，分布在 ${zones} 个可用区`,
   partitions: (count) => `${number(count)} 个分区`,
+  partitionsAndDeleted: (count, deleted) =>
+    `${number(count)} 个分区，另有 ${number(deleted)} 个已删除`,
   noStateChangeLog:
     '缺少各 broker 的 state-change.log，controller 执行的选举和移除大多看不到，因此数量偏少。请添加该日志。',
   noLogOf: (brokers) =>
@@ -58,6 +60,8 @@ export const clusterHeadline: Translation<typeof english> = {
     `${number(count)} 个分区在日志中首次出现时就已副本不足，因此可能遗漏或低估了某次故障。请添加更早的日志，包括 controller.log。`,
   onlyInLogs: (partitions) =>
     `只有日志提到了 ${partitions}。如果该主题已被删除，请忽略有关它的结论。`,
+  deletedButDescribed: (partitions) =>
+    `日志显示 ${partitions} 已被删除。如果输出更早，请忽略有关已删除分区的结论。`,
   minIsrChanged: (count) =>
     `${number(count)} 个分区的 min.insync.replicas 可能被修改过，因此事件中可能遗漏被阻止的写入。`,
   undatedOffline: (count) =>
