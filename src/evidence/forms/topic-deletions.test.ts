@@ -173,6 +173,32 @@ describe('a topic that is created again with other replicas and another minimum'
   });
 });
 
+describe('a partition that a new topic of that name lacks', () => {
+  const ofSecond = (line: string) => line.replace('t-0', 't-1');
+  const log = [...SHRINK.map(ofSecond), at(20, DELETION), at(30, leads(1, 0, 0, '1,2,3'))];
+  const minimum = (second: number) =>
+    at(
+      second,
+      "[QuorumController id=9] Replayed ConfigRecord for ConfigResource(type=TOPIC, name='t') which set configuration min.insync.replicas to 2",
+    );
+
+  test.each([
+    ['a later line', minimum(29), null],
+    ['a later output', `2025-03-04 11:00:00\n${described('1,2,3')}`, null],
+    ['an undated output', described('1,2,3'), null],
+    ['an earlier line', minimum(0), 2],
+  ])('with a minimum from %s', (_, text, value) => {
+    const evidence = readEvidence([
+      { name: 'server.log', text: `${log.join('\n')}\n` },
+      { name: 'other.txt', text: `${text}\n` },
+    ]);
+    const second = defined(evidence.partitions.find(({ partition }) => partition === 1));
+    expect(second.minIsr?.value ?? null).toBe(value);
+    const lag = storyIn(evidence).history.episodes.find(({ kind }) => kind === 'lag');
+    expect(lag?.counts.belowMinIsr).toBe(value === null ? 0 : 1);
+  });
+});
+
 test('a mark of too small an ISR says nothing about another topic of that name', () => {
   const lines = [
     at(1, updated(1, '1,2', 8)),

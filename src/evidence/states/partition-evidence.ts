@@ -3,6 +3,7 @@ import {
   type PartitionEvidence,
   type PartitionFact,
   type PartitionState,
+  type Setting,
   type SourceLine,
 } from '../evidence';
 import { deletionTime } from '../explain/incarnations';
@@ -56,10 +57,12 @@ export function partitionEvidence(
   }
   if (draft.omittedStates + draft.omittedFacts > 0) findings.limitsReached.add('history');
   const history = withLines(draft, findings);
-  const latest = latestOutputs(findings, chain, deletionTime(history));
+  const deletedAt = deletionTime(history);
+  const latest = latestOutputs(findings, chain, deletedAt);
   const atEnd = dump === null ? replicasAtEnd(history.states, latest.lastOutput) : null;
   const replicas = atEnd ?? (dump ?? log).replicas;
   const states = atEnd === null ? history.states : withLastReplicas(history.states, atEnd);
+  const isDescribed = latest.lastOutput !== null;
   return {
     topic: entry.topic,
     topicId: entry.topicId ?? topic.topicId,
@@ -74,9 +77,21 @@ export function partitionEvidence(
     lateOutages: lateOutages(latest, history, news),
     hasLateTrouble: hasLateTrouble(latest, history),
     omittedStates: draft.omittedStates,
-    minIsr: topic.minIsr,
-    uncleanElection: topic.uncleanElection,
+    minIsr: unlessOfLaterTopic(topic.minIsr, deletedAt, isDescribed),
+    uncleanElection: unlessOfLaterTopic(topic.uncleanElection, deletedAt, isDescribed),
   };
+}
+
+/** A topic can be created again with fewer partitions, and its settings say nothing about the others. */
+function unlessOfLaterTopic<Value>(
+  setting: Setting<Value> | null,
+  deletedAt: number | null,
+  isDescribed: boolean,
+): Setting<Value> | null {
+  if (deletedAt === null || (setting?.source !== 'topic' && setting?.source !== 'enforced'))
+    return setting;
+  const time = setting.lines[0]?.time ?? null;
+  return (time === null ? isDescribed : time <= deletedAt) ? setting : null;
 }
 
 function predating(states: readonly PartitionState[], minIsrSince: number): PartitionState[] {
