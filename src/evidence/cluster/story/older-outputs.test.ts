@@ -40,7 +40,7 @@ test('the headline counts all that went offline between two outputs', () => {
 
 test.each([
   ['older', [offline('t', 2)], '10:00', '2 partitions ·', true],
-  ['newer', [], '11:00', '1 partition and 1 deleted one ·', false],
+  ['newer', [], '11:00', '1 partition, plus 1 deleted ·', false],
 ])(
   'a logged deletion is told apart from an output that is %s',
   (_, topics, time, scope, isNoted) => {

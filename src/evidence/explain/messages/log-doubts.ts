@@ -48,7 +48,7 @@ export const logDoubts = messages('log-doubts', {
     `The line at ${position} says that a log directory failed, but names no broker. Add the lines before it.`,
   moreLines: (count: string) => `Further such lines: ${count}.`,
   partlyOutdated:
-    'The outputs cover different topics, so a topic that only an older one has may have changed or been deleted since.',
+    'The outputs cover different topics. Those missing from the latest output may have changed or been deleted since.',
   truncated: (position: string) =>
     `The text looks wrapped or cut off at a fixed width, as at ${position}, so events may be missing. Use the original file.`,
   mayBeCut: (position: string) => `The end of the line at ${position} may be cut off.`,

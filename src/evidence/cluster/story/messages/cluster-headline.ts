@@ -71,7 +71,7 @@ export const clusterHeadline = messages('cluster-headline', {
     `${counted(count, 'broker')} in ${counted(zones, 'zone')}`,
   partitions: (count: number) => counted(count, 'partition'),
   partitionsAndDeleted: (count: number, deleted: number) =>
-    `${counted(count, 'partition')} and ${counted(deleted, 'deleted one')}`,
+    `${counted(count, 'partition')}, plus ${number(deleted)} deleted`,
   noStateChangeLog:
     'Without the brokers’ state-change.log, most elections and removals by the controller are missing, so the counts are too low. Add that log.',
   noLogOf: (brokers: string) =>
