@@ -14,6 +14,8 @@ const slowly = SLOW_MS > 0;
 const WEBKIT_TESTS = 'webkit/*.spec.ts';
 const viewport = { width: 1280, height: 720 };
 
+// `npm run test:full` runs every test. `npm test` runs only the journeys whose title ends with `@quick`: about 30, one
+// for each use of the product and for each promise.
 export default defineConfig({
   testDir: 'e2e',
   fullyParallel: true,

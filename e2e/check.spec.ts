@@ -10,7 +10,7 @@ async function finished(page: Page): Promise<void> {
   await expect(status(page)).toHaveAttribute('data-status', 'finished', { timeout: 120_000 });
 }
 
-test('settings are checked, compared with their fix, and explained in either language', async ({
+test('settings are checked, compared with their fix, and explained in either language @quick', async ({
   simulator,
   page,
 }) => {

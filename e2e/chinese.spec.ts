@@ -1,6 +1,6 @@
 import { violations } from './axe';
 import { untranslatedTexts } from './untranslated';
-import { expect, FULL, test, type SimulatorPage } from './simulator-page';
+import { expect, test, type SimulatorPage } from './simulator-page';
 
 // The Chinese interface contains no English, except for the terms that Chinese texts on Kafka keep.
 
@@ -14,26 +14,22 @@ test('the check reports a quoted sentence, but not a quoted value', async ({ pag
   expect(await untranslatedTexts(page)).toEqual(['broker 1 追加“zz”，按“Step forward”继续']);
 });
 
-for (const [size, details] of [
-  [{ width: 390, height: 844 }, {}],
-  [{ width: 1280, height: 720 }, FULL],
-] as const) {
-  test(
-    `axe finds nothing in the dark theme at ${size.width} px`,
-    details,
-    async ({ simulator }) => {
-      const { page } = simulator;
-      await page.emulateMedia({ colorScheme: 'dark' });
-      await page.setViewportSize(size);
-      await open(simulator, '#/minikafka/shrink-recover-fence/5');
-      expect(await violations(page)).toEqual([]);
-      // Nothing is wider than the page.
-      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(size.width);
-    },
-  );
+for (const size of [
+  { width: 390, height: 844 },
+  { width: 1280, height: 720 },
+]) {
+  test(`axe finds nothing in the dark theme at ${size.width} px`, async ({ simulator }) => {
+    const { page } = simulator;
+    await page.emulateMedia({ colorScheme: 'dark' });
+    await page.setViewportSize(size);
+    await open(simulator, '#/minikafka/shrink-recover-fence/5');
+    expect(await violations(page)).toEqual([]);
+    // Nothing is wider than the page.
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(size.width);
+  });
 }
 
-test('no English is left in the main layout or its dialogs', async ({ simulator, page }) => {
+test('no English is left in the main layout or its dialogs @quick', async ({ simulator, page }) => {
   await test.step('the dialogs for keys, commands and video export', async () => {
     await open(simulator, '#/minikafka/shrink-recover-fence/5');
     const dialog = page.getByRole('dialog');

@@ -5,7 +5,7 @@ import { violations, violationsInBothThemes } from './axe';
 import { preventFirefoxFullscreen } from './presentation';
 import { expectSuccess, record } from './recorder';
 import { goBack } from './history';
-import { expect, FULL, test } from './simulator-page';
+import { expect, test } from './simulator-page';
 
 test.beforeEach(preventFirefoxFullscreen);
 
@@ -19,7 +19,7 @@ function partsOf(page: Page) {
   };
 }
 
-test('a comparison is exported from the page', FULL, async ({ simulator, page, browserName }) => {
+test('a comparison is exported from the page', async ({ simulator, page, browserName }) => {
   test.skip(browserName !== 'chromium', 'other encoders are slow');
   test.setTimeout(90_000);
   await simulator.open('#/versus/retry');
@@ -33,22 +33,20 @@ test('a comparison is exported from the page', FULL, async ({ simulator, page, b
   });
 });
 
-test(
-  'a comparison is recorded with its difference in the captions',
-  FULL,
-  async ({ browserName }, info) => {
-    test.skip(browserName !== 'chromium', 'the recorder has its own browser');
-    test.setTimeout(120_000);
-    const folder = info.outputPath();
-    expectSuccess(await record(folder, ['versus/retry', '--fps', '2', '--pace', '4']));
-    expect(statSync(join(folder, 'versus-retry.webm')).size).toBeGreaterThan(10_000);
-    expect(readFileSync(join(folder, 'versus-retry.vtt'), 'utf8')).toContain(
-      'The write of “a” is acknowledged in MiniKafka, but is still waiting in Kafka.',
-    );
-  },
-);
+test('a comparison is recorded with its difference in the captions', async ({
+  browserName,
+}, info) => {
+  test.skip(browserName !== 'chromium', 'the recorder has its own browser');
+  test.setTimeout(120_000);
+  const folder = info.outputPath();
+  expectSuccess(await record(folder, ['versus/retry', '--fps', '2', '--pace', '4']));
+  expect(statSync(join(folder, 'versus-retry.webm')).size).toBeGreaterThan(10_000);
+  expect(readFileSync(join(folder, 'versus-retry.vtt'), 'utf8')).toContain(
+    'The write of “a” is acknowledged in MiniKafka, but is still waiting in Kafka.',
+  );
+});
 
-test('two runs are compared, played and shown on a phone', async ({ simulator, page }) => {
+test('two runs are compared, played and shown on a phone @quick', async ({ simulator, page }) => {
   await test.step('two Kafka versions open at their first difference and step together', async () => {
     const { sides, sentences, caption, marks } = partsOf(page);
     await simulator.open('#/kips');

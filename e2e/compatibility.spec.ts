@@ -48,7 +48,10 @@ async function expectRunsAndPlaylist(simulator: SimulatorPage, release: Release)
   await expectEditor();
 }
 
-test('the runs, progress and playlist that 6bab38c stored open', async ({ simulator, page }) => {
+test('the runs, progress and playlist that 6bab38c stored open @quick', async ({
+  simulator,
+  page,
+}) => {
   await restore(simulator, RELEASE_0_1);
   await simulator.open('');
   await expect(page.getByTestId('resume')).toContainText(/Shrink, recover, fence · Frame \d+ of/);
@@ -61,7 +64,7 @@ test('the runs, progress and playlist that 6bab38c stored open', async ({ simula
   await expectRunsAndPlaylist(simulator, RELEASE_0_1);
 });
 
-test('the runs, lesson, progress and playlist that c38ea4c4 stored open', async ({
+test('the runs, lesson, progress and playlist that c38ea4c4 stored open @quick', async ({
   simulator,
   page,
 }) => {
@@ -80,7 +83,7 @@ test('the runs, lesson, progress and playlist that c38ea4c4 stored open', async 
   await expectRunsAndPlaylist(simulator, RELEASE_0_2);
 });
 
-test('the links of c38ea4c4 open in an empty browser', async ({ simulator, page }) => {
+test('the links of c38ea4c4 open in an empty browser @quick', async ({ simulator, page }) => {
   const { lesson, playlist, incident } = RELEASE_0_2.expected;
   const failure = page.getByTestId('failure');
   await simulator.open(RELEASE_0_2.link('playlist'));
@@ -99,7 +102,7 @@ test('the links of c38ea4c4 open in an empty browser', async ({ simulator, page 
   await expect(simulator.timeline).toHaveAttribute('aria-valuemax', String(incident.frames - 1));
 });
 
-test('the preferences that the release stored apply', async ({ simulator, page }) => {
+test('the preferences that the release stored apply @quick', async ({ simulator, page }) => {
   await page.evaluate((items) => Object.assign(localStorage, items), {
     'isrscope.theme': 'dark',
     'isrscope.language': 'zh',
@@ -125,7 +128,7 @@ test('the preferences that the release stored apply', async ({ simulator, page }
   await expect(page.getByRole('spinbutton')).toHaveValue('17');
 });
 
-test('an embed sends its host the released messages', async ({ page, baseURL }) => {
+test('an embed sends its host the released messages @quick', async ({ page, baseURL }) => {
   const released = RELEASE_0_1.scenarios.find(({ id }) => id === 'slow-follower');
   const text = expect.stringMatching(/\S/);
   const server = await hostServer();

@@ -38,7 +38,7 @@ test('no script of the build uses eval or new Function', () => {
   expect(bad).toEqual([]);
 });
 
-test('inline script, inline style, eval and other origins are blocked', async ({ page }) => {
+test('inline script, inline style, eval and other origins are blocked @quick', async ({ page }) => {
   // The browser logs violations as console errors, so this test does not use the `simulator` fixture.
   await page.goto('./');
   const directives = [

@@ -1,7 +1,7 @@
 import { violationsInBothThemes } from './axe';
 import { MINIKAFKA_SCENARIO, currentFrame, openEmbed, KAFKA_SCENARIO } from './embedded-page';
 import { expectAtRest, watchScheduling } from './scheduling';
-import { expect, FULL, test } from './simulator-page';
+import { expect, test } from './simulator-page';
 
 test('keys work as in the page, and a link opens it in a new tab at the same frame', async ({
   page,
@@ -65,46 +65,44 @@ test('autoplay needs autoplay=1 and respects reduced motion', async ({ page, bro
   expect(await currentFrame(page)).toBe(12);
 });
 
-for (const [width, height, details] of [
-  [320, 240, {}],
-  [390, 844, FULL],
-  [700, 500, FULL],
-  [1280, 720, FULL],
+for (const [width, height] of [
+  [320, 240],
+  [390, 844],
+  [700, 500],
+  [1280, 720],
 ] as const) {
-  test(
-    `at ${width}x${height} nothing is cut off, and the stage stays where it is`,
-    details,
-    async ({ page }) => {
-      await page.setViewportSize({ width, height });
-      for (const [query, hash] of [
-        ['&frame=38&parts=stage,sentence,timeline,panel', KAFKA_SCENARIO],
-        ['&beat=refuse', MINIKAFKA_SCENARIO],
-      ] as const) {
-        await openEmbed(page, query, hash);
-        const stage = await page.getByTestId('stage').boundingBox();
-        const cut = await page.evaluate(() => {
-          const root = document.documentElement;
-          const wide =
-            root.scrollWidth > root.clientWidth ? ['the page is wider than its frame'] : [];
-          const hidden = [
-            ...document.querySelectorAll<HTMLElement>('main :not(.visually-hidden)'),
-          ].filter((node) => {
-            const { overflowX, visibility } = getComputedStyle(node);
-            if (overflowX === 'visible' || visibility === 'hidden') return false;
-            return node.scrollWidth > node.clientWidth + 1 && node.textContent.trim() !== '';
-          });
-          return [
-            ...wide,
-            ...hidden.map(({ className, textContent }) => `${className}: ${textContent}`),
-          ];
+  test(`at ${width}x${height} nothing is cut off, and the stage stays where it is`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    for (const [query, hash] of [
+      ['&frame=38&parts=stage,sentence,timeline,panel', KAFKA_SCENARIO],
+      ['&beat=refuse', MINIKAFKA_SCENARIO],
+    ] as const) {
+      await openEmbed(page, query, hash);
+      const stage = await page.getByTestId('stage').boundingBox();
+      const cut = await page.evaluate(() => {
+        const root = document.documentElement;
+        const wide =
+          root.scrollWidth > root.clientWidth ? ['the page is wider than its frame'] : [];
+        const hidden = [
+          ...document.querySelectorAll<HTMLElement>('main :not(.visually-hidden)'),
+        ].filter((node) => {
+          const { overflowX, visibility } = getComputedStyle(node);
+          if (overflowX === 'visible' || visibility === 'hidden') return false;
+          return node.scrollWidth > node.clientWidth + 1 && node.textContent.trim() !== '';
         });
-        expect(cut, query).toEqual([]);
-        await page.keyboard.press('End');
-        await expect(page.locator('[data-idle="true"]')).toBeVisible();
-        expect(await page.getByTestId('stage').boundingBox(), query).toEqual(stage);
-      }
-    },
-  );
+        return [
+          ...wide,
+          ...hidden.map(({ className, textContent }) => `${className}: ${textContent}`),
+        ];
+      });
+      expect(cut, query).toEqual([]);
+      await page.keyboard.press('End');
+      await expect(page.locator('[data-idle="true"]')).toBeVisible();
+      expect(await page.getByTestId('stage').boundingBox(), query).toEqual(stage);
+    }
+  });
 }
 
 test('axe finds nothing in an embed or in the embed dialog', async ({ page }) => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { INSECURE_HOST } from './insecure-host';
-import { branchWith, expect, FULL, SimulatorPage, test } from './simulator-page';
+import { branchWith, expect, SimulatorPage, test } from './simulator-page';
 import { staticHost, type StaticHost } from './static-host';
 
 test.use({ serviceWorkers: 'allow' });
@@ -29,20 +29,16 @@ async function expectToOpenOffline(simulator: SimulatorPage): Promise<void> {
   expect(await simulator.frame()).toBe(5);
 }
 
-test(
-  'behind redirects and altered HTML, the page updates and opens offline',
-  FULL,
-  async ({ page }) => {
-    host = await staticHost('/some/path/', { redirectsIndex: true, altersHtml: true });
-    const simulator = await firstVisit(page);
-    host.release('release-two');
-    await page.reload();
-    await page.getByTestId('update').getByRole('button').click();
-    await expect(page.locator('body')).toHaveAttribute('data-release', 'release-two');
-    await simulator.idle();
-    await expectToOpenOffline(simulator);
-  },
-);
+test('behind redirects and altered HTML, the page updates and opens offline', async ({ page }) => {
+  host = await staticHost('/some/path/', { redirectsIndex: true, altersHtml: true });
+  const simulator = await firstVisit(page);
+  host.release('release-two');
+  await page.reload();
+  await page.getByTestId('update').getByRole('button').click();
+  await expect(page.locator('body')).toHaveAttribute('data-release', 'release-two');
+  await simulator.idle();
+  await expectToOpenOffline(simulator);
+});
 
 test.describe('a visitor whom release 0.1.0 locked out', () => {
   test.skip(
@@ -57,60 +53,51 @@ test.describe('a visitor whom release 0.1.0 locked out', () => {
   });
 
   for (const hasOldTab of [true, false]) {
-    test(
-      `gets in after an update, ${hasOldTab ? 'with' : 'without'} an old tab open`,
-      hasOldTab ? {} : FULL,
-      async ({ page, context }) => {
-        const second = await context.newPage();
-        if (!hasOldTab) await page.close();
-        await expect(second.goto(host.url + LESSON)).rejects.toThrow('ERR_FAILED');
-        host.release('release-two');
-        await expect(() => second.goto(host.url + LESSON)).toPass();
-        if (hasOldTab) await expect(second.getByTestId('update')).toContainText('A new version');
-        await expect(second.getByTestId('stage')).toBeVisible();
-      },
-    );
+    test(`gets in after an update, ${hasOldTab ? 'with' : 'without'} an old tab open`, async ({
+      page,
+      context,
+    }) => {
+      const second = await context.newPage();
+      if (!hasOldTab) await page.close();
+      await expect(second.goto(host.url + LESSON)).rejects.toThrow('ERR_FAILED');
+      host.release('release-two');
+      await expect(() => second.goto(host.url + LESSON)).toPass();
+      if (hasOldTab) await expect(second.getByTestId('update')).toContainText('A new version');
+      await expect(second.getByTestId('stage')).toBeVisible();
+    });
   }
 });
 
-test(
-  'on a host that drops names starting with _ or a dot, the glossary opens offline',
-  FULL,
-  async ({ page }) => {
-    host = await staticHost('/project/', { drops: /\/[_.]/ });
-    await firstVisit(page);
-    host.disconnect();
-    await page.goto(`${host.url}?again#/glossary`);
-    await expect(page.getByRole('main')).toContainText('high watermark');
-  },
-);
+test('on a host that drops names starting with _ or a dot, the glossary opens offline', async ({
+  page,
+}) => {
+  host = await staticHost('/project/', { drops: /\/[_.]/ });
+  await firstVisit(page);
+  host.disconnect();
+  await page.goto(`${host.url}?again#/glossary`);
+  await expect(page.getByRole('main')).toContainText('high watermark');
+});
 
-test('a missing optional file does not prevent offline use', FULL, async ({ page }) => {
+test('a missing optional file does not prevent offline use', async ({ page }) => {
   host = await staticHost('/project/', { drops: /licences\/inter/ });
   await expectToOpenOffline(await firstVisit(page));
 });
 
-test(
-  'another application on the same port opens, and stored runs survive it',
-  FULL,
-  async ({ page }) => {
-    host = await staticHost('/');
-    const simulator = await firstVisit(page);
-    await branchWith(simulator, 'mine');
-    host.put('index.html', '<link rel="icon" href="data:,"><h1>Another project</h1>');
-    await page.goto(host.url);
-    await expect(page.getByRole('heading')).toHaveText('Another project');
-    expect(
-      await page.evaluate(() =>
-        navigator.serviceWorker.getRegistrations().then((all) => all.length),
-      ),
-    ).toBe(0);
-    expect(await page.evaluate(() => caches.keys())).toEqual([]);
-    host.release('release-two');
-    await page.reload();
-    await expect(await simulator.library()).toContainText(/Branch 1 of/);
-  },
-);
+test('another application on the same port opens, and stored runs survive it', async ({ page }) => {
+  host = await staticHost('/');
+  const simulator = await firstVisit(page);
+  await branchWith(simulator, 'mine');
+  host.put('index.html', '<link rel="icon" href="data:,"><h1>Another project</h1>');
+  await page.goto(host.url);
+  await expect(page.getByRole('heading')).toHaveText('Another project');
+  expect(
+    await page.evaluate(() => navigator.serviceWorker.getRegistrations().then((all) => all.length)),
+  ).toBe(0);
+  expect(await page.evaluate(() => caches.keys())).toEqual([]);
+  host.release('release-two');
+  await page.reload();
+  await expect(await simulator.library()).toContainText(/Branch 1 of/);
+});
 
 test.describe('on plain HTTP', () => {
   const insecure = (page: Page) =>

@@ -3,7 +3,7 @@ import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { violations, violationsInBothThemes } from './axe';
 import { goBack } from './history';
-import { expect, FULL, test } from './simulator-page';
+import { expect, test } from './simulator-page';
 
 const SAMPLES = 'src/evidence/samples';
 const sample = (name: string) => readFileSync(`${SAMPLES}/pasted/${name}.txt`, 'utf8');
@@ -13,7 +13,7 @@ async function read(page: Page, text: string) {
   await page.getByRole('button', { name: 'Read', exact: true }).click();
 }
 
-test('a pasted incident is explained step by step, on a desktop and on a phone', async ({
+test('a pasted incident is explained step by step, on a desktop and on a phone @quick', async ({
   simulator,
   page,
 }) => {
@@ -57,7 +57,7 @@ test('a pasted incident is explained step by step, on a desktop and on a phone',
   expect(await violationsInBothThemes(page), 'no log').toEqual([]);
 });
 
-test('describe output pasted on another page gets advice, and more can be added', async ({
+test('describe output pasted on another page gets advice, and more can be added @quick', async ({
   simulator,
   page,
 }) => {
@@ -92,49 +92,44 @@ test('describe output pasted on another page gets advice, and more can be added'
   expect(await violations(page)).toEqual([]);
 });
 
-test(
-  '50,000 partitions are listed a page at a time, and can be searched',
-  FULL,
-  async ({ simulator, page }) => {
-    const rows = Array.from({ length: 50_000 }, (_, index) => {
-      const isr = index === 31_234 ? '1' : '1,2,3';
-      return `Topic: t${Math.floor(index / 100)} Partition: ${index % 100} Leader: 1 Replicas: 1,2,3 Isr: ${isr}`;
-    });
-    await simulator.open('#/logs');
-    await page.getByTestId('log-files').setInputFiles({
-      name: 'all.txt',
-      mimeType: 'text/plain',
-      buffer: Buffer.from(rows.join('\n')),
-    });
-    await page.getByRole('button', { name: 'All 50,000 partitions' }).click({ timeout: 60_000 });
-    const links = page.getByTestId('partitions').getByRole('link');
-    await expect(links).toHaveCount(50);
-    await expect(links.first()).toHaveText('t312-34');
-    await page.getByRole('button', { name: 'Show more' }).click();
-    await expect(links).toHaveCount(100);
-    await page.getByRole('searchbox').fill('t499-99');
-    await expect(links).toHaveText(['t499-99']);
-  },
-);
+test('50,000 partitions are listed a page at a time, and can be searched', async ({
+  simulator,
+  page,
+}) => {
+  const rows = Array.from({ length: 50_000 }, (_, index) => {
+    const isr = index === 31_234 ? '1' : '1,2,3';
+    return `Topic: t${Math.floor(index / 100)} Partition: ${index % 100} Leader: 1 Replicas: 1,2,3 Isr: ${isr}`;
+  });
+  await simulator.open('#/logs');
+  await page.getByTestId('log-files').setInputFiles({
+    name: 'all.txt',
+    mimeType: 'text/plain',
+    buffer: Buffer.from(rows.join('\n')),
+  });
+  await page.getByRole('button', { name: 'All 50,000 partitions' }).click({ timeout: 60_000 });
+  const links = page.getByTestId('partitions').getByRole('link');
+  await expect(links).toHaveCount(50);
+  await expect(links.first()).toHaveText('t312-34');
+  await page.getByRole('button', { name: 'Show more' }).click();
+  await expect(links).toHaveCount(100);
+  await page.getByRole('searchbox').fill('t499-99');
+  await expect(links).toHaveText(['t499-99']);
+});
 
-test(
-  'the views of a cluster are accessible, and fit a phone',
-  FULL,
-  async ({ simulator, page }) => {
-    await simulator.open('#/logs/cluster-example');
-    await page.getByRole('button', { name: 'Zone a' }).click();
-    await page.getByText('Log lines and next step').first().click();
-    for (const width of [1366, 390]) {
-      await page.setViewportSize({ width, height: 844 });
-      for (const name of ['Story', 'Brokers', 'Restart plan']) {
-        await page.getByRole('button', { name, exact: true }).click();
-        expect(await violationsInBothThemes(page), name).toEqual([]);
-        const main = page.getByRole('main');
-        expect(await main.evaluate((each) => each.scrollWidth - each.clientWidth), name).toBe(0);
-      }
+test('the views of a cluster are accessible, and fit a phone', async ({ simulator, page }) => {
+  await simulator.open('#/logs/cluster-example');
+  await page.getByRole('button', { name: 'Zone a' }).click();
+  await page.getByText('Log lines and next step').first().click();
+  for (const width of [1366, 390]) {
+    await page.setViewportSize({ width, height: 844 });
+    for (const name of ['Story', 'Brokers', 'Restart plan']) {
+      await page.getByRole('button', { name, exact: true }).click();
+      expect(await violationsInBothThemes(page), name).toEqual([]);
+      const main = page.getByRole('main');
+      expect(await main.evaluate((each) => each.scrollWidth - each.clientWidth), name).toBe(0);
     }
-  },
-);
+  }
+});
 
 test('a folder of logs opens', async ({ simulator, page, browserName }) => {
   test.skip(browserName === 'firefox', 'Playwright cannot choose a folder in it');

@@ -1,6 +1,6 @@
 import { violations } from './axe';
 import { scenariosOfPart } from './scenario-files';
-import { expect, FULL, test } from './simulator-page';
+import { expect, test } from './simulator-page';
 import { presentationProblems } from './presentation-layout';
 import { preventFirefoxFullscreen, present } from './presentation';
 
@@ -17,36 +17,33 @@ const MIN_FONT_PX = 14;
 test.use({ trace: 'off' });
 
 for (const size of SIZES) {
-  test(
-    `axe finds nothing in a presentation at ${size.width}x${size.height}`,
-    FULL,
-    async ({ simulator, page }) => {
-      await page.setViewportSize(size);
-      await present(simulator, '#/minikafka/shrink-recover-fence/append');
-      expect(await violations(page), 'step').toEqual([]);
-      await page.keyboard.press('PageDown');
-      await expect(page.getByTestId('room-question')).toBeVisible();
-      expect(await violations(page), 'question').toEqual([]);
-    },
-  );
+  test(`axe finds nothing in a presentation at ${size.width}x${size.height}`, async ({
+    simulator,
+    page,
+  }) => {
+    await page.setViewportSize(size);
+    await present(simulator, '#/minikafka/shrink-recover-fence/append');
+    expect(await violations(page), 'step').toEqual([]);
+    await page.keyboard.press('PageDown');
+    await expect(page.getByTestId('room-question')).toBeVisible();
+    expect(await violations(page), 'question').toEqual([]);
+  });
 
-  test(
-    `every step and question is readable at ${size.width}x${size.height}`,
-    FULL,
-    async ({ simulator }) => {
-      test.setTimeout(180_000);
-      const { page } = simulator;
-      await page.setViewportSize(size);
-      await page.emulateMedia({ reducedMotion: 'reduce' });
-      const scenarios = await scenariosOfPart(1);
-      expect(new Set(scenarios.map(({ modelId }) => modelId)).size).toBe(2);
-      const problems = await presentationProblems(simulator, scenarios, {
-        minFontPx: MIN_FONT_PX,
-        small: true,
-      });
-      expect(problems).toEqual([]);
-    },
-  );
+  test(`every step and question is readable at ${size.width}x${size.height}`, async ({
+    simulator,
+  }) => {
+    test.setTimeout(180_000);
+    const { page } = simulator;
+    await page.setViewportSize(size);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const scenarios = await scenariosOfPart(1);
+    expect(new Set(scenarios.map(({ modelId }) => modelId)).size).toBe(2);
+    const problems = await presentationProblems(simulator, scenarios, {
+      minFontPx: MIN_FONT_PX,
+      small: true,
+    });
+    expect(problems).toEqual([]);
+  });
 }
 
 test('a presentation works on small screens', async ({ simulator, page }) => {

@@ -1,61 +1,57 @@
-import { expect, FULL, SimulatorPage, test } from './simulator-page';
+import { expect, SimulatorPage, test } from './simulator-page';
 import { currentStep, present, openPresenterWindow, audienceCaption } from './presentation';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 
-test(
-  'two presentations in two tabs are independent, each with its own presenter window',
-  FULL,
-  async ({ simulator }) => {
-    const other = new SimulatorPage(await simulator.page.context().newPage());
-    await present(simulator, `${EXPERIMENT}/append`);
-    // A window that is opened by its URL finds the audience view too.
-    const one = new SimulatorPage(await simulator.page.context().newPage());
-    await one.page.goto('./?presenter');
-    await expect(one.page.getByTestId('room-state')).toContainText('Audience view connected');
-    expect(new URL(one.page.url()).searchParams.get('presenter')).toMatch(/^\d+-\d+$/);
-    await present(other, '#/kafka/slow-follower/cut');
-    const two = await openPresenterWindow(other);
-    await expect(one.page.getByTestId('beat-number')).toHaveText('Step 2 of 7');
-    await expect(two.page.getByTestId('now-sentence')).not.toBeEmpty();
-    await two.press('PageDown');
-    await expect(currentStep(other.page)).toHaveText('Producer sends “b”');
-    await one.press('PageUp');
-    await expect(currentStep(simulator.page)).toHaveText('Both replicas are in sync');
-    // Broadcasts arrive in order, so once this one has, the other pair has heard all the earlier ones.
-    await two.page.getByRole('button', { name: 'Black' }).click();
-    await expect(other.page.getByRole('button', { name: 'Screen is blacked out' })).toBeVisible();
-    await two.page.getByRole('button', { name: 'Black' }).click();
-    await expect(other.page.getByRole('button', { name: 'Screen is blacked out' })).toBeHidden();
-    await expect(currentStep(simulator.page)).toHaveText('Both replicas are in sync');
-    await expect(currentStep(other.page)).toHaveText('Producer sends “b”');
-  },
-);
+test('two presentations in two tabs are independent, each with its own presenter window', async ({
+  simulator,
+}) => {
+  const other = new SimulatorPage(await simulator.page.context().newPage());
+  await present(simulator, `${EXPERIMENT}/append`);
+  // A window that is opened by its URL finds the audience view too.
+  const one = new SimulatorPage(await simulator.page.context().newPage());
+  await one.page.goto('./?presenter');
+  await expect(one.page.getByTestId('room-state')).toContainText('Audience view connected');
+  expect(new URL(one.page.url()).searchParams.get('presenter')).toMatch(/^\d+-\d+$/);
+  await present(other, '#/kafka/slow-follower/cut');
+  const two = await openPresenterWindow(other);
+  await expect(one.page.getByTestId('beat-number')).toHaveText('Step 2 of 7');
+  await expect(two.page.getByTestId('now-sentence')).not.toBeEmpty();
+  await two.press('PageDown');
+  await expect(currentStep(other.page)).toHaveText('Producer sends “b”');
+  await one.press('PageUp');
+  await expect(currentStep(simulator.page)).toHaveText('Both replicas are in sync');
+  // Broadcasts arrive in order, so once this one has, the other pair has heard all the earlier ones.
+  await two.page.getByRole('button', { name: 'Black' }).click();
+  await expect(other.page.getByRole('button', { name: 'Screen is blacked out' })).toBeVisible();
+  await two.page.getByRole('button', { name: 'Black' }).click();
+  await expect(other.page.getByRole('button', { name: 'Screen is blacked out' })).toBeHidden();
+  await expect(currentStep(simulator.page)).toHaveText('Both replicas are in sync');
+  await expect(currentStep(other.page)).toHaveText('Producer sends “b”');
+});
 
-test(
-  'a presenter window that stayed open uses the language of the next presentation',
-  FULL,
-  async ({ simulator }) => {
-    const { page } = simulator;
-    await present(simulator, `${EXPERIMENT}/append`);
-    const presenter = await openPresenterWindow(simulator);
-    await page.keyboard.press('p');
-    await simulator.more(/中文/);
-    await simulator.open('#/kafka/slow-follower/cut');
-    await page.keyboard.press('p');
-    await expect(presenter.page.locator('html')).toHaveAttribute('lang', 'zh-CN');
-    await expect(presenter.page.getByTestId('now-sentence')).toContainText(/[一-鿿]/);
-    await expect(presenter.page.locator('.right .body p').first()).toContainText(/[一-鿿]/);
-    // The presenter window follows to the new run, and does not pull the audience view back to the old one.
-    const here = (await audienceCaption(page).textContent()) ?? '';
-    await expect(presenter.page.getByTestId('now-sentence')).toHaveText(here);
-    await presenter.idle();
-    await presenter.press('PageDown');
-    await expect(audienceCaption(page)).not.toHaveText(here);
-    await simulator.idle();
-    expect(new URL(page.url()).hash).toMatch(/^#\/kafka\/slow-follower\//);
-  },
-);
+test('a presenter window that stayed open uses the language of the next presentation', async ({
+  simulator,
+}) => {
+  const { page } = simulator;
+  await present(simulator, `${EXPERIMENT}/append`);
+  const presenter = await openPresenterWindow(simulator);
+  await page.keyboard.press('p');
+  await simulator.more(/中文/);
+  await simulator.open('#/kafka/slow-follower/cut');
+  await page.keyboard.press('p');
+  await expect(presenter.page.locator('html')).toHaveAttribute('lang', 'zh-CN');
+  await expect(presenter.page.getByTestId('now-sentence')).toContainText(/[一-鿿]/);
+  await expect(presenter.page.locator('.right .body p').first()).toContainText(/[一-鿿]/);
+  // The presenter window follows to the new run, and does not pull the audience view back to the old one.
+  const here = (await audienceCaption(page).textContent()) ?? '';
+  await expect(presenter.page.getByTestId('now-sentence')).toHaveText(here);
+  await presenter.idle();
+  await presenter.press('PageDown');
+  await expect(audienceCaption(page)).not.toHaveText(here);
+  await simulator.idle();
+  expect(new URL(page.url()).hash).toMatch(/^#\/kafka\/slow-follower\//);
+});
 
 test('the presenter window names the step and previews the next caption', async ({
   simulator,

@@ -1,6 +1,6 @@
 import { presentationProblems } from './presentation-layout';
 import { PARTS, scenariosOfPart } from './scenario-files';
-import { expect, FULL, test } from './simulator-page';
+import { expect, test } from './simulator-page';
 
 /** Minimum font size, in px at a width of 1280. */
 const MIN_FONT_PX = 20;
@@ -13,24 +13,21 @@ test.setTimeout(600_000);
 // A trace of hundreds of steps takes longer than the steps.
 test.use({ trace: 'off' });
 
-for (const [width, height, details] of [
-  [1280, 720, {}],
-  [1024, 768, FULL],
-  [1920, 1080, FULL],
-  [3840, 2160, FULL],
+for (const [width, height] of [
+  [1280, 720],
+  [1024, 768],
+  [1920, 1080],
+  [3840, 2160],
 ] as const) {
   for (const part of PARTS) {
-    test(
-      `every step and question fits a projector of ${width}x${height}, part ${part}`,
-      // `npm test` checks a sample, and `npm run test:full` checks every scenario.
-      part === 1 ? details : FULL,
-      async ({ simulator }) => {
-        await simulator.page.setViewportSize({ width, height });
-        const scenarios = await scenariosOfPart(part);
-        expect(
-          await presentationProblems(simulator, scenarios, { minFontPx: MIN_FONT_PX }),
-        ).toEqual([]);
-      },
-    );
+    test(`every step and question fits a projector of ${width}x${height}, part ${part}`, async ({
+      simulator,
+    }) => {
+      await simulator.page.setViewportSize({ width, height });
+      const scenarios = await scenariosOfPart(part);
+      expect(await presentationProblems(simulator, scenarios, { minFontPx: MIN_FONT_PX })).toEqual(
+        [],
+      );
+    });
   }
 }

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { preview } from 'vite';
 import { violations } from './axe';
 import { expectSuccess, NO_SIGINT, record as recordTo, type RecorderResult } from './recorder';
-import { expect, FULL, test } from './simulator-page';
+import { expect, test } from './simulator-page';
 
 test.skip(({ browserName }) => browserName !== 'chromium', 'the recorder brings its own Chromium');
 test.use({ trace: 'off' });
@@ -30,7 +30,7 @@ function record(args: readonly string[], stopAt?: RegExp): Promise<RecorderResul
 
 const SHORT = ['shrink-recover-fence', '--size', '320x180', '--seconds', '6', '--fps', '15'];
 
-test('two recordings of a scenario are identical, byte for byte', FULL, async () => {
+test('two recordings of a scenario are identical, byte for byte', async () => {
   // At this pace, the six seconds include the first record's journey.
   const args = ['slow-follower', ...SHORT.slice(1), '--pace', '3'];
   const videos: Buffer[] = [];
@@ -41,43 +41,39 @@ test('two recordings of a scenario are identical, byte for byte', FULL, async ()
   expect(videos[0]?.equals(videos[1] ?? Buffer.alloc(0))).toBe(true);
 });
 
-test(
-  'a playlist is joined into one video that plays, the same every time',
-  FULL,
-  async ({ page }) => {
-    const list = join(folder, 'talk.playlist.json');
-    const items = ['log-truncation', 'leader-failover'].map((scenarioId) => ({
-      modelId: 'kafka',
-      scenarioId,
-      beat: 'start',
-    }));
-    writeFileSync(
-      list,
-      JSON.stringify({
-        title: 'A talk',
-        items: [{ slide: 'section', heading: 'Faults' }, ...items],
-      }),
+test('a playlist is joined into one video that plays, the same every time', async ({ page }) => {
+  const list = join(folder, 'talk.playlist.json');
+  const items = ['log-truncation', 'leader-failover'].map((scenarioId) => ({
+    modelId: 'kafka',
+    scenarioId,
+    beat: 'start',
+  }));
+  writeFileSync(
+    list,
+    JSON.stringify({
+      title: 'A talk',
+      items: [{ slide: 'section', heading: 'Faults' }, ...items],
+    }),
+  );
+  const videos: Buffer[] = [];
+  while (videos.length < 2) {
+    expectSuccess(
+      await record([list, '--join', '--size', '320x180', '--seconds', '4', '--fps', '3']),
     );
-    const videos: Buffer[] = [];
-    while (videos.length < 2) {
-      expectSuccess(
-        await record([list, '--join', '--size', '320x180', '--seconds', '4', '--fps', '3']),
-      );
-      videos.push(readFileSync(join(folder, 'talk.playlist.webm')));
-    }
-    expect(videos[0]?.equals(videos[1] ?? Buffer.alloc(0))).toBe(true);
+    videos.push(readFileSync(join(folder, 'talk.playlist.webm')));
+  }
+  expect(videos[0]?.equals(videos[1] ?? Buffer.alloc(0))).toBe(true);
 
-    await page.goto(pathToFileURL(join(folder, 'index.html')).href);
-    const talk = page.getByRole('article', { name: 'A talk' });
-    await expect(talk.getByRole('button')).toHaveText([/^Faults: 8 /, /^Faults: 6 /]);
-    await talk.getByRole('button').last().click();
-    const video = talk.locator('video');
-    await expect
-      .poll(() => video.evaluate((one: HTMLVideoElement) => one.currentTime))
-      .toBeGreaterThan(4);
-    expect(await video.evaluate((one: HTMLVideoElement) => one.duration)).toBeCloseTo(8, 1);
-  },
-);
+  await page.goto(pathToFileURL(join(folder, 'index.html')).href);
+  const talk = page.getByRole('article', { name: 'A talk' });
+  await expect(talk.getByRole('button')).toHaveText([/^Faults: 8 /, /^Faults: 6 /]);
+  await talk.getByRole('button').last().click();
+  const video = talk.locator('video');
+  await expect
+    .poll(() => video.evaluate((one: HTMLVideoElement) => one.currentTime))
+    .toBeGreaterThan(4);
+  expect(await video.evaluate((one: HTMLVideoElement) => one.duration)).toBeCloseTo(8, 1);
+});
 
 test('a recorded video plays in the gallery, with captions and chapters', async ({ page }) => {
   expectSuccess(await record(SHORT));
@@ -172,7 +168,7 @@ test('a recorded video plays in the gallery, with captions and chapters', async 
   expect(await cues).toBe(2);
 });
 
-test('MP4 and GIF files are valid, and the GIF stores each distinct frame once', FULL, async () => {
+test('MP4 and GIF files are valid, and the GIF stores each distinct frame once', async () => {
   for (const format of ['mp4', 'gif']) {
     const args = [...SHORT, '--format', format];
     expectSuccess(await record(args));
@@ -186,7 +182,7 @@ test('MP4 and GIF files are valid, and the GIF stores each distinct frame once',
   expect(readFileSync(join(folder, 'index.html'), 'utf8')).toMatch(/<video[^]*<img/);
 });
 
-test('a stopped recording leaves no file behind', FULL, async () => {
+test('a stopped recording leaves no file behind', async () => {
   test.skip(process.platform === 'win32', NO_SIGINT);
   const long = ['slow-follower', '--size', '320x180', '--fps', '60'];
   const stopped = await record(long, /frame \d+ of \d+, \d+ %/);
@@ -207,30 +203,26 @@ const BREAKS = `const look = setInterval(() => {
   };
 }, 1);`;
 
-test(
-  'a failure names scenario, video frame and frame, and leaves no file behind',
-  FULL,
-  async () => {
-    const broken = mkdtempSync(join(tmpdir(), 'isrscope-broken-'));
-    try {
-      cpSync('dist', broken, { recursive: true });
-      writeFileSync(join(broken, 'breaks.js'), BREAKS);
-      const index = readFileSync('dist/index.html', 'utf8');
-      const program = '<script type="module" src="./breaks.js"></script></body>';
-      writeFileSync(join(broken, 'index.html'), index.replace('</body>', program));
-      const args = ['shrink-recover-fence', '--size', '320x180', '--fps', '4', '--pace', '10'];
-      // Of the same option the last one counts.
-      const { code, text } = await record([...args, '--built', broken]);
-      expect(code).toBe(1);
-      expect(text).toMatch(
-        /record: shrink-recover-fence, video frame \d+ of \d+ \(frame 2 of the run\): .*broken on purpose/,
-      );
-      expect(readdirSync(folder)).toEqual([]);
-    } finally {
-      rmSync(broken, { recursive: true, force: true });
-    }
-  },
-);
+test('a failure names scenario, video frame and frame, and leaves no file behind', async () => {
+  const broken = mkdtempSync(join(tmpdir(), 'isrscope-broken-'));
+  try {
+    cpSync('dist', broken, { recursive: true });
+    writeFileSync(join(broken, 'breaks.js'), BREAKS);
+    const index = readFileSync('dist/index.html', 'utf8');
+    const program = '<script type="module" src="./breaks.js"></script></body>';
+    writeFileSync(join(broken, 'index.html'), index.replace('</body>', program));
+    const args = ['shrink-recover-fence', '--size', '320x180', '--fps', '4', '--pace', '10'];
+    // Of the same option the last one counts.
+    const { code, text } = await record([...args, '--built', broken]);
+    expect(code).toBe(1);
+    expect(text).toMatch(
+      /record: shrink-recover-fence, video frame \d+ of \d+ \(frame 2 of the run\): .*broken on purpose/,
+    );
+    expect(readdirSync(folder)).toEqual([]);
+  } finally {
+    rmSync(broken, { recursive: true, force: true });
+  }
+});
 
 test('a wrong name or option is explained', async () => {
   const unknown = await record(['no-such-scenario']);
@@ -241,34 +233,30 @@ test('a wrong name or option is explained', async () => {
   expect(size.text).toContain('width is 641; it has to be even');
 });
 
-test('the stage matches its reference screenshots', async () => {
+test('the stage matches its reference screenshots @quick', async () => {
   test.setTimeout(300_000);
   expectSuccess(await record(['--check']));
 });
 
-test(
-  '--update adds a reference for a scenario that has none, and a difference is reported',
-  FULL,
-  async () => {
-    const list = join(folder, 'references.json');
-    const args = ['two-clocks', '--check', '--pictures', folder];
-    writeFileSync(list, '[]');
-    const missing = await record(args);
-    expect(missing.code).toBe(1);
-    expect(missing.text).toContain('two-clocks has no reference screenshot');
+test('--update adds a reference for a scenario that has none, and a difference is reported', async () => {
+  const list = join(folder, 'references.json');
+  const args = ['two-clocks', '--check', '--pictures', folder];
+  writeFileSync(list, '[]');
+  const missing = await record(args);
+  expect(missing.code).toBe(1);
+  expect(missing.text).toContain('two-clocks has no reference screenshot');
 
-    expectSuccess(await record([...args, '--update']));
-    expect(readdirSync(folder).sort()).toEqual(['references.json', 'two-clocks.png']);
-    expectSuccess(await record(args));
+  expectSuccess(await record([...args, '--update']));
+  expect(readdirSync(folder).sort()).toEqual(['references.json', 'two-clocks.png']);
+  expectSuccess(await record(args));
 
-    writeFileSync(list, readFileSync(list, 'utf8').replace(/"position": \d+/, '"position": 0'));
-    const { code, text } = await record(args);
-    expect(code).toBe(1);
-    expect(text).toContain('Screenshots compared: 1, different: 1');
-    const [, image = ''] = /two-clocks: \d+ pixels differ, see (\S+)/.exec(text) ?? [];
-    expect(readFileSync(image).subarray(1, 4).toString()).toBe('PNG');
-  },
-);
+  writeFileSync(list, readFileSync(list, 'utf8').replace(/"position": \d+/, '"position": 0'));
+  const { code, text } = await record(args);
+  expect(code).toBe(1);
+  expect(text).toContain('Screenshots compared: 1, different: 1');
+  const [, image = ''] = /two-clocks: \d+ pixels differ, see (\S+)/.exec(text) ?? [];
+  expect(readFileSync(image).subarray(1, 4).toString()).toBe('PNG');
+});
 
 test('a comparison and a lesson file are recorded, and the lesson’s text stays text', async () => {
   const markup = '<u>x</u>';

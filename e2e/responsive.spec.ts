@@ -1,39 +1,33 @@
 import type { Locator } from '@playwright/test';
-import { expect, FULL, test } from './simulator-page';
+import { expect, test } from './simulator-page';
 
 async function boxOf(part: Locator): Promise<DOMRect> {
   return await part.evaluate((node) => node.getBoundingClientRect().toJSON() as DOMRect);
 }
 
 // 1024 px is the narrowest window with the inspector beside the stage.
-for (const [width, details] of [
-  [1024, {}],
-  [1100, FULL],
-  [1280, FULL],
-] as const) {
-  test(
-    `at ${width} px the stage, the caption and the inspector fit side by side`,
-    details,
-    async ({ simulator, page }) => {
-      await page.setViewportSize({ width, height: 720 });
-      await simulator.open('#/kafka/slow-follower/38');
-      await simulator.tab('Why');
-      const [stage, caption, inspector] = [
-        await boxOf(simulator.stage),
-        await boxOf(simulator.caption),
-        await boxOf(simulator.inspector),
-      ];
-      expect(stage.bottom).toBeLessThanOrEqual(caption.top);
-      expect(Math.max(stage.right, caption.right)).toBeLessThanOrEqual(inspector.left);
-      const controls = page.getByRole('tab').or(simulator.caption.getByRole('button'));
-      for (const control of await controls.all())
-        await expect(control).toBeInViewport({ ratio: 1 });
-      await expect(simulator.timeline).toBeInViewport({ ratio: 1 });
-    },
-  );
+for (const width of [1024, 1100, 1280]) {
+  test(`at ${width} px the stage, the caption and the inspector fit side by side`, async ({
+    simulator,
+    page,
+  }) => {
+    await page.setViewportSize({ width, height: 720 });
+    await simulator.open('#/kafka/slow-follower/38');
+    await simulator.tab('Why');
+    const [stage, caption, inspector] = [
+      await boxOf(simulator.stage),
+      await boxOf(simulator.caption),
+      await boxOf(simulator.inspector),
+    ];
+    expect(stage.bottom).toBeLessThanOrEqual(caption.top);
+    expect(Math.max(stage.right, caption.right)).toBeLessThanOrEqual(inspector.left);
+    const controls = page.getByRole('tab').or(simulator.caption.getByRole('button'));
+    for (const control of await controls.all()) await expect(control).toBeInViewport({ ratio: 1 });
+    await expect(simulator.timeline).toBeInViewport({ ratio: 1 });
+  });
 }
 
-test('on a phone the stage, the menu and the branches fit', async ({ simulator, page }) => {
+test('on a phone the stage, the menu and the branches fit @quick', async ({ simulator, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
 
   await test.step('a phone keeps the pins, the lag ring and the controller', async () => {

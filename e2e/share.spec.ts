@@ -4,7 +4,7 @@ import { goTo } from './history';
 import { sharedLink } from './shared-link';
 import { expect, test } from './simulator-page';
 
-test('a sandbox run opens from its link in an empty profile, paused at the same moment', async ({
+test('a sandbox run opens from its link in an empty profile, paused at the same moment @quick', async ({
   simulator,
 }) => {
   const { page } = simulator;

@@ -5,9 +5,6 @@ import { reduceMotionInFirefox, setAnimation } from './motion';
 import { SharedPage } from './shared-page';
 import { SLOW_MS } from './slow';
 
-/** Details for a test that only `npm run test:full` runs: a repetition of another test, or a long video test. */
-export const FULL = { tag: '@full' };
-
 /** The page as a person uses it. Waits for `data-idle`, never for time. */
 export class SimulatorPage {
   /** What no test may see: console errors, page errors, requests to another origin. */

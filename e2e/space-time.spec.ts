@@ -1,5 +1,5 @@
 import { violations, violationsInBothThemes } from './axe';
-import { expect, FULL, test, type SimulatorPage } from './simulator-page';
+import { expect, test, type SimulatorPage } from './simulator-page';
 
 const VIEW = '?view=space-time';
 
@@ -14,11 +14,8 @@ function diagram({ page }: SimulatorPage) {
   return page.locator('svg.space-time').first();
 }
 
-for (const [colorScheme, details] of [
-  ['dark', {}],
-  ['light', FULL],
-] as const) {
-  test.describe(`in ${colorScheme}`, details, () => {
+for (const colorScheme of ['dark', 'light'] as const) {
+  test.describe(`in ${colorScheme}`, () => {
     test.use({ colorScheme });
 
     test('prints black on white, the window or the whole run', async ({
@@ -84,7 +81,7 @@ async function darkPart(page: SimulatorPage['page'], base64: string): Promise<nu
   }, base64);
 }
 
-test('the view moves the playhead and shares the selection', async ({ simulator, page }) => {
+test('the view moves the playhead and shares the selection @quick', async ({ simulator, page }) => {
   await test.step('a click and a drag move the one playhead, and pages turn with the keys', async () => {
     await openSpaceTime(simulator, 'kafka/leader-crash/12');
     const box = await diagram(simulator).boundingBox();

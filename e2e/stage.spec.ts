@@ -1,6 +1,6 @@
 import type { Expectation, Scenario } from '../src/lessons/scenario';
 import { PARTS, scenariosOfPart } from './scenario-files';
-import { expect, FULL, test, type SimulatorPage } from './simulator-page';
+import { expect, test, type SimulatorPage } from './simulator-page';
 import { walkStage } from './stage-walk';
 
 test.setTimeout(600_000);
@@ -59,24 +59,22 @@ async function stageProblems(
   return problems;
 }
 
-for (const [width, height, details] of [
-  [1280, 720, {}],
-  [1920, 1080, FULL],
-  [390, 844, FULL],
+for (const [width, height] of [
+  [1280, 720],
+  [1920, 1080],
+  [390, 844],
 ] as const) {
   for (const part of PARTS) {
-    test(
-      `at ${width}x${height} the stage shows the expected state and no text overlaps, part ${part}`,
-      // `npm test` checks a sample here. Unit and page tests check the layout and the state of every scenario.
-      part === 1 ? details : FULL,
-      async ({ simulator, browserName }) => {
-        await simulator.page.setViewportSize({ width, height });
-        await simulator.page.emulateMedia({ reducedMotion: 'reduce' });
-        const problems: string[] = [];
-        for (const scenario of await scenariosOfPart(part))
-          problems.push(...(await stageProblems(simulator, scenario, browserName)));
-        expect(problems).toEqual([]);
-      },
-    );
+    test(`at ${width}x${height} the stage shows the expected state and no text overlaps, part ${part}`, async ({
+      simulator,
+      browserName,
+    }) => {
+      await simulator.page.setViewportSize({ width, height });
+      await simulator.page.emulateMedia({ reducedMotion: 'reduce' });
+      const problems: string[] = [];
+      for (const scenario of await scenariosOfPart(part))
+        problems.push(...(await stageProblems(simulator, scenario, browserName)));
+      expect(problems).toEqual([]);
+    });
   }
 }

@@ -1,6 +1,6 @@
 import { chromium, type BrowserContext, type LaunchOptions, type Page } from '@playwright/test';
 import { savedFile } from './saved-file';
-import { branchWith, expect, SimulatorPage, FULL, test } from './simulator-page';
+import { branchWith, expect, SimulatorPage, test } from './simulator-page';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 
@@ -16,7 +16,7 @@ function startProfile(
   });
 }
 
-test('a run comes back after a reload, a closed tab and a crashed tab', async ({
+test('a run comes back after a reload, a closed tab and a crashed tab @quick', async ({
   simulator,
   context,
   browserName,
@@ -120,7 +120,7 @@ async function tamper(page: Page, ending: string, change: string): Promise<void>
 }
 
 // src/app/page-tests/storage.page.test.ts checks the same without a browser.
-test.describe('stored runs that cannot be used', FULL, () => {
+test.describe('stored runs that cannot be used', () => {
   for (const [kind, change, words] of [
     ['a run whose stored logs differ from the replay', 'different', '“other”'],
     ['a run of a newer version', 'newer', 'newer'],
@@ -151,7 +151,7 @@ test.describe('stored runs that cannot be used', FULL, () => {
   }
 });
 
-test.describe('storage that does not work', FULL, () => {
+test.describe('storage that does not work', () => {
   test('denied: the page says so and the run continues in memory', async ({ simulator }) => {
     await simulator.page.route(/simulator.*\.js/, async (route) => {
       const response = await route.fetch();

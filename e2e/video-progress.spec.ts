@@ -1,7 +1,7 @@
 import { expectProgressOfEncodedFrames, watchProgress } from './export-progress';
-import { expect, FULL, test } from './simulator-page';
+import { expect, test } from './simulator-page';
 
-test('the progress of an export counts encoded frames', FULL, async ({ simulator, page }) => {
+test('the progress of an export counts encoded frames', async ({ simulator, page }) => {
   // Firefox encodes WebM at only a few frames a second.
   test.slow();
   await watchProgress(page);

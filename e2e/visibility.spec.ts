@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { violations } from './axe';
-import { expect, FULL, test } from './simulator-page';
+import { expect, test } from './simulator-page';
 
 const ASKED = '#/kafka/frozen-leader/resume';
 
@@ -13,32 +13,28 @@ async function cutOff(part: Locator): Promise<number> {
   return await part.evaluate((node) => node.scrollWidth - node.clientWidth);
 }
 
-for (const [height, details] of [
-  [664, {}],
-  [844, FULL],
-] as const) {
-  test(
-    `on a phone ${height} px high, the stage stays in view through a question`,
-    details,
-    async ({ simulator, page }) => {
-      await page.setViewportSize({ width: 390, height });
-      await simulator.open(ASKED);
-      await expect(page.getByTestId('spoken')).toContainText(
-        /Broker 1 resumes.*How will broker 1 respond/s,
-      );
-      await expect(simulator.captionText).toContainText('Broker 1 resumes');
-      const choice = page.getByRole('button', { name: 'acknowledged', exact: true });
-      await expect(choice).toBeInViewport({ ratio: 1 });
-      const stage = await boxOf(simulator.stage);
-      expect(stage.top).toBeGreaterThan(0);
-      const asked = await simulator.frame();
-      await choice.click();
-      await simulator.caption.getByRole('button', { name: 'Next' }).click();
-      await expect.poll(() => simulator.frame()).toBeGreaterThan(asked);
-      expect(await boxOf(simulator.stage)).toEqual(stage);
-      await expect(simulator.captionText).toBeInViewport();
-    },
-  );
+for (const height of [664, 844]) {
+  test(`on a phone ${height} px high, the stage stays in view through a question`, async ({
+    simulator,
+    page,
+  }) => {
+    await page.setViewportSize({ width: 390, height });
+    await simulator.open(ASKED);
+    await expect(page.getByTestId('spoken')).toContainText(
+      /Broker 1 resumes.*How will broker 1 respond/s,
+    );
+    await expect(simulator.captionText).toContainText('Broker 1 resumes');
+    const choice = page.getByRole('button', { name: 'acknowledged', exact: true });
+    await expect(choice).toBeInViewport({ ratio: 1 });
+    const stage = await boxOf(simulator.stage);
+    expect(stage.top).toBeGreaterThan(0);
+    const asked = await simulator.frame();
+    await choice.click();
+    await simulator.caption.getByRole('button', { name: 'Next' }).click();
+    await expect.poll(() => simulator.frame()).toBeGreaterThan(asked);
+    expect(await boxOf(simulator.stage)).toEqual(stage);
+    await expect(simulator.captionText).toBeInViewport();
+  });
 }
 
 test('on a phone the takeaway closes the inspector, and nothing recedes under it', async ({

@@ -1,6 +1,6 @@
 // Runs everything that CI runs. The last line sums the unit and browser tests.
-// With --full, the browser tests include those tagged @full, run in Firefox and WebKit too, and fail if they need a
-// second try. The package is then also installed from a tarball and from a git URL.
+// With --full, the sweeps are whole, and the browser tests include those without the tag @quick, run in Firefox and
+// WebKit too, and fail if they need a second try. The package is then also installed from a tarball and from a git URL.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
@@ -73,7 +73,7 @@ async function runScript(name, { args = [], live = false } = {}) {
 
 async function browserArguments() {
   const args = ['--retries=1', '--project=chromium'];
-  if (!isFull) return [...args, '--grep-invert=@full'];
+  if (!isFull) return [...args, '--grep=@quick'];
   // In CI, a missing browser fails its tests instead of being skipped.
   const isRequired = Boolean(process.env.CI);
   if (isRequired || process.env.FIREFOX_PATH || (await canDrive(findFirefox())))

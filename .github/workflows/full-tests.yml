@@ -1,9 +1,9 @@
-# Runs the tests that are too slow for every push: all sizes and scenarios, Firefox, WebKit and the package.
+# Runs every night what is too slow for every push: all browser tests, whole sweeps, Firefox, WebKit and the package.
 name: Full tests
 
 on:
   schedule:
-    - cron: '17 3 * * 1'
+    - cron: '17 3 * * *'
   workflow_dispatch:
 
 permissions:

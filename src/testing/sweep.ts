@@ -1,0 +1,11 @@
+// `npm test` checks a sample of each long sweep, and `npm run test:full` checks all of it.
+
+/** Whether the whole sweeps run. A test that has no cheaper form uses `test.runIf(IS_FULL)`. */
+export const IS_FULL = process.env['FULL'] !== undefined;
+
+/** Every `stride`-th case from `offset` on, or every case in a full run. */
+export function sampled<T>(cases: readonly T[], stride: number, offset = 0): readonly T[] {
+  if (IS_FULL) return cases;
+  const first = offset % Math.min(stride, cases.length);
+  return cases.filter((_, index) => index % stride === first);
+}
