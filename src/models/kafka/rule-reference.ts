@@ -8,7 +8,7 @@ import { clusterRuleTopics } from './topics/rule-reference.ts';
 import { zoneRuleTopics } from './zones/rule-reference.ts';
 
 /**
- * The name, statement and sources of every rule of the Apache Kafka model. Why, the rules page and docs/rules.md are
+ * The name, statement and sources of every rule of the Apache Kafka model. Why, the rules page and docs/reference/rules.md are
  * all built from this. After a change, run `npm run rules`; a new rule also needs a name in rule-names.zh.ts.
  */
 export const kafkaRules = {

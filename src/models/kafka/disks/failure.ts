@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - SF-2 A broker halts (LogManager.handleLogDirFailure)
 // - SF-4 One of two log directories fails (ReplicationControlManager.handleDirectoriesOffline)
 // - SF-5 Offline replicas (ReplicaManager.getPartitionOrError)

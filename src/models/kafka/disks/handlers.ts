@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - SF-1 An I/O error takes a log directory offline (LogDirFailureChannel.maybeAddOfflineLogDir)
 // - SF-7 Repairing a log directory (LogManager.readBrokerEpochFromCleanShutdownFiles)
 // - SF-10 One partition fails in a fetcher (AbstractFetcherThread.markPartitionFailed)

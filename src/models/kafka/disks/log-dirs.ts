@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - SF-1 An I/O error takes a log directory offline (LogDirFailureChannel.maybeAddOfflineLogDir)
 
 import type { BrokerId } from '../../../core/ids';

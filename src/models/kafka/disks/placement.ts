@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - SF-3 Choosing a log directory (LogManager.nextLogDirs)
 
 import type { BrokerId } from '../../../core/ids';

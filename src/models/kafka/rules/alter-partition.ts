@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - HW-3 When the high watermark is checked (Partition.maybeIncrementLeaderHW)
 // - ST-3 Committed and maximal ISR (Partition.prepareIsrExpand)
 // - AP-1 AlterPartition request (DefaultAlterPartitionManager)

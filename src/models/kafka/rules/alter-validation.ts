@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - FF-3 Leader epoch in other requests (KIP-320)
 // - AP-2 AlterPartition validation (ReplicationControlManager.alterPartition)
 // - EL-8 Leader recovery state (Partition.makeLeader)

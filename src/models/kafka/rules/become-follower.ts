@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - PR-10 Lost leadership fails waiting requests (ReplicaManager.applyLocalFollowersDelta)
 // - BF-1 Becoming a follower (Partition.makeFollower)
 // - BF-2 Starting and stopping the fetcher (ReplicaManager.applyLocalFollowersDelta)

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - HW-3 When the high watermark is checked (Partition.maybeIncrementLeaderHW)
 // - HW-4 High watermark after an election (Partition.makeLeader)
 // - LR-7 Metadata replaces a proposal (Partition.makeLeader)

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - CT-3 New partition (ReplicationControlManager.buildPartitionRegistration)
 // - EL-2 Who can be elected (ReplicationControlManager.generateLeaderAndIsrUpdates)
 // - EL-6 Unclean election without delay (PartitionChangeBuilder.electLeader)

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - LS-2 Deleting records (Partition.deleteRecordsOnLeader)
 // - LS-3 Low watermark (Partition.lowWatermarkIfLeader)
 

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - PR-2.3 Broker must host the partition (KafkaApis.handleProduceRequest)
 // - FF-2 Order of fetch checks (ReplicaManager.readFromLog)
 // - FF-2.3 Fenced leader epoch (Partition.fetchRecords)

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - FF-1 Follower fetch request (RemoteLeaderEndPoint.buildFetch)
 // - FF-10 Stale fetch response (AbstractFetcherThread.processFetchRequest)
 // - FF-11 Response with a diverging epoch (AbstractFetcherThread.updateFetchOffsetAndMaybeMarkTruncationComplete)

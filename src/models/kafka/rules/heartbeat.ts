@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - CT-4 Order of metadata records (ReplicationControlManager)
 // - EL-3 Leader election (PartitionChangeBuilder.electLeader)
 // - FN-1 Broker heartbeat (BrokerLifecycleManager)

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - HW-1 No commit below the minimum ISR (Partition.maybeIncrementLeaderHW)
 // - HW-2 Advancing the high watermark (Partition.maybeIncrementLeaderHW)
 // - HW-5 Waiting for a joining follower (Partition.maybeIncrementLeaderHW)

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - ID-1 No producer id, no sequence check (ProducerStateManager)
 // - ID-2 Duplicate batch (ProducerStateEntry.findDuplicateBatch)
 // - ID-3 Stale producer epoch (ProducerAppendInfo.checkProducerEpoch)

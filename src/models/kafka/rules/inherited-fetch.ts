@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - MP-4 One fetch for each leader (AbstractFetcherManager.addFetcherForPartitions)
 
 import type { BrokerId } from '../../../core/ids';

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - EX-1 Eligibility for the ISR (Partition.isReplicaIsrEligible)
 // - CS-6 No ISR or leadership during shutdown (ClusterControlManager.isActive)
 

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - ST-4 One ISR change at a time (Partition.getOutOfSyncReplicas)
 // - EX-2 In sync for joining the ISR (Partition.isFollowerInSync)
 // - EX-3 ISR expansion (Partition.maybeExpandIsr)

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - ST-4 One ISR change at a time (Partition.getOutOfSyncReplicas)
 // - SH-1 Periodic ISR check (ReplicaManager.maybeShrinkIsr)
 // - SH-2 Out-of-sync follower (Partition.isFollowerOutOfSync)

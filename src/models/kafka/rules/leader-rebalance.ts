@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - OP-3 Automatic leader rebalancing (ReplicationControlManager.maybeBalancePartitionLeaders)
 
 import type { Ms } from '../../../core/ids';

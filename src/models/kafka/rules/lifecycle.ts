@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - CS-1 Controlled shutdown (ReplicationControlManager.handleBrokerInControlledShutdown)
 // - CS-9 Heartbeats during shutdown (BrokerLifecycleManager)
 // - RG-6 Catching up before unfencing (BrokerLifecycleManager)

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - LS-1 Log start offset (UnifiedLog.maybeIncrementLogStartOffset)
 // - LS-4 Followers adopt the log start offset (ReplicaFetcherThread.processPartitionData)
 // - LS-5 Leader epochs below the log start (LeaderEpochFileCache.truncateFromStartAsyncFlush)

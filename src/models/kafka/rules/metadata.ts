@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - FN-4 Brokers do not fence themselves (BrokerLifecycleManager)
 // - RG-6 Catching up before unfencing (BrokerLifecycleManager)
 // - OP-5 Changing min.insync.replicas (ConfigurationControlManager)

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - CT-4 Order of metadata records (ReplicationControlManager)
 // - EL-9 Changes that keep the leader epoch (PartitionRegistration.merge)
 // - ELR-6 A new minimum ISR clears the ELR (ConfigurationControlManager)

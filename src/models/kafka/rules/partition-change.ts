@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - CT-2 Partition epoch and leader epoch (PartitionRegistration.merge)
 // - EL-1 Building a partition change (PartitionChangeBuilder.build)
 // - EL-2 Who can be elected (ReplicationControlManager.generateLeaderAndIsrUpdates)

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - ID-8 Producer state follows the log (UnifiedLog.rebuildProducerState)
 // - TR-7 Epochs and high watermark after a restart (LogLoader)
 // - UF-3 Resuming after a pause (BrokerHeartbeatManager.calculateNextBrokerState)

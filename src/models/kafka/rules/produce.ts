@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - PR-2 Order of produce checks (ReplicaManager.appendRecords)
 // - PR-2.2 Valid acks value (ReplicaManager.appendRecords)
 // - PR-2.3 Broker must host the partition (KafkaApis.handleProduceRequest)

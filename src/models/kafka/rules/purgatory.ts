@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - PR-4 An append wakes waiting requests (ReplicaManager.addCompletePurgatoryAction)
 // - PR-8 Completing an acks=all request (DelayedProduce.tryComplete)
 // - PR-9 Timeout while under min ISR (Partition.maybeIncrementLeaderHW)

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - RA-1 Requesting a reassignment (ReplicationControlManager.alterPartitionReassignments)
 // - RA-6 A removed replica deletes its log (ReplicaManager.applyDelta)
 // - RA-7 Cancelling a reassignment (PartitionReassignmentRevert)

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - CT-4 Order of metadata records (ReplicationControlManager)
 // - RG-1 Process start (BrokerLifecycleManager)
 // - RG-2 Duplicate broker registration (ClusterControlManager.registerBroker)

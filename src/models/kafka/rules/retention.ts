@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - LS-7 Retention (UnifiedLog.deleteOldSegments)
 
 import type { BrokerId, Ms } from '../../../core/ids';

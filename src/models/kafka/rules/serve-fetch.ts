@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - FF-4 Fetch with a stale broker epoch (Replica.updateFetchStateOrThrow)
 // - FF-5 When follower state is updated (Partition.fetchRecords)
 // - FF-6 Last caught-up time (Replica.updateFetchStateOrThrow)

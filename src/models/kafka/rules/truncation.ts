@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - ID-8 Producer state follows the log (UnifiedLog.rebuildProducerState)
 // - TR-4 Truncation point (AbstractFetcherThread.getOffsetTruncationState)
 // - TR-5 Truncating a log (UnifiedLog.truncateTo)

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - TH-2 Throttling a reassignment (ReassignPartitionsCommand.calculateLeaderThrottles)
 
 import type { CommandOf } from '../../../core/command';

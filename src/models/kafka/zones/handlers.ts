@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - ZN-1 Zone failure (KIP-36)
 // - ZN-2 Network partition of a zone (KIP-36)
 // - QU-2 Dedicated and combined voters (KafkaRaftServer)

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - QU-1 The controller needs a majority (KafkaRaftClient)
 // - QU-3 The majority returns (ClusterControlManager.activate)
 

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - QU-2 Dedicated and combined voters (KafkaRaftServer)
 
 import type { BrokerId } from '../../../core/ids';

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - MK-2.1 Empty batch (RecordBatch.__post_init__)
 // - MK-2.2 Valid acks value (AckMode.parse)
 // - MK-2.3 Leader epoch fencing (PartitionReplicaSet.append)

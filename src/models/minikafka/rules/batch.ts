@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - MK-2.6 Leader append (PartitionLog.append)
 
 import type { LeaderEpoch, Offset } from '../../../core/ids';

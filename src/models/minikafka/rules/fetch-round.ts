@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - MK-6.1 Truncating a longer follower (PartitionReplicaSet.fetch_followers_once)
 // - MK-6.2 Fetching whole batches (PartitionLog.read_batches)
 // - MK-6.3 Batches must be contiguous (PartitionLog.append_replica_batch)

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - MK-5 Advancing the high watermark (PartitionReplicaSet._advance_high_watermark)
 
 import type { StepContext } from '../../../core/model';

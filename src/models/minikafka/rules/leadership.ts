@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - MK-4.2 Removing a follower from the ISR (PartitionReplicaSet.remove_from_isr)
 // - MK-7.1.1 Only ISR members are promoted (PartitionReplicaSet.promote)
 // - MK-7.1.2 A new leader truncates (PartitionReplicaSet.promote)

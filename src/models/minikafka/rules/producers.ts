@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - MK-2.4 Duplicate batch (ProducerStateManager.validate)
 // - MK-8.1 Stale producer epoch (ProducerStateManager.validate)
 // - MK-8.4 Out-of-order sequence (ProducerStateManager.validate)

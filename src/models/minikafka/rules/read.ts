@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - MK-5.1 Consumers read to the high watermark (BrokerCluster.fetch)
 
 import type { CommandOf } from '../../../core/command';

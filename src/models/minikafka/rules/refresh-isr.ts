@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - MK-4.1 ISR refresh (PartitionReplicaSet.refresh_isr)
 
 import type { IsrCause } from '../events';

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - MK-1.1 Opening the cluster (BrokerCluster.open)
 // - MK-7.5 Closing the cluster (BrokerCluster.close)
 

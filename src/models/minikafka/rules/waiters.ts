@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - MK-3 acks=all waits for the captured ISR (PartitionReplicaSet.append)
 // - MK-3.2 ISR too small after the append (PartitionReplicaSet._resolve_ack_waiters)
 // - MK-3.3 Completing an acks=all request (PartitionReplicaSet._resolve_ack_waiters)

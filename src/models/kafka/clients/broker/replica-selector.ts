@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - FF-20 The leader chooses a read replica (ReplicaManager.findPreferredReadReplica)
 // - FF-21 A replica in the consumer’s rack (RackAwareReplicaSelector.select)
 

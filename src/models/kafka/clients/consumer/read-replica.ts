@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/rules.md:
+// Rules in this file, stated in docs/reference/rules.md:
 // - FF-22 Returning to the leader (SubscriptionState.preferredReadReplica)
 // - FF-25 A read replica leaves the ISR (Cluster.nodeIfOnline)
 
