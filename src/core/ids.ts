@@ -1,6 +1,6 @@
 /**
  * The plain numbers of the field. They are aliases, not brands, because scenarios, links and stored runs are
- * plain data; functions that take two of one type take an object instead (see ARCHITECTURE.md, "Names").
+ * plain data; functions that take two of one type take an object instead.
  */
 
 /** A broker's id as configured. Ids need be neither consecutive nor sorted; 0 is valid. */

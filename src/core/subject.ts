@@ -16,9 +16,11 @@ export const TOPICS = [
   'heartbeats',
   /** An operator's requests, such as an election or a reassignment. */
   'operator',
-  /** The three cards, without their messages. */
+  /** The producer's card, without its messages. */
   'producer',
+  /** The consumer's card. */
   'consumer',
+  /** The controller's card. */
   'controller',
   'isr',
   'minIsr',

@@ -3,7 +3,7 @@ import { firstIndex } from './first-index';
 /**
  * An immutable sequence with cheap append, cut and look-up: a tree of branching factor 32 with a tail, as plain
  * arrays. Logs use it so that every frame can keep its own log without copying it, and plain data is what
- * structuredClone and deep equality understand (docs/decisions.md).
+ * structuredClone and deep equality understand.
  */
 
 const BITS = 5;

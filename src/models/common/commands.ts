@@ -11,19 +11,22 @@ import { partitionEntries, recordEntries } from './target';
 
 /** A producer's request with one batch. */
 export const produce = defineCommand({
+  // Sends one produce request with one batch, without retries.
   schema: v.strictObject({
     type: v.literal('produce'),
-    /** 'all', '1', '0' or an alias that the model knows. */
+    /** `all`, `1` or `0`. A file may leave it out for `all`. */
     acks: text(PRODUCER_NAME_MAX),
+    /** The records of the batch. */
     values: list(recordValue, BATCH_RECORDS_MAX),
-    /** The leader epoch that the request carries. */
+    /** In MiniKafka, the leader epoch that the request carries. */
     leaderEpoch: v.exactOptional(signed),
+    /** Makes the request idempotent. */
     producer: v.exactOptional(
       v.strictObject({ producerId: signed, producerEpoch: signed, sequence: signed }),
     ),
-    /** Where it is sent; absent: to the registered leader. */
+    /** In Kafka, where it is sent. By default, that is the registered leader. */
     broker: v.exactOptional(brokerId),
-    /** The producer's request.timeout.ms; absent: 30 s. */
+    /** In Kafka, the producer's request.timeout.ms, 30 s by default. */
     timeoutMs: v.exactOptional(signed),
     ...recordEntries,
   }),
@@ -87,10 +90,12 @@ export function producerInputs(bounds: Pick<InputHints, 'min'> = {}) {
 
 /** A consumer's read. */
 export const read = defineCommand({
+  // Sends one read request, which returns at once even if there are no records.
   schema: v.strictObject({
     type: v.literal('read'),
+    /** The first offset to read. A file may leave it out for 0. */
     offset: signed,
-    /** 0 or less: no limit. */
+    /** The most records to return, or 0 for no limit. A file may leave it out for 0. */
     max: signed,
     /** Absent: the broker that the model chooses. */
     broker: v.exactOptional(brokerId),
@@ -119,6 +124,7 @@ export function rangeInputs(bounds: Pick<InputHints, 'min'> = {}) {
 }
 
 export const advanceClock = defineCommand({
+  // Runs the clock. In Kafka, messages arrive and timers fire only while the clock runs.
   schema: v.strictObject({
     type: v.literal('advanceClock'),
     ms: signed,

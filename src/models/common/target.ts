@@ -10,7 +10,10 @@ export const topicName = text(TOPIC_NAME_MAX, 1);
 export const recordKey = text(VALUE_LENGTH_MAX);
 
 export const topicEntry = {
-  /** The first topic if absent. */
+  /**
+   * If absent, it is the client's topic, or else the first. A partition that the run lacks makes the command not
+   * applicable, and so does any of these fields in MiniKafka.
+   */
   topic: v.exactOptional(topicName),
 };
 
@@ -22,7 +25,7 @@ export const partitionEntries = {
 
 export const recordEntries = {
   ...partitionEntries,
-  /** Chooses the partition, unless that is named. */
+  /** Chooses the partition as the Java client does, by its murmur2 hash, unless `partition` is given. */
   key: v.exactOptional(recordKey),
 };
 

@@ -21,7 +21,7 @@ export const producerEntries = {
   client: clientName,
   /** Replaces all earlier settings. */
   config: v.exactOptional(clientConfig),
-  /** The application sends a record this often, but at most every `SEND_INTERVAL_MIN_MS`. 0 turns that off. */
+  /** The application sends a record this often. 0 turns that off, and less than 50 counts as 50. */
   intervalMs: v.exactOptional(whole(0, CLUSTER_TIME_MAX_MS)),
   ...topicEntry,
   /** The keys of the records that it sends by itself, used in turn. Without any, its records have no key. */
@@ -30,7 +30,7 @@ export const producerEntries = {
 
 export const consumerEntries = {
   client: clientName,
-  /** Replaces all earlier settings. */
+  /** Replaces all earlier settings. A consumer also takes `client.rack`. */
   config: v.exactOptional(clientConfig),
   /** Whether the application polls continuously. */
   polling: v.exactOptional(v.boolean()),

@@ -30,7 +30,7 @@ const behaviour = v.strictObject({
   epochInReply: v.boolean(),
   /** Fetch requests are checked for their leader epoch (KIP-320). */
   fetchEpochCheck: v.boolean(),
-  /** The high watermark counts an unconfirmed ISR change on the safe side (KIP-497). */
+  /** While an ISR change is unconfirmed, the high watermark waits for the maximal ISR (KIP-497). */
   maximalIsr: v.boolean(),
   /** Broker epochs are compared when the ISR changes (KIP-903). */
   brokerEpochCheck: v.boolean(),
@@ -62,32 +62,57 @@ const behaviour = v.strictObject({
 const settings = v.strictObject({
   /** Assignment of the partition: order is preference. Brokers that are not in it hold no replica. */
   replicas: v.pipe(v.array(signed), v.maxLength(BROKERS_MAX), v.minLength(1), v.readonly()),
-  /** They take the place of `replicas`, `uncleanLeaderElection` and the configuration's `minInsyncReplicas`. */
+  /**
+   * The topics. They take the place of `replicas`, `uncleanLeaderElection` and `minInsyncReplicas`. Absent: one
+   * partition, t-0.
+   */
   topics: v.exactOptional(v.pipe(v.array(topicSetup), v.readonly())),
   /** broker.rack of each broker, in the order of `brokers`. Absent: the brokers are in no zone. */
   zones: v.exactOptional(list(zoneName, BROKERS_MAX)),
-  /** The controller quorum; voters are numbered from 1 in this order. Absent: one controller, outside every zone. */
+  /**
+   * The controller quorum. A voter has a `zone` if it is dedicated, or a `broker` if it is combined. Absent: one
+   * controller, outside every zone.
+   */
   voters: v.exactOptional(list(voter, VOTERS_MAX)),
-  /** Whether replica.selector.class is the RackAwareReplicaSelector (FF-20). Off when absent. */
+  /**
+   * Whether leaders send a consumer with a `client.rack` to a replica in that zone (FF-20). It needs `zones`. Off when
+   * absent.
+   */
   rackAwareReplicaSelector: v.exactOptional(v.boolean()),
-  /** How many log directories each broker has, in the order of `brokers`. Absent: one each. */
+  /**
+   * How many log directories each broker has, 1 or 2, in the order of `brokers`. Directory 0 also holds the metadata
+   * log. Absent: one each.
+   */
   logDirs: v.exactOptional(list(signed, BROKERS_MAX)),
-  /** By broker id, the partitions that start in its directory 1. A broker that is not named chooses by SF-3. */
+  /**
+   * By broker id, the partitions that start in its directory 1, such as `{"2": ["orders-0"]}`. A broker that is not
+   * named chooses by SF-3.
+   */
   secondLogDir: v.exactOptional(v.record(v.string(), list(v.string(), PARTITIONS_MAX))),
+  /** unclean.leader.election.enable. */
   uncleanLeaderElection: v.boolean(),
-  /** auto.leader.rebalance.enable (OP-3). Off when absent. */
+  /** auto.leader.rebalance.enable (OP-3). Off if a complete `kafka` omits it. */
   autoLeaderRebalance: v.exactOptional(v.boolean()),
   /** leader.imbalance.check.interval.seconds, in ms; five minutes if absent. */
   leaderImbalanceCheckIntervalMs: v.exactOptional(interval),
-  /** The leader learns of the new topic before its followers, so that none is backing off in the first frame. Off when absent. */
+  /**
+   * The leader learns of the new topic first, so that no follower is backing off in the first frame. Off if a complete
+   * `kafka` omits it.
+   */
   startAtRest: v.exactOptional(v.boolean()),
+  /** replica.fetch.wait.max.ms. */
   replicaFetchWaitMaxMs: interval,
+  /** replica.fetch.backoff.ms. */
   replicaFetchBackoffMs: interval,
+  /** replica.socket.timeout.ms. */
   replicaSocketTimeoutMs: interval,
-  /** The controller checks sessions eight times per timeout. */
+  /** broker.session.timeout.ms. The controller checks sessions eight times per timeout. */
   brokerSessionTimeoutMs: whole(8 * CLUSTER_INTERVAL_MIN_MS, CLUSTER_TIME_MAX_MS),
+  /** broker.heartbeat.interval.ms. */
   brokerHeartbeatIntervalMs: interval,
+  /** replica.high.watermark.checkpoint.interval.ms. */
   highWatermarkCheckpointIntervalMs: interval,
+  /** request.timeout.ms of a broker's requests. */
   requestTimeoutMs: time,
   /** log.retention.check.interval.ms; five minutes if absent. */
   retentionCheckIntervalMs: v.exactOptional(interval),
@@ -97,14 +122,17 @@ const settings = v.strictObject({
   linkMs: time,
   /** From the commit of a record to its arrival at each broker, in the order of `brokers`. */
   metadataMs: list(time, BROKERS_MAX),
-  /** From the start of a process to its registration, and from there until it asks to be unfenced. */
+  /** From the start of a process to its registration. */
   startMs: time,
+  /** From a broker's registration until it asks to be unfenced. */
   recoveryMs: time,
   /** Up to so many ms are added to each delay, chosen by `seed`. */
   jitterMs: time,
+  /** Chooses the jitter and the automatic placement of replicas. */
   seed: whole(0),
   /** Heartbeats, empty fetches and other background traffic become frames too. */
   showRoutine: v.boolean(),
+  /** Switches that restore single rules of older versions. */
   behaviour,
 });
 

@@ -1,3 +1,7 @@
+// The start of a run. Broker epochs are 0, 1, 2 and so on, as if the brokers had registered in the order of their ids.
+// The clock starts far from 0, because Kafka sets lastCaughtUpTimeMs to 0 for "never" and relies on 0 being long ago.
+// Periodic timers are offset by fixed fractions of their period, since real brokers do not start together.
+
 import type { KafkaConfig, KafkaSettings } from './config-schema';
 import type { BrokerId } from '../../core/ids';
 import { emptyLog } from '../../core/log';

@@ -29,6 +29,7 @@ export const COMMANDS = [
   }),
 
   defineCommand({
+    // Recomputes the whole ISR.
     schema: v.strictObject({ type: v.literal('refreshIsr') }),
     name: () => t().refreshIsrName,
     describe: () => t().refreshIsr,
@@ -40,6 +41,7 @@ export const COMMANDS = [
   defineCommand({ ...common.advanceClock, form: () => common.durationInput(), quick: true }),
 
   defineCommand({
+    // Makes an in-sync replica the leader.
     schema: v.strictObject({
       type: v.literal('promote'),
       broker: brokerId,
@@ -54,6 +56,7 @@ export const COMMANDS = [
   }),
 
   defineCommand({
+    // Removes a follower from the ISR.
     schema: v.strictObject({ type: v.literal('removeFromIsr'), broker: brokerId }),
     name: () => t().removeFromIsrName,
     describe: ({ broker }) => t().removeFromIsr(broker),
@@ -61,6 +64,7 @@ export const COMMANDS = [
   }),
 
   defineCommand({
+    // Prepares a former leader to follow, and truncates its log to the high watermark.
     schema: v.strictObject({ type: v.literal('rejoin'), broker: brokerId }),
     name: () => t().rejoinName,
     describe: ({ broker }) => t().rejoin(broker),
@@ -88,6 +92,7 @@ export const COMMANDS = [
   }),
 
   defineCommand({
+    // Opens the idempotent producer with this name.
     schema: v.strictObject({ type: v.literal('openProducer'), name: text(PRODUCER_NAME_MAX) }),
     name: () => t().openProducerName,
     describe: ({ name }) => t().openProducer(quoted([name])),
@@ -95,6 +100,7 @@ export const COMMANDS = [
   }),
 
   defineCommand({
+    // Announces a producer's epoch to the leader.
     schema: v.strictObject({
       type: v.literal('registerProducer'),
       producerId: signed,

@@ -1,3 +1,6 @@
+// Kafka cannot reconfigure a producer, so new settings stand for replacing it. They apply once the batches already
+// sent have an outcome, with a new producer id.
+
 import type { ClientConfig } from '../../../core/clients-view';
 import { CLIENTS_MAX } from '../../../core/limits';
 import { InputError } from '../../../core/model';

@@ -23,6 +23,7 @@ const UNCLEAN_ELECTION = 'unclean.leader.election.enable';
 /** An administrator's requests. */
 export const ADMIN_COMMANDS = [
   defineCommand({
+    // Changes a setting of a topic.
     schema: v.pipe(
       v.strictObject({
         type: v.literal('alterConfig'),
@@ -50,6 +51,7 @@ export const ADMIN_COMMANDS = [
   }),
 
   defineCommand({
+    // Asks the controller for an election, in every partition unless the command names a topic or a partition.
     schema: v.strictObject({
       type: v.literal('electLeader'),
       election: v.picklist(['preferred', 'unclean']),
@@ -72,6 +74,7 @@ export const ADMIN_COMMANDS = [
   }),
 
   defineCommand({
+    // Asks the controller to unregister a broker.
     schema: v.strictObject({ type: v.literal('unregisterBroker'), broker: brokerId }),
     name: () => t().unregisterBrokerName,
     describe: ({ broker }) => t().unregisterBroker(broker),
@@ -79,10 +82,11 @@ export const ADMIN_COMMANDS = [
   }),
 
   defineCommand({
+    // Starts a reassignment to `replicas`, the preferred leader first. Repeat the command to change the throttle.
     schema: v.strictObject({
       type: v.literal('reassign'),
       replicas: brokerList,
-      /** In bytes per second, as for `kafka-reassign-partitions.sh --throttle`. */
+      /** In bytes per second. Each record counts as 1 MB, so a rate below about 100 kB/s slows the copying no further. */
       throttle: v.exactOptional(whole(1)),
       ...partitionEntries,
     }),
@@ -110,6 +114,7 @@ export const ADMIN_COMMANDS = [
   }),
 
   defineCommand({
+    // Removes the throttles, once every reassignment has finished.
     schema: v.strictObject({ type: v.literal('verifyReassignment') }),
     name: () => replicaCommands().verifyName,
     describe: () => replicaCommands().verify,
@@ -117,6 +122,7 @@ export const ADMIN_COMMANDS = [
   }),
 
   defineCommand({
+    // Cancels a reassignment, and removes the partition's throttle.
     schema: v.strictObject({ type: v.literal('cancelReassignment'), ...partitionEntries }),
     name: () => replicaCommands().cancelName,
     describe: () => replicaCommands().cancel,
@@ -124,6 +130,7 @@ export const ADMIN_COMMANDS = [
   }),
 
   defineCommand({
+    // Deletes the records before an offset.
     schema: v.strictObject({
       type: v.literal('deleteRecords'),
       /** -1 is the high watermark. */

@@ -47,6 +47,8 @@ export const APPLICATION_COMMANDS = [
   }),
 
   defineCommand({
+    // Makes a producer send one record with its own settings, so the record is retried. Without a key or a partition,
+    // the producer stays with one partition for batch.size bytes.
     schema: v.strictObject({
       type: v.literal('send'),
       client: clientName,
@@ -65,7 +67,8 @@ export const APPLICATION_COMMANDS = [
   }),
 
   defineCommand({
-    // Creates the consumer or changes it. An absent field keeps its value.
+    // Creates the consumer or changes it. An absent field keeps its value. A consumer reads one partition, at first
+    // partition 0, and loses its position when it is given another.
     schema: v.strictObject({ type: v.literal('configureConsumer'), ...consumerEntries }),
     name: () => t().configureConsumerName,
     describe: ({ client, config, polling }) =>
@@ -94,7 +97,7 @@ export const APPLICATION_COMMANDS = [
   }),
 
   defineCommand({
-    // The application polls while the clock runs, until poll() throws or has returned nothing for `quietMs`.
+    // The application polls while the clock runs, until poll() throws or has returned nothing for `quietMs` (1,000).
     schema: v.strictObject({
       type: v.literal('poll'),
       client: clientName,
@@ -109,6 +112,7 @@ export const APPLICATION_COMMANDS = [
   }),
 
   defineCommand({
+    // Sets a consumer's position.
     schema: v.strictObject({ type: v.literal('seek'), client: clientName, offset: whole(0) }),
     name: () => t().seekName,
     describe: ({ client, offset }) => t().seek(client, offset),

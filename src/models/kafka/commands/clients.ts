@@ -38,7 +38,7 @@ export const CLIENT_COMMANDS = [
   }),
 
   defineCommand({
-    // ListOffsets for the latest offset.
+    // Asks a broker for the latest offset.
     schema: v.strictObject({
       type: v.literal('listOffsets'),
       broker: brokerId,

@@ -7,6 +7,7 @@ import { kafkaCommands as t } from '../messages/kafka-commands';
 /** Commands that delete files of a stopped broker. */
 export const DISK_COMMANDS = [
   defineCommand({
+    // Deletes every log of a broker that is down.
     schema: v.strictObject({ type: v.literal('loseLog'), broker: brokerId }),
     name: () => t().loseLogName,
     describe: ({ broker }) => t().loseLog(broker),
@@ -14,6 +15,7 @@ export const DISK_COMMANDS = [
   }),
 
   defineCommand({
+    // Deletes the clean-shutdown marker of a broker that is down.
     schema: v.strictObject({ type: v.literal('loseCleanShutdownFile'), broker: brokerId }),
     name: () => t().loseCleanShutdownFileName,
     describe: ({ broker }) => t().loseCleanShutdownFile(broker),

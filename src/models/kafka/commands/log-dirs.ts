@@ -13,10 +13,13 @@ const logDirEntries = { broker: brokerId, dir: v.exactOptional(whole(0, 1)) };
 
 /** Commands for a broker's log directory, and for one partition in its fetcher. */
 export const LOG_DIR_COMMANDS = [
+  // Makes every write to a log directory fail. `dir` is 0 by default.
   logDirCommand('failLogDir'),
+  // Fills up a log directory, so that every write to it fails.
   logDirCommand('fillLogDir'),
 
   defineCommand({
+    // Slows down a log directory.
     schema: v.strictObject({
       type: v.literal('slowLogDir'),
       ...logDirEntries,
@@ -31,9 +34,11 @@ export const LOG_DIR_COMMANDS = [
     }),
   }),
 
+  // Repairs a log directory. Replicas that went offline return when the broker restarts.
   logDirCommand('repairLogDir'),
 
   defineCommand({
+    // Makes a follower's fetcher drop one partition until a new leader epoch begins.
     schema: v.strictObject({
       type: v.literal('failFetcherPartition'),
       broker: brokerId,

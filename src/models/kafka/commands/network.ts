@@ -13,6 +13,7 @@ import { kafkaCommands as t } from '../messages/kafka-commands';
 /** Commands for links and for single messages in flight. */
 export const NETWORK_COMMANDS = [
   defineCommand({
+    // Disconnects two nodes in both directions.
     schema: v.strictObject({
       type: v.literal('disconnect'),
       node: nodeId,
@@ -33,6 +34,7 @@ export const NETWORK_COMMANDS = [
   }),
 
   defineCommand({
+    // Removes every network fault between two nodes.
     schema: v.strictObject({
       type: v.literal('reconnect'),
       node: nodeId,
@@ -52,7 +54,7 @@ export const NETWORK_COMMANDS = [
   }),
 
   defineCommand({
-    // One direction of a link.
+    // Restores (`open`), holds (`held`) or disconnects (`cut`) one direction of a link.
     schema: v.strictObject({
       type: v.literal('setLink'),
       from: endPoint,
@@ -88,7 +90,7 @@ export const NETWORK_COMMANDS = [
   }),
 
   defineCommand({
-    // The message arrives at once, whatever holds it.
+    // Delivers the message with this id at once, whatever holds it.
     schema: v.strictObject({ type: v.literal('deliverMessage'), message: signed }),
     name: () => t().deliverMessageName,
     describe: ({ message }) => t().deliverMessage(message),
@@ -96,6 +98,7 @@ export const NETWORK_COMMANDS = [
   }),
 
   defineCommand({
+    // Gives a message in flight another delay.
     schema: v.strictObject({
       type: v.literal('delayMessage'),
       message: signed,
@@ -112,6 +115,7 @@ export const NETWORK_COMMANDS = [
   }),
 
   defineCommand({
+    // Loses a message in flight. Its sender gets no error.
     schema: v.strictObject({ type: v.literal('dropMessage'), message: signed }),
     name: () => t().dropMessageName,
     describe: ({ message }) => t().dropMessage(message),

@@ -14,6 +14,7 @@ import { kafkaCommands as t } from '../messages/kafka-commands';
 /** Commands that stop, freeze and start a broker or the controller. */
 export const PROCESS_COMMANDS = [
   defineCommand({
+    // Kills a process.
     schema: v.strictObject({
       type: v.literal('crash'),
       node: nodeId,
@@ -40,6 +41,7 @@ export const PROCESS_COMMANDS = [
   }),
 
   defineCommand({
+    // Resumes a paused process.
     schema: v.strictObject({ type: v.literal('resume'), node: nodeId }),
     name: () => t().resumeName,
     describe: ({ node }) => t().resume(nodeNamed(node)),
@@ -47,6 +49,7 @@ export const PROCESS_COMMANDS = [
   }),
 
   defineCommand({
+    // Starts a process that is down.
     schema: v.strictObject({
       type: v.literal('start'),
       node: nodeId,

@@ -25,6 +25,7 @@ export const TIME_COMMANDS = [
   }),
 
   defineCommand({
+    // Runs the clock until a condition first holds, for at most `limitMs`. A file may leave that out for 60,000.
     schema: v.strictObject({
       type: v.literal('runUntil'),
       until: runCondition,

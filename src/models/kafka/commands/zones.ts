@@ -6,11 +6,17 @@ import { zoneCommands as t } from '../messages/zone-commands';
 
 /** Commands for a whole zone, and for one dedicated voter of the controller quorum. */
 export const ZONE_COMMANDS = [
+  // Crashes all brokers and voters of a zone.
   zoneCommand('failZone'),
+  // Starts all brokers and voters of a zone.
   zoneCommand('restoreZone'),
+  // Disconnects a zone from the other zones, but not from clients.
   zoneCommand('partitionZone'),
+  // Reconnects a zone to the other zones.
   zoneCommand('healZone'),
+  // Crashes a dedicated voter. `voter` is its position in `kafka.voters`, from 1.
   voterCommand('crashVoter'),
+  // Starts a dedicated voter.
   voterCommand('startVoter'),
 ] as const;
 

@@ -2,6 +2,11 @@
 // - SF-2 A broker halts (LogManager.handleLogDirFailure)
 // - SF-4 One of two log directories fails (ReplicationControlManager.handleDirectoriesOffline)
 // - SF-5 Offline replicas (ReplicaManager.getPartitionOrError)
+//
+// In a failed or full directory, reads still work until the broker takes it offline. A produce request that waits
+// there then fails at once with KAFKA_STORAGE_ERROR, which Kafka returns when it next checks the request. After a
+// restart without a repair, the replicas are offline again with that error. That was not recorded, and Kafka's error
+// and OfflineReplicaCount may differ.
 
 import type { BrokerId } from '../../../core/ids';
 import { because, compare } from '../../../core/why';

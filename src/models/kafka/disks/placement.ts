@@ -1,5 +1,8 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - SF-3 Choosing a log directory (LogManager.nextLogDirs)
+//
+// AssignReplicasToDirs has no response. A broker repeats it with its heartbeats until its metadata shows the choice,
+// so the partition epoch rises once, as in Kafka.
 
 import type { BrokerId } from '../../../core/ids';
 import { because } from '../../../core/why';

@@ -1,6 +1,16 @@
+// The format of the runs in recordings/runs.json.br. States were read from the cluster's metadata, results from raw
+// requests without retries, and logs from the replicas' files. `named/` and `random/` are from Kafka 4.4.0, and
+// `generations/VERSION/` repeats named runs on older versions. NAME.alt.jsonl has the commands of NAME.jsonl with
+// another valid order of events.
+//
+// A run is a JSON Lines file. The first line gives the version and the settings. Every other line has a `kind` and a
+// time `t`, in ms since the topic was created. A `cmd` and its `result` share an `id`. `describe` is the partition as
+// one broker describes it, which client-view.test.ts compares while no metadata is in flight. The processes' clocks
+// differ by a few ms, so neighbouring lines can be swapped.
+
 import type { BrokerId, LeaderEpoch, Ms, Offset } from '../../../core/ids';
 
-/** First line of a recorded run (see recordings/README.md). */
+/** First line of a recorded run. */
 export interface RunHead {
   readonly kind: 'run';
   readonly name: string;

@@ -9,6 +9,8 @@
 // - LR-5 Proposal stays pending (Partition.handleAlterPartitionError)
 // - LR-6 Proposal retried (Partition.handleAlterPartitionError)
 // - LR-7 Metadata replaces a proposal (Partition.makeLeader)
+//
+// An unanswered request is sent again unchanged after request.timeout.ms, without a limit, as in Kafka.
 
 import type { BrokerId } from '../../../core/ids';
 import { because, compare, type Why } from '../../../core/why';

@@ -1,6 +1,9 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - UF-3 Resuming after a pause (BrokerHeartbeatManager.calculateNextBrokerState)
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
+//
+// So that a run is repeatable, what is due in one millisecond has a fixed order: messages as they were sent, and then
+// timers by node and name.
 
 import type { EndPoint, Ms, NodeId, PartitionIndex } from '../../../core/ids';
 import { because } from '../../../core/why';

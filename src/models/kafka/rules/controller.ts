@@ -7,6 +7,11 @@
 // - RA-8 Minimum ISR during a reassignment (ReplicationControlManager.getTopicEffectiveMinIsr)
 // - SF-4 One of two log directories fails (ReplicationControlManager.handleDirectoriesOffline)
 // - OP-6 Enabling unclean elections (ReplicationControlManager.generateLeaderAndIsrUpdates)
+//
+// A decision is final at once: the next one sees it, and a crash before its commit does not lose it, because nothing
+// can overrule a single controller. Responses and metadata leave after `commitMs`, the measured time of
+// controller.quorum.append.linger.ms plus one write. Real brokers pull their metadata. Here the controller sends the
+// whole state, and repeats a lost update at the next change or heartbeat.
 
 import type { BrokerRegistrationChanged, PartitionChangeCause } from '../controller-events';
 import type { BrokerId } from '../../../core/ids';

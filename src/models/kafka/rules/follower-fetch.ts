@@ -10,6 +10,9 @@
 // - BF-5 Truncation through fetch responses (AbstractFetcherThread.processFetchRequest)
 // - SF-10 One partition fails in a fetcher (AbstractFetcherThread.markPartitionFailed)
 // - TH-4 Throttling on the follower (RemoteLeaderEndPoint.shouldFollowerThrottle)
+//
+// After OFFSET_OUT_OF_RANGE, one ListOffsets request asks for both ends of the leader's log. Kafka asks for each
+// separately, which takes one more round trip.
 
 import type { BrokerId, Ms, PartitionIndex } from '../../../core/ids';
 import type { ErrorCode } from '../../../core/error-codes';

@@ -1,5 +1,8 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - OP-3 Automatic leader rebalancing (ReplicationControlManager.maybeBalancePartitionLeaders)
+//
+// The periodic election runs only with `autoLeaderRebalance`, counted from the controller's start. New runs have it
+// on, as Kafka does. Most scenarios and recorded clusters have it off.
 
 import type { Ms } from '../../../core/ids';
 import { because, compareKnown } from '../../../core/why';

@@ -2,6 +2,9 @@
 // - CS-1 Controlled shutdown (ReplicationControlManager.handleBrokerInControlledShutdown)
 // - CS-9 Heartbeats during shutdown (BrokerLifecycleManager)
 // - RG-6 Catching up before unfencing (BrokerLifecycleManager)
+//
+// A starting broker sends its next heartbeat when it sees its registration in the metadata. Kafka's sends one every 10
+// ms, which gives the same result within milliseconds and far more messages.
 
 import type { BrokerId } from '../../../core/ids';
 import { because } from '../../../core/why';

@@ -1,5 +1,8 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
+//
+// Messages of one kind stay in order on a link, since each kind has one TCP connection. Only a message that is held by
+// itself lets others pass, because holding it would otherwise show nothing.
 
 import type { CommandOf } from '../../../core/command';
 import type { EndPoint, Ms } from '../../../core/ids';

@@ -10,6 +10,16 @@
 // - SF-2 A broker halts (LogManager.handleLogDirFailure)
 // - SF-7 Repairing a log directory (LogManager.readBrokerEpochFromCleanShutdownFiles)
 // - RS-1 Restart with lost records (KIP-966)
+//
+// Where the model is simpler than Kafka:
+// - The connections of a process that dies break at once. A follower then backs off, counted from the crash even if it
+//   is paused. A registration is retried after one heartbeat interval. A hand-made produce request is reported as
+//   abandoned, and other hand-made requests get no response.
+// - The leader epoch cache is written with the log, and the checkpoints of all partitions are written atomically.
+// - Once a shutdown is permitted, the checkpoint, the clean-shutdown marker and the exit are one step.
+// - Files can be deleted only while the broker is down, since a running one would fail in unrelated ways.
+// - A restarted controller remembers the metadata offset that each broker last reported. In Kafka, heartbeats restore
+//   those within 2 s.
 
 import type { CommandOf } from '../../../core/command';
 import {

@@ -12,6 +12,10 @@
 // - PR-11 Zombie leader (Partition.appendRecordsToLeader)
 // - FF-15 Offsets in error responses (KafkaApis.handleProduceRequest)
 // - HW-3 When the high watermark is checked (Partition.maybeIncrementLeaderHW)
+//
+// An acks=all write always goes through the purgatory, so that one rule completes it. If the high watermark already
+// covers it, no frame shows it waiting. With acks=0, the append is shown as the success, and a rejection as a closed
+// connection.
 
 import type { Acks } from '../../../core/event';
 import type { BrokerId } from '../../../core/ids';

@@ -8,6 +8,10 @@
 // - RG-7 Repeated registration (ClusterControlManager.registerBroker)
 // - RG-9 Unregistering a broker (ReplicationControlManager.handleBrokerUnregistered)
 // - RG-10 Restart within the session timeout (ClusterControlManager.registerBroker)
+//
+// A repeated registration writes no record, whereas Kafka writes one that changes nothing. A running broker that is
+// unregistered keeps running with rejected heartbeats, leaves the ISR as if fenced, and may enter the ELR. That
+// follows Kafka's source and was not recorded.
 
 import type { BrokerId } from '../../../core/ids';
 import { because, compare, compareKnown, knownOrNull } from '../../../core/why';

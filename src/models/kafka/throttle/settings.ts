@@ -1,5 +1,8 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - TH-2 Throttling a reassignment (ReassignPartitionsCommand.calculateLeaderThrottles)
+//
+// All brokers share one rate, which is set together with the reassignment. kafka-reassign-partitions also gives them
+// all the same rate, in a request just before.
 
 import type { CommandOf } from '../../../core/command';
 import { because } from '../../../core/why';

@@ -1,6 +1,8 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - MP-1 Placing replicas (StripedReplicaPlacer.place)
 // - MP-2 Placing replicas over racks (StripedReplicaPlacer.RackList.place)
+//
+// Zones matter only here. Like Kafka, the model does not check an explicit assignment against broker.rack.
 
 import { groupBy } from '../../../core/group-by';
 import type { BrokerId } from '../../../core/ids';

@@ -7,15 +7,20 @@ export const IMPLICIT_TOPIC = 't';
 
 /** These schemas check the shape. check-topics.ts checks the numbers, and names the topic that is at fault. */
 const settings = {
+  /** Letters, digits, `.`, `_` and `-`. Its partitions are named as in `orders-0`. */
   name: topicName,
+  /** The topic's min.insync.replicas. A file may leave it out for that of `config`. */
   minInsyncReplicas: signed,
-  /** Off when absent. */
+  /** The topic's unclean.leader.election.enable. Off if a complete topic omits it, and otherwise that of `kafka`. */
   uncleanLeaderElection: v.exactOptional(v.boolean()),
 };
 
 const listed = v.strictObject({
   ...settings,
-  /** For each partition, the preferred leader first. */
+  /**
+   * The replicas of each partition, the preferred leader first. Without it, Kafka's placer assigns them from
+   * `partitions` (1) and `replicationFactor` (3, or all brokers if there are fewer).
+   */
   replicas: v.pipe(v.array(v.pipe(v.array(signed), v.readonly())), v.readonly()),
 });
 

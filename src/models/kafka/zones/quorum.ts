@@ -1,6 +1,10 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - QU-1 The controller needs a majority (KafkaRaftClient)
 // - QU-3 The majority returns (ClusterControlManager.activate)
+//
+// A voter counts from the instant its process starts, and always has the whole metadata log. A record that was written
+// just before the majority was lost is therefore kept. Disconnecting a combined node from the controller, in either
+// direction, also separates its voter. Faults between two brokers do not, because voters use other listeners.
 
 import type { CommandOf } from '../../../core/command';
 import { because, compare, type Comparison } from '../../../core/why';

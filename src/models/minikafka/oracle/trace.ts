@@ -1,8 +1,17 @@
+// The format `minikafka-replication-trace/1` of the runs in recordings/runs.json.br, which were read from
+// https://github.com/system-in-miniature/mini-kafka at commit f07dd8c: 107 cases in `named/` and 300 seeded runs in
+// `random/`. A run is a JSON Lines file. The first line has the `name` and the `config`. Every other line has a
+// command, its `outcome`, the earlier acks=all requests that it `completed`, and the whole `state`, whose `logs` lists
+// only those that changed.
+//
+// Three commands go beyond MiniKafka's cluster API: a fetch round for some followers (`only`), a promotion that is not
+// saved (`persist: false`), and `truncateReplica`. The first line lists those that a run uses under `features`.
+
 import type { Command } from '../../../core/command';
 import type { ClusterConfig } from '../../../core/model';
 import type { ProducerStamp, RecordValue } from '../../../core/log';
 
-/** First line of a recorded MiniKafka trace (see recordings/README.md). */
+/** First line of a recorded MiniKafka trace. */
 export interface TraceHead {
   readonly format: string;
   readonly name: string;

@@ -1,3 +1,6 @@
+// When a client closes a connection, the broker drops the requests that waited behind an acks=all request. A real
+// broker may still read one of them.
+
 import type { BrokerId } from '../../../../core/ids';
 import { serveProduce } from '../../rules/produce';
 import type { Sim } from '../../sim';

@@ -1,3 +1,5 @@
+// An application stops polling when poll() throws. `seek`, `poll` or `configureConsumer` starts it again.
+
 import { CLUSTER_INTERVAL_MIN_MS } from '../../../../core/limits';
 import { because } from '../../../../core/why';
 import type { ClientRequestContent } from '../../protocol';

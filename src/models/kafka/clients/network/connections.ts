@@ -1,3 +1,6 @@
+// Connecting takes no time, and fails at once if the broker is down, paused or behind a faulty link. A producer gets
+// its id without a request.
+
 import type { BrokerId } from '../../../../core/ids';
 import { because, compare, type Why } from '../../../../core/why';
 import type { Content } from '../../protocol';

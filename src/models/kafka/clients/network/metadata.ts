@@ -1,3 +1,6 @@
+// A response describes every topic, but a client asks again only about those that it has used. A real client names its
+// topics in the request.
+
 import type { BrokerId, PartitionIndex } from '../../../../core/ids';
 import { because, compare } from '../../../../core/why';
 import type { ClientMetadataResponseContent, CurrentLeader } from '../../protocol';

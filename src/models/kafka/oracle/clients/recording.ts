@@ -1,3 +1,14 @@
+// The format of the runs in recordings/runs.json.br: Kafka 4.4.0 with one controller and three brokers, driven by its
+// KafkaProducer, KafkaConsumer (assigned, without a group) and Admin. Times (`t`) are ms since the topic was created,
+// and a step starts at its `t` or when the previous one ends.
+//
+// Compared are each step's `result`, the `callbacks`, each client's `retries` in order, the `partitionStates` in order
+// and the `final` logs, whose records are [offset, leader epoch, value, producer epoch, sequence]. Times,
+// `brokerStates` and the texts of exceptions are not. `timingDependent` lists what real runs may differ in:
+// - `copies`: the log has `min` to `max` consecutive copies of `value`, and the fields in `affects` move with it.
+// - `retries`: `client` retries the recorded error `min` to `max` times. A `max` of null is unlimited.
+// - `numbering`: the producer epoch and sequence of `value` are any pair in `oneOf`.
+
 import * as v from 'valibot';
 
 const numbers = v.array(v.number());

@@ -1,3 +1,11 @@
+// The format of the runs in recordings/runs.json.br: Kafka 4.4.0 with one controller and four brokers in three racks.
+// It extends that of ../clients/recording.ts, and names a partition as in `orders-0`. A `check` step has every
+// partition's state, the leader's whole log, the gauges, and what the filters of kafka-topics --describe list. The
+// number of a metadata `batch` is not compared.
+//
+// `randomPartition` in `timingDependent` lists the `values` without a key. One replay lets the model choose their
+// partitions (random-partitions.ts). A second sends them where Kafka did, and is compared in full.
+
 import * as v from 'valibot';
 import { ClusterSettings, parseRun, Step } from '../clients/recording';
 
