@@ -7,6 +7,7 @@ import { expect, onTestFinished, test } from 'vitest';
 const RELEASED_SCRIPTS = [
   ...['start', 'dev', 'build', 'test', 'lint', 'check', 'unit', 'size', 'e2e', 'unused'],
   ...['bench', 'record', 'package', 'pictures', 'oracle', 'walks', 'format'],
+  ...['cli', 'test:full', 'test:package', 'recordings', 'rules'],
 ];
 
 const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as {

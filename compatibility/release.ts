@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 export interface ReleasedScenario {
   readonly modelId: string;
   readonly id: string;
+  readonly alias?: string;
   readonly frames: number;
   readonly beats: readonly (readonly [label: string, frame: number])[];
 }
@@ -26,21 +27,25 @@ export interface ReleasedRun {
   };
 }
 
+export interface ReleasedPlaylist {
+  readonly file: string;
+  readonly address: string;
+  readonly link: string;
+  readonly title: string;
+  /** Of its second item. */
+  readonly note: string;
+  readonly items: number;
+}
+
 /** What the page of every release showed. */
 interface Expected {
   readonly runs: readonly ReleasedRun[];
-  readonly playlist: {
-    readonly file: string;
-    readonly address: string;
-    readonly link: string;
-    readonly title: string;
-    readonly note: string;
-    readonly items: number;
-  };
+  readonly playlist: ReleasedPlaylist;
+  readonly morePlaylists?: readonly ReleasedPlaylist[];
 }
 
-/** What 0.2.0 showed of the things that it added. */
-interface ExpectedWithLessons extends Expected {
+/** What the page has shown since 0.2.0. The incident of each release has other fields. */
+interface ExpectedWithLessons<Incident = object> extends Expected {
   readonly lesson: {
     readonly file: string;
     readonly address: string;
@@ -50,12 +55,21 @@ interface ExpectedWithLessons extends Expected {
     readonly frames: number;
   };
   readonly course: { readonly finished: readonly string[]; readonly solved: readonly string[] };
-  readonly incident: {
-    readonly file: string;
-    readonly findings: readonly string[];
-    readonly frames: number;
-  };
+  readonly incident: Incident & { readonly file: string };
   readonly comparison: { readonly summaries: readonly string[]; readonly title: string };
+}
+
+interface PartitionIncident {
+  readonly findings: readonly string[];
+  readonly frames: number;
+}
+
+interface ClusterIncident {
+  readonly partitions: number;
+  readonly brokers: number;
+  readonly zones: number;
+  /** The times of its episodes. */
+  readonly shows: readonly string[];
 }
 
 export interface DatabaseDump {
@@ -103,8 +117,19 @@ export class Release<Shown extends Expected = Expected> {
 }
 
 export const RELEASE_0_1 = new Release('6bab38c');
-export const RELEASE_0_2 = new Release<ExpectedWithLessons>('c38ea4c4');
-export const RELEASES: readonly Release[] = [RELEASE_0_1, RELEASE_0_2];
+export const RELEASE_0_2 = new Release<ExpectedWithLessons<PartitionIncident>>('c38ea4c4');
+export const RELEASE_0_3 = new Release<ExpectedWithLessons<ClusterIncident>>('a3a0c9c4');
+/** The releases that have own lessons, share links and the command line. */
+export const RELEASES_SINCE_0_2: readonly Release<ExpectedWithLessons>[] = [
+  RELEASE_0_2,
+  RELEASE_0_3,
+];
+export const RELEASES: readonly Release[] = [RELEASE_0_1, ...RELEASES_SINCE_0_2];
+
+/** Drops the cases that an earlier release has recorded with the same values. */
+export function distinct<Case>(cases: readonly Case[]): readonly Case[] {
+  return [...new Map(cases.map((each) => [JSON.stringify(each), each])).values()];
+}
 
 /** Creates the dumped databases. It uses nothing outside its own body, so Playwright can run it in a page. */
 export async function restoreDatabases(databases: readonly DatabaseDump[]): Promise<void> {

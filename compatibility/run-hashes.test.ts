@@ -1,11 +1,11 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Command } from '../src/core/command';
 import type { ClusterConfig } from '../src/core/config';
 import { defined } from '../src/core/testing/defined';
 import { readAs } from '../src/files/read-file';
 import { scenarios } from '../src/content/catalogue';
 import { openTrack } from '../src/models/load';
-import { RELEASE_0_2 as release } from './release';
+import { distinct, RELEASES_SINCE_0_2, type Release } from './release';
 import { hashesOf, type RunHashes } from './run-hashes';
 
 interface Run {
@@ -14,11 +14,13 @@ interface Run {
   readonly commands: readonly Command[];
 }
 
-const recorded = release.json(`../${release.commit}-hashes.json`) as {
-  scenarios: readonly ({ id: string } & RunHashes)[];
-  files: readonly ({ file: string } & RunHashes)[];
-  walks: readonly ({ name: string; hashes: RunHashes } & Run)[];
-};
+function recordedBy(release: Release) {
+  return release.json(`../${release.commit}-hashes.json`) as {
+    scenarios: readonly ({ id: string } & RunHashes)[];
+    files: readonly ({ file: string } & RunHashes)[];
+    walks: readonly ({ name: string; hashes: RunHashes } & Run)[];
+  };
+}
 
 async function replayed({ modelId, config, commands }: Run): Promise<RunHashes> {
   const track = await openTrack(modelId, config);
@@ -26,32 +28,39 @@ async function replayed({ modelId, config, commands }: Run): Promise<RunHashes> 
   return hashesOf(track);
 }
 
-test('every released scenario has hashes', () => {
-  const idsOf = (list: readonly { id: string }[]) => list.map(({ id }) => id).sort();
-  expect(idsOf(recorded.scenarios)).toEqual(idsOf(release.scenarios));
-});
+test.each(distinct(RELEASES_SINCE_0_2.flatMap((release) => recordedBy(release).scenarios)))(
+  'the scenario $id runs as released',
+  async ({ id, ...hashes }) => {
+    const { modelId, config, steps } = defined(scenarios.find((scenario) => scenario.id === id));
+    const commands = steps.map(({ command }) => command);
+    expect(await replayed({ modelId, config, commands })).toEqual(hashes);
+  },
+);
 
-test.each(recorded.scenarios)('the scenario $id runs as released', async ({ id, ...hashes }) => {
-  const { modelId, config, steps } = defined(scenarios.find((scenario) => scenario.id === id));
-  const commands = steps.map(({ command }) => command);
-  expect(await replayed({ modelId, config, commands })).toEqual(hashes);
-});
+describe.each(RELEASES_SINCE_0_2)('$commit', (release) => {
+  const recorded = recordedBy(release);
 
-test.each(recorded.files)('the file $file runs as released', async ({ file, ...hashes }) => {
-  expect(await replayed(readAs('run', { text: release.text(file), name: file }))).toEqual(hashes);
-});
-
-test.each(recorded.walks)('the random walk $name runs as released', async (walk) => {
-  expect(await replayed(walk)).toEqual(walk.hashes);
-});
-
-test('one more millisecond at the start of a run changes all three hashes', async () => {
-  const walk = defined(recorded.walks[0]);
-  const { events, messages, end } = await replayed({
-    ...walk,
-    commands: [{ type: 'advanceClock', ms: 1 }, ...walk.commands],
+  test('every released scenario has hashes', () => {
+    const idsOf = (list: readonly { id: string }[]) => list.map(({ id }) => id).sort();
+    expect(idsOf(recorded.scenarios)).toEqual(idsOf(release.scenarios));
   });
-  expect(events).not.toBe(walk.hashes.events);
-  expect(messages).not.toBe(walk.hashes.messages);
-  expect(end).not.toBe(walk.hashes.end);
+
+  test.each(recorded.files)('the file $file runs as released', async ({ file, ...hashes }) => {
+    expect(await replayed(readAs('run', { text: release.text(file), name: file }))).toEqual(hashes);
+  });
+
+  test.each(recorded.walks)('the random walk $name runs as released', async (walk) => {
+    expect(await replayed(walk)).toEqual(walk.hashes);
+  });
+
+  test('one more millisecond at the start of a run changes all three hashes', async () => {
+    const walk = defined(recorded.walks[0]);
+    const { events, messages, end } = await replayed({
+      ...walk,
+      commands: [{ type: 'advanceClock', ms: 1 }, ...walk.commands],
+    });
+    expect(events).not.toBe(walk.hashes.events);
+    expect(messages).not.toBe(walk.hashes.messages);
+    expect(end).not.toBe(walk.hashes.end);
+  });
 });

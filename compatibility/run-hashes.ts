@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import type { SimulationEvent } from '../src/core/event';
 import { recordsBetween } from '../src/core/log';
 import type { BrokerView, ClusterView } from '../src/core/view';
+import { eachPartition } from '../src/engine/partitions/each-partition';
 import type { TrackHandle } from '../src/engine/track-handle';
 
 /** Separate hashes, so that a failure says which part of a run differs. */
@@ -28,11 +29,12 @@ export function hashesOf(track: TrackHandle): RunHashes {
       ...[change, nowMs, frame],
     ]);
   const violations = track.breaks.map(({ invariant, frame }) => [invariant, frame]);
+  const states = eachPartition(track).map(({ end }) => stateOf(end.view));
   return {
     frames: track.frameCount,
     events: hash(events),
     messages: hash(messages),
-    end: hash([stateOf(track.end.view), violations]),
+    end: hash([...states, violations]),
   };
 }
 

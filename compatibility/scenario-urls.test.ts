@@ -2,14 +2,22 @@ import { expect, test } from 'vitest';
 import { parseRoute, splitDisplay } from '../src/app/ui/routes/route';
 import { scenarios } from '../src/content/catalogue';
 import { openTab } from '../src/worker/testing/worlds';
-import { RELEASES } from './release';
+import { distinct, RELEASES } from './release';
 
-const released = RELEASES.flatMap(({ commit, scenarios, runIds }) =>
-  scenarios.map((scenario) => ({ ...scenario, commit, runId: runIds[scenario.id] })),
+const released = distinct(
+  RELEASES.flatMap(({ scenarios, runIds }) =>
+    scenarios.map(({ modelId, id, frames, beats }) => ({
+      modelId,
+      id,
+      frames,
+      beats,
+      runId: runIds[id],
+    })),
+  ),
 );
 
 test.each(released)(
-  '$id keeps the commands, frame count and step labels of $commit',
+  '$id keeps its released commands, frame count and step labels',
   async ({ modelId, id, frames, beats, runId }) => {
     const tab = openTab({ scenarios });
     const { run } = await tab.ask({ type: 'openScenario', scenarioId: id, at: 0 });
@@ -26,9 +34,20 @@ test.each(released)(
   },
 );
 
+test.each(
+  RELEASES.flatMap(({ scenarios }) => scenarios).filter(({ alias }) => alias !== undefined),
+)('the alias $alias leads to $id', ({ modelId, id, alias = '' }) => {
+  expect(parseRoute(`#/${modelId}/${alias}/3`)).toEqual({
+    kind: 'scenario',
+    modelId,
+    scenarioId: id,
+    at: 3,
+  });
+});
+
 test.each([
   ...['kips', 'questions', 'fidelity', 'glossary', 'transcript', 'playlists'],
-  ...['library', 'chapter', 'check', 'logs', 'versus', 'compare', 'handout', 'rules'],
+  ...['library', 'chapter', 'check', 'logs', 'versus', 'compare', 'handout', 'rules', 'recap'],
 ])('#/%s is a page', (page) => {
   expect(parseRoute(`#/${page}`)).toMatchObject({ place: { page, id: null } });
 });

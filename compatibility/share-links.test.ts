@@ -3,12 +3,12 @@ import { describe, expect, test } from 'vitest';
 import { parseQuery } from '../src/app/features/check/settings-query';
 import { sourceOf } from '../src/app/ui/routes/comparison-route';
 import type { ContentRoute } from '../src/app/ui/routes/content-route';
-import { parseRoute, requestOf } from '../src/app/ui/routes/route';
+import { parseRoute, readRoute, requestOf } from '../src/app/ui/routes/route';
 import { defined } from '../src/core/testing/defined';
 import { scenarios } from '../src/content/catalogue';
 import { openTab } from '../src/worker/testing/worlds';
 import { endState } from './end-state';
-import { RELEASE_0_2 as release } from './release';
+import { RELEASE_0_2, RELEASE_0_3 } from './release';
 
 test.each([
   ['kafka-run', { frame: 30, run: { modelId: 'kafka', isOwn: true } }],
@@ -24,12 +24,26 @@ test.each([
   },
 );
 
-describe('a link of c38ea4c4', () => {
+describe.each([
+  {
+    release: RELEASE_0_2,
+    runLinks: [
+      { link: 'run', name: 'live-zones', at: 302, partition: null },
+      { link: 'branch', name: 'live-branch', at: 157, partition: null },
+    ],
+    lessonFrame: RELEASE_0_2.expected.lesson.captionFrame,
+  },
+  {
+    release: RELEASE_0_3,
+    runLinks: [{ link: 'run', name: 'cluster', at: 494, partition: 'orders-1' }],
+    lessonFrame: 0,
+  },
+])('a link of $release.commit', ({ release, runLinks, lessonFrame }) => {
   const { runs, lesson } = release.expected;
 
   async function open(name: string) {
     const tab = openTab({ scenarios });
-    const opened = await tab.ask(defined(requestOf(parseRoute(release.link(name)))));
+    const opened = await tab.ask(defined(requestOf(readRoute(release.link(name)).route)));
     expect(opened).not.toHaveProperty('warning');
     return { tab, ...opened };
   }
@@ -40,36 +54,41 @@ describe('a link of c38ea4c4', () => {
     return route.place;
   }
 
-  test.each([
-    ['run', 'live-zones', 302],
-    ['branch', 'live-branch', 157],
-  ])('opens the %s, complete', async (link, name, at) => {
+  test.each(runLinks)('opens the $link, complete', async ({ link, name, at, partition }) => {
+    expect(readRoute(release.link(link)).partition).toBe(partition);
     const { title, frames, end } = defined(runs.find((run) => run.name === name));
     const { tab, run, frame } = await open(link);
     expect({ ...run, frame }).toMatchObject({ title, frames, frame: at });
     expect(await endState(tab, frames)).toEqual(end);
   });
 
-  test('opens the lesson at its caption', async () => {
+  test('opens the lesson at its frame, with its caption', async () => {
     const { run, frame } = await open('lesson');
     expect(run).toMatchObject({ title: lesson.title, frames: lesson.frames });
-    expect(frame).toBe(lesson.captionFrame);
-    expect(run.beats).toContainEqual(expect.objectContaining({ frame, text: lesson.caption }));
+    expect(frame).toBe(lessonFrame);
+    expect(run.beats).toContainEqual(
+      expect.objectContaining({ frame: lesson.captionFrame, text: lesson.caption }),
+    );
   });
 
   test('opens the comparison, with the same outcomes', async () => {
     const source = defined(sourceOf(pageOf('comparison')));
     const { comparison } = await openTab({ scenarios }).ask({ type: 'openComparison', source });
     expect(comparison.differsFromLink).toBe(false);
-    // Each summary has the five counts, and then the seconds without writes.
-    const recorded = release.expected.comparison.summaries.map((text) => text.match(/\d[\d.]*/g));
-    const outcomes = comparison.sides.map(({ scoreboard }) => {
-      const { acknowledged, failed, lost, duplicated, reordered, withoutWritesMs } =
-        defined(scoreboard);
-      const counts = [acknowledged, failed, lost, duplicated, reordered];
-      return [...counts.map(String), (withoutWritesMs / 1000).toFixed(1)];
-    });
-    expect(outcomes).toEqual(recorded);
+    for (const [side, summary] of release.expected.comparison.summaries.entries()) {
+      const { withoutWritesMs, ...counts } = defined(comparison.sides[side]?.scoreboard);
+      const numberBefore = (words: string) =>
+        new RegExp(`([\\d.]+) ${words}\\b`).exec(summary)?.[1] ?? '0';
+      expect(counts).toMatchObject({
+        acknowledged: Number(numberBefore('(?:acknowledged|succeeded)')),
+        failed: Number(numberBefore('failed')),
+        lost: Number(numberBefore('(?:of them )?lost')),
+        duplicated: Number(numberBefore('duplicated')),
+        reordered: Number(numberBefore('reordered')),
+      });
+      const seconds = numberBefore('s');
+      expect((withoutWritesMs / 1000).toFixed(seconds.includes('.') ? 1 : 0)).toBe(seconds);
+    }
   });
 
   test('opens the check with its settings', () => {

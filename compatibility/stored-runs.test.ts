@@ -6,7 +6,16 @@ import { IndexedDbKeyValue } from '../src/worker/storage/indexed-db';
 import { contents } from '../src/worker/testing/stored';
 import { openTab, type Tab } from '../src/worker/testing/worlds';
 import { endState } from './end-state';
-import { RELEASE_0_1, RELEASE_0_2, RELEASES, restoreDatabases, type Release } from './release';
+import {
+  RELEASE_0_1,
+  RELEASE_0_2,
+  RELEASE_0_3,
+  RELEASES,
+  RELEASES_SINCE_0_2,
+  restoreDatabases,
+  type Release,
+  type ReleasedRun,
+} from './release';
 
 const openStoredTab = (): Tab => openTab({ scenarios, openStore: () => IndexedDbKeyValue.open() });
 
@@ -26,6 +35,7 @@ function runData(entries: Iterable<[string, unknown]>): Map<string, unknown> {
 describe.each(RELEASES)('the IndexedDB database of $commit', (release) => {
   const { expected } = release;
   const dumped = release.storage.indexedDB[0]?.stores['keyval'] ?? {};
+  const session = JSON.parse(dumped['session'] ?? '') as { runId: string };
   let tab: Tab;
 
   beforeEach(async () => {
@@ -34,9 +44,18 @@ describe.each(RELEASES)('the IndexedDB database of $commit', (release) => {
 
   test('lists every run, newest first', async () => {
     const { catalogue } = await tab.ask({ type: 'catalogue' });
+    const createdSeq = ({ runId }: ReleasedRun) =>
+      (JSON.parse(dumped[`run/${runId}`] ?? '') as { createdSeq: number }).createdSeq;
     expect(catalogue.runs).toMatchObject(
-      expected.runs.toReversed().map(({ runId, title }) => ({ runId, title, problem: null })),
+      expected.runs
+        .toSorted((a, b) => createdSeq(b) - createdSeq(a))
+        .map(({ runId, title }) => ({ runId, title, problem: null })),
     );
+  });
+
+  test('reopens the run that was open last', async () => {
+    const { run } = await tab.ask({ type: 'openLast' });
+    expect(run).toMatchObject(session);
   });
 
   test.each(expected.runs)('opens $name at its playhead, complete', async (released) => {
@@ -76,8 +95,8 @@ describe.each(RELEASES)('the IndexedDB database of $commit', (release) => {
       const { run } = await tab.ask({ type: 'openScenario', scenarioId, at: null });
       expect(run.storage.trouble).toBeNull();
     }
-    // The run that was open last is also the last of this list, so the session key ends up as it was.
-    for (const { runId } of expected.runs) await tab.ask({ type: 'openRun', runId, frame: null });
+    for (const { runId } of [...expected.runs, session])
+      await tab.ask({ type: 'openRun', runId, frame: null });
     const stored = await contents(await IndexedDbKeyValue.open());
     expect(runData(stored)).toEqual(runData(Object.entries(dumped)));
   });
@@ -101,12 +120,12 @@ describe('the database of 6bab38c', () => {
   });
 });
 
-describe('the database of c38ea4c4', () => {
-  const { lesson } = RELEASE_0_2.expected;
+describe.each(RELEASES_SINCE_0_2)('the database of $commit', (release) => {
+  const { lesson } = release.expected;
   const id = lesson.address.replace('#/kafka/', '');
 
   test('has the own lesson, which opens and exports as the released file', async () => {
-    const tab = await restored(RELEASE_0_2);
+    const tab = await restored(release);
     expect(await tab.ask({ type: 'ownLessons' })).toMatchObject({
       entries: [{ id, title: lesson.title }],
       damaged: [],
@@ -117,18 +136,24 @@ describe('the database of c38ea4c4', () => {
       expect.objectContaining({ frame: lesson.captionFrame, text: lesson.caption }),
     );
     const { text } = await tab.ask({ type: 'exportLesson', id });
-    expect(JSON.parse(text)).toEqual(RELEASE_0_2.json(lesson.file));
-  });
-
-  test('has the solved challenge, attached to its lesson', async () => {
-    const tab = await restored(RELEASE_0_2);
-    const { run } = await tab.ask({ type: 'openLast' });
-    expect(run).toMatchObject({
-      family: [{ runId: 'deposed-leader-is-fenced@a3a103b3' }, { runId: 'run-f267f52e' }],
-      conclusion: { solvedAt: expect.any(Number) as number },
-    });
+    expect(JSON.parse(text)).toEqual(release.json(lesson.file));
   });
 });
+
+test.each([
+  { release: RELEASE_0_2, lesson: 'deposed-leader-is-fenced', runId: 'run-f267f52e' },
+  { release: RELEASE_0_3, lesson: 'disk-failure', runId: 'run-0f1aa6ad' },
+])(
+  'the database of $release.commit has the solved challenge, attached to its lesson',
+  async ({ release, lesson, runId }) => {
+    const tab = await restored(release);
+    const { run } = await tab.ask({ type: 'openRun', runId, frame: null });
+    expect(run).toMatchObject({
+      family: [{ runId: release.runIds[lesson] }, { runId }],
+      conclusion: { solvedAt: expect.any(Number) as number },
+    });
+  },
+);
 
 describe.each(RELEASES)('the exported runs of $commit', (release) => {
   test.each(release.expected.runs)('$name imports, complete', async (released) => {

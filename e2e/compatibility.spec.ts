@@ -1,4 +1,11 @@
-import { RELEASE_0_1, RELEASE_0_2, restoreDatabases, type Release } from '../compatibility/release';
+import {
+  RELEASE_0_1,
+  RELEASE_0_2,
+  RELEASE_0_3,
+  RELEASES_SINCE_0_2,
+  restoreDatabases,
+  type Release,
+} from '../compatibility/release';
 import { HostPage, hostHtml, hostServer, iframeHtml } from './embed-host';
 import { expect, test, type SimulatorPage } from './simulator-page';
 
@@ -18,8 +25,10 @@ async function restore({ page }: SimulatorPage, { storage }: Release): Promise<v
 async function expectRunsAndPlaylist(simulator: SimulatorPage, release: Release): Promise<void> {
   const { page } = simulator;
   const { expected } = release;
+  // The recorded end state of a cluster is that of its first partition.
+  const display = release === RELEASE_0_3 ? '?partition=orders-0' : '';
   for (const { address, title, frames, end } of expected.runs) {
-    await simulator.open(`${address}/${frames - 1}`);
+    await simulator.open(`${address}/${frames - 1}${display}`);
     await expect(simulator.title).toContainText(title);
     await expect(simulator.timeline).toHaveAttribute('aria-valuemax', String(frames - 1));
     await expect(simulator.stage.locator('svg.stage')).toHaveAccessibleName(
@@ -64,23 +73,61 @@ test('the runs, progress and playlist that 6bab38c stored open @quick', async ({
   await expectRunsAndPlaylist(simulator, RELEASE_0_1);
 });
 
-test('the runs, lesson, progress and playlist that c38ea4c4 stored open @quick', async ({
+for (const release of RELEASES_SINCE_0_2) {
+  test(`the runs, lesson, progress and playlist that ${release.commit} stored open @quick`, async ({
+    simulator,
+    page,
+  }) => {
+    const { lesson, course } = release.expected;
+    await restore(simulator, release);
+    await simulator.open('');
+    const cards = page.getByTestId('course');
+    await expect(cards.getByRole('img', { name: /^Finished/ })).toHaveCount(course.finished.length);
+    const solved = await page.evaluate(() => localStorage.getItem('isrscope.challenges/1'));
+    expect(solved?.split(' ')).toEqual(course.solved);
+
+    await simulator.open(`${lesson.address}/${lesson.captionFrame}`);
+    await expect(simulator.title).toContainText(lesson.title);
+    await expect(simulator.captionText).toContainText(lesson.caption);
+    await expect(page.getByTestId('storage')).toBeHidden();
+    await expectRunsAndPlaylist(simulator, release);
+  });
+}
+
+test('the slides, first answers, pins and preferences that a3a0c9c4 stored are kept @quick', async ({
   simulator,
   page,
 }) => {
-  const { lesson, course } = RELEASE_0_2.expected;
-  await restore(simulator, RELEASE_0_2);
-  await simulator.open('');
-  const cards = page.getByTestId('course');
-  await expect(cards.getByRole('img', { name: /^Finished/ })).toHaveCount(course.finished.length);
-  const solved = await page.evaluate(() => localStorage.getItem('isrscope.challenges/1'));
-  expect(solved?.split(' ')).toEqual(course.solved);
+  const { morePlaylists = [], runs } = RELEASE_0_3.expected;
+  await restore(simulator, RELEASE_0_3);
+  await simulator.open(runs.find(({ name }) => name === 'challenge')?.address);
+  await expect(
+    simulator.stage.getByRole('button', { name: /^Metric UnderReplicatedPartitions/ }),
+  ).toBeVisible();
+  await expect(page.getByRole('tabpanel')).toBeVisible();
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');
 
-  await simulator.open(`${lesson.address}/${lesson.captionFrame}`);
-  await expect(simulator.title).toContainText(lesson.title);
-  await expect(simulator.captionText).toContainText(lesson.caption);
-  await expect(page.getByTestId('storage')).toBeHidden();
-  await expectRunsAndPlaylist(simulator, RELEASE_0_2);
+  await simulator.open('#/recap/2');
+  await expect(page.getByTestId('recap')).toContainText(
+    /answered 2 of \d+ predictions, and got 1 right/,
+  );
+
+  for (const { address, title, items } of morePlaylists) {
+    await simulator.open(address);
+    await expect(page.getByLabel('Title', { exact: true })).toHaveValue(title);
+    await expect(page.getByTestId('playlist-items').getByRole('listitem')).toHaveCount(items);
+  }
+});
+
+test('the incident link of a3a0c9c4 opens with its cluster and episodes', async ({
+  simulator,
+  page,
+}) => {
+  const { partitions, brokers, zones, shows } = RELEASE_0_3.expected.incident;
+  await simulator.open(RELEASE_0_3.link('incident'));
+  for (const count of [`${partitions} partitions`, `${brokers} brokers`, `${zones} zones`])
+    await expect(page.locator('.scope')).toContainText(count);
+  await expect(page.getByTestId('episodes').locator('> li')).toContainText([...shows]);
 });
 
 test('the links of c38ea4c4 open in an empty browser @quick', async ({ simulator, page }) => {
