@@ -2,7 +2,8 @@ import type { Limits } from './explore';
 import type { RowId } from './result';
 
 const RECORDS = 2;
-const STATES_MAX = 300_000;
+/** The search of a row gives up at this many states. */
+export const STATES_MAX = 300_000;
 /** Up to this many replicas, every row places every action at every point. */
 const UNLIMITED_REPLICAS = 3;
 

@@ -7,7 +7,7 @@ import { lacksDisks, uncertainNames } from './uncertainty';
 type Change = Partial<CheckSettings>;
 
 /** Each is a whole search of the row. */
-const COMBINATIONS_MAX = 24;
+export const COMBINATIONS_MAX = 24;
 
 export interface DependenceJob {
   readonly id: RowId;

@@ -1,6 +1,6 @@
 const MB = 1_000_000;
 
-/** What keeps time and memory bounded for any input. docs/logs.md lists these. */
+/** What keeps time and memory bounded for any input. */
 export const LIMITS = {
   /** A longer line is skipped, unless it is the JSON of kcat or kafka-log-dirs. */
   lineCharacters: 1 * MB,
@@ -16,9 +16,17 @@ export const LIMITS = {
   heldBundleBytes: 64 * MB,
   /** Lines that say something about a partition. */
   observations: 2_000_000,
+  /** A partition counts twice if it is both in a metadata dump and in other input. */
   partitions: 250_000,
   /** Different ids. The page draws a tile for each, and the search for batches compares them in pairs. */
   brokers: 2_000,
+  /** A line with a longer list of brokers is reported as damaged. */
+  brokersPerList: 100,
+  /** Topics of one name that are told apart. */
+  topicsPerName: 100,
+  /** Characters of one configuration file, and of all. Any other is taken for a log, whose settings are read line by line. */
+  configurationCharacters: 250_000,
+  allConfigurationCharacters: 2 * MB,
   /** Rows of tools that a limit has left out of one file. After so many, the rest of the file is not read. */
   ignoredRows: 10_000,
   brokerEvents: 20_000,

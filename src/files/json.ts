@@ -5,7 +5,7 @@ import { foldName } from './names';
 import { withPlainSpaces } from './plain-spaces';
 
 /** Deeper nesting is in none of our formats, and would overflow the parser's stack. */
-const DEPTH_MAX = 32;
+export const DEPTH_MAX = 32;
 
 function scan(text: string, visitor: JSONVisitor): void {
   visit(withPlainSpaces(text), visitor, { allowTrailingComma: true });
@@ -41,7 +41,8 @@ export function parseJsonWithComments(text: string): unknown {
     else parent.entries.push([parent.key, value]);
   };
   const begin = (container: unknown[] | OpenObject, offset: number): void => {
-    if (open.push(container) > DEPTH_MAX) fail(t().nestedTooDeeply(DEPTH_MAX), offset);
+    // `root` is not a level of the text.
+    if (open.push(container) - 1 > DEPTH_MAX) fail(t().nestedTooDeeply(DEPTH_MAX), offset);
   };
   scan(text, {
     onArrayBegin(offset) {

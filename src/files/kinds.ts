@@ -11,6 +11,7 @@ interface KindDefinition {
   readonly versions: readonly number[];
   /** The field that identifies a file of this kind that has no `format`. */
   readonly identifiedBy: string;
+  /** Compared with the characters of the decoded text, so a file that is not ASCII may have more bytes. */
   readonly bytesMax: number;
   /** Reads the fields other than `format`. Throws InputError. */
   read(fields: Fields, fileName: string | null, version: number): unknown;

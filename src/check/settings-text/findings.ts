@@ -10,15 +10,12 @@ import { topicsOf } from './owners/topics';
 import { unitsOf, type Unit } from './owners/units';
 import { PRODUCTS } from './products';
 import { Documents } from './syntax/documents';
-import { ENTRIES_MAX } from './syntax/entry';
 import { fieldsOf, type Field } from './syntax/fields';
 import { statementsOf } from './syntax/lines';
 import { partsOf, type Part } from './syntax/parts';
+import { SETTINGS_LIMITS } from './limits';
 
 export type { Finding, Place } from './facts';
-
-/** Of files, documents and containers in one text. */
-const UNITS_MAX = 5000;
 
 /** All that a text says about the checked settings. Of its other keys, only the names are kept. */
 export function findSettings(text: string, file: string | null = null): Finding[] {
@@ -33,13 +30,13 @@ export function findSettings(text: string, file: string | null = null): Finding[
 
 function ownersIn(text: string, file: string | null): Owner[] {
   const parts = partsOf(text, file);
-  if (parts.length > UNITS_MAX) throw new RangeError('too many parts');
+  if (parts.length > SETTINGS_LIMITS.units) throw new RangeError('too many parts');
   const documents = new Documents();
   const entries = parts.map(({ lines }) => documents.entriesOf(lines));
-  if (entries.flat().length > ENTRIES_MAX) throw new RangeError('too many keys');
+  if (entries.flat().length > SETTINGS_LIMITS.keys) throw new RangeError('too many keys');
   const fields = fieldsOf(entries);
   const units = fields.map(unitsOf);
-  if (units.flat().length > UNITS_MAX) throw new RangeError('too many containers');
+  if (units.flat().length > SETTINGS_LIMITS.units) throw new RangeError('too many containers');
   const unread = new Set(fields.flat());
   const owners = parts.flatMap((part, index) => ownersOfPart(part, units[index] ?? [], unread));
   return [...owners, skippedOf(units.flat(), unread, owners)];

@@ -1,10 +1,12 @@
+import { LIMITS } from '../limits';
+
 export const TOPIC = String.raw`[\w.-]{1,249}`;
 /** `t-0`, or `[t,0]` in old versions. `partitionName` turns both into the first. */
 export const PARTITION = String.raw`(?:${TOPIC}-\d{1,9}(?![\w-])|\[${TOPIC},\d{1,9}\])`;
 /** A UUID in base64. The one of all zeros means none. */
 export const TOPIC_ID = String.raw`(?!A{22})[\w-]{22}(?![\w-])`;
 /** One or more broker ids. */
-export const LIST = String.raw`\d{1,10}(?:, ?\d{1,10}){0,99}`;
+export const LIST = String.raw`\d{1,10}(?:, ?\d{1,10}){0,${LIMITS.brokersPerList - 1}}`;
 
 /** A pattern that matches only at a given position, so that no line is searched more than once. */
 export function sticky(parts: TemplateStringsArray, ...values: string[]): RegExp {

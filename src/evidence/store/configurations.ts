@@ -1,9 +1,6 @@
 import { configuredValues, type Configured } from '../../check/settings-text/configured';
 import { findSettings, type Finding } from '../../check/settings-text/findings';
-
-/** Characters of one file and of all. A longer text is taken for a log, whose settings are read line by line. */
-const FILE_MAX = 250_000;
-const TOTAL_MAX = 2_000_000;
+import { LIMITS } from '../limits';
 
 const NAMES = { minIsr: 'minIsr', uncleanElection: 'unclean' } as const;
 type Key = keyof typeof NAMES;
@@ -19,13 +16,20 @@ export class Configurations {
   /** Takes the next lines of the open file. */
   push(lines: string): void {
     this.text =
-      this.text === null || this.text.length + lines.length > FILE_MAX ? null : this.text + lines;
+      this.text === null || this.text.length + lines.length > LIMITS.configurationCharacters
+        ? null
+        : this.text + lines;
   }
 
   endFile(file: number, name: string, isConfiguration: boolean): void {
     const { text } = this;
     this.text = '';
-    if (!isConfiguration || text === null || this.size + text.length > TOTAL_MAX) return;
+    if (
+      !isConfiguration ||
+      text === null ||
+      this.size + text.length > LIMITS.allConfigurationCharacters
+    )
+      return;
     this.size += text.length;
     const findings = findSettings(text, name);
     if (findings.some(({ scope }) => scope === 'unreadable')) return;

@@ -4,8 +4,6 @@ import { detach } from '../text/detach';
 
 /** How long a broker can still log about a topic that has been deleted. */
 const DELAY_MS = 1_000;
-/** Later topics of one name are not told apart. */
-const TOPICS_PER_NAME = 100;
 
 /** One of the topics that had a name. */
 interface Topic {
@@ -82,7 +80,7 @@ export class TopicDeletions {
     const topics = this.byName.get(name) ?? [];
     const known = id === null ? undefined : topics.find((topic) => topic.id === id);
     if (known !== undefined) return known;
-    if (topics.length >= TOPICS_PER_NAME || this.count++ >= LIMITS.partitions) return null;
+    if (topics.length >= LIMITS.topicsPerName || this.count++ >= LIMITS.partitions) return null;
     const topic = {
       id: id && detach(id),
       first: Infinity,

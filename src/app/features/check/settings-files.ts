@@ -1,11 +1,10 @@
 import { findSettings, type Finding } from '../../../check/settings-text/findings';
+import { SETTINGS_LIMITS } from '../../../check/settings-text/limits';
 import { decodeText } from '../../../files/decode';
 import { FileError } from '../../../files/file-error';
 import { checkSettings as t } from './messages/check-settings';
 
-/** The text is read on the page's thread, which a whole log would block. */
-const TEXT_MB_MAX = 4;
-const TEXT_BYTES_MAX = TEXT_MB_MAX * 1024 * 1024;
+const MEBIBYTES_MAX = SETTINGS_LIMITS.pageBytes / 2 ** 20;
 
 /** All that is kept of a file or a pasted text. */
 export interface SettingsSource {
@@ -15,14 +14,15 @@ export interface SettingsSource {
 }
 
 export function readPasted(text: string): SettingsSource {
-  if (text.length > TEXT_BYTES_MAX) return { findings: [], error: t().textTooLong(TEXT_MB_MAX) };
+  if (text.length > SETTINGS_LIMITS.pageBytes)
+    return { findings: [], error: t().textTooLong(MEBIBYTES_MAX) };
   return { findings: findSettings(text), error: null };
 }
 
 export async function readSettingsFile(file: File): Promise<SettingsSource> {
   const { name } = file;
-  if (file.size > TEXT_BYTES_MAX)
-    return { findings: [], error: t().fileTooLarge(name, TEXT_MB_MAX) };
+  if (file.size > SETTINGS_LIMITS.pageBytes)
+    return { findings: [], error: t().fileTooLarge(name, MEBIBYTES_MAX) };
   try {
     const text = decodeText(new Uint8Array(await file.arrayBuffer()));
     return { findings: findSettings(text, name), error: null };

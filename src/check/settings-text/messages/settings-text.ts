@@ -22,8 +22,8 @@ export const settingsText = messages('settings-text', {
     `${key} is ${other} on ${otherPlace}, and then ${used} on ${place}. As in Kafka, the last value counts.`,
   noReplicationFactor:
     'No replication factor was found, and Kafka’s default is 1. If your topic has more replicas, set their number.',
-  unreadable:
-    'The text is too large or too deeply nested to read. Use only the part that configures Kafka.',
+  unreadable: (lines: Value, keys: Value, units: Value, depth: Value, characters: Value) =>
+    `The text is too large or too deeply nested to read. The limits are ${lines} lines, ${keys} keys, ${units} documents or containers, ${depth} levels, and ${characters} characters of JSON or YAML with its aliases expanded. Use only the part that configures Kafka.`,
   ignored: (key: string, place: string) =>
     `The container’s image does not read the variable on ${place}, so this ${key} is not in force.`,
   unknownTopic: (name: string) => `The text has no topic named ${name}.`,

@@ -20,7 +20,8 @@ export const settingsText: Translation<typeof english> = {
     `${key} 在${otherPlace}是 ${other}，随后在${place}是 ${used}。与 Kafka 一样，以最后的值为准。`,
   noReplicationFactor:
     '没有找到副本因子，Kafka 的默认值是 1。如果你的 topic 有更多副本，请设置副本数。',
-  unreadable: '文本太大或嵌套太深，无法读取。请只使用配置 Kafka 的部分。',
+  unreadable: (lines, keys, units, depth, characters) =>
+    `文本太大或嵌套太深，无法读取。上限为 ${lines} 行、${keys} 个键、${units} 个文档或容器、${depth} 层嵌套，以及展开别名后 ${characters} 个字符的 JSON 或 YAML。请只使用配置 Kafka 的部分。`,
   ignored: (key, place) => `容器的镜像不读取${place}的变量，因此这里的 ${key} 不生效。`,
   unknownTopic: (name) => `文本中没有名为 ${name} 的 topic。`,
   unknownProducer: (name) => `文本中没有名为 ${name} 的生产者。`,

@@ -3,6 +3,8 @@ import type { Fact, Finding, Statement } from '../facts';
 import { groupBy } from '../../../core/group-by';
 import { settingsText as t } from '../messages/settings-text';
 import { placeText, statementsOn } from './value';
+import { number } from '../../../i18n/format';
+import { SETTINGS_LIMITS } from '../limits';
 
 export interface SettingsProblem {
   /** After an `error` the settings must not be used. A `warning` says what was chosen, and why. */
@@ -36,7 +38,14 @@ export function textError(message: string): SettingsProblem {
 
 /** What is wrong with the text itself. */
 export function problemsIn(findings: readonly Finding[]): SettingsProblem[] {
-  if (findings.some(({ scope }) => scope === 'unreadable')) return [textError(t().unreadable)];
+  if (findings.some(({ scope }) => scope === 'unreadable')) {
+    const { lines, keys, units, depth, expandedCharacters: expanded } = SETTINGS_LIMITS;
+    return [
+      textError(
+        t().unreadable(number(lines), number(keys), number(units), depth, number(expanded)),
+      ),
+    ];
+  }
   const saysSomething = ({ scope, statements, isFile }: Finding) =>
     statements.length > 0 || scope === 'producer' || (scope === 'node' && isFile === false);
   if (!findings.some(saysSomething)) return [textError(t().nothingFound)];

@@ -1,20 +1,17 @@
 import { parseLines, type Pair } from 'dot-properties';
 import { leadingValue } from './assignments';
-import { DEPTH_MAX, RELEVANT, SECRET_KEY, type Entry, type Line } from './entry';
+import { RELEVANT, SECRET_KEY, type Entry, type Line } from './entry';
 import { lineEntries } from './lines';
 import { jsonTree, yamlTree, type Tree } from './tree';
+import { SETTINGS_LIMITS } from '../limits';
 
-/** The YAML parser is the slowest step, so YAML beyond this many characters of a text is read line by line. */
-const YAML_MAX = 200_000;
-/** How many characters the values of a text may have once its aliases are expanded. */
-const EXPANDED_MAX = 6_000_000;
 const COST_OF_VALUE = 40;
 const COMMAND = /^(?:command|args|entrypoint)$/;
 
 /** Turns the parts of one text into entries, each with the parser that fits. Throws a RangeError at its bounds. */
 export class Documents {
-  private yamlLeft = YAML_MAX;
-  private expandedLeft = EXPANDED_MAX;
+  private yamlLeft: number = SETTINGS_LIMITS.yamlCharacters;
+  private expandedLeft: number = SETTINGS_LIMITS.expandedCharacters;
 
   entriesOf(lines: readonly Line[], path: readonly string[] = []): Entry[] {
     const text = lines.map((line) => line.text).join('\n');
@@ -39,7 +36,7 @@ export class Documents {
     lineAt: (offset: number) => number,
   ): Entry[] {
     this.expandedLeft -= COST_OF_VALUE + (typeof value === 'string' ? value.length : 0);
-    if (this.expandedLeft < 0 || path.length > DEPTH_MAX)
+    if (this.expandedLeft < 0 || path.length > SETTINGS_LIMITS.depth)
       throw new RangeError('document too large');
     const last = path.at(-1) ?? '';
     if (value instanceof Map)

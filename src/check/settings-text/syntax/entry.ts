@@ -26,8 +26,6 @@ export interface Line {
   readonly text: string;
 }
 
-export const ENTRIES_MAX = 100_000;
-export const DEPTH_MAX = 40;
 export const SECRET_KEY =
   /password|passphrase|secret|jaas|token|credential|(?:store|private).?key/i;
 /** A quick test for text that may name a setting, or what it belongs to. */

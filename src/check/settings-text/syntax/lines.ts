@@ -1,9 +1,10 @@
 // Fragments, templates, logs and source code are read line by line. Indentation shows what a line belongs to.
 
 import { assignmentsIn } from './assignments';
-import { DEPTH_MAX, ENTRIES_MAX, RELEVANT, SECRET_KEY, type Entry, type Line } from './entry';
+import { RELEVANT, SECRET_KEY, type Entry, type Line } from './entry';
 import { phrasesIn } from './phrases';
 import { Targets } from './targets';
+import { SETTINGS_LIMITS } from '../limits';
 
 const COMMENT = /^\s*(?:[#!;]|\/\/)/;
 const FIRST_KEY = /^[\s"'-]*(?:export )?(\w[\w.-]{0,200})["']?\s*[=:]/;
@@ -70,7 +71,7 @@ export function lineEntries(lines: readonly Line[], outer: readonly string[] = [
   const entries: Entry[] = [];
   let secretIndent = Infinity;
   for (const [index, { number: line, text: whole }] of statementsOf(lines).entries()) {
-    if (entries.length > ENTRIES_MAX) throw new RangeError('too many keys');
+    if (entries.length > SETTINGS_LIMITS.keys) throw new RangeError('too many keys');
     const indent = whole.search(/\S/);
     if (indent < 0 || indent > secretIndent) continue;
     secretIndent = Infinity;
@@ -154,6 +155,7 @@ class Blocks {
   }
 
   private push(indent: number, keys: readonly string[]): void {
-    if (this.path.length < DEPTH_MAX) this.open.push({ indent, path: [...this.path, ...keys] });
+    if (this.path.length < SETTINGS_LIMITS.depth)
+      this.open.push({ indent, path: [...this.path, ...keys] });
   }
 }

@@ -1,5 +1,6 @@
 import { Boundary } from './boundaries';
 import type { Line } from './entry';
+import { SETTINGS_LIMITS } from '../limits';
 
 /** One file, document or command's output within a pasted text. */
 export interface Part {
@@ -28,15 +29,14 @@ const START =
   /^\$ |^(?:sudo )?(?:docker|podman) run |\b[A-Z]\w{1,40}Config values:|^ {0,40}\{[{%][-~ ]*el(?:se|if)\b/;
 /** A line of `kafka-topics --describe`. The first one ends the document above it. */
 const DESCRIBED = /^\s{0,16}Topic: ?\S{1,250}\s{1,250}(?:TopicId|Partition)/;
-const LINES_MAX = 100_000;
 
 /** Splits a text into its parts, and removes what terminals, mail and chat add to each line. */
 export function partsOf(text: string, file: string | null): Part[] {
   const parts: Part[] = [];
   const open = new Map<string | undefined, { part: Part; boundary: Boundary }>();
   const isDiff = /^@@ -\d/m.test(text);
-  const rawLines = plain(text).split(/\r\n?|\n/, LINES_MAX + 1);
-  if (rawLines.length > LINES_MAX) throw new RangeError('too many lines');
+  const rawLines = plain(text).split(/\r\n?|\n/, SETTINGS_LIMITS.lines + 1);
+  if (rawLines.length > SETTINGS_LIMITS.lines) throw new RangeError('too many lines');
   for (const [index, raw] of rawLines.entries()) {
     const unquoted = raw.replace(QUOTE, '').trimEnd();
     if (isDiff && unquoted.startsWith('-')) continue;

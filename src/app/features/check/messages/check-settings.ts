@@ -49,10 +49,10 @@ export const checkSettings = messages('check-settings', {
   chooseFiles: 'Choose files…',
   removeFile: (name: Value) => `Remove ${name}`,
   checkButton: 'Check these settings',
-  textTooLong: (megabytes: Value) =>
-    `The text is longer than ${megabytes} MB. Paste only the part that has the settings.`,
-  fileTooLarge: (name: Value, megabytes: Value) =>
-    `“${name}” is larger than ${megabytes} MB. Remove it, and paste only the part that has the settings.`,
+  textTooLong: (mebibytes: Value) =>
+    `The text is longer than ${mebibytes} MiB. Paste only the part that has the settings.`,
+  fileTooLarge: (name: Value, mebibytes: Value) =>
+    `“${name}” is larger than ${mebibytes} MiB. Remove it, and paste only the part that has the settings.`,
   fileUnreadable: (name: Value) =>
     `“${name}” could not be read. If it is a folder, remove it and choose the files inside.`,
 });

@@ -45,8 +45,8 @@ export const checkSettings: Translation<typeof english> = {
   chooseFiles: '选择文件…',
   removeFile: (name) => `移除 ${name}`,
   checkButton: '检查这些配置',
-  textTooLong: (megabytes) => `文本超过了 ${megabytes} MB。请只粘贴包含配置的部分。`,
-  fileTooLarge: (name, megabytes) =>
-    `“${name}”超过了 ${megabytes} MB。请移除它，只粘贴包含配置的部分。`,
+  textTooLong: (mebibytes) => `文本超过了 ${mebibytes} MiB。请只粘贴包含配置的部分。`,
+  fileTooLarge: (name, mebibytes) =>
+    `“${name}”超过了 ${mebibytes} MiB。请移除它，只粘贴包含配置的部分。`,
   fileUnreadable: (name) => `无法读取“${name}”。如果它是文件夹，请移除它并选择其中的文件。`,
 };

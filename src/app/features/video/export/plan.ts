@@ -10,8 +10,8 @@ import { estimatedBytes } from '../layout/size';
 import type { ExportChoices } from './export-choices';
 
 /** The longest video and the longest GIF, in ms: both are made in memory. */
-const VIDEO_MS_MAX = 30 * 60_000;
-const GIF_MS_MAX = 60_000;
+export const VIDEO_MS_MAX = 30 * 60_000;
+export const GIF_MS_MAX = 60_000;
 
 /** How long the frame before a single step is shown, in ms at pace 1. */
 const BEFORE_MS = 1_500;

@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest';
+import { SETTINGS_LIMITS } from '../../../check/settings-text/limits';
+import { readPasted, readSettingsFile } from './settings-files';
+
+test.each([
+  ['a pasted text', readPasted],
+  ['a file', (text) => readSettingsFile(new File([text], 'server.properties'))],
+])('%s is read up to the limit of the page', async (_, read) => {
+  const text = 'min.insync.replicas=2\n# '.padEnd(SETTINGS_LIMITS.pageBytes, 'a');
+  expect(await read(text)).toMatchObject({
+    error: null,
+    findings: (await read(text.slice(0, 30))).findings,
+  });
+  expect((await read(`${text}a`)).error).toContain('4 MiB');
+});
