@@ -24,7 +24,8 @@ export async function importTypeScript(entry) {
         target: 'node20',
         sourcemap: 'inline',
         copyPublicDir: false,
-        rolldownOptions: { output: { entryFileNames: name } },
+        // One file, because the folder is gone by the time of a dynamic import.
+        rolldownOptions: { output: { entryFileNames: name, codeSplitting: false } },
       },
     });
     return await import(pathToFileURL(resolve(outDir, name)).href);

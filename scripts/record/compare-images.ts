@@ -2,6 +2,8 @@
  * Compares two screenshots. Font hinting makes a stem sharper or shifts it by a pixel, so both images are blurred a
  * little, and a pixel may take any colour that the other image has within one pixel of it. A mark that has moved by
  * three pixels, has disappeared or has changed its colour lies outside that range.
+ *
+ * It can miss a change between two similar digits, so the scenarios' golden texts check the numbers.
  */
 
 /** Opaque pixels, four bytes each (RGBA), row by row. */

@@ -67,7 +67,14 @@ export interface Subcommand {
   run(args: readonly string[], context: Context): Promise<number>;
 }
 
-export const EXIT = { ok: 0, failed: 1, badInput: 2 } as const;
+export const EXIT = {
+  /** Success. */
+  ok: 0,
+  /** The verdict is negative or unknown, as each command's help says, or a port or a recording failed. */
+  failed: 1,
+  /** The arguments are wrong, or the input cannot be read. */
+  badInput: 2,
+} as const;
 
 /** An error that is printed as its message alone. */
 export class CliError extends Error {

@@ -1,9 +1,12 @@
 /** A step of a scenario in a playlist. With an empty note, the speaker gets the step's caption. */
 export interface PlaylistStep {
+  /** The model, as in a URL. */
   readonly modelId: string;
+  /** The id of a scenario, or of a lesson in the file's `lessons`, which lists lesson files. */
   readonly scenarioId: string;
   /** The step's label. */
   readonly beat: string;
+  /** An optional speaker note. */
   readonly note: string;
 }
 
@@ -11,10 +14,13 @@ export const SLIDE_KINDS = ['title', 'section', 'summary'] as const;
 
 /** A slide of plain text, which takes the place of the stage. */
 export interface PlaylistSlide {
+  /** `title`, `section` or `summary`. */
   readonly slide: (typeof SLIDE_KINDS)[number];
+  /** A playlist with a blank heading opens, but cannot be presented. */
   readonly heading: string;
   /** The lines under the heading. A summary lists them as points. */
   readonly text: string;
+  /** An optional speaker note, by default the slide's text. */
   readonly note: string;
 }
 
@@ -22,7 +28,9 @@ export type PlaylistItem = PlaylistStep | PlaylistSlide;
 
 /** Steps and slides in the order of a talk. */
 export interface Playlist {
+  /** A file may leave it out. */
   readonly title: string;
+  /** The steps and slides below. An unknown scenario or label is kept and marked. */
   readonly items: readonly PlaylistItem[];
 }
 

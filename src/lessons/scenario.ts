@@ -57,9 +57,11 @@ export interface Scenario<Label extends string = string> {
   readonly title: string;
   /** One sentence: what one will see. */
   readonly summary: string;
+  /** What the scenario assumes of the reader. */
   readonly level?: Level;
   /** Symptoms and terms that people would search for and that its texts do not contain, such as "data loss". */
   readonly keywords?: readonly string[];
+  /** The model that runs it. A file may leave it out, as in a run file. */
   readonly modelId: string;
   /** What it is taken from: incidents, recorded runs, proposals. */
   readonly sources?: readonly Source[];
@@ -69,21 +71,24 @@ export interface Scenario<Label extends string = string> {
   readonly withholds?: readonly WithheldTopic[];
   /** The situations that it demonstrates. */
   readonly covers?: readonly Situation[];
+  /** The configuration of the cluster. In a file, it has the defaults of a run file. */
   readonly config: ClusterConfig;
-  /**
-   * Beat that the first visit, an exercise and an address without a place show; it has a past to go back to and a future
-   * to predict. From the list a scenario opens at its start, and a lesson of the course always does.
-   */
+  /** The label of the step that a URL without a position shows. From the library, a scenario opens at its start. */
   readonly opensAt: NoInfer<Label>;
-  /** The beat of the opening itself. */
+  /** The caption of the first frame. */
   readonly start: LessonStep<Label>;
+  /** The commands, each with its caption and its question. */
   readonly steps: readonly ScenarioStep<Label>[];
   /** Captions and questions whose command was removed in the editor. They are kept, but not played. */
   readonly unplaced?: readonly Omit<ScenarioStep, 'command'>[];
-  /** Only the lessons of the course have one. */
+  /** The takeaway and the challenge that follow the last step. */
   readonly conclusion?: Conclusion<NoInfer<Label>>;
+  /** What must be true after a step. `after` is the label of that step. */
   readonly checks: readonly Check<NoInfer<Label>>[];
-  /** Invariants that this scenario breaks on purpose, and the beat at which each first breaks. No other may. */
+  /**
+   * The invariants that it violates on purpose, each with the label of the step that first does. No other may be
+   * violated.
+   */
   readonly breaks: readonly ExpectedBreak<NoInfer<Label>>[];
 }
 
@@ -111,11 +116,15 @@ interface Challenge<Label extends string = string> {
   readonly avoid?: readonly PartitionCount[];
 }
 
-/** What can be counted over all partitions. An imbalanced one is not led by its preferred leader. */
+/** What can be counted over all partitions, as the controller has registered them. */
 export const PARTITION_COUNTS = [
+  /** Partitions whose ISR lacks a replica that is not being added, with or without a leader. */
   'underReplicatedPartitions',
+  /** Partitions with a leader and an ISR below min.insync.replicas. */
   'underMinIsrPartitions',
+  /** Partitions without a leader. */
   'offlinePartitions',
+  /** Partitions that are not led by their preferred leader, including offline ones. */
   'imbalancedPartitions',
 ] as const;
 
@@ -131,6 +140,7 @@ interface InPartition {
  * itself does not count. Without a partition, those two accept any, and the others mean the first.
  */
 export type Milestone =
+  /** `expect` holds. */
   | { readonly of: 'state'; readonly expect: Expectation<never> }
   /** The broker has completed a controlled shutdown. */
   | { readonly of: 'shutDown'; readonly broker: BrokerId }
@@ -145,6 +155,7 @@ type PartitionMilestone =
   | { readonly of: 'outOfSync'; readonly broker: BrokerId }
   /** The controller accepts the leader's proposal to remove the broker from the ISR. */
   | { readonly of: 'removedByLeader'; readonly broker: BrokerId }
+  /** The broker is in the ISR. */
   | { readonly of: 'inSync'; readonly broker: BrokerId }
   /** A write with acks=all waits at a broker for its commit. */
   | { readonly of: 'writeWaits' }
@@ -158,11 +169,11 @@ type PartitionMilestone =
  * code, where a plain `step` is one command of a run with its frames.
  */
 export interface LessonStep<Label extends string = string> {
-  /** Identifies the step in URLs and files, so it never changes. */
+  /** Identifies the step in URLs and files, so it never changes. It is unique, and is not only digits. */
   readonly label: Label;
-  /** What people read in the list of steps and on the timeline: at most 28 characters. */
+  /** What people read in the list of steps and on the timeline. The built-in ones have at most 28 characters. */
   readonly name?: string;
-  /** The caption: a headline sentence of at most 16 words, then at most 30 words of explanation. */
+  /** The caption. The built-in ones have a headline of at most 16 words, then at most 30 words of explanation. */
   readonly text: string;
   /** What its picture is about. Absent: that follows from its events. */
   readonly subject?: NamedSubject;
@@ -170,8 +181,11 @@ export interface LessonStep<Label extends string = string> {
 
 /** One command. A question is asked before it runs and answered by what it does. */
 interface ScenarioStep<Label extends string = string> {
+  /** A command of the model. */
   readonly command: Command;
+  /** A caption at the end of the command. */
   readonly beat?: LessonStep<Label>;
+  /** Asked before the command runs. */
   readonly question?: Question<NoInfer<Label>>;
 }
 
@@ -180,7 +194,9 @@ export interface Question<Label extends string = string> {
   readonly ask: string;
   /** The misconception it is about. */
   readonly corrects?: MisconceptionId;
+  /** The value that the model computes after the command. The choice with that `answer` is right. */
   readonly about: Probe<Label>;
+  /** `ifOnly` says what would have to be true for a wrong choice to be right. */
   readonly choices: readonly Choice[];
 }
 
@@ -199,10 +215,7 @@ export type Probe<Label extends string = string> =
   /** The name of the partition that a producer chose for the record with this value, or `none`. */
   | { readonly of: 'recordPartition'; readonly value: string };
 
-/**
- * Without a partition, it reads the state of the first and the events of all. `outcome` is the step's own answer: an
- * error name, `acknowledged`, `waiting`, or `done` (also for acks=0, which gets no answer).
- */
+/** Without `partition`, such as `orders-0`, a question reads the state of the first partition and the events of all. */
 type PartitionProbe<Label extends string> =
   | { readonly of: 'isr' }
   | { readonly of: 'highWatermark' }
@@ -213,22 +226,23 @@ type PartitionProbe<Label extends string> =
   | { readonly of: 'partitionEpoch' }
   | { readonly of: 'elr' }
   | { readonly of: 'logEndOffset'; readonly broker: BrokerId }
+  /** How the step's own command ended: an error name, `acknowledged`, `waiting`, or `done` (also for acks=0). */
   | { readonly of: 'outcome' }
-  /** How the produce request that this beat sent stands after the step: its error, else its promise's status. */
+  /** The error or else the status of the produce request that the step `sentAt` sent. */
   | { readonly of: 'request'; readonly sentAt: Label }
-  /** What a client, whose request this beat sent, was told during the step: see `answerOf`. */
+  /** The response that a client got during this step, to the request that the step `sentAt` sent. */
   | { readonly of: 'answer'; readonly sentAt: Label }
   /** Like `answer`, for the newest produce request. */
   | { readonly of: 'produceResponse' }
   /** The first error in the step's responses of this kind between nodes, or `none`. */
   | { readonly of: 'error'; readonly in: 'AlterPartitionAnswered' | 'FetchAnswered' }
-  /** What the first reply says that is on its way to a producer after the step, in the words of `answer`. */
+  /** The first response that is in flight to a producer after the step, named as for `answer`. */
   | { readonly of: 'reply' }
-  /** First offset that the batch of this beat's request got; `none` where nothing was appended. */
+  /** The first offset of the batch that the step `sentAt` sent, or `none` if nothing was appended. */
   | { readonly of: 'offset'; readonly sentAt: Label }
   /** The whole log of a broker, as values. */
   | { readonly of: 'values'; readonly broker: BrokerId }
-  /** What the application's callback got for the record with this value: see `callbackOf`. */
+  /** What the callback got for one of a producer's newest records: `acknowledged`, `pending` or a Java exception. */
   | { readonly of: 'callback'; readonly value: string }
   /** The offset in that callback; `none` without an acknowledgement. */
   | { readonly of: 'callbackOffset'; readonly value: string }
@@ -255,7 +269,7 @@ interface Check<Label extends string = string> {
 /** How a produce request of an earlier step stands. */
 export type RequestStatus = ProduceStatus | ErrorCode;
 
-/** Facts of one frame. In a run with several partitions, the state in the inherited fields is that of the first. */
+/** What must be true in one frame. With several partitions, a field outside `partitions` concerns the first. */
 export interface Expectation<Label extends string = string> extends PartitionExpectation<Label> {
   /** By the partition's name. */
   readonly partitions?: Readonly<Record<string, PartitionExpectation<Label>>>;
@@ -273,20 +287,24 @@ interface PartitionExpectation<Label extends string> {
   readonly logEndOffset?: Readonly<Record<BrokerId, Offset>>;
   /** Whole logs as values. */
   readonly values?: Readonly<Record<BrokerId, readonly RecordValue[]>>;
-  /** How the beat's own command ended: an error name, `acknowledged`, `waiting` or `done`. */
+  /** How the step's own command ended: an error name, `acknowledged`, `waiting` or `done`. */
   readonly outcome?: ErrorCode | 'acknowledged' | 'waiting' | 'done';
-  /** Values that reads and polls returned during the beat. */
+  /** Values that reads and polls returned during the step. */
   readonly readValues?: readonly RecordValue[];
-  /** How many promises have these statuses. */
+  /** How many produce requests have each status. */
   readonly promises?: Partial<Readonly<Record<ProduceStatus, number>>>;
-  /** How requests stand, by the beat that sent them. */
+  /** The status of each request, by the label of the step that sent it. */
   readonly requests?: Partial<Readonly<Record<Label, RequestStatus>>>;
-  /** First offsets of the batches that requests sent, by beat; null: nothing was appended. */
+  /** The first offset of each batch, by the label of the step that sent it; null: nothing was appended. */
   readonly offsets?: Partial<Readonly<Record<Label, Offset | null>>>;
-  /** What clients were told during the beat, by the beat that sent the request. */
+  /** The responses that clients got during the step, by the label of the step that sent the request. */
   readonly answers?: Partial<Readonly<Record<Label, ProbeValue>>>;
-  /** What the application's callbacks got, by record value: see `callbackOf`. */
+  /**
+   * What the callbacks got, by the value of one of a producer's newest records: `acknowledged`, `pending` or a Java
+   * exception.
+   */
   readonly callbacks?: Readonly<Record<string, string>>;
+  /** Counts of the scoreboard. */
   readonly scoreboard?: Partial<Readonly<Record<ScoreCount, number>>>;
   /** The next offset that each consumer reads, by its name; null: it has no position. */
   readonly positions?: Readonly<Record<string, Offset | null>>;
@@ -303,7 +321,7 @@ interface PartitionExpectation<Label extends string> {
   readonly lastKnownLeader?: BrokerId | null;
   /** The controller's leader recovery state. */
   readonly recovering?: boolean;
-  /** The larger ISR that the leader counts with; null: there is no other than the committed one. */
+  /** The leader's maximal ISR; null if it is the committed one. */
   readonly maximalIsr?: readonly BrokerId[] | null;
   /** What each replica itself knows of the high watermark. */
   readonly highWatermarks?: Readonly<Record<BrokerId, Offset>>;

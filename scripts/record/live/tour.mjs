@@ -63,7 +63,7 @@ export class Tour {
     });
   }
 
-  /** Shows a caption and stays for as long as it takes to read; it stands until the next one. */
+  /** Shows a caption of at most 170 characters and waits long enough to read it. It stays until the next one. */
   say(text) {
     return this.take(`say “${text}”`, { kind: 'caption', text }, async () => {
       checkCaption('the caption', text);
@@ -72,7 +72,7 @@ export class Tour {
     });
   }
 
-  /** Stays for so many seconds. */
+  /** Waits for so many seconds. The page's clock advances only between video frames, so use this to let it play. */
   pause(seconds) {
     return this.take(`pause ${seconds} s`, null, () => this.stand(seconds * 1_000));
   }
@@ -142,7 +142,7 @@ export class Tour {
     });
   }
 
-  /** Points at a list of choices and takes the one with this label. The browser's own list is not filmed. */
+  /** Chooses the option with this label. The browser's own drop-down list is not recorded. */
   select(place, label, name) {
     const log = actOf(`Choose “${label}” as ${name}`, name);
     return this.take(`select “${label}” in ${nameOf(place)}`, log, async () => {
@@ -153,7 +153,7 @@ export class Tour {
     });
   }
 
-  /** Stays until something is shown, for at most so many seconds of the film. */
+  /** Waits until an element is visible, and fails after so many seconds of the video. */
   until(locator, seconds = 60) {
     return this.take(`until ${nameOf(locator)}`, null, async () => {
       const last = this.reel.frames + this.reel.framesIn(seconds * 1_000);
@@ -164,7 +164,7 @@ export class Tour {
     });
   }
 
-  /** Takes the picture that stands now as the film's poster; else it is the last one. */
+  /** Uses the current frame as the poster, instead of the last one. */
   keepPoster() {
     return this.take('keep the poster', null, async () => {
       this.poster = await this.reel.screen.picture();

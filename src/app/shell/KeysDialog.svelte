@@ -1,5 +1,6 @@
 <script lang="ts">
   import { shellDialogs as t } from './messages/shell-dialogs';
+  import { keyTable } from './key-table';
   import { common } from '../ui/messages/common';
   import { contentPages } from '../ui/routes/content-pages';
   import Dialog from '../ui/Dialog.svelte';
@@ -15,41 +16,11 @@
     /** Begins the tour of the page; null where there is nothing to tour. */
     ontour: (() => void) | null;
   } = $props();
-  const KEYS = $derived([
-    ['← →', t().stepFrame],
-    ['Shift ← →, PageUp PageDown, .', t().stepLesson],
-    ['Home End', t().jumpToEnd],
-    [t().spaceKey, t().playOrPause],
-    [t().speedKeys, t().setSpeed],
-    ['r', t().advanceSecond],
-    ['e', t().advanceToEvent],
-    ['u', t().advanceUntil],
-    ['Ctrl+Z', t().undo],
-    ['Ctrl+Shift+Z', t().redo],
-    ['b', t().branch],
-    ['w', t().openWhy],
-    ['n', t().openNotes],
-    ['s', t().toggleView],
-    ['/', t().runCommand],
-    ['i', t().savePicture],
-    ['v', t().exportVideo],
-    ['p', t().present],
-    ['← → PageUp PageDown, .', t().presentingStep],
-    ['b', t().presentingBlack],
-    [t().zoomKeys, t().presentingZoom],
-    ['l', t().presentingLaser],
-    ['o', t().presentingWindow],
-    ['n', t().presentingNotes],
-    ['f', t().presentingFullScreen],
-    ['c', t().compareVersions],
-    ['?', t().showShortcuts],
-    ['Esc', t().escape],
-  ] as const);
 </script>
 
 <Dialog title={modelId === null ? t().title : t().titleWithLegend} {onclose}>
   <dl>
-    {#each KEYS as [keys, what] (what)}
+    {#each keyTable() as [keys, what] (what)}
       <dt>
         {#each keys.split(/(, | to )/) as part, index (index)}
           {#if part === ', ' || part === ' to '}{part === ', ' ? part : t().rangeSeparator}{:else}

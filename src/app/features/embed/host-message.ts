@@ -4,7 +4,7 @@ import { validate } from '../../../input/validate';
 import { EMBED_VERSION, LABEL_MAX } from './limits';
 import { messageReason } from './error-reasons';
 
-/** What is wrong with an address or a message: the field and the reason. */
+/** What is wrong with a URL or a message: the `field` and the `reason`, which a message always gives in English. */
 export interface Problem {
   readonly field: string;
   readonly reason: string;
@@ -22,8 +22,9 @@ interface EmbedBeat {
   readonly frame: number;
 }
 
-/** What the embedded page tells its host. Frames count from 0, `frames` is how many there are; times in ms. */
+/** Every message also has `isrscope: 1`, the version. Frames count from 0, and texts are in the iframe's language. */
 export type EmbedMessage =
+  /** A scenario is open, and the iframe accepts messages. `frames` is the number of frames. */
   | {
       readonly type: 'ready';
       readonly model: string;
@@ -32,23 +33,37 @@ export type EmbedMessage =
       readonly frames: number;
       readonly beats: readonly EmbedBeat[];
     }
+  /** Sent after `ready`, and whenever the frame changes. `timeMs` is the model's clock, which does not start at 0 in Kafka. */
   | {
       readonly type: 'frame';
       readonly frame: number;
       readonly timeMs: number;
       readonly sentence: string;
     }
+  /** Sent after the first `frame`, and whenever the last step reached changes. `text` is its narration. */
   | ({ readonly type: 'beat'; readonly text: string | null } & EmbedBeat)
+  /** The URL is invalid (sent before `ready`), or a message is. */
   | ({ readonly type: 'error' } & Problem);
 
 const isrscope = v.literal(EMBED_VERSION);
 
+/**
+ * A message needs `isrscope: 1`, and is ignored without that field. One with an unknown type or an extra field gets an
+ * `error` and changes nothing. So does any message between a change of the `#` and the next `ready` or `error`.
+ */
 const hostMessage = v.variant('type', [
-  v.strictObject({ isrscope, type: v.picklist(['play', 'pause']) }),
   v.strictObject({
     isrscope,
+    /** `play` plays, from the start if it is at the end. `pause` also cancels a `play` that has not started yet. */
+    type: v.picklist(['play', 'pause']),
+  }),
+  v.strictObject({
+    isrscope,
+    /** `seek` moves the playhead, and takes one of the next two fields. */
     type: v.literal('seek'),
+    /** A frame, from 0 to `frames` - 1. */
     frame: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(0))),
+    /** The label of a step. */
     beat: v.exactOptional(v.pipe(v.string(), v.minLength(1), v.maxLength(LABEL_MAX))),
   }),
 ]);

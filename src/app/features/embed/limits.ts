@@ -1,4 +1,4 @@
-/** The version of the messages between an embedded page and the page around it (docs/formats.md). */
+/** The version of the messages between an embedded page and the page around it (docs/reference/embed.md). */
 export const EMBED_VERSION = 1;
 
 /** The maximum length of a step label. */

@@ -12,7 +12,16 @@ import {
 import type { Theme } from '../../ui/theme.svelte';
 
 /** What of the page an embedded page can show, in the order in which it stands. */
-export const PARTS = ['stage', 'sentence', 'timeline', 'panel'] as const;
+export const PARTS = [
+  /** The cluster at the Basic level, with the internals that the scenario is about. */
+  'stage',
+  /** The caption: a step's headline and explanation, or else an event. With `panel`, it has only the headline. */
+  'sentence',
+  /** Without it, the last line has the play button and the clock. */
+  'timeline',
+  /** The Why panel, which is beside the stage from a width of 1024 px. Questions are asked only when it is shown. */
+  'panel',
+] as const;
 export type Part = (typeof PARTS)[number];
 
 /** The parts that are shown when none are chosen. */
@@ -24,7 +33,26 @@ export const VIEWS = ['stage', 'space-time'] as const;
 const SWITCH = ['0', '1'] as const;
 const FRAME = /^\d{1,9}$/;
 const KNOWN: readonly string[] = [
-  ...['embed', 'parts', 'theme', 'lang', 'frame', 'beat', 'view', 'autoplay', 'origin', 'store'],
+  /** `1` shows the scenario or share link after the `#` without the rest of the page. */
+  'embed',
+  /** The parts to show, separated by commas. By default, they are the first three. */
+  'parts',
+  /** `system` (the default), `light` or `dark`. */
+  'theme',
+  /** `en` or `zh`. By default, it is the browser's language. */
+  'lang',
+  /** The frame at which the first scenario starts. One that does not exist opens the start. */
+  'frame',
+  /** The same by the label of a step. Without either, the position after the `#` counts. */
+  'beat',
+  /** `stage` or `space-time`. By default, it is the view after the `#`. */
+  'view',
+  /** `1` plays on opening, unless the reader prefers reduced motion. */
+  'autoplay',
+  /** The host page's origin, such as `https://school.example`. Without it, no messages are exchanged. */
+  'origin',
+  /** `1` saves position and progress in the browser, and follows the reader's choice of Basic or Internals. */
+  'store',
 ];
 
 /** A scenario and a position in it: a frame, a step label, or null for its default position. */

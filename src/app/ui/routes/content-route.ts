@@ -7,20 +7,45 @@ import { CONTENT_PAGE } from '../../../input/content-page';
 export interface ContentRoute {
   readonly page:
     | 'home'
+    /** `#/library`, `#/library?q=data+loss`: The library, optionally with a search. */
     | 'library'
+    /** `#/chapter`: MiniKafka's experiment, exercises and scenarios. */
     | 'chapter'
+    /** `#/recap`, `#/recap/2`: The recap of a part of the course. */
     | 'recap'
+    /** `#/check`, `#/check?replicas=3&acks=1`: Check a config, with settings named as the options of `isrscope check`. */
     | 'check'
+    /**
+     * `#/logs`, `#/logs/example`, `#/logs/cluster-example`, `#/logs/z.CODE`: Read your logs, its examples, and a
+     * shared incident.
+     */
     | 'logs'
+    /** `#/kips`, `#/kips/lost-record/35`: What each KIP changed, or one of its comparisons at a position. */
     | 'kips'
+    /** `#/versus`, `#/versus/promotion`: Where MiniKafka and Kafka differ. */
     | 'versus'
+    /**
+     * `#/compare/RUN~OTHER`, `#/compare/slow-follower~generation=2.7~minInsyncReplicas=1`: Two runs by id or share
+     * code, or a run beside other settings. `producer.acks=1` changes every simulated producer, and `acks=1` every
+     * produce command.
+     */
     | 'compare'
+    /** `#/questions`: Common questions about the ISR. */
     | 'questions'
+    /** `#/fidelity`, `#/fidelity/left-out`: How accurate the models are. */
     | 'fidelity'
+    /** `#/glossary`, `#/glossary/isr`: The glossary. */
     | 'glossary'
+    /** `#/transcript`: The open run as text. */
     | 'transcript'
+    /** `#/handout/talk-15`: The handout of a talk or a playlist. */
     | 'handout'
+    /**
+     * `#/playlists`, `#/playlists/talk-15`, `#/playlists/z.CODE`: Talks and playlists, one of them, and a shared
+     * playlist.
+     */
     | 'playlists'
+    /** `#/rules`, `#/rules/SH-3`: The rules of both models. */
     | 'rules';
   readonly id: string | null;
   readonly at: number | null;

@@ -10,18 +10,22 @@ export type View = 'stage' | 'space-time';
 
 /** How a run is shown, and which of several partitions is open. */
 export interface Display {
+  /** `#/kafka/slow-follower/38?view=space-time`: The space-time view. */
   readonly view: View;
+  /** `#/kafka/topic-across-brokers/0?partition=orders-2`: One of several partitions. After `view`, write `&partition=`. */
   readonly partition: string | null;
 }
 
-/**
- * What a URL hash names. `#/minikafka/shrink-recover-fence/5` is frame 5 of a scenario, and `#/run/ID/5` is a
- * run stored in this browser. The last part is optional, and for a scenario it may be a step's label. `#/kips`
- * and the like are content pages. An alias or a share code can take the place of a scenario's id.
- */
+/** What a URL hash names. */
 export type Route =
+  /** `#/`: The home page. */
   | { readonly kind: 'none' }
+  /** `#/sandbox`, `#/sandbox/cluster`: A running Kafka cluster, with one partition or with six. */
   | { readonly kind: 'sandbox'; readonly isCluster?: true }
+  /**
+   * `#/kafka/slow-follower`, `#/kafka/slow-follower/38`, `#/kafka/slow-follower/before`: A scenario by model and id,
+   * optionally at a frame (from 0) or a step's label. An alias or a share code can take the place of the id.
+   */
   | {
       readonly kind: 'scenario';
       readonly modelId: string;
@@ -34,6 +38,7 @@ export type Route =
       /** A position that is not a number. The page opens without it. */
       readonly invalidPosition?: string;
     }
+  /** `#/run/ID/5`: A run that is stored in this browser, optionally at a frame. */
   | { readonly kind: 'run'; readonly runId: string; readonly frame: number | null }
   | { readonly kind: 'wrong'; readonly field: string; readonly reason: string };
 

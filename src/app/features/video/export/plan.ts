@@ -9,8 +9,9 @@ import type { VideoScript, Shot } from '../layout/script';
 import { estimatedBytes } from '../layout/size';
 import type { ExportChoices } from './export-choices';
 
-/** The longest video and the longest GIF, in ms: both are made in memory. */
+/** Length of a video that the page exports, in ms. It is encoded in memory. */
 export const VIDEO_MS_MAX = 30 * 60_000;
+/** Length of such a GIF, in ms. */
 export const GIF_MS_MAX = 60_000;
 
 /** How long the frame before a single step is shown, in ms at pace 1. */

@@ -1,0 +1,79 @@
+import { readdirSync } from 'node:fs';
+import ts from 'typescript';
+import { MODELS } from '../../src/models';
+import { typeOf, type CommandDefinition } from '../../src/models/common/command-definition';
+import { code, meanings, page } from './markdown';
+import { fieldName, valuesOf, type Schema } from './schema';
+import {
+  commentAbove,
+  declaration,
+  declarationsIn,
+  membersOf,
+  outermost,
+  sourceOf,
+  type Definition,
+} from './source';
+
+const TARGET = 'src/models/common/target.ts';
+const CLIENTS = 'src/models/kafka/client-schemas.ts';
+
+export function commandsPage(): string {
+  const targets = declarationsIn(TARGET)
+    .filter(({ name }) => /Entr(y|ies)$/.test(name))
+    .flatMap(membersOf);
+  return page('Commands', [
+    'These are the commands of a [run file or a lesson file](files.md). Each is an object with a `type` and the fields ' +
+      'below, where `?` marks an optional field.',
+    '## Naming a partition',
+    meanings('Field', targets),
+    ...MODELS.toSorted((one, other) => one.name.localeCompare(other.name)).flatMap(
+      ({ id, name, commandGroups }) => {
+        const calls = callsIn(id);
+        return commandGroups.flatMap((group) => [
+          `## ${[name, group.title()].filter(Boolean).join(': ')}`,
+          ...group.commands.flatMap((command) => commandBlocks(command, calls)),
+        ]);
+      },
+    ),
+  ]);
+}
+
+/** The calls that define a model's commands: `defineCommand`, or a function that takes the command's type. */
+function callsIn(modelId: string): readonly ts.CallExpression[] {
+  const folder = `src/models/${modelId}`;
+  const own = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => /^commands([\\/][\w-]+)?\.ts$/.test(name))
+    .map((name) => `${folder}/${name}`);
+  return [...own, 'src/models/common/commands.ts']
+    .flatMap((path) => outermost(sourceOf(path), ts.isCallExpression))
+    .filter(({ expression }) => expression.getText().endsWith('Command'));
+}
+
+function commandBlocks(
+  command: CommandDefinition,
+  calls: readonly ts.CallExpression[],
+): readonly string[] {
+  const type = typeOf(command);
+  const call = calls.find((each) =>
+    new RegExp(`(literal|Command)\\('${type}'\\)`).test(each.getText()),
+  );
+  if (call === undefined) throw new Error(`The definition of the command ${type} was not found.`);
+  const schema = membersOf({ node: call }).find(({ name }) => name === 'schema');
+  const comment = schema?.comment ?? commentAbove(call);
+  if (comment === '')
+    throw new Error(`Add a comment that says what ${type} does above its schema.`);
+  const definitions = [...(schema ? membersOf(schema) : []), ...clientFields(call)];
+  const fields = Object.entries<Schema>(command.schema.entries)
+    .filter(([name]) => name !== 'type')
+    .map(([name, field]) => {
+      const meaning = definitions.find((each) => each.name === name)?.comment ?? '';
+      return `- ${fieldName(name, field)}: ${valuesOf(field)}. ${meaning}`.trimEnd();
+    });
+  return [`### ${code(type)}`, comment, fields.join('\n')];
+}
+
+/** The fields that a command shares with the clients of a configuration. */
+function clientFields(call: ts.CallExpression): readonly Definition[] {
+  const name = /\.\.\.((?:producer|consumer)Entries)/.exec(call.getText())?.[1];
+  return name === undefined ? [] : membersOf(declaration(CLIENTS, name));
+}

@@ -1,0 +1,84 @@
+import { MODELS } from '../../src/models';
+import { commonConfigEntries } from '../../src/models/common/config';
+import {
+  CONSUMER_DEFAULTS,
+  PRODUCER_DEFAULTS,
+} from '../../src/models/kafka/commands/client-settings';
+import { configSchema } from '../../src/models/kafka/config-schema';
+import { settingsOf } from '../../src/models/kafka/defaults';
+import { kafkaDefinition } from '../../src/models/kafka/definition';
+import { topicSetup } from '../../src/models/kafka/topics/topic-setup';
+import { GENERATION_NAMES, GENERATIONS } from '../../src/models/kafka/versions';
+import { code, page, table } from './markdown';
+import { fieldTable, json, schemaAt, valuesOf } from './schema';
+import { declaration, declarationsIn, membersOf, named } from './source';
+
+const SCHEMA = 'src/models/kafka/config-schema.ts';
+
+export function configurationPage(): string {
+  const topicFields = declarationsIn('src/models/kafka/topics/topic-setup.ts').flatMap(membersOf);
+  const topic = {
+    ...topicSetup.getter({}).entries,
+    ...topicSetup.getter({ replicas: [] }).entries,
+  };
+  return page('Configuration', [
+    'These are the fields of `config` in a [run file or a lesson file](files.md). Times are in milliseconds. ' +
+      '[Links and files](../formats.md#files) has the shorthands that a file may use.',
+    '## Both models',
+    commonTable(),
+    '## `kafka`',
+    fieldTable(
+      schemaAt(configSchema, 'kafka'),
+      membersOf(declaration(SCHEMA, 'settings')),
+      settingsOf(kafkaDefinition.defaultConfig),
+    ),
+    '## `kafka.topics`',
+    fieldTable({ type: 'object', entries: topic }, topicFields, {}),
+    '## `kafka.behaviour`',
+    '`kafka.version` sets these switches as in one of the columns.',
+    switchTable(),
+    '## `clients`',
+    '`producers` and `consumers` list the clients that a run starts with. They take the fields of ' +
+      '[`configureProducer`](commands.md#configureproducer) and [`configureConsumer`](commands.md#configureconsumer), ' +
+      'whose `config` takes these settings.',
+    clientTable(),
+  ]);
+}
+
+function commonTable(): string {
+  const fields = membersOf(declaration('src/models/common/config.ts', 'commonConfigEntries'));
+  return table(
+    ['Field', 'Value', ...MODELS.map(({ name }) => `Default in ${name}`), 'Meaning'],
+    Object.entries(commonConfigEntries).map(([name, schema]) => [
+      code(name),
+      valuesOf(schema),
+      ...MODELS.map(({ defaultConfig }) => json(Reflect.get(defaultConfig, name))),
+      named(fields, name).comment,
+    ]),
+  );
+}
+
+function switchTable(): string {
+  return table(
+    ['Switch', ...GENERATION_NAMES, 'Meaning'],
+    membersOf(declaration(SCHEMA, 'behaviour')).map(({ name, comment }) => [
+      code(name),
+      ...GENERATION_NAMES.map((version) => (Reflect.get(GENERATIONS[version], name) ? 'on' : '')),
+      comment,
+    ]),
+  );
+}
+
+function clientTable(): string {
+  const clients = [PRODUCER_DEFAULTS, CONSUMER_DEFAULTS].map(
+    (defaults) => new Map<string, unknown>(Object.entries(defaults)),
+  );
+  const names = new Set(clients.flatMap((defaults) => [...defaults.keys()]));
+  return table(
+    ['Setting', 'Default of a producer', 'Default of a consumer'],
+    [...names].map((name) => [
+      code(name),
+      ...clients.map((defaults) => (defaults.has(name) ? json(defaults.get(name)) : '')),
+    ]),
+  );
+}

@@ -1,0 +1,67 @@
+import ts from 'typescript';
+import { count, page, table } from './markdown';
+import { declaration, declarationsIn, membersOf, type Definition } from './source';
+
+const constants = (path: string, ...names: readonly string[]) =>
+  names.length === 0 ? declarationsIn(path) : names.map((name) => declaration(path, name));
+
+/** A file without names is listed whole. */
+const sections = (): Readonly<Record<string, readonly Definition[]>> => ({
+  'Runs and playlists': constants('src/core/limits.ts'),
+  Lessons: constants('src/lessons/lesson-limits.ts'),
+  'Files, links and videos': [
+    ...constants('src/files/json.ts', 'DEPTH_MAX'),
+    ...constants('src/files/share-code.ts', 'SHARE_CODE_MAX', 'SHARED_BYTES_MAX'),
+    ...constants('src/app/features/video/export/plan.ts', 'VIDEO_MS_MAX', 'GIF_MS_MAX'),
+  ],
+  'Reading logs': [
+    ...membersOf(declaration('src/evidence/limits.ts', 'LIMITS')),
+    ...constants('src/evidence/reproduce/reproduction.ts', 'STATES_MAX'),
+  ],
+  'Reading settings': membersOf(
+    declaration('src/check/settings-text/limits.ts', 'SETTINGS_LIMITS'),
+  ),
+  'Checking a configuration': [
+    ...constants('src/check/limits.ts', 'RECORDS', 'STATES_MAX'),
+    ...constants('src/check/explore.ts', 'QUEUED_MAX'),
+    ...constants('src/check/search-dependence.ts', 'COMBINATIONS_MAX'),
+  ],
+});
+
+export function limitsPage(): string {
+  return page('Limits', [
+    '[Fields of files](files.md) has the largest size of each kind of file. Input past a limit is rejected with a message, unless its row says otherwise. Logs are the exception: what exceeds a limit is skipped.',
+    ...Object.entries(sections()).flatMap(([title, limits]) => [
+      `## ${title}`,
+      table(
+        ['Limit', 'Value'],
+        limits.map(({ name, comment, node }) => [comment || name, textOf(node)]),
+      ),
+    ]),
+  ]);
+}
+
+/** The value of a constant. Reading it from the source lets a limit stay private to its file. */
+function textOf(node: ts.Node): string {
+  const value = initializerOf(node);
+  if (ts.isArrayLiteralExpression(value)) return value.elements.map(textOf).join('; ');
+  if (!ts.isObjectLiteralExpression(value)) return count(numberOf(value));
+  return membersOf({ node: value })
+    .map((member) => `${member.name} ${textOf(member.node)}`)
+    .join(', ');
+}
+
+function numberOf(node: ts.Node): number {
+  if (ts.isNumericLiteral(node)) return Number(node.text);
+  if (ts.isIdentifier(node))
+    return numberOf(initializerOf(declaration(node.getSourceFile().fileName, node.text).node));
+  if (ts.isBinaryExpression(node) && node.operatorToken.kind === ts.SyntaxKind.AsteriskToken)
+    return numberOf(node.left) * numberOf(node.right);
+  throw new Error(`The limit ${node.getText()} is not a number or a product of numbers.`);
+}
+
+function initializerOf(node: ts.Node): ts.Node {
+  if (ts.isAsExpression(node)) return initializerOf(node.expression);
+  const hasOne = ts.isVariableDeclaration(node) || ts.isPropertyAssignment(node);
+  return hasOne && node.initializer !== undefined ? initializerOf(node.initializer) : node;
+}

@@ -1,0 +1,74 @@
+import { keyTable } from '../../src/app/shell/key-table';
+import { readRoute } from '../../src/app/ui/routes/route';
+import { SCENARIO_ALIASES } from '../../src/input/scenario-aliases';
+import { code, codeList, meanings, page, table } from './markdown';
+import { declaration, membersOf, named, variantsOf, type Definition } from './source';
+
+const ROUTE = 'src/app/ui/routes/route.ts';
+const EMBED = 'src/app/features/embed';
+
+export function keysPage(): string {
+  return page('Keys', [
+    table(
+      ['Keys', 'Action'],
+      keyTable().map(([keys, action]) => [codeList(keys.split(', ')), action]),
+    ),
+  ]);
+}
+
+export function urlsPage(): string {
+  const contentRoute = declaration('src/app/ui/routes/content-route.ts', 'ContentRoute');
+  return page('URLs', [
+    'The parameters `?lang=en`, `?lang=zh`, `?presenter` and [`?embed=1`](embed.md) go before the `#`.',
+    '## Runs',
+    routeTable([
+      ...variantsOf(declaration(ROUTE, 'Route')),
+      ...membersOf(declaration(ROUTE, 'Display')),
+    ]),
+    '## Other pages',
+    routeTable(variantsOf(named(membersOf(contentRoute), 'page'))),
+    '## Aliases of scenarios',
+    'A URL and the command line take either name. Files, storage, embed messages and videos have the id.',
+    table(
+      ['Id', 'Alias'],
+      [...SCENARIO_ALIASES].map((names) => names.map(code)),
+    ),
+  ]);
+}
+
+/** A route's comment begins with its examples, which the page must be able to read. */
+function routeTable(definitions: readonly Definition[]): string {
+  const rows = definitions.flatMap(({ comment }) => {
+    const [, examples, meaning] = /^(`#\/.*?`): (.*)$/.exec(comment) ?? [];
+    return examples === undefined || meaning === undefined ? [] : [[examples, meaning]];
+  });
+  for (const example of rows.join().match(/#\/[^`]*/g) ?? []) {
+    if (readRoute(example).route.kind === 'wrong') throw new Error(`${example} is no route.`);
+  }
+  return table(['Example', 'Opens'], rows);
+}
+
+export function embedPage(): string {
+  const messages = (path: string, name: string) => variantsOf(declaration(path, name));
+  return page('Embed parameters and messages', [
+    '[Embed and deploy](../embed-and-deploy.md) has an example.',
+    '## Parameters',
+    meanings('Parameter', membersOf(declaration(`${EMBED}/url.ts`, 'KNOWN'))),
+    meanings('Part', membersOf(declaration(`${EMBED}/url.ts`, 'PARTS'))),
+    '## Messages to the host',
+    declaration(`${EMBED}/host-message.ts`, 'EmbedMessage').comment,
+    meanings('Message', messages(`${EMBED}/host-message.ts`, 'EmbedMessage')),
+    ...['EmbedBeat', 'Problem'].map(
+      (name) => `${code(name)}: ${declaration(`${EMBED}/host-message.ts`, name).comment}`,
+    ),
+    '## Messages to the iframe',
+    declaration(`${EMBED}/host-message.ts`, 'hostMessage').comment,
+    meanings('Field', hostMessageFields()),
+  ]);
+}
+
+function hostMessageFields(): readonly Definition[] {
+  return membersOf(declaration(`${EMBED}/host-message.ts`, 'hostMessage')).filter(
+    ({ comment }) => comment !== '',
+  );
+}

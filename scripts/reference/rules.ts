@@ -1,0 +1,31 @@
+import type { RuleEntry, RuleReference } from '../../src/models/common/rule-reference';
+import { RULE_REFERENCES } from '../../src/models/rule-references';
+import { code, page, table } from './markdown';
+
+export function rulesPage(): string {
+  return page('Rules', [
+    'Every event in a run is decided by one of these rules. The Why panel names the rule and links to its entry in the ' +
+      'app, at `#/rules/ID`. To find the code for a rule, search `src/models` for its id. ' +
+      '[fidelity.md](../fidelity.md) lists what the models simplify or leave out.',
+    ...RULE_REFERENCES.flatMap(modelBlocks),
+  ]);
+}
+
+function modelBlocks({ title, introduction, topics }: RuleReference): readonly string[] {
+  return [
+    `## ${title}`,
+    introduction,
+    ...Object.entries(topics).flatMap(([topic, rules]) => [
+      `### ${topic}`,
+      table(
+        ['Id', 'Rule', 'Statement', 'Source'],
+        Object.entries(rules).map(([id, rule]) => rowOf(id, rule)),
+      ),
+    ]),
+  ];
+}
+
+function rowOf(id: string, { name, statement, sources }: RuleEntry): readonly string[] {
+  const cited = sources.map((source) => (/^(KIP|KAFKA)-/.test(source) ? source : code(source)));
+  return [id, `**${name}**`, statement, cited.join(', ')];
+}
