@@ -1,5 +1,5 @@
 // Tells the user of an old browser what is wrong. It is a classic script in ES5, because such a browser may not even
-// parse the page's modules. docs/deploying.md lists the same versions.
+// parse the page's modules. docs/embed-and-deploy.md lists the same versions.
 (function () {
   if (
     Array.prototype.toSorted &&

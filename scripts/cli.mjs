@@ -1,4 +1,4 @@
-// npm run -s cli -- COMMAND: the command line in a checkout. See docs/cli.md.
+// npm run -s cli -- COMMAND: the command line in a checkout. See docs/reference/cli.md.
 import { runInCheckout } from './package/checkout.mjs';
 
 // npm starts a script in the project's root, but paths are relative to where the user typed the command.

@@ -1,5 +1,5 @@
 # Publishes the page on GitHub Pages once the tests have passed.
-# docs/deploying.md has the one setting that this needs.
+# docs/embed-and-deploy.md has the one setting that this needs.
 name: GitHub Pages
 
 on:

@@ -5,9 +5,24 @@ type Prepare = (page: Page) => Promise<void>;
 
 const idle: Prepare = (page) => page.locator('[data-idle="true"]').waitFor();
 
-/** The screenshot that opens each page of the manual, by the name of that page. */
+/** Each screenshot of the manual, by the name of its file. */
 const SCREENSHOTS: Readonly<Record<string, readonly [hash: string, prepare?: Prepare]>> = {
   usage: ['#/kafka/how-a-record-is-committed/tracked'],
+  sandbox: [
+    '#/sandbox',
+    async (page) => {
+      for (const [menu, item] of [
+        ['acks=all', 'acks=1'],
+        ['Experiments', 'Crash at the worst moment'],
+      ] as const) {
+        await page.getByRole('button', { name: menu, exact: true }).click();
+        await page.getByRole('menuitem', { name: item }).click();
+        await idle(page);
+      }
+      await page.getByText('the same faults lose nothing').waitFor({ timeout: 60_000 });
+    },
+  ],
+  embed: ['?embed=1&beat=before#/kafka/slow-follower'],
   check: [
     '#/check?replicas=3&min-isr=1&acks=all',
     (page) => page.locator('[data-status="finished"]').waitFor({ timeout: 600_000 }),

@@ -24,7 +24,7 @@ describe('random walks with one older rule', () => {
         skip: Math.max(0, walks - WALKS_MAX),
         walksMax: WALKS_MAX,
       });
-      assert(find !== null, 'no walk violates the invariant: search again as CONTRIBUTING.md says');
+      assert(find !== null, 'no walk violates the invariant: search again with npm run walks');
       expect(find.walks).toBe(walks);
 
       const { config, commands } = shrink(violation, find);

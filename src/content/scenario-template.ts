@@ -1,3 +1,7 @@
+// A question must agree with the stage at the moment it is asked. Its answer must not be the value that is already
+// shown, unless the point is that nothing changes (predictions.test.ts lists those). Advancing the clock by 1 ms
+// between a step and a question gives the step's caption a stop of its own.
+
 import { defineScenario } from '../lessons/scenario';
 
 /**

@@ -1,3 +1,6 @@
+// Lays out the still at every step of the scenarios, in each place where a stage is drawn. Nothing may be clipped or
+// overlap, no arrow or fault sign may cross a text, and a step of the course may have at most 60 words on the stage.
+
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { scenarios } from '../../content/catalogue';
 import { INTERNALS, type Internal } from '../../core/internals';

@@ -1,4 +1,12 @@
-/** Finds one changed setting under which the same faults do not have a debrief's outcome. */
+/**
+ * Finds one changed setting under which the same faults do not have a debrief's outcome.
+ *
+ * The run is replayed with one other value of acks, min.insync.replicas, enable.idempotence or
+ * unclean.leader.election.enable at a time, and first with a lower replica.lag.time.max.ms if a disk fault stopped
+ * writes. The first setting under which the outcome does not occur is named. Nothing may be lost or duplicated
+ * instead, and the same broker must lead at the first cause. A setting that shortens a pause by half, and by 5 s or
+ * more, counts too.
+ */
 import { firstIndex } from '../../core/first-index';
 import type { FrameIndex, Ms } from '../../core/ids';
 import { logDirOf } from '../../core/log-dir-view';

@@ -7,8 +7,12 @@ import type { TrackHandle } from '../../engine/track-handle';
 import type { Shared } from '../../files/share-code';
 
 /**
- * Identifies the result of a run: its state at a frame (null for none) and at its end. Links in the wild hold these
- * values, so a change of this function needs a new version of the share code.
+ * Identifies the result of a run. It hashes a JSON array without spaces, which has the state at a frame (unless that
+ * is null) and the state at the end. A state is [leader, leaderEpoch, isr, highWatermark, logs], and each broker's log
+ * is [id, [[leaderEpoch, value], …]]. With several partitions, the array has those states for one partition after
+ * another.
+ *
+ * Released links hold these values, so a change of this function needs a new version of the share code.
  */
 export function checksumOf(track: TrackHandle, frame: FrameIndex | null): string {
   const views = eachPartition(track).flatMap((each) => [

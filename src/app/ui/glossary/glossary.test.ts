@@ -33,7 +33,13 @@ describe('docs/glossary.md as the page shows it', () => {
       replica-lag-time-max-ms sequence truncation unclean-election beat branch captured-set
       check command covering diverge event exercise frame gauge hidden-fact invariant ledger
       lost meter near promise readable refresh round run scenario step tail target
-      the-model-s-own-numbers timely unknown why`;
+      the-model-s-own-numbers timely unknown why
+      acknowledgement caught-up controlled-shutdown controller-quorum failover fenced-broker
+      fenced-leader-epoch heartbeat isr-expansion isr-shrink kraft leader-election
+      leader-epoch-cache network-partition not-enough-replicas not-leader-or-follower
+      offline-partition page-cache partition preferred-leader producer producer-id rack-awareness
+      reassignment replication-factor request-timed-out retention retry session topic
+      under-replicated zombie-leader-deposed-leader`;
     const ids = [...parts, ...terms].map(({ id }) => id);
     expect(released.split(/\s+/).filter((id) => !ids.includes(id))).toEqual([]);
   });

@@ -1,4 +1,8 @@
 /// <reference lib="webworker" />
+
+// Encodes frames with mediabunny (WebM and MP4, through WebCodecs) or gifenc. MediaRecorder would record in real time
+// and drop frames, ffmpeg as WebAssembly is tens of megabytes, and browsers encode WebP only as single images.
+
 import { serve } from '../../../../rpc/serve';
 import type { Encoded, EncoderCalls, VideoOptions, Writer } from './protocol';
 

@@ -1,3 +1,6 @@
+// Chooses a GIF's colours. The quantizer of gifenc merges the ISR's light blue with the background, and varies between
+// frames.
+
 /** Colours that are nearer than this look the same; squared distance in red, green and blue. */
 const SAME = 40;
 

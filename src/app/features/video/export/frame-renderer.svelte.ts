@@ -1,3 +1,6 @@
+// A page cannot take screenshots of itself, so each frame is serialized into an SVG foreignObject with its styles and
+// fonts. The SVG must be a data: URL, because Chromium taints the canvas for a blob: URL.
+
 import { flushSync, mount, unmount, type Component } from 'svelte';
 import { stylesheetText } from '../../../ui/stylesheet';
 import { writableAsXml } from '../../../ui/xml';

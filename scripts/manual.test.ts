@@ -1,0 +1,96 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { posix } from 'node:path';
+import { lexer, walkTokens, type Token } from 'marked';
+import { expect, test } from 'vitest';
+import { cli } from '../src/cli/testing/terminal';
+
+const WORDS_MAX = 16_000;
+const README_WORDS_MAX = 700;
+const NOT_COUNTED = /^CHANGELOG\.md$|\.zh\.md$|^docs\/reference\//;
+
+const read = (path: string) => readFileSync(path, 'utf8');
+
+/** Counts as `wc -w` does. */
+const wordsIn = (path: string) => read(path).match(/\S+/g)?.length ?? 0;
+
+function markdownIn(folder: string): string[] {
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => `${folder}/${name.replaceAll('\\', '/')}`);
+}
+
+const pages = [
+  ...readdirSync('.').filter((name) => name.endsWith('.md')),
+  ...['.github', 'compatibility', 'docs', 'e2e', 'public', 'scripts', 'src', 'vite'].flatMap(
+    markdownIn,
+  ),
+];
+
+function tokensOf(path: string): Token[] {
+  const tokens: Token[] = [];
+  void walkTokens(lexer(read(path)), (token) => void tokens.push(token));
+  return tokens;
+}
+
+/** The anchors that GitHub gives a page's headings. */
+function anchorsOf(path: string): string[] {
+  return tokensOf(path)
+    .flatMap((token) => (token.type === 'heading' ? [String(token.text)] : []))
+    .map((text) =>
+      text
+        .toLowerCase()
+        .replace(/[^\p{L}\p{N} _-]/gu, '')
+        .replaceAll(' ', '-'),
+    );
+}
+
+function isBroken(page: string, href: string): boolean {
+  const [file = '', anchor] = href.split('#');
+  const target = file === '' ? page : posix.join(posix.dirname(page), file);
+  return !existsSync(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
+}
+
+test('the hand-written pages stay within their words', () => {
+  const counted = pages.filter((path) => !NOT_COUNTED.test(path));
+  expect(counted).toEqual(expect.arrayContaining(['docs/glossary.md', 'compatibility/README.md']));
+  expect(counted.reduce((sum, path) => sum + wordsIn(path), 0)).toBeLessThanOrEqual(WORDS_MAX);
+  expect(wordsIn('README.md')).toBeLessThanOrEqual(README_WORDS_MAX);
+});
+
+test('a link to a missing file or heading is broken', () => {
+  const links = ['check.md#read-the-verdicts', '#the-course', 'check.md#the-course', 'none.md'];
+  expect(links.filter((href) => isBroken('docs/learn.md', href))).toEqual(links.slice(2));
+});
+
+test('every relative link leads to a file and a heading that exist', () => {
+  const broken = pages.flatMap((page) =>
+    tokensOf(page)
+      .flatMap((token) =>
+        token.type === 'link' || token.type === 'image' ? [String(token.href)] : [],
+      )
+      .filter((href) => !/^https?:/.test(href) && isBroken(page, href))
+      .map((href) => `${page}: ${href}`),
+  );
+  expect(broken).toEqual([]);
+});
+
+test('ARCHITECTURE.md has one line for each folder of the source', () => {
+  const foldersIn = (path: string) =>
+    readdirSync(`src/${path}`, { withFileTypes: true })
+      .filter((entry) => entry.isDirectory())
+      .map(({ name }) => path + name);
+  const folders = [...foldersIn(''), ...foldersIn('app/')].filter(
+    (name) => !/^app(\/(testing|page-tests))?$/.test(name),
+  );
+  const listed = read('ARCHITECTURE.md').match(/(?<=^- `)[\w/-]+(?=` )/gm) ?? [];
+  expect(listed.toSorted()).toEqual(folders.toSorted());
+});
+
+test.each([
+  ['docs/break-a-cluster.md', /^End state: .*/m.exec(read('docs/break-a-cluster.md'))?.[0]],
+  ['docs/formats.md', 'End state: leader 1, leader epoch 0, ISR {1, 2, 3}, high watermark 1'],
+])('the example file in %s runs', async (page, end) => {
+  const example = tokensOf(page).find((token) => token.type === 'code' && token.lang === 'json');
+  const { code, lines } = await cli(['run', '-'], example?.raw);
+  expect({ code, end: lines.at(-1) }).toEqual({ code: 0, end });
+});
