@@ -78,6 +78,11 @@ export function hasElr({ elr, kafka }: CheckSettings): boolean {
   return elr && isAtLeast(kafka, '4.0');
 }
 
+/** Whether making the change on a running cluster clears its ELRs (ELR-6). */
+export function clearsElr(settings: CheckSettings, { minIsr }: Partial<CheckSettings>): boolean {
+  return hasElr(settings) && minIsr !== undefined;
+}
+
 /** Changed settings. Another version has ELR as a new cluster does, on from 4.1, unless it had been turned off. */
 export function withChange(settings: CheckSettings, change: Partial<CheckSettings>): CheckSettings {
   if (change.kafka === undefined) return { ...settings, ...change };

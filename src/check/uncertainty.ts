@@ -1,20 +1,26 @@
+import { describeTopicConfigs, describeTopics, has, viaBroker } from '../input/kafka-tools';
 import type { RowId } from './result';
 import type { Alternatives, CheckSettings, SettingName } from './settings';
 
-const SERVER = '--bootstrap-server HOST:9092';
-const TOPIC_CONFIG = `kafka-configs.sh ${SERVER} --describe --all --entity-type topics --entity-name TOPIC`;
+const topicConfig = (key: string) => (kafka: string) => {
+  const command = describeTopicConfigs(kafka, '--entity-name TOPIC');
+  return has(kafka, 'topicConfigsWithBroker') ? command : `${command}; grep ${key} server.log`;
+};
 
-/** The command that shows the value in force. The settings that decide most verdicts come first. */
-export const SETTLING_COMMANDS: Readonly<Record<SettingName, string>> = {
-  acks: 'grep -ri "acks" APPLICATION_LOG_OR_SOURCE',
-  replicas: `kafka-topics.sh ${SERVER} --describe --topic TOPIC`,
-  minIsr: TOPIC_CONFIG,
-  unclean: TOPIC_CONFIG,
-  kafka: 'grep "Kafka version" server.log',
-  elr: `kafka-features.sh ${SERVER} describe | grep eligible`,
-  zones: `kafka-broker-api-versions.sh ${SERVER} | grep rack`,
-  controllers: 'grep process.roles server.log',
-  idempotence: 'grep -ri "idempoten" APPLICATION_LOG_OR_SOURCE',
+/** The command that shows the value in force, in a Kafka version. The settings that decide most verdicts come first. */
+export const SETTLING_COMMANDS: Readonly<Record<SettingName, (kafka: string) => string>> = {
+  acks: () => 'grep -ri "acks" APPLICATION_LOG_OR_SOURCE',
+  replicas: (kafka) => describeTopics(kafka, '--topic TOPIC'),
+  minIsr: topicConfig('min.insync.replicas'),
+  unclean: topicConfig('unclean.leader.election.enable'),
+  kafka: () => 'grep "Kafka version" server.log',
+  elr: () => `${viaBroker('features', 'describe')} | grep eligible`,
+  zones: (kafka) =>
+    has(kafka, 'brokerApiVersions')
+      ? `${viaBroker('broker-api-versions')} | grep rack`
+      : 'grep broker.rack server.log',
+  controllers: () => 'grep process.roles server.log',
+  idempotence: () => 'grep -ri "idempoten" APPLICATION_LOG_OR_SOURCE',
 };
 
 /** The uncertain settings, in the order in which to ask about them. */

@@ -100,7 +100,7 @@ function questionLines({ settings, origins, alternatives }: SettingsReading): re
     return [
       '',
       `The setting “${LABELS[name]}” is uncertain. ${origin.kind === 'uncertain' ? oneLine(origin.reason) : ''}`,
-      `  To find out: ${SETTLING_COMMANDS[name]}`,
+      `  To find out: ${SETTLING_COMMANDS[name](settings.kafka)}`,
       `  Then pass the value, as in ${options.join(' or ')}.`,
     ];
   });

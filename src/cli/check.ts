@@ -5,6 +5,7 @@ import { likelyName } from '../files/names';
 import { oneLine } from '../i18n/user-text';
 import { grouped } from '../i18n/words';
 import { judgeTable, runSearches, type JudgedRow } from './check-jobs';
+import { clearsElr } from '../check/settings';
 import { dependenceText, fixLine, jsonOf, tableLines } from './check-output';
 import {
   SETTING_OPTIONS,
@@ -89,6 +90,10 @@ async function printFixes(
     const needsDisks = found.fix.kind === 'found' && lacksDisks(id, alternatives);
     return `  ${id}: ${fixLine(settings, id, found.fix)}${needsDisks ? ' That also requires persistent storage.' : ''}`;
   });
+  if (fixes.some(({ fix }) => fix.kind === 'found' && clearsElr(settings, fix.change)))
+    lines.push(
+      'Change min.insync.replicas only while every partition has a leader, because that clears the ELR.',
+    );
   if (lines.length > 0) await context.print(['', 'Safer settings', ...lines].join('\n'));
 }
 

@@ -4,7 +4,7 @@ import { Cluster, type Zones } from '../evidence/cluster/cluster';
 import type { ClusterHistory } from '../evidence/cluster/history/episode';
 import { surveyOf } from '../evidence/cluster/survey';
 import type { ClusterEvidence } from '../evidence/evidence';
-import { adviceOn, openQuestions } from '../evidence/explain/restart';
+import { openQuestions } from '../evidence/explain/restart';
 import { readStreams } from '../evidence/read-streams';
 import { oneLine } from '../i18n/user-text';
 import {
@@ -115,7 +115,7 @@ export function requirePartitions({ cluster }: ClusterInput, context: Context): 
 /** The open questions about the input, with what the command line offers for them. */
 export function doubtsAbout(cluster: Cluster): string[] {
   return [
-    ...openQuestions(adviceOn(cluster)),
+    ...openQuestions(cluster),
     ...(cluster.layout.rivalRows.length > 0
       ? ['To order the outputs, name them from the oldest to the newest, and add --in-order.']
       : []),

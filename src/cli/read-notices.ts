@@ -2,12 +2,14 @@ import type { ClusterEvidence, Limit, SkipReason } from '../evidence/evidence';
 import { damageText } from '../evidence/explain/doubts';
 import { LIMITS } from '../evidence/limits';
 import { oneLine } from '../i18n/user-text';
+import { SINCE } from '../input/kafka-tools';
 
 const FILES_NAMED = 5;
 const count = (value: number) => value.toLocaleString('en');
 
 export const USABLE_OUTPUT = `These commands produce usable output:
   kafka-topics.sh --bootstrap-server HOST:9092 --describe
+  kafka-topics.sh --zookeeper HOST:2181 --describe  # before Kafka ${SINCE.topicsWithBroker}
   kcat -L -b HOST:9092
   cat server.log state-change.log controller.log
   kafka-dump-log.sh --cluster-metadata-decoder --files __cluster_metadata-0/00000000000000000000.log`;

@@ -14,8 +14,7 @@ import { explainPartition } from '../evidence/explain/explain';
 import type { ExplainedEvent, Situation } from '../evidence/explain/explanation';
 import { rankPartitions } from '../evidence/explain/overview';
 import { partitionName } from '../evidence/explain/partition';
-import { logOverview } from '../evidence/explain/messages/log-overview';
-import { adviceOn, safeToRestart } from '../evidence/explain/restart';
+import { adviceOn, requestForOutput, safeToRestart } from '../evidence/explain/restart';
 import { timeParts } from '../evidence/explain/time';
 import { SETTING_NAMES } from '../evidence/store/settings';
 import { oneLine } from '../i18n/user-text';
@@ -120,7 +119,7 @@ function* brokerLines({ brokerEvents }: ClusterEvidence) {
 function* restartLines(cluster: Cluster) {
   const advice = adviceOn(cluster);
   if (advice === null) {
-    if (cluster.layout.partitions.length > 0) yield `\n${logOverview().needsOutput}`;
+    if (cluster.layout.partitions.length > 0) yield `\n${requestForOutput(cluster).join('\n')}`;
     return;
   }
   yield '\nWhich broker can be restarted?';

@@ -24,7 +24,7 @@ ${INPUT_HELP}
   --json     Print broker ids and every warning instead, and the reasons on stderr:
              {"batches": [[1, 4], [2, 5], [3, 6]], "blocked": [], "warnings": []}
 
-It needs the whole output of kafka-topics.sh --bootstrap-server HOST:9092 --describe. Partitions that
+It needs the whole output of kafka-topics.sh --describe. Partitions that
 cannot survive any restart, such as those with one replica, block nothing and are listed as warnings.
 
 Exits with 1 if any broker is blocked. Incomplete input blocks them all.`,

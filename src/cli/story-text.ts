@@ -38,7 +38,9 @@ export function* storyLines(story: Story, zones: Zones): Generator<string> {
   const printed = new Set<string>();
   for (const item of findings) {
     yield* itemLines(item, '');
-    const steps = item.steps.filter(({ command }) => printed.size < printed.add(command).size);
+    const steps = item.steps.filter(
+      ({ purpose, command }) => printed.size < printed.add(purpose + command).size,
+    );
     for (const step of steps) yield* stepLines(step, '      ');
     yield `      ${t().labelled(t().lesson, DEFAULT_PAGE_URL + lessonHash(item.lesson))}`;
   }
@@ -55,10 +57,15 @@ function* itemLines(item: Item, when: string): Generator<string> {
   yield `      ${paragraph(sentences)}`;
 }
 
-/** A command that only looks needs no explanation. Any other has its risk on the line above it. */
-export function* stepLines({ risk, purpose, command }: Step, indent: string): Generator<string> {
+/** A command that only looks needs no explanation, unless it reads one broker's log. Any other has its risk on the line above it. */
+export function* stepLines(
+  { risk, purpose, command, note }: Step,
+  indent: string,
+): Generator<string> {
   if (risk !== 'looks') yield `${indent}${t().labelled(nextSteps()[risk], purpose)}`;
+  else if (command.endsWith('.log')) yield `${indent}${purpose}`;
   yield `${indent}$ ${command}`;
+  if (note !== undefined) yield `${indent}  ${note}`;
 }
 
 function* brokerLines({ brokers }: Story, zones: Zones): Generator<string> {

@@ -32,7 +32,7 @@ ${INPUT_HELP}
              {"safe": false, "before": {"offline": 0, "belowMinIsr": 0, "underReplicated": 37},
               "after": {"offline": 0, "belowMinIsr": 37, "underReplicated": 620}, "newLeader": 311}
 
-It needs the whole output of kafka-topics.sh --bootstrap-server HOST:9092 --describe.
+It needs the whole output of kafka-topics.sh --describe.
 
 Exits with 0 only if no further partition goes offline or below min.insync.replicas. It exits with 1
 if one does, or if the input cannot tell, in which case "safe" is null.`,

@@ -45,6 +45,8 @@ const STATUSES: Readonly<Record<BrokerEvent['kind'], BrokerStatus>> = {
   restarted: 'started',
 };
 
+const DOWN: readonly BrokerStatus[] = ['fenced', 'sessionLost', 'shutDown', 'offline', 'outOfSync'];
+
 const PARTITIONS_MISSING: readonly Doubt['kind'][] = [
   'missingPartitions',
   'missingTopics',
@@ -105,6 +107,24 @@ export function brokerRows(cluster: Cluster, lastEvents: readonly BrokerEvent[])
         : held.filter(({ replicas }) => replicas?.[0] === broker).length,
       missingFrom,
     };
+  });
+}
+
+/** The brokers that were last seen down, or may have halted. `lastEvents` also know those without a replica in the input. */
+export function brokersDown(
+  cluster: Cluster,
+  rows: readonly BrokerRow[],
+  lastEvents: readonly BrokerEvent[],
+): Brokers {
+  const statuses = new Map([
+    ...lastEvents.map(({ broker, kind }) => [broker, STATUSES[kind]] as const),
+    ...rows.map(({ broker, status }) => [broker, status] as const),
+  ]);
+  const live = cluster.evidence.liveBrokers.at(-1)?.brokers;
+  return [...statuses].flatMap(([broker, status]) => {
+    // A broker halts when its last log directory fails.
+    const mayHaveHalted = status === 'logDirFailed' && !cluster.serving.has(broker);
+    return DOWN.includes(status) || mayHaveHalted || live?.includes(broker) === false ? broker : [];
   });
 }
 

@@ -1,5 +1,8 @@
-import { NO_LEADER, type Brokers, type ClusterEvidence } from '../evidence';
-import { holdersOf, type Layout, type LayoutPartition } from './layout';
+import { has } from '../../input/kafka-tools';
+import { NO_LEADER, type Brokers, type ClusterEvidence, type Doubt } from '../evidence';
+import { holdersOf, troubledOnlyInLogs, type Layout, type LayoutPartition } from './layout';
+
+const MAY_BE_NEWER: readonly Doubt['kind'][] = ['partlyOutdated', 'laterLogs', 'possibleChange'];
 
 /** The zone of each broker that has one. */
 export type Zones = ReadonlyMap<number, string>;
@@ -14,6 +17,12 @@ export class Cluster {
   readonly isInDoubt: boolean;
   /** Some topic is known only from an output that another may have replaced. */
   readonly isPartlyOutdated: boolean;
+  /** An output shows all the trouble, and nothing in the input may be newer. The output may lack healthy partitions. */
+  readonly isCurrent: boolean;
+  /** The brokers' Kafka version. Null if no line gives it, or if the rest of the input contradicts that line. */
+  readonly release: string | null;
+  /** The version is unknown, and may be one whose tools need ZooKeeper. */
+  readonly mayBeOld: boolean;
   private readonly byBroker = new Map<number, LayoutPartition[]>();
 
   constructor(
@@ -39,6 +48,18 @@ export class Cluster {
       [evidence.doubts, lateOutages, disputed, troubled, impossible, notDescribed].some(
         ({ length }) => length > 0,
       );
+    this.isCurrent =
+      oldestOutput !== null &&
+      !evidence.doubts.some(({ kind }) => MAY_BE_NEWER.includes(kind)) &&
+      [layout.contested, disputed, troubled, lateOutages, troubledOnlyInLogs(layout)].every(
+        ({ length }) => length === 0,
+      );
+    const { version } = evidence.settings;
+    const isRecent = layout.isFromRecentKafka || evidence.mode === 'kraft';
+    // A client logs its own version with the same words, and a broker that was upgraded logs two.
+    const isCredible = version?.certain === true && (!isRecent || has(version.value, 'topicIds'));
+    this.release = isCredible ? version.value : null;
+    this.mayBeOld = !isCredible && !isRecent;
   }
 
   /** The partitions that have a replica on the broker, in the layout's order. */

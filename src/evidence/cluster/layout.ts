@@ -68,6 +68,10 @@ export interface Layout {
   /** No line shows them without a leader, but every broker of their last ISR left, and none is logged as back. */
   readonly presumedOffline: readonly PartitionId[];
   readonly reassignments: readonly Reassignment[];
+  /** The topics that the input knows only by their ids. */
+  readonly unnamedTopics: readonly string[];
+  /** Some partition has a topic id or an ELR, which no Kafka before 2.8 prints. */
+  readonly isFromRecentKafka: boolean;
 }
 
 /** The layout's lists that can name every partition. */
@@ -100,7 +104,9 @@ export class LayoutBuilder {
   private readonly reassignments: Reassignment[] = [];
   private readonly lateOutages = new Set<number>();
   private readonly rivalRows = new Map<number, RivalRow>();
+  private readonly unnamedTopics = new Set<string>();
   private oldestOutput: ToolOutput | null = null;
+  private isFromRecentKafka = false;
 
   constructor(private readonly partitions: PartitionSink) {}
 
@@ -127,6 +133,8 @@ export class LayoutBuilder {
     // Not `added`, which a sink that packs it must be able to free.
     const id = { topic, partition };
 
+    if (topic === evidence.topicId) this.unnamedTopics.add(topic);
+    this.isFromRecentKafka ||= (evidence.topicId ?? shown?.elr ?? null) !== null;
     for (const broker of evidence.lateOutages) this.lateOutages.add(broker);
     const reassignment = reassignmentOf(evidence);
     if (reassignment !== null) this.reassignments.push(reassignment);
@@ -156,6 +164,8 @@ export class LayoutBuilder {
       lateOutages: [...this.lateOutages].sort((one, other) => one - other),
       rivalRows: [...this.rivalRows.values()].sort((one, other) => one.source.id - other.source.id),
       reassignments: this.reassignments,
+      unnamedTopics: [...this.unnamedTopics],
+      isFromRecentKafka: this.isFromRecentKafka,
       ...this.lists,
     };
   }

@@ -123,7 +123,7 @@ describe('counts', () => {
     const { cluster, summary } = read([
       't/0 will be under-replicated (ISR={1,2}, replicas=[3,1,2], min.insync.replicas=2) if broker 2 is restarted.',
     ]);
-    expect(cluster).toContain('1 partition is under-replicated');
+    expect(cluster).toContain('1 partition was under-replicated when last seen');
     expect(summary).not.toContain('is the leader');
   });
 });

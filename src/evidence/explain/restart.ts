@@ -1,6 +1,7 @@
 /** Which broker can be restarted, judged by the last tool output and the last state of every partition. */
 import { number } from '../../i18n/format';
 import { brokersNamed, capitalized, paragraph } from '../../i18n/words';
+import { describeTopicConfigs, describeTopics, has, SINCE } from '../../input/kafka-tools';
 import type { Cluster } from '../cluster/cluster';
 import { awaitedBy, isJudgeable, type Layout } from '../cluster/layout';
 import { NO_LEADER, type Brokers, type OutputSource } from '../evidence';
@@ -80,10 +81,30 @@ const TONES: Record<Verdict, Tone> = {
 };
 
 /** What keeps the input from proving the present state, and how to settle it. */
-export function openQuestions(advice: RestartAdvice | null): string[] {
-  if (advice === null) return [t().needsOutput];
+export function openQuestions(cluster: Cluster): string[] {
+  const advice = adviceOn(cluster);
+  if (advice === null) return requestForOutput(cluster);
   const { doubts, remedy, minIsrAdvice } = advice;
   return [...doubts, ...(doubts.length > 0 ? [remedy] : []), ...minIsrAdvice];
+}
+
+/** For an input without describe or kcat output. Each is a paragraph. */
+export function requestForOutput(cluster: Cluster): string[] {
+  return [t().needsOutput(describeTopics(cluster.release)), ...aboutOlderTopics(cluster)];
+}
+
+function aboutOlderTopics({ mayBeOld }: Cluster): string[] {
+  return mayBeOld ? [t().olderTopics(SINCE.topicsWithBroker)] : [];
+}
+
+function requestForMinIsr({ release, mayBeOld }: Cluster): string {
+  return paragraph([
+    t().findMinIsr(describeTopicConfigs(release)),
+    ...(has(release, 'topicConfigsWithBroker') ? [] : [t().addBrokerSettings]),
+    ...(mayBeOld
+      ? [t().olderConfigs(SINCE.topicConfigsWithBroker, describeTopicConfigs(SINCE.configs))]
+      : []),
+  ]);
 }
 
 /** The brokers with an unconditional yes, ascending. */
@@ -171,12 +192,16 @@ export function adviceOn(cluster: Cluster): RestartAdvice | null {
   return {
     rows,
     doubts,
-    remedy: paragraph([logDoubts().remedy, ...(hasLaterLogs ? [logDoubts().printDate] : [])]),
+    remedy: paragraph([
+      logDoubts().remedy(describeTopics(cluster.release)),
+      ...aboutOlderTopics(cluster),
+      ...(hasLaterLogs ? [logDoubts().printDate] : []),
+    ]),
     rivals: rivalRows.map((row) => ({
       ...row.source,
       difference: t().rivalRow(partitionName(row), inShort(row), row.replicas?.join(', ') ?? ''),
     })),
-    minIsrAdvice: unsettled.length === 0 && lacksMinIsr ? [t().findMinIsr] : unsettled,
+    minIsrAdvice: unsettled.length === 0 && lacksMinIsr ? [requestForMinIsr(cluster)] : unsettled,
     caveats,
   };
 }

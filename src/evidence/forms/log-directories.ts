@@ -28,5 +28,7 @@ export const logDirectories: Family = (findings, line) => {
     'Stopping serving replicas in dir': reader('logDirFailed'),
     'Stopping serving logs in dir': reader('logDirFailed'),
     'Shutdown broker because all log dirs': reader('stopped'),
+    'Shutdown broker because the metadata log dir': reader('stopped'),
+    'Shutdown broker because some log directory': reader('stopped'),
   };
 };

@@ -44,7 +44,7 @@
         {origin?.kind === 'uncertain' ? origin.reason : t().notShown}
         {answers.length < CHOICES[name].length ? t().otherValues : ''}
       </p>
-      <p>{t().findOut} <code>{SETTLING_COMMANDS[name]}</code></p>
+      <p>{t().findOut} <code>{SETTLING_COMMANDS[name](settings.kafka)}</code></p>
     </div>
     <div class="answers">
       {#each answers as value (`${name} ${value}`)}

@@ -1,6 +1,5 @@
 <script lang="ts">
-  import { logOverview } from '../../../evidence/explain/messages/log-overview';
-  import type { RestartAdvice } from '../../../evidence/explain/restart';
+  import { requestForOutput, type RestartAdvice } from '../../../evidence/explain/restart';
   import { paragraph } from '../../../i18n/words';
   import type { Incident } from './incident.svelte';
   import { incidentPage as t } from './messages/incident-page';
@@ -18,7 +17,7 @@
 </script>
 
 {#if advice === null}
-  <p><WithCommands text={logOverview().needsOutput} /></p>
+  {#each requestForOutput(incident.cluster) as text (text)}<p><WithCommands {text} /></p>{/each}
 {:else}
   {#if advice.doubts.length > 0}
     <div class="doubts" data-testid="restart-doubts">

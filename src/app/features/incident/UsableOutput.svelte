@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { logOverview } from '../../../evidence/explain/messages/log-overview';
+  import { SINCE } from '../../../input/kafka-tools';
   import { logInput as t } from './messages/log-input';
 
   /** The commands that produce output which the page can read. */
@@ -24,6 +26,7 @@
       <dd><code>{command}</code></dd>
     {/each}
   </dl>
+  <p>{logOverview().olderTopics(SINCE.topicsWithBroker)}</p>
 </details>
 
 <style>

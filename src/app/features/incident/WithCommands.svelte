@@ -2,7 +2,7 @@
   /** A text whose shell commands are set as code, and selected by one click. */
   const { text }: { text: string } = $props();
 
-  const COMMAND = /((?:date '[^']+'(?:; )?|kafka-\w+\.sh(?: (?:--[\w-]+|HOST:9092|topics))+)+)/;
+  const COMMAND = /((?:date '[^']+'(?:; )?|kafka-\w+\.sh(?: (?:--[\w-]+|HOST:\d+|topics))+)+)/;
 </script>
 
 {#each text.split(COMMAND) as part, index (index)}

@@ -9,7 +9,7 @@ import type { Cluster, Zones } from '../cluster';
 import { groupsOf } from '../common-factor';
 import { shrinksOf, type Episode } from '../history/episode';
 import { consequences, diagnose, someBrokers, zoneOfAll, type Diagnosis } from './factors';
-import type { Item } from './item';
+import type { Draft } from './item';
 import { clusterEpisodes as t } from './messages/cluster-episodes';
 import { commonFactors } from './messages/common-factors';
 import { STEPS } from './steps';
@@ -21,7 +21,7 @@ export function describeEpisode(
   { earlier, hidesReturns }: { earlier: readonly Episode[]; hidesReturns: boolean },
   cluster: Cluster,
   zones: Zones,
-): Item {
+): Draft {
   const { kind, time, typical, lines, blockedTopics } = episode;
   const { details, ...advice } = diagnosisOf(episode, cluster, zones);
   return {
@@ -258,10 +258,9 @@ function diagnoseLag(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
       details: groups.length > 1 ? [t().shareCause(size), ...details] : details,
     };
   });
-  const steps = [...diagnoses.flatMap((each) => each.steps), STEPS.underReplicated()];
   return {
     details: diagnoses.flatMap(({ details }) => details),
-    steps: [...new Map(steps.map((step) => [step.command, step])).values()],
+    steps: [...diagnoses.flatMap(({ steps }) => steps), STEPS.underReplicated()],
     lesson: diagnoses[0]?.lesson ?? LESSONS.rejoin,
   };
 }

@@ -5,11 +5,11 @@ import { LESSONS } from '../../explain/lessons';
 import type { Cluster, Zones } from '../cluster';
 import { directoryOf, type Follower, type Group } from '../common-factor';
 import { usersOf } from '../known-topics';
-import type { Item } from './item';
+import type { Draft } from './item';
 import { commonFactors as t } from './messages/common-factors';
 import { STEPS } from './steps';
 
-export type Diagnosis = Pick<Item, 'details' | 'reasoning' | 'steps' | 'lesson'>;
+export type Diagnosis = Pick<Draft, 'details' | 'reasoning' | 'steps' | 'lesson'>;
 
 const BROKERS_NAMED = 6;
 

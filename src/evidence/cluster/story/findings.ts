@@ -23,7 +23,7 @@ import {
   someBrokers,
   type Absence,
 } from './factors';
-import type { Item } from './item';
+import type { Draft } from './item';
 import { clusterFindings as t } from './messages/cluster-findings';
 import { commonFactors } from './messages/common-factors';
 import { STEPS } from './steps';
@@ -32,30 +32,33 @@ const UNDATED = { time: null, lines: [] } as const;
 /** A broker leads too much if it has this many times its even share, among at least this many partitions. */
 const SKEW = { factor: 2, partitions: 3 };
 
-export function offlineFinding({ layout }: Cluster, rows: readonly BrokerRow[]): Item[] {
+export function offlineFinding(
+  { layout, isCurrent }: Cluster,
+  rows: readonly BrokerRow[],
+): Draft[] {
   const offline = layout.partitions.filter(({ leader }) => leader === NO_LEADER);
   const [example] = offline;
   if (example === undefined) return [];
   const awaited = [...new Set(offline.flatMap(awaitedBy))].sort((one, other) => one - other);
-  const canElectUncleanly = offline.find((partition) => holdersOf(partition).length > 1);
+  const withElr = offline.filter(({ elr }) => (elr?.length ?? 0) > 0);
+  const hasOtherReplicas = offline.some((each) => holdersOf(each).length > 1);
   return [
     {
       ...UNDATED,
       kind: 'offline',
       tone: 'bad',
-      title: t().offline(offline.length),
+      title: t().offline(offline.length, isCurrent),
       details: [
+        ...(isCurrent ? [] : [t().mayBeOver]),
         t().offlineMeans,
         ...sayOf(layout.presumedOffline, t().presumedOffline),
         ...aboutTopics(offline),
         adviceOnAwaited(awaited, rows),
+        ...sayOf(withElr, t().keepElr),
+        ...(isCurrent && hasOtherReplicas ? [t().onlyUnclean] : []),
       ],
       example,
-      steps: [
-        STEPS.offline(),
-        STEPS.liveBrokers(),
-        ...(canElectUncleanly ? [STEPS.uncleanElection(canElectUncleanly)] : []),
-      ],
+      steps: [STEPS.offline(), STEPS.liveBrokers(), STEPS.uncleanElection(offline)],
       lesson: LESSONS.noLeader,
     },
   ];
@@ -67,28 +70,25 @@ function adviceOnAwaited(awaited: Brokers, rows: readonly BrokerRow[]): string {
   return (isUp ? t().awaitedIsUp : t().startAwaited)(someBrokers(awaited));
 }
 
-export function belowMinIsrFinding({ layout }: Cluster): Item[] {
+export function belowMinIsrFinding({ layout, isCurrent }: Cluster): Draft[] {
   const below = layout.partitions.filter(({ isBelowMinIsr }) => isBelowMinIsr);
   const [example] = below;
   if (example === undefined) return [];
   const assumed = below.find(({ minIsr }) => minIsr?.certain === false)?.minIsr;
-  const smallest = below.reduce(
-    (size, { topic, isr }) => (topic === example.topic ? Math.min(size, isr?.length ?? 1) : size),
-    Infinity,
-  );
   return [
     {
       ...UNDATED,
       kind: 'belowMinIsr',
       tone: 'bad',
-      title: t().belowMinIsr(below.length),
+      title: t().belowMinIsr(below.length, isCurrent),
       details: [
+        ...(isCurrent ? [] : [t().mayBeOver]),
         t().belowMinIsrMeans,
         ...aboutTopics(below),
         ...(assumed ? [logSummary().assumesMinIsr(assumed.value)] : []),
       ],
       example,
-      steps: [STEPS.belowMinIsr(), STEPS.lowerMinIsr(example.topic, Math.max(1, smallest))],
+      steps: [STEPS.belowMinIsr(), STEPS.lowerMinIsr(example)],
       lesson: LESSONS.minIsr,
     },
   ];
@@ -107,7 +107,7 @@ export function underReplicatedFindings(
   rows: readonly BrokerRow[],
   zones: Zones,
   returned: Brokers,
-): Item[] {
+): Draft[] {
   const { partitions } = cluster.layout;
   const followers = partitions.flatMap((partition) =>
     partition.leader === NO_LEADER
@@ -161,12 +161,15 @@ export function underReplicatedFindings(
     tone: 'warning',
     title:
       groups.length === 1
-        ? t().underReplicated(total)
-        : (isCommon ? t().partOfUnderReplicated : t().restOfUnderReplicated)(
-            sizeOf(members),
-            total,
-            someBrokers(brokersIn(members)),
-          ),
+        ? t().underReplicated(total, cluster.isCurrent)
+        : isCommon
+          ? t().partOfUnderReplicated(
+              sizeOf(members),
+              total,
+              someBrokers(brokersIn(members)),
+              cluster.isCurrent,
+            )
+          : t().restOfUnderReplicated(sizeOf(members), cluster.isCurrent),
     example: members[0].partition,
   }));
 }
@@ -180,7 +183,7 @@ const ABSENCES: Partial<Record<BrokerStatus, Absence>> = {
   outOfSync: 'inNoIsr',
 };
 
-export function leadershipFinding(cluster: Cluster, rows: readonly BrokerRow[]): Item[] {
+export function leadershipFinding(cluster: Cluster, rows: readonly BrokerRow[]): Draft[] {
   const { partitions } = cluster.layout;
   const displaced = partitions.filter(
     ({ leader, replicas }) =>
@@ -207,14 +210,17 @@ export function leadershipFinding(cluster: Cluster, rows: readonly BrokerRow[]):
         ...UNDATED,
         kind: 'notOnPreferredLeader',
         tone: 'warning',
-        title: t().notOnPreferred(displaced.length),
+        title: t().notOnPreferred(displaced.length, cluster.isCurrent),
         details: [
           ...(excessOf(busiest) > 0 ? [load] : []),
           t().leadershipStays,
           ...(movable.length < displaced.length ? [t().onlySomeMovable(movable.length)] : []),
         ],
         example,
-        steps: [STEPS.describeTopic(example.topic), STEPS.preferredElection()],
+        steps: [
+          STEPS.describeTopic(example.topic),
+          ...(cluster.isCurrent ? [STEPS.preferredElection(displaced.length)] : []),
+        ],
         lesson: LESSONS.leaderImbalance,
       },
     ];
@@ -240,7 +246,7 @@ export function leadershipFinding(cluster: Cluster, rows: readonly BrokerRow[]):
   ];
 }
 
-export function reassignmentFinding({ layout: { reassignments } }: Cluster): Item[] {
+export function reassignmentFinding({ layout: { reassignments }, isCurrent }: Cluster): Draft[] {
   const [example] = reassignments;
   if (example === undefined) return [];
   return [
@@ -248,7 +254,7 @@ export function reassignmentFinding({ layout: { reassignments } }: Cluster): Ite
       ...UNDATED,
       kind: 'reassignment',
       tone: 'warning',
-      title: t().beingReassigned(reassignments.length),
+      title: t().beingReassigned(reassignments.length, isCurrent),
       details: [t().reassignmentMeans],
       example,
       steps: [STEPS.reassignments()],
@@ -257,7 +263,7 @@ export function reassignmentFinding({ layout: { reassignments } }: Cluster): Ite
   ];
 }
 
-export function singlePointFinding(points: readonly SinglePoint[]): Item[] {
+export function singlePointFinding(points: readonly SinglePoint[]): Draft[] {
   const partitions = points.flatMap((point) => point.partitions);
   const [example] = partitions;
   if (example === undefined) return [];

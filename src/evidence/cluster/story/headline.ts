@@ -13,7 +13,6 @@ import {
   type ClusterHistory,
   type Episode,
 } from '../history/episode';
-import { troubledOnlyInLogs } from '../layout';
 import { countsOf } from '../what-if';
 import { someBrokers } from './factors';
 import { clusterFindings } from './messages/cluster-findings';
@@ -169,23 +168,23 @@ function presentClause(
   rows: readonly BrokerRow[],
   main: Episode | undefined,
 ): Present {
-  const { partitions, oldestOutput, contested, disputed, reassignments } = cluster.layout;
+  const { partitions, reassignments } = cluster.layout;
   const { offline, belowMinIsr } = countsOf(cluster);
   const short = partitions.filter(
     ({ leader, missing }) => leader !== NO_LEADER && missing.length > 0,
   ).length;
-  const isKnown =
-    oldestOutput !== null &&
-    !cluster.isPartlyOutdated &&
-    contested.length + disputed.length === 0 &&
-    troubledOnlyInLogs(cluster.layout).length === 0;
+  const { isCurrent } = cluster;
   if (offline > 0)
-    return isKnown ? { text: t().offline(offline), offline } : { text: t().mayBeOffline(offline) };
+    return isCurrent
+      ? { text: t().offline(offline), offline }
+      : { text: t().mayBeOffline(offline) };
   if (belowMinIsr > 0) {
     const isAssumed = partitions.some(
       (each) => each.isBelowMinIsr && each.minIsr?.certain === false,
     );
-    return { text: (isKnown && !isAssumed ? t().rejectWrites : t().mayRejectWrites)(belowMinIsr) };
+    return {
+      text: (isCurrent && !isAssumed ? t().rejectWrites : t().mayRejectWrites)(belowMinIsr),
+    };
   }
   if (short > 0) {
     const absent = rows.flatMap(({ broker, missingFrom }) =>
@@ -194,13 +193,13 @@ function presentClause(
     // The first clause must not seem to be the cause of what other brokers do.
     const text =
       main === undefined || absent.every((broker) => main.brokers.includes(broker))
-        ? (isKnown ? t().underReplicated : t().mayBeUnderReplicated)(short)
-        : (isKnown ? t().missing : t().mayBeMissing)(short, someBrokers(absent));
+        ? (isCurrent ? t().underReplicated : t().mayBeUnderReplicated)(short)
+        : (isCurrent ? t().missing : t().mayBeMissing)(short, someBrokers(absent));
     return { text };
   }
-  if (cluster.isInDoubt || !isKnown) return unprovenClause(cluster, episodes, rows);
+  if (cluster.isInDoubt || !isCurrent) return unprovenClause(cluster, episodes, rows);
   if (reassignments.length > 0)
-    return { text: clusterFindings().beingReassigned(reassignments.length) };
+    return { text: clusterFindings().beingReassigned(reassignments.length, true) };
   const sole = rows.find(({ leaders }) => leaders === partitions.length);
   return sole !== undefined && rows.length > 1 && partitions.length > 2
     ? { text: t().leadsAll(sole.broker, partitions.length) }

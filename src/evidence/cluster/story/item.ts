@@ -5,7 +5,7 @@ import type { Lesson } from '../../explain/lessons';
 import { partitionName, type PartitionId } from '../../explain/partition';
 import { clusterReport as t } from './messages/cluster-report';
 import type { Typical } from '../history/episode';
-import type { Step } from './steps';
+import type { Step, Suggestion } from './steps';
 
 /** An episode or a finding, in words. */
 export interface Item {
@@ -24,6 +24,11 @@ export interface Item {
   /** Those that only look come first. */
   readonly steps: readonly Step[];
   readonly lesson: Lesson;
+}
+
+/** An item whose suggestions are not yet checked against the rules in steps.ts. */
+export interface Draft extends Omit<Item, 'steps'> {
+  readonly steps: readonly Suggestion[];
 }
 
 export function sentencesOf({ details, reasoning = [] }: Item): string[] {

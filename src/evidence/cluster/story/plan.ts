@@ -8,7 +8,7 @@ import type { LayoutPartition } from '../layout';
 import type { RestartPlan } from '../restart-plan';
 import { someBrokers } from './factors';
 import { clusterStops as t } from './messages/cluster-stops';
-import { STEPS, type Step } from './steps';
+import { STEPS, stepsOf, type Step } from './steps';
 import { asOf, onlyTopicOf } from './stop';
 
 export interface PlanInWords {
@@ -43,7 +43,11 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
         ? null
         : {
             text: missing.size === 0 ? t().waitForAll : t().waitForBatch,
-            steps: [STEPS.underReplicated(), STEPS.preferredElection()],
+            steps: stepsOf(
+              [STEPS.underReplicated(), STEPS.preferredElection(cluster.layout.partitions.length)],
+              cluster,
+              [],
+            ),
           },
     blocked: [...reasons].map(([reason, group]) => {
       const named = capitalized(brokersNamed(group.map(({ broker }) => broker)));

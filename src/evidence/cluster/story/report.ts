@@ -3,7 +3,7 @@ import { oneLine } from '../../../i18n/user-text';
 import { brokersNamed, paragraph, series } from '../../../i18n/words';
 import { lessonHash } from '../../explain/lessons';
 import { partitionName } from '../../explain/partition';
-import { adviceOn, openQuestions } from '../../explain/restart';
+import { openQuestions } from '../../explain/restart';
 import { timeParts } from '../../explain/time';
 import type { Cluster, Zones } from '../cluster';
 import type { ClusterHistory } from '../history/episode';
@@ -64,7 +64,7 @@ export function reportOf(
       ),
     ),
     ...section(clusterStops().planTitle, planBlocks(cluster, zones)),
-    ...section(t().doubtsTitle, list(openQuestions(adviceOn(cluster)))),
+    ...section(t().doubtsTitle, list(openQuestions(cluster))),
     ...(hasChart ? [`[chart]: data:image/svg+xml;base64,${base64(chartSvg(story))}`] : []),
   ];
   return `${blocks.join('\n\n')}\n`;
@@ -85,8 +85,12 @@ function itemBlocks(item: Item, numbering: string, pageUrl: string): string[] {
   ];
 }
 
-function stepBlocks({ risk, purpose, command }: Step): string[] {
-  return [t().labelled(`**${nextSteps()[risk]}**`, text(purpose)), code([command], 'sh')];
+function stepBlocks({ risk, purpose, command, note }: Step): string[] {
+  return [
+    t().labelled(`**${nextSteps()[risk]}**`, text(purpose)),
+    code([command], 'sh'),
+    ...(note === undefined ? [] : [text(note)]),
+  ];
 }
 
 function planBlocks(cluster: Cluster, zones: Zones): string[] {

@@ -1,15 +1,54 @@
-/** The commands that the story suggests. isrscope only shows them. */
+/**
+ * The commands that the story suggests. isrscope only shows them. A finding or an episode names what would help, and the
+ * rules here decide what is printed:
+ *
+ * 1. A step that changes the cluster needs a current output. One that can lose data needs an input without any doubt.
+ * 2. No step spoils a clean election. An unclean one is offered only if the ISR and the ELR are empty, and a change of
+ *    min.insync.replicas, which clears the ELR (ELR-6), only if every partition of the topic has a leader.
+ * 3. A command is printed only if it can work. It asks no broker that is down, stays within the controller's limit, and
+ *    has the form of the input's Kafka version. Without a version, a note gives the form for older ones.
+ */
+import { number } from '../../../i18n/format';
 import { oneLine } from '../../../i18n/user-text';
-import { brokersNamed } from '../../../i18n/words';
-import type { Brokers } from '../../evidence';
-import { partitionName, type PartitionId } from '../../explain/partition';
+import { brokersNamed, paragraph } from '../../../i18n/words';
+import {
+  describeTopicConfigs,
+  describeTopics,
+  has,
+  SINCE,
+  viaBroker,
+  viaZooKeeper,
+  type Feature,
+} from '../../../input/kafka-tools';
+import { NO_LEADER, type Brokers } from '../../evidence';
+import { partitionName, without } from '../../explain/partition';
+import type { Cluster } from '../cluster';
+import { holdersOf, type LayoutPartition } from '../layout';
 import { nextSteps as t } from './messages/next-steps';
+
+/** A KRaft controller rejects a request that would write more records (`MAX_RECORDS_PER_USER_OP`). */
+export const ELECTIONS_MAX = 10_000;
 
 export interface Step {
   readonly risk: 'looks' | 'changes' | 'losesData';
   /** What it is for. One that can lose data says so here. */
   readonly purpose: string;
   readonly command: string;
+  /** What differs in older versions, if the input does not rule them out. */
+  readonly note?: string;
+}
+
+/** What would help, as the steps that the rules allow. `down` are the brokers that cannot be asked. */
+export type Suggestion = (cluster: Cluster, down: Brokers) => readonly Step[];
+
+/** Each step once. */
+export function stepsOf(
+  suggestions: readonly Suggestion[],
+  cluster: Cluster,
+  down: Brokers,
+): Step[] {
+  const steps = suggestions.flatMap((suggestion) => suggestion(cluster, down));
+  return [...new Map(steps.map((step) => [step.purpose + step.command, step])).values()];
 }
 
 /** One word for a POSIX shell, on one line. */
@@ -17,59 +56,166 @@ export function shellQuoted(text: string): string {
   return `'${oneLine(text).replaceAll("'", String.raw`'\''`)}'`;
 }
 
-const tool = (name: string, options: string): string =>
-  `kafka-${name}.sh --bootstrap-server HOST:9092 ${options}`.trimEnd();
 const look = (purpose: string, command: string): Step => ({ risk: 'looks', purpose, command });
-const ofTopic = (topic: string): string =>
-  `--entity-type topics --entity-name ${shellQuoted(topic)}`;
+const named = (topic: string): string => `--entity-name ${shellQuoted(topic)}`;
+const inZooKeeper = (query: string): string => `zookeeper-shell.sh HOST:2181 ${query}`;
+
+/** `step` in the releases that have the feature, and `older` in the others. */
+function since(feature: Feature, step: Step, older: Step | null): Suggestion {
+  return ({ release, mayBeOld }) => {
+    if (!has(release, feature)) return older === null ? [] : [older];
+    if (!mayBeOld) return [step];
+    const first = SINCE[feature];
+    return [{ ...step, note: older ? t().before(first, older.command) : t().needs(first) }];
+  };
+}
+
+function topics(purpose: string, options = ''): Suggestion {
+  const older = look(purpose, viaZooKeeper('topics', `--describe ${options}`));
+  return since('topicsWithBroker', look(purpose, describeTopics(null, options)), older);
+}
+
+/** No tool takes a topic's id for its name. */
+function ofNamedTopic(topic: string, suggestion: Suggestion): Suggestion {
+  return (cluster, down) =>
+    (cluster.layout.unnamedTopics.includes(topic) ? STEPS.describeAll() : suggestion)(
+      cluster,
+      down,
+    );
+}
+
+function diskLines(brokers: Brokers): Step {
+  return look(
+    t().diskLines(brokersNamed(brokers)),
+    "grep -E 'IOException|KafkaStorageException|Stopping serving|Shutdown broker|Halting' server.log",
+  );
+}
+
+function election(release: string | null, purpose: string, options: string) {
+  const secured =
+    release === null
+      ? t().securedInAnyVersion(SINCE.electionCommandConfig)
+      : t().secured(has(release, 'electionCommandConfig') ? '--command-config' : '--admin.config');
+  return { purpose: paragraph([purpose, secured]), command: viaBroker('leader-election', options) };
+}
+
+const mayLoseData = ({ isCurrent, isInDoubt }: Cluster): boolean => isCurrent && !isInDoubt;
 
 export const STEPS = {
-  underReplicated: () =>
-    look(t().underReplicated, tool('topics', '--describe --under-replicated-partitions')),
-  belowMinIsr: () => look(t().belowMinIsr, tool('topics', '--describe --under-min-isr-partitions')),
-  offline: () => look(t().offline, tool('topics', '--describe --unavailable-partitions')),
-  describeAll: () => look(t().describeAll, tool('topics', '--describe')),
+  underReplicated: () => topics(t().underReplicated, '--under-replicated-partitions'),
+  belowMinIsr: () =>
+    since(
+      'underMinIsr',
+      look(t().belowMinIsr, describeTopics(null, '--under-min-isr-partitions')),
+      look(t().underReplicated, viaZooKeeper('topics', '--describe --under-replicated-partitions')),
+    ),
+  offline: () => topics(t().offline, '--unavailable-partitions'),
+  describeAll: (): Suggestion => topics(t().describeAll),
   describeTopic: (topic: string) =>
-    look(
-      t().describeTopic(oneLine(topic)),
-      tool('topics', `--describe --topic ${shellQuoted(topic)}`),
-    ),
+    ofNamedTopic(topic, topics(t().describeTopic(oneLine(topic)), `--topic ${shellQuoted(topic)}`)),
   topicSettings: (topic: string) =>
-    look(t().topicSettings(oneLine(topic)), tool('configs', `--describe --all ${ofTopic(topic)}`)),
-  liveBrokers: () => look(t().liveBrokers, `${tool('broker-api-versions', '')} | grep 'id: '`),
-  logDirectories: (brokers: Brokers) =>
-    look(
-      t().logDirectories(brokersNamed(brokers)),
-      tool('log-dirs', `--describe --broker-list ${brokers.join()}`),
+    ofNamedTopic(
+      topic,
+      since(
+        'topicConfigsWithBroker',
+        look(t().topicSettings(oneLine(topic)), describeTopicConfigs(null, named(topic))),
+        look(
+          t().topicOverrides(oneLine(topic)),
+          viaZooKeeper('topics', `--describe --topic ${shellQuoted(topic)}`),
+        ),
+      ),
     ),
-  fetcherLines: (follower: number, leader: number) =>
-    look(
-      t().fetcherLines(follower, leader),
-      `grep 'replicaId=${follower}, leaderId=${leader},' server.log`,
+  liveBrokers: () =>
+    since(
+      'brokerApiVersions',
+      look(t().liveBrokers, `${viaBroker('broker-api-versions')} | grep 'id: '`),
+      look(t().liveBrokerIds, inZooKeeper('ls /brokers/ids')),
     ),
-  reassignments: () => look(t().reassignments, tool('reassign-partitions', '--list')),
-  consumerGroups: () =>
-    look(t().consumerGroups, tool('consumer-groups', '--describe --all-groups')),
+  logDirectories:
+    (brokers: Brokers): Suggestion =>
+    (cluster, down) => {
+      // The tool fails as a whole if one of the brokers is not registered.
+      const asked = has(cluster.release, 'logDirs') ? without(brokers, down) : [];
+      const others = without(brokers, asked);
+      const command = viaBroker('log-dirs', `--describe --broker-list ${asked.join()}`);
+      const step = look(t().logDirectories(brokersNamed(asked)), command);
+      return [
+        ...(asked.length > 0 ? since('logDirs', step, diskLines(asked))(cluster, down) : []),
+        ...(others.length > 0 ? [diskLines(others)] : []),
+      ];
+    },
+  fetcherLines: (follower: number, leader: number) => {
+    const grep = (pattern: string) =>
+      look(t().fetcherLines(follower, leader), `grep '${pattern}' server.log`);
+    return since(
+      'fetcherPrefix',
+      grep(`replicaId=${follower}, leaderId=${leader},`),
+      grep(`ReplicaFetcherThread-[0-9]*-${leader}]`),
+    );
+  },
+  reassignments: () =>
+    since(
+      'listReassignments',
+      look(t().reassignments, viaBroker('reassign-partitions', '--list')),
+      look(t().reassignments, inZooKeeper('get /admin/reassign_partitions')),
+    ),
+  consumerGroups: (): Suggestion => (cluster, down) => {
+    const groups = (options: string) =>
+      look(t().consumerGroups, viaBroker('consumer-groups', `--describe ${options}`));
+    const { release } = cluster;
+    const one = groups(`--group GROUP${has(release, 'groupsWithBroker') ? '' : ' --new-consumer'}`);
+    const older = has(release, 'consumerGroups') ? one : null;
+    return since('allGroups', groups('--all-groups'), older)(cluster, down);
+  },
 
-  preferredElection: (): Step => ({
-    risk: 'changes',
-    purpose: t().preferredElection,
-    command: tool('leader-election', '--election-type preferred --all-topic-partitions'),
-  }),
-  uncleanElection: (id: PartitionId): Step => ({
-    risk: 'losesData',
-    purpose: t().uncleanElection(oneLine(partitionName(id))),
-    command: tool(
-      'leader-election',
-      `--election-type unclean --topic ${shellQuoted(id.topic)} --partition ${id.partition}`,
-    ),
-  }),
-  lowerMinIsr: (topic: string, minimum: number): Step => ({
-    risk: 'losesData',
-    purpose: t().lowerMinIsr(oneLine(topic)),
-    command: tool(
-      'configs',
-      `--alter ${ofTopic(topic)} --add-config min.insync.replicas=${minimum}`,
-    ),
-  }),
+  /** `count` is how many partitions it may move. */
+  preferredElection:
+    (count: number): Suggestion =>
+    (cluster, down) => {
+      const purpose = t().preferredElection;
+      const isTooMany = count > ELECTIONS_MAX && cluster.evidence.mode !== 'zookeeper';
+      const step = election(
+        cluster.release,
+        paragraph([purpose, ...(isTooMany ? [t().inParts(number(ELECTIONS_MAX))] : [])]),
+        `--election-type preferred ${isTooMany ? '--path-to-json-file PARTITIONS.json' : '--all-topic-partitions'}`,
+      );
+      const older = { purpose, command: viaZooKeeper('preferred-replica-election') };
+      const risk = 'changes';
+      return since('leaderElection', { risk, ...step }, { risk, ...older })(cluster, down);
+    },
+  /** For the first of these partitions without a leader that has no clean candidate, and a replica that is up. */
+  uncleanElection:
+    (offline: readonly LayoutPartition[]): Suggestion =>
+    (cluster, down) => {
+      const isUp = (broker: number) => cluster.serving.has(broker) && !down.includes(broker);
+      const id = offline.find(
+        (each) => each.isr?.length === 0 && each.elr?.length === 0 && holdersOf(each).some(isUp),
+      );
+      if (id === undefined || !mayLoseData(cluster)) return [];
+      const step = election(
+        cluster.release,
+        t().uncleanElection(oneLine(partitionName(id))),
+        `--election-type unclean --topic ${shellQuoted(id.topic)} --partition ${id.partition}`,
+      );
+      return since('leaderElection', { risk: 'losesData', ...step }, null)(cluster, down);
+    },
+  /** To the smallest ISR of the topic. */
+  lowerMinIsr:
+    ({ topic, minIsr }: LayoutPartition): Suggestion =>
+    (cluster, down) => {
+      // Under an assumed minimum, the command might raise the real one.
+      if (!mayLoseData(cluster) || minIsr?.certain !== true) return [];
+      const own = cluster.layout.partitions.filter((each) => each.topic === topic);
+      if (own.some(({ leader }) => leader === NO_LEADER)) return [];
+      const smallest = own.reduce((size, { isr }) => Math.min(size, isr?.length ?? 1), Infinity);
+      const hasElr = own.some(({ elr }) => (elr?.length ?? 0) > 0);
+      const options = `--alter --entity-type topics ${named(topic)} --add-config min.insync.replicas=${smallest}`;
+      const via = (tool: typeof viaBroker): Step => ({
+        risk: 'losesData',
+        purpose: paragraph([t().lowerMinIsr(oneLine(topic)), ...(hasElr ? [t().clearsElr] : [])]),
+        command: tool('configs', options),
+      });
+      const older = has(cluster.release, 'configs') ? via(viaZooKeeper) : null;
+      return since('topicConfigsWithBroker', via(viaBroker), older)(cluster, down);
+    },
 };

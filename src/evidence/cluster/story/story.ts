@@ -6,7 +6,13 @@ import { logOverview } from '../../explain/messages/log-overview';
 import { without } from '../../explain/partition';
 import { sayOf } from '../../explain/tally';
 import { timeParts } from '../../explain/time';
-import { brokerRows, singlePoints, type BrokerRow, type SinglePoint } from '../brokers';
+import {
+  brokerRows,
+  brokersDown,
+  singlePoints,
+  type BrokerRow,
+  type SinglePoint,
+} from '../brokers';
 import { brokersByZone, type Cluster, type Zones } from '../cluster';
 import { mostImportant, returnedIn, type ClusterHistory } from '../history/episode';
 import { deletedButDescribed, troubledOnlyInLogs } from '../layout';
@@ -22,8 +28,9 @@ import {
   underReplicatedFindings,
 } from './findings';
 import { headlineOf } from './headline';
-import type { Item } from './item';
+import type { Draft, Item } from './item';
 import { clusterHeadline as t } from './messages/cluster-headline';
+import { stepsOf } from './steps';
 
 /** How many episodes make a short list. */
 const EPISODES_SHOWN = 5;
@@ -62,18 +69,22 @@ export function storyOf(
   const shown =
     episodes.length <= episodesMax + 1 ? episodes : mostImportant(episodes, episodesMax);
   const hidesReturns = episodes.some((each) => each.kind === 'return' && !shown.includes(each));
+  const down = brokersDown(cluster, brokers, lastEvents);
+  const itemOf = (draft: Draft): Item => ({ ...draft, steps: stepsOf(draft.steps, cluster, down) });
   return {
     headline: headlineOf(cluster, history, brokers),
     scope: scopeOf(cluster, series, zones),
     series: series.some((point) => point.underReplicated + point.offline > 0) ? series : [],
-    episodes: shown.map((episode) =>
-      describeEpisode(
-        episode,
-        { earlier: episodes.slice(0, episodes.indexOf(episode)), hidesReturns },
-        cluster,
-        zones,
-      ),
-    ),
+    episodes: shown
+      .map((episode) =>
+        describeEpisode(
+          episode,
+          { earlier: episodes.slice(0, episodes.indexOf(episode)), hidesReturns },
+          cluster,
+          zones,
+        ),
+      )
+      .map(itemOf),
     omittedEpisodes: omittedEpisodes + episodes.length - shown.length,
     findings: [
       ...offlineFinding(cluster, brokers),
@@ -82,7 +93,7 @@ export function storyOf(
       ...reassignmentFinding(cluster),
       ...leadershipFinding(cluster, brokers),
       ...singlePointFinding(points),
-    ],
+    ].map(itemOf),
     historyCaveats: historyCaveatsOf(cluster, history),
     caveats: caveatsOf(cluster),
     brokers,

@@ -40,8 +40,8 @@ export const logDoubts = messages('log-doubts', {
     `The leader, the ISR and the replicas of ${partitions} contradict each other.`,
   rivals: (partitions: string) =>
     `Outputs disagree on ${partitions}, and no time says which is newer. One view may be stale, so the worst state is assumed.`,
-  remedy:
-    'For a definite answer, run kafka-topics.sh --bootstrap-server HOST:9092 --describe without a filter, and give isrscope the whole output and nothing else.',
+  remedy: (command: string) =>
+    `For a definite answer, run ${command} without a filter, and give isrscope the whole output and nothing else.`,
   noPartitionNumber: (position: string) =>
     `The line at ${position} is a known Kafka message, but names no partition number. Keep the number, as in orders-0.`,
   noBroker: (position: string) =>

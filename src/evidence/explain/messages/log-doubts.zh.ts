@@ -31,8 +31,7 @@ export const logDoubts: Translation<typeof english> = {
   impossible: (partitions) => `${partitions} 的 leader、ISR 和副本互相矛盾。`,
   rivals: (partitions) =>
     `多份输出对 ${partitions} 的描述不一致，也没有时间表明哪份更新。其中一份可能已过时，因此以最差的为准。`,
-  remedy:
-    '要确定答案，请不带过滤条件运行 kafka-topics.sh --bootstrap-server HOST:9092 --describe，并单独解读其完整输出。',
+  remedy: (command) => `要确定答案，请不带过滤条件运行 ${command}，并单独解读其完整输出。`,
   noPartitionNumber: (position) =>
     `${position} 处的行是已知的 Kafka 消息，但没有分区编号。请保留编号，例如 orders-0。`,
   noBroker: (position) =>

@@ -23,13 +23,18 @@ export const logOverview = messages('log-overview', {
   restartAssumes: (minimum: number) =>
     `It assumes that the broker setting min.insync.replicas=${minimum} applies to every topic.`,
   minIsrUnconfirmed: (partitions: string) =>
-    `The present min.insync.replicas of ${partitions} is not proven, because lines disagree or only a command gives it. Read new output of kafka-topics --describe and kafka-configs --describe --all without the older input.`,
+    `The present min.insync.replicas of ${partitions} is not proven, because lines disagree or only a command gives it. Read new output of kafka-topics --describe and kafka-configs --describe without the older input.`,
   rivalRow: (partition: string, state: string, replicas: string) =>
     `${partition} has ${state}${replicas === '' ? '' : `, with replicas ${replicas}`}`,
-  needsOutput:
-    "Logs do not show the current state. To see which broker can be restarted, run this in the brokers’ time zone and add its output: date '+%F %T'; kafka-topics.sh --bootstrap-server HOST:9092 --describe",
-  findMinIsr:
-    'To confirm min.insync.replicas, add the output of kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics.',
+  needsOutput: (command: string) =>
+    `Logs do not show the current state. To see which broker can be restarted, run this in the brokers’ time zone and add its output: date '+%F %T'; ${command}`,
+  findMinIsr: (command: string) => `To confirm min.insync.replicas, add the output of ${command}.`,
+  addBrokerSettings:
+    'It shows only what topics override, so add the brokers’ server.properties too.',
+  olderTopics: (version: string) =>
+    `Before Kafka ${version}, kafka-topics takes --zookeeper HOST:2181 instead of --bootstrap-server.`,
+  olderConfigs: (version: string, command: string) =>
+    `Before Kafka ${version}, add the brokers’ server.properties and the output of ${command}.`,
   answerIfNecessary: 'Only if necessary',
   neededReason: (partitions: string) =>
     `A restart blocks no further writes, but it delays catching up, and ${partitions} cannot reach min.insync.replicas until a missing replica is back.`,

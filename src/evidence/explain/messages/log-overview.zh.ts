@@ -18,13 +18,17 @@ export const logOverview: Translation<typeof english> = {
   restartAssumes: (minimum) =>
     `这里假定 broker 配置 min.insync.replicas=${minimum} 适用于每个主题。`,
   minIsrUnconfirmed: (partitions) =>
-    `${partitions} 当前的 min.insync.replicas 未得到证实，因为各行不一致，或只有命令给出了该值。请去掉旧的输入，解读 kafka-topics --describe 和 kafka-configs --describe --all 的新输出。`,
+    `${partitions} 当前的 min.insync.replicas 未得到证实，因为各行不一致，或只有命令给出了该值。请去掉旧的输入，解读 kafka-topics --describe 和 kafka-configs --describe 的新输出。`,
   rivalRow: (partition, state, replicas) =>
     `${partition}：${state}${replicas === '' ? '' : `，副本 ${replicas}`}`,
-  needsOutput:
-    "日志不能说明当前状态。要了解哪个 broker 可以重启，请在 broker 的时区下运行以下命令并添加其输出：date '+%F %T'; kafka-topics.sh --bootstrap-server HOST:9092 --describe",
-  findMinIsr:
-    '要确定 min.insync.replicas，请添加 kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics 的输出。',
+  needsOutput: (command) =>
+    `日志不能说明当前状态。要了解哪个 broker 可以重启，请在 broker 的时区下运行以下命令并添加其输出：date '+%F %T'; ${command}`,
+  findMinIsr: (command) => `要确定 min.insync.replicas，请添加 ${command} 的输出。`,
+  addBrokerSettings: '它只显示主题覆盖的配置，因此还请添加各 broker 的 server.properties。',
+  olderTopics: (version) =>
+    `在 Kafka ${version} 之前，kafka-topics 要用 --zookeeper HOST:2181 代替 --bootstrap-server。`,
+  olderConfigs: (version, command) =>
+    `在 Kafka ${version} 之前，请添加各 broker 的 server.properties 以及 ${command} 的输出。`,
   answerIfNecessary: '仅在必要时',
   neededReason: (partitions) =>
     `重启不会阻止更多写入，但会推迟追赶，而 ${partitions} 要等缺失的副本回来才能达到 min.insync.replicas。`,

@@ -57,6 +57,7 @@ export const checkRows: Translation<typeof english> = {
   fixNotSearched: '对更安全配置的搜索没有完成。',
   fixFound: (changes) => `改为 ${changes} 后，搜索未发现丢失。`,
   fixFoundBlocking: (changes) => `改为 ${changes} 后，搜索未发现丢失，但写入会阻塞。`,
+  fixClearsElr: '更改 min.insync.replicas 会清空 ELR，因此请只在所有分区都有 leader 时更改。',
   fixNeedsAll: '此后只要有一个 broker 宕机，写入就会停止。',
   applyFix: '应用',
   compareFix: '对比',

@@ -16,7 +16,7 @@
 </script>
 
 <ol data-testid="next-steps">
-  {#each steps as { risk, purpose, command }, index (command)}
+  {#each steps as { risk, purpose, command, note }, index (index)}
     <li>
       <p id="{id}-{index}"><strong class={risk}>{nextSteps()[risk]}</strong> {purpose}</p>
       <code>
@@ -27,6 +27,7 @@
       <button type="button" aria-describedby="{id}-{index}" onclick={() => void copy(command)}>
         {t().copyButton}
       </button>
+      {#if note !== undefined}<p class="note">{note}</p>{/if}
     </li>
   {/each}
 </ol>
@@ -50,6 +51,11 @@
   p {
     grid-column: 1 / -1;
     margin: 0;
+  }
+  .note {
+    color: var(--ink2);
+    font-size: 13px;
+    overflow-wrap: anywhere;
   }
   strong {
     margin-right: 4px;

@@ -20,10 +20,11 @@ export interface PackedSurvey {
 export function packedSurveyOf(reading: Reading): PackedSurvey {
   const packer = new ListPacker<LayoutPartition>();
   const { layout, history } = surveyInto(packer, reading.wholePartitions(), reading.cluster());
-  const { oldestOutput, lateOutages, rivalRows, reassignments } = layout;
+  const { oldestOutput, lateOutages, rivalRows, reassignments, unnamedTopics, isFromRecentKafka } =
+    layout;
   return {
     history,
-    rest: { oldestOutput, lateOutages, rivalRows, reassignments },
+    rest: { oldestOutput, lateOutages, rivalRows, reassignments, unnamedTopics, isFromRecentKafka },
     partitions: packer.finish(),
     lists: byIdList((name) => packList(layout[name])),
   };

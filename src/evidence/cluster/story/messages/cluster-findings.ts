@@ -2,10 +2,24 @@ import { counted } from '../../../../i18n/counted';
 import { number } from '../../../../i18n/format';
 import { messages } from '../../../../i18n/messages';
 
-/** What is wrong in a real cluster's last known state. */
+const are = (count: number, isNow: boolean): string =>
+  isNow ? (count === 1 ? 'is' : 'are') : count === 1 ? 'was' : 'were';
+const partitionsAre = (count: number, isNow: boolean): string =>
+  `${counted(count, 'partition')} ${are(count, isNow)}`;
+const when = (isNow: boolean): string => (isNow ? '' : ' when last seen');
+
+/** What is wrong in a real cluster's last known state. `isNow` says whether the input proves that it still holds. */
 export const clusterFindings = messages('cluster-findings', {
-  offline: (count: number) => `${counted(count, 'partition has', 'partitions have')} no leader`,
+  offline: (count: number, isNow: boolean) =>
+    isNow
+      ? `${counted(count, 'partition has', 'partitions have')} no leader`
+      : `${counted(count, 'partition')} had no leader when last seen`,
   offlineMeans: 'A partition without a leader can be neither written nor read.',
+  mayBeOver: 'The input does not prove that this still holds, so check before you change anything.',
+  keepElr: (partitions: string) =>
+    `Do not change min.insync.replicas until there is a leader for ${partitions}. That would clear the eligible leader replicas (ELR), which may be the only way to elect one without losing records.`,
+  onlyUnclean:
+    'If a partition’s last in-sync or eligible replicas cannot come back, only an unclean election ends its outage, and that can lose acknowledged records.',
   presumedOffline: (partitions: string) =>
     `For ${partitions}, this is inferred: every broker of the last ISR left, and none is logged as back.`,
   startAwaited: (brokers: string) =>
@@ -14,27 +28,27 @@ export const clusterFindings = messages('cluster-findings', {
     `The election waits for ${brokers}, last seen in sync for other partitions. Check for an outage or a failed log directory. If there is neither, this finding is outdated.`,
   startLastLeader:
     'Bring back the brokers that are down first. A partition waits for one that was last in sync.',
-  belowMinIsr: (count: number) =>
-    `${counted(count, 'partition is', 'partitions are')} below min.insync.replicas`,
+  belowMinIsr: (count: number, isNow: boolean) =>
+    `${partitionsAre(count, isNow)} below min.insync.replicas${when(isNow)}`,
   belowMinIsrMeans:
     'Producers with acks=all get NOT_ENOUGH_REPLICAS until a missing follower has caught up.',
-  underReplicated: (count: number) =>
-    `${counted(count, 'partition is', 'partitions are')} under-replicated`,
-  partOfUnderReplicated: (count: number, total: number, brokers: string) =>
-    `${number(count)} of the ${number(total)} under-replicated partitions ${count === 1 ? 'is' : 'are'} missing a replica on ${brokers}`,
-  restOfUnderReplicated: (count: number) =>
-    `${counted(count, 'further partition is', 'further partitions are')} under-replicated`,
+  underReplicated: (count: number, isNow: boolean) =>
+    `${partitionsAre(count, isNow)} under-replicated${when(isNow)}`,
+  partOfUnderReplicated: (count: number, total: number, brokers: string, isNow: boolean) =>
+    `${number(count)} of the ${number(total)} under-replicated partitions ${are(count, isNow)} missing a replica on ${brokers}${when(isNow)}`,
+  restOfUnderReplicated: (count: number, isNow: boolean) =>
+    `${counted(count, 'further partition')} ${are(count, isNow)} under-replicated${when(isNow)}`,
   offlineNotCounted: 'This count leaves out the offline partitions.',
   mayBeReassigned:
     'Logs can look the same after a reassignment that lowers the replication factor. Describe output tells the two apart.',
   onlySomeListed:
     'The input may lack the healthy partitions, so describe all topics to confirm this.',
-  beingReassigned: (count: number) =>
-    `${counted(count, 'partition is', 'partitions are')} being reassigned`,
+  beingReassigned: (count: number, isNow: boolean) =>
+    `${partitionsAre(count, isNow)} being reassigned${when(isNow)}`,
   reassignmentMeans:
     'Once the new replicas have caught up, Kafka removes those that they replace. A stop that is safe now may not be safe then.',
-  notOnPreferred: (count: number) =>
-    `${counted(count, 'partition is not on its', 'partitions are not on their')} preferred leader`,
+  notOnPreferred: (count: number, isNow: boolean) =>
+    `${partitionsAre(count, isNow)} not on ${count === 1 ? 'its' : 'their'} preferred leader${when(isNow)}`,
   leadsAll: (broker: number, count: number) =>
     `Broker ${broker} leads all ${number(count)} partitions, so it takes every write.`,
   leadsSome: (broker: number, count: number, preferred: number) =>

@@ -2,29 +2,38 @@ import { number } from '../../../../i18n/format';
 import type { Translation } from '../../../../i18n/messages';
 import type { clusterFindings as english } from './cluster-findings';
 
+const when = (isNow: boolean): string => (isNow ? '' : '最后一次看到时，');
+
 /** Chinese of cluster-findings.ts. */
 export const clusterFindings: Translation<typeof english> = {
-  offline: (count) => `${number(count)} 个分区没有 leader`,
+  offline: (count, isNow) => `${when(isNow)}${number(count)} 个分区没有 leader`,
   offlineMeans: '没有 leader 的分区既不能写入也不能读取。',
+  mayBeOver: '输入不能证明这种情况仍在持续，请先确认，再做任何更改。',
+  keepElr: (partitions) =>
+    `在 ${partitions} 选出 leader 之前，请不要更改 min.insync.replicas。更改会清空合格 leader 副本（ELR），而它们可能是不丢失记录就选出 leader 的唯一途径。`,
+  onlyUnclean:
+    '如果分区最后同步的副本和 ELR 中的副本都无法恢复，就只有 unclean 选举才能结束中断，而这可能丢失已确认的记录。',
   presumedOffline: (partitions) =>
     `对 ${partitions}，这是推断的结果：最后的 ISR 中所有 broker 都已离开，日志中也没有它们恢复的记录。`,
   startAwaited: (brokers) => `请先恢复 ${brokers}，才能选出 leader。`,
   awaitedIsUp: (brokers) =>
     `选举在等待 ${brokers}，而它最后在其他分区中是同步的。请检查是否宕机或有日志目录故障。如果都没有，这条结论已经过时。`,
   startLastLeader: '请先恢复已宕机的 broker。分区在等待最后处于同步状态的 broker。',
-  belowMinIsr: (count) => `${number(count)} 个分区的 ISR 小于 min.insync.replicas`,
+  belowMinIsr: (count, isNow) =>
+    `${when(isNow)}${number(count)} 个分区的 ISR 小于 min.insync.replicas`,
   belowMinIsrMeans: '在缺失的 follower 追上之前，acks=all 的生产者会收到 NOT_ENOUGH_REPLICAS。',
-  underReplicated: (count) => `${number(count)} 个分区副本不足`,
-  partOfUnderReplicated: (count, total, brokers) =>
-    `${number(total)} 个副本不足的分区中，有 ${number(count)} 个缺少 ${brokers} 上的副本`,
-  restOfUnderReplicated: (count) => `另有 ${number(count)} 个分区副本不足`,
+  underReplicated: (count, isNow) => `${when(isNow)}${number(count)} 个分区副本不足`,
+  partOfUnderReplicated: (count, total, brokers, isNow) =>
+    `${when(isNow)}${number(total)} 个副本不足的分区中，有 ${number(count)} 个缺少 ${brokers} 上的副本`,
+  restOfUnderReplicated: (count, isNow) => `${when(isNow)}另有 ${number(count)} 个分区副本不足`,
   offlineNotCounted: '此数量不含离线的分区。',
   mayBeReassigned: '降低副本因子的重新分配也可能留下同样的日志。describe 输出可以区分这两种情况。',
   onlySomeListed: '输入可能不含健康的分区，请 describe 所有主题来确认。',
-  beingReassigned: (count) => `${number(count)} 个分区正在重新分配`,
+  beingReassigned: (count, isNow) => `${when(isNow)}${number(count)} 个分区正在重新分配`,
   reassignmentMeans:
     '新副本追上之后，Kafka 会移除被替换的副本。现在可以安全停止的 broker，届时未必仍然安全。',
-  notOnPreferred: (count) => `${number(count)} 个分区的 leader 不是首选 leader`,
+  notOnPreferred: (count, isNow) =>
+    `${when(isNow)}${number(count)} 个分区的 leader 不是首选 leader`,
   leadsAll: (broker, count) =>
     `Broker ${broker} 是全部 ${number(count)} 个分区的 leader，因此承担所有写入。`,
   leadsSome: (broker, count, preferred) =>

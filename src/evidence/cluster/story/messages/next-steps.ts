@@ -8,6 +8,9 @@ export const nextSteps = messages('next-steps', {
   describeAll: 'Show the leaders, replicas and ISRs of all partitions.',
   describeTopic: (topic: string) => `Show the leaders, replicas and ISRs of ${topic}.`,
   topicSettings: (topic: string) => `Show the settings of ${topic}.`,
+  topicOverrides: (topic: string) => `Show the settings that ${topic} overrides.`,
+  liveBrokerIds: 'List the brokers that are up.',
+  diskLines: (brokers: string) => `On ${brokers}, look for disk errors.`,
   liveBrokers: 'List the brokers that are up, with their zones.',
   logDirectories: (brokers: string) => `Show the log directories of ${brokers}, with any errors.`,
   fetcherLines: (follower: number, leader: number) =>
@@ -20,6 +23,15 @@ export const nextSteps = messages('next-steps', {
     `As a last resort, elect a replica of ${partition} that is not in sync. This can lose acknowledged records.`,
   lowerMinIsr: (topic: string) =>
     `As a last resort, accept writes to ${topic} with fewer copies. One more failure can then lose acknowledged records, so set it back afterwards.`,
+  clearsElr:
+    'The change also clears the topic’s eligible leader replicas (ELR), so if a leader fails, they can no longer replace it in a clean election.',
+  inParts: (count: string) =>
+    `A KRaft controller rejects more than ${count} elections in one request, so list at most that many partitions in each file, as in {"partitions": [{"topic": "orders", "partition": 0}]}.`,
+  secured: (option: string) => `On a secured cluster, add ${option} FILE.`,
+  securedInAnyVersion: (version: string) =>
+    `On a secured cluster, add --admin.config FILE, or from Kafka ${version} on, --command-config FILE.`,
+  before: (version: string, command: string) => `Before Kafka ${version}, use: ${command}`,
+  needs: (version: string) => `This needs Kafka ${version} or later.`,
   looks: 'Read-only',
   changes: 'Changes the cluster',
   losesData: 'Can lose data',

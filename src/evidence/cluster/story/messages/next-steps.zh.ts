@@ -9,6 +9,9 @@ export const nextSteps: Translation<typeof english> = {
   describeAll: '显示所有分区的 leader、副本和 ISR。',
   describeTopic: (topic) => `显示 ${topic} 的 leader、副本和 ISR。`,
   topicSettings: (topic) => `显示 ${topic} 的配置。`,
+  topicOverrides: (topic) => `显示 ${topic} 覆盖的配置。`,
+  liveBrokerIds: '列出在线的 broker。',
+  diskLines: (brokers) => `在 ${brokers} 上查找磁盘错误。`,
   liveBrokers: '列出在线的 broker 及其可用区。',
   logDirectories: (brokers) => `显示 ${brokers} 的日志目录及其错误。`,
   fetcherLines: (follower, leader) =>
@@ -20,6 +23,15 @@ export const nextSteps: Translation<typeof english> = {
     `万不得已时，为 ${partition} 选举一个未同步的副本。这可能丢失已确认的记录。`,
   lowerMinIsr: (topic) =>
     `万不得已时，让 ${topic} 以更少的副本接受写入。此后再发生一次故障就可能丢失已确认的记录，事后请改回原值。`,
+  clearsElr:
+    '这项更改还会清空该主题的 ELR，此后 leader 发生故障时，其中的副本不能再通过干净的选举接替它。',
+  inParts: (count) =>
+    `KRaft controller 会拒绝一次超过 ${count} 个选举的请求，因此每个文件最多列出这么多分区，格式如 {"partitions": [{"topic": "orders", "partition": 0}]}。`,
+  secured: (option) => `如果集群启用了安全认证，请加上 ${option} FILE。`,
+  securedInAnyVersion: (version) =>
+    `如果集群启用了安全认证，请加上 --admin.config FILE；从 Kafka ${version} 起请用 --command-config FILE。`,
+  before: (version, command) => `Kafka ${version} 之前的版本请用：${command}`,
+  needs: (version) => `需要 Kafka ${version} 或更高版本。`,
   looks: '只读',
   changes: '会更改集群',
   losesData: '可能丢失数据',

@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import { clearsElr, DEFAULT_SETTINGS } from './settings';
+import { SETTLING_COMMANDS } from './uncertainty';
+
+test.each([
+  ['replicas', '2.1', '2.2'],
+  ['minIsr', '2.4', '2.5'],
+  ['unclean', '2.4', '2.5'],
+  ['zones', '0.10', '0.11'],
+] as const)('the command for %s asks a broker after Kafka %s', (name, last, first) => {
+  expect(SETTLING_COMMANDS[name](last)).not.toContain('--bootstrap-server');
+  expect(SETTLING_COMMANDS[name](first)).toContain('--bootstrap-server');
+});
+
+test('a new minimum clears the ELR only where there is one', () => {
+  expect(clearsElr(DEFAULT_SETTINGS, { minIsr: 3 })).toBe(true);
+  expect(clearsElr(DEFAULT_SETTINGS, { acks: 'all' })).toBe(false);
+  expect(clearsElr({ ...DEFAULT_SETTINGS, kafka: '3.9' }, { minIsr: 3 })).toBe(false);
+});
