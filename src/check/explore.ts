@@ -71,7 +71,10 @@ interface Point {
   readonly stop: Stop;
 }
 
-/** A queued point keeps about 3 kB of its state alive, and a visited state only its fingerprint. */
+/**
+ * Queued points at which it gives up too. Each keeps about 3 kB of its state alive, and a visited state only its
+ * fingerprint.
+ */
 export const QUEUED_MAX = 40_000;
 /** How many runs are tried between two yields. */
 const RUNS_PER_YIELD = 100;

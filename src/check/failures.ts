@@ -1,4 +1,7 @@
 // What each row does to a cluster. Nothing here says when: the search places every action.
+//
+// A follower that falls behind is disconnected from the other brokers, but still reaches the controller. In the rows
+// with one, repairs begin after the last fault, and the follower is reconnected only in a settled cluster.
 
 import type { Command } from '../core/command';
 import type { BrokerId } from '../core/ids';

@@ -1,8 +1,9 @@
 import type { Limits } from './explore';
 import type { RowId } from './result';
 
+/** Records that one run of the search writes. */
 const RECORDS = 2;
-/** The search of a row gives up at this many states. */
+/** States at which the search of a row gives up. Its verdict is then not known. */
 export const STATES_MAX = 300_000;
 /** Up to this many replicas, every row places every action at every point. */
 const UNLIMITED_REPLICAS = 3;

@@ -1,6 +1,10 @@
 // What can still happen after a run's last fault, when only writes and repairs are left. The search leaves out what
 // cannot change a verdict. No argument assumes that an ISR or ELR member has a record, because that is what the search
 // tests: the logs themselves are read. When in doubt, each function says no.
+//
+// These arguments do not apply with acks=0, or to Kafka 4.0 with ELR. Brokers are not treated as interchangeable,
+// because their metadata delays and their rank in elections differ. reductions.test.ts compares the verdicts with
+// those of the plain search.
 
 import { itemsOf } from '../core/summary-list';
 import { registrationOf } from '../models/kafka/metadata-image';

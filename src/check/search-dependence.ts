@@ -6,7 +6,10 @@ import { lacksDisks, uncertainNames } from './uncertainty';
 
 type Change = Partial<CheckSettings>;
 
-/** Each is a whole search of the row. */
+/**
+ * Combinations of uncertain settings, each of which is a whole search of the row. With more, a row without a loss is
+ * not known.
+ */
 export const COMBINATIONS_MAX = 24;
 
 export interface DependenceJob {

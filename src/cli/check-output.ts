@@ -28,8 +28,16 @@ const JSON_LOSS = {
 
 export function jsonOf(chosen: ChosenSettings, rows: readonly JudgedRow[]): string {
   return JSON.stringify({
+    /**
+     * One for each failure, with its `id`, `loss`, `writes` and `runsTried`. `dependsOn` names the uncertain settings
+     * that change its verdict.
+     */
     rows: rows.map(({ result, dependence }) => ({
       id: result.id,
+      /**
+       * `"unknown"` if the search reached its limit, the verdict depends on an uncertain setting, or the storage is
+       * not persistent. Null if the row needs more replicas, and so is `writes`.
+       */
       loss: JSON_LOSS[verdictOf(result, dependence)],
       ...(result.verdict === 'not-applicable'
         ? { writes: null, runsTried: 0 }
@@ -37,6 +45,7 @@ export function jsonOf(chosen: ChosenSettings, rows: readonly JudgedRow[]): stri
       ...(dependence.kind === 'depends' && { dependsOn: Object.keys(dependence.change) }),
     })),
     ...settingsJson(chosen),
+    /** False if no write can succeed, in which case `"loss":false` says nothing about safety. */
     acceptsWrites: !rejectsEveryWrite(chosen.settings),
   });
 }

@@ -36,7 +36,12 @@ export function changeText(change: Partial<CheckSettings>): string {
 export function settingsJson({ settings, reading }: ChosenSettings) {
   const shown = effective(settings);
   return {
+    /**
+     * `kafka` (major and minor version), `replicas`, `zones`, `controllers`, `minIsr`, `acks`, `idempotence`,
+     * `unclean` and `elr`.
+     */
     settings: Object.fromEntries(SETTING_NAMES.map((name) => [name, shown[name]])),
+    /** The names of the settings whose value is only assumed. */
     uncertain: SETTING_NAMES.filter((name) => reading?.alternatives[name] !== undefined),
   };
 }

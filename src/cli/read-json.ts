@@ -31,18 +31,26 @@ function storyFields({ cluster, history, zones }: ClusterInput) {
   if (cluster.layout.partitions.length === 0) return { story: null, brokers: [] };
   const story = storyOf(cluster, history, { zones, episodesMax: Infinity });
   return {
+    /** Null without a partition. */
     story: {
       headline: story.headline,
+      /** The counts of the story's chart over time. */
       series: story.series,
+      /**
+       * Each has a `kind`, `title`, `details`, an `example` partition, `steps`, a `lesson`, and its `time`, `brokers`
+       * and `counts`.
+       */
       episodes: history.episodes.map(({ brokers, time, counts }, index) => ({
         ...itemFields(story.episodes[index]),
         time,
         brokers,
         counts,
       })),
+      /** Each has the same fields, except the last three. */
       findings: story.findings.map(itemFields),
       caveats: [...story.historyCaveats, ...story.caveats],
     },
+    /** Each broker's `id`, `zone`, `status`, `replicas`, `leaders`, `preferredLeaders` and `missingFromIsrs`. */
     brokers: story.brokers.map(({ broker, status, replicas, leaders, ...row }) => ({
       id: broker,
       zone: zones.get(broker) ?? null,

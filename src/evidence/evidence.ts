@@ -18,54 +18,124 @@ export const NO_BROKERS: Brokers = [];
 export const NO_LEADER = -1;
 
 export type SourceFamily =
+  /** `kafka-topics --describe` and other tables */
   | 'describe'
+  /** `kcat -L`, also with `-J` */
   | 'kcat'
+  /** A broker's `server.log` */
   | 'serverLog'
+  /** `state-change.log` */
   | 'stateChangeLog'
+  /** `controller.log`, without its lines at DEBUG */
   | 'controllerLog'
+  /** The log of Strimzi's operator */
   | 'operatorLog'
+  /** `kafka-dump-log --cluster-metadata-decoder` */
   | 'metadataDump'
+  /** A replica's files */
   | 'replicaFiles'
+  /** Settings */
   | 'settings';
 
 /** Every form of line that is read, and the family of sources in which it appears. */
 export const FAMILY_OF_FORM = {
+  /** A topic's header proves its number of partitions, its id and the settings that it lists. */
   describeHeader: 'describe',
+  /** A partition's row proves the leader, ISR, ELR, replicas and observers as one node saw them, but no epoch or cause. */
   describeRow: 'describe',
+  /**
+   * A row of another table, such as topicctl's, proves the leader, ISR and replicas, but not that no partition is
+   * missing.
+   */
   tableRow: 'describe',
+  /** A partition proves its leader, ISR and replicas, but no setting. */
   kcatRow: 'kcat',
+  /** The list of brokers proves which ones were alive. */
   kcatBrokers: 'kcat',
+  /** `Shrinking ISR` proves the ISR before the attempt and offsets, but not that it was committed or who was slow. */
   shrinkingIsr: 'serverLog',
+  /** `Expanding ISR` proves the ISR before the attempt. */
   expandingIsr: 'serverLog',
+  /** `ISR updated` proves a commit and its partition epoch. Its absence proves nothing. */
   isrUpdated: 'serverLog',
+  /** `Cached zkVersion` proves a rejected proposal, but no state. */
   cachedZkVersion: 'serverLog',
+  /** `Failed to alter partition` proves the same. */
   failedToAlter: 'serverLog',
+  /**
+   * `NotEnoughReplicasException` proves a rejected write, the minimum ISR and from 2.1 the ISR. A client’s error
+   * proves no ISR.
+   */
   notEnoughReplicas: 'serverLog',
+  /**
+   * `Truncating` proves an attempt. Only `Truncating to offset` removes records, and it does not say how many or
+   * whether they were acknowledged.
+   */
   truncation: 'serverLog',
+  /**
+   * A start, a shutdown, or `Stopping serving replicas in dir`, which proves a failed log directory but not which
+   * partitions it held.
+   */
   brokerLifecycle: 'serverLog',
+  /** `Kafka version` proves the version. */
   kafkaVersion: 'serverLog',
+  /** `Leader … starts at leader epoch` proves a committed state and offsets, but not when it was committed. */
   leaderStarts: 'stateChangeLog',
+  /** `Follower … starts at leader epoch` proves the leader epoch, the offsets and often the leader. */
   followerStarts: 'stateChangeLog',
+  /** `Skipped the become-leader` proves a committed state. */
   skippedBecomeLeader: 'stateChangeLog',
+  /** `Skipped the become-follower` proves a committed state. */
   skippedBecomeFollower: 'stateChangeLog',
+  /** `Cached leader info` proves a committed state. */
   cachedLeaderInfo: 'stateChangeLog',
+  /** `Changed partition` proves a state that a ZooKeeper controller committed. */
   changedPartition: 'stateChangeLog',
+  /** `Failed to elect leader` proves a failed election, but no state. */
   failedElection: 'stateChangeLog',
+  /**
+   * `Selected new leader and ISR` and `No broker in ISR is alive` prove an old controller's election, but not that it
+   * was stored.
+   */
   selectedLeader: 'controllerLog',
+  /** `UNCLEAN partition change` proves the states before and after, but not that records were lost. */
   uncleanChange: 'controllerLog',
+  /** `Replayed PartitionRecord` proves a first state. */
   replayedPartition: 'controllerLog',
+  /**
+   * Fencing, unfencing, shutdown, registration and `Broker failure callback` prove what the controller decided, but
+   * not a crash.
+   */
   controllerBroker: 'controllerLog',
+  /** `Replayed ConfigRecord` proves the value of a setting. */
   controllerConfig: 'controllerLog',
+  /** `Replayed partition assignment change` proves that a reassignment began, but no state. */
   assignmentChange: 'controllerLog',
+  /**
+   * `Replayed RemoveTopicRecord` and `Deletion of topic` prove a deleted topic, but not that every broker has deleted
+   * its files.
+   */
   topicDeletion: 'controllerLog',
+  /** `will be under-replicated` proves the ISR before a restart and the minimum ISR, but not the leader. */
   strimziAvailability: 'operatorLog',
+  /** `PARTITION_RECORD` proves a partition's whole state, but no offsets or lag. */
   partitionRecord: 'metadataDump',
+  /** `PARTITION_CHANGE_RECORD` proves each further state, in order. */
   partitionChangeRecord: 'metadataDump',
+  /** A broker's record proves its registration, fencing or shutdown. */
   brokerRecord: 'metadataDump',
+  /** `TOPIC_RECORD` gives the name of a topic id. */
   topicRecord: 'metadataDump',
+  /** `CONFIG_RECORD` proves that a setting was changed or removed. */
   configRecord: 'metadataDump',
+  /** `CLEAR_ELR_RECORD` proves that the ELR was cleared. */
   clearElrRecord: 'metadataDump',
+  /** Checkpoint files and dumps of data segments are recognized but not used, because they name no broker. */
   checkpoint: 'replicaFiles',
+  /**
+   * `KafkaConfig values`, `kafka-configs`, properties, variables and YAML give the minimum ISR, unclean election and
+   * the lag limit.
+   */
   setting: 'settings',
 } as const satisfies Record<string, SourceFamily>;
 

@@ -2,46 +2,69 @@ const MB = 1_000_000;
 
 /** What keeps time and memory bounded for any input. */
 export const LIMITS = {
-  /** A longer line is skipped, unless it is the JSON of kcat or kafka-log-dirs. */
+  /** Characters of a line. A longer one may be skipped, unless it is the JSON of kcat or kafka-log-dirs. */
   lineCharacters: 1 * MB,
-  /** Past each size, a gzip file or a whole bundle must not have expanded by more than the factor. Logs expand by 10 to 50. */
+  /**
+   * Past each unpacked size, a gzip file or a whole bundle must not have expanded by more than the factor. Logs expand
+   * by 10 to 50.
+   */
   expansion: [
     { bytes: 32 * MB, factor: 500 },
     { bytes: 250 * MB, factor: 100 },
     { bytes: 1000 * MB, factor: 0 },
   ],
-  /** Of a zip or tar file, including its directories and links. */
+  /** Entries of a zip or tar file, including its directories and links. */
   bundleEntries: 20_000,
-  /** The members of a bundle that wait to be read in the order of their names. */
+  /**
+   * Bytes of a bundle's members that wait to be read in the order of their names. Beyond that, the order can change
+   * which of two undated settings counts.
+   */
   heldBundleBytes: 64 * MB,
   /** Lines that say something about a partition. */
   observations: 2_000_000,
-  /** A partition counts twice if it is both in a metadata dump and in other input. */
+  /**
+   * Partitions. One counts twice if it is both in a metadata dump and in other input. Beyond that, no stop is called
+   * safe.
+   */
   partitions: 250_000,
-  /** Different ids. The page draws a tile for each, and the search for batches compares them in pairs. */
+  /**
+   * Different broker ids, beyond which no stop is called safe. The page draws a tile for each, and the search for
+   * batches compares them in pairs.
+   */
   brokers: 2_000,
-  /** A line with a longer list of brokers is reported as damaged. */
+  /** Brokers in one list. A line with more is reported as damaged. */
   brokersPerList: 100,
   /** Topics of one name that are told apart. */
   topicsPerName: 100,
-  /** Characters of one configuration file, and of all. Any other is taken for a log, whose settings are read line by line. */
+  /** Characters of one configuration file. A longer one is taken for a log, whose settings are read line by line. */
   configurationCharacters: 250_000,
+  /** The same for all configuration files together. */
   allConfigurationCharacters: 2 * MB,
   /** Rows of tools that a limit has left out of one file. After so many, the rest of the file is not read. */
   ignoredRows: 10_000,
+  /** Lines about brokers. */
   brokerEvents: 20_000,
-  /** Further log directories stay unknown. A replica counts once for each kind of source that has it. */
+  /** Log directories. Further ones stay unknown, without a notice. */
   directories: 50_000,
+  /** Replicas with a known directory. A replica counts once for each kind of source that has it. */
   replicaDirectories: 2_000_000,
+  /** Characters of a zone's name. */
   zoneCharacters: 200,
-  /** Of one partition, and of all together. The same numbers limit the facts. */
+  /** The latest states that are shown of one partition, and likewise its other events. `--json` and the story use all. */
   statesPerPartition: 10_000,
+  /** The same for all partitions together. */
   states: 60_000,
-  /** Unrecognized lines that can be shown. */
+  /** Unrecognized lines that are shown of one file. */
   shownLinesPerFile: 50,
+  /** The same for all files together. */
   shownLines: 500,
+  /** Lines that are quoted for one event. */
   linesPerEvent: 8,
+  /** Characters that are quoted of one line. */
   quotedCharacters: 1000,
-  /** Reserved twice: for the first lines of each partition, and for the latest lines of all. */
+  /**
+   * Bytes of quoted text, once for the first lines of each partition and once for the latest lines of all. Other lines
+   * keep only their file and number.
+   */
   quotedBytes: 12 * MB,
 } as const;

@@ -4,7 +4,7 @@ import { files as t } from './messages/files';
 import { foldName } from './names';
 import { withPlainSpaces } from './plain-spaces';
 
-/** Deeper nesting is in none of our formats, and would overflow the parser's stack. */
+/** Levels of nesting in a file. None of our formats has more, and deep nesting would overflow the parser's stack. */
 export const DEPTH_MAX = 32;
 
 function scan(text: string, visitor: JSONVisitor): void {

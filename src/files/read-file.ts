@@ -35,7 +35,7 @@ export interface IdentifiedSource extends Source {
   readonly route: string | null;
 }
 
-/** Of any file that is loaded whole, which includes the settings that `isrscope check` reads. */
+/** Bytes of any file that is loaded whole, which includes the settings that `isrscope check` reads. */
 export const BYTES_MAX = Math.max(...KIND_LIST.map(({ bytesMax }) => bytesMax));
 
 /** Throws FileError for a size that no kind of file may have. Call it before loading a file into memory. */

@@ -16,10 +16,15 @@ import { titleOf } from './title';
 
 /** What a run file holds: a run is its configuration and its commands. */
 export interface RunFile {
+  /** The run's name. By default, it is the file's name. */
   readonly title: string;
+  /** `kafka` or `minikafka`. By default, it is `kafka`, unless the commands are those of MiniKafka. */
   readonly modelId: string;
+  /** The scenario that the run branched from, if any. */
   readonly scenarioId: string | null;
+  /** The configuration of the cluster. By default, it is that of a new run. */
   readonly config: ClusterConfig;
+  /** The commands, in order. This is the only required field. */
   readonly commands: readonly Command[];
 }
 

@@ -11,7 +11,10 @@ import { links as t } from './messages/links';
  */
 
 const VERSION = 1;
-/** Characters of the longest code that is written. Chat programs and the Windows command line cut longer links. */
+/**
+ * Characters of a share code that is written, since chat programs and the Windows command line truncate longer links.
+ * Share offers a file instead.
+ */
 export const SHARE_CODE_MAX = 32_000;
 /** Bytes that each file in a code may decompress to. */
 export const SHARED_BYTES_MAX = 4 * 1024 * 1024;

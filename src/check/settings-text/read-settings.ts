@@ -1,3 +1,8 @@
+// A setting is uncertain if its variable has no value in the text, if a similar key was not understood, or if it may
+// be in a missing file, such as an env_file. ${MIN_ISR:-2} is assumed to be 2, and is uncertain too. So are the KAFKA_
+// variables of a container that runs kafka-server-start.sh itself, and acks under a key that Spring or Quarkus does
+// not read. An invalid value is an error that names its line.
+
 import { effective, type Alternatives, type CheckSettings, type SettingName } from '../settings';
 import type { Finding } from './facts';
 import { settingsText as t } from './messages/settings-text';

@@ -1,3 +1,6 @@
+// Gzip members are read. An archive inside a bundle, an encrypted or sparse member, a zip method other than deflate or
+// store, a link to a file outside the bundle and any damage are reported, and rule out every yes.
+
 import type { SkipReason } from '../evidence';
 import { LIMITS } from '../limits';
 import { detach } from '../text/detach';

@@ -6,6 +6,9 @@
  *
  * A greedy pass gives a first result. Backtracking and then a tabu search look for one with fewer batches. Backtracking
  * follows chains of forced choices and proves small cases impossible; the tabu search finds zones that are well mixed.
+ *
+ * With rack-aware placement over three zones, it finds three batches without knowing the zones, except in rare sparse
+ * layouts: 2 of 1,650 generated clusters with 200 brokers, two replicas and about 500 partitions got more.
  */
 import { groupBy } from '../../core/group-by';
 import type { Brokers } from '../evidence';

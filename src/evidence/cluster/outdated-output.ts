@@ -1,3 +1,6 @@
+// Where an output and the logs disagree, the worse state counts, unless the logs show the output's state at its time
+// and go on after it. Either way, no stop is safe until there is a new output.
+
 import { NO_LEADER, type PartitionEvidence } from '../evidence';
 import { isSnapshotLine, sameBrokers } from '../explain/partition';
 

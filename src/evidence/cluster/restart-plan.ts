@@ -1,4 +1,15 @@
-/** Which brokers can be restarted together, and which not at all (MP-17). docs/cluster.md has the rules. */
+/**
+ * Which brokers can be restarted together, and which not at all (MP-17).
+ *
+ * The first rule that fits a partition applies. The first three are those of Strimzi's operator.
+ * - One with no more replicas than its minimum blocks nobody, and is a warning. If it has one replica left in sync,
+ *   its missing broker is restarted first, in another batch.
+ * - One that is exactly at its minimum blocks the members of its ISR.
+ * - One that is below its minimum, or offline, blocks all of its replicas.
+ * - One whose minimum the input does not prove blocks all brokers, as does any other doubt.
+ *
+ * While a reassignment runs, a batch must also fit the ISR that it leads to.
+ */
 import { NO_LEADER, type Brokers } from '../evidence';
 import { partitionName } from '../explain/partition';
 import { fewBatches, type Group } from './batches';

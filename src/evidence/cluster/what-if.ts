@@ -1,4 +1,10 @@
-/** What stopping some brokers would do to each partition (MP-8, MP-9), counted as Kafka's gauges do (MP-12). */
+/**
+ * What stopping some brokers would do to each partition (MP-8, MP-9), counted as Kafka's gauges do (MP-12).
+ *
+ * If a whole ISR stops, an ELR member counts as the new leader only if its broker is in some other ISR, and the answer
+ * is then unknown at best. Unclean elections are not counted on, and a running reassignment counts only with the ISR
+ * of the output.
+ */
 import { NO_LEADER, type Brokers } from '../evidence';
 import type { Cluster } from './cluster';
 import { holdersOf, type LastState, type LayoutPartition } from './layout';

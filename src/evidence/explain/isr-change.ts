@@ -1,4 +1,10 @@
-/** Explains a change of the ISR under the same leader. */
+/**
+ * Explains a change of the ISR under the same leader.
+ *
+ * The leader removed a follower if it proposed exactly that ISR, or logged "ISR updated" with the next partition
+ * epoch. The controller did if the broker's fencing, shutdown or lost ZooKeeper session came at most 5 s earlier, or
+ * if a ZooKeeper controller logged the change. With weaker evidence, every cause that fits is listed.
+ */
 import { braces, brokersNamed, capitalized } from '../../i18n/words';
 import type { Brokers } from '../evidence';
 import { absences, causeOf, isUnassigned, newReplicas, type Change } from './change';

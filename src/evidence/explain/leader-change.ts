@@ -1,4 +1,10 @@
-/** Explains an election, or the loss of the leader. */
+/**
+ * Explains an election, or the loss of the leader.
+ *
+ * An election is clean if the new leader was in the ISR or the ELR, and no state is missing in between. It is unclean
+ * if "UNCLEAN partition change", the metadata log or a leader's "marked as RECOVERING" says so, except for an added
+ * replica that takes over as a reassignment completes (KAFKA-19212).
+ */
 import { brokersNamed, series } from '../../i18n/words';
 import { NO_LEADER, type PartitionState } from '../evidence';
 import { absences, causeOf, isUnassigned, newReplicas, type Change } from './change';

@@ -1,4 +1,8 @@
-/** All partitions at a glance. It reads each state once, so it suits tens of thousands of partitions. */
+/**
+ * All partitions at a glance. It reads each state once, so it suits tens of thousands of partitions.
+ *
+ * Unclean elections rank highest, then missing leaders, ISRs below the minimum, and other changes.
+ */
 import {
   NO_LEADER,
   type Brokers,

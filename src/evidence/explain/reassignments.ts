@@ -1,4 +1,10 @@
-/** Finds the reassignments in a partition's history. The line that ends one often has no list of replicas. */
+/**
+ * Finds the reassignments in a partition's history. The line that ends one often has no list of replicas.
+ *
+ * A reassignment ends with a line whose lists of added and removed replicas are empty, or whose ISR has all new
+ * replicas and none of the old ones. One that only removes replicas can end at once. Unless a list of replicas comes
+ * before the next ISR change, it then reads as a broker that drops out of sync.
+ */
 import { groupBy } from '../../core/group-by';
 import type { Brokers, PartitionEvidence, PartitionState } from '../evidence';
 import { inferredReassignmentsIn } from './inferred-reassignments';

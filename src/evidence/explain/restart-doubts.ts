@@ -1,3 +1,7 @@
+// An output is in doubt if a leader is outside its ISR, or if an ISR member is no replica, is offline or is missing
+// from kcat's brokers. So is one whose logs end with a deletion or with another leader or ISR, and a topic with two
+// ids.
+
 import { brokersNamed } from '../../i18n/words';
 import type { Cluster } from '../cluster/cluster';
 import { doubtText } from './doubts';

@@ -28,10 +28,11 @@ const flag = v.optional(v.boolean(), false);
 const change = v.picklist(['shrink', 'expand']);
 
 const sourced = {
+  /** Milliseconds since 1970. */
   time: known(signed),
   /** The kinds of line that prove it, on which its explanation depends. */
   forms: many(v.picklist(Object.keys(FAMILY_OF_FORM) as LineForm[])),
-  /** Orders events that have no time. */
+  /** A line number, which orders events that have no time. */
   order: known(whole(0)),
 };
 
@@ -45,6 +46,7 @@ const details = {
 };
 
 const observed = {
+  /** -1 for none. */
   leader: known(broker),
   leaderEpoch: known(epoch),
   partitionEpoch: known(epoch),
@@ -61,9 +63,11 @@ const state = v.object({
   unclean: known(v.boolean()),
   previousLeader: known(broker),
   underMinIsr: known(v.boolean()),
+  /** A broker held this state, but may no longer have been the leader. */
   believed: flag,
   timeInherited: flag,
   orderUnknown: flag,
+  /** The state began before the known min.insync.replicas held. */
   predatesMinIsr: v.optional(v.literal(true)),
 });
 
@@ -149,11 +153,14 @@ function setting<Value extends v.GenericSchema>(value: Value) {
 }
 
 const topicSettings = {
+  /** min.insync.replicas. A partition can have its own value. */
   minIsr: known(setting(whole(0))),
+  /** unclean.leader.election.enable. A partition can have its own value. */
   uncleanElection: known(setting(v.boolean())),
 };
 
 export const incidentSchema = v.object({
+  /** The partitions. Here and below, a missing field is unknown. */
   partitions: v.pipe(
     v.array(
       v.object({
@@ -163,16 +170,23 @@ export const incidentSchema = v.object({
         fromMetadataDump: flag,
         omittedStates: v.optional(whole(0), 0),
         ...topicSettings,
+        /** The states, in order. */
         states: many(state),
+        /**
+         * The leader, ISR and lists of replicas in the describe or kcat row that was given last. Restart advice needs
+         * it.
+         */
         lastOutput: known(toolOutput),
         rivalOutputs: many(toolOutput),
         lateOutages: v.optional(brokers, []),
         hasLateTrouble: flag,
+        /** Other events. `afterState` is the index of the state before each. */
         facts: many(anyFact),
       }),
     ),
     v.minLength(1),
   ),
+  /** What happened to these partitions' brokers, in time order. */
   brokerEvents: many(
     v.object({
       kind: v.picklist([
@@ -190,10 +204,12 @@ export const incidentSchema = v.object({
       ...sourced,
     }),
   ),
+  /** The broker.rack of these partitions' brokers, where it is known. */
   zones: v.optional(
     list(v.object({ broker: whole(0), zone: text(LIMITS.zoneCharacters, 1) }), LIMITS.brokers),
   ),
   ...topicSettings,
+  /** What the input lacked. A file without this field gives no yes for a restart. */
   doubts: v.optional(
     list(
       v.object({
@@ -207,6 +223,7 @@ export const incidentSchema = v.object({
     ),
     [{ kind: 'unchecked' }],
   ),
+  /** replica.lag.time.max.ms. */
   lagTimeMs: known(setting(whole(0))),
   /** Only the numbers, since a vendor's suffix could name anything. */
   version: v.fallback(known(setting(v.pipe(v.string(), v.regex(/^[\d.]{1,20}$/)))), null),

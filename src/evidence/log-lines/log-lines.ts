@@ -1,3 +1,9 @@
+// The wording is that of the version whose rules are closest to the run's. The topic, the ids and the date are made
+// up. For 4.4, a test compares the wording, level, logger and file with the recorded clusters. Those have no unclean
+// election, truncated record, rejected AlterPartition request or controlled shutdown of a leader, so these lines, and
+// those of older versions, follow Kafka's source and public logs. Before 2.7, one line stands for a whole ISR change,
+// and is shown at the frame where the change is stored.
+
 import type { EventType } from '../../core/event';
 import { processLines, truncationLines } from './broker-lines';
 import { readReplicaLines, throttleLines } from './client-lines';

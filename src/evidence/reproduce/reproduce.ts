@@ -1,3 +1,12 @@
+// For each change, the search tries a few sequences of commands and keeps the one that adds least to the evidence. An
+// unknown leader or ISR matches any. A follower leaves the ISR because its fetches are held, unless the logs show a
+// fencing or a shutdown. A first state that is already degraded gets a made-up beginning. The finished run is replayed
+// and compared with the states.
+//
+// A state lasts for about one write. The three longest without a leader, below the minimum ISR or with only the leader
+// in sync keep their length up to 150 s, or last 30 s if it is unknown. A run has one minimum ISR: if that changed in
+// the logs, the run uses the latest only if it still blocks writes.
+
 import { BROKERS_MAX } from '../../core/limits';
 import { InputError } from '../../core/model';
 import { validate } from '../../input/validate';

@@ -2,7 +2,7 @@ import type { Command } from '../../core/command';
 import type { FrameIndex } from '../../core/ids';
 import type { KafkaConfig } from '../../models/kafka/config-schema';
 
-/** Of a longer incident, only the first states are reproduced. A long lag limit can fill a run with fewer. */
+/** The first states of an incident that are reproduced. A long lag limit can fill a run with fewer. */
 export const STATES_MAX = 500;
 
 /** Where the run shows one state of the evidence. */

@@ -1,4 +1,10 @@
-/** What may have happened since a partition's last output, without a line that gives the new state. */
+/**
+ * What may have happened since a partition's last output, without a line that gives the new state.
+ *
+ * An output is not known to be the latest if any log line, recognized or not, is not proven older, if an outage came
+ * just before it, or if a later output lacks a topic. With --in-order, or once it is chosen as the newest, it also
+ * counts as newer than the log lines given before it, unless their times contradict that.
+ */
 import {
   NO_BROKERS,
   isToolRow,

@@ -1,3 +1,10 @@
+// A topic that is deleted and created again gets a new history. store/topic-deletions.ts finds that from a
+// controller's line or a new topic id. Here it is found from "is scheduled for deletion" lines for as many different
+// folders as the partition has replicas. A reassignment deletes replicas too, so those lines must be more than
+// MARGIN_MS away from the partition's others. If the partition appears again, they must also be that close to each
+// other, and one of the same brokers must have a replica again. The margin is our own choice. Without any such sign,
+// the new topic's lines look outdated, or like a reassignment.
+
 import { groupBy } from '../../core/group-by';
 import { NO_BROKERS, type Brokers } from '../evidence';
 import type { Findings } from '../store/findings';

@@ -1,3 +1,7 @@
+// An input is incomplete if rows have no header, a header counts more partitions or topics, the command above the rows
+// has a filter or a pipe, or only a log, --list or kafka-configs has some partition or topic. So is one that was
+// damaged or skipped, whose tool failed, or that has an empty file other than a log.
+
 import type { Doubt, Limit } from '../evidence';
 import type { Findings } from '../store/findings';
 

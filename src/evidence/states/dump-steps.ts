@@ -1,3 +1,7 @@
+// A metadata dump is the only source of states for the partitions in it, and its records apply in the order of the
+// text. Other lines add only offsets and facts, so states from outside the dump's period do not appear. Without a
+// TOPIC_RECORD or a describe header, a topic is named by its id.
+
 import type { Observation } from '../store/observation';
 import type { Rows } from '../store/rows';
 import { sortRows, type StateSummary, type Step } from './step';

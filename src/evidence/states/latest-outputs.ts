@@ -1,3 +1,7 @@
+// Outputs that disagree are ordered only by their times, never by file names or position, unless the user gives the
+// order. Only a date on a line of its own, or in the prompt, gives an output its time, and not if `cat` printed the
+// output.
+
 import { isToolRow, type ToolOutput } from '../evidence';
 import type { Findings } from '../store/findings';
 import { isAbsolute } from '../store/moment';

@@ -1,4 +1,20 @@
-// The rules that turn log lines and command output into states. docs/logs.md states them in words.
+// The rules that turn log lines and command output into states.
+//
+// A proposal ("Shrinking" or "Expanding ISR from A to B") depends on the same broker's next ISR line:
+// - If "Cached zkVersion" follows, it gives ISR A, and only as a partition's first state.
+// - The old form, with no full stop after B, gives ISR A and then an update to B.
+// - If "ISR updated" to B follows, it gives ISR A.
+// - Otherwise the broker only believed that it led with ISR A, as with NotEnoughReplicasException.
+//
+// Each observation then goes through four steps:
+// - It is dropped if its leader epoch or partition epoch is lower than an earlier one. A belief is dropped if another
+//   broker, or none, is known to lead.
+// - An ISR update by the current leader inherits the leader epoch. No other value is inherited.
+// - It is merged into the latest state if the two share a known leader, epoch or ISR, and differ in none. Without an
+//   ISR, it has to share the epoch.
+// - Otherwise it begins a new state.
+//
+// This assumes that no line is missing between two that merge, and that all clocks without a zone are in the same one.
 import type { LineForm } from '../evidence';
 import type { Observation } from '../store/observation';
 import type { Rows } from '../store/rows';

@@ -1,3 +1,7 @@
+// A replica's directory comes from kafka-log-dirs, or else from "Created log" and "Completed load of Log" in a file
+// that names only one broker. Without a path, the directory id of a dump or a PartitionRegistration is used. Future
+// replicas do not count. A broker that is merely absent from the tool's output goes unnoticed.
+
 import { NO_DIRECTORIES, type Brokers, type ReplicaDirectory } from '../evidence';
 import { LIMITS } from '../limits';
 import { detach } from '../text/detach';

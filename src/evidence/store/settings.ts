@@ -1,3 +1,18 @@
+// Only min.insync.replicas, unclean.leader.election.enable, replica.lag.time.max.ms and the version are kept. The
+// first of these sources that has a value wins, and defaults are never assumed:
+// - a message that applied the value, such as NotEnoughReplicasException;
+// - the topic's configuration, from a describe header, kafka-configs, a log or a dump;
+// - a broker or cluster value that was set at run time;
+// - server.properties, "KafkaConfig values", environment variables or YAML.
+//
+// A value from the last two is uncertain if a topic could override it, and so is one on which lines disagree, unless a
+// tool's output is proven newer than all of them. A later ConfigRecord with null drops a value. A topic's minimum is
+// also dropped if a broker later lists the topic's settings without it, or if it is above 1 and a later describe
+// header with a TopicId lacks it.
+//
+// The last known minimum also applies to the past, unless the topic was created again, dated lines give or remove an
+// earlier value, or the value first appears in a ConfigRecord. It is then unknown for the earlier states.
+
 import type { ClusterSettings, LineForm, Setting, SettingSource } from '../evidence';
 import type { Line } from '../forms/line';
 import { LIMITS } from '../limits';

@@ -1,3 +1,6 @@
+// Stops are matched to brokers by the number in a process's name, so names that are numbered differently from the
+// brokers can mislead.
+
 import type { Brokers } from '../evidence';
 
 const STOPS_MAX = 100;

@@ -1,3 +1,7 @@
+// A broker's zone comes from its latest registration in a controller's log or a dump, "KafkaConfig values",
+// server.properties, kafka-configs, kafka-broker-api-versions, kafka-cluster list-endpoints, or a node such as (id: 1
+// rack: a) in a log. A node's `rack: null` proves nothing.
+
 import type { BrokerZone } from '../evidence';
 import { LIMITS } from '../limits';
 import { detach } from '../text/detach';

@@ -1,3 +1,7 @@
+// A line's time is the last date with a year in its text, or else its JSON or CSV time, or else the time of the line
+// above in the same file. A time without a zone counts as UTC. Lines without any time sort first, so an undated output
+// in a file of its own comes before all logs, and no change between the two is explained or counted.
+
 const MONTHS = 'JanFebMarAprMayJunJulAugSepOctNovDec';
 const COLON = 58;
 const MINUTE_MS = 60_000;

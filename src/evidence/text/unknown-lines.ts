@@ -1,3 +1,12 @@
+// Which unrecognized lines are a doubt:
+// - Below an output, or in another file that is neither a log nor a configuration, every line is. The exceptions are a
+//   setting, a date, a greeting or signature, a plain question about a restart, and cat, grep or a query with Kafka's
+//   tools.
+// - Above an output, a command or what it printed is if it reports an outage or a failure, is a sentence that a start
+//   printed, or stops a process that is not started again through the same program and that no ISR newly lacks.
+// - Above an output, three or more words that no command printed are, and so is one such as "down" or "stale", unless
+//   they only greet, introduce the output or ask about a restart.
+
 import type { Findings } from '../store/findings';
 import { processChangesIn } from './process-changes';
 import { isNeutral, isRemark, isReport } from './prose';

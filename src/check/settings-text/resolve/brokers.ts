@@ -3,6 +3,11 @@
 // - min.insync.replicas, if ELR is on (ConfigurationControlManager.maybeGenerateElrSafetyRecords);
 // - unclean election (ConfigurationControlManager.uncleanLeaderElectionEnabledForTopic);
 // - the replication factor (ControllerServer), except for auto-created topics (AutoTopicCreationManager).
+//
+// A topic's value overrides a broker's dynamic value, then comes the cluster's, and last the file's. Where nodes or
+// files disagree, the setting is uncertain and the less safe value is assumed. An absent replication factor or minimum
+// is 1 or the platform's default, and uncertain if the text shows no broker. Absent unclean election is off, except
+// before Kafka 0.11 and on Amazon MSK.
 
 import { isAtLeast, type CheckSettings } from '../../settings';
 import type { Finding } from '../facts';

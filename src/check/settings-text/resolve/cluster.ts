@@ -1,4 +1,10 @@
 // The settings of the cluster as a whole: its version, ELR, controllers and zones.
+//
+// What is assumed where the text is silent:
+// - The version is uncertain: 4.4 (3.9 with ZooKeeper) or 3.6. A protocol version is a lower bound.
+// - ELR is off before 4.1, and uncertain from then on, because an upgrade does not enable it.
+// - There is one zone. That is uncertain if racks are on but not listed, or if the text shows no broker.
+// - The controllers are uncertain, but dedicated with ZooKeeper and on the platforms that products.ts marks.
 
 import { isAtLeast, SETTING_MAX, type CheckSettings } from '../../settings';
 import type { Finding } from '../facts';

@@ -1,3 +1,6 @@
+// Files that are pasted one after another are told apart where the syntax changes, a YAML key is repeated at the top
+// level, or a node's id is repeated. Other properties count as one file unless a line of --- separates them.
+
 type Syntax = 'yaml' | 'properties' | 'imports' | 'code';
 
 /** What an unindented line shows about its file. The first match counts, and Terraform counts as code. */

@@ -1,3 +1,6 @@
+// Complete YAML, JSON and properties documents are parsed, so that anchors, services and resources have their real
+// scope. Everything else is read line by line.
+
 import { parseLines, type Pair } from 'dot-properties';
 import { leadingValue } from './assignments';
 import { RELEVANT, SECRET_KEY, type Entry, type Line } from './entry';

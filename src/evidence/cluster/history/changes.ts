@@ -1,4 +1,10 @@
-/** Splits the history of one partition into changes, and finds the cause of each. */
+/**
+ * Splits the history of one partition into changes, and finds the cause of each.
+ *
+ * A shrink is put down to lag if its leader proposed it. An "ISR updated" line alone counts only if it has the very
+ * next version and adds no broker. A move to the first replica is a preferred election if the old leader stays in
+ * sync.
+ */
 import {
   NO_LEADER,
   type LineForm,

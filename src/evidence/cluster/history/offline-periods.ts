@@ -1,6 +1,9 @@
 /**
  * Finds the times without a leader (EL-7), from the outages of a partition's brokers and from failed elections. No broker logs
  * those, because none that holds an in-sync replica is running.
+ *
+ * A partition is never presumed offline because of a failed log directory, after a reassignment that only a controller
+ * logs, or after its last line if the outputs do not list it.
  */
 import {
   NO_LEADER,

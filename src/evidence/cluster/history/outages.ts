@@ -1,4 +1,11 @@
-/** Turns the events of brokers into outages, and those into the causes that changes of partitions can have. */
+/**
+ * Turns the events of brokers into outages, and those into the causes that changes of partitions can have.
+ *
+ * An outage explains a broker's removals from ISRs and the elections that follow, from 30 s before its first line (5 s
+ * for a shutdown) until 2 min after its last, or in a partition's next state if the broker has not returned. Three or
+ * more controlled shutdowns are a rolling restart if each comes after the previous broker has started, and within an
+ * hour.
+ */
 import { bisector } from 'd3';
 import { groupBy } from '../../../core/group-by';
 import type { BrokerEvent, Brokers } from '../../evidence';

@@ -1,3 +1,7 @@
+// An unmarked election from outside the ISR and the ELR may have been unclean. It counts if no version is missing,
+// that whole ISR had gone down or the topic allows unclean elections. It does not if a KRaft controller's log has a
+// fencing or an unfencing in the two minutes before, since that log would have the mark too.
+
 import { bisectLeft } from 'd3';
 import { NO_LEADER, type BrokerEvent, type PartitionEvidence } from '../../evidence';
 import { isNextState } from '../../explain/partition';

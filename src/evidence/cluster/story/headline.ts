@@ -1,4 +1,11 @@
-/** One sentence: the most important thing that happened, and the worst that still holds. */
+/**
+ * One sentence: the most important thing that happened, and the worst that still holds.
+ *
+ * An unclean election comes first, then an outage or lag that still blocks writes, and the stop of a drained broker
+ * last. The sentence says "may" if only logs show the present, or if outputs disagree or cover different topics. An
+ * outage is measured from the broker's fencing or shutdown to its unfencing, and has no length if only an output shows
+ * its end.
+ */
 import { capitalized } from '../../../i18n/words';
 import { NO_LEADER } from '../../evidence';
 import { without } from '../../explain/partition';
