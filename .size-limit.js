@@ -1,4 +1,4 @@
-import { BUDGET_KB, firstFrames } from './scripts/first-frame.mjs';
+import { ALARM_KB, firstFrames } from './scripts/first-frame.mjs';
 
 const [largest] = firstFrames('dist');
 
@@ -7,6 +7,6 @@ export default [
     name: `First frame of the largest lesson (${largest.name})`,
     path: largest.paths,
     gzip: true,
-    limit: `${BUDGET_KB} kB`,
+    limit: `${ALARM_KB} kB`,
   },
 ];

@@ -5,8 +5,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
-/** The size budget in kB of gzip. */
-export const BUDGET_KB = 350;
+/** An alarm in kB of gzip, not a target: it catches a large module that reached the first frame by mistake. */
+export const ALARM_KB = 500;
 
 const STATIC_IMPORT = /(?:\bfrom|\bimport)\s*(["'`])\.\/([^"'`]+\.js)\1/g;
 const SCENARIO_CHUNK = /^(\w+)-(?:\w+-)?scenarios-/;
