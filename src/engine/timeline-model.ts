@@ -21,8 +21,7 @@ export interface TimelineModel<
   readonly markOf: (rows: ModelRows, frame: FrameIndex) => Mark;
   /** The frame that made this one happen, or null when its own command did. Reads rows only, so nothing is replayed. */
   readonly causeOf: (rows: ModelRows, effect: Effect) => FrameIndex | null;
-  /** A chunk of its own, because no frame needs it. */
-  readonly loadExplainer: () => Promise<Explainer<State>>;
+  readonly explainer: Explainer<State>;
   /** Only without the `network` capability: the messages that the frames of one step stand for. */
   readonly impliedMessages?: (
     step: readonly Frame[],

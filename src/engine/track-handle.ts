@@ -73,7 +73,7 @@ export interface TrackHandle {
   isSplit(step: StepNumber): boolean;
   /** Makes the last step, which must be live or split, longer or shorter. Costs the difference, not the whole step. */
   replaceClock(command: Command): void;
-  loadExplainer(): Promise<TrackExplainer>;
+  explainer(): TrackExplainer;
   /** The frame that made this one happen, or null when its own command did. */
   causeOf(frame: Frame): FrameIndex | null;
   /** What an event says, in one sentence. */
@@ -138,8 +138,8 @@ function handleOf<State>(
   /** The rows of the partition that was asked for last. Those of all would take too much memory. */
   let spread: { readonly partition: PartitionIndex; readonly rows: Rows } | null = null;
 
-  async function explainerOf(handle: TrackHandle): Promise<TrackExplainer> {
-    const explainer = await model.loadExplainer();
+  function explainerOf(handle: TrackHandle): TrackExplainer {
+    const { explainer } = model;
     const stateOf = (frame: FrameIndex): State => {
       const partition = handle.partition ?? track.rows.partitions[frame] ?? 0;
       return model.partitions?.scopedTo(stateAfter(frame), partition) ?? stateAfter(frame);
@@ -185,7 +185,7 @@ function handleOf<State>(
       frames: (range) => whole.frames(range).map((frame) => one.frame(frame)),
       frame: (index) => one.frame(whole.frame(index)),
       traffic: (range) => one.traffic(whole.traffic(range)),
-      loadExplainer: () => explainerOf(handle),
+      explainer: () => explainerOf(handle),
       causeOf: (frame) => (one.frameBehind(frame.event) ? null : causeOf(frame, partition)),
       sentenceOf(event, before, after) {
         const other = one.frameBehind(event);
@@ -266,7 +266,7 @@ function handleOf<State>(
         implied = { from: -1, messages: [] };
       }
     },
-    loadExplainer: () => explainerOf(whole),
+    explainer: () => explainerOf(whole),
     causeOf: (frame) => causeOf(frame, frame.event.partition ?? 0),
     sentenceOf(event, before, after) {
       const sentence = model.sentenceOf(event, before, after);

@@ -10,7 +10,7 @@ describe.each(MODELS)('the model $id', ({ id, capabilities, commandGroups, defau
     expect(track.modelId).toBe(id);
     expect(track.end.view).toMatchObject({ modelId: id, capabilities });
     expect(track.end.view.controller !== null).toBe(capabilities.controller);
-    expect((await track.loadExplainer()).messages !== null).toBe(capabilities.network);
+    expect(track.explainer().messages !== null).toBe(capabilities.network);
   });
 
   it('has each command once, with the meaning that its type has in every model', () => {

@@ -102,8 +102,7 @@ async function englishOf({ modelId, config, steps }: Scenario): Promise<readonly
   const track = await openTrack(modelId, config);
   for (const { command } of steps) track.perform(command);
   const found = new Set<string>();
-  for (const text of textsOfRun(await track.loadExplainer()))
-    if (englishIn(text).length > 0) found.add(text);
+  for (const text of textsOfRun(track.explainer())) if (englishIn(text).length > 0) found.add(text);
   return [...found];
 }
 

@@ -131,12 +131,12 @@ export const handlers: Handlers = {
   ),
   challengeClock: queued(async (context, { runId }) => {
     const { clockAfterAction } = await loaded(import('./scenarios/verdict'));
-    const command = await clockAfterAction(...lessonRun(context, runId));
+    const command = clockAfterAction(...lessonRun(context, runId));
     return { type: 'challengeClock', command } as const;
   }),
   verdict: queued(async (context, { runId }) => {
     const { verdictOf } = await loaded(import('./scenarios/verdict'));
-    return { type: 'verdict', verdict: await verdictOf(...lessonRun(context, runId)) } as const;
+    return { type: 'verdict', verdict: verdictOf(...lessonRun(context, runId)) } as const;
   }),
   keepRun: opening(async ({ runs }, { runId, frame }) => {
     const active = runs.get(runId);

@@ -51,7 +51,7 @@ export function scriptedModel(
     view: ({ picture }) => clusterView(picture),
     assertWellFormed: () => undefined,
     sentenceOf: ({ type }) => type,
-    loadExplainer: () => Promise.resolve({ explain: () => null, whyNotOf: () => null }),
+    explainer: { explain: () => null, whyNotOf: () => null },
   };
 }
 

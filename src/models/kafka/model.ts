@@ -5,6 +5,9 @@ import type { KafkaConfig } from './config-schema';
 import { create, open } from './create';
 import { decide } from './decide';
 import { KAFKA_4_4, olderRules } from './defaults';
+import { explain } from './explain';
+import { messageExplainer } from './explain/message-journey';
+import { whyNot, whyNotOf } from './explain/why-not';
 import { history, type KafkaHistory } from './history';
 import { INVARIANTS } from './invariants';
 import { markOf } from './marks';
@@ -51,7 +54,7 @@ export const kafka: TimelineModel<KafkaState, KafkaConfig, KafkaHistory> = {
   },
   assertWellFormed,
   sentenceOf: sentenceOf,
-  loadExplainer: async () => (await import('./explainer')).explainer,
+  explainer: { explain, whyNot, whyNotOf, messages: messageExplainer },
   markOf,
   causeOf,
 };

@@ -8,6 +8,8 @@ import type { MiniKafkaConfig } from './config-schema';
 import { create } from './create';
 import { decide } from './decide';
 import { evolve } from './evolve';
+import { explain } from './explain';
+import { whyNotOf } from './explain-why-not';
 import { history, type MiniKafkaHistory } from './history';
 import { impliedMessages } from './implied-messages';
 import { INVARIANTS } from './invariants';
@@ -58,7 +60,7 @@ export const miniKafka: TimelineModel<MiniKafkaState, MiniKafkaConfig, MiniKafka
   view,
   assertWellFormed,
   sentenceOf,
-  loadExplainer: async () => (await import('./explainer')).explainer,
+  explainer: { explain, whyNotOf },
   markOf,
   causeOf,
   impliedMessages,

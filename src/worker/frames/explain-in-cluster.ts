@@ -6,24 +6,21 @@ import { eachPartition } from '../../engine/partitions/each-partition';
 import type { TrackHandle } from '../../engine/track-handle';
 import { targets } from '../../models/common/messages/targets';
 import type { Answer } from '../protocol';
-import { loaded } from '../validation/rejection';
 import { explainSelection } from './explain-selection';
 
 /** Their explanations hold for the whole cluster, or name their partition already. */
 const UNNAMED: readonly Selection['kind'][] = ['frame', 'link', 'message', 'metadata'];
 
 /** Like `explainSelection`, for a whole run too. */
-export async function explainInCluster(
+export function explainInCluster(
   track: TrackHandle,
   frame: FrameIndex,
   selection: Selection,
-): Promise<Answer | null> {
+): Answer | null {
   if (track.partition !== null || track.partitionNames.length === 0)
-    return explainSelection(await loaded(track.loadExplainer()), frame, selection);
+    return explainSelection(track.explainer(), frame, selection);
   const own = track.rows.partitions[frame] ?? 0;
-  const explainers = await loaded(
-    Promise.all(eachPartition(track).map(async (one) => await one.loadExplainer())),
-  );
+  const explainers = eachPartition(track).map((one) => one.explainer());
   const ranks = explainers.map((explainer, partition) => {
     const closeness = closenessOf(selection, explainer.track.frame(frame).after.view);
     const isWaiting = closeness > 0 && explainer.whyNotOf(frame, selection) !== null;

@@ -14,7 +14,7 @@ async function played(id: string) {
   for (const { command } of scenario.steps) track.perform(command);
   return {
     track,
-    explainer: await track.loadExplainer(),
+    explainer: track.explainer(),
     frames: track.frames({ from: 0, to: track.frameCount }),
   };
 }

@@ -5,10 +5,11 @@ import { mostImportantFrame } from '../../engine/event-marks';
 import { notableFrames } from '../../engine/notable-frames';
 import { overviewOf } from '../../engine/overview';
 import { lastMetricChanges } from '../../engine/partitions/metric-totals';
+import { spaceTimeOf } from '../../engine/space-time';
 import { modelOf } from '../../models';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { FrameRange, FramesParams } from '../protocol';
-import { loaded } from '../validation/rejection';
+import { explainInCluster } from './explain-in-cluster';
 import { captionOf, frameData, frameSentence, shownTransition } from './frame-data';
 import type { Script } from './subject/script';
 import { checkFrame } from '../validation/check-frame';
@@ -43,8 +44,7 @@ export function columnsOf(columns: number): number {
 }
 
 /** The data of the space-time diagram for at most {@link FRAMES_MAX} frames. */
-export async function spaceTimeResponse(track: TrackHandle, range: FrameRange) {
-  const { spaceTimeOf } = await loaded(import('../../engine/space-time'));
+export function spaceTimeResponse(track: TrackHandle, range: FrameRange) {
   const spaceTime = spaceTimeOf(
     track.inPartition(track.partition ?? 0),
     rangeOf(range, FRAMES_MAX),
@@ -100,13 +100,12 @@ export function metricChangesResponse(track: TrackHandle, { frame }: { frame: Fr
 }
 
 /** Why the selected thing is in its state at a frame. */
-export async function explainResponse(
+export function explainResponse(
   track: TrackHandle,
   { frame, selection }: { frame: FrameIndex; selection: Selection },
 ) {
   checkFrame(track, frame, 'frame');
-  const { explainInCluster } = await loaded(import('./explain-in-cluster'));
-  const answer = await explainInCluster(track, frame, selection);
+  const answer = explainInCluster(track, frame, selection);
   return { type: 'explained', answer } as const;
 }
 

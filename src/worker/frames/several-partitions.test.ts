@@ -40,8 +40,8 @@ async function after(...commands: readonly Command[]): Promise<TrackHandle> {
 const placeOf = (name: string, broker: number | null): number =>
   METRICS.findIndex((metric) => metric.name === `name=${name}` && metric.broker === broker);
 
-async function explained(track: TrackHandle, selection: Selection) {
-  return defined((await track.loadExplainer()).explain(last(track), selection));
+function explained(track: TrackHandle, selection: Selection) {
+  return defined(track.explainer().explain(last(track), selection));
 }
 
 test.each([null, 0, 3])('MP-12: gauges count every partition when %s is open', async (open) => {
@@ -86,7 +86,7 @@ test('an open partition has only its own consumers and metadata records', async 
 test('a metadata record is compared with the one before it of the same partition', async () => {
   const track = await after(...FENCING);
   const { offset } = defined(track.inPartition(2).end.view.controller?.registration);
-  const { sentence, facts } = await explained(track, { kind: 'metadata', offset });
+  const { sentence, facts } = explained(track, { kind: 'metadata', offset });
   expect(sentence).toMatch(/^a-2: Metadata record \d+ specifies/);
   expect(facts).toContainEqual({ name: 'leader', value: '3 → 1' });
 });
@@ -94,7 +94,7 @@ test('a metadata record is compared with the one before it of the same partition
 test('a shared request is explained part by part', async () => {
   const track = await after({ type: 'electLeader', election: 'preferred', topic: 'a' });
   const { id } = defined(track.end.view.messages.find(({ kind }) => kind === 'ElectLeaders'));
-  const { notes, facts = [] } = await explained(track, { kind: 'message', message: id });
+  const { notes, facts = [] } = explained(track, { kind: 'message', message: id });
   expect(notes.join()).toContain('a-0, a-1, a-2');
   expect(facts.slice(0, 3).map(({ name }) => name)).toEqual([
     'a-0: election',

@@ -76,8 +76,7 @@ test.each<[Command[], Selection, string | RegExp | undefined]>([
 ])('why not, after %j, for %j', async (commands, selection, expected) => {
   const track = await openTrack('kafka', kafkaCluster());
   for (const command of commands) track.perform(command);
-  const { whyNot } =
-    explainSelection(await track.loadExplainer(), track.frameCount - 1, selection) ?? {};
+  const { whyNot } = explainSelection(track.explainer(), track.frameCount - 1, selection) ?? {};
   expect(whyNot).toEqual(expected instanceof RegExp ? expect.stringMatching(expected) : expected);
 });
 
@@ -97,7 +96,7 @@ function waitingIn(view: ClusterView): readonly Selection[] {
 test('at the end of every step of every scenario, whatever waits has one sentence on why', async () => {
   for (const { id, modelId, config, steps } of scenarios) {
     const track = await openTrack(modelId, config);
-    const explainer = await track.loadExplainer();
+    const explainer = track.explainer();
     for (const { command, beat } of steps) {
       track.perform(command);
       if (beat === undefined) continue;

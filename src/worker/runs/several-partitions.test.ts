@@ -145,13 +145,13 @@ describe('a run with several partitions', () => {
   });
 
   test('explains a broker by a partition that it holds, and names that partition', async () => {
-    const explain = async (track: TrackHandle) =>
-      await explainInCluster(track, track.frameCount - 1, { kind: 'broker', broker: 4 });
+    const explain = (track: TrackHandle) =>
+      explainInCluster(track, track.frameCount - 1, { kind: 'broker', broker: 4 });
     // Broker 4 has no replica of orders-0.
-    const healthy = await explain(await trackOf([wait(1_000)]));
+    const healthy = explain(await trackOf([wait(1_000)]));
     expect(healthy?.sentence).toMatch(/^orders-1: /);
     expect(healthy?.whyNot).toBeUndefined();
-    const down = await explain(await trackOf([{ type: 'crash', node: 4 }, wait(12_000)]));
+    const down = explain(await trackOf([{ type: 'crash', node: 4 }, wait(12_000)]));
     expect(down?.whyNot).toMatch(/^orders-1: .*restart broker 4/);
   });
 

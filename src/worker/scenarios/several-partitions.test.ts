@@ -32,8 +32,7 @@ function challenge(
 
 describe('after brokers 2 and 4 have crashed', async () => {
   const track = await play(crash(2), crash(4), WAIT);
-  const reasonOf = async (...goal: Milestone[]) =>
-    (await verdictOf(challenge(goal), track))?.reason;
+  const reasonOf = (...goal: Milestone[]) => verdictOf(challenge(goal), track)?.reason;
 
   test.each<[Probe, ProbeValue]>([
     [{ of: 'isr' }, [1, 3]],
@@ -48,43 +47,41 @@ describe('after brokers 2 and 4 have crashed', async () => {
     expect(probeStep(probe, replayOf(track).framesOf(3), () => undefined)).toEqual(value);
   });
 
-  test('a verdict names the partition that is in the way', async () => {
-    expect(await reasonOf({ of: 'inSync', broker: 4, partition: 'orders-2' })).toBe(
+  test('a verdict names the partition that is in the way', () => {
+    expect(reasonOf({ of: 'inSync', broker: 4, partition: 'orders-2' })).toBe(
       'in orders-2, broker 4 has crashed, so it cannot join the ISR',
     );
-    expect(await reasonOf({ of: 'state', expect: { counts: { offlinePartitions: 0 } } })).toMatch(
+    expect(reasonOf({ of: 'state', expect: { counts: { offlinePartitions: 0 } } })).toMatch(
       /^in audit-1, /,
     );
-    expect(await reasonOf({ of: 'state', expect: { counts: { offlinePartitions: 2 } } })).toBe(
+    expect(reasonOf({ of: 'state', expect: { counts: { offlinePartitions: 2 } } })).toBe(
       'the number of offline partitions is 1, and the goal needs 2',
     );
-    expect(await reasonOf({ of: 'state', expect: { leaderCounts: { 3: 1 } } })).toBe(
+    expect(reasonOf({ of: 'state', expect: { leaderCounts: { 3: 1 } } })).toBe(
       'broker 3 leads 2 partitions, and the goal needs 1',
     );
   });
 
-  test('a verdict about an ISR asks for no election', async () => {
+  test('a verdict about an ISR asks for no election', () => {
     const expected = { partitions: { 'orders-0': { isr: [3] } } };
-    expect(await reasonOf({ of: 'state', expect: expected })).toBe(
+    expect(reasonOf({ of: 'state', expect: expected })).toBe(
       'in orders-0, broker 1 leads and is healthy, so it stays in the ISR',
     );
   });
 
-  test('an event counts only in the partition that the goal names', async () => {
+  test('an event counts only in the partition that the goal names', () => {
     const event = { type: 'BecameLeader' } as const;
-    expect(await reasonOf({ of: 'event', event, partition: 'orders-1' })).toBeUndefined();
-    expect(await reasonOf({ of: 'event', event, partition: 'orders-0' })).toContain('BecameLeader');
+    expect(reasonOf({ of: 'event', event, partition: 'orders-1' })).toBeUndefined();
+    expect(reasonOf({ of: 'event', event, partition: 'orders-0' })).toContain('BecameLeader');
   });
 
-  test('an attempt that raised an avoided count has failed, even if it reaches the goal', async () => {
+  test('an attempt that raised an avoided count has failed, even if it reaches the goal', () => {
     const goal: Milestone[] = [{ of: 'state', expect: { fenced: [2, 4] } }];
-    expect(await verdictOf(challenge(goal), track)).toBeNull();
-    expect(await verdictOf(challenge(goal, { avoid: ['offlinePartitions'] }), track)).toMatchObject(
-      {
-        reason: 'audit-1 went offline',
-        needs: 'newAttempt',
-      },
-    );
+    expect(verdictOf(challenge(goal), track)).toBeNull();
+    expect(verdictOf(challenge(goal, { avoid: ['offlinePartitions'] }), track)).toMatchObject({
+      reason: 'audit-1 went offline',
+      needs: 'newAttempt',
+    });
   });
 });
 
@@ -124,14 +121,10 @@ test('a lesson can name the only partition of its run', async () => {
   };
   expect(reviewOf(naming('audit-0'), track).problems).toEqual([]);
   expect(reviewOf(naming('audit-1'), track).problems).toHaveLength(3);
-  const reasonOf = async (partition?: string) =>
-    (
-      await verdictOf(
-        challenge([{ of: 'inSync', broker: 2, ...(partition && { partition }) }]),
-        track,
-      )
-    )?.reason;
-  expect(await reasonOf('audit-0')).toBe(defined(await reasonOf()));
+  const reasonOf = (partition?: string) =>
+    verdictOf(challenge([{ of: 'inSync', broker: 2, ...(partition && { partition }) }]), track)
+      ?.reason;
+  expect(reasonOf('audit-0')).toBe(defined(reasonOf()));
 });
 
 test('the editor can ask about the response to a write in any partition', async () => {

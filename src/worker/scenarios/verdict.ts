@@ -10,32 +10,26 @@ import { whyFailed, whyNotReached } from './why-not-reached';
 const SETTLE_MS = 120_000;
 
 /** The verdict at the end of a run. Null if the run has no challenge, or has solved it. */
-export async function verdictOf(
-  scenario: Scenario | null,
-  track: TrackHandle,
-): Promise<Verdict | null> {
+export function verdictOf(scenario: Scenario | null, track: TrackHandle): Verdict | null {
   const { goal = [], avoid = [] } = scenario?.conclusion?.challenge ?? {};
   const { reached = goal.length, failedAt = null } = progressOf(scenario, track) ?? {};
   const next = goal[reached];
   if (next === undefined) return null;
   const failure = failedAt === null ? null : whyFailed(avoid, track.frame(failedAt));
-  return { ...(failure ?? (await whyNotReached(next, track, avoid))), reached, parts: goal.length };
+  return { ...(failure ?? whyNotReached(next, track, avoid)), reached, parts: goal.length };
 }
 
 /**
  * Runs the clock until the cluster has settled, for at most the challenge's `waitMs`. That limit lets an early lesson
  * stop before a timeout that it has not taught. It does not apply when nothing but time is missing.
  */
-export async function clockAfterAction(
-  scenario: Scenario | null,
-  track: TrackHandle,
-): Promise<Command> {
+export function clockAfterAction(scenario: Scenario | null, track: TrackHandle): Command {
   const ms = scenario?.conclusion?.challenge.waitMs ?? 0;
   if (!track.rows.capabilities.network || ms === 0) return { type: 'advanceClock', ms };
   if (ms >= SETTLE_MS) return settle(ms);
   const copy = track.upTo(track.commands.length);
   copy.perform(settle(ms));
-  return settle((await verdictOf(scenario, copy))?.needs === 'time' ? SETTLE_MS : ms);
+  return settle(verdictOf(scenario, copy)?.needs === 'time' ? SETTLE_MS : ms);
 }
 
 function settle(limitMs: number): Command {

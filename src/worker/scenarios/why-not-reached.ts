@@ -25,7 +25,6 @@ import {
   type PartitionCount,
 } from '../../lessons/scenario';
 import { challengeVerdict as t } from '../messages/challenge-verdict';
-import { loaded } from '../validation/rejection';
 import { whyNotPlaced } from './why-not-placed';
 
 /** Why an attempt has failed at a frame; null if none of the counts has risen there. */
@@ -44,22 +43,22 @@ export function whyFailed(avoid: readonly PartitionCount[], frame: LessonFrame):
 }
 
 /** What is missing at the end of a run. `avoid` has the counts that the advice must not raise. */
-export async function whyNotReached(
+export function whyNotReached(
   milestone: Milestone,
   track: TrackHandle,
   avoid: readonly PartitionCount[],
-): Promise<WhyNot> {
+): WhyNot {
   if (holdsAfter(milestone, lastFrameOf(track)))
     return { reason: t().clockHasNotRun, remedy: t().runClock, needs: 'time' };
   if (milestone.of === 'state') return whyNotInState(milestone.expect, track);
   if (milestone.of === 'shutDown') {
-    const risk = avoid.length === 0 ? null : await whyCounted('underReplicatedPartitions', track);
+    const risk = avoid.length === 0 ? null : whyCounted('underReplicatedPartitions', track);
     return risk ?? whyNotInPartition(milestone, track.inPartition(0));
   }
   return whyNotInNamed(milestone, track, partitionNamedBy(milestone));
 }
 
-async function whyNotInState(expect: Expectation<never>, track: TrackHandle): Promise<WhyNot> {
+function whyNotInState(expect: Expectation<never>, track: TrackHandle): WhyNot {
   const frame = lastFrameOf(track);
   const { partitions = {}, counts = {}, leaderCounts = {}, ...ofFirst } = expect;
   if (unmetFacts(ofFirst, frame).length > 0)
@@ -71,7 +70,7 @@ async function whyNotInState(expect: Expectation<never>, track: TrackHandle): Pr
   for (const count of PARTITION_COUNTS) {
     const [got, wanted] = [partitionCountOf(frame, count), counts[count]];
     if (wanted === undefined || got === wanted) continue;
-    const known = got > wanted ? await whyCounted(count, track) : null;
+    const known = got > wanted ? whyCounted(count, track) : null;
     return known ?? tryAnother(t().otherCount(t()[count], got, wanted));
   }
   for (const [broker, wanted] of Object.entries(leaderCounts)) {
@@ -82,30 +81,26 @@ async function whyNotInState(expect: Expectation<never>, track: TrackHandle): Pr
 }
 
 /** Why the first partition that a count includes is still in it; null if there is none. */
-async function whyCounted(count: PartitionCount, track: TrackHandle): Promise<WhyNot | null> {
+function whyCounted(count: PartitionCount, track: TrackHandle): WhyNot | null {
   const frame = lastFrameOf(track);
   const partition = partitionViewsOf(frame).findIndex((view) => isCounted(count, view));
   if (partition < 0) return null;
   const own = track.inPartition(partition);
   const aim = aimOfCount(count, own.end.view);
-  const known = aim === null ? null : (await loaded(own.loadExplainer())).whyNot(frame.index, aim);
+  const known = aim === null ? null : own.explainer().whyNot(frame.index, aim);
   return known === null ? null : withPartitionName(known, own);
 }
 
 /** Without a name, the first partition. */
-async function whyNotInNamed(
-  milestone: Milestone,
-  track: TrackHandle,
-  name: string | undefined,
-): Promise<WhyNot> {
+function whyNotInNamed(milestone: Milestone, track: TrackHandle, name: string | undefined): WhyNot {
   if (name !== undefined && !knownNamesOf(lastFrameOf(track)).includes(name))
     return tryAnother(t().noSuchPartition(name));
   const own = name === undefined ? track.inPartition(0) : partitionNamed(track, name);
-  return withPartitionName(await whyNotInPartition(milestone, own), own);
+  return withPartitionName(whyNotInPartition(milestone, own), own);
 }
 
 /** `track` shows one partition. */
-async function whyNotInPartition(milestone: Milestone, track: TrackHandle): Promise<WhyNot> {
+function whyNotInPartition(milestone: Milestone, track: TrackHandle): WhyNot {
   const frame = lastFrameOf(track);
   const unmet = milestone.of === 'state' ? unmetFacts(milestone.expect, frame) : [];
   if (unmet.some(({ field, expected }) => field === 'promises.lost' && expected === 0)) {
@@ -117,8 +112,7 @@ async function whyNotInPartition(milestone: Milestone, track: TrackHandle): Prom
     };
   }
   const aim = aimOf(milestone, frame);
-  const known =
-    aim === null ? null : (await loaded(track.loadExplainer())).whyNot(frame.index, aim);
+  const known = aim === null ? null : track.explainer().whyNot(frame.index, aim);
   if (known !== null) return known;
   const fields = unmet.map(({ field }) => field);
   const advice =

@@ -38,7 +38,7 @@ test('a healthy partition’s outage is traced to the request that blocks its co
   ]);
   expect(outageCauses(track, 3).join()).not.toContain('behind');
   const producer = { kind: 'client', role: 'producer' } as const;
-  const answer = await explainInCluster(track.inPartition(4), track.frameCount - 1, producer);
+  const answer = explainInCluster(track.inPartition(4), track.frameCount - 1, producer);
   expect(answer?.whyNot).toContain('still handling the producer’s earlier request for orders-3');
   // The same holds once the writes have resumed.
   track.perform(wait(30_000));

@@ -122,62 +122,61 @@ describe.each(COURSE)('the challenge of %s', (id) => {
   /** Advice that has ended, by the fingerprint of the attempt before the clock ran. Many actions commute. */
   const ended = new Map<string, Verdicts>();
 
-  async function after(before: TrackHandle, ...actions: readonly Command[]): Promise<TrackHandle> {
+  function after(before: TrackHandle, ...actions: readonly Command[]): TrackHandle {
     const track = before.upTo(before.commands.length);
     for (const action of actions) {
       track.perform(action);
-      track.perform(await clockAfterAction(lesson, track));
+      track.perform(clockAfterAction(lesson, track));
     }
     return track;
   }
 
-  async function verdictsAt(track: TrackHandle, most = ADVICE_STEPS_MAX): Promise<Verdicts> {
-    const verdict = await verdictOf(lesson, track);
+  function verdictsAt(track: TrackHandle, most = ADVICE_STEPS_MAX): Verdicts {
+    const verdict = verdictOf(lesson, track);
     if (verdict?.needs !== 'action' || most === 1) return [verdict];
     const remedy = commandsFor(verdict.remedy, track.end.view);
-    return [verdict, ...(await verdictsAfter(track, remedy, most - 1))];
+    return [verdict, ...verdictsAfter(track, remedy, most - 1)];
   }
 
-  async function verdictsAfter(
+  function verdictsAfter(
     before: TrackHandle,
     actions: readonly Command[],
     most = ADVICE_STEPS_MAX,
-  ): Promise<Verdicts> {
-    const track = await after(before, ...actions.slice(0, -1));
+  ): Verdicts {
+    const track = after(before, ...actions.slice(0, -1));
     const fingerprint = perform(track, defined(actions.at(-1)));
     const known = ended.get(fingerprint);
     if (known !== undefined) return known.slice(0, most);
-    track.perform(await clockAfterAction(lesson, track));
-    const verdicts = await verdictsAt(track, most);
+    track.perform(clockAfterAction(lesson, track));
+    const verdicts = verdictsAt(track, most);
     if (endlessAdvice(verdicts).length === 0) ended.set(fingerprint, verdicts);
     return verdicts;
   }
 
-  test.each(['right', 'wrong'] as const)('tells the %s attempts from the others', async (kind) => {
+  test.each(['right', 'wrong'] as const)('tells the %s attempts from the others', (kind) => {
     for (const actions of ATTEMPTS[id][kind]) {
-      const isSolved = (await verdictOf(lesson, await after(start, ...actions))) === null;
+      const isSolved = verdictOf(lesson, after(start, ...actions)) === null;
       expect(isSolved, JSON.stringify(actions)).toBe(kind === 'right');
     }
   });
 
-  test('has advice that ends, also after unusual attempts', async () => {
+  test('has advice that ends, also after unusual attempts', () => {
     for (const actions of [...UNUSUAL, ...(UNUSUAL_IN[id] ?? [])]) {
-      const verdicts = await verdictsAfter(start, actions);
+      const verdicts = verdictsAfter(start, actions);
       expect(endlessAdvice(verdicts), JSON.stringify(actions)).toEqual([]);
     }
   });
 
-  test('is not solved by waiting', async () => {
-    const waited = await after(start, { type: 'advanceClock', ms: 60_000 });
-    expect(await verdictOf(lesson, waited)).not.toBeNull();
+  test('is not solved by waiting', () => {
+    const waited = after(start, { type: 'advanceClock', ms: 60_000 });
+    expect(verdictOf(lesson, waited)).not.toBeNull();
   });
 
   const firstActions = menuActions(start);
 
-  test('has a menu action that does not solve it', async () => {
+  test('has a menu action that does not solve it', () => {
     let verdict: Verdict | null = null;
-    for (const action of firstActions)
-      verdict ??= await verdictOf(lesson, await after(start, action));
+    for (const action of firstActions) verdict ??= verdictOf(lesson, after(start, action));
     expect(verdict).not.toBeNull();
   });
 
@@ -187,7 +186,7 @@ describe.each(COURSE)('the challenge of %s', (id) => {
 
   test.each(groups)(
     'has a specific answer to up to two menu actions that begin with %s, and its advice ends',
-    async (_, firsts) => {
+    (_, firsts) => {
       const answers = new Map<string, { verdict: Verdict; actions: Command[] }>();
       /** The answer as a text; null if the challenge is solved. */
       const check = (verdicts: Verdicts, actions: Command[]): string | null => {
@@ -197,22 +196,22 @@ describe.each(COURSE)('the challenge of %s', (id) => {
         answers.set(textOf(verdict), { verdict, actions });
         return textOf(verdict);
       };
-      const answerTo = async (track: TrackHandle, ...actions: Command[]) => {
-        const verdict = await verdictOf(lesson, track);
+      const answerTo = (track: TrackHandle, ...actions: Command[]) => {
+        const verdict = verdictOf(lesson, track);
         if (verdict === null || IS_EXHAUSTIVE || !answers.has(textOf(verdict)))
-          return check(await verdictsAt(track), actions);
+          return check(verdictsAt(track), actions);
         answers.set(textOf(verdict), { verdict, actions });
         return textOf(verdict);
       };
       const followedUp = new Set<string>();
       for (const first of firsts) {
-        const once = await after(start, first);
-        const text = await answerTo(once, first);
+        const once = after(start, first);
+        const text = answerTo(once, first);
         if (text === null || followedUp.has(text)) continue;
         followedUp.add(text);
         for (const second of secondActions(id, once)) {
-          if (IS_EXHAUSTIVE) check(await verdictsAfter(once, [second]), [first, second]);
-          else await answerTo(await after(once, second), first, second);
+          if (IS_EXHAUSTIVE) check(verdictsAfter(once, [second]), [first, second]);
+          else answerTo(after(once, second), first, second);
         }
       }
       const { tryAnother, runClock } = challengeVerdict();
