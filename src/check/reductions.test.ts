@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { GENERATION_NAMES } from '../models/kafka/versions';
+import { IS_FULL, sampled } from '../testing/sweep';
 import { brokersOf, Cluster, configOf, openedState } from './cluster';
 import type { Options } from './explore';
 import { hasFaultsLeft, ROWS, write } from './failures';
@@ -13,7 +14,6 @@ import { runToNextStop } from './timeline';
 import { Visited } from './visited';
 import { stepsToSettle } from './witness';
 
-const IS_FULL = process.env['FULL'] !== undefined;
 const SAMPLING = { seed: 1, unbiased: true };
 const TIMEOUT_MS = 600_000;
 
@@ -52,7 +52,7 @@ describe.each([
       ]
     : []),
 ])('with $replicas replicas and $records records', ({ replicas, records, count }) => {
-  test.each(ROW_IDS)(
+  test.each(sampled(ROW_IDS, 2, replicas))(
     '%s has the verdicts of the plain search',
     (id) => {
       const seed = 100 * replicas + 10 * records + ROW_IDS.indexOf(id);
@@ -147,7 +147,7 @@ test(
         expect(waitMs).toBeLessThanOrEqual(CONTINUE_LIMIT_MS);
       },
     );
-    fc.assert(property, { ...SAMPLING, numRuns: IS_FULL ? 5_000 : 100 });
+    fc.assert(property, { ...SAMPLING, numRuns: IS_FULL ? 5_000 : 25 });
   },
   TIMEOUT_MS,
 );

@@ -9,6 +9,7 @@ import { writeLesson } from '../files/lesson-format';
 import { identify, readAs } from '../files/read-file';
 import { scenarios } from '../content/catalogue';
 import { scenario } from '../content/library/minikafka/01-shrink-recover-fence';
+import { sampled } from '../testing/sweep';
 import { openTab } from '../worker/testing/worlds';
 import { printRun } from './run';
 import { serveFolder } from './static-server';
@@ -152,7 +153,7 @@ describe('run', () => {
   });
 
   test('finds that every built-in scenario meets its expectations', async () => {
-    for (const { id } of scenarios)
+    for (const { id } of sampled(scenarios, 8, 6))
       expect(await cli(['run', id]), id).toMatchObject({ code: 0, stderr: '' });
   });
 

@@ -3,6 +3,7 @@ import { play } from '../models/kafka/testing/player';
 import { search, withBehaviour } from '../models/kafka/testing/search';
 import { shrink } from '../models/kafka/testing/shrink';
 import { VIOLATIONS } from '../models/kafka/testing/violations';
+import { sampled } from '../testing/sweep';
 import { scenarios } from './catalogue';
 
 vi.setConfig({ testTimeout: 300_000 });
@@ -15,7 +16,7 @@ const kept = scenarios.filter(
 );
 
 describe('random walks with one older rule', () => {
-  it.each(VIOLATIONS)(
+  it.each(sampled(VIOLATIONS, 6))(
     '$switched: walk $walks of seed $seed breaks $invariant, and shrinks to $scenario',
     (violation) => {
       const { seed, walks, invariant } = violation;

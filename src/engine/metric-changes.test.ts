@@ -9,6 +9,7 @@ import { kafka } from '../models/kafka/model';
 import { anyWalk, walk } from '../models/kafka/testing/walk';
 import { miniKafka } from '../models/minikafka/model';
 import { anyRun } from '../models/minikafka/testing/arbitrary';
+import { sampleSize } from '../testing/sweep';
 import { openTrackOf, type TrackHandle } from './track-handle';
 import type { Frame } from './frame';
 import type { TimelineModel } from './timeline-model';
@@ -65,7 +66,7 @@ describe('the frame of a metric’s last change', () => {
       fc.property(anyWalk(25), ({ config, wishes }) => {
         expectAllNoted(kafka, KAFKA_METRICS, { config, commands: walk(config, wishes).commands });
       }),
-      { numRuns: 20 },
+      { numRuns: sampleSize(20) },
     );
   });
 

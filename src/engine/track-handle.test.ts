@@ -6,6 +6,7 @@ import { openTrack } from '../models/load';
 import { miniKafka } from '../models/minikafka/model';
 import { MINIKAFKA_LOAD } from '../bench/long-run';
 import { kafka } from '../models/kafka/model';
+import { IS_FULL } from '../testing/sweep';
 import { appendStep, createTrack, framesBetween } from './track';
 import { openTrackOf, type TrackHandle } from './track-handle';
 
@@ -37,7 +38,7 @@ describe('a track handle', () => {
     expect(track.frame(track.frameCount - 1).event.type).toBe('ClockAdvanced');
   });
 
-  test.each([0, 1, 15, 16, 17, 128, 149, 150])(
+  test.each([0, 1, 15, 16, 17, ...(IS_FULL ? [128, 149, 150] : [])])(
     'cut after step %i is the run that ended there',
     (step) => {
       const cut = run(150).upTo(step);

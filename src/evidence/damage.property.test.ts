@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { sampleSize } from '../testing/sweep';
 import { safeToRestart } from './explain/restart';
 import { adviseRestart } from './testing/cluster-of';
 import { readEvidence } from './read-evidence';
@@ -10,7 +11,7 @@ import { withoutColours } from './wrappers/colours';
 
 const RUNS = {
   seed: Number(process.env['DAMAGE_SEED'] ?? 1),
-  numRuns: Number(process.env['DAMAGE_RUNS'] ?? 200),
+  numRuns: Number(process.env['DAMAGE_RUNS'] ?? sampleSize(200)),
 };
 
 /** Only broker 101 can be restarted, and only the last row says so. */

@@ -9,3 +9,8 @@ export function sampled<T>(cases: readonly T[], stride: number, offset = 0): rea
   const first = offset % Math.min(stride, cases.length);
   return cases.filter((_, index) => index % stride === first);
 }
+
+/** How many random cases to try: a quarter of `count`, or all in a full run. */
+export function sampleSize(count: number): number {
+  return IS_FULL ? count : Math.ceil(count / 4);
+}

@@ -11,6 +11,7 @@ import { choose, ENGLISH } from '../i18n/messages';
 import { textOf } from '../i18n/phrases';
 import type { Frame } from '../engine/frame';
 import type { TrackExplainer } from '../engine/track-handle';
+import { sampled } from '../testing/sweep';
 import { explainSelection } from './frames/explain-selection';
 import type { Answer } from './protocol';
 
@@ -122,7 +123,7 @@ describe('whatever is said of a frame is said in Chinese', () => {
     choose(ENGLISH);
   });
 
-  test.each(scenarios.map((scenario) => ({ id: scenario.id, scenario })))(
+  test.each(sampled(scenarios, 8, 1).map((scenario) => ({ id: scenario.id, scenario })))(
     '$id',
     async ({ scenario }) => {
       expect(await englishOf(scenario)).toEqual([]);

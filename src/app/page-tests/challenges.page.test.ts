@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { COURSE } from '../../content/course/order';
 import { defined } from '../../core/testing/defined';
+import { sampled } from '../../testing/sweep';
 import {
   act,
   all,
@@ -152,7 +153,7 @@ async function attempt(actions: readonly Action[]): Promise<void> {
   await press('End');
 }
 
-test.each(COURSE)(
+test.each(sampled(COURSE, 5, 1))(
   'the challenge of %s explains wrong attempts, and accepts its solution',
   async (id) => {
     const [solution, ...wrong] = ATTEMPTS[id];

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { scenarios } from '../../content/catalogue';
 import type { Expectation } from '../../lessons/scenario';
+import { sampled } from '../../testing/sweep';
 import { load, open, textOf } from '../testing/user';
 
 /** What the accessible description of the stage must contain if a scenario's check holds. */
@@ -28,7 +29,7 @@ test('at every check of every scenario, the stage describes the expected state',
   expect(scenarios.length).toBeGreaterThan(100);
   // An embed draws the stage without the rest of the page.
   await load('?embed=1&parts=stage#/kafka/slow-follower');
-  for (const { modelId, id, title, checks } of scenarios) {
+  for (const { modelId, id, title, checks } of sampled(scenarios, 12)) {
     for (const { after, expect: expected } of checks) {
       const phrases = expectedPhrases(expected);
       if (phrases.length === 0) continue;

@@ -1,5 +1,6 @@
 import { within } from '@testing-library/dom';
 import { expect, test } from 'vitest';
+import { sampled, sampleSize } from '../../testing/sweep';
 import { metric } from '../testing/metrics';
 import {
   button,
@@ -40,13 +41,13 @@ test('a key and a button switch the view, and the URL carries it', async () => {
   await expectText(dialog(), 'Switch between the stage and the space-time view');
 });
 
-test.each(['leader-crash', 'slow-follower'])(
+test.each(sampled(['leader-crash', 'slow-follower'], 2))(
   'the view agrees with the Metrics panel in %s',
   async (scenario) => {
     await open(`#/kafka/${scenario}/0${VIEW}`);
     await tab('Metrics');
     let at = 7;
-    for (let time = 0; time < 5; time += 1) {
+    for (let time = 0; time < sampleSize(5); time += 1) {
       at = (at * 31 + 17) % (lastFrame() + 1);
       await open(`#/kafka/${scenario}/${at}${VIEW}`);
       await expectText(WORDS, `Frame ${at}, `);

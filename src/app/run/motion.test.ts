@@ -1,12 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../core/command';
 import type { ClusterConfig } from '../../core/model';
+import { defined } from '../../core/testing/defined';
 import type { Phase } from '../../engine/playback/transition';
 import type { TrackHandle } from '../../engine/track-handle';
 import { scenarios } from '../../content/catalogue';
 import { modelOf } from '../../models';
 import { settingsOf } from '../../models/kafka/defaults';
 import { openTrack } from '../../models/load';
+import { IS_FULL, sampled } from '../../testing/sweep';
 import { frameData } from '../../worker/frames/frame-data';
 import type { FrameData } from '../../worker/protocol';
 import { countdownMs, hasCountdown } from '../drawing/stage/layout/countdown';
@@ -198,25 +200,30 @@ describe('a rejection names the request, its epoch and the error', () => {
   });
 
   test("of a follower's fetch", async () => {
-    const fetches = (await everyScenario()).flatMap(({ frames }) => rejectionsIn(frames));
-    expect(fetches).toContainEqual({ request: 'Fetch', leaderEpoch: 0, error });
+    expect(rejectionsIn(await framesOfScenario('last-replica-standing'))).toContainEqual({
+      request: 'Fetch',
+      leaderEpoch: 0,
+      error,
+    });
   });
 
   test('of a produce request to MiniKafka', async () => {
-    const run = (await everyScenario()).find(({ id }) => id === 'shrink-recover-fence');
     const rejection = { request: 'Produce', leaderEpoch: 0, error };
-    expect(rejectionsIn(run?.frames ?? [])).toContainEqual(rejection);
+    expect(rejectionsIn(await framesOfScenario('shrink-recover-fence'))).toContainEqual(rejection);
   });
 });
+
+async function framesOfScenario(scenarioId: string): Promise<readonly FrameData[]> {
+  const { modelId, config, steps } = defined(scenarios.find(({ id }) => id === scenarioId));
+  const commands = steps.map(({ command }) => command);
+  return framesOf(await trackOf(modelId, config, commands));
+}
 
 let runs: Promise<readonly { id: string; frames: readonly FrameData[] }[]> | undefined;
 
 function everyScenario() {
   runs ??= Promise.all(
-    scenarios.map(async ({ id, modelId, config, steps }) => {
-      const commands = steps.map(({ command }) => command);
-      return { id, frames: framesOf(await trackOf(modelId, config, commands)) };
-    }),
+    sampled(scenarios, 8, 7).map(async ({ id }) => ({ id, frames: await framesOfScenario(id) })),
   );
   return runs;
 }
@@ -273,7 +280,7 @@ describe('in every scenario', () => {
     expect(faults).toEqual([]);
   });
 
-  test('over all of them, that holds without the countdowns', async () => {
+  test.runIf(IS_FULL)('over all of them, that holds without the countdowns', async () => {
     const times = (await everyScenario()).map(({ frames }) => playingTimeOf(frames));
     const sum = (key: 'total' | 'moving'): number => times.reduce((ms, one) => ms + one[key], 0);
     expect(sum('moving') / sum('total')).toBeGreaterThan(0.7);

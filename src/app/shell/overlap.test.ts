@@ -8,6 +8,7 @@ import { defined } from '../../core/testing/defined';
 import { loadLanguage } from '../../i18n/load';
 import { choose, ENGLISH } from '../../i18n/messages';
 import { roundRobinPlacement } from '../../models/kafka/zones/placement';
+import { IS_FULL, sampled } from '../../testing/sweep';
 import { COMPARISON_SCRIPT } from '../../worker/frames/subject/script';
 import type { FrameData } from '../../worker/protocol';
 import type { Moment } from '../run/moment';
@@ -167,7 +168,7 @@ async function findingsAtSteps({ id, steps, internals }: (typeof course)[number]
 }
 
 describe('in a still, nothing covers or crosses text', () => {
-  test.each(scenarios)(
+  test.each(sampled(scenarios, 8))(
     'at any step of $id, and no step of the course is crowded',
     async (scenario) => {
       const judge: Judge = (picture, name) => [
@@ -176,8 +177,7 @@ describe('in a still, nothing covers or crosses text', () => {
       ];
       expect(await findingsAtSteps(scenario, judge)).toEqual([]);
       // `npm run test:full` also checks the commands between the steps.
-      if (process.env['FULL'] !== undefined)
-        expect(problemsIn(await framesOf(scenario.id), scenario.internals)).toEqual([]);
+      if (IS_FULL) expect(problemsIn(await framesOf(scenario.id), scenario.internals)).toEqual([]);
     },
   );
 
@@ -198,7 +198,7 @@ describe('in a still, nothing covers or crosses text', () => {
     expect(findings(frames, frames, [])).toEqual([]);
   });
 
-  test.each(['slow-follower', 'leader-crash', 'cut-off-leader'])(
+  test.each(sampled(['slow-follower', 'leader-crash', 'cut-off-leader'], 3))(
     'with six brokers in %s',
     async (id) => {
       expect(problemsIn(await framesOf(id, { brokers: SIX_BROKERS }))).toEqual([]);
@@ -238,7 +238,7 @@ describe('in a still, nothing covers or crosses text', () => {
     afterAll(() => {
       choose(ENGLISH);
     });
-    test.each(course)('at the steps of $id', async (lesson) => {
+    test.each(sampled(course, 6, 4))('at the steps of $id', async (lesson) => {
       const judge: Judge = (picture, name) => [
         ...overlaps(picture, name),
         ...(picture.words.includes('Producer') ? ['not translated'] : []),

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { lacksQuorum } from '../../core/zone-view';
+import { sampleSize } from '../../testing/sweep';
 import { COMMAND_GROUPS } from './commands/index';
 import { kafka } from './model';
 import { replicasOn, type Fetcher, type KafkaState } from './state';
@@ -13,7 +14,7 @@ import { roundRobinPlacement } from './zones/placement';
 vi.setConfig({ testTimeout: 3_600_000 });
 
 /** How many walks: `KAFKA_WALKS=20000 npx vitest run src/models/kafka/random-walk.test.ts` for a long search. */
-const RUNS = wholeOption('KAFKA_WALKS', process.env.KAFKA_WALKS ?? '120', 1);
+const RUNS = wholeOption('KAFKA_WALKS', process.env.KAFKA_WALKS ?? String(sampleSize(120)), 1);
 const SEED = process.env.KAFKA_SEED;
 const SETTINGS = SEED === undefined ? {} : { seed: wholeOption('KAFKA_SEED', SEED) };
 
@@ -59,7 +60,8 @@ describe('any run of Kafka with zones and voters', () => {
         }
         expect(lacksQuorum(kafka.view(state))).toBe(!hasMajority);
       }),
-      { numRuns: Math.ceil(RUNS / 4), ...SETTINGS },
+      // Fewer walks could miss one of the changes below.
+      { numRuns: Math.max(30, Math.ceil(RUNS / 4)), ...SETTINGS },
     );
     expect([...seen]).toEqual(
       expect.arrayContaining(['failed', 'partitioned', 'lost', 'regained']),

@@ -5,6 +5,7 @@ import type { Selection } from '../../core/model';
 import { slice } from '../../core/vector';
 import { openTrack } from '../../models/load';
 import { produceSpans } from '../../engine/produce-spans';
+import { sampled } from '../../testing/sweep';
 import { explainSelection } from './explain-selection';
 
 async function played(id: string) {
@@ -61,7 +62,9 @@ test('the controller says why it elects nobody', async () => {
   expect(notes).toContain('A broker that restarts after a crash is removed from the ELR.');
 });
 
-test.each(scenarios.filter(({ modelId }) => modelId === 'kafka').map(({ id }) => id))(
+const KAFKA_IDS = scenarios.filter(({ modelId }) => modelId === 'kafka').map(({ id }) => id);
+
+test.each(sampled(KAFKA_IDS, 12, 3))(
   '%s: lost is what the newest leader lacks, and no negative number stands for unknown',
   async (id) => {
     const { track, explainer, frames } = await played(id);

@@ -12,6 +12,7 @@ import { modelOf } from '../../models';
 import { anyWalk, walk } from '../../models/kafka/testing/walk';
 import { anyCluster } from '../../models/kafka/testing/walk-clusters';
 import { anyRun } from '../../models/minikafka/testing/arbitrary';
+import { sampleSize } from '../../testing/sweep';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { allFrames, openTab, testSimulation } from '../testing/worlds';
 
@@ -70,7 +71,7 @@ test.each(RUNS)(
         expect(JSON.stringify(await allFrames(recipient, run.frames))).toBe(frames);
       }
     });
-    await fc.assert(property, { seed: SEED, numRuns: 20, endOnFailure: true });
+    await fc.assert(property, { seed: SEED, numRuns: sampleSize(20), endOnFailure: true });
   },
   120_000,
 );
@@ -115,7 +116,7 @@ test.each([
         expect(await store.keys()).toEqual([]);
       },
     );
-    await fc.assert(property, { seed: SEED, numRuns: 400 });
+    await fc.assert(property, { seed: SEED, numRuns: sampleSize(400) });
     expect([...seen].sort()).toEqual(['failed', 'opened']);
   },
 );

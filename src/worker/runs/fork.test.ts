@@ -8,6 +8,7 @@ import { forkAt } from '../../engine/fork';
 import { rowsUpTo } from '../../engine/rows';
 import { runsClock } from '../../engine/runs-clock';
 import { openTrackOf } from '../../engine/track-handle';
+import { sampleSize } from '../../testing/sweep';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { openScenario } from '../testing/opened';
 import { produce } from '../testing/stored';
@@ -42,7 +43,7 @@ test('a fork has the frames of its run up to the one shown, and left alone the s
     expect(rest.slice(0, future.length)).toEqual(future);
   });
   // A fixed seed: a rare walk piles up thousands of messages on a held link, and settling it takes very long.
-  fc.assert(property, { seed: 2, numRuns: 100, endOnFailure: true });
+  fc.assert(property, { seed: 2, numRuns: sampleSize(100), endOnFailure: true });
 }, 180_000);
 
 test('preview and next event start from the frame shown', async () => {

@@ -3,6 +3,7 @@ import type { ClusterConfig } from '../../core/model';
 import { LIVE_MS_MAX } from '../../core/limits';
 import { modelOf } from '../../models';
 import { busyKafka } from '../../models/kafka/testing/busy';
+import { IS_FULL } from '../../testing/sweep';
 import type { RunInfo } from '../protocol';
 import type { KeyValue } from '../storage/key-value';
 import { MemoryKeyValue } from '../storage/memory-key-value';
@@ -158,23 +159,27 @@ test('a replay under another configuration has its actions at the same cluster t
   expect(endsOf(replayed)).toEqual(endsOf(track));
 });
 
-test('live play stops at its limit, and a file that goes beyond it is rejected', async () => {
-  const config = { ...modelOf('minikafka').defaultConfig };
-  const file = (ms: number) =>
-    JSON.stringify({
-      format: 'isrscope-run/1',
-      title: 'Long',
-      modelId: 'minikafka',
-      scenarioId: null,
-      config,
-      commands: [{ type: 'advanceClock', ms, live: true }],
-    });
-  const tab = openTab();
-  expect((await tab.fail({ type: 'importRun', text: file(LIVE_MS_MAX + 1) })).field).toBe(
-    'commands[0].ms',
-  );
-  const { run } = await tab.ask({ type: 'importRun', text: file(LIVE_MS_MAX - 1_000) });
-  expect(run.live.isFull).toBe(false);
-  const full = await tab.ask({ type: 'advanceLive', untilMs: run.live.endMs + 60_000 });
-  expect(full.run.live).toMatchObject({ isFull: true, endMs: run.live.endMs + 1_000 });
-}, 60_000);
+test.runIf(IS_FULL)(
+  'live play stops at its limit, and a file that goes beyond it is rejected',
+  async () => {
+    const config = { ...modelOf('minikafka').defaultConfig };
+    const file = (ms: number) =>
+      JSON.stringify({
+        format: 'isrscope-run/1',
+        title: 'Long',
+        modelId: 'minikafka',
+        scenarioId: null,
+        config,
+        commands: [{ type: 'advanceClock', ms, live: true }],
+      });
+    const tab = openTab();
+    expect((await tab.fail({ type: 'importRun', text: file(LIVE_MS_MAX + 1) })).field).toBe(
+      'commands[0].ms',
+    );
+    const { run } = await tab.ask({ type: 'importRun', text: file(LIVE_MS_MAX - 1_000) });
+    expect(run.live.isFull).toBe(false);
+    const full = await tab.ask({ type: 'advanceLive', untilMs: run.live.endMs + 60_000 });
+    expect(full.run.live).toMatchObject({ isFull: true, endMs: run.live.endMs + 1_000 });
+  },
+  60_000,
+);

@@ -8,6 +8,7 @@ import { CAUSES_MAX, type Debrief } from '../../../engine/debrief/types';
 import { experimentCommands } from '../../../engine/experiments';
 import type { TrackHandle } from '../../../engine/track-handle';
 import { openTrack } from '../../../models/load';
+import { sampled } from '../../../testing/sweep';
 import { remedyOf } from '../../../worker/compare/remedy';
 import type { Run } from '../../../worker/storage/run';
 import { newSandbox } from '../sandbox/new-sandbox';
@@ -76,10 +77,13 @@ describe('an experiment', () => {
     });
   });
 
-  test.each(EXPERIMENTS)('%s with acks=0 calls no record acknowledged', async (experiment) => {
-    const { outcome, causes } = await kafka(experiment, '0');
-    expect([outcome, ...causes].join(' ')).not.toContain('acknowledged');
-  });
+  test.each(sampled(EXPERIMENTS, 4))(
+    '%s with acks=0 calls no record acknowledged',
+    async (experiment) => {
+      const { outcome, causes } = await kafka(experiment, '0');
+      expect([outcome, ...causes].join(' ')).not.toContain('acknowledged');
+    },
+  );
 
   test('with acks=0 names the rejection that the producer never saw, of the loss on the stage', async () => {
     const { outcome, causes, events } = await kafka('rollingRestart', '0');
@@ -90,14 +94,17 @@ describe('an experiment', () => {
     ]);
   });
 
-  test.each(EXPERIMENTS)('%s with acks=0 loses nothing after its end', async (experiment) => {
-    const track = await sandbox('kafka', producer({ acks: '0' }), wait(5_000));
-    const lost = () => track.end.view.clients?.scoreboard.lost;
-    await afterExperiment(track, experiment);
-    const atEnd = lost();
-    track.perform(wait(10_000));
-    expect(lost()).toBe(atEnd);
-  });
+  test.each(sampled(EXPERIMENTS, 4, 1))(
+    '%s with acks=0 loses nothing after its end',
+    async (experiment) => {
+      const track = await sandbox('kafka', producer({ acks: '0' }), wait(5_000));
+      const lost = () => track.end.view.clients?.scoreboard.lost;
+      await afterExperiment(track, experiment);
+      const atEnd = lost();
+      track.perform(wait(10_000));
+      expect(lost()).toBe(atEnd);
+    },
+  );
 
   test('that loses nothing says why, and offers no setting that would lose records', async () => {
     const { outcome, causes, remedy } = await kafka('isolatedLeader', 'all');
@@ -115,15 +122,16 @@ describe('an experiment', () => {
     expect(remedy).toBe('acks=1');
   });
 
-  test.each(EXPERIMENTS.flatMap((name) => ['all', '1', '0'].map((acks) => [name, acks] as const)))(
-    '%s with acks=%s has a chain of two to four different causes',
-    async (experiment, acks) => {
-      const { causes } = await kafka(experiment, acks);
-      expect(new Set(causes).size).toBe(causes.length);
-      expect(causes.length).toBeGreaterThan(1);
-      expect(causes.length).toBeLessThanOrEqual(CAUSES_MAX);
-    },
-  );
+  test.each(
+    EXPERIMENTS.flatMap((name, index) =>
+      sampled(['all', '1', '0'], 3, index).map((acks) => [name, acks] as const),
+    ),
+  )('%s with acks=%s has a chain of two to four different causes', async (experiment, acks) => {
+    const { causes } = await kafka(experiment, acks);
+    expect(new Set(causes).size).toBe(causes.length);
+    expect(causes.length).toBeGreaterThan(1);
+    expect(causes.length).toBeLessThanOrEqual(CAUSES_MAX);
+  });
 
   test('offers no setting against a failover’s pause, even if earlier faults made the runs part', async () => {
     const track = await sandbox('kafka', wait(3_000), crash(1), wait(9_700));

@@ -1,12 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { scenarios } from '../../../content/catalogue';
-import { COURSE, partOf } from '../../../content/course/order';
+import { COURSE } from '../../../content/course/order';
 import type { Command } from '../../../core/command';
 import type { Selection } from '../../../core/model';
 import { defined } from '../../../core/testing/defined';
 import type { TrackHandle } from '../../../engine/track-handle';
 import { nonStandardWording } from '../../../i18n/testing/dialect';
 import { stepOfLabel } from '../../../lessons/check';
+import { sampled } from '../../../testing/sweep';
 import { challengeVerdict } from '../../../worker/messages/challenge-verdict';
 import type { Verdict } from '../../../worker/protocol';
 import { clockAfterAction, verdictOf } from '../../../worker/scenarios/verdict';
@@ -16,8 +17,6 @@ import { ATTEMPTS } from './testing/attempts';
 import { openFingerprinted } from './testing/fingerprinted-run';
 import { commandsFor } from './testing/follow-advice';
 
-/** Otherwise, of the first actions that get the same answer, only one is followed by every second action. */
-const IS_EXHAUSTIVE = process.env['FULL'] !== undefined;
 const ADVICE_STEPS_MAX = 10;
 /** Each makes the usual advice useless: no record arrives, a shutdown is pending, nobody can take over, or a disk is slow. */
 const UNUSUAL: readonly (readonly Command[])[] = [
@@ -95,13 +94,6 @@ function menuActions({ end: { view, history } }: TrackHandle): readonly Command[
   return [...new Map(commands.map((command) => [keyOf(command), command])).values()];
 }
 
-/** The clusters of part two cost far more to settle, so only an exhaustive run tries every second action there. */
-function secondActions(id: string, track: TrackHandle): readonly Command[] {
-  const actions = menuActions(track);
-  if (IS_EXHAUSTIVE || partOf(id)?.number === 1) return actions;
-  return actions.filter(({ type }) => type === 'shutdown' || type === 'electLeader');
-}
-
 /** The verdicts that a learner gets who follows the advice. Null means that the challenge is solved. */
 type Verdicts = readonly (Verdict | null)[];
 
@@ -116,6 +108,8 @@ function endlessAdvice(verdicts: Verdicts): readonly string[] {
 describe.each(COURSE)('the challenge of %s', (id) => {
   const lesson = defined(scenarios.find((scenario) => scenario.id === id));
   const { from } = defined(lesson.conclusion).challenge;
+  /** Each lesson samples other actions. */
+  const offset = COURSE.indexOf(id);
   const { track: start, perform } = openFingerprinted(lesson);
   const steps = from === undefined ? undefined : stepOfLabel(lesson)(from);
   for (const { command } of lesson.steps.slice(0, steps)) start.perform(command);
@@ -161,7 +155,7 @@ describe.each(COURSE)('the challenge of %s', (id) => {
   });
 
   test('has advice that ends, also after unusual attempts', () => {
-    for (const actions of [...UNUSUAL, ...(UNUSUAL_IN[id] ?? [])]) {
+    for (const actions of [...sampled(UNUSUAL, 8, offset), ...(UNUSUAL_IN[id] ?? [])]) {
       const verdicts = verdictsAfter(start, actions);
       expect(endlessAdvice(verdicts), JSON.stringify(actions)).toEqual([]);
     }
@@ -180,40 +174,22 @@ describe.each(COURSE)('the challenge of %s', (id) => {
     expect(verdict).not.toBeNull();
   });
 
-  const groups: readonly (readonly [string, readonly Command[]])[] = IS_EXHAUSTIVE
-    ? firstActions.map((first) => [JSON.stringify(first), [first]])
-    : [['any action', firstActions]];
-
-  test.each(groups)(
-    'has a specific answer to up to two menu actions that begin with %s, and its advice ends',
-    (_, firsts) => {
+  test.each(sampled(firstActions, 24, offset))(
+    'has a specific answer to up to two menu actions that begin with %j, and its advice ends',
+    (first) => {
       const answers = new Map<string, { verdict: Verdict; actions: Command[] }>();
-      /** The answer as a text; null if the challenge is solved. */
-      const check = (verdicts: Verdicts, actions: Command[]): string | null => {
+      const check = (verdicts: Verdicts, ...actions: Command[]): void => {
         const [verdict = null] = verdicts;
-        if (verdict === null) return null;
+        if (verdict === null) return;
         expect.soft(endlessAdvice(verdicts), JSON.stringify(actions)).toEqual([]);
         answers.set(textOf(verdict), { verdict, actions });
-        return textOf(verdict);
       };
-      const answerTo = (track: TrackHandle, ...actions: Command[]) => {
-        const verdict = verdictOf(lesson, track);
-        if (verdict === null || IS_EXHAUSTIVE || !answers.has(textOf(verdict)))
-          return check(verdictsAt(track), actions);
-        answers.set(textOf(verdict), { verdict, actions });
-        return textOf(verdict);
-      };
-      const followedUp = new Set<string>();
-      for (const first of firsts) {
-        const once = after(start, first);
-        const text = answerTo(once, first);
-        if (text === null || followedUp.has(text)) continue;
-        followedUp.add(text);
-        for (const second of secondActions(id, once)) {
-          if (IS_EXHAUSTIVE) check(verdictsAfter(once, [second]), [first, second]);
-          else answerTo(after(once, second), first, second);
-        }
-      }
+      const once = after(start, first);
+      check(verdictsAt(once), first);
+      const isSolved = answers.size === 0;
+      const seconds = isSolved ? [] : menuActions(once);
+      for (const second of sampled(seconds, 16, offset + firstActions.indexOf(first)))
+        check(verdictsAfter(once, [second]), first, second);
       const { tryAnother, runClock } = challengeVerdict();
       for (const [text, { verdict, actions }] of answers) {
         const attempt = `${JSON.stringify(actions)}: ${text}`;

@@ -5,6 +5,7 @@ import { loadLanguage } from '../../../../i18n/load';
 import { choose, ENGLISH } from '../../../../i18n/messages';
 import { GENERATIONS } from '../../../../models/kafka/versions';
 import { roundRobinPlacement } from '../../../../models/kafka/zones/placement';
+import { sampled } from '../../../../testing/sweep';
 import type { FrameData } from '../../../../worker/protocol';
 import { middleOf } from '../../../ui/layout/geometry';
 import type { Card } from '../../stage/layout/cards';
@@ -126,8 +127,8 @@ function sizesFor(brokers: number): readonly (readonly [string, Size])[] {
 function problemsIn(frames: readonly FrameData[]): readonly string[] {
   return frames
     .filter(({ index, group }) => index === group?.last)
-    .flatMap((frame) =>
-      sizesFor(frame.view.brokers.length).flatMap(([name, size]) => {
+    .flatMap((frame, place) =>
+      sampled(sizesFor(frame.view.brokers.length), 5, place).flatMap(([name, size]) => {
         const moment = momentAt(frames, (each) => each === frame);
         const problems =
           frame.cluster === undefined

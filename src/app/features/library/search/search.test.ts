@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import fidelity from 'virtual:fidelity';
 import chineseGlossary from 'virtual:glossary.zh';
+import { sampled } from '../../../../testing/sweep';
 import { glossaryParts } from '../../../ui/glossary/glossary';
 import { leftOutSubjects } from './left-out';
 import { Search } from './search';
@@ -108,7 +109,9 @@ test('no title of a scenario, a term or a question is reported as left out', () 
     ...SOURCES.glossary.flatMap(({ terms }) => terms.flatMap(({ names }) => names)),
     ...SOURCES.questions.flatMap(({ questions }) => questions.map(({ ask }) => ask)),
   ];
-  expect(titles.filter((title) => search.find(title)[0]?.kind === 'left-out')).toEqual([]);
+  expect(sampled(titles, 6).filter((title) => search.find(title)[0]?.kind === 'left-out')).toEqual(
+    [],
+  );
 });
 
 test('a subject is left out only while docs/fidelity.md has its row', () => {

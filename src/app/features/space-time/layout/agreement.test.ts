@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { sampled } from '../../../../testing/sweep';
 import { scenarioIds } from '../../../../worker/testing/opened';
 import type { FrameData, SpaceTime } from '../../../../worker/protocol';
 import { isShown } from './message-words';
@@ -83,7 +84,7 @@ function underWayIn({ journeys }: SpaceTime, frame: number): readonly number[] {
 }
 
 describe.each([
-  ...scenarioIds('kafka'),
+  ...sampled(scenarioIds('kafka'), 8, 4),
   'shrink-recover-fence',
   'acked-and-lost',
   'restart-and-promote',
