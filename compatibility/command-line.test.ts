@@ -101,6 +101,17 @@ describe.each(RELEASES_SINCE_0_2)('as in $commit', (release) => {
   });
 });
 
+/**
+ * Since 0.4.0, a step that can lose data needs current describe output. In the released incident, the logs may be newer
+ * than that output, so its first finding no longer lowers min.insync.replicas.
+ */
+function corrected(args: readonly string[], output: object): object {
+  if (args[0] !== 'read' || !args[1]?.includes('incident')) return output;
+  const copy = structuredClone(output) as { story: { findings: { steps: { risk: string }[] }[] } };
+  expect(copy.story.findings[0]?.steps.pop()).toMatchObject({ risk: 'losesData' });
+  return copy;
+}
+
 /** `check` takes a link as an argument, and the other commands take files. */
 function argumentOf(arg: string, command: string | undefined): string {
   if (command === 'check' && arg === 'check.link.txt')
@@ -117,7 +128,7 @@ test.each(
     expect(code).toBe(exitCode);
     if (!output) return;
     const printed = JSON.parse(stdout) as { warnings?: readonly string[] };
-    expect(printed).toMatchObject(output);
+    expect(printed).toMatchObject(corrected(args, output));
     if (warnings !== undefined) expect(printed.warnings).toHaveLength(warnings);
   },
 );

@@ -54,13 +54,16 @@ describe.each([
     return route.place;
   }
 
-  test.each(runLinks)('opens the $link, complete', async ({ link, name, at, partition }) => {
-    expect(readRoute(release.link(link)).partition).toBe(partition);
-    const { title, frames, end } = defined(runs.find((run) => run.name === name));
-    const { tab, run, frame } = await open(link);
-    expect({ ...run, frame }).toMatchObject({ title, frames, frame: at });
-    expect(await endState(tab, frames)).toEqual(end);
-  });
+  test.each<{ link: string; name: string; at: number; partition: string | null }>(runLinks)(
+    'opens the $link, complete',
+    async ({ link, name, at, partition }) => {
+      expect(readRoute(release.link(link)).partition).toBe(partition);
+      const { title, frames, end } = defined(runs.find((run) => run.name === name));
+      const { tab, run, frame } = await open(link);
+      expect({ ...run, frame }).toMatchObject({ title, frames, frame: at });
+      expect(await endState(tab, frames)).toEqual(end);
+    },
+  );
 
   test('opens the lesson at its frame, with its caption', async () => {
     const { run, frame } = await open('lesson');
