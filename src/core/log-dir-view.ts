@@ -18,8 +18,8 @@ export interface SlowIoView {
 }
 
 interface HasLogDirs {
-  readonly logDirs?: readonly LogDirView[];
-  readonly logDir?: number;
+  readonly logDirs?: readonly LogDirView[] | undefined;
+  readonly logDir?: number | undefined;
 }
 
 /** The directory with a broker's replica; undefined if the broker has only one, and it never had a fault. */

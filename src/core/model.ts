@@ -92,6 +92,8 @@ export interface Model<State, Config = ClusterConfig, Past extends History = His
   decide(context: StepContext<State>, command: Command): void;
   /** With several partitions, the view of the first, or of the one that the state was scoped to. */
   view(state: State): ClusterView;
+  /** A cheaper view, whose lists of messages, timers and clients are empty. History, invariants and metrics read none of them. */
+  outline?(state: State): ClusterView;
   /** Only in a model whose runs can have several partitions. */
   readonly partitions?: {
     /** As in `orders-0`, by index. */

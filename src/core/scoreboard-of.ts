@@ -25,6 +25,7 @@ export function scoreboardOf(
   if (clients === undefined && capabilities.network) return null;
   const ofProducers = clients?.scoreboard ?? NO_PRODUCERS;
   const { acknowledged, lost, refused, fenced, unknown } = recordCounts;
+  if (acknowledged + lost + refused + fenced + unknown === 0) return ofProducers;
   return {
     ...ofProducers,
     acknowledged: ofProducers.acknowledged + acknowledged + lost,

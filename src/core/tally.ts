@@ -59,14 +59,48 @@ export const EMPTY_TALLY: Tally = {
   waitingSinceMs: null,
 };
 
+/** A spread would give each copy a new hidden class in V8, which makes every reader of tallies slow. */
+function changedTally(tally: Tally, change: Partial<Tally>): Tally {
+  const {
+    records,
+    log,
+    leaderEpoch,
+    newest,
+    newestBefore,
+    counts,
+    pending,
+    includesAcksZero,
+    waitingSinceMs,
+  } = tally;
+  return Object.assign(
+    {
+      records,
+      log,
+      leaderEpoch,
+      newest,
+      newestBefore,
+      counts,
+      pending,
+      includesAcksZero,
+      waitingSinceMs,
+    },
+    change,
+  );
+}
+
 export function scoreboardOf({ counts, waitingSinceMs }: Tally, nowMs: Ms): Scoreboard {
   const waitedMs = nowMs - (waitingSinceMs ?? nowMs);
-  if (waitedMs <= OUTAGE_AFTER_MS) return Object.assign({}, counts, { outageSinceMs: null });
+  const isOutage = waitedMs > OUTAGE_AFTER_MS;
+  const { acknowledged, failed, lost, duplicated, reordered, withoutWritesMs, outages } = counts;
   return {
-    ...counts,
-    withoutWritesMs: counts.withoutWritesMs + waitedMs,
-    outages: counts.outages + 1,
-    outageSinceMs: waitingSinceMs,
+    acknowledged,
+    failed,
+    lost,
+    duplicated,
+    reordered,
+    withoutWritesMs: withoutWritesMs + (isOutage ? waitedMs : 0),
+    outages: outages + (isOutage ? 1 : 0),
+    outageSinceMs: isOutage ? waitingSinceMs : null,
   };
 }
 
@@ -83,36 +117,40 @@ export function isLost({ expected, copies }: TalliedRecord): boolean {
 /** Counts a call of send(). The record's id is `tally.records.size` before the call. */
 export function countSend(tally: Tally, producer: number, value: RecordValue, nowMs: Ms): Tally {
   const record = { producer, value, expected: false, copies: 0, lateCopies: 0 };
-  return {
-    ...tally,
+  return changedTally(tally, {
     records: append(tally.records, record),
     pending: tally.pending + 1,
     waitingSinceMs: tally.waitingSinceMs ?? nowMs,
-  };
+  });
 }
 
 /** Counts a successful callback. Call {@link expectInLog} as soon as the record should have reached the leader. */
 export function countAcknowledgement(tally: Tally, nowMs: Ms, isAcksZero: boolean): Tally {
   const { counts } = endWait(tally, nowMs);
   const pending = tally.pending - 1;
-  return {
-    ...tally,
+  return changedTally(tally, {
     counts: { ...counts, acknowledged: counts.acknowledged + 1 },
     pending,
     includesAcksZero: tally.includesAcksZero || isAcksZero,
     waitingSinceMs: pending > 0 ? nowMs : null,
-  };
+  });
 }
 
 export function countFailure(tally: Tally): Tally {
   const { counts, pending } = tally;
-  return { ...tally, counts: { ...counts, failed: counts.failed + 1 }, pending: pending - 1 };
+  return changedTally(tally, {
+    counts: { ...counts, failed: counts.failed + 1 },
+    pending: pending - 1,
+  });
 }
 
 /** Ends the current wait, because the applications have nothing more to write. */
 export function endWait(tally: Tally, nowMs: Ms): Tally {
   const { withoutWritesMs, outages } = scoreboardOf(tally, nowMs);
-  return { ...tally, counts: { ...tally.counts, withoutWritesMs, outages }, waitingSinceMs: null };
+  return changedTally(tally, {
+    counts: { ...tally.counts, withoutWritesMs, outages },
+    waitingSinceMs: null,
+  });
 }
 
 export function expectInLog(tally: Tally, id: number): Tally {
@@ -138,29 +176,30 @@ export function countLog(
   const removed = idsIn(before.log);
   const added = idsIn(log);
   const tally = added.reduce(addCopy, removed.reduceRight(removeLastCopy, before));
-  return { tally: { ...tally, log, leaderEpoch }, changed: [...new Set([...removed, ...added])] };
+  return {
+    tally: changedTally(tally, { log, leaderEpoch }),
+    changed: [...new Set([...removed, ...added])],
+  };
 }
 
 function addCopy(tally: Tally, id: number): Tally {
   const record = talliedRecord(tally, id);
   const newest = tally.newest[record.producer] ?? -1;
   const lateCopies = record.lateCopies + Number(id < newest);
-  return {
-    ...withRecord(tally, id, { ...record, copies: record.copies + 1, lateCopies }),
+  return changedTally(withRecord(tally, id, { ...record, copies: record.copies + 1, lateCopies }), {
     newest: { ...tally.newest, [record.producer]: Math.max(newest, id) },
     newestBefore: append(tally.newestBefore, newest),
-  };
+  });
 }
 
 function removeLastCopy(tally: Tally, id: number): Tally {
   const record = talliedRecord(tally, id);
   const newest = last(tally.newestBefore) ?? -1;
   const lateCopies = record.lateCopies - Number(id < newest);
-  return {
-    ...withRecord(tally, id, { ...record, copies: record.copies - 1, lateCopies }),
+  return changedTally(withRecord(tally, id, { ...record, copies: record.copies - 1, lateCopies }), {
     newest: { ...tally.newest, [record.producer]: newest },
     newestBefore: take(tally.newestBefore, tally.newestBefore.size - 1),
-  };
+  });
 }
 
 function withRecord(tally: Tally, id: number, record: TalliedRecord): Tally {
@@ -168,14 +207,18 @@ function withRecord(tally: Tally, id: number, record: TalliedRecord): Tally {
   const change = (applies: (one: TalliedRecord) => boolean): number =>
     Number(applies(record)) - Number(applies(old));
   const { counts } = tally;
-  return {
-    ...tally,
-    records: replaceAt(tally.records, id, record),
+  const lost = change(isLost);
+  const duplicated = change(({ copies }) => copies > 1);
+  const reordered = change(({ lateCopies }) => lateCopies > 0);
+  const records = replaceAt(tally.records, id, record);
+  if (lost === 0 && duplicated === 0 && reordered === 0) return changedTally(tally, { records });
+  return changedTally(tally, {
+    records,
     counts: {
       ...counts,
-      lost: counts.lost + change(isLost),
-      duplicated: counts.duplicated + change(({ copies }) => copies > 1),
-      reordered: counts.reordered + change(({ lateCopies }) => lateCopies > 0),
+      lost: counts.lost + lost,
+      duplicated: counts.duplicated + duplicated,
+      reordered: counts.reordered + reordered,
     },
-  };
+  });
 }

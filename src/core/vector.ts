@@ -86,8 +86,9 @@ export function replaceAt<T>(vector: Vector<T>, index: number, element: T): Vect
   if (index < 0 || index >= vector.size) throw new RangeError(`no element ${index}`);
   const leaf = leafOf(vector, index).slice();
   leaf[index & MASK] = element;
-  if (index >= tailStart(vector.size)) return { ...vector, tail: leaf };
-  return { ...vector, root: withLeaf(vector.root, vector.shift, index, leaf) };
+  const { size, shift, root, tail } = vector;
+  if (index >= tailStart(size)) return { size, shift, root, tail: leaf };
+  return { size, shift, root: withLeaf(root, shift, index, leaf), tail };
 }
 
 function cut<T>(node: Node<T>, level: number, size: number): Node<T> {

@@ -141,20 +141,20 @@ export interface BrokerView<L = Log> {
   /** Null where a model has no more to show than the fields above. */
   readonly internals: BrokerInternals | null;
   /** The first offset that can be read; absent until it first moves. `log` still holds the deleted records below it. */
-  readonly logStartOffset?: number;
+  readonly logStartOffset?: number | undefined;
   /**
    * The records below it are known to be on disk, after a clean shutdown or because they survived a power failure. No
    * flush has covered the others. Absent means 0.
    */
-  readonly flushedOffset?: Offset;
+  readonly flushedOffset?: Offset | undefined;
   /** Absent if it has one log directory, which never had a fault. */
-  readonly logDirs?: readonly LogDirView[];
+  readonly logDirs?: readonly LogDirView[] | undefined;
   /** Which of two directories holds its replica; absent with one directory, and without a replica. */
-  readonly logDir?: number;
+  readonly logDir?: number | undefined;
   /** Only while this replica waits for a slow directory. */
-  readonly slowIo?: SlowIoView;
+  readonly slowIo?: SlowIoView | undefined;
   /** Present while its fetcher has marked the partition as failed after an error (SF-10). */
-  readonly isDroppedByFetcher?: true;
+  readonly isDroppedByFetcher?: true | undefined;
 }
 
 /** What a broker holds beside its log, in a model with a controller. */
@@ -173,7 +173,7 @@ export interface BrokerInternals {
   /** The ISR that its high watermark waits for while it leads. */
   readonly maximalIsr: readonly BrokerId[];
   /** Present if this broker does not cap min.insync.replicas at the number of replicas, as before Kafka 3.7. */
-  readonly uncappedMinIsr?: true;
+  readonly uncappedMinIsr?: true | undefined;
   readonly followers: readonly FollowerView[];
   /** Followers' fetches that wait there for something to tell, in the order of their arrival. */
   readonly parked: readonly ParkedFetchView[];

@@ -66,19 +66,21 @@ export class FrameCache<State> {
   }
 
   /** {@link appendingStep} on the track. */
-  *appending(command: Command): Generator<Ms, void> {
+  *appending(command: Command, onFrame?: (frame: Frame) => void): Generator<Ms, void> {
     const { track, model, steps } = this;
-    if (isLive(command) || (command.type !== 'runUntil' && steps.size === 0)) {
+    const isKept = !isLive(command) && (command.type === 'runUntil' || steps.size > 0);
+    if (!isKept && onFrame === undefined) {
       yield* appendingStep(track, model, command);
       return;
     }
     const first = frameCount(track);
     const recorded: ObservedFrame<State>[] = [];
     const isShort = (): boolean => frameCount(track) - first <= STEP_FRAMES_MAX;
-    yield* appendingStep(track, model, command, (frames) => {
-      if (isShort()) recorded.push(...frames);
+    yield* appendingStep(track, model, command, (frame) => {
+      if (isKept && isShort()) recorded.push(frame);
+      onFrame?.(frameOf(model, frame, frameCount(track) - 1, track.stepStarts.length));
     });
-    if (!isShort()) return;
+    if (!isKept || !isShort()) return;
     steps.set(track.commands.length, { first, recorded });
     const [oldest] = steps.keys();
     if (steps.size > STEPS_KEPT && oldest !== undefined) steps.delete(oldest);

@@ -3,7 +3,6 @@ import type { History } from '../core/history';
 import type { PartitionIndex } from '../core/ids';
 import type { Situation } from '../core/invariant';
 import { viewOfPartition, type Model } from '../core/model';
-import type { StepFrame } from '../core/step';
 import type { ClusterView } from '../core/view';
 import { runSlice, type Slice } from './slice';
 
@@ -70,68 +69,52 @@ export function currentSituation<State>(
   return { view: viewOfPartition(model, at.state, partition), history };
 }
 
+interface Observer<State> {
+  readonly onFrame?: (frame: ObservedFrame<State>) => void;
+  /** The frames are dropped after `onFrame`, so the model's outline is view enough for all but the last. */
+  readonly isRecording?: boolean;
+}
+
 /** Runs a slice, and gives each of its frames a view and a history. */
 export function observeSlice<State>(
   model: Model<State>,
   from: Checkpoint<State>,
   slice: Slice<State>,
-): { frames: readonly ObservedFrame<State>[]; end: Checkpoint<State>; endsStep: boolean } {
+  { onFrame, isRecording = false }: Observer<State>,
+): { end: Checkpoint<State>; endsStep: boolean } {
   const { frames: made, state, work, endsStep } = runSlice(model, from.state, slice);
-  const frames =
-    from.partitions === null
-      ? observeOne(model, from, made, slice.from === 0)
-      : observeSeveral(model, from.partitions, made);
-  const last = frames.at(-1);
-  const { view, history } = last?.after ?? from;
-  const partitions = last?.partitions?.after ?? from.partitions;
-  return { frames, end: { state, view, history, work: from.work + work, partitions }, endsStep };
-}
-
-function observeOne<State>(
-  model: Model<State>,
-  from: Checkpoint<State>,
-  made: readonly StepFrame<State>[],
-  beginsStep: boolean,
-): readonly ObservedFrame<State>[] {
-  let before: Situation = { view: from.view, history: from.history };
+  let { partitions } = from;
+  let last: Situation = { view: from.view, history: from.history };
   // Inside a step, the state has moved on since the last view was taken.
-  let viewed = beginsStep ? from.state : null;
-  return made.map(({ event, state }) => {
-    const after = observed(
-      model,
-      before,
-      event,
-      state === viewed ? before.view : model.view(state),
-    );
-    viewed = state;
-    const frame = { event, before, after };
-    before = after;
-    return frame;
-  });
-}
-
-function observeSeveral<State>(
-  model: Model<State>,
-  from: PartitionsAt<State>,
-  made: readonly StepFrame<State>[],
-): readonly ObservedFrame<State>[] {
-  let after = from;
-  return made.map(({ event, state, handled }, index) => {
-    const before = after;
-    const situations = before.situations.map((situation, partition) =>
-      concerns(event, partition)
-        ? observed(model, situation, event, viewOfPartition(model, state, partition))
-        : situation,
-    );
-    after = { state, situations };
+  let viewed = slice.from === 0 ? from.state : null;
+  made.forEach(({ event, state, handled }, index) => {
+    const isOutlined = isRecording && model.outline !== undefined && index < made.length - 1;
+    const viewOf = (of: State) => (isOutlined ? model.outline?.(of) : undefined) ?? model.view(of);
+    if (partitions === null) {
+      const before = last;
+      last = observed(model, before, event, state === viewed ? before.view : viewOf(state));
+      viewed = isOutlined ? null : state;
+      onFrame?.({ event, before, after: last });
+      return;
+    }
+    const before = partitions;
+    const situations = before.situations.slice();
     const own = event.partition ?? 0;
-    return {
+    for (let each = own; each <= (event.partition ?? situations.length - 1); each += 1) {
+      const view = viewOf(model.partitions?.scopedTo(state, each) ?? state);
+      situations[each] = observed(model, situationIn(before, each), event, view);
+    }
+    partitions = { state, situations };
+    last = situationIn(partitions, own);
+    onFrame?.({
       event,
       before: situationIn(before, own),
-      after: situationIn(after, own),
-      partitions: { before, after, hasSameCause: made[index - 1]?.handled === handled },
-    };
+      after: last,
+      partitions: { before, after: partitions, hasSameCause: made[index - 1]?.handled === handled },
+    });
   });
+  const { view, history } = last;
+  return { end: { state, view, history, work: from.work + work, partitions }, endsStep };
 }
 
 function observed<State>(

@@ -64,10 +64,11 @@ export interface TrackHandle {
   perform(command: Command): void;
   /**
    * Like `perform`, but yields after each slice with the cluster time of the step that has passed. Until it is done, only
-   * `frameCount` and `work` may be read. Leaving it early removes the step again.
+   * `frameCount` and `work` may be read. Leaving it early removes the step again. `onFrame` gets each new frame, which
+   * costs less than asking for it afterwards.
    */
-  performing(command: Command): Iterable<Ms>;
-  /** While `performing` is inside a long step: the number of frames after each further slice, found quickly. */
+  performing(command: Command, onFrame?: (frame: Frame) => void): Iterable<Ms>;
+  /** While `performing` is inside a long step: the number of frames after each further slice. */
   frameCountsAhead(command: Command): Iterable<number>;
   /** Whether a step is so long that it was run in slices. */
   isSplit(step: StepNumber): boolean;
@@ -251,7 +252,7 @@ function handleOf<State>(
     perform: (command) => {
       finish(cache.appending(command));
     },
-    performing: (command) => cache.appending(command),
+    performing: (command, onFrame) => cache.appending(command, onFrame),
     frameCountsAhead: (command) => frameCountsAhead(track, model, command),
     isSplit: (step) => isSplit(track, step),
     replaceClock(command) {

@@ -100,18 +100,18 @@ export function appendStep<State>(
   finish(appendingStep(track, model, command));
 }
 
-type FramesListener<State> = (frames: readonly ObservedFrame<State>[]) => void;
+type FrameListener<State> = (frame: ObservedFrame<State>) => void;
 
 /**
  * Like {@link appendStep}, but yields after each slice with the cluster time of the step that has passed. Until it is
- * done, only the size of the track may be read. Leaving it early removes the step again. `onFrames` gets the frames of
- * each slice.
+ * done, only the size of the track may be read. Leaving it early removes the step again. `onFrame` gets each frame
+ * when it has been recorded.
  */
 export function* appendingStep<State>(
   track: Track<State>,
   model: TimelineModel<State>,
   command: Command | null,
-  onFrames?: FramesListener<State>,
+  onFrame?: FrameListener<State>,
 ): Generator<Ms, void> {
   const { checkpoints } = track;
   const { length } = checkpoints;
@@ -119,7 +119,7 @@ export function* appendingStep<State>(
   checkpoints.push(base);
   let isDone = false;
   try {
-    yield* runSlices(track, model, command, base, onFrames);
+    yield* runSlices(track, model, command, base, onFrame);
     isDone = true;
   } finally {
     if (!isDone) {
@@ -136,7 +136,7 @@ export function* appendingStep<State>(
 
 /**
  * While {@link appendingStep} is inside a long step, yields how many frames the track will have after each further slice.
- * It runs the rules alone, which is several times faster than recording the frames.
+ * It runs the rules alone, which is faster than recording the frames.
  */
 export function* frameCountsAhead<State>(
   track: Track<State>,
@@ -242,7 +242,7 @@ export function trackUpTo<State>(
   if (step < track.commands.length) {
     head = track.checkpoints[block] ?? head;
     for (const slice of slicesOfBlock(track, block)) {
-      if (slice.step <= step) head = observeSlice(model, head, slice).end;
+      if (slice.step <= step) head = observeSlice(model, head, slice, { isRecording: true }).end;
     }
   }
   return {
@@ -317,7 +317,7 @@ function* runSlices<State>(
   model: TimelineModel<State>,
   command: Command | null,
   base: StepCheckpoint<State>,
-  onFrames?: FramesListener<State>,
+  onFrame?: FrameListener<State>,
 ): Generator<Ms, void> {
   const { step } = base;
   const start = base.start ?? base.state;
@@ -326,7 +326,7 @@ function* runSlices<State>(
   for (let from = base.position; ;) {
     const position = sliceEnd(command, from);
     const slice = { step, command, start: from === 0 ? null : start, from, to: position };
-    if (record(track, model, slice, onFrames) || position === null) break;
+    if (record(track, model, slice, onFrame) || position === null) break;
     from = position;
     const passedMs =
       live === null
@@ -346,13 +346,17 @@ function record<State>(
   track: Track<State>,
   model: TimelineModel<State>,
   slice: Slice<State>,
-  onFrames?: FramesListener<State>,
+  onFrame?: FrameListener<State>,
 ): boolean {
-  const { frames, end, endsStep } = observeSlice(model, track.head, slice);
+  const { end, endsStep } = observeSlice(model, track.head, slice, {
+    isRecording: onFrame === undefined,
+    onFrame(frame) {
+      recordFrame(track, model, frame);
+      onFrame?.(frame);
+    },
+  });
   model.assertWellFormed(end.state, slice.command === null ? undefined : track.head.state);
-  for (const frame of frames) recordFrame(track, model, frame);
   track.head = end;
-  onFrames?.(frames);
   return endsStep;
 }
 
@@ -401,12 +405,11 @@ export function framesBetween<State>(
     index = framesOfBlock(track, block).from;
     for (const slice of slicesOfBlock(track, block)) {
       if (index >= to) break;
-      const replayed = observeSlice(model, at, slice);
-      for (const frame of replayed.frames) {
+      const onFrame = (frame: ObservedFrame<State>): void => {
         if (index >= from && index < to) frames.push(frameOf(model, frame, index, slice.step));
         index += 1;
-      }
-      at = replayed.end;
+      };
+      at = observeSlice(model, at, slice, { onFrame }).end;
     }
   }
   return frames;

@@ -1,8 +1,18 @@
+import type { Draft } from '../../core/draft';
 import type { PartitionIndex } from '../../core/ids';
-import type { ClientsState, Producer } from './clients/state';
-import type { BrokerState, Fetcher, KafkaState, Leading, ReplicaState } from './state';
+import type { ClientsState, Producer, SentBatch } from './clients/state';
+import type { BrokerState, Disk, Fetcher, KafkaState, Leading, ReplicaState } from './state';
 
-/** Every message and timer copies the state and a broker or a replica several times. Naming the fields is much faster than a spread. */
+// Every message and timer copies several parts of the state. In V8, a spread gives its copy a new hidden class, and `map`
+// gives its array another kind once the caller is optimized. Either makes the code that reads the copy slow, or has it
+// compiled again. The copies here keep one shape.
+
+/** The list with `item` in the place of `old`. */
+export function replaced<Item>(list: readonly Item[], old: Item, item: Item): readonly Item[] {
+  const copy = list.slice();
+  copy[list.indexOf(old)] = item;
+  return copy;
+}
 
 /** Makes the compiler insist on optional fields too. */
 type EveryField<Type> = { [Field in keyof Required<Type>]: Type[Field] };
@@ -11,7 +21,7 @@ export function changedState(state: KafkaState, change: Partial<KafkaState>): Ka
   return Object.assign(copiedState(state, state.scope), change);
 }
 
-export function copiedState(state: KafkaState, scope: PartitionIndex): KafkaState {
+export function copiedState(state: KafkaState, scope: PartitionIndex): Draft<KafkaState> {
   const copy: EveryField<KafkaState> = {
     config: state.config,
     settings: state.settings,
@@ -66,6 +76,28 @@ export function changedReplica(replica: ReplicaState, change: Partial<ReplicaSta
     alter: replica.alter,
   };
   return Object.assign(copy, change);
+}
+
+export function changedDisk(disk: Disk, change: Partial<Disk>): Disk {
+  const copy: EveryField<Disk> = {
+    log: disk.log,
+    epochs: disk.epochs,
+    producers: disk.producers,
+    checkpointedHighWatermark: disk.checkpointedHighWatermark,
+    logStart: disk.logStart,
+    lastAppendMs: disk.lastAppendMs,
+    flushedOffset: disk.flushedOffset,
+    logDir: disk.logDir,
+  };
+  return Object.assign(copy, change);
+}
+
+export function changedBatch(batch: SentBatch, change: Partial<SentBatch>): SentBatch {
+  const { partition, index, sequence, request, retryMs, leaderEpoch, renumbered } = batch;
+  return Object.assign(
+    { partition, index, sequence, request, retryMs, leaderEpoch, renumbered },
+    change,
+  );
 }
 
 export function changedClients(clients: ClientsState, change: Partial<ClientsState>): ClientsState {

@@ -102,6 +102,8 @@ export function replaceMessage(queues: InFlight, old: Message, replacement?: Mes
   const queue = queueOf(queues, old.from, old.to, old.content.kind);
   if (queue === undefined) return queues;
   const index = queues.indexOf(queue);
+  if (queue.messages.size === 1 && queue.messages.summary?.firstId === old.id && !replacement)
+    return queues.toSpliced(index, 1);
   const messages = replaceWhere(queue.messages, containing(old.id), SCHEDULE, replacement);
   if (messages.size === 0) return queues.toSpliced(index, 1);
   return queues.with(index, { from: queue.from, to: queue.to, kind: queue.kind, messages });

@@ -19,7 +19,7 @@ import { Sim } from './sim';
 import type { KafkaState } from './state';
 import { scopedTo } from './topics/scope';
 import { releaseOf } from './versions';
-import { view } from './view';
+import { outline, view } from './view';
 import { assertWellFormed } from './well-formed';
 
 /** The release whose rules the run has, or else how many rules of 4.4 it switches back. */
@@ -46,6 +46,7 @@ export const kafka: TimelineModel<KafkaState, KafkaConfig, KafkaHistory> = {
     sim.finish();
   },
   view,
+  outline,
   partitions: {
     namesOf: ({ layout }) => layout.partitions.map(({ name }) => name),
     scopedTo,

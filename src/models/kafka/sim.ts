@@ -1,4 +1,5 @@
 import type { KafkaEvent } from './events';
+import type { Draft } from '../../core/draft';
 import type { EventData } from '../../core/event';
 import type { BrokerId, EndPoint, Ms, NodeId, PartitionIndex, StepNumber } from '../../core/ids';
 import type { StepContext } from '../../core/model';
@@ -33,10 +34,13 @@ import {
 import type { MessageTransition } from '../../core/message-transition';
 import {
   changedBroker,
+  changedDisk,
   changedFetcher,
   changedLeading,
   changedReplica,
   changedState,
+  copiedState,
+  replaced,
 } from './copy-state';
 import { scopedTo } from './topics/scope';
 
@@ -169,27 +173,39 @@ export class Sim {
     this.#state = changedState(this.#state, change);
   }
 
+  /** Replaces the state by a copy, for the caller to change at once. It is faster than `update`. */
+  private draft(): Draft<KafkaState> {
+    const copy = copiedState(this.#state, this.#state.scope);
+    this.#state = copy;
+    return copy;
+  }
+
+  setClock(nowMs: Ms): void {
+    this.draft().nowMs = nowMs;
+  }
+
   updateController(change: Partial<ControllerState>): void {
     this.update({ controller: { ...this.#state.controller, ...change } });
   }
 
   updateBroker(brokerId: BrokerId, change: Partial<BrokerState>): void {
-    const brokers = this.#state.brokers.map((broker) =>
-      broker.brokerId === brokerId ? changedBroker(broker, change) : broker,
-    );
-    this.update({ brokers });
+    const broker = this.broker(brokerId);
+    this.draft().brokers = replaced(this.#state.brokers, broker, changedBroker(broker, change));
   }
 
   updateDisk(brokerId: BrokerId, change: Partial<Disk>): void {
-    this.updateReplica(brokerId, { disk: { ...this.replica(brokerId).disk, ...change } });
+    this.updateReplica(brokerId, { disk: changedDisk(this.replica(brokerId).disk, change) });
   }
 
   updateReplica(brokerId: BrokerId, change: Partial<ReplicaState>): void {
-    const changed = replicasOf(this.#state).map((replica) =>
-      replica.brokerId === brokerId ? changedReplica(replica, change) : replica,
+    const replica = this.replica(brokerId);
+    const replicas = this.#state.replicas.slice();
+    replicas[this.#state.scope] = replaced(
+      replicasOf(this.#state),
+      replica,
+      changedReplica(replica, change),
     );
-    const { replicas, scope } = this.#state;
-    this.update({ replicas: replicas.length === 1 ? [changed] : replicas.with(scope, changed) });
+    this.draft().replicas = replicas;
   }
 
   updateTimers(brokerId: BrokerId, change: Partial<BrokerTimers>): void {
@@ -212,8 +228,9 @@ export class Sim {
 
   /** Counts one more. */
   mark(brokerId: BrokerId, meter: keyof BrokerMeters): void {
-    const { meters } = this.broker(brokerId);
-    this.updateBroker(brokerId, { meters: { ...meters, [meter]: meters[meter] + 1 } });
+    const meters: Draft<BrokerMeters> = Object.assign({}, this.broker(brokerId).meters);
+    meters[meter] += 1;
+    this.updateBroker(brokerId, { meters });
   }
 
   /** A number that no message and no proposal of this run had before. */
@@ -242,10 +259,9 @@ export class Sim {
     const message: Message = { id, from, to, sentMs: nowMs, dueMs, partition, content };
     if (bundle !== null) bundle.message = message;
     const isCut = link?.state === 'cut';
-    this.update({
-      nextMessageId: id + 1,
-      inFlight: isCut ? inFlight : withMessage(inFlight, message),
-    });
+    const draft = this.draft();
+    draft.nextMessageId = id + 1;
+    if (!isCut) draft.inFlight = withMessage(inFlight, message);
     this.tell(message, 'sent');
     if (isCut) this.tell(message, 'lost');
   }
@@ -256,7 +272,7 @@ export class Sim {
     const { id, from, to, sentMs, partition, content, more = [] } = message;
     const extended = { id, from, to, sentMs, dueMs, partition, content, more: [...more, part] };
     const { inFlight } = this.#state;
-    this.update({ inFlight: replaceMessage(inFlight, message, extended) });
+    this.draft().inFlight = replaceMessage(inFlight, message, extended);
     // On a disconnected link, it is lost already.
     if (dueMs !== message.dueMs && isInFlight(inFlight, message)) this.tell(extended, 'retimed');
     return extended;
@@ -264,7 +280,7 @@ export class Sim {
 
   /** Hands a message that has arrived to `handle`. */
   arrive(message: Message, handle: (sim: Sim, message: Message) => void): void {
-    this.update({ inFlight: replaceMessage(this.#state.inFlight, message) });
+    this.draft().inFlight = replaceMessage(this.#state.inFlight, message);
     this.tell(message, 'arrived');
     handle(this, message);
     this.tell(message, 'handled');
@@ -292,8 +308,9 @@ export class Sim {
   }
 
   private tell(message: Message, change: MessageTransition['change']): void {
+    if (this.turn.tell === undefined) return;
     const viewOf = this.#state.replicas.length === 1 ? messageView : sharedMessageView;
-    this.turn.tell?.({ message: viewOf(message), change, nowMs: this.nowMs });
+    this.turn.tell({ message: viewOf(message), change, nowMs: this.nowMs });
   }
 
   /** Tells what happened: a frame. */

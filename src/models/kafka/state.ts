@@ -104,14 +104,14 @@ export interface Disk {
   /** Absent until the log start offset first moves. `log` still holds the deleted records, but nobody can read them. */
   readonly logStart?: LogStart | undefined;
   /** When a record was last appended, which decides whether the segment has expired (LS-7). */
-  readonly lastAppendMs?: Ms;
+  readonly lastAppendMs?: Ms | undefined;
   /**
    * The records below it are known to be flushed; absent means 0. No rule reads it. A restart does not raise it, just as
    * LogLoader.recoverLog does not advance the recovery point after a crash.
    */
-  readonly flushedOffset?: Offset;
+  readonly flushedOffset?: Offset | undefined;
   /** Only on a broker with two log directories: the one that holds it (SF-3). */
-  readonly logDir?: number;
+  readonly logDir?: number | undefined;
 }
 
 /** Where a replica's log starts (LS-1), and the two values from which a restart recovers that (LS-8). */
@@ -238,9 +238,9 @@ export interface Fetcher {
     readonly sentMs: Ms;
     readonly to: BrokerId;
     /** The request was sent for other partitions, which have moved to another leader since (MP-4). */
-    readonly isInherited?: true;
+    readonly isInherited: boolean;
     /** The response has arrived, and waits for a slow log directory (SF-8). */
-    readonly isAnswered?: true;
+    readonly isAnswered: boolean;
   } | null;
   /** Length of the back-off that this fetch state still carries (FF-11). */
   readonly backoffMs: Ms | null;

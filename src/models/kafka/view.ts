@@ -1,4 +1,5 @@
 import type { KafkaConfig } from './config-schema';
+import type { Draft } from '../../core/draft';
 import type { BrokerId } from '../../core/ids';
 import type { ControllerView, RegisteredBroker, Registration } from '../../core/controller-view';
 import type {
@@ -13,7 +14,7 @@ import type {
   WaiterView,
   MessageView,
 } from '../../core/view';
-import { clientsView } from './clients/view';
+import { clientsOutline, clientsView } from './clients/view';
 import type { InFlight } from './in-flight';
 import { isInOfflineLogDir, type MetadataImage } from './metadata-image';
 import { messageView, sharedMessageView } from './message-view';
@@ -31,7 +32,7 @@ import {
   type ReplicaState,
 } from './state';
 import { assignmentOf } from './assignment';
-import { visitTimers } from './rules/timers';
+import { firesBefore, visitTimers, type Timer } from './rules/running-timers';
 import { CAPABILITIES } from './capabilities';
 import { topologyView } from './zones/view';
 import { endsOf } from '../../core/summary-list';
@@ -121,14 +122,17 @@ function brokerView(
   const { disk, leading, fetcher, leader, leaderEpoch, partitionEpoch, highWatermark } = replica;
   const role = leading !== null ? 'leader' : fetcher !== null ? 'follower' : 'none';
   const { proposal } = leading ?? { proposal: null };
+  const storage = broker.storage && storageView(state, broker.storage, disk);
   const view: BrokerView = {
     brokerId,
     state: process,
     log: disk.log,
-    ...(disk.logStart === undefined ? {} : { logStartOffset: disk.logStart.offset }),
-    ...(disk.flushedOffset === undefined ? {} : { flushedOffset: disk.flushedOffset }),
-    ...(broker.storage === undefined ? {} : storageView(state, broker.storage, disk)),
-    ...(fetcher?.isDropped === true && { isDroppedByFetcher: true }),
+    logStartOffset: disk.logStart?.offset,
+    flushedOffset: disk.flushedOffset,
+    logDirs: storage?.logDirs,
+    logDir: storage?.logDir,
+    slowIo: storage?.slowIo,
+    isDroppedByFetcher: fetcher?.isDropped,
     highWatermark,
     believes: leaderEpoch < 0 ? null : { leader, leaderEpoch },
     lastFetchMs: remote === undefined || remote.lastFetchMs === 0 ? null : remote.lastFetchMs,
@@ -146,7 +150,7 @@ function brokerView(
       isr: leading?.isr ?? NONE,
       proposal: proposal === null ? null : { change: proposal.change, isr: proposal.isr },
       maximalIsr: leading === null ? NONE : maximalIsr(leading, counts),
-      ...(counts.uncapped ? { uncappedMinIsr: true } : {}),
+      uncappedMinIsr: counts.uncapped || undefined,
       followers: leading?.remotes.map(followerView) ?? NONE,
       parked: leading?.parked.map(parkedView) ?? NONE,
       minInsyncReplicas: replica.minInsyncReplicas,
@@ -318,23 +322,19 @@ export function partitionView(registration: Registration, state: KafkaState): Pa
   return inOfflineLogDir.length === 0 ? view : { ...view, inOfflineLogDir };
 }
 
-/** The running timers, soonest first. Sorted as they come: for so few, `sort` costs more than the rest of a view. */
+/** The running timers in the order in which they fire. Sorted as they come: for so few, `sort` costs more. */
 function timerViewsOf(state: KafkaState): readonly TimerView[] {
-  const timers: TimerView[] = [];
-  visitTimers(
-    state,
-    (owner, name, dueMs) => {
-      let place = timers.length;
-      for (; place > 0; place -= 1) {
-        const earlier = timers[place - 1];
-        if (earlier === undefined || earlier.dueMs <= dueMs) break;
-        timers[place] = earlier;
-      }
-      timers[place] = { owner, name, dueMs };
-    },
-    { frozen: true, only: state.scope },
-  );
-  return timers;
+  const timers: Timer[] = [];
+  visitTimers(state, [state.scope], (timer) => {
+    let place = timers.length;
+    for (; place > 0; place -= 1) {
+      const earlier = timers[place - 1];
+      if (earlier === undefined || !firesBefore(timer, earlier)) break;
+      timers[place] = earlier;
+    }
+    timers[place] = timer;
+  });
+  return timers.map(({ node, name, dueMs }) => ({ owner: node, name, dueMs }));
 }
 
 /** Before 3.7, min.insync.replicas could exceed the number of replicas. */
@@ -344,6 +344,20 @@ const SAVED = { leader: 0, leaderEpoch: 0, producerNames: NONE };
 
 /** The partition in scope as it can be drawn: what the controller registered, and what each broker holds and believes. */
 export function view(state: KafkaState): ClusterView {
+  const cluster = outline(state);
+  cluster.messages = messageViews(state);
+  cluster.timers = timerViewsOf(state);
+  const inFlight = state.inFlight.reduce((sum, queue) => sum + queue.messages.size, 0);
+  const messages = inFlight - cluster.messages.length;
+  if (messages > 0) cluster.unlisted = { waiters: cluster.unlisted?.waiters ?? 0, messages };
+  if (state.clients !== undefined) cluster.clients = clientsView(state.clients, state);
+  const throttle = throttleView(state);
+  if (throttle !== null) cluster.throttle = throttle;
+  return cluster;
+}
+
+/** See `Model.outline`. */
+export function outline(state: KafkaState): Draft<ClusterView> {
   const registration = partitionOf(state) ?? UNREGISTERED;
   const partition = partitionView(registration, state);
   const reader = readerOf(registration);
@@ -358,39 +372,30 @@ export function view(state: KafkaState): ClusterView {
     if (own.length > 0) waiters = waiters.concat(own);
     unlistedWaiters += (replica.leading?.waiters.size ?? 0) - own.length;
   }
-  const messages = messageViews(state);
-  const unlistedMessages =
-    state.inFlight.reduce((sum, queue) => sum + queue.messages.size, 0) - messages.length;
-  let cluster: ClusterView = {
+  const brokers: BrokerView[] = [];
+  for (const broker of state.brokers) {
+    const remote = remotes?.find(({ brokerId }) => brokerId === broker.brokerId);
+    brokers.push(brokerView(state, broker, remote, counts));
+  }
+  const cluster: Draft<ClusterView> = {
     modelId: 'kafka',
     capabilities: counts.uncapped ? UNCAPPED : CAPABILITIES,
     nowMs: state.nowMs,
     open: state.open,
     settings: settingsView(state),
-    brokers: state.brokers.map((broker) =>
-      brokerView(
-        state,
-        broker,
-        remotes?.find(({ brokerId }) => brokerId === broker.brokerId),
-        counts,
-      ),
-    ),
+    brokers,
     partition,
     reader,
     waiters,
-    messages,
-    timers: timerViewsOf(state),
+    messages: NONE,
+    timers: NONE,
     saved: SAVED,
     producers: NONE,
     controller: controllerView(state),
     links: state.links,
-    ...topologyView(state),
   };
-  if (unlistedWaiters + unlistedMessages > 0) {
-    cluster = { ...cluster, unlisted: { waiters: unlistedWaiters, messages: unlistedMessages } };
-  }
-  const throttle = throttleView(state);
-  if (throttle !== null) cluster = { ...cluster, throttle };
-  const { clients } = state;
-  return clients === undefined ? cluster : { ...cluster, clients: clientsView(clients, state) };
+  if (state.topology !== undefined) Object.assign(cluster, topologyView(state));
+  if (unlistedWaiters > 0) cluster.unlisted = { waiters: unlistedWaiters, messages: 0 };
+  if (state.clients !== undefined) cluster.clients = clientsOutline(state.clients, state);
+  return cluster;
 }

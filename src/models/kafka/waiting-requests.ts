@@ -46,9 +46,9 @@ export function findWaiting<Request extends Waiting>(
   requests: WaitingRequests<Request> | undefined,
   request: StepNumber,
 ): Request | undefined {
-  if (requests === undefined) return undefined;
   const contains = ({ lowestRequest, highestRequest }: Bounds): boolean =>
     lowestRequest <= request && request <= highestRequest;
+  if (!requests?.summary || !contains(requests.summary)) return undefined;
   return itemsWhere<Request, Bounds>(requests, contains, BOUNDS)[0];
 }
 

@@ -11,11 +11,15 @@ import { handleConsumerResponse } from './consumer/responses';
 import { runConsumer } from './consumer/run';
 import { acceptResponse } from './network/connections';
 import { handleMetadataResponse } from './network/metadata';
+import { clientsMayNotice } from './noticed';
 import { oldestBuffered } from './producer/delivery-timeout';
 import { handleProduceResponse } from './producer/responses';
 import { runProducer } from './producer/run';
 import { keepScore } from './score';
 import { clientsOf, recordOf, updateClients } from './store';
+
+/** The state in which the clients last had nothing left to do. */
+let atRest: KafkaState | null = null;
 
 /**
  * Lets the clients do everything that they can do now, and notes when they next need the clock. It runs after every
@@ -23,6 +27,11 @@ import { clientsOf, recordOf, updateClients } from './store';
  */
 export function runClients(sim: Sim): void {
   if (sim.state.clients === undefined) return;
+  if (atRest === null || clientsMayNotice(atRest, sim.state)) runClientsToRest(sim);
+  atRest = sim.state;
+}
+
+export function runClientsToRest(sim: Sim): void {
   for (;;) {
     const before = sim.state;
     const alarm = new Alarm(sim.nowMs);

@@ -1,6 +1,6 @@
 import type { Tally } from '../../../core/tally';
 import { at, replaceAt } from '../../../core/vector';
-import { changedClients, changedProducer } from '../copy-state';
+import { changedClients, changedProducer, replaced } from '../copy-state';
 import type { Sim } from '../sim';
 import type { KafkaState } from '../state';
 import type {
@@ -72,7 +72,7 @@ export function consumerOf(sim: Sim, name: string): Consumer {
 }
 
 function replace(sim: Sim, client: Client): void {
-  const all = clientsOf(sim).all.map((other) => (other.name === client.name ? client : other));
+  const all = replaced(clientsOf(sim).all, clientOf(sim, client.name), client);
   updateClients(sim, { all });
 }
 
@@ -105,6 +105,6 @@ export function updateRecord(
   change: Partial<ProducerRecord>,
 ): void {
   const producer = producerOf(sim, name);
-  const record = { ...recordOf(producer, index), ...change };
+  const record = Object.assign({}, recordOf(producer, index), change);
   updateProducer(sim, name, { records: replaceAt(producer.records, index, record) });
 }

@@ -25,8 +25,9 @@ let known:
   | null = null;
 
 /** The leader and the scoreboard are those of the partition in scope. */
-export function clientsView({ all, tallies }: ClientsState, state: KafkaState): ClientsView {
-  const { scope, nowMs } = state;
+export function clientsView(clients: ClientsState, state: KafkaState): ClientsView {
+  const { all, tallies } = clients;
+  const { scope } = state;
   if (known?.all !== all || known.tallies !== tallies || known.scope !== scope) {
     known = {
       all,
@@ -49,11 +50,17 @@ export function clientsView({ all, tallies }: ClientsState, state: KafkaState): 
     };
   }
   const { producers, consumers } = known;
-  const tally = inScope(state, tallies);
-  const { includesAcksZero } = tally;
-  const view = { producers, consumers, scoreboard: scoreboardOf(tally, nowMs), includesAcksZero };
+  const { scoreboard, includesAcksZero } = clientsOutline(clients, state);
+  const view = { producers, consumers, scoreboard, includesAcksZero };
   const blocked = blockedConnection(state);
-  return blocked === null ? view : { ...view, blocked };
+  return blocked === null ? view : Object.assign(view, { blocked });
+}
+
+/** The scoreboard without the clients. */
+export function clientsOutline({ tallies }: ClientsState, state: KafkaState): ClientsView {
+  const tally = inScope(state, tallies);
+  const scoreboard = scoreboardOf(tally, state.nowMs);
+  return { producers: [], consumers: [], scoreboard, includesAcksZero: tally.includesAcksZero };
 }
 
 function recordView(record: ProducerRecord, tallies: readonly Tally[]): ProducedRecordView {

@@ -23,10 +23,12 @@ export function appendInTurn(sim: Sim, ends: Ends, parts: readonly FetchResponse
   const { broker } = ends;
   const id = parts[0]?.content.request.id;
   // The request can no longer time out, and its partitions wait for the last append.
-  sim.forEachPartition(() => {
-    const inFlight = sim.replica(broker).fetcher?.inFlight;
-    if (inFlight && inFlight.id === id)
-      sim.updateFetcher(broker, { inFlight: { ...inFlight, isAnswered: true } });
+  replicasOn(sim.state, broker).forEach(({ fetcher }, partition) => {
+    if (!fetcher?.inFlight || fetcher.inFlight.id !== id) return;
+    const { sentMs, to, isInherited } = fetcher.inFlight;
+    sim.inPartition(partition, () => {
+      sim.updateFetcher(broker, { inFlight: { id, sentMs, to, isInherited, isAnswered: true } });
+    });
   });
   continueAppending(sim, ends, parts, 0);
 }

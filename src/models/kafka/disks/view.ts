@@ -15,7 +15,7 @@ export function storageView(
   );
   return {
     logDirs: dirs.map(({ fault, delayMs, isOffline }) => ({ fault, delayMs, isOffline })),
-    ...(logDir !== undefined && { logDir }),
-    ...(io && { slowIo: { operation: io.operation, startMs: io.startMs, dueMs: io.dueMs } }),
+    logDir,
+    slowIo: io && { operation: io.operation, startMs: io.startMs, dueMs: io.dueMs },
   };
 }

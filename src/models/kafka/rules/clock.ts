@@ -5,7 +5,7 @@
 // So that a run is repeatable, what is due in one millisecond has a fixed order: messages as they were sent, and then
 // timers by node and name.
 
-import type { EndPoint, Ms, NodeId, PartitionIndex } from '../../../core/ids';
+import type { EndPoint, Ms } from '../../../core/ids';
 import { because } from '../../../core/why';
 import { runClients } from '../clients/run';
 import { deliver } from './deliver';
@@ -14,19 +14,9 @@ import type { Message } from '../protocol';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { brokerState, isAlive, type KafkaState } from '../state';
-import { fire, visitTimers, type TimerName } from './timers';
-
-/** What happens next: a message arrives, a timer fires, or a client's deadline is reached. */
-type Next =
-  | { readonly kind: 'clients'; readonly dueMs: Ms }
-  | { readonly kind: 'message'; readonly dueMs: Ms; readonly message: Message }
-  | ({ readonly kind: 'timer'; readonly dueMs: Ms } & DueTimer);
-
-interface DueTimer {
-  readonly node: NodeId;
-  readonly name: TimerName;
-  readonly partition: PartitionIndex | undefined;
-}
+import { nextTimer } from './next-timer';
+import type { Timer } from './running-timers';
+import { fire } from './timers';
 
 /** Whether the process at this endpoint is paused, in which case its messages wait. */
 export function isPaused(state: KafkaState, node: EndPoint): boolean {
@@ -41,8 +31,8 @@ function isDown(state: KafkaState, node: EndPoint): boolean {
   return !isAlive(brokerState(state, node));
 }
 
-/** The next message or timer that is due by `untilMs`. At the same time, messages come first, in the order sent. */
-function nextOf(state: KafkaState, untilMs: Ms): Next | null {
+/** The next message that is due by `untilMs`. At the same time, messages arrive in the order sent. */
+function nextMessage(state: KafkaState, untilMs: Ms): Message | null {
   let message: Message | null = null;
   let dueMs = untilMs + 1;
   for (const { messages } of state.inFlight) {
@@ -56,24 +46,10 @@ function nextOf(state: KafkaState, untilMs: Ms): Next | null {
     message = candidate;
     ({ dueMs } = candidate);
   }
-  const found: DueTimer[] = [];
-  visitTimers(
-    state,
-    (node, name, due, partition) => {
-      if (due >= dueMs) return;
-      found[0] = { node, name, partition };
-      dueMs = due;
-    },
-    { beforeMs: dueMs },
-  );
-  const wakeMs = state.clients?.wakeMs ?? dueMs;
-  if (wakeMs < dueMs) return { kind: 'clients', dueMs: wakeMs };
-  const [timer] = found;
-  if (timer !== undefined) return { kind: 'timer', dueMs, ...timer };
-  return message === null ? null : { kind: 'message', dueMs, message };
+  return message;
 }
 
-function fireInScope(sim: Sim, timer: DueTimer): void {
+function fireInScope(sim: Sim, timer: Timer): void {
   if (timer.partition === undefined) fire(sim, timer);
   else {
     sim.inPartition(timer.partition, () => {
@@ -82,13 +58,21 @@ function fireInScope(sim: Sim, timer: DueTimer): void {
   }
 }
 
-/** Handles the next message or timer that is due by `toMs`. Returns false if there is none. */
+/**
+ * Handles the next message, timer or deadline of a client that is due by `toMs`. At the same time, they come in that
+ * order. Returns false if there is none.
+ */
 export function happenNext(sim: Sim, toMs: Ms): boolean {
-  const next = nextOf(sim.state, toMs);
-  if (next === null) return false;
-  if (next.dueMs > sim.nowMs) sim.update({ nowMs: next.dueMs });
-  if (next.kind === 'timer') fireInScope(sim, next);
-  else if (next.kind === 'message') arrive(sim, next.message);
+  const { state } = sim;
+  const message = nextMessage(state, toMs);
+  const timer = nextTimer(state);
+  const messageMs = message?.dueMs ?? Infinity;
+  const timerMs = timer?.dueMs ?? Infinity;
+  const dueMs = Math.min(messageMs, timerMs, state.clients?.wakeMs ?? Infinity);
+  if (dueMs > toMs) return false;
+  if (dueMs > state.nowMs) sim.setClock(dueMs);
+  if (message !== null && messageMs === dueMs) arrive(sim, message);
+  else if (timer !== null && timerMs === dueMs) fireInScope(sim, timer);
   runClients(sim);
   sim.countHandled();
   return true;
@@ -106,7 +90,7 @@ export function passTime(sim: Sim, toMs: Ms, stopAfter = Infinity): void {
     if (!happenNext(sim, toMs)) break;
     if (sim.nowMs === toMs) left -= 1;
   }
-  sim.update({ nowMs: toMs });
+  sim.setClock(toMs);
   sim.emit({ type: 'ClockAdvanced', fromMs, toMs }, because(RULES.clock));
 }
 

@@ -41,16 +41,13 @@ export function epochRejection(
   requested: number | null,
   local: number,
 ): { error: ErrorCode; why: Why } | null {
-  if (requested === null) return null;
+  if (requested === null || requested === local) return null;
   const older = compare('epoch of the request', requested, '>=', 'own leader epoch', local);
   if (!older.holds) {
     return { error: 'FENCED_LEADER_EPOCH', why: because(RULES.fetchEpoch, older) };
   }
   const newer = compare('epoch of the request', requested, '<=', 'own leader epoch', local);
-  if (!newer.holds) {
-    return { error: 'UNKNOWN_LEADER_EPOCH', why: because(RULES.fetchEpochNewer, newer) };
-  }
-  return null;
+  return { error: 'UNKNOWN_LEADER_EPOCH', why: because(RULES.fetchEpochNewer, newer) };
 }
 
 /** FF-2: a follower's fetch, checked in order and read. Changes nothing. */
@@ -89,7 +86,7 @@ export function readForFollower(
     );
     return failed('OFFSET_OUT_OF_RANGE', because(RULES.behindLogStart, kept));
   }
-  const compared: Comparison[] = [];
+  let compared: readonly Comparison[] = [];
   if (request.lastFetchedEpoch !== null) {
     const divergence = divergenceOf(state, disk, request, request.lastFetchedEpoch);
     if (divergence.read !== null) {
@@ -98,7 +95,7 @@ export function readForFollower(
       const { highWatermark } = replica;
       return { ...read, reply: { ...read.reply, highWatermark } };
     }
-    compared.push(...divergence.compared);
+    ({ compared } = divergence);
   }
   const inLog = compare('fetch offset', request.fetchOffset, '<=', 'LEO', disk.log.endOffset);
   if (!inLog.holds) return failed('OFFSET_OUT_OF_RANGE', because(RULES.fetchRange, inLog));

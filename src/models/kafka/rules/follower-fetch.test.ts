@@ -56,7 +56,15 @@ describe('FF-10: which answers count', () => {
     expect(rig.end(2)).toBe(3);
     rig.append(1, 1);
     const request = { ...rig.request(1, 2, 3), ...change };
-    rig.sim.updateFetcher(2, { inFlight: { id: request.id, sentMs: rig.sim.nowMs, to: 1 } });
+    rig.sim.updateFetcher(2, {
+      inFlight: {
+        id: request.id,
+        sentMs: rig.sim.nowMs,
+        to: 1,
+        isInherited: false,
+        isAnswered: false,
+      },
+    });
     if (change.id !== undefined) request.id = change.id;
     const [batch] = rig.eventsOf('RecordsAppended').map((event) => event.batch);
     const reply = { error: null, highWatermark: 0, batches: batch ? [batch] : [], diverging: null };
@@ -102,7 +110,15 @@ describe('FF-12: records', () => {
       rig.lead(1, { leaderEpoch: 2 });
       rig.register({ leaderEpoch: 1 }).learn(2);
       const request = rig.request(1, 2, 0, { leaderEpoch: 1 });
-      rig.sim.updateFetcher(2, { inFlight: { id: request.id, sentMs: rig.sim.nowMs, to: 1 } });
+      rig.sim.updateFetcher(2, {
+        inFlight: {
+          id: request.id,
+          sentMs: rig.sim.nowMs,
+          to: 1,
+          isInherited: false,
+          isAnswered: false,
+        },
+      });
       const reply = rig.fetch(1, 2, 0);
       if (reply === null) throw new Error('parked');
       const why = { rule: 'FF-2.12', compared: [] };

@@ -28,7 +28,7 @@ import {
 } from './log-start';
 import { RULES } from '../rule-catalogue';
 import { epochRejection } from './fetch-read';
-import { changedFetcher } from '../copy-state';
+import { changedDisk, changedFetcher } from '../copy-state';
 import type { Sim } from '../sim';
 import type { Content, FetchResponse, FetchRequest } from '../protocol';
 import { logStartOf, replicasOn, type Disk, type Fetcher, type KafkaState } from '../state';
@@ -107,9 +107,13 @@ function addToFetch(sim: Sim, brokerId: BrokerId, fetcher: Fetcher, id: number):
     lastFetchedEpoch: fetcher.sendsEpoch ? newestEpochOf(disk.epochs) : null,
     logStartOffset: disk.logStart?.offset,
   };
-  const inFlight = { id, sentMs: sim.nowMs, to: fetcher.leader };
+  const inFlight = sentNow(sim, id, fetcher.leader);
   sim.updateFetcher(brokerId, { dueMs: null, inFlight });
   sim.send(brokerId, fetcher.leader, { kind: 'Fetch', request });
+}
+
+function sentNow({ nowMs }: Sim, id: number, to: BrokerId): Fetcher['inFlight'] {
+  return { id, sentMs: nowMs, to, isInherited: false, isAnswered: false };
 }
 
 /**
@@ -128,7 +132,7 @@ export function nextFetchMs({ replicas }: KafkaState, fetcher: Fetcher, place: n
 /** When the fetch in flight times out, or null. */
 export function fetchTimeoutMs(fetcher: Fetcher | null, timeoutMs: Ms): Ms | null {
   const inFlight = fetcher?.inFlight ?? null;
-  return inFlight === null || inFlight.isAnswered === true ? null : inFlight.sentMs + timeoutMs;
+  return inFlight === null || inFlight.isAnswered ? null : inFlight.sentMs + timeoutMs;
 }
 
 /** FF-13: the follower backs off after a timeout or a lost connection. */
@@ -218,9 +222,7 @@ function handleError(
   const { fetcher } = sim.replica(brokerId);
   if (fetcher === null) return;
   if (error === 'OFFSET_OUT_OF_RANGE') {
-    sim.updateFetcher(brokerId, {
-      inFlight: { id: request.id, sentMs: sim.nowMs, to: fetcher.leader },
-    });
+    sim.updateFetcher(brokerId, { inFlight: sentNow(sim, request.id, fetcher.leader) });
     sim.send(brokerId, fetcher.leader, { kind: 'ListOffsets', request });
     return;
   }
@@ -283,8 +285,7 @@ function handleRecords(
   });
   sim.updateReplica(brokerId, {
     fetcher: next,
-    disk:
-      batches.length === 0 ? disk : { ...appended(disk, log, batches), lastAppendMs: sim.nowMs },
+    disk: batches.length === 0 ? disk : appended(disk, log, batches, sim.nowMs),
     highWatermark,
   });
   countThrottled(sim, brokerId, 'fetched', batches);
@@ -321,13 +322,13 @@ function handleRecords(
 }
 
 /** FF-12: the disk after appending `batches`. `log` already contains them. */
-function appended(disk: Disk, log: Log, batches: readonly Batch[]): Disk {
-  return {
-    ...disk,
+function appended(disk: Disk, log: Log, batches: readonly Batch[], nowMs: Ms): Disk {
+  return changedDisk(disk, {
     log,
     epochs: assignEpochsOf(disk.epochs, batches),
     producers: batches.reduce(rememberBatch, disk.producers),
-  };
+    lastAppendMs: nowMs,
+  });
 }
 
 /**

@@ -38,7 +38,7 @@ export function endInheritedFetch(
 ): void {
   if (sim.state.replicas.length === 1) return;
   replicasOn(sim.state, brokerId).forEach(({ fetcher }, partition) => {
-    if (fetcher?.inFlight?.id !== id || fetcher.inFlight.isInherited !== true) return;
+    if (fetcher?.inFlight?.id !== id || !fetcher.inFlight.isInherited) return;
     sim.inPartition(partition, () => {
       if (how === 'lost') fetchLost(sim, brokerId);
       else

@@ -163,7 +163,7 @@ export function closeConnections(sim: Sim, node: NodeId): void {
 
 function failFetchesFrom(sim: Sim, node: BrokerId): void {
   for (const { brokerId, fetcher } of replicasOf(sim.state)) {
-    if (fetcher?.inFlight?.to !== node || fetcher.inFlight.isAnswered === true) continue;
+    if (fetcher?.inFlight?.to !== node || fetcher.inFlight.isAnswered) continue;
     const { id } = fetcher.inFlight;
     // A response that was already sent still arrives (FF-8).
     const responses = sim.state.inFlight.filter(({ from, to }) => from === node && to === brokerId);

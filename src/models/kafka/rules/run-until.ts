@@ -11,7 +11,7 @@ import { happenNext } from './clock';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { sameSet, type KafkaState } from '../state';
-import { timersOf, type TimerName } from './timers';
+import { timersOf, type TimerName } from './running-timers';
 import { partitionView } from '../view';
 import { lastDueMsOf } from '../in-flight';
 import { everyPartition, partitionOf, scopedTo, topicConfigOf } from '../topics/scope';
@@ -105,7 +105,7 @@ type End = 'met' | 'limit' | 'suspended';
 function runTo(sim: Sim, lastMs: Ms, isMet: () => boolean): End {
   while (!sim.suspend()) {
     if (!happenNext(sim, lastMs)) {
-      sim.update({ nowMs: lastMs });
+      sim.setClock(lastMs);
       return 'limit';
     }
     if (isMet()) return 'met';

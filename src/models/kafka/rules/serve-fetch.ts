@@ -8,6 +8,7 @@
 
 import type { BrokerId, Ms } from '../../../core/ids';
 import { because, compare, type Comparison, type Why } from '../../../core/why';
+import { replaced } from '../copy-state';
 import { completeDeletions } from './delete-records';
 import { failed, partitionRead, readForFollower, respondToReads } from './fetch-read';
 import { tryAdvanceHighWatermark } from './high-watermark';
@@ -90,7 +91,7 @@ function staleBrokerEpoch(
 ): Why | null {
   if (!state.settings.behaviour.brokerEpochCheck) return null;
   const known = registrationOf(brokerState(state, brokerId).image, request.follower);
-  if (known === undefined || known.fenced) return null;
+  if (known === undefined || known.fenced || known.brokerEpoch === request.brokerEpoch) return null;
   const compared = compare(
     'broker epoch of the fetch',
     request.brokerEpoch,
@@ -120,7 +121,7 @@ function updateFollower(sim: Sim, leaderId: BrokerId, read: PartitionRead, fetch
   if (leading === null || before === undefined || leaderEpoch !== read.leaderEpoch) return;
   const { remote, compared } = caughtUp(before, request, read.endOffset, fetchMs);
   sim.updateLeading(leaderId, {
-    remotes: leading.remotes.map((other) => (other === before ? remote : other)),
+    remotes: replaced(leading.remotes, before, remote),
   });
   const moved = remote.logEndOffset !== before.logEndOffset;
   if (moved) {

@@ -4,7 +4,7 @@
 
 import type { BrokerId, Ms, NodeId, PartitionIndex } from '../../../core/ids';
 import { sendAlterPartition } from './alter-partition';
-import { fetchLost, fetchTimeoutMs, nextFetchMs, sendFetch } from './follower-fetch';
+import { fetchLost, sendFetch } from './follower-fetch';
 import { checkSessions, checkUncleanElection, sendHeartbeat } from './heartbeat';
 import { checkIsrs } from './isr-shrink';
 import { rebalanceLeaders } from './leader-rebalance';
@@ -14,141 +14,16 @@ import { sendRegistration } from './registration';
 import { completeDeletions } from './delete-records';
 import { checkpointLogStartIfDue } from './log-start';
 import { checkRetention } from './retention';
+import type { Timer } from './running-timers';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
-import { replicasOn, type BrokerState, type KafkaState } from '../state';
+import { replicasOn } from '../state';
 import { giveUpReporting, handleIoError } from '../disks/failure';
 import { isWritable, replicaDir, writeToLogDirs } from '../disks/log-dirs';
 import { finishSlowIo } from '../disks/slow-fetch';
 
 /** unclean.leader.election.interval.ms, internal in Kafka (OP-4). */
 const UNCLEAN_ELECTION_INTERVAL_MS = 300_000;
-
-/** Name of a timer. */
-export type TimerName =
-  | 'register'
-  | 'unfence'
-  | 'heartbeat'
-  | 'fetch'
-  | 'fetchTimeout'
-  | 'longPoll'
-  | 'produceTimeout'
-  | 'alterPartitionRetry'
-  | 'isrCheck'
-  | 'checkpoint'
-  | 'retentionCheck'
-  | 'deleteRecordsTimeout'
-  | 'logDirFailure'
-  | 'logDirReportTimeout'
-  | 'slowIo'
-  | 'sessionCheck'
-  | 'uncleanElection'
-  | 'preferredElection';
-
-/** A timer that runs. */
-export interface Timer {
-  readonly node: NodeId;
-  readonly name: TimerName;
-  readonly dueMs: Ms;
-}
-
-function soonest(list: readonly { readonly deadlineMs: Ms }[]): Ms | null {
-  let due: Ms | null = null;
-  for (const { deadlineMs } of list) if (due === null || deadlineMs < due) due = deadlineMs;
-  return due;
-}
-
-/** `partition` is absent for a timer of a whole process. */
-type Visitor<Due = Ms> = (
-  node: NodeId,
-  name: TimerName,
-  dueMs: Due,
-  partition?: PartitionIndex,
-) => void;
-
-/** The order decides between timers that are due at the same time. `index` is the broker's place among the brokers. */
-function visitBroker(
-  state: KafkaState,
-  broker: BrokerState,
-  index: number,
-  visit: Visitor<Ms | null>,
-  only: PartitionIndex | undefined,
-): void {
-  const { brokerId, timers, storage } = broker;
-  const { replicas, settings } = state;
-  const first = only ?? 0;
-  const last = only ?? replicas.length - 1;
-  if (storage !== undefined) {
-    for (const { errorMs } of storage.dirs) visit(brokerId, 'logDirFailure', errorMs);
-    visit(brokerId, 'logDirReportTimeout', storage.reportDeadlineMs);
-    for (const { dueMs } of storage.slowIo) visit(brokerId, 'slowIo', dueMs);
-  }
-  visit(brokerId, 'register', timers.registerMs);
-  visit(brokerId, 'unfence', timers.unfenceMs);
-  visit(brokerId, 'heartbeat', timers.heartbeatMs);
-  for (let partition = first; partition <= last; partition += 1) {
-    const replica = replicas[partition]?.[index];
-    if (replica === undefined) continue;
-    const { fetcher, leading, alter } = replica;
-    if (fetcher !== null) {
-      visit(brokerId, 'fetch', nextFetchMs(state, fetcher, index), partition);
-      const timeoutMs = fetchTimeoutMs(fetcher, settings.replicaSocketTimeoutMs);
-      visit(brokerId, 'fetchTimeout', timeoutMs, partition);
-    }
-    if (leading !== null) {
-      visit(brokerId, 'longPoll', soonest(leading.parked), partition);
-      visit(brokerId, 'produceTimeout', leading.waiters.summary?.deadlineMs ?? null, partition);
-    }
-    if (alter !== null) visit(brokerId, 'alterPartitionRetry', alter.retryMs, partition);
-  }
-  visit(brokerId, 'isrCheck', timers.isrCheckMs);
-  visit(brokerId, 'checkpoint', timers.checkpointMs);
-  visit(brokerId, 'retentionCheck', timers.retentionCheckMs ?? null);
-  for (let partition = first; partition <= last; partition += 1) {
-    const dueMs = replicas[partition]?.[index]?.leading?.deletions?.summary?.deadlineMs;
-    if (dueMs !== undefined) visit(brokerId, 'deleteRecordsTimeout', dueMs, partition);
-  }
-}
-
-/** Visits every running timer that is due before `beforeMs`. `frozen` includes paused processes, and `only` skips other partitions. */
-export function visitTimers(
-  state: KafkaState,
-  visitor: Visitor,
-  {
-    frozen = false,
-    only,
-    beforeMs = Infinity,
-  }: { frozen?: boolean; only?: PartitionIndex; beforeMs?: Ms },
-): void {
-  const visit: Visitor<Ms | null> = (node, name, dueMs, partition) => {
-    if (dueMs !== null && dueMs < beforeMs) visitor(node, name, dueMs, partition);
-  };
-  const { controller } = state;
-  if (controller.process === 'running' || (frozen && controller.process === 'paused')) {
-    visit('controller', 'sessionCheck', controller.sessionCheckMs);
-    visit('controller', 'uncleanElection', controller.uncleanElectionMs);
-    visit('controller', 'preferredElection', controller.preferredElectionMs ?? null);
-  }
-  let index = 0;
-  for (const broker of state.brokers) {
-    if (broker.process === 'running' || (frozen && broker.process === 'paused'))
-      visitBroker(state, broker, index, visit, only);
-    index += 1;
-  }
-}
-
-/** Every running timer. */
-export function timersOf(state: KafkaState): readonly Timer[] {
-  const timers: Timer[] = [];
-  visitTimers(
-    state,
-    (node, name, dueMs) => {
-      timers.push({ node, name, dueMs });
-    },
-    { frozen: true },
-  );
-  return timers;
-}
 
 /** Runs a timer's action. A partition's timer needs that partition in scope. */
 export function fire(sim: Sim, { node, name }: Pick<Timer, 'node' | 'name'>): void {

@@ -1,6 +1,7 @@
 import type { BrokerId } from '../../../../core/ids';
 import { because, compare, type Why } from '../../../../core/why';
 import type { ProduceResponseContent } from '../../protocol';
+import { changedBatch } from '../../copy-state';
 import type { Sim } from '../../sim';
 import type { AttemptError } from '../events';
 import { backoffMs } from '../network/backoff';
@@ -88,7 +89,7 @@ function handleFailedAttempt(sim: Sim, name: string, attempt: FailedAttempt): vo
   updateRecord(sim, name, batch.index, { brokerError: error });
   if (exception !== undefined && limits.every(({ holds }) => holds)) {
     const waitMs = backoffMs(producer, 'retry', retries + 1);
-    requeue(sim, name, { ...batch, request: null, retryMs: sim.nowMs + waitMs });
+    requeue(sim, name, changedBatch(batch, { request: null, retryMs: sim.nowMs + waitMs }));
     updateRecord(sim, name, batch.index, { state: 'retrying', retries: retries + 1 });
     const retried = { client: name, record, value, broker, brokerError: error, backoffMs: waitMs };
     sim.emit({ type: 'RecordRetried', ...retried }, why);

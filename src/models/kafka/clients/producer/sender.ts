@@ -1,5 +1,6 @@
 import type { PartitionIndex } from '../../../../core/ids';
 import { because, compare } from '../../../../core/why';
+import { changedBatch } from '../../copy-state';
 import type { ProduceContent } from '../../protocol';
 import type { Sim } from '../../sim';
 import type { Alarm } from '../alarm';
@@ -44,12 +45,10 @@ export function sendReadyBatches(sim: Sim, name: string, alarm: Alarm): void {
 /** The partitions with a record that is queued or waits for a retry. */
 function partitionsWithWork({ queues, batches }: Producer): readonly PartitionIndex[] {
   const found: PartitionIndex[] = [];
-  queues.forEach(({ size }, index) => {
-    if (
-      size > 0 ||
-      batches.some(({ partition, request }) => request === null && partition === index)
-    )
-      found.push(index);
+  let retrying = 0;
+  for (const { partition, request } of batches) if (request === null) retrying |= 1 << partition;
+  queues.forEach(({ size }, partition) => {
+    if (size > 0 || (retrying & (1 << partition)) !== 0) found.push(partition);
   });
   return found;
 }
@@ -89,7 +88,7 @@ function sendProduceRequest(
         const producer = producerOf(sim, name);
         if (knownLeader(sim.state, producer)?.leader !== connection.broker) return;
         const batch = readyBatch(sim, producer, alarm);
-        if (batch !== null) send(sim, name, { ...batch, request }, connection);
+        if (batch !== null) send(sim, name, batch, { request, connection });
       });
     }
   });
@@ -117,16 +116,20 @@ function readyBatch(sim: Sim, producer: Producer, alarm: Alarm): SentBatch | nul
   return { partition, index, sequence, request: null, retryMs: 0, leaderEpoch, renumbered: false };
 }
 
-/** A batch with the request that carries it. */
-type Attempt = SentBatch & { readonly request: number };
+/** The request that carries a batch. */
+interface Attempt {
+  readonly request: number;
+  readonly connection: Connection;
+}
 
-function send(sim: Sim, name: string, batch: Attempt, connection: Connection): void {
+function send(sim: Sim, name: string, batch: SentBatch, attempt: Attempt): void {
+  const { request, connection } = attempt;
   const producer = producerOf(sim, name);
-  const { partition, index, sequence, request } = batch;
+  const { partition, index, sequence } = batch;
   const { id: record, value, retries } = recordOf(producer, index);
   const { acks } = producer.settings;
   const { broker } = connection;
-  const content = produceRequest(sim, producer, batch, connection);
+  const content = produceRequest(sim, producer, batch, attempt);
   if (retries === 0) dequeue(sim, name);
   if (acks === '0') {
     sim.send('client', broker, content);
@@ -141,7 +144,7 @@ function send(sim: Sim, name: string, batch: Attempt, connection: Connection): v
     updateSequencing(sim, name, { nextSequence: (sequence ?? 0) + 1 });
   }
   const leaderEpoch = knownLeader(sim.state, producer)?.leaderEpoch ?? -1;
-  const sent = { ...batch, leaderEpoch, renumbered: false };
+  const sent = changedBatch(batch, { request, leaderEpoch, renumbered: false });
   const others = producer.batches.filter((other) => other.index !== index);
   updateProducer(sim, name, { batches: [...others, sent] });
   sim.send('client', broker, content);
@@ -157,8 +160,8 @@ function send(sim: Sim, name: string, batch: Attempt, connection: Connection): v
 function produceRequest(
   sim: Sim,
   producer: Producer,
-  { index, sequence, request }: Attempt,
-  connection: Connection,
+  { index, sequence }: SentBatch,
+  { request, connection }: Attempt,
 ): ProduceContent {
   const { name, settings } = producer;
   const sequencing = sequencingOf(sim, producer);

@@ -1,4 +1,5 @@
 import { because, compareKnown, knownOrNull, type Why } from '../../../../core/why';
+import { changedBatch } from '../../copy-state';
 import type { Sim } from '../../sim';
 import { CLIENT_RULES } from '../rule-catalogue';
 import type { Producer, SentBatch, Sequencing } from '../state';
@@ -62,7 +63,7 @@ export function bumpEpoch(sim: Sim, name: string, why: Why): void {
   const own = batchesOf(sim.state, producer);
   const renumbered = own
     .toSorted((one, other) => one.index - other.index)
-    .map((batch, sequence) => ({ ...batch, sequence, renumbered: true }));
+    .map((batch, sequence) => changedBatch(batch, { sequence, renumbered: true }));
   const others = producer.batches.filter((batch) => !own.includes(batch));
   updateProducer(sim, name, { batches: [...others, ...renumbered], bumpedMs: sim.nowMs });
   updateSequencing(sim, name, { ...AT_START, producerEpoch, nextSequence: own.length });
