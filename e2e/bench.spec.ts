@@ -12,6 +12,8 @@ const ROWS = [
   'Waiting requests, MiniKafka: memory',
   'Playback frame of a cluster',
   'Twelve with the same traffic',
+  'Simulation, new process',
+  '`isrscope run --json`',
   'Only ISR changes, 100,000 partitions',
   'Describe output, 200 partitions',
   'With the logs of a crash, 200 partitions',
@@ -33,4 +35,5 @@ test('the benchmark takes every measurement', async ({ browserName }) => {
     .map(([, name]) => name);
   expect(measured).toEqual(expect.arrayContaining(ROWS));
   expect(stdout).not.toContain('undefined');
+  expect(stdout).not.toContain('Different');
 });

@@ -22,12 +22,14 @@ import {
   liveReport,
   partitionsTable,
   report,
+  table,
   videoReport,
 } from './bench/report.mjs';
 import { Sampler } from './bench/sampler.mjs';
 import { FULL_SIZE, TINY_SIZE } from './bench/sizes.mjs';
 import { measureExport, measureRecorder } from './bench/video.mjs';
-import { buildPage } from './package/build.mjs';
+import { buildCommandLine, buildPage } from './package/build.mjs';
+import { importTypeScript } from './typescript.mjs';
 import { FRUGAL_CHROMIUM } from './tests/frugal.mjs';
 
 const USAGE = `npm run bench -- [options]
@@ -39,6 +41,7 @@ const USAGE = `npm run bench -- [options]
   --live          measure only live play
   --growth        measure only ten times the commands, held messages and waiting requests; needs no browser
   --partitions    measure only several partitions against one; needs no browser
+  --simulation    measure only ten minutes of a cluster, against release 0.3.0; needs no browser
   --logs          measure only the log reader; needs no browser
   --cluster       measure only the story, what-ifs and restart plan of a whole cluster; needs no browser
   --check         measure only the configuration check; needs no browser
@@ -55,6 +58,10 @@ if (options.growth) {
 }
 if (options.partitions) {
   console.log(`${describeMachine()}\n\n${await partitionsReport()}`);
+  process.exit(0);
+}
+if (options.simulation) {
+  console.log(`${describeMachine()}\n\n${await simulationReport()}`);
   process.exit(0);
 }
 if (options.logs) {
@@ -119,6 +126,7 @@ async function run(builds) {
   console.log(`\n${await reportLive()}`);
   console.log(`\n${await growthReport()}`);
   console.log(`\n${await partitionsReport()}`);
+  console.log(`\n${await simulationReport()}`);
   console.log(`\n${await logsReport(options.frames / 500, size)}`);
   console.log(`\n${await clusterReport(size)}`);
   console.log(`\n${await checkReport(size)}`);
@@ -141,6 +149,17 @@ async function partitionsReport() {
   return partitionsTable(await measurePartitions(Math.ceil(options.frames / 200), size));
 }
 
+async function simulationReport() {
+  console.error('Measuring the simulation');
+  const { simulationTable } = await importTypeScript('scripts/bench/simulation.ts');
+  const [head, ...rows] = await simulationTable({
+    root,
+    size: size.simulation,
+    build: buildCommandLine,
+  });
+  return table(head, rows);
+}
+
 function readOptions() {
   try {
     const { values } = parseArgs({
@@ -152,6 +171,7 @@ function readOptions() {
         live: { type: 'boolean', default: false },
         growth: { type: 'boolean', default: false },
         partitions: { type: 'boolean', default: false },
+        simulation: { type: 'boolean', default: false },
         logs: { type: 'boolean', default: false },
         cluster: { type: 'boolean', default: false },
         check: { type: 'boolean', default: false },
@@ -176,6 +196,8 @@ function readOptions() {
       throw new Error('--partitions cannot be combined with another part or with --against.');
     if (values.cluster && [values.partitions, ...others].some(Boolean))
       throw new Error('--cluster cannot be combined with another part or with --against.');
+    if (values.simulation && [values.partitions, values.cluster, ...others].some(Boolean))
+      throw new Error('--simulation cannot be combined with another part or with --against.');
     const noCheckout = values.against.find((folder) => !existsSync(join(folder, 'src/check')));
     if (values.check && noCheckout !== undefined)
       throw new Error(

@@ -25,7 +25,11 @@ async function loadSampler(settles) {
     collect();
     collect();
     const bytes = process.memoryUsage().heapUsed - heapBefore;
-    return { ms: (user + system) / 1e3 / tracks.length, mb: bytes / 1e6 / tracks.length };
+    return {
+      ms: (user + system) / 1e3 / tracks.length,
+      mb: bytes / 1e6 / tracks.length,
+      frames: tracks[0].frameCount,
+    };
   };
 }
 

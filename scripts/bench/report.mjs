@@ -92,9 +92,15 @@ export function partitionsTable(rows) {
     `${number(medianOf(row, unit))} ${label}`,
     `${(medianOf(row, unit) / medianOf(rows[0], unit)).toFixed(2)}×`,
   ];
+  const perFrame = (row) => medianOf(row, 'ms') / medianOf(row, 'frames');
   return table(
-    ['Partitions (median)', 'Time', 'Factor', 'Memory', 'Factor'],
-    rows.map((row) => [row.name, ...cells(row, 'ms', 'ms'), ...cells(row, 'mb', 'MB')]),
+    ['Partitions (median)', 'Time', 'Factor', 'Factor for a frame', 'Memory', 'Factor'],
+    rows.map((row) => [
+      row.name,
+      ...cells(row, 'ms', 'ms'),
+      `${(perFrame(row) / perFrame(rows[0])).toFixed(2)}×`,
+      ...cells(row, 'mb', 'MB'),
+    ]),
   );
 }
 
@@ -142,7 +148,7 @@ export function growthTable(rows, lengths, label = (length) => `${number(length)
 }
 
 /** Pads the columns as Prettier does, so that a pasted table passes the format check. */
-function table(head, rows) {
+export function table(head, rows) {
   const widths = head.map((_, column) =>
     Math.max(3, ...[head, ...rows].map((row) => row[column].length)),
   );

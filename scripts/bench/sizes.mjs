@@ -13,6 +13,7 @@ export const FULL_SIZE = {
   /** Changes to the check's default settings. */
   checkSettings: {},
   checkRounds: 5,
+  simulation: { totalMs: 600_000, rounds: 5, repeats: 4 },
   checkRows: ['one-crash', 'leader-isolated'],
   /** The larger of the two clusters. The other has a tenth of its partitions. */
   cluster: { brokers: 200, partitions: 200_000 },
@@ -30,6 +31,7 @@ export const TINY_SIZE = {
   serviceWorkers: 'block',
   checkSettings: { replicas: 1 },
   checkRounds: 1,
+  simulation: { totalMs: 5_000, rounds: 1, repeats: 1 },
   checkRows: ['one-crash'],
   cluster: { brokers: 6, partitions: 200 },
   video: { height: 360, seconds: 0.1, pace: 4, onlyFrame: 20 },
