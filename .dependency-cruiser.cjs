@@ -136,9 +136,14 @@ const TABLE = [
     may: [
       ...BASE,
       src('engine', 'models', 'lessons', 'content', 'files', 'evidence', 'check', 'worker'),
-      src('rpc'),
+      src('rpc', 'simulate'),
     ],
     node: true,
+  },
+  {
+    name: 'simulate',
+    path: src('simulate'),
+    may: [...BASE, src('engine', 'models', 'files', 'worker')],
   },
   {
     name: 'bench',

@@ -1,8 +1,9 @@
-// Builds lib/, which is all that the npm package contains: the page, and the command line with its libraries bundled.
+// Builds lib/, which is all that the npm package contains: the page, the library and the command line, with their dependencies bundled.
 import { chmodSync, copyFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
+import { importTypeScript } from '../typescript.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -13,6 +14,8 @@ export async function buildPackage() {
   const lib = join(root, 'lib');
   rmSync(lib, { recursive: true, force: true });
   await buildPage(join(lib, 'page'));
+  const { buildLibrary } = await importTypeScript('scripts/package/library.ts');
+  await buildLibrary(root, join(lib, 'library'));
   await buildCommandLine(
     { isrscope: 'scripts/package/bin.mjs', ...WORKER_ENTRIES },
     join(lib, 'cli'),

@@ -14,7 +14,10 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { runInNewContext } from 'node:vm';
+import { build } from 'vite';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { documentedExample } from '../../src/simulate/testing/example';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const scratch = mkdtempSync(join(tmpdir(), 'isrscope-package-'));
@@ -31,6 +34,8 @@ const env = Object.fromEntries(
 );
 const RUN =
   '{ "commands": [{ "type": "produce", "values": ["a"] }, { "type": "advanceClock", "ms": 50 }] }';
+
+const example = documentedExample();
 
 const npm = (args: string[], cwd: string) =>
   execFileSync('npm', args, { cwd, env, shell, encoding: 'utf8' });
@@ -97,6 +102,7 @@ describe.each([
       folder,
     );
     writeFileSync(join(folder, 'mine.json'), RUN);
+    writeFileSync(join(folder, 'example.mjs'), example.code);
   });
 
   test('has only what it needs at run time, with the licences of what is bundled', () => {
@@ -120,6 +126,47 @@ describe.each([
     expect(stdout.trim().split('\n').at(-1)).toBe(
       '{"leader":1,"leaderEpoch":0,"isr":[1,2,3],"highWatermark":1}',
     );
+  });
+
+  test('runs the library’s example in Node', () => {
+    const printed = execFileSync(process.execPath, ['example.mjs'], { cwd: folder, env });
+    expect(String(printed)).toBe(example.output);
+  });
+
+  test('runs the library’s example in a bundle, without Node’s globals', async () => {
+    await build({
+      root: folder,
+      configFile: false,
+      logLevel: 'error',
+      build: {
+        lib: {
+          entry: 'example.mjs',
+          formats: ['iife'],
+          name: 'example',
+          fileName: () => 'bundle.js',
+        },
+      },
+    });
+    let printed = '';
+    const log = (...values: unknown[]) => (printed += `${values.join(' ')}\n`);
+    const bundle = readFileSync(join(folder, 'dist/bundle.js'), 'utf8');
+    runInNewContext(bundle, { console: { log }, TextEncoder, TextDecoder });
+    expect(printed).toBe(example.output);
+  });
+
+  test.each(['nodenext', 'preserve'])('has declarations that work with --module %s', (module) => {
+    writeFileSync(
+      join(folder, 'typed.mts'),
+      `import { simulate } from 'isrscope';
+      const { events, partitions } = simulate({ commands: [{ type: 'crash', node: 1 }] });
+      export const read: [string | undefined, number[] | undefined] = [events[0]?.event.why.rule, partitions[0]?.isr];
+      // @ts-expect-error A run needs commands.
+      simulate({});`,
+    );
+    const tsc = join(root, 'node_modules/typescript/bin/tsc');
+    const args = [tsc, '--noEmit', '--strict', '--module', module, 'typed.mts'];
+    const { status, stdout } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
+    expect({ status, stdout }).toEqual({ status: 0, stdout: '' });
   });
 
   test('checks a configuration in worker threads', () => {

@@ -8,10 +8,11 @@ import { oneLine } from '../i18n/user-text';
 import { positionOfField } from '../files/json';
 import { links } from '../files/messages/links';
 import { braces, inQuotes, series } from '../i18n/words';
-import { textOf } from '../i18n/phrases';
 import { failedChecks, stepOfLabel } from '../lessons/check';
 import { problemsOf } from '../lessons/problems';
 import type { Scenario } from '../lessons/scenario';
+import { FrameLines } from '../simulate/frame-lines';
+import { endStateOf, frameJson, partitionsOf } from '../simulate/run-json';
 import { scenarioLoaders } from '../content/scenario-loaders';
 import { startMsOf } from '../worker/frames/frame-data';
 import { replayOf } from '../worker/lessons/review';
@@ -19,12 +20,8 @@ import { differs } from '../worker/links/checksum';
 import { playablesOf, replay, type Playable } from './sources';
 import { EXIT, parseOptions, UsageError, type Context, type Subcommand } from './subcommand';
 
-/** Frames that are in memory at once. */
-const FRAMES_PER_BATCH = 200;
 /** Lost records that are listed by value. */
 const LOST_VALUES_MAX = 10;
-/** Kafka's value for a partition without a leader. */
-const NO_LEADER = -1;
 
 export const subcommand: Subcommand = {
   help: () => `Replays a run without a browser, and prints its events, the end state and any loss of acknowledged records.
@@ -74,15 +71,13 @@ export async function printRun(
   isJson: boolean,
   context: Context,
 ): Promise<boolean> {
-  const track = await replay(playable, context);
   const reportedLost: RecordValue[] = [];
-  for (let from = 0; from < track.frameCount; from += FRAMES_PER_BATCH) {
-    const frames = track.frames({ from, to: from + FRAMES_PER_BATCH });
-    reportedLost.push(
-      ...frames.flatMap(({ event }) => (event.type === 'RecordsLost' ? event.values : [])),
-    );
-    await context.print(frames.map((frame) => eventLine(track, frame, isJson)).join('\n'));
-  }
+  const lines = new FrameLines((track, frame) => {
+    if (frame.event.type === 'RecordsLost') reportedLost.push(...frame.event.values);
+    return isJson ? frameJson(track, frame) : eventLine(track, frame);
+  });
+  const track = await replay(playable, context, { listen: lines.listen });
+  for (const batch of lines.batchesOf(track)) await context.print(batch.join('\n'));
   await context.print(isJson ? endJson(track) : endLines(track));
   const loss = isJson ? null : lossLine(track, reportedLost);
   if (loss !== null) await context.print(loss);
@@ -105,23 +100,9 @@ function failuresOf(playable: Playable, track: TrackHandle): readonly string[] {
   });
 }
 
-function eventLine(track: TrackHandle, frame: Frame, isJson: boolean): string {
-  const { index, step, event, before, after } = frame;
+function eventLine(track: TrackHandle, { index, event, before, after }: Frame): string {
   const sentence = track.sentenceOf(event, before.view, after.view);
   const timeMs = after.view.nowMs;
-  if (isJson) {
-    const printed =
-      event.type === 'CommandNotApplicable' ? { ...event, reason: textOf(event.reason) } : event;
-    return JSON.stringify({
-      frame: index,
-      step,
-      timeMs,
-      type: event.type,
-      partition: track.partitionNames[track.rows.partitions[index] ?? -1],
-      sentence,
-      event: printed,
-    });
-  }
   const clock = `${((timeMs - startMsOf(track)) / 1_000).toFixed(3)} s`;
   // A control character from a file must not reach the terminal.
   return `${String(index).padStart(5)} ${clock.padStart(12)}  ${oneLine(sentence)}`;
@@ -129,18 +110,10 @@ function eventLine(track: TrackHandle, frame: Frame, isJson: boolean): string {
 
 /** With several partitions, the fields at the top are those of the first. */
 function endJson(track: TrackHandle): string {
-  const stateOf = ({ end }: TrackHandle) => {
-    const { leader, leaderEpoch, isr, highWatermark } = end.view.partition;
-    return { leader: leader ?? NO_LEADER, leaderEpoch, isr, highWatermark };
-  };
-  const partitions = track.partitionNames.map((name, index) => ({
-    name,
-    ...stateOf(track.inPartition(index)),
-  }));
-  return JSON.stringify({
-    ...stateOf(track.inPartition(0)),
-    ...(partitions.length > 0 && { partitions }),
-  });
+  const first = endStateOf(track.inPartition(0));
+  return JSON.stringify(
+    track.partitionNames.length === 0 ? first : { ...first, partitions: partitionsOf(track) },
+  );
 }
 
 function endLines(run: TrackHandle): string {

@@ -23,7 +23,7 @@ import { isSlide, isStep, type PlaylistItem } from '../lessons/playlist';
 import type { Scenario } from '../lessons/scenario';
 import { scenarioLoaders } from '../content/scenario-loaders';
 import { MODELS } from '../models';
-import { replayInput } from '../worker/runs/create-run';
+import { replayInput, type ReplayOptions } from '../worker/runs/replay';
 import { replayLesson } from '../worker/lessons/replay-lesson';
 import { unstoredRun } from '../worker/links/write-link';
 import { scenarioRun } from '../worker/storage/run';
@@ -171,11 +171,17 @@ export async function inputOf(
 }
 
 /** Throws CliError for a file that the model rejects. */
-export async function replay(playable: Playable, context: Context): Promise<TrackHandle> {
-  if ('scenario' in playable) return await replayInput(scenarioRun(playable.scenario));
+export async function replay(
+  playable: Playable,
+  context: Context,
+  options?: ReplayOptions,
+): Promise<TrackHandle> {
+  if ('scenario' in playable) return await replayInput(scenarioRun(playable.scenario), options);
   try {
     return await showingProgress(context, () =>
-      'lesson' in playable ? replayLesson(playable.lesson) : replayInput(unstoredRun(playable.run)),
+      'lesson' in playable
+        ? replayLesson(playable.lesson, options)
+        : replayInput(unstoredRun(playable.run), options),
     );
   } catch (error) {
     throw fileError(error, { text: playable.source.text, label: playable.label });

@@ -2,7 +2,7 @@ import { InputError, LimitError } from '../../core/model';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { SettingChanges } from '../protocol';
 import { timedCommands } from '../runs/create-run';
-import { replay } from '../runs/load-run';
+import { replay } from '../runs/replay';
 import type { Run } from '../storage/run';
 import { checkConfig } from '../validation/check-input';
 import { invalidSetting, withChanges } from './changed-settings';

@@ -1,13 +1,16 @@
 import { InputError } from '../../core/model';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { Scenario } from '../../lessons/scenario';
-import { replayInput } from '../runs/create-run';
+import { replayInput, type ReplayOptions } from '../runs/replay';
 import { scenarioRun } from '../storage/run';
 
 /** Replays a lesson's commands. Rejects with an InputError that names the field as it is in a lesson file. */
-export async function replayLesson(lesson: Scenario): Promise<TrackHandle> {
+export async function replayLesson(
+  lesson: Scenario,
+  options?: ReplayOptions,
+): Promise<TrackHandle> {
   try {
-    return await replayInput(scenarioRun(lesson));
+    return await replayInput(scenarioRun(lesson), options);
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     throw new InputError(

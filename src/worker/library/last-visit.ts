@@ -2,7 +2,8 @@ import type { TrackHandle } from '../../engine/track-handle';
 import { localizeScenario } from '../../lessons/localize';
 import type { Scenario } from '../../lessons/scenario';
 import type { LastVisit } from '../protocol/library';
-import { replay, runOf } from '../runs/load-run';
+import { runOf } from '../runs/load-run';
+import { replay } from '../runs/replay';
 import type { RunContext } from '../runs/run-context';
 
 /**

@@ -4,7 +4,7 @@ import { FileError, FormatVersionError } from '../../files/file-error';
 import { links as t } from '../../files/messages/links';
 import { kindOf, readAs } from '../../files/read-file';
 import { LinkError, readShareCode, type Shared } from '../../files/share-code';
-import { replayInput } from '../runs/create-run';
+import { replayInput } from '../runs/replay';
 import { failureOf, Rejection } from '../validation/rejection';
 import { scenarioRun, type Run } from '../storage/run';
 import { differs } from './checksum';

@@ -1,11 +1,10 @@
 import type { Command } from '../../core/command';
 import type { FrameIndex } from '../../core/ids';
-import { InputError } from '../../core/model';
 import type { TrackHandle } from '../../engine/track-handle';
 import { checkConfig, checkTitle } from '../validation/check-input';
 import { sharedSteps } from '../scenarios/lesson';
 import { followTopic } from '../../models/config-forms';
-import { replay } from './load-run';
+import { replayInput } from './replay';
 import type { NewRunOptions } from '../protocol';
 import type { OpenRun } from './open-run';
 import { checkFrame } from '../validation/check-frame';
@@ -87,14 +86,4 @@ export async function replayNew(
   const shared = sharedSteps(await scenarios.find(run.scenarioId), track);
   const from = track.stepStarts[shared + 1] ?? track.frameCount;
   return { run, track, from, playhead: 0 };
-}
-
-/** Replays the user's input. If the model rejects the configuration, the error names the field under `config`. */
-export async function replayInput(source: Parameters<typeof replay>[0]): Promise<TrackHandle> {
-  try {
-    return await replay(source);
-  } catch (error) {
-    if (!(error instanceof InputError) || /^(commands|modelId)/.test(error.field)) throw error;
-    throw new InputError(`config.${error.field}`, error.reason);
-  }
 }

@@ -1,6 +1,7 @@
 import type { TrackHandle } from '../../engine/track-handle';
 import { scenarioIdOf, scenarioRun, type Run } from '../storage/run';
-import { loadRun, replay } from './load-run';
+import { loadRun } from './load-run';
+import { replay } from './replay';
 import type { RunContext } from './run-context';
 
 /**

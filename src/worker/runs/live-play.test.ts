@@ -10,7 +10,7 @@ import { MemoryKeyValue } from '../storage/memory-key-value';
 import { FakeBrowser, openTab, type Tab } from '../testing/worlds';
 import type { Command } from '../../core/command';
 import type { TrackHandle } from '../../engine/track-handle';
-import { replay } from './load-run';
+import { replay } from './replay';
 import { timedCommands } from './create-run';
 
 const CRASH = { type: 'crash', node: 1 } as const;

@@ -1,9 +1,7 @@
 import { InputError, LimitError } from '../../core/model';
-import { openTrack } from '../../models/load';
 import type { TrackHandle } from '../../engine/track-handle';
 import { Cancelled } from '../tasks/long-task';
-import { worker as t } from '../messages/worker';
-import { runCommands } from './run-commands';
+import { replay } from './replay';
 import type { RunRepository } from './run-repository';
 import { showUpTo, type OpenRun } from './open-run';
 import type { StorageTrouble } from '../protocol';
@@ -17,21 +15,6 @@ import { headKey, type Head } from '../storage/stored-format';
 import { RUN_FRAMES_MAX, RUN_WORK_MAX } from '../../core/limits';
 import { number } from '../../i18n/format';
 import { isolate } from '../../i18n/user-text';
-
-/** Replays a run. Rejects with an InputError if the model rejects it or it exceeds a limit, or with Cancelled. */
-export async function replay(
-  { run, commands }: RunSource,
-  ignoresSize = false,
-): Promise<TrackHandle> {
-  const track = await openTrack(run.modelId, run.config);
-  const pathOf = (index: number): string => `commands[${index}]`;
-  await runCommands(track, commands, {
-    activity: t().replaying(isolate(run.title)),
-    pathOf,
-    ignoresSize,
-  });
-  return track;
-}
 
 /** A run that was just made or is not stored yet; it gets a writer where there is a store. */
 export function newRun(repository: RunRepository, run: Run, track: TrackHandle): OpenRun {
@@ -67,7 +50,7 @@ export async function loadRun(
   if (kept !== undefined) return kept;
   if (repository.store === null) {
     if (fresh === null) throw notFound('run', runId);
-    return newRun(repository, fresh.run, await replay(fresh, ignoresSize));
+    return newRun(repository, fresh.run, await replay(fresh, { ignoresSize }));
   }
   let stored: StoredRun | null;
   try {
@@ -75,19 +58,22 @@ export async function loadRun(
   } catch (error) {
     const trouble = anyTrouble(error, runId);
     if (fresh !== null)
-      return inMemory(repository, fresh.run, { track: await replay(fresh, ignoresSize), trouble });
+      return inMemory(repository, fresh.run, {
+        track: await replay(fresh, { ignoresSize }),
+        trouble,
+      });
     throw new UnusableRun(trouble, scenarioIdOf(repository, runId));
   }
   if (stored === null) {
     if (fresh === null) throw notFound('run', runId);
-    return newRun(repository, fresh.run, await replay(fresh, ignoresSize));
+    return newRun(repository, fresh.run, await replay(fresh, { ignoresSize }));
   }
   try {
     return await compared(repository, stored, ignoresSize);
   } catch (error) {
     if (fresh === null || !(error instanceof UnusableRun)) throw error;
     return inMemory(repository, fresh.run, {
-      track: await replay(fresh, ignoresSize),
+      track: await replay(fresh, { ignoresSize }),
       trouble: error.trouble,
     });
   }
@@ -123,7 +109,7 @@ async function replayStored(
   const { runId, scenarioId, kind, frames } = head;
   if (!ignoresSize && frames > RUN_FRAMES_MAX) throw notOpened(head, 'frames');
   try {
-    return await replay({ run: runOf(head), commands }, ignoresSize);
+    return await replay({ run: runOf(head), commands }, { ignoresSize });
   } catch (error) {
     if (error instanceof Cancelled && kind === 'own') throw notOpened(head, 'cancelled');
     if (error instanceof LimitError) throw notOpened(head, 'work');

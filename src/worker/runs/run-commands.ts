@@ -1,5 +1,7 @@
 import type { Command } from '../../core/command';
 import type { Ms } from '../../core/ids';
+import type { Frame } from '../../engine/frame';
+import type { Progress } from '../protocol';
 import type { TrackHandle } from '../../engine/track-handle';
 import { checkGrowth, checkSize } from '../validation/growth-limits';
 import { isPauseDue, pause } from '../tasks/long-task';
@@ -12,13 +14,15 @@ const COMMAND_COST_MS = 100;
 /** The frames of one command from which their rate is trusted. */
 const FRAMES_FOR_ESTIMATE = 10_000;
 
-interface Options {
+export interface RunOptions {
   /** What the progress message says. */
   readonly activity: string;
   /** Names a command in an error. */
   readonly pathOf: (index: number) => string;
   /** For a stored run that is larger than a run may now become. */
   readonly ignoresSize?: boolean;
+  /** Asked before each command for who gets its frames as they are recorded. */
+  readonly listen?: (track: TrackHandle) => ((frame: Frame) => void) | undefined;
 }
 
 /**
@@ -28,8 +32,18 @@ interface Options {
 export async function runCommands(
   track: TrackHandle,
   commands: readonly Command[],
-  { activity, pathOf, ignoresSize = false }: Options,
+  options: RunOptions,
 ): Promise<void> {
+  for (const progress of runningCommands(track, commands, options))
+    if (isPauseDue()) await pause(progress);
+}
+
+/** The work of {@link runCommands}, which yields wherever it can be paused or left. */
+export function* runningCommands(
+  track: TrackHandle,
+  commands: readonly Command[],
+  { activity, pathOf, ignoresSize = false, listen }: RunOptions,
+): Generator<Progress, void> {
   const total = commands.reduce((sum, command) => sum + COMMAND_COST_MS + spanOf(command), 0);
   let done = 0;
   for (const [index, command] of commands.entries()) {
@@ -38,10 +52,10 @@ export async function runCommands(
     checkGrowth(track, command, path);
     const firstFrame = track.frameCount;
     let mayLookAhead = !ignoresSize;
-    for (const passedMs of track.performing(command)) {
+    for (const passedMs of track.performing(command, listen?.(track))) {
       const share = (done + Math.min(passedMs, spanMs)) / total;
       if (!ignoresSize) checkSize(track, path);
-      if (isPauseDue()) await pause({ activity, share });
+      yield { activity, share };
       const made = track.frameCount - firstFrame;
       if (!mayLookAhead || made < FRAMES_FOR_ESTIMATE) continue;
       if (firstFrame + (made * spanMs) / Math.max(1, passedMs) <= RUN_FRAMES_MAX) continue;
@@ -49,8 +63,7 @@ export async function runCommands(
       mayLookAhead = false;
       for (const frameCount of track.frameCountsAhead(command)) {
         checkSize({ frameCount, work: track.work }, path);
-        if (isPauseDue())
-          await pause({ activity: t().countingFrames, share: frameCount / RUN_FRAMES_MAX });
+        yield { activity: t().countingFrames, share: frameCount / RUN_FRAMES_MAX };
       }
     }
     done += COMMAND_COST_MS + spanMs;

@@ -9,7 +9,7 @@ import type { RunRepository } from './run-repository';
 import type { Source } from '../../files/read-file';
 import { checkCommand } from '../validation/check-input';
 import type { CreatedRun, NewRun } from './create-run';
-import { replay } from './load-run';
+import { replay } from './replay';
 import { redoTarget, undoneCount, undoTarget, type OpenRun, type ActiveRun } from './open-run';
 import type { NewRunOptions, StorageTrouble } from '../protocol';
 import { runCommand } from './run-commands';

@@ -30,7 +30,9 @@ export interface Tab {
     request: SessionRequest & { type: Type },
   ): Promise<ResponseTo<Type>>;
   /** The failure that the request must end in. */
-  fail(request: SessionRequest): Promise<{ kind: string; field: string | null; reason: string }>;
+  fail(
+    request: SessionRequest,
+  ): Promise<{ kind: string; field: string | null; reason: string; sentence: string }>;
   /** Resolves when all earlier requests have been handled. */
   settled(): Promise<void>;
 }

@@ -1,0 +1,111 @@
+// The entry of the npm package. Its declarations are made from this file alone, so its exports use no imported type.
+
+import { InputError } from '../core/model';
+import type { TimelineModel } from '../engine/timeline-model';
+import { FileError } from '../files/file-error';
+import { readAs } from '../files/read-file';
+import { unstoredRun } from '../worker/links/write-link';
+import { replayInputSync } from '../worker/runs/replay';
+import { FrameLines } from './frame-lines';
+import { frameJson, partitionsOf } from './run-json';
+
+/** The object of a run file. Whatever it leaves out has its default. */
+export interface RunFile {
+  readonly format?: string;
+  readonly title?: string;
+  /** `kafka` or `minikafka`. */
+  readonly modelId?: string;
+  readonly scenarioId?: string | null;
+  readonly config?: Readonly<Record<string, unknown>>;
+  readonly commands: readonly { readonly type: string; readonly [field: string]: unknown }[];
+}
+
+/** One frame, as `isrscope run --json` prints it. */
+export interface SimulatedEvent {
+  /** Counts from 0. */
+  frame: number;
+  /** The command that made the frame, counting from 1. Step 0 opens the cluster. */
+  step: number;
+  /** The cluster's clock, which does not start at 0. */
+  timeMs: number;
+  type: string;
+  /** Only in a run with several partitions, for an event that concerns one of them. */
+  partition?: string;
+  /** In English. Its wording can change. */
+  sentence: string;
+  /** The event's own fields, with the rule that decided it and the values that the rule compared. */
+  event: {
+    type: string;
+    why: { rule: string; compared: Comparison[] };
+    [field: string]: unknown;
+  };
+}
+
+export interface Comparison {
+  left: { name: string; value: number | string };
+  operator: string;
+  right: { name: string; value: number | string };
+  holds: boolean;
+  subject?: string;
+}
+
+/** A partition at the end of the run. */
+export interface SimulatedPartition {
+  /** Such as `orders-0`. A run without topics has only `t-0`. */
+  name: string;
+  /** A broker id, or -1 if the partition has no leader. */
+  leader: number;
+  leaderEpoch: number;
+  isr: number[];
+  highWatermark: number;
+}
+
+export interface Simulation {
+  events: SimulatedEvent[];
+  partitions: SimulatedPartition[];
+}
+
+const MODELS = Object.values(
+  import.meta.glob<TimelineModel<unknown>>('../models/*/model.ts', {
+    import: 'default',
+    eager: true,
+  }),
+);
+
+/** Replays a run. The same file always gives the same result. Throws an Error that says what is wrong with a bad one. */
+export function simulate(file: RunFile): Simulation {
+  try {
+    const run = readAs('run', { text: textOf(file), name: null });
+    const model = MODELS.find(({ id }) => id === run.modelId);
+    if (model === undefined) throw new Error(`src/models/${run.modelId} has no model.ts`);
+    const lines = new FrameLines(frameJson);
+    const track = replayInputSync(model, unstoredRun(run), { listen: lines.listen });
+    // Parsed from text, the events share nothing with the model.
+    const events = [...lines.batchesOf(track)]
+      .flat()
+      .map((line) => JSON.parse(line) as SimulatedEvent);
+    return { events, partitions: partitionsOf(track) };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    // A line and column would be those of a text that the caller has never seen.
+    throw new Error(new FileError(error.field, error.reason).sentence('the run'), { cause: error });
+  }
+}
+
+/** The file as the page would read it from disk. */
+function textOf(file: unknown): string {
+  if (typeof file === 'string' || ArrayBuffer.isView(file))
+    throw new InputError(
+      'file',
+      'simulate() takes an object. Pass the file’s text through JSON.parse() first',
+    );
+  try {
+    // Inside a list, undefined and functions become null, which the reader rejects.
+    return JSON.stringify([file]).slice(1, -1);
+  } catch {
+    throw new InputError(
+      'file',
+      'it has a value that JSON cannot hold, such as a BigInt or a circular reference',
+    );
+  }
+}
