@@ -22,7 +22,7 @@ export const BATCH_RECORDS_MAX = 100;
 export const VALUE_LENGTH_MAX = 200;
 /** Commands of one run. This also bounds the waiting requests. */
 export const RUN_STEPS_MAX = 200_000;
-/** Frames of one run. A command that would make more is rejected, and a larger stored run opens only on request. */
+/** Frames of one run. Only simulating a command shows that it makes more, so its rejection can take ten seconds or more. A larger stored run opens only on request. */
 export const RUN_FRAMES_MAX = 500_000;
 /** Messages and timers that one run handles, including background traffic and the look-ahead of `runUntil`. */
 export const RUN_WORK_MAX = 3_000_000;

@@ -64,13 +64,22 @@ describe.each(CLOCKS)('a long %j', (clock) => {
     expect(eventsOf(track)).toEqual(eventsOf(trackOf(commands)));
   });
 
-  test('tells from its middle how many frames it will have', () => {
+  test('tells from any point how large the run will be after further commands', () => {
     const track = trackOf(commands.slice(0, 2));
-    const foreseen = new Set<number | undefined>();
+    const later = [PRODUCE, { type: 'advanceClock', ms: 350, live: true }, clock] as const;
+    const foreseen: unknown[] = [];
     for (const passedMs of track.performing(clock)) {
-      if (passedMs < 5_000) foreseen.add([...track.frameCountsAhead(clock)].at(-1));
+      if (passedMs < 2_000 || foreseen.length === 0)
+        foreseen.push([...track.sizesAhead([clock, ...later])].at(-1));
     }
-    expect([...foreseen]).toEqual([track.frameCount]);
+    for (const command of later) {
+      for (const passedMs of track.performing(command))
+        if (command === PRODUCE && passedMs === 0)
+          foreseen.push({ ...[...track.sizesAhead(later)].at(-1), index: 3 });
+    }
+    const { frameCount, work } = track;
+    expect(foreseen.length).toBeGreaterThan(1);
+    for (const size of foreseen) expect(size).toEqual({ index: 3, frameCount, work });
   });
 
   test('can be branched in the middle, and the branch replays', () => {

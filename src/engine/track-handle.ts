@@ -19,14 +19,15 @@ import {
   blockOf,
   createTrack,
   frameCount,
-  frameCountsAhead,
   framesOfBlock,
   isSplit,
   lastFrameOf,
   replaceClockStep,
+  sizesAhead,
   stateAt,
   stepOf,
   trackUpTo,
+  type SizeAhead,
   type Track,
 } from './track';
 import type { Frame } from './frame';
@@ -68,8 +69,8 @@ export interface TrackHandle {
    * costs less than asking for it afterwards.
    */
   performing(command: Command, onFrame?: (frame: Frame) => void): Iterable<Ms>;
-  /** While `performing` is inside a long step: the number of frames after each further slice. */
-  frameCountsAhead(command: Command): Iterable<number>;
+  /** While `performing` runs the first of these commands: the run's size after each further slice of all of them. */
+  sizesAhead(commands: readonly Command[]): Iterable<SizeAhead>;
   /** Whether a step is so long that it was run in slices. */
   isSplit(step: StepNumber): boolean;
   /** Makes the last step, which must be live or split, longer or shorter. Costs the difference, not the whole step. */
@@ -253,7 +254,7 @@ function handleOf<State>(
       finish(cache.appending(command));
     },
     performing: (command, onFrame) => cache.appending(command, onFrame),
-    frameCountsAhead: (command) => frameCountsAhead(track, model, command),
+    sizesAhead: (commands) => sizesAhead(track, model, commands),
     isSplit: (step) => isSplit(track, step),
     replaceClock(command) {
       const blocks = track.checkpoints.length;

@@ -134,27 +134,43 @@ export function* appendingStep<State>(
   if (command !== null) track.commands.push(command);
 }
 
+/** How large a track will be at some point of the command with this index. */
+export interface SizeAhead {
+  readonly index: number;
+  readonly frameCount: number;
+  readonly work: number;
+}
+
 /**
- * While {@link appendingStep} is inside a long step, yields how many frames the track will have after each further slice.
- * It runs the rules alone, which is faster than recording the frames.
+ * While {@link appendingStep} runs the first of these commands, yields the track's size after each further slice of all
+ * of them. It runs the rules alone, which is faster than recording the frames.
  */
-export function* frameCountsAhead<State>(
+export function* sizesAhead<State>(
   track: Track<State>,
   model: TimelineModel<State>,
-  command: Command,
-): Generator<number, void> {
+  commands: readonly Command[],
+): Generator<SizeAhead, void> {
   const base = track.checkpoints.at(-1);
-  if (base?.step !== track.stepStarts.length || base.start === null) return;
-  const { step, start } = base;
-  let { state, frame, position: from } = base;
-  for (;;) {
-    const to = sliceEnd(command, from);
-    const result = runSlice(model, state, { step, command, start, from, to });
-    frame += result.frames.length;
-    yield frame;
-    if (result.endsStep || to === null) return;
-    ({ state } = result);
-    from = to;
+  if (base?.step !== track.stepStarts.length) return;
+  let { state, frame: frameCount, work } = base;
+  for (const [index, command] of commands.entries()) {
+    const start = (index === 0 ? base.start : null) ?? state;
+    for (let from: number | null = index === 0 ? base.position : 0; from !== null;) {
+      const to = sliceEnd(command, from);
+      const slice = {
+        step: base.step + index,
+        command,
+        start: from === 0 ? null : start,
+        from,
+        to,
+      };
+      const result = runSlice(model, state, slice);
+      ({ state } = result);
+      frameCount += result.frames.length;
+      work += result.work;
+      yield { index, frameCount, work };
+      from = result.endsStep ? null : to;
+    }
   }
 }
 

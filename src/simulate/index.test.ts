@@ -85,7 +85,7 @@ test.each([
   [{ format: 'isrscope-run/9', commands: [] }, /newer version/],
 ])('%j throws the message of the page', async (file, cause) => {
   const text = JSON.stringify(file);
-  const { sentence } = await openTab().fail({ type: 'importRun', text, name: 'the run' });
+  const { sentence = '' } = await openTab().fail({ type: 'importRun', text, name: 'the run' });
   expect(sentence).toMatch(cause);
   const message = sentence.replace(/ \(line \d+, column \d+\)/, '');
   expect(() => simulate(file as RunFile)).toThrow(new Error(message));

@@ -6,12 +6,12 @@ import type { TrackHandle } from '../../engine/track-handle';
 import { checkGrowth, checkSize } from '../validation/growth-limits';
 import { isPauseDue, pause } from '../tasks/long-task';
 import { worker as t } from '../messages/worker';
-import { RUN_FRAMES_MAX } from '../../core/limits';
+import { CLUSTER_STEP_MS_MAX, RUN_FRAMES_MAX } from '../../core/limits';
 
 /** For the estimate of progress, a command costs as much as this much cluster time. */
 const COMMAND_COST_MS = 100;
 
-/** The frames of one command from which their rate is trusted. */
+/** The frames from which their rate is trusted. */
 const FRAMES_FOR_ESTIMATE = 10_000;
 
 export interface RunOptions {
@@ -45,29 +45,38 @@ export function* runningCommands(
   { activity, pathOf, ignoresSize = false, listen }: RunOptions,
 ): Generator<Progress, void> {
   const total = commands.reduce((sum, command) => sum + COMMAND_COST_MS + spanOf(command), 0);
+  const firstFrame = track.frameCount;
   let done = 0;
+  /** The commands before this index are known to stay within the limits. */
+  let counted = ignoresSize ? Infinity : 0;
   for (const [index, command] of commands.entries()) {
     const path = pathOf(index);
     const spanMs = spanOf(command);
     checkGrowth(track, command, path);
-    const firstFrame = track.frameCount;
-    let mayLookAhead = !ignoresSize;
     for (const passedMs of track.performing(command, listen?.(track))) {
       const share = (done + Math.min(passedMs, spanMs)) / total;
       if (!ignoresSize) checkSize(track, path);
       yield { activity, share };
       const made = track.frameCount - firstFrame;
-      if (!mayLookAhead || made < FRAMES_FOR_ESTIMATE) continue;
-      if (firstFrame + (made * spanMs) / Math.max(1, passedMs) <= RUN_FRAMES_MAX) continue;
-      // At this rate the command will exceed the limit. Counting its frames settles that sooner than recording them.
-      mayLookAhead = false;
-      for (const frameCount of track.frameCountsAhead(command)) {
-        checkSize({ frameCount, work: track.work }, path);
-        yield { activity: t().countingFrames, share: frameCount / RUN_FRAMES_MAX };
+      if (index < counted || made < FRAMES_FOR_ESTIMATE) continue;
+      if (firstFrame + made / share <= RUN_FRAMES_MAX) continue;
+      // At this rate the run will exceed the limit. Counting its frames settles that sooner than recording them.
+      counted = endOfCount(commands, index);
+      for (const size of track.sizesAhead(commands.slice(index, counted))) {
+        checkSize(size, pathOf(index + size.index));
+        yield { activity: t().countingFrames, share: size.frameCount / RUN_FRAMES_MAX };
       }
     }
     done += COMMAND_COST_MS + spanMs;
   }
+}
+
+/** Counting stops before a later command that is so long that `checkGrowth` may have a better reason to reject it. */
+function endOfCount(commands: readonly Command[], from: number): number {
+  const end = commands.findIndex(
+    (each, index) => index > from && spanOf(each) > CLUSTER_STEP_MS_MAX,
+  );
+  return end === -1 ? commands.length : end;
 }
 
 /** Runs one command of the user. Rejects like {@link runCommands}, and then the track is unchanged. */

@@ -32,7 +32,7 @@ export interface Tab {
   /** The failure that the request must end in. */
   fail(
     request: SessionRequest,
-  ): Promise<{ kind: string; field: string | null; reason: string; sentence: string }>;
+  ): Promise<{ kind: string; field: string | null; reason: string; sentence?: string }>;
   /** Resolves when all earlier requests have been handled. */
   settled(): Promise<void>;
 }
