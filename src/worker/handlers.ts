@@ -1,10 +1,14 @@
 import { loadLanguageAndLessons } from '../content/load-language';
+import { debriefOfRun } from '../engine/debrief';
 import { partitionNamed, partitionNameOf } from '../engine/partitions/each-partition';
 import type { TrackHandle } from '../engine/track-handle';
 import { choose, chosen } from '../i18n/messages';
 import { isShareCode } from '../input/share-code';
 import type { Exercise } from '../lessons/exercise';
 import type { ComparisonRunner } from './compare/comparison-runner';
+import { remedyOf } from './compare/remedy';
+import { nextEventResponse, outcomeResponse } from './frames/outcome';
+import { previewResponse } from './frames/preview';
 import {
   durationsResponse,
   explainResponse,
@@ -28,6 +32,7 @@ import { runExperiment } from './runs/sandbox-requests';
 import type { Caller } from './tasks/long-task';
 import { scriptOf } from './frames/subject/script';
 import { sharedSteps } from './scenarios/lesson';
+import { clockAfterAction, verdictOf } from './scenarios/verdict';
 import type { RequestQueue } from './tasks/request-queue';
 import { checkFrame } from './validation/check-frame';
 import { loaded } from './validation/rejection';
@@ -53,8 +58,6 @@ type Handlers = {
 // These read and write files, which a built-in lesson does not need.
 const lessons = () => loaded(import('./lessons/requests'));
 const links = () => loaded(import('./links/requests'));
-/** Only the user's own commands need this. */
-const outcomes = () => loaded(import('./frames/outcome'));
 
 const DONE = { type: 'done' } as const;
 
@@ -114,28 +117,24 @@ export const handlers: Handlers = {
   trimLive: queued(trimLive),
   skipAhead: query(skipAheadResponse),
   experiment: opening(runExperiment),
-  debrief: partitionQuery(async (run, { of, upTo }) => {
-    const { debriefOfRun } = await loaded(import('../engine/debrief'));
+  debrief: partitionQuery((run, { of, upTo }) => {
     if ('from' in of) checkFrame(run, of.from, 'from');
     const { debrief, track } = debriefOfRun(run, of, checkFrame(run, upTo, 'upTo'));
     return { type: 'debrief', debrief, partition: partitionNameOf(track) } as const;
   }),
   remedy: whenIdle(
     queued(async ({ runs }, { runId, count, from, partition = null }) => {
-      const { remedyOf } = await loaded(import('./compare/remedy'));
       const { open } = runs.get(runId);
       checkFrame(open.track, from, 'from');
       const remedy = await remedyOf(open, { count, from, partition });
       return { type: 'remedy', remedy } as const;
     }),
   ),
-  challengeClock: queued(async (context, { runId }) => {
-    const { clockAfterAction } = await loaded(import('./scenarios/verdict'));
+  challengeClock: queued((context, { runId }) => {
     const command = clockAfterAction(...lessonRun(context, runId));
     return { type: 'challengeClock', command } as const;
   }),
-  verdict: queued(async (context, { runId }) => {
-    const { verdictOf } = await loaded(import('./scenarios/verdict'));
+  verdict: queued((context, { runId }) => {
     return { type: 'verdict', verdict: verdictOf(...lessonRun(context, runId)) } as const;
   }),
   keepRun: opening(async ({ runs }, { runId, frame }) => {
@@ -190,13 +189,9 @@ export const handlers: Handlers = {
   durations: partitionQuery(durationsResponse),
   explain: partitionQuery(explainResponse),
   metricChanges: partitionQuery(metricChangesResponse),
-  async preview(...call) {
-    // A lesson's first frame needs no preview.
-    const { previewResponse } = await loaded(import('./frames/preview'));
-    return await whenIdle(query(previewResponse))(...call);
-  },
-  outcome: query(async (track, params) => (await outcomes()).outcomeResponse(track, params)),
-  nextEvent: query(async (track, params) => (await outcomes()).nextEventResponse(track, params)),
+  preview: whenIdle(query(previewResponse)),
+  outcome: query(outcomeResponse),
+  nextEvent: query(nextEventResponse),
   comparisons: queued(async (context) => (await context.loadComparisons()).list()),
   openComparison: queued(async (context, params) => (await context.loadComparisons()).open(params)),
   comparedHighlights: queued(async (context, params) =>

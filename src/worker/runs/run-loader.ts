@@ -8,7 +8,7 @@ import { scenarioCommandCount } from '../scenarios/lesson';
 import type { RunRepository } from './run-repository';
 import type { Source } from '../../files/read-file';
 import { checkCommand } from '../validation/check-input';
-import type { CreatedRun, NewRun } from './create-run';
+import { createdRun, type CreatedRun, type NewRun } from './create-run';
 import { replay } from './replay';
 import { redoTarget, undoneCount, undoTarget, type OpenRun, type ActiveRun } from './open-run';
 import type { NewRunOptions, StorageTrouble } from '../protocol';
@@ -109,7 +109,6 @@ export class RunLoader {
 
   /** Creates a user's run: an empty one, or existing commands with another configuration. */
   async createRun(options: NewRunOptions): Promise<ActiveRun> {
-    const { createdRun } = await loaded(import('./create-run'));
     const open = options.copyAt === undefined ? null : this.runs.get(options.runId ?? '').open;
     const { run, track, from, playhead } = await createdRun(
       { scenarios: this.scenarios, open },

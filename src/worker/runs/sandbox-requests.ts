@@ -1,7 +1,8 @@
+import { experimentCommands } from '../../engine/experiments';
 import { forkAt } from '../../engine/fork';
 import type { ActiveRun } from './open-run';
 import { checkFrame } from '../validation/check-frame';
-import { loaded, Rejection } from '../validation/rejection';
+import { Rejection } from '../validation/rejection';
 import type { RunContext } from './run-context';
 import { Cancelled } from '../tasks/long-task';
 import { partitionNamed } from '../../engine/partitions/each-partition';
@@ -13,7 +14,6 @@ export async function runExperiment(
   { loader, runs }: RunContext,
   { runId, after, experiment, partition }: Requests['experiment']['params'],
 ): Promise<ActiveRun> {
-  const { experimentCommands } = await loaded(import('../../engine/experiments'));
   const source = runs.get(runId);
   const { track } = source.open;
   const fork = forkAt(track, checkFrame(track, after, 'after'));
