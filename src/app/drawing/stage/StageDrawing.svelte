@@ -27,6 +27,7 @@
   import Texts from './marks/Texts.svelte';
   import Watermark from './marks/Watermark.svelte';
   import { descriptions as t } from './messages/descriptions';
+  import { linePath } from './layout/paths';
 
   /** Draws a scene that has been laid out, from a run or from a real cluster's logs. */
   interface Props {
@@ -134,7 +135,14 @@
   {#each still.links as link (link.key)}<Link {link} />{/each}
   {#if still.formerWatermark !== null}
     {@const { x, y, width: distance, height: length } = still.formerWatermark}
-    <path class="former" d="M{x} {y + length}V{y}h{distance * change}" />
+    <path
+      class="former"
+      d={linePath([
+        { x, y: y + length },
+        { x, y },
+        { x: x + distance * change, y },
+      ])}
+    />
   {/if}
 
   {#each sliding.watermarks as watermark (watermark.brokerId)}<Watermark {watermark} />{/each}

@@ -2,6 +2,7 @@
   import type { Layout } from './layout/layout';
   import type { Marker, MarkerLabel } from './layout/steps';
   import { timeline as t } from './messages/timeline';
+  import { verticalPath } from '../stage/layout/paths';
 
   /** A tick for every marker, and a dot with a name for those that have room. The slider above takes the clicks. */
   interface Props {
@@ -14,7 +15,7 @@
   }
   const { markers, labels, current, index, layout }: Props = $props();
 
-  const ticks = $derived(markers.map(({ x }) => `M${x.toFixed(1)},0v5`).join(''));
+  const ticks = $derived(markers.map(({ x }) => verticalPath(x, 0, 5)).join(''));
 </script>
 
 <svg width="100%" height="5" style:top="{layout.ticksTop}px" aria-hidden="true">

@@ -6,6 +6,7 @@
   import type { FrameScale } from './layout/scale';
   import { underReplicatedMarks, underReplicatedName } from './layout/under-replicated';
   import { timeline as t } from './messages/timeline';
+  import { linePath } from '../stage/layout/paths';
 
   /** The rows of a whole cluster: its under-replicated partitions and, in a detailed timeline, its events. */
   interface Props {
@@ -36,7 +37,10 @@
         {line}
       </text>
     {/each}
-    <path class="axis" d="M{scale.left} {row.bottom}H{scale.start(until)}" />
+    <path
+      class="axis"
+      d={linePath([scale.left, scale.start(until)].map((x) => ({ x, y: row.bottom })))}
+    />
     <path class="area" d={path} />
     {#each labels as { frame, text, x, y } (frame)}<text class="count" {x} {y}>{text}</text>{/each}
   </g>

@@ -25,6 +25,7 @@ import { gridOf } from './grid';
 import { changedColumns } from './scene';
 import { clusterFrames, clusterPictureOf, type Setup } from './testing/pictures';
 import { clusterProblemsOf } from './testing/problems';
+import { verticalPath } from '../../stage/layout/paths';
 import { bandPath, fadingReplicas } from './transitions';
 
 const clock = (ms: number): Command => ({ type: 'advanceClock', ms });
@@ -411,7 +412,9 @@ describe('motion', () => {
     const [second = 0, third = 0] = rows.slice(1).map(({ box }) => middleOf(box));
     const { band } = defined(columns[1]);
     expect([0, 0.5, 1].map((change) => bandPath(band, defined(former[1]).band, change))).toEqual(
-      [second, second / 2 + third / 2, third].map((top) => `M${band?.x} ${top}V${band?.bottom}`),
+      [second, second / 2 + third / 2, third].map((top) =>
+        verticalPath(defined(band).x, top, defined(band).bottom),
+      ),
     );
     expect(fadingReplicas(former.slice(0, 2), columns).map(({ role }) => role)).toEqual([
       'follower',

@@ -1,5 +1,6 @@
 /** What changes smoothly between two frames: a band grows or shrinks, and a replica's former look fades out. */
 import { between } from '../../stage/layout/between';
+import { verticalPath } from '../../stage/layout/paths';
 import { replicaOn, type ReplicaMark } from './replicas';
 import type { Column } from './scene';
 
@@ -8,7 +9,7 @@ export function bandPath(band: Column['band'], former: Column['band'], change: n
   if (band === null) return '';
   const at = (end: 'top' | 'bottom'): number =>
     between({ from: (former ?? band)[end], to: band[end] }, change);
-  return `M${band.x} ${at('top')}V${at('bottom')}`;
+  return verticalPath(band.x, at('top'), at('bottom'));
 }
 
 /** The replicas as they were, of those whose role has changed or that have been removed. */

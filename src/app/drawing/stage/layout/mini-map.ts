@@ -1,5 +1,6 @@
+import { scaleLinear } from 'd3';
 import type { Offset } from '../../../../core/ids';
-import { clamp, rightOf, type Box } from '../../../ui/layout/geometry';
+import { rightOf, type Box } from '../../../ui/layout/geometry';
 import { descriptions as t } from '../messages/descriptions';
 import type { Columns } from './columns';
 import type { StageLayout } from './layout';
@@ -25,8 +26,7 @@ export function miniMapOf(view: View, columns: Columns, layout: StageLayout): Mi
   const { first, end, total } = columns;
   if (first === 0 && end >= total) return null;
   const bar = { x: layout.log.x, y: layout.rulerY - 16, width: layout.log.width, height: 6 };
-  const x = (offset: Offset): number =>
-    bar.x + bar.width * clamp(offset / Math.max(1, total), { min: 0, max: 1 });
+  const x = scaleLinear([0, Math.max(1, total)], [bar.x, rightOf(bar)]).clamp(true);
   const width = Math.max(SMALLEST_THUMB, x(end) - x(first));
   return {
     bar,
@@ -54,5 +54,6 @@ export function firstAfterKey({ first, latest, page }: MiniMap, key: string): Of
 /** The first offset of the window that is centred on `x`, not clamped. */
 export function firstAround({ bar, thumb, latest }: MiniMap, x: number): Offset {
   const travel = Math.max(1, bar.width - thumb.width);
-  return Math.round(((x - bar.x - thumb.width / 2) / travel) * latest);
+  const start = bar.x + thumb.width / 2;
+  return Math.round(scaleLinear([start, start + travel], [0, latest])(x));
 }

@@ -1,28 +1,32 @@
-import { pairs, pathRound } from 'd3';
+import { arc, curveLinearClosed, line, pairs, pathRound } from 'd3';
 import { bottomOf, clamp, grow, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
+
+const openLine = line<Point>(
+  ({ x }) => x,
+  ({ y }) => y,
+);
+const closedLine = line(openLine.x(), openLine.y()).curve(curveLinearClosed);
 
 /** The SVG path of straight lines through some points. */
 export function linePath(points: readonly Point[]): string {
-  const path = pathRound();
-  points.forEach(({ x, y }, index) => {
-    path[index === 0 ? 'moveTo' : 'lineTo'](x, y);
-  });
-  return path.toString();
+  return openLine(points) ?? '';
 }
 
 /** The same path, closed. */
 export function polygonPath(corners: readonly Point[]): string {
-  return corners.length === 0 ? '' : `${linePath(corners)}Z`;
+  return closedLine(corners) ?? '';
 }
 
-/** The runs of consecutive items that pass a test, such as the parts of a line between its gaps. */
-export function runsOf<Item>(items: readonly Item[], test: (item: Item) => boolean): Item[][] {
-  const runs: Item[][] = [[]];
-  for (const item of items) {
-    if (test(item)) runs.at(-1)?.push(item);
-    else runs.push([]);
-  }
-  return runs.filter(({ length }) => length > 0);
+/** The SVG path of a vertical line. */
+export function verticalPath(x: number, top: number, bottom: number): string {
+  return linePath([top, bottom].map((y) => ({ x, y })));
+}
+
+/** The SVG path of a ring around the origin, clockwise from the top. `radius` is that of its centre line. */
+export function ringPath(ring: { radius: number; thickness: number; share: number }): string {
+  const { radius, thickness, share } = ring;
+  const [innerRadius, outerRadius] = [radius - thickness / 2, radius + thickness / 2];
+  return arc()({ innerRadius, outerRadius, startAngle: 0, endAngle: 2 * Math.PI * share }) ?? '';
 }
 
 /** The corners of a line that runs only horizontally and vertically. */

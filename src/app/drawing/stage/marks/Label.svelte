@@ -3,6 +3,7 @@
 <script lang="ts">
   import type { Point } from '../../../ui/layout/geometry';
   import { LINE_HEIGHT, RING_WIDTH, SMALLEST_TYPE, type Label } from '../layout/labels';
+  import { ringPath } from '../layout/paths';
 
   interface Props {
     readonly label: Label;
@@ -44,10 +45,11 @@
     />
   {/if}
   {#if ring !== undefined}
-    {@const r = height > 30 ? 10 : 6}
-    <g transform="translate(18 {height / 2}) rotate(-90)" fill="none" stroke-width={r * 0.45}>
-      <circle {r} stroke="var(--ring, var(--line2))" />
-      <circle {r} stroke="var(--{tone})" pathLength="1" stroke-dasharray="{ring} 1" />
+    {@const radius = height > 30 ? 10 : 6}
+    {@const size = { radius, thickness: radius * 0.45 }}
+    <g transform="translate(18 {height / 2})">
+      <path d={ringPath({ ...size, share: 1 })} fill="var(--ring, var(--line2))" />
+      <path d={ringPath({ ...size, share: ring })} fill="var(--{tone})" />
     </g>
   {/if}
   {#each lines as line, index (index)}

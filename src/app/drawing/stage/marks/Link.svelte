@@ -5,6 +5,7 @@
   import { SIGN_RADIUS, type LinkMark } from '../layout/links';
   import Icon from './Icon.svelte';
   import Selectable from './Selectable.svelte';
+  import { linePath } from '../layout/paths';
 
   const { link }: { link: LinkMark } = $props();
 
@@ -40,7 +41,12 @@
       stroke-width="1.5"
     />
     {#if status === 'slow'}
-      <path d="M{sign.x} {sign.y - 5}v5l4 3" fill="none" stroke={color} stroke-width="2" />
+      <path
+        d={linePath([{ x: sign.x, y: sign.y - 5 }, sign, { x: sign.x + 4, y: sign.y + 3 }])}
+        fill="none"
+        stroke={color}
+        stroke-width="2"
+      />
     {:else}
       <Icon name={status === 'cut' ? 'cross' : 'pause'} {...sign} size={0.75} {receded} />
     {/if}

@@ -6,6 +6,7 @@
   import { firstAfterKey, firstAround, type MiniMap } from '../layout/mini-map';
   import { descriptions as t } from '../messages/descriptions';
   import { getStage } from './context';
+  import { verticalPath } from '../layout/paths';
 
   interface Props {
     readonly map: MiniMap;
@@ -63,7 +64,11 @@
   <title>{map.description}</title>
   <rect {...map.bar} rx="3" fill="var(--line2)" />
   <rect {...map.thumb} rx="3" fill="var(--ink2)" />
-  <path d="M{map.highWatermarkX} {map.bar.y - 2}v10" stroke="var(--accent)" stroke-width="2.5" />
+  <path
+    d={verticalPath(map.highWatermarkX, map.bar.y - 2, map.bar.y + 8)}
+    stroke="var(--accent)"
+    stroke-width="2.5"
+  />
   {#if onwindow !== undefined}
     <rect
       class="area"

@@ -6,6 +6,7 @@
   import type { Pin } from '../layout/watermarks';
   import { getStage } from './context';
   import Selectable from './Selectable.svelte';
+  import { polygonPath } from '../layout/paths';
 
   /** `lit`: the pin's fetch is being answered. */
   const { pin, lit }: { pin: Pin; lit: boolean } = $props();
@@ -34,7 +35,7 @@
     fill="transparent"
   />
   {#if lit}<rect {...grow(box, 6)} rx={box.height} fill="var(--accent)" opacity="0.3" />{/if}
-  <path d="M{tip.x} {tip.y}L{x - 7} {y - 3}h14z" fill={color} />
+  <path d={polygonPath([tip, { x: x - 7, y: y - 3 }, { x: x + 7, y: y - 3 }])} fill={color} />
   <!-- Shape repeats colour: the slowest pin is square, and one outside the ISR has a dashed rim. -->
   <rect
     x={box.x}

@@ -4,6 +4,7 @@
   import type { Watermark } from '../layout/watermarks';
   import Label from './Label.svelte';
   import Selectable from './Selectable.svelte';
+  import { verticalPath } from '../layout/paths';
 
   const { watermark }: { watermark: Watermark } = $props();
 
@@ -12,7 +13,7 @@
 
 {#if flag === null}
   <path
-    d="M{x} {top}V{bottom + 1}"
+    d={verticalPath(x, top, bottom + 1)}
     stroke="var(--{receded ? 'line2' : 'ink2'})"
     stroke-width="2"
     data-testid="watermark-tick"
@@ -28,7 +29,7 @@
     box={flag.box}
   >
     <path
-      d="M{x} {top}V{bottom}"
+      d={verticalPath(x, top, bottom)}
       stroke="var(--{receded ? 'ink3' : 'accent'})"
       stroke-width={receded ? 2 : 4}
     />

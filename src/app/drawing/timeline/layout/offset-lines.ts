@@ -1,10 +1,9 @@
-import { bisector, max } from 'd3';
+import { bisector, line, max, scaleLinear } from 'd3';
 import type { FrameIndex, Offset } from '../../../../core/ids';
 import type { Overview } from '../../../../worker/protocol';
 import { textWidth } from '../../../ui/layout/text';
 import { FONT_SIZE } from './layout';
 import type { FrameScale } from './scale';
-import { linePath, runsOf } from '../../stage/layout/paths';
 
 /** LEO and HW as step lines, with their values where these fit. */
 export interface OffsetLineMarks {
@@ -44,7 +43,7 @@ export function offsetLines(
   until: number,
 ): OffsetLineMarks {
   const most = Math.max(1, max(overview.logEndOffset, ({ value }) => value) ?? 0);
-  const lower = (value: Offset): number => bottom - 1.5 - (value / most) * (bottom - top - 6.5);
+  const lower = scaleLinear([0, most], [bottom - 1.5, top + 5]);
   const upper = (value: Offset): number => lower(value) - 3.5;
   const end = scale.start(until);
   const { logEndOffset, highWatermark } = overview;
@@ -93,9 +92,11 @@ function stepPath(
     const to = next === undefined ? end : scale.start(next.frame);
     return [scale.start(frame), to].map((x) => ({ x, value }));
   });
-  return runsOf(ends, ({ value }) => value !== null)
-    .map((run) => linePath(run.map(({ x, value }) => ({ x, y: y(value ?? 0) }))))
-    .join('');
+  const steps = line<(typeof ends)[number]>()
+    .defined(({ value }) => value !== null)
+    .x(({ x }) => x)
+    .y(({ value }) => y(value ?? 0));
+  return steps(ends) ?? '';
 }
 
 /** Values right after their steps, where there is room up to the next step and `baseline` finds a place. */

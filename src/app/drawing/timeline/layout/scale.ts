@@ -1,3 +1,4 @@
+import { scaleLinear } from 'd3';
 import type { FrameIndex } from '../../../../core/ids';
 import { clamp } from '../../../ui/layout/geometry';
 
@@ -21,13 +22,15 @@ export function frameScale(size: { left: number; width: number; frames: number }
   const frames = Math.max(1, size.frames);
   const width = Math.max(1, size.width);
   const column = width / frames;
+  // Defined by one column, not by the whole width, so that edges at whole px stay exact.
+  const start = scaleLinear([0, 1], [left, left + column]);
   return {
     left,
     right: left + width,
     frames,
     column,
-    start: (frame) => left + frame * column,
-    center: (frame) => left + (frame + 0.5) * column,
-    frameAt: (x) => clamp(Math.floor((x - left) / column), { min: 0, max: frames - 1 }),
+    start,
+    center: (frame) => start(frame + 0.5),
+    frameAt: (x) => clamp(Math.floor(start.invert(x)), { min: 0, max: frames - 1 }),
   };
 }

@@ -1,12 +1,10 @@
 /** The number of under-replicated partitions over time, as a stepped area. */
-import { max } from 'd3';
+import { area, max, scaleLinear } from 'd3';
 import type { FrameIndex } from '../../../../core/ids';
 import type { Overview } from '../../../../worker/protocol';
 import { timeline as t } from '../messages/timeline';
 import { firstThatFits, FONT_SIZE } from './layout';
 import type { FrameScale } from './scale';
-import { between } from '../../stage/layout/between';
-import { polygonPath, runsOf } from '../../stage/layout/paths';
 
 type Levels = NonNullable<Overview['underReplicated']>;
 
@@ -34,16 +32,16 @@ export function underReplicatedMarks(
     ends: [frame, levels[index + 1]?.frame ?? until].map((at) => scale.start(at)),
   }));
   const most = max(intervals, ({ count }) => count) ?? 0;
-  const y = (count: number): number =>
-    between({ from: bottom, to: top + 2 }, count / Math.max(2, most));
+  const y = scaleLinear([0, Math.max(2, most)], [bottom, top + 2]);
   const corners = intervals.flatMap(({ count, ends }) => ends.map((x) => ({ x, count })));
-  const outlines = runsOf(corners, ({ count }) => count > 0).map((run) => [
-    ...run.map(({ x, count }) => ({ x, y: y(count) })),
-    ...run.toReversed().map(({ x }) => ({ x, y: bottom })),
-  ]);
+  const outline = area<(typeof corners)[number]>()
+    .defined(({ count }) => count > 0)
+    .x(({ x }) => x)
+    .y0(bottom)
+    .y1(({ count }) => y(count));
   const peak = intervals.find(({ count }) => count === most);
   return {
-    path: outlines.map(polygonPath).join(''),
+    path: outline(corners) ?? '',
     labels: intervals.flatMap(({ frame, count, ends: [from = 0, to = 0] }) => {
       const room = to - from - LABEL_PADDING - 2;
       const text =

@@ -5,6 +5,7 @@
   import { legsOf, travelledPart, type ArrowMark, type ArrowState } from '../layout/arrows';
   import type { SpaceTimeLayout } from '../layout/layout';
   import type { Point } from '../../../ui/layout/geometry';
+  import { crossPath, pausePath } from '../layout/glyphs';
 
   interface Props {
     readonly mark: ArrowMark;
@@ -92,11 +93,7 @@
   {/if}
   {#if mark.journey.wait?.why !== 'paused'}
     {@const at = mark.wait.line[0]}
-    <path
-      d="M{at.x - 2 * k},{at.y - 4 * k}v{8 * k}m{4 * k},0v{-8 * k}"
-      stroke="var(--ink)"
-      stroke-width={1.7 * k}
-    />
+    <path d={pausePath(at, k)} stroke="var(--ink)" stroke-width={1.7 * k} />
   {/if}
   {#if mark.wait.last !== null}
     <path
@@ -109,7 +106,7 @@
 {#if headPath !== null}<path d={headPath} fill="var({colour})" />{/if}
 {#if mark.cross !== null}
   <path
-    d="M{mark.cross.x - 4 * k},{mark.cross.y - 4 * k}l{8 * k},{8 * k}m0,{-8 * k}l{-8 * k},{8 * k}"
+    d={crossPath(mark.cross, 4 * k)}
     stroke="var({pale ? '--ink3' : '--bad'})"
     stroke-width={2.2 * k}
   />

@@ -5,6 +5,7 @@
   import { pointOf, type SpaceTimeLayout } from '../layout/layout';
   import type { Scene } from '../layout/scene';
   import { epochLook } from '../../../ui/layout/epoch-look';
+  import { crossPath, crownPath } from '../layout/glyphs';
 
   interface Props {
     readonly scene: Scene;
@@ -73,10 +74,8 @@
     {/if}
   {/if}
   {#if crown !== null}
-    {@const u = 0.8 * k}
     <path
-      d="M{crown.x},{crown.y}v{-9 * u}l{4 * u},{3 * u}l{4 * u},{-6 * u}l{4 * u},{6 * u}l{4 *
-        u},{-3 * u}v{9 * u}z"
+      d={crownPath(crown, 0.8 * k)}
       fill={state.look === 'believes' ? 'none' : look.onFill}
       stroke={state.look === 'believes' ? 'var(--ink2)' : 'none'}
       stroke-width={1.2 * k}
@@ -86,10 +85,6 @@
 {#each scene.lines.gaps as { key, ends, cross } (key)}
   <path d={ends} stroke="var(--ink)" stroke-width={2.4 * k} />
   {#if cross !== null}
-    <path
-      d="M{cross.x - 5 * k},{cross.y - 5 * k}l{10 * k},{10 * k}m0,{-10 * k}l{-10 * k},{10 * k}"
-      stroke="var(--bad)"
-      stroke-width={2.6 * k}
-    />
+    <path d={crossPath(cross, 5 * k)} stroke="var(--bad)" stroke-width={2.6 * k} />
   {/if}
 {/each}

@@ -2,6 +2,7 @@
 
 <script lang="ts">
   import type { Point } from '../../../ui/layout/geometry';
+  import { crownPath } from '../layout/glyphs';
 
   interface Props {
     /** Left end of the crown's foot. */
@@ -11,15 +12,10 @@
     readonly hollow?: boolean;
   }
   const { foot, scale, hollow = false }: Props = $props();
-
-  const u = $derived(0.86 * scale);
-  const path = $derived(
-    `M${foot.x},${foot.y}v${-9 * u}l${4 * u},${3 * u}l${4 * u},${-6 * u}l${4 * u},${6 * u}l${4 * u},${-3 * u}v${9 * u}z`,
-  );
 </script>
 
 <path
-  d={path}
+  d={crownPath(foot, 0.86 * scale)}
   fill={hollow ? 'none' : 'var(--accent)'}
   stroke={hollow ? 'var(--ink3)' : 'none'}
   stroke-width={1.4 * scale}

@@ -112,7 +112,10 @@
     {/if}
     {#if isCut}
       <path
-        d="M{box.x - 4 * k},{box.y + box.height + 1 * k}l{box.width + 8 * k},{-box.height - 2 * k}"
+        d={linePath([
+          { x: box.x - 4 * k, y: box.y + box.height + k },
+          { x: box.x + box.width + 4 * k, y: box.y - k },
+        ])}
         stroke="var(--bad)"
         stroke-width={1.8 * k}
       />

@@ -18,6 +18,7 @@
   import Pick from './Pick.svelte';
   import ProduceRequests from './ProduceRequests.svelte';
   import Labels from './Labels.svelte';
+  import { playheadPath } from '../layout/glyphs';
 
   interface Props {
     readonly data: SpaceTime;
@@ -174,14 +175,7 @@
   />
   {#if isHere}
     <g class="playhead">
-      {#if layout.turned}
-        <path d="M{top.x - 6},{top.y - 6}v12h6l6,-6l-6,-6z" fill="var(--ink)" />
-      {:else}
-        <path
-          d="M{top.x - 6 * k},{top.y - 6 * k}h{12 * k}v{6 * k}l{-6 * k},{6 * k}l{-6 * k},{-6 * k}z"
-          fill="var(--ink)"
-        />
-      {/if}
+      <path d={playheadPath(top, layout.turned ? 1 : k, layout.turned)} fill="var(--ink)" />
       {#if row !== null}
         <text
           class="mono"
