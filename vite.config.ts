@@ -4,7 +4,6 @@ import { documents } from './vite/documents.ts';
 import { collectLicences, licences } from './vite/licences.ts';
 import { offline } from './vite/offline.ts';
 import { portableNames } from './vite/portable-names.ts';
-import { ruleNames } from './vite/rule-names.ts';
 import { workerEntry } from './vite/worker-entry.ts';
 
 const CONTENT_SECURITY_POLICY = [
@@ -50,23 +49,12 @@ const scenariosByChapter = {
   includeDependenciesRecursively: false,
 };
 
-/** These only export, so importing one name from them must not load the others. */
-const DRAWING_ENTRIES = /app[\\/]drawing[\\/]\w+\.ts$/;
-
 const port = process.env['PORT'];
 
 export default defineConfig({
   // Relative, so that dist works from any sub-path.
   base: './',
-  plugins: [
-    svelte(),
-    documents(),
-    ruleNames(),
-    contentSecurityPolicy(),
-    portableNames(),
-    licences(),
-    offline(),
-  ],
+  plugins: [svelte(), documents(), contentSecurityPolicy(), portableNames(), licences(), offline()],
   // PORT is strict. Without it, the server takes the first free port from 4173 on.
   preview: port ? { port: Number(port), strictPort: true } : {},
   worker: {
@@ -82,9 +70,10 @@ export default defineConfig({
   build: {
     target: 'es2022',
     assetsInlineLimit: 0,
+    // `npm run size` is the alarm, and it counts what is downloaded.
+    chunkSizeWarningLimit: Infinity,
     modulePreload: { polyfill: false },
     rolldownOptions: {
-      treeshake: { moduleSideEffects: [{ test: DRAWING_ENTRIES, sideEffects: false }] },
       output: { codeSplitting: oneChunkPerEntry },
     },
   },

@@ -6,7 +6,6 @@ import { FRUGAL_NODE, LATE_OPTIMIZATION } from './scripts/tests/frugal.mjs';
 import page from './vite.config.ts';
 import { documents } from './vite/documents.ts';
 import { plainExports } from './vite/plain-exports.ts';
-import { ruleNames } from './vite/rule-names.ts';
 import { workerScopes } from './vite/worker-scopes.ts';
 
 // `execArgv` reaches only the workers, and this process compiles the components.
@@ -46,7 +45,6 @@ export default defineConfig({
             compilerOptions: { runes: true, dev: false, hmr: false },
           }),
           documents(),
-          ruleNames(),
           workerScopes(),
           plainExports(),
         ],

@@ -1,4 +1,4 @@
-/** The part of the reader of links (link.ts) that the address bar needs, and that is therefore in the first bundle. */
+/** Repairs the hash of a link. The address bar reads hashes, and link.ts finds them in pasted text. */
 
 /** A link can be encoded by a chat program, and again by each scanner that redirects it. */
 export const ENCODINGS_MAX = 3;

@@ -1,9 +1,8 @@
-// The imports have extensions because the Vite configuration loads this file.
-import type { RuleIdOf } from './common/rule-reference.ts';
-import { kafkaRules } from './kafka/rule-reference.ts';
-import { miniKafkaRules } from './minikafka/rule-reference.ts';
+import type { RuleIdOf } from './common/rule-reference';
+import { kafkaRules } from './kafka/rule-reference';
+import { miniKafkaRules } from './minikafka/rule-reference';
 
-/** The rules of every model. In the app, only the rules page may import this; Why needs only the names. */
+/** The rules of every model. */
 export const RULE_REFERENCES = [kafkaRules, miniKafkaRules] as const;
 
 /** The id of any model's rule. */

@@ -5,7 +5,7 @@
   import { stageColumns, phoneStageHeight } from '../drawing/layout';
   import { editing } from '../features/editor/editing.svelte';
   import { editorMenu } from '../features/editor/messages/editor-menu';
-  import { reproducedRuns } from '../run/reproduced-runs.svelte';
+  import ReproductionNotice from '../features/incident/reproduce/ReproductionNotice.svelte';
   import type { ActiveExercise } from '../features/lesson/active-exercise.svelte';
   import ExerciseTask from '../features/lesson/ExerciseTask.svelte';
   import { LessonEnding } from '../features/lesson/lesson-ending.svelte';
@@ -26,7 +26,6 @@
     inspectorPanel,
     lessonEditor,
     prefetched,
-    reproductionNotice,
     tourDialog,
     sandboxControls,
   } from './chunks';
@@ -173,11 +172,7 @@
 >
   <div class="top">
     {#if ending.part === null}<BranchNotice />{/if}
-    {#if reproducedRuns.get(run?.runId) !== undefined}
-      <ChunkOutlet chunk={reproductionNotice}>
-        {#snippet children({ default: ReproductionNotice })}<ReproductionNotice />{/snippet}
-      </ChunkOutlet>
-    {/if}
+    <ReproductionNotice />
     {#if !stacked.current}{@render sandbox()}{/if}
   </div>
   <section class="picture" aria-label={t().stage} style:--stacked-height="{stackedHeight}px">

@@ -1,5 +1,4 @@
 import type { Component } from 'svelte';
-import { misconceptionsChunk } from '../features/lesson/misconceptions-chunk';
 import type { WindowProps } from '../features/present/window-props';
 import { Chunk } from '../ui/chunk.svelte';
 import type { ContentRoute } from '../ui/routes/content-route';
@@ -33,6 +32,8 @@ export function chunkOfPage(page: ContentRoute['page']): PageChunk {
   return sitePages[page] ?? contentPage;
 }
 
+// The tools that open on request beside a run. Together they would take the first frame past the size alarm.
+
 export const lessonEditor = new Chunk(() => import('../features/editor/EditorPanel.svelte'));
 
 export const spaceTimeView = new Chunk(() => import('../features/space-time/SpaceTimeView.svelte'));
@@ -49,20 +50,10 @@ export const debriefPanel = new Chunk(() => import('../features/debrief/DebriefP
 
 export const tourDialog = new Chunk(() => import('../features/tour/Tour.svelte'));
 
-export const reproductionNotice = new Chunk(
-  () => import('../features/incident/reproduce/ReproductionNotice.svelte'),
-);
-
 export const actionMenu = new Chunk(() => import('../features/sandbox/ActionMenu.svelte'));
 
 /**
  * What one key or click opens beside a run. It is fetched as soon as the run is on screen, because the next key must
  * reach it: a letter that is typed after `/` would otherwise be a shortcut.
  */
-export const prefetched = [
-  inspectorPanel,
-  dialogHost,
-  sandboxControls,
-  actionMenu,
-  misconceptionsChunk,
-];
+export const prefetched = [inspectorPanel, dialogHost, sandboxControls, actionMenu];

@@ -1,11 +1,11 @@
-import type { RuleReference } from '../common/rule-reference.ts';
-import { readReplicaRuleTopics } from './clients/read-replica-rule-reference.ts';
-import { clientRuleTopics } from './clients/rule-reference.ts';
-import { diskRuleTopics } from './disks/rule-reference.ts';
-import { replicaRuleTopics } from './replica-rule-reference.ts';
-import { throttleRuleTopics } from './throttle/rule-reference.ts';
-import { clusterRuleTopics } from './topics/rule-reference.ts';
-import { zoneRuleTopics } from './zones/rule-reference.ts';
+import type { RuleReference } from '../common/rule-reference';
+import { readReplicaRuleTopics } from './clients/read-replica-rule-reference';
+import { clientRuleTopics } from './clients/rule-reference';
+import { diskRuleTopics } from './disks/rule-reference';
+import { replicaRuleTopics } from './replica-rule-reference';
+import { throttleRuleTopics } from './throttle/rule-reference';
+import { clusterRuleTopics } from './topics/rule-reference';
+import { zoneRuleTopics } from './zones/rule-reference';
 
 /**
  * The name, statement and sources of every rule of the Apache Kafka model. Why, the rules page and docs/reference/rules.md are

@@ -1,4 +1,4 @@
-import type { RuleReference } from '../common/rule-reference.ts';
+import type { RuleReference } from '../common/rule-reference';
 
 /**
  * The name, statement and sources of every rule of the MiniKafka model. Why, the rules page and docs/reference/rules.md are

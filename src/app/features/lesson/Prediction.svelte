@@ -1,11 +1,11 @@
 <script lang="ts">
   import { tick, untrack, type Snippet } from 'svelte';
+  import { misconceptions } from '../../../content/misconceptions';
   import { foreign } from '../../../i18n/format';
   import type { Language } from '../../../i18n/messages';
   import type { QuestionInfo } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
   import { lesson as t } from './messages/lesson';
-  import { misconceptionsChunk } from './misconceptions-chunk';
 
   interface Props {
     readonly question: QuestionInfo;
@@ -22,9 +22,7 @@
   const isRight = $derived(chosen === question.right);
   const because = $derived(chosen === null ? null : (question.choices[chosen]?.ifOnly ?? null));
   const misconception = $derived(
-    question.corrects === null
-      ? null
-      : (misconceptionsChunk.load().module?.misconceptions[question.corrects] ?? null),
+    question.corrects === null ? null : misconceptions[question.corrects],
   );
   let card = $state<HTMLElement>();
 
