@@ -3,6 +3,7 @@
   import { MediaQuery } from 'svelte/reactivity';
   import { Caption, RunTimeline } from '../drawing';
   import { stageColumns, phoneStageHeight } from '../drawing/layout';
+  import DebriefPanel from '../features/debrief/DebriefPanel.svelte';
   import { editing } from '../features/editor/editing.svelte';
   import { editorMenu } from '../features/editor/messages/editor-menu';
   import ReproductionNotice from '../features/incident/reproduce/ReproductionNotice.svelte';
@@ -11,8 +12,10 @@
   import { LessonEnding } from '../features/lesson/lesson-ending.svelte';
   import LessonConclusion from '../features/lesson/LessonConclusion.svelte';
   import Prediction from '../features/lesson/Prediction.svelte';
+  import ActionMenu from '../features/sandbox/ActionMenu.svelte';
   import BranchNotice from '../features/sandbox/BranchNotice.svelte';
   import { isLiveSandbox } from '../features/sandbox/is-live-sandbox';
+  import Tour from '../features/tour/Tour.svelte';
   import type { TourState } from '../features/tour/tour-state.svelte';
   import UpcomingBar from '../features/upcoming/UpcomingBar.svelte';
   import { getRunContext } from '../run/context';
@@ -20,15 +23,7 @@
   import { keepFocus } from '../ui/keep-focus';
   import { observeSize } from '../ui/observe-size';
   import SegmentedSwitch from '../ui/SegmentedSwitch.svelte';
-  import {
-    actionMenu,
-    debriefPanel,
-    inspectorPanel,
-    lessonEditor,
-    prefetched,
-    tourDialog,
-    sandboxControls,
-  } from './chunks';
+  import { inspectorPanel, lessonEditor, prefetched, sandboxControls } from './chunks';
   import type { Inspector } from './inspector.svelte';
   import MainView from './MainView.svelte';
   import { shell as t } from './messages/shell';
@@ -200,11 +195,7 @@
     <div class="caption" tabindex="-1" {@attach keepFocus}>
       {#if debriefing.shown !== null}
         {@const { shown } = debriefing}
-        <ChunkOutlet chunk={debriefPanel}>
-          {#snippet children({ default: DebriefPanel })}
-            {#key shown}<DebriefPanel {shown} />{/key}
-          {/snippet}
-        </ChunkOutlet>
+        {#key shown}<DebriefPanel {shown} />{/key}
       {:else}
         <Caption
           hasSteps={!isLive}
@@ -262,18 +253,9 @@
     </section>
   {/if}
 </main>
-{#if hasFrame}
-  <ChunkOutlet chunk={actionMenu}>
-    {#snippet children({ default: ActionMenu })}<ActionMenu />{/snippet}
-  </ChunkOutlet>
-{/if}
+{#if hasFrame}<ActionMenu />{/if}
 {#if tour.step !== null && hasFrame}
-  <ChunkOutlet chunk={tourDialog}>
-    {#snippet children({ default: Tour })}<Tour
-        {tour}
-        showsCluster={session.moment?.frame.cluster !== undefined}
-      />{/snippet}
-  </ChunkOutlet>
+  <Tour {tour} showsCluster={session.moment?.frame.cluster !== undefined} />
 {/if}
 
 <style>

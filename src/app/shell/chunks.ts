@@ -46,14 +46,8 @@ export const sandboxControls = new Chunk(
   () => import('../features/sandbox/SandboxControls.svelte'),
 );
 
-export const debriefPanel = new Chunk(() => import('../features/debrief/DebriefPanel.svelte'));
-
-export const tourDialog = new Chunk(() => import('../features/tour/Tour.svelte'));
-
-export const actionMenu = new Chunk(() => import('../features/sandbox/ActionMenu.svelte'));
-
 /**
  * What one key or click opens beside a run. It is fetched as soon as the run is on screen, because the next key must
  * reach it: a letter that is typed after `/` would otherwise be a shortcut.
  */
-export const prefetched = [inspectorPanel, dialogHost, sandboxControls, actionMenu];
+export const prefetched = [inspectorPanel, dialogHost, sandboxControls];
