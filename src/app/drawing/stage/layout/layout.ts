@@ -9,6 +9,7 @@
  *
  * Lengths are in the stage's own units, in which the smallest type is 14. `scale` turns them into pixels.
  */
+import { scaleBand } from 'd3';
 import type { BrokerId } from '../../../../core/ids';
 import type { Internal } from '../../../../core/internals';
 import { clamp, type Box } from '../../../ui/layout/geometry';
@@ -253,8 +254,11 @@ export function stageLayout(size: StageSize): StageLayout {
     clamp(Math.min(logHeight * 0.47 + 12, logHeight - 6, log.width / 5 - 6), { min: 28, max: 56 }),
   );
   const linesHeight = Math.max(WIDE_ROW.lane, laneHeight - 6);
+  const rows = scaleBand(brokers, [cluster.y, cluster.y + cluster.height])
+    .paddingInner(gap / (laneHeight + gap))
+    .align(0);
   const lanes = brokers.map((brokerId, index): Lane => {
-    const y = cluster.y + index * (laneHeight + gap);
+    const y = rows(brokerId) ?? cluster.y;
     const box = { x: cluster.x, y, width: cluster.width, height: laneHeight };
     const spare = logHeight - cellSize;
     const details = stacked
