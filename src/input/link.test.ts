@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { RELEASE_0_2 } from '../../compatibility/release';
-import { readLink } from './link';
-import { readHash } from './link-hash';
+import { readLink, readHash } from './link';
 
 const BASE = 'https://tools.example/isrscope/?lang=en';
 const HASHES = [

@@ -1,15 +1,3 @@
-import {
-  decoded,
-  displayQuery,
-  ENCODINGS_MAX,
-  LAST_MARKS,
-  LINK_TEXT,
-  PARTITION,
-  plainQuery,
-  readHash,
-  VIEW,
-} from './link-hash';
-
 /**
  * The one reader of links, for the address bar, embeds, pasted or dropped text and the command line. It undoes what mail,
  * chat and the sentence around a link do to it:
@@ -20,6 +8,32 @@ import {
  *
  * It removes only what cannot be a part of a link. Anything else stays, so that whoever opens the link reports it.
  */
+
+/** A link can be encoded by a chat program, and again by each scanner that redirects it. */
+const ENCODINGS_MAX = 3;
+
+/** No id, code or setting ends in anything but a letter, a digit, `_`, `-` or `+`. */
+const PUNCTUATION = String.raw`[^\p{L}\p{N}_+-]`;
+const MARKS_MAX = 12;
+/** The last mark of a position, its last Chinese clause, or the Chinese words after a frame's number. */
+const LAST_PART = new RegExp(
+  String.raw`(${PUNCTUATION}|[，。；：！？、（）](?!\d+$)[\p{L}\d ]+|(?<=^\d+)\p{sc=Han}+)$`,
+  'u',
+);
+/** Chinese puts no space between a link and the rest of the sentence. A further setting or digit is not prose. */
+const CHINESE_TAIL = /(?<=[\w)>.,"”])[\u3000-\u9fff，；：！？（）](?!\d+$)[^=]{0,200}$/;
+const LAST_MARKS = new RegExp(`${PUNCTUATION}{1,${MARKS_MAX}}$`, 'u');
+/** What follows the URL in Slack's `<URL|text>` and in Markdown's `[URL](URL)`, unless it reads as a setting or a frame. */
+const LINK_TEXT = /(\||%7C|\]\()(?![\w.-]+=|\d+$).*/i;
+const TRACKING = /[?&](utm_\w+|fbclid|gclid|msclkid|mc_[ce]id)=[^&]*/g;
+const INVISIBLE = /[\u00ad\u200b-\u200f\u2060\ufeff]|%C2%AD|%E2%80%8[B-F]|%E2%81%A0/gi;
+const CODE = /^z\d*\./;
+/** A code has only ASCII, so even words can be told from it in languages that put no space before them. */
+const AFTER_CODE = /[^\w+-]{0,12}([?&].*)?$/;
+const VIEW = /(?:\?|%3F)view(?:=|%3D)(space-time.*)/i;
+/** The open partition comes last. Its name ends in its number, so whatever follows is not part of the link. */
+export const PARTITION =
+  /(?:\?|&(?:amp;)*|%3F|%26)partition(?:=|%3D)([\w.-]{1,249}-\d{1,3})(?![\w-]).*/is;
 
 /** Characters above which a text is not a link. The longest link, a playlist of 1 MiB, has about a third of them. */
 const LINK_MAX = 4 * 1024 * 1024;
@@ -84,4 +98,100 @@ function withEmbedPosition(hash: string, base: string): string {
   const place = at === null ? path : [...path.split('/', 3), encodeURIComponent(at)].join('/');
   const view = given.get('view') ?? (VIEW.test(hash) ? 'space-time' : 'stage');
   return place + displayQuery(view === 'space-time', PARTITION.exec(hash)?.[1] ?? null);
+}
+
+/** The end of a run's hash, which says how the run is shown. */
+export function displayQuery(isSpaceTime: boolean, partition: string | null): string {
+  const parts = [
+    ...(isSpaceTime ? ['view=space-time'] : []),
+    ...(partition === null ? [] : [`partition=${partition}`]),
+  ];
+  return parts.length === 0 ? '' : `?${parts.join('&')}`;
+}
+
+/**
+ * The hashes that a hash can stand for, to be tried in order. There are several only if the position ends in
+ * punctuation or a Chinese clause, as a step's label may. The unchanged position then comes first.
+ */
+export function readHash(hash: string): readonly [string, ...string[]] {
+  let route = hash.replace(/^#?\/?/, '');
+  for (let count = 0; count < ENCODINGS_MAX; count += 1) {
+    if (/^\w*%(25)*[23]F|^\w+\?\w+%(25)*3D/i.test(route)) route = decoded(route).replace(/^\//, '');
+  }
+  const [, page, query] = /^(check|library)\/?\?(.*)/s.exec(route) ?? [];
+  if (page !== undefined) return [`#/${page}?${queryOf(page, query ?? '')}`];
+
+  const partition = PARTITION.exec(route)?.[1] ?? null;
+  route = route.replace(PARTITION, '');
+  const view = VIEW.exec(route);
+  const hasView =
+    view !== null && withoutTail(decoded(view[1] ?? '')).toLowerCase() === 'space-time';
+  const path = hasView ? route.slice(0, view.index) : route;
+  const [head = '', position = ''] = /^([^/]*\/[^/]*)\/(.*)/s.exec(path)?.slice(1) ?? [path];
+  const name = head
+    .replace(LINK_TEXT, '')
+    .split('/')
+    .map(nameOf)
+    .join('/')
+    .replace(/\/$/, position === '' ? '' : '/');
+  const hashAt = (at: string): string =>
+    `#/${name}${at === '' ? '' : `/${at}`}${displayQuery(hasView, partition)}`;
+  const given = LINK_TEXT.test(head) ? '' : position;
+  return [hashAt(given), ...repairedPositions(given).map(hashAt)];
+}
+
+/** A query string without the escaping of HTML and the parameters that track a click. */
+export function plainQuery(query: string): string {
+  return query.replaceAll(/&(amp;)+/g, '&').replaceAll(TRACKING, '');
+}
+
+/** A search can be any text, so its punctuation stays. */
+function queryOf(page: string, query: string): string {
+  if (page === 'library') return plainQuery(query).replace(/\|.*(>|%3E)\W*$/i, '');
+  const text = decoded(plainQuery(query));
+  const bare = withoutTail(text).replaceAll(/\s>?/g, '');
+  return bare === text ? plainQuery(query) : encodeURI(bare);
+}
+
+/** A page's name, or an id. That of a comparison has several parts. */
+function nameOf(segment: string): string {
+  const text = decoded(segment.replaceAll(INVISIBLE, ''));
+  // The address bar turns the line breaks of a wrapped link into spaces, or drops them and keeps the `>`.
+  const parts = (/(^|~)z\d*\./.test(text) ? text.replaceAll(/[\s>]/g, '') : text).split('~');
+  const bare = withoutTail(
+    parts.map((part) => (CODE.test(part) ? part.replace(AFTER_CODE, '') : part)).join('~'),
+  );
+  return bare === decoded(segment) ? segment : encodeURI(bare).replaceAll('/', '%2F');
+}
+
+/** A position without its last mark, without its last two, and so on: the least changed comes first. */
+function repairedPositions(position: string): readonly string[] {
+  const given = decoded(position);
+  const bare = plainQuery(decoded(position.replace(LINK_TEXT, '').replaceAll(INVISIBLE, '')));
+  const found = new Set<string>();
+  for (let text of [given, bare, decoded(bare)]) {
+    found.add(text);
+    for (let count = 0; count < MARKS_MAX && LAST_PART.test(text); count += 1) {
+      text = text.replace(LAST_PART, '');
+      found.add(text);
+    }
+  }
+  found.delete(given);
+  // A slash that was not encoded separates parts, and is not in a label.
+  return [...found]
+    .filter((text) => !position.includes('/') || !text.includes('/'))
+    .map(encodeURIComponent);
+}
+
+function withoutTail(text: string): string {
+  return plainQuery(text.replace(LINK_TEXT, '')).replace(CHINESE_TAIL, '').replace(LAST_MARKS, '');
+}
+
+/** A text that is not valid percent-encoding stays as it is. */
+function decoded(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
 }

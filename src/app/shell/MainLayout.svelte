@@ -14,7 +14,7 @@
   import Prediction from '../features/lesson/Prediction.svelte';
   import ActionMenu from '../features/sandbox/ActionMenu.svelte';
   import BranchNotice from '../features/sandbox/BranchNotice.svelte';
-  import { isLiveSandbox } from '../features/sandbox/is-live-sandbox';
+  import { isLiveSandbox } from '../features/sandbox/new-sandbox';
   import Tour from '../features/tour/Tour.svelte';
   import type { TourState } from '../features/tour/tour-state.svelte';
   import UpcomingBar from '../features/upcoming/UpcomingBar.svelte';

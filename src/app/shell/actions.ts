@@ -1,5 +1,4 @@
-import { isLiveSandbox } from '../features/sandbox/is-live-sandbox';
-import { newClusterSandbox, newSandbox } from '../features/sandbox/new-sandbox';
+import { isLiveSandbox, newClusterSandbox, newSandbox } from '../features/sandbox/new-sandbox';
 import type { RunContext } from '../run/context';
 import type { UiContext } from '../ui/context';
 import { pageLanguage } from '../ui/language.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { RunInfo } from '../../../worker/protocol';
-  import { isLiveSandbox } from './is-live-sandbox';
+  import { isLiveSandbox } from './new-sandbox';
   import LiveBar from './live/LiveBar.svelte';
   import SandboxBar from './SandboxBar.svelte';
 

@@ -1,5 +1,6 @@
 import type { ClusterConfig } from '../../../core/model';
 import { modelOf } from '../../../models';
+import type { RunInfo } from '../../../worker/protocol';
 import { sandboxBar as t } from './messages/sandbox-bar';
 
 /** Slow enough for each record to be followed on the stage. */
@@ -46,4 +47,9 @@ export function withKeys(
     return keys.length === 0 ? producer : { ...producer, keys };
   });
   return { ...config, clients: { ...config.clients, producers } };
+}
+
+/** Whether a run writes and reads by itself in live play, and belongs to no scenario. */
+export function isLiveSandbox({ scenarioId, capabilities, config }: RunInfo): boolean {
+  return scenarioId === null && ('clients' in config || !capabilities.network);
 }

@@ -1,4 +1,4 @@
-import { displayQuery, PARTITION, readHash } from '../../../input/link-hash';
+import { displayQuery, PARTITION, readHash } from '../../../input/link';
 import { linkNameOf, scenarioIdOf } from '../../../input/scenario-aliases';
 import { isShareCode } from '../../../input/share-code';
 import type { OpeningRequest, RunInfo } from '../../../worker/protocol';
