@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { IS_FULL } from '../testing/sweep';
 import { main } from './walks';
 
 function walks(line: string) {
@@ -31,9 +32,13 @@ test('a find is printed shrunk, and a search without one fails and says so', () 
   });
 }, 60_000);
 
-test('with --partitions, the failure is found in a cluster with topics', () => {
-  expect(walks('strictMinIsr --seeds 1 --partitions')).toMatchObject({
-    code: 0,
-    lines: [{ config: { kafka: { topics: [{ name: 'a' }, { name: 'b' }] } } }],
-  });
-}, 60_000);
+test.runIf(IS_FULL)(
+  'with --partitions, the failure is found in a cluster with topics',
+  () => {
+    expect(walks('strictMinIsr --seeds 1 --partitions')).toMatchObject({
+      code: 0,
+      lines: [{ config: { kafka: { topics: [{ name: 'a' }, { name: 'b' }] } } }],
+    });
+  },
+  60_000,
+);

@@ -16,7 +16,7 @@ const kept = scenarios.filter(
 );
 
 describe('random walks with one older rule', () => {
-  it.each(sampled(VIOLATIONS, 6))(
+  it.each(sampled(VIOLATIONS, 12))(
     '$switched: walk $walks of seed $seed breaks $invariant, and shrinks to $scenario',
     (violation) => {
       const { seed, walks, invariant } = violation;

@@ -6,7 +6,7 @@ import { modelOf } from '../models';
 import { kafka } from '../models/kafka/model';
 import { busyKafka } from '../models/kafka/testing/busy';
 import { miniKafka } from '../models/minikafka/model';
-import { sampleSize } from '../testing/sweep';
+import { IS_FULL } from '../testing/sweep';
 import { forkAt } from './fork';
 import { endLiveAt, playLive, skipTarget } from './live';
 import { transitionTo } from './playback/transition-to';
@@ -61,7 +61,7 @@ describe.each(CASES)('live play in %s', (_, open, fault) => {
         expect(summaryOf(ticked)).toEqual(summaryOf(whole));
         expect(eventsOf(ticked).filter(({ type }) => type === 'ClockAdvanced')).toHaveLength(2);
       }),
-      { numRuns: sampleSize(15) },
+      { numRuns: IS_FULL ? 15 : 2 },
     );
   });
 

@@ -1,5 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
+import { IS_FULL, sampled } from '../testing/sweep';
 import { LIMITS } from './limits';
 import { readEvidence } from './read-evidence';
 import { readStreams } from './read-streams';
@@ -146,7 +147,7 @@ test('reads kcat’s JSON on a line of any length', async () => {
   expect(new Set(evidence.partitions.map(shortStates))).toEqual(new Set(['1/?/1,2,3']));
 });
 
-test.each([500, 25_000])(
+test.each(sampled([500, 25_000], 2))(
   'a long history omits its first %i states and says so',
   async (omitted) => {
     const count = LIMITS.statesPerPartition + omitted;
@@ -164,14 +165,17 @@ test.each([500, 25_000])(
   },
 );
 
-test('when the stored text is full, the first and the latest lines keep theirs', () => {
-  const padding = 'x'.repeat(LIMITS.quotedCharacters);
-  const lines = Array.from(
-    { length: 20_000 },
-    (_, index) => `${row(1 + Math.floor(index / 1000), '1')} ${padding}`,
-  );
-  const { partitions, limitsReached } = readEvidence(lines.join('\n'));
-  const lengths = partitions[0]?.states.map((state) => state.lines[0]?.text.length) ?? [];
-  expect([lengths[0], lengths[1], lengths.at(-1)]).toEqual([1000, 0, 1000]);
-  expect(limitsReached).toEqual(['quotedText']);
-});
+test.runIf(IS_FULL)(
+  'when the stored text is full, the first and the latest lines keep theirs',
+  () => {
+    const padding = 'x'.repeat(LIMITS.quotedCharacters);
+    const lines = Array.from(
+      { length: 20_000 },
+      (_, index) => `${row(1 + Math.floor(index / 1000), '1')} ${padding}`,
+    );
+    const { partitions, limitsReached } = readEvidence(lines.join('\n'));
+    const lengths = partitions[0]?.states.map((state) => state.lines[0]?.text.length) ?? [];
+    expect([lengths[0], lengths[1], lengths.at(-1)]).toEqual([1000, 0, 1000]);
+    expect(limitsReached).toEqual(['quotedText']);
+  },
+);

@@ -4,7 +4,7 @@
 export const IS_FULL = process.env['FULL'] !== undefined;
 
 /** Every `stride`-th case from `offset` on, or every case in a full run. */
-export function sampled<T>(cases: readonly T[], stride: number, offset = 0): readonly T[] {
+export function sampled<const T>(cases: readonly T[], stride: number, offset = 0): readonly T[] {
   if (IS_FULL) return cases;
   const first = offset % Math.min(stride, cases.length);
   return cases.filter((_, index) => index % stride === first);

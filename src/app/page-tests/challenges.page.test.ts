@@ -153,7 +153,7 @@ async function attempt(actions: readonly Action[]): Promise<void> {
   await press('End');
 }
 
-test.each(sampled(COURSE, 5, 1))(
+test.each(sampled(COURSE, 12, 2))(
   'the challenge of %s explains wrong attempts, and accepts its solution',
   async (id) => {
     const [solution, ...wrong] = ATTEMPTS[id];

@@ -1,5 +1,6 @@
 import { within } from '@testing-library/dom';
 import { beforeEach, expect, test } from 'vitest';
+import { IS_FULL } from '../../testing/sweep';
 import { expectNumbers } from '../testing/metrics';
 import {
   act,
@@ -110,30 +111,33 @@ test('a leader dies with a record that it alone had', async () => {
   await expectText('events', '“a”, “b”, “d”');
 });
 
-test('a reload keeps in-flight messages and timers, and the run continues as before', async () => {
-  await newSandbox();
-  await command('produce', { Records: 'a', acks: 'all' });
-  await command('advance clock', { Milliseconds: '3' });
-  const seen = async () => ({
-    messages: await offered('drop message', 'Message'),
-    timers: await offered('set a timer', 'Timer'),
-    frame: frame(),
-    sentence: sentence(),
-  });
-  const before = await seen();
-  expect(before.messages).toContain('FetchReply 1 → 3: 1 record, HW 0');
-  expect(before.timers.length).toBeGreaterThan(5);
-  await reload();
-  expect(await seen()).toEqual(before);
-  await press('e');
-  await expectText('title', SANDBOX);
-  await press('r');
-  await press('End');
-  await tab('Metrics');
-  await expectNumbers({ 'high watermark': 1, 'waiting requests': 0 });
-});
+test.runIf(IS_FULL)(
+  'a reload keeps in-flight messages and timers, and the run continues as before',
+  async () => {
+    await newSandbox();
+    await command('produce', { Records: 'a', acks: 'all' });
+    await command('advance clock', { Milliseconds: '3' });
+    const seen = async () => ({
+      messages: await offered('drop message', 'Message'),
+      timers: await offered('set a timer', 'Timer'),
+      frame: frame(),
+      sentence: sentence(),
+    });
+    const before = await seen();
+    expect(before.messages).toContain('FetchReply 1 → 3: 1 record, HW 0');
+    expect(before.timers.length).toBeGreaterThan(5);
+    await reload();
+    expect(await seen()).toEqual(before);
+    await press('e');
+    await expectText('title', SANDBOX);
+    await press('r');
+    await press('End');
+    await tab('Metrics');
+    await expectNumbers({ 'high watermark': 1, 'waiting requests': 0 });
+  },
+);
 
-test('dropping a message changes the outcome of the run', async () => {
+test.runIf(IS_FULL)('dropping a message changes the outcome of the run', async () => {
   await newSandbox();
   await command('produce', { Records: 'a', acks: 'all' });
   await command('advance clock', { Milliseconds: '3' });
@@ -168,7 +172,7 @@ test('changed settings start a new run, and an invalid one is reported at its fi
   await expectText('title', 'Kafka version 3.6');
 });
 
-test('an incident is played by hand from an empty cluster', async () => {
+test.runIf(IS_FULL)('an incident is played by hand from an empty cluster', async () => {
   await newSandbox();
   await command('produce', { Records: 'a', acks: 'all' });
   await runUntil('The cluster settles');

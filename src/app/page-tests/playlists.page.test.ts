@@ -1,5 +1,6 @@
 import { screen } from '@testing-library/dom';
 import { expect, test } from 'vitest';
+import { sampled } from '../../testing/sweep';
 import {
   all,
   button,
@@ -160,10 +161,15 @@ test('slides are added and edited, travel in a link, and stay plain text', async
   await expectText('slide', /^<i>Sum<\/i>\s*\*\*One\*\*\s*<img src=x>$/);
 });
 
-test.each([
-  ['on a first visit', '#/', 0],
-  ['in a lesson of the talk', '#/kafka/how-a-record-is-committed/3', 1],
-])('a talk’s handout keeps the place to continue from, %s', async (_, before, offers) => {
+test.each(
+  sampled(
+    [
+      ['on a first visit', '#/', 0],
+      ['in a lesson of the talk', '#/kafka/how-a-record-is-committed/3', 1],
+    ],
+    2,
+  ),
+)('a talk’s handout keeps the place to continue from, %s', async (_, before, offers) => {
   async function offered() {
     await load('#/');
     return all('resume').map(textOf);

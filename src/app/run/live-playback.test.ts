@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { ClusterConfig } from '../../core/model';
 import { modelOf } from '../../models';
 import { busyKafka } from '../../models/kafka/testing/busy';
+import { IS_FULL, sampled } from '../../testing/sweep';
 import { createAppState } from '../shell/app-state';
 import { motionOf } from './motion';
 import { realSimulator } from './testing/real-simulator';
@@ -66,7 +67,7 @@ test.each([
   30_000,
 );
 
-test.each([false, true])(
+test.each(sampled([false, true], 2))(
   'an action applies at the moment shown, and play goes on (reduced motion: %s)',
   async (reducedMotion) => {
     const { session, player, commands, selector, shownMs } = await playing(busyKafka(1_000), {
@@ -137,13 +138,17 @@ test('a hidden tab sends no requests, and does not make up for the time', async 
   expect(shownMs() - hiddenAtMs).toBeLessThan(400);
 });
 
-test('an experiment reaches its debrief even if playback has to skip frames', async () => {
-  const { session, player, commands } = await playing(busyKafka(20));
-  player.setSpeed(5);
-  await pass(1_000);
-  commands.runExperiment('isolatedLeader');
-  await pass(1_000);
-  expect(player.playing).toBe(true);
-  await pass(30_000);
-  expect([player.playing, session.failure]).toEqual([false, null]);
-}, 60_000);
+test.runIf(IS_FULL)(
+  'an experiment reaches its debrief even if playback has to skip frames',
+  async () => {
+    const { session, player, commands } = await playing(busyKafka(20));
+    player.setSpeed(5);
+    await pass(1_000);
+    commands.runExperiment('isolatedLeader');
+    await pass(1_000);
+    expect(player.playing).toBe(true);
+    await pass(30_000);
+    expect([player.playing, session.failure]).toEqual([false, null]);
+  },
+  60_000,
+);

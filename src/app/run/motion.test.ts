@@ -223,7 +223,7 @@ let runs: Promise<readonly { id: string; frames: readonly FrameData[] }[]> | und
 
 function everyScenario() {
   runs ??= Promise.all(
-    sampled(scenarios, 8, 7).map(async ({ id }) => ({ id, frames: await framesOfScenario(id) })),
+    sampled(scenarios, 12, 7).map(async ({ id }) => ({ id, frames: await framesOfScenario(id) })),
   );
   return runs;
 }

@@ -168,7 +168,7 @@ async function findingsAtSteps({ id, steps, internals }: (typeof course)[number]
 }
 
 describe('in a still, nothing covers or crosses text', () => {
-  test.each(sampled(scenarios, 8))(
+  test.each(sampled(scenarios, 12))(
     'at any step of $id, and no step of the course is crowded',
     async (scenario) => {
       const judge: Judge = (picture, name) => [
@@ -195,7 +195,7 @@ describe('in a still, nothing covers or crosses text', () => {
         'MaxLag',
       ],
     });
-    expect(findings(frames, frames, [])).toEqual([]);
+    expect(findings(frames, sampled(frames, 8), [])).toEqual([]);
   });
 
   test.each(sampled(['slow-follower', 'leader-crash', 'cut-off-leader'], 3))(

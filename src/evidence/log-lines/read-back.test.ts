@@ -7,6 +7,7 @@ import { settingsOf } from '../../models/kafka/defaults';
 import { anyWalk, walk } from '../../models/kafka/testing/walk';
 import { wholeOption } from '../../models/kafka/testing/whole-option';
 import { GENERATION_NAMES, GENERATIONS } from '../../models/kafka/versions';
+import { sampled } from '../../testing/sweep';
 import type { PartitionState } from '../evidence';
 import { readEvidence } from '../read-evidence';
 import { runLog, type RunLog } from './testing/run-log';
@@ -52,7 +53,7 @@ function scenarioLog(id: string): RunLog {
 }
 
 describe('reading the lines back gives states of the run, in order', () => {
-  it.each(KAFKA_SCENARIOS.map(({ id }) => id))('%s', (id) => {
+  it.each(sampled(KAFKA_SCENARIOS, 8, 2).map(({ id }) => id))('%s', (id) => {
     const log = scenarioLog(id);
     expect(disagreement(log)).toBeNull();
     // Agreeing is not enough: what the last leader applied must be found.
@@ -63,7 +64,7 @@ describe('reading the lines back gives states of the run, in order', () => {
     expect(found.some((state) => agrees(state, last ?? defined(log.registrations[0])))).toBe(true);
   });
 
-  it.each(GENERATION_NAMES)('random walks through Kafka %s', (version) => {
+  it.each(sampled(GENERATION_NAMES, 3))('random walks through Kafka %s', (version) => {
     fc.assert(
       fc.property(anyWalk(30), ({ config: plain, wishes }) => {
         const config = {

@@ -5,6 +5,7 @@ import { openTrackOf } from '../../engine/track-handle';
 import { readAs } from '../../files/read-file';
 import { kafka } from '../../models/kafka/model';
 import { wholeOption } from '../../models/kafka/testing/whole-option';
+import { sampleSize } from '../../testing/sweep';
 import type { Goal, Target } from './goal';
 import { reproduce } from './reproduce';
 import { anyGoal } from './testing/any-goal';
@@ -13,7 +14,7 @@ import { verify } from './verify';
 
 vi.setConfig({ testTimeout: 3_600_000 });
 
-const RUNS = wholeOption('REPRODUCE_RUNS', process.env.REPRODUCE_RUNS ?? '12', 1);
+const RUNS = wholeOption('REPRODUCE_RUNS', process.env.REPRODUCE_RUNS ?? String(sampleSize(12)), 1);
 const SEED = wholeOption('REPRODUCE_SEED', process.env.REPRODUCE_SEED ?? '1');
 
 function goal(text: string, more: Partial<Goal> = {}): Goal {

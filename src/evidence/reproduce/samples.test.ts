@@ -2,6 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { defined } from '../../core/testing/defined';
 import { openTrackOf } from '../../engine/track-handle';
 import { kafka } from '../../models/kafka/model';
+import { sampled } from '../../testing/sweep';
 import { readEvidence } from '../read-evidence';
 import { filesOfSample, SAMPLE_NAMES } from '../testing/sample-files';
 import { updated } from '../testing/short-states';
@@ -14,11 +15,19 @@ describe.each([
   ['the whole folder', ''],
   ['the logs alone', '.log'],
 ])('a recorded cluster, from %s', (_, ending) => {
-  it.each([
-    ['lag-shrink', 'alterPartition alterPartition'],
-    ['leader-crash', 'fenced:isr alterPartition preferredElection:preferred'],
-    ['elr-election', 'shutdown shutdown fenced:nobody unfenced:elr alterPartition alterPartition'],
-  ])('%s has its states, its causes and nothing else', (name, causes) => {
+  it.each(
+    sampled(
+      [
+        ['lag-shrink', 'alterPartition alterPartition'],
+        ['leader-crash', 'fenced:isr alterPartition preferredElection:preferred'],
+        [
+          'elr-election',
+          'shutdown shutdown fenced:nobody unfenced:elr alterPartition alterPartition',
+        ],
+      ],
+      3,
+    ),
+  )('%s has its states, its causes and nothing else', (name, causes) => {
     const files = filesOfSample(`clusters/${name}`).filter((file) => file.name.endsWith(ending));
     const evidence = readEvidence(files);
     const partition = defined(evidence.partitions.find(({ topic }) => topic === 't'));
@@ -51,15 +60,17 @@ it('minutes below the minimum ISR make writes fail, which a lower minimum lets t
   expect(failed(1)).toBe(0);
 });
 
-it.each(SAMPLE_NAMES.filter((name) => name.startsWith('pasted')))(
-  '%s reproduces, without its names',
-  (name) => {
-    const evidence = readEvidence(filesOfSample(name));
-    for (const partition of evidence.partitions) {
-      const goal = goalOf(partition, evidence);
-      const run = reproduced(goal);
-      expectToPassThrough(run, partition.states);
-      expect(JSON.stringify([goal, run])).not.toContain(`"${partition.topic}`);
-    }
-  },
-);
+it.each(
+  sampled(
+    SAMPLE_NAMES.filter((name) => name.startsWith('pasted')),
+    5,
+  ),
+)('%s reproduces, without its names', (name) => {
+  const evidence = readEvidence(filesOfSample(name));
+  for (const partition of evidence.partitions) {
+    const goal = goalOf(partition, evidence);
+    const run = reproduced(goal);
+    expectToPassThrough(run, partition.states);
+    expect(JSON.stringify([goal, run])).not.toContain(`"${partition.topic}`);
+  }
+});

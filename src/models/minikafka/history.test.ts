@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
+import { sampleSize } from '../../testing/sweep';
 import { miniKafka } from './model';
 import { anyRun } from './testing/arbitrary';
 import { appendStep, createTrack, frameCount, framesBetween } from '../../engine/track';
@@ -76,7 +77,7 @@ describe('the history of any run', () => {
           }
         }
       }),
-      { numRuns: 80 },
+      { numRuns: sampleSize(80) },
     );
   });
 
@@ -92,7 +93,7 @@ describe('the history of any run', () => {
           expect(counts.lost).toBe(lost.length);
         });
       }),
-      { numRuns: 80 },
+      { numRuns: sampleSize(80) },
     );
   });
 
@@ -117,7 +118,7 @@ describe('the history of any run', () => {
           frames.at(-1)?.after.view.waiters.map(({ request }) => request),
         );
       }),
-      { numRuns: 60 },
+      { numRuns: sampleSize(60) },
     );
   });
 
@@ -128,7 +129,7 @@ describe('the history of any run', () => {
         const found = track.breaks.find(({ invariant }) => invariant === 'consistentReads');
         expect(found?.frame ?? null).toBe(inconsistentByHand(frames));
       }),
-      { numRuns: 80 },
+      { numRuns: sampleSize(80) },
     );
   });
 
@@ -145,7 +146,7 @@ describe('the history of any run', () => {
           }
         }
       }),
-      { numRuns: 40 },
+      { numRuns: sampleSize(40) },
     );
   });
 });

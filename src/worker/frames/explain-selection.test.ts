@@ -64,7 +64,7 @@ test('the controller says why it elects nobody', async () => {
 
 const KAFKA_IDS = scenarios.filter(({ modelId }) => modelId === 'kafka').map(({ id }) => id);
 
-test.each(sampled(KAFKA_IDS, 12, 3))(
+test.each(sampled(KAFKA_IDS, 24, 3))(
   '%s: lost is what the newest leader lacks, and no negative number stands for unknown',
   async (id) => {
     const { track, explainer, frames } = await played(id);

@@ -5,6 +5,7 @@ import type { Selection } from '../../core/model';
 import type { ClusterView } from '../../core/view';
 import { kafkaCluster } from '../../models/kafka/scenario-config';
 import { openTrack } from '../../models/load';
+import { sampled } from '../../testing/sweep';
 import { explainSelection } from './explain-selection';
 
 const wait = (ms: number): Command => ({ type: 'advanceClock', ms });
@@ -94,7 +95,7 @@ function waitingIn(view: ClusterView): readonly Selection[] {
 }
 
 test('at the end of every step of every scenario, whatever waits has one sentence on why', async () => {
-  for (const { id, modelId, config, steps } of scenarios) {
+  for (const { id, modelId, config, steps } of sampled(scenarios, 8, 3)) {
     const track = await openTrack(modelId, config);
     const explainer = track.explainer();
     for (const { command, beat } of steps) {

@@ -63,7 +63,9 @@ test('the stored form does not depend on ticks or on what was trimmed, and reope
     [333, 9_000],
     [4_100, 1],
   ] as const) {
-    const { tab, store, newTab, run, startMs } = await sandbox({ config: busyKafka(100) });
+    const { tab, store, newTab, run, startMs } = await sandbox({
+      config: busyKafka(IS_FULL ? 100 : 1_000),
+    });
     const pauseAt = async (ms: number) => {
       await playTo(tab, startMs + ms + aheadMs, tickMs);
       return (await tab.ask({ type: 'trimLive', at: { nowMs: startMs + ms } })).run;

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Command } from '../../core/command';
 import type { ClusterConfig } from '../../core/model';
+import { sampleSize } from '../../testing/sweep';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { allFrames, openTab } from '../testing/worlds';
 
@@ -80,6 +81,6 @@ test('a stored run is replayed to the same frames, whatever was done in it and i
         expect(tab.notices).toEqual([]);
       },
     ),
-    { numRuns: 60 },
+    { numRuns: sampleSize(60) },
   );
 }, 60_000);

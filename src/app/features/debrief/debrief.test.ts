@@ -8,7 +8,7 @@ import { CAUSES_MAX, type Debrief } from '../../../engine/debrief/types';
 import { experimentCommands } from '../../../engine/experiments';
 import type { TrackHandle } from '../../../engine/track-handle';
 import { openTrack } from '../../../models/load';
-import { sampled } from '../../../testing/sweep';
+import { IS_FULL, sampled } from '../../../testing/sweep';
 import { remedyOf } from '../../../worker/compare/remedy';
 import type { Run } from '../../../worker/storage/run';
 import { newSandbox } from '../sandbox/new-sandbox';
@@ -123,7 +123,7 @@ describe('an experiment', () => {
   });
 
   test.each(
-    EXPERIMENTS.flatMap((name, index) =>
+    sampled(EXPERIMENTS, 2).flatMap((name, index) =>
       sampled(['all', '1', '0'], 3, index).map((acks) => [name, acks] as const),
     ),
   )('%s with acks=%s has a chain of two to four different causes', async (experiment, acks) => {
@@ -133,13 +133,16 @@ describe('an experiment', () => {
     expect(causes.length).toBeLessThanOrEqual(CAUSES_MAX);
   });
 
-  test('offers no setting against a failover’s pause, even if earlier faults made the runs part', async () => {
-    const track = await sandbox('kafka', wait(3_000), crash(1), wait(9_700));
-    for (const experiment of ['isolatedLeader', 'slowFollower', 'lostDisk'] as const) {
-      const { remedy } = await afterExperiment(track, experiment);
-      expect(remedy).toBe(experiment === 'slowFollower' ? 'acks=1' : null);
-    }
-  });
+  test.runIf(IS_FULL)(
+    'offers no setting against a failover’s pause, even if earlier faults made the runs part',
+    async () => {
+      const track = await sandbox('kafka', wait(3_000), crash(1), wait(9_700));
+      for (const experiment of ['isolatedLeader', 'slowFollower', 'lostDisk'] as const) {
+        const { remedy } = await afterExperiment(track, experiment);
+        expect(remedy).toBe(experiment === 'slowFollower' ? 'acks=1' : null);
+      }
+    },
+  );
 
   test('below min.insync.replicas names the rejoin that ends the pause', async () => {
     const strict: Command = { type: 'alterConfig', name: 'min.insync.replicas', value: 3 };
@@ -250,7 +253,7 @@ describe('after faults made by hand', () => {
     expect((await byHand('outages', crash(node), other, wait(15_000))).causes[0]).toBe(cause);
   });
 
-  test('a pause names every fault that it needs', async () => {
+  test.runIf(IS_FULL)('a pause names every fault that it needs', async () => {
     const causesOf = async (...faults: Command[]) =>
       (await byHand('outages', ...faults, wait(40_000))).causes;
     expect(await causesOf({ type: 'crash', node: 'controller' }, crash(1))).toEqual([
@@ -263,7 +266,7 @@ describe('after faults made by hand', () => {
     ).toContain('The producer went on waiting for broker 1, until its request timed out.');
   });
 
-  test.each([5_000, 15_000])(
+  test.each(sampled([5_000, 15_000], 2))(
     'a pause with acks=1 is not blamed on the ISR, %i ms on',
     async (ms) => {
       const faults = [producer({ acks: '1' }), crash(3), wait(15_000), crash(1), wait(ms)];

@@ -6,6 +6,7 @@ import { debriefOfRun } from '../../../engine/debrief';
 import { experimentCommands } from '../../../engine/experiments';
 import { partitionNameOf } from '../../../engine/partitions/each-partition';
 import type { TrackHandle } from '../../../engine/track-handle';
+import { IS_FULL, sampled } from '../../../testing/sweep';
 import { remedyOf } from '../../../worker/compare/remedy';
 import type { Run } from '../../../worker/storage/run';
 import { newClusterSandbox } from '../sandbox/new-sandbox';
@@ -126,14 +127,17 @@ test('failed writes are put down to both disks, and not to the shutdown that fol
   expect(causes).not.toContain('began a controlled shutdown');
 });
 
-test('a lower lag limit is not offered if another partition pauses as long under it', async () => {
-  const failure: Command = { type: 'failLogDir', broker: 2, dir: 1 };
-  const stalled = await sandboxWith(TWO_DIRS, [failure, wait(50_000)], newClusterSandbox());
-  expect(debriefOf(stalled).outcome.count).toBe('outages');
-  expect(await remedyFor(stalled)).not.toBe('replica.lag.time.max.ms=10000');
-  const slowed = tried(await sandboxWith({}, [], newClusterSandbox()), 'slowDisk');
-  expect(await remedyFor(slowed)).not.toBe('replica.lag.time.max.ms=10000');
-});
+test.runIf(IS_FULL)(
+  'a lower lag limit is not offered if another partition pauses as long under it',
+  async () => {
+    const failure: Command = { type: 'failLogDir', broker: 2, dir: 1 };
+    const stalled = await sandboxWith(TWO_DIRS, [failure, wait(50_000)], newClusterSandbox());
+    expect(debriefOf(stalled).outcome.count).toBe('outages');
+    expect(await remedyFor(stalled)).not.toBe('replica.lag.time.max.ms=10000');
+    const slowed = tried(await sandboxWith({}, [], newClusterSandbox()), 'slowDisk');
+    expect(await remedyFor(slowed)).not.toBe('replica.lag.time.max.ms=10000');
+  },
+);
 
 test('a remedy for one partition names the pause that is left in another', () => {
   const remedy = {
@@ -166,14 +170,17 @@ test('the wait for a follower’s offline replica leads to its start', async () 
   expect(awaitedMs - offlineMs).toBeLessThan(2_000);
 });
 
-test.each([
-  ['fullDisk', 'found its disk full, and halted'],
-  ['slowDisk', 'disk began to delay'],
-] as const)(
-  '%s in a cluster names the disk, and leaves no partition behind',
-  async (experiment, cause) => {
-    const track = tried(await sandboxWith({}, [], newClusterSandbox()), experiment);
-    expect(causesOf(track)[0]).toContain(cause);
-    expect(track.rows.underReplicated.at(-1)).toBe(0);
-  },
-);
+test.each(
+  sampled(
+    [
+      ['fullDisk', 'found its disk full, and halted'],
+      ['slowDisk', 'disk began to delay'],
+    ] as const,
+    2,
+    1,
+  ),
+)('%s in a cluster names the disk, and leaves no partition behind', async (experiment, cause) => {
+  const track = tried(await sandboxWith({}, [], newClusterSandbox()), experiment);
+  expect(causesOf(track)[0]).toContain(cause);
+  expect(track.rows.underReplicated.at(-1)).toBe(0);
+});

@@ -5,6 +5,7 @@ import { defined } from '../../../core/testing/defined';
 import { debriefOfCount, debriefOfExperiment, debriefOfRun } from '../../../engine/debrief';
 import type { TrackHandle } from '../../../engine/track-handle';
 import { openTrack } from '../../../models/load';
+import { IS_FULL } from '../../../testing/sweep';
 import { remedyOf } from '../../../worker/compare/remedy';
 import type { Run } from '../../../worker/storage/run';
 import { explainInCluster } from '../../../worker/frames/explain-in-cluster';
@@ -30,20 +31,23 @@ function outageCauses(track: TrackHandle, partition: number): readonly string[] 
 const behind = (partition: string, broker: number): string =>
   `The writes waited behind a request for ${partition}, because broker ${broker} handles a connection’s requests one at a time.`;
 
-test('a healthy partition’s outage is traced to the request that blocks its connection', async () => {
-  const track = await after(DISCONNECT, wait(25_000));
-  expect(outageCauses(track, 4)).toEqual([
-    'Broker 1 was disconnected from broker 3.',
-    behind('orders-3', 1),
-  ]);
-  expect(outageCauses(track, 3).join()).not.toContain('behind');
-  const producer = { kind: 'client', role: 'producer' } as const;
-  const answer = explainInCluster(track.inPartition(4), track.frameCount - 1, producer);
-  expect(answer?.whyNot).toContain('still handling the producer’s earlier request for orders-3');
-  // The same holds once the writes have resumed.
-  track.perform(wait(30_000));
-  expect(outageCauses(track, 4)).toContain(behind('orders-3', 1));
-});
+test.runIf(IS_FULL)(
+  'a healthy partition’s outage is traced to the request that blocks its connection',
+  async () => {
+    const track = await after(DISCONNECT, wait(25_000));
+    expect(outageCauses(track, 4)).toEqual([
+      'Broker 1 was disconnected from broker 3.',
+      behind('orders-3', 1),
+    ]);
+    expect(outageCauses(track, 3).join()).not.toContain('behind');
+    const producer = { kind: 'client', role: 'producer' } as const;
+    const answer = explainInCluster(track.inPartition(4), track.frameCount - 1, producer);
+    expect(answer?.whyNot).toContain('still handling the producer’s earlier request for orders-3');
+    // The same holds once the writes have resumed.
+    track.perform(wait(30_000));
+    expect(outageCauses(track, 4)).toContain(behind('orders-3', 1));
+  },
+);
 
 test('so is one that two crashes cause', async () => {
   const crash = (node: number): Command => ({ type: 'crash', node });
@@ -121,7 +125,7 @@ test('the cluster’s time without writes is explained by its worst partition, n
     expect(debriefOfRun(track, of, track.frameCount - 1).track.partition).toBe(2);
 });
 
-test('a remedy says whether it leaves an earlier pause', async () => {
+test.runIf(IS_FULL)('a remedy says whether it leaves an earlier pause', async () => {
   const remedyAfter = async (...earlier: Command[]) => {
     const track = await after(...earlier, { type: 'disconnect', node: 4, peer: 2 }, wait(25_000));
     const run = { modelId: track.modelId, config: track.config, title: '' } as Run;
@@ -155,18 +159,24 @@ test('a pause names a disconnection that prolongs it', async () => {
   expect(causes.at(-1)).toContain('below min.insync.replicas');
 });
 
-test('a setting that cannot avoid a failover’s pause is offered if it shortens what follows', async () => {
-  const faults = [
-    { type: 'crash', node: 1 },
-    wait(6_600),
-    { type: 'disconnect', node: 2, peer: 4 },
-  ] as const;
-  const track = await after(wait(5_900), ...faults, wait(78_000));
-  const run = { modelId: track.modelId, config: track.config, title: '' } as Run;
-  const from = defined(track.stepStarts[2]);
-  const remedy = await remedyOf({ run, track }, { count: 'outages', from, partition: 'orders-4' });
-  expect(remedy).toMatchObject({ label: 'acks=1', isLessSafe: true });
-  const effect = remedy?.effect.kind === 'shortens' ? remedy.effect : undefined;
-  expect(effect?.originalMs).toBeGreaterThan(80_000);
-  expect(effect?.shortenedMs).toBeLessThan(10_000);
-});
+test.runIf(IS_FULL)(
+  'a setting that cannot avoid a failover’s pause is offered if it shortens what follows',
+  async () => {
+    const faults = [
+      { type: 'crash', node: 1 },
+      wait(6_600),
+      { type: 'disconnect', node: 2, peer: 4 },
+    ] as const;
+    const track = await after(wait(5_900), ...faults, wait(78_000));
+    const run = { modelId: track.modelId, config: track.config, title: '' } as Run;
+    const from = defined(track.stepStarts[2]);
+    const remedy = await remedyOf(
+      { run, track },
+      { count: 'outages', from, partition: 'orders-4' },
+    );
+    expect(remedy).toMatchObject({ label: 'acks=1', isLessSafe: true });
+    const effect = remedy?.effect.kind === 'shortens' ? remedy.effect : undefined;
+    expect(effect?.originalMs).toBeGreaterThan(80_000);
+    expect(effect?.shortenedMs).toBeLessThan(10_000);
+  },
+);

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { scenarios } from '../../../content/catalogue';
 import { COURSE } from '../../../content/course/order';
+import { sampled } from '../../../testing/sweep';
 import { Session } from '../../run/session.svelte';
 import { realSimulator } from '../../run/testing/real-simulator';
 import { videoMs } from './layout/frames';
@@ -24,22 +25,25 @@ function isMoving(script: VideoScript, { frame, moves, progress: [from, to] = [0
   return moves && ['flight', 'slide', 'countdown'].includes(span?.kind ?? '');
 }
 
-test.each(COURSE)('the stage moves for half of the video of %s, outside questions', async (id) => {
-  const script = await scriptOf(id);
-  const shots = shotsOf(script, 1).filter(({ words }) => words.kind !== 'question');
-  const share = videoMs(shots.filter((shot) => isMoving(script, shot))) / videoMs(shots);
-  expect(share).toBeGreaterThanOrEqual(0.5);
+test.each(sampled(COURSE, 6, 2))(
+  'the stage moves for half of the video of %s, outside questions',
+  async (id) => {
+    const script = await scriptOf(id);
+    const shots = shotsOf(script, 1).filter(({ words }) => words.kind !== 'question');
+    const share = videoMs(shots.filter((shot) => isMoving(script, shot))) / videoMs(shots);
+    expect(share).toBeGreaterThanOrEqual(0.5);
 
-  for (const [frame, ms] of script.durations.entries()) {
-    expect(totalMs(script.spans?.[frame] ?? [])).toBeCloseTo(ms);
-  }
-  for (const { frame, text } of script.beats) {
-    const step = shots.filter(({ words }) => words.kind === 'text' && words.text === text);
-    expect(Math.ceil(videoMs(step))).toBeGreaterThanOrEqual(readingMs(text ?? ''));
-    const still = step.find((shot) => shot.frame === frame && !shot.moves);
-    expect(still?.ms).toBeGreaterThanOrEqual(2_000);
-  }
-});
+    for (const [frame, ms] of script.durations.entries()) {
+      expect(totalMs(script.spans?.[frame] ?? [])).toBeCloseTo(ms);
+    }
+    for (const { frame, text } of script.beats) {
+      const step = shots.filter(({ words }) => words.kind === 'text' && words.text === text);
+      expect(Math.ceil(videoMs(step))).toBeGreaterThanOrEqual(readingMs(text ?? ''));
+      const still = step.find((shot) => shot.frame === frame && !shot.moves);
+      expect(still?.ms).toBeGreaterThanOrEqual(2_000);
+    }
+  },
+);
 
 test('a wait counts as motion only while its countdown is on the stage', async () => {
   const { beats, spans = [] } = await scriptOf('leader-failover');

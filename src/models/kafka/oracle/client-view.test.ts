@@ -5,6 +5,7 @@ import {
   type ConsumerResponse,
 } from '../../../app/features/client-view/layout/consumer';
 import { describeLines, describeTopic } from '../../../app/features/client-view/layout/describe';
+import { sampleSize } from '../../../testing/sweep';
 import type { ClientAnswered } from '../events';
 import { brokerOf, type ClusterView } from '../../../core/view';
 import { serveClient } from '../rules/consumer';
@@ -179,7 +180,7 @@ describe('what a consumer would be answered', () => {
           }
         },
       ),
-      { numRuns: 60 },
+      { numRuns: sampleSize(60) },
     );
   });
 });

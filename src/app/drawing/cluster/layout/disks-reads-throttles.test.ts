@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Command } from '../../../../core/command';
 import { defined } from '../../../../core/testing/defined';
 import type { Topic } from '../../../../core/subject';
+import { IS_FULL, sampled } from '../../../../testing/sweep';
 import type { FrameData } from '../../../../worker/protocol';
 import { describeFrame } from '../../stage/layout/describe';
 import { DESKTOP, pictureOf } from '../../stage/layout/testing/pictures';
@@ -146,12 +147,17 @@ describe('the stage', () => {
     expect((await stageOf(run, 'read')).note(3)).toBe('');
   });
 
-  test('shows the progress of a throttled copy, and says when the producers outpace it', async () => {
-    const { note, frame } = await stageOf(RUNS.copying, 'throttle');
-    const copied = frame.view.brokers[3]?.log.endOffset;
-    expect(note(4)).toBe(`Copied ${copied} of 20 records throttled to 1 MB/s`);
-    expect((await stageOf(RUNS.outpaced, 'throttle')).note(4)).toMatch(/^Writes outpace the copy/);
-  });
+  test.runIf(IS_FULL)(
+    'shows the progress of a throttled copy, and says when the producers outpace it',
+    async () => {
+      const { note, frame } = await stageOf(RUNS.copying, 'throttle');
+      const copied = frame.view.brokers[3]?.log.endOffset;
+      expect(note(4)).toBe(`Copied ${copied} of 20 records throttled to 1 MB/s`);
+      expect((await stageOf(RUNS.outpaced, 'throttle')).note(4)).toMatch(
+        /^Writes outpace the copy/,
+      );
+    },
+  );
 });
 
 describe('the cluster view', () => {
@@ -175,7 +181,7 @@ describe('the cluster view', () => {
     expect(textOf((await clusterOf(RUNS.slow)).replica(0, 2).texts)).toBe('Writing slowly');
   });
 
-  test('marks the read replica and the new replica', async () => {
+  test.runIf(IS_FULL)('marks the read replica and the new replica', async () => {
     const stale = await clusterOf(RUNS.stale);
     expect(textOf(stale.replica(0, 3).texts)).toBe('Consumer reads here');
     expect(textOf(stale.replica(1, 3).texts)).not.toContain('reads');
@@ -184,12 +190,15 @@ describe('the cluster view', () => {
   });
 });
 
-test.each(Object.entries(RUNS))('nothing covers text in the last stills of %s', async (_, run) => {
-  const [whole, open] = await Promise.all([clusterFrames(run), clusterFrames(run, 0)]);
-  for (const size of [DESKTOP, { width: 390, height: 480, phone: true }]) {
-    for (const frame of whole.slice(-8))
-      expect(clusterProblemsOf(clusterPictureOf(stillOf(frame), size))).toEqual([]);
-    for (const frame of open.slice(-8))
-      expect(problemsOf(pictureOf(stillOf(frame), size))).toEqual([]);
-  }
-});
+test.each(sampled(Object.entries(RUNS), 6))(
+  'nothing covers text in the last stills of %s',
+  async (_, run) => {
+    const [whole, open] = await Promise.all([clusterFrames(run), clusterFrames(run, 0)]);
+    for (const size of [DESKTOP, { width: 390, height: 480, phone: true }]) {
+      for (const frame of whole.slice(-8))
+        expect(clusterProblemsOf(clusterPictureOf(stillOf(frame), size))).toEqual([]);
+      for (const frame of open.slice(-8))
+        expect(problemsOf(pictureOf(stillOf(frame), size))).toEqual([]);
+    }
+  },
+);

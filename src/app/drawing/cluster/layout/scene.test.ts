@@ -5,7 +5,7 @@ import { loadLanguage } from '../../../../i18n/load';
 import { choose, ENGLISH } from '../../../../i18n/messages';
 import { GENERATIONS } from '../../../../models/kafka/versions';
 import { roundRobinPlacement } from '../../../../models/kafka/zones/placement';
-import { sampled } from '../../../../testing/sweep';
+import { IS_FULL, sampled } from '../../../../testing/sweep';
 import type { FrameData } from '../../../../worker/protocol';
 import { middleOf } from '../../../ui/layout/geometry';
 import type { Card } from '../../stage/layout/cards';
@@ -277,27 +277,35 @@ describe('a still', () => {
     expect(cluster?.changed.toSorted((a, b) => a - b)).toEqual([1, 2, 3, 5]);
   });
 
-  test('has the replica lists in the headings while a lesson is about them', async () => {
-    const lesson = await framesOf('leader-imbalance');
-    const headingAt = (index: number) =>
-      clusterPictureOf(momentAt(lesson, (frame) => frame.index === index)).columns[1]?.heading.map(
-        ({ text }) => text,
+  test.runIf(IS_FULL)(
+    'has the replica lists in the headings while a lesson is about them',
+    async () => {
+      const lesson = await framesOf('leader-imbalance');
+      const headingAt = (index: number) =>
+        clusterPictureOf(
+          momentAt(lesson, (frame) => frame.index === index),
+        ).columns[1]?.heading.map(({ text }) => text);
+      expect(headingAt(0)).toEqual(['orders-1', 'Replicas: 2, 1, 3']);
+      const later = defined(
+        lesson.findLast(({ staging }) => !staging.named.includes('replicaList')),
       );
-    expect(headingAt(0)).toEqual(['orders-1', 'Replicas: 2, 1, 3']);
-    const later = defined(lesson.findLast(({ staging }) => !staging.named.includes('replicaList')));
-    expect(headingAt(later.index)).toEqual(['orders-1', 'healthy']);
-  });
+      expect(headingAt(later.index)).toEqual(['orders-1', 'healthy']);
+    },
+  );
 
-  test('at a step of a lesson, leaves out what the producer’s metadata requests did', async () => {
-    const restart = await framesOf('restarting-a-cluster');
-    const rejected = defined(restart.findLast(({ step }) => step === 15));
-    expect(rejected.cluster?.changed).toEqual([1]);
-    const crash = await framesOf('one-crash-many-partitions');
-    const recovered = crash.findLast(({ step }) => step === 11);
-    const { tokens, cards } = clusterPictureOf(momentAt(crash, (each) => each === recovered));
-    expect(tokens.map(({ tone }) => tone)).toEqual(['ok', 'ok']);
-    expect(linesOf(cards, 'controller')).toContain('Under-replicated 3 including 1 offline');
-  });
+  test.runIf(IS_FULL)(
+    'at a step of a lesson, leaves out what the producer’s metadata requests did',
+    async () => {
+      const restart = await framesOf('restarting-a-cluster');
+      const rejected = defined(restart.findLast(({ step }) => step === 15));
+      expect(rejected.cluster?.changed).toEqual([1]);
+      const crash = await framesOf('one-crash-many-partitions');
+      const recovered = crash.findLast(({ step }) => step === 11);
+      const { tokens, cards } = clusterPictureOf(momentAt(crash, (each) => each === recovered));
+      expect(tokens.map(({ tone }) => tone)).toEqual(['ok', 'ok']);
+      expect(linesOf(cards, 'controller')).toContain('Under-replicated 3 including 1 offline');
+    },
+  );
 
   test('without ELR, does not count an offline partition with one replica as under-replicated', async () => {
     const frames = await clusterFrames({
@@ -315,7 +323,7 @@ describe('a still', () => {
     );
   });
 
-  test('names the operator at the end of an arrow, at every size', async () => {
+  test.runIf(IS_FULL)('names the operator at the end of an arrow, at every size', async () => {
     const lesson = await framesOf('leader-imbalance');
     const moment = momentAt(lesson, (each) => each === lesson.at(-1));
     for (const [name, size] of sizesFor(3)) {
@@ -429,22 +437,28 @@ describe('nothing covers or crosses text', () => {
     expect(problemsIn(frames)).toEqual([]);
   });
 
-  test.each([
-    [[1], [2]],
-    [[1, 2], [12]],
-    [
-      [1, 2, 3],
-      [2, 1],
-    ],
-    [
-      [1, 2, 3, 4, 5],
-      [5, 3],
-    ],
-    [
-      [1, 2, 3, 40, 500, 999],
-      [7, 4, 1],
-    ],
-  ])('on brokers %j with topics of %j partitions', async (brokers, counts) => {
+  test.each(
+    sampled(
+      [
+        [[1], [2]],
+        [[1, 2], [12]],
+        [
+          [1, 2, 3],
+          [2, 1],
+        ],
+        [
+          [1, 2, 3, 4, 5],
+          [5, 3],
+        ],
+        [
+          [1, 2, 3, 40, 500, 999],
+          [7, 4, 1],
+        ],
+      ],
+      2,
+      1,
+    ),
+  )('on brokers %j with topics of %j partitions', async (brokers, counts) => {
     expect(problemsIn(await clusterFrames(crowded(brokers, counts)))).toEqual([]);
   });
 

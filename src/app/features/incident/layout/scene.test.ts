@@ -5,6 +5,7 @@ import { brokersOf } from '../../../../evidence/explain/partition';
 import { readEvidence } from '../../../../evidence/read-evidence';
 import { filesOfSample, SAMPLE_NAMES } from '../../../../evidence/testing/sample-files';
 import { at, leads, updated } from '../../../../evidence/testing/short-states';
+import { sampled } from '../../../../testing/sweep';
 import { overlapArea, textBox } from '../../../drawing/stage/layout/labels';
 import { incidentLayout, leastStageHeight, movingScene, sceneOf } from './scene';
 import { tracksOf } from './tracks';
@@ -80,7 +81,7 @@ test('the timeline shows fencing, and a gap as unknown', () => {
   ]);
 });
 
-test.each(SAMPLE_NAMES)('no words cover each other in %s', (name) => {
+test.each(sampled(SAMPLE_NAMES, 4))('no words cover each other in %s', (name) => {
   for (const { scenes } of [false, true].flatMap((phone) => draw(filesOfSample(name), phone))) {
     for (const { still, bars, watermarks, description } of scenes) {
       const boxes = [

@@ -29,15 +29,20 @@ test.each([
   expect(found(query).slice(0, 3)).toContain(id);
 });
 
-test.each([
-  ['KIP-101', ['KIP 101', 'kip101', ' kip_101 ', 'ＫＩＰ－１０１']],
-  ['under-replicated', ['Under Replicated', 'underreplicated']],
-  [
-    'FENCED_LEADER_EPOCH',
-    ['fenced-leader-epoch', 'FencedLeaderEpochException', 'fencedleaderepochexception'],
-  ],
-  ['min.insync.replicas', ['MIN_INSYNC_REPLICAS', 'min.in.sync.replicas']],
-])('other spellings of %s find the same scenarios', (query, spellings) => {
+test.each(
+  sampled(
+    [
+      ['KIP-101', ['KIP 101', 'kip101', ' kip_101 ', 'ＫＩＰ－１０１']],
+      ['under-replicated', ['Under Replicated', 'underreplicated']],
+      [
+        'FENCED_LEADER_EPOCH',
+        ['fenced-leader-epoch', 'FencedLeaderEpochException', 'fencedleaderepochexception'],
+      ],
+      ['min.insync.replicas', ['MIN_INSYNC_REPLICAS', 'min.in.sync.replicas']],
+    ],
+    6,
+  ),
+)('other spellings of %s find the same scenarios', (query, spellings) => {
   expect(found(query)).not.toEqual([]);
   for (const spelling of spellings)
     expect(found(spelling), spelling).toEqual(expect.arrayContaining(found(query)));

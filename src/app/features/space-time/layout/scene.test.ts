@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadLanguage } from '../../../../i18n/load';
 import { choose, ENGLISH } from '../../../../i18n/messages';
+import { sampled } from '../../../../testing/sweep';
 import { rightOf, bottomOf, type Box } from '../../../ui/layout/geometry';
 import { legsOf } from './arrows';
 import { headMarks } from './heads';
@@ -25,7 +26,7 @@ function wordsOf({ words, axis }: Scene): readonly Label[] {
 }
 
 describe.each(SCENARIOS)('%s', (scenarioId) => {
-  it.each(SIZES)('writes nothing over anything else, at $name', async (size) => {
+  it.each(sampled(SIZES, 3))('writes nothing over anything else, at $name', async (size) => {
     const run = await played(scenarioId);
     for (const { data, layout } of await pagesOf(run, size)) {
       const scene = sceneOf(data, layout);
