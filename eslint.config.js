@@ -1,23 +1,19 @@
 import { readFileSync } from 'node:fs';
 import js from '@eslint/js';
 import { defineConfig, globalIgnores } from 'eslint/config';
+import svelte from 'eslint-plugin-svelte';
 import globals from 'globals';
 import ts from 'typescript-eslint';
+import importRules from './.dependency-cruiser.cjs';
 import { typeImports } from './scripts/lint/type-imports.mjs';
-import svelteConfig from './svelte.config.js';
-
-// Without this hook, TypeScript rebuilds its program for every component, which doubles the time that ESLint takes.
-// The parser reads the variable when it is loaded.
-process.env.SVELTE_ESLINT_PARSER_EXPERIMENTAL_TS_SYS_HOOK ??= '1';
-const { default: svelte } = await import('eslint-plugin-svelte');
 
 // What the same input must give the same output in: no clock, no chance, no browser.
 const deterministic = ['core', 'engine', 'models', 'lessons', 'content', 'evidence', 'check'].map(
   (folder) => `src/${folder}/**/*.ts`,
 );
 
-// Oxlint applies the slow rules, mostly those that need types, to .ts files. It cannot read the types of a
-// component, so ESLint keeps those. A rule that needs types and is missing from Oxlint's list stops ESLint.
+// Oxlint applies the slow rules, mostly those that need types, to .ts files. A rule that needs types and is missing
+// from Oxlint's list stops ESLint.
 const { rules: oxlintRules } = JSON.parse(
   readFileSync(new URL('.oxlintrc.json', import.meta.url), 'utf8'),
 );
@@ -27,6 +23,22 @@ const leftToOxlint = Object.fromEntries(
     'off',
   ]),
 );
+
+// Oxlint cannot read a component, and ESLint takes minutes to learn their types, so only `npm run test:full` does.
+const componentTypes =
+  process.env.FULL === undefined
+    ? { extends: [ts.configs.disableTypeChecked] }
+    : {
+        // Types come from other files, so no result in ESLint's cache is valid for another run.
+        settings: { startedAt: Date.now() },
+        languageOptions: {
+          parserOptions: {
+            projectService: true,
+            tsconfigRootDir: import.meta.dirname,
+            extraFileExtensions: ['.svelte'],
+          },
+        },
+      };
 
 const ENUM = {
   selector: 'TSEnumDeclaration',
@@ -53,14 +65,7 @@ export default defineConfig(
   js.configs.recommended,
   ts.configs.strictTypeChecked,
   {
-    languageOptions: {
-      globals: globals.browser,
-      parserOptions: {
-        projectService: true,
-        tsconfigRootDir: import.meta.dirname,
-        extraFileExtensions: ['.svelte'],
-      },
-    },
+    languageOptions: { globals: globals.browser },
     rules: {
       eqeqeq: 'error',
       // This rule is slow, and enums are banned anyway.
@@ -69,15 +74,12 @@ export default defineConfig(
       'no-restricted-syntax': ['error', ENUM],
     },
   },
-  {
-    files: ['**/*.ts', '**/*.mts'],
-    languageOptions: { parserOptions: { projectService: false } },
-    rules: leftToOxlint,
-  },
+  { files: ['**/*.ts', '**/*.mts'], rules: leftToOxlint },
+  { files: ['**/*.svelte'], ...componentTypes },
   {
     files: ['**/*.svelte', '**/*.svelte.ts'],
     extends: [svelte.configs.recommended, svelte.configs.prettier],
-    languageOptions: { parserOptions: { parser: ts.parser, svelteConfig } },
+    languageOptions: { parserOptions: { parser: ts.parser } },
     // Maps and URLs here are replaced, never changed: $state.raw holds them.
     rules: { 'no-undef': 'off', 'svelte/prefer-svelte-reactivity': 'off' },
   },
@@ -85,6 +87,8 @@ export default defineConfig(
     files: ['src/**/*.svelte'],
     plugins: { layers: { rules: { 'type-imports': typeImports } } },
     rules: { 'layers/type-imports': 'error' },
+    // ESLint discards its cache when these change.
+    settings: { importRules },
   },
   {
     files: ['**/*.ts', '**/*.svelte'],
