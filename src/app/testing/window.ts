@@ -50,6 +50,8 @@ export async function open(hash: string): Promise<void> {
 export async function idle(): Promise<void> {
   await nextTask();
   await tick();
+  // The first start of a worker compiles its modules, which must not count against the limit below.
+  await Promise.all(InlineWorker.starts);
   await vi.waitUntil(() => document.querySelector('[data-idle="true"]'), {
     interval: 5,
     timeout: 60_000,
