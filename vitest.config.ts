@@ -1,22 +1,28 @@
 import { fileURLToPath } from 'node:url';
-import { setFlagsFromString } from 'node:v8';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
-import { FRUGAL_NODE, LATE_OPTIMIZATION } from './scripts/tests/frugal.mjs';
 import page from './vite.config.ts';
 import { documents } from './vite/documents.ts';
 import { plainExports } from './vite/plain-exports.ts';
 import { workerScopes } from './vite/worker-scopes.ts';
 
-// `execArgv` reaches only the workers, and this process compiles the components.
-for (const flag of LATE_OPTIMIZATION) setFlagsFromString(flag);
+// With every core busy, V8's work on other threads is not free. These flags and `plainExports` together save a quarter
+// of the unit tests' CPU time.
+const V8_FLAGS = [
+  '--single-threaded-gc',
+  '--min-semi-space-size=64',
+  '--max-semi-space-size=64',
+  '--initial-old-space-size=1500',
+  // Optimizes only code that is fifteen times as hot. Later versions of V8 reject this flag.
+  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : []),
+];
 
 const PAGE_TESTS = 'src/**/*.page.test.ts';
 const SVELTE_ENV = fileURLToPath(new URL('src/app/testing/svelte-env.ts', import.meta.url));
 const SHARED = {
   // Loading the models and scenarios again for each file would take as long as the tests themselves.
   isolate: false,
-  execArgv: [...FRUGAL_NODE],
+  execArgv: V8_FLAGS,
   // Random walks differ much in length, and no test is about time.
   testTimeout: 120_000,
   hookTimeout: 120_000,

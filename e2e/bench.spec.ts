@@ -1,6 +1,5 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { FRUGAL_NODE } from '../scripts/tests/frugal.mjs';
 import { expect, test } from './simulator-page';
 
 const ROWS = [
@@ -26,7 +25,7 @@ const ROWS = [
 test('the benchmark takes every measurement', async ({ browserName }) => {
   test.skip(browserName !== 'chromium', 'It starts its own Chromium');
   test.setTimeout(400_000);
-  const args = [...FRUGAL_NODE, 'scripts/bench.mjs', '--tiny', '--built', 'dist'];
+  const args = ['scripts/bench.mjs', '--tiny', '--built', 'dist'];
   const { stdout } = await promisify(execFile)(process.execPath, args);
   const measured = stdout
     .split('\n')

@@ -9,7 +9,7 @@ for (const [name, value] of Object.entries(${EXPORTS})) Object.defineProperty(${
 Object.create(${EXPORTS}).name;`;
 
 /**
- * Vitest reads every imported name through a getter, which takes a quarter of the time of a test that runs a model.
+ * Vitest reads every imported name through a getter, which slows down every test that runs a model.
  * This replaces the getters with their values once a module has run. A module that can reassign an export keeps them.
  */
 export function plainExports(): Plugin {
