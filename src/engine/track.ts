@@ -157,7 +157,7 @@ export function* sizesAhead<State>(
     const start = (index === 0 ? base.start : null) ?? state;
     for (let from: number | null = index === 0 ? base.position : 0; from !== null;) {
       const to = sliceEnd(command, from);
-      const slice = {
+      const slice: Slice<State> = {
         step: base.step + index,
         command,
         start: from === 0 ? null : start,
