@@ -17,7 +17,7 @@ export interface Comparison {
 }
 
 /**
- * Why an event happened: the id of the deciding rule (each model's README maps ids to sources) and what it
+ * Why an event happened: the id of the deciding rule (a model's `rule-reference.ts` has its sources) and what it
  * compared, in the order in which it was compared.
  */
 export interface Why {

@@ -33,10 +33,16 @@ export function has(release: string | null, feature: Feature): boolean {
 
 function rankOf(release: string): number {
   const [major = 0, minor = 0, patch = 0] = release.split('.').map((part) => parseInt(part, 10));
-  const rank = (first: number, second: number): number => first * 10_000 + second * 100 + patch;
-  if (!/-c(?:cs|e)$/.test(release)) return rank(major, minor);
-  // Confluent Platform 5.x is Kafka 2.x, 6.0 is 2.6, 7.x is 3.x and 8.x is 4.x.
-  return major <= 6 ? rank(2, major === 6 ? minor + 6 : minor) : rank(major - 4, minor);
+  if (/-c(?:cs|e)$/.test(release)) return rankOf(releaseOfConfluent(major, minor));
+  return major * 10_000 + minor * 100 + patch;
+}
+
+/** The Kafka release in a version of Confluent Platform. */
+export function releaseOfConfluent(major: number, minor: number): string {
+  if (major >= 7) return `${major - 4}.${minor}`;
+  if (major === 6) return `2.${minor + 6}`;
+  if (major >= 4) return `${major - 3}.${minor}`;
+  return major === 3 && minor >= 3 ? '0.11' : '0.10';
 }
 
 export const viaBroker = (tool: string, options = ''): string =>

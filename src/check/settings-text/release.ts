@@ -1,3 +1,4 @@
+import { releaseOfConfluent } from '../../input/kafka-tools';
 import { PRODUCTS, type Image } from './products';
 
 const NUMBERS = /^v?(\d+)\.(\d+)(?:\.\d+){0,2}/;
@@ -29,11 +30,4 @@ export function kafkaImageOf(reference: string): KafkaImage | null {
     product,
     release: repository.includes('debezium/') ? null : releaseOf(tag, product?.isConfluent),
   };
-}
-
-function releaseOfConfluent(major: number, minor: number): string {
-  if (major >= 7) return `${major - 4}.${minor}`;
-  if (major === 6) return `2.${minor + 6}`;
-  if (major >= 4) return `${major - 3}.${minor}`;
-  return major === 3 && minor >= 3 ? '0.11' : '0.10';
 }
