@@ -25,7 +25,11 @@ const SCREENSHOTS: Readonly<Record<string, readonly [hash: string, prepare?: Pre
   embed: ['?embed=1&beat=before#/kafka/slow-follower'],
   check: [
     '#/check?replicas=3&min-isr=1&acks=all',
-    (page) => page.locator('[data-status="finished"]').waitFor({ timeout: 600_000 }),
+    async (page) => {
+      // All ten rows with their advice.
+      await page.setViewportSize({ width: 1366, height: 880 });
+      await page.locator('[data-status="finished"]').waitFor({ timeout: 600_000 });
+    },
   ],
   logs: [
     '#/logs/example',
