@@ -91,12 +91,18 @@ test.each([
   expect(() => simulate(file as RunFile)).toThrow(new Error(message));
 });
 
+const circular = { commands: [] as unknown[] };
+circular.commands.push(circular);
+
 test.each([
   ['a text', '{"commands": []}', /JSON\.parse/],
   ['bytes', Buffer.from('{"commands": []}'), /JSON\.parse/],
-  ['nothing', undefined, /not an isrscope file/],
-  ['a function', () => ({ commands: [] }), /not an isrscope file/],
-  ['a BigInt', { commands: [{ type: 'advanceClock', ms: 1n }] }, /JSON cannot hold/],
+  ['nothing', undefined, /takes an object/],
+  ['a promise', Promise.resolve({ commands: [] }), /takes an object/],
+  ['a BigInt', { commands: [{ type: 'advanceClock', ms: 1n }] }, /cannot hold BigInt.*“ms”/],
+  ['NaN', { commands: [{ type: 'crash', node: 1, keep: NaN }] }, /cannot hold NaN.*“keep”/],
+  ['a Map', { config: new Map([['brokers', 2]]), commands: [] }, /cannot hold Map.*“config”/],
+  ['a circle', circular, /circular reference/],
 ])('%s is rejected with what to pass instead', (_name, file, message) => {
   expect(() => simulate(file as RunFile)).toThrow(message);
 });

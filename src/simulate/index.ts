@@ -72,6 +72,8 @@ const MODELS = Object.values(
   }),
 );
 
+const JSON_KINDS = ['Object', 'Array', 'String', 'Boolean', 'Null', 'Undefined'];
+
 /** Replays a run. The same file always gives the same result. Throws an Error that says what is wrong with a bad one. */
 export function simulate(file: RunFile): Simulation {
   try {
@@ -94,18 +96,29 @@ export function simulate(file: RunFile): Simulation {
 
 /** The file as the page would read it from disk. */
 function textOf(file: unknown): string {
-  if (typeof file === 'string' || ArrayBuffer.isView(file))
+  if (kindOf(file) !== 'Object')
     throw new InputError(
       'file',
-      'simulate() takes an object. Pass the file’s text through JSON.parse() first',
+      'simulate() takes an object. Pass a file’s text through JSON.parse() first',
     );
   try {
-    // Inside a list, undefined and functions become null, which the reader rejects.
-    return JSON.stringify([file]).slice(1, -1);
-  } catch {
-    throw new InputError(
-      'file',
-      'it has a value that JSON cannot hold, such as a BigInt or a circular reference',
-    );
+    return JSON.stringify(file, rejectingNonJson);
+  } catch (error) {
+    throw error instanceof InputError
+      ? error
+      : new InputError('file', 'it has a circular reference');
   }
+}
+
+/** JSON would write these as null or as an empty object, and the reader would then use a default without a word. */
+function rejectingNonJson(key: string, value: unknown): unknown {
+  const isNumber = typeof value === 'number';
+  const kind = isNumber ? String(value) : kindOf(value);
+  if (isNumber ? Number.isFinite(value) : JSON_KINDS.includes(kind)) return value;
+  throw new InputError('file', `a run file cannot hold ${kind}, which is the value of “${key}”`);
+}
+
+/** Such as `Object`, `Array` or `Map`. */
+function kindOf(value: unknown): string {
+  return Object.prototype.toString.call(value).slice(8, -1);
 }
