@@ -92,7 +92,7 @@ export interface Model<State, Config = ClusterConfig, Past extends History = His
   decide(context: StepContext<State>, command: Command): void;
   /** With several partitions, the view of the first, or of the one that the state was scoped to. */
   view(state: State): ClusterView;
-  /** A cheaper view, whose lists of messages, timers and clients are empty. History, invariants and metrics read none of them. */
+  /** A cheaper view without messages, timers, the throttle, or more of the clients than their scoreboard. History, invariants and metrics read none of those. */
   outline?(state: State): ClusterView;
   /** Only in a model whose runs can have several partitions. */
   readonly partitions?: {

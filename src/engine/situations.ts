@@ -23,7 +23,7 @@ export interface Checkpoint<State> {
  */
 export interface PartitionsAt<State> {
   readonly state: State;
-  /** Each as of the last frame that concerned it. */
+  /** Each as of the last frame that concerned it. Its view can be an outline: {@link currentSituation} has the whole one. */
   readonly situations: readonly Situation[];
 }
 

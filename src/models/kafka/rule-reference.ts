@@ -9,7 +9,7 @@ import { zoneRuleTopics } from './zones/rule-reference';
 
 /**
  * The name, statement and sources of every rule of the Apache Kafka model. Why, the rules page and docs/reference/rules.md are
- * all built from this. After a change, run `npm run rules`; a new rule also needs a name in rule-names.zh.ts.
+ * all built from this. After a change, run `npm run reference`; a new rule also needs a name in rule-names.zh.ts.
  */
 export const kafkaRules = {
   title: 'Apache Kafka',

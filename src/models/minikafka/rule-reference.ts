@@ -2,7 +2,7 @@ import type { RuleReference } from '../common/rule-reference';
 
 /**
  * The name, statement and sources of every rule of the MiniKafka model. Why, the rules page and docs/reference/rules.md are
- * all built from this. After a change, run `npm run rules`; a new rule also needs a name in rule-names.zh.ts.
+ * all built from this. After a change, run `npm run reference`; a new rule also needs a name in rule-names.zh.ts.
  */
 export const miniKafkaRules = {
   title: 'MiniKafka',

@@ -3,7 +3,7 @@
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 //
 // So that a run is repeatable, what is due in one millisecond has a fixed order: messages as they were sent, and then
-// timers by node and name.
+// timers by their rank (running-timers.ts).
 
 import type { EndPoint, Ms } from '../../../core/ids';
 import { because } from '../../../core/why';

@@ -85,7 +85,7 @@ export function visitControllerTimers(controller: ControllerState, visit: TimerV
   visitIfSet(visit, 'controller', 'preferredElection', controller.preferredElectionMs, 0);
 }
 
-/** `place` is the broker's place among the brokers. */
+/** `place` is the broker's place among the brokers. next-timer.ts relies on this reading only `timers` and `storage`. */
 export function visitBrokerTimers(
   { brokerId: id, timers, storage }: BrokerState,
   place: number,
