@@ -92,7 +92,7 @@ async function printFixes(
   });
   if (fixes.some(({ fix }) => fix.kind === 'found' && clearsElr(settings, fix.change)))
     lines.push(
-      'Change min.insync.replicas only while every partition has a leader, because that clears the ELR.',
+      'Change min.insync.replicas only while every partition has a leader, because the change clears the ELR.',
     );
   if (lines.length > 0) await context.print(['', 'Safer settings', ...lines].join('\n'));
 }

@@ -59,11 +59,11 @@ function* itemLines(item: Item, when: string): Generator<string> {
 
 /** A command that only looks needs no explanation, unless it reads one broker's log. Any other has its risk on the line above it. */
 export function* stepLines(
-  { risk, purpose, command, note }: Step,
+  { risk, purpose, command, isLocal, note }: Step,
   indent: string,
 ): Generator<string> {
   if (risk !== 'looks') yield `${indent}${t().labelled(nextSteps()[risk], purpose)}`;
-  else if (command.endsWith('.log')) yield `${indent}${purpose}`;
+  else if (isLocal === true) yield `${indent}${purpose}`;
   yield `${indent}$ ${command}`;
   if (note !== undefined) yield `${indent}  ${note}`;
 }

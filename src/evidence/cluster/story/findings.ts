@@ -40,7 +40,9 @@ export function offlineFinding(
   const [example] = offline;
   if (example === undefined) return [];
   const awaited = [...new Set(offline.flatMap(awaitedBy))].sort((one, other) => one - other);
-  const withElr = offline.filter(({ elr }) => (elr?.length ?? 0) > 0);
+  const withElr = offline.filter(
+    ({ elr, lastKnownElr }) => (elr?.length ?? 0) + (lastKnownElr?.length ?? 0) > 0,
+  );
   const hasOtherReplicas = offline.some((each) => holdersOf(each).length > 1);
   return [
     {
@@ -217,10 +219,7 @@ export function leadershipFinding(cluster: Cluster, rows: readonly BrokerRow[]):
           ...(movable.length < displaced.length ? [t().onlySomeMovable(movable.length)] : []),
         ],
         example,
-        steps: [
-          STEPS.describeTopic(example.topic),
-          ...(cluster.isCurrent ? [STEPS.preferredElection(displaced.length)] : []),
-        ],
+        steps: [STEPS.describeTopic(example.topic), STEPS.preferredElection(displaced.length)],
         lesson: LESSONS.leaderImbalance,
       },
     ];

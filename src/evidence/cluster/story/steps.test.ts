@@ -34,8 +34,14 @@ describe('a step that can lose data', () => {
     const { commands, text } = advice(
       topicText('t', 2, [{ replicas, isr: [], elr: [2, 3] }, BELOW]),
     );
-    expect(commands).not.toMatch(/--alter|unclean/);
+    expect(commands).not.toContain('--alter');
     expect(text).toContain('Do not change min.insync.replicas until there is a leader for t-0');
+  });
+
+  test('does not clear a last known leader either', () => {
+    const output = topicText('t', 2, [NO_CANDIDATE]).replace(/LastKnownElr: */, 'LastKnownElr: 1');
+    expect(advice(output).text).toContain('Do not change min.insync.replicas');
+    expect(advice(topicText('t', 2, [NO_CANDIDATE])).text).not.toContain('Do not change');
   });
 
   test('is offered on a current output, with its price', () => {
@@ -85,8 +91,8 @@ describe('a step that can lose data', () => {
           rows.some((each) => !isOffline(each) && each.isr?.length === 1),
         );
         const hasNoCandidate = (each: Row) =>
-          each.isr?.length === 0 &&
-          each.elr?.length === 0 &&
+          isOffline(each) &&
+          ![...(each.isr ?? []), ...(each.elr ?? [])].some((id) => up.includes(id)) &&
           each.replicas.some((id) => up.includes(id));
         expect({
           lowers: commands.includes('--alter'),

@@ -3,8 +3,8 @@
  * rules here decide what is printed:
  *
  * 1. A step that changes the cluster needs a current output. One that can lose data needs an input without any doubt.
- * 2. No step spoils a clean election. An unclean one is offered only if the ISR and the ELR are empty, and a change of
- *    min.insync.replicas, which clears the ELR (ELR-6), only if every partition of the topic has a leader.
+ * 2. No step spoils a clean election. An unclean one is a last resort for when no member of the ISR or the ELR is up. A
+ *    change of min.insync.replicas clears the ELR (ELR-6), so it needs a leader for every partition of the topic.
  * 3. A command is printed only if it can work. It asks no broker that is down, stays within the controller's limit, and
  *    has the form of the input's Kafka version. Without a version, a note gives the form for older ones.
  */
@@ -34,6 +34,8 @@ export interface Step {
   /** What it is for. One that can lose data says so here. */
   readonly purpose: string;
   readonly command: string;
+  /** The command runs on the one broker that `purpose` names. */
+  readonly isLocal?: true;
   /** What differs in older versions, if the input does not rule them out. */
   readonly note?: string;
 }
@@ -57,6 +59,10 @@ export function shellQuoted(text: string): string {
 }
 
 const look = (purpose: string, command: string): Step => ({ risk: 'looks', purpose, command });
+const grep = (purpose: string, pattern: string): Step => ({
+  ...look(purpose, `grep ${pattern} server.log`),
+  isLocal: true,
+});
 const named = (topic: string): string => `--entity-name ${shellQuoted(topic)}`;
 const inZooKeeper = (query: string): string => `zookeeper-shell.sh HOST:2181 ${query}`;
 
@@ -85,9 +91,9 @@ function ofNamedTopic(topic: string, suggestion: Suggestion): Suggestion {
 }
 
 function diskLines(brokers: Brokers): Step {
-  return look(
+  return grep(
     t().diskLines(brokersNamed(brokers)),
-    "grep -E 'IOException|KafkaStorageException|Stopping serving|Shutdown broker|Halting' server.log",
+    "-E 'IOException|KafkaStorageException|Stopping serving|Shutdown broker|Halting'",
   );
 }
 
@@ -145,12 +151,11 @@ export const STEPS = {
       ];
     },
   fetcherLines: (follower: number, leader: number) => {
-    const grep = (pattern: string) =>
-      look(t().fetcherLines(follower, leader), `grep '${pattern}' server.log`);
+    const purpose = t().fetcherLines(follower, leader);
     return since(
       'fetcherPrefix',
-      grep(`replicaId=${follower}, leaderId=${leader},`),
-      grep(`ReplicaFetcherThread-[0-9]*-${leader}]`),
+      grep(purpose, `'replicaId=${follower}, leaderId=${leader},'`),
+      grep(purpose, `'ReplicaFetcherThread-[0-9]*-${leader}]'`),
     );
   },
   reassignments: () =>
@@ -172,6 +177,7 @@ export const STEPS = {
   preferredElection:
     (count: number): Suggestion =>
     (cluster, down) => {
+      if (!cluster.isCurrent) return [];
       const purpose = t().preferredElection;
       const isTooMany = count > ELECTIONS_MAX && cluster.evidence.mode !== 'zookeeper';
       const step = election(
@@ -183,13 +189,14 @@ export const STEPS = {
       const risk = 'changes';
       return since('leaderElection', { risk, ...step }, { risk, ...older })(cluster, down);
     },
-  /** For the first of these partitions without a leader that has no clean candidate, and a replica that is up. */
+  /** For the first of these partitions without a leader that has a replica that is up, but no clean candidate that is. */
   uncleanElection:
     (offline: readonly LayoutPartition[]): Suggestion =>
     (cluster, down) => {
       const isUp = (broker: number) => cluster.serving.has(broker) && !down.includes(broker);
       const id = offline.find(
-        (each) => each.isr?.length === 0 && each.elr?.length === 0 && holdersOf(each).some(isUp),
+        (each) =>
+          holdersOf(each).some(isUp) && ![...(each.isr ?? []), ...(each.elr ?? [])].some(isUp),
       );
       if (id === undefined || !mayLoseData(cluster)) return [];
       const step = election(

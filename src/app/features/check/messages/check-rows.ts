@@ -69,7 +69,7 @@ export const checkRows = messages('check-rows', {
   fixFoundBlocking: (changes: Value) =>
     `The search finds no loss with ${changes}, but writes are blocked.`,
   fixClearsElr:
-    'Change min.insync.replicas only while every partition has a leader, because that clears the ELR.',
+    'Change min.insync.replicas only while every partition has a leader, because the change clears the ELR.',
   fixNeedsAll: 'Writes then stop whenever one broker is down.',
   applyFix: 'Apply',
   compareFix: 'Compare',

@@ -17,7 +17,7 @@ export const clusterFindings = messages('cluster-findings', {
   offlineMeans: 'A partition without a leader can be neither written nor read.',
   mayBeOver: 'The input does not prove that this still holds, so check before you change anything.',
   keepElr: (partitions: string) =>
-    `Do not change min.insync.replicas until there is a leader for ${partitions}. That would clear the eligible leader replicas (ELR), which may be the only way to elect one without losing records.`,
+    `Do not change min.insync.replicas until there is a leader for ${partitions}. That would clear the eligible leader replicas (ELR) and the last known leader, which may be the only way to elect one without losing records.`,
   onlyUnclean:
     'If a partition’s last in-sync or eligible replicas cannot come back, only an unclean election ends its outage, and that can lose acknowledged records.',
   presumedOffline: (partitions: string) =>

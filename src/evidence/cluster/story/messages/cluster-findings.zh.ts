@@ -10,7 +10,7 @@ export const clusterFindings: Translation<typeof english> = {
   offlineMeans: '没有 leader 的分区既不能写入也不能读取。',
   mayBeOver: '输入不能证明这种情况仍在持续，请先确认，再做任何更改。',
   keepElr: (partitions) =>
-    `在 ${partitions} 选出 leader 之前，请不要更改 min.insync.replicas。更改会清空合格 leader 副本（ELR），而它们可能是不丢失记录就选出 leader 的唯一途径。`,
+    `在 ${partitions} 选出 leader 之前，请不要更改 min.insync.replicas。更改会清空合格 leader 副本（ELR）和最后已知的 leader，而它们可能是不丢失记录就选出 leader 的唯一途径。`,
   onlyUnclean:
     '如果分区最后同步的副本和 ELR 中的副本都无法恢复，就只有 unclean 选举才能结束中断，而这可能丢失已确认的记录。',
   presumedOffline: (partitions) =>
