@@ -1,6 +1,7 @@
 // Runs everything that CI runs. The last line sums the unit and browser tests.
-// With --full, the sweeps are whole, and the browser tests include those without the tag @quick, run in Firefox and
-// WebKit too, and fail if they need a second try. The package is then also installed from a tarball and from a git URL.
+// With --full, nothing is left out: whole sweeps, unit tests marked @full, browser tests not marked @quick, and the lint
+// rules that need types. The browser tests run in Firefox and WebKit too, and fail if they need a second try. The package
+// is also installed from a tarball and from a git URL.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
@@ -30,7 +31,7 @@ const durations = [];
 // Vitest would leave one core free, which would then be idle once the lint has ended.
 await Promise.all([
   runScript('unit', { args: [`--maxWorkers=${Math.min(4, availableParallelism())}`] }),
-  runInOrder('build', 'size', 'check', 'lint', ...(isFull ? ['test:package'] : [])),
+  runInOrder('build', 'size', 'check', ...(isFull ? ['lint', 'test:package'] : ['lint:quick'])),
 ]);
 if (failures.length === 0) await runScript('e2e', { args: await browserArguments(), live: true });
 
