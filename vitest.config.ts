@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
+import { IS_FULL } from './src/testing/sweep.ts';
 import page from './vite.config.ts';
 import { documents } from './vite/documents.ts';
 import { plainExports } from './vite/plain-exports.ts';
@@ -70,6 +71,7 @@ export default defineConfig({
         },
       },
     ],
+    ...(IS_FULL ? {} : { testNamePattern: /^(?!.* @full$)/ }),
     passWithNoTests: false,
     // scripts/test.mjs sums the JSON reports.
     reporters: ['default', 'json'],

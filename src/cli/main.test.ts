@@ -9,7 +9,7 @@ import { writeLesson } from '../files/lesson-format';
 import { identify, readAs } from '../files/read-file';
 import { scenarios } from '../content/catalogue';
 import { scenario } from '../content/library/minikafka/01-shrink-recover-fence';
-import { IS_FULL, sampled } from '../testing/sweep';
+import { sampled } from '../testing/sweep';
 import { openTab } from '../worker/testing/worlds';
 import { printRun } from './run';
 import { serveFolder } from './static-server';
@@ -140,7 +140,7 @@ describe('run', () => {
     );
   });
 
-  test.runIf(IS_FULL)('rejects a run that exceeds a limit, and names the limit', async () => {
+  test('rejects a run that exceeds a limit, and names the limit @full', async () => {
     const { code, stdout, stderr } = await cli(['run', '-'], busyRunFile([TEN_MINUTES], true));
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
     expect(stderr).toContain('the limit of 500,000 frames. Advance the clock by less time');

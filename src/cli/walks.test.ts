@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { IS_FULL } from '../testing/sweep';
 import { main } from './walks';
 
 function walks(line: string) {
@@ -22,7 +21,7 @@ test.each([
   expect(walks(line)).toEqual({ code: 2, lines: [], errors: [expect.stringContaining(reason)] });
 });
 
-test('a find is printed shrunk, and a search without one fails and says so', () => {
+test('a find is printed shrunk, and a search without one fails and says so @full', () => {
   const seed = 'maximalIsr --first 10 --seeds 1';
   expect(walks(seed)).toMatchObject({ code: 0, lines: [{ walks: 2, length: 3 }], errors: [] });
   expect(walks(`${seed} --walks 1`)).toMatchObject({
@@ -32,13 +31,9 @@ test('a find is printed shrunk, and a search without one fails and says so', () 
   });
 }, 60_000);
 
-test.runIf(IS_FULL)(
-  'with --partitions, the failure is found in a cluster with topics',
-  () => {
-    expect(walks('strictMinIsr --seeds 1 --partitions')).toMatchObject({
-      code: 0,
-      lines: [{ config: { kafka: { topics: [{ name: 'a' }, { name: 'b' }] } } }],
-    });
-  },
-  60_000,
-);
+test('with --partitions, the failure is found in a cluster with topics @full', () => {
+  expect(walks('strictMinIsr --seeds 1 --partitions')).toMatchObject({
+    code: 0,
+    lines: [{ config: { kafka: { topics: [{ name: 'a' }, { name: 'b' }] } } }],
+  });
+}, 60_000);

@@ -28,7 +28,7 @@ function saidIn(number: string, selection: Selection): string {
     .join('\n');
 }
 
-it('an election or a fencing that is announced comes at that very moment', () => {
+it('an election or a fencing that is announced comes at that very moment @full', () => {
   for (const scenario of scenarios.filter(({ modelId }) => modelId === 'kafka')) {
     const states = statesOf(scenario);
     for (const [frame, state] of states.entries()) {

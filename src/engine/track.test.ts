@@ -104,7 +104,7 @@ describe('a track of any run', () => {
     );
   });
 
-  it('is plain data: a clone goes on like the original', () => {
+  it('is plain data: a clone goes on like the original @full', () => {
     fc.assert(
       fc.property(anyRun(LONG), fc.nat(), ({ config, commands }, cut) => {
         const at = commands.length === 0 ? 0 : cut % commands.length;

@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { IS_FULL, sampled } from '../testing/sweep';
+import { sampled } from '../testing/sweep';
 import { LIMITS } from './limits';
 import { readEvidence } from './read-evidence';
 import { readStreams } from './read-streams';
@@ -98,7 +98,7 @@ describe('skips', () => {
     expect((await read(Buffer.concat(members))).reasons).toEqual(['damagedArchive']);
   });
 
-  test('the rest of a gzip that expands too far', async () => {
+  test('the rest of a gzip that expands too far @full', async () => {
     const member = gzipSync(Buffer.alloc(LIMITS.expansion[0].bytes / 4, 'a'));
     const bytes = Buffer.concat([gzipSync(`${TEXT}\n`), ...Array<Buffer>(100).fill(member)]);
     expect(await read(bytes)).toMatchObject({
@@ -131,7 +131,7 @@ describe('skips', () => {
   });
 });
 
-test('reads kcat’s JSON on a line of any length', async () => {
+test('reads kcat’s JSON on a line of any length @full', async () => {
   const ids = [{ id: 1 }, { id: 2 }, { id: 3 }];
   const partitions = Array.from({ length: 300 }, (_, partition) => ({
     partition,
@@ -165,17 +165,14 @@ test.each(sampled([500, 25_000], 2))(
   },
 );
 
-test.runIf(IS_FULL)(
-  'when the stored text is full, the first and the latest lines keep theirs',
-  () => {
-    const padding = 'x'.repeat(LIMITS.quotedCharacters);
-    const lines = Array.from(
-      { length: 20_000 },
-      (_, index) => `${row(1 + Math.floor(index / 1000), '1')} ${padding}`,
-    );
-    const { partitions, limitsReached } = readEvidence(lines.join('\n'));
-    const lengths = partitions[0]?.states.map((state) => state.lines[0]?.text.length) ?? [];
-    expect([lengths[0], lengths[1], lengths.at(-1)]).toEqual([1000, 0, 1000]);
-    expect(limitsReached).toEqual(['quotedText']);
-  },
-);
+test('when the stored text is full, the first and the latest lines keep theirs @full', () => {
+  const padding = 'x'.repeat(LIMITS.quotedCharacters);
+  const lines = Array.from(
+    { length: 20_000 },
+    (_, index) => `${row(1 + Math.floor(index / 1000), '1')} ${padding}`,
+  );
+  const { partitions, limitsReached } = readEvidence(lines.join('\n'));
+  const lengths = partitions[0]?.states.map((state) => state.lines[0]?.text.length) ?? [];
+  expect([lengths[0], lengths[1], lengths.at(-1)]).toEqual([1000, 0, 1000]);
+  expect(limitsReached).toEqual(['quotedText']);
+});

@@ -1,6 +1,6 @@
 // `npm test` checks a sample of each long sweep, and `npm run test:full` checks all of it.
 
-/** Whether the whole sweeps run. A test that has no cheaper form uses `test.runIf(IS_FULL)`. */
+/** Whether the whole sweeps run. A slow test that has no cheaper form ends its title with `@full` instead. */
 export const IS_FULL = process.env['FULL'] !== undefined;
 
 /** Every `stride`-th case from `offset` on, or every case in a full run. */

@@ -123,7 +123,7 @@ describe('whatever is said of a frame is said in Chinese', () => {
     choose(ENGLISH);
   });
 
-  test.each(sampled(scenarios, 12, 1).map((scenario) => ({ id: scenario.id, scenario })))(
+  test.each(sampled(scenarios, 12, 7).map((scenario) => ({ id: scenario.id, scenario })))(
     '$id',
     async ({ scenario }) => {
       expect(await englishOf(scenario)).toEqual([]);

@@ -45,7 +45,7 @@ test('a command in the middle starts a branch and keeps both futures', async () 
   await expectText('title', 'Branch 1');
 });
 
-test('a command at the end of a branch continues it, and the open run can be deleted', async () => {
+test('a command at the end of a branch continues it, and the open run can be deleted @full', async () => {
   await open(`${EXPERIMENT}/append`);
   await command('fetch round');
   await command('produce', { Records: 'b', acks: '1' });
@@ -151,7 +151,7 @@ async function startExercise(number: number): Promise<void> {
   await expectText('title', 'ISR shrink, recovery and fencing in MiniKafka');
 }
 
-test('exercise 3 opens its scenario from any run, and says when it is solved', async () => {
+test('exercise 3 opens its scenario from any run, and says when it is solved @full', async () => {
   await open('#/minikafka/captured-set');
   await startExercise(3);
   await press('Home');

@@ -33,7 +33,7 @@ test('an episode opens a partition that no line shows offline at the fencing', a
   await expectText('caption', 'The controller fences broker 1.');
 });
 
-test('an episode opens its typical partition at its lines, and a what-if opens a sample', async () => {
+test('an episode opens its typical partition at its lines, and a what-if opens a sample @full', async () => {
   await open('#/logs');
   await click(link('Example: a cluster'));
   await byRole(

@@ -1,6 +1,5 @@
 import { within } from '@testing-library/dom';
 import { beforeEach, expect, test } from 'vitest';
-import { IS_FULL } from '../../testing/sweep';
 import { expectNumbers } from '../testing/metrics';
 import {
   act,
@@ -87,7 +86,7 @@ test('a dead follower is fenced by the controller and later rejoins the ISR', as
   });
 });
 
-test('a slow follower holds back the high watermark until the controller responds', async () => {
+test('a slow follower holds back the high watermark until the controller responds @full', async () => {
   await atStep('slow-follower', 'proposed');
   await expectNumbers({ 'ISR size': 3, 'high watermark': 1, 'waiting requests': 1 });
   await atStep('slow-follower', 'granted');
@@ -98,7 +97,7 @@ test('a slow follower holds back the high watermark until the controller respond
   await expectNumbers({ 'ISR size': 3, 'partition epoch': 2, 'LEO of broker 3': 3 });
 });
 
-test('a leader dies with a record that it alone had', async () => {
+test('a leader dies with a record that it alone had @full', async () => {
   await atStep('leader-crash', 'leads');
   await expectNumbers({ leader: 2, 'leader epoch': 1, 'high watermark': 1 });
   await atStep('leader-crash', 'HW moves');
@@ -111,33 +110,30 @@ test('a leader dies with a record that it alone had', async () => {
   await expectText('events', '“a”, “b”, “d”');
 });
 
-test.runIf(IS_FULL)(
-  'a reload keeps in-flight messages and timers, and the run continues as before',
-  async () => {
-    await newSandbox();
-    await command('produce', { Records: 'a', acks: 'all' });
-    await command('advance clock', { Milliseconds: '3' });
-    const seen = async () => ({
-      messages: await offered('drop message', 'Message'),
-      timers: await offered('set a timer', 'Timer'),
-      frame: frame(),
-      sentence: sentence(),
-    });
-    const before = await seen();
-    expect(before.messages).toContain('FetchReply 1 → 3: 1 record, HW 0');
-    expect(before.timers.length).toBeGreaterThan(5);
-    await reload();
-    expect(await seen()).toEqual(before);
-    await press('e');
-    await expectText('title', SANDBOX);
-    await press('r');
-    await press('End');
-    await tab('Metrics');
-    await expectNumbers({ 'high watermark': 1, 'waiting requests': 0 });
-  },
-);
+test('a reload keeps in-flight messages and timers, and the run continues as before @full', async () => {
+  await newSandbox();
+  await command('produce', { Records: 'a', acks: 'all' });
+  await command('advance clock', { Milliseconds: '3' });
+  const seen = async () => ({
+    messages: await offered('drop message', 'Message'),
+    timers: await offered('set a timer', 'Timer'),
+    frame: frame(),
+    sentence: sentence(),
+  });
+  const before = await seen();
+  expect(before.messages).toContain('FetchReply 1 → 3: 1 record, HW 0');
+  expect(before.timers.length).toBeGreaterThan(5);
+  await reload();
+  expect(await seen()).toEqual(before);
+  await press('e');
+  await expectText('title', SANDBOX);
+  await press('r');
+  await press('End');
+  await tab('Metrics');
+  await expectNumbers({ 'high watermark': 1, 'waiting requests': 0 });
+});
 
-test.runIf(IS_FULL)('dropping a message changes the outcome of the run', async () => {
+test('dropping a message changes the outcome of the run @full', async () => {
   await newSandbox();
   await command('produce', { Records: 'a', acks: 'all' });
   await command('advance clock', { Milliseconds: '3' });
@@ -172,7 +168,7 @@ test('changed settings start a new run, and an invalid one is reported at its fi
   await expectText('title', 'Kafka version 3.6');
 });
 
-test.runIf(IS_FULL)('an incident is played by hand from an empty cluster', async () => {
+test('an incident is played by hand from an empty cluster @full', async () => {
   await newSandbox();
   await command('produce', { Records: 'a', acks: 'all' });
   await runUntil('The cluster settles');
@@ -222,7 +218,7 @@ test('undo and redo survive a reload, and a new command starts a branch', async 
   expect(frame()).toBe(last);
 });
 
-test('the Upcoming tab lists upcoming events, and background traffic can be shown', async () => {
+test('the Upcoming tab lists upcoming events, and background traffic can be shown @full', async () => {
   await newSandbox();
   await command('produce', { Records: 'a', acks: 'all' });
   await tab('Upcoming');
@@ -266,7 +262,7 @@ test('the producer sends a record from its menu, and the message can be dropped'
   await expectText('said', 'lost');
 });
 
-test('a reassignment is picked in the controller’s menu, shown on the stage and cancelled', async () => {
+test('a reassignment is picked in the controller’s menu, shown on the stage and cancelled @full', async () => {
   await newSandbox();
   await choose('controller-card', 'Reassign replicas…');
   await expectText('replica-moves', 'No replica is added or removed.');
@@ -309,7 +305,7 @@ test('a run that was started in the sandbox reopens at its URL', async () => {
   await expectText('stage', 'mine');
 });
 
-test('failing the larger of two zones by keyboard loses the quorum', async () => {
+test('failing the larger of two zones by keyboard loses the quorum @full', async () => {
   localStorage.clear();
   await open('#/sandbox');
   await pressOn(button('Settings', 'sandbox-bar'), 'Enter');

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { IS_FULL } from '../../testing/sweep';
 import {
   act,
   button,
@@ -30,7 +29,7 @@ const CAPTION = 'The <b>leader</b> is gone & nobody knows yet.';
 const edit = (name: string) => click(button(name, 'editor'));
 const caption = () => field('Caption', 'editor');
 
-test('a lesson is written, reloaded, shared, presented and carried by a playlist link', async () => {
+test('a lesson is written, reloaded, shared, presented and carried by a playlist link @full', async () => {
   await open('#/kafka/leader-failover/0');
   await more('Edit a copy');
   await caption();
@@ -129,33 +128,30 @@ test('the text of a lesson file stays text', async () => {
   expect(document.querySelector('u')).toBeNull();
 });
 
-test.runIf(IS_FULL)(
-  'a sandbox run becomes a lesson that is shared, presented and embedded',
-  async () => {
-    const text = 'Broker 2 is gone.';
-    await open('#/sandbox');
-    await expect.poll(frame).toBeGreaterThan(8);
-    await more('Turn into a lesson');
-    await button('Mark a step here');
-    await press('End');
-    await act('broker-2', /^Crash/);
-    await expectText('message', 'added to the lesson');
-    await edit('Mark a step here');
-    await fill(caption(), text);
-    await expectText('caption-text', text);
-    const fromEditor = await sharedLink();
-    await edit('Done');
-    const address = await sharedLink();
+test('a sandbox run becomes a lesson that is shared, presented and embedded @full', async () => {
+  const text = 'Broker 2 is gone.';
+  await open('#/sandbox');
+  await expect.poll(frame).toBeGreaterThan(8);
+  await more('Turn into a lesson');
+  await button('Mark a step here');
+  await press('End');
+  await act('broker-2', /^Crash/);
+  await expectText('message', 'added to the lesson');
+  await edit('Mark a step here');
+  await fill(caption(), text);
+  await expectText('caption-text', text);
+  const fromEditor = await sharedLink();
+  await edit('Done');
+  const address = await sharedLink();
 
-    await emptyProfile();
-    await load(fromEditor);
-    await find('caption-text');
-    expect(frame()).toBe(0);
-    await load(address);
-    await expectText('caption-text', text);
-    await press('p');
-    await expectText('room-sentence', text);
-    await load(address.replace('#', '?embed=1#'));
-    await expectText('embed', text);
-  },
-);
+  await emptyProfile();
+  await load(fromEditor);
+  await find('caption-text');
+  expect(frame()).toBe(0);
+  await load(address);
+  await expectText('caption-text', text);
+  await press('p');
+  await expectText('room-sentence', text);
+  await load(address.replace('#', '?embed=1#'));
+  await expectText('embed', text);
+});

@@ -184,7 +184,7 @@ test('a lesson ends with a takeaway and a challenge, and leads to the next lesso
   await expectText('title', 'Log truncation');
 });
 
-test('the inspector and the detail level stay as the user left them', async () => {
+test('the inspector and the detail level stay as the user left them @full', async () => {
   await open(`${LESSON}/38`);
   await expectAbsent('inspector');
   expect(textOf(await find('stage'))).not.toContain('(ELR)');
@@ -236,7 +236,7 @@ test('the library names the model of each scenario, and the position in the open
   );
 });
 
-test('the transcript has the sentence of every frame, in order, grouped by step', async () => {
+test('the transcript has the sentence of every frame, in order, grouped by step @full', async () => {
   await open(`${EXPERIMENT}/0`);
   await tab('Why');
   const sentences: string[] = [];

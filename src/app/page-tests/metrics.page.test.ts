@@ -104,7 +104,7 @@ describe('the Metrics panel', () => {
     expect(now(await linesOf(UNDER_REPLICATED))).toBe('0');
   });
 
-  test('three metrics can be pinned in a run of the user, and a reload keeps them', async () => {
+  test('three metrics can be pinned in a run of the user, and a reload keeps them @full', async () => {
     const pin = (name: string) => button(`Pin ${name} to the stage`, linesOf([MANAGER, name]));
     await at('dead-follower/25', 'Metrics');
     await expectAbsent('pinned-metrics');

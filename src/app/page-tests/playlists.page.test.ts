@@ -136,7 +136,7 @@ test('an item that this version does not have is named, and is not presented', a
   expect(await button('Present')).toBeDisabled();
 });
 
-test('slides are added and edited, travel in a link, and stay plain text', async () => {
+test('slides are added and edited, travel in a link, and stay plain text @full', async () => {
   await make();
   await click(button('Title slide'));
   expect(await field('Heading of slide 1')).toHaveFocus();
@@ -185,7 +185,7 @@ test.each(
   expect(await offered()).toEqual(expected);
 });
 
-test('a ready-made talk is presented in one click, and its copy can be edited', async () => {
+test('a ready-made talk is presented in one click, and its copy can be edited @full', async () => {
   await open('');
   await click(link(/^Ready-made talks/));
   await click(button('Present the 5-minute talk'));

@@ -1,7 +1,6 @@
 import { within } from '@testing-library/dom';
 import { expect, test } from 'vitest';
 import { MINIKAFKA_LOAD } from '../../bench/long-run';
-import { IS_FULL } from '../../testing/sweep';
 import {
   act,
   button,
@@ -84,28 +83,25 @@ test.each([
   await expect.poll(isDrawn).toEqual(Array(count).fill(true));
 });
 
-test.runIf(IS_FULL)(
-  'in a run with more frames than pixels, timeline and stage name the same numbers',
-  async () => {
-    const { modelId, config, command: commandAt } = MINIKAFKA_LOAD;
-    const commands = Array.from({ length: 8_000 }, (_, index) => commandAt(index));
-    localStorage.setItem('isrscope.detail', 'internals');
-    await open('#/library');
-    await upload(
-      field('Open a file'),
-      'long.json',
-      JSON.stringify({ title: 'Long', modelId, config, commands }),
+test('in a run with more frames than pixels, timeline and stage name the same numbers @full', async () => {
+  const { modelId, config, command: commandAt } = MINIKAFKA_LOAD;
+  const commands = Array.from({ length: 8_000 }, (_, index) => commandAt(index));
+  localStorage.setItem('isrscope.detail', 'internals');
+  await open('#/library');
+  await upload(
+    field('Open a file'),
+    'long.json',
+    JSON.stringify({ title: 'Long', modelId, config, commands }),
+  );
+  await expectText('title', /^Long$/);
+  await idle();
+  await open(location.hash.replace(/\d+$/, '4000'));
+  // A whole round of requests and fetches: the high watermark moves once.
+  for (let step = 0; step < 12; step += 1) {
+    await press('ArrowLeft');
+    const offset = textOf(await find('timeline-watermark')).replace('HW ', '');
+    expect(await find('high-watermark')).toHaveAccessibleName(
+      new RegExp(`^High watermark ${offset}:`),
     );
-    await expectText('title', /^Long$/);
-    await idle();
-    await open(location.hash.replace(/\d+$/, '4000'));
-    // A whole round of requests and fetches: the high watermark moves once.
-    for (let step = 0; step < 12; step += 1) {
-      await press('ArrowLeft');
-      const offset = textOf(await find('timeline-watermark')).replace('HW ', '');
-      expect(await find('high-watermark')).toHaveAccessibleName(
-        new RegExp(`^High watermark ${offset}:`),
-      );
-    }
-  },
-);
+  }
+});

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { ClusterConfig } from '../../core/model';
 import { modelOf } from '../../models';
 import { busyKafka } from '../../models/kafka/testing/busy';
-import { IS_FULL, sampled } from '../../testing/sweep';
+import { sampled } from '../../testing/sweep';
 import { createAppState } from '../shell/app-state';
 import { motionOf } from './motion';
 import { realSimulator } from './testing/real-simulator';
@@ -89,7 +89,7 @@ test.each(sampled([false, true], 2))(
   },
 );
 
-test('a pause ends the run at the moment shown, and an action there starts the clock again', async () => {
+test('a pause ends the run at the moment shown, and an action there starts the clock again @full', async () => {
   const { session, player, commands, shownMs } = await playing(busyKafka(1_000));
   for (const ms of [2_900, 700, 130, 1_010]) {
     await pass(ms);
@@ -138,17 +138,13 @@ test('a hidden tab sends no requests, and does not make up for the time', async 
   expect(shownMs() - hiddenAtMs).toBeLessThan(400);
 });
 
-test.runIf(IS_FULL)(
-  'an experiment reaches its debrief even if playback has to skip frames',
-  async () => {
-    const { session, player, commands } = await playing(busyKafka(20));
-    player.setSpeed(5);
-    await pass(1_000);
-    commands.runExperiment('isolatedLeader');
-    await pass(1_000);
-    expect(player.playing).toBe(true);
-    await pass(30_000);
-    expect([player.playing, session.failure]).toEqual([false, null]);
-  },
-  60_000,
-);
+test('an experiment reaches its debrief even if playback has to skip frames @full', async () => {
+  const { session, player, commands } = await playing(busyKafka(20));
+  player.setSpeed(5);
+  await pass(1_000);
+  commands.runExperiment('isolatedLeader');
+  await pass(1_000);
+  expect(player.playing).toBe(true);
+  await pass(30_000);
+  expect([player.playing, session.failure]).toEqual([false, null]);
+}, 60_000);

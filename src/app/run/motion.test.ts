@@ -8,7 +8,7 @@ import { scenarios } from '../../content/catalogue';
 import { modelOf } from '../../models';
 import { settingsOf } from '../../models/kafka/defaults';
 import { openTrack } from '../../models/load';
-import { IS_FULL, sampled } from '../../testing/sweep';
+import { sampled } from '../../testing/sweep';
 import { frameData } from '../../worker/frames/frame-data';
 import type { FrameData } from '../../worker/protocol';
 import { countdownMs, hasCountdown } from '../drawing/stage/layout/countdown';
@@ -280,7 +280,7 @@ describe('in every scenario', () => {
     expect(faults).toEqual([]);
   });
 
-  test.runIf(IS_FULL)('over all of them, that holds without the countdowns', async () => {
+  test('over all of them, that holds without the countdowns @full', async () => {
     const times = (await everyScenario()).map(({ frames }) => playingTimeOf(frames));
     const sum = (key: 'total' | 'moving'): number => times.reduce((ms, one) => ms + one[key], 0);
     expect(sum('moving') / sum('total')).toBeGreaterThan(0.7);

@@ -223,7 +223,7 @@ test.each([1, 40])('the replay of %i writes is over within 5 s', async (writes) 
   expect([session.index, player.replaying]).toEqual([session.lastFrame, false]);
 });
 
-test('with motion it takes 5 s too, and what the display adds to each move', async () => {
+test('with motion it takes 5 s too, and what the display adds to each move @full', async () => {
   vi.stubGlobal('requestAnimationFrame', (paint: (now: number) => void) =>
     setTimeout(() => {
       paint(performance.now());
@@ -235,7 +235,7 @@ test('with motion it takes 5 s too, and what the display adds to each move', asy
   expect([session.index, player.replaying]).toEqual([session.lastFrame, false]);
 });
 
-test('without motion a long replay shows few frames', async () => {
+test('without motion a long replay shows few frames @full', async () => {
   const { session } = await replaying(40);
   const seek = vi.spyOn(session, 'seek');
   await vi.advanceTimersByTimeAsync(5_000);

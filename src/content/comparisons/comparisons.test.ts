@@ -9,7 +9,6 @@ import { findingDifferences } from '../../engine/comparison/differences';
 import type { Frame } from '../../engine/frame';
 import { openTrackOf } from '../../engine/track-handle';
 import { configOfSide, timed, type Comparison, type Side } from '../../lessons/comparison';
-import { IS_FULL } from '../../testing/sweep';
 import { comparisons, recordedComparisons, ruleComparisons } from './index';
 import { factsOf } from '../../lessons/facts';
 import { scenarios } from '../catalogue';
@@ -144,24 +143,19 @@ describe('what real clusters did', () => {
     ]);
   });
 
-  it.runIf(IS_FULL)(
-    'is so in every generation that has the rule, and in none that has not',
-    () => {
-      const since = (name: GenerationName) =>
-        GENERATION_NAMES.slice(GENERATION_NAMES.indexOf(name));
-      const before = (name: GenerationName) =>
-        GENERATION_NAMES.slice(0, GENERATION_NAMES.indexOf(name));
-      expect(generationsLike('lost-record', 'before')).toEqual(['0.10']);
-      expect(generationsLike('lost-record', 'after')).toEqual(since('0.11'));
-      expect(generationsLike('diverged', 'before')).toEqual(['0.11']);
-      expect(generationsLike('which-error', 'before')).toEqual(before('3.7'));
-      expect(generationsLike('which-error', 'after')).toEqual(since('3.7'));
-      expect(generationsLike('visible-below-minimum', 'before')).toEqual(before('3.7'));
-      expect(generationsLike('visible-below-minimum', 'after')).toEqual(since('3.7'));
-      expect(generationsLike('paused-leader', 'before')).toEqual(GENERATION_NAMES);
-    },
-    60_000,
-  );
+  it('is so in every generation that has the rule, and in none that has not @full', () => {
+    const since = (name: GenerationName) => GENERATION_NAMES.slice(GENERATION_NAMES.indexOf(name));
+    const before = (name: GenerationName) =>
+      GENERATION_NAMES.slice(0, GENERATION_NAMES.indexOf(name));
+    expect(generationsLike('lost-record', 'before')).toEqual(['0.10']);
+    expect(generationsLike('lost-record', 'after')).toEqual(since('0.11'));
+    expect(generationsLike('diverged', 'before')).toEqual(['0.11']);
+    expect(generationsLike('which-error', 'before')).toEqual(before('3.7'));
+    expect(generationsLike('which-error', 'after')).toEqual(since('3.7'));
+    expect(generationsLike('visible-below-minimum', 'before')).toEqual(before('3.7'));
+    expect(generationsLike('visible-below-minimum', 'after')).toEqual(since('3.7'));
+    expect(generationsLike('paused-leader', 'before')).toEqual(GENERATION_NAMES);
+  }, 60_000);
 
   it('an epoch without records is unknown to its leader before 2.0.1, and ends at its log end after', () => {
     const one = comparison('epoch-before-its-records');

@@ -80,7 +80,7 @@ test('a few brokers get the fewest batches possible', () => {
   );
 });
 
-test('rack-aware placement over three zones needs at most three batches', () => {
+test('rack-aware placement over three zones needs at most three batches @full', () => {
   const layout = fc.record({
     sizes: fc.array(fc.integer({ min: 2, max: 40 }), { minLength: 3, maxLength: 3 }),
     replication: fc.constantFrom([2, 1], [2, 1], [3, 2], [3, 2], [3, 1], [4, 2], [5, 3], [6, 4]),

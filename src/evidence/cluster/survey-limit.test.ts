@@ -1,33 +1,29 @@
 import { expect, test } from 'vitest';
-import { IS_FULL } from '../../testing/sweep';
 import { partitionName } from '../explain/partition';
 import { LIMITS } from '../limits';
 import { Reading } from '../reading';
 import { IncidentText } from '../testing/incident-text';
 import { featuredIn, surveyOf } from './survey';
 
-test.runIf(IS_FULL)(
-  'the story counts every change, although partitions keep only their latest states',
-  () => {
-    // Each round adds two states to about 200 partitions.
-    const rounds = Math.ceil(LIMITS.states / 380);
-    const text = new IncidentText({ brokers: 3, partitions: 300 }).begin(0);
-    const followed = text.partitions.filter(({ leader }) => leader !== 1).length;
-    for (let at = 10; at <= 10 * rounds; at += 10) text.lag(at, 1).rejoin([at + 1, at + 2], 1);
-    const reading = new Reading();
-    reading.addText('server.log', text.log);
-    const survey = surveyOf(reading.wholePartitions(), { brokerEvents: [], families: [] });
-    expect(survey.history).toMatchObject({
-      isShortened: false,
-      episodes: [{ kind: 'lag', removals: rounds * followed }],
-    });
+test('the story counts every change, although partitions keep only their latest states @full', () => {
+  // Each round adds two states to about 200 partitions.
+  const rounds = Math.ceil(LIMITS.states / 380);
+  const text = new IncidentText({ brokers: 3, partitions: 300 }).begin(0);
+  const followed = text.partitions.filter(({ leader }) => leader !== 1).length;
+  for (let at = 10; at <= 10 * rounds; at += 10) text.lag(at, 1).rejoin([at + 1, at + 2], 1);
+  const reading = new Reading();
+  reading.addText('server.log', text.log);
+  const survey = surveyOf(reading.wholePartitions(), { brokerEvents: [], families: [] });
+  expect(survey.history).toMatchObject({
+    isShortened: false,
+    episodes: [{ kind: 'lag', removals: rounds * followed }],
+  });
 
-    const featured = featuredIn(survey);
-    const kept = [...reading.partitions(featured)];
-    const whole = kept.filter(
-      ({ states, omittedStates }) => states.length > 1 && omittedStates === 0,
-    );
-    expect(whole.map(partitionName)).toEqual([...featured]);
-    expect(surveyOf(kept, { brokerEvents: [], families: [] }).history.isShortened).toBe(true);
-  },
-);
+  const featured = featuredIn(survey);
+  const kept = [...reading.partitions(featured)];
+  const whole = kept.filter(
+    ({ states, omittedStates }) => states.length > 1 && omittedStates === 0,
+  );
+  expect(whole.map(partitionName)).toEqual([...featured]);
+  expect(surveyOf(kept, { brokerEvents: [], families: [] }).history.isShortened).toBe(true);
+});

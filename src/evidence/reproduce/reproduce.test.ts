@@ -70,7 +70,7 @@ describe('a sequence that the model can follow step by step', () => {
     expect(sequenceOf(run)).toBe(text);
   });
 
-  it('follows long flapping', () => {
+  it('follows long flapping @full', () => {
     const text = Array<string>(25).fill('1{1,2,3} 1{1,2}').join(' ');
     expect(sequenceOf(reproduced(goal(text)))).toBe(text);
   });

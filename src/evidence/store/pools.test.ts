@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { IS_FULL } from '../../testing/sweep';
 import { Pools } from './pools';
 
 test('equal lists are one array, however they are printed', () => {
@@ -13,7 +12,7 @@ test('equal lists are one array, however they are printed', () => {
   expect(pools.list(pools.sortedId(long.toReversed().join()))).toEqual(long);
 });
 
-test.runIf(IS_FULL)('holds 750,000 different lists, and finds them again', () => {
+test('holds 750,000 different lists, and finds them again @full', () => {
   const pools = new Pools();
   const textOf = (index: number) =>
     `${index % 100},${Math.floor(index / 100) % 100},${Math.floor(index / 10_000)}`;

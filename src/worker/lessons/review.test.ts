@@ -7,7 +7,7 @@ import { sameValue } from '../../lessons/probe';
 import type { Scenario } from '../../lessons/scenario';
 import { scenario as template } from '../../content/scenario-template';
 import { kafkaDefinition } from '../../models/kafka/definition';
-import { IS_FULL, sampled } from '../../testing/sweep';
+import { sampled } from '../../testing/sweep';
 import { replayLesson } from './replay-lesson';
 import { answersAt, awaitedAt, cutAt, reviewOf } from './review';
 
@@ -56,7 +56,7 @@ test.each<Scenario>([
   },
 );
 
-test.runIf(IS_FULL)('a step can be marked at any frame without changing what happens', async () => {
+test('a step can be marked at any frame without changing what happens @full', async () => {
   const track = await replayLesson(failover);
   let splits = 0;
   for (let frame = 0; frame < track.frameCount; frame += 1) {

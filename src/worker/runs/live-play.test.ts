@@ -3,7 +3,6 @@ import type { ClusterConfig } from '../../core/model';
 import { LIVE_MS_MAX } from '../../core/limits';
 import { modelOf } from '../../models';
 import { busyKafka } from '../../models/kafka/testing/busy';
-import { IS_FULL } from '../../testing/sweep';
 import type { RunInfo } from '../protocol';
 import type { KeyValue } from '../storage/key-value';
 import { MemoryKeyValue } from '../storage/memory-key-value';
@@ -56,7 +55,7 @@ async function contentsOf(store: KeyValue, runId: string) {
   return JSON.stringify([keys, await store.read(keys)]).replaceAll(runId, 'ID');
 }
 
-test('the stored form does not depend on ticks or on what was trimmed, and reopens without a difference', async () => {
+test('the stored form does not depend on ticks or on what was trimmed, and reopens without a difference @full', async () => {
   const stored = [];
   for (const [tickMs, aheadMs] of [
     [Infinity, 0],
@@ -64,7 +63,7 @@ test('the stored form does not depend on ticks or on what was trimmed, and reope
     [4_100, 1],
   ] as const) {
     const { tab, store, newTab, run, startMs } = await sandbox({
-      config: busyKafka(IS_FULL ? 100 : 1_000),
+      config: busyKafka(100),
     });
     const pauseAt = async (ms: number) => {
       await playTo(tab, startMs + ms + aheadMs, tickMs);
@@ -161,27 +160,23 @@ test('a replay under another configuration has its actions at the same cluster t
   expect(endsOf(replayed)).toEqual(endsOf(track));
 });
 
-test.runIf(IS_FULL)(
-  'live play stops at its limit, and a file that goes beyond it is rejected',
-  async () => {
-    const config = { ...modelOf('minikafka').defaultConfig };
-    const file = (ms: number) =>
-      JSON.stringify({
-        format: 'isrscope-run/1',
-        title: 'Long',
-        modelId: 'minikafka',
-        scenarioId: null,
-        config,
-        commands: [{ type: 'advanceClock', ms, live: true }],
-      });
-    const tab = openTab();
-    expect((await tab.fail({ type: 'importRun', text: file(LIVE_MS_MAX + 1) })).field).toBe(
-      'commands[0].ms',
-    );
-    const { run } = await tab.ask({ type: 'importRun', text: file(LIVE_MS_MAX - 1_000) });
-    expect(run.live.isFull).toBe(false);
-    const full = await tab.ask({ type: 'advanceLive', untilMs: run.live.endMs + 60_000 });
-    expect(full.run.live).toMatchObject({ isFull: true, endMs: run.live.endMs + 1_000 });
-  },
-  60_000,
-);
+test('live play stops at its limit, and a file that goes beyond it is rejected @full', async () => {
+  const config = { ...modelOf('minikafka').defaultConfig };
+  const file = (ms: number) =>
+    JSON.stringify({
+      format: 'isrscope-run/1',
+      title: 'Long',
+      modelId: 'minikafka',
+      scenarioId: null,
+      config,
+      commands: [{ type: 'advanceClock', ms, live: true }],
+    });
+  const tab = openTab();
+  expect((await tab.fail({ type: 'importRun', text: file(LIVE_MS_MAX + 1) })).field).toBe(
+    'commands[0].ms',
+  );
+  const { run } = await tab.ask({ type: 'importRun', text: file(LIVE_MS_MAX - 1_000) });
+  expect(run.live.isFull).toBe(false);
+  const full = await tab.ask({ type: 'advanceLive', untilMs: run.live.endMs + 60_000 });
+  expect(full.run.live).toMatchObject({ isFull: true, endMs: run.live.endMs + 1_000 });
+}, 60_000);

@@ -125,7 +125,7 @@ describe('a run with several partitions', () => {
     });
   });
 
-  test('counts the under-replicated partitions at every frame', async () => {
+  test('counts the under-replicated partitions at every frame @full', async () => {
     const track = await trackOf(LOSS);
     const counted = Array.from({ length: track.frameCount }, (_, frame) =>
       eachPartition(track).filter((each) => isUnderReplicated(each.frame(frame).after.view)),
@@ -288,7 +288,7 @@ describe('a run with several partitions', () => {
     expect((await commandsWith(2_000)).at(-1)).toEqual((await commandsWith(0)).at(-1));
   });
 
-  test('debriefs the partition that has lost a record, and finds the remedy', async () => {
+  test('debriefs the partition that has lost a record, and finds the remedy @full', async () => {
     const track = await trackOf(LOSS);
     const { debrief, track: about } = debriefOfRun(track, { count: 'lost' }, track.frameCount - 1);
     expect([about.partition, debrief?.outcome]).toMatchObject([1, { value: 'lost' }]);
@@ -330,7 +330,7 @@ describe('a run with several partitions', () => {
     ]);
   });
 
-  test('is compared with another by its counts', async () => {
+  test('is compared with another by its counts @full', async () => {
     const tab = openTab();
     const { runId } = await create(tab, LOSS);
     const source = { kind: 'changes', run: runId, changes: { minInsyncReplicas: '3' } } as const;

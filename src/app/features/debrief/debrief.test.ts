@@ -8,7 +8,7 @@ import { CAUSES_MAX, type Debrief } from '../../../engine/debrief/types';
 import { experimentCommands } from '../../../engine/experiments';
 import type { TrackHandle } from '../../../engine/track-handle';
 import { openTrack } from '../../../models/load';
-import { IS_FULL, sampled } from '../../../testing/sweep';
+import { sampled } from '../../../testing/sweep';
 import { remedyOf } from '../../../worker/compare/remedy';
 import type { Run } from '../../../worker/storage/run';
 import { newSandbox } from '../sandbox/new-sandbox';
@@ -85,7 +85,7 @@ describe('an experiment', () => {
     },
   );
 
-  test('with acks=0 names the rejection that the producer never saw, of the loss on the stage', async () => {
+  test('with acks=0 names the rejection that the producer never saw, of the loss on the stage @full', async () => {
     const { outcome, causes, events } = await kafka('rollingRestart', '0');
     expect([outcome, causes.at(-1), events.at(-1)]).toEqual([
       '“k” was counted as written and then lost. In all, 2 records were lost.',
@@ -106,7 +106,7 @@ describe('an experiment', () => {
     },
   );
 
-  test('that loses nothing says why, and offers no setting that would lose records', async () => {
+  test('that loses nothing says why, and offers no setting that would lose records @full', async () => {
     const { outcome, causes, remedy } = await kafka('isolatedLeader', 'all');
     expect(outcome).toMatch(/^Writes paused for \d+ s\. No record was lost in that time\.$/);
     expect(causes.at(-1)).toMatch(/^With acks=all, “d” had not been acknowledged/);
@@ -114,7 +114,7 @@ describe('an experiment', () => {
     expect(remedy).toBeNull();
   });
 
-  test('with a slow follower names it, and the setting that avoids the pauses', async () => {
+  test('with a slow follower names it, and the setting that avoids the pauses @full', async () => {
     const { causes, remedy } = await kafka('slowFollower', 'all');
     expect(causes).toContain(
       'Broker 3 was still in the ISR, so each acks=all write waited for it.',
@@ -133,18 +133,15 @@ describe('an experiment', () => {
     expect(causes.length).toBeLessThanOrEqual(CAUSES_MAX);
   });
 
-  test.runIf(IS_FULL)(
-    'offers no setting against a failover’s pause, even if earlier faults made the runs part',
-    async () => {
-      const track = await sandbox('kafka', wait(3_000), crash(1), wait(9_700));
-      for (const experiment of ['isolatedLeader', 'slowFollower', 'lostDisk'] as const) {
-        const { remedy } = await afterExperiment(track, experiment);
-        expect(remedy).toBe(experiment === 'slowFollower' ? 'acks=1' : null);
-      }
-    },
-  );
+  test('offers no setting against a failover’s pause, even if earlier faults made the runs part @full', async () => {
+    const track = await sandbox('kafka', wait(3_000), crash(1), wait(9_700));
+    for (const experiment of ['isolatedLeader', 'slowFollower', 'lostDisk'] as const) {
+      const { remedy } = await afterExperiment(track, experiment);
+      expect(remedy).toBe(experiment === 'slowFollower' ? 'acks=1' : null);
+    }
+  });
 
-  test('below min.insync.replicas names the rejoin that ends the pause', async () => {
+  test('below min.insync.replicas names the rejoin that ends the pause @full', async () => {
     const strict: Command = { type: 'alterConfig', name: 'min.insync.replicas', value: 3 };
     const track = await sandbox('kafka', strict, wait(5_000));
     const { causes } = await afterExperiment(track, 'worstMomentCrash');
@@ -157,7 +154,7 @@ describe('an experiment', () => {
     expect((await afterExperiment(track, 'isolatedLeader')).outcome).toContain('and then lost');
   });
 
-  test('that starts during a pause is not called harmless', async () => {
+  test('that starts during a pause is not called harmless @full', async () => {
     const track = await sandbox('kafka', wait(5_000), crash(3), crash(2), wait(20_000));
     expect((await afterExperiment(track, 'isolatedLeader')).outcome).toMatch(
       /^Writes have been waiting/,
@@ -209,7 +206,7 @@ describe('after faults made by hand', () => {
     });
   });
 
-  test('a loss names the pause that kept the record from a broker', async () => {
+  test('a loss names the pause that kept the record from a broker @full', async () => {
     const on = (type: 'pause' | 'resume', ...nodes: number[]) =>
       nodes.map((node) => ({ type, node }));
     const unfetched = [...on('pause', 2, 3), wait(5_000), crash(1), ...on('resume', 2, 3)];
@@ -232,7 +229,7 @@ describe('after faults made by hand', () => {
     });
   });
 
-  test('a failed write, and a pause that has not ended', async () => {
+  test('a failed write, and a pause that has not ended @full', async () => {
     const settings = producer({ 'delivery.timeout.ms': 5_000, 'request.timeout.ms': 2_000 });
     const faults = [settings, crash(3), crash(2), wait(20_000)];
     const belowMin = 'Without brokers 2 and 3, the ISR fell below min.insync.replicas=2.';
@@ -253,7 +250,7 @@ describe('after faults made by hand', () => {
     expect((await byHand('outages', crash(node), other, wait(15_000))).causes[0]).toBe(cause);
   });
 
-  test.runIf(IS_FULL)('a pause names every fault that it needs', async () => {
+  test('a pause names every fault that it needs @full', async () => {
     const causesOf = async (...faults: Command[]) =>
       (await byHand('outages', ...faults, wait(40_000))).causes;
     expect(await causesOf({ type: 'crash', node: 'controller' }, crash(1))).toEqual([

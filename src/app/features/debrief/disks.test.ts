@@ -6,7 +6,7 @@ import { debriefOfRun } from '../../../engine/debrief';
 import { experimentCommands } from '../../../engine/experiments';
 import { partitionNameOf } from '../../../engine/partitions/each-partition';
 import type { TrackHandle } from '../../../engine/track-handle';
-import { IS_FULL, sampled } from '../../../testing/sweep';
+import { sampled } from '../../../testing/sweep';
 import { remedyOf } from '../../../worker/compare/remedy';
 import type { Run } from '../../../worker/storage/run';
 import { newClusterSandbox } from '../sandbox/new-sandbox';
@@ -38,7 +38,7 @@ function tried(track: TrackHandle, experiment: Experiment): TrackHandle {
 
 const slow = (broker: number): Command => ({ type: 'slowLogDir', broker, delayMs: 60_000 });
 
-test('a full disk is a halt and a session timeout, which no setting is offered against', async () => {
+test('a full disk is a halt and a session timeout, which no setting is offered against @full', async () => {
   const track = tried(await sandboxWith({}), 'fullDisk');
   expect(causesOf(track)).toEqual(
     containing('Broker 1 found its disk full, and halted', 'waited 9 s', 'retried'),
@@ -97,7 +97,7 @@ test.each([1, 3])(
   },
 );
 
-test('a long slow spell names its failed writes, its earlier pauses and the repair that ended it', async () => {
+test('a long slow spell names its failed writes, its earlier pauses and the repair that ended it @full', async () => {
   const track = await sandboxWith({}, [
     { type: 'slowLogDir', broker: 3, delayMs: 5_000 },
     wait(260_000),
@@ -127,17 +127,14 @@ test('failed writes are put down to both disks, and not to the shutdown that fol
   expect(causes).not.toContain('began a controlled shutdown');
 });
 
-test.runIf(IS_FULL)(
-  'a lower lag limit is not offered if another partition pauses as long under it',
-  async () => {
-    const failure: Command = { type: 'failLogDir', broker: 2, dir: 1 };
-    const stalled = await sandboxWith(TWO_DIRS, [failure, wait(50_000)], newClusterSandbox());
-    expect(debriefOf(stalled).outcome.count).toBe('outages');
-    expect(await remedyFor(stalled)).not.toBe('replica.lag.time.max.ms=10000');
-    const slowed = tried(await sandboxWith({}, [], newClusterSandbox()), 'slowDisk');
-    expect(await remedyFor(slowed)).not.toBe('replica.lag.time.max.ms=10000');
-  },
-);
+test('a lower lag limit is not offered if another partition pauses as long under it @full', async () => {
+  const failure: Command = { type: 'failLogDir', broker: 2, dir: 1 };
+  const stalled = await sandboxWith(TWO_DIRS, [failure, wait(50_000)], newClusterSandbox());
+  expect(debriefOf(stalled).outcome.count).toBe('outages');
+  expect(await remedyFor(stalled)).not.toBe('replica.lag.time.max.ms=10000');
+  const slowed = tried(await sandboxWith({}, [], newClusterSandbox()), 'slowDisk');
+  expect(await remedyFor(slowed)).not.toBe('replica.lag.time.max.ms=10000');
+});
 
 test('a remedy for one partition names the pause that is left in another', () => {
   const remedy = {

@@ -5,7 +5,6 @@ import { defined } from '../../../core/testing/defined';
 import { debriefOfCount, debriefOfExperiment, debriefOfRun } from '../../../engine/debrief';
 import type { TrackHandle } from '../../../engine/track-handle';
 import { openTrack } from '../../../models/load';
-import { IS_FULL } from '../../../testing/sweep';
 import { remedyOf } from '../../../worker/compare/remedy';
 import type { Run } from '../../../worker/storage/run';
 import { explainInCluster } from '../../../worker/frames/explain-in-cluster';
@@ -31,23 +30,20 @@ function outageCauses(track: TrackHandle, partition: number): readonly string[] 
 const behind = (partition: string, broker: number): string =>
   `The writes waited behind a request for ${partition}, because broker ${broker} handles a connection’s requests one at a time.`;
 
-test.runIf(IS_FULL)(
-  'a healthy partition’s outage is traced to the request that blocks its connection',
-  async () => {
-    const track = await after(DISCONNECT, wait(25_000));
-    expect(outageCauses(track, 4)).toEqual([
-      'Broker 1 was disconnected from broker 3.',
-      behind('orders-3', 1),
-    ]);
-    expect(outageCauses(track, 3).join()).not.toContain('behind');
-    const producer = { kind: 'client', role: 'producer' } as const;
-    const answer = explainInCluster(track.inPartition(4), track.frameCount - 1, producer);
-    expect(answer?.whyNot).toContain('still handling the producer’s earlier request for orders-3');
-    // The same holds once the writes have resumed.
-    track.perform(wait(30_000));
-    expect(outageCauses(track, 4)).toContain(behind('orders-3', 1));
-  },
-);
+test('a healthy partition’s outage is traced to the request that blocks its connection @full', async () => {
+  const track = await after(DISCONNECT, wait(25_000));
+  expect(outageCauses(track, 4)).toEqual([
+    'Broker 1 was disconnected from broker 3.',
+    behind('orders-3', 1),
+  ]);
+  expect(outageCauses(track, 3).join()).not.toContain('behind');
+  const producer = { kind: 'client', role: 'producer' } as const;
+  const answer = explainInCluster(track.inPartition(4), track.frameCount - 1, producer);
+  expect(answer?.whyNot).toContain('still handling the producer’s earlier request for orders-3');
+  // The same holds once the writes have resumed.
+  track.perform(wait(30_000));
+  expect(outageCauses(track, 4)).toContain(behind('orders-3', 1));
+});
 
 test('so is one that two crashes cause', async () => {
   const crash = (node: number): Command => ({ type: 'crash', node });
@@ -72,14 +68,14 @@ test('a pause for a follower that is unfenced but outside the ISR says so', asyn
   ]);
 });
 
-test('the preview of a disconnection names every partition that it affects', async () => {
+test('the preview of a disconnection names every partition that it affects @full', async () => {
   const { summary } = previewResponse(await after(), { command: DISCONNECT, after: 0 });
   expect(summary).toMatch(/^orders-[13]: Broker [13] leaves the ISR after about \d+ s\./);
   expect(summary).toMatch(/The leader or the ISR also changes in orders-[13]\./);
   expect(summary).toContain('Writes stall in orders-1, orders-3 and orders-4.');
 });
 
-test('a preview tells of stalled writes where nothing else changes', async () => {
+test('a preview tells of stalled writes where nothing else changes @full', async () => {
   const track = await after({ type: 'crash', node: 'controller' }, wait(1_000));
   const command = { type: 'crash', node: 3 } as const;
   expect(previewResponse(track, { command, after: track.frameCount - 1 }).summary).toBe(
@@ -87,14 +83,14 @@ test('a preview tells of stalled writes where nothing else changes', async () =>
   );
 });
 
-test('a preview counts a write that is under way as stalling', async () => {
+test('a preview counts a write that is under way as stalling @full', async () => {
   const track = await after({ type: 'send', client: 'producer', partition: 1 }, wait(1));
   const command = { type: 'disconnect', node: 3, peer: 'client' } as const;
   const { summary } = previewResponse(track, { command, after: track.frameCount - 1 });
   expect(summary).toMatch(/Writes stall in orders-1\.$/);
 });
 
-test('a rolling restart’s debrief tells of the broker that handed its leadership over', async () => {
+test('a rolling restart’s debrief tells of the broker that handed its leadership over @full', async () => {
   const restart = (broker: number): Command[] => [
     { type: 'shutdown', broker },
     wait(5_000),
@@ -125,7 +121,7 @@ test('the cluster’s time without writes is explained by its worst partition, n
     expect(debriefOfRun(track, of, track.frameCount - 1).track.partition).toBe(2);
 });
 
-test.runIf(IS_FULL)('a remedy says whether it leaves an earlier pause', async () => {
+test('a remedy says whether it leaves an earlier pause @full', async () => {
   const remedyAfter = async (...earlier: Command[]) => {
     const track = await after(...earlier, { type: 'disconnect', node: 4, peer: 2 }, wait(25_000));
     const run = { modelId: track.modelId, config: track.config, title: '' } as Run;
@@ -159,24 +155,18 @@ test('a pause names a disconnection that prolongs it', async () => {
   expect(causes.at(-1)).toContain('below min.insync.replicas');
 });
 
-test.runIf(IS_FULL)(
-  'a setting that cannot avoid a failover’s pause is offered if it shortens what follows',
-  async () => {
-    const faults = [
-      { type: 'crash', node: 1 },
-      wait(6_600),
-      { type: 'disconnect', node: 2, peer: 4 },
-    ] as const;
-    const track = await after(wait(5_900), ...faults, wait(78_000));
-    const run = { modelId: track.modelId, config: track.config, title: '' } as Run;
-    const from = defined(track.stepStarts[2]);
-    const remedy = await remedyOf(
-      { run, track },
-      { count: 'outages', from, partition: 'orders-4' },
-    );
-    expect(remedy).toMatchObject({ label: 'acks=1', isLessSafe: true });
-    const effect = remedy?.effect.kind === 'shortens' ? remedy.effect : undefined;
-    expect(effect?.originalMs).toBeGreaterThan(80_000);
-    expect(effect?.shortenedMs).toBeLessThan(10_000);
-  },
-);
+test('a setting that cannot avoid a failover’s pause is offered if it shortens what follows @full', async () => {
+  const faults = [
+    { type: 'crash', node: 1 },
+    wait(6_600),
+    { type: 'disconnect', node: 2, peer: 4 },
+  ] as const;
+  const track = await after(wait(5_900), ...faults, wait(78_000));
+  const run = { modelId: track.modelId, config: track.config, title: '' } as Run;
+  const from = defined(track.stepStarts[2]);
+  const remedy = await remedyOf({ run, track }, { count: 'outages', from, partition: 'orders-4' });
+  expect(remedy).toMatchObject({ label: 'acks=1', isLessSafe: true });
+  const effect = remedy?.effect.kind === 'shortens' ? remedy.effect : undefined;
+  expect(effect?.originalMs).toBeGreaterThan(80_000);
+  expect(effect?.shortenedMs).toBeLessThan(10_000);
+});

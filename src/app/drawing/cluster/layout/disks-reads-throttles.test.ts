@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Command } from '../../../../core/command';
 import { defined } from '../../../../core/testing/defined';
 import type { Topic } from '../../../../core/subject';
-import { IS_FULL, sampled } from '../../../../testing/sweep';
+import { sampled } from '../../../../testing/sweep';
 import type { FrameData } from '../../../../worker/protocol';
 import { describeFrame } from '../../stage/layout/describe';
 import { DESKTOP, pictureOf } from '../../stage/layout/testing/pictures';
@@ -147,17 +147,12 @@ describe('the stage', () => {
     expect((await stageOf(run, 'read')).note(3)).toBe('');
   });
 
-  test.runIf(IS_FULL)(
-    'shows the progress of a throttled copy, and says when the producers outpace it',
-    async () => {
-      const { note, frame } = await stageOf(RUNS.copying, 'throttle');
-      const copied = frame.view.brokers[3]?.log.endOffset;
-      expect(note(4)).toBe(`Copied ${copied} of 20 records throttled to 1 MB/s`);
-      expect((await stageOf(RUNS.outpaced, 'throttle')).note(4)).toMatch(
-        /^Writes outpace the copy/,
-      );
-    },
-  );
+  test('shows the progress of a throttled copy, and says when the producers outpace it @full', async () => {
+    const { note, frame } = await stageOf(RUNS.copying, 'throttle');
+    const copied = frame.view.brokers[3]?.log.endOffset;
+    expect(note(4)).toBe(`Copied ${copied} of 20 records throttled to 1 MB/s`);
+    expect((await stageOf(RUNS.outpaced, 'throttle')).note(4)).toMatch(/^Writes outpace the copy/);
+  });
 });
 
 describe('the cluster view', () => {
@@ -181,7 +176,7 @@ describe('the cluster view', () => {
     expect(textOf((await clusterOf(RUNS.slow)).replica(0, 2).texts)).toBe('Writing slowly');
   });
 
-  test.runIf(IS_FULL)('marks the read replica and the new replica', async () => {
+  test('marks the read replica and the new replica @full', async () => {
     const stale = await clusterOf(RUNS.stale);
     expect(textOf(stale.replica(0, 3).texts)).toBe('Consumer reads here');
     expect(textOf(stale.replica(1, 3).texts)).not.toContain('reads');

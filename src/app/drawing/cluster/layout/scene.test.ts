@@ -5,7 +5,7 @@ import { loadLanguage } from '../../../../i18n/load';
 import { choose, ENGLISH } from '../../../../i18n/messages';
 import { GENERATIONS } from '../../../../models/kafka/versions';
 import { roundRobinPlacement } from '../../../../models/kafka/zones/placement';
-import { IS_FULL, sampled } from '../../../../testing/sweep';
+import { sampled } from '../../../../testing/sweep';
 import type { FrameData } from '../../../../worker/protocol';
 import { middleOf } from '../../../ui/layout/geometry';
 import type { Card } from '../../stage/layout/cards';
@@ -270,42 +270,34 @@ describe('a still', () => {
     expect(labels).not.toContain('ELECTION_NOT_NEEDED');
   });
 
-  test('marks, at a step of a lesson, the partitions that the whole step changed', async () => {
+  test('marks, at a step of a lesson, the partitions that the whole step changed @full', async () => {
     const lesson = await framesOf('topic-across-brokers');
     const { cluster, event } = defined(lesson.at(-1));
     expect(event.type).toBe('ClockAdvanced');
     expect(cluster?.changed.toSorted((a, b) => a - b)).toEqual([1, 2, 3, 5]);
   });
 
-  test.runIf(IS_FULL)(
-    'has the replica lists in the headings while a lesson is about them',
-    async () => {
-      const lesson = await framesOf('leader-imbalance');
-      const headingAt = (index: number) =>
-        clusterPictureOf(
-          momentAt(lesson, (frame) => frame.index === index),
-        ).columns[1]?.heading.map(({ text }) => text);
-      expect(headingAt(0)).toEqual(['orders-1', 'Replicas: 2, 1, 3']);
-      const later = defined(
-        lesson.findLast(({ staging }) => !staging.named.includes('replicaList')),
+  test('has the replica lists in the headings while a lesson is about them @full', async () => {
+    const lesson = await framesOf('leader-imbalance');
+    const headingAt = (index: number) =>
+      clusterPictureOf(momentAt(lesson, (frame) => frame.index === index)).columns[1]?.heading.map(
+        ({ text }) => text,
       );
-      expect(headingAt(later.index)).toEqual(['orders-1', 'healthy']);
-    },
-  );
+    expect(headingAt(0)).toEqual(['orders-1', 'Replicas: 2, 1, 3']);
+    const later = defined(lesson.findLast(({ staging }) => !staging.named.includes('replicaList')));
+    expect(headingAt(later.index)).toEqual(['orders-1', 'healthy']);
+  });
 
-  test.runIf(IS_FULL)(
-    'at a step of a lesson, leaves out what the producer’s metadata requests did',
-    async () => {
-      const restart = await framesOf('restarting-a-cluster');
-      const rejected = defined(restart.findLast(({ step }) => step === 15));
-      expect(rejected.cluster?.changed).toEqual([1]);
-      const crash = await framesOf('one-crash-many-partitions');
-      const recovered = crash.findLast(({ step }) => step === 11);
-      const { tokens, cards } = clusterPictureOf(momentAt(crash, (each) => each === recovered));
-      expect(tokens.map(({ tone }) => tone)).toEqual(['ok', 'ok']);
-      expect(linesOf(cards, 'controller')).toContain('Under-replicated 3 including 1 offline');
-    },
-  );
+  test('at a step of a lesson, leaves out what the producer’s metadata requests did @full', async () => {
+    const restart = await framesOf('restarting-a-cluster');
+    const rejected = defined(restart.findLast(({ step }) => step === 15));
+    expect(rejected.cluster?.changed).toEqual([1]);
+    const crash = await framesOf('one-crash-many-partitions');
+    const recovered = crash.findLast(({ step }) => step === 11);
+    const { tokens, cards } = clusterPictureOf(momentAt(crash, (each) => each === recovered));
+    expect(tokens.map(({ tone }) => tone)).toEqual(['ok', 'ok']);
+    expect(linesOf(cards, 'controller')).toContain('Under-replicated 3 including 1 offline');
+  });
 
   test('without ELR, does not count an offline partition with one replica as under-replicated', async () => {
     const frames = await clusterFrames({
@@ -323,7 +315,7 @@ describe('a still', () => {
     );
   });
 
-  test.runIf(IS_FULL)('names the operator at the end of an arrow, at every size', async () => {
+  test('names the operator at the end of an arrow, at every size @full', async () => {
     const lesson = await framesOf('leader-imbalance');
     const moment = momentAt(lesson, (each) => each === lesson.at(-1));
     for (const [name, size] of sizesFor(3)) {
@@ -469,7 +461,7 @@ describe('nothing covers or crosses text', () => {
     afterAll(() => {
       choose(ENGLISH);
     });
-    test('with six partitions and with twelve', async () => {
+    test('with six partitions and with twelve @full', async () => {
       const twelve = await clusterFrames(crowded([1, 2, 3, 4, 5, 6], [7, 4, 1]));
       expect([...problemsIn([defined(frames[0])]), ...problemsIn(twelve)]).toEqual([]);
       expect(clusterPictureOf(fencing()).columns[0]?.heading[1]?.text).toBe('副本不足');

@@ -64,7 +64,7 @@ test('a record that was sent with acks=0 is not called acknowledged after acks h
   for (const { sentence } of losses) expect(sentence).toContain('counted as written');
 });
 
-test('a phone’s card has the record that has just been acknowledged, although newer ones wait', async () => {
+test('a phone’s card has the record that has just been acknowledged, although newer ones wait @full', async () => {
   const frames = await run(
     {},
     { type: 'disconnect', node: 1 },
@@ -83,7 +83,7 @@ test('a phone’s card has the record that has just been acknowledged, although 
   expect(rows.map(({ key }) => key)).toContain('record' in event && `record-${event.record}`);
 });
 
-test('records travel, and metadata requests are not drawn', async () => {
+test('records travel, and metadata requests are not drawn @full', async () => {
   const frames = await run({});
   const flights = frames.flatMap((frame) =>
     [0.3, 0.6, 1].flatMap((at) => pictureOf(momentAt(frames, (one) => one === frame, at)).flights),

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { main } from '../../../../cli/oracle';
 import { listRecordings, recordingsFolder } from '../../../../cli/recordings';
-import { IS_FULL } from '../../../../testing/sweep';
 import { parseClusterRecording } from './recording';
 import { replayClusterRun } from './replay';
 
@@ -21,7 +20,7 @@ describe('the recordings of a cluster', () => {
     expect(replayClusterRun(parseClusterRecording(read()))).toBeNull();
   });
 
-  it.runIf(IS_FULL)('are counted by the command line', () => {
+  it('are counted by the command line @full', () => {
     const lines: string[] = [];
     expect(main(['kafka-cluster'], (line) => lines.push(line))).toBe(0);
     expect(lines.at(-1)).toBe('8 runs, 8 equal');
