@@ -27,7 +27,7 @@ const SCREENSHOTS: Readonly<Record<string, readonly [hash: string, prepare?: Pre
     '#/check?replicas=3&min-isr=1&acks=all',
     async (page) => {
       // All ten rows with their advice.
-      await page.setViewportSize({ width: 1366, height: 880 });
+      await page.setViewportSize({ width: 1366, height: 802 });
       await page.locator('[data-status="finished"]').waitFor({ timeout: 600_000 });
     },
   ],

@@ -111,3 +111,11 @@ test('checking with persistent storage keeps what else was read', async () => {
   await expect.poll(() => textOf(document.body)).not.toContain('is not persistent');
   expect(document.body.textContent).toContain('log.dirs');
 });
+
+test('a suggested minimum comes with one warning about the ELR, where there is an ELR', async () => {
+  await open('#/check?replicas=2&min-isr=1');
+  await expectText('elr-warning', 'only while every partition has a leader');
+  await open('#/check?replicas=2&min-isr=1&elr=false');
+  await expect.poll(row('alone-then-disk')).toContain('min.insync.replicas=2');
+  await expectAbsent('elr-warning');
+});

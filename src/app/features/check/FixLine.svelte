@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { clearsElr, type CheckSettings } from '../../../check/settings';
+  import type { CheckSettings } from '../../../check/settings';
   import { paragraph } from '../../../i18n/words';
   import type { Row } from './check-search.svelte';
   import { checkRows as t } from './messages/check-rows';
@@ -32,11 +32,7 @@
   {:else if fix.kind === 'found'}
     {@const { change } = fix}
     <span {id} class="found">
-      {paragraph([
-        fixText(settings, fix, isBlocked),
-        ...(needsDisks ? [t().fixNeedsDisks] : []),
-        ...(clearsElr(settings, change) ? [t().fixClearsElr] : []),
-      ])}
+      {paragraph([fixText(settings, fix, isBlocked), ...(needsDisks ? [t().fixNeedsDisks] : [])])}
     </span>
     <span class="actions">
       <button

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { CheckSettings } from '../../../check/settings';
+  import { clearsElr, type CheckSettings } from '../../../check/settings';
   import { lacksDisks } from '../../../check/uncertainty';
   import { keepFocus } from '../../ui/keep-focus';
   import type { CheckSearch } from './check-search.svelte';
@@ -11,6 +11,9 @@
     readonly onapply: (change: Partial<CheckSettings>) => void;
   }
   const { search, onapply }: Props = $props();
+  const someFixClearsElr = $derived(
+    search.rows.some(({ fix }) => fix?.kind === 'found' && clearsElr(search.settings, fix.change)),
+  );
 </script>
 
 <div tabindex="-1" {@attach keepFocus}>
@@ -35,6 +38,7 @@
       {/each}
     </tbody>
   </table>
+  {#if someFixClearsElr}<p data-testid="elr-warning">{t().fixClearsElr}</p>{/if}
 </div>
 
 <style>
@@ -55,6 +59,13 @@
     font-size: 14px;
     font-weight: 600;
     text-align: left;
+  }
+  p {
+    margin: 0;
+    padding: 8px 20px;
+    border-top: 1px solid var(--line2);
+    color: var(--ink2);
+    font-size: 14px;
   }
   .failure {
     width: 34%;
