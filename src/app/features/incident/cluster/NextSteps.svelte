@@ -15,19 +15,22 @@
   }
 </script>
 
+<!-- A line never breaks inside an option. -->
+{#snippet words(text: string)}
+  {#each text.split(/( )/) as word, at (at)}<span class:option={word.startsWith('--')}>
+      {word}
+    </span>{/each}
+{/snippet}
+
 <ol data-testid="next-steps">
   {#each steps as { risk, purpose, command, note }, index (index)}
     <li>
       <p id="{id}-{index}"><strong class={risk}>{nextSteps()[risk]}</strong> {purpose}</p>
-      <code>
-        {#each command.split(/( )/) as word, at (at)}<span class:option={word.startsWith('--')}>
-            {word}
-          </span>{/each}
-      </code>
+      <code>{@render words(command)}</code>
       <button type="button" aria-describedby="{id}-{index}" onclick={() => void copy(command)}>
         {t().copyButton}
       </button>
-      {#if note !== undefined}<p class="note">{note}</p>{/if}
+      {#if note !== undefined}<p class="note">{@render words(note)}</p>{/if}
     </li>
   {/each}
 </ol>
