@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { cli } from '../src/cli/testing/terminal';
 import { defined } from '../src/core/testing/defined';
+import { sampled } from '../src/testing/sweep';
 import { distinct, RELEASE_0_3, RELEASES_SINCE_0_2, type Release } from './release';
 
 interface Printed {
@@ -43,12 +44,12 @@ async function runsOf(name: string): Promise<readonly Printed[]> {
   return runs;
 }
 
-test.each(distinct(RELEASES_SINCE_0_2.flatMap((release) => printedBy(release).scenarios)))(
-  'run --json replays the scenario $id',
-  async ({ id, ...run }) => {
-    expect(await runsOf(id)).toMatchObject([run]);
-  },
-);
+// run-hashes.test.ts replays every scenario.
+test.each(
+  sampled(distinct(RELEASES_SINCE_0_2.flatMap((release) => printedBy(release).scenarios)), 8),
+)('run --json replays the scenario $id', async ({ id, ...run }) => {
+  expect(await runsOf(id)).toMatchObject([run]);
+});
 
 test('run --json gives the reason why a command does not apply, in English', async () => {
   const file = { modelId: 'kafka', commands: [{ type: 'start', node: 1 }] };
