@@ -8,7 +8,7 @@ const PREFIX = 'virtual:';
 /** The files in docs/ that the page shows. Each is imported as a module, such as `virtual:fidelity`. */
 const NAMES: readonly string[] = ['fidelity', 'glossary', 'glossary.zh'];
 
-/** Turns Markdown files into data at build time, so the page needs no parser and inserts no HTML. */
+/** Turns Markdown files into data at build time, so the page needs no parser and inserts no HTML. Markdown that the page cannot show fails the build. */
 export function documents(): Plugin {
   return {
     name: 'documents',

@@ -5,10 +5,18 @@ import { declaration, declarationsIn, membersOf, type Definition } from './sourc
 const constants = (path: string, ...names: readonly string[]) =>
   names.length === 0 ? declarationsIn(path) : names.map((name) => declaration(path, name));
 
+/** These bound what is shown or assumed, and no input. */
+const NOT_ON_INPUT = /_(SHOWN|LISTED|KEPT)$|^(PREVIEW_EVENTS_MAX|WINDOW_RECORDS_MAX|RUN_LIMIT_MS)$/;
+
 /** A file without names is listed whole. */
 const sections = (): Readonly<Record<string, readonly Definition[]>> => ({
-  'Runs and playlists': constants('src/core/limits.ts'),
-  Lessons: constants('src/lessons/lesson-limits.ts'),
+  'Runs and playlists': constants('src/core/limits.ts').filter(
+    ({ name }) => !NOT_ON_INPUT.test(name),
+  ),
+  Lessons: [
+    ...constants('src/lessons/lesson-limits.ts'),
+    ...constants('src/worker/lessons/guests.ts', 'GUESTS_MAX'),
+  ],
   'Files, links and videos': [
     ...constants('src/files/json.ts', 'DEPTH_MAX'),
     ...constants('src/files/share-code.ts', 'SHARE_CODE_MAX', 'SHARED_BYTES_MAX'),
@@ -16,6 +24,7 @@ const sections = (): Readonly<Record<string, readonly Definition[]>> => ({
   ],
   'Reading logs': [
     ...membersOf(declaration('src/evidence/limits.ts', 'LIMITS')),
+    ...constants('src/cli/read-text.ts', 'RANKED_PARTITIONS'),
     ...constants('src/evidence/reproduce/reproduction.ts', 'STATES_MAX'),
   ],
   'Reading settings': membersOf(

@@ -21,7 +21,7 @@ import { oneLine } from '../i18n/user-text';
 import { braces, capitalized } from '../i18n/words';
 import { doubtsAbout, type ClusterInput } from './read-cluster';
 
-/** Ranking needs all partitions in memory. More than this are printed by name as they come. */
+/** Partitions that `isrscope read` ranks, which needs all of them in memory. More are printed by name. */
 const RANKED_PARTITIONS = 20_000;
 const CITED_LINES = 3;
 

@@ -31,6 +31,7 @@ ${INPUT_HELP}
              {"partitions": [{"topic": "orders", "partition": 0, "replicas": [1, 2, 3],
                "states": [{"leader": 1, "leaderEpoch": 4, "isr": [1, 2]}]}], "safeToRestart": [3],
               "story": {...}, "brokers": [...]}
+             The brokers in "safeToRestart" are safe one at a time, not together
   --unrecognized
              List the first unrecognized lines of each file on stderr
 

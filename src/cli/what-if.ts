@@ -31,11 +31,13 @@ ${INPUT_HELP}
   --json     Print the totals before and after instead, and the reasons on stderr:
              {"safe": false, "before": {"offline": 0, "belowMinIsr": 0, "underReplicated": 37},
               "after": {"offline": 0, "belowMinIsr": 37, "underReplicated": 620}, "newLeader": 311}
+             "belowMinIsr" leaves out the partitions whose minimum is unknown
 
 It needs the whole output of kafka-topics.sh --describe.
 
 Exits with 0 only if no further partition goes offline or below min.insync.replicas. It exits with 1
-if one does, or if the input cannot tell, in which case "safe" is null.`,
+if one does, or if the input cannot tell, in which case "safe" is null. It exits with 2 for a broker
+or a zone that the input does not have.`,
 
   async run(args, context) {
     const { values, positionals } = parseOptions(args, {

@@ -6,7 +6,7 @@ export const LIMITS = {
   lineCharacters: 1 * MB,
   /**
    * Past each unpacked size, a gzip file or a whole bundle must not have expanded by more than the factor. Logs expand
-   * by 10 to 50.
+   * by 10 to 50. The last size is therefore the most that is unpacked.
    */
   expansion: [
     { bytes: 32 * MB, factor: 500 },

@@ -5,7 +5,7 @@ import { configForm as minikafka } from './minikafka/config-form';
 
 export { followTopic } from './kafka/topics/follow-topic';
 
-/** Apart from the definitions, because a lesson's first frame loads those and needs no form. */
+/** Apart from the definitions, because only the settings dialog needs a form. */
 const CONFIG_FORMS: Readonly<Record<string, ConfigForm<ClusterConfig>>> = { kafka, minikafka };
 
 /** How a model's configuration is edited. */

@@ -31,6 +31,7 @@ export class IndexedDbKeyValue implements KeyValue {
   }
 
   read(wanted: readonly string[]): Promise<readonly unknown[]> {
+    // One `get` for each key takes about half as long in Chromium as a `getAll`.
     return getMany<unknown>([...wanted], this.store);
   }
 

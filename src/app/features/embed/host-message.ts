@@ -48,13 +48,14 @@ export type EmbedMessage =
 const isrscope = v.literal(EMBED_VERSION);
 
 /**
- * A message needs `isrscope: 1`, and is ignored without that field. One with an unknown type or an extra field gets an
+ * A message needs `isrscope: 1`, and is ignored without that field. So is one of type `error`, so that a host can echo
+ * what it hears. One with another unknown type or an extra field gets an
  * `error` and changes nothing. So does any message between a change of the `#` and the next `ready` or `error`.
  */
 const hostMessage = v.variant('type', [
   v.strictObject({
     isrscope,
-    /** `play` plays, from the start if it is at the end. `pause` also cancels a `play` that has not started yet. */
+    /** `play` plays, from the start if it is at the end, and stops at questions if the panel is shown. `pause` also cancels a `play` that has not started yet. */
     type: v.picklist(['play', 'pause']),
   }),
   v.strictObject({

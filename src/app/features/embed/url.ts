@@ -17,7 +17,7 @@ export const PARTS = [
   'stage',
   /** The caption: a step's headline and explanation, or else an event. With `panel`, it has only the headline. */
   'sentence',
-  /** Without it, the last line has the play button and the clock. */
+  /** The timeline with its controls. Without it, the last line has the play button and the clock. */
   'timeline',
   /** The Why panel, which is beside the stage from a width of 1024 px. Questions are asked only when it is shown. */
   'panel',

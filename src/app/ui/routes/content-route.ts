@@ -13,7 +13,7 @@ export interface ContentRoute {
     | 'chapter'
     /** `#/recap`, `#/recap/2`: The recap of a part of the course. */
     | 'recap'
-    /** `#/check`, `#/check?replicas=3&acks=1`: Check a config, with settings named as the options of `isrscope check`. */
+    /** `#/check`, `#/check?replicas=3&acks=1`: Check a config, with settings named as the options of `isrscope check`. `storage=ephemeral` says that disks do not survive a crash. */
     | 'check'
     /**
      * `#/logs`, `#/logs/example`, `#/logs/cluster-example`, `#/logs/z.CODE`: Read your logs, its examples, and a
