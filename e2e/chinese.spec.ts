@@ -29,7 +29,7 @@ for (const size of [
   });
 }
 
-test('no English is left in the main layout or its dialogs @quick', async ({ simulator, page }) => {
+test('no English is left in the main layout or its dialogs', async ({ simulator, page }) => {
   await test.step('the dialogs for keys, commands and video export', async () => {
     await open(simulator, '#/minikafka/shrink-recover-fence/5');
     const dialog = page.getByRole('dialog');

@@ -136,7 +136,7 @@ async function audienceStage(simulator: SimulatorPage, frame: number): Promise<s
   return `data:image/png;base64,${png.toString('base64')}`;
 }
 
-test('part of a run exports as a video that plays, seeks and shows the page’s own stage @quick', async ({
+test('part of a run exports as a video that plays, seeks and shows the page’s own stage', async ({
   simulator,
   page,
 }) => {
