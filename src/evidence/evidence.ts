@@ -357,6 +357,8 @@ export interface PartitionEvidence {
   /** The topic's id if the input has no name for it. */
   readonly topic: string;
   readonly topicId: string | null;
+  /** Only from an incident file, which has no ids. */
+  readonly hadTopicId?: true | undefined;
   readonly partition: number;
   /** The last list of replicas that was seen. */
   readonly replicas: Brokers | null;

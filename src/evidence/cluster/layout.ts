@@ -134,7 +134,8 @@ export class LayoutBuilder {
     const id = { topic, partition };
 
     if (topic === evidence.topicId) this.unnamedTopics.add(topic);
-    this.isFromRecentKafka ||= (evidence.topicId ?? shown?.elr ?? null) !== null;
+    this.isFromRecentKafka ||=
+      (evidence.topicId ?? evidence.hadTopicId ?? shown?.elr ?? null) !== null;
     for (const broker of evidence.lateOutages) this.lateOutages.add(broker);
     const reassignment = reassignmentOf(evidence);
     if (reassignment !== null) this.reassignments.push(reassignment);

@@ -37,6 +37,7 @@ export function writeIncident(
     partitions: partitions.map((partition) => ({
       ...partition,
       topic: names.get(partition.topic) ?? partition.topic,
+      hadTopicId: partition.topicId === null ? partition.hadTopicId : true,
       states: partition.states.map(withoutLines),
       facts: partition.facts.map(withoutLines),
     })),

@@ -168,6 +168,8 @@ export const incidentSchema = v.object({
         partition: whole(0),
         replicas: known(brokers),
         fromMetadataDump: flag,
+        /** The input gave the topic's id, which rules out a Kafka before 2.8. The id itself is not shared. */
+        hadTopicId: v.optional(v.literal(true)),
         omittedStates: v.optional(whole(0), 0),
         ...topicSettings,
         /** The states, in order. */
