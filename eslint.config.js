@@ -1,11 +1,15 @@
 import { readFileSync } from 'node:fs';
 import js from '@eslint/js';
 import { defineConfig, globalIgnores } from 'eslint/config';
-import svelte from 'eslint-plugin-svelte';
 import globals from 'globals';
 import ts from 'typescript-eslint';
 import importRules from './.dependency-cruiser.cjs';
 import { typeImports } from './scripts/lint/type-imports.mjs';
+
+// Only with this hook does the typed lint know the properties of other components. The parser reads the variable when it is loaded.
+if (process.env.FULL !== undefined)
+  process.env.SVELTE_ESLINT_PARSER_EXPERIMENTAL_TS_SYS_HOOK ??= '1';
+const { default: svelte } = await import('eslint-plugin-svelte');
 
 // What the same input must give the same output in: no clock, no chance, no browser.
 const deterministic = ['core', 'engine', 'models', 'lessons', 'content', 'evidence', 'check'].map(
