@@ -61,6 +61,11 @@ test.each<[string, string[], string[]]>([
   ],
   ['as many replicas as the minimum', [t(3, HEALTHY)], ['1,2 | 3', 'unprotected t-0']],
   ['fewer replicas than the minimum', [t(3, { replicas: [1, 2] })], ['1 | 2', 'unprotected t-0']],
+  [
+    'two missing replicas, and the last one in sync',
+    [t(3, three(1))],
+    ['2,3 | 1', 'unprotected t-0'],
+  ],
   ['an unprotected partition without a leader', [t(3, three())], ['1,2,3', 'unprotected t-0']],
   [
     'one replica and no known minimum',

@@ -3,7 +3,7 @@
  *
  * The first rule that fits a partition applies. The first three are those of Strimzi's operator.
  * - One with no more replicas than its minimum blocks nobody, and is a warning. If it has one replica left in sync,
- *   its missing broker is restarted first, in another batch.
+ *   its missing brokers are restarted first, in other batches.
  * - One that is exactly at its minimum blocks the members of its ISR.
  * - One that is below its minimum, or offline, blocks all of its replicas.
  * - One whose minimum the input does not prove blocks all brokers, as does any other doubt.
@@ -67,8 +67,10 @@ export function restartPlan(cluster: Cluster, zones: Zones): RestartPlan {
       if (leader === NO_LEADER || isr === null) continue;
       if (isUnprotected && isr.length === 1 && missing.length > 0) {
         // It keeps a leader only if a missing replica is back before its last one stops.
-        groups.push({ members: [...isr, ...missing], limit: missing.length, replicas });
-        for (const broker of missing) awaited.add(broker);
+        for (const broker of missing) {
+          groups.push({ members: [...isr, broker], limit: 1, replicas });
+          awaited.add(broker);
+        }
       }
       // An unprotected partition rejects writes during the restart, but it can at least keep a leader.
       const limit = isr.length - (isUnprotected ? 1 : (minIsr ?? Infinity));
