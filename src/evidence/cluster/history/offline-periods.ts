@@ -2,7 +2,7 @@
  * Finds the times without a leader (EL-7), from the outages of a partition's brokers and from failed elections. No broker logs
  * those, because none that holds an in-sync replica is running.
  *
- * A partition is never presumed offline because of a failed log directory, after a reassignment that only a controller
+ * A partition is never presumed offline because of a failed log directory on a broker that keeps running, after a reassignment that only a controller
  * logs, or after its last line if the outputs do not list it.
  */
 import {
@@ -19,6 +19,8 @@ import { beginningOf, returnOf, type Outage, type Outages } from './outages';
 const SKEW_MS = 5_000;
 /** How soon after its return a broker logs what it leads. */
 const LOGGED_WITHIN_MS = 120_000;
+/** How soon a broker that halts after an I/O error is stopped or fenced: log.dir.failure.timeout.ms and a session. */
+const HALTS_WITHIN_MS = 40_000;
 
 export interface OfflinePeriod {
   /** The broker that left last. */
@@ -106,7 +108,7 @@ function jointOutagesOf(
       const isAway = (outage: Outage | undefined): boolean =>
         outage !== undefined &&
         outage.departure !== null &&
-        outage.departure.kind !== 'logDirFailed' &&
+        isOfWholeBroker(outage) &&
         (beginningOf(outage) ?? -Infinity) >= earliest &&
         (returnOf(outage) ?? Infinity) > from;
       if (!all.every(isAway)) return [];
@@ -115,6 +117,14 @@ function jointOutagesOf(
     }),
   );
   return periods.sort((one, other) => one.from - other.from);
+}
+
+/** A failed log directory leaves the broker's other replicas online, unless the broker halts because of it. */
+function isOfWholeBroker({ leaving }: Outage): boolean {
+  const [first] = leaving;
+  if (first?.kind !== 'logDirFailed') return true;
+  const latest = (first.time ?? -Infinity) + HALTS_WITHIN_MS;
+  return leaving.some(({ kind, time }) => kind !== 'logDirFailed' && (time ?? Infinity) <= latest);
 }
 
 /** A leader in the next state, before any of the brokers was back, shows that the last ISR was out of date. */

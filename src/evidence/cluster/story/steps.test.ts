@@ -144,6 +144,23 @@ describe('kafka-log-dirs', () => {
   });
 });
 
+test.each([
+  ['halts', [logged('Shutdown broker because all log dirs in /data have failed', 41)], true],
+  [
+    'is fenced',
+    [logged('[Controller id=9] Fencing broker 1 because its session has timed out.', 50)],
+    true,
+  ],
+  ['keeps running', [], false],
+])(
+  'a partition waits for its last in-sync broker only if that is down: after a disk failure, it %s',
+  (_how, lines, isAdvised) => {
+    const failed = logged('[ReplicaManager broker=1] Stopping serving replicas in dir /data', 40);
+    const { text } = advice(shrink(0, '1') + failed + lines.join(''));
+    expect(text.includes('Bring back broker 1')).toBe(isAdvised);
+  },
+);
+
 describe('commands', () => {
   /** From Kafka's release branches: the first release that takes a form, and the first that no longer does. */
   const FORMS: readonly (readonly [RegExp, string, string?])[] = [

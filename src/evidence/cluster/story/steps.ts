@@ -93,7 +93,7 @@ function ofNamedTopic(topic: string, suggestion: Suggestion): Suggestion {
 function diskLines(brokers: Brokers): Step {
   return grep(
     t().diskLines(brokersNamed(brokers)),
-    "-E 'IOException|KafkaStorageException|Stopping serving|Shutdown broker|Halting'",
+    "-E 'IOException|KafkaStorageException|Stopping serving|Shutdown broker|Halting|Exiting because'",
   );
 }
 
