@@ -60,7 +60,7 @@ const behaviour = v.strictObject({
 
 /** Kafka's settings under Kafka's names, and the model's delays for what Kafka leaves to machine and network. Times are ms. */
 const settings = v.strictObject({
-  /** Assignment of the partition: order is preference. Brokers that are not in it hold no replica. */
+  /** Assignment of the partition: order is preference. Brokers that are not in it hold no replica. The default is `brokers`. */
   replicas: v.pipe(v.array(signed), v.maxLength(BROKERS_MAX), v.minLength(1), v.readonly()),
   /**
    * The topics. They take the place of `replicas`, `uncleanLeaderElection` and `minInsyncReplicas`. Absent: one
