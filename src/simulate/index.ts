@@ -99,7 +99,7 @@ function textOf(file: unknown): string {
   if (kindOf(file) !== 'Object')
     throw new InputError(
       'file',
-      'simulate() takes an object. Pass a file’s text through JSON.parse() first',
+      'simulate() takes an object with “commands”. If you have a file’s text, pass it through JSON.parse() first',
     );
   try {
     return JSON.stringify(file, rejectingNonJson);
