@@ -20,6 +20,7 @@ export const SINCE = {
   listReassignments: '2.6',
   /** And KRaft. */
   topicIds: '2.8',
+  elr: '4.0',
   /** kafka-leader-election.sh takes --command-config, and --admin.config is deprecated (KIP-1147). */
   electionCommandConfig: '4.2',
 } as const;

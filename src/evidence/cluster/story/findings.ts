@@ -33,7 +33,7 @@ const UNDATED = { time: null, lines: [] } as const;
 const SKEW = { factor: 2, partitions: 3 };
 
 export function offlineFinding(
-  { layout, isCurrent }: Cluster,
+  { layout, isCurrent, evidence }: Cluster,
   rows: readonly BrokerRow[],
 ): Draft[] {
   const offline = layout.partitions.filter(({ leader }) => leader === NO_LEADER);
@@ -42,6 +42,9 @@ export function offlineFinding(
   const awaited = [...new Set(offline.flatMap(awaitedBy))].sort((one, other) => one - other);
   const withElr = offline.filter(
     ({ elr, lastKnownElr }) => (elr?.length ?? 0) + (lastKnownElr?.length ?? 0) > 0,
+  );
+  const withFailedDisk = awaited.filter((id) =>
+    evidence.brokerEvents.some(({ broker, kind }) => broker === id && kind === 'logDirFailed'),
   );
   const hasOtherReplicas = offline.some((each) => holdersOf(each).length > 1);
   return [
@@ -56,6 +59,7 @@ export function offlineFinding(
         ...sayOf(layout.presumedOffline, t().presumedOffline),
         ...aboutTopics(offline),
         adviceOnAwaited(awaited, rows),
+        ...(withFailedDisk.length > 0 ? [t().keepFailedDisk(someBrokers(withFailedDisk))] : []),
         ...sayOf(withElr, t().keepElr),
         ...(isCurrent && hasOtherReplicas ? [t().onlyUnclean] : []),
       ],

@@ -32,6 +32,8 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
   const missing = new Set(
     cluster.layout.partitions.flatMap((each) => (each.leader === NO_LEADER ? [] : each.missing)),
   );
+  const isHealthy =
+    missing.size === 0 && cluster.layout.partitions.every(({ leader }) => leader !== NO_LEADER);
   const reasons = groupBy(blocked, ({ reason, partitions }) =>
     reason === 'inDoubt' ? t().inDoubtReason : t()[`${reason}Reason`](partitionsNamed(partitions)),
   );
@@ -42,7 +44,7 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
       batches.length === 0
         ? null
         : {
-            text: missing.size === 0 ? t().waitForAll : t().waitForBatch,
+            text: isHealthy ? t().waitForAll : t().waitForBatch,
             steps: stepsOf(
               [STEPS.underReplicated(), STEPS.preferredElection(cluster.layout.partitions.length)],
               cluster,

@@ -44,6 +44,16 @@ describe('a step that can lose data', () => {
     expect(advice(topicText('t', 2, [NO_CANDIDATE])).text).not.toContain('Do not change');
   });
 
+  test('does not elect a replica that a reassignment is adding', () => {
+    const output = topicText('t', 2, [
+      { replicas: [4, 2, 3], isr: [2], leader: null, elr: null },
+      { replicas: [1, 4] },
+    ]);
+    expect(advice(output).commands).toContain('unclean');
+    const moving = output.replace(/Isr: 2\b/, '$&\tAdding Replicas: 4\tRemoving Replicas: 3');
+    expect(advice(moving).commands).not.toContain('unclean');
+  });
+
   test('is offered on a current output, with its price', () => {
     const whole = advice(topicText('t', 2, [BELOW]) + topicText('u', 2, [NO_CANDIDATE]));
     const [unclean, lower] = whole.steps.filter(({ risk }) => risk === 'losesData');
@@ -158,6 +168,7 @@ test.each([
     const failed = logged('[ReplicaManager broker=1] Stopping serving replicas in dir /data', 40);
     const { text } = advice(shrink(0, '1') + failed + lines.join(''));
     expect(text.includes('Bring back broker 1')).toBe(isAdvised);
+    expect(text.includes('without deleting its data')).toBe(isAdvised);
   },
 );
 

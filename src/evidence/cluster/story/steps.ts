@@ -194,9 +194,13 @@ export const STEPS = {
     (offline: readonly LayoutPartition[]): Suggestion =>
     (cluster, down) => {
       const isUp = (broker: number) => cluster.serving.has(broker) && !down.includes(broker);
+      // A replica that is being added can come first in the list, and have nothing.
+      const moving = new Set(cluster.layout.reassignments.map(partitionName));
       const id = offline.find(
         (each) =>
-          holdersOf(each).some(isUp) && ![...(each.isr ?? []), ...(each.elr ?? [])].some(isUp),
+          !moving.has(partitionName(each)) &&
+          holdersOf(each).some(isUp) &&
+          ![...(each.isr ?? []), ...(each.elr ?? [])].some(isUp),
       );
       if (id === undefined || !mayLoseData(cluster)) return [];
       const step = election(
@@ -215,7 +219,10 @@ export const STEPS = {
       const own = cluster.layout.partitions.filter((each) => each.topic === topic);
       if (own.some(({ leader }) => leader === NO_LEADER)) return [];
       const smallest = own.reduce((size, { isr }) => Math.min(size, isr?.length ?? 1), Infinity);
-      const hasElr = own.some(({ elr }) => (elr?.length ?? 0) > 0);
+      // An older tool prints no ELR, although the cluster may have one.
+      const hasElr = own.some(({ elr }) =>
+        elr === null ? cluster.release !== null && has(cluster.release, 'elr') : elr.length > 0,
+      );
       const options = `--alter --entity-type topics ${named(topic)} --add-config min.insync.replicas=${smallest}`;
       const via = (tool: typeof viaBroker): Step => ({
         risk: 'losesData',

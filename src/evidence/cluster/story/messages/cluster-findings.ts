@@ -24,6 +24,8 @@ export const clusterFindings = messages('cluster-findings', {
     `For ${partitions}, this is inferred: every broker of the last ISR left, and none is logged as back.`,
   startAwaited: (brokers: string) =>
     `Bring back ${brokers} first, so that a leader can be elected.`,
+  keepFailedDisk: (brokers: string) =>
+    `A log directory has failed on ${brokers}. Repair the directory without deleting its data, which may be the only complete copy.`,
   awaitedIsUp: (brokers: string) =>
     `The election waits for ${brokers}, last seen in sync for other partitions. Check for an outage or a failed log directory. If there is neither, this finding is outdated.`,
   startLastLeader:

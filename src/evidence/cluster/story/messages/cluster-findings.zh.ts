@@ -16,6 +16,8 @@ export const clusterFindings: Translation<typeof english> = {
   presumedOffline: (partitions) =>
     `对 ${partitions}，这是推断的结果：最后的 ISR 中所有 broker 都已离开，日志中也没有它们恢复的记录。`,
   startAwaited: (brokers) => `请先恢复 ${brokers}，才能选出 leader。`,
+  keepFailedDisk: (brokers) =>
+    `${brokers} 上有日志目录发生过故障。修复该目录时请不要删除其中的数据，它可能是唯一完整的副本。`,
   awaitedIsUp: (brokers) =>
     `选举在等待 ${brokers}，而它最后在其他分区中是同步的。请检查是否宕机或有日志目录故障。如果都没有，这条结论已经过时。`,
   startLastLeader: '请先恢复已宕机的 broker。分区在等待最后处于同步状态的 broker。',

@@ -20,7 +20,7 @@ export const nextSteps = messages('next-steps', {
   preferredElection:
     'Move leadership to the preferred leaders. Recent writes with acks=1 can be lost in the move.',
   uncleanElection: (partition: string) =>
-    `As a last resort, if no in-sync or eligible replica of ${partition} can come back, elect one that is not in sync. This can lose acknowledged records.`,
+    `As a last resort, if no in-sync or eligible replica of ${partition} can come back, elect one that is not in sync. Kafka takes the first running replica in the list, even if its log is empty, so check that log first. This can lose acknowledged records, up to all of them.`,
   lowerMinIsr: (topic: string) =>
     `As a last resort, accept writes to ${topic} with fewer copies. One more failure can then lose acknowledged records, so set it back afterwards.`,
   clearsElr:

@@ -20,7 +20,7 @@ export const nextSteps: Translation<typeof english> = {
   consumerGroups: '查找偏移量超出日志末端的消费者组。',
   preferredElection: '把 leader 身份交还给首选 leader。切换时，最近的 acks=1 写入可能丢失。',
   uncleanElection: (partition) =>
-    `万不得已时，如果 ${partition} 的同步副本和 ELR 中的副本都无法恢复，就选举一个未同步的副本。这可能丢失已确认的记录。`,
+    `万不得已时，如果 ${partition} 的同步副本和 ELR 中的副本都无法恢复，就选举一个未同步的副本。Kafka 会选择列表中第一个正在运行的副本，即使它的日志是空的，因此请先检查该日志。这可能丢失已确认的记录，甚至全部丢失。`,
   lowerMinIsr: (topic) =>
     `万不得已时，让 ${topic} 以更少的副本接受写入。此后再发生一次故障就可能丢失已确认的记录，事后请改回原值。`,
   clearsElr:
