@@ -192,3 +192,20 @@ test('a broker in a batch that may be down is to be started first', () => {
   const { caveats } = describePlan(cluster, restartPlan(cluster, new Map()), new Map());
   expect(caveats).toContainEqual(expect.stringMatching(/^Broker 3 is not in sync .* first\.$/));
 });
+
+test('during a reassignment, the wait between batches reads whole ISRs', () => {
+  const waitIn = (output: string) => {
+    const cluster = clusterOf(output);
+    return describePlan(cluster, restartPlan(cluster, new Map()), new Map()).between;
+  };
+  const output = t(2, { replicas: [4, 5, 6, 1, 2, 3] });
+  expect(waitIn(output)?.steps[0]?.command).toContain('--under-replicated-partitions');
+  const moving = waitIn(
+    output.replace(
+      /Isr: [\d,]+/,
+      'Isr: 1,2,3,4,5\tAdding Replicas: 4,5,6\tRemoving Replicas: 1,2,3',
+    ),
+  );
+  expect(moving?.text).toContain('in all of its ISRs');
+  expect(moving?.steps[0]?.command).toMatch(/--describe$/);
+});

@@ -34,6 +34,9 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
   );
   const isHealthy =
     missing.size === 0 && cluster.layout.partitions.every(({ leader }) => leader !== NO_LEADER);
+  // Kafka's filter does not count the replicas that are being added, so it can be empty before a batch is back.
+  const isReassigning = cluster.layout.reassignments.length > 0;
+  const check = isReassigning ? STEPS.describeAll() : STEPS.underReplicated();
   const reasons = groupBy(blocked, ({ reason, partitions }) =>
     reason === 'inDoubt' ? t().inDoubtReason : t()[`${reason}Reason`](partitionsNamed(partitions)),
   );
@@ -44,9 +47,9 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
       batches.length === 0
         ? null
         : {
-            text: isHealthy ? t().waitForAll : t().waitForBatch,
+            text: isHealthy && !isReassigning ? t().waitForAll : t().waitForBatch,
             steps: stepsOf(
-              [STEPS.underReplicated(), STEPS.preferredElection(cluster.layout.partitions.length)],
+              [check, STEPS.preferredElection(cluster.layout.partitions.length)],
               cluster,
               [],
             ),
