@@ -97,8 +97,8 @@ function sampleOf(args: readonly [folder: string, ...rest: string[]]): Sample {
     stdio: ['ignore', 'ignore', 'pipe'],
   });
   if (status !== 0) throw new Error(stderr);
-  // Lines of progress can come before it.
-  return JSON.parse(stderr.trim().split('\n').at(-1) ?? '') as Sample;
+  // Progress and Node's warnings go to the same stream.
+  return JSON.parse(/^\{.*/m.exec(stderr)?.[0] ?? '') as Sample;
 }
 
 function tableOf(own: readonly Round[], released: readonly Round[]): string[][] {
