@@ -34,7 +34,7 @@ test.each([
   'slow-follower --model kafka --size 3840x2160 --fps 60 --theme dark --pace 0.5 --format mp4 --out videos ' +
     '--seconds 5 --built dist --check --update --pictures screenshots',
   '--live a.mjs --live b.ts --size 1920x1080 --theme light --format gif',
-])('npm run record accepts %s', (flags) => {
+])('npm run record accepts %s @full', (flags) => {
   const { status, output } = npmRun('record', ...flags.split(' '), '--help');
   expect(status, output).toBe(0);
   // The default folders.
@@ -42,14 +42,14 @@ test.each([
   expect(output).toContain('e2e/pictures');
 });
 
-test('npm run walks accepts a switch, --first, --seeds and --walks', () => {
+test('npm run walks accepts a switch, --first, --seeds and --walks @full', () => {
   const flags = ['--first', '6', '--seeds', '1', '--walks', '1'];
   const { status, output } = npmRun('walks', 'strictMinIsr', ...flags);
   expect(status, output).toBe(0);
   expect(JSON.parse(output)).toMatchObject({ switched: 'strictMinIsr', seed: 6, walks: 1 });
 });
 
-test('npm run oracle accepts a model and a folder of uncompressed recordings', () => {
+test('npm run oracle accepts a model and a folder of uncompressed recordings @full', () => {
   const folder = mkdtempSync(join(tmpdir(), 'isrscope-oracle-'));
   onTestFinished(() => {
     rmSync(folder, { recursive: true });
@@ -61,7 +61,7 @@ test('npm run oracle accepts a model and a folder of uncompressed recordings', (
   expect(output).toContain('1 runs, 0 equal');
 });
 
-test('npm run bench accepts --frames and --no-films', () => {
+test('npm run bench accepts --frames and --no-films @full', () => {
   // The benchmark checks --against last, so this error shows that it accepted the other flags, and nothing is measured.
   const flags = ['--frames', '20000', '--no-films', '--against', 'no-such-build'];
   expect(npmRun('bench', ...flags).output).toContain('There is no built page in no-such-build.');

@@ -57,10 +57,7 @@ async function expectRunsAndPlaylist(simulator: SimulatorPage, release: Release)
   await expectEditor();
 }
 
-test('the runs, progress and playlist that 6bab38c stored open @quick', async ({
-  simulator,
-  page,
-}) => {
+test('the runs, progress and playlist that 6bab38c stored open', async ({ simulator, page }) => {
   await restore(simulator, RELEASE_0_1);
   await simulator.open('');
   await expect(page.getByTestId('resume')).toContainText(/Shrink, recover, fence · Frame \d+ of/);
@@ -74,7 +71,7 @@ test('the runs, progress and playlist that 6bab38c stored open @quick', async ({
 });
 
 for (const release of RELEASES_SINCE_0_2) {
-  test(`the runs, lesson, progress and playlist that ${release.commit} stored open @quick`, async ({
+  test(`the runs, lesson, progress and playlist that ${release.commit} stored open${release === RELEASE_0_3 ? ' @quick' : ''}`, async ({
     simulator,
     page,
   }) => {

@@ -1,6 +1,6 @@
 import { expect, test } from './simulator-page';
 
-test('the language is chosen by the menu, a reference page or the URL @quick', async ({
+test('the language is chosen by the menu, a reference page or the URL', async ({
   simulator,
   page,
 }) => {

@@ -57,7 +57,7 @@ test('a pasted incident is explained step by step, on a desktop and on a phone @
   expect(await violationsInBothThemes(page), 'no log').toEqual([]);
 });
 
-test('describe output pasted on another page gets advice, and more can be added @quick', async ({
+test('describe output pasted on another page gets advice, and more can be added', async ({
   simulator,
   page,
 }) => {

@@ -16,7 +16,7 @@ async function reproduceRows(page: Page, rows: readonly (readonly [number, strin
   await button(page, 'Reproduce in the sandbox').click();
 }
 
-test('the example plays, and is reproduced in the sandbox, where an event shows its log line @quick', async ({
+test('the example plays, and is reproduced in the sandbox, where an event shows its log line', async ({
   simulator,
   page,
 }) => {

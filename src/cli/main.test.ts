@@ -278,7 +278,7 @@ describe('link', () => {
   });
 });
 
-test('a loss fails the check even if nobody reads its output', async () => {
+test('a loss fails the check even if nobody reads its output @full', async () => {
   const args = ['scripts/cli.mjs', 'check', '--replicas', '1', '--fail-on-loss', 'one-disk'];
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'ignore'] });
   child.stdout.destroy();

@@ -168,7 +168,7 @@ async function findingsAtSteps({ id, steps, internals }: (typeof course)[number]
 }
 
 describe('in a still, nothing covers or crosses text', () => {
-  test.each(sampled(scenarios, 12))(
+  test.each(sampled(scenarios, 20))(
     'at any step of $id, and no step of the course is crowded',
     async (scenario) => {
       const judge: Judge = (picture, name) => [

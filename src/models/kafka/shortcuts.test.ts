@@ -17,7 +17,7 @@ import { Player } from './testing/player';
 import { anyTopicsWalk, anyZoneWalk, walk } from './testing/walk';
 import { view } from './view';
 
-const sampling = { seed: 4, numRuns: IS_FULL ? 100 : 8 };
+const sampling = { seed: 4, numRuns: IS_FULL ? 100 : 4 };
 const walks = [anyTopicsWalk(30), anyZoneWalk(30)].flatMap((any) => fc.sample(any, sampling));
 /** The messages and timers that are followed after each command. */
 const STEPS = 40;

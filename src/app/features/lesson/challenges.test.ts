@@ -174,7 +174,7 @@ describe.each(COURSE)('the challenge of %s', (id) => {
     expect(verdict).not.toBeNull();
   });
 
-  test.each(sampled(firstActions, 24, offset))(
+  test.each(sampled(firstActions, 48, offset))(
     'has a specific answer to up to two menu actions that begin with %j, and its advice ends',
     (first) => {
       const answers = new Map<string, { verdict: Verdict; actions: Command[] }>();
@@ -188,7 +188,7 @@ describe.each(COURSE)('the challenge of %s', (id) => {
       check(verdictsAt(once), first);
       const isSolved = answers.size === 0;
       const seconds = isSolved ? [] : menuActions(once);
-      for (const second of sampled(seconds, 16, offset + firstActions.indexOf(first)))
+      for (const second of sampled(seconds, 24, offset + firstActions.indexOf(first)))
         check(verdictsAfter(once, [second]), first, second);
       const { tryAnother, runClock } = challengeVerdict();
       for (const [text, { verdict, actions }] of answers) {
