@@ -206,6 +206,61 @@ test('during a reassignment, the wait between batches reads whole ISRs', () => {
       'Isr: 1,2,3,4,5\tAdding Replicas: 4,5,6\tRemoving Replicas: 1,2,3',
     ),
   );
-  expect(moving?.text).toContain('in all of its ISRs');
+  expect(moving?.text).toContain('under “Replicas” has it under “Isr” too');
   expect(moving?.steps[0]?.command).toMatch(/--describe$/);
+});
+
+test('a plan from an output that shows no reassignment says that it assumes none', () => {
+  const cluster = clusterOf(t(2, { replicas: [4, 5, 6, 1, 2, 3], isr: [1, 2, 3, 4, 5] }));
+  const { caveats } = describePlan(cluster, restartPlan(cluster, new Map()), new Map());
+  expect(caveats).toContainEqual(expect.stringMatching(/^Check that no reassignment is running/));
+});
+
+test('whenever any reassignment ends, each batch leaves the minimum in sync, or the plan warns', () => {
+  const ids = [1, 2, 3, 4, 5, 6];
+  const some = fc.subarray(ids, { minLength: 1 });
+  const without = (all: number[], others: number[]) => all.filter((id) => !others.includes(id));
+  const seen = { checked: 0, warned: 0, onlyRemoving: 0 };
+  fc.assert(
+    fc.property(
+      some,
+      some,
+      fc.subarray(ids),
+      fc.integer({ min: 1, max: 3 }),
+      (from, to, lagging, minIsr) => {
+        const [adding, removing] = [without(to, from), without(from, to)];
+        const replicas = [...to, ...removing];
+        const isr = without(replicas, lagging);
+        fc.pre(isr.length > 0 && adding.length + removing.length > 0);
+        const cluster = clusterOf(
+          t(minIsr, { replicas, isr }).replace(
+            /Isr: [\d,]+/,
+            `$&\tAdding Replicas: ${adding.join()}\tRemoving Replicas: ${removing.join()}`,
+          ),
+        );
+        const plan = restartPlan(cluster, new Map());
+        expect(cluster.layout.reassignments).toHaveLength(1);
+        if (adding.length === 0) seen.onlyRemoving += 1;
+        if (describePlan(cluster, plan, new Map()).warnings.length > 0) {
+          seen.warned += 1;
+          return;
+        }
+        // Any of the lagging replicas may catch up. The conditions for the end are those of RA-4.
+        for (let mask = 0; mask < 2 ** lagging.length; mask += 1) {
+          const ended = without(
+            to,
+            lagging.filter((_, bit) => mask & (1 << bit)),
+          );
+          const needed = removing.length > adding.length ? to : adding;
+          if (ended.length === 0 || without(needed, ended).length > 0) continue;
+          for (const batch of plan.batches) {
+            expect(without(ended, batch).length).toBeGreaterThanOrEqual(minIsr);
+            seen.checked += 1;
+          }
+        }
+      },
+    ),
+    { seed, numRuns: 3 * numRuns },
+  );
+  expect(Math.min(...Object.values(seen))).toBeGreaterThan(10);
 });

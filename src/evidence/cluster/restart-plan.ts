@@ -8,7 +8,7 @@
  * - One that is below its minimum, or offline, blocks all of its replicas.
  * - One whose minimum the input does not prove blocks all brokers, as does any other doubt.
  *
- * While a reassignment runs, a batch must also fit the ISR that it leads to.
+ * While a reassignment runs, a batch must also fit the ISR that it leads to. If that ISR can spare nobody, it is a warning.
  */
 import { NO_LEADER, type Brokers } from '../evidence';
 import { partitionName } from '../explain/partition';
@@ -21,6 +21,7 @@ import {
   type Layout,
   type LayoutPartition,
 } from './layout';
+import type { Reassignment } from './reassignment';
 
 /** The conditions of a partition that block a broker, the worst first. */
 const CONDITIONS = ['offline', 'belowMinIsr', 'atMinIsr'] as const;
@@ -41,6 +42,8 @@ export interface RestartPlan {
   readonly blocked: readonly BlockedBroker[];
   /** These have no more replicas than their minimum, so they cannot survive any restart and never block one. */
   readonly unprotected: readonly LayoutPartition[];
+  /** Other partitions, whose ISR can be at its minimum or below it when their reassignment ends. */
+  readonly shrinking: readonly Reassignment[];
 }
 
 export function restartPlan(cluster: Cluster, zones: Zones): RestartPlan {
@@ -84,6 +87,11 @@ export function restartPlan(cluster: Cluster, zones: Zones): RestartPlan {
     groups.push({ members: targetIsr, limit, replicas: targetIsr });
   }
 
+  const warned = new Set(unprotected.map(partitionName));
+  const shrinking = cluster.layout.reassignments.filter(
+    (each) => each.targetIsr.length <= (each.minIsr ?? 1) && !warned.has(partitionName(each)),
+  );
+
   const blocked: BlockedBroker[] = [];
   const free: number[] = [];
   for (const broker of cluster.brokers) {
@@ -101,6 +109,7 @@ export function restartPlan(cluster: Cluster, zones: Zones): RestartPlan {
     batches: batches.toSorted((one, other) => rankOf(one) - rankOf(other)),
     blocked,
     unprotected,
+    shrinking,
   };
 }
 

@@ -25,7 +25,7 @@ export interface PlanInWords {
 }
 
 export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones): PlanInWords {
-  const { batches, blocked, unprotected } = plan;
+  const { batches, blocked, unprotected, shrinking } = plan;
   const zoneOf = new Map(
     [...brokersByZone(cluster.brokers, zones)].map(([zone, brokers]) => [brokers.join(), zone]),
   );
@@ -47,7 +47,11 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
       batches.length === 0
         ? null
         : {
-            text: isHealthy && !isReassigning ? t().waitForAll : t().waitForBatch,
+            text: isReassigning
+              ? t().waitForEveryRow
+              : isHealthy
+                ? t().waitForAll
+                : t().waitForBatch,
             steps: stepsOf(
               [check, STEPS.preferredElection(cluster.layout.partitions.length)],
               cluster,
@@ -61,14 +65,17 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
       );
       return paragraph([t().blocked(named, reason), ...mayBeDown(cluster, needed)]);
     }),
-    warnings: (['staysOffline', 'shouldWait', 'goesOffline', 'rejectsWrites'] as const).flatMap(
-      (fate) => {
-        const some = unprotected.filter((partition) => fateOf(partition) === fate);
-        return Array.from(groupBy(some, ({ topic }) => topic).values(), (partitions) =>
-          t()[fate](partitionsNamed(partitions)),
-        );
-      },
-    ),
+    warnings: [
+      ...(['staysOffline', 'shouldWait', 'goesOffline', 'rejectsWrites'] as const).flatMap(
+        (fate) => {
+          const some = unprotected.filter((partition) => fateOf(partition) === fate);
+          return Array.from(groupBy(some, ({ topic }) => topic).values(), (partitions) =>
+            t()[fate](partitionsNamed(partitions)),
+          );
+        },
+      ),
+      ...sayOf(shrinking, t().shrinksToMinIsr),
+    ],
     caveats:
       batches.length === 0
         ? []
@@ -83,17 +90,20 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
               batches.flat().filter((id) => missing.has(id)),
             ),
             ...onlyTopicOf(cluster),
+            ...(isReassigning ? [] : [t().assumesNoReassignment]),
             t().planScope,
           ],
   };
 }
 
-function summaryOf({ brokers }: Cluster, { batches, blocked, unprotected }: RestartPlan): string {
+function summaryOf({ brokers }: Cluster, plan: RestartPlan): string {
+  const { batches, blocked } = plan;
+  const interrupted = plan.unprotected.length + plan.shrinking.length;
   if (batches.length === 0) return t().noPlan;
   if (blocked.length > 0) return t().partialPlan(brokers.length - blocked.length, brokers.length);
-  return unprotected.length === 0
+  return interrupted === 0
     ? t().wholePlan(brokers.length, batches.length)
-    : t().planWithWarnings(brokers.length, batches.length, unprotected.length);
+    : t().planWithWarnings(brokers.length, batches.length, interrupted);
 }
 
 /** Neither “restart it” nor “do not stop it” is advice for a broker that has stopped already. */

@@ -48,6 +48,8 @@ export const clusterStops = messages('cluster-stops', {
     'Wait until no partition is under-replicated. A broker that has started is not yet in sync. After the last batch, run a preferred leader election.',
   waitForBatch:
     'Wait until each of the batch’s brokers is in all of its ISRs, including those that it is missing from now. If one does not rejoin, stop and make a new plan. After the last batch, run a preferred leader election.',
+  waitForEveryRow:
+    'Wait until every row that has one of the batch’s brokers under “Replicas” has it under “Isr” too, which takes until a new replica is copied. Do not use --under-replicated-partitions, because it can hide a missing broker during a reassignment. After the last batch, run a preferred leader election.',
   missingNow: (brokers: string) =>
     `Some ISRs lack ${brokers} already. It is safest to fix that before any restart.`,
   blockedTitle: 'Must not be stopped now',
@@ -71,10 +73,14 @@ export const clusterStops = messages('cluster-stops', {
     `${partitions} will be offline while the only in-sync replica restarts.`,
   rejectsWrites: (partitions: string) =>
     `${partitions} will reject acks=all writes while any replica restarts, because min.insync.replicas needs them all.`,
+  shrinksToMinIsr: (partitions: string) =>
+    `When the reassignment ends, the ISR of ${partitions} may have no replica to spare, and a restart then interrupts writes.`,
   moreWarnings: (count: number) =>
     `${counted(count, 'more warning is', 'more warnings are')} not listed.`,
   waitForReassignment: (partitions: string) =>
     `A reassignment of ${partitions} is running, and changes the ISR when it ends. If you can, wait for that and describe the topics again.`,
+  assumesNoReassignment:
+    'Check that no reassignment is running. Output from kcat, or from Kafka before 2.6, does not show one.',
   onlyTopic: (topic: string) =>
     `This covers only the topic ${topic}. If the cluster has others, describe them all.`,
   planScope:
