@@ -81,7 +81,7 @@ describe.each([
     for (const [side, summary] of release.expected.comparison.summaries.entries()) {
       const { withoutWritesMs, ...counts } = defined(comparison.sides[side]?.scoreboard);
       const numberBefore = (words: string) =>
-        new RegExp(`([\\d.]+) ${words}\\b`).exec(summary)?.[1] ?? '0';
+        defined(new RegExp(`([\\d.]+) ${words}\\b`).exec(summary)?.[1]);
       expect(counts).toMatchObject({
         acknowledged: Number(numberBefore('(?:acknowledged|succeeded)')),
         failed: Number(numberBefore('failed')),
@@ -89,7 +89,7 @@ describe.each([
         duplicated: Number(numberBefore('duplicated')),
         reordered: Number(numberBefore('reordered')),
       });
-      const seconds = numberBefore('s');
+      const seconds = summary.includes('Writes') ? numberBefore('s') : '0';
       expect((withoutWritesMs / 1000).toFixed(seconds.includes('.') ? 1 : 0)).toBe(seconds);
     }
   });

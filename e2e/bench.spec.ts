@@ -1,4 +1,4 @@
-import { execFile } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, test } from './simulator-page';
 
@@ -34,5 +34,6 @@ test('the benchmark takes every measurement', async ({ browserName }) => {
     .map(([, name]) => name);
   expect(measured).toEqual(expect.arrayContaining(ROWS));
   expect(stdout).not.toContain('undefined');
-  expect(stdout).not.toContain('Different');
+  const hasRelease = spawnSync('git', ['cat-file', '-e', 'a3a0c9c4']).status === 0;
+  expect(/Run hashes[ |]*([^ |\n]*)/.exec(stdout)?.[1]).toBe(hasRelease ? 'Same' : '');
 });

@@ -6,6 +6,7 @@ import {
   restoreDatabases,
   type Release,
 } from '../compatibility/release';
+import { defined } from '../src/core/testing/defined';
 import { HostPage, hostHtml, hostServer, iframeHtml } from './embed-host';
 import { expect, test, type SimulatorPage } from './simulator-page';
 
@@ -95,7 +96,7 @@ test('the slides, first answers, pins and preferences that a3a0c9c4 stored are k
   simulator,
   page,
 }) => {
-  const { morePlaylists = [], runs } = RELEASE_0_3.expected;
+  const { morePlaylists, runs } = RELEASE_0_3.expected;
   await restore(simulator, RELEASE_0_3);
   await simulator.open(runs.find(({ name }) => name === 'challenge')?.address);
   await expect(
@@ -109,7 +110,7 @@ test('the slides, first answers, pins and preferences that a3a0c9c4 stored are k
     /answered 2 of \d+ predictions, and got 1 right/,
   );
 
-  for (const { address, title, items } of morePlaylists) {
+  for (const { address, title, items } of defined(morePlaylists)) {
     await simulator.open(address);
     await expect(page.getByLabel('Title', { exact: true })).toHaveValue(title);
     await expect(page.getByTestId('playlist-items').getByRole('listitem')).toHaveCount(items);

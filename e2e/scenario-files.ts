@@ -18,10 +18,10 @@ async function allScenarios(): Promise<readonly Scenario[]> {
   return modules.map(({ scenario }) => scenario);
 }
 
-/** The scenarios are dealt into parts, one test each, so that a long pass keeps both workers busy. */
+/** The scenarios are dealt into parts, one test each, so that a long pass keeps all workers busy. */
 export const PARTS = Array.from({ length: 16 }, (_, index) => index + 1);
 
-/** Every sixteenth scenario. The first part has scenarios of both models. */
+/** Every sixteenth scenario. */
 export async function scenariosOfPart(part: number): Promise<readonly Scenario[]> {
   const scenarios = (await allScenarios()).filter((_, index) => index % PARTS.length === part - 1);
   if (scenarios.length < 5) throw new Error(`Part ${part} has only ${scenarios.length} scenarios.`);

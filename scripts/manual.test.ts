@@ -50,7 +50,7 @@ function isBroken(page: string, href: string): boolean {
   return !existsSync(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
 }
 
-test('the hand-written pages stay within their words', () => {
+test('the pages that are not generated stay within the word limit', () => {
   const counted = pages.filter((path) => !NOT_COUNTED.test(path));
   expect(counted).toEqual(expect.arrayContaining(['docs/glossary.md', 'compatibility/README.md']));
   expect(counted.reduce((sum, path) => sum + wordsIn(path), 0)).toBeLessThanOrEqual(WORDS_MAX);

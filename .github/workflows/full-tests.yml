@@ -20,6 +20,9 @@ jobs:
       HOME: /root
     steps:
       - uses: actions/checkout@v5
+        with:
+          # The benchmark builds the last release from the history.
+          fetch-depth: 0
       # The package is also installed from this repository, which belongs to another user.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: npm run test:full

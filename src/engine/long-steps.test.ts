@@ -64,7 +64,7 @@ describe.each(CLOCKS)('a long %j', (clock) => {
     expect(eventsOf(track)).toEqual(eventsOf(trackOf(commands)));
   });
 
-  test('tells from any point how large the run will be after further commands', () => {
+  test('predicts from any point how large the run will be after further commands', () => {
     const track = trackOf(commands.slice(0, 2));
     const later = [PRODUCE, { type: 'advanceClock', ms: 350, live: true }, clock] as const;
     const foreseen: unknown[] = [];

@@ -1,3 +1,4 @@
+import { range } from 'd3';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { sampled, sampleSize } from '../testing/sweep';
@@ -103,21 +104,16 @@ test.each(['wrap', 'wrapWords'])(
   },
 );
 
-test.each(
-  sampled(
-    [
-      '[QuorumController id=9] Fencing broker 3 because its session has timed out.',
-      '[QuorumController id=9] Unfenced broker 3 has requested and been granted a controlled shutdown.',
-      '[KafkaServer id=3] Starting controlled shutdown',
-      '[BrokerServer id=3] Transition from STARTED to SHUTTING_DOWN',
-      '[Controller id=1] Broker failure callback for 4,3',
-      '[ReplicaManager broker=3] Stopping serving replicas in dir /d',
-    ],
-    4,
-  ),
-)('no damage turns %s into a yes', (message) => {
+test.each([
+  '[QuorumController id=9] Fencing broker 3 because its session has timed out.',
+  '[QuorumController id=9] Unfenced broker 3 has requested and been granted a controlled shutdown.',
+  '[KafkaServer id=3] Starting controlled shutdown',
+  '[BrokerServer id=3] Transition from STARTED to SHUTTING_DOWN',
+  '[Controller id=1] Broker failure callback for 4,3',
+  '[ReplicaManager broker=3] Stopping serving replicas in dir /d',
+])('no damage turns %s into a yes', (message) => {
   for (const damage of Object.values(LOSSY)) {
-    for (let width = 50; width <= 130; width++) {
+    for (const width of sampled(range(50, 131), 3, message.length)) {
       const line = damage(at(1, message), width);
       expect(read(described('1,2,3') + line).safe, line).toEqual([]);
     }

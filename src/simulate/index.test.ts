@@ -102,7 +102,7 @@ test.each([
   ['a BigInt', { commands: [{ type: 'advanceClock', ms: 1n }] }, /cannot hold BigInt.*“ms”/],
   ['NaN', { commands: [{ type: 'crash', node: 1, keep: NaN }] }, /cannot hold NaN.*“keep”/],
   ['a Map', { config: new Map([['brokers', 2]]), commands: [] }, /cannot hold Map.*“config”/],
-  ['a circle', circular, /circular reference/],
+  ['a circular reference', circular, /circular reference/],
 ])('%s is rejected with what to pass instead', (_name, file, message) => {
   expect(() => simulate(file as RunFile)).toThrow(message);
 });

@@ -29,7 +29,7 @@ const CAPTION = 'The <b>leader</b> is gone & nobody knows yet.';
 const edit = (name: string) => click(button(name, 'editor'));
 const caption = () => field('Caption', 'editor');
 
-test('a lesson is written, reloaded, shared, presented and carried by a playlist link @full', async () => {
+test('a lesson is written, reloaded, shared, presented and carried by a playlist link', async () => {
   await open('#/kafka/leader-failover/0');
   await more('Edit a copy');
   await caption();

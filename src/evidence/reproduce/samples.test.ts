@@ -15,19 +15,11 @@ describe.each([
   ['the whole folder', ''],
   ['the logs alone', '.log'],
 ])('a recorded cluster, from %s', (_, ending) => {
-  it.each(
-    sampled(
-      [
-        ['lag-shrink', 'alterPartition alterPartition'],
-        ['leader-crash', 'fenced:isr alterPartition preferredElection:preferred'],
-        [
-          'elr-election',
-          'shutdown shutdown fenced:nobody unfenced:elr alterPartition alterPartition',
-        ],
-      ],
-      3,
-    ),
-  )('%s has its states, its causes and nothing else', (name, causes) => {
+  it.each([
+    ['lag-shrink', 'alterPartition alterPartition'],
+    ['leader-crash', 'fenced:isr alterPartition preferredElection:preferred'],
+    ['elr-election', 'shutdown shutdown fenced:nobody unfenced:elr alterPartition alterPartition'],
+  ])('%s has its states, its causes and nothing else', (name, causes) => {
     const files = filesOfSample(`clusters/${name}`).filter((file) => file.name.endsWith(ending));
     const evidence = readEvidence(files);
     const partition = defined(evidence.partitions.find(({ topic }) => topic === 't'));

@@ -342,21 +342,18 @@ describe('a run with several partitions', () => {
     });
   });
 
-  test.each(sampled(EXPERIMENTS, 4))(
-    'is whole again after the experiment %s',
-    async (experiment) => {
-      const producers = [{ client: 'producer', intervalMs: 500, keys: ['a', 'b', 'c', 'd', 'e'] }];
-      const config = { ...CONFIG, clients: { producers, consumers: [] } };
-      const track = await trackOf([wait(3_000)], config);
-      const commands = defined(experimentCommands(track.inPartition(2), 1, experiment));
-      for (const command of commands) track.perform(command);
-      expect([track.rows.underReplicated.at(-1), finalScoreboard(track)?.lost]).toEqual([0, 0]);
-      const stopped = commands.flatMap((command) => (command.type === 'start' ? command.node : []));
-      expect(stopped).toEqual(
-        { rollingRestart: BROKERS, worstMomentCrash: [2], lostDisk: [2], fullDisk: [2] }[
-          experiment as string
-        ] ?? [],
-      );
-    },
-  );
+  test.each(sampled(EXPERIMENTS, 4))('recovers after the experiment %s', async (experiment) => {
+    const producers = [{ client: 'producer', intervalMs: 500, keys: ['a', 'b', 'c', 'd', 'e'] }];
+    const config = { ...CONFIG, clients: { producers, consumers: [] } };
+    const track = await trackOf([wait(3_000)], config);
+    const commands = defined(experimentCommands(track.inPartition(2), 1, experiment));
+    for (const command of commands) track.perform(command);
+    expect([track.rows.underReplicated.at(-1), finalScoreboard(track)?.lost]).toEqual([0, 0]);
+    const stopped = commands.flatMap((command) => (command.type === 'start' ? command.node : []));
+    expect(stopped).toEqual(
+      { rollingRestart: BROKERS, worstMomentCrash: [2], lostDisk: [2], fullDisk: [2] }[
+        experiment as string
+      ] ?? [],
+    );
+  });
 });

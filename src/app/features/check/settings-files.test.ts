@@ -7,9 +7,11 @@ test.each([
   ['a file', (text) => readSettingsFile(new File([text], 'server.properties'))],
 ])('%s is read up to the limit of the page', async (_, read) => {
   const text = 'min.insync.replicas=2\n# '.padEnd(SETTINGS_LIMITS.pageBytes, 'a');
-  expect(await read(text)).toMatchObject({
-    error: null,
-    findings: (await read(text.slice(0, 30))).findings,
-  });
+  const { error, findings } = await read(text);
+  expect(error).toBeNull();
+  expect(findings.flatMap(({ statements }) => statements)).toContainEqual(
+    expect.objectContaining({ key: 'min.insync.replicas' }),
+  );
+  expect(findings).toEqual((await read(text.slice(0, 30))).findings);
   expect((await read(`${text}a`)).error).toContain('4 MiB');
 });

@@ -133,7 +133,7 @@ describe('an experiment', () => {
     expect(causes.length).toBeLessThanOrEqual(CAUSES_MAX);
   });
 
-  test('offers no setting against a failover’s pause, even if earlier faults made the runs part @full', async () => {
+  test('offers no setting against a failover’s pause, even if earlier faults made the runs diverge @full', async () => {
     const track = await sandbox('kafka', wait(3_000), crash(1), wait(9_700));
     for (const experiment of ['isolatedLeader', 'slowFollower', 'lostDisk'] as const) {
       const { remedy } = await afterExperiment(track, experiment);

@@ -97,7 +97,7 @@ test.each([1, 3])(
   },
 );
 
-test('a long slow spell names its failed writes, its earlier pauses and the repair that ended it @full', async () => {
+test('a long slow interval names its failed writes, its earlier pauses and the repair that ended it @full', async () => {
   const track = await sandboxWith({}, [
     { type: 'slowLogDir', broker: 3, delayMs: 5_000 },
     wait(260_000),

@@ -54,7 +54,7 @@ describe('a step that can lose data', () => {
     expect(advice(moving).commands).not.toContain('unclean');
   });
 
-  test('is offered on a current output, with its price', () => {
+  test('is offered on a current output, with its risk', () => {
     const whole = advice(topicText('t', 2, [BELOW]) + topicText('u', 2, [NO_CANDIDATE]));
     const [unclean, lower] = whole.steps.filter(({ risk }) => risk === 'losesData');
     expect(unclean?.command).toContain("unclean --topic 'u' --partition 0");
@@ -242,7 +242,9 @@ describe('commands', () => {
   });
 
   test('say what differs if the version is unknown', () => {
-    for (const { command, purpose, note } of everyStep(null)) {
+    const steps = everyStep(null);
+    expect(steps.length).toBeGreaterThan(5);
+    for (const { command, purpose, note } of steps) {
       expect(note).toMatch(/Kafka \d/);
       if (command.includes('leader-election'))
         expect(purpose).toMatch(/--admin.config.*4.2.*--command-config/);
@@ -267,9 +269,7 @@ describe('commands', () => {
       release: null,
       mayBeOld: false,
     });
-    expect(advice(version('2.0.0'), version('3.9.0'), shrink(0, '1')).cluster.release).not.toBe(
-      '2.0.0',
-    );
+    expect(advice(version('2.0.0'), version('3.9.0'), shrink(0, '1')).cluster.release).toBeNull();
   });
 
   test.each([
