@@ -5,7 +5,7 @@ import type { Frame } from './frame';
 import type { MetricChanges } from './metric-changes';
 import { addPartitionRow, modelRowsOf, type PartitionRows } from './partitions/partition-rows';
 import { addEventColumns, addRow, type Rows } from './rows';
-import { situationIn, type ObservedFrame } from './situations';
+import { concernedBy, situationIn, type ObservedFrame } from './situations';
 import type { TimelineModel } from './timeline-model';
 
 /** What a track keeps of every frame. */
@@ -46,9 +46,8 @@ export function recordFrame<State>(
   }
   addEventColumns(rows, frame);
   let underReplicated = rows.underReplicated.at(-1) ?? 0;
-  const first = event.partition ?? 0;
-  const last = event.partition ?? track.partitions.length - 1;
-  for (let partition = first; partition <= last; partition += 1) {
+  const { first, end } = concernedBy(event, track.partitions.length);
+  for (let partition = first; partition < end; partition += 1) {
     const own = track.partitions[partition];
     if (own === undefined) throw new RangeError(`there is no partition ${partition}`);
     const before = situationIn(partitions.before, partition);

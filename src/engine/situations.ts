@@ -53,6 +53,14 @@ export function concerns(event: SimulationEvent, partition: PartitionIndex): boo
   return (event.partition ?? partition) === partition;
 }
 
+/** Which of `count` partitions an event concerns. `end` is exclusive. */
+export function concernedBy(
+  { partition }: SimulationEvent,
+  count: number,
+): { first: PartitionIndex; end: number } {
+  return { first: partition ?? 0, end: partition === undefined ? count : partition + 1 };
+}
+
 export function situationIn(at: PartitionsAt<unknown>, partition: PartitionIndex): Situation {
   const situation = at.situations[partition];
   if (situation === undefined) throw new RangeError(`there is no partition ${partition}`);
@@ -99,8 +107,8 @@ export function observeSlice<State>(
     }
     const before = partitions;
     const situations = before.situations.slice();
-    const own = event.partition ?? 0;
-    for (let each = own; each <= (event.partition ?? situations.length - 1); each += 1) {
+    const { first: own, end } = concernedBy(event, situations.length);
+    for (let each = own; each < end; each += 1) {
       const view = viewOf(model.partitions?.scopedTo(state, each) ?? state);
       situations[each] = observed(model, situationIn(before, each), event, view);
     }

@@ -219,7 +219,8 @@ test('a plan from an output that shows no reassignment says that it assumes none
 test('whenever any reassignment ends, each batch leaves the minimum in sync, or the plan warns', () => {
   const ids = [1, 2, 3, 4, 5, 6];
   const some = fc.subarray(ids, { minLength: 1 });
-  const without = (all: number[], others: number[]) => all.filter((id) => !others.includes(id));
+  const without = (all: number[], others: readonly number[]) =>
+    all.filter((id) => !others.includes(id));
   const seen = { checked: 0, warned: 0, onlyRemoving: 0 };
   fc.assert(
     fc.property(

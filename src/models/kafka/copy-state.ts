@@ -14,6 +14,16 @@ export function replaced<Item>(list: readonly Item[], old: Item, item: Item): re
   return copy;
 }
 
+/** The same as `list.map(make)`, with one kind of array. */
+export function mapped<Item, Made>(
+  list: readonly Item[],
+  make: (item: Item) => Made,
+): readonly Made[] {
+  const made: Made[] = [];
+  for (let index = 0; index < list.length; index += 1) made.push(make(list[index] as Item));
+  return made;
+}
+
 /** Makes the compiler insist on optional fields too. */
 type EveryField<Type> = { [Field in keyof Required<Type>]: Type[Field] };
 

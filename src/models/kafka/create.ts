@@ -40,7 +40,7 @@ export function create(config: KafkaConfig): KafkaState {
   const settings = settingsOf(config);
   const layout = layoutOf(config);
   if (config.clients !== undefined) checkInitialClients(config.clients, layout);
-  const ids = config.brokers.toSorted((one, other) => one - other);
+  const ids = layout.brokers;
   const nowMs = config.startMs;
   const registrations = ids.map((brokerId, index) => ({
     brokerId,

@@ -152,7 +152,8 @@ export class Sim {
       });
     }
     this.#afterParts = outer;
-    for (const each of waiting ?? []) this.inPartition(each.partition, each.act);
+    if (waiting === null) return;
+    for (const each of waiting) this.inPartition(each.partition, each.act);
   }
 
   /** Runs `act` when every part of the message in hand has been handled: at once, if it has only one. */

@@ -280,8 +280,18 @@ export interface BrokerTimers {
 
 /** The broker with this id; throws for an id that the cluster does not have, which is our bug. */
 export function brokerState(state: KafkaState, brokerId: BrokerId): BrokerState {
-  for (const broker of state.brokers) if (broker.brokerId === brokerId) return broker;
-  throw new Error(`there is no broker ${brokerId}`);
+  return ofBroker(state, state.brokers, brokerId);
+}
+
+function ofBroker<Item>(state: KafkaState, items: readonly Item[], brokerId: BrokerId): Item {
+  const item = items[placeOf(state, brokerId)];
+  if (item === undefined) throw new Error(`there is no broker ${brokerId}`);
+  return item;
+}
+
+/** Where a broker is in `brokers`, and in each list of `replicas`. */
+function placeOf({ layout }: KafkaState, brokerId: BrokerId): number {
+  return layout.brokers.indexOf(brokerId);
 }
 
 /** What each broker has of the partition in scope. */
@@ -293,14 +303,13 @@ export function replicasOf({ replicas, scope }: KafkaState): readonly ReplicaSta
 
 /** What this broker has of the partition in scope; throws as `brokerState` does. */
 export function replicaState(state: KafkaState, brokerId: BrokerId): ReplicaState {
-  for (const replica of replicasOf(state)) if (replica.brokerId === brokerId) return replica;
-  throw new Error(`there is no broker ${brokerId}`);
+  return ofBroker(state, replicasOf(state), brokerId);
 }
 
 /** What this broker has of each partition. */
 export function replicasOn(state: KafkaState, brokerId: BrokerId): readonly ReplicaState[] {
   // This runs for most messages, and `flatMap` is many times slower.
-  const place = state.brokers.indexOf(brokerState(state, brokerId));
+  const place = placeOf(state, brokerId);
   const own: ReplicaState[] = [];
   for (const all of state.replicas) if (all[place] !== undefined) own.push(all[place]);
   return own;

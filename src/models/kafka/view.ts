@@ -1,4 +1,5 @@
 import type { KafkaConfig } from './config-schema';
+import { mapped } from './copy-state';
 import type { Draft } from '../../core/draft';
 import type { BrokerId } from '../../core/ids';
 import type { ControllerView, RegisteredBroker, Registration } from '../../core/controller-view';
@@ -151,8 +152,8 @@ function brokerView(
       proposal: proposal === null ? null : { change: proposal.change, isr: proposal.isr },
       maximalIsr: leading === null ? NONE : maximalIsr(leading, counts),
       uncappedMinIsr: counts.uncapped || undefined,
-      followers: leading?.remotes.map(followerView) ?? NONE,
-      parked: leading?.parked.map(parkedView) ?? NONE,
+      followers: leading === null ? NONE : mapped(leading.remotes, followerView),
+      parked: leading === null ? NONE : mapped(leading.parked, parkedView),
       minInsyncReplicas: replica.minInsyncReplicas,
       applied: appliedView(state, image),
       meters: broker.meters,
@@ -186,7 +187,7 @@ function controllerView(state: KafkaState): ControllerView {
     sessionTimeoutMs: sessionMs,
     records,
     registration,
-    brokers: image.brokers.map((broker): RegisteredBroker => {
+    brokers: mapped(image.brokers, (broker): RegisteredBroker => {
       const { brokerId, brokerEpoch, registration, fenced, shuttingDown } = broker;
       const session = sessions.find((candidate) => candidate.brokerId === brokerId);
       const ends = session === undefined || fenced ? null : session.contactMs + sessionMs;
@@ -223,15 +224,17 @@ function settingsView(state: KafkaState): Settings {
   return made;
 }
 
-function waiterViews({ brokerId, leading }: ReplicaState): readonly WaiterView[] {
-  if (leading === null || leading.waiters.size === 0) return NONE;
-  return endsOf(leading.waiters, WAITERS_LISTED).map(({ request, requiredOffset, deadlineMs }) => ({
-    request,
-    broker: brokerId,
-    target: requiredOffset,
-    captured: null,
-    deadlineMs,
-  }));
+function waiterViews(brokerId: BrokerId, leading: Leading): readonly WaiterView[] {
+  return mapped(
+    endsOf(leading.waiters, WAITERS_LISTED),
+    ({ request, requiredOffset, deadlineMs }) => ({
+      request,
+      broker: brokerId,
+      target: requiredOffset,
+      captured: null,
+      deadlineMs,
+    }),
+  );
 }
 
 const backlogViews = new WeakMap<Message, MessageView>();
@@ -368,9 +371,11 @@ export function outline(state: KafkaState): Draft<ClusterView> {
   let waiters: readonly WaiterView[] = NONE;
   let unlistedWaiters = 0;
   for (const replica of replicasOf(state)) {
-    const own = waiterViews(replica);
-    if (own.length > 0) waiters = waiters.concat(own);
-    unlistedWaiters += (replica.leading?.waiters.size ?? 0) - own.length;
+    const { brokerId, leading } = replica;
+    if (leading === null || leading.waiters.size === 0) continue;
+    const own = waiterViews(brokerId, leading);
+    waiters = waiters.length === 0 ? own : [...waiters, ...own];
+    unlistedWaiters += leading.waiters.size - own.length;
   }
   const brokers: BrokerView[] = [];
   for (const broker of state.brokers) {

@@ -49,7 +49,13 @@ export function batchesOf({ scope }: KafkaState, { batches }: Producer): readonl
 }
 
 export function findClient({ state }: Sim, name: string): Client | undefined {
-  for (const client of state.clients?.all ?? []) if (client.name === name) return client;
+  const all = state.clients?.all;
+  if (all === undefined) return undefined;
+  // V8 inlines this in most rules of a client, and compiles `find` or `for…of` much more slowly.
+  for (let place = 0; place < all.length; place += 1) {
+    const client = all[place];
+    if (client?.name === name) return client;
+  }
   return undefined;
 }
 

@@ -3,6 +3,7 @@
 // - SF-9 A slow disk on a leader (Partition.fetchRecords)
 
 import type { BrokerId } from '../../../core/ids';
+import { mapped } from '../copy-state';
 import { handleFetchResponse } from '../rules/follower-fetch';
 import { endInheritedFetch } from '../rules/inherited-fetch';
 import { respondToReads } from '../rules/fetch-read';
@@ -72,9 +73,12 @@ export function finishSlowIo(sim: Sim, broker: BrokerId): void {
     respondToReads(sim, broker, io.reads);
     return;
   }
-  const reads = io.reads.map((each) => ({
-    ...each,
-    read: withBrokerEpochCheck(sim.state, broker, each),
+  const reads = mapped(io.reads, ({ partition, request, read, leaderEpoch, endOffset }) => ({
+    partition,
+    request,
+    read: withBrokerEpochCheck(sim.state, broker, request, read),
+    leaderEpoch,
+    endOffset,
   }));
   respondToReads(sim, broker, reads);
   // SF-9: the fetch counts only now, and with the time at which it began.

@@ -1,4 +1,5 @@
 import type { BrokerView } from '../../../core/view';
+import { mapped } from '../copy-state';
 import type { Disk, KafkaState } from '../state';
 import type { Storage } from './state';
 
@@ -14,7 +15,7 @@ export function storageView(
     ),
   );
   return {
-    logDirs: dirs.map(({ fault, delayMs, isOffline }) => ({ fault, delayMs, isOffline })),
+    logDirs: mapped(dirs, ({ fault, delayMs, isOffline }) => ({ fault, delayMs, isOffline })),
     logDir,
     slowIo: io && { operation: io.operation, startMs: io.startMs, dueMs: io.dueMs },
   };

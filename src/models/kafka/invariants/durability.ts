@@ -5,6 +5,7 @@ import type { BrokerId, Offset } from '../../../core/ids';
 import type { KafkaInvariant, KafkaSituation } from '../history';
 import { firstDifference } from '../../../core/log';
 import { brokerOf, type ClusterView } from '../../../core/view';
+import { changedBrokers } from './high-watermark';
 import { phrasesOf } from '../../../i18n/phrases';
 
 const findings = phrasesOf(t);
@@ -18,11 +19,10 @@ const findings = phrasesOf(t);
 
 /**
  * The broker whose log counts from this event on: one that was elected or learned that it was, or a leader that was
- * truncated. An election may still name a process that is dead: it never leads, and its return is another election.
+ * truncated.
  */
 function leaderToCheck(event: SimulationEvent, view: ClusterView): BrokerId | null {
   const { leader, leaderEpoch } = view.partition;
-  if (leader === null || !isRunning(view, leader)) return null;
   switch (event.type) {
     case 'PartitionChanged':
       return event.after.leaderEpoch === event.before?.leaderEpoch ? null : leader;
@@ -41,8 +41,10 @@ function missingAtLeader(
   prefix: Prefix,
 ): { leader: BrokerId; offset: Offset } | null {
   const leader = leaderToCheck(event, after.view);
+  // An election may name a process that is dead: it never leads, and its return is another election.
+  if (leader === null || !isRunning(after.view, leader)) return null;
   const log = brokerOf(after.view, leader)?.log;
-  if (leader === null || log === undefined) return null;
+  if (log === undefined) return null;
   const offset = firstMissing(log, prefix);
   return offset === null ? null : { leader, offset };
 }
@@ -94,11 +96,8 @@ export const consistentRead: KafkaInvariant = {
   source: 'ConsistentRead in Vanlightly/kafka-tlaplus',
   check(before, _event, after) {
     const { exposed } = before.history.durability;
-    for (const [index, broker] of after.view.brokers.entries()) {
-      const was = before.view.brokers[index];
-      if (was === broker || was === undefined || broker.highWatermark <= was.highWatermark) {
-        continue;
-      }
+    for (const { was, is: broker } of changedBrokers(before, after)) {
+      if (broker.highWatermark <= was.highWatermark) continue;
       const end = Math.min(exposed.end, broker.highWatermark);
       const offset = firstDifference(broker.log, exposed.log, was.highWatermark, end);
       if (offset !== null) {
@@ -129,15 +128,14 @@ function membersToCheck(
   event: SimulationEvent,
   after: KafkaSituation,
 ): { members: readonly BrokerId[]; from: Offset } | null {
-  const members = electable(after.view);
   const was = before.history.committed;
-  if (after.history.committed !== was) return { members, from: was.end };
+  if (after.history.committed !== was) return { members: electable(after.view), from: was.end };
   if (event.type === 'PartitionChanged') {
     const known = electable(before.view);
-    return { members: members.filter((member) => !known.includes(member)), from: 0 };
+    return { members: electable(after.view).filter((member) => !known.includes(member)), from: 0 };
   }
   if (event.type !== 'LogTruncated' && event.type !== 'BrokerRegistrationChanged') return null;
-  return { members: members.filter((member) => member === event.broker), from: 0 };
+  return { members: electable(after.view).filter((member) => member === event.broker), from: 0 };
 }
 
 /** Whoever could be elected cleanly holds what is committed. Holds unless lossy. */

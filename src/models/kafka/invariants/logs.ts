@@ -3,8 +3,8 @@ import { logMatching as sharedLogMatching } from '../../common/log-matching';
 import type { KafkaInvariant } from '../history';
 import type { SimulationEvent } from '../../../core/event';
 import type { BrokerId, Offset } from '../../../core/ids';
-import { batchIndexAbove, recordsBetween, type Batch, type Log } from '../../../core/log';
-import { at } from '../../../core/vector';
+import { batchesAbove, batchIndexAbove, recordsBetween, type Batch } from '../../../core/log';
+import { at, slice } from '../../../core/vector';
 import { brokerOf, type BrokerView, type ClusterView } from '../../../core/view';
 import { phrasesOf } from '../../../i18n/phrases';
 import type { Phrase } from '../../../core/phrase';
@@ -58,17 +58,6 @@ function changedLog(event: SimulationEvent): { broker: BrokerId; from: Offset } 
   }
 }
 
-/** The batches of a log from `from` on, each with the one before it. */
-function* batchesFrom(log: Log, from: Offset): Generator<{ batch: Batch; former?: Batch }> {
-  let former = from === 0 ? undefined : at(log.batches, batchIndexAbove(log, from) - 1);
-  for (let index = batchIndexAbove(log, from); index < log.batches.size; index += 1) {
-    const batch = at(log.batches, index);
-    if (batch === undefined) return;
-    yield former === undefined ? { batch } : { batch, former };
-    former = batch;
-  }
-}
-
 export const epochsRiseAlongLog: KafkaInvariant = {
   id: 'epochsRiseAlongLog',
   statement: () => t().epochsRiseAlongLog,
@@ -77,7 +66,8 @@ export const epochsRiseAlongLog: KafkaInvariant = {
     const changed = changedLog(event);
     const log = brokerOf(view, changed?.broker ?? null)?.log;
     if (changed === null || log === undefined) return null;
-    for (const { batch, former } of batchesFrom(log, changed.from)) {
+    let former: Batch | undefined;
+    for (const batch of slice(log.batches, batchIndexAbove(log, changed.from) - 1)) {
       if (former !== undefined && former.leaderEpoch > batch.leaderEpoch) {
         return findings.brokenRise(
           changed.broker,
@@ -86,6 +76,7 @@ export const epochsRiseAlongLog: KafkaInvariant = {
           former.leaderEpoch,
         );
       }
+      former = batch;
     }
     return null;
   },
@@ -128,7 +119,7 @@ function recordFinding(
   const epochs = internals?.epochs ?? [];
   // LS-5: the cache forgets the epochs of deleted records.
   const cachedFrom = logStartOffset === undefined ? 0 : (epochs[0]?.startOffset ?? log.endOffset);
-  for (const { batch } of batchesFrom(log, from)) {
+  for (const batch of batchesAbove(log, from)) {
     if (batch.baseOffset < cachedFrom) continue;
     const entry = epochs.findLast(({ startOffset }) => startOffset <= batch.baseOffset);
     const inside = epochs.some(

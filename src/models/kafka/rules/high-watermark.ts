@@ -6,6 +6,7 @@
 // - SH-2 Out-of-sync follower (Partition.isFollowerOutOfSync)
 
 import type { BrokerId, Ms } from '../../../core/ids';
+import { mapped } from '../copy-state';
 import { about, because, compare, type Comparison } from '../../../core/why';
 import { isIsrEligible } from './isr-eligible';
 import { RULES } from '../rule-catalogue';
@@ -74,7 +75,7 @@ export function tryAdvanceHighWatermark(sim: Sim, leaderId: BrokerId): boolean {
   const { gate, target, counted } = highWatermarkFinding(sim.state, leader, leading);
   if (target <= from || (sim.behaviour.strictMinIsr && !gate.holds)) return false;
   sim.updateReplica(leaderId, { highWatermark: target });
-  const ends = counted.map(({ brokerId, logEndOffset }) =>
+  const ends = mapped(counted, ({ brokerId, logEndOffset }) =>
     about(
       `broker ${brokerId}`,
       compare(`LEO of broker ${brokerId}`, logEndOffset, '>=', 'new HW', target),

@@ -9,6 +9,7 @@
 // - ID-8 Producer state follows the log (UnifiedLog.rebuildProducerState)
 
 import type { Offset } from '../../../core/ids';
+import { replaced } from '../copy-state';
 import {
   batchesAbove,
   SEQUENCE_LIMIT,
@@ -105,7 +106,7 @@ export function rememberBatch(producers: Producers, batch: Batch): Producers {
   const earlier = known.producerEpoch === producerEpoch ? known.batches : [];
   const batches = [...earlier, stored].slice(-BATCHES_REMEMBERED);
   const entry = { producerId, producerEpoch, batches };
-  return producers.map((other) => (other === known ? entry : other));
+  return replaced(producers, known, entry);
 }
 
 /** ID-8: rebuilds the producer state from a log, after a truncation or restart. */

@@ -1,5 +1,6 @@
 // The clock asks for the next timer after every message and timer, and most of those change one or two partitions. The
-// first timer of each partition, and that of the processes, is therefore remembered with the state that it came from.
+// first timer of each replica and partition, and that of the processes, is therefore remembered with the state that it
+// came from.
 
 import type { PartitionIndex } from '../../../core/ids';
 import { allAlike } from '../../../core/all-alike';
@@ -13,8 +14,12 @@ import {
 } from './running-timers';
 
 let processes: { state: KafkaState; readonly first: Timer | null } | null = null;
-/** By partition. `replicas` is null if `first` depends on other partitions too. */
-const partitions: { replicas: readonly ReplicaState[] | null; first: Timer | null }[] = [];
+/** By partition. `replicas` and `replica` are null if `first` depends on other partitions too. */
+const partitions: {
+  replicas: readonly ReplicaState[] | null;
+  first: Timer | null;
+  readonly byBroker: { replica: ReplicaState | null; first: Timer | null }[];
+}[] = [];
 
 /** The timer that fires next; null if no process runs. */
 export function nextTimer(state: KafkaState): Timer | null {
@@ -66,17 +71,28 @@ function hasSameTimers(one: BrokerState, other: BrokerState): boolean {
 
 function firstOfPartition(state: KafkaState, partition: PartitionIndex): Timer | null {
   const replicas = state.replicas[partition] ?? [];
-  let first: Timer | null = null;
-  const visit = (timer: Timer): void => {
-    first = earlier(first, timer);
-  };
-  let isAboutToFetch = false;
+  const known = (partitions[partition] ??= { replicas: null, first: null, byBroker: [] });
+  known.replicas = replicas;
+  known.first = null;
   for (let place = 0; place < replicas.length; place += 1) {
-    if (state.brokers[place]?.process !== 'running') continue;
-    visitReplicaTimers(state, partition, place, visit);
-    // MP-4: whether it may fetch depends on the broker's other partitions.
-    isAboutToFetch ||= (replicas[place]?.fetcher?.dueMs ?? null) !== null;
+    const replica = replicas[place];
+    if (replica === undefined || state.brokers[place]?.process !== 'running') continue;
+    const own = (known.byBroker[place] ??= { replica: null, first: null });
+    if (own.replica !== replica) {
+      own.first = firstOfReplica(state, partition, place);
+      // MP-4: whether it may fetch depends on the broker's other partitions.
+      own.replica = (replica.fetcher?.dueMs ?? null) === null ? replica : null;
+    }
+    if (own.replica === null) known.replicas = null;
+    known.first = earlier(known.first, own.first);
   }
-  partitions[partition] = { replicas: isAboutToFetch ? null : replicas, first };
+  return known.first;
+}
+
+function firstOfReplica(state: KafkaState, partition: PartitionIndex, place: number): Timer | null {
+  let first: Timer | null = null;
+  visitReplicaTimers(state, partition, place, (timer) => {
+    first = earlier(first, timer);
+  });
   return first;
 }

@@ -7,6 +7,7 @@
 // - BF-3 A former leader empties its purgatory (ReplicaManager.applyLocalFollowersDelta)
 
 import type { BrokerId, PartitionIndex } from '../../../core/ids';
+import { mapped } from '../copy-state';
 import type { ErrorCode } from '../../../core/error-codes';
 import { because, compare, type Why } from '../../../core/why';
 import { sendProduceResponse } from '../clients/broker/produce-response';
@@ -161,7 +162,7 @@ function completeFetch(sim: Sim, brokerId: BrokerId, own: FetchRequest): void {
     });
   });
   sim.afterParts(() => {
-    const reads = parts.map(({ partition, request }) =>
+    const reads = mapped(parts, ({ partition, request }) =>
       partitionRead(sim, brokerId, partition, request, readForFollower),
     );
     if (!startsSlowRead(sim, brokerId, reads, { isProgress: false }))

@@ -8,7 +8,7 @@
 
 import type { BrokerId, Ms } from '../../../core/ids';
 import { because, compare, type Comparison, type Why } from '../../../core/why';
-import { replaced } from '../copy-state';
+import { mapped, replaced } from '../copy-state';
 import { completeDeletions } from './delete-records';
 import { failed, partitionRead, readForFollower, respondToReads } from './fetch-read';
 import { tryAdvanceHighWatermark } from './high-watermark';
@@ -32,7 +32,7 @@ export function serveFetch(
   brokerId: BrokerId,
   parts: readonly Part<Extract<Content, { kind: 'Fetch' }>>[],
 ): void {
-  const reads = parts.map(({ partition, content: { request } }) =>
+  const reads = mapped(parts, ({ partition, content: { request } }) =>
     partitionRead(sim, brokerId, partition, request, checkedRead),
   );
   if (startsSlowRead(sim, brokerId, reads, { isProgress: true })) return;
@@ -66,17 +66,15 @@ export function countProgress(
 }
 
 function checkedRead(state: KafkaState, brokerId: BrokerId, request: FetchRequest): FetchRead {
-  return withBrokerEpochCheck(state, brokerId, {
-    request,
-    read: readForFollower(state, brokerId, request),
-  });
+  return withBrokerEpochCheck(state, brokerId, request, readForFollower(state, brokerId, request));
 }
 
 /** FF-4: the check follows the read, so a follower can have restarted while a slow read was under way (SF-9). */
 export function withBrokerEpochCheck(
   state: KafkaState,
   brokerId: BrokerId,
-  { request, read }: Pick<PartitionRead, 'request' | 'read'>,
+  request: FetchRequest,
+  read: FetchRead,
 ): FetchRead {
   if (read.reply.error !== null || read.reply.diverging !== null) return read;
   const stale = staleBrokerEpoch(state, brokerId, request);

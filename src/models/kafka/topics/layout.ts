@@ -7,6 +7,8 @@ import { IMPLICIT_TOPIC, type TopicSetup } from './topic-setup';
 
 /** The topics of a run as they are created. All their partitions are numbered in one sequence. */
 export interface Layout {
+  /** Ascending. */
+  readonly brokers: readonly BrokerId[];
   readonly topics: readonly TopicLayout[];
   readonly partitions: readonly PartitionLayout[];
 }
@@ -43,6 +45,7 @@ export function layoutOf(config: KafkaConfig): Layout {
     })),
   );
   return {
+    brokers: config.brokers.toSorted((one, other) => one - other),
     topics: setups.map(({ name, minInsyncReplicas, uncleanLeaderElection = false }, index) => ({
       name,
       config: { minInsyncReplicas, uncleanLeaderElection },

@@ -2,6 +2,7 @@
 // its id without a request.
 
 import type { BrokerId } from '../../../../core/ids';
+import { mapped } from '../../copy-state';
 import { because, compare, type Why } from '../../../../core/why';
 import type { Content } from '../../protocol';
 import { linkOf } from '../../rules/links';
@@ -79,8 +80,8 @@ export function updateConnection(
   id: number,
   change: Partial<Connection>,
 ): void {
-  const connections = clientOf(sim, name).connections.map((connection) =>
-    connection.id === id ? { ...connection, ...change } : connection,
+  const connections = mapped(clientOf(sim, name).connections, (connection) =>
+    connection.id === id ? Object.assign({}, connection, change) : connection,
   );
   updateClient(sim, name, { connections });
 }
