@@ -3,8 +3,10 @@ import { without, type PartitionId } from '../explain/partition';
 
 /** A reassignment that the last output shows as running. Kafka completes it by itself, at any moment (RA-4). */
 export interface Reassignment extends PartitionId {
-  /** The smallest ISR that it can end with, if no member leaves before (RA-4, RA-5). */
-  readonly targetIsr: Brokers;
+  /** The replicas once it is complete (RA-5). */
+  readonly target: Brokers;
+  /** How many of them are then in sync at least, if none leaves the ISR before. Some versions wait only for the new ones. */
+  readonly leastInSync: number;
   /** Null unless it is proven. */
   readonly minIsr: number | null;
 }
@@ -19,11 +21,13 @@ export function reassignmentOf(evidence: PartitionEvidence): Reassignment | null
   )?.removingReplicas;
   const removing = (listed ?? []).filter((broker) => replicas?.includes(broker));
   if (adding.length + removing.length === 0) return null;
-  const awaited = removing.length > adding.length ? (replicas ?? []) : adding;
+  const inSync = new Set([...(isr ?? []), ...adding]);
+  const target = without([...new Set([...(replicas ?? []), ...inSync])], removing);
   return {
     topic,
     partition,
-    targetIsr: without([...new Set([...(isr ?? []), ...awaited])], removing),
+    target,
+    leastInSync: target.filter((broker) => inSync.has(broker)).length,
     minIsr: minIsr?.certain === true ? minIsr.value : null,
   };
 }

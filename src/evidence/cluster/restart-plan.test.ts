@@ -213,7 +213,9 @@ test('during a reassignment, the wait between batches reads whole ISRs', () => {
 test('a plan from an output that shows no reassignment says that it assumes none', () => {
   const cluster = clusterOf(t(2, { replicas: [4, 5, 6, 1, 2, 3], isr: [1, 2, 3, 4, 5] }));
   const { caveats } = describePlan(cluster, restartPlan(cluster, new Map()), new Map());
-  expect(caveats).toContainEqual(expect.stringMatching(/^Check that no reassignment is running/));
+  expect(caveats).toContainEqual(
+    expect.stringMatching(/does not always show a reassignment.*--list$/),
+  );
 });
 
 test('whenever any reassignment ends, each batch leaves the minimum in sync, or the plan warns', () => {
@@ -246,14 +248,13 @@ test('whenever any reassignment ends, each batch leaves the minimum in sync, or 
           seen.warned += 1;
           return;
         }
-        // Any of the lagging replicas may catch up. The conditions for the end are those of RA-4.
+        // Any of the lagging replicas may catch up. Up to Kafka 3.7, the end waits only for the new ones.
         for (let mask = 0; mask < 2 ** lagging.length; mask += 1) {
           const ended = without(
             to,
             lagging.filter((_, bit) => mask & (1 << bit)),
           );
-          const needed = removing.length > adding.length ? to : adding;
-          if (ended.length === 0 || without(needed, ended).length > 0) continue;
+          if (ended.length === 0 || without(adding, ended).length > 0) continue;
           for (const batch of plan.batches) {
             expect(without(ended, batch).length).toBeGreaterThanOrEqual(minIsr);
             seen.checked += 1;

@@ -8,7 +8,7 @@
  * - One that is below its minimum, or offline, blocks all of its replicas.
  * - One whose minimum the input does not prove blocks all brokers, as does any other doubt.
  *
- * While a reassignment runs, a batch must also fit the ISR that it leads to. If that ISR can spare nobody, it is a warning.
+ * While a reassignment runs, a batch must also fit the smallest ISR that it can end with. If that can spare nobody, it is a warning.
  */
 import { NO_LEADER, type Brokers } from '../evidence';
 import { partitionName } from '../explain/partition';
@@ -81,15 +81,15 @@ export function restartPlan(cluster: Cluster, zones: Zones): RestartPlan {
     }
   }
 
-  for (const { targetIsr, minIsr } of cluster.layout.reassignments) {
-    if (targetIsr.length < 2) continue;
-    const limit = Math.max(1, targetIsr.length - (minIsr ?? Infinity));
-    groups.push({ members: targetIsr, limit, replicas: targetIsr });
+  for (const { target, leastInSync, minIsr } of cluster.layout.reassignments) {
+    if (target.length < 2) continue;
+    const limit = Math.max(1, leastInSync - (minIsr ?? Infinity));
+    groups.push({ members: target, limit, replicas: target });
   }
 
   const warned = new Set(unprotected.map(partitionName));
   const shrinking = cluster.layout.reassignments.filter(
-    (each) => each.targetIsr.length <= (each.minIsr ?? 1) && !warned.has(partitionName(each)),
+    (each) => each.leastInSync <= (each.minIsr ?? 1) && !warned.has(partitionName(each)),
   );
 
   const blocked: BlockedBroker[] = [];

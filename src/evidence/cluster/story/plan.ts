@@ -90,7 +90,11 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
               batches.flat().filter((id) => missing.has(id)),
             ),
             ...onlyTopicOf(cluster),
-            ...(isReassigning ? [] : [t().assumesNoReassignment]),
+            ...(isReassigning
+              ? []
+              : stepsOf([STEPS.reassignments()], cluster, []).map(({ command }) =>
+                  t().assumesNoReassignment(command),
+                )),
             t().planScope,
           ],
   };

@@ -49,7 +49,7 @@ export const clusterStops = messages('cluster-stops', {
   waitForBatch:
     'Wait until each of the batch’s brokers is in all of its ISRs, including those that it is missing from now. If one does not rejoin, stop and make a new plan. After the last batch, run a preferred leader election.',
   waitForEveryRow:
-    'Wait until every row that has one of the batch’s brokers under “Replicas” has it under “Isr” too, which takes until a new replica is copied. Do not use --under-replicated-partitions, because it can hide a missing broker during a reassignment. After the last batch, run a preferred leader election.',
+    'Wait until every row that has one of the batch’s brokers under “Replicas” has it under “Isr” too. A new replica must first copy the whole log. Do not use --under-replicated-partitions, because it can hide a missing broker during a reassignment. After the last batch, run a preferred leader election.',
   missingNow: (brokers: string) =>
     `Some ISRs lack ${brokers} already. It is safest to fix that before any restart.`,
   blockedTitle: 'Must not be stopped now',
@@ -74,13 +74,13 @@ export const clusterStops = messages('cluster-stops', {
   rejectsWrites: (partitions: string) =>
     `${partitions} will reject acks=all writes while any replica restarts, because min.insync.replicas needs them all.`,
   shrinksToMinIsr: (partitions: string) =>
-    `When the reassignment ends, the ISR of ${partitions} may have no replica to spare, and a restart then interrupts writes.`,
+    `When the reassignment ends, the ISR of ${partitions} may have no replica to spare. A restart can then block acks=all writes, or leave no leader.`,
   moreWarnings: (count: number) =>
     `${counted(count, 'more warning is', 'more warnings are')} not listed.`,
   waitForReassignment: (partitions: string) =>
     `A reassignment of ${partitions} is running, and changes the ISR when it ends. If you can, wait for that and describe the topics again.`,
-  assumesNoReassignment:
-    'Check that no reassignment is running. Output from kcat, or from Kafka before 2.6, does not show one.',
+  assumesNoReassignment: (command: string) =>
+    `Describe output does not always show a reassignment, and this plan assumes that there is none. Check first with: ${command}`,
   onlyTopic: (topic: string) =>
     `This covers only the topic ${topic}. If the cluster has others, describe them all.`,
   planScope:

@@ -43,7 +43,7 @@ export const clusterStops: Translation<typeof english> = {
   waitForBatch:
     '请等到这一批的每个 broker 都进入它所有的 ISR，包括它现在缺席的那些。如果有 broker 未能重新加入，请停下来重新规划。最后一批完成后，执行首选 leader 选举。',
   waitForEveryRow:
-    '请等到“Replicas”中有这一批 broker 的每一行，其“Isr”中也有该 broker；新副本要复制完成才算。不要使用 --under-replicated-partitions，因为在重新分配期间它可能掩盖缺失的 broker。最后一批完成后，执行首选 leader 选举。',
+    '请等到“Replicas”中有这一批 broker 的每一行，其“Isr”中也有该 broker。新副本必须先复制整个日志。不要使用 --under-replicated-partitions，因为在重新分配期间它可能掩盖缺失的 broker。最后一批完成后，执行首选 leader 选举。',
   missingNow: (brokers) => `部分 ISR 现在就缺少 ${brokers}。最稳妥的做法是先解决这个问题再重启。`,
   blockedTitle: '现在不能停止',
   blocked: (brokers, reason) => `${brokers}：${reason}`,
@@ -61,12 +61,12 @@ export const clusterStops: Translation<typeof english> = {
   rejectsWrites: (partitions) =>
     `min.insync.replicas 要求所有副本同步，因此任一副本重启期间，${partitions} 都会拒绝 acks=all 写入。`,
   shrinksToMinIsr: (partitions) =>
-    `重新分配完成时，${partitions} 的 ISR 可能没有多余的副本，此后重启会中断写入。`,
+    `重新分配完成时，${partitions} 的 ISR 可能没有多余的副本。此后重启可能阻塞 acks=all 写入，或使分区没有 leader。`,
   moreWarnings: (count) => `另有 ${number(count)} 条警告未列出。`,
   waitForReassignment: (partitions) =>
     `${partitions} 正在重新分配，完成时 ISR 会改变。请尽量等它完成，再重新查看主题。`,
-  assumesNoReassignment:
-    '请确认没有正在进行的重新分配。kcat 和 2.6 之前的 Kafka 的输出不会显示它。',
+  assumesNoReassignment: (command) =>
+    `describe 输出不一定显示重新分配，而本计划假定没有重新分配。请先用这条命令确认：${command}`,
   onlyTopic: (topic) => `此结论只涵盖主题 ${topic}。如果集群还有其他主题，请查看全部主题。`,
   planScope:
     '本计划只考虑分区。请确认其余 broker 能承担负载，且没有一批包含过半数的 KRaft controller 或 ZooKeeper 服务器。',
