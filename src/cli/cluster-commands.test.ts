@@ -130,6 +130,10 @@ describe('restart-plan', () => {
         batches: Array<unknown>(3).fill([expect.any(Number), expect.any(Number)]),
         blocked: [],
         warnings: [expect.stringMatching(/^one-0 will be offline/)],
+        caveats: [
+          expect.stringContaining('considers only partitions'),
+          expect.stringContaining('does not always show a reassignment'),
+        ],
       },
     ]);
   });
@@ -145,7 +149,7 @@ describe('restart-plan', () => {
   test('blocks all brokers for incomplete output', async () => {
     expect(await json(['restart-plan', '-'], PARTIAL)).toEqual([
       1,
-      { batches: [], blocked: [1, 2, 3, 4, 5, 6], warnings: [] },
+      { batches: [], blocked: [1, 2, 3, 4, 5, 6], warnings: [], caveats: [] },
     ]);
   });
 

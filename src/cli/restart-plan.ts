@@ -22,7 +22,7 @@ the brokers that must not be stopped now.
 
 ${INPUT_HELP}
   --json     Print broker ids and every warning instead, and the reasons on stderr:
-             {"batches": [[1, 4], [2, 5], [3, 6]], "blocked": [], "warnings": []}
+             {"batches": [[1, 4], [2, 5], [3, 6]], "blocked": [], "warnings": [], "caveats": [...]}
 
 It needs the whole output of kafka-topics.sh --describe. Partitions that
 cannot survive any restart, such as those with one replica, block nothing and are listed as warnings.
@@ -40,9 +40,8 @@ Exits with 1 if any broker is blocked. Incomplete input blocks them all.`,
 
     if (values.json) {
       const blocked = plan.blocked.map(({ broker }) => broker);
-      await context.print(
-        JSON.stringify({ batches: plan.batches, blocked, warnings: words.warnings }),
-      );
+      const { warnings, caveats } = words;
+      await context.print(JSON.stringify({ batches: plan.batches, blocked, warnings, caveats }));
       const waiting = sayOf(cluster.layout.reassignments, t().waitForReassignment);
       for (const note of [...words.blocked, ...notes, ...waiting])
         context.warn(`isrscope: ${note}`);

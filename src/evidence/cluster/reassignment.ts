@@ -5,7 +5,7 @@ import { without, type PartitionId } from '../explain/partition';
 export interface Reassignment extends PartitionId {
   /** The replicas once it is complete (RA-5). */
   readonly target: Brokers;
-  /** How many of them are then in sync at least, if none leaves the ISR before. Some versions wait only for the new ones. */
+  /** How many of them are then in sync at least, if none leaves the ISR before. Up to Kafka 3.7, it waits only for the new ones. */
   readonly leastInSync: number;
   /** Null unless it is proven. */
   readonly minIsr: number | null;

@@ -244,10 +244,10 @@ test('whenever any reassignment ends, each batch leaves the minimum in sync, or 
         const plan = restartPlan(cluster, new Map());
         expect(cluster.layout.reassignments).toHaveLength(1);
         if (adding.length === 0) seen.onlyRemoving += 1;
-        if (describePlan(cluster, plan, new Map()).warnings.length > 0) {
-          seen.warned += 1;
-          return;
-        }
+        const warnings = describePlan(cluster, plan, new Map()).warnings.join();
+        if (warnings !== '') seen.warned += 1;
+        if (/no leader|offline/.test(warnings)) return;
+        const least = warnings.includes('reject acks=all writes') ? 1 : minIsr;
         // Any of the lagging replicas may catch up. Up to Kafka 3.7, the end waits only for the new ones.
         for (let mask = 0; mask < 2 ** lagging.length; mask += 1) {
           const ended = without(
@@ -256,7 +256,7 @@ test('whenever any reassignment ends, each batch leaves the minimum in sync, or 
           );
           if (ended.length === 0 || without(adding, ended).length > 0) continue;
           for (const batch of plan.batches) {
-            expect(without(ended, batch).length).toBeGreaterThanOrEqual(minIsr);
+            expect(without(ended, batch).length).toBeGreaterThanOrEqual(least);
             seen.checked += 1;
           }
         }

@@ -42,7 +42,7 @@ export interface RestartPlan {
   readonly blocked: readonly BlockedBroker[];
   /** These have no more replicas than their minimum, so they cannot survive any restart and never block one. */
   readonly unprotected: readonly LayoutPartition[];
-  /** Other partitions, whose ISR can be at its minimum or below it when their reassignment ends. */
+  /** The partitions whose ISR can be at its minimum or below it when their reassignment ends. */
   readonly shrinking: readonly Reassignment[];
 }
 
@@ -87,9 +87,8 @@ export function restartPlan(cluster: Cluster, zones: Zones): RestartPlan {
     groups.push({ members: target, limit, replicas: target });
   }
 
-  const warned = new Set(unprotected.map(partitionName));
   const shrinking = cluster.layout.reassignments.filter(
-    (each) => each.leastInSync <= (each.minIsr ?? 1) && !warned.has(partitionName(each)),
+    ({ leastInSync, minIsr }) => leastInSync <= (minIsr ?? 1),
   );
 
   const blocked: BlockedBroker[] = [];

@@ -14,7 +14,7 @@ export function replaced<Item>(list: readonly Item[], old: Item, item: Item): re
   return copy;
 }
 
-/** The same as `list.map(make)`, with one kind of array. */
+/** The same as `list.map(make)`, but V8 gives every result the same kind. */
 export function mapped<Item, Made>(
   list: readonly Item[],
   make: (item: Item) => Made,

@@ -2,6 +2,7 @@
 import { groupBy } from '../../../core/group-by';
 import { brokersNamed, capitalized, paragraph } from '../../../i18n/words';
 import { NO_LEADER, type Brokers } from '../../evidence';
+import { partitionName } from '../../explain/partition';
 import { partitionsNamed, sayOf } from '../../explain/tally';
 import { brokersByZone, type Cluster, type Zones } from '../cluster';
 import type { LayoutPartition } from '../layout';
@@ -90,19 +91,20 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
               batches.flat().filter((id) => missing.has(id)),
             ),
             ...onlyTopicOf(cluster),
+            t().planScope,
+            // Last, because it ends with a command.
             ...(isReassigning
               ? []
               : stepsOf([STEPS.reassignments()], cluster, []).map(({ command }) =>
                   t().assumesNoReassignment(command),
                 )),
-            t().planScope,
           ],
   };
 }
 
 function summaryOf({ brokers }: Cluster, plan: RestartPlan): string {
   const { batches, blocked } = plan;
-  const interrupted = plan.unprotected.length + plan.shrinking.length;
+  const interrupted = new Set([...plan.unprotected, ...plan.shrinking].map(partitionName)).size;
   if (batches.length === 0) return t().noPlan;
   if (blocked.length > 0) return t().partialPlan(brokers.length - blocked.length, brokers.length);
   return interrupted === 0
