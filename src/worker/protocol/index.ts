@@ -4,6 +4,7 @@ import type { Failure } from './failure';
 import type { Requests } from './requests';
 import type { Opened, RunSnapshot } from './runs';
 
+export type * from './challenge';
 export type * from './cluster';
 export type * from './comparison';
 export type * from './failure';

@@ -10,6 +10,7 @@ import type { AwaitedRecord } from '../../lessons/awaited-record';
 import type { Cut } from '../../lessons/edit';
 import type { Probe, ProbeValue, Scenario } from '../../lessons/scenario';
 import type { Call } from '../../rpc/call';
+import type { Verdict } from './challenge';
 import type {
   ComparedFramesParams,
   ComparedInstant,
@@ -35,7 +36,6 @@ import type {
   Preview,
   RunSnapshot,
   SpaceTime,
-  Verdict,
 } from './runs';
 
 /** The parameter of every request about one run. */

@@ -5,16 +5,15 @@ import type { SimulationEvent } from '../../core/event';
 import type { History } from '../../core/history';
 import type { BrokerId, FrameIndex, Ms, Offset, StepNumber } from '../../core/ids';
 import type { ClusterConfig, Explanation } from '../../core/model';
-import type { WhyNot } from '../../core/why-not';
 import type { ClusterView, LogWindow } from '../../core/view';
 import type { GradedQuestion } from '../../lessons/grading';
 import type { Source } from '../../lessons/scenario';
-import type { ConclusionTexts } from '../../i18n/lesson-texts';
 import type { Language } from '../../i18n/messages';
 import type { Transition } from '../../engine/playback/transition';
 import type { ProduceWindow } from '../../engine/window';
 import type { MetricTotals } from '../../core/metric';
 import type { FrameGroup } from '../../engine/partitions/frame-group';
+import type { ConclusionInfo } from './challenge';
 import type { LiveTopic, WholeCluster } from './cluster';
 import type { Failure } from './failure';
 import type { MetricTile, Staging, Subject } from './subject';
@@ -215,25 +214,6 @@ export interface RunInfo {
   readonly undo: string | null;
   readonly redo: string | null;
   readonly storage: StorageInfo;
-}
-
-/** The takeaway and the challenge of a lesson. */
-export interface ConclusionInfo extends ConclusionTexts {
-  /** The ids of scenarios that go deeper. */
-  readonly related: readonly string[];
-  /** How long the clock runs at most after an action in the challenge, unless only time is missing. */
-  readonly waitMs: Ms;
-  /** The frame of the lesson from which the learner acts. */
-  readonly startsAt: FrameIndex;
-  /** The frame at which this run reaches the goal; null if it does not. */
-  readonly solvedAt: FrameIndex | null;
-}
-
-/** Why an attempt has not solved a challenge. */
-export interface Verdict extends WhyNot {
-  /** How many of the goal's parts are done. */
-  readonly reached: number;
-  readonly parts: number;
 }
 
 /** The state of live play in a run. */

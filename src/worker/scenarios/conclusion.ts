@@ -9,7 +9,7 @@ import { solvedFrames } from './exercises';
 import { sharedSteps } from './lesson';
 import { releasedGoalOf } from './released-goals';
 import { challengeVerdict as t } from '../messages/challenge-verdict';
-import type { ConclusionInfo } from '../protocol/runs';
+import type { ConclusionInfo } from '../protocol';
 
 interface Progress {
   readonly startsAt: FrameIndex;

@@ -1,5 +1,5 @@
 import { COURSE_PARTS, partOf, type CoursePart } from '../../../content/course/order';
-import type { ConclusionInfo } from '../../../worker/protocol/runs';
+import type { ConclusionInfo } from '../../../worker/protocol';
 import type { RunContext } from '../../run/context';
 import type { CaptionButton } from '../../drawing';
 import type { ActiveExercise } from './active-exercise.svelte';
