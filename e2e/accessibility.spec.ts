@@ -34,8 +34,10 @@ test('axe finds nothing at a question, on the stage, on any tab or in the dialog
   ] as const) {
     await simulator.open(place);
     for (const tab of tabs) {
+      if (tab === 'Invariants') await simulator.showDetail('Internals');
       await simulator.tab(tab);
       expect(await violationsInBothThemes(page, INSPECTOR), tab).toEqual([]);
+      if (tab === 'Invariants') await simulator.showDetail('Basic');
     }
   }
   await simulator.open('#/kafka/planned-move/20');

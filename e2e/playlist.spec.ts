@@ -69,7 +69,7 @@ test('the audience view and the presenter window follow a playlist across scenar
   await expect(list.locator('[aria-current="step"]')).toContainText(WAITING);
   // A fault is a branch; Back leads to the item, and further back into the scenario before.
   await presenter.page.getByRole('button', { name: 'Crash leader 1' }).click();
-  await expect(audienceCaption(page)).toContainText('the connection is lost');
+  await expect(audienceCaption(page)).toContainText('Broker 1 crashes.');
   await page.keyboard.press('PageUp');
   for (const shown of [audienceCaption(page), presenter.page.getByTestId('now-sentence')]) {
     await expect(shown).toContainText('has not fetched “b”');

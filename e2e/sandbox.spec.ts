@@ -79,10 +79,12 @@ test('commands given during a replay continue the run', async ({ simulator, page
   await simulator.command('crash');
   await expect(said(simulator)).toContainText('goes from running to crashed');
   await run.click();
-  await expect(said(simulator)).toContainText('1 s passes');
+  await expect(said(simulator)).toContainText('Nothing has changed for 1 s');
   await expect(page.getByTestId('clock')).toContainText('2.000 s');
   await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
   await page.getByRole('button', { name: 'Run until', exact: true }).click();
   await menuItem(simulator, '100 ms from now').hover();
-  await expect(page.getByTestId('action-preview')).toContainText('100 ms pass');
+  await expect(page.getByTestId('action-preview')).toContainText(
+    'do not change in the next 100 ms',
+  );
 });

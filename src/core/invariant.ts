@@ -18,6 +18,15 @@ export interface Invariant<Past extends History = History> {
   /** The property as a sentence, in the chosen language. */
   readonly statement: () => string;
   readonly source: string;
+  /** Present if a violation means that committed records are gone, even before any count shows it. */
+  readonly isAboutLoss?: true;
   /** Null if the property still holds after `event`; otherwise one sentence with the values that violate it. */
   check(before: Situation<Past>, event: SimulationEvent, after: Situation<Past>): Phrase | null;
+}
+
+/** What a run shows about how a violation became possible. */
+export interface ViolationReason {
+  readonly sentence: Phrase;
+  /** Whether the rules of today's Kafka allow it, in one of the ways that docs/fidelity.md lists. */
+  readonly isKnownGap: boolean;
 }

@@ -8,7 +8,7 @@ import {
   NUMBER_MAX,
   RUN_STEPS_MAX,
 } from '../core/limits';
-import type { Mark } from './mark';
+import { IMPORTANCE } from './importance';
 import type { Rows } from './rows';
 import type { TrackHandle } from './track-handle';
 
@@ -87,30 +87,12 @@ export function endClockAt(
   if (enough > 2) reaches(firstIndex(enough / 2 + 1, enough, reaches));
 }
 
-/** Playback that skips ahead never skips these. */
-const UNSKIPPED: ReadonlySet<Mark> = new Set([
-  'lost',
-  'leaderless',
-  'elected',
-  'truncated',
-  'zoneFailed',
-  'crashed',
-  'diskFailed',
-  'diskSlow',
-  'paused',
-  'started',
-  'fenced',
-  'link',
-  'isrShrank',
-  'isrGrew',
-]);
-
-/** The frame from which playback continues when it skips from frame `from` towards a time. */
-export function skipTarget({ nowMs, marks }: Rows, from: FrameIndex, toMs: Ms): FrameIndex {
+/** The frame from which playback continues when it skips from frame `from` towards a time. It never skips a fault, or what matters more. */
+export function skipTarget({ nowMs, importances }: Rows, from: FrameIndex, toMs: Ms): FrameIndex {
   let frame = from;
   // The last frame moves on as the run grows, so it is never the target.
   while (frame + 2 < nowMs.length && (nowMs[frame + 1] ?? Infinity) <= toMs) {
-    if (UNSKIPPED.has(marks[frame + 1] ?? 'routine')) break;
+    if ((importances[frame + 1] ?? IMPORTANCE.idle) >= IMPORTANCE.fault) break;
     frame += 1;
   }
   return frame;

@@ -3,6 +3,7 @@ import type { Command } from '../core/command';
 import { miniKafka } from '../models/minikafka/model';
 import { openTrackOf, type TrackHandle } from './track-handle';
 import { overviewOf } from './overview';
+import { IMPORTANCE } from './importance';
 
 function run(commands: readonly Command[]): TrackHandle {
   const track = openTrackOf(miniKafka, {
@@ -57,16 +58,16 @@ describe('the overview', () => {
         { frame: 4, value: 1 },
       ],
       marks: [
-        { frame: 0, mark: 'open' },
-        { frame: 1, mark: 'append' },
-        { frame: 2, mark: 'acknowledged' },
-        { frame: 3, mark: 'isrShrank' },
-        { frame: 4, mark: 'highWatermark' },
-        { frame: 5, mark: 'refused' },
-        { frame: 6, mark: 'fetch' },
-        { frame: 7, mark: 'isrGrew' },
-        { frame: 8, mark: 'elected' },
-        { frame: 9, mark: 'isrShrank' },
+        { frame: 0, mark: 'open', importance: IMPORTANCE.metadata },
+        { frame: 1, mark: 'append', importance: IMPORTANCE.write },
+        { frame: 2, mark: 'acknowledged', importance: IMPORTANCE.acknowledgement },
+        { frame: 3, mark: 'isrShrank', importance: IMPORTANCE.isr },
+        { frame: 4, mark: 'highWatermark', importance: IMPORTANCE.write },
+        { frame: 5, mark: 'refused', importance: IMPORTANCE.failure },
+        { frame: 6, mark: 'fetch', importance: IMPORTANCE.request },
+        { frame: 7, mark: 'isrGrew', importance: IMPORTANCE.isr },
+        { frame: 8, mark: 'elected', importance: IMPORTANCE.leadership },
+        { frame: 9, mark: 'isrShrank', importance: IMPORTANCE.isr },
       ],
     });
   });
@@ -77,7 +78,11 @@ describe('the overview', () => {
     const { marks, frames } = overviewOf(rows, 10);
     expect(frames).toBe(frameCount);
     expect(marks).toHaveLength(10);
-    expect(marks).toContainEqual({ frame: 501, mark: 'elected' });
+    expect(marks).toContainEqual({
+      frame: 501,
+      mark: 'elected',
+      importance: IMPORTANCE.leadership,
+    });
     expect(marks.filter(({ mark }) => mark === 'clock')).toHaveLength(8);
   });
 

@@ -1,5 +1,5 @@
 import type { BrokerId, FrameIndex, LeaderEpoch, Ms, Offset } from '../core/ids';
-import { eventMarks } from './event-marks';
+import { IMPORTANCE, mostImportant, type Importance } from './importance';
 import type { Mark } from './mark';
 import type { Rows } from './rows';
 
@@ -31,7 +31,7 @@ export interface Overview {
   /** How many partitions are under-replicated. Only the whole of a run with several has it, in place of the above. */
   readonly underReplicated?: readonly Level[];
   /** Marks at their own frames, at most one a column when the run is long (the most telling one). */
-  readonly marks: readonly { readonly frame: FrameIndex; readonly mark: Mark }[];
+  readonly marks: readonly MarkedFrame[];
   /** Stretches of virtual time without a frame that are worth a word; of a long run the longest of each column. */
   readonly gaps: readonly Gap[];
 }
@@ -74,7 +74,7 @@ export function overviewOf(rows: Rows, columns: number): Overview {
     ...(rows.underReplicated.length > 0 && {
       underReplicated: levels(samples, (at) => underReplicatedAfterGroup(rows, at)),
     }),
-    marks: eventMarks(rows.marks, columns),
+    marks: eventMarks(rows, columns),
     gaps: gaps(rows, columns),
   };
 }
@@ -191,4 +191,22 @@ function underReplicatedAfterGroup(rows: Rows, frame: FrameIndex): number {
   let last = frame;
   while (rows.hasSameCause[last + 1] === true) last += 1;
   return rows.underReplicated[last] ?? 0;
+}
+
+interface MarkedFrame {
+  readonly frame: FrameIndex;
+  readonly mark: Mark;
+  readonly importance: Importance;
+}
+
+/** The mark of every frame; with more frames than columns, that of each column's most important one. */
+function eventMarks({ marks, importances }: Rows, most: number): readonly MarkedFrame[] {
+  const columns = Math.min(most, marks.length);
+  const startOf = (column: number) => Math.floor((column * marks.length) / columns);
+  return Array.from({ length: columns }, (_, column) => {
+    const from = startOf(column);
+    const frame = mostImportant(importances, { from, to: startOf(column + 1) }) ?? from;
+    const importance = importances[frame] ?? IMPORTANCE.idle;
+    return { frame, mark: marks[frame] ?? 'routine', importance };
+  });
 }

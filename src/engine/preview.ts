@@ -2,15 +2,18 @@ import { isLive, type Command } from '../core/command';
 import type { SimulationEvent } from '../core/event';
 import type { PartitionIndex, StepNumber } from '../core/ids';
 import { PREVIEW_EVENTS_MAX } from '../core/limits';
-import { viewOfPartition, type Model } from '../core/model';
+import { viewOfPartition } from '../core/model';
 import type { ClusterView } from '../core/view';
 import { concerns } from './situations';
 import { runSlice } from './slice';
+import type { Importance } from './importance';
+import type { TimelineModel } from './timeline-model';
 
 /** An event that would happen and the views around it. */
 export interface PreviewedEvent {
   readonly step: StepNumber;
   readonly event: SimulationEvent;
+  readonly importance: Importance;
   readonly before: ClusterView;
   readonly after: ClusterView;
   /** Only where several partitions are previewed, for an event of one. */
@@ -25,7 +28,7 @@ const SLICE_LENGTH = 1_000;
  * concerns that one.
  */
 export function previewSteps<State>(
-  model: Model<State>,
+  model: TimelineModel<State>,
   first: State,
   next: { after: StepNumber; commands: readonly Command[]; partition?: PartitionIndex | undefined },
 ): readonly PreviewedEvent[] {
@@ -55,6 +58,7 @@ export function previewSteps<State>(
         events.push({
           step,
           event,
+          importance: model.importanceOf(event),
           before,
           after: last.view,
           ...(partitionName !== undefined && { partitionName }),

@@ -3,13 +3,16 @@ import { isUnderReplicated } from '../core/partition-health';
 import type { Phrase } from '../core/phrase';
 import type { Frame } from './frame';
 import type { MetricChanges } from './metric-changes';
-import { addPartitionRow, modelRowsOf, type PartitionRows } from './partitions/partition-rows';
+import { addPartitionRow, type PartitionRows } from './partitions/partition-rows';
 import { addEventColumns, addRow, type Rows } from './rows';
 import { concernedBy, situationIn, type ObservedFrame } from './situations';
 import type { TimelineModel } from './timeline-model';
+import type { ClusterConfig } from '../core/config';
+import type { ViolationReason } from '../core/invariant';
 
 /** What a track keeps of every frame. */
 export interface Recorded {
+  readonly config: ClusterConfig;
   readonly rows: Rows;
   readonly metricChanges: MetricChanges;
   /** Empty in a run with one partition. */
@@ -22,6 +25,7 @@ export interface Violation {
   readonly invariant: string;
   readonly frame: FrameIndex;
   readonly finding: Phrase;
+  readonly reason: ViolationReason | null;
   /** Only in a run with several. */
   readonly partition?: PartitionIndex;
 }
@@ -34,13 +38,14 @@ export function recordFrame<State>(
   model: TimelineModel<State>,
   frame: ObservedFrame<State>,
 ): void {
-  const { rows, breaks } = track;
+  const { rows } = track;
   const index = rows.kinds.length;
   const { event, partitions } = frame;
+  rows.marks.push(model.markOf(event));
+  rows.importances.push(model.importanceOf(event));
   if (partitions === undefined) {
-    checkInvariants(breaks, model, frame, { frame: index });
+    checkInvariants(track, model, frame, { frame: index });
     addRow(rows, frame);
-    rows.marks.push(model.markOf(rows, index));
     addMetricChanges(track.metricChanges, model, frame, index);
     return;
   }
@@ -53,14 +58,11 @@ export function recordFrame<State>(
     const before = situationIn(partitions.before, partition);
     const after = situationIn(partitions.after, partition);
     const change = { event, before, after };
-    checkInvariants(breaks, model, change, { frame: index, partition });
+    checkInvariants(track, model, change, { frame: index, partition });
     addPartitionRow(own, index, after);
     addMetricChanges(own.metricChanges, model, change, index);
     if (index > 0 && isUnderReplicated(before.view)) underReplicated -= 1;
     if (isUnderReplicated(after.view)) underReplicated += 1;
-    // An event that concerns all partitions has the same mark in each.
-    if (partition === first)
-      rows.marks.push(model.markOf(modelRowsOf(own, rows), own.frames.length - 1));
   }
   rows.partitions.push(event.partition ?? null);
   rows.hasSameCause.push(partitions.hasSameCause);
@@ -79,7 +81,7 @@ function addMetricChanges<State>(
 }
 
 function checkInvariants<State>(
-  breaks: Violation[],
+  { breaks, config }: Recorded,
   model: TimelineModel<State>,
   { event, before, after }: Change,
   where: Pick<Violation, 'frame' | 'partition'>,
@@ -93,6 +95,7 @@ function checkInvariants<State>(
       )
     )
       continue;
-    breaks.push({ invariant: invariant.id, ...where, finding });
+    const reason = model.reasonForViolation?.(invariant.id, { event, after }, config) ?? null;
+    breaks.push({ invariant: invariant.id, ...where, finding, reason });
   }
 }

@@ -12,6 +12,7 @@ import { scoreboardOf } from '../core/scoreboard-of';
 import type { ClusterView } from '../core/view';
 import type { Capabilities } from '../core/capabilities';
 import type { Frame } from './frame';
+import type { Importance } from './importance';
 import type { Mark } from './mark';
 import {
   addScore,
@@ -37,6 +38,7 @@ export interface Rows {
   /** What happened to the subject, where one kind of event tells several things (`crashed`, `fenced`, `shrink`). */
   readonly changes: (string | null)[];
   readonly marks: Mark[];
+  readonly importances: Importance[];
   readonly nowMs: Ms[];
   readonly leaders: (BrokerId | null)[];
   readonly leaderEpochs: LeaderEpoch[];
@@ -69,7 +71,7 @@ export interface Column<Value> {
   at(row: number): Value | undefined;
 }
 
-/** What a model reads to find marks and causes: the {@link Rows} of a run with one partition, or those of one of several. */
+/** What a model reads to find causes: the {@link Rows} of a run with one partition, or those of one of several. */
 export interface ModelRows {
   readonly brokers: readonly BrokerId[];
   readonly kinds: Column<EventType>;
@@ -110,6 +112,7 @@ export function emptyRows(view: ClusterView): Rows {
     subjects: [],
     changes: [],
     marks: [],
+    importances: [],
     nowMs: [],
     leaders: [],
     leaderEpochs: [],
@@ -134,13 +137,14 @@ export function addEventColumns(
   rows: Rows,
   { event, after }: Pick<Frame, 'event' | 'after'>,
 ): void {
+  const about: About = event;
   rows.kinds.push(event.type);
-  rows.subjects.push(subjectOf(event));
-  rows.changes.push(changeOf(event));
+  rows.subjects.push(subjectOf(about));
+  rows.changes.push(about.change ?? null);
   rows.nowMs.push(after.view.nowMs);
 }
 
-/** Adds the numbers of the next frame, all but its mark, which the model reads from them. */
+/** Adds the numbers of the next frame, all but its mark and its importance, which the model gives. */
 export function addRow(rows: Rows, frame: Pick<Frame, 'event' | 'after'>): void {
   const { view, history } = frame.after;
   const scoreboard = scoreboardOf(view, history.produceRequests);
@@ -199,7 +203,6 @@ interface About {
   readonly broker?: BrokerId | null;
   readonly leader?: BrokerId | null;
   readonly change?: string;
-  readonly acks?: string;
 }
 
 /** Fields are read, not asked for with `in`: over so many shapes of events that is several times slower. */
@@ -207,11 +210,6 @@ function subjectOf({ follower, node, broker, leader = null }: About): BrokerId |
   if (follower !== undefined) return follower;
   if (node !== undefined) return node === 'controller' ? null : node;
   return broker === undefined ? leader : broker;
-}
-
-function changeOf(event: About): string | null {
-  if (event.type === 'ProduceAcknowledged' && event.acks === '0') return 'unanswered';
-  return event.change ?? null;
 }
 
 /** The lowest end of a broker's log from a row on. `column` is the broker's place in `brokers`. */
@@ -231,6 +229,7 @@ export function rowsUpTo(rows: Rows, frames: number): Rows {
     subjects: rows.subjects.slice(0, frames),
     changes: rows.changes.slice(0, frames),
     marks: rows.marks.slice(0, frames),
+    importances: rows.importances.slice(0, frames),
     nowMs: rows.nowMs.slice(0, frames),
     leaders: rows.leaders.slice(0, frames),
     leaderEpochs: rows.leaderEpochs.slice(0, frames),
@@ -257,6 +256,7 @@ export function truncateRows(rows: Rows, frames: number): void {
     rows.subjects,
     rows.changes,
     rows.marks,
+    rows.importances,
     rows.nowMs,
     rows.leaders,
     rows.leaderEpochs,

@@ -1,27 +1,27 @@
 import type { Command } from '../core/command';
 import type { ClusterConfig } from '../core/config';
-import type { SimulationEvent } from '../core/event';
 import type { ImpliedMessage } from '../core/flight';
 import type { History } from '../core/history';
-import type { FrameIndex, Ms, StepNumber } from '../core/ids';
+import type { FrameIndex, Ms } from '../core/ids';
 import type { Explanation, Model, Selection } from '../core/model';
 import type { Aim, WhyNot } from '../core/why-not';
 import type { Journey } from './journey';
-import type { Mark } from './mark';
-import type { ModelRows, Rows } from './rows';
+import type { Rows } from './rows';
 import type { Frame } from './frame';
+import type { EventReader } from './meaning';
+import type { SimulationEvent } from '../core/event';
+import type { Situation, ViolationReason } from '../core/invariant';
 
 /** A model, with what the timeline needs to know about its events. */
-export interface TimelineModel<
-  State,
-  Config = ClusterConfig,
-  Past extends History = History,
-> extends Model<State, Config, Past> {
-  /** The mark of a frame, read from the rows up to it. */
-  readonly markOf: (rows: ModelRows, frame: FrameIndex) => Mark;
-  /** The frame that made this one happen, or null when its own command did. Reads rows only, so nothing is replayed. */
-  readonly causeOf: (rows: ModelRows, effect: Effect) => FrameIndex | null;
+export interface TimelineModel<State, Config = ClusterConfig, Past extends History = History>
+  extends Omit<Model<State, Config, Past>, 'sentenceOf'>, EventReader {
   readonly explainer: Explainer<State>;
+  /** How this frame could violate an invariant; null if the run does not show that. */
+  reasonForViolation?(
+    invariant: string,
+    change: { readonly event: SimulationEvent; readonly after: Situation<Past> },
+    config: Config,
+  ): ViolationReason | null;
   /** Only without the `network` capability: the messages that the frames of one step stand for. */
   readonly impliedMessages?: (
     step: readonly Frame[],
@@ -38,16 +38,6 @@ export interface Explainer<State> {
   /** What keeps an aim from being reached; null if nothing does. This and `messages` need the `network` capability. */
   readonly whyNot?: (state: State, aim: Aim) => WhyNot | null;
   readonly messages?: MessageExplainer;
-}
-
-/** A frame whose cause is wanted. */
-export interface Effect {
-  readonly index: FrameIndex;
-  readonly event: SimulationEvent;
-  /** The first frame of its step. */
-  readonly stepStart: FrameIndex;
-  /** The first frame of any step; without it, a request is not traced back to its sending. */
-  readonly startOfStep?: (step: StepNumber) => FrameIndex | undefined;
 }
 
 /** A message and when it was sent. */
@@ -70,9 +60,4 @@ export interface MessageExplainer {
     journey: EndedJourney,
     context: { inFlight: Explanation | null; arrival: string; startMs: number },
   ): Explanation;
-}
-
-/** The frame before, if it belongs to the same step. */
-export function previousInStep({ index, stepStart }: Effect): FrameIndex | null {
-  return index > stepStart ? index - 1 : null;
 }

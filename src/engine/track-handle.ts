@@ -34,12 +34,13 @@ import type { Frame } from './frame';
 import type { Traffic } from './traffic';
 import type { MessageExplainer, TimelineModel } from './timeline-model';
 import { previewSteps, type PreviewedEvent } from './preview';
+import type { EventSubject } from './meaning';
 
 /** A track with its model, whatever the model's state is: who holds a handle never sees a state. */
 export interface TrackHandle {
   readonly modelId: string;
   readonly modelTitle: string;
-  readonly invariants: readonly Pick<Invariant, 'id' | 'statement' | 'source'>[];
+  readonly invariants: readonly Pick<Invariant, 'id' | 'statement' | 'source' | 'isAboutLoss'>[];
   readonly config: ClusterConfig;
   /** Commands of step 1, 2, 3... */
   readonly commands: readonly Command[];
@@ -80,6 +81,8 @@ export interface TrackHandle {
   causeOf(frame: Frame): FrameIndex | null;
   /** What an event says, in one sentence. */
   sentenceOf(event: SimulationEvent, before: ClusterView, after: ClusterView): string;
+  /** What an event is about. */
+  subjectOf(event: SimulationEvent): EventSubject;
   /** One caption for events of several partitions that have one cause. */
   sentenceOfGroup(group: EventGroup): string;
   /** The lowest end of a broker's log from a frame on; with several partitions, only for a handle that shows one. */
@@ -275,6 +278,7 @@ function handleOf<State>(
       const name = partitionNames[event.partition ?? -1];
       return name === undefined ? sentence : (model.partitions?.named(name, sentence) ?? sentence);
     },
+    subjectOf: model.subjectOf,
     sentenceOfGroup: (group) => model.partitions?.sentenceOfGroup(group) ?? group.sentence,
     lowestLogEnd: (broker, from) => lowestLogEnd(track.rows, brokers.indexOf(broker), from),
     lastChanges: (frame) =>

@@ -12,5 +12,6 @@ export {
 } from './stage/layout/layout';
 export { showsCountdown } from './stage/layout/shows-countdown';
 export { contentsOf, type Scene } from './stage/layout/scene';
+export { GLYPHS } from './timeline/layout/glyphs';
 export { clockText } from './timeline/layout/clock';
 export { timeline as timelineMessages } from './timeline/messages/timeline';

@@ -205,14 +205,19 @@ test('a lost record announces itself, and nothing says that all invariants hold'
   expect(textOf(document.body)).not.toMatch(/invariant/i);
   await press('End');
   await expectText('caption-alert', /^Acknowledged, then lost: “c”$/);
+  await click(button('Internals'));
   await click('caption-alert');
   await expectText('invariants', /Acknowledged, then lost: “c”\s*This loss violates no invariant/);
 });
 
-test('a violated invariant leads to its frame, from the caption and from the timeline', async () => {
+test('only in Internals, a violated invariant leads to its frame, from the caption and from the timeline', async () => {
   await open('#/minikafka/acked-and-lost');
   await press('End');
+  await tab('Why');
+  expect(document.body.innerHTML).not.toMatch(/invariant|violat/i);
+  await click(button('Internals'));
   await click(button(/invariants? violated/, 'caption'));
+  await expectText('invariants', /MiniKafka is a simplified model.*have been lost/);
   await click(button(/^Go to frame/, 'inspector'));
   await expectText('caption', 'Invariant violated: ');
 
@@ -221,6 +226,15 @@ test('a violated invariant leads to its frame, from the caption and from the tim
   const at = Number(/\d+/.exec(violation.getAttribute('aria-label') ?? '')?.[0]);
   await click(violation);
   expect(frame()).toBe(at);
+});
+
+test('Why gives the reason behind a step, and is not offered where it has none', async () => {
+  await open('#/kafka/follower-leaves-the-isr/24');
+  await click(button('Why?', 'caption'));
+  await expectText('why', /Broker 3.*replica\.lag\.time\.max\.ms/);
+  expect(textOf(await find('why'))).not.toContain(textOf(await find('caption-text')).slice(0, 30));
+  await press('Home');
+  await button('Events', 'caption');
 });
 
 test('the library names the model of each scenario, and the position in the open one', async () => {

@@ -83,7 +83,9 @@ describe('the Metrics panel', () => {
     await expectText('changed', 'Changed in this step (since frame 41):');
     await expectLine(SHRINKS, 'broker 1', ['0', '1', '+1', '42']);
     await tab('Why');
-    await pressOn(button(/^Decided at frame 43/, 'inspector'), 'Enter');
+    await expectText('why', /high watermark/i);
+    await byRole('table', undefined, 'why');
+    await pressOn(button(/^Decided at frame 42/, 'inspector'), 'Enter');
     await byRole('table', undefined, 'why');
     await expect.poll(() => byRole('tabpanel')).toHaveFocus();
   });

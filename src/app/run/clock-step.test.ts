@@ -1,17 +1,13 @@
 import { expect, test } from 'vitest';
 import { decidingFrames } from './clock-step';
+import { IMPORTANCE } from '../../engine/importance';
 
 test('the three weightiest decisions of a step are listed in their order', () => {
-  const kinds = [
-    'ProduceWaiting',
-    'IsrChangeProposed',
-    'FetchAnswered',
-    'PartitionChanged',
-    'HighWatermarkAdvanced',
-  ] as const;
-  const step = kinds.map((kind, index) => ({
+  const { wait, proposal, replication, isr, write } = IMPORTANCE;
+  const step = [write, proposal, replication, isr, wait].map((importance, index) => ({
     index,
-    kind,
+    kind: 'Routine' as const,
+    importance,
     step: 1,
     nowMs: 0,
     sentence: '',

@@ -1,6 +1,6 @@
-import type { EventType } from '../../core/event';
 import type { FrameIndex } from '../../core/ids';
 import type { StepInfo, FrameData, FrameSentence } from '../../worker/protocol';
+import { byImportance, IMPORTANCE } from '../../engine/importance';
 
 /** Whether a frame only says where the clock stopped: what happened stands before it. */
 export function endsClock({ event }: FrameData): boolean {
@@ -14,35 +14,13 @@ export function clockStepFrom(frame: FrameData, beat: StepInfo | null): FrameInd
     : null;
 }
 
-/** Events in which a rule decides something, the weightiest first. */
-const DECIDING: readonly EventType[] = [
-  'RecordsLost',
-  'RecordFailed',
-  'PollFailed',
-  'RecordMisplaced',
-  'PartitionChanged',
-  'LogTruncated',
-  'IsrChangeProposed',
-  'AlterPartitionAnswered',
-  'ProduceFailed',
-  'ProduceRejected',
-  'ElectionAnswered',
-  'RegistrationRefused',
-  'HighWatermarkAdvanced',
-  'BrokerRegistrationChanged',
-  'IsrCommitted',
-  'ReadRejected',
-  'RecordsRead',
-  'ClientAnswered',
-  'ProduceAcknowledged',
-  'ProduceWaiting',
-  'FetchRejected',
-];
 const MOST = 3;
 
-/** The few frames of a step that decided most, in their order. */
+/** The few frames of a step that matter most, in their order. */
 export function decidingFrames(step: readonly FrameSentence[]): readonly FrameSentence[] {
-  return DECIDING.flatMap((deciding) => step.filter(({ kind }) => kind === deciding))
+  return step
+    .filter(({ importance }) => importance >= IMPORTANCE.write)
+    .toSorted(byImportance)
     .slice(0, MOST)
     .toSorted((one, other) => one.index - other.index);
 }

@@ -2,7 +2,7 @@ import type { RecordValue } from '../../core/log';
 import { lostValuesOf } from '../../core/lost-values';
 import { lastUpTo } from '../../engine/last-up-to';
 import { reachedStep } from '../../engine/reached-step';
-import type { InvariantInfo, StepInfo } from '../../worker/protocol';
+import type { InvariantInfo, StepInfo, ViolationAccount } from '../../worker/protocol';
 import type { Session } from './session.svelte';
 import { violationsIn } from '../../engine/violations-in';
 
@@ -53,4 +53,11 @@ export class Narrative {
   });
 
   constructor(private readonly session: Session) {}
+
+  /** What the run shows about an invariant's violation in one partition. */
+  accountOf(id: string, at: { readonly partition?: string } | null): ViolationAccount | undefined {
+    return this.session.moment?.frame.violations.find(
+      ({ invariant, partition }) => invariant === id && partition === at?.partition,
+    );
+  }
 }

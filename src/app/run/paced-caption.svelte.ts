@@ -1,5 +1,8 @@
 import { CAPTION_MS, nextPaint } from './pacing';
 
+/** How soon a caption that is still true is checked again. */
+const RECHECK_MS = 200;
+
 /** What is being played. Frames count as in a `Playable`. */
 interface Playback<Caption> {
   isPlaying(): boolean;
@@ -9,18 +12,18 @@ interface Playback<Caption> {
   generation(): number;
   /** The caption of a lesson's step, which needs no pacing; null in free play. */
   narration(): Caption | null;
-  /** The caption for the most important event from `from` to `to` (exclusive); null keeps the current one. */
+  /** The caption after the frames `from` to `to` (exclusive); null keeps the current one. */
   highlight(range: { from: number; to: number }): Promise<Caption | null>;
 }
 
 /**
  * The caption of free play. Events come faster than anyone reads, so each caption stays for `CAPTION_MS`, and the next
- * one names the most important event since.
+ * one names the most important event since, or else the state of the cluster.
  *
  *     events     fetch  append  crash  fetch  clock        elected  fetch
  *     caption    fetch ---------------------| crash ------------------| elected ---
  *
- * When playback ends by itself, the captions run out at the same pace. When the user takes over, they end at once.
+ * When playback ends by itself, the last caption stays for its time. When the user takes over, it ends at once.
  */
 export class PacedCaption<Caption> {
   /** Null while the frame on screen should speak for itself. */
@@ -61,14 +64,15 @@ export class PacedCaption<Caption> {
         covered = reached;
       }
       if (performance.now() < this.changesAt) continue;
-      // A last event that is left over is the frame on screen.
-      if (!isPlaying && reached <= covered + 1) break;
+      if (!isPlaying) break;
       if (reached <= covered) continue;
       const caption = await playback.highlight({ from: covered + 1, to: reached + 1 });
       covered = reached;
       if (turn !== this.turn || caption === null) continue;
+      const isSame = JSON.stringify(caption) === JSON.stringify(this.current);
+      const stayMs = isSame && this.changesAt > 0 ? RECHECK_MS : CAPTION_MS;
       this.current = caption;
-      this.changesAt = performance.now() + CAPTION_MS;
+      this.changesAt = performance.now() + stayMs;
     }
     if (turn === this.turn) this.release();
   }

@@ -31,6 +31,8 @@ export class Player {
   moving = $state(false);
   /** Whether the playhead is being dragged. Most presses never become a drag. */
   dragging = $state(false);
+  /** The frames that the last move stepped to, and away from if a step had led there too. */
+  private steppedTo = $state.raw<readonly number[]>([]);
   /** Numbers the moves, so that an animation or timer of an earlier move cannot set the position after a later one. */
   protected request = 0;
   /** The generation of the frames when the move began. A move must not continue in another run or after an undo. */
@@ -64,6 +66,7 @@ export class Player {
   /** One frame, or one group of frames, on (with motion) or back (at once). */
   step(direction: -1 | 1): void {
     this.options.ontakeover?.();
+    const earlier = this.steppedTo.slice(-1);
     // A paused transition is resumed, and a running one is completed first.
     if (this.moving) this.stop();
     else this.beginMove();
@@ -72,8 +75,14 @@ export class Player {
     const passed = direction === 1 ? Math.floor(wanted) + 1 : Math.ceil(wanted);
     const { first = passed, last = passed } = this.playable.groupOf?.(passed) ?? {};
     const target = direction === 1 ? last : first - 1;
+    this.steppedTo = [...earlier, target];
     const animates = direction === 1 && target <= this.lastFrame && !this.options.reducedMotion();
     void (animates ? this.animate(target) : this.playable.seek(target));
+  }
+
+  /** Whether the user came to a frame by stepping, and so looks at that one event. */
+  hasSteppedTo(frame: number): boolean {
+    return this.steppedTo.includes(frame) && !this.isOutdated;
   }
 
   /** Plays to the next stop, or to the end. Called again on the way, it jumps there. */
@@ -173,6 +182,7 @@ export class Player {
     this.isPaused = false;
     this.moving = false;
     this.destination = null;
+    this.steppedTo = [];
   }
 
   /** Whether a later move, or a change of frames, has cancelled this move. */

@@ -1,6 +1,4 @@
-import type { Ms } from '../../core/ids';
-import type { FrameData, RunInfo, StepInfo } from '../../worker/protocol';
-import { run as t } from './messages/run';
+import type { Answer, FrameData, RunInfo, StepInfo, Summary } from '../../worker/protocol';
 import { shownFrame } from './motion';
 import { PacedCaption } from './paced-caption.svelte';
 import type { RunPlayer } from './run-player.svelte';
@@ -11,14 +9,14 @@ interface Words {
   readonly text: string;
   /** The step whose narration this is; null for the sentence of an event. */
   readonly step: StepInfo | null;
-  readonly atMs?: Ms;
 }
 
 /**
  * The words under the stage.
  *
  * - A lesson that plays shows the narration of the step that it is heading for.
- * - Free play shows its most important events, at a reader's pace.
+ * - Free play shows its most important events at a reader's pace, and between them the state of the cluster.
+ * - At rest after a command, it tells the most important thing that the command did.
  * - Stepping and scrubbing show each event once it is in the picture, or the narration of a step that ends with it.
  * - A selected message is the subject of the picture, and so of the caption.
  */
@@ -29,6 +27,13 @@ export class RunCaption {
   private readonly pictured: FrameData | null = $derived.by(() => {
     const { moment } = this.session;
     return moment === null ? null : shownFrame(moment);
+  });
+  /** Null at a frame that speaks for itself. */
+  readonly summary: Summary | null = $derived.by(() => {
+    const { pictured } = this;
+    return pictured === null || this.player().hasSteppedTo(pictured.index)
+      ? null
+      : pictured.summary;
   });
   private readonly narration: Words | null = $derived.by(() => {
     const { run, index } = this.session;
@@ -49,13 +54,17 @@ export class RunCaption {
     () =>
       this.aboutMessage ??
       this.narration ??
-      this.paced.current ?? { text: this.pictured?.sentence ?? '', step: null },
+      this.paced.current ?? { text: (this.summary ?? this.pictured)?.sentence ?? '', step: null },
   );
   readonly text: string = $derived(this.words.text);
   /** The step whose narration is shown, or null. */
   readonly step: StepInfo | null = $derived(this.words.step);
-  /** In free play, where the picture moves on while a caption is read: the clock's time at its event. Otherwise null. */
-  readonly atMs: Ms | null = $derived(this.words.atMs ?? null);
+  /** What Why says about the frame that the playhead is at or heading for. */
+  readonly answer: Answer | null = $derived.by(() => {
+    const frame = this.session.moment?.frame;
+    if (frame === undefined) return null;
+    return ((this.player().hasSteppedTo(frame.index) ? null : frame.summary) ?? frame).answer;
+  });
   /** Whether playback is on the way to the step that is narrated, so that the words are ahead of the picture. */
   readonly isAhead: boolean = $derived((this.step?.frame ?? 0) > (this.pictured?.index ?? 0));
 
@@ -72,8 +81,8 @@ export class RunCaption {
       highlight: async (range) => {
         // A failure of the worker is reported by the playback itself.
         const response = await session.request({ type: 'highlight', ...range }).catch(() => null);
-        const found = response?.highlight ?? null;
-        return found === null ? null : { text: found.sentence, step: null, atMs: found.nowMs };
+        const text = response?.highlight?.sentence ?? null;
+        return text === null ? null : { text, step: null };
       },
     });
   }
@@ -102,12 +111,12 @@ function narrationOf(step: StepInfo | undefined): Words | null {
 
 /**
  * The narration while playing to a frame; null if its step has none. On the way to a question, the next narration would
- * give the answer away, and the last one may no longer be true.
+ * give the answer away, and the last one may no longer be true, so the events speak for themselves.
  */
 function wordsOnTheWay({ beats, questions }: RunInfo, index: number): Words | null {
   const next = beats.find(({ frame }) => frame >= index);
   const isAskedFirst = questions.some(
     ({ askedAt }) => index <= askedAt && askedAt < (next?.frame ?? -1),
   );
-  return isAskedFirst ? { text: t().watchOn, step: null } : narrationOf(next);
+  return isAskedFirst ? null : narrationOf(next);
 }

@@ -29,12 +29,12 @@ async function open(scenarioId: string, { at = 0, reducedMotion = false } = {}) 
 
 /** The captions that are painted while `goesOn`, each with its time and the last event in the picture by then. */
 async function watch({ caption, session }: RunContext, goesOn: () => boolean) {
-  const seen: { text: string; atMs: number | null; at: number; pictured: number }[] = [];
+  const seen: { text: string; at: number; pictured: number }[] = [];
   do {
     await pass(PAINT_MS);
     if (caption.text === seen.at(-1)?.text || session.moment === null) continue;
     const pictured = session.index - (motionOf(session.moment).change > 0 ? 0 : 1);
-    seen.push({ text: caption.text, atMs: caption.atMs, at: performance.now(), pictured });
+    seen.push({ text: caption.text, at: performance.now(), pictured });
   } while (goesOn());
   return seen;
 }
@@ -91,7 +91,11 @@ test('the way to a question shows neither the last caption nor the one that answ
   player.playToNextStop();
   const seen = await watch(context, () => player.playing && predictions.question === null);
   expect(predictions.question).toBe(question);
-  expect(seen.map(({ text }) => text)).toEqual(['Watch what changes next.']);
+  expect(seen).not.toEqual([]);
+  for (const { text } of seen) {
+    expect(text).not.toBe('');
+    expect(run.beats.map((step) => step.text)).not.toContain(text);
+  }
 });
 
 test('the arrow keys show every event, once it is in the picture', async () => {
@@ -113,7 +117,7 @@ test('the arrow keys show every event, once it is in the picture', async () => {
 });
 
 test.each([2, 5] as const)(
-  'in live play at speed %i, a caption stays, is never ahead, and names a crash with its time',
+  'in live play at speed %i, a caption stays, is never ahead, names a crash, and otherwise says what lasts',
   async (speed) => {
     const context = await open('leader-and-followers');
     const { session, player, commands } = context;
@@ -135,17 +139,19 @@ test.each([2, 5] as const)(
     });
     expect(seen.length).toBeGreaterThan(2);
     expect(shortestStay(seen)).toBeGreaterThanOrEqual(CAPTION_MS - PAINT_MS);
-    for (const { text, pictured } of seen) {
-      expect(sentences.slice(0, pictured + 1).map(({ sentence }) => sentence)).toContain(text);
-    }
     const crash = sentences.find(({ sentence }) => sentence.includes('Broker 3 crashe'));
-    expect(seen).toContainEqual(
-      expect.objectContaining({ text: crash?.sentence, atMs: crash?.nowMs }),
+    const position = seen.findIndex(({ text }) => text === crash?.sentence);
+    expect(seen[position]?.pictured).toBeGreaterThanOrEqual(crash?.index ?? Infinity);
+    expect(seen[position - 1]?.text).toBe('Broker 1 leads, and every replica is in the ISR.');
+    expect(seen[position + 1]?.text).toMatch(
+      /^Broker 3 is not running, but still in the ISR|removes|fences/,
     );
+    // Records come and go faster than a caption does.
+    expect(seen.slice(1).filter(({ text }) => text.includes('“'))).toEqual([]);
   },
 );
 
-test('after a command’s replay, the captions run out at their pace and end on the last frame', async () => {
+test('after a command’s replay, the caption stays on the election, and a step back and forth tells no passing of time', async () => {
   const context = await open('leader-and-followers');
   const { session, caption, commands } = context;
   await session.seek(session.lastFrame);
@@ -157,8 +163,27 @@ test('after a command’s replay, the captions run out at their pace and end on 
   await session.seek(session.lastFrame);
   commands.perform({ type: 'advanceClock', ms: 12_000 });
   const seen = await watch(context, during(10_000));
-  expect(seen.length).toBeGreaterThan(2);
+  expect(seen.findIndex(({ text }) => text.includes('becomes the leader'))).toBe(seen.length - 1);
   expect(shortestStay(seen)).toBeGreaterThanOrEqual(CAPTION_MS - PAINT_MS);
-  expect(seen.map(({ text }) => text).join()).toMatch(/becomes the leader/);
-  expect(caption.text).toBe(session.moment?.frame.sentence);
+  expect(caption.text).toMatch(/becomes the leader/);
+  context.player.step(-1);
+  await pass(PAINT_MS);
+  expect(caption.text).not.toMatch(/becomes the leader/);
+  context.player.step(1);
+  await pass(10_000);
+  expect(caption.text).toMatch(/becomes the leader/);
+});
+
+test('at rest after a crash, the caption tells the crash, and stepping tells each of its effects', async () => {
+  const { session, caption, player } = await open('leader-and-followers', { reducedMotion: true });
+  await session.seek(session.lastFrame);
+  await session.perform({ type: 'advanceClock', ms: 100 });
+  await session.seek(session.lastFrame);
+  await session.perform({ type: 'crash', node: 1 });
+  await session.seek(session.lastFrame);
+  expect(caption.text).toMatch(/^Broker 1 crashes/);
+  player.step(-1);
+  player.step(1);
+  await pass(PAINT_MS);
+  expect(caption.text).toMatch(/fetch from broker 1 fails/);
 });

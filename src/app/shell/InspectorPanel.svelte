@@ -1,5 +1,6 @@
 <script lang="ts">
   import OfOnePartition from '../features/partition/OfOnePartition.svelte';
+  import { getRunContext } from '../run/context';
   import type { PanelProps } from '../run/panel-props';
   import { keepFocus } from '../ui/keep-focus';
   import type { Inspector } from './inspector.svelte';
@@ -10,8 +11,9 @@
     readonly inspector: Inspector;
   }
   const { inspector, run, moment }: Props = $props();
-  const panels = $derived(panelsFor(run));
-  /** The first panel replaces a chosen one that does not apply to this run. */
+  const { detail } = getRunContext();
+  const panels = $derived(panelsFor(detail.level));
+  /** The first panel replaces a chosen one that the level of detail leaves out. */
   const shown = $derived(panels.find(({ id }) => id === inspector.panel) ?? panels[0]);
 
   function takeFocus(panel: HTMLElement): void {

@@ -5,7 +5,7 @@
 
   /** Announces the frame to screen readers once the playhead rests: its sentence, its narration and an open question. */
   const { silent = false }: { silent?: boolean } = $props();
-  const { session, player, narrative, predictions } = getRunContext();
+  const { session, player, narrative, predictions, caption } = getRunContext();
   const { run, moment } = $derived(session);
   /** With reduced motion, playback shows whole frames, too fast to be spoken. */
   const isBetweenSteps = $derived(
@@ -18,7 +18,11 @@
 
 <p class="visually-hidden" aria-live="polite" data-testid="spoken">
   {rests ? t().frameNumber(narrative.index) : ''}
-  <span data-testid="spoken-sentence">{rests ? moment?.frame.sentence : ''}</span>
+  <span data-testid="spoken-sentence">
+    {rests
+      ? ((narrative.narration === null ? caption.summary : null) ?? moment?.frame)?.sentence
+      : ''}
+  </span>
   <span lang={run && foreign(run.language)}>
     {rests ? narrative.narration : ''}
     {rests && predictions.blankAfter !== null ? predictions.question?.ask : ''}

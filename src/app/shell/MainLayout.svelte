@@ -206,12 +206,7 @@
           next={ending.next}
           collapsed={hasSidePanel}
           onstep={() => below?.scrollTo(0, 0)}
-          onwhy={() => {
-            inspector.enter('why');
-          }}
-          oninvariants={() => {
-            inspector.enter('invariants');
-          }}
+          oninspect={inspector.enter}
         />
       {/if}
     </div>

@@ -1,5 +1,4 @@
 import type { Component } from 'svelte';
-import type { RunInfo } from '../../worker/protocol';
 import ClientPanel from '../features/client-view/ClientPanel.svelte';
 import ConfigTab from '../features/configuration/ConfigTab.svelte';
 import EventsPanel from '../features/events/EventsPanel.svelte';
@@ -8,6 +7,7 @@ import MetricsPanel from '../features/metrics/MetricsPanel.svelte';
 import NotesPanel from '../features/notes/NotesPanel.svelte';
 import NextPanel from '../features/upcoming/NextPanel.svelte';
 import WhyTab from '../features/why/WhyTab.svelte';
+import type { DetailLevel } from '../run/detail.svelte';
 import type { PanelProps } from '../run/panel-props';
 import { shell as t } from './messages/shell';
 
@@ -18,8 +18,8 @@ interface Panel<Id extends string = string> {
   readonly component: Component<PanelProps> | Component;
   /** Whether it needs an open partition in a run with several. */
   readonly isOfOnePartition?: true;
-  /** Whether a run has this panel. Without it, every run does. */
-  readonly appliesTo?: (run: RunInfo) => boolean;
+  /** Whether the Basic level leaves it out. */
+  readonly isInternal?: true;
 }
 
 /** The tabs of the inspector, in order. */
@@ -30,12 +30,17 @@ const PANELS = [
   { id: 'metrics', title: () => t().metricsTab, component: MetricsPanel },
   { id: 'client', title: () => t().clientTab, component: ClientPanel, isOfOnePartition: true },
   { id: 'config', title: () => t().configTab, component: ConfigTab },
-  { id: 'invariants', title: () => t().invariantsTab, component: InvariantsPanel },
+  {
+    id: 'invariants',
+    title: () => t().invariantsTab,
+    component: InvariantsPanel,
+    isInternal: true,
+  },
   { id: 'notes', title: () => t().notesTab, component: NotesPanel },
 ] as const satisfies readonly Panel[];
 
 export type PanelId = (typeof PANELS)[number]['id'];
 
-export function panelsFor(run: RunInfo): readonly Panel<PanelId>[] {
-  return PANELS.filter((panel: Panel) => panel.appliesTo?.(run) ?? true);
+export function panelsFor(level: DetailLevel): readonly Panel<PanelId>[] {
+  return PANELS.filter((panel: Panel) => level === 'internals' || panel.isInternal !== true);
 }

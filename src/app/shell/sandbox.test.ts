@@ -211,7 +211,11 @@ test.each<[string, (app: AppState) => void, boolean]>([
   await vi.advanceTimersByTimeAsync(0);
   // The write of the replay is committed only at its end.
   const { summary } = await app.run.commands.preview({ type: 'advanceClock', ms: 100 });
-  expect(summary).toBe(continues ? '100 ms pass.' : 'A waiting write is acknowledged.');
+  expect(summary).toBe(
+    continues
+      ? 'The leader and the ISR do not change in the next 100 ms.'
+      : 'A waiting write is acknowledged.',
+  );
   app.run.commands.perform(crash);
   await vi.waitUntil(() => session.run?.undo === 'crash', { timeout: 4_000 });
   expect(session.run).toMatchObject({ title: continues ? 'Mine' : 'Branch 1 of Mine', steps: 3 });

@@ -143,7 +143,7 @@ export async function sharedLink(): Promise<string> {
 
 /** Shows a panel of the inspector, which it opens first if necessary. */
 export async function tab(name: string): Promise<void> {
-  if (all('inspector').length === 0) await click(button(/^Why\?/, 'caption'));
+  if (all('inspector').length === 0) await click(button(/^(Why\?|Events)$/, 'caption'));
   await click(byRole('tab', new RegExp(`^${name}`), 'inspector'));
 }
 

@@ -34,7 +34,8 @@ import {
   truncateScoreChanges,
   type ScoreChanges,
 } from '../score-frames';
-import type { Effect, TimelineModel } from '../timeline-model';
+import { IMPORTANCE } from '../importance';
+import type { Effect, EventReader } from '../meaning';
 
 export interface PartitionRows extends OffsetColumns {
   /** The frame of each row. */
@@ -127,7 +128,7 @@ export function truncatePartitionRows(partition: PartitionRows, end: FrameIndex)
 const modelRows = new WeakMap<PartitionRows, ModelRows>();
 
 /** A partition's rows as its model reads them. They copy nothing, so they follow the run as it grows. */
-export function modelRowsOf(partition: PartitionRows, run: Rows): ModelRows {
+function modelRowsOf(partition: PartitionRows, run: Rows): ModelRows {
   const known = modelRows.get(partition);
   if (known !== undefined) return known;
   const { frames, highWatermarks, logEndOffsets, isrChanges } = partition;
@@ -157,7 +158,7 @@ export function modelRowsOf(partition: PartitionRows, run: Rows): ModelRows {
 export function causeIn(
   partition: PartitionRows,
   run: Rows,
-  causeOf: TimelineModel<unknown>['causeOf'],
+  causeOf: EventReader['causeOf'],
   { index, event, stepStart, startOfStep }: Effect,
 ): FrameIndex | null {
   const row = causeOf(modelRowsOf(partition, run), {
@@ -191,6 +192,7 @@ export function spreadRows(spread: Rows, partition: PartitionRows, run: Rows): v
     spread.subjects.push(own(run.subjects) ?? null);
     spread.changes.push(own(run.changes) ?? null);
     spread.marks.push(own(run.marks) ?? 'routine');
+    spread.importances.push(own(run.importances) ?? IMPORTANCE.idle);
     spread.nowMs.push(run.nowMs[frame] ?? 0);
     if (roles === undefined) throw new Error('the first frame must concern every partition');
     addRoles(spread, roles);

@@ -5,9 +5,9 @@ import type { ClusterConfig } from '../../core/model';
 import { clusterView, type ClusterPicture } from '../../core/testing/cluster';
 import { openTrackOf, type TrackHandle } from '../track-handle';
 import type { TimelineModel } from '../timeline-model';
-import { causeOf } from '../../models/kafka/causes';
 import { history } from '../../models/kafka/history';
-import { markOf } from '../../models/kafka/marks';
+import { MEANINGS } from '../../models/kafka/meanings';
+import { readerOf } from '../meaning';
 
 /** One frame of a script: the event, and the cluster after it. */
 export type ScriptedFrame = readonly [EventData, ClusterPicture];
@@ -41,8 +41,7 @@ export function scriptedModel(
     id: 'scripted',
     titleOf: () => 'Scripted',
     history,
-    markOf,
-    causeOf,
+    ...readerOf(MEANINGS),
     invariants: [],
     metrics: metricIndex(KAFKA_METRICS),
     create: () => ({ step: -1, picture: start }),

@@ -1,6 +1,6 @@
 import { metricIndex } from '../../core/metric';
 import type { TimelineModel } from '../../engine/timeline-model';
-import { causeOf } from './causes';
+import { readerOf } from '../../engine/meaning';
 import type { KafkaConfig } from './config-schema';
 import { create, open } from './create';
 import { decide } from './decide';
@@ -10,10 +10,9 @@ import { messageExplainer } from './explain/message-journey';
 import { whyNot, whyNotOf } from './explain/why-not';
 import { history, type KafkaHistory } from './history';
 import { INVARIANTS } from './invariants';
-import { markOf } from './marks';
+import { MEANINGS } from './meanings';
 import { targets } from '../common/messages/targets';
 import { KAFKA_METRICS } from './metrics/metrics';
-import { sentenceOf } from './narration/events';
 import { sentenceOfGroup } from './narration/several-partitions';
 import { Sim } from './sim';
 import type { KafkaState } from './state';
@@ -21,6 +20,7 @@ import { scopedTo } from './topics/scope';
 import { releaseOf } from './versions';
 import { outline, view } from './view';
 import { assertWellFormed } from './well-formed';
+import { reasonForViolation } from './invariants/reasons';
 
 /** The release whose rules the run has, or else how many rules of 4.4 it switches back. */
 function titleOf({ kafka: own }: KafkaConfig): string {
@@ -37,6 +37,7 @@ export const kafka: TimelineModel<KafkaState, KafkaConfig, KafkaHistory> = {
   titleOf,
   history,
   invariants: INVARIANTS,
+  reasonForViolation,
   metrics: metricIndex(KAFKA_METRICS),
   create,
   open,
@@ -54,10 +55,8 @@ export const kafka: TimelineModel<KafkaState, KafkaConfig, KafkaHistory> = {
     sentenceOfGroup,
   },
   assertWellFormed,
-  sentenceOf: sentenceOf,
+  ...readerOf(MEANINGS),
   explainer: { explain, whyNot, whyNotOf, messages: messageExplainer },
-  markOf,
-  causeOf,
 };
 
 export default kafka;

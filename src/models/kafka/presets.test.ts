@@ -6,11 +6,11 @@ import { configForm } from './config-form';
 import type { KafkaSettings } from './config-schema';
 import { newRunSettings } from './defaults';
 import { kafkaDefinition } from './definition';
-import { sentenceOf } from './narration/events';
 import { kafkaCluster } from './scenario-config';
 import { clock, link, produce, Run } from './testing/play';
 import { GENERATION_NAMES, GENERATIONS, type GenerationName } from './versions';
 import { view } from './view';
+import { kafka } from './model';
 
 /** A new run of a Kafka version. */
 function newRun(version: GenerationName, settings: Partial<KafkaSettings> = {}, minIsr = 2): Run {
@@ -89,7 +89,7 @@ describe('TR-5: a truncation', () => {
       holds: true,
     });
     expect(
-      events.map((event) => sentenceOf(event, view(run.state), view(run.state))).join(),
+      events.map((event) => kafka.sentenceOf(event, view(run.state), view(run.state))).join(),
     ).toContain('It warns that its high watermark was 5.');
   });
 

@@ -4,7 +4,6 @@ import type { ClusterConfig, Selection } from '../../core/model';
 import { miniKafka } from './model';
 import { openTrackOf, type TrackHandle } from '../../engine/track-handle';
 import { causeOfSelection } from '../../engine/selection-cause';
-import { causeOf } from './causes';
 
 const CONFIG: ClusterConfig = {
   brokers: [1, 2, 3],
@@ -31,7 +30,7 @@ function causeOfLast(track: TrackHandle, kind: string): string | null {
   const index = track.rows.kinds.findLastIndex((candidate) => candidate === kind);
   const { step, event } = track.frame(index);
   const stepStart = track.stepStarts[step] ?? 0;
-  return named(track, causeOf(track.rows, { index, stepStart, event }));
+  return named(track, miniKafka.causeOf(track.rows, { index, stepStart, event }));
 }
 
 function causeOfSelected(
@@ -92,7 +91,7 @@ describe('the cause of a frame', () => {
     for (const index of [first, kinds.lastIndexOf('ProduceAcknowledged')]) {
       const { event } = track.frame(index);
       const effect = { index, stepStart: track.stepStarts[3] ?? 0, event };
-      expect(causeOf(track.rows, effect)).toBe(lastFetch);
+      expect(miniKafka.causeOf(track.rows, effect)).toBe(lastFetch);
     }
   });
 
@@ -101,7 +100,11 @@ describe('the cause of a frame', () => {
     const track = run([one('a'), { type: 'fetchFollowers', only: [3] }, round], config);
     const moved = track.rows.kinds.lastIndexOf('HighWatermarkAdvanced');
     const { event } = track.frame(moved);
-    const cause = causeOf(track.rows, { index: moved, stepStart: track.stepStarts[3] ?? 0, event });
+    const cause = miniKafka.causeOf(track.rows, {
+      index: moved,
+      stepStart: track.stepStarts[3] ?? 0,
+      event,
+    });
     expect(track.frame(cause ?? -1).event).toMatchObject({ type: 'FollowerFetched', broker: 2 });
   });
 

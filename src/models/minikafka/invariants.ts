@@ -12,6 +12,7 @@ const findings = phrasesOf(t);
 /** A record acknowledged with acks=all stays in the leader's log. */
 const noAcknowledgedRecordLost: Invariant<MiniKafkaHistory> = {
   id: 'noAcknowledgedRecordLost',
+  isAboutLoss: true,
   statement: () => t().noAcknowledgedRecordLost,
   source: 'Kafka design documentation, Replication',
   check(before, event, { view, history }) {
@@ -36,6 +37,7 @@ const noAcknowledgedRecordLost: Invariant<MiniKafkaHistory> = {
 /** What a consumer could read, it can still read, unchanged. */
 const consistentReads: Invariant<MiniKafkaHistory> = {
   id: 'consistentReads',
+  isAboutLoss: true,
   statement: () => t().consistentReads,
   source: 'ConsistentRead in Vanlightly/kafka-tlaplus',
   check(before, _event, { view, history }) {

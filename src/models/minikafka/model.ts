@@ -3,7 +3,7 @@ import type { StepNumber } from '../../core/ids';
 import { metricIndex } from '../../core/metric';
 import type { StepContext } from '../../core/model';
 import type { TimelineModel } from '../../engine/timeline-model';
-import { causeOf } from './causes';
+import { readerOf } from '../../engine/meaning';
 import type { MiniKafkaConfig } from './config-schema';
 import { create } from './create';
 import { decide } from './decide';
@@ -13,13 +13,14 @@ import { whyNotOf } from './explain-why-not';
 import { history, type MiniKafkaHistory } from './history';
 import { impliedMessages } from './implied-messages';
 import { INVARIANTS } from './invariants';
-import { markOf } from './marks';
+import { MEANINGS } from './meanings';
 import { MINIKAFKA_METRICS } from './metrics';
-import { sentenceOf } from './narration/events';
 import { openCluster } from './rules/restart';
 import type { MiniKafkaState } from './state';
 import { view } from './view';
 import { assertWellFormed } from './well-formed';
+import { phrasesOf } from '../../i18n/phrases';
+import { sentence } from './messages/sentence';
 
 /** The same context, on which each event is written into the state by `evolve` before it becomes a frame. */
 class EvolvingContext implements StepContext<MiniKafkaState> {
@@ -50,6 +51,7 @@ export const miniKafka: TimelineModel<MiniKafkaState, MiniKafkaConfig, MiniKafka
   history,
   metrics: metricIndex(MINIKAFKA_METRICS),
   invariants: INVARIANTS,
+  reasonForViolation: () => ({ sentence: phrasesOf(sentence).simplified, isKnownGap: false }),
   create,
   open: (context) => {
     openCluster(new EvolvingContext(context), true);
@@ -59,10 +61,8 @@ export const miniKafka: TimelineModel<MiniKafkaState, MiniKafkaConfig, MiniKafka
   },
   view,
   assertWellFormed,
-  sentenceOf,
+  ...readerOf(MEANINGS),
   explainer: { explain, whyNotOf },
-  markOf,
-  causeOf,
   impliedMessages,
 };
 

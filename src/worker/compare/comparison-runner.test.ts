@@ -241,6 +241,6 @@ test('a side never says only that time passes', async () => {
       return { own, shown: lastEvents[side] ?? own };
     }),
   );
-  expect(sides.filter(({ own }) => own.endsWith(' pass.'))).not.toEqual([]);
-  expect(sides.filter(({ shown }) => shown.endsWith(' pass.'))).toEqual([]);
+  expect(frames.flat().map(({ event }) => event.type)).toContain('ClockAdvanced');
+  expect(sides.filter(({ own, shown }) => `${own} ${shown}`.includes(' pass.'))).toEqual([]);
 });

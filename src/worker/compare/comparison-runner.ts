@@ -1,13 +1,12 @@
 import type { FrameIndex } from '../../core/ids';
 import { mapPair, positionAt, type Pair } from '../../engine/comparison/axis';
 import { findingDifferences, hasSeveralPartitions } from '../../engine/comparison/differences';
-import { lastEventFrame } from '../../engine/notable-frames';
 import { finalScoreboard } from '../../engine/partitions/totals';
-import type { TrackHandle } from '../../engine/track-handle';
 import type { Comparison, ComparisonSummary } from '../../lessons/comparison';
 import { comparisons, recordedComparisons } from '../../content/comparisons';
 import { comparedRuns, type ComparedRuns } from './compared-runs';
-import { captionOf, frameData, shownTransition } from '../frames/frame-data';
+import { captionOf } from '../frames/frame-answer';
+import { frameData, shownTransition } from '../frames/frame-data';
 import type {
   ComparedFramesParams,
   ComparedInstant,
@@ -15,11 +14,13 @@ import type {
   ComparisonSource,
   Requests,
 } from '../protocol';
-import { columnsOf, highlightResponse } from '../frames/queries';
+import { columnsOf } from '../frames/queries';
 import { COMPARISON_SCRIPT } from '../frames/subject/script';
 import type { RunContext } from '../runs/run-context';
 import { withProgress } from '../tasks/long-task';
 import { worker as t } from '../messages/worker';
+import { mostImportant } from '../../engine/importance';
+import { headlineAt } from '../frames/headline';
 
 /** Instants per response. */
 const INSTANTS_MAX = 200;
@@ -102,8 +103,9 @@ export class ComparisonRunner {
       .map((instant, offset): ComparedInstant => ({
         ...instant,
         index: start + offset,
-        lastEvents: mapPair(tracks, (track, side) =>
-          lastEventOf(track, Math.floor(instant.positions[side])),
+        lastEvents: mapPair(
+          tracks,
+          (track, side) => headlineAt(track, Math.floor(instant.positions[side]))?.text ?? null,
         ),
         durationMs: durationOf((placed[offset - 1] ?? instant).positions, instant.positions),
       }))
@@ -125,9 +127,8 @@ export class ComparisonRunner {
     const sentences = mapPair(tracks, (track, side) => {
       const after = (instant: number): FrameIndex =>
         (instants[instant - 1]?.frames[side] ?? -1) + 1;
-      return (
-        highlightResponse(track, { from: after(from), to: after(to) }).highlight?.sentence ?? null
-      );
+      const main = mostImportant(track.rows.importances, { from: after(from), to: after(to) });
+      return main === null ? null : captionOf(track, track.frame(main));
     });
     return { type: 'comparedHighlights', sentences } as const;
   }
@@ -138,11 +139,6 @@ export class ComparisonRunner {
       this.current = { key, runs: await comparedRuns(this.context, source) };
     return this.current;
   }
-}
-
-function lastEventOf(track: TrackHandle, frame: FrameIndex): string | null {
-  const last = lastEventFrame(track.rows, frame);
-  return last === frame ? null : captionOf(track, track.frame(last));
 }
 
 function summaryOf(comparison: Comparison): ComparisonSummary {

@@ -6,20 +6,17 @@ import type { PreviewedEvent } from '../../engine/preview';
 import { brokersNamed, capitalized } from '../../i18n/words';
 import { targets } from '../../models/common/messages/targets';
 import { preview as t } from '../messages/preview';
-
-/** The most important first. */
-const KINDS = [
-  'reassignment',
-  'leader',
-  'isrShrink',
-  'truncation',
-  'isrExpansion',
-  'write',
-  'watermark',
-] as const;
+import { byImportance, IMPORTANCE } from '../../engine/importance';
 
 export interface Consequence {
-  readonly kind: (typeof KINDS)[number];
+  readonly kind:
+    | 'reassignment'
+    | 'leader'
+    | 'isrShrink'
+    | 'truncation'
+    | 'isrExpansion'
+    | 'write'
+    | 'watermark';
   /** A sentence without its time and its full stop. Two futures share a consequence if they share its clause. */
   readonly clause: string;
   /** The sentence for a command that prevents it; absent where that is not worth saying. */
@@ -31,8 +28,8 @@ export interface Consequence {
 export const SAME_TIME_MS: Ms = 1_000;
 
 /** Whether it is about the replicas, and not just about the writes that any healthy cluster handles. */
-export function isMajor({ kind }: Consequence): boolean {
-  return kind !== 'write' && kind !== 'watermark';
+export function isMajor({ cause }: Consequence): boolean {
+  return cause.importance >= IMPORTANCE.isr;
 }
 
 export function timeOf({ cause }: Pick<Consequence, 'cause'>): Ms {
@@ -49,9 +46,7 @@ export function consequencesOf(events: readonly PreviewedEvent[]): readonly Cons
       if (!first.has(found.clause)) first.set(found.clause, { ...found, cause });
     }
   }
-  return [...first.values()].sort(
-    (one, other) => KINDS.indexOf(one.kind) - KINDS.indexOf(other.kind),
-  );
+  return [...first.values()].sort((one, other) => byImportance(one.cause, other.cause));
 }
 
 /** The consequences that would not come about, or not at that time, in the other future. */

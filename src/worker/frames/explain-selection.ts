@@ -12,7 +12,7 @@ import { requestFacts as t } from '../messages/request-facts';
 import { causeOfSelection } from '../../engine/selection-cause';
 import type { TrackExplainer, TrackHandle } from '../../engine/track-handle';
 import { committedBefore } from './explain-committed';
-import { causeAt, frameAnswer, startMsOf } from './frame-data';
+import { causeAt, frameAnswer, startMsOf } from './frame-answer';
 import type { Answer } from '../protocol';
 import { causeUnderWay, explainEndedMessage } from './explain-message';
 

@@ -1,7 +1,6 @@
-import { localizeWhy } from '../../models/common/operand-name';
 import type { SimulationEvent } from '../../core/event';
 import { readableEnd } from '../../core/history';
-import type { FrameIndex, Offset, PartitionIndex } from '../../core/ids';
+import type { Offset, PartitionIndex } from '../../core/ids';
 import { WINDOW_RECORDS_MAX } from '../../core/limits';
 import { METRIC_TILES_MAX } from '../../core/subject';
 import { partitionNameOf } from '../../engine/partitions/each-partition';
@@ -13,28 +12,18 @@ import { transitionTo } from '../../engine/playback/transition-to';
 import type { Frame } from '../../engine/frame';
 import type { TrackHandle } from '../../engine/track-handle';
 import { CLUSTER_COLUMNS, produceWindow, windowOf } from '../../engine/window';
-import type { Answer, FrameData, FrameSentence } from '../protocol';
+import type { FrameData, FrameSentence } from '../protocol';
 import { liveTopicsOf } from './live-topics';
 import { metricTiles } from './subject/metric-tiles';
 import { NO_SCRIPT, type Script } from './subject/script';
 import { subjectOf } from './subject/subject';
-import {
-  groupSentence,
-  groupTransition,
-  mainFrameOf,
-  showsWholeCluster,
-  wholeClusterOf,
-} from './whole-cluster';
+import { groupTransition, mainFrameOf, showsWholeCluster, wholeClusterOf } from './whole-cluster';
+import { IMPORTANCE } from '../../engine/importance';
+import { captionOf, errorOf, frameAnswer, sentenceOfFrame, startMsOf } from './frame-answer';
+import { headlineAt, reasonFor } from './headline';
+import { violationsAt } from './violations';
 
-/** The frame in one sentence. */
-function sentenceOfFrame(track: TrackHandle, { event, before, after }: Frame): string {
-  return track.sentenceOf(event, before.view, after.view);
-}
-
-/** The name of the error that an event tells, or null. */
-export function errorOf(event: SimulationEvent): string | null {
-  return 'error' in event ? event.error : null;
-}
+export { captionOf, startMsOf };
 
 interface FrameOptions {
   readonly columns: number;
@@ -57,20 +46,30 @@ export function frameData(
   const { view, history } = (whole === null ? frame : track.frame(whole.last)).after;
   const columns = Math.max(asked, view.capabilities.controller ? CLUSTER_COLUMNS : 1);
   const { from, view: windowed } = windowOf(view, columns, heldAt);
-  const answer = frameAnswer(track, whole === null ? frame : mainFrameOf(track, whole));
+  const main = whole === null ? frame : mainFrameOf(track, whole);
+  const last = whole?.last ?? frame.index;
   const partition = partitionNameOf(track);
   const step = script.stepEndingAt(frame.index);
+  const headline = headlineAt(track, last, script.stepEndingAt(last)?.firstFrame);
+  const summary = headline && {
+    sentence: headline.text,
+    frame: headline.frame?.index ?? null,
+    answer: reasonFor(track, headline, last),
+  };
+  // That time has passed is nothing to tell.
+  const isOnlyTime = track.rows.marks[main.index] === 'clock';
+  const own = (isOnlyTime ? summary : null) ?? {
+    sentence: captionOf(track, frame),
+    answer: frameAnswer(track, main),
+  };
   const subject = subjectOf(track, frame, step);
-  const metricTotals = metricTotalsAt(
-    track,
-    modelOf(track.modelId).metrics,
-    whole?.last ?? frame.index,
-  );
+  const metricTotals = metricTotalsAt(track, modelOf(track.modelId).metrics, last);
   return {
     index: frame.index,
     step: frame.step,
     event: lightEvent(frame.event),
-    sentence: whole === null ? answer.sentence : captionOf(track, frame),
+    sentence: own.sentence,
+    summary,
     view: track.partition === null ? windowed : withClientsOf(track.partition, windowed),
     windowFrom: from,
     held: heldAt === undefined ? null : { from: heldAt, to: heldAt + columns },
@@ -78,7 +77,8 @@ export function frameData(
     divergences: history.divergences.flatMap(({ brokers, offset }) =>
       offset === null ? [] : [{ brokers, offset }],
     ),
-    answer,
+    answer: own.answer,
+    violations: violationsAt(track, last),
     readableEnd: readableEnd(view),
     lastRead: history.lastRead,
     pausedAtMs: history.pausedAtMs,
@@ -88,7 +88,7 @@ export function frameData(
     staging: script.stagingAt(frame.index),
     tiles: metricTiles(track, frame, { named: step?.named.metrics ?? [], pinned: pinnedMetrics }),
     pinnedTiles: Math.min(pinnedMetrics.length, METRIC_TILES_MAX),
-    ...(group !== null && { group, topics: liveTopicsOf(track, whole?.last ?? frame.index) }),
+    ...(group !== null && { group, topics: liveTopicsOf(track, last) }),
     ...(metricTotals !== undefined && { metricTotals }),
     ...(whole !== null && { cluster: wholeClusterOf(track, whole, step?.firstFrame) }),
     ...(partition !== null && { partition }),
@@ -108,47 +108,24 @@ function withClientsOf(index: PartitionIndex, view: FrameData['view']): FrameDat
   return { ...view, clients: { ...clients, producers } };
 }
 
-/** The words under a frame's picture. */
-export function captionOf(track: TrackHandle, frame: Frame): string {
-  return showsWholeCluster(track) ? groupSentence(track, frame) : sentenceOfFrame(track, frame);
-}
-
 /** How playback reaches a frame's picture. */
 export function shownTransition(track: TrackHandle, frame: Frame): Transition {
   return showsWholeCluster(track) ? groupTransition(track, frame) : transitionTo(track, frame);
 }
 
-/** The model time of the first frame, where the timeline's clock shows 0. */
-export function startMsOf(track: TrackHandle): number {
-  return track.rows.nowMs[0] ?? 0;
-}
-
 /** A line of the Events list. */
 export function frameSentence(track: TrackHandle, frame: Frame): FrameSentence {
+  const headline = headlineAt(track, frame.index)?.text;
   return {
     index: frame.index,
     step: frame.step,
     nowMs: frame.after.view.nowMs - startMsOf(track),
     kind: frame.event.type,
     sentence: sentenceOfFrame(track, frame),
+    ...(headline !== undefined && { headline }),
+    importance: track.rows.importances[frame.index] ?? IMPORTANCE.idle,
     error: errorOf(frame.event),
   };
-}
-
-/** What a frame says, the reason of its event and the frame that caused it. */
-export function frameAnswer(track: TrackHandle, frame: Frame): Answer {
-  return {
-    sentence: sentenceOfFrame(track, frame),
-    why: localizeWhy(frame.event.why, startMsOf(track)),
-    notes: [],
-    cause: causeAt(track, track.causeOf(frame)),
-  };
-}
-
-/** A frame as the cause of another; null for none. */
-export function causeAt(track: TrackHandle, frame: FrameIndex | null): Answer['cause'] {
-  if (frame === null) return null;
-  return { frame, sentence: sentenceOfFrame(track, track.frame(frame)) };
 }
 
 /** The event without records that no page draws: one event may cut or read a log of any length. */

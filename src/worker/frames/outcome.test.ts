@@ -32,6 +32,24 @@ async function give(tab: Tab, command: Command): Promise<number> {
 const preview = async (tab: Tab, command: Command, after = 0) =>
   await tab.ask({ type: 'preview', command, after });
 
+test('the editor proposes the crash and the election as captions and names, not what came last', async () => {
+  const tab = await cluster();
+  const from = (await give(tab, { type: 'advanceClock', ms: 1_000 })) + 1;
+  const crashed = await give(tab, { type: 'crash', node: 1 });
+  expect(crashed).toBeGreaterThan(from);
+  const atCrash = await tab.ask({ type: 'lessonCut', frame: crashed, from });
+  expect([atCrash.name, atCrash.sentence]).toEqual([
+    'Crash',
+    expect.stringMatching(/^Broker 1 crashes/),
+  ]);
+  const frame = await give(tab, { type: 'advanceClock', ms: 11_000 });
+  const later = await tab.ask({ type: 'lessonCut', frame, from: crashed + 1 });
+  expect([later.name, later.sentence]).toEqual([
+    'Election',
+    expect.stringMatching(/^Broker 2.*leader/),
+  ]);
+});
+
 test('what goes wrong elsewhere while the clock runs is no error of the command', async () => {
   const tab = await cluster();
   await give(tab, { type: 'setLink', from: 3, to: 1, state: 'cut' });
@@ -110,7 +128,7 @@ test('a link’s change is named, and a run of the clock says what stopped it', 
     'partition epoch goes from 0 to 1',
     'ISR goes from {1, 2, 3} to {2, 3}',
   ]);
-  expect(sentence).toContain('Broker 2 is now the leader.');
+  expect(sentence).toMatch(/^Broker 2, [^.]* becomes the leader/);
 });
 
 test('what an unclean election changes at the controller is named whole', async () => {

@@ -9,11 +9,12 @@ import { eachPartition } from '../../engine/partitions/each-partition';
 import { targets } from '../../models/common/messages/targets';
 import { runsClock } from '../../engine/runs-clock';
 import type { TrackHandle } from '../../engine/track-handle';
-import { errorOf } from './frame-data';
+import { errorOf } from './frame-answer';
 import { checkGrowth } from '../validation/growth-limits';
 import type { Outcome } from '../protocol';
 import { checkFrame } from '../validation/check-frame';
 import type { PreviewedEvent } from '../../engine/preview';
+import { headlineOf } from './headline';
 
 /** Longer than it takes to remove a follower from the ISR with Kafka's default replica.lag.time.max.ms. */
 export const LOOK_AHEAD_MS = 60_000;
@@ -91,7 +92,7 @@ export function outcomeResponse(
   const last = track.frame(track.lastFrameOf(step));
   const command = track.commands[step - 1];
   const inCluster = track.rows.capabilities.network && command !== undefined;
-  // There the command's own event comes first, then what others meet because of it; only the clock sums up at its end.
+  // There the command's own error comes first, then what others meet because of it.
   const reported = inCluster && !runsClock(track, step) ? first : last;
   const failed = track.rows.kinds
     .slice(first.index, last.index + 1)
@@ -100,7 +101,7 @@ export function outcomeResponse(
     type: 'outcome',
     step,
     command: command === undefined ? null : commandSentence(command),
-    sentence: track.sentenceOf(reported.event, reported.before.view, reported.after.view),
+    sentence: headlineOf(track, { from: first.index, to: last.index + 1 }).text,
     error: inCluster ? ownError(track, [reported], command) : errorOf(reported.event),
     changes: [...failures(track, failed), ...changesBetween(track, first.index, last.index)],
   };

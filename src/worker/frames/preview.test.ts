@@ -93,7 +93,7 @@ test.each<Case>([
     { type: 'electLeader', election: 'unclean' },
   ],
   ['Broker 2 becomes the leader.', [write('all'), clock(100)], { type: 'shutdown', broker: 1 }],
-  ['100 ms pass.', [], clock(100)],
+  ['The leader and the ISR do not change in the next 100 ms.', [], clock(100)],
   ['A write fails with NOT_LEADER_OR_FOLLOWER.', [write('1', { broker: 2 })], clock(100)],
   [/^Broker 2 becomes the leader after about \d+ s\.$/, [crash(1)], UNTIL_ELECTION],
   ['The leader and the ISR do not change in the next 60 s.', [], UNTIL_ELECTION],

@@ -33,7 +33,7 @@ import {
   type Consequence,
   type HandMade,
 } from './consequences';
-import { errorOf } from './frame-data';
+import { errorOf } from './frame-answer';
 import { LOOK_AHEAD_MS } from './outcome';
 import { responseClause, responseTo } from './own-response';
 import { newStalls, partitionEffects, stallsAnew } from './partition-effects';
@@ -43,6 +43,7 @@ import {
   isStorageFault,
   unfinishedCopy,
 } from './storage-effects';
+import { mostImportant } from '../../engine/importance';
 
 /** Longer than a broker's session, and than the time between two of its checkpoints. */
 const SESSION_MS = 12_000;
@@ -138,8 +139,9 @@ function immediateSummary({ track, step, command, handMade }: Question): Summary
     consequencesOf(events)[0]?.clause;
   if (clause !== undefined) return { summary: ended(withHarm(clause, events, handMade)), events };
   if (waits) return { summary: t().waitsForFollowers, events };
-  const last = events.at(-1);
-  const [summary, error] = [headline(track, last), last === undefined ? null : errorOf(last.event)];
+  const last = mostImportantOf(events);
+  if (last === undefined) return quietSummary(events);
+  const [summary, error] = [headline(track, last), errorOf(last.event)];
   const namesError = error === null || summary.includes(error);
   return { summary: namesError ? summary : t().withError(summary.slice(0, -1), error), events };
 }
@@ -167,9 +169,10 @@ function clockSummary(
   if (main !== undefined && (isMajor(main) || reachesGoal))
     return consequenceSummary(main, events, handMade);
   // The last event of a shortened command says where its clock stopped, which the real one does not.
-  return isShortened
-    ? { summary: t().nothingWithin(roundedDuration(ms)), events: events.slice(0, -1) }
-    : { summary: headline(track, events.at(-1)), events };
+  if (isShortened)
+    return { summary: t().nothingWithin(roundedDuration(ms)), events: events.slice(0, -1) };
+  const most = mostImportantOf(events);
+  return most === undefined ? quietSummary(events) : { summary: headline(track, most), events };
 }
 
 function clusterSummary(
@@ -312,6 +315,15 @@ function timed(clause: string, cause: PreviewedEvent, events: readonly Previewed
 
 function elapsedMs(until: PreviewedEvent | undefined, [first]: readonly PreviewedEvent[]): Ms {
   return until === undefined || first === undefined ? 0 : until.after.nowMs - first.before.nowMs;
+}
+
+function mostImportantOf(events: readonly PreviewedEvent[]): PreviewedEvent | undefined {
+  const importances = events.map(({ importance }) => importance);
+  return events[mostImportant(importances, { from: 0, to: events.length }) ?? -1];
+}
+
+function quietSummary(events: readonly PreviewedEvent[]): Summary {
+  return { summary: t().nothingWithin(roundedDuration(elapsedMs(events.at(-1), events))), events };
 }
 
 function upTo(last: PreviewedEvent, events: readonly PreviewedEvent[]): readonly PreviewedEvent[] {

@@ -1,7 +1,6 @@
 import type { FrameIndex } from '../../core/ids';
 import { WINDOW_RECORDS_MAX } from '../../core/limits';
 import type { Selection } from '../../core/model';
-import { mostImportantFrame } from '../../engine/event-marks';
 import { notableFrames } from '../../engine/notable-frames';
 import { overviewOf } from '../../engine/overview';
 import { lastMetricChanges } from '../../engine/partitions/metric-totals';
@@ -10,10 +9,11 @@ import { modelOf } from '../../models';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { FrameRange, FramesParams } from '../protocol';
 import { explainInCluster } from './explain-in-cluster';
-import { captionOf, frameData, frameSentence, shownTransition } from './frame-data';
+import { frameData, frameSentence, shownTransition } from './frame-data';
 import type { Script } from './subject/script';
 import { checkFrame } from '../validation/check-frame';
 import { wrongInput } from '../validation/rejection';
+import { playingCaption } from './headline';
 
 /** Read-only requests about one run. Each rejects bad input and names the field. */
 
@@ -61,14 +61,12 @@ export function sentencesResponse(track: TrackHandle, range: FrameRange) {
   } as const;
 }
 
-/** The sentence of the most important frame in a range; null if the range is empty. */
+/** The caption for frames that have just been played; null keeps the current one. */
 export function highlightResponse(track: TrackHandle, range: FrameRange) {
   const { from, to } = rangeOf(range, track.frameCount);
-  const frame = mostImportantFrame(track.rows.marks, from, to);
-  if (frame === null) return { type: 'highlight', highlight: null } as const;
-  const found = track.frame(frame);
-  const highlight = { ...frameSentence(track, found), sentence: captionOf(track, found) };
-  return { type: 'highlight', highlight } as const;
+  const end = Math.min(to, track.frameCount);
+  const sentence = from < end ? playingCaption(track, { from, to: end }) : null;
+  return { type: 'highlight', highlight: sentence === null ? null : { sentence } } as const;
 }
 
 /** The playing time of the transitions to at most {@link SENTENCES_MAX} frames, in ms at normal speed. */

@@ -6,7 +6,7 @@ import { lostValuesOf } from '../../core/lost-values';
 import { healthOf, isUnderReplicated } from '../../core/partition-health';
 import { scoreboardOf } from '../../core/scoreboard-of';
 import { brokerOf, effectiveMinIsrOf, type BrokerView, type ClusterView } from '../../core/view';
-import { mostImportantFrame } from '../../engine/event-marks';
+import { mostImportant } from '../../engine/importance';
 import type { Frame } from '../../engine/frame';
 import { groupAround, type FrameGroup } from '../../engine/partitions/frame-group';
 import { situationsOf, totalScoreboard } from '../../engine/partitions/totals';
@@ -101,7 +101,7 @@ function roleOf(broker: BrokerView, { partition }: ClusterView): ReplicaSummary[
 
 /** The frame that stands for its group. */
 export function mainFrameOf(track: TrackHandle, { first, last }: FrameGroup): Frame {
-  return track.frame(mostImportantFrame(track.rows.marks, first, last + 1) ?? last);
+  return track.frame(mostImportant(track.rows.importances, { from: first, to: last + 1 }) ?? last);
 }
 
 /** The one caption of a frame's group. */

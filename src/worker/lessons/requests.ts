@@ -28,6 +28,9 @@ import { tidyGuests } from './guests';
 import { deleteOutdatedRuns } from './outdated-runs';
 import { replayLesson } from './replay-lesson';
 import { answersAt, awaitedAt, cutAt, replayOf, reviewOf } from './review';
+import { nameOfMark } from '../../engine/mark';
+import { runsClock } from '../../engine/runs-clock';
+import { headlineOf } from '../frames/headline';
 
 /** The requests about the user's lessons. */
 
@@ -165,15 +168,26 @@ export async function restoreLesson(
   return { type: 'lessonId', id };
 }
 
-/** Where a step that is marked at a frame would end, and the frame's sentence as a first caption. */
+/** Where a step that is marked at a frame would end, with a first caption and name for what has happened since `from`. */
 export function lessonCut(
   { runs }: RunContext,
-  { runId, frame }: { runId: string; frame: FrameIndex },
-): { readonly type: 'cut'; readonly cut: Cut; readonly sentence: string } {
+  { runId, frame, from }: { runId: string; frame: FrameIndex; from: FrameIndex },
+): {
+  readonly type: 'cut';
+  readonly cut: Cut;
+  readonly sentence: string;
+  readonly name: string | null;
+} {
   const { track } = runs.get(runId).open;
-  const { event, before, after } = track.frame(checkFrame(track, frame, 'frame'));
-  const sentence = track.sentenceOf(event, before.view, after.view);
-  return { type: 'cut', cut: cutAt(track, frame), sentence };
+  const step = track.stepOf(checkFrame(track, frame, 'frame'));
+  // Only a run of the clock can be cut short.
+  const last = runsClock(track, step) ? frame : track.lastFrameOf(step);
+  const headline = headlineOf(track, {
+    from: Math.min(checkFrame(track, from, 'from'), frame),
+    to: last + 1,
+  });
+  const name = nameOfMark(track.rows.marks[headline.frame?.index ?? -1] ?? 'clock');
+  return { type: 'cut', cut: cutAt(track, frame), sentence: headline.text, name };
 }
 
 /** The right answer to a question before a step, then plausible wrong ones. */

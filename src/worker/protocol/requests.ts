@@ -174,7 +174,10 @@ export interface Requests {
   exportLesson: Call<OfLesson, TextFile>;
   deleteLesson: Call<OfLesson, TextFile>;
   restoreLesson: Call<OfLesson & { text: string }, LessonId>;
-  lessonCut: Call<OfRun & { frame: FrameIndex }, Tagged<'cut', { cut: Cut; sentence: string }>>;
+  lessonCut: Call<
+    OfRun & { frame: FrameIndex; from: FrameIndex },
+    Tagged<'cut', { cut: Cut; sentence: string; name: string | null }>
+  >;
   lessonAwaited: Call<
     OfLesson & { step: StepNumber },
     Tagged<'awaited', { record: AwaitedRecord | null }>
@@ -195,7 +198,7 @@ export interface Requests {
   >;
   highlight: Call<
     OfPartition & FrameRange,
-    Tagged<'highlight', { highlight: FrameSentence | null }>
+    Tagged<'highlight', { highlight: { sentence: string } | null }>
   >;
   durations: Call<OfPartition & FrameRange, Tagged<'durations', { durations: readonly number[] }>>;
   explain: Call<

@@ -17,6 +17,7 @@ import type { ConclusionInfo } from './challenge';
 import type { LiveTopic, WholeCluster } from './cluster';
 import type { Failure } from './failure';
 import type { MetricTile, Staging, Subject } from './subject';
+import type { Importance } from '../../engine/importance';
 
 export type { ComparisonSummary } from '../../lessons/comparison';
 export type { Source } from '../../lessons/scenario';
@@ -303,7 +304,12 @@ export interface FrameData {
   readonly index: FrameIndex;
   readonly step: StepNumber;
   readonly event: SimulationEvent;
+  /** The event in words. Where only time has passed, this and `answer` are those of `summary`. */
   readonly sentence: string;
+  /** Null unless a command or a lesson's step ends here. */
+  readonly summary: Summary | null;
+  /** What the run shows about each of its violations, as of this frame. */
+  readonly violations: readonly ViolationAccount[];
   readonly view: ClusterView<LogWindow>;
   /** First offset of the window, the same for every log. */
   readonly windowFrom: Offset;
@@ -342,11 +348,33 @@ export interface FrameData {
   readonly metricTotals?: MetricTotals;
 }
 
+/** The most important thing that happened on the way to a frame, or else the state of the cluster. */
+export interface Summary {
+  readonly sentence: string;
+  /** The frame that it tells; null for a state. */
+  readonly frame: FrameIndex | null;
+  readonly answer: Answer;
+}
+
+/** Why an invariant could break, and whether that did harm. */
+export interface ViolationAccount {
+  readonly invariant: string;
+  readonly frame: FrameIndex;
+  /** Only in a run with several. */
+  readonly partition: string | undefined;
+  readonly account: string;
+  readonly isKnownGap: boolean;
+  /** Whether it is such a gap, is past, and has lost no acknowledged record so far. */
+  readonly isHarmlessGap: boolean;
+}
+
 /** An explanation for Why, with the frame that caused it, if there is one. */
 export interface Answer extends Explanation {
   readonly cause: { readonly frame: FrameIndex; readonly sentence: string } | null;
   /** For something that is waiting or left out: one sentence on what is missing, and what would change it. */
   readonly whyNot?: string;
+  /** For an event: the name of its error. */
+  readonly error?: string | null;
 }
 
 /** A line of the Events list. */
@@ -356,6 +384,9 @@ export interface FrameSentence {
   /** On the timeline's clock, which starts at 0. */
   readonly nowMs: Ms;
   readonly kind: SimulationEvent['type'];
+  readonly importance: Importance;
   readonly sentence: string;
+  /** Where a command ends: the caption that sums it up. */
+  readonly headline?: string;
   readonly error: string | null;
 }

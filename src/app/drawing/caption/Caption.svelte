@@ -6,8 +6,8 @@
   import { getRunContext } from '../../run/context';
   import { common } from '../../ui/messages/common';
   import { keepFocus } from '../../ui/keep-focus';
-  import { clockText } from '../timeline/layout/clock';
   import type { CaptionButton } from './caption-button';
+  import { addsReason } from './layout/adds-reason';
   import { captionText, withUnitsJoined } from './layout/caption-text';
   import { caption as t } from './messages/caption';
 
@@ -28,8 +28,8 @@
     readonly next?: CaptionButton | undefined;
     /** Called when Back or Next is pressed. */
     readonly onstep: () => void;
-    readonly onwhy: () => void;
-    readonly oninvariants: () => void;
+    /** Opens a panel of the inspector. */
+    readonly oninspect: (panel: 'why' | 'events' | 'invariants') => void;
   }
   const {
     prompt,
@@ -40,10 +40,9 @@
     back,
     next,
     onstep,
-    onwhy,
-    oninvariants,
+    oninspect,
   }: Props = $props();
-  const { session, player, narrative, caption } = getRunContext();
+  const { session, player, narrative, caption, detail } = getRunContext();
   /** A headline with more characters than this gets smaller type. */
   const LONG_HEADLINE = 90;
 
@@ -52,23 +51,35 @@
   const lang = $derived(
     caption.step === null || session.run === null ? undefined : foreign(session.run.language),
   );
-  /** That the clock has advanced tells a learner nothing about the question below it. */
-  const isBareClockStep = $derived(
-    caption.step === null &&
-      session.moment?.frame.event.type === 'ClockAdvanced' &&
-      session.run?.isOwn === false &&
-      session.run.conclusion !== null,
-  );
+  /** The state of the cluster could give away the answer to the question below it. */
+  const isState = $derived(caption.step === null && session.moment?.frame.summary?.frame === null);
   const atStart = $derived(session.restsAt === 0);
   const atEnd = $derived((session.restsAt ?? -1) >= session.lastFrame);
+  const hasInvariants = $derived(showsInvariants && detail.level === 'internals');
   /** During playback, a line that lasts one frame could not be read. The alert stays instead. */
   const violations = $derived(
-    !showsInvariants || (player.playing && caption.step?.frame !== session.restsAt)
+    !hasInvariants || (player.playing && caption.step?.frame !== session.restsAt)
       ? []
       : narrative.violations,
   );
   const lostValues = $derived(showsLosses ? narrative.lostValues : []);
-  const violatedSoFar = $derived(showsInvariants ? narrative.violatedSoFar : []);
+  const violatedSoFar = $derived(hasInvariants ? narrative.violatedSoFar : []);
+  const isOnlyGap = $derived(
+    lostValues.length === 0 &&
+      session.moment?.frame.violations.every(
+        ({ frame, isHarmlessGap }) => isHarmlessGap || frame > narrative.index,
+      ) === true,
+  );
+
+  let hadReason = true;
+  /** Whether Why has more to say than the caption. Playback does not change it, so that the button does not flicker. */
+  const hasReason = $derived.by(() => {
+    if (player.isLive) hadReason = true;
+    else if (!player.playing)
+      hadReason =
+        session.selection.kind !== 'frame' || caption.answer === null || addsReason(caption.answer);
+    return hadReason;
+  });
 
   /** Each narration starts at its top. Frames between steps are left alone, since scrolling forces a layout. */
   function scrollToTop(narration: string | null): Attachment {
@@ -79,7 +90,7 @@
 </script>
 
 {#snippet context()}
-  {#if !isBareClockStep}<p class="context" data-testid="caption-text" {lang}>{text}</p>{/if}
+  {#if !isState}<p class="context" data-testid="caption-text" {lang}>{text}</p>{/if}
 {/snippet}
 
 <section
@@ -96,9 +107,7 @@
     {#if prompt !== undefined}
       {@render prompt(context)}
     {:else if text !== ''}
-      {#if caption.atMs !== null}
-        <p class="context" data-testid="caption-time">{t().at(clockText(caption.atMs, false))}</p>
-      {:else if caption.isAhead}
+      {#if caption.isAhead}
         <p class="context">{player.playing ? common().endOfStepLabel : t().ahead}</p>
       {/if}
       <div data-testid="caption-text" {lang}>
@@ -106,25 +115,44 @@
         <p class="explanation">{explanation}</p>
       </div>
     {/if}
-    {#each violations as { id, statement } (id)}
-      <p class="violation">{t().violatedHere(statement)}</p>
+    {#each violations as { id, statement, broken } (id)}
+      {@const found = narrative.accountOf(id, broken)}
+      <p class="violation" class:gap={found?.isHarmlessGap}>
+        {found?.isHarmlessGap === true ? found.account : t().violatedHere(statement)}
+      </p>
     {/each}
   </div>
   <div class="controls">
     <div class="alerts" role="status">
       {#if lostValues.length > 0 || violatedSoFar.length > 0}
-        <button type="button" class="alert" data-testid="caption-alert" onclick={oninvariants}>
+        <button
+          type="button"
+          class="alert"
+          class:gap={isOnlyGap}
+          data-testid="caption-alert"
+          onclick={() => {
+            oninspect(detail.level === 'internals' ? 'invariants' : 'events');
+          }}
+        >
           {#if lostValues.length > 0}<span>{t().recordsLost(quoted(lostValues))}</span>{/if}
           {#if violatedSoFar.length > 0}
-            <span>{t().invariantsViolated(violatedSoFar.length)}</span>
+            <span>{isOnlyGap ? t().knownGap : t().invariantsViolated(violatedSoFar.length)}</span>
           {/if}
         </button>
       {/if}
     </div>
     <div class="buttons">
       {#if back === undefined}
-        <button type="button" id="why-button" aria-keyshortcuts="w" onclick={onwhy}>
-          {t().whyButton}
+        <!-- The inspector stays one click away where Why has nothing to add. -->
+        <button
+          type="button"
+          id="why-button"
+          aria-keyshortcuts={hasReason ? 'w' : undefined}
+          onclick={() => {
+            oninspect(hasReason ? 'why' : 'events');
+          }}
+        >
+          {hasReason ? t().whyButton : t().eventsButton}
         </button>
       {/if}
       {#if hasSteps}
@@ -216,9 +244,12 @@
     display: flex;
     gap: 8px;
   }
+  /* Both of its labels fit, so the other buttons never move. */
+  #why-button {
+    flex: 0 0 84px;
+    padding-inline: 0;
+  }
   .buttons button:only-child {
-    flex-grow: 0;
-    min-width: 88px;
     margin-left: auto;
   }
   .buttons button {
@@ -241,6 +272,15 @@
     color: var(--bad);
     font-weight: 600;
     text-align: left;
+  }
+  .violation.gap {
+    color: var(--warn);
+    font-weight: 400;
+  }
+  .alert.gap {
+    border-color: var(--warn);
+    background: var(--warn-bg);
+    color: var(--warn);
   }
   .alert span {
     display: block;

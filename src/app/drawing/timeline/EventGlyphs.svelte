@@ -10,9 +10,9 @@
   const SIZE: Readonly<Record<Emphasis, number>> = { high: 1.25, medium: 1, low: 0.72 };
 </script>
 
-{#each marks as { frame, mark, x }, place (place)}
+{#each marks as { frame, mark, importance, x }, place (place)}
   {@const glyph = glyphOf(mark)}
-  {@const emphasis = emphasisOf(mark)}
+  {@const emphasis = emphasisOf(importance)}
   <path
     class="{glyph.paint} {glyph.tone}"
     class:faint={emphasis === 'low'}

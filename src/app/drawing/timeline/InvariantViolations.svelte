@@ -3,27 +3,31 @@
   import type { ViolationMark } from './layout/marks';
   import { timeline as t } from './messages/timeline';
 
-  /** A button at each frame that first violates an invariant, and a red line from the first one to `right`. */
+  /** A button at each frame that first violates an invariant, and a red line to `right` from the first that is no known gap in Kafka. */
   interface Props {
     readonly violations: readonly ViolationMark[];
+    readonly isKnownGap: (mark: ViolationMark) => boolean;
     readonly right: number;
     readonly width: number;
     readonly onseek: (frame: number) => void;
   }
-  const { violations, right, width, onseek }: Props = $props();
+  const { violations, isKnownGap, right, width, onseek }: Props = $props();
 
-  const first = $derived(violations[0]);
+  const first = $derived(violations.find((mark) => !isKnownGap(mark)));
 </script>
 
 {#if first !== undefined}
   <div class="since" style:left="{first.x}px" style:width="{right - first.x}px"></div>
 {/if}
-{#each violations as { frame, x, invariants } (frame)}
+{#each violations as mark (mark.frame)}
+  {@const { frame, x, invariants } = mark}
+  {@const isGap = isKnownGap(mark)}
   {@const names = series([
     ...new Set(invariants.map(({ id, expected }) => (expected ? t().expectedViolation(id) : id))),
   ])}
   <button
     type="button"
+    class:gap={isGap}
     aria-label={t().violationButton(
       frame,
       names,
@@ -38,7 +42,9 @@
       <rect x="-7" y="-7" width="14" height="14" rx="2.5" />
       <path d="M-3.4,-3.4L3.4,3.4M3.4,-3.4L-3.4,3.4" />
     </svg>
-    <span class="name" class:leftwards={x > width / 2}>{t().violationTooltip(names)}</span>
+    <span class="name" class:leftwards={x > width / 2}>
+      {isGap ? t().knownGapTooltip : t().violationTooltip(names)}
+    </span>
   </button>
 {/each}
 
@@ -90,6 +96,10 @@
     color: var(--ink);
     font: 13px/1.3 var(--sans);
     white-space: nowrap;
+  }
+  .gap {
+    --bad: var(--warn);
+    --bad-bg: var(--warn-bg);
   }
   .leftwards {
     left: auto;

@@ -30,7 +30,7 @@
     readonly shown: { readonly from: number; readonly to: number } | null;
   }
   const { run, overview: whole, width, detailed, stacked, touch, shown }: Props = $props();
-  const { session, player, predictions } = getRunContext();
+  const { session, player, predictions, detail, narrative } = getRunContext();
 
   // None of this is recomputed when the playhead moves, unless it passes a question.
   const known = $derived(player.isLive ? drawnUntil(session.index) : run.frames);
@@ -54,7 +54,14 @@
   const scale = $derived(frameScale({ left: layout.left, width: layout.width, frames: room }));
   const bands = $derived(brokers.map((broker) => bandOf(overview, broker, scale, until)));
   const idle = $derived(idleMarks(notableGaps(overview.gaps, liveFrom), scale));
-  const violations = $derived(violationMarks(run.invariants, scale, until, session.partition));
+  const violations = $derived(
+    violationMarks(
+      detail.level === 'internals' ? run.invariants : [],
+      scale,
+      until,
+      session.partition,
+    ),
+  );
   const markers = $derived(markersOf(run, overview, scale, until));
 
   const { index } = $derived(session);
@@ -101,7 +108,14 @@
       style:top="{layout.ticksTop}px"
     ></div>
   {/if}
-  <InvariantViolations {violations} right={scale.start(until)} {width} onseek={player.seek} />
+  <InvariantViolations
+    {violations}
+    isKnownGap={({ invariants }) =>
+      invariants.every((each) => narrative.accountOf(each.id, each)?.isKnownGap)}
+    right={scale.start(until)}
+    {width}
+    onseek={player.seek}
+  />
 </Tracks>
 {#if run.family.length > 1}
   <Branches {run} {scale} {until} {width} {stacked} />

@@ -36,17 +36,17 @@
 
   async function mark(): Promise<void> {
     await editor.edit(async () => {
-      const { cut, sentence } = await editor.cutAtPlayhead();
+      const { cut, sentence, name } = await editor.cutAtPlayhead();
       const { step } = cut;
       const split = splitAt(editor.lesson, cut);
       const command = split.steps[step - 1]?.command;
       if (command === undefined || beatAt(split, step) !== undefined)
         return { lesson: split, step };
       const frame = session.moment?.frame;
-      const name = isWait(command)
+      const plainName = isWait(command)
         ? t().defaultStepName(roundedDuration(frame ? frame.view.nowMs - frame.startMs : 0))
         : commandName(command.type);
-      const beat = { label: freeLabel(split), name, text: sentence };
+      const beat = { label: freeLabel(split), name: name ?? plainName, text: sentence };
       return { lesson: withBeat(split, step, beat), step };
     });
     await tick();

@@ -116,10 +116,16 @@ export class LessonEditor {
     await this.save(step);
   }
 
-  /** Where a step that is marked at the playhead would end, and what happens at the playhead. */
-  async cutAtPlayhead(): Promise<{ readonly cut: Cut; readonly sentence: string }> {
+  /** Where a step that is marked at the playhead would end, and what has happened since the step before. */
+  async cutAtPlayhead(): Promise<{
+    readonly cut: Cut;
+    readonly sentence: string;
+    readonly name: string | null;
+  }> {
     const { session } = this.context;
-    return await session.request({ type: 'lessonCut', frame: session.index });
+    const { index: frame, run } = session;
+    const from = (run?.beats.findLast((step) => step.frame < frame)?.frame ?? -1) + 1;
+    return await session.request({ type: 'lessonCut', frame, from });
   }
 
   /** The right answer to a question before a step, then plausible wrong ones. */

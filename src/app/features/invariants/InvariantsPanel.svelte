@@ -22,22 +22,28 @@
     <h2>{t().violatedHeading}</h2>
     {#each violatedSoFar as { id, statement, broken } (id)}
       {#if broken !== null}
-        <div class="failure">
+        {@const places = [broken, ...(broken.later ?? [])].filter(
+          ({ frame }) => frame <= narrative.index,
+        )}
+        <div
+          class="failure"
+          class:gap={places.every((place) => narrative.accountOf(id, place)?.isHarmlessGap)}
+        >
           <b>{statement}</b>
-          {#each [broken, ...(broken.later ?? [])] as { frame, partition, finding }, index (partition)}
-            {#if frame <= narrative.index}
-              {#if partition !== undefined}<p><b>{partition}</b></p>{/if}
-              <p>{finding}</p>
-              {#if index === 0 && broken.expected}<p>{t().expectedViolation}</p>{/if}
-              <button
-                type="button"
-                onclick={() => {
-                  player.seek(frame);
-                }}
-              >
-                {t().goToViolation(frame)}
-              </button>
-            {/if}
+          {#each places as place, index (place.partition)}
+            {@const { frame, partition, finding } = place}
+            {#if partition !== undefined}<p><b>{partition}</b></p>{/if}
+            <p>{finding}</p>
+            <p>{narrative.accountOf(id, place)?.account}</p>
+            {#if index === 0 && broken.expected}<p>{t().expectedViolation}</p>{/if}
+            <button
+              type="button"
+              onclick={() => {
+                player.seek(frame);
+              }}
+            >
+              {t().goToViolation(frame)}
+            </button>
           {/each}
         </div>
       {/if}
@@ -66,6 +72,10 @@
     border-left: 3px solid var(--bad);
     border-radius: 6px;
     background: var(--bad-bg);
+  }
+  .gap {
+    border-color: var(--warn);
+    background: var(--warn-bg);
   }
   ul {
     display: grid;

@@ -44,7 +44,7 @@
       {#if question !== undefined}
         <p class="question">{question.ask} <b>{answerLine(question)}</b></p>
       {/if}
-      <p>{step.text ?? moment.frame.sentence}</p>
+      <p>{step.text ?? (moment.frame.summary ?? moment.frame).sentence}</p>
     {/if}
   </figcaption>
 </figure>

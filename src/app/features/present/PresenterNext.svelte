@@ -13,7 +13,7 @@
   async function captionOf({ caption, frame }: UpcomingStep): Promise<string> {
     if (caption !== null || frame === null) return caption ?? '';
     const { sentences } = await session.request({ type: 'sentences', from: frame, to: frame + 1 });
-    return sentences[0]?.sentence ?? '';
+    return sentences[0]?.headline ?? sentences[0]?.sentence ?? '';
   }
 </script>
 

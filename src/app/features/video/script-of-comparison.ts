@@ -10,6 +10,7 @@ import type { Session } from '../../run/session.svelte';
 import { ComparedMoments } from '../compare/compared-moments';
 import { captionAt, stopsOf } from '../compare/layout/caption';
 import type { VideoScript } from './layout/script';
+import { IMPORTANCE } from '../../../engine/importance';
 
 /** The name of a comparison's video, without an extension. */
 export function comparisonFileName(source: ComparisonSource): string {
@@ -45,6 +46,8 @@ export async function scriptOfComparison(
       step,
       nowMs: elapsedMs ?? view.nowMs - startMs,
       kind: event.type,
+      // Every step of a comparison has its own text, so no instant is chosen over another.
+      importance: IMPORTANCE.idle,
       sentence,
       error: null,
     });

@@ -1,4 +1,5 @@
-import { FAULT_MARKS, type VideoScript } from './layout/script';
+import { GLYPHS } from '../../drawing/layout';
+import type { VideoScript } from './layout/script';
 import { spansOf } from './layout/spans';
 import { lessonEnding } from '../../ui/messages/lesson-ending';
 import { scenarioOf } from '../../run/scenario-of';
@@ -39,7 +40,7 @@ export async function scriptOfRun(session: Session): Promise<VideoScript | null>
     spans: frames.map((frame, index) => spansOf(frames[index - 1] ?? frame, frame)),
     beats: run.beats,
     questions: run.questions,
-    faults: overview.marks.filter(({ mark }) => FAULT_MARKS.has(mark)).map(({ frame }) => frame),
+    faults: overview.marks.filter(({ mark }) => GLYPHS[mark].isFault).map(({ frame }) => frame),
   };
 }
 

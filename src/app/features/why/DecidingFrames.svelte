@@ -10,7 +10,9 @@
   const { session, player } = getRunContext();
 
   let found = $state.raw<{ of: FrameData; lines: readonly FrameSentence[] } | null>(null);
-  const lines = $derived(found?.of === frame ? found.lines : []);
+  const lines = $derived(
+    found?.of === frame ? found.lines.filter(({ index }) => index !== frame.summary?.frame) : [],
+  );
 
   /** Asks again for every frame that is shown. */
   function follow(): void {

@@ -17,8 +17,9 @@
     beat,
     language,
     selection,
-    selectedAnswer,
+    answer,
     broken,
+    narrates,
     onseek,
     onclear,
   }: {
@@ -27,15 +28,16 @@
     /** The language of the narration. */
     language: Language;
     selection: Selection;
-    selectedAnswer: Answer | null;
-    broken: readonly InvariantInfo[];
+    answer: Answer | null;
+    broken: readonly (InvariantInfo & { readonly account: string })[];
+    /** Whether the page has no caption for the narration. */
+    narrates: boolean;
     onseek: (frame: number) => void;
     onclear: () => void;
   } = $props();
 
   const isFrame = $derived(selection.kind === 'frame');
-  const answer = $derived(isFrame ? frame.answer : selectedAnswer);
-  const error = $derived('error' in frame.event ? frame.event.error : null);
+  const error = $derived(answer?.error ?? null);
 
   const isClock = $derived(isFrame && endsClock(frame));
   const before = $derived(beat === null || !isClock ? 0 : beat.frame - beat.firstFrame);
@@ -100,7 +102,7 @@
   {#if answer === null}
     <p>{t().noExplanation(nameOf(selection))}</p>
   {:else}
-    <h2 class:clock={isClock && (beat?.text ?? null) !== null}>
+    <h2>
       <Terms text={answer.sentence} onterm={open} />
     </h2>
     {#if answer.whyNot !== undefined}
@@ -147,10 +149,11 @@
         {(invariant.broken?.expected === true ? t().expectedViolation : t().violation)(
           invariant.broken?.finding ?? '',
         )}
+        {invariant.account}
       </span>
     </p>
   {/each}
-  {#if isFrame && beat !== null && beat.text !== null}
+  {#if isFrame && beat !== null && beat.text !== null && (ahead || narrates)}
     <p class="narration" lang={foreign(language)}>
       {#if ahead}<span class="ahead">{common().endOfStepLabel}</span>{/if}
       <Terms text={beat.text} onterm={open} />
@@ -183,13 +186,6 @@
     font-size: 16px;
     line-height: 1.3;
     overflow-wrap: anywhere;
-  }
-  h2.clock {
-    font: 400 13px/1.4 var(--mono);
-    color: var(--ink2);
-  }
-  .clock ~ .narration {
-    font-size: 15px;
   }
   .steps {
     align-self: flex-start;

@@ -12,9 +12,15 @@
     readonly asksQuestions?: boolean;
   }
   const { run, moment, asksQuestions = false }: Props = $props();
-  const { session, player, narrative, predictions } = getRunContext();
+  const { session, player, narrative, predictions, caption, detail } = getRunContext();
   const { frame } = $derived(moment);
   const stepFrom = $derived(clockStepFrom(frame, narrative.step));
+  const broken = $derived(
+    (detail.level === 'internals' ? narrative.violations : []).map((each) => ({
+      ...each,
+      account: narrative.accountOf(each.id, each.broken)?.account ?? '',
+    })),
+  );
 </script>
 
 <WhyPanel
@@ -22,8 +28,9 @@
   beat={narrative.step}
   language={run.language}
   selection={session.selection}
-  selectedAnswer={session.selectedAnswer}
-  broken={narrative.violations}
+  answer={session.selection.kind === 'frame' ? caption.answer : session.selectedAnswer}
+  {broken}
+  narrates={asksQuestions}
   onseek={player.seek}
   onclear={() => void session.select({ kind: 'frame' })}
 />

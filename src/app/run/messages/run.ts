@@ -16,5 +16,4 @@ export const run = messages('run', {
   noMessagesInFlight: (model: Value) =>
     `${model} has no messages in flight, because every call completes immediately.`,
   onlyBackgroundTraffic: 'Only background traffic is scheduled for the next minute.',
-  watchOn: 'Watch what changes next.',
 });

@@ -14,5 +14,4 @@ export const run: Translation<typeof english> = {
   noRun: '没有打开的运行。',
   noMessagesInFlight: (title) => `${title} 中没有在途的东西：它的每次调用都立即完成。`,
   onlyBackgroundTraffic: '一分钟之内只有后台流量。',
-  watchOn: '请观察接下来的变化。',
 };

@@ -94,6 +94,8 @@ function frameFrom(picture: StageSnapshot): FrameData {
     step: 1,
     event: { ...event, why },
     sentence: 'Something happens.',
+    summary: null,
+    violations: [],
     view,
     windowFrom,
     held: picture.held ?? null,

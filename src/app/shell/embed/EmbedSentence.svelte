@@ -30,7 +30,7 @@
   const texts = $derived(run.beats.map(({ text }) => text ?? ''));
   const sentences = $derived(
     longest([
-      ...embedding.sentences.map(({ sentence }) => sentence),
+      ...embedding.sentences.flatMap(({ sentence, headline }) => [sentence, headline ?? '']),
       ...texts.map((text) => `${common().endOfStepLabel} ${captionText(text).headline}`),
     ]),
   );

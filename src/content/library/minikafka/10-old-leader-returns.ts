@@ -82,7 +82,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'answered',
         name: '“new” is acknowledged early',
-        text: 'The leader acknowledges “new” with acks=all, although no follower has fetched it. Both logs end at offset 2, so MiniKafka mistakes broker 1’s “old” for a copy of “new”. This violates two invariants.',
+        text: 'The leader acknowledges “new” with acks=all, although no follower has fetched it. Both logs end at offset 2, so MiniKafka mistakes broker 1’s “old” for a copy of “new”. Only one broker has the acknowledged record.',
         subject: { topics: ['produce', 'truncation'] },
       },
       question: {

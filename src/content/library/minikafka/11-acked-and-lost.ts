@@ -68,7 +68,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'capture',
         name: '“z” waits for broker 1',
-        text: 'The leader appends “z” with acks=all, and the request captures the ISR {1, 2}. The high watermark advances past offset 0, where broker 1 has “a” and the leader has “b”. This violates two invariants.',
+        text: 'The leader appends “z” with acks=all, and the request captures the ISR {1, 2}. The high watermark advances past offset 0, where broker 1 has “a” and the leader has “b”. The two in-sync replicas disagree on a committed record.',
       },
     },
     {

@@ -119,7 +119,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'restart',
         name: 'The high watermark drops',
-        text: 'A restart drops the high watermark to 0, the end of the shortest log. This violates two invariants, but it also makes it possible to repair broker 3.',
+        text: 'A restart drops the high watermark to 0, the end of the shortest log. Consumers can no longer read committed records, but broker 3 can now be repaired.',
         subject: { topics: ['highWatermark'] },
       },
     },

@@ -12,7 +12,7 @@ export const commonEvents = messages('common-events', {
     `The “${command}” command cannot run: ${reason}.`,
   recordsRemoved: (values: Value, count: number) =>
     `${values} ${count === 1 ? 'is' : 'are'} removed`,
-  noTimePasses: 'No time passes.',
+  noTimePasses: 'The clock stays where it is.',
   timePasses: (duration: Value) =>
     `${duration} ${String(duration).startsWith('1 ') ? 'passes' : 'pass'}.`,
 });

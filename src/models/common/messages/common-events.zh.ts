@@ -12,6 +12,6 @@ export const commonEvents: Translation<typeof english> = {
   clockCannotGoBack: '时钟不能倒退。',
   notApplicable: (command, reason) => `命令“${command}”不适用：${reason}。`,
   recordsRemoved: (values) => `${values} 被删除`,
-  noTimePasses: '时间没有流逝。',
+  noTimePasses: '时钟保持不变。',
   timePasses: (duration) => `过去了 ${duration}。`,
 };

@@ -12,16 +12,22 @@ import { trackSentRequest } from '../../../core/produce-requests';
 import { observeDurability, startDurability, type Durability } from './durability';
 import { observeEstablishedLeader, observeLosses } from './established-leader';
 import type { Ms } from '../../../core/ids';
+import { NO_EXPOSURE, observeExposure, type Exposure } from './exposure';
 
 export interface KafkaHistory extends History {
   readonly durability: Durability;
+  readonly exposure: Exposure;
 }
 
 export type KafkaInvariant = Invariant<KafkaHistory>;
 export type KafkaSituation = Situation<KafkaHistory>;
 
 export const history: HistoryTracker<KafkaHistory> = {
-  start: (view) => ({ ...startHistory(view), durability: startDurability() }),
+  start: (view) => ({
+    ...startHistory(view),
+    durability: startDurability(),
+    exposure: NO_EXPOSURE,
+  }),
   observe(known, before, event, after) {
     const next = observePausesAndReads(observeShared(known, event, after), event, after.nowMs);
     const divergences = observeLostRecords(next.divergences, event);
@@ -36,12 +42,16 @@ export const history: HistoryTracker<KafkaHistory> = {
       event,
     );
     const durability = observeDurability(next.durability, before, event, after);
+    const exposure = observeExposure(next.exposure, before, event);
     const isSame =
+      exposure === next.exposure &&
       divergences === next.divergences &&
       lastLeader === next.lastLeader &&
       produceRequests === next.produceRequests &&
       durability === next.durability;
-    return isSame ? next : { ...next, divergences, lastLeader, produceRequests, durability };
+    return isSame
+      ? next
+      : { ...next, divergences, lastLeader, produceRequests, durability, exposure };
   },
 };
 

@@ -52,6 +52,7 @@ function missingAtLeader(
 /** Whoever leads holds what was committed before. Holds unless lossy. */
 export const noCommittedLoss: KafkaInvariant = {
   id: 'noCommittedLoss',
+  isAboutLoss: true,
   statement: () => t().noCommittedLoss,
   source: 'LeaderCompleteness in Vanlightly/kafka-tlaplus',
   check(before, event, after) {
@@ -64,6 +65,7 @@ export const noCommittedLoss: KafkaInvariant = {
 /** acks=all is answered for committed records only, and they stay. Holds unless lossy. */
 export const ackedAllDurable: KafkaInvariant = {
   id: 'ackedAllDurable',
+  isAboutLoss: true,
   statement: () => t().ackedAllDurable,
   source: 'Kafka design documentation, Replication',
   check(before, event, after) {
@@ -92,6 +94,7 @@ export const ackedAllDurable: KafkaInvariant = {
  */
 export const consistentRead: KafkaInvariant = {
   id: 'consistentRead',
+  isAboutLoss: true,
   statement: () => t().consistentRead,
   source: 'ConsistentRead in Vanlightly/kafka-tlaplus',
   check(before, _event, after) {

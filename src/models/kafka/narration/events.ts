@@ -9,38 +9,10 @@ import type {
   MessageChanged,
   NodeChanged,
 } from '../events';
-import type { HighWatermarkAdvanced, SimulationEvent } from '../../../core/event';
+import type { HighWatermarkAdvanced } from '../../../core/event';
 import { brokerOf, type ClusterView } from '../../../core/view';
-import { clientResponseSentence, electionResponseSentence, sentSentence } from './client-responses';
-import {
-  alterPartitionResponseSentence,
-  alterPartitionFailedSentence,
-  usesUnconfirmedShrink,
-  isrCommittedSentence,
-  proposedSentence,
-} from './isr-proposal';
-import {
-  clusterAcknowledgedSentence,
-  clusterFailedSentence,
-  clusterRejectedSentence,
-  clusterWaitingSentence,
-} from './produce';
-import { partitionChangedSentence } from './partition';
-import {
-  clusterTruncatedSentence,
-  fetchResponseSentence,
-  fetchFailedSentence,
-  followerHighWatermarkSentence,
-  progressedSentence,
-  storedSentence,
-} from './replication';
-import { isClientEvent } from '../clients/marks';
-import { clientEventSentence } from './clients';
+import { usesUnconfirmedShrink } from './isr-proposal';
 import { diskEvents } from '../messages/disk-events';
-import { diskEventSentence } from './disks';
-import { replicaEventSentence } from './replicas';
-import { runEndedSentence } from './run-ended';
-import { withPartitionNote, zoneEventSentence } from './zones';
 import {
   braces,
   capitalized,
@@ -49,99 +21,9 @@ import {
   paragraph,
   roundedDuration,
 } from '../../../i18n/words';
-import { commonSentenceOf } from '../../common/narration/events';
-
-/** The caption of an event. */
-export function sentenceOf(
-  event: SimulationEvent,
-  before: ClusterView,
-  after: ClusterView,
-): string {
-  if (isClientEvent(event)) return clientEventSentence(event, after);
-  switch (event.type) {
-    case 'NodeChanged':
-      return nodeSentence(event);
-    case 'ProduceWaiting':
-      return clusterWaitingSentence(event);
-    case 'ProduceAcknowledged':
-      return clusterAcknowledgedSentence(event, before);
-    case 'ProduceRejected':
-      return clusterRejectedSentence(event, before);
-    case 'ProduceFailed':
-      return clusterFailedSentence(event, before);
-    case 'ProduceSent':
-      return sentSentence(event);
-    case 'FetchAnswered':
-      return fetchResponseSentence(event);
-    case 'FollowerProgressed':
-      return progressedSentence(event, after);
-    case 'FollowerHighWatermarkMoved':
-      return followerHighWatermarkSentence(event, before);
-    case 'FetchFailed':
-      return fetchFailedSentence(event);
-    case 'IsrChangeProposed':
-      return proposedSentence(event, after);
-    case 'AlterPartitionAnswered':
-      return alterPartitionResponseSentence(event);
-    case 'AlterPartitionFailed':
-      return alterPartitionFailedSentence(event);
-    case 'IsrCommitted':
-      return isrCommittedSentence(event, before);
-    case 'PartitionChanged':
-      return partitionChangedSentence(event);
-    case 'BrokerRegistrationChanged':
-      return registrationSentence(event);
-    case 'RegistrationRefused':
-      return rejectedRegistrationSentence(event);
-    case 'BecameLeader':
-      return becameLeaderSentence(event, after);
-    case 'BecameFollower':
-      return becameFollowerSentence(event, after);
-    case 'ConfigChanged':
-      return configSentence(event);
-    case 'ElectionAnswered':
-      return electionResponseSentence(event, before);
-    case 'ReassignmentAnswered':
-    case 'ReplicaDeleted':
-    case 'LogStartAdvanced':
-    case 'DeleteRecordsAnswered':
-    case 'ThrottleChanged':
-    case 'ReplicationThrottled':
-      return replicaEventSentence(event);
-    case 'LogDirChanged':
-    case 'LogDirWentOffline':
-    case 'SlowIoStarted':
-    case 'FetcherPartitionFailed':
-      return diskEventSentence(event, after);
-    case 'ZoneChanged':
-    case 'VoterChanged':
-    case 'QuorumChanged':
-      return zoneEventSentence(event);
-    case 'LinkChanged':
-      return withPartitionNote(linkSentence(event), event, after);
-    case 'ConnectionChanged':
-      return withPartitionNote(connectionSentence(event, after), event, after);
-    case 'MessageChanged':
-      return messageSentence(event, after);
-    case 'ClientAnswered':
-      return clientResponseSentence(event);
-    case 'RunEnded':
-      return runEndedSentence(event);
-    case 'Routine':
-      return t()[event.what](capitalized(nodeNamed(event.node)));
-    case 'FollowerFetched':
-      return storedSentence(event, before);
-    case 'HighWatermarkAdvanced':
-      return highWatermarkSentence(event, before, after);
-    case 'LogTruncated':
-      return clusterTruncatedSentence(event, before);
-    default:
-      return commonSentenceOf(event, before);
-  }
-}
 
 /** Whose high watermark moved, and the set that has reached it (with a change that is only asked for, if that counts). */
-function highWatermarkSentence(
+export function highWatermarkSentence(
   { from, to }: HighWatermarkAdvanced,
   before: ClusterView,
   after: ClusterView,
@@ -164,7 +46,7 @@ function highWatermarkSentence(
   return moves(leader, from, to, braces(maximal));
 }
 
-function nodeSentence({ node, change, lostFrom, isHalt }: NodeChanged): string {
+export function nodeSentence({ node, change, lostFrom, isHalt }: NodeChanged): string {
   if (isHalt === true) return diskEvents().halts(node);
   const name = capitalized(nodeNamed(node));
   switch (change) {
@@ -189,7 +71,7 @@ function nodeSentence({ node, change, lostFrom, isHalt }: NodeChanged): string {
   }
 }
 
-function registrationSentence({
+export function registrationSentence({
   broker,
   change,
   brokerEpoch,
@@ -213,19 +95,23 @@ function registrationSentence({
   }
 }
 
-function rejectedRegistrationSentence({ broker, error, retryMs }: RegistrationRefused): string {
+export function rejectedRegistrationSentence({
+  broker,
+  error,
+  retryMs,
+}: RegistrationRefused): string {
   const reason = error === 'DUPLICATE_BROKER_REGISTRATION' ? t().previousSessionActive : error;
   return t().registrationRejected(broker, reason, roundedDuration(retryMs));
 }
 
-function becameLeaderSentence(event: BecameLeader, after: ClusterView): string {
+export function becameLeaderSentence(event: BecameLeader, after: ClusterView): string {
   const { broker, leaderEpoch, epochStartOffset } = event;
   const own = brokerOf(after, broker);
   return t().becameLeader(broker, leaderEpoch, epochStartOffset, own?.highWatermark ?? null);
 }
 
 /** A broker that is stopping fetches from nobody, also where there is a leader. */
-function becameFollowerSentence(event: BecameFollower, after: ClusterView): string {
+export function becameFollowerSentence(event: BecameFollower, after: ClusterView): string {
   const { broker, follows, leaderEpoch, deposed } = event;
   const isIdle = brokerOf(after, broker)?.internals?.role === 'none';
   const sentence =
@@ -235,7 +121,7 @@ function becameFollowerSentence(event: BecameFollower, after: ClusterView): stri
   return deposed ? paragraph([sentence, t().stepsDown]) : sentence;
 }
 
-function configSentence({ name, from, to, node }: ConfigChanged): string {
+export function configSentence({ name, from, to, node }: ConfigChanged): string {
   const word = (value: number): string =>
     name === 'unclean.leader.election.enable' ? (value === 0 ? 'false' : 'true') : String(value);
   return node === 'controller'
@@ -243,7 +129,7 @@ function configSentence({ name, from, to, node }: ConfigChanged): string {
     : t().configApplied(node, name, word(to), word(from));
 }
 
-function linkSentence({ state, delayMs, lost, ...link }: LinkChanged): string {
+export function linkSentence({ state, delayMs, lost, ...link }: LinkChanged): string {
   const [from, to] = [nodeNamed(link.from), nodeNamed(link.to)];
   switch (state) {
     case 'cut':
@@ -257,7 +143,7 @@ function linkSentence({ state, delayMs, lost, ...link }: LinkChanged): string {
   }
 }
 
-function connectionSentence(
+export function connectionSentence(
   { node, peer, connected, lost }: ConnectionChanged,
   after: ClusterView,
 ): string {
@@ -279,7 +165,7 @@ function withLostMessages(change: string, lost: number): string {
   return lost === 0 ? change : paragraph([change, t().messagesInFlightLost(lost)]);
 }
 
-function messageSentence(
+export function messageSentence(
   { change, dueMs, ...message }: MessageChanged,
   { nowMs }: ClusterView,
 ): string {

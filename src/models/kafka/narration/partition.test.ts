@@ -57,7 +57,7 @@ describe('sentenceOf a partition change', () => {
   it('says how a leader was chosen, and what it may lack', () => {
     const moved = { leader: 2, leaderEpoch: 3 };
     expect(changed({ broker: 1, election: 'isr' }, {}, { ...moved, isr: [2, 3] })).toBe(
-      'The controller fences broker 1. Broker 2, the first active ISR member, becomes the leader in epoch 3. The ISR is now {2, 3}.',
+      'Broker 2, the first active ISR member, becomes the leader in epoch 3. The controller fences broker 1. The ISR is now {2, 3}.',
     );
     expect(
       changed(
@@ -66,7 +66,7 @@ describe('sentenceOf a partition change', () => {
         { ...moved, isr: [2], elr: [1] },
       ),
     ).toBe(
-      'The controller fences broker 1. Broker 2 is elected leader from the ELR in epoch 3. The ISR is {2} and the ELR is {1}.',
+      'Broker 2 is elected leader from the ELR in epoch 3. The controller fences broker 1. The ISR is {2} and the ELR is {1}.',
     );
     expect(
       changed(
@@ -75,7 +75,7 @@ describe('sentenceOf a partition change', () => {
         { ...moved, isr: [2], recovering: true },
       ),
     ).toBe(
-      'The controller fences broker 1. Broker 2 is elected from outside the ISR in epoch 3, risking data loss. The ISR is now {2}.',
+      'Broker 2 is elected from outside the ISR in epoch 3, risking data loss. The controller fences broker 1. The ISR is now {2}.',
     );
     expect(
       changed(
@@ -84,7 +84,7 @@ describe('sentenceOf a partition change', () => {
         { leader: 1, leaderEpoch: 3, isr: [1], lastKnownLeader: null },
       ),
     ).toBe(
-      'The controller unfences broker 1. Broker 1, the last known leader, is elected in epoch 3, risking data loss. The ISR is now {1}.',
+      'Broker 1, the last known leader, is elected in epoch 3, risking data loss. The controller unfences broker 1. The ISR is now {1}.',
     );
     expect(
       changed(
@@ -93,7 +93,7 @@ describe('sentenceOf a partition change', () => {
         { leader: 1, leaderEpoch: 3 },
       ),
     ).toBe(
-      'The controller runs a preferred leader election. Broker 1 becomes the leader in epoch 3.',
+      'Broker 1 becomes the leader in epoch 3. The controller runs a preferred leader election.',
     );
   });
 
@@ -106,10 +106,10 @@ describe('sentenceOf a partition change', () => {
         { ...none, isr: [], elr: [1], lastKnownLeader: 1 },
       ),
     ).toBe(
-      'The controller fences broker 1. The partition goes offline in epoch 3. Broker 1 is the last known leader. The ISR is empty and the ELR is {1}.',
+      'The partition goes offline in epoch 3. The controller fences broker 1. Broker 1 is the last known leader. The ISR is empty and the ELR is {1}.',
     );
     expect(changed({ broker: 1, election: 'nobody' }, { isr: [1] }, { ...none, isr: [1] })).toBe(
-      'The controller fences broker 1. The partition goes offline in epoch 3. Broker 1 stays in the ISR as its last member.',
+      'The partition goes offline in epoch 3. The controller fences broker 1. Broker 1 stays in the ISR as its last member.',
     );
     expect(
       changed({ cause: 'registered' }, { leader: null, isr: [], elr: [1, 3] }, { elr: [1] }),

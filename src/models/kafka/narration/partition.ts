@@ -6,7 +6,7 @@ import { braces, brokersNamed, paragraph } from '../../../i18n/words';
 import { sameSet } from '../state';
 import { assignmentSentences } from './replicas';
 
-/** A change to the partition: its cause, what happened to the leader, and the new ISR and ELR. */
+/** A change to the partition: its cause, what happened to the leader, and the new ISR and ELR. A new leader, or the loss of one, is the headline. */
 export function partitionChangedSentence(event: PartitionChanged): string {
   const { cause, before, after } = event;
   if (before === null || cause === 'created') return createdSentence(after);
@@ -14,10 +14,13 @@ export function partitionChangedSentence(event: PartitionChanged): string {
   const assignment = assignmentSentences(event);
   // An ISR change that completes a reassignment has enough to say without the ISR and the partition epoch.
   const completes = cause === 'alterPartition' && assignment.length > 0;
+  const leadership = leaderSentences(event, before);
+  const leading = before.leader === after.leader ? 0 : 1;
   return paragraph([
+    ...leadership.slice(0, leading),
     ...(isRequested ? [] : [causeSentence(cause, event.broker ?? '?', membership(before, after))]),
     ...assignment,
-    ...leaderSentences(event, before),
+    ...leadership.slice(leading),
     ...(completes && sameSet(before.elr, after.elr) ? [] : replicaSetSentences(before, after)),
     ...(cause === 'alterPartition' && !completes
       ? [t().partitionEpochNow(after.partitionEpoch)]

@@ -1,36 +1,12 @@
 import type { BrokerId } from '../../../core/ids';
-import { brokersNamed, byteRate } from '../../../i18n/words';
+import { brokersNamed } from '../../../i18n/words';
 import type { PartitionChanged } from '../controller-events';
 import { replicaEvents as t } from '../messages/replica-events';
-import type { DeleteRecordsAnswered, ReassignmentAnswered, ReplicaEvent } from '../replica-events';
+import type { DeleteRecordsAnswered, ReassignmentAnswered } from '../replica-events';
 import { isReassigning, without } from '../assignment';
-import type { ThrottleEvent } from '../throttle/events';
 
 function listed(replicas: readonly BrokerId[]): string {
   return `[${replicas.join(', ')}]`;
-}
-
-export function replicaEventSentence(event: ReplicaEvent | ThrottleEvent): string {
-  switch (event.type) {
-    case 'ReassignmentAnswered':
-      return reassignmentResponseSentence(event);
-    case 'ReplicaDeleted':
-      return t().replicaDeleted(event.broker);
-    case 'LogStartAdvanced':
-      return t()[event.cause](event.broker, event.to);
-    case 'DeleteRecordsAnswered':
-      return deletionResponseSentence(event);
-    case 'ThrottleChanged':
-      return event.bytesPerSecond === null
-        ? t().throttleRemoved
-        : t().throttleSet(byteRate(event.bytesPerSecond));
-    case 'ReplicationThrottled':
-      return event.broker === event.follower
-        ? t().followerThrottles(event.follower)
-        : t().leaderThrottles(event.broker, event.follower);
-    default:
-      return event satisfies never;
-  }
 }
 
 /** What a partition change did to the assignment; nothing if it did not touch it. */
@@ -50,13 +26,13 @@ export function assignmentSentences({ cause, before, after }: PartitionChanged):
   ];
 }
 
-function reassignmentResponseSentence({ replicas, error }: ReassignmentAnswered): string {
+export function reassignmentResponseSentence({ replicas, error }: ReassignmentAnswered): string {
   if (replicas !== null) return (error === null ? t().accepted : t().invalid)(listed(replicas));
   if (error === null) return t().cancellationAccepted;
   return error === 'NO_REASSIGNMENT_IN_PROGRESS' ? t().nothingToCancel : t().cancellationUnclean;
 }
 
-function deletionResponseSentence({
+export function deletionResponseSentence({
   broker,
   before,
   error,

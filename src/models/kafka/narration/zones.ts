@@ -3,23 +3,9 @@ import { braces, paragraph } from '../../../i18n/words';
 import type { ConnectionChanged, LinkChanged } from '../events';
 import { clusterSentence } from '../messages/cluster-sentence';
 import { zoneEvents as t } from '../messages/zone-events';
-import type { QuorumChanged, ZoneChanged, ZoneEvent } from '../zones/events';
+import type { QuorumChanged, ZoneChanged } from '../zones/events';
 
-/** The caption of an event about a zone, a voter or the quorum. */
-export function zoneEventSentence(event: ZoneEvent): string {
-  switch (event.type) {
-    case 'ZoneChanged':
-      return zoneSentence(event);
-    case 'VoterChanged':
-      return (event.change === 'crashed' ? t().voterCrashes : t().voterStarts)(event.voter);
-    case 'QuorumChanged':
-      return quorumSentence(event);
-    default:
-      return event satisfies never;
-  }
-}
-
-function zoneSentence({ zone, change, brokers, voters, lost }: ZoneChanged): string {
+export function zoneSentence({ zone, change, brokers, voters, lost }: ZoneChanged): string {
   const members = t().members(
     brokers.length,
     brokers.length === 1 ? brokers.join() : braces(brokers),
@@ -31,7 +17,7 @@ function zoneSentence({ zone, change, brokers, voters, lost }: ZoneChanged): str
     : paragraph([sentence, clusterSentence().messagesInFlightLost(lost)]);
 }
 
-function quorumSentence({ change, connected, voters, majority }: QuorumChanged): string {
+export function quorumSentence({ change, connected, voters, majority }: QuorumChanged): string {
   if (change === 'lost') return t().quorumLost(connected, voters, majority);
   if (change === 'regained') return t().quorumRegained(connected, voters);
   if (connected === voters) return t().allVotersConnected(voters);

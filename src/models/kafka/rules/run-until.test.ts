@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { RunCondition } from '../commands/time';
-import { sentenceOf } from '../narration/events';
 import { clock, link, produce, Run } from '../testing/play';
 import { view } from '../view';
 import { messagesIn } from '../in-flight';
 import { textOf } from '../../../i18n/phrases';
+import { kafka } from '../model';
 
 type Change = Exclude<RunCondition['kind'], 'time'>;
 
@@ -24,7 +24,7 @@ function sentence(run: Run): string {
   const { state } = run;
   const event = run.events.at(-1);
   if (event === undefined) throw new Error('nothing happened');
-  return sentenceOf(event, view(state), view(state));
+  return kafka.sentenceOf(event, view(state), view(state));
 }
 
 describe('a run until a change', () => {

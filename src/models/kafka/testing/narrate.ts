@@ -1,6 +1,6 @@
 import type { EventData } from '../../../core/event';
 import { clusterView, type ClusterPicture } from '../../../core/testing/cluster';
-import { sentenceOf } from '../narration/events';
+import { kafka } from '../model';
 
 /** Leader 1 is one record ahead of its followers. */
 export const PLAIN: ClusterPicture = { logs: { 1: 'a0 b0', 2: 'a0', 3: 'a0' } };
@@ -8,5 +8,5 @@ export const PLAIN: ClusterPicture = { logs: { 1: 'a0 b0', 2: 'a0', 3: 'a0' } };
 /** The sentence of an event between two pictures of a cluster. */
 export function narrate(fact: EventData, before: ClusterPicture = PLAIN, after = before): string {
   const event = { why: { rule: 'test', compared: [] }, ...fact };
-  return sentenceOf(event, clusterView(before), clusterView(after));
+  return kafka.sentenceOf(event, clusterView(before), clusterView(after));
 }

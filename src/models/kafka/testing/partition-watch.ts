@@ -1,6 +1,5 @@
 import type { SimulationEvent } from '../../../core/event';
 import type { PartitionIndex, StepNumber } from '../../../core/ids';
-import { brokerOf } from '../../../core/view';
 import { textOf } from '../../../i18n/phrases';
 import type { PartitionChanged } from '../controller-events';
 import type { KafkaSituation } from '../history';
@@ -8,6 +7,8 @@ import { INVARIANTS } from '../invariants/index';
 import { kafka } from '../model';
 import { effectiveMinIsr, type KafkaState } from '../state';
 import { partitionLayout, partitionOf, scopedTo, topicConfigOf } from '../topics/scope';
+import { droppedProposal } from '../history/exposure';
+import { CONDITIONAL } from '../invariants/reasons';
 
 /** An invariant that broke: at which step, by which event, with which values. */
 export interface Violation {
@@ -16,16 +17,6 @@ export interface Violation {
   readonly event: SimulationEvent['type'];
   readonly finding: string;
 }
-
-/** What 5.2 says of its invariants under "Holds when": these rest on clean elections and on disks that keep records. */
-const CONDITIONAL = new Set([
-  'noCommittedLoss',
-  'ackedAllDurable',
-  'consistentRead',
-  'isrHoldsCommitted',
-  'logMatching',
-  'uncleanExclusion',
-]);
 
 /** What happened in a run after which Kafka itself promises less. */
 export type Excuse =
@@ -74,7 +65,7 @@ export class PartitionWatch {
     const history = kafka.history.observe(before.history, before.view, event, view);
     this.situation = { view, history };
     this.#excuse(event, state);
-    if (dropsProposal(before, event)) this.dropped = true;
+    if (droppedProposal(before.view, event) !== null) this.dropped = true;
     if (this.dropped) this.excuse ??= 'dropped proposal';
     this.#check(before, event, step);
   }
@@ -147,16 +138,4 @@ function minIsrOf(state: KafkaState): MinIsr {
 function isUnregisteredInElr(event: SimulationEvent, state: KafkaState): boolean {
   if (event.type !== 'BrokerRegistrationChanged' || event.change !== 'unregistered') return false;
   return partitionOf(state)?.elr.includes(event.broker) === true;
-}
-
-/**
- * Whether a leader's proposal is dropped by a record that it knew already (BL-1: an equal partition epoch counts).
- * The controller may still grant the proposal, and until the leader hears of it, the maximal ISR can lack a
- * member of the controller's ISR. Kafka has this gap too.
- */
-function dropsProposal({ view }: KafkaSituation, event: SimulationEvent): boolean {
-  if (event.type !== 'IsrCommitted' || event.by !== 'metadata') return false;
-  const known = brokerOf(view, event.leader)?.internals;
-  if (!known) return false;
-  return known.proposal !== null && known.partitionEpoch === event.partitionEpoch;
 }

@@ -57,4 +57,5 @@ export const sentence = messages('sentence', {
       : `the high watermark ${to < from ? 'falls' : 'rises'} from ${from} to ${to}`,
   elected: (leader: Value, epoch: Value, how: { stays: boolean; saved: boolean }) =>
     `Broker ${leader} ${how.stays ? 'remains the leader, now' : 'becomes the leader'} in epoch ${epoch}.${how.saved ? '' : ' The change is not saved, so a restart will undo it.'}`,
+  simplified: 'MiniKafka is a simplified model, so this does not show what real Kafka does.',
 });

@@ -51,4 +51,5 @@ export const sentence: Translation<typeof english> = {
     const leads = stays ? `仍是 leader，并开始 epoch ${epoch}` : `在 epoch ${epoch} 中成为 leader`;
     return `broker ${leader} ${leads}${saved ? '' : '，但没有保存：重启后就会忘记'}。`;
   },
+  simplified: 'MiniKafka 是简化的模型，因此这并不说明真实 Kafka 的行为。',
 };

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { miniKafka } from '../model';
 import { createTrack } from '../../../engine/track';
 import type { Command } from '../../../core/command';
-import { sentenceOf } from './events';
 import { CONFIG, FETCH, produce, REFRESH, THREE, narrate } from '../testing/narrate';
 import { quoted } from '../../../i18n/words';
 import { phrasesOf } from '../../../i18n/phrases';
@@ -63,7 +62,9 @@ describe('sentenceOf the other events', () => {
     expect(narrate(CONFIG, { type: 'advanceClock', ms: 5 })).toEqual([
       '5 ms pass. Nothing else changes.',
     ]);
-    expect(narrate(CONFIG, { type: 'advanceClock', ms: 0 })).toEqual(['No time passes.']);
+    expect(narrate(CONFIG, { type: 'advanceClock', ms: 0 })).toEqual([
+      'The clock stays where it is.',
+    ]);
     expect(narrate(CONFIG, { type: 'advanceClock', ms: -1 })).toEqual([
       'The clock cannot go backward.',
     ]);
@@ -113,7 +114,7 @@ describe('sentenceOf the other events', () => {
       reason: phrasesOf(miniKafkaRejections).noController,
       why: { rule: 'X', compared: [] },
     } as const;
-    expect(sentenceOf(event, view, view)).toBe(
+    expect(miniKafka.sentenceOf(event, view, view)).toBe(
       'The “refresh ISR” command cannot run: MiniKafka has no controller. Use the promote command to change the leader.',
     );
   });

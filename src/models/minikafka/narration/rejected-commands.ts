@@ -1,7 +1,7 @@
 import { sentence as t } from '../messages/sentence';
 import type { CommandRejected } from '../../../core/event';
 import type { ClusterView } from '../../../core/view';
-import { commonSentenceOf } from '../../common/narration/events';
+import { invalidCommandSentence } from '../../common/narration/events';
 
 /** Why MiniKafka rejected a command for its arguments; nothing changed. */
 export function rejectedCommandSentence(event: CommandRejected, before: ClusterView): string {
@@ -9,9 +9,9 @@ export function rejectedCommandSentence(event: CommandRejected, before: ClusterV
   const id = broker ?? '?';
   switch (error) {
     case 'KEY_ERROR':
-      return commonSentenceOf(event, before);
+      return invalidCommandSentence(event);
     case 'VALUE_ERROR':
-      if (command === 'advanceClock') return commonSentenceOf(event, before);
+      if (command === 'advanceClock') return invalidCommandSentence(event);
       return command === 'rejoin' ? t().leaderCannotRejoin(id) : t().leaderCannotLeave(id);
     case 'INVALID_RECORD':
       return command === 'rejoin'

@@ -2,7 +2,6 @@ import { miniKafka } from '../model';
 import { appendStep, createTrack, frameCount, framesBetween } from '../../../engine/track';
 import type { Command } from '../../../core/command';
 import type { MiniKafkaConfig } from '../config-schema';
-import { sentenceOf } from '../narration/events';
 
 /** Two brokers, a minimum of 2 and a cap of 0. */
 export const CONFIG: MiniKafkaConfig = {
@@ -36,5 +35,5 @@ export function narrate(
   for (const command of commands) appendStep(track, miniKafka, command);
   return framesBetween(track, miniKafka, { from: 0, to: frameCount(track) })
     .filter(({ step }) => step === commands.length)
-    .map(({ event, before, after }) => sentenceOf(event, before.view, after.view));
+    .map(({ event, before, after }) => miniKafka.sentenceOf(event, before.view, after.view));
 }

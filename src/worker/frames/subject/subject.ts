@@ -1,25 +1,23 @@
 /**
  * Finds the subject of a frame's still. A frame in the middle of a command is about its own event. The last frame of a
- * command, and one that only moves the clock, are about the most telling event that led to them.
+ * command, and one that only moves the clock, are about the most important event that led to them.
  */
-import { isLive } from '../../../core/command';
-import type { EventType, SimulationEvent } from '../../../core/event';
+import type { SimulationEvent } from '../../../core/event';
 import { firstIndex } from '../../../core/first-index';
 import { rejectionOf } from '../../../core/flight';
 import type { FrameIndex } from '../../../core/ids';
 import type { NamedSubject, Topic } from '../../../core/subject';
 import type { ClusterView, MessageView } from '../../../core/view';
 import type { Frame } from '../../../engine/frame';
-import { isIdle, rankOf } from '../../../engine/mark';
 import { isRoutine } from '../../../engine/playback/foreground';
 import type { TrackHandle } from '../../../engine/track-handle';
 import type { Subject } from '../../protocol';
-import { brokersOf, topicsOf } from './event-subject';
+import { brokersOf, errorTopics } from './event-subject';
+import { IMPORTANCE, mostImportant } from '../../../engine/importance';
+import { stretchTo } from '../../../engine/stretch';
 
 /** Looking further back would replay more than a jump may cost. */
 const FRAMES_BACK_MAX = 60;
-/** In live play, an event stays the subject for this much cluster time. */
-const LIVE_NEWS_MS = 1_000;
 
 /** A step of a lesson that ends at the frame: its first frame, and what its author has named. */
 export interface EndingStep {
@@ -34,28 +32,36 @@ export function subjectOf(track: TrackHandle, frame: Frame, step?: EndingStep): 
   const { topics: namedTopics = [], brokers: namedBrokers = [] } = step?.named ?? {};
   const isNamed = step !== undefined && namedTopics.length > 0;
   const given = step?.isAboutFirstFrame === true ? track.frame(step.firstFrame) : null;
-  const from = Math.max(
-    index - FRAMES_BACK_MAX,
-    isNamed ? step.firstFrame : (given?.index ?? firstRelevant(track, frame, step)),
-  );
+  const start = isNamed ? step.firstFrame : (given?.index ?? firstRelevant(track, index, step));
+  const from = Math.max(index - FRAMES_BACK_MAX, start);
   const frames = from === index ? [frame] : track.frames({ from, to: index + 1 });
-  const { marks, kinds, nowMs, subjects } = track.rows;
+  const { marks, importances, kinds, nowMs, subjects } = track.rows;
   const main =
-    given ??
-    frames.reduce((best, each) =>
-      rankOf(marks[each.index]) <= rankOf(marks[best.index]) ? each : best,
-    );
+    given ?? track.frame(mostImportant(importances, { from: start, to: index + 1 }) ?? index);
+  // After a long run of the clock, the picture also shows what has happened lately.
+  const recent =
+    main.index < from
+      ? track.frame(mostImportant(importances, { from, to: index + 1 }) ?? index)
+      : main;
+  const { topics } = track.subjectOf(main.event);
   // What happens at once, such as the responses to two followers, is one subject.
   let first = main.index;
-  while (first > 0 && nowMs[first - 1] === nowMs[main.index] && index - first < FRAMES_BACK_MAX)
+  while (
+    first > 0 &&
+    nowMs[first - 1] === nowMs[main.index] &&
+    main.index - first < FRAMES_BACK_MAX
+  )
     first -= 1;
   const alike = kinds
     .slice(Math.min(first, from), index + 1)
     .flatMap((kind, at) => (kind === main.event.type ? subjects[Math.min(first, from) + at] : []));
   const cause = track.causeOf(main);
-  const involved = [...brokersOf(main.event, after.view), ...alike, subjects[cause ?? -1]];
+  const involved = [...brokersOf(main.event, topics, after.view), ...alike, subjects[cause ?? -1]];
   const causeTopics: Topic[] = cause !== null && marks[cause] === 'link' ? ['network'] : [];
-  const own = topicsOf(main.event);
+  const own = [main, recent].flatMap(({ event }) => [
+    ...track.subjectOf(event).topics,
+    ...errorTopics(event),
+  ]);
   const stale = own.includes('isr') && readsOutsideIsr(after.view) ? (['consumer'] as const) : [];
   const all = after.view.brokers.map(({ brokerId }) => brokerId);
   return {
@@ -65,7 +71,7 @@ export function subjectOf(track: TrackHandle, frame: Frame, step?: EndingStep): 
     isNamed,
     events: latestOfEach(frames, ({ index: at }) => `${kinds[at]} ${subjects[at]} ${marks[at]}`)
       .map(({ event }) => event)
-      .filter(isNews),
+      .filter((event) => track.subjectOf(event).isNoted || isRejection(event)),
     arrivals: latestOfEach(arrivalsIn(track, from, index), (message) =>
       [message.kind, message.from, message.to].join(),
     ),
@@ -80,38 +86,20 @@ function readsOutsideIsr({ clients, partition }: ClusterView): boolean {
 }
 
 /** The first frame that can have something to do with this one's still. */
-function firstRelevant(track: TrackHandle, frame: Frame, step: EndingStep | undefined): FrameIndex {
-  const { index } = frame;
-  const { marks, nowMs } = track.rows;
-  if (step === undefined && !isIdle(marks[index])) return index;
-  const start = track.stepStarts[frame.step] ?? 0;
-  if (isLive(track.commands[frame.step - 1])) {
-    const sinceMs = frame.after.view.nowMs - LIVE_NEWS_MS;
-    return firstIndex(start, index, (at) => (nowMs[at] ?? 0) >= sinceMs);
-  }
-  return step !== undefined && start === index && isIdle(marks[index]) ? step.firstFrame : start;
+function firstRelevant(
+  track: TrackHandle,
+  index: FrameIndex,
+  step: EndingStep | undefined,
+): FrameIndex {
+  if (step !== undefined) return step.firstFrame;
+  const endsCommand = track.lastFrameOf(track.stepOf(index)) === index;
+  const isIdle = track.rows.importances[index] === IMPORTANCE.idle;
+  return endsCommand || isIdle ? stretchTo(track, index).from : index;
 }
 
-const NEWS: ReadonlySet<EventType> = new Set([
-  'IsrChanged',
-  'IsrCommitted',
-  'PartitionChanged',
-  'LeaderElected',
-  'BecameFollower',
-  'LogTruncated',
-  'HighWatermarkAdvanced',
-  'RecordMisplaced',
-  'RecordsLost',
-  'ThrottleChanged',
-] as const);
-
-/** The events that the stage words in a note or draws as a rejection. */
-function isNews(event: SimulationEvent): boolean {
-  return (
-    NEWS.has(event.type) ||
-    ('error' in event && event.error !== null) ||
-    ('duplicate' in event && event.duplicate)
-  );
+/** Whether the stage draws an event as a rejection or a duplicate. */
+function isRejection(event: SimulationEvent): boolean {
+  return ('error' in event && event.error !== null) || ('duplicate' in event && event.duplicate);
 }
 
 function latestOfEach<Item>(items: readonly Item[], keyOf: (item: Item) => string): Item[] {

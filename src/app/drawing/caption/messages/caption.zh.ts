@@ -3,12 +3,13 @@ import type { caption as english } from './caption';
 
 export const caption: Translation<typeof english> = {
   region: '解说',
-  at: (time) => `此前，在 ${time}：`,
   ahead: '已暂停，尚未到达这一步：',
   whyButton: '为什么？',
+  eventsButton: '事件',
   backButton: '上一步',
   nextButton: '下一步',
   recordsLost: (values) => `已确认却丢失：${values}`,
   invariantsViolated: (count) => `${count} 条不变式被违反`,
+  knownGap: 'Kafka 的已知缺口，没有丢失记录',
   violatedHere: (invariant) => `不变式被违反：${invariant}`,
 };

@@ -1,5 +1,6 @@
 import { glyphs as t } from '../messages/glyphs';
 import type { Mark } from '../../../../worker/protocol';
+import { IMPORTANCE, type Importance } from '../../../../engine/importance';
 
 /** How a kind of event is drawn: a path around 0,0 in a box of 12 px, filled or as a line, its tone and its words. */
 export interface Glyph {
@@ -7,6 +8,10 @@ export interface Glyph {
   readonly paint: 'fill' | 'line';
   readonly tone: 'neutral' | 'good' | 'bad' | 'accent';
   readonly words: string;
+  /** Present if its label is amber: something is at risk, and has not failed. */
+  readonly isWarning?: true;
+  /** Present if something breaks. A video pauses after it. */
+  readonly isFault?: true;
 }
 
 const CROWN = 'M-6,4.5V-3.2L-2.7,0.2L0,-5L2.7,0.2L6,-3.2V4.5Z';
@@ -16,7 +21,7 @@ const CIRCLE = 'M5,0A5,5,0,1,1,-5,0A5,5,0,1,1,5,0Z';
 const DISK = 'M-5.5,-3.6A5.5,2,0,0,1,5.5,-3.6V3.6A5.5,2,0,0,1,-5.5,3.6Z';
 const FETCH = 'M3.6,-2.6A4.5,4.5,0,1,0,4.4,1.4M4.4,-5.6V-2.2H1';
 
-/** The glyph of every kind of event. Its description is the message of the same name. */
+/** The one definition of every mark. Its description is the message of the same name. */
 export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
   lost: { path: `M-5.5,-5.5H5.5V5.5H-5.5Z${CROSS}`, paint: 'line', tone: 'bad' },
   truncated: {
@@ -45,28 +50,34 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
     path: `${CROWN}M-6.5,6.5L6.5,-6.5`,
     paint: 'line',
     tone: 'bad',
+    isFault: true,
   },
   learned: {
     path: CROWN,
     paint: 'line',
     tone: 'neutral',
   },
-  zoneFailed: { path: 'M-5.5,-5.5H5.5V5.5H-5.5ZM1,-3.5L-2,0H2L-1,3.5', paint: 'line', tone: 'bad' },
-  diskFailed: { path: `${DISK}M-2,-2L2,2M2,-2L-2,2`, paint: 'line', tone: 'bad' },
+  zoneFailed: {
+    path: 'M-5.5,-5.5H5.5V5.5H-5.5ZM1,-3.5L-2,0H2L-1,3.5',
+    paint: 'line',
+    tone: 'bad',
+    isFault: true,
+  },
+  diskFault: { path: `${DISK}M-2,-2L2,2M2,-2L-2,2`, paint: 'line', tone: 'bad', isFault: true },
   logDirOffline: { path: `${DISK}M-6.5,6.5L6.5,-6.5`, paint: 'line', tone: 'bad' },
-  diskSlow: { path: `${DISK}M0,-2.5V0.5H2.5`, paint: 'line', tone: 'bad' },
   diskRepaired: { path: `${DISK}M-2.5,0L-0.5,2L2.5,-2`, paint: 'line', tone: 'good' },
-  delayed: { path: 'M-3.5,-5H3.5L-3.5,5H3.5Z', paint: 'line', tone: 'neutral' },
   redirected: { path: 'M-5,5V-1H5M2,-4L5,-1L2,2', paint: 'line', tone: 'accent' },
   crashed: {
     path: 'M1.6,-6L-3.6,1H0.4L-1.6,6L3.8,-1.4H-0.2Z',
     paint: 'fill',
     tone: 'bad',
+    isFault: true,
   },
   paused: {
     path: 'M-3.8,-4.5H-1.2V4.5H-3.8ZM1.2,-4.5H3.8V4.5H1.2Z',
     paint: 'fill',
     tone: 'bad',
+    isFault: true,
   },
   started: {
     path: 'M-3.6,-5L5,0L-3.6,5Z',
@@ -77,6 +88,7 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
     path: 'M-4.5,-5V5M0,-5V5M4.5,-5V5M-6,-1.8H6M-6,2.2H6',
     paint: 'line',
     tone: 'bad',
+    isWarning: true,
   },
   unfenced: {
     path: 'M-4.5,-5V5M4.5,-5V5M-6.5,0H-2.5M2.5,0H6.5',
@@ -112,6 +124,8 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
     path: 'M-6,0H-2.4M2.4,0H6M-1.8,3.6L1.8,-3.6',
     paint: 'line',
     tone: 'accent',
+    isWarning: true,
+    isFault: true,
   },
   sent: {
     path: 'M-6,-3.6L6,0L-6,3.6L-3.4,0Z',
@@ -133,7 +147,7 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
     paint: 'fill',
     tone: 'neutral',
   },
-  isrShrank: { path: 'M-5.4,-4.4H5.4L0,5Z', paint: 'fill', tone: 'bad' },
+  isrShrank: { path: 'M-5.4,-4.4H5.4L0,5Z', paint: 'fill', tone: 'bad', isWarning: true },
   isrGrew: { path: 'M-5.4,4.4H5.4L0,-5Z', paint: 'fill', tone: 'good' },
   highWatermark: {
     path: 'M-6.2,-4V4M-6.2,0H-2M-2,-4V4M0.4,-4L1.8,4L3.3,-2.6L4.8,4L6.2,-4',
@@ -165,6 +179,7 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
     path: 'M-4,-4H4V4H-4Z',
     paint: 'fill',
     tone: 'neutral',
+    isFault: true,
   },
   open: {
     path: 'M0,-5.5L5.5,0L0,5.5L-5.5,0Z',
@@ -197,41 +212,12 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
 /** How much a mark stands out among its neighbours. */
 export type Emphasis = 'high' | 'medium' | 'low';
 
-/** The kinds of events with their emphasis, most important first: leadership, then the ISR and failures. */
-const ORDER: readonly (readonly [Emphasis, readonly Mark[]])[] = [
-  ['high', ['leaderless', 'elected']],
-  ['medium', ['isrShrank', 'isrGrew', 'truncated', 'lost']],
-  ['medium', ['refused', 'unknown', 'fetchFailed', 'rejected']],
-  ['medium', ['zoneFailed', 'crashed', 'paused', 'started', 'link']],
-  ['medium', ['diskFailed', 'logDirOffline', 'diskSlow', 'diskRepaired']],
-  ['medium', ['controllerRefused', 'fenced']],
-  ['low', ['open', 'closed', 'rejoined', 'configured', 'redirected']],
-  ['low', ['proposed', 'unfenced', 'registered']],
-  ['low', ['highWatermark']],
-  ['low', ['acknowledged']],
-  ['low', ['waiting', 'delayed', 'append', 'learned']],
-  ['low', ['read', 'producer', 'sent', 'unanswered', 'answered', 'settled']],
-  ['low', ['fetch', 'isrKept', 'progressed']],
-  ['low', ['clock']],
-  ['low', ['routine']],
-];
-
-const RANKS = new Map(
-  ORDER.flatMap(([emphasis, marks], rank) =>
-    marks.map((mark) => [mark, { emphasis, rank }] as const),
-  ),
-);
-
 /** The glyph of a kind of event. */
 export function glyphOf(mark: Mark): Glyph {
   return { ...GLYPHS[mark], words: t()[mark] };
 }
 
-/** Rank of a kind when there is no room for all: 0 is the most important. */
-export function priorityOf(mark: Mark): number {
-  return RANKS.get(mark)?.rank ?? ORDER.length;
-}
-
-export function emphasisOf(mark: Mark): Emphasis {
-  return RANKS.get(mark)?.emphasis ?? 'low';
+export function emphasisOf(importance: Importance): Emphasis {
+  if (importance >= IMPORTANCE.leadership) return 'high';
+  return importance >= IMPORTANCE.symptom ? 'medium' : 'low';
 }

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { InvariantInfo, Mark } from '../../../../worker/protocol';
-import { GLYPHS, emphasisOf, priorityOf } from './glyphs';
+import { emphasisOf } from './glyphs';
 import { violationMarks, MARK_SPACING, placeMarks } from './marks';
 import { frameScale } from './scale';
-import { chapterOverview } from './testing/chapter';
+import { marked, chapterOverview } from './testing/chapter';
+import { IMPORTANCE } from '../../../../engine/importance';
 
 const wide = frameScale({ left: 134, width: 1100, frames: 11 });
 
@@ -11,15 +12,18 @@ describe('placeMarks', () => {
   it('keeps every mark in the middle of its column when there is room', () => {
     const placed = placeMarks(chapterOverview.marks, wide);
     expect(placed.map(({ frame }) => frame)).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
-    expect(placed[5]).toEqual({ frame: 5, mark: 'refused', x: 684 });
+    expect(placed[5]).toEqual({
+      frame: 5,
+      mark: 'refused',
+      importance: IMPORTANCE.failure,
+      x: 684,
+    });
   });
 
   it('keeps the most important of marks that are too near', () => {
     const kept = (...marks: Mark[]): Mark | undefined =>
-      placeMarks(
-        marks.map((mark, frame) => ({ frame, mark })),
-        frameScale({ left: 0, width: 10, frames: marks.length }),
-      )[0]?.mark;
+      placeMarks(marks.map(marked), frameScale({ left: 0, width: 10, frames: marks.length }))[0]
+        ?.mark;
     expect(kept('clock', 'fetch', 'append', 'acknowledged')).toBe('acknowledged');
     expect(kept('acknowledged', 'highWatermark', 'isrGrew')).toBe('isrGrew');
     expect(kept('isrShrank', 'elected', 'refused', 'append')).toBe('elected');
@@ -28,10 +32,9 @@ describe('placeMarks', () => {
 
   it('never places two marks nearer than the spacing', () => {
     const kinds: readonly Mark[] = ['fetch', 'append', 'refused', 'elected', 'clock'];
-    const marks = Array.from({ length: 2000 }, (_, frame) => ({
-      frame: frame * 50,
-      mark: kinds[(frame * 7) % kinds.length] ?? 'fetch',
-    }));
+    const marks = Array.from({ length: 2000 }, (_, frame) =>
+      marked(kinds[(frame * 7) % kinds.length] ?? 'fetch', frame * 50),
+    );
     const scale = frameScale({ left: 134, width: 1110, frames: 100_000 });
     const xs = placeMarks(marks, scale).map(({ x }) => x);
     expect(xs.length).toBeGreaterThan(35);
@@ -43,20 +46,17 @@ describe('placeMarks', () => {
 
 describe('emphasisOf', () => {
   it('is high for elections, medium for the ISR and failures, and low for the rest', () => {
-    expect((['elected', 'leaderless'] as const).map(emphasisOf)).toEqual(['high', 'high']);
-    expect((['isrShrank', 'isrGrew', 'refused'] as const).map(emphasisOf)).toEqual([
-      'medium',
-      'medium',
-      'medium',
-    ]);
-    const rest = ['clock', 'fetch', 'highWatermark', 'acknowledged', 'routine', 'learned'] as const;
+    const { leadership, isr, failure, idle, replication, write, acknowledgement, learning } =
+      IMPORTANCE;
+    expect([leadership, isr, failure].map(emphasisOf)).toEqual(['high', 'medium', 'medium']);
+    const rest = [idle, replication, write, acknowledgement, learning];
     expect(new Set(rest.map(emphasisOf))).toEqual(new Set(['low']));
   });
 
   it('never hides a mark behind one with less emphasis', () => {
     const order = ['high', 'medium', 'low'];
-    const marks = (Object.keys(GLYPHS) as Mark[]).toSorted((a, b) => priorityOf(a) - priorityOf(b));
-    const places = marks.map((mark) => order.indexOf(emphasisOf(mark)));
+    const levels = Object.values(IMPORTANCE).toSorted((a, b) => b - a);
+    const places = levels.map((level) => order.indexOf(emphasisOf(level)));
     expect(places).toEqual(places.toSorted((a, b) => a - b));
   });
 });

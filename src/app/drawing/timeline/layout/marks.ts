@@ -1,7 +1,7 @@
 import type { FrameIndex } from '../../../../core/ids';
 import type { InvariantInfo, Overview } from '../../../../worker/protocol';
 import { violationsIn } from '../../../../engine/violations-in';
-import { priorityOf } from './glyphs';
+import { byImportance } from '../../../../engine/importance';
 import type { FrameScale } from './scale';
 
 /** Least distance of two marks. */
@@ -24,6 +24,7 @@ interface Broken {
   readonly id: string;
   readonly finding: string;
   readonly expected: boolean;
+  readonly partition?: string;
 }
 
 /** The invariants that break before frame `until`, in the open partition or else in any. */
@@ -55,9 +56,7 @@ export function placeMarks(marks: Overview['marks'], scale: FrameScale): readonl
   const taken = new Spaced(MARK_SPACING);
   const placed = marks.map((mark) => ({ ...mark, x: scale.center(mark.frame) }));
   return placed
-    .toSorted(
-      (one, other) => priorityOf(one.mark) - priorityOf(other.mark) || one.frame - other.frame,
-    )
+    .toSorted(byImportance)
     .filter(({ x }) => taken.tryAdd(x))
     .sort((one, other) => one.frame - other.frame);
 }

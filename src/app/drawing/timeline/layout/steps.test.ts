@@ -3,7 +3,7 @@ import type { QuestionInfo, StepInfo } from '../../../../worker/protocol';
 import { labelWidth } from './layout';
 import { frameScale } from './scale';
 import { chooseLabels, markerAt, markersOf, withCurrent, type Marker } from './steps';
-import { chapterOverview, chapterSteps, stepsAt } from './testing/chapter';
+import { chapterOverview, chapterSteps, marked, stepsAt } from './testing/chapter';
 
 const scale = frameScale({ left: 100, width: 1100, frames: 11 });
 const lesson = { beats: chapterSteps, questions: [], isOwn: false };
@@ -38,8 +38,8 @@ describe('markersOf', () => {
   it('names a zone failure instead of its crashes, and a later crash as such', () => {
     const run = { beats: commands({ fail: 3, crash: 5 }), questions: [], isOwn: true };
     const marks = [
-      { frame: 1, mark: 'zoneFailed' },
-      ...[2, 3, 5].map((frame) => ({ frame, mark: 'crashed' }) as const),
+      marked('zoneFailed', 1),
+      ...[2, 3, 5].map((frame) => marked('crashed', frame)),
     ] as const;
     const events = markersOf(run, { marks, unassigned: [] }, scale, 9).filter(
       ({ kind }) => kind === 'event',

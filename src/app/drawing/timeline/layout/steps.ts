@@ -1,10 +1,13 @@
 import { least } from 'd3';
 import type { FrameIndex } from '../../../../core/ids';
-import type { Mark, Overview, RunInfo } from '../../../../worker/protocol';
+import type { Overview, RunInfo } from '../../../../worker/protocol';
 import { timeline as t } from '../messages/timeline';
 import { labelWidth } from './layout';
 import type { FrameScale } from './scale';
 import { isHalt } from './bands';
+import { IMPORTANCE } from '../../../../engine/importance';
+import { GLYPHS, type Glyph } from './glyphs';
+import { nameOfMark } from '../../../../engine/mark';
 
 /** A frame that the row of steps offers to jump to. */
 export interface Marker {
@@ -14,7 +17,7 @@ export interface Marker {
   readonly kind: 'step' | 'event' | 'command';
   /** Empty for a question that is asked between two steps. */
   readonly name: string;
-  readonly tone: 'accent' | 'good' | 'warning' | 'bad';
+  readonly tone: Glyph['tone'] | 'warning';
   readonly hasQuestion: boolean;
   /** Markers with a lower rank get their label first. */
   readonly rank: number;
@@ -27,33 +30,6 @@ export interface MarkerLabel extends Marker {
   /** Whether the name is to the left of the dot, as it is near the right edge. */
   readonly flipped: boolean;
 }
-
-/** The key events, most important first. */
-const KEY_EVENTS = [
-  ['lost', 'bad'],
-  ['zoneFailed', 'bad'],
-  ['leaderless', 'bad'],
-  ['elected', 'accent'],
-  ['crashed', 'bad'],
-  ['diskFailed', 'bad'],
-  ['diskSlow', 'warning'],
-  ['truncated', 'bad'],
-  ['isrShrank', 'warning'],
-  ['isrGrew', 'good'],
-  ['fenced', 'warning'],
-  ['refused', 'bad'],
-  ['fetchFailed', 'bad'],
-  ['link', 'warning'],
-] as const satisfies readonly (readonly [Mark, Marker['tone']])[];
-
-const FAULTS: readonly Mark[] = [
-  'zoneFailed',
-  'crashed',
-  'diskFailed',
-  'diskSlow',
-  'paused',
-  'link',
-];
 
 /** More labels than this make the row hard to scan. The other markers keep their tick and tooltip. */
 const MOST_LABELS = 6;
@@ -99,24 +75,28 @@ export function markersOf(
     .filter((frame) => showsEvents && frame > Math.max(0, lessonEnd));
   // Fetches fail until every broker has heard of a reassignment. That is news only if a fault has come since.
   let lastFault = -1;
-  for (const { frame, mark } of showsEvents ? overview.marks : []) {
-    if (FAULTS.includes(mark)) lastFault = frame;
+  for (const { frame, mark, importance } of showsEvents ? overview.marks : []) {
+    const { tone, isWarning, isFault } = GLYPHS[mark];
+    if (isFault === true) lastFault = frame;
     if (mark === 'fetchFailed' && reassignments.some((at) => lastFault < at && at <= frame))
       continue;
     if (mark === 'zoneFailed')
       zoneFailureEnd = run.beats.find((step) => step.frame >= frame)?.frame ?? -1;
     if (mark === 'crashed' && frame <= zoneFailureEnd) continue;
-    const rank = KEY_EVENTS.findIndex(([key]) => key === mark);
-    const event = KEY_EVENTS[rank];
-    if (event === undefined || frame <= lessonEnd) continue;
-    const name = mark === 'crashed' && isHalt(overview, frame) ? 'halted' : event[0];
-    add(frame, { kind: 'event', name: t()[`${name}Event`], tone: event[1], rank: 1 + rank });
+    const name = mark === 'crashed' && isHalt(overview, frame) ? t().haltedEvent : nameOfMark(mark);
+    if (name === null || frame <= lessonEnd) continue;
+    add(frame, {
+      kind: 'event',
+      name,
+      tone: isWarning === true ? 'warning' : tone,
+      rank: 1 + IMPORTANCE.loss - importance,
+    });
   }
   for (const frame of reassignments) {
     add(frame, { kind: 'event', name: t().reassignmentEvent, rank: 1 });
   }
   for (const { frame, name } of lessonSteps) {
-    add(frame, { kind: 'step', name: asLabel(name), rank: KEY_EVENTS.length + 1 });
+    add(frame, { kind: 'step', name: asLabel(name), rank: 1 + IMPORTANCE.loss });
   }
   for (const { askedAt } of run.questions) {
     add(askedAt, { kind: 'step', ...byFrame.get(askedAt), hasQuestion: true, rank: 0 });

@@ -55,19 +55,7 @@ export const timeline = messages('timeline', {
 
   stepTooltip: (name: string, frame: number) => `${name} (frame ${frame})`,
   questionAtFrame: (frame: number) => `A question at frame ${frame}`,
-  leaderlessEvent: 'No leader',
-  electedEvent: 'Election',
   reassignmentEvent: 'Reassignment',
-  zoneFailedEvent: 'Zone fails',
-  crashedEvent: 'Crash',
-  lostEvent: 'Record lost',
-  truncatedEvent: 'Truncation',
-  isrShrankEvent: 'ISR shrinks',
-  isrGrewEvent: 'ISR expands',
-  fencedEvent: 'Broker fenced',
-  refusedEvent: 'Write rejected',
-  fetchFailedEvent: 'Fetch fails',
-  linkEvent: 'Network change',
 
   eventsRow: 'Events',
   eventAtFrame: (frame: number, event: string) => `Frame ${frame}: ${event}`,
@@ -77,6 +65,7 @@ export const timeline = messages('timeline', {
   highWatermarkName: 'High watermark',
 
   expectedViolation: (invariant: string) => `${invariant} (as this scenario shows)`,
+  knownGapTooltip: 'A known gap in real Kafka',
   violationTooltip: (invariants: string) => `Violated here: ${invariants}`,
   violationButton: (frame: number, invariants: string, findings: string) =>
     `Frame ${frame} violates ${invariants}. ${findings}`,
@@ -88,8 +77,6 @@ export const timeline = messages('timeline', {
   branchOption: (name: string, frame: number) => `${name}, diverges after frame ${frame}`,
   openBranchButton: (name: string, frame: number) =>
     `Open “${name}”, which diverges from this run after frame ${frame}`,
-  diskFailedEvent: 'Disk fault',
-  diskSlowEvent: 'Slow disk',
   halted: 'halted',
   haltedEvent: 'Broker halts',
 });

@@ -51,19 +51,7 @@ export const timeline: Translation<typeof english> = {
 
   stepTooltip: (name, frame) => `${name}（第 ${frame} 帧）`,
   questionAtFrame: (frame) => `第 ${frame} 帧的提问`,
-  leaderlessEvent: '没有 leader',
-  electedEvent: '选举',
   reassignmentEvent: '重新分配',
-  zoneFailedEvent: '可用区故障',
-  crashedEvent: '崩溃',
-  lostEvent: '记录丢失',
-  truncatedEvent: '截断',
-  isrShrankEvent: 'ISR 收缩',
-  isrGrewEvent: 'ISR 扩张',
-  fencedEvent: 'broker 被隔离',
-  refusedEvent: '写入被拒绝',
-  fetchFailedEvent: '拉取失败',
-  linkEvent: '网络变化',
 
   eventsRow: '事件',
   eventAtFrame: (frame, event) => `第 ${frame} 帧：${event}`,
@@ -73,6 +61,7 @@ export const timeline: Translation<typeof english> = {
   highWatermarkName: '高水位',
 
   expectedViolation: (invariant) => `${invariant}（本场景有意展示）`,
+  knownGapTooltip: '真实 Kafka 的已知缺口',
   violationTooltip: (invariants) => `在这里被违反：${invariants}`,
   violationButton: (frame, invariants, findings) =>
     `第 ${frame} 帧违反了 ${invariants}。${findings}`,
@@ -83,8 +72,6 @@ export const timeline: Translation<typeof english> = {
   originalRun: '原始运行',
   branchOption: (name, frame) => `${name}，在第 ${frame} 帧之后分叉`,
   openBranchButton: (name, frame) => `打开“${name}”，它在第 ${frame} 帧之后与这次运行分叉`,
-  diskFailedEvent: '磁盘故障',
-  diskSlowEvent: '磁盘变慢',
   halted: '已终止',
   haltedEvent: 'broker 终止',
 };

@@ -1,9 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { StepInfo, FrameSentence } from '../../../../worker/protocol';
 import { transcriptParts, transcriptText } from './transcript';
+import { IMPORTANCE } from '../../../../engine/importance';
 
 const line = (index: number, nowMs = 0): FrameSentence => ({
   index,
+  importance: IMPORTANCE.idle,
   step: index,
   nowMs,
   kind: 'ClockAdvanced',

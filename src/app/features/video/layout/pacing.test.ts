@@ -3,6 +3,7 @@ import { questionText, readingMs, shotsOf } from './pacing';
 import { beginningOf, videoMs, stillsOf, posterOf } from './frames';
 import type { Shot } from './script';
 import { SCRIPT } from './testing/script';
+import { IMPORTANCE } from '../../../../engine/importance';
 
 const shots = shotsOf(SCRIPT, 1);
 const shotsWith = (text: string): readonly Shot[] =>
@@ -61,7 +62,7 @@ test('within a step, playback pauses only after a fault', () => {
 });
 
 test('frames in which only time passes keep the caption before them', () => {
-  const frames = SCRIPT.frames.map((row) => ({ ...row, kind: 'ClockAdvanced' as const }));
+  const frames = SCRIPT.frames.map((row) => ({ ...row, importance: IMPORTANCE.idle }));
   const third = shotsOf({ ...SCRIPT, frames }, 1).find(({ frame }) => frame === 3);
   expect(third?.words).toMatchObject({ text: SCRIPT.beats[1]?.text });
 });

@@ -4,6 +4,7 @@ import type { StepInfo, QuestionInfo } from '../../../../worker/protocol';
 import { charactersOf } from '../../../../i18n/characters';
 import { letterOf, type VideoScript, type Shot, type Caption, type Span } from './script';
 import { spreadOver, totalMs } from './spread';
+import { mostImportant } from '../../../../engine/importance';
 
 /** Durations in ms of video at pace 1. */
 const TITLE_MS = 3_000;
@@ -108,7 +109,7 @@ function partShots(script: VideoScript, part: Part, earlier: Caption | undefined
   const own = captionOf(script, part);
   // Time that passes without an event needs no new caption.
   const keepsCaption = own === null && earlier?.kind === 'text';
-  const words = own ?? (keepsCaption ? earlier : sentenceAt(script, to));
+  const words = own ?? (keepsCaption ? earlier : headlineAt(script, to));
   const readMs = keepsCaption ? 0 : readingMs(words.text);
   const motion = motionShots(script, part, words, readMs);
   const leastMs = (beat?.text ?? null) === null ? REST_MS : HOLD_MS;
@@ -118,19 +119,24 @@ function partShots(script: VideoScript, part: Part, earlier: Caption | undefined
 
 type TextCaption = Extract<Caption, { kind: 'text' }>;
 
-/** The step's narration, or else the sentence of the part's last event; null if only time passes. */
+/** The step's narration, or else the part's most important event; null if only time passes between two steps. */
 function captionOf(script: VideoScript, { from, to, beat, answers }: Part): TextCaption | null {
+  const frames = script.frames.slice(from, to + 1);
+  const importances = frames.map(({ importance }) => importance);
+  const main = frames[mostImportant(importances, { from: 0, to: frames.length }) ?? -1];
   if (beat === null && answers === null) {
-    const last = script.frames.slice(from, to + 1).findLast(({ kind }) => kind !== 'ClockAdvanced');
-    return last === undefined ? null : sentenceAt(script, last.index);
+    return main === undefined
+      ? null
+      : { kind: 'text', text: main.sentence, at: main.index, letter: null };
   }
-  const sentence = sentenceAt(script, to);
+  const last = headlineAt(script, to);
   const letter = answers === null ? null : letterOf(answers.right);
-  return { ...sentence, text: beat?.text ?? sentence.text, letter };
+  return { ...last, text: beat?.text ?? main?.sentence ?? last.text, letter };
 }
 
-function sentenceAt({ frames }: VideoScript, at: FrameIndex): TextCaption {
-  return { kind: 'text', text: frames[at]?.sentence ?? '', at, letter: null };
+function headlineAt({ frames }: VideoScript, at: FrameIndex): TextCaption {
+  const frame = frames[at];
+  return { kind: 'text', text: frame?.headline ?? frame?.sentence ?? '', at, letter: null };
 }
 
 /** The transitions to a part's frames, spread over `targetMs`, with a pause after each fault on the way. */

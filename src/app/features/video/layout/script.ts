@@ -2,7 +2,6 @@ import type { FrameIndex, Ms } from '../../../../core/ids';
 import type {
   StepInfo,
   FrameSentence,
-  Mark,
   QuestionInfo,
   ScenarioSummary,
 } from '../../../../worker/protocol';
@@ -62,18 +61,6 @@ export interface Shot {
   /** The name of the step that this shot belongs to. */
   readonly chapter: string;
 }
-
-/** Kinds of marks that are faults: a pause follows them. */
-export const FAULT_MARKS: ReadonlySet<Mark> = new Set<Mark>([
-  'zoneFailed',
-  'crashed',
-  'diskFailed',
-  'diskSlow',
-  'paused',
-  'link',
-  'closed',
-  'leaderless',
-]);
 
 /** Letter of a choice: A for 0. */
 export function letterOf(choice: number): string {

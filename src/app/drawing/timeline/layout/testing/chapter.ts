@@ -1,4 +1,22 @@
 import type { StepInfo, Mark, Overview } from '../../../../../worker/protocol';
+import { IMPORTANCE, type Importance } from '../../../../../engine/importance';
+
+const IMPORTANCE_OF: Partial<Record<Mark, Importance>> = {
+  elected: IMPORTANCE.leadership,
+  zoneFailed: IMPORTANCE.zone,
+  isrShrank: IMPORTANCE.isr,
+  isrGrew: IMPORTANCE.isr,
+  crashed: IMPORTANCE.fault,
+  refused: IMPORTANCE.failure,
+  acknowledged: IMPORTANCE.acknowledgement,
+  fetch: IMPORTANCE.replication,
+  clock: IMPORTANCE.idle,
+};
+
+/** A frame with a mark, and the importance that such an event usually has. */
+export function marked(mark: Mark, frame: number): Overview['marks'][number] {
+  return { frame, mark, importance: IMPORTANCE_OF[mark] ?? IMPORTANCE.write };
+}
 
 const MARKS: readonly Mark[] = [
   'open',
@@ -42,7 +60,7 @@ export const chapterOverview: Overview = {
     { frame: 4, value: 1 },
   ],
   gaps: [],
-  marks: MARKS.map((mark, frame) => ({ frame, mark })),
+  marks: MARKS.map((mark, frame) => marked(mark, frame)),
 };
 
 /** Lesson steps at these frames, named in order. */

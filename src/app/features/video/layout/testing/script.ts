@@ -1,5 +1,6 @@
 import type { StepInfo, QuestionInfo } from '../../../../../worker/protocol';
 import type { VideoScript } from '../script';
+import { IMPORTANCE } from '../../../../../engine/importance';
 
 const beat = (label: string, firstFrame: number, frame: number, text: string | null): StepInfo => ({
   label,
@@ -41,6 +42,7 @@ export const SCRIPT: VideoScript = {
     step: index,
     nowMs: index * 100,
     kind: index === 7 ? ('ClockAdvanced' as const) : ('RecordsAppended' as const),
+    importance: index === 7 ? IMPORTANCE.idle : IMPORTANCE.write,
     sentence: `Sentence of frame ${index}.`,
     error: null,
   })),

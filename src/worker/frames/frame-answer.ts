@@ -1,0 +1,44 @@
+import type { SimulationEvent } from '../../core/event';
+import type { FrameIndex } from '../../core/ids';
+import type { Frame } from '../../engine/frame';
+import type { TrackHandle } from '../../engine/track-handle';
+import { localizeWhy } from '../../models/common/operand-name';
+import type { Answer } from '../protocol';
+import { showsWholeCluster, groupSentence } from './whole-cluster';
+
+/** The frame in one sentence. */
+export function sentenceOfFrame(track: TrackHandle, { event, before, after }: Frame): string {
+  return track.sentenceOf(event, before.view, after.view);
+}
+
+/** The words under a frame's picture. */
+export function captionOf(track: TrackHandle, frame: Frame): string {
+  return showsWholeCluster(track) ? groupSentence(track, frame) : sentenceOfFrame(track, frame);
+}
+
+/** The name of the error that an event tells, or null. */
+export function errorOf(event: SimulationEvent): string | null {
+  return 'error' in event ? event.error : null;
+}
+
+/** The model time of the first frame, where the timeline's clock shows 0. */
+export function startMsOf(track: TrackHandle): number {
+  return track.rows.nowMs[0] ?? 0;
+}
+
+/** What a frame says, the reason of its event and the frame that caused it. */
+export function frameAnswer(track: TrackHandle, frame: Frame): Answer {
+  return {
+    sentence: sentenceOfFrame(track, frame),
+    why: localizeWhy(frame.event.why, startMsOf(track)),
+    notes: [],
+    error: errorOf(frame.event),
+    cause: causeAt(track, track.causeOf(frame)),
+  };
+}
+
+/** A frame as the cause of another; null for none. */
+export function causeAt(track: TrackHandle, frame: FrameIndex | null): Answer['cause'] {
+  if (frame === null) return null;
+  return { frame, sentence: sentenceOfFrame(track, track.frame(frame)) };
+}

@@ -1,0 +1,49 @@
+import type { FrameIndex } from '../../core/ids';
+import type { Violation } from '../../engine/record-frame';
+import type { TrackHandle } from '../../engine/track-handle';
+import { textOf } from '../../i18n/phrases';
+import { paragraph } from '../../i18n/words';
+import { violations as t } from '../messages/violations';
+import type { ViolationAccount } from '../protocol';
+
+/** The reason for each violation of the run, and for those up to a frame, what their partition has lost by then. */
+export function violationsAt(track: TrackHandle, index: FrameIndex): readonly ViolationAccount[] {
+  const past = track.breaks.filter(({ frame }) => frame <= index);
+  return track.breaks.map(({ invariant, frame, partition, reason }) => {
+    const isKnownGap = reason?.isKnownGap === true;
+    const account = reason === null ? t().noReason : textOf(reason.sentence);
+    const found = {
+      invariant,
+      frame,
+      partition: track.partitionNames[partition ?? -1],
+      isKnownGap,
+    };
+    if (frame > index) return { ...found, account, isHarmlessGap: false };
+    const own = past.filter((other) => other.partition === partition);
+    const loss = lossSentence(track.inPartition(partition ?? null), index, own);
+    return {
+      ...found,
+      account: paragraph([account, loss ?? t().noneLost]),
+      isHarmlessGap: isKnownGap && loss === null,
+    };
+  });
+}
+
+/** Null only if the run shows that nothing is lost. A loss is counted once a leader has taken over, so a count of 0 alone proves nothing. */
+function lossSentence(
+  track: TrackHandle,
+  index: FrameIndex,
+  violations: readonly Violation[],
+): string | null {
+  const { view, history } = track.frame(index).after;
+  const count = history.produceRequests.recordCounts.lost + (view.clients?.scoreboard.lost ?? 0);
+  // With acks=0, the count includes records that no broker acknowledged.
+  if (count > 0) return view.clients?.includesAcksZero === true ? t().mayBeLost : t().lost(count);
+  const isDoubtful =
+    view.partition.leader === null ||
+    track.invariants.some(
+      ({ id, isAboutLoss }) =>
+        isAboutLoss === true && violations.some(({ invariant }) => invariant === id),
+    );
+  return isDoubtful ? t().mayBeLost : null;
+}

@@ -1,0 +1,26 @@
+import { messages } from '../../i18n/messages';
+
+/** The caption of a cluster in which nothing happens. `who` names `count` brokers. */
+export const clusterState = messages('cluster-state', {
+  noLeader: 'The partition has no leader, and waits for a replica that can be elected.',
+  absentLeader: (leader: number) =>
+    `Broker ${leader} is still the registered leader, but it is not running.`,
+  belowMinIsr: (isr: string, least: number) =>
+    `The ISR ${isr} is smaller than min.insync.replicas, which is ${least}.`,
+  absentInIsr: (who: string, count: number) =>
+    `${who} ${count === 1 ? 'is' : 'are'} not running, but still in the ISR.`,
+  behindInIsr: (who: string, count: number) =>
+    `${who} ${count === 1 ? 'is' : 'are'} not keeping up with the leader, but ${count === 1 ? 'is' : 'are'} still in the ISR.`,
+  outOfIsr: (leader: number, who: string, count: number) =>
+    `Broker ${leader} leads, and ${who} ${count === 1 ? 'is' : 'are'} out of the ISR.`,
+  inSync: (leader: number) => `Broker ${leader} leads, and every replica is in the ISR.`,
+  allInSync: (partitions: number) => `All ${partitions} partitions have a leader and a full ISR.`,
+  alsoIn: (partitions: string) => `A similar problem affects ${partitions}.`,
+  writesWait: 'Writes are waiting.',
+  down: (who: string, count: number) => `${who} ${count === 1 ? 'is' : 'are'} down.`,
+  paused: (who: string, count: number) => `${who} ${count === 1 ? 'is' : 'are'} paused.`,
+  diskFault: (who: string, count: number) => `${who} ${count === 1 ? 'has' : 'have'} a disk fault.`,
+  controllerAbsent: 'The controller is not running.',
+  networkFault: 'A network fault is in effect.',
+  quietFor: (duration: string) => `Nothing has changed for ${duration}.`,
+});
