@@ -89,6 +89,7 @@ test('no English is left in the main layout or its dialogs', async ({ simulator,
     const words = (): Promise<readonly string[]> => untranslatedTexts(page);
     expect(await words(), 'first').toEqual([]);
     for (const tab of ['原因', '接下来', '事件', '指标', '客户端', '配置', '不变式', '备注']) {
+      if (tab === '不变式') await page.getByRole('button', { name: '内部细节' }).click();
       await simulator.tab(tab);
       expect(await words(), tab).toEqual([]);
     }
