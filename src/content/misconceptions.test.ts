@@ -1,15 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { nonStandardWording } from '../i18n/testing/dialect';
-import { misconceptions } from './misconceptions';
+import { MISCONCEPTION_IDS } from '../lessons/misconception-ids';
+import { beliefs } from './messages/beliefs';
+import { misconceptionOf } from './misconceptions';
 
 const BELIEF_MAX = 120;
 const RIGHT_MAX = 260;
-const all = Object.entries(misconceptions);
+const all = MISCONCEPTION_IDS.map((id) => [id, misconceptionOf(id)] as const);
 
 describe('misconceptions', () => {
   it('are M01 to M45, in order', () => {
     const ids = Array.from({ length: 45 }, (_, index) => `M${String(index + 1).padStart(2, '0')}`);
     expect(all.map(([id]) => id)).toEqual(ids);
+    expect(Object.keys(beliefs())).toEqual(ids);
   });
 
   it('spell out ELR where they use it', () => {

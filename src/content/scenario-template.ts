@@ -51,7 +51,7 @@ export const scenario = defineScenario({
       question: {
         ask: 'What is the high watermark after broker 2 fetches?',
         about: { of: 'highWatermark' },
-        choices: [{ answer: 1 }, { answer: 0, ifOnly: 'broker 2 had fetched nothing' }],
+        choices: [{ answer: 1 }, { answer: 0, ifOnly: 'broker 2 has fetched nothing' }],
       },
     },
   ],

@@ -103,7 +103,7 @@ describe.each([template, ...scenarios].map((scenario) => [scenario.number, scena
       expect(broken.toSorted(order)).toEqual(scenario.breaks.toSorted(order));
     });
 
-    it('has one right choice in each question, confirmed by the model, and says of the others when they would be right', () => {
+    it('has one right choice in each question, confirmed by the model, and states plainly what the others assume', () => {
       scenario.steps.forEach(({ question }, index) => {
         if (question === undefined) return;
         const value = probeStep(question.about, framesOfStep(frames, index + 1), stepOf);
@@ -114,6 +114,7 @@ describe.each([template, ...scenarios].map((scenario) => [scenario.number, scena
         expect(new Set(answers).size, question.ask).toBe(answers.length);
         for (const { answer, ifOnly } of question.choices) {
           if (!sameValue(answer, value)) expect(ifOnly ?? '', question.ask).not.toBe('');
+          expect(ifOnly ?? '', question.ask).not.toMatch(/\b(were|would|could|had)\b/);
         }
       });
     });

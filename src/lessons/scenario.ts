@@ -196,11 +196,11 @@ export interface Question<Label extends string = string> {
   readonly corrects?: MisconceptionId;
   /** The value that the model computes after the command. The choice with that `answer` is right. */
   readonly about: Probe<Label>;
-  /** `ifOnly` says what would have to be true for a wrong choice to be right. */
+  /** `ifOnly` is the false assumption behind a wrong choice, as a plain clause that follows “Your answer assumes that”. */
   readonly choices: readonly Choice[];
 }
 
-/** `ifOnly`: what would have to be true for this choice to be right; shown when it is chosen and wrong. */
+/** `ifOnly` is shown when this choice is chosen and wrong, after what really happens. */
 interface Choice {
   readonly answer: ProbeValue;
   readonly ifOnly?: string;

@@ -130,16 +130,21 @@ test('a prediction is judged by the model and shown', async () => {
   await expect.poll(() => find('isr')).toHaveAccessibleName(/^In-sync replicas: 1, 2;/);
 });
 
-test('a prediction says when the choice would be right and which belief it corrects', async () => {
-  await open(`${LESSON}/before`);
-  await click(button('3', prediction()));
-  await expectText('caption', 'an ISR shrink took effect as soon as the leader requested it');
+test('a wrong prediction first gets the fact, and then the misconception', async () => {
+  await open('#/kafka/reading-from-a-follower/redirected');
+  await click(button(/^Next/, 'caption'));
+  await click(button('b', prediction()));
+  await expectText(
+    'caption',
+    /The answer is: nothing\. “b” is committed, but broker 3 does not serve it yet\. A follower serves only .* Your answer assumes that the consumer reads from the leader/,
+  );
   await open('#/kafka/timed-out-and-read/shrunk');
   expect(textOf(await prediction())).not.toContain('Common misconception');
   await click(button('NOT_ENOUGH_REPLICAS_AFTER_APPEND', prediction()));
-  await expectText('caption', 'Your answer would be right if the high watermark passed “b”');
-  await expectText('caption', 'Common misconception: “If the ISR drops below min.insync.replicas');
-  await expectText('caption', 'In Kafka 4.4: Since Kafka 3.7, the high watermark stops advancing');
+  await expectText(
+    'caption',
+    /In Kafka 4\.4: Since Kafka 3\.7, the high watermark stops advancing.* Your answer assumes that the high watermark passes “b”.* Common misconception: “If the ISR drops below/,
+  );
 });
 
 test('the notes list the sources of a scenario', async () => {

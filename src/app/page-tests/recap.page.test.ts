@@ -35,7 +35,7 @@ test('the recap lists the predictions whose first answer was wrong, and links to
   await expectText('recap', /answered 2 of \d+ predictions, and got 1 right on the first try/);
   const wrong = await find('wrong-predictions');
   expect(wrong.children).toHaveLength(1);
-  expect([...wrong.querySelectorAll('dd')].map(textOf)).toEqual(['3', 'no leader']);
+  expect([...wrong.querySelectorAll('dd')].map(textOf)).toEqual(['no leader', '3']);
   await click(link('Review this question in lesson 9'));
   await expectText(prediction(), 'once the sessions of brokers 1 and 2 have expired');
 });

@@ -57,7 +57,7 @@ export const scenario = defineScenario({
           { answer: 'NOT_LEADER_OR_FOLLOWER' },
           {
             answer: 'acknowledged',
-            ifOnly: 'followers accepted writes or forwarded them to the leader',
+            ifOnly: 'followers accept writes or forward them to the leader',
           },
         ],
       },

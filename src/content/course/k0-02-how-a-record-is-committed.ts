@@ -86,8 +86,8 @@ export const scenario = defineScenario({
         about: { of: 'highWatermark' },
         choices: [
           { answer: 2 },
-          { answer: 1, ifOnly: 'the high watermark were the offset of the last committed record' },
-          { answer: 0, ifOnly: 'another ISR member were still missing the records' },
+          { answer: 1, ifOnly: 'the high watermark is the offset of the last committed record' },
+          { answer: 0, ifOnly: 'another ISR member is still missing the records' },
         ],
       },
     },

@@ -82,8 +82,8 @@ export const scenario = defineScenario({
         about: { of: 'produceResponse' },
         choices: [
           { answer: 'NOT_ENOUGH_REPLICAS' },
-          { answer: 'acknowledged', ifOnly: 'min.insync.replicas were 1' },
-          { answer: 'none', ifOnly: 'the leader kept the request until a follower came back' },
+          { answer: 'acknowledged', ifOnly: 'min.insync.replicas is 1' },
+          { answer: 'none', ifOnly: 'the leader keeps the request until a follower comes back' },
         ],
       },
     },
@@ -102,7 +102,7 @@ export const scenario = defineScenario({
         about: { of: 'produceResponse' },
         choices: [
           { answer: 'acknowledged' },
-          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'the producer had used acks=all' },
+          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'the producer used acks=all' },
         ],
       },
     },

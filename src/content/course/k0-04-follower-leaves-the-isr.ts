@@ -95,9 +95,9 @@ export const scenario = defineScenario({
           { answer: 'acknowledged' },
           {
             answer: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
-            ifOnly: 'the write needed every replica that was in the ISR when it arrived',
+            ifOnly: 'the write needs every replica that was in the ISR when it arrived',
           },
-          { answer: 'none', ifOnly: 'acks=all waited for all replicas, in sync or not' },
+          { answer: 'none', ifOnly: 'acks=all waits for all replicas, in sync or not' },
         ],
       },
     },

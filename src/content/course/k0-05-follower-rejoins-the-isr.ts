@@ -65,7 +65,7 @@ export const scenario = defineScenario({
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2] },
-          { answer: [1, 2, 3], ifOnly: 'only the leader’s lag check could remove a follower' },
+          { answer: [1, 2, 3], ifOnly: 'only the leader’s lag check can remove a follower' },
         ],
       },
     },

@@ -70,8 +70,8 @@ export const scenario = defineScenario({
         about: { of: 'isr' },
         choices: [
           { answer: [2, 3] },
-          { answer: [2], ifOnly: 'the other follower had to catch up with the new leader first' },
-          { answer: [1, 2, 3], ifOnly: 'only a leader could remove a replica from the ISR' },
+          { answer: [2], ifOnly: 'the other follower has to catch up with the new leader first' },
+          { answer: [1, 2, 3], ifOnly: 'only a leader can remove a replica from the ISR' },
         ],
       },
     },
@@ -118,8 +118,8 @@ export const scenario = defineScenario({
         about: { of: 'leaderEpoch' },
         choices: [
           { answer: 2 },
-          { answer: 0, ifOnly: 'each broker kept its own epoch' },
-          { answer: 1, ifOnly: 'only a failure started a new epoch' },
+          { answer: 0, ifOnly: 'each broker keeps its own epoch' },
+          { answer: 1, ifOnly: 'only a failure starts a new epoch' },
         ],
       },
     },

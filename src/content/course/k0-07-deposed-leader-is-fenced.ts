@@ -89,10 +89,10 @@ export const scenario = defineScenario({
         about: { of: 'error', in: 'AlterPartitionAnswered' },
         choices: [
           { answer: 'FENCED_LEADER_EPOCH' },
-          { answer: 'none', ifOnly: 'broker 1 were still the leader in the current epoch' },
+          { answer: 'none', ifOnly: 'broker 1 is still the leader in the current epoch' },
           {
             answer: 'NOT_ENOUGH_REPLICAS',
-            ifOnly: 'the controller checked the size of the proposed ISR instead of the epoch',
+            ifOnly: 'the controller checks the size of the proposed ISR instead of the epoch',
           },
         ],
       },
@@ -114,9 +114,10 @@ export const scenario = defineScenario({
           { answer: 'NOT_LEADER_OR_FOLLOWER' },
           {
             answer: 'acknowledged',
-            ifOnly: 'acks=all did not have to wait for broker 2, which is in the ISR and lacks “b”',
+            ifOnly:
+              'acks=all does not have to wait for broker 2, which is in the ISR and lacks “b”',
           },
-          { answer: 'none', ifOnly: 'broker 1 handed its waiting requests over to the new leader' },
+          { answer: 'none', ifOnly: 'broker 1 hands its waiting requests over to the new leader' },
         ],
       },
     },

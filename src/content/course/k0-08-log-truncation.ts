@@ -58,10 +58,10 @@ export const scenario = defineScenario({
         about: { of: 'leader' },
         choices: [
           { answer: 2 },
-          { answer: 1, ifOnly: 'the controller preferred the replica with the longest log' },
+          { answer: 1, ifOnly: 'the controller prefers the replica with the longest log' },
           {
             answer: 'none',
-            ifOnly: 'a new leader needed every acknowledged record, not just every committed one',
+            ifOnly: 'a new leader needs every acknowledged record, not just every committed one',
           },
         ],
       },

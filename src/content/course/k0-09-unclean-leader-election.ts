@@ -76,7 +76,7 @@ export const scenario = defineScenario({
         about: { of: 'leader' },
         choices: [
           { answer: 'none' },
-          { answer: 3, ifOnly: 'unclean.leader.election.enable were true' },
+          { answer: 3, ifOnly: 'unclean.leader.election.enable is true' },
         ],
       },
     },
@@ -114,8 +114,8 @@ export const scenario = defineScenario({
         about: { of: 'values', broker: 1 },
         choices: [
           { answer: ['a', 'c'] },
-          { answer: ['a', 'b'], ifOnly: 'a replica never truncated committed records' },
-          { answer: ['a', 'b', 'c'], ifOnly: 'Kafka merged diverging logs' },
+          { answer: ['a', 'b'], ifOnly: 'a replica never truncates committed records' },
+          { answer: ['a', 'b', 'c'], ifOnly: 'Kafka merges diverging logs' },
         ],
       },
     },

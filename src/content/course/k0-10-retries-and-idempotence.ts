@@ -78,7 +78,7 @@ export const scenario = defineScenario({
         about: { of: 'values', broker: 1 },
         choices: [
           { answer: ['a', 'a'] },
-          { answer: ['a'], ifOnly: 'the leader could recognize the request as a retry' },
+          { answer: ['a'], ifOnly: 'the leader can recognize the request as a retry' },
         ],
       },
     },
@@ -126,7 +126,7 @@ export const scenario = defineScenario({
           { answer: 'acknowledged' },
           {
             answer: 'OutOfOrderSequenceException',
-            ifOnly: 'the leader treated a repeated sequence number as an error',
+            ifOnly: 'the leader treats a repeated sequence number as an error',
           },
         ],
       },

@@ -88,11 +88,11 @@ export const scenario = defineScenario({
           { answer: 'orders-1' },
           {
             answer: 'orders-0',
-            ifOnly: 'the producer went through the partitions in turn',
+            ifOnly: 'the producer goes through the partitions in turn',
           },
           {
             answer: 'orders-3',
-            ifOnly: 'the producer stayed with the partition that it used last',
+            ifOnly: 'the producer stays with the partition that it used last',
           },
         ],
       },
@@ -137,9 +137,9 @@ export const scenario = defineScenario({
         about: { of: 'underReplicatedPartitions' },
         choices: [
           { answer: 4 },
-          { answer: 1, ifOnly: 'only the partitions that broker 4 leads were affected' },
-          { answer: 6, ifOnly: 'every broker held a replica of every partition' },
-          { answer: 0, ifOnly: 'Kafka moved the replicas to other brokers by itself' },
+          { answer: 1, ifOnly: 'only the partitions that broker 4 leads are affected' },
+          { answer: 6, ifOnly: 'every broker holds a replica of every partition' },
+          { answer: 0, ifOnly: 'Kafka moves the replicas to other brokers by itself' },
         ],
       },
     },

@@ -80,10 +80,10 @@ export const scenario = defineScenario({
         about: { of: 'callback', value: 'b' },
         choices: [
           { answer: 'pending' },
-          { answer: 'acknowledged', ifOnly: 'acks=all waited for only min.insync.replicas copies' },
+          { answer: 'acknowledged', ifOnly: 'acks=all waits for only min.insync.replicas copies' },
           {
             answer: 'NotEnoughReplicasException',
-            ifOnly: 'the ISR were below min.insync.replicas and the producer did not retry',
+            ifOnly: 'the ISR is below min.insync.replicas and the producer does not retry',
           },
         ],
       },
@@ -112,9 +112,9 @@ export const scenario = defineScenario({
         about: { of: 'offlinePartitions' },
         choices: [
           { answer: 1 },
-          { answer: 0, ifOnly: 'a broker without a replica could take over clicks-0' },
-          { answer: 2, ifOnly: 'orders-1 had no other in-sync replica' },
-          { answer: 3, ifOnly: 'a partition needed all of its replicas to have a leader' },
+          { answer: 0, ifOnly: 'a broker without a replica can take over clicks-0' },
+          { answer: 2, ifOnly: 'orders-1 has no other in-sync replica' },
+          { answer: 3, ifOnly: 'a partition needs all of its replicas to have a leader' },
         ],
       },
     },

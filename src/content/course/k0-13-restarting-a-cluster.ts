@@ -103,8 +103,8 @@ export const scenario = defineScenario({
         about: { of: 'underMinIsrPartitions' },
         choices: [
           { answer: 3 },
-          { answer: 0, ifOnly: 'the controller delayed a shutdown until it was safe' },
-          { answer: 2, ifOnly: 'only the partitions that broker 3 leads were affected' },
+          { answer: 0, ifOnly: 'the controller delays a shutdown until it is safe' },
+          { answer: 2, ifOnly: 'only the partitions that broker 3 leads are affected' },
         ],
       },
     },

@@ -71,7 +71,7 @@ export const scenario = defineScenario({
         about: { of: 'leaderCount', broker: 2 },
         choices: [
           { answer: 0 },
-          { answer: 1, ifOnly: 'a preferred leader took over as soon as it was in sync' },
+          { answer: 1, ifOnly: 'a preferred leader takes over as soon as it is in sync' },
         ],
       },
     },
@@ -135,8 +135,8 @@ export const scenario = defineScenario({
         about: { of: 'leader', partition: 'orders-2' },
         choices: [
           { answer: 3 },
-          { answer: 1, ifOnly: 'auto.leader.rebalance.enable were false' },
-          { answer: 2, ifOnly: 'the controller rotated the leadership among the replicas' },
+          { answer: 1, ifOnly: 'auto.leader.rebalance.enable is false' },
+          { answer: 2, ifOnly: 'the controller rotates the leadership among the replicas' },
         ],
       },
     },

@@ -77,8 +77,8 @@ export const scenario = defineScenario({
         about: { of: 'underReplicatedPartitions' },
         choices: [
           { answer: 1 },
-          { answer: 3, ifOnly: 'the failed disk stopped the whole broker' },
-          { answer: 0, ifOnly: 'the broker rebuilt the replica on its other disk by itself' },
+          { answer: 3, ifOnly: 'the failed disk stops the whole broker' },
+          { answer: 0, ifOnly: 'the broker rebuilds the replica on its other disk by itself' },
         ],
       },
     },
@@ -107,7 +107,7 @@ export const scenario = defineScenario({
         about: { of: 'isr', partition: 'orders-1' },
         choices: [
           { answer: [1, 3] },
-          { answer: [1, 2, 3], ifOnly: 'a running broker retried its offline directories' },
+          { answer: [1, 2, 3], ifOnly: 'a running broker retries its offline directories' },
         ],
       },
     },

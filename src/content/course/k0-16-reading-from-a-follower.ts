@@ -74,7 +74,7 @@ export const scenario = defineScenario({
           { answer: [] },
           {
             answer: ['b'],
-            ifOnly: 'the consumer read from the leader, which learns of a commit first',
+            ifOnly: 'the consumer reads from the leader, which learns of a commit first',
           },
         ],
       },
@@ -104,10 +104,10 @@ export const scenario = defineScenario({
         about: { of: 'readValues' },
         choices: [
           { answer: ['c'] },
-          { answer: [], ifOnly: 'client.rack forbade reading from another zone' },
+          { answer: [], ifOnly: 'client.rack forbids reading from another zone' },
           {
             answer: ['a', 'b', 'c'],
-            ifOnly: 'a consumer lost its position when it changed brokers',
+            ifOnly: 'a consumer loses its position when it changes brokers',
           },
         ],
       },

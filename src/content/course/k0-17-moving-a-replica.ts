@@ -82,7 +82,7 @@ export const scenario = defineScenario({
         about: { of: 'callback', value: 'd' },
         choices: [
           { answer: 'acknowledged' },
-          { answer: 'pending', ifOnly: 'acks=all waited for replicas outside the ISR' },
+          { answer: 'pending', ifOnly: 'acks=all waits for replicas outside the ISR' },
         ],
       },
     },
@@ -100,8 +100,8 @@ export const scenario = defineScenario({
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2, 4] },
-          { answer: [1, 2, 3, 4], ifOnly: 'an operator had to remove the old replica' },
-          { answer: [1, 2, 3], ifOnly: 'a throttled replica could not join the ISR' },
+          { answer: [1, 2, 3, 4], ifOnly: 'an operator has to remove the old replica' },
+          { answer: [1, 2, 3], ifOnly: 'a throttled replica cannot join the ISR' },
         ],
       },
     },

@@ -1,10 +1,11 @@
 <script lang="ts">
   import { tick, untrack, type Snippet } from 'svelte';
-  import { misconceptions } from '../../../content/misconceptions';
+  import { misconceptionOf } from '../../../content/misconceptions';
   import { foreign } from '../../../i18n/format';
   import type { Language } from '../../../i18n/messages';
   import type { QuestionInfo } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
+  import { captionText } from '../../drawing/layout';
   import { lesson as t } from './messages/lesson';
 
   interface Props {
@@ -17,12 +18,16 @@
     readonly nextButtonId?: string;
   }
   const { question, language, context, nextButtonId }: Props = $props();
-  const { player, predictions } = getRunContext();
+  const { session, player, predictions } = getRunContext();
   const chosen = $derived(predictions.choice);
   const isRight = $derived(chosen === question.right);
-  const because = $derived(chosen === null ? null : (question.choices[chosen]?.ifOnly ?? null));
+  const assumption = $derived(chosen === null ? null : (question.choices[chosen]?.ifOnly ?? null));
+  /** What happens, as the caption after the question says it. */
+  const outcome = $derived(
+    captionText(session.run?.beats.find(({ step }) => step === question.step)?.text ?? ''),
+  );
   const misconception = $derived(
-    question.corrects === null ? null : misconceptions[question.corrects],
+    question.corrects === null ? null : misconceptionOf(question.corrects),
   );
   let card = $state<HTMLElement>();
 
@@ -75,8 +80,12 @@
       <p class="verdict">
         <b class={isRight ? 'right' : 'wrong'}>{isRight ? t().correct : t().incorrect}</b>
         <b>{t().correctAnswer(question.choices[question.right]?.label ?? '')}</b>
-        {#if !isRight && because !== null}
-          {t().wouldBeRightIf(because)}
+        {#if !isRight}
+          <span lang={foreign(language)}>
+            {outcome.headline}
+            <!-- A correction explains the same, and the caption has no room for both. -->
+            {misconception === null ? outcome.explanation : ''}
+          </span>
         {/if}
         {#if nextButtonId === undefined}
           <button
@@ -100,11 +109,12 @@
         </button>
       </p>
       {#if misconception !== null}
-        <p class="belief">
-          <b>{t().misconceptionLead}</b> “{misconception.belief}” <b>{t().correctionLead}</b>
-          {misconception.right}
-        </p>
+        <p class="belief"><b>{t().correctionLead}</b> {misconception.right}</p>
       {/if}
+      <p class="belief">
+        {#if !isRight && assumption !== null}{t().assumes(assumption)}{/if}
+        {#if misconception !== null}<b>{t().misconceptionLead}</b> “{misconception.belief}”{/if}
+      </p>
     {/if}
   </div>
 </section>
@@ -155,7 +165,7 @@
     color: var(--bad);
   }
   .belief {
-    margin-top: 4px;
+    margin-top: 2px;
     color: var(--ink2);
     font-size: 15px;
   }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import glossary from 'virtual:glossary';
 import { scenarios } from '../../../content/catalogue';
 import { COURSE } from '../../../content/course/order';
-import { misconceptions } from '../../../content/misconceptions';
+import { misconceptionOf } from '../../../content/misconceptions';
 import { defined } from '../../../core/testing/defined';
 import { glossaryParts, termFinder } from '../../ui/glossary/glossary';
 
@@ -30,7 +30,7 @@ test('a misconception note in the course uses only terms that the course has int
       read(question?.ask);
       for (const { answer } of question?.choices ?? []) read(String(answer));
       if (question?.corrects !== undefined) {
-        const { belief, right } = misconceptions[question.corrects];
+        const { belief, right } = misconceptionOf(question.corrects);
         const unknown = termsIn(`${belief} ${right}`).filter((term) => !introduced.has(term));
         notes.push({ note: `${id} ${question.corrects}`, unknown });
       }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { misconceptions } from '../../../content/misconceptions';
+  import { misconceptionOf } from '../../../content/misconceptions';
   import { present as t } from './messages/present';
   import type { QuestionInfo } from '../../../worker/protocol';
   import { letterOf } from './stops';
@@ -14,7 +14,7 @@
   }: { question: QuestionInfo; number: number; total: number; state: string } = $props();
   const right = $derived(question.choices[question.right]);
   const misconception = $derived(
-    question.corrects === null ? null : misconceptions[question.corrects],
+    question.corrects === null ? null : misconceptionOf(question.corrects),
   );
 </script>
 

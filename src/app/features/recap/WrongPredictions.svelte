@@ -22,10 +22,10 @@
       <li>
         <p>{ask}</p>
         <dl>
-          <dt>{t().givenAnswer}</dt>
-          <dd class="given">{given}</dd>
           <dt>{t().rightAnswer}</dt>
           <dd class="right">{right}</dd>
+          <dt>{t().givenAnswer}</dt>
+          <dd class="given">{given}</dd>
         </dl>
         <a {href}>{t().reviewQuestion(lesson.number)}</a>
       </li>

@@ -58,7 +58,7 @@ export const scenario = defineScenario({
           { answer: 0 },
           {
             answer: 1,
-            ifOnly: 'the leader could see its followers’ logs without waiting for their fetches',
+            ifOnly: 'the leader can see its followers’ logs without waiting for their fetches',
           },
         ],
       },
@@ -79,7 +79,7 @@ export const scenario = defineScenario({
           { answer: 0 },
           {
             answer: 1,
-            ifOnly: 'a follower advanced its high watermark without waiting for a fetch response',
+            ifOnly: 'a follower advances its high watermark without waiting for a fetch response',
           },
         ],
       },
@@ -128,12 +128,11 @@ export const scenario = defineScenario({
           {
             answer: ['a', 'b'],
             ifOnly:
-              'the high watermark were the last committed offset rather than the offset after it',
+              'the high watermark is the last committed offset rather than the offset after it',
           },
           {
             answer: [],
-            ifOnly:
-              'every follower had to know that “a” is committed before consumers could read it',
+            ifOnly: 'every follower has to know that “a” is committed before consumers can read it',
           },
         ],
       },

@@ -74,7 +74,7 @@ export const scenario = defineScenario({
           { answer: 'pending' },
           {
             answer: 'acknowledged',
-            ifOnly: 'the leader were the only member of the ISR',
+            ifOnly: 'the leader is the only member of the ISR',
           },
         ],
       },
@@ -103,7 +103,7 @@ export const scenario = defineScenario({
           {
             answer: 'acknowledged',
             ifOnly:
-              'acks=all waited for only min.insync.replicas copies, an option that KIP-926 proposed',
+              'acks=all waits for only min.insync.replicas copies, an option that KIP-926 proposed',
           },
         ],
       },
@@ -140,10 +140,10 @@ export const scenario = defineScenario({
         about: { of: 'request', sentAt: 'all' },
         choices: [
           { answer: 'acknowledged' },
-          { answer: 'pending', ifOnly: 'acks=all waited for every assigned replica' },
+          { answer: 'pending', ifOnly: 'acks=all waits for every assigned replica' },
           {
             answer: 'NOT_ENOUGH_REPLICAS',
-            ifOnly: 'min.insync.replicas were 3 and the request had arrived after the ISR shrank',
+            ifOnly: 'min.insync.replicas is 3 and the request arrived after the ISR shrank',
           },
         ],
       },

@@ -89,7 +89,7 @@ export const scenario = defineScenario({
           { answer: 1 },
           {
             answer: 2,
-            ifOnly: 'the leader appended “b” and kept it until enough replicas were back',
+            ifOnly: 'the leader appends “b” and keeps it until enough replicas are back',
           },
         ],
       },
@@ -117,7 +117,7 @@ export const scenario = defineScenario({
           { answer: 'acknowledged' },
           {
             answer: 'NOT_ENOUGH_REPLICAS',
-            ifOnly: 'min.insync.replicas applied to every write, not just to acks=all',
+            ifOnly: 'min.insync.replicas applies to every write, not just to acks=all',
           },
         ],
       },
@@ -140,7 +140,7 @@ export const scenario = defineScenario({
           {
             answer: ['a', 'c'],
             ifOnly:
-              'this were a Kafka release before 3.7, or min.insync.replicas had been lowered to 1 just before “c”',
+              'this is a Kafka release before 3.7, or min.insync.replicas was lowered to 1 just before “c”',
           },
         ],
       },
@@ -167,7 +167,7 @@ export const scenario = defineScenario({
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
-          { answer: 2, ifOnly: 'a proposed ISR member counted toward min.insync.replicas' },
+          { answer: 2, ifOnly: 'a proposed ISR member counts toward min.insync.replicas' },
         ],
       },
     },

@@ -94,7 +94,7 @@ export const scenario = defineScenario({
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
-          { answer: 2, ifOnly: 'the leader used the minimum that applied when “b” arrived' },
+          { answer: 2, ifOnly: 'the leader uses the minimum that applied when “b” arrived' },
         ],
       },
     },
@@ -119,8 +119,8 @@ export const scenario = defineScenario({
         about: { of: 'request', sentAt: 'send c' },
         choices: [
           { answer: 'NOT_ENOUGH_REPLICAS' },
-          { answer: 'acknowledged', ifOnly: 'min.insync.replicas were still 2' },
-          { answer: 'pending', ifOnly: 'the leader held the request until the ISR grew' },
+          { answer: 'acknowledged', ifOnly: 'min.insync.replicas is still 2' },
+          { answer: 'pending', ifOnly: 'the leader holds the request until the ISR grows' },
         ],
       },
     },
@@ -149,7 +149,7 @@ export const scenario = defineScenario({
         about: { of: 'readValues' },
         choices: [
           { answer: ['a', 'b'] },
-          { answer: ['a'], ifOnly: 'an error always meant that the record was not written' },
+          { answer: ['a'], ifOnly: 'an error always means that the record was not written' },
         ],
       },
     },

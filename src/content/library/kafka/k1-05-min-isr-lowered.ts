@@ -92,11 +92,11 @@ export const scenario = defineScenario({
           { answer: 'pending' },
           {
             answer: 'acknowledged',
-            ifOnly: 'a configuration change made the leader recheck waiting requests',
+            ifOnly: 'a configuration change makes the leader recheck waiting requests',
           },
           {
             answer: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
-            ifOnly: 'this were a Kafka release before 3.7 and the ISR had just shrunk',
+            ifOnly: 'this is a Kafka release before 3.7 and the ISR has just shrunk',
           },
         ],
       },
@@ -130,8 +130,8 @@ export const scenario = defineScenario({
         about: { of: 'highWatermark' },
         choices: [
           { answer: 3 },
-          { answer: 1, ifOnly: 'only acks=all writes could advance the high watermark' },
-          { answer: 2, ifOnly: 'each append advanced the high watermark by just one record' },
+          { answer: 1, ifOnly: 'only acks=all writes can advance the high watermark' },
+          { answer: 2, ifOnly: 'each append advances the high watermark by just one record' },
         ],
       },
     },
@@ -156,8 +156,8 @@ export const scenario = defineScenario({
         about: { of: 'request', sentAt: 'send d' },
         choices: [
           { answer: 'acknowledged' },
-          { answer: 'pending', ifOnly: 'acks=all also waited for brokers outside the ISR' },
-          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'min.insync.replicas were still 2' },
+          { answer: 'pending', ifOnly: 'acks=all also waits for brokers outside the ISR' },
+          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'min.insync.replicas is still 2' },
         ],
       },
     },

@@ -66,7 +66,7 @@ export const scenario = defineScenario({
           { answer: 'acknowledged' },
           {
             answer: 'NOT_ENOUGH_REPLICAS',
-            ifOnly: 'the setting were applied without a cap, as it was before Kafka 3.7',
+            ifOnly: 'the setting is applied without a cap, as it was before Kafka 3.7',
           },
         ],
       },
@@ -110,9 +110,9 @@ export const scenario = defineScenario({
           { answer: 'NOT_ENOUGH_REPLICAS' },
           {
             answer: 'acknowledged',
-            ifOnly: 'a partition with n replicas always accepted writes after n − 1 failures',
+            ifOnly: 'a partition with n replicas always accepts writes after n − 1 failures',
           },
-          { answer: 'pending', ifOnly: 'broker 2 had crashed and were still in the ISR' },
+          { answer: 'pending', ifOnly: 'broker 2 has crashed and is still in the ISR' },
         ],
       },
     },

@@ -59,8 +59,8 @@ export const scenario = defineScenario({
         about: { of: 'produceResponse' },
         choices: [
           { answer: 'REQUEST_TIMED_OUT' },
-          { answer: 'acknowledged', ifOnly: 'broker 3 were fenced, as it is after a crash' },
-          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'the ISR were below min.insync.replicas' },
+          { answer: 'acknowledged', ifOnly: 'broker 3 is fenced, as it is after a crash' },
+          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'the ISR is below min.insync.replicas' },
         ],
       },
     },

@@ -107,7 +107,7 @@ export const scenario = defineScenario({
           {
             answer: [1, 2],
             ifOnly:
-              'the leader removed followers just for not fetching, or broker 3 were missing a record',
+              'the leader removes followers just for not fetching, or broker 3 is missing a record',
           },
         ],
       },
@@ -137,7 +137,7 @@ export const scenario = defineScenario({
           {
             answer: 1,
             ifOnly:
-              'the leader had crashed, or this were an older release in which the controller bumped the leader epoch on a shrink',
+              'the leader has crashed, or this is an older release in which the controller bumps the leader epoch on a shrink',
           },
         ],
       },
@@ -206,7 +206,7 @@ export const scenario = defineScenario({
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2] },
-          { answer: [1, 2, 3], ifOnly: 'unfencing a broker also added it to the ISR' },
+          { answer: [1, 2, 3], ifOnly: 'unfencing a broker also adds it to the ISR' },
         ],
       },
     },

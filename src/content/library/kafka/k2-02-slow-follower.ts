@@ -86,7 +86,7 @@ export const scenario = defineScenario({
           { answer: 1 },
           {
             answer: 2,
-            ifOnly: 'a commit needed only min.insync.replicas copies rather than the whole ISR',
+            ifOnly: 'a commit needs only min.insync.replicas copies rather than the whole ISR',
           },
         ],
       },
@@ -146,7 +146,7 @@ export const scenario = defineScenario({
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
-          { answer: 3, ifOnly: 'an ISR shrink took effect as soon as the leader requested it' },
+          { answer: 3, ifOnly: 'an ISR shrink takes effect as soon as the leader requests it' },
         ],
       },
     },
@@ -217,7 +217,7 @@ export const scenario = defineScenario({
           { answer: [1, 2] },
           {
             answer: [1, 2, 3],
-            ifOnly: 'the leader could change the ISR without the controller’s approval',
+            ifOnly: 'the leader can change the ISR without the controller’s approval',
           },
         ],
       },

@@ -67,7 +67,7 @@ export const scenario = defineScenario({
           { answer: [1, 2, 3] },
           {
             answer: [1, 2],
-            ifOnly: 'the leader measured lag as the time since a follower’s last fetch',
+            ifOnly: 'the leader measures lag as the time since a follower’s last fetch',
           },
         ],
       },
@@ -105,7 +105,7 @@ export const scenario = defineScenario({
           { answer: [1, 2] },
           {
             answer: [1, 2, 3],
-            ifOnly: 'the 3 s lag limit were measured from the first record that a follower missed',
+            ifOnly: 'the 3 s lag limit is measured from the first record that a follower missed',
           },
         ],
       },

@@ -87,7 +87,7 @@ export const scenario = defineScenario({
           { answer: [1, 2, 3] },
           {
             answer: [1, 2],
-            ifOnly: 'the leader could change the ISR without the controller’s approval',
+            ifOnly: 'the leader can change the ISR without the controller’s approval',
           },
         ],
       },
@@ -106,7 +106,7 @@ export const scenario = defineScenario({
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
-          { answer: 2, ifOnly: 'an ISR shrink took effect as soon as the leader requested it' },
+          { answer: 2, ifOnly: 'an ISR shrink takes effect as soon as the leader requests it' },
         ],
       },
     },

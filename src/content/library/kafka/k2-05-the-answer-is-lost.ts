@@ -94,7 +94,7 @@ export const scenario = defineScenario({
           { answer: 1 },
           {
             answer: 2,
-            ifOnly: 'the leader could act on the controller’s decision before receiving it',
+            ifOnly: 'the leader can act on the controller’s decision before receiving it',
           },
         ],
       },
@@ -130,7 +130,7 @@ export const scenario = defineScenario({
           { answer: 2 },
           {
             answer: 1,
-            ifOnly: 'only an AlterPartition response could complete a pending ISR change',
+            ifOnly: 'only an AlterPartition response can complete a pending ISR change',
           },
         ],
       },

@@ -79,9 +79,9 @@ export const scenario = defineScenario({
           { answer: [1] },
           {
             answer: [1, 2, 3],
-            ifOnly: 'the controller could check for itself which broker is at fault',
+            ifOnly: 'the controller can check for itself which broker is at fault',
           },
-          { answer: [1, 2], ifOnly: 'the leader removed only one follower at a time' },
+          { answer: [1, 2], ifOnly: 'the leader removes only one follower at a time' },
         ],
       },
     },
@@ -101,7 +101,7 @@ export const scenario = defineScenario({
           { answer: 1 },
           {
             answer: 2,
-            ifOnly: 'min.insync.replicas were 1, or this were a Kafka release before 3.7',
+            ifOnly: 'min.insync.replicas is 1, or this is a Kafka release before 3.7',
           },
         ],
       },
@@ -136,10 +136,10 @@ export const scenario = defineScenario({
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2] },
-          { answer: [1, 2, 3], ifOnly: 'the leader added both followers in a single request' },
+          { answer: [1, 2, 3], ifOnly: 'the leader adds both followers in a single request' },
           {
             answer: [1],
-            ifOnly: 'followers were added by the periodic ISR check rather than when they fetch',
+            ifOnly: 'followers are added by the periodic ISR check rather than when they fetch',
           },
         ],
       },

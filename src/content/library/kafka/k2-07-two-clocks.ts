@@ -71,11 +71,11 @@ export const scenario = defineScenario({
           { answer: [1, 2, 3] },
           {
             answer: [1, 2, 3, 4],
-            ifOnly: 'a crashed broker were also removed only after replica.lag.time.max.ms (30 s)',
+            ifOnly: 'a crashed broker is also removed only after replica.lag.time.max.ms (30 s)',
           },
           {
             answer: [1, 2],
-            ifOnly: 'the controller could see that broker 3’s fetches are being lost',
+            ifOnly: 'the controller can see that broker 3’s fetches are being lost',
           },
         ],
       },
@@ -104,7 +104,7 @@ export const scenario = defineScenario({
           { answer: [1, 2] },
           {
             answer: [1, 2, 3],
-            ifOnly: 'a broker with a valid session could not be removed from the ISR',
+            ifOnly: 'a broker with a valid session cannot be removed from the ISR',
           },
         ],
       },

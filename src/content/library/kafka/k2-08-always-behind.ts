@@ -64,8 +64,7 @@ export const scenario = defineScenario({
           { answer: [1, 2, 3] },
           {
             answer: [1, 2],
-            ifOnly:
-              'lag were measured in records, as with replica.lag.max.messages before Kafka 0.9',
+            ifOnly: 'lag is measured in records, as with replica.lag.max.messages before Kafka 0.9',
           },
         ],
       },
@@ -84,7 +83,7 @@ export const scenario = defineScenario({
         about: { of: 'highWatermark' },
         choices: [
           { answer: 3 },
-          { answer: 6, ifOnly: 'being in the ISR meant having all of the leader’s records' },
+          { answer: 6, ifOnly: 'being in the ISR means having all of the leader’s records' },
         ],
       },
     },
@@ -102,7 +101,7 @@ export const scenario = defineScenario({
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2] },
-          { answer: [1, 2, 3], ifOnly: 'fetching regularly were enough to stay in the ISR' },
+          { answer: [1, 2, 3], ifOnly: 'fetching regularly is enough to stay in the ISR' },
         ],
       },
     },

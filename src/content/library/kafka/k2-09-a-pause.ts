@@ -101,7 +101,7 @@ export const scenario = defineScenario({
           { answer: [1, 2] },
           {
             answer: [1, 2, 3],
-            ifOnly: 'only the 30 s lag limit could remove a follower from the ISR',
+            ifOnly: 'only the 30 s lag limit can remove a follower from the ISR',
           },
         ],
       },
@@ -131,12 +131,12 @@ export const scenario = defineScenario({
           { answer: 0 },
           {
             answer: 2,
-            ifOnly: 'every ISR change increased the leader epoch, as it does the partition epoch',
+            ifOnly: 'every ISR change increases the leader epoch, as it does the partition epoch',
           },
           {
             answer: 1,
             ifOnly:
-              'the controller increased the leader epoch when it shrank the ISR, as it did before Kafka 3.6',
+              'the controller increases the leader epoch when it shrinks the ISR, as it did before Kafka 3.6',
           },
         ],
       },

@@ -90,11 +90,11 @@ export const scenario = defineScenario({
           { answer: [1, 2, 3] },
           {
             answer: [1],
-            ifOnly: 'the leader could send a second request while the first was pending',
+            ifOnly: 'the leader can send a second request while the first is pending',
           },
           {
             answer: [1, 2],
-            ifOnly: 'the first request had been accepted and broker 2 had kept up',
+            ifOnly: 'the first request was accepted and broker 2 has kept up',
           },
         ],
       },
@@ -112,8 +112,8 @@ export const scenario = defineScenario({
         about: { of: 'highWatermark' },
         choices: [
           { answer: 2 },
-          { answer: 3, ifOnly: 'the high watermark ignored ISR members that are out of sync' },
-          { answer: 1, ifOnly: 'the leader were still waiting for broker 3' },
+          { answer: 3, ifOnly: 'the high watermark ignores ISR members that are out of sync' },
+          { answer: 1, ifOnly: 'the leader is still waiting for broker 3' },
         ],
       },
     },

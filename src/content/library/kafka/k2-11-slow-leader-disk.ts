@@ -57,10 +57,10 @@ export const scenario = defineScenario({
         about: { of: 'isr' },
         choices: [
           { answer: [1] },
-          { answer: [2, 3], ifOnly: 'a leader resigned when its disk was slow' },
+          { answer: [2, 3], ifOnly: 'a leader resigns when its disk is slow' },
           {
             answer: [1, 2, 3],
-            ifOnly: 'a pending fetch kept a follower in sync, as KIP-501 proposed',
+            ifOnly: 'a pending fetch keeps a follower in sync, as KIP-501 proposed',
           },
         ],
       },

@@ -82,8 +82,8 @@ export const scenario = defineScenario({
         about: { of: 'underReplicatedPartitions' },
         choices: [
           { answer: 3 },
-          { answer: 1, ifOnly: 'each partition had a fetcher thread of its own' },
-          { answer: 0, ifOnly: 'a broker stayed in sync as long as it was running' },
+          { answer: 1, ifOnly: 'each partition has a fetcher thread of its own' },
+          { answer: 0, ifOnly: 'a broker stays in sync as long as it is running' },
         ],
       },
     },

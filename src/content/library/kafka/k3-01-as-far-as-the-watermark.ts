@@ -86,7 +86,7 @@ export const scenario = defineScenario({
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2] },
-          { answer: [1, 2, 3], ifOnly: 'running and being unfenced were enough to join the ISR' },
+          { answer: [1, 2, 3], ifOnly: 'running and being unfenced are enough to join the ISR' },
         ],
       },
     },
@@ -106,7 +106,7 @@ export const scenario = defineScenario({
           { answer: [1, 2, 3] },
           {
             answer: [1, 2],
-            ifOnly: 'a follower had to reach the leader’s log end offset to join the ISR',
+            ifOnly: 'a follower has to reach the leader’s log end offset to join the ISR',
           },
         ],
       },

@@ -95,7 +95,7 @@ export const scenario = defineScenario({
           { answer: 2 },
           {
             answer: 3,
-            ifOnly: 'the old leader had sent its latest high watermark to broker 3 before crashing',
+            ifOnly: 'the old leader sent its latest high watermark to broker 3 before crashing',
           },
         ],
       },
@@ -117,7 +117,7 @@ export const scenario = defineScenario({
           {
             answer: [2, 3],
             ifOnly:
-              'reaching the high watermark were enough, as it was before KAFKA-7128 was fixed in Kafka 2.0.1',
+              'reaching the high watermark is enough, as it was before KAFKA-7128 was fixed in Kafka 2.0.1',
           },
         ],
       },

@@ -92,7 +92,7 @@ export const scenario = defineScenario({
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
-          { answer: 2, ifOnly: 'the leader waited only for members of the confirmed ISR' },
+          { answer: 2, ifOnly: 'the leader waits only for members of the confirmed ISR' },
         ],
       },
     },
@@ -118,7 +118,7 @@ export const scenario = defineScenario({
           { answer: 2 },
           {
             answer: 'none',
-            ifOnly: 'an ISR change took effect only once the leader had received the response',
+            ifOnly: 'an ISR change takes effect only once the leader has received the response',
           },
         ],
       },

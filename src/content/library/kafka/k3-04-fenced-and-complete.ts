@@ -69,7 +69,7 @@ export const scenario = defineScenario({
           { answer: [1, 2] },
           {
             answer: [1, 2, 3],
-            ifOnly: 'catching up were the only condition for joining, as it was before Kafka 3.3',
+            ifOnly: 'catching up is the only condition for joining, as it was before Kafka 3.3',
           },
         ],
       },
@@ -108,7 +108,7 @@ export const scenario = defineScenario({
           { answer: [1, 2] },
           {
             answer: [1, 2, 3],
-            ifOnly: 'the controller recorded whatever ISR the leader proposed',
+            ifOnly: 'the controller records whatever ISR the leader proposed',
           },
         ],
       },

@@ -100,7 +100,7 @@ export const scenario = defineScenario({
           { answer: [1, 2] },
           {
             answer: [1, 2, 3],
-            ifOnly: 'the controller did not check broker epochs, as was the case before Kafka 3.5',
+            ifOnly: 'the controller does not check broker epochs, as was the case before Kafka 3.5',
           },
         ],
       },

@@ -91,7 +91,7 @@ export const scenario = defineScenario({
           {
             answer: [1],
             ifOnly:
-              'a follower also had to be caught up to join an ISR that is below the minimum, as KAFKA-19996 proposes',
+              'a follower also has to be caught up to join an ISR that is below the minimum, as KAFKA-19996 proposes',
           },
         ],
       },
@@ -109,7 +109,7 @@ export const scenario = defineScenario({
         about: { of: 'isr' },
         choices: [
           { answer: [1] },
-          { answer: [1, 2], ifOnly: 'joining the ISR reset a follower’s lag timer' },
+          { answer: [1, 2], ifOnly: 'joining the ISR resets a follower’s lag timer' },
         ],
       },
     },

@@ -113,7 +113,7 @@ export const scenario = defineScenario({
           {
             answer: 1,
             ifOnly:
-              'the preferred leader took over immediately, without waiting for an operator or the rebalance check every 5 minutes',
+              'the preferred leader takes over immediately, without waiting for an operator or the rebalance check every 5 minutes',
           },
         ],
       },
@@ -165,7 +165,7 @@ export const scenario = defineScenario({
           {
             answer: 5,
             ifOnly:
-              'the partition epoch increased only on a leader change, as the leader epoch does',
+              'the partition epoch increases only on a leader change, as the leader epoch does',
           },
         ],
       },

@@ -97,8 +97,7 @@ export const scenario = defineScenario({
           { answer: 'NOT_ENOUGH_REPLICAS' },
           {
             answer: 'acknowledged',
-            ifOnly:
-              'the operator had waited for broker 3 to rejoin the ISR before stopping broker 2',
+            ifOnly: 'the operator waited for broker 3 to rejoin the ISR before stopping broker 2',
           },
         ],
       },
@@ -134,7 +133,7 @@ export const scenario = defineScenario({
           { answer: 'acknowledged' },
           {
             answer: 'NOT_ENOUGH_REPLICAS',
-            ifOnly: 'the leader did not count toward min.insync.replicas',
+            ifOnly: 'the leader does not count toward min.insync.replicas',
           },
         ],
       },

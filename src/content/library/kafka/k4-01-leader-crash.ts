@@ -116,8 +116,8 @@ export const scenario = defineScenario({
         about: { of: 'leader' },
         choices: [
           { answer: 2 },
-          { answer: 3, ifOnly: 'broker 3 came before broker 2 in the replica assignment' },
-          { answer: 'none', ifOnly: 'a new leader had to have every acknowledged record' },
+          { answer: 3, ifOnly: 'broker 3 comes before broker 2 in the replica assignment' },
+          { answer: 'none', ifOnly: 'a new leader has to have every acknowledged record' },
         ],
       },
     },
@@ -137,7 +137,7 @@ export const scenario = defineScenario({
           { answer: 1 },
           {
             answer: 2,
-            ifOnly: 'a new leader knew its followers’ log end offsets before they fetched',
+            ifOnly: 'a new leader knows its followers’ log end offsets before they fetch',
           },
         ],
       },
@@ -201,10 +201,10 @@ export const scenario = defineScenario({
         about: { of: 'logEndOffset', broker: 1 },
         choices: [
           { answer: 2 },
-          { answer: 3, ifOnly: 'logs of the same length were assumed to be identical' },
+          { answer: 3, ifOnly: 'logs of the same length are assumed to be identical' },
           {
             answer: 1,
-            ifOnly: 'a follower truncated to its own high watermark, as it did before Kafka 0.11',
+            ifOnly: 'a follower truncates to its own high watermark, as it did before Kafka 0.11',
           },
         ],
       },

@@ -90,8 +90,7 @@ export const scenario = defineScenario({
           { answer: 'pending' },
           {
             answer: 'acknowledged',
-            ifOnly:
-              'acks=all waited for only min.insync.replicas brokers rather than the whole ISR',
+            ifOnly: 'acks=all waits for only min.insync.replicas brokers rather than the whole ISR',
           },
         ],
       },
@@ -117,8 +116,8 @@ export const scenario = defineScenario({
         about: { of: 'leader' },
         choices: [
           { answer: 2 },
-          { answer: 3, ifOnly: 'elections favored the most up-to-date log, as they do in Raft' },
-          { answer: 'none', ifOnly: 'an election required all ISR members to have identical logs' },
+          { answer: 3, ifOnly: 'elections favor the most up-to-date log, as they do in Raft' },
+          { answer: 'none', ifOnly: 'an election requires all ISR members to have identical logs' },
         ],
       },
     },
@@ -138,7 +137,7 @@ export const scenario = defineScenario({
           {
             answer: ['a', 'b'],
             ifOnly:
-              'a follower could keep records that its leader does not have, or the leader copied them from the follower',
+              'a follower can keep records that its leader does not have, or the leader copies them from the follower',
           },
         ],
       },

@@ -102,11 +102,11 @@ export const scenario = defineScenario({
           { answer: ['a', 'b'] },
           {
             answer: ['a'],
-            ifOnly: 'a response were discarded when the broker that sent it crashed',
+            ifOnly: 'a response is discarded when the broker that sent it crashes',
           },
           {
             answer: ['a', 'b', 'c'],
-            ifOnly: 'the leader pushed records to followers without waiting for a fetch',
+            ifOnly: 'the leader pushes records to followers without waiting for a fetch',
           },
         ],
       },
@@ -135,7 +135,7 @@ export const scenario = defineScenario({
           { answer: ['a', 'b'] },
           {
             answer: ['a'],
-            ifOnly: 'a new leader truncated its log to the high watermark, as it does in MiniKafka',
+            ifOnly: 'a new leader truncates its log to the high watermark, as it does in MiniKafka',
           },
         ],
       },

@@ -66,7 +66,7 @@ export const scenario = defineScenario({
           { answer: 1 },
           {
             answer: 2,
-            ifOnly: 'followers saw a new high watermark at the same moment as the leader',
+            ifOnly: 'followers see a new high watermark at the same moment as the leader',
           },
         ],
       },
@@ -128,9 +128,9 @@ export const scenario = defineScenario({
           { answer: [] },
           {
             answer: ['b'],
-            ifOnly: 'a new leader inherited the old leader’s high watermark',
+            ifOnly: 'a new leader inherits the old leader’s high watermark',
           },
-          { answer: ['b', 'c'], ifOnly: 'consumers could read every record in the leader’s log' },
+          { answer: ['b', 'c'], ifOnly: 'consumers can read every record in the leader’s log' },
         ],
       },
     },

@@ -76,7 +76,7 @@ export const scenario = defineScenario({
           {
             answer: 1,
             ifOnly:
-              'the controller increased the leader epoch when it shrank the ISR, as it did before Kafka 3.6',
+              'the controller increases the leader epoch when it shrinks the ISR, as it did before Kafka 3.6',
           },
         ],
       },
@@ -125,7 +125,7 @@ export const scenario = defineScenario({
           {
             answer: 2,
             ifOnly:
-              'the high watermark could advance below min.insync.replicas, as it did before Kafka 3.7',
+              'the high watermark can advance below min.insync.replicas, as it did before Kafka 3.7',
           },
         ],
       },
@@ -154,9 +154,9 @@ export const scenario = defineScenario({
           { answer: 'OFFSET_NOT_AVAILABLE' },
           {
             answer: 1,
-            ifOnly: 'the leader simply returned its high watermark, as it did before Kafka 2.2',
+            ifOnly: 'the leader simply returns its high watermark, as it did before Kafka 2.2',
           },
-          { answer: 2, ifOnly: 'a new leader inherited the old leader’s high watermark' },
+          { answer: 2, ifOnly: 'a new leader inherits the old leader’s high watermark' },
         ],
       },
     },

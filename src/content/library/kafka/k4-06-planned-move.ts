@@ -81,7 +81,7 @@ export const scenario = defineScenario({
         about: { of: 'leader' },
         choices: [
           { answer: 2 },
-          { answer: 1, ifOnly: 'the preferred leader took over as soon as it rejoined the ISR' },
+          { answer: 1, ifOnly: 'the preferred leader takes over as soon as it rejoins the ISR' },
         ],
       },
     },
@@ -125,11 +125,11 @@ export const scenario = defineScenario({
           { answer: 'lost' },
           {
             answer: 'acknowledged',
-            ifOnly: 'a planned election waited until the new leader had every record',
+            ifOnly: 'a planned election waits until the new leader has every record',
           },
           {
             answer: 'NOT_LEADER_OR_FOLLOWER',
-            ifOnly: 'broker 2 found out about the election before “b” arrived',
+            ifOnly: 'broker 2 finds out about the election before “b” arrives',
           },
         ],
       },

@@ -109,11 +109,11 @@ export const scenario = defineScenario({
           {
             answer: 'acknowledged',
             ifOnly:
-              'min.insync.replicas were 1 and a leader could shrink the ISR on its own within 9 s',
+              'min.insync.replicas is 1 and a leader can shrink the ISR on its own within 9 s',
           },
           {
             answer: 'NOT_LEADER_OR_FOLLOWER',
-            ifOnly: 'an isolated leader stepped down on its own',
+            ifOnly: 'an isolated leader steps down on its own',
           },
         ],
       },
@@ -149,10 +149,10 @@ export const scenario = defineScenario({
         about: { of: 'readValues' },
         choices: [
           { answer: ['a'] },
-          { answer: ['a', 'b'], ifOnly: 'consumers could read every acknowledged record' },
+          { answer: ['a', 'b'], ifOnly: 'consumers can read every acknowledged record' },
           {
             answer: ['a', 'b', 'c'],
-            ifOnly: 'consumers could read every record in the leader’s log',
+            ifOnly: 'consumers can read every record in the leader’s log',
           },
         ],
       },
@@ -184,9 +184,9 @@ export const scenario = defineScenario({
           { answer: 'NOT_LEADER_OR_FOLLOWER' },
           {
             answer: 'acknowledged',
-            ifOnly: 'a new leader took over the old leader’s waiting requests',
+            ifOnly: 'a new leader takes over the old leader’s waiting requests',
           },
-          { answer: 'FENCED_LEADER_EPOCH', ifOnly: 'produce requests carried a leader epoch' },
+          { answer: 'FENCED_LEADER_EPOCH', ifOnly: 'produce requests carry a leader epoch' },
         ],
       },
     },

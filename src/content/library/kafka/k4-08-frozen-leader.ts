@@ -113,9 +113,9 @@ export const scenario = defineScenario({
           { answer: 'acknowledged' },
           {
             answer: 'NOT_LEADER_OR_FOLLOWER',
-            ifOnly: 'broker 1 found out about epoch 1 before it processed the request',
+            ifOnly: 'broker 1 finds out about epoch 1 before it processes the request',
           },
-          { answer: 'FENCED_LEADER_EPOCH', ifOnly: 'produce requests carried a leader epoch' },
+          { answer: 'FENCED_LEADER_EPOCH', ifOnly: 'produce requests carry a leader epoch' },
         ],
       },
     },

@@ -128,12 +128,11 @@ export const scenario = defineScenario({
           { answer: 1 },
           {
             answer: 0,
-            ifOnly: 'a follower truncated to its own high watermark, as it did before Kafka 0.11',
+            ifOnly: 'a follower truncates to its own high watermark, as it did before Kafka 0.11',
           },
           {
             answer: 2,
-            ifOnly:
-              'logs of the same length were assumed to be identical, as they are in MiniKafka',
+            ifOnly: 'logs of the same length are assumed to be identical, as they are in MiniKafka',
           },
         ],
       },
@@ -161,9 +160,9 @@ export const scenario = defineScenario({
           { answer: ['a', 'd'] },
           {
             answer: ['a', 'c'],
-            ifOnly: 'a follower kept records from epochs that the leader does not have',
+            ifOnly: 'a follower keeps records from epochs that the leader does not have',
           },
-          { answer: ['a', 'c', 'd'], ifOnly: 'a follower only appended and never truncated' },
+          { answer: ['a', 'c', 'd'], ifOnly: 'a follower only appends and never truncates' },
         ],
       },
     },

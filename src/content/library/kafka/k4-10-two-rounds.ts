@@ -90,7 +90,7 @@ export const scenario = defineScenario({
           { answer: 1 },
           {
             answer: 'none',
-            ifOnly: 'unclean.leader.election.enable were false, which is the default',
+            ifOnly: 'unclean.leader.election.enable is false, which is the default',
           },
         ],
       },
@@ -146,10 +146,10 @@ export const scenario = defineScenario({
         about: { of: 'values', broker: 1 },
         choices: [
           { answer: ['a', 'b'] },
-          { answer: ['a'], ifOnly: 'a single response always identified where two logs diverge' },
+          { answer: ['a'], ifOnly: 'a single response always identifies where two logs diverge' },
           {
             answer: ['a', 'b', 'd'],
-            ifOnly: 'a follower ignored responses about epochs that it does not have',
+            ifOnly: 'a follower ignores responses about epochs that it does not have',
           },
         ],
       },

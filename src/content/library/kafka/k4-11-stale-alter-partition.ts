@@ -62,7 +62,7 @@ export const scenario = defineScenario({
         ask: 'Broker 1 keeps running, but the controller will hear nothing from it for 18 s. Which broker will the controller consider the leader by then?',
         about: { of: 'leader' },
         choices: [
-          { answer: 1, ifOnly: 'the controller could tell a network partition from a crash' },
+          { answer: 1, ifOnly: 'the controller can tell a network partition from a crash' },
           { answer: 2 },
         ],
       },
@@ -80,7 +80,7 @@ export const scenario = defineScenario({
         ask: 'Broker 1’s request to shrink the ISR to {1} is about to reach the controller. What will the ISR be afterwards?',
         about: { of: 'isr' },
         choices: [
-          { answer: [1], ifOnly: 'the controller did not check the epochs in the request' },
+          { answer: [1], ifOnly: 'the controller does not check the epochs in the request' },
           { answer: [2, 3] },
         ],
       },

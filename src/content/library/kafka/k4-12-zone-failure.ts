@@ -67,7 +67,7 @@ export const scenario = defineScenario({
       question: {
         ask: 'Zone a is still down, and the producer has sent “y” with acks=all. What will the high watermark be in 1 s?',
         about: { of: 'highWatermark' },
-        choices: [{ answer: 2 }, { answer: 1, ifOnly: 'acks=all needed a copy in every zone' }],
+        choices: [{ answer: 2 }, { answer: 1, ifOnly: 'acks=all needs a copy in every zone' }],
       },
     },
     { command: { type: 'restoreZone', zone: 'a' } },

@@ -64,7 +64,7 @@ export const scenario = defineScenario({
         ask: 'The producer has sent “b” with acks=all. What will the high watermark be in 50 s, long after the lag limit of 30 s?',
         about: { of: 'highWatermark' },
         choices: [
-          { answer: 2, ifOnly: 'the controller had a quorum and could shrink the ISR' },
+          { answer: 2, ifOnly: 'the controller has a quorum and can shrink the ISR' },
           { answer: 1 },
         ],
       },

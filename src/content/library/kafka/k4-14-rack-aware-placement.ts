@@ -46,8 +46,8 @@ export const scenario = defineScenario({
         about: { of: 'underReplicatedPartitions' },
         choices: [
           { answer: 6 },
-          { answer: 2, ifOnly: 'only the partitions that those brokers lead were affected' },
-          { answer: 0, ifOnly: 'Kafka replaced the missing replicas by itself' },
+          { answer: 2, ifOnly: 'only the partitions that those brokers lead are affected' },
+          { answer: 0, ifOnly: 'Kafka replaces the missing replicas by itself' },
         ],
       },
     },

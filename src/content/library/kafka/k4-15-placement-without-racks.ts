@@ -53,8 +53,8 @@ export const scenario = defineScenario({
         about: { of: 'underMinIsrPartitions' },
         choices: [
           { answer: 2 },
-          { answer: 0, ifOnly: 'no partition had two replicas in one zone' },
-          { answer: 4, ifOnly: 'one missing replica were already too many' },
+          { answer: 0, ifOnly: 'no partition has two replicas in one zone' },
+          { answer: 4, ifOnly: 'one missing replica is already too many' },
         ],
       },
     },

@@ -104,7 +104,7 @@ export const scenario = defineScenario({
           {
             answer: [1],
             ifOnly:
-              'Kafka kept the last member in the ISR, as it does when eligible leader replicas are disabled',
+              'Kafka keeps the last member in the ISR, as it does when eligible leader replicas are disabled',
           },
         ],
       },
@@ -124,7 +124,7 @@ export const scenario = defineScenario({
         about: { of: 'leader' },
         choices: [
           { answer: 'none' },
-          { answer: 3, ifOnly: 'the controller elected whichever broker came back first' },
+          { answer: 3, ifOnly: 'the controller elects whichever broker comes back first' },
         ],
       },
     },
@@ -144,7 +144,7 @@ export const scenario = defineScenario({
           { answer: 'lost' },
           {
             answer: 'acknowledged',
-            ifOnly: 'the controller waited for broker 1, the previous leader',
+            ifOnly: 'the controller waits for broker 1, the previous leader',
           },
         ],
       },

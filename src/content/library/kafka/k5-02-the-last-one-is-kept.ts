@@ -95,7 +95,7 @@ export const scenario = defineScenario({
           { answer: [1] },
           {
             answer: [],
-            ifOnly: 'the controller had an ELR to track which replicas can be elected',
+            ifOnly: 'the controller has an ELR to track which replicas can be elected',
           },
         ],
       },
@@ -116,8 +116,8 @@ export const scenario = defineScenario({
         about: { of: 'leader' },
         choices: [
           { answer: 'none' },
-          { answer: 2, ifOnly: 'a majority of the replicas were enough to elect a leader' },
-          { answer: 3, ifOnly: 'the controller elected whichever broker came back first' },
+          { answer: 2, ifOnly: 'a majority of the replicas is enough to elect a leader' },
+          { answer: 3, ifOnly: 'the controller elects whichever broker comes back first' },
         ],
       },
     },

@@ -91,8 +91,8 @@ export const scenario = defineScenario({
         about: { of: 'elr' },
         choices: [
           { answer: [3] },
-          { answer: [2, 3], ifOnly: 'every former ISR member stayed eligible' },
-          { answer: [], ifOnly: 'eligible leader replicas were disabled' },
+          { answer: [2, 3], ifOnly: 'every former ISR member stays eligible' },
+          { answer: [], ifOnly: 'eligible leader replicas are disabled' },
         ],
       },
     },
@@ -141,7 +141,7 @@ export const scenario = defineScenario({
           {
             answer: 1,
             ifOnly:
-              'the controller trusted a broker’s log after a crash, as it does when eligible leader replicas are disabled',
+              'the controller trusts a broker’s log after a crash, as it does when eligible leader replicas are disabled',
           },
         ],
       },

@@ -98,11 +98,11 @@ export const scenario = defineScenario({
           { answer: 'pending' },
           {
             answer: 'acknowledged',
-            ifOnly: 'acks=all needed only the current ISR, however small',
+            ifOnly: 'acks=all needs only the current ISR, however small',
           },
           {
             answer: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
-            ifOnly: 'this cluster ran a Kafka version older than 3.7',
+            ifOnly: 'this cluster runs a Kafka version older than 3.7',
           },
         ],
       },
@@ -127,8 +127,8 @@ export const scenario = defineScenario({
         about: { of: 'leader' },
         choices: [
           { answer: 2 },
-          { answer: 'none', ifOnly: 'eligible leader replicas were disabled' },
-          { answer: 1, ifOnly: 'the last ISR member remained the leader even after it was fenced' },
+          { answer: 'none', ifOnly: 'eligible leader replicas are disabled' },
+          { answer: 1, ifOnly: 'the last ISR member remains the leader even after it is fenced' },
         ],
       },
     },

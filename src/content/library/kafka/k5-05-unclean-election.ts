@@ -79,7 +79,7 @@ export const scenario = defineScenario({
           { answer: 'pending' },
           {
             answer: 'acknowledged',
-            ifOnly: 'acks=all with min.insync.replicas=1 were the same as acks=1',
+            ifOnly: 'acks=all with min.insync.replicas=1 is the same as acks=1',
           },
         ],
       },
@@ -133,10 +133,10 @@ export const scenario = defineScenario({
         about: { of: 'leader' },
         choices: [
           { answer: 2 },
-          { answer: 3, ifOnly: 'an unclean election chose the replica with the longest log' },
+          { answer: 3, ifOnly: 'an unclean election chooses the replica with the longest log' },
           {
             answer: 'none',
-            ifOnly: 'unclean.leader.election.enable were false, which is the default',
+            ifOnly: 'unclean.leader.election.enable is false, which is the default',
           },
         ],
       },
@@ -157,7 +157,7 @@ export const scenario = defineScenario({
           {
             answer: ['a', 'b'],
             ifOnly:
-              'three replicas always protected a record against two failures, regardless of the settings',
+              'three replicas always protect a record against two failures, regardless of the settings',
           },
         ],
       },

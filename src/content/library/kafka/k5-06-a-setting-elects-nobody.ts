@@ -96,7 +96,7 @@ export const scenario = defineScenario({
         about: { of: 'leader' },
         choices: [
           { answer: 'none' },
-          { answer: 2, ifOnly: 'changing the setting triggered an election' },
+          { answer: 2, ifOnly: 'changing the setting triggers an election' },
         ],
       },
     },
@@ -118,11 +118,11 @@ export const scenario = defineScenario({
           { answer: 2 },
           {
             answer: 3,
-            ifOnly: 'the controller elected the broker whose return triggered the election',
+            ifOnly: 'the controller elects the broker whose return triggers the election',
           },
           {
             answer: 'none',
-            ifOnly: 'only the periodic 5-minute check could trigger an unclean election',
+            ifOnly: 'only the periodic 5-minute check can trigger an unclean election',
           },
         ],
       },

@@ -90,7 +90,7 @@ export const scenario = defineScenario({
           {
             answer: [1, 2],
             ifOnly:
-              'broker 2 had shut down cleanly and were still waiting to be unfenced and elected',
+              'broker 2 has shut down cleanly and is still waiting to be unfenced and elected',
           },
         ],
       },
@@ -110,8 +110,8 @@ export const scenario = defineScenario({
         about: { of: 'leader' },
         choices: [
           { answer: 'none' },
-          { answer: 2, ifOnly: 'a majority of the replicas were enough to elect a leader' },
-          { answer: 3, ifOnly: 'a clean shutdown were enough to make a broker eligible' },
+          { answer: 2, ifOnly: 'a majority of the replicas is enough to elect a leader' },
+          { answer: 3, ifOnly: 'a clean shutdown is enough to make a broker eligible' },
         ],
       },
     },
@@ -140,7 +140,7 @@ export const scenario = defineScenario({
           {
             answer: 'none',
             ifOnly:
-              'only ISR and ELR members could be elected while unclean leader election is disabled',
+              'only ISR and ELR members can be elected while unclean leader election is disabled',
           },
         ],
       },

@@ -94,7 +94,7 @@ export const scenario = defineScenario({
           { answer: 'acknowledged' },
           {
             answer: 'pending',
-            ifOnly: 'acks=all waited for every replica, including those outside the ISR',
+            ifOnly: 'acks=all waits for every replica, including those outside the ISR',
           },
         ],
       },
@@ -116,9 +116,9 @@ export const scenario = defineScenario({
           { answer: 'none' },
           {
             answer: 2,
-            ifOnly: 'broker 2 were in the ISR or ELR, or unclean leader election were enabled',
+            ifOnly: 'broker 2 is in the ISR or ELR, or unclean leader election is enabled',
           },
-          { answer: 1, ifOnly: 'the controller knew that broker 1 was still running' },
+          { answer: 1, ifOnly: 'the controller knows that broker 1 is still running' },
         ],
       },
     },
@@ -142,10 +142,10 @@ export const scenario = defineScenario({
         about: { of: 'answer', sentAt: 'send c' },
         choices: [
           { answer: 'acknowledged' },
-          { answer: 'none', ifOnly: 'a leader had to check with the controller before committing' },
+          { answer: 'none', ifOnly: 'a leader has to check with the controller before committing' },
           {
             answer: 'NOT_LEADER_OR_FOLLOWER',
-            ifOnly: 'a leader stepped down when it lost contact with the controller',
+            ifOnly: 'a leader steps down when it loses contact with the controller',
           },
         ],
       },

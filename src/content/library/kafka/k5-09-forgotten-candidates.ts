@@ -94,8 +94,8 @@ export const scenario = defineScenario({
         about: { of: 'elr' },
         choices: [
           { answer: [] },
-          { answer: [1, 2], ifOnly: 'the ELR did not depend on min.insync.replicas' },
-          { answer: [3], ifOnly: 'a minimum of 1 made any running broker eligible' },
+          { answer: [1, 2], ifOnly: 'the ELR does not depend on min.insync.replicas' },
+          { answer: [3], ifOnly: 'a minimum of 1 makes any running broker eligible' },
         ],
       },
     },
@@ -114,8 +114,8 @@ export const scenario = defineScenario({
         about: { of: 'leader' },
         choices: [
           { answer: 'none' },
-          { answer: 2, ifOnly: 'broker 2 were still in the ELR' },
-          { answer: 3, ifOnly: 'the controller elected whichever broker came back first' },
+          { answer: 2, ifOnly: 'broker 2 is still in the ELR' },
+          { answer: 3, ifOnly: 'the controller elects whichever broker comes back first' },
         ],
       },
     },

@@ -93,7 +93,7 @@ export const scenario = defineScenario({
         about: { of: 'leader' },
         choices: [
           { answer: 2 },
-          { answer: 'none', ifOnly: 'the controller checked a broker’s log before electing it' },
+          { answer: 'none', ifOnly: 'the controller checks a broker’s log before electing it' },
         ],
       },
     },
@@ -113,7 +113,7 @@ export const scenario = defineScenario({
           { answer: [] },
           {
             answer: ['a', 'b'],
-            ifOnly: 'three replicas always protected against the loss of one log',
+            ifOnly: 'three replicas always protect against the loss of one log',
           },
         ],
       },

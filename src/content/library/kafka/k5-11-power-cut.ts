@@ -85,7 +85,7 @@ export const scenario = defineScenario({
           { answer: ['a'] },
           {
             answer: ['a', 'b'],
-            ifOnly: 'brokers flushed every record to disk before it was acknowledged',
+            ifOnly: 'brokers flush every record to disk before it is acknowledged',
           },
         ],
       },
@@ -133,11 +133,11 @@ export const scenario = defineScenario({
         about: { of: 'leader' },
         choices: [
           { answer: 'none' },
-          { answer: 1, ifOnly: 'broker 1 had shut down cleanly instead of crashing' },
+          { answer: 1, ifOnly: 'broker 1 shut down cleanly instead of crashing' },
           {
             answer: 3,
             ifOnly:
-              'the controller elected the first broker to come back, or a majority of replicas were enough',
+              'the controller elects the first broker to come back, or a majority of replicas is enough',
           },
         ],
       },
@@ -156,8 +156,8 @@ export const scenario = defineScenario({
         about: { of: 'leader' },
         choices: [
           { answer: 2 },
-          { answer: 1, ifOnly: 'the controller compared the logs and chose the longest' },
-          { answer: 'none', ifOnly: 'the controller could not fall back to the last known leader' },
+          { answer: 1, ifOnly: 'the controller compares the logs and chooses the longest' },
+          { answer: 'none', ifOnly: 'the controller cannot fall back to the last known leader' },
         ],
       },
     },
@@ -176,7 +176,7 @@ export const scenario = defineScenario({
           { answer: ['a'] },
           {
             answer: ['a', 'b'],
-            ifOnly: 'a record were safe once it was on two of the three disks',
+            ifOnly: 'a record is safe once it is on two of the three disks',
           },
         ],
       },

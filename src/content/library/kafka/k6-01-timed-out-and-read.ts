@@ -93,7 +93,7 @@ export const scenario = defineScenario({
           {
             answer: 2,
             ifOnly:
-              'the high watermark could advance below min.insync.replicas, as it did before Kafka 3.7',
+              'the high watermark can advance below min.insync.replicas, as it did before Kafka 3.7',
           },
         ],
       },
@@ -115,9 +115,9 @@ export const scenario = defineScenario({
           {
             answer: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
             ifOnly:
-              'the high watermark passed “b” with only one ISR member, as it did before Kafka 3.7',
+              'the high watermark passes “b” with only one ISR member, as it did before Kafka 3.7',
           },
-          { answer: 'acknowledged', ifOnly: 'acks=all needed only the current ISR, however small' },
+          { answer: 'acknowledged', ifOnly: 'acks=all needs only the current ISR, however small' },
         ],
       },
     },
@@ -175,7 +175,7 @@ export const scenario = defineScenario({
           { answer: ['a', 'b'] },
           {
             answer: ['a'],
-            ifOnly: 'the leader removed a record from its log when the request failed',
+            ifOnly: 'the leader removes a record from its log when the request fails',
           },
         ],
       },

@@ -107,7 +107,7 @@ export const scenario = defineScenario({
           { answer: 1 },
           {
             answer: 2,
-            ifOnly: 'a proposed ISR member already counted toward min.insync.replicas',
+            ifOnly: 'a proposed ISR member already counts toward min.insync.replicas',
           },
         ],
       },
@@ -129,11 +129,11 @@ export const scenario = defineScenario({
           {
             answer: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
             ifOnly:
-              'the ISR had to satisfy min.insync.replicas for the whole time that a request was pending',
+              'the ISR has to satisfy min.insync.replicas for the whole time that a request is pending',
           },
           {
             answer: 'none',
-            ifOnly: 'acks=all also waited for broker 3, which is outside the ISR',
+            ifOnly: 'acks=all also waits for broker 3, which is outside the ISR',
           },
         ],
       },

@@ -77,9 +77,9 @@ export const scenario = defineScenario({
           { answer: 'acknowledged' },
           {
             answer: 'pending',
-            ifOnly: 'acks=all waited for every replica, including one that is down',
+            ifOnly: 'acks=all waits for every replica, including one that is down',
           },
-          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'min.insync.replicas were 3' },
+          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'min.insync.replicas is 3' },
         ],
       },
     },
@@ -113,8 +113,8 @@ export const scenario = defineScenario({
         about: { of: 'request', sentAt: 'first try' },
         choices: [
           { answer: 'NOT_ENOUGH_REPLICAS' },
-          { answer: 'pending', ifOnly: 'the leader held the request until a follower came back' },
-          { answer: 'acknowledged', ifOnly: 'min.insync.replicas were 1' },
+          { answer: 'pending', ifOnly: 'the leader holds the request until a follower comes back' },
+          { answer: 'acknowledged', ifOnly: 'min.insync.replicas is 1' },
         ],
       },
     },
@@ -135,10 +135,10 @@ export const scenario = defineScenario({
         about: { of: 'logEndOffset', broker: 1 },
         choices: [
           { answer: 2 },
-          { answer: 5, ifOnly: 'the leader appended each attempt before rejecting it' },
+          { answer: 5, ifOnly: 'the leader appends each attempt before rejecting it' },
           {
             answer: 3,
-            ifOnly: 'the leader appended the first attempt and recognized the others as duplicates',
+            ifOnly: 'the leader appends the first attempt and recognizes the others as duplicates',
           },
         ],
       },
@@ -166,9 +166,9 @@ export const scenario = defineScenario({
           { answer: 'acknowledged' },
           {
             answer: 'NOT_ENOUGH_REPLICAS',
-            ifOnly: 'min.insync.replicas applied to every write',
+            ifOnly: 'min.insync.replicas applies to every write',
           },
-          { answer: 'pending', ifOnly: 'acks=1 waited for the high watermark to advance' },
+          { answer: 'pending', ifOnly: 'acks=1 waits for the high watermark to advance' },
         ],
       },
     },

@@ -87,7 +87,7 @@ export const scenario = defineScenario({
           { answer: 'pending' },
           {
             answer: 'acknowledged',
-            ifOnly: 'acks=all waited for only as many brokers as min.insync.replicas requires',
+            ifOnly: 'acks=all waits for only as many brokers as min.insync.replicas requires',
           },
         ],
       },
@@ -132,8 +132,8 @@ export const scenario = defineScenario({
         about: { of: 'request', sentAt: 'send c' },
         choices: [
           { answer: 'acknowledged' },
-          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'min.insync.replicas defaulted to 2' },
-          { answer: 'pending', ifOnly: 'acks=all also waited for replicas outside the ISR' },
+          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'min.insync.replicas defaults to 2' },
+          { answer: 'pending', ifOnly: 'acks=all also waits for replicas outside the ISR' },
         ],
       },
     },
@@ -182,7 +182,7 @@ export const scenario = defineScenario({
           {
             answer: ['a', 'b', 'c'],
             ifOnly:
-              'a replication factor of 3 guaranteed three copies of every acknowledged record',
+              'a replication factor of 3 guarantees three copies of every acknowledged record',
           },
         ],
       },

@@ -85,8 +85,8 @@ export const scenario = defineScenario({
         about: { of: 'request', sentAt: 'send b' },
         choices: [
           { answer: 'NOT_ENOUGH_REPLICAS' },
-          { answer: 'acknowledged', ifOnly: 'min.insync.replicas were 2' },
-          { answer: 'pending', ifOnly: 'the leader held the request until broker 3 came back' },
+          { answer: 'acknowledged', ifOnly: 'min.insync.replicas is 2' },
+          { answer: 'pending', ifOnly: 'the leader holds the request until broker 3 comes back' },
         ],
       },
     },
@@ -122,7 +122,7 @@ export const scenario = defineScenario({
           { answer: ['a'] },
           {
             answer: ['a', 'c'],
-            ifOnly: 'every acknowledged record were immediately visible to consumers',
+            ifOnly: 'every acknowledged record is immediately visible to consumers',
           },
         ],
       },

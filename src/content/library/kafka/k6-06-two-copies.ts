@@ -89,8 +89,8 @@ export const scenario = defineScenario({
         about: { of: 'offset', sentAt: 'retry' },
         choices: [
           { answer: 1 },
-          { answer: 0, ifOnly: 'the producer were idempotent and numbered its batches' },
-          { answer: 'none', ifOnly: 'the broker rejected any record that it already had' },
+          { answer: 0, ifOnly: 'the producer is idempotent and numbers its batches' },
+          { answer: 'none', ifOnly: 'the broker rejects any record that it already has' },
         ],
       },
     },
@@ -108,7 +108,7 @@ export const scenario = defineScenario({
         about: { of: 'readValues' },
         choices: [
           { answer: ['a', 'a'] },
-          { answer: ['a'], ifOnly: 'one acknowledgement always meant exactly one copy in the log' },
+          { answer: ['a'], ifOnly: 'one acknowledgement always means exactly one copy in the log' },
         ],
       },
     },

@@ -103,8 +103,8 @@ export const scenario = defineScenario({
         about: { of: 'offset', sentAt: 'retry' },
         choices: [
           { answer: 0 },
-          { answer: 1, ifOnly: 'only the leader that first appended a batch could recognize it' },
-          { answer: 'none', ifOnly: 'the broker rejected a duplicate batch with an error' },
+          { answer: 1, ifOnly: 'only the leader that first appended a batch can recognize it' },
+          { answer: 'none', ifOnly: 'the broker rejects a duplicate batch with an error' },
         ],
       },
     },

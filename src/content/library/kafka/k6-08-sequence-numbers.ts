@@ -131,7 +131,7 @@ export const scenario = defineScenario({
         ask: 'Sequences 0 to 5 are in the log, and sequence 1 arrives again. What will the leader’s log end offset be then?',
         corrects: 'M15',
         about: { of: 'logEndOffset', broker: 1 },
-        choices: [{ answer: 6 }, { answer: 7, ifOnly: 'the batch carried no sequence number' }],
+        choices: [{ answer: 6 }, { answer: 7, ifOnly: 'the batch carries no sequence number' }],
       },
     },
     {
@@ -161,7 +161,7 @@ export const scenario = defineScenario({
         about: { of: 'request', sentAt: 'again 0' },
         choices: [
           { answer: 'OUT_OF_ORDER_SEQUENCE_NUMBER' },
-          { answer: 'acknowledged', ifOnly: 'the leader remembered more than five batches' },
+          { answer: 'acknowledged', ifOnly: 'the leader remembers more than five batches' },
         ],
       },
     },
@@ -216,7 +216,7 @@ export const scenario = defineScenario({
         about: { of: 'leaderEpoch' },
         choices: [
           { answer: 0 },
-          { answer: 1, ifOnly: 'the producer epoch and the leader epoch were the same counter' },
+          { answer: 1, ifOnly: 'the producer epoch and the leader epoch are the same counter' },
         ],
       },
     },

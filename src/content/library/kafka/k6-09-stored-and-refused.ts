@@ -126,12 +126,11 @@ export const scenario = defineScenario({
           { answer: 'NOT_ENOUGH_REPLICAS' },
           {
             answer: 'acknowledged',
-            ifOnly: 'the leader acknowledged a duplicate batch immediately, as MiniKafka does',
+            ifOnly: 'the leader acknowledges a duplicate batch immediately, as MiniKafka does',
           },
           {
             answer: 'pending',
-            ifOnly:
-              'a duplicate batch skipped the ISR size check and waited for the high watermark',
+            ifOnly: 'a duplicate batch skips the ISR size check and waits for the high watermark',
           },
         ],
       },
@@ -153,7 +152,7 @@ export const scenario = defineScenario({
           {
             answer: 1,
             ifOnly:
-              'the leader discarded uncommitted records when the ISR fell below min.insync.replicas',
+              'the leader discards uncommitted records when the ISR falls below min.insync.replicas',
           },
         ],
       },

@@ -79,7 +79,7 @@ export const scenario = defineScenario({
         about: { of: 'logEndOffset', broker: 2 },
         choices: [
           { answer: 0 },
-          { answer: 3, ifOnly: 'brokers flushed every record to disk before it was acknowledged' },
+          { answer: 3, ifOnly: 'brokers flush every record to disk before it is acknowledged' },
         ],
       },
     },
@@ -124,7 +124,7 @@ export const scenario = defineScenario({
           { answer: [] },
           {
             answer: [3],
-            ifOnly: 'the controller trusted a broker’s log after an unclean shutdown',
+            ifOnly: 'the controller trusts a broker’s log after an unclean shutdown',
           },
         ],
       },
@@ -164,7 +164,7 @@ export const scenario = defineScenario({
           { answer: ['a', 'b', 'c'] },
           {
             answer: [],
-            ifOnly: 'an acknowledged record were safe only after being flushed to disk',
+            ifOnly: 'an acknowledged record is safe only after being flushed to disk',
           },
         ],
       },

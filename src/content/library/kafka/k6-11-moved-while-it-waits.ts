@@ -101,9 +101,9 @@ export const scenario = defineScenario({
           { answer: 'NOT_LEADER_OR_FOLLOWER' },
           {
             answer: 'acknowledged',
-            ifOnly: 'a controlled shutdown waited for pending writes to finish',
+            ifOnly: 'a controlled shutdown waits for pending writes to finish',
           },
-          { answer: 'none', ifOnly: 'the new leader took over the pending requests' },
+          { answer: 'none', ifOnly: 'the new leader takes over the pending requests' },
         ],
       },
     },
@@ -124,7 +124,7 @@ export const scenario = defineScenario({
           {
             answer: 1,
             ifOnly:
-              'a new leader truncated its log to its high watermark, or an error undid the write',
+              'a new leader truncates its log to its high watermark, or an error undoes the write',
           },
         ],
       },
@@ -159,7 +159,7 @@ export const scenario = defineScenario({
           { answer: 2 },
           {
             answer: 3,
-            ifOnly: 'brokers forgot the sequence number of a write that ended in an error',
+            ifOnly: 'brokers forget the sequence number of a write that ended in an error',
           },
         ],
       },

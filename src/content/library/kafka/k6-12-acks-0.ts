@@ -71,7 +71,7 @@ export const scenario = defineScenario({
           { answer: [] },
           {
             answer: ['a'],
-            ifOnly: 'acks=0 made a record visible as soon as the leader appended it',
+            ifOnly: 'acks=0 makes a record visible as soon as the leader appends it',
           },
         ],
       },
@@ -106,9 +106,9 @@ export const scenario = defineScenario({
           { answer: 'none' },
           {
             answer: 'NOT_LEADER_OR_FOLLOWER',
-            ifOnly: 'acks=0 suppressed only successful responses',
+            ifOnly: 'acks=0 suppresses only successful responses',
           },
-          { answer: 'acknowledged', ifOnly: 'followers forwarded writes to the leader' },
+          { answer: 'acknowledged', ifOnly: 'followers forward writes to the leader' },
         ],
       },
     },
@@ -157,9 +157,9 @@ export const scenario = defineScenario({
           { answer: ['a', 'd'] },
           {
             answer: ['a', 'b', 'c', 'd'],
-            ifOnly: 'the absence of an error meant that a record was stored',
+            ifOnly: 'the absence of an error means that a record was stored',
           },
-          { answer: ['a', 'b', 'd'], ifOnly: 'broker 3 had forwarded “b” to the leader' },
+          { answer: ['a', 'b', 'd'], ifOnly: 'broker 3 has forwarded “b” to the leader' },
         ],
       },
     },

@@ -103,9 +103,9 @@ export const scenario = defineScenario({
           {
             answer: 2,
             ifOnly:
-              'broker 3 asked the new leader where its last epoch ended, as followers have done since Kafka 0.11',
+              'broker 3 asks the new leader where its last epoch ended, as followers have done since Kafka 0.11',
           },
-          { answer: 0, ifOnly: 'broker 3’s high watermark were still 0' },
+          { answer: 0, ifOnly: 'broker 3’s high watermark is still 0' },
         ],
       },
     },

@@ -135,9 +135,9 @@ export const scenario = defineScenario({
           {
             answer: 2,
             ifOnly:
-              'the response also named the epoch, as it has since Kafka 2.0, so that broker 3 could truncate further',
+              'the response also names the epoch, as it has since Kafka 2.0, so that broker 3 can truncate further',
           },
-          { answer: 4, ifOnly: 'the leader had found no divergence' },
+          { answer: 4, ifOnly: 'the leader has found no divergence' },
         ],
       },
     },

@@ -100,7 +100,7 @@ export const scenario = defineScenario({
           {
             answer: [3],
             ifOnly:
-              'a follower also had to reach the start of the leader epoch, as required since Kafka 2.0.1',
+              'a follower also has to reach the start of the leader epoch, as required since Kafka 2.0.1',
           },
         ],
       },

@@ -108,7 +108,7 @@ export const scenario = defineScenario({
           {
             answer: 0,
             ifOnly:
-              'the leader rejected fetches with an older leader epoch, as it has since Kafka 2.1',
+              'the leader rejects fetches with an older leader epoch, as it has since Kafka 2.1',
           },
         ],
       },

@@ -86,7 +86,7 @@ export const scenario = defineScenario({
           {
             answer: 0,
             ifOnly:
-              'the leader kept using the larger ISR until the shrink was confirmed, as KIP-497 requires',
+              'the leader keeps using the larger ISR until the shrink is confirmed, as KIP-497 requires',
           },
         ],
       },

@@ -75,7 +75,7 @@ export const scenario = defineScenario({
           {
             answer: [1, 2],
             ifOnly:
-              'the leader and the controller kept fenced brokers out of the ISR, as they have since Kafka 3.3',
+              'the leader and the controller keep fenced brokers out of the ISR, as they have since Kafka 3.3',
           },
         ],
       },
@@ -102,7 +102,7 @@ export const scenario = defineScenario({
         about: { of: 'leader' },
         choices: [
           { answer: 'none' },
-          { answer: 3, ifOnly: 'being in the ISR were enough to be elected' },
+          { answer: 3, ifOnly: 'being in the ISR is enough to be elected' },
         ],
       },
     },

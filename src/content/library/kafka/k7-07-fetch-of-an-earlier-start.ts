@@ -97,7 +97,7 @@ export const scenario = defineScenario({
           { answer: [1, 2, 3] },
           {
             answer: [1, 3],
-            ifOnly: 'the broker epoch in the fetch were checked against broker 2’s current one',
+            ifOnly: 'the broker epoch in the fetch is checked against broker 2’s current one',
           },
         ],
       },

@@ -66,7 +66,7 @@ export const scenario = defineScenario({
           {
             answer: 0,
             ifOnly:
-              'the high watermark stopped advancing below min.insync.replicas, as it has since Kafka 3.7',
+              'the high watermark stops advancing below min.insync.replicas, as it has since Kafka 3.7',
           },
         ],
       },

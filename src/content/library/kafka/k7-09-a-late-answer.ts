@@ -100,7 +100,7 @@ export const scenario = defineScenario({
           {
             answer: 1,
             ifOnly:
-              'followers discarded responses from an older epoch, as they have since Kafka 3.9.1 and 4.0.1',
+              'followers discard responses from an older epoch, as they have since Kafka 3.9.1 and 4.0.1',
           },
         ],
       },

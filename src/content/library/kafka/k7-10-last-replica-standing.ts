@@ -96,7 +96,7 @@ export const scenario = defineScenario({
           {
             answer: 'none',
             ifOnly:
-              'a crashed broker lost its eligibility, and the ELR kept broker 3 as a candidate',
+              'a crashed broker loses its eligibility, and the ELR keeps broker 3 as a candidate',
           },
         ],
       },

@@ -69,7 +69,7 @@ export const scenario = defineScenario({
           {
             answer: 'none',
             ifOnly:
-              'the controller never elected a fenced broker, which has been true since Kafka 4.1',
+              'the controller never elects a fenced broker, which has been true since Kafka 4.1',
           },
         ],
       },

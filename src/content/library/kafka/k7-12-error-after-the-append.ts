@@ -89,9 +89,9 @@ export const scenario = defineScenario({
           {
             answer: 'none',
             ifOnly:
-              'the high watermark stopped advancing and the request kept waiting, as in Kafka 3.7 and later',
+              'the high watermark stops advancing and the request keeps waiting, as in Kafka 3.7 and later',
           },
-          { answer: 'acknowledged', ifOnly: 'the response depended only on the high watermark' },
+          { answer: 'acknowledged', ifOnly: 'the response depends only on the high watermark' },
         ],
       },
     },
@@ -120,7 +120,7 @@ export const scenario = defineScenario({
           {
             answer: ['a'],
             ifOnly:
-              'the high watermark stopped advancing below min.insync.replicas, as it has since Kafka 3.7',
+              'the high watermark stops advancing below min.insync.replicas, as it has since Kafka 3.7',
           },
         ],
       },
@@ -160,7 +160,7 @@ export const scenario = defineScenario({
         about: { of: 'readValues' },
         choices: [
           { answer: ['a', 'b', 'b'] },
-          { answer: ['a', 'b'], ifOnly: 'a failed attempt never wrote anything to the log' },
+          { answer: ['a', 'b'], ifOnly: 'a failed attempt never writes anything to the log' },
         ],
       },
     },

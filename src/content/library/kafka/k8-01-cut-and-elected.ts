@@ -53,7 +53,7 @@ export const scenario = defineScenario({
           { answer: 0 },
           {
             answer: 1,
-            ifOnly: 'a follower truncated only where its log diverges from the leader’s',
+            ifOnly: 'a follower truncates only where its log diverges from the leader’s',
           },
         ],
       },

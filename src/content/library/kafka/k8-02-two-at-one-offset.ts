@@ -65,7 +65,7 @@ export const scenario = defineScenario({
         choices: [
           {
             answer: ['a'],
-            ifOnly: 'the leader’s response named epoch 0, for which broker 2 has no records',
+            ifOnly: 'the leader’s response names epoch 0, for which broker 2 has no records',
           },
           { answer: ['b'] },
         ],

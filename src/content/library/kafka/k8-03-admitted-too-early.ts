@@ -61,7 +61,7 @@ export const scenario = defineScenario({
         about: { of: 'leader' },
         choices: [
           { answer: 3 },
-          { answer: 1, ifOnly: 'a leader that crashed kept its place in the ISR' },
+          { answer: 1, ifOnly: 'a leader that crashed keeps its place in the ISR' },
         ],
       },
     },

@@ -54,7 +54,7 @@ export const scenario = defineScenario({
         ask: 'Broker 1 resumes in epoch 0 and appends “a”. Broker 2 fetches the record in epoch 2. What is broker 1’s high watermark afterwards?',
         about: { of: 'replicaHighWatermark', broker: 1 },
         choices: [
-          { answer: 0, ifOnly: 'a leader rejected fetches with an epoch newer than its own' },
+          { answer: 0, ifOnly: 'a leader rejects fetches with an epoch newer than its own' },
           { answer: 1 },
         ],
       },

@@ -53,7 +53,7 @@ export const scenario = defineScenario({
           {
             answer: 0,
             ifOnly:
-              'the leader kept waiting for broker 2 until the controller confirmed the change',
+              'the leader keeps waiting for broker 2 until the controller confirms the change',
           },
         ],
       },

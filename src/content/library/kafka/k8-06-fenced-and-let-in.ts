@@ -49,7 +49,7 @@ export const scenario = defineScenario({
         ask: 'The controller will fence broker 1, which then fetches from the new leader. Every leader or ISR change increases the partition epoch. What will that epoch be after 11 s?',
         about: { of: 'partitionEpoch' },
         choices: [
-          { answer: 1, ifOnly: 'the leader and the controller kept fenced brokers out of the ISR' },
+          { answer: 1, ifOnly: 'the leader and the controller keep fenced brokers out of the ISR' },
           { answer: 2 },
         ],
       },

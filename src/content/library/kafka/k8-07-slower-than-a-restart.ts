@@ -64,7 +64,7 @@ export const scenario = defineScenario({
           { answer: 1 },
           {
             answer: 0,
-            ifOnly: 'the leader noticed that the fetch came from a previous broker epoch',
+            ifOnly: 'the leader notices that the fetch came from a previous broker epoch',
           },
         ],
       },

@@ -53,8 +53,7 @@ export const scenario = defineScenario({
         choices: [
           {
             answer: 0,
-            ifOnly:
-              'the high watermark could not advance while the ISR was below min.insync.replicas',
+            ifOnly: 'the high watermark cannot advance while the ISR is below min.insync.replicas',
           },
           { answer: 1 },
         ],

@@ -53,7 +53,7 @@ export const scenario = defineScenario({
         about: { of: 'logEndOffset', broker: 3 },
         choices: [
           { answer: 1 },
-          { answer: 0, ifOnly: 'a follower ignored responses from an earlier leader epoch' },
+          { answer: 0, ifOnly: 'a follower ignores responses from an earlier leader epoch' },
         ],
       },
     },

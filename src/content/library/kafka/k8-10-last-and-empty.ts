@@ -54,7 +54,7 @@ export const scenario = defineScenario({
         choices: [
           {
             answer: 'none',
-            ifOnly: 'the controller kept broker 1 as an eligible leader replica and waited for it',
+            ifOnly: 'the controller keeps broker 1 as an eligible leader replica and waits for it',
           },
           { answer: 2 },
         ],

@@ -55,7 +55,7 @@ export const scenario = defineScenario({
           { answer: 2 },
           {
             answer: 1,
-            ifOnly: 'the last known leader had to be unfenced before it could be elected',
+            ifOnly: 'the last known leader has to be unfenced before it can be elected',
           },
         ],
       },

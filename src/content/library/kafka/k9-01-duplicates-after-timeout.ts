@@ -66,8 +66,8 @@ export const scenario = defineScenario({
         about: { of: 'values', broker: 1 },
         choices: [
           { answer: ['a', 'a', 'a'] },
-          { answer: ['a'], ifOnly: 'enable.idempotence were true, which is the default' },
-          { answer: [], ifOnly: 'the leader removed a record when its request timed out' },
+          { answer: ['a'], ifOnly: 'enable.idempotence is true, which is the default' },
+          { answer: [], ifOnly: 'the leader removes a record when its request times out' },
         ],
       },
     },
@@ -87,7 +87,7 @@ export const scenario = defineScenario({
           { answer: 2 },
           {
             answer: 0,
-            ifOnly: 'the leader had recognized the retries as duplicates of the first attempt',
+            ifOnly: 'the leader has recognized the retries as duplicates of the first attempt',
           },
         ],
       },

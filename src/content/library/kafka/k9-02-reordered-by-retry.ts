@@ -71,8 +71,8 @@ export const scenario = defineScenario({
         about: { of: 'values', broker: 2 },
         choices: [
           { answer: ['a', 'b', 'a'] },
-          { answer: ['a', 'a', 'b'], ifOnly: 'max.in.flight.requests.per.connection were 1' },
-          { answer: ['a', 'b'], ifOnly: 'enable.idempotence were true, which is the default' },
+          { answer: ['a', 'a', 'b'], ifOnly: 'max.in.flight.requests.per.connection is 1' },
+          { answer: ['a', 'b'], ifOnly: 'enable.idempotence is true, which is the default' },
         ],
       },
     },

@@ -81,11 +81,11 @@ export const scenario = defineScenario({
           { answer: 'TimeoutException' },
           {
             answer: 'NotEnoughReplicasException',
-            ifOnly: 'the producer ran out of retries first, for example with retries=0',
+            ifOnly: 'the producer runs out of retries first, for example with retries=0',
           },
           {
             answer: 'acknowledged',
-            ifOnly: 'a follower rejoined the ISR before delivery.timeout.ms expired',
+            ifOnly: 'a follower rejoins the ISR before delivery.timeout.ms expires',
           },
         ],
       },

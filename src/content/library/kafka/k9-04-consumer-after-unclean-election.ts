@@ -92,9 +92,10 @@ export const scenario = defineScenario({
           { answer: ['x', 'y'] },
           {
             answer: ['y'],
-            ifOnly: 'its position had no leader epoch, as after a seek() to a plain offset',
+            ifOnly:
+              'the consumer’s position has no leader epoch, as after a seek() to a plain offset',
           },
-          { answer: [], ifOnly: 'a truncation made the consumer jump to the latest offset' },
+          { answer: [], ifOnly: 'a truncation makes the consumer jump to the latest offset' },
         ],
       },
     },

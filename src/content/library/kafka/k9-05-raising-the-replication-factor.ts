@@ -68,9 +68,9 @@ export const scenario = defineScenario({
           { answer: 'NOT_ENOUGH_REPLICAS' },
           {
             answer: 'acknowledged',
-            ifOnly: 'a new replica counted only after the reassignment had completed',
+            ifOnly: 'a new replica counts only after the reassignment has completed',
           },
-          { answer: 'none', ifOnly: 'the leader queued writes until the ISR was large enough' },
+          { answer: 'none', ifOnly: 'the leader queues writes until the ISR is large enough' },
         ],
       },
     },

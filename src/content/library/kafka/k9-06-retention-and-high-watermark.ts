@@ -66,8 +66,8 @@ export const scenario = defineScenario({
         about: { of: 'logStartOffset', broker: 1 },
         choices: [
           { answer: 0 },
-          { answer: 1, ifOnly: '“a” were in a segment of its own' },
-          { answer: 2, ifOnly: 'retention could delete records that are not committed' },
+          { answer: 1, ifOnly: '“a” is in a segment of its own' },
+          { answer: 2, ifOnly: 'retention can delete records that are not committed' },
         ],
       },
     },
@@ -85,7 +85,7 @@ export const scenario = defineScenario({
         about: { of: 'logStartOffset', broker: 1 },
         choices: [
           { answer: 2 },
-          { answer: 0, ifOnly: 'a record’s age were counted from the moment it is committed' },
+          { answer: 0, ifOnly: 'a record’s age is counted from the moment it is committed' },
         ],
       },
     },

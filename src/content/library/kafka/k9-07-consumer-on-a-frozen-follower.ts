@@ -68,7 +68,7 @@ export const scenario = defineScenario({
         about: { of: 'readValues' },
         choices: [
           { answer: [] },
-          { answer: ['b'], ifOnly: 'the consumer were told when its replica left the ISR' },
+          { answer: ['b'], ifOnly: 'the consumer is told when its replica leaves the ISR' },
         ],
       },
     },

@@ -58,8 +58,8 @@ export const scenario = defineScenario({
         about: { of: 'logEndOffset', broker: 3 },
         choices: [
           { answer: 7 },
-          { answer: 13, ifOnly: 'only the new replica’s traffic counted against the throttle' },
-          { answer: 16, ifOnly: 'the reassignment had no throttle' },
+          { answer: 13, ifOnly: 'only the new replica’s traffic counts against the throttle' },
+          { answer: 16, ifOnly: 'the reassignment has no throttle' },
         ],
       },
     },

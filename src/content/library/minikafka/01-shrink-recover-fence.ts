@@ -55,11 +55,11 @@ export const scenario = defineScenario({
         ask: 'Broker 2 is one record behind. Which brokers are in the ISR after a refresh?',
         about: { of: 'isr' },
         choices: [
-          { answer: [1, 2], ifOnly: 'the limit allowed a lag of 1, or broker 2 had fetched first' },
+          { answer: [1, 2], ifOnly: 'the limit allows a lag of 1, or broker 2 has fetched first' },
           { answer: [1] },
           {
             answer: [2],
-            ifOnly: 'a leader could be removed from its own ISR',
+            ifOnly: 'a leader can be removed from its own ISR',
           },
         ],
       },
@@ -75,12 +75,12 @@ export const scenario = defineScenario({
         ask: 'The producer sends “two” with acks=all, and min.insync.replicas is 2. What happens to the request?',
         about: { of: 'outcome' },
         choices: [
-          { answer: 'acknowledged', ifOnly: 'min.insync.replicas were 1' },
-          { answer: 'waiting', ifOnly: 'broker 2 were still in the ISR when the request arrived' },
+          { answer: 'acknowledged', ifOnly: 'min.insync.replicas is 1' },
+          { answer: 'waiting', ifOnly: 'broker 2 is still in the ISR when the request arrives' },
           { answer: 'NOT_ENOUGH_REPLICAS' },
           {
             answer: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
-            ifOnly: 'the ISR had shrunk after the append, while the request was waiting',
+            ifOnly: 'the ISR shrank after the append, while the request was waiting',
           },
         ],
       },
@@ -96,9 +96,9 @@ export const scenario = defineScenario({
         ask: 'Every follower fetches once. Which brokers are in the ISR afterwards?',
         about: { of: 'isr' },
         choices: [
-          { answer: [1], ifOnly: 'broker 2 were still at least one record behind after its fetch' },
+          { answer: [1], ifOnly: 'broker 2 is still at least one record behind after its fetch' },
           { answer: [1, 2] },
-          { answer: [2], ifOnly: 'a fetch could change the leader' },
+          { answer: [2], ifOnly: 'a fetch can change the leader' },
         ],
       },
     },
@@ -121,11 +121,11 @@ export const scenario = defineScenario({
         ask: 'The producer sends “stale” with acks=1 and leader epoch 0. What happens to the request?',
         about: { of: 'outcome' },
         choices: [
-          { answer: 'acknowledged', ifOnly: 'the request carried epoch 1, or no epoch at all' },
+          { answer: 'acknowledged', ifOnly: 'the request carries epoch 1, or no epoch at all' },
           { answer: 'FENCED_LEADER_EPOCH' },
           {
             answer: 'NOT_ENOUGH_REPLICAS',
-            ifOnly: 'the request used acks=all and carried epoch 1',
+            ifOnly: 'the request uses acks=all and carries epoch 1',
           },
         ],
       },

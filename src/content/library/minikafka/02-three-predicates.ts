@@ -46,7 +46,7 @@ export const scenario = defineScenario({
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2] },
-          { answer: [1], ifOnly: 'the lag had to be strictly below the limit' },
+          { answer: [1], ifOnly: 'the lag has to be strictly below the limit' },
         ],
       },
     },
@@ -90,7 +90,7 @@ export const scenario = defineScenario({
         choices: [
           {
             answer: [1, 2],
-            ifOnly: 'the time limit were longer, or only the contents of the log mattered',
+            ifOnly: 'the time limit is longer, or only the contents of the log matter',
           },
           { answer: [1] },
         ],
@@ -124,7 +124,7 @@ export const scenario = defineScenario({
         ask: 'Broker 2 fetched recently and is one record behind. Its log ends at 2, and the high watermark is 3. Which brokers are in the ISR after a refresh?',
         about: { of: 'isr' },
         choices: [
-          { answer: [1, 2], ifOnly: 'the high watermark were still 2 at the time of the refresh' },
+          { answer: [1, 2], ifOnly: 'the high watermark is still 2 at the time of the refresh' },
           { answer: [1] },
         ],
       },

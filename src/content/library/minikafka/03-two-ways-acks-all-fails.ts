@@ -57,7 +57,7 @@ export const scenario = defineScenario({
         about: { of: 'logEndOffset', broker: 1 },
         choices: [
           { answer: 1 },
-          { answer: 2, ifOnly: 'the leader checked the size of the ISR only after the append' },
+          { answer: 2, ifOnly: 'the leader checks the size of the ISR only after the append' },
         ],
       },
     },
@@ -105,7 +105,7 @@ export const scenario = defineScenario({
         ask: 'A refresh removes broker 2 from the ISR while “c” is waiting. What is the high watermark afterwards?',
         about: { of: 'highWatermark' },
         choices: [
-          { answer: 2, ifOnly: 'the leader removed the record of a failed request from its log' },
+          { answer: 2, ifOnly: 'the leader removes the record of a failed request from its log' },
           { answer: 3 },
         ],
       },
@@ -120,7 +120,7 @@ export const scenario = defineScenario({
       question: {
         ask: 'A consumer reads from offset 2. Which records does it get?',
         about: { of: 'readValues' },
-        choices: [{ answer: [], ifOnly: 'the high watermark were still 2' }, { answer: ['c'] }],
+        choices: [{ answer: [], ifOnly: 'the high watermark is still 2' }, { answer: ['c'] }],
       },
     },
     {

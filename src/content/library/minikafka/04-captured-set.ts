@@ -64,7 +64,7 @@ export const scenario = defineScenario({
         choices: [
           {
             answer: 0,
-            ifOnly: 'the high watermark depended on the captured set instead of the current ISR',
+            ifOnly: 'the high watermark depends on the captured set instead of the current ISR',
           },
           { answer: 1 },
         ],
@@ -100,7 +100,7 @@ export const scenario = defineScenario({
           { answer: 'acknowledged' },
           {
             answer: 'pending',
-            ifOnly: 'requests had to complete in order, so that “b” waited for “a”',
+            ifOnly: 'requests have to complete in order, so that “b” waits for “a”',
           },
         ],
       },
@@ -126,7 +126,7 @@ export const scenario = defineScenario({
         ask: 'Now every follower fetches. Which brokers are in the ISR afterwards?',
         about: { of: 'isr' },
         choices: [
-          { answer: [1, 2], ifOnly: 'a manual removal still applied after the next ISR refresh' },
+          { answer: [1, 2], ifOnly: 'a manual removal still applies after the next ISR refresh' },
           { answer: [1, 2, 3] },
         ],
       },

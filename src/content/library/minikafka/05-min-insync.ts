@@ -54,8 +54,8 @@ export const scenario = defineScenario({
         about: { of: 'outcome' },
         choices: [
           { answer: 'acknowledged' },
-          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'the request used acks=all' },
-          { answer: 'waiting', ifOnly: 'the request used acks=all and the ISR had two members' },
+          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'the request uses acks=all' },
+          { answer: 'waiting', ifOnly: 'the request uses acks=all and the ISR has two members' },
         ],
       },
     },
@@ -80,7 +80,7 @@ export const scenario = defineScenario({
         about: { of: 'logEndOffset', broker: 1 },
         choices: [
           { answer: 3 },
-          { answer: 4, ifOnly: 'the leader had rejected the request after appending the record' },
+          { answer: 4, ifOnly: 'the leader has rejected the request after appending the record' },
         ],
       },
     },
@@ -105,13 +105,12 @@ export const scenario = defineScenario({
         choices: [
           {
             answer: [],
-            ifOnly:
-              'the high watermark could not advance while the ISR was below min.insync.replicas',
+            ifOnly: 'the high watermark cannot advance while the ISR is below min.insync.replicas',
           },
           { answer: ['a', 'b', 'c', 'e'] },
           {
             answer: ['a', 'b', 'c', 'd', 'e'],
-            ifOnly: 'the leader had appended “d” before rejecting it',
+            ifOnly: 'the leader has appended “d” before rejecting it',
           },
         ],
       },

@@ -64,7 +64,7 @@ export const scenario = defineScenario({
           { answer: ['safe'] },
           {
             answer: ['safe', 'paid'],
-            ifOnly: 'broker 2 had fetched “paid” or had left the ISR',
+            ifOnly: 'broker 2 has fetched “paid” or has left the ISR',
           },
         ],
       },
@@ -83,7 +83,7 @@ export const scenario = defineScenario({
         choices: [
           {
             answer: 1,
-            ifOnly: 'a promotion also truncated the followers’ logs',
+            ifOnly: 'a promotion also truncates the followers’ logs',
           },
           { answer: 2 },
         ],
@@ -111,7 +111,7 @@ export const scenario = defineScenario({
           { answer: 1 },
           {
             answer: 2,
-            ifOnly: 'its log were no longer than the leader’s',
+            ifOnly: 'its log is no longer than the leader’s',
           },
         ],
       },

@@ -71,12 +71,12 @@ export const scenario = defineScenario({
         choices: [
           {
             answer: 'acknowledged',
-            ifOnly: 'the request carried no epoch',
+            ifOnly: 'the request carries no epoch',
           },
           { answer: 'FENCED_LEADER_EPOCH' },
           {
             answer: 'NOT_ENOUGH_REPLICAS',
-            ifOnly: 'the request carried epoch 1 and used acks=all',
+            ifOnly: 'the request carries epoch 1 and uses acks=all',
           },
         ],
       },
@@ -92,7 +92,7 @@ export const scenario = defineScenario({
         ask: 'What happens to a request with leader epoch 2, which does not exist yet?',
         about: { of: 'outcome' },
         choices: [
-          { answer: 'acknowledged', ifOnly: 'the leader rejected only older epochs' },
+          { answer: 'acknowledged', ifOnly: 'the leader rejects only older epochs' },
           { answer: 'FENCED_LEADER_EPOCH' },
         ],
       },
@@ -125,7 +125,7 @@ export const scenario = defineScenario({
         about: { of: 'outcome' },
         choices: [
           { answer: 'acknowledged' },
-          { answer: 'FENCED_LEADER_EPOCH', ifOnly: 'a missing epoch were treated as epoch 0' },
+          { answer: 'FENCED_LEADER_EPOCH', ifOnly: 'a missing epoch is treated as epoch 0' },
         ],
       },
     },

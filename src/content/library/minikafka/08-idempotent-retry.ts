@@ -92,11 +92,11 @@ export const scenario = defineScenario({
           { answer: 'acknowledged' },
           {
             answer: 'NOT_ENOUGH_REPLICAS',
-            ifOnly: 'the request contained a new batch',
+            ifOnly: 'the request contains a new batch',
           },
           {
             answer: 'OUT_OF_ORDER_SEQUENCE',
-            ifOnly: 'its sequence number were neither the last one nor the next one',
+            ifOnly: 'its sequence number is neither the last one nor the next one',
           },
         ],
       },
@@ -163,9 +163,9 @@ export const scenario = defineScenario({
         ask: 'The last sequence number was 1. What happens when “d” arrives with sequence 3?',
         about: { of: 'outcome' },
         choices: [
-          { answer: 'waiting', ifOnly: 'sequence numbers only had to increase' },
+          { answer: 'waiting', ifOnly: 'sequence numbers only have to increase' },
           { answer: 'OUT_OF_ORDER_SEQUENCE' },
-          { answer: 'PRODUCER_FENCED', ifOnly: 'a newer producer epoch had been issued' },
+          { answer: 'PRODUCER_FENCED', ifOnly: 'a newer producer epoch has been issued' },
         ],
       },
     },
@@ -195,11 +195,11 @@ export const scenario = defineScenario({
         ask: 'The first instance sends “c” with sequence 2 and producer epoch 0. What happens to the request?',
         about: { of: 'outcome' },
         choices: [
-          { answer: 'waiting', ifOnly: 'producer epoch 1 had not been issued' },
+          { answer: 'waiting', ifOnly: 'producer epoch 1 has not been issued' },
           { answer: 'PRODUCER_FENCED' },
           {
             answer: 'OUT_OF_ORDER_SEQUENCE',
-            ifOnly: 'the sequence number were wrong and were checked before the epoch',
+            ifOnly: 'the sequence number is wrong and is checked before the epoch',
           },
         ],
       },

@@ -64,7 +64,7 @@ export const scenario = defineScenario({
         about: { of: 'highWatermark' },
         choices: [
           { answer: 0 },
-          { answer: 2, ifOnly: 'the high watermark were saved, or computed from the ISR only' },
+          { answer: 2, ifOnly: 'the high watermark is saved, or computed from the ISR only' },
         ],
       },
     },
@@ -80,7 +80,7 @@ export const scenario = defineScenario({
         about: { of: 'readValues' },
         choices: [
           { answer: [] },
-          { answer: ['a', 'b'], ifOnly: 'consumers could read up to the end of the leader’s log' },
+          { answer: ['a', 'b'], ifOnly: 'consumers can read up to the end of the leader’s log' },
         ],
       },
     },
@@ -123,7 +123,7 @@ export const scenario = defineScenario({
         choices: [
           {
             answer: 0,
-            ifOnly: 'a restart always reset the high watermark to the start of the log',
+            ifOnly: 'a restart always resets the high watermark to the start of the log',
           },
           { answer: 2 },
         ],

@@ -71,7 +71,7 @@ export const scenario = defineScenario({
         choices: [
           {
             answer: [2],
-            ifOnly: 'the refresh compared leader epochs as well as log lengths',
+            ifOnly: 'the refresh compares leader epochs as well as log lengths',
           },
           { answer: [1, 2] },
         ],
@@ -91,10 +91,10 @@ export const scenario = defineScenario({
         choices: [
           {
             answer: 'waiting',
-            ifOnly: 'the leader checked which record broker 1 has at offset 1',
+            ifOnly: 'the leader checks which record broker 1 has at offset 1',
           },
           { answer: 'acknowledged' },
-          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'the ISR were {2}' },
+          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'the ISR is {2}' },
         ],
       },
     },
@@ -134,9 +134,9 @@ export const scenario = defineScenario({
         ask: 'A consumer reads from offset 0 on broker 1. Which records does it get?',
         about: { of: 'readValues' },
         choices: [
-          { answer: ['a', 'new'], ifOnly: 'broker 1 had copied broker 2’s record at offset 1' },
+          { answer: ['a', 'new'], ifOnly: 'broker 1 has copied broker 2’s record at offset 1' },
           { answer: ['a', 'old'] },
-          { answer: ['a'], ifOnly: 'the high watermark had dropped to 1' },
+          { answer: ['a'], ifOnly: 'the high watermark has dropped to 1' },
         ],
       },
     },

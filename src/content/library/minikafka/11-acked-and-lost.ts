@@ -84,11 +84,10 @@ export const scenario = defineScenario({
         choices: [
           {
             answer: [1, 2],
-            ifOnly:
-              'broker 3 were still below the high watermark, or more than five records behind',
+            ifOnly: 'broker 3 is still below the high watermark, or more than five records behind',
           },
           { answer: [1, 2, 3] },
-          { answer: [2], ifOnly: 'the lag limit were 0' },
+          { answer: [2], ifOnly: 'the lag limit is 0' },
         ],
       },
     },
@@ -106,7 +105,7 @@ export const scenario = defineScenario({
           { answer: 2 },
           {
             answer: 3,
-            ifOnly: 'broker 3 had left the ISR, or had fetched two batches',
+            ifOnly: 'broker 3 has left the ISR, or has fetched two batches',
           },
         ],
       },
@@ -126,7 +125,7 @@ export const scenario = defineScenario({
           { answer: 'lost' },
           {
             answer: 'acknowledged',
-            ifOnly: 'only a broker with every acknowledged record could become the leader',
+            ifOnly: 'only a broker with every acknowledged record can become the leader',
           },
         ],
       },

@@ -76,9 +76,9 @@ export const scenario = defineScenario({
           { answer: [1, 2] },
           {
             answer: [1, 2, 3],
-            ifOnly: 'a restart put every replica in the ISR, even one that is behind',
+            ifOnly: 'a restart puts every replica in the ISR, even one that is behind',
           },
-          { answer: [1], ifOnly: 'followers had to fetch before they could join the ISR' },
+          { answer: [1], ifOnly: 'followers have to fetch before they can join the ISR' },
         ],
       },
     },
@@ -95,7 +95,7 @@ export const scenario = defineScenario({
         about: { of: 'logEndOffset', broker: 2 },
         choices: [
           { answer: 0 },
-          { answer: 1, ifOnly: 'a new leader kept its whole log, as it does in Kafka' },
+          { answer: 1, ifOnly: 'a new leader keeps its whole log, as it does in Kafka' },
         ],
       },
     },
@@ -121,7 +121,7 @@ export const scenario = defineScenario({
           { answer: [] },
           {
             answer: ['paid'],
-            ifOnly: 'an ISR refresh had raised the high watermark before the promotion',
+            ifOnly: 'an ISR refresh raised the high watermark before the promotion',
           },
         ],
       },

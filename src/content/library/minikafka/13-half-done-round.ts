@@ -68,8 +68,8 @@ export const scenario = defineScenario({
         about: { of: 'logEndOffset', broker: 4 },
         choices: [
           { answer: 0 },
-          { answer: 2, ifOnly: 'the round continued after one follower’s fetch failed' },
-          { answer: 1, ifOnly: 'batches could be split and each fetch returned one record' },
+          { answer: 2, ifOnly: 'the round continues after one follower’s fetch fails' },
+          { answer: 1, ifOnly: 'batches can be split and each fetch returns one record' },
         ],
       },
     },
@@ -84,9 +84,9 @@ export const scenario = defineScenario({
         ask: 'The logs end at offsets 2, 2, 1 and 0, and the high watermark is 2. Which brokers are in the ISR after a refresh?',
         about: { of: 'isr' },
         choices: [
-          { answer: [1], ifOnly: 'broker 2 had fetched nothing before the round aborted' },
+          { answer: [1], ifOnly: 'broker 2 fetched nothing before the round aborted' },
           { answer: [1, 2] },
-          { answer: [1, 2, 3, 4], ifOnly: 'low lag and a recent fetch were enough' },
+          { answer: [1, 2, 3, 4], ifOnly: 'low lag and a recent fetch are enough' },
         ],
       },
     },
@@ -109,7 +109,7 @@ export const scenario = defineScenario({
         ask: 'Another fetch round starts. What is the result?',
         about: { of: 'outcome' },
         choices: [
-          { answer: 'done', ifOnly: 'the rejoin command had removed “old” from broker 3’s log' },
+          { answer: 'done', ifOnly: 'the rejoin command has removed “old” from broker 3’s log' },
           { answer: 'INVALID_RECORD' },
         ],
       },

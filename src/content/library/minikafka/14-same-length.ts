@@ -56,8 +56,8 @@ export const scenario = defineScenario({
         about: { of: 'outcome' },
         choices: [
           { answer: 'acknowledged' },
-          { answer: 'waiting', ifOnly: 'broker 1 were in the ISR and had a shorter log' },
-          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'min.insync.replicas were 2' },
+          { answer: 'waiting', ifOnly: 'broker 1 is in the ISR and has a shorter log' },
+          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'min.insync.replicas is 2' },
         ],
       },
     },
@@ -73,7 +73,7 @@ export const scenario = defineScenario({
         ask: 'Broker 1 has “old” and the leader has “new”, both at offset 0. Which brokers are in the ISR after a fetch round?',
         about: { of: 'isr' },
         choices: [
-          { answer: [2], ifOnly: 'the fetch compared the records or their leader epochs' },
+          { answer: [2], ifOnly: 'the fetch compares the records or their leader epochs' },
           { answer: [1, 2] },
         ],
       },
@@ -106,9 +106,9 @@ export const scenario = defineScenario({
         ask: 'A consumer reads from offset 0 again. Which records does it get?',
         about: { of: 'readValues' },
         choices: [
-          { answer: ['new'], ifOnly: 'broker 1 had truncated its log and fetched “new”' },
+          { answer: ['new'], ifOnly: 'broker 1 has truncated its log and fetched “new”' },
           { answer: ['old'] },
-          { answer: [], ifOnly: 'the high watermark had dropped to 0' },
+          { answer: [], ifOnly: 'the high watermark has dropped to 0' },
         ],
       },
     },

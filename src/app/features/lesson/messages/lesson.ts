@@ -12,7 +12,7 @@ export const lesson = messages('lesson', {
   correct: 'Correct.',
   incorrect: 'Not quite.',
   correctAnswer: (answer: Value) => `The answer is: ${answer}.`,
-  wouldBeRightIf: (condition: Value) => `Your answer would be right if ${condition}.`,
+  assumes: (assumption: Value) => `Your answer assumes that ${assumption}.`,
   misconceptionLead: 'Common misconception:',
   correctionLead: 'In Kafka 4.4:',
   showOutcomeButton: 'See it happen',

@@ -11,7 +11,7 @@ export const lesson: Translation<typeof english> = {
   correct: '答对了。',
   incorrect: '不对。',
   correctAnswer: (answer) => `答案是：${answer}。`,
-  wouldBeRightIf: (condition) => `如果${condition}，你的答案就是对的。`,
+  assumes: (assumption) => `你的答案误以为：${assumption}。`,
   misconceptionLead: '常见的误解：',
   correctionLead: '在 Kafka 4.4 中：',
   showOutcomeButton: '看看结果',

@@ -50,7 +50,7 @@ export const present = messages('present', {
   /** Between clauses. */
   comma: ', ',
   misconception: (belief: Value, correction: Value) =>
-    `Common misconception: “${belief}” ${correction}`,
+    `${correction} Common misconception: “${belief}”`,
   computedAnswer: (answer: Value) => `The model’s result: ${answer}.`,
   targetTimeLabel: 'of',
   targetTimeName: 'Target length in minutes',

@@ -48,7 +48,7 @@ export const present: Translation<typeof english> = {
   questionPosition: (number, total) => `问题 ${number} / ${total}`,
   correctMark: '✓ 正确',
   comma: '，',
-  misconception: (belief, right) => `常见的误解：“${belief}” 实际上：${right}`,
+  misconception: (belief, right) => `${right}常见的误解：“${belief}”`,
   computedAnswer: (label) => `由模型算出：${label}。`,
   targetTimeLabel: '/',
   targetTimeName: '讲演可用的分钟数',
