@@ -60,8 +60,11 @@ function aimOfState(expect: Expectation<never>, frame: LessonFrame): Aim | null 
   if (awaited !== undefined) return { of: 'joinIsr', broker: awaited };
   if (unmet.includes('leader') && typeof expect.leader === 'number')
     return { of: 'lead', broker: expect.leader };
+  const { leader: present } = frame.after.view.partition;
+  if (expect.leader === null && present !== null)
+    return { of: 'leaveIsr', broker: present, how: 'anyhow' };
   if (unmet.includes('isr') && expect.isr !== undefined)
-    return aimOfIsr(expect.isr, frame.after.view);
+    return aimOfIsr(expect.isr, Object.values(expect.readReplicas ?? {}), frame.after.view);
   if (unmet.includes('promises.pending') && expect.promises?.pending !== 0)
     return { of: 'keepWriteWaiting' };
   const believer = Object.entries(expect.beliefs ?? {}).find(
@@ -80,12 +83,18 @@ function awaitedReplica(
   return isWanted && removing.length > 0 ? target.find((id) => !isr.includes(id)) : undefined;
 }
 
-function aimOfIsr(wanted: readonly BrokerId[], { partition }: ClusterView): Aim | null {
+/** A broker among `serving` must go on serving a consumer, which rules out advice to pause it. */
+function aimOfIsr(
+  wanted: readonly BrokerId[],
+  serving: readonly (BrokerId | null)[],
+  { partition }: ClusterView,
+): Aim | null {
   const { isr } = partition;
   const missing = wanted.find((id) => !isr.includes(id));
   if (missing !== undefined) return { of: 'joinIsr', broker: missing };
   const extra = isr.find((id) => !wanted.includes(id));
-  return extra === undefined ? null : { of: 'leaveIsr', broker: extra, how: 'anyhow' };
+  if (extra === undefined) return null;
+  return { of: 'leaveIsr', broker: extra, how: serving.includes(extra) ? 'byLeader' : 'anyhow' };
 }
 
 /** What would take a partition out of a count that includes it. */

@@ -103,6 +103,7 @@ export interface Conclusion<Label extends string = string> {
 /** A task that the learner solves on the stage, in a branch of the lesson. */
 interface Challenge<Label extends string = string> {
   readonly task: string;
+  /** The whole solution. The hint button shows it after a nudge. */
   readonly hint: string;
   /** Why the solution worked. Every solution gets it, so it says of the run only what the goal proves. */
   readonly success: string;

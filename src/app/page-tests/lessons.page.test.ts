@@ -174,7 +174,7 @@ test('a lesson ends with a takeaway and a challenge, and leads to the next lesso
 
   await act('broker-2', 'Crash broker 2');
   await choose(/^Show a hint/);
-  await expectText('caption', 'Isolate broker 2 from the cluster');
+  await expectText('caption', 'How does the controller notice that a leader is gone');
   expect(textOf(await find('caption'))).not.toContain('Solved');
   await choose(/^Try again/);
   expect(screen.queryByText('Try again')).toBeNull();

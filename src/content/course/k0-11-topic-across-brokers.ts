@@ -148,17 +148,16 @@ export const scenario = defineScenario({
     takeaway:
       'Every partition has its own replicas, leader and ISR. A record’s key decides its partition.',
     challenge: {
-      task: 'Make broker 3 the leader of both orders-1 and audit-0.',
-      hint: 'Find the leader in each of the two columns. Crash or shut down those brokers.',
+      task: 'Take the partition audit-1 offline. Then give every partition a leader again.',
+      hint: 'Stop brokers 2 and 4, which hold the two replicas of audit-1. Then restart the one that you stopped last.',
       success:
-        'Broker 3 leads both. Each partition holds its own election among its own replicas, and a broker that stops affects every partition that it holds.',
+        'audit-1 was offline, and has a leader again. Each partition elects its leader among its own replicas, so no other broker could take over.',
       from: 'replicas',
-      waitMs: 120_000,
+      // Differs from the limit of release 0.3, by which released-goals.ts recognizes attempts at its challenge.
+      waitMs: 150_000,
       goal: [
-        {
-          of: 'state',
-          expect: { partitions: { 'orders-1': { leader: 3 }, 'audit-0': { leader: 3 } } },
-        },
+        { of: 'state', expect: { partitions: { 'audit-1': { leader: null } } } },
+        { of: 'state', expect: { counts: { offlinePartitions: 0 } } },
       ],
     },
     related: ['raising-the-replication-factor', 'rack-aware-placement'],

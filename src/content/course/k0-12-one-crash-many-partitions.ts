@@ -153,7 +153,7 @@ export const scenario = defineScenario({
       'A crash affects each partition according to the broker’s role in it. A key stays with its partition, so an outage blocks some keys and not others.',
     challenge: {
       task: 'Broker 2 is down. Stop one more broker, so that orders-1 is the only partition of orders below min.insync.replicas.',
-      hint: 'The ISR of orders-1 has brokers 3 and 4. One of them is also needed by orders-0.',
+      hint: 'Crash or shut down broker 4. The ISR of orders-1 has brokers 3 and 4, and orders-0 needs broker 3 too.',
       success:
         'With brokers 2 and 4 out of sync, orders-1 has one in-sync replica and rejects acks=all writes. The other two partitions of orders have two each, which is enough.',
       from: 'recovered',

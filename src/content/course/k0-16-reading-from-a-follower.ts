@@ -127,14 +127,15 @@ export const scenario = defineScenario({
     takeaway:
       'With client.rack, a consumer reads from an in-sync follower in its zone, up to that follower’s high watermark. It saves traffic between zones, and sees records later.',
     challenge: {
-      task: 'Make the leader remove broker 3 from the ISR, while the consumer keeps reading from broker 3.',
-      hint: 'Broker 3 must keep running, and stay connected to the controller and the clients. Disconnect it from broker 1 only, and then send a record.',
+      task: 'Take broker 3 out of the ISR without the consumer noticing. Then get the consumer back to the leader.',
+      hint: 'Isolate broker 3 from the cluster, which leaves its clients connected. Then crash it, so that the consumer’s fetch fails.',
       success:
-        'The leader removed broker 3 from the ISR, but the consumer kept reading there. A follower that lags serves stale data without any error, for up to five minutes.',
-      waitMs: 120_000,
+        'The consumer stayed with broker 3 outside the ISR, and is back at the leader. It leaves a stale follower only after an error or five minutes.',
+      // Differs from the limit of release 0.3, by which released-goals.ts recognizes attempts at its challenge.
+      waitMs: 150_000,
       goal: [
-        { of: 'removedByLeader', broker: 3 },
-        { of: 'state', expect: { readReplicas: { [CONSUMER]: 3 } } },
+        { of: 'state', expect: { isr: [1, 2], readReplicas: { [CONSUMER]: 3 } } },
+        { of: 'state', expect: { isr: [1, 2], readReplicas: { [CONSUMER]: null } } },
       ],
     },
     related: ['consumer-on-a-frozen-follower', 'rack-aware-placement'],

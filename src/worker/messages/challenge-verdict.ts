@@ -5,10 +5,9 @@ export const challengeVerdict = messages('challenge-verdict', {
   recordLost: (values: Value) => `the new leader lacks ${values}, which had been acknowledged`,
   otherValue: (field: Value, got: Value, wanted: Value) =>
     `${field} is ${got}, and the goal needs ${wanted}`,
-  noSuchEvent: (type: Value) => `the goal needs a ${type} event, and there has been none that fits`,
+  noSuchEvent: 'what the goal describes has not happened',
   clockHasNotRun: 'the goal is checked only when the clock stops',
   runClock: 'let the clock run',
-  tryAnother: 'try another action',
   electOnlyComplete: 'let a replica catch up before it becomes the leader',
   notReached: 'the cluster is not in the state that the goal describes',
   inPartition: (partition: Value, reason: Value) => `in ${partition}, ${reason}`,
@@ -51,6 +50,10 @@ export const challengeVerdict = messages('challenge-verdict', {
   readReplicaUnreachable: (broker: Value) =>
     `the consumer cannot reach broker ${broker}, so it does not read from that broker`,
   reconnectBroker: (broker: Value) => `restore broker ${broker}’s connections`,
+  generalNudge: 'Compare the stage with the goal. What differs, and which node decides that?',
+  keepsReadReplica: (broker: Value) =>
+    `the consumer’s fetches from broker ${broker} still succeed, so it does not ask the leader again`,
+  crashReadReplica: (broker: Value) => `crash broker ${broker}, so that the consumer’s fetch fails`,
   solvedReleased:
     'This attempt solved an earlier version of the challenge. Try again for the new one.',
 });

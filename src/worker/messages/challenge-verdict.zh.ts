@@ -4,10 +4,9 @@ import type { challengeVerdict as english } from './challenge-verdict';
 export const challengeVerdict: Translation<typeof english> = {
   recordLost: (values) => `${values} 已被确认，而新 leader 没有它`,
   otherValue: (field, got, wanted) => `${field} 是 ${got}，而目标需要 ${wanted}`,
-  noSuchEvent: (type) => `目标需要一个 ${type} 事件，但还没有符合的事件`,
+  noSuchEvent: '目标所描述的事情还没有发生',
   clockHasNotRun: '只有时钟停下时才检查目标',
   runClock: '让时钟继续走',
-  tryAnother: '换一个操作试试',
   electOnlyComplete: '先让副本追上，再让它成为 leader',
   notReached: '集群还没有达到目标所描述的状态',
   inPartition: (partition, reason) => `在 ${partition} 中，${reason}`,
@@ -45,5 +44,9 @@ export const challengeVerdict: Translation<typeof english> = {
   keepReadReplica: (broker) => `让 broker ${broker} 保持运行并与客户端连通，也不要动 leader`,
   readReplicaUnreachable: (broker) => `消费者连不上 broker ${broker}，所以没有从它读取`,
   reconnectBroker: (broker) => `恢复 broker ${broker} 的连接`,
+  generalNudge: '对照目标看看画面。哪里不一样？这由哪个节点决定？',
+  keepsReadReplica: (broker) =>
+    `消费者从 broker ${broker} 的拉取仍然成功，所以它不会再去询问 leader`,
+  crashReadReplica: (broker) => `让 broker ${broker} 崩溃，使消费者的拉取失败`,
   solvedReleased: '这次尝试完成的是旧版挑战。想做新的挑战，请再试一次。',
 };

@@ -12,11 +12,27 @@ export interface ConclusionInfo extends ConclusionTexts {
   readonly startsAt: FrameIndex;
   /** The frame at which this run reaches the goal; null if it does not. */
   readonly solvedAt: FrameIndex | null;
+  /** The parts of the goal, in order. None for a solution of an earlier release's challenge. */
+  readonly parts: readonly GoalPart[];
 }
 
-/** Why an attempt has not solved a challenge. */
-export interface Verdict extends WhyNot {
-  /** How many of the goal's parts are done. */
-  readonly reached: number;
-  readonly parts: number;
+export interface GoalPart {
+  /** What must become true. */
+  readonly label: string;
+  /** The first hint, which names no move. */
+  readonly nudge: string;
+  /** The frame from which it is done; null if it is not. */
+  readonly doneAt: FrameIndex | null;
+}
+
+/** What keeps an attempt from the next part of its goal. */
+export interface Obstacle extends Omit<WhyNot, 'remedy'> {
+  /** Null if only the lesson's own hint says what to do. */
+  readonly remedy: string | null;
+}
+
+/** What a challenge says about an attempt that has not solved it. */
+export interface Verdict extends Obstacle {
+  /** Whether the last move brought the goal nearer, made no known difference, or set the attempt back. */
+  readonly move: 'right' | 'neutral' | 'wrong';
 }

@@ -1,3 +1,4 @@
+import { guidesOf } from '../../content/course/challenge-guides';
 import type { FrameIndex } from '../../core/ids';
 import type { TrackHandle } from '../../engine/track-handle';
 import { stepOfLabel } from '../../lessons/check';
@@ -7,14 +8,15 @@ import type { LessonFrame } from '../../lessons/lesson-frame';
 import type { Milestone, Scenario } from '../../lessons/scenario';
 import { solvedFrames } from './exercises';
 import { sharedSteps } from './lesson';
+import { labelOf } from './milestone-label';
 import { releasedGoalOf } from './released-goals';
 import { challengeVerdict as t } from '../messages/challenge-verdict';
 import type { ConclusionInfo } from '../protocol';
 
 interface Progress {
   readonly startsAt: FrameIndex;
-  /** How many milestones of the goal the run has reached. */
-  readonly reached: number;
+  /** The frame of each milestone that the run has reached. */
+  readonly reachedAt: readonly FrameIndex[];
   readonly solvedAt: FrameIndex | null;
   /** The frame at which a count that the challenge avoids rose. Nothing after it counts. */
   readonly failedAt: FrameIndex | null;
@@ -33,20 +35,30 @@ export function progressOf(scenario: Scenario | null, track: TrackHandle): Progr
   const startsAt = track.lastFrameOf(startStep);
   const follow = (milestones: readonly Milestone[]) => {
     const count = trackGoal(milestones);
-    let reached = 0;
+    const reachedAt: FrameIndex[] = [];
     let failedAt: FrameIndex | null = null;
     const solvedBy = (frame: LessonFrame): boolean => {
       failedAt ??= risenCount(avoid, frame) === undefined ? null : frame.index;
-      return failedAt === null && (reached = count(frame)) === milestones.length;
+      if (failedAt !== null) return false;
+      const reached = count(frame);
+      if (reached > reachedAt.length) reachedAt.push(frame.index);
+      else reachedAt.length = reached;
+      return reached === milestones.length;
     };
     const solvedAt = solvedFrames([{ id, modelId, solvedBy }], track, startsAt + 1).get(id) ?? null;
-    return { startsAt, reached, solvedAt, failedAt };
+    return { startsAt, reachedAt, solvedAt, failedAt };
   };
   const released = releasedGoalOf(id, track.commands.slice(shared));
   const solvedAt = released === null ? null : follow(released).solvedAt;
   return solvedAt === null
     ? follow(goal)
-    : { startsAt, reached: goal.length, solvedAt, failedAt: null, solvedReleased: true };
+    : {
+        startsAt,
+        reachedAt: goal.map(() => solvedAt),
+        solvedAt,
+        failedAt: null,
+        solvedReleased: true,
+      };
 }
 
 /** The takeaway and the challenge of a lesson or one of its branches, wherever {@link progressOf} knows one. */
@@ -54,9 +66,16 @@ export function conclusionOf(scenario: Scenario | null, track: TrackHandle): Con
   const progress = progressOf(scenario, track);
   if (scenario?.conclusion === undefined || progress === null) return null;
   const { id, conclusion } = scenario;
+  const guides = guidesOf(id);
+  const parts = conclusion.challenge.goal.map((milestone, index) => ({
+    label: guides[index]?.label ?? labelOf(milestone),
+    nudge: guides[index]?.nudge ?? t().generalNudge,
+    doneAt: progress.reachedAt[index] ?? null,
+  }));
   return {
     ...localizeConclusion(id, conclusion),
-    ...(progress.solvedReleased === true && { success: t().solvedReleased }),
+    parts,
+    ...(progress.solvedReleased === true && { success: t().solvedReleased, parts: [] }),
     related: conclusion.related,
     waitMs: conclusion.challenge.waitMs,
     startsAt: progress.startsAt,

@@ -1,33 +1,60 @@
 import type { Command } from '../../core/command';
 import type { Milestone } from '../../lessons/scenario';
+import { sameData } from '../storage/same-data';
 
-/** The challenges of release 0.2 whose solutions do not solve today's, and how long their clock ran after an action. */
-const RELEASED: ReadonlyMap<string, { waitMs: number; goal: readonly Milestone[] }> = new Map([
+const SETTLE_IN_0_3: Command = { type: 'runUntil', until: { kind: 'settled' }, limitMs: 120_000 };
+
+/**
+ * The released challenges whose solutions do not solve today's, and how their clock ran after an action. Today's
+ * challenge must run its clock differently, since nothing else tells the attempts apart.
+ */
+const RELEASED = new Map<string, { clock: Command; goal: readonly Milestone[] }>([
   [
     'deposed-leader-is-fenced',
     {
-      waitMs: 12_000,
+      clock: { type: 'advanceClock', ms: 12_000 },
       goal: [{ of: 'state', expect: { fenced: [2], beliefs: { '2': { leader: 2 } } } }],
     },
   ],
   [
     'unclean-leader-election',
     {
-      waitMs: 6_000,
+      clock: { type: 'advanceClock', ms: 6_000 },
       goal: [{ of: 'state', expect: { values: { '3': ['a', 'b'] }, promises: { lost: 0 } } }],
+    },
+  ],
+  [
+    'topic-across-brokers',
+    {
+      clock: SETTLE_IN_0_3,
+      goal: [
+        {
+          of: 'state',
+          expect: { partitions: { 'orders-1': { leader: 3 }, 'audit-0': { leader: 3 } } },
+        },
+      ],
+    },
+  ],
+  [
+    'reading-from-a-follower',
+    {
+      clock: SETTLE_IN_0_3,
+      goal: [
+        { of: 'removedByLeader', broker: 3 },
+        { of: 'state', expect: { readReplicas: { consumer: 3 } } },
+      ],
     },
   ],
 ]);
 
-/** The goal that a stored attempt was made for, if that was release 0.2's. Today's attempts let the cluster settle instead. */
+/** The goal that a stored attempt was made for, if that was an earlier release's. */
 export function releasedGoalOf(
   scenarioId: string,
   attempt: readonly Command[],
 ): readonly Milestone[] | null {
   const released = RELEASED.get(scenarioId);
-  if (released === undefined || attempt.some(({ type }) => type === 'runUntil')) return null;
-  const hasWaited = attempt.some(
-    (command) => command.type === 'advanceClock' && command.ms === released.waitMs,
-  );
-  return hasWaited ? released.goal : null;
+  if (released === undefined) return null;
+  const isItsClock = (command: Command): boolean => sameData(command, released.clock);
+  const hasOtherClock = attempt.some((one) => one.type === 'runUntil' && !isItsClock(one));
+  return attempt.some(isItsClock) && !hasOtherClock ? released.goal : null;
 }

@@ -72,7 +72,9 @@ describe('after brokers 2 and 4 have crashed', async () => {
   test('an event counts only in the partition that the goal names', () => {
     const event = { type: 'BecameLeader' } as const;
     expect(reasonOf({ of: 'event', event, partition: 'orders-1' })).toBeUndefined();
-    expect(reasonOf({ of: 'event', event, partition: 'orders-0' })).toContain('BecameLeader');
+    expect(reasonOf({ of: 'event', event, partition: 'orders-0' })).toBe(
+      'in orders-0, what the goal describes has not happened',
+    );
   });
 
   test('an attempt that raised an avoided count has failed, even if it reaches the goal', () => {

@@ -1,37 +1,85 @@
-/** What a challenge says about an attempt that has not solved it, and how long the clock runs after an action. */
+/**
+ * Judges the last move of an attempt by replay. A **way** is a list of moves that completes the goal's next part.
+ *
+ * - A move is right if it completes a part, or opens a way that is no longer than the shortest one before it.
+ * - It is wrong if it undoes a part, or leaves only longer ways.
+ * - It is neutral if the shortest ways would have worked without it, or if no way is found before or after it.
+ *
+ * Ways are made of the repairs of the faults on the stage, the course's own moves and a write, in that order and with
+ * any of them left out. So a pause that does the work of a crash is right too. A first step that none of these can
+ * follow is not recognized.
+ */
+import { guidesOf, WRITE } from '../../content/course/challenge-guides';
 import type { Command } from '../../core/command';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { Scenario } from '../../lessons/scenario';
 import type { Verdict } from '../protocol';
+import { sameData } from '../storage/same-data';
+import { afterActions, obstacleOf } from './attempt';
 import { progressOf } from './conclusion';
-import { whyFailed, whyNotReached } from './why-not-reached';
+import { repairsOf } from './repairs';
 
-/** Longer than any timeout that a challenge can be waiting for, in cluster time. */
-const SETTLE_MS = 120_000;
+export { clockAfterAction } from './attempt';
+
+/** Bounds the work for one state. It covers every choice among six moves. */
+const REPLAYS_MAX = 63;
 
 /** The verdict at the end of a run. Null if the run has no challenge, or has solved it. */
 export function verdictOf(scenario: Scenario | null, track: TrackHandle): Verdict | null {
-  const { goal = [], avoid = [] } = scenario?.conclusion?.challenge ?? {};
-  const { reached = goal.length, failedAt = null } = progressOf(scenario, track) ?? {};
-  const next = goal[reached];
-  if (next === undefined) return null;
-  const failure = failedAt === null ? null : whyFailed(avoid, track.frame(failedAt));
-  return { ...(failure ?? whyNotReached(next, track, avoid)), reached, parts: goal.length };
+  const obstacle = obstacleOf(scenario, track);
+  if (scenario === null || obstacle === null) return null;
+  const move = obstacle.needs === 'newAttempt' ? 'wrong' : judgeLastMove(scenario, track);
+  return { ...obstacle, move };
 }
 
-/**
- * Runs the clock until the cluster has settled, for at most the challenge's `waitMs`. That limit lets an early lesson
- * stop before a timeout that it has not taught. It does not apply when nothing but time is missing.
- */
-export function clockAfterAction(scenario: Scenario | null, track: TrackHandle): Command {
-  const ms = scenario?.conclusion?.challenge.waitMs ?? 0;
-  if (!track.rows.capabilities.network || ms === 0) return { type: 'advanceClock', ms };
-  if (ms >= SETTLE_MS) return settle(ms);
-  const copy = track.upTo(track.commands.length);
-  copy.perform(settle(ms));
-  return settle(verdictOf(scenario, copy)?.needs === 'time' ? SETTLE_MS : ms);
+function judgeLastMove(scenario: Scenario, after: TrackHandle): Verdict['move'] {
+  const last = after.commands.findLastIndex(
+    ({ type }) => type !== 'advanceClock' && type !== 'runUntil',
+  );
+  const before = after.upTo(Math.max(0, last));
+  // Without a progress, that command is the lesson's own, and the learner has only waited.
+  const was = last < 0 ? undefined : progressOf(scenario, before)?.reachedAt.length;
+  if (was === undefined) return 'neutral';
+  const is = partsDone(scenario, after);
+  if (is !== was) return is > was ? 'right' : 'wrong';
+  const [shortest] = waysFrom(scenario, before, Infinity);
+  const needed = shortest?.length ?? Infinity;
+  let hasWay = false;
+  for (const way of waysFrom(scenario, after, needed)) {
+    if (way.length < needed || partsDone(scenario, afterActions(scenario, before, ...way)) <= was)
+      return 'right';
+    hasWay = true;
+  }
+  return hasWay || shortest === undefined ? 'neutral' : 'wrong';
 }
 
-function settle(limitMs: number): Command {
-  return { type: 'runUntil', until: { kind: 'settled' }, limitMs };
+/** The ways with at most `longest` moves, the shortest first. */
+function* waysFrom(
+  scenario: Scenario,
+  start: TrackHandle,
+  longest: number,
+): Generator<readonly Command[]> {
+  const done = partsDone(scenario, start);
+  const { view } = start.end;
+  const candidates = [
+    ...repairsOf(view),
+    ...(guidesOf(scenario.id)[done]?.moves ?? []),
+    ...(view.capabilities.network ? [WRITE] : []),
+  ];
+  const queue = [{ track: start, made: [] as readonly Command[], left: candidates }];
+  let replays = 0;
+  for (const { track, made, left } of queue) {
+    if (made.length >= longest) return;
+    for (const [index, move] of left.entries()) {
+      if (left.findIndex((other) => sameData(other, move)) < index) continue;
+      if (++replays > REPLAYS_MAX) return;
+      const next = { track: afterActions(scenario, track, move), made: [...made, move] };
+      if (partsDone(scenario, next.track) > done) yield next.made;
+      else queue.push({ ...next, left: left.slice(index + 1) });
+    }
+  }
+}
+
+function partsDone(scenario: Scenario, track: TrackHandle): number {
+  return progressOf(scenario, track)?.reachedAt.length ?? 0;
 }

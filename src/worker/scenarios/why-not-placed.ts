@@ -22,7 +22,12 @@ export function whyNotPlaced(
       : (controllerFault(view) ?? act(t().stillThrottled, t().removeThrottle));
   }
   for (const [client, broker] of Object.entries(readReplicas)) {
-    if (broker === null || !unmet.includes(`readReplicas.${client}`)) continue;
+    if (!unmet.includes(`readReplicas.${client}`)) continue;
+    if (broker === null) {
+      const present = view.clients?.consumers.find(({ name }) => name === client)?.readReplica;
+      if (typeof present !== 'number') continue;
+      return act(t().keepsReadReplica(present), t().crashReadReplica(present));
+    }
     if (!view.partition.isr.includes(broker)) {
       const reason = t().lostReadReplica(broker);
       return { reason, remedy: t().keepReadReplica(broker), needs: 'newAttempt' };

@@ -2,7 +2,6 @@
 import { lostValuesOf } from '../../core/lost-values';
 import { slice } from '../../core/vector';
 import { healthOf } from '../../core/partition-health';
-import type { WhyNot } from '../../core/why-not';
 import { partitionNamed, partitionNameOf } from '../../engine/partitions/each-partition';
 import type { TrackHandle } from '../../engine/track-handle';
 import { quoted } from '../../i18n/words';
@@ -25,10 +24,11 @@ import {
   type PartitionCount,
 } from '../../lessons/scenario';
 import { challengeVerdict as t } from '../messages/challenge-verdict';
+import type { Obstacle } from '../protocol';
 import { whyNotPlaced } from './why-not-placed';
 
 /** Why an attempt has failed at a frame; null if none of the counts has risen there. */
-export function whyFailed(avoid: readonly PartitionCount[], frame: LessonFrame): WhyNot | null {
+export function whyFailed(avoid: readonly PartitionCount[], frame: LessonFrame): Obstacle | null {
   const count = risenCount(avoid, frame);
   if (count === undefined) return null;
   const partition = partitionViewsOf(frame).findIndex((view) => isCounted(count, view));
@@ -47,7 +47,7 @@ export function whyNotReached(
   milestone: Milestone,
   track: TrackHandle,
   avoid: readonly PartitionCount[],
-): WhyNot {
+): Obstacle {
   if (holdsAfter(milestone, lastFrameOf(track)))
     return { reason: t().clockHasNotRun, remedy: t().runClock, needs: 'time' };
   if (milestone.of === 'state') return whyNotInState(milestone.expect, track);
@@ -58,7 +58,7 @@ export function whyNotReached(
   return whyNotInNamed(milestone, track, partitionNamedBy(milestone));
 }
 
-function whyNotInState(expect: Expectation<never>, track: TrackHandle): WhyNot {
+function whyNotInState(expect: Expectation<never>, track: TrackHandle): Obstacle {
   const frame = lastFrameOf(track);
   const { partitions = {}, counts = {}, leaderCounts = {}, ...ofFirst } = expect;
   if (unmetFacts(ofFirst, frame).length > 0)
@@ -71,17 +71,17 @@ function whyNotInState(expect: Expectation<never>, track: TrackHandle): WhyNot {
     const [got, wanted] = [partitionCountOf(frame, count), counts[count]];
     if (wanted === undefined || got === wanted) continue;
     const known = got > wanted ? whyCounted(count, track) : null;
-    return known ?? tryAnother(t().otherCount(t()[count], got, wanted));
+    return known ?? withoutAdvice(t().otherCount(t()[count], got, wanted));
   }
   for (const [broker, wanted] of Object.entries(leaderCounts)) {
     const got = leaderCountOf(frame, Number(broker));
-    if (got !== wanted) return tryAnother(t().otherLeaderCount(broker, got, wanted));
+    if (got !== wanted) return withoutAdvice(t().otherLeaderCount(broker, got, wanted));
   }
-  return tryAnother(t().notReached);
+  return withoutAdvice(t().notReached);
 }
 
 /** Why the first partition that a count includes is still in it; null if there is none. */
-function whyCounted(count: PartitionCount, track: TrackHandle): WhyNot | null {
+function whyCounted(count: PartitionCount, track: TrackHandle): Obstacle | null {
   const frame = lastFrameOf(track);
   const partition = partitionViewsOf(frame).findIndex((view) => isCounted(count, view));
   if (partition < 0) return null;
@@ -92,15 +92,19 @@ function whyCounted(count: PartitionCount, track: TrackHandle): WhyNot | null {
 }
 
 /** Without a name, the first partition. */
-function whyNotInNamed(milestone: Milestone, track: TrackHandle, name: string | undefined): WhyNot {
+function whyNotInNamed(
+  milestone: Milestone,
+  track: TrackHandle,
+  name: string | undefined,
+): Obstacle {
   if (name !== undefined && !knownNamesOf(lastFrameOf(track)).includes(name))
-    return tryAnother(t().noSuchPartition(name));
+    return withoutAdvice(t().noSuchPartition(name));
   const own = name === undefined ? track.inPartition(0) : partitionNamed(track, name);
   return withPartitionName(whyNotInPartition(milestone, own), own);
 }
 
 /** `track` shows one partition. */
-function whyNotInPartition(milestone: Milestone, track: TrackHandle): WhyNot {
+function whyNotInPartition(milestone: Milestone, track: TrackHandle): Obstacle {
   const frame = lastFrameOf(track);
   const unmet = milestone.of === 'state' ? unmetFacts(milestone.expect, frame) : [];
   if (unmet.some(({ field, expected }) => field === 'promises.lost' && expected === 0)) {
@@ -119,24 +123,23 @@ function whyNotInPartition(milestone: Milestone, track: TrackHandle): WhyNot {
     milestone.of === 'state' ? whyNotPlaced(milestone.expect, fields, frame.after.view) : null;
   if (advice !== null) return advice;
   const [fact] = unmet;
-  const type = milestone.of === 'event' ? milestone.event.type : undefined;
-  const general = type === undefined ? t().notReached : t().noSuchEvent(type);
-  return tryAnother(
+  const general = milestone.of === 'event' ? t().noSuchEvent : t().notReached;
+  return withoutAdvice(
     fact === undefined
       ? general
       : t().otherValue(fact.field, JSON.stringify(fact.got ?? null), JSON.stringify(fact.expected)),
   );
 }
 
-function withPartitionName(whyNot: WhyNot, track: TrackHandle): WhyNot {
+function withPartitionName(whyNot: Obstacle, track: TrackHandle): Obstacle {
   const name = partitionNameOf(track);
   if (name === null) return whyNot;
   const named = healthOf(track.end.view) === 'belowMinIsr' ? t().belowMinIsrAnd : t().inPartition;
   return { ...whyNot, reason: named(name, whyNot.reason) };
 }
 
-function tryAnother(reason: string): WhyNot {
-  return { reason, remedy: t().tryAnother, needs: 'action' };
+function withoutAdvice(reason: string): Obstacle {
+  return { reason, remedy: null, needs: 'action' };
 }
 
 function lastFrameOf(track: TrackHandle): LessonFrame {

@@ -4,14 +4,22 @@
   import type { RunInfo, Verdict } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
   import { lessonEnding as t } from '../../ui/messages/lesson-ending';
+  import ChallengeHint from './ChallengeHint.svelte';
 
-  /** What an unsolved challenge says about the attempt so far. */
+  /** What an unsolved challenge says about the attempt so far. `hint` is the lesson's whole solution. */
+  const { nudge, hint }: { nudge: string; hint: string } = $props();
   const { session, player, commands } = getRunContext();
   let known = $state.raw<{ run: RunInfo; verdict: Verdict | null } | null>(null);
 
   const isRunning = $derived(player.playing || commands.isSettling);
   const attempt = $derived(session.run?.isOwn === true && !isRunning ? session.run : null);
   const verdict = $derived(known?.run === attempt ? known.verdict : null);
+  const isEarlier = $derived(attempt !== null && session.index < attempt.endsFrom);
+  const position = $derived(`${session.run?.runId ?? ''} ${session.lastFrame} ${nudge}`);
+  const solution = $derived.by(() => {
+    if (isEarlier || verdict === null || verdict.remedy === null) return hint;
+    return capitalized(t()[`${verdict.needs}Remedy`](verdict.remedy));
+  });
 
   function requestVerdict(): void {
     const run = attempt;
@@ -24,28 +32,32 @@
   }
 </script>
 
-<span data-testid="verdict" {@attach requestVerdict}>
-  {#if isRunning}
-    <span aria-hidden="true">{t().settling}</span>
-  {:else if attempt === null}
-    {t().howToAct}
-  {:else if session.index < attempt.endsFrom}
-    {t().earlierMoment}
-  {:else if verdict !== null}
-    {@const { reached, parts, reason, remedy, needs } = verdict}
-    {@const isUnderWay = reached > 0 && needs !== 'newAttempt'}
-    {#if isUnderWay}{t().partsDone(reached, parts)}{/if}
-    <b>{isUnderWay ? t().nextPartLead(reached + 1) : t().notYetLead}</b>{t().because(reason)}
-    <b class="remedy">{capitalized(t()[`${needs}Remedy`](remedy))}</b>
-  {/if}
-</span>
+<ChallengeHint {nudge} {solution} {position}>
+  <span role="status" data-testid="verdict" {@attach requestVerdict}>
+    {#if isRunning}
+      <span aria-hidden="true">{t().settling}</span>
+    {:else if attempt === null}
+      {t().howToAct}
+    {:else if isEarlier}
+      {t().earlierMoment}
+    {:else if verdict?.move === 'right'}
+      <!-- What is missing now would name the next move. -->
+      <b class="right">{t().rightLead}</b>
+      {t().nearer}
+    {:else if verdict?.move === 'neutral'}
+      {t().stillOpen(verdict.reason)}
+    {:else if verdict !== null}
+      {@const lead = verdict.needs === 'newAttempt' ? t().missedLead : t().setbackLead}
+      <b class="wrong">{lead}</b>{t().because(verdict.reason)}
+    {/if}
+  </span>
+</ChallengeHint>
 
 <style>
-  b {
-    color: var(--warn);
+  .right {
+    color: var(--ok);
   }
-  .remedy {
-    color: var(--ink);
-    font-weight: 600;
+  .wrong {
+    color: var(--warn);
   }
 </style>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { getRunContext } from '../../run/context';
   import ChallengeVerdict from './ChallengeVerdict.svelte';
+  import GoalChecklist from './GoalChecklist.svelte';
   import type { LessonEnding } from './lesson-ending.svelte';
   import { lessonEnding as t } from '../../ui/messages/lesson-ending';
 
@@ -8,7 +9,8 @@
   const { ending }: { ending: LessonEnding } = $props();
   const { session, commands } = getRunContext();
   const { conclusion, part, isSolved } = $derived(ending);
-  let showsHint = $state(false);
+  const parts = $derived(conclusion?.parts ?? []);
+  const done = $derived(parts.filter(({ doneAt }) => session.index >= (doneAt ?? Infinity)).length);
 
   const related = $derived.by(() => {
     const scenarios = session.catalogue?.chapters.flatMap((chapter) => chapter.scenarios) ?? [];
@@ -36,19 +38,11 @@
         {/if}
       </h2>
     </div>
+    {#if part === 'challenge' && parts.length > 1}
+      <GoalChecklist {parts} {done} />
+    {/if}
     {#if part === 'challenge' && !isSolved}
-      <p>
-        <span role="status"><ChallengeVerdict /></span>
-        <button
-          type="button"
-          onclick={() => {
-            showsHint = !showsHint;
-          }}
-        >
-          {showsHint ? t().hideHintButton : t().showHintButton}
-        </button>
-      </p>
-      <p class="hint" aria-live="polite">{showsHint ? conclusion.hint : ''}</p>
+      <ChallengeVerdict nudge={parts[done]?.nudge ?? ''} hint={conclusion.hint} />
     {:else if related.length > 0}
       <p class="related">
         {t().relatedLead}
@@ -73,24 +67,12 @@
   .solved {
     color: var(--ok);
   }
-  p {
-    margin: 4px 0 0;
-    color: var(--ink2);
-    font-size: 16px;
-    line-height: 1.35;
-  }
-  .hint {
-    margin: 0;
-    font-size: 15px;
-  }
-  button {
-    margin-left: 6px;
-    padding-block: 2px;
-  }
   .related {
     display: flex;
     flex-wrap: wrap;
     gap: 0 16px;
+    margin: 4px 0 0;
+    color: var(--ink2);
     font-size: 14px;
     line-height: 24px;
   }

@@ -9,8 +9,8 @@ import { nonStandardWording } from '../../../i18n/testing/dialect';
 import { stepOfLabel } from '../../../lessons/check';
 import { sampled } from '../../../testing/sweep';
 import { challengeVerdict } from '../../../worker/messages/challenge-verdict';
-import type { Verdict } from '../../../worker/protocol';
-import { clockAfterAction, verdictOf } from '../../../worker/scenarios/verdict';
+import type { Obstacle } from '../../../worker/protocol';
+import { afterActions, clockAfterAction, obstacleOf } from '../../../worker/scenarios/attempt';
 import { menuOf } from '../sandbox/menu';
 import type { MenuItem } from '../sandbox/menu-item';
 import { ATTEMPTS } from './testing/attempts';
@@ -95,9 +95,9 @@ function menuActions({ end: { view, history } }: TrackHandle): readonly Command[
 }
 
 /** The verdicts that a learner gets who follows the advice. Null means that the challenge is solved. */
-type Verdicts = readonly (Verdict | null)[];
+type Verdicts = readonly (Obstacle | null)[];
 
-const textOf = ({ reason, remedy }: Verdict): string => `${reason}; ${remedy}`;
+const textOf = ({ reason, remedy }: Obstacle): string => `${reason}; ${remedy ?? ''}`;
 
 /** The advice that led neither to a solution nor to a new attempt; none if it did. */
 function endlessAdvice(verdicts: Verdicts): readonly string[] {
@@ -116,19 +116,13 @@ describe.each(COURSE)('the challenge of %s', (id) => {
   /** Advice that has ended, by the fingerprint of the attempt before the clock ran. Many actions commute. */
   const ended = new Map<string, Verdicts>();
 
-  function after(before: TrackHandle, ...actions: readonly Command[]): TrackHandle {
-    const track = before.upTo(before.commands.length);
-    for (const action of actions) {
-      track.perform(action);
-      track.perform(clockAfterAction(lesson, track));
-    }
-    return track;
-  }
+  const after = (before: TrackHandle, ...actions: readonly Command[]): TrackHandle =>
+    afterActions(lesson, before, ...actions);
 
   function verdictsAt(track: TrackHandle, most = ADVICE_STEPS_MAX): Verdicts {
-    const verdict = verdictOf(lesson, track);
+    const verdict = obstacleOf(lesson, track);
     if (verdict?.needs !== 'action' || most === 1) return [verdict];
-    const remedy = commandsFor(verdict.remedy, track.end.view);
+    const remedy = commandsFor(defined(verdict.remedy), track.end.view);
     return [verdict, ...verdictsAfter(track, remedy, most - 1)];
   }
 
@@ -148,8 +142,9 @@ describe.each(COURSE)('the challenge of %s', (id) => {
   }
 
   test.each(['right', 'wrong'] as const)('tells the %s attempts from the others', (kind) => {
-    for (const actions of ATTEMPTS[id][kind]) {
-      const isSolved = verdictOf(lesson, after(start, ...actions)) === null;
+    const { right, detours = [], wrong } = ATTEMPTS[id];
+    for (const actions of kind === 'right' ? [...right, ...detours] : wrong) {
+      const isSolved = obstacleOf(lesson, after(start, ...actions)) === null;
       expect(isSolved, JSON.stringify(actions)).toBe(kind === 'right');
     }
   });
@@ -163,21 +158,21 @@ describe.each(COURSE)('the challenge of %s', (id) => {
 
   test('is not solved by waiting', () => {
     const waited = after(start, { type: 'advanceClock', ms: 60_000 });
-    expect(verdictOf(lesson, waited)).not.toBeNull();
+    expect(obstacleOf(lesson, waited)).not.toBeNull();
   });
 
   const firstActions = menuActions(start);
 
   test('has a menu action that does not solve it', () => {
-    let verdict: Verdict | null = null;
-    for (const action of firstActions) verdict ??= verdictOf(lesson, after(start, action));
+    let verdict: Obstacle | null = null;
+    for (const action of firstActions) verdict ??= obstacleOf(lesson, after(start, action));
     expect(verdict).not.toBeNull();
   });
 
   test.each(sampled(firstActions, 48, offset))(
     'has a specific answer to up to two menu actions that begin with %j, and its advice ends',
     (first) => {
-      const answers = new Map<string, { verdict: Verdict; actions: Command[] }>();
+      const answers = new Map<string, { verdict: Obstacle; actions: Command[] }>();
       const check = (verdicts: Verdicts, ...actions: Command[]): void => {
         const [verdict = null] = verdicts;
         if (verdict === null) return;
@@ -190,14 +185,17 @@ describe.each(COURSE)('the challenge of %s', (id) => {
       const seconds = isSolved ? [] : menuActions(once);
       for (const second of sampled(seconds, 24, offset + firstActions.indexOf(first)))
         check(verdictsAfter(once, [second]), first, second);
-      const { tryAnother, runClock } = challengeVerdict();
+      const { runClock } = challengeVerdict();
       for (const [text, { verdict, actions }] of answers) {
         const attempt = `${JSON.stringify(actions)}: ${text}`;
-        expect([tryAnother, runClock], attempt).not.toContain(verdict.remedy);
+        expect([null, runClock], attempt).not.toContain(verdict.remedy);
         // The clock has run for as long as waiting could help.
         expect(verdict.needs, attempt).not.toBe('time');
         expect(text, attempt).toMatch(/broker|controller|ISR|acks|replica/);
         expect(text, attempt).not.toMatch(/ELR|LEO|HW|unclean|undefined/);
+        // Neither an event type nor an invariant, and the reason never says what to do.
+        expect(text, attempt).not.toMatch(/\b[A-Za-z][a-z]+[A-Z][a-z]/);
+        expect(verdict.reason, attempt).not.toContain(verdict.remedy);
         expect(nonStandardWording(text), attempt).toEqual([]);
       }
     },

@@ -64,7 +64,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     takeaway:
       '崩溃对每个分区的影响，取决于这个 broker 在其中的角色。键固定在自己的分区，所以一次故障只会阻塞一部分键。',
     task: 'broker 2 已经宕机。再停掉一个 broker，让 orders 中只有 orders-1 低于 min.insync.replicas。',
-    hint: 'orders-1 的 ISR 中有 broker 3 和 4，其中一个也是 orders-0 所需要的。',
+    hint: '让 broker 4 崩溃或关闭。orders-1 的 ISR 中有 broker 3 和 4，而 orders-0 也需要 broker 3。',
     success:
       'broker 2 和 4 都不再同步，orders-1 只剩一个同步副本，会拒绝 acks=all 的写入。orders 的另外两个分区各有两个，仍然够用。',
   },

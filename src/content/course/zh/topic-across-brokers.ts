@@ -50,9 +50,9 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   conclusion: {
     takeaway: '每个分区都有自己的副本、leader 和 ISR。记录的键决定它进入哪个分区。',
-    task: '让 broker 3 同时成为 orders-1 和 audit-0 的 leader。',
-    hint: '在这两列中分别找到 leader，让这两个 broker 崩溃或关闭。',
+    task: '让分区 audit-1 离线，然后让每个分区重新拥有 leader。',
+    hint: '停掉 broker 2 和 4，audit-1 的两个副本就在它们上面。然后重启最后停掉的那一个。',
     success:
-      'broker 3 成了这两个分区的 leader。每个分区都在自己的副本中单独选举，而一个 broker 停止会影响它持有的所有分区。',
+      'audit-1 曾经离线，现在又有了 leader。每个分区只在自己的副本中选举 leader，所以别的 broker 无法接任。',
   },
 };

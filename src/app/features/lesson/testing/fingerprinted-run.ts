@@ -28,14 +28,14 @@ export function openFingerprinted(lesson: Scenario): FingerprintedRun {
   };
   function perform(on: TrackHandle, command: Command): string {
     on.perform(command);
-    const { reached, solvedAt, failedAt } = progressOf(lesson, on) ?? {};
+    const { reachedAt, solvedAt, failedAt } = progressOf(lesson, on) ?? {};
     const histories = on.partitionNames.map((_, index) => on.inPartition(index).end.history);
     const facts = [
       newest,
       on.end.history,
       histories,
       on.commands.length,
-      reached,
+      reachedAt?.length,
       solvedAt,
       failedAt,
     ];

@@ -1,0 +1,58 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { lessonEnding as t } from '../../ui/messages/lesson-ending';
+
+  /** The hint button, which gives first the nudge and then the solution. */
+  interface Props {
+    readonly nudge: string;
+    readonly solution: string;
+    /** When this changes, the hint closes, so that each move is the learner's own again. */
+    readonly position: string;
+    /** The text that the button follows. */
+    readonly children: Snippet;
+  }
+  const { nudge, solution, position, children }: Props = $props();
+  let shown = $derived.by((): 'nothing' | 'nudge' | 'solution' => {
+    void position;
+    return 'nothing';
+  });
+  const { text, label, next } = $derived(
+    (
+      {
+        nothing: { text: '', label: t().showHintButton, next: 'nudge' },
+        nudge: { text: t().hint(nudge), label: t().showSolutionButton, next: 'solution' },
+        solution: { text: t().solution(solution), label: t().hideHintButton, next: 'nothing' },
+      } as const
+    )[shown],
+  );
+</script>
+
+<p>
+  {@render children()}
+  <button
+    type="button"
+    onclick={() => {
+      shown = next;
+    }}
+  >
+    {label}
+  </button>
+</p>
+<p class="hint" aria-live="polite" data-testid="hint">{text}</p>
+
+<style>
+  p {
+    margin: 3px 0 0;
+    color: var(--ink2);
+    font-size: 15px;
+    line-height: 1.3;
+  }
+  .hint {
+    margin: 0;
+    color: var(--ink);
+  }
+  button {
+    margin-left: 6px;
+    padding-block: 2px;
+  }
+</style>

@@ -1,0 +1,54 @@
+<script lang="ts">
+  import type { GoalPart } from '../../../worker/protocol';
+  import { lessonEnding as t } from '../../ui/messages/lesson-ending';
+
+  /** The parts of a goal, of which the first `done` are ticked. */
+  const { parts, done }: { parts: readonly GoalPart[]; done: number } = $props();
+</script>
+
+<ol aria-label={t().checklistLabel} aria-live="polite" data-testid="checklist">
+  {#each parts as { label }, index (index)}
+    {@const isDone = index < done}
+    <li class:done={isDone} aria-atomic="true">
+      <span class="box" aria-hidden="true">{isDone ? '✓' : index + 1}</span>
+      <span class="visually-hidden">{isDone ? t().partDone : t().partOpen}</span>
+      {label}
+    </li>
+  {/each}
+</ol>
+
+<style>
+  ol {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 2px 18px;
+    margin: 3px 0 0;
+    padding: 0;
+    list-style: none;
+    font-size: 15px;
+    line-height: 20px;
+  }
+  li {
+    position: relative;
+    display: flex;
+    gap: 6px;
+  }
+  .box {
+    flex: none;
+    box-sizing: border-box;
+    width: 20px;
+    height: 20px;
+    border: 1px solid var(--ink2);
+    border-radius: 4px;
+    color: var(--ink2);
+    font-size: 13px;
+    font-weight: 600;
+    line-height: 18px;
+    text-align: center;
+  }
+  .done .box {
+    border-color: var(--ok);
+    background: var(--ok);
+    color: var(--surface);
+  }
+</style>

@@ -1,0 +1,31 @@
+import type { Translation } from '../../i18n/messages';
+import type { milestoneLabels as english } from './milestone-labels';
+
+export const milestoneLabels: Translation<typeof english> = {
+  shutDown: (broker) => `broker ${broker} 已关闭`,
+  lag: (broker, records) => `broker ${broker} 至少落后 ${records} 条记录`,
+  outOfSync: (broker) => `broker ${broker} 离开了 ISR，进程仍在`,
+  removedByLeader: (broker) => `leader 把 broker ${broker} 移出 ISR`,
+  inSync: (broker) => `broker ${broker} 在 ISR 中`,
+  writeWaits: '一条 acks=all 记录正在等待',
+  isrSize: (members) => `ISR 至少有 ${members} 个成员`,
+  deposed: (broker) => `broker ${broker} 已被取代，但并不知情`,
+  highWatermarkAdvances: '高水位前进',
+  writeAcknowledged: '一次写入得到确认',
+  writeFails: '一次写入失败',
+  logTruncated: '一个副本截断日志',
+  newLeader: '一个 broker 成为 leader',
+  isrChangeProposed: 'leader 提议变更 ISR',
+  isrChanges: 'ISR 发生变更',
+  partitionChanges: 'controller 变更分区的状态',
+  otherEvent: '任务所描述的事情发生',
+  noLeader: '没有 leader',
+  leads: (broker) => `broker ${broker} 是 leader`,
+  isr: (brokers) => `ISR 是 {${brokers}}`,
+  replicas: (brokers) => `副本是 {${brokers}}`,
+  throttled: '设置了限流',
+  unthrottled: '没有限流',
+  highWatermark: (offset) => `高水位是 ${offset}`,
+  count: (counted, count) => `${counted}有 ${count} 个`,
+  otherState: '集群达到任务所描述的状态',
+};

@@ -1,0 +1,52 @@
+/** Where an attempt at a challenge stands, and how long the clock runs after an action. */
+import type { Command } from '../../core/command';
+import type { TrackHandle } from '../../engine/track-handle';
+import type { Scenario } from '../../lessons/scenario';
+import type { Obstacle } from '../protocol';
+import { progressOf } from './conclusion';
+import { whyFailed, whyNotReached } from './why-not-reached';
+
+/** Longer than any timeout that a challenge can be waiting for, in cluster time. */
+const SETTLE_MS = 120_000;
+
+/** What is in the way at the end of a run. Null if the run has no challenge, or has solved it. */
+export function obstacleOf(scenario: Scenario | null, track: TrackHandle): Obstacle | null {
+  const { goal = [], avoid = [] } = scenario?.conclusion?.challenge ?? {};
+  const progress = progressOf(scenario, track);
+  const next = goal[progress?.reachedAt.length ?? goal.length];
+  if (progress === null || next === undefined) return null;
+  const { failedAt } = progress;
+  const failure = failedAt === null ? null : whyFailed(avoid, track.frame(failedAt));
+  return failure ?? whyNotReached(next, track, avoid);
+}
+
+/**
+ * Runs the clock until the cluster has settled, for at most the challenge's `waitMs`. That limit lets an early lesson
+ * stop before a timeout that it has not taught. It does not apply when nothing but time is missing.
+ */
+export function clockAfterAction(scenario: Scenario | null, track: TrackHandle): Command {
+  const ms = scenario?.conclusion?.challenge.waitMs ?? 0;
+  if (!track.rows.capabilities.network || ms === 0) return { type: 'advanceClock', ms };
+  if (ms >= SETTLE_MS) return settle(ms);
+  const copy = track.upTo(track.commands.length);
+  copy.perform(settle(ms));
+  return settle(obstacleOf(scenario, copy)?.needs === 'time' ? SETTLE_MS : ms);
+}
+
+function settle(limitMs: number): Command {
+  return { type: 'runUntil', until: { kind: 'settled' }, limitMs };
+}
+
+/** A copy of a run after more actions, each followed by its clock. */
+export function afterActions(
+  scenario: Scenario,
+  before: TrackHandle,
+  ...actions: readonly Command[]
+): TrackHandle {
+  const track = before.upTo(before.commands.length);
+  for (const action of actions) {
+    track.perform(action);
+    track.perform(clockAfterAction(scenario, track));
+  }
+  return track;
+}

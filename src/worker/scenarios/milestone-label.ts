@@ -1,0 +1,73 @@
+import type { SimulationEvent } from '../../core/event';
+import { capitalized, listed, series } from '../../i18n/words';
+import { partitionNamedBy } from '../../lessons/partitions';
+import { PARTITION_COUNTS, type Expectation, type Milestone } from '../../lessons/scenario';
+import { challengeVerdict } from '../messages/challenge-verdict';
+import { milestoneLabels as t } from '../messages/milestone-labels';
+
+/** A milestone's line in the checklist, for a lesson that has no words for it. */
+export function labelOf(milestone: Milestone): string {
+  return capitalized(inPartition(partitionNamedBy(milestone), clauseOf(milestone)));
+}
+
+function clauseOf(milestone: Milestone): string {
+  switch (milestone.of) {
+    case 'event':
+      return clauseOfEvent(milestone.event);
+    case 'state':
+      return clauseOfState(milestone.expect);
+    case 'shutDown':
+      return t().shutDown(milestone.broker);
+    case 'lag':
+      return t().lag(milestone.broker, milestone.records);
+    case 'outOfSync':
+      return t().outOfSync(milestone.broker);
+    case 'removedByLeader':
+      return t().removedByLeader(milestone.broker);
+    case 'inSync':
+      return t().inSync(milestone.broker);
+    case 'writeWaits':
+      return t().writeWaits;
+    case 'isrSize':
+      return t().isrSize(milestone.members);
+    case 'deposed':
+      return t().deposed(milestone.broker);
+    default:
+      return milestone satisfies never;
+  }
+}
+
+function clauseOfEvent({ type }: Partial<SimulationEvent>): string {
+  const clauses: Partial<Record<SimulationEvent['type'], string>> = {
+    HighWatermarkAdvanced: t().highWatermarkAdvances,
+    ProduceAcknowledged: t().writeAcknowledged,
+    RecordAcknowledged: t().writeAcknowledged,
+    ProduceFailed: t().writeFails,
+    LogTruncated: t().logTruncated,
+    BecameLeader: t().newLeader,
+    IsrChangeProposed: t().isrChangeProposed,
+    IsrCommitted: t().isrChanges,
+    PartitionChanged: t().partitionChanges,
+  };
+  return (type === undefined ? undefined : clauses[type]) ?? t().otherEvent;
+}
+
+function clauseOfState(expect: Expectation<never>): string {
+  const { leader, isr, replicas, throttled, highWatermark, counts, partitions = {} } = expect;
+  const clauses = [
+    leader === undefined ? [] : leader === null ? t().noLeader : t().leads(leader),
+    isr === undefined ? [] : t().isr(series(isr)),
+    replicas === undefined ? [] : t().replicas(series(replicas)),
+    throttled === undefined ? [] : throttled ? t().throttled : t().unthrottled,
+    highWatermark === undefined ? [] : t().highWatermark(highWatermark),
+    PARTITION_COUNTS.flatMap((count) =>
+      counts?.[count] === undefined ? [] : t().count(challengeVerdict()[count], counts[count]),
+    ),
+    Object.entries(partitions).map(([name, own]) => inPartition(name, clauseOfState(own))),
+  ].flat();
+  return clauses.length === 0 ? t().otherState : listed(clauses);
+}
+
+function inPartition(name: string | undefined, clause: string): string {
+  return name === undefined ? clause : challengeVerdict().inPartition(name, clause);
+}
