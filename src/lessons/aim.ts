@@ -83,7 +83,7 @@ function awaitedReplica(
   return isWanted && removing.length > 0 ? target.find((id) => !isr.includes(id)) : undefined;
 }
 
-/** A broker among `serving` must go on serving a consumer, which rules out advice to pause it. */
+/** A broker among `serving` must go on serving a consumer, and the model's advice to stop it would end that. */
 function aimOfIsr(
   wanted: readonly BrokerId[],
   serving: readonly (BrokerId | null)[],
@@ -93,8 +93,8 @@ function aimOfIsr(
   const missing = wanted.find((id) => !isr.includes(id));
   if (missing !== undefined) return { of: 'joinIsr', broker: missing };
   const extra = isr.find((id) => !wanted.includes(id));
-  if (extra === undefined) return null;
-  return { of: 'leaveIsr', broker: extra, how: serving.includes(extra) ? 'byLeader' : 'anyhow' };
+  if (extra === undefined || serving.includes(extra)) return null;
+  return { of: 'leaveIsr', broker: extra, how: 'anyhow' };
 }
 
 /** What would take a partition out of a count that includes it. */

@@ -127,10 +127,10 @@ export const scenario = defineScenario({
     takeaway:
       'With client.rack, a consumer reads from an in-sync follower in its zone, up to that follower’s high watermark. It saves traffic between zones, and sees records later.',
     challenge: {
-      task: 'Take broker 3 out of the ISR without the consumer noticing. Then get the consumer back to the leader.',
+      task: 'Take broker 3 out of the ISR without the consumer noticing. Then make the consumer leave broker 3.',
       hint: 'Isolate broker 3 from the cluster, which leaves its clients connected. Then crash it, so that the consumer’s fetch fails.',
       success:
-        'The consumer stayed with broker 3 outside the ISR, and is back at the leader. It leaves a stale follower only after an error or five minutes.',
+        'The consumer stayed with broker 3 outside the ISR, and has now left it. It turns to the leader again only after an error or five minutes.',
       // Differs from the limit of release 0.3, by which released-goals.ts recognizes attempts at its challenge.
       waitMs: 150_000,
       goal: [

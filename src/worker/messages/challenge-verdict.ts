@@ -54,6 +54,13 @@ export const challengeVerdict = messages('challenge-verdict', {
   keepsReadReplica: (broker: Value) =>
     `the consumer’s fetches from broker ${broker} still succeed, so it does not ask the leader again`,
   crashReadReplica: (broker: Value) => `crash broker ${broker}, so that the consumer’s fetch fails`,
+  stillInIsr: (broker: Value) =>
+    `neither the leader nor the controller has a reason to keep broker ${broker} out of the ISR`,
+  isolateReadReplica: (broker: Value) =>
+    `isolate broker ${broker} from the cluster, which leaves its clients connected`,
+  zoneDisconnected: (zone: Value, broker: Value) =>
+    `zone ${zone} is disconnected from the others, so broker ${broker} cannot join the ISR`,
+  reconnectZone: (zone: Value) => `reconnect zone ${zone} in the menu of one of its brokers`,
   solvedReleased:
     'This attempt solved an earlier version of the challenge. Try again for the new one.',
 });

@@ -3,15 +3,23 @@ import type { NodeId } from '../../core/ids';
 import type { ClusterView, LinkView } from '../../core/view';
 
 /** The commands that end a cluster's faults. Links and disks come first, since a process needs them to start. */
-export function repairsOf({ brokers, controller, links }: ClusterView): readonly Command[] {
+export function repairsOf({
+  brokers,
+  controller,
+  links,
+  zones = [],
+}: ClusterView): readonly Command[] {
   const processes = [
     ...(controller === null ? [] : [{ node: 'controller' as const, state: controller.state }]),
     ...brokers.map(({ brokerId, state }) => ({ node: brokerId, state })),
   ];
   return [
+    ...zones.flatMap(({ name: zone, partitioned }): readonly Command[] =>
+      partitioned ? [{ type: 'healZone', zone }] : [],
+    ),
     ...reconnections(
       processes.map(({ node }) => node),
-      links.filter(({ state }) => state !== 'open'),
+      links.filter(({ state, byZone }) => state !== 'open' && byZone !== true),
     ),
     ...brokers.flatMap(({ brokerId: broker, logDirs = [] }) =>
       logDirs.flatMap(({ fault, delayMs }, dir): readonly Command[] =>

@@ -1,13 +1,14 @@
-/** Advice on the facts that a person arranges: where replicas are, whether they are throttled, and who serves a consumer. */
-import type { EndPoint } from '../../core/ids';
+/** Advice on the facts that a person arranges: where replicas are, whether they are throttled, who serves a consumer, and which zones are connected. */
+import type { BrokerId, EndPoint } from '../../core/ids';
 import type { ClusterView } from '../../core/view';
 import type { WhyNot } from '../../core/why-not';
+import { zoneOfBroker } from '../../core/zone-view';
 import type { Expectation } from '../../lessons/scenario';
 import { challengeVerdict as t } from '../messages/challenge-verdict';
 
 /** `unmet` has the fields of the facts that are not so. Null if there is no advice on any of them. */
 export function whyNotPlaced(
-  { replicas = [], throttled, readReplicas = {} }: Expectation<never>,
+  { replicas = [], throttled, isr, readReplicas = {} }: Expectation<never>,
   unmet: readonly string[],
   view: ClusterView,
 ): WhyNot | null {
@@ -22,6 +23,9 @@ export function whyNotPlaced(
       : (controllerFault(view) ?? act(t().stillThrottled, t().removeThrottle));
   }
   for (const [client, broker] of Object.entries(readReplicas)) {
+    const mustLeave = broker !== null && isr?.includes(broker) === false;
+    if (mustLeave && view.partition.isr.includes(broker))
+      return controllerFault(view) ?? act(t().stillInIsr(broker), t().isolateReadReplica(broker));
     if (!unmet.includes(`readReplicas.${client}`)) continue;
     if (broker === null) {
       const present = view.clients?.consumers.find(({ name }) => name === client)?.readReplica;
@@ -36,6 +40,16 @@ export function whyNotPlaced(
       return act(t().readReplicaUnreachable(broker), t().reconnectBroker(broker));
   }
   return null;
+}
+
+/** The model sees a zone partition as broken links, which a broker's menu cannot restore. */
+export function whyZoneIsCutOff(broker: BrokerId, view: ClusterView): WhyNot | null {
+  const zone = [broker, view.partition.leader ?? broker]
+    .map((id) => zoneOfBroker(view, id))
+    .find((one) => one?.partitioned);
+  return zone === undefined
+    ? null
+    : act(t().zoneDisconnected(zone.name, broker), t().reconnectZone(zone.name));
 }
 
 /** Why an operator's request would not be carried out. */

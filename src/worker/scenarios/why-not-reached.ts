@@ -2,6 +2,7 @@
 import { lostValuesOf } from '../../core/lost-values';
 import { slice } from '../../core/vector';
 import { healthOf } from '../../core/partition-health';
+import type { Aim } from '../../core/why-not';
 import { partitionNamed, partitionNameOf } from '../../engine/partitions/each-partition';
 import type { TrackHandle } from '../../engine/track-handle';
 import { quoted } from '../../i18n/words';
@@ -25,7 +26,7 @@ import {
 } from '../../lessons/scenario';
 import { challengeVerdict as t } from '../messages/challenge-verdict';
 import type { Obstacle } from '../protocol';
-import { whyNotPlaced } from './why-not-placed';
+import { whyNotPlaced, whyZoneIsCutOff } from './why-not-placed';
 
 /** Why an attempt has failed at a frame; null if none of the counts has risen there. */
 export function whyFailed(avoid: readonly PartitionCount[], frame: LessonFrame): Obstacle | null {
@@ -86,8 +87,7 @@ function whyCounted(count: PartitionCount, track: TrackHandle): Obstacle | null 
   const partition = partitionViewsOf(frame).findIndex((view) => isCounted(count, view));
   if (partition < 0) return null;
   const own = track.inPartition(partition);
-  const aim = aimOfCount(count, own.end.view);
-  const known = aim === null ? null : own.explainer().whyNot(frame.index, aim);
+  const known = whyNotAim(aimOfCount(count, own.end.view), own);
   return known === null ? null : withPartitionName(known, own);
 }
 
@@ -115,8 +115,7 @@ function whyNotInPartition(milestone: Milestone, track: TrackHandle): Obstacle {
       needs: 'newAttempt',
     };
   }
-  const aim = aimOf(milestone, frame);
-  const known = aim === null ? null : track.explainer().whyNot(frame.index, aim);
+  const known = whyNotAim(aimOf(milestone, frame), track);
   if (known !== null) return known;
   const fields = unmet.map(({ field }) => field);
   const advice =
@@ -129,6 +128,12 @@ function whyNotInPartition(milestone: Milestone, track: TrackHandle): Obstacle {
       ? general
       : t().otherValue(fact.field, JSON.stringify(fact.got ?? null), JSON.stringify(fact.expected)),
   );
+}
+
+function whyNotAim(aim: Aim | null, track: TrackHandle): Obstacle | null {
+  if (aim === null) return null;
+  const zone = aim.of === 'joinIsr' ? whyZoneIsCutOff(aim.broker, track.end.view) : null;
+  return zone ?? track.explainer().whyNot(track.frameCount - 1, aim);
 }
 
 function withPartitionName(whyNot: Obstacle, track: TrackHandle): Obstacle {

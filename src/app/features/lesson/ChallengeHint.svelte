@@ -48,7 +48,7 @@
     line-height: 1.3;
   }
   .hint {
-    margin: 0;
+    margin: 2px 0 0;
     color: var(--ink);
   }
   button {

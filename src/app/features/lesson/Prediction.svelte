@@ -77,7 +77,7 @@
   {/if}
   <div role="status">
     {#if chosen !== null}
-      <p class="verdict">
+      <p>
         <b class={isRight ? 'right' : 'wrong'}>{isRight ? t().correct : t().incorrect}</b>
         <b>{t().correctAnswer(question.choices[question.right]?.label ?? '')}</b>
         {#if !isRight}
@@ -87,6 +87,11 @@
             {misconception === null ? outcome.explanation : ''}
           </span>
         {/if}
+        {#if misconception !== null}<b>{t().correctionLead}</b> {misconception.right}{/if}
+      </p>
+      <p class="belief">
+        {#if !isRight && assumption !== null}{t().assumes(assumption)}{/if}
+        {#if misconception !== null}<b>{t().misconceptionLead}</b> “{misconception.belief}”{/if}
         {#if nextButtonId === undefined}
           <button
             type="button"
@@ -107,13 +112,6 @@
         >
           {t().answerAgainButton}
         </button>
-      </p>
-      {#if misconception !== null}
-        <p class="belief"><b>{t().correctionLead}</b> {misconception.right}</p>
-      {/if}
-      <p class="belief">
-        {#if !isRight && assumption !== null}{t().assumes(assumption)}{/if}
-        {#if misconception !== null}<b>{t().misconceptionLead}</b> “{misconception.belief}”{/if}
       </p>
     {/if}
   </div>
@@ -149,12 +147,10 @@
   }
   p {
     margin: 0;
-    line-height: 1.35;
+    font-size: 15px;
+    line-height: 1.3;
   }
-  .verdict {
-    font-size: 16px;
-  }
-  .verdict button {
+  .belief button {
     margin-left: 6px;
     padding-block: 2px;
   }
@@ -165,9 +161,7 @@
     color: var(--bad);
   }
   .belief {
-    margin-top: 2px;
     color: var(--ink2);
-    font-size: 15px;
   }
   @media (width < 1024px) {
     h2 {

@@ -61,6 +61,7 @@ const UNUSUAL_IN: Readonly<Record<string, typeof UNUSUAL>> = {
       { type: 'disconnect', node: 3, peer: 'client' },
       { type: 'slowLogDir', broker: 3, delayMs: 60_000 },
     ],
+    [{ type: 'partitionZone', zone: 'a' }],
   ],
   // The cluster settles before the leader has learned of the new replica.
   'moving-a-replica': [[{ type: 'disconnect', node: 3 }]],

@@ -55,7 +55,7 @@ export const challengeGuides = messages('challenge-guides', {
   staleReplicaLabel: 'The consumer reads from broker 3, which is out of the ISR',
   staleReplicaNudge:
     'Whom must broker 3 reach to stay in the ISR, and whom must it reach to serve the consumer?',
-  backToLeaderLabel: 'The consumer reads from the leader',
+  backToLeaderLabel: 'The consumer has left broker 3',
   backToLeaderNudge:
     'The consumer does not check the ISR. What made it fall back to the leader earlier in this lesson?',
   movedLabel: 'The replica has moved under a throttle',

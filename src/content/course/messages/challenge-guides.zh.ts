@@ -43,7 +43,7 @@ export const challengeGuides: Translation<typeof english> = {
   diskBackNudge: 'broker 3 为什么退出？如果现在启动，它会遇到什么？',
   staleReplicaLabel: '消费者仍从已离开 ISR 的 broker 3 读取',
   staleReplicaNudge: 'broker 3 要连得上谁才能留在 ISR？又要连得上谁才能为消费者服务？',
-  backToLeaderLabel: '消费者从 leader 读取',
+  backToLeaderLabel: '消费者已离开 broker 3',
   backToLeaderNudge: '消费者不会检查 ISR。在这一课里，之前是什么让它回退到 leader 的？',
   movedLabel: '副本已在限流下迁移',
   movedNudge: '副本放在哪里由哪个节点决定？迁移之后完整的副本列表应该是什么？',
