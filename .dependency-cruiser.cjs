@@ -48,7 +48,6 @@ const PURE_TYPES = [PROTOCOL, '^src/app/run/(moment|motion)[.]ts$'];
 /** The only features that may import others, each with those that it may import. They must not form a circle. */
 const FEATURE_EDGES = {
   chapter: ['library'],
-  check: ['debrief'],
   compare: ['present', 'reference', 'share'],
   editor: ['sandbox'],
   home: ['library', 'sandbox'],
@@ -56,7 +55,7 @@ const FEATURE_EDGES = {
   'open-files': ['editor', 'incident', 'playlists'],
   pictures: ['playlists', 'present'],
   recap: ['library'],
-  sandbox: ['configuration', 'debrief'],
+  sandbox: ['configuration'],
   share: ['editor'],
   'space-time': ['partition'],
   upcoming: ['configuration'],
@@ -72,8 +71,10 @@ const WORKER_FOLDERS = [
   'tasks',
   'tabs',
   'storage',
+  'vary',
   'scenarios',
   'frames',
+  'debrief',
   'runs',
   'library',
   'lessons',

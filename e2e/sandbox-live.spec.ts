@@ -34,7 +34,7 @@ test('the sandbox is calm, and an experiment ends with a debrief that leads to a
   expect(await violationsInBothThemes(page, { within: '[data-testid="debrief"]' })).toEqual([]);
 
   await test.step('a cause leads to its moment, and the count opens the debrief again', async () => {
-    await debrief.getByRole('button', { name: /^Broker 1 crashed/ }).click();
+    await debrief.getByRole('button', { name: /Cause Broker 1 crashes/ }).click();
     await expect(score(/^Lost 0$/)).toBeVisible();
     await button('Keep playing').click();
     await expect(debrief).toBeHidden();
@@ -44,7 +44,7 @@ test('the sandbox is calm, and an experiment ends with a debrief that leads to a
     const outside = ':is(a, button, select, input):visible:not(svg *, [role="slider"] *)';
     expect(await page.locator(outside).count()).toBeLessThanOrEqual(22);
     expect((await page.getByTestId('sandbox-bar').boundingBox())?.height).toBeLessThan(48);
-    await score(/^Lost 1$/).click();
+    await score(/^Lost 1 Why\?$/).click();
   });
 
   await button('Compare with acks=all').click();

@@ -14,7 +14,7 @@ import type { Scenario } from '../lessons/scenario';
 import { FrameLines } from '../simulate/frame-lines';
 import { endStateOf, frameJson, partitionsOf } from '../simulate/run-json';
 import { scenarioLoaders } from '../content/scenario-loaders';
-import { startMsOf } from '../worker/frames/frame-data';
+import { startMsOf } from '../worker/frames/frame-answer';
 import { replayOf } from '../worker/lessons/review';
 import { differs } from '../worker/links/checksum';
 import { playablesOf, replay, type Playable } from './sources';

@@ -11,6 +11,10 @@ export interface ClientsView {
   readonly scoreboard: Scoreboard;
   /** Whether the scoreboard counts records that no broker acknowledged, even if acks has changed since. */
   readonly includesAcksZero: boolean;
+  /** The ids of the first and the last record of the newest loss; null before there is one. */
+  readonly newestLoss: { readonly first: number; readonly last: number } | null;
+  /** The lowest position of the consumers that poll this partition: 0 without one, and -1 after an exception. Null if none polls. */
+  readonly slowestPosition: Offset | null;
   /** Only while this partition's records wait behind another partition's request. */
   readonly blocked?: BlockedConnection;
 }

@@ -1,4 +1,5 @@
 import type { SimulationEvent } from './event';
+import { NO_HARMS, observeHarms, type Harms } from './harms';
 import type { BrokerId, LeaderEpoch, Ms, NodeId, Offset } from './ids';
 import { emptyLog, firstDifference, type Log, type RecordValue } from './log';
 import { noProduceRequests, observeRequest, type ProduceRequests } from './produce-requests';
@@ -19,6 +20,7 @@ export interface History {
   readonly pausedAtMs: Readonly<Partial<Record<NodeId, Ms>>>;
   /** The first values that the latest successful read returned; null before there is one. */
   readonly lastRead: readonly RecordValue[] | null;
+  readonly harms: Harms;
 }
 
 const READ_VALUES_KEPT = 12;
@@ -67,6 +69,7 @@ export function startHistory(view: ClusterView): History {
     lastLeader: null,
     pausedAtMs: {},
     lastRead: null,
+    harms: NO_HARMS,
   };
 }
 
@@ -102,6 +105,18 @@ export function observeShared<Past extends History>(
     divergences === history.divergences &&
     committed === history.committed;
   return isSame ? history : { ...history, produceRequests, divergences, committed };
+}
+
+/** Adds the harms of an event to `next`, which is the history after it in all else. */
+export function withHarms<Past extends History>(
+  known: Past,
+  next: Past,
+  event: SimulationEvent,
+  after: ClusterView,
+): Past {
+  const requests = { before: known.produceRequests, after: next.produceRequests };
+  const harms = observeHarms(next.harms, event, after, requests);
+  return harms === next.harms ? next : { ...next, harms };
 }
 
 /** The history after a successful read that returned these values. */

@@ -31,7 +31,7 @@ export interface Scoreboard {
   readonly outageSinceMs: Ms | null;
 }
 
-/** The counts that lead to frames. `outages` stands for the time without writes. */
+/** The counts that a lesson can expect. */
 export const SCORE_COUNTS = [
   'acknowledged',
   'failed',

@@ -1,3 +1,4 @@
+import type { ClientsView } from './clients-view';
 import type { LeaderEpoch, Ms } from './ids';
 import {
   batchesAbove,
@@ -27,6 +28,7 @@ export interface Tally {
   readonly includesAcksZero: boolean;
   /** When the current wait for an acknowledgement began. It is not in `counts` yet. */
   readonly waitingSinceMs: Ms | null;
+  readonly newestLoss: ClientsView['newestLoss'];
 }
 
 export interface TalliedRecord {
@@ -57,6 +59,7 @@ export const EMPTY_TALLY: Tally = {
   pending: 0,
   includesAcksZero: false,
   waitingSinceMs: null,
+  newestLoss: null,
 };
 
 /** A spread would give each copy a new hidden class in V8, which makes every reader of tallies slow. */
@@ -71,6 +74,7 @@ function changedTally(tally: Tally, change: Partial<Tally>): Tally {
     pending,
     includesAcksZero,
     waitingSinceMs,
+    newestLoss,
   } = tally;
   return Object.assign(
     {
@@ -83,6 +87,7 @@ function changedTally(tally: Tally, change: Partial<Tally>): Tally {
       pending,
       includesAcksZero,
       waitingSinceMs,
+      newestLoss,
     },
     change,
   );
@@ -151,6 +156,12 @@ export function endWait(tally: Tally, nowMs: Ms): Tally {
     counts: { ...tally.counts, withoutWritesMs, outages },
     waitingSinceMs: null,
   });
+}
+
+/** Notes which records the next event reports as lost. */
+export function withLoss(tally: Tally, ids: readonly number[]): Tally {
+  const sorted = ids.toSorted((one, other) => one - other);
+  return changedTally(tally, { newestLoss: { first: sorted[0] ?? 0, last: sorted.at(-1) ?? 0 } });
 }
 
 export function expectInLog(tally: Tally, id: number): Tally {

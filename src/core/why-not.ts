@@ -9,6 +9,8 @@ export type Aim =
       readonly broker: BrokerId;
       readonly how: 'anyhow' | 'whileRunning' | 'byLeader';
     }
+  /** These two ask what threatens a broker's place in the ISR. They have no answer if nothing does. */
+  | { readonly of: 'keepSession' | 'keepUp'; readonly broker: BrokerId }
   | { readonly of: 'growIsr'; readonly members: number }
   | { readonly of: 'lag'; readonly broker: BrokerId; readonly records: number }
   /** Null: any broker. */
@@ -29,6 +31,8 @@ export type Aim =
 /** What is missing and what would change it. Both are clauses, in lower case and without a full stop. */
 export interface WhyNot {
   readonly reason: string;
+  /** What is in the way, without what follows from it. Its words stay the same for as long as it lasts. */
+  readonly obstacle?: string;
   readonly remedy: string;
   /** With `newAttempt` the moment has passed, and the remedy is what to do differently. */
   readonly needs: 'action' | 'time' | 'newAttempt';

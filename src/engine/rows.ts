@@ -8,25 +8,17 @@ import type {
   Offset,
   PartitionIndex,
 } from '../core/ids';
-import { scoreboardOf } from '../core/scoreboard-of';
 import type { ClusterView } from '../core/view';
 import type { Capabilities } from '../core/capabilities';
 import type { Frame } from './frame';
 import type { Importance } from './importance';
 import type { Mark } from './mark';
-import {
-  addScore,
-  noScoreChanges,
-  scoreChangesUpTo,
-  truncateScoreChanges,
-  type ScoreChanges,
-} from './score-frames';
 
 /**
  * A few numbers of every frame, by column, so that the timeline and the search for causes need no replay. Index
  * is the frame. Broker columns are in the order of `brokers` (ascending).
  *
- * A run with several partitions leaves the columns from `leaders` to `scoreChanges` to its `PartitionRows`, and has the
+ * A run with several partitions leaves the columns from `leaders` to `logEndOffsets` to its `PartitionRows`, and has the
  * last three instead.
  */
 export interface Rows {
@@ -57,7 +49,6 @@ export interface Rows {
   readonly isrChanges: FrameIndex[];
   /** Log end offsets, one list per broker. */
   readonly logEndOffsets: Offset[][];
-  readonly scoreChanges: ScoreChanges;
   /** The partition that the event concerns; null if it concerns all. */
   readonly partitions: (PartitionIndex | null)[];
   /** Whether the same command, message or timer made the frame before. */
@@ -125,7 +116,6 @@ export function emptyRows(view: ClusterView): Rows {
     unassignedMasks: [],
     isrChanges: [],
     logEndOffsets: brokers.map(() => []),
-    scoreChanges: noScoreChanges(),
     partitions: [],
     hasSameCause: [],
     underReplicated: [],
@@ -146,9 +136,7 @@ export function addEventColumns(
 
 /** Adds the numbers of the next frame, all but its mark and its importance, which the model gives. */
 export function addRow(rows: Rows, frame: Pick<Frame, 'event' | 'after'>): void {
-  const { view, history } = frame.after;
-  const scoreboard = scoreboardOf(view, history.produceRequests);
-  if (scoreboard !== null) addScore(rows.scoreChanges, rows.kinds.length, scoreboard);
+  const { view } = frame.after;
   addEventColumns(rows, frame);
   addRoles(rows, rolesOf(view));
   addOffsets(rows, view);
@@ -242,7 +230,6 @@ export function rowsUpTo(rows: Rows, frames: number): Rows {
     unassignedMasks: rows.unassignedMasks.slice(0, frames),
     isrChanges: rows.isrChanges.filter((frame) => frame < frames),
     logEndOffsets: rows.logEndOffsets.map((ends) => ends.slice(0, frames)),
-    scoreChanges: scoreChangesUpTo(rows.scoreChanges, frames),
     partitions: rows.partitions.slice(0, frames),
     hasSameCause: rows.hasSameCause.slice(0, frames),
     underReplicated: rows.underReplicated.slice(0, frames),
@@ -274,5 +261,4 @@ export function truncateRows(rows: Rows, frames: number): void {
   ];
   for (const column of columns) column.length = Math.min(column.length, frames);
   while ((rows.isrChanges.at(-1) ?? -1) >= frames) rows.isrChanges.pop();
-  truncateScoreChanges(rows.scoreChanges, frames);
 }

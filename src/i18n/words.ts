@@ -48,6 +48,17 @@ export function paragraph(sentences: readonly string[]): string {
   return sentences.length === 0 ? '' : sentences.reduce((text, next) => t().both(text, next));
 }
 
+/**
+ * Quoted record values are skipped whole, since they may contain anything. A dot inside a name or number ends nothing,
+ * nor does that of an abbreviation. Only “etc.” can end a sentence, before a capital letter.
+ */
+const FIRST_SENTENCE =
+  /^(?:“[^”]*”|[^“])*?(?:(?<!\b(?:[Ii]\.e|[Ee]\.g|[Vv]s|[Cc]f|[Aa]pprox|incl|etc))[.!?](?=\s)|etc\.(?=\s+[A-Z])|[。！？])/;
+
+export function firstSentence(text: string): string {
+  return FIRST_SENTENCE.exec(text)?.[0] ?? text;
+}
+
 /** Adds a full stop. */
 export function ended(text: string): string {
   return `${text}${t().stop}`;

@@ -6,9 +6,14 @@ import { modelOf } from './index';
 /** Each model's rules are a chunk of their own, fetched when its first run is opened. */
 const loaders = import.meta.glob<TimelineModel<unknown>>('./*/model.ts', { import: 'default' });
 
-/** A new run of a model. Rejects with InputError for an unknown model or a configuration that the model rejects. */
-export async function openTrack(modelId: string, config: ClusterConfig): Promise<TrackHandle> {
+/** A model's rules. Rejects with InputError for an unknown model. */
+export async function loadModel(modelId: string): Promise<TimelineModel<unknown>> {
   const load = loaders[`./${modelOf(modelId).id}/model.ts`];
   if (load === undefined) throw new Error(`src/models/${modelId} has no model.ts`);
-  return openTrackOf(await load(), config);
+  return await load();
+}
+
+/** A new run of a model. Rejects with InputError for an unknown model or a configuration that the model rejects. */
+export async function openTrack(modelId: string, config: ClusterConfig): Promise<TrackHandle> {
+  return openTrackOf(await loadModel(modelId), config);
 }

@@ -1,4 +1,3 @@
-import { explainLoss } from '../check/explain-loss';
 import type { SearchProgress } from '../check/result';
 import { searchDependence } from '../check/search-dependence';
 import { searchFix } from '../check/search-fix';
@@ -19,8 +18,7 @@ export const checkHandlers: {
   ) => Promise<CheckCalls[Kind]['result']>;
 } = {
   async row({ id, settings }, caller) {
-    const result = await inSlices(searchRow(settings, id), caller);
-    return { result, loss: result.verdict === 'loss' ? await explainLoss(result.witness) : null };
+    return { result: await inSlices(searchRow(settings, id), caller) };
   },
   async dependence(job, caller) {
     return { dependence: await inSlices(searchDependence(job), caller) };

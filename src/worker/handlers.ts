@@ -1,12 +1,11 @@
 import { loadLanguageAndLessons } from '../content/load-language';
-import { debriefOfRun } from '../engine/debrief';
-import { partitionNamed, partitionNameOf } from '../engine/partitions/each-partition';
+import { partitionNamed } from '../engine/partitions/each-partition';
 import type { TrackHandle } from '../engine/track-handle';
 import { choose, chosen } from '../i18n/messages';
 import { isShareCode } from '../input/share-code';
 import type { Exercise } from '../lessons/exercise';
 import type { ComparisonRunner } from './compare/comparison-runner';
-import { remedyOf } from './compare/remedy';
+import { debriefResponse } from './debrief/request';
 import { nextEventResponse, outcomeResponse } from './frames/outcome';
 import { previewResponse } from './frames/preview';
 import {
@@ -32,7 +31,8 @@ import { runExperiment } from './runs/sandbox-requests';
 import type { Caller } from './tasks/long-task';
 import { scriptOf } from './frames/subject/script';
 import { sharedSteps } from './scenarios/lesson';
-import { clockAfterAction, verdictOf } from './scenarios/verdict';
+import { clockAfterAction } from './scenarios/attempt';
+import { verdictOf } from './scenarios/verdict';
 import type { RequestQueue } from './tasks/request-queue';
 import { checkFrame } from './validation/check-frame';
 import { loaded } from './validation/rejection';
@@ -117,19 +117,7 @@ export const handlers: Handlers = {
   trimLive: queued(trimLive),
   skipAhead: query(skipAheadResponse),
   experiment: opening(runExperiment),
-  debrief: partitionQuery((run, { of, upTo }) => {
-    if ('from' in of) checkFrame(run, of.from, 'from');
-    const { debrief, track } = debriefOfRun(run, of, checkFrame(run, upTo, 'upTo'));
-    return { type: 'debrief', debrief, partition: partitionNameOf(track) } as const;
-  }),
-  remedy: whenIdle(
-    queued(async ({ runs }, { runId, count, from, partition = null }) => {
-      const { open } = runs.get(runId);
-      checkFrame(open.track, from, 'from');
-      const remedy = await remedyOf(open, { count, from, partition });
-      return { type: 'remedy', remedy } as const;
-    }),
-  ),
+  debrief: query(debriefResponse),
   challengeClock: queued((context, { runId }) => {
     const command = clockAfterAction(...lessonRun(context, runId));
     return { type: 'challengeClock', command } as const;

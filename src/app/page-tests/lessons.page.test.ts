@@ -215,6 +215,16 @@ test('a lost record announces itself, and nothing says that all invariants hold'
   await expectText('invariants', /Acknowledged, then lost: “c”\s*This loss violates no invariant/);
 });
 
+test('a lost record’s notice opens its debrief, which finds the causes', async () => {
+  await open('#/kafka/leader-crash/0');
+  await press('End');
+  await click('caption-alert');
+  await expectText(
+    'debrief',
+    /“c” was acknowledged and then lost.*because acks=1.*Cause Broker 1 crashes/s,
+  );
+});
+
 test('only in Internals, a violated invariant leads to its frame, from the caption and from the timeline', async () => {
   await open('#/minikafka/acked-and-lost');
   await press('End');

@@ -1,13 +1,13 @@
 import { untrack } from 'svelte';
-import type { ScoreCount } from '../../core/scoreboard';
-import type { Debrief } from '../../engine/debrief/types';
+import type { Harm } from '../../core/harms';
+import type { Debrief, DebriefQuery } from '../../worker/protocol';
 import type { RunPlayer } from './run-player.svelte';
 import type { Session } from './session.svelte';
 
 interface FoundDebrief {
   readonly debrief: Debrief;
-  /** The one of several partitions that it is about. */
-  readonly partition: string | null;
+  /** What its causes are requested with. */
+  readonly query: DebriefQuery;
 }
 
 export interface ShownDebrief extends FoundDebrief {
@@ -55,25 +55,35 @@ export class Debriefing {
 
   /** Has playback pause at the moment that matters in an experiment, which the run holds from frame `from` to its end. */
   async expect(from: number): Promise<void> {
-    const { run, lastFrame: end } = this.session;
-    const found = await this.request({ from }, end);
+    const { run, partition, lastFrame: end } = this.session;
+    const found = await this.request({ of: { from }, upTo: end, partition });
     const frame = found?.debrief.frame ?? null;
     this.awaited = found === null ? null : this.shownOf(found, found.debrief.frame);
     this.experiment = { runId: run?.runId ?? '', from, debriefAt: frame ?? end, end };
     this.player.pauseAt(frame);
   }
 
-  /** Explains the newest rise of a count up to a frame, by default the one on screen or that of the open debrief. False if it has never risen. */
-  async openCount(count: ScoreCount, upTo?: number): Promise<boolean> {
+  /** Explains the newest outcome of a kind, up to the frame on screen or that at which the open debrief began. False if there is none. */
+  async openNewest(kind: Harm['kind']): Promise<boolean> {
     const { session, player } = this;
     player.stop();
     await session.settled();
-    const index = Math.ceil(session.wanted);
-    const resumesAt = Math.max(index, this.shown?.resumesAt ?? 0);
-    const found = await this.request({ count }, upTo ?? resumesAt);
-    if (found !== null) this.show(this.shownOf(found, resumesAt));
+    const upTo = Math.max(Math.ceil(session.wanted), this.shown?.resumesAt ?? 0);
+    // The partition that a debrief has opened is not one that the user has chosen.
+    const partition = this.shown !== null && this.hasOpenedPartition ? null : session.partition;
+    const found = await this.request({ of: { kind }, upTo, partition });
+    if (found !== null) this.show(this.shownOf(found, upTo));
     return found !== null;
   }
+
+  /** Explains the case before the one that is shown. */
+  readonly openEarlier = async (): Promise<void> => {
+    const { shown } = this;
+    const beforeMs = shown?.debrief.earlierMs ?? null;
+    if (shown === null || beforeMs === null) return;
+    const found = await this.request({ ...shown.query, beforeMs });
+    if (found !== null) this.show(this.shownOf(found, shown.resumesAt));
+  };
 
   readonly keepPlaying = (): void => {
     const { shown, player } = this;
@@ -116,17 +126,11 @@ export class Debriefing {
     });
   };
 
-  private async request(
-    of: { count: ScoreCount } | { from: number },
-    upTo: number,
-  ): Promise<FoundDebrief | null> {
+  private async request(query: DebriefQuery): Promise<FoundDebrief | null> {
     let found: FoundDebrief | null = null;
-    // An experiment is judged by what it does to any partition.
-    const scope = 'from' in of && { partition: null };
     await this.session.attempt(async () => {
-      const request = { type: 'debrief', of, upTo, ...scope } as const;
-      const { debrief, partition } = await this.session.request(request);
-      found = debrief === null ? null : { debrief, partition };
+      const { debrief } = await this.session.request({ type: 'debrief', query, goesOn: false });
+      found = debrief === null ? null : { debrief, query };
     });
     return found;
   }
@@ -139,12 +143,12 @@ export class Debriefing {
   /** Goes to the moment, with the affected record in view and ringed. */
   private show(shown: ShownDebrief): void {
     const { session, player } = this;
-    const { frame, place, outcome } = shown.debrief;
+    const { frame, place, partition } = shown.debrief;
     this.hasOpenedPartition &&= this.shown !== null;
     this.close();
-    if (shown.partition !== null && outcome.count !== null) {
+    if (partition !== null) {
       this.hasOpenedPartition ||= session.partition === null;
-      void session.openPartition(shown.partition);
+      void session.openPartition(partition);
     }
     player.seek(frame);
     this.shown = shown;

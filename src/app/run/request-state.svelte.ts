@@ -11,7 +11,6 @@ const OF_PARTITION: ReadonlySet<RequestType> = new Set([
   'durations',
   'explain',
   'metricChanges',
-  'debrief',
   'experiment',
 ] as const);
 

@@ -159,7 +159,8 @@
 <main
   class:inspecting={hasSidePanel}
   class:live={isLive}
-  class:exercising={task !== null || ending.part !== null || debriefing.shown !== null}
+  class:exercising={task !== null || ending.part !== null}
+  class:debriefing={debriefing.shown !== null}
   {@attach debriefing.follow}
   {@attach prefetch}
   {@attach uncoverPrompt}
@@ -320,6 +321,9 @@
     main.inspecting,
     main.exercising {
       --caption-height: 148px;
+    }
+    main.debriefing {
+      --caption-height: clamp(148px, 29vh, 300px);
     }
     .top {
       grid-area: top;

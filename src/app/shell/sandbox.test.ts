@@ -58,8 +58,8 @@ async function inDebrief() {
   player.stop();
   await session.seek(session.lastFrame);
   debriefing.follow();
-  await session.settled();
-  expect(debriefing.shown?.debrief.frame).toBeLessThan(session.lastFrame);
+  await expect.poll(() => session.index).toBe(debriefing.shown?.debrief.frame);
+  expect(session.index).toBeLessThan(session.lastFrame);
   return app.run;
 }
 

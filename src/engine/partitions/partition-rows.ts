@@ -12,8 +12,6 @@ import { firstIndex } from '../../core/first-index';
 import type { FrameIndex } from '../../core/ids';
 import type { Situation } from '../../core/invariant';
 import type { MetricIndex } from '../../core/metric';
-import { SCORE_COUNTS } from '../../core/scoreboard';
-import { scoreboardOf } from '../../core/scoreboard-of';
 import type { ClusterView } from '../../core/view';
 import { lastUpTo } from '../last-up-to';
 import { changesUpTo, noChanges, truncateChanges, type MetricChanges } from '../metric-changes';
@@ -27,13 +25,6 @@ import {
   type Roles,
   type Rows,
 } from '../rows';
-import {
-  addScore,
-  noScoreChanges,
-  scoreChangesUpTo,
-  truncateScoreChanges,
-  type ScoreChanges,
-} from '../score-frames';
 import { IMPORTANCE } from '../importance';
 import type { Effect, EventReader } from '../meaning';
 
@@ -45,7 +36,6 @@ export interface PartitionRows extends OffsetColumns {
   /** The rows whose ISR differs from the one before. */
   readonly isrChanges: number[];
   /** These two are by frame, not by row. */
-  readonly scoreChanges: ScoreChanges;
   readonly metricChanges: MetricChanges;
 }
 
@@ -56,7 +46,6 @@ export function emptyPartitionRows({ brokers }: ClusterView, metrics: MetricInde
     logEndOffsets: brokers.map(() => []),
     roleChanges: [],
     isrChanges: [],
-    scoreChanges: noScoreChanges(),
     metricChanges: noChanges(metrics, brokers.length),
   };
 }
@@ -65,13 +54,11 @@ export function emptyPartitionRows({ brokers }: ClusterView, metrics: MetricInde
 export function addPartitionRow(
   partition: PartitionRows,
   frame: FrameIndex,
-  { view, history }: Situation,
+  { view }: Situation,
 ): void {
   const row = partition.frames.length;
   partition.frames.push(frame);
   addOffsets(partition, view);
-  const scoreboard = scoreboardOf(view, history.produceRequests);
-  if (scoreboard !== null) addScore(partition.scoreChanges, frame, scoreboard);
   const roles = rolesOf(view);
   const before = partition.roleChanges.at(-1)?.roles;
   if (before === undefined || !sameRoles(before, roles)) partition.roleChanges.push({ row, roles });
@@ -109,7 +96,6 @@ export function partitionRowsUpTo(partition: PartitionRows, end: FrameIndex): Pa
     logEndOffsets: partition.logEndOffsets.map((ends) => ends.slice(0, count)),
     roleChanges: partition.roleChanges.filter(({ row }) => row < count),
     isrChanges: partition.isrChanges.filter((row) => row < count),
-    scoreChanges: scoreChangesUpTo(partition.scoreChanges, end),
     metricChanges: changesUpTo(partition.metricChanges, end),
   };
 }
@@ -121,7 +107,6 @@ export function truncatePartitionRows(partition: PartitionRows, end: FrameIndex)
   for (const column of [frames, highWatermarks, ...logEndOffsets]) column.length = count;
   while ((roleChanges.at(-1)?.row ?? -1) >= count) roleChanges.pop();
   while ((isrChanges.at(-1) ?? -1) >= count) isrChanges.pop();
-  truncateScoreChanges(partition.scoreChanges, end);
   truncateChanges(partition.metricChanges, end);
 }
 
@@ -199,13 +184,5 @@ export function spreadRows(spread: Rows, partition: PartitionRows, run: Rows): v
     spread.highWatermarks.push(highWatermarks[row] ?? 0);
     for (const [broker, ends] of logEndOffsets.entries())
       spread.logEndOffsets[broker]?.push(ends[row] ?? 0);
-  }
-  for (const count of SCORE_COUNTS) {
-    const { frames: changed, values } = partition.scoreChanges[count];
-    const to = spread.scoreChanges[count];
-    for (let at = to.frames.length; at < changed.length; at += 1) {
-      to.frames.push(changed[at] ?? 0);
-      to.values.push(values[at] ?? 0);
-    }
   }
 }

@@ -2,6 +2,7 @@ import type { Command } from '../../core/command';
 import type * as v from 'valibot';
 import type { Capabilities } from '../../core/capabilities';
 import type { ClusterConfig } from '../../core/config';
+import type { FaultRules } from '../../core/fault';
 import type { MetricSet } from '../../core/metric';
 import type { CommandGroup } from './command-definition';
 
@@ -12,6 +13,7 @@ export interface ModelDefinition<Config extends ClusterConfig = ClusterConfig> {
   readonly name: string;
   readonly capabilities: Capabilities;
   readonly commandGroups: readonly CommandGroup[];
+  readonly faults: FaultRules<Config>;
   readonly metrics: MetricSet;
   /** Rejects a malformed configuration. Whether its values make sense is checked when the run is created. */
   readonly configSchema: v.GenericSchema<unknown, Config>;

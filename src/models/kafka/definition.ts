@@ -4,6 +4,7 @@ import { COMMAND_GROUPS, type KafkaCommand } from './commands';
 import { configSchema, type KafkaConfig } from './config-schema';
 import { newRunSettings, settingsOf } from './defaults';
 import type { KafkaEvent } from './events';
+import { FAULT_RULES } from './faults';
 import { KAFKA_METRICS } from './metrics/metrics';
 import { aimedAt } from './topics/command-target';
 import { keysOfPartitions } from './topics/key-partition';
@@ -32,6 +33,7 @@ export const kafkaDefinition: ModelDefinition<KafkaConfig> = {
   name: 'Apache Kafka',
   capabilities: CAPABILITIES,
   commandGroups: COMMAND_GROUPS,
+  faults: FAULT_RULES,
   metrics: KAFKA_METRICS,
   configSchema,
   defaultConfig: DEFAULT_CONFIG,

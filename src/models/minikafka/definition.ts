@@ -1,3 +1,4 @@
+import type { CommandType } from '../../core/command';
 import type { ModelDefinition } from '../common/model-definition';
 import { CAPABILITIES } from './capabilities';
 import { COMMANDS, type MiniKafkaCommand } from './commands';
@@ -11,11 +12,24 @@ declare module '../../core/registry' {
   }
 }
 
+/** MiniKafka has no processes and no network that could fail. */
+const OPERATOR_COMMANDS: ReadonlySet<CommandType> = new Set([
+  'promote',
+  'removeFromIsr',
+  'rejoin',
+  'restartCluster',
+  'truncateReplica',
+]);
+
 export const miniKafkaDefinition: ModelDefinition<MiniKafkaConfig> = {
   id: 'minikafka',
   name: 'MiniKafka',
   capabilities: CAPABILITIES,
   commandGroups: [{ title: () => '', commands: COMMANDS }],
+  faults: {
+    faultOf: ({ type }) => (OPERATOR_COMMANDS.has(type) ? { repair: [], isRequest: true } : null),
+    covers: () => false,
+  },
   metrics: MINIKAFKA_METRICS,
   configSchema,
   defaultConfig: {

@@ -4,6 +4,7 @@ import {
   observeShared,
   readableEnd,
   startHistory,
+  withHarms,
   withRead,
   type History,
   type HistoryTracker,
@@ -56,7 +57,8 @@ export const history: HistoryTracker<MiniKafkaHistory> = {
       produceRequests === next.produceRequests &&
       leaders === next.leaders &&
       readable === next.readable;
-    return isSame ? next : { ...next, produceRequests, leaders, readable };
+    const observed = isSame ? next : { ...next, produceRequests, leaders, readable };
+    return withHarms(known, observed, event, after);
   },
 };
 

@@ -17,16 +17,21 @@ import { comparisons } from '../../content/comparisons';
 import { modelPairs, type StepLabel } from '../../content/comparisons/model-pairs';
 import { modelDifferences } from '../../content/comparisons/messages/model-differences';
 import { topicId, topicTexts } from '../../content/comparisons/model-differences';
-import { openTrack } from '../../models/load';
-import { cannotCompare, changeNames } from './changed-settings';
+import { loadModel, openTrack } from '../../models/load';
+import { changeNames } from './change-names';
 import { withLastPause } from './last-pause';
-import { replayChanged } from './replay-changed';
 import { findRun } from '../runs/find-run';
 import { replayLink } from '../links/read-link';
 import { comparisons as t } from '../messages/comparisons';
 import type { ComparisonInfo, ComparisonSource, SettingChanges } from '../protocol';
 import { UnusableRun } from '../storage/store-problem';
 import type { RunContext } from '../runs/run-context';
+import { runCommands } from '../runs/run-commands';
+import { namesMessage, vary } from '../vary';
+import { startVaried } from '../vary/replay-varied';
+import { cannotCompare } from '../vary/settings';
+import { isolate } from '../../i18n/user-text';
+import { worker } from '../messages/worker';
 
 type Context = Pick<RunContext, 'scenarios' | 'repository' | 'runs'>;
 
@@ -47,6 +52,7 @@ export interface ComparedRuns {
   readonly focus?: Difference['kind'];
   readonly kip?: Comparison;
   readonly differsFromLink?: boolean;
+  readonly hitsOtherMessages?: boolean;
 }
 
 /** Replays what a source names. Rejects with a Rejection if it does not exist or cannot be compared. */
@@ -137,7 +143,12 @@ async function twoConfigurations(
   changes: SettingChanges,
 ): Promise<ComparedRuns> {
   const { run, track, title, internals, isDifferent } = await comparedRun(context, id);
-  const changed = await replayChanged({ run, track }, changes);
+  const varied = vary(track, [{ kind: 'settings', changes }], { checksMessages: true });
+  const { track: changed, rest } = startVaried(await loadModel(run.modelId), track, varied);
+  await runCommands(changed, rest, {
+    activity: worker().replaying(isolate(run.title)),
+    pathOf: (index) => `commands[${index}]`,
+  });
   const tracks = withLastPause([track, changed]);
   return {
     tracks,
@@ -148,7 +159,18 @@ async function twoConfigurations(
     },
     internals,
     differsFromLink: isDifferent,
+    hitsOtherMessages: messagesHit(changed) !== messagesHit(track),
   };
+}
+
+/** The kind and the ends of the message that each command on a single message has found. */
+function messagesHit(track: TrackHandle): string {
+  const hits = track.commands.flatMap((command, index) => {
+    if (!namesMessage(command)) return [];
+    const { event } = track.frame(track.stepStarts[index + 1] ?? 0);
+    return [event.type === 'MessageChanged' ? [event.kind, event.from, event.to] : null];
+  });
+  return JSON.stringify(hits);
 }
 
 /** One side of a comparison: a scenario, a stored run, or what a share code carries. */

@@ -73,6 +73,7 @@ export class ComparisonRunner {
       internals,
       kip: kip === undefined ? null : summaryOf(kip),
       differsFromLink: runs.differsFromLink === true,
+      hitsOtherMessages: runs.hitsOtherMessages === true,
     };
     return { type: 'comparison', comparison } as const;
   }

@@ -1,4 +1,5 @@
 import type { SimulationEvent } from '../../core/event';
+import { stuckMsAt } from '../../core/harms';
 import { readableEnd } from '../../core/history';
 import type { Offset, PartitionIndex } from '../../core/ids';
 import { WINDOW_RECORDS_MAX } from '../../core/limits';
@@ -22,8 +23,6 @@ import { IMPORTANCE } from '../../engine/importance';
 import { captionOf, errorOf, frameAnswer, sentenceOfFrame, startMsOf } from './frame-answer';
 import { headlineAt, reasonFor } from './headline';
 import { violationsAt } from './violations';
-
-export { captionOf, startMsOf };
 
 interface FrameOptions {
   readonly columns: number;
@@ -74,6 +73,7 @@ export function frameData(
     windowFrom: from,
     held: heldAt === undefined ? null : { from: heldAt, to: heldAt + columns },
     produceRequests: produceWindow(history.produceRequests, view),
+    stuckMs: stuckMsAt(history.harms, view.nowMs),
     divergences: history.divergences.flatMap(({ brokers, offset }) =>
       offset === null ? [] : [{ brokers, offset }],
     ),

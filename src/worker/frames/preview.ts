@@ -16,7 +16,7 @@ import { forkAt } from '../../engine/fork';
 import { eachPartition } from '../../engine/partitions/each-partition';
 import type { PreviewedEvent } from '../../engine/preview';
 import type { TrackHandle } from '../../engine/track-handle';
-import { ended, paragraph, roundedDuration } from '../../i18n/words';
+import { ended, firstSentence, paragraph, roundedDuration } from '../../i18n/words';
 import { electionSentence } from '../../models/common/partition-sentences';
 import { preview as t } from '../messages/preview';
 import type { Preview } from '../protocol';
@@ -330,10 +330,8 @@ function upTo(last: PreviewedEvent, events: readonly PreviewedEvent[]): readonly
   return events.slice(0, events.indexOf(last) + 1);
 }
 
-/** The first sentence of an event's caption. A full stop inside a quoted value does not end it. */
 function headline(track: TrackHandle, previewed: PreviewedEvent | undefined): string {
-  const whole = caption(track, previewed);
-  return /^(?:“[^”]*”|[^“])*?(?:\.(?= )|。)/.exec(whole)?.[0] ?? whole;
+  return firstSentence(caption(track, previewed));
 }
 
 function caption(track: TrackHandle, previewed: PreviewedEvent | undefined): string {

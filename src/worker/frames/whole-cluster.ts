@@ -1,4 +1,5 @@
 /** What the cluster view shows. All frames of a group have one picture, that of the last, and one caption. */
+import { stuckMsAt } from '../../core/harms';
 import type { EventType } from '../../core/event';
 import type { Situation } from '../../core/invariant';
 import { isReplicaOffline } from '../../core/log-dir-view';
@@ -59,6 +60,9 @@ export function wholeClusterOf(
       lostValuesOf(produceWindow(history.produceRequests, view)),
     ),
     scoreboard: totalScoreboard(situations),
+    stuckMs: Math.max(
+      ...situations.map(({ history, view }) => stuckMsAt(history.harms, view.nowMs)),
+    ),
   };
 }
 

@@ -58,9 +58,6 @@ export const challengeVerdict = messages('challenge-verdict', {
     `neither the leader nor the controller has a reason to keep broker ${broker} out of the ISR`,
   isolateReadReplica: (broker: Value) =>
     `isolate broker ${broker} from the cluster, which leaves its clients connected`,
-  zoneDisconnected: (zone: Value, broker: Value) =>
-    `zone ${zone} is disconnected from the others, so broker ${broker} cannot join the ISR`,
-  reconnectZone: (zone: Value) => `reconnect zone ${zone} in the menu of one of its brokers`,
   solvedReleased:
     'This attempt solved an earlier version of the challenge. Try again for the new one.',
 });

@@ -50,8 +50,5 @@ export const challengeVerdict: Translation<typeof english> = {
   crashReadReplica: (broker) => `让 broker ${broker} 崩溃，使消费者的拉取失败`,
   stillInIsr: (broker) => `leader 和 controller 都没有理由把 broker ${broker} 留在 ISR 之外`,
   isolateReadReplica: (broker) => `让 broker ${broker} 与集群断开，客户端仍然连得上它`,
-  zoneDisconnected: (zone, broker) =>
-    `可用区 ${zone} 与其他可用区断开了，所以 broker ${broker} 无法加入 ISR`,
-  reconnectZone: (zone) => `在其中一个 broker 的菜单里重新连接可用区 ${zone}`,
   solvedReleased: '这次尝试完成的是旧版挑战。想做新的挑战，请再试一次。',
 };

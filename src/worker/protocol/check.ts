@@ -1,6 +1,5 @@
 import type { Dependence, FixResult, RowId, RowResult, SearchProgress } from '../../check/result';
 import type { Alternatives, CheckSettings } from '../../check/settings';
-import type { Debrief } from '../../engine/debrief/types';
 import type { Call } from '../../rpc/call';
 
 export interface CheckJob {
@@ -11,11 +10,7 @@ export interface CheckJob {
 /** A search waits after each report of its progress until the caller has handled it, so the caller can pause it. */
 export interface CheckCalls {
   /** Searches one row of the configuration check. */
-  row: Call<
-    CheckJob,
-    { readonly result: RowResult; readonly loss: Debrief | null },
-    SearchProgress
-  >;
+  row: Call<CheckJob, { readonly result: RowResult }, SearchProgress>;
   /** Searches whether the row's verdict depends on an uncertain setting. */
   dependence: Call<
     CheckJob & { readonly verdict: RowResult['verdict']; readonly alternatives: Alternatives },

@@ -1,4 +1,4 @@
-import type { BrokerId, LeaderEpoch, Offset, PartitionIndex } from '../../core/ids';
+import type { BrokerId, LeaderEpoch, Ms, Offset, PartitionIndex } from '../../core/ids';
 import type { RecordValue } from '../../core/log';
 import type { SlowIoView } from '../../core/log-dir-view';
 import type { PartitionHealth } from '../../core/partition-health';
@@ -17,6 +17,8 @@ export interface WholeCluster {
   readonly lostValues: readonly RecordValue[];
   /** The sum of all partitions. The time without writes is that of the partition with the most. */
   readonly scoreboard: Scoreboard | null;
+  /** For how long a consumer has been stuck, in the partition with the most. */
+  readonly stuckMs: Ms;
 }
 
 /** A topic with the settings that are in effect. */

@@ -37,6 +37,8 @@ export interface ComparisonInfo {
   readonly kip: ComparisonSummary | null;
   /** Whether a run that came with a link has another result than its sender saw. */
   readonly differsFromLink: boolean;
+  /** Whether, under the changed settings, a command on a single message finds another message or none. */
+  readonly hitsOtherMessages: boolean;
 }
 
 export interface ComparedSide {
@@ -74,24 +76,3 @@ export interface ComparedInstant {
   /** The playing time from the instant before, in ms at normal speed. */
   readonly durationMs: number;
 }
-
-/** One changed setting under which a run's faults do less harm. */
-export interface Remedy {
-  /** Such as `acks=all`. */
-  readonly label: string;
-  readonly changes: SettingChanges;
-  /** Whether it keeps writes going at the price of weaker guarantees. */
-  readonly isLessSafe: boolean;
-  /** Whether more writes fail under it, or writes pause for longer. */
-  readonly isLessAvailable: boolean;
-  readonly effect: RemedyEffect;
-  /** Of a pause in a cluster: the other partition that pauses longest under it, from the first cause on. Absent if none does for long. */
-  readonly stillPaused?: { readonly partition: string; readonly ms: Ms };
-}
-
-export type RemedyEffect =
-  | { readonly kind: 'avoids' }
-  /** The count still rises before the case that it avoids, in these partitions. A run with one partition names none. */
-  | { readonly kind: 'avoidsLast'; readonly partitions: readonly string[] }
-  /** The time without writes from the first cause on, as it was and as it is under the setting. */
-  | { readonly kind: 'shortens'; readonly originalMs: Ms; readonly shortenedMs: Ms };

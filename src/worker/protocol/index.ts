@@ -7,6 +7,7 @@ import type { Opened, RunSnapshot } from './runs';
 export type * from './challenge';
 export type * from './cluster';
 export type * from './comparison';
+export type * from './debrief';
 export type * from './failure';
 export type * from './requests';
 export type * from './runs';
@@ -18,7 +19,7 @@ export type * from './runs';
  */
 
 /** Raise this when a message changes its shape. A worker responds to any other version with `failed`. */
-export const PROTOCOL_VERSION = 11;
+export const PROTOCOL_VERSION = 12;
 
 /** The name of a worker that stores nothing and does not coordinate with other tabs. */
 export const NO_STORE = 'memory';

@@ -2,9 +2,7 @@ import type { Command } from '../../core/command';
 import type { Experiment } from '../../core/experiment';
 import type { FrameIndex, Ms, StepNumber } from '../../core/ids';
 import type { Selection } from '../../core/model';
-import type { ScoreCount } from '../../core/scoreboard';
 import type { Pair } from '../../engine/comparison/axis';
-import type { Debrief } from '../../engine/debrief/types';
 import type { Language } from '../../i18n/messages';
 import type { AwaitedRecord } from '../../lessons/awaited-record';
 import type { Cut } from '../../lessons/edit';
@@ -16,8 +14,8 @@ import type {
   ComparedInstant,
   ComparisonInfo,
   ComparisonSource,
-  Remedy,
 } from './comparison';
+import type { DebriefQuery, DebriefReport } from './debrief';
 import type { EditedLesson, LessonId, OfLesson, OwnLessons } from './lessons';
 import type { LastVisit, LibraryEntry } from './library';
 import type {
@@ -127,17 +125,8 @@ export interface Requests {
   /** Gives the commands of an experiment after frame `after`, on a branch where a single command would start one. */
   experiment: Call<OfPartition & { experiment: Experiment; after: FrameIndex }, Opened>;
 
-  /** Explains the newest rise of a count of the scoreboard, or the worst of what an experiment did after frame `from`. With several partitions, the response names the one that it is about. */
-  debrief: Call<
-    OfPartition & { upTo: FrameIndex; of: { count: ScoreCount } | { from: FrameIndex } },
-    Tagged<'debrief', { debrief: Debrief | null; partition: string | null }>
-  >;
-
-  /** Replays the run under other settings, until one avoids what made a count rise from frame `from` on. */
-  remedy: Call<
-    OfPartition & { count: ScoreCount; from: FrameIndex },
-    Tagged<'remedy', { remedy: Remedy | null }>
-  >;
+  /** Explains an outcome. Its causes and its remedy take replays, which go on for a moment at each request with `goesOn`. */
+  debrief: Call<OfRun & { query: DebriefQuery; goesOn: boolean }, Tagged<'debrief', DebriefReport>>;
 
   /** In a lesson's challenge: the command that runs the clock after an action, and the verdict at the run's end. */
   challengeClock: Call<OfRun, Tagged<'challengeClock', { command: Command }>>;

@@ -316,6 +316,8 @@ export interface FrameData {
   /** The offsets that the window was moved back to instead, `to` exclusive; the logs may end before them. */
   readonly held: { readonly from: Offset; readonly to: Offset } | null;
   readonly produceRequests: ProduceWindow;
+  /** For how long in all a consumer of this partition has been stuck. */
+  readonly stuckMs: Ms;
   /** First diverging offset of each pair that differs. */
   readonly divergences: readonly {
     readonly brokers: readonly [BrokerId, BrokerId];

@@ -61,20 +61,6 @@ async function copiedRun(
   return { ...result, playhead: result.track.lastFrameOf(step) };
 }
 
-/**
- * A run's commands in a form that happens at the same cluster times under any configuration. Waiting for a condition
- * becomes waiting for as long as it took. Commands about one message are left out, since its id would name another.
- */
-export function timedCommands(track: TrackHandle): readonly Command[] {
-  const endOf = (step: number): number => track.rows.nowMs[track.lastFrameOf(step)] ?? 0;
-  return track.commands.flatMap((command, index): Command[] => {
-    if (command.type === 'runUntil') {
-      return [{ type: 'advanceClock', ms: endOf(index + 1) - endOf(index) }];
-    }
-    return 'message' in command ? [] : [command];
-  });
-}
-
 /** Replays a new run. Rejects with an InputError that names the field. */
 export async function replayNew(
   scenarios: Scenarios,

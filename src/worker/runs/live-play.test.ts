@@ -10,7 +10,7 @@ import { FakeBrowser, openTab, type Tab } from '../testing/worlds';
 import type { Command } from '../../core/command';
 import type { TrackHandle } from '../../engine/track-handle';
 import { replay } from './replay';
-import { timedCommands } from './create-run';
+import { scheduleOf } from '../vary/schedule';
 
 const CRASH = { type: 'crash', node: 1 } as const;
 
@@ -151,7 +151,7 @@ test('a replay under another configuration has its actions at the same cluster t
   const track = await replay({ run: { ...original, kind: 'own', createdSeq: 0 }, commands });
   const replayed = await replay({
     run: { ...original, kind: 'own', createdSeq: 0, config: busyKafka(200, '1') },
-    commands: timedCommands(track),
+    commands: scheduleOf(track).map(({ command }) => command),
   });
   const endsOf = ({ rows, stepStarts }: TrackHandle) =>
     [...stepStarts.slice(1), rows.nowMs.length].map((start) => rows.nowMs[start - 1]);

@@ -4,7 +4,6 @@ import { EXPERIMENTS } from '../../core/experiment';
 import type { ClusterConfig } from '../../core/model';
 import { isUnderReplicated } from '../../core/partition-health';
 import { defined } from '../../core/testing/defined';
-import { debriefOfRun } from '../../engine/debrief';
 import { experimentCommands } from '../../engine/experiments';
 import { overviewOf } from '../../engine/overview';
 import { eachPartition } from '../../engine/partitions/each-partition';
@@ -16,13 +15,13 @@ import { newRunSettings } from '../../models/kafka/defaults';
 import { partitionForKey } from '../../models/kafka/topics/key-partition';
 import { openTrack } from '../../models/load';
 import { sampled } from '../../testing/sweep';
-import { remedyOf } from '../compare/remedy';
+import { outcomesIn } from '../debrief/outcomes';
+import { read } from '../debrief/testing/read';
 import { explainInCluster } from '../frames/explain-in-cluster';
 import { previewResponse } from '../frames/preview';
 import { highlightResponse } from '../frames/queries';
-import { captionOf } from '../frames/frame-data';
+import { captionOf } from '../frames/frame-answer';
 import { MemoryKeyValue } from '../storage/memory-key-value';
-import type { Run } from '../storage/run';
 import { openTab, type Tab } from '../testing/worlds';
 
 const BROKERS = [1, 2, 3, 4];
@@ -290,13 +289,9 @@ describe('a run with several partitions', () => {
 
   test('debriefs the partition that has lost a record, and finds the remedy @full', async () => {
     const track = await trackOf(LOSS);
-    const { debrief, track: about } = debriefOfRun(track, { count: 'lost' }, track.frameCount - 1);
-    expect([about.partition, debrief?.outcome]).toMatchObject([1, { value: 'lost' }]);
-    const run = { modelId: 'kafka', config: CONFIG, title: '' } as Run;
-    const from = defined(debrief?.causes[0]).frame;
-    expect(
-      await remedyOf({ run, track }, { count: 'lost', from, partition: 'orders-1' }),
-    ).toMatchObject({ label: 'acks=all' });
+    const { partition, headline, remedy } = read(track, { kind: 'lost' });
+    expect([partition, headline]).toEqual(['orders-1', expect.stringContaining('“lost”')]);
+    expect(await remedy()).toMatchObject({ label: 'acks=all' });
   });
 
   test('gives the whole length of a pause, although other partitions have frames during it', async () => {
@@ -306,8 +301,9 @@ describe('a run with several partitions', () => {
     const paused = eachPartition(track).filter((each) => finalOf(each).outages === 1);
     expect(paused.length).toBeGreaterThan(1);
     for (const each of paused) {
-      const { debrief } = debriefOfRun(each, { count: 'outages' }, track.frameCount - 1);
-      expect(debrief?.outcome).toMatchObject({ ms: finalOf(each).withoutWritesMs });
+      expect(outcomesIn(track, defined(each.partition))).toMatchObject([
+        { kind: 'paused', ms: finalOf(each).withoutWritesMs },
+      ]);
     }
   });
 

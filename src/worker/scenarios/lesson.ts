@@ -6,7 +6,9 @@ import type { Scenario, Source } from '../../lessons/scenario';
 import { localizeScenario } from '../../lessons/localize';
 import { isUserLessonId } from '../../lessons/user-lesson';
 import { chosen, type Language } from '../../i18n/messages';
-import { capitalized } from '../../i18n/words';
+import { capitalized, roundedDuration } from '../../i18n/words';
+import { mostImportant } from '../../engine/importance';
+import { nameOfMark } from '../../engine/mark';
 import type { TrackHandle } from '../../engine/track-handle';
 import { worker as t } from '../messages/worker';
 import type { StepInfo, QuestionInfo } from '../protocol';
@@ -95,10 +97,22 @@ function userSteps(track: TrackHandle, after: StepNumber): readonly StepInfo[] {
   return track.commands.slice(after).flatMap((command, index) => {
     if (isLive(command)) return [];
     const { type } = command;
-    // “Run until” says nothing without its condition.
-    const name = capitalized(commandName(type === 'runUntil' ? 'advanceClock' : type));
-    return stepInfo(track, after + index + 1, { label: type, name, text: null });
+    const step = after + index + 1;
+    const isClock = type === 'advanceClock' || type === 'runUntil';
+    const name = isClock ? nameOfWait(track, step) : capitalized(commandName(type));
+    return stepInfo(track, step, { label: type, name, text: null });
   });
+}
+
+/** A run of the clock is named after its most important event, or else after its length. */
+function nameOfWait(track: TrackHandle, step: StepNumber): string {
+  const { importances, marks, nowMs } = track.rows;
+  const [from, to] = [track.stepStarts[step] ?? 0, track.lastFrameOf(step) + 1];
+  const ms = (nowMs[to - 1] ?? 0) - (nowMs[from - 1] ?? 0);
+  return (
+    nameOfMark(marks[mostImportant(importances, { from, to }) ?? -1] ?? 'clock') ??
+    `+${roundedDuration(ms)}`
+  );
 }
 
 function stepInfo(

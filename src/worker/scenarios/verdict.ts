@@ -15,11 +15,9 @@ import type { TrackHandle } from '../../engine/track-handle';
 import type { Scenario } from '../../lessons/scenario';
 import type { Verdict } from '../protocol';
 import { sameData } from '../storage/same-data';
+import { faultsOf } from '../vary/faults';
 import { afterActions, obstacleOf } from './attempt';
 import { progressOf } from './conclusion';
-import { repairsOf } from './repairs';
-
-export { clockAfterAction } from './attempt';
 
 /** Bounds the work for one state. It covers every choice among six moves. */
 const REPLAYS_MAX = 63;
@@ -62,7 +60,7 @@ function* waysFrom(
   const done = partsDone(scenario, start);
   const { view } = start.end;
   const candidates = [
-    ...repairsOf(view),
+    ...repairsOf(start),
     ...(guidesOf(scenario.id)[done]?.moves ?? []),
     ...(view.capabilities.network ? [WRITE] : []),
   ];
@@ -78,6 +76,15 @@ function* waysFrom(
       else queue.push({ ...next, left: left.slice(index + 1) });
     }
   }
+}
+
+/** What ends the faults that last. A process comes last, since it needs its links and its disk to start. */
+function repairsOf(track: TrackHandle): readonly Command[] {
+  const isOfProcess = ({ type }: Command): number => Number(type === 'start' || type === 'resume');
+  return faultsOf(track)
+    .flatMap(({ missing, isRequest }) => (isRequest ? [] : missing))
+    .filter(({ type }) => type !== 'advanceClock')
+    .sort((one, other) => isOfProcess(one) - isOfProcess(other));
 }
 
 function partsDone(scenario: Scenario, track: TrackHandle): number {

@@ -1,8 +1,7 @@
-/** Advice on the facts that a person arranges: where replicas are, whether they are throttled, who serves a consumer, and which zones are connected. */
-import type { BrokerId, EndPoint } from '../../core/ids';
+/** Advice on the facts that a person arranges: where replicas are, whether they are throttled, and who serves a consumer. */
+import type { EndPoint } from '../../core/ids';
 import type { ClusterView } from '../../core/view';
 import type { WhyNot } from '../../core/why-not';
-import { zoneOfBroker } from '../../core/zone-view';
 import type { Expectation } from '../../lessons/scenario';
 import { challengeVerdict as t } from '../messages/challenge-verdict';
 
@@ -40,16 +39,6 @@ export function whyNotPlaced(
       return act(t().readReplicaUnreachable(broker), t().reconnectBroker(broker));
   }
   return null;
-}
-
-/** The model sees a zone partition as broken links, which a broker's menu cannot restore. */
-export function whyZoneIsCutOff(broker: BrokerId, view: ClusterView): WhyNot | null {
-  const zone = [broker, view.partition.leader ?? broker]
-    .map((id) => zoneOfBroker(view, id))
-    .find((one) => one?.partitioned);
-  return zone === undefined
-    ? null
-    : act(t().zoneDisconnected(zone.name, broker), t().reconnectZone(zone.name));
 }
 
 /** Why an operator's request would not be carried out. */

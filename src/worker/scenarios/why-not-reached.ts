@@ -26,7 +26,7 @@ import {
 } from '../../lessons/scenario';
 import { challengeVerdict as t } from '../messages/challenge-verdict';
 import type { Obstacle } from '../protocol';
-import { whyNotPlaced, whyZoneIsCutOff } from './why-not-placed';
+import { whyNotPlaced } from './why-not-placed';
 
 /** Why an attempt has failed at a frame; null if none of the counts has risen there. */
 export function whyFailed(avoid: readonly PartitionCount[], frame: LessonFrame): Obstacle | null {
@@ -131,9 +131,7 @@ function whyNotInPartition(milestone: Milestone, track: TrackHandle): Obstacle {
 }
 
 function whyNotAim(aim: Aim | null, track: TrackHandle): Obstacle | null {
-  if (aim === null) return null;
-  const zone = aim.of === 'joinIsr' ? whyZoneIsCutOff(aim.broker, track.end.view) : null;
-  return zone ?? track.explainer().whyNot(track.frameCount - 1, aim);
+  return aim && track.explainer().whyNot(track.frameCount - 1, aim);
 }
 
 function withPartitionName(whyNot: Obstacle, track: TrackHandle): Obstacle {

@@ -42,7 +42,7 @@
     onstep,
     oninspect,
   }: Props = $props();
-  const { session, player, narrative, caption, detail } = getRunContext();
+  const { session, player, narrative, caption, detail, debriefing } = getRunContext();
   /** A headline with more characters than this gets smaller type. */
   const LONG_HEADLINE = 90;
 
@@ -131,7 +131,8 @@
           class:gap={isOnlyGap}
           data-testid="caption-alert"
           onclick={() => {
-            oninspect(detail.level === 'internals' ? 'invariants' : 'events');
+            if (detail.level === 'internals') oninspect('invariants');
+            else void debriefing.openNewest('lost');
           }}
         >
           {#if lostValues.length > 0}<span>{t().recordsLost(quoted(lostValues))}</span>{/if}

@@ -12,7 +12,7 @@
     writesText,
   } from './row-texts';
   import { lessonCode, watchHash } from './run-links';
-  import { witnessLesson } from './witness-lesson';
+  import { losesRecords, witnessLesson } from './witness-lesson';
 
   interface Props {
     readonly row: Row;
@@ -23,12 +23,11 @@
   }
   const { row, settings, needsDisks, isCancelled, onapply }: Props = $props();
   const nameId = $props.id();
-  const { id, result, loss, dependence, progress, hasFailed } = $derived(row);
+  const { id, result, dependence, progress, hasFailed } = $derived(row);
   const judged = $derived(verdictOfRow(row));
   const searched = $derived(result?.verdict === 'not-applicable' ? null : result);
-  const code = $derived(
-    searched === null ? null : lessonCode(witnessLesson(settings, searched, loss)),
-  );
+  const showsLoss = $derived(searched !== null && losesRecords(searched.witness));
+  const code = $derived(searched === null ? null : lessonCode(witnessLesson(settings, searched)));
 </script>
 
 {#snippet verdict(kind: string, mark: string, text: string)}
@@ -80,8 +79,8 @@
   <td class="run">
     {#await code then known}
       {#if known !== null}
-        <a href={watchHash(known)} class:primary={loss !== null} aria-describedby={nameId}>
-          {loss === null ? t().watch : t().watchLoss}
+        <a href={watchHash(known)} class:primary={showsLoss} aria-describedby={nameId}>
+          {showsLoss ? t().watchLoss : t().watch}
         </a>
       {/if}
     {/await}

@@ -11,7 +11,6 @@ import {
 import type { Alternatives, CheckSettings } from '../../../check/settings';
 import { WorkerClient } from '../../../rpc/client';
 import { WorkerFailure, type WorkerPort } from '../../../rpc/ports';
-import type { Debrief } from '../../../engine/debrief/types';
 import type { CheckCalls } from '../../../worker/protocol/check';
 
 type SearchWorker = WorkerClient<CheckCalls>;
@@ -27,7 +26,6 @@ export interface Row {
   /** Of the row's search, or of one that follows it, while a worker has it. */
   readonly progress: SearchProgress | null;
   readonly result: RowResult | null;
-  readonly loss: Debrief | null;
   /** Null until the other values of the uncertain settings have been tried. */
   readonly dependence: Dependence | null;
   readonly fix: FixResult | null;
@@ -73,7 +71,6 @@ export class CheckSearch {
     this.rows = ROW_IDS.map((id) => ({
       id,
       result: null,
-      loss: null,
       dependence: isCertain ? { kind: 'none' } : null,
       fix: null,
       ...known.find((row) => row.id === id),

@@ -46,7 +46,7 @@ class FakeWorker extends LocalWorker {
 
   /** The pool reads only the verdict of a result. */
   finishRow(verdict: RowResult['verdict'] = 'no-loss'): Promise<void> {
-    return this.respond({ result: { verdict } as RowResult, loss: null });
+    return this.respond({ result: { verdict } as RowResult });
   }
 }
 

@@ -30,9 +30,7 @@ function knownRows(settings: CheckSettings, key: string): readonly Partial<Row>[
     (search) => queryOf(search.settings) === queryOf(settings),
   );
   return (
-    readTables().get(key) ??
-    similar?.rows.map(({ id, result, loss, fix }) => ({ id, result, loss, fix })) ??
-    []
+    readTables().get(key) ?? similar?.rows.map(({ id, result, fix }) => ({ id, result, fix })) ?? []
   );
 }
 

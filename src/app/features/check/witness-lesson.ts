@@ -1,9 +1,7 @@
 import type { Moment, SearchedRow } from '../../../check/result';
 import { effective, type CheckSettings } from '../../../check/settings';
 import { brokersNamed, paragraph, quoted, roundedDuration, series } from '../../../i18n/words';
-import type { Debrief } from '../../../engine/debrief/types';
 import type { Scenario } from '../../../lessons/scenario';
-import { causeText, outcomeText } from '../debrief/debrief-text';
 import { checkCaptions as t } from './messages/check-captions';
 import { labelsOf } from './setting-choices';
 import { failureName } from './row-texts';
@@ -14,17 +12,20 @@ interface Caption {
   readonly sentences: readonly string[];
 }
 
+export function losesRecords({ moments }: SearchedRow['witness']): boolean {
+  return moments.some((moment) => moment.kind === 'settled' && moment.lost.length > 0);
+}
+
 /** A row's run as a lesson, with captions in the chosen language. */
 export function witnessLesson(
   settings: CheckSettings,
   { id, witness }: Pick<SearchedRow, 'id' | 'witness'>,
-  loss: Debrief | null,
 ): Scenario {
   const { acks, minIsr } = settings;
   const allSettings = t().settingsAre(series(labelsOf(effective(settings))));
   const beats = new Map(
     witness.moments.map((moment, index) => {
-      const { name, sentences } = captionOf(moment, settings, loss);
+      const { name, sentences } = captionOf(moment, settings);
       const label = moment.kind === 'settled' ? 'outcome' : `step-${index + 1}`;
       return [moment.command, { label, name, text: paragraph(sentences) }];
     }),
@@ -41,7 +42,10 @@ export function witnessLesson(
     start: {
       label: 'start',
       name: t().startStep,
-      text: paragraph([loss === null ? t().startWithoutLoss : t().startWithLoss, allSettings]),
+      text: paragraph([
+        losesRecords(witness) ? t().startWithLoss : t().startWithoutLoss,
+        allSettings,
+      ]),
     },
     steps: witness.commands.map((command, index) => {
       const beat = beats.get(index);
@@ -52,7 +56,7 @@ export function witnessLesson(
   };
 }
 
-function captionOf(moment: Moment, settings: CheckSettings, loss: Debrief | null): Caption {
+function captionOf(moment: Moment, settings: CheckSettings): Caption {
   const caption = (name: string, ...sentences: string[]) => ({ name, sentences });
   const value = 'value' in moment ? quoted([moment.value]) : '';
   const waited = 'waitedMs' in moment ? roundedDuration(moment.waitedMs) : '';
@@ -152,8 +156,10 @@ function captionOf(moment: Moment, settings: CheckSettings, loss: Debrief | null
         t().truncated(moment.broker, quoted(moment.values)),
       );
     case 'settled':
-      if (loss !== null)
-        return caption(t().lostStep, outcomeText(loss), ...loss.causes.map(causeText));
+      if (moment.lost.length > 0) {
+        const lost = settings.acks === '0' ? t().sentAndLost : t().lost;
+        return caption(t().lostStep, lost(quoted(moment.lost), moment.lost.length), t().lostDetail);
+      }
       return moment.acknowledged.length === 0
         ? caption(t().noLossStep, t().nothingAcknowledged)
         : caption(t().noLossStep, t().noLoss, t().noLossDetail(quoted(moment.acknowledged)));

@@ -136,6 +136,7 @@
         <p {lang}>{info.kip.summary} <Changes ids={info.kip.changes} /></p>
       {/if}
       {#if info.differsFromLink}<p class="warning" role="alert">{links().differentResult}</p>{/if}
+      {#if info.hitsOtherMessages}<p class="warning" role="alert">{t().hitsOtherMessages}</p>{/if}
     </header>
     <ComparisonView {comparison} {info} {moment} />
   </div>

@@ -100,6 +100,7 @@ function frameFrom(picture: StageSnapshot): FrameData {
     windowFrom,
     held: picture.held ?? null,
     produceRequests: { ...noProduceRequests(), promises: [], total: 0, astray: [] },
+    stuckMs: 0,
     divergences: [],
     answer: { sentence: '', why, notes: [], cause: null },
     readableEnd: highWatermark,

@@ -5,6 +5,7 @@ import {
   expectInLog,
   isLost,
   talliedRecord,
+  withLoss,
   type Tally,
 } from '../../../core/tally';
 import { because, compare } from '../../../core/why';
@@ -93,6 +94,13 @@ function updateTally(sim: Sim, tally: Tally, changed: readonly number[]): void {
     const lost = own.filter(({ was, now }) => isLost(now) && !isLost(was));
     if (lost.length > 0) {
       const values = lost.slice(0, MESSAGE_RECORDS_SHOWN).map(({ now }) => now.value);
+      setTally(
+        sim,
+        withLoss(
+          tally,
+          lost.map(({ id }) => id),
+        ),
+      );
       sim.emit(
         { type: 'RecordsLost', client, count: lost.length, values },
         because(

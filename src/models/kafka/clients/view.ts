@@ -4,6 +4,7 @@ import type {
   ProducedRecordView,
   ProducerClientView,
 } from '../../../core/clients-view';
+import type { Offset, PartitionIndex } from '../../../core/ids';
 import { CLIENT_RECORDS_SHOWN } from '../../../core/limits';
 import { isLost, scoreboardOf, talliedRecord, type Tally } from '../../../core/tally';
 import { at, slice } from '../../../core/vector';
@@ -11,7 +12,7 @@ import { blockedConnection } from './broker/blocked-connection';
 import { isPolling, phaseOf } from './consumer/position';
 import { pendingCount } from './producer/accumulator';
 import { oldestBuffered } from './producer/delivery-timeout';
-import type { ClientsState, Consumer, Producer, ProducerRecord } from './state';
+import type { Client, ClientsState, Consumer, Producer, ProducerRecord } from './state';
 import type { KafkaState } from '../state';
 import { knownLeader } from './store';
 import { inScope } from '../topics/scope';
@@ -50,17 +51,32 @@ export function clientsView(clients: ClientsState, state: KafkaState): ClientsVi
     };
   }
   const { producers, consumers } = known;
-  const { scoreboard, includesAcksZero } = clientsOutline(clients, state);
-  const view = { producers, consumers, scoreboard, includesAcksZero };
+  const view = Object.assign(clientsOutline(clients, state), { producers, consumers });
   const blocked = blockedConnection(state);
   return blocked === null ? view : Object.assign(view, { blocked });
 }
 
-/** The scoreboard without the clients. */
-export function clientsOutline({ tallies }: ClientsState, state: KafkaState): ClientsView {
+/** The totals without the clients. */
+export function clientsOutline({ all, tallies }: ClientsState, state: KafkaState): ClientsView {
   const tally = inScope(state, tallies);
-  const scoreboard = scoreboardOf(tally, state.nowMs);
-  return { producers: [], consumers: [], scoreboard, includesAcksZero: tally.includesAcksZero };
+  return {
+    producers: [],
+    consumers: [],
+    scoreboard: scoreboardOf(tally, state.nowMs),
+    includesAcksZero: tally.includesAcksZero,
+    newestLoss: tally.newestLoss,
+    slowestPosition: slowestPosition(all, state.scope),
+  };
+}
+
+function slowestPosition(clients: readonly Client[], partition: PartitionIndex): Offset | null {
+  let slowest: Offset | null = null;
+  for (const client of clients) {
+    if (client.role !== 'consumer' || client.partition !== partition) continue;
+    if (client.exception !== null) return -1;
+    if (isPolling(client)) slowest = Math.min(slowest ?? Infinity, client.position?.offset ?? 0);
+  }
+  return slowest;
 }
 
 function recordView(record: ProducerRecord, tallies: readonly Tally[]): ProducedRecordView {

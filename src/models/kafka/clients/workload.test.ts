@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../core/command';
-import { framesBehind } from '../../../engine/score-frames';
 import { openTrackOf } from '../../../engine/track-handle';
 import { kafkaDefinition } from '../definition';
 import { kafka } from '../model';
@@ -57,12 +56,11 @@ describe('a run that starts with a workload', () => {
     expect(split).toEqual(whole);
   });
 
-  it('loses what an isolated leader acknowledged with acks=1, and leads to that frame', () => {
+  it('loses what an isolated leader acknowledged with acks=1, and says so in one event', () => {
     const track = liveRun({ acks: '1' }, zombieLeader(atOnce));
     expect(track.end.view.clients?.scoreboard).toMatchObject({ lost: 3, failed: 0, outages: 1 });
-    const range = { upTo: track.frameCount, limit: 9 };
-    const events = framesBehind(track.rows.scoreChanges, 'lost', range).map(
-      (frame) => track.frame(frame).event,
+    const events = track.rows.kinds.flatMap((kind, frame) =>
+      kind === 'RecordsLost' ? track.frame(frame).event : [],
     );
     expect(events).toMatchObject([{ type: 'RecordsLost', values: ['c', 'd', 'e'] }]);
   });

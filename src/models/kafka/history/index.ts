@@ -3,6 +3,7 @@ import {
   afterTruncation,
   observeShared,
   startHistory,
+  withHarms,
   withRead,
   type History,
   type HistoryTracker,
@@ -11,6 +12,7 @@ import type { Invariant, Situation } from '../../../core/invariant';
 import { trackSentRequest } from '../../../core/produce-requests';
 import { observeDurability, startDurability, type Durability } from './durability';
 import { observeEstablishedLeader, observeLosses } from './established-leader';
+import { observeRecords } from './record-harms';
 import type { Ms } from '../../../core/ids';
 import { NO_EXPOSURE, observeExposure, type Exposure } from './exposure';
 
@@ -49,9 +51,12 @@ export const history: HistoryTracker<KafkaHistory> = {
       lastLeader === next.lastLeader &&
       produceRequests === next.produceRequests &&
       durability === next.durability;
-    return isSame
+    const observed = isSame
       ? next
       : { ...next, divergences, lastLeader, produceRequests, durability, exposure };
+    const waited = withHarms(known, observed, event, after);
+    const harms = observeRecords(waited.harms, event, after);
+    return harms === waited.harms ? waited : { ...waited, harms };
   },
 };
 

@@ -15,12 +15,16 @@ export const kafkaWhyNot = messages('kafka-why-not', {
   isStarting: (broker: Value) => `broker ${broker} is still starting`,
   stillFenced: (broker: Value) => `broker ${broker} is still fenced`,
   isDisconnected: (one: Value, other: Value) => `${one} is disconnected from ${other}`,
+  zoneDisconnected: (zone: Value) => `zone ${zone} is disconnected from the others`,
   linkHolds: (one: Value, other: Value) =>
     `the link between ${one} and ${other} is holding messages`,
   slowLink: (broker: Value, delay: Value) =>
     `each fetch of broker ${broker} is delayed by ${delay}`,
   fetchHeld: (broker: Value) => `a fetch of broker ${broker} is being held`,
   fetchLost: (broker: Value) => `broker ${broker} is waiting for a fetch that the network lost`,
+  requestLost: 'the network has lost the client’s request or its response',
+  leaderRestarts: (broker: Value) =>
+    `the leader, broker ${broker}, has restarted and is not ready yet`,
   messageHeld: 'the request or its response is being held',
   noQuorum: 'the controller has lost its quorum',
   controllerCrashed: 'the controller has crashed',
@@ -33,6 +37,7 @@ export const kafkaWhyNot = messages('kafka-why-not', {
   missesLeader: (broker: Value, leader: Value) =>
     `broker ${broker} has not learned yet that broker ${leader} leads`,
   noLeader: 'the partition has no leader',
+  awaitsElection: (obstacle: Value) => `no leader can be elected: ${obstacle}`,
   noCandidate: 'no replica is known to have every committed record',
   onlySafe: (brokers: Value, count: Value) =>
     `only ${brokers} ${count === 1 ? 'is' : 'are'} known to have every committed record`,
@@ -71,10 +76,10 @@ export const kafkaWhyNot = messages('kafka-why-not', {
     `the ISR has ${size} ${size === 1 ? 'member' : 'members'} and min.insync.replicas is ${min}`,
   tooFewCopies: (size: Value, needed: Value) =>
     `the ISR has ${size} ${size === 1 ? 'member' : 'members'}, so a record gets fewer than ${needed} copies`,
-  notConfirmed: (broker: Value, offset: Value) =>
-    `broker ${broker} is in the ISR and has not confirmed the record at offset ${offset}`,
-  notConfirmedOutside: (broker: Value, offset: Value) =>
-    `broker ${broker} is about to join the ISR and has not confirmed the record at offset ${offset}`,
+  notConfirmed: (broker: Value) =>
+    `broker ${broker} is in the ISR and has not confirmed the newest record`,
+  notConfirmedOutside: (broker: Value) =>
+    `broker ${broker} is about to join the ISR and has not confirmed the newest record`,
   notRecomputed: 'the leader has not checked its followers’ progress again',
   allCommitted: 'every record is already committed',
   isDeposed: (broker: Value) => `broker ${broker} has been deposed and cannot commit anything`,
@@ -82,8 +87,11 @@ export const kafkaWhyNot = messages('kafka-why-not', {
   attemptUnderWay: 'the request or its response is still in flight',
   behindRequest: (broker: Value, partition: Value) =>
     `broker ${broker} is still handling the producer’s earlier request for ${partition}`,
+  awaitsOldLeader: (broker: Value) =>
+    `the producer’s request to the old leader, broker ${broker}, has not timed out yet`,
+  needsWholeIsr: (obstacle: Value) => `acks=all needs the whole ISR and ${obstacle}`,
   producerMissesLeader: 'the producer has not found the leader yet',
-  awaitsNewWrite: 'a new acks=all record is still needed, now that the ISR is large enough',
+  awaitsNewWrite: 'the ISR is large enough, but no acks=all record has been written since',
   noWriteWaits: 'a follower has stopped fetching, but no acks=all record is waiting for it',
   commitsAtOnce: 'every in-sync replica keeps fetching, so each record is committed at once',
   retryIsOver: (broker: Value) =>
@@ -110,6 +118,8 @@ export const kafkaWhyNot = messages('kafka-why-not', {
   acceptsNoWrites: 'it no longer accepts writes',
   // What follows from that.
   staysOutside: (who: Value) => `${who} cannot join the ISR`,
+  isFenced: (who: Value) => `${who} is fenced and leaves the ISR`,
+  isRemoved: (who: Value) => `${who} lags and leaves the ISR`,
   staysInside: (broker: Value) => `broker ${broker} stays in the ISR`,
   notElectable: (who: Value) => `${who} is outside the ISR and cannot be elected safely`,
   cannotLead: (who: Value) => `${who} cannot lead`,
@@ -130,6 +140,7 @@ export const kafkaWhyNot = messages('kafka-why-not', {
   restartAll: (brokers: Value) => `restart ${brokers}`,
   resume: (broker: Value) => `resume broker ${broker}`,
   restoreLinks: (node: Value) => `restore ${node}’s connections`,
+  reconnectZone: (zone: Value) => `reconnect zone ${zone} in the menu of one of its brokers`,
   restoreQuorum: 'bring a majority of its voters back',
   restartController: 'restart the controller',
   resumeController: 'resume the controller',
@@ -142,6 +153,7 @@ export const kafkaWhyNot = messages('kafka-why-not', {
   awaitCatchUp: 'wait for it to catch up',
   awaitFetchTimeout: (time: Value) => `wait ${time} for that fetch to time out`,
   awaitOrRemoveDelay: 'wait, or remove the delay',
+  awaitRequestTimeout: 'wait for request.timeout.ms to pass',
   awaitFailure: 'wait for the request to fail',
   thenLastKnown: (remedy: Value, broker: Value) =>
     `${remedy}, but since a crash can lose unflushed records, the controller then falls back on the last known leader, broker ${broker}, which is not guaranteed to be safe`,

@@ -25,5 +25,10 @@ export const readReplicaWhy = messages('read-replica-why', {
   // The clauses of “Why not?”.
   unreachable: (broker: Value) => `the consumer cannot reach broker ${broker}`,
   behind: (broker: Value) => `broker ${broker} has not learned the leader’s high watermark yet`,
+  readsFrom: (broker: Value, obstacle: Value) =>
+    `it reads from broker ${broker}, a follower, and ${obstacle}`,
+  hasStopped: (exception: Value) => `poll() has thrown ${exception}`,
+  missesLeader: (broker: Value) => `the consumer still takes broker ${broker} for the leader`,
+  seekAndPoll: 'seek to a valid offset, and poll again',
   getsNothing: 'the consumer gets no records',
 });

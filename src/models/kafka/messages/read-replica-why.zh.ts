@@ -1,3 +1,4 @@
+import { joined } from '../../../i18n/characters';
 import type { Translation } from '../../../i18n/messages';
 import type { readReplicaWhy as english } from './read-replica-why';
 
@@ -21,5 +22,9 @@ export const readReplicaWhy: Translation<typeof english> = {
     `只要可用区 ${zone} 中没有已到达消费者位置的同步 follower，就由 leader 自己提供读取。`,
   unreachable: (broker) => `消费者无法连接 broker ${broker}`,
   behind: (broker) => `broker ${broker} 还不知道 leader 的高水位`,
+  readsFrom: (broker, obstacle) => joined(`它从 follower（broker ${broker}）读取，而`, obstacle),
+  hasStopped: (exception) => `poll() 抛出了 ${exception}`,
+  missesLeader: (broker) => `消费者仍把 broker ${broker} 当作 leader`,
+  seekAndPoll: '定位到有效的偏移量，再重新 poll',
   getsNothing: '消费者读不到记录',
 };

@@ -36,7 +36,13 @@ export interface ClusterScene {
   readonly hint: readonly Text[];
 }
 
-const NO_CLUSTER: WholeCluster = { partitions: [], changed: [], lostValues: [], scoreboard: null };
+const NO_CLUSTER: WholeCluster = {
+  partitions: [],
+  changed: [],
+  lostValues: [],
+  scoreboard: null,
+  stuckMs: 0,
+};
 
 export function clusterOf({ cluster }: FrameData): WholeCluster {
   return cluster ?? NO_CLUSTER;

@@ -92,6 +92,12 @@ export const checkCaptions = messages('check-captions', {
   truncated: (broker: Value, values: Value) =>
     `Broker ${broker} truncates its log, which removes ${values}.`,
   lostStep: 'Record lost',
+  lost: (values: Value, count: number) =>
+    `${values} ${count === 1 ? 'was' : 'were'} acknowledged and then lost.`,
+  sentAndLost: (values: Value, count: number) =>
+    `${values} ${count === 1 ? 'was' : 'were'} counted as written and then lost.`,
+  lostDetail:
+    'Everything is repaired, but the leader’s log lacks what the application believes it has written.',
   noLossStep: 'Nothing lost',
   noLoss: 'Everything is repaired, and no acknowledged record was lost in this run.',
   noLossDetail: (values: Value) => `The leader’s log has ${values}.`,

@@ -3,6 +3,8 @@ import { messages, type Value } from '../../../../i18n/messages';
 /** Two runs side by side. */
 export const compare = messages('compare', {
   loading: 'Running both sides…',
+  hitsOtherMessages:
+    'This run has commands on single messages. Under the changed setting they find other messages or none, so a difference may not be the setting’s doing.',
   notFoundTitle: 'This comparison cannot be opened',
   allChangesLink: 'All changes',
   allDifferencesLink: 'MiniKafka versus Kafka',

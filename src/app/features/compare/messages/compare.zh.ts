@@ -3,6 +3,8 @@ import type { compare as english } from './compare';
 
 export const compare: Translation<typeof english> = {
   loading: '正在运行两边…',
+  hitsOtherMessages:
+    '这次运行包含针对单条消息的命令。在改动后的设置下，它们会命中别的消息或落空，所以差异未必由设置造成。',
   notFoundTitle: '无法打开这个比较',
   allChangesLink: '所有变更',
   allDifferencesLink: 'MiniKafka 与 Kafka 对比',

@@ -108,7 +108,11 @@
       </button>
     {/each}
     <MenuButton label={t().settings} title={t().settings} items={settingItems} />
-    {#if scoreboard !== null}<Scoreboard {scoreboard} {view} />{/if}
+    {#if scoreboard !== null}<Scoreboard
+        {scoreboard}
+        stuckMs={(frame.cluster ?? frame).stuckMs}
+        {view}
+      />{/if}
   </section>
   <div role="status">
     {#if run.live.isFull && session.index >= run.endsFrom}

@@ -1,5 +1,7 @@
 <script lang="ts">
-  import { SCORE_COUNTS, type Scoreboard, type ScoreCount } from '../../../../core/scoreboard';
+  import type { Harm } from '../../../../core/harms';
+  import type { Ms } from '../../../../core/ids';
+  import type { Scoreboard } from '../../../../core/scoreboard';
   import type { ClusterView } from '../../../../core/view';
   import { grouped, paragraph, roundedDuration } from '../../../../i18n/words';
   import { getRunContext } from '../../../run/context';
@@ -7,63 +9,86 @@
 
   interface Props {
     scoreboard: Scoreboard;
+    stuckMs: Ms;
     view: Pick<ClusterView, 'capabilities' | 'clients'>;
   }
 
-  /** What the application has seen up to the playhead. Each count opens its debrief. */
-  const { scoreboard, view }: Props = $props();
+  /** What the applications have seen up to the playhead. Each harm is a button that opens its debrief. */
+  const { scoreboard, stuckMs, view }: Props = $props();
   const { session, debriefing, notify } = getRunContext();
 
+  interface Score {
+    readonly kind: Harm['kind'];
+    readonly label: string;
+    readonly meaning: string;
+    readonly amount: number;
+  }
+
+  /** The other counts of a whole cluster are sums. */
+  const isOfWorst = $derived(session.moment?.frame.cluster !== undefined);
+  const all: readonly Score[] = $derived([
+    { kind: 'failed', label: t().failed, meaning: t().failedMeaning, amount: scoreboard.failed },
+    { kind: 'lost', label: t().lost, meaning: t().lostMeaning, amount: scoreboard.lost },
+    {
+      kind: 'duplicated',
+      label: t().duplicated,
+      meaning: t().duplicatedMeaning,
+      amount: scoreboard.duplicated,
+    },
+    {
+      kind: 'reordered',
+      label: t().reordered,
+      meaning: t().reorderedMeaning,
+      amount: scoreboard.reordered,
+    },
+    {
+      kind: 'paused',
+      label: isOfWorst ? t().worstOutages : t().outages,
+      meaning: isOfWorst ? t().worstOutagesMeaning : t().outagesMeaning,
+      amount: scoreboard.withoutWritesMs,
+    },
+    { kind: 'stuck', label: t().stuck, meaning: t().stuckMeaning, amount: stuckMs },
+  ]);
   /** The rarer counts appear once they have risen. */
-  const counts = $derived(
-    SCORE_COUNTS.filter(
-      (count) =>
-        scoreboard[count] > 0 ||
-        count === 'acknowledged' ||
-        count === 'lost' ||
-        (count === 'outages' && view.capabilities.network),
+  const scores = $derived(
+    all.filter(
+      ({ kind, amount }) =>
+        amount > 0 || kind === 'lost' || (kind === 'paused' && view.capabilities.network),
     ),
   );
 
-  /** With acks=0, no broker acknowledges anything. */
-  const isSentOnly = $derived(view.clients?.includesAcksZero === true);
-
-  /** The other counts of a whole cluster are sums. */
-  const isOfWorst = (count: ScoreCount): boolean =>
-    count === 'outages' && session.moment?.frame.cluster !== undefined;
-
-  function labelOf(count: ScoreCount): string {
-    if (isOfWorst(count)) return t().worstOutages;
-    return count === 'acknowledged' && isSentOnly ? t().sent : t()[count];
+  function valueOf({ kind, amount }: Score): string {
+    if (kind !== 'paused' && kind !== 'stuck') return grouped(amount);
+    return amount === 0 ? '0 s' : roundedDuration(amount);
   }
 
-  function meaningOf(count: ScoreCount): string {
-    return isOfWorst(count) ? t().worstOutagesMeaning : t()[`${count}Meaning`];
-  }
-
-  function valueOf(count: ScoreCount): string {
-    if (count !== 'outages') return grouped(scoreboard[count]);
-    return scoreboard.outages === 0 ? '0 s' : roundedDuration(scoreboard.withoutWritesMs);
-  }
-
-  async function open(count: ScoreCount): Promise<void> {
+  async function open({ kind, amount, meaning }: Score): Promise<void> {
     // A debrief's cause can lead to a moment before the count rose.
-    const mayHaveRisen = scoreboard[count] > 0 || debriefing.shown !== null;
-    if (mayHaveRisen && (await debriefing.openCount(count))) return;
-    notify(paragraph([meaningOf(count), scoreboard[count] > 0 ? t().tooLongAgo : t().noneSoFar]));
+    const mayHaveRisen = amount > 0 || debriefing.shown !== null;
+    if (mayHaveRisen && (await debriefing.openNewest(kind))) return;
+    notify(paragraph([meaning, t().noneSoFar]));
   }
 </script>
 
 <div class="scores" role="group" aria-label={t().scoreboard} data-testid="scoreboard">
   {#if session.partition !== null}<b class="partition">{session.partition}</b>{/if}
-  {#each counts as count (count)}
+  <span
+    class={['score', scoreboard.acknowledged > 0 && 'acknowledged']}
+    title={t().acknowledgedMeaning}
+  >
+    <!-- With acks=0, no broker acknowledges anything. -->
+    {view.clients?.includesAcksZero === true ? t().sent : t().acknowledged}
+    <b>{grouped(scoreboard.acknowledged)}</b>
+  </span>
+  {#each scores as score (score.kind)}
     <button
       type="button"
-      class={['score', scoreboard[count] > 0 && count]}
-      title={meaningOf(count)}
-      onclick={() => void open(count)}
+      class={['score', score.amount > 0 && score.kind]}
+      title={score.meaning}
+      onclick={() => void open(score)}
     >
-      {labelOf(count)} <b>{valueOf(count)}</b>
+      {score.label} <b>{valueOf(score)}</b>
+      {#if score.amount > 0}<span class="why">{t().why}</span>{/if}
     </button>
   {/each}
 </div>
@@ -76,11 +101,12 @@
   .scores {
     display: flex;
     flex-wrap: wrap;
-    margin: 0 -8px 0 auto;
+    align-items: center;
+    gap: 4px;
+    margin-left: auto;
   }
   .score {
     padding: 0 8px;
-    border-color: transparent;
     color: var(--ink2);
     font-size: 14px;
     white-space: nowrap;
@@ -90,13 +116,17 @@
     font-size: 17px;
     font-variant-numeric: tabular-nums;
   }
+  .why {
+    color: var(--accent);
+    text-decoration: underline;
+  }
   .acknowledged b {
     color: var(--ok);
   }
   :is(.failed, .lost) b {
     color: var(--bad);
   }
-  :is(.duplicated, .reordered, .outages) b {
+  :is(.duplicated, .reordered, .paused, .stuck) b {
     color: var(--warn);
   }
   @media (width < 1024px) {
@@ -107,7 +137,7 @@
       margin: 0;
     }
     .score {
-      padding: 0 2px;
+      padding: 0 4px;
       font-size: 13px;
     }
   }

@@ -68,7 +68,10 @@ export const liveSandbox = messages('live-sandbox', {
   combinedIn: (zones: number) =>
     `${zones} ${zones === 1 ? 'zone' : 'zones'}, controllers on the brokers`,
   replayWith: 'Replay the same faults with',
-  tooLongAgo: 'This last happened too long ago to explain. Go back on the timeline, and try again.',
+  stuck: 'Consumer stuck',
+  stuckMeaning:
+    'The total of all waits of more than 5 s in which a consumer did not get a committed record.',
+  why: 'Why?',
   noneSoFar: 'There has been none so far.',
   worstMomentPromotion: 'Promote at the worst moment',
   worstMomentPromotionDescription:

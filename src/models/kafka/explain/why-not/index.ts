@@ -11,16 +11,19 @@ import { findWaiting } from '../../waiting-requests';
 import { whyNotDeposed, whyNotTruncated, whyNoWriteFailed } from './deposed-leader';
 import { whyNoLeader } from './leadership';
 import {
+  whyFollowerLags,
   whyNotBehind,
   whyNotInIsr,
   whyNotLeader,
   whyNotReassigned,
+  whySessionEnds,
   whyStillInIsr,
 } from './membership';
 import { whyNotPreferred, whyNotShutDown } from './maintenance';
 import { act, linkObstacle, processObstacle, so, wait } from './obstacles';
 import { whyConsumerWaits } from './reads';
 import {
+  appendObstacle,
   whyHighWatermarkStays,
   whyIsrIsSmall,
   whyNoRetry,
@@ -42,6 +45,10 @@ export function whyNot(state: KafkaState, aim: Aim): WhyNot | null {
       return whyNotInIsr(state, partition, aim.broker);
     case 'leaveIsr':
       return whyStillInIsr(state, partition, aim);
+    case 'keepSession':
+      return whySessionEnds(state, aim.broker);
+    case 'keepUp':
+      return whyFollowerLags(state, partition, aim.broker);
     case 'growIsr':
       return whyIsrIsSmall(state, partition, aim.members);
     case 'lag':
@@ -151,7 +158,20 @@ function whyClientWaits(state: KafkaState, partition: Registration, name?: strin
   if (producer?.role !== 'producer') return null;
   const isWaiting =
     oldestBuffered(producer) !== null || producer.firstBlocked < producer.records.size;
-  if (!isWaiting || state.clients?.tallies[state.scope]?.pending === 0) return null;
+  const tally = state.clients?.tallies[state.scope];
+  if (!isWaiting || tally?.pending === 0) {
+    // A producer that gives up at once has nothing pending, and writes still do not succeed.
+    const isFailing = (tally?.waitingSinceMs ?? null) !== null && producer.settings.acks === 'all';
+    return isFailing ? appendObstacle(state, partition) : null;
+  }
+  const request = producer.batches.find((batch) => batch.partition === state.scope)?.request;
+  const carrier = producer.connections.find(({ requests }) =>
+    requests.some(({ id }) => id === request),
+  );
   const knownLeader = producer.metadata[state.scope]?.leader ?? null;
-  return whyProducerWaits(state, partition, { acks: producer.settings.acks, knownLeader });
+  return whyProducerWaits(state, partition, {
+    acks: producer.settings.acks,
+    knownLeader,
+    attempt: carrier && { broker: carrier.broker, request },
+  });
 }

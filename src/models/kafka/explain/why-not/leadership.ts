@@ -21,7 +21,8 @@ import {
 export function leadershipObstacle(state: KafkaState, partition: Registration): WhyNot | null {
   const { leader } = partition;
   if (leader !== null) return leaderObstacle(state, brokerState(state, leader));
-  return { ...electionObstacle(state, partition), reason: t().noLeader };
+  const found = electionObstacle(state, partition);
+  return { ...found, reason: t().noLeader, obstacle: t().awaitsElection(found.reason) };
 }
 
 /** EL-2 and EL-3: why nobody is elected. */

@@ -21,6 +21,7 @@ import {
   act,
   fetchFault,
   fetchObstacle,
+  leaderObstacle,
   processObstacle,
   producerObstacle,
   sessionObstacle,
@@ -95,6 +96,29 @@ export function withLargerIsr(state: KafkaState, partition: Registration, reason
   const { leader, isr } = partition;
   const known = leader === null ? isr : (replicaState(state, leader).leading?.isr ?? isr);
   return known.length < isr.length ? wait(reason) : act(reason, t().lowerMinIsr);
+}
+
+/** What keeps a broker's heartbeats from the controller; null if nothing does. */
+export function whySessionEnds(state: KafkaState, broker: BrokerId): WhyNot | null {
+  const own = brokerState(state, broker);
+  const obstacle =
+    (own.process === 'running' ? null : processObstacle(state, own)) ??
+    sessionObstacle(state, broker);
+  return obstacle === null ? null : soFor(broker, obstacle, t().isFenced);
+}
+
+/** What makes a follower lag in its leader's view; null if nothing does. */
+export function whyFollowerLags(
+  state: KafkaState,
+  { leader }: Registration,
+  broker: BrokerId,
+): WhyNot | null {
+  if (leader === null || leader === broker) return null;
+  const obstacle =
+    brokerState(state, leader).process === 'paused'
+      ? leaderObstacle(state, brokerState(state, leader))
+      : fetchObstacle(state, broker, leader);
+  return obstacle === null ? null : soFor(broker, obstacle, t().isRemoved);
 }
 
 /** SH-2: why a broker is still in the ISR. */

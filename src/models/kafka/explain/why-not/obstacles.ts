@@ -14,6 +14,7 @@ import {
   type ReplicaState,
 } from '../../state';
 import { diskWhyNot } from '../../messages/disk-why-not';
+import { sideOf, zoneOf } from '../../zones/topology';
 import { hasOfflineReplica } from '../disks';
 import { explainQuorum } from '../zones';
 import {
@@ -46,8 +47,8 @@ export function about(subject: EndPoint, obstacle: WhyNot): Obstacle {
 }
 
 /** An obstacle, with what follows from it. */
-export function so({ reason, remedy, needs }: WhyNot, effect: string): WhyNot {
-  return { reason: t().so(reason, effect), remedy, needs };
+export function so({ reason, obstacle = reason, remedy, needs }: WhyNot, effect: string): WhyNot {
+  return { reason: t().so(reason, effect), obstacle, remedy, needs };
 }
 
 /** The same for an effect on one broker. */
@@ -79,6 +80,12 @@ export function isBlocked(state: KafkaState, from: EndPoint, to: EndPoint): bool
 export function linkObstacle(state: KafkaState, one: EndPoint, other: EndPoint): Obstacle | null {
   const states = [linkOf(state, one, other)?.state, linkOf(state, other, one)?.state];
   if (!states.includes('cut') && !states.includes('held')) return null;
+  const zone = [one, other]
+    .map((end) => (typeof end === 'number' ? zoneOf(state, end) : null))
+    .find((name) => sideOf(state, name) !== null);
+  // No command for a link undoes a zone partition.
+  if (linkOf(state, one, other)?.byZone === true && typeof zone === 'string')
+    return act(t().zoneDisconnected(zone), t().reconnectZone(zone));
   // Restoring the end with more faults also repairs an isolation.
   const faultsOf = (end: EndPoint): number =>
     end === 'client' ? 0 : state.links.filter(({ from, to }) => from === end || to === end).length;
@@ -123,7 +130,8 @@ export function leaderObstacle(state: KafkaState, leader: BrokerState): Obstacle
       ? wait(reason, t().awaitElection)
       : { ...session, reason: t().and(reason, session.reason) };
   }
-  return sessionObstacle(state, brokerId) ?? wait(t().leaderUnaware(brokerId));
+  const unaware = leader.lifecycle === 'running' ? t().leaderUnaware : t().leaderRestarts;
+  return sessionObstacle(state, brokerId) ?? wait(unaware(brokerId));
 }
 
 /** A fault that keeps a follower from fetching, until someone repairs it. */
@@ -155,6 +163,22 @@ function failedFetcher(state: KafkaState, follower: BrokerId): Obstacle | null {
 export function producerObstacle(state: KafkaState, leader: BrokerId): WhyNot | null {
   const link = isBlocked(state, 'client', leader) ? linkObstacle(state, 'client', leader) : null;
   return link === null ? null : so(link, t().nothingAppended);
+}
+
+/** A client's request that is neither in flight nor at a broker, so that only its timeout ends the wait. */
+export function lostRequest(state: KafkaState, request: number | null | undefined): WhyNot | null {
+  if (request === null || request === undefined) return null;
+  const { busySockets = [], parkedFetches = [] } = state.clients ?? {};
+  const known = [
+    ...messagesIn(state.inFlight).map(({ content }) => content),
+    ...parkedFetches.map(({ content }) => content),
+    ...busySockets.flatMap((socket) => [
+      socket,
+      ...socket.unread.flat().map(({ content }) => content),
+    ]),
+  ];
+  if (known.some((one) => 'request' in one && one.request === request)) return null;
+  return wait(t().requestLost, t().awaitRequestTimeout);
 }
 
 /** Such a fault, or anything else that holds up a follower's fetches. */

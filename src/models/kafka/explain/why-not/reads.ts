@@ -1,32 +1,62 @@
-/** Why a consumer that reads from a follower does not get the committed records. */
+/** Why a consumer does not get the committed records. */
 import type { Registration } from '../../../../core/controller-view';
 import type { WhyNot } from '../../../../core/why-not';
 import { nodeNamed } from '../../../../i18n/words';
+import type { BrokerId } from '../../../../core/ids';
+import { isPolling } from '../../clients/consumer/position';
+import type { Consumer } from '../../clients/state';
+import { knownLeader } from '../../clients/store';
 import { kafkaWhyNot } from '../../messages/kafka-why-not';
 import { readReplicaWhy as t } from '../../messages/read-replica-why';
 import { brokerState, replicaState, type KafkaState } from '../../state';
 import { followerOf, isCutOffFromClients } from '../read-replica';
-import { act, fetchObstacle, processObstacle, so, wait } from './obstacles';
+import { leadershipObstacle } from './leadership';
+import { act, fetchObstacle, lostRequest, processObstacle, so, wait } from './obstacles';
 
 export function whyConsumerWaits(
   state: KafkaState,
-  { leader }: Registration,
+  partition: Registration,
   name: string | undefined,
 ): WhyNot | null {
   const consumer = state.clients?.all.find(
     (one) => one.role === 'consumer' && (name === undefined || one.name === name),
   );
   if (consumer?.role !== 'consumer' || consumer.partition !== state.scope) return null;
-  const id = followerOf(state, consumer);
-  const offset = consumer.position?.offset ?? Infinity;
-  if (id === null || leader === null || offset >= replicaState(state, leader).highWatermark)
-    return null;
-  const isStale = offset >= replicaState(state, id).highWatermark;
-  const obstacle =
-    processObstacle(state, brokerState(state, id)) ??
-    (isCutOffFromClients(state, id)
-      ? act(t().unreachable(id), kafkaWhyNot().restoreLinks(nodeNamed(id)))
-      : null) ??
-    (isStale ? (fetchObstacle(state, id, leader) ?? wait(t().behind(id))) : null);
+  const obstacle = readObstacle(state, partition, consumer);
   return obstacle === null ? null : so(obstacle, t().getsNothing);
+}
+
+function readObstacle(
+  state: KafkaState,
+  partition: Registration,
+  consumer: Consumer,
+): WhyNot | null {
+  if (consumer.exception !== null) return act(t().hasStopped(consumer.exception), t().seekAndPoll);
+  if (!isPolling(consumer)) return null;
+  const { leader } = partition;
+  if (leader === null) return leadershipObstacle(state, partition);
+  const offset = consumer.position?.offset ?? 0;
+  if (offset >= replicaState(state, leader).highWatermark) return null;
+  const follower = followerOf(state, consumer);
+  if (follower === null || follower === leader) {
+    const known = knownLeader(state, consumer)?.leader ?? leader;
+    return (
+      leadershipObstacle(state, partition) ??
+      unreachable(state, leader) ??
+      (known === leader ? null : wait(t().missesLeader(known))) ??
+      lostRequest(state, consumer.request)
+    );
+  }
+  const isStale = offset >= replicaState(state, follower).highWatermark;
+  const found =
+    processObstacle(state, brokerState(state, follower)) ??
+    unreachable(state, follower) ??
+    lostRequest(state, consumer.request) ??
+    (isStale ? (fetchObstacle(state, follower, leader) ?? wait(t().behind(follower))) : null);
+  return found && { ...found, obstacle: t().readsFrom(follower, found.reason) };
+}
+
+function unreachable(state: KafkaState, broker: BrokerId): WhyNot | null {
+  if (!isCutOffFromClients(state, broker)) return null;
+  return act(t().unreachable(broker), kafkaWhyNot().restoreLinks(nodeNamed(broker)));
 }

@@ -22,6 +22,7 @@ import {
   fetchFault,
   fetchObstacle,
   linkObstacle,
+  lostRequest,
   processObstacle,
   producerObstacle,
   so,
@@ -47,12 +48,9 @@ function followerObstacle(state: KafkaState, leader: ReplicaState): WhyNot | nul
   const obstacles = holders.map(
     ({ brokerId: holder }) =>
       offlineFollowerStall(state, holder) ??
-      fetchObstacle(state, holder, brokerId) ??
+      ofMember(fetchObstacle(state, holder, brokerId), leading.isr.includes(holder)) ??
       wait(
-        (leading.isr.includes(holder) ? t().notConfirmed : t().notConfirmedOutside)(
-          holder,
-          highWatermark,
-        ),
+        (leading.isr.includes(holder) ? t().notConfirmed : t().notConfirmedOutside)(holder),
         t().awaitFetch(holder),
       ),
   );
@@ -62,6 +60,12 @@ function followerObstacle(state: KafkaState, leader: ReplicaState): WhyNot | nul
   return leading.remotes.some((remote) => hasOfflineReplica(state, remote.brokerId))
     ? act(t().notRecomputed, t().produceRecord)
     : wait(t().notRecomputed);
+}
+
+function ofMember(found: WhyNot | null, isMember: boolean): WhyNot | null {
+  return found === null || !isMember
+    ? found
+    : { ...found, obstacle: t().needsWholeIsr(found.reason) };
 }
 
 function commitObstacle(state: KafkaState, partition: Registration): WhyNot | null {
@@ -91,7 +95,7 @@ export function whyWriteWaits(
 }
 
 /** What keeps a new acks=all write from even waiting for its commit. */
-function appendObstacle(state: KafkaState, partition: Registration): WhyNot | null {
+export function appendObstacle(state: KafkaState, partition: Registration): WhyNot | null {
   const { leader } = partition;
   const leadership = leadershipObstacle(state, partition);
   if (leadership !== null || leader === null)
@@ -106,11 +110,21 @@ function replicaWithWaiters(state: KafkaState): ReplicaState | undefined {
   return replicasOf(state).find(({ leading }) => (leading?.waiters.size ?? 0) > 0);
 }
 
+/** A produce request that has no response yet. */
+interface Attempt {
+  readonly broker: BrokerId;
+  readonly request: number | null | undefined;
+}
+
 /** Why a simulated producer's oldest record has no outcome. `knownLeader` is the leader that it has heard of. */
 export function whyProducerWaits(
   state: KafkaState,
   partition: Registration,
-  { acks, knownLeader }: { acks: string; knownLeader: BrokerId | null },
+  {
+    acks,
+    knownLeader,
+    attempt,
+  }: { acks: string; knownLeader: BrokerId | null; attempt?: Attempt | undefined },
 ): WhyNot {
   const holder = acks === 'all' ? replicaWithWaiters(state) : undefined;
   if (holder !== undefined) return whyWriteWaits(state, partition, holder);
@@ -119,6 +133,10 @@ export function whyProducerWaits(
   const obstacle =
     leadershipObstacle(state, partition) ??
     (leader === null ? null : linkObstacle(state, 'client', leader)) ??
+    (attempt === undefined || attempt.broker === leader
+      ? null
+      : wait(t().awaitsOldLeader(attempt.broker))) ??
+    lostRequest(state, attempt?.request) ??
     (blocked === null ? null : wait(t().behindRequest(blocked.broker, blocked.name))) ??
     (acks === 'all' ? minIsrObstacle(state, partition) : null) ??
     wait(knownLeader === leader ? t().attemptUnderWay : t().producerMissesLeader);

@@ -3,7 +3,7 @@ import type { Command } from '../../core/command';
 import { settingsOf } from '../../models/kafka/defaults';
 import { kafkaDefinition } from '../../models/kafka/definition';
 import type { TopicSetup } from '../../models/kafka/topics/topic-setup';
-import { withChanges } from './changed-settings';
+import { withSettings } from './settings';
 
 const ONE = kafkaDefinition.defaultConfig;
 
@@ -17,7 +17,7 @@ test('a changed setting applies to every topic, even if the first has that value
     { name: 'b', minInsyncReplicas: 1, uncleanLeaderElection: true, replicas: [[2, 3]] },
   ]);
   const second = (changes: Record<string, string>) =>
-    settingsOf(withChanges(run, changes).config).topics?.[1];
+    settingsOf(withSettings(run, changes).config).topics?.[1];
   expect(second({ minInsyncReplicas: '2' })).toMatchObject({
     minInsyncReplicas: 2,
     uncleanLeaderElection: true,
@@ -36,9 +36,9 @@ test('commands follow a topic that gets another name with its number of partitio
     { ...read, topic: 'unknown' },
     read,
   );
-  const one = withChanges(run, { 'kafka.partitions': '1' });
+  const one = withSettings(run, { 'kafka.partitions': '1' });
   expect(one.commands).toEqual([{ ...read, topic: 't' }, { ...read, topic: 'unknown' }, read]);
-  expect(withChanges(one, { 'kafka.partitions': '3' }).commands[0]).toEqual({
+  expect(withSettings(one, { 'kafka.partitions': '3' }).commands[0]).toEqual({
     ...read,
     topic: 'orders',
   });

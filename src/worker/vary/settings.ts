@@ -1,8 +1,6 @@
 import type { ClientConfig } from '../../core/clients-view';
 import type { Command } from '../../core/command';
 import type { ClusterConfig } from '../../core/model';
-import type { Pair } from '../../engine/comparison/axis';
-import type { TrackHandle } from '../../engine/track-handle';
 import { series } from '../../i18n/words';
 import { configFormOf, followTopic } from '../../models/config-forms';
 import { comparisons as t } from '../messages/comparisons';
@@ -16,7 +14,7 @@ interface Replayable {
 }
 
 const ACKS = ['all', '1', '0'];
-const CLIENT_SETTING = /^(producer|consumer)\.(.+)$/;
+export const CLIENT_SETTING = /^(producer|consumer)\.(.+)$/;
 
 export function cannotCompare(reason: string): Rejection {
   return new Rejection({ kind: 'input', field: 'comparison' }, () => ({
@@ -26,7 +24,7 @@ export function cannotCompare(reason: string): Rejection {
 }
 
 /** The same commands with other settings. Throws a Rejection for an unknown setting or a malformed value. */
-export function withChanges(run: Replayable, changes: SettingChanges): Replayable {
+export function withSettings(run: Replayable, changes: SettingChanges): Replayable {
   const configForm = configFormOf(run.modelId);
   const fields = configForm.fields(run.config);
   const values = Object.fromEntries(fields.map(({ name, start }) => [name, start]));
@@ -78,41 +76,6 @@ export function invalidSetting(
   const fields = configFormOf(run.modelId).fields(run.config);
   const label = fields.find((field) => name.startsWith(field.name))?.label ?? name;
   return cannotCompare(t().invalidValue(label, problem.reason.replace(/[.。]$/, '')));
-}
-
-/** The changed settings as they were and as they are now, such as `min.insync.replicas=2` and `min.insync.replicas=3`. */
-export function changeNames(track: TrackHandle, changes: SettingChanges): Pair<string> {
-  const fields = configFormOf(track.modelId).fields(track.config);
-  const names = Object.entries(changes).map(([name, value]): Pair<string | null> => {
-    const field = fields.find((each) => each.name === name);
-    if (name === 'generation') {
-      return [track.modelTitle.replace(/^Apache /, ''), `Kafka ${value}`];
-    }
-    const label = field?.label ?? name.replace(CLIENT_SETTING, '$2');
-    const values =
-      field === undefined || field.start === '' ? valuesIn(track, name) : [field.start];
-    const before = [...new Set(values)].join('/');
-    return [before === '' || before === value ? null : `${label}=${before}`, `${label}=${value}`];
-  });
-  const before = names.flatMap(([name]) => name ?? []);
-  return [
-    before.length === names.length ? series(before) : t().asConfigured,
-    series(names.flatMap(([, name]) => name ?? [])),
-  ];
-}
-
-/** The values of a setting that the configuration form does not show. Those of clients are taken at the run's end. */
-function valuesIn({ commands, config, end }: TrackHandle, name: string): readonly string[] {
-  if (name === 'acks') {
-    return commands.flatMap((command) => (command.type === 'produce' ? command.acks : []));
-  }
-  if (name === 'kafka.behaviour.eligibleLeaderReplicas' && 'kafka' in config) {
-    return [String(config.kafka.behaviour.eligibleLeaderReplicas)];
-  }
-  const [, role, setting = ''] = CLIENT_SETTING.exec(name) ?? [];
-  if (role === undefined) return [];
-  const clients = end.view.clients?.[role === 'producer' ? 'producers' : 'consumers'] ?? [];
-  return clients.flatMap(({ settings }) => settings[setting] ?? []).map(String);
 }
 
 function withAcks(run: Replayable, acks: string): Replayable {

@@ -1,0 +1,16 @@
+import type { Command } from './command';
+
+/** What a model knows about the commands that disturb a cluster: its faults, and an operator's commands. */
+export interface FaultRules<Config> {
+  /** Null for any other command. */
+  faultOf(command: Command, config: Config): FaultKind | null;
+  /** Whether a command does at least what one command of a repair does, as restoring a zone starts a broker. */
+  covers(command: Command, repair: Command, config: Config): boolean;
+}
+
+export interface FaultKind {
+  /** What undoes it, in order, with the time that must pass in between. Empty if nothing does. */
+  readonly repair: readonly Command[];
+  /** An operator's request, whose first event does not say what it asks for. */
+  readonly isRequest?: true;
+}

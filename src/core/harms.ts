@@ -1,0 +1,168 @@
+/** What the applications of one partition have suffered so far, kept event by event as a part of the history. */
+import type { ClientsView } from './clients-view';
+import type { SimulationEvent } from './event';
+import type { Ms, Offset, StepNumber } from './ids';
+import type { RecordValue } from './log';
+import type { ProduceRequests } from './produce-requests';
+import { OUTAGE_AFTER_MS } from './scoreboard';
+import { append, at, emptyVector, search, slice, type Vector } from './vector';
+import type { ClusterView, TrackedProduce } from './view';
+
+/** A consumer is stuck once a committed record has waited longer than this for it. Finding a new leader takes less. */
+export const STUCK_AFTER_MS = 5_000;
+
+/** A simulated producer's record has an id, and a hand-made request has its step. */
+export type RecordId = { readonly record: number } | { readonly request: StepNumber };
+
+/** A wait of the producers for an acknowledgement, or of a consumer for a committed record. */
+export interface Wait {
+  readonly kind: 'paused' | 'stuck';
+  readonly fromMs: Ms;
+  readonly toMs: Ms;
+  /** Whether it was not preceded by a write that was acknowledged without a wait, since the pause before. */
+  readonly isRelapse: boolean;
+}
+
+/** What befell some records at once. It spans from the sending of the first to the moment at which it showed. */
+export interface RecordHarm {
+  readonly kind: 'lost' | 'duplicated' | 'reordered' | 'failed';
+  readonly fromMs: Ms;
+  readonly toMs: Ms;
+  /** When the last of the records was sent. */
+  readonly lastSentMs: Ms;
+  readonly count: number;
+  /** The first of them. */
+  readonly record: RecordId;
+  readonly value: RecordValue;
+}
+
+export type Harm = Wait | RecordHarm;
+
+export interface Harms {
+  /** In the order of their ends. */
+  readonly ended: Vector<Harm>;
+  /** When each record of a simulated producer was sent, by its id. */
+  readonly recordsSentMs: Vector<Ms>;
+  /** The same for hand-made requests, in their order. */
+  readonly requestsSentMs: Vector<Ms>;
+  /** The part of the scoreboard's time without writes that is in `ended`. */
+  readonly pausedMs: Ms;
+  /** The total of the consumers' waits in `ended`. */
+  readonly stuckMs: Ms;
+  /** Whether a write has been acknowledged without a wait since the last pause. */
+  readonly hasRecovered: boolean;
+  /** Since when hand-made requests have waited without an acknowledgement. */
+  readonly requestsWaitMs: Ms | null;
+  /** Since when the slowest consumer has stayed at a position below the high watermark. */
+  readonly behind: { readonly position: Offset; readonly sinceMs: Ms } | null;
+}
+
+export const NO_HARMS: Harms = {
+  ended: emptyVector(),
+  recordsSentMs: emptyVector(),
+  requestsSentMs: emptyVector(),
+  pausedMs: 0,
+  stuckMs: 0,
+  hasRecovered: true,
+  requestsWaitMs: null,
+  behind: null,
+};
+
+/** The harms after an event, but for those of a simulated producer's records. The same object if nothing changed. */
+export function observeHarms(
+  harms: Harms,
+  event: SimulationEvent,
+  { nowMs, clients, partition }: ClusterView,
+  requests: { readonly before: ProduceRequests; readonly after: ProduceRequests },
+): Harms {
+  let next =
+    requests.before === requests.after ? harms : observeRequests(harms, event, nowMs, requests);
+  if (clients === undefined) return next;
+  next = observePause(next, clients, nowMs);
+  const { slowestPosition } = clients;
+  const isBehind = slowestPosition !== null && slowestPosition < partition.highWatermark;
+  return observeConsumer(next, isBehind ? slowestPosition : null, nowMs);
+}
+
+/** The waits that have lasted long enough to count, and go on in this view. */
+export function openWaits(harms: Harms, { nowMs, clients }: ClusterView<unknown>): readonly Wait[] {
+  return [
+    pauseSince(harms, clients?.scoreboard.outageSinceMs ?? null, nowMs),
+    pauseSince(harms, harms.requestsWaitMs, nowMs),
+    stallOf(harms, nowMs),
+  ].filter((wait) => wait !== null);
+}
+
+function pauseSince({ hasRecovered }: Harms, fromMs: Ms | null, toMs: Ms): Wait | null {
+  if (fromMs === null || toMs - fromMs <= OUTAGE_AFTER_MS) return null;
+  return { kind: 'paused', fromMs, toMs, isRelapse: !hasRecovered };
+}
+
+function stallOf({ behind }: Harms, toMs: Ms): Wait | null {
+  if (behind === null || toMs - behind.sinceMs <= STUCK_AFTER_MS) return null;
+  return { kind: 'stuck', fromMs: behind.sinceMs, toMs, isRelapse: true };
+}
+
+export function withHarm(harms: Harms, harm: Harm | null): Harms {
+  if (harm === null) return harms;
+  const hasRecovered = harms.hasRecovered && harm.kind !== 'paused';
+  return { ...harms, ended: append(harms.ended, harm), hasRecovered };
+}
+
+/** The scoreboard's total includes a pause that goes on, so the rest of it grows when one ends. */
+function observePause(harms: Harms, { scoreboard }: ClientsView, nowMs: Ms): Harms {
+  const pausedMs = scoreboard.withoutWritesMs - (nowMs - (scoreboard.outageSinceMs ?? nowMs));
+  if (pausedMs === harms.pausedMs) return harms;
+  const pause = pauseSince(harms, nowMs - (pausedMs - harms.pausedMs), nowMs);
+  return { ...withHarm(harms, pause), pausedMs };
+}
+
+function observeConsumer(harms: Harms, position: Offset | null, nowMs: Ms): Harms {
+  if (position === (harms.behind?.position ?? null)) return harms;
+  const behind = position === null ? null : { position, sinceMs: nowMs };
+  return { ...withHarm(harms, stallOf(harms, nowMs)), stuckMs: stuckMsAt(harms, nowMs), behind };
+}
+
+/** For how long in all a consumer has been stuck, including a wait that goes on. */
+export function stuckMsAt(harms: Harms, nowMs: Ms): Ms {
+  return harms.stuckMs + nowMs - (stallOf(harms, nowMs)?.fromMs ?? nowMs);
+}
+
+/** Hand-made requests count as the scoreboard counts them, and wait as the records of a producer do. */
+function observeRequests(
+  harms: Harms,
+  event: SimulationEvent,
+  nowMs: Ms,
+  { before, after }: { readonly before: ProduceRequests; readonly after: ProduceRequests },
+): Harms {
+  let next = harms;
+  if (after.promises.size > before.promises.size)
+    next = { ...next, requestsSentMs: append(next.requestsSentMs, nowMs) };
+  const harmOf = (kind: RecordHarm['kind'], index: number, request: TrackedProduce): RecordHarm => {
+    const fromMs = at(next.requestsSentMs, index) ?? nowMs;
+    const { length: count, 0: value = null } = request.values;
+    const record = { request: request.request };
+    return { kind, fromMs, toMs: nowMs, lastSentMs: fromMs, count, record, value };
+  };
+  if (after.counts.lost > before.counts.lost) {
+    for (const [index, request] of slice(after.promises).entries()) {
+      if (request.status === 'lost' && at(before.promises, index)?.status !== 'lost')
+        next = withHarm(next, harmOf('lost', index, request));
+    }
+  }
+  if (failuresIn(after) > failuresIn(before) && 'request' in event) {
+    const index = search(after.promises, ({ request }) => request >= event.request);
+    const request = at(after.promises, index);
+    if (request !== undefined) next = withHarm(next, harmOf('failed', index, request));
+  }
+  const isAcknowledged = event.type === 'ProduceAcknowledged';
+  const isWaiting = after.counts.pending > 0;
+  if (isWaiting && next.requestsWaitMs !== null && !isAcknowledged) return next;
+  const pause = pauseSince(next, next.requestsWaitMs, nowMs);
+  const hasRecovered = pause === null && (next.hasRecovered || isAcknowledged);
+  return { ...withHarm(next, pause), hasRecovered, requestsWaitMs: isWaiting ? nowMs : null };
+}
+
+function failuresIn({ counts }: ProduceRequests): number {
+  return counts.refused + counts.fenced + counts.unknown;
+}

@@ -1,0 +1,146 @@
+import type { Command, CommandOf } from '../../core/command';
+import type { FaultKind, FaultRules } from '../../core/fault';
+import type { BrokerId, EndPoint, NodeId } from '../../core/ids';
+import type { KafkaConfig } from './config-schema';
+import { settingsOf } from './defaults';
+
+/** Long enough for a controlled shutdown, which takes up to two heartbeats. */
+const SHUTDOWN_MS = 5_000;
+
+const REQUEST: FaultKind = { repair: [], isRequest: true };
+
+export const FAULT_RULES: FaultRules<KafkaConfig> = { faultOf, covers };
+
+function faultOf(command: Command, config: KafkaConfig): FaultKind | null {
+  switch (command.type) {
+    case 'crash':
+      return repairedBy({ type: 'start', node: command.node });
+    case 'shutdown':
+      return repairedBy({ type: 'start', node: command.broker });
+    case 'pause':
+      return repairedBy({ ...command, type: 'resume' });
+    case 'disconnect':
+      return repairedBy({ ...command, type: 'reconnect' });
+    case 'setLink':
+      if (command.state === 'open' && typeof command.delayMs !== 'number') return null;
+      return repairedBy({
+        ...command,
+        state: 'open',
+        ...(typeof command.delayMs === 'number' && { delayMs: null }),
+      });
+    case 'failZone':
+      return repairedBy({ ...command, type: 'restoreZone' });
+    case 'partitionZone':
+      return repairedBy({ ...command, type: 'healZone' });
+    case 'crashVoter':
+      return repairedBy({ ...command, type: 'startVoter' });
+    case 'slowLogDir':
+      return repairedBy(diskRepair(command));
+    case 'failLogDir':
+    case 'fillLogDir': {
+      // SF-2 and SF-7: without directory 0 a broker halts, and it takes another back only when it starts.
+      const restart = restartOf(command.broker);
+      return repairedBy(diskRepair(command), ...(command.dir === 1 ? restart : restart.slice(-1)));
+    }
+    case 'failFetcherPartition':
+      return repairedBy(...restartOf(command.broker));
+    case 'loseLog':
+    case 'loseCleanShutdownFile':
+      return repairedBy();
+    case 'alterConfig':
+      return { ...REQUEST, repair: [{ ...command, value: configuredValue(command, config) }] };
+    case 'electLeader':
+    case 'reassign':
+    case 'cancelReassignment':
+    case 'verifyReassignment':
+    case 'unregisterBroker':
+    case 'deleteRecords':
+      return REQUEST;
+    default:
+      return null;
+  }
+}
+
+function repairedBy(...repair: readonly Command[]): FaultKind {
+  return { repair };
+}
+
+function diskRepair({ broker, dir }: { broker: BrokerId; dir?: number }): Command {
+  return { type: 'repairLogDir', broker, ...(dir !== undefined && { dir }) };
+}
+
+function restartOf(broker: BrokerId): readonly Command[] {
+  return [
+    { type: 'shutdown', broker },
+    { type: 'advanceClock', ms: SHUTDOWN_MS },
+    { type: 'start', node: broker },
+  ];
+}
+
+function topicOf({ topic }: { topic?: string }, config: KafkaConfig) {
+  return settingsOf(config).topics?.find(({ name }) => name === (topic ?? name));
+}
+
+/** The value that a topic's setting had when the run began. */
+function configuredValue(command: CommandOf<'alterConfig'>, config: KafkaConfig): number {
+  const topic = topicOf(command, config);
+  if (command.name === 'retention.ms') return -1;
+  if (command.name === 'min.insync.replicas') return (topic ?? config).minInsyncReplicas;
+  return Number((topic ?? settingsOf(config)).uncleanLeaderElection ?? false);
+}
+
+function covers(command: Command, repair: Command, config: KafkaConfig): boolean {
+  switch (repair.type) {
+    case 'start':
+      return concerns(command, ['start', 'restoreZone'], repair.node, config);
+    // The end of a process also ends its pause, and does what its shutdown would.
+    case 'resume':
+      return concerns(command, ['resume', 'crash', 'failZone'], repair.node, config);
+    case 'shutdown':
+      return concerns(command, ['shutdown', 'crash', 'failZone'], repair.broker, config);
+    case 'reconnect':
+      return reconnects(command, repair.node, repair.peer);
+    case 'setLink':
+      if (command.type !== 'setLink') return reconnects(command, repair.from, repair.to);
+      if (command.from !== repair.from || command.to !== repair.to) return false;
+      return command.state === 'open' && (repair.delayMs !== null || command.delayMs === null);
+    case 'restoreZone':
+    case 'healZone':
+      return command.type === repair.type && command.zone === repair.zone;
+    case 'startVoter':
+      return command.type === 'restoreZone'
+        ? command.zone === settingsOf(config).voters?.[repair.voter - 1]?.zone
+        : command.type === 'startVoter' && command.voter === repair.voter;
+    case 'repairLogDir':
+      if (command.type !== 'repairLogDir') return false;
+      return command.broker === repair.broker && (command.dir ?? 0) === (repair.dir ?? 0);
+    case 'alterConfig':
+      if (command.type !== 'alterConfig') return false;
+      return command.name === repair.name && topicOf(command, config) === topicOf(repair, config);
+    default:
+      return false;
+  }
+}
+
+/** Whether a command has one of these types, and names a node or its zone. */
+function concerns(
+  command: Command,
+  types: readonly Command['type'][],
+  node: NodeId,
+  config: KafkaConfig,
+): boolean {
+  if (!types.includes(command.type)) return false;
+  if ('node' in command) return command.node === node;
+  if (!('zone' in command)) return 'broker' in command && command.broker === node;
+  if (node === 'controller') return false;
+  return command.zone === settingsOf(config).zones?.[config.brokers.indexOf(node)];
+}
+
+/** Whether a command restores the link between two ends, or without `other` all the links of one. */
+function reconnects(command: Command, one: EndPoint, other: EndPoint | undefined): boolean {
+  if (command.type !== 'reconnect') return false;
+  const { node, peer } = command;
+  const names = (near: EndPoint | undefined, far: EndPoint | undefined): boolean =>
+    node === near && (peer === undefined || peer === far);
+  return names(one, other) || names(other, one);
+}

@@ -1,0 +1,36 @@
+/** All that a debrief says about an outcome after its headline. */
+import type { TrackHandle } from '../../engine/track-handle';
+import { roundedDuration } from '../../i18n/words';
+import { debriefOutcomes as t } from '../messages/debrief-outcomes';
+import type { Account } from '../protocol';
+import { FAULTS_TRIED_MAX, type Verdict } from './causes';
+import { recoveryText, type Recovery } from './recovery';
+import { timeOf, type Step } from './step';
+import { linesOf } from './story';
+
+export function accountOf(
+  run: TrackHandle,
+  verdict: Verdict,
+  { steps, recovery }: { steps: readonly Step[]; recovery: Recovery | null },
+): Account {
+  return {
+    lines: linesOf(run, steps),
+    notes: notesOf(run, verdict),
+    recovery: recovery === null ? null : recoveryText(run, verdict.outcome, recovery),
+  };
+}
+
+/** What the replays could not show. */
+function notesOf(run: TrackHandle, verdict: Verdict): readonly string[] {
+  const { causes, bystanders, untried, messageMs } = verdict;
+  const tried = causes.length + bystanders.length;
+  const notes = [
+    ...(messageMs === null ? [] : [t().cannotVary(roundedDuration(messageMs - timeOf(run, 0)))]),
+    ...(untried.length > 0 && tried === FAULTS_TRIED_MAX
+      ? [t().triedOnly(tried, tried + untried.length)]
+      : []),
+  ];
+  if (causes.length > 0) return notes;
+  if (notes.length === 0) return [tried === 0 ? t().noFault : t().noneOfTheFaults];
+  return tried === 0 ? notes : [...notes, t().noneOfThose];
+}

@@ -1,0 +1,117 @@
+/** How a partition changed in a span: who came to lead it, who left its ISR and why, and what else failed by itself. */
+import type { SimulationEvent } from '../../core/event';
+import type { BrokerId, FrameIndex, Ms } from '../../core/ids';
+import type { Frame } from '../../engine/frame';
+import type { TrackHandle } from '../../engine/track-handle';
+import { brokersNamed, capitalized, ended, paragraph } from '../../i18n/words';
+import { debriefSteps as t } from '../messages/debrief-steps';
+import { frameAt, framesIn, headlineOf, type Span, type Step } from './step';
+import { longestOf, stretchesOf } from './waits';
+
+/** A flapping ISR changes again and again in the same way, so later changes add nothing. */
+const CHANGES_MAX = 24;
+
+/** Of what happened before `heldAtMs`, only what still held then is told. `track` shows one partition. */
+export function changesIn(track: TrackHandle, span: Span, heldAtMs: Ms): readonly Step[] {
+  const { leaders, isrMasks, kinds } = track.rows;
+  const held = frameAt(track, heldAtMs);
+  const frames = framesIn(track, span);
+  const hasNewLeader = (at: FrameIndex): boolean => leaders[at] !== leaders[at - 1];
+  const lastElection = frames.findLast((at) => at <= held && hasNewLeader(at)) ?? 0;
+  const changes = frames.filter((at) => hasNewLeader(at) || isrMasks[at] !== isrMasks[at - 1]);
+  const lastChangeOf = (broker: BrokerId): FrameIndex | undefined => {
+    const bit = 1 << track.rows.brokers.indexOf(broker);
+    return changes.findLast(
+      (at) => at <= held && (((isrMasks[at] ?? 0) ^ (isrMasks[at - 1] ?? 0)) & bit) !== 0,
+    );
+  };
+  const earlier = changes.filter(
+    (at) =>
+      at <= held &&
+      (at === lastElection || track.rows.brokers.some((id) => lastChangeOf(id) === at)),
+  );
+  const later = changes.filter((at) => at > held).slice(0, CHANGES_MAX);
+  const failures = frames
+    .filter((at) => kinds[at] === 'LogDirWentOffline' || kinds[at] === 'NodeChanged')
+    .map((at) => track.frame(at))
+    .filter(({ event }) => isNoticedFailure(event));
+  return [
+    ...failures.map((frame): Step => ({
+      frame: frame.index,
+      role: 'change',
+      text: headlineOf(track, frame),
+    })),
+    ...[...earlier, ...later].flatMap((at) => {
+      const frame = track.frame(at);
+      const isTold = (broker: BrokerId): boolean => at > held || lastChangeOf(broker) === at;
+      const election = at >= lastElection ? electionIn(frame) : [];
+      return [
+        ...departuresIn(track, frame, isTold),
+        ...election,
+        ...(at > held ? returnsIn(frame) : []),
+      ];
+    }),
+  ];
+}
+
+/** A failed disk does nothing until its broker meets the error, and halts or gives the directory up. */
+function isNoticedFailure(event: SimulationEvent): boolean {
+  return event.type === 'NodeChanged' ? event.isHalt === true : 'halts' in event && !event.halts;
+}
+
+function electionIn({ index: frame, event, before, after }: Frame): readonly Step[] {
+  const { leader } = after.view.partition;
+  if (leader === before.view.partition.leader) return [];
+  if (leader === null) return [{ frame, role: 'election', text: t().losesLeader }];
+  const how = event.type === 'PartitionChanged' ? event.election : null;
+  const elected = { unclean: t().electedUnclean, lastKnown: t().electedLastKnown };
+  const text = (how === 'unclean' || how === 'lastKnown' ? elected[how] : t().elected)(leader);
+  return [{ frame, role: 'election', text }];
+}
+
+function returnsIn({ index: frame, before, after }: Frame): readonly Step[] {
+  const [old, now] = [before.view.partition, after.view.partition];
+  const joined = now.isr.filter((id) => !old.isr.includes(id) && id !== now.leader);
+  if (joined.length === 0) return [];
+  return [
+    { frame, role: 'repair', text: capitalized(t().joins(brokersNamed(joined), joined.length)) },
+  ];
+}
+
+/** An election implies that the old leader has left. */
+function departuresIn(
+  track: TrackHandle,
+  frame: Frame,
+  isTold: (broker: BrokerId) => boolean,
+): readonly Step[] {
+  const [old, now] = [frame.before.view.partition, frame.after.view.partition];
+  return old.isr
+    .filter((id) => !now.isr.includes(id) && id !== old.leader && isTold(id))
+    .map((leaver) => ({
+      frame: frame.index,
+      role: 'change',
+      leaver,
+      text: whyItLeft(track, frame, leaver),
+    }));
+}
+
+/** What was in the broker's way for most of the time that counted against it, or else the model's own caption. */
+function whyItLeft(track: TrackHandle, frame: Frame, broker: BrokerId): string {
+  const { event, before } = frame;
+  const { nowMs, settings, controller } = before.view;
+  const cause = event.type === 'PartitionChanged' ? event.cause : null;
+  if (cause !== 'fenced' && cause !== 'alterPartition')
+    return paragraph([headlineOf(track, frame), t().leaves(broker)]);
+  const [of, limitMs] =
+    cause === 'fenced'
+      ? (['keepSession', controller?.sessionTimeoutMs ?? 0] as const)
+      : (['keepUp', settings.replicaLagTimeMaxMs] as const);
+  const explainer = track.explainer();
+  const toMs = Math.max(nowMs, frame.after.view.nowMs - 1);
+  const stretches = stretchesOf(track, { fromMs: toMs - limitMs, toMs }, (at) =>
+    explainer.whyNot(Math.min(at, frame.index - 1), { of, broker }),
+  );
+  const reason = longestOf(stretches)?.whyNot.reason;
+  if (reason !== undefined) return capitalized(ended(reason));
+  return (cause === 'fenced' ? t().sessionExpires : t().lagsTooLong)(broker);
+}

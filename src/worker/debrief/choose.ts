@@ -1,0 +1,100 @@
+/** Finds the outcome that a query asks about. */
+import type { FrameIndex, Ms } from '../../core/ids';
+import { forkAt } from '../../engine/fork';
+import type { TrackHandle } from '../../engine/track-handle';
+import type { DebriefQuery } from '../protocol';
+import { checkFrame } from '../validation/check-frame';
+import { frameOfOutcome } from './headline';
+import {
+  isOfRecords,
+  outcomesOf,
+  overlap,
+  recordCountOf,
+  type Outcome,
+  type OutcomeKind,
+} from './outcomes';
+import { frameAt, timeOf } from './step';
+
+/** An experiment is judged by the first of these that it has. */
+const WORST_FIRST: readonly OutcomeKind[] = [
+  'lost',
+  'duplicated',
+  'reordered',
+  'paused',
+  'failed',
+  'stuck',
+];
+
+export interface Chosen {
+  /** A copy of the run that ends where the query does, so that it stays as it is while replays go on. */
+  readonly run: TrackHandle;
+  /** The last frame that the copy has in common with the run. */
+  readonly lastFrame: FrameIndex;
+  /** When the experiment began; -Infinity if the query is about none. */
+  readonly sinceMs: Ms;
+  readonly outcome: Outcome | null;
+  /** The other partitions that have such an outcome at the same time. */
+  readonly alsoIn: readonly string[];
+  readonly earlierMs: Ms | null;
+}
+
+export function choose(
+  track: TrackHandle,
+  { of, upTo, beforeMs = Infinity, partition }: DebriefQuery,
+): Chosen {
+  const fork = forkAt(track, checkFrame(track, upTo, 'upTo'));
+  const run = fork.track.upTo(fork.step);
+  const only = run.partitionNames.indexOf(partition ?? '');
+  const sinceMs = 'from' in of ? timeOf(track, checkFrame(track, of.from, 'from')) : -Infinity;
+  const all = outcomesOf(run).filter(
+    (one) =>
+      (only === -1 || 'from' in of || one.partition === only) &&
+      one.toMs <= beforeMs &&
+      (one.toMs > sinceMs || isAfter(one, of, run)),
+  );
+  const kind =
+    'kind' in of ? of.kind : WORST_FIRST.find((each) => all.some((one) => one.kind === each));
+  const alike = all.filter((one) => one.kind === kind);
+  const newest = alike.toSorted((one, other) => other.toMs - one.toMs)[0];
+  // What happens in several partitions at once is one case.
+  const atOnce = alike.filter(
+    (one) => 'from' in of || (newest !== undefined && overlap(one, newest)),
+  );
+  // An experiment is aimed at the open partition or else the first, though another can fare worse.
+  const aimedAt = atOnce.filter((one) => 'from' in of && one.partition === Math.max(0, only));
+  const outcome = mostTelling(run, aimedAt.length > 0 ? aimedAt : atOnce);
+  const others = new Set(
+    atOnce.map((one) => one.partition).filter((one) => one !== outcome?.partition),
+  );
+  const startMs = Math.min(...atOnce.map(({ fromMs }) => fromMs), Infinity);
+  const hasEarlier = 'kind' in of && alike.some(({ toMs }) => toMs < startMs);
+  return {
+    run,
+    lastFrame: fork.frame,
+    sinceMs,
+    outcome,
+    alsoIn: run.partitionNames.filter((_, index) => others.has(index)),
+    earlierMs: hasEarlier ? startMs - 1 : null,
+  };
+}
+
+/** Without a network, an experiment can do its harm while the clock stands still. */
+function isAfter(outcome: Outcome, of: DebriefQuery['of'], run: TrackHandle): boolean {
+  return (
+    'from' in of && outcome.toMs === timeOf(run, of.from) && frameOfOutcome(run, outcome) > of.from
+  );
+}
+
+/** The largest, but rather one that does not just wait behind another partition's request. */
+function mostTelling(run: TrackHandle, outcomes: readonly Outcome[]): Outcome | null {
+  const sizeOf = (one: Outcome): number =>
+    one.harms.some(isOfRecords) ? recordCountOf(one) : one.ms;
+  const sorted = outcomes.toSorted((one, other) => sizeOf(other) - sizeOf(one));
+  const isOwn = ({ kind, partition, fromMs, toMs }: Outcome): boolean =>
+    kind !== 'paused' ||
+    run.inPartition(partition).frame(frameAt(run, (fromMs + toMs) / 2)).after.view.clients
+      ?.blocked === undefined;
+  const [largest] = sorted;
+  if (largest === undefined) return null;
+  return sorted.find((one) => overlap(one, largest) && isOwn(one)) ?? largest;
+}

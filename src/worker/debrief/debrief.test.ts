@@ -1,0 +1,341 @@
+import { describe, expect, test } from 'vitest';
+import { newClusterSandbox, newSandbox } from '../../app/features/sandbox/new-sandbox';
+import { sandboxWith, wait } from '../../app/features/sandbox/testing/sandbox-with';
+import type { Command } from '../../core/command';
+import { EXPERIMENTS, type Experiment } from '../../core/experiment';
+import { brokerOf } from '../../core/view';
+import { defined } from '../../core/testing/defined';
+import { experimentCommands } from '../../engine/experiments';
+import type { TrackHandle } from '../../engine/track-handle';
+import { newRunSettings } from '../../models/kafka/defaults';
+import { openTrack } from '../../models/load';
+import { sampled } from '../../testing/sweep';
+import { DebriefCase } from './debrief-case';
+import { read } from './testing/read';
+
+const crash = (node: number | 'controller'): Command => ({ type: 'crash', node });
+const start = (node: number | 'controller'): Command => ({ type: 'start', node });
+const slow = (broker: number, delayMs = 60_000): Command => ({
+  type: 'slowLogDir',
+  broker,
+  delayMs,
+});
+const producer = (config: Record<string, string | number | boolean>): Command => ({
+  type: 'configureProducer',
+  client: 'producer',
+  config,
+});
+const sandbox = (...commands: readonly Command[]) => sandboxWith({}, commands);
+const cluster = (...commands: readonly Command[]) => sandboxWith({}, commands, newClusterSandbox());
+const PAUSE = { kind: 'paused' } as const;
+const LOSS = { kind: 'lost' } as const;
+
+function afterExperiment(track: TrackHandle, experiment: Experiment) {
+  const from = track.frameCount - 1;
+  for (const command of defined(experimentCommands(track, track.commands.length, experiment)))
+    track.perform(command);
+  return read(track, { from });
+}
+
+describe('overlapping faults', () => {
+  test('a slow disk and a crash are both named, with why the healthy broker left the ISR and a way out', async () => {
+    const track = await sandbox(slow(2), wait(10_000), crash(1), wait(80_000));
+    const { headline, lines, recovery, remedy } = read(track, PAUSE);
+    expect([headline, ...lines, recovery]).toMatchInlineSnapshot(`
+      [
+        "Writes have been waiting for 89 s.",
+        "Broker 2’s disk becomes slow. Without it, the wait would be 7.4 s. Writes wait 8 s, because acks=all needs the whole ISR and broker 2’s disk takes 60 s for each append.",
+        "Broker 1 crashes. Without it, the wait would be 40 s. Writes wait 7 s, because the leader, broker 1, is down.",
+        "Broker 2 becomes the leader. Writes wait 41 s, because acks=all needs the whole ISR and the leader takes 60 s for each read from broker 2’s disk.",
+        "The leader takes 60 s for each read from broker 2’s disk, so broker 3 lags and leaves the ISR. Writes wait 30 s, because the ISR has 1 member and min.insync.replicas is 2.",
+        "To end it within 1 s: Repair the log directory of broker 2.",
+      ]
+    `);
+    // A real disk would slow down the leader's own appends too.
+    expect(await remedy()).toBeNull();
+  });
+
+  test('a fault that does nothing alone is a cause if it lengthens the pause, and otherwise a bystander', async () => {
+    const causesAfter = async (ms: number) =>
+      read(
+        await sandbox(
+          crash(1),
+          { type: 'pause', node: 'controller' },
+          wait(ms),
+          { type: 'resume', node: 'controller' },
+          wait(20_000),
+        ),
+        PAUSE,
+      );
+    expect((await causesAfter(20_000)).causes).toEqual([
+      'Broker 1 crashes.',
+      'The controller is paused.',
+    ]);
+    const brief = await causesAfter(500);
+    expect(brief.causes).toEqual(['Broker 1 crashes.']);
+    expect(brief.lines.join()).not.toContain('controller');
+  });
+
+  test('of two faults that would each do it, both are causes', async () => {
+    const unreachable: Command = { type: 'disconnect', node: 1, peer: 'client' };
+    const { lines } = read(
+      await sandbox(unreachable, { type: 'pause', node: 1 }, wait(6_000)),
+      PAUSE,
+    );
+    expect(lines.filter((line) => line.includes('It would be enough by itself.'))).toHaveLength(2);
+  });
+
+  test('of more than four faults the most likely are tried, and the debrief says so', async () => {
+    const blip = (node: number): Command[] => [
+      { type: 'pause', node },
+      wait(10),
+      { type: 'resume', node },
+      wait(1_990),
+    ];
+    const track = await sandbox(...[2, 3, 2, 3, 2].flatMap(blip), crash(1), wait(12_000));
+    expect(read(track, PAUSE)).toMatchObject({
+      causes: ['Broker 1 crashes.'],
+      notes: ['Only the 4 most likely of 6 faults were tried.'],
+    });
+  });
+
+  test('a command on a single message is not replayed, and the debrief says so', async () => {
+    const track = await sandbox(crash(1), wait(3_000));
+    track.perform({ type: 'produce', acks: '1', values: ['X'], broker: 2 });
+    track.perform({ type: 'dropMessage', message: defined(track.end.view.messages.at(-1)).id });
+    track.perform(wait(12_000));
+    const { causes, notes, lines, remedy } = read(track, PAUSE);
+    expect([causes, notes]).toEqual([
+      [],
+      [expect.stringContaining('cannot be varied, so nothing up to 10 s')],
+    ]);
+    expect(lines.join()).toContain('the leader, broker 1, is down');
+    expect(await remedy()).toBeNull();
+  });
+
+  test('an outcome that the settings cause by themselves blames no fault', async () => {
+    const track = await sandboxWith({ 'kafka.linkMs': '400' }, [
+      { type: 'pause', node: 'controller' },
+      wait(3_000),
+    ]);
+    expect(read(track, PAUSE)).toMatchObject({
+      causes: [],
+      notes: ['This also happens without any of the run’s faults.'],
+    });
+  });
+});
+
+describe('a loss', () => {
+  test('with acks=1 names the promise, the faults and the election, and acks=all with its price', async () => {
+    const track = await sandbox(producer({ acks: '1' }));
+    const { headline, lines, place, frame, remedy } = afterExperiment(track, 'worstMomentCrash');
+    expect([headline, ...lines]).toMatchInlineSnapshot(`
+      [
+        "“e” was acknowledged and then lost.",
+        "Broker 1 acknowledges “e” before any follower has it, because acks=1.",
+        "Broker 1 is isolated from the rest of the cluster, but not from clients. Without it, this would not happen.",
+        "Broker 1 crashes. Without it, this would not happen.",
+        "Broker 2 becomes the leader.",
+      ]
+    `);
+    expect([track.rows.kinds[frame], place]).toEqual(['RecordsLost', { broker: 1, offset: 4 }]);
+    expect(await remedy()).toMatchObject({
+      effect: 'With acks=all, the same faults lose nothing.',
+      price: expect.stringContaining('each write waits for the slowest in-sync replica') as string,
+    });
+  });
+
+  test('in an unclean election names the operator’s command', async () => {
+    const election: Command = { type: 'electLeader', election: 'unclean' };
+    const track = await sandbox(
+      crash(3),
+      wait(15_000),
+      crash(1),
+      crash(2),
+      start(3),
+      wait(15_000),
+      election,
+      wait(1_000),
+    );
+    const { causes, lines } = read(track, LOSS);
+    expect(causes.at(-1)).toBe('An operator gives a command: Run an unclean leader election.');
+    expect(lines.join()).toContain(
+      'copies only on brokers 1 and 2, which min.insync.replicas=2 allows',
+    );
+    expect(lines.at(-1)).toContain('Broker 3 becomes the leader in an unclean election.');
+  });
+
+  test('of a hand-made request is explained too', async () => {
+    const write: Command = { type: 'produce', acks: '1', values: ['Y'] };
+    const { headline, causes } = read(
+      await sandbox({ type: 'disconnect', node: 1 }, write, wait(12_000)),
+      LOSS,
+    );
+    expect([headline, causes]).toEqual([
+      '“Y” was acknowledged and then lost.',
+      [expect.stringContaining('Broker 1 is isolated')],
+    ]);
+  });
+
+  test('in MiniKafka is put down to the promotion', async () => {
+    const track = await openTrack('minikafka', newSandbox('minikafka').config);
+    track.perform({ type: 'advanceClock', ms: 5_700, live: true });
+    const { headline, causes, remedy } = afterExperiment(track, 'worstMomentCrash');
+    expect([headline, causes]).toEqual([
+      '“x” was acknowledged and then lost.',
+      [expect.stringContaining('broker 3')],
+    ]);
+    expect((await remedy())?.label).toBe('acks=all');
+  });
+});
+
+describe('a wait', () => {
+  test('behind one slow disk is one outcome, which lasts until the disk is repaired', async () => {
+    const track = await sandbox(slow(3, 5_000), wait(41_700));
+    expect(read(track, PAUSE)).toMatchObject({
+      headline: expect.stringMatching(
+        /^Writes were slow for 4\d s, with up to 5 s between/,
+      ) as string,
+      earlierMs: null,
+      recovery: expect.stringMatching(/^To end it within \d s: Repair .*broker 3/) as string,
+    });
+  });
+
+  test('that a lower lag limit shortens gives the price of that limit', async () => {
+    const remedy = await afterExperiment(await sandbox(), 'slowDisk').remedy();
+    expect(remedy?.effect).toMatch(
+      /^With replica\.lag\.time\.max\.ms=10000, the wait is 1\d s instead of [34]\d s\.$/,
+    );
+    expect(remedy?.price).toContain('any follower that stalls for 10 s can leave the ISR');
+  });
+
+  test('for a failover ends by itself, and no setting is offered that would lose records', async () => {
+    const { recovery, remedy } = read(
+      await sandbox({ type: 'disconnect', node: 1 }, wait(5_000)),
+      PAUSE,
+    );
+    expect(recovery).toMatch(/^It ends by itself in about \d+ s\./);
+    expect(await remedy()).toBeNull();
+  });
+
+  test('of a consumer that reads from a follower is an outcome', async () => {
+    const kafka = {
+      ...newRunSettings([1, 2, 3]),
+      zones: ['a', 'b', 'c'],
+      rackAwareReplicaSelector: true,
+    };
+    const track = await openTrack('kafka', { ...newSandbox().config, kafka });
+    track.perform({
+      type: 'configureConsumer',
+      client: 'consumer',
+      config: { 'client.rack': 'b' },
+    });
+    for (const command of [wait(7_000), { type: 'disconnect', node: 2 } as const, wait(40_000)])
+      track.perform(command);
+    const { headline, lines, recovery } = read(track, { kind: 'stuck' });
+    expect(headline).toMatch(/^A consumer has been stuck for \d\d s\.$/);
+    expect(lines.join()).toContain('it reads from broker 2, a follower');
+    expect(recovery).toContain('broker 2');
+  });
+
+  test('leads to the one before it, and a kind that never occurred has no debrief', async () => {
+    const track = await sandbox(
+      crash(3),
+      wait(12_000),
+      start(3),
+      wait(12_000),
+      crash(1),
+      wait(12_000),
+    );
+    const newest = read(track, PAUSE);
+    const earlier = read(track, PAUSE, { beforeMs: defined(newest.earlierMs) });
+    expect([earlier.causes, earlier.earlierMs]).toEqual([['Broker 3 crashes.'], null]);
+    expect(newest.causes).toContain('Broker 1 crashes.');
+    expect(
+      new DebriefCase(track, { of: LOSS, upTo: track.frameCount - 1, partition: null }).debrief(),
+    ).toBeNull();
+  });
+
+  test('is told as it stood at the playhead', async () => {
+    const track = await sandbox(crash(1), wait(20_000));
+    const upTo = track.rows.kinds.lastIndexOf('PartitionChanged') - 1;
+    const { headline, frame, lines } = read(track, PAUSE, { upTo });
+    expect([headline, frame]).toEqual([expect.stringMatching(/^Writes have been waiting/), upTo]);
+    expect(lines.join()).not.toContain('becomes the leader');
+  });
+});
+
+test('a duplicate names the retry, and idempotence', async () => {
+  const settings = producer({ 'enable.idempotence': false, 'request.timeout.ms': 2_000 });
+  const track = await sandbox(
+    settings,
+    { type: 'pause', node: 3 },
+    wait(4_000),
+    { type: 'resume', node: 3 },
+    wait(5_000),
+  );
+  const { headline, lines, remedy } = read(track, { kind: 'duplicated' });
+  expect(headline).toBe('“e” was written more than once.');
+  expect(lines.at(-1)).toMatch(
+    /REQUEST_TIMED_OUT.* again, because the producer is not idempotent\.$/,
+  );
+  expect((await remedy())?.label).toBe('enable.idempotence=true');
+});
+
+test('failed writes are explained by the ISR, also if the producer does not retry', async () => {
+  const track = await sandbox(producer({ retries: 0 }), crash(2), crash(3), wait(45_000));
+  for (const kind of ['failed', 'paused'] as const) {
+    const { causes, lines } = read(track, { kind });
+    expect(causes).toEqual(['Broker 2 crashes.', 'Broker 3 crashes.']);
+    expect(lines.join()).toContain('the ISR has 1 member and min.insync.replicas is 2');
+  }
+});
+
+describe('in a cluster', () => {
+  test('a slow follower’s debrief opens a partition that it follows, while its disk is slow', async () => {
+    const track = await cluster();
+    const { partition, frame, causes } = afterExperiment(track, 'slowDisk');
+    const { view } = track
+      .inPartition(track.partitionNames.indexOf(defined(partition)))
+      .frame(frame).after;
+    const slowOne = defined(view.brokers.find(({ logDirs }) => logDirs?.[0]?.delayMs));
+    expect(causes).toEqual([`Broker ${slowOne.brokerId}’s disk becomes slow.`]);
+    expect(view.partition.replicas).toContain(slowOne.brokerId);
+    expect(brokerOf(view, view.partition.leader)).not.toBe(slowOne);
+  });
+
+  test('a healthy partition’s pause is traced to the request that blocks its connection @full', async () => {
+    const track = await cluster({ type: 'disconnect', node: 1, peer: 3 }, wait(25_000));
+    const { causes, lines } = read(track, PAUSE, { partition: 'orders-4' });
+    expect(causes).toEqual([expect.stringContaining('Broker 1 is disconnected from broker 3')]);
+    expect(lines.join()).toContain('still handling the producer’s earlier request for orders-3');
+    expect(read(track, PAUSE).partition).not.toBe('orders-4');
+  });
+});
+
+test.each(
+  sampled(
+    EXPERIMENTS.flatMap((name) => ['all', '1', '0'].map((acks) => [name, acks] as const)),
+    5,
+  ),
+)(
+  'the experiment %s with acks=%s has a short story, and a cause for its outcome',
+  async (experiment, acks) => {
+    const { kind, headline, causes, lines, notes } = afterExperiment(
+      await sandbox(producer({ acks })),
+      experiment,
+    );
+    expect(lines.length).toBeGreaterThan(1);
+    expect(lines.length).toBeLessThanOrEqual(6);
+    expect([causes.length > 0, notes]).toEqual([kind !== null, []]);
+    if (acks === '0') expect([headline, ...lines].join()).not.toContain('acknowledge');
+  },
+);
+
+test('an experiment is not blamed on the faults of the one before it', async () => {
+  const track = await sandbox(producer({ acks: '1' }));
+  afterExperiment(track, 'lostDisk');
+  expect(afterExperiment(track, 'isolatedLeader').causes).toEqual([
+    expect.stringContaining('Broker 2 is isolated'),
+  ]);
+});

@@ -1,0 +1,128 @@
+import { expect, test } from 'vitest';
+import type { Command } from '../../core/command';
+import type { ClusterConfig } from '../../core/config';
+import { finish } from '../../engine/finish';
+import { openTrackOf, type TrackHandle } from '../../engine/track-handle';
+import { kafka } from '../../models/kafka/model';
+import type { TimelineModel } from '../../engine/timeline-model';
+import { sampled } from '../../testing/sweep';
+import { findCauses } from './causes';
+import { outcomesOf, recordCountOf, type Outcome } from './outcomes';
+import { stepsOf } from './story';
+import { commandsWith, messOf, type PlannedFault } from './testing/mess';
+
+const SEEDS = Array.from({ length: 360 }, (_, index) => index + 1);
+
+function played(config: ClusterConfig, commands: readonly Command[]): TrackHandle {
+  const track = openTrackOf(kafka as TimelineModel<unknown>, config);
+  for (const command of commands) track.perform(command);
+  return track;
+}
+
+function subsetsOf<Item>(items: readonly Item[]): readonly (readonly Item[])[] {
+  return items.reduce<Item[][]>(
+    (subsets, item) => subsets.flatMap((one) => [one, [...one, item]]),
+    [[]],
+  );
+}
+
+/** The definition of a cause, on a plain replay of every subset. */
+function causesByDefinition(
+  outcome: Outcome,
+  replays: readonly { faults: readonly PlannedFault[]; outcomes: readonly Outcome[] }[],
+): ReadonlySet<PlannedFault> {
+  const lengthOf = ({ outcomes }: (typeof replays)[number]): number =>
+    outcomes
+      .filter(({ kind, partition }) => kind === outcome.kind && partition === outcome.partition)
+      .filter(({ fromMs, toMs }) => fromMs <= outcome.toMs && toMs >= outcome.fromMs)
+      .reduce((sum, { ms }) => Math.max(0, sum) + ms, -Infinity);
+  const causes = replays.flatMap((smaller) =>
+    replays.flatMap((larger) => {
+      const added = larger.faults.filter((fault) => !smaller.faults.includes(fault));
+      const isOneMore = added.length === 1 && larger.faults.length === smaller.faults.length + 1;
+      return isOneMore && lengthOf(larger) > lengthOf(smaller) + 1_000 ? added : [];
+    }),
+  );
+  return new Set(causes);
+}
+
+test.each(sampled(SEEDS, 11))(
+  'the debriefs of mess %i agree with a replay of every subset',
+  (seed) => {
+    const { config, faults } = messOf(seed);
+    const commands = commandsWith(faults);
+    const run = played(config, commands);
+    const originMs = run.rows.nowMs[0] ?? 0;
+    const outcomes = outcomesOf(run);
+    const replays = subsetsOf(faults).map((subset) => ({
+      faults: subset,
+      outcomes:
+        subset.length === faults.length
+          ? outcomes
+          : outcomesOf(played(config, commandsWith(subset))),
+    }));
+    expect(replays[0]?.outcomes).toEqual([]);
+    expectScoreboardsToAgree(run, outcomes);
+
+    for (const verdict of finish(findCauses(run, outcomes))) {
+      const { outcome } = verdict;
+      const expected = [...causesByDefinition(outcome, replays)].filter(
+        ({ atMs }) => originMs + atMs <= outcome.toMs,
+      );
+      const named = verdict.causes.map(({ fault }) => fault.position);
+      expect(named).toEqual(
+        expected.map(({ command }) => commands.indexOf(command)).sort((a, b) => a - b),
+      );
+      expect(named).not.toEqual([]);
+
+      const steps = finish(stepsOf(run, verdict));
+      const story = steps.map(({ text }) => text).join('\n');
+      for (const fault of faults) {
+        if (expected.includes(fault)) expect(story).toMatch(fault.blame);
+        else expect(story).not.toMatch(fault.blame);
+      }
+      if (outcome.kind === 'paused' || outcome.kind === 'stuck')
+        expect(story).toContain(', because ');
+
+      for (const { frame, text, leaver } of steps.filter((step) =>
+        step.text.includes('leaves the ISR'),
+      )) {
+        const { before, after } = run.inPartition(outcome.partition).frame(frame);
+        expect(before.view.partition.isr).toContain(leaver);
+        expect(after.view.partition.isr).not.toContain(leaver);
+        // The reason is something that one of the faults did, or the controller's own decision.
+        expect(text).toMatch(
+          /.+, so (it|broker \d) (lags|is fenced) and leaves the ISR|^The controller /,
+        );
+      }
+    }
+  },
+);
+
+function expectScoreboardsToAgree(run: TrackHandle, outcomes: readonly Outcome[]): void {
+  for (let partition = 0; partition < Math.max(1, run.partitionNames.length); partition += 1) {
+    const own = (kind: Outcome['kind']) =>
+      outcomes.filter((one) => one.kind === kind && one.partition === partition);
+    const records = (kind: Outcome['kind']) =>
+      own(kind).reduce((sum, one) => sum + recordCountOf(one), 0);
+    const score = run.inPartition(partition).end.view.clients?.scoreboard;
+    expect(own('paused').reduce((sum, { ms }) => sum + ms, 0)).toBe(score?.withoutWritesMs);
+    expect(records('failed')).toBe(score?.failed);
+    // An election can bring a record back, and take a copy away.
+    expect(records('lost')).toBeGreaterThanOrEqual(score?.lost ?? 0);
+    expect(records('duplicated')).toBeGreaterThanOrEqual(score?.duplicated ?? 0);
+  }
+}
+
+test('the messes have every kind of outcome, with one cause and with several, and bystanders @full', () => {
+  const verdicts = SEEDS.slice(0, 120).flatMap((seed) => {
+    const { config, faults } = messOf(seed);
+    const run = played(config, commandsWith(faults));
+    return finish(findCauses(run, outcomesOf(run)));
+  });
+  expect(verdicts.map(({ outcome }) => outcome.kind)).toEqual(
+    expect.arrayContaining(['lost', 'duplicated', 'paused', 'stuck']),
+  );
+  expect(verdicts.map(({ causes }) => causes.length)).toEqual(expect.arrayContaining([1, 2, 3]));
+  expect(verdicts.filter(({ bystanders }) => bystanders.length > 0).length).toBeGreaterThan(10);
+}, 300_000);

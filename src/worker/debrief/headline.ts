@@ -1,0 +1,82 @@
+/** What a debrief can say and show at once, before any replay. */
+import type { FrameIndex } from '../../core/ids';
+import { slice } from '../../core/vector';
+import type { TrackHandle } from '../../engine/track-handle';
+import { paragraph, quoted, roundedDuration } from '../../i18n/words';
+import { debriefOutcomes as t } from '../messages/debrief-outcomes';
+import type { Debrief } from '../protocol';
+import { faultsOf } from '../vary/faults';
+import { isOfRecords, outcomesIn, overlap, recordCountOf, type Outcome } from './outcomes';
+import { batchIn, framesOfRecord, holdersOf, wasOnlySent } from './record-steps';
+import { frameAt, framesIn } from './step';
+
+export function headlineOfOutcome(run: TrackHandle, outcome: Outcome): string {
+  const [first] = outcome.harms;
+  if (first === undefined || !isOfRecords(first)) return waitHeadline(run, outcome);
+  const track = run.inPartition(outcome.partition);
+  const { kind, value } = first;
+  const isOnlySent = kind === 'lost' && wasOnlySent(framesOfRecord(track, first));
+  const count = recordCountOf(outcome);
+  const texts = {
+    lost: isOnlySent ? t().sentAndLost : t().lost,
+    duplicated: t().duplicated,
+    reordered: t().reordered,
+    failed: t().failed,
+  };
+  const { view, history } = track.end;
+  const isBack =
+    kind === 'lost' &&
+    (view.clients?.scoreboard.lost ?? 0) + history.produceRequests.counts.lost === 0;
+  return paragraph([texts[kind](quoted([value]), count - 1), ...(isBack ? [t().isBack] : [])]);
+}
+
+function waitHeadline(run: TrackHandle, outcome: Outcome): string {
+  const { kind, ms, isOpen, harms, partition } = outcome;
+  const time = roundedDuration(ms);
+  if (kind === 'stuck') return (isOpen ? t().stillStuck : t().stuck)(time);
+  const longestMs = harms.reduce((most, { fromMs, toMs }) => Math.max(most, toMs - fromMs), 0);
+  const meanwhile = outcomesIn(run, partition).filter((other) => overlap(other, outcome));
+  const failed = meanwhile
+    .filter((other) => other.kind === 'failed')
+    .reduce((sum, other) => sum + recordCountOf(other), 0);
+  const isHarmless = !isOpen && failed === 0 && !meanwhile.some((other) => other.kind === 'lost');
+  const paused = isOpen ? t().stillPaused(time) : t().paused(time);
+  return paragraph([
+    longestMs > ms / 2 ? paused : t().slowed(time, roundedDuration(longestMs)),
+    ...(failed > 0 ? [t().failedMeanwhile(failed)] : []),
+    ...(isHarmless ? [t().nothingLost] : []),
+  ]);
+}
+
+/** The frame at which the count rose for the last time, or the last frame of a wait before it ended or anything was repaired. */
+export function frameOfOutcome(run: TrackHandle, outcome: Outcome): FrameIndex {
+  const { kind, fromMs, toMs, isOpen } = outcome;
+  const upTo = frameAt(run, toMs);
+  if (kind !== 'paused' && kind !== 'stuck') {
+    const track = run.inPartition(outcome.partition);
+    const isShown = (at: FrameIndex): boolean => {
+      const { before, after } = track.frame(at);
+      const added = slice(after.history.harms.ended, before.history.harms.ended.size);
+      return added.some((harm) => harm.kind === kind);
+    };
+    return framesIn(track, { fromMs: toMs, toMs }).findLast(isShown) ?? upTo;
+  }
+  if (isOpen) return upTo;
+  const repairs = faultsOf(run)
+    .filter((fault) => fault.toMs > (fromMs + toMs) / 2 && fault.toMs <= toMs)
+    .flatMap(({ repairedBy }) => repairedBy[0]?.position ?? []);
+  const beforeRepair = repairs.length === 0 ? upTo : run.lastFrameOf(Math.min(...repairs));
+  return Math.max(frameAt(run, fromMs), Math.min(beforeRepair, frameAt(run, toMs - 1)));
+}
+
+/** Where the first record of an outcome is best seen at a frame: on the leader, or else on any broker that has it. */
+export function placeOf(run: TrackHandle, outcome: Outcome, frame: FrameIndex): Debrief['place'] {
+  const [first] = outcome.harms;
+  if (first === undefined || !isOfRecords(first)) return null;
+  const track = run.inPartition(outcome.partition);
+  const batch = batchIn(framesOfRecord(track, first));
+  const { view } = track.frame(frame).after;
+  const holders = holdersOf(view, batch);
+  const broker = holders.find((id) => id === view.partition.leader) ?? holders[0];
+  return batch === undefined || broker === undefined ? null : { broker, offset: batch.baseOffset };
+}

@@ -1,0 +1,96 @@
+/** Joins the harms in a run's history into outcomes, and finds the same outcome in another run. */
+import { openWaits, type Harm, type RecordHarm } from '../../core/harms';
+import type { Ms, PartitionIndex } from '../../core/ids';
+import { slice } from '../../core/vector';
+import type { TrackHandle } from '../../engine/track-handle';
+
+/** Harm of one kind that recurs within this time is one outcome, unless writes were healthy in between. */
+export const RECURS_WITHIN_MS = 10_000;
+
+export type OutcomeKind = Harm['kind'];
+
+export interface Outcome {
+  readonly kind: OutcomeKind;
+  /** 0 in a run with one. */
+  readonly partition: PartitionIndex;
+  /** On the model's clock. An outcome of records begins when the first of them was sent. */
+  readonly fromMs: Ms;
+  readonly toMs: Ms;
+  /** Its length: the time spent waiting, or the time in which its records were sent. */
+  readonly ms: Ms;
+  /** Whether a wait goes on at the end of the run. */
+  readonly isOpen: boolean;
+  /** Never empty, and in the order of their beginnings. */
+  readonly harms: readonly Harm[];
+}
+
+/** The outcomes in one partition of a run, in the order of their beginnings. */
+export function outcomesIn(track: TrackHandle, partition: PartitionIndex): readonly Outcome[] {
+  const { view, history } = track.inPartition(partition).end;
+  const open = openWaits(history.harms, view);
+  const harms = [...slice(history.harms.ended), ...open].sort((a, b) => a.fromMs - b.fromMs);
+  const groups: { harms: Harm[]; toMs: Ms; waitedMs: Ms }[] = [];
+  const newest = new Map<OutcomeKind, (typeof groups)[number]>();
+  for (const harm of harms) {
+    let group = newest.get(harm.kind);
+    if (group === undefined || !continues(harm, group.toMs)) {
+      group = { harms: [], toMs: harm.fromMs, waitedMs: 0 };
+      groups.push(group);
+      newest.set(harm.kind, group);
+    }
+    group.harms.push(harm);
+    // A producer and a hand-made request can wait at the same time.
+    group.waitedMs += Math.max(0, harm.toMs - Math.max(harm.fromMs, group.toMs));
+    group.toMs = Math.max(group.toMs, harm.toMs);
+  }
+  return groups.flatMap(({ harms: own, toMs, waitedMs }) => {
+    const [first] = own;
+    if (first === undefined) return [];
+    const { kind, fromMs } = first;
+    const sent = own.filter(isOfRecords).map(({ lastSentMs }) => lastSentMs - fromMs);
+    const ms = sent.length === 0 ? waitedMs : sent.reduce((one, other) => Math.max(one, other));
+    const isOpen = open.some((wait) => own.includes(wait));
+    return { kind, partition, fromMs, toMs, ms, isOpen, harms: own };
+  });
+}
+
+/** The outcomes in all partitions, in the order of their beginnings. */
+export function outcomesOf(track: TrackHandle): readonly Outcome[] {
+  return Array.from({ length: Math.max(1, track.partitionNames.length) })
+    .flatMap((_, partition) => outcomesIn(track, partition))
+    .sort((one, other) => one.fromMs - other.fromMs);
+}
+
+function continues(harm: Harm, afterMs: Ms): boolean {
+  const gapMs = harm.fromMs - afterMs;
+  return gapMs <= 0 || (gapMs <= RECURS_WITHIN_MS && (isOfRecords(harm) || harm.isRelapse));
+}
+
+export function isOfRecords(harm: Harm): harm is RecordHarm {
+  return 'record' in harm;
+}
+
+/** How many records an outcome concerns; 0 for a wait. A record with three copies is one. */
+export function recordCountOf({ harms }: Outcome): number {
+  const counts = new Map(
+    harms.filter(isOfRecords).map(({ record, count }) => [JSON.stringify(record), count]),
+  );
+  return [...counts.values()].reduce((sum, count) => sum + count, 0);
+}
+
+export function overlap(one: Pick<Outcome, 'fromMs' | 'toMs'>, other: typeof one): boolean {
+  return one.fromMs <= other.toMs && other.fromMs <= one.toMs;
+}
+
+/** What an outcome is in another run: those of its kind in its partition whose times overlap with it. */
+export function counterpartsIn(track: TrackHandle, outcome: Outcome): readonly Outcome[] {
+  return outcomesIn(track, outcome.partition).filter(
+    (other) => other.kind === outcome.kind && overlap(other, outcome),
+  );
+}
+
+/** The length of an outcome in another run; null if that does not have it. */
+export function lengthIn(track: TrackHandle, outcome: Outcome): Ms | null {
+  const found = counterpartsIn(track, outcome);
+  return found.length === 0 ? null : found.reduce((sum, { ms }) => sum + ms, 0);
+}

@@ -1,0 +1,110 @@
+/** What became of the first record of an outcome, whether a simulated producer or a hand-made request wrote it. */
+import type { EventType, SimulationEvent } from '../../core/event';
+import type { RecordHarm, RecordId } from '../../core/harms';
+import type { BrokerId } from '../../core/ids';
+import { holdsBatch, type Batch } from '../../core/log';
+import type { ClusterView } from '../../core/view';
+import type { Frame } from '../../engine/frame';
+import type { TrackHandle } from '../../engine/track-handle';
+import { brokersNamed, quoted } from '../../i18n/words';
+import { debriefSteps as t } from '../messages/debrief-steps';
+import { captionOf, frameAt, framesIn, headlineOf, type Step } from './step';
+
+const ACKNOWLEDGEMENTS: readonly EventType[] = ['RecordAcknowledged', 'ProduceAcknowledged'];
+const ERRORS: readonly EventType[] = [
+  'ProduceRejected',
+  'ProduceFailed',
+  'ProduceAbandoned',
+  'RecordRetried',
+  'RecordFailed',
+];
+const KINDS = new Set([...ACKNOWLEDGEMENTS, ...ERRORS, 'RecordsAppended']);
+
+/** The frames in which a record was appended, acknowledged or met an error. `track` shows its partition. */
+export function framesOfRecord(track: TrackHandle, harm: RecordHarm): readonly Frame[] {
+  return framesIn(track, harm)
+    .filter((at) => KINDS.has(track.rows.kinds[at] ?? 'Routine'))
+    .map((at) => track.frame(at))
+    .filter(({ event }) => isAbout(event, harm.record, harm.value));
+}
+
+function isAbout(event: SimulationEvent, id: RecordId, value: RecordHarm['value']): boolean {
+  if ('request' in id) return 'request' in event && event.request === id.request;
+  if (event.type === 'RecordsAppended') return event.batch.record === id.record;
+  // With acks=0, the producer never learns of a rejection, so only the broker's event tells of it.
+  if (event.type === 'ProduceRejected') return event.acks === '0' && event.values[0] === value;
+  return 'record' in event && event.record === id.record;
+}
+
+/** The newest batch that the record was stored in. */
+export function batchIn(frames: readonly Frame[]): Batch | undefined {
+  return frames
+    .flatMap(({ event }) => (event.type === 'RecordsAppended' ? event.batch : []))
+    .at(-1);
+}
+
+export function holdersOf({ brokers }: ClusterView, batch: Batch | undefined): readonly BrokerId[] {
+  return brokers.flatMap(({ brokerId, log }) => (batch && holdsBatch(log, batch) ? brokerId : []));
+}
+
+/** Whether the producer counted the record as written without any response. */
+export function wasOnlySent(frames: readonly Frame[]): boolean {
+  return frames.some(({ event }) => event.type === 'RecordAcknowledged' && event.acks === '0');
+}
+
+export function recordSteps(track: TrackHandle, harm: RecordHarm): readonly Step[] {
+  const frames = framesOfRecord(track, harm);
+  const appends = frames.filter(({ event }) => event.type === 'RecordsAppended');
+  const errors = frames.filter(({ event }) => ERRORS.includes(event.type));
+  const said = (frame: Frame | undefined, text = headlineOf): readonly Step[] =>
+    frame === undefined ? [] : [{ frame: frame.index, role: 'record', text: text(track, frame) }];
+  const value = quoted([harm.value]);
+  switch (harm.kind) {
+    case 'lost': {
+      const promise = acknowledgement(frames, value);
+      if (!wasOnlySent(frames)) return promise;
+      const last = appends.at(-1) ?? errors.at(-1);
+      const vanished: Step = {
+        frame: frameAt(track, harm.toMs),
+        role: 'record',
+        text: t().neverArrives(value),
+      };
+      return [...promise, ...(last === undefined ? [vanished] : said(last))];
+    }
+    case 'failed':
+      return said(errors.at(-1), captionOf);
+    case 'duplicated':
+    case 'reordered':
+      return [
+        ...(appends.length > 1 ? said(appends[0]) : []),
+        ...said(errors[0], captionOf),
+        ...said(appends.at(-1), (_, { event }) => secondAppend(event, harm.kind, value)),
+      ];
+  }
+}
+
+/** Under which promise a record was acknowledged, and who had it then. With acks=1, the leader decides as it appends. */
+function acknowledgement(frames: readonly Frame[], value: string): readonly Step[] {
+  const ack = frames.findLast(({ event }) => ACKNOWLEDGEMENTS.includes(event.type));
+  if (ack === undefined || !('acks' in ack.event) || !('broker' in ack.event)) return [];
+  const { acks, broker } = ack.event;
+  if (acks === '0')
+    return [{ frame: ack.index, role: 'record', text: t().countedAsWritten(value) }];
+  if (acks === '1') {
+    const append = frames.findLast(({ event }) => event.type === 'RecordsAppended') ?? ack;
+    return [{ frame: append.index, role: 'record', text: t().acknowledgedAtOnce(broker, value) }];
+  }
+  // A fault can take a copy away while the response is in flight.
+  const { view } = ack.after;
+  const holders = [...new Set([broker, ...holdersOf(view, batchIn(frames))])].sort((a, b) => a - b);
+  const text = view.partition.replicas.every((id) => holders.includes(id))
+    ? t().acknowledgedByAll(value)
+    : t().acknowledgedByIsr(value, brokersNamed(holders), view.settings.minInsyncReplicas);
+  return [{ frame: ack.index, role: 'record', text }];
+}
+
+function secondAppend(event: SimulationEvent, kind: RecordHarm['kind'], value: string): string {
+  if (event.type !== 'RecordsAppended') return '';
+  if (event.batch.producer !== null) return t().retryUnrecognized(event.broker, value);
+  return (kind === 'duplicated' ? t().appendedAgain : t().appendedLate)(event.broker, value);
+}

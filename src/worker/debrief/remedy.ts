@@ -1,0 +1,137 @@
+/**
+ * Finds one changed setting under which the same faults do not have an outcome. The run is replayed with one other
+ * value at a time, and the first that avoids the outcome is named, with its price. Nothing may be lost or duplicated
+ * instead, and the same broker must lead at the first cause. A setting that shortens a wait by half, and by 5 s or
+ * more, counts too.
+ */
+import type { Ms } from '../../core/ids';
+import { LimitError } from '../../core/model';
+import { finalScoreboard } from '../../engine/partitions/totals';
+import type { TimelineModel } from '../../engine/timeline-model';
+import type { TrackHandle } from '../../engine/track-handle';
+import { paragraph, roundedDuration } from '../../i18n/words';
+import { debriefRemedies as t } from '../messages/debrief-remedies';
+import type { Remedy } from '../protocol';
+import { Rejection } from '../validation/rejection';
+import { CannotVary, vary } from '../vary';
+import { startVaried } from '../vary/replay-varied';
+import type { Verdict } from './causes';
+import {
+  counterpartsIn,
+  isOfRecords,
+  lengthIn,
+  outcomesOf,
+  overlap,
+  type Outcome,
+} from './outcomes';
+import { asPart, play, type Work } from './replays';
+import { settingsToTry, type Setting } from './settings-to-try';
+import { frameAt } from './step';
+
+/** The replay runs on for this long, because under another setting the harm may come later. */
+const AFTERMATH_MS = 30_000;
+/** A wait that differs by less than this is not worth a word. */
+const NOTICEABLE_MS = 5_000;
+
+/** What a setting did in a replay. */
+export interface Trial {
+  readonly setting: Setting;
+  /** The length of the outcome under it; null if the outcome is gone. */
+  readonly ms: Ms | null;
+  /** The longest outcome of the same kind that is left, at another time or in another partition. */
+  readonly left: Outcome | undefined;
+  /** Whether more writes fail under it, or writes pause for longer. */
+  readonly costsWrites: boolean;
+}
+
+/** A setting that avoids the outcome comes before one that shortens it, unless that one costs no safety. */
+export function* findRemedy(
+  model: TimelineModel<unknown>,
+  run: TrackHandle,
+  { outcome, causes }: Verdict,
+): Work<Trial | null> {
+  const fromMs = Math.min(outcome.fromMs, ...causes.map(({ fault }) => fault.fromMs));
+  const settings = settingsToTry(run.inPartition(outcome.partition), outcome);
+  let best: Trial | null = null;
+  for (const [index, setting] of settings.entries()) {
+    const work = trialOf(model, run, setting, { outcome, fromMs });
+    const trial = yield* asPart(work, index / settings.length, (index + 1) / settings.length);
+    if (trial === null) continue;
+    if (trial.ms === null || !setting.isLessSafe) return trial;
+    if (trial.ms < (best?.ms ?? Infinity)) best = trial;
+  }
+  return best;
+}
+
+/** Null if the setting does not help, or the run cannot be replayed under it. */
+function* trialOf(
+  model: TimelineModel<unknown>,
+  run: TrackHandle,
+  setting: Setting,
+  { outcome, fromMs }: { outcome: Outcome; fromMs: Ms },
+): Work<Trial | null> {
+  try {
+    const varied = vary(run, [{ kind: 'settings', changes: setting.changes }]);
+    const { track, rest } = startVaried(model, run, varied);
+    yield* play(track, rest);
+    // These compare runs of the same length, so they come before the aftermath.
+    const costsWrites = hasMoreDowntime(track, run);
+    const ms = lengthIn(track, outcome);
+    const isWait = !outcome.harms.some(isOfRecords);
+    const isOver = !counterpartsIn(track, outcome).some(({ isOpen }) => isOpen);
+    const helps =
+      ms === null || (isWait && isOver && ms <= outcome.ms / 2 && outcome.ms - ms >= NOTICEABLE_MS);
+    // If the runs have diverged before, a fault that hit the leader now hits a follower, and that is only luck.
+    const leaderIn = (one: TrackHandle) =>
+      one.inPartition(outcome.partition).rows.leaders[frameAt(one, fromMs - 1)];
+    // A producer whose settings conflict never starts, and that is no remedy.
+    const isRejected = track.rows.kinds.includes('ClientConfigRejected');
+    if (!helps || isRejected || leaderIn(track) !== leaderIn(run)) return null;
+    const [left] = outcomesOf(track)
+      .filter(
+        (one) =>
+          one.kind === outcome.kind &&
+          !(one.partition === outcome.partition && overlap(one, outcome)),
+      )
+      .sort((one, other) => other.ms - one.ms);
+    if (track.rows.capabilities.network)
+      yield* play(track, [{ type: 'advanceClock', ms: AFTERMATH_MS }]);
+    const doesHarm = outcomesOf(track).some(
+      ({ kind, toMs }) =>
+        toMs >= fromMs &&
+        (kind === 'lost' || kind === 'duplicated' || (!isWait && kind === outcome.kind)),
+    );
+    return doesHarm ? null : { setting, ms, left, costsWrites };
+  } catch (error) {
+    if (error instanceof Rejection || error instanceof LimitError || error instanceof CannotVary)
+      return null;
+    throw error;
+  }
+}
+
+function hasMoreDowntime(track: TrackHandle, original: TrackHandle): boolean {
+  const [now, before] = [finalScoreboard(track), finalScoreboard(original)];
+  if (now === null || before === null) return false;
+  return now.failed > before.failed || now.withoutWritesMs > before.withoutWritesMs + NOTICEABLE_MS;
+}
+
+export function remedyOf(run: TrackHandle, outcome: Outcome, trial: Trial): Remedy {
+  const { setting, ms, left, costsWrites } = trial;
+  const { label, changes, price } = setting;
+  const effect =
+    ms !== null
+      ? t().shortens(label, roundedDuration(ms), roundedDuration(outcome.ms))
+      : left === undefined && outcome.kind === 'lost'
+        ? t().losesNothing(label)
+        : t().avoids(label);
+  const elsewhere =
+    left === undefined || left.partition === outcome.partition || !overlap(left, outcome)
+      ? []
+      : [t().stillIn(run.partitionNames[left.partition] ?? '')];
+  return {
+    label,
+    changes,
+    effect: paragraph([effect, ...elsewhere]),
+    price: paragraph([price(), ...(costsWrites ? [t().costsWrites] : [])]),
+  };
+}

@@ -1,0 +1,110 @@
+/** Long work of a debrief. It yields its share done, from 0 to 1, wherever it can be paused or left. */
+import type { Command } from '../../core/command';
+import type { Ms } from '../../core/ids';
+import { last } from '../../core/vector';
+import type { TrackHandle } from '../../engine/track-handle';
+import { checkSize } from '../validation/growth-limits';
+import { vary } from '../vary';
+import type { Fault } from '../vary/faults';
+import {
+  counterpartsIn,
+  isOfRecords,
+  outcomesIn,
+  RECURS_WITHIN_MS,
+  type Outcome,
+} from './outcomes';
+
+export type Work<Result> = Generator<number, Result>;
+
+/** A replay asks whether it may stop after each stretch of this much cluster time. */
+const STRETCH_MS = 10_000;
+/** A wait that begins within {@link RECURS_WITHIN_MS} shows as one only after a while. */
+const QUIET_MS = 2 * RECURS_WITHIN_MS;
+/** A replay has settled once it has had no command and no harm for this long. Timeouts and the lag limit are shorter by default. */
+const SETTLED_MS = 60_000;
+
+/** Some work as the part of a larger one that goes from share `from` to share `to`. */
+export function* asPart<Result>(work: Work<Result>, from: number, to: number): Work<Result> {
+  for (;;) {
+    const next = work.next();
+    if (next.done === true) return next.value;
+    yield from + next.value * (to - from);
+  }
+}
+
+/**
+ * Gives commands to a track until they are used up or `isEnough`. That is told when the last command other than
+ * the clock's was given, which is Infinity before then. Throws LimitError if the run grows too large.
+ */
+export function* play(
+  track: TrackHandle,
+  commands: readonly Command[],
+  isEnough: (lastCommandMs: Ms) => boolean = () => false,
+): Work<void> {
+  const stretches = commands.flatMap(inStretches);
+  const lastCommand = stretches.findLastIndex(({ type }) => type !== 'advanceClock');
+  let lastCommandMs = Infinity;
+  for (const [index, command] of stretches.entries()) {
+    if (index === lastCommand + 1) lastCommandMs = endMsOf(track);
+    for (const passedMs of track.performing(command)) {
+      checkSize(track, 'commands');
+      yield (index + Math.min(1, passedMs / STRETCH_MS)) / stretches.length;
+    }
+    if (command.type === 'advanceClock' && isEnough(lastCommandMs)) return;
+  }
+}
+
+function inStretches(command: Command): readonly Command[] {
+  if (command.type !== 'advanceClock' || command.ms <= STRETCH_MS) return [command];
+  const count = Math.ceil(command.ms / STRETCH_MS) - 1;
+  const stretch: Command = {
+    type: 'advanceClock',
+    ms: STRETCH_MS,
+    ...(command.live && { live: true }),
+  };
+  return [
+    ...Array.from({ length: count }, () => stretch),
+    { ...command, ms: command.ms - count * STRETCH_MS },
+  ];
+}
+
+/**
+ * Whether a replay can stop without changing the length of an outcome in it. A wait is decided once it is over, but a
+ * record can come to harm at any later time. Both are taken as decided once the replay has settled.
+ */
+export function isDecided(replay: TrackHandle, outcome: Outcome, lastCommandMs: Ms): boolean {
+  const { view, history } = replay.inPartition(outcome.partition).end;
+  const all = outcomesIn(replay, outcome.partition);
+  const hasWritten = (last(history.harms.recordsSentMs) ?? Infinity) > lastCommandMs;
+  const isQuietFor = (ms: Ms, since: readonly Ms[]): boolean =>
+    since.every((one) => view.nowMs >= one + ms);
+  if (hasWritten && isQuietFor(SETTLED_MS, [lastCommandMs, ...all.map(({ toMs }) => toMs)]))
+    return true;
+  const waits = [outcome, ...counterpartsIn(replay, outcome)];
+  return (
+    !outcome.harms.some(isOfRecords) &&
+    isQuietFor(
+      QUIET_MS,
+      waits.map(({ toMs }) => toMs),
+    )
+  );
+}
+
+/** The run without some faults and their repairs, as far as `isEnough` needs it. */
+export function* replayWithout(
+  run: TrackHandle,
+  faults: readonly Fault[],
+  isEnough: (replay: TrackHandle, lastCommandMs: Ms) => boolean,
+): Work<TrackHandle> {
+  const { commands, shared } = vary(
+    run,
+    faults.map(({ position }) => ({ kind: 'remove', position })),
+  );
+  const replay = run.upTo(shared ?? 0);
+  yield* play(replay, commands.slice(shared ?? 0), (ms) => isEnough(replay, ms));
+  return replay;
+}
+
+export function endMsOf({ rows }: TrackHandle): Ms {
+  return rows.nowMs.at(-1) ?? 0;
+}

@@ -1,0 +1,133 @@
+/** The settings that can matter to an outcome, each with what it costs. */
+import { logDirOf } from '../../core/log-dir-view';
+import { brokerOf, type ClusterView } from '../../core/view';
+import type { TrackHandle } from '../../engine/track-handle';
+import { roundedDuration } from '../../i18n/words';
+import { debriefRemedies as t } from '../messages/debrief-remedies';
+import type { SettingChanges } from '../protocol';
+import type { Outcome } from './outcomes';
+import { frameAt } from './step';
+
+/** The default of replica.lag.time.max.ms before Kafka 2.5. */
+const SHORT_LAG_TIME_MS = 10_000;
+const SHORT_METADATA_AGE_MS = 10_000;
+
+export interface Setting {
+  /** Such as `acks=all`. */
+  readonly label: string;
+  readonly changes: SettingChanges;
+  /** Whether it weakens a guarantee. */
+  readonly isLessSafe: boolean;
+  /** What it costs in general, in the language that is chosen when it is called. */
+  readonly price: () => string;
+}
+
+/** The most usual first. `track` shows the outcome's partition. */
+export function settingsToTry(
+  track: TrackHandle,
+  { kind, fromMs, toMs }: Outcome,
+): readonly Setting[] {
+  const { view } = track.frame(frameAt(track, (fromMs + toMs) / 2)).after;
+  if (kind === 'stuck') return metadataAge(view);
+  if (kind === 'paused' || kind === 'failed') {
+    // These would rely on the leader's own appends, which the model does not slow down but a real disk would.
+    const ends = [view, track.frame(frameAt(track, toMs)).after.view];
+    if (ends.some(hasSlowLeader)) return [];
+    return [
+      ...lagTime(view),
+      ...uncleanElection(track, true),
+      ...minIsrs(view, false),
+      ...acks(track, view, '1'),
+    ];
+  }
+  return [
+    ...acks(track, view, 'all'),
+    ...(kind === 'lost' ? [] : idempotence(view)),
+    ...uncleanElection(track, false),
+    ...minIsrs(view, true),
+  ];
+}
+
+/** `field` is the name under which a variation knows the setting. */
+function setting(
+  [name, field]: readonly [string, string],
+  value: string | number | boolean,
+  price: () => string,
+  isLessSafe = false,
+): Setting {
+  return { label: `${name}=${value}`, changes: { [field]: String(value) }, isLessSafe, price };
+}
+
+function acks(
+  { commands }: TrackHandle,
+  { clients }: ClusterView,
+  value: 'all' | '1',
+): readonly Setting[] {
+  const isOther = (given: unknown): boolean => (given === 'all') !== (value === 'all');
+  const fields = [
+    ...(clients?.producers.some(({ settings }) => isOther(settings['acks']))
+      ? ['producer.acks']
+      : []),
+    ...(commands.some((one) => one.type === 'produce' && isOther(one.acks)) ? ['acks'] : []),
+  ];
+  const price = () => (value === 'all' ? t().acksAllPrice : t().acksOnePrice);
+  return fields.map((field) => setting(['acks', field], value, price, value === '1'));
+}
+
+function idempotence({ clients }: ClusterView): readonly Setting[] {
+  if (!clients?.producers.some(({ settings }) => settings['enable.idempotence'] === false))
+    return [];
+  return [
+    setting(
+      ['enable.idempotence', 'producer.enable.idempotence'],
+      true,
+      () => t().idempotencePrice,
+    ),
+  ];
+}
+
+/** It is the election that this setting decides, and that may come long after the first cause. */
+function uncleanElection({ end }: TrackHandle, value: boolean): readonly Setting[] {
+  if (end.view.controller?.uncleanLeaderElection !== !value) return [];
+  const price = () => (value ? t().uncleanPrice : t().cleanPrice);
+  return [
+    setting(['unclean.leader.election.enable', 'kafka.uncleanLeaderElection'], value, price, value),
+  ];
+}
+
+/** The nearest value first. */
+function minIsrs({ partition, settings }: ClusterView, isHigher: boolean): readonly Setting[] {
+  const values = partition.replicas
+    .map((_, index) => index + 1)
+    .filter(
+      (value) =>
+        value !== settings.minInsyncReplicas && value > settings.minInsyncReplicas === isHigher,
+    );
+  return (isHigher ? values : values.toReversed()).map((value) => {
+    const price = () => (isHigher ? t().higherMinIsrPrice : t().lowerMinIsrPrice)(value);
+    return setting(['min.insync.replicas', 'minInsyncReplicas'], value, price, !isHigher);
+  });
+}
+
+function lagTime({ settings }: ClusterView): readonly Setting[] {
+  if (settings.replicaLagTimeMaxMs <= SHORT_LAG_TIME_MS) return [];
+  const price = () => t().lagTimePrice(roundedDuration(SHORT_LAG_TIME_MS));
+  return [setting(['replica.lag.time.max.ms', 'replicaLagTimeMaxMs'], SHORT_LAG_TIME_MS, price)];
+}
+
+/** FF-22: a consumer stays with its follower until its metadata expires. */
+function metadataAge({ clients }: ClusterView): readonly Setting[] {
+  const name = 'metadata.max.age.ms';
+  const readsFromFollower = clients?.consumers.some(
+    ({ readReplica, settings }) =>
+      readReplica !== undefined && Number(settings[name]) > SHORT_METADATA_AGE_MS,
+  );
+  if (readsFromFollower !== true) return [];
+  const price = () => t().metadataAgePrice(roundedDuration(SHORT_METADATA_AGE_MS));
+  return [setting([name, `consumer.${name}`], SHORT_METADATA_AGE_MS, price)];
+}
+
+function hasSlowLeader(view: ClusterView): boolean {
+  const leader = brokerOf(view, view.partition.leader);
+  return leader !== undefined && (logDirOf(leader)?.delayMs ?? 0) > 0;
+}

@@ -1,0 +1,215 @@
+/**
+ * The steps from an outcome's causes to the outcome. They are the model's own words: its captions for the faults, and
+ * its Why not for all that had to wait. What only a bystander did is left out.
+ */
+import type { FrameIndex, Ms } from '../../core/ids';
+import type { WhyNot } from '../../core/why-not';
+import { forkAt } from '../../engine/fork';
+import type { TrackHandle } from '../../engine/track-handle';
+import { ended, paragraph, roundedDuration } from '../../i18n/words';
+import { commandSentence } from '../../models';
+import { debriefSteps as t } from '../messages/debrief-steps';
+import type { DebriefLine } from '../protocol';
+import type { Fault } from '../vary/faults';
+import { spreadFrom } from '../vary/schedule';
+import { isWorse, type Cause, type Verdict } from './causes';
+import { changesIn } from './changes';
+import { isOfRecords, type Outcome } from './outcomes';
+import { recordSteps } from './record-steps';
+import { endMsOf, replayWithout, type Work } from './replays';
+import { headlineOf, timeOf, type Span, type Step } from './step';
+import { joined, longestOf, obstacleOf, stretchesOf, whyWaiting, type Stretch } from './waits';
+
+/** Every write waits a moment for something. */
+const WAIT_MS_MIN = 1_000;
+/** Steps this close in time share a line. */
+const SAME_LINE_MS = 250;
+/** A step comes at about the same time in a replay, since the timers stay as they are. */
+const SAME_STEP_MS = 5_000;
+
+/** In the order in which they happened. */
+export function* stepsOf(run: TrackHandle, verdict: Verdict): Work<readonly Step[]> {
+  const { outcome, causes } = verdict;
+  const track = run.inPartition(outcome.partition);
+  const span = {
+    fromMs: Math.min(outcome.fromMs, ...causes.map(({ fault }) => fault.fromMs)),
+    toMs: outcome.toMs,
+  };
+  const given = [
+    ...causes.map((cause) => causeStep(run, cause, verdict)),
+    ...causes.flatMap(({ fault }) => repairSteps(run, fault, outcome)),
+  ];
+  const bystanders = verdict.bystanders.filter(({ toMs }) => toMs >= span.fromMs);
+  const isPast = (replay: TrackHandle): boolean => endMsOf(replay) > span.toMs + SAME_STEP_MS;
+  const twin =
+    bystanders.length === 0
+      ? null
+      : (yield* replayWithout(run, bystanders, isPast)).inPartition(outcome.partition);
+  const changes = alsoIn(twin, track, (one, extraMs) =>
+    changesIn(one, { ...span, toMs: span.toMs + extraMs }, outcome.fromMs),
+  );
+  const turns = [...given, ...changes].map(({ frame }) => frame);
+  const found =
+    outcome.kind === 'lost'
+      ? changes.filter(({ role }) => role !== 'repair')
+      : [...changes, ...waitSteps(run, verdict, turns)];
+  const [first] = outcome.harms;
+  const ofRecord = first !== undefined && isOfRecords(first) ? recordSteps(track, first) : [];
+  return inOrder([...given, ...ofRecord, ...found]);
+}
+
+/** The faults of a span that did no harm, and how the partition that `track` shows reacted. */
+export function harmlessSteps(
+  track: TrackHandle,
+  faults: readonly Fault[],
+  span: Span,
+): readonly Step[] {
+  const changes = changesIn(track, span, span.fromMs).filter(({ role }) => role !== 'repair');
+  return inOrder([...faults.map((fault) => faultStep(track, fault, 'change')), ...changes]);
+}
+
+/** Says each thing once, and a wait after what began it. */
+function inOrder(steps: readonly Step[]): readonly Step[] {
+  const sorted = steps.toSorted(
+    (a, b) => a.frame - b.frame || Number(a.role === 'wait') - Number(b.role === 'wait'),
+  );
+  return sorted.filter(
+    ({ text, role }, index) =>
+      role === 'cause' || sorted.findIndex((one) => one.text === text) === index,
+  );
+}
+
+/** The changes that the run without its bystanders has too, at about the same time. Who leads always matters. */
+function alsoIn(
+  twin: TrackHandle | null,
+  track: TrackHandle,
+  changesOf: (track: TrackHandle, extraMs: Ms) => readonly Step[],
+): readonly Step[] {
+  const own = changesOf(track, 0);
+  if (twin === null) return own;
+  const others = changesOf(twin, SAME_STEP_MS);
+  return own.filter(
+    ({ role, text, frame }) =>
+      role === 'election' ||
+      others.some(
+        (other) =>
+          other.text === text &&
+          Math.abs(timeOf(twin, other.frame) - timeOf(track, frame)) <= SAME_STEP_MS,
+      ),
+  );
+}
+
+function waitSteps(
+  run: TrackHandle,
+  { outcome, bystanders }: Verdict,
+  turns: readonly FrameIndex[],
+): readonly Step[] {
+  const role = outcome.kind === 'stuck' ? 'consumer' : 'producer';
+  const ask = (track: TrackHandle, frame: FrameIndex): WhyNot | null =>
+    whyWaiting(track.inPartition(outcome.partition), role, frame);
+  const all = stretchesOf(run, outcome, (frame) => ask(run, frame), turns);
+  const stretches = joined(
+    all.flatMap((one) => withoutBystanders(run, one, bystanders, ask) ?? []),
+  );
+  const longest = outcome.harms.some(isOfRecords) ? undefined : longestOf(stretches);
+  return stretches
+    .filter((one) => one.ms >= WAIT_MS_MIN || one === longest)
+    .map(({ frame, whyNot, ms }) => {
+      const time = roundedDuration(Math.max(1, Math.floor(ms / 1_000)) * 1_000);
+      const text = (role === 'consumer' ? t().consumerWaits : t().writesWait)(
+        time,
+        obstacleOf(whyNot),
+      );
+      return { frame, role: 'wait', text };
+    });
+}
+
+/** Asks again on a copy in which the bystanders are repaired at that moment. Null if one of them was the obstacle. */
+function withoutBystanders(
+  run: TrackHandle,
+  stretch: Stretch,
+  bystanders: readonly Fault[],
+  ask: (track: TrackHandle, frame: FrameIndex) => WhyNot | null,
+): Stretch | null {
+  const nowMs = timeOf(run, stretch.frame);
+  const active = bystanders.filter(({ fromMs, toMs }) => fromMs <= nowMs && nowMs < toMs);
+  if (active.length === 0) return stretch;
+  const { track, step } = forkAt(run, stretch.frame);
+  const copy = track.upTo(step);
+  for (const { command } of active.flatMap(({ repair }) => spreadFrom(nowMs, repair)))
+    copy.perform(command);
+  const whyNot = ask(copy, copy.frameCount - 1);
+  // Of “this and that”, the part that remains is still a reason.
+  return whyNot !== null && obstacleOf(stretch.whyNot).startsWith(obstacleOf(whyNot))
+    ? { ...stretch, whyNot }
+    : null;
+}
+
+function commandText(
+  run: TrackHandle,
+  position: number,
+  isRequest: boolean,
+): Pick<Step, 'frame' | 'text'> {
+  const frame = run.stepStarts[position + 1] ?? 0;
+  const command = run.commands[position];
+  const text =
+    isRequest && command !== undefined
+      ? t().operatorAsks(ended(commandSentence(command).replace(/[.。]$/, '')))
+      : headlineOf(run, run.inPartition(null).frame(frame));
+  return { frame, text };
+}
+
+function faultStep(run: TrackHandle, { position, isRequest }: Fault, role: Step['role']): Step {
+  return { ...commandText(run, position, isRequest === true), role };
+}
+
+/** Of several causes, each says what the replays have shown about it. */
+function causeStep(run: TrackHandle, cause: Cause, { outcome, causes }: Verdict): Step {
+  const step = faultStep(run, cause.fault, 'cause');
+  const share = causes.length > 1 ? shareOf(cause, outcome) : null;
+  return share === null ? step : { ...step, share };
+}
+
+function shareOf({ withoutMs, suffices }: Cause, outcome: Outcome): string {
+  if (withoutMs === null) return t().isNeeded;
+  if (!isWorse(outcome.ms, withoutMs)) return suffices ? t().wouldSuffice : t().wouldAdd;
+  return outcome.harms.some(isOfRecords)
+    ? t().affectsMore
+    : t().lengthens(roundedDuration(withoutMs));
+}
+
+/** The repair of a cause, if it came during a wait. */
+function repairSteps(run: TrackHandle, fault: Fault, outcome: Outcome): readonly Step[] {
+  const last = fault.repairedBy.at(-1);
+  const isWithin = fault.toMs > outcome.fromMs && fault.toMs <= outcome.toMs;
+  if (last === undefined || !isWithin || outcome.harms.some(isOfRecords)) return [];
+  return [{ ...commandText(run, last.position, fault.isRequest === true), role: 'repair' }];
+}
+
+/** A line has what happened at one moment, and the wait that followed. Each cause has a line of its own. */
+export function linesOf(run: TrackHandle, steps: readonly Step[]): readonly DebriefLine[] {
+  const originMs: Ms = timeOf(run, 0);
+  const groups: Step[][] = [];
+  for (const step of steps) {
+    const group = groups.at(-1) ?? [];
+    const [first] = group;
+    const isNear =
+      first !== undefined && timeOf(run, step.frame) - timeOf(run, first.frame) <= SAME_LINE_MS;
+    const isOpen = first !== undefined && !group.some(({ role }) => role === 'wait');
+    if (isOpen && (step.role === 'wait' || (isNear && step.role !== 'cause'))) group.push(step);
+    else groups.push([step]);
+  }
+  return groups.flatMap(([first, ...rest]) =>
+    first === undefined
+      ? []
+      : {
+          frame: first.frame,
+          atMs: timeOf(run, first.frame) - originMs,
+          cause: first.role === 'cause' ? first.text : null,
+          share: first.share ?? null,
+          text: paragraph(
+            (first.role === 'cause' ? rest : [first, ...rest]).map(({ text }) => text),
+          ),
+        },
+  );
+}

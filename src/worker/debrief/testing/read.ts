@@ -1,0 +1,21 @@
+import { finish } from '../../../engine/finish';
+import type { TrackHandle } from '../../../engine/track-handle';
+import { loadModel } from '../../../models/load';
+import type { DebriefQuery } from '../../protocol';
+import { DebriefCase } from '../debrief-case';
+
+/** A debrief of the whole run as the page shows it. The search for a remedy is left for the test that needs it. */
+export function read(track: TrackHandle, of: DebriefQuery['of'], more: Partial<DebriefQuery> = {}) {
+  const own = new DebriefCase(track, { of, upTo: track.frameCount - 1, partition: null, ...more });
+  const debrief = own.debrief();
+  if (debrief === null) throw new Error('the run has no such outcome');
+  const { lines, notes, recovery } = finish(own.account());
+  return {
+    ...debrief,
+    causes: lines.flatMap(({ cause }) => cause ?? []),
+    lines: lines.map(({ cause, share, text }) => [cause, share, text].filter(Boolean).join(' ')),
+    notes,
+    recovery,
+    remedy: async () => finish(own.remedy(await loadModel(track.modelId))),
+  };
+}

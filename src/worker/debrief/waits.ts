@@ -1,0 +1,104 @@
+/** Asks the model's Why not at many moments of a span, and merges the answers over time. */
+import type { FrameIndex, Ms } from '../../core/ids';
+import type { Selection } from '../../core/model';
+import { slice } from '../../core/vector';
+import type { WhyNot } from '../../core/why-not';
+import type { TrackHandle } from '../../engine/track-handle';
+import { frameAt, timeOf, type Span } from './step';
+
+/** Each answer replays a few frames, so a span is asked coarsely first, and more finely only where the answer changes. */
+const COARSE_SAMPLES = 12;
+const FINE_SAMPLES = 5;
+const SAMPLE_MS_MIN = 250;
+
+/** One answer, with all the time for which it held. */
+export interface Stretch {
+  readonly whyNot: WhyNot;
+  /** Where it first held. */
+  readonly frame: FrameIndex;
+  readonly ms: Ms;
+}
+
+/** The answers in the order in which they first held. `turns` are frames at which the answer may well change. */
+export function stretchesOf(
+  track: TrackHandle,
+  span: Span,
+  ask: (frame: FrameIndex) => WhyNot | null,
+  turns: readonly FrameIndex[] = [],
+): readonly Stretch[] {
+  const answers = new Map<FrameIndex, WhyNot | null>();
+  const sample = ({ fromMs, toMs }: Span): Stretch | null => {
+    // At the start of an interval, the messages that spread a change are still in flight.
+    const frame = frameAt(track, (fromMs + toMs) / 2);
+    if (!answers.has(frame)) answers.set(frame, ask(frame));
+    const whyNot = answers.get(frame) ?? null;
+    return whyNot && { whyNot, frame, ms: toMs - fromMs };
+  };
+  const coarse = divided(
+    span,
+    COARSE_SAMPLES,
+    turns.map((frame) => timeOf(track, frame)),
+  );
+  const obstacles = coarse.map(sample).map((one) => (one === null ? '' : obstacleOf(one.whyNot)));
+  const intervals = coarse.flatMap((interval, at) => {
+    const isSteady = obstacles
+      .slice(Math.max(0, at - 1), at + 2)
+      .every((one) => one === obstacles[at]);
+    return isSteady ? interval : divided(interval, FINE_SAMPLES);
+  });
+  return joined(intervals.flatMap((interval) => sample(interval) ?? []));
+}
+
+/** Equal parts of a span, which are divided further at the times in `alsoAtMs`. */
+function divided(
+  { fromMs, toMs }: Span,
+  parts: number,
+  alsoAtMs: readonly Ms[] = [],
+): readonly Span[] {
+  const count = Math.min(parts, Math.ceil((toMs - fromMs) / SAMPLE_MS_MIN));
+  const grid = Array.from({ length: count }, (_, at) => fromMs + (at * (toMs - fromMs)) / count);
+  const inside = alsoAtMs.filter((ms) => ms > fromMs && ms < toMs);
+  const starts = [...new Set([...grid, ...inside])].sort((one, other) => one - other);
+  return starts.map((ms, at) => ({ fromMs: ms, toMs: starts[at + 1] ?? toMs }));
+}
+
+/** One stretch for each obstacle. */
+export function joined(stretches: readonly Stretch[]): readonly Stretch[] {
+  const byObstacle = new Map<string, Stretch>();
+  for (const stretch of stretches) {
+    const first = byObstacle.get(obstacleOf(stretch.whyNot));
+    byObstacle.set(
+      obstacleOf(stretch.whyNot),
+      first === undefined ? stretch : { ...first, ms: first.ms + stretch.ms },
+    );
+  }
+  return [...byObstacle.values()];
+}
+
+/** What tells one answer from another. */
+export function obstacleOf({ obstacle, reason }: WhyNot): string {
+  return obstacle ?? reason;
+}
+
+export function longestOf(stretches: readonly Stretch[]): Stretch | undefined {
+  return stretches.toSorted((one, other) => other.ms - one.ms)[0];
+}
+
+/** What the producers, or else the consumers, of the partition that `track` shows are waiting for after a frame. */
+export function whyWaiting(
+  track: TrackHandle,
+  role: 'producer' | 'consumer',
+  frame: FrameIndex,
+): WhyNot | null {
+  const { clients } = track.end.view;
+  const names = (role === 'producer' ? clients?.producers : clients?.consumers) ?? [];
+  const explainer = track.explainer();
+  const firstAnswer = (selections: readonly Selection[]): WhyNot | null =>
+    selections.reduce<WhyNot | null>((found, one) => found ?? explainer.whyNotOf(frame, one), null);
+  const ofClient = firstAnswer(names.map(({ name }) => ({ kind: 'client', role, name })));
+  if (ofClient !== null || role === 'consumer') return ofClient;
+  if (track.end.history.produceRequests.promises.size === 0) return null;
+  const { promises } = track.frame(frame).after.history.produceRequests;
+  const request = slice(promises).find(({ status }) => status === 'pending')?.request;
+  return request === undefined ? null : firstAnswer([{ kind: 'request', request }]);
+}

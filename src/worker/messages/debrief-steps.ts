@@ -1,0 +1,46 @@
+import { messages, type Value } from '../../i18n/messages';
+
+/** The steps of a debrief that are not a caption of the model, and how to recover. */
+export const debriefSteps = messages('debrief-steps', {
+  operatorAsks: (command: Value) => `An operator gives a command: ${command}`,
+  writesWait: (time: Value, obstacle: Value) => `Writes wait ${time}, because ${obstacle}.`,
+  consumerWaits: (time: Value, obstacle: Value) =>
+    `The consumer gets nothing for ${time}, because ${obstacle}.`,
+  elected: (broker: Value) => `Broker ${broker} becomes the leader.`,
+  electedUnclean: (broker: Value) => `Broker ${broker} becomes the leader in an unclean election.`,
+  electedLastKnown: (broker: Value) =>
+    `Broker ${broker} is elected as the last known leader, which is not guaranteed to be safe.`,
+  losesLeader: 'The partition loses its leader.',
+  joins: (brokers: Value, count: number) => `${brokers} ${count === 1 ? 'joins' : 'join'} the ISR.`,
+  leaves: (broker: Value) => `Broker ${broker} leaves the ISR.`,
+  sessionExpires: (broker: Value) =>
+    `Broker ${broker}’s session expires, so it is fenced and leaves the ISR.`,
+  lagsTooLong: (broker: Value) =>
+    `Broker ${broker} has not caught up within replica.lag.time.max.ms, so it leaves the ISR.`,
+  countedAsWritten: (record: Value) =>
+    `The producer counts ${record} as written without a response, because acks=0.`,
+  neverArrives: (record: Value) => `No broker ever receives ${record}.`,
+  acknowledgedAtOnce: (broker: Value, record: Value) =>
+    `Broker ${broker} acknowledges ${record} before any follower has it, because acks=1.`,
+  acknowledgedByAll: (record: Value) =>
+    `Record ${record} is acknowledged once every replica has it.`,
+  acknowledgedByIsr: (record: Value, holders: Value, min: Value) =>
+    `Record ${record} is acknowledged with copies only on ${holders}, which min.insync.replicas=${min} allows.`,
+  appendedAgain: (broker: Value, record: Value) =>
+    `Broker ${broker} appends ${record} again, because the producer is not idempotent.`,
+  appendedLate: (broker: Value, record: Value) =>
+    `Broker ${broker} appends ${record} after a later record, because the producer is not idempotent.`,
+  retryUnrecognized: (broker: Value, record: Value) =>
+    `Broker ${broker} does not recognize the retry of ${record}, and appends it.`,
+  // What one of several causes added.
+  isNeeded: 'Without it, this would not happen.',
+  lengthens: (time: Value) => `Without it, the wait would be ${time}.`,
+  affectsMore: 'Without it, fewer records would be affected.',
+  wouldSuffice: 'It would be enough by itself.',
+  wouldAdd: 'It would matter if another cause were missing.',
+  // Recovery.
+  endsAlone: (time: Value) => `It ends by itself in about ${time}.`,
+  endsAfter: (time: Value, commands: Value) => `To end it within ${time}: ${commands}`,
+  outlasts: (time: Value) => `It does not end by itself in the next ${time}.`,
+  nextMove: (remedy: Value) => `As a first step, ${remedy}.`,
+});

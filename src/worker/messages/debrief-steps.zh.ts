@@ -1,0 +1,38 @@
+import { joined } from '../../i18n/characters';
+import type { Translation } from '../../i18n/messages';
+import type { debriefSteps as english } from './debrief-steps';
+
+export const debriefSteps: Translation<typeof english> = {
+  operatorAsks: (command) => `运维人员下达命令：${command}`,
+  writesWait: (time, obstacle) => joined(`写入等待了 ${time}，因为`, obstacle, '。'),
+  consumerWaits: (time, obstacle) => joined(`消费者有 ${time} 读不到记录，因为`, obstacle, '。'),
+  elected: (broker) => `broker ${broker} 成为 leader。`,
+  electedUnclean: (broker) => `broker ${broker} 通过 unclean 选举成为 leader。`,
+  electedLastKnown: (broker) => `broker ${broker} 作为最后已知的 leader 当选，这不保证安全。`,
+  losesLeader: '分区失去了 leader。',
+  joins: (brokers) => `${brokers} 加入 ISR。`,
+  leaves: (broker) => `broker ${broker} 离开 ISR。`,
+  sessionExpires: (broker) => `broker ${broker} 的会话过期，所以它被隔离并离开 ISR。`,
+  lagsTooLong: (broker) => `broker ${broker} 没能在 replica.lag.time.max.ms 内追上，所以离开 ISR。`,
+  countedAsWritten: (record) => `因为 acks=0，生产者不等响应就把 ${record} 算作已写入。`,
+  neverArrives: (record) => `没有任何 broker 收到 ${record}。`,
+  acknowledgedAtOnce: (broker, record) =>
+    `因为 acks=1，broker ${broker} 在任何 follower 拿到 ${record} 之前就确认了它。`,
+  acknowledgedByAll: (record) => `所有副本都有了 ${record} 之后，它得到确认。`,
+  acknowledgedByIsr: (record, holders, min) =>
+    `确认 ${record} 时只有 ${holders} 有它，而 min.insync.replicas=${min} 允许这样。`,
+  appendedAgain: (broker, record) =>
+    `因为生产者不是幂等的，broker ${broker} 再次追加了 ${record}。`,
+  appendedLate: (broker, record) =>
+    `因为生产者不是幂等的，broker ${broker} 把 ${record} 追加在了更晚的记录之后。`,
+  retryUnrecognized: (broker, record) => `broker ${broker} 没有认出 ${record} 是重试，追加了它。`,
+  isNeeded: '没有它，这就不会发生。',
+  lengthens: (time) => `没有它，只需等待 ${time}。`,
+  affectsMore: '没有它，受影响的记录会更少。',
+  wouldSuffice: '仅这一个原因就已足够。',
+  wouldAdd: '如果少了另一个原因，这个原因就会起作用。',
+  endsAlone: (time) => `它会在约 ${time} 后自行结束。`,
+  endsAfter: (time, commands) => `要在 ${time} 内结束它：${commands}`,
+  outlasts: (time) => `它在接下来的 ${time} 内不会自行结束。`,
+  nextMove: (remedy) => joined('第一步可以', remedy, '。'),
+};

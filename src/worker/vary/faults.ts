@@ -1,0 +1,66 @@
+import type { Command } from '../../core/command';
+import type { FaultKind } from '../../core/fault';
+import type { Ms } from '../../core/ids';
+import type { TrackHandle } from '../../engine/track-handle';
+import { modelOf } from '../../models';
+import { sameData } from '../storage/same-data';
+
+/** A fault or an operator's command in a run. Positions are those in the run's commands, from 0. */
+export interface Fault extends FaultKind {
+  readonly position: number;
+  /** On the model's clock. */
+  readonly fromMs: Ms;
+  /** When its repair was complete. Infinity while it lasts, and `fromMs` if it is of a kind that has no repair. */
+  readonly toMs: Ms;
+  /** The commands that have repaired it so far, each with the step of `repair` that it did. */
+  readonly repairedBy: readonly { readonly position: number; readonly step: Command }[];
+  /** The steps of `repair` that are still missing. */
+  readonly missing: readonly Command[];
+}
+
+/** When a command was given, on the model's clock. */
+export function startMsOf(track: TrackHandle, position: number): Ms {
+  return track.rows.nowMs[track.lastFrameOf(position)] ?? 0;
+}
+
+/** Whether the model carried a command out. */
+export function wasApplied({ rows, stepStarts }: TrackHandle, position: number): boolean {
+  const kind = rows.kinds[stepStarts[position + 1] ?? -1];
+  return kind !== 'CommandNotApplicable' && kind !== 'CommandRejected';
+}
+
+/**
+ * The faults of a run, in order. One command can repair several, and can be a fault itself, as a crash ends a pause.
+ * A command that is exactly the step that a repair needs, such as the shutdown after a disk was replaced, is no fault.
+ */
+export function faultsOf(track: TrackHandle): readonly Fault[] {
+  const { faults: rules } = modelOf(track.modelId);
+  const { commands, config } = track;
+  const over: Fault[] = [];
+  let lasting: Fault[] = [];
+  for (const [position, command] of commands.entries()) {
+    if (!wasApplied(track, position)) continue;
+    const nowMs = startMsOf(track, position);
+    let isRepair = false;
+    const faults: Fault[] = [];
+    for (const fault of lasting) {
+      const [step, ...rest] = fault.missing;
+      if (step === undefined || !rules.covers(command, step, config)) {
+        faults.push(fault);
+        continue;
+      }
+      isRepair ||= sameData(command, step);
+      const missing = rest[0]?.type === 'advanceClock' ? rest.slice(1) : rest;
+      faults.push({ ...fault, missing, repairedBy: [...fault.repairedBy, { position, step }] });
+    }
+    const kind = isRepair ? null : rules.faultOf(command, config);
+    if (kind !== null) {
+      const span = { fromMs: nowMs, toMs: Infinity };
+      faults.push({ ...kind, ...span, position, repairedBy: [], missing: kind.repair });
+    }
+    lasting = faults.filter(({ missing }) => missing.length > 0);
+    for (const fault of faults)
+      if (fault.missing.length === 0) over.push({ ...fault, toMs: nowMs });
+  }
+  return [...over, ...lasting].sort((one, other) => one.position - other.position);
+}

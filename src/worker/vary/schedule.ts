@@ -1,0 +1,72 @@
+/** A run's commands at fixed times, so that some can be taken out or put in while the others keep their moments. */
+import type { Command } from '../../core/command';
+import type { Ms } from '../../core/ids';
+import { CLUSTER_STEP_MS_MAX } from '../../core/limits';
+import type { TrackHandle } from '../../engine/track-handle';
+import { startMsOf } from './faults';
+
+export interface Scheduled {
+  readonly command: Command;
+  /** On the model's clock. */
+  readonly atMs: Ms;
+  /** Orders the commands of one millisecond. For a command of the run, it is its position. */
+  readonly order: number;
+}
+
+/** Waiting for a condition becomes waiting for as long as it took, because in another run it would take another time. */
+export function scheduleOf(track: TrackHandle): readonly Scheduled[] {
+  return track.commands.map((command, order) => {
+    const atMs = startMsOf(track, order);
+    const ms = startMsOf(track, order + 1) - atMs;
+    return {
+      command: command.type === 'runUntil' ? { type: 'advanceClock', ms } : command,
+      atMs,
+      order,
+    };
+  });
+}
+
+/** Commands one after another from a time on, without those that only let the time pass. */
+export function spreadFrom(atMs: Ms, commands: readonly Command[]): readonly Scheduled[] {
+  let nowMs = atMs;
+  return commands.flatMap((command) => {
+    if (command.type !== 'advanceClock') return { command, atMs: nowMs, order: Infinity };
+    nowMs += command.ms;
+    return [];
+  });
+}
+
+/** The commands of `kept`, with those of `added` at their times. That splits a run of the clock, or adds one after `endMs`. */
+export function merged(
+  kept: readonly Scheduled[],
+  added: readonly Scheduled[],
+  endMs: Ms,
+): readonly Command[] {
+  const waiting = added.toSorted((a, b) => a.atMs - b.atMs || Math.sign(a.order - b.order) || 0);
+  const commands: Command[] = [];
+  const takeIf = (isDue: (next: Scheduled) => boolean): Scheduled | undefined =>
+    waiting[0] !== undefined && isDue(waiting[0]) ? waiting.shift() : undefined;
+  for (const { command, atMs, order } of kept) {
+    const lengthMs = command.type === 'advanceClock' ? command.ms : 0;
+    const isDue = (next: Scheduled): boolean =>
+      next.atMs < atMs + lengthMs || (next.atMs === atMs && next.order < order);
+    let passedMs = 0;
+    for (let next = takeIf(isDue); next !== undefined; next = takeIf(isDue)) {
+      const ms = next.atMs - atMs - passedMs;
+      if (ms > 0) {
+        commands.push({ type: 'advanceClock', ms, ...('live' in command && { live: true }) });
+        passedMs += ms;
+      }
+      commands.push(next.command);
+    }
+    const isSplit = passedMs > 0 && command.type === 'advanceClock';
+    commands.push(isSplit ? { ...command, ms: lengthMs - passedMs } : command);
+  }
+  let nowMs = endMs;
+  for (const { command, atMs } of waiting) {
+    for (; nowMs < atMs; nowMs = Math.min(atMs, nowMs + CLUSTER_STEP_MS_MAX))
+      commands.push({ type: 'advanceClock', ms: Math.min(atMs - nowMs, CLUSTER_STEP_MS_MAX) });
+    commands.push(command);
+  }
+  return commands;
+}
