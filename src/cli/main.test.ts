@@ -160,7 +160,9 @@ describe('run', () => {
   test('reports an expectation that fails', async () => {
     const { output, context } = terminal();
     const checks = [{ after: scenario.start.label, expect: { leader: 3 } }];
-    expect(await printRun({ scenario: { ...scenario, checks } }, true, context)).toBe(false);
+    expect(await printRun({ scenario: { ...scenario, checks } }, { json: true }, context)).toBe(
+      false,
+    );
     expect(output.stderr).toContain('leader is 1 instead of 3');
   });
 });

@@ -26,7 +26,7 @@ const SUBCOMMANDS: Readonly<Record<string, Row>> = {
     load: () => import('./serve'),
   },
   run: {
-    usage: 'FILE|LINK|SCENARIO [--json]',
+    usage: 'FILE|LINK|SCENARIO [--json] [--explain]',
     summary: 'Replay a run without a browser and print its events',
     hasVerdict: true,
     load: () => import('./run'),

@@ -14,9 +14,11 @@ import type { Scenario } from '../lessons/scenario';
 import { FrameLines } from '../simulate/frame-lines';
 import { endStateOf, frameJson, partitionsOf } from '../simulate/run-json';
 import { scenarioLoaders } from '../content/scenario-loaders';
+import type { Explained } from '../worker/debrief/explain-run';
 import { startMsOf } from '../worker/frames/frame-answer';
 import { replayOf } from '../worker/lessons/review';
 import { differs } from '../worker/links/checksum';
+import { debriefsJson, debriefsOf, debriefsText } from './run-debriefs';
 import { playablesOf, replay, type Playable } from './sources';
 import { EXIT, parseOptions, UsageError, type Context, type Subcommand } from './subcommand';
 
@@ -32,6 +34,9 @@ export const subcommand: Subcommand = {
   --json     Print one JSON object per line. The last one is the end state:
              {"leader":2,"leaderEpoch":1,"isr":[2,3],"highWatermark":3}, with leader -1 for none.
              With several partitions, "partitions" has the same for each, with its "name"
+  --explain  Add a debrief of each loss, duplicate, pause in writes and stuck consumer, with its causes found by replay.
+             With --json, the last line gains "outcomes":[{"kind":"lost","partition":"t-0","causes":[2,5],"sentences":[…]}].
+             "kind" is lost, duplicated, paused or stuck, and "causes" are positions in the file's commands, from 0
   --list     Print the ids and titles of the built-in scenarios
 
 Exits with 1 if an expectation of the scenario or lesson fails or a link's result differs, and with 2 if the input cannot be read.`,
@@ -39,6 +44,7 @@ Exits with 1 if an expectation of the scenario or lesson fails or a link's resul
   async run(args, context) {
     const { values, positionals } = parseOptions(args, {
       json: { type: 'boolean', default: false },
+      explain: { type: 'boolean', default: false },
       list: { type: 'boolean', default: false },
     });
     const [name] = positionals;
@@ -48,7 +54,7 @@ Exits with 1 if an expectation of the scenario or lesson fails or a link's resul
     }
     let exitCode: number = EXIT.ok;
     for (const playable of await playablesOf(name, context)) {
-      if (!(await printRun(playable, values.json, context))) exitCode = EXIT.failed;
+      if (!(await printRun(playable, values, context))) exitCode = EXIT.failed;
     }
     return exitCode;
   },
@@ -68,7 +74,7 @@ async function listScenarios(isJson: boolean, context: Context): Promise<number>
 /** Prints the events and the end state. Resolves with whether the scenario's expectations hold, if there are any. */
 export async function printRun(
   playable: Playable,
-  isJson: boolean,
+  { json: isJson, explain = false }: { json: boolean; explain?: boolean },
   context: Context,
 ): Promise<boolean> {
   const reportedLost: RecordValue[] = [];
@@ -78,9 +84,11 @@ export async function printRun(
   });
   const track = await replay(playable, context, { listen: lines.listen });
   for (const batch of lines.batchesOf(track)) await context.print(batch.join('\n'));
-  await context.print(isJson ? endJson(track) : endLines(track));
+  const debriefs = explain ? await debriefsOf(track, context) : null;
+  await context.print(isJson ? endJson(track, debriefs) : endLines(track));
   const loss = isJson ? null : lossLine(track, reportedLost);
   if (loss !== null) await context.print(loss);
+  if (debriefs !== null && !isJson) await context.print(debriefsText(track, debriefs));
   const isDifferent = 'link' in playable && differs(track, playable.link);
   const failures = [
     ...failuresOf(playable, track),
@@ -109,11 +117,12 @@ function eventLine(track: TrackHandle, { index, event, before, after }: Frame): 
 }
 
 /** With several partitions, the fields at the top are those of the first. */
-function endJson(track: TrackHandle): string {
-  const first = endStateOf(track.inPartition(0));
-  return JSON.stringify(
-    track.partitionNames.length === 0 ? first : { ...first, partitions: partitionsOf(track) },
-  );
+function endJson(track: TrackHandle, debriefs: readonly Explained[] | null): string {
+  return JSON.stringify({
+    ...endStateOf(track.inPartition(0)),
+    ...(track.partitionNames.length > 0 && { partitions: partitionsOf(track) }),
+    ...(debriefs !== null && { outcomes: debriefsJson(track, debriefs) }),
+  });
 }
 
 function endLines(run: TrackHandle): string {

@@ -1,0 +1,47 @@
+import type { TimelineModel } from '../../engine/timeline-model';
+import type { TrackHandle } from '../../engine/track-handle';
+import type { Account, Remedy } from '../protocol';
+import { accountOf } from './account';
+import { findCauses } from './causes';
+import { headlineOfOutcome } from './headline';
+import { outcomesOf, type Outcome, type OutcomeKind } from './outcomes';
+import { findRecovery } from './recovery';
+import { findRemedy, remedyOf } from './remedy';
+import { asPart, type Work } from './replays';
+import { stepsOf } from './story';
+
+/** Failed and reordered writes come with a pause or a retry, so a whole run is told without them. */
+const KINDS: readonly OutcomeKind[] = ['lost', 'duplicated', 'paused', 'stuck'];
+
+export interface Explained extends Account {
+  readonly outcome: Outcome;
+  readonly headline: string;
+  /** Positions in the run's commands, from 0. */
+  readonly causes: readonly number[];
+  readonly remedy: Remedy | null;
+}
+
+/** The debriefs of all outcomes of a run, in the order of their beginnings. */
+export function* explainRun(
+  model: TimelineModel<unknown>,
+  run: TrackHandle,
+): Work<readonly Explained[]> {
+  const outcomes = outcomesOf(run).filter(({ kind }) => KINDS.includes(kind));
+  const verdicts = yield* asPart(findCauses(run, outcomes), 0, 0.5);
+  const explained: Explained[] = [];
+  for (const [index, verdict] of verdicts.entries()) {
+    const { outcome, causes } = verdict;
+    const share = 0.5 + index / verdicts.length / 2;
+    const steps = yield* asPart(stepsOf(run, verdict), share, share);
+    const recovery = yield* asPart(findRecovery(run, verdict), share, share);
+    const trial = yield* asPart(findRemedy(model, run, verdict), share, share);
+    explained.push({
+      ...accountOf(run, verdict, { steps, recovery }),
+      outcome,
+      headline: headlineOfOutcome(run, outcome),
+      causes: causes.map(({ fault }) => fault.position),
+      remedy: trial === null ? null : remedyOf(run, outcome, trial),
+    });
+  }
+  return explained;
+}
