@@ -42,6 +42,7 @@ const USAGE = `npm run bench -- [options]
   --growth        measure only ten times the commands, held messages and waiting requests; needs no browser
   --partitions    measure only several partitions against one; needs no browser
   --simulation    measure only ten minutes of a cluster, against release 0.3.0; needs no browser
+  --debrief       measure only the debrief of ten minutes with three faults; needs no browser
   --logs          measure only the log reader; needs no browser
   --cluster       measure only the story, what-ifs and restart plan of a whole cluster; needs no browser
   --check         measure only the configuration check; needs no browser
@@ -62,6 +63,10 @@ if (options.partitions) {
 }
 if (options.simulation) {
   console.log(`${describeMachine()}\n\n${await simulationReport()}`);
+  process.exit(0);
+}
+if (options.debrief) {
+  console.log(`${describeMachine()}\n\n${await debriefReport()}`);
   process.exit(0);
 }
 if (options.logs) {
@@ -127,6 +132,7 @@ async function run(builds) {
   console.log(`\n${await growthReport()}`);
   console.log(`\n${await partitionsReport()}`);
   console.log(`\n${await simulationReport()}`);
+  console.log(`\n${await debriefReport()}`);
   console.log(`\n${await logsReport(options.frames / 500, size)}`);
   console.log(`\n${await clusterReport(size)}`);
   console.log(`\n${await checkReport(size)}`);
@@ -160,6 +166,12 @@ async function simulationReport() {
   return table(head, rows);
 }
 
+async function debriefReport() {
+  const { debriefTable } = await importTypeScript('src/bench/debrief.ts');
+  const [head, ...rows] = await debriefTable(size.simulation);
+  return table(head, rows);
+}
+
 function readOptions() {
   try {
     const { values } = parseArgs({
@@ -172,6 +184,7 @@ function readOptions() {
         growth: { type: 'boolean', default: false },
         partitions: { type: 'boolean', default: false },
         simulation: { type: 'boolean', default: false },
+        debrief: { type: 'boolean', default: false },
         logs: { type: 'boolean', default: false },
         cluster: { type: 'boolean', default: false },
         check: { type: 'boolean', default: false },
@@ -198,6 +211,11 @@ function readOptions() {
       throw new Error('--cluster cannot be combined with another part or with --against.');
     if (values.simulation && [values.partitions, values.cluster, ...others].some(Boolean))
       throw new Error('--simulation cannot be combined with another part or with --against.');
+    if (
+      values.debrief &&
+      [values.simulation, values.partitions, values.cluster, ...others].some(Boolean)
+    )
+      throw new Error('--debrief cannot be combined with another part or with --against.');
     const noCheckout = values.against.find((folder) => !existsSync(join(folder, 'src/check')));
     if (values.check && noCheckout !== undefined)
       throw new Error(

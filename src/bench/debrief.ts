@@ -1,0 +1,93 @@
+import type { Command } from '../core/command';
+import { finish } from '../engine/finish';
+import type { TrackHandle } from '../engine/track-handle';
+import { kafkaDefinition } from '../models/kafka/definition';
+import { openTrack } from '../models/load';
+import { DebriefCase } from '../worker/debrief/debrief-case';
+
+const CLIENTS = {
+  producers: [{ client: 'producer', intervalMs: 500 }],
+  consumers: [{ client: 'consumer', polling: true }],
+};
+
+const FAULTS: readonly Command[] = [
+  { type: 'disconnect', node: 2, peer: 3 },
+  { type: 'crash', node: 1 },
+  { type: 'pause', node: 'controller' },
+];
+const REPAIRS: readonly Command[] = [
+  { type: 'resume', node: 'controller' },
+  { type: 'start', node: 1 },
+  { type: 'reconnect', node: 2 },
+];
+
+/** When the faults begin and when they are repaired, as shares of the run. A run without writes is the cheapest to replay. */
+const TIMINGS = {
+  'Repaired halfway': [0.1, 0.5],
+  'Never repaired': [0.01, null],
+} as const;
+
+function commandsOf(
+  totalMs: number,
+  [from, to]: readonly [number, number | null],
+): readonly Command[] {
+  const wait = (share: number): Command => ({
+    type: 'advanceClock',
+    ms: Math.round(totalMs * share),
+  });
+  const gap = 0.005;
+  const faults = [wait(from), ...FAULTS.flatMap((fault) => [fault, wait(gap)])];
+  const passed = from + FAULTS.length * gap;
+  return to === null
+    ? [...faults, wait(1 - passed)]
+    : [...faults, wait(to - passed), ...REPAIRS, wait(1 - to)];
+}
+
+function cpuMs(work: () => unknown): number {
+  const before = process.cpuUsage();
+  work();
+  const { user, system } = process.cpuUsage(before);
+  return (user + system) / 1_000;
+}
+
+/** The rows of a table that compares a debrief, without its search for a setting, with one replay. Times are the least of some rounds. */
+export async function debriefTable({
+  totalMs,
+  rounds,
+}: {
+  totalMs: number;
+  rounds: number;
+}): Promise<string[][]> {
+  const rows = [['Debrief', 'One replay', 'Outcome', 'Outcome and causes', 'Against the replay']];
+  for (const [name, timing] of Object.entries(TIMINGS)) {
+    const commands = commandsOf(totalMs, timing);
+    let [replayMs, outcomeMs, wholeMs] = [Infinity, Infinity, Infinity];
+    for (let round = 0; round < rounds; round += 1) {
+      const track = await openTrack('kafka', {
+        ...kafkaDefinition.defaultConfig,
+        clients: CLIENTS,
+      });
+      replayMs = Math.min(
+        replayMs,
+        cpuMs(() => {
+          for (const command of commands) track.perform(command);
+        }),
+      );
+      outcomeMs = Math.min(
+        outcomeMs,
+        cpuMs(() => caseOf(track).debrief()),
+      );
+      wholeMs = Math.min(
+        wholeMs,
+        cpuMs(() => finish(caseOf(track).account())),
+      );
+    }
+    const times = [replayMs, outcomeMs, wholeMs].map((ms) => `${ms.toFixed(0)} ms`);
+    rows.push([name, ...times, `${(wholeMs / replayMs).toFixed(1)}×`]);
+  }
+  return rows;
+}
+
+function caseOf(track: TrackHandle): DebriefCase {
+  return new DebriefCase(track, { of: { from: 0 }, upTo: track.frameCount - 1, partition: null });
+}
