@@ -322,8 +322,14 @@
     main.exercising {
       --caption-height: 148px;
     }
+    /* Most debriefs fit in this. A longer one takes what the stage can spare, so that no cause is out of sight. */
     main.debriefing {
-      --caption-height: clamp(148px, 29vh, 300px);
+      --caption-height: auto;
+    }
+    .debriefing .caption {
+      grid-template-rows: minmax(0, 1fr);
+      min-height: clamp(148px, 29vh, 300px);
+      max-height: max(148px, 100vh - 460px);
     }
     .top {
       grid-area: top;

@@ -7,8 +7,6 @@ import { localizeScenario } from '../../lessons/localize';
 import { isUserLessonId } from '../../lessons/user-lesson';
 import { chosen, type Language } from '../../i18n/messages';
 import { capitalized, roundedDuration } from '../../i18n/words';
-import { mostImportant } from '../../engine/importance';
-import { nameOfMark } from '../../engine/mark';
 import type { TrackHandle } from '../../engine/track-handle';
 import { worker as t } from '../messages/worker';
 import type { StepInfo, QuestionInfo } from '../protocol';
@@ -104,15 +102,10 @@ function userSteps(track: TrackHandle, after: StepNumber): readonly StepInfo[] {
   });
 }
 
-/** A run of the clock is named after its most important event, or else after its length. */
+/** The timeline shows a step's name at its end, so an event's name would be in the wrong place. */
 function nameOfWait(track: TrackHandle, step: StepNumber): string {
-  const { importances, marks, nowMs } = track.rows;
-  const [from, to] = [track.stepStarts[step] ?? 0, track.lastFrameOf(step) + 1];
-  const ms = (nowMs[to - 1] ?? 0) - (nowMs[from - 1] ?? 0);
-  return (
-    nameOfMark(marks[mostImportant(importances, { from, to }) ?? -1] ?? 'clock') ??
-    `+${roundedDuration(ms)}`
-  );
+  const endOf = (one: StepNumber): number => track.rows.nowMs[track.lastFrameOf(one)] ?? 0;
+  return `+${roundedDuration(endOf(step) - endOf(step - 1))}`;
 }
 
 function stepInfo(
