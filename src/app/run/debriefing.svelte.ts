@@ -91,7 +91,9 @@ export class Debriefing {
     if (this.hasOpenedPartition) void this.session.openPartition(null);
     this.hasOpenedPartition = false;
     if (shown !== null) player.seek(shown.resumesAt);
-    player.toggle();
+    // At its end, a lesson would start over.
+    if (this.session.run?.scenarioId === null) player.toggle();
+    else player.playOn();
   };
 
   close(): void {

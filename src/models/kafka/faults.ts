@@ -116,7 +116,8 @@ function covers(command: Command, repair: Command, config: KafkaConfig): boolean
       return command.broker === repair.broker && (command.dir ?? 0) === (repair.dir ?? 0);
     case 'alterConfig':
       if (command.type !== 'alterConfig') return false;
-      return command.name === repair.name && topicOf(command, config) === topicOf(repair, config);
+      if (command.name !== repair.name || command.value !== repair.value) return false;
+      return topicOf(command, config) === topicOf(repair, config);
     default:
       return false;
   }

@@ -11,7 +11,7 @@ import type { Ms } from '../../core/ids';
 import type { TrackHandle } from '../../engine/track-handle';
 import { namesMessage } from '../vary';
 import { faultsOf, startMsOf, type Fault } from '../vary/faults';
-import { lengthIn, type Outcome } from './outcomes';
+import { counterpartsIn, lengthOf, type Outcome } from './outcomes';
 import { asPart, isDecided, replayWithout, type Work } from './replays';
 
 export const FAULTS_TRIED_MAX = 4;
@@ -56,7 +56,7 @@ export function* findCauses(
   const replays = new Map<string, { left: Fault[]; asked: [(typeof trials)[number], number][] }>();
   for (const trial of trials) {
     const all = 2 ** trial.tried.length - 1;
-    trial.lengths.set(all, lengthIn(run, trial.outcome));
+    trial.lengths.set(all, lengthOf(counterpartsIn(run, trial.outcome)));
     for (let subset = 0; subset < all; subset += 1) {
       const left = trial.tried.filter((_, index) => (subset & (1 << index)) === 0);
       const key = left.map(({ position }) => position).join();
@@ -71,7 +71,7 @@ export function* findCauses(
     );
     const replay = yield* asPart(work, index / replays.size, (index + 1) / replays.size);
     for (const [{ outcome, lengths }, subset] of asked)
-      lengths.set(subset, lengthIn(replay, outcome));
+      lengths.set(subset, lengthOf(counterpartsIn(replay, outcome)));
   }
   return trials.map(({ outcome, tried, lengths }) => {
     const earlier = faults.filter((fault) => isBefore(fault, outcome));
@@ -105,15 +105,15 @@ function mostLikely(faults: readonly Fault[], outcome: Outcome): readonly Fault[
 }
 
 function causesAmong(tried: readonly Fault[], lengths: ReadonlyMap<number, Ms | null>): Cause[] {
-  const lengthOf = (subset: number): Ms | null => lengths.get(subset) ?? null;
+  const lengthWith = (subset: number): Ms | null => lengths.get(subset) ?? null;
   const all = 2 ** tried.length - 1;
   return tried.flatMap((fault, index) => {
     const bit = 1 << index;
     const isCause = [...lengths.keys()].some(
-      (others) => (others & bit) === 0 && isWorse(lengthOf(others | bit), lengthOf(others)),
+      (others) => (others & bit) === 0 && isWorse(lengthWith(others | bit), lengthWith(others)),
     );
-    const suffices = lengthOf(bit) !== null && lengthOf(0) === null;
-    return isCause ? { fault, withoutMs: lengthOf(all & ~bit), suffices } : [];
+    const suffices = lengthWith(bit) !== null && lengthWith(0) === null;
+    return isCause ? { fault, withoutMs: lengthWith(all & ~bit), suffices } : [];
   });
 }
 

@@ -78,30 +78,38 @@ function returnsIn({ index: frame, before, after }: Frame): readonly Step[] {
   ];
 }
 
-/** An election implies that the old leader has left. */
+/** An election implies that the old leader has left. Where no timer has run out, the model's caption is the reason. */
 function departuresIn(
   track: TrackHandle,
   frame: Frame,
   isTold: (broker: BrokerId) => boolean,
 ): readonly Step[] {
   const [old, now] = [frame.before.view.partition, frame.after.view.partition];
-  return old.isr
-    .filter((id) => !now.isr.includes(id) && id !== old.leader && isTold(id))
-    .map((leaver) => ({
-      frame: frame.index,
+  const leavers = old.isr.filter((id) => !now.isr.includes(id) && id !== old.leader && isTold(id));
+  const { event, index } = frame;
+  const cause = event.type === 'PartitionChanged' ? event.cause : null;
+  if (cause === 'fenced' || cause === 'alterPartition')
+    return leavers.map((id) => ({
+      frame: index,
       role: 'change',
-      leaver,
-      text: whyItLeft(track, frame, leaver),
+      leavers: [id],
+      text: whyItLeft(track, frame, id, cause),
     }));
+  if (leavers.length === 0) return [];
+  const leaving = capitalized(t().leaves(brokersNamed(leavers), leavers.length));
+  return [
+    { frame: index, role: 'change', leavers, text: paragraph([headlineOf(track, frame), leaving]) },
+  ];
 }
 
-/** What was in the broker's way for most of the time that counted against it, or else the model's own caption. */
-function whyItLeft(track: TrackHandle, frame: Frame, broker: BrokerId): string {
-  const { event, before } = frame;
-  const { nowMs, settings, controller } = before.view;
-  const cause = event.type === 'PartitionChanged' ? event.cause : null;
-  if (cause !== 'fenced' && cause !== 'alterPartition')
-    return paragraph([headlineOf(track, frame), t().leaves(broker)]);
+/** What was in the broker's way for most of the time that counted against it. */
+function whyItLeft(
+  track: TrackHandle,
+  frame: Frame,
+  broker: BrokerId,
+  cause: 'fenced' | 'alterPartition',
+): string {
+  const { nowMs, settings, controller } = frame.before.view;
   const [of, limitMs] =
     cause === 'fenced'
       ? (['keepSession', controller?.sessionTimeoutMs ?? 0] as const)

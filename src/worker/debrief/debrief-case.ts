@@ -12,7 +12,7 @@ import { choose, type Chosen } from './choose';
 import { frameOfOutcome, headlineOfOutcome, placeOf } from './headline';
 import type { Outcome } from './outcomes';
 import { findRecovery, type Recovery } from './recovery';
-import { findRemedy, remedyOf, type Trial } from './remedy';
+import { remedyOf, RemedySearch, type Trial } from './remedy';
 import { endMsOf, type Work } from './replays';
 import { harmlessSteps, linesOf, stepsOf } from './story';
 
@@ -77,13 +77,19 @@ export class DebriefCase {
     const { run, outcome } = this.chosen;
     if (outcome === null) return null;
     if (this.trial === undefined)
-      this.trial = yield* findRemedy(model, run, yield* this.verdictOn(outcome));
+      this.trial = yield* new RemedySearch(model, run).find(yield* this.verdictOn(outcome));
     return this.trial === null ? null : remedyOf(run, outcome, this.trial);
   }
 
   private *verdictOn(outcome: Outcome): Work<Verdict> {
     const { run, sinceMs } = this.chosen;
-    this.verdict ??= (yield* findCauses(run, [outcome], sinceMs))[0];
+    if (this.verdict === undefined) {
+      let [found] = yield* findCauses(run, [outcome], Math.min(sinceMs, outcome.fromMs));
+      // If the experiment is not to blame, what came before it may be.
+      if (found?.causes.length === 0 && sinceMs > -Infinity)
+        [found] = yield* findCauses(run, [outcome]);
+      this.verdict = found;
+    }
     if (this.verdict === undefined) throw new Error('an outcome has no verdict');
     return this.verdict;
   }

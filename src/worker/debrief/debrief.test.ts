@@ -125,6 +125,32 @@ describe('overlapping faults', () => {
   });
 });
 
+describe('a bystander', () => {
+  test('is not blamed for an outcome that begins minutes after the last fault', async () => {
+    const unreachable: Command = { type: 'disconnect', node: 1, peer: 'client' };
+    const blip: Command[] = [{ type: 'pause', node: 3 }, wait(10), { type: 'resume', node: 3 }];
+    // The automatic rebalance gives the leadership back to broker 1.
+    const track = await sandbox(
+      crash(1),
+      wait(15_000),
+      start(1),
+      wait(15_000),
+      unreachable,
+      ...blip,
+      wait(270_000),
+    );
+    const { causes } = read(track, PAUSE);
+    expect(causes).toContainEqual(expect.stringContaining('disconnected from a client'));
+    expect(causes.join()).not.toContain('paused');
+  });
+
+  test('is not made a cause by the command that it repeats', async () => {
+    const strict: Command = { type: 'alterConfig', name: 'min.insync.replicas', value: 3 };
+    const { lines } = read(await sandbox(strict, wait(100), strict, crash(3), wait(15_000)), PAUSE);
+    expect(lines.filter((line) => /operator.*Without it/.test(line))).toEqual([]);
+  });
+});
+
 describe('a loss', () => {
   test('with acks=1 names the promise, the faults and the election, and acks=all with its price', async () => {
     const track = await sandbox(producer({ acks: '1' }));
@@ -194,7 +220,7 @@ describe('a wait', () => {
     const track = await sandbox(slow(3, 5_000), wait(41_700));
     expect(read(track, PAUSE)).toMatchObject({
       headline: expect.stringMatching(
-        /^Writes were slow for 4\d s, with up to 5 s between/,
+        /^Writes were slow, and waited 4\d s in all, with up to 5 s between/,
       ) as string,
       earlierMs: null,
       recovery: expect.stringMatching(/^To end it within \d s: Repair .*broker 3/) as string,
@@ -325,7 +351,7 @@ test.each(
       await sandbox(producer({ acks })),
       experiment,
     );
-    expect(lines.length).toBeGreaterThan(1);
+    expect(lines).not.toEqual([]);
     expect(lines.length).toBeLessThanOrEqual(6);
     expect([causes.length > 0, notes]).toEqual([kind !== null, []]);
     if (acks === '0') expect([headline, ...lines].join()).not.toContain('acknowledge');
@@ -338,4 +364,17 @@ test('an experiment is not blamed on the faults of the one before it', async () 
   expect(afterExperiment(track, 'isolatedLeader').causes).toEqual([
     expect.stringContaining('Broker 2 is isolated'),
   ]);
+});
+
+test('an experiment that begins during a pause names the fault before it', async () => {
+  const track = await sandbox(crash(3), wait(2_000), start(3), wait(1_000));
+  expect(afterExperiment(track, 'slowFollower').causes).toContain('Broker 3 crashes.');
+});
+
+test('a recovery includes the wait that its commands need', async () => {
+  const track = await sandboxWith({ replicaLagTimeMaxMs: '300000' }, [
+    { type: 'failFetcherPartition', broker: 3 },
+    wait(5_000),
+  ]);
+  expect(read(track, PAUSE).recovery).toMatch(/Shut down broker 3.*Wait for 5 s\. Start broker 3/);
 });

@@ -6,11 +6,11 @@ import { findCauses } from './causes';
 import { headlineOfOutcome } from './headline';
 import { outcomesOf, type Outcome, type OutcomeKind } from './outcomes';
 import { findRecovery } from './recovery';
-import { findRemedy, remedyOf } from './remedy';
+import { remedyOf, RemedySearch } from './remedy';
 import { asPart, type Work } from './replays';
 import { stepsOf } from './story';
 
-/** Failed and reordered writes come with a pause or a retry, so a whole run is told without them. */
+/** The kinds that `isrscope run --explain` documents. A pause's headline counts the writes that failed in it. */
 const KINDS: readonly OutcomeKind[] = ['lost', 'duplicated', 'paused', 'stuck'];
 
 export interface Explained extends Account {
@@ -28,13 +28,14 @@ export function* explainRun(
 ): Work<readonly Explained[]> {
   const outcomes = outcomesOf(run).filter(({ kind }) => KINDS.includes(kind));
   const verdicts = yield* asPart(findCauses(run, outcomes), 0, 0.5);
+  const remedies = new RemedySearch(model, run);
   const explained: Explained[] = [];
   for (const [index, verdict] of verdicts.entries()) {
     const { outcome, causes } = verdict;
     const share = 0.5 + index / verdicts.length / 2;
     const steps = yield* asPart(stepsOf(run, verdict), share, share);
     const recovery = yield* asPart(findRecovery(run, verdict), share, share);
-    const trial = yield* asPart(findRemedy(model, run, verdict), share, share);
+    const trial = yield* asPart(remedies.find(verdict), share, share);
     explained.push({
       ...accountOf(run, verdict, { steps, recovery }),
       outcome,

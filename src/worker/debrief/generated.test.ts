@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Command } from '../../core/command';
 import type { ClusterConfig } from '../../core/config';
+import { defined } from '../../core/testing/defined';
 import { finish } from '../../engine/finish';
 import { openTrackOf, type TrackHandle } from '../../engine/track-handle';
 import { kafka } from '../../models/kafka/model';
@@ -49,8 +50,8 @@ function causesByDefinition(
 test.each(sampled(SEEDS, 11))(
   'the debriefs of mess %i agree with a replay of every subset',
   (seed) => {
-    const { config, faults } = messOf(seed);
-    const commands = commandsWith(faults);
+    const { config, faults, lengthMs } = messOf(seed);
+    const commands = commandsWith(faults, lengthMs);
     const run = played(config, commands);
     const originMs = run.rows.nowMs[0] ?? 0;
     const outcomes = outcomesOf(run);
@@ -59,7 +60,7 @@ test.each(sampled(SEEDS, 11))(
       outcomes:
         subset.length === faults.length
           ? outcomes
-          : outcomesOf(played(config, commandsWith(subset))),
+          : outcomesOf(played(config, commandsWith(subset, lengthMs))),
     }));
     expect(replays[0]?.outcomes).toEqual([]);
     expectScoreboardsToAgree(run, outcomes);
@@ -84,12 +85,14 @@ test.each(sampled(SEEDS, 11))(
       if (outcome.kind === 'paused' || outcome.kind === 'stuck')
         expect(story).toContain(', because ');
 
-      for (const { frame, text, leaver } of steps.filter((step) =>
-        step.text.includes('leaves the ISR'),
+      for (const { frame, text, leavers } of steps.filter((step) =>
+        /leaves? the ISR/.test(step.text),
       )) {
         const { before, after } = run.inPartition(outcome.partition).frame(frame);
-        expect(before.view.partition.isr).toContain(leaver);
-        expect(after.view.partition.isr).not.toContain(leaver);
+        const left = before.view.partition.isr.filter(
+          (id) => !after.view.partition.isr.includes(id),
+        );
+        expect(left).toEqual(expect.arrayContaining([...defined(leavers)]));
         // The reason is something that one of the faults did, or the controller's own decision.
         expect(text).toMatch(
           /.+, so (it|broker \d) (lags|is fenced) and leaves the ISR|^The controller /,
@@ -116,8 +119,8 @@ function expectScoreboardsToAgree(run: TrackHandle, outcomes: readonly Outcome[]
 
 test('the messes have every kind of outcome, with one cause and with several, and bystanders @full', () => {
   const verdicts = SEEDS.slice(0, 120).flatMap((seed) => {
-    const { config, faults } = messOf(seed);
-    const run = played(config, commandsWith(faults));
+    const { config, faults, lengthMs } = messOf(seed);
+    const run = played(config, commandsWith(faults, lengthMs));
     return finish(findCauses(run, outcomesOf(run)));
   });
   expect(verdicts.map(({ outcome }) => outcome.kind)).toEqual(

@@ -83,14 +83,23 @@ export function overlap(one: Pick<Outcome, 'fromMs' | 'toMs'>, other: typeof one
 }
 
 /** What an outcome is in another run: those of its kind in its partition whose times overlap with it. */
-export function counterpartsIn(track: TrackHandle, outcome: Outcome): readonly Outcome[] {
-  return outcomesIn(track, outcome.partition).filter(
-    (other) => other.kind === outcome.kind && overlap(other, outcome),
+export function counterpartsAmong(
+  others: readonly Outcome[],
+  outcome: Outcome,
+): readonly Outcome[] {
+  return others.filter(
+    (other) =>
+      other.kind === outcome.kind &&
+      other.partition === outcome.partition &&
+      overlap(other, outcome),
   );
 }
 
-/** The length of an outcome in another run; null if that does not have it. */
-export function lengthIn(track: TrackHandle, outcome: Outcome): Ms | null {
-  const found = counterpartsIn(track, outcome);
-  return found.length === 0 ? null : found.reduce((sum, { ms }) => sum + ms, 0);
+export function counterpartsIn(track: TrackHandle, outcome: Outcome): readonly Outcome[] {
+  return counterpartsAmong(outcomesIn(track, outcome.partition), outcome);
+}
+
+/** The length of an outcome's counterparts; null if it has none. */
+export function lengthOf(counterparts: readonly Outcome[]): Ms | null {
+  return counterparts.length === 0 ? null : counterparts.reduce((sum, { ms }) => sum + ms, 0);
 }

@@ -3,7 +3,7 @@ import type { Command } from '../../core/command';
 import type { Ms } from '../../core/ids';
 import { scoreboardOf } from '../../core/scoreboard-of';
 import type { TrackHandle } from '../../engine/track-handle';
-import { ended, paragraph, roundedDuration } from '../../i18n/words';
+import { paragraph, roundedDuration } from '../../i18n/words';
 import { commandSentence } from '../../models';
 import { debriefSteps as t } from '../messages/debrief-steps';
 import { faultsOf, wasApplied, type Fault } from '../vary/faults';
@@ -20,7 +20,7 @@ const AT_ONCE_MS = 1_000;
 export interface Recovery {
   /** When the wait ends if nobody acts; null if it does not within {@link PATIENCE_MS}. */
   readonly aloneMs: Ms | null;
-  /** The fewest repairs that end it, or end it in half the time. */
+  /** Repairs that end it, or end it in half the time: those of one cause if that is enough. */
   readonly repair: { readonly commands: readonly Command[]; readonly ms: Ms } | null;
 }
 
@@ -64,8 +64,10 @@ function* trial(
   // A producer that gives up has stopped waiting, too.
   const hasWritten = acknowledgedIn(copy, outcome) > acknowledgedIn(run, outcome);
   if (!isOver() || (outcome.isOpen && outcome.kind === 'paused' && !hasWritten)) return null;
-  const applied = commands.filter(
-    ({ type }, index) => type !== 'advanceClock' && wasApplied(copy, run.commands.length + index),
+  const hasApplied = (index: number): boolean => wasApplied(copy, run.commands.length + index);
+  // A wait belongs to the command before it.
+  const applied = commands.filter(({ type }, index) =>
+    hasApplied(type === 'advanceClock' ? index - 1 : index),
   );
   return { commands: applied, ms: endOf() - endMsOf(run) };
 }
@@ -85,7 +87,7 @@ export function recoveryText(
   const alone = aloneMs === null ? [] : [t().endsAlone(inSeconds(aloneMs))];
   if (repair !== null) {
     const commands = repair.commands.map((one) =>
-      ended(commandSentence(one).replace(/[.。]$/, '')),
+      one.type === 'advanceClock' ? t().waitFor(roundedDuration(one.ms)) : commandSentence(one),
     );
     return paragraph([...alone, t().endsAfter(inSeconds(repair.ms), paragraph(commands))]);
   }

@@ -17,9 +17,9 @@ import { CannotVary, vary } from '../vary';
 import { startVaried } from '../vary/replay-varied';
 import type { Verdict } from './causes';
 import {
-  counterpartsIn,
+  counterpartsAmong,
   isOfRecords,
-  lengthIn,
+  lengthOf,
   outcomesOf,
   overlap,
   type Outcome,
@@ -44,69 +44,94 @@ export interface Trial {
   readonly costsWrites: boolean;
 }
 
-/** A setting that avoids the outcome comes before one that shortens it, unless that one costs no safety. */
-export function* findRemedy(
-  model: TimelineModel<unknown>,
-  run: TrackHandle,
-  { outcome, causes }: Verdict,
-): Work<Trial | null> {
-  const fromMs = Math.min(outcome.fromMs, ...causes.map(({ fault }) => fault.fromMs));
-  const settings = settingsToTry(run.inPartition(outcome.partition), outcome);
-  let best: Trial | null = null;
-  for (const [index, setting] of settings.entries()) {
-    const work = trialOf(model, run, setting, { outcome, fromMs });
-    const trial = yield* asPart(work, index / settings.length, (index + 1) / settings.length);
-    if (trial === null) continue;
-    if (trial.ms === null || !setting.isLessSafe) return trial;
-    if (trial.ms < (best?.ms ?? Infinity)) best = trial;
-  }
-  return best;
+/** A run under another setting. */
+interface Replay {
+  readonly track: TrackHandle;
+  /** As they are when the original ends. The track has gone on through the aftermath. */
+  readonly outcomes: readonly Outcome[];
+  readonly costsWrites: boolean;
 }
 
-/** Null if the setting does not help, or the run cannot be replayed under it. */
-function* trialOf(
-  model: TimelineModel<unknown>,
+/** Searches remedies for the outcomes of one run, and replays it only once under each setting. */
+export class RemedySearch {
+  private readonly replays = new Map<string, Replay | null>();
+
+  constructor(
+    private readonly model: TimelineModel<unknown>,
+    private readonly run: TrackHandle,
+  ) {}
+
+  /** A setting that avoids the outcome comes before one that shortens it, unless that one costs no safety. */
+  *find({ outcome, causes }: Verdict): Work<Trial | null> {
+    const { run, replays } = this;
+    const fromMs = Math.min(outcome.fromMs, ...causes.map(({ fault }) => fault.fromMs));
+    const settings = settingsToTry(run.inPartition(outcome.partition), outcome);
+    let best: Trial | null = null;
+    for (const [index, setting] of settings.entries()) {
+      const key = JSON.stringify(setting.changes);
+      if (!replays.has(key)) {
+        const [from, to] = [index / settings.length, (index + 1) / settings.length];
+        replays.set(key, yield* asPart(this.replayUnder(setting), from, to));
+      }
+      const replay = replays.get(key) ?? null;
+      const trial = replay && trialOf(run, replay, setting, { outcome, fromMs });
+      if (trial === null) continue;
+      if (trial.ms === null || !setting.isLessSafe) return trial;
+      if (trial.ms < (best?.ms ?? Infinity)) best = trial;
+    }
+    return best;
+  }
+
+  /** Null if the run cannot be replayed under the setting. */
+  private *replayUnder({ changes }: Setting): Work<Replay | null> {
+    const { model, run } = this;
+    try {
+      const { track, rest } = startVaried(model, run, vary(run, [{ kind: 'settings', changes }]));
+      yield* play(track, rest);
+      // A producer whose settings conflict never starts, and that is no remedy.
+      if (track.rows.kinds.includes('ClientConfigRejected')) return null;
+      const replay = {
+        track,
+        outcomes: outcomesOf(track),
+        costsWrites: hasMoreDowntime(track, run),
+      };
+      if (track.rows.capabilities.network)
+        yield* play(track, [{ type: 'advanceClock', ms: AFTERMATH_MS }]);
+      return replay;
+    } catch (error) {
+      if (error instanceof Rejection || error instanceof LimitError || error instanceof CannotVary)
+        return null;
+      throw error;
+    }
+  }
+}
+
+/** Null if the setting does not help. `fromMs` is the time of the first cause. */
+function trialOf(
   run: TrackHandle,
+  { track, outcomes, costsWrites }: Replay,
   setting: Setting,
   { outcome, fromMs }: { outcome: Outcome; fromMs: Ms },
-): Work<Trial | null> {
-  try {
-    const varied = vary(run, [{ kind: 'settings', changes: setting.changes }]);
-    const { track, rest } = startVaried(model, run, varied);
-    yield* play(track, rest);
-    // These compare runs of the same length, so they come before the aftermath.
-    const costsWrites = hasMoreDowntime(track, run);
-    const ms = lengthIn(track, outcome);
-    const isWait = !outcome.harms.some(isOfRecords);
-    const isOver = !counterpartsIn(track, outcome).some(({ isOpen }) => isOpen);
-    const helps =
-      ms === null || (isWait && isOver && ms <= outcome.ms / 2 && outcome.ms - ms >= NOTICEABLE_MS);
-    // If the runs have diverged before, a fault that hit the leader now hits a follower, and that is only luck.
-    const leaderIn = (one: TrackHandle) =>
-      one.inPartition(outcome.partition).rows.leaders[frameAt(one, fromMs - 1)];
-    // A producer whose settings conflict never starts, and that is no remedy.
-    const isRejected = track.rows.kinds.includes('ClientConfigRejected');
-    if (!helps || isRejected || leaderIn(track) !== leaderIn(run)) return null;
-    const [left] = outcomesOf(track)
-      .filter(
-        (one) =>
-          one.kind === outcome.kind &&
-          !(one.partition === outcome.partition && overlap(one, outcome)),
-      )
-      .sort((one, other) => other.ms - one.ms);
-    if (track.rows.capabilities.network)
-      yield* play(track, [{ type: 'advanceClock', ms: AFTERMATH_MS }]);
-    const doesHarm = outcomesOf(track).some(
-      ({ kind, toMs }) =>
-        toMs >= fromMs &&
-        (kind === 'lost' || kind === 'duplicated' || (!isWait && kind === outcome.kind)),
-    );
-    return doesHarm ? null : { setting, ms, left, costsWrites };
-  } catch (error) {
-    if (error instanceof Rejection || error instanceof LimitError || error instanceof CannotVary)
-      return null;
-    throw error;
-  }
+): Trial | null {
+  const counterparts = counterpartsAmong(outcomes, outcome);
+  const ms = lengthOf(counterparts);
+  const isWait = !outcome.harms.some(isOfRecords);
+  const isOver = !counterparts.some(({ isOpen }) => isOpen);
+  const helps =
+    ms === null || (isWait && isOver && ms <= outcome.ms / 2 && outcome.ms - ms >= NOTICEABLE_MS);
+  // If the runs have diverged before, a fault that hit the leader now hits a follower, and that is only luck.
+  const leaderIn = (one: TrackHandle) =>
+    one.inPartition(outcome.partition).rows.leaders[frameAt(one, fromMs - 1)];
+  const doesHarm = outcomesOf(track).some(
+    ({ kind, toMs }) =>
+      toMs >= fromMs &&
+      (kind === 'lost' || kind === 'duplicated' || (!isWait && kind === outcome.kind)),
+  );
+  if (!helps || doesHarm || leaderIn(track) !== leaderIn(run)) return null;
+  const [left] = outcomes
+    .filter((one) => one.kind === outcome.kind && !counterparts.includes(one))
+    .sort((one, other) => other.ms - one.ms);
+  return { setting, ms, left, costsWrites };
 }
 
 function hasMoreDowntime(track: TrackHandle, original: TrackHandle): boolean {

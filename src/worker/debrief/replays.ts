@@ -20,7 +20,7 @@ export type Work<Result> = Generator<number, Result>;
 const STRETCH_MS = 10_000;
 /** A wait that begins within {@link RECURS_WITHIN_MS} shows as one only after a while. */
 const QUIET_MS = 2 * RECURS_WITHIN_MS;
-/** A replay has settled once it has had no command and no harm for this long. Timeouts and the lag limit are shorter by default. */
+/** A replay has settled once the outcome's beginning, its last command and its last harm are this long past. Timeouts and the lag limit are shorter by default. */
 const SETTLED_MS = 60_000;
 
 /** Some work as the part of a larger one that goes from share `from` to share `to`. */
@@ -78,7 +78,10 @@ export function isDecided(replay: TrackHandle, outcome: Outcome, lastCommandMs: 
   const hasWritten = (last(history.harms.recordsSentMs) ?? Infinity) > lastCommandMs;
   const isQuietFor = (ms: Ms, since: readonly Ms[]): boolean =>
     since.every((one) => view.nowMs >= one + ms);
-  if (hasWritten && isQuietFor(SETTLED_MS, [lastCommandMs, ...all.map(({ toMs }) => toMs)]))
+  if (
+    hasWritten &&
+    isQuietFor(SETTLED_MS, [lastCommandMs, outcome.fromMs, ...all.map(({ toMs }) => toMs)])
+  )
     return true;
   const waits = [outcome, ...counterpartsIn(replay, outcome)];
   return (

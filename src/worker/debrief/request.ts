@@ -35,8 +35,14 @@ export async function debriefResponse(
   }
   const { telling } = known;
   const endMs = performance.now() + SLICE_MS;
-  while (goesOn && !telling.isDone && performance.now() < endMs)
-    telling.isDone = telling.work.next().done === true;
+  try {
+    while (goesOn && !telling.isDone && performance.now() < endMs)
+      telling.isDone = telling.work.next().done === true;
+  } catch (error) {
+    // Work that has thrown would pass for finished.
+    newest.delete(track);
+    throw error;
+  }
   const { debrief, account, remedy, isDone } = telling;
   return { type: 'debrief', debrief, account, remedy, isDone };
 }

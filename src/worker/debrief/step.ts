@@ -12,8 +12,8 @@ export interface Step {
   readonly role: 'cause' | 'repair' | 'election' | 'change' | 'record' | 'wait';
   /** For one of several causes: what it added to the outcome. */
   readonly share?: string;
-  /** The broker that the step says has left the ISR. */
-  readonly leaver?: BrokerId;
+  /** The brokers that the step says have left the ISR. */
+  readonly leavers?: readonly BrokerId[];
 }
 
 /** Both ends are inclusive, and on the model's clock. */

@@ -6,7 +6,7 @@ import type { FrameIndex, Ms } from '../../core/ids';
 import type { WhyNot } from '../../core/why-not';
 import { forkAt } from '../../engine/fork';
 import type { TrackHandle } from '../../engine/track-handle';
-import { ended, paragraph, roundedDuration } from '../../i18n/words';
+import { paragraph, roundedDuration } from '../../i18n/words';
 import { commandSentence } from '../../models';
 import { debriefSteps as t } from '../messages/debrief-steps';
 import type { DebriefLine } from '../protocol';
@@ -18,7 +18,7 @@ import { isOfRecords, type Outcome } from './outcomes';
 import { recordSteps } from './record-steps';
 import { endMsOf, replayWithout, type Work } from './replays';
 import { headlineOf, timeOf, type Span, type Step } from './step';
-import { joined, longestOf, obstacleOf, stretchesOf, whyWaiting, type Stretch } from './waits';
+import { joined, longestOf, obstacleOf, stretchesOfWaits, whyWaiting, type Stretch } from './waits';
 
 /** Every write waits a moment for something. */
 const WAIT_MS_MIN = 1_000;
@@ -107,7 +107,8 @@ function waitSteps(
   const role = outcome.kind === 'stuck' ? 'consumer' : 'producer';
   const ask = (track: TrackHandle, frame: FrameIndex): WhyNot | null =>
     whyWaiting(track.inPartition(outcome.partition), role, frame);
-  const all = stretchesOf(run, outcome, (frame) => ask(run, frame), turns);
+  const waits = outcome.harms.some(isOfRecords) ? [outcome] : outcome.harms;
+  const all = stretchesOfWaits(run, waits, (frame) => ask(run, frame), turns);
   const stretches = joined(
     all.flatMap((one) => withoutBystanders(run, one, bystanders, ask) ?? []),
   );
@@ -154,7 +155,7 @@ function commandText(
   const command = run.commands[position];
   const text =
     isRequest && command !== undefined
-      ? t().operatorAsks(ended(commandSentence(command).replace(/[.。]$/, '')))
+      ? t().operatorAsks(commandSentence(command))
       : headlineOf(run, run.inPartition(null).frame(frame));
   return { frame, text };
 }

@@ -9,6 +9,7 @@ import { frameAt, timeOf, type Span } from './step';
 /** Each answer replays a few frames, so a span is asked coarsely first, and more finely only where the answer changes. */
 const COARSE_SAMPLES = 12;
 const FINE_SAMPLES = 5;
+const WAITS_ASKED = 40;
 const SAMPLE_MS_MIN = 250;
 
 /** One answer, with all the time for which it held. */
@@ -19,12 +20,12 @@ export interface Stretch {
   readonly ms: Ms;
 }
 
-/** The answers in the order in which they first held. `turns` are frames at which the answer may well change. */
+/** The answers in the order in which they first held. `turns` are frames at which the answer may well change, and `share` is the span's part of a longer wait. */
 export function stretchesOf(
   track: TrackHandle,
   span: Span,
   ask: (frame: FrameIndex) => WhyNot | null,
-  turns: readonly FrameIndex[] = [],
+  { turns = [], share = 1 }: { turns?: readonly FrameIndex[]; share?: number } = {},
 ): readonly Stretch[] {
   const answers = new Map<FrameIndex, WhyNot | null>();
   const sample = ({ fromMs, toMs }: Span): Stretch | null => {
@@ -36,7 +37,7 @@ export function stretchesOf(
   };
   const coarse = divided(
     span,
-    COARSE_SAMPLES,
+    Math.ceil(COARSE_SAMPLES * share),
     turns.map((frame) => timeOf(track, frame)),
   );
   const obstacles = coarse.map(sample).map((one) => (one === null ? '' : obstacleOf(one.whyNot)));
@@ -47,6 +48,25 @@ export function stretchesOf(
     return isSteady ? interval : divided(interval, FINE_SAMPLES);
   });
   return joined(intervals.flatMap((interval) => sample(interval) ?? []));
+}
+
+/** The same for several waits, without the time between them. Of many, each that is asked stands for its neighbours. */
+export function stretchesOfWaits(
+  track: TrackHandle,
+  waits: readonly Span[],
+  ask: (frame: FrameIndex) => WhyNot | null,
+  turns: readonly FrameIndex[],
+): readonly Stretch[] {
+  const lengthOf = (spans: readonly Span[]): Ms =>
+    spans.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0);
+  const [totalMs, stride] = [lengthOf(waits), Math.ceil(waits.length / WAITS_ASKED)];
+  const stretches = waits.flatMap((wait, at) => {
+    if (at % stride !== 0) return [];
+    const ms = lengthOf(waits.slice(at, at + stride));
+    const found = stretchesOf(track, wait, ask, { turns, share: lengthOf([wait]) / totalMs });
+    return found.map((one) => ({ ...one, ms: (one.ms * ms) / lengthOf([wait]) }));
+  });
+  return joined(stretches);
 }
 
 /** Equal parts of a span, which are divided further at the times in `alsoAtMs`. */

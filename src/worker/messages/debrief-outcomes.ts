@@ -24,7 +24,7 @@ export const debriefOutcomes = messages('debrief-outcomes', {
   paused: (time: Value) => `Writes paused for ${time}.`,
   stillPaused: (time: Value) => `Writes have been waiting for ${time}.`,
   slowed: (time: Value, longest: Value) =>
-    `Writes were slow for ${time}, with up to ${longest} between two acknowledgements.`,
+    `Writes were slow, and waited ${time} in all, with up to ${longest} between two acknowledgements.`,
   failedMeanwhile: (count: number) =>
     `${count} ${count === 1 ? 'write' : 'writes'} failed meanwhile.`,
   nothingLost: 'No record was lost in that time.',

@@ -8,7 +8,8 @@ export const debriefRemedies = messages('debrief-remedies', {
     `With ${setting}, the wait is ${shorter} instead of ${longer}.`,
   stillIn: (partition: Value) => `It still happens in ${partition}.`,
   acksAllPrice: 'The price is that each write waits for the slowest in-sync replica.',
-  acksOnePrice: 'The price is that a leader’s crash can lose acknowledged records.',
+  acksOnePrice:
+    'The price is that a leader’s crash can lose acknowledged records, and consumers still wait for the ISR.',
   idempotencePrice:
     'The price is that the producer needs acks=all, retries and at most 5 requests in flight.',
   uncleanPrice:

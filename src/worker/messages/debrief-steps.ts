@@ -12,7 +12,8 @@ export const debriefSteps = messages('debrief-steps', {
     `Broker ${broker} is elected as the last known leader, which is not guaranteed to be safe.`,
   losesLeader: 'The partition loses its leader.',
   joins: (brokers: Value, count: number) => `${brokers} ${count === 1 ? 'joins' : 'join'} the ISR.`,
-  leaves: (broker: Value) => `Broker ${broker} leaves the ISR.`,
+  leaves: (brokers: Value, count: number) =>
+    `${brokers} ${count === 1 ? 'leaves' : 'leave'} the ISR.`,
   sessionExpires: (broker: Value) =>
     `Broker ${broker}’s session expires, so it is fenced and leaves the ISR.`,
   lagsTooLong: (broker: Value) =>
@@ -41,6 +42,7 @@ export const debriefSteps = messages('debrief-steps', {
   // Recovery.
   endsAlone: (time: Value) => `It ends by itself in about ${time}.`,
   endsAfter: (time: Value, commands: Value) => `To end it within ${time}: ${commands}`,
-  outlasts: (time: Value) => `It does not end by itself in the next ${time}.`,
+  waitFor: (time: Value) => `Wait for ${time}.`,
+  outlasts: (time: Value) => `Waiting for another ${time} does not help.`,
   nextMove: (remedy: Value) => `As a first step, ${remedy}.`,
 });

@@ -11,7 +11,7 @@ export const debriefSteps: Translation<typeof english> = {
   electedLastKnown: (broker) => `broker ${broker} 作为最后已知的 leader 当选，这不保证安全。`,
   losesLeader: '分区失去了 leader。',
   joins: (brokers) => `${brokers} 加入 ISR。`,
-  leaves: (broker) => `broker ${broker} 离开 ISR。`,
+  leaves: (brokers) => `${brokers} 离开 ISR。`,
   sessionExpires: (broker) => `broker ${broker} 的会话过期，所以它被隔离并离开 ISR。`,
   lagsTooLong: (broker) => `broker ${broker} 没能在 replica.lag.time.max.ms 内追上，所以离开 ISR。`,
   countedAsWritten: (record) => `因为 acks=0，生产者不等响应就把 ${record} 算作已写入。`,
@@ -33,6 +33,7 @@ export const debriefSteps: Translation<typeof english> = {
   wouldAdd: '如果少了另一个原因，这个原因就会起作用。',
   endsAlone: (time) => `它会在约 ${time} 后自行结束。`,
   endsAfter: (time, commands) => `要在 ${time} 内结束它：${commands}`,
-  outlasts: (time) => `它在接下来的 ${time} 内不会自行结束。`,
+  waitFor: (time) => `等待 ${time}。`,
+  outlasts: (time) => `再等 ${time} 也无济于事。`,
   nextMove: (remedy) => joined('第一步可以', remedy, '。'),
 };

@@ -7,7 +7,9 @@ import { newRunSettings } from '../../../models/kafka/defaults';
 import { kafkaDefinition } from '../../../models/kafka/definition';
 import { keysOfPartitions } from '../../../models/kafka/topics/key-partition';
 
-const LENGTH_MS = 60_000;
+const SHORT_MS = 60_000;
+/** Past the automatic rebalance of leaders, and the age at which clients renew their metadata. */
+const LONG_MS = 330_000;
 
 export interface PlannedFault {
   readonly command: Command;
@@ -20,6 +22,7 @@ export interface PlannedFault {
 export interface Mess {
   readonly config: ClusterConfig;
   readonly faults: readonly PlannedFault[];
+  readonly lengthMs: Ms;
 }
 
 type Pick = <Item>(items: readonly Item[]) => Item;
@@ -103,7 +106,7 @@ const PRODUCERS = [
   { 'enable.idempotence': false, 'request.timeout.ms': 3_000 },
 ] as const;
 
-/** Every third seed has several partitions. Each fault is on a broker of its own, so that none undoes another. */
+/** Every third seed has several partitions, and every eleventh is long. Each fault is on a broker of its own, so that none undoes another. */
 export function messOf(seed: number): Mess {
   let draws = 0;
   const draw = (below: number): number => Math.floor(chance(seed, (draws += 1)) * below);
@@ -164,13 +167,13 @@ export function messOf(seed: number): Mess {
       repair: forMs === null ? [] : repair.map((one) => ({ command: one, atMs: atMs + forMs })),
     };
   });
-  return { config, faults };
+  return { config, faults, lengthMs: seed % 11 === 0 ? LONG_MS : SHORT_MS };
 }
 
 /** The commands of a run with only these faults. */
-export function commandsWith(faults: readonly PlannedFault[]): readonly Command[] {
+export function commandsWith(faults: readonly PlannedFault[], lengthMs: Ms): readonly Command[] {
   const timed = faults.flatMap((fault) => [fault, ...fault.repair]).sort((a, b) => a.atMs - b.atMs);
-  return [...timed, { command: null, atMs: LENGTH_MS }].flatMap(
+  return [...timed, { command: null, atMs: lengthMs }].flatMap(
     ({ command, atMs }, index): Command[] => {
       const ms = atMs - (timed[index - 1]?.atMs ?? 0);
       return [

@@ -130,7 +130,8 @@ export function leaderObstacle(state: KafkaState, leader: BrokerState): Obstacle
       ? wait(reason, t().awaitElection)
       : { ...session, reason: t().and(reason, session.reason) };
   }
-  const unaware = leader.lifecycle === 'running' ? t().leaderUnaware : t().leaderRestarts;
+  const isStarting = leader.lifecycle === 'starting' || leader.lifecycle === 'recovery';
+  const unaware = isStarting ? t().leaderRestarts : t().leaderUnaware;
   return sessionObstacle(state, brokerId) ?? wait(unaware(brokerId));
 }
 
