@@ -1,6 +1,6 @@
 /**
  * How much an event matters. Whatever must choose among events, such as a caption, a preview or the timeline, chooses by
- * this alone. Events that undo each other share a level, and of equals the last wins, so the winner is still true.
+ * this alone. A fault and its repair share a level, and of equals the last wins, so the winner is still true.
  */
 export const IMPORTANCE = {
   /** An acknowledged record is lost. */

@@ -25,8 +25,8 @@ export function stretchTo(track: TrackHandle, frame: FrameIndex): Stretch {
 }
 
 /**
- * The most important frame that is still true of the picture while the clock runs on. A change of the cluster lasts. A
- * record or a request does not, so it counts only for a moment, and never where a producer keeps sending by itself.
+ * The most important frame that is still true of the picture while the clock runs on. A change of the cluster or a
+ * failure lasts. A record or a request that goes well does not, so it counts only for a moment, and never where a producer keeps sending by itself.
  */
 export function stillTrueIn(track: TrackHandle, stretch: Stretch): FrameIndex | null {
   const { importances } = track.rows;

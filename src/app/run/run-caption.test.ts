@@ -144,7 +144,7 @@ test.each([2, 5] as const)(
     expect(seen[position]?.pictured).toBeGreaterThanOrEqual(crash?.index ?? Infinity);
     expect(seen[position - 1]?.text).toBe('Broker 1 leads, and every replica is in the ISR.');
     expect(seen[position + 1]?.text).toMatch(
-      /^Broker 3 is not running, but still in the ISR|removes|fences/,
+      /^Broker 3 is down, but still in the ISR|removes|fences/,
     );
     // Records come and go faster than a caption does.
     expect(seen.slice(1).filter(({ text }) => text.includes('“'))).toEqual([]);

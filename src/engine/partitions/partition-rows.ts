@@ -35,7 +35,7 @@ export interface PartitionRows extends OffsetColumns {
   readonly roleChanges: { readonly row: number; readonly roles: Roles }[];
   /** The rows whose ISR differs from the one before. */
   readonly isrChanges: number[];
-  /** These two are by frame, not by row. */
+  /** By frame, not by row. */
   readonly metricChanges: MetricChanges;
 }
 

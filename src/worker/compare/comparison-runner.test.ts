@@ -235,10 +235,10 @@ test('a side never says only that time passes', async () => {
     to: 200,
     columns: 8,
   });
-  const sides = instants.flatMap(({ positions, lastEvents }) =>
+  const sides = instants.flatMap(({ positions, headlines }) =>
     positions.map((position, side) => {
       const own = frames[side]?.find(({ index }) => index === Math.floor(position))?.sentence ?? '';
-      return { own, shown: lastEvents[side] ?? own };
+      return { own, shown: headlines[side] ?? own };
     }),
   );
   expect(frames.flat().map(({ event }) => event.type)).toContain('ClockAdvanced');

@@ -104,7 +104,7 @@ export class ComparisonRunner {
       .map((instant, offset): ComparedInstant => ({
         ...instant,
         index: start + offset,
-        lastEvents: mapPair(
+        headlines: mapPair(
           tracks,
           (track, side) => headlineAt(track, Math.floor(instant.positions[side]))?.text ?? null,
         ),

@@ -23,7 +23,7 @@ interface Condition {
   readonly rank: number;
   readonly sentence: string;
   readonly selection: Selection;
-  /** The brokers that the sentence already calls absent. */
+  /** The brokers that the sentence calls down or paused. */
   readonly absent?: readonly BrokerId[];
 }
 
@@ -63,7 +63,7 @@ function conditionOf(view: ClusterView): Condition {
   if (leader.state !== 'running')
     return {
       rank: 1,
-      sentence: t().absentLeader(brokerId),
+      sentence: t().absentLeader(brokerId, absenceOf(leader)),
       selection: controller,
       absent: [brokerId],
     };
@@ -73,10 +73,20 @@ function conditionOf(view: ClusterView): Condition {
   });
   const least = effectiveMinIsrOf(view);
   if (isr.length < least)
-    return { rank: 2, sentence: t().belowMinIsr(braces(isr), least), selection: inIsr([]) };
-  const absent = isr.filter((id) => brokerOf(view, id)?.state !== 'running');
-  if (absent.length > 0)
-    return { rank: 3, sentence: about(absent, t().absentInIsr), selection: inIsr(absent), absent };
+    return {
+      rank: 2,
+      sentence: t().belowMinIsr(braces(isr), view.settings.minInsyncReplicas),
+      selection: inIsr([]),
+    };
+  const away = view.brokers.filter(
+    (each) => isr.includes(each.brokerId) && each.state !== 'running',
+  );
+  if (away[0] !== undefined) {
+    const how = absenceOf(away[0]);
+    const absent = away.filter((each) => absenceOf(each) === how).map((each) => each.brokerId);
+    const sentence = about(absent, (who, count) => t().absentInIsr(who, count, how));
+    return { rank: 3, sentence, selection: inIsr(absent), absent };
+  }
   const behind = view.brokers
     .filter((each) => isr.includes(each.brokerId) && isBehind(each, leader, view))
     .map((each) => each.brokerId);
@@ -87,6 +97,10 @@ function conditionOf(view: ClusterView): Condition {
   return out.length > 0
     ? { rank: 5, sentence: t().outOfIsr(brokerId, brokersNamed(out), out.length), selection }
     : { rank: IN_SYNC, sentence: t().inSync(brokerId), selection };
+}
+
+function absenceOf({ state }: BrokerView): string {
+  return state === 'paused' ? t().isPaused : t().isDown;
 }
 
 /** Where followers fetch by themselves, one is always a record behind for a moment, which is no lag. */

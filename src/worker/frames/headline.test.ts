@@ -85,9 +85,13 @@ test.each<[Command[], RegExp]>([
   ],
   [
     [crash(1), wait(2_000), wait(1_000)],
-    /^Broker 1 is still the registered leader, but it is not running/,
+    /^Broker 1 is down, but it is still the registered leader\. Nothing/,
   ],
-  [[crash(3), wait(2_000), wait(0)], /^Broker 3 is not running, but still in the ISR\.$/],
+  [[crash(3), wait(2_000), wait(0)], /^Broker 3 is down, but still in the ISR\.$/],
+  [
+    [crash(3), { type: 'pause', node: 2 }, wait(2_000), wait(0)],
+    /^Broker 2 is paused, but still in the ISR\. Broker 3 is down\.$/,
+  ],
   [
     [crash(3), wait(12_000), wait(1_000)],
     /^Broker 1 leads, and broker 3 is out of the ISR\. Broker 3 is down/,

@@ -139,9 +139,9 @@ function immediateSummary({ track, step, command, handMade }: Question): Summary
     consequencesOf(events)[0]?.clause;
   if (clause !== undefined) return { summary: ended(withHarm(clause, events, handMade)), events };
   if (waits) return { summary: t().waitsForFollowers, events };
-  const last = mostImportantOf(events);
-  if (last === undefined) return quietSummary(events);
-  const [summary, error] = [headline(track, last), errorOf(last.event)];
+  const main = mostImportantOf(events);
+  if (main === undefined) return quietSummary(events);
+  const [summary, error] = [headline(track, main), errorOf(main.event)];
   const namesError = error === null || summary.includes(error);
   return { summary: namesError ? summary : t().withError(summary.slice(0, -1), error), events };
 }

@@ -82,6 +82,21 @@ test('a minimum that the leader has not applied yet is called real Kafka', () =>
   );
 });
 
+test('a gap is not called harmless once every copy of a committed record is gone', () => {
+  const gap: Command[] = [crash(1), { type: 'unregisterBroker', broker: 1 }, start(1), FENCED];
+  const powerLoss = [1, 2].map((node): Command => ({ type: 'crash', node, keep: 0 }));
+  const track = trackOf(configOf({ brokers: [1, 2], minIsr: 2 }), [
+    produce('all', 'a'),
+    wait(2_000),
+    ...gap,
+    ...powerLoss,
+  ]);
+  expect(violationsAt(track, track.frameCount - 1)[0]).toMatchObject({
+    isKnownGap: true,
+    isHarmlessGap: false,
+  });
+});
+
 const violating = scenarios.filter(
   ({ modelId, breaks }) => modelId === 'kafka' && breaks.length > 0,
 );

@@ -1,4 +1,5 @@
 import type { FrameIndex } from '../../core/ids';
+import { brokerOf } from '../../core/view';
 import type { Violation } from '../../engine/record-frame';
 import type { TrackHandle } from '../../engine/track-handle';
 import { textOf } from '../../i18n/phrases';
@@ -11,7 +12,12 @@ export function violationsAt(track: TrackHandle, index: FrameIndex): readonly Vi
   const past = track.breaks.filter(({ frame }) => frame <= index);
   return track.breaks.map(({ invariant, frame, partition, reason }) => {
     const isKnownGap = reason?.isKnownGap === true;
-    const account = reason === null ? t().noReason : textOf(reason.sentence);
+    const followsGap = track.breaks.some(
+      (other) =>
+        other.reason?.isKnownGap === true && other.partition === partition && other.frame <= frame,
+    );
+    const unexplained = followsGap ? t().followsGap : t().noReason;
+    const account = reason === null ? unexplained : textOf(reason.sentence);
     const found = {
       invariant,
       frame,
@@ -40,7 +46,7 @@ function lossSentence(
   // With acks=0, the count includes records that no broker acknowledged.
   if (count > 0) return view.clients?.includesAcksZero === true ? t().mayBeLost : t().lost(count);
   const isDoubtful =
-    view.partition.leader === null ||
+    (brokerOf(view, view.partition.leader)?.log.endOffset ?? -1) < history.committed.end ||
     track.invariants.some(
       ({ id, isAboutLoss }) =>
         isAboutLoss === true && violations.some(({ invariant }) => invariant === id),

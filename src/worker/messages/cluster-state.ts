@@ -3,12 +3,14 @@ import { messages } from '../../i18n/messages';
 /** The caption of a cluster in which nothing happens. `who` names `count` brokers. */
 export const clusterState = messages('cluster-state', {
   noLeader: 'The partition has no leader, and waits for a replica that can be elected.',
-  absentLeader: (leader: number) =>
-    `Broker ${leader} is still the registered leader, but it is not running.`,
+  absentLeader: (leader: number, how: string) =>
+    `Broker ${leader} is ${how}, but it is still the registered leader.`,
+  isDown: 'down',
+  isPaused: 'paused',
   belowMinIsr: (isr: string, least: number) =>
     `The ISR ${isr} is smaller than min.insync.replicas, which is ${least}.`,
-  absentInIsr: (who: string, count: number) =>
-    `${who} ${count === 1 ? 'is' : 'are'} not running, but still in the ISR.`,
+  absentInIsr: (who: string, count: number, how: string) =>
+    `${who} ${count === 1 ? 'is' : 'are'} ${how}, but still in the ISR.`,
   behindInIsr: (who: string, count: number) =>
     `${who} ${count === 1 ? 'is' : 'are'} not keeping up with the leader, but ${count === 1 ? 'is' : 'are'} still in the ISR.`,
   outOfIsr: (leader: number, who: string, count: number) =>

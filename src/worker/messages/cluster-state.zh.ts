@@ -3,9 +3,11 @@ import type { clusterState as english } from './cluster-state';
 
 export const clusterState: Translation<typeof english> = {
   noLeader: '分区没有 leader，正在等待一个可以当选的副本。',
-  absentLeader: (leader) => `broker ${leader} 仍是登记的 leader，但它没有在运行。`,
+  absentLeader: (leader, how) => `broker ${leader} ${how}，但仍是登记的 leader。`,
+  isDown: '已停止运行',
+  isPaused: '已暂停',
   belowMinIsr: (isr, least) => `ISR ${isr} 小于 min.insync.replicas（${least}）。`,
-  absentInIsr: (who) => `${who} 没有在运行，但仍在 ISR 中。`,
+  absentInIsr: (who, _count, how) => `${who} ${how}，但仍在 ISR 中。`,
   behindInIsr: (who) => `${who} 没有跟上 leader，但仍在 ISR 中。`,
   outOfIsr: (leader, who) => `broker ${leader} 是 leader，${who} 不在 ISR 中。`,
   inSync: (leader) => `broker ${leader} 是 leader，所有副本都在 ISR 中。`,

@@ -71,8 +71,8 @@ export interface ComparedInstant {
   readonly elapsedMs: Ms | null;
   /** Each run's own position, which has a fraction while the run is between two of its frames. */
   readonly positions: Pair<number>;
-  /** Where a run's frame only says that time passes, the sentence of its last event; otherwise null. */
-  readonly lastEvents: Pair<string | null>;
+  /** Where a run is at the end of a command, the headline of that command; otherwise null. */
+  readonly headlines: Pair<string | null>;
   /** The playing time from the instant before, in ms at normal speed. */
   readonly durationMs: number;
 }

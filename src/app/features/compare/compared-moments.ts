@@ -78,7 +78,7 @@ export class ComparedMoments {
       sides,
       sentences: mapPair(
         reached.positions,
-        (end, side) => reached.lastEvents[side] ?? this.frameOf(side, Math.floor(end)).sentence,
+        (end, side) => reached.headlines[side] ?? this.frameOf(side, Math.floor(end)).sentence,
       ),
     };
   }

@@ -201,7 +201,7 @@ export const scenario = defineScenario({
         about: { of: 'logEndOffset', broker: 1 },
         choices: [
           { answer: 2 },
-          { answer: 3, ifOnly: 'logs of the same length are assumed to be identical' },
+          { answer: 3, ifOnly: 'logs of the same length are identical' },
           {
             answer: 1,
             ifOnly: 'a follower truncates to its own high watermark, as it did before Kafka 0.11',

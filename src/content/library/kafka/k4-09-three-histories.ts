@@ -132,7 +132,7 @@ export const scenario = defineScenario({
           },
           {
             answer: 2,
-            ifOnly: 'logs of the same length are assumed to be identical, as they are in MiniKafka',
+            ifOnly: 'logs of the same length are identical, as MiniKafka takes them to be',
           },
         ],
       },

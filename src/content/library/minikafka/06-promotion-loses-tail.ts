@@ -111,7 +111,7 @@ export const scenario = defineScenario({
           { answer: 1 },
           {
             answer: 2,
-            ifOnly: 'its log is no longer than the leader’s',
+            ifOnly: 'broker 1’s log is no longer than the leader’s',
           },
         ],
       },

@@ -96,7 +96,7 @@ export const scenario = defineScenario({
           },
           {
             answer: 'OUT_OF_ORDER_SEQUENCE',
-            ifOnly: 'its sequence number is neither the last one nor the next one',
+            ifOnly: 'the batch’s sequence number is neither the last one nor the next one',
           },
         ],
       },
