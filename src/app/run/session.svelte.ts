@@ -406,7 +406,9 @@ export class Session {
       if (notice.run.runId !== this.run?.runId || notice.revision <= this.shown.revision) return;
       // The writer reports every move of its playhead. Showing the same run anew would interrupt playback.
       if (!this.followsWriter && JSON.stringify(notice.run) === JSON.stringify(this.run)) return;
-      await this.shown.show(notice, frame);
+      // The other window may have named the end of a new command before its frames came here.
+      const hasGrown = !this.followsWriter && notice.run.frames > this.run.frames;
+      await this.shown.show(notice, hasGrown ? notice.run.frames - 1 : frame);
     });
   }
 }

@@ -93,6 +93,25 @@ test('a fault applies at the requested step even while its frames are loading', 
   expect(presentation.state()?.origin?.frame).toBe(wanted);
 });
 
+test('the window goes to the end of the other one’s command, also if its frames come late', async () => {
+  const { context, presentation, notice } = await room();
+  const { session } = context;
+  presentation.tryOut({ type: 'refreshIsr' });
+  await settled(presentation);
+  const [state, runId] = [presentation.state(), session.run?.runId ?? ''];
+  if (state === null) throw new Error('no state');
+  const { run } = await session.request({
+    type: 'perform',
+    runId,
+    after: session.lastFrame,
+    command: { type: 'fetchFollowers' },
+  });
+  await presentation.follow({ ...state, frame: run.frames - 1 });
+  expect(session.position).toBeLessThan(run.frames - 1);
+  notice({ type: 'runChanged', run, frame: 0 });
+  await expect.poll(() => session.position).toBe(run.frames - 1);
+});
+
 test('what is pressed while a fault is tried comes after it, in its order', async () => {
   const { context, presentation, slow, shows } = await room();
   slow.add('perform');
