@@ -34,7 +34,9 @@ test('with --json, the last line gains the outcomes, with the positions of their
       kind: 'lost',
       partition: 't-0',
       causes: [2, 5],
-      sentences: expect.arrayContaining(['Broker 2 becomes the leader.']) as unknown,
+      sentences: expect.arrayContaining([
+        'Broker 2 becomes the leader, because broker 1’s session has expired.',
+      ]) as unknown,
     },
   ]);
   const [plain, explained] = [await run(LOSS, '--json'), await run(LOSS, '--json', '--explain')];

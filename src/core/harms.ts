@@ -8,13 +8,13 @@ import { OUTAGE_AFTER_MS } from './scoreboard';
 import { append, at, emptyVector, search, slice, type Vector } from './vector';
 import type { ClusterView, TrackedProduce } from './view';
 
-/** A consumer is stuck once a committed record has waited longer than this for it. Finding a new leader takes less. */
+/** A consumer is stuck once a committed or acknowledged record has waited longer than this for it. Finding a new leader takes less. */
 export const STUCK_AFTER_MS = 5_000;
 
 /** A simulated producer's record has an id, and a hand-made request has its step. */
 export type RecordId = { readonly record: number } | { readonly request: StepNumber };
 
-/** A wait of the producers for an acknowledgement, or of a consumer for a committed record. */
+/** A wait of the producers for an acknowledgement, or of a consumer for a record. */
 export interface Wait {
   readonly kind: 'paused' | 'stuck';
   readonly fromMs: Ms;
@@ -53,7 +53,7 @@ export interface Harms {
   readonly hasRecovered: boolean;
   /** Since when hand-made requests have waited without an acknowledgement. */
   readonly requestsWaitMs: Ms | null;
-  /** Since when the slowest consumer has stayed at a position below the high watermark. */
+  /** Since when the slowest consumer has stayed at a committed or acknowledged record. */
   readonly behind: { readonly position: Offset; readonly sinceMs: Ms } | null;
 }
 
@@ -79,8 +79,9 @@ export function observeHarms(
     requests.before === requests.after ? harms : observeRequests(harms, event, nowMs, requests);
   if (clients === undefined) return next;
   next = observePause(next, clients, nowMs);
-  const { slowestPosition } = clients;
-  const isBehind = slowestPosition !== null && slowestPosition < partition.highWatermark;
+  const { slowestPosition, isNextAcknowledged } = clients;
+  const isBehind =
+    slowestPosition !== null && (isNextAcknowledged || slowestPosition < partition.highWatermark);
   return observeConsumer(next, isBehind ? slowestPosition : null, nowMs);
 }
 

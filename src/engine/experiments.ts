@@ -179,7 +179,7 @@ const SCRIPTS: Record<Experiment, (script: Script, leader: BrokerId) => boolean>
     const { nowMs } = script.view;
     const lastMs = Math.max(nowMs, ...responses.map(({ dueMs }) => dueMs ?? nowMs));
     if (lastMs > nowMs) script.wait(lastMs - nowMs);
-    script.give({ type: 'crash', node: leader }, { type: 'reconnect', node: leader });
+    script.give({ type: 'reconnect', node: leader }, { type: 'crash', node: leader });
     restartAfterFailover(script, leader);
     return true;
   },

@@ -185,5 +185,5 @@ test('at rest after a crash, the caption tells the crash, and stepping tells eac
   player.step(-1);
   player.step(1);
   await pass(PAINT_MS);
-  expect(caption.text).toMatch(/fetch from broker 1 fails/);
+  expect(caption.text).toMatch(/fetch from broker 1 gets no response/);
 });

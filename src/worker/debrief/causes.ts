@@ -21,8 +21,8 @@ export interface Cause {
   readonly fault: Fault;
   /** The length of the outcome without this fault alone; null if it then does not happen. */
   readonly withoutMs: Ms | null;
-  /** Whether the outcome also happens with this fault and none of the others that were tried. */
-  readonly suffices: boolean;
+  /** Its length with this fault and none of the others that were tried; null unless the fault then produces it. */
+  readonly aloneMs: Ms | null;
 }
 
 export interface Verdict {
@@ -112,8 +112,8 @@ function causesAmong(tried: readonly Fault[], lengths: ReadonlyMap<number, Ms | 
     const isCause = [...lengths.keys()].some(
       (others) => (others & bit) === 0 && isWorse(lengthWith(others | bit), lengthWith(others)),
     );
-    const suffices = lengthWith(bit) !== null && lengthWith(0) === null;
-    return isCause ? { fault, withoutMs: lengthWith(all & ~bit), suffices } : [];
+    const aloneMs = lengthWith(0) === null ? lengthWith(bit) : null;
+    return isCause ? { fault, withoutMs: lengthWith(all & ~bit), aloneMs } : [];
   });
 }
 

@@ -64,8 +64,16 @@ function electionIn({ index: frame, event, before, after }: Frame): readonly Ste
   if (leader === before.view.partition.leader) return [];
   if (leader === null) return [{ frame, role: 'election', text: t().losesLeader }];
   const how = event.type === 'PartitionChanged' ? event.election : null;
-  const elected = { unclean: t().electedUnclean, lastKnown: t().electedLastKnown };
-  const text = (how === 'unclean' || how === 'lastKnown' ? elected[how] : t().elected)(leader);
+  const elected = {
+    unclean: t().electedUnclean,
+    lastKnown: t().electedLastKnown,
+    preferred: t().electedPreferred,
+  };
+  const old = before.view.partition.leader;
+  const isFenced = old !== null && event.type === 'PartitionChanged' && event.cause === 'fenced';
+  const plain = isFenced ? t().replacesFenced(leader, old) : t().elected(leader);
+  const text =
+    how === 'unclean' || how === 'lastKnown' || how === 'preferred' ? elected[how](leader) : plain;
   return [{ frame, role: 'election', text }];
 }
 

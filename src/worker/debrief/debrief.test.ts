@@ -46,7 +46,7 @@ describe('overlapping faults', () => {
         "Writes have been waiting for 89 s.",
         "Broker 2’s disk becomes slow. Without it, the wait would be 7.4 s. Writes wait 8 s, because acks=all needs the whole ISR and broker 2’s disk takes 60 s for each append.",
         "Broker 1 crashes. Without it, the wait would be 40 s. Writes wait 7 s, because the leader, broker 1, is down.",
-        "Broker 2 becomes the leader. Writes wait 41 s, because acks=all needs the whole ISR and the leader takes 60 s for each read from broker 2’s disk.",
+        "Broker 2 becomes the leader, because broker 1’s session has expired. Writes wait 41 s, because acks=all needs the whole ISR and the leader takes 60 s for each read from broker 2’s disk.",
         "The leader takes 60 s for each read from broker 2’s disk, so broker 3 lags and leaves the ISR. Writes wait 30 s, because the ISR has 1 member and min.insync.replicas is 2.",
         "To end it within 1 s: Repair the log directory of broker 2.",
       ]
@@ -82,7 +82,9 @@ describe('overlapping faults', () => {
       await sandbox(unreachable, { type: 'pause', node: 1 }, wait(6_000)),
       PAUSE,
     );
-    expect(lines.filter((line) => line.includes('It would be enough by itself.'))).toHaveLength(2);
+    expect(
+      lines.filter((line) => /By itself, it would cause a wait of \d/.test(line)),
+    ).toHaveLength(2);
   });
 
   test('of more than four faults the most likely are tried, and the debrief says so', async () => {
@@ -161,7 +163,7 @@ describe('a loss', () => {
         "Broker 1 acknowledges “e” before any follower has it, because acks=1.",
         "Broker 1 is isolated from the rest of the cluster, but not from clients. Without it, this would not happen.",
         "Broker 1 crashes. Without it, this would not happen.",
-        "Broker 2 becomes the leader.",
+        "Broker 2 becomes the leader, because broker 1’s session has expired.",
       ]
     `);
     expect([track.rows.kinds[frame], place]).toEqual(['RecordsLost', { broker: 1, offset: 4 }]);
@@ -259,7 +261,7 @@ describe('a wait', () => {
     for (const command of [wait(7_000), { type: 'disconnect', node: 2 } as const, wait(40_000)])
       track.perform(command);
     const { headline, lines, recovery } = read(track, { kind: 'stuck' });
-    expect(headline).toMatch(/^A consumer has been stuck for \d\d s\.$/);
+    expect(headline).toMatch(/^A consumer has been stuck for \d\d s, with/);
     expect(lines.join()).toContain('it reads from broker 2, a follower');
     expect(recovery).toContain('broker 2');
   });
@@ -377,4 +379,43 @@ test('a recovery includes the wait that its commands need', async () => {
     wait(5_000),
   ]);
   expect(read(track, PAUSE).recovery).toMatch(/Shut down broker 3.*Wait for 5 s\. Start broker 3/);
+});
+
+test.each([
+  [
+    'the quickest of one cause',
+    [{ type: 'failFetcherPartition', broker: 2 }, crash(3)],
+    /: Start broker 3\.$/,
+  ],
+  ['two of three causes', [crash(1), crash(2), crash(3)], /: Start broker \d\. Start broker \d\.$/],
+  [
+    'a repair rather than a weaker setting',
+    [{ type: 'alterConfig', name: 'min.insync.replicas', value: 3 }, crash(3)],
+    /: Start broker 3\.$/,
+  ],
+] as const)('a recovery is %s', async (_, faults, expected) => {
+  const track = await sandbox(...faults.flatMap((fault) => [fault, wait(12_000)]), wait(40_000));
+  expect(read(track, PAUSE).recovery).toMatch(expected);
+});
+
+test.each([crash(3), { type: 'pause', node: 1 }] as const)(
+  'after %j, a wait that the controller would have ended says so',
+  async (fault) => {
+    const { lines } = read(await sandbox(crash('controller'), fault, wait(50_000)), PAUSE);
+    expect(lines.join()).toContain(
+      'Neither the ISR nor the leader can change, since the controller has crashed',
+    );
+  },
+);
+
+test('acks=1 is no remedy for a pause, because the consumer is stuck instead', async () => {
+  const faults = [crash(2), crash(3), wait(40_000)];
+  expect((await read(await sandbox(...faults), PAUSE).remedy())?.label).toBe(
+    'min.insync.replicas=1',
+  );
+  const { causes, lines } = read(await sandbox(producer({ acks: '1' }), ...faults), {
+    kind: 'stuck',
+  });
+  expect(causes).toEqual(['Broker 2 crashes.', 'Broker 3 crashes.']);
+  expect(lines.join()).toContain('high watermark, which cannot advance: the ISR has 1 member');
 });

@@ -20,7 +20,7 @@ const AT_ONCE_MS = 1_000;
 export interface Recovery {
   /** When the wait ends if nobody acts; null if it does not within {@link PATIENCE_MS}. */
   readonly aloneMs: Ms | null;
-  /** Repairs that end it, or end it in half the time: those of one cause if that is enough. */
+  /** Repairs that end it, or end it in half the time: those of as few causes as possible, and of these the quickest. */
   readonly repair: { readonly commands: readonly Command[]; readonly ms: Ms } | null;
 }
 
@@ -35,19 +35,31 @@ export function* findRecovery(
   if (aloneMs !== null && aloneMs <= AT_ONCE_MS) return null;
   const isLasting = ({ toMs }: Fault): boolean => toMs === Infinity;
   const own = causes.map(({ fault }) => fault).filter(isLasting);
-  const choices = [...own.map((fault) => [fault]), own, faultsOf(run).filter(isLasting)].filter(
-    (faults, index, all) =>
-      faults.length > 0 && (index < own.length || faults.length > (all[index - 1]?.length ?? 0)),
-  );
-  for (const faults of choices) {
-    const repair = yield* trial(
-      run,
-      outcome,
-      faults.flatMap(({ missing }) => missing),
-    );
-    if (repair !== null && repair.ms <= (aloneMs ?? Infinity) / 2) return { aloneMs, repair };
+  const all = faultsOf(run).filter(isLasting);
+  for (const choices of [...choicesAmong(own), all.length > own.length ? [all] : []]) {
+    let best: Recovery['repair'] = null;
+    for (const faults of choices) {
+      const repair = yield* trial(
+        run,
+        outcome,
+        faults.flatMap(({ missing }) => missing),
+      );
+      if (repair !== null && repair.ms < (best?.ms ?? Infinity)) best = repair;
+    }
+    if (best !== null && best.ms <= (aloneMs ?? Infinity) / 2) return { aloneMs, repair: best };
   }
   return { aloneMs, repair: null };
+}
+
+/** The subsets of some faults in groups of one size, smallest first. Those that undo an operator's setting come last. */
+function choicesAmong(faults: readonly Fault[]): readonly (readonly (readonly Fault[])[])[] {
+  const [, ...subsets] = faults
+    .filter(({ missing }) => missing.length > 0)
+    .reduce<Fault[][]>((all, fault) => all.flatMap((one) => [one, [...one, fault]]), [[]]);
+  const rankOf = (subset: readonly Fault[]): number =>
+    subset.length + (subset.some(({ isRequest }) => isRequest) ? faults.length : 0);
+  const ranks = [...new Set(subsets.map(rankOf))].sort((one, other) => one - other);
+  return ranks.map((rank) => subsets.filter((subset) => rankOf(subset) === rank));
 }
 
 /** How long the wait goes on after these commands, and those of them that applied. Null if it does not end well. */

@@ -28,20 +28,19 @@ export function settingsToTry(
   { kind, fromMs, toMs }: Outcome,
 ): readonly Setting[] {
   const { view } = track.frame(frameAt(track, (fromMs + toMs) / 2)).after;
-  if (kind === 'stuck') return metadataAge(view);
-  if (kind === 'paused' || kind === 'failed') {
+  if (kind === 'paused' || kind === 'stuck' || kind === 'failed') {
     // These would rely on the leader's own appends, which the model does not slow down but a real disk would.
     const ends = [view, track.frame(frameAt(track, toMs)).after.view];
     if (ends.some(hasSlowLeader)) return [];
     return [
+      ...(kind === 'stuck' ? metadataAge(view) : []),
       ...lagTime(view),
       ...uncleanElection(track, true),
       ...minIsrs(view, false),
-      ...acks(track, view, '1'),
     ];
   }
   return [
-    ...acks(track, view, 'all'),
+    ...acksAll(track, view),
     ...(kind === 'lost' ? [] : idempotence(view)),
     ...uncleanElection(track, false),
     ...minIsrs(view, true),
@@ -58,20 +57,15 @@ function setting(
   return { label: `${name}=${value}`, changes: { [field]: String(value) }, isLessSafe, price };
 }
 
-function acks(
-  { commands }: TrackHandle,
-  { clients }: ClusterView,
-  value: 'all' | '1',
-): readonly Setting[] {
-  const isOther = (given: unknown): boolean => (given === 'all') !== (value === 'all');
+/** The reverse is no remedy: acks=1 ends the producer's wait, but consumers then wait instead. */
+function acksAll({ commands }: TrackHandle, { clients }: ClusterView): readonly Setting[] {
   const fields = [
-    ...(clients?.producers.some(({ settings }) => isOther(settings['acks']))
+    ...(clients?.producers.some(({ settings }) => settings['acks'] !== 'all')
       ? ['producer.acks']
       : []),
-    ...(commands.some((one) => one.type === 'produce' && isOther(one.acks)) ? ['acks'] : []),
+    ...(commands.some((one) => one.type === 'produce' && one.acks !== 'all') ? ['acks'] : []),
   ];
-  const price = () => (value === 'all' ? t().acksAllPrice : t().acksOnePrice);
-  return fields.map((field) => setting(['acks', field], value, price, value === '1'));
+  return fields.map((field) => setting(['acks', field], 'all', () => t().acksAllPrice));
 }
 
 function idempotence({ clients }: ClusterView): readonly Setting[] {

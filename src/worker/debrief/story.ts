@@ -17,7 +17,7 @@ import { changesIn } from './changes';
 import { isOfRecords, type Outcome } from './outcomes';
 import { recordSteps } from './record-steps';
 import { endMsOf, replayWithout, type Work } from './replays';
-import { headlineOf, timeOf, type Span, type Step } from './step';
+import { frameAt, headlineOf, timeOf, type Span, type Step } from './step';
 import { joined, longestOf, obstacleOf, stretchesOfWaits, whyWaiting, type Stretch } from './waits';
 
 /** Every write waits a moment for something. */
@@ -52,7 +52,7 @@ export function* stepsOf(run: TrackHandle, verdict: Verdict): Work<readonly Step
   const found =
     outcome.kind === 'lost'
       ? changes.filter(({ role }) => role !== 'repair')
-      : [...changes, ...waitSteps(run, verdict, turns)];
+      : [...changes, ...waitSteps(run, verdict, { turns, twin })];
   const [first] = outcome.harms;
   const ofRecord = first !== undefined && isOfRecords(first) ? recordSteps(track, first) : [];
   return inOrder([...given, ...ofRecord, ...found]);
@@ -102,15 +102,25 @@ function alsoIn(
 function waitSteps(
   run: TrackHandle,
   { outcome, bystanders }: Verdict,
-  turns: readonly FrameIndex[],
+  { turns, twin }: { turns: readonly FrameIndex[]; twin: TrackHandle | null },
 ): readonly Step[] {
   const role = outcome.kind === 'stuck' ? 'consumer' : 'producer';
   const ask = (track: TrackHandle, frame: FrameIndex): WhyNot | null =>
     whyWaiting(track.inPartition(outcome.partition), role, frame);
   const waits = outcome.harms.some(isOfRecords) ? [outcome] : outcome.harms;
   const all = stretchesOfWaits(run, waits, (frame) => ask(run, frame), turns);
+  // Where a bystander was in the way, a cause may have been too.
+  const inTwin = (stretch: Stretch): Stretch | null => {
+    if (twin === null) return null;
+    const frame = frameAt(twin, timeOf(run, stretch.frame));
+    const { leaders } = run.inPartition(outcome.partition).rows;
+    const whyNot = twin.rows.leaders[frame] === leaders[stretch.frame] ? ask(twin, frame) : null;
+    const isKnown =
+      whyNot !== null && all.some((one) => obstacleOf(one.whyNot) === obstacleOf(whyNot));
+    return isKnown ? { ...stretch, whyNot } : null;
+  };
   const stretches = joined(
-    all.flatMap((one) => withoutBystanders(run, one, bystanders, ask) ?? []),
+    all.flatMap((one) => withoutBystanders(run, one, bystanders, ask) ?? inTwin(one) ?? []),
   );
   const longest = outcome.harms.some(isOfRecords) ? undefined : longestOf(stretches);
   return stretches
@@ -171,12 +181,13 @@ function causeStep(run: TrackHandle, cause: Cause, { outcome, causes }: Verdict)
   return share === null ? step : { ...step, share };
 }
 
-function shareOf({ withoutMs, suffices }: Cause, outcome: Outcome): string {
+function shareOf({ withoutMs, aloneMs }: Cause, outcome: Outcome): string {
   if (withoutMs === null) return t().isNeeded;
-  if (!isWorse(outcome.ms, withoutMs)) return suffices ? t().wouldSuffice : t().wouldAdd;
-  return outcome.harms.some(isOfRecords)
-    ? t().affectsMore
-    : t().lengthens(roundedDuration(withoutMs));
+  const isWait = !outcome.harms.some(isOfRecords);
+  if (isWorse(outcome.ms, withoutMs))
+    return isWait ? t().lengthens(roundedDuration(withoutMs)) : t().affectsMore;
+  if (aloneMs === null) return t().isMasked;
+  return isWait ? t().waitAlone(roundedDuration(aloneMs)) : t().harmsAlone;
 }
 
 /** The repair of a cause, if it came during a wait. */

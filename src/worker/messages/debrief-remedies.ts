@@ -6,10 +6,8 @@ export const debriefRemedies = messages('debrief-remedies', {
   avoids: (setting: Value) => `With ${setting}, this does not happen.`,
   shortens: (setting: Value, shorter: Value, longer: Value) =>
     `With ${setting}, the wait is ${shorter} instead of ${longer}.`,
-  stillIn: (partition: Value) => `It still happens in ${partition}.`,
+  stillIn: (partition: Value) => `Another partition, ${partition}, is still affected.`,
   acksAllPrice: 'The price is that each write waits for the slowest in-sync replica.',
-  acksOnePrice:
-    'The price is that a leader’s crash can lose acknowledged records, and consumers still wait for the ISR.',
   idempotencePrice:
     'The price is that the producer needs acks=all, retries and at most 5 requests in flight.',
   uncleanPrice:

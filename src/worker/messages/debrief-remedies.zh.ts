@@ -6,9 +6,8 @@ export const debriefRemedies: Translation<typeof english> = {
   avoids: (setting) => `使用 ${setting} 时，这不会发生。`,
   shortens: (setting, shorter, longer) =>
     `使用 ${setting} 时，等待时间是 ${shorter}，而不是 ${longer}。`,
-  stillIn: (partition) => `它在 ${partition} 中仍会发生。`,
+  stillIn: (partition) => `另一个分区 ${partition} 仍会受到影响。`,
   acksAllPrice: '代价是每次写入都要等待最慢的同步副本。',
-  acksOnePrice: '代价是 leader 崩溃可能丢失已确认的记录，而且消费者仍要等待 ISR。',
   idempotencePrice: '代价是生产者必须使用 acks=all 并允许重试，在途请求最多 5 个。',
   uncleanPrice: '代价是新 leader 可能缺少已确认的记录，这些记录就会丢失。',
   cleanPrice: '代价是在拥有全部已提交记录的副本回来之前，分区一直离线。',

@@ -7,6 +7,10 @@ export const debriefSteps = messages('debrief-steps', {
   consumerWaits: (time: Value, obstacle: Value) =>
     `The consumer gets nothing for ${time}, because ${obstacle}.`,
   elected: (broker: Value) => `Broker ${broker} becomes the leader.`,
+  replacesFenced: (broker: Value, old: Value) =>
+    `Broker ${broker} becomes the leader, because broker ${old}’s session has expired.`,
+  electedPreferred: (broker: Value) =>
+    `Broker ${broker} becomes the leader in a preferred leader election.`,
   electedUnclean: (broker: Value) => `Broker ${broker} becomes the leader in an unclean election.`,
   electedLastKnown: (broker: Value) =>
     `Broker ${broker} is elected as the last known leader, which is not guaranteed to be safe.`,
@@ -37,8 +41,9 @@ export const debriefSteps = messages('debrief-steps', {
   isNeeded: 'Without it, this would not happen.',
   lengthens: (time: Value) => `Without it, the wait would be ${time}.`,
   affectsMore: 'Without it, fewer records would be affected.',
-  wouldSuffice: 'It would be enough by itself.',
-  wouldAdd: 'It would matter if another cause were missing.',
+  waitAlone: (time: Value) => `By itself, it would cause a wait of ${time}.`,
+  harmsAlone: 'By itself, it would affect records too.',
+  isMasked: 'The other causes hide its effect.',
   // Recovery.
   endsAlone: (time: Value) => `It ends by itself in about ${time}.`,
   endsAfter: (time: Value, commands: Value) => `To end it within ${time}: ${commands}`,

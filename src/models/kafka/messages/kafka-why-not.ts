@@ -90,6 +90,8 @@ export const kafkaWhyNot = messages('kafka-why-not', {
   awaitsOldLeader: (broker: Value) =>
     `the producer’s request to the old leader, broker ${broker}, has not timed out yet`,
   needsWholeIsr: (obstacle: Value) => `acks=all needs the whole ISR and ${obstacle}`,
+  cannotChange: (obstacle: Value, controller: Value) =>
+    `${obstacle}. Neither the ISR nor the leader can change, since ${controller}`,
   producerMissesLeader: 'the producer has not found the leader yet',
   awaitsNewWrite: 'the ISR is large enough, but no acks=all record has been written since',
   noWriteWaits: 'a follower has stopped fetching, but no acks=all record is waiting for it',

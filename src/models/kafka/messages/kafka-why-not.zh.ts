@@ -72,6 +72,8 @@ export const kafkaWhyNot: Translation<typeof english> = {
     `broker ${broker} 仍在处理生产者更早发给 ${partition} 的请求`,
   awaitsOldLeader: (broker) => `生产者发给旧 leader（broker ${broker}）的请求还没有超时`,
   needsWholeIsr: (obstacle) => joined('acks=all 需要整个 ISR，而', obstacle),
+  cannotChange: (obstacle, controller) =>
+    joined(obstacle, '。ISR 和 leader 都无法变更，因为', controller),
   producerMissesLeader: '生产者还没有找到 leader',
   awaitsNewWrite: 'ISR 已经足够大，但此后还没有写入 acks=all 的记录',
   noWriteWaits: '有 follower 停止了拉取，但没有 acks=all 记录在等它',

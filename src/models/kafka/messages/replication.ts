@@ -41,8 +41,8 @@ export const replication = messages('replication', {
     `Broker ${broker} lowers its high watermark from ${from} to ${to}, following the response from ${leader}.`,
   highWatermarkRaised: (broker: Value, from: Value, to: Value, leader: Value) =>
     `Broker ${broker} raises its high watermark from ${from} to ${to}, following the response from ${leader}.`,
-  connectionLost: (broker: Value, leader: Value) =>
-    `Broker ${broker}’s fetch from broker ${leader} fails because the connection is lost.`,
+  noResponse: (broker: Value, leader: Value) =>
+    `Broker ${broker}’s fetch from broker ${leader} gets no response.`,
   fetchFailed: (broker: Value, leader: Value, error: Value) =>
     `Broker ${broker}’s fetch from broker ${leader} fails with ${error}.`,
   fetchingStops: 'The follower stops fetching until it learns of a newer leader epoch.',

@@ -35,7 +35,7 @@ export const replication: Translation<typeof english> = {
     `broker ${broker} 按 ${leader} 的响应把高水位从 ${from} 降到 ${to}。`,
   highWatermarkRaised: (broker, from, to, leader) =>
     `broker ${broker} 按 ${leader} 的响应把高水位从 ${from} 升到 ${to}。`,
-  connectionLost: (broker, leader) => `连接中断，broker ${broker} 向 broker ${leader} 的拉取失败。`,
+  noResponse: (broker, leader) => `broker ${broker} 向 broker ${leader} 的拉取没有得到响应。`,
   fetchFailed: (broker, leader, error) =>
     `broker ${broker} 向 broker ${leader} 的拉取以 ${error} 失败。`,
   fetchingStops: '该 follower 停止拉取，直到得知更新的 leader epoch。',

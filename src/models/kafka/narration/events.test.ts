@@ -57,7 +57,7 @@ describe('sentenceOf what is heard between brokers', () => {
     ],
     [
       { type: 'FetchFailed', broker: 2, leader: 1, error: 'CONNECTION_LOST', retryMs: 1000 },
-      'Broker 2’s fetch from broker 1 fails because the connection is lost. The follower will retry in 1 s.',
+      'Broker 2’s fetch from broker 1 gets no response. The follower will retry in 1 s.',
     ],
     [
       { type: 'FetchFailed', broker: 2, leader: 1, error: 'FENCED_LEADER_EPOCH', retryMs: null },

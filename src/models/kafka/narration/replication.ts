@@ -97,11 +97,11 @@ export function followerHighWatermarkSentence(
   return moves(broker, from, to, senderNamed(event, before));
 }
 
-/** A failed fetch, and when the follower tries again. */
+/** A failed fetch, and when the follower tries again. CONNECTION_LOST also stands for a timeout. */
 export function fetchFailedSentence({ broker, leader, error, retryMs }: FetchFailed): string {
   const fails =
     error === 'CONNECTION_LOST'
-      ? t().connectionLost(broker, leader)
+      ? t().noResponse(broker, leader)
       : t().fetchFailed(broker, leader, error);
   return paragraph([
     fails,

@@ -107,6 +107,14 @@ export function controllerObstacle(state: KafkaState): Obstacle | null {
   return process === 'paused' ? act(t().controllerPaused, t().resumeController) : null;
 }
 
+/** An obstacle that a new ISR or leader would remove, and that therefore lasts while the controller is away. */
+export function withController(state: KafkaState, found: WhyNot): WhyNot {
+  const controller = controllerObstacle(state)?.reason;
+  const { reason, obstacle = reason } = found;
+  if (controller === undefined || obstacle.includes(controller)) return found;
+  return { ...found, obstacle: t().cannotChange(obstacle, controller) };
+}
+
 /** What keeps a broker and the controller from talking. */
 export function sessionObstacle(state: KafkaState, broker: BrokerId): Obstacle | null {
   return controllerObstacle(state) ?? linkObstacle(state, broker, 'controller');
@@ -115,7 +123,8 @@ export function sessionObstacle(state: KafkaState, broker: BrokerId): Obstacle |
 /** What keeps the registered leader from acting as one. */
 export function leaderObstacle(state: KafkaState, leader: BrokerState): Obstacle | null {
   const { brokerId, process } = leader;
-  if (process === 'paused') return act(t().leaderPaused(brokerId), t().resume(brokerId));
+  if (process === 'paused')
+    return withController(state, act(t().leaderPaused(brokerId), t().resume(brokerId)));
   if (process !== 'running') {
     const controller = controllerObstacle(state);
     return controller === null

@@ -1,8 +1,8 @@
-/** Why a consumer does not get the committed records. */
+/** Why a consumer does not get the records in the log. */
 import type { Registration } from '../../../../core/controller-view';
 import type { WhyNot } from '../../../../core/why-not';
 import { nodeNamed } from '../../../../i18n/words';
-import type { BrokerId } from '../../../../core/ids';
+import type { BrokerId, Offset } from '../../../../core/ids';
 import { isPolling } from '../../clients/consumer/position';
 import type { Consumer } from '../../clients/state';
 import { knownLeader } from '../../clients/store';
@@ -11,7 +11,16 @@ import { readReplicaWhy as t } from '../../messages/read-replica-why';
 import { brokerState, replicaState, type KafkaState } from '../../state';
 import { followerOf, isCutOffFromClients } from '../read-replica';
 import { leadershipObstacle } from './leadership';
-import { act, fetchObstacle, lostRequest, processObstacle, so, wait } from './obstacles';
+import {
+  act,
+  fetchObstacle,
+  lostRequest,
+  processObstacle,
+  so,
+  wait,
+  withController,
+} from './obstacles';
+import { commitObstacle } from './writes';
 
 export function whyConsumerWaits(
   state: KafkaState,
@@ -36,8 +45,11 @@ function readObstacle(
   const { leader } = partition;
   if (leader === null) return leadershipObstacle(state, partition);
   const offset = consumer.position?.offset ?? 0;
-  if (offset >= replicaState(state, leader).highWatermark) return null;
   const follower = followerOf(state, consumer);
+  if (offset >= replicaState(state, leader).highWatermark) {
+    const own = follower === null || follower === leader ? unreachable(state, leader) : null;
+    return leadershipObstacle(state, partition) ?? own ?? uncommitted(state, partition, offset);
+  }
   if (follower === null || follower === leader) {
     const known = knownLeader(state, consumer)?.leader ?? leader;
     return (
@@ -54,6 +66,19 @@ function readObstacle(
     lostRequest(state, consumer.request) ??
     (isStale ? (fetchObstacle(state, follower, leader) ?? wait(t().behind(follower))) : null);
   return found && { ...found, obstacle: t().readsFrom(follower, found.reason) };
+}
+
+/** For a consumer that has read all that is committed. */
+function uncommitted(state: KafkaState, partition: Registration, offset: Offset): WhyNot | null {
+  if (
+    partition.leader === null ||
+    offset >= replicaState(state, partition.leader).disk.log.endOffset
+  )
+    return null;
+  const found = commitObstacle(state, partition);
+  if (found === null) return null;
+  const reason = t().readsCommitted(found.reason);
+  return withController(state, { ...found, reason, obstacle: reason });
 }
 
 function unreachable(state: KafkaState, broker: BrokerId): WhyNot | null {

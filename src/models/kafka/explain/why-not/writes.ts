@@ -28,6 +28,7 @@ import {
   so,
   tooLate,
   wait,
+  withController,
 } from './obstacles';
 
 /** HW-1: the leader's ISR is smaller than min.insync.replicas. */
@@ -35,7 +36,8 @@ function minIsrObstacle(state: KafkaState, partition: Registration): WhyNot | nu
   if (partition.leader === null) return null;
   const leader = replicaState(state, partition.leader);
   const [size, min] = [leader.leading?.isr.length ?? Infinity, minIsrOf(state, leader)];
-  return size < min ? withLargerIsr(state, partition, t().underMinIsr(size, min)) : null;
+  if (size >= min) return null;
+  return withController(state, withLargerIsr(state, partition, t().underMinIsr(size, min)));
 }
 
 /** HW-2: the follower that keeps a leader from committing its records. One with a fault comes first. */
@@ -48,7 +50,7 @@ function followerObstacle(state: KafkaState, leader: ReplicaState): WhyNot | nul
   const obstacles = holders.map(
     ({ brokerId: holder }) =>
       offlineFollowerStall(state, holder) ??
-      ofMember(fetchObstacle(state, holder, brokerId), leading.isr.includes(holder)) ??
+      ofMember(state, fetchObstacle(state, holder, brokerId), leading.isr.includes(holder)) ??
       wait(
         (leading.isr.includes(holder) ? t().notConfirmed : t().notConfirmedOutside)(holder),
         t().awaitFetch(holder),
@@ -62,13 +64,13 @@ function followerObstacle(state: KafkaState, leader: ReplicaState): WhyNot | nul
     : wait(t().notRecomputed);
 }
 
-function ofMember(found: WhyNot | null, isMember: boolean): WhyNot | null {
+function ofMember(state: KafkaState, found: WhyNot | null, isMember: boolean): WhyNot | null {
   return found === null || !isMember
     ? found
-    : { ...found, obstacle: t().needsWholeIsr(found.reason) };
+    : withController(state, { ...found, obstacle: t().needsWholeIsr(found.reason) });
 }
 
-function commitObstacle(state: KafkaState, partition: Registration): WhyNot | null {
+export function commitObstacle(state: KafkaState, partition: Registration): WhyNot | null {
   const leadership = leadershipObstacle(state, partition);
   if (leadership !== null || partition.leader === null) return leadership;
   const gate = state.settings.behaviour.strictMinIsr ? minIsrObstacle(state, partition) : null;
