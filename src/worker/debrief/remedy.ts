@@ -150,7 +150,10 @@ export function remedyOf(run: TrackHandle, outcome: Outcome, trial: Trial): Reme
         ? t().losesNothing(label)
         : t().avoids(label);
   const elsewhere =
-    left === undefined || left.partition === outcome.partition || !overlap(left, outcome)
+    ms !== null ||
+    left === undefined ||
+    left.partition === outcome.partition ||
+    !overlap(left, outcome)
       ? []
       : [t().stillIn(run.partitionNames[left.partition] ?? '')];
   return {
