@@ -37,9 +37,9 @@ test('settings are checked, compared with their fix, and explained in either lan
     await crash.getByRole('link', { name: 'Watch the loss' }).click();
     await expect(simulator.captionText).toContainText('shortest run found');
     await simulator.press('End');
-    await expect(simulator.captionText).toContainText(
-      /“[ab]” was acknowledged and then lost.*acks=1/,
-    );
+    await expect(simulator.captionText).toContainText(/“[ab]” was acknowledged and then lost/);
+    await page.getByTestId('caption-alert').click();
+    await expect(page.getByTestId('debrief')).toContainText('because acks=1');
 
     await goBack(page);
     await expect(crash.getByRole('link', { name: 'Watch the loss' })).toBeFocused();

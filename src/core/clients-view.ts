@@ -15,8 +15,6 @@ export interface ClientsView {
   readonly newestLoss: { readonly first: number; readonly last: number } | null;
   /** The lowest position of the consumers that poll this partition: 0 without one, and -1 after an exception. Null if none polls. */
   readonly slowestPosition: Offset | null;
-  /** Whether the record at that position has been acknowledged to a simulated producer. */
-  readonly isNextAcknowledged: boolean;
   /** Only while this partition's records wait behind another partition's request. */
   readonly blocked?: BlockedConnection;
 }

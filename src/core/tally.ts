@@ -1,7 +1,6 @@
 import type { ClientsView } from './clients-view';
-import type { LeaderEpoch, Ms, Offset } from './ids';
+import type { LeaderEpoch, Ms } from './ids';
 import {
-  batchAt,
   batchesAbove,
   emptyLog,
   firstDifference,
@@ -118,11 +117,6 @@ export function talliedRecord(tally: Tally, id: number): TalliedRecord {
 
 export function isLost({ expected, copies }: TalliedRecord): boolean {
   return expected && copies === 0;
-}
-
-export function isAcknowledgedAt(tally: Tally, offset: Offset): boolean {
-  const id = offset < tally.log.endOffset ? batchAt(tally.log, offset)?.record : undefined;
-  return id !== undefined && talliedRecord(tally, id).expected;
 }
 
 /** Counts a call of send(). The record's id is `tally.records.size` before the call. */

@@ -49,8 +49,16 @@ export class Narrative {
   readonly lostValues: readonly RecordValue[] = $derived.by(() => {
     const frame = this.session.moment?.frame;
     if (frame === undefined) return [];
-    return frame.cluster?.lostValues ?? lostValuesOf(frame.produceRequests);
+    const simulated = frame.view.clients?.producers.flatMap(({ records }) => records) ?? [];
+    return [
+      ...(frame.cluster?.lostValues ?? lostValuesOf(frame.produceRequests)),
+      ...simulated.filter(({ state }) => state === 'lost').map(({ value }) => value),
+    ];
   });
+  /** Whether some of them may have counted as written without an acknowledgement. */
+  readonly includesAcksZero: boolean = $derived.by(
+    () => this.session.moment?.frame.view.clients?.includesAcksZero === true,
+  );
 
   constructor(private readonly session: Session) {}
 

@@ -50,6 +50,7 @@ export const challengeVerdict = messages('challenge-verdict', {
   readReplicaUnreachable: (broker: Value) =>
     `the consumer cannot reach broker ${broker}, so it does not read from that broker`,
   reconnectBroker: (broker: Value) => `restore broker ${broker}’s connections`,
+  generalNudge: 'Compare the stage with the goal. What differs, and which node decides that?',
   keepsReadReplica: (broker: Value) =>
     `the consumer’s fetches from broker ${broker} still succeed, so it does not ask the leader again`,
   crashReadReplica: (broker: Value) => `crash broker ${broker}, so that the consumer’s fetch fails`,

@@ -44,6 +44,7 @@ export const challengeVerdict: Translation<typeof english> = {
   keepReadReplica: (broker) => `让 broker ${broker} 保持运行并与客户端连通，也不要动 leader`,
   readReplicaUnreachable: (broker) => `消费者连不上 broker ${broker}，所以没有从它读取`,
   reconnectBroker: (broker) => `恢复 broker ${broker} 的连接`,
+  generalNudge: '对照目标看看画面。哪里不一样？这由哪个节点决定？',
   keepsReadReplica: (broker) =>
     `消费者从 broker ${broker} 的拉取仍然成功，所以它不会再去询问 leader`,
   crashReadReplica: (broker) => `让 broker ${broker} 崩溃，使消费者的拉取失败`,

@@ -69,7 +69,7 @@ export function conclusionOf(scenario: Scenario | null, track: TrackHandle): Con
   const guides = guidesOf(id);
   const parts = conclusion.challenge.goal.map((milestone, index) => ({
     label: guides[index]?.label ?? labelOf(milestone),
-    nudge: guides[index]?.nudge ?? conclusion.challenge.hint,
+    nudge: guides[index]?.nudge ?? t().generalNudge,
     doneAt: progress.reachedAt[index] ?? null,
   }));
   return {

@@ -87,6 +87,7 @@
       if (narration !== null) node.scrollTop = 0;
     };
   }
+  const lostText = $derived(narrative.includesAcksZero ? t().sentRecordsLost : t().recordsLost);
 </script>
 
 {#snippet context()}
@@ -135,7 +136,7 @@
             else void debriefing.openNewest('lost');
           }}
         >
-          {#if lostValues.length > 0}<span>{t().recordsLost(quoted(lostValues))}</span>{/if}
+          {#if lostValues.length > 0}<span>{lostText(quoted(lostValues))}</span>{/if}
           {#if violatedSoFar.length > 0}
             <span>{isOnlyGap ? t().knownGap : t().invariantsViolated(violatedSoFar.length)}</span>
           {/if}

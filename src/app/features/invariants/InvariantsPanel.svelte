@@ -9,12 +9,13 @@
   const { player, narrative } = getRunContext();
   const { lostValues, violatedSoFar } = $derived(narrative);
   const others = $derived(run.invariants.filter((invariant) => !violatedSoFar.includes(invariant)));
+  const lostText = $derived(narrative.includesAcksZero ? t().sentRecordsLost : t().recordsLost);
 </script>
 
 <div data-testid="invariants">
   {#if lostValues.length > 0}
     <div class="failure">
-      <h2>{t().recordsLost(quoted(lostValues))}</h2>
+      <h2>{lostText(quoted(lostValues))}</h2>
       {#if violatedSoFar.length === 0}<p>{t().lossWithoutViolation}</p>{/if}
     </div>
   {/if}

@@ -6,13 +6,7 @@ import type {
 } from '../../../core/clients-view';
 import type { Offset, PartitionIndex } from '../../../core/ids';
 import { CLIENT_RECORDS_SHOWN } from '../../../core/limits';
-import {
-  isAcknowledgedAt,
-  isLost,
-  scoreboardOf,
-  talliedRecord,
-  type Tally,
-} from '../../../core/tally';
+import { isLost, scoreboardOf, talliedRecord, type Tally } from '../../../core/tally';
 import { at, slice } from '../../../core/vector';
 import { blockedConnection } from './broker/blocked-connection';
 import { isPolling, phaseOf } from './consumer/position';
@@ -65,15 +59,13 @@ export function clientsView(clients: ClientsState, state: KafkaState): ClientsVi
 /** The totals without the clients. */
 export function clientsOutline({ all, tallies }: ClientsState, state: KafkaState): ClientsView {
   const tally = inScope(state, tallies);
-  const position = slowestPosition(all, state.scope);
   return {
     producers: [],
     consumers: [],
     scoreboard: scoreboardOf(tally, state.nowMs),
     includesAcksZero: tally.includesAcksZero,
     newestLoss: tally.newestLoss,
-    slowestPosition: position,
-    isNextAcknowledged: position !== null && isAcknowledgedAt(tally, position),
+    slowestPosition: slowestPosition(all, state.scope),
   };
 }
 

@@ -8,6 +8,7 @@ export const caption: Translation<typeof english> = {
   eventsButton: '事件',
   backButton: '上一步',
   nextButton: '下一步',
+  sentRecordsLost: (values) => `已算作写入，随后丢失：${values}`,
   recordsLost: (values) => `已确认却丢失：${values}`,
   invariantsViolated: (count) => `${count} 条不变式被违反`,
   knownGap: 'Kafka 的已知缺口，没有丢失记录',
