@@ -31,6 +31,8 @@ export class Session {
   rescued = $state.raw<string | null>(null);
   /** Whether the position follows the tab that writes the run. The windows of a presentation sync it themselves. */
   followsWriter = true;
+  /** A frame past the end of the run, which is shown once the writer has reported it. */
+  awaitedFrame: number | null = null;
   /** False during live play, whose ticks store the playhead. */
   savesPlayhead = true;
   /**
@@ -406,9 +408,10 @@ export class Session {
       if (notice.run.runId !== this.run?.runId || notice.revision <= this.shown.revision) return;
       // The writer reports every move of its playhead. Showing the same run anew would interrupt playback.
       if (!this.followsWriter && JSON.stringify(notice.run) === JSON.stringify(this.run)) return;
-      // The other window may have named the end of a new command before its frames came here.
-      const hasGrown = !this.followsWriter && notice.run.frames > this.run.frames;
-      await this.shown.show(notice, hasGrown ? notice.run.frames - 1 : frame);
+      const { awaitedFrame } = this;
+      const hasArrived = awaitedFrame !== null && awaitedFrame < notice.run.frames;
+      if (hasArrived) this.awaitedFrame = null;
+      await this.shown.show(notice, frame ?? (hasArrived ? awaitedFrame : null));
     });
   }
 }

@@ -254,7 +254,10 @@ export class Presentation {
 
   private async show(run: RunReference, frame: number): Promise<void> {
     const { session, player } = this.context;
-    if (session.run?.runId === run.runId) {
+    const isOpen = session.run?.runId === run.runId;
+    // The other window can name the end of a new command before its frames come here.
+    session.awaitedFrame = isOpen && frame > session.lastFrame ? frame : null;
+    if (isOpen) {
       await this.navigation.moveTo(frame);
       return;
     }
