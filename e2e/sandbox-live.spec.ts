@@ -16,7 +16,7 @@ test('the sandbox is calm, and an experiment ends with a debrief that leads to a
   await page.setViewportSize({ width: 1366, height: 768 });
   await simulator.open('#/sandbox');
   await simulator.press('5');
-  await expect(score(/^Acknowledged [1-9]/)).toBeVisible();
+  await expect(page.getByTestId('scoreboard')).toContainText(/Acknowledged\s*[1-9]/);
   await expect(page).toHaveURL(/#\/sandbox$/);
 
   await choose('acks=all', 'acks=1');

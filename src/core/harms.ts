@@ -9,7 +9,7 @@ import { append, at, emptyVector, search, slice, type Vector } from './vector';
 import type { ClusterView, TrackedProduce } from './view';
 
 /** A consumer is stuck once a committed or acknowledged record has waited longer than this for it. Finding a new leader takes less. */
-export const STUCK_AFTER_MS = 5_000;
+const STUCK_AFTER_MS = 5_000;
 
 /** A simulated producer's record has an id, and a hand-made request has its step. */
 export type RecordId = { readonly record: number } | { readonly request: StepNumber };
@@ -53,6 +53,8 @@ export interface Harms {
   readonly hasRecovered: boolean;
   /** Since when hand-made requests have waited without an acknowledgement. */
   readonly requestsWaitMs: Ms | null;
+  /** The offset after the newest acknowledged record of a simulated producer. Null after acks=0, which names none. */
+  readonly acknowledgedEnd: Offset | null;
   /** Since when the slowest consumer has stayed at a committed or acknowledged record. */
   readonly behind: { readonly position: Offset; readonly sinceMs: Ms } | null;
 }
@@ -65,6 +67,7 @@ export const NO_HARMS: Harms = {
   stuckMs: 0,
   hasRecovered: true,
   requestsWaitMs: null,
+  acknowledgedEnd: 0,
   behind: null,
 };
 
@@ -72,17 +75,31 @@ export const NO_HARMS: Harms = {
 export function observeHarms(
   harms: Harms,
   event: SimulationEvent,
-  { nowMs, clients, partition }: ClusterView,
+  view: ClusterView,
   requests: { readonly before: ProduceRequests; readonly after: ProduceRequests },
 ): Harms {
+  const { nowMs, clients } = view;
   let next =
     requests.before === requests.after ? harms : observeRequests(harms, event, nowMs, requests);
   if (clients === undefined) return next;
   next = observePause(next, clients, nowMs);
-  const { slowestPosition, isNextAcknowledged } = clients;
-  const isBehind =
-    slowestPosition !== null && (isNextAcknowledged || slowestPosition < partition.highWatermark);
-  return observeConsumer(next, isBehind ? slowestPosition : null, nowMs);
+  const position = clients.slowestPosition;
+  const isBehind = position !== null && hasRecordAt(position, next, view);
+  return observeConsumer(next, isBehind ? position : null, nowMs);
+}
+
+/** Whether the partition has a committed or acknowledged record at an offset. */
+function hasRecordAt(
+  offset: Offset,
+  { acknowledgedEnd }: Harms,
+  { partition, brokers }: ClusterView,
+): boolean {
+  if (offset < partition.highWatermark) return true;
+  if (acknowledgedEnd !== null && offset >= acknowledgedEnd) return false;
+  const { leader } = partition;
+  return brokers.some(
+    ({ brokerId, log }) => brokerId === (leader ?? brokerId) && offset < log.endOffset,
+  );
 }
 
 /** The waits that have lasted long enough to count, and go on in this view. */

@@ -130,7 +130,7 @@ export const scenario = defineScenario({
       task: 'Take broker 3 out of the ISR without the consumer noticing. Then make the consumer leave broker 3.',
       hint: 'Isolate broker 3 from the cluster, which leaves its clients connected. Then crash it, so that the consumer’s fetch fails.',
       success:
-        'The consumer stayed with broker 3 outside the ISR, and has now left it. It returns to the leader only after an error, new metadata or five minutes.',
+        'The consumer stayed with broker 3 outside the ISR, and has now left it. A smaller ISR does not send it back to the leader, but a failed fetch does.',
       // Differs from the limit of release 0.3, by which released-goals.ts recognizes attempts at its challenge.
       waitMs: 150_000,
       goal: [

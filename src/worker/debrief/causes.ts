@@ -15,7 +15,7 @@ import { counterpartsIn, lengthOf, type Outcome } from './outcomes';
 import { asPart, isDecided, replayWithout, type Work } from './replays';
 
 export const FAULTS_TRIED_MAX = 4;
-export const LENGTHENS_BY_MS = 1_000;
+const LENGTHENS_BY_MS = 1_000;
 
 export interface Cause {
   readonly fault: Fault;

@@ -6,7 +6,7 @@ import type { TrackHandle } from '../../engine/track-handle';
 import { brokersNamed, capitalized, ended, paragraph } from '../../i18n/words';
 import { debriefSteps as t } from '../messages/debrief-steps';
 import { frameAt, framesIn, headlineOf, type Span, type Step } from './step';
-import { longestOf, stretchesOf } from './waits';
+import { longestOf, obstacleOf, stretchesOf } from './waits';
 
 /** A flapping ISR changes again and again in the same way, so later changes add nothing. */
 const CHANGES_MAX = 24;
@@ -110,7 +110,7 @@ function departuresIn(
   ];
 }
 
-/** What was in the broker's way for most of the time that counted against it. */
+/** What was in the broker's way for most of the time that counted against it, which may be over by now. */
 function whyItLeft(
   track: TrackHandle,
   frame: Frame,
@@ -124,10 +124,12 @@ function whyItLeft(
       : (['keepUp', settings.replicaLagTimeMaxMs] as const);
   const explainer = track.explainer();
   const toMs = Math.max(nowMs, frame.after.view.nowMs - 1);
-  const stretches = stretchesOf(track, { fromMs: toMs - limitMs, toMs }, (at) =>
-    explainer.whyNot(Math.min(at, frame.index - 1), { of, broker }),
-  );
-  const reason = longestOf(stretches)?.whyNot.reason;
-  if (reason !== undefined) return capitalized(ended(reason));
-  return (cause === 'fenced' ? t().sessionExpires : t().lagsTooLong)(broker);
+  const ask = (at: FrameIndex) => explainer.whyNot(Math.min(at, frame.index - 1), { of, broker });
+  const main = longestOf(stretchesOf(track, { fromMs: toMs - limitMs, toMs }, ask))?.whyNot;
+  const rule = (cause === 'fenced' ? t().sessionExpires : t().lagsTooLong)(broker);
+  if (main === undefined) return rule;
+  const now = ask(frame.index);
+  return now !== null && obstacleOf(now) === obstacleOf(main)
+    ? capitalized(ended(main.reason))
+    : paragraph([rule, t().earlierObstacle(obstacleOf(main))]);
 }

@@ -146,7 +146,7 @@ describe('a bystander', () => {
     expect(causes.join()).not.toContain('paused');
   });
 
-  test('is not made a cause by the command that it repeats', async () => {
+  test('is not said to be needed where an earlier command did the same', async () => {
     const strict: Command = { type: 'alterConfig', name: 'min.insync.replicas', value: 3 };
     const { lines } = read(await sandbox(strict, wait(100), strict, crash(3), wait(15_000)), PAUSE);
     expect(lines.filter((line) => /operator.*Without it/.test(line))).toEqual([]);
@@ -160,7 +160,7 @@ describe('a loss', () => {
     expect([headline, ...lines]).toMatchInlineSnapshot(`
       [
         "“e” was acknowledged and then lost.",
-        "Broker 1 acknowledges “e” before any follower has it, because acks=1.",
+        "Broker 1 acknowledges “e” without waiting for any follower, because acks=1.",
         "Broker 1 is isolated from the rest of the cluster, but not from clients. Without it, this would not happen.",
         "Broker 1 crashes. Without it, this would not happen.",
         "Broker 2 becomes the leader, because broker 1’s session has expired.",
@@ -417,5 +417,51 @@ test('acks=1 is no remedy for a pause, because the consumer is stuck instead', a
     kind: 'stuck',
   });
   expect(causes).toEqual(['Broker 2 crashes.', 'Broker 3 crashes.']);
-  expect(lines.join()).toContain('high watermark, which cannot advance: the ISR has 1 member');
+  expect(lines.join()).toContain(
+    'high watermark, which has not advanced yet: the ISR has 1 member',
+  );
 });
+
+test('a recovery that loses records says how many', async () => {
+  const track = await sandbox(
+    crash(3),
+    wait(12_000),
+    crash(1),
+    wait(12_000),
+    crash(2),
+    { type: 'loseLog', broker: 2 },
+    wait(12_000),
+    start(2),
+    wait(12_000),
+  );
+  const { recovery } = read(track, PAUSE);
+  expect(recovery).toMatch(/: Start broker 1\. But \d+ acknowledged records are then lost\.$/);
+  for (const command of [start(1), wait(15_000)]) track.perform(command);
+  expect(recovery).toContain(`But ${track.end.view.clients?.scoreboard.lost} `);
+});
+
+test('a recovery repairs a bystander that is in its way', async () => {
+  const track = await sandbox(crash(2), crash(3), wait(15_000), crash('controller'), wait(5_000));
+  expect(read(track, PAUSE).recovery).toMatch(/: Start broker \d\. Start the controller\.$/);
+});
+
+test('a wait of the producer and of a request at once is counted once', async () => {
+  const track = await sandbox(
+    crash(3),
+    { type: 'produce', acks: 'all', values: ['Y'] },
+    wait(25_000),
+  );
+  expect(read(track, PAUSE).lines[0]).toMatch(/Writes wait [89] s/);
+});
+
+test.each(['1', '0'])(
+  'with acks=%s, a stuck consumer does not depend on the steps of the clock',
+  async (acks) => {
+    const stuckAfter = async (waits: readonly Command[]) =>
+      (await sandbox(producer({ acks }), { type: 'disconnect', node: 1 }, ...waits)).end.history
+        .harms.stuckMs;
+    const ms = await stuckAfter([wait(15_000)]);
+    expect(ms).toBeGreaterThan(5_000);
+    expect(await stuckAfter(Array.from({ length: 15 }, () => wait(1_000)))).toBe(ms);
+  },
+);

@@ -3,12 +3,14 @@ import type { Command } from '../../core/command';
 import type { ClusterConfig } from '../../core/config';
 import { defined } from '../../core/testing/defined';
 import { finish } from '../../engine/finish';
+import { finalScoreboard } from '../../engine/partitions/totals';
 import { openTrackOf, type TrackHandle } from '../../engine/track-handle';
 import { kafka } from '../../models/kafka/model';
 import type { TimelineModel } from '../../engine/timeline-model';
 import { sampled } from '../../testing/sweep';
 import { findCauses } from './causes';
-import { outcomesOf, recordCountOf, type Outcome } from './outcomes';
+import { counterpartsIn, outcomesOf, recordCountOf, type Outcome } from './outcomes';
+import { findRecovery } from './recovery';
 import { stepsOf } from './story';
 import { commandsWith, messOf, type PlannedFault } from './testing/mess';
 
@@ -19,6 +21,8 @@ function played(config: ClusterConfig, commands: readonly Command[]): TrackHandl
   for (const command of commands) track.perform(command);
   return track;
 }
+
+const lostIn = (track: TrackHandle): number => defined(finalScoreboard(track)).lost;
 
 function subsetsOf<Item>(items: readonly Item[]): readonly (readonly Item[])[] {
   return items.reduce<Item[][]>(
@@ -76,6 +80,15 @@ test.each(sampled(SEEDS, 11))(
       );
       expect(named).not.toEqual([]);
 
+      const repair = finish(findRecovery(run, verdict))?.repair;
+      if (repair) {
+        const clock: Command = { type: 'advanceClock', ms: repair.ms + 10_000 };
+        const repaired = played(config, [...commands, ...repair.commands, clock]);
+        const endMs = Math.max(...counterpartsIn(repaired, outcome).map(({ toMs }) => toMs));
+        expect(endMs).toBe(originMs + lengthMs + repair.ms);
+        expect(Math.max(0, lostIn(repaired) - lostIn(run))).toBe(repair.lost);
+      }
+
       const steps = finish(stepsOf(run, verdict));
       const story = steps.map(({ text }) => text).join('\n');
       for (const fault of faults) {
@@ -95,7 +108,7 @@ test.each(sampled(SEEDS, 11))(
         expect(left).toEqual(expect.arrayContaining([...defined(leavers)]));
         // The reason is something that one of the faults did, or the controller's own decision.
         expect(text).toMatch(
-          /.+, so (it|broker \d) (lags|is fenced) and leaves the ISR|^The controller /,
+          /.+, so (it|broker \d) (lags|is fenced) and leaves the ISR|leaves the ISR\. The main obstacle until then: .|^The controller /,
         );
       }
     }

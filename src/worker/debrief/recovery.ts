@@ -2,12 +2,13 @@
 import type { Command } from '../../core/command';
 import type { Ms } from '../../core/ids';
 import { scoreboardOf } from '../../core/scoreboard-of';
+import { finalScoreboard } from '../../engine/partitions/totals';
 import type { TrackHandle } from '../../engine/track-handle';
 import { paragraph, roundedDuration } from '../../i18n/words';
 import { commandSentence } from '../../models';
 import { debriefSteps as t } from '../messages/debrief-steps';
 import { faultsOf, wasApplied, type Fault } from '../vary/faults';
-import type { Verdict } from './causes';
+import { FAULTS_TRIED_MAX, type Verdict } from './causes';
 import { counterpartsIn, isOfRecords, RECURS_WITHIN_MS, type Outcome } from './outcomes';
 import { endMsOf, play, type Work } from './replays';
 import { whyWaiting } from './waits';
@@ -17,11 +18,19 @@ const PATIENCE_MS = 90_000;
 /** A wait that ends this soon is as good as over. */
 const AT_ONCE_MS = 1_000;
 
+/** How a wait ends after some commands. */
+interface Ending {
+  readonly commands: readonly Command[];
+  readonly ms: Ms;
+  /** How many acknowledged records are lost on the way, in all partitions. */
+  readonly lost: number;
+}
+
 export interface Recovery {
-  /** When the wait ends if nobody acts; null if it does not within {@link PATIENCE_MS}. */
-  readonly aloneMs: Ms | null;
-  /** Repairs that end it, or end it in half the time: those of as few causes as possible, and of these the quickest. */
-  readonly repair: { readonly commands: readonly Command[]; readonly ms: Ms } | null;
+  /** If nobody acts; null if the wait does not end within {@link PATIENCE_MS}. */
+  readonly alone: Ending | null;
+  /** Repairs that do better than waiting. Of these, those that lose the least, then the fewest, then the quickest. */
+  readonly repair: Ending | null;
 }
 
 /** Null if the outcome is over. */
@@ -31,31 +40,45 @@ export function* findRecovery(
 ): Work<Recovery | null> {
   const mayLast = outcome.isOpen || endMsOf(run) - outcome.toMs <= RECURS_WITHIN_MS;
   if (!mayLast || outcome.harms.some(isOfRecords)) return null;
-  const aloneMs = (yield* trial(run, outcome, []))?.ms ?? null;
-  if (aloneMs !== null && aloneMs <= AT_ONCE_MS) return null;
-  const isLasting = ({ toMs }: Fault): boolean => toMs === Infinity;
-  const own = causes.map(({ fault }) => fault).filter(isLasting);
-  const all = faultsOf(run).filter(isLasting);
-  for (const choices of [...choicesAmong(own), all.length > own.length ? [all] : []]) {
-    let best: Recovery['repair'] = null;
+  const alone = yield* trial(run, outcome, []);
+  if (alone !== null && alone.ms <= AT_ONCE_MS) return null;
+  const isBetter = ({ lost, ms }: Ending): boolean =>
+    alone === null || lost < alone.lost || (lost === alone.lost && ms <= alone.ms / 2);
+  const lasting = faultsOf(run).filter(({ toMs }) => toMs === Infinity);
+  const isCause = ({ position }: Fault): boolean =>
+    causes.some(({ fault }) => fault.position === position);
+  // A fault that is no cause can still stand in the way of a repair.
+  const likely = lasting.toSorted((one, other) => Number(isCause(other)) - Number(isCause(one)));
+  const groups = [
+    ...choicesAmong(likely.slice(0, FAULTS_TRIED_MAX)),
+    ...(likely.length > FAULTS_TRIED_MAX
+      ? [[lasting.filter(({ isRequest }) => isRequest !== true)]]
+      : []),
+  ];
+  let repair: Ending | null = null;
+  for (const choices of groups) {
+    const found: Ending[] = [];
     for (const faults of choices) {
-      const repair = yield* trial(
+      const ending = yield* trial(
         run,
         outcome,
         faults.flatMap(({ missing }) => missing),
       );
-      if (repair !== null && repair.ms < (best?.ms ?? Infinity)) best = repair;
+      if (ending !== null && isBetter(ending)) found.push(ending);
     }
-    if (best !== null && best.ms <= (aloneMs ?? Infinity) / 2) return { aloneMs, repair: best };
+    const [best] = found.sort((one, other) => one.lost - other.lost || one.ms - other.ms);
+    if (best !== undefined && best.lost < (repair?.lost ?? Infinity)) repair = best;
+    if (repair?.lost === 0) break;
   }
-  return { aloneMs, repair: null };
+  return { alone, repair };
 }
 
 /** The subsets of some faults in groups of one size, smallest first. Those that undo an operator's setting come last. */
 function choicesAmong(faults: readonly Fault[]): readonly (readonly (readonly Fault[])[])[] {
-  const [, ...subsets] = faults
-    .filter(({ missing }) => missing.length > 0)
-    .reduce<Fault[][]>((all, fault) => all.flatMap((one) => [one, [...one, fault]]), [[]]);
+  const [, ...subsets] = faults.reduce<Fault[][]>(
+    (all, fault) => all.flatMap((one) => [one, [...one, fault]]),
+    [[]],
+  );
   const rankOf = (subset: readonly Fault[]): number =>
     subset.length + (subset.some(({ isRequest }) => isRequest) ? faults.length : 0);
   const ranks = [...new Set(subsets.map(rankOf))].sort((one, other) => one - other);
@@ -67,7 +90,7 @@ function* trial(
   run: TrackHandle,
   outcome: Outcome,
   commands: readonly Command[],
-): Work<Recovery['repair']> {
+): Work<Ending | null> {
   const copy = run.upTo(run.commands.length);
   const endOf = (): Ms => Math.max(...counterpartsIn(copy, outcome).map(({ toMs }) => toMs));
   const isOver = (): boolean => endMsOf(copy) - endOf() >= RECURS_WITHIN_MS;
@@ -81,7 +104,15 @@ function* trial(
   const applied = commands.filter(({ type }, index) =>
     hasApplied(type === 'advanceClock' ? index - 1 : index),
   );
-  return { commands: applied, ms: endOf() - endMsOf(run) };
+  return {
+    commands: applied,
+    ms: endOf() - endMsOf(run),
+    lost: Math.max(0, lostIn(copy) - lostIn(run)),
+  };
+}
+
+function lostIn(track: TrackHandle): number {
+  return finalScoreboard(track)?.lost ?? 0;
 }
 
 function acknowledgedIn(track: TrackHandle, { partition }: Outcome): number {
@@ -93,17 +124,23 @@ function acknowledgedIn(track: TrackHandle, { partition }: Outcome): number {
 export function recoveryText(
   run: TrackHandle,
   outcome: Outcome,
-  { aloneMs, repair }: Recovery,
+  { alone, repair }: Recovery,
 ): string {
   const inSeconds = (ms: Ms): string => roundedDuration(Math.max(1, Math.ceil(ms / 1_000)) * 1_000);
-  const alone = aloneMs === null ? [] : [t().endsAlone(inSeconds(aloneMs))];
+  const lossOf = ({ lost }: Ending): readonly string[] =>
+    lost > 0 ? [t().losesRecords(lost)] : [];
+  const byItself = alone === null ? [] : [t().endsAlone(inSeconds(alone.ms)), ...lossOf(alone)];
   if (repair !== null) {
     const commands = repair.commands.map((one) =>
       one.type === 'advanceClock' ? t().waitFor(roundedDuration(one.ms)) : commandSentence(one),
     );
-    return paragraph([...alone, t().endsAfter(inSeconds(repair.ms), paragraph(commands))]);
+    return paragraph([
+      ...byItself,
+      t().endsAfter(inSeconds(repair.ms), paragraph(commands)),
+      ...lossOf(repair),
+    ]);
   }
-  if (aloneMs !== null) return paragraph(alone);
+  if (alone !== null) return paragraph(byItself);
   const role = outcome.kind === 'stuck' ? 'consumer' : 'producer';
   const whyNot = whyWaiting(run.inPartition(outcome.partition), role, run.frameCount - 1);
   const lasts = t().outlasts(roundedDuration(PATIENCE_MS));

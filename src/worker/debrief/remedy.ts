@@ -1,7 +1,7 @@
 /**
  * Finds one changed setting under which the same faults do not have an outcome. The run is replayed with one other
- * value at a time, and the first that avoids the outcome is named, with its price. Nothing may be lost or duplicated
- * instead, and the same broker must lead at the first cause. A setting that shortens a wait by half, and by 5 s or
+ * value at a time, and the first that avoids the outcome is named, with its price. Nothing may be lost instead, and only a loss
+ * may become a duplicate. The same broker must lead at the first cause. A setting that shortens a wait by half, and by 5 s or
  * more, counts too.
  */
 import type { Ms } from '../../core/ids';
@@ -42,6 +42,7 @@ export interface Trial {
   readonly left: Outcome | undefined;
   /** Whether more writes fail under it, or writes pause for longer. */
   readonly costsWrites: boolean;
+  readonly duplicates: boolean;
 }
 
 /** A run under another setting. */
@@ -122,16 +123,16 @@ function trialOf(
   // If the runs have diverged before, a fault that hit the leader now hits a follower, and that is only luck.
   const leaderIn = (one: TrackHandle) =>
     one.inPartition(outcome.partition).rows.leaders[frameAt(one, fromMs - 1)];
-  const doesHarm = outcomesOf(track).some(
-    ({ kind, toMs }) =>
-      toMs >= fromMs &&
-      (kind === 'lost' || kind === 'duplicated' || (!isWait && kind === outcome.kind)),
-  );
+  const has = (kind: Outcome['kind']): boolean =>
+    outcomesOf(track).some((one) => one.kind === kind && one.toMs >= fromMs);
+  const duplicates = has('duplicated');
+  const doesHarm =
+    has('lost') || (duplicates && outcome.kind !== 'lost') || (!isWait && has(outcome.kind));
   if (!helps || doesHarm || leaderIn(track) !== leaderIn(run)) return null;
   const [left] = outcomes
     .filter((one) => one.kind === outcome.kind && !counterparts.includes(one))
     .sort((one, other) => other.ms - one.ms);
-  return { setting, ms, left, costsWrites };
+  return { setting, ms, left, costsWrites, duplicates };
 }
 
 function hasMoreDowntime(track: TrackHandle, original: TrackHandle): boolean {
@@ -141,7 +142,7 @@ function hasMoreDowntime(track: TrackHandle, original: TrackHandle): boolean {
 }
 
 export function remedyOf(run: TrackHandle, outcome: Outcome, trial: Trial): Remedy {
-  const { setting, ms, left, costsWrites } = trial;
+  const { setting, ms, left, costsWrites, duplicates } = trial;
   const { label, changes, price } = setting;
   const effect =
     ms !== null
@@ -160,6 +161,10 @@ export function remedyOf(run: TrackHandle, outcome: Outcome, trial: Trial): Reme
     label,
     changes,
     effect: paragraph([effect, ...elsewhere]),
-    price: paragraph([price(), ...(costsWrites ? [t().costsWrites] : [])]),
+    price: paragraph([
+      price(),
+      ...(costsWrites ? [t().costsWrites] : []),
+      ...(duplicates ? [t().duplicates] : []),
+    ]),
   };
 }

@@ -4,7 +4,7 @@ import { loadLanguageAndLessons } from '../../content/load-language';
 import { choose, ENGLISH } from '../../i18n/messages';
 import { debriefResponse } from './request';
 
-test('the outcome comes before any replay, its causes follow, and another language keeps them', async () => {
+test('the outcome comes before any replay, its causes follow, and they change with the language', async () => {
   const track = await sandboxWith({}, [{ type: 'crash', node: 1 }, wait(12_000)]);
   const query = { of: { kind: 'paused' }, upTo: track.frameCount - 1, partition: null } as const;
   const whole = async () => {

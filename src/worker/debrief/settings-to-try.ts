@@ -29,14 +29,19 @@ export function settingsToTry(
 ): readonly Setting[] {
   const { view } = track.frame(frameAt(track, (fromMs + toMs) / 2)).after;
   if (kind === 'paused' || kind === 'stuck' || kind === 'failed') {
-    // These would rely on the leader's own appends, which the model does not slow down but a real disk would.
+    const ofConsumer = kind === 'stuck' ? metadataAge(view) : [];
+    // The others would rely on the leader's own appends, which the model does not slow down but a real disk would.
     const ends = [view, track.frame(frameAt(track, toMs)).after.view];
-    if (ends.some(hasSlowLeader)) return [];
+    if (ends.some(hasSlowLeader)) return ofConsumer;
+    // A guarantee is given up only where it is what holds things up. Elsewhere it could only help by luck.
+    const { leader, isr } = view.partition;
     return [
-      ...(kind === 'stuck' ? metadataAge(view) : []),
+      ...ofConsumer,
       ...lagTime(view),
-      ...uncleanElection(track, true),
-      ...minIsrs(view, false),
+      ...(leader === null ? uncleanElection(track, true) : []),
+      ...(leader !== null && isr.length < view.settings.minInsyncReplicas
+        ? minIsrs(view, false)
+        : []),
     ];
   }
   return [

@@ -53,12 +53,13 @@ export function stretchesOf(
 /** The same for several waits, without the time between them. Of many, each that is asked stands for its neighbours. */
 export function stretchesOfWaits(
   track: TrackHandle,
-  waits: readonly Span[],
+  spans: readonly Span[],
   ask: (frame: FrameIndex) => WhyNot | null,
   turns: readonly FrameIndex[],
 ): readonly Stretch[] {
-  const lengthOf = (spans: readonly Span[]): Ms =>
-    spans.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0);
+  const waits = united(spans);
+  const lengthOf = (some: readonly Span[]): Ms =>
+    some.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0);
   const [totalMs, stride] = [lengthOf(waits), Math.ceil(waits.length / WAITS_ASKED)];
   const stretches = waits.flatMap((wait, at) => {
     if (at % stride !== 0) return [];
@@ -67,6 +68,17 @@ export function stretchesOfWaits(
     return found.map((one) => ({ ...one, ms: (one.ms * ms) / lengthOf([wait]) }));
   });
   return joined(stretches);
+}
+
+/** Spans in the order of their beginnings, with those that overlap as one. */
+function united(spans: readonly Span[]): readonly Span[] {
+  const all: Span[] = [];
+  for (const { fromMs, toMs } of spans) {
+    const last = all.at(-1);
+    if (last === undefined || fromMs >= last.toMs) all.push({ fromMs, toMs });
+    else all.splice(-1, 1, { fromMs: last.fromMs, toMs: Math.max(last.toMs, toMs) });
+  }
+  return all;
 }
 
 /** Equal parts of a span, which are divided further at the times in `alsoAtMs`. */

@@ -22,5 +22,6 @@ export const debriefRemedies = messages('debrief-remedies', {
     `The price is that any follower that stalls for ${time} can leave the ISR, so fewer copies are kept and writes are rejected more often.`,
   metadataAgePrice: (time: Value) =>
     `The price is that each consumer goes back to the leader, and requests metadata, every ${time}.`,
+  duplicates: 'A retry also writes a record twice, which only an idempotent producer avoids.',
   costsWrites: 'In this run, writes then wait longer or fail.',
 });

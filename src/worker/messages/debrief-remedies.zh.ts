@@ -16,5 +16,6 @@ export const debriefRemedies: Translation<typeof english> = {
   lagTimePrice: (time) =>
     `代价是任何停顿 ${time} 的 follower 都可能离开 ISR，于是保留的副本更少，写入也更常被拒绝。`,
   metadataAgePrice: (time) => `代价是每个消费者每隔 ${time} 就要回到 leader 一次，并请求元数据。`,
+  duplicates: '重试还会把一条记录写入两次，只有幂等生产者才能避免。',
   costsWrites: '在这次运行中，写入会因此等待更久或失败。',
 };

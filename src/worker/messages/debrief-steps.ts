@@ -22,11 +22,12 @@ export const debriefSteps = messages('debrief-steps', {
     `Broker ${broker}’s session expires, so it is fenced and leaves the ISR.`,
   lagsTooLong: (broker: Value) =>
     `Broker ${broker} has not caught up within replica.lag.time.max.ms, so it leaves the ISR.`,
+  earlierObstacle: (obstacle: Value) => `The main obstacle until then: ${obstacle}.`,
   countedAsWritten: (record: Value) =>
     `The producer counts ${record} as written without a response, because acks=0.`,
   neverArrives: (record: Value) => `No broker ever receives ${record}.`,
   acknowledgedAtOnce: (broker: Value, record: Value) =>
-    `Broker ${broker} acknowledges ${record} before any follower has it, because acks=1.`,
+    `Broker ${broker} acknowledges ${record} without waiting for any follower, because acks=1.`,
   acknowledgedByAll: (record: Value) =>
     `Record ${record} is acknowledged once every replica has it.`,
   acknowledgedByIsr: (record: Value, holders: Value, min: Value) =>
@@ -43,10 +44,12 @@ export const debriefSteps = messages('debrief-steps', {
   affectsMore: 'Without it, fewer records would be affected.',
   waitAlone: (time: Value) => `By itself, it would cause a wait of ${time}.`,
   harmsAlone: 'By itself, it would affect records too.',
-  isMasked: 'The other causes hide its effect.',
+  isMasked: 'It makes a difference only in replays without some of the other causes.',
   // Recovery.
   endsAlone: (time: Value) => `It ends by itself in about ${time}.`,
   endsAfter: (time: Value, commands: Value) => `To end it within ${time}: ${commands}`,
+  losesRecords: (count: number) =>
+    `But ${count} acknowledged ${count === 1 ? 'record is' : 'records are'} then lost.`,
   waitFor: (time: Value) => `Wait for ${time}.`,
   outlasts: (time: Value) => `Waiting for another ${time} does not help.`,
   nextMove: (remedy: Value) => `As a first step, ${remedy}.`,

@@ -3,7 +3,7 @@ import { messages } from '../../i18n/messages';
 /** What a violated invariant means for the run. */
 export const violations = messages('violations', {
   noReason: 'The run does not show what made this possible.',
-  followsGap: 'This comes after one of Kafka’s known gaps had violated another invariant.',
+  followsGap: 'By this point, one of Kafka’s known gaps has violated another invariant too.',
   lost: (count: number) =>
     count === 1
       ? 'An acknowledged record has been lost.'

@@ -35,7 +35,7 @@ test.each([
     'one-crash',
     { acks: '1' },
     'acknowledged',
-    /before any follower has it, because acks=1.*Broker 1 crashes/,
+    /without waiting for any follower, because acks=1.*Broker 1 crashes/,
   ],
   [
     'alone-then-disk',

@@ -12,7 +12,7 @@ import type { Invariant, Situation } from '../../../core/invariant';
 import { trackSentRequest } from '../../../core/produce-requests';
 import { observeDurability, startDurability, type Durability } from './durability';
 import { observeEstablishedLeader, observeLosses } from './established-leader';
-import { observeRecords } from './record-harms';
+import { observeRecords, withAcknowledgedEnd } from './record-harms';
 import type { Ms } from '../../../core/ids';
 import { NO_EXPOSURE, observeExposure, type Exposure } from './exposure';
 
@@ -54,7 +54,7 @@ export const history: HistoryTracker<KafkaHistory> = {
     const observed = isSame
       ? next
       : { ...next, divergences, lastLeader, produceRequests, durability, exposure };
-    const waited = withHarms(known, observed, event, after);
+    const waited = withHarms(known, withAcknowledgedEnd(observed, event), event, after);
     const harms = observeRecords(waited.harms, event, after);
     return harms === waited.harms ? waited : { ...waited, harms };
   },

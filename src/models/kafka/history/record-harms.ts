@@ -6,6 +6,16 @@ import { OUTAGE_AFTER_MS } from '../../../core/scoreboard';
 import { append, at } from '../../../core/vector';
 import type { ClusterView } from '../../../core/view';
 
+/** Comes before the waits are observed, because a consumer's wait can begin with the acknowledgement. */
+export function withAcknowledgedEnd<Past extends { readonly harms: Harms }>(
+  past: Past,
+  event: SimulationEvent,
+): Past {
+  if (event.type !== 'RecordAcknowledged') return past;
+  const acknowledgedEnd = event.offset < 0 ? null : event.offset + 1;
+  return { ...past, harms: { ...past.harms, acknowledgedEnd } };
+}
+
 /** The harms after an event of a simulated producer. */
 export function observeRecords(
   harms: Harms,

@@ -28,7 +28,7 @@ export const readReplicaWhy = messages('read-replica-why', {
   readsFrom: (broker: Value, obstacle: Value) =>
     `it reads from broker ${broker}, a follower, and ${obstacle}`,
   readsCommitted: (obstacle: Value) =>
-    `consumers read only up to the high watermark, which cannot advance: ${obstacle}`,
+    `consumers read only up to the high watermark, which has not advanced yet: ${obstacle}`,
   hasStopped: (exception: Value) => `poll() has thrown ${exception}`,
   missesLeader: (broker: Value) => `the consumer still takes broker ${broker} for the leader`,
   seekAndPoll: 'seek to a valid offset, and poll again',

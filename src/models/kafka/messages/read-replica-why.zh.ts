@@ -23,7 +23,7 @@ export const readReplicaWhy: Translation<typeof english> = {
   unreachable: (broker) => `消费者无法连接 broker ${broker}`,
   behind: (broker) => `broker ${broker} 还不知道 leader 的高水位`,
   readsFrom: (broker, obstacle) => joined(`它从 follower（broker ${broker}）读取，而`, obstacle),
-  readsCommitted: (obstacle) => joined('消费者只能读到高水位，而高水位停住了：', obstacle),
+  readsCommitted: (obstacle) => joined('消费者只能读到高水位，而高水位还没有前进：', obstacle),
   hasStopped: (exception) => `poll() 抛出了 ${exception}`,
   missesLeader: (broker) => `消费者仍把 broker ${broker} 当作 leader`,
   seekAndPoll: '定位到有效的偏移量，再重新 poll',

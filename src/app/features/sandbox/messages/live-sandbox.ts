@@ -70,7 +70,7 @@ export const liveSandbox = messages('live-sandbox', {
   replayWith: 'Replay the same faults with',
   stuck: 'Consumer stuck',
   stuckMeaning:
-    'The total of all waits of more than 5 s in which a consumer did not get a committed record.',
+    'The total of all waits of more than 5 s in which a consumer did not get a record that was committed or counted as written.',
   why: 'Why?',
   noneSoFar: 'There has been none so far.',
   worstMomentPromotion: 'Promote at the worst moment',
