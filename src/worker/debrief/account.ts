@@ -22,13 +22,11 @@ export function accountOf(
 
 /** What the replays could not show. */
 function notesOf(run: TrackHandle, verdict: Verdict): readonly string[] {
-  const { causes, bystanders, untried, messageMs } = verdict;
-  const tried = causes.length + bystanders.length;
+  const { causes, counts, messageMs } = verdict;
+  const { all, combined: tried } = counts;
   const notes = [
     ...(messageMs === null ? [] : [t().cannotVary(roundedDuration(messageMs - timeOf(run, 0)))]),
-    ...(untried.length > 0 && tried === FAULTS_TRIED_MAX
-      ? [t().triedOnly(tried, tried + untried.length)]
-      : []),
+    ...(all > tried && tried === FAULTS_TRIED_MAX ? [t().triedOnly(tried, all)] : []),
   ];
   if (causes.length > 0) return notes;
   if (notes.length === 0) return [tried === 0 ? t().noFault : t().noneOfTheFaults];

@@ -97,7 +97,7 @@ describe('overlapping faults', () => {
     const track = await sandbox(...[2, 3, 2, 3, 2].flatMap(blip), crash(1), wait(12_000));
     expect(read(track, PAUSE)).toMatchObject({
       causes: ['Broker 1 crashes.'],
-      notes: ['Only the 4 most likely of 6 faults were tried.'],
+      notes: ['Only the 4 most likely of 6 faults were tried in every combination.'],
     });
   });
 
@@ -435,7 +435,9 @@ test('a recovery that loses records says how many', async () => {
     wait(12_000),
   );
   const { recovery } = read(track, PAUSE);
-  expect(recovery).toMatch(/: Start broker 1\. But \d+ acknowledged records are then lost\.$/);
+  expect(recovery).toMatch(
+    /: Start broker 1\. But \d+ acknowledged records are then lost\. Check first/,
+  );
   for (const command of [start(1), wait(15_000)]) track.perform(command);
   expect(recovery).toContain(`But ${track.end.view.clients?.scoreboard.lost} `);
 });
@@ -465,3 +467,18 @@ test.each(['1', '0'])(
     expect(await stuckAfter(Array.from({ length: 15 }, () => wait(1_000)))).toBe(ms);
   },
 );
+
+test('a recovery elects the replica that has the records, if the controller would prefer an empty one', async () => {
+  const crashes = [3, 2, 1].flatMap((node) => [crash(node), wait(12_000)]);
+  const track = await sandbox(...crashes, { type: 'loseLog', broker: 1 }, start(3), wait(12_000));
+  expect(read(track, PAUSE).recovery).toMatch(
+    /: Start broker 2\. Wait for 5 s\. Run an unclean leader election\. Such an election can lose/,
+  );
+});
+
+test('a recovery in one partition names those in which writes still wait', async () => {
+  const track = await cluster(crash(1), crash(2), crash(3), wait(20_000));
+  expect(read(track, PAUSE, { partition: 'orders-0' }).recovery).toMatch(
+    /Afterwards, writes still wait in /,
+  );
+});

@@ -5,11 +5,18 @@ import { scoreboardOf } from '../../core/scoreboard-of';
 import { finalScoreboard } from '../../engine/partitions/totals';
 import type { TrackHandle } from '../../engine/track-handle';
 import { paragraph, roundedDuration } from '../../i18n/words';
-import { commandSentence } from '../../models';
+import { commandSentence, modelOf } from '../../models';
+import { namedPartitions } from '../../models/common/partition-sentences';
 import { debriefSteps as t } from '../messages/debrief-steps';
 import { faultsOf, wasApplied, type Fault } from '../vary/faults';
-import { FAULTS_TRIED_MAX, type Verdict } from './causes';
-import { counterpartsIn, isOfRecords, RECURS_WITHIN_MS, type Outcome } from './outcomes';
+import { FAULTS_TRIED_MAX, subsetsOf, type Verdict } from './causes';
+import {
+  counterpartsIn,
+  isOfRecords,
+  outcomesIn,
+  RECURS_WITHIN_MS,
+  type Outcome,
+} from './outcomes';
 import { endMsOf, play, type Work } from './replays';
 import { whyWaiting } from './waits';
 
@@ -17,6 +24,8 @@ import { whyWaiting } from './waits';
 const PATIENCE_MS = 90_000;
 /** A wait that ends this soon is as good as over. */
 const AT_ONCE_MS = 1_000;
+/** A broker that starts is unfenced within two heartbeats. */
+const START_MS = 5_000;
 
 /** How a wait ends after some commands. */
 interface Ending {
@@ -24,6 +33,8 @@ interface Ending {
   readonly ms: Ms;
   /** How many acknowledged records are lost on the way, in all partitions. */
   readonly lost: number;
+  /** The other partitions in which writes wait afterwards. */
+  readonly waiting: readonly string[];
 }
 
 export interface Recovery {
@@ -55,30 +66,56 @@ export function* findRecovery(
       ? [[lasting.filter(({ isRequest }) => isRequest !== true)]]
       : []),
   ];
-  let repair: Ending | null = null;
+  const repairs = groups.map((choices) =>
+    choices.map((faults) => faults.flatMap(({ missing }) => missing)),
+  );
+  const repair = yield* bestOf(run, outcome, repairs, isBetter);
+  if (repair === null || repair.lost === 0) return { alone, repair };
+  // The controller can prefer a replica that has lost its records to one that has them.
+  const election = electionIn(run, outcome);
+  const elections = repairs.map((choices) => choices.map((commands) => [...commands, ...election]));
+  const saving = yield* bestOf(
+    run,
+    outcome,
+    elections,
+    (one) => isBetter(one) && one.lost < repair.lost,
+  );
+  return { alone, repair: saving ?? repair };
+}
+
+/** Tries one group of choices after another, until one of them is good and loses nothing. */
+function* bestOf(
+  run: TrackHandle,
+  outcome: Outcome,
+  groups: readonly (readonly (readonly Command[])[])[],
+  isGood: (ending: Ending) => boolean,
+): Work<Ending | null> {
+  let best: Ending | null = null;
   for (const choices of groups) {
     const found: Ending[] = [];
-    for (const faults of choices) {
-      const ending = yield* trial(
-        run,
-        outcome,
-        faults.flatMap(({ missing }) => missing),
-      );
-      if (ending !== null && isBetter(ending)) found.push(ending);
+    for (const commands of choices) {
+      const ending = yield* trial(run, outcome, commands);
+      if (ending !== null && isGood(ending)) found.push(ending);
     }
-    const [best] = found.sort((one, other) => one.lost - other.lost || one.ms - other.ms);
-    if (best !== undefined && best.lost < (repair?.lost ?? Infinity)) repair = best;
-    if (repair?.lost === 0) break;
+    const [first] = found.sort((one, other) => one.lost - other.lost || one.ms - other.ms);
+    if (first !== undefined && first.lost < (best?.lost ?? Infinity)) best = first;
+    if (best?.lost === 0) break;
   }
-  return { alone, repair };
+  return best;
+}
+
+/** An unclean election, once the brokers that were started are ready for it. */
+function electionIn(run: TrackHandle, { partition }: Outcome): readonly Command[] {
+  const command: Command = { type: 'electLeader', election: 'unclean' };
+  const name = run.partitionNames[partition];
+  const aimed =
+    name === undefined ? command : modelOf(run.modelId).partitions?.aimedAt(command, name);
+  return [{ type: 'advanceClock', ms: START_MS }, aimed ?? command];
 }
 
 /** The subsets of some faults in groups of one size, smallest first. Those that undo an operator's setting come last. */
 function choicesAmong(faults: readonly Fault[]): readonly (readonly (readonly Fault[])[])[] {
-  const [, ...subsets] = faults.reduce<Fault[][]>(
-    (all, fault) => all.flatMap((one) => [one, [...one, fault]]),
-    [[]],
-  );
+  const [, ...subsets] = subsetsOf(faults);
   const rankOf = (subset: readonly Fault[]): number =>
     subset.length + (subset.some(({ isRequest }) => isRequest) ? faults.length : 0);
   const ranks = [...new Set(subsets.map(rankOf))].sort((one, other) => one - other);
@@ -108,6 +145,11 @@ function* trial(
     commands: applied,
     ms: endOf() - endMsOf(run),
     lost: Math.max(0, lostIn(copy) - lostIn(run)),
+    waiting: run.partitionNames.filter(
+      (_, other) =>
+        other !== outcome.partition &&
+        outcomesIn(copy, other).some(({ kind, isOpen }) => kind === 'paused' && isOpen),
+    ),
   };
 }
 
@@ -137,7 +179,10 @@ export function recoveryText(
     return paragraph([
       ...byItself,
       t().endsAfter(inSeconds(repair.ms), paragraph(commands)),
+      ...(repair.commands.some(({ type }) => type === 'electLeader') ? [t().electionSaves] : []),
       ...lossOf(repair),
+      ...(repair.lost > 0 ? [t().checkReplicas] : []),
+      ...(repair.waiting.length > 0 ? [t().othersWait(namedPartitions(repair.waiting))] : []),
     ]);
   }
   if (alone !== null) return paragraph(byItself);

@@ -37,7 +37,7 @@ export const debriefOutcomes = messages('debrief-outcomes', {
   noneOfTheFaults: 'This also happens without any of the run’s faults.',
   noneOfThose: 'It also happens without the faults that were tried.',
   triedOnly: (tried: Value, all: Value) =>
-    `Only the ${tried} most likely of ${all} faults were tried.`,
+    `Only the ${tried} most likely of ${all} faults were tried in every combination.`,
   cannotVary: (time: Value) =>
     `A run with commands on single messages cannot be varied, so nothing up to ${time} was tried as a cause.`,
 });

@@ -26,7 +26,7 @@ export const debriefOutcomes: Translation<typeof english> = {
   noFault: '在此之前没有故障，也没有运维命令。',
   noneOfTheFaults: '即使去掉这次运行的所有故障，它也会发生。',
   noneOfThose: '即使去掉试过的那些故障，它也会发生。',
-  triedOnly: (tried, all) => `${all} 个故障中只试了最可能的 ${tried} 个。`,
+  triedOnly: (tried, all) => `${all} 个故障中，只有最可能的 ${tried} 个试遍了所有组合。`,
   cannotVary: (time) =>
     `包含针对单条消息的命令的运行无法改动，所以 ${time} 及之前的操作都没有作为原因试过。`,
 };

@@ -50,6 +50,10 @@ export const debriefSteps = messages('debrief-steps', {
   endsAfter: (time: Value, commands: Value) => `To end it within ${time}: ${commands}`,
   losesRecords: (count: number) =>
     `But ${count} acknowledged ${count === 1 ? 'record is' : 'records are'} then lost.`,
+  electionSaves:
+    'Such an election can lose records, but here it saves some that would be lost without it.',
+  checkReplicas: 'Check first whether a replica that still has them can be elected.',
+  othersWait: (partitions: Value) => `Afterwards, writes still wait in ${partitions}.`,
   waitFor: (time: Value) => `Wait for ${time}.`,
   outlasts: (time: Value) => `Waiting for another ${time} does not help.`,
   nextMove: (remedy: Value) => `As a first step, ${remedy}.`,

@@ -137,6 +137,7 @@
           }}
         >
           {#if lostValues.length > 0}<span>{lostText(quoted(lostValues))}</span>{/if}
+          {#if detail.level !== 'internals'}<u>{t().showCauses}</u>{/if}
           {#if violatedSoFar.length > 0}
             <span>{isOnlyGap ? t().knownGap : t().invariantsViolated(violatedSoFar.length)}</span>
           {/if}

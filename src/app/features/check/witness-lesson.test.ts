@@ -63,6 +63,15 @@ test.each([
   },
 );
 
+test('the debrief names a lost disk also after more than four faults', async () => {
+  const { config, steps } = lessonOf('alone-then-disk', { replicas: 3, minIsr: 1 });
+  const track = await openTrack('kafka', config);
+  for (const { command } of steps) track.perform(command);
+  const { causes, notes } = read(track, { kind: 'lost' });
+  expect(notes.join()).toContain('Only the 4 most likely');
+  expect(causes.join(' ')).toMatch(/Broker 1 crashes.*Broker 1 loses its/);
+});
+
 test('a crash shows the append of the lost record, and the response that outlives its leader', () => {
   const text = captionsOf('one-crash', { acks: '1' }).join('\n');
   expect(text.match(/appends “.”/g)).toEqual(['appends “b”']);

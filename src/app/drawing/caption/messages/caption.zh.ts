@@ -9,6 +9,7 @@ export const caption: Translation<typeof english> = {
   backButton: '上一步',
   nextButton: '下一步',
   sentRecordsLost: (values) => `已算作写入，随后丢失：${values}`,
+  showCauses: '查看原因',
   recordsLost: (values) => `已确认却丢失：${values}`,
   invariantsViolated: (count) => `${count} 条不变式被违反`,
   knownGap: 'Kafka 的已知缺口，没有丢失记录',
