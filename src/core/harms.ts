@@ -53,8 +53,10 @@ export interface Harms {
   readonly hasRecovered: boolean;
   /** Since when hand-made requests have waited without an acknowledgement. */
   readonly requestsWaitMs: Ms | null;
-  /** The offset after the newest acknowledged record of a simulated producer. Null after acks=0, which names none. */
-  readonly acknowledgedEnd: Offset | null;
+  /** The offset after the newest record in the leader's log that a simulated producer counts as written. */
+  readonly acknowledgedEnd: Offset;
+  /** Whether the newest record was sent with acks=0, so that it counts as soon as it is appended. */
+  readonly countsAppends: boolean;
   /** Since when the slowest consumer has stayed at a committed or acknowledged record. */
   readonly behind: { readonly position: Offset; readonly sinceMs: Ms } | null;
 }
@@ -68,6 +70,7 @@ export const NO_HARMS: Harms = {
   hasRecovered: true,
   requestsWaitMs: null,
   acknowledgedEnd: 0,
+  countsAppends: false,
   behind: null,
 };
 
@@ -75,31 +78,17 @@ export const NO_HARMS: Harms = {
 export function observeHarms(
   harms: Harms,
   event: SimulationEvent,
-  view: ClusterView,
+  { nowMs, clients, partition }: ClusterView,
   requests: { readonly before: ProduceRequests; readonly after: ProduceRequests },
 ): Harms {
-  const { nowMs, clients } = view;
   let next =
     requests.before === requests.after ? harms : observeRequests(harms, event, nowMs, requests);
   if (clients === undefined) return next;
   next = observePause(next, clients, nowMs);
   const position = clients.slowestPosition;
-  const isBehind = position !== null && hasRecordAt(position, next, view);
+  const isBehind =
+    position !== null && position < Math.max(partition.highWatermark, next.acknowledgedEnd);
   return observeConsumer(next, isBehind ? position : null, nowMs);
-}
-
-/** Whether the partition has a committed or acknowledged record at an offset. */
-function hasRecordAt(
-  offset: Offset,
-  { acknowledgedEnd }: Harms,
-  { partition, brokers }: ClusterView,
-): boolean {
-  if (offset < partition.highWatermark) return true;
-  if (acknowledgedEnd !== null && offset >= acknowledgedEnd) return false;
-  const { leader } = partition;
-  return brokers.some(
-    ({ brokerId, log }) => brokerId === (leader ?? brokerId) && offset < log.endOffset,
-  );
 }
 
 /** The waits that have lasted long enough to count, and go on in this view. */

@@ -1,8 +1,9 @@
-import type { RecordValue } from '../../core/log';
 import { lostValuesOf } from '../../core/lost-values';
 import { lastUpTo } from '../../engine/last-up-to';
 import { reachedStep } from '../../engine/reached-step';
 import type { InvariantInfo, StepInfo, ViolationAccount } from '../../worker/protocol';
+import { quoted } from '../../i18n/words';
+import { run as t } from './messages/run';
 import type { Session } from './session.svelte';
 import { violationsIn } from '../../engine/violations-in';
 
@@ -45,20 +46,19 @@ export class Narrative {
         ({ broken }) => broken !== null && broken.frame <= this.index,
       ) ?? [],
   );
-  /** The values of the most recent records that were acknowledged and then lost. */
-  readonly lostValues: readonly RecordValue[] = $derived.by(() => {
+  /** What has been lost so far: hand-made records by their values, and a producer's by their number. Null if nothing. */
+  readonly lossNotice: string | null = $derived.by(() => {
     const frame = this.session.moment?.frame;
-    if (frame === undefined) return [];
-    const simulated = frame.view.clients?.producers.flatMap(({ records }) => records) ?? [];
-    return [
-      ...(frame.cluster?.lostValues ?? lostValuesOf(frame.produceRequests)),
-      ...simulated.filter(({ state }) => state === 'lost').map(({ value }) => value),
-    ];
+    if (frame === undefined) return null;
+    const { cluster, view, produceRequests } = frame;
+    const values = cluster?.lostValues ?? lostValuesOf(produceRequests);
+    const count =
+      cluster === undefined
+        ? values.length + (view.clients?.scoreboard.lost ?? 0)
+        : (cluster.scoreboard?.lost ?? 0);
+    if (count <= values.length) return values.length === 0 ? null : t().valuesLost(quoted(values));
+    return t().recordsLost(count);
   });
-  /** Whether some of them may have counted as written without an acknowledgement. */
-  readonly includesAcksZero: boolean = $derived.by(
-    () => this.session.moment?.frame.view.clients?.includesAcksZero === true,
-  );
 
   constructor(private readonly session: Session) {}
 

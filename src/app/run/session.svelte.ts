@@ -408,10 +408,12 @@ export class Session {
       if (notice.run.runId !== this.run?.runId || notice.revision <= this.shown.revision) return;
       // The writer reports every move of its playhead. Showing the same run anew would interrupt playback.
       if (!this.followsWriter && JSON.stringify(notice.run) === JSON.stringify(this.run)) return;
+      await this.shown.show(notice, frame);
+      // Read only now, because the other window can name the frame while the run is being fetched.
       const { awaitedFrame } = this;
-      const hasArrived = awaitedFrame !== null && awaitedFrame < notice.run.frames;
-      if (hasArrived) this.awaitedFrame = null;
-      await this.shown.show(notice, frame ?? (hasArrived ? awaitedFrame : null));
+      if (awaitedFrame === null || awaitedFrame > this.lastFrame) return;
+      this.awaitedFrame = null;
+      await this.seek(awaitedFrame);
     });
   }
 }

@@ -8,6 +8,7 @@ import { defined } from '../../core/testing/defined';
 import { experimentCommands } from '../../engine/experiments';
 import type { TrackHandle } from '../../engine/track-handle';
 import { newRunSettings } from '../../models/kafka/defaults';
+import { kafkaDefinition } from '../../models/kafka/definition';
 import { openTrack } from '../../models/load';
 import { sampled } from '../../testing/sweep';
 import { DebriefCase } from './debrief-case';
@@ -436,7 +437,7 @@ test('a recovery that loses records says how many', async () => {
   );
   const { recovery } = read(track, PAUSE);
   expect(recovery).toMatch(
-    /: Start broker 1\. But \d+ acknowledged records are then lost\. Check first/,
+    /: Start broker 1\. But \d+ records that count as written are then lost\. Check first/,
   );
   for (const command of [start(1), wait(15_000)]) track.perform(command);
   expect(recovery).toContain(`But ${track.end.view.clients?.scoreboard.lost} `);
@@ -482,3 +483,44 @@ test('a recovery in one partition names those in which writes still wait', async
     /Afterwards, writes still wait in /,
   );
 });
+
+test('an election is advised also where waiting would end the pause with a loss', async () => {
+  const crashes = [3, 2, 1].flatMap((node) => [crash(node), wait(12_000)]);
+  const track = await sandbox(
+    ...crashes,
+    { type: 'loseLog', broker: 1 },
+    start(3),
+    start(2),
+    wait(12_000),
+    start(1),
+  );
+  expect(read(track, PAUSE).recovery).toMatch(
+    /^It ends by itself.* then lost\. To end it within \d s: Run an unclean leader election\. Such[^.]*\.$/,
+  );
+});
+
+test('a run without simulated clients has a recovery too', async () => {
+  const track = await openTrack('kafka', kafkaDefinition.defaultConfig);
+  for (const command of [
+    crash(2),
+    crash(3),
+    { type: 'produce', acks: 'all', values: ['Y'] } as const,
+    wait(5_000),
+  ])
+    track.perform(command);
+  expect(read(track, PAUSE).recovery).toMatch(/To end it within \d+ s: Start broker/);
+});
+
+test.each([
+  [
+    '1',
+    [{ type: 'disconnect', node: 1 }, wait(6_000), crash(1), producer({ acks: 'all' }), crash(3)],
+  ],
+  ['0', [crash(2), crash(3), producer({ acks: 'all' })]],
+] as const)(
+  'after acks=%s, a record that waits for acks=all does not make the consumer stuck',
+  async (acks, commands) => {
+    const track = await sandbox(producer({ acks }), wait(5_000), ...commands, wait(40_000));
+    expect(track.end.history.harms.behind).toBeNull();
+  },
+);

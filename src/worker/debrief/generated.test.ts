@@ -134,8 +134,10 @@ test('the messes have every kind of outcome, with one cause and with several, an
   const verdicts = SEEDS.slice(0, 120).flatMap((seed) => {
     const { config, faults, lengthMs } = messOf(seed);
     const run = played(config, commandsWith(faults, lengthMs));
-    return finish(findCauses(run, outcomesOf(run)));
+    const found = finish(findCauses(run, outcomesOf(run)));
+    return found.map((one) => ({ ...one, recovery: finish(findRecovery(run, one)) }));
   });
+  expect(verdicts.filter(({ recovery }) => recovery?.repair).length).toBeGreaterThan(10);
   expect(verdicts.map(({ outcome }) => outcome.kind)).toEqual(
     expect.arrayContaining(['lost', 'duplicated', 'paused', 'stuck']),
   );

@@ -1,8 +1,7 @@
 /** How to end a wait that still lasts. Each answer is tried on a copy of the run. */
 import type { Command } from '../../core/command';
 import type { Ms } from '../../core/ids';
-import { scoreboardOf } from '../../core/scoreboard-of';
-import { finalScoreboard } from '../../engine/partitions/totals';
+import { eachPartition } from '../../engine/partitions/each-partition';
 import type { TrackHandle } from '../../engine/track-handle';
 import { paragraph, roundedDuration } from '../../i18n/words';
 import { commandSentence, modelOf } from '../../models';
@@ -40,7 +39,7 @@ interface Ending {
 export interface Recovery {
   /** If nobody acts; null if the wait does not end within {@link PATIENCE_MS}. */
   readonly alone: Ending | null;
-  /** Repairs that do better than waiting. Of these, those that lose the least, then the fewest, then the quickest. */
+  /** Repairs that do better than waiting. Of these, those that lose the least, then those of the fewest faults, then the quickest. */
   readonly repair: Ending | null;
 }
 
@@ -70,15 +69,19 @@ export function* findRecovery(
     choices.map((faults) => faults.flatMap(({ missing }) => missing)),
   );
   const repair = yield* bestOf(run, outcome, repairs, isBetter);
-  if (repair === null || repair.lost === 0) return { alone, repair };
+  const lost = (repair ?? alone)?.lost ?? 0;
+  if (lost === 0) return { alone, repair };
   // The controller can prefer a replica that has lost its records to one that has them.
   const election = electionIn(run, outcome);
-  const elections = repairs.map((choices) => choices.map((commands) => [...commands, ...election]));
+  const start: Command = { type: 'advanceClock', ms: START_MS };
+  const elections = repairs.map((choices) =>
+    choices.map((commands) => [...commands, start, election]),
+  );
   const saving = yield* bestOf(
     run,
     outcome,
-    elections,
-    (one) => isBetter(one) && one.lost < repair.lost,
+    [[[election]], ...elections],
+    (one) => one.lost < lost,
   );
   return { alone, repair: saving ?? repair };
 }
@@ -104,13 +107,12 @@ function* bestOf(
   return best;
 }
 
-/** An unclean election, once the brokers that were started are ready for it. */
-function electionIn(run: TrackHandle, { partition }: Outcome): readonly Command[] {
+function electionIn(run: TrackHandle, { partition }: Outcome): Command {
   const command: Command = { type: 'electLeader', election: 'unclean' };
   const name = run.partitionNames[partition];
   const aimed =
     name === undefined ? command : modelOf(run.modelId).partitions?.aimedAt(command, name);
-  return [{ type: 'advanceClock', ms: START_MS }, aimed ?? command];
+  return aimed ?? command;
 }
 
 /** The subsets of some faults in groups of one size, smallest first. Those that undo an operator's setting come last. */
@@ -154,12 +156,16 @@ function* trial(
 }
 
 function lostIn(track: TrackHandle): number {
-  return finalScoreboard(track)?.lost ?? 0;
+  return eachPartition(track).reduce((sum, one) => sum + countIn(one, 'lost'), 0);
 }
 
 function acknowledgedIn(track: TrackHandle, { partition }: Outcome): number {
-  const { view, history } = track.inPartition(partition).end;
-  return scoreboardOf(view, history.produceRequests)?.acknowledged ?? 0;
+  return countIn(track.inPartition(partition), 'acknowledged');
+}
+
+/** The records of simulated producers and of hand-made requests. */
+function countIn({ end: { view, history } }: TrackHandle, count: 'lost' | 'acknowledged'): number {
+  return (view.clients?.scoreboard[count] ?? 0) + history.produceRequests.recordCounts[count];
 }
 
 /** Where no trial helped, the model's Why not still knows the next thing to do. */
@@ -185,7 +191,8 @@ export function recoveryText(
       ...(repair.waiting.length > 0 ? [t().othersWait(namedPartitions(repair.waiting))] : []),
     ]);
   }
-  if (alone !== null) return paragraph(byItself);
+  if (alone !== null)
+    return paragraph([...byItself, ...(alone.lost > 0 ? [t().checkReplicas] : [])]);
   const role = outcome.kind === 'stuck' ? 'consumer' : 'producer';
   const whyNot = whyWaiting(run.inPartition(outcome.partition), role, run.frameCount - 1);
   const lasts = t().outlasts(roundedDuration(PATIENCE_MS));

@@ -49,10 +49,10 @@ export const debriefSteps = messages('debrief-steps', {
   endsAlone: (time: Value) => `It ends by itself in about ${time}.`,
   endsAfter: (time: Value, commands: Value) => `To end it within ${time}: ${commands}`,
   losesRecords: (count: number) =>
-    `But ${count} acknowledged ${count === 1 ? 'record is' : 'records are'} then lost.`,
+    `But ${count} ${count === 1 ? 'record that counts as written is' : 'records that count as written are'} then lost.`,
   electionSaves:
     'Such an election can lose records, but here it saves some that would be lost without it.',
-  checkReplicas: 'Check first whether a replica that still has them can be elected.',
+  checkReplicas: 'Check first whether any replica still has what would be lost.',
   othersWait: (partitions: Value) => `Afterwards, writes still wait in ${partitions}.`,
   waitFor: (time: Value) => `Wait for ${time}.`,
   outlasts: (time: Value) => `Waiting for another ${time} does not help.`,

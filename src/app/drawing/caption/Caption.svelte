@@ -2,7 +2,6 @@
   import type { Snippet } from 'svelte';
   import type { Attachment } from 'svelte/attachments';
   import { foreign } from '../../../i18n/format';
-  import { quoted } from '../../../i18n/words';
   import { getRunContext } from '../../run/context';
   import { common } from '../../ui/messages/common';
   import { keepFocus } from '../../ui/keep-focus';
@@ -62,10 +61,10 @@
       ? []
       : narrative.violations,
   );
-  const lostValues = $derived(showsLosses ? narrative.lostValues : []);
+  const lossNotice = $derived(showsLosses ? narrative.lossNotice : null);
   const violatedSoFar = $derived(hasInvariants ? narrative.violatedSoFar : []);
   const isOnlyGap = $derived(
-    lostValues.length === 0 &&
+    lossNotice === null &&
       session.moment?.frame.violations.every(
         ({ frame, isHarmlessGap }) => isHarmlessGap || frame > narrative.index,
       ) === true,
@@ -87,7 +86,6 @@
       if (narration !== null) node.scrollTop = 0;
     };
   }
-  const lostText = $derived(narrative.includesAcksZero ? t().sentRecordsLost : t().recordsLost);
 </script>
 
 {#snippet context()}
@@ -125,7 +123,7 @@
   </div>
   <div class="controls">
     <div class="alerts" role="status">
-      {#if lostValues.length > 0 || violatedSoFar.length > 0}
+      {#if lossNotice !== null || violatedSoFar.length > 0}
         <button
           type="button"
           class="alert"
@@ -136,7 +134,7 @@
             else void debriefing.openNewest('lost');
           }}
         >
-          {#if lostValues.length > 0}<span>{lostText(quoted(lostValues))}</span>{/if}
+          {#if lossNotice !== null}<span>{lossNotice}</span>{/if}
           {#if detail.level !== 'internals'}<u>{t().showCauses}</u>{/if}
           {#if violatedSoFar.length > 0}
             <span>{isOnlyGap ? t().knownGap : t().invariantsViolated(violatedSoFar.length)}</span>

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { quoted } from '../../../i18n/words';
   import { getRunContext } from '../../run/context';
   import type { PanelProps } from '../../run/panel-props';
   import { invariantsPanel as t } from './messages/invariants-panel';
@@ -7,15 +6,14 @@
   /** Lost records first, then the violated invariants, then the rest. Nothing here is green: a record can be lost while all hold. */
   const { run }: Pick<PanelProps, 'run'> = $props();
   const { player, narrative } = getRunContext();
-  const { lostValues, violatedSoFar } = $derived(narrative);
+  const { lossNotice, violatedSoFar } = $derived(narrative);
   const others = $derived(run.invariants.filter((invariant) => !violatedSoFar.includes(invariant)));
-  const lostText = $derived(narrative.includesAcksZero ? t().sentRecordsLost : t().recordsLost);
 </script>
 
 <div data-testid="invariants">
-  {#if lostValues.length > 0}
+  {#if lossNotice !== null}
     <div class="failure">
-      <h2>{lostText(quoted(lostValues))}</h2>
+      <h2>{lossNotice}</h2>
       {#if violatedSoFar.length === 0}<p>{t().lossWithoutViolation}</p>{/if}
     </div>
   {/if}

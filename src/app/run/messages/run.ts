@@ -6,6 +6,8 @@ export const run = messages('run', {
     `Started a branch after frame ${frame}. The original run is unchanged.`,
   commandUndone: (name: string) => `Undone: ${name}.`,
   commandRedone: (name: string) => `Redone: ${name}.`,
+  valuesLost: (values: string) => `Acknowledged, then lost: ${values}`,
+  recordsLost: (count: number) => `${count} ${count === 1 ? 'record is' : 'records are'} lost`,
   noTimers: 'This model has no timers, so nothing happens until the next command.',
   exerciseSolved: (exercise: Value) => `You solved exercise ${exercise}.`,
   workerMessageUnreadable: 'the simulation sent a message that could not be read',

@@ -5,6 +5,8 @@ export const run: Translation<typeof english> = {
   branchStarted: (frame) => `从第 ${frame} 帧之后开出了一个分支。原来的运行保留着。`,
   commandUndone: (name) => `已撤销：${name}。`,
   commandRedone: (name) => `已重做：${name}。`,
+  valuesLost: (values) => `已确认却丢失：${values}`,
+  recordsLost: (count) => `丢失了 ${count} 条记录`,
   noTimers: '这个模型里没有什么会自行发生：没有可等待的事情。',
   exerciseSolved: (news) => `这次运行解出了练习 ${news}。`,
   workerMessageUnreadable: '后台线程的一条消息无法读取',

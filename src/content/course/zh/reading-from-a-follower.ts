@@ -50,6 +50,6 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     task: '在消费者没有察觉的情况下让 broker 3 离开 ISR，然后让消费者离开 broker 3。',
     hint: '让 broker 3 与集群断开，这时客户端仍然连得上它。然后让它崩溃，使消费者的拉取失败。',
     success:
-      'broker 3 离开 ISR 后，消费者仍留在它那里，现在才离开。ISR 缩小不会让它回到 leader，拉取失败才会。',
+      'broker 3 离开 ISR 后，消费者仍留在它那里，现在才离开。ISR 缩小不会让它回到 leader，拉取失败则会。',
   },
 };

@@ -54,7 +54,7 @@ export const history: HistoryTracker<KafkaHistory> = {
     const observed = isSame
       ? next
       : { ...next, divergences, lastLeader, produceRequests, durability, exposure };
-    const waited = withHarms(known, withAcknowledgedEnd(observed, event), event, after);
+    const waited = withHarms(known, withAcknowledgedEnd(observed, event, after), event, after);
     const harms = observeRecords(waited.harms, event, after);
     return harms === waited.harms ? waited : { ...waited, harms };
   },

@@ -4,16 +4,29 @@ import type { Ms } from '../../../core/ids';
 import type { RecordValue } from '../../../core/log';
 import { OUTAGE_AFTER_MS } from '../../../core/scoreboard';
 import { append, at } from '../../../core/vector';
-import type { ClusterView } from '../../../core/view';
+import { brokerOf, type ClusterView } from '../../../core/view';
 
 /** Comes before the waits are observed, because a consumer's wait can begin with the acknowledgement. */
 export function withAcknowledgedEnd<Past extends { readonly harms: Harms }>(
   past: Past,
   event: SimulationEvent,
+  view: ClusterView,
 ): Past {
-  if (event.type !== 'RecordAcknowledged') return past;
-  const acknowledgedEnd = event.offset < 0 ? null : event.offset + 1;
-  return { ...past, harms: { ...past.harms, acknowledgedEnd } };
+  const { harms } = past;
+  if (view.clients === undefined) return past;
+  let { acknowledgedEnd, countsAppends } = harms;
+  if (event.type === 'RecordSent') countsAppends = false;
+  if (event.type === 'RecordAcknowledged') {
+    countsAppends = event.offset < 0;
+    acknowledgedEnd = Math.max(acknowledgedEnd, event.offset + 1);
+  }
+  // What the leader lacks is lost, and its offsets go to other records.
+  const leaderEnd = brokerOf(view, view.partition.leader)?.log.endOffset ?? acknowledgedEnd;
+  if (leaderEnd < acknowledgedEnd || (countsAppends && event.type === 'RecordsAppended'))
+    acknowledgedEnd = leaderEnd;
+  if (acknowledgedEnd === harms.acknowledgedEnd && countsAppends === harms.countsAppends)
+    return past;
+  return { ...past, harms: { ...harms, acknowledgedEnd, countsAppends } };
 }
 
 /** The harms after an event of a simulated producer. */

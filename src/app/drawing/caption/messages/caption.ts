@@ -8,9 +8,7 @@ export const caption = messages('caption', {
   eventsButton: 'Events',
   backButton: 'Back',
   nextButton: 'Next',
-  sentRecordsLost: (values: string) => `Counted as written, then lost: ${values}`,
   showCauses: 'Show the causes',
-  recordsLost: (values: string) => `Acknowledged, then lost: ${values}`,
   invariantsViolated: (count: number) =>
     count === 1 ? '1 invariant violated' : `${count} invariants violated`,
   knownGap: 'A known gap in Kafka, with no loss',

@@ -2,8 +2,6 @@ import { messages } from '../../../../i18n/messages';
 
 /** The inspector's Invariants panel. */
 export const invariantsPanel = messages('invariants-panel', {
-  sentRecordsLost: (values: string) => `Counted as written, then lost: ${values}`,
-  recordsLost: (values: string) => `Acknowledged, then lost: ${values}`,
   lossWithoutViolation:
     'This loss violates no invariant. The invariants cover only what the cluster guarantees with these settings and this acks value.',
   violatedHeading: 'Violated',

@@ -2,8 +2,6 @@ import type { Translation } from '../../../../i18n/messages';
 import type { invariantsPanel as english } from './invariants-panel';
 
 export const invariantsPanel: Translation<typeof english> = {
-  sentRecordsLost: (values) => `已算作写入，随后丢失：${values}`,
-  recordsLost: (values) => `已确认却丢失：${values}`,
   lossWithoutViolation:
     '这次丢失没有违反任何不变式。不变式只涵盖集群在这些设置和这个 acks 取值下所作的保证。',
   violatedHeading: '已违反',
