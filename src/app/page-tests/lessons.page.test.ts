@@ -209,7 +209,7 @@ test('a lost record announces itself, and nothing says that all invariants hold'
   await expectAbsent('caption-alert');
   expect(textOf(document.body)).not.toMatch(/invariant/i);
   await press('End');
-  await expectText('caption-alert', /^Acknowledged, then lost: “c”$/);
+  await expectText('caption-alert', /^Acknowledged, then lost: “c” Show the causes$/);
   await click(button('Internals'));
   await click('caption-alert');
   await expectText('invariants', /Acknowledged, then lost: “c”\s*This loss violates no invariant/);

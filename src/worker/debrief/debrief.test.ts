@@ -129,7 +129,7 @@ describe('overlapping faults', () => {
 });
 
 describe('a bystander', () => {
-  test('is not blamed for an outcome that begins minutes after the last fault', async () => {
+  test('is not blamed for an outcome that begins minutes after the last fault @full', async () => {
     const unreachable: Command = { type: 'disconnect', node: 1, peer: 'client' };
     const blip: Command[] = [{ type: 'pause', node: 3 }, wait(10), { type: 'resume', node: 3 }];
     // The automatic rebalance gives the leadership back to broker 1.
@@ -311,7 +311,7 @@ test('a duplicate names the retry, and idempotence', async () => {
   expect((await remedy())?.label).toBe('enable.idempotence=true');
 });
 
-test('failed writes are explained by the ISR, also if the producer does not retry', async () => {
+test('failed writes are explained by the ISR, also if the producer does not retry @full', async () => {
   const track = await sandbox(producer({ retries: 0 }), crash(2), crash(3), wait(45_000));
   for (const kind of ['failed', 'paused'] as const) {
     const { causes, lines } = read(track, { kind });
@@ -477,7 +477,7 @@ test('a recovery elects the replica that has the records, if the controller woul
   );
 });
 
-test('a recovery in one partition names those in which writes still wait', async () => {
+test('a recovery in one partition names those in which writes still wait @full', async () => {
   const track = await cluster(crash(1), crash(2), crash(3), wait(20_000));
   expect(read(track, PAUSE, { partition: 'orders-0' }).recovery).toMatch(
     /Afterwards, writes still wait in /,
