@@ -6,6 +6,8 @@ export interface FaultRules<Config> {
   faultOf(command: Command, config: Config): FaultKind | null;
   /** Whether a command does at least what one command of a repair does, as restoring a zone starts a broker. */
   covers(command: Command, repair: Command, config: Config): boolean;
+  /** The smallest commands that together do what one command of a repair does, such as one for each link. */
+  partsOf(repair: Command, config: Config): readonly Command[];
 }
 
 export interface FaultKind {

@@ -9,7 +9,7 @@ const SHUTDOWN_MS = 5_000;
 
 const REQUEST: FaultKind = { repair: [], isRequest: true };
 
-export const FAULT_RULES: FaultRules<KafkaConfig> = { faultOf, covers };
+export const FAULT_RULES: FaultRules<KafkaConfig> = { faultOf, covers, partsOf };
 
 function faultOf(command: Command, config: KafkaConfig): FaultKind | null {
   switch (command.type) {
@@ -87,6 +87,18 @@ function configuredValue(command: CommandOf<'alterConfig'>, config: KafkaConfig)
   if (command.name === 'retention.ms') return -1;
   if (command.name === 'min.insync.replicas') return (topic ?? config).minInsyncReplicas;
   return Number((topic ?? settingsOf(config)).uncleanLeaderElection ?? false);
+}
+
+function partsOf(repair: Command, { brokers }: KafkaConfig): readonly Command[] {
+  if (repair.type !== 'reconnect') return [repair];
+  const { node, peer } = repair;
+  const peers: readonly EndPoint[] = peer === undefined ? [...brokers, 'controller'] : [peer];
+  return peers
+    .filter((other) => other !== node)
+    .flatMap((other): Command[] => [
+      { type: 'setLink', from: node, to: other, state: 'open' },
+      { type: 'setLink', from: other, to: node, state: 'open' },
+    ]);
 }
 
 function covers(command: Command, repair: Command, config: KafkaConfig): boolean {

@@ -29,6 +29,7 @@ export const miniKafkaDefinition: ModelDefinition<MiniKafkaConfig> = {
   faults: {
     faultOf: ({ type }) => (OPERATOR_COMMANDS.has(type) ? { repair: [], isRequest: true } : null),
     covers: () => false,
+    partsOf: (repair) => [repair],
   },
   metrics: MINIKAFKA_METRICS,
   configSchema,

@@ -46,7 +46,7 @@ export function faultsOf(track: TrackHandle): readonly Fault[] {
     for (const fault of lasting) {
       const [step, ...rest] = fault.missing;
       if (step === undefined || !rules.covers(command, step, config)) {
-        faults.push(fault);
+        faults.push(repairedOtherwise(track, fault, position) ?? fault);
         continue;
       }
       isRepair ||= sameData(command, step);
@@ -63,4 +63,27 @@ export function faultsOf(track: TrackHandle): readonly Fault[] {
       if (fault.missing.length === 0) over.push({ ...fault, toMs: nowMs });
   }
   return [...over, ...lasting].sort((one, other) => one.position - other.position);
+}
+
+/**
+ * A repair can also be made in parts, or in another order, as when a broker is stopped before its disk is replaced.
+ * Only its last step must come last. Null unless the command at `position` completes it.
+ */
+function repairedOtherwise(track: TrackHandle, fault: Fault, position: number): Fault | null {
+  const { faults: rules } = modelOf(track.modelId);
+  const { commands, config } = track;
+  const does = (at: number, part: Command): boolean =>
+    commands[at] !== undefined && rules.covers(commands[at], part, config) && wasApplied(track, at);
+  const steps = fault.missing
+    .filter(({ type }) => type !== 'advanceClock')
+    .map((step) => rules.partsOf(step, config));
+  if (steps.at(-1)?.some((part) => does(position, part)) !== true) return null;
+  const repairedBy = [...fault.repairedBy];
+  for (const step of steps.flat()) {
+    let at = position;
+    while (at > fault.position && !does(at, step)) at -= 1;
+    if (at === fault.position) return null;
+    repairedBy.push({ position: at, step });
+  }
+  return { ...fault, missing: [], repairedBy: repairedBy.sort((a, b) => a.position - b.position) };
 }

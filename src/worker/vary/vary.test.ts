@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Command } from '../../core/command';
 import { defined } from '../../core/testing/defined';
@@ -135,6 +136,38 @@ test('the commands that undo a fault are no faults themselves', async () => {
     [0, [3], []],
     [1, [4, 5], [start(3)]],
     [6, [7], []],
+  ]);
+});
+
+test('an isolation lasts exactly as long as one of its links is disconnected, however they are restored', async () => {
+  const repairs = ([2, 3, 'controller'] as const).flatMap((peer): Command[] => [
+    { type: 'reconnect', node: 1, peer },
+    { type: 'reconnect', node: peer },
+    { type: 'setLink', from: 1, to: peer, state: 'open' },
+    { type: 'setLink', from: peer, to: 1, state: 'open' },
+  ]);
+  const orders = fc.shuffledSubarray(repairs, { minLength: repairs.length });
+  for (const order of fc.sample(orders, { seed: 1, numRuns: 20 })) {
+    const run = await runOf({ type: 'disconnect', node: 1 });
+    for (const repair of order) {
+      run.perform(repair);
+      expect(faultsOf(run)[0]?.toMs === Infinity).toBe(run.end.view.links.length > 0);
+    }
+  }
+});
+
+test('a disk can be replaced while its broker is stopped, and a later shutdown is a fault of its own', async () => {
+  const shutdown: Command = { type: 'shutdown', broker: 3 };
+  const run = await runOf(
+    { type: 'failLogDir', broker: 3, dir: 1 },
+    ...[shutdown, wait(5_000)],
+    { type: 'repairLogDir', broker: 3, dir: 1 },
+    ...[start(3), wait(5_000), shutdown],
+  );
+  expect(faultsOf(run).map(({ position, missing }) => [position, missing])).toEqual([
+    [0, []],
+    [1, []],
+    [6, [start(3)]],
   ]);
 });
 
