@@ -185,7 +185,7 @@ test.each(sampled(COURSE, 12, 2))(
     }
     await attempt(solution);
     await expectText('caption', 'Solved');
-    expect(textOf(all('caption-alert')[0])).not.toContain('invariant');
+    expect(all('invariant-alert')).toEqual([]);
   },
 );
 

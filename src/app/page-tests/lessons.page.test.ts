@@ -211,7 +211,8 @@ test('a lost record announces itself, and nothing says that all invariants hold'
   await press('End');
   await expectText('caption-alert', /^Acknowledged, then lost: “c” Show the causes$/);
   await click(button('Internals'));
-  await click('caption-alert');
+  await expectText('caption-alert', 'Show the causes');
+  await tab('Invariants');
   await expectText('invariants', /Acknowledged, then lost: “c”\s*This loss violates no invariant/);
 });
 

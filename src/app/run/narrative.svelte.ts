@@ -54,7 +54,7 @@ export class Narrative {
     const values = cluster?.lostValues ?? lostValuesOf(produceRequests);
     const count =
       cluster === undefined
-        ? values.length + (view.clients?.scoreboard.lost ?? 0)
+        ? produceRequests.recordCounts.lost + (view.clients?.scoreboard.lost ?? 0)
         : (cluster.scoreboard?.lost ?? 0);
     if (count <= values.length) return values.length === 0 ? null : t().valuesLost(quoted(values));
     return t().recordsLost(count);

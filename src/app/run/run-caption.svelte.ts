@@ -59,6 +59,10 @@ export class RunCaption {
   readonly text: string = $derived(this.words.text);
   /** The step whose narration is shown, or null. */
   readonly step: StepInfo | null = $derived(this.words.step);
+  /** Whether it tells the state of the cluster, which could give away the answer to a question. */
+  readonly isState: boolean = $derived.by(
+    () => this.step === null && this.session.moment?.frame.summary?.frame === null,
+  );
   /** What Why says about the frame that the playhead is at or heading for. */
   readonly answer: Answer | null = $derived.by(() => {
     const frame = this.session.moment?.frame;
@@ -101,7 +105,9 @@ export class RunCaption {
   /** Playback that has come to rest within a lesson, such as at a question, has no events left to tell. */
   private narrationToPace(): Words | null {
     const { run, index } = this.session;
-    return run === null ? null : wordsOnTheWay(run, index);
+    if (run === null) return null;
+    const isAsking = run.questions.some(({ askedAt }) => askedAt === index);
+    return isAsking && !this.player().playing ? this.words : wordsOnTheWay(run, index);
   }
 }
 

@@ -14,17 +14,18 @@
   const rests = $derived(
     !player.replayHasFramesLeft && !isBetweenSteps && !player.moving && !player.dragging && !silent,
   );
+  const isAsking = $derived(predictions.blankAfter !== null && predictions.question !== null);
 </script>
 
 <p class="visually-hidden" aria-live="polite" data-testid="spoken">
   {rests ? t().frameNumber(narrative.index) : ''}
   <span data-testid="spoken-sentence">
-    {rests
+    {rests && !(isAsking && caption.isState)
       ? ((narrative.narration === null ? caption.summary : null) ?? moment?.frame)?.sentence
       : ''}
   </span>
   <span lang={run && foreign(run.language)}>
     {rests ? narrative.narration : ''}
-    {rests && predictions.blankAfter !== null ? predictions.question?.ask : ''}
+    {rests && isAsking ? predictions.question?.ask : ''}
   </span>
 </p>

@@ -127,7 +127,7 @@ export const scenario = defineScenario({
     takeaway:
       'With client.rack, a consumer reads from an in-sync follower in its zone, up to that follower’s high watermark. It saves traffic between zones, and sees records later.',
     challenge: {
-      task: 'Take broker 3 out of the ISR without the consumer noticing. Then make the consumer leave broker 3.',
+      task: 'Take only broker 3 out of the ISR without the consumer noticing. Then make the consumer leave broker 3.',
       hint: 'Isolate broker 3 from the cluster, which leaves its clients connected. Then crash it, so that the consumer’s fetch fails.',
       success:
         'The consumer stayed with broker 3 outside the ISR, and has now left it. A smaller ISR does not send it back to the leader, but a failed fetch does.',

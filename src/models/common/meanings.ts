@@ -50,8 +50,8 @@ export const SHARED = {
     subject: ['fetchResponse'],
   },
   LogTruncated: {
-    // Records that a crash has taken are part of that fault.
-    importance: ({ cause }) => (cause === 'lostLog' ? IMPORTANCE.fault : IMPORTANCE.truncation),
+    // Records that a crash has taken rank below the crash itself.
+    importance: ({ cause }) => (cause === 'lostLog' ? IMPORTANCE.failure : IMPORTANCE.truncation),
     mark: 'truncated',
     subject: ({ cause }) => (cause === 'lostLog' ? ['truncation', 'disk'] : ['truncation']),
     isNoted: true,

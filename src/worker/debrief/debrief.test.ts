@@ -44,7 +44,7 @@ describe('overlapping faults', () => {
     const { headline, lines, recovery, remedy } = read(track, PAUSE);
     expect([headline, ...lines, recovery]).toMatchInlineSnapshot(`
       [
-        "Writes have been waiting for 89 s.",
+        "No write has succeeded for 89 s.",
         "Broker 2’s disk becomes slow. Without it, the wait would be 7.4 s. Writes wait 8 s, because acks=all needs the whole ISR and broker 2’s disk takes 60 s for each append.",
         "Broker 1 crashes. Without it, the wait would be 40 s. Writes wait 7 s, because the leader, broker 1, is down.",
         "Broker 2 becomes the leader, because broker 1’s session has expired. Writes wait 41 s, because acks=all needs the whole ISR and the leader takes 60 s for each read from broker 2’s disk.",
@@ -289,7 +289,7 @@ describe('a wait', () => {
     const track = await sandbox(crash(1), wait(20_000));
     const upTo = track.rows.kinds.lastIndexOf('PartitionChanged') - 1;
     const { headline, frame, lines } = read(track, PAUSE, { upTo });
-    expect([headline, frame]).toEqual([expect.stringMatching(/^Writes have been waiting/), upTo]);
+    expect([headline, frame]).toEqual([expect.stringMatching(/^No write has succeeded/), upTo]);
     expect(lines.join()).not.toContain('becomes the leader');
   });
 });

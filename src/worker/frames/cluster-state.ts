@@ -40,7 +40,7 @@ export function clusterStateAt(track: TrackHandle, index: FrameIndex): ClusterSt
   const conditions = views.map((view, place) => ({ ...conditionOf(view), view, place }));
   const worst = conditions.reduce((best, each) => (each.rank < best.rank ? each : best));
   const { rank, sentence, selection, view, place, absent = [] } = worst;
-  const rest = [...(views.some(hasOutage) ? [t().writesWait] : []), ...lastingFaults(view, absent)];
+  const rest = [...(views.some(hasOutage) ? [t().noWrites] : []), ...lastingFaults(view, absent)];
   const name = names[place];
   if (name === undefined) return { text: paragraph([sentence, ...rest]), selection, track };
   const others = names.filter((_, other) => other !== place && conditions[other]?.rank === rank);
@@ -138,7 +138,7 @@ function lastingFaults(
     ...(paused.length > 0 ? [about(paused, t().paused)] : []),
     ...(withBadDisk.length > 0 ? [about(withBadDisk, t().diskFault)] : []),
     ...(controller !== null && controller.state !== 'running' ? [t().controllerAbsent] : []),
-    ...(links.some(({ state }) => state !== 'open') ? [t().networkFault] : []),
+    ...(links.length > 0 ? [t().networkFault] : []),
   ];
 }
 

@@ -78,6 +78,11 @@ const SLOW_DISK: Command = { type: 'slowLogDir', broker: 3, dir: 0, delayMs: 60_
 
 test.each<[Command[], RegExp]>([
   [[crash(1)], /^Broker 1 crashes/],
+  [[produce('1', 'a'), wait(100), { type: 'crash', node: 1, keep: 0 }], /^Broker 1 crashes/],
+  [
+    [{ type: 'setLink', from: 3, to: 1, state: 'open', delayMs: 5_000 }, wait(1), wait(0)],
+    /A network fault is in effect/,
+  ],
   [[crash(1), wait(11_000)], /^Broker 2, [^.]* becomes the leader/],
   [
     [wait(1_000)],

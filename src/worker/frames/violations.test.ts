@@ -39,6 +39,16 @@ test.each<[string, RigOptions, Command[]]>([
     [crash(1), { type: 'unregisterBroker', broker: 1 }, start(1), FENCED],
   ],
   [
+    'an unregistered broker',
+    { brokers: [1, 2], minIsr: 2 },
+    [
+      ...[produce('1', 'a'), wait(2)],
+      { type: 'crash', node: 1, keep: 0 },
+      { type: 'unregisterBroker', broker: 1 },
+      ...[start(1), FENCED],
+    ],
+  ],
+  [
     'a reassignment removed',
     { minIsr: 3 },
     [produce('all', 'a'), wait(2_000), ...reassign(1, 2), crash(2), FENCED, ...reassign(1, 2, 3)],

@@ -18,7 +18,7 @@ export const clusterState = messages('cluster-state', {
   inSync: (leader: number) => `Broker ${leader} leads, and every replica is in the ISR.`,
   allInSync: (partitions: number) => `All ${partitions} partitions have a leader and a full ISR.`,
   alsoIn: (partitions: string) => `A similar problem affects ${partitions}.`,
-  writesWait: 'Writes are waiting.',
+  noWrites: 'No write is succeeding.',
   down: (who: string, count: number) => `${who} ${count === 1 ? 'is' : 'are'} down.`,
   paused: (who: string, count: number) => `${who} ${count === 1 ? 'is' : 'are'} paused.`,
   diskFault: (who: string, count: number) => `${who} ${count === 1 ? 'has' : 'have'} a disk fault.`,

@@ -13,7 +13,7 @@ export const clusterState: Translation<typeof english> = {
   inSync: (leader) => `broker ${leader} 是 leader，所有副本都在 ISR 中。`,
   allInSync: (partitions) => `全部 ${partitions} 个分区都有 leader 和完整的 ISR。`,
   alsoIn: (partitions) => `同类问题也影响到 ${partitions}。`,
-  writesWait: '写入正在等待。',
+  noWrites: '目前没有写入成功。',
   down: (who) => `${who} 已停止运行。`,
   paused: (who) => `${who} 已暂停。`,
   diskFault: (who) => `${who} 有磁盘故障。`,

@@ -22,14 +22,14 @@ export const debriefOutcomes = messages('debrief-outcomes', {
       : `${others + 1} writes failed, starting with ${record}.`,
   isBack: 'A later leader has brought back what was lost.',
   paused: (time: Value) => `Writes paused for ${time}.`,
-  stillPaused: (time: Value) => `Writes have been waiting for ${time}.`,
+  stillPaused: (time: Value) => `No write has succeeded for ${time}.`,
   slowed: (time: Value, longest: Value) =>
     `Writes were slow, and waited ${time} in all, with up to ${longest} between two acknowledgements.`,
   failedMeanwhile: (count: number) =>
     `${count} ${count === 1 ? 'write' : 'writes'} failed meanwhile.`,
   nothingLost: 'No record was lost in that time.',
-  stuck: (time: Value) => `A consumer was stuck for ${time}, with records left to read.`,
-  stillStuck: (time: Value) => `A consumer has been stuck for ${time}, with records left to read.`,
+  stuck: (time: Value) => `A consumer was stuck for ${time}.`,
+  stillStuck: (time: Value) => `A consumer has been stuck for ${time}.`,
   harmless: 'This experiment lost no record, and no write waited longer than 1 s.',
   forExample: (partition: Value) => `For example, in ${partition}:`,
   alsoIn: (partitions: Value) => `Besides this one, it happened in ${partitions}.`,

@@ -29,5 +29,6 @@ export const milestoneLabels = messages('milestone-labels', {
   unthrottled: 'no throttle is set',
   highWatermark: (offset: Value) => `the high watermark is ${offset}`,
   count: (counted: Value, count: Value) => `the number of ${counted} is ${count}`,
+  asInTask: (clause: Value) => `${clause}, as the task describes`,
   otherState: 'the cluster is in the state that the task describes',
 });

@@ -27,5 +27,6 @@ export const milestoneLabels: Translation<typeof english> = {
   unthrottled: '没有限流',
   highWatermark: (offset) => `高水位是 ${offset}`,
   count: (counted, count) => `${counted}有 ${count} 个`,
+  asInTask: (clause) => `${clause}，且符合任务的描述`,
   otherState: '集群达到任务所描述的状态',
 };

@@ -37,7 +37,7 @@ function clauseOf(milestone: Milestone): string {
   }
 }
 
-function clauseOfEvent({ type }: Partial<SimulationEvent>): string {
+function clauseOfEvent({ type, ...rest }: Partial<SimulationEvent>): string {
   const clauses: Partial<Record<SimulationEvent['type'], string>> = {
     HighWatermarkAdvanced: t().highWatermarkAdvances,
     ProduceAcknowledged: t().writeAcknowledged,
@@ -49,11 +49,21 @@ function clauseOfEvent({ type }: Partial<SimulationEvent>): string {
     IsrCommitted: t().isrChanges,
     PartitionChanged: t().partitionChanges,
   };
-  return (type === undefined ? undefined : clauses[type]) ?? t().otherEvent;
+  const clause = type === undefined ? undefined : clauses[type];
+  return clause === undefined ? t().otherEvent : qualified(clause, rest);
 }
 
 function clauseOfState(expect: Expectation<never>): string {
-  const { leader, isr, replicas, throttled, highWatermark, counts, partitions = {} } = expect;
+  const {
+    leader,
+    isr,
+    replicas,
+    throttled,
+    highWatermark,
+    counts,
+    partitions = {},
+    ...rest
+  } = expect;
   const clauses = [
     leader === undefined ? [] : leader === null ? t().noLeader : t().leads(leader),
     isr === undefined ? [] : t().isr(series(isr)),
@@ -65,7 +75,12 @@ function clauseOfState(expect: Expectation<never>): string {
     ),
     Object.entries(partitions).map(([name, own]) => inPartition(name, clauseOfState(own))),
   ].flat();
-  return clauses.length === 0 ? t().otherState : listed(clauses);
+  return clauses.length === 0 ? t().otherState : qualified(listed(clauses), rest);
+}
+
+/** A line must not seem true while conditions that it has no words for are still unmet. */
+function qualified(clause: string, unworded: object): string {
+  return Object.keys(unworded).length === 0 ? clause : t().asInTask(clause);
 }
 
 function inPartition(name: string | undefined, clause: string): string {

@@ -1,7 +1,7 @@
 /**
  * Judges the last move of an attempt by replay. A **way** is a list of moves that completes the goal's next part.
  *
- * - A move is right if it completes a part, or opens a way that is no longer than the shortest one before it.
+ * - A move is right if it completes a part, shortens the way, or opens an equally short one that does not undo it.
  * - It is wrong if it undoes a part, or leaves only longer ways.
  * - It is neutral if the shortest ways would have worked without it, or if no way is found before or after it.
  *
@@ -42,11 +42,13 @@ function judgeLastMove(scenario: Scenario, after: TrackHandle): Verdict['move'] 
   if (is !== was) return is > was ? 'right' : 'wrong';
   const [shortest] = waysFrom(scenario, before, Infinity);
   const needed = shortest?.length ?? Infinity;
+  const undoing = faultsOf(after).find(({ position }) => position === last)?.missing ?? [];
   let hasWay = false;
   for (const way of waysFrom(scenario, after, needed)) {
-    if (way.length < needed || partsDone(scenario, afterActions(scenario, before, ...way)) <= was)
-      return 'right';
+    if (way.length < needed) return 'right';
     hasWay = true;
+    if (undoing.some((step) => way.some((move) => sameData(move, step)))) continue;
+    if (partsDone(scenario, afterActions(scenario, before, ...way)) <= was) return 'right';
   }
   return hasWay || shortest === undefined ? 'neutral' : 'wrong';
 }

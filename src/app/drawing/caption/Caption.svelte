@@ -50,8 +50,6 @@
   const lang = $derived(
     caption.step === null || session.run === null ? undefined : foreign(session.run.language),
   );
-  /** The state of the cluster could give away the answer to the question below it. */
-  const isState = $derived(caption.step === null && session.moment?.frame.summary?.frame === null);
   const atStart = $derived(session.restsAt === 0);
   const atEnd = $derived((session.restsAt ?? -1) >= session.lastFrame);
   const hasInvariants = $derived(showsInvariants && detail.level === 'internals');
@@ -89,7 +87,7 @@
 </script>
 
 {#snippet context()}
-  {#if !isState}<p class="context" data-testid="caption-text" {lang}>{text}</p>{/if}
+  {#if !caption.isState}<p class="context" data-testid="caption-text" {lang}>{text}</p>{/if}
 {/snippet}
 
 <section
@@ -123,22 +121,28 @@
   </div>
   <div class="controls">
     <div class="alerts" role="status">
-      {#if lossNotice !== null || violatedSoFar.length > 0}
+      {#if lossNotice !== null}
+        <button
+          type="button"
+          class="alert"
+          data-testid="caption-alert"
+          onclick={() => void debriefing.openNewest('lost')}
+        >
+          <span>{lossNotice}</span>
+          <u class:visually-hidden={violatedSoFar.length > 0}>{t().showCauses}</u>
+        </button>
+      {/if}
+      {#if violatedSoFar.length > 0}
         <button
           type="button"
           class="alert"
           class:gap={isOnlyGap}
-          data-testid="caption-alert"
+          data-testid="invariant-alert"
           onclick={() => {
-            if (detail.level === 'internals') oninspect('invariants');
-            else void debriefing.openNewest('lost');
+            oninspect('invariants');
           }}
         >
-          {#if lossNotice !== null}<span>{lossNotice}</span>{/if}
-          {#if detail.level !== 'internals'}<u>{t().showCauses}</u>{/if}
-          {#if violatedSoFar.length > 0}
-            <span>{isOnlyGap ? t().knownGap : t().invariantsViolated(violatedSoFar.length)}</span>
-          {/if}
+          {isOnlyGap ? t().knownGap : t().invariantsViolated(violatedSoFar.length)}
         </button>
       {/if}
     </div>
@@ -265,9 +269,11 @@
     cursor: default;
   }
   .alert {
+    display: block;
     width: 100%;
-    margin-bottom: 6px;
-    padding-block: 3px;
+    min-height: 24px;
+    margin-bottom: 4px;
+    padding-block: 2px;
     border-color: var(--bad);
     background: var(--bad-bg);
     color: var(--bad);

@@ -119,6 +119,12 @@ test('the repair of a wrong move is called right', () => {
   expect(verdictOf(lesson, track)?.move).toBe('right');
 });
 
+test('replacing one obstacle with another is not called right', () => {
+  const lesson = lessonOf('leader-failover');
+  const track = play(lesson, { type: 'pause', node: 3 }, { type: 'crash', node: 3 });
+  expect(verdictOf(lesson, track)?.move).toBe('neutral');
+});
+
 test('each part has a nudge, and a label if there are several, and neither names a move', () => {
   for (const id of COURSE) {
     const guides = guidesOf(id);
@@ -139,8 +145,9 @@ describe('a user’s lesson, which has no guide,', () => {
   test('gets a checklist in plain words, in both languages', async () => {
     expect(labelsOf('acks-and-min-isr')).toEqual([
       'The ISR has at least 2 members',
-      'A write is acknowledged',
+      'A write is acknowledged, as the task describes',
     ]);
+    expect(labelsOf('reading-from-a-follower')[0]).toBe('The ISR is {1, 2}, as the task describes');
     expect(labelsOf('topic-across-brokers')).toEqual([
       'In audit-1, there is no leader',
       'The number of offline partitions is 0',

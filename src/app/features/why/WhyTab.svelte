@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
   import { getRunContext } from '../../run/context';
   import type { PanelProps } from '../../run/panel-props';
   import Prediction from '../lesson/Prediction.svelte';
@@ -13,6 +14,8 @@
   }
   const { run, moment, asksQuestions = false }: Props = $props();
   const { session, player, narrative, predictions, caption, detail } = getRunContext();
+  /** The inspector then takes the place of the caption's text. */
+  const stacked = new MediaQuery('width < 1024px');
   const { frame } = $derived(moment);
   const stepFrom = $derived(clockStepFrom(frame, narrative.step));
   const broken = $derived(
@@ -30,7 +33,7 @@
   selection={session.selection}
   answer={session.selection.kind === 'frame' ? caption.answer : session.selectedAnswer}
   {broken}
-  narrates={asksQuestions}
+  narrates={asksQuestions || stacked.current}
   onseek={player.seek}
   onclear={() => void session.select({ kind: 'frame' })}
 />

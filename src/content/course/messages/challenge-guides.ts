@@ -52,7 +52,7 @@ export const challengeGuides = messages('challenge-guides', {
   preferredLeadersNudge:
     'Which replicas can be elected at all? And does leadership move back by itself?',
   diskBackNudge: 'Why did broker 3 halt, and what would it find if it started now?',
-  staleReplicaLabel: 'The consumer reads from broker 3, which is out of the ISR',
+  staleReplicaLabel: 'Only broker 3 is out of the ISR, and it serves the consumer',
   staleReplicaNudge:
     'Whom must broker 3 reach to stay in the ISR, and whom must it reach to serve the consumer?',
   backToLeaderLabel: 'The consumer has left broker 3',

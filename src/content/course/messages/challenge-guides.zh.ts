@@ -41,7 +41,7 @@ export const challengeGuides: Translation<typeof english> = {
   secondBackNudge: '哪些分区副本不足？它们缺的是谁？',
   preferredLeadersNudge: '哪些副本才有资格当选？leader 身份会自己回去吗？',
   diskBackNudge: 'broker 3 为什么退出？如果现在启动，它会遇到什么？',
-  staleReplicaLabel: '消费者仍从已离开 ISR 的 broker 3 读取',
+  staleReplicaLabel: '只有 broker 3 离开了 ISR，消费者仍从它读取',
   staleReplicaNudge: 'broker 3 要连得上谁才能留在 ISR？又要连得上谁才能为消费者服务？',
   backToLeaderLabel: '消费者已离开 broker 3',
   backToLeaderNudge: '消费者不会检查 ISR。在这一课里，之前是什么让它回退到 leader 的？',

@@ -47,7 +47,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   conclusion: {
     takeaway:
       '设置 client.rack 后，消费者从同一可用区的同步 follower 读取，最多读到该 follower 的高水位。这样节省了跨可用区流量，但看到记录会晚一些。',
-    task: '在消费者没有察觉的情况下让 broker 3 离开 ISR，然后让消费者离开 broker 3。',
+    task: '在消费者没有察觉的情况下只让 broker 3 离开 ISR，然后让消费者离开 broker 3。',
     hint: '让 broker 3 与集群断开，这时客户端仍然连得上它。然后让它崩溃，使消费者的拉取失败。',
     success:
       'broker 3 离开 ISR 后，消费者仍留在它那里，现在才离开。ISR 缩小不会让它回到 leader，拉取失败则会。',

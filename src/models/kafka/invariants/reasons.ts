@@ -38,7 +38,9 @@ export function reasonForViolation(
 ): ViolationReason | null {
   const isOlder = olderRules(config.kafka?.behaviour ?? KAFKA_4_4) > 0;
   const waived = CONDITIONAL.has(invariant) ? waiverOf(change) : null;
-  const gap = isOlder || waived !== null ? null : gapOf(invariant, change);
+  // That invariant is about brokers that may have lost data, so a loss does not excuse its gap.
+  const isWaived = waived !== null && invariant !== 'uncleanExclusion';
+  const gap = isOlder || isWaived ? null : gapOf(invariant, change);
   if (gap !== null) return { sentence: reasons.knownGap(gap), isKnownGap: true };
   const sentence = isOlder
     ? waived === null

@@ -47,7 +47,12 @@
       meaning: isOfWorst ? t().worstOutagesMeaning : t().outagesMeaning,
       amount: scoreboard.withoutWritesMs,
     },
-    { kind: 'stuck', label: t().stuck, meaning: t().stuckMeaning, amount: stuckMs },
+    {
+      kind: 'stuck',
+      label: t().stuck,
+      meaning: isOfWorst ? paragraph([t().stuckMeaning, t().ofWorstPartition]) : t().stuckMeaning,
+      amount: stuckMs,
+    },
   ]);
   /** The rarer counts appear once they have risen. */
   const scores = $derived(

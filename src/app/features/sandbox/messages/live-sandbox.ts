@@ -69,6 +69,7 @@ export const liveSandbox = messages('live-sandbox', {
     `${zones} ${zones === 1 ? 'zone' : 'zones'}, controllers on the brokers`,
   replayWith: 'Replay the same faults with',
   stuck: 'Consumer stuck',
+  ofWorstPartition: 'This is the figure for the partition that fared worst.',
   stuckMeaning:
     'The total of all waits of more than 5 s in which a consumer did not get a record that was committed or counted as written.',
   why: 'Why?',

@@ -63,6 +63,7 @@ export const liveSandbox: Translation<typeof english> = {
   combinedIn: (zones) => `${zones} 个可用区，controller 与 broker 合并部署`,
   replayWith: '用其他设置重放同样的故障',
   stuck: '消费者卡住',
+  ofWorstPartition: '这是情况最差的分区的数值。',
   stuckMeaning: '消费者拿不到已提交或已算作写入的记录且超过 5 秒的等待时间之和。',
   why: '为什么？',
   noneSoFar: '到目前为止还没有。',
