@@ -27,6 +27,9 @@ const TIMINGS = {
   'Never repaired': [0.01, null],
 } as const;
 
+/** One replay is so short that a garbage collection can double its time, so this many are timed together. */
+const REPLAYS = 5;
+
 function commandsOf(
   totalMs: number,
   [from, to]: readonly [number, number | null],
@@ -63,16 +66,14 @@ export async function debriefTable({
     const commands = commandsOf(totalMs, timing);
     let [replayMs, outcomeMs, wholeMs] = [Infinity, Infinity, Infinity];
     for (let round = 0; round < rounds; round += 1) {
-      const track = await openTrack('kafka', {
-        ...kafkaDefinition.defaultConfig,
-        clients: CLIENTS,
+      const open = () => openTrack('kafka', { ...kafkaDefinition.defaultConfig, clients: CLIENTS });
+      const track = await open();
+      const others = await Promise.all(Array.from({ length: REPLAYS - 1 }, open));
+      const allMs = cpuMs(() => {
+        for (const each of [track, ...others])
+          for (const command of commands) each.perform(command);
       });
-      replayMs = Math.min(
-        replayMs,
-        cpuMs(() => {
-          for (const command of commands) track.perform(command);
-        }),
-      );
+      replayMs = Math.min(replayMs, allMs / REPLAYS);
       outcomeMs = Math.min(
         outcomeMs,
         cpuMs(() => caseOf(track).debrief()),

@@ -24,7 +24,7 @@ import {
   lastFrameOf,
   replaceClockStep,
   sizesAhead,
-  stateAt,
+  statesAround,
   stepOf,
   trackUpTo,
   type SizeAhead,
@@ -93,6 +93,8 @@ export interface TrackHandle {
   preview(step: StepNumber, ...commands: readonly Command[]): readonly PreviewedEvent[];
   /** The first part of the track, up to and including `step`, as a track of its own. */
   upTo(step: StepNumber): TrackHandle;
+  /** The same for a replay that is never shown. Its further frames record no violations and no changes of metrics. */
+  scratchFrom(step: StepNumber): TrackHandle;
   /** The names of the partitions, by index; empty in a run with one. */
   readonly partitionNames: readonly string[];
   /** The one of several partitions that this handle shows; null if it shows the whole run. */
@@ -128,14 +130,14 @@ function handleOf<State>(
   cache = new FrameCache(track, model),
 ): TrackHandle {
   const { brokers } = track.rows;
-  const shown = { frame: -1, state: track.head.state };
+  let asked = { from: 0, states: [] as readonly State[] };
   // Consecutive frames ask about the same step.
   let implied = { from: -1, messages: [] as readonly ImpliedMessage[] };
   const stateAfter = (frame: FrameIndex): State => {
     if (frame === frameCount(track) - 1) return track.head.state;
-    // A person asks several questions about one frame.
-    if (shown.frame !== frame) Object.assign(shown, { frame, state: stateAt(track, model, frame) });
-    return shown.state;
+    // A person asks several questions about one frame, and a debrief about its neighbours.
+    if (asked.states[frame - asked.from] === undefined) asked = statesAround(track, model, frame);
+    return asked.states[frame - asked.from] as State;
   };
   const partitionNames =
     track.partitions.length === 0 ? [] : (model.partitions?.namesOf(track.head.state) ?? []);
@@ -203,6 +205,7 @@ function handleOf<State>(
       lastChanges: (frame) => lastChanges(own.metricChanges, frame),
       preview: (step, ...commands) => preview(step, commands, partition),
       upTo: (step) => whole.upTo(step).inPartition(partition),
+      scratchFrom: (step) => whole.scratchFrom(step).inPartition(partition),
     };
     return handle;
   }
@@ -267,7 +270,7 @@ function handleOf<State>(
         const block = Math.min(blocks - 1, blockOf(track, frameCount(track) - 1));
         cache.forgetFrom(block);
         if (spread !== null) truncateRows(spread.rows, framesOfBlock(track, block).from);
-        shown.frame = -1;
+        asked = { from: 0, states: [] };
         implied = { from: -1, messages: [] };
       }
     },
@@ -287,6 +290,12 @@ function handleOf<State>(
     upTo(step) {
       const copy = trackUpTo(track, model, step);
       return handleOf(model, copy, cache.forCopy(copy));
+    },
+    scratchFrom(step) {
+      const metrics = { ...model.metrics, compare: () => undefined };
+      const lean = { ...model, invariants: [], metrics };
+      const copy = trackUpTo(track, lean, step);
+      return handleOf(lean, copy, new FrameCache(copy, lean));
     },
     partitionNames,
     partition: null,

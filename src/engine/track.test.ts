@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
+import { defined } from '../core/testing/defined';
 import type { Command } from '../core/command';
 import type { ClusterConfig } from '../core/model';
 import { takeStep } from '../core/step';
@@ -16,7 +17,7 @@ import {
   frameCount,
   framesBetween,
   lastFrameOf,
-  stateAt,
+  statesAround,
   stepOf,
   trackUpTo,
   type Track,
@@ -144,10 +145,12 @@ describe('a track of any run', () => {
           );
         }
         const middle = made[made.length >> 1];
-        expect(miniKafka.view(stateAt(track, miniKafka, middle?.index ?? 0))).toEqual(
-          middle?.after.view,
-        );
-        expect(stateAt(track, miniKafka, made.length - 1)).toEqual(track.head.state);
+        const stateAt = (index: number) => {
+          const { from, states } = statesAround(track, miniKafka, index);
+          return defined(states[index - from]);
+        };
+        expect(miniKafka.view(stateAt(middle?.index ?? 0))).toEqual(middle?.after.view);
+        expect(stateAt(made.length - 1)).toEqual(track.head.state);
       }),
       { numRuns: 10 },
     );

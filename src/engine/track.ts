@@ -453,21 +453,21 @@ export function frameOf<State>(
   };
 }
 
-/** The model's state after frame `index`; for questions that the view does not answer. */
-export function stateAt<State>(
+/** The model's states after frame `index` and the others of its slice; for questions that the view does not answer. */
+export function statesAround<State>(
   track: Track<State>,
   model: TimelineModel<State>,
   index: FrameIndex,
-): State {
+): { from: FrameIndex; states: readonly State[] } {
   const block = blockOf(track, index);
   let { state } = track.checkpoints[block] ?? track.head;
   let start = framesOfBlock(track, block).from;
   for (const slice of slicesOfBlock(track, block)) {
     const replayed = runSlice(model, state, slice);
-    const found = replayed.frames[index - start];
-    if (found !== undefined) return found.state;
+    if (replayed.frames[index - start] !== undefined)
+      return { from: start, states: replayed.frames.map((frame) => frame.state) };
     ({ state } = replayed);
     start += replayed.frames.length;
   }
-  return state;
+  return { from: index, states: [state] };
 }

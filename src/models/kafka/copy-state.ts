@@ -1,6 +1,6 @@
 import type { Draft } from '../../core/draft';
 import type { PartitionIndex } from '../../core/ids';
-import type { ClientsState, Producer, SentBatch } from './clients/state';
+import type { ClientsState, Consumer, Producer, SentBatch } from './clients/state';
 import type { BrokerState, Disk, Fetcher, KafkaState, Leading, ReplicaState } from './state';
 
 // Every message and timer copies several parts of the state. In V8, a spread gives its copy a new hidden class, and `map`
@@ -121,6 +121,35 @@ export function changedClients(clients: ClientsState, change: Partial<ClientsSta
     busySockets: clients.busySockets,
     partialResponses: clients.partialResponses,
     parkedFetches: clients.parkedFetches,
+  };
+  return Object.assign(copy, change);
+}
+
+export function changedConsumer(consumer: Consumer, change: Partial<Consumer>): Consumer {
+  const copy: EveryField<Consumer> = {
+    name: consumer.name,
+    config: consumer.config,
+    metadata: consumer.metadata,
+    usedTopics: consumer.usedTopics,
+    refresh: consumer.refresh,
+    connections: consumer.connections,
+    reconnects: consumer.reconnects,
+    role: consumer.role,
+    partition: consumer.partition,
+    settings: consumer.settings,
+    polling: consumer.polling,
+    poll: consumer.poll,
+    position: consumer.position,
+    request: consumer.request,
+    response: consumer.response,
+    backoff: consumer.backoff,
+    requestMs: consumer.requestMs,
+    records: consumer.records,
+    read: consumer.read,
+    exception: consumer.exception,
+    readReplica: consumer.readReplica,
+    unusableReplica: consumer.unusableReplica,
+    onlineReplicas: consumer.onlineReplicas,
   };
   return Object.assign(copy, change);
 }

@@ -6,6 +6,8 @@
  * The subsets double with each fault, so only four are combined for an outcome, and the others stay in those replays.
  * Those that last into the outcome come first, and then those that were repaired last. The next eight are each left
  * out once, which finds any that the outcome needs. A fault that comes after an outcome is never its cause.
+ *
+ * One pair of replays proves a cause, so the other subsets are replayed only while some fault may still be a bystander.
  */
 import type { Ms } from '../../core/ids';
 import type { TrackHandle } from '../../engine/track-handle';
@@ -22,7 +24,7 @@ export interface Cause {
   readonly fault: Fault;
   /** The length of the outcome without this fault alone; null if it then does not happen. */
   readonly withoutMs: Ms | null;
-  /** Its length with this fault and none of the others that were tried; null unless the fault then produces it. */
+  /** Its length with this fault and none of the others that were tried; null unless a replay has shown that it then happens. */
   readonly aloneMs: Ms | null;
 }
 
@@ -38,6 +40,16 @@ export interface Verdict {
   readonly messageMs: Ms | null;
 }
 
+/** The search for one outcome's causes. */
+interface Search {
+  readonly outcome: Outcome;
+  /** The faults that are combined, and those that are only left out one at a time. */
+  readonly tried: readonly Fault[];
+  readonly singles: readonly Fault[];
+  /** The outcome's length in the replays so far, by the faults that were left out. */
+  readonly lengths: Map<string, Ms | null>;
+}
+
 /** One verdict for each outcome. Faults that were over before `sinceMs` are taken as given. */
 export function* findCauses(
   run: TrackHandle,
@@ -47,7 +59,7 @@ export function* findCauses(
   const faults = faultsOf(run).filter(({ toMs }) => toMs >= sinceMs);
   const lastMessage = run.commands.findLastIndex(namesMessage);
   const variable = faults.filter(({ position }) => position > lastMessage);
-  const trials = outcomes.map((outcome) => {
+  const searches = outcomes.map((outcome): Search => {
     const likely = byLikelihood(variable, outcome);
     return {
       outcome,
@@ -55,36 +67,27 @@ export function* findCauses(
       singles: likely
         .slice(FAULTS_TRIED_MAX, FAULTS_TRIED_MAX + SINGLES_MAX)
         .filter((fault) => isBefore(fault, outcome)),
-      // By the faults that were left out.
       lengths: new Map([[keyOf([]), lengthOf(counterpartsIn(run, outcome))]]),
     };
   });
-  // Outcomes that try the same faults share their replays.
-  const replays = new Map<string, { left: readonly Fault[]; asked: typeof trials }>();
-  for (const trial of trials) {
-    for (const left of [...subsetsOf(trial.tried).slice(1), ...trial.singles.map((one) => [one])]) {
-      const replay = replays.get(keyOf(left)) ?? { left, asked: [] };
-      replay.asked.push(trial);
-      replays.set(keyOf(left), replay);
-    }
-  }
-  for (const [index, { left, asked }] of [...replays.values()].entries()) {
-    const work = replayWithout(run, left, (replay, lastCommandMs) =>
-      asked.every(({ outcome }) => isDecided(replay, outcome, lastCommandMs)),
-    );
-    const replay = yield* asPart(work, index / replays.size, (index + 1) / replays.size);
-    for (const { outcome, lengths } of asked)
-      lengths.set(keyOf(left), lengthOf(counterpartsIn(replay, outcome)));
-  }
-  return trials.map(({ outcome, tried, singles, lengths }) => {
-    const without = (left: readonly Fault[]): Ms | null => lengths.get(keyOf(left)) ?? null;
+  const once = replayEach(run, searches, ({ tried, singles }) =>
+    [...tried, ...singles].map((fault) => [fault]),
+  );
+  yield* asPart(once, 0, 0.5);
+  yield* asPart(replayEach(run, searches, combinationsOf), 0.5, 1);
+  return searches.map((search) => {
+    const { outcome, tried } = search;
     const earlier = faults.filter((fault) => isBefore(fault, outcome));
-    const causes = earlier.flatMap((fault): Cause | [] => {
-      if (tried.includes(fault)) return causeAmong(tried, fault, without) ?? [];
-      const withoutMs = without([fault]);
-      const isNeeded = singles.includes(fault) && isWorse(without([]), withoutMs);
-      return isNeeded ? { fault, withoutMs, aloneMs: null } : [];
-    });
+    const causes = earlier
+      .filter((fault) => isProven(search, fault))
+      .map((fault): Cause => {
+        const others = tried.filter((one) => one !== fault);
+        return {
+          fault,
+          withoutMs: without(search, [fault]) ?? null,
+          aloneMs: without(search, tried) === null ? (without(search, others) ?? null) : null,
+        };
+      });
     const combined = earlier.filter((fault) => tried.includes(fault));
     return {
       outcome,
@@ -126,20 +129,64 @@ function byLikelihood(faults: readonly Fault[], outcome: Outcome): readonly Faul
   );
 }
 
-/** Null if the fault is no cause. `without` gives the outcome's length in the replay that leaves some of `tried` out. */
-function causeAmong(
-  tried: readonly Fault[],
-  fault: Fault,
-  without: (left: readonly Fault[]) => Ms | null,
-): Cause | null {
-  const others = tried.filter((one) => one !== fault);
-  if (!subsetsOf(others).some((left) => isWorse(without(left), without([...left, fault]))))
-    return null;
-  return {
-    fault,
-    withoutMs: without([fault]),
-    aloneMs: without(tried) === null ? without(others) : null,
-  };
+/** Replays the run without each set of faults that a search still needs. Searches for the same set share its replay. */
+function* replayEach(
+  run: TrackHandle,
+  searches: readonly Search[],
+  setsOf: (search: Search) => readonly (readonly Fault[])[],
+): Work<void> {
+  const replays = new Map<string, { left: readonly Fault[]; wanted: Search[] }>();
+  for (const search of searches) {
+    for (const left of setsOf(search)) {
+      const replay = replays.get(keyOf(left)) ?? { left, wanted: [] };
+      replay.wanted.push(search);
+      replays.set(keyOf(left), replay);
+    }
+  }
+  for (const [index, { left, wanted }] of [...replays.values()].entries()) {
+    const asked = wanted.filter((search) => left.length === 1 || !isComplete(search));
+    if (asked.length === 0) continue;
+    const work = replayWithout(run, left, (replay, lastCommandMs) =>
+      asked.every(({ outcome }) => isDecided(replay, outcome, lastCommandMs)),
+    );
+    const replay = yield* asPart(work, index / replays.size, (index + 1) / replays.size);
+    for (const { outcome, lengths } of asked)
+      lengths.set(keyOf(left), lengthOf(counterpartsIn(replay, outcome)));
+  }
+}
+
+/** The sets of several faults to leave out. Without a fault that the outcome needs, a replay rarely shows anything, so those come last. */
+function combinationsOf(search: Search): readonly (readonly Fault[])[] {
+  const rankOf = (left: readonly Fault[]): number =>
+    Number(left.some((fault) => isNeeded(search, fault)));
+  return subsetsOf(search.tried)
+    .filter(({ length }) => length > 1)
+    .sort((one, other) => rankOf(one) - rankOf(other));
+}
+
+/** Where the outcome needs no single fault, a debrief also says what each would do alone, which takes every replay. */
+function isComplete(search: Search): boolean {
+  const earlier = search.tried.filter((fault) => isBefore(fault, search.outcome));
+  return (
+    earlier.every((fault) => isProven(search, fault)) &&
+    earlier.some((fault) => isNeeded(search, fault))
+  );
+}
+
+/** Null if the outcome then does not happen, and undefined until that is replayed. */
+function without({ lengths }: Search, left: readonly Fault[]): Ms | null | undefined {
+  return lengths.get(keyOf(left));
+}
+
+function isNeeded(search: Search, fault: Fault): boolean {
+  return without(search, [fault]) === null;
+}
+
+function isProven(search: Search, fault: Fault): boolean {
+  return subsetsOf(search.tried.filter((one) => one !== fault)).some((left) => {
+    const [ms, withoutMs] = [without(search, left), without(search, [...left, fault])];
+    return ms !== undefined && withoutMs !== undefined && isWorse(ms, withoutMs);
+  });
 }
 
 /** Compares two lengths of an outcome, where null means that it does not happen. */

@@ -95,6 +95,6 @@ function mostTelling(run: TrackHandle, outcomes: readonly Outcome[]): Outcome | 
     run.inPartition(partition).frame(frameAt(run, (fromMs + toMs) / 2)).after.view.clients
       ?.blocked === undefined;
   const [largest] = sorted;
-  if (largest === undefined) return null;
+  if (largest === undefined || sorted.length === 1) return largest ?? null;
   return sorted.find((one) => overlap(one, largest) && isOwn(one)) ?? largest;
 }

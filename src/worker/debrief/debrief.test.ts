@@ -262,7 +262,7 @@ describe('a wait', () => {
     for (const command of [wait(7_000), { type: 'disconnect', node: 2 } as const, wait(40_000)])
       track.perform(command);
     const { headline, lines, recovery } = read(track, { kind: 'stuck' });
-    expect(headline).toMatch(/^A consumer has been stuck for \d\d s, with/);
+    expect(headline).toMatch(/^A consumer has been stuck for \d\d s\.$/);
     expect(lines.join()).toContain('it reads from broker 2, a follower');
     expect(recovery).toContain('broker 2');
   });

@@ -24,11 +24,17 @@ export interface Outcome {
   readonly harms: readonly Harm[];
 }
 
-/** The outcomes in one partition of a run, in the order of their beginnings. */
-export function outcomesIn(track: TrackHandle, partition: PartitionIndex): readonly Outcome[] {
+/** The outcomes in one partition of a run, or `only` those of one kind, in the order of their beginnings. */
+export function outcomesIn(
+  track: TrackHandle,
+  partition: PartitionIndex,
+  only?: OutcomeKind,
+): readonly Outcome[] {
   const { view, history } = track.inPartition(partition).end;
   const open = openWaits(history.harms, view);
-  const harms = [...slice(history.harms.ended), ...open].sort((a, b) => a.fromMs - b.fromMs);
+  const harms = [...slice(history.harms.ended), ...open]
+    .filter(({ kind }) => kind === (only ?? kind))
+    .sort((a, b) => a.fromMs - b.fromMs);
   const groups: { harms: Harm[]; toMs: Ms; waitedMs: Ms }[] = [];
   const newest = new Map<OutcomeKind, (typeof groups)[number]>();
   for (const harm of harms) {
@@ -96,7 +102,7 @@ export function counterpartsAmong(
 }
 
 export function counterpartsIn(track: TrackHandle, outcome: Outcome): readonly Outcome[] {
-  return counterpartsAmong(outcomesIn(track, outcome.partition), outcome);
+  return counterpartsAmong(outcomesIn(track, outcome.partition, outcome.kind), outcome);
 }
 
 /** The length of an outcome's counterparts; null if it has none. */

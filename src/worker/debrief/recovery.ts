@@ -96,8 +96,10 @@ function* bestOf(
   let best: Ending | null = null;
   for (const choices of groups) {
     const found: Ending[] = [];
-    for (const commands of choices) {
-      const ending = yield* trial(run, outcome, commands);
+    // A start takes seconds, so its trial can often be cut short by a quicker repair.
+    for (const commands of choices.toSorted((one, other) => startsIn(one) - startsIn(other))) {
+      const toBeatMs = Math.min(...found.flatMap(({ lost, ms }) => (lost === 0 ? ms : [])));
+      const ending = yield* trial(run, outcome, commands, toBeatMs);
       if (ending !== null && isGood(ending)) found.push(ending);
     }
     const [first] = found.sort((one, other) => one.lost - other.lost || one.ms - other.ms);
@@ -105,6 +107,10 @@ function* bestOf(
     if (best?.lost === 0) break;
   }
   return best;
+}
+
+function startsIn(commands: readonly Command[]): number {
+  return commands.filter(({ type }) => type === 'start').length;
 }
 
 function electionIn(run: TrackHandle, { partition }: Outcome): Command {
@@ -124,17 +130,21 @@ function choicesAmong(faults: readonly Fault[]): readonly (readonly (readonly Fa
   return ranks.map((rank) => subsets.filter((subset) => rankOf(subset) === rank));
 }
 
-/** How long the wait goes on after these commands, and those of them that applied. Null if it does not end well. */
+/** How long the wait goes on after these commands, and those of them that applied. Null if it does not end well, or not before `toBeatMs`. */
 function* trial(
   run: TrackHandle,
   outcome: Outcome,
   commands: readonly Command[],
+  toBeatMs: Ms = Infinity,
 ): Work<Ending | null> {
-  const copy = run.upTo(run.commands.length);
+  const copy = run.scratchFrom(run.commands.length);
   const endOf = (): Ms => Math.max(...counterpartsIn(copy, outcome).map(({ toMs }) => toMs));
   const isOver = (): boolean => endMsOf(copy) - endOf() >= RECURS_WITHIN_MS;
   const clock: Command = { type: 'advanceClock', ms: PATIENCE_MS + RECURS_WITHIN_MS };
-  yield* play(copy, [...commands, clock], isOver);
+  const isBeaten = (): boolean => endOf() - endMsOf(run) >= toBeatMs;
+  const first: Command[] = toBeatMs > 0 && toBeatMs < Infinity ? [{ ...clock, ms: toBeatMs }] : [];
+  yield* play(copy, [...commands, ...first, clock], () => isBeaten() || isOver());
+  if (isBeaten()) return null;
   // A producer that gives up has stopped waiting, too.
   const hasWritten = acknowledgedIn(copy, outcome) > acknowledgedIn(run, outcome);
   if (!isOver() || (outcome.isOpen && outcome.kind === 'paused' && !hasWritten)) return null;

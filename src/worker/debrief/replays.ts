@@ -1,18 +1,13 @@
 /** Long work of a debrief. It yields its share done, from 0 to 1, wherever it can be paused or left. */
 import type { Command } from '../../core/command';
+import { openWaits } from '../../core/harms';
 import type { Ms } from '../../core/ids';
 import { last } from '../../core/vector';
 import type { TrackHandle } from '../../engine/track-handle';
 import { checkSize } from '../validation/growth-limits';
 import { vary } from '../vary';
 import type { Fault } from '../vary/faults';
-import {
-  counterpartsIn,
-  isOfRecords,
-  outcomesIn,
-  RECURS_WITHIN_MS,
-  type Outcome,
-} from './outcomes';
+import { counterpartsIn, isOfRecords, RECURS_WITHIN_MS, type Outcome } from './outcomes';
 
 export type Work<Result> = Generator<number, Result>;
 
@@ -74,15 +69,16 @@ function inStretches(command: Command): readonly Command[] {
  */
 export function isDecided(replay: TrackHandle, outcome: Outcome, lastCommandMs: Ms): boolean {
   const { view, history } = replay.inPartition(outcome.partition).end;
-  const all = outcomesIn(replay, outcome.partition);
+  const newest = [last(history.harms.ended) ?? [], openWaits(history.harms, view)].flat();
   const hasWritten = (last(history.harms.recordsSentMs) ?? Infinity) > lastCommandMs;
   const isQuietFor = (ms: Ms, since: readonly Ms[]): boolean =>
     since.every((one) => view.nowMs >= one + ms);
   if (
     hasWritten &&
-    isQuietFor(SETTLED_MS, [lastCommandMs, outcome.fromMs, ...all.map(({ toMs }) => toMs)])
+    isQuietFor(SETTLED_MS, [lastCommandMs, outcome.fromMs, ...newest.map(({ toMs }) => toMs)])
   )
     return true;
+  if (!isQuietFor(QUIET_MS, [outcome.toMs])) return false;
   const waits = [outcome, ...counterpartsIn(replay, outcome)];
   return (
     !outcome.harms.some(isOfRecords) &&
@@ -103,7 +99,7 @@ export function* replayWithout(
     run,
     faults.map(({ position }) => ({ kind: 'remove', position })),
   );
-  const replay = run.upTo(shared ?? 0);
+  const replay = run.scratchFrom(shared ?? 0);
   yield* play(replay, commands.slice(shared ?? 0), (ms) => isEnough(replay, ms));
   return replay;
 }

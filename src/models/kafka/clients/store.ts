@@ -1,6 +1,6 @@
 import type { Tally } from '../../../core/tally';
 import { at, replaceAt } from '../../../core/vector';
-import { changedClients, changedProducer, replaced } from '../copy-state';
+import { changedClients, changedConsumer, changedProducer, replaced } from '../copy-state';
 import type { Sim } from '../sim';
 import type { KafkaState } from '../state';
 import type {
@@ -86,7 +86,7 @@ export function updateClient(sim: Sim, name: string, change: Partial<NetworkClie
   const client = clientOf(sim, name);
   replace(
     sim,
-    client.role === 'producer' ? changedProducer(client, change) : { ...client, ...change },
+    client.role === 'producer' ? changedProducer(client, change) : changedConsumer(client, change),
   );
 }
 
@@ -95,7 +95,7 @@ export function updateProducer(sim: Sim, name: string, change: Partial<Producer>
 }
 
 export function updateConsumer(sim: Sim, name: string, change: Partial<Consumer>): void {
-  replace(sim, { ...consumerOf(sim, name), ...change });
+  replace(sim, changedConsumer(consumerOf(sim, name), change));
 }
 
 export function recordOf({ name, records }: Producer, index: number): ProducerRecord {

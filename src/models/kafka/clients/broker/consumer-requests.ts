@@ -76,5 +76,9 @@ function respond(sim: Sim, content: ClientRequestContent, response: ClientRespon
     partition === null || api !== 'Fetch'
       ? null
       : { leader: partition.leader, epoch: partition.leaderEpoch };
-  sim.send(broker, 'client', { ...response, request, client, records, currentLeader });
+  sim.send(
+    broker,
+    'client',
+    Object.assign({}, response, { request, client, records, currentLeader }),
+  );
 }

@@ -66,7 +66,7 @@ function sendNextRequest(sim: Sim, name: string, alarm: Alarm): void {
       returnToLeader(sim, name, { reason: 'unreachable' });
     return;
   }
-  const content = { ...requestOf(consumer, nextRequestId(sim)), client: name };
+  const content = Object.assign(requestOf(consumer, nextRequestId(sim)), { client: name });
   updateConsumer(sim, name, { request: content.request, requestMs: sim.nowMs });
   sendRequest(sim, connection, content.api, content);
 }
