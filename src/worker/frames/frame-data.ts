@@ -13,7 +13,7 @@ import { transitionTo } from '../../engine/playback/transition-to';
 import type { Frame } from '../../engine/frame';
 import type { TrackHandle } from '../../engine/track-handle';
 import { CLUSTER_COLUMNS, produceWindow, windowOf } from '../../engine/window';
-import type { FrameData, FrameSentence } from '../protocol';
+import type { FrameData, FrameSentence, Subject } from '../protocol';
 import { liveTopicsOf } from './live-topics';
 import { metricTiles } from './subject/metric-tiles';
 import { NO_SCRIPT, type Script } from './subject/script';
@@ -24,7 +24,7 @@ import { captionOf, errorOf, frameAnswer, sentenceOfFrame, startMsOf } from './f
 import { headlineAt, reasonFor } from './headline';
 import { violationsAt } from './violations';
 
-interface FrameOptions {
+export interface FrameOptions {
   readonly columns: number;
   readonly heldAt?: Offset | undefined;
   readonly script?: Script;
@@ -84,7 +84,7 @@ export function frameData(
     pausedAtMs: history.pausedAtMs,
     startMs: startMsOf(track),
     transition: shownTransition(track, frame),
-    subject: { ...subject, events: subject.events.map(lightEvent) },
+    subject: lightSubject(subject),
     staging: script.stagingAt(frame.index),
     tiles: metricTiles(track, frame, { named: step?.named.metrics ?? [], pinned: pinnedMetrics }),
     pinnedTiles: Math.min(pinnedMetrics.length, METRIC_TILES_MAX),
@@ -126,6 +126,10 @@ export function frameSentence(track: TrackHandle, frame: Frame): FrameSentence {
     importance: track.rows.importances[frame.index] ?? IMPORTANCE.idle,
     error: errorOf(frame.event),
   };
+}
+
+export function lightSubject(subject: Subject): Subject {
+  return { ...subject, events: subject.events.map(lightEvent) };
 }
 
 /** The event without records that no page draws: one event may cut or read a log of any length. */

@@ -9,7 +9,8 @@ import { modelOf } from '../../models';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { FrameRange, FramesParams } from '../protocol';
 import { explainInCluster } from './explain-in-cluster';
-import { frameData, frameSentence, shownTransition } from './frame-data';
+import { frameSentence, shownTransition } from './frame-data';
+import { framesWithPassages } from './passages';
 import type { Script } from './subject/script';
 import { checkFrame } from '../validation/check-frame';
 import { wrongInput } from '../validation/rejection';
@@ -34,7 +35,7 @@ export function framesResponse(track: TrackHandle, params: FramesParams, script:
   const frames = track.frames(rangeOf(params, FRAMES_MAX));
   return {
     type: 'frames',
-    frames: frames.map((frame) => frameData(track, frame, window)),
+    frames: framesWithPassages(track, frames, window),
   } as const;
 }
 

@@ -335,6 +335,12 @@ export interface FrameData {
   readonly transition: Transition;
   readonly subject: Subject;
   readonly staging: Staging;
+  /** In a lesson: the two stills that playback passes between, and the second one's subject as far as it has come. */
+  readonly passage?: {
+    readonly from: FrameData;
+    readonly to: FrameData;
+    readonly subject: Subject;
+  };
   readonly tiles: readonly MetricTile[];
   /** How many metrics the user has pinned. */
   readonly pinnedTiles: number;

@@ -29,6 +29,10 @@ export interface Staging {
   readonly unusedCards: readonly CardName[];
   /** Whether any step has metrics, for which the stage then keeps room. */
   readonly hasTiles: boolean;
+  /** The topics that any of its steps names. */
+  readonly lessonTopics: readonly Topic[];
+  /** Whether the run is about leader epochs, so that each has a colour of its own. */
+  readonly coloursEpochs: boolean;
 }
 
 /** A metric on the stage. */

@@ -11,7 +11,14 @@ import { progressOf } from '../../scenarios/conclusion';
 import { metricNamesIn } from './metric-tiles';
 import type { EndingStep } from './subject';
 
+/** A still of a lesson: a step, or a question between two steps. */
+export interface Stop extends EndingStep {
+  readonly frame: FrameIndex;
+}
+
 export interface Script {
+  /** In the order of their frames, as far as the run follows its scenario. */
+  readonly stops: readonly Stop[];
   stagingAt(frame: FrameIndex): Staging;
   stepEndingAt(frame: FrameIndex): EndingStep | undefined;
 }
@@ -22,12 +29,18 @@ const UNSTAGED: Staging = {
   withheld: [],
   unusedCards: [],
   hasTiles: false,
+  lessonTopics: [],
+  coloursEpochs: false,
 };
 
 /** The script of a run without a scenario. */
-export const NO_SCRIPT: Script = { stagingAt: () => UNSTAGED, stepEndingAt: () => undefined };
+export const NO_SCRIPT: Script = {
+  stops: [],
+  stagingAt: () => UNSTAGED,
+  stepEndingAt: () => undefined,
+};
 
-const COMPARED: Staging = { ...UNSTAGED, use: 'comparison' };
+const COMPARED: Staging = { ...UNSTAGED, use: 'comparison', coloursEpochs: true };
 
 export const COMPARISON_SCRIPT: Script = { ...NO_SCRIPT, stagingAt: () => COMPARED };
 
@@ -70,7 +83,16 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
   const lastShared = track.lastFrameOf(shared);
   const upset = track.rows.isrChanges.find((frame) => frame > lastShared) ?? Infinity;
   const withholdsUpTo = shared === scenario.steps.length && keepsStage ? upset - 1 : lastShared;
+  const stops = [
+    ...steps,
+    ...questions.filter(({ frame }) => !steps.some((step) => step.frame === frame)),
+  ].sort((one, other) => one.frame - other.frame);
+  const beats = [scenario.start, ...scenario.steps.flatMap(({ beat }) => beat ?? [])];
+  const lessonTopics = [...new Set(beats.flatMap(({ subject }) => subject?.topics ?? []))];
+  const coloursEpochs =
+    beats.some(({ text }) => /epoch/i.test(text)) || lessonTopics.includes('truncation');
   return {
+    stops,
     stagingAt: (frame) => ({
       use: isScripted ? 'lesson' : 'free play',
       named: steps.find((step) => step.frame >= frame)?.named.topics ?? [],
@@ -79,11 +101,13 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
       ),
       unusedCards,
       hasTiles,
+      lessonTopics,
+      coloursEpochs,
     }),
     stepEndingAt: (frame) =>
       frame > lastShared
         ? solutionEndingAt(frame, scenario, track)
-        : [...steps, ...questions].find((step) => step.frame === frame),
+        : stops.find((step) => step.frame === frame),
   };
 }
 

@@ -5,7 +5,7 @@ import type { Topic } from '../../../../core/subject';
 import type { FrameData, Staging } from '../../../../worker/protocol';
 import type { Line } from './labels';
 
-export interface Emphasis extends Omit<Staging, 'hasTiles'> {
+export interface Emphasis extends Pick<Staging, 'use' | 'named' | 'withheld' | 'unusedCards'> {
   readonly isAtRest: boolean;
   /** Internals: everything is drawn. */
   readonly isComplete: boolean;

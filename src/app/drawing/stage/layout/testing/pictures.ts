@@ -4,7 +4,7 @@ import { scenarios } from '../../../../../content/catalogue';
 import { kafkaDefaults, settingsOf } from '../../../../../models/kafka/defaults';
 import type { Placement } from '../../../../../models/kafka/zones/placement';
 import { openTrack } from '../../../../../models/load';
-import { frameData } from '../../../../../worker/frames/frame-data';
+import { framesWithPassages } from '../../../../../worker/frames/passages';
 import { scriptOf } from '../../../../../worker/frames/subject/script';
 import { sharedSteps } from '../../../../../worker/scenarios/lesson';
 import { subjectOf } from '../../../../../worker/frames/subject/subject';
@@ -67,11 +67,10 @@ export async function framesOf(
   for (const command of commands ?? scenario.steps.map((step) => step.command))
     track.perform(command);
   const script = scriptOf(isFreePlay ? null : scenario, track, sharedSteps(scenario, track));
-  return Array.from(track.frames({ from: 0, to: track.frameCount }), (frame) => {
-    const data = frameData(track, frame, { columns: 16, script, pinnedMetrics });
-    derivations.set(data, () => subjectOf(track, frame));
-    return data;
-  });
+  const all = track.frames({ from: 0, to: track.frameCount });
+  const frames = framesWithPassages(track, all, { columns: 16, script, pinnedMetrics });
+  for (const data of frames) derivations.set(data, () => subjectOf(track, track.frame(data.index)));
+  return frames;
 }
 
 const derivations = new WeakMap<FrameData, () => Subject>();
