@@ -29,6 +29,8 @@ export interface Staging {
   readonly unusedCards: readonly CardName[];
   /** Whether any step has metrics, for which the stage then keeps room. */
   readonly hasTiles: boolean;
+  /** How many records its longest log will have; null without a scenario. */
+  readonly longestLog: number | null;
   /** The topics that any of its steps names. */
   readonly lessonTopics: readonly Topic[];
   /** Whether the run is about leader epochs, so that each has a colour of its own. */

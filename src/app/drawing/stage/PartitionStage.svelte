@@ -5,11 +5,21 @@
   import { phase as eased } from '../../ui/layout/geometry';
   import PartitionBar from '../cluster/marks/PartitionBar.svelte';
   import Widening from '../cluster/marks/Widening.svelte';
-  import { countdownMs, frameAt, hasCountdown } from './layout/countdown';
+  import { countdownMs, hasCountdown } from './layout/countdown';
   import { describeStage } from './layout/describe';
   import { emphasisOf } from './layout/emphasis';
   import { stageLayout } from './layout/layout';
-  import { contentsOf, NO_TRAVEL, sceneOf, slides, slidingOf, travellingOf } from './layout/scene';
+  import { interrupted } from './layout/links';
+  import { drawnFrame, withEnds } from './layout/passage';
+  import {
+    contentsOf,
+    NO_TRAVEL,
+    sceneOf,
+    slides,
+    slidingOf,
+    sweptBy,
+    travellingOf,
+  } from './layout/scene';
   import { trafficOf } from './layout/traffic';
   import type { PartitionSwitch, StageProps } from './stage-props';
   import StageDrawing from './StageDrawing.svelte';
@@ -52,26 +62,30 @@
   const emphasis = $derived(
     keep(
       'emphasis',
-      emphasisOf({ frame, shown, internals, isAtRest, isStepping, isOverview, selected }),
+      withEnds(
+        emphasisOf({ frame, shown, internals, isAtRest, isStepping, isOverview, selected }),
+        frame,
+        layout,
+      ),
     ),
   );
-  const drawn = $derived(
-    nowMs === null || before === null ? shown : frameAt({ before, after: frame.view, nowMs }),
-  );
+  const { isPassing, coloursEpochs } = $derived(emphasis);
+  const drawn = $derived(drawnFrame({ frame, shown, nowMs, isPassing }));
   const scene = $derived(keep('scene', sceneOf(drawn, layout, emphasis)));
   const { still, columns, ground, lines } = $derived(scene);
-  const traffic = $derived(
-    trafficOf({ frame, shown: drawn, flights: legs, emphasis, ground, lines }),
-  );
   const previous = $derived(shown === frame && !isAtRest ? before : null);
   const change = $derived(previous === null ? 1 : eased(motion.change, { from: 0, to: 1 }));
   const stateChange = $derived({ shown, previous, layout, columns, emphasis });
   const isSliding = $derived(slides(stateChange));
   const sliding = $derived(keep('sliding', slidingOf(stateChange, isSliding ? change : 1)));
+  const swept = $derived(isSliding ? sweptBy(stateChange) : []);
+  const traffic = $derived(
+    trafficOf({ frame, shown: drawn, flights: legs, emphasis, ground, lines, swept }),
+  );
   const travelling = $derived(
     traffic.ways.length === 0
       ? NO_TRAVEL
-      : keep('travelling', travellingOf(traffic, { before, frame, phase, layout, columns })),
+      : keep('travelling', travellingOf(traffic, { before, frame, phase, coloursEpochs })),
   );
 
   /** Records turn solid as the sliding watermark passes them. */
@@ -85,6 +99,7 @@
 <StageDrawing
   {layout}
   {still}
+  links={interrupted(still.links, traffic.ways)}
   {sliding}
   {change}
   {travelling}

@@ -3,7 +3,6 @@
   import type { Selection } from '../../../core/model';
   import { grow, type Point } from '../../ui/layout/geometry';
   import { reusedKeys } from '../../ui/layout/reused-keys';
-  import { TRUNCATED_DROP } from './layout/lanes';
   import type { StageLayout } from './layout/layout';
   import {
     isSettingOut,
@@ -18,6 +17,7 @@
   import Flight from './marks/Flight.svelte';
   import { markHasFocus } from './marks/focus';
   import Hatches from './marks/Hatches.svelte';
+  import Icon from './marks/Icon.svelte';
   import Label from './marks/Label.svelte';
   import Lane from './marks/Lane.svelte';
   import Link from './marks/Link.svelte';
@@ -33,6 +33,8 @@
   interface Props {
     readonly layout: StageLayout;
     readonly still: Still;
+    /** The still's links, once they have made room for the messages. */
+    readonly links?: Still['links'];
     readonly sliding: Sliding;
     readonly travelling?: Travelling;
     /** How much of the phase has passed. It changes with every paint, so only what moves reads it. */
@@ -57,6 +59,7 @@
   const {
     layout,
     still,
+    links = [],
     sliding,
     change = 1,
     travelling = NO_TRAVEL,
@@ -87,7 +90,7 @@
   });
 
   const { scroll } = $derived(sliding);
-  const { responses, flights } = $derived(travelling);
+  const { responses, flights, solids } = $derived(travelling);
   const keysOf = reusedKeys(markHasFocus);
   const keys = $derived(keysOf(flights.map(({ key }) => key)));
   const firstSelectable = $derived(flights.findIndex(({ isSelectable }) => isSelectable));
@@ -117,22 +120,23 @@
   >
     <title>{t().enclosure}</title>
   </path>
+  {#each still.zoneBands ?? [] as band (band.y)}
+    <rect class="zone" data-testid="zone-band" {...band} rx="16" />
+  {/each}
   <Texts texts={still.ruler} />
   {#if still.miniMap !== null}<MiniMap map={still.miniMap} {onwindow} />{/if}
   {#each still.cards as card (card.name)}<Card {card} />{/each}
   {#each still.lanes as lane (lane.brokerId)}
-    <Lane
-      {lane}
-      {scroll}
-      highWatermark={solidBelow?.(lane.brokerId) ?? 0}
-      drop={change * layout.cellSize * TRUNCATED_DROP}
-    />
+    <Lane {lane} {scroll} highWatermark={solidBelow?.(lane.brokerId) ?? 0} {change} />
   {/each}
+  {#if sliding.crown}
+    <g pointer-events="none" data-testid="crown"><Icon {...sliding.crown} /></g>
+  {/if}
   {@render children?.()}
   {#each still.pending as box (box.y)}
     <rect class="pending" data-testid="pending-outline" {...grow(box, 2)} rx="13" />
   {/each}
-  {#each still.links as link (link.key)}<Link {link} />{/each}
+  {#each links as link (link.key)}<Link {link} />{/each}
   {#if still.formerWatermark !== null}
     {@const { x, y, width: distance, height: length } = still.formerWatermark}
     <path
@@ -175,7 +179,7 @@
   </g>
   <g role="group" aria-label={t().messagesInFlight} data-walk data-in-flight>
     {#each flights as flight, index (keys[index])}
-      <Flight {flight} {share} {layout} tabindex={index === firstSelectable ? 0 : -1} />
+      <Flight {flight} {share} {solids} tabindex={index === firstSelectable ? 0 : -1} />
     {/each}
   </g>
 </svg>
@@ -186,6 +190,11 @@
     user-select: none;
     /* Text keeps the widths that the layout expects at any scale. */
     text-rendering: geometricPrecision;
+  }
+  .zone {
+    fill: var(--ink3);
+    fill-opacity: 0.16;
+    pointer-events: none;
   }
   .pending,
   .former {

@@ -114,6 +114,7 @@ function frameFrom(picture: StageSnapshot): FrameData {
       withheld: [],
       unusedCards: [],
       hasTiles: false,
+      longestLog: null,
       lessonTopics: [],
       coloursEpochs: false,
     },

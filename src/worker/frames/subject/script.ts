@@ -29,6 +29,7 @@ const UNSTAGED: Staging = {
   withheld: [],
   unusedCards: [],
   hasTiles: false,
+  longestLog: null,
   lessonTopics: [],
   coloursEpochs: false,
 };
@@ -91,6 +92,9 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
   const lessonTopics = [...new Set(beats.flatMap(({ subject }) => subject?.topics ?? []))];
   const coloursEpochs =
     beats.some(({ text }) => /epoch/i.test(text)) || lessonTopics.includes('truncation');
+  const longestLog = track.rows.logEndOffsets
+    .flatMap((ends) => ends.slice(0, lastShared + 1))
+    .reduce((most, end) => Math.max(most, end), 0);
   return {
     stops,
     stagingAt: (frame) => ({
@@ -101,6 +105,7 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
       ),
       unusedCards,
       hasTiles,
+      longestLog: keepsStage && track.partitionNames.length === 0 ? longestLog : null,
       lessonTopics,
       coloursEpochs,
     }),

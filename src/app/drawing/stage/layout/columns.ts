@@ -2,7 +2,13 @@ import type { Offset } from '../../../../core/ids';
 import type { FrameData } from '../../../../worker/protocol';
 import { clamp, type Box } from '../../../ui/layout/geometry';
 import { textWidth } from '../../../ui/layout/text';
-import { stageLayout, type Lane, type StageLayout, type StageSize } from './layout';
+import {
+  ROOM_BESIDE_LOG,
+  stageLayout,
+  type Lane,
+  type StageLayout,
+  type StageSize,
+} from './layout';
 import { truncatedIn } from './truncation';
 
 /** The offsets that are shown. An offset has the same x in every lane. */
@@ -34,6 +40,16 @@ function columnCount(layout: StageLayout, cellWidth: number, spared = 0): number
   return Math.max(2, Math.floor((layout.log.width - spared + gap) / (cellWidth + gap) + 0.001));
 }
 
+/** Records grow into the room that a lesson's longest log leaves. Without a lesson, logs have no known end. */
+function fittedWidth(layout: StageLayout, total: number): number {
+  const { longestLog, log, cellSize, stacked } = layout;
+  if (longestLog === null) return 0;
+  const room = log.width - (stacked ? NOTE_ROOM : Math.min(ROOM_BESIDE_LOG, log.width * 0.43));
+  return Math.floor(
+    Math.min(cellSize * 1.7, room / Math.max(total, longestLog + 1) - gapOf(layout)),
+  );
+}
+
 /** How many offsets the page should request for a stage of this size: the most that it can show. */
 export function stageColumns(size: StageSize): number {
   const layout = stageLayout({ ...size, hasController: false, internals: [] });
@@ -45,7 +61,7 @@ export function columnsOf(frame: FrameData, layout: StageLayout): Columns {
   const { view, held, windowFrom } = frame;
   const logs = view.brokers.map(({ log }) => log);
   const truncatedEnds = view.brokers.map(
-    (broker) => (truncatedIn(frame, broker).at(-1)?.column ?? -1) + 1,
+    (broker) => (truncatedIn(frame, broker).at(-1)?.offset ?? -1) + 1,
   );
   const total = Math.max(...truncatedEnds, ...logs.map(({ endOffset }) => endOffset + 1));
   const font = { size: 14, mono: true };
@@ -55,7 +71,10 @@ export function columnsOf(frame: FrameData, layout: StageLayout): Columns {
   );
   const gap = gapOf(layout);
   const most = Math.min(WIDEST_CELL, (layout.log.width + gap) / FEWEST_COLUMNS - gap);
-  const cellWidth = clamp(widest + 10, { min: layout.cellSize, max: most });
+  const cellWidth = Math.max(
+    clamp(widest + 10, { min: layout.cellSize, max: most }),
+    fittedWidth(layout, total),
+  );
   const fitting = columnCount(layout, cellWidth);
   const isLow = (layout.lanes[0]?.box.height ?? 0) < LOW_LANE;
   const fewer = Math.max(FEWEST_COLUMNS + 1, columnCount(layout, cellWidth, NOTE_ROOM));

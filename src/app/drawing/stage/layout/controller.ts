@@ -57,9 +57,10 @@ export function controllerContent(
     }),
     plainRow('isr', 'ISR', series(partition.isr) || none, { tooltip: t().isrTooltip }),
   ];
-  const rows = showsChanges
-    ? latestChanges(controller, view.nowMs)
-    : state.filter(({ key }) => key !== 'leader-epoch' || added.includes('leaderEpoch'));
+  const latest = showsChanges ? latestChange(controller, view.nowMs) : null;
+  const rows = state
+    .filter(({ key }) => key !== 'leader-epoch' || added.includes('leaderEpoch'))
+    .map((row): Row => (row.key === latest?.key ? { ...row, isNew: true } : row));
   if (partition.recovering === true && internals.length > 0)
     rows.push(plainRow('recovering', t().leaderState, t().recovering, { tone: 'warn' }));
   if (internals.includes('partitionEpoch'))
@@ -77,7 +78,7 @@ export function controllerContent(
     );
   const sessions = sessionRows(view, controller, internals);
   const warnings = sessions.filter(({ bar }) => bar !== undefined);
-  const log = internals.includes('metadataLog') ? metadataRows(controller) : [];
+  const log = internals.includes('metadataLog') ? metadataRows(controller) : (latest?.rows ?? []);
   const voters = voterRows(view);
   return {
     name: 'controller',
@@ -167,36 +168,31 @@ function sessionRows(
 /** How long a record of the metadata log is highlighted. */
 const NEW_RECORD_MS = 1_000;
 
-/** The partition's two newest records in the metadata log, by what differs between them. */
-function latestChanges({ records }: ControllerView, nowMs: Ms): Row[] {
-  const latest = records
+/** The partition's newest record in the metadata log while it is news, and the key of the row that it has changed. */
+function latestChange(
+  { records }: ControllerView,
+  nowMs: Ms,
+): { key: string; rows: readonly Row[] } | null {
+  const [newest, former] = records
     .flatMap(({ offset, writtenMs, change }) =>
       change.kind === 'partition' ? { offset, writtenMs, ...change.registration } : [],
     )
-    .slice(-2)
     .reverse();
-  const isElection = latest[0]?.leader !== latest.at(-1)?.leader;
-  return [
-    { key: 'log', name: { text: t().metadataLog, tone: 'ink2' }, tooltip: t().metadataLogTooltip },
-    ...latest.map(({ offset, writtenMs, leader, isr }, age): Row => {
-      const value = isElection
-        ? leader === null
-          ? stage().none
-          : t().broker(leader)
-        : `ISR ${series(isr) || stage().none}`;
-      const current = isElection ? t().field(t().leader, value) : value;
-      const text = age === 0 ? current : t().field(t().earlierRecord, value);
-      const isNew = age === 0 && latest.length > 1 && nowMs - writtenMs < NEW_RECORD_MS;
-      return {
-        key: `record-${offset}`,
-        name: { text, tone: isNew ? 'accent' : 'ink2', bold: isNew },
-        ...(isNew && !isElection && { value: { text: t().newRecord, tone: 'accent' } }),
-        isNew,
-        tooltip: t().metadataRecord(offset, current),
-        selection: { kind: 'metadata', offset },
-      };
-    }),
-  ];
+  if (!newest || !former || nowMs - newest.writtenMs >= NEW_RECORD_MS) return null;
+  const { offset } = newest;
+  const key = newest.leader === former.leader ? 'isr' : 'leader';
+  const [was, is] = [former, newest].map(
+    ({ leader, isr }) => (key === 'isr' ? series(isr) : `${leader ?? ''}`) || stage().none,
+  );
+  const text = `${key === 'isr' ? 'ISR' : t().leader} ${was} → ${is}`;
+  const record: Row = {
+    key: `record-${offset}`,
+    name: { text, tone: 'accent', bold: true },
+    tooltip: t().metadataRecord(offset, text),
+    selection: { kind: 'metadata', offset },
+  };
+  const tooltip = t().metadataLogTooltip;
+  return { key, rows: [plainRow('log', t().metadataLog, undefined, { tooltip }), record] };
 }
 
 /** The newest records first, so that a short card drops the oldest. */

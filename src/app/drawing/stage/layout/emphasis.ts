@@ -2,14 +2,27 @@
 import type { BrokerId } from '../../../../core/ids';
 import { INTERNALS, type Internal } from '../../../../core/internals';
 import type { Topic } from '../../../../core/subject';
-import type { FrameData, Staging } from '../../../../worker/protocol';
+import type { FrameData, Staging, Subject } from '../../../../worker/protocol';
 import type { Line } from './labels';
 
-export interface Emphasis extends Pick<Staging, 'use' | 'named' | 'withheld' | 'unusedCards'> {
+/** One of the two stills that a lesson's motion passes between, with the keys of its marks. */
+export interface PassageEnd {
+  readonly emphasis: Emphasis;
+  readonly marks: readonly string[];
+}
+
+export interface Emphasis extends Pick<
+  Staging,
+  'use' | 'named' | 'withheld' | 'unusedCards' | 'lessonTopics' | 'coloursEpochs'
+> {
   readonly isAtRest: boolean;
+  /** Playback is between two stills of a lesson, and has the subjects of both. */
+  readonly isPassing: boolean;
+  /** The still ahead and the one behind, once they are laid out. */
+  readonly ends: readonly PassageEnd[];
   /** Internals: everything is drawn. */
   readonly isComplete: boolean;
-  /** What is not part of the subject recedes. During playback nothing does, or the picture would flicker. */
+  /** What is not part of the subject recedes. While free play runs nothing does, or the picture would flicker. */
   readonly isFocused: boolean;
   readonly topics: readonly Topic[];
   readonly brokers: readonly BrokerId[];
@@ -46,9 +59,14 @@ export function emphasisOf(given: {
     isOverview = false,
     selected,
   } = given;
-  const { named, use, withheld, unusedCards } = frame.staging;
+  const { named, use, withheld, unusedCards, lessonTopics, coloursEpochs } = frame.staging;
   const complete = isComplete(internals);
-  const { topics, isNamed, ...subject } = (isStepping ? frame : shown).subject;
+  const passage = isAtRest || isStepping || complete ? undefined : frame.passage;
+  const isHeld = isAtRest || isStepping || passage !== undefined;
+  const { topics, isNamed, ...subject } =
+    passage === undefined
+      ? (isStepping ? frame : shown).subject
+      : joined(passage.to.subject, passage.from.subject);
   const message = isAtRest ? frame.view.messages.find(({ id }) => id === selected) : undefined;
   const brokers =
     message === undefined
@@ -57,11 +75,17 @@ export function emphasisOf(given: {
   // While nothing happens, the whole cluster is the subject.
   const hasSubject = topics.length > 0 || brokers.length < frame.view.brokers.length;
   const showsEpochs =
-    use !== 'lesson' || internals.includes('epochCache') || shown.view.partition.leaderEpoch > 0;
+    use !== 'lesson' ||
+    internals.includes('epochCache') ||
+    (lessonTopics.length === 0 ? shown.view.partition.leaderEpoch > 0 : coloursEpochs);
   return {
     isAtRest,
+    isPassing: passage !== undefined,
+    ends: [],
+    lessonTopics: use === 'lesson' ? lessonTopics : [],
+    coloursEpochs: coloursEpochs || complete,
     isComplete: complete,
-    isFocused: (isAtRest || isStepping) && hasSubject && !complete && !isOverview,
+    isFocused: isHeld && hasSubject && !complete && !isOverview,
     use,
     named,
     topics,
@@ -70,13 +94,26 @@ export function emphasisOf(given: {
     selected: message?.id ?? null,
     added: [
       ...named,
-      ...(isAtRest || isStepping ? topics : []),
+      ...(isHeld ? topics : []),
       ...(internals.includes('producerState') ? (['sequenceNumbers'] as const) : []),
       ...(showsEpochs ? (['leaderEpoch'] as const) : []),
     ],
     withheld: complete ? [] : withheld,
     unusedCards: complete ? [] : unusedCards,
   };
+}
+
+function joined(ahead: Subject, behind: Subject): Subject {
+  return {
+    ...ahead,
+    topics: [...new Set([...ahead.topics, ...behind.topics])],
+    brokers: [...new Set([...ahead.brokers, ...behind.brokers])],
+  };
+}
+
+/** False for a mark that would appear only for the motion between two stills. */
+export function isInAStill({ ends }: Emphasis, mark: string): boolean {
+  return ends.length === 0 || ends.some(({ marks }) => marks.includes(mark));
 }
 
 export function isAbout({ topics }: Emphasis, ...wanted: Topic[]): boolean {
@@ -88,9 +125,13 @@ export function recedes(emphasis: Emphasis, ...topics: Topic[]): boolean {
   return emphasis.isFocused && !isAbout(emphasis, ...topics);
 }
 
-/** Whether such a mark is not drawn at all. That takes an author, who knows what the step can do without. */
+/** Whether such a mark is not drawn at all. That is decided once for a lesson, by the subjects that its author has named. */
 export function isLeftOut(emphasis: Emphasis, ...topics: Topic[]): boolean {
-  return emphasis.isNamed && recedes(emphasis, ...topics);
+  return (
+    emphasis.isNamed &&
+    recedes(emphasis, ...topics) &&
+    !topics.some((topic) => emphasis.lessonTopics.includes(topic))
+  );
 }
 
 export function brokerRecedes({ isFocused, brokers }: Emphasis, brokerId: BrokerId): boolean {

@@ -1,4 +1,5 @@
 /** Chooses the messages that a picture shows. */
+import { sort } from 'd3';
 import { rejectionOf } from '../../../../core/flight';
 import type { Internal } from '../../../../core/internals';
 import { topicOfMessage, type Topic } from '../../../../core/subject';
@@ -7,7 +8,7 @@ import { flightAtRest, isOnHeldLink } from '../../../../engine/playback/route';
 import type { FrameData } from '../../../../worker/protocol';
 import type { Flight } from '../../../run/motion';
 import { silentBrokers } from './controller';
-import { isAbout, type Emphasis } from './emphasis';
+import { isAbout, isInAStill, type Emphasis } from './emphasis';
 import type { View } from './replicas';
 
 export interface ChosenFlights {
@@ -70,6 +71,8 @@ export function chooseFlights(given: {
   flights: readonly Flight[];
   emphasis: Emphasis;
   internals: readonly Internal[];
+  /** The messages that have arrived since a lesson's last still. */
+  arrivals?: readonly MessageView[];
 }): ChosenFlights {
   const { frame, view, flights, emphasis, internals } = given;
   const drawn = flights.filter(
@@ -84,6 +87,7 @@ export function chooseFlights(given: {
         !shown.some(({ message }) => message.from === from && message.to === 'controller'),
     ),
   ];
+  if (emphasis.ends.length > 0) return onTheWay(withHeartbeats(drawn), given);
   if (!emphasis.isAtRest)
     return { shown: withHeartbeats(withoutAsides(drawn, view, emphasis)), faint: [] };
 
@@ -114,6 +118,42 @@ export function chooseFlights(given: {
     shown: withHeartbeats([...latest.values(), ...shown]),
     faint: emphasis.use === 'free play' ? beside(shown) : [],
   };
+}
+
+/**
+ * Between two stills. A message of the still ahead stays once it has arrived. One that is in neither still is drawn
+ * only if it moves, and only faintly if it would raise a question that the step does not answer.
+ */
+function onTheWay(
+  flights: readonly Flight[],
+  { view, emphasis, arrivals = [] }: Parameters<typeof chooseFlights>[0],
+): ChosenFlights {
+  const ahead = emphasis.ends[0]?.emphasis ?? emphasis;
+  const isKept = ({ message }: Flight): boolean => isInAStill(emphasis, `message ${message.id}`);
+  const moving = flights.filter((flight) =>
+    flight.message.id <= HEARTBEAT_IDS
+      ? isAhead(flight.message, emphasis)
+      : isKept(flight) || !(flight.held || isOnHeldLink(flight.message, view)),
+  );
+  const ended = arrivals
+    .filter((message) => isAhead(message, emphasis))
+    .filter(({ id }) => !flights.some(({ message }) => message.id === id))
+    .map(arrived);
+  const isAside = (flight: Flight): boolean =>
+    !isKept(flight) &&
+    !isOnSubject(flight.message, view, ahead) &&
+    (flight.lost || ['error', 'metadata'].includes(flight.message.summary.says));
+  const rankOf = (flight: Flight): number =>
+    isAhead(flight.message, emphasis) ? 0 : isOnSubject(flight.message, view, ahead) ? 1 : 2;
+  return {
+    shown: sort([...ended, ...moving.filter((flight) => !isAside(flight))], rankOf),
+    faint: moving.filter(isAside),
+  };
+}
+
+/** Whether the still that playback is heading for has a message. */
+export function isAhead({ id }: MessageView, { ends }: Emphasis): boolean {
+  return ends[0]?.marks.includes(`message ${id}`) === true;
 }
 
 function arrived(message: MessageView): Flight {

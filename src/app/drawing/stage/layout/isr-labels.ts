@@ -26,7 +26,8 @@ function isTooSmall(view: View): boolean {
 /** On the enclosure's top edge. */
 function isrLabel(view: View, layout: StageLayout, emphasis: Emphasis): LabelRequest {
   const receded = recedes(emphasis, 'isr');
-  const isSpelledOut = !emphasis.isFocused || emphasis.topics[0] === 'isr';
+  // The full name would be in the way of the sliding flag.
+  const isSpelledOut = emphasis.withheld.includes('highWatermark');
   const { isr } = view.partition;
   const first = layout.lanes.find(({ brokerId }) => isr.includes(brokerId)) ?? layout.lanes[0];
   const members = view.open ? series(isr) || stage().none : t().notSaved;
@@ -43,9 +44,9 @@ function isrLabel(view: View, layout: StageLayout, emphasis: Emphasis): LabelReq
       t().isr(members),
       ...counted,
     ].map((text) => [{ text, tone, bold: !receded }]),
-    x: layout.cluster.x - (layout.head === 'badge' ? 2 : 6),
+    x: layout.cluster.x + 12,
     rows: [(first?.box.y ?? 0) - Math.max(9, enclosurePadding(layout))],
-    within: { min: layout.cluster.x - 12, max: rightOf(layout.cluster) },
+    within: { min: layout.cluster.x + 10, max: rightOf(layout.cluster) },
   };
 }
 

@@ -1,4 +1,4 @@
-import { range } from 'd3';
+import { greatest, range } from 'd3';
 import type { BrokerId, LeaderEpoch, Offset } from '../../../../core/ids';
 import type { LogRecord, RecordValue } from '../../../../core/log';
 import { hasHalted } from '../../../../core/log-dir-view';
@@ -9,9 +9,10 @@ import { descriptions as d } from '../messages/descriptions';
 import { logDirs } from '../messages/log-dirs';
 import { stage as t } from '../messages/stage';
 import { cellBox, isInWindow, type Columns } from './columns';
+import { crownPlace } from './crown';
 import { describeBroker } from './describe';
 import { brokerDetails } from './details';
-import { brokerRecedes, greyed, isAbout, type Emphasis } from './emphasis';
+import { brokerRecedes, greyed, isAbout, isInAStill, type Emphasis } from './emphasis';
 import { centerOf, flow, widthOf, type Line, type Text, type Tone } from './labels';
 import type { Lane, StageLayout } from './layout';
 import { replicaTrouble } from './log-dirs';
@@ -26,7 +27,7 @@ import {
   type View,
 } from './replicas';
 import { shortenValue } from './shorten-value';
-import { truncatedIn } from './truncation';
+import { droppedBox, truncatedIn } from './truncation';
 import { withZone } from './zones';
 
 /** A record, in a log or in flight. */
@@ -34,7 +35,7 @@ export interface Cell {
   readonly box: Box;
   readonly text: string;
   readonly fontSize: number;
-  /** Null for a record that no leader has appended yet. */
+  /** The epoch whose colour it has; null for a record that no leader has appended yet. */
   readonly epoch: LeaderEpoch | null;
   /** Its epoch, usually only at the first cell of each, or its sequence number. */
   readonly corner: string | null;
@@ -44,6 +45,8 @@ interface LogCell extends Cell {
   readonly offset: Offset;
   /** Removed in this frame. */
   readonly truncated: boolean;
+  /** Its slot, in the frame that truncates it. */
+  readonly dropsFrom?: Box;
   /** Below the log start offset. */
   readonly deleted: boolean;
   readonly receded: boolean;
@@ -64,6 +67,8 @@ export interface LaneMark {
   readonly badge: Point | null;
   readonly icon: (Point & { readonly name: Icon }) | null;
   readonly head: readonly Text[];
+  /** Whether the head names a leader epoch. */
+  readonly hasEpoch?: boolean;
   readonly cells: readonly LogCell[];
   /** The empty slot at the log end. */
   readonly slot: Box | null;
@@ -73,8 +78,6 @@ export interface LaneMark {
   readonly description: string;
 }
 
-/** How far a truncated record drops out of its row, as a share of its height. */
-export const TRUNCATED_DROP = 0.22;
 /** A smaller cell has no corner to spare; its tooltip still names the epoch. */
 const CORNER_CELL = 34;
 
@@ -86,8 +89,6 @@ const ROLE_TONES: Partial<Record<Role, Tone>> = {
   crashed: 'bad',
 };
 const ROLE_ICONS: Partial<Record<Role, Icon>> = {
-  leader: 'crown',
-  elected: 'hollow-crown',
   deposed: 'hollow-crown',
   crashed: 'cross',
 };
@@ -109,13 +110,13 @@ export function laneMark(given: LaneContext): LaneMark {
   const hasReplica = view.partition.replicas.includes(brokerId);
   const hasSlot =
     isInWindow(columns, log.endOffset) &&
-    !cells.some(({ truncated }) => truncated) &&
+    !cells.some(({ truncated, box }) => truncated && box.y === lane.cellY) &&
     !isUnusable(broker) &&
     hasReplica;
   const details = brokerDetails(view, broker, layout.internals);
   const receded = brokerRecedes(emphasis, brokerId);
   const shade = (texts: readonly Text[]) => (receded ? texts.map(greyed) : texts);
-  const { badge, icon, head } = headOf(given);
+  const { badge, icon, head, hasEpoch } = headOf(given);
   return {
     brokerId,
     box: lane.box,
@@ -126,6 +127,7 @@ export function laneMark(given: LaneContext): LaneMark {
     badge,
     icon,
     head: shade(head),
+    hasEpoch,
     cells,
     unflushed:
       isAbout(emphasis, 'disk') && !receded && !isDown(broker) ? unflushedBox(cells, broker) : null,
@@ -136,46 +138,57 @@ export function laneMark(given: LaneContext): LaneMark {
   };
 }
 
-/** A broker that a named subject is not about shows no epochs. */
-function isAside(emphasis: Emphasis, { brokerId }: Broker): boolean {
-  return emphasis.isNamed && brokerRecedes(emphasis, brokerId);
-}
-
-function cellsOf({ frame, columns, lane, broker, emphasis }: LaneContext): readonly LogCell[] {
+function cellsOf({
+  frame,
+  layout,
+  columns,
+  lane,
+  broker,
+  emphasis,
+}: LaneContext): readonly LogCell[] {
+  const { event } = frame;
+  const isDropping = event.type === 'LogTruncated' && event.broker === broker.brokerId;
+  const slotOf = ({ offset }: LogRecord): Box => cellBox(columns, lane, offset);
   const kept = broker.log.records.map((record) => ({
     record,
-    column: record.offset,
+    box: slotOf(record),
     truncated: false,
   }));
-  const removed = truncatedIn(frame, broker).map((record) => ({
-    record,
-    column: record.column,
-    truncated: true,
-  }));
-  const shown = [...kept, ...removed].filter(({ column }) => isInWindow(columns, column));
+  // A leader has its pins under its log.
+  const hasRoom = roleOf(frame.view, broker) !== 'leader';
+  const removed = truncatedIn(frame, broker).flatMap((record) => {
+    const dropped = hasRoom
+      ? droppedBox(slotOf(record), lane, layout, frame.view.partition.leader)
+      : null;
+    if (dropped === null && record.offset < broker.log.endOffset) return [];
+    return { record, box: dropped ?? slotOf(record), truncated: true };
+  });
+  const shown: typeof kept = [...kept, ...removed].filter(({ record }) =>
+    isInWindow(columns, record.offset),
+  );
   const showsSequences = emphasis.isComplete
     ? isAbout(emphasis, 'sequenceNumbers')
     : emphasis.added.includes('sequenceNumbers');
-  const showsEpochs = emphasis.added.includes('leaderEpoch') && !isAside(emphasis, broker);
-  const comparesLogs = emphasis.isNamed && isAbout(emphasis, 'truncation');
+  const showsEpochs = emphasis.added.includes('leaderEpoch');
+  const comparesLogs = emphasis.lessonTopics.includes('truncation');
   const receded =
     brokerRecedes(emphasis, broker.brokerId) ||
     (isUnusable(broker) && !isAbout(emphasis, 'truncation', 'disk'));
-  return shown.map(({ record, column, truncated }, index): LogCell => {
+  return shown.map(({ record, box, truncated }, index): LogCell => {
     const { offset, value, leaderEpoch } = record;
-    const box = cellBox(columns, lane, column);
     const deleted = offset < (broker.logStartOffset ?? 0);
     const sequence = showsSequences && 'producer' in record ? record.producer.sequence : null;
     const startsEpoch = shown[index - 1]?.record.leaderEpoch !== leaderEpoch;
-    const hasEpoch = showsEpochs && (startsEpoch || (comparesLogs && !truncated));
+    const hasEpoch = showsEpochs && (startsEpoch || comparesLogs);
     const epoch = hasEpoch ? epochLook(leaderEpoch).label : null;
     const corner = sequence === null ? epoch : sequenceText(sequence, box);
     return {
       offset,
       box,
       ...cellText(value, { box, others: () => valuesIn(frame.view) }),
-      epoch: leaderEpoch,
-      corner: deleted || box.height < CORNER_CELL ? null : corner,
+      ...(truncated && isDropping && { dropsFrom: slotOf(record) }),
+      epoch: emphasis.coloursEpochs ? leaderEpoch : 0,
+      corner: deleted || truncated || box.height < CORNER_CELL ? null : corner,
       truncated,
       deleted,
       receded,
@@ -232,19 +245,27 @@ function describeRecord(record: LogRecord, broker: Broker, truncated: boolean): 
   return d().record(value ?? 'null', offset, broker.brokerId, leaderEpoch, state);
 }
 
-function headOf(given: LaneContext): Pick<LaneMark, 'badge' | 'icon' | 'head'> {
+function headOf(
+  given: LaneContext,
+): Required<Pick<LaneMark, 'badge' | 'icon' | 'head' | 'hasEpoch'>> {
   const { frame, broker, lane, layout, emphasis } = given;
   const { view } = frame;
-  const showsEpoch = emphasis.added.includes('leaderEpoch') && !isAside(emphasis, broker);
-  return laneHead(lane, layout, {
+  const showsEpoch = emphasis.added.includes('leaderEpoch');
+  const epoch =
+    showsEpoch && isInAStill(emphasis, `epoch ${broker.brokerId}`)
+      ? epochLine(view, broker, emphasis)
+      : null;
+  const placed = laneHead(lane, layout, {
     status: processStatus(frame, broker) ?? replicaStatus(view, broker),
-    epoch: showsEpoch ? epochLine(view, broker, emphasis) : null,
+    epoch,
+    keepsRoom: showsEpoch,
     icon: broker.state === 'paused' ? 'pause' : ROLE_ICONS[roleOf(view, broker)],
     zones: view.zones,
   });
+  return { ...placed, hasEpoch: epoch !== null };
 }
 
-/** Places a broker's name, status, epoch and icon at the left end of its lane. */
+/** Places a broker's name, status, epoch and icon at the left end of its lane. With `keepsRoom`, they stay where they are as an epoch comes and goes. */
 export function laneHead(
   lane: Lane,
   layout: StageLayout,
@@ -253,10 +274,17 @@ export function laneHead(
     epoch,
     icon,
     zones = [],
-  }: { status: Line; epoch: Line | null; icon: Icon | undefined; zones?: View['zones'] },
+    keepsRoom = false,
+  }: {
+    status: Line;
+    epoch: Line | null;
+    icon: Icon | undefined;
+    zones?: View['zones'];
+    keepsRoom?: boolean;
+  },
 ): Pick<LaneMark, 'badge' | 'icon' | 'head'> {
   const hasBadge = layout.head === 'badge';
-  const x = lane.box.x + (hasBadge ? 66 : 10);
+  const x = lane.box.x + (hasBadge ? 66 : 14);
   const y =
     layout.stacked && lane.details !== null ? lane.cellY + layout.cellSize / 2 : middleOf(lane.box);
   const name: Line = { text: t().broker(lane.brokerId), bold: true, size: hasBadge ? 17 : 15 };
@@ -275,14 +303,19 @@ export function laneHead(
     phrases.map(({ indent = 0, ...phrase }): Text => ({
       ...phrase,
       x: x + indent,
-      y: y + (index - (lines.length - 1) / 2) * spacing,
+      y: y + (index - ((keepsRoom ? maxLines : lines.length) - 1) / 2) * spacing,
     })),
   );
   const badge = hasBadge ? { x: lane.box.x + 36, y: y + 2 } : null;
   const afterName = { x: x + widthOf(name) + 13, y: head[0]?.y ?? y };
   if (epoch !== null && layout.head === 'two-lines')
     head.push({ ...epoch, x: afterName.x + (icon === undefined ? -5 : 13), y: afterName.y });
-  const iconAt = badge === null ? afterName : icon === 'cross' ? badge : { x: badge.x, y: y - 29 };
+  const iconAt =
+    icon?.endsWith('crown') === true
+      ? crownPlace(lane, layout)
+      : icon === 'cross'
+        ? (badge ?? afterName)
+        : afterName;
   return { badge, head, icon: icon === undefined ? null : { name: icon, ...iconAt } };
 }
 
@@ -351,6 +384,9 @@ export function ruler(columns: Columns, layout: StageLayout): readonly Text[] {
 /** The x at which a lane's free space begins. */
 export function logRight({ cells, slot, elsewhere }: LaneMark, columns: Columns): number {
   if (elsewhere !== null) return elsewhere.x + widthOf(elsewhere);
-  const last = slot ?? cells.at(-1)?.box;
+  const last = greatest(
+    [...cells.map(({ box }) => box), ...(slot === null ? [] : [slot])],
+    rightOf,
+  );
   return last === undefined ? columns.x : rightOf(last);
 }

@@ -31,6 +31,8 @@ export interface StageSize {
   readonly pinnedTiles?: number;
   /** Whether any step has metrics. */
   readonly hasTiles?: boolean;
+  /** How many records a lesson's longest log will have; null without a lesson. */
+  readonly longestLog?: number | null;
   /** Whether it shows one of several partitions, and so has its name and a way back. */
   readonly hasPartitionBar?: boolean;
 }
@@ -63,6 +65,7 @@ export interface StageLayout {
   readonly head: 'badge' | 'three-lines' | 'two-lines';
   readonly log: { readonly x: number; readonly width: number };
   readonly cellSize: number;
+  readonly longestLog: number | null;
   readonly pinRadius: number;
   /** The middle of the row of offsets. */
   readonly rulerY: number;
@@ -84,7 +87,12 @@ const WIDE_MIN_WIDTH = 860;
 const STACKED_MIN_WIDTH = 350;
 const LANES_MIN_WIDTH = 380;
 const SMALLEST_SCALE_WITH_CARDS = 0.7;
-const HEAD_WIDTH = { badge: 196, 'three-lines': 122, 'two-lines': 172 };
+const HEAD_WIDTH = { badge: 196, 'three-lines': 124, 'two-lines': 176 };
+/** What a lesson would like to have for each offset, and beside its longest log for notes and messages. */
+const LESSON_PITCH = 84;
+export const ROOM_BESIDE_LOG = 190;
+/** The room that the cards and their margins take where there is plenty. */
+const ROOMY_SIDES = 560;
 /** The least height of a lane and of the gap under it, which holds pins and labels. */
 const WIDE_ROW = { lane: 34, gap: 19 };
 const STACKED_ROW = { lane: 54, gap: 22 };
@@ -110,7 +118,10 @@ const DETAIL_WIDTHS: Partial<Record<Internal, number>> = {
 const LONG_ROWS: readonly Internal[] = ['metadataLog', 'eligibleLeaderReplicas', 'brokerEpochs'];
 
 type Contents = Required<
-  Pick<StageSize, 'hasController' | 'hasClients' | 'internals' | 'pinnedTiles' | 'hasTiles'>
+  Pick<
+    StageSize,
+    'hasController' | 'hasClients' | 'internals' | 'pinnedTiles' | 'hasTiles' | 'longestLog'
+  >
 > & {
   count: number;
   /** The height of the partition bar; 0 without one. */
@@ -119,7 +130,7 @@ type Contents = Required<
 
 /** Where the lanes of the stacked layout begin. */
 function stackedTop({ hasClients, bar }: Contents): number {
-  return bar + (hasClients ? 118 : 50);
+  return bar + (hasClients ? 124 : 50);
 }
 
 function hasDetails({ hasController, internals }: Contents): boolean {
@@ -176,6 +187,7 @@ export function phoneStageHeight(
     internals,
     pinnedTiles: 0,
     hasTiles: false,
+    longestLog: null,
     bar: partitions.length > 0 ? BAR_HEIGHT : 0,
   });
 }
@@ -195,6 +207,7 @@ export function stageLayout(size: StageSize): StageLayout {
     internals = [],
     pinnedTiles = 0,
     hasTiles = false,
+    longestLog = null,
   } = size;
   const width = Math.max(1, size.width);
   const height = Math.max(1, size.height);
@@ -205,6 +218,7 @@ export function stageLayout(size: StageSize): StageLayout {
     internals,
     pinnedTiles,
     hasTiles,
+    longestLog,
     bar: size.hasPartitionBar === true ? BAR_HEIGHT : 0,
   };
   // Internals need every line that a low stage can give, so their type goes down to 13 px.
@@ -312,6 +326,7 @@ export function stageLayout(size: StageSize): StageLayout {
     head,
     log,
     cellSize,
+    longestLog,
     pinRadius,
   };
 }
@@ -323,8 +338,12 @@ type Regions = Pick<
 >;
 
 function wideRegions({ width, height }: Area, contents: Contents, cornerHeight: number): Regions {
-  const { count, internals, pinnedTiles } = contents;
-  const roomy = width >= 1200;
+  const { count, internals, pinnedTiles, longestLog } = contents;
+  const wanted =
+    longestLog === null
+      ? 0
+      : HEAD_WIDTH.badge + (longestLog + 1) * LESSON_PITCH + ROOM_BESIDE_LOG + 14;
+  const roomy = width >= Math.max(1200, Math.min(1500, wanted + ROOMY_SIDES));
   const isCrowded = internals.length > 3;
   const margin = roomy ? 24 : 8;
   const gutter = roomy && !isCrowded ? 64 : 46;
@@ -334,9 +353,16 @@ function wideRegions({ width, height }: Area, contents: Contents, cornerHeight: 
   const hasColumn = hasThirdCard(contents) || pinnedTiles > 0 || contents.hasTiles;
   // Traffic with the controller has its own lane, as wide as the logs can spare.
   const spare = width - (hasDetails(contents) ? 1260 : 1040);
+  const unwanted = width - 2 * margin - clientWidth - gutter - cardWidth - wanted;
   const trafficLane =
-    contents.hasController && contents.hasClients ? clamp(spare / 2, { min: 52, max: 160 }) : 40;
-  const x = contents.hasClients ? margin + clientWidth + gutter : 34;
+    contents.hasController && contents.hasClients
+      ? clamp(Math.min(spare / 2, unwanted), { min: 52, max: 160 })
+      : 40;
+  // Rows are as long as the lesson's logs need, and the clients' messages get the rest.
+  const rest = longestLog === null || hasDetails(contents) ? 0 : unwanted - trafficLane;
+  const x = contents.hasClients
+    ? margin + clientWidth + gutter + clamp(rest, { min: 0, max: 110 })
+    : 34;
   const isCornerTaken = cornerHeight === SWITCH_HEIGHT;
   const right = width - margin - (hasColumn || isCornerTaken ? cardWidth + trafficLane : 30);
 

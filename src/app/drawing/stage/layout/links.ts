@@ -1,15 +1,15 @@
 /**
  * Faults of the network. Each has a sign at the edge of the broker that it cuts off, and a broken line from there to the
- * other end. Both stay in the margins. Except in free play, the line is drawn only while the network is the subject.
+ * other end. Both stay in the margins. They are drawn for as long as the fault lasts.
  */
 import { groups } from 'd3';
 import type { BrokerId, EndPoint } from '../../../../core/ids';
 import type { LinkView } from '../../../../core/view';
 import { capitalized, listed, nodeNamed } from '../../../../i18n/words';
 import type { FrameData } from '../../../../worker/protocol';
-import { bottomOf, rightOf, type Point } from '../../../ui/layout/geometry';
+import { bottomOf, grow, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { traffic as t } from '../messages/traffic';
-import { isAbout, recedes, type Emphasis } from './emphasis';
+import { recedes, type Emphasis } from './emphasis';
 import { laneOf, type Lane } from './layout';
 import { arrowOf, pathOf, type Arrow, type Path } from './paths';
 import { seconds, type View } from './replicas';
@@ -42,7 +42,6 @@ export interface Fault extends Pick<LinkMark, 'from' | 'to' | 'state' | 'oneWay'
 }
 
 export const SIGN_RADIUS = 9;
-const MARGIN_TOPICS = ['alterPartition', 'metadata', 'heartbeats', 'operator'] as const;
 
 export function faultsOf({ links, partition }: View): readonly Fault[] {
   // The end with more faulty links is the one that is cut off; of two equal ends, the follower.
@@ -98,7 +97,7 @@ export function faultWordings(view: View, brokerId: BrokerId): readonly (readonl
   ];
 }
 
-/** The height at which a lane's links begin: above its messages, and lower for each further kind of fault. */
+/** The height at which a lane's links begin: above its messages, and beside that for each further kind of fault. */
 function linkY({ box }: Lane, place = 0): number {
   return Math.min(box.y + 13 + place * (2 * SIGN_RADIUS + 3), bottomOf(box) + 4);
 }
@@ -114,7 +113,7 @@ function lineOf({ owner, peer }: Fault, place: number, { layout, cards }: Ground
       ? pathOf({ x, y }, { x, y: controller.y })
       : pathOf({ x: controller.x - 24, y }, { x: controller.x, y });
   }
-  const sign = { x, y: linkY(lane, place) };
+  const sign = { x, y: linkY(lane, layout.spacious ? -place : place) };
   const other = laneOf(layout, peer);
   if (other !== undefined) return bracket(sign, x, { x: rightOf(other.box), y: linkY(other) });
   if (layout.stacked)
@@ -126,21 +125,11 @@ function lineOf({ owner, peer }: Fault, place: number, { layout, cards }: Ground
 }
 
 export function linkMarks(
-  { view, tiles }: FrameData,
+  { view }: FrameData,
   ground: Ground,
   emphasis: Emphasis,
 ): readonly LinkMark[] {
-  const hasTiles = tiles.length > 0;
-  // Except in free play, even the signs give way to a named subject, and to one that needs the margins.
-  const needsMargins =
-    isAbout(emphasis, ...MARGIN_TOPICS) ||
-    hasTiles ||
-    (ground.layout.stacked && isAbout(emphasis, 'produce', 'read'));
-  const givesWay = emphasis.isNamed || needsMargins;
-  if (emphasis.use !== 'free play' && recedes(emphasis, 'network') && givesWay) return [];
   const faults = faultsOf(view);
-  const hasLines =
-    emphasis.use === 'free play' || emphasis.isComplete || emphasis.added.includes('network');
   const marks = faults.map((fault): LinkMark => {
     const { from, to, owner, state, oneWay, words } = fault;
     const states = new Set(faults.flatMap((each) => (each.owner === owner ? each.state : [])));
@@ -152,7 +141,7 @@ export function linkMarks(
       to,
       state,
       oneWay: oneWay && owner === from,
-      arrow: hasLines ? arrowOf(line) : null,
+      arrow: arrowOf(line),
       sign,
       end: line.at(-1) ?? sign,
       receded: recedes(emphasis, 'network'),
@@ -167,6 +156,21 @@ export function linkMarks(
         ),
         ...marks,
       ];
+}
+
+/** The links with their lines interrupted at the labels and records of messages, as those messages' own arrows are. */
+export function interrupted(
+  links: readonly LinkMark[],
+  ways: readonly { label: { box: Box } | null; cargoBox: Box | null; run: readonly Box[] }[],
+): readonly LinkMark[] {
+  if (links.every(({ state }) => state === 'open')) return links;
+  const gaps = ways
+    .flatMap(({ label, cargoBox, run }) => (run.length > 1 ? [] : [label?.box, cargoBox]))
+    .flatMap((box) => (box ? grow(box, 2) : []));
+  return links.map((link) => ({
+    ...link,
+    arrow: link.arrow && arrowOf(link.arrow.parts.flat(), gaps),
+  }));
 }
 
 /** Each client's connection to the broker that it writes to or reads from. The user can click it to break it. */

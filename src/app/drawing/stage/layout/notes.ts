@@ -95,7 +95,6 @@ function eventNotes(event: SimulationEvent, view: View): readonly Note[] {
   if (event.type === 'LogTruncated') {
     const kind = { testId: 'truncation', topic: 'truncation', tone: 'bad' } as const;
     const isLost = event.cause === 'lostLog';
-    // Records that others have replaced are drawn after the log, so the note says where they were.
     const isReplaced = (brokerOf(view, event.broker)?.log.endOffset ?? 0) > event.to;
     const words = isLost
       ? [t().lostUnflushed, t().lostWord]

@@ -4,7 +4,6 @@ import type { BrokerId } from '../../../../core/ids';
 import { brokerOf } from '../../../../core/view';
 import { listed, nodeNamed, series } from '../../../../i18n/words';
 import type { FrameData } from '../../../../worker/protocol';
-import { annotations } from '../messages/annotations';
 import { applications as t } from '../messages/applications';
 import type { Row } from './cards';
 import { plainRow } from './clients';
@@ -28,7 +27,7 @@ function lagOf(
   if (own === undefined || leaders === undefined) return null;
   if (own < leaders) {
     const count = leaders - own;
-    return { text: t().behindLeader(count), short: annotations().behindShort(count), tone: 'warn' };
+    return { text: t().behindLeader(count), short: t().behindLeaderShort(count), tone: 'warn' };
   }
   return brokerOf(view, consumer.readReplica ?? null)?.state === 'running'
     ? { text: t().upToDate, tone: 'ink2' }
@@ -46,7 +45,8 @@ export function readReplicaRow(frame: Partitions, consumer: ConsumerClientView):
       notes: [{ text: t().cannotUse(unusableReplica), tone: 'bad' }],
     };
   if (readReplica === undefined) return row(t().theLeader);
-  const lag = lagOf(frame, consumer);
+  // On the stage, that replica's own row says it.
+  const lag = frame.cluster === undefined ? null : lagOf(frame, consumer);
   return { ...row(nodeNamed(readReplica)), notes: lag?.tone === 'warn' ? [lag] : [] };
 }
 

@@ -94,8 +94,8 @@ type Wordings = readonly (readonly Line[])[];
 /** An error's name on one line, and on several for narrow places. */
 export function errorWordings(error: string): Wordings {
   const look = { tone: 'bad', bold: true } as const;
-  const wrapped = wrapError(error, { room: 125, font: fontOf(look) });
-  return [[error], wrapped].map((texts) => texts.map((text) => ({ ...look, text })));
+  const wrapped = [125, 80].map((room) => wrapError(error, { room, font: fontOf(look) }));
+  return [[error], ...wrapped].map((texts) => texts.map((text) => ({ ...look, text })));
 }
 
 /** The two labels of a rejection, each in ever shorter words. Only an error about epochs names them. */
@@ -115,7 +115,7 @@ export function rejectionWords(
       ? [{ text: t().leaderEpoch(leaderEpoch), tone: 'bad', bold: true }]
       : [];
   const lines = request.map((text, index): Line => ({ text, bold: index === 0 }));
-  const [name = [], wrapped = []] = errorWordings(error);
+  const [name = [], ...wrapped] = errorWordings(error);
   return {
     // The producer's card names the request.
     request:
@@ -125,7 +125,7 @@ export function rejectionWords(
     error: [
       ...(reason === null ? [] : [[...name, { text: reason, tone: 'bad' } as const]]),
       name,
-      wrapped,
+      ...wrapped,
     ],
     description: capitalized(
       t().rejection(nodeNamed(receiver), nodeNamed(requester), series(request), error),

@@ -9,6 +9,7 @@
  */
 import type { EndPoint } from '../../../../core/ids';
 import { bottomOf, clamp, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
+import type { Columns } from './columns';
 import { intersects } from './labels';
 import { laneOf, type Lane, type StageLayout } from './layout';
 import { corridorOf, pathOf, type Path } from './paths';
@@ -23,22 +24,26 @@ export interface Trip {
   readonly side: -1 | 0 | 1;
   /** One of several with the same content, which share their path as far as they can. */
   readonly isShared: boolean;
-  /** It goes around the rows between its ends, where the margin is wide, so that it does not seem to concern them. */
-  readonly goesAround?: boolean;
+  /** Records need a wider path than an arrow does. */
+  readonly hasRecords?: boolean;
 }
 
 /** What a path has to find its way through. */
 export interface Ground {
   readonly layout: StageLayout;
+  readonly columns: Columns;
   /** Where each lane's log ends, by the lane's index. */
   readonly logEnds: readonly number[];
   readonly cards: Readonly<Record<'producer' | 'consumer' | 'controller', Box>>;
   /** Everything that holds text. */
   readonly obstacles: readonly Box[];
+  /** The same without the empty slots, and with the edges of the stage. */
+  readonly solids: readonly Box[];
 }
 
 /** The room between a path and any text. */
-export const CLEARANCE = 4;
+const CLEARANCE = 4;
+const RECORD_CLEARANCE = 10;
 /** The distances of a trunk from the longest log, the best first. The first leaves room for a record on it. */
 const TRUNK_DISTANCES = [76, 104, 52, 30, 16];
 /** A path this long has room for its label. */
@@ -46,7 +51,15 @@ const LABELLED_LENGTH = 230;
 
 /** The first free path of a trip. It avoids the trunks of `others` if it can. */
 export function routeOf(trip: Trip, ground: Ground, others: readonly Path[] = []): Path {
-  const all = candidatesOf(trip, ground);
+  const candidates = candidatesOf(trip, ground);
+  const cards = Object.values(ground.cards);
+  const texts = ground.solids.filter((box) => !cards.includes(box));
+  const isWide = (path: Path): boolean =>
+    corridorOf(path, RECORD_CLEARANCE).every((box) => isFree(box, texts));
+  const all =
+    trip.hasRecords === true
+      ? candidates.filter((path) => path === candidates.at(-1) || isWide(path))
+      : candidates;
   const isClear = (path: Path): boolean =>
     corridorOf(path, CLEARANCE - 2).every((box) => isFree(box, ground.obstacles));
   const trunks = others.flatMap(trunksOf);
@@ -127,10 +140,12 @@ function betweenLogs(ends: readonly [Lane, Lane], trip: Trip, ground: Ground): r
   });
   const passed = trip.isShared ? layout.lanes : layout.lanes.slice(upper.index, lower.index + 1);
   const edge = rightOf(layout.cluster) + 1;
-  const isAround = trip.goesAround === true && !layout.stacked && lower.index - upper.index > 1;
   return [
-    ...(isAround ? [bracket(at(from), marginX(layout) + 4 + 10 * side, at(to))] : []),
-    ...trunksPast(passed, side, ground).map((x) => bracket(at(from), x, at(to))),
+    // A trunk past all logs stays where it is as other messages come and go.
+    ...[
+      ...trunksPast(layout.lanes, side, ground).slice(0, -1),
+      ...trunksPast(passed, side, ground),
+    ].map((x) => bracket(at(from), x, at(to))),
     bracket(at(from, edge), marginX(layout) + 5 * side, at(to, edge)),
   ];
 }
@@ -143,14 +158,19 @@ function toClient(lane: Lane, { client, side }: Trip, ground: Ground): readonly 
     const middle = portOf(lane, layout, 0);
     const cardY = portOn(card, middle) + y - middle;
     const trunk = (rightOf(card) + lane.box.x - 11) / 2 + (y > cardY ? 6 : -6) * side;
-    return [bracket({ x: lane.box.x - 2, y }, trunk, { x: rightOf(card) + 4, y: cardY })];
+    return [
+      bracket({ x: lane.box.x - (layout.head === 'badge' ? 2 : 10), y }, trunk, {
+        x: rightOf(card) + 4,
+        y: cardY,
+      }),
+    ];
   }
   // The cards are above the lanes, so a path comes down at the right of the logs.
   const y = portOf(lane, layout, side);
   const top = bottomOf(card) + 4;
   const up = (start: number, x: number): Path => {
     const cardX = clamp(x, { min: card.x + 24 + 8 * side, max: rightOf(card) - 24 + 8 * side });
-    const run = top + 9 - 3 * side;
+    const run = top + 8 - 2 * side;
     const last =
       cardX === x
         ? []

@@ -10,7 +10,7 @@ import type { Topic } from '../../../../core/subject';
 import { series } from '../../../../i18n/words';
 import { bottomOf, clamp, rightOf, type Box } from '../../../ui/layout/geometry';
 import { wrapWords } from '../../../ui/layout/text';
-import { brokerRecedes, isAbout, type Emphasis } from './emphasis';
+import { brokerRecedes, isAbout, type Emphasis, type PassageEnd } from './emphasis';
 import { fontOf, labelSize, RING_WIDTH, type Label, type Line } from './labels';
 import type { Lane, StageLayout } from './layout';
 import type { Note } from './note';
@@ -21,7 +21,7 @@ interface Rows {
   readonly layout: StageLayout;
   readonly emphasis: Emphasis;
   readonly logEnds: readonly number[];
-  /** The empty slots, by the lane's index. A note on the subject takes a slot's place if it fits nowhere else. */
+  /** The empty slots, by the lane's index. In a still, a note on the subject takes a slot's place if it fits nowhere else. */
   readonly slots: readonly (Box | null)[];
   readonly obstacles: readonly Box[];
 }
@@ -35,15 +35,16 @@ export function rowNotes(notes: readonly Note[], rows: Rows): readonly Label[] {
   return layout.lanes.flatMap((lane) => {
     const placed: Label[] = [];
     const said = new Set<Topic>();
-    for (const { note, isQuiet } of candidates(notes, lane, emphasis)) {
+    for (const { note, isQuiet, emphasis: own } of candidatesOnTheWay(notes, lane, emphasis)) {
       if (said.has(note.topic)) continue;
       const slot = rows.slots[lane.index] ?? null;
       const label =
-        fit(note, isQuiet, lane, { ...rows, obstacles }) ??
-        (slot === null || isQuiet || !emphasis.isFocused
+        fit(note, isQuiet, lane, { ...rows, emphasis: own, obstacles }) ??
+        (slot === null || isQuiet || !emphasis.isFocused || !emphasis.isAtRest
           ? null
           : fit(note, isQuiet, lane, {
               ...rows,
+              emphasis: own,
               logEnds: rows.logEnds.with(lane.index, slot.x - 12),
               obstacles: obstacles.filter((box) => box !== slot),
             }));
@@ -57,6 +58,38 @@ export function rowNotes(notes: readonly Note[], rows: Rows): readonly Label[] {
   });
 }
 
+/** Between two stills, a row has only their notes, each while it is true and as that still draws it. */
+function candidatesOnTheWay(
+  notes: readonly Note[],
+  lane: Lane,
+  now: Emphasis,
+): readonly { note: Note; isQuiet: boolean; emphasis: Emphasis }[] {
+  const under = (emphasis: Emphasis, some: readonly Note[]) =>
+    candidates(some, lane, emphasis).map((each) => ({ ...each, emphasis }));
+  const [ahead, behind] = now.ends;
+  if (ahead === undefined || behind === undefined) return under(now, notes);
+  const isIn = ({ marks }: PassageEnd, note: Note): boolean => marks.includes(keyOf(note));
+  return [
+    ...under(
+      ahead.emphasis,
+      notes.filter((note) => isIn(ahead, note) && isSteady(note)),
+    ),
+    ...under(
+      behind.emphasis,
+      notes.filter((note) => isIn(behind, note) && !NEWS.includes(note.testId)),
+    ),
+  ];
+}
+
+function keyOf({ testId, brokerId }: Note): string {
+  return `${testId} ${brokerId}`;
+}
+
+/** What only a still has time to say stays out of playback, or notes would come and go with every event. */
+function isSteady({ lasts, testId }: Note): boolean {
+  return lasts !== undefined || NEWS.includes(testId);
+}
+
 /** The notes that a row may show, the most important first. Those on the subject come in the order of its topics. */
 function candidates(
   notes: readonly Note[],
@@ -65,12 +98,11 @@ function candidates(
 ): readonly { note: Note; isQuiet: boolean }[] {
   const { topics, isFocused, isNamed, isComplete, withheld } = emphasis;
   const own = notes.filter((note) => note.brokerId === brokerId && !withheld.includes(note.topic));
-  // What only a still has time to say stays out of playback, or notes would come and go with every event.
-  const isOnSubject = ({ topic, lasts, testId }: Note): boolean =>
-    isAbout(emphasis, topic) &&
+  const isOnSubject = (note: Note): boolean =>
+    isAbout(emphasis, note.topic) &&
     !brokerRecedes(emphasis, brokerId) &&
-    (testId !== 'watermark-change' || topics[0] === topic) &&
-    (isFocused || isComplete || lasts !== undefined || NEWS.includes(testId));
+    (note.testId !== 'watermark-change' || topics[0] === note.topic) &&
+    (isFocused || isComplete || isSteady(note));
   const main = own
     .filter(isOnSubject)
     .sort((one, other) => topics.indexOf(one.topic) - topics.indexOf(other.topic));
@@ -98,6 +130,7 @@ function balanced(line: Line, room: number): readonly string[] {
 
 const NEWS = [
   'election',
+  'session-expired',
   'isr-change',
   'stepped-down',
   'truncation',
@@ -107,7 +140,7 @@ const NEWS = [
 
 function fit(note: Note, isQuiet: boolean, lane: Lane, rows: Rows): Label | null {
   const { layout, emphasis, logEnds, obstacles } = rows;
-  const { brokerId, testId, ring } = note;
+  const { testId, ring } = note;
   const tone = isQuiet ? 'ink2' : note.tone;
   const right = (lane.details === null || layout.stacked ? rightOf(lane.box) : lane.details.x) - 8;
   const hasTraffic = !emphasis.isFocused || isAbout(emphasis, 'fetch', 'fetchResponse');
@@ -149,7 +182,7 @@ function fit(note: Note, isQuiet: boolean, lane: Lane, rows: Rows): Label | null
       const box = { x: place.right - size.width, y, ...size };
       if (box.x < place.left || !isFree(box, obstacles)) continue;
       return {
-        key: `${testId} ${brokerId}`,
+        key: keyOf(note),
         testId,
         box,
         lines: place.lines,

@@ -100,7 +100,7 @@ describe('a still says what has changed', () => {
     const cards = frames.map((frame) =>
       cardText(pictureOf(momentAt(frames, (each) => each === frame)), 'controller'),
     );
-    expect(cards).toContainEqual(expect.stringContaining('Leader: broker 2 Before: broker 1'));
+    expect(cards).toContainEqual(expect.stringContaining('Metadata log Leader 1 → 2'));
   });
 
   test('when a log is truncated', async () => {
@@ -116,6 +116,9 @@ describe('a still says what has changed', () => {
     const replaced = frames.findLast(({ subject }) => subject.topics.includes('truncation'));
     const picture = pictureOf(momentAt(frames, (frame) => frame === replaced));
     expect(picture.lanes[0]?.cells.map(({ text }) => text)).toEqual(['a', 'c', 'b']);
+    const [, replacement, dropped] = defined(picture.lanes[0]).cells.map(({ box }) => box);
+    expect(centerOf(defined(dropped)).x).toBeCloseTo(centerOf(defined(replacement)).x);
+    expect(dropped?.y).toBeGreaterThanOrEqual(bottomOf(defined(replacement)));
     expect(notesOf(picture, 'truncation')).toEqual(['Truncated from offset 1']);
   });
 });
@@ -132,10 +135,13 @@ describe('messages', () => {
   });
 
   test('a record lands in the slot that it will occupy', () => {
-    const landing = pictureOf(momentAt(slowFollower, is('FollowerFetched'), 0.999));
-    expect(landing.flights.map(({ cargo }) => cargo?.box)).toContainEqual(
-      landing.lanes[1]?.cells[0]?.box,
-    );
+    const moment = momentAt(slowFollower, is('FollowerFetched'));
+    const { phases, durationMs } = moment.frame.transition;
+    const progress = 1 - (defined(phases.at(-1)).durationMs + 0.001) / durationMs;
+    const landing = defined(pictureOf({ ...moment, progress }).flights[0]?.cargo).box;
+    const { box } = defined(pictureOf(moment).lanes[1]?.cells[0]);
+    for (const side of ['x', 'y', 'width', 'height'] as const)
+      expect(landing[side]).toBeCloseTo(box[side]);
   });
 
   test('a selected message replaces the subject, and its label says whose it is', () => {

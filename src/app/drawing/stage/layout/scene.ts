@@ -13,14 +13,16 @@ import type { Flight } from '../../../run/motion';
 import { isEqual } from '../../../ui/layout/structural-sharing';
 import { grow, rightOf, type Box } from '../../../ui/layout/geometry';
 import { stage as t } from '../messages/stage';
+import { wallsOf } from './aisles';
 import { between } from './between';
 import type { Card } from './cards';
 import { boundaryX, columnsOf, type Columns } from './columns';
-import { brokerRecedes, isAbout, isComplete, recedes, type Emphasis } from './emphasis';
+import { CROWN_RADIUS, crownOf, type Crown } from './crown';
+import { brokerRecedes, isAbout, isComplete, isInAStill, recedes, type Emphasis } from './emphasis';
 import { enclosureCorners, roundedPath } from './enclosure';
 import { isrLabels } from './isr-labels';
 import { intersects, placeLabels, textBox, type Label, type Text } from './labels';
-import { laneMark, logRight, ruler, TRUNCATED_DROP, type LaneMark } from './lanes';
+import { laneMark, logRight, ruler, type LaneMark } from './lanes';
 import { laneOf, type StageLayout, type StageSize } from './layout';
 import { linkMarks, SIGN_RADIUS, type LinkMark } from './links';
 import { miniMapOf, type MiniMap } from './mini-map';
@@ -35,6 +37,7 @@ import { cardsOf } from './stage-cards';
 import type { Traffic } from './traffic';
 import { flightMarks, type FlightMark, type Travel } from './travel';
 import { labelPadding, pinsOf, watermarksOf, type Pin, type Watermark } from './watermarks';
+import { zoneBands } from './zones';
 
 /** What a frame needs of the layout. It is the same for all frames of a run. */
 export function contentsOf(
@@ -43,7 +46,13 @@ export function contentsOf(
 ): Required<
   Pick<
     StageSize,
-    'brokers' | 'hasController' | 'internals' | 'pinnedTiles' | 'hasTiles' | 'hasPartitionBar'
+    | 'brokers'
+    | 'hasController'
+    | 'internals'
+    | 'pinnedTiles'
+    | 'hasTiles'
+    | 'hasPartitionBar'
+    | 'longestLog'
   >
 > {
   const isUnused = staging.unusedCards.includes('controller') && !isComplete(internals);
@@ -53,6 +62,7 @@ export function contentsOf(
     internals,
     pinnedTiles,
     hasTiles: staging.hasTiles,
+    longestLog: isComplete(internals) ? null : staging.longestLog,
     hasPartitionBar: partition !== undefined,
   };
 }
@@ -61,6 +71,7 @@ export interface Still {
   readonly ruler: readonly Text[];
   readonly miniMap: MiniMap | null;
   readonly lanes: readonly LaneMark[];
+  readonly zoneBands?: readonly Box[];
   readonly cards: readonly Card[];
   readonly links: readonly LinkMark[];
   /** Dotted outlines around the brokers whose ISR membership is about to change. */
@@ -78,7 +89,7 @@ export interface Scene {
   readonly bar: PartitionBar | null;
   readonly columns: Columns;
   readonly ground: Ground;
-  /** The broken lines of links and their signs. */
+  /** The signs of faulty links, and their lines unless these recede. */
   readonly lines: readonly Box[];
 }
 
@@ -96,7 +107,11 @@ export function sceneOf(frame: FrameData, layout: StageLayout, emphasis: Emphasi
     frame.partition === undefined || layout.partitionBar === null
       ? null
       : partitionBar(frame.partition, layout.partitionBar);
+  const crown = crownOf(rest);
   const obstacles = [
+    ...(crown === null
+      ? []
+      : [grow({ x: crown.x, y: crown.y, width: 0, height: 0 }, CROWN_RADIUS)]),
     ...(bar === null ? [] : [bar.button, textBox(bar.name)]),
     ...lanes.flatMap(occupiedIn),
     ...pinsOf(rest).map(({ box }) => box),
@@ -137,8 +152,13 @@ export function sceneOf(frame: FrameData, layout: StageLayout, emphasis: Emphasi
     : { x: layout.width, y: layout.cluster.y };
   const ground: Ground = {
     layout,
+    columns,
     logEnds,
     obstacles,
+    solids: [
+      ...obstacles.filter((box) => !lanes.some(({ slot }) => slot === box)),
+      ...wallsOf(layout),
+    ],
     cards: {
       producer: boxOf('producer', layout.producer),
       consumer: boxOf('consumer', layout.consumer),
@@ -153,9 +173,9 @@ export function sceneOf(frame: FrameData, layout: StageLayout, emphasis: Emphasi
     ground,
     lines: links
       .filter(({ state }) => state !== 'open')
-      .flatMap(({ sign, arrow }) => [
+      .flatMap(({ sign, arrow, receded }) => [
         grow({ ...sign, width: 0, height: 0 }, SIGN_RADIUS),
-        ...(arrow?.parts.flatMap((part) => corridorOf(part, 1)) ?? []),
+        ...(receded ? [] : (arrow?.parts ?? [])).flatMap((part) => corridorOf(part, 1)),
       ]),
     still: {
       ruler: [...offsets, ...captions],
@@ -169,17 +189,21 @@ export function sceneOf(frame: FrameData, layout: StageLayout, emphasis: Emphasi
           ? lane
           : { ...lane, slot: null },
       ),
+      zoneBands: zoneBands(view, layout, cards.find(({ name }) => name === 'consumer')?.box),
       cards,
       links,
       pending: pendingChanges(view).flatMap(({ brokerId, change }) =>
         isPendingShown &&
+        isInAStill(emphasis, `pending ${brokerId}`) &&
         (change !== 'removed' || !emphasis.isFocused) &&
         !brokerRecedes(emphasis, brokerId)
           ? (laneOf(layout, brokerId)?.box ?? [])
           : [],
       ),
       formerWatermark:
-        isAbout(emphasis, 'highWatermark') && !emphasis.withheld.includes('highWatermark')
+        !emphasis.isPassing &&
+        isAbout(emphasis, 'highWatermark') &&
+        !emphasis.withheld.includes('highWatermark')
           ? formerWatermark(frame, layout, columns)
           : null,
       labels: [...tags, ...notes],
@@ -191,7 +215,7 @@ export function sceneOf(frame: FrameData, layout: StageLayout, emphasis: Emphasi
 /** The parts of a lane that are not empty. */
 function occupiedIn(lane: LaneMark): readonly Box[] {
   const { head, badge, icon, cells, slot, details, elsewhere } = lane;
-  const boxes = cells.map(({ box }) => box);
+  const boxes = cells.flatMap(({ box, truncated }) => (truncated ? [] : box));
   const [first] = boxes;
   return [
     ...[...head, ...details, ...(elsewhere === null ? [] : [elsewhere])].map(textBox),
@@ -201,9 +225,7 @@ function occupiedIn(lane: LaneMark): readonly Box[] {
       ? []
       : [{ ...first, width: Math.max(...boxes.map(rightOf)) - first.x }]),
     ...(slot === null ? [] : [slot]),
-    ...cells.flatMap(({ box, truncated }) =>
-      truncated ? { ...box, y: box.y + box.height * TRUNCATED_DROP } : [],
-    ),
+    ...cells.flatMap(({ box, truncated }) => (truncated ? box : [])),
   ];
 }
 
@@ -226,6 +248,7 @@ export interface Sliding {
   readonly enclosure: string;
   readonly watermarks: readonly Watermark[];
   readonly pins: readonly Pin[];
+  readonly crown?: Crown | null;
 }
 
 interface StateChange {
@@ -256,19 +279,36 @@ export function slidingOf(given: StateChange, change: number): Sliding {
     enclosure: corners.length === 0 ? '' : roundedPath(corners, layout.spacious ? 18 : 12),
     watermarks: watermarksOf(slide),
     pins: pinsOf(slide),
+    crown: crownOf(slide),
   };
+}
+
+/** The room that the flag, the pins and the crown pass through while the state changes, which messages must leave free. */
+export function sweptBy(given: StateChange): readonly Box[] {
+  return [0, 0.2, 0.4, 0.6, 0.8].flatMap((change) => {
+    const { watermarks, pins, crown } = slidingOf(given, change);
+    return [
+      ...watermarks.flatMap(({ flag }) => flag?.box ?? []),
+      ...pins.map(({ box }) => box),
+      ...(crown
+        ? [grow({ x: crown.x, y: crown.y, width: 0, height: 0 }, CROWN_RADIUS * crown.size)]
+        : []),
+    ];
+  });
 }
 
 export interface Travelling {
   /** The responses to fetches, whose followers' pins light up as they set out. */
   readonly responses: readonly Flight[];
   readonly flights: readonly FlightMark[];
+  /** What they must not cover. */
+  readonly solids: readonly Box[];
 }
 
-export const NO_TRAVEL: Travelling = { responses: [], flights: [] };
+export const NO_TRAVEL: Travelling = { responses: [], flights: [], solids: [] };
 
 /** The messages of one phase. */
-export function travellingOf({ ways }: Traffic, travel: Travel): Travelling {
+export function travellingOf({ ways, solids }: Traffic, travel: Travel): Travelling {
   const phase = travel.frame.transition.phases[travel.phase];
   return {
     responses: (phase?.flights ?? ways.flatMap(({ flight }) => flight ?? [])).filter(
@@ -278,6 +318,7 @@ export function travellingOf({ ways }: Traffic, travel: Travel): Travelling {
         isSettingOut(flight, 0),
     ),
     flights: flightMarks(ways, travel),
+    solids,
   };
 }
 

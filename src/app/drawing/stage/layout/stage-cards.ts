@@ -6,9 +6,10 @@ import { withConsumers, withProducers } from './applications';
 import { listCard, stripCard, type Card, type CardContent, type Row } from './cards';
 import { consumerContent, producerContent } from './clients';
 import { controllerContent } from './controller';
-import { greyed, isAbout, isLeftOut, recedes, type Emphasis } from './emphasis';
+import { greyed, isAbout, isInAStill, recedes, type Emphasis } from './emphasis';
 import type { StageLayout } from './layout';
 import { leastTilesHeight, TILE_ROW, tileCards } from './tiles';
+import { consumerPlace } from './zones';
 
 const TOPICS_OF: Readonly<Record<CardName, readonly Topic[]>> = {
   producer: ['producer', 'produce'],
@@ -16,12 +17,11 @@ const TOPICS_OF: Readonly<Record<CardName, readonly Topic[]>> = {
   controller: ['controller', 'alterPartition', 'metadata', 'heartbeats', 'operator'],
 };
 
-/** In a named subject, the controller's card has only the rows that belong to its topics. */
+/** In a lesson, the controller's card has these rows only if a step is about them. */
 const ROW_TOPICS: Readonly<Record<string, readonly Topic[]>> = {
-  leader: ['controller', 'leaderEpoch', 'operator', 'heartbeats', 'alterPartition'],
   'leader-epoch': ['leaderEpoch'],
-  isr: ['controller'],
-  fenced: ['heartbeats'],
+  isr: ['controller', 'metadata', 'alterPartition'],
+  fenced: ['heartbeats', 'leaderEpoch'],
 };
 
 export function cardsOf(
@@ -36,11 +36,10 @@ export function cardsOf(
     const isTrimmed = name !== 'controller' || internals.length === 0;
     if (emphasis.unusedCards.includes(name) && isTrimmed) return [];
     const isReceded = recedes(emphasis, ...TOPICS_OF[name]);
-    const content = isTrimmed ? trimmed(name, contentOf(), emphasis) : contentOf();
-    const endsAFault =
-      isAbout(emphasis, 'network') &&
-      view.links.some(({ from, to }) => from === name || to === name);
-    if (isLeftOut(emphasis, ...TOPICS_OF[name]) && isBlank(content) && !endsAFault) return [];
+    const whole = isTrimmed ? trimmed(name, contentOf(), emphasis) : contentOf();
+    if (!isInAStill(emphasis, whole.name)) return [];
+    const rows = whole.rows.filter(({ key }) => isInAStill(emphasis, rowMark(whole.name, key)));
+    const content = { ...whole, rows };
     const shown = isReceded
       ? receded(content)
       : emphasis.isFocused
@@ -49,7 +48,7 @@ export function cardsOf(
     const card =
       stacked && name === 'controller'
         ? stripCard(shown, place)
-        : listCard(shown, place, place.height > 80 || shown.rows.length === 0);
+        : listCard(shown, place, place.height > 80);
     return [{ ...card, outline: isReceded ? 'line' : emphasis.isFocused ? 'accent' : 'line2' }];
   };
 
@@ -61,7 +60,9 @@ export function cardsOf(
     ...draw('producer', isAlone ? wholeRow : layout.producer, () =>
       withProducers(producerContent(frame, internals, namesError), view, { namesError, event }),
     ),
-    ...draw('consumer', layout.consumer, () => withConsumers(consumerContent(frame), frame)),
+    ...draw('consumer', consumerPlace(view, layout), () =>
+      withConsumers(consumerContent(frame), frame),
+    ),
   ];
   const thirdIn = (place: Box | null): Card[] =>
     place === null || !layout.hasThirdCard
@@ -72,8 +73,6 @@ export function cardsOf(
 
   const tiles = frame.tiles.filter(({ isPinned }) => isPinned || emphasis.isAtRest);
   if (tiles.length === 0) return [...clients, ...thirdIn(box)];
-  const needsController =
-    !tiles.some(({ isPinned }) => !isPinned) || !recedes(emphasis, ...TOPICS_OF.controller);
   if (stacked) {
     // A step's tiles take the place of the cards that it is not about.
     const needsClients = isAbout(emphasis, ...TOPICS_OF.producer, ...TOPICS_OF.consumer);
@@ -85,14 +84,17 @@ export function cardsOf(
       : [...tileCards(tiles, wholeRow), ...thirdIn(box)];
   }
   if (box === null) return clients;
-  const hasTraffic = !emphasis.isFocused || isAbout(emphasis, ...TOPICS_OF.controller.slice(1));
+  const hasTraffic =
+    view.links.some(({ from, to }) => from === 'controller' || to === 'controller') ||
+    !emphasis.isFocused ||
+    isAbout(emphasis, ...TOPICS_OF.controller.slice(1));
   const x = hasTraffic
     ? box.x
-    : Math.min(box.x, Math.max(rightOf(layout.cluster) + 12, rightOf(box) - 220));
+    : Math.min(box.x, Math.max(rightOf(layout.cluster) + 40, rightOf(box) - 220));
   const area = { ...box, x, width: rightOf(box) - x };
   // The controller's card drops rows, and then gives way, before a tile does.
   const left = box.height - leastTilesHeight(tiles, area.width) - 8;
-  const [above] = needsController && left >= 60 ? thirdIn({ ...box, height: left }) : [];
+  const [above] = left >= 60 ? thirdIn({ ...box, height: left }) : [];
   const y = above === undefined ? box.y : bottomOf(above.box) + 8;
   return [
     ...clients,
@@ -101,24 +103,23 @@ export function cardsOf(
   ];
 }
 
-function isBlank({ rows, subtitle, name }: CardContent): boolean {
-  return name !== 'producer' && rows.length === 0 && subtitle === null;
+/** Rows that take each other's place are one mark: the entries of a list, and a session that ends in a fencing. */
+export function rowMark(card: string, key: string): string {
+  return `${card} ${key.replace(/^session-\d+$/, 'fenced').replace(/^((record-)?\d+|empty)$/, 'entry')}`;
 }
 
-/** A card without what a lesson's step can do without. */
-function trimmed(name: CardName, content: CardContent, emphasis: Emphasis): CardContent {
-  if (isFolded(name, emphasis)) return folded(content, emphasis);
-  if (!emphasis.isNamed || !emphasis.isFocused) return content;
-  const has = (key: string): boolean => content.rows.some((row) => row.key === key);
-  const hasLoss = content.rows.some(
-    ({ value, isPast }) => value?.tone === 'bad' && isPast !== true,
-  );
-  const matters = ({ key, isPast, value }: Row): boolean => {
-    if (name === 'consumer') return key !== 'readable' || !has('last-read');
-    if (name === 'producer')
-      return isPast !== true && (!hasLoss || value?.tone !== 'ok' || isAbout(emphasis, 'produce'));
-    return ROW_TOPICS[key] === undefined || isAbout(emphasis, ...ROW_TOPICS[key]);
-  };
+/** A card without what a whole lesson can do without. */
+function trimmed(
+  name: CardName,
+  content: CardContent,
+  { lessonTopics, isComplete }: Emphasis,
+): CardContent {
+  if (lessonTopics.length === 0 || isComplete) return content;
+  const hasRead = content.rows.some(({ key }) => key === 'last-read');
+  const matters = ({ key }: Row): boolean =>
+    name === 'consumer'
+      ? key !== 'readable' || !hasRead
+      : (ROW_TOPICS[key]?.some((topic) => lessonTopics.includes(topic)) ?? true);
   return { ...content, rows: content.rows.filter(matters) };
 }
 
@@ -128,31 +129,6 @@ function showsProduceError({ subject, transition }: FrameData, emphasis: Emphasi
     ({ kind }) => kind.startsWith('Produce'),
   );
   return emphasis.isFocused && isAbout(emphasis, 'produce') && last?.summary.says === 'error';
-}
-
-/** In a lesson, a card that the step is not about is folded. The producer's opens while records travel. */
-function isFolded(name: CardName, emphasis: Emphasis): boolean {
-  const { use, isComplete, isFocused, named } = emphasis;
-  if (use !== 'lesson' || isComplete) return false;
-  if (isFocused) return !isAbout(emphasis, ...TOPICS_OF[name]);
-  return (
-    name !== 'producer' &&
-    named.length > 0 &&
-    !TOPICS_OF[name].some((topic) => named.includes(topic))
-  );
-}
-
-/** A folded card keeps its title, the producer's newest records unless the subject is named, any failure, and during playback a session that runs out. */
-function folded(content: CardContent, { isFocused, isNamed }: Emphasis): CardContent {
-  const { name, subtitle, rows } = content;
-  const stays = ({ bar, value, isPast }: Row): boolean =>
-    isPast !== true &&
-    (name === 'producer' || value?.tone === 'bad' || (bar !== undefined && !isFocused));
-  return {
-    ...content,
-    subtitle: subtitle?.bold === true ? subtitle : null,
-    rows: isFocused && isNamed && name === 'producer' ? [] : rows.filter(stays),
-  };
 }
 
 function recededRow(row: Row): Row {

@@ -56,7 +56,7 @@ describe('a still has one subject', () => {
     expect(picture.flights).toHaveLength(3);
     expect(messagesIn(picture)).toEqual(['New ISR: 1, 2']);
     expect(cardsIn(picture)['controller']).toBe(
-      'Controller Metadata log ISR 1, 2 new Before: ISR 1, 2, 3',
+      'Controller Leader broker 1 ISR 1, 2 Metadata log ISR 1, 2, 3 → 1, 2',
     );
     expect(notesIn(picture)).toEqual({ 3: 'Removed from the ISR the leader does not know yet' });
   });
@@ -79,12 +79,13 @@ describe('a still has one subject', () => {
     ]);
   });
 
-  test('other messages, notes and faults are left out, and the rest is grey', async () => {
+  test('other messages and notes are left out, and the rest recedes', async () => {
     const picture = await stillAt('deposed-leader-is-fenced', 'steps down');
     expect(messagesIn(picture)).toEqual(['NOT_LEADER_OR_FOLLOWER']);
     expect(notesIn(picture)).toEqual({ 1: 'Stepped down in epoch 1' });
     expect(litIn(picture)).toEqual([1, 'producer']);
-    expect([picture.links, picture.pins, picture.watermarks]).toEqual([[], [], []]);
+    expect([picture.pins, picture.watermarks]).toEqual([[], []]);
+    expect(picture.links.map(({ receded }) => receded)).toEqual([true, true]);
     expect(new Set(picture.lanes[2]?.head.map(({ tone }) => tone))).toEqual(new Set(['ink2']));
   });
 
@@ -95,9 +96,9 @@ describe('a still has one subject', () => {
     expect(litIn(picture)).toEqual([1, 2, 3, 'producer', 'consumer', 'controller']);
   });
 
-  test('nothing recedes during playback', async () => {
-    const picture = pictureOf(await stepOf('deposed-leader-is-fenced', 'steps down', 0.5));
-    expect(litIn(picture)).toEqual([1, 2, 3, 'producer', 'controller']);
+  test('on the way between two stills, only what recedes in both recedes', async () => {
+    const picture = pictureOf(await stepOf('deposed-leader-is-fenced', 'stale fetch', 0.5));
+    expect(litIn(picture)).toEqual([1, 3, 'producer']);
   });
 
   test('without an author, it follows from the event', async () => {
@@ -171,7 +172,7 @@ describe('what a caption names is in the picture', () => {
     expect(lanes.map(({ cells }) => cells.map(({ corner }) => corner))).toEqual([
       ['e0', 'e0', 'e0'],
       ['e0', 'e1'],
-      [null, null],
+      ['e0', 'e1'],
     ]);
     expect(await linesAt('steps down')).toEqual(['Fetch offset 3', 'last record: epoch 0']);
     expect(await linesAt('truncated')).toEqual(['Epoch 0 ends at offset 1']);

@@ -119,9 +119,20 @@ function rowTile(tile: MetricTile, index: number, area: Box): Card {
     rightOf(box) -
     PADDING -
     valuesAt(tile, { x: 0, y, size: 14 }).reduce((sum, text) => sum + widthOf(text) + 5, 0);
-  const name = fitted<Line>({ text: tile.name, bold: true }, x - box.x - 2 * PADDING);
+  const owner: Text = {
+    text: ownerOf({ ...tile, kind: 'gauge' }),
+    tone: 'ink2',
+    x: x - 10,
+    y,
+    anchor: 'end',
+  };
+  const name = fitted<Line>(
+    { text: tile.name, bold: true },
+    owner.x - widthOf(owner) - box.x - 2 * PADDING,
+  );
   return cardOf(tile, box, [
     { ...name, x: box.x + PADDING, y },
+    owner,
     ...valuesAt(tile, { x, y, size: 14 }),
   ]);
 }

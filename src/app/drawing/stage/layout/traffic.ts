@@ -1,8 +1,4 @@
-/**
- * Gives the chosen messages their paths and labels, once for each phase of a transition. Paths come first and avoid all
- * text. Labels then avoid the text, the other paths and each other. A label that has no room is left out, never put on
- * top of something.
- */
+/** Gives the chosen messages their words and their paths, once for each phase of a transition. placer.ts finds the room. */
 import { greatest, groups, sort } from 'd3';
 import type { EndPoint } from '../../../../core/ids';
 import type { MessageView } from '../../../../core/view';
@@ -13,20 +9,12 @@ import type { FrameData } from '../../../../worker/protocol';
 import type { Flight } from '../../../run/motion';
 import { grow, rightOf, type Box } from '../../../ui/layout/geometry';
 import { traffic as t } from '../messages/traffic';
-import { isAbout, type Emphasis } from './emphasis';
-import { chooseFlights, isMissingHeartbeat, isProducers } from './flights';
+import { cargoOf, type Cargo } from './cargo';
+import { isAbout, isInAStill, type Emphasis } from './emphasis';
+import { chooseFlights, isAhead, isMissingHeartbeat, isProducers } from './flights';
 import { labelSize, type Label, type Line, type Tone } from './labels';
 import { wordsOf } from './message-words';
-import {
-  arrowOf,
-  boxAround,
-  corridorOf,
-  HEAD_LENGTH,
-  lengthOf,
-  pathUpTo,
-  type Arrow,
-  type Path,
-} from './paths';
+import { arrowOf, boxAround, lengthOf, pathUpTo, type Arrow, type Path } from './paths';
 import {
   errorWordings,
   isBounce,
@@ -35,8 +23,8 @@ import {
   silentRejections,
   type Rejected,
 } from './rejections';
-import { CLEARANCE, routeOf, type Ground, type Trip } from './routes';
-import { runOf, spotNear, type Room, type Spot } from './spots';
+import { routeOf, type Ground, type Trip } from './routes';
+import { placeMessages, type MessageGroup } from './placer';
 import { labelPadding } from './watermarks';
 
 /** One arrow: a message, or one direction of a rejection. */
@@ -49,7 +37,7 @@ export interface Way {
   readonly arrow: Arrow;
   readonly tone: Tone;
   readonly isFaint: boolean;
-  readonly hasCargo: boolean;
+  readonly cargo: Cargo | null;
   /** In a still, where its records are. */
   readonly cargoBox: Box | null;
   /** Only one of the messages with the same content has a label. */
@@ -65,6 +53,8 @@ export interface Traffic {
   readonly ways: readonly Way[];
   /** The words of the labels that found no room. */
   readonly unplaced: readonly string[];
+  /** What a moving record or dot must not cover. */
+  readonly solids: readonly Box[];
 }
 
 type Wordings = readonly (readonly Line[])[];
@@ -89,29 +79,31 @@ export interface TrafficContext {
   readonly ground: Ground;
   /** What labels must avoid although it holds no text. */
   readonly lines: readonly Box[];
+  /** Where other marks slide meanwhile. */
+  readonly swept?: readonly Box[];
 }
 
 /** More than this at once would bury the picture. Further messages keep their arrows. */
-const LABELS_MAX = { basic: 3, internals: 6 };
-/** In a still, the same goes for the records that messages carry. */
-const CARGOES_MAX = 6;
+const LABELS_MAX = { moving: 2, basic: 3, internals: 6 };
 const REJECTIONS_MAX = { basic: 1, internals: 2 };
-/** What a shorter wording costs, as a distance from the label's best spot. */
-const WORDING_COST = 55;
-/** A message starts this far along its path, so that a still shows it on the way in the frame that sends it. */
-export const HEAD_START = 0.4;
 
 export function trafficOf(context: TrafficContext): Traffic {
   const { frame, shown, emphasis, ground } = context;
   const { internals } = ground.layout;
-  const chosen = chooseFlights({ ...context, view: shown.view, internals });
+  const chosen = chooseFlights({
+    ...context,
+    view: shown.view,
+    arrivals: shown.subject.arrivals,
+    internals,
+  });
   const bounces = chosen.shown.filter((flight) => isBounce(flight, frame));
   const rejections = rejectionBundles(bounces, context);
   const isRejected = ({ message, progress }: Flight): boolean =>
     progress === 1 &&
     bounces.some(({ message: { from, to } }) => from === message.to && to === message.from);
   const plain = chosen.shown.filter((flight) => !bounces.includes(flight) && !isRejected(flight));
-  const labelsMax = LABELS_MAX[emphasis.isComplete ? 'internals' : 'basic'];
+  const labelsMax =
+    LABELS_MAX[emphasis.isComplete ? 'internals' : emphasis.isAtRest ? 'basic' : 'moving'];
   const bundles = [
     ...rejections,
     ...messageBundles(plain, context).map((bundle, index) =>
@@ -126,7 +118,7 @@ export function trafficOf(context: TrafficContext): Traffic {
     })),
   ];
   return bundles.length === 0
-    ? { ways: [], unplaced: [] }
+    ? { ways: [], unplaced: [], solids: [] }
     : placed(routed(bundles, context), context);
 }
 
@@ -145,15 +137,16 @@ function messageBundles(flights: readonly Flight[], context: TrafficContext): re
           showsSequences: emphasis.added.includes('sequenceNumbers'),
           isAboutEpochs: isAbout(emphasis, 'leaderEpoch', 'truncation'),
           hasCargo: hasCargo(flight),
-          hasArrived: emphasis.isAtRest && flight.progress === 1,
+          hasArrived: isOver(flight),
           readNothing: shown.lastRead?.length === 0,
-          count,
+          count: flight.held || flight.lost ? 1 : count,
         });
   // Records that have arrived are in the log by now, so a still keeps only their path.
-  const hasCargo = ({ message, progress }: Flight): boolean =>
-    message.records.length > 0 &&
-    message.kind !== 'ProduceReply' &&
-    !(emphasis.isAtRest && progress === 1);
+  const isOver = (flight: Flight): boolean =>
+    flight.progress === 1 &&
+    (emphasis.isAtRest || (isAhead(flight.message, emphasis) && hasLanded(flight, context)));
+  const hasCargo = (flight: Flight): boolean =>
+    flight.message.records.length > 0 && flight.message.kind !== 'ProduceReply' && !isOver(flight);
   // Messages that pile up on one path are drawn as one: the first that is held, or the newest metadata.
   const piles = groups(flights, ({ held, message: { id, kind, from, to } }) =>
     held || kind === 'Metadata' ? `${kind} ${from} ${to}` : `${id}`,
@@ -182,6 +175,7 @@ function messageBundles(flights: readonly Flight[], context: TrafficContext): re
     const title: Line = { text: name, tone, bold: true };
     // A single record that leaves the producer needs no words.
     const isPlain = message.kind === 'Produce' && hasCargo(flight) && message.records.length === 1;
+    const isDelivered = hasCargo(flight) && alike.every((each) => hasLanded(each.flight, context));
     const isErrorName = /^[A-Z_]+$/.test(name);
     const wordings: Wordings = isErrorName
       ? errorWordings(name).map((lines) => [...lines, ...status])
@@ -205,7 +199,7 @@ function messageBundles(flights: readonly Flight[], context: TrafficContext): re
         })),
         testId: 'message-label',
         tone,
-        wordings: isPlain && more.length + status.length === 0 ? [] : wordings,
+        wordings: isDelivered || (isPlain && more.length + status.length === 0) ? [] : wordings,
         hasCargo: hasCargo(flight),
         isFaint: false,
       },
@@ -287,10 +281,7 @@ interface RoutedBundle extends Bundle {
   readonly paths: readonly Path[];
 }
 
-function routed(
-  bundles: readonly Bundle[],
-  { ground, emphasis }: TrafficContext,
-): readonly RoutedBundle[] {
+function routed(bundles: readonly Bundle[], { ground }: TrafficContext): readonly RoutedBundle[] {
   const all = bundles.flatMap(({ members }) => members);
   const taken: Path[] = [];
   return bundles.map((bundle) => {
@@ -308,7 +299,8 @@ function routed(
           client,
           side,
           isShared,
-          goesAround: emphasis.isFocused && emphasis.isNamed && !isShared,
+          hasRecords:
+            flight?.message.kind !== 'ProduceReply' && (flight?.message.records.length ?? 0) > 0,
         },
         ground,
         side === 0 ? taken : [],
@@ -338,10 +330,6 @@ function lostShare(flight: Flight, path: Path, { layout }: Ground): number {
   return Math.max(0.3, endProgressOf(flight));
 }
 
-function tipOf(path: Path): Box {
-  return grow(boxAround(path.slice(-1)), HEAD_LENGTH);
-}
-
 /** The bar across the end of a rejected request, which reaches over to where the response starts. */
 function barOf(request: Path, response: Path): Box {
   const [tip = { x: 0, y: 0 }, behind = tip] = request.toReversed();
@@ -357,6 +345,39 @@ function barOf(request: Path, response: Path): Box {
   };
 }
 
+/** Whether the receiver has taken a message in. One that arrives together with another waits for its own frame. */
+function hasLanded({ message, progress }: Flight, { shown }: TrafficContext): boolean {
+  return progress === 1 && !shown.view.messages.some(({ id }) => id === message.id);
+}
+
+function groupOf(
+  { members, paths, wordings, hasCargo, isFaint, testId }: RoutedBundle,
+  loads: MessageGroup['loads'],
+  { ground: { layout }, emphasis }: TrafficContext,
+): MessageGroup {
+  const ends = members.flatMap(({ from, to }) => [from, to]);
+  const passesRows = !emphasis.isNamed && ends.every((end) => typeof end === 'number');
+  // The label of a message in a still keeps its place.
+  const stays =
+    emphasis.isAtRest ||
+    (emphasis.isPassing &&
+      members.some(({ messageId }) => isInAStill(emphasis, `message ${messageId}`)));
+  return {
+    paths,
+    loads,
+    sizes: wordings.map((lines) => {
+      const { width, height } = labelSize(lines, { padding: labelPadding(layout) + 3 });
+      return { width: width + 6, height };
+    }),
+    // It would seem to be about a broker whose row it lies in.
+    shunned: layout.lanes.flatMap(({ brokerId, box }) =>
+      passesRows || ends.includes(brokerId) ? [] : [grow(box, -3)],
+    ),
+    slides: !stays && !hasCargo && testId === 'message-label',
+    isFaint: isFaint && !emphasis.isAtRest,
+  };
+}
+
 function placed(bundles: readonly RoutedBundle[], context: TrafficContext): Traffic {
   const { ground, emphasis, lines } = context;
   const { layout } = ground;
@@ -365,95 +386,34 @@ function placed(bundles: readonly RoutedBundle[], context: TrafficContext): Traf
       ? barOf(paths[0] ?? [], bundles[index - 1]?.paths[0] ?? [])
       : null,
   );
-  const fixed = [
-    ...ground.obstacles,
-    ...lines,
-    ...(layout.corner === null ? [] : [layout.corner]),
-    ...bars.flatMap((bar) => bar ?? []),
-    ...bundles.flatMap(({ paths }) => paths.map(tipOf)),
-  ];
-  const taken = bundles.map((): Box[] => []);
-  const corridors = bundles.map(({ paths }) =>
-    paths.flatMap((path) => corridorOf(path, CLEARANCE - 1)),
+  const { swept = [] } = context;
+  const cargoes = bundles.map(({ members, paths, hasCargo }) =>
+    members.map(({ flight }, at) =>
+      hasCargo && flight !== null && !hasLanded(flight, context)
+        ? cargoOf(flight, paths[at] ?? [], context)
+        : null,
+    ),
   );
-  const roomOf = (index: number, own: readonly Box[] = []): Room => {
-    const ofOthers = (boxes: readonly (readonly Box[])[]): Box[] =>
-      boxes.flatMap((each, at) => (at === index ? [] : each));
-    const arrows = ofOthers(corridors);
-    return {
+  const placements = placeMessages(
+    bundles.map((bundle, index) => groupOf(bundle, cargoes[index] ?? [], context)),
+    {
       width: layout.width,
       height: layout.height,
-      arrows,
-      obstacles: [...own, ...ofOthers(taken), ...fixed, ...arrows],
-    };
-  };
-
-  const cargoBoxes = bundles.map(({ members, paths, hasCargo }, index) =>
-    paths.map((path, at) => {
-      if (!hasCargo || !emphasis.isAtRest || index >= CARGOES_MAX) return null;
-      const progress = members[at]?.flight?.progress ?? 0;
-      // Records for several receivers are past the fork, so that each is seen on its own way.
-      const start = paths.length > 1 ? 0.75 : HEAD_START;
-      const room = roomOf(index, taken[index]);
-      for (const side of [layout.cellSize, 34, 26].filter((each) => each <= layout.cellSize)) {
-        const size = { width: side, height: side };
-        const spot = spotNear(
-          path,
-          { size, share: start + progress * (0.9 - start), costMax: 48 },
-          room,
-        );
-        if (spot === null) continue;
-        taken[index]?.push(grow(spot.box, 4));
-        return spot.box;
-      }
-      return null;
-    }),
+      isAtRest: emphasis.isAtRest,
+      obstacles: [
+        ...ground.obstacles,
+        ...lines,
+        ...swept,
+        ...[layout.corner, ...bars].flatMap((box) => box ?? []),
+      ],
+    },
   );
-
-  const unplaced: string[] = [];
-  const sizeOf = (text: readonly Line[]) => {
-    const { width, height } = labelSize(text, { padding: labelPadding(layout) + 3 });
-    return { width: width + 6, height };
-  };
-  const labels = bundles.map(({ members, paths, wordings, hasCargo }, index) => {
-    if (wordings.length === 0) return null;
-    const path = greatest(paths, lengthOf) ?? [];
-    // A label stays out of the way of the records that pass.
-    const cargoWays =
-      hasCargo && !emphasis.isAtRest
-        ? paths.flatMap((each) => corridorOf(each, layout.cellSize / 2))
-        : [];
-    const starts = paths.map((each) => grow(boxAround(each.slice(0, 1)), 6));
-    const room = roomOf(index, [...(taken[index] ?? []), ...cargoWays, ...starts]);
-    // It would seem to be about a broker whose row it lies in.
-    const ends = members.flatMap(({ from, to }) => [from, to]);
-    const passesRows = !emphasis.isNamed && ends.every((end) => typeof end === 'number');
-    const strangers = layout.lanes.flatMap(({ brokerId, box }) =>
-      passesRows || ends.includes(brokerId) ? [] : [grow(box, -3)],
-    );
-    let best: { spot: Spot; lines: readonly Line[]; cost: number } | null = null;
-    for (const [rank, each] of wordings.entries()) {
-      const costMax: number = (best?.cost ?? Infinity) - rank * WORDING_COST;
-      const spot = spotNear(
-        path,
-        { size: sizeOf(each), share: 0.5, costMax, shunned: strangers },
-        room,
-      );
-      if (spot !== null) best = { spot, lines: each, cost: spot.cost + rank * WORDING_COST };
-    }
-    if (best === null) unplaced.push(...(wordings[0]?.slice(0, 1).map(({ text }) => text) ?? []));
-    else taken[index]?.push(grow(best.spot.box, 2));
-    return best === null ? null : { ...best, path, starts };
-  });
-
+  const unplaced = bundles.flatMap(({ wordings }, index) =>
+    placements[index]?.label ? [] : (wordings[0]?.[0]?.text ?? []),
+  );
   const ways = bundles.flatMap((bundle, index) => {
-    const { members, paths, testId, tone, hasCargo, isFaint } = bundle;
-    const found = labels[index] ?? null;
-    const slides = !emphasis.isAtRest && !hasCargo && testId === 'message-label';
-    const run =
-      found !== null && slides ? runOf(found.path, found.spot, roomOf(index, found.starts)) : [];
-    const gaps = slides ? [] : [...(taken[index] ?? [])];
-    taken[index]?.push(...run);
+    const { members, paths, testId, tone, wordings, isFaint } = bundle;
+    const { label: found = null, loadBoxes = [], gaps = [] } = placements[index] ?? {};
     return members.map(({ key, flight, messageId, description }, at): Way => {
       const path = paths[at] ?? [];
       const label: Label | null =
@@ -461,8 +421,8 @@ function placed(bundles: readonly RoutedBundle[], context: TrafficContext): Traf
           ? {
               key,
               testId,
-              box: found.spot.box,
-              lines: found.lines,
+              box: found.box,
+              lines: wordings[found.wording] ?? [],
               tone,
               look: 'message',
               tooltip: description,
@@ -479,10 +439,10 @@ function placed(bundles: readonly RoutedBundle[], context: TrafficContext): Traf
         ),
         tone,
         isFaint,
-        hasCargo,
-        cargoBox: cargoBoxes[index]?.[at] ?? null,
+        cargo: cargoes[index]?.[at] ?? null,
+        cargoBox: loadBoxes[at] ?? null,
         label,
-        run: label === null ? [] : run,
+        run: label === null ? [] : (found?.run ?? []),
         bar: at === 0 ? (bars[index] ?? null) : null,
         description,
       };
@@ -492,5 +452,6 @@ function placed(bundles: readonly RoutedBundle[], context: TrafficContext): Traf
   return {
     ways: emphasis.selected === null ? ways : sort(ways, ({ messageId }) => messageId ?? 0),
     unplaced,
+    solids: [...ground.solids, ...swept],
   };
 }

@@ -28,7 +28,7 @@ export function isStanding({ progress, launch }: Trajectory): boolean {
 }
 
 /** How far along its path a message is when `share` of the phase has passed. */
-function alongOf({ progress, launch, headStart }: Trajectory, share: number): number {
+export function alongOf({ progress, launch, headStart }: Trajectory, share: number): number {
   const from = headStart * Math.min(1, between(launch, share));
   return between({ from, to: 1 }, Math.min(1, between(progress, share)));
 }

@@ -4,14 +4,21 @@ import { endProgressOf } from '../../../../engine/playback/transition';
 import type { FrameData } from '../../../../worker/protocol';
 import type { Flight } from '../../../run/motion';
 import type { Box, Point } from '../../../ui/layout/geometry';
-import { cellBox, type Columns } from './columns';
-import { isStanding, labelPointOn, pointOn, type Trajectory, type Span } from './trajectory';
-import { centerOf } from './labels';
+import { squeezed, type Size } from './aisles';
+import { between } from './between';
+import { HEAD_START } from './cargo';
+import { widthOf } from './labels';
 import { cellText, type Cell } from './lanes';
-import { laneOf, type StageLayout } from './layout';
-import type { Path } from './paths';
-import { boxAt } from './spots';
-import { HEAD_START, type Way } from './traffic';
+import { lengthOf } from './paths';
+import type { Way } from './traffic';
+import {
+  alongOf,
+  isStanding,
+  labelPointOn,
+  pointOn,
+  type Span,
+  type Trajectory,
+} from './trajectory';
 
 /** A message on its way: a dot with a label, or the records that it carries. */
 export interface FlightMark extends Pick<
@@ -26,7 +33,13 @@ export interface FlightMark extends Pick<
   /** Where the path ends. */
   readonly tip: Point;
   /** The first record; a batch is a stack. */
-  readonly cargo: (Cell & { readonly stacked: boolean; readonly committed: boolean }) | null;
+  readonly cargo:
+    | (Cell & {
+        readonly stacked: boolean;
+        readonly committed: boolean;
+        readonly slot: Size | null;
+      })
+    | null;
   /** Null if it stands still. Otherwise the dot, the cargo and the label are where the phase begins. */
   readonly trajectory: Trajectory | null;
 }
@@ -36,8 +49,7 @@ export interface Travel {
   readonly frame: FrameData;
   /** The index of the transition's phase; the number of phases at rest. */
   readonly phase: number;
-  readonly layout: StageLayout;
-  readonly columns: Columns;
+  readonly coloursEpochs: boolean;
 }
 
 function isAtRest({ frame, phase }: Travel): boolean {
@@ -50,8 +62,9 @@ export function flightMarks(ways: readonly Way[], travel: Travel): readonly Flig
     const isTravelling = flight !== null && flight.progress < 1;
     const trajectory = trajectoryOf(way, travel);
     const point = pointOn(trajectory, 0);
-    const cargoBox = isAtRest(travel) ? way.cargoBox : cargoBoxAt(point, travel);
-    const cargo = flight === null || !way.hasCargo ? null : cargoOf(flight.message, cargoBox);
+    const box = isAtRest(travel) ? way.cargoBox : way.cargo && squeezed(point, way.cargo.size, []);
+    const cargo = flight &&
+      box && { ...cellOf(flight.message, box, travel), slot: way.cargo?.slot ?? null };
     const hasDot =
       isTravelling && cargo === null && (!isAtRest(travel) || (isFaint && label === null));
     return {
@@ -68,25 +81,38 @@ export function flightMarks(ways: readonly Way[], travel: Travel): readonly Flig
       dot: hasDot ? point : null,
       tip: path.at(-1) ?? { x: 0, y: 0 },
       cargo,
-      trajectory: isStanding(trajectory) ? null : trajectory,
+      trajectory:
+        isAtRest(travel) || (cargo === null && isStanding(trajectory)) ? null : trajectory,
     };
   });
 }
 
 /** Where the parts of a mark are. */
 export interface Places {
-  readonly dot: Point | null;
+  readonly dot: Box | null;
   readonly cargo: Box | null;
   readonly label: Point | null;
 }
 
-/** The places of a mark's parts when `share` of the phase has passed. */
-export function placesOf(mark: FlightMark, share: number, layout: StageLayout): Places {
+/** A record grows to the size of its slot over this last distance. */
+const LANDING = 40;
+
+/** The places of a mark's parts when `share` of the phase has passed. They shrink before they cover one of `solids`. */
+export function placesOf(mark: FlightMark, share: number, solids: readonly Box[]): Places {
   const { trajectory, dot, cargo, label } = mark;
-  if (trajectory === null) return { dot, cargo: cargo?.box ?? null, label: label?.box ?? null };
+  const side = mark.isFaint ? 9 : 14;
+  const dotAt = (point: Point): Box => squeezed(point, { width: side, height: side }, solids);
+  if (trajectory === null)
+    return { dot: dot && dotAt(dot), cargo: cargo?.box ?? null, label: label?.box ?? null };
+  const point = pointOn(trajectory, share);
+  const left = (1 - alongOf(trajectory, share)) * lengthOf(trajectory.path);
+  const grown = ({ box, slot }: NonNullable<typeof cargo>, along: keyof Size): number =>
+    between({ from: (slot ?? box)[along], to: box[along] }, Math.min(1, left / LANDING));
   return {
-    dot: dot && pointOn(trajectory, share),
-    cargo: cargo && boxAt(pointOn(trajectory, share), cargo.box, layout),
+    dot: dot && dotAt(point),
+    cargo:
+      cargo &&
+      squeezed(point, { width: grown(cargo, 'width'), height: grown(cargo, 'height') }, solids),
     label: label && (labelPointOn(trajectory, share) ?? label.box),
   };
 }
@@ -94,15 +120,14 @@ export function placesOf(mark: FlightMark, share: number, layout: StageLayout): 
 const DONE: Span = { from: 1, to: 1 };
 
 /** The path of a lost flight ends where it is lost, half-way. */
-function trajectoryOf({ path, run, hasCargo, flight }: Way, travel: Travel): Trajectory {
+function trajectoryOf({ path, run, cargo, flight }: Way, travel: Travel): Trajectory {
   if (flight === null) return { path, run, progress: DONE, launch: DONE, headStart: 0 };
-  const { message, lost } = flight;
   return {
-    path: hasCargo && !lost && !isAtRest(travel) ? cellToCell(path, message, travel) : path,
+    path: cargo?.path ?? path,
     run,
-    progress: progressTimes(lost ? 2 : 1, flight),
+    progress: progressTimes(flight.lost ? 2 : 1, flight),
     launch: launchOf(flight, travel),
-    headStart: message.kind === 'Produce' ? HEAD_START / 4 : HEAD_START,
+    headStart: cargo?.headStart ?? HEAD_START,
   };
 }
 
@@ -119,33 +144,23 @@ function launchOf(flight: Flight, { before, frame, phase }: Travel): Span {
   return { from: phase > changePhase ? 1 : 0, to: phase >= changePhase ? 1 : 0 };
 }
 
-function cargoBoxAt(point: Point, { columns, layout }: Travel): Box {
-  return boxAt(point, { width: columns.cellWidth, height: columns.cellHeight }, layout);
-}
-
-function cargoOf({ records, to }: MessageView, box: Box | null): FlightMark['cargo'] {
-  const [record] = records;
-  if (record === undefined || box === null) return null;
+function cellOf({ records, to }: MessageView, box: Box, { coloursEpochs }: Travel) {
+  const { value = null, leaderEpoch = null } = records[0] ?? {};
   return {
     box,
-    ...cellText(record.value, { box }),
-    epoch: record.leaderEpoch,
+    ...cellText(value, { box }),
+    epoch: coloursEpochs || leaderEpoch === null ? leaderEpoch : 0,
     corner: null,
     stacked: records.length > 1,
     committed: to === 'client',
   };
 }
 
-/** A record's whole way: from its cell in the sender's log to the slot where it will land. */
-function cellToCell(path: Path, { from, to, records }: MessageView, travel: Travel): Path {
-  const { layout, columns, before, frame } = travel;
-  const { brokers } = (before ?? frame).view;
-  const offset =
-    records[0]?.offset ?? brokers.find(({ brokerId }) => brokerId === to)?.log.endOffset ?? 0;
-  const cellAt = (end: MessageView['to']): Point[] => {
-    const lane = laneOf(layout, end);
-    return lane === undefined ? [] : [centerOf(cellBox(columns, lane, offset))];
-  };
-  const isRejected = frame.event.type === 'ProduceRejected' && from === 'client';
-  return [...cellAt(from), ...path, ...(isRejected ? [] : cellAt(to))];
+/** A record's type grows with it, and shrinks only once its padding is used up. */
+export function cargoFontSize({ box, fontSize, text }: Cell, { width, height }: Size): number {
+  const fitting = Math.min(
+    height * 0.75,
+    width / Math.max(0.6, widthOf({ text, mono: true, size: 1 })),
+  );
+  return Math.min(fitting, fontSize * Math.max(1, height / box.height));
 }

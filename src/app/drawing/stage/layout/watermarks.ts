@@ -56,7 +56,7 @@ export function labelPadding({ spacious }: StageLayout): number {
 }
 
 function isHidden(emphasis: Emphasis): boolean {
-  return emphasis.withheld.includes('highWatermark') || isLeftOut(emphasis, 'highWatermark');
+  return emphasis.withheld.includes('highWatermark') || isLeftOut(emphasis, 'highWatermark', 'lag');
 }
 
 export function watermarksOf({
@@ -77,14 +77,16 @@ export function watermarksOf({
     const previous = brokerOf(from, brokerId)?.highWatermark ?? highWatermark;
     const offset = between({ from: previous, to: highWatermark }, change);
     const x = boundaryX(columns, offset);
-    const bottom = lane.cellY + columns.cellHeight + 2;
+    // While it passes a record, it runs along that record's top.
+    const isLifted = !Number.isInteger(offset);
+    const bottom = lane.cellY + (isLifted ? -2 : columns.cellHeight + 2);
     const receded =
       recedes(emphasis, 'highWatermark') ||
       (broker !== leader && brokerRecedes(emphasis, brokerId));
     const common = { brokerId, offset, x, bottom, receded };
     if (broker !== leader) {
       const tooltip = d().replicaWatermark(brokerId, highWatermark);
-      return { ...common, top: lane.cellY - 3, flag: null, tooltip };
+      return { ...common, top: lane.cellY - (isLifted ? 9 : 3), flag: null, tooltip };
     }
     const words = t().highWatermark(change < 0.5 ? previous : highWatermark);
     const text =

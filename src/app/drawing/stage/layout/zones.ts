@@ -2,10 +2,12 @@
 import type { BrokerId } from '../../../../core/ids';
 import { lacksQuorum, zoneOfBroker, type ZoneView } from '../../../../core/zone-view';
 import { series } from '../../../../i18n/words';
+import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
 import { cards as t } from '../messages/cards';
 import { stage } from '../messages/stage';
 import type { Row } from './cards';
 import { fontOf, widthOf, type Line } from './labels';
+import type { StageLayout } from './layout';
 import type { View } from './replicas';
 import { shortenValue } from './shorten-value';
 
@@ -38,6 +40,47 @@ export function withZone(
       : shortenValue(zone.name, { room, font: fontOf(look) }, others);
   const name = { ...look, text, indent };
   return shared === undefined ? [...plain, [name]] : plain.with(STATUS_LINE, [shared, name]);
+}
+
+/** The zone that a run's only consumer names as its client.rack. */
+function zoneOfConsumer({ clients, zones }: View): ZoneView | undefined {
+  const [consumer, other] = clients?.consumers ?? [];
+  return other ? undefined : zones?.find(({ name }) => name === consumer?.settings['client.rack']);
+}
+
+/** A band behind each stretch of lanes in one zone. The last band includes the consumer's card if that is in its zone. */
+export function zoneBands(
+  view: View,
+  layout: StageLayout,
+  consumer: Box | undefined,
+): readonly Box[] {
+  const { lanes, cluster, stacked, gap } = layout;
+  const zones = lanes.map(({ brokerId }) => zoneOfBroker(view, brokerId));
+  const [above, beside] = [Math.min(16, gap / 2 - 3), stacked ? 14 : 36];
+  return lanes.flatMap(({ box, index }) => {
+    const zone = zones[index];
+    if (zone === undefined || zone === zones[index - 1]) return [];
+    const last = lanes.find((lane) => lane.index >= index && zones[lane.index + 1] !== zone);
+    const [y, bottom] = [box.y - above, bottomOf(last?.box ?? box) + above];
+    const card =
+      zone === zoneOfConsumer(view) && last === lanes.at(-1) && consumer && consumer.y >= y
+        ? consumer
+        : null;
+    const x = card ? card.x - 6 : cluster.x - beside;
+    const height = Math.max(bottom, card ? bottomOf(card) + 4 : 0) - y;
+    return { x, y, width: rightOf(cluster) + beside - x, height };
+  });
+}
+
+/** In a run with zones, the consumer's card is level with the last lane if it fits there. */
+export function consumerPlace(
+  { zones }: View,
+  { consumer, lanes, stacked, height }: StageLayout,
+): Box {
+  const y = (lanes.at(-1)?.box.y ?? 0) - 5;
+  const room = height - 6 - y;
+  if (zones === undefined || stacked || y < consumer.y || room < 94) return consumer;
+  return { ...consumer, y, height: Math.min(room, consumer.height) };
 }
 
 /** How many voters the controller has, and where they run. */

@@ -15,7 +15,12 @@
   const CROWN = 'M-8 5v-10l4.5 4L0-7l3.5 6L8-5V5z';
   const LOOKS = {
     crown: { d: CROWN, fill: 'var(--accent)', stroke: 'var(--accent)', 'stroke-width': 1.5 },
-    'hollow-crown': { d: CROWN, fill: 'none', stroke: 'var(--ink2)', 'stroke-width': 1.5 },
+    'hollow-crown': {
+      d: CROWN,
+      fill: 'var(--surface)',
+      stroke: 'var(--ink2)',
+      'stroke-width': 1.5,
+    },
     cross: { d: 'M-5-5L5 5M5-5L-5 5', stroke: 'var(--bad)', 'stroke-width': 2.5 },
     disk: {
       d: 'M-8-8a8 2 0 0 1 16 0v15a8 2.5 0 0 1-16 0zM-8-8a8 1.5 0 0 0 16 0',
@@ -32,6 +37,8 @@
   transform="translate({x} {y}) scale({size})"
   stroke-linecap="round"
   stroke-linejoin="round"
-  {...receded ? { stroke: 'var(--ink3)', fill: name === 'crown' ? 'var(--ink3)' : 'none' } : {}}
+  {...receded
+    ? { stroke: 'var(--ink3)', fill: name === 'crown' ? 'var(--ink3)' : 'var(--surface)' }
+    : {}}
   {...size > 1 ? { 'stroke-width': 3 / size } : {}}
 />

@@ -3,6 +3,7 @@
 <script lang="ts">
   import { reusedKeys } from '../../../ui/layout/reused-keys';
   import type { LaneMark } from '../layout/lanes';
+  import { droppingBox } from '../layout/truncation';
   import Cell from './Cell.svelte';
   import { getStage } from './context';
   import { markHasFocus } from './focus';
@@ -16,10 +17,10 @@
     readonly highWatermark: number;
     /** How far the log is from its place while the window scrolls. */
     readonly scroll: number;
-    /** How far truncated records have dropped out of the row. */
-    readonly drop: number;
+    /** How far the state has changed, from 0 to 1. */
+    readonly change: number;
   }
-  const { lane, highWatermark, scroll, drop }: Props = $props();
+  const { lane, highWatermark, scroll, change }: Props = $props();
 
   const { id } = getStage();
   const { brokerId, box, badge, icon, slot, receded } = $derived(lane);
@@ -111,14 +112,9 @@
         </Selectable>
       {/each}
       {#each lane.cells.filter(({ truncated }) => truncated) as cell, place (place)}
-        <g
-          transform="translate(0 {drop})"
-          role="img"
-          aria-label={cell.description}
-          data-testid="truncated-record"
-        >
+        <g role="img" aria-label={cell.description} data-testid="truncated-record">
           <title>{cell.description}</title>
-          <Cell {cell} solid={false} truncated />
+          <Cell cell={{ ...cell, box: droppingBox(cell, change) }} solid={false} truncated />
         </g>
       {/each}
     </g>

@@ -12,7 +12,7 @@
   const COLORS = { open: 'line2', cut: 'bad', held: 'warn', slow: 'warn' };
 
   const { from, to, state: status, arrow, sign, end, receded } = $derived(link);
-  const color = $derived(`var(--${receded && status !== 'open' ? 'ink3' : COLORS[status]})`);
+  const color = $derived(`var(--${COLORS[status]})`);
 </script>
 
 <Selectable
@@ -24,7 +24,13 @@
 >
   {#if arrow !== null}
     <path d={arrow.line} fill="none" stroke="transparent" stroke-width="16" />
-    <path d={arrow.line} fill="none" stroke={color} stroke-width="2" stroke-dasharray="5 4" />
+    <path
+      d={arrow.line}
+      fill="none"
+      stroke={color}
+      stroke-width={receded && status !== 'open' ? 1 : 2}
+      stroke-dasharray="5 4"
+    />
     {#if link.oneWay}
       <path d={arrow.head} fill={color} />
     {:else if status !== 'open'}
@@ -48,7 +54,7 @@
         stroke-width="2"
       />
     {:else}
-      <Icon name={status === 'cut' ? 'cross' : 'pause'} {...sign} size={0.75} {receded} />
+      <Icon name={status === 'cut' ? 'cross' : 'pause'} {...sign} size={0.75} />
     {/if}
   {/if}
 </Selectable>

@@ -87,8 +87,6 @@ export const cards = messages('cards', {
   votersInZones: (zones: string) => `in zones ${zones}`,
   votersTooltip: (connected: number, count: number, majority: number) =>
     `Voters up and connected: ${connected} of ${count}. The controller needs ${majority}.`,
-  newRecord: 'new',
-  earlierRecord: 'Before',
   ofController: 'controller',
   countOn: (owner: string) => `count, ${owner}`,
   changed: (former: string, value: string) => `from ${former} to ${value}`,

@@ -80,8 +80,6 @@ export const cards: Translation<typeof english> = {
   votersInZones: (zones) => `位于可用区 ${zones}`,
   votersTooltip: (connected, count, majority) =>
     `${count} 个投票节点中有 ${connected} 个在线且连通。controller 需要 ${majority} 个。`,
-  newRecord: '新',
-  earlierRecord: '此前',
   ofController: 'controller',
   countOn: (owner) => `计数，${owner}`,
   changed: (former, value) => `从 ${former} 变为 ${value}`,

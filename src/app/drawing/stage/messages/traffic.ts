@@ -19,8 +19,8 @@ export const traffic = messages('traffic', {
   connectionLost: '✗ Connection lost',
   response: 'Response',
   responseTo: (api: string) => `${api} response`,
-  lost: '✗ lost',
-  held: 'held',
+  lost: 'message lost',
+  held: 'message held',
   heldMany: (count: number) => `${count} held`,
   message: (kind: string, from: string, to: string, content: string) =>
     `${kind} from ${from} to ${to}: ${content}`,

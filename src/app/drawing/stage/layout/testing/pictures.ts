@@ -12,24 +12,28 @@ import type { FrameData, Subject } from '../../../../../worker/protocol';
 import type { Moment } from '../../../../run/moment';
 import { motionOf, phaseOf, shownFrame } from '../../../../run/motion';
 import { phase as eased } from '../../../../ui/layout/geometry';
+import { shareUnchanged } from '../../../../ui/layout/structural-sharing';
 import type { Columns } from '../columns';
-import { countdownMs, frameAt, hasCountdown } from '../countdown';
+import { countdownMs, hasCountdown } from '../countdown';
 import { emphasisOf } from '../emphasis';
 import { stageLayout, type StageLayout, type StageSize } from '../layout';
+import { interrupted } from '../links';
+import { drawnFrame, withEnds } from '../passage';
 import {
   contentsOf,
   isSettingOut,
   sceneOf,
   slides,
   slidingOf,
+  sweptBy,
   travellingOf,
   type Scene,
   type Sliding,
   type Still,
-  type Travelling,
 } from '../scene';
 import { trafficOf, type Traffic } from '../traffic';
 import { placesOf, type FlightMark, type Places } from '../travel';
+import { droppingBox } from '../truncation';
 
 export type Size = Omit<StageSize, 'brokers' | 'hasController'>;
 
@@ -91,15 +95,20 @@ export function momentAt(
   return { before: frames[frame.index - 1] ?? null, frame, progress };
 }
 
+type PlacedFlight = Omit<FlightMark, 'dot'> & Pick<Places, 'dot'>;
+
 export type Picture = Still &
   Sliding &
-  Pick<Travelling, 'flights'> &
   Pick<Scene, 'bar'> &
   Pick<Traffic, 'unplaced'> & {
+    readonly flights: readonly PlacedFlight[];
     readonly answered: readonly EndPoint[];
     readonly layout: StageLayout;
     readonly columns: Columns;
   };
+
+/** As on the page, a layout stays the same object while it is the same. */
+const keep = shareUnchanged();
 
 /** What the stage draws at a moment. */
 export function pictureOf(
@@ -109,23 +118,25 @@ export function pictureOf(
 ): Picture {
   const { before, frame } = moment;
   const { internals = [] } = size;
-  const layout = stageLayout({ ...size, ...contentsOf(frame, internals) });
+  const layout = keep('layout', stageLayout({ ...size, ...contentsOf(frame, internals) }));
   const motion = motionOf(moment);
   const { change, share } = motion;
   const phase = phaseOf(moment);
   const shown = shownFrame(moment);
   const nowMs =
     shown !== frame && hasCountdown(shown, frame) ? countdownMs(shown, frame, motion.nowMs) : null;
-  const drawn =
-    nowMs === null || before === null ? shown : frameAt({ before, after: frame.view, nowMs });
-  const emphasis = emphasisOf({
+  const isAtRest = motion.pace === 'still';
+  const emphasis = withEnds(
+    emphasisOf({ frame, shown, internals, isAtRest, selected }),
     frame,
-    shown,
-    internals,
-    isAtRest: motion.pace === 'still',
-    selected,
-  });
+    layout,
+  );
+  const { isPassing, coloursEpochs } = emphasis;
+  const drawn = drawnFrame({ frame, shown, nowMs, isPassing });
   const { still, bar, columns, ground, lines } = sceneOf(drawn, layout, emphasis);
+  const previous = shown === frame && change < 1 ? before : null;
+  const stateChange = { shown, previous, layout, columns, emphasis };
+  const changed = previous === null ? 1 : eased(change, { from: 0, to: 1 });
   const traffic = trafficOf({
     frame,
     shown: drawn,
@@ -133,15 +144,24 @@ export function pictureOf(
     emphasis,
     ground,
     lines,
+    swept: slides(stateChange) ? sweptBy(stateChange) : [],
   });
-  const { flights, responses } = travellingOf(traffic, { before, frame, phase, layout, columns });
-  const previous = shown === frame && change < 1 ? before : null;
-  const stateChange = { shown, previous, layout, columns, emphasis };
+  const { flights, responses, solids } = travellingOf(traffic, {
+    before,
+    frame,
+    phase,
+    coloursEpochs,
+  });
   return {
     ...still,
     bar,
-    ...slidingOf(stateChange, slides(stateChange) ? eased(change, { from: 0, to: 1 }) : 1),
-    flights: flights.map((mark) => placed(mark, placesOf(mark, share, layout))),
+    links: interrupted(still.links, traffic.ways),
+    lanes: still.lanes.map((lane) => ({
+      ...lane,
+      cells: lane.cells.map((cell) => ({ ...cell, box: droppingBox(cell, changed) })),
+    })),
+    ...slidingOf(stateChange, changed),
+    flights: flights.map((mark) => placed(mark, placesOf(mark, share, solids))),
     answered: responses
       .filter((each) => isSettingOut(each, share))
       .map(({ message }) => message.to),
@@ -151,7 +171,7 @@ export function pictureOf(
   };
 }
 
-function placed(mark: FlightMark, places: Places): FlightMark {
+function placed(mark: FlightMark, places: Places): PlacedFlight {
   const { cargo, label } = mark;
   return {
     ...mark,

@@ -1,6 +1,6 @@
 /** What makes a still hard to read. It looks only at the shapes, and knows nothing of how they were placed. */
 import { grow, type Box } from '../../../../ui/layout/geometry';
-import { intersects, overlapArea, textBox, type Label, type Text } from '../labels';
+import { centerOf, intersects, overlapArea, textBox, type Label, type Text } from '../labels';
 import { SIGN_RADIUS } from '../links';
 import { corridorOf } from '../paths';
 import type { Picture } from './pictures';
@@ -31,7 +31,7 @@ function notesIn({ labels, lanes }: Picture): readonly Part[] {
 }
 
 /** Everything with words. */
-function wordParts(picture: Picture): readonly Part[] {
+export function wordParts(picture: Picture): readonly Part[] {
   const notes = notesIn(picture);
   return [
     ...textParts(picture.ruler),
@@ -81,7 +81,11 @@ export function problemsOf(picture: Picture, notesMax = 1): readonly string[] {
   const parts: readonly Part[] = [
     ...wordParts(picture),
     ...lanes.flatMap(({ cells, box: inside }) =>
-      cells.map(({ text, box }) => ({ name: `record ${text}`, box, inside })),
+      cells.map(({ text, box, truncated }) => ({
+        name: `record ${text}`,
+        box,
+        inside: truncated ? stage : inside,
+      })),
     ),
     ...picture.pins.map(({ follower, box }) => ({ name: `pin ${follower}`, box })),
     ...flights.flatMap(({ cargo }) =>
@@ -95,7 +99,7 @@ export function problemsOf(picture: Picture, notesMax = 1): readonly string[] {
       [
         ...arrow.parts.flatMap((path) => corridorOf(path, 1)),
         bar ?? around(tip, 1),
-        around(dot ?? tip, 1),
+        around(dot === null ? tip : centerOf(dot), 1),
       ].map((box) => ({ name, box })),
     ),
     ...links

@@ -1,0 +1,143 @@
+// Plays the lessons of the course that use the stage, at ten positions on the way to every frame.
+
+import { describe, expect, test } from 'vitest';
+import { scenarios } from '../../../../content/catalogue';
+import { defined } from '../../../../core/testing/defined';
+import { sampled } from '../../../../testing/sweep';
+import type { FrameData } from '../../../../worker/protocol';
+import { centerOf } from './labels';
+import { phoneStageHeight } from './layout';
+import { calloutsIn, coveredIn, momentsTo, squeezedIn, standingMarks } from './testing/motion';
+import { DESKTOP, framesOf, momentAt, pictureOf, type Size } from './testing/pictures';
+
+const LAPTOP = { width: 1280, height: 443 };
+const PHONE = { width: 390, height: phoneStageHeight(3), phone: true };
+const SIZES = Object.entries({ laptop: LAPTOP, desktop: DESKTOP, phone: PHONE });
+const course = scenarios.filter(({ chapter }) => chapter === 'The course').map(({ id }) => id);
+const partOne = course.slice(0, 10);
+const lessons = [...partOne, 'reading-from-a-follower'];
+
+const stillOf = (frame: FrameData, size: Size) =>
+  pictureOf({ before: null, frame, progress: 1 }, size);
+const stopsOf = (frames: readonly FrameData[]) =>
+  frames.filter(({ index, passage }) => index === (passage?.to.index ?? 0));
+
+function problemsOfMotion(frames: readonly FrameData[], stops: readonly FrameData[], size: Size) {
+  const problems = new Set<string>();
+  for (const [at, to] of stops.slice(1).entries()) {
+    const from = defined(stops[at]);
+    const [first, last] = [stillOf(from, size), stillOf(to, size)];
+    const inStills = [first, last].flatMap((still) => [
+      ...standingMarks(still),
+      ...still.flights.map(({ messageId }) => `message ${messageId}`),
+    ]);
+    const moments = frames
+      .slice(from.index + 1, to.index + 1)
+      .flatMap((frame) => momentsTo(frames, frame));
+    let known = calloutsIn(first);
+    for (const moment of [...moments, { before: null, frame: to, progress: 1 }]) {
+      const picture = pictureOf(moment, size);
+      const added = [...calloutsIn(picture)].filter((callout) => !known.has(callout));
+      known = calloutsIn(picture);
+      const found = [
+        ...coveredIn(picture),
+        ...squeezedIn(picture),
+        ...standingMarks(picture)
+          .filter((mark) => !inStills.includes(mark))
+          .map((mark) => `${mark} is in neither still`),
+        ...(added.length > 2 ? [`new at once: ${added.join(', ')}`] : []),
+      ];
+      for (const problem of found) problems.add(`frame ${moment.frame.index}: ${problem}`);
+    }
+  }
+  return [...problems];
+}
+
+describe.each(SIZES)('on a %s', (name, size) => {
+  test.each(sampled(lessons, 6, name === 'phone' ? 3 : 0))(
+    'nothing in %s covers text, or appears only for the motion',
+    async (id) => {
+      const frames = await framesOf(id);
+      expect(stopsOf(frames).at(-1)).toBe(frames.at(-1));
+      expect(problemsOfMotion(frames, stopsOf(frames), size)).toEqual([]);
+    },
+  );
+
+  test.each(sampled(lessons, 11, 1))('nothing covers text when %s is free play', async (id) => {
+    const frames = await framesOf(id, { isFreePlay: true });
+    const covered = frames
+      .slice(1)
+      .flatMap((frame) =>
+        momentsTo(frames, frame).flatMap((moment) =>
+          coveredIn(pictureOf(moment, size)).map((problem) => `frame ${frame.index}: ${problem}`),
+        ),
+      );
+    expect([...new Set(covered)]).toEqual([]);
+  });
+});
+
+test('the checks notice a mark that is in neither still, and a record over a name', async () => {
+  const frames = await framesOf('follower-leaves-the-isr');
+  const ends = [defined(frames[0]), defined(frames[24])];
+  expect(problemsOfMotion(frames, ends, LAPTOP).join()).toContain(
+    'link-label 3 is in neither still',
+  );
+  const picture = pictureOf(momentAt(frames, ({ event }) => event.type === 'RecordsAppended', 0.2));
+  const flight = defined(picture.flights[0]);
+  const box = { ...defined(picture.lanes[0]?.head[0]), width: 30, height: 30 };
+  const flights = [{ ...flight, cargo: { ...defined(flight.cargo), box } }];
+  expect(coveredIn({ ...picture, flights })).toContain('record a covers Broker 1');
+});
+
+test.each(lessons)(
+  'the steps of %s share one layout, have no empty card and show every fault',
+  async (id) => {
+    const stops = stopsOf(await framesOf(id));
+    const places = stops.map((frame) => {
+      const { cards, lanes, columns, links } = stillOf(frame, LAPTOP);
+      const own = cards.filter(({ name }) => !name.startsWith('metric'));
+      expect(own.filter(({ rows }) => rows.length === 0)).toEqual([]);
+      const pairs = (all: readonly { from: unknown; to: unknown }[]) =>
+        new Set(all.map(({ from, to }) => [from, to].map(String).sort().join()));
+      expect(pairs(links)).toEqual(pairs(frame.view.links));
+      // A record is 56 wide where nothing is known of the run.
+      if (partOne.includes(id)) expect(columns.cellWidth).toBeGreaterThanOrEqual(1.3 * 56);
+      const corners = [...own.map(({ box }) => box), ...lanes.map(({ head }) => defined(head[0]))];
+      return [columns.x, columns.pitch, ...corners.flatMap(({ x, y }) => [x, y])].join();
+    });
+    expect(new Set(places).size).toBe(1);
+  },
+);
+
+test('the crown travels from the old leader to the new one', async () => {
+  const frames = await framesOf('leader-failover');
+  const heights = Array.from({ length: 101 }, (_, at) => {
+    const moment = momentAt(frames, ({ view }) => view.partition.leader === 2, at / 100);
+    return defined(pictureOf(moment).crown).y;
+  });
+  const [first, second] = stillOf(defined(frames[0]), DESKTOP).lanes.map(({ box }) => box.y);
+  expect(defined(heights.at(-1)) - defined(heights[0])).toBeCloseTo(
+    defined(second) - defined(first),
+  );
+  expect(heights).toEqual(heights.toSorted((one, other) => one - other));
+  expect(new Set(heights).size).toBeGreaterThan(5);
+});
+
+test.each(sampled(lessons, 6))('no record of %s jumps from one frame to the next', async (id) => {
+  const frames = await framesOf(id);
+  const jumps = frames.slice(1, -1).flatMap((frame) => {
+    const [before = null, next = frame] = [frames[frame.index - 1], frames[frame.index + 1]];
+    const isStop = frame.passage?.to.index === frame.index;
+    const was = pictureOf({ before, frame, progress: isStop ? 1 : 0.99999 }).flights;
+    return pictureOf({ before: frame, frame: next, progress: 0 }).flights.flatMap(
+      ({ key, cargo }) => {
+        const earlier = was.find((flight) => flight.key === key)?.cargo;
+        if (!cargo || !earlier) return [];
+        const [from, to] = [centerOf(earlier.box), centerOf(cargo.box)];
+        const distance = Math.round(Math.hypot(to.x - from.x, to.y - from.y));
+        return distance > 18 ? `frame ${frame.index}: ${cargo.text} jumps by ${distance}` : [];
+      },
+    );
+  });
+  expect(jumps).toEqual([]);
+});
