@@ -12,6 +12,8 @@ export function framesWithPassages(
   options: FrameOptions,
 ): readonly FrameData[] {
   const stops = options.script?.stops ?? [];
+  // Playback passes a question that is answered, so only steps are ends.
+  const steps = stops.filter(({ isQuestion }) => isQuestion !== true);
   // A message between threads keeps shared objects shared, so a still costs once.
   const known = new Map(frames.map((frame) => [frame.index, frameData(track, frame, options)]));
   const dataAt = (index: FrameIndex): FrameData => {
@@ -21,12 +23,15 @@ export function framesWithPassages(
   };
   return frames.map((frame) => {
     const data = dataAt(frame.index);
-    const next = stops.findIndex((stop) => stop.frame >= frame.index);
-    const [from, to] = [stops[next - 1], stops[next]];
+    const next = steps.findIndex((step) => step.frame >= frame.index);
+    const [from, to] = [steps[next - 1], steps[next]];
     if (from === undefined || to === undefined || data.staging.use !== 'lesson') return data;
     const end = dataAt(to.frame);
     const { events, arrivals } = lightSubject(subjectOf(track, frame, to));
-    const subject = { ...end.subject, events, arrivals };
+    // Before a question, the brokers of the next step could give the answer away.
+    const isAsked = stops.some((stop) => stop.frame >= frame.index && stop.frame < to.frame);
+    const brokers = isAsked ? track.rows.brokers : end.subject.brokers;
+    const subject = { ...end.subject, brokers, events, arrivals };
     return { ...data, passage: { from: dataAt(from.frame), to: end, subject } };
   });
 }

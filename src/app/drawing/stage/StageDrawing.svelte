@@ -7,6 +7,7 @@
   import {
     isSettingOut,
     NO_TRAVEL,
+    solidsAt,
     type Sliding,
     type Still,
     type Travelling,
@@ -90,7 +91,8 @@
   });
 
   const { scroll } = $derived(sliding);
-  const { responses, flights, solids } = $derived(travelling);
+  const { responses, flights } = $derived(travelling);
+  const solids = $derived(solidsAt(travelling, share));
   const keysOf = reusedKeys(markHasFocus);
   const keys = $derived(keysOf(flights.map(({ key }) => key)));
   const firstSelectable = $derived(flights.findIndex(({ isSelectable }) => isSelectable));

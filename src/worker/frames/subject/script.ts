@@ -14,6 +14,7 @@ import type { EndingStep } from './subject';
 /** A still of a lesson: a step, or a question between two steps. */
 export interface Stop extends EndingStep {
   readonly frame: FrameIndex;
+  readonly isQuestion?: boolean;
 }
 
 export interface Script {
@@ -71,7 +72,7 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
     const later = steps.find((step) => step.frame > frame)?.named.topics;
     if (previous === undefined || earlier === undefined || later === undefined) return [];
     const topics = [...new Set([...earlier, ...later])];
-    return { firstFrame: previous.frame + 1, frame, named: { topics } };
+    return { firstFrame: previous.frame + 1, frame, named: { topics }, isQuestion: true };
   });
   const topicsUpTo = (frame: FrameIndex): readonly Topic[] =>
     steps.flatMap((step) => (step.firstFrame <= frame ? (step.named.topics ?? []) : []));

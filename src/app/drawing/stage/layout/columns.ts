@@ -44,10 +44,17 @@ function columnCount(layout: StageLayout, cellWidth: number, spared = 0): number
 function fittedWidth(layout: StageLayout, total: number): number {
   const { longestLog, log, cellSize, stacked } = layout;
   if (longestLog === null) return 0;
-  const room = log.width - (stacked ? NOTE_ROOM : Math.min(ROOM_BESIDE_LOG, log.width * 0.43));
-  return Math.floor(
-    Math.min(cellSize * 1.7, room / Math.max(total, longestLog + 1) - gapOf(layout)),
+  const count = Math.max(total, longestLog + 1);
+  const shareOf = (room: number, cells: number): number => room / cells - gapOf(layout);
+  const roomy = Math.min(cellSize * 1.7, shareOf(log.width - ROOM_BESIDE_LOG, count));
+  if (stacked) return Math.floor(roomy);
+  // In a short row, a note goes under the log or takes the empty slot's place.
+  const tight = Math.min(
+    cellSize * 1.35,
+    shareOf(log.width - NOTE_ROOM, Math.max(1, count - 1)),
+    shareOf(log.width, count),
   );
+  return Math.floor(Math.max(roomy, tight));
 }
 
 /** How many offsets the page should request for a stage of this size: the most that it can show. */

@@ -20,7 +20,7 @@ export const CROWN_RADIUS = 8;
 /** Above the broker's badge, or else on the lane's edge before its name. */
 export function crownPlace(lane: Lane, { head, stacked, cellSize }: StageLayout): Point {
   const y = stacked && lane.details !== null ? lane.cellY + cellSize / 2 : middleOf(lane.box);
-  return head === 'badge' ? { x: lane.box.x + 36, y: y - 29 } : { x: lane.box.x + 2, y: y - 11 };
+  return head === 'badge' ? { x: lane.box.x + 36, y: y - 29 } : { x: lane.box.x + 1, y: y - 11 };
 }
 
 export function crownOf({ from, to, change, layout, emphasis }: Slide): Crown | null {

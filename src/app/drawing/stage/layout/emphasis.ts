@@ -66,7 +66,7 @@ export function emphasisOf(given: {
   const { topics, isNamed, ...subject } =
     passage === undefined
       ? (isStepping ? frame : shown).subject
-      : joined(passage.to.subject, passage.from.subject);
+      : joined(passage.subject, passage.from.subject);
   const message = isAtRest ? frame.view.messages.find(({ id }) => id === selected) : undefined;
   const brokers =
     message === undefined

@@ -141,8 +141,9 @@ function onTheWay(
     .map(arrived);
   const isAside = (flight: Flight): boolean =>
     !isKept(flight) &&
-    !isOnSubject(flight.message, view, ahead) &&
-    (flight.lost || ['error', 'metadata'].includes(flight.message.summary.says));
+    (isOnSubject(flight.message, view, ahead)
+      ? flight.message.summary.says === 'done'
+      : flight.lost || ['error', 'metadata', 'done'].includes(flight.message.summary.says));
   const rankOf = (flight: Flight): number =>
     isAhead(flight.message, emphasis) ? 0 : isOnSubject(flight.message, view, ahead) ? 1 : 2;
   return {

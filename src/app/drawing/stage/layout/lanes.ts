@@ -284,7 +284,7 @@ export function laneHead(
   },
 ): Pick<LaneMark, 'badge' | 'icon' | 'head'> {
   const hasBadge = layout.head === 'badge';
-  const x = lane.box.x + (hasBadge ? 66 : 14);
+  const x = lane.box.x + (hasBadge ? 66 : 15);
   const y =
     layout.stacked && lane.details !== null ? lane.cellY + layout.cellSize / 2 : middleOf(lane.box);
   const name: Line = { text: t().broker(lane.brokerId), bold: true, size: hasBadge ? 17 : 15 };

@@ -87,7 +87,7 @@ const WIDE_MIN_WIDTH = 860;
 const STACKED_MIN_WIDTH = 350;
 const LANES_MIN_WIDTH = 380;
 const SMALLEST_SCALE_WITH_CARDS = 0.7;
-const HEAD_WIDTH = { badge: 196, 'three-lines': 124, 'two-lines': 176 };
+const HEAD_WIDTH = { badge: 196, 'three-lines': 126, 'two-lines': 178 };
 /** What a lesson would like to have for each offset, and beside its longest log for notes and messages. */
 const LESSON_PITCH = 84;
 export const ROOM_BESIDE_LOG = 190;
@@ -292,7 +292,8 @@ export function stageLayout(size: StageSize): StageLayout {
       details: detailsWidth + detailsHeight > 0 ? details : null,
     };
   });
-  const pinRadius = cellSize >= 46 ? 12 : 9;
+  // A record must be able to pass under the pins.
+  const pinRadius = cellSize >= 46 && laneHeight + gap - cellSize >= 64 ? 12 : 9;
   const barX = stacked ? 6 : regions.producer.x;
   const barWidth = (stacked ? area.width - 6 : logX - 90) - barX;
   return {

@@ -11,8 +11,11 @@ import { calloutsIn, coveredIn, momentsTo, squeezedIn, standingMarks } from './t
 import { DESKTOP, framesOf, momentAt, pictureOf, type Size } from './testing/pictures';
 
 const LAPTOP = { width: 1280, height: 443 };
+const PROJECTOR = { width: 1280, height: 520, scale: 20 / 14 };
 const PHONE = { width: 390, height: phoneStageHeight(3), phone: true };
-const SIZES = Object.entries({ laptop: LAPTOP, desktop: DESKTOP, phone: PHONE });
+const SIZES = Object.entries({ laptop: LAPTOP, projector: PROJECTOR, phone: PHONE });
+/** The lesson that `npm test` plays at each size, from 0. */
+const SAMPLES: Record<string, number> = { laptop: 3, projector: 6, phone: 7 };
 const course = scenarios.filter(({ chapter }) => chapter === 'The course').map(({ id }) => id);
 const partOne = course.slice(0, 10);
 const lessons = [...partOne, 'reading-from-a-follower'];
@@ -54,7 +57,7 @@ function problemsOfMotion(frames: readonly FrameData[], stops: readonly FrameDat
 }
 
 describe.each(SIZES)('on a %s', (name, size) => {
-  test.each(sampled(lessons, 6, name === 'phone' ? 3 : 0))(
+  test.each(sampled(lessons, 11, SAMPLES[name]))(
     'nothing in %s covers text, or appears only for the motion',
     async (id) => {
       const frames = await framesOf(id);

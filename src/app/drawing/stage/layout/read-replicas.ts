@@ -27,7 +27,7 @@ function lagOf(
   if (own === undefined || leaders === undefined) return null;
   if (own < leaders) {
     const count = leaders - own;
-    return { text: t().behindLeader(count), short: t().behindLeaderShort(count), tone: 'warn' };
+    return { text: t().behindLeader(count), short: t().behindLeaderShort, tone: 'warn' };
   }
   return brokerOf(view, consumer.readReplica ?? null)?.state === 'running'
     ? { text: t().upToDate, tone: 'ink2' }

@@ -35,6 +35,7 @@ import { rowNotes } from './row-notes';
 import { isFree } from './spots';
 import { cardsOf } from './stage-cards';
 import type { Traffic } from './traffic';
+import { labelPointOn } from './trajectory';
 import { flightMarks, type FlightMark, type Travel } from './travel';
 import { labelPadding, pinsOf, watermarksOf, type Pin, type Watermark } from './watermarks';
 import { zoneBands } from './zones';
@@ -320,6 +321,14 @@ export function travellingOf({ ways, solids }: Traffic, travel: Travel): Travell
     flights: flightMarks(ways, travel),
     solids,
   };
+}
+
+/** What dots and records must not cover when `share` of the phase has passed, which includes the labels that slide. */
+export function solidsAt({ flights, solids }: Travelling, share: number): readonly Box[] {
+  const labels = flights.flatMap(({ label, trajectory }) =>
+    label === null ? [] : { ...label.box, ...(trajectory && labelPointOn(trajectory, share)) },
+  );
+  return labels.length === 0 ? solids : [...solids, ...labels];
 }
 
 /** Whether a flight is still near its sender when `share` of the phase has passed. */

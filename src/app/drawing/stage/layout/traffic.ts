@@ -282,7 +282,7 @@ interface RoutedBundle extends Bundle {
 }
 
 function routed(bundles: readonly Bundle[], { ground }: TrafficContext): readonly RoutedBundle[] {
-  const all = bundles.flatMap(({ members }) => members);
+  const all = bundles.flatMap(({ members, isFaint }) => (isFaint ? [] : members));
   const taken: Path[] = [];
   return bundles.map((bundle) => {
     const paths = bundle.members.map((member) => {
@@ -291,7 +291,8 @@ function routed(bundles: readonly Bundle[], { ground }: TrafficContext): readonl
         (other) => other.from === to && other.to === from && other.client === client,
       );
       const side = !isOpposed ? 0 : isRequest(from, flight) ? 1 : -1;
-      const isShared = bundle.members.length > 1;
+      // Metadata keeps its path as the other brokers receive theirs.
+      const isShared = bundle.members.length > 1 || (bundle.isFaint && from === 'controller');
       const path = routeOf(
         {
           from,

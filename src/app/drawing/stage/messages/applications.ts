@@ -28,7 +28,7 @@ export const applications = messages('applications', {
   noReplica: 'no replica',
   cannotUse: (broker: number) => `cannot use broker ${broker}`,
   behindLeader: (count: number) => `high watermark ${count} behind`,
-  behindLeaderShort: (count: number) => `HW ${count} behind`,
+  behindLeaderShort: 'HW lags',
   upToDate: 'up to date',
   readsHere: 'The consumer reads here',
   readHere: 'Read here',

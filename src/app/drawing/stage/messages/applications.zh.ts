@@ -28,7 +28,7 @@ export const applications: Translation<typeof english> = {
   noReplica: '没有副本',
   cannotUse: (broker) => `无法使用 broker ${broker}`,
   behindLeader: (count) => `高水位落后 ${count}`,
-  behindLeaderShort: (count) => `HW 落后 ${count}`,
+  behindLeaderShort: 'HW 落后',
   upToDate: '没有落后',
   readsHere: '消费者从这里读取',
   readHere: '从这里读',

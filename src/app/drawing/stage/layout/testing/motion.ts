@@ -31,12 +31,10 @@ export function coveredIn(picture: Picture): readonly string[] {
         (part) => box && box.width > 2 && part.box !== box && intersects(grow(box, -1), part.box),
       )
       .map((part) => `${name} covers ${part.name}`);
-  // Dots pass under the labels of messages.
-  const fixed = readable.filter(({ box }) => !flights.some(({ label }) => label?.box === box));
   return [
     ...flights.flatMap(({ cargo, dot, label }) => [
       ...covering(`record ${cargo?.text}`, cargo?.box),
-      ...covering('a dot', dot, fixed),
+      ...covering('a dot', dot),
       ...covering(`“${label?.lines[0]?.text}”`, label?.box),
     ]),
     ...cells.flatMap(({ truncated, box }) =>

@@ -25,6 +25,7 @@ import {
   sceneOf,
   slides,
   slidingOf,
+  solidsAt,
   sweptBy,
   travellingOf,
   type Scene,
@@ -146,12 +147,14 @@ export function pictureOf(
     lines,
     swept: slides(stateChange) ? sweptBy(stateChange) : [],
   });
-  const { flights, responses, solids } = travellingOf(traffic, {
+  const travelling = travellingOf(traffic, {
     before,
     frame,
     phase,
     coloursEpochs,
   });
+  const { flights, responses } = travelling;
+  const solids = solidsAt(travelling, share);
   return {
     ...still,
     bar,
