@@ -14,6 +14,7 @@ import { aligned } from './aligned';
 import type { JudgedRow } from './check-jobs';
 import type { ChosenSettings } from './check-settings';
 import { changeText, settingLines, settingsJson } from './check-settings-output';
+import { zoneName } from '../i18n/zone-name';
 
 /** "unknown" is neither false nor falsy. */
 const JSON_LOSS = {
@@ -172,7 +173,7 @@ function stepText(moment: Moment, settings: CheckSettings): string {
     case 'lag':
       return `Replication to ${brokersNamed(moment.brokers)} stops.`;
     case 'zoneDown':
-      return `Zone ${moment.zone} goes down.`;
+      return `Zone ${zoneName(moment.zone)} goes down.`;
     case 'powerLoss':
       return 'All brokers lose power, and the records that they have not flushed.';
     case 'restart':
@@ -180,7 +181,7 @@ function stepText(moment: Moment, settings: CheckSettings): string {
     case 'reconnect':
       return `The connections of ${brokersNamed(moment.brokers)} are restored.`;
     case 'zoneUp':
-      return `Zone ${moment.zone} returns.`;
+      return `Zone ${zoneName(moment.zone)} returns.`;
     case 'acknowledged':
       return `${quoted([moment.value])} is acknowledged.${moment.deadSender === null ? '' : ` The response was already on its way when broker ${moment.deadSender} went down.`}`;
     case 'writeFailed':

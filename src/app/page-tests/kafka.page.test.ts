@@ -313,7 +313,7 @@ test('failing the larger of two zones by keyboard loses the quorum @full', async
   await pressOn(menuItem(/^2 zones, controllers on the brokers/), 'Enter');
   await expectText('controller-card', '3 of 3 voters up');
   await act('broker-3');
-  await pressOn(menuItem(/^Zone a/), 'Enter');
+  await pressOn(menuItem(/^Zone east/), 'Enter');
   await pressOn(menuItem(/^Fail the whole zone/), 'Enter');
   await expectText('controller-card', 'No quorum');
   await expectText('controller-card', '1 of 3 voters up');

@@ -34,7 +34,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Three zones',
-    text: 'The leader is in zone a, and the consumer runs in zone c. Each zone has one replica. Cloud providers usually charge for traffic between zones.',
+    text: 'The leader is in zone A, and the consumer runs in zone C. Each zone has one replica. Cloud providers usually charge for traffic between zones.',
     subject: { topics: ['consumer'] },
   },
   steps: [
@@ -96,7 +96,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'fallback',
         name: 'Back to the leader',
-        text: 'Broker 3 shuts down, and the consumer falls back to the leader. Zone c has no in-sync replica now, so the leader serves “c” itself. The application sees no error.',
+        text: 'Broker 3 shuts down, and the consumer falls back to the leader. Zone C has no in-sync replica now, so the leader serves “c” itself. The application sees no error.',
         subject: { topics: ['read'] },
       },
       question: {

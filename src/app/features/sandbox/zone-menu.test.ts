@@ -35,7 +35,7 @@ test('a broker’s menu acts on its zone, and says that only the zone can be rec
     { kind: 'broker', broker: 2 },
     { type: 'partitionZone', zone: 'b' },
   );
-  expect(availableIn(items, 'Zone b')).toEqual(['Fail the whole zone', 'Reconnect the zone']);
+  expect(availableIn(items, 'Zone B')).toEqual(['Fail the whole zone', 'Reconnect the zone']);
   expect(named(items, 'Restore all connections').unavailable).toContain('whole zone');
 });
 
@@ -46,11 +46,11 @@ test('the controller’s menu has its voters and the zones without a broker', as
     { type: 'crashVoter', voter: 1 },
   );
   expect(availableIn(items, 'Voters')).toEqual([
-    'Start voter 1 in zone a',
-    'Crash voter 2 in zone b',
-    'Start voter 3 in zone c',
+    'Start voter 1 in zone A',
+    'Crash voter 2 in zone B',
+    'Start voter 3 in zone C',
   ]);
-  expect(availableIn(items, 'Zone c')).toEqual([
+  expect(availableIn(items, 'Zone C')).toEqual([
     'Restore the zone',
     'Disconnect from the other zones',
   ]);

@@ -9,7 +9,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '三个可用区',
-      text: 'leader 在可用区 a，消费者运行在可用区 c。每个可用区有一个副本。云厂商通常对跨可用区的流量收费。',
+      text: 'leader 在可用区 A，消费者运行在可用区 C。每个可用区有一个副本。云厂商通常对跨可用区的流量收费。',
     },
     leader: {
       name: '由 leader 提供读取',
@@ -33,7 +33,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     fallback: {
       name: '回退到 leader',
-      text: 'broker 3 关闭，消费者回退到 leader。可用区 c 现在没有同步副本，所以 leader 自己返回“c”。应用不会看到任何错误。',
+      text: 'broker 3 关闭，消费者回退到 leader。可用区 C 现在没有同步副本，所以 leader 自己返回“c”。应用不会看到任何错误。',
       question: {
         ask: 'broker 3 是消费者所在可用区的唯一副本，它已经关闭，这时生产者发送“c”。接下来的 10 秒内，消费者会读到什么？',
         ifOnly: [null, 'client.rack 禁止从其他可用区读取', '消费者更换 broker 时会丢失读取位置'],

@@ -43,8 +43,8 @@ export const scenario = defineScenario({
       command: { type: 'failZone', zone: 'a' },
       beat: {
         label: 'failed',
-        name: 'Zone a fails',
-        text: 'Zone a fails, and takes the leader and one voter with it. The other two voters are a majority, so the controller keeps working.',
+        name: 'Zone A fails',
+        text: 'Zone A fails, and takes the leader and one voter with it. The other two voters are a majority, so the controller keeps working.',
       },
     },
     {
@@ -62,10 +62,10 @@ export const scenario = defineScenario({
       beat: {
         label: 'writes',
         name: 'Writes resume',
-        text: 'Record “y” is acknowledged while zone a is still down. Two replicas satisfy min.insync.replicas, but the cluster could not take another failure.',
+        text: 'Record “y” is acknowledged while zone A is still down. Two replicas satisfy min.insync.replicas, but the cluster could not take another failure.',
       },
       question: {
-        ask: 'Zone a is still down, and the producer has sent “y” with acks=all. What will the high watermark be in 1 s?',
+        ask: 'Zone A is still down, and the producer has sent “y” with acks=all. What will the high watermark be in 1 s?',
         about: { of: 'highWatermark' },
         choices: [{ answer: 2 }, { answer: 1, ifOnly: 'acks=all needs a copy in every zone' }],
       },
@@ -75,8 +75,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 6_000 },
       beat: {
         label: 'restored',
-        name: 'Zone a returns',
-        text: 'Zone a is restored. Broker 1 fetches “y” and rejoins the ISR, and no acknowledged record was lost.',
+        name: 'Zone A returns',
+        text: 'Zone A is restored. Broker 1 fetches “y” and rejoins the ISR, and no acknowledged record was lost.',
       },
     },
   ],

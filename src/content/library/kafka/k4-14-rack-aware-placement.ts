@@ -28,8 +28,8 @@ export const scenario = defineScenario({
       command: OUTAGE.fail,
       beat: {
         label: 'failed',
-        name: 'Zone a fails',
-        text: 'Zone a fails, and takes brokers 1 and 2 with it. The controller keeps its quorum, because two of its three voters are in other zones.',
+        name: 'Zone A fails',
+        text: 'Zone A fails, and takes brokers 1 and 2 with it. The controller keeps its quorum, because two of its three voters are in other zones.',
       },
     },
     { command: OUTAGE.moment },
@@ -57,7 +57,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'writes',
         name: 'Every write succeeds',
-        text: 'The producer sends one record to each partition, and all six are acknowledged. Every partition still has two in-sync replicas, in zones b and c.',
+        text: 'The producer sends one record to each partition, and all six are acknowledged. Every partition still has two in-sync replicas, in zones B and C.',
         subject: { topics: ['produce'] },
       },
     },
@@ -66,8 +66,8 @@ export const scenario = defineScenario({
       command: OUTAGE.awaitRecovery,
       beat: {
         label: 'restored',
-        name: 'Zone a returns',
-        text: 'Zone a is restored, and every partition is healthy again. Compare this run with the next scenario, in which the same zone fails without rack-aware placement.',
+        name: 'Zone A returns',
+        text: 'Zone A is restored, and every partition is healthy again. Compare this run with the next scenario, in which the same zone fails without rack-aware placement.',
         subject: { topics: ['isr'] },
       },
     },

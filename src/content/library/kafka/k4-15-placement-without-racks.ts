@@ -35,8 +35,8 @@ export const scenario = defineScenario({
       command: OUTAGE.fail,
       beat: {
         label: 'failed',
-        name: 'Zone a fails',
-        text: 'Zone a fails, and takes brokers 1 and 2 with it. The controller keeps its quorum, because two of its three voters are in other zones.',
+        name: 'Zone A fails',
+        text: 'Zone A fails, and takes brokers 1 and 2 with it. The controller keeps its quorum, because two of its three voters are in other zones.',
       },
     },
     { command: OUTAGE.moment },
@@ -45,7 +45,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'fenced',
         name: 'Two are below min ISR',
-        text: 'The controller fences both brokers, and two partitions fall below min.insync.replicas. Each had two replicas in zone a. Two other partitions had none there, and stay healthy.',
+        text: 'The controller fences both brokers, and two partitions fall below min.insync.replicas. Each had two replicas in zone A. Two other partitions had none there, and stay healthy.',
         subject: { topics: ['controller', 'isr', 'minIsr'] },
       },
       question: {
@@ -73,8 +73,8 @@ export const scenario = defineScenario({
       command: OUTAGE.awaitRecovery,
       beat: {
         label: 'restored',
-        name: 'Zone a returns',
-        text: 'Zone a is restored, and the two waiting records are acknowledged. Setting broker.rack now would help only new partitions. Existing replicas move only in a reassignment.',
+        name: 'Zone A returns',
+        text: 'Zone A is restored, and the two waiting records are acknowledged. Setting broker.rack now would help only new partitions. Existing replicas move only in a reassignment.',
         subject: { topics: ['isr'] },
       },
     },

@@ -28,7 +28,7 @@ export const scenario = defineScenario({
   opensAt: 'frozen',
   start: {
     label: 'start',
-    name: 'A consumer in zone c',
+    name: 'A consumer in zone C',
     text: 'The consumer has client.rack=c, and broker 3 is the replica in that zone.',
     subject: { topics: ['consumer'] },
   },

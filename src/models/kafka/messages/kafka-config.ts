@@ -43,7 +43,7 @@ export const kafkaConfig = messages('kafka-config', {
   fewerReplicasListed: (count: number) =>
     `the list of replicas has only ${count}, so add brokers to it or empty it`,
   zonesLabel: 'zones (broker.rack)',
-  zonesHint: 'Names such as “a, b, c”. The brokers take them in turn. Empty: no zones.',
+  zonesHint: 'Names such as “east, west, north”. The brokers take them in turn. Empty: no zones.',
   votersLabel: 'controller voters',
   votersHint: 'Three voters, spread over the zones or combined with the first brokers.',
   noVoters: 'one controller',

@@ -1,4 +1,5 @@
 import { messages, type Value } from '../../../i18n/messages';
+import { zoneName } from '../../../i18n/zone-name';
 
 /** The clauses of “Why not?”: what is in the way, what follows from that, and what would change it. */
 export const kafkaWhyNot = messages('kafka-why-not', {
@@ -15,7 +16,7 @@ export const kafkaWhyNot = messages('kafka-why-not', {
   isStarting: (broker: Value) => `broker ${broker} is still starting`,
   stillFenced: (broker: Value) => `broker ${broker} is still fenced`,
   isDisconnected: (one: Value, other: Value) => `${one} is disconnected from ${other}`,
-  zoneDisconnected: (zone: Value) => `zone ${zone} is disconnected from the others`,
+  zoneDisconnected: (zone: Value) => `zone ${zoneName(zone)} is disconnected from the others`,
   linkHolds: (one: Value, other: Value) =>
     `the link between ${one} and ${other} is holding messages`,
   slowLink: (broker: Value, delay: Value) =>
@@ -142,7 +143,8 @@ export const kafkaWhyNot = messages('kafka-why-not', {
   restartAll: (brokers: Value) => `restart ${brokers}`,
   resume: (broker: Value) => `resume broker ${broker}`,
   restoreLinks: (node: Value) => `restore ${node}’s connections`,
-  reconnectZone: (zone: Value) => `reconnect zone ${zone} in the menu of one of its brokers`,
+  reconnectZone: (zone: Value) =>
+    `reconnect zone ${zoneName(zone)} in the menu of one of its brokers`,
   restoreQuorum: 'bring a majority of its voters back',
   restartController: 'restart the controller',
   resumeController: 'resume the controller',

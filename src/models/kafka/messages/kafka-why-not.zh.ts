@@ -1,6 +1,7 @@
 import { joined } from '../../../i18n/characters';
 import type { Translation } from '../../../i18n/messages';
 import type { kafkaWhyNot as english } from './kafka-why-not';
+import { zoneName } from '../../../i18n/zone-name';
 
 export const kafkaWhyNot: Translation<typeof english> = {
   so: (cause, effect) => joined(cause, '，所以', effect),
@@ -15,7 +16,7 @@ export const kafkaWhyNot: Translation<typeof english> = {
   isStarting: (broker) => `broker ${broker} 仍在启动`,
   stillFenced: (broker) => `broker ${broker} 仍被隔离`,
   isDisconnected: (one, other) => joined(one, '与', other, '的连接已断开'),
-  zoneDisconnected: (zone) => `可用区 ${zone} 与其他可用区断开了`,
+  zoneDisconnected: (zone) => `可用区 ${zoneName(zone)} 与其他可用区断开了`,
   linkHolds: (one, other) => joined(one, '与', other, '之间的链路扣住了消息'),
   slowLink: (broker, delay) => `broker ${broker} 的每次拉取都被延迟 ${delay}`,
   fetchHeld: (broker) => `broker ${broker} 的一次拉取被扣住`,
@@ -115,7 +116,7 @@ export const kafkaWhyNot: Translation<typeof english> = {
   restartAll: (brokers) => `重启 ${brokers}`,
   resume: (broker) => `恢复 broker ${broker}`,
   restoreLinks: (node) => `恢复 ${node} 的连接`,
-  reconnectZone: (zone) => `在其中一个 broker 的菜单里重新连接可用区 ${zone}`,
+  reconnectZone: (zone) => `在其中一个 broker 的菜单里重新连接可用区 ${zoneName(zone)}`,
   restoreQuorum: '让多数投票者恢复工作和连接',
   restartController: '重启 controller',
   resumeController: '恢复 controller',

@@ -1,4 +1,5 @@
 import { messages, type Value } from '../../../i18n/messages';
+import { zoneName } from '../../../i18n/zone-name';
 
 /** Why a consumer with client.rack reads where it does, and why it gets nothing there. */
 export const readReplicaWhy = messages('read-replica-why', {
@@ -21,7 +22,7 @@ export const readReplicaWhy = messages('read-replica-why', {
   noSelector: 'client.rack has no effect, because the brokers have no replica.selector.class.',
   leaderInZone: 'The leader serves the consumer itself, because it is in the consumer’s zone.',
   noCandidate: (zone: Value) =>
-    `The leader serves the consumer itself while no in-sync follower in zone ${zone} has reached its position.`,
+    `The leader serves the consumer itself while no in-sync follower in zone ${zoneName(zone)} has reached its position.`,
   // The clauses of “Why not?”.
   unreachable: (broker: Value) => `the consumer cannot reach broker ${broker}`,
   behind: (broker: Value) => `broker ${broker} has not learned the leader’s high watermark yet`,

@@ -1,4 +1,5 @@
 import { messages, type Value } from '../../../i18n/messages';
+import { zoneName } from '../../../i18n/zone-name';
 
 /** Captions about zones and the controller quorum. */
 export const zoneEvents = messages('zone-events', {
@@ -7,11 +8,14 @@ export const zoneEvents = messages('zone-events', {
       ...(brokerCount === 0 ? [] : [`${brokerCount === 1 ? 'broker' : 'brokers'} ${brokers}`]),
       ...(voters === 0 ? [] : [`${voters} controller ${voters === 1 ? 'voter' : 'voters'}`]),
     ].join(' and '),
-  failed: (zone: Value, members: Value) => `Zone ${zone} fails. It takes down ${members}.`,
-  restored: (zone: Value, members: Value) => `Zone ${zone} is restored. It starts ${members}.`,
+  failed: (zone: Value, members: Value) =>
+    `Zone ${zoneName(zone)} fails. It takes down ${members}.`,
+  restored: (zone: Value, members: Value) =>
+    `Zone ${zoneName(zone)} is restored. It starts ${members}.`,
   partitioned: (zone: Value, members: Value) =>
-    `A network partition separates zone ${zone} from the other zones. The zone holds ${members}, and clients can still reach it.`,
-  healed: (zone: Value, members: Value) => `Zone ${zone} is reconnected, with ${members}.`,
+    `A network partition separates zone ${zoneName(zone)} from the other zones. The zone holds ${members}, and clients can still reach it.`,
+  healed: (zone: Value, members: Value) =>
+    `Zone ${zoneName(zone)} is reconnected, with ${members}.`,
   voterCrashes: (voter: Value) => `Controller voter ${voter} crashes.`,
   voterStarts: (voter: Value) => `Controller voter ${voter} starts.`,
   quorumLost: (connected: number, voters: Value, majority: Value) =>

@@ -1,5 +1,6 @@
 import type { zoneEvents as english } from './zone-events';
 import type { Translation } from '../../../i18n/messages';
+import { zoneName } from '../../../i18n/zone-name';
 
 /** Chinese of zone-events.ts. */
 export const zoneEvents: Translation<typeof english> = {
@@ -8,11 +9,11 @@ export const zoneEvents: Translation<typeof english> = {
       ...(brokerCount === 0 ? [] : [`broker ${brokers}`]),
       ...(voters === 0 ? [] : [`${voters} 个 controller 投票节点`]),
     ].join(' 和 '),
-  failed: (zone, members) => `可用区 ${zone} 发生故障。随之停机的有 ${members}。`,
-  restored: (zone, members) => `可用区 ${zone} 恢复。随之启动的有 ${members}。`,
+  failed: (zone, members) => `可用区 ${zoneName(zone)} 发生故障。随之停机的有 ${members}。`,
+  restored: (zone, members) => `可用区 ${zoneName(zone)} 恢复。随之启动的有 ${members}。`,
   partitioned: (zone, members) =>
-    `网络分区把可用区 ${zone} 与其他可用区隔开。该可用区内有 ${members}，客户端仍能访问它。`,
-  healed: (zone, members) => `可用区 ${zone} 的网络分区结束。该可用区内有 ${members}。`,
+    `网络分区把可用区 ${zoneName(zone)} 与其他可用区隔开。该可用区内有 ${members}，客户端仍能访问它。`,
+  healed: (zone, members) => `可用区 ${zoneName(zone)} 的网络分区结束。该可用区内有 ${members}。`,
   voterCrashes: (voter) => `controller 投票节点 ${voter} 崩溃。`,
   voterStarts: (voter) => `controller 投票节点 ${voter} 启动。`,
   quorumLost: (connected, voters, majority) =>

@@ -1,4 +1,5 @@
 import { messages, type Value } from '../../../i18n/messages';
+import { zoneName } from '../../../i18n/zone-name';
 
 /** What Why says about zones and the controller quorum. */
 export const zoneWhy = messages('zone-why', {
@@ -7,13 +8,14 @@ export const zoneWhy = messages('zone-why', {
   hasQuorum: (connected: Value, voters: Value, majority: Value) =>
     `The controller has ${connected} of ${voters} voters and needs ${majority}.`,
   voter: (voter: Value) => `voter ${voter}`,
-  dedicatedVoter: (zone: Value, state: Value) => `dedicated, in zone ${zone}, ${state}`,
+  dedicatedVoter: (zone: Value, state: Value) => `dedicated, in zone ${zoneName(zone)}, ${state}`,
   combinedVoter: (broker: Value, state: Value) => `combined with broker ${broker}, ${state}`,
   connected: 'up',
   unreachable: 'up but disconnected',
   paused: 'paused',
   down: 'down',
-  zoneIsPartitioned: (zone: Value) => `Zone ${zone} is disconnected from the other zones.`,
+  zoneIsPartitioned: (zone: Value) =>
+    `Zone ${zoneName(zone)} is disconnected from the other zones.`,
   cannotReachController: (broker: Value) =>
     `A zone partition keeps broker ${broker} from reaching the controller.`,
   isrIsFrozen: 'The controller has no quorum, so neither the leader nor the ISR can change.',

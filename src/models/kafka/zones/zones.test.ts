@@ -198,8 +198,8 @@ describe('the return of the majority', () => {
 describe('a command that cannot apply', () => {
   it.each<[Command, string]>([
     [failZone('x'), 'there is no zone x, only a, b, c'],
-    [{ type: 'restoreZone', zone: 'a' }, 'nothing in zone a is down'],
-    [healZone('a'), 'zone a is not disconnected'],
+    [{ type: 'restoreZone', zone: 'a' }, 'nothing in zone A is down'],
+    [healZone('a'), 'zone A is not disconnected'],
     [{ type: 'crashVoter', voter: 4 }, 'the controller has no voter 4'],
     [
       { type: 'crashVoter', voter: 1 },

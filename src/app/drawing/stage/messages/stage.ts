@@ -1,4 +1,5 @@
 import { messages } from '../../../../i18n/messages';
+import { zoneName } from '../../../../i18n/zone-name';
 
 /** The words in a broker’s lane. */
 export const stage = messages('stage', {
@@ -21,7 +22,7 @@ export const stage = messages('stage', {
   logEndsEarlier: (offset: number) => `← log ends at ${offset}`,
   none: 'none',
   off: 'off',
-  zone: (name: string) => `zone ${name}`,
+  zone: (name: string) => `Zone ${zoneName(name)}`,
   sequence: (sequence: number) => `seq ${sequence}`,
   offline: 'Replica offline',
 });

@@ -1,5 +1,6 @@
 import type { stage as english } from './stage';
 import type { Translation } from '../../../../i18n/messages';
+import { zoneName } from '../../../../i18n/zone-name';
 
 /** Chinese of stage.ts. */
 export const stage: Translation<typeof english> = {
@@ -22,7 +23,7 @@ export const stage: Translation<typeof english> = {
   logEndsEarlier: (offset) => `← 止于 ${offset}`,
   none: '无',
   off: '关闭',
-  zone: (name) => `可用区 ${name}`,
+  zone: (name) => `可用区 ${zoneName(name)}`,
   sequence: (sequence) => `序 ${sequence}`,
   offline: '副本离线',
 };

@@ -1,4 +1,5 @@
 import { messages, type Value } from '../../../../i18n/messages';
+import { zoneName } from '../../../../i18n/zone-name';
 
 /** The captions of a run that the configuration check has found. A `Step` is the short name on the timeline. */
 export const checkCaptions = messages('check-captions', {
@@ -42,8 +43,8 @@ export const checkCaptions = messages('check-captions', {
   lagStep: (brokers: Value) => `Broker ${brokers} lags`,
   lag: (brokers: Value) => `Replication to ${brokers} stops.`,
   lagDetail: 'Fetch requests no longer get through, but heartbeats to the controller do.',
-  zoneDownStep: (zone: Value) => `Zone ${zone} down`,
-  zoneDown: (zone: Value) => `Zone ${zone} goes down.`,
+  zoneDownStep: (zone: Value) => `Zone ${zoneName(zone)} down`,
+  zoneDown: (zone: Value) => `Zone ${zoneName(zone)} goes down.`,
   zoneDownDetail: (brokers: Value) =>
     `This stops ${brokers} and any controller in the zone. The disks survive.`,
   zoneWithoutBrokers: 'The zone has no broker, only a part of the controller quorum.',
@@ -55,8 +56,8 @@ export const checkCaptions = messages('check-captions', {
   restart: (broker: Value) => `Broker ${broker} starts again.`,
   reconnectStep: 'Network restored',
   reconnect: (brokers: Value) => `The connections of ${brokers} are restored.`,
-  zoneUpStep: (zone: Value) => `Zone ${zone} returns`,
-  zoneUp: (zone: Value) => `Zone ${zone} comes back.`,
+  zoneUpStep: (zone: Value) => `Zone ${zoneName(zone)} returns`,
+  zoneUp: (zone: Value) => `Zone ${zoneName(zone)} comes back.`,
   acknowledgedStep: (value: Value) => `${value} acknowledged`,
   acknowledged: (value: Value, duration: Value) => `${value} is acknowledged after ${duration}.`,
   reportedAsSent: (value: Value) => `The producer reports success for ${value}.`,

@@ -1,5 +1,6 @@
 import type { Translation } from '../../../../i18n/messages';
 import type { checkCaptions as english } from './check-captions';
+import { zoneName } from '../../../../i18n/zone-name';
 
 export const checkCaptions: Translation<typeof english> = {
   runTitle: (failure, settings) => `${failure}（${settings}）`,
@@ -35,8 +36,8 @@ export const checkCaptions: Translation<typeof english> = {
   lagStep: (brokers) => `Broker ${brokers} 落后`,
   lag: (brokers) => `向 ${brokers} 的复制中断。`,
   lagDetail: '拉取请求无法送达，但发给 controller 的心跳不受影响。',
-  zoneDownStep: (zone) => `可用区 ${zone} 宕机`,
-  zoneDown: (zone) => `可用区 ${zone} 宕机。`,
+  zoneDownStep: (zone) => `可用区 ${zoneName(zone)} 宕机`,
+  zoneDown: (zone) => `可用区 ${zoneName(zone)} 宕机。`,
   zoneDownDetail: (brokers) => `${brokers} 和该可用区内的 controller 随之停止。磁盘完好。`,
   zoneWithoutBrokers: '该可用区没有 broker，只有 controller 仲裁的一部分。',
   powerLossStep: '断电',
@@ -46,8 +47,8 @@ export const checkCaptions: Translation<typeof english> = {
   restart: (broker) => `Broker ${broker} 重新启动。`,
   reconnectStep: '网络恢复',
   reconnect: (brokers) => `${brokers} 的连接恢复。`,
-  zoneUpStep: (zone) => `可用区 ${zone} 恢复`,
-  zoneUp: (zone) => `可用区 ${zone} 恢复。`,
+  zoneUpStep: (zone) => `可用区 ${zoneName(zone)} 恢复`,
+  zoneUp: (zone) => `可用区 ${zoneName(zone)} 恢复。`,
   acknowledgedStep: (value) => `${value}已确认`,
   acknowledged: (value, duration) => `${value}在 ${duration} 后得到确认。`,
   reportedAsSent: (value) => `生产者报告${value}发送成功。`,

@@ -32,7 +32,7 @@ export interface Setting {
   }[];
 }
 
-export const ZONE_NAMES = ['a', 'b', 'c'];
+export const ZONE_NAMES = ['east', 'west', 'north'];
 export const REPLICA_COUNTS = [1, 2, 3, 4, 5, 6];
 
 export function labelFor({ name }: ShownTopic, label: string): string {

@@ -57,12 +57,18 @@ it('keeps zones and controllers when the number of replicas changes, and can rem
   for (const label of ['3 zones, dedicated controllers', '2 replicas'])
     track = await choose(track, label);
   expect(track.config).toMatchObject({
-    kafka: { zones: ['a', 'b'], voters: [{ zone: 'a' }, { zone: 'b' }, { zone: 'c' }] },
+    kafka: {
+      zones: ['east', 'west'],
+      voters: [{ zone: 'east' }, { zone: 'west' }, { zone: 'north' }],
+    },
   });
   for (const label of ['2 zones, controllers on the brokers', '4 replicas'])
     track = await choose(track, label);
   expect(track.config).toMatchObject({
-    kafka: { zones: ['a', 'b', 'a', 'b'], voters: [{ broker: 1 }, { broker: 2 }, { broker: 3 }] },
+    kafka: {
+      zones: ['east', 'west', 'east', 'west'],
+      voters: [{ broker: 1 }, { broker: 2 }, { broker: 3 }],
+    },
   });
   const { view } = (await choose(track, 'No zones')).end;
   expect([view.zones, view.quorum]).toEqual([undefined, undefined]);
@@ -257,10 +263,10 @@ describe('follower reads', () => {
   it('take one choice, and then change while the cluster runs', async () => {
     const track = await choose(
       await openTrack('kafka', newSandbox().config),
-      'Consumer reads in zone b',
+      'Consumer reads in zone west',
     );
     expect(readReplicaOf(track)).toBe(2);
-    expect(await choose(track, 'Consumer reads in zone c')).toBe(track);
+    expect(await choose(track, 'Consumer reads in zone north')).toBe(track);
     expect(readReplicaOf(track)).toBe(3);
     expect(labelsOf(await choose(track, 'No zones'))).toContain('Consumer reads from the leader');
     expect(readReplicaOf(await choose(track, 'Consumer reads from the leader'))).toBeUndefined();
@@ -272,23 +278,23 @@ describe('follower reads', () => {
     const plain = await openTrack('kafka', newSandbox().config);
     expect(choicesOf(plain).map(({ label }) => label.split(' ').at(-1))).toEqual([
       'leader',
-      'b',
-      'c',
+      'west',
+      'north',
     ]);
-    const zoned = await choose(plain, 'Consumer reads in zone b');
+    const zoned = await choose(plain, 'Consumer reads in zone west');
     expect(choicesOf(zoned).filter(({ description }) => description !== undefined)).toMatchObject([
-      { label: 'Consumer reads in zone a' },
+      { label: 'Consumer reads in zone east' },
     ]);
   });
 
   it('say why a client.rack would have no effect', async () => {
     const plain = await openTrack('kafka', newSandbox().config);
-    const zoned = await choose(plain, 'Consumer reads in zone b');
+    const zoned = await choose(plain, 'Consumer reads in zone west');
     const warning = ({ config, end }: Open, rack: string) =>
       rackWarning(config, end.view, { 'client.rack': rack });
-    expect(warning(plain, 'b')).toContain('replica.selector.class');
-    expect(warning(zoned, 'x')).toContain('The brokers are in a, b and c.');
-    expect(warning(zoned, 'c')).toBeNull();
+    expect(warning(plain, 'west')).toContain('replica.selector.class');
+    expect(warning(zoned, 'x')).toContain('The brokers are in east, west and north.');
+    expect(warning(zoned, 'north')).toBeNull();
   });
 
   it('reject a selector without zones', async () => {

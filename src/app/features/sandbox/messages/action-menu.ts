@@ -1,4 +1,5 @@
 import { messages, type Value } from '../../../../i18n/messages';
+import { zoneName } from '../../../../i18n/zone-name';
 
 /** The menu that opens on a broker, link, message, client or the controller. */
 export const actionMenu = messages('action-menu', {
@@ -65,14 +66,14 @@ export const actionMenu = messages('action-menu', {
   startsBranch: 'Starts a branch and keeps this run.',
   previewLead: 'Preview:',
   previewHint: 'Point at an action to preview it.',
-  zone: (zone: Value) => `Zone ${zone}`,
+  zone: (zone: Value) => `Zone ${zoneName(zone)}`,
   failZone: 'Fail the whole zone',
   restoreZone: 'Restore the zone',
   partitionZone: 'Disconnect from the other zones',
   healZone: 'Reconnect the zone',
   voters: 'Voters',
-  crashVoter: (voter: Value, zone: Value) => `Crash voter ${voter} in zone ${zone}`,
-  startVoter: (voter: Value, zone: Value) => `Start voter ${voter} in zone ${zone}`,
+  crashVoter: (voter: Value, zone: Value) => `Crash voter ${voter} in zone ${zoneName(zone)}`,
+  startVoter: (voter: Value, zone: Value) => `Start voter ${voter} in zone ${zoneName(zone)}`,
   zoneIsDown: 'The whole zone is already down.',
   zoneIsUp: 'Nothing in this zone is down.',
   zoneIsPartitioned: 'The zone is already disconnected.',

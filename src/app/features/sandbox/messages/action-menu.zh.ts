@@ -1,5 +1,6 @@
 import type { Translation } from '../../../../i18n/messages';
 import type { actionMenu as english } from './action-menu';
+import { zoneName } from '../../../../i18n/zone-name';
 
 export const actionMenu: Translation<typeof english> = {
   controller: 'Controller',
@@ -65,14 +66,14 @@ export const actionMenu: Translation<typeof english> = {
   startsBranch: '将开出一个分支，原来的运行保持不变。',
   previewLead: '预览：',
   previewHint: '指向一个操作，即可预览它的结果。',
-  zone: (zone) => `可用区 ${zone}`,
+  zone: (zone) => `可用区 ${zoneName(zone)}`,
   failZone: '让整个可用区故障',
   restoreZone: '恢复可用区',
   partitionZone: '与其他可用区断开',
   healZone: '重新连接可用区',
   voters: '投票节点',
-  crashVoter: (voter, zone) => `让可用区 ${zone} 的投票节点 ${voter} 崩溃`,
-  startVoter: (voter, zone) => `启动可用区 ${zone} 的投票节点 ${voter}`,
+  crashVoter: (voter, zone) => `让可用区 ${zoneName(zone)} 的投票节点 ${voter} 崩溃`,
+  startVoter: (voter, zone) => `启动可用区 ${zoneName(zone)} 的投票节点 ${voter}`,
   zoneIsDown: '整个可用区已经停机。',
   zoneIsUp: '该可用区内没有停机的进程。',
   zoneIsPartitioned: '该可用区已经断开。',

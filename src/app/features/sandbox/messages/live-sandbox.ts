@@ -1,4 +1,5 @@
 import { messages, type Value } from '../../../../i18n/messages';
+import { zoneName } from '../../../../i18n/zone-name';
 
 /** The settings, experiments and scoreboard of the sandbox. */
 export const liveSandbox = messages('live-sandbox', {
@@ -83,7 +84,7 @@ export const liveSandbox = messages('live-sandbox', {
     `${count} log ${count === 1 ? 'directory' : 'directories'} per broker`,
   mixedLogDirs: '1 or 2 log directories',
   readsFromLeader: 'Consumer reads from the leader',
-  readsIn: (zone: Value) => `Consumer reads in zone ${zone}`,
+  readsIn: (zone: Value) => `Consumer reads in zone ${zoneName(zone)}`,
   addsZonesAndSelector: 'Starts a new cluster with zones and the rack-aware replica selector.',
   addsSelector: 'Starts a new cluster with the rack-aware replica selector.',
   rackNeedsSelector:

@@ -1,5 +1,6 @@
 import type { Translation } from '../../../../i18n/messages';
 import type { liveSandbox as english } from './live-sandbox';
+import { zoneName } from '../../../../i18n/zone-name';
 
 export const liveSandbox: Translation<typeof english> = {
   settings: '设置',
@@ -74,7 +75,7 @@ export const liveSandbox: Translation<typeof english> = {
   logDirs: (count) => `每个 broker ${count} 个日志目录`,
   mixedLogDirs: '1 或 2 个日志目录',
   readsFromLeader: '消费者从 leader 读取',
-  readsIn: (zone) => `消费者在可用区 ${zone} 读取`,
+  readsIn: (zone) => `消费者在可用区 ${zoneName(zone)} 读取`,
   addsZonesAndSelector: '将启动一个带可用区和机架感知副本选择器的新集群。',
   addsSelector: '将启动一个带机架感知副本选择器的新集群。',
   rackNeedsSelector:

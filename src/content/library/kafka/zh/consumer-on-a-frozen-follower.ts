@@ -7,7 +7,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   summary: '消费者正在读取的 follower 冻结了。分区恢复之后，消费者仍然读不到记录，直到请求超时。',
   beats: {
     start: {
-      name: '可用区 c 的消费者',
+      name: '可用区 C 的消费者',
       text: '消费者设置了 client.rack=c，该可用区的副本在 broker 3 上。',
     },
     reading: {
