@@ -81,7 +81,7 @@ export function createRunContext(options: RunOptions): RunContext {
     selector,
     predictions: new Predictions(session, asksQuestions),
     view: new ViewSetting(session),
-    detail: new Detail(() => session.run?.internals ?? []),
+    detail: new Detail(session),
     runs: new RunActions(session, player, ui, onopen),
     notify,
     clearInputFailure,

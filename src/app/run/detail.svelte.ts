@@ -1,5 +1,6 @@
 import { INTERNALS, type Internal } from '../../core/internals';
 import { readSaved, writeSaved } from '../ui/local-storage';
+import type { Session } from './session.svelte';
 
 export type DetailLevel = 'basic' | 'internals';
 
@@ -12,10 +13,14 @@ export class Detail {
   );
   /** What the stage draws: everything, or at the Basic level only what the scenario is about. */
   readonly internals: readonly Internal[] = $derived.by(() =>
-    this.chosen === 'internals' ? INTERNALS : this.scenarioInternals(),
+    this.chosen === 'internals' ? INTERNALS : (this.session.run?.internals ?? []),
+  );
+  /** Whether each leader epoch has a colour of its own. */
+  readonly coloursEpochs: boolean = $derived.by(
+    () => this.chosen === 'internals' || this.session.moment?.frame.staging.coloursEpochs === true,
   );
 
-  constructor(private readonly scenarioInternals: () => readonly Internal[]) {}
+  constructor(private readonly session: Session) {}
 
   get level(): DetailLevel {
     return this.chosen;

@@ -14,8 +14,9 @@
     readonly layout: Layout;
     readonly scale: FrameScale;
     readonly until: number;
+    readonly coloursEpochs: boolean;
   }
-  const { names, bands, idle, layout, scale, until }: Props = $props();
+  const { names, bands, idle, layout, scale, until, coloursEpochs }: Props = $props();
 
   const top = $derived(layout.bands[0]?.top ?? 0);
   const hiddenWidth = $derived(scale.right - scale.start(until) - 2);
@@ -27,7 +28,7 @@
     {#each bands[index] ?? [] as segment, at (segment.from)}
       {@const look =
         segment.state === 'leader' && segment.leaderEpoch !== null
-          ? epochLook(segment.leaderEpoch)
+          ? epochLook(segment.leaderEpoch, coloursEpochs)
           : null}
       <div
         class="segment {segment.state}"

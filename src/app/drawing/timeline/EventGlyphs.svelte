@@ -40,6 +40,9 @@
   .good {
     color: var(--ok);
   }
+  .warning {
+    color: var(--warn);
+  }
   .bad {
     color: var(--bad);
   }

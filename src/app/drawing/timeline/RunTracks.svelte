@@ -82,6 +82,7 @@
 
 <Tracks
   drawn={{ overview, layout, scale, until, bands, idle, markers }}
+  coloursEpochs={detail.coloursEpochs}
   {names}
   {width}
   frames={run.frames}

@@ -64,7 +64,7 @@
     --tone: var(--ok);
   }
   .warning {
-    --tone: var(--e1);
+    --tone: var(--warn);
   }
   .bad {
     --tone: var(--bad);

@@ -28,6 +28,7 @@
     readonly details?: Snippet;
     /** Marks on top of the slider. */
     readonly children?: Snippet;
+    readonly coloursEpochs?: boolean;
   }
   const {
     drawn,
@@ -43,6 +44,7 @@
     ondrag,
     details,
     children,
+    coloursEpochs = false,
   }: Props = $props();
 
   const { layout, scale, bands, idle, markers } = $derived(drawn);
@@ -61,7 +63,7 @@
 
 <div class="tracks" style:height="{layout.height}px">
   <div role="group" aria-label={t().tracksName}>
-    <Bands {names} {bands} {idle} {layout} {scale} until={hiddenFrom} />
+    <Bands {names} {coloursEpochs} {bands} {idle} {layout} {scale} until={hiddenFrom} />
     {@render details?.()}
     <Steps {markers} {labels} {current} {index} {layout} />
   </div>

@@ -210,7 +210,7 @@
     width: 8px;
     height: 8px;
     border-radius: 50%;
-    background: var(--bad);
+    background: var(--accent);
   }
   .frames {
     flex: 0 0 100%;

@@ -58,11 +58,11 @@
 <style>
   rect {
     fill: none;
-    stroke: var(--e3);
+    stroke: var(--ink);
     stroke-width: 3.5;
   }
   circle {
-    fill: var(--e3);
+    fill: var(--ink);
   }
   path {
     stroke: var(--surface);

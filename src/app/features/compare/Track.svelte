@@ -44,7 +44,7 @@
     height: 100%;
     translate: 0 -50%;
     border-radius: inherit;
-    background: color-mix(in srgb, var(--e3) 45%, var(--surface));
+    background: color-mix(in srgb, var(--ink2) 45%, var(--surface));
   }
   .step {
     width: 0.7em;
@@ -56,7 +56,7 @@
     width: 0.75em;
     height: 0.75em;
     rotate: 45deg;
-    background: var(--e3);
+    background: var(--ink2);
     outline: 1px solid var(--surface);
   }
   .first {

@@ -7,8 +7,9 @@
     readonly pages: readonly Data[];
     readonly size: SpaceTimeSize;
     readonly blankAfter: number | null;
+    readonly coloursEpochs: boolean;
   }
-  const { pages, size, blankAfter }: Props = $props();
+  const { pages, size, blankAfter, coloursEpochs }: Props = $props();
 
   /** A strip of a landscape sheet, in px. */
   const strip = $derived({ ...size, width: 1040, height: 380, scale: 1, phone: false });
@@ -20,6 +21,7 @@
   {#each known as data (data.from)}
     <SpaceTime
       {data}
+      {coloursEpochs}
       layout={spaceTimeLayout(strip, { from: data.from, to: data.to }, most)}
       position={data.frames}
       {blankAfter}

@@ -22,7 +22,7 @@
     readonly onshown: (shown: FramePage | null) => void;
   }
   const { run, width, height, phone, onshown }: Props = $props();
-  const { session, player, selector, predictions, view } = getRunContext();
+  const { session, player, selector, predictions, view, detail } = getRunContext();
 
   const pages = new SpaceTimePages(session);
   /** The diagram's smallest type is 11 units, and no text may be smaller than 13 px. */
@@ -124,6 +124,7 @@
       <div class="sheet" onclick={seekUnder}>
         <SpaceTime
           {data}
+          coloursEpochs={detail.coloursEpochs}
           {layout}
           position={session.position}
           blankAfter={predictions.blankAfter}
@@ -148,6 +149,7 @@
       >
         <SpaceTime
           {data}
+          coloursEpochs={detail.coloursEpochs}
           {layout}
           position={session.position}
           blankAfter={predictions.blankAfter}
@@ -161,7 +163,12 @@
     <p class="loading" role="status">{t().loading}</p>
   {/if}
   {#if printed.length > 0}
-    <SpaceTimePrint pages={printed} {size} blankAfter={predictions.blankAfter} />
+    <SpaceTimePrint
+      pages={printed}
+      coloursEpochs={detail.coloursEpochs}
+      {size}
+      blankAfter={predictions.blankAfter}
+    />
   {/if}
 </div>
 
@@ -236,18 +243,12 @@
       --bad: #a3111c;
       --bad-bg: #fff;
       --isr: #f2f5fb;
-      --e0: #2f6fb3;
-      --on-e0: #fff;
-      --e1: #d98b25;
-      --on-e1: #000;
-      --e2: #2aa57f;
-      --on-e2: #000;
-      --e3: #c27bab;
-      --on-e3: #000;
-      --e4: #6a5fc4;
-      --on-e4: #fff;
-      --e5: #77736a;
-      --on-e5: #fff;
+      --e0: #21518a;
+      --on-e0: #ffffff;
+      --e1: #8958d4;
+      --on-e1: #ffffff;
+      --e2: #1697ab;
+      --on-e2: #0d1218;
       color: #000;
       print-color-adjust: exact;
       -webkit-print-color-adjust: exact;

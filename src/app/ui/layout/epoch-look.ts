@@ -1,9 +1,9 @@
 import type { LeaderEpoch } from '../../../core/ids';
 
-/** Number of epoch hues in theme.css. */
-const HUES = 6;
+/** The names of the epochs' colours in theme.css: blue, violet and teal. */
+export const EPOCH_HUES = ['e0', 'e1', 'e2'] as const;
 
-/** How a leader epoch looks. Hues repeat after six epochs; `round` then changes border and hatch, never silently. */
+/** How a leader epoch looks. Hues repeat, so only the label identifies it. */
 export interface EpochLook {
   readonly label: string;
   /** The name of its colour in theme.css. */
@@ -11,17 +11,10 @@ export interface EpochLook {
   /** CSS colours. */
   readonly fill: string;
   readonly onFill: string;
-  /** 0 for epochs 0 to 5, 1 for 6 to 11 and so on. */
-  readonly round: number;
 }
 
-export function epochLook(epoch: LeaderEpoch): EpochLook {
-  const hue = epoch % HUES;
-  return {
-    label: `e${epoch}`,
-    hue: `e${hue}`,
-    fill: `var(--e${hue})`,
-    onFill: `var(--on-e${hue})`,
-    round: Math.floor(epoch / HUES),
-  };
+/** Without `coloursEpochs`, every epoch has the hue of epoch 0. */
+export function epochLook(epoch: LeaderEpoch, coloursEpochs = true): EpochLook {
+  const hue = `e${coloursEpochs ? epoch % EPOCH_HUES.length : 0}`;
+  return { label: `e${epoch}`, hue, fill: `var(--${hue})`, onFill: `var(--on-${hue})` };
 }

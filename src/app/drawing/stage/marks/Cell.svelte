@@ -63,18 +63,6 @@
     --hue: var(--e2);
     --on-hue: var(--on-e2);
   }
-  .e3 {
-    --hue: var(--e3);
-    --on-hue: var(--on-e3);
-  }
-  .e4 {
-    --hue: var(--e4);
-    --on-hue: var(--on-e4);
-  }
-  .e5 {
-    --hue: var(--e5);
-    --on-hue: var(--on-e5);
-  }
   .ink3 {
     --hue: var(--ink3);
     --on-hue: var(--ink);

@@ -2,9 +2,10 @@
 
 <script lang="ts">
   import { getStage } from './context';
+  import { EPOCH_HUES } from '../../../ui/layout/epoch-look';
 
   const { id } = getStage();
-  const HUES = ['e0', 'e1', 'e2', 'e3', 'e4', 'e5', 'ink3'];
+  const HUES = [...EPOCH_HUES, 'ink3'];
 </script>
 
 {#each HUES as hue (hue)}

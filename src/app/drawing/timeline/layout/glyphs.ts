@@ -6,10 +6,9 @@ import { IMPORTANCE, type Importance } from '../../../../engine/importance';
 export interface Glyph {
   readonly path: string;
   readonly paint: 'fill' | 'line';
-  readonly tone: 'neutral' | 'good' | 'bad' | 'accent';
+  /** `good` is acknowledged, `warning` is waiting or at risk, and `bad` is failed or lost. */
+  readonly tone: 'neutral' | 'good' | 'warning' | 'bad' | 'accent';
   readonly words: string;
-  /** Present if its label is amber: something is at risk, and has not failed. */
-  readonly isWarning?: true;
   /** Present if something breaks. A video pauses after it. */
   readonly isFault?: true;
 }
@@ -32,7 +31,7 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
   unknown: {
     path: 'M-2.9,-2.4A2.9,2.7,0,1,1,1.2,0.1Q0,0.8,0,2.2M0,5V5.1',
     paint: 'line',
-    tone: 'bad',
+    tone: 'warning',
   },
   refused: { path: CROSS, paint: 'line', tone: 'bad' },
   fetchFailed: {
@@ -65,7 +64,7 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
   },
   diskFault: { path: `${DISK}M-2,-2L2,2M2,-2L-2,2`, paint: 'line', tone: 'bad', isFault: true },
   logDirOffline: { path: `${DISK}M-6.5,6.5L6.5,-6.5`, paint: 'line', tone: 'bad' },
-  diskRepaired: { path: `${DISK}M-2.5,0L-0.5,2L2.5,-2`, paint: 'line', tone: 'good' },
+  diskRepaired: { path: `${DISK}M-2.5,0L-0.5,2L2.5,-2`, paint: 'line', tone: 'accent' },
   redirected: { path: 'M-5,5V-1H5M2,-4L5,-1L2,2', paint: 'line', tone: 'accent' },
   crashed: {
     path: 'M1.6,-6L-3.6,1H0.4L-1.6,6L3.8,-1.4H-0.2Z',
@@ -76,24 +75,23 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
   paused: {
     path: 'M-3.8,-4.5H-1.2V4.5H-3.8ZM1.2,-4.5H3.8V4.5H1.2Z',
     paint: 'fill',
-    tone: 'bad',
+    tone: 'warning',
     isFault: true,
   },
   started: {
     path: 'M-3.6,-5L5,0L-3.6,5Z',
     paint: 'fill',
-    tone: 'good',
+    tone: 'accent',
   },
   fenced: {
     path: 'M-4.5,-5V5M0,-5V5M4.5,-5V5M-6,-1.8H6M-6,2.2H6',
     paint: 'line',
-    tone: 'bad',
-    isWarning: true,
+    tone: 'warning',
   },
   unfenced: {
     path: 'M-4.5,-5V5M4.5,-5V5M-6.5,0H-2.5M2.5,0H6.5',
     paint: 'line',
-    tone: 'good',
+    tone: 'accent',
   },
   controllerRefused: {
     path: 'M-5,-5H5V5H-5ZM-2.2,-2.2L2.2,2.2M2.2,-2.2L-2.2,2.2',
@@ -123,8 +121,7 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
   link: {
     path: 'M-6,0H-2.4M2.4,0H6M-1.8,3.6L1.8,-3.6',
     paint: 'line',
-    tone: 'accent',
-    isWarning: true,
+    tone: 'warning',
     isFault: true,
   },
   sent: {
@@ -147,8 +144,8 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
     paint: 'fill',
     tone: 'neutral',
   },
-  isrShrank: { path: 'M-5.4,-4.4H5.4L0,5Z', paint: 'fill', tone: 'bad', isWarning: true },
-  isrGrew: { path: 'M-5.4,4.4H5.4L0,-5Z', paint: 'fill', tone: 'good' },
+  isrShrank: { path: 'M-5.4,-4.4H5.4L0,5Z', paint: 'fill', tone: 'warning' },
+  isrGrew: { path: 'M-5.4,4.4H5.4L0,-5Z', paint: 'fill', tone: 'accent' },
   highWatermark: {
     path: 'M-6.2,-4V4M-6.2,0H-2M-2,-4V4M0.4,-4L1.8,4L3.3,-2.6L4.8,4L6.2,-4',
     paint: 'line',
@@ -163,7 +160,7 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
   waiting: {
     path: 'M-4,-5H4L-4,5H4Z',
     paint: 'line',
-    tone: 'neutral',
+    tone: 'warning',
   },
   append: {
     path: 'M4.5,0A4.5,4.5,0,1,1,-4.5,0A4.5,4.5,0,1,1,4.5,0Z',
@@ -173,7 +170,7 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
   rejoined: {
     path: 'M-6,0H1.6M-1.6,-3.4L1.8,0L-1.6,3.4M5,-5V5',
     paint: 'line',
-    tone: 'good',
+    tone: 'accent',
   },
   closed: {
     path: 'M-4,-4H4V4H-4Z',

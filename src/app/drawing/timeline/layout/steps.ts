@@ -17,7 +17,7 @@ export interface Marker {
   readonly kind: 'step' | 'event' | 'command';
   /** Empty for a question that is asked between two steps. */
   readonly name: string;
-  readonly tone: Glyph['tone'] | 'warning';
+  readonly tone: Glyph['tone'];
   readonly hasQuestion: boolean;
   /** Markers with a lower rank get their label first. */
   readonly rank: number;
@@ -76,7 +76,7 @@ export function markersOf(
   // Fetches fail until every broker has heard of a reassignment. That is news only if a fault has come since.
   let lastFault = -1;
   for (const { frame, mark, importance } of showsEvents ? overview.marks : []) {
-    const { tone, isWarning, isFault } = GLYPHS[mark];
+    const { tone, isFault } = GLYPHS[mark];
     if (isFault === true) lastFault = frame;
     if (mark === 'fetchFailed' && reassignments.some((at) => lastFault < at && at <= frame))
       continue;
@@ -88,7 +88,7 @@ export function markersOf(
     add(frame, {
       kind: 'event',
       name,
-      tone: isWarning === true ? 'warning' : tone,
+      tone,
       rank: 1 + IMPORTANCE.loss - importance,
     });
   }

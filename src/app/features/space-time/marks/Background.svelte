@@ -10,8 +10,9 @@
   interface Props {
     readonly scene: Scene;
     readonly layout: SpaceTimeLayout;
+    readonly coloursEpochs: boolean;
   }
-  const { scene, layout }: Props = $props();
+  const { scene, layout, coloursEpochs }: Props = $props();
 
   const k = $derived(layout.scale);
 
@@ -37,7 +38,7 @@
   <path d={lineFrom(across)} stroke="var(--ink3)" stroke-width={2 * k} />
 {/each}
 {#each scene.lines.bands as { key, box, state, crown } (key)}
-  {@const look = epochLook(Math.max(0, state.epoch ?? 0))}
+  {@const look = epochLook(Math.max(0, state.epoch ?? 0), coloursEpochs)}
   {#if state.look === 'believes'}
     <rect
       x={box.x}
@@ -61,17 +62,6 @@
         ? 'var(--ink3)'
         : look.fill}
     />
-    {#if look.round > 0 && state.look !== 'runs'}
-      <rect
-        x={box.x}
-        y={box.y}
-        width={box.width}
-        height={box.height}
-        fill="none"
-        stroke="var(--ink)"
-        stroke-dasharray="{1.5 * k} {3 * k}"
-      />
-    {/if}
   {/if}
   {#if crown !== null}
     <path

@@ -16,8 +16,9 @@
     readonly patterns: string;
     readonly selection: Selection;
     readonly onpick: (selection: Selection, frame: number) => void;
+    readonly coloursEpochs: boolean;
   }
-  const { scene, scale: k, index, patterns, selection, onpick }: Props = $props();
+  const { scene, scale: k, index, patterns, selection, onpick, coloursEpochs }: Props = $props();
 
   const FRAME: Selection = { kind: 'frame' };
 
@@ -73,7 +74,7 @@
 {/each}
 {#each scene.chips as chip (`${chip.frame} ${chip.broker}`)}
   {@const { frame, broker, offset, box, text, isCut } = chip}
-  {@const look = epochLook(chip.leaderEpoch)}
+  {@const look = epochLook(chip.leaderEpoch, coloursEpochs)}
   {@const later = frame > index}
   <Pick
     label={chip.label}

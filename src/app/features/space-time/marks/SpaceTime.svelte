@@ -30,8 +30,9 @@
     readonly selection: Selection;
     /** `frame` null: where the playhead is. */
     readonly onpick: (selection: Selection, frame: number | null) => void;
+    readonly coloursEpochs: boolean;
   }
-  const { data, layout, position, blankAfter, selection, onpick }: Props = $props();
+  const { data, layout, position, blankAfter, selection, onpick, coloursEpochs }: Props = $props();
 
   const patterns = $props.id();
   const k = $derived(layout.scale);
@@ -76,7 +77,7 @@
   <clipPath id="{patterns}-plot">
     <rect x={plot.x} y={plot.y} width={plot.width} height={plot.height} />
   </clipPath>
-  <g clip-path="url(#{patterns}-plot)"><Background {scene} {layout} /></g>
+  <g clip-path="url(#{patterns}-plot)"><Background {scene} {coloursEpochs} {layout} /></g>
   {#if isHere && blankAfter === null}
     <rect
       x={later.x}
@@ -94,7 +95,7 @@
   {/if}
   {#each scene.lines.bands as { key, state, name } (key)}
     {#if name !== null}
-      {@const look = epochLook(Math.max(0, state.epoch ?? 0))}
+      {@const look = epochLook(Math.max(0, state.epoch ?? 0), coloursEpochs)}
       {#if name.x <= past}
         <!-- The playhead passes behind the name. -->
         <rect
@@ -144,6 +145,7 @@
   <g clip-path="url(#{patterns}-plot)">
     <Marks
       {scene}
+      {coloursEpochs}
       scale={k}
       {index}
       {patterns}

@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import {
+  button,
+  byRole,
+  click,
+  command,
+  find,
+  more,
+  open,
+  press,
+  stayPausedAfterActions,
+} from '../testing/user';
+
+async function huesIn(part: string): Promise<readonly string[]> {
+  return [...new Set((await find(part)).innerHTML.match(/(?<=var\(--)e\d/g))].toSorted();
+}
+
+test('after a failover in the sandbox, epochs have colours of their own only with Internals', async () => {
+  stayPausedAfterActions();
+  await open('#/sandbox');
+  await command('crash', { Process: '1' });
+  await command('advance clock', { Milliseconds: '12000' });
+  await press('End');
+  for (const hues of [['e0'], ['e0', 'e1']]) {
+    await expect.poll(() => huesIn('timeline-area')).toEqual(hues);
+    await more('Space-time view');
+    await expect.poll(async () => (await huesIn('stage')).at(-1)).toBe(hues.at(-1));
+    await click(byRole('radio', 'Stage'));
+    await click(button(/Internals/));
+  }
+});
