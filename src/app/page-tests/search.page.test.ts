@@ -15,4 +15,7 @@ test('the search answers in place, and links to where each answer comes from', a
   await fill(await byRole('searchbox'), 'read_committed');
   await expectText('search-results', /isrscope does not model this\./);
   expect(await link(/^Transactions/)).toHaveAttribute('href', '#/fidelity/left-out');
+
+  await fill(await byRole('searchbox'), 'orange boxes');
+  await expectText('search-results', /^Legend.*Amber means waiting or at risk.*A hatched record/);
 });

@@ -7,7 +7,7 @@
   import Dialog from '../ui/Dialog.svelte';
   import ExerciseDialog from '../features/lesson/ExerciseDialog.svelte';
   import KeysDialog from './KeysDialog.svelte';
-  import { MarkList } from '../drawing';
+  import LegendDialog from './LegendDialog.svelte';
   import EmbedDialog from '../features/embed/EmbedDialog.svelte';
   import PictureDialog from '../features/pictures/PictureDialog.svelte';
   import LinkDialog from '../features/share/LinkDialog.svelte';
@@ -38,10 +38,8 @@
   );
 </script>
 
-{#if dialog?.kind === 'marks' && session.run !== null}
-  <Dialog title={common().legend} onclose={dialogs.close}>
-    <MarkList modelId={session.run.modelId} hasCluster={session.run.partitions.length > 0} />
-  </Dialog>
+{#if dialog?.kind === 'marks'}
+  <LegendDialog of={dialog.of} />
 {:else if dialog?.kind === 'keys'}
   <KeysDialog
     modelId={session.run?.modelId ?? null}

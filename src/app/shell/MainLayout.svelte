@@ -27,6 +27,7 @@
   import type { Inspector } from './inspector.svelte';
   import MainView from './MainView.svelte';
   import { shell as t } from './messages/shell';
+  import LegendButton from '../ui/LegendButton.svelte';
 
   interface Props {
     readonly inspector: Inspector;
@@ -129,6 +130,7 @@
 
 {#snippet viewSwitch()}
   <div class="switch" class:space-time={inSpaceTime}>
+    {#if !inSpaceTime && (!stacked.current || debriefing.shown !== null)}<LegendButton />{/if}
     {#if inSpaceTime}
       <SegmentedSwitch
         label={t().view}
@@ -200,6 +202,7 @@
       {:else}
         <Caption
           hasSteps={!isLive}
+          hasLegend={stacked.current && !inSpaceTime}
           showsLosses={!isLive && ending.part !== 'challenge'}
           showsInvariants={ending.part !== 'challenge'}
           prompt={hasPrompt ? prompt : undefined}
@@ -277,6 +280,11 @@
     padding: 6px 24px;
     background: var(--surface);
     border-bottom: 1px solid var(--line);
+  }
+  .switch {
+    --legend-font-size: 14px;
+    display: flex;
+    gap: 6px;
   }
   .internals {
     font-size: 14px;

@@ -1,8 +1,15 @@
 import type { CommandType } from '../../core/command';
 
+/** What decides which marks a stage can have. */
+export interface LegendScope {
+  readonly modelId: string;
+  readonly hasCluster: boolean;
+}
+
 export type DialogRequest =
   | { readonly kind: 'keys' }
-  | { readonly kind: 'marks' }
+  /** The legend of the open run's stage, unless `of` names another. */
+  | { readonly kind: 'marks'; readonly of?: LegendScope | undefined }
   /** Exports a video of the open run. */
   | { readonly kind: 'export' }
   | { readonly kind: 'picture' }

@@ -9,6 +9,7 @@
   import { addsReason } from './layout/adds-reason';
   import { captionText, withUnitsJoined } from './layout/caption-text';
   import { caption as t } from './messages/caption';
+  import LegendButton from '../../ui/LegendButton.svelte';
 
   /** What the stage shows, in words, with the buttons that move through a lesson. */
   interface Props {
@@ -22,6 +23,8 @@
     readonly showsLosses: boolean;
     /** False in a challenge, which has its own verdict. */
     readonly showsInvariants: boolean;
+    /** True where the stage has no corner for the legend's button. */
+    readonly hasLegend?: boolean;
     /** Replace Back and Next at the end of a lesson. */
     readonly back?: CaptionButton | undefined;
     readonly next?: CaptionButton | undefined;
@@ -36,6 +39,7 @@
     hasSteps,
     showsLosses,
     showsInvariants,
+    hasLegend = false,
     back,
     next,
     onstep,
@@ -147,6 +151,7 @@
       {/if}
     </div>
     <div class="buttons">
+      {#if hasLegend}<LegendButton />{/if}
       {#if back === undefined}
         <!-- The inspector stays one click away where Why has nothing to add. -->
         <button
@@ -246,16 +251,15 @@
     padding: 0 24px 18px 0;
   }
   .buttons {
+    --legend-font-size: 15px;
     display: flex;
+    justify-content: flex-end;
     gap: 8px;
   }
   /* Both of its labels fit, so the other buttons never move. */
   #why-button {
     flex: 0 0 84px;
     padding-inline: 0;
-  }
-  .buttons button:only-child {
-    margin-left: auto;
   }
   .buttons button {
     flex: 1 1 auto;
@@ -321,6 +325,21 @@
     }
     .collapsed :is(.text, .alerts) {
       display: none;
+    }
+  }
+  @media (width < 420px) {
+    .buttons {
+      --legend-font-size: 14px;
+      gap: 6px;
+    }
+    #why-button {
+      flex-basis: 62px;
+    }
+    .buttons button {
+      padding-inline: 4px;
+      font-size: 14px;
+      line-height: 1.2;
+      white-space: normal;
     }
   }
   @media (width < 1024px) and (height >= 560px) {

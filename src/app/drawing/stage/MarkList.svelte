@@ -10,8 +10,9 @@
   import Label from './marks/Label.svelte';
   import Pin from './marks/Pin.svelte';
   import { legend as t } from './messages/legend';
+  import { EPOCH_HUES } from '../../ui/layout/epoch-look';
 
-  /** The legend: every mark of the stage, with what it means. */
+  /** The legend: every colour and mark of the stage, with what it means. */
   const { modelId, hasCluster = false }: { modelId: string; hasCluster?: boolean } = $props();
 
   type Name = keyof ReturnType<typeof t>;
@@ -19,6 +20,8 @@
   const id = $props.id();
   setStage({ id, selection: { kind: 'frame' }, touch: false, select: () => undefined });
 
+  const COLOURS: readonly Name[] = ['ok', 'warn', 'bad', 'epochs'];
+  const SIGNS = { ok: '✓', warn: '…', bad: '✗' };
   const NEED_A_NETWORK: readonly Name[] = [
     'stored',
     'unflushed',
@@ -27,9 +30,9 @@
     'waitingPin',
     'disconnected',
   ];
-  const OF_CLUSTER: readonly Name[] = ['band', 'dots', 'disk', 'health'];
+  const OF_CLUSTER: readonly Name[] = ['dots', 'disk', 'health'];
   const names = $derived(
-    [...new Set([...OF_CLUSTER, ...(Object.keys(t()) as Name[])])].filter((name) =>
+    [...new Set([...COLOURS, ...OF_CLUSTER, ...(Object.keys(t()) as Name[])])].filter((name) =>
       OF_CLUSTER.includes(name)
         ? hasCluster
         : modelOf(modelId).capabilities.network || !NEED_A_NETWORK.includes(name),
@@ -68,7 +71,23 @@
     <li>
       <span inert aria-hidden="true">
         <svg width="64" height="42" stroke-linecap="round">
-          {#if name === 'committed'}
+          {#if name === 'ok' || name === 'warn' || name === 'bad'}
+            <rect
+              {...wide}
+              rx="8"
+              fill="var(--{name}-bg)"
+              stroke="var(--{name})"
+              stroke-width="2"
+            />
+            <text x="32" y="26" font-size="16" text-anchor="middle" fill="var(--{name})">
+              {SIGNS[name]}
+            </text>
+          {:else if name === 'epochs'}
+            {#each EPOCH_HUES as hue, epoch (hue)}
+              {@const small = { x: 1 + 22 * epoch, y: 9, width: 18, height: 24 }}
+              <Cell cell={{ ...cell, box: small, text: String(epoch), epoch }} solid />
+            {/each}
+          {:else if name === 'committed'}
             <Cell cell={{ ...cell, corner: 'e0' }} solid />
           {:else if name === 'uncommitted' || name === 'truncated'}
             <Cell {cell} solid={false} truncated={name === 'truncated'} />
@@ -113,8 +132,6 @@
             <Label label={{ ...label('6 s', 'note', 'warn'), ring: 0.6 }} />
           {:else if name === 'message'}
             <Label label={label('Fetch', 'message', 'ink')} />
-          {:else if name === 'band'}
-            <path d="M32 4v34" stroke="var(--accent)" stroke-opacity="0.35" stroke-width="6" />
           {:else if name === 'dots'}
             <circle cx="22" cy="21" r="5" fill="var(--accent)" />
             <circle cx="42" cy="21" r="4" fill="none" stroke="var(--ink3)" stroke-width="1.5" />
@@ -150,7 +167,7 @@
 <style>
   ul {
     display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(260px, 1fr));
+    grid-template-columns: repeat(auto-fill, minmax(min(240px, 100%), 1fr));
     gap: 4px 14px;
     list-style: none;
     margin: 0;
@@ -162,6 +179,7 @@
     align-items: center;
     gap: 10px;
     line-height: 1.25;
+    overflow-wrap: anywhere;
   }
   span {
     flex: none;

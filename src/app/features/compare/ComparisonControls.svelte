@@ -7,6 +7,7 @@
   import { compare as t } from './messages/compare';
   import type { PlayableComparison } from './playable-comparison.svelte';
   import Track from './Track.svelte';
+  import ComparisonLegend from './ComparisonLegend.svelte';
 
   /** The caption of a comparison, and the controls of its playhead. */
   interface Props {
@@ -65,6 +66,7 @@
     {caption.text}
   </p>
   <div class="differences">
+    <ComparisonLegend {moment} />
     {#if differences.length > 0}
       <button
         type="button"
@@ -168,6 +170,10 @@
     align-items: center;
     gap: 8px;
   }
+  .differences {
+    align-items: stretch;
+    --legend-font-size: 14px;
+  }
   .differences button {
     min-height: max(38px, var(--row-height));
     padding-inline: 14px;
@@ -233,6 +239,8 @@
     .differences button {
       flex: 1;
       padding-inline: 6px;
+      line-height: 1.2;
+      white-space: normal;
     }
     .timeline {
       gap: 4px;

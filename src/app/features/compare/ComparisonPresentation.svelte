@@ -10,6 +10,7 @@
   import { columnsFor, slideLayout } from './layout/slide';
   import { compare as t } from './messages/compare';
   import type { PlayableComparison } from './playable-comparison.svelte';
+  import ComparisonLegend from './ComparisonLegend.svelte';
 
   /** A comparison that fills the screen. The presentation's keys play from one step or difference to the next. */
   interface Props {
@@ -89,6 +90,7 @@
     >
       {t().nextButton}
     </button>
+    <ComparisonLegend {moment} />
     <button type="button" onclick={onexit}>{t().leavePresentationButton}</button>
   </div>
 </div>

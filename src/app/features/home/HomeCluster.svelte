@@ -22,6 +22,7 @@
   import { Stage } from '../../drawing';
   import { stageColumns, phoneStageHeight } from '../../drawing/layout';
   import { home as t } from './messages/home';
+  import LegendButton from '../../ui/LegendButton.svelte';
 
   /** With reduced motion, the cluster stands still after this long, when it has a few records. */
   const STILL_MS = 7_000;
@@ -99,6 +100,7 @@
         {paused ? t().play : t().pause}
       </button>
     {/if}
+    <LegendButton of={{ modelId: 'kafka', hasCluster: false }} />
   </figcaption>
 </figure>
 

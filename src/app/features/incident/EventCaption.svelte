@@ -3,6 +3,7 @@
   import { paragraph } from '../../../i18n/words';
   import type { Player } from '../../run/player.svelte';
   import { incidentPage as t } from './messages/incident-page';
+  import LegendButton from '../../ui/LegendButton.svelte';
 
   const { event, player }: { event: ExplainedEvent; player: Player } = $props();
 </script>
@@ -12,8 +13,9 @@
     <h2>{event.headline}</h2>
     <p>{paragraph(event.details)}</p>
   </div>
-  {#if player.lastFrame > 0}
-    <div class="buttons">
+  <div class="buttons">
+    <LegendButton of={{ modelId: 'kafka', hasCluster: false }} />
+    {#if player.lastFrame > 0}
       <button
         type="button"
         aria-disabled={player.index === 0}
@@ -34,8 +36,8 @@
       >
         {t().nextButton} <span aria-hidden="true">›</span>
       </button>
-    </div>
-  {/if}
+    {/if}
+  </div>
 </div>
 
 <style>
@@ -70,6 +72,7 @@
   .buttons {
     display: flex;
     gap: 8px;
+    --legend-font-size: 15px;
     padding-bottom: 10px;
   }
   button {

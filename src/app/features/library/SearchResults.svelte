@@ -8,6 +8,8 @@
   import ScenarioRow from './ScenarioRow.svelte';
   import { LEFT_OUT_HEADING } from './search/left-out';
   import type { SearchResult } from './search/search';
+  import { MarkList } from '../../drawing';
+  import { common } from '../../ui/messages/common';
 
   interface Props {
     readonly results: readonly SearchResult[];
@@ -23,6 +25,8 @@
     <li>
       {#if result.kind === 'scenario'}
         <ScenarioRow entry={result.entry} excerpt={result.excerpt} {progress} />
+      {:else if result.kind === 'legend'}
+        <div class="legend"><b>{common().legend}</b><MarkList modelId="kafka" hasCluster /></div>
       {:else if result.kind === 'term'}
         {@const { id, title, meaning } = result.term}
         <AnswerRow label={t().definitionLabel} {title} href={hashOf('glossary', id)}>
@@ -69,6 +73,9 @@
   }
   li + li {
     border-top: 1px solid var(--line);
+  }
+  .legend {
+    padding: 10px 16px;
   }
   p {
     margin: 2px 0 0;

@@ -1,6 +1,8 @@
 <script lang="ts">
   import { present as t } from './messages/present';
   import type { PresentAction } from './keys';
+  import { getUiContext } from '../../ui/context';
+  import { common } from '../../ui/messages/common';
 
   /** The audience view's buttons. They are hidden while the pointer is idle. */
   interface Props {
@@ -11,12 +13,13 @@
     readonly onleave: () => void;
   }
   const { awake, isColumn, onact, onleave }: Props = $props();
+  const { dialogs } = getUiContext();
 
   interface Button {
     readonly name: string;
     readonly title: string;
     readonly path: string;
-    readonly action: PresentAction | null;
+    readonly action: PresentAction | (() => void);
   }
   const BUTTONS: readonly Button[] = $derived([
     {
@@ -38,6 +41,12 @@
       action: { do: 'zoom' },
     },
     {
+      name: common().legend,
+      title: '?',
+      path: 'M14 15h4v4h-4zM23 17h7M14 25h4v4h-4zM23 27h7',
+      action: dialogs.open.bind(null, { kind: 'marks' }),
+    },
+    {
       name: t().presenterView,
       title: 'o',
       path: 'M14 15h16v11H14zM22 26v4M17 30h10',
@@ -53,7 +62,7 @@
       name: t().exitButton,
       title: t().exitShortcut,
       path: 'M16 16l12 12M28 16L16 28',
-      action: null,
+      action: onleave,
     },
   ]);
 </script>
@@ -71,7 +80,7 @@
       aria-label={name}
       title={`${name} (${title})`}
       onclick={() => {
-        if (action === null) onleave();
+        if (typeof action === 'function') action();
         else onact(action);
       }}
     >
@@ -88,7 +97,8 @@
     right: calc(8 * var(--u));
     display: flex;
     justify-content: flex-end;
-    gap: 4px;
+    /* Seven targets of 44 px fit a phone of 320 px. */
+    gap: clamp(0px, (100vw - 320px) / 8, 4px);
     opacity: 0;
     transition: opacity 300ms;
   }

@@ -23,6 +23,7 @@
   import { LessonProgress } from '../../features/library/progress.svelte';
   import ProgressHost from '../ProgressHost.svelte';
   import { spaceTimeView } from '../chunks';
+  import LegendDialog from '../LegendDialog.svelte';
 
   /** The root of an embed, which shows the chosen parts of one scenario in an iframe. */
   const { given }: { given: EmbedUrl } = $props();
@@ -37,7 +38,7 @@
   });
   const context = setRunContext(embedding.context);
   const { session, player, view, detail } = context;
-  const { theme } = setUiContext(embedding.ui);
+  const { theme, dialogs } = setUiContext(embedding.ui);
   const progress = new LessonProgress();
   const { run, moment } = $derived(session);
   void embedding.start();
@@ -182,6 +183,7 @@
     {/if}
   {/if}
   <EmbedFooter {embedding} language={given.language} />
+  {#if dialogs.current?.kind === 'marks'}<LegendDialog />{/if}
   <LiveRegion />
 </main>
 

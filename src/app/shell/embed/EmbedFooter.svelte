@@ -5,6 +5,7 @@
   import { getRunContext } from '../../run/context';
   import { motionOf } from '../../run/motion';
   import { clockText } from '../../drawing/layout';
+  import LegendButton from '../../ui/LegendButton.svelte';
 
   /** The last line of an embedded page: its title, the way to the page itself, and Play and the clock where no timeline has them. */
   const { embedding, language }: { embedding: Embedding; language: EmbedUrl['language'] } =
@@ -21,6 +22,7 @@
     {/if}
   {/if}
   <h1>{run?.title ?? 'isrscope'}</h1>
+  {#if run !== null && embedding.has('stage')}<LegendButton />{/if}
   <a href={ownUrl(embedding.hash, language)} target="_blank" rel="noopener" title={t().newTabHint}>
     {t().openInIsrscope}
   </a>
@@ -35,13 +37,13 @@
     gap: 4px 14px;
     margin-top: auto;
     min-height: 32px;
-    padding: 2px 14px;
+    padding: 1px 14px;
     border-top: 1px solid var(--line);
     background: var(--surface);
     font-size: 13px;
   }
   h1 {
-    flex: 1 1 130px;
+    flex: 1 1 80px;
     margin: 0;
     min-width: 0;
     color: var(--ink2);

@@ -2,9 +2,13 @@ import { messages } from '../../../../i18n/messages';
 
 /** What the marks of the stage mean. */
 export const legend = messages('legend', {
+  ok: 'Green means acknowledged.',
+  warn: 'Amber means waiting or at risk.',
+  bad: 'Red means failed or lost.',
+  epochs: 'Records are blue. Where leader epochs matter, they take blue, violet and teal in turn.',
   committed:
-    'A committed record. Its colour and “e0” give its leader epoch, and “seq 0” its sequence number.',
-  uncommitted: 'A record that is not below this replica’s high watermark yet',
+    'A solid record is committed. “e0” is its leader epoch, and “seq 0” its sequence number.',
+  uncommitted: 'A hatched record is not below this replica’s high watermark yet',
   stored: 'A record that a broker holds while it is down',
   unflushed: 'Records that are not flushed to disk yet',
   slot: 'The log end offset, where the next record goes',
@@ -22,7 +26,6 @@ export const legend = messages('legend', {
   message: 'A message that is in flight or has just arrived',
   rejection: 'A rejected request',
   disconnected: 'A disconnected link. The sign is beside the affected broker.',
-  band: 'In the cluster view, a band joins the in-sync replicas of a partition.',
   dots: 'A small replica has a filled dot if it is in the ISR, and a hollow one if it is not.',
   disk: 'The number of the log directory that holds a replica',
   health: 'A partition is healthy (✓), under-replicated (!), below min ISR (!!) or offline (✗).',

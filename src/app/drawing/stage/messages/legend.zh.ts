@@ -3,8 +3,12 @@ import type { Translation } from '../../../../i18n/messages';
 
 /** Chinese of legend.ts. */
 export const legend: Translation<typeof english> = {
-  committed: '已提交的记录。颜色和“e0”表示它的 leader epoch，“序 0”表示它的序列号。',
-  uncommitted: '尚未低于此副本高水位的记录',
+  ok: '绿色表示已确认。',
+  warn: '琥珀色表示正在等待或存在风险。',
+  bad: '红色表示失败或丢失。',
+  epochs: '记录是蓝色的。需要区分 leader epoch 时，依次使用蓝色、紫色和青色。',
+  committed: '实心的记录已提交。“e0”表示它的 leader epoch，“序 0”表示它的序列号。',
+  uncommitted: '带斜线的记录尚未低于此副本的高水位',
   stored: '已停止运行的 broker 持有的记录',
   unflushed: '尚未刷盘的记录',
   slot: '日志末端偏移量，下一条记录写在这里',
@@ -22,7 +26,6 @@ export const legend: Translation<typeof english> = {
   message: '在途或刚到达的消息',
   rejection: '被拒绝的请求',
   disconnected: '断开的链路。标记位于受影响的 broker 旁边。',
-  band: '在集群视图中，竖条连接一个分区的同步副本。',
   dots: '较小的副本在 ISR 中时显示实心圆点，否则显示空心圆点。',
   disk: '副本所在日志目录的编号',
   health: '分区的状态：正常（✓）、副本不足（!）、低于最小 ISR（!!）或离线（✗）。',

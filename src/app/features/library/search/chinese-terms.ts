@@ -138,3 +138,7 @@ export const READ_FROM_FOLLOWER =
 /** Words that only make a sentence a question. */
 export const CHINESE_STOP_WORDS =
   /为什么|是什么|什么|怎么样|怎么办|怎么|如何|是否|会不会|可以|区别|意思|时候|[的了吗呢会是和在后时有]/g;
+
+/** Words for the colours and shapes that the legend explains. */
+export const CHINESE_LOOKS =
+  /图例|图标|[颜橙橘黄珀绿红蓝紫青灰][色框]|斜[线纹]|条纹|阴影|虚线|[实空]心|[皇王]冠|方[块框格]/;

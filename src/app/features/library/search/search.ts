@@ -15,6 +15,7 @@ import { Ranking, type Match } from './ranking';
 import { Speller } from './spelling';
 import { tokensOf, tokensOfWords } from './tokens';
 import { wordsOf } from './words';
+import { asksAboutAppearance } from './appearance';
 
 export interface SearchSources {
   readonly entries: readonly LibraryEntry[];
@@ -26,6 +27,7 @@ export interface SearchSources {
 export type SearchResult =
   | Exclude<Findable, { kind: 'scenario' }>
   | { readonly kind: 'scenario'; readonly entry: LibraryEntry; readonly excerpt: string | null }
+  | { readonly kind: 'legend' }
   | { readonly kind: 'left-out'; readonly subject: LeftOutSubject };
 
 const RESULTS_MAX = 8;
@@ -75,7 +77,7 @@ export class Search {
       .slice(0, 1);
   }
 
-  /** The subjects that the query names and the model leaves out, the terms that it asks for, then the best matches. */
+  /** The legend, the subjects that the query names and the model leaves out, the terms that it asks for, then the best matches. */
   find(query: string): readonly SearchResult[] {
     const words = inModelledSense(this.speller.wordsOf(query));
     const tokens = tokensOfWords(words);
@@ -100,6 +102,7 @@ export class Search {
     const matches = [...definitions, ...further, ...(asksForDefinition ? [] : tagged)];
     const introduction = asksForIntroduction(query) ? this.firstLesson : [];
     return [
+      ...(asksAboutAppearance(query) ? [{ kind: 'legend' as const }] : []),
       ...named.map((subject) => ({ kind: 'left-out' as const, subject })),
       ...[...new Set([...introduction, ...matches.map(({ item }) => item.found)])].map((found) =>
         this.resultOf(found, tokens),

@@ -25,6 +25,8 @@ export function idOf(result: SearchResult): string {
       return `question:${result.question.id}`;
     case 'left-out':
       return `left-out:${result.subject.title}`;
+    case 'legend':
+      return 'legend';
     default:
       return result satisfies never;
   }

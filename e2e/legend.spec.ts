@@ -1,0 +1,45 @@
+import { violations } from './axe';
+import { present } from './presentation';
+import { expect, test } from './simulator-page';
+
+const LESSON = '#/kafka/follower-leaves-the-isr/14';
+const STAGES = {
+  'the home page': '#/',
+  'a lesson': LESSON,
+  'the cluster view': '#/sandbox/cluster',
+  'a comparison': '#/kips/lost-record',
+  'the log reader': '#/logs/example',
+  'an embed': `?embed=1${LESSON}`,
+  'a presentation': null,
+};
+
+for (const width of [1366, 320]) {
+  for (const [name, url] of Object.entries(STAGES)) {
+    test(`at ${width} px the legend is one click from ${name}`, async ({ simulator, page }) => {
+      await page.setViewportSize({ width, height: 768 });
+      if (url === null) await present(simulator, LESSON);
+      else await page.goto(`./${url}`);
+      const button = page.getByRole('button', { name: 'Legend' });
+      await button.click();
+      const legend = page.getByRole('dialog', { name: 'Legend' });
+      await expect(legend).toContainText('Green means acknowledged.');
+      if (url === LESSON) expect(await violations(page)).toEqual([]);
+      await page.keyboard.press('Escape');
+      await expect(legend).toBeHidden();
+      await expect(button).toBeFocused();
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(
+        width,
+      );
+    });
+  }
+}
+
+test('the buttons stay in the corner that the stage keeps free', async ({ simulator, page }) => {
+  await simulator.open(LESSON);
+  await page.getByRole('button', { name: 'Internals' }).click();
+  const stage = await simulator.stage.boundingBox();
+  const button = await page.getByRole('button', { name: 'Legend' }).boundingBox();
+  if (stage === null || button === null) throw new Error('The stage is not shown');
+  expect(stage.x + stage.width - button.x).toBeLessThanOrEqual(204);
+  expect(stage.y + stage.height - button.y).toBeLessThanOrEqual(52);
+});

@@ -1,0 +1,26 @@
+<script lang="ts">
+  import { getUiContext } from './context';
+  import type { LegendScope } from './dialogs.svelte';
+  import { common } from './messages/common';
+
+  /** Opens the legend. It is no part of the stage, so videos and pictures never show it. */
+  const { of }: { of?: LegendScope } = $props();
+  const { dialogs } = getUiContext();
+</script>
+
+<button
+  type="button"
+  aria-haspopup="dialog"
+  onclick={() => {
+    dialogs.open({ kind: 'marks', of });
+  }}
+>
+  {common().legend}
+</button>
+
+<style>
+  button {
+    flex: none;
+    font-size: var(--legend-font-size, 13px);
+  }
+</style>
