@@ -42,10 +42,18 @@ test('on a phone the stage, the menu and the branches fit @quick', async ({ simu
     await page.getByRole('button', { name: 'Close the inspector' }).click();
   });
 
+  await test.step('the whole timeline and the way to the sandbox are in view', async () => {
+    await simulator.open('#/kafka/follower-leaves-the-isr/14');
+    await expect(page.getByTestId('timeline-area')).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('banner').getByRole('button', { name: 'Sandbox' })).toBeInViewport({
+      ratio: 1,
+    });
+  });
+
   await test.step('on a phone the menu has the top bar’s actions, and rows are high enough for a thumb', async () => {
     await simulator.open('#/kafka/slow-follower/38');
     await page.getByRole('button', { name: 'More actions' }).click();
-    for (const name of ['Share', 'Present', 'Sandbox']) {
+    for (const name of ['Share', 'Present']) {
       const item = page.getByTestId('more-menu').getByRole('button', { name });
       await expect(item).toBeInViewport({ ratio: 1 });
       expect((await boxOf(item)).height).toBeGreaterThanOrEqual(44);

@@ -194,35 +194,37 @@
     {#if !stacked.current}{@render viewSwitch()}{/if}
   </section>
   <div class="below" bind:this={below}>
-    <!-- The focus stays here when a debrief closes. -->
-    <div class="caption" tabindex="-1" {@attach keepFocus}>
-      {#if debriefing.shown !== null}
-        {@const { shown } = debriefing}
-        {#key shown}<DebriefPanel {shown} />{/key}
-      {:else}
-        <Caption
-          hasSteps={!isLive}
-          hasLegend={stacked.current && !inSpaceTime}
-          showsLosses={!isLive && ending.part !== 'challenge'}
-          showsInvariants={ending.part !== 'challenge'}
-          prompt={hasPrompt ? prompt : undefined}
-          back={ending.back}
-          next={ending.next}
-          collapsed={hasSidePanel}
-          onstep={() => below?.scrollTo(0, 0)}
-          oninspect={inspector.enter}
+    <div class="above-fold">
+      <!-- The focus stays here when a debrief closes. -->
+      <div class="caption" tabindex="-1" {@attach keepFocus}>
+        {#if debriefing.shown !== null}
+          {@const { shown } = debriefing}
+          {#key shown}<DebriefPanel {shown} />{/key}
+        {:else}
+          <Caption
+            hasSteps={!isLive}
+            hasLegend={stacked.current && !inSpaceTime}
+            showsLosses={!isLive && ending.part !== 'challenge'}
+            showsInvariants={ending.part !== 'challenge'}
+            prompt={hasPrompt ? prompt : undefined}
+            back={ending.back}
+            next={ending.next}
+            collapsed={hasSidePanel}
+            onstep={() => below?.scrollTo(0, 0)}
+            oninspect={inspector.enter}
+          />
+        {/if}
+      </div>
+      {#if stacked.current}{@render sandbox()}{/if}
+      <section class="timeline" aria-label={t().timeline} data-testid="timeline-area">
+        <RunTimeline
+          detailed={detail.level === 'internals'}
+          phone={stacked.current}
+          shown={inSpaceTime ? shown : null}
+          ahead={run?.commandTypes.includes('runUntil') === true ? ahead : undefined}
         />
-      {/if}
+      </section>
     </div>
-    {#if stacked.current}{@render sandbox()}{/if}
-    <section class="timeline" aria-label={t().timeline} data-testid="timeline-area">
-      <RunTimeline
-        detailed={detail.level === 'internals'}
-        phone={stacked.current}
-        shown={inSpaceTime ? shown : null}
-        ahead={run?.commandTypes.includes('runUntil') === true ? ahead : undefined}
-      />
-    </section>
     {#if stacked.current}{@render viewSwitch()}{/if}
   </div>
   {#if editedLesson !== null}
@@ -345,7 +347,8 @@
     .picture {
       grid-area: picture;
     }
-    .below {
+    .below,
+    .above-fold {
       display: contents;
     }
     .caption {
@@ -412,15 +415,18 @@
     .below:has(:global(.alert)) {
       scroll-padding-bottom: 114px;
     }
-    .caption {
+    .above-fold {
       flex: none;
+      display: flex;
+      flex-direction: column;
+      min-height: 100%;
+    }
+    /* The caption takes the room that the timeline leaves, so its buttons keep their place. */
+    .caption {
+      flex: 1 0 auto;
       grid-template-rows: auto;
     }
-    /* The buttons keep their place from caption to caption, with the play button's row below them. */
-    main:not(.inspecting) .caption {
-      min-height: calc(100% - 60px);
-    }
-    /* That room goes to the scoreboard instead. */
+    /* Live captions change by themselves, which must not move the controls below them. */
     main.live:not(.inspecting) .caption {
       min-height: 170px;
     }
@@ -448,6 +454,17 @@
     main:has(.editor:not([hidden])) .below,
     .inspecting :is(.sandbox, .timeline, .switch) {
       display: none;
+    }
+  }
+  @media (width < 1024px) and (height >= 560px) {
+    main:not(.inspecting, .live) .below {
+      container: below / size;
+    }
+    /* Without room for a caption and the tracks, the window ends with the play button's row. */
+    @container below (height < 330px) {
+      .caption {
+        min-height: calc(100cqh - 54px);
+      }
     }
   }
   /* A window this low, such as one at 200 % zoom, scrolls as a whole. */

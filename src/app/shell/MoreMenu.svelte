@@ -5,7 +5,7 @@
   import { getUiContext } from '../ui/context';
   import { contentPages, contentTitle } from '../ui/routes/content-pages';
   import { common } from '../ui/messages/common';
-  import { openSandbox, openVideoExport, switchLanguage } from './actions';
+  import { openVideoExport, switchLanguage } from './actions';
   import { shell as t } from './messages/shell';
 
   interface Item {
@@ -131,9 +131,6 @@
         </div>
       {/if}
       <div class="group">
-        {#if phone.current}
-          {@render item({ name: t().sandbox, perform: () => void openSandbox(context) })}
-        {/if}
         {#each tools as page (page)}
           <a href={`#/${page}`} onclick={close}>{contentTitle(page)}</a>
         {/each}

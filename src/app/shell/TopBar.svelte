@@ -67,7 +67,6 @@
     <a href="#/" aria-current={page === 'home' ? 'page' : undefined}>{t().learn}</a>
     <button
       type="button"
-      class="sandbox"
       aria-current={inSandbox ? 'page' : undefined}
       onclick={() => void openSandbox(context)}
     >
@@ -242,19 +241,31 @@
   }
   /* On a phone, the menu offers whatever is hidden here. */
   @media (width < 700px) {
-    header:has(.title) :is(.name, .sandbox),
+    header:has(.title) .name,
     nav > .tool,
     .run-action {
       display: none;
     }
     nav > * {
       min-width: 44px;
-      padding-inline: 8px;
+      padding-inline: 5px;
+      font-size: 14px;
+    }
+    h1.title {
+      display: -webkit-box;
+      padding: 0 0 0 8px;
+      font-size: 13px;
+      line-height: 1.2;
+      white-space: normal;
+      -webkit-box-orient: vertical;
+      -webkit-line-clamp: 3;
+      line-clamp: 3;
     }
   }
   @media (width < 360px) {
-    nav > .sandbox {
-      display: none;
+    .name {
+      padding-inline: 8px 2px;
+      font-size: 16px;
     }
   }
 </style>
