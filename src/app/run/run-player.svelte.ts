@@ -92,7 +92,7 @@ export class RunPlayer extends Player {
 
   protected override cancel(): void {
     this.endLivePlayback({ keepsPicture: false });
-    this.session.savesPlayhead = true;
+    this.session.isLive = false;
     this.isLive = false;
     this.replaying = false;
     super.cancel();
@@ -159,7 +159,7 @@ export class RunPlayer extends Player {
       until,
       onedge: () => {
         this.isLive ||= canGrow();
-        session.savesPlayhead = !this.isLive;
+        session.isLive = this.isLive;
       },
     });
     await this.livePlayback.play();

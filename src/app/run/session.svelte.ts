@@ -33,8 +33,8 @@ export class Session {
   followsWriter = true;
   /** A frame past the end of the run, which is shown once the writer has reported it. */
   awaitedFrame: number | null = null;
-  /** False during live play, whose ticks store the playhead. */
-  savesPlayhead = true;
+  /** True during live play, in which the playhead never rests. */
+  isLive = false;
   /**
    * Increases whenever another run is requested. It keeps a queued command from being applied to a run that the user
    * opened after giving the command.
@@ -390,7 +390,8 @@ export class Session {
 
   private onFrameChanged(): void {
     if (this.run === null) return;
-    if (this.savesPlayhead) this.playheadSaver.schedule(this.run.runId, this.index);
+    if (this.isLive) this.playheadSaver.keepUp(this.run.runId, this.index);
+    else this.playheadSaver.schedule(this.run.runId, this.index);
     void this.selected.explain(this.run.runId, this.index);
   }
 

@@ -16,7 +16,7 @@ export class Router {
   readonly runHash: string | null = $derived.by(() => {
     const { session, player, view } = this.run;
     if (session.run === null) return null;
-    // Without a frame, a reload opens a live run at its end.
+    // Without a frame, a reload opens a live run at its stored playhead.
     return frameHash(session.run, player.isLive ? null : session.index, view.display);
   });
   readonly hash: string | null = $derived.by(() =>

@@ -171,8 +171,6 @@ export class ActiveRuns {
     const { open } = active;
     const from = open.track.frameCount - 1;
     change(open.track);
-    // After a crash of the browser, the run reopens where it can continue.
-    open.playhead = open.track.frameCount - 1;
     // An exercise is not solved by merely watching a cluster.
     const hasActed = !open.track.commands.every(isLive);
     const solved = hasActed ? recordSolutions(this.repository, this.exercises, open, from) : [];

@@ -180,3 +180,11 @@ test('live play stops at its limit, and a file that goes beyond it is rejected @
   const full = await tab.ask({ type: 'advanceLive', untilMs: run.live.endMs + 60_000 });
   expect(full.run.live).toMatchObject({ isFull: true, endMs: run.live.endMs + 1_000 });
 }, 60_000);
+
+test('after a crash of the browser, a live run reopens at the frame that was shown', async () => {
+  const { tab, newTab, run, startMs } = await sandbox();
+  await playTo(tab, startMs + 1_000);
+  await tab.ask({ type: 'savePlayhead', frame: 5 });
+  await playTo(tab, startMs + 5_000);
+  expect((await newTab().ask({ type: 'openRun', runId: run.runId, frame: null })).frame).toBe(5);
+});

@@ -37,7 +37,7 @@ export function liveInfo(track: TrackHandle): LiveInfo {
   };
 }
 
-/** Runs the clock towards cluster time `untilMs`. */
+/** Runs the clock towards cluster time `untilMs`. The playhead stays, because nobody has seen the new frames. */
 export async function advanceLive(
   context: RunContext,
   { runId, untilMs }: { runId: string; untilMs: Ms },
@@ -62,6 +62,7 @@ export async function trimLive(
   else checkTime(at.nowMs, 'at.nowMs');
   return await change(context, active, (track) => {
     endLiveAt(track, at);
+    active.open.playhead = track.frameCount - 1;
   });
 }
 
