@@ -46,6 +46,10 @@ test('a slow restore shows progress, and after Cancel the run can be deleted', a
   await storeRun(simulator, { commands: [{ type: 'advanceClock', ms: 310_000 }], frames: 490_000 });
   await page.reload();
   const progress = page.getByRole('dialog', { name: 'Replaying “Busy”…' });
+  const [box, bar] = [await progress.boundingBox(), await page.getByRole('banner').boundingBox()];
+  expect((box?.y ?? Infinity) + (box?.height ?? 0), 'it stays in the top bar').toBeLessThanOrEqual(
+    bar?.height ?? 0,
+  );
   await progress.getByRole('button', { name: 'Cancel' }).click();
   const banner = page.getByTestId('failure');
   await expect(banner).toContainText('You cancelled opening “Busy”. The run is still saved.');

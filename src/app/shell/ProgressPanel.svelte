@@ -66,31 +66,35 @@
   dialog[open] {
     position: fixed;
     z-index: 20;
-    inset: 30% 0 auto;
+    /* Within the top bar, so that the stage stays in view. */
+    inset: 2px 0 auto;
     display: flex;
-    flex-wrap: wrap;
     align-items: center;
-    gap: 10px 12px;
+    gap: 8px;
     box-sizing: border-box;
-    width: min(420px, calc(100vw - 24px));
+    width: min(480px, calc(100vw - 24px));
     margin: 0 auto;
-    padding: 14px 18px;
+    height: 48px;
+    padding: 0 4px 0 12px;
     border: 1px solid var(--accent);
     border-radius: 12px;
     background: var(--surface);
     color: var(--ink);
-    box-shadow: 0 8px 30px rgb(10 16 24 / 25%);
   }
   p {
-    width: 100%;
     margin: 0;
     font-weight: 600;
-    overflow-wrap: anywhere;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
   }
   progress {
     flex: 1;
-    min-width: 0;
+    min-width: 40px;
     accent-color: var(--accent);
+  }
+  button {
+    flex: none;
   }
   span {
     min-width: 4ch;
