@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import {
   button,
-  byRole,
   click,
   command,
   find,
@@ -25,7 +24,7 @@ test('after a failover in the sandbox, epochs have colours of their own only wit
     await expect.poll(() => huesIn('timeline-area')).toEqual(hues);
     await more('Space-time view');
     await expect.poll(async () => (await huesIn('stage')).at(-1)).toBe(hues.at(-1));
-    await click(byRole('radio', 'Stage'));
+    await click(button('Stage'));
     await click(button(/Internals/));
   }
 });

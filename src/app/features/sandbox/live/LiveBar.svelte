@@ -19,10 +19,12 @@
   import type { Setting } from './setting';
   import { settingsOf } from './settings';
   import SettingsDialog from './SettingsDialog.svelte';
+  import { replaceRun } from './replace-run';
 
   /** The settings, experiments and scoreboard of a cluster that runs by itself. */
   const { run }: { run: RunInfo } = $props();
-  const { session, commands, runs, notify } = getRunContext();
+  const context = getRunContext();
+  const { session, commands, notify } = context;
   const frame = $derived(session.moment === null ? undefined : shownFrame(session.moment));
   const scoreboard = $derived(
     frame === undefined
@@ -45,7 +47,7 @@
 
   function start({ modelId, config }: Cluster): void {
     const title = sandboxBar().newRunTitle(modelOf(modelId).name);
-    void runs.startLive(modelId, config, { scenarioId: null, title });
+    void replaceRun(context, modelId, config, { scenarioId: null, title });
   }
 
   function startFresh(): void {
@@ -78,7 +80,12 @@
     return [
       ...settings
         .filter((setting) => !featured.includes(setting))
-        .map((setting) => submenu(setting.label, choiceItems(setting))),
+        .map((setting) => ({
+          ...submenu(setting.label, choiceItems(setting)),
+          ...(setting.choices.every(({ change }) => typeof change === 'function') && {
+            description: t().startsNewCluster,
+          }),
+        })),
       callItem(t().allSettings, () => (showsSettings = true)),
       callItem(sandboxBar().startFresh, startFresh),
     ];

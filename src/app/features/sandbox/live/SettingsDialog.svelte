@@ -15,11 +15,13 @@
   import ClientSettings from './ClientSettings.svelte';
   import { currentConfig, type ShownFrame } from './current-config';
   import { rackWarning } from './read-setting';
+  import { replaceRun } from './replace-run';
 
   /** Every setting of the clients and the cluster, under Kafka's names. */
   const { run, frame, onclose }: { run: RunInfo; frame: ShownFrame; onclose: () => void } =
     $props();
-  const { session, commands, runs, clearInputFailure } = getRunContext();
+  const context = getRunContext();
+  const { session, commands, clearInputFailure } = context;
 
   // The cluster keeps running behind the dialog, which must not reset what is being typed.
   const { modelId, config, producer, consumer } = untrack(() => ({
@@ -41,7 +43,7 @@
     title: string,
   ): Promise<void> {
     const fitted = withKeys(modelId, next, config);
-    if (await runs.startLive(modelId, fitted, { scenarioId, title })) onclose();
+    if (await replaceRun(context, modelId, fitted, { scenarioId, title })) onclose();
   }
 </script>
 

@@ -5,6 +5,8 @@ import { zoneName } from '../../../../i18n/zone-name';
 export const liveSandbox = messages('live-sandbox', {
   settings: 'Settings',
   allSettings: 'All settings…',
+  newRunStarted: 'A new run has started.',
+  previousRun: 'Previous run',
   startsNewCluster: 'Starts a new cluster',
   changesTopic: 'Changes the running topic',
   changesProducer: 'Changes the running producer',

@@ -5,6 +5,8 @@ import { zoneName } from '../../../../i18n/zone-name';
 export const liveSandbox: Translation<typeof english> = {
   settings: '设置',
   allSettings: '全部设置…',
+  newRunStarted: '已开始新的运行。',
+  previousRun: '上一次运行',
   startsNewCluster: '将启动一个新集群',
   changesTopic: '修改运行中的 topic',
   changesProducer: '修改运行中的生产者',
