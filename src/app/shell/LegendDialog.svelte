@@ -18,6 +18,6 @@
   );
 </script>
 
-<Dialog title={common().legend} onclose={dialogs.close}>
+<Dialog title={common().legend} onclose={dialogs.close} isWide>
   <MarkList {...scope} />
 </Dialog>

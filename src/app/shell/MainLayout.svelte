@@ -364,7 +364,7 @@
     }
     .switch {
       position: absolute;
-      right: 24px;
+      right: 16px;
       bottom: 12px;
     }
     /* The diagram fills that corner, but its toolbar has room. */

@@ -3,8 +3,13 @@
   import type { Snippet } from 'svelte';
   import { rememberFocus } from './keep-focus';
 
-  const { title, onclose, children }: { title: string; onclose: () => void; children: Snippet } =
-    $props();
+  interface Props {
+    readonly title: string;
+    readonly isWide?: boolean;
+    readonly onclose: () => void;
+    readonly children: Snippet;
+  }
+  const { title, isWide = false, onclose, children }: Props = $props();
 
   /** Asked for now: an input of the dialog takes the focus before the dialog is shown as one. */
   const giveBack = rememberFocus();
@@ -21,6 +26,7 @@
 
 <dialog
   {@attach modal}
+  class:wide={isWide}
   aria-labelledby="dialog-title"
   oncancel={(event) => {
     event.preventDefault();
@@ -49,6 +55,9 @@
     color: var(--ink);
     padding: 0;
     overflow: auto;
+  }
+  .wide {
+    width: min(1040px, calc(100vw - 24px));
   }
   dialog::backdrop {
     background: rgb(10 16 24 / 45%);

@@ -20,7 +20,6 @@
   const id = $props.id();
   setStage({ id, selection: { kind: 'frame' }, touch: false, select: () => undefined });
 
-  const COLOURS: readonly Name[] = ['ok', 'warn', 'bad', 'epochs'];
   const SIGNS = { ok: '✓', warn: '…', bad: '✗' };
   const NEED_A_NETWORK: readonly Name[] = [
     'stored',
@@ -32,7 +31,7 @@
   ];
   const OF_CLUSTER: readonly Name[] = ['dots', 'disk', 'health'];
   const names = $derived(
-    [...new Set([...COLOURS, ...OF_CLUSTER, ...(Object.keys(t()) as Name[])])].filter((name) =>
+    (Object.keys(t()) as Name[]).filter((name) =>
       OF_CLUSTER.includes(name)
         ? hasCluster
         : modelOf(modelId).capabilities.network || !NEED_A_NETWORK.includes(name),
@@ -167,7 +166,7 @@
 <style>
   ul {
     display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(240px, 100%), 1fr));
+    grid-template-columns: repeat(auto-fill, minmax(min(290px, 100%), 1fr));
     gap: 4px 14px;
     list-style: none;
     margin: 0;
