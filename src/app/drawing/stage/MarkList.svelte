@@ -29,7 +29,7 @@
     'waitingPin',
     'disconnected',
   ];
-  const OF_CLUSTER: readonly Name[] = ['dots', 'disk', 'health'];
+  const OF_CLUSTER: readonly Name[] = ['dots', 'disk', 'key', 'zone', 'load', 'health'];
   const names = $derived(
     (Object.keys(t()) as Name[]).filter((name) =>
       OF_CLUSTER.includes(name)
@@ -137,6 +137,20 @@
           {:else if name === 'disk'}
             <Icon name="disk" x={32} y={21} />
             <text x="32" y="28" font-size="14" text-anchor="middle" fill="var(--ink)">1</text>
+          {:else if name === 'key'}
+            <rect {...wide} rx="12" fill="var(--bg)" stroke="var(--ink2)" />
+            <path
+              d="M31 21a3 3 0 1 0-6 0a3 3 0 1 0 6 0h8v4m-3-4v3"
+              fill="none"
+              stroke="var(--ink2)"
+              stroke-width="1.5"
+            />
+          {:else if name === 'zone'}
+            <rect {...wide} rx="8" fill="var(--line)" />
+            <rect x="16" y="13" width="42" height="16" rx="5" fill="var(--surface)" />
+          {:else if name === 'load'}
+            <path d="M8 21h48" stroke="var(--line)" stroke-width="8" />
+            <path d="M8 21h28" stroke="var(--accent)" stroke-width="8" />
           {:else if name === 'health'}
             <Label label={label('!', 'note', 'warn')} />
           {:else if name === 'rejection'}

@@ -27,6 +27,10 @@ export const legend = messages('legend', {
   rejection: 'A rejected request',
   disconnected: 'A disconnected link. The sign is beside the affected broker.',
   dots: 'A small replica has a filled dot if it is in the ISR, and a hollow one if it is not.',
-  disk: 'The number of the log directory that holds a replica',
-  health: 'A partition is healthy (✓), under-replicated (!), below min ISR (!!) or offline (✗).',
+  disk: 'A disk (log directory) that holds replicas',
+  key: 'A record’s key, which selects its partition',
+  zone: 'A band behind brokers is their zone. It turns red when the zone fails.',
+  load: 'A broker’s load: the share of all partitions that it leads',
+  health:
+    'A partition is healthy (✓) or under-replicated (!), makes writes wait (…), rejects them (!!), or has no reachable leader (✗).',
 });

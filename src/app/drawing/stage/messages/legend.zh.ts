@@ -27,6 +27,10 @@ export const legend: Translation<typeof english> = {
   rejection: '被拒绝的请求',
   disconnected: '断开的链路。标记位于受影响的 broker 旁边。',
   dots: '较小的副本在 ISR 中时显示实心圆点，否则显示空心圆点。',
-  disk: '副本所在日志目录的编号',
-  health: '分区的状态：正常（✓）、副本不足（!）、低于最小 ISR（!!）或离线（✗）。',
+  disk: '存放副本的磁盘（日志目录）',
+  key: '记录的键，它决定记录写入哪个分区',
+  zone: 'Broker 背后的色带表示它所在的可用区。可用区故障时色带变红。',
+  load: 'Broker 的负载：由它担任 leader 的分区所占的比例',
+  health:
+    '分区的状态：正常（✓）、副本不足（!）、写入等待（…）、拒绝写入（!!）或没有可访问的 leader（✗）。',
 };
