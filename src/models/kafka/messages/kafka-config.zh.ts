@@ -38,7 +38,7 @@ export const kafkaConfig: Translation<typeof english> = {
   replicationFactorHint: '留空：多个分区时最多为 3，单个分区时以副本列表为准。',
   fewerReplicasListed: (count) => `副本列表中只有 ${count} 个，请添加 broker 或将列表留空`,
   zonesLabel: '可用区（broker.rack）',
-  zonesHint: '名称，如“east, west, north”，各 broker 依次轮流使用。留空则没有可用区。',
+  zonesHint: '名称，如“东, 西, 北”，各 broker 依次轮流使用。留空则没有可用区。',
   votersLabel: 'controller 投票节点',
   votersHint: '三个投票节点，分布在各可用区，或与前几个 broker 合并部署。',
   noVoters: '单个 controller',
