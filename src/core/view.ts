@@ -186,6 +186,8 @@ export interface BrokerInternals {
   readonly fetchLag: Offset | null;
   /** It has given up fetching until a new leader epoch begins (FF-13, SF-10). */
   readonly fetchFailed: boolean;
+  /** It has sent a fetch, and has no response yet. */
+  readonly awaitsFetchResponse?: boolean;
   /** Producer ids of which the replica's log holds a state. */
   readonly producerIds: number;
 }

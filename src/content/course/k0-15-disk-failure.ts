@@ -49,8 +49,8 @@ export const scenario = defineScenario({
   opensAt: 'start',
   start: {
     label: 'start',
-    name: 'Two log directories',
-    text: 'Broker 2 has two disks, with a log directory on each. Every replica is stored in one directory: orders-1 in directory 1, and the others in directory 0. This setup is called JBOD.',
+    name: 'Two disks',
+    text: 'Broker 2 has two disks, with a log directory on each. Every replica is stored on one disk: orders-1 on disk 1, and the others on disk 0. This setup is called JBOD.',
     subject: { topics: ['logDirs'] },
   },
   steps: [
@@ -59,7 +59,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'fails',
         name: 'A disk fails',
-        text: 'The disk with directory 1 fails. Broker 2 still leads orders-1, because it notices the fault only when it next uses that disk.',
+        text: 'Disk 1 fails. Broker 2 still leads orders-1, because it notices the fault only when it next uses that disk.',
         subject: { topics: ['logDirs'] },
       },
     },
@@ -69,7 +69,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'offline',
         name: 'One replica goes offline',
-        text: 'Writing “a” fails, so broker 2 takes directory 1 offline and tells the controller. Broker 1 takes over orders-1 at once. The producer gets KAFKA_STORAGE_ERROR, and its retry succeeds.',
+        text: 'Writing “a” fails, so broker 2 takes disk 1 offline and tells the controller. Broker 1 takes over orders-1 at once. The producer gets KAFKA_STORAGE_ERROR, and its retry succeeds.',
         subject: { topics: ['logDirs', 'isr'] },
       },
       question: {
@@ -99,7 +99,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'repaired',
         name: 'A repair is not enough',
-        text: 'The disk works again, but its replica stays offline and misses “c”. A broker never retries a directory that it has taken offline. It opens its directories only when it starts.',
+        text: 'The disk works again, but its replica stays offline and misses “c”. A broker never retries a disk that it has taken offline. It opens its log directories only when it starts.',
         subject: { topics: ['logDirs', 'isr'] },
       },
       question: {
@@ -107,7 +107,7 @@ export const scenario = defineScenario({
         about: { of: 'isr', partition: 'orders-1' },
         choices: [
           { answer: [1, 3] },
-          { answer: [1, 2, 3], ifOnly: 'a running broker retries its offline directories' },
+          { answer: [1, 2, 3], ifOnly: 'a running broker retries its offline disks' },
         ],
       },
     },
@@ -119,7 +119,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'restarted',
         name: 'A restart brings it back',
-        text: 'Broker 2 restarts, and directory 1 is online again. Its replica of orders-1 copies “a” and “c”, and rejoins the ISR.',
+        text: 'Broker 2 restarts, and disk 1 is online again. Its replica of orders-1 copies “a” and “c”, and rejoins the ISR.',
         subject: { topics: ['logDirs', 'isr'] },
       },
     },

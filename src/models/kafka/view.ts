@@ -160,6 +160,7 @@ function brokerView(
       waiting: leading?.waiters.size ?? 0,
       fetchLag: fetcher?.lag ?? null,
       fetchFailed: fetcher?.failed ?? false,
+      awaitsFetchResponse: (fetcher?.inFlight ?? null) !== null,
       producerIds: disk.producers.length,
     },
   };

@@ -90,7 +90,7 @@ export function frameData(
     pinnedTiles: Math.min(pinnedMetrics.length, METRIC_TILES_MAX),
     ...(group !== null && { group, topics: liveTopicsOf(track, last) }),
     ...(metricTotals !== undefined && { metricTotals }),
-    ...(whole !== null && { cluster: wholeClusterOf(track, whole, step?.firstFrame) }),
+    ...(whole !== null && { cluster: wholeClusterOf(track, whole, script, step?.firstFrame) }),
     ...(partition !== null && { partition }),
   };
 }

@@ -1,6 +1,6 @@
 /** What the cluster view shows. All frames of a group have one picture, that of the last, and one caption. */
 import { stuckMsAt } from '../../core/harms';
-import type { EventType } from '../../core/event';
+import { experienceOf } from '../../core/client-experience';
 import type { Situation } from '../../core/invariant';
 import { isReplicaOffline } from '../../core/log-dir-view';
 import { lostValuesOf } from '../../core/lost-values';
@@ -18,18 +18,16 @@ import { transitionTo } from '../../engine/playback/transition-to';
 import type { TrackHandle } from '../../engine/track-handle';
 import { cutLog, produceWindow } from '../../engine/window';
 import type { PartitionSummary, ReplicaSummary, WholeCluster } from '../protocol';
+import { columnPlanOf, partitionsChanged } from './column-plan';
+import { recordKeysAt } from './record-keys';
+import type { Script } from './subject/script';
 
 /** The most records that a replica shows in the cluster view. */
 const RECORDS_SHOWN = 6;
 /** The playing time of a frame whose picture is on screen already. */
 const PASSING_MS = 1;
-/** Events that change nothing in the cluster view. They often trail into a lesson's next step. */
-const UNSEEN: ReadonlySet<EventType | undefined> = new Set([
-  'FetchAnswered',
-  'FollowerProgressed',
-  'FollowerHighWatermarkMoved',
-  'LeaderDiscovered',
-]);
+/** The playing time of a crown's way to the new leader. */
+const HANDOVER_MS = 1_800;
 
 export function showsWholeCluster({ partitionNames, partition }: TrackHandle): boolean {
   return partitionNames.length > 0 && partition === null;
@@ -43,19 +41,31 @@ function framesOf(track: TrackHandle, { first, last }: FrameGroup): readonly Fra
 export function wholeClusterOf(
   track: TrackHandle,
   group: FrameGroup,
-  stepStart = group.first,
+  script: Script,
+  stepStart?: number,
 ): WholeCluster {
   const situations = situationsOf(track, track.frame(group.last), 'after');
+  const views = situations.map(({ view }) => view);
   const partitions = situations.map((situation, index) =>
-    summaryOf(track.partitionNames[index] ?? '', situation),
+    summaryOf(track.partitionNames[index] ?? '', situation, views),
   );
-  const from = Math.min(stepStart, group.first);
-  const owners = track.rows.partitions
-    .slice(from, group.last + 1)
-    .filter((_, at) => from + at >= group.first || !UNSEEN.has(track.rows.kinds[from + at]));
+  // A crash has no event in the partitions that it affects.
+  const atStart =
+    stepStart === undefined
+      ? []
+      : situationsOf(track, track.frame(stepStart), 'before').map(({ view }) => view);
+  const changed = new Set([
+    ...partitionsChanged(track, { from: stepStart ?? group.first, to: group.first }),
+    ...track.rows.partitions.slice(group.first, group.last + 1).filter((owner) => owner !== null),
+    ...atStart.flatMap((view, index) =>
+      experienceOf(view, atStart) === partitions[index]?.experience ? [] : index,
+    ),
+  ]);
   return {
     partitions,
-    changed: [...new Set(owners.filter((owner) => owner !== null))],
+    changed: [...changed],
+    keys: recordKeysAt(track, track.stepOf(group.last)),
+    plan: columnPlanOf(track, script),
     lostValues: situations.flatMap(({ view, history }) =>
       lostValuesOf(produceWindow(history.produceRequests, view)),
     ),
@@ -66,11 +76,16 @@ export function wholeClusterOf(
   };
 }
 
-function summaryOf(name: string, { view, history }: Situation): PartitionSummary {
+function summaryOf(
+  name: string,
+  { view, history }: Situation,
+  views: readonly ClusterView[],
+): PartitionSummary {
   const { leader, leaderEpoch, isr, replicas } = view.partition;
   return {
     name,
     health: healthOf(view),
+    experience: experienceOf(view, views),
     isUnderReplicated: isUnderReplicated(view),
     leader,
     leaderEpoch,
@@ -124,10 +139,14 @@ export function groupSentence(track: TrackHandle, frame: Frame): string {
   });
 }
 
+function changesLeader({ before, after }: Frame): boolean {
+  return before.view.partition.leader !== after.view.partition.leader;
+}
+
 /** The first frame of a group makes all its changes, and playback passes the others. */
 export function groupTransition(track: TrackHandle, frame: Frame): Transition {
   const group = groupAround(track, frame.index);
-  if (group.first === group.last) return transitionTo(track, frame);
+  if (group.first === group.last && !changesLeader(frame)) return transitionTo(track, frame);
   const { flights } = transitionTo(track, track.frame(group.last));
   if (frame.index > group.first) {
     const { nowMs } = frame.after.view;
@@ -139,7 +158,9 @@ export function groupTransition(track: TrackHandle, frame: Frame): Transition {
   }
   const { phases } = transitionTo(track, frame);
   const durationMs = Math.max(
-    ...framesOf(track, group).map(({ before, after }) => changeMs(before.view, after.view)),
+    ...framesOf(track, group).map((each) =>
+      changesLeader(each) ? HANDOVER_MS : changeMs(each.before.view, each.after.view),
+    ),
   );
   return transitionWith(
     phases.map((phase) =>

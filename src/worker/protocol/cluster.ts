@@ -1,3 +1,4 @@
+import type { ClientExperience } from '../../core/client-experience';
 import type { BrokerId, LeaderEpoch, Ms, Offset, PartitionIndex } from '../../core/ids';
 import type { RecordValue } from '../../core/log';
 import type { SlowIoView } from '../../core/log-dir-view';
@@ -13,6 +14,14 @@ export interface WholeCluster {
   readonly partitions: readonly PartitionSummary[];
   /** The partitions that the frame's events concern, or at a lesson's step those of the whole step. */
   readonly changed: readonly PartitionIndex[];
+  /** The keys that chose the partitions of the newest records. `id` counts the records of a partition. */
+  readonly keys: readonly {
+    readonly key: string;
+    readonly partition: PartitionIndex;
+    readonly id: number;
+  }[];
+  /** The same throughout a lesson, and null outside one. A partition's weight counts the steps that change it. */
+  readonly plan: { readonly weights: readonly number[]; readonly longestLog: number } | null;
   /** The newest records of hand-made requests that were acknowledged and then lost, in any partition. */
   readonly lostValues: readonly RecordValue[];
   /** The sum of all partitions. The time without writes is that of the partition with the most. */
@@ -36,6 +45,8 @@ export interface PartitionSummary {
   /** As in `orders-0`. */
   readonly name: string;
   readonly health: PartitionHealth;
+  /** What is true for a client, whatever the controller believes. */
+  readonly experience: ClientExperience;
   /** A partition that is offline or below min.insync.replicas is usually under-replicated too. */
   readonly isUnderReplicated: boolean;
   readonly leader: BrokerId | null;

@@ -3,7 +3,7 @@
   import { phase as eased } from '../../ui/layout/geometry';
   import { shareUnchanged } from '../../ui/layout/structural-sharing';
   import { countdownMs, frameAt, hasCountdown } from '../stage/layout/countdown';
-  import { emphasisOf } from '../stage/layout/emphasis';
+  import { emphasisOf, isComplete } from '../stage/layout/emphasis';
   import Card from '../stage/marks/Card.svelte';
   import { setStage } from '../stage/marks/context';
   import Hatches from '../stage/marks/Hatches.svelte';
@@ -14,12 +14,15 @@
   import { describeCluster } from './layout/describe';
   import { tokensOf } from './layout/flights';
   import { gridOf } from './layout/grid';
-  import { changedColumns, clusterScene, columnsOf, gridContents } from './layout/scene';
-  import { bandPath, fadingReplicas } from './layout/transitions';
+  import { changedColumns, clusterScene, gridContents } from './layout/scene';
+  import { crownPath, slides, slidingOf, wordsAt } from './layout/transitions';
   import BrokerRow from './marks/BrokerRow.svelte';
+  import Crown from './marks/Crown.svelte';
+  import KeyTag from './marks/KeyTag.svelte';
   import PartitionButton from './marks/PartitionButton.svelte';
   import Replica from './marks/Replica.svelte';
   import Token from './marks/Token.svelte';
+  import ZoneBand from './marks/ZoneBand.svelte';
 
   /** Every partition of a run: brokers are rows, and partitions are columns. */
   const {
@@ -28,6 +31,7 @@
     height,
     scale,
     phone = false,
+    internals = [],
     selection,
     onselect,
     isStepping = false,
@@ -67,24 +71,36 @@
   const drawn = $derived(
     nowMs === null ? shown : frameAt({ before: shown, after: frame.view, nowMs }),
   );
-  const scene = $derived(keep('scene', clusterScene(drawn, grid, isAtRest)));
   const mood = $derived({ isAtRest, isStepping, isOverview });
-  const changed = $derived(changedColumns(frame, mood));
+  const coloursEpochs = $derived(frame.staging.coloursEpochs || isComplete(internals));
+  const look = $derived(
+    keep('look', { isAtRest, changed: changedColumns(frame, mood), coloursEpochs }),
+  );
+  const current = $derived(keep('current', clusterScene(drawn, grid, look)));
+  const former = $derived(
+    shown === frame && !isAtRest && before !== null && slides(before, frame)
+      ? clusterScene(before, grid, look)
+      : null,
+  );
+  const slide = $derived({ scene: current, former, grid });
+  const change = $derived(former === null ? 1 : eased(motion.change, { from: 0, to: 1 }));
+  const scene = $derived(wordsAt(slide, change));
+  const sliding = $derived(keep('sliding', slidingOf(slide, change)));
+  const handovers = $derived(
+    current.columns.map((column, index) => crownPath(column, former?.columns[index])),
+  );
   const selected = $derived(selection.kind === 'message' ? selection.message : null);
   const emphasis = $derived(emphasisOf({ frame, shown, internals: [], selected, ...mood }));
   const tokens = $derived(
-    keep('tokens', tokensOf({ before, frame, shown, phase, emphasis, isStepping, grid, scene })),
+    keep(
+      'tokens',
+      tokensOf({ frame, shown, phase, emphasis, coloursEpochs, handovers, grid, scene }),
+    ),
   );
   const operator = $derived(tokens.flatMap((token) => token.operator ?? []).slice(0, 1));
   const firstSelectable = $derived(
     tokens.findIndex(({ messageId, shape }) => messageId !== null && shape !== null),
   );
-
-  const previous = $derived(shown === frame && !isAtRest ? before : null);
-  const former = $derived(previous === null ? [] : columnsOf(previous, grid));
-  const fading = $derived(fadingReplicas(former, scene.columns));
-  // Every change of the ISR changes a role, so no band moves unless a replica fades.
-  const change = $derived(fading.length === 0 ? 1 : eased(motion.change, { from: 0, to: 1 }));
 </script>
 
 <svg
@@ -98,34 +114,35 @@
   data-testid="cluster-view"
 >
   <defs><Hatches /></defs>
-  {#each scene.cards as card (card.name)}<Card {card} />{/each}
+  {#each scene.cards as card (card.name)}
+    <Card {card} />
+    {#each card.tags ?? [] as tag, index (index)}<KeyTag {tag} />{/each}
+  {/each}
+  {#each scene.zones as band, index (index)}<ZoneBand {band} />{/each}
   {#if onswitch !== undefined}<Texts texts={scene.hint} />{/if}
-  {#each scene.rows as row (row.brokerId)}<BrokerRow {row} />{/each}
+  {#each scene.rows as row, index (row.brokerId)}
+    <BrokerRow {row} load={sliding.loads[index] ?? 0} />
+  {/each}
   <g pointer-events="none">
-    {#each scene.columns as { box, band }, index (index)}
-      {#if changed.includes(index)}
-        <rect class="changed" data-testid="changed-partition" {...box} rx="9" />
+    <rect class="isr" {...scene.isrKey.box} rx="4" />
+    <Texts texts={[scene.isrKey.text]} />
+    {#each scene.columns as { box, place, strength }, index (index)}
+      {#if strength === 'subject'}
+        <rect
+          class="changed"
+          data-testid="changed-partition"
+          {...box}
+          height={place.y + grid.heading.height + 6 - box.y}
+          rx="9"
+        />
       {/if}
-      <path class="band" d={bandPath(band, former[index]?.band ?? null, change)} />
+      <path class="isr {strength}" data-testid="isr-enclosure" d={sliding.enclosures[index]} />
     {/each}
     {#each scene.topics as { text, rule }, index (index)}
       <Texts texts={[text]} /><rect {...rule} fill="var(--ink3)" />
     {/each}
-    <Texts texts={operator} />
-    {#each tokens as { key, arrow, tone, state } (key)}
-      <g stroke="var(--{tone})">
-        <path
-          d={arrow.line}
-          fill="none"
-          stroke-width="1.6"
-          stroke-dasharray={state === 'moving' ? undefined : '5 4'}
-          data-testid="arrow"
-        />
-        {#if state !== 'lost'}<path d={arrow.head} fill="var(--{tone})" />{/if}
-      </g>
-    {/each}
   </g>
-  {#each scene.columns as { name, box, heading, replicas, description } (name)}
+  {#each scene.columns as { name, box, heading, replicas, description, strength } (name)}
     <PartitionButton
       {description}
       testId="partition-{name}"
@@ -140,13 +157,39 @@
       <Texts texts={heading} />
       {#each replicas as replica (replica.brokerId)}
         <g data-testid="replica-{replica.role}">
-          <title>{replica.description}</title><Replica {replica} />
+          <title>{replica.description}</title><Replica
+            {replica}
+            isReceded={strength === 'receded'}
+          />
         </g>
       {/each}
     </PartitionButton>
   {/each}
-  <g opacity={1 - change} pointer-events="none" aria-hidden="true">
-    {#each fading as replica, index (index)}<Replica {replica} />{/each}
+  <g pointer-events="none">
+    <Texts texts={operator} />
+    {#each tokens as { key, arrow, tone, state } (key)}
+      <g stroke="var(--{tone})">
+        <path
+          d={arrow.line}
+          fill="none"
+          stroke-width="1.6"
+          stroke-dasharray={state === 'moving' ? undefined : '5 4'}
+          data-testid="arrow"
+        />
+        {#if state !== 'lost'}<path d={arrow.head} fill="var(--{tone})" />{/if}
+      </g>
+    {/each}
+    {#each scene.columns as { crown, strength }, index (index)}
+      {@const box = sliding.crowns[index]}
+      {#if box}
+        <Crown
+          {box}
+          way={handovers[index] ?? []}
+          isHollow={crown?.isHollow ?? true}
+          isReceded={strength === 'receded'}
+        />
+      {/if}
+    {/each}
   </g>
   {@render clusterMarks?.(scene.cards)}
   {#each scene.links as link (link.key)}<Link {link} />{/each}
@@ -171,14 +214,22 @@
     text-rendering: geometricPrecision;
   }
   .changed {
-    fill: var(--accent);
-    fill-opacity: 0.06;
-    stroke: var(--accent);
-    stroke-opacity: 0.7;
+    fill: var(--surface);
+    stroke: var(--ink2);
   }
-  .band {
+  .isr {
+    fill: var(--accent);
+    fill-opacity: 0.07;
     stroke: var(--accent);
-    stroke-opacity: 0.35;
-    stroke-width: 6;
+    stroke-width: 1.6;
+  }
+  .subject {
+    stroke-width: 2.6;
+  }
+  .receded {
+    fill: var(--ink3);
+    fill-opacity: 0.04;
+    stroke: var(--ink3);
+    stroke-width: 1;
   }
 </style>

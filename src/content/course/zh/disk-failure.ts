@@ -8,16 +8,16 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     'broker 的两块磁盘坏了一块，只有那块盘上的副本离线。唯一的磁盘写满时，broker 会直接退出。',
   beats: {
     start: {
-      name: '两个日志目录',
-      text: 'broker 2 有两块磁盘，每块盘上有一个日志目录。每个副本只存放在一个目录中：orders-1 在目录 1，其余的在目录 0。这种部署方式叫作 JBOD。',
+      name: '两块磁盘',
+      text: 'broker 2 有两块磁盘，每块盘上有一个日志目录。每个副本只存放在一块磁盘上：orders-1 在磁盘 1，其余的在磁盘 0。这种部署方式叫作 JBOD。',
     },
     fails: {
       name: '一块磁盘损坏',
-      text: '目录 1 所在的磁盘损坏了。broker 2 仍是 orders-1 的 leader，因为它要到下次使用这块盘时才会发现故障。',
+      text: '磁盘 1 损坏了。broker 2 仍是 orders-1 的 leader，因为它要到下次使用这块盘时才会发现故障。',
     },
     offline: {
       name: '一个副本离线',
-      text: '写入“a”失败，于是 broker 2 让目录 1 离线，并通知 controller。broker 1 立即接手 orders-1。生产者收到 KAFKA_STORAGE_ERROR，重试后成功。',
+      text: '写入“a”失败，于是 broker 2 让磁盘 1 离线，并通知 controller。broker 1 立即接手 orders-1。生产者收到 KAFKA_STORAGE_ERROR，重试后成功。',
       question: {
         ask: 'broker 2 即将把“a”写入损坏的磁盘。之后会有几个分区副本不足？',
         ifOnly: [null, '损坏的磁盘让整个 broker 停止运行', 'broker 会自动在另一块盘上重建副本'],
@@ -29,15 +29,15 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     repaired: {
       name: '只修磁盘还不够',
-      text: '磁盘恢复正常了，但上面的副本仍然离线，没有收到“c”。broker 不会重试已经离线的目录，它只在启动时打开目录。',
+      text: '磁盘恢复正常了，但上面的副本仍然离线，没有收到“c”。broker 不会重试已经离线的磁盘，它只在启动时打开日志目录。',
       question: {
         ask: '运维人员修好了磁盘，broker 2 一直在运行，这时生产者向 orders-1 发送“c”。10 秒之后，它的 ISR 是什么？',
-        ifOnly: [null, '运行中的 broker 会重试离线的目录'],
+        ifOnly: [null, '运行中的 broker 会重试离线的磁盘'],
       },
     },
     restarted: {
       name: '重启之后恢复',
-      text: 'broker 2 重启，目录 1 重新上线。它的 orders-1 副本复制了“a”和“c”，重新加入 ISR。',
+      text: 'broker 2 重启，磁盘 1 重新上线。它的 orders-1 副本复制了“a”和“c”，重新加入 ISR。',
     },
     halts: {
       name: '磁盘写满，broker 3 退出',

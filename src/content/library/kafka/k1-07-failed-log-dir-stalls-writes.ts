@@ -29,7 +29,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Two log directories',
-    text: 'Broker 3 has two log directories, and this replica is in directory 1. The topic has min.insync.replicas=2, so it should tolerate the loss of one replica.',
+    text: 'Broker 3 has two disks, and this replica is on disk 1. The topic has min.insync.replicas=2, so it should tolerate the loss of one replica.',
     subject: { topics: ['logDirs', 'minIsr'] },
   },
   steps: [

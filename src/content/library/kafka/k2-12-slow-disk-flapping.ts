@@ -53,7 +53,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'One fetcher, two disks',
-    text: 'Broker 3 copies three partitions from broker 1, with one fetcher thread. Only orders-0 is in its directory 1. The lag limit, replica.lag.time.max.ms, is 10 s.',
+    text: 'Broker 3 copies three partitions from broker 1, with one fetcher thread. Only orders-0 is on its disk 1. The lag limit, replica.lag.time.max.ms, is 10 s.',
     subject: { topics: ['logDirs'] },
   },
   steps: [
@@ -64,7 +64,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'blocked',
         name: 'The fetcher is blocked',
-        text: 'Directory 1 becomes slow, and appending “a” there blocks the fetcher for 18 s. The producer also writes “b” and “c” to the partitions on the healthy disk.',
+        text: 'Disk 1 becomes slow, and appending “a” there blocks the fetcher for 18 s. The producer also writes “b” and “c” to the partitions on the healthy disk.',
         subject: { topics: ['logDirs', 'produce'] },
       },
     },

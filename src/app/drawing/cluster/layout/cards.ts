@@ -1,9 +1,10 @@
 /** The cards of the cluster view. The clients' are those of the stage, with each record's partition. */
 import type { PartitionHealth } from '../../../../core/partition-health';
+import { splitPartitionName } from '../../../../core/partition-name';
 import { isOutpaced } from '../../../../core/throttle-view';
 import { byteRate, capitalized, ended, paragraph } from '../../../../i18n/words';
 import type { FrameData, PartitionSummary } from '../../../../worker/protocol';
-import { bottomOf, type Box } from '../../../ui/layout/geometry';
+import { bottomOf, clamp, type Box } from '../../../ui/layout/geometry';
 import { withConsumers, withProducers } from '../../stage/layout/applications';
 import {
   listCard,
@@ -16,15 +17,24 @@ import { consumerContent, plainRow, producerContent } from '../../stage/layout/c
 import { controllerContent } from '../../stage/layout/controller';
 import { describeControllerState } from '../../stage/layout/describe';
 import type { Line } from '../../stage/layout/labels';
+import { isDown, seconds, type View } from '../../stage/layout/replicas';
+import { stage } from '../../stage/messages/stage';
 import { describeThrottle } from '../../stage/layout/throttle';
 import { leastTilesHeight, tileCards } from '../../stage/layout/tiles';
 import { cards } from '../../stage/messages/cards';
 import { throttle as throttleWords } from '../../stage/messages/throttle';
 import { cluster as t } from '../messages/cluster';
 import type { Grid } from './grid';
-import { HEALTH } from './headings';
+import { STATES } from './headings';
+import { keyedList, keyedStrip, type KeyedCard, type KeyRoute } from './key-tags';
 
 type Partitions = readonly PartitionSummary[];
+
+interface CardsContext {
+  readonly partitions: Partitions;
+  readonly grid: Grid;
+  readonly isAtRest: boolean;
+}
 
 /** In a card this wide, more records fit side by side than under one another. */
 const STRIP_WIDTH = 330;
@@ -58,14 +68,80 @@ function handMade(frame: FrameData, partitions: Partitions): CardContent {
   };
 }
 
-function producerOf(frame: FrameData, partitions: Partitions, isAtRest: boolean): CardContent {
-  const content = withProducers(handMade(frame, partitions), frame.view, {
-    namesError: true,
-    event: isAtRest ? frame.event : null,
+/** The keys of the listed records, by their rows. A lesson about disks or preferred leaders does without them. */
+function keyRoutes(
+  { cluster, staging }: FrameData,
+  partitions: Partitions,
+): ReadonlyMap<string, KeyRoute> {
+  const isAside = staging.lessonTopics.some(
+    (topic) => topic === 'logDirs' || topic === 'replicaList',
+  );
+  const keys = isAside ? [] : (cluster?.keys ?? []).filter(({ id }) => id >= 0);
+  return new Map(
+    keys.map(({ key, id, partition }) => [
+      `record-${id}`,
+      { key, partition: partitions[partition]?.name ?? '' },
+    ]),
+  );
+}
+
+/** Where and how a producer will write, until it has a record to list. */
+function settingRows({ clients }: View, partitions: Partitions): readonly Row[] | null {
+  const [producer] = clients?.producers ?? [];
+  if (producer === undefined) return null;
+  const topic = producer.topic ?? splitPartitionName(partitions[0]?.name ?? '')?.topic ?? '';
+  return [
+    plainRow('topic', t().writesTo, topic),
+    plainRow('acks', 'acks', String(producer.settings['acks'])),
+  ];
+}
+
+/** On the way between two stills, a card gets a row only if it has cause for it in one of them. */
+function isInAStill({ passage }: FrameData, test: (view: View) => boolean | undefined): boolean {
+  return passage === undefined || [passage.from, passage.to].some(({ view }) => test(view));
+}
+
+function placed(content: CardContent, place: Box): Card {
+  return place.width >= STRIP_WIDTH
+    ? stripCard(content, place)
+    : listCard(content, place, place.height > 80);
+}
+
+function producerCard(frame: FrameData, { partitions, grid, isAtRest }: CardsContext): KeyedCard {
+  const { view, staging } = frame;
+  const box = grid.producer;
+  const requests = handMade(frame, partitions);
+  const namesError = isInAStill(frame, ({ clients }) =>
+    clients?.producers.some(
+      ({ oldestPending, lastFailure }) =>
+        oldestPending?.state === 'retrying' || lastFailure !== null,
+    ),
+  );
+  const options = { namesError, event: isAtRest ? frame.event : null };
+  const named = withProducers(requests, view, {
+    ...options,
     outcomeIn: (outcome, index) => outcomeIn(outcome, partitions[index]?.name),
   });
+  const isStrip = box.width >= STRIP_WIDTH;
+  const routes =
+    isStrip || box.height > 130 ? keyRoutes(frame, partitions) : new Map<string, KeyRoute>();
+  const plain = routes.size === 0 ? [] : withProducers(requests, view, options).rows;
   // Why can explain a request only in its own partition, so the whole card is one target.
-  return { ...content, rows: content.rows.map((row) => ({ ...row, selection: undefined })) };
+  const rows = named.rows.map((row) => ({
+    ...(plain.find(({ key }) => key === row.key && routes.has(key)) ?? row),
+    selection: undefined,
+  }));
+  const content = {
+    ...named,
+    subtitle: staging.use === 'lesson' ? null : named.subtitle,
+    rows: named.priority === undefined ? (settingRows(view, partitions) ?? rows) : rows,
+  };
+  if (routes.size === 0) return placed(content, box);
+  const sentences = Array.from(routes.values(), ({ key, partition }) =>
+    t().keySelects(key, partition),
+  );
+  const description = paragraph([content.description, ...new Set(sentences)]);
+  return (isStrip ? keyedStrip : keyedList)({ ...content, description }, routes, box);
 }
 
 function consumerOf(frame: FrameData, partitions: Partitions): CardContent {
@@ -90,7 +166,32 @@ function throttleRows(partitions: Partitions): readonly Row[] {
   return [outpaced === undefined ? row : { ...row, notes: [{ text: t().outpaced, tone: 'warn' }] }];
 }
 
-function controllerOf({ view }: FrameData, partitions: Partitions, grid: Grid): CardContent {
+/** The sessions of brokers that are down, and that the controller still counts as alive. */
+function unnoticedRows({ controller, brokers, nowMs }: View): readonly Row[] {
+  if (controller?.state !== 'running') return [];
+  const limitMs = controller.sessionTimeoutMs;
+  return controller.brokers.flatMap(
+    ({ brokerId, fenced, shuttingDown, sessionEndsMs }): Row | [] => {
+      const isGone = brokers.some((broker) => broker.brokerId === brokerId && isDown(broker));
+      if (!isGone || fenced || shuttingDown || sessionEndsMs === null) return [];
+      const silenceMs = clamp(limitMs - (sessionEndsMs - nowMs), { min: 0, max: limitMs });
+      const text = cards().noHeartbeat(
+        stage().broker(brokerId),
+        seconds(silenceMs),
+        seconds(limitMs),
+      );
+      return {
+        key: `session-${brokerId}`,
+        name: { text, tone: 'warn' },
+        bar: silenceMs / limitMs,
+        tooltip: t().hasNotNoticedTooltip,
+      };
+    },
+  );
+}
+
+function controllerOf(frame: FrameData, partitions: Partitions, grid: Grid): CardContent {
+  const { view } = frame;
   const isStrip = grid.arrangement === 'stacked';
   const base = controllerContent(view, { internals: [], added: [], compact: isStrip });
   const count = (health: Exclude<PartitionHealth, 'healthy'>) => {
@@ -101,7 +202,7 @@ function controllerOf({ view }: FrameData, partitions: Partitions, grid: Grid): 
     const offline = counted.filter((each) => health !== 'offline' && each.health === 'offline');
     const notes: Line[] =
       offline.length === 0 ? [] : [{ text: t().includingOffline(offline.length), tone: 'ink2' }];
-    const { sign, tone } = HEALTH[health];
+    const { sign, tone } = STATES[health === 'belowMinIsr' ? 'rejectsWrites' : health];
     const name = capitalized(t()[health]);
     const more = { tooltip: t()[`${health}Tooltip`], tone: length > 0 ? tone : 'ink' } as const;
     const row = plainRow(health, grid.heading.hasWords ? name : `${sign} ${name}`, length, more);
@@ -109,55 +210,75 @@ function controllerOf({ view }: FrameData, partitions: Partitions, grid: Grid): 
   };
   const counts = [count('underReplicated'), count('belowMinIsr'), count('offline')];
   const total = plainRow('partitions', t().partitions, partitions.length);
-  const countdowns = base.rows.filter(({ bar }) => bar !== undefined);
+  const unnoticed = unnoticedRows(view);
+  const countdowns = [
+    ...unnoticed,
+    ...base.rows.filter(
+      ({ key, bar }) => bar !== undefined && !unnoticed.some((row) => row.key === key),
+    ),
+  ];
+  const belief = unnoticed.slice(0, 1).map(({ tooltip }): Row => ({
+    key: 'unnoticed',
+    name: { text: t().hasNotNoticed, tone: 'warn', bold: true, size: 16 },
+    tooltip,
+  }));
+  const namesFenced = isInAStill(frame, ({ controller }) =>
+    controller?.brokers.some((each) => each.fenced),
+  );
+  const fenced = base.rows.filter(({ key }) => key === 'fenced' && namesFenced);
   const voters = base.rows.filter(({ key }) => key === 'voters');
   const troubles = counts.flatMap(({ row, length }) => (length > 0 ? row : [])).reverse();
   const throttle = throttleRows(partitions);
-  const all = [total, ...counts.map(({ row }) => row), ...throttle, ...countdowns, ...voters];
+  const all = [
+    total,
+    ...counts.map(({ row }) => row),
+    ...fenced,
+    ...throttle,
+    ...belief,
+    ...countdowns,
+    ...voters,
+  ];
   const urgent = [
     ...countdowns.slice(0, 1),
+    ...belief,
     ...troubles,
     ...throttle,
     ...countdowns.slice(1),
     ...voters,
   ];
-  const byPriority = [...new Set([...urgent, ...all])];
+  const byPriority = [...new Set([...urgent, ...fenced, ...all])];
   return {
     ...base,
-    subtitle: view.controller?.state === 'running' ? null : base.subtitle,
+    subtitle:
+      view.controller?.state === 'running' ? { text: t().believes, tone: 'ink2' } : base.subtitle,
     description: paragraph([
       describeControllerState(view),
       ...counts.map(({ sentence }) => sentence),
-      ...countdowns.map(({ name }) => ended(name.text)),
+      ...[...belief, ...countdowns].map(({ name }) => ended(name.text)),
     ]),
-    rows: isStrip && troubles.length + throttle.length + countdowns.length > 0 ? urgent : all,
+    rows: isStrip && throttle.length + countdowns.length > 0 ? urgent : all,
     priority: byPriority.map(({ key }) => key),
   };
 }
 
 /** `frame` has the clients of all partitions. */
-export function cardsOf(
-  frame: FrameData,
-  given: { partitions: Partitions; grid: Grid; isAtRest: boolean },
-): readonly Card[] {
+export function cardsOf(frame: FrameData, given: CardsContext): readonly KeyedCard[] {
   const { partitions, grid, isAtRest } = given;
   const { arrangement, controller: box } = grid;
   if (arrangement === 'bare') return [];
-  const list = (content: CardContent, place: Box): Card =>
-    place.width >= STRIP_WIDTH
-      ? stripCard(content, place)
-      : listCard(content, place, place.height > 80);
+  const list = (content: CardContent, place: Box): Card => ({
+    ...placed(content, place),
+    ...(content.rows.some(({ key }) => key === 'unnoticed') && { outline: 'warn' }),
+  });
   const clients = [
-    ...(frame.staging.unusedCards.includes('producer')
-      ? []
-      : [list(producerOf(frame, partitions, isAtRest), grid.producer)]),
+    ...(frame.staging.unusedCards.includes('producer') ? [] : [producerCard(frame, given)]),
     ...(hasConsumer(frame) ? [list(consumerOf(frame, partitions), grid.consumer)] : []),
   ];
   const content = controllerOf(frame, partitions, grid);
   const tiles = frame.tiles.filter(({ isPinned }) => isPinned || isAtRest);
   if (arrangement === 'stacked') {
     const top = { ...box, y: grid.producer.y };
-    return [...(tiles.length > 0 ? tileCards(tiles, top) : clients), stripCard(content, box)];
+    return [...(tiles.length > 0 ? tileCards(tiles, top) : clients), list(content, box)];
   }
   if (tiles.length === 0) return [...clients, list(content, box)];
   // The controller's card drops rows and then gives way before a tile does, and so do the clients' above it.

@@ -66,5 +66,8 @@ export function withAllClients(frame: FrameData): FrameData {
     event: withRecordId(event, idOf),
     view: { ...view, clients: { ...view.clients, producers } },
     produceRequests,
+    ...(cluster !== undefined && {
+      cluster: { ...cluster, keys: cluster.keys.map((each) => ({ ...each, id: idOf(each) })) },
+    }),
   };
 }

@@ -33,8 +33,8 @@ export function describeReplica(replica: ReplicaSummary, isPreferred: boolean): 
   return t().replica(brokerId, series(words).toLowerCase(), endOffset, highWatermark);
 }
 
-function describeState({ name, health }: PartitionSummary): string {
-  return t().partitionState(name, t()[health]);
+function describeState({ name, experience }: PartitionSummary): string {
+  return t().partitionState(name, t()[experience]);
 }
 
 export function describePartition(partition: PartitionSummary): string {
@@ -74,7 +74,7 @@ export function describeCluster(frame: FrameData): string {
   return paragraph([
     sentence,
     t().summary(partitions.length, view.brokers.length),
-    ...partitions.filter(({ health }) => health !== 'healthy').map(describeState),
+    ...partitions.filter(({ experience }) => experience !== 'healthy').map(describeState),
     ...describeApplications(whole),
   ]);
 }

@@ -88,15 +88,19 @@ async function clusterOf(run: Setup) {
   const picture = clusterPictureOf(stillOf(defined((await clusterFrames(run)).at(-1))));
   const replica = (partition: number, broker: number) =>
     defined(picture.columns[partition]?.replicas.find(({ brokerId }) => brokerId === broker));
-  return { picture, replica, row: (broker: number) => textOf(picture.rows[broker - 1]?.texts) };
+  const row = (broker: number) => {
+    const { disks, texts } = defined(picture.rows[broker - 1]);
+    return textOf([...texts, ...disks.flatMap((disk) => disk.texts)]);
+  };
+  return { picture, replica, row };
 }
 
 describe('the stage', () => {
   test('shows an offline replica on a running broker', async () => {
     const { head, note, frame, picture } = await stageOf(RUNS.offline, 'logDirs');
     expect(head(3)).toContain('Replica offline');
-    expect(note(3)).toBe('Directory 1 failed the broker keeps running');
-    expect(picture.lanes[2]?.description).toContain('in log directory 1, directory 1 failed');
+    expect(note(3)).toBe('Disk 1 failed the broker keeps running');
+    expect(picture.lanes[2]?.description).toContain('on disk 1, disk 1 failed');
     expect(describeFrame(frame)).toContain('In-sync replicas: 1, 2');
   });
 
@@ -126,8 +130,8 @@ describe('the stage', () => {
 
   test('shows where a consumer reads, and how far behind that is', async () => {
     const { note, consumer } = await stageOf(RUNS.stale, 'read');
-    expect(note(3)).toBe('The consumer reads here 3 records behind');
-    expect(consumer).toContain('Reads from broker 3 3 records behind');
+    expect(note(3)).toBe('The consumer reads here high watermark 3 behind');
+    expect(consumer).toContain('Reads from broker 3');
   });
 
   test('keeps a consumer in the subject when its replica leaves the ISR', async () => {
@@ -159,17 +163,26 @@ describe('the cluster view', () => {
   test('shows the directories of a broker once one has a fault', async () => {
     expect(textOf((await clusterOf(setup())).replica(0, 3).texts)).toBe('Follower');
     const { replica, row } = await clusterOf(RUNS.offline);
-    expect(row(3)).toContain('Disk 1 failed');
+    expect(row(3)).toContain('Disk 0 orders-1 Disk 1 failed orders-0');
     expect([0, 1].map((partition) => textOf(replica(partition, 3).texts))).toEqual([
       'Replica offline disk 1',
       'Follower disk 0',
     ]);
   });
 
+  test('draws zones as bands, and the load on the leaders that run', async () => {
+    const { zones, loads } = (await clusterOf(setup({ type: 'failZone', zone: 'b' }))).picture;
+    expect(zones.map(({ name }) => name?.line.text.toLowerCase()).join()).toBe(
+      'zone a,zone b,zone c,zone a',
+    );
+    expect(zones.map(({ hasFailed }) => hasFailed)).toEqual([false, true, false, false]);
+    expect(loads).toEqual([0.5, 0, 0, 0]);
+  });
+
   test('says that a repaired disk needs a restart', async () => {
     const repair: Command = { type: 'repairLogDir', broker: 3, dir: 1 };
     const { row } = await clusterOf(setup(...RUNS.offline.commands, repair));
-    expect(row(3)).toMatch(/repaired Needs restart/);
+    expect(row(3)).toMatch(/Needs restart.*Disk 1 repaired/);
   });
 
   test('marks the replica that waits for a slow disk', async () => {

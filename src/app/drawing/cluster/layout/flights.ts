@@ -1,38 +1,37 @@
 /**
  * Messages in the cluster view. One about partitions travels once for each partition that it says something about.
  *
- * A token stops only where it covers no text: at the free place nearest to its progress. It takes the largest of its
- * shapes for which its path has such a place, down to a dot. Within a phase it moves evenly between two of these places.
+ * Records and dots keep to the gaps and the lanes, and shrink where those are narrow. The stage's placer finds room for
+ * the labels. Messages that say the same share one label, and the others are dots.
  */
+import { groups } from 'd3';
 import { topicOfMessage } from '../../../../core/subject';
 import type { MessageView } from '../../../../core/view';
 import { endProgressOf } from '../../../../engine/playback/transition';
 import { nodeNamed, series } from '../../../../i18n/words';
 import type { FrameData } from '../../../../worker/protocol';
 import type { Flight } from '../../../run/motion';
-import { clamp, type Box, type Point } from '../../../ui/layout/geometry';
+import { clamp, type Box } from '../../../ui/layout/geometry';
+import { squeezed, wallsOf } from '../../stage/layout/aisles';
 import { between } from '../../stage/layout/between';
-import type { Emphasis } from '../../stage/layout/emphasis';
-import {
-  chooseFlights,
-  isMissingHeartbeat,
-  isProducers,
-  type ChosenFlights,
-} from '../../stage/layout/flights';
-import { intersects, textBox, type Text, type Tone } from '../../stage/layout/labels';
+import { emphasisOf, type Emphasis, type PassageEnd } from '../../stage/layout/emphasis';
+import { chooseFlights, isProducers, type ChosenFlights } from '../../stage/layout/flights';
+import { centerOf, intersects, textBox, type Text, type Tone } from '../../stage/layout/labels';
 import {
   arrowOf,
-  lengthOf,
+  corridorOf,
   pathOf,
   pointAlong,
   type Arrow,
   type Path,
 } from '../../stage/layout/paths';
+import { placeMessages } from '../../stage/layout/placer';
 import type { View } from '../../stage/layout/replicas';
 import { traffic as t } from '../../stage/messages/traffic';
 import { cluster } from '../messages/cluster';
 import { hasConsumer } from './cards';
-import { bandX, rowOf, type Grid } from './grid';
+import { rowOf, type Grid } from './grid';
+import { around, contentsOf, obstaclesOf } from './obstacles';
 import { replicaOn } from './replicas';
 import {
   cardToReplica,
@@ -42,16 +41,7 @@ import {
   type CardName,
 } from './routes';
 import { clusterOf, type ClusterScene } from './scene';
-import {
-  boxAt,
-  DOT,
-  freeShare,
-  labelShape,
-  obstaclesOf,
-  recordShape,
-  wordingsOf,
-  type Shape,
-} from './token-shapes';
+import { DOT, labelShape, recordShape, wordingsOf, type Shape } from './token-shapes';
 
 export interface Token {
   readonly key: string;
@@ -63,6 +53,10 @@ export interface Token {
   readonly state: 'moving' | 'held' | 'lost';
   readonly arrow: Arrow;
   readonly path: Path;
+  /** The places that its label slides through, or its one place in a still; empty if it follows its path. */
+  readonly run: readonly Box[];
+  /** What it shrinks to get past. */
+  readonly near: readonly Box[];
   /** Names the end of its arrow, if that is an operator and the name has room. */
   readonly operator: Text | null;
   /** Where it is at the start and at the end of the phase, as shares of the path. */
@@ -72,14 +66,14 @@ export interface Token {
 }
 
 interface Traffic {
-  readonly before: FrameData | null;
   readonly frame: FrameData;
   /** The frame whose state `scene` shows. */
   readonly shown: FrameData;
   readonly phase: number;
   readonly emphasis: Emphasis;
-  /** The transition begins at a still, so tokens set out from where that has them. */
-  readonly isStepping: boolean;
+  readonly coloursEpochs: boolean;
+  /** The ways of the crowns that travel meanwhile. */
+  readonly handovers: readonly Path[];
   readonly grid: Grid;
   readonly scene: ClusterScene;
 }
@@ -90,10 +84,8 @@ interface Part {
   readonly partition: number | null;
 }
 
-/** An error or an acknowledgement stays this near to the replica that it comes from. Its arrow shows the rest of the way. */
-const RESULT_REACH = 130;
-/** Other labels stop this far before the end, so that the arrowhead stays in sight. */
-const ARROWHEAD_ROOM = 120;
+/** More labels than this cannot be read while they move. */
+const LABELS_MAX = 2;
 /** The most messages that a still keeps after they have arrived. */
 const ARRIVALS_MAX = 3;
 
@@ -127,7 +119,7 @@ function pathsOf({ message, partition }: Part, traffic: Traffic): { line: Path; 
   const { grid, scene, shown } = traffic;
   const { from, to } = message;
   const column = scene.columns[partition ?? -1];
-  const x = column === undefined ? 0 : bandX(grid, column.box);
+  const x = column?.lane ?? 0;
   const [sender, receiver] = [from, to].map((end) => replicaOn(column?.replicas ?? [], end));
   const lineOf = (): Path => {
     if (sender !== undefined && receiver !== undefined)
@@ -159,14 +151,17 @@ function hasLanded({ message, partition }: Part, { frame, shown }: Traffic): boo
   const offset = message.records[0]?.offset ?? null;
   const { replicas = [] } = clusterOf(shown).partitions[partition ?? -1] ?? {};
   const receiver = replicas.find(({ brokerId }) => brokerId === message.to);
-  return offset === null || receiver === undefined ? shown === frame : offset < receiver.endOffset;
+  if (offset !== null && receiver !== undefined) return offset < receiver.endOffset;
+  return (
+    shown === frame || shown.passage?.subject.arrivals.some(({ id }) => id === message.id) === true
+  );
 }
 
 /** A part on its way, before it has a shape and a place. */
 interface Traveller extends Part {
   readonly flight: Flight;
   readonly wordings: readonly string[];
-  /** It is not the subject, it brings nothing, or an earlier one has its label. */
+  /** It is not the subject, or it brings nothing. */
   readonly isQuiet: boolean;
 }
 
@@ -182,9 +177,25 @@ function asWhole(message: MessageView): MessageView {
   return { ...message, summary, parts: [] };
 }
 
+/** A still at one end of a lesson's motion, with its messages. */
+function endAt(frame: FrameData): PassageEnd {
+  const emphasis = emphasisOf({ frame, shown: frame, internals: [], isAtRest: true });
+  const { shown } = flightsOf({
+    frame,
+    shown: frame,
+    phase: frame.transition.phases.length,
+    emphasis,
+  });
+  return { emphasis, marks: shown.map(({ message }) => `message ${message.id}`) };
+}
+
 /** The messages that the stage would show, without most of those that a still keeps after their arrival. */
-function flightsOf({ frame, shown: { view }, phase, emphasis }: Traffic): ChosenFlights {
-  const { subject, transition } = frame;
+function flightsOf(given: Pick<Traffic, 'frame' | 'shown' | 'phase' | 'emphasis'>): ChosenFlights {
+  const { frame, phase, emphasis } = given;
+  const { subject, transition, passage } = frame;
+  const { view } = given.shown;
+  const ends =
+    emphasis.isPassing && passage !== undefined ? [passage.to, passage.from].map(endAt) : [];
   const arrivals = subject.arrivals.filter(({ kind }) => !kind.startsWith('ClientMetadata'));
   const { shown, faint } = chooseFlights({
     frame: { ...frame, subject: { ...subject, arrivals: arrivals.map(asWhole) } },
@@ -193,9 +204,17 @@ function flightsOf({ frame, shown: { view }, phase, emphasis }: Traffic): Chosen
       message: asWhole(flight.message),
     })),
     view,
-    emphasis,
+    // The controller's card shows missing heartbeats, in place of the stage's standing arrows.
+    emphasis: { ...emphasis, added: [], ends },
+    arrivals: given.shown.passage?.subject.arrivals.map(asWhole) ?? [],
     internals: [],
   });
+  // Every election makes the followers' fetches fail once, which would look like a fault of its own.
+  if (emphasis.isPassing)
+    return {
+      shown: [...shown, ...faint.filter(({ message }) => message.kind !== 'FetchReply')],
+      faint: [],
+    };
   const arrived = shown.filter(({ progress, message }) => progress === 1 && message.id >= 0);
   const telling = arrived.filter(({ message }) => message.kind !== 'Metadata');
   const kept = telling.length > 0 ? telling.slice(-ARRIVALS_MAX) : arrived;
@@ -214,20 +233,16 @@ function travellersOf(traffic: Traffic): readonly Traveller[] {
     shown: { view },
   } = traffic;
   const { shown, faint } = flightsOf(traffic);
-  const [routes, labels] = [new Set<string>(), new Set<string | undefined>()];
+  const routes = new Set<string>();
   return [...shown, ...faint]
     .flatMap((flight) =>
       partsOf(flight.message, clusterOf(frame).changed).flatMap((part): Traveller | [] => {
         const { message, partition } = part;
-        const wordings = isMissingHeartbeat(flight) ? [t().noHeartbeat] : wordingsOf(message, view);
+        const wordings = wordingsOf(message, view);
         const route = [message.from, message.to, partition, wordings[0], stateOf(flight)].join();
         if (routes.has(route) && !hasCargo(message)) return [];
-        const isQuiet =
-          labels.has(wordings[0]) ||
-          faint.includes(flight) ||
-          wordings[0] === t().emptyFetchResponse;
+        const isQuiet = faint.includes(flight) || wordings[0] === t().emptyFetchResponse;
         routes.add(route);
-        labels.add(wordings[0]);
         return { ...part, flight, wordings, isQuiet };
       }),
     )
@@ -243,27 +258,12 @@ function toneOf({ message: { summary }, flight }: Traveller): Tone {
   return flight.held ? 'warn' : summary.says === 'appended' ? 'ok' : 'ink2';
 }
 
-/** The share of its path that a token travels. */
-function reachOf(message: MessageView, length: number): number {
-  if (hasCargo(message)) return 1;
-  const { says } = message.summary;
-  return says === 'error' || says === 'appended'
-    ? Math.min(1, RESULT_REACH / length)
-    : Math.max(0.7, 1 - ARROWHEAD_ROOM / length);
-}
-
-/** The largest first. */
-function shapesOf(traveller: Traveller, { area, gap, rows, replica }: Grid): readonly Shape[] {
-  const { message, wordings, isQuiet } = traveller;
-  if (hasCargo(message)) {
-    const size = clamp((area.height + gap) / rows.length - replica.height, { min: 20, max: 30 });
-    return [recordShape(message, size), recordShape(message, 20), DOT];
-  }
+/** The longest first. */
+function labelsOf(traveller: Traveller): readonly Shape[] {
   const tone = toneOf(traveller);
-  const labels = wordings
-    .filter(({ length }) => !isQuiet || length === 1)
-    .map((text) => labelShape({ text, tone: tone === 'ink2' ? 'ink' : tone, bold: true }));
-  return [...labels, DOT];
+  return traveller.wordings.map((text) =>
+    labelShape({ text, tone: tone === 'ink2' ? 'ink' : tone, bold: true }),
+  );
 }
 
 function describe({ message, partition, flight, wordings }: Traveller, frame: FrameData): string {
@@ -281,60 +281,126 @@ function operatorName(grid: Grid, obstacles: readonly Box[]): Text | null {
   return obstacles.some((box) => intersects(box, textBox(name))) ? null : name;
 }
 
-/** The tokens of one phase of a transition, or of the frame at rest. */
-export function tokensOf(traffic: Traffic): readonly Token[] {
-  const { before, frame, shown, emphasis, isStepping, grid, scene } = traffic;
-  const travellers = travellersOf(traffic);
-  if (travellers.length === 0) return [];
-  const obstacles = obstaclesOf(scene);
-  const operator = travellers.some(({ message }) => isWithOperator(message))
-    ? operatorName(grid, obstacles)
-    : null;
-  const takenAtStart = [...obstacles, ...(operator === null ? [] : [textBox(operator)])];
-  const takenAtEnd = [...takenAtStart];
-  return travellers.flatMap((traveller): Token | [] => {
-    const { message, partition, flight } = traveller;
-    const { line, path } = pathsOf(traveller, traffic);
-    if (line.length < 2) return [];
-    const token: Token = {
-      key: `${message.id} ${partition}`,
-      messageId: shown.view.messages.some(({ id }) => id === message.id) ? message.id : null,
-      shape: null,
-      tone: toneOf(traveller),
-      state: stateOf(flight),
-      arrow: arrowOf(line),
-      path,
-      operator: isWithOperator(message) ? operator : null,
-      from: 1,
-      to: 1,
-      description: describe(traveller, frame),
-    };
-    const isRecord = hasCargo(message);
-    if (isRecord && flight.progress === 1 && hasLanded(traveller, traffic)) return token;
+type Routed = Traveller & ReturnType<typeof pathsOf>;
+type Look = Pick<Token, 'shape' | 'run'>;
 
-    const reach = reachOf(message, lengthOf(path));
-    const [start, end] = [flight.progress * reach, endProgressOf(flight) * reach];
-    const wasInStill =
-      isStepping &&
-      before?.transition.flights.some((one) => one.message.id === message.id) === true;
-    // In motion, a record leaves from its cell and lands in its slot.
-    const stop = (shape: Shape, wanted: number, taken: readonly Box[]): number | undefined =>
-      isRecord && !emphasis.isAtRest && (wanted === 1 || (wanted === 0 && !wasInStill))
-        ? wanted
-        : freeShare(shape, { path, wanted, taken, grid });
-    for (const shape of shapesOf(traveller, grid)) {
-      const to = stop(shape, end, takenAtEnd);
-      if (to === undefined) continue;
-      const from = start === end ? to : (stop(shape, start, takenAtStart) ?? start);
-      takenAtStart.push(boxAt(shape, path, from));
-      takenAtEnd.push(boxAt(shape, path, to));
-      return { ...token, shape, from, to };
-    }
-    return token;
+/** The records that have not landed and the labels, of those that find room. */
+function looksOf(
+  routed: readonly Routed[],
+  obstacles: readonly Box[],
+  traffic: Traffic,
+): ReadonlyMap<Routed, Look> {
+  const { grid, emphasis, coloursEpochs } = traffic;
+  const { isAtRest } = emphasis;
+  const size = clamp(grid.replica.height - 38, { min: 23, max: grid.replica.lane >= 40 ? 44 : 36 });
+  const carriers = routed.filter(({ message }) => hasCargo(message));
+  const records = carriers.map((one) =>
+    one.flight.progress === 1 && hasLanded(one, traffic)
+      ? null
+      : recordShape(one.message, { size, coloursEpochs }),
+  );
+  const alike = groups(
+    routed.filter(({ message }) => !hasCargo(message)),
+    ({ wordings, isQuiet }) => (isQuiet ? null : wordings[0]),
+  )
+    .sort(([one], [other]) => Number(one === null) - Number(other === null))
+    .map(([words, members], rank) => {
+      const isLabelled =
+        words !== null && (rank < LABELS_MAX || (isAtRest && emphasis.use !== 'lesson'));
+      return { members, labels: isLabelled ? members.slice(0, 1).flatMap(labelsOf) : [] };
+    });
+  const common = { shunned: [], slides: !isAtRest };
+  const loads = carriers.map(({ path, flight }, index) => {
+    const box = records[index]?.box;
+    return box === undefined ? null : { path, size: box, share: flight.progress };
   });
+  const [loaded, ...labelled] = placeMessages(
+    [
+      { ...common, paths: carriers.map(({ line }) => line), loads, sizes: [] },
+      ...alike.map(({ members, labels }) => ({
+        ...common,
+        paths: members.map(({ line }) => line),
+        loads: members.map(() => null),
+        sizes: labels.map(({ box }) => box),
+      })),
+    ],
+    { width: grid.width, height: grid.height, obstacles, isAtRest },
+  );
+  const looks = new Map<Routed, Look>();
+  carriers.forEach((one, index) => {
+    const [shape = null, box = null] = [records[index], loaded?.loadBoxes[index]];
+    if (!isAtRest || box !== null) looks.set(one, { shape, run: box === null ? [] : [box] });
+  });
+  alike.forEach(({ members, labels }, index) => {
+    const label = labelled[index]?.label;
+    const bearer = members.find(({ line }) => line === label?.path);
+    if (label && bearer)
+      looks.set(bearer, {
+        shape: labels[label.wording] ?? null,
+        run: label.run.length > 0 ? label.run : [label.box],
+      });
+  });
+  return looks;
 }
 
-/** Where a token is when `share` of the phase has passed. */
-export function placeOf(token: Token, share: number): Point {
-  return pointAlong(token.path, between(token, share));
+/** In a still, a message under way that has no label is a dot on a free part of its arrow. */
+function restingDot({ line, flight }: Routed, taken: Box[]): Look {
+  const box = [clamp(flight.progress, { min: 0.1, max: 0.9 }), 0.5, 0.3, 0.7, 0.9, 0]
+    .map((share) => around(pointAlong(line, share), DOT.box.width / 2))
+    .find((each) => !taken.some((other) => intersects(each, other)));
+  if (box === undefined || flight.progress === 1) return { shape: null, run: [] };
+  taken.push(box);
+  return { shape: DOT, run: [box] };
+}
+
+/** The tokens of one phase of a transition, or of the frame at rest. */
+export function tokensOf(traffic: Traffic): readonly Token[] {
+  const { frame, shown, emphasis, handovers, grid, scene } = traffic;
+  const routed = travellersOf(traffic)
+    .map((traveller) => ({ ...traveller, ...pathsOf(traveller, traffic) }))
+    .filter(({ line }) => line.length > 1);
+  if (routed.length === 0) return [];
+  const obstacles = [...obstaclesOf(scene), ...handovers.flatMap((path) => corridorOf(path, 24))];
+  const operator = routed.some(({ message }) => isWithOperator(message))
+    ? operatorName(grid, obstacles)
+    : null;
+  const named = operator === null ? [] : [textBox(operator)];
+  const looks = looksOf(routed, [...obstacles, ...named], traffic);
+  const contents = [...contentsOf(scene), ...named, ...wallsOf(grid)];
+  const taken = [...contents, ...[...looks.values()].flatMap(({ run }) => run)];
+  return routed
+    .map((one): Token => {
+      const { message, partition, flight, line, path } = one;
+      const { shape, run } =
+        looks.get(one) ??
+        (emphasis.isAtRest || flight.progress === 1
+          ? restingDot(one, taken)
+          : { shape: DOT, run: [] });
+      const swept = shape === null || run.length > 0 ? [] : corridorOf(path, shape.box.width / 2);
+      return {
+        key: `${message.id} ${partition}`,
+        messageId: shown.view.messages.some(({ id }) => id === message.id) ? message.id : null,
+        shape,
+        tone: toneOf(one),
+        state: stateOf(flight),
+        arrow: arrowOf(line),
+        path,
+        run,
+        near: contents.filter((box) => swept.some((stretch) => intersects(stretch, box))),
+        operator: isWithOperator(message) ? operator : null,
+        from: flight.progress,
+        to: endProgressOf(flight),
+        description: describe(one, frame),
+      };
+    })
+    .sort(
+      (one, other) => Number(one.shape?.kind === 'label') - Number(other.shape?.kind === 'label'),
+    );
+}
+
+/** Where a token's shape is, and how large, when `share` of the phase has passed. */
+export function placeOf(token: Token, { box }: Shape, share: number): Box {
+  const { run, path, near } = token;
+  const [way, size] = run[0] === undefined ? [path, box] : [run.map(centerOf), run[0]];
+  return squeezed(pointAlong(way, between(token, share)), size, near);
 }

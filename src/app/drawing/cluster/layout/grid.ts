@@ -1,6 +1,6 @@
 /**
- * Divides the cluster view into regions. They depend on its size, the brokers and the partitions' names, never on the
- * state, so nothing jumps.
+ * Divides the cluster view into regions. They depend on its size, the brokers, the partitions and the lesson, never
+ * on the state, so nothing jumps.
  *
  *   wide                                          side                              stacked
  *                      orders-0 orders-1          [Producer]          orders-0      [Producer] [Consumer]
@@ -10,10 +10,12 @@
  *
  * A `bare` view is too small for cards. Lengths are in the stage's units, in which the smallest type is 14.
  */
+import { sum } from 'd3';
 import type { BrokerId } from '../../../../core/ids';
 import { bottomOf, clamp, rightOf, type Box } from '../../../ui/layout/geometry';
-import { LINE_HEIGHT } from '../../stage/layout/labels';
+import { widthOf } from '../../stage/layout/labels';
 import { stageLayout, stageScale, type StageSize } from '../../stage/layout/layout';
+import { stage } from '../../stage/messages/stage';
 import { headingStyle, type HeadingStyle } from './headings';
 
 export interface GridSize extends Pick<
@@ -23,7 +25,11 @@ export interface GridSize extends Pick<
   /** The partitions, by index. */
   readonly names: readonly string[];
   readonly hasConsumer: boolean;
-  readonly hasZones?: boolean;
+  readonly zones?: readonly string[];
+  /** How much of the spare width each column gets; the same by default. */
+  readonly weights?: readonly number[] | undefined;
+  readonly hasDisks?: boolean;
+  readonly hasReplicaLists?: boolean;
 }
 
 type Arrangement = 'wide' | 'side' | 'stacked' | 'bare';
@@ -48,9 +54,13 @@ export interface Grid extends Record<'producer' | 'consumer' | 'controller', Box
   readonly heading: HeadingStyle;
   /** The room for a broker's name and state, at the left end of its row. */
   readonly head: { readonly width: number; readonly hasBadge: boolean };
+  /** The widths of the zones' names before the rows, and of the disks after each head; 0 if they have no room. */
+  readonly zoneStrip: number;
+  readonly diskStrip: number;
   /** A replica has its role above its records, or beside them, or it is only a mark. */
   readonly look: 'log' | 'line' | 'mark';
-  readonly replica: Pick<Box, 'width' | 'height'>;
+  /** `inset` is the space on each side of it in its column, and `lane` the room at its right end for what travels. */
+  readonly replica: Record<'height' | 'inset' | 'lane', number>;
   /** Where messages and links run up and down beside the rows. */
   readonly margins: { readonly left: number; readonly right: number };
 }
@@ -59,14 +69,19 @@ const WIDE_MIN_WIDTH = 1100;
 const SIDE_MIN_WIDTH = 860;
 const STACKED_MIN_WIDTH = 390;
 const SMALLEST_SCALE_WITH_CARDS = 0.7;
-const CARD = { client: 170, controller: 186, side: 168, stacked: 60, strip: 54 };
+const CARD = { client: 184, controller: 186, side: 172, stacked: 60, strip: 54 };
 const GUTTER = 24;
 const STACKED_MARGIN = { left: 12, right: 19 };
 /** The tallest heading, and the lowest row with its gap. */
 const LEAST = { heading: 80, row: 40 };
 const HEAD = { badge: 162, plain: 112, zoned: 130, narrow: 71 };
 /** The width of a column: at least this for a finger, for a log, for all words; and at most. */
-const PITCH = { least: 24, log: 46, roomy: 122, most: 210 };
+const PITCH = { least: 24, log: 46, roomy: 122, most: 260 };
+const STRIP = { zone: 22, disks: 120 };
+/** Two disks fit under one another in a row of this pitch. */
+const DISKS_HEIGHT = 92;
+/** A column that a lesson is not about keeps this share of an even width, and room for its words. */
+const UNFAVOURED = { share: 0.75, width: PITCH.roomy };
 
 function arrangementOf(size: GridSize): { arrangement: Arrangement; scale: number } {
   const { width, height, brokers, names } = size;
@@ -105,42 +120,81 @@ function roomOf(arrangement: Arrangement, width: number, height: number, corner:
   }
 }
 
-function headOf({ names, hasZones }: GridSize, width: number, rowHeight: number): Grid['head'] {
-  const count = names.length;
+function headOf(
+  count: number,
+  { width, rowHeight, namesZone }: { width: number; rowHeight: number; namesZone: boolean },
+): Grid['head'] {
   if (rowHeight >= 56 && width - HEAD.badge >= count * PITCH.roomy)
     return { width: HEAD.badge, hasBadge: true };
   const spare =
     width - count * (width - HEAD.narrow >= count * PITCH.log ? PITCH.log : PITCH.least);
   return {
-    width: clamp(spare, { min: HEAD.narrow, max: hasZones === true ? HEAD.zoned : HEAD.plain }),
+    width: clamp(spare, { min: HEAD.narrow, max: namesZone ? HEAD.zoned : HEAD.plain }),
     hasBadge: false,
   };
 }
 
-/** Rows are far enough apart for a record to stop between two replicas. */
+/** Rows are far enough apart for a record to pass between two replicas. `pitch` is that of the narrowest column. */
 function replicaOf(pitch: number, rowPitch: number): Pick<Grid, 'look' | 'replica'> {
-  const width = pitch - (pitch >= 110 ? 12 : pitch >= 70 ? 6 : 4);
+  const inset = pitch >= 150 ? 9 : pitch >= 110 ? 6 : pitch >= 76 ? 4 : 2.5;
+  const lane = pitch >= 150 ? 40 : pitch >= 110 ? 26 : pitch >= 76 ? 20 : 0;
   if (Math.ceil(pitch) >= PITCH.log && rowPitch >= 68)
-    return { look: 'log', replica: { width, height: clamp(rowPitch - 34, { min: 50, max: 66 }) } };
+    return {
+      look: 'log',
+      replica: { inset, lane, height: clamp(rowPitch - 26, { min: 50, max: 96 }) },
+    };
   if (pitch >= 76)
-    return { look: 'line', replica: { width, height: clamp(rowPitch - 22, { min: 28, max: 36 }) } };
-  const side = clamp(Math.min(pitch - 3, rowPitch - 18), { min: 20, max: 34 });
-  return { look: 'mark', replica: { width: side, height: side } };
+    return {
+      look: 'line',
+      replica: { inset, lane, height: clamp(rowPitch - 18, { min: 28, max: 40 }) },
+    };
+  const side = clamp(Math.min(pitch - 5, rowPitch - 18), { min: 19, max: 34 });
+  return { look: 'mark', replica: { inset: (pitch - side) / 2, lane: 0, height: side } };
+}
+
+function columnWidths({ names, weights = [] }: GridSize, room: number): readonly number[] {
+  const even = Math.min(PITCH.most, room / names.length - 0.3);
+  const least = Math.min(even, Math.max(UNFAVOURED.width, even * UNFAVOURED.share));
+  const shares = names.map((_, index) => Math.max(1, weights[index] ?? 1) ** 2);
+  return shares.map((share) => least + ((even - least) * names.length * share) / sum(shares));
+}
+
+function stripsOf(
+  { names, zones = [], hasDisks = false }: GridSize,
+  { width, rowHeight }: { width: number; rowHeight: number },
+): Pick<Grid, 'zoneStrip' | 'diskStrip'> {
+  const namesZones =
+    zones.length > 0 &&
+    width - HEAD.narrow - STRIP.zone >= names.length * PITCH.least &&
+    zones.every((zone) => widthOf({ text: stage().zone(zone), bold: true }) <= rowHeight);
+  const holdsDisks =
+    hasDisks &&
+    rowHeight >= DISKS_HEIGHT &&
+    width - HEAD.plain - STRIP.disks >= names.length * PITCH.roomy;
+  return { zoneStrip: namesZones ? STRIP.zone : 0, diskStrip: holdsDisks ? STRIP.disks : 0 };
 }
 
 export function gridOf(size: GridSize): Grid {
-  const { brokers, names } = size;
+  const { brokers, names, zones = [], hasReplicaLists = false } = size;
   const { arrangement, scale } = arrangementOf(size);
   const [width, height] = [Math.max(1, size.width) / scale, Math.max(1, size.height) / scale];
   const corner = stageLayout(size).corner?.height ?? 0;
   const room = roomOf(arrangement, width, height, corner);
-  const head = headOf(size, room.width, (room.height - LEAST.heading) / brokers.length);
-  const pitch = Math.min(PITCH.most, (room.width - head.width) / names.length - 0.3);
-  const heading = headingStyle(names, pitch);
-  const isTight = room.height < LEAST.heading + brokers.length * 76;
-  const y = room.y + heading.lines * (LINE_HEIGHT + 1) + (isTight ? 8 : 24);
+  const rowHeight = (room.height - LEAST.heading) / brokers.length;
+  const { zoneStrip, diskStrip } = stripsOf(size, { width: room.width, rowHeight: rowHeight + 2 });
+  const shared = room.width - zoneStrip - diskStrip;
+  const head = headOf(names.length, {
+    width: shared,
+    rowHeight,
+    namesZone: zones.length > 0 && zoneStrip === 0,
+  });
+  const widths = columnWidths(size, shared - head.width);
+  const pitch = Math.min(...widths);
+  const isTight = rowHeight < 76;
+  const heading = headingStyle(names, { pitch, isTight, hasReplicaLists });
+  const y = room.y + heading.height + (isTight ? 13 : 22);
   const gap = isTight ? 6 : 10;
-  const rowPitch = Math.min(118, (bottomOf(room) - y + gap) / brokers.length);
+  const rowPitch = Math.min(136, (bottomOf(room) - y + gap) / brokers.length);
   const area = { ...room, y, height: brokers.length * rowPitch - gap };
   const isBeside = arrangement === 'wide' || arrangement === 'side';
   return {
@@ -152,16 +206,23 @@ export function gridOf(size: GridSize): Grid {
     gap,
     rows: brokers.map((brokerId, index) => ({
       brokerId,
-      box: { ...area, y: y + index * rowPitch, height: rowPitch - gap },
+      box: {
+        x: area.x + zoneStrip,
+        width: area.width - zoneStrip,
+        y: y + index * rowPitch,
+        height: rowPitch - gap,
+      },
     })),
-    columns: names.map((_, index) => ({
-      x: area.x + head.width + index * pitch,
+    columns: widths.map((own, index) => ({
+      x: area.x + zoneStrip + head.width + diskStrip + sum(widths.slice(0, index)),
       y: room.y,
-      width: pitch,
+      width: own,
       height: bottomOf(area) - room.y,
     })),
     heading,
     head,
+    zoneStrip,
+    diskStrip,
     ...replicaOf(pitch, rowPitch),
     margins: {
       left: area.x - (isBeside ? GUTTER : STACKED_MARGIN.left) / 2,
@@ -183,7 +244,10 @@ function cardPlaces(
     case 'wide': {
       const down = height - area.y - 6;
       const clients = { x: GUTTER, y: area.y, width: CARD.client };
-      const producer = { ...clients, height: Math.min(216, down - (hasConsumer ? 112 : 0)) };
+      const producer = {
+        ...clients,
+        height: Math.min(hasConsumer ? 216 : 300, down - (hasConsumer ? 112 : 0)),
+      };
       return {
         producer,
         consumer: under(producer, Math.min(120, down - producer.height - 8)),
@@ -221,13 +285,15 @@ export function rowOf({ rows }: Grid, brokerId: unknown): Row | undefined {
 /** Where a row and a column meet. */
 export function replicaBox({ replica }: Grid, column: Box, row: Box): Box {
   return {
-    x: column.x + (column.width - replica.width) / 2,
+    x: column.x + replica.inset,
     y: row.y + (row.height - replica.height) / 2,
-    ...replica,
+    width: column.width - 2 * replica.inset,
+    height: replica.height,
   };
 }
 
-/** Where the band of a column's ISR runs. */
-export function bandX({ look, replica }: Grid, column: Box): number {
-  return column.x + column.width / 2 + (look === 'mark' ? 0 : replica.width / 2 - 14);
+/** Where records and crowns travel up and down a column. Without room for a lane, they pass between two columns. */
+export function laneX({ look, replica }: Grid, column: Box): number {
+  if (look === 'mark') return column.x + column.width / 2;
+  return rightOf(column) - (replica.lane === 0 ? 0 : replica.inset + replica.lane / 2);
 }

@@ -1,10 +1,11 @@
-/** A column's heading has the partition's name and state. In narrow columns, partitions share their topic's name. */
+/** A column's heading has the partition's name and what a client would experience. Narrow columns share their topic's name. */
 import { groups } from 'd3';
-import type { PartitionHealth } from '../../../../core/partition-health';
+import type { ClientExperience } from '../../../../core/client-experience';
 import { splitPartitionName } from '../../../../core/partition-name';
 import { series } from '../../../../i18n/words';
 import type { PartitionSummary } from '../../../../worker/protocol';
 import { rightOf, type Box } from '../../../ui/layout/geometry';
+import { greyed } from '../../stage/layout/emphasis';
 import { fontOf, LINE_HEIGHT, widthOf, type Line, type Text } from '../../stage/layout/labels';
 import { shortenValue } from '../../stage/layout/shorten-value';
 import { cluster as t } from '../messages/cluster';
@@ -12,40 +13,71 @@ import { cluster as t } from '../messages/cluster';
 export interface HeadingStyle {
   /** The type size of whole names; null if they do not fit, and a column has only its number. */
   readonly nameSize: number | null;
-  /** False if a sign stands for the state. The controller's card then explains the signs. */
+  readonly hasReplicaLists: boolean;
+  /** False if a sign stands for the state. */
   readonly hasWords: boolean;
-  readonly lines: number;
+  readonly lineHeight: number;
+  readonly height: number;
 }
 
-export const HEALTH = {
+export const STATES = {
   healthy: { sign: '✓', tone: 'ink2' },
   underReplicated: { sign: '!', tone: 'warn' },
-  belowMinIsr: { sign: '!!', tone: 'bad' },
+  writesWait: { sign: '…', tone: 'warn' },
+  rejectsWrites: { sign: '!!', tone: 'bad' },
+  leaderUnreachable: { sign: '✗', tone: 'bad' },
+  leaderDown: { sign: '✗', tone: 'bad' },
   offline: { sign: '✗', tone: 'bad' },
-} as const satisfies Record<PartitionHealth, { sign: string; tone: Line['tone'] }>;
+} as const satisfies Record<ClientExperience, { sign: string; tone: Line['tone'] }>;
 
-const PADDING = 5;
+const PADDING = 3;
+
+/** The largest type, up to `most`, in which all texts fit a column. */
+function sizeFor(texts: readonly string[], pitch: number, most: number): number | undefined {
+  return [20, 18, 16, 15, 14].find(
+    (size) =>
+      size <= most &&
+      texts.every(
+        (text) => widthOf({ text, size, bold: true }) <= pitch - PADDING - 2 * (size - 14),
+      ),
+  );
+}
 
 /** A state on one line, or broken after its first word. */
-function stateLines(health: PartitionHealth, pitch: number): readonly string[] {
-  const text = t()[health];
+function stateLines(state: ClientExperience, pitch: number): readonly string[] {
+  const text = t()[state];
   if (widthOf({ text, bold: true }) <= pitch - PADDING) return [text];
   const end = text.search(/[- ]/) + 1;
   return end === 0 ? [text] : [text.slice(0, end).trim(), text.slice(end)];
 }
 
-export function headingStyle(names: readonly string[], pitch: number): HeadingStyle {
-  const fit = (texts: readonly string[], size: number): boolean =>
-    texts.every((text) => widthOf({ text, size, bold: true }) <= pitch - PADDING);
-  const nameSize = [16, 14].find((size) => fit(names, size)) ?? null;
-  const states = (Object.keys(HEALTH) as PartitionHealth[]).map((each) => stateLines(each, pitch));
-  const hasWords = fit(states.flat(), 14);
-  const stateHeight = hasWords ? Math.max(...states.map(({ length }) => length)) : 1;
-  return { nameSize, hasWords, lines: (nameSize === null ? 2 : 1) + stateHeight };
+/** The controller's card explains the signs of the states that it counts. The others get a word if one fits. */
+function shortState(state: ClientExperience, pitch: number): string {
+  const { sign } = STATES[state];
+  const text = state === 'writesWait' ? t().waits : state === 'leaderDown' ? t().down : sign;
+  return widthOf({ text, bold: true }) <= pitch - PADDING ? text : sign;
 }
 
-function lineY(column: Box, line: number): number {
-  return column.y + 3 + (line + 0.5) * (LINE_HEIGHT + 1);
+/** `pitch` is the width of the narrowest column. */
+export function headingStyle(
+  names: readonly string[],
+  {
+    pitch,
+    isTight,
+    hasReplicaLists,
+  }: { pitch: number; isTight: boolean; hasReplicaLists: boolean },
+): HeadingStyle {
+  const states = (Object.keys(STATES) as ClientExperience[]).map((each) => stateLines(each, pitch));
+  const hasWords = sizeFor(states.flat(), pitch, 14) !== undefined;
+  const stateHeight = hasWords ? Math.max(...states.map(({ length }) => length)) : 1;
+  const nameSize = sizeFor(names, pitch, isTight || stateHeight > 1 ? 16 : 20) ?? null;
+  const lineHeight = Math.max(LINE_HEIGHT + 1, (nameSize ?? 0) + 2);
+  const lines = (nameSize === null ? 2 : 1) + Number(hasReplicaLists) + stateHeight;
+  return { nameSize, hasReplicaLists, hasWords, lineHeight, height: lines * lineHeight };
+}
+
+function lineY(column: Box, line: number, lineHeight = LINE_HEIGHT + 1): number {
+  return column.y + 3 + (line + 0.5) * lineHeight;
 }
 
 /** The replica list in the longest wording that fits, if any does. */
@@ -56,28 +88,39 @@ function replicaListLine({ replicas }: PartitionSummary, pitch: number): Line | 
     .find((line) => widthOf(line) <= pitch - PADDING);
 }
 
-/** With `showsReplicas`, the replica list takes the place of the state. */
+/** The state of a receded column keeps its colour, so that a fault stays in sight. */
 export function headingOf(
   partition: PartitionSummary,
   column: Box,
-  { nameSize, hasWords, showsReplicas }: HeadingStyle & { readonly showsReplicas: boolean },
+  {
+    nameSize,
+    hasWords,
+    hasReplicaLists,
+    lineHeight,
+    isReceded,
+  }: HeadingStyle & { readonly isReceded: boolean },
 ): readonly Text[] {
-  const { name, health } = partition;
-  const list = showsReplicas ? replicaListLine(partition, column.width) : undefined;
-  const { sign, tone } = HEALTH[health];
-  const state = hasWords ? stateLines(health, column.width) : [sign];
-  const lines: Line[] = [
+  const { name, experience } = partition;
+  const list = hasReplicaLists ? replicaListLine(partition, column.width) : undefined;
+  const { tone } = STATES[experience];
+  const state = hasWords
+    ? stateLines(experience, column.width)
+    : [shortState(experience, column.width)];
+  const size = sizeFor(state, column.width, lineHeight - 3) ?? 14;
+  const facts: Line[] = [
     nameSize === null
       ? { text: String(splitPartitionName(name)?.partition), bold: true }
       : { text: name, size: nameSize, bold: true },
-    ...(list === undefined
-      ? state.map((text) => ({ text, tone, bold: health !== 'healthy' }))
-      : [list]),
+    ...(list === undefined ? [] : [list]),
+  ];
+  const lines = [
+    ...(isReceded ? facts.map(greyed) : facts),
+    ...state.map((text) => ({ text, tone, size, bold: experience !== 'healthy' })),
   ];
   return lines.map((line, index) => ({
     ...line,
     x: column.x + column.width / 2,
-    y: lineY(column, index + (nameSize === null ? 1 : 0)),
+    y: lineY(column, index + (nameSize === null ? 1 : 0), lineHeight),
     anchor: 'middle',
   }));
 }

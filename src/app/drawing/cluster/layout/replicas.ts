@@ -11,6 +11,7 @@ import {
   type Box,
   type Point,
 } from '../../../ui/layout/geometry';
+import { greyed } from '../../stage/layout/emphasis';
 import { centerOf, widthOf, type Line, type Text, type Tone } from '../../stage/layout/labels';
 import { cellText, type Cell } from '../../stage/layout/lanes';
 import { slowIoWordings, troubleIn, troublesOf } from '../../stage/layout/log-dirs';
@@ -26,6 +27,12 @@ export interface ReplicaMark extends Pick<ReplicaSummary, 'brokerId' | 'role'> {
   readonly box: Box;
   /** Its broker has crashed or stopped. */
   readonly down: boolean;
+  /** What is wrong with its disk; null if nothing is. */
+  readonly trouble: Tone | null;
+  /** Where the crown is while it leads. */
+  readonly seat: Box;
+  /** The empty place after its last record; null if that is out of view. */
+  readonly slot: Box | null;
   /** Where the sign of its role is; null if the word alone says it. */
   readonly sign: Point | null;
   /** The disk that bears the number of its log directory; null unless that matters and words have no room. */
@@ -43,9 +50,10 @@ export interface ReplicaMark extends Pick<ReplicaSummary, 'brokerId' | 'role'> {
 /** As many as the worker sends. */
 const CELLS_MAX = 6;
 const CELL_GAP = 3;
-const SIGN_WIDTH = 22;
+/** Outside a lesson, records are sized so that this many fit. */
+const CELLS_WANTED = 4;
 const DISK_WIDTH = 21;
-const ROLE_WIDTH = 78;
+const ROLE_WIDTH = 58;
 const ROLE_TONES: Partial<Record<ReplicaSummary['role'], Tone>> = {
   leader: 'accent',
   deposed: 'warn',
@@ -53,35 +61,45 @@ const ROLE_TONES: Partial<Record<ReplicaSummary['role'], Tone>> = {
 };
 
 /** The room for a replica's records. */
-function logBox({ look }: Grid, box: Box): Box {
-  const padding = box.width >= 100 && box.height >= 56 ? 7 : 4;
-  const inset = box.width < 60 ? 3 : padding + 1;
-  if (look === 'log') {
-    const height = clamp(box.height - 28 - padding, { min: 23, max: 30 });
-    const y = bottomOf(box) - padding - height;
-    return { x: box.x + inset, y, width: box.width - 2 * inset, height };
-  }
-  const x = box.x + SIGN_WIDTH + 3;
-  return { x, y: box.y + 4, width: box.width - SIGN_WIDTH - 8, height: box.height - 8 };
+function logBox({ look, replica: { lane } }: Grid, box: Box): Box {
+  const inset = lane >= 40 ? 10 : lane > 20 ? 6 : 3;
+  const across = { x: box.x + inset, width: box.width - inset - Math.max(inset, lane) };
+  if (look !== 'log') return { ...across, y: box.y + 4, height: box.height - 8 };
+  const padding = box.height >= 64 ? 8 : 4;
+  const height = clamp(box.height - 30 - padding, {
+    min: 23,
+    max: lane >= 40 ? 48 : lane > 20 ? 38 : 28,
+  });
+  return { ...across, y: bottomOf(box) - padding - height, height };
+}
+
+/** The crown stands in the lane, or else in the place of the role's word. */
+function seatOf({ look, replica: { lane } }: Grid, box: Box, log: Box): Box {
+  const side = clamp(Math.min(lane - 6, look === 'log' ? log.y - box.y - 2 : 24), {
+    min: 16,
+    max: 30,
+  });
+  const x = lane === 0 ? centerOf(box).x : rightOf(box) - lane / 2 - 1;
+  const y = look === 'log' ? (box.y + log.y) / 2 + 1 : middleOf(box);
+  return { x: x - side / 2, y: y - side / 2, width: side, height: side };
 }
 
 function roleOf(
   { role }: ReplicaSummary,
-  { look }: Grid,
-  given: { box: Box; log: Box; down: boolean; wordings: readonly Line[]; room: number },
+  { look, replica }: Grid,
+  given: { seat: Box; log: Box; wordings: readonly Line[]; room: number },
 ): Pick<ReplicaMark, 'sign' | 'texts'> {
-  const { box, log, down, wordings, room } = given;
-  if (look === 'mark') return { sign: centerOf(box), texts: [] };
-  if (look === 'line') return { sign: { x: box.x + 13, y: middleOf(box) }, texts: [] };
-  const y = (box.y + log.y) / 2 + 1;
-  const sign = { x: log.x + 10, y };
-  const hasCrown = role === 'leader' || role === 'deposed';
-  const indent = hasCrown ? SIGN_WIDTH : 1;
-  const line = wordings
-    .map((each): Line => (down ? { ...each, tone: 'ink2' } : each))
-    .find((each) => widthOf(each) <= room - indent + 2);
-  if (line === undefined) return { sign, texts: [] };
-  return { sign: hasCrown ? sign : null, texts: [{ ...line, x: log.x + indent, y }] };
+  const { seat, log, wordings, room } = given;
+  const sizes = log.height >= 34 ? [17, 15, 14] : [14];
+  const line = (look === 'log' && replica.lane > 0 ? wordings : [])
+    .flatMap((each) => sizes.map((size): Line => ({ ...each, size })))
+    .find((each) => widthOf(each) <= room + 1);
+  const isObvious = role === 'leader' || (role === 'follower' && look !== 'mark');
+  const hasSign = role === 'deposed' || (!isObvious && line === undefined);
+  return {
+    sign: hasSign ? centerOf(seat) : null,
+    texts: line === undefined ? [] : [{ ...line, x: log.x, y: middleOf(seat) }],
+  };
 }
 
 interface ColumnContext {
@@ -89,6 +107,11 @@ interface ColumnContext {
   readonly column: Box;
   readonly view: View;
   readonly showsUncommitted: boolean;
+  readonly showsPreferred: boolean;
+  readonly coloursEpochs: boolean;
+  readonly isReceded: boolean;
+  /** The most records that a log will have, if that is known. */
+  readonly longestLog: number | undefined;
   /** Otherwise only a broker with a disk fault shows them. */
   readonly showsLogDirs: boolean;
   /** The followers that consumers read this partition from. */
@@ -99,7 +122,7 @@ interface ColumnContext {
 function wordingsOf(
   replica: ReplicaSummary,
   { replicas, throttle }: PartitionSummary,
-  { broker, isRead }: { broker: Broker; isRead: boolean },
+  { broker, isRead, isPreferred }: { broker: Broker; isRead: boolean; isPreferred: boolean },
 ): readonly Line[] {
   const { brokerId, role, endOffset, slowIo, logDir } = replica;
   const lines = (tone: Tone, texts: readonly string[]): Line[] =>
@@ -118,7 +141,7 @@ function wordingsOf(
       ? lines('accent', [t().readByConsumer, applications().readHere])
       : []),
     ...(slowIo === undefined ? [] : lines('warn', slowIoWordings(broker, { ...slowIo, logDir }))),
-    ...lines(ROLE_TONES[role] ?? 'ink2', roleWordings(role, replica === replicas[0])),
+    ...lines(ROLE_TONES[role] ?? 'ink2', roleWordings(role, isPreferred)),
   ];
 }
 
@@ -145,6 +168,7 @@ export function replicaMarks(
   given: ColumnContext,
 ): readonly ReplicaMark[] {
   const { grid, column, view, showsUncommitted, showsLogDirs, readReplicas } = given;
+  const { coloursEpochs, isReceded, longestLog = CELLS_WANTED } = given;
   const { replicas } = partition;
   const values = replicas.flatMap(({ records }) => records.map(({ value }) => value ?? 'null'));
   const widest = Math.max(0, ...values.map((text) => widthOf({ text, mono: true }))) + 6;
@@ -166,30 +190,44 @@ export function replicaMarks(
     const isSolid = (offset: number): boolean => !showsUncommitted || offset < committed;
     const wordings = wordingsOf(replica, partition, {
       broker,
+      isPreferred: isPreferred && given.showsPreferred,
       isRead: readReplicas.includes(brokerId),
-    });
-    const matters = grid.look === 'log' && (showsLogDirs || troublesOf(broker).length > 0);
+    }).map((line) => (down || (isReceded && line.tone === 'accent') ? greyed(line) : line));
+    const seat = seatOf(grid, box, log);
+    const matters =
+      grid.look === 'log' &&
+      grid.replica.lane > 0 &&
+      (showsLogDirs || troublesOf(broker).length > 0);
     const tag = matters ? diskTag(replica, broker, { box, log }) : null;
     const room = log.width - (tag?.width ?? 0);
-    const { sign, texts: words } = roleOf(replica, grid, { box, log, down, wordings, room });
+    const { sign, texts: words } = roleOf(replica, grid, { seat, log, wordings, room });
     const texts = tag === null ? words : [...words, tag.text];
     const common = {
       brokerId,
       role,
       box,
       down,
+      trouble: troubleIn(broker, replica.logDir ?? 0)?.tone ?? null,
+      seat,
       sign,
       disk: tag?.icon ?? null,
       description: describeReplica(replica, isPreferred),
     };
     if (grid.look === 'mark') {
       const hatched = !down && !isSolid(endOffset - 1);
-      return { ...common, texts, cells: [], hatched, next: centerOf(box), newest: centerOf(box) };
+      return {
+        ...common,
+        texts,
+        cells: [],
+        slot: null,
+        hatched,
+        next: centerOf(box),
+        newest: centerOf(box),
+      };
     }
-    const least = Math.min(
-      log.width,
-      Math.max(widest, log.width < 40 ? 16 : log.width < 80 ? 19 : log.height - 4),
-    );
+    const wanted = Math.floor((log.width + CELL_GAP) / Math.max(2, longestLog)) - CELL_GAP;
+    const smallest = log.width < 44 ? 16 : log.width < 80 ? 19 : 24;
+    const least = Math.min(log.width, Math.max(widest, smallest, Math.min(log.height, wanted)));
     const count = Math.min(CELLS_MAX, Math.floor((log.width + CELL_GAP) / (least + CELL_GAP)));
     const pitch = Math.min((log.width + CELL_GAP) / count, Math.max(least, log.height) + CELL_GAP);
     const first = Math.max(0, end - count);
@@ -203,7 +241,7 @@ export function replicaMarks(
       .map(({ offset, value, leaderEpoch }) => ({
         box: cellAt(offset),
         ...cellText(value, { box: cellAt(offset), others: () => values }),
-        epoch: leaderEpoch,
+        epoch: coloursEpochs ? leaderEpoch : 0,
         corner: null,
         solid: isSolid(offset),
       }));
@@ -211,6 +249,8 @@ export function replicaMarks(
       ...common,
       texts: first > 0 && endOffset <= first ? [...texts, ...behind(end - endOffset, log)] : texts,
       cells,
+      slot:
+        (first === 0 || endOffset > first) && endOffset < first + count ? cellAt(endOffset) : null,
       hatched: false,
       next: centerOf(cellAt(endOffset)),
       newest: centerOf(cellAt(endOffset - 1)),

@@ -1,4 +1,4 @@
-/** Paths between the cards, the brokers and their replicas. They keep to the margins, the gaps and the bands. */
+/** Paths between the cards, the brokers and their replicas. They keep to the margins, the gaps and the columns' lanes. */
 import { bottomOf, middleOf, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { pathOf, type Path } from '../../stage/layout/paths';
 import type { Grid } from './grid';
@@ -31,7 +31,10 @@ export function cardToMargin(grid: Grid, card: CardName, to: Point): Path {
 /** From a card to the end of a broker's row. */
 export function cardToRow(grid: Grid, card: CardName, row: Box): Path {
   const [x, y] = [marginOf(grid, card), middleOf(row)];
-  return pathOf(...cardToMargin(grid, card, { x, y }), { x: x < row.x ? row.x : rightOf(row), y });
+  return pathOf(...cardToMargin(grid, card, { x, y }), {
+    x: x < row.x ? grid.area.x : rightOf(row),
+    y,
+  });
 }
 
 /** From a card along the gap above a row, and down to a replica's edge at `to`. */
@@ -41,7 +44,7 @@ export function cardToReplica(grid: Grid, card: CardName, row: Box, to: Point): 
   return pathOf(...cardToMargin(grid, card, bend), { x: to.x, y }, to);
 }
 
-/** Along a band, from the edge of one replica to that of another. */
+/** Along a lane, from the edge of one replica to that of another. */
 export function replicaToReplica(x: number, from: Box, to: Box): Path {
   return from.y < to.y
     ? pathOf({ x, y: bottomOf(from) }, { x, y: to.y })

@@ -7,7 +7,6 @@ import { GENERATIONS } from '../../../../models/kafka/versions';
 import { roundRobinPlacement } from '../../../../models/kafka/zones/placement';
 import { sampled } from '../../../../testing/sweep';
 import type { FrameData } from '../../../../worker/protocol';
-import { middleOf } from '../../../ui/layout/geometry';
 import type { Card } from '../../stage/layout/cards';
 import { centerOf, SMALLEST_TYPE } from '../../stage/layout/labels';
 import { phoneStageHeight } from '../../stage/layout/layout';
@@ -25,8 +24,6 @@ import { gridOf } from './grid';
 import { changedColumns } from './scene';
 import { clusterFrames, clusterPictureOf, type Setup } from './testing/pictures';
 import { clusterProblemsOf } from './testing/problems';
-import { verticalPath } from '../../stage/layout/paths';
-import { bandPath, fadingReplicas } from './transitions';
 
 const clock = (ms: number): Command => ({ type: 'advanceClock', ms });
 const send = (value: string, partition: number, topic = 'orders'): Command => ({
@@ -156,13 +153,13 @@ const afterStep = (step: number) =>
 
 describe('a still', () => {
   test('has a replica with its role wherever a broker holds one, and each state in words', () => {
-    const { columns, rows } = clusterPictureOf(fencing());
+    const { columns, rows } = clusterPictureOf(afterStep(6));
     expect(columns.map(({ heading }) => heading.map(({ text }) => text).join(' '))).toEqual([
       'orders-0 under-replicated',
       'orders-1 under-replicated',
       'orders-2 healthy',
       'orders-3 under-replicated',
-      'audit-0 below min ISR',
+      'audit-0 rejects writes',
       'audit-1 healthy',
     ]);
     expect(columns[1]?.replicas.map(({ brokerId, texts }) => [brokerId, texts[0]?.text])).toEqual([
@@ -187,6 +184,7 @@ describe('a still', () => {
       'Under-replicated 4',
       'Below min ISR 1',
       'Offline 0',
+      'Fenced broker 2',
     ]);
   });
 
@@ -277,15 +275,15 @@ describe('a still', () => {
     expect(cluster?.changed.toSorted((a, b) => a - b)).toEqual([1, 2, 3, 5]);
   });
 
-  test('has the replica lists in the headings while a lesson is about them @full', async () => {
+  test('has the replica lists in the headings throughout a lesson about them @full', async () => {
     const lesson = await framesOf('leader-imbalance');
     const headingAt = (index: number) =>
       clusterPictureOf(momentAt(lesson, (frame) => frame.index === index)).columns[1]?.heading.map(
         ({ text }) => text,
       );
-    expect(headingAt(0)).toEqual(['orders-1', 'Replicas: 2, 1, 3']);
+    expect(headingAt(0)).toEqual(['orders-1', 'Replicas: 2, 1, 3', 'healthy']);
     const later = defined(lesson.findLast(({ staging }) => !staging.named.includes('replicaList')));
-    expect(headingAt(later.index)).toEqual(['orders-1', 'healthy']);
+    expect(headingAt(later.index)).toEqual(headingAt(0));
   });
 
   test('at a step of a lesson, leaves out what the producer’s metadata requests did @full', async () => {
@@ -359,7 +357,7 @@ describe('a still', () => {
   });
 
   test('is described in sentences', () => {
-    expect(describeCluster(fencing().frame)).toContain('Partition audit-0: below min ISR.');
+    expect(describeCluster(afterStep(6).frame)).toContain('Partition audit-0: rejects writes.');
     const { columns, rows } = clusterPictureOf(fencing());
     expect(columns[1]?.description).toContain('Broker 3 is the leader in epoch 1.');
     expect(rows[2]?.description).toContain('Leader of: orders-1, orders-2.');
@@ -367,7 +365,7 @@ describe('a still', () => {
 });
 
 describe('motion', () => {
-  test('a record travels down the band to the slot where it lands', () => {
+  test('a record travels down the lane to the slot where it lands', () => {
     const moment = momentAt(
       frames,
       ({ cluster }) => cluster?.partitions[0]?.replicas[1]?.endOffset === 1,
@@ -375,7 +373,7 @@ describe('motion', () => {
     const pictures = Array.from({ length: 40 }, (_, at) =>
       clusterPictureOf({ ...moment, progress: at / 40 }),
     );
-    const { band, replicas } = defined(pictures.at(-1)?.columns[0]);
+    const { lane, replicas } = defined(pictures.at(-1)?.columns[0]);
     const tokens = pictures
       .flatMap((picture) => picture.tokens)
       .filter(
@@ -384,9 +382,7 @@ describe('motion', () => {
     const places = tokens.map(({ box }) => centerOf(defined(box)));
     const heights = places.map(({ y }) => y);
     expect(heights).toEqual(heights.toSorted((a, b) => a - b));
-    expect(places.filter(({ x }) => Math.abs(x - defined(band).x) < 0.01).length).toBeGreaterThan(
-      2,
-    );
+    expect(places.filter(({ x }) => Math.abs(x - lane) < 0.01).length).toBeGreaterThan(2);
     // Broker 3 stores it one frame after broker 2, so it waits in its slot.
     expect(places.at(-1)).toEqual(replicas[2]?.next);
   });
@@ -403,23 +399,6 @@ describe('motion', () => {
     ).toEqual([
       ['a', columns[0]?.replicas[0]?.next],
       ['b', columns[1]?.replicas[0]?.next],
-    ]);
-  });
-
-  test('a band shrinks, and former roles fade', () => {
-    const { columns, rows } = clusterPictureOf(fencing());
-    const former = clusterPictureOf(afterStep(5)).columns;
-    const [second = 0, third = 0] = rows.slice(1).map(({ box }) => middleOf(box));
-    const { band } = defined(columns[1]);
-    expect([0, 0.5, 1].map((change) => bandPath(band, defined(former[1]).band, change))).toEqual(
-      [second, second / 2 + third / 2, third].map((top) =>
-        verticalPath(defined(band).x, top, defined(band).bottom),
-      ),
-    );
-    expect(fadingReplicas(former.slice(0, 2), columns).map(({ role }) => role)).toEqual([
-      'follower',
-      'leader',
-      'follower',
     ]);
   });
 });
@@ -464,7 +443,7 @@ describe('nothing covers or crosses text', () => {
     test('with six partitions and with twelve @full', async () => {
       const twelve = await clusterFrames(crowded([1, 2, 3, 4, 5, 6], [7, 4, 1]));
       expect([...problemsIn([defined(frames[0])]), ...problemsIn(twelve)]).toEqual([]);
-      expect(clusterPictureOf(fencing()).columns[0]?.heading[1]?.text).toBe('副本不足');
+      expect(clusterPictureOf(afterStep(6)).columns[0]?.heading[1]?.text).toBe('副本不足');
     });
   });
 

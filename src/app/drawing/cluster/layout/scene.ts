@@ -1,6 +1,7 @@
 /** What the cluster view shows of one frame. It is computed once per frame; transitions.ts and flights.ts have what moves. */
+import type { BrokerId } from '../../../../core/ids';
 import type { FrameData, WholeCluster } from '../../../../worker/protocol';
-import { bottomOf, grow, middleOf, type Box } from '../../../ui/layout/geometry';
+import { bottomOf, grow, type Box } from '../../../ui/layout/geometry';
 import type { Card } from '../../stage/layout/cards';
 import type { Emphasis } from '../../stage/layout/emphasis';
 import { widthOf, type Text } from '../../stage/layout/labels';
@@ -10,10 +11,12 @@ import { rowMark, type RowMark } from './broker-rows';
 import { cardsOf, hasConsumer } from './cards';
 import { withAllClients } from './clients';
 import { describePartition } from './describe';
-import { bandX, rowOf, type Grid, type GridSize } from './grid';
+import { laneX, rowOf, type Grid, type GridSize } from './grid';
 import { headingOf, topicHeadings, type TopicHeading } from './headings';
+import type { KeyedCard } from './key-tags';
 import { linkMarks } from './links';
 import { replicaMarks, type ReplicaMark } from './replicas';
+import { zoneBands, type ZoneBand } from './zone-bands';
 
 export interface Column {
   readonly name: string;
@@ -21,8 +24,13 @@ export interface Column {
   readonly box: Box;
   readonly heading: readonly Text[];
   readonly replicas: readonly ReplicaMark[];
-  /** The band from the first member of the ISR to the last; null for an empty ISR. */
-  readonly band: { readonly x: number; readonly top: number; readonly bottom: number } | null;
+  /** Its column of the grid, and the x of its lane. */
+  readonly place: Box;
+  readonly lane: number;
+  readonly isr: readonly BrokerId[];
+  /** Null without a leader. It is hollow while the leader cannot work. */
+  readonly crown: (Box & { readonly isHollow: boolean }) | null;
+  readonly strength: 'subject' | 'plain' | 'receded';
   readonly description: string;
 }
 
@@ -30,15 +38,27 @@ export interface ClusterScene {
   readonly rows: readonly RowMark[];
   readonly topics: readonly TopicHeading[];
   readonly columns: readonly Column[];
-  readonly cards: readonly Card[];
+  readonly zones: readonly ZoneBand[];
+  /** A small enclosure with its meaning, above the brokers' names. */
+  readonly isrKey: { readonly box: Box; readonly text: Text };
+  readonly cards: readonly KeyedCard[];
   readonly links: readonly LinkMark[];
   /** Says that columns can be opened, where there is room for it. */
   readonly hint: readonly Text[];
 }
 
+export interface SceneLook {
+  readonly isAtRest: boolean;
+  /** The columns that stand out. In a lesson, the others recede. */
+  readonly changed: readonly number[];
+  readonly coloursEpochs: boolean;
+}
+
 const NO_CLUSTER: WholeCluster = {
   partitions: [],
   changed: [],
+  keys: [],
+  plan: null,
   lostValues: [],
   scoreboard: null,
   stuckMs: 0,
@@ -51,58 +71,76 @@ export function clusterOf({ cluster }: FrameData): WholeCluster {
 /** What a frame needs of the grid. */
 export function gridContents(
   frame: FrameData,
-): Pick<GridSize, 'brokers' | 'names' | 'hasConsumer' | 'hasZones'> {
+): Omit<GridSize, 'width' | 'height' | 'scale' | 'phone'> {
+  const { lessonTopics } = frame.staging;
   return {
     brokers: frame.view.brokers.map(({ brokerId }) => brokerId),
     names: clusterOf(frame).partitions.map(({ name }) => name),
     hasConsumer: hasConsumer(frame),
-    hasZones: frame.view.zones !== undefined,
+    zones: frame.view.zones?.flatMap(({ name, brokers }) => (brokers.length > 0 ? name : [])) ?? [],
+    weights: clusterOf(frame).plan?.weights,
+    hasDisks:
+      lessonTopics.includes('logDirs') ||
+      frame.view.brokers.some(({ logDirs = [] }) => logDirs.length > 1),
+    hasReplicaLists: lessonTopics.includes('replicaList'),
   };
 }
 
-export function columnsOf(frame: FrameData, grid: Grid): readonly Column[] {
+function columnsOf(
+  frame: FrameData,
+  grid: Grid,
+  { changed, coloursEpochs }: SceneLook,
+): readonly Column[] {
   const { view, staging } = frame;
-  const showsReplicas = staging.named.includes('replicaList');
-  const showsLogDirs = staging.named.includes('logDirs');
+  const showsLogDirs = staging.lessonTopics.includes('logDirs');
   const showsUncommitted = !staging.withheld.includes('uncommitted');
   return clusterOf(frame).partitions.flatMap((partition, index): Column | [] => {
     const column = grid.columns[index];
     if (column === undefined) return [];
-    const heading = headingOf(partition, column, { ...grid.heading, showsReplicas });
-    const y = (heading[0]?.y ?? column.y) - 11;
-    const members = partition.isr.flatMap((id) => rowOf(grid, id)?.box ?? []).map(middleOf);
+    const isSubject = changed.includes(index);
+    const isReceded = staging.use === 'lesson' && changed.length > 0 && !isSubject;
+    const heading = headingOf(partition, column, { ...grid.heading, isReceded });
+    const y = (heading[0]?.y ?? column.y) - grid.heading.lineHeight / 2 - 2;
     const readReplicas = (view.clients?.consumers ?? []).flatMap((consumer) =>
       consumer.partition === index ? (consumer.readReplica ?? []) : [],
     );
-    const band = {
-      x: bandX(grid, column),
-      top: Math.min(...members),
-      bottom: Math.max(...members),
-    };
+    const replicas = replicaMarks(partition, {
+      grid,
+      column,
+      view,
+      showsUncommitted,
+      showsLogDirs,
+      readReplicas,
+      coloursEpochs,
+      isReceded,
+      showsPreferred: staging.use !== 'lesson' || grid.heading.hasReplicaLists,
+      longestLog: clusterOf(frame).plan?.longestLog,
+    });
+    const leader = replicas.find(({ brokerId }) => brokerId === partition.leader);
     return {
       name: partition.name,
       box: { x: column.x + 1, y, width: column.width - 2, height: bottomOf(column) + 3 - y },
       heading,
-      replicas: replicaMarks(partition, {
-        grid,
-        column,
-        view,
-        showsUncommitted,
-        showsLogDirs,
-        readReplicas,
-      }),
-      band: members.length === 0 ? null : band,
+      replicas,
+      place: column,
+      lane: laneX(grid, column),
+      isr: partition.isr,
+      crown:
+        leader === undefined
+          ? null
+          : { ...leader.seat, isHollow: leader.down || leader.role === 'offline' },
+      strength: isSubject ? 'subject' : isReceded ? 'receded' : 'plain',
       description: describePartition(partition),
     };
   });
 }
 
-export function clusterScene(given: FrameData, grid: Grid, isAtRest: boolean): ClusterScene {
+export function clusterScene(given: FrameData, grid: Grid, look: SceneLook): ClusterScene {
   // The view is that of any one partition, so its leader must not decide which end of a link is cut off.
   const view = { ...given.view, partition: { ...given.view.partition, leader: null } };
   const frame = { ...given, view };
   const { partitions } = clusterOf(frame);
-  const cards = cardsOf(withAllClients(frame), { partitions, grid, isAtRest });
+  const cards = cardsOf(withAllClients(frame), { partitions, grid, isAtRest: look.isAtRest });
   const names = partitions.map(({ name }) => name);
   return {
     rows: view.brokers.flatMap((broker) => {
@@ -110,11 +148,19 @@ export function clusterScene(given: FrameData, grid: Grid, isAtRest: boolean): C
       return row === undefined ? [] : rowMark(broker, { frame, partitions, grid, box: row.box });
     }),
     topics: grid.heading.nameSize === null ? topicHeadings(names, grid.columns) : [],
-    columns: columnsOf(frame, grid),
+    columns: columnsOf(frame, grid, look),
+    zones: zoneBands(view, grid),
+    isrKey: isrKeyOf(grid),
     cards,
     links: linkMarks(view, grid),
     hint: hintOf(grid, cards),
   };
+}
+
+function isrKeyOf({ area, columns: [first = area] }: Grid): ClusterScene['isrKey'] {
+  const box = { x: area.x + 4, y: first.y + 4, width: 16, height: 14 };
+  const text: Text = { text: t().isrKey, tone: 'accent', x: box.x + 21, y: box.y + 7 };
+  return { box, text: text.x + widthOf(text) <= first.x ? text : { ...text, text: 'ISR' } };
 }
 
 function hintOf({ arrangement, controller }: Grid, cards: readonly Card[]): readonly Text[] {
@@ -124,7 +170,19 @@ function hintOf({ arrangement, controller }: Grid, cards: readonly Card[]): read
   return arrangement === 'wide' && fits ? [hint] : [];
 }
 
-/** The columns that stand out. During playback none does, or the picture would flicker. */
+/** The partitions whose leader differs between the two stills. A step about preferred leaders is about no others. */
+function electionsOnTheWay({ passage }: FrameData): readonly number[] {
+  if (passage === undefined) return [];
+  const former = clusterOf(passage.from).partitions;
+  return clusterOf(passage.to).partitions.flatMap(({ leader }, index) =>
+    leader === former[index]?.leader ? [] : index,
+  );
+}
+
+/**
+ * The columns that stand out. On the way to a lesson's still they are those of that still, so they stand out before they
+ * change. During any other playback none does, or the picture would flicker.
+ */
 export function changedColumns(
   frame: FrameData,
   {
@@ -133,8 +191,12 @@ export function changedColumns(
     isOverview,
   }: Pick<Emphasis, 'isAtRest'> & Record<'isStepping' | 'isOverview', boolean>,
 ): readonly number[] {
-  const { changed, partitions } = clusterOf(frame);
-  return (isAtRest || isStepping) && !isOverview && changed.length < partitions.length
+  const { partitions, ...still } = clusterOf(frame.passage?.to ?? frame);
+  const elected = frame.staging.named.includes('replicaList') ? electionsOnTheWay(frame) : [];
+  const changed = elected.length > 0 ? elected : still.changed;
+  return (isAtRest || isStepping || frame.passage !== undefined) &&
+    !isOverview &&
+    changed.length < partitions.length
     ? changed
     : [];
 }

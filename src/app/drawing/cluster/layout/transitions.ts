@@ -1,26 +1,98 @@
-/** What changes smoothly between two frames: a band grows or shrinks, and a replica's former look fades out. */
+/** What slides from one frame to the next: an ISR closes or opens, a crown travels along its lane, and the load follows it. */
+import type { FrameData } from '../../../../worker/protocol';
+import { grow, type Box } from '../../../ui/layout/geometry';
+import { squeezed } from '../../stage/layout/aisles';
 import { between } from '../../stage/layout/between';
-import { verticalPath } from '../../stage/layout/paths';
-import { replicaOn, type ReplicaMark } from './replicas';
-import type { Column } from './scene';
+import { cornersAround, roundedPath } from '../../stage/layout/enclosure';
+import { centerOf } from '../../stage/layout/labels';
+import { pathOf, pointAlong, type Path } from '../../stage/layout/paths';
+import { replicaBox, type Grid } from './grid';
+import { contentsOf } from './obstacles';
+import { clusterOf, type ClusterScene, type Column } from './scene';
 
-/** The SVG path of a column's band, with `change` from 0 (as in `former`) to 1. */
-export function bandPath(band: Column['band'], former: Column['band'], change: number): string {
-  if (band === null) return '';
-  const at = (end: 'top' | 'bottom'): number =>
-    between({ from: (former ?? band)[end], to: band[end] }, change);
-  return verticalPath(band.x, at('top'), at('bottom'));
+export interface Slide {
+  readonly scene: ClusterScene;
+  /** Null if nothing slides. */
+  readonly former: ClusterScene | null;
+  readonly grid: Grid;
 }
 
-/** The replicas as they were, of those whose role has changed or that have been removed. */
-export function fadingReplicas(
-  former: readonly Column[],
-  columns: readonly Column[],
-): readonly ReplicaMark[] {
-  return former.flatMap(({ replicas }, index) =>
-    replicas.filter(({ brokerId, role, down }) => {
-      const now = replicaOn(columns[index]?.replicas ?? [], brokerId);
-      return now?.role !== role || now.down !== down;
-    }),
+export interface Sliding {
+  /** SVG paths, by column. */
+  readonly enclosures: readonly string[];
+  readonly crowns: readonly (Box | null)[];
+  /** How full each row's load bar is, from 0 to 1. */
+  readonly loads: readonly number[];
+}
+
+/** Whether any leader or ISR differs. */
+export function slides(before: FrameData, frame: FrameData): boolean {
+  const former = clusterOf(before).partitions;
+  return clusterOf(frame).partitions.some(
+    ({ leader, isr }, index) =>
+      leader !== former[index]?.leader || isr.join() !== former[index].isr.join(),
   );
+}
+
+/** The words change when the crowns are half-way, so that they never run ahead of the picture. */
+export function wordsAt({ scene, former }: Slide, change: number): ClusterScene {
+  return former !== null && change < 0.5 ? former : scene;
+}
+
+/** The way of a column's crown; empty unless it goes from one broker to another. */
+export function crownPath({ crown, lane }: Column, former: Column | undefined): Path {
+  if (!crown || !former?.crown || crown.y === former.crown.y) return [];
+  const [from, to] = [centerOf(former.crown), centerOf(crown)];
+  return pathOf(from, { x: lane, y: from.y }, { x: lane, y: to.y }, to);
+}
+
+function crownAt(
+  column: Column,
+  former: Column,
+  change: number,
+  near: () => readonly Box[],
+): Box | null {
+  const box = column.crown ?? former.crown;
+  if (box === null) return null;
+  const path = crownPath(column, former);
+  if (path.length > 0) {
+    const lifted = grow(box, 8 * Math.sin(Math.PI * change));
+    return squeezed(pointAlong(path, change), lifted, near());
+  }
+  const size = between(
+    { from: Number(former.crown !== null), to: Number(column.crown !== null) },
+    change,
+  );
+  return grow(box, ((size - 1) * box.width) / 2);
+}
+
+function enclosureOf(column: Column, former: Column, change: number, grid: Grid): string {
+  const lanes = grid.rows.map(({ brokerId, box }) => ({
+    brokerId,
+    box: replicaBox(grid, column.place, box),
+  }));
+  const { x, width } = replicaBox(grid, column.place, grid.area);
+  const spine = column.place.width - width >= 8 ? 4 : 2;
+  const corners = cornersAround(
+    { lanes, left: x - spine, right: x + width, spine, padding: 1 },
+    { from: former.isr, to: column.isr, change },
+  );
+  return roundedPath(corners, grid.look === 'mark' ? 5 : 10);
+}
+
+/** `change` goes from 0, as in the former scene, to 1. */
+export function slidingOf(slide: Slide, change: number): Sliding {
+  const { scene, former, grid } = slide;
+  const pairs = scene.columns.map(
+    (column, index) => [column, former?.columns[index] ?? column] as const,
+  );
+  const near = () => contentsOf(wordsAt(slide, change));
+  return {
+    enclosures: pairs.map((pair) => enclosureOf(...pair, change, grid)),
+    crowns: pairs.map((pair) => crownAt(...pair, change, near)),
+    loads: scene.rows.map(({ load }, index) => {
+      const to = load?.share ?? 0;
+      return between({ from: former?.rows[index]?.load?.share ?? to, to }, change);
+    }),
+  };
 }

@@ -4,9 +4,12 @@
   import Icon from '../../stage/marks/Icon.svelte';
   import Selectable from '../../stage/marks/Selectable.svelte';
   import Texts from '../../stage/marks/Texts.svelte';
-  import type { RowMark } from '../layout/broker-rows';
+  import { BADGE_RADIUS, type RowMark } from '../layout/broker-rows';
+  import { diskPath } from '../layout/disks';
+  import { cluster as t } from '../messages/cluster';
 
-  const { row }: { row: RowMark } = $props();
+  /** `load` is how full its bar is, from 0 to 1. */
+  const { row, load }: { row: RowMark; load: number } = $props();
 
   const { brokerId, box, badge, state: process } = $derived(row);
   const isDown = $derived(process === 'crashed' || process === 'stopped');
@@ -29,7 +32,7 @@
     <circle
       cx={badge.x}
       cy={badge.y}
-      r="19"
+      r={BADGE_RADIUS}
       fill="var(--surface)"
       stroke="var(--ink2)"
       stroke-width="2"
@@ -42,4 +45,22 @@
     {/if}
   {/if}
   <Texts texts={row.texts} />
+  {#each row.disks as { box: disk, trouble, texts }, dir (dir)}
+    <path
+      d={diskPath(disk)}
+      fill="var(--{trouble === null ? 'bg' : `${trouble}-bg`})"
+      stroke="var(--{trouble ?? 'ink2'})"
+      stroke-width={trouble === null ? 1.3 : 2.2}
+      data-testid="disk"
+    />
+    <Texts {texts} />
+  {/each}
+  {#if row.load !== null}
+    {@const bar = row.load.box}
+    <g data-testid="load">
+      <title>{t().loadTooltip}</title>
+      <rect {...bar} rx={bar.height / 2} fill="var(--line)" />
+      <rect {...bar} width={bar.width * load} rx={bar.height / 2} fill="var(--accent)" />
+    </g>
+  {/if}
 </Selectable>

@@ -1,16 +1,17 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
+  import { grow } from '../../../ui/layout/geometry';
   import Cell from '../../stage/marks/Cell.svelte';
   import { getStage } from '../../stage/marks/context';
   import Icon from '../../stage/marks/Icon.svelte';
   import Texts from '../../stage/marks/Texts.svelte';
   import type { ReplicaMark } from '../layout/replicas';
 
-  const { replica }: { replica: ReplicaMark } = $props();
+  const { replica, isReceded }: { replica: ReplicaMark; isReceded: boolean } = $props();
 
   const { id } = getStage();
-  const { box, role, sign, disk, down } = $derived(replica);
+  const { box, role, sign, disk, down, trouble, slot } = $derived(replica);
   const inIsr = $derived(role === 'leader' || role === 'follower');
   const EDGES = {
     leader: 'accent',
@@ -21,26 +22,25 @@
   };
   const edge = $derived(down ? 'ink3' : EDGES[role]);
   const isUnusable = $derived(down || role === 'offline');
-  const fill = $derived(inIsr && !down ? 'var(--isr)' : 'var(--bg)');
+  const fill = $derived(
+    trouble === null ? (down ? 'var(--bg)' : 'transparent') : `var(--${trouble}-bg)`,
+  );
 </script>
 
+<!-- A working member of the ISR needs no outline but the enclosure. -->
 <rect
-  {...box}
-  rx={Math.min(9, box.height / 4)}
+  {...grow(box, -1.5)}
+  rx={Math.min(8, box.height / 4)}
   fill={replica.hatched ? `url(#${id}-e0)` : fill}
-  fill-opacity={inIsr ? 1 : 0.85}
-  stroke="var(--{edge})"
-  stroke-width={role === 'leader' ? 2.4 : 1.1}
-  stroke-dasharray={inIsr ? undefined : '4 3'}
+  stroke={inIsr && !down && trouble === null ? undefined : `var(--${trouble ?? edge})`}
+  stroke-dasharray="4 3"
 />
+{#if slot !== null}
+  <rect {...grow(slot, -1)} rx="5" fill="none" stroke="var(--line2)" stroke-dasharray="3 3" />
+{/if}
 {#if sign !== null}
-  {#if role === 'leader' || role === 'deposed'}
-    <Icon
-      name={role === 'leader' ? 'crown' : 'hollow-crown'}
-      {...sign}
-      size={0.85}
-      receded={down}
-    />
+  {#if role === 'deposed'}
+    <Icon name="hollow-crown" {...sign} size={0.85} />
   {:else if role === 'offline'}
     <Icon name="cross" {...sign} size={0.85} />
   {:else}
@@ -57,5 +57,5 @@
 {#if disk !== null}<Icon name="disk" {...disk} />{/if}
 <Texts texts={replica.texts} />
 {#each replica.cells as cell, index (index)}
-  <Cell {cell} solid={cell.solid} down={isUnusable} receded={isUnusable} />
+  <Cell {cell} solid={cell.solid} down={isUnusable} receded={isUnusable || isReceded} />
 {/each}

@@ -1,6 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
+  import { centerOf } from '../../stage/layout/labels';
   import Cell from '../../stage/marks/Cell.svelte';
   import Icon from '../../stage/marks/Icon.svelte';
   import Selectable from '../../stage/marks/Selectable.svelte';
@@ -19,7 +20,8 @@
 
   const { messageId, description, tone } = $derived(token);
   const { box } = $derived(shape);
-  const place = $derived(placeOf(token, token.from === token.to ? 0 : share));
+  const place = $derived(placeOf(token, shape, token.from === token.to ? 0 : share));
+  const { x, y } = $derived(centerOf(place));
 </script>
 
 {#snippet body()}
@@ -46,7 +48,7 @@
   {/if}
 {/snippet}
 
-<g transform="translate({place.x} {place.y})">
+<g transform="translate({x} {y}) scale({place.width / box.width})">
   {#if messageId === null}
     <g role="img" aria-label={description} data-testid="flight">
       <title>{description}</title>{@render body()}

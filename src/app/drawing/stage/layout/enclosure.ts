@@ -12,7 +12,7 @@
  */
 import { pathRound } from 'd3';
 import type { BrokerId } from '../../../../core/ids';
-import { bottomOf, middleOf, rightOf, type Point } from '../../../ui/layout/geometry';
+import { bottomOf, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { between } from './between';
 import type { StageLayout } from './layout';
 
@@ -27,6 +27,18 @@ export function enclosurePadding({ spacious }: StageLayout): number {
   return spacious ? 11 : 5;
 }
 
+/** Where an outline can run. */
+interface Bounds {
+  /** From top to bottom. */
+  readonly lanes: readonly { readonly brokerId: BrokerId; readonly box: Box }[];
+  readonly left: number;
+  readonly right: number;
+  /** The width that a notch leaves. */
+  readonly spine: number;
+  /** The space above and below a member. */
+  readonly padding: number;
+}
+
 interface Extent {
   readonly top: number;
   readonly bottom: number;
@@ -34,17 +46,16 @@ interface Extent {
   readonly reach: readonly (number | undefined)[];
 }
 
-function extentOf({ partition, open }: Members, layout: StageLayout): Extent | null {
-  const members = layout.lanes.filter(({ brokerId }) => open && partition.isr.includes(brokerId));
+function extentOf(isr: readonly BrokerId[], { lanes, padding }: Bounds): Extent | null {
+  const members = lanes.filter(({ brokerId }) => isr.includes(brokerId));
   const [first] = members;
   const last = members.at(-1);
   if (first === undefined || last === undefined) return null;
-  const padding = enclosurePadding(layout);
   return {
     top: first.box.y - padding,
     bottom: bottomOf(last.box) + padding,
-    reach: layout.lanes.map((lane) =>
-      lane.index < first.index || lane.index > last.index
+    reach: lanes.map((lane) =>
+      lane.box.y < first.box.y || lane.box.y > last.box.y
         ? undefined
         : Number(members.includes(lane)),
     ),
@@ -55,7 +66,7 @@ function collapsed({ top, bottom, reach }: Extent): Extent {
   return { top: (top + bottom) / 2, bottom: (top + bottom) / 2, reach };
 }
 
-/** The outline's corners, clockwise from the top left; none while the ISR is empty. */
+/** The outline around the lanes of the stage. */
 export function enclosureCorners(slide: {
   from: Members;
   to: Members;
@@ -63,8 +74,24 @@ export function enclosureCorners(slide: {
   layout: StageLayout;
 }): readonly Point[] {
   const { layout, change } = slide;
-  const before = extentOf(slide.from, layout);
-  const after = extentOf(slide.to, layout);
+  const { lanes, cluster } = layout;
+  const padding = enclosurePadding(layout);
+  const isrOf = ({ open, partition }: Members) => (open ? partition.isr : []);
+  return cornersAround(
+    { lanes, left: cluster.x - 11, right: rightOf(cluster) + padding, spine: 6, padding },
+    { from: isrOf(slide.from), to: isrOf(slide.to), change },
+  );
+}
+
+/** The outline's corners, clockwise from the top left; none while the ISR is empty. */
+export function cornersAround(
+  bounds: Bounds,
+  slide: { from: readonly BrokerId[]; to: readonly BrokerId[]; change: number },
+): readonly Point[] {
+  const { lanes, left, right, spine, padding } = bounds;
+  const { change } = slide;
+  const before = extentOf(slide.from, bounds);
+  const after = extentOf(slide.to, bounds);
   const either = before ?? after;
   if (either === null) return [];
   const from = before ?? collapsed(either);
@@ -73,22 +100,21 @@ export function enclosureCorners(slide: {
   const bottom = between({ from: from.bottom, to: to.bottom }, change);
   if (bottom - top < 1) return [];
 
-  const padding = enclosurePadding(layout);
-  const left = layout.cluster.x - 11;
-  const reach = { from: left + 6, to: rightOf(layout.cluster) + padding };
-  const edges = layout.lanes.map(({ index }) => {
+  const reach = { from: left + spine, to: right };
+  const edges = lanes.map((_, index) => {
     const [was, is] = [from.reach[index], to.reach[index]];
     return between(reach, between({ from: was ?? is ?? 1, to: is ?? was ?? 1 }, change));
   });
   const corners: Point[] = [{ x: left, y: top }];
   let y = top;
-  layout.lanes.forEach(({ box, index }) => {
+  lanes.forEach(({ box }, index) => {
     const x = edges[index] ?? left;
     const nextX = edges[index + 1];
     if (x === nextX) return;
     // The gap between two lanes belongs to the narrower of them.
-    const reach = box.height / 2 + (x > (nextX ?? 0) ? padding : layout.gap - padding);
-    const end = nextX === undefined ? bottom : Math.min(bottom, middleOf(box) + reach);
+    const edge =
+      x > (nextX ?? 0) ? bottomOf(box) + padding : (lanes[index + 1]?.box.y ?? bottom) - padding;
+    const end = nextX === undefined ? bottom : Math.min(bottom, edge);
     if (end - y < 0.5) return;
     corners.push({ x, y }, { x, y: end });
     y = end;

@@ -28,10 +28,7 @@ export function troubleIn(broker: Broker, dir: number): DiskTrouble | null {
   return {
     remark: state === 'repaired' ? t().needsRestartShort : isUnnoticed ? t().notNoticedShort : null,
     tone: fault === null ? 'warn' : 'bad',
-    wordings:
-      logDirs.length > 1
-        ? [t()[`${state}One`](dir), t()[`${state}Short`](dir), t()[state]]
-        : [t()[state]],
+    wordings: logDirs.length > 1 ? [t()[`${state}One`](dir), t()[state]] : [t()[state]],
   };
 }
 

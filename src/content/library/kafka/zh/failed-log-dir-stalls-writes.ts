@@ -9,7 +9,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '两个日志目录',
-      text: 'broker 3 有两个日志目录，这个副本在目录 1 中。主题设置了 min.insync.replicas=2，按理可以容忍失去一个副本。',
+      text: 'broker 3 有两块磁盘，这个副本在磁盘 1 上。主题设置了 min.insync.replicas=2，按理可以容忍失去一个副本。',
     },
     offline: {
       name: '目录离线',

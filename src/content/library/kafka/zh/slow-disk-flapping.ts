@@ -8,11 +8,11 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '一个拉取线程，两块磁盘',
-      text: 'broker 3 用一个拉取线程从 broker 1 复制三个分区。只有 orders-0 在它的目录 1 中。滞后时限 replica.lag.time.max.ms 为 10 秒。',
+      text: 'broker 3 用一个拉取线程从 broker 1 复制三个分区。只有 orders-0 在它的磁盘 1 上。滞后时限 replica.lag.time.max.ms 为 10 秒。',
     },
     blocked: {
       name: '拉取线程被阻塞',
-      text: '目录 1 变慢，在那里追加“a”让拉取线程阻塞 18 秒。生产者还向健康磁盘上的分区写入了“b”和“c”。',
+      text: '磁盘 1 变慢，在那里追加“a”让拉取线程阻塞 18 秒。生产者还向健康磁盘上的分区写入了“b”和“c”。',
     },
     out: {
       name: '掉出三个 ISR',

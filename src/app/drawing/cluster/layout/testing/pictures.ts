@@ -9,12 +9,14 @@ import { frameData } from '../../../../../worker/frames/frame-data';
 import type { FrameData } from '../../../../../worker/protocol';
 import type { Moment } from '../../../../run/moment';
 import { motionOf, phaseOf, shownFrame } from '../../../../run/motion';
-import type { Box } from '../../../../ui/layout/geometry';
+import { phase as eased, type Box } from '../../../../ui/layout/geometry';
+import { countdownMs, frameAt, hasCountdown } from '../../../stage/layout/countdown';
 import { emphasisOf } from '../../../stage/layout/emphasis';
 import { DESKTOP, type Size } from '../../../stage/layout/testing/pictures';
 import { placeOf, tokensOf, type Token } from '../flights';
 import { gridOf, type Grid } from '../grid';
-import { clusterScene, gridContents, type ClusterScene } from '../scene';
+import { crownPath, slides, slidingOf, wordsAt, type Sliding } from '../transitions';
+import { changedColumns, clusterScene, gridContents, type ClusterScene } from '../scene';
 
 export interface Setup {
   readonly brokers: readonly BrokerId[];
@@ -50,37 +52,50 @@ export async function clusterFrames(
   );
 }
 
-export interface ClusterPicture extends ClusterScene {
+export interface ClusterPicture extends ClusterScene, Sliding {
   readonly grid: Grid;
   /** `box` is where a token is; null once it has landed. */
   readonly tokens: readonly (Token & { readonly box: Box | null })[];
 }
 
-/** What the cluster view draws at a moment, but for its countdowns. */
+/** What the cluster view draws at a moment. */
 export function clusterPictureOf(moment: Moment, size: Size = DESKTOP): ClusterPicture {
   const { before, frame } = moment;
   const grid = gridOf({ ...size, ...gridContents(frame) });
-  const { pace, share } = motionOf(moment);
-  const [shown, isAtRest] = [shownFrame(moment), pace === 'still'];
-  const scene = clusterScene(shown, grid, isAtRest);
-  const emphasis = emphasisOf({ frame, shown, internals: [], isAtRest });
+  const motion = motionOf(moment);
+  const [shown, isAtRest] = [shownFrame(moment), motion.pace === 'still'];
+  const nowMs =
+    shown !== frame && hasCountdown(shown, frame) ? countdownMs(shown, frame, motion.nowMs) : null;
+  const drawn = nowMs === null ? shown : frameAt({ before: shown, after: frame.view, nowMs });
+  const { coloursEpochs } = frame.staging;
+  const changed = changedColumns(frame, { isAtRest, isStepping: false, isOverview: false });
+  const look = { isAtRest, changed, coloursEpochs };
+  const former =
+    shown === frame && !isAtRest && before !== null && slides(before, frame)
+      ? clusterScene(before, grid, look)
+      : null;
+  const slide = { scene: clusterScene(drawn, grid, look), former, grid };
+  const change = eased(motion.change, { from: 0, to: 1 });
+  const scene = wordsAt(slide, change);
   const tokens = tokensOf({
-    before,
     frame,
     shown,
     phase: phaseOf(moment),
-    emphasis,
-    isStepping: false,
+    emphasis: emphasisOf({ frame, shown, internals: [], isAtRest }),
+    coloursEpochs,
+    handovers: slide.scene.columns.map((column, index) =>
+      crownPath(column, former?.columns[index]),
+    ),
     grid,
     scene,
   });
   return {
     ...scene,
+    ...slidingOf(slide, change),
     grid,
-    tokens: tokens.map((token) => {
-      const { x, y } = placeOf(token, share);
-      const box = token.shape?.box;
-      return { ...token, box: box === undefined ? null : { ...box, x: x + box.x, y: y + box.y } };
-    }),
+    tokens: tokens.map((token) => ({
+      ...token,
+      box: token.shape && placeOf(token, token.shape, motion.share),
+    })),
   };
 }

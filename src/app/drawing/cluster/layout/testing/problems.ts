@@ -6,14 +6,32 @@ import { collisionsOf, textParts, type Part } from '../../../stage/layout/testin
 import type { ClusterPicture } from './pictures';
 
 /** The texts that count as words. Partition names and roles do not. */
-function wordParts({ rows, cards, hint, tokens, columns }: ClusterPicture): readonly Part[] {
+function wordParts({
+  rows,
+  cards,
+  hint,
+  tokens,
+  columns,
+  zones,
+  isrKey,
+}: ClusterPicture): readonly Part[] {
   return [
     ...rows.flatMap(({ texts, box }) => textParts(texts, box)),
     ...columns.flatMap(({ heading, box }) => textParts(heading.slice(1), box)),
     ...cards.flatMap(({ heading, rows: own, box }) =>
       textParts([...heading, ...own.flatMap(({ texts }) => texts)], box),
     ),
-    ...textParts(hint),
+    ...rows.flatMap(({ disks }) => disks.flatMap(({ texts, box }) => textParts(texts, box))),
+    ...cards.flatMap(({ tags = [], box }) =>
+      textParts(
+        tags.map(({ text }) => text),
+        box,
+      ),
+    ),
+    ...zones.flatMap(({ name, box }) =>
+      name === null ? [] : { name: name.line.text, box: name.box, inside: box },
+    ),
+    ...textParts([...hint, isrKey.text]),
     ...textParts(tokens.flatMap(({ operator }) => operator ?? []).slice(0, 1)),
     ...tokens.flatMap(({ shape, box }) =>
       shape?.kind === 'label' && box !== null ? { name: shape.line.text, box, inside: box } : [],
@@ -21,10 +39,11 @@ function wordParts({ rows, cards, hint, tokens, columns }: ClusterPicture): read
   ];
 }
 
-export function clusterProblemsOf(picture: ClusterPicture): readonly string[] {
-  const { grid, topics, columns, tokens, links } = picture;
+/** Every text and record. */
+export function partsOf(picture: ClusterPicture): readonly Part[] {
+  const { topics, columns, tokens } = picture;
   const replicas = columns.flatMap((column) => column.replicas);
-  const parts: readonly Part[] = [
+  return [
     ...wordParts(picture),
     ...textParts(topics.map(({ text }) => text)),
     ...columns.flatMap(({ heading, box }) => textParts(heading.slice(0, 1), box)),
@@ -38,12 +57,18 @@ export function clusterProblemsOf(picture: ClusterPicture): readonly string[] {
         : [],
     ),
   ];
+}
+
+export function clusterProblemsOf(picture: ClusterPicture): readonly string[] {
+  const { grid, rows, tokens, links, crowns } = picture;
   const lines = [...tokens, ...links].flatMap(({ arrow, description: name }) =>
     (arrow?.parts ?? []).flatMap((path) => corridorOf(path, 1)).map((box) => ({ name, box })),
   );
-  const coveredBy = [...replicas, ...tokens].flatMap(({ box }) => box ?? []);
+  const coveredBy = tokens.flatMap(({ box }) => box ?? []);
   const marks: readonly Part[] = [
-    // Arrows pass behind replicas and tokens, as the bands do.
+    ...crowns.flatMap((box) => (box === null ? [] : { name: 'a crown', box })),
+    ...rows.flatMap(({ load }) => (load === null ? [] : { name: 'a load bar', box: load.box })),
+    // Arrows pass behind tokens.
     ...lines.map((line) => ({ ...line, coveredBy })),
     ...tokens.flatMap(({ shape, box, description: name }) =>
       shape?.kind === 'dot' && box !== null ? { name, box } : [],
@@ -53,7 +78,12 @@ export function clusterProblemsOf(picture: ClusterPicture): readonly string[] {
       box: grow({ ...sign, width: 0, height: 0 }, SIGN_RADIUS - 2),
     })),
   ];
-  return collisionsOf(parts, marks, { x: 0, y: 0, width: grid.width, height: grid.height });
+  return collisionsOf(partsOf(picture), marks, {
+    x: 0,
+    y: 0,
+    width: grid.width,
+    height: grid.height,
+  });
 }
 
 /** The words in the picture, without numbers, records and partition names. */

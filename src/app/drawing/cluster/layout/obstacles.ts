@@ -1,0 +1,62 @@
+/** What moving things keep clear of in the cluster view. */
+import { grow, type Box, type Point } from '../../../ui/layout/geometry';
+import { textBox } from '../../stage/layout/labels';
+import { SIGN_RADIUS } from '../../stage/layout/links';
+import { BADGE_RADIUS } from './broker-rows';
+import type { ClusterScene } from './scene';
+
+export function around(point: Point, radius: number): Box {
+  return grow({ x: point.x, y: point.y, width: 0, height: 0 }, radius);
+}
+
+const contents = new WeakMap<ClusterScene, readonly Box[]>();
+
+/** Every text and stored record. It is measured once for a scene. */
+export function contentsOf(scene: ClusterScene): readonly Box[] {
+  const boxes = contents.get(scene) ?? measure(scene);
+  contents.set(scene, boxes);
+  return boxes;
+}
+
+function measure({
+  rows,
+  zones,
+  topics,
+  columns,
+  cards,
+  hint,
+  isrKey,
+}: ClusterScene): readonly Box[] {
+  const replicas = columns.flatMap((column) => column.replicas);
+  const texts = [
+    ...[...rows, ...rows.flatMap(({ disks }) => disks), ...replicas].flatMap((each) => each.texts),
+    ...[...columns, ...cards].flatMap(({ heading }) => heading),
+    ...[...topics, isrKey].map(({ text }) => text),
+    ...hint,
+  ];
+  return [
+    ...texts.map(textBox),
+    ...zones.flatMap(({ name }) => name?.box ?? []),
+    ...rows.flatMap(({ badge }) => (badge === null ? [] : around(badge, BADGE_RADIUS))),
+    ...replicas.flatMap(({ cells }) => cells.map(({ box }) => box)),
+    ...cards.flatMap((card) => card.rows.map(({ box }) => box)),
+  ];
+}
+
+/** A label, which stays for longer than a passing record, also keeps off the other marks. */
+export function obstaclesOf(scene: ClusterScene): readonly Box[] {
+  const { rows, columns, cards, links, isrKey } = scene;
+  return [
+    ...contentsOf(scene),
+    isrKey.box,
+    ...rows
+      .flatMap(({ load, disks }) => [...disks, ...(load === null ? [] : [load])])
+      .map(({ box }) => box),
+    ...columns.flatMap(({ crown }) => crown ?? []),
+    ...columns.flatMap(({ replicas }) =>
+      replicas.flatMap(({ sign }) => (sign === null ? [] : around(sign, 7))),
+    ),
+    ...cards.map(({ box }) => grow(box, -3)),
+    ...links.map(({ sign }) => around(sign, SIGN_RADIUS)),
+  ];
+}

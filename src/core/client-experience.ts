@@ -1,0 +1,142 @@
+/**
+ * What a producer with acks=all would meet in a partition. It follows from the brokers, their disks and the network,
+ * whereas `healthOf` tells what the controller has registered, which can be a whole session out of date.
+ */
+import type { BrokerId, EndPoint } from './ids';
+import { logDirOf } from './log-dir-view';
+import { isUnderReplicated } from './partition-health';
+import { brokerOf, type BrokerInternals, type BrokerView, type ClusterView } from './view';
+
+/** Writes succeed in a partition that is `healthy` or `underReplicated`. */
+export type ClientExperience =
+  | 'offline'
+  | 'leaderDown'
+  | 'leaderUnreachable'
+  | 'rejectsWrites'
+  | 'writesWait'
+  | 'underReplicated'
+  | 'healthy';
+
+type View = ClusterView<unknown>;
+type Broker = BrokerView<unknown>;
+
+/** A link or a disk that is slower than this makes writes wait. */
+const NOTICEABLE_MS = 100;
+/** By default, a follower that works fetches twice in this time. */
+const SILENCE_MS = 1_000;
+
+function linksBetween({ links }: View, one: EndPoint, other: EndPoint): View['links'] {
+  return links.filter(
+    ({ from, to }) => (from === one && to === other) || (from === other && to === one),
+  );
+}
+
+function isHindered(view: View, one: EndPoint, other: EndPoint): boolean {
+  return linksBetween(view, one, other).some(
+    ({ state, delayMs }) => state !== 'open' || (delayMs ?? 0) > NOTICEABLE_MS,
+  );
+}
+
+function hasBrokenDisk(broker: Broker): boolean {
+  const dir = logDirOf(broker);
+  return dir !== undefined && (dir.fault !== null || dir.isOffline);
+}
+
+/** Whether it runs, knows the current leader, and has no slow disk in its way. */
+function isReady({ partition }: View, broker: Broker): boolean {
+  return (
+    broker.state === 'running' &&
+    broker.believes?.leader === partition.leader &&
+    broker.believes.leaderEpoch === partition.leaderEpoch &&
+    broker.slowIo === undefined &&
+    (logDirOf(broker)?.delayMs ?? 0) <= NOTICEABLE_MS
+  );
+}
+
+function canCopy(view: View, follower: Broker, leader: Broker): boolean {
+  return (
+    isReady(view, follower) &&
+    !hasBrokenDisk(follower) &&
+    follower.internals?.fetchFailed !== true &&
+    !isHindered(view, follower.brokerId, leader.brokerId)
+  );
+}
+
+/** Whether a follower's fetch or its response is held, delayed or lost. One fetch can serve several partitions. */
+function hasStalledFetch(views: readonly View[], follower: BrokerId, leader: BrokerId): boolean {
+  const [message] = views.flatMap(({ messages }) =>
+    messages.filter(({ kind, from, to }) =>
+      kind === 'Fetch'
+        ? from === follower && to === leader
+        : kind === 'FetchReply' && from === leader && to === follower,
+    ),
+  );
+  if (message !== undefined) return (message.dueMs ?? Infinity) - message.sentMs > NOTICEABLE_MS;
+  const fetchers = views.flatMap((view) => {
+    const broker = brokerOf(view, follower);
+    if (view.partition.leader !== leader || broker?.internals?.role !== 'follower') return [];
+    const isSilent = view.nowMs - (broker.lastFetchMs ?? view.nowMs) > SILENCE_MS;
+    return { awaits: broker.internals.awaitsFetchResponse === true, isSilent };
+  });
+  // A frame can fall between two partitions of one response, when only some of them still await it.
+  const isSent =
+    fetchers.every(({ awaits }) => awaits) ||
+    fetchers.some(({ awaits, isSilent }) => awaits && isSilent);
+  const isParked = views.some((view) =>
+    brokerOf(view, leader)?.internals?.parked.some((fetch) => fetch.follower === follower),
+  );
+  return isSent && !isParked;
+}
+
+/** The high watermark waits for the maximal ISR, and for any active replica that was caught up lately. */
+function isAwaited(
+  view: View,
+  { maximalIsr, followers }: BrokerInternals,
+  { brokerId }: Broker,
+): boolean {
+  if (maximalIsr.includes(brokerId)) return true;
+  const registered = view.controller?.brokers.find((each) => each.brokerId === brokerId);
+  const known = followers.find((each) => each.brokerId === brokerId);
+  return (
+    registered?.fenced === false &&
+    !registered.shuttingDown &&
+    known !== undefined &&
+    view.nowMs - known.lastCaughtUpMs <= view.settings.replicaLagTimeMaxMs
+  );
+}
+
+function waitsForFollower(view: View, views: readonly View[], leaderId: BrokerId): boolean {
+  const leader = brokerOf(view, leaderId);
+  const internals = leader?.internals ?? null;
+  if (leader === undefined || internals === null) return false;
+  return view.brokers.some(
+    (other) =>
+      other !== leader &&
+      isAwaited(view, internals, other) &&
+      (!canCopy(view, other, leader) || hasStalledFetch(views, other.brokerId, leaderId)),
+  );
+}
+
+/** `views` has every partition at the same moment. */
+export function experienceOf(view: View, views: readonly View[]): ClientExperience {
+  const leader = brokerOf(view, view.partition.leader);
+  if (leader === undefined) return 'offline';
+  const { brokerId, state, internals } = leader;
+  if (state === 'crashed' || state === 'stopped') return 'leaderDown';
+  if (linksBetween(view, 'client', brokerId).some((link) => link.state === 'cut'))
+    return 'leaderUnreachable';
+  if (state === 'paused') return 'writesWait';
+  if (hasBrokenDisk(leader)) return 'rejectsWrites';
+  if (internals?.role !== 'leader') return 'writesWait';
+  const cap = internals.uncappedMinIsr === true ? Infinity : view.partition.replicas.length;
+  if (internals.isr.length < Math.min(cap, internals.minInsyncReplicas)) return 'rejectsWrites';
+  // A broker handles a connection's requests in order, so another partition's wait can be this one's too.
+  const ahead = views[view.clients?.blocked?.partition ?? -1];
+  const waits =
+    !isReady(view, leader) ||
+    isHindered(view, 'client', brokerId) ||
+    waitsForFollower(view, views, brokerId) ||
+    (ahead !== undefined && waitsForFollower(ahead, views, brokerId));
+  if (waits) return 'writesWait';
+  return isUnderReplicated(view) ? 'underReplicated' : 'healthy';
+}

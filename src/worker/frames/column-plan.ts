@@ -1,0 +1,47 @@
+/** Which partitions a step is about, and what a whole lesson needs of the cluster view's columns. */
+import type { EventType } from '../../core/event';
+import type { FrameIndex, PartitionIndex } from '../../core/ids';
+import { eachPartition } from '../../engine/partitions/each-partition';
+import type { TrackHandle } from '../../engine/track-handle';
+import type { WholeCluster } from '../protocol';
+import type { Script } from './subject/script';
+
+/** Events that change nothing in the cluster view. They often trail into a lesson's next step. */
+const UNSEEN: ReadonlySet<EventType | undefined> = new Set([
+  'FetchAnswered',
+  'FollowerProgressed',
+  'FollowerHighWatermarkMoved',
+  'LeaderDiscovered',
+]);
+
+/** The partitions in which something visible happens from frame `from` up to, but not including, `to`. */
+export function partitionsChanged(
+  { rows }: TrackHandle,
+  { from, to }: { from: FrameIndex; to: FrameIndex },
+): readonly PartitionIndex[] {
+  return rows.partitions
+    .slice(from, to)
+    .flatMap((owner, at) => (UNSEEN.has(rows.kinds[from + at]) ? [] : (owner ?? [])));
+}
+
+const plans = new WeakMap<Script, WholeCluster['plan']>();
+
+export function columnPlanOf(track: TrackHandle, script: Script): WholeCluster['plan'] {
+  if (script.stagingAt(0).use !== 'lesson') return null;
+  const plan = plans.get(script) ?? planOf(track, script);
+  plans.set(script, plan);
+  return plan;
+}
+
+function planOf(track: TrackHandle, { stops }: Script): WholeCluster['plan'] {
+  const steps = stops.map(({ firstFrame, frame }) =>
+    partitionsChanged(track, { from: firstFrame, to: frame + 1 }),
+  );
+  const brokers = eachPartition(track).flatMap(({ end }) => end.view.brokers);
+  return {
+    weights: track.partitionNames.map(
+      (_, index) => steps.filter((changed) => changed.includes(index)).length,
+    ),
+    longestLog: Math.max(...brokers.map(({ log }) => log.endOffset)),
+  };
+}
