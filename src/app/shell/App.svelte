@@ -177,7 +177,7 @@
     overflow: hidden;
   }
   /* A comparison's presentation covers the bars, so they must not take the focus. */
-  .page:has(:global([data-covers-page])) > :global(:has(~ main)) {
+  .page:global(.covered) > :global(:has(~ main)) {
     display: none;
   }
   /* A low window, such as one at 200 % zoom, scrolls as a whole. */

@@ -47,6 +47,13 @@
     event.preventDefault();
     event.stopPropagation();
   }
+
+  /** With `:has()` in its place, the browser would restyle the whole page whenever a mark is added to a stage. */
+  function coverPage(node: Element): () => void {
+    const page = node.closest('.page');
+    page?.classList.add('covered');
+    return () => page?.classList.remove('covered');
+  }
 </script>
 
 <svelte:window onkeydowncapture={keydown} />
@@ -54,7 +61,7 @@
 <div
   class="screen"
   class:black={isBlack}
-  data-covers-page
+  {@attach coverPage}
   data-testid="compared-presentation"
   {@attach observeSize(resized)}
 >
