@@ -426,10 +426,6 @@
       flex: 1 0 auto;
       grid-template-rows: auto;
     }
-    /* Live captions change by themselves, which must not move the controls below them. */
-    main.live:not(.inspecting) .caption {
-      min-height: 170px;
-    }
     .sandbox {
       display: grid;
       grid-template-columns: 100%;

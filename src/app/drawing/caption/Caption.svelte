@@ -97,6 +97,7 @@
 <section
   class="caption"
   class:collapsed
+  class:beside={!hasSteps && !collapsed && lossNotice === null && violatedSoFar.length === 0}
   aria-label={t().region}
   data-testid="caption"
   tabindex="-1"
@@ -322,6 +323,19 @@
     }
     .buttons button {
       min-height: 44px;
+    }
+    /* Without Back and Next, the buttons fit beside the text, which leaves the timeline in view. Live captions must not move it. */
+    .beside {
+      grid-template: 106px / minmax(0, 1fr) auto;
+    }
+    .beside .text {
+      padding-block: 6px;
+      padding-right: 0;
+      overflow: auto;
+    }
+    .beside .buttons {
+      display: grid;
+      gap: 6px;
     }
     .collapsed :is(.text, .alerts) {
       display: none;

@@ -28,8 +28,11 @@
     'pending',
     'waitingPin',
     'disconnected',
+    'held',
+    'aside',
+    'zone',
   ];
-  const OF_CLUSTER: readonly Name[] = ['dots', 'disk', 'key', 'zone', 'load', 'health'];
+  const OF_CLUSTER: readonly Name[] = ['dots', 'disk', 'key', 'load', 'health'];
   const names = $derived(
     (Object.keys(t()) as Name[]).filter((name) =>
       OF_CLUSTER.includes(name)
@@ -161,14 +164,17 @@
               stroke="var(--bad)"
               stroke-width="2"
             />
+          {:else if name === 'aside'}
+            <path d="M4 21h56" stroke="var(--ink3)" stroke-dasharray="5 4" />
+            <circle cx="32" cy="21" r="4.5" fill="var(--ink2)" />
           {:else}
             <path
               d="M4 21h16m24 0h16"
-              stroke="var(--bad)"
+              stroke="var(--{name === 'held' ? 'warn' : 'bad'})"
               stroke-width="2"
               stroke-dasharray="4 5"
             />
-            <Icon name="cross" x={32} y={21} />
+            <Icon name={name === 'held' ? 'pause' : 'cross'} x={32} y={21} />
           {/if}
         </svg>
       </span>

@@ -137,8 +137,8 @@ function responseRows({ event }: FrameData): readonly Row[] {
   if (event.error !== null) return [rejected(event.error)];
   if (event.api === 'Fetch') return [];
   return event.api === 'ListOffsets'
-    ? [plainRow('read', t().latestOffset, event.offset ?? '?', { tone: 'ok' })]
-    : [plainRow('read', t().epochEndsAt, event.endOffset ?? '?', { tone: 'ok' })];
+    ? [plainRow('read', t().latestOffset, event.offset ?? '?', { tone: 'accent' })]
+    : [plainRow('read', t().epochEndsAt, event.endOffset ?? '?', { tone: 'accent' })];
 }
 
 export function consumerContent(frame: FrameData): CardContent {

@@ -17,10 +17,15 @@ export interface Crown extends Point {
 /** Half the width of a crown at its normal size. */
 export const CROWN_RADIUS = 8;
 
-/** Above the broker's badge, or else on the lane's edge before its name. */
-export function crownPlace(lane: Lane, { head, stacked, cellSize }: StageLayout): Point {
+/** Above the broker's badge, or else in a badge of its own on the lane's edge before its name. */
+export function crownPlace(
+  lane: Lane,
+  { head, stacked, cellSize }: StageLayout,
+): Point & { hasBadge?: true } {
   const y = stacked && lane.details !== null ? lane.cellY + cellSize / 2 : middleOf(lane.box);
-  return head === 'badge' ? { x: lane.box.x + 36, y: y - 29 } : { x: lane.box.x + 1, y: y - 11 };
+  return head === 'badge'
+    ? { x: lane.box.x + 36, y: y - 29 }
+    : { x: lane.box.x + 1, y: y - 11, hasBadge: true };
 }
 
 export function crownOf({ from, to, change, layout, emphasis }: Slide): Crown | null {

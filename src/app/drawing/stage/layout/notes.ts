@@ -78,7 +78,7 @@ function eventNotes(event: SimulationEvent, view: View): readonly Note[] {
     if (before.includes(id) && !after.includes(id) && !isr.includes(id) && !isPending)
       notes.push(note(id, { ...kind, tone: 'warn' }, t().removedShort, t().removedWord));
     if (after.includes(id) && !before.includes(id) && isr.includes(id))
-      notes.push(note(id, { ...kind, tone: 'ok' }, t().addedShort, t().addedWord));
+      notes.push(note(id, { ...kind, tone: 'accent' }, t().addedShort, t().addedWord));
   }
   if (event.type === 'BecameFollower' && event.deposed) {
     const kind = { testId: 'stepped-down', topic: 'leaderEpoch', tone: 'accent' } as const;
@@ -329,7 +329,7 @@ function logNotes(view: View): readonly Note[] {
       const kind = {
         testId: 'flushed',
         topic: 'disk',
-        tone: unflushed > 0 ? 'warn' : 'ok',
+        tone: unflushed > 0 ? 'warn' : 'accent',
       } as const;
       const full = [t().inMemory(unflushed), t().onDisk(flushed)];
       notes.push(

@@ -26,7 +26,7 @@ export function throttleNotes({ view, subject }: FrameData): readonly Note[] {
   const kind = { testId: 'throttle', topic: 'throttle' } as const;
   if (throttle === undefined) {
     const wasRemoved = subject.events.some(({ type }) => type === 'ThrottleChanged');
-    return wasRemoved ? [note(leader.brokerId, { ...kind, tone: 'ok' }, t().removed)] : [];
+    return wasRemoved ? [note(leader.brokerId, { ...kind, tone: 'accent' }, t().removed)] : [];
   }
   const rate = byteRate(throttle.bytesPerSecond);
   if (partition.adding === undefined)

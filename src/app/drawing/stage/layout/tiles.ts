@@ -120,7 +120,9 @@ function rowTile(tile: MetricTile, index: number, area: Box): Card {
     PADDING -
     valuesAt(tile, { x: 0, y, size: 14 }).reduce((sum, text) => sum + widthOf(text) + 5, 0);
   const owner: Text = {
-    text: ownerOf({ ...tile, kind: 'gauge' }),
+    text: t()
+      .field(ownerOf({ ...tile, kind: 'gauge' }), '')
+      .trim(),
     tone: 'ink2',
     x: x - 10,
     y,

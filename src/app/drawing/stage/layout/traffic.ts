@@ -217,8 +217,8 @@ function halves(text: string): readonly string[] {
 function toneOf({ message: { summary }, held, lost }: Flight): Tone {
   if (lost || summary.says === 'error') return 'bad';
   if (held) return 'warn';
-  if (summary.says === 'metadata' || summary.says === 'reply') return 'accent';
-  return ['appended', 'registeredIsr', 'alive'].includes(summary.says) ? 'ok' : 'ink';
+  if (summary.says === 'appended') return 'ok';
+  return ['metadata', 'reply', 'registeredIsr', 'alive'].includes(summary.says) ? 'accent' : 'ink';
 }
 
 function describe({ kind, from, to, summary }: MessageView): string {

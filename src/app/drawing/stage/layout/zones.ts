@@ -2,6 +2,7 @@
 import type { BrokerId } from '../../../../core/ids';
 import { lacksQuorum, zoneOfBroker, type ZoneView } from '../../../../core/zone-view';
 import { series } from '../../../../i18n/words';
+import { zoneName } from '../../../../i18n/zone-name';
 import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
 import { cards as t } from '../messages/cards';
 import { stage } from '../messages/stage';
@@ -37,7 +38,7 @@ export function withZone(
   const text =
     widthOf({ ...look, text: full }) <= room
       ? full
-      : shortenValue(zone.name, { room, font: fontOf(look) }, others);
+      : shortenValue(zoneName(zone.name), { room, font: fontOf(look) }, others);
   const name = { ...look, text, indent };
   return shared === undefined ? [...plain, [name]] : plain.with(STATUS_LINE, [shared, name]);
 }
@@ -91,7 +92,7 @@ export function voterRows(view: View): readonly Row[] {
   const zones = voters.flatMap(({ broker, zone }) => (broker === null ? (zone ?? []) : []));
   const places = [
     ...(brokers.length === 0 ? [] : [t().votersOnBrokers(series(brokers))]),
-    ...(zones.length === 0 ? [] : [t().votersInZones(series([...new Set(zones)]))]),
+    ...(zones.length === 0 ? [] : [t().votersInZones(series([...new Set(zones)].map(zoneName)))]),
   ];
   const isWhole = connected === voters.length;
   const tone = isWhole ? 'ink2' : lacksQuorum(view) ? 'bad' : 'warn';

@@ -34,6 +34,13 @@
   function baselineOf({ box, fontSize, corner }: Cell): number {
     return (box.height + (corner === null ? 0 : CORNER_HEIGHT)) / 2 + fontSize * 0.35;
   }
+
+  /** A diagonal that spares the value in the middle. */
+  function strikeOf({ box: { width, height } }: Cell): string {
+    const share = Math.max(0, 0.5 - 7 / (width - 8));
+    const [dx, dy] = [(width - 8) * share, (height - 8) * share];
+    return `M4 ${height - 4}l${dx} ${-dy}M${width - 4} 4l${-dx} ${dy}`;
+  }
 </script>
 
 <g transform="translate({cell.box.x} {cell.box.y})" class="{hue} {look} {receded ? 'receded' : ''}">
@@ -47,7 +54,7 @@
   <text x={cell.box.width / 2} y={baselineOf(cell)} font-size={cell.fontSize} class="value mono">
     {cell.text}
   </text>
-  {#if truncated}<path d="M4 {cell.box.height - 4}L{cell.box.width - 4} 4" />{/if}
+  {#if truncated}<path d={strikeOf(cell)} />{/if}
 </g>
 
 <style>

@@ -20,7 +20,7 @@
   const { messageId, cargo, label, bar, dot, tip, tone, description } = $derived(flight);
   const places = $derived(placesOf(flight, flight.trajectory === null ? 0 : share, solids));
   // While the size stays, only transforms change, which the browser applies without painting the stage again.
-  const width = $derived((places.cargo ?? places.dot)?.width ?? 0);
+  const width = $derived(places.cargo?.width ?? 0);
   const height = $derived(places.cargo?.height ?? 0);
 
   function boxOf(at: Places): Box {
@@ -33,8 +33,10 @@
 {#snippet body()}
   {#if bar !== null}<rect {...bar} rx="3" fill="var(--bad)" data-testid="rejection" />{/if}
   {#if dot !== null}
-    <g transform="translate({places.dot?.x} {places.dot?.y})">
-      <circle cx={width / 2} cy={width / 2} r={width / 2} fill="var(--{tone})" />
+    <g
+      transform="translate({places.dot?.x} {places.dot?.y}) scale({(places.dot?.width ?? 0) / 14})"
+    >
+      <circle cx="7" cy="7" r="7" fill="var(--{tone})" />
     </g>
   {:else if cargo === null && label === null}
     <rect {...boxOf(places)} fill="transparent" />

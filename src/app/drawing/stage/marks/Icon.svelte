@@ -9,8 +9,9 @@
     readonly y: number;
     readonly size?: number;
     readonly receded?: boolean;
+    readonly hasBadge?: boolean;
   }
-  const { name, x, y, size = 1, receded = false }: Props = $props();
+  const { name, x, y, size = 1, receded = false, hasBadge = false }: Props = $props();
 
   const CROWN = 'M-8 5v-10l4.5 4L0-7l3.5 6L8-5V5z';
   const LOOKS = {
@@ -32,9 +33,18 @@
   };
 </script>
 
+{#if hasBadge}
+  <circle
+    cx={x}
+    cy={y}
+    r={11 * size}
+    fill="var(--surface)"
+    stroke="var(--{name === 'crown' && !receded ? 'accent' : 'ink3'})"
+  />
+{/if}
 <path
   {...LOOKS[name]}
-  transform="translate({x} {y}) scale({size})"
+  transform="translate({x} {y}) scale({hasBadge ? size * 0.8 : size})"
   stroke-linecap="round"
   stroke-linejoin="round"
   {...receded

@@ -334,7 +334,7 @@ function noteText(
     if (kind === 'rejectedWrite') return ['bad', 'NOT_ENOUGH_REPLICAS'];
   }
   if (removed.includes(broker)) return ['warn', words.removedShort, words.removedWord];
-  if (added.includes(broker)) return ['ok', words.addedShort, words.addedWord];
+  if (added.includes(broker)) return ['accent', words.addedShort, words.addedWord];
   if (proposed.includes(broker))
     return ['warn', kind === 'proposal' ? t().changeProposed : t().changeRejected];
   if (kind === 'truncation' && offsets[0]?.broker === broker) return ['warn', words.truncated];

@@ -38,7 +38,7 @@ const KEY_EVENTS: readonly EventKind[] = [
   'rejoin',
   'rejectedWrite',
 ];
-const TONES = { neutral: 'accent', good: 'good', warning: 'warning', bad: 'bad' } as const;
+const TONES = { neutral: 'accent', good: 'accent', warning: 'warning', bad: 'bad' } as const;
 /** A longer time between two events gets a mark. */
 const LONG_MS = 60_000;
 
