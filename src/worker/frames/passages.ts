@@ -11,7 +11,7 @@ export function framesWithPassages(
   frames: readonly Frame[],
   options: FrameOptions,
 ): readonly FrameData[] {
-  const stops = options.script?.stops ?? [];
+  const { stops = [], askedAt = [] } = options.script ?? {};
   // Playback passes a question that is answered, so only steps are ends.
   const steps = stops.filter(({ isQuestion }) => isQuestion !== true);
   // A message between threads keeps shared objects shared, so a still costs once.
@@ -29,7 +29,7 @@ export function framesWithPassages(
     const end = dataAt(to.frame);
     const { events, arrivals } = lightSubject(subjectOf(track, frame, to));
     // Before a question, the brokers of the next step could give the answer away.
-    const isAsked = stops.some((stop) => stop.frame >= frame.index && stop.frame < to.frame);
+    const isAsked = askedAt.some((asked) => asked >= frame.index && asked < to.frame);
     const brokers = isAsked ? track.rows.brokers : end.subject.brokers;
     const subject = { ...end.subject, brokers, events, arrivals };
     return { ...data, passage: { from: dataAt(from.frame), to: end, subject } };

@@ -29,7 +29,7 @@ export interface Staging {
   readonly unusedCards: readonly CardName[];
   /** Whether any step has metrics, for which the stage then keeps room. */
   readonly hasTiles: boolean;
-  /** How many records its longest log will have; null without a scenario. */
+  /** How many records its longest log will have; null if no lesson about one partition says so. */
   readonly longestLog: number | null;
   /** The topics that any of its steps names. */
   readonly lessonTopics: readonly Topic[];

@@ -22,7 +22,6 @@
 
   const SIGNS = { ok: '✓', warn: '…', bad: '✗' };
   const NEED_A_NETWORK: readonly Name[] = [
-    'stored',
     'unflushed',
     'deposed',
     'pending',

@@ -60,7 +60,7 @@
   const {
     layout,
     still,
-    links = [],
+    links = still.links,
     sliding,
     change = 1,
     travelling = NO_TRAVEL,

@@ -28,7 +28,7 @@ export const scenario = defineScenario({
   opensAt: 'offline',
   start: {
     label: 'start',
-    name: 'Two log directories',
+    name: 'Two disks',
     text: 'Broker 3 has two disks, and this replica is on disk 1. The topic has min.insync.replicas=2, so it should tolerate the loss of one replica.',
     subject: { topics: ['logDirs', 'minIsr'] },
   },

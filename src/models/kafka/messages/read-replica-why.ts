@@ -22,7 +22,7 @@ export const readReplicaWhy = messages('read-replica-why', {
   noSelector: 'client.rack has no effect, because the brokers have no replica.selector.class.',
   leaderInZone: 'The leader serves the consumer itself, because it is in the consumer’s zone.',
   noCandidate: (zone: Value) =>
-    `The leader serves the consumer itself while no in-sync follower in zone ${zoneName(zone)} has reached its position.`,
+    `The leader serves the consumer itself while no in-sync follower with broker.rack=${zone} has reached its position.`,
   // The clauses of “Why not?”.
   unreachable: (broker: Value) => `the consumer cannot reach broker ${broker}`,
   behind: (broker: Value) => `broker ${broker} has not learned the leader’s high watermark yet`,

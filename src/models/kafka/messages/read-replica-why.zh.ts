@@ -20,7 +20,7 @@ export const readReplicaWhy: Translation<typeof english> = {
   noSelector: 'broker 没有设置 replica.selector.class，所以 client.rack 不起作用。',
   leaderInZone: 'leader 就在消费者的可用区中，所以由它自己提供读取。',
   noCandidate: (zone) =>
-    `只要可用区 ${zoneName(zone)} 中没有已到达消费者位置的同步 follower，就由 leader 自己提供读取。`,
+    `只要 broker.rack=${zone} 的副本中没有已到达消费者位置的同步 follower，就由 leader 自己提供读取。`,
   unreachable: (broker) => `消费者无法连接 broker ${broker}`,
   behind: (broker) => `broker ${broker} 还不知道 leader 的高水位`,
   readsFrom: (broker, obstacle) => joined(`它从 follower（broker ${broker}）读取，而`, obstacle),

@@ -20,6 +20,8 @@ export interface Stop extends EndingStep {
 export interface Script {
   /** In the order of their frames, as far as the run follows its scenario. */
   readonly stops: readonly Stop[];
+  /** The frames at which a question is asked. */
+  readonly askedAt: readonly FrameIndex[];
   stagingAt(frame: FrameIndex): Staging;
   stepEndingAt(frame: FrameIndex): EndingStep | undefined;
 }
@@ -38,6 +40,7 @@ const UNSTAGED: Staging = {
 /** The script of a run without a scenario. */
 export const NO_SCRIPT: Script = {
   stops: [],
+  askedAt: [],
   stagingAt: () => UNSTAGED,
   stepEndingAt: () => undefined,
 };
@@ -92,12 +95,16 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
   const beats = [scenario.start, ...scenario.steps.flatMap(({ beat }) => beat ?? [])];
   const lessonTopics = [...new Set(beats.flatMap(({ subject }) => subject?.topics ?? []))];
   const coloursEpochs =
-    beats.some(({ text }) => /epoch/i.test(text)) || lessonTopics.includes('truncation');
+    beats.some(({ text }) => /epoch/i.test(text)) ||
+    lessonTopics.some((topic) => topic === 'truncation' || topic === 'leaderEpoch');
   const longestLog = track.rows.logEndOffsets
     .flatMap((ends) => ends.slice(0, lastShared + 1))
     .reduce((most, end) => Math.max(most, end), 0);
   return {
     stops,
+    askedAt: scenario.steps
+      .slice(0, shared)
+      .flatMap(({ question }, before) => (question ? track.lastFrameOf(before) : [])),
     stagingAt: (frame) => ({
       use: isScripted ? 'lesson' : 'free play',
       named: steps.find((step) => step.frame >= frame)?.named.topics ?? [],

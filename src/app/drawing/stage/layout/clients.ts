@@ -27,7 +27,7 @@ function outcomeOf({ view, produceRequests, staging }: FrameData, produce: Track
     case 'pending':
       return view.waiters.some(({ request }) => request === produce.request)
         ? line(isIsrKnown(staging) ? t().waitingForIsr : t().waiting, 'warn')
-        : line(t().awaitingResponse, 'ink2');
+        : line(produce.batch === undefined ? t().inFlight : t().awaitingResponse, 'ink2');
     case 'acknowledged':
       if (produceRequests.astray.includes(produce.request)) return line(t().notOnLeader, 'warn');
       return line(produce.duplicate ? t().duplicate : t().acknowledged, 'ok');

@@ -184,6 +184,7 @@ function latestChange(
   const [was, is] = [former, newest].map(
     ({ leader, isr }) => (key === 'isr' ? series(isr) : `${leader ?? ''}`) || stage().none,
   );
+  if (was === is) return null;
   const text = `${key === 'isr' ? 'ISR' : t().leader} ${was} → ${is}`;
   const record: Row = {
     key: `record-${offset}`,

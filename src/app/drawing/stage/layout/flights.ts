@@ -130,20 +130,22 @@ function onTheWay(
 ): ChosenFlights {
   const ahead = emphasis.ends[0]?.emphasis ?? emphasis;
   const isKept = ({ message }: Flight): boolean => isInAStill(emphasis, `message ${message.id}`);
-  const moving = flights.filter((flight) =>
-    flight.message.id <= HEARTBEAT_IDS
-      ? isAhead(flight.message, emphasis)
-      : isKept(flight) || !(flight.held || isOnHeldLink(flight.message, view)),
-  );
+  const moving = flights.filter((flight) => {
+    const { message, held, lost } = flight;
+    if (message.id <= HEARTBEAT_IDS) return lost ? isKept(flight) : isAhead(message, emphasis);
+    // An operator has no card for its response to go to.
+    return (
+      isKept(flight) || !(held || isOnHeldLink(message, view) || message.summary.says === 'done')
+    );
+  });
   const ended = arrivals
     .filter((message) => isAhead(message, emphasis))
     .filter(({ id }) => !flights.some(({ message }) => message.id === id))
     .map(arrived);
   const isAside = (flight: Flight): boolean =>
     !isKept(flight) &&
-    (isOnSubject(flight.message, view, ahead)
-      ? flight.message.summary.says === 'done'
-      : flight.lost || ['error', 'metadata', 'done'].includes(flight.message.summary.says));
+    !isOnSubject(flight.message, view, ahead) &&
+    (flight.lost || ['error', 'metadata'].includes(flight.message.summary.says));
   const rankOf = (flight: Flight): number =>
     isAhead(flight.message, emphasis) ? 0 : isOnSubject(flight.message, view, ahead) ? 1 : 2;
   return {

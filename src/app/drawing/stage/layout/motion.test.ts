@@ -128,7 +128,7 @@ test('the crown travels from the old leader to the new one', async () => {
 
 test.each(sampled(lessons, 6))('no record of %s jumps from one frame to the next', async (id) => {
   const frames = await framesOf(id);
-  const jumps = frames.slice(1, -1).flatMap((frame) => {
+  const moves = frames.slice(1, -1).flatMap((frame) => {
     const [before = null, next = frame] = [frames[frame.index - 1], frames[frame.index + 1]];
     const isStop = frame.passage?.to.index === frame.index;
     const was = pictureOf({ before, frame, progress: isStop ? 1 : 0.99999 }).flights;
@@ -138,9 +138,10 @@ test.each(sampled(lessons, 6))('no record of %s jumps from one frame to the next
         if (!cargo || !earlier) return [];
         const [from, to] = [centerOf(earlier.box), centerOf(cargo.box)];
         const distance = Math.round(Math.hypot(to.x - from.x, to.y - from.y));
-        return distance > 18 ? `frame ${frame.index}: ${cargo.text} jumps by ${distance}` : [];
+        return { frame: frame.index, distance };
       },
     );
   });
-  expect(jumps).toEqual([]);
+  expect(moves).not.toEqual([]);
+  expect(moves.filter(({ distance }) => distance > 18)).toEqual([]);
 });

@@ -54,7 +54,7 @@ function sharesOf(path: Path): readonly number[] {
 }
 
 /** A box around a point, kept on the stage. */
-export function boxAt({ x, y }: Point, { width, height }: Size, room: Size): Box {
+function boxAt({ x, y }: Point, { width, height }: Size, room: Size): Box {
   return {
     x: clamp(x - width / 2, { min: 2, max: room.width - width - 2 }),
     y: clamp(y - height / 2, { min: 2, max: room.height - height - 4 }),

@@ -101,6 +101,12 @@ describe('a still has one subject', () => {
     expect(litIn(picture)).toEqual([1, 3, 'producer']);
   });
 
+  test('nothing recedes while free play runs', async () => {
+    const frames = await framesOf('deposed-leader-is-fenced', { isFreePlay: true });
+    const moment = momentAt(frames, ({ event }) => event.type === 'RecordsAppended', 0.5);
+    expect(litIn(pictureOf(moment))).toEqual([1, 2, 3, 'producer', 'consumer', 'controller']);
+  });
+
   test('without an author, it follows from the event', async () => {
     const frames = await framesOf('deposed-leader-is-fenced', { isFreePlay: true });
     const at = (type: string) => pictureOf(momentAt(frames, ({ event }) => event.type === type));

@@ -9,7 +9,7 @@ import { between } from './between';
 import { HEAD_START } from './cargo';
 import { widthOf } from './labels';
 import { cellText, type Cell } from './lanes';
-import { lengthOf } from './paths';
+import { arrowOf, lengthOf } from './paths';
 import type { Way } from './traffic';
 import {
   alongOf,
@@ -30,6 +30,8 @@ export interface FlightMark extends Pick<
   readonly isSelectable: boolean;
   /** Null where a label or a record stands for the message. */
   readonly dot: Point | null;
+  /** The SVG path of its records' whole way, while they move. */
+  readonly trail: string | null;
   /** Where the path ends. */
   readonly tip: Point;
   /** The first record; a batch is a stack. */
@@ -79,6 +81,7 @@ export function flightMarks(ways: readonly Way[], travel: Travel): readonly Flig
       isSelectable: flight !== null && (messageId ?? -1) >= 0 && (isTravelling || label !== null),
       label: label && { ...label, box: { ...label.box, ...labelPointOn(trajectory, 0) } },
       dot: hasDot ? point : null,
+      trail: way.cargo === null || isAtRest(travel) ? null : arrowOf(way.cargo.path).line,
       tip: path.at(-1) ?? { x: 0, y: 0 },
       cargo,
       trajectory:

@@ -10,6 +10,9 @@
   const color = $derived(`var(--${isFaint ? 'ink3' : flight.tone})`);
 </script>
 
+{#if flight.trail !== null}
+  <path d={flight.trail} fill="none" stroke={color} stroke-width="1.2" stroke-dasharray="2 3" />
+{/if}
 <path
   d={arrow.line}
   fill="none"

@@ -112,6 +112,8 @@ function logDirsSetting({ brokers }: View, restart: Restart): Setting {
 
 function zonesSetting(view: View, restart: Restart): Setting {
   const count = view.zones?.length ?? 0;
+  // A consumer's client.rack may name one of the present zones.
+  const names = [...new Set([...(view.zones ?? []).map(({ name }) => name), ...ZONE_NAMES])];
   const voters = view.quorum?.voters ?? [];
   const current = voters.some(({ broker }) => broker === null) ? 'dedicated' : 'combined';
   const choices = (['dedicated', 'combined'] as const).flatMap((controllers) =>
@@ -119,7 +121,7 @@ function zonesSetting(view: View, restart: Restart): Setting {
       label: t()[`${controllers}In`](zones),
       isCurrent: zones === count && voters.length > 0 && controllers === current,
       change: restart({
-        'kafka.zones': ZONE_NAMES.slice(0, zones).join(),
+        'kafka.zones': names.slice(0, zones).join(),
         'kafka.voters': controllers,
       }),
     })),

@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     'follower 的磁盘损坏，它立即掉出 ISR。尽管仍满足 min.insync.replicas，acks=all 的写入还是会超时。',
   beats: {
     start: {
-      name: '两个日志目录',
+      name: '两块磁盘',
       text: 'broker 3 有两块磁盘，这个副本在磁盘 1 上。主题设置了 min.insync.replicas=2，按理可以容忍失去一个副本。',
     },
     offline: {
