@@ -72,7 +72,7 @@ test('Why answers for a broker and the high watermark, and lets the selection go
 });
 
 test.each([
-  ['kafka/leader-crash', 23],
+  ['kafka/leader-crash', 26],
   ['minikafka/shrink-recover-fence', 18],
 ])('the legend of %s draws each of its marks', async (scenario, count) => {
   await open(`#/${scenario}/3`);

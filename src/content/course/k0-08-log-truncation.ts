@@ -82,7 +82,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'steps down',
         name: 'Broker 1 becomes a follower',
-        text: 'The network recovers, and broker 1 becomes a follower of broker 2. Its first fetch asks for offset 3, and says that its last record is from epoch 0. “Fenced” means that the controller still awaits its next heartbeat.',
+        text: 'The network recovers, and broker 1 becomes a follower of broker 2. It is still fenced, so it cannot join the ISR yet. Its first fetch asks for offset 3, and says that its last record is from epoch 0.',
         subject: { topics: ['fetch', 'leaderEpoch'], brokers: [1, 2] },
       },
     },

@@ -36,7 +36,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     'steps down': {
       name: 'broker 1 成为 follower',
-      text: '网络恢复，broker 1 成为 broker 2 的 follower。它的第一次拉取请求偏移量 3，同时说明自己的最后一条记录来自 epoch 0。“已被隔离”表示 controller 还在等它的下一次心跳。',
+      text: '网络恢复，broker 1 成为 broker 2 的 follower。它仍处于被隔离状态，所以还不能加入 ISR。它的第一次拉取请求偏移量 3，同时说明自己的最后一条记录来自 epoch 0。',
     },
     truncated: {
       name: 'broker 1 截断日志',

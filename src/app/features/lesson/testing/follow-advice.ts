@@ -24,7 +24,7 @@ export function commandsFor(remedy: string, { partition }: ClusterView): readonl
     [/^restart/, [{ type: 'start', node }]],
     [/^resume/, [{ type: 'resume', node }]],
     [/^restore/, [{ type: 'reconnect', node }]],
-    [/^reconnect zone/, [{ type: 'healZone', zone: remedy.split(' ')[2] ?? '' }]],
+    [/^reconnect zone/, [{ type: 'healZone', zone: remedy.split(' ')[2]?.toLowerCase() ?? '' }]],
     [/^crash/, [{ type: 'crash', node }]],
     [/^shut down/, [{ type: 'shutdown', broker: numbers[0] ?? 0 }]],
     [/elect the preferred/, [{ type: 'electLeader', election: 'preferred' }]],
