@@ -337,7 +337,8 @@ function looksOf(
     if (label && bearer)
       looks.set(bearer, {
         shape: labels[label.wording] ?? null,
-        run: label.run.length > 0 ? label.run : [label.box],
+        // It slides only as far as its place in a still.
+        run: [...label.run.slice(0, label.run.indexOf(label.box)), label.box],
       });
   });
   return looks;

@@ -1,6 +1,6 @@
 /** What the cluster view shows of one frame. It is computed once per frame; transitions.ts and flights.ts have what moves. */
 import type { BrokerId } from '../../../../core/ids';
-import type { FrameData, WholeCluster } from '../../../../worker/protocol';
+import type { FrameData, PartitionSummary, WholeCluster } from '../../../../worker/protocol';
 import { bottomOf, grow, type Box } from '../../../ui/layout/geometry';
 import type { Card } from '../../stage/layout/cards';
 import type { Emphasis } from '../../stage/layout/emphasis';
@@ -86,6 +86,21 @@ export function gridContents(
   };
 }
 
+/** Every former leader thinks that it leads until its metadata arrives. A lesson says so only if one of its stills does. */
+function withLastingRoles(partition: PartitionSummary, { passage }: FrameData): PartitionSummary {
+  const hasDeposed = ({ replicas }: PartitionSummary) =>
+    replicas.some(({ role }) => role === 'deposed');
+  if (passage === undefined || !hasDeposed(partition)) return partition;
+  if ([passage.from, passage.to].some((still) => clusterOf(still).partitions.some(hasDeposed)))
+    return partition;
+  return {
+    ...partition,
+    replicas: partition.replicas.map((each) =>
+      each.role === 'deposed' ? { ...each, role: 'outOfSync' } : each,
+    ),
+  };
+}
+
 function columnsOf(
   frame: FrameData,
   grid: Grid,
@@ -104,7 +119,7 @@ function columnsOf(
     const readReplicas = (view.clients?.consumers ?? []).flatMap((consumer) =>
       consumer.partition === index ? (consumer.readReplica ?? []) : [],
     );
-    const replicas = replicaMarks(partition, {
+    const replicas = replicaMarks(withLastingRoles(partition, frame), {
       grid,
       column,
       view,

@@ -25,10 +25,12 @@ function standingMarks({
       [
         `${strength} column`,
         ...(crown === null ? [] : ['crown']),
-        ...replicas.flatMap(({ brokerId, cells }) =>
-          ['replica', ...cells.map(({ text }) => `record ${text}`)].map(
-            (mark) => `${mark} on ${brokerId}`,
-          ),
+        ...replicas.flatMap(({ brokerId, cells, role }) =>
+          [
+            'replica',
+            ...(role === 'deposed' ? ['hollow crown'] : []),
+            ...cells.map(({ text }) => `record ${text}`),
+          ].map((mark) => `${mark} on ${brokerId}`),
         ),
       ].map((mark) => `${mark} of ${name}`),
     ),
