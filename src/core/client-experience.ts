@@ -54,9 +54,14 @@ function isReady({ partition }: View, broker: Broker): boolean {
 }
 
 function canCopy(view: View, follower: Broker, leader: Broker): boolean {
+  // TH-4: even an ISR member throttles itself until a response has told it that it does not lag.
+  const isThrottled =
+    view.throttle !== undefined &&
+    (!view.partition.isr.includes(follower.brokerId) || follower.internals?.fetchLag !== 0);
   return (
     isReady(view, follower) &&
     !hasBrokenDisk(follower) &&
+    !isThrottled &&
     follower.internals?.fetchFailed !== true &&
     !isHindered(view, follower.brokerId, leader.brokerId)
   );
@@ -88,20 +93,28 @@ function hasStalledFetch(views: readonly View[], follower: BrokerId, leader: Bro
   return isSent && !isParked;
 }
 
-/** The high watermark waits for the maximal ISR, and for any active replica that was caught up lately. */
-function isAwaited(
-  view: View,
-  { maximalIsr, followers }: BrokerInternals,
-  { brokerId }: Broker,
+/** Whether the metadata that a leader has applied says that a broker is fenced or shutting down. */
+function isKnownInactive(
+  { controller }: View,
+  { applied, metadataOffset }: BrokerInternals,
+  brokerId: BrokerId,
 ): boolean {
-  if (maximalIsr.includes(brokerId)) return true;
-  const registered = view.controller?.brokers.find((each) => each.brokerId === brokerId);
-  const known = followers.find((each) => each.brokerId === brokerId);
+  if (applied?.fenced.includes(brokerId) === true) return true;
+  const latest = controller?.records.findLast(
+    ({ offset, change }) =>
+      offset < metadataOffset && change.kind === 'broker' && change.broker === brokerId,
+  )?.change;
+  return latest?.kind === 'broker' && latest.change === 'shuttingDown';
+}
+
+/** The high watermark waits for the maximal ISR, and for any active replica that was caught up lately. */
+function isAwaited(view: View, leader: BrokerInternals, { brokerId }: Broker): boolean {
+  if (leader.maximalIsr.includes(brokerId)) return true;
+  const known = leader.followers.find((each) => each.brokerId === brokerId);
   return (
-    registered?.fenced === false &&
-    !registered.shuttingDown &&
     known !== undefined &&
-    view.nowMs - known.lastCaughtUpMs <= view.settings.replicaLagTimeMaxMs
+    view.nowMs - known.lastCaughtUpMs <= view.settings.replicaLagTimeMaxMs &&
+    !isKnownInactive(view, leader, brokerId)
   );
 }
 

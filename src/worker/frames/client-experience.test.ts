@@ -42,13 +42,12 @@ function brokenPromises(track: TrackHandle, judge: Judge): string[] {
     const request = trial.commands.length;
     trial.perform({ type: 'advanceClock', ms: PROMPT_MS });
     // A heading is about now, and a change that is under way may overtake it.
-    return !trial
-      .frames({ from: track.frameCount, to: trial.frameCount })
-      .some(
-        ({ event, index: frame }) =>
-          (event.type === 'ProduceAcknowledged' && event.request === request) ||
-          statesAt(trial, judge, frame)[index] !== states[index],
-      );
+    const frames = trial.frames({ from: track.frameCount, to: trial.frameCount });
+    return (
+      !frames.some(
+        ({ event }) => event.type === 'ProduceAcknowledged' && event.request === request,
+      ) && frames.every((frame) => statesAt(trial, judge, frame.index)[index] === states[index])
+    );
   });
 }
 
@@ -99,6 +98,20 @@ test('writes wait after a fetch was lost, although the link is open again', asyn
   );
   expect(statesAt(track, experienceOf)[0]).toBe('writesWait');
   expect(brokenPromises(track, () => 'healthy')).toEqual(['orders-0']);
+});
+
+test('writes wait for a dead replica outside the ISR until the leader knows that it is fenced', async () => {
+  const track = await after({ type: 'crash', node: 2 }, { type: 'advanceClock', ms: 12_000 });
+  const { view } = track.inPartition(0).end;
+  const leader = defined(view.brokers[0]);
+  const withFenced = (fenced: readonly number[]) => {
+    const applied = { ...defined(leader.internals?.applied), fenced };
+    const internals = { ...defined(leader.internals), minInsyncReplicas: 1, applied };
+    return experienceOf({ ...view, brokers: view.brokers.with(0, { ...leader, internals }) }, [
+      view,
+    ]);
+  };
+  expect([withFenced([]), withFenced([2])]).toEqual(['writesWait', 'underReplicated']);
 });
 
 test('in generated runs, a partition that is called writable acknowledges a write @full', async () => {
