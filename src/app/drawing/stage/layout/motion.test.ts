@@ -18,7 +18,7 @@ const SIZES = Object.entries({ laptop: LAPTOP, projector: PROJECTOR, phone: PHON
 const SAMPLES: Record<string, number> = { laptop: 3, projector: 6, phone: 7 };
 const course = scenarios.filter(({ chapter }) => chapter === 'The course').map(({ id }) => id);
 const partOne = course.slice(0, 10);
-const lessons = [...partOne, 'reading-from-a-follower'];
+const lessons = [...partOne, 'reading-from-a-follower', 'moving-a-replica'];
 
 const stillOf = (frame: FrameData, size: Size) =>
   pictureOf({ before: null, frame, progress: 1 }, size);
@@ -56,23 +56,30 @@ function problemsOfMotion(frames: readonly FrameData[], stops: readonly FrameDat
   return [...problems];
 }
 
-describe.each(SIZES)('on a %s', (name, size) => {
-  test.each(sampled(lessons, 11, SAMPLES[name]))(
+describe.each(SIZES)('on a %s', (name, given) => {
+  const sizeFor = ([first]: readonly FrameData[]): Size =>
+    given === PHONE
+      ? { ...given, height: phoneStageHeight(defined(first).view.brokers.length) }
+      : given;
+
+  test.each(sampled(lessons, 12, SAMPLES[name]))(
     'nothing in %s covers text, or appears only for the motion',
     async (id) => {
       const frames = await framesOf(id);
       expect(stopsOf(frames).at(-1)).toBe(frames.at(-1));
-      expect(problemsOfMotion(frames, stopsOf(frames), size)).toEqual([]);
+      expect(problemsOfMotion(frames, stopsOf(frames), sizeFor(frames))).toEqual([]);
     },
   );
 
-  test.each(sampled(lessons, 11, 1))('nothing covers text when %s is free play', async (id) => {
+  test.each(sampled(lessons, 12, 1))('nothing covers text when %s is free play', async (id) => {
     const frames = await framesOf(id, { isFreePlay: true });
     const covered = frames
       .slice(1)
       .flatMap((frame) =>
         momentsTo(frames, frame).flatMap((moment) =>
-          coveredIn(pictureOf(moment, size)).map((problem) => `frame ${frame.index}: ${problem}`),
+          coveredIn(pictureOf(moment, sizeFor(frames))).map(
+            (problem) => `frame ${frame.index}: ${problem}`,
+          ),
         ),
       );
     expect([...new Set(covered)]).toEqual([]);

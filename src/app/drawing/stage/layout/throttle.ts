@@ -32,7 +32,7 @@ export function throttleNotes({ view, subject }: FrameData): readonly Note[] {
   if (partition.adding === undefined)
     return [note(leader.brokerId, { ...kind, tone: 'warn', lasts: 'quiet' }, t().stillSet(rate))];
   const all = leader.log.endOffset;
-  return throttle.catchingUp.map((brokerId) => {
+  return throttle.catchingUp.flatMap((brokerId) => {
     const count = Math.min(all, brokerOf(view, brokerId)?.log.endOffset ?? 0);
     const [copied, short] = [t().copied(count, all), t().copiedShort(count, all)];
     const progress = {
@@ -41,22 +41,24 @@ export function throttleNotes({ view, subject }: FrameData): readonly Note[] {
       ring: count / Math.max(1, all),
       tooltip: describeThrottle(throttle),
     } as const;
-    return isOutpaced(throttle)
-      ? note(
-          brokerId,
-          { ...progress, tone: 'warn' },
-          [t().outpaced, t().soFar(count, all)],
-          t().outpacedAt(count, all),
-          t().outpaced,
-          [t().outpacedShort, short],
-          t().outpacedShort,
-        )
-      : note(
-          brokerId,
-          { ...progress, tone: 'accent' },
-          [copied, t().throttledTo(rate)],
-          copied,
-          short,
-        );
+    const warning = note(
+      brokerId,
+      { ...progress, testId: 'outpaced', tone: 'warn' },
+      [t().outpaced, t().soFar(count, all)],
+      t().outpacedAt(count, all),
+      t().outpaced,
+      [t().outpacedShort, short],
+      t().outpacedShort,
+    );
+    return [
+      ...(isOutpaced(throttle) ? [warning] : []),
+      note(
+        brokerId,
+        { ...progress, tone: 'accent' },
+        [copied, t().throttledTo(rate)],
+        copied,
+        short,
+      ),
+    ];
   });
 }
