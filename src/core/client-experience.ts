@@ -7,13 +7,17 @@ import { logDirOf } from './log-dir-view';
 import { isUnderReplicated } from './partition-health';
 import { brokerOf, type BrokerInternals, type BrokerView, type ClusterView } from './view';
 
-/** Writes succeed in a partition that is `healthy` or `underReplicated`. */
+/**
+ * Writes succeed in a partition that is `healthy` or `underReplicated`. A lesson says `followerDown` in place of
+ * `writesWait` until it has asked for a prediction.
+ */
 export type ClientExperience =
   | 'offline'
   | 'leaderDown'
   | 'leaderUnreachable'
   | 'rejectsWrites'
   | 'writesWait'
+  | 'followerDown'
   | 'underReplicated'
   | 'healthy';
 

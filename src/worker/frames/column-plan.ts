@@ -33,15 +33,31 @@ export function columnPlanOf(track: TrackHandle, script: Script): WholeCluster['
   return plan;
 }
 
+/** A script lasts for one request, and reading every partition's rows costs too much to repeat that often. */
+const longestLogs = new WeakMap<TrackHandle, { frameCount: number; longest: number }>();
+
+/** The highest log end offset of any frame. A truncation can leave every log shorter at the end. */
+function longestLogOf(track: TrackHandle): number {
+  const { frameCount } = track;
+  const known = longestLogs.get(track);
+  if (known?.frameCount === frameCount) return known.longest;
+  const longest = Math.max(
+    ...eachPartition(track).flatMap(({ rows }) =>
+      rows.logEndOffsets.map((ends) => ends.reduce((most, end) => Math.max(most, end), 0)),
+    ),
+  );
+  longestLogs.set(track, { frameCount, longest });
+  return longest;
+}
+
 function planOf(track: TrackHandle, { stops }: Script): WholeCluster['plan'] {
   const steps = stops.map(({ firstFrame, frame }) =>
     partitionsChanged(track, { from: firstFrame, to: frame + 1 }),
   );
-  const brokers = eachPartition(track).flatMap(({ end }) => end.view.brokers);
   return {
     weights: track.partitionNames.map(
       (_, index) => steps.filter((changed) => changed.includes(index)).length,
     ),
-    longestLog: Math.max(...brokers.map(({ log }) => log.endOffset)),
+    longestLog: longestLogOf(track),
   };
 }

@@ -61,8 +61,12 @@ export function wholeClusterOf(
       experienceOf(view, atStart) === partitions[index]?.experience ? [] : index,
     ),
   ]);
+  const isBeforeQuestion =
+    script.stagingAt(group.last).use === 'lesson' && group.last <= (script.askedAt[0] ?? -1);
   return {
-    partitions,
+    partitions: isBeforeQuestion
+      ? partitions.map((partition, index) => withCauseOnly(partition, views[index]?.brokers ?? []))
+      : partitions,
     changed: [...changed],
     keys: recordKeysAt(track, track.stepOf(group.last)),
     plan: columnPlanOf(track, script),
@@ -74,6 +78,20 @@ export function wholeClusterOf(
       ...situations.map(({ history, view }) => stuckMsAt(history.harms, view.nowMs)),
     ),
   };
+}
+
+/** Says that a follower is down, and leaves it to the reader to predict that writes wait for it. */
+function withCauseOnly(
+  partition: PartitionSummary,
+  brokers: readonly BrokerView[],
+): PartitionSummary {
+  const { experience, isr } = partition;
+  const isMemberDown = brokers.some(
+    ({ brokerId, state }) => isr.includes(brokerId) && state === 'crashed',
+  );
+  return experience === 'writesWait' && isMemberDown
+    ? { ...partition, experience: 'followerDown' }
+    : partition;
 }
 
 function summaryOf(

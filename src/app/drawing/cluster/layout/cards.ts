@@ -278,7 +278,11 @@ export function cardsOf(frame: FrameData, given: CardsContext): readonly KeyedCa
   const tiles = frame.tiles.filter(({ isPinned }) => isPinned || isAtRest);
   if (arrangement === 'stacked') {
     const top = { ...box, y: grid.producer.y };
-    return [...(tiles.length > 0 ? tileCards(tiles, top) : clients), list(content, box)];
+    const strip = list(content, { ...box, width: box.width - grid.legendRoom });
+    return [
+      ...(tiles.length > 0 ? tileCards(tiles, top) : clients),
+      { ...strip, box: { ...strip.box, width: box.width } },
+    ];
   }
   if (tiles.length === 0) return [...clients, list(content, box)];
   // The controller's card drops rows and then gives way before a tile does, and so do the clients' above it.

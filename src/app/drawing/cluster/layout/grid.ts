@@ -63,6 +63,8 @@ export interface Grid extends Record<'producer' | 'consumer' | 'controller', Box
   readonly replica: Record<'height' | 'inset' | 'lane', number>;
   /** Where messages and links run up and down beside the rows. */
   readonly margins: { readonly left: number; readonly right: number };
+  /** How much of the right end of the controller's strip the page's Legend button can cover. */
+  readonly legendRoom: number;
 }
 
 const WIDE_MIN_WIDTH = 1100;
@@ -71,7 +73,11 @@ const STACKED_MIN_WIDTH = 390;
 const SMALLEST_SCALE_WITH_CARDS = 0.7;
 const CARD = { client: 184, controller: 186, side: 172, stacked: 60, strip: 54 };
 const GUTTER = 24;
-const STACKED_MARGIN = { left: 12, right: 19 };
+const STACKED_MARGIN = { left: { min: 12, max: 18 }, right: 19 };
+/** A row's words begin about this far from its left end. */
+const ROW_PADDING = 4;
+/** The page's Legend button with its margins, in pixels. */
+const LEGEND_WIDTH = 88;
 /** The tallest heading, and the lowest row with its gap. */
 const LEAST = { heading: 80, row: 40 };
 const HEAD = { badge: 162, plain: 112, zoned: 130, narrow: 71 };
@@ -100,14 +106,19 @@ function arrangementOf(size: GridSize): { arrangement: Arrangement; scale: numbe
 }
 
 /** The left and right end of the rows, and the heights between which the headings and the rows lie. */
-function roomOf(arrangement: Arrangement, width: number, height: number, corner: number): Box {
+function roomOf(
+  arrangement: Arrangement,
+  { width, height, corner, columns }: Record<'width' | 'height' | 'corner' | 'columns', number>,
+): Box {
   const between = (left: number, right: number, top: number, bottom: number): Box => ({
     x: left,
     y: top,
     width: width - left - right,
     height: height - top - bottom,
   });
-  const { left, right } = STACKED_MARGIN;
+  const { right } = STACKED_MARGIN;
+  // Produced records travel down the left margin, which is as wide as the columns allow.
+  const left = clamp(width - right - HEAD.narrow - columns * PITCH.least, STACKED_MARGIN.left);
   switch (arrangement) {
     case 'wide':
       return between(2 * GUTTER + CARD.client, 2 * GUTTER + CARD.controller, 12, 16);
@@ -179,7 +190,7 @@ export function gridOf(size: GridSize): Grid {
   const { arrangement, scale } = arrangementOf(size);
   const [width, height] = [Math.max(1, size.width) / scale, Math.max(1, size.height) / scale];
   const corner = stageLayout(size).corner?.height ?? 0;
-  const room = roomOf(arrangement, width, height, corner);
+  const room = roomOf(arrangement, { width, height, corner, columns: names.length });
   const rowHeight = (room.height - LEAST.heading) / brokers.length;
   const { zoneStrip, diskStrip } = stripsOf(size, { width: room.width, rowHeight: rowHeight + 2 });
   const shared = room.width - zoneStrip - diskStrip;
@@ -225,9 +236,13 @@ export function gridOf(size: GridSize): Grid {
     diskStrip,
     ...replicaOf(pitch, rowPitch),
     margins: {
-      left: area.x - (isBeside ? GUTTER : STACKED_MARGIN.left) / 2,
+      left: isBeside ? area.x - GUTTER / 2 : (area.x + ROW_PADDING) / 2,
       right: rightOf(area) + (arrangement === 'wide' ? GUTTER : STACKED_MARGIN.right) / 2,
     },
+    legendRoom:
+      arrangement === 'stacked' && size.phone !== true && size.scale === undefined
+        ? LEGEND_WIDTH / scale
+        : 0,
     ...cardPlaces(
       { arrangement, width, height: height - (arrangement === 'wide' ? corner : 0), area },
       size.hasConsumer,

@@ -24,6 +24,7 @@ export const STATES = {
   healthy: { sign: '✓', tone: 'ink2' },
   underReplicated: { sign: '!', tone: 'warn' },
   writesWait: { sign: '…', tone: 'warn' },
+  followerDown: { sign: '?', tone: 'warn' },
   rejectsWrites: { sign: '!!', tone: 'bad' },
   leaderUnreachable: { sign: '✗', tone: 'bad' },
   leaderDown: { sign: '✗', tone: 'bad' },

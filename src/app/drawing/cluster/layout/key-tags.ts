@@ -4,7 +4,7 @@
  *   a         ✓ acknowledged
  *   (o╖ alice) ──▶ orders-1
  */
-import { rightOf, type Box } from '../../../ui/layout/geometry';
+import { clamp, rightOf, type Box } from '../../../ui/layout/geometry';
 import { listCard, type Card, type CardContent, type PlacedRow } from '../../stage/layout/cards';
 import { fitted, textBox, widthOf, type Line, type Text } from '../../stage/layout/labels';
 import { arrowOf, type Arrow } from '../../stage/layout/paths';
@@ -31,7 +31,7 @@ type Routes = ReadonlyMap<string, KeyRoute>;
 const ICON_ROOM = 23;
 const ARROW_ROOM = 20;
 const TAG_HEIGHT = 18;
-const STRIP = { lines: 3, title: 80, record: 17, route: 152 };
+const STRIP = { lines: 3, title: 80, record: { min: 17, max: 120 }, route: 152, outcome: 140 };
 
 function tagOf(key: string, x: number, partition: Text): KeyTag {
   const { y } = partition;
@@ -84,7 +84,8 @@ export function keyedStrip(content: CardContent, routes: Routes, box: Box): Keye
     .filter((key) => records.some((row) => row.key === key))
     .slice(0, STRIP.lines);
   const x = box.x + STRIP.title;
-  const end = x + STRIP.record + STRIP.route;
+  const recordRoom = clamp(box.width - STRIP.title - STRIP.route - STRIP.outcome, STRIP.record);
+  const end = x + recordRoom + STRIP.route;
   const lineY = (line: number): number => box.y + 11 + line * (TAG_HEIGHT + 1);
   const tags: KeyTag[] = [];
   const rows = records
@@ -94,7 +95,7 @@ export function keyedStrip(content: CardContent, routes: Routes, box: Box): Keye
       const right = rightOf(box) - 5;
       const room = route === undefined ? STRIP.route : right - end - 3;
       const texts: Text[] = [
-        { ...fitted(record, route === undefined ? STRIP.title : STRIP.record - 2), x, y },
+        { ...fitted(record, route === undefined ? STRIP.title : recordRoom - 2), x, y },
         { ...fitted(value, room), x: right, y, anchor: 'end' },
       ];
       const row = {
@@ -110,7 +111,7 @@ export function keyedStrip(content: CardContent, routes: Routes, box: Box): Keye
         y,
         anchor: 'end',
       };
-      tags.push(tagOf(route.key, x + STRIP.record, partition));
+      tags.push(tagOf(route.key, x + recordRoom, partition));
       return { ...row, texts: [...texts, partition], tooltip: described(tooltip, route) };
     });
   const heading = [{ text: title, bold: true, x: box.x + 10, y: lineY(0) }];

@@ -92,6 +92,15 @@ describe('in a failover', () => {
     expect(cards.at(-1)?.description).toContain('Has not noticed');
   });
 
+  test('no heading says that writes wait before the reader has predicted it', () => {
+    const headingAfter = (step: number) => {
+      const last = frames.findLast((frame) => frame.step <= step);
+      return clusterPictureOf(momentAt(frames, (frame) => frame === last)).columns[0]?.heading[1]
+        ?.text;
+    };
+    expect([2, 5, 6].map(headingAfter)).toEqual(['follower down', 'follower down', 'writes wait']);
+  });
+
   test('the crown travels to the new leader while the ISR closes', () => {
     const pictures = range(41).map((index) => clusterPictureOf(at(index / 40)));
     const heights = pictures.map(({ crowns }) => Math.round(centerOf(defined(crowns[1])).y));

@@ -1,3 +1,4 @@
+import { range } from 'd3';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Command } from '../../../../core/command';
 import { defined } from '../../../../core/testing/defined';
@@ -8,7 +9,7 @@ import { roundRobinPlacement } from '../../../../models/kafka/zones/placement';
 import { sampled } from '../../../../testing/sweep';
 import type { FrameData } from '../../../../worker/protocol';
 import type { Card } from '../../stage/layout/cards';
-import { centerOf, SMALLEST_TYPE } from '../../stage/layout/labels';
+import { centerOf, intersects, SMALLEST_TYPE, textBox } from '../../stage/layout/labels';
 import { phoneStageHeight } from '../../stage/layout/layout';
 import {
   DESKTOP,
@@ -356,6 +357,30 @@ describe('a still', () => {
     expect(tokens).toEqual([]);
   });
 
+  test('keeps the controller’s words clear of the Legend button beside an open inspector', () => {
+    const { cards, grid } = clusterPictureOf(afterStep(3), { width: 652, height: 420 });
+    const button = { x: 564, y: 378, width: 72, height: 30 };
+    const texts = cards.flatMap(({ rows }) => rows.flatMap((row) => row.texts));
+    expect(grid).toMatchObject({ arrangement: 'stacked', scale: 1 });
+    expect(texts.filter((text) => intersects(textBox(text), button))).toEqual([]);
+    expect(linesOf(cards, 'controller').join()).toContain('Offline');
+  });
+
+  test('has the whole value of a keyed record where the producer’s strip has room', async () => {
+    const commands: Command[] = [
+      { type: 'send', client: 'p', key: 'alice', value: 'order-17' },
+      clock(700),
+    ];
+    const keyed = await clusterFrames({ ...SIX, commands });
+    const picture = clusterPictureOf(
+      momentAt(keyed, (frame) => frame === keyed.at(-1)),
+      { width: 652, height: 420 },
+    );
+    expect(picture.cards[0]?.tags).toHaveLength(1);
+    expect(linesOf(picture.cards, 'producer').join()).toContain('order-17 ✓ acknowledged');
+    expect(clusterProblemsOf(picture)).toEqual([]);
+  });
+
   test('is described in sentences', () => {
     expect(describeCluster(afterStep(6).frame)).toContain('Partition audit-0: rejects writes.');
     const { columns, rows } = clusterPictureOf(fencing());
@@ -365,6 +390,25 @@ describe('a still', () => {
 });
 
 describe('motion', () => {
+  test('a produced record stays readable in the margin of a phone', async () => {
+    const phone = { width: 390, height: phoneStageHeight(4), phone: true };
+    const sent = await clusterFrames({ ...SIX, commands: [clock(500), send('a', 3), clock(100)] });
+    const moment = momentAt(sent, ({ event }) => event.type === 'RecordsAppended');
+    const widths = range(0, 1, 0.02).flatMap((progress) => {
+      const { tokens, grid } = clusterPictureOf({ ...moment, progress }, phone);
+      return tokens.flatMap(({ shape, box }) =>
+        shape?.kind === 'record' &&
+        box !== null &&
+        centerOf(box).x < grid.area.x &&
+        box.y > grid.area.y
+          ? box.width
+          : [],
+      );
+    });
+    expect(widths).not.toEqual([]);
+    expect(Math.min(...widths)).toBeGreaterThanOrEqual(20);
+  });
+
   test('a record travels down the lane to the slot where it lands', () => {
     const moment = momentAt(
       frames,

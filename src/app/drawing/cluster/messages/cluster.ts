@@ -7,6 +7,7 @@ export const cluster = messages('cluster', {
   belowMinIsr: 'below min ISR',
   offline: 'offline',
   leaderDown: 'leader down',
+  followerDown: 'follower down',
   leaderUnreachable: 'no connection',
   rejectsWrites: 'rejects writes',
   writesWait: 'writes wait',

@@ -8,6 +8,7 @@ export const cluster: Translation<typeof english> = {
   belowMinIsr: '低于最小 ISR',
   offline: '离线',
   leaderDown: 'leader 宕机',
+  followerDown: '副本宕机',
   leaderUnreachable: '无法连接',
   rejectsWrites: '拒绝写入',
   writesWait: '写入等待',
