@@ -44,7 +44,7 @@ export const scenario = defineScenario({
         label: 'crash',
         name: 'The leader crashes',
         text: 'The leader crashes after committing “a”. The followers lose their connections to it, but they do not hold a vote. Only the controller can choose a new leader.',
-        subject: { topics: ['controller', 'isr'], brokers: [1] },
+        subject: { topics: ['controller', 'isr'] },
       },
     },
     {

@@ -40,7 +40,9 @@ export function clusterStateAt(track: TrackHandle, index: FrameIndex): ClusterSt
   const conditions = views.map((view, place) => ({ ...conditionOf(view), view, place }));
   const worst = conditions.reduce((best, each) => (each.rank < best.rank ? each : best));
   const { rank, sentence, selection, view, place, absent = [] } = worst;
-  const rest = [...(views.some(hasOutage) ? [t().noWrites] : []), ...lastingFaults(view, absent)];
+  const stalled = names.filter((_, at) => views[at] !== undefined && hasOutage(views[at]));
+  const noWrites = stalled.length > 0 ? t().noWritesIn(namedPartitions(stalled)) : t().noWrites;
+  const rest = [...(views.some(hasOutage) ? [noWrites] : []), ...lastingFaults(view, absent)];
   const name = names[place];
   if (name === undefined) return { text: paragraph([sentence, ...rest]), selection, track };
   const others = names.filter((_, other) => other !== place && conditions[other]?.rank === rank);

@@ -12,6 +12,7 @@ import { configOf } from '../../models/kafka/testing/options';
 import { anyTopicsWalk, anyWalk, anyZoneWalk, walk } from '../../models/kafka/testing/walk';
 import { miniKafka } from '../../models/minikafka/model';
 import { sampled } from '../../testing/sweep';
+import { clusterStateAt } from './cluster-state';
 import { frameData } from './frame-data';
 import { headlineAt } from './headline';
 import { scriptOf } from './subject/script';
@@ -110,6 +111,12 @@ test.each<[Command[], RegExp]>([
 ])('after %j, the headline matches %s', (commands, expected) => {
   const track = trackOf(configOf({ minIsr: 2 }), [wait(1_000), ...commands]);
   expect(headlineAt(track, track.frameCount - 1)?.text).toMatch(expected);
+});
+
+test('the state of a cluster names the partitions without writes', () => {
+  const lesson = defined(scenarios.find(({ id }) => id === 'one-crash-many-partitions'));
+  const track = trackOf(lesson.config, lesson.steps.map(({ command }) => command));
+  expect(clusterStateAt(track, 30).text).toMatch(/No write is succeeding in orders-0( and orders-1)?\./);
 });
 
 test('Why explains a step in which only the lag grows by the follower’s numbers', () => {

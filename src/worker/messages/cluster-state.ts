@@ -19,6 +19,7 @@ export const clusterState = messages('cluster-state', {
   allInSync: (partitions: number) => `All ${partitions} partitions have a leader and a full ISR.`,
   alsoIn: (partitions: string) => `A similar problem affects ${partitions}.`,
   noWrites: 'No write is succeeding.',
+  noWritesIn: (partitions: string) => `No write is succeeding in ${partitions}.`,
   down: (who: string, count: number) => `${who} ${count === 1 ? 'is' : 'are'} down.`,
   paused: (who: string, count: number) => `${who} ${count === 1 ? 'is' : 'are'} paused.`,
   diskFault: (who: string, count: number) => `${who} ${count === 1 ? 'has' : 'have'} a disk fault.`,

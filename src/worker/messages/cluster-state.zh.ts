@@ -14,6 +14,7 @@ export const clusterState: Translation<typeof english> = {
   allInSync: (partitions) => `全部 ${partitions} 个分区都有 leader 和完整的 ISR。`,
   alsoIn: (partitions) => `同类问题也影响到 ${partitions}。`,
   noWrites: '目前没有写入成功。',
+  noWritesIn: (partitions) => `${partitions} 目前没有写入成功。`,
   down: (who) => `${who} 已停止运行。`,
   paused: (who) => `${who} 已暂停。`,
   diskFault: (who) => `${who} 有磁盘故障。`,

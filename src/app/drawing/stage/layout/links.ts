@@ -43,12 +43,12 @@ export interface Fault extends Pick<LinkMark, 'from' | 'to' | 'state' | 'oneWay'
 
 export const SIGN_RADIUS = 9;
 
-export function faultsOf({ links, partition }: View): readonly Fault[] {
-  // The end with more faulty links is the one that is cut off; of two equal ends, the follower.
+export function faultsOf({ links }: View): readonly Fault[] {
+  // The end with more faulty links is the one that is cut off; of two equal ends, the later broker, so that no election moves the sign.
   const blame = (end: EndPoint): number =>
     typeof end === 'number'
       ? links.filter(({ from, to }) => from === end || to === end).length +
-        (end === partition.leader ? 0 : 0.5)
+        end / (end + 1)
       : -1;
   return links.flatMap((link, index): Fault[] => {
     const { from, to, delayMs } = link;

@@ -70,7 +70,7 @@
     {/if}
     {#if icon !== null}<Icon
         {...icon}
-        {receded}
+        receded={receded && icon.name === 'hollow-crown'}
         size={badge !== null && icon.name === 'cross' ? 3 : 1}
       />{/if}
     <Texts

@@ -104,7 +104,10 @@
   g[aria-pressed='true'] > .ring {
     stroke: var(--ink);
   }
+  /* A solid blue outline means the ISR. */
   g:focus-visible > .ring {
-    stroke: var(--focus, var(--accent));
+    stroke: var(--focus, var(--ink));
+    stroke-width: 3;
+    stroke-dasharray: 9 3;
   }
 </style>
