@@ -134,6 +134,12 @@ function waitsForFollower(view: View, views: readonly View[], leaderId: BrokerId
   );
 }
 
+/** A producer can still be waiting in a partition that would accept its write, as it does for a deposed leader. */
+function hasWaitingProducer({ clients }: View): boolean {
+  if (clients === undefined || clients.scoreboard.outageSinceMs === null) return false;
+  return clients.producers.some(({ pending }) => pending > 0);
+}
+
 /** `views` has every partition at the same moment. */
 export function experienceOf(view: View, views: readonly View[]): ClientExperience {
   const leader = brokerOf(view, view.partition.leader);
@@ -150,6 +156,7 @@ export function experienceOf(view: View, views: readonly View[]): ClientExperien
   // A broker handles a connection's requests in order, so another partition's wait can be this one's too.
   const ahead = views[view.clients?.blocked?.partition ?? -1];
   const waits =
+    hasWaitingProducer(view) ||
     !isReady(view, leader) ||
     isHindered(view, 'client', brokerId) ||
     waitsForFollower(view, views, brokerId) ||

@@ -115,8 +115,13 @@ test.each<[Command[], RegExp]>([
 
 test('the state of a cluster names the partitions without writes', () => {
   const lesson = defined(scenarios.find(({ id }) => id === 'one-crash-many-partitions'));
-  const track = trackOf(lesson.config, lesson.steps.map(({ command }) => command));
-  expect(clusterStateAt(track, 30).text).toMatch(/No write is succeeding in orders-0( and orders-1)?\./);
+  const track = trackOf(
+    lesson.config,
+    lesson.steps.map(({ command }) => command),
+  );
+  expect(clusterStateAt(track, 30).text).toMatch(
+    /No write is succeeding in orders-0( and orders-1)?\./,
+  );
 });
 
 test('Why explains a step in which only the lag grows by the follower’s numbers', () => {

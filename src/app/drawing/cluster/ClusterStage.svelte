@@ -14,7 +14,7 @@
   import { describeCluster } from './layout/describe';
   import { tokensOf } from './layout/flights';
   import { gridOf } from './layout/grid';
-  import { changedColumns, clusterScene, gridContents } from './layout/scene';
+  import { changedColumns, clusterScene, formerScene, gridContents } from './layout/scene';
   import { crownPath, slides, slidingOf, wordsAt } from './layout/transitions';
   import BrokerRow from './marks/BrokerRow.svelte';
   import Crown from './marks/Crown.svelte';
@@ -79,7 +79,7 @@
   const current = $derived(keep('current', clusterScene(drawn, grid, look)));
   const former = $derived(
     shown === frame && !isAtRest && before !== null && slides(before, frame)
-      ? clusterScene(before, grid, look)
+      ? formerScene(before, frame, grid, look)
       : null,
   );
   const slide = $derived({ scene: current, former, grid });

@@ -12,7 +12,7 @@ import { metricNamesIn } from './metric-tiles';
 import type { EndingStep } from './subject';
 
 /** A still of a lesson: a step, or a question between two steps. */
-export interface Stop extends EndingStep {
+interface Stop extends EndingStep {
   readonly frame: FrameIndex;
   readonly isQuestion?: boolean;
 }

@@ -137,3 +137,20 @@ describe('in a failover', () => {
     );
   });
 });
+
+test('in a failover, the session never counts backwards, and writes wait until the producer has moved on', async () => {
+  const frames = await framesOf('one-crash-many-partitions');
+  const silences = range(40).flatMap((at) => {
+    const { cards } = clusterPictureOf(momentAt(frames, ({ index }) => index === 31, at / 40));
+    return cards.flatMap(({ rows }) => rows.flatMap(({ bar }) => bar ?? []));
+  });
+  expect(new Set(silences).size).toBeGreaterThan(2);
+  expect(silences).toEqual(silences.toSorted((one, other) => one - other));
+  const { index } = defined(
+    frames.find(({ event }) => event.type === 'RecordAcknowledged' && event.value === 'c'),
+  );
+  const experiences = [index - 1, index].map(
+    (at) => frames[at]?.cluster?.partitions[1]?.experience,
+  );
+  expect(experiences).toEqual(['writesWait', 'underReplicated']);
+});

@@ -150,10 +150,18 @@ function columnsOf(
   });
 }
 
-export function clusterScene(given: FrameData, grid: Grid, look: SceneLook): ClusterScene {
-  // The view is that of any one partition, so its leader must not decide which end of a link is cut off.
-  const view = { ...given.view, partition: { ...given.view.partition, leader: null } };
-  const frame = { ...given, view };
+/** What a change of state slides from: the partitions as they were, beside the brokers and the controller that now change them. */
+export function formerScene(
+  before: FrameData,
+  { view }: FrameData,
+  grid: Grid,
+  look: SceneLook,
+): ClusterScene {
+  return clusterScene({ ...before, view }, grid, look);
+}
+
+export function clusterScene(frame: FrameData, grid: Grid, look: SceneLook): ClusterScene {
+  const { view } = frame;
   const { partitions } = clusterOf(frame);
   const cards = cardsOf(withAllClients(frame), { partitions, grid, isAtRest: look.isAtRest });
   const names = partitions.map(({ name }) => name);

@@ -69,7 +69,8 @@
     stroke: var(--line2);
   }
   g:focus-visible > .ring {
-    stroke: var(--focus, var(--accent));
+    stroke: var(--focus, var(--ink));
+    stroke-dasharray: 9 3;
     stroke-width: 3;
   }
 </style>

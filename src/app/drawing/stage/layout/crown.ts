@@ -44,5 +44,11 @@ export function crownOf({ from, to, change, layout, emphasis }: Slide): Crown | 
   const x = layout.cluster.x - aside;
   const point = pointAlong(bracket(crownPlace(was, layout), x, resting), change);
   const size = 1 + (growth * (resting.x - point.x)) / (resting.x - x);
-  return { x: point.x, y: point.y, name: actingLeader(from) ? 'crown' : resting.name, size, receded: false };
+  return {
+    x: point.x,
+    y: point.y,
+    name: actingLeader(from) ? 'crown' : resting.name,
+    size,
+    receded: false,
+  };
 }

@@ -256,7 +256,9 @@ function headOf(
       ? epochLine(view, broker, emphasis)
       : null;
   const placed = laneHead(lane, layout, {
-    status: processStatus(frame, broker) ?? replicaStatus(view, broker),
+    status:
+      processStatus(frame, broker, roleOf(view, broker) !== 'deposed') ??
+      replicaStatus(view, broker),
     epoch,
     keepsRoom: showsEpoch,
     icon: broker.state === 'paused' ? 'pause' : ROLE_ICONS[roleOf(view, broker)],
@@ -320,7 +322,11 @@ export function laneHead(
 }
 
 /** What is wrong with a broker as a whole, whatever its role; null if nothing is. */
-export function processStatus({ view, pausedAtMs }: FrameData, broker: Broker): Line | null {
+export function processStatus(
+  { view, pausedAtMs }: FrameData,
+  broker: Broker,
+  namesFencing = true,
+): Line | null {
   if (broker.state === 'paused') {
     const pausedMs = view.nowMs - (pausedAtMs[broker.brokerId] ?? view.nowMs);
     return {
@@ -334,8 +340,7 @@ export function processStatus({ view, pausedAtMs }: FrameData, broker: Broker): 
   const registered = view.controller?.brokers.find(({ brokerId }) => brokerId === broker.brokerId);
   if (!isDown(broker) && role !== 'starting') {
     if (registered?.shuttingDown === true) return { text: t().shuttingDown, tone: 'warn' };
-    if (registered?.fenced === true && role !== 'deposed')
-      return { text: t().fenced, tone: 'warn' };
+    if (registered?.fenced === true && namesFencing) return { text: t().fenced, tone: 'warn' };
   }
   return isDown(broker) || role === 'starting' ? roleLine(role) : null;
 }

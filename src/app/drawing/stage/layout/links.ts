@@ -25,8 +25,7 @@ export interface LinkMark {
   readonly state: State;
   /** Only one direction is affected, and the arrowhead is drawn. */
   readonly oneWay: boolean;
-  /** Null where the sign alone stands for it. */
-  readonly arrow: Arrow | null;
+  readonly arrow: Arrow;
   readonly sign: Point;
   /** The end of the line that is not at the sign. */
   readonly end: Point;
@@ -47,8 +46,7 @@ export function faultsOf({ links }: View): readonly Fault[] {
   // The end with more faulty links is the one that is cut off; of two equal ends, the later broker, so that no election moves the sign.
   const blame = (end: EndPoint): number =>
     typeof end === 'number'
-      ? links.filter(({ from, to }) => from === end || to === end).length +
-        end / (end + 1)
+      ? links.filter(({ from, to }) => from === end || to === end).length + end / (end + 1)
       : -1;
   return links.flatMap((link, index): Fault[] => {
     const { from, to, delayMs } = link;
@@ -169,7 +167,7 @@ export function interrupted(
     .flatMap((box) => (box ? grow(box, 2) : []));
   return links.map((link) => ({
     ...link,
-    arrow: link.arrow && arrowOf(link.arrow.parts.flat(), gaps),
+    arrow: arrowOf(link.arrow.parts.flat(), gaps),
   }));
 }
 

@@ -89,7 +89,7 @@ export function corridorOf(path: Path, clearance: number): readonly Box[] {
 }
 
 /** The parts of a path that lie outside a box. */
-export function outside(path: Path, box: Box): readonly Path[] {
+function outside(path: Path, box: Box): readonly Path[] {
   const parts: Point[][] = [path.slice(0, 1)];
   const nearest = ({ x, y }: Point): Point => ({
     x: clamp(x, { min: box.x, max: rightOf(box) }),

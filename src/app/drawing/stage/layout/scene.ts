@@ -176,7 +176,7 @@ export function sceneOf(frame: FrameData, layout: StageLayout, emphasis: Emphasi
       .filter(({ state }) => state !== 'open')
       .flatMap(({ sign, arrow, receded }) => [
         grow({ ...sign, width: 0, height: 0 }, SIGN_RADIUS),
-        ...(receded ? [] : (arrow?.parts ?? [])).flatMap((part) => corridorOf(part, 1)),
+        ...(receded ? [] : arrow.parts).flatMap((part) => corridorOf(part, 1)),
       ]),
     still: {
       ruler: [...offsets, ...captions],

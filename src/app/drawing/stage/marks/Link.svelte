@@ -22,20 +22,18 @@
   box={grow({ ...sign, width: 0, height: 0 }, SIGN_RADIUS)}
   tabindex={link.key === 'consumer' ? -1 : 0}
 >
-  {#if arrow !== null}
-    <path d={arrow.line} fill="none" stroke="transparent" stroke-width="16" />
-    <path
-      d={arrow.line}
-      fill="none"
-      stroke={color}
-      stroke-width={receded && status !== 'open' ? 1 : 2}
-      stroke-dasharray="5 4"
-    />
-    {#if link.oneWay}
-      <path d={arrow.head} fill={color} />
-    {:else if status !== 'open'}
-      <circle cx={end.x} cy={end.y} r="4" fill={color} />
-    {/if}
+  <path d={arrow.line} fill="none" stroke="transparent" stroke-width="16" />
+  <path
+    d={arrow.line}
+    fill="none"
+    stroke={color}
+    stroke-width={receded && status !== 'open' ? 1 : 2}
+    stroke-dasharray="5 4"
+  />
+  {#if link.oneWay}
+    <path d={arrow.head} fill={color} />
+  {:else if status !== 'open'}
+    <circle cx={end.x} cy={end.y} r="4" fill={color} />
   {/if}
   {#if status !== 'open'}
     <circle

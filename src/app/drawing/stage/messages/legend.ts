@@ -29,11 +29,11 @@ export const legend = messages('legend', {
   disconnected: 'A disconnected link. The sign is beside the affected broker.',
   held: 'A link that holds its messages. A clock means that it delays them.',
   aside: 'A message that this step is not about, such as a metadata update',
-  dots: 'A small replica has a filled dot if it is in the ISR, and a hollow one if it is not.',
+  dots: 'A small replica has a filled dot if it is in the ISR, and a hollow one if it is not. “-2” is two records behind.',
   disk: 'A disk (log directory) that holds replicas',
   key: 'A record’s key, which selects its partition',
   zone: 'A band behind brokers is their zone.',
   load: 'A broker’s load: the share of all partitions that it leads',
   health:
-    'A partition is healthy (✓) or under-replicated (!), makes writes wait (…), rejects them (!!), or has no reachable leader (✗).',
+    'A partition is healthy (✓) or under-replicated (!), makes writes wait (…), rejects them (!!), or has no reachable leader (✗). “?” is for you to predict.',
 });

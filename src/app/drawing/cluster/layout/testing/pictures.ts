@@ -16,7 +16,13 @@ import { DESKTOP, type Size } from '../../../stage/layout/testing/pictures';
 import { placeOf, tokensOf, type Token } from '../flights';
 import { gridOf, type Grid } from '../grid';
 import { crownPath, slides, slidingOf, wordsAt, type Sliding } from '../transitions';
-import { changedColumns, clusterScene, gridContents, type ClusterScene } from '../scene';
+import {
+  changedColumns,
+  clusterScene,
+  formerScene,
+  gridContents,
+  type ClusterScene,
+} from '../scene';
 
 export interface Setup {
   readonly brokers: readonly BrokerId[];
@@ -72,7 +78,7 @@ export function clusterPictureOf(moment: Moment, size: Size = DESKTOP): ClusterP
   const look = { isAtRest, changed, coloursEpochs };
   const former =
     shown === frame && !isAtRest && before !== null && slides(before, frame)
-      ? clusterScene(before, grid, look)
+      ? formerScene(before, frame, grid, look)
       : null;
   const slide = { scene: clusterScene(drawn, grid, look), former, grid };
   const change = eased(motion.change, { from: 0, to: 1 });

@@ -62,7 +62,7 @@ export function partsOf(picture: ClusterPicture): readonly Part[] {
 export function clusterProblemsOf(picture: ClusterPicture): readonly string[] {
   const { grid, rows, tokens, links, crowns } = picture;
   const lines = [...tokens, ...links].flatMap(({ arrow, description: name }) =>
-    (arrow?.parts ?? []).flatMap((path) => corridorOf(path, 1)).map((box) => ({ name, box })),
+    arrow.parts.flatMap((path) => corridorOf(path, 1)).map((box) => ({ name, box })),
   );
   const coveredBy = tokens.flatMap(({ box }) => box ?? []);
   const marks: readonly Part[] = [

@@ -105,10 +105,9 @@ export function problemsOf(picture: Picture, notesMax = 1): readonly string[] {
     ...links
       .filter(({ state }) => state !== 'open')
       .flatMap(({ arrow, sign, description: name }) =>
-        [
-          ...(arrow?.parts.flatMap((path) => corridorOf(path, 1)) ?? []),
-          around(sign, SIGN_RADIUS - 2),
-        ].map((box) => ({ name, box })),
+        [...arrow.parts.flatMap((path) => corridorOf(path, 1)), around(sign, SIGN_RADIUS - 2)].map(
+          (box) => ({ name, box }),
+        ),
       ),
   ];
   const problems = collisionsOf(parts, marks, stage);
