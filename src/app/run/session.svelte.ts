@@ -188,11 +188,15 @@ export class Session {
   }
 
   /** Sends a request that opens or changes a run, and shows the result. Returns false if it was rejected. */
-  async open(request: OpeningRequest, { keepFailure = false } = {}): Promise<boolean> {
+  async open(
+    request: OpeningRequest,
+    { keepFailure = false, onshown }: { keepFailure?: boolean; onshown?: () => void } = {},
+  ): Promise<boolean> {
     if (request.type !== 'undo' && request.type !== 'redo') this.departures += 1;
     const failure = keepFailure ? this.failure : null;
     const done = await this.change(async () => {
       await this.adopt(await this.request(request), { keepFailure });
+      onshown?.();
     });
     if (done) await this.refreshCatalogue();
     else if (failure !== null) this.failure = failure;

@@ -32,6 +32,6 @@ export function framesWithPassages(
     const isAsked = askedAt.some((asked) => asked >= frame.index && asked < to.frame);
     const brokers = isAsked ? track.rows.brokers : end.subject.brokers;
     const subject = { ...end.subject, brokers, events, arrivals };
-    return { ...data, passage: { from: dataAt(from.frame), to: end, subject } };
+    return { ...data, passage: { from: dataAt(from.frame), to: end, subject, isAsked } };
   });
 }

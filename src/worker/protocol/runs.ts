@@ -340,6 +340,8 @@ export interface FrameData {
     readonly from: FrameData;
     readonly to: FrameData;
     readonly subject: Subject;
+    /** Whether a question comes before the second still, so that nothing may point to its outcome. */
+    readonly isAsked: boolean;
   };
   readonly tiles: readonly MetricTile[];
   /** How many metrics the user has pinned. */

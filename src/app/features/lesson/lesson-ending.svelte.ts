@@ -94,8 +94,10 @@ export class LessonEnding {
     if (scenarioId === null || this.conclusion === null) return;
     player.stop();
     const at = this.conclusion.startsAt;
-    void session.open({ type: 'openScenario', scenarioId, at }).then((isOpen) => {
-      if (isOpen) this.exercise.start(scenarioId);
-    });
+    // Opening ends only once the catalogue has loaded, and a move made meanwhile must count.
+    const onshown = (): void => {
+      this.exercise.start(scenarioId);
+    };
+    void session.open({ type: 'openScenario', scenarioId, at }, { onshown });
   };
 }

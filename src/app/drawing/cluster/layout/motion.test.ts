@@ -154,3 +154,15 @@ test('in a failover, the session never counts backwards, and writes wait until t
   );
   expect(experiences).toEqual(['writesWait', 'underReplicated']);
 });
+
+test('no column gives away the answer to a question', async () => {
+  const frames = await framesOf('topic-across-brokers');
+  const strengthsAt = (at: number) =>
+    clusterPictureOf(momentAt(frames, ({ index }) => index === at)).columns.map(
+      ({ strength }) => strength,
+    );
+  for (const asked of [53, 97]) {
+    expect(new Set(strengthsAt(asked))).toEqual(new Set(['plain']));
+    expect(strengthsAt(asked + 1)).toContain('subject');
+  }
+});

@@ -204,7 +204,7 @@ function electionsOnTheWay({ passage }: FrameData): readonly number[] {
 
 /**
  * The columns that stand out. On the way to a lesson's still they are those of that still, so they stand out before they
- * change. During any other playback none does, or the picture would flicker.
+ * change, but not before a question. During any other playback none does, or the picture would flicker.
  */
 export function changedColumns(
   frame: FrameData,
@@ -214,6 +214,7 @@ export function changedColumns(
     isOverview,
   }: Pick<Emphasis, 'isAtRest'> & Record<'isStepping' | 'isOverview', boolean>,
 ): readonly number[] {
+  if (frame.passage?.isAsked === true) return [];
   const { partitions, ...still } = clusterOf(frame.passage?.to ?? frame);
   const elected = frame.staging.named.includes('replicaList') ? electionsOnTheWay(frame) : [];
   const changed = elected.length > 0 ? elected : still.changed;

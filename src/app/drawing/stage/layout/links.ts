@@ -1,6 +1,5 @@
 /**
- * Faults of the network. Each has a sign at the edge of the broker that it cuts off, and a broken line from there to the
- * other end. Both stay in the margins. They are drawn for as long as the fault lasts.
+ * Faults of the network. Each is a broken line with a sign, in the margins, for as long as it lasts.
  */
 import { groups } from 'd3';
 import type { BrokerId, EndPoint } from '../../../../core/ids';
@@ -27,7 +26,7 @@ export interface LinkMark {
   readonly oneWay: boolean;
   readonly arrow: Arrow;
   readonly sign: Point;
-  /** The end of the line that is not at the sign. */
+  /** The far end of the line. */
   readonly end: Point;
   readonly receded: boolean;
   readonly description: string;
@@ -43,7 +42,7 @@ export interface Fault extends Pick<LinkMark, 'from' | 'to' | 'state' | 'oneWay'
 export const SIGN_RADIUS = 9;
 
 export function faultsOf({ links }: View): readonly Fault[] {
-  // The end with more faulty links is the one that is cut off; of two equal ends, the later broker, so that no election moves the sign.
+  // The end with more faulty links is the one that is cut off; of two equal ends, the later broker, so that no election moves the words.
   const blame = (end: EndPoint): number =>
     typeof end === 'number'
       ? links.filter(({ from, to }) => from === end || to === end).length + end / (end + 1)
@@ -95,12 +94,20 @@ export function faultWordings(view: View, brokerId: BrokerId): readonly (readonl
   ];
 }
 
-/** The height at which a lane's links begin: above its messages, and beside that for each further kind of fault. */
+/** The height at which a lane's links begin: above its messages, and lower for each further kind of fault. */
 function linkY({ box }: Lane, place = 0): number {
   return Math.min(box.y + 13 + place * (2 * SIGN_RADIUS + 3), bottomOf(box) + 4);
 }
 
-/** From the sign to the other end. */
+/** Between two brokers, the sign is in the gap above the lower one, wherever else there are faults. */
+function signBetween({ from, to, state }: Fault, { layout }: Ground): Point | undefined {
+  const [one, other] = [laneOf(layout, from), laneOf(layout, to)];
+  if (one === undefined || other === undefined) return undefined;
+  const y = Math.max(one.box.y, other.box.y) - layout.gap / 2;
+  return { x: marginX(layout), y: state === 'cut' ? y : y - 2 * SIGN_RADIUS };
+}
+
+/** From the end that is cut off to the other one. */
 function lineOf({ owner, peer }: Fault, place: number, { layout, cards }: Ground): Path {
   const lane = laneOf(layout, owner);
   const { controller, producer } = cards;
@@ -111,9 +118,13 @@ function lineOf({ owner, peer }: Fault, place: number, { layout, cards }: Ground
       ? pathOf({ x, y }, { x, y: controller.y })
       : pathOf({ x: controller.x - 24, y }, { x: controller.x, y });
   }
-  const sign = { x, y: linkY(lane, layout.spacious ? -place : place) };
+  const sign = { x, y: linkY(lane, place) };
   const other = laneOf(layout, peer);
-  if (other !== undefined) return bracket(sign, x, { x: rightOf(other.box), y: linkY(other) });
+  if (other !== undefined)
+    return bracket({ x: rightOf(lane.box), y: linkY(lane) }, x, {
+      x: rightOf(other.box),
+      y: linkY(other),
+    });
   if (layout.stacked)
     return pathOf(sign, { x, y: peer === 'client' ? bottomOf(producer) : controller.y });
   if (peer === 'controller')
@@ -130,9 +141,13 @@ export function linkMarks(
   const faults = faultsOf(view);
   const marks = faults.map((fault): LinkMark => {
     const { from, to, owner, state, oneWay, words } = fault;
-    const states = new Set(faults.flatMap((each) => (each.owner === owner ? each.state : [])));
+    const states = new Set(
+      faults.flatMap((each) =>
+        each.owner === owner && typeof each.peer !== 'number' ? each.state : [],
+      ),
+    );
     const line = lineOf(fault, [...states].indexOf(state), ground);
-    const [sign = { x: 0, y: 0 }] = line;
+    const sign = signBetween(fault, ground) ?? line[0] ?? { x: 0, y: 0 };
     return {
       key: `${from} ${to}`,
       from,

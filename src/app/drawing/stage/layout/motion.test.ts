@@ -103,6 +103,7 @@ test.each(lessons)(
   'the steps of %s share one layout, have no empty card and show every fault',
   async (id) => {
     const stops = stopsOf(await framesOf(id));
+    const signs = new Map<string, number>();
     const places = stops.map((frame) => {
       const { cards, lanes, columns, links } = stillOf(frame, LAPTOP);
       const own = cards.filter(({ name }) => !name.startsWith('metric'));
@@ -110,6 +111,10 @@ test.each(lessons)(
       const pairs = (all: readonly { from: unknown; to: unknown }[]) =>
         new Set(all.map(({ from, to }) => [from, to].map(String).sort().join()));
       expect(pairs(links)).toEqual(pairs(frame.view.links));
+      for (const { key, state, sign } of links) {
+        expect(sign.y).toBe(signs.get(key + state) ?? sign.y);
+        signs.set(key + state, sign.y);
+      }
       // A record is 56 wide where nothing is known of the run.
       if (partOne.includes(id)) expect(columns.cellWidth).toBeGreaterThanOrEqual(1.3 * 56);
       const corners = [...own.map(({ box }) => box), ...lanes.map(({ head }) => defined(head[0]))];

@@ -25,13 +25,15 @@ import { throttleNotes } from './throttle';
 /** All notes of a frame. Of two with the same topic, the earlier one matters more. */
 export function notesOf(frame: FrameData): readonly Note[] {
   const { view, subject } = frame;
+  const disks = logDirNotes(view);
   return [
     ...subject.events.toReversed().flatMap((event) => eventNotes(event, view)),
     ...throttleNotes(frame),
     ...readReplicaNotes(frame),
     ...isrNotes(view, subject.topics.includes('alterPartition')),
+    ...disks.filter(({ lasts }) => lasts === 'always'),
     ...lagNotes(view),
-    ...logDirNotes(view),
+    ...disks.filter(({ lasts }) => lasts !== 'always'),
     ...divergenceNotes(frame),
     ...view.brokers.flatMap(({ brokerId }) => faultNote(view, brokerId)),
     ...watermarkNotes(view),

@@ -52,7 +52,7 @@ export interface Placement {
 const LOADS_MAX = 6;
 const SMALLEST_LOAD = 22;
 /** What a shorter wording costs, as a distance from the label's best spot. */
-const WORDING_COST = 55;
+const WORDING_COST = 80;
 const ARROW_CLEARANCE = 3;
 
 export function placeMessages(

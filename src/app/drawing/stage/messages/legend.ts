@@ -26,7 +26,7 @@ export const legend = messages('legend', {
   lag: 'Lag. The ring is full at replica.lag.time.max.ms. Other rings show the progress of a copy or a slow disk.',
   message: 'A message that is in flight or has just arrived',
   rejection: 'A rejected request',
-  disconnected: 'A disconnected link. The sign is beside the affected broker.',
+  disconnected: 'A disconnected link, between the two ends of the line',
   held: 'A link that holds its messages. A clock means that it delays them.',
   aside: 'A message that this step is not about, such as a metadata update',
   dots: 'A small replica has a filled dot if it is in the ISR, and a hollow one if it is not. “-2” is two records behind.',

@@ -25,7 +25,7 @@ export const legend: Translation<typeof english> = {
   lag: '落后时间。达到 replica.lag.time.max.ms 时圆环填满。其他圆环表示复制或慢磁盘的进度。',
   message: '在途或刚到达的消息',
   rejection: '被拒绝的请求',
-  disconnected: '断开的链路。标记位于受影响的 broker 旁边。',
+  disconnected: '断开的链路，位于虚线的两端之间',
   held: '扣留消息的链路。时钟表示消息被延迟。',
   aside: '与这一步无关的消息，例如元数据更新',
   dots: '较小的副本在 ISR 中时显示实心圆点，否则显示空心圆点。“-2”表示落后两条记录。',

@@ -19,7 +19,7 @@ export const traffic = messages('traffic', {
   connectionLost: '✗ Connection lost',
   response: 'Response',
   responseTo: (api: string) => `${api} response`,
-  lost: 'message lost',
+  lost: 'not delivered',
   held: 'message held',
   heldMany: (count: number) => `${count} held`,
   message: (kind: string, from: string, to: string, content: string) =>

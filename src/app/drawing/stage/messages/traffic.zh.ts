@@ -20,7 +20,7 @@ export const traffic: Translation<typeof english> = {
   connectionLost: '✗ 连接中断',
   response: '响应',
   responseTo: (api) => `${api} 响应`,
-  lost: '消息丢失',
+  lost: '未送达',
   held: '被扣留',
   heldMany: (count) => `${count} 条被扣留`,
   message: (kind, from, to, content) => `从 ${from} 到 ${to} 的 ${kind}：${content}`,
