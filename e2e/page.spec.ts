@@ -17,7 +17,9 @@ function visibleTexts(page: Page): Promise<readonly { text: string; size: number
       const text = nodeValue?.trim() ?? '';
       if (text === '' || parent?.closest('.visually-hidden, title, option') !== null) continue;
       if (!parent.checkVisibility()) continue;
-      const scale = parent instanceof SVGGraphicsElement ? (parent.getScreenCTM()?.a ?? 1) : 1;
+      const matrix = parent instanceof SVGGraphicsElement ? parent.getScreenCTM() : null;
+      // A zone's name is turned by a right angle.
+      const scale = matrix === null ? 1 : Math.hypot(matrix.a, matrix.b);
       texts.push({ text, size: parseFloat(getComputedStyle(parent).fontSize) * scale });
     }
     return texts;

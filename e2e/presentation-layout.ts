@@ -103,7 +103,9 @@ async function walk(
         const range = document.createRange();
         range.selectNodeContents(node);
         // The stage is drawn in its own units, which its viewBox scales.
-        const scale = parent instanceof SVGGraphicsElement ? (parent.getScreenCTM()?.a ?? 1) : 1;
+        const matrix = parent instanceof SVGGraphicsElement ? parent.getScreenCTM() : null;
+        // A zone's name is turned by a right angle.
+        const scale = matrix === null ? 1 : Math.hypot(matrix.a, matrix.b);
         const px = parseFloat(getComputedStyle(parent).fontSize) * scale;
         const drawn = parent.closest('svg') !== null;
         for (const box of range.getClientRects()) {

@@ -1,5 +1,5 @@
 /** The way of a record in flight: out of the end of the sender's log, along its arrow, and into the receiver's empty slot. */
-import { brokerOf } from '../../../../core/view';
+import { brokerOf, type MessageView } from '../../../../core/view';
 import type { FrameData } from '../../../../worker/protocol';
 import type { Flight } from '../../../run/motion';
 import { clamp, type Box, type Point } from '../../../ui/layout/geometry';
@@ -46,8 +46,10 @@ export function cargoOf(
   }));
   const aisle = (slot: Box | null, from: Point | undefined): Path =>
     slot && from ? aisleTo(centerOf(slot), { from, radius: height / 2, obstacles }) : [];
-  const isRejected = frame.event.type === 'ProduceRejected' && message.from === 'client';
-  const [source, slot] = [slotOf(message.from), lost || isRejected ? null : slotOf(message.to)];
+  const [source, slot] = [
+    slotOf(message.from),
+    lost || isTurnedAway(message, frame, shown) ? null : slotOf(message.to),
+  ];
   const out = source && [
     { ...centerOf(source), x: source.x },
     ...aisle(source, turning[0]).toReversed(),
@@ -59,4 +61,13 @@ export function cargoOf(
     Math.max(1, lengthOf(path));
   const share = between({ from: headStart, to: 1 }, Math.min(1, progress));
   return { path, size: { width, height }, share, headStart, slot };
+}
+
+/** Whether a message arrives by `frame` without being appended, as one that is rejected, recognized as a retry or queued. */
+function isTurnedAway({ id, from, to }: MessageView, frame: FrameData, shown: FrameData): boolean {
+  // An implied message is in no view.
+  if (id < 0) return frame.event.type === 'ProduceRejected' && from === 'client';
+  if (typeof to !== 'number' || frame.view.messages.some((each) => each.id === id)) return false;
+  const [was, is] = [shown, frame].map(({ view }) => brokerOf(view, to)?.log.endOffset);
+  return was === is;
 }

@@ -108,10 +108,7 @@ export function chooseFlights(given: {
     ...frame.subject.arrivals.filter((message) => !isRoutineHeartbeat(message)).map(arrived),
     ...(frame.transition.phases.at(-1)?.flights.filter(({ lost }) => lost) ?? []),
   ];
-  // An operator's request says more than the word that it is done.
-  const telling = ended.filter(
-    (flight) => matters(flight) && flight.message.summary.says !== 'done',
-  );
+  const telling = ended.filter((flight) => matters(flight) && isStillTelling(flight.message, view));
   const latest = new Map(telling.map((flight) => [exchangeOf(flight), flight]));
   for (const flight of shown) latest.delete(exchangeOf(flight));
   return {
@@ -157,6 +154,13 @@ function onTheWay(
 /** Whether the still that playback is heading for has a message. */
 export function isAhead({ id }: MessageView, { ends }: Emphasis): boolean {
   return ends[0]?.marks.includes(`message ${id}`) === true;
+}
+
+/** An operator's request says more than the word that it is done, and a redirect is obsolete once its replica has left the ISR. */
+function isStillTelling({ summary }: MessageView, { partition }: View): boolean {
+  return summary.says === 'readReplica'
+    ? partition.isr.includes(summary.broker)
+    : summary.says !== 'done';
 }
 
 function arrived(message: MessageView): Flight {

@@ -157,3 +157,15 @@ test.each(sampled(lessons, 6))('no record of %s jumps from one frame to the next
   expect(moves).not.toEqual([]);
   expect(moves.filter(({ distance }) => distance > 18)).toEqual([]);
 });
+
+test('a produced record enters the slot only if it is appended', async () => {
+  const frames = await framesOf('retries-and-idempotence');
+  const entersOnTheWayTo = (at: number) =>
+    defined(
+      pictureOf(momentAt(frames, ({ index }) => index === at, 0.2)).flights.find(
+        ({ cargo }) => cargo,
+      )?.cargo,
+    ).slot !== null;
+  // The first is a retry that the leader recognizes.
+  expect([51, 55].map(entersOnTheWayTo)).toEqual([false, true]);
+});

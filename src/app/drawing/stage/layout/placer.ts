@@ -29,6 +29,8 @@ export interface MessageGroup {
   readonly shunned: readonly Box[];
   /** Whether the label moves with its message. */
   readonly slides: boolean;
+  /** Its longest wording is worth a spot farther away. */
+  readonly needsAllWords?: boolean;
   /** A faint path can pass under the labels and records of others. */
   readonly isFaint?: boolean;
 }
@@ -52,7 +54,7 @@ export interface Placement {
 const LOADS_MAX = 6;
 const SMALLEST_LOAD = 22;
 /** What a shorter wording costs, as a distance from the label's best spot. */
-const WORDING_COST = 80;
+const WORDING_COST = 55;
 const ARROW_CLEARANCE = 3;
 
 export function placeMessages(
@@ -121,15 +123,16 @@ function restingBox({ path, size, share }: Load, room: Room): Box | null {
 }
 
 function labelSpot(
-  { paths, sizes, shunned }: MessageGroup,
+  { paths, sizes, shunned, needsAllWords = false }: MessageGroup,
   room: Room,
 ): (Spot & { wording: number; path: Path }) | null {
   const path = greatest(paths, lengthOf) ?? [];
+  const step = WORDING_COST * (needsAllWords ? 4 : 1);
   let best: ReturnType<typeof labelSpot> = null;
   for (const [wording, size] of sizes.entries()) {
-    const costMax: number = (best?.cost ?? Infinity) - wording * WORDING_COST;
+    const costMax: number = (best?.cost ?? Infinity) - wording * step;
     const spot = spotNear(path, { size, share: 0.5, costMax, shunned }, room);
-    if (spot !== null) best = { ...spot, cost: spot.cost + wording * WORDING_COST, wording, path };
+    if (spot !== null) best = { ...spot, cost: spot.cost + wording * step, wording, path };
   }
   return best;
 }

@@ -334,3 +334,9 @@ test('a solved challenge shows the event that solved it, not the election before
   expect(litIn(picture)).toContain('producer');
   expect(litIn(picture)).not.toContain('controller');
 });
+
+test('a still keeps no redirect to a replica that has since left the ISR', async () => {
+  const asked = momentAt(await framesOf('reading-from-a-follower'), ({ index }) => index === 44);
+  expect(asked.frame.subject.arrivals.map(({ summary }) => summary.says)).toContain('readReplica');
+  expect(messagesIn(pictureOf(asked))).not.toContain('Redirect to broker 3');
+});

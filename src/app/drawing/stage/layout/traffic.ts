@@ -375,6 +375,7 @@ function groupOf(
       passesRows || ends.includes(brokerId) ? [] : [grow(box, -3)],
     ),
     slides: !stays && !hasCargo && testId === 'message-label',
+    needsAllWords: testId === 'rejection-request',
     isFaint: isFaint && !emphasis.isAtRest,
   };
 }
