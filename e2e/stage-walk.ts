@@ -47,7 +47,8 @@ export async function walkStage(
         // Firefox measures a text as high as its font's tallest accented letter, so consecutive lines would overlap.
         const boxOf = (node: SVGTextElement): DOMRect => {
           const { x, y, width, height } = node.getBoundingClientRect();
-          if (!isFirefox || height === 0) return new DOMRect(x, y, width, height);
+          const isRotated = (node.getScreenCTM()?.b ?? 0) !== 0;
+          if (!isFirefox || isRotated || height === 0) return new DOMRect(x, y, width, height);
           const size = parseFloat(getComputedStyle(node).fontSize);
           const { d: scale = 1, f: top = bounds.y } = node.getScreenCTM() ?? {};
           const baseline = top + scale * (node.y.baseVal[0]?.value ?? 0);

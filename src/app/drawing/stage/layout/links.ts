@@ -99,11 +99,12 @@ function linkY({ box }: Lane, place = 0): number {
   return Math.min(box.y + 13 + place * (2 * SIGN_RADIUS + 3), bottomOf(box) + 4);
 }
 
-/** Between two brokers, the sign is in the gap above the lower one, wherever else there are faults. */
-function signBetween({ from, to, state }: Fault, { layout }: Ground): Point | undefined {
-  const [one, other] = [laneOf(layout, from), laneOf(layout, to)];
+/** Between two brokers, the sign is in the gap beside the one that is cut off. Neighbours share that gap. */
+function signBetween({ owner, peer, state }: Fault, { layout }: Ground): Point | undefined {
+  const [one, other] = [laneOf(layout, owner), laneOf(layout, peer)];
   if (one === undefined || other === undefined) return undefined;
-  const y = Math.max(one.box.y, other.box.y) - layout.gap / 2;
+  const y =
+    other.index < one.index ? one.box.y - layout.gap / 2 : bottomOf(one.box) + layout.gap / 2;
   return { x: marginX(layout), y: state === 'cut' ? y : y - 2 * SIGN_RADIUS };
 }
 

@@ -112,7 +112,7 @@ test.each(lessons)(
         new Set(all.map(({ from, to }) => [from, to].map(String).sort().join()));
       expect(pairs(links)).toEqual(pairs(frame.view.links));
       for (const { key, state, sign } of links) {
-        expect(sign.y).toBe(signs.get(key + state) ?? sign.y);
+        expect(sign.y).toBeCloseTo(signs.get(key + state) ?? sign.y);
         signs.set(key + state, sign.y);
       }
       // A record is 56 wide where nothing is known of the run.
