@@ -162,7 +162,8 @@ test('no column gives away the answer to a question', async () => {
       ({ strength }) => strength,
     );
   for (const asked of [53, 97]) {
-    expect(new Set(strengthsAt(asked))).toEqual(new Set(['plain']));
-    expect(strengthsAt(asked + 1)).toContain('subject');
+    const { from, to } = defined(frames[asked]?.passage);
+    expect(strengthsAt(asked)).toEqual(strengthsAt(from.index));
+    expect(strengthsAt(asked)).not.toEqual(strengthsAt(to.index));
   }
 });

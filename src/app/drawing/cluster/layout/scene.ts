@@ -204,7 +204,8 @@ function electionsOnTheWay({ passage }: FrameData): readonly number[] {
 
 /**
  * The columns that stand out. On the way to a lesson's still they are those of that still, so they stand out before they
- * change, but not before a question. During any other playback none does, or the picture would flicker.
+ * change. Up to a question they stay those of the last still.
+ * During any other playback none does, or the picture would flicker.
  */
 export function changedColumns(
   frame: FrameData,
@@ -214,9 +215,11 @@ export function changedColumns(
     isOverview,
   }: Pick<Emphasis, 'isAtRest'> & Record<'isStepping' | 'isOverview', boolean>,
 ): readonly number[] {
-  if (frame.passage?.isAsked === true) return [];
-  const { partitions, ...still } = clusterOf(frame.passage?.to ?? frame);
-  const elected = frame.staging.named.includes('replicaList') ? electionsOnTheWay(frame) : [];
+  const { passage } = frame;
+  const isAsked = passage?.isAsked === true;
+  const { partitions, ...still } = clusterOf((isAsked ? passage.from : passage?.to) ?? frame);
+  const elected =
+    !isAsked && frame.staging.named.includes('replicaList') ? electionsOnTheWay(frame) : [];
   const changed = elected.length > 0 ? elected : still.changed;
   return (isAtRest || isStepping || frame.passage !== undefined) &&
     !isOverview &&
