@@ -156,7 +156,7 @@ describe('a consumer with client.rack', () => {
 
   it.each([
     ['a', 'it is in the consumer’s zone'],
-    ['elsewhere', 'no in-sync follower in zone elsewhere'],
+    ['elsewhere', 'no in-sync follower with broker.rack=elsewhere'],
   ])('in zone %s learns why the leader serves it', (rack, note) => {
     expect(why(withConsumerIn(rack), CONSUMER)).toContain(note);
   });

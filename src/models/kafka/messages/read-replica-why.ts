@@ -1,5 +1,4 @@
 import { messages, type Value } from '../../../i18n/messages';
-import { zoneName } from '../../../i18n/zone-name';
 
 /** Why a consumer with client.rack reads where it does, and why it gets nothing there. */
 export const readReplicaWhy = messages('read-replica-why', {

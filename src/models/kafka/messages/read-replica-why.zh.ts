@@ -1,7 +1,6 @@
 import { joined } from '../../../i18n/characters';
 import type { Translation } from '../../../i18n/messages';
 import type { readReplicaWhy as english } from './read-replica-why';
-import { zoneName } from '../../../i18n/zone-name';
 
 /** Chinese of read-replica-why.ts. */
 export const readReplicaWhy: Translation<typeof english> = {
