@@ -73,7 +73,7 @@ function logBox({ look, replica: { lane } }: Grid, box: Box): Box {
   return { ...across, y: bottomOf(box) - padding - height, height };
 }
 
-/** The crown stands in the lane, or else in the place of the role's word. */
+/** The crown is drawn in the lane, or else in the place of the role's word. */
 function seatOf({ look, replica: { lane } }: Grid, box: Box, log: Box): Box {
   const side = clamp(Math.min(lane - 6, look === 'log' ? log.y - box.y - 2 : 24), {
     min: 16,
