@@ -101,6 +101,7 @@
   {still}
   links={interrupted(still.links, traffic.ways)}
   {sliding}
+  obstacles={ground.solids}
   {change}
   {travelling}
   share={motion.share}

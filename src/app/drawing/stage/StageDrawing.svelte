@@ -1,8 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Selection } from '../../../core/model';
-  import { grow, type Point } from '../../ui/layout/geometry';
+  import { grow, type Box, type Point } from '../../ui/layout/geometry';
   import { reusedKeys } from '../../ui/layout/reused-keys';
+  import { ridingBox } from './layout/isr-labels';
   import type { StageLayout } from './layout/layout';
   import {
     isSettingOut,
@@ -37,6 +38,8 @@
     /** The still's links, once they have made room for the messages. */
     readonly links?: Still['links'];
     readonly sliding: Sliding;
+    /** What the ISR's label must not cover while it slides. */
+    readonly obstacles?: readonly Box[];
     readonly travelling?: Travelling;
     /** How much of the phase has passed. It changes with every paint, so only what moves reads it. */
     readonly share?: number;
@@ -62,6 +65,7 @@
     still,
     links = still.links,
     sliding,
+    obstacles = [],
     change = 1,
     travelling = NO_TRAVEL,
     share = 1,
@@ -163,6 +167,7 @@
   {/each}
   {#each still.labels as label, index (index)}
     {#if label.key === 'isr'}
+      {@const at = ridingBox(label.box, sliding, obstacles)}
       <Selectable
         selection={{ kind: 'isr', broker: null }}
         description={label.tooltip}
@@ -170,7 +175,7 @@
         spare="above"
         box={label.box}
       >
-        <Label {label} titled={false} />
+        <Label {label} {at} scale={at.width / label.box.width} titled={false} />
       </Selectable>
     {:else}
       <Label {label} />

@@ -101,6 +101,7 @@ export const REPLICATION_MEANINGS = {
     importance: IMPORTANCE.learning,
     mark: 'learned',
     subject: [],
+    isNoted: true,
     cause: (rows, _, before) => lastKind(rows, before, 'PartitionChanged'),
     sentence: ({ broker }) => t().replicaDeleted(broker),
   },

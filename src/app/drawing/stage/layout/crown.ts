@@ -1,5 +1,5 @@
 /** A partition has one crown, on the leader that the controller has registered. In an election it travels along the left of the lanes. */
-import { middleOf, type Point } from '../../../ui/layout/geometry';
+import { grow, middleOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { brokerRecedes } from './emphasis';
 import { laneOf, type Lane, type StageLayout } from './layout';
 import { pointAlong } from './paths';
@@ -51,4 +51,8 @@ export function crownOf({ from, to, change, layout, emphasis }: Slide): Crown | 
     size,
     receded: false,
   };
+}
+
+export function crownBox({ x, y, size }: Crown): Box {
+  return grow({ x, y, width: 0, height: 0 }, CROWN_RADIUS * size);
 }

@@ -3,12 +3,21 @@ import type { BrokerId } from '../../../../core/ids';
 import { INTERNALS, type Internal } from '../../../../core/internals';
 import type { Topic } from '../../../../core/subject';
 import type { FrameData, Staging, Subject } from '../../../../worker/protocol';
+import type { Box } from '../../../ui/layout/geometry';
 import type { Line } from './labels';
+import type { Path } from './paths';
 
 /** One of the two stills that a lesson's motion passes between, with the keys of its marks. */
 export interface PassageEnd {
   readonly emphasis: Emphasis;
   readonly marks: readonly string[];
+  /** Where it has each arrow and its label. */
+  readonly ways?: readonly {
+    key: string;
+    path: Path;
+    label: Box | null;
+    title: string | undefined;
+  }[];
 }
 
 export interface Emphasis extends Pick<

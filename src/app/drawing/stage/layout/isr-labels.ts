@@ -1,13 +1,15 @@
 /** The name of the ISR's enclosure, and the minimum that it is compared with. */
 import { effectiveMinIsrOf } from '../../../../core/view';
 import { series } from '../../../../i18n/words';
-import { rightOf } from '../../../ui/layout/geometry';
+import { rightOf, type Box } from '../../../ui/layout/geometry';
 import { annotations as t } from '../messages/annotations';
 import { stage } from '../messages/stage';
+import { squeezed } from './aisles';
+import { crownBox, type Crown } from './crown';
 import { describeIsr } from './describe';
 import { recedes, type Emphasis } from './emphasis';
 import { enclosurePadding } from './enclosure';
-import type { LabelRequest } from './labels';
+import { centerOf, type LabelRequest } from './labels';
 import type { StageLayout } from './layout';
 import type { View } from './replicas';
 
@@ -69,4 +71,19 @@ function minIsrLabel(view: View, layout: StageLayout, emphasis: Emphasis): Label
     rows: [layout.rulerY],
     within: { min: 2, max: layout.log.x + 10 },
   };
+}
+
+/** The ISR's label rides on the enclosure's top edge, and shrinks as it passes the names of the brokers. */
+export function ridingBox(
+  box: Box,
+  { enclosureShift: shift = 0, crown }: { enclosureShift?: number; crown?: Crown | null },
+  solids: readonly Box[],
+): Box {
+  if (shift === 0) return box;
+  const others = solids.filter(({ x, y }) => x !== box.x || y !== box.y);
+  return squeezed(
+    centerOf({ ...box, y: box.y + shift }),
+    box,
+    crown ? [...others, crownBox(crown)] : others,
+  );
 }

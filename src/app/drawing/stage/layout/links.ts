@@ -9,7 +9,7 @@ import type { FrameData } from '../../../../worker/protocol';
 import { bottomOf, grow, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { traffic as t } from '../messages/traffic';
 import { recedes, type Emphasis } from './emphasis';
-import { laneOf, type Lane } from './layout';
+import { laneOf, type Lane, type StageLayout } from './layout';
 import { arrowOf, pathOf, type Arrow, type Path } from './paths';
 import { seconds, type View } from './replicas';
 import { bracket, marginX, routeOf, type Ground } from './routes';
@@ -94,37 +94,42 @@ export function faultWordings(view: View, brokerId: BrokerId): readonly (readonl
   ];
 }
 
+/** On a phone the margin is the messages' only way, so the signs are on the edge of the lanes. */
+function linkX(layout: StageLayout): number {
+  return layout.stacked ? rightOf(layout.cluster) : marginX(layout);
+}
+
 /** The height at which a lane's links begin: above its messages, and lower for each further kind of fault. */
-function linkY({ box }: Lane, place = 0): number {
-  return Math.min(box.y + 13 + place * (2 * SIGN_RADIUS + 3), bottomOf(box) + 4);
+function linkY({ box }: Lane, { stacked }: StageLayout, place = 0): number {
+  return Math.min(box.y + (stacked ? 3 : 13) + place * (2 * SIGN_RADIUS + 3), bottomOf(box) + 4);
 }
 
 /** Between two brokers, the sign is in the gap beside the one that is cut off. Neighbours share that gap. */
 function signBetween({ owner, peer, state }: Fault, { layout }: Ground): Point | undefined {
   const [one, other] = [laneOf(layout, owner), laneOf(layout, peer)];
   if (one === undefined || other === undefined) return undefined;
-  const y =
-    other.index < one.index ? one.box.y - layout.gap / 2 : bottomOf(one.box) + layout.gap / 2;
-  return { x: marginX(layout), y: state === 'cut' ? y : y - 2 * SIGN_RADIUS };
+  const gapTop = other.index < one.index ? one.box.y - layout.gap : bottomOf(one.box);
+  const y = gapTop + (layout.stacked ? 0 : layout.gap / 2);
+  return { x: linkX(layout), y: state === 'cut' ? y : y - 2 * SIGN_RADIUS };
 }
 
 /** From the end that is cut off to the other one. */
 function lineOf({ owner, peer }: Fault, place: number, { layout, cards }: Ground): Path {
   const lane = laneOf(layout, owner);
   const { controller, producer } = cards;
-  const x = marginX(layout);
+  const x = linkX(layout);
   if (lane === undefined) {
     const y = layout.stacked ? controller.y - 12 : controller.y + 14;
     return layout.stacked
       ? pathOf({ x, y }, { x, y: controller.y })
       : pathOf({ x: controller.x - 24, y }, { x: controller.x, y });
   }
-  const sign = { x, y: linkY(lane, place) };
+  const sign = { x, y: linkY(lane, layout, place) };
   const other = laneOf(layout, peer);
   if (other !== undefined)
-    return bracket({ x: rightOf(lane.box), y: linkY(lane) }, x, {
+    return bracket({ x: rightOf(lane.box), y: linkY(lane, layout) }, x, {
       x: rightOf(other.box),
-      y: linkY(other),
+      y: linkY(other, layout),
     });
   if (layout.stacked)
     return pathOf(sign, { x, y: peer === 'client' ? bottomOf(producer) : controller.y });

@@ -1,12 +1,17 @@
 // Plays the lessons of the course that use the stage, at ten positions on the way to every frame.
 
+import { cumsum, min, pairs, range } from 'd3';
 import { describe, expect, test } from 'vitest';
 import { scenarios } from '../../../../content/catalogue';
 import { defined } from '../../../../core/testing/defined';
 import { sampled } from '../../../../testing/sweep';
 import type { FrameData } from '../../../../worker/protocol';
+import { grow } from '../../../ui/layout/geometry';
 import { centerOf } from './labels';
 import { phoneStageHeight } from './layout';
+import { SIGN_RADIUS } from './links';
+import { corridorOf } from './paths';
+import { isFree } from './spots';
 import { calloutsIn, coveredIn, momentsTo, squeezedIn, standingMarks } from './testing/motion';
 import { DESKTOP, framesOf, momentAt, pictureOf, type Size } from './testing/pictures';
 
@@ -108,9 +113,9 @@ test.each(lessons)(
       const { cards, lanes, columns, links } = stillOf(frame, LAPTOP);
       const own = cards.filter(({ name }) => !name.startsWith('metric'));
       expect(own.filter(({ rows }) => rows.length === 0)).toEqual([]);
-      const pairs = (all: readonly { from: unknown; to: unknown }[]) =>
+      const endsOf = (all: readonly { from: unknown; to: unknown }[]) =>
         new Set(all.map(({ from, to }) => [from, to].map(String).sort().join()));
-      expect(pairs(links)).toEqual(pairs(frame.view.links));
+      expect(endsOf(links)).toEqual(endsOf(frame.view.links));
       for (const { key, state, sign } of links) {
         expect(sign.y).toBeCloseTo(signs.get(key + state) ?? sign.y);
         signs.set(key + state, sign.y);
@@ -157,6 +162,72 @@ test.each(sampled(lessons, 6))('no record of %s jumps from one frame to the next
   expect(moves).not.toEqual([]);
   expect(moves.filter(({ distance }) => distance > 18)).toEqual([]);
 });
+
+test.each(sampled(lessons, 6))('no label of a message hops in %s', async (id) => {
+  const frames = await framesOf(id);
+  const labelsAt = (index: number, progress: number) => {
+    const moment = { before: frames[index - 1] ?? null, frame: defined(frames[index]), progress };
+    return pictureOf(moment, LAPTOP).flights.flatMap(({ label }) => label ?? []);
+  };
+  const moves = frames.slice(1, -1).flatMap(({ index, transition, passage, event }) => {
+    const ends = Array.from(cumsum(transition.phases, ({ durationMs }) => durationMs));
+    const last = labelsAt(index, 1 - 1e-6);
+    const still = passage?.to.index === index ? labelsAt(index, 1) : last;
+    // An arrow follows the end of a log that is truncated.
+    const within = event.type === 'LogTruncated' ? [] : ends.slice(0, -1);
+    return [
+      ...within.map((ms) =>
+        [-1e-6, 1e-6].map((by) => labelsAt(index, ms / transition.durationMs + by)),
+      ),
+      [last, still],
+      [still, labelsAt(index + 1, 0)],
+    ].flatMap(([was = [], is = []]) =>
+      is.flatMap(({ box, lines: [line] }) => {
+        const same = was.filter(({ lines }) => lines[0]?.text === line?.text);
+        const distance = min(same, (each) => Math.hypot(each.box.x - box.x, each.box.y - box.y));
+        return distance === undefined ? [] : { index, text: line?.text, distance };
+      }),
+    );
+  });
+  expect(moves).not.toEqual([]);
+  expect(moves.filter(({ distance }) => distance > 30)).toEqual([]);
+});
+
+test('the ISR’s label rides on its outline', async () => {
+  const frames = await framesOf('leader-failover');
+  const heights = range(101).map((at) => {
+    const { labels } = pictureOf(
+      momentAt(frames, ({ view }) => view.partition.leader === 2, at / 100),
+    );
+    return centerOf(defined(labels.find(({ key }) => key === 'isr')).box).y;
+  });
+  expect(defined(heights.at(-1)) - defined(heights[0])).toBeGreaterThan(100);
+  expect(Math.max(...pairs(heights, (one, next) => Math.abs(next - one)))).toBeLessThan(20);
+});
+
+test('a replica that a reassignment has removed says where its records went', async () => {
+  const frames = await framesOf('moving-a-replica');
+  const { labels } = pictureOf(
+    momentAt(frames, ({ event }) => event.type === 'ReplicaDeleted', 0.99),
+  );
+  expect(labels.map(({ key }) => key)).toContain('replica-deleted 3');
+});
+
+test.each(sampled(lessons, 6))(
+  'on a phone, no arrow of %s runs through a fault’s sign',
+  async (id) => {
+    const crossed = stopsOf(await framesOf(id)).filter((frame) => {
+      const { links, flights } = stillOf(frame, PHONE);
+      const lines = flights.flatMap(({ arrow }) =>
+        arrow.parts.flatMap((part) => corridorOf(part, 1)),
+      );
+      return links.some(
+        ({ sign }) => !isFree(grow({ ...sign, width: 0, height: 0 }, SIGN_RADIUS - 2), lines),
+      );
+    });
+    expect(crossed.map(({ index }) => index)).toEqual([]);
+  },
+);
 
 test('a produced record enters the slot only if it is appended', async () => {
   const frames = await framesOf('retries-and-idempotence');

@@ -103,6 +103,15 @@ function eventNotes(event: SimulationEvent, view: View): readonly Note[] {
       : [(isReplaced ? t().truncatedFrom : t().truncatedTo)(event.to), t().truncated];
     notes.push(note(event.broker, kind, ...words));
   }
+  if (event.type === 'ReplicaDeleted') {
+    const kind = {
+      testId: 'replica-deleted',
+      topic: 'isr',
+      tone: 'accent',
+      lasts: 'always',
+    } as const;
+    notes.push(note(event.broker, kind, [t().deletedLog, t().noLongerReplica], t().deletedLog));
+  }
   if (
     event.type === 'HighWatermarkAdvanced' &&
     (event.broker ?? leader) === leader &&

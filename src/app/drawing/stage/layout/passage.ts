@@ -42,7 +42,16 @@ function endOf(frame: FrameData, layout: StageLayout): PassageEnd {
     ]),
     ...ways.map(({ messageId }) => `message ${messageId}`),
   ];
-  const end = { emphasis, marks };
+  const end = {
+    emphasis,
+    marks,
+    ways: ways.map(({ key, path, labelBox, label }) => ({
+      key,
+      path,
+      label: labelBox,
+      title: label?.lines[0]?.text,
+    })),
+  };
   known.set(frame, { layout, end });
   return end;
 }

@@ -7,7 +7,7 @@ import { greatest } from 'd3';
 import { grow, type Box } from '../../../ui/layout/geometry';
 import { squeezed, wallsOf, type Size } from './aisles';
 import { boxAround, corridorOf, HEAD_LENGTH, lengthOf, pointAlong, type Path } from './paths';
-import { runOf, spotNear, type Room, type Spot } from './spots';
+import { isFree, runOf, spotNear, type Room, type Spot } from './spots';
 
 /** The records that a message carries. */
 export interface Load {
@@ -33,6 +33,10 @@ export interface MessageGroup {
   readonly needsAllWords?: boolean;
   /** A faint path can pass under the labels and records of others. */
   readonly isFaint?: boolean;
+  /** The path that the label belongs to, which is the longest by default. */
+  readonly labelled?: Path | undefined;
+  /** The label's only place. It is left out while that is not free. */
+  readonly kept?: Box | null | undefined;
 }
 
 export interface Placement {
@@ -123,15 +127,24 @@ function restingBox({ path, size, share }: Load, room: Room): Box | null {
 }
 
 function labelSpot(
-  { paths, sizes, shunned, needsAllWords = false }: MessageGroup,
+  { paths, loads, sizes, shunned, needsAllWords = false, labelled, kept }: MessageGroup,
   room: Room,
 ): (Spot & { wording: number; path: Path }) | null {
-  const path = greatest(paths, lengthOf) ?? [];
+  const path = labelled ?? greatest(paths, lengthOf) ?? [];
+  if (kept) {
+    const wording = sizes.findIndex(({ width }) => width <= kept.width);
+    const box = { ...kept, ...sizes[wording] };
+    // An arrow that only passes goes under it.
+    const others = room.obstacles.filter((each) => !room.arrows.includes(each));
+    return wording >= 0 && isFree(box, others) ? { box, share: 0.5, cost: 0, wording, path } : null;
+  }
+  // A still leaves its records' way free if it can, so that the label need not move when they do.
+  const avoided = [...shunned, ...loads.flatMap(sweptBy)];
   const step = WORDING_COST * (needsAllWords ? 4 : 1);
   let best: ReturnType<typeof labelSpot> = null;
   for (const [wording, size] of sizes.entries()) {
     const costMax: number = (best?.cost ?? Infinity) - wording * step;
-    const spot = spotNear(path, { size, share: 0.5, costMax, shunned }, room);
+    const spot = spotNear(path, { size, share: 0.5, costMax, shunned: avoided }, room);
     if (spot !== null) best = { ...spot, cost: spot.cost + wording * step, wording, path };
   }
   return best;

@@ -26,6 +26,8 @@ export interface Trip {
   readonly isShared: boolean;
   /** Records need a wider path than an arrow does. */
   readonly hasRecords?: boolean;
+  /** The path to take if it is free. */
+  readonly kept?: Path | undefined;
 }
 
 /** What a path has to find its way through. */
@@ -51,6 +53,9 @@ const LABELLED_LENGTH = 230;
 
 /** The first free path of a trip. It avoids the trunks of `others` if it can. */
 export function routeOf(trip: Trip, ground: Ground, others: readonly Path[] = []): Path {
+  const isClear = (path: Path): boolean =>
+    corridorOf(path, CLEARANCE - 2).every((box) => isFree(box, ground.obstacles));
+  if (trip.kept !== undefined && isClear(trip.kept)) return trip.kept;
   const candidates = candidatesOf(trip, ground);
   const cards = Object.values(ground.cards);
   const texts = ground.solids.filter((box) => !cards.includes(box));
@@ -60,8 +65,6 @@ export function routeOf(trip: Trip, ground: Ground, others: readonly Path[] = []
     trip.hasRecords === true
       ? candidates.filter((path) => path === candidates.at(-1) || isWide(path))
       : candidates;
-  const isClear = (path: Path): boolean =>
-    corridorOf(path, CLEARANCE - 2).every((box) => isFree(box, ground.obstacles));
   const trunks = others.flatMap(trunksOf);
   const isApart = (path: Path): boolean =>
     trunksOf(path).every((one) => !trunks.some((other) => intersects(one, other)));
@@ -105,7 +108,7 @@ function portOn(card: Box, y: number): number {
 
 /** The x of the line that runs along the right edge of the lanes. */
 export function marginX({ cluster, stacked }: StageLayout): number {
-  return rightOf(cluster) + (stacked ? 14 : 22);
+  return rightOf(cluster) + (stacked ? 15 : 22);
 }
 
 /** A path that goes right, then up or down, and then left or right again. */

@@ -17,7 +17,7 @@ import { wallsOf } from './aisles';
 import { between } from './between';
 import type { Card } from './cards';
 import { boundaryX, columnsOf, type Columns } from './columns';
-import { CROWN_RADIUS, crownOf, type Crown } from './crown';
+import { CROWN_RADIUS, crownBox, crownOf, type Crown } from './crown';
 import { brokerRecedes, isAbout, isComplete, isInAStill, recedes, type Emphasis } from './emphasis';
 import { enclosureCorners, roundedPath } from './enclosure';
 import { isrLabels } from './isr-labels';
@@ -247,6 +247,8 @@ export interface Sliding {
   /** How far the logs are from their place while the window scrolls. */
   readonly scroll: number;
   readonly enclosure: string;
+  /** How far the enclosure's top edge is from where it comes to rest. */
+  readonly enclosureShift?: number;
   readonly watermarks: readonly Watermark[];
   readonly pins: readonly Pin[];
   readonly crown?: Crown | null;
@@ -275,7 +277,10 @@ export function slidingOf(given: StateChange, change: number): Sliding {
   const columns = { ...resting, first, end: first + resting.end - resting.first };
   const slide = { from: previous?.view ?? view, to: view, change, layout, columns, emphasis };
   const corners = emphasis.withheld.includes('isr') ? [] : enclosureCorners(slide);
+  const [top] = corners;
+  const [restingTop] = change < 1 ? enclosureCorners({ ...slide, change: 1 }) : corners;
   return {
+    enclosureShift: top && restingTop ? top.y - restingTop.y : 0,
     scroll: (resting.first - first) * columns.pitch,
     enclosure: corners.length === 0 ? '' : roundedPath(corners, layout.spacious ? 18 : 12),
     watermarks: watermarksOf(slide),
@@ -291,9 +296,7 @@ export function sweptBy(given: StateChange): readonly Box[] {
     return [
       ...watermarks.flatMap(({ flag }) => flag?.box ?? []),
       ...pins.map(({ box }) => box),
-      ...(crown
-        ? [grow({ x: crown.x, y: crown.y, width: 0, height: 0 }, CROWN_RADIUS * crown.size)]
-        : []),
+      ...(crown ? [crownBox(crown)] : []),
     ];
   });
 }

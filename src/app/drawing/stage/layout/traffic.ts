@@ -10,7 +10,7 @@ import type { Flight } from '../../../run/motion';
 import { grow, rightOf, type Box } from '../../../ui/layout/geometry';
 import { traffic as t } from '../messages/traffic';
 import { cargoOf, type Cargo } from './cargo';
-import { isAbout, isInAStill, type Emphasis } from './emphasis';
+import { isAbout, isInAStill, type Emphasis, type PassageEnd } from './emphasis';
 import { chooseFlights, isAhead, isMissingHeartbeat, isProducers } from './flights';
 import { labelSize, type Label, type Line, type Tone } from './labels';
 import { wordsOf } from './message-words';
@@ -42,6 +42,8 @@ export interface Way {
   readonly cargoBox: Box | null;
   /** Only one of the messages with the same content has a label. */
   readonly label: Label | null;
+  /** Where that label is, for all of them. */
+  readonly labelBox: Box | null;
   /** The places that the label slides through. */
   readonly run: readonly Box[];
   /** The bar that a rejected request hits. */
@@ -101,7 +103,16 @@ export function trafficOf(context: TrafficContext): Traffic {
   const isRejected = ({ message, progress }: Flight): boolean =>
     progress === 1 &&
     bounces.some(({ message: { from, to } }) => from === message.to && to === message.from);
-  const plain = chosen.shown.filter((flight) => !bounces.includes(flight) && !isRejected(flight));
+  // The log has grown to where the arrow of these records ended.
+  const isStored = (flight: Flight): boolean =>
+    !emphasis.isAtRest &&
+    flight.message.kind === 'FetchReply' &&
+    flight.message.records.length > 0 &&
+    hasLanded(flight, context) &&
+    !isAhead(flight.message, emphasis);
+  const plain = chosen.shown.filter(
+    (flight) => !bounces.includes(flight) && !isRejected(flight) && !isStored(flight),
+  );
   const labelsMax =
     LABELS_MAX[emphasis.isComplete ? 'internals' : emphasis.isAtRest ? 'basic' : 'moving'];
   const bundles = [
@@ -173,9 +184,18 @@ function messageBundles(flights: readonly Flight[], context: TrafficContext): re
     const status: Line[] =
       state === null || isMissingHeartbeat(flight) ? [] : [{ text: state, tone, bold: true }];
     const title: Line = { text: name, tone, bold: true };
-    // A single record that leaves the producer needs no words.
-    const isPlain = message.kind === 'Produce' && hasCargo(flight) && message.records.length === 1;
+    // A single record needs no words as it leaves the producer, or where it only passes between two stills.
+    const isPlain =
+      hasCargo(flight) &&
+      message.records.length === 1 &&
+      (message.kind === 'Produce' ||
+        !alike.some((each) => isInAStill(emphasis, `message ${each.flight.message.id}`)));
     const isDelivered = hasCargo(flight) && alike.every((each) => hasLanded(each.flight, context));
+    // A shared label would otherwise go to the next of its messages, as each is taken in.
+    const isSpent =
+      emphasis.isPassing &&
+      ['fetchFrom', 'reply'].includes(message.summary.says) &&
+      alike.every((each) => each.flight.progress === 1 && !isAhead(each.flight.message, emphasis));
     const isErrorName = /^[A-Z_]+$/.test(name);
     const wordings: Wordings = isErrorName
       ? errorWordings(name).map((lines) => [...lines, ...status])
@@ -199,7 +219,8 @@ function messageBundles(flights: readonly Flight[], context: TrafficContext): re
         })),
         testId: 'message-label',
         tone,
-        wordings: isDelivered || (isPlain && more.length + status.length === 0) ? [] : wordings,
+        wordings:
+          isSpent || isDelivered || (isPlain && more.length + status.length === 0) ? [] : wordings,
         hasCargo: hasCargo(flight),
         isFaint: false,
       },
@@ -277,11 +298,26 @@ function rejectionBundles(bounces: readonly Flight[], context: TrafficContext): 
     });
 }
 
+/** Where a still has a message, also as a request that was rejected. It keeps that place for its whole flight. */
+function wayInAStill(
+  { key, from, to }: Bundle['members'][number],
+  wordings: Wordings,
+  { ends }: Emphasis,
+): NonNullable<PassageEnd['ways']>[number] | undefined {
+  const title = wordings[0]?.[0]?.text;
+  return ends
+    .flatMap(({ ways = [] }) => ways)
+    .find((way) => way.key === key || (way.key === `request ${from} ${to}` && way.title === title));
+}
+
 interface RoutedBundle extends Bundle {
   readonly paths: readonly Path[];
 }
 
-function routed(bundles: readonly Bundle[], { ground }: TrafficContext): readonly RoutedBundle[] {
+function routed(
+  bundles: readonly Bundle[],
+  { ground, emphasis }: TrafficContext,
+): readonly RoutedBundle[] {
   const all = bundles.flatMap(({ members, isFaint }) => (isFaint ? [] : members));
   const taken: Path[] = [];
   return bundles.map((bundle) => {
@@ -300,6 +336,10 @@ function routed(bundles: readonly Bundle[], { ground }: TrafficContext): readonl
           client,
           side,
           isShared,
+          kept:
+            flight?.lost === true
+              ? undefined
+              : wayInAStill(member, bundle.wordings, emphasis)?.path,
           hasRecords:
             flight?.message.kind !== 'ProduceReply' && (flight?.message.records.length ?? 0) > 0,
         },
@@ -377,6 +417,9 @@ function groupOf(
     slides: !stays && !hasCargo && testId === 'message-label',
     needsAllWords: testId === 'rejection-request',
     isFaint: isFaint && !emphasis.isAtRest,
+    // It stays with the first message as others with the same content join.
+    labelled: stays ? undefined : paths[0],
+    kept: members[0] && wayInAStill(members[0], wordings, emphasis)?.label,
   };
 }
 
@@ -444,6 +487,7 @@ function placed(bundles: readonly RoutedBundle[], context: TrafficContext): Traf
         cargo: cargoes[index]?.[at] ?? null,
         cargoBox: loadBoxes[at] ?? null,
         label,
+        labelBox: found?.box ?? null,
         run: label === null ? [] : (found?.run ?? []),
         bar: at === 0 ? (bars[index] ?? null) : null,
         description,

@@ -9,10 +9,11 @@
     readonly label: Label;
     /** Its corner, while it slides. */
     readonly at?: Point | null;
+    readonly scale?: number;
     /** False leaves the tooltip to the mark around it. */
     readonly titled?: boolean;
   }
-  const { label, at, titled = true }: Props = $props();
+  const { label, at, scale = 1, titled = true }: Props = $props();
 
   const TINTS = {
     ink: 'surface',
@@ -31,7 +32,10 @@
   const baseline = $derived((height - (lines.length - 1) * LINE_HEIGHT) / 2 + 5);
 </script>
 
-<g transform="translate({(at ?? box).x} {(at ?? box).y})" data-testid={label.testId}>
+<g
+  transform="translate({(at ?? box).x} {(at ?? box).y}){scale === 1 ? '' : ` scale(${scale})`}"
+  data-testid={label.testId}
+>
   {#if titled}<title>{label.tooltip}</title>{/if}
   {#if look === 'message'}<rect y="3" {width} {height} {rx} fill="#000" opacity="0.16" />{/if}
   {#if look !== 'plain'}

@@ -27,6 +27,8 @@ export const annotations = messages('annotations', {
   addingWord: 'Adding',
   addingReplica: 'Adding this replica',
   removingReplica: 'To be removed',
+  deletedLog: 'Deleted its log',
+  noLongerReplica: 'no longer a replica',
   byReassignment: 'reassignment in progress',
   logStart: (offset: number) => `Log start ${offset}`,
   waitingForController: 'waiting for the controller',

@@ -28,6 +28,8 @@ export const annotations: Translation<typeof english> = {
   addingWord: '正在加入',
   addingReplica: '正在添加此副本',
   removingReplica: '待移除',
+  deletedLog: '已删除日志',
+  noLongerReplica: '不再是副本',
   byReassignment: '重新分配进行中',
   logStart: (offset) => `日志起点 ${offset}`,
   waitingForController: '等待 controller',

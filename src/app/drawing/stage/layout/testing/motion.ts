@@ -40,6 +40,7 @@ export function coveredIn(picture: Picture): readonly string[] {
     ...cells.flatMap(({ truncated, box }) =>
       truncated ? covering('a truncated record', box) : [],
     ),
+    ...covering('the ISR’s label', picture.labels.find(({ key }) => key === 'isr')?.box),
     ...watermarks.flatMap(({ flag }) => covering('the flag', flag?.box)),
     ...watermarks.flatMap(({ x, bottom }) =>
       covering(

@@ -16,6 +16,7 @@ import { shareUnchanged } from '../../../../ui/layout/structural-sharing';
 import type { Columns } from '../columns';
 import { countdownMs, hasCountdown } from '../countdown';
 import { emphasisOf } from '../emphasis';
+import { ridingBox } from '../isr-labels';
 import { stageLayout, type StageLayout, type StageSize } from '../layout';
 import { interrupted } from '../links';
 import { drawnFrame, withEnds } from '../passage';
@@ -138,6 +139,8 @@ export function pictureOf(
   const previous = shown === frame && change < 1 ? before : null;
   const stateChange = { shown, previous, layout, columns, emphasis };
   const changed = previous === null ? 1 : eased(change, { from: 0, to: 1 });
+  const swept = slides(stateChange) ? sweptBy(stateChange) : [];
+  const sliding = slidingOf(stateChange, changed);
   const traffic = trafficOf({
     frame,
     shown: drawn,
@@ -145,7 +148,7 @@ export function pictureOf(
     emphasis,
     ground,
     lines,
-    swept: slides(stateChange) ? sweptBy(stateChange) : [],
+    swept,
   });
   const travelling = travellingOf(traffic, {
     before,
@@ -163,7 +166,10 @@ export function pictureOf(
       ...lane,
       cells: lane.cells.map((cell) => ({ ...cell, box: droppingBox(cell, changed) })),
     })),
-    ...slidingOf(stateChange, changed),
+    ...sliding,
+    labels: still.labels.map((label) =>
+      label.key === 'isr' ? { ...label, box: ridingBox(label.box, sliding, ground.solids) } : label,
+    ),
     flights: flights.map((mark) => placed(mark, placesOf(mark, share, solids))),
     answered: responses
       .filter((each) => isSettingOut(each, share))
