@@ -16,7 +16,6 @@ export interface PassageEnd {
     key: string;
     path: Path;
     label: Box | null;
-    title: string | undefined;
   }[];
 }
 

@@ -182,8 +182,11 @@ test.each(sampled(lessons, 6))('no label of a message hops in %s', async (id) =>
       [last, still],
       [still, labelsAt(index + 1, 0)],
     ].flatMap(([was = [], is = []]) =>
-      is.flatMap(({ box, lines: [line] }) => {
-        const same = was.filter(({ lines }) => lines[0]?.text === line?.text);
+      is.flatMap(({ box, testId, lines: [line] }) => {
+        // A request that is rejected becomes another mark, which makes room for the error.
+        const same = was.filter(
+          (each) => each.testId === testId && each.lines[0]?.text === line?.text,
+        );
         const distance = min(same, (each) => Math.hypot(each.box.x - box.x, each.box.y - box.y));
         return distance === undefined ? [] : { index, text: line?.text, distance };
       }),

@@ -45,11 +45,10 @@ function endOf(frame: FrameData, layout: StageLayout): PassageEnd {
   const end = {
     emphasis,
     marks,
-    ways: ways.map(({ key, path, labelBox, label }) => ({
+    ways: ways.map(({ key, path, labelBox }) => ({
       key,
       path,
       label: labelBox,
-      title: label?.lines[0]?.text,
     })),
   };
   known.set(frame, { layout, end });

@@ -10,7 +10,7 @@ import type { Flight } from '../../../run/motion';
 import { grow, rightOf, type Box } from '../../../ui/layout/geometry';
 import { traffic as t } from '../messages/traffic';
 import { cargoOf, type Cargo } from './cargo';
-import { isAbout, isInAStill, type Emphasis, type PassageEnd } from './emphasis';
+import { isAbout, isInAStill, type Emphasis } from './emphasis';
 import { chooseFlights, isAhead, isMissingHeartbeat, isProducers } from './flights';
 import { labelSize, type Label, type Line, type Tone } from './labels';
 import { wordsOf } from './message-words';
@@ -298,16 +298,9 @@ function rejectionBundles(bounces: readonly Flight[], context: TrafficContext): 
     });
 }
 
-/** Where a still has a message, also as a request that was rejected. It keeps that place for its whole flight. */
-function wayInAStill(
-  { key, from, to }: Bundle['members'][number],
-  wordings: Wordings,
-  { ends }: Emphasis,
-): NonNullable<PassageEnd['ways']>[number] | undefined {
-  const title = wordings[0]?.[0]?.text;
-  return ends
-    .flatMap(({ ways = [] }) => ways)
-    .find((way) => way.key === key || (way.key === `request ${from} ${to}` && way.title === title));
+/** Where a still has a message, which keeps that place for its whole flight. */
+function wayInAStill(key: string | undefined, { ends }: Emphasis) {
+  return ends.flatMap(({ ways = [] }) => ways).find((way) => way.key === key);
 }
 
 interface RoutedBundle extends Bundle {
@@ -336,10 +329,7 @@ function routed(
           client,
           side,
           isShared,
-          kept:
-            flight?.lost === true
-              ? undefined
-              : wayInAStill(member, bundle.wordings, emphasis)?.path,
+          kept: flight?.lost === true ? undefined : wayInAStill(member.key, emphasis)?.path,
           hasRecords:
             flight?.message.kind !== 'ProduceReply' && (flight?.message.records.length ?? 0) > 0,
         },
@@ -419,7 +409,7 @@ function groupOf(
     isFaint: isFaint && !emphasis.isAtRest,
     // It stays with the first message as others with the same content join.
     labelled: stays ? undefined : paths[0],
-    kept: members[0] && wayInAStill(members[0], wordings, emphasis)?.label,
+    kept: wayInAStill(members[0]?.key, emphasis)?.label,
   };
 }
 
