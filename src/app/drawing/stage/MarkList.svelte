@@ -13,7 +13,13 @@
   import { EPOCH_HUES } from '../../ui/layout/epoch-look';
 
   /** The legend: every colour and mark of the stage, with what it means. */
-  const { modelId, hasCluster = false }: { modelId: string; hasCluster?: boolean } = $props();
+  interface Props {
+    readonly modelId: string;
+    readonly hasCluster?: boolean;
+    /** The entries that a search has found. They come first, and are marked. */
+    readonly found?: readonly Name[];
+  }
+  const { modelId, hasCluster = false, found = [] }: Props = $props();
 
   type Name = keyof ReturnType<typeof t>;
 
@@ -68,7 +74,7 @@
 
 <svg width="0" height="0" aria-hidden="true"><defs><Hatches /></defs></svg>
 <ul data-testid="marks">
-  {#each names as name (name)}
+  {#each new Set([...found, ...names]) as name (name)}
     <li>
       <span inert aria-hidden="true">
         <svg width="64" height="42" stroke-linecap="round">
@@ -177,7 +183,9 @@
           {/if}
         </svg>
       </span>
-      <div><Terms text={t()[name]} /></div>
+      <svelte:element this={found.includes(name) ? 'mark' : 'div'}>
+        <Terms text={t()[name]} />
+      </svelte:element>
     </li>
   {/each}
 </ul>
@@ -198,6 +206,15 @@
     gap: 10px;
     line-height: 1.25;
     overflow-wrap: anywhere;
+  }
+  mark {
+    flex: 1;
+    padding: 4px 8px;
+    border: 2px solid var(--accent);
+    border-radius: 7px;
+    background: none;
+    color: inherit;
+    font-weight: 600;
   }
   span {
     flex: none;

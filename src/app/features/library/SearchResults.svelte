@@ -26,7 +26,9 @@
       {#if result.kind === 'scenario'}
         <ScenarioRow entry={result.entry} excerpt={result.excerpt} {progress} />
       {:else if result.kind === 'legend'}
-        <div class="legend"><b>{common().legend}</b><MarkList modelId="kafka" hasCluster /></div>
+        <div class="legend">
+          <b>{common().legend}</b><MarkList modelId="kafka" hasCluster found={result.found} />
+        </div>
       {:else if result.kind === 'term'}
         {@const { id, title, meaning } = result.term}
         <AnswerRow label={t().definitionLabel} {title} href={hashOf('glossary', id)}>

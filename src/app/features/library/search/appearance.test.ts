@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { asksAboutAppearance } from './appearance';
+import { asksAboutAppearance, legendEntriesFor } from './appearance';
 
 test.each([
   'orange boxes',
@@ -21,3 +21,13 @@ test.each(['Red Hat', 'blue-green deployment', 'preferred leader', 'lost records
     expect(asksAboutAppearance(query)).toBe(false);
   },
 );
+
+test.each([
+  ['hatched', ['uncommitted']],
+  ['斜线是什么意思', ['uncommitted']],
+  ['hollow crown', ['deposed']],
+  ['orange pins', ['slowestPin']],
+  ['coloured', []],
+])('“%s” finds the entries %j', (query, entries) => {
+  expect(legendEntriesFor(query)).toEqual(entries);
+});

@@ -142,3 +142,21 @@ export const CHINESE_STOP_WORDS =
 /** Words for the colours and shapes that the legend explains. */
 export const CHINESE_LOOKS =
   /图例|图标|[颜橙橘黄珀绿红蓝紫青灰][色框]|斜[线纹]|条纹|阴影|虚线|[实空]心|[皇王]冠|方[块框格]/;
+
+/** The words for each of them. */
+export const CHINESE_LOOK = {
+  green: /绿/,
+  amber: /[橙橘黄珀]/,
+  red: /红/,
+  blue: /蓝/,
+  violet: /[紫青]/,
+  grey: /灰/,
+  solid: /实心/,
+  hatched: /斜[线纹]|条纹|阴影/,
+  dashed: /虚线/,
+  hollow: /空心/,
+  crown: /[皇王]冠/,
+  crossedOut: /划掉/,
+  pin: /图钉/,
+  ring: /圆环/,
+};

@@ -15,7 +15,7 @@ import { Ranking, type Match } from './ranking';
 import { Speller } from './spelling';
 import { tokensOf, tokensOfWords } from './tokens';
 import { wordsOf } from './words';
-import { asksAboutAppearance } from './appearance';
+import { asksAboutAppearance, legendEntriesFor, type LegendEntry } from './appearance';
 
 export interface SearchSources {
   readonly entries: readonly LibraryEntry[];
@@ -27,7 +27,7 @@ export interface SearchSources {
 export type SearchResult =
   | Exclude<Findable, { kind: 'scenario' }>
   | { readonly kind: 'scenario'; readonly entry: LibraryEntry; readonly excerpt: string | null }
-  | { readonly kind: 'legend' }
+  | { readonly kind: 'legend'; readonly found: readonly LegendEntry[] }
   | { readonly kind: 'left-out'; readonly subject: LeftOutSubject };
 
 const RESULTS_MAX = 8;
@@ -102,7 +102,9 @@ export class Search {
     const matches = [...definitions, ...further, ...(asksForDefinition ? [] : tagged)];
     const introduction = asksForIntroduction(query) ? this.firstLesson : [];
     return [
-      ...(asksAboutAppearance(query) ? [{ kind: 'legend' as const }] : []),
+      ...(asksAboutAppearance(query)
+        ? [{ kind: 'legend' as const, found: legendEntriesFor(query) }]
+        : []),
       ...named.map((subject) => ({ kind: 'left-out' as const, subject })),
       ...[...new Set([...introduction, ...matches.map(({ item }) => item.found)])].map((found) =>
         this.resultOf(found, tokens),
