@@ -38,6 +38,13 @@ test('no script of the build uses eval or new Function', () => {
   expect(bad).toEqual([]);
 });
 
+test('no component takes a custom property, which Svelte wraps in an inline style', () => {
+  const bad = readdirSync('dist/assets').filter((name) =>
+    readFileSync(`dist/assets/${name}`, 'utf8').includes('<svelte-css-wrapper'),
+  );
+  expect(bad).toEqual([]);
+});
+
 test('inline script, inline style, eval and other origins are blocked @quick', async ({ page }) => {
   // The browser logs violations as console errors, so this test does not use the `simulator` fixture.
   await page.goto('./');

@@ -1,5 +1,5 @@
 import { violations } from './axe';
-import { present } from './presentation';
+import { openPresenterWindow, present } from './presentation';
 import { expect, test } from './simulator-page';
 
 const LESSON = '#/kafka/follower-leaves-the-isr/14';
@@ -42,4 +42,26 @@ test('the buttons stay in the corner that the stage keeps free', async ({ simula
   if (stage === null || button === null) throw new Error('The stage is not shown');
   expect(stage.x + stage.width - button.x).toBeLessThanOrEqual(204);
   expect(stage.y + stage.height - button.y).toBeLessThanOrEqual(52);
+});
+
+test('the legend is one click from the presenter window', async ({ simulator }) => {
+  await present(simulator, LESSON);
+  const { page } = await openPresenterWindow(simulator);
+  await page.getByRole('button', { name: 'Legend' }).click();
+  await expect(page.getByRole('dialog', { name: 'Legend' })).toContainText('Green means');
+});
+
+test('a search for a look marks its entry in view', async ({ simulator, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await simulator.open('#/library');
+  for (const [query, entry] of [
+    ['orange boxes', 'Amber means'],
+    ['hatched', 'A hatched record'],
+    ['hollow pin', 'waits for new records'],
+  ] as const) {
+    await page.getByRole('searchbox').fill(query);
+    const mark = page.getByTestId('marks').locator('mark').first();
+    await expect(mark).toContainText(entry);
+    await expect(mark).toBeInViewport({ ratio: 1 });
+  }
 });

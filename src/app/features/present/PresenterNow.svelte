@@ -4,6 +4,7 @@
   import { PROJECTOR_STAGE } from './layout/audience-view';
   import PresenterPane from './PresenterPane.svelte';
   import PresentationStage from './PresentationStage.svelte';
+  import LegendButton from '../../ui/LegendButton.svelte';
   import TextSlide from './TextSlide.svelte';
 
   /** What the audience currently sees. */
@@ -26,7 +27,7 @@
   {#snippet head()}<b>{t().nowHeading}</b>
     {navigation.at + 1}
     {navigation.beats[navigation.at]?.name ?? ''}{/snippet}
-  {#snippet aside()}<span data-testid="room-state">{room}</span>{/snippet}
+  {#snippet aside()}<span data-testid="room-state">{room}</span><LegendButton />{/snippet}
   <div
     class="screen"
     style:aspect-ratio="{width} / {height}"
@@ -42,7 +43,7 @@
       {#if presentation.slide === null}
         <PresentationStage {presentation} {pointing} onpoint={presentation.point} />
       {:else}
-        <TextSlide slide={presentation.slide} tag="h2" --u="0.8px" />
+        <div class="slide"><TextSlide slide={presentation.slide} tag="h2" /></div>
       {/if}
     </div>
   </div>
@@ -50,6 +51,9 @@
 </PresenterPane>
 
 <style>
+  span {
+    margin-left: auto;
+  }
   .screen {
     position: relative;
     flex: none;
@@ -61,6 +65,10 @@
   .room {
     position: absolute;
     transform-origin: 0 0;
+  }
+  .slide {
+    --u: 0.8px;
+    display: contents;
   }
   p {
     margin: 0;
