@@ -7,7 +7,7 @@
   /** The audience view's buttons. They are hidden while the pointer is idle. */
   interface Props {
     readonly awake: boolean;
-    /** The cluster view has headings along its top, so the buttons go down its right margin. */
+    /** The buttons go down the caption's right margin, or else take a row. Any part of the stage can hold a label. */
     readonly isColumn: boolean;
     readonly onact: (action: PresentAction) => void;
     readonly onleave: () => void;
@@ -91,10 +91,6 @@
 
 <style>
   .controls {
-    position: var(--controls, absolute);
-    z-index: 3;
-    top: calc(4 * var(--u));
-    right: calc(8 * var(--u));
     display: flex;
     justify-content: flex-end;
     /* Seven targets of 44 px fit a phone of 320 px. */
@@ -120,7 +116,11 @@
     border-radius: 10px;
   }
   .column {
+    position: fixed;
+    z-index: 3;
     right: var(--u);
+    bottom: calc(2 * var(--u));
+    gap: var(--u);
     flex-direction: column;
   }
   .column button {

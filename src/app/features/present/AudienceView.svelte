@@ -51,7 +51,6 @@
     if (notes !== null || caption.step === null) return origin ?? null;
     return caption.isAhead ? common().endOfStepLabel : (origin ?? '');
   });
-  const showsCluster = $derived(slide === null && session.moment?.frame.cluster !== undefined);
 
   /** Letters keep a least size, and the parts share the window by what they need. */
   const small = new SmallScreen();
@@ -123,7 +122,7 @@
     {/if}
     <AudienceControls
       {awake}
-      isColumn={showsCluster && !small.current}
+      isColumn={!small.current}
       onact={performKeyAction}
       onleave={mode.stop}
     />
@@ -173,6 +172,7 @@
 <style>
   main {
     --u: min(100vw / 1280, 100vh / 720);
+    --toolbar-width: max(26px, 28 * var(--u));
     flex: 1;
     display: grid;
     grid-template: var(--stage-height) minmax(0, 1fr) / minmax(0, 1fr);
@@ -185,7 +185,6 @@
     --least: 16px;
     --progress-min-font: 14px;
     --target: 44px;
-    --controls: static;
     --choices: column;
     --choice-basis: auto;
     --choice-least: 0;

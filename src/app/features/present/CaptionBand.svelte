@@ -37,6 +37,6 @@
   .timed {
     display: grid;
     grid-template-columns: calc(130 * var(--u)) minmax(0, 1fr);
-    padding-inline: calc(32 * var(--u)) calc(8 * var(--u));
+    padding-inline: calc(32 * var(--u)) var(--toolbar-width, calc(8 * var(--u)));
   }
 </style>
