@@ -1,4 +1,6 @@
 import type { Locator } from '@playwright/test';
+import { COURSE } from '../src/content/course/order';
+import { present } from './presentation';
 import { expect, test } from './simulator-page';
 
 async function boxOf(part: Locator): Promise<DOMRect> {
@@ -102,4 +104,42 @@ test('a tablet and a narrow panel show everything whole', async ({ simulator, pa
       (panel?.x ?? 0) + (panel?.width ?? 0),
     );
   });
+});
+
+for (const route of [...COURSE.map((id) => `kafka/${id}`), 'sandbox', 'sandbox/cluster']) {
+  test(`a phone shows the whole stage and timeline of ${route}`, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto(`./#/${route}`);
+    await expect(page.getByRole('slider')).toBeVisible();
+    for (const part of ['stage', 'timeline-area'])
+      await expect(page.getByTestId(part)).toBeInViewport({ ratio: 0.995 });
+  });
+}
+
+for (const width of [1366, 390]) {
+  test(`at ${width} px a sandbox’s first branch leaves the stage in place`, async ({
+    simulator,
+    page,
+  }) => {
+    await page.setViewportSize({ width, height: 844 });
+    await page.goto('./#/sandbox');
+    await expect(page.getByTestId('scoreboard')).toContainText(/Acknowledged\s+[1-9]/);
+    await simulator.press('Home');
+    const before = await boxOf(simulator.stage);
+    await simulator.press('b');
+    await expect(page.getByLabel('Branches of this run')).toBeInViewport({ ratio: 1 });
+    expect(await boxOf(simulator.stage)).toEqual(before);
+  });
+}
+
+test('a presentation’s toolbar is clear of the stage and the steps', async ({
+  simulator,
+  page,
+}) => {
+  await present(simulator, '#/kafka/follower-leaves-the-isr/14');
+  const toolbar = await boxOf(page.getByRole('toolbar', { name: 'Presenting' }));
+  expect(toolbar.top).toBeGreaterThanOrEqual((await boxOf(simulator.stage)).bottom);
+  expect(toolbar.left).toBeGreaterThanOrEqual(
+    (await boxOf(page.getByRole('list', { name: 'Steps' }))).right,
+  );
 });

@@ -27,6 +27,7 @@
   import type { Inspector } from './inspector.svelte';
   import MainView from './MainView.svelte';
   import { shell as t } from './messages/shell';
+  import { stackedLayout } from './stacked-layout';
   import LegendButton from '../ui/LegendButton.svelte';
 
   interface Props {
@@ -71,6 +72,25 @@
   );
   const isLive = $derived(run !== null && isLiveSandbox(run));
   const hasFrame = $derived(moment !== null);
+
+  let mainHeight = $state(0);
+  let topHeight = $state(0);
+  let timelineHeight = $state(0);
+  const { scale, pinned } = $derived(
+    stackedLayout({
+      height: mainHeight - topHeight,
+      stage: stackedHeight,
+      timeline: timelineHeight,
+      isLive,
+    }),
+  );
+  /** A prompt or a debrief needs the timeline's room. */
+  const pinsTimeline = $derived(!hasPrompt && debriefing.shown === null);
+
+  /** A timeline that the inspector hides keeps its share, so that the stage keeps its size. */
+  function timelineResized(size: { readonly height: number }): void {
+    if (size.height > 0) timelineHeight = size.height;
+  }
 
   /** The editor shares its place with the inspector, which covers it while it is open. */
   const editedLesson = $derived(editing.lessonOf(run));
@@ -154,26 +174,35 @@
   </div>
 {/snippet}
 
+{#snippet branchNotice()}
+  {#if ending.part === null}<BranchNotice />{/if}
+{/snippet}
+
 {#snippet ahead()}
   <UpcomingBar />
 {/snippet}
 
 <main
   class:inspecting={hasSidePanel}
-  class:live={isLive}
+  class:pinning={pinsTimeline && !hasSidePanel}
   class:exercising={task !== null || ending.part !== null}
   class:debriefing={debriefing.shown !== null}
+  {@attach observeSize((size) => (mainHeight = size.height))}
   {@attach debriefing.follow}
   {@attach prefetch}
   {@attach uncoverPrompt}
   {@attach ending.resetWhenLeft}
 >
-  <div class="top">
-    {#if ending.part === null}<BranchNotice />{/if}
+  <div class="top" {@attach observeSize((size) => (topHeight = size.height))}>
     <ReproductionNotice />
     {#if !stacked.current}{@render sandbox()}{/if}
   </div>
-  <section class="picture" aria-label={t().stage} style:--stacked-height="{stackedHeight}px">
+  <section
+    class="picture"
+    aria-label={t().stage}
+    style:--stacked-height="{stackedHeight}px"
+    style:--stage-scale={scale}
+  >
     <div class="stage" data-testid="stage" {@attach observeSize(resized)}>
       {#if moment !== null && run !== null}
         <MainView
@@ -193,7 +222,12 @@
     </div>
     {#if !stacked.current}{@render viewSwitch()}{/if}
   </section>
-  <div class="below" bind:this={below}>
+  <div
+    class="below"
+    bind:this={below}
+    style:--pinned="{pinned}px"
+    style:--timeline-height="{timelineHeight}px"
+  >
     <div class="above-fold">
       <!-- The focus stays here when a debrief closes. -->
       <div class="caption" tabindex="-1" {@attach keepFocus}>
@@ -207,6 +241,7 @@
             showsLosses={!isLive && ending.part !== 'challenge'}
             showsInvariants={ending.part !== 'challenge'}
             prompt={hasPrompt ? prompt : undefined}
+            notice={stacked.current ? undefined : branchNotice}
             back={ending.back}
             next={ending.next}
             collapsed={hasSidePanel}
@@ -215,8 +250,14 @@
           />
         {/if}
       </div>
-      {#if stacked.current}{@render sandbox()}{/if}
-      <section class="timeline" aria-label={t().timeline} data-testid="timeline-area">
+      {#if stacked.current}{@render sandbox()}
+        <div class="notice">{@render branchNotice()}</div>{/if}
+      <section
+        class="timeline"
+        aria-label={t().timeline}
+        data-testid="timeline-area"
+        {@attach observeSize(timelineResized)}
+      >
         <RunTimeline
           detailed={detail.level === 'internals'}
           phone={stacked.current}
@@ -395,10 +436,15 @@
       grid-template: auto auto minmax(0, 1fr) / 100%;
     }
     .picture {
-      /* A stage that would leave no room for the caption or the sheet scrolls, since shrinking would make it unreadable. */
-      grid-template-rows: var(--stacked-height);
+      /* A stage that would leave no room for the caption or the sheet scrolls. */
+      grid-template-rows: calc(var(--stacked-height) * var(--stage-scale));
       max-height: calc(100dvh - 230px);
       overflow-y: auto;
+    }
+    .stage {
+      height: var(--stacked-height);
+      scale: var(--stage-scale);
+      transform-origin: top;
     }
     .inspecting .picture {
       max-height: max(100dvh - 400px, 200px);
@@ -410,16 +456,16 @@
       overflow-y: auto;
       background: var(--surface);
       /* Keeps a focused answer clear of the caption's buttons. */
-      scroll-padding-bottom: 60px;
+      scroll-padding-bottom: calc(60px + var(--covered, 0px));
     }
     .below:has(:global(.alert)) {
-      scroll-padding-bottom: 114px;
+      scroll-padding-bottom: calc(114px + var(--covered, 0px));
     }
     .above-fold {
       flex: none;
       display: flex;
       flex-direction: column;
-      min-height: 100%;
+      min-height: calc(100% + var(--timeline-height) - var(--pinned));
     }
     /* The caption takes the room that the timeline leaves, so its buttons keep their place. */
     .caption {
@@ -446,21 +492,22 @@
     .inspecting .below {
       grid-row: 4;
     }
+    .inspecting .above-fold {
+      min-height: 0;
+    }
     /* The editor has its own buttons for the playhead. */
     main:has(.editor:not([hidden])) .below,
-    .inspecting :is(.sandbox, .timeline, .switch) {
+    .inspecting :is(.sandbox, .notice, .timeline, .switch) {
       display: none;
     }
   }
   @media (width < 1024px) and (height >= 560px) {
-    main:not(.inspecting, .live) .below {
-      container: below / size;
+    .pinning .below {
+      --covered: calc(var(--pinned) + 1px);
     }
-    /* Without room for a caption and the tracks, the window ends with the play button's row. */
-    @container below (height < 330px) {
-      .caption {
-        min-height: calc(100cqh - 54px);
-      }
+    .pinning .timeline {
+      position: sticky;
+      bottom: calc(var(--pinned) - var(--timeline-height));
     }
   }
   /* A window this low, such as one at 200 % zoom, scrolls as a whole. */
@@ -470,7 +517,14 @@
     }
     .picture,
     .inspecting .picture {
+      grid-template-rows: auto;
       max-height: none;
+    }
+    .stage {
+      scale: none;
+    }
+    .above-fold {
+      min-height: 0;
     }
   }
 </style>

@@ -38,7 +38,7 @@
     gap: 10px;
     width: max-content;
     max-width: min(420px, calc(100vw - 116px));
-    padding: 3px 4px 3px 10px;
+    padding: 2px 4px 2px 10px;
     border: 1px solid var(--accent);
     border-radius: 10px;
     background: var(--surface);

@@ -15,6 +15,8 @@
   interface Props {
     /** A question or an exercise. It takes the headline's place, and receives the text that it replaces. */
     readonly prompt?: Snippet<[Snippet]> | undefined;
+    /** A line above the text. */
+    readonly notice?: Snippet | undefined;
     /** Shows only the buttons, while a sheet takes the place of the text. */
     readonly collapsed: boolean;
     /** False where the run has no steps to go through, so that Back and Next are left out. */
@@ -35,6 +37,7 @@
   }
   const {
     prompt,
+    notice,
     collapsed,
     hasSteps,
     showsLosses,
@@ -106,6 +109,7 @@
   <!-- The caption's height is fixed, so that the stage never moves. A text that is too long scrolls, also by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="text" tabindex="0" {@attach scrollToTop(caption.step?.text ?? null)}>
+    {@render notice?.()}
     {#if prompt !== undefined}
       {@render prompt(context)}
     {:else if text !== ''}
@@ -328,10 +332,19 @@
     .beside {
       grid-template: 106px / minmax(0, 1fr) auto;
     }
+    /* Every line has the same height, so the box ends between two lines. */
     .beside .text {
-      padding-block: 6px;
+      gap: 0;
+      height: calc(5 * 19px);
+      margin-top: 6px;
+      padding-block: 0;
       padding-right: 0;
       overflow: auto;
+    }
+    .beside .text :is(h2, p) {
+      margin: 0;
+      font-size: 15px;
+      line-height: 19px;
     }
     .beside .buttons {
       display: grid;
@@ -359,7 +372,7 @@
   @media (width < 1024px) and (height >= 560px) {
     .controls {
       position: sticky;
-      bottom: 0;
+      bottom: var(--covered, 0);
     }
   }
 </style>

@@ -5,21 +5,20 @@
   import type { FrameScale } from './layout/scale';
   import { timeline as t } from './messages/timeline';
 
-  /** The row of a run that has branches: a list of them all, and a button where each one diverges. */
+  /** A list of a run's branches, and a button where each one diverges. They lie in the tracks' margins, so the stage keeps its size. */
   const {
     run,
     scale,
     until,
-    width,
     stacked,
-  }: { run: RunInfo; scale: FrameScale; until: number; width: number; stacked: boolean } = $props();
+  }: { run: RunInfo; scale: FrameScale; until: number; stacked: boolean } = $props();
   const { runs } = getRunContext();
 
   const points = $derived(branchPoints(run.family, run.runId));
   const pointOf = (runId: string) => points.find((point) => point.run.runId === runId);
 </script>
 
-<div class="branches" class:stacked>
+<div class:stacked>
   <div class="list">
     <span aria-hidden="true">{t().branchCount(run.family.length - 1)} ▾</span>
     <select
@@ -39,7 +38,7 @@
       {/each}
     </select>
   </div>
-  <div class="buttons" style:width="{width}px">
+  <div class="buttons">
     {#each branchButtons(points, scale, until) as { run: other, divergesAfter, x, label } (other.runId)}
       {@const description = t().openBranchButton(branchName(other), divergesAfter)}
       <button
@@ -61,21 +60,17 @@
 </div>
 
 <style>
-  .branches {
-    grid-column: 1 / -1;
-    position: relative;
-    margin-top: -4px;
-    padding: 0 12px 4px 24px;
-  }
   /* Run titles are too long for the closed list, so it lies invisibly over a short label. */
   .list {
-    position: relative;
-    z-index: 1;
+    position: absolute;
+    bottom: 2px;
+    left: 4px;
+    z-index: 3;
     display: grid;
+    grid-template-columns: 62px;
     align-items: center;
-    width: 130px;
     color: var(--accent);
-    font-size: 14px;
+    line-height: 1.1;
   }
   .list > * {
     grid-area: 1 / 1;
@@ -92,7 +87,8 @@
   }
   .buttons {
     position: absolute;
-    inset: 0 0 4px auto;
+    inset: -17px 0 auto;
+    z-index: 3;
   }
   button {
     position: absolute;
@@ -100,7 +96,7 @@
     align-items: center;
     gap: 2px;
     padding: 0 3px;
-    border-color: transparent;
+    min-height: 24px;
     color: var(--accent);
     font-size: inherit;
     white-space: nowrap;
@@ -115,10 +111,13 @@
     stroke-linejoin: round;
   }
   /* Under stacked controls there is room only for the list. */
-  .stacked {
-    padding-left: 12px;
-  }
   .stacked .buttons {
     display: none;
+  }
+  /* The caption's buttons are directly above the timeline. */
+  @media (width < 1024px) {
+    .buttons {
+      display: none;
+    }
   }
 </style>

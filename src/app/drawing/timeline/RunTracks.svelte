@@ -117,10 +117,10 @@
     {width}
     onseek={player.seek}
   />
+  {#if run.family.length > 1}
+    <Branches {run} {scale} {until} {stacked} />
+  {/if}
 </Tracks>
-{#if run.family.length > 1}
-  <Branches {run} {scale} {until} {width} {stacked} />
-{/if}
 
 <style>
   .shown {

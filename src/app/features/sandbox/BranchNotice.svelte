@@ -39,4 +39,19 @@
     flex: none;
     font-size: 14px;
   }
+  /* Here it shares the caption's fixed height. */
+  @media (width >= 1024px) {
+    div:not(:has(p)) {
+      position: absolute;
+    }
+    p {
+      width: fit-content;
+      padding: 0 0 0 8px;
+      border-radius: 7px;
+    }
+    button {
+      min-height: 24px;
+      padding-block: 0;
+    }
+  }
 </style>

@@ -31,6 +31,8 @@
   }: Props = $props();
 
   const FINGER = 44;
+  /** Keeps a side as long as a finger where the page scales the stage down. */
+  const fingerScale = (side: number) => `max(1, ${FINGER / side} / var(--stage-scale, 1))`;
 
   const stage = getStage();
   const selected = $derived(
@@ -81,6 +83,10 @@
         {width}
         {height}
         fill="transparent"
+        style:transform-box="fill-box"
+        style:transform-origin={spare === 'above' ? 'bottom' : 'center'}
+        style:scale="{fingerScale(width)}
+        {fingerScale(height)}"
       />
     {/if}
     {@render children()}

@@ -100,21 +100,27 @@
     tabindex="-1"
     {@attach keepFocus}
   >
-    <ExperimentsMenu {run} {frame} />
-    {#each featured as setting (setting.id)}
-      <MenuButton label={setting.label} title={setting.title} items={() => choiceItems(setting)} />
-    {/each}
-    {#each run.capabilities.network ? [] : calls as [type, label] (type)}
-      <button
-        type="button"
-        onclick={() => {
-          commands.choose(type);
-        }}
-      >
-        {label}
-      </button>
-    {/each}
-    <MenuButton label={t().settings} title={t().settings} items={settingItems} />
+    <div class="menus">
+      <ExperimentsMenu {run} {frame} />
+      {#each featured as setting (setting.id)}
+        <MenuButton
+          label={setting.label}
+          title={setting.title}
+          items={() => choiceItems(setting)}
+        />
+      {/each}
+      {#each run.capabilities.network ? [] : calls as [type, label] (type)}
+        <button
+          type="button"
+          onclick={() => {
+            commands.choose(type);
+          }}
+        >
+          {label}
+        </button>
+      {/each}
+      <MenuButton label={t().settings} title={t().settings} items={settingItems} />
+    </div>
     {#if scoreboard !== null}<Scoreboard
         {scoreboard}
         stuckMs={(frame.cluster ?? frame).stuckMs}
@@ -152,5 +158,21 @@
   }
   button {
     font-size: 14px;
+  }
+  .menus {
+    display: contents;
+  }
+  /* A phone has room for one row. The padding is for the focus ring. */
+  @media (width < 700px) {
+    .menus {
+      display: flex;
+      gap: 6px;
+      margin: -4px -14px;
+      padding: 4px 14px;
+      overflow-x: auto;
+    }
+    .menus > :global(button) {
+      flex: none;
+    }
   }
 </style>

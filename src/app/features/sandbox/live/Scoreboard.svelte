@@ -137,13 +137,20 @@
   @media (width < 1024px) {
     .scores {
       order: -1;
+      flex-wrap: nowrap;
+      overflow-x: auto;
       justify-content: space-between;
       width: 100%;
       margin: 0;
     }
     .score {
       padding: 0 4px;
+      flex: none;
+      max-width: 150px;
       font-size: 13px;
+      line-height: 1.1;
+      white-space: normal;
+      outline-offset: -2px;
     }
   }
 </style>

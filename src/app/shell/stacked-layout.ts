@@ -1,0 +1,36 @@
+/*
+ * Shares the height of a phone or an upright tablet. All heights are in px.
+ *
+ *   stage      shrinks to leave room for the other two
+ *   caption    scrolls, with the sandbox's controls
+ *   timeline   is pinned to the bottom
+ */
+
+/** Five lines and the buttons, or a live caption with the scoreboard and the settings. */
+const CAPTION = { lesson: 176, live: 212 };
+/** Three lines and the buttons. */
+const MIN_CAPTION = 136;
+const PLAY_BUTTON_ROW = 54;
+/** A smaller stage would be hard to read. */
+const MIN_SCALE = 0.8;
+/** In less than this, a stage of full size is worth more than the tracks. */
+const MIN_HEIGHT = 660;
+
+interface Parts {
+  /** What they share. */
+  readonly height: number;
+  readonly stage: number;
+  readonly timeline: number;
+  readonly isLive: boolean;
+}
+
+/** The stage's scale, and how much of the timeline is pinned: all of it, or in a low window the play button's row. */
+export function stackedLayout({ height, stage, timeline, isLive }: Parts): {
+  readonly scale: number;
+  readonly pinned: number;
+} {
+  const scale = (height - timeline - (isLive ? CAPTION.live : CAPTION.lesson)) / stage;
+  return stage * MIN_SCALE + MIN_CAPTION + timeline > height || height < MIN_HEIGHT
+    ? { scale: 1, pinned: PLAY_BUTTON_ROW }
+    : { scale: Math.max(MIN_SCALE, Math.min(1, scale)), pinned: timeline };
+}
