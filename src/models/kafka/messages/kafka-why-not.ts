@@ -44,6 +44,7 @@ export const kafkaWhyNot = messages('kafka-why-not', {
     `only ${brokers} ${count === 1 ? 'is' : 'are'} known to have every committed record`,
   notAfterCrash: (clause: Value) =>
     `${clause} (a broker that has restarted after a crash no longer counts)`,
+  awaitsRegistration: (brokers: Value) => `the controller is waiting for ${brokers} to register`,
   awaitsLastLeader: 'the controller is waiting for the last known leader',
   leaderIsHealthy: (leader: Value, wanted: Value) =>
     `broker ${leader} leads and is healthy, so the controller has no reason to elect broker ${wanted}`,
@@ -85,6 +86,8 @@ export const kafkaWhyNot = messages('kafka-why-not', {
   allCommitted: 'every record is already committed',
   isDeposed: (broker: Value) => `broker ${broker} has been deposed and cannot commit anything`,
   responseNotSent: 'the leader has not responded yet',
+  awaitsNextAttempt: 'the producer has not sent its next attempt yet',
+  noAttemptSucceeded: 'none of the producer’s attempts has been acknowledged yet',
   attemptUnderWay: 'the request or its response is still in flight',
   behindRequest: (broker: Value, partition: Value) =>
     `broker ${broker} is still handling the producer’s earlier request for ${partition}`,

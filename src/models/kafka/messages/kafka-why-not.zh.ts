@@ -37,6 +37,7 @@ export const kafkaWhyNot: Translation<typeof english> = {
   noCandidate: '无法确定哪个副本拥有全部已提交的记录',
   onlySafe: (brokers) => `只能确定 ${brokers} 拥有全部已提交的记录`,
   notAfterCrash: (clause) => `${clause}（崩溃后重启的 broker 不算在内）`,
+  awaitsRegistration: (brokers) => `controller 在等待 ${brokers} 注册`,
   awaitsLastLeader: 'controller 在等待最后已知的 leader',
   leaderIsHealthy: (leader, wanted) =>
     `broker ${leader} 是 leader 且运行正常，controller 没有理由选举 broker ${wanted}`,
@@ -68,6 +69,8 @@ export const kafkaWhyNot: Translation<typeof english> = {
   allCommitted: '所有记录都已提交',
   isDeposed: (broker) => `broker ${broker} 已失去 leader 身份，无法提交任何记录`,
   responseNotSent: 'leader 尚未响应',
+  awaitsNextAttempt: '生产者还没有发出下一次尝试',
+  noAttemptSucceeded: '生产者的尝试还没有得到确认',
   attemptUnderWay: '请求或其响应仍在途中',
   behindRequest: (broker, partition) =>
     `broker ${broker} 仍在处理生产者更早发给 ${partition} 的请求`,

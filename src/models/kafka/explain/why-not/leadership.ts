@@ -60,8 +60,19 @@ function electionObstacle(state: KafkaState, partition: Registration): WhyNot {
   return { ...obstacle, reason: t().and(limit, obstacle.reason) };
 }
 
+function isRegisteringAfterCrash({
+  lifecycle,
+  brokerEpoch,
+  previousBrokerEpoch,
+}: BrokerState): boolean {
+  return lifecycle === 'starting' && brokerEpoch === -1 && previousBrokerEpoch === -1;
+}
+
 /** ELR-3 needs a word where a running replica has as many records as the safe ones. */
 function onlySafe(state: KafkaState, safe: readonly BrokerId[]): string {
+  // The controller learns of a crash only when the broker registers, so until then its list proves nothing.
+  const unregistered = safe.filter((id) => isRegisteringAfterCrash(brokerState(state, id)));
+  if (unregistered.length > 0) return t().awaitsRegistration(brokersNamed(unregistered));
   const end = Math.max(...safe.map((id) => replicaState(state, id).disk.log.endOffset));
   const seemsComplete = state.brokers.some(
     (broker) =>

@@ -4,6 +4,7 @@ import type { BrokerId } from '../../../../core/ids';
 import { EMPTY_TALLY } from '../../../../core/tally';
 import type { WhyNot } from '../../../../core/why-not';
 import { blockedConnection } from '../../clients/broker/blocked-connection';
+import { messagesIn } from '../../in-flight';
 import { kafkaWhyNot as t } from '../../messages/kafka-why-not';
 import { highWatermarkFinding, minIsrOf } from '../../rules/high-watermark';
 import {
@@ -118,6 +119,16 @@ interface Attempt {
   readonly request: number | null | undefined;
 }
 
+/** How far a write has come when nothing is in its way. */
+function progressOf(state: KafkaState, attempt: Attempt | 'unknown' | undefined): string {
+  if (attempt === 'unknown') return t().noAttemptSucceeded;
+  if (attempt === undefined) return t().awaitsNextAttempt;
+  const isInFlight = messagesIn(state.inFlight).some(
+    ({ content }) => 'request' in content && content.request === attempt.request,
+  );
+  return isInFlight ? t().attemptUnderWay : t().responseNotSent;
+}
+
 /** Why a simulated producer's oldest record has no outcome. `knownLeader` is the leader that it has heard of. */
 export function whyProducerWaits(
   state: KafkaState,
@@ -126,22 +137,23 @@ export function whyProducerWaits(
     acks,
     knownLeader,
     attempt,
-  }: { acks: string; knownLeader: BrokerId | null; attempt?: Attempt | undefined },
+  }: { acks: string; knownLeader: BrokerId | null; attempt: Attempt | 'unknown' | undefined },
 ): WhyNot {
   const holder = acks === 'all' ? replicaWithWaiters(state) : undefined;
   if (holder !== undefined) return whyWriteWaits(state, partition, holder);
   const { leader } = partition;
+  const sent = attempt === 'unknown' ? undefined : attempt;
   const blocked = blockedConnection(state);
   const obstacle =
     leadershipObstacle(state, partition) ??
     (leader === null ? null : linkObstacle(state, 'client', leader)) ??
-    (attempt === undefined || attempt.broker === leader
+    (sent === undefined || sent.broker === leader
       ? null
-      : wait(t().awaitsOldLeader(attempt.broker))) ??
-    lostRequest(state, attempt?.request) ??
+      : wait(t().awaitsOldLeader(sent.broker))) ??
+    lostRequest(state, sent?.request) ??
     (blocked === null ? null : wait(t().behindRequest(blocked.broker, blocked.name))) ??
     (acks === 'all' ? minIsrObstacle(state, partition) : null) ??
-    wait(knownLeader === leader ? t().attemptUnderWay : t().producerMissesLeader);
+    wait(knownLeader === leader ? progressOf(state, attempt) : t().producerMissesLeader);
   return so(obstacle, t().writeWaits);
 }
 
@@ -181,6 +193,6 @@ export function whyNoRetry(state: KafkaState, partition: Registration, broker: B
   if (pending === 0) return tooLate(t().retryIsOver(broker), t().stopLeaderFirst);
   return (
     whyNotLeader(state, partition, broker) ??
-    whyProducerWaits(state, partition, { acks: 'all', knownLeader: broker })
+    whyProducerWaits(state, partition, { acks: 'all', knownLeader: broker, attempt: 'unknown' })
   );
 }
