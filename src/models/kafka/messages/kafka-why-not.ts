@@ -23,7 +23,7 @@ export const kafkaWhyNot = messages('kafka-why-not', {
     `each fetch of broker ${broker} is delayed by ${delay}`,
   fetchHeld: (broker: Value) => `a fetch of broker ${broker} is being held`,
   fetchLost: (broker: Value) => `broker ${broker} is waiting for a fetch that the network lost`,
-  requestLost: 'the network has lost the client’s request or its response',
+  noResponse: 'the client’s request has had no response, and none is on its way',
   leaderRestarts: (broker: Value) =>
     `the leader, broker ${broker}, has restarted and is not ready yet`,
   messageHeld: 'the request or its response is being held',
@@ -160,7 +160,7 @@ export const kafkaWhyNot = messages('kafka-why-not', {
   awaitCatchUp: 'wait for it to catch up',
   awaitFetchTimeout: (time: Value) => `wait ${time} for that fetch to time out`,
   awaitOrRemoveDelay: 'wait, or remove the delay',
-  awaitRequestTimeout: 'wait for request.timeout.ms to pass',
+  awaitRequestTimeout: 'wait for a response, or for request.timeout.ms to pass',
   awaitFailure: 'wait for the request to fail',
   thenLastKnown: (remedy: Value, broker: Value) =>
     `${remedy}, but since a crash can lose unflushed records, the controller then falls back on the last known leader, broker ${broker}, which is not guaranteed to be safe`,

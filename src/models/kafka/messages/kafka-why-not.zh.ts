@@ -21,7 +21,7 @@ export const kafkaWhyNot: Translation<typeof english> = {
   slowLink: (broker, delay) => `broker ${broker} 的每次拉取都被延迟 ${delay}`,
   fetchHeld: (broker) => `broker ${broker} 的一次拉取被扣住`,
   fetchLost: (broker) => `broker ${broker} 在等待一次已被网络丢弃的拉取`,
-  requestLost: '网络丢失了客户端的请求或它的响应',
+  noResponse: '客户端的请求没有得到响应，也没有响应在途',
   leaderRestarts: (broker) => `leader（broker ${broker}）刚重启，还没有就绪`,
   messageHeld: '请求或其响应被扣住',
   noQuorum: 'controller 失去了法定多数',
@@ -132,7 +132,7 @@ export const kafkaWhyNot: Translation<typeof english> = {
   awaitCatchUp: '等待它追上',
   awaitFetchTimeout: (time) => `等待 ${time}，让那次拉取超时`,
   awaitOrRemoveDelay: '等待，或去掉延迟',
-  awaitRequestTimeout: '等待 request.timeout.ms 过去',
+  awaitRequestTimeout: '等待响应，或等待 request.timeout.ms 过去',
   awaitFailure: '等待请求失败',
   thenLastKnown: (remedy, broker) =>
     `${remedy}；但崩溃可能丢失未刷盘的记录，所以 controller 随后会退而选择最后已知的 leader broker ${broker}，这不保证安全`,

@@ -175,7 +175,7 @@ export function producerObstacle(state: KafkaState, leader: BrokerId): WhyNot | 
   return link === null ? null : so(link, t().nothingAppended);
 }
 
-/** A client's request that is neither in flight nor at a broker, so that only its timeout ends the wait. */
+/** A client's request that is neither in flight nor waiting at a broker. It is lost, unless a broker is handling it in this instant. */
 export function lostRequest(state: KafkaState, request: number | null | undefined): WhyNot | null {
   if (request === null || request === undefined) return null;
   const { busySockets = [], parkedFetches = [] } = state.clients ?? {};
@@ -188,7 +188,7 @@ export function lostRequest(state: KafkaState, request: number | null | undefine
     ]),
   ];
   if (known.some((one) => 'request' in one && one.request === request)) return null;
-  return wait(t().requestLost, t().awaitRequestTimeout);
+  return wait(t().noResponse, t().awaitRequestTimeout);
 }
 
 /** Such a fault, or anything else that holds up a follower's fetches. */
