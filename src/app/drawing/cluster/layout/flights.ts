@@ -233,6 +233,13 @@ function travellersOf(traffic: Traffic): readonly Traveller[] {
     shown: { view },
   } = traffic;
   const { shown, faint } = flightsOf(traffic);
+  const ahead = frame.passage === undefined ? [] : endAt(frame.passage.to).marks;
+  // A shared label would otherwise go to the next of its messages, as each is taken in.
+  const isSpent = ({ progress, message: { id, kind } }: Flight): boolean =>
+    traffic.emphasis.isPassing &&
+    progress === 1 &&
+    ['Fetch', 'Metadata'].includes(kind) &&
+    !ahead.includes(`message ${id}`);
   const routes = new Set<string>();
   return [...shown, ...faint]
     .flatMap((flight) =>
@@ -241,7 +248,8 @@ function travellersOf(traffic: Traffic): readonly Traveller[] {
         const wordings = wordingsOf(message, view);
         const route = [message.from, message.to, partition, wordings[0], stateOf(flight)].join();
         if (routes.has(route) && !hasCargo(message)) return [];
-        const isQuiet = faint.includes(flight) || wordings[0] === t().emptyFetchResponse;
+        const isQuiet =
+          isSpent(flight) || faint.includes(flight) || wordings[0] === t().emptyFetchResponse;
         routes.add(route);
         return { ...part, flight, wordings, isQuiet };
       }),

@@ -1,4 +1,5 @@
 /** What makes a moment between two stills of the cluster view hard to follow. It looks only at the shapes. */
+import { centerOf } from '../../../stage/layout/labels';
 import { collisionsOf } from '../../../stage/layout/testing/problems';
 import type { ClusterPicture } from './pictures';
 import { partsOf } from './problems';
@@ -48,6 +49,20 @@ function standingMarks({
   ];
 }
 
+/** Records in flight that are too small to read, other than where they leave or enter a card or a log. */
+function squeezedIn({ tokens, grid }: ClusterPicture): readonly string[] {
+  // Between the columns of a phone, a record can be followed but not read.
+  const smallest = grid.width < 700 ? 10 : 18;
+  return tokens.flatMap(({ shape, box, path }) => {
+    if (shape?.kind !== 'record' || box === null || box.height >= smallest) return [];
+    const { x, y } = centerOf(box);
+    const ends = [...path.slice(0, 1), ...path.slice(-1)];
+    return ends.some((end) => Math.hypot(end.x - x, end.y - y) < shape.box.width)
+      ? []
+      : `record ${shape.cell.text} is squeezed to ${Math.floor(box.height)} px`;
+  });
+}
+
 export function motionProblemsOf(
   picture: ClusterPicture,
   stills: readonly [ClusterPicture, ClusterPicture],
@@ -66,6 +81,7 @@ export function motionProblemsOf(
   ];
   return [
     ...collisionsOf(partsOf({ ...picture, tokens: [] }), moving, stage),
+    ...squeezedIn(picture),
     ...now
       .filter((mark) => !from.includes(mark) && !to.includes(mark))
       .map((mark) => `${mark} is in neither still`),
