@@ -23,7 +23,7 @@ export const kafkaWhyNot = messages('kafka-why-not', {
     `each fetch of broker ${broker} is delayed by ${delay}`,
   fetchHeld: (broker: Value) => `a fetch of broker ${broker} is being held`,
   fetchLost: (broker: Value) => `broker ${broker} is waiting for a fetch that the network lost`,
-  noResponse: 'the client’s request has had no response, and none is on its way',
+  noResponseInFlight: 'the client’s request has had no response, and none is on its way',
   leaderRestarts: (broker: Value) =>
     `the leader, broker ${broker}, has restarted and is not ready yet`,
   messageHeld: 'the request or its response is being held',

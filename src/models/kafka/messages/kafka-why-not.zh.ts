@@ -21,7 +21,7 @@ export const kafkaWhyNot: Translation<typeof english> = {
   slowLink: (broker, delay) => `broker ${broker} 的每次拉取都被延迟 ${delay}`,
   fetchHeld: (broker) => `broker ${broker} 的一次拉取被扣住`,
   fetchLost: (broker) => `broker ${broker} 在等待一次已被网络丢弃的拉取`,
-  noResponse: '客户端的请求没有得到响应，也没有响应在途',
+  noResponseInFlight: '客户端的请求没有得到响应，也没有响应在途',
   leaderRestarts: (broker) => `leader（broker ${broker}）刚重启，还没有就绪`,
   messageHeld: '请求或其响应被扣住',
   noQuorum: 'controller 失去了法定多数',

@@ -188,7 +188,7 @@ export function lostRequest(state: KafkaState, request: number | null | undefine
     ]),
   ];
   if (known.some((one) => 'request' in one && one.request === request)) return null;
-  return wait(t().noResponse, t().awaitRequestTimeout);
+  return wait(t().noResponseInFlight, t().awaitRequestTimeout);
 }
 
 /** Such a fault, or anything else that holds up a follower's fetches. */
