@@ -3,7 +3,7 @@
   import type { Selection } from '../../../core/model';
   import { grow, type Box, type Point } from '../../ui/layout/geometry';
   import { reusedKeys } from '../../ui/layout/reused-keys';
-  import { ridingBox } from './layout/isr-labels';
+  import { slidingLabelBox } from './layout/isr-labels';
   import type { StageLayout } from './layout/layout';
   import {
     isSettingOut,
@@ -167,7 +167,7 @@
   {/each}
   {#each still.labels as label, index (index)}
     {#if label.key === 'isr'}
-      {@const at = ridingBox(label.box, sliding, obstacles)}
+      {@const at = slidingLabelBox(label.box, sliding, obstacles)}
       <Selectable
         selection={{ kind: 'isr', broker: null }}
         description={label.tooltip}

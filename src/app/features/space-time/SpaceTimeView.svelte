@@ -66,7 +66,9 @@
   function seekUnder(event: MouseEvent & { currentTarget: HTMLElement }): void {
     if (isMark(event.target)) return;
     const box = event.currentTarget.getBoundingClientRect();
-    player.seek(frameAt(event.clientY - box.top));
+    // On a phone the view can be scaled down.
+    const scale = box.height / event.currentTarget.offsetHeight || 1;
+    player.seek(frameAt((event.clientY - box.top) / scale));
   }
 
   async function printRun(count: number): Promise<void> {

@@ -234,11 +234,10 @@ function travellersOf(traffic: Traffic): readonly Traveller[] {
   } = traffic;
   const { shown, faint } = flightsOf(traffic);
   const ahead = frame.passage === undefined ? [] : endAt(frame.passage.to).marks;
-  // A shared label would otherwise go to the next of its messages, as each is taken in.
-  const isSpent = ({ progress, message: { id, kind } }: Flight): boolean =>
+  // A shared label would otherwise go to the next of its messages, as each arrives.
+  const losesLabel = ({ progress, message: { id, kind } }: Flight): boolean =>
     traffic.emphasis.isPassing &&
-    progress === 1 &&
-    ['Fetch', 'Metadata'].includes(kind) &&
+    (kind === 'Metadata' || (kind === 'Fetch' && progress === 1)) &&
     !ahead.includes(`message ${id}`);
   const routes = new Set<string>();
   return [...shown, ...faint]
@@ -249,7 +248,7 @@ function travellersOf(traffic: Traffic): readonly Traveller[] {
         const route = [message.from, message.to, partition, wordings[0], stateOf(flight)].join();
         if (routes.has(route) && !hasCargo(message)) return [];
         const isQuiet =
-          isSpent(flight) || faint.includes(flight) || wordings[0] === t().emptyFetchResponse;
+          losesLabel(flight) || faint.includes(flight) || wordings[0] === t().emptyFetchResponse;
         routes.add(route);
         return { ...part, flight, wordings, isQuiet };
       }),

@@ -11,7 +11,7 @@ import type { Path } from './paths';
 export interface PassageEnd {
   readonly emphasis: Emphasis;
   readonly marks: readonly string[];
-  /** Where it has each arrow and its label. */
+  /** The places of its arrows and their labels. */
   readonly ways?: readonly {
     key: string;
     path: Path;

@@ -73,8 +73,8 @@ function minIsrLabel(view: View, layout: StageLayout, emphasis: Emphasis): Label
   };
 }
 
-/** The ISR's label rides on the enclosure's top edge, and shrinks as it passes the names of the brokers. */
-export function ridingBox(
+/** The ISR's label moves with the enclosure's top edge, and shrinks as it passes the names of the brokers. */
+export function slidingLabelBox(
   box: Box,
   { enclosureShift: shift = 0, crown }: { enclosureShift?: number; crown?: Crown | null },
   solids: readonly Box[],

@@ -94,7 +94,7 @@ export function faultWordings(view: View, brokerId: BrokerId): readonly (readonl
   ];
 }
 
-/** On a phone the margin is the messages' only way, so the signs are on the edge of the lanes. */
+/** On a phone the margin is the messages' only route, so the signs are on the edge of the lanes. */
 function linkX(layout: StageLayout): number {
   return layout.stacked ? rightOf(layout.cluster) : marginX(layout);
 }

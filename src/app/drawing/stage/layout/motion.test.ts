@@ -196,7 +196,7 @@ test.each(sampled(lessons, 6))('no label of a message hops in %s', async (id) =>
   expect(moves.filter(({ distance }) => distance > 30)).toEqual([]);
 });
 
-test('the ISR’s label rides on its outline', async () => {
+test('the ISR’s label moves with its outline', async () => {
   const frames = await framesOf('leader-failover');
   const heights = range(101).map((at) => {
     const { labels } = pictureOf(
@@ -216,10 +216,12 @@ test('a replica that a reassignment has removed says where its records went', as
   expect(labels.map(({ key }) => key)).toContain('replica-deleted 3');
 });
 
-test.each(sampled(lessons, 6))(
+test.each(['follower-leaves-the-isr', 'deposed-leader-is-fenced', 'log-truncation'])(
   'on a phone, no arrow of %s runs through a fault’s sign',
   async (id) => {
-    const crossed = stopsOf(await framesOf(id)).filter((frame) => {
+    const stops = stopsOf(await framesOf(id)).filter(({ view }) => view.links.length > 0);
+    expect(stops).not.toEqual([]);
+    const crossed = stops.filter((frame) => {
       const { links, flights } = stillOf(frame, PHONE);
       const lines = flights.flatMap(({ arrow }) =>
         arrow.parts.flatMap((part) => corridorOf(part, 1)),

@@ -36,7 +36,7 @@ export interface MessageGroup {
   /** The path that the label belongs to, which is the longest by default. */
   readonly labelled?: Path | undefined;
   /** The label's only place. It is left out while that is not free. */
-  readonly kept?: Box | null | undefined;
+  readonly fixedAt?: Box | null | undefined;
 }
 
 export interface Placement {
@@ -127,13 +127,13 @@ function restingBox({ path, size, share }: Load, room: Room): Box | null {
 }
 
 function labelSpot(
-  { paths, loads, sizes, shunned, needsAllWords = false, labelled, kept }: MessageGroup,
+  { paths, loads, sizes, shunned, needsAllWords = false, labelled, fixedAt }: MessageGroup,
   room: Room,
 ): (Spot & { wording: number; path: Path }) | null {
   const path = labelled ?? greatest(paths, lengthOf) ?? [];
-  if (kept) {
-    const wording = sizes.findIndex(({ width }) => width <= kept.width);
-    const box = { ...kept, ...sizes[wording] };
+  if (fixedAt) {
+    const wording = sizes.findIndex(({ width }) => width <= fixedAt.width);
+    const box = { ...fixedAt, ...sizes[wording] };
     // An arrow that only passes goes under it.
     const others = room.obstacles.filter((each) => !room.arrows.includes(each));
     return wording >= 0 && isFree(box, others) ? { box, share: 0.5, cost: 0, wording, path } : null;

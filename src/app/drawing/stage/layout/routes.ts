@@ -27,7 +27,7 @@ export interface Trip {
   /** Records need a wider path than an arrow does. */
   readonly hasRecords?: boolean;
   /** The path to take if it is free. */
-  readonly kept?: Path | undefined;
+  readonly preferred?: Path | undefined;
 }
 
 /** What a path has to find its way through. */
@@ -55,7 +55,7 @@ const LABELLED_LENGTH = 230;
 export function routeOf(trip: Trip, ground: Ground, others: readonly Path[] = []): Path {
   const isClear = (path: Path): boolean =>
     corridorOf(path, CLEARANCE - 2).every((box) => isFree(box, ground.obstacles));
-  if (trip.kept !== undefined && isClear(trip.kept)) return trip.kept;
+  if (trip.preferred !== undefined && isClear(trip.preferred)) return trip.preferred;
   const candidates = candidatesOf(trip, ground);
   const cards = Object.values(ground.cards);
   const texts = ground.solids.filter((box) => !cards.includes(box));

@@ -42,7 +42,7 @@ export interface Way {
   readonly cargoBox: Box | null;
   /** Only one of the messages with the same content has a label. */
   readonly label: Label | null;
-  /** Where that label is, for all of them. */
+  /** The place of the shared label, whichever message has it. */
   readonly labelBox: Box | null;
   /** The places that the label slides through. */
   readonly run: readonly Box[];
@@ -191,8 +191,8 @@ function messageBundles(flights: readonly Flight[], context: TrafficContext): re
       (message.kind === 'Produce' ||
         !alike.some((each) => isInAStill(emphasis, `message ${each.flight.message.id}`)));
     const isDelivered = hasCargo(flight) && alike.every((each) => hasLanded(each.flight, context));
-    // A shared label would otherwise go to the next of its messages, as each is taken in.
-    const isSpent =
+    // A shared label would otherwise go to the next of its messages, as each arrives.
+    const isHandled =
       emphasis.isPassing &&
       ['fetchFrom', 'reply'].includes(message.summary.says) &&
       alike.every((each) => each.flight.progress === 1 && !isAhead(each.flight.message, emphasis));
@@ -220,7 +220,9 @@ function messageBundles(flights: readonly Flight[], context: TrafficContext): re
         testId: 'message-label',
         tone,
         wordings:
-          isSpent || isDelivered || (isPlain && more.length + status.length === 0) ? [] : wordings,
+          isHandled || isDelivered || (isPlain && more.length + status.length === 0)
+            ? []
+            : wordings,
         hasCargo: hasCargo(flight),
         isFaint: false,
       },
@@ -298,8 +300,8 @@ function rejectionBundles(bounces: readonly Flight[], context: TrafficContext): 
     });
 }
 
-/** Where a still has a message, which keeps that place for its whole flight. */
-function wayInAStill(key: string | undefined, { ends }: Emphasis) {
+/** Where a still has a message, which uses that place in flight too if it is free. */
+function placeInAStill(key: string | undefined, { ends }: Emphasis) {
   return ends.flatMap(({ ways = [] }) => ways).find((way) => way.key === key);
 }
 
@@ -329,7 +331,7 @@ function routed(
           client,
           side,
           isShared,
-          kept: flight?.lost === true ? undefined : wayInAStill(member.key, emphasis)?.path,
+          preferred: flight?.lost === true ? undefined : placeInAStill(member.key, emphasis)?.path,
           hasRecords:
             flight?.message.kind !== 'ProduceReply' && (flight?.message.records.length ?? 0) > 0,
         },
@@ -409,7 +411,7 @@ function groupOf(
     isFaint: isFaint && !emphasis.isAtRest,
     // It stays with the first message as others with the same content join.
     labelled: stays ? undefined : paths[0],
-    kept: wayInAStill(members[0]?.key, emphasis)?.label,
+    fixedAt: placeInAStill(members[0]?.key, emphasis)?.label,
   };
 }
 

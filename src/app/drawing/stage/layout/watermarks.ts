@@ -97,8 +97,8 @@ export function watermarksOf({
           : words;
     const lines = [{ text, bold: !receded, tone: 'ink2' } as const];
     const size = labelSize([{ text, bold: true }], { padding: Math.min(7, labelPadding(layout)) });
-    // The flag leaves the space above the broker's name to the ISR's label.
-    const max = layout.log.x + layout.log.width + 8 - size.width;
+    // The flag leaves the space above the broker's name to the ISR's label, and on a phone the right edge to the signs of faults.
+    const max = layout.log.x + layout.log.width + (layout.stacked ? -4 : 8) - size.width;
     const limits = { min: Math.min(columns.x - 7, max), max };
     const y = Math.min(lane.box.y - size.height + 7, lane.cellY - size.height - 5);
     const tooltip = d().leaderWatermark(highWatermark);

@@ -16,7 +16,7 @@ import { shareUnchanged } from '../../../../ui/layout/structural-sharing';
 import type { Columns } from '../columns';
 import { countdownMs, hasCountdown } from '../countdown';
 import { emphasisOf } from '../emphasis';
-import { ridingBox } from '../isr-labels';
+import { slidingLabelBox } from '../isr-labels';
 import { stageLayout, type StageLayout, type StageSize } from '../layout';
 import { interrupted } from '../links';
 import { drawnFrame, withEnds } from '../passage';
@@ -168,7 +168,9 @@ export function pictureOf(
     })),
     ...sliding,
     labels: still.labels.map((label) =>
-      label.key === 'isr' ? { ...label, box: ridingBox(label.box, sliding, ground.solids) } : label,
+      label.key === 'isr'
+        ? { ...label, box: slidingLabelBox(label.box, sliding, ground.solids) }
+        : label,
     ),
     flights: flights.map((mark) => placed(mark, placesOf(mark, share, solids))),
     answered: responses
