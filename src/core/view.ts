@@ -76,7 +76,7 @@ export interface AppliedMetadata {
   readonly minInsyncReplicas: number;
 }
 
-/** `held`: messages wait on the link. `cut`: messages are lost, including those in flight. */
+/** `held`: messages wait on the link. `cut`: it is disconnected, and loses its messages unless it `holds` them. */
 export type LinkState = 'open' | 'held' | 'cut';
 
 /** One direction of a link that is not simply open. */
@@ -87,6 +87,8 @@ export interface LinkView {
   readonly delayMs: Ms | null;
   /** Present if the link has no fault of its own, and is disconnected by a zone partition. */
   readonly byZone?: true;
+  /** Only with `cut`: an outage, in which messages wait until it ends or their request times out. */
+  readonly holds?: true;
 }
 
 /** What a leader keeps of one follower. */

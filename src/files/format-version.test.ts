@@ -32,6 +32,9 @@ test.each<[version: number, config: object, command: object]>([
   [2, {}, { type: 'verifyReassignment' }],
   [1, {}, { type: 'reassign', replicas: [1, 2] }],
   [2, {}, { type: 'reassign', replicas: [1, 2], throttle: 1_000_000 }],
+  [1, {}, { type: 'disconnect', node: 1 }],
+  [3, {}, { type: 'disconnect', node: 1, holds: true }],
+  [3, { kafka: { topics: TOPICS } }, { type: 'partitionZone', zone: 'a', holds: true }],
 ])('version %i holds %j with %j, and is read back', (version, config, command) => {
   const run = readAs('run', source({ config, commands: [command] }));
   const runText = writeRunFile(unstoredRun(run));
@@ -44,7 +47,7 @@ test.each<[version: number, config: object, command: object]>([
   expect(readAs('lesson', { text: lessonText, name: null })).toEqual(lesson);
 
   const playlistText = writePlaylist({ title: 'T', items: [] }, [lessonText]);
-  expect(formatOf(playlistText)).toBe(`isrscope-playlist/${version === 1 ? 2 : 4}`);
+  expect(formatOf(playlistText)).toBe(`isrscope-playlist/${[2, 4, 5][version - 1]}`);
   expect(readAs('playlist', { text: playlistText, name: null }).lessons).toEqual([lesson]);
 });
 

@@ -3,6 +3,8 @@ import type { ClusterConfig } from '../core/config';
 import { usesClusterFields } from '../lessons/cluster-fields';
 import type { Scenario } from '../lessons/scenario';
 
+type Version = 1 | 2 | 3;
+
 /** The fields of commands and of clients that version 2 added. */
 const NEWER_FIELDS = ['topic', 'partition', 'key', 'keys', 'throttle'];
 
@@ -26,8 +28,10 @@ const NEWER_COMMANDS: readonly Command['type'][] = [
 /**
  * The oldest version of a run file, a lesson file or a stored run that can hold this run, so that older releases open
  * it if they can replay it. Version 2 added several partitions, log directories, follower reads and throttles.
+ * Version 3 added outages that hold messages.
  */
-export function runVersionOf(config: ClusterConfig, commands: readonly Command[]): 1 | 2 {
+export function runVersionOf(config: ClusterConfig, commands: readonly Command[]): Version {
+  if (commands.some((command) => 'holds' in command)) return 3;
   const { producers = [], consumers = [] } = 'clients' in config ? config.clients : {};
   const isNewer =
     ('kafka' in config && NEWER_SETTINGS.some((name) => name in (config.kafka ?? {}))) ||
@@ -36,13 +40,13 @@ export function runVersionOf(config: ClusterConfig, commands: readonly Command[]
   return isNewer ? 2 : 1;
 }
 
-export function lessonVersionOf(lesson: Scenario): 1 | 2 {
-  if (usesClusterFields(lesson)) return 2;
+export function lessonVersionOf(lesson: Scenario): Version {
   const { config, steps } = lesson;
-  return runVersionOf(
+  const version = runVersionOf(
     config,
     steps.map(({ command }) => command),
   );
+  return version === 1 && usesClusterFields(lesson) ? 2 : version;
 }
 
 function hasNewerField(fields: object): boolean {

@@ -22,14 +22,24 @@ interface KindDefinition {
  * `open-input.ts` and in the command line's `sources.ts`.
  */
 export const KINDS = {
-  run: { versions: [1, 2], identifiedBy: 'commands', bytesMax: RUN_FILE_BYTES_MAX, read: readRun },
+  run: {
+    versions: [1, 2, 3],
+    identifiedBy: 'commands',
+    bytesMax: RUN_FILE_BYTES_MAX,
+    read: readRun,
+  },
   playlist: {
-    versions: [1, 2, 3, 4],
+    versions: [1, 2, 3, 4, 5],
     identifiedBy: 'items',
     bytesMax: PLAYLIST_BYTES_MAX,
     read: readPlaylistFields,
   },
-  lesson: { versions: [1, 2], identifiedBy: 'steps', bytesMax: LESSON_BYTES_MAX, read: readLesson },
+  lesson: {
+    versions: [1, 2, 3],
+    identifiedBy: 'steps',
+    bytesMax: LESSON_BYTES_MAX,
+    read: readLesson,
+  },
   incident: {
     versions: [1],
     identifiedBy: 'brokerEvents',

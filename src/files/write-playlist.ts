@@ -3,11 +3,21 @@ import { isSlide, type Playlist, type PlaylistItem } from '../lessons/playlist';
 /** Names the kind and the version of a playlist's text: of a file, a link and what the browser keeps. */
 export const FORMAT = 'isrscope-playlist/1';
 /** The format of a file or a link that also carries the user's lessons. */
-export const FORMAT_WITH_LESSONS = 'isrscope-playlist/2';
+const FORMAT_WITH_LESSONS = 'isrscope-playlist/2';
 /** The format of a playlist with slides. It may carry lessons too. */
 export const FORMAT_WITH_SLIDES = 'isrscope-playlist/3';
 /** The format of a playlist that carries a lesson of version 2. It may have slides too. */
-export const FORMAT_WITH_PARTITIONS = 'isrscope-playlist/4';
+const FORMAT_WITH_PARTITIONS = 'isrscope-playlist/4';
+/** The same for a lesson of version 3. */
+export const FORMAT_WITH_OUTAGES = 'isrscope-playlist/5';
+
+/** The formats that may carry lessons. */
+export const CARRYING_FORMATS = [
+  FORMAT_WITH_LESSONS,
+  FORMAT_WITH_SLIDES,
+  FORMAT_WITH_PARTITIONS,
+  FORMAT_WITH_OUTAGES,
+];
 
 /**
  * A playlist as a text: JSON, one item a line, fields in one order, so that two of them can be compared by line.
@@ -25,8 +35,11 @@ export function writePlaylist({ title, items }: Playlist, lessons: readonly stri
 
 /** The oldest format that can hold the playlist, so that older releases open it if they can. */
 function formatOf(items: readonly PlaylistItem[], lessons: readonly string[]): string {
-  if (lessons.some((lesson) => /^\{\s*"format": "isrscope-lesson\/2"/.test(lesson)))
-    return FORMAT_WITH_PARTITIONS;
+  const versions = lessons.map(
+    (lesson) => /^\{\s*"format": "isrscope-lesson\/(\d+)"/.exec(lesson)?.[1],
+  );
+  if (versions.includes('3')) return FORMAT_WITH_OUTAGES;
+  if (versions.includes('2')) return FORMAT_WITH_PARTITIONS;
   if (items.some(isSlide)) return FORMAT_WITH_SLIDES;
   return lessons.length === 0 ? FORMAT : FORMAT_WITH_LESSONS;
 }

@@ -45,7 +45,7 @@ test('the published JSON Schema is current', async () => {
   });
   const file = v.strictObject({
     $schema: v.exactOptional(v.string()),
-    format: v.picklist(['isrscope-lesson/1', 'isrscope-lesson/2']),
+    format: v.picklist(['isrscope-lesson/1', 'isrscope-lesson/2', 'isrscope-lesson/3']),
     ...lessonEntries(v.any()),
   });
   const published = {

@@ -1,5 +1,6 @@
 import { rejectionOf, type Flight } from '../../core/flight';
 import type { EndPoint, Ms } from '../../core/ids';
+import { holdsMessages } from '../../core/link';
 import type { ClusterView, LinkView, MessageView } from '../../core/view';
 
 /** Where a message stops when it or its link is held or its receiver is paused, and where a disconnected link loses it. */
@@ -42,7 +43,7 @@ export function faultyLinkOf({ from, to }: MessageView, view: Links): LinkView |
 }
 
 export function isOnHeldLink(message: MessageView, view: Links): boolean {
-  return faultyLinkOf(message, view)?.state === 'held';
+  return holdsMessages(faultyLinkOf(message, view));
 }
 
 export function stateOf(view: ClusterView<unknown>, process: EndPoint): string {

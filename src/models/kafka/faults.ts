@@ -19,8 +19,10 @@ function faultOf(command: Command, config: KafkaConfig): FaultKind | null {
       return repairedBy({ type: 'start', node: command.broker });
     case 'pause':
       return repairedBy({ ...command, type: 'resume' });
-    case 'disconnect':
-      return repairedBy({ ...command, type: 'reconnect' });
+    case 'disconnect': {
+      const { node, peer } = command;
+      return repairedBy({ type: 'reconnect', node, ...(peer !== undefined && { peer }) });
+    }
     case 'setLink':
       if (command.state === 'open' && typeof command.delayMs !== 'number') return null;
       return repairedBy({
@@ -31,7 +33,7 @@ function faultOf(command: Command, config: KafkaConfig): FaultKind | null {
     case 'failZone':
       return repairedBy({ ...command, type: 'restoreZone' });
     case 'partitionZone':
-      return repairedBy({ ...command, type: 'healZone' });
+      return repairedBy({ type: 'healZone', zone: command.zone });
     case 'crashVoter':
       return repairedBy({ ...command, type: 'startVoter' });
     case 'slowLogDir':

@@ -2,6 +2,7 @@ import type { KafkaEvent } from './events';
 import type { Draft } from '../../core/draft';
 import type { EventData } from '../../core/event';
 import type { BrokerId, EndPoint, Ms, NodeId, PartitionIndex, StepNumber } from '../../core/ids';
+import { losesMessages } from '../../core/link';
 import type { StepContext } from '../../core/model';
 import type { BrokerMeters } from '../../core/view';
 import { because, type Why } from '../../core/why';
@@ -242,7 +243,7 @@ export class Sim {
   }
 
   /**
-   * Puts a message on its way. On a cut link it is lost at once. It arrives after the link's delay, but not before
+   * Puts a message on its way. A link that loses messages does so at once. It arrives after the link's delay, but not before
    * `notBeforeMs` plus that delay, and never overtakes one of its kind on the same link.
    */
   send(from: EndPoint, to: EndPoint, content: Content, notBeforeMs: Ms = this.nowMs): void {
@@ -259,7 +260,7 @@ export class Sim {
     const dueMs = Math.max(earliestMs, lastDueMsOf(queueOf(inFlight, from, to, content.kind)));
     const message: Message = { id, from, to, sentMs: nowMs, dueMs, partition, content };
     if (bundle !== null) bundle.message = message;
-    const isCut = link?.state === 'cut';
+    const isCut = losesMessages(link);
     const draft = this.draft();
     draft.nextMessageId = id + 1;
     if (!isCut) draft.inFlight = withMessage(inFlight, message);

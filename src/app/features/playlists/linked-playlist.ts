@@ -2,18 +2,12 @@ import { InputError } from '../../../core/model';
 import { leadingFormat } from '../../../files/json';
 import { textOfCode } from '../../../files/link-code';
 import { readAs } from '../../../files/read-file';
-import {
-  FORMAT_WITH_LESSONS,
-  FORMAT_WITH_PARTITIONS,
-  FORMAT_WITH_SLIDES,
-} from '../../../files/write-playlist';
+import { CARRYING_FORMATS } from '../../../files/write-playlist';
 import type { Session } from '../../run/session.svelte';
 import { RejectedRequest } from '../../run/simulator';
 import { adoptPlaylist } from './carried-lessons';
 import { readPlaylist } from './playlist-file';
 import type { SavedPlaylist } from './store.svelte';
-
-const CARRYING_FORMATS = [FORMAT_WITH_LESSONS, FORMAT_WITH_SLIDES, FORMAT_WITH_PARTITIONS];
 
 /** The playlist of a link, or why it cannot be read. With `keep`, the lessons that it carries enter the library. */
 export async function linkedPlaylist(

@@ -10,8 +10,18 @@ export const ZONE_COMMANDS = [
   zoneCommand('failZone'),
   // Starts all brokers and voters of a zone.
   zoneCommand('restoreZone'),
-  // Disconnects a zone from the other zones, but not from clients.
-  zoneCommand('partitionZone'),
+  defineCommand({
+    // Disconnects a zone from the other zones, but not from clients.
+    schema: v.strictObject({
+      type: v.literal('partitionZone'),
+      zone: zoneName,
+      /** True: messages wait until the outage ends or their request times out, as with TCP. Otherwise they are lost. */
+      holds: v.exactOptional(v.boolean()),
+    }),
+    name: () => t().partitionZoneName,
+    describe: ({ zone }) => t().partitionZone(zone),
+    form: zoneInput,
+  }),
   // Reconnects a zone to the other zones.
   zoneCommand('healZone'),
   // Crashes a dedicated voter. `voter` is its position in `kafka.voters`, from 1.
@@ -29,14 +39,13 @@ function zoneCommand<Type extends ZoneCommandType>(type: Type) {
     schema: v.strictObject({ type: v.literal(type), zone: zoneName }),
     name: () => t()[`${type}Name`],
     describe: ({ zone }) => t()[key](zone),
-    form: ({ view: { zones = [] } }: FormContext) => ({
-      zone: listOf(
-        t().zoneLabel,
-        t().noZones,
-        zones.map(({ name }) => name),
-      ),
-    }),
+    form: zoneInput,
   });
+}
+
+function zoneInput({ view: { zones = [] } }: FormContext) {
+  const names = zones.map(({ name }) => name);
+  return { zone: listOf(t().zoneLabel, t().noZones, names) };
 }
 
 function voterCommand<Type extends VoterCommandType>(type: Type) {

@@ -1,3 +1,4 @@
+import { holdsMessages } from '../../../core/link';
 import { kafkaFacts as t } from '../messages/kafka-facts';
 import { labelText } from '../narration/message-label';
 import { braces, messageNamed, milliseconds, nodeNamed, series } from '../../../i18n/words';
@@ -102,7 +103,7 @@ function imageFacts(
 /** When a message arrives, or what keeps it from arriving. */
 export function whenOf(state: KafkaState, { from, to, dueMs }: Message): string {
   if (dueMs === null) return t().isHeld;
-  if (linkOf(state, from, to)?.state === 'held') return t().heldThere;
+  if (holdsMessages(linkOf(state, from, to))) return t().heldThere;
   const receiver = state.brokers.find(({ brokerId }) => brokerId === to);
   const process = to === 'controller' ? state.controller.process : receiver?.process;
   if (process === 'paused') return t().receiverPaused;

@@ -6,6 +6,7 @@
 // timers by their rank (running-timers.ts).
 
 import type { EndPoint, Ms } from '../../../core/ids';
+import { holdsMessages } from '../../../core/link';
 import { because } from '../../../core/why';
 import { runClients } from '../clients/run';
 import { deliver } from './deliver';
@@ -15,6 +16,7 @@ import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { brokerState, isAlive, type KafkaState } from '../state';
 import { nextTimer } from './next-timer';
+import { loseOldestAbandoned } from './outage';
 import type { Timer } from './running-timers';
 import { fire } from './timers';
 
@@ -40,7 +42,7 @@ function nextMessage(state: KafkaState, untilMs: Ms): Message | null {
     if (candidate === null || candidate.dueMs === null || candidate.dueMs > dueMs) continue;
     if (candidate.dueMs === dueMs && (message === null || message.id < candidate.id)) continue;
     if (isPaused(state, candidate.to)) continue;
-    if (state.links.length > 0 && linkOf(state, candidate.from, candidate.to)?.state === 'held') {
+    if (state.links.length > 0 && holdsMessages(linkOf(state, candidate.from, candidate.to))) {
       continue;
     }
     message = candidate;
@@ -74,6 +76,7 @@ export function happenNext(sim: Sim, toMs: Ms): boolean {
   if (message !== null && messageMs === dueMs) arrive(sim, message);
   else if (timer !== null && timerMs === dueMs) fireInScope(sim, timer);
   runClients(sim);
+  if (state.links.length > 0) loseOldestAbandoned(sim);
   sim.countHandled();
   return true;
 }

@@ -25,20 +25,20 @@ export function hasKnownEnds(sim: Sim, { type, node, peer }: ConnectionCommand):
   return false;
 }
 
-/** Drops everything that is sent between a node and its peers, in both directions, including messages in flight. */
+/** Drops or holds everything that is sent between a node and its peers, in both directions, including messages in flight. */
 export function disconnect(sim: Sim, command: CommandOf<'disconnect'>): void {
-  const { node, peer = null } = command;
+  const { node, peer = null, holds = false } = command;
   const peers = peer === null ? otherNodes(sim, node) : [peer];
   const isAffected = between(node, peers);
   const disconnected = (from: EndPoint, to: EndPoint): LinkView => {
     const delayMs = linkOf(sim.state, from, to)?.delayMs ?? null;
-    return { from, to, state: 'cut', delayMs };
+    return { from, to, state: 'cut', delayMs, ...(holds && { holds }) };
   };
   setLinkFaults(sim, [
     ...linkFaultsOf(sim.state).filter((link) => !isAffected(link)),
     ...peers.flatMap((other) => [disconnected(node, other), disconnected(other, node)]),
   ]);
-  const lost = sim.loseQueues(isAffected).length;
+  const lost = holds ? 0 : sim.loseQueues(isAffected).length;
   sim.emit(
     { type: 'ConnectionChanged', node, peer, connected: false, lost },
     because(RULES.network),

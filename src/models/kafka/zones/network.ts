@@ -2,7 +2,9 @@
 // - ZN-2 Network partition of a zone (KIP-36)
 
 import type { EndPoint, NodeId } from '../../../core/ids';
+import { losesMessages } from '../../../core/link';
 import type { LinkView } from '../../../core/view';
+import { loseAbandoned } from '../rules/outage';
 import type { Sim } from '../sim';
 import type { KafkaState } from '../state';
 import { controllerSide, sideOf, zoneOf } from './topology';
@@ -11,6 +13,11 @@ import type { Topology } from './state';
 interface Ends {
   readonly from: EndPoint;
   readonly to: EndPoint;
+}
+
+interface Crossing extends Ends {
+  /** Whether every zone partition that it crosses holds messages. */
+  readonly holds: boolean;
 }
 
 export function updateTopology(sim: Sim, change: Partial<Topology>): void {
@@ -24,14 +31,16 @@ export function linkFaultsOf({ topology, links }: KafkaState): readonly LinkView
 }
 
 export function setLinkFaults(sim: Sim, linkFaults: readonly LinkView[]): void {
+  loseAbandoned(sim);
   updateTopology(sim, { linkFaults });
   sim.update({ links: linkFaults });
   applyPartitions(sim);
 }
 
 /** ZN-2: the links, one for each direction, whose ends are on different sides of a zone partition. */
-export function partitionedLinks(state: KafkaState): readonly Ends[] {
+export function partitionedLinks(state: KafkaState): readonly Crossing[] {
   if (state.topology === undefined || state.topology.partitioned.length === 0) return [];
+  const { holding = [] } = state.topology;
   const nodes = [
     ...state.brokers.map(({ brokerId }) => ({
       id: brokerId,
@@ -40,7 +49,13 @@ export function partitionedLinks(state: KafkaState): readonly Ends[] {
     { id: 'controller' as NodeId, side: controllerSide(state) },
   ];
   return nodes.flatMap((from) =>
-    nodes.filter((to) => to.side !== from.side).map((to) => ({ from: from.id, to: to.id })),
+    nodes
+      .filter((to) => to.side !== from.side)
+      .map((to) => ({
+        from: from.id,
+        to: to.id,
+        holds: [from, to].every(({ side }) => side === null || holding.includes(side)),
+      })),
   );
 }
 
@@ -52,18 +67,24 @@ export function isAmong(links: readonly Ends[], { from, to }: Ends): boolean {
 export function applyPartitions(sim: Sim): number {
   const { topology, links } = sim.state;
   if (topology === undefined) return 0;
+  loseAbandoned(sim);
   const { linkFaults } = topology;
   const crossing = partitionedLinks(sim.state);
   if (crossing.length === 0) {
     if (links !== linkFaults) sim.update({ links: linkFaults });
     return 0;
   }
-  const disconnected = crossing.map((ends): LinkView => {
+  const disconnected = crossing.map(({ holds, ...ends }): LinkView => {
     const own = linkFaults.find((link) => isAmong([ends], link));
-    return { ...(own ?? { ...ends, delayMs: null, byZone: true }), state: 'cut' };
+    const link: LinkView =
+      own === undefined
+        ? { ...ends, delayMs: null, byZone: true, state: 'cut' }
+        : { ...ends, state: 'cut', delayMs: own.delayMs };
+    return holds && !losesMessages(own) ? { ...link, holds } : link;
   });
   sim.update({
     links: [...linkFaults.filter((link) => !isAmong(crossing, link)), ...disconnected],
   });
-  return sim.loseQueues((queue) => isAmong(crossing, queue)).length;
+  const losing = disconnected.filter(losesMessages);
+  return sim.loseQueues((queue) => isAmong(losing, queue)).length;
 }

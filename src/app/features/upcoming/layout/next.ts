@@ -1,3 +1,4 @@
+import { holdsMessages } from '../../../../core/link';
 import type { Ms, NodeId } from '../../../../core/ids';
 import { upcomingSentence } from '../../../../models/kafka/narration/timers';
 import { labelText } from '../../../../models/kafka/narration/message-label';
@@ -55,7 +56,8 @@ const QUIET_MESSAGES: ReadonlySet<string> = new Set(['Heartbeat', 'HeartbeatRepl
 
 function messages(view: View): readonly Found[] {
   return view.messages.map(({ id, kind, from, to, dueMs, summary }) => {
-    const held = dueMs === null || linkState(view, from, to) === 'held';
+    const link = view.links.find((each) => each.from === from && each.to === to);
+    const held = dueMs === null || holdsMessages(link);
     const paused = stateOf(view, to) === 'paused';
     return {
       key: `message ${id}`,
@@ -69,14 +71,6 @@ function messages(view: View): readonly Found[] {
       isQuiet: QUIET_MESSAGES.has(kind),
     };
   });
-}
-
-function linkState(
-  view: View,
-  from: View['links'][number]['from'],
-  to: View['links'][number]['to'],
-): string {
-  return view.links.find((link) => link.from === from && link.to === to)?.state ?? 'open';
 }
 
 function stateOf(view: View, node: NodeId | 'client'): string {
