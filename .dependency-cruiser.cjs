@@ -76,6 +76,7 @@ const WORKER_FOLDERS = [
   'frames',
   'debrief',
   'runs',
+  'try-it',
   'library',
   'lessons',
   'links',

@@ -41,6 +41,7 @@ export function runVersionOf(config: ClusterConfig, commands: readonly Command[]
 }
 
 export function lessonVersionOf(lesson: Scenario): Version {
+  if (lesson.tryIt !== undefined) return 3;
   const { config, steps } = lesson;
   const version = runVersionOf(
     config,

@@ -4,6 +4,7 @@ import { series } from '../i18n/words';
 import { validate } from '../input/validate';
 import { lessonSchema } from '../lessons/lesson-schema';
 import type { Scenario } from '../lessons/scenario';
+import { checkTryIt } from '../lessons/try-it/check-try-it';
 import { modelOf } from '../models';
 import { checkCommandTypes } from './command-types';
 import { lessonVersionOf } from './format-version';
@@ -30,7 +31,7 @@ export function readLesson(fields: Fields, fileName: string | null): Scenario {
     );
   }
   const typed = normalize(lessonSchema, fields, '') as Fields;
-  const { title, steps } = typed;
+  const { title, steps, tryIt } = typed;
   const lesson = validate(
     lessonSchema,
     {
@@ -41,6 +42,10 @@ export function readLesson(fields: Fields, fileName: string | null): Scenario {
         title === undefined || typeof title === 'string'
           ? (titleOf(title, fileName) ?? t().untitled)
           : title,
+      ...(isObject(tryIt) &&
+        Array.isArray(tryIt['commands']) && {
+          tryIt: { ...tryIt, commands: tryIt['commands'].map((each) => completeCommand(each)) },
+        }),
       steps: Array.isArray(steps) ? steps.map(withCompleteCommand) : steps,
     },
     '',
@@ -51,10 +56,14 @@ export function readLesson(fields: Fields, fileName: string | null): Scenario {
     ...lesson,
     opensAt,
     config: readConfig(modelOf(lesson.modelId), lesson.config),
+    ...(lesson.tryIt?.config !== undefined && {
+      tryIt: { ...lesson.tryIt, config: readConfig(modelOf(lesson.modelId), lesson.tryIt.config) },
+    }),
     steps: lesson.steps.map(withNumericAnswers),
     ...(lesson.unplaced !== undefined && { unplaced: lesson.unplaced.map(withNumericAnswers) }),
   };
   checkSubjects(read);
+  checkTryIt(read);
   return read;
 }
 

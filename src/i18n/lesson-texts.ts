@@ -18,7 +18,19 @@ export interface ScenarioTexts<Label extends string = string> {
   /** One sentence: what one will see. */
   readonly summary: string;
   readonly beats: Readonly<Record<Label, BeatTexts>>;
+  readonly tryIt?: TryItTexts;
   readonly conclusion?: ConclusionTexts;
+}
+
+/** The texts of a lesson's Try it. Lists are in the order of the English ones. */
+export interface TryItTexts {
+  readonly question: string;
+  readonly explanation?: string;
+  readonly outcomeLabel?: string;
+  readonly slider: string;
+  /** Absent where it consists of Kafka's own names. */
+  readonly switch?: { readonly label: string; readonly options: readonly string[] };
+  readonly regions: readonly { readonly name: string; readonly headline: string }[];
 }
 
 /** A lesson's takeaway and the texts of its challenge. */

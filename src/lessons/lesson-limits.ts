@@ -16,3 +16,14 @@ export const LESSON_LIST_MAX = 500;
 export const PLAYLIST_LESSONS_MAX = 50;
 /** Characters of a partition's name: Kafka's longest topic name, a hyphen and two digits. */
 export const PARTITION_NAME_MAX = 252;
+
+/** Values of the slider of a Try it. */
+export const TRY_VALUES_MAX = 200;
+/** Options of its switch. */
+export const TRY_OPTIONS_MAX = 4;
+/** Regions of its chart, and conditions of a region. */
+export const TRY_REGIONS_MAX = 8;
+/** Commands of its run. */
+export const TRY_COMMANDS_MAX = 200;
+/** Cluster time of its run at any value, in ms. */
+export const TRY_RUN_MS_MAX = 600_000;

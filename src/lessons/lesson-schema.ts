@@ -18,10 +18,16 @@ import {
   LESSON_TEXT_MAX,
   PARTITION_NAME_MAX,
   STEP_NAME_MAX,
+  TRY_COMMANDS_MAX,
+  TRY_OPTIONS_MAX,
+  TRY_REGIONS_MAX,
 } from './lesson-limits';
 import { MISCONCEPTION_IDS } from './misconception-ids';
 import { CHAPTERS, PARTITION_COUNTS, WITHHOLDABLE } from './scenario';
 import { SITUATIONS } from './situations';
+import { MEASURE_NAMES } from './try-it/measure-names';
+import { OPTION_VALUE } from './try-it/position';
+import { REGION_TONES, UNITS } from './try-it/try-it';
 
 /**
  * The schema of a scenario, built in or written by a user. It validates lesson files, and the published JSON Schema is
@@ -197,6 +203,67 @@ const conclusion = v.strictObject({
   related: many(name),
 });
 
+const positions = list(whole(0), TRY_COMMANDS_MAX);
+const measure = v.picklist(MEASURE_NAMES);
+
+const cause = v.variant('of', [
+  v.strictObject({ of: v.picklist(['length', 'start', 'count']), commands: positions }),
+  v.strictObject({ of: v.literal('number'), commands: positions, field: name }),
+  v.strictObject({ of: v.literal('setting'), name }),
+]);
+
+const shown = v.variant('at', [
+  v.strictObject({ at: v.literal('measure'), measure }),
+  v.strictObject({ at: v.picklist(['first', 'last']), event: eventFields }),
+  v.strictObject({ at: v.literal('time'), ms: whole(0) }),
+  v.strictObject({ at: v.literal('end') }),
+]);
+
+const picture = { shows: optional(shown), subject: optional(subject) };
+
+const region = v.strictObject({
+  name,
+  headline: optional(prose, ''),
+  tone: optional(v.picklist(REGION_TONES)),
+  when: optional(
+    list(
+      v.strictObject({ measure, min: optional(whole(0)), max: optional(whole(0)) }),
+      TRY_REGIONS_MAX,
+    ),
+  ),
+  ...picture,
+});
+
+const switchOption = v.strictObject({
+  value: v.pipe(text(20, 1), v.regex(OPTION_VALUE)),
+  name: optional(name),
+});
+
+function tryIt(config: Schema<ClusterConfig>) {
+  return v.strictObject({
+    question: name,
+    explanation: optional(prose),
+    config: optional(config),
+    commands: list(anyCommand, TRY_COMMANDS_MAX),
+    slider: v.strictObject({
+      label: name,
+      varies: cause,
+      unit: v.picklist(UNITS),
+      from: whole(0),
+      to: whole(0),
+      step: whole(1),
+      start: optional(whole(0)),
+    }),
+    switch: optional(
+      v.strictObject({ label: name, varies: cause, options: list(switchOption, TRY_OPTIONS_MAX) }),
+    ),
+    outcome: measure,
+    outcomeLabel: optional(name),
+    regions: optional(list(region, TRY_REGIONS_MAX), []),
+    ...picture,
+  });
+}
+
 const source = v.variant('of', [
   v.strictObject({
     of: v.literal('case'),
@@ -240,6 +307,7 @@ export function lessonEntries(config: Schema<ClusterConfig>) {
     start: beat,
     steps: list(v.strictObject({ command: anyCommand, ...narration }), LESSON_COMMANDS_MAX),
     unplaced: optional(many(v.strictObject(narration))),
+    tryIt: optional(tryIt(config)),
     conclusion: optional(conclusion),
     checks: optional(many(v.strictObject({ after: label, expect: expectation })), []),
     breaks: optional(many(v.strictObject({ invariant: name, at: label })), []),

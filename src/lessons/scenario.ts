@@ -10,6 +10,7 @@ import type { NamedSubject, WithheldTopic } from '../core/subject';
 import type { ProduceStatus } from '../core/view';
 import type { MisconceptionId } from './misconception-ids';
 import type { Situation } from './situations';
+import type { TryIt } from './try-it/try-it';
 
 /** The chapters. Every scenario belongs to one. */
 export const CHAPTERS = [
@@ -81,6 +82,8 @@ export interface Scenario<Label extends string = string> {
   readonly steps: readonly ScenarioStep<Label>[];
   /** Captions and questions whose command was removed in the editor. They are kept, but not played. */
   readonly unplaced?: readonly Omit<ScenarioStep, 'command'>[];
+  /** A slider that follows the last step. */
+  readonly tryIt?: TryIt;
   /** The takeaway and the challenge that follow the last step. */
   readonly conclusion?: Conclusion<NoInfer<Label>>;
   /** What must be true after a step. `after` is the label of that step. */

@@ -55,9 +55,10 @@ type Handlers = {
   readonly [Type in RequestType]: Handler<Requests[Type]['params'], ResponseTo<Type>>;
 };
 
-// These read and write files, which a built-in lesson does not need.
+// A lesson's first frame needs none of these.
 const lessons = () => loaded(import('./lessons/requests'));
 const links = () => loaded(import('./links/requests'));
+export const tryIts = () => loaded(import('./try-it/requests'));
 
 const DONE = { type: 'done' } as const;
 
@@ -100,6 +101,7 @@ export const handlers: Handlers = {
     const response = await opened(context, active);
     return warning === null ? response : { ...response, warning };
   }),
+  tryChart: whenIdle(lazy(async () => (await tryIts()).tryChart)),
   copyScenario: opening(({ loader }, { scenarioId, at }) => loader.copyScenario(scenarioId, at)),
   portableId: lazy(async () => (await links()).portableId),
   openRun: opening(({ loader }, params) =>
@@ -166,7 +168,9 @@ export const handlers: Handlers = {
   lessonAnswers: lazy(async () => (await lessons()).lessonAnswers),
   frames: queued((context, params) => {
     const [scenario, track] = lessonRun(context, params.runId);
-    const script = scriptOf(scenario, track, sharedSteps(scenario, track));
+    const script =
+      context.runs.get(params.runId).open.narration?.script ??
+      scriptOf(scenario, track, sharedSteps(scenario, track));
     return framesResponse(partitionNamed(track, params.partition), params, script);
   }),
   notableFrames: query(notableFramesResponse),

@@ -3,7 +3,7 @@ import type { Exercise } from '../lessons/exercise';
 import type { Grader } from '../lessons/grading';
 import { ActiveRuns } from './runs/active-runs';
 import type { ComparisonRunner } from './compare/comparison-runner';
-import { handlers, type WorkerContext } from './handlers';
+import { handlers, tryIts, type WorkerContext } from './handlers';
 import type { ActiveRun } from './runs/open-run';
 import type { Failed, Notice, Request, RunSnapshot, WorkerResponse } from './protocol';
 import { failureOf } from './validation/rejection';
@@ -62,7 +62,13 @@ export class Simulation {
       exercises,
       repository,
       runs,
-      loader: new RunLoader({ scenarios, repository, runs, newId: () => options.newId() }),
+      loader: new RunLoader({
+        scenarios,
+        repository,
+        runs,
+        newId: () => options.newId(),
+        tryRun: async (...position) => await (await tryIts()).tryRun({ repository }, ...position),
+      }),
       management: new RunManagement(repository, runs, tabs),
       loadComparisons: () => this.loadComparisons(),
       snapshot: (active) => this.snapshot(active),

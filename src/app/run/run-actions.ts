@@ -13,8 +13,8 @@ export class RunActions {
     private readonly onopen?: () => void,
   ) {}
 
-  /** Opens a scenario at its first frame, or with `at` null at its `opensAt` step. */
-  readonly openScenario = (scenarioId: string, at: 0 | null = 0): void => {
+  /** Opens a scenario at its first frame, at a label, or with `at` null at its `opensAt` step. */
+  readonly openScenario = (scenarioId: string, at: 0 | string | null = 0): void => {
     this.leave();
     void this.session.open({ type: 'openScenario', scenarioId, at });
   };

@@ -68,14 +68,17 @@ export class ShownRun {
     const { wanted } = this.playhead;
     const { runId } = run;
     const target = Math.min(frame ?? Math.ceil(wanted), run.frames - 1);
-    const continues = [runId, run.forkedFrom?.runId].includes(this.run?.runId ?? '');
+    const continues =
+      [runId, run.forkedFrom?.runId].includes(this.run?.runId ?? '') ||
+      (run.tryIt !== null && run.tryIt.key === this.run?.tryIt?.key);
     if (!continues) this.requests.partition = null;
     const { partition } = this.requests;
     frameStore.heldAt = undefined;
     frameStore.columns = this.columnsFor(run.config.brokers);
     frameStore.pinnedMetrics = this.pins.of(run) ?? [];
     const [frames, { overview }] = await Promise.all([
-      frameStore.fetch(target, { runId }),
+      // A slider passes many runs, of which it shows one frame each.
+      frameStore.fetch(target, { runId, ...(run.tryIt !== null && { reach: 1 }) }),
       this.requests.send({ type: 'overview', runId, columns: OVERVIEW_COLUMNS }),
     ]);
     if (runId !== this.run?.runId) this.listeners.onLeave();

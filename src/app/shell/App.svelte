@@ -66,7 +66,9 @@
     if (isOwn && !isEphemeral && !presentation.active) requestPersistentStorage();
   });
   // The presenter's window has its own worker, which can only open a stored run.
-  const mustKeepRun = $derived(presentation.active && session.run?.isEphemeral === true);
+  const mustKeepRun = $derived(
+    presentation.active && session.run?.isEphemeral === true && session.run.isOwn,
+  );
   $effect(() => {
     if (mustKeepRun) untrack(() => void app.run.runs.keep());
   });

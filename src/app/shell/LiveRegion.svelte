@@ -14,18 +14,20 @@
   const rests = $derived(
     !player.replayHasFramesLeft && !isBetweenSteps && !player.moving && !player.dragging && !silent,
   );
+  /** Each move of a slider is answered with its result alone. */
+  const result = $derived(run?.tryIt?.frame === narrative.index ? run.tryIt.result.headline : null);
   const isAsking = $derived(predictions.blankAfter !== null && predictions.question !== null);
 </script>
 
 <p class="visually-hidden" aria-live="polite" data-testid="spoken">
-  {rests ? t().frameNumber(narrative.index) : ''}
+  {rests && result === null ? t().frameNumber(narrative.index) : ''}
   <span data-testid="spoken-sentence">
-    {rests && !(isAsking && caption.isState)
+    {rests && result === null && !(isAsking && caption.isState)
       ? ((narrative.narration === null ? caption.summary : null) ?? moment?.frame)?.sentence
       : ''}
   </span>
   <span lang={run && foreign(run.language)}>
-    {rests ? narrative.narration : ''}
+    {rests ? (result ?? narrative.narration) : ''}
     {rests && isAsking ? predictions.question?.ask : ''}
   </span>
 </p>

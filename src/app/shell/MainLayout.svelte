@@ -23,7 +23,7 @@
   import { keepFocus } from '../ui/keep-focus';
   import { observeSize } from '../ui/observe-size';
   import SegmentedSwitch from '../ui/SegmentedSwitch.svelte';
-  import { inspectorPanel, lessonEditor, prefetched, sandboxControls } from './chunks';
+  import { inspectorPanel, lessonEditor, prefetched, sandboxControls, tryPanel } from './chunks';
   import type { Inspector } from './inspector.svelte';
   import MainView from './MainView.svelte';
   import { shell as t } from './messages/shell';
@@ -71,6 +71,7 @@
     predictions.question !== null || task !== null || ending.part !== null,
   );
   const isLive = $derived(run !== null && isLiveSandbox(run));
+  const tryIt = $derived(run?.tryIt ?? null);
   const hasFrame = $derived(moment !== null);
 
   let mainHeight = $state(0);
@@ -82,10 +83,11 @@
       stage: stackedHeight,
       timeline: timelineHeight,
       isLive,
+      hasSlider: tryIt !== null,
     }),
   );
-  /** A prompt or a debrief needs the timeline's room. */
-  const pinsTimeline = $derived(!hasPrompt && debriefing.shown === null);
+  /** A prompt, a slider or a debrief needs the timeline's room. */
+  const pinsTimeline = $derived(!hasPrompt && tryIt === null && debriefing.shown === null);
 
   /** A timeline that the inspector hides keeps its share, so that the stage keeps its size. */
   function timelineResized(size: { readonly height: number }): void {
@@ -229,6 +231,13 @@
     style:--timeline-height="{timelineHeight}px"
   >
     <div class="above-fold">
+      {#if tryIt !== null}
+        <div class="try">
+          <ChunkOutlet chunk={tryPanel}>
+            {#snippet children({ default: TryPanel })}<TryPanel {tryIt} />{/snippet}
+          </ChunkOutlet>
+        </div>
+      {/if}
       <!-- The focus stays here when a debrief closes. -->
       <div class="caption" tabindex="-1" {@attach keepFocus}>
         {#if debriefing.shown !== null}
@@ -238,7 +247,7 @@
           <Caption
             hasSteps={!isLive}
             hasLegend={stacked.current && !inSpaceTime}
-            showsLosses={!isLive && ending.part !== 'challenge'}
+            showsLosses={!isLive && tryIt === null && ending.part !== 'challenge'}
             showsInvariants={ending.part !== 'challenge'}
             prompt={hasPrompt ? prompt : undefined}
             notice={stacked.current ? undefined : branchNotice}
@@ -315,6 +324,18 @@
     contain: strict;
     background: var(--bg);
   }
+  .try {
+    display: grid;
+    grid-template-columns: 100%;
+    padding: 6px 14px;
+    background: var(--surface);
+  }
+  /* The stage, the chart and the inspector do not fit side by side. */
+  @media (width < 1240px) {
+    .inspecting .try {
+      display: none;
+    }
+  }
   .loading {
     padding: 40px;
     color: var(--ink2);
@@ -362,11 +383,11 @@
     main {
       --caption-height: 120px;
       grid-template:
-        'top top' auto
-        'picture inspector' minmax(240px, 1fr)
-        'caption inspector' var(--caption-height)
-        'timeline timeline' auto
-        / minmax(0, 1fr) auto;
+        'top top top' auto
+        'picture try inspector' minmax(240px, 1fr)
+        'caption caption inspector' var(--caption-height)
+        'timeline timeline timeline' auto
+        / minmax(0, 1fr) auto auto;
     }
     /* A narrower caption needs more lines, and so do an exercise and the end of a lesson. */
     main.inspecting,
@@ -387,6 +408,20 @@
     }
     .picture {
       grid-area: picture;
+    }
+    .try {
+      grid-area: try;
+      width: clamp(400px, 35vw, 720px);
+      margin: 12px 16px 12px 4px;
+      padding: 14px 18px;
+      overflow-y: auto;
+      border: 1px solid var(--line2);
+      border-radius: 14px;
+      contain: strict;
+      will-change: transform;
+    }
+    .inspecting .try {
+      width: 380px;
     }
     .below,
     .above-fold {

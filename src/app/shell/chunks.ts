@@ -36,6 +36,8 @@ export function chunkOfPage(page: ContentRoute['page']): PageChunk {
 
 export const lessonEditor = new Chunk(() => import('../features/editor/EditorPanel.svelte'));
 
+export const tryPanel = new Chunk(() => import('../features/try-it/TryPanel.svelte'));
+
 export const spaceTimeView = new Chunk(() => import('../features/space-time/SpaceTimeView.svelte'));
 
 export const inspectorPanel = new Chunk(() => import('./InspectorPanel.svelte'));

@@ -10,6 +10,8 @@
 const CAPTION = { lesson: 176, live: 212 };
 /** Three lines and the buttons. */
 const MIN_CAPTION = 136;
+/** The question, the chart, its controls, the headline and the buttons. */
+const TRY_IT = 470;
 const PLAY_BUTTON_ROW = 54;
 /** A smaller stage would be hard to read. */
 const MIN_SCALE = 0.8;
@@ -17,18 +19,22 @@ const MIN_SCALE = 0.8;
 const MIN_HEIGHT = 660;
 
 interface Parts {
-  /** What they share. */
+  /** The height that the three parts share. */
   readonly height: number;
   readonly stage: number;
   readonly timeline: number;
   readonly isLive: boolean;
+  /** A Try it needs all the room that the stage can spare. */
+  readonly hasSlider?: boolean;
 }
 
 /** The stage's scale, and how much of the timeline is pinned: all of it, or in a low window the play button's row. */
-export function stackedLayout({ height, stage, timeline, isLive }: Parts): {
+export function stackedLayout({ height, stage, timeline, isLive, hasSlider = false }: Parts): {
   readonly scale: number;
   readonly pinned: number;
 } {
+  if (hasSlider)
+    return { scale: Math.max(MIN_SCALE, Math.min(1, (height - TRY_IT) / stage)), pinned: 0 };
   const scale = (height - timeline - (isLive ? CAPTION.live : CAPTION.lesson)) / stage;
   return stage * MIN_SCALE + MIN_CAPTION + timeline > height || height < MIN_HEIGHT
     ? { scale: 1, pinned: PLAY_BUTTON_ROW }

@@ -134,6 +134,51 @@ export const scenario = defineScenario({
     },
     related: ['slow-follower', 'two-clocks', 'the-answer-is-lost'],
   },
+  tryIt: {
+    question: 'How long does the producer have to wait?',
+    explanation:
+      'A lower limit shortens the wait, but also removes followers that were only briefly late.',
+    commands: [
+      { type: 'produce', acks: 'all', values: ['a'] },
+      { type: 'advanceClock', ms: 600 },
+      { type: 'disconnect', node: 3, peer: 1, holds: true },
+      { type: 'produce', acks: 'all', values: ['b'] },
+      { type: 'advanceClock', ms: 20_000 },
+      { type: 'reconnect', node: 3, peer: 1 },
+      { type: 'advanceClock', ms: 9_400 },
+    ],
+    slider: {
+      label: 'Broker 3 is disconnected for',
+      varies: { of: 'length', commands: [2] },
+      unit: 'ms',
+      from: 1_000,
+      to: 28_000,
+      step: 1_000,
+      start: 4_000,
+    },
+    switch: {
+      label: 'replica.lag.time.max.ms',
+      varies: { of: 'setting', name: 'replicaLagTimeMaxMs' },
+      options: [
+        { value: '10000', name: '10 s' },
+        { value: '20000', name: '20 s' },
+      ],
+    },
+    outcome: 'producerWait',
+    regions: [
+      {
+        name: 'Stays in the ISR',
+        headline: 'The producer waits {outcome}, until broker 3 is back and has fetched “b”.',
+        when: [{ measure: 'smallestIsr', min: 3 }],
+      },
+      {
+        name: 'Removed from the ISR',
+        headline: 'The wait ends after {outcome}, when broker 3 is removed from the ISR.',
+        tone: 'warn',
+      },
+    ],
+    subject: { topics: ['producer', 'isr', 'network'] },
+  },
   checks: [
     { after: 'waiting', expect: { isr: [1, 2, 3], highWatermark: 1, promises: { pending: 1 } } },
     { after: 'lagging', expect: { isr: [1, 2, 3] } },

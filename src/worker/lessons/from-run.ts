@@ -2,17 +2,19 @@ import type { TrackHandle } from '../../engine/track-handle';
 import { lessonStepsOf } from '../../lessons/check';
 import { localizeConclusion, localizeScenario } from '../../lessons/localize';
 import type { Scenario } from '../../lessons/scenario';
+import { localizeTryIt } from '../../lessons/try-it/words';
 import { sharedSteps } from '../scenarios/lesson';
 import { ownLessons as t } from '../messages/own-lessons';
 
 /** A scenario with its texts in the current language, which is what the author wants to edit. */
 export function localizedCopy(scenario: Scenario): Scenario {
   const localized = localizeScenario(scenario);
-  const { id, conclusion } = scenario;
+  const { id, tryIt, conclusion } = scenario;
   const copy = {
     ...scenario,
     title: localized.title,
     summary: localized.summary,
+    ...(tryIt !== undefined && { tryIt: localizeTryIt(id, tryIt) }),
     start: localized.beat(scenario.start),
     steps: scenario.steps.map(({ command, beat, question }) => ({
       command,

@@ -24,6 +24,7 @@ import { notFound, Rejection, storageFailed } from '../validation/rejection';
 import { scenarioRunId } from '../storage/run';
 import type { RunContext } from '../runs/run-context';
 import { lessonFromRun, localizedCopy } from './from-run';
+import { checkVariations } from '../try-it/requests';
 import { tidyGuests } from './guests';
 import { deleteOutdatedRuns } from './outdated-runs';
 import { replayLesson } from './replay-lesson';
@@ -79,6 +80,7 @@ export async function addLesson(
   try {
     const lesson = asUserLesson(readAs('lesson', { text, name }), 'lesson');
     const { length } = problemsOf(lesson, replayOf(await replayLesson(lesson)));
+    await checkVariations(lesson);
     const content = writeLesson(lesson);
     const store = context.scenarios.lessonStore;
     const same = (await store.list()).find(
@@ -121,6 +123,7 @@ export async function saveLesson(
   const isOutdated = stored !== null && shortHash(stored.text) !== params.checksum;
   const id = isOutdated || !isOwnLessonId(valid.id) ? await freeId(context) : valid.id;
   const track = await trackOf(context, { ...valid, id });
+  await checkVariations({ ...valid, id });
   const lesson = { ...valid, id, breaks: breaksOf(valid, replayOf(track)) };
   await store.write(id, writeLesson(lesson));
   await deleteOutdatedRuns(context, id, scenarioRunId(lesson));

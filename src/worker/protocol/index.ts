@@ -11,6 +11,7 @@ export type * from './debrief';
 export type * from './failure';
 export type * from './requests';
 export type * from './runs';
+export type * from './try-it';
 
 /**
  * The messages between the page and the worker. The worker holds the models, the runs and the storage; the page
@@ -19,7 +20,7 @@ export type * from './runs';
  */
 
 /** Raise this when a message changes its shape. A worker responds to any other version with `failed`. */
-export const PROTOCOL_VERSION = 12;
+export const PROTOCOL_VERSION = 13;
 
 /** The name of a worker that stores nothing and does not coordinate with other tabs. */
 export const NO_STORE = 'memory';

@@ -35,6 +35,7 @@ import type {
   RunSnapshot,
   SpaceTime,
 } from './runs';
+import type { TryChart } from './try-it';
 
 /** The parameter of every request about one run. */
 export interface OfRun {
@@ -87,10 +88,16 @@ export interface Requests {
   takeOver: Call<OfRun, Done>;
 
   /**
-   * Opens a scenario's own run. `at` is a frame, a step label, or null for the scenario's opening step. `scenarioId` can
+   * Opens a scenario's own run. `at` is a frame, a step label, a position of its Try it, or null for the scenario's opening step. `scenarioId` can
    * also be a share code, which carries a lesson or a run.
    */
   openScenario: Call<{ scenarioId: string; at: FrameIndex | string | null }, Opened>;
+
+  /** Runs one more position of a lesson's Try it, first those with this option of its switch. */
+  tryChart: Call<
+    { scenarioId: string; option: string | null },
+    Tagged<'tryChart', { chart: TryChart }>
+  >;
 
   /** Opens an ephemeral copy of a scenario's run. */
   copyScenario: Call<{ scenarioId: string; at: FrameIndex | string | null }, Opened>;

@@ -17,6 +17,7 @@ import type { ConclusionInfo } from './challenge';
 import type { LiveTopic, WholeCluster } from './cluster';
 import type { Failure } from './failure';
 import type { MetricTile, Staging, Subject } from './subject';
+import type { TryItInfo } from './try-it';
 import type { Importance } from '../../engine/importance';
 
 export type { ComparisonSummary } from '../../lessons/comparison';
@@ -191,6 +192,10 @@ export interface RunInfo {
   readonly questions: readonly QuestionInfo[];
   /** Null unless the run is a lesson of the course, or a branch of one that reaches its challenge. */
   readonly conclusion: ConclusionInfo | null;
+  /** Null unless the run is one position of a lesson's Try it. */
+  readonly tryIt: TryItInfo | null;
+  /** Whether its lesson has one. */
+  readonly hasTryIt: boolean;
   /** What the scenario is taken from; none for a run with other settings. */
   readonly sources: readonly Source[];
   /** The internals that the scenario is about; none for a run without a scenario. */

@@ -135,6 +135,21 @@ export class ActiveRuns {
     return active;
   }
 
+  /** Opens a run that is never stored, so that it needs no lock. It replaces an open one with the same id. */
+  addUnstored(open: OpenRun): ActiveRun {
+    const lock = { role: 'writer', release: () => undefined } as const;
+    const active = this.find(open.run.runId) ?? {
+      open,
+      lock,
+      role: lock.role,
+      isPromoted: false,
+      references: 0,
+    };
+    active.open = open;
+    this.runs.set(open.run.runId, active);
+    return active;
+  }
+
   /** Appends a command to a run that this tab writes. */
   async extend(active: ActiveRun, command: Command): Promise<ActiveRun> {
     const { open } = active;
@@ -154,7 +169,7 @@ export class ActiveRuns {
   /** Stores an ephemeral run, which is an ordinary one from then on. */
   async keep(active: ActiveRun): Promise<void> {
     const { open } = active;
-    if (!open.isEphemeral) return;
+    if (!open.isEphemeral || open.narration !== undefined) return;
     open.isEphemeral = false;
     // Other runs may have been created since this one was named.
     const { repository } = this;

@@ -1,7 +1,8 @@
 import { isLive } from '../../core/command';
 import type { FrameIndex, StepNumber } from '../../core/ids';
 import type { TrackHandle } from '../../engine/track-handle';
-import type { StorageTrouble } from '../protocol';
+import type { Script } from '../frames/subject/script';
+import type { RunInfo, StorageTrouble } from '../protocol';
 import type { Run } from '../storage/run';
 import type { RunWriter } from '../storage/run-writer';
 import type { RunLock, Role } from '../tabs/tabs';
@@ -23,6 +24,15 @@ export interface OpenRun {
   trouble: StorageTrouble | null;
   /** An ephemeral run is neither stored nor listed until the user acts on it. */
   isEphemeral: boolean;
+  /** Only for a position of a Try it, which stays ephemeral. */
+  readonly narration?: Narration;
+}
+
+/** Takes the place of what a lesson says about its own run. */
+export interface Narration {
+  readonly script: Script;
+  /** In the language that is chosen by then. */
+  info(): Pick<RunInfo, 'language' | 'beats' | 'tryIt'>;
 }
 
 /** How many of the run's newest commands are undone. */

@@ -24,9 +24,10 @@ export function runInfo(
     grade: Grader;
   },
 ): RunInfo {
-  const { run, track, writer, trouble, solved } = active.open;
+  const { run, track, writer, trouble, solved, narration } = active.open;
   const { scenario } = around;
-  const lesson = lessonOf(scenario, track, around.grade);
+  const taught = narration === undefined ? scenario : null;
+  const lesson = lessonOf(taught, track, around.grade);
   const isStored = writer !== null || (active.role === 'reader' && trouble === null);
   return {
     runId: run.runId,
@@ -49,9 +50,11 @@ export function runInfo(
     isEphemeral: active.open.isEphemeral,
     beats: lesson.beats,
     questions: lesson.questions,
-    conclusion: conclusionOf(scenario, track),
+    conclusion: conclusionOf(taught, track),
+    tryIt: null,
+    hasTryIt: scenario?.tryIt !== undefined,
     sources: lesson.sources,
-    internals: scenario?.internals ?? [],
+    internals: taught?.internals ?? [],
     invariants: track.invariants.map(({ id, statement, source }) => {
       const invariant = { id, statement: statement(), source };
       const [first, ...later] = violationsOf(track, id).map((violation) => ({
@@ -63,13 +66,14 @@ export function runInfo(
     }),
     forkedFrom: run.forkedFrom,
     origin: originOf(run, around.repository),
-    family: around.repository.family(run),
+    family: narration === undefined ? around.repository.family(run) : [],
     exercises: [...solved]
       .filter(([, frame]) => frame < track.frameCount)
       .map(([exerciseId, frame]) => ({ exerciseId, frame })),
     role: active.role,
     ...ends(active, scenarioCommandCount(scenario, track)),
     storage: { kind: isStored ? 'indexeddb' : 'memory', trouble },
+    ...narration?.info(),
   };
 }
 

@@ -1,4 +1,5 @@
 import type { Scenario } from '../../lessons/scenario';
+import { readTryPosition, type TryPosition } from '../../lessons/try-it/position';
 import { isLive, type Command } from '../../core/command';
 import type { FrameIndex, StepNumber } from '../../core/ids';
 import { forkAt } from '../../engine/fork';
@@ -35,6 +36,7 @@ interface Dependencies {
   readonly repository: RunRepository;
   readonly runs: ActiveRuns;
   readonly newId: () => string;
+  readonly tryRun: (lesson: Scenario, position: TryPosition) => Promise<OpenRun>;
 }
 
 /** Decides which run a request results in: opening, creating, importing, branching, commands, undo and redo. */
@@ -43,12 +45,14 @@ export class RunLoader {
   private readonly repository: RunRepository;
   private readonly runs: ActiveRuns;
   private readonly newId: () => string;
+  private readonly tryRun: Dependencies['tryRun'];
 
-  constructor({ scenarios, repository, runs, newId }: Dependencies) {
+  constructor({ scenarios, repository, runs, newId, tryRun }: Dependencies) {
     this.scenarios = scenarios;
     this.repository = repository;
     this.runs = runs;
     this.newId = newId;
+    this.tryRun = tryRun;
   }
 
   /** The run that was open last; the first scenario if there is none or it is damaged. Rejects if it is too large or the user cancels. */
@@ -67,10 +71,12 @@ export class RunLoader {
     }
   }
 
-  /** A scenario's own run at a frame, at a step label, or at its opening step. */
+  /** A scenario's own run at a frame, at a step label, or at its opening step; or a run of its Try it. */
   async openScenario(scenarioId: string, at: FrameIndex | string | null): Promise<ActiveRun> {
     const scenario = await this.scenarios.find(scenarioId);
     if (scenario === null) throw notFound('scenario', scenarioId);
+    const position = scenario.tryIt && readTryPosition(at);
+    if (position) return this.runs.addUnstored(await this.tryRun(scenario, position));
     return await this.openOwnRunOf(scenario, (track) => frameIn(scenario, track, at));
   }
 
@@ -93,6 +99,8 @@ export class RunLoader {
     const frameOf = (track: TrackHandle): FrameIndex | null =>
       frame === null ? null : checkFrame(track, frame, 'frame');
     const scenario = await this.scenarios.find(scenarioIdOf(runId));
+    const position = scenario && readTryPosition(runId.slice(scenario.id.length + 1));
+    if (position) return this.runs.addUnstored(await this.tryRun(scenario, { ...position, frame }));
     if (scenario !== null && scenarioRunId(scenario) === runId) {
       const isKnown = this.repository.has(runId);
       return await this.openOwnRunOf(scenario, (track) =>

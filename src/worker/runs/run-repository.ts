@@ -132,7 +132,7 @@ export class RunRepository {
     const family = this.family(run);
     const titles = new Set(family.map(({ title }) => title));
     const stem = this.titleOf(this.head(this.rootOf(run)) ?? run);
-    for (let number = family.length; ; number += 1) {
+    for (let number = Math.max(1, family.length); ; number += 1) {
       const { length } = t().branchOf(number, '');
       const title = t().branchOf(number, stem.slice(0, TITLE_LENGTH_MAX - length));
       if (!titles.has(title)) return title;

@@ -25,6 +25,8 @@ export type Variation =
   /** The repair begins after `forMs`; with null, it never does. */
   | { readonly kind: 'add'; readonly fault: Command; readonly atMs: Ms; readonly forMs: Ms | null }
   | { readonly kind: 'remove'; readonly position: number }
+  /** Like `remove`, for any command. */
+  | { readonly kind: 'omit'; readonly position: number }
   | { readonly kind: 'move'; readonly position: number; readonly atMs: Ms }
   | { readonly kind: 'resize'; readonly position: number; readonly forMs: Ms | null };
 
@@ -114,6 +116,7 @@ function rescheduled(
       continue;
     }
     const fault = faults.find(({ position }) => position === one.position);
+    if (fault === undefined && one.kind === 'omit' && entries.delete(one.position)) continue;
     if (fault === undefined)
       throw new CannotVary(t().notAFault(entryAt(one.position).command.type));
     lifted.add(fault);
@@ -153,11 +156,11 @@ function isFault(faults: readonly Fault[], at: number): boolean {
 function placedAnew(
   own: readonly Scheduled[],
   { repair }: Fault,
-  variation: Extract<Variation, { kind: 'remove' | 'move' | 'resize' }>,
+  variation: Extract<Variation, { kind: 'remove' | 'omit' | 'move' | 'resize' }>,
   originMs: Ms,
 ): readonly Scheduled[] {
   const [start, ...repairs] = own;
-  if (start === undefined || variation.kind === 'remove') return [];
+  if (start === undefined || variation.kind === 'remove' || variation.kind === 'omit') return [];
   if (variation.kind === 'move')
     return shifted(own, originMs + checkedTime(variation.atMs) - start.atMs);
   const { forMs } = variation;

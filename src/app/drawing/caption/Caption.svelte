@@ -157,7 +157,7 @@
     </div>
     <div class="buttons">
       {#if hasLegend}<LegendButton />{/if}
-      {#if back === undefined}
+      {#if back === undefined || prompt === undefined}
         <!-- The inspector stays one click away where Why has nothing to add. -->
         <button
           type="button"
@@ -173,7 +173,7 @@
       {#if hasSteps}
         <button
           type="button"
-          aria-disabled={atStart}
+          aria-disabled={atStart && back === undefined}
           onclick={() => {
             onstep();
             if (back === undefined) player.jump(-1);

@@ -1,11 +1,12 @@
 import { COURSE_PARTS, partOf, type CoursePart } from '../../../content/course/order';
+import { TRY_LABEL } from '../../../lessons/try-it/position';
 import type { ConclusionInfo } from '../../../worker/protocol';
 import type { RunContext } from '../../run/context';
 import type { CaptionButton } from '../../drawing';
 import type { ActiveExercise } from './active-exercise.svelte';
 import { lessonEnding as t } from '../../ui/messages/lesson-ending';
 
-/** What follows the last step of a lesson: the takeaway, then the challenge, then the next lesson. */
+/** What follows the last step of a lesson: its Try it, the takeaway, the challenge, and then the next lesson. */
 export class LessonEnding {
   private wantsTakeaway = $state(false);
 
@@ -14,7 +15,7 @@ export class LessonEnding {
   );
   private readonly atLastStep: boolean = $derived.by(() => {
     const { run, restsAt, lastFrame } = this.context.session;
-    return this.conclusion !== null && run?.isOwn === false && restsAt === lastFrame;
+    return run?.isOwn === false && run.tryIt === null && restsAt === lastFrame;
   });
   /** What the caption shows instead of the narration. */
   readonly part: 'takeaway' | 'challenge' | null = $derived.by(() => {
@@ -45,7 +46,11 @@ export class LessonEnding {
 
   /** Replaces the caption's Back button. */
   get back(): CaptionButton | undefined {
+    const { run } = this.context.session;
+    if (run?.tryIt) return { label: t().backButton, perform: () => void this.openLastStep(false) };
     if (this.part === null) return undefined;
+    if (this.part === 'takeaway' && run?.hasTryIt === true)
+      return { label: t().backButton, perform: this.openTryIt };
     if (this.part === 'challenge' && this.context.session.run?.isOwn === true) {
       return { label: t().tryAgainButton, perform: this.startChallenge };
     }
@@ -61,7 +66,17 @@ export class LessonEnding {
     if (this.part === 'takeaway') {
       return { label: t().challengeButton, isPrimary: true, perform: this.startChallenge };
     }
+    const { run } = this.context.session;
+    if (run?.tryIt?.hasConclusion === true)
+      return {
+        label: t().nextButton,
+        isPrimary: true,
+        perform: () => void this.openLastStep(true),
+      };
     if (!this.atLastStep) return undefined;
+    if (run?.hasTryIt === true)
+      return { label: t().tryIt, isPrimary: true, perform: this.openTryIt };
+    if (this.conclusion === null) return undefined;
     return { label: t().nextButton, isPrimary: true, perform: this.showTakeaway };
   }
 
@@ -78,6 +93,23 @@ export class LessonEnding {
     if (this.nextLessonId === null) location.hash = this.coursePart.recap;
     else this.context.runs.openScenario(this.nextLessonId);
   };
+
+  private readonly openTryIt = (): void => {
+    const { session, runs } = this.context;
+    runs.openScenario(session.run?.scenarioId ?? '', TRY_LABEL);
+  };
+
+  private async openLastStep(wantsTakeaway: boolean): Promise<void> {
+    const { session, player } = this.context;
+    const { scenarioId, tryIt } = session.run ?? {};
+    if (!scenarioId || !tryIt) return;
+    player.stop();
+    const onshown = (): void => {
+      // Commands without a caption can follow the last step.
+      void session.seek(session.lastFrame).then(() => (this.wantsTakeaway = wantsTakeaway));
+    };
+    await session.open({ type: 'openScenario', scenarioId, at: tryIt.lastStep }, { onshown });
+  }
 
   private readonly showTakeaway = (): void => {
     this.wantsTakeaway = true;

@@ -35,7 +35,7 @@ export class LessonProgress {
       this.solved = [...new Set([...readSolved(), ...this.solved, scenarioId])];
       writeSaved(SOLVED_KEY, this.solved.join(' '));
     }
-    if (run.isOwn) return;
+    if (run.isOwn || run.tryIt) return;
     const known = this.progressOf(scenarioId);
     const next = known === 'finished' || index >= run.frames - 1 ? 'finished' : 'begun';
     if (next === known) return;

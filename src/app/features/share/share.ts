@@ -2,12 +2,13 @@ import { LONG_LINK } from '../../../files/link-code';
 import { paragraph } from '../../../i18n/words';
 import { linkNameOf, scenarioIdOf } from '../../../input/scenario-aliases';
 import { isShareCode } from '../../../input/share-code';
+import { tryLabelAt } from '../../../lessons/try-it/position';
 import { isOwnLessonId } from '../../../lessons/user-lesson';
 import type { RunContext } from '../../run/context';
 import { copyToClipboard } from '../../ui/clipboard';
 import type { UiContext } from '../../ui/context';
 import { formatContentRoute, type ContentRoute } from '../../ui/routes/content-route';
-import { formatRoute, withDisplay } from '../../ui/routes/route';
+import { scenarioHash, withDisplay } from '../../ui/routes/route';
 import { downloadLesson } from '../editor/download';
 import { editing } from '../editor/editing.svelte';
 import { share as t } from './messages/share';
@@ -20,15 +21,16 @@ export async function shareRun(context: RunContext, ui: UiContext): Promise<void
   await session.settled();
   const { run } = session;
   if (run === null) return;
-  const { runId, modelId, scenarioId, isOwn } = run;
+  const { runId, modelId, scenarioId, isOwn, tryIt } = run;
   // An author's playhead is wherever the last edit was, also after Done, and usually past the questions.
   const playhead = Math.min(Math.ceil(session.wanted), session.lastFrame);
   const isAuthor = !isOwn && isOwnLessonId(scenarioId ?? '');
   const skipsQuestion = isAuthor && run.questions.some(({ askedAt }) => askedAt < playhead);
-  const opensAtStart = skipsQuestion || editing.lessonOf(run) !== null;
+  const opensAtStart = tryIt === null && (skipsQuestion || editing.lessonOf(run) !== null);
   const frame = opensAtStart ? 0 : playhead;
   await session.attempt(async () => {
-    const { id } = await session.request({ type: 'portableId', id: runId, frame });
+    const shared = tryIt === null ? { id: runId, frame } : { id: scenarioId ?? '', frame: null };
+    const { id } = await session.request({ type: 'portableId', ...shared });
     if (id === null) {
       notify(isOwn ? t().runTooLarge : t().lessonTooLarge, {
         label: t().saveAsFile,
@@ -41,8 +43,8 @@ export async function shareRun(context: RunContext, ui: UiContext): Promise<void
       return;
     }
     // A share code holds its own frame.
-    const place = { modelId, runId, scenarioId: id, ownRun: false };
-    const hash = formatRoute({ ...place, frame: isShareCode(id) ? null : frame });
+    const at = tryIt === null ? (isShareCode(id) ? null : frame) : tryLabelAt(tryIt, frame);
+    const hash = scenarioHash({ modelId, scenarioId: id, at });
     await copyLink(context, ui, {
       hash: withDisplay(hash, view.display),
       canEmbed: true,

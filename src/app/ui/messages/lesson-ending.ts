@@ -3,6 +3,7 @@ import { messages } from '../../../i18n/messages';
 /** The takeaway and the challenge at the end of a lesson. */
 export const lessonEnding = messages('lesson-ending', {
   takeaway: (text: string) => `Takeaway: ${text}`,
+  tryIt: 'Try it',
   takeawayLead: 'Takeaway:',
   challengeLead: 'Challenge:',
   solvedLead: '✓ Solved.',

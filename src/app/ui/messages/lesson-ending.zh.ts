@@ -4,6 +4,7 @@ import type { lessonEnding as english } from './lesson-ending';
 
 export const lessonEnding: Translation<typeof english> = {
   takeaway: (text) => `要点：${text}`,
+  tryIt: '试一试',
   takeawayLead: '要点：',
   challengeLead: '挑战：',
   solvedLead: '✓ 挑战成功。',

@@ -1,6 +1,7 @@
 import { displayQuery, PARTITION, readHash } from '../../../input/link';
 import { linkNameOf, scenarioIdOf } from '../../../input/scenario-aliases';
 import { isShareCode } from '../../../input/share-code';
+import { tryLabelAt } from '../../../lessons/try-it/position';
 import type { OpeningRequest, RunInfo } from '../../../worker/protocol';
 import { isContentPage, type ContentRoute } from './content-route';
 import { routes as t } from '../messages/routes';
@@ -24,7 +25,8 @@ export type Route =
   | { readonly kind: 'sandbox'; readonly isCluster?: true }
   /**
    * `#/kafka/slow-follower`, `#/kafka/slow-follower/38`, `#/kafka/slow-follower/before`: A scenario by model and id,
-   * optionally at a frame (from 0) or a step's label. An alias or a share code can take the place of the id.
+   * optionally at a frame (from 0) or a step's label. An alias or a share code can take the place of the id. `try` opens
+   * its Try it, `try-20000-all` also sets the slider and the switch, and `~37` after either names a frame.
    */
   | {
       readonly kind: 'scenario';
@@ -158,7 +160,12 @@ export function withDisplay(place: string, { view, partition }: Display): string
 
 /** The hash that names a frame of a run. */
 export function frameHash(run: RunInfo, frame: number | null, display: Display): string {
-  const { modelId, scenarioId, runId, isOwn, isEphemeral, partitions } = run;
+  const { modelId, scenarioId, runId, isOwn, isEphemeral, partitions, tryIt } = run;
+  if (tryIt !== null && scenarioId !== null)
+    return withDisplay(
+      scenarioHash({ modelId, scenarioId, at: tryLabelAt(tryIt, frame) }),
+      display,
+    );
   const sandbox = partitions.length > 0 ? CLUSTER_SANDBOX_HASH : SANDBOX_HASH;
   const place = { modelId, scenarioId, runId, ownRun: isOwn, frame };
   return withDisplay(isEphemeral ? sandbox : formatRoute(place), display);

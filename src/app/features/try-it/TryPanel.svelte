@@ -1,0 +1,258 @@
+<script lang="ts">
+  import { foreign } from '../../../i18n/format';
+  import { paragraph, series } from '../../../i18n/words';
+  import { valueText } from '../../../lessons/try-it/words';
+  import type { TryItInfo } from '../../../worker/protocol';
+  import { getRunContext } from '../../run/context';
+  import { shareUnchanged } from '../../ui/layout/structural-sharing';
+  import { lessonEnding } from '../../ui/messages/lesson-ending';
+  import { observeSize } from '../../ui/observe-size';
+  import SegmentedSwitch from '../../ui/SegmentedSwitch.svelte';
+  import { chartLayout } from './layout/chart';
+  import { tryPanel as t } from './messages/try-panel';
+  import OutcomeChart from './OutcomeChart.svelte';
+  import { TryControls } from './try-controls.svelte';
+
+  /** The question, the chart, the slider and the switch of the Try it that the nearest session shows. */
+  const { tryIt }: { tryIt: TryItInfo } = $props();
+  const context = getRunContext();
+  const controls = new TryControls(context);
+  const id = $props.id();
+  const keep = shareUnchanged();
+
+  let size = $state.raw({ width: 480, height: 240 });
+  const {
+    slider,
+    outcome,
+    regions,
+    switch: second,
+    option: shownOption,
+  } = $derived(keep('tryIt', tryIt));
+  const { value, option } = $derived(controls.wanted ?? tryIt);
+  const index = $derived(slider.values.indexOf(value));
+  const last = $derived(slider.values.length - 1);
+  const layout = $derived(
+    chartLayout({
+      slider,
+      outcome,
+      regions,
+      option: shownOption,
+      series: controls.chart?.series ?? [],
+      format: valueText,
+      ...size,
+    }),
+  );
+  const description = $derived(
+    paragraph([
+      t().chart(outcome.label),
+      ...layout.bands.map(({ name, from, to }) =>
+        t().region(valueText(from, slider.unit), valueText(to, slider.unit), name),
+      ),
+    ]),
+  );
+  const otherNames = $derived(
+    second?.options.flatMap((each) => (each.value === option ? [] : each.name)) ?? [],
+  );
+
+  function moveTo(at: number): void {
+    const wanted = slider.values[at] ?? value;
+    if (wanted !== value) void controls.move({ value: wanted, option });
+  }
+
+  /** The chart is a larger handle for the slider. */
+  function drag(event: PointerEvent & { currentTarget: Element }): void {
+    const { currentTarget: chart, pointerId } = event;
+    if (event.type === 'pointerdown' && event.button === 0) chart.setPointerCapture(pointerId);
+    // A finger that has only landed may be about to scroll.
+    if (event.type === 'pointerdown' && event.pointerType === 'touch') return;
+    if (!chart.hasPointerCapture(pointerId)) return;
+    const { left, width } = chart.getBoundingClientRect();
+    moveTo(layout.indexAt(((event.clientX - left) * size.width) / width));
+  }
+</script>
+
+<section
+  class="try-it"
+  aria-labelledby="{id}-question"
+  data-testid="try-it"
+  data-complete={controls.chart?.isComplete}
+  {@attach controls.fillChart}
+>
+  <h2 id="{id}-question">
+    <span class="lead">{lessonEnding().tryIt}</span>
+    <span lang={context.session.run && foreign(context.session.run.language)}>
+      {tryIt.question}
+    </span>
+  </h2>
+  <p class="key">
+    <span>{outcome.label}</span>
+    {#if second !== null}<span class="others">{t().otherOptions(series(otherNames))}</span>{/if}
+  </p>
+  <div class="chart" {@attach observeSize((next) => (size = next))}>
+    <svg
+      width={size.width}
+      height={size.height}
+      role="img"
+      aria-label={description}
+      onpointerdown={drag}
+      onpointermove={drag}
+      onpointerup={drag}
+    >
+      <OutcomeChart {layout} {tryIt} />
+    </svg>
+  </div>
+  <input
+    id="{id}-slider"
+    type="range"
+    min="0"
+    max={last}
+    value={index}
+    aria-valuetext={valueText(value, slider.unit)}
+    style:--first="{layout.xOf(0)}px"
+    style:--span="{layout.xOf(last) - layout.xOf(0)}px"
+    style:--share="{(100 * index) / last}%"
+    oninput={({ currentTarget }) => {
+      moveTo(Number(currentTarget.value));
+    }}
+  />
+  <p class="value">
+    <label for="{id}-slider">{slider.label}</label>
+    <strong>{valueText(value, slider.unit)}</strong>
+  </p>
+  {#if second !== null}
+    <div class="switch">
+      <span aria-hidden="true">{second.label}</span>
+      <SegmentedSwitch
+        label={second.label}
+        options={second.options}
+        bind:value={
+          () => option ?? '', (next: string) => void controls.move({ value, option: next })
+        }
+      />
+    </div>
+  {/if}
+</section>
+
+<style>
+  .try-it {
+    --thumb: 30px;
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    background: var(--surface);
+  }
+  h2,
+  p {
+    margin: 0;
+    overflow-wrap: anywhere;
+  }
+  h2 {
+    font-size: 20px;
+    line-height: 1.25;
+  }
+  .lead {
+    display: block;
+    color: var(--accent);
+    font-size: 14px;
+  }
+  .key,
+  .switch {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 2px 12px;
+    color: var(--ink2);
+    font-size: 14px;
+  }
+  .key {
+    margin: 8px 0 4px;
+  }
+  .others::before {
+    content: '';
+    display: inline-block;
+    width: 20px;
+    margin-right: 6px;
+    border-top: 2px dashed var(--ink3);
+    vertical-align: middle;
+  }
+  .chart {
+    flex: 1 0 140px;
+    contain: strict;
+  }
+  svg {
+    display: block;
+    cursor: ew-resize;
+    touch-action: pan-y;
+    user-select: none;
+  }
+  input {
+    flex: none;
+    appearance: none;
+    width: calc(var(--span) + var(--thumb));
+    height: 44px;
+    margin: 0 0 0 calc(var(--first) - var(--thumb) / 2);
+    padding: 0;
+    border: 0;
+    background: linear-gradient(to right, var(--accent) var(--share), var(--ink3) 0) center /
+      var(--span) 6px no-repeat;
+    cursor: grab;
+    touch-action: pan-y;
+  }
+  input::-webkit-slider-thumb {
+    appearance: none;
+    width: var(--thumb);
+    height: var(--thumb);
+    border: 3px solid var(--accent);
+    border-radius: 50%;
+    background: var(--surface);
+  }
+  input::-moz-range-thumb {
+    box-sizing: border-box;
+    width: var(--thumb);
+    height: var(--thumb);
+    border: 3px solid var(--accent);
+    border-radius: 50%;
+    background: var(--surface);
+  }
+  .value {
+    font-size: 16px;
+    text-align: center;
+  }
+  strong {
+    display: inline-block;
+    min-width: 3.5em;
+    color: var(--accent);
+    text-align: start;
+  }
+  .switch {
+    flex-wrap: wrap;
+    margin-top: 10px;
+    padding-top: 10px;
+    border-top: 1px solid var(--line);
+  }
+  @media (forced-colors: active) {
+    input {
+      appearance: auto;
+    }
+  }
+  @media (width < 1024px) {
+    h2 {
+      font-size: 16px;
+    }
+    .lead {
+      display: inline;
+    }
+    .key {
+      margin: 2px 0;
+    }
+    .value {
+      margin-top: -6px;
+      font-size: 15px;
+    }
+    .switch {
+      margin-top: 2px;
+      padding-top: 0;
+      border: 0;
+    }
+  }
+</style>

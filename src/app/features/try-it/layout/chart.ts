@@ -1,0 +1,163 @@
+/**
+ * The outcome for every value of a slider. Each value has a column of the same width, so the slider's thumb is under its point.
+ *
+ *         Stays in the ISR │ Removed from the ISR     the names, in a row that no line enters
+ *   10 s            ╭──────┼────●─────────────
+ *    0 s ───────────╯      │    ┊ 10 s
+ *        1 s         10 s         20 s
+ */
+import { curveLinear, curveStep, line, max, range, scaleLinear, ticks } from 'd3';
+import type { TryChart, TryItInfo } from '../../../../worker/protocol';
+import { clamp, type Box, type Point } from '../../../ui/layout/geometry';
+import { shortenText, textWidth, wrapWords } from '../../../ui/layout/text';
+
+export const CHART_FONT = { size: 14 };
+export const NAME_LINE = 16;
+const BOLD = { ...CHART_FONT, bold: true };
+const MARGIN = { left: 58, right: 16, bottom: 22 };
+/** Above the highest point: two lines of names, and the result's label. */
+const HEADROOM = 2 * NAME_LINE + 34;
+/** With more values, their dots would merge. */
+const DOTS_MAX = 13;
+
+type Tone = TryItInfo['regions'][number]['tone'];
+type Series = TryChart['series'][number];
+
+export interface ChartInput extends Pick<TryItInfo, 'slider' | 'outcome' | 'regions' | 'option'> {
+  readonly series: TryChart['series'];
+  readonly width: number;
+  readonly height: number;
+  readonly format: (value: number, unit: TryItInfo['slider']['unit']) => string;
+}
+
+export interface ChartLayout {
+  readonly plot: Box;
+  /** Runs of neighbouring values in one region. */
+  readonly bands: readonly { box: Box; tone: Tone; name: string; from: number; to: number }[];
+  readonly names: readonly { x: number; lines: readonly string[]; tone: Tone }[];
+  readonly line: string;
+  /** The lines of the switch's other options. */
+  readonly others: string;
+  readonly dots: readonly Point[];
+  readonly xTicks: readonly { x: number; text: string }[];
+  readonly yTicks: readonly { y: number; text: string }[];
+  /** Of an index of the values, and the inverse. */
+  readonly xOf: (index: number) => number;
+  readonly indexAt: (x: number) => number;
+  readonly yOf: (outcome: number) => number;
+}
+
+export function chartLayout(input: ChartInput): ChartLayout {
+  const { slider, outcome, series, option, width, height, format } = input;
+  const { values } = slider;
+  const plot = {
+    x: MARGIN.left,
+    y: 0,
+    width: Math.max(1, width - MARGIN.left - MARGIN.right),
+    height: Math.max(1, height - MARGIN.bottom),
+  };
+  const x = scaleLinear([-0.5, values.length - 0.5], [plot.x, plot.x + plot.width]);
+  const highest =
+    max(series.flatMap(({ points }) => points.map((point) => point?.outcome ?? 0))) ?? 0;
+  const y = scaleLinear([0, Math.max(1, highest)], [plot.height - 8, HEADROOM]).clamp(true);
+  const pathOf = line<Series['points'][number]>(
+    (_, at) => x(at),
+    (point) => y(point?.outcome ?? 0),
+  )
+    .defined((point) => point !== null)
+    .curve(outcome.unit === 'count' && values.length > DOTS_MAX ? curveStep : curveLinear);
+  const points = series.find((each) => each.option === option)?.points ?? [];
+  const bands = bandsOf(points, input, (from, to) => ({
+    ...plot,
+    x: x(from - 0.5),
+    width: x(to + 1) - x(from),
+  }));
+  return {
+    plot,
+    bands,
+    names: namesOf(bands, width),
+    line: pathOf(points) ?? '',
+    others: series.map((each) => (each.option === option ? '' : pathOf(each.points))).join(''),
+    dots: points.flatMap((point, at) =>
+      point === null || values.length > DOTS_MAX ? [] : { x: x(at), y: y(point.outcome) },
+    ),
+    xTicks: xTicksOf(input, x),
+    yTicks: y
+      .ticks(clamp((plot.height - HEADROOM) / 45, { min: 1.5, max: 4 }))
+      .filter(Number.isInteger)
+      .map((tick) => ({ y: y(tick), text: format(tick, outcome.unit) })),
+    xOf: x,
+    indexAt: (at) => clamp(Math.round(x.invert(at)), { min: 0, max: values.length - 1 }),
+    yOf: y,
+  };
+}
+
+function bandsOf(
+  points: Series['points'],
+  { regions, slider: { values } }: ChartInput,
+  boxOf: (from: number, to: number) => Box,
+): ChartLayout['bands'] {
+  const starts = range(points.length).filter((at) => points[at]?.region !== points[at - 1]?.region);
+  return starts.flatMap((from, at) => {
+    const to = (starts[at + 1] ?? points.length) - 1;
+    const region = regions[points[from]?.region ?? -1];
+    if (region === undefined) return [];
+    const { name, tone } = region;
+    return { box: boxOf(from, to), name, tone, from: values[from] ?? 0, to: values[to] ?? 0 };
+  });
+}
+
+/** Each region is named once, in its widest band. The outer bands can use the margins. */
+function namesOf(bands: ChartLayout['bands'], width: number): ChartLayout['names'] {
+  return bands.flatMap((band) => {
+    const { box, name, tone } = band;
+    const [widest] = bands
+      .filter((each) => each.name === name)
+      .sort((one, other) => other.box.width - one.box.width);
+    if (band !== widest) return [];
+    const left = band === bands[0] ? 0 : box.x + 3;
+    const right = band === bands.at(-1) ? width : box.x + box.width - 3;
+    const wrapped = (room: number) => wrapWords(name.split(' '), { room, font: BOLD });
+    const fits = (lines: readonly string[]) =>
+      lines.length <= 2 && lines.every((text) => textWidth(text, BOLD) < box.width);
+    const [first = '', ...rest] = [wrapped(box.width - 6)].find(fits) ?? wrapped(right - left);
+    const lines = [first, ...(rest.length > 0 ? [rest.join(' ')] : [])].map((text) =>
+      shortenText(text, { room: right - left, font: BOLD }),
+    );
+    const half = Math.max(...lines.map((text) => textWidth(text, BOLD))) / 2;
+    return {
+      x: clamp(box.x + box.width / 2, { min: left + half, max: right - half }),
+      lines,
+      tone,
+    };
+  });
+}
+
+function xTicksOf(
+  { slider: { values, unit }, width, format }: ChartInput,
+  x: (index: number) => number,
+): ChartLayout['xTicks'] {
+  const [first = 0, last = 0] = [values[0], values.at(-1)];
+  const indexOf = scaleLinear([first, last], [0, values.length - 1]);
+  const widest = Math.max(...values.map((value) => textWidth(format(value, unit), CHART_FONT)));
+  const fitting = (x(values.length) - x(0)) / (widest + 14);
+  const marked =
+    values.length <= fitting
+      ? values
+      : ticks(first, last, Math.min(6, fitting / 1.5)).filter(Number.isInteger);
+  return marked.map((value) => {
+    const text = format(value, unit);
+    return { x: Math.min(x(indexOf(value)), width - textWidth(text, CHART_FONT) / 2), text };
+  });
+}
+
+/** The point of the open run, and the middle of its label. */
+export function markerOf(
+  { plot, xOf, yOf }: ChartLayout,
+  { slider, value, result }: TryItInfo,
+): Point & { readonly labelX: number; readonly labelWidth: number } {
+  const x = xOf(slider.values.indexOf(value));
+  const half = textWidth(result.text, BOLD) / 2 + 7;
+  const labelX = clamp(x, { min: plot.x + half, max: plot.x + plot.width + MARGIN.right - half });
+  return { x, y: yOf(result.outcome), labelX, labelWidth: 2 * half };
+}

@@ -1,0 +1,8 @@
+import { messages } from '../../../../i18n/messages';
+
+/** The chart of a Try it. */
+export const tryPanel = messages('try-panel', {
+  chart: (outcome: string) => `Chart for every value of the slider: ${outcome}.`,
+  region: (from: string, to: string, name: string) => `From ${from} to ${to}: ${name}.`,
+  otherOptions: (names: string) => `switch at ${names}`,
+});

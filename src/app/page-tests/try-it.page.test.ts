@@ -1,0 +1,87 @@
+import { fireEvent } from '@testing-library/dom';
+import { expect, test } from 'vitest';
+import {
+  act,
+  all,
+  button,
+  byRole,
+  click,
+  expectAbsent,
+  expectText,
+  field,
+  fill,
+  find,
+  frame,
+  idle,
+  library,
+  open,
+  press,
+  reload,
+  sharedLink,
+  textOf,
+  valueOf,
+} from '../testing/user';
+
+const LESSON = '#/kafka/follower-leaves-the-isr';
+const slider = () => field('Broker 3 is disconnected for');
+
+test('the stage, the headline and the link follow the slider and the switch', async () => {
+  await open(`${LESSON}/try`);
+  await expectText('caption', 'The producer waits 4 s');
+  await expectText('isr-label', 'ISR: 1, 2, 3');
+  expect(all('region')).toHaveLength(2);
+  await byRole('img', /From 1 s to 10 s: Stays in the ISR. From 11 s to 28 s: Removed/);
+
+  await fill(slider(), '14');
+  await expectText('isr-label', /ISR: 1, 2$/);
+  expect(textOf(await find('spoken'))).toMatch(/^The wait ends after 10.\d s/);
+  await click(button('20 s', 'try-it'));
+  await expectText('caption', 'The producer waits 15 s');
+  expect(await sharedLink()).toContain(`${LESSON}/try-15000-20000`);
+
+  await press('ArrowLeft');
+  const earlier = frame();
+  await reload();
+  expect([await valueOf(slider()), frame()]).toEqual(['14', earlier]);
+});
+
+test('of many quick moves the last one wins, and none is stored', async () => {
+  await open(`${LESSON}/try`);
+  const input = await slider();
+  for (const value of [20, 1, 25, 6]) fireEvent.input(input, { target: { value } });
+  await idle();
+  await expectText('caption', 'The producer waits 7 s');
+  expect(localStorage.getItem('isrscope.progress/1')).toBeNull();
+});
+
+test('it comes between the last step and the takeaway, in both directions', async () => {
+  const choose = (name: RegExp) => click(button(name, 'caption'));
+  await open(`${LESSON}/metrics`);
+  await choose(/Try it/);
+  await find('try-it');
+  await choose(/Next/);
+  await expectText('caption', 'Takeaway:');
+  await choose(/Back/);
+  await find('try-it');
+  await choose(/Back/);
+  await expectAbsent('try-it');
+  await button(/Try it/, 'caption');
+});
+
+test('a command starts a branch, which survives a reload and leads back', async () => {
+  await open(`${LESSON}/try-7000`);
+  await act('broker-2', 'Crash broker 2');
+  await expectAbsent('try-it');
+  await reload();
+  await click(button('Back to the lesson'));
+  await expectText('try-result', '7 s');
+  expect(textOf(await library())).toContain('Branch 1 of');
+});
+
+test.each([
+  ['try-7001', 'it goes from 1000 to 28000 in steps of 1000'],
+  ['try-7000-5', 'no value “5”, only 10000, 20000'],
+])('%s is explained', async (position, reason) => {
+  await open(`${LESSON}/${position}`);
+  await expectText(byRole('alert'), reason);
+});

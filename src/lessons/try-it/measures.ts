@@ -1,0 +1,139 @@
+/** Reads each measure off the frames of a whole run. */
+import type { FrameIndex, Ms } from '../../core/ids';
+import type { Situation } from '../../core/invariant';
+import { healthOf } from '../../core/partition-health';
+import { at as itemAt, slice } from '../../core/vector';
+import type { LessonFrame } from '../lesson-frame';
+import { partitionCountOf, partitionViewsOf } from '../partitions';
+import type { MeasureName } from './measure-names';
+
+export interface Measured {
+  readonly value: number;
+  /** The frame that decides it; null if nothing in the run changed it. */
+  readonly frame: FrameIndex | null;
+  /** The run ended while a time was still counting, so the true value is larger. */
+  readonly isUnfinished?: boolean;
+}
+
+type Measure = (frames: readonly LessonFrame[]) => Measured;
+type Reading = (frame: LessonFrame, before: LessonFrame) => number;
+
+export const MEASURES: Readonly<Record<MeasureName, Measure>> = {
+  producerWait,
+  acknowledged: records('acknowledged', ['acknowledged', 'lost']),
+  failed: records('failed', ['refused', 'fenced', 'unknown']),
+  lost: records('lost', ['lost']),
+  duplicated: records('duplicated', []),
+  truncated: total(({ event }) => (event.type === 'LogTruncated' ? event.removed.length : 0)),
+  smallestIsr: folded(Math.min, (frame) =>
+    Math.min(...partitionViewsOf(frame).map(({ partition }) => partition.isr.length)),
+  ),
+  leaderChanges,
+  underReplicatedTime: timeWhile(
+    (frame) => partitionCountOf(frame, 'underReplicatedPartitions') > 0,
+  ),
+  offlineTime: timeWhile((frame) => partitionCountOf(frame, 'offlinePartitions') > 0),
+  blockedPartitions: folded(
+    Math.max,
+    (frame) =>
+      partitionViewsOf(frame).filter((view) => ['offline', 'belowMinIsr'].includes(healthOf(view)))
+        .length,
+  ),
+};
+
+/** Combines a reading of every frame. The last frame that changes the result decides it. */
+function folded(combine: (soFar: number, reading: number) => number, read: Reading): Measure {
+  return (frames) => {
+    let found: Measured = { value: 0, frame: null };
+    for (const [at, frame] of frames.entries()) {
+      const reading = read(frame, frames[at - 1] ?? frame);
+      const value = at === 0 ? reading : combine(found.value, reading);
+      if (value !== found.value) found = { value, frame: at === 0 ? null : frame.index };
+    }
+    return found;
+  };
+}
+
+function total(read: Reading): Measure {
+  return folded((sum, reading) => sum + reading, read);
+}
+
+function atEnd(read: Reading): Measure {
+  return folded((_, reading) => reading, read);
+}
+
+function timeWhile(holds: (frame: LessonFrame) => boolean): Measure {
+  const time = total((frame, before) => (holds(before) ? nowOf(frame) - nowOf(before) : 0));
+  return (frames) => {
+    const last = frames.findLastIndex(holds);
+    return {
+      value: time(frames).value,
+      frame: last === -1 ? null : (frames[last + 1]?.index ?? null),
+      isUnfinished: last === frames.length - 1,
+    };
+  };
+}
+
+function nowOf({ after }: LessonFrame): Ms {
+  return after.view.nowMs;
+}
+
+function situationsOf({ after, partitions }: LessonFrame): readonly Situation[] {
+  return partitions?.names().map((_, index) => partitions.after(index)) ?? [after];
+}
+
+/** The simulated producers' count, and that of the hand-made requests with these statuses. */
+function records(
+  count: 'acknowledged' | 'failed' | 'lost' | 'duplicated',
+  statuses: readonly (keyof Situation['history']['produceRequests']['recordCounts'])[],
+): Measure {
+  return atEnd((frame) =>
+    situationsOf(frame)
+      .flatMap(({ view, history }) => [
+        view.clients?.scoreboard[count] ?? 0,
+        ...statuses.map((status) => history.produceRequests.recordCounts[status]),
+      ])
+      .reduce((sum, each) => sum + each),
+  );
+}
+
+/** A leader that returns after its partition was offline is no change. */
+function leaderChanges(frames: readonly LessonFrame[]): Measured {
+  const leaders: (number | undefined)[] = [];
+  return total((frame) => {
+    let changes = 0;
+    for (const [at, { partition }] of partitionViewsOf(frame).entries()) {
+      if (partition.leader === null) continue;
+      if ((leaders[at] ?? partition.leader) !== partition.leader) changes += 1;
+      leaders[at] = partition.leader;
+    }
+    return changes;
+  })(frames);
+}
+
+/** When the oldest record without an outcome was sent; Infinity if there is none. */
+function waitingSince(frame: LessonFrame): Ms {
+  return Math.min(
+    ...situationsOf(frame).flatMap(({ view, history: { harms, produceRequests } }) => [
+      ...(view.clients?.producers ?? []).flatMap(
+        ({ oldestPending }) =>
+          (oldestPending && itemAt(harms.recordsSentMs, oldestPending.id)) ?? [],
+      ),
+      ...slice(produceRequests.promises).flatMap(({ status }, at) =>
+        status === 'pending' ? (itemAt(harms.requestsSentMs, at) ?? []) : [],
+      ),
+    ]),
+  );
+}
+
+function producerWait(frames: readonly LessonFrame[]): Measured {
+  let longest: Measured = { value: 0, frame: null };
+  let since = Infinity;
+  for (const frame of frames) {
+    const [value, next] = [nowOf(frame) - since, waitingSince(frame)];
+    if (value >= longest.value)
+      longest = { value, frame: frame.index, isUnfinished: next === since };
+    since = next;
+  }
+  return longest;
+}

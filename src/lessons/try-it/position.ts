@@ -1,0 +1,42 @@
+/**
+ * A Try it takes the place of a step's label in links, embeds and playlists:
+ *
+ *   try                the slider and the switch as they are at first
+ *   try-20000          the slider at 20,000
+ *   try-20000-all      the switch at `all` too
+ *   try-20000-all~37   frame 37 of that run, instead of the one that decides its outcome
+ */
+import type { FrameIndex } from '../../core/ids';
+
+export const TRY_LABEL = 'try';
+
+/** Null stands for the default. */
+export interface TryPosition {
+  readonly value: number | null;
+  readonly option: string | null;
+  readonly frame: FrameIndex | null;
+}
+
+/** What the value of a switch may consist of. */
+export const OPTION_VALUE = /^\w+(\.\w+)*$/;
+const POSITION = /^try(?:-(\d{1,15})(?:-(\w+(?:\.\w+)*))?)?(?:~(\d{1,9}))?$/;
+
+export function readTryPosition(label: unknown): TryPosition | null {
+  const found = typeof label === 'string' ? POSITION.exec(label) : null;
+  if (found === null) return null;
+  const [, value, option = null, frame] = found;
+  const numberOf = (digits?: string) => (digits === undefined ? null : Number(digits));
+  return { value: numberOf(value), option, frame: numberOf(frame) };
+}
+
+export function tryLabel({ value, option }: { value: number; option: string | null }): string {
+  return [TRY_LABEL, value, ...(option === null ? [] : [option])].join('-');
+}
+
+/** The same at any frame. `point.frame` is the one that needs no mention. */
+export function tryLabelAt(
+  point: { value: number; option: string | null; frame: FrameIndex },
+  frame: FrameIndex | null,
+): string {
+  return tryLabel(point) + (frame === null || frame === point.frame ? '' : `~${frame}`);
+}

@@ -1,0 +1,64 @@
+import { number } from '../../i18n/format';
+import { chosen } from '../../i18n/messages';
+import { byteRate, milliseconds } from '../../i18n/words';
+import { MEASURE_UNITS } from './measure-names';
+import type { Measured } from './measures';
+import { measureNames } from './messages/measure-names';
+import { tryItWords as t } from './messages/try-it-words';
+import type { TryIt, Unit } from './try-it';
+
+export function valueText(value: number, unit: Unit): string {
+  if (unit === 'count') return number(value);
+  if (unit === 'bytesPerSecond') return byteRate(value);
+  return value > 0 && value < 1_000 ? milliseconds(value) : `${number(value / 1_000)} s`;
+}
+
+/** Seconds are rounded to tenths. */
+export function outcomeText({ outcome }: TryIt, { value, isUnfinished }: Measured): string {
+  const unit = MEASURE_UNITS[outcome];
+  const round = isUnfinished === true ? Math.floor : Math.round;
+  const text = valueText(unit === 'ms' && value >= 1_000 ? round(value / 100) * 100 : value, unit);
+  return isUnfinished === true ? t().atLeast(text) : text;
+}
+
+export function outcomeLabelOf({ outcome, outcomeLabel }: TryIt): string {
+  return outcomeLabel ?? measureNames()[outcome];
+}
+
+/** The result at one value. `region` is an index, or -1 for none. */
+export function headlineOf(
+  tryIt: TryIt,
+  { value, outcome, region }: { value: number; outcome: Measured; region: number },
+): string {
+  const result = outcomeText(tryIt, outcome);
+  const headline = tryIt.regions[region]?.headline.trim() ?? '';
+  return headline === ''
+    ? t().result(outcomeLabelOf(tryIt), result)
+    : headline
+        .replaceAll('{value}', valueText(value, tryIt.slider.unit))
+        .replaceAll('{outcome}', result);
+}
+
+/** A lesson's Try it in the chosen language. */
+export function localizeTryIt(scenarioId: string, tryIt: TryIt): TryIt {
+  const texts = chosen().lessons?.scenarios[scenarioId]?.tryIt;
+  if (texts === undefined) return tryIt;
+  const { slider, switch: words, regions, ...plain } = texts;
+  return {
+    ...tryIt,
+    ...plain,
+    slider: { ...tryIt.slider, label: slider },
+    regions: tryIt.regions.map((region, at) => ({ ...region, ...regions[at] })),
+    ...(tryIt.switch &&
+      words && {
+        switch: {
+          ...tryIt.switch,
+          label: words.label,
+          options: tryIt.switch.options.map(({ value }, at) => ({
+            value,
+            name: words.options[at] ?? value,
+          })),
+        },
+      }),
+  };
+}

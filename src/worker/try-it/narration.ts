@@ -1,0 +1,89 @@
+/** What the page shows of one position of a Try it: its words, and the subject of its picture. */
+import type { TrackHandle } from '../../engine/track-handle';
+import { paragraph } from '../../i18n/words';
+import { localizeScenario } from '../../lessons/localize';
+import type { Scenario } from '../../lessons/scenario';
+import { MEASURE_UNITS } from '../../lessons/try-it/measure-names';
+import { tryItWords as t } from '../../lessons/try-it/messages/try-it-words';
+import { tryLabel } from '../../lessons/try-it/position';
+import { valuesOf } from '../../lessons/try-it/try-it';
+import { headlineOf, localizeTryIt, outcomeLabelOf, outcomeText } from '../../lessons/try-it/words';
+import { NO_SCRIPT, scriptOf, type Script } from '../frames/subject/script';
+import type { Narration } from '../runs/open-run';
+import type { Point, Sweep } from './sweep';
+
+interface Position {
+  readonly lesson: Scenario;
+  readonly key: string;
+  readonly sweep: Sweep;
+  readonly point: Point;
+  readonly track: TrackHandle;
+}
+
+export function narrationOf(position: Position): Narration {
+  return { script: scriptAt(position), info: () => infoAt(position) };
+}
+
+function infoAt({ lesson, key, sweep, point, track }: Position): ReturnType<Narration['info']> {
+  const tryIt = localizeTryIt(lesson.id, sweep.tryIt);
+  const { question, explanation, slider, regions } = tryIt;
+  const { value, option, outcome, region, frame } = point;
+  const headline = headlineOf(tryIt, point);
+  return {
+    language: localizeScenario(lesson).language,
+    beats: [
+      {
+        label: tryLabel(point),
+        name: regions[region]?.name ?? t().resultStep,
+        text: paragraph(explanation === undefined ? [headline] : [headline, explanation]),
+        step: track.stepOf(frame),
+        firstFrame: 0,
+        frame,
+        nowMs: track.rows.nowMs[frame] ?? 0,
+      },
+    ],
+    tryIt: {
+      key,
+      question,
+      slider: { label: slider.label, unit: slider.unit, values: valuesOf(slider) },
+      switch:
+        tryIt.switch === undefined
+          ? null
+          : {
+              label: tryIt.switch.label,
+              options: tryIt.switch.options.map((each) => ({ name: each.value, ...each })),
+            },
+      outcome: { label: outcomeLabelOf(tryIt), unit: MEASURE_UNITS[tryIt.outcome] },
+      regions: regions.map(({ name, tone }) => ({ name, ...(tone && { tone }) })),
+      value,
+      option,
+      result: { outcome: outcome.value, region, text: outcomeText(tryIt, outcome), headline },
+      frame,
+      lastStep: (lesson.steps.findLast(({ beat }) => beat)?.beat ?? lesson.start).label,
+      hasConclusion: lesson.conclusion !== undefined,
+    },
+  };
+}
+
+/** The cards and the width of the records are those of the unvaried run, so that nothing shifts under the slider. */
+function scriptAt({ lesson, sweep: { tryIt, original }, point }: Position): Script {
+  const topics = [tryIt, ...tryIt.regions].flatMap(({ subject }) => subject?.topics ?? []);
+  const taught = [lesson.start, ...lesson.steps.map(({ beat }) => beat)].flatMap(
+    (beat) => beat?.subject?.topics ?? [],
+  );
+  const unvaried: Scenario = {
+    ...lesson,
+    internals: [],
+    withholds: lesson.withholds?.filter((topic) => !taught.includes(topic)) ?? [],
+    start: { label: lesson.start.label, text: '', subject: { topics } },
+    steps: original.commands.map((command) => ({ command })),
+  };
+  const staging = scriptOf(unvaried, original, original.commands.length).stagingAt(0);
+  const named = tryIt.regions[point.region]?.subject ?? tryIt.subject;
+  return {
+    ...NO_SCRIPT,
+    stagingAt: () => staging,
+    stepEndingAt: (frame) =>
+      frame === point.frame && named !== undefined ? { firstFrame: 0, named } : undefined,
+  };
+}

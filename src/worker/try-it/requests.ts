@@ -1,0 +1,76 @@
+/** The requests about a lesson's Try it. Its runs are never stored, because their ids say how to make them again. */
+import { shortHash } from '../../core/short-hash';
+import { series } from '../../i18n/words';
+import type { Scenario } from '../../lessons/scenario';
+import { tryItWords as t } from '../../lessons/try-it/messages/try-it-words';
+import { tryLabel, type TryPosition } from '../../lessons/try-it/position';
+import { optionsOf, valuesOf } from '../../lessons/try-it/try-it';
+import { newRun } from '../runs/load-run';
+import type { OpenRun } from '../runs/open-run';
+import type { RunContext } from '../runs/run-context';
+import { scenarioRun } from '../storage/run';
+import { checkFrame } from '../validation/check-frame';
+import { notFound, wrongInput } from '../validation/rejection';
+import { narrationOf } from './narration';
+import { Sweep } from './sweep';
+
+/** A presenter's window shows one Try it and previews the next. */
+const SWEEPS_MAX = 2;
+/** By what they consist of, the most recently used last. */
+const sweeps = new Map<string, Sweep>();
+
+async function sweepOf(lesson: Scenario): Promise<{ sweep: Sweep; key: string }> {
+  const { id, modelId, config, tryIt } = lesson;
+  if (tryIt === undefined) throw wrongInput('at', () => t().noTryIt);
+  const content = JSON.stringify([id, modelId, config, tryIt]);
+  const sweep = sweeps.get(content) ?? (await Sweep.of(lesson, tryIt));
+  sweeps.delete(content);
+  sweeps.set(content, sweep);
+  for (const old of [...sweeps.keys()].slice(0, -SWEEPS_MAX)) sweeps.delete(old);
+  return { sweep, key: shortHash(content) };
+}
+
+/** The run at a position of the slider and the switch. */
+export async function tryRun(
+  { repository }: Pick<RunContext, 'repository'>,
+  lesson: Scenario,
+  position: TryPosition,
+): Promise<OpenRun> {
+  const { sweep, key } = await sweepOf(lesson);
+  const { slider } = sweep.tryIt;
+  const options = optionsOf(sweep.tryIt);
+  const value = position.value ?? slider.start ?? slider.from;
+  const option = position.option ?? options[0] ?? null;
+  if (!valuesOf(slider).includes(value))
+    throw wrongInput('at', () => t().noSuchValue(value, slider.from, slider.to, slider.step));
+  if (!options.includes(option)) {
+    const known = options.filter((each) => each !== null);
+    throw wrongInput('at', () =>
+      known.length === 0 ? t().noSwitch : t().noSuchOption(option ?? '', series(known)),
+    );
+  }
+  const { point, track } = await sweep.at({ value, option });
+  const runId = `${lesson.id}@${tryLabel(point)}`;
+  return {
+    ...newRun(repository, { ...scenarioRun(lesson).run, runId, config: track.config }, track),
+    playhead: checkFrame(track, position.frame ?? point.frame, 'at'),
+    isEphemeral: true,
+    narration: narrationOf({ lesson, key, sweep, point, track }),
+  };
+}
+
+/** Each request runs one more position, so a move of the slider waits for one run at most. */
+export async function tryChart(
+  { scenarios }: RunContext,
+  { scenarioId, option }: { scenarioId: string; option: string | null },
+) {
+  const lesson = await scenarios.find(scenarioId);
+  if (lesson === null) throw notFound('scenario', scenarioId);
+  const { sweep } = await sweepOf(lesson);
+  return { type: 'tryChart', chart: await sweep.extend(option) } as const;
+}
+
+/** Rejects with an InputError if a lesson's Try it varies a fault or a setting that its run lacks. */
+export async function checkVariations(lesson: Scenario): Promise<void> {
+  if (lesson.tryIt !== undefined) await (await sweepOf(lesson)).sweep.check();
+}

@@ -1,0 +1,180 @@
+/** The runs of one Try it: the one that its author wrote, and a variation of it for each position. */
+import type { FrameIndex } from '../../core/ids';
+import { InputError } from '../../core/model';
+import type { Frame } from '../../engine/frame';
+import type { TrackHandle } from '../../engine/track-handle';
+import type { Scenario } from '../../lessons/scenario';
+import { checkLength } from '../../lessons/try-it/check-try-it';
+import { MEASURES, type Measured } from '../../lessons/try-it/measures';
+import { tryLabel } from '../../lessons/try-it/position';
+import {
+  optionsOf,
+  valuesOf,
+  type Cause,
+  type Shown,
+  type TryIt,
+} from '../../lessons/try-it/try-it';
+import type { TryChart } from '../protocol';
+import { replayInput } from '../runs/replay';
+import { scenarioRun } from '../storage/run';
+import { sameData } from '../storage/same-data';
+import { Cancelled } from '../tasks/long-task';
+import { checkConfig } from '../validation/check-input';
+import { failureOf, Rejection } from '../validation/rejection';
+import { vary, type Variation, type VariedRun } from '../vary';
+
+export interface Point {
+  readonly value: number;
+  readonly option: string | null;
+  readonly outcome: Measured;
+  /** An index of the regions; -1 for none. */
+  readonly region: number;
+  /** The frame that the stage shows. */
+  readonly frame: FrameIndex;
+}
+
+type Position = Pick<Point, 'value' | 'option'>;
+
+/** Runs are cached so that dragging replays nothing. Past this many frames, the least recently used are dropped. */
+const CACHED_FRAMES = 40_000;
+
+export class Sweep {
+  private readonly points = new Map<string, Point>();
+  private readonly tracks = new Map<string, TrackHandle>();
+
+  private constructor(
+    private readonly lesson: Scenario,
+    readonly tryIt: TryIt,
+    readonly original: TrackHandle,
+  ) {}
+
+  /** Rejects with an InputError if the run cannot be played, or lacks a fault or a setting that is varied. */
+  static async of(lesson: Scenario, tryIt: TryIt): Promise<Sweep> {
+    const { config = lesson.config, commands } = tryIt;
+    const original = await inField('tryIt', () => replayed(lesson, { config, commands }));
+    return new Sweep(lesson, tryIt, original);
+  }
+
+  /** Rejects with an InputError if the run cannot be varied in this way. */
+  async at(position: Position): Promise<{ point: Point; track: TrackHandle }> {
+    const label = tryLabel(position);
+    const track = this.tracks.get(label) ?? (await this.run(position));
+    const point = this.points.get(label) ?? pointOf(this.tryIt, position, track);
+    this.points.set(label, point);
+    this.tracks.delete(label);
+    let frames = 0;
+    for (const [other, { frameCount }] of [...this.tracks].reverse()) {
+      frames += frameCount;
+      if (frames > CACHED_FRAMES) this.tracks.delete(other);
+    }
+    this.tracks.set(label, track);
+    return { point, track };
+  }
+
+  /** Runs one more position, first those with this option, and returns all that is known. */
+  async extend(first: string | null): Promise<TryChart> {
+    const [options, values] = [optionsOf(this.tryIt), valuesOf(this.tryIt.slider)];
+    const [next, further] = options
+      .toSorted((one, other) => Number(other === first) - Number(one === first))
+      .flatMap((option) => values.map((value) => ({ value, option })))
+      .filter((position) => !this.points.has(tryLabel(position)));
+    if (next !== undefined) await this.at(next);
+    const series = options.map((option) => ({
+      option,
+      points: values.map((value) => {
+        const point = this.points.get(tryLabel({ value, option }));
+        return point === undefined ? null : { outcome: point.outcome.value, region: point.region };
+      }),
+    }));
+    return { series, isComplete: further === undefined };
+  }
+
+  /** Runs both ends of the slider with every option, and rejects like `at`. */
+  async check(): Promise<void> {
+    const values = valuesOf(this.tryIt.slider);
+    for (const option of optionsOf(this.tryIt))
+      for (const value of [Math.min(...values), Math.max(...values)])
+        await this.at({ value, option });
+  }
+
+  private async run({ value, option }: Position): Promise<TrackHandle> {
+    const { slider, switch: second } = this.tryIt;
+    const switched = second && option !== null ? variationsOf(second.varies, option) : [];
+    await inField('tryIt.switch', () => vary(this.original, switched));
+    return await inField('tryIt.slider', () => {
+      const varied = vary(this.original, [...switched, ...variationsOf(slider.varies, `${value}`)]);
+      checkLength(varied.commands, 'commands');
+      return replayed(this.lesson, varied);
+    });
+  }
+}
+
+function replayed(lesson: Scenario, { config, commands }: Omit<VariedRun, 'shared'>) {
+  const run = { ...scenarioRun(lesson).run, config: checkConfig(lesson.modelId, config) };
+  return replayInput({ run, commands });
+}
+
+/** Reports wrong input as that of a field of the lesson. */
+async function inField<Result>(
+  field: string,
+  work: () => Result | Promise<Result>,
+): Promise<Result> {
+  try {
+    return await work();
+  } catch (error) {
+    const isInput = error instanceof InputError || error instanceof Rejection;
+    throw isInput && !(error instanceof Cancelled)
+      ? new InputError(field, failureOf(error).reason)
+      : error;
+  }
+}
+
+function variationsOf(cause: Cause, text: string): readonly Variation[] {
+  const value = Number(text);
+  switch (cause.of) {
+    case 'setting':
+      return [{ kind: 'settings', changes: { [cause.name]: text } }];
+    case 'length':
+      return cause.commands.map((position) => ({ kind: 'resize', position, forMs: value }));
+    case 'start':
+      return cause.commands.map((position) => ({ kind: 'move', position, atMs: value }));
+    case 'count':
+      return cause.commands.slice(value).map((position) => ({ kind: 'omit', position }));
+    case 'number':
+      return cause.commands.map((position) => ({
+        kind: 'number',
+        position,
+        field: cause.field,
+        value,
+      }));
+    default:
+      return cause satisfies never;
+  }
+}
+
+function pointOf(tryIt: TryIt, { value, option }: Position, track: TrackHandle): Point {
+  const frames = track.frames({ from: 0, to: track.frameCount });
+  const outcome = MEASURES[tryIt.outcome](frames);
+  const region = tryIt.regions.findIndex(({ when = [] }) =>
+    when.every(({ measure, min = 0, max = Infinity }) => {
+      const found = measure === tryIt.outcome ? outcome : MEASURES[measure](frames);
+      return found.value >= min && found.value <= max;
+    }),
+  );
+  const shows = tryIt.regions[region]?.shows ?? tryIt.shows;
+  const frame = shows === undefined ? outcome.frame : frameOf(shows, frames);
+  return { value, option, outcome, region, frame: frame ?? track.frameCount - 1 };
+}
+
+function frameOf(shown: Shown, frames: readonly Frame[]): FrameIndex | null | undefined {
+  if (shown.at === 'end') return null;
+  if (shown.at === 'measure') return MEASURES[shown.measure](frames).frame;
+  if (shown.at === 'time') {
+    const untilMs = (frames[0]?.after.view.nowMs ?? 0) + shown.ms;
+    return frames.findLast(({ after }) => after.view.nowMs <= untilMs)?.index;
+  }
+  const matching = frames.filter(({ event }) =>
+    Object.entries(shown.event).every(([name, value]) => sameData(Reflect.get(event, name), value)),
+  );
+  return matching.at(shown.at === 'first' ? 0 : -1)?.index;
+}

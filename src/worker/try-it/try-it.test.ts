@@ -1,0 +1,69 @@
+import { expect, test } from 'vitest';
+import { scenario } from '../../content/course/k0-04-follower-leaves-the-isr';
+import { defined } from '../../core/testing/defined';
+import { writeLesson } from '../../files/lesson-format';
+import { readAs } from '../../files/read-file';
+import type { TryIt } from '../../lessons/try-it/try-it';
+import { outcomeText } from '../../lessons/try-it/words';
+import { checkVariations } from './requests';
+import { Sweep } from './sweep';
+
+const given = defined(scenario.tryIt);
+const withSlider = (change: Partial<TryIt['slider']>): TryIt => ({
+  ...given,
+  slider: { ...given.slider, ...change },
+});
+const read = (tryIt: TryIt) =>
+  readAs('lesson', { text: writeLesson({ ...scenario, tryIt }), name: null });
+
+test('a lesson file keeps its Try it, with up to 200 values, under a version that older releases refuse', () => {
+  const tryIt = withSlider({ from: 100, to: 20_000, step: 100 });
+  expect(read(tryIt).tryIt).toEqual(tryIt);
+  expect(writeLesson(scenario)).toContain('isrscope-lesson/3');
+});
+
+test.each<[Partial<TryIt['slider']>, string]>([
+  [{ from: 0, to: 20_000, step: 100 }, 'the range has 201 values, and the limit is 200'],
+  [{ to: 999_999_999, step: 1 }, 'the limit is 200'],
+  [{ to: 0 }, 'at least two values'],
+  [{ start: 1 }, 'no value 1:'],
+  [{ varies: { of: 'length', commands: [70] } }, 'are below 7'],
+  [{ varies: { of: 'length', commands: [0] } }, 'produce is neither a fault'],
+  [{ varies: { of: 'count', commands: [0, 3] } }, 'from 0 to 2'],
+  [{ varies: { of: 'number', commands: [2], field: 'throttle' } }, 'no number “throttle”'],
+  [{ varies: { of: 'setting', name: 'producer.linger.ms' } }, 'producer.linger.ms'],
+  [
+    {
+      varies: { of: 'number', commands: [1], field: 'ms' },
+      from: 4_000,
+      to: 594_000,
+      step: 590_000,
+    },
+    'at most 10 minutes',
+  ],
+])('the slider %j is rejected with the reason', async (change, reason) => {
+  await expect(async () => {
+    await checkVariations(read(withSlider(change)));
+  }).rejects.toThrow(reason);
+});
+
+test('a chart grows by one run at a time, first for the option that is shown', async () => {
+  const sweep = await Sweep.of(scenario, withSlider({ to: 2_000 }));
+  const counts = [];
+  for (let isComplete = false; !isComplete;) {
+    const chart = await sweep.extend('20000');
+    counts.push(chart.series.map(({ points }) => points.filter(Boolean).length).join());
+    ({ isComplete } = chart);
+  }
+  expect(counts).toEqual(['0,1', '0,2', '1,2', '2,2']);
+});
+
+test('a wait that outlasts the run is only a lower bound', async () => {
+  const commands = [...given.commands.slice(0, 4), { type: 'advanceClock', ms: 1 } as const];
+  const tryIt = {
+    ...withSlider({ varies: { of: 'number', commands: [4], field: 'ms' } }),
+    commands,
+  };
+  const { point } = await (await Sweep.of(scenario, tryIt)).at({ value: 3_000, option: null });
+  expect(outcomeText(tryIt, point.outcome)).toBe('at least 3 s');
+});
