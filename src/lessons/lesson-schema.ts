@@ -216,7 +216,7 @@ const shown = v.variant('at', [
   v.strictObject({ at: v.literal('measure'), measure }),
   v.strictObject({ at: v.picklist(['first', 'last']), event: eventFields }),
   v.strictObject({ at: v.literal('time'), ms: whole(0) }),
-  v.strictObject({ at: v.literal('end') }),
+  v.strictObject({ at: v.picklist(['repair', 'end']) }),
 ]);
 
 const picture = { shows: optional(shown), subject: optional(subject) };

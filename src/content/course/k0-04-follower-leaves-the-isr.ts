@@ -170,6 +170,8 @@ export const scenario = defineScenario({
         name: 'Stays in the ISR',
         headline: 'The producer waits {outcome}, until broker 3 is back and has fetched “b”.',
         when: [{ measure: 'smallestIsr', min: 3 }],
+        shows: { at: 'repair' },
+        subject: { topics: ['lag', 'producer', 'isr', 'network'] },
       },
       {
         name: 'Removed from the ISR',

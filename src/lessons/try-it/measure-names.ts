@@ -22,6 +22,30 @@ export const MEASURE_UNITS = {
   offlineTime: 'ms',
   /** The most partitions that were offline or below min.insync.replicas at once. */
   blockedPartitions: 'count',
+  /** The most records that a replica lacked for a tenth of a second or longer. */
+  recordsBehind: 'count',
+  /** At the end, the brokers whose log is as long as the first partition's longest; 0 if that is empty. */
+  copies: 'count',
+  /** At the end, the records in the longest log. */
+  logLength: 'count',
+  /** At the end, the members of the smallest ISR. */
+  finalIsr: 'count',
+  /** For how long a partition had no leader whose process ran. */
+  leaderDownTime: 'ms',
+  /** The most partitions that had no leader at once. */
+  offlinePartitions: 'count',
+  /** At the end, the partitions that have records. */
+  usedPartitions: 'count',
+  /** At the end, the partitions that have none. */
+  emptyPartitions: 'count',
+  /** At the end, the most partitions that one broker leads. */
+  mostLeaders: 'count',
+  /** For how long a leader had a record that a polling consumer had not read. */
+  consumerWait: 'ms',
+  /** Records that consumers read from a follower. */
+  followerReads: 'count',
+  /** For how long a reassignment was adding a replica. */
+  reassignmentTime: 'ms',
 } as const;
 
 export type MeasureName = keyof typeof MEASURE_UNITS;

@@ -1,10 +1,11 @@
 /** Reads each measure off the frames of a whole run. */
 import type { FrameIndex, Ms } from '../../core/ids';
 import type { Situation } from '../../core/invariant';
-import { healthOf } from '../../core/partition-health';
+import { healthOf, isUnderReplicated } from '../../core/partition-health';
 import { at as itemAt, slice } from '../../core/vector';
+import { brokerOf, type ClusterView } from '../../core/view';
 import type { LessonFrame } from '../lesson-frame';
-import { partitionCountOf, partitionViewsOf } from '../partitions';
+import { leaderCountOf, partitionViewsOf } from '../partitions';
 import type { MeasureName } from './measure-names';
 
 export interface Measured {
@@ -18,6 +19,9 @@ export interface Measured {
 type Measure = (frames: readonly LessonFrame[]) => Measured;
 type Reading = (frame: LessonFrame, before: LessonFrame) => number;
 
+/** Every follower is behind for the few milliseconds of a fetch. */
+const NOTICEABLE_MS = 100;
+
 export const MEASURES: Readonly<Record<MeasureName, Measure>> = {
   producerWait,
   acknowledged: records('acknowledged', ['acknowledged', 'lost']),
@@ -25,21 +29,61 @@ export const MEASURES: Readonly<Record<MeasureName, Measure>> = {
   lost: records('lost', ['lost']),
   duplicated: records('duplicated', []),
   truncated: total(({ event }) => (event.type === 'LogTruncated' ? event.removed.length : 0)),
-  smallestIsr: folded(Math.min, (frame) =>
-    Math.min(...partitionViewsOf(frame).map(({ partition }) => partition.isr.length)),
-  ),
+  smallestIsr: folded(Math.min, smallestIsr),
+  finalIsr: atEnd(smallestIsr),
   leaderChanges,
-  underReplicatedTime: timeWhile(
-    (frame) => partitionCountOf(frame, 'underReplicatedPartitions') > 0,
+  underReplicatedTime: timeWhile(isUnderReplicated),
+  offlineTime: timeWhile(isOffline),
+  leaderDownTime: timeWhile((view) => leaderOf(view)?.state !== 'running'),
+  reassignmentTime: timeWhile(({ partition }) => (partition.adding?.length ?? 0) > 0),
+  consumerWait: timeWhile(
+    (view) => (view.clients?.slowestPosition ?? Infinity) < (leaderOf(view)?.log.endOffset ?? 0),
   ),
-  offlineTime: timeWhile((frame) => partitionCountOf(frame, 'offlinePartitions') > 0),
-  blockedPartitions: folded(
-    Math.max,
-    (frame) =>
-      partitionViewsOf(frame).filter((view) => ['offline', 'belowMinIsr'].includes(healthOf(view)))
-        .length,
+  offlinePartitions: folded(Math.max, counting(isOffline)),
+  blockedPartitions: folded(Math.max, counting((view) => isOffline(view) || healthOf(view) === 'belowMinIsr')),
+  usedPartitions: atEnd(counting((view) => longestLog(view) > 0)),
+  emptyPartitions: atEnd(counting((view) => longestLog(view) === 0)),
+  logLength: atEnd((frame) => Math.max(...partitionViewsOf(frame).map(longestLog))),
+  copies: atEnd((frame) => {
+    const ends = partitionViewsOf(frame).slice(0, 1).flatMap(logEndsOf);
+    return ends.filter((end) => end === Math.max(1, ...ends)).length;
+  }),
+  recordsBehind: folded(Math.max, (frame, before) =>
+    nowOf(frame) - nowOf(before) < NOTICEABLE_MS
+      ? 0
+      : Math.max(...partitionViewsOf(before).map((view) => longestLog(view) - Math.min(...logEndsOf(view)))),
+  ),
+  mostLeaders: atEnd((frame) =>
+    Math.max(...frame.after.view.brokers.map(({ brokerId }) => leaderCountOf(frame, brokerId))),
+  ),
+  followerReads: total(({ event, after }) =>
+    event.type === 'RecordsPolled' && event.broker !== after.view.partition.leader ? event.records.length : 0,
   ),
 };
+
+function isOffline({ partition }: ClusterView): boolean {
+  return partition.leader === null;
+}
+
+function leaderOf(view: ClusterView) {
+  return brokerOf(view, view.partition.leader);
+}
+
+function logEndsOf({ brokers, partition }: ClusterView): readonly number[] {
+  return brokers.flatMap(({ brokerId, log }) => (partition.replicas.includes(brokerId) ? log.endOffset : []));
+}
+
+function longestLog(view: ClusterView): number {
+  return Math.max(...logEndsOf(view));
+}
+
+function smallestIsr(frame: LessonFrame): number {
+  return Math.min(...partitionViewsOf(frame).map(({ partition }) => partition.isr.length));
+}
+
+function counting(holds: (view: ClusterView) => boolean): Reading {
+  return (frame) => partitionViewsOf(frame).filter(holds).length;
+}
 
 /** Combines a reading of every frame. The last frame that changes the result decides it. */
 function folded(combine: (soFar: number, reading: number) => number, read: Reading): Measure {
@@ -62,7 +106,9 @@ function atEnd(read: Reading): Measure {
   return folded((_, reading) => reading, read);
 }
 
-function timeWhile(holds: (frame: LessonFrame) => boolean): Measure {
+/** For how long something is true of any partition. */
+function timeWhile(isTrue: (view: ClusterView) => boolean): Measure {
+  const holds = (frame: LessonFrame): boolean => partitionViewsOf(frame).some(isTrue);
   const time = total((frame, before) => (holds(before) ? nowOf(frame) - nowOf(before) : 0));
   return (frames) => {
     const last = frames.findLastIndex(holds);

@@ -104,6 +104,8 @@ export type Shown =
   | { readonly at: 'first' | 'last'; readonly event: Partial<SimulationEvent> }
   /** The last frame up to this time. */
   | { readonly at: 'time'; readonly ms: Ms }
+  /** The frame before the last repair of a fault. */
+  | { readonly at: 'repair' }
   /** The last frame. */
   | { readonly at: 'end' };
 

@@ -22,6 +22,7 @@ import { Cancelled } from '../tasks/long-task';
 import { checkConfig } from '../validation/check-input';
 import { failureOf, Rejection } from '../validation/rejection';
 import { vary, type Variation, type VariedRun } from '../vary';
+import { faultsOf } from '../vary/faults';
 
 export interface Point {
   readonly value: number;
@@ -162,12 +163,16 @@ function pointOf(tryIt: TryIt, { value, option }: Position, track: TrackHandle):
     }),
   );
   const shows = tryIt.regions[region]?.shows ?? tryIt.shows;
-  const frame = shows === undefined ? outcome.frame : frameOf(shows, frames);
+  const frame = shows === undefined ? outcome.frame : frameOf(shows, track, frames);
   return { value, option, outcome, region, frame: frame ?? track.frameCount - 1 };
 }
 
-function frameOf(shown: Shown, frames: readonly Frame[]): FrameIndex | null | undefined {
+function frameOf(shown: Shown, track: TrackHandle, frames: readonly Frame[]): FrameIndex | null | undefined {
   if (shown.at === 'end') return null;
+  if (shown.at === 'repair') {
+    const repairs = faultsOf(track).flatMap(({ repairedBy }) => repairedBy.map(({ position }) => position));
+    return repairs.length === 0 ? null : track.lastFrameOf(Math.max(...repairs));
+  }
   if (shown.at === 'measure') return MEASURES[shown.measure](frames).frame;
   if (shown.at === 'time') {
     const untilMs = (frames[0]?.after.view.nowMs ?? 0) + shown.ms;
