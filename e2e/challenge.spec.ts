@@ -8,6 +8,7 @@ test('a checklist, a verdict and its solution fit the caption together', async (
   await simulator.open('#/kafka/deposed-leader-is-fenced/0');
   await simulator.press('End');
   const choose = (name: string) => simulator.caption.getByRole('button', { name }).click();
+  await choose('Try it');
   await choose('Next');
   await choose('Try the challenge');
   await expect(page.getByTestId('checklist')).toBeVisible();

@@ -47,6 +47,9 @@ test('on a phone the takeaway closes the inspector, and nothing recedes under it
   await expect(receded).not.toHaveCount(0);
   await simulator.tab('Why');
   await page.locator('#next-button').press('Enter');
+  await expect(page.getByTestId('try-it')).toBeVisible();
+  await simulator.tab('Why');
+  await page.locator('#next-button').press('Enter');
   await expect(simulator.caption).toContainText('Takeaway:');
   await expect(simulator.inspector).toBeHidden();
   await expect(receded).toHaveCount(0);

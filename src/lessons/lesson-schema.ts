@@ -255,7 +255,12 @@ function tryIt(config: Schema<ClusterConfig>) {
       start: optional(whole(0)),
     }),
     switch: optional(
-      v.strictObject({ label: name, varies: cause, options: list(switchOption, TRY_OPTIONS_MAX) }),
+      v.strictObject({
+        label: name,
+        varies: cause,
+        start: optional(switchOption.entries.value),
+        options: list(switchOption, TRY_OPTIONS_MAX),
+      }),
     ),
     outcome: measure,
     outcomeLabel: optional(name),

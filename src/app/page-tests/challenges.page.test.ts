@@ -167,6 +167,7 @@ test.each(sampled(COURSE, 12, 2))(
     const [solution, ...wrong] = ATTEMPTS[id];
     await open(`#/kafka/${id}/0`);
     await press('End');
+    await choose(/^Try it/);
     await choose(/^Next/);
     await choose(/^Try the challenge/);
     await expectText('caption', 'Challenge:');
@@ -192,6 +193,7 @@ test.each(sampled(COURSE, 12, 2))(
 test('in a challenge, a broker’s record opens that broker’s menu', async () => {
   await open('#/kafka/leader-failover/0');
   await press('End');
+  await choose(/^Try it/);
   await choose(/^Next/);
   await choose(/^Try the challenge/);
   await expectText('caption', 'Challenge:');
@@ -202,6 +204,7 @@ test('in a challenge, a broker’s record opens that broker’s menu', async () 
 test('a checklist ticks in words too, and each move closes the hint', async () => {
   await open('#/kafka/follower-rejoins-the-isr/0');
   await press('End');
+  await choose(/^Try it/);
   await choose(/^Next/);
   await choose(/^Try the challenge/);
   await expectText('checklist', /To do: Broker 2 is out of the ISR.*To do: Broker 2 is back/);

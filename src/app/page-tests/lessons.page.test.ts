@@ -166,6 +166,7 @@ test('a lesson ends with a takeaway and a challenge, and leads to the next lesso
   await open('#/kafka/deposed-leader-is-fenced');
   expect(frame()).toBe(0);
   await press('End');
+  await choose(/^Try it/);
   await choose(/^Next/);
   await expectText('caption', 'Takeaway:');
   expect(await countOf('link', 'caption')).toBe(3);

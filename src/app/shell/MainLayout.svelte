@@ -104,7 +104,7 @@
 
   /** Where the inspector is a sheet, it would hide a question, the takeaway, a challenge's task and each verdict. */
   function uncoverPrompt(): void {
-    const isAsking = ending.part !== null || predictions.question !== null;
+    const isAsking = ending.part !== null || predictions.question !== null || tryIt !== null;
     const hasNews = run?.isOwn === false || commands.isSettling;
     if (stacked.current && isAsking && hasNews) untrack(inspector.close);
   }

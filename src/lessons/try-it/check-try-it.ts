@@ -1,4 +1,5 @@
 import { InputError } from '../../core/model';
+import { series } from '../../i18n/words';
 import { lessonStepsOf } from '../check';
 import { TRY_RUN_MS_MAX, TRY_VALUES_MAX } from '../lesson-limits';
 import type { Scenario } from '../scenario';
@@ -29,6 +30,9 @@ export function checkTryIt(lesson: Scenario): void {
   const options = tryIt.switch.options.map(({ value }) => value);
   if (new Set(options).size < Math.max(2, options.length))
     throw new InputError('tryIt.switch.options', t().tooFewOptions);
+  const { start } = tryIt.switch;
+  if (start !== undefined && !options.includes(start))
+    throw new InputError('tryIt.switch.start', t().noSuchOption(start, series(options)));
   checkCause(tryIt, tryIt.switch.varies, options, 'tryIt.switch');
 }
 

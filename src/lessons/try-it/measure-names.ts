@@ -46,6 +46,10 @@ export const MEASURE_UNITS = {
   followerReads: 'count',
   /** For how long a reassignment was adding a replica. */
   reassignmentTime: 'ms',
+  /** For how long a replica lacked a record or was outside its ISR. */
+  outOfSyncTime: 'ms',
+  /** How often the controller rejected a broker's registration. */
+  rejectedRegistrations: 'count',
 } as const;
 
 export type MeasureName = keyof typeof MEASURE_UNITS;

@@ -33,6 +33,8 @@ export const MEASURES: Readonly<Record<MeasureName, Measure>> = {
   finalIsr: atEnd(smallestIsr),
   leaderChanges,
   underReplicatedTime: timeWhile(isUnderReplicated),
+  outOfSyncTime: timeWhile((view) => isUnderReplicated(view) || new Set(logEndsOf(view)).size > 1),
+  rejectedRegistrations: total(({ event }) => Number(event.type === 'RegistrationRefused')),
   offlineTime: timeWhile(isOffline),
   leaderDownTime: timeWhile((view) => leaderOf(view)?.state !== 'running'),
   reassignmentTime: timeWhile(({ partition }) => (partition.adding?.length ?? 0) > 0),
@@ -40,7 +42,10 @@ export const MEASURES: Readonly<Record<MeasureName, Measure>> = {
     (view) => (view.clients?.slowestPosition ?? Infinity) < (leaderOf(view)?.log.endOffset ?? 0),
   ),
   offlinePartitions: folded(Math.max, counting(isOffline)),
-  blockedPartitions: folded(Math.max, counting((view) => isOffline(view) || healthOf(view) === 'belowMinIsr')),
+  blockedPartitions: folded(
+    Math.max,
+    counting((view) => isOffline(view) || healthOf(view) === 'belowMinIsr'),
+  ),
   usedPartitions: atEnd(counting((view) => longestLog(view) > 0)),
   emptyPartitions: atEnd(counting((view) => longestLog(view) === 0)),
   logLength: atEnd((frame) => Math.max(...partitionViewsOf(frame).map(longestLog))),
@@ -51,13 +56,19 @@ export const MEASURES: Readonly<Record<MeasureName, Measure>> = {
   recordsBehind: folded(Math.max, (frame, before) =>
     nowOf(frame) - nowOf(before) < NOTICEABLE_MS
       ? 0
-      : Math.max(...partitionViewsOf(before).map((view) => longestLog(view) - Math.min(...logEndsOf(view)))),
+      : Math.max(
+          ...partitionViewsOf(before).map(
+            (view) => longestLog(view) - Math.min(...logEndsOf(view)),
+          ),
+        ),
   ),
   mostLeaders: atEnd((frame) =>
     Math.max(...frame.after.view.brokers.map(({ brokerId }) => leaderCountOf(frame, brokerId))),
   ),
   followerReads: total(({ event, after }) =>
-    event.type === 'RecordsPolled' && event.broker !== after.view.partition.leader ? event.records.length : 0,
+    event.type === 'RecordsPolled' && event.broker !== after.view.partition.leader
+      ? event.records.length
+      : 0,
   ),
 };
 
@@ -70,7 +81,9 @@ function leaderOf(view: ClusterView) {
 }
 
 function logEndsOf({ brokers, partition }: ClusterView): readonly number[] {
-  return brokers.flatMap(({ brokerId, log }) => (partition.replicas.includes(brokerId) ? log.endOffset : []));
+  return brokers.flatMap(({ brokerId, log }) =>
+    partition.replicas.includes(brokerId) ? log.endOffset : [],
+  );
 }
 
 function longestLog(view: ClusterView): number {

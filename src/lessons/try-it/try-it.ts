@@ -70,7 +70,9 @@ export interface Switch {
   readonly label: string;
   /** What an option's value changes. */
   readonly varies: Cause;
-  /** The first is chosen at first. Links name an option by its value, and `name` is what people read instead. */
+  /** The value at first. Absent: that of the first option. */
+  readonly start?: string;
+  /** Links name an option by its value, and `name` is what people read instead. */
   readonly options: readonly { readonly value: string; readonly name?: string }[];
 }
 
@@ -98,7 +100,7 @@ export interface Region {
 
 /** A frame of a run. If the run has no such frame, the stage shows its end. */
 export type Shown =
-  /** The frame that decides this measure. */
+  /** The moment that decides this measure, once its news has reached the brokers. */
   | { readonly at: 'measure'; readonly measure: MeasureName }
   /** The first or the last event with all of these fields. */
   | { readonly at: 'first' | 'last'; readonly event: Partial<SimulationEvent> }

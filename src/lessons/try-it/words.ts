@@ -10,6 +10,7 @@ import type { TryIt, Unit } from './try-it';
 export function valueText(value: number, unit: Unit): string {
   if (unit === 'count') return number(value);
   if (unit === 'bytesPerSecond') return byteRate(value);
+  if (value > 0 && value % 60_000 === 0) return `${number(value / 60_000)} min`;
   return value > 0 && value < 1_000 ? milliseconds(value) : `${number(value / 1_000)} s`;
 }
 

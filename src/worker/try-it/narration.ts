@@ -12,6 +12,11 @@ import { NO_SCRIPT, scriptOf, type Script } from '../frames/subject/script';
 import type { Narration } from '../runs/open-run';
 import type { Point, Sweep } from './sweep';
 
+/** A variation can have more records than the unvaried run, so rows have room for this many. */
+const RECORDS_MIN = 4;
+/** The picture has notes on the events of this much time before it. */
+const NEWS_MS = 1_000;
+
 interface Position {
   readonly lesson: Scenario;
   readonly key: string;
@@ -66,7 +71,7 @@ function infoAt({ lesson, key, sweep, point, track }: Position): ReturnType<Narr
 }
 
 /** The cards and the width of the records are those of the unvaried run, so that nothing shifts under the slider. */
-function scriptAt({ lesson, sweep: { tryIt, original }, point }: Position): Script {
+function scriptAt({ lesson, sweep: { tryIt, original }, point, track }: Position): Script {
   const topics = [tryIt, ...tryIt.regions].flatMap(({ subject }) => subject?.topics ?? []);
   const taught = [lesson.start, ...lesson.steps.map(({ beat }) => beat)].flatMap(
     (beat) => beat?.subject?.topics ?? [],
@@ -78,12 +83,16 @@ function scriptAt({ lesson, sweep: { tryIt, original }, point }: Position): Scri
     start: { label: lesson.start.label, text: '', subject: { topics } },
     steps: original.commands.map((command) => ({ command })),
   };
-  const staging = scriptOf(unvaried, original, original.commands.length).stagingAt(0);
+  const given = scriptOf(unvaried, original, original.commands.length).stagingAt(0);
+  const longestLog = given.longestLog === null ? null : Math.max(RECORDS_MIN, given.longestLog);
+  const staging = { ...given, named: [], longestLog };
+  const { nowMs } = track.rows;
+  const firstFrame = nowMs.findIndex((ms) => ms >= (nowMs[point.frame] ?? 0) - NEWS_MS);
   const named = tryIt.regions[point.region]?.subject ?? tryIt.subject;
   return {
     ...NO_SCRIPT,
     stagingAt: () => staging,
     stepEndingAt: (frame) =>
-      frame === point.frame && named !== undefined ? { firstFrame: 0, named } : undefined,
+      frame === point.frame && named !== undefined ? { firstFrame, named } : undefined,
   };
 }

@@ -40,7 +40,7 @@ export async function tryRun(
   const { slider } = sweep.tryIt;
   const options = optionsOf(sweep.tryIt);
   const value = position.value ?? slider.start ?? slider.from;
-  const option = position.option ?? options[0] ?? null;
+  const option = position.option ?? sweep.tryIt.switch?.start ?? options[0] ?? null;
   if (!valuesOf(slider).includes(value))
     throw wrongInput('at', () => t().noSuchValue(value, slider.from, slider.to, slider.step));
   if (!options.includes(option)) {

@@ -163,17 +163,31 @@ function pointOf(tryIt: TryIt, { value, option }: Position, track: TrackHandle):
     }),
   );
   const shows = tryIt.regions[region]?.shows ?? tryIt.shows;
-  const frame = shows === undefined ? outcome.frame : frameOf(shows, track, frames);
+  const frame = shows === undefined ? settled(outcome, track) : frameOf(shows, track, frames);
   return { value, option, outcome, region, frame: frame ?? track.frameCount - 1 };
 }
 
-function frameOf(shown: Shown, track: TrackHandle, frames: readonly Frame[]): FrameIndex | null | undefined {
+/** Long enough for a change of the metadata to reach every broker. */
+const SETTLING_MS = 60;
+
+function settled({ frame }: Measured, { rows: { nowMs } }: TrackHandle): FrameIndex | null {
+  if (frame === null) return null;
+  return nowMs.findLastIndex((ms) => ms <= (nowMs[frame] ?? 0) + SETTLING_MS);
+}
+
+function frameOf(
+  shown: Shown,
+  track: TrackHandle,
+  frames: readonly Frame[],
+): FrameIndex | null | undefined {
   if (shown.at === 'end') return null;
   if (shown.at === 'repair') {
-    const repairs = faultsOf(track).flatMap(({ repairedBy }) => repairedBy.map(({ position }) => position));
+    const repairs = faultsOf(track).flatMap(({ repairedBy }) =>
+      repairedBy.map(({ position }) => position),
+    );
     return repairs.length === 0 ? null : track.lastFrameOf(Math.max(...repairs));
   }
-  if (shown.at === 'measure') return MEASURES[shown.measure](frames).frame;
+  if (shown.at === 'measure') return settled(MEASURES[shown.measure](frames), track);
   if (shown.at === 'time') {
     const untilMs = (frames[0]?.after.view.nowMs ?? 0) + shown.ms;
     return frames.findLast(({ after }) => after.view.nowMs <= untilMs)?.index;

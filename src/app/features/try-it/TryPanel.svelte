@@ -1,6 +1,6 @@
 <script lang="ts">
   import { foreign } from '../../../i18n/format';
-  import { paragraph, series } from '../../../i18n/words';
+  import { paragraph } from '../../../i18n/words';
   import { valueText } from '../../../lessons/try-it/words';
   import type { TryItInfo } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
@@ -50,9 +50,6 @@
       ),
     ]),
   );
-  const otherNames = $derived(
-    second?.options.flatMap((each) => (each.value === option ? [] : each.name)) ?? [],
-  );
 
   function moveTo(at: number): void {
     const wanted = slider.values[at] ?? value;
@@ -86,7 +83,9 @@
   </h2>
   <p class="key">
     <span>{outcome.label}</span>
-    {#if second !== null}<span class="others">{t().otherOptions(series(otherNames))}</span>{/if}
+    {#if second !== null}<span class="others">
+        {second.options.length > 2 ? t().otherOptions : t().otherOption}
+      </span>{/if}
   </p>
   <div class="chart" {@attach observeSize((next) => (size = next))}>
     <svg
@@ -195,6 +194,7 @@
     border: 0;
     background: linear-gradient(to right, var(--accent) var(--share), var(--ink3) 0) center /
       var(--span) 6px no-repeat;
+    outline: none;
     cursor: grab;
     touch-action: pan-y;
   }
@@ -213,6 +213,14 @@
     border: 3px solid var(--accent);
     border-radius: 50%;
     background: var(--surface);
+  }
+  input:focus-visible::-webkit-slider-thumb {
+    outline: 3px solid var(--ink);
+    outline-offset: 1px;
+  }
+  input:focus-visible::-moz-range-thumb {
+    outline: 3px solid var(--ink);
+    outline-offset: 1px;
   }
   .value {
     font-size: 16px;

@@ -25,4 +25,6 @@ export const measureNames = messages('measure-names', {
   consumerWait: 'The consumer’s wait',
   followerReads: 'Records read from a follower',
   reassignmentTime: 'Time that the move takes',
+  outOfSyncTime: 'Time with a replica behind',
+  rejectedRegistrations: 'Rejected registrations',
 });

@@ -25,4 +25,6 @@ export const measureNames: Translation<typeof english> = {
   consumerWait: '消费者的等待',
   followerReads: '从 follower 读取的记录',
   reassignmentTime: '迁移耗时',
+  outOfSyncTime: '有副本落后的时长',
+  rejectedRegistrations: '被拒绝的注册',
 };

@@ -265,7 +265,7 @@ export function stageLayout(size: StageSize): StageLayout {
     width: cluster.x + cluster.width - detailsWidth - (stacked ? 6 : 14) - logX,
   };
   const cellSize = Math.round(
-    clamp(Math.min(logHeight * 0.47 + 12, logHeight - 6, log.width / 5 - 6), { min: 28, max: 56 }),
+    clamp(Math.min(logHeight * 0.47 + 12, logHeight - 6, log.width / 5 - 7), { min: 28, max: 56 }),
   );
   const linesHeight = Math.max(WIDE_ROW.lane, laneHeight - 6);
   const rows = scaleBand(brokers, [cluster.y, cluster.y + cluster.height])

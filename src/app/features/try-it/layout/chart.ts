@@ -142,8 +142,8 @@ function xTicksOf(
   const widest = Math.max(...values.map((value) => textWidth(format(value, unit), CHART_FONT)));
   const fitting = (x(values.length) - x(0)) / (widest + 14);
   const marked =
-    values.length <= fitting
-      ? values
+    values.length <= DOTS_MAX
+      ? values.filter((_, at) => at % Math.ceil(values.length / fitting) === 0)
       : ticks(first, last, Math.min(6, fitting / 1.5)).filter(Number.isInteger);
   return marked.map((value) => {
     const text = format(value, unit);

@@ -4,5 +4,6 @@ import { messages } from '../../../../i18n/messages';
 export const tryPanel = messages('try-panel', {
   chart: (outcome: string) => `Chart for every value of the slider: ${outcome}.`,
   region: (from: string, to: string, name: string) => `From ${from} to ${to}: ${name}.`,
-  otherOptions: (names: string) => `switch at ${names}`,
+  otherOption: 'the other option',
+  otherOptions: 'the other options',
 });
