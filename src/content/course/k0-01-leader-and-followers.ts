@@ -104,6 +104,51 @@ export const scenario = defineScenario({
       },
     },
   ],
+  tryIt: {
+    question: 'How far does a follower fall behind?',
+    explanation:
+      'The leader gets one record a second, and never pushes it. When broker 3 fetches again, it catches up.',
+    commands: [
+      { type: 'pause', node: 3 },
+      { type: 'advanceClock', ms: 500 },
+      { type: 'produce', acks: 'all', values: ['a'] },
+      { type: 'advanceClock', ms: 1_000 },
+      { type: 'produce', acks: 'all', values: ['b'] },
+      { type: 'advanceClock', ms: 1_000 },
+      { type: 'produce', acks: 'all', values: ['c'] },
+      { type: 'advanceClock', ms: 1_000 },
+      { type: 'produce', acks: 'all', values: ['d'] },
+      { type: 'advanceClock', ms: 1_000 },
+      { type: 'resume', node: 3 },
+      { type: 'advanceClock', ms: 500 },
+    ],
+    slider: {
+      label: 'Broker 3 stops fetching for',
+      varies: { of: 'length', commands: [0] },
+      unit: 'ms',
+      from: 0,
+      to: 4_000,
+      step: 1_000,
+      start: 1_000,
+    },
+    outcome: 'recordsBehind',
+    regions: [
+      {
+        name: 'Keeps up',
+        headline: 'Broker 3 keeps fetching, so it has every record.',
+        when: [{ measure: 'recordsBehind', max: 0 }],
+        shows: { at: 'end' },
+      },
+      {
+        name: 'Falls behind',
+        headline:
+          'After {value} without a fetch, broker 3 lacks {outcome} of the leader’s records.',
+        tone: 'warn',
+      },
+    ],
+    shows: { at: 'repair' },
+    subject: { topics: ['logEndOffset'] },
+  },
   conclusion: {
     takeaway:
       'Every write goes to the leader. Followers fetch the leader’s log at their own pace, so they can fall behind.',

@@ -104,6 +104,46 @@ export const scenario = defineScenario({
       },
     },
   ],
+  tryIt: {
+    question: 'Broker 2 is 3 s late. When is the record committed?',
+    explanation:
+      'The high watermark follows the slowest in-sync replica, so speeding up any other one changes nothing.',
+    commands: [
+      { type: 'pause', node: 2 },
+      { type: 'pause', node: 3 },
+      { type: 'produce', acks: 'all', values: ['a'] },
+      { type: 'advanceClock', ms: 1_000 },
+      { type: 'resume', node: 3 },
+      { type: 'advanceClock', ms: 2_000 },
+      { type: 'resume', node: 2 },
+      { type: 'advanceClock', ms: 3_500 },
+    ],
+    slider: {
+      label: 'Broker 3 is late by',
+      varies: { of: 'length', commands: [1] },
+      unit: 'ms',
+      from: 0,
+      to: 6_000,
+      step: 400,
+      start: 1_200,
+    },
+    outcome: 'producerWait',
+    outcomeLabel: 'Time until “a” is committed',
+    regions: [
+      {
+        name: 'Broker 2 is slowest',
+        headline: 'Broker 3 has “a” first, but the commit waits {outcome} for broker 2.',
+        when: [{ measure: 'producerWait', max: 3_100 }],
+      },
+      {
+        name: 'Broker 3 is slowest',
+        headline: 'Broker 2 has “a” first, but the commit waits {outcome} for broker 3.',
+        tone: 'warn',
+      },
+    ],
+    shows: { at: 'repair' },
+    subject: { topics: ['highWatermark', 'isr'] },
+  },
   conclusion: {
     takeaway:
       'A record is committed when every in-sync replica has fetched it. The high watermark marks that point, and consumers cannot read past it.',

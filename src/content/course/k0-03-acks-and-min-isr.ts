@@ -117,6 +117,56 @@ export const scenario = defineScenario({
       },
     },
   ],
+  tryIt: {
+    question: 'How many brokers can be down before acks=all fails?',
+    explanation:
+      'A higher minimum guarantees more copies of each acknowledged record, but tolerates fewer stopped brokers.',
+    commands: [
+      { type: 'shutdown', broker: 3 },
+      { type: 'advanceClock', ms: 1_000 },
+      { type: 'shutdown', broker: 2 },
+      { type: 'advanceClock', ms: 3_000 },
+      { type: 'produce', acks: 'all', values: ['a'] },
+      { type: 'advanceClock', ms: 600 },
+    ],
+    slider: {
+      label: 'Brokers that are down:',
+      varies: { of: 'count', commands: [0, 2] },
+      unit: 'count',
+      from: 0,
+      to: 2,
+      step: 1,
+    },
+    switch: {
+      label: 'min.insync.replicas',
+      varies: { of: 'setting', name: 'minInsyncReplicas' },
+      start: '2',
+      options: [{ value: '1' }, { value: '2' }, { value: '3' }],
+    },
+    outcome: 'copies',
+    outcomeLabel: 'Copies of “a”',
+    regions: [
+      {
+        name: 'Rejected',
+        headline: 'With {value} of 3 brokers down, the ISR is too small, and “a” is rejected.',
+        tone: 'bad',
+        when: [{ measure: 'failed', min: 1 }],
+      },
+      {
+        name: 'Only one copy',
+        headline: 'The write is acknowledged, but only the leader has it.',
+        tone: 'warn',
+        when: [{ measure: 'copies', max: 1 }],
+      },
+      {
+        name: 'Acknowledged',
+        headline: 'The write is acknowledged once {outcome} brokers have it.',
+        tone: 'ok',
+      },
+    ],
+    shows: { at: 'end' },
+    subject: { topics: ['produce', 'minIsr', 'isr'] },
+  },
   conclusion: {
     takeaway:
       'acks=all waits for the whole ISR, and is rejected if that is smaller than min.insync.replicas. With three replicas, use acks=all and min.insync.replicas=2.',

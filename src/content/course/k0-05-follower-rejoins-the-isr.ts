@@ -118,6 +118,54 @@ export const scenario = defineScenario({
       },
     },
   ],
+  tryIt: {
+    question: 'Does a faster restart bring a follower back sooner?',
+    explanation:
+      'A broker must register, be unfenced and catch up before it rejoins. It cannot register while its old session lasts.',
+    commands: [
+      { type: 'produce', acks: 'all', values: ['a'] },
+      { type: 'advanceClock', ms: 600 },
+      { type: 'crash', node: 3 },
+      { type: 'produce', acks: 'all', values: ['b'] },
+      { type: 'advanceClock', ms: 12_000 },
+      { type: 'start', node: 3 },
+      { type: 'advanceClock', ms: 15_000 },
+    ],
+    slider: {
+      label: 'Broker 3 crashes, and starts after',
+      varies: { of: 'length', commands: [2] },
+      unit: 'ms',
+      from: 1_000,
+      to: 21_000,
+      step: 2_000,
+      start: 13_000,
+    },
+    switch: {
+      label: 'broker.session.timeout.ms',
+      varies: { of: 'setting', name: 'kafka.brokerSessionTimeoutMs' },
+      options: [
+        { value: '9000', name: '9 s' },
+        { value: '18000', name: '18 s' },
+      ],
+    },
+    outcome: 'outOfSyncTime',
+    outcomeLabel: 'Time from the crash until it rejoins',
+    regions: [
+      {
+        name: 'Waits for its old session',
+        headline: 'Broker 3 must wait until its old session expires, and rejoins after {outcome}.',
+        tone: 'warn',
+        when: [{ measure: 'rejectedRegistrations', min: 1 }],
+        shows: { at: 'measure', measure: 'rejectedRegistrations' },
+        subject: { topics: ['heartbeats', 'controller'], brokers: [3] },
+      },
+      {
+        name: 'Registers at once',
+        headline: 'Broker 3 registers, catches up, and is back in the ISR after {outcome}.',
+      },
+    ],
+    subject: { topics: ['isr'] },
+  },
   conclusion: {
     takeaway:
       'A follower rejoins the ISR once it is unfenced and has reached the high watermark. Again, the leader proposes and the controller decides.',

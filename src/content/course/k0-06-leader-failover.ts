@@ -124,6 +124,53 @@ export const scenario = defineScenario({
       },
     },
   ],
+  tryIt: {
+    question: 'How long can a leader freeze and stay the leader?',
+    explanation:
+      'A shorter session replaces a dead leader sooner, but also one that has only paused for garbage collection.',
+    commands: [
+      { type: 'produce', acks: 'all', values: ['a'] },
+      { type: 'advanceClock', ms: 2_000 },
+      { type: 'pause', node: 1 },
+      { type: 'advanceClock', ms: 12_000 },
+      { type: 'resume', node: 1 },
+      { type: 'advanceClock', ms: 9_000 },
+    ],
+    slider: {
+      label: 'The leader freezes for',
+      varies: { of: 'length', commands: [2] },
+      unit: 'ms',
+      from: 1_000,
+      to: 18_000,
+      step: 1_000,
+      start: 4_000,
+    },
+    switch: {
+      label: 'broker.session.timeout.ms',
+      varies: { of: 'setting', name: 'kafka.brokerSessionTimeoutMs' },
+      options: [
+        { value: '9000', name: '9 s' },
+        { value: '5000', name: '5 s' },
+      ],
+    },
+    outcome: 'leaderDownTime',
+    regions: [
+      {
+        name: 'Stays the leader',
+        headline:
+          'Broker 1 wakes up after {value}, before the controller fences it, and stays the leader.',
+        when: [{ measure: 'leaderChanges', max: 0 }],
+        shows: { at: 'repair' },
+        subject: { topics: ['heartbeats'] },
+      },
+      {
+        name: 'Replaced',
+        headline: 'After {outcome}, the controller finds the session expired, and elects broker 2.',
+        tone: 'warn',
+      },
+    ],
+    subject: { topics: ['leaderEpoch', 'isr', 'controller'] },
+  },
   conclusion: {
     takeaway:
       'When the leader fails, the controller elects another ISR member, so no committed record is lost. Every election raises the leader epoch.',

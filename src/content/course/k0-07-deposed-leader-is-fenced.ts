@@ -142,6 +142,61 @@ export const scenario = defineScenario({
       },
     },
   ],
+  tryIt: {
+    question: 'What happens to writes that reach an isolated leader?',
+    explanation:
+      'A deposed leader cannot commit anything, so it never acknowledges a write with acks=all.',
+    commands: [
+      { type: 'disconnect', node: 1, holds: true },
+      { type: 'advanceClock', ms: 1_500 },
+      { type: 'produce', acks: '1', values: ['a'], broker: 1 },
+      { type: 'advanceClock', ms: 4_000 },
+      { type: 'produce', acks: '1', values: ['b'], broker: 1 },
+      { type: 'advanceClock', ms: 4_000 },
+      { type: 'produce', acks: '1', values: ['c'], broker: 1 },
+      { type: 'advanceClock', ms: 4_000 },
+      { type: 'produce', acks: '1', values: ['d'], broker: 1 },
+      { type: 'advanceClock', ms: 4_000 },
+      { type: 'reconnect', node: 1 },
+      { type: 'advanceClock', ms: 4_000 },
+    ],
+    slider: {
+      label: 'Broker 1 is isolated for',
+      varies: { of: 'length', commands: [0] },
+      unit: 'ms',
+      from: 2_000,
+      to: 17_000,
+      step: 1_000,
+      start: 4_000,
+    },
+    switch: {
+      label: 'acks',
+      varies: { of: 'setting', name: 'acks' },
+      options: [{ value: '1' }, { value: 'all' }],
+    },
+    outcome: 'lost',
+    regions: [
+      {
+        name: 'Stays the leader',
+        headline: 'Broker 1 is back before an election, so its followers will get every record.',
+        when: [{ measure: 'leaderChanges', max: 0 }],
+      },
+      {
+        name: 'Deposed, and loses records',
+        headline:
+          'The controller deposes broker 1, and {outcome} records that it acknowledged are lost.',
+        tone: 'bad',
+        when: [{ measure: 'lost', min: 1 }],
+      },
+      {
+        name: 'Deposed, and writes fail',
+        headline: 'The controller deposes broker 1, which has acknowledged none of its records.',
+        tone: 'warn',
+      },
+    ],
+    shows: { at: 'repair' },
+    subject: { topics: ['producer', 'leaderEpoch', 'network', 'controller'] },
+  },
   conclusion: {
     takeaway:
       'Two brokers can both think they lead, but the leader epoch settles it. The controller and the brokers reject requests that carry an old epoch.',

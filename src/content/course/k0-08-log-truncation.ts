@@ -115,6 +115,68 @@ export const scenario = defineScenario({
       },
     },
   ],
+  tryIt: {
+    question: 'The followers stall until 5 s. What does a crash lose?',
+    explanation:
+      'The old leader truncates whatever no follower had fetched. With acks=1, it has already acknowledged those records.',
+    commands: [
+      { type: 'produce', acks: '1', values: ['a'] },
+      { type: 'advanceClock', ms: 200 },
+      { type: 'pause', node: 2 },
+      { type: 'pause', node: 3 },
+      { type: 'advanceClock', ms: 1_000 },
+      { type: 'produce', acks: '1', values: ['b'] },
+      { type: 'advanceClock', ms: 1_000 },
+      { type: 'produce', acks: '1', values: ['c'] },
+      { type: 'advanceClock', ms: 1_000 },
+      { type: 'produce', acks: '1', values: ['d'] },
+      { type: 'advanceClock', ms: 1_700 },
+      { type: 'resume', node: 2 },
+      { type: 'resume', node: 3 },
+      { type: 'advanceClock', ms: 3_100 },
+      { type: 'crash', node: 1 },
+      { type: 'advanceClock', ms: 10_000 },
+      { type: 'start', node: 1 },
+      { type: 'advanceClock', ms: 5_000 },
+    ],
+    slider: {
+      label: 'The leader crashes at',
+      varies: { of: 'start', commands: [14] },
+      unit: 'ms',
+      from: 1_500,
+      to: 8_000,
+      step: 500,
+      start: 2_500,
+    },
+    switch: {
+      label: 'acks',
+      varies: { of: 'setting', name: 'acks' },
+      options: [{ value: '1' }, { value: 'all' }],
+    },
+    outcome: 'lost',
+    regions: [
+      {
+        name: 'Acknowledged, then lost',
+        headline:
+          'Broker 1 returns and truncates {outcome} of the records that it had acknowledged.',
+        tone: 'bad',
+        when: [{ measure: 'lost', min: 1 }],
+      },
+      {
+        name: 'Never acknowledged',
+        headline: 'Broker 1 returns and truncates only records that it had never acknowledged.',
+        tone: 'warn',
+        when: [{ measure: 'truncated', min: 1 }],
+      },
+      {
+        name: 'Copied in time',
+        headline: 'The followers had fetched everything before the crash, so nothing is truncated.',
+        tone: 'ok',
+      },
+    ],
+    shows: { at: 'measure', measure: 'truncated' },
+    subject: { topics: ['truncation', 'producer'] },
+  },
   conclusion: {
     takeaway:
       'A follower uses leader epochs to find where its log diverges, and truncates from there. After a normal election, only uncommitted records are removed.',

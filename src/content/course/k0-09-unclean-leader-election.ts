@@ -120,6 +120,59 @@ export const scenario = defineScenario({
       },
     },
   ],
+  tryIt: {
+    question: 'Wait for the replicas that have the data, or go on without it?',
+    explanation:
+      'Broker 3 lacks “b” and “c”, and is ready after 20 s. Electing it ends the outage, at the price of both records.',
+    commands: [
+      { type: 'produce', acks: 'all', values: ['a'] },
+      { type: 'advanceClock', ms: 100 },
+      { type: 'shutdown', broker: 3 },
+      { type: 'advanceClock', ms: 2_500 },
+      { type: 'produce', acks: 'all', values: ['b', 'c'] },
+      { type: 'advanceClock', ms: 600 },
+      { type: 'shutdown', broker: 2 },
+      { type: 'shutdown', broker: 1 },
+      { type: 'advanceClock', ms: 16_700 },
+      { type: 'start', node: 3 },
+      { type: 'advanceClock', ms: 13_300 },
+      { type: 'start', node: 1 },
+      { type: 'start', node: 2 },
+      { type: 'advanceClock', ms: 5_000 },
+    ],
+    slider: {
+      label: 'Brokers 1 and 2 are down for',
+      varies: { of: 'length', commands: [6, 7] },
+      unit: 'ms',
+      from: 10_000,
+      to: 30_000,
+      step: 1_000,
+      start: 12_000,
+    },
+    switch: {
+      label: 'unclean.leader.election.enable',
+      varies: { of: 'setting', name: 'kafka.uncleanLeaderElection' },
+      options: [{ value: 'true' }, { value: 'false' }],
+    },
+    outcome: 'offlineTime',
+    regions: [
+      {
+        name: 'Waits, loses nothing',
+        headline:
+          'The partition is offline for {outcome}, until a replica with every record is ready.',
+        tone: 'warn',
+        when: [{ measure: 'lost', max: 0 }],
+      },
+      {
+        name: 'Goes on, loses records',
+        headline:
+          'After {outcome}, the controller elects broker 3, and the committed “b” and “c” are lost.',
+        tone: 'bad',
+        shows: { at: 'measure', measure: 'lost' },
+      },
+    ],
+    subject: { topics: ['leaderEpoch', 'truncation', 'producer', 'isr'] },
+  },
   conclusion: {
     takeaway:
       'An unclean election restores availability at the price of committed records, even those written with acks=all. That is why it is off by default.',

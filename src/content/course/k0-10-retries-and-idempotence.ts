@@ -144,6 +144,54 @@ export const scenario = defineScenario({
       },
     },
   ],
+  tryIt: {
+    question: 'You send one record. How often is it stored?',
+    explanation:
+      'The producer retries after each request timeout, which is 2 s here. With idempotence, the leader recognizes those retries.',
+    commands: [
+      { type: 'pause', node: 3 },
+      { type: 'send', client: 'producer', value: 'a' },
+      { type: 'advanceClock', ms: 7_500 },
+      { type: 'resume', node: 3 },
+      { type: 'advanceClock', ms: 1_000 },
+    ],
+    slider: {
+      label: 'Broker 3 delays the response by',
+      varies: { of: 'length', commands: [0] },
+      unit: 'ms',
+      from: 500,
+      to: 7_500,
+      step: 500,
+      start: 1_000,
+    },
+    switch: {
+      label: 'enable.idempotence',
+      varies: { of: 'setting', name: 'producer.enable.idempotence' },
+      options: [{ value: 'false' }, { value: 'true' }],
+    },
+    outcome: 'logLength',
+    outcomeLabel: 'Times that “a” is in the log',
+    regions: [
+      {
+        name: 'Duplicated',
+        headline: 'The leader appends every retry, so “a” is stored {outcome} times.',
+        tone: 'bad',
+        when: [{ measure: 'duplicated', min: 1 }],
+      },
+      {
+        name: 'Retried, stored once',
+        headline: 'The producer retries, but the leader recognizes “a” and stores it only once.',
+        tone: 'ok',
+        when: [{ measure: 'producerWait', min: 2_100 }],
+      },
+      {
+        name: 'No retry',
+        headline: 'The response comes before the timeout, so “a” is sent and stored once.',
+      },
+    ],
+    shows: { at: 'end' },
+    subject: { topics: ['producer'] },
+  },
   conclusion: {
     takeaway:
       'A timeout does not mean that the write failed. Keep idempotence on, so that the leader can recognize a retry and store the record only once.',

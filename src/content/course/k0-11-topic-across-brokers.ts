@@ -144,6 +144,54 @@ export const scenario = defineScenario({
       },
     },
   ],
+  tryIt: {
+    question: 'Do more partitions spread the load?',
+    explanation:
+      'All records with one key go to one partition, so a topic never uses more partitions than it has keys.',
+    config: clusterWith(
+      [1, 2, 3],
+      [{ name: 'orders', minInsyncReplicas: 2, partitions: 2, replicationFactor: 3 }],
+    ),
+    commands: [
+      { type: 'send', client: 'producer', value: 'a', key: 'alice' },
+      { type: 'send', client: 'producer', value: 'b', key: 'alice' },
+      { type: 'send', client: 'producer', value: 'c', key: 'carol' },
+      { type: 'send', client: 'producer', value: 'd', key: 'heidi' },
+      { type: 'advanceClock', ms: 600 },
+    ],
+    slider: {
+      label: 'Partitions of the topic:',
+      varies: { of: 'setting', name: 'kafka.partitions' },
+      unit: 'count',
+      from: 2,
+      to: 6,
+      step: 1,
+      start: 3,
+    },
+    switch: {
+      label: 'Different keys',
+      varies: { of: 'count', commands: [2, 3] },
+      options: [
+        { value: '2', name: '3' },
+        { value: '0', name: '1' },
+      ],
+    },
+    outcome: 'usedPartitions',
+    regions: [
+      {
+        name: 'All are used',
+        headline: 'The keys spread the records over every partition.',
+        when: [{ measure: 'emptyPartitions', max: 0 }],
+      },
+      {
+        name: 'Some stay empty',
+        headline: 'The records go to only {outcome} of the {value} partitions.',
+        tone: 'warn',
+      },
+    ],
+    shows: { at: 'end' },
+    subject: { topics: ['producer'] },
+  },
   conclusion: {
     takeaway:
       'Every partition has its own replicas, leader and ISR. A record’s key decides its partition.',

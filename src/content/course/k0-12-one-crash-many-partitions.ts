@@ -148,6 +148,61 @@ export const scenario = defineScenario({
       },
     },
   ],
+  tryIt: {
+    question: 'How many replicas keep every partition writable?',
+    explanation:
+      'Here min.insync.replicas is 2, so a partition needs two replicas more than the number of brokers that can fail.',
+    config: clusterWith(
+      [1, 2, 3, 4],
+      [{ name: 'orders', minInsyncReplicas: 2, partitions: 4, replicationFactor: 3 }],
+    ),
+    commands: [
+      { type: 'advanceClock', ms: 1_000 },
+      { type: 'crash', node: 2 },
+      { type: 'crash', node: 3 },
+      { type: 'advanceClock', ms: 11_000 },
+    ],
+    slider: {
+      label: 'Replication factor:',
+      varies: { of: 'setting', name: 'kafka.replicationFactor' },
+      unit: 'count',
+      from: 1,
+      to: 4,
+      step: 1,
+    },
+    switch: {
+      label: 'Brokers that crash',
+      varies: { of: 'count', commands: [1, 2] },
+      options: [
+        { value: '1', name: '1' },
+        { value: '2', name: '2' },
+      ],
+    },
+    outcome: 'blockedPartitions',
+    regions: [
+      {
+        name: 'Some are offline',
+        headline: 'Writes fail in {outcome} of 4 partitions, and at least one has no replica left.',
+        tone: 'bad',
+        when: [{ measure: 'offlinePartitions', min: 1 }],
+      },
+      {
+        name: 'Too few in sync',
+        headline:
+          'Every partition has a leader, but {outcome} of 4 have too few replicas for acks=all.',
+        tone: 'warn',
+        when: [{ measure: 'blockedPartitions', min: 1 }],
+      },
+      {
+        name: 'All writable',
+        headline:
+          'After the failover, every partition has enough in-sync replicas to accept writes.',
+        tone: 'ok',
+      },
+    ],
+    shows: { at: 'end' },
+    subject: { topics: ['isr', 'minIsr'] },
+  },
   conclusion: {
     takeaway:
       'A crash affects each partition according to the broker’s role in it. A key stays with its partition, so an outage blocks some keys and not others.',

@@ -139,6 +139,54 @@ export const scenario = defineScenario({
       },
     },
   ],
+  tryIt: {
+    question: 'Broker 1 is starting. How soon can you stop broker 2?',
+    explanation:
+      'No fixed pause is safe, because start-up times vary. Wait until no partition is under-replicated.',
+    commands: [
+      { type: 'shutdown', broker: 1 },
+      { type: 'advanceClock', ms: 12_000 },
+      { type: 'start', node: 1, registerMs: 3_000 },
+      { type: 'advanceClock', ms: 1_000 },
+      { type: 'shutdown', broker: 2 },
+      { type: 'advanceClock', ms: 3_000 },
+      { type: 'start', node: 2 },
+      { type: 'advanceClock', ms: 12_000 },
+    ],
+    slider: {
+      label: 'You stop broker 2 after',
+      varies: { of: 'number', commands: [3], field: 'ms' },
+      unit: 'ms',
+      from: 0,
+      to: 12_000,
+      step: 1_000,
+      start: 2_000,
+    },
+    switch: {
+      label: 'Broker 1 starts in',
+      varies: { of: 'number', commands: [2], field: 'registerMs' },
+      options: [
+        { value: '3000', name: '3 s' },
+        { value: '8000', name: '8 s' },
+      ],
+    },
+    outcome: 'blockedPartitions',
+    regions: [
+      {
+        name: 'Too soon',
+        headline: 'Broker 1 is not in sync yet, so {outcome} of 3 partitions reject writes.',
+        tone: 'bad',
+        when: [{ measure: 'blockedPartitions', min: 1 }],
+      },
+      {
+        name: 'Safe',
+        headline: 'Broker 1 is back in every ISR, so all partitions keep accepting writes.',
+        tone: 'ok',
+        shows: { at: 'repair' },
+      },
+    ],
+    subject: { topics: ['isr', 'minIsr'] },
+  },
   conclusion: {
     takeaway:
       'Shut down one broker at a time, and wait until no partition is under-replicated before the next. A running process is not yet an in-sync replica.',

@@ -153,6 +153,51 @@ export const scenario = defineScenario({
       },
     },
   ],
+  tryIt: {
+    question: 'Two brokers have restarted. When do they lead again?',
+    explanation:
+      'The controller checks for imbalance every five minutes, unless that is switched off. A preferred election does the same at once.',
+    commands: [
+      { type: 'shutdown', broker: 2 },
+      { type: 'advanceClock', ms: 10_000 },
+      { type: 'start', node: 2 },
+      { type: 'advanceClock', ms: 5_000 },
+      { type: 'shutdown', broker: 3 },
+      { type: 'advanceClock', ms: 10_000 },
+      { type: 'start', node: 3 },
+      { type: 'advanceClock', ms: 60_000 },
+    ],
+    slider: {
+      label: 'Time since the restarts:',
+      varies: { of: 'number', commands: [7], field: 'ms' },
+      unit: 'ms',
+      from: 60_000,
+      to: 420_000,
+      step: 60_000,
+    },
+    switch: {
+      label: 'auto.leader.rebalance.enable',
+      varies: { of: 'setting', name: 'kafka.autoLeaderRebalance' },
+      options: [{ value: 'true' }, { value: 'false' }],
+    },
+    outcome: 'mostLeaders',
+    regions: [
+      {
+        name: 'Imbalanced',
+        headline:
+          'After {value}, every replica is in sync, but broker 1 still leads all {outcome} partitions.',
+        tone: 'warn',
+        when: [{ measure: 'mostLeaders', min: 2 }],
+      },
+      {
+        name: 'Balanced',
+        headline:
+          'The controller’s periodic check has given each partition back to its preferred leader.',
+      },
+    ],
+    shows: { at: 'end' },
+    subject: { topics: ['replicaList'] },
+  },
   conclusion: {
     takeaway:
       'A restarted broker returns as a follower, so restarts pile leaders onto the other brokers. A preferred election moves them back, on request or every five minutes.',

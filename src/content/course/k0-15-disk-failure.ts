@@ -144,6 +144,48 @@ export const scenario = defineScenario({
       },
     },
   ],
+  tryIt: {
+    question: 'Repairing the disk takes 20 s. When should its broker start?',
+    explanation:
+      'A broker looks at a failed log directory again only when it starts, so repair first and start afterwards.',
+    commands: [
+      { type: 'failLogDir', broker: 2, dir: 1 },
+      { type: 'send', client: 'producer', value: 'a', key: 'dave' },
+      { type: 'advanceClock', ms: 2_000 },
+      { type: 'shutdown', broker: 2 },
+      { type: 'advanceClock', ms: 11_000 },
+      { type: 'start', node: 2 },
+      { type: 'advanceClock', ms: 9_000 },
+      { type: 'repairLogDir', broker: 2, dir: 1 },
+      { type: 'advanceClock', ms: 25_000 },
+    ],
+    slider: {
+      label: 'Broker 2 starts again after',
+      varies: { of: 'length', commands: [3] },
+      unit: 'ms',
+      from: 11_000,
+      to: 31_000,
+      step: 2_000,
+      start: 13_000,
+    },
+    outcome: 'underReplicatedTime',
+    regions: [
+      {
+        name: 'Stays offline',
+        headline:
+          'Broker 2 starts before the repair, so its replica of orders-1 stays offline afterwards.',
+        tone: 'bad',
+        when: [{ measure: 'finalIsr', max: 2 }],
+      },
+      {
+        name: 'Recovers',
+        headline:
+          'Broker 2 starts with a repaired disk, and orders-1 is fully replicated after {outcome}.',
+      },
+    ],
+    shows: { at: 'end' },
+    subject: { topics: ['logDirs', 'isr'] },
+  },
   conclusion: {
     takeaway:
       'A failed or full disk takes its log directory offline until a repair and a restart. The broker halts if that is its only directory, or the one with its metadata log.',

@@ -123,6 +123,48 @@ export const scenario = defineScenario({
       },
     },
   ],
+  tryIt: {
+    question: 'How much later does a follower’s consumer see a record?',
+    explanation:
+      'A follower learns the high watermark from its next fetch response. Without new records, the leader delays that response.',
+    commands: [
+      { type: 'advanceClock', ms: 1_150 },
+      { type: 'send', client: 'producer', value: 'a' },
+      { type: 'advanceClock', ms: 2_500 },
+    ],
+    slider: {
+      label: 'replica.fetch.wait.max.ms is',
+      varies: { of: 'setting', name: 'kafka.replicaFetchWaitMaxMs' },
+      unit: 'ms',
+      from: 100,
+      to: 2_000,
+      step: 100,
+      start: 500,
+    },
+    switch: {
+      label: 'The consumer reads from',
+      varies: { of: 'setting', name: 'consumer.client.rack' },
+      options: [
+        { value: 'c', name: 'broker 3' },
+        { value: 'a', name: 'the leader' },
+      ],
+    },
+    outcome: 'consumerWait',
+    regions: [
+      {
+        name: 'Waits for the next fetch response',
+        headline:
+          'The consumer gets “a” after {outcome}, once broker 3 knows that it is committed.',
+        tone: 'warn',
+        when: [{ measure: 'followerReads', min: 1 }],
+      },
+      {
+        name: 'Waits only for the commit',
+        headline: 'The consumer gets “a” after {outcome}, as soon as the leader has committed it.',
+      },
+    ],
+    subject: { topics: ['read', 'highWatermark'] },
+  },
   conclusion: {
     takeaway:
       'With client.rack, a consumer reads from an in-sync follower in its zone, up to that follower’s high watermark. It saves traffic between zones, and sees records later.',

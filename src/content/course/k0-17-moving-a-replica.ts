@@ -125,6 +125,54 @@ export const scenario = defineScenario({
       },
     },
   ],
+  tryIt: {
+    question: 'How low can you set the throttle?',
+    explanation:
+      'What the in-sync followers fetch also counts against the leader’s throttle. The new replica gets only the rest, so set it far above the producer’s rate.',
+    commands: [
+      { type: 'send', client: 'producer' },
+      { type: 'send', client: 'producer' },
+      { type: 'send', client: 'producer' },
+      { type: 'send', client: 'producer' },
+      { type: 'send', client: 'producer' },
+      { type: 'send', client: 'producer' },
+      { type: 'advanceClock', ms: 500 },
+      { type: 'configureProducer', client: 'producer', intervalMs: 4_000 },
+      { type: 'reassign', replicas: [1, 2, 4], throttle: 500_000 },
+      { type: 'advanceClock', ms: 62_000 },
+    ],
+    slider: {
+      label: 'The throttle is',
+      varies: { of: 'number', commands: [8], field: 'throttle' },
+      unit: 'bytesPerSecond',
+      from: 200_000,
+      to: 1_400_000,
+      step: 100_000,
+      start: 900_000,
+    },
+    switch: {
+      label: 'The producer writes',
+      varies: { of: 'number', commands: [7], field: 'intervalMs' },
+      options: [
+        { value: '4000', name: '250 kB/s' },
+        { value: '0', name: 'nothing' },
+      ],
+    },
+    outcome: 'reassignmentTime',
+    regions: [
+      {
+        name: 'Still copying',
+        headline: 'At {value}, broker 4 has not caught up after a minute.',
+        tone: 'warn',
+        when: [{ measure: 'reassignmentTime', min: 61_500 }],
+      },
+      {
+        name: 'Finishes',
+        headline: 'At {value}, broker 4 catches up, and the move finishes after {outcome}.',
+      },
+    ],
+    subject: { topics: ['throttle', 'isr'] },
+  },
   conclusion: {
     takeaway:
       'A reassignment adds the new replica first, and removes the old one once the new one is in sync. A throttle limits the copying, and stays until you remove it.',

@@ -47,6 +47,17 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       text: '“e”虽然已被确认，消费者却读不到它。从 Kafka 3.7 起，只要 ISR 小于 min.insync.replicas，高水位就不会推进，新记录也就不会提交。',
     },
   },
+  tryIt: {
+    question: '停掉几个 broker 后 acks=all 会失败？',
+    explanation: '最小值越高，每条已确认记录的副本越多，但能容忍停止的 broker 越少。',
+    outcomeLabel: '“a”的副本数',
+    slider: '停止的 broker 数：',
+    regions: [
+      { name: '被拒绝', headline: '3 个 broker 停了 {value} 个，ISR 太小，“a”被拒绝。' },
+      { name: '只有一份', headline: '写入得到确认，但只有 leader 有这条记录。' },
+      { name: '已确认', headline: '{outcome} 个 broker 都有了记录后，写入得到确认。' },
+    ],
+  },
   conclusion: {
     takeaway:
       'acks=all 等待整个 ISR；ISR 小于 min.insync.replicas 时写入会被拒绝。三副本时，请使用 acks=all 和 min.insync.replicas=2。',

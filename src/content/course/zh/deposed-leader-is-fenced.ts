@@ -60,6 +60,25 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       text: '网络恢复，broker 1 和 3 都跟随 broker 2。它们都删除了从未提交的“b”。是 leader epoch 告诉它们该删什么。',
     },
   },
+  tryIt: {
+    question: '写到被隔离的 leader 上的记录会怎样？',
+    explanation: '被罢免的 leader 无法提交任何记录，所以绝不会确认 acks=all 的写入。',
+    slider: 'broker 1 被隔离的时长',
+    regions: [
+      {
+        name: '仍是 leader',
+        headline: 'broker 1 在选举之前恢复，所以 follower 将拿到每一条记录。',
+      },
+      {
+        name: '被罢免，丢失记录',
+        headline: 'controller 罢免了 broker 1，它确认过的 {outcome} 条记录丢失。',
+      },
+      {
+        name: '被罢免，写入失败',
+        headline: 'controller 罢免了 broker 1，它没有确认过任何一条记录。',
+      },
+    ],
+  },
   conclusion: {
     takeaway:
       '两个 broker 可能都自认是 leader，但一切以 leader epoch 为准。controller 和 broker 都会拒绝携带旧 epoch 的请求。',

@@ -48,6 +48,21 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       text: 'controller 隔离 broker 3，三个分区全都副本不足。和崩溃时一样，“d”必须等到这个 broker 的 9 秒会话过期。',
     },
   },
+  tryIt: {
+    question: '修复磁盘需要 20 秒。broker 该何时启动？',
+    explanation: 'broker 只在启动时才会重新检查故障的日志目录，所以要先修复，再重启。',
+    slider: 'broker 2 再次启动前等待',
+    regions: [
+      {
+        name: '仍然离线',
+        headline: 'broker 2 在修复之前启动，所以它的 orders-1 副本之后仍然离线。',
+      },
+      {
+        name: '恢复',
+        headline: 'broker 2 带着修好的磁盘启动，orders-1 在 {outcome} 后恢复全部副本。',
+      },
+    ],
+  },
   conclusion: {
     takeaway:
       '磁盘损坏或写满后，它的日志目录会一直离线，直到修复并重启。如果这是唯一的目录，或者是存放元数据日志的目录，broker 会直接退出。',

@@ -47,6 +47,20 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       text: '新记录又以三份拷贝提交了。如果你的集群里 IsrShrinksPerSec 和 IsrExpandsPerSec 一直在变，说明有 follower 在反复进出 ISR，请检查它的磁盘、网络和 GC。',
     },
   },
+  tryIt: {
+    question: '重启得越快，follower 就回来得越早吗？',
+    explanation:
+      'broker 要先注册、解除隔离并追上 leader，才能重新加入。旧会话未过期时，它无法注册。',
+    outcomeLabel: '从崩溃到重新加入的时间',
+    slider: 'broker 3 崩溃后再启动的间隔',
+    regions: [
+      {
+        name: '等待旧会话过期',
+        headline: 'broker 3 必须等旧会话过期，在 {outcome} 后才重新加入。',
+      },
+      { name: '立即注册', headline: 'broker 3 注册并追上 leader，在 {outcome} 后回到 ISR。' },
+    ],
+  },
   conclusion: {
     takeaway:
       'follower 解除隔离并追到高水位后，就能重新加入 ISR。同样是 leader 提议，controller 决定。',

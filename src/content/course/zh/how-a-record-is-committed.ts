@@ -43,6 +43,22 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       text: '生产者收到了确认，消费者也读到了两条记录。follower 要稍后从下一次拉取响应中才得知记录已提交。',
     },
   },
+  tryIt: {
+    question: 'broker 2 晚了 3 秒。记录何时提交？',
+    explanation: '高水位跟随最慢的同步副本，所以加快其他副本没有任何作用。',
+    outcomeLabel: '“a”提交所需的时间',
+    slider: 'broker 3 晚了',
+    regions: [
+      {
+        name: 'broker 2 最慢',
+        headline: 'broker 3 先拿到“a”，但提交要等 broker 2，共 {outcome}。',
+      },
+      {
+        name: 'broker 3 最慢',
+        headline: 'broker 2 先拿到“a”，但提交要等 broker 3，共 {outcome}。',
+      },
+    ],
+  },
   conclusion: {
     takeaway:
       '所有同步副本都拉取到一条记录，它才算提交。高水位标出这个位置，消费者不能越过它读取。',

@@ -43,6 +43,18 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       text: '消费者从 leader 读到全部三条记录。默认情况下，follower 不为客户端提供服务。它们的作用是在 leader 故障时接替它。',
     },
   },
+  tryIt: {
+    question: 'follower 会落后多少？',
+    explanation: 'leader 每秒收到一条记录，但从不主动推送。broker 3 再次拉取时就会追上。',
+    slider: 'broker 3 停止拉取的时长',
+    regions: [
+      { name: '跟得上', headline: 'broker 3 一直在拉取，所以拥有每一条记录。' },
+      {
+        name: '落后',
+        headline: '{value} 没有拉取之后，broker 3 缺少 leader 的 {outcome} 条记录。',
+      },
+    ],
+  },
   conclusion: {
     takeaway: '所有写入都发往 leader。follower 按自己的节奏拉取 leader 的日志，因此可能落后。',
     task: '让 broker 2 落后 leader 两条记录。',

@@ -51,6 +51,18 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       },
     },
   },
+  tryIt: {
+    question: 'leader 冻结多久还能继续当 leader？',
+    explanation: '会话越短，失效的 leader 换得越快，但只是因垃圾回收而暂停的 leader 也会被换掉。',
+    slider: 'leader 冻结的时长',
+    regions: [
+      {
+        name: '仍是 leader',
+        headline: 'broker 1 在 {value} 后醒来，controller 尚未将它隔离，所以仍是 leader。',
+      },
+      { name: '被替换', headline: '{outcome} 后 controller 发现会话已过期，选出 broker 2。' },
+    ],
+  },
   conclusion: {
     takeaway:
       'leader 故障时，controller 从 ISR 中另选一个，因此已提交的记录不会丢失。每次选举都会让 leader epoch 增加。',

@@ -55,6 +55,19 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       text: 'broker 3 再一次关闭，这时为 orders-2 发起的首选副本选举失败了。首选 leader 是 broker 3，它不在 ISR 中。运维人员收到 PREFERRED_LEADER_NOT_AVAILABLE，分区仍归 broker 1。',
     },
   },
+  tryIt: {
+    question: '两个 broker 重启了。它们何时再当 leader？',
+    explanation:
+      '除非关闭该功能，controller 每五分钟检查一次是否失衡。首选选举可以立即做到同样的事。',
+    slider: '重启之后经过的时间：',
+    regions: [
+      {
+        name: '失衡',
+        headline: '{value} 后每个副本都已同步，但 broker 1 仍是全部 {outcome} 个分区的 leader。',
+      },
+      { name: '均衡', headline: 'controller 的定期检查已把每个分区交还给首选 leader。' },
+    ],
+  },
   conclusion: {
     takeaway:
       '重启后的 broker 以 follower 身份归来，所以重启会让 leader 堆到其他 broker 上。首选副本选举把它们移回去，可以手动发起，也会每五分钟自动进行。',

@@ -51,6 +51,16 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       text: '“b”和“c”都得到过确认，却永远不会被消费者读到。这就是 acks=1 的风险。如果用 acks=all，生产者会收到错误，还可以重试。',
     },
   },
+  tryIt: {
+    question: 'follower 停顿到第 5 秒。崩溃会丢失什么？',
+    explanation: '旧 leader 会截断所有未被 follower 拉取的记录。在 acks=1 时，这些记录已经被确认。',
+    slider: 'leader 崩溃的时刻',
+    regions: [
+      { name: '已确认，却丢失', headline: 'broker 1 恢复后，截断了它确认过的 {outcome} 条记录。' },
+      { name: '从未确认', headline: 'broker 1 恢复后，只截断了它从未确认的记录。' },
+      { name: '及时复制', headline: 'follower 在崩溃前已拉取全部记录，所以没有截断。' },
+    ],
+  },
   conclusion: {
     takeaway:
       'follower 借助 leader epoch 找到日志的分歧点，并从那里截断。正常选举之后，被删除的只会是未提交的记录。',

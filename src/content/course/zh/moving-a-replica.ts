@@ -47,6 +47,17 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       text: '运维人员验证重新分配，限流随之移除。所用的命令是 kafka-reassign-partitions.sh 加上 --verify。重新分配仍在进行时，它不会移除限流。',
     },
   },
+  tryIt: {
+    question: '限流可以设得多低？',
+    explanation:
+      '同步 follower 拉取的流量也计入 leader 的限流，新副本只能用剩下的部分，所以限流要远高于生产者的速率。',
+    slider: '限流为',
+    switch: { label: '生产者的写入速率', options: ['250 kB/s', '不写入'] },
+    regions: [
+      { name: '仍在复制', headline: '限流为 {value} 时，broker 4 一分钟后仍未追上。' },
+      { name: '完成', headline: '限流为 {value} 时，broker 4 追上了，迁移在 {outcome} 后完成。' },
+    ],
+  },
   conclusion: {
     takeaway:
       '重新分配先添加新副本，等它同步之后再移除旧副本。限流控制复制速度，而且会一直生效，直到你移除它。',

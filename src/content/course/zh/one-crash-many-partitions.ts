@@ -60,6 +60,23 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       text: '两分钟后，也就是默认的 delivery.timeout.ms 到期时，“d”以 TimeoutException 失败。',
     },
   },
+  tryIt: {
+    question: '要几个副本才能让每个分区都可写？',
+    explanation: '这里 min.insync.replicas 是 2，所以分区的副本数要比可能故障的 broker 数多两个。',
+    slider: '副本因子：',
+    switch: { label: '崩溃的 broker 数', options: ['1', '2'] },
+    regions: [
+      {
+        name: '有的离线',
+        headline: '4 个分区中有 {outcome} 个无法写入，且至少一个已没有副本可用。',
+      },
+      {
+        name: '同步副本不足',
+        headline: '每个分区都有 leader，但 4 个中有 {outcome} 个的副本不够 acks=all 所需。',
+      },
+      { name: '全部可写', headline: '故障转移后，每个分区都有足够的同步副本来接受写入。' },
+    ],
+  },
   conclusion: {
     takeaway:
       '崩溃对每个分区的影响，取决于这个 broker 在其中的角色。键固定在自己的分区，所以一次故障只会阻塞一部分键。',

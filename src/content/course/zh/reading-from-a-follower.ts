@@ -44,6 +44,19 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       text: 'broker 3 重新加入 ISR，leader 再次把消费者重定向给它。消费者会把这个选择保留 metadata.max.age.ms，即五分钟，期间不会检查 ISR。',
     },
   },
+  tryIt: {
+    question: '从 follower 读取的消费者晚多久看到记录？',
+    explanation: 'follower 从下一次拉取响应得知高水位。没有新记录时，leader 会推迟这个响应。',
+    slider: 'replica.fetch.wait.max.ms 为',
+    switch: { label: '消费者读取自', options: ['broker 3', 'leader'] },
+    regions: [
+      {
+        name: '等待下一次拉取响应',
+        headline: 'broker 3 得知“a”已提交后，消费者才读到它，用时 {outcome}。',
+      },
+      { name: '只等待提交', headline: 'leader 一提交“a”，消费者就读到它，用时 {outcome}。' },
+    ],
+  },
   conclusion: {
     takeaway:
       '设置 client.rack 后，消费者从同一可用区的同步 follower 读取，最多读到该 follower 的高水位。这样节省了跨可用区流量，但看到记录会晚一些。',

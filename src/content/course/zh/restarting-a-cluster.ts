@@ -51,6 +51,16 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       text: 'broker 3 归来，所有分区恢复健康。但 broker 1 现在是全部三个分区的 leader。下一课解释原因，以及如何恢复均衡。',
     },
   },
+  tryIt: {
+    question: 'broker 1 正在启动。多久之后可以停 broker 2？',
+    explanation: '启动时间各不相同，所以固定的间隔都不安全。要等到没有分区副本不足。',
+    slider: '停止 broker 2 之前等待',
+    switch: { label: 'broker 1 启动耗时', options: ['3 s', '8 s'] },
+    regions: [
+      { name: '太早', headline: 'broker 1 尚未同步，所以 3 个分区中有 {outcome} 个拒绝写入。' },
+      { name: '安全', headline: 'broker 1 已回到每个 ISR，所以所有分区都继续接受写入。' },
+    ],
+  },
   conclusion: {
     takeaway:
       '一次只关闭一个 broker，等到没有分区副本不足，再处理下一个。进程在运行，不等于副本已经同步。',

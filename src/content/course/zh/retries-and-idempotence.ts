@@ -47,6 +47,17 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       text: '消费者读到两次“a”，而“b”和下一条记录“c”都只有一次。Java 生产者默认开启幂等性。它只管生产者自己的重试，管不了你的代码调用两次 send()。',
     },
   },
+  tryIt: {
+    question: '你发送一条记录。它会被存几次？',
+    explanation: '每次请求超时（这里是 2 秒）后生产者都会重试。启用幂等后，leader 能识别这些重试。',
+    outcomeLabel: '“a”在日志中出现的次数',
+    slider: 'broker 3 使响应推迟',
+    regions: [
+      { name: '重复', headline: 'leader 追加了每一次重试，所以“a”被存了 {outcome} 次。' },
+      { name: '有重试，只存一次', headline: '生产者重试了，但 leader 认出“a”，只存一次。' },
+      { name: '没有重试', headline: '响应在超时之前到达，所以“a”只发送和存储一次。' },
+    ],
+  },
   conclusion: {
     takeaway: '超时并不代表写入失败。请保持幂等性开启，这样 leader 才能认出重试，只保存一份记录。',
     task: '生产者马上要重试“b”。先让 broker 2 成为 leader，看看它能否认出这次重试。',

@@ -48,6 +48,16 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       },
     },
   },
+  tryIt: {
+    question: '更多分区能分散负载吗？',
+    explanation: '同一个键的记录都进入同一个分区，所以主题用到的分区不会多于键的个数。',
+    slider: '主题的分区数：',
+    switch: { label: '不同的键', options: ['3', '1'] },
+    regions: [
+      { name: '全部用到', headline: '这些键把记录分散到每一个分区。' },
+      { name: '有的空着', headline: '记录只进入 {value} 个分区中的 {outcome} 个。' },
+    ],
+  },
   conclusion: {
     takeaway: '每个分区都有自己的副本、leader 和 ISR。记录的键决定它进入哪个分区。',
     task: '让分区 audit-1 离线，然后让每个分区重新拥有 leader。',

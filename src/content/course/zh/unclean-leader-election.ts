@@ -47,6 +47,18 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       },
     },
   },
+  tryIt: {
+    question: '等待有数据的副本，还是放弃数据继续？',
+    explanation: 'broker 3 缺少“b”和“c”，20 秒后就绪。选它可以结束中断，代价是这两条记录。',
+    slider: 'broker 1 和 2 停机的时长',
+    regions: [
+      { name: '等待，不丢数据', headline: '分区离线 {outcome}，直到拥有全部记录的副本就绪。' },
+      {
+        name: '继续，丢失记录',
+        headline: '{outcome} 后 controller 选出 broker 3，已提交的“b”和“c”丢失。',
+      },
+    ],
+  },
   conclusion: {
     takeaway:
       'unclean 选举用已提交的记录换取可用性，即使是 acks=all 写入的记录也不例外。所以它默认是关闭的。',
