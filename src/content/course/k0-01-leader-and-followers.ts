@@ -19,7 +19,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Three replicas',
-    text: 'This is one partition, stored on three brokers. Each copy is a replica. Broker 1 has the crown, so it is the leader, and the others are followers. A dashed box marks where the next record goes.',
+    text: 'Your topic is on three brokers, yet one of them gets every write. Each broker holds a copy of this partition, called a replica. The crown marks the leader, and the others are followers. The next record goes in the dashed box.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -79,7 +79,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'behind',
         name: 'Broker 3 falls behind',
-        text: 'Broker 3 pauses for garbage collection and falls one record behind. The offset that a log’s next record will get is its log end offset. Broker 3 does not have “c”, so its log end offset is only 2.',
+        text: 'Broker 3 pauses for garbage collection and falls one record behind. The log end offset is where a log’s next record will go. Broker 3 does not have “c”, so its log end offset is only 2.',
         subject: { topics: ['logEndOffset'] },
       },
     },
@@ -151,7 +151,7 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'Every write goes to the leader. Followers fetch the leader’s log at their own pace, so they can fall behind.',
+      'One broker gets every write because it is the partition’s leader. Followers fetch its log at their own pace, so they can fall behind.',
     challenge: {
       task: 'Make broker 2 fall two records behind the leader.',
       hint: 'Click broker 2 and pause it. Then click the producer and produce a record, twice.',

@@ -19,7 +19,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'The in-sync replicas',
-    text: 'The replicas that keep up with the leader are the in-sync replicas, or ISR. The ISR includes the leader. A record is committed once every member of the ISR has it.',
+    text: 'Your record has reached the leader, but your consumer cannot see it. The leader and the followers that keep up with it are the in-sync replicas, or ISR. A record is committed once they all have it.',
     subject: { topics: ['isr'] },
   },
   steps: [
@@ -146,7 +146,7 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'A record is committed when every in-sync replica has fetched it. The high watermark marks that point, and consumers cannot read past it.',
+      'Your consumer sees a record only once it is committed, when every in-sync replica has fetched it. The high watermark marks that point.',
     challenge: {
       task: 'Keep a new acks=all record from being committed. Then let it commit.',
       hint: 'Click a follower and pause it. Click the producer and produce with acks=all. Then resume the follower.',

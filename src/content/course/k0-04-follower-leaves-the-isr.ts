@@ -26,7 +26,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'The controller',
-    text: 'One stuck follower must not block writes forever, so the ISR can shrink. The controller, which manages the cluster, keeps the official record of each partition’s leader and ISR.',
+    text: 'One morning your producer waits ten seconds and gets no error. To see why, watch the ISR. The controller, which manages the cluster, keeps the official record of each partition’s leader and ISR.',
     subject: { topics: ['controller', 'isr'] },
   },
   steps: [
@@ -123,7 +123,7 @@ export const scenario = defineScenario({
   ],
   conclusion: {
     takeaway:
-      'The leader detects a lagging follower and proposes a smaller ISR. The controller decides, and its metadata log carries the change to every broker.',
+      'Your producer was waiting for a stuck follower to leave the ISR. The leader notices the lag and proposes a smaller ISR, and the controller decides.',
     challenge: {
       task: 'Make the leader remove broker 2 from the ISR too, while broker 2 keeps running.',
       hint: 'Click broker 2 and disconnect it from broker 1. Then produce a record: a follower lags only if it is missing something.',

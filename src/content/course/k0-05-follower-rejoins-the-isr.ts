@@ -26,7 +26,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Heartbeats and sessions',
-    text: 'The controller keeps its own watch on the brokers. Each broker sends it a heartbeat every 2 s. After 9 s without one, that broker’s session expires.',
+    text: 'You restart a crashed broker, but the alert for under-replicated partitions keeps firing. The controller tracks which brokers are alive. Each sends it a heartbeat every 2 s. After 9 s without one, that broker’s session expires.',
     subject: { topics: ['heartbeats'] },
   },
   steps: [
@@ -94,7 +94,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'proposed',
         name: 'The leader proposes',
-        text: 'The leader asks the controller to add broker 3 to the ISR. Broker 3 is no longer fenced, and its latest fetch has reached the high watermark. It need not reach the leader’s log end offset.',
+        text: 'The leader asks the controller to add broker 3 to the ISR. Broker 3 is no longer fenced, and its latest fetch has reached the high watermark. It does not have to reach the leader’s log end offset.',
         subject: { topics: ['alterPartition', 'isr', 'highWatermark'], brokers: [1, 3] },
       },
     },
@@ -168,7 +168,7 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'A follower rejoins the ISR once it is unfenced and has reached the high watermark. Again, the leader proposes and the controller decides.',
+      'The alert clears when the follower rejoins the ISR. It must be unfenced and reach the high watermark first. Again, the leader proposes and the controller decides.',
     challenge: {
       task: 'Take broker 2 out of the ISR without a crash or a shutdown. Then bring it back.',
       hint: 'A long pause stops heartbeats too. Click broker 2 and pause it, and then resume it.',

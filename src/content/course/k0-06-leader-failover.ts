@@ -24,7 +24,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'The leader epoch',
-    text: 'Every leadership of a partition has a number, called the leader epoch. Broker 1 is the leader in epoch 0. Each record is stamped with the epoch in which it was written.',
+    text: 'A broker dies, your writes stall for nine seconds, and you wonder what was lost. Kafka counts a partition’s leader changes with the leader epoch. Broker 1 leads in epoch 0. Each record carries the epoch in which it was written.',
     subject: { topics: ['leaderEpoch'] },
   },
   steps: [
@@ -100,7 +100,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'returns',
         name: 'Broker 1 returns',
-        text: 'Broker 1 restarts as a follower, catches up and rejoins the ISR. It does not take the leadership back. As the first broker in the replica list, however, it is still the preferred leader.',
+        text: 'Broker 1 restarts as a follower, catches up and rejoins the ISR. It does not become the leader again. But it comes first in the replica list, so it is still the preferred leader.',
         subject: { topics: ['isr'], brokers: [1, 2] },
       },
     },
@@ -173,7 +173,7 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'When the leader fails, the controller elects another ISR member, so no committed record is lost. Every election raises the leader epoch.',
+      'Writes stall until the controller notices the crash and elects another ISR member. No committed record is lost. Every election raises the leader epoch.',
     challenge: {
       task: 'Make broker 3 the leader.',
       hint: 'The controller picks the first live ISR member in the order 1, 2, 3. Crash or shut down both of the others.',

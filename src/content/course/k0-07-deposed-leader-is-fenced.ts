@@ -27,7 +27,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'A leader that seems dead',
-    text: 'A leader that seems dead may only be unreachable. It can be replaced without knowing it. To keep it from doing harm, fetch and AlterPartition requests carry the sender’s leader epoch.',
+    text: 'During a network fault, two of your brokers both say that they lead one partition. An unreachable leader can be replaced without knowing it. That is why fetch and AlterPartition requests carry the sender’s leader epoch.',
     subject: { topics: ['leaderEpoch'] },
   },
   steps: [
@@ -70,7 +70,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'proposed',
         name: 'The old leader proposes',
-        text: 'Broker 1 tries to remove broker 2, the real leader, from the ISR. Broker 1 sees only a lagging follower. The network still holds the request. If it succeeded, broker 1 would acknowledge “b”, which the real leader does not have.',
+        text: 'Broker 1 tries to remove broker 2, the real leader, from the ISR. Broker 1 sees only a lagging follower. Its request is stuck in the network. If it succeeded, broker 1 would acknowledge “b”, which the real leader does not have.',
         subject: { topics: ['alterPartition'], brokers: [1] },
       },
     },
@@ -199,12 +199,12 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'Two brokers can both think they lead, but the leader epoch settles it. The controller and the brokers reject requests that carry an old epoch.',
+      'Two brokers can both think they lead, but only the newer leader can commit new records. The controller and the brokers reject requests with an old leader epoch.',
     challenge: {
-      task: 'Depose broker 2 without letting it find out. Then test whether it can still commit an acks=all record.',
+      task: 'Replace broker 2 as the leader without letting it find out. Then test whether it can still commit an acks=all record.',
       hint: 'Isolate broker 2 from the cluster. Then choose “Produce to this broker” in its menu, with acks=all.',
       success:
-        'Broker 2 appended the acks=all record, but never acknowledged it. A new leader does not fetch from the deposed one, whose old epoch cannot shrink the ISR.',
+        'Broker 2 appended the acks=all record, but never acknowledged it. The new leader does not fetch from it, and it cannot shrink the ISR with an old epoch.',
       waitMs: 120_000,
       goal: [
         { of: 'deposed', broker: 2 },

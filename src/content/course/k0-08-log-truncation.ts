@@ -18,7 +18,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Logs must match',
-    text: 'A follower’s log must match the leader’s log, offset for offset. After a failover, a replica may have records that the new leader never received. This lesson shows what happens to them.',
+    text: 'Your producer logged two successful writes, but no consumer ever gets them. A follower’s log must match the leader’s, offset for offset. After a failover, a replica may have records that the new leader never received.',
     subject: { topics: ['isr'] },
   },
   steps: [
@@ -179,7 +179,7 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'A follower uses leader epochs to find where its log diverges, and truncates from there. After a normal election, only uncommitted records are removed.',
+      'Your writes were acknowledged with acks=1, but never committed. The old leader used leader epochs to find where its log diverged, and truncated them. Use acks=all.',
     challenge: {
       task: 'Make broker 2, the current leader, truncate a record.',
       hint: 'Isolate broker 2. Then choose “Produce to this broker” in its menu, and finally restore its connections.',

@@ -24,7 +24,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Clean elections',
-    text: 'So far, every election was clean: the new leader had every committed record. This lesson shows what happens when no such replica is running.',
+    text: 'You are paged at night: two brokers are down, and a colleague suggests forcing an election. So far, every election was clean: the new leader had every committed record. This time, no such replica will be running.',
     subject: { topics: ['controller', 'isr'] },
   },
   steps: [
@@ -96,7 +96,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'reused',
         name: 'Offset 1 is reused',
-        text: 'The new leader writes “c” at offset 1, the offset that “b” had. The producer uses acks=1, because the ISR is too small for acks=all. A consumer that had read “b” now knows a history that the partition no longer has.',
+        text: 'The new leader writes “c” at offset 1, the offset that “b” had. The producer uses acks=1, because the ISR is too small for acks=all. Any consumer that already read “b” has processed a record that no longer exists.',
         subject: { topics: ['truncation', 'produce'], brokers: [1, 3] },
       },
     },
@@ -175,7 +175,7 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'An unclean election restores availability at the price of committed records, even those written with acks=all. That is why it is off by default.',
+      'Force an unclean election only if you would rather lose data than wait. It can lose committed records, even with acks=all, so it is off by default.',
     challenge: {
       task: 'You are back before the outage, and broker 3 is down without “b”. Make it the leader without losing “b”.',
       hint: 'Restart broker 3 first, so that it copies “b” and rejoins the ISR. Only then stop brokers 1 and 2.',

@@ -39,7 +39,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'When a request fails',
-    text: 'Producers retry after an error or a timeout, but the first attempt may have succeeded. This producer starts with enable.idempotence=false, to show what can go wrong.',
+    text: 'Your code sends a payment once, and the customer is charged twice. Producers retry after an error or a timeout, even though the first attempt may have succeeded. This producer starts with enable.idempotence=false.',
     subject: { topics: ['producer'] },
   },
   steps: [
@@ -194,7 +194,7 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'A timeout does not mean that the write failed. Keep idempotence on, so that the leader can recognize a retry and store the record only once.',
+      'The second charge was a retry: a timeout does not mean that the write failed. Keep idempotence on, so that the leader recognizes a retry and stores the record once.',
     challenge: {
       task: 'The producer is about to retry “b”. Make broker 2 the leader first, and see whether it recognizes the retry.',
       hint: 'Click broker 1 and crash it. The producer keeps retrying until it finds the new leader.',

@@ -51,7 +51,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Six partitions',
-    text: 'A topic is split into partitions, and each is replicated separately. Each row is a broker, and each column is a partition.',
+    text: 'You send records to one topic, and your consumer gets them in a different order. A topic is split into partitions, and each is replicated separately. Here each row is a broker, and each column is a partition.',
   },
   steps: [
     { command: send('a', 'alice') },
@@ -60,7 +60,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'key',
         name: 'A key picks the partition',
-        text: 'The record “a” has the key alice, which the producer hashes to orders-1. Only the leader and followers of that partition, one of the topic’s four, store the record. Broker 1 never sees it.',
+        text: 'The record “a” has the key alice, which the producer hashes to orders-1. The topic has four partitions, and only this one’s replicas store the record. Broker 1 never sees it.',
         subject: { topics: ['produce'] },
       },
     },
@@ -108,7 +108,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'ordered',
         name: 'Order within a partition',
-        text: '“e” is stored after “a”, so the records of one key keep their order. Kafka orders records only within a partition. There is no order between “b” and “c”. Adding partitions would move keys.',
+        text: '“e” is stored after “a”, so records with the same key stay in order. Kafka orders records only within a partition. There is no order between “b” and “c”. Adding partitions changes where keys go.',
         subject: { topics: ['produce'] },
       },
     },
@@ -194,7 +194,7 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'Every partition has its own replicas, leader and ISR. A record’s key decides its partition.',
+      'Records stay in order only within a partition, so give related records the same key. Every partition has its own replicas, leader and ISR.',
     challenge: {
       task: 'Take the partition audit-1 offline. Then give every partition a leader again.',
       hint: 'Stop brokers 2 and 4, which hold the two replicas of audit-1. Then restart the one that you stopped last.',

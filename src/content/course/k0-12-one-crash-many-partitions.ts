@@ -43,7 +43,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'The roles of broker 2',
-    text: 'Broker 2 has a different role in each partition. It follows in orders-0, leads orders-1, and holds nothing of orders-2. It also has the only replica of clicks-0.',
+    text: 'One broker crashes, and some of your customers get timeouts while others notice nothing. Broker 2 follows in orders-0, leads orders-1, and has no replica of orders-2. It also has the only replica of clicks-0.',
   },
   steps: [
     { command: { type: 'crash', node: 2 } },
@@ -62,7 +62,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'unaffected',
         name: 'One key is not affected',
-        text: 'The record “a” goes to orders-2, and is acknowledged at once. Its key, carol, always selects that partition, which has no replica on broker 2. Records with this key are not affected by the crash.',
+        text: 'The record “a” goes to orders-2, and is acknowledged at once. Its key, carol, always hashes to that partition, which has no replica on broker 2. Records with this key are not affected by the crash.',
         subject: { topics: ['produce'] },
       },
     },
@@ -94,7 +94,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'leader',
         name: 'A crashed leader blocks',
-        text: '“c” is for orders-1, whose leader has crashed. Its key, dave, selects that partition. The producer cannot deliver the record, so it keeps it and asks for new metadata.',
+        text: '“c” is for orders-1, whose leader has crashed. Its key, dave, hashes to that partition. The producer cannot deliver the record, so it keeps it and asks for new metadata.',
         subject: { topics: ['producer'] },
       },
     },
@@ -134,7 +134,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'offline',
         name: 'A key is not rerouted',
-        text: 'In the topic clicks, “e” is acknowledged, while “d” waits for the offline clicks-0. The key of “d” selects that partition. Sending it elsewhere would break the key’s order, so this key is blocked until broker 2 returns.',
+        text: 'In the topic clicks, “e” is acknowledged, while “d” waits for the offline clicks-0. The key of “d” hashes to that partition. Sending it elsewhere could reorder records, so this key is blocked until broker 2 returns.',
         subject: { topics: ['producer'] },
       },
     },
@@ -205,7 +205,7 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'A crash affects each partition according to the broker’s role in it. A key stays with its partition, so an outage blocks some keys and not others.',
+      'A customer’s key always goes to the same partition. Whether their writes succeed, wait or time out depends on the crashed broker’s role in that partition.',
     challenge: {
       task: 'Broker 2 is down. Stop one more broker, so that orders-1 is the only partition of orders below min.insync.replicas.',
       hint: 'Crash or shut down broker 4. The ISR of orders-1 has brokers 3 and 4, and orders-0 needs broker 3 too.',

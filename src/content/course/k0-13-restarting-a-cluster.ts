@@ -43,7 +43,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'One broker to spare',
-    text: 'An upgrade restarts every broker, one at a time. Each partition has three replicas and min.insync.replicas=2, so the cluster can spare exactly one broker.',
+    text: 'Your upgrade script restarts one broker at a time, and producers still get errors. Each partition has three replicas and min.insync.replicas=2, so the cluster can spare exactly one broker.',
   },
   steps: [
     { command: { type: 'shutdown', broker: 1 } },
@@ -52,7 +52,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'shutdown',
         name: 'Broker 1 shuts down',
-        text: 'Broker 1 shuts down cleanly, and hands over its leadership first. It asks the controller, which removes it from every ISR at once. Unlike after a crash, nobody waits for a timeout.',
+        text: 'Broker 1 shuts down cleanly, and hands over its leadership first. It asks the controller, which removes it from every ISR at once. Nobody has to wait for a timeout, as they would after a crash.',
         subject: { topics: ['controller', 'isr'] },
       },
     },
@@ -73,7 +73,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'rejoined',
         name: 'Broker 1 is in sync again',
-        text: 'Broker 1 restarts, fetches “a”, and rejoins every ISR. No partition is under-replicated any more. That is the signal that the next broker may stop.',
+        text: 'Broker 1 restarts, fetches “a”, and rejoins every ISR. No partition is under-replicated any more. Now it is safe to stop the next broker.',
         subject: { topics: ['isr'] },
       },
     },
@@ -114,7 +114,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'rejected',
         name: 'Writes are rejected',
-        text: 'The leader rejects “b” with NOT_ENOUGH_REPLICAS, and the producer keeps retrying. No partition accepts acks=all writes. A real broker can need many minutes to catch up, and the outage lasts as long.',
+        text: 'The leader rejects “b” with NOT_ENOUGH_REPLICAS, and the producer keeps retrying. No partition accepts acks=all writes. A real broker can need many minutes to catch up, and writes fail until it does.',
         subject: { topics: ['produce', 'minIsr'] },
       },
     },
@@ -189,7 +189,7 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'Shut down one broker at a time, and wait until no partition is under-replicated before the next. A running process is not yet an in-sync replica.',
+      'Your script moved on too soon: a running broker may not be in sync yet. Wait until no partition is under-replicated before you stop the next one.',
     challenge: {
       task: 'Shut down and restart broker 1, and then broker 2. No partition may fall below min.insync.replicas.',
       hint: 'Shut down broker 1 cleanly and restart it. When every partition is healthy again, do the same with broker 2.',

@@ -43,7 +43,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Preferred leaders',
-    text: 'The first broker in a partition’s replica list is its preferred leader. Kafka starts the lists with different brokers when it creates a topic, so each broker here leads one partition.',
+    text: 'After an upgrade, one of your brokers gets all the client traffic. The first broker in a partition’s replica list is its preferred leader. Kafka spreads those evenly when it creates a topic, so each broker here starts out leading one partition.',
     subject: { topics: ['replicaList', 'controller'] },
   },
   steps: [
@@ -83,7 +83,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'imbalanced',
         name: 'Broker 1 leads everything',
-        text: 'Broker 3 restarts too, and now broker 1 leads all three partitions. Every partition is healthy, so no alert on under-replicated partitions shows this leader imbalance.',
+        text: 'Broker 3 restarts too, and now broker 1 leads all three partitions. Every partition is healthy, so an alert on under-replicated partitions will miss this leader imbalance.',
         subject: { topics: ['controller'] },
       },
     },
@@ -200,12 +200,12 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'A restarted broker returns as a follower, so restarts pile leaders onto the other brokers. A preferred election moves them back, on request or every five minutes.',
+      'One broker got all the traffic because restarted brokers come back as followers. A preferred election moves the leaders back, on request or every five minutes.',
     challenge: {
       task: 'Broker 3 is shut down. Give every partition its preferred leader again, without waiting five minutes.',
       hint: 'Restart broker 3 first, so that it is in the ISR. Then elect the preferred leader from the controller’s menu.',
       success:
-        'Every partition has its preferred leader. Broker 3 had to rejoin the ISR first, and only an election could give it the leadership back.',
+        'Every partition has its preferred leader. Broker 3 had to rejoin the ISR first, and only an election could make it the leader again.',
       waitMs: 120_000,
       goal: [{ of: 'state', expect: { counts: { imbalancedPartitions: 0 } } }],
     },

@@ -50,7 +50,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Two disks',
-    text: 'Broker 2 has two disks, with a log directory on each. Every replica is stored on one disk: orders-1 on disk 1, and the others on disk 0. This setup is called JBOD.',
+    text: 'All your brokers are up, but one has a replica that never catches up. Broker 2 has two disks with a log directory on each, a setup called JBOD. It stores orders-1 on disk 1, and its other replicas on disk 0.',
     subject: { topics: ['logDirs'] },
   },
   steps: [
@@ -139,7 +139,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'fenced',
         name: 'Every partition is affected',
-        text: 'The controller fences broker 3, and all three partitions are under-replicated. As after a crash, “d” had to wait until the broker’s 9 s session expired.',
+        text: 'The controller fences broker 3, and all three partitions are under-replicated. A halt looks like a crash, so “d” had to wait until the broker’s 9 s session expired.',
         subject: { topics: ['heartbeats', 'isr', 'logDirs'] },
       },
     },
@@ -188,7 +188,7 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'A failed or full disk takes its log directory offline until a repair and a restart. The broker halts if that is its only directory, or the one with its metadata log.',
+      'A replica on a failed or full disk stays offline until you repair the disk and restart the broker. If that disk is its only one, or holds its metadata log, the broker halts.',
     challenge: {
       task: 'Broker 3 has halted, and its disk is still full. Bring it back into every ISR.',
       hint: 'A broker that starts with a full disk halts again. Repair the disk from broker 3’s menu first, and then restart the broker.',

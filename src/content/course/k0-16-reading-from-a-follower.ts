@@ -34,7 +34,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Three zones',
-    text: 'The leader is in zone A, and the consumer runs in zone C. Each zone has one replica. Cloud providers usually charge for traffic between zones.',
+    text: 'Your cloud bill shows a large charge for consumers reading across zones. Here the leader is in zone A, and the consumer runs in zone C. Each zone has one replica.',
     subject: { topics: ['consumer'] },
   },
   steps: [
@@ -44,7 +44,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'leader',
         name: 'The leader serves reads',
-        text: 'By default, the consumer reads “a” from the leader. The record crosses zones for it, although broker 3 has a copy in the consumer’s own zone.',
+        text: 'By default, the consumer reads “a” from the leader. That read crosses zones, although broker 3 has a copy in the consumer’s own zone.',
         subject: { topics: ['read'] },
       },
     },
@@ -167,7 +167,7 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'With client.rack, a consumer reads from an in-sync follower in its zone, up to that follower’s high watermark. It saves traffic between zones, and sees records later.',
+      'To lower that bill, set client.rack, so that consumers read from an in-sync follower in their own zone. They see records a little later, once its high watermark advances.',
     challenge: {
       task: 'Take only broker 3 out of the ISR without the consumer noticing. Then make the consumer leave broker 3.',
       hint: 'Isolate broker 3 from the cluster, which leaves its clients connected. Then crash it, so that the consumer’s fetch fails.',

@@ -35,7 +35,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'A new broker is empty',
-    text: 'Broker 4 is new, and holds no replica. Kafka never moves replicas by itself. An operator has to request a reassignment.',
+    text: 'You add a broker to share the load, and a day later it is still empty. Broker 4 is the new one here. Kafka never moves replicas by itself, so someone has to request a reassignment.',
     subject: { topics: ['isr'] },
   },
   steps: [
@@ -45,7 +45,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'data',
         name: 'Three records to move',
-        text: 'The partition has three records, and broker 3’s replica is to move to broker 4. Here each record counts as 1 MB. A real replica can hold hundreds of gigabytes.',
+        text: 'You want to move the replica on broker 3 to broker 4. It has three records, and here each counts as 1 MB. A real replica can hold hundreds of gigabytes.',
         subject: { topics: ['isr'] },
       },
     },
@@ -110,7 +110,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'left over',
         name: 'The throttle is still set',
-        text: 'The move is over, but the throttle is still set. If it is forgotten, it slows any replica of this partition that has to catch up later, such as after a restart.',
+        text: 'The move is over, but the throttle is still set. If you forget it, it slows any replica of this partition that has to catch up later, such as after a restart.',
         subject: { topics: ['throttle'] },
       },
     },
@@ -175,7 +175,7 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'A reassignment adds the new replica first, and removes the old one once the new one is in sync. A throttle limits the copying, and stays until you remove it.',
+      'To fill a new broker, reassign replicas to it. Kafka removes an old replica only once the new one is in sync. Throttle the copying, and remove the throttle afterwards.',
     challenge: {
       task: 'Move broker 2’s replica to broker 3 with a throttle, and leave no throttle behind.',
       hint: 'In the controller’s menu, reassign the replicas to brokers 1, 3 and 4, with a throttle such as 1 MB/s. When broker 3 is in sync, remove the throttle from the same menu.',

@@ -9,7 +9,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '看似宕机的 leader',
-      text: '看似宕机的 leader 可能只是联系不上，它可能被替换了还不自知。为了防止它造成破坏，拉取请求和 AlterPartition 请求都带有发送方的 leader epoch。',
+      text: '网络故障期间，你的两个 broker 都自称是同一个分区的 leader。联系不上的 leader 可能被替换了还不自知，所以拉取请求和 AlterPartition 请求都带有发送方的 leader epoch。',
     },
     healthy: {
       name: '所有副本都存下“a”',
@@ -81,7 +81,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   conclusion: {
     takeaway:
-      '两个 broker 可能都自认是 leader，但一切以 leader epoch 为准。controller 和 broker 都会拒绝携带旧 epoch 的请求。',
+      '两个 broker 可能都自认是 leader，但只有新 leader 能提交新的记录。controller 和 broker 都会拒绝携带旧 leader epoch 的请求。',
     task: '让 broker 2 在不知情的情况下失去 leader 身份，再试试它是否还能提交 acks=all 的记录。',
     hint: '让 broker 2 与集群断开，再在它的菜单里选择“向这个 broker 发送”，并使用 acks=all。',
     success:

@@ -9,7 +9,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '两块磁盘',
-      text: 'broker 2 有两块磁盘，每块盘上有一个日志目录。每个副本只存放在一块磁盘上：orders-1 在磁盘 1，其余的在磁盘 0。这种部署方式叫作 JBOD。',
+      text: '你的 broker 都在运行，却有一个副本始终追不上。broker 2 有两块磁盘，每块盘上有一个日志目录，这种部署叫作 JBOD。orders-1 在磁盘 1，其余副本在磁盘 0。',
     },
     fails: {
       name: '一块磁盘损坏',
@@ -65,7 +65,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   conclusion: {
     takeaway:
-      '磁盘损坏或写满后，它的日志目录会一直离线，直到修复并重启。如果这是唯一的目录，或者是存放元数据日志的目录，broker 会直接退出。',
+      '磁盘损坏或写满后，上面的副本会一直离线，直到你修好磁盘并重启 broker。如果这是唯一的磁盘，或者存放着元数据日志，broker 会直接退出。',
     task: 'broker 3 已经退出，磁盘仍然是满的。让它回到每个分区的 ISR。',
     hint: '带着写满的磁盘启动，broker 会再次退出。先从 broker 3 的菜单修复磁盘，再重启它。',
     success: '没有分区副本不足了。broker 3 两步都需要：先有一块能写入的磁盘，然后重启。',

@@ -17,7 +17,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: 'controller',
-      text: '不能让一个卡住的 follower 永远阻塞写入，所以 ISR 可以收缩。controller 负责管理集群，每个分区的 leader 和 ISR 都以它的记录为准。',
+      text: '一天早上，你的生产者等了十秒，却没有任何报错。要找原因，请留意 ISR。controller 负责管理集群，每个分区的 leader 和 ISR 都以它的记录为准。',
     },
     healthy: {
       name: '所有副本都存下“a”',
@@ -62,7 +62,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   conclusion: {
     takeaway:
-      'leader 发现滞后的 follower 并提议缩小 ISR。controller 做出决定，再通过元数据日志把变更传给每个 broker。',
+      '你的生产者是在等一个卡住的 follower 离开 ISR。leader 发现滞后并提议缩小 ISR，由 controller 做出决定。',
     task: '在 broker 2 保持运行的前提下，让 leader 把它也移出 ISR。',
     hint: '点击 broker 2，断开它与 broker 1 的连接，再发送一条记录：follower 缺少记录时才算滞后。',
     success:

@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '心跳与会话',
-      text: 'controller 自己也在监视各个 broker。每个 broker 每 2 秒向它发送一次心跳，9 秒没有心跳，该 broker 的会话就会过期。',
+      text: '你重启了崩溃的 broker，副本不足的告警却还在响。controller 会跟踪哪些 broker 还活着：每个 broker 每 2 秒向它发送一次心跳，9 秒没有心跳，会话就会过期。',
     },
     healthy: {
       name: '所有副本都存下“a”',
@@ -63,7 +63,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   conclusion: {
     takeaway:
-      'follower 解除隔离并追到高水位后，就能重新加入 ISR。同样是 leader 提议，controller 决定。',
+      'follower 重新加入 ISR，告警才会消失。为此它要先解除隔离并追到高水位。同样是 leader 提议，controller 决定。',
     task: '不让 broker 2 崩溃或关闭，使它离开 ISR。然后让它重新加入。',
     hint: '长时间暂停同样会让心跳中断。点击 broker 2 并暂停它，然后让它恢复运行。',
     success:

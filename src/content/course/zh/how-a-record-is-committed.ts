@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '同步副本',
-      text: '跟得上 leader 的副本称为同步副本，简称 ISR。leader 自己也在 ISR 中。ISR 的每个成员都有了某条记录，这条记录才算已提交。',
+      text: '记录已经到了 leader，你的消费者却读不到。leader 和跟得上它的 follower 称为同步副本，简称 ISR。它们都有了某条记录，这条记录才算已提交。',
     },
     append: {
       name: 'leader 追加记录',
@@ -61,7 +61,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   conclusion: {
     takeaway:
-      '所有同步副本都拉取到一条记录，它才算提交。高水位标出这个位置，消费者不能越过它读取。',
+      '所有同步副本都拉取到一条记录，它才算提交，你的消费者才能读到。高水位标出的就是这个位置。',
     task: '先让一条新的 acks=all 记录无法提交，再让它完成提交。',
     hint: '点击一个 follower 并暂停它，再点击生产者以 acks=all 发送，最后让这个 follower 恢复运行。',
     success:

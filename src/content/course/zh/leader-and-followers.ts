@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '三个副本',
-      text: '这是一个分区，保存在三个 broker 上。每份拷贝称为一个副本。戴着王冠的 broker 1 是 leader，其余是 follower。虚线框标出下一条记录的位置。',
+      text: '你的主题存放在三个 broker 上，写入却全都发往其中一个。每个 broker 都有这个分区的一份拷贝，称为副本。戴王冠的是 leader，其余是 follower。下一条记录会写进虚线框。',
     },
     append: {
       name: 'leader 追加记录',
@@ -56,7 +56,8 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     ],
   },
   conclusion: {
-    takeaway: '所有写入都发往 leader。follower 按自己的节奏拉取 leader 的日志，因此可能落后。',
+    takeaway:
+      '写入全都发往一个 broker，因为它是分区的 leader。follower 按自己的节奏拉取它的日志，因此可能落后。',
     task: '让 broker 2 落后 leader 两条记录。',
     hint: '点击 broker 2 并暂停它，再点击生产者，先后发送两条记录。',
     success: 'broker 2 至少落后了两条记录。leader 不会推送，所以 follower 只有自己拉取到的记录。',

@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: 'leader epoch',
-      text: '分区的每一任 leader 都有一个编号，叫 leader epoch。broker 1 是 epoch 0 的 leader。每条记录都带有写入时的 epoch。',
+      text: '一个 broker 宕机，写入停了九秒，你担心丢了数据。Kafka 用 leader epoch 给每一任 leader 编号。broker 1 是 epoch 0 的 leader。每条记录都带有写入时的 epoch。',
     },
     healthy: {
       name: '所有副本都存下“a”',
@@ -65,7 +65,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   conclusion: {
     takeaway:
-      'leader 故障时，controller 从 ISR 中另选一个，因此已提交的记录不会丢失。每次选举都会让 leader epoch 增加。',
+      '写入会停顿，直到 controller 发现崩溃并从 ISR 中另选一个 leader。已提交的记录不会丢失。每次选举都会让 leader epoch 增加。',
     task: '让 broker 3 成为 leader。',
     hint: 'controller 按 1、2、3 的顺序选第一个存活的 ISR 成员。让另外两个 broker 崩溃或关闭。',
     success:

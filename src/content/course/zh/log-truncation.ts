@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '日志必须一致',
-      text: 'follower 的日志必须与 leader 的逐个偏移量一致。故障转移之后，某个副本可能有新 leader 从未收到的记录。本课来看这些记录会怎样。',
+      text: '生产者的日志显示两次写入成功，却没有消费者收到它们。follower 的日志必须与 leader 的逐个偏移量一致。故障转移之后，某个副本可能有新 leader 从未收到的记录。',
     },
     healthy: {
       name: '所有副本都存下“a”',
@@ -63,7 +63,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   conclusion: {
     takeaway:
-      'follower 借助 leader epoch 找到日志的分歧点，并从那里截断。正常选举之后，被删除的只会是未提交的记录。',
+      '这两次写入按 acks=1 得到确认，却从未提交。旧 leader 借助 leader epoch 找到日志的分歧点，把它们截断了。请使用 acks=all。',
     task: '让现任 leader broker 2 截断一条记录。',
     hint: '让 broker 2 与集群断开，再在它的菜单里选择“向这个 broker 发送”，最后恢复它的连接。',
     success:

@@ -8,11 +8,11 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '新 broker 是空的',
-      text: 'broker 4 是新加入的，没有任何副本。Kafka 从不自动迁移副本，必须由运维人员发起重新分配。',
+      text: '你加了一个 broker 来分担负载，一天后它却还是空的。这里新加入的是 broker 4。Kafka 从不自动迁移副本，必须有人发起重新分配。',
     },
     data: {
       name: '要迁移三条记录',
-      text: '分区里有三条记录，broker 3 的副本要迁到 broker 4。这里每条记录按 1 MB 计算，真实的副本可能有几百 GB。',
+      text: '你想把 broker 3 上的副本迁到 broker 4。它有三条记录，这里每条按 1 MB 计算，真实的副本可能有几百 GB。',
     },
     adding: {
       name: '重新分配开始',
@@ -60,7 +60,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   conclusion: {
     takeaway:
-      '重新分配先添加新副本，等它同步之后再移除旧副本。限流控制复制速度，而且会一直生效，直到你移除它。',
+      '要用上新 broker，就把副本重新分配给它。新副本同步之后，Kafka 才移除旧副本。复制时请限流，完成后记得移除限流。',
     task: '在限流下把 broker 2 的副本迁到 broker 3，并且不要留下限流。',
     hint: '在 controller 的菜单中，把副本重新分配到 broker 1、3 和 4，并填写限流速率，例如 1 MB/s。broker 3 同步之后，再从同一个菜单移除限流。',
     success:

@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: 'broker 2 的角色',
-      text: 'broker 2 在每个分区中的角色都不同。它在 orders-0 中是 follower，在 orders-1 中是 leader，在 orders-2 中没有副本。clicks-0 唯一的副本也在它上面。',
+      text: '一个 broker 崩溃，你的一些客户遇到超时，另一些却毫无察觉。broker 2 是 orders-0 的 follower、orders-1 的 leader，没有 orders-2 的副本。clicks-0 唯一的副本也在它上面。',
     },
     crash: {
       name: 'broker 2 崩溃',
@@ -16,7 +16,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     unaffected: {
       name: '有的键不受影响',
-      text: '记录“a”进入 orders-2，立即得到确认。它的键 carol 总是选中这个分区，而该分区在 broker 2 上没有副本。带这个键的记录不受崩溃影响。',
+      text: '记录“a”进入 orders-2，立即得到确认。它的键 carol 总是哈希到这个分区，而该分区在 broker 2 上没有副本。带这个键的记录不受崩溃影响。',
     },
     follower: {
       name: 'follower 崩溃也会阻塞',
@@ -32,7 +32,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     leader: {
       name: 'leader 崩溃造成阻塞',
-      text: '“c”要发往 orders-1，而那里的 leader 已经崩溃。这个分区是它的键 dave 选中的。生产者无法送出这条记录，于是留着它，并请求新的元数据。',
+      text: '“c”要发往 orders-1，而那里的 leader 已经崩溃。它的键 dave 哈希到这个分区。生产者无法送出这条记录，于是留着它，并请求新的元数据。',
     },
     fenced: {
       name: 'broker 2 被隔离',
@@ -79,7 +79,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   conclusion: {
     takeaway:
-      '崩溃对每个分区的影响，取决于这个 broker 在其中的角色。键固定在自己的分区，所以一次故障只会阻塞一部分键。',
+      '同一个客户的键总是进入同一个分区。写入是成功、等待还是超时，取决于崩溃的 broker 在那个分区中的角色。',
     task: 'broker 2 已经宕机。再停掉一个 broker，让 orders 中只有 orders-1 低于 min.insync.replicas。',
     hint: '让 broker 4 崩溃或关闭。orders-1 的 ISR 中有 broker 3 和 4，而 orders-0 也需要 broker 3。',
     success:

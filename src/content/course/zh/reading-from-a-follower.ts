@@ -9,7 +9,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '三个可用区',
-      text: 'leader 在可用区 A，消费者运行在可用区 C。每个可用区有一个副本。云厂商通常对跨可用区的流量收费。',
+      text: '你的云账单上，消费者跨可用区读取花了一大笔钱。这里 leader 在可用区 A，消费者运行在可用区 C。每个可用区有一个副本。',
     },
     leader: {
       name: '由 leader 提供读取',
@@ -59,7 +59,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   conclusion: {
     takeaway:
-      '设置 client.rack 后，消费者从同一可用区的同步 follower 读取，最多读到该 follower 的高水位。这样节省了跨可用区流量，但看到记录会晚一些。',
+      '想省下这笔钱，就设置 client.rack，让消费者从同一可用区的同步 follower 读取。代价是要等它的高水位推进，看到记录会晚一些。',
     task: '在消费者没有察觉的情况下只让 broker 3 离开 ISR，然后让消费者离开 broker 3。',
     hint: '让 broker 3 与集群断开，这时客户端仍然连得上它。然后让它崩溃，使消费者的拉取失败。',
     success:

@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '六个分区',
-      text: '主题被分成多个分区，每个分区单独复制。每一行是一个 broker，每一列是一个分区。',
+      text: '你向同一个主题发送记录，消费者收到的顺序却不一样。主题被分成多个分区，每个分区单独复制。这里每一行是一个 broker，每一列是一个分区。',
     },
     key: {
       name: '键决定分区',
@@ -59,7 +59,8 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     ],
   },
   conclusion: {
-    takeaway: '每个分区都有自己的副本、leader 和 ISR。记录的键决定它进入哪个分区。',
+    takeaway:
+      '记录只在分区内有序，所以请给相关的记录使用同一个键。每个分区都有自己的副本、leader 和 ISR。',
     task: '让分区 audit-1 离线，然后让每个分区重新拥有 leader。',
     hint: '停掉 broker 2 和 4，audit-1 的两个副本就在它们上面。然后重启最后停掉的那一个。',
     success:

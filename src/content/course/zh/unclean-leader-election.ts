@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: 'clean 选举',
-      text: '到目前为止，每次选举都是 clean 的：新的 leader 拥有全部已提交的记录。本课来看没有这样的副本在运行时会怎样。',
+      text: '半夜你被告警叫醒：两个 broker 宕机了，同事建议强制选举。到目前为止，每次选举都是 clean 的：新的 leader 拥有全部已提交的记录。这一次，这样的副本都会停机。',
     },
     healthy: {
       name: '所有副本都存下“a”',
@@ -36,7 +36,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     reused: {
       name: '偏移量 1 被重用',
-      text: '新的 leader 把“c”写在偏移量 1，那原本是“b”的位置。ISR 太小，不能用 acks=all，所以生产者用了 acks=1。读过“b”的消费者，所见的历史已经与分区不一致了。',
+      text: '新的 leader 把“c”写在偏移量 1，那原本是“b”的位置。ISR 太小，不能用 acks=all，所以生产者用了 acks=1。已经读过“b”的消费者，处理的是一条不复存在的记录。',
     },
     truncated: {
       name: '丢失无法挽回',
@@ -61,7 +61,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   conclusion: {
     takeaway:
-      'unclean 选举用已提交的记录换取可用性，即使是 acks=all 写入的记录也不例外。所以它默认是关闭的。',
+      '只有宁可丢数据也不能等的时候，才强制进行 unclean 选举。即使用了 acks=all，它也可能丢失已提交的记录，所以默认是关闭的。',
     task: '回到故障之前：broker 3 已停机，而且没有“b”。请在不丢失“b”的前提下让它成为 leader。',
     hint: '先重启 broker 3，让它复制“b”并重新加入 ISR。之后再停掉 broker 1 和 2。',
     success:
