@@ -206,7 +206,7 @@ const SCRIPTS: Record<Experiment, (script: Script, leader: BrokerId) => boolean>
   },
 
   isolatedLeader(script, leader) {
-    script.give({ type: 'disconnect', node: leader });
+    script.give({ type: 'disconnect', node: leader, holds: true });
     script.waitUntil(({ partition }) => partition.leader !== leader);
     script.wait(HOLD_MS);
     script.give({ type: 'reconnect', node: leader });

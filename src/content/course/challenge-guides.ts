@@ -17,7 +17,7 @@ const crash = (node: number): Command => ({ type: 'crash', node });
 const start = (node: number): Command => ({ type: 'start', node });
 const pause = (node: number): Command => ({ type: 'pause', node });
 const resume = (node: number): Command => ({ type: 'resume', node });
-const isolate = (node: number): Command => ({ type: 'disconnect', node });
+const isolate = (node: number): Command => ({ type: 'disconnect', node, holds: true });
 const shutDown = (broker: number): Command => ({ type: 'shutdown', broker });
 
 /** The guides to a lesson's goal, in its order and in the chosen language. None for a user's lesson. */
@@ -33,7 +33,10 @@ export function guidesOf(scenarioId: string): readonly PartGuide[] {
       { label: t().acknowledgedLabel, nudge: t().acknowledgedNudge, moves: [WRITE] },
     ],
     'follower-leaves-the-isr': [
-      { nudge: t().removedByLeaderNudge, moves: [{ type: 'disconnect', node: 2, peer: 1 }, WRITE] },
+      {
+        nudge: t().removedByLeaderNudge,
+        moves: [{ type: 'disconnect', node: 2, peer: 1, holds: true }, WRITE],
+      },
     ],
     'follower-rejoins-the-isr': [
       { label: t().leavesLabel, nudge: t().leavesNudge, moves: [pause(2)] },

@@ -7,7 +7,15 @@ import { kafka } from './model';
 import { replicasOn, type Fetcher, type KafkaState } from './state';
 import { configOf } from './testing/options';
 import { Player } from './testing/player';
-import { anyTopicsWalk, anyWalk, anyZoneWalk, MOVES, walk, WALK_STEPS } from './testing/walk';
+import {
+  anyOutageWalk,
+  anyTopicsWalk,
+  anyWalk,
+  anyZoneWalk,
+  MOVES,
+  walk,
+  WALK_STEPS,
+} from './testing/walk';
 import { wholeOption } from './testing/whole-option';
 import { roundRobinPlacement } from './zones/placement';
 
@@ -102,6 +110,22 @@ describe('any run of Kafka with several partitions', () => {
     );
     expect([...lead]).toEqual(expect.arrayContaining([0, 1, 2]));
   });
+});
+
+it('any run of Kafka with outages keeps the invariants, and leaves no fetcher stuck', () => {
+  let statesWithOutage = 0;
+  fc.assert(
+    fc.property(anyOutageWalk(WALK_STEPS), ({ config, wishes }) => {
+      const { unexcused, commands } = walk(config, wishes, (player) => {
+        expect(fetcherFaults(player.state)).toEqual([]);
+        if (player.state.links.some(({ holds }) => holds === true)) statesWithOutage += 1;
+        return player.unexcused.length > 0;
+      });
+      expect(unexcused, JSON.stringify(commands)).toEqual([]);
+    }),
+    { numRuns: Math.max(10, Math.ceil(RUNS / 4)), ...SETTINGS },
+  );
+  expect(statesWithOutage).toBeGreaterThan(0);
 });
 
 it('the moves of the walks give every command', () => {

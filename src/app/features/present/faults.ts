@@ -50,7 +50,7 @@ export function faultsOf(
       ? []
       : of(member, (broker) => ({
           name: t().blockFetches(broker, leader),
-          command: { type: 'setLink', from: broker, to: leader, state: 'cut' },
+          command: { type: 'disconnect', node: broker, peer: leader, holds: true },
         }))),
   ];
   const crashes = view.brokers

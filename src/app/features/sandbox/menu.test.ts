@@ -109,8 +109,9 @@ test('a broker’s menu produces to that broker, with each acks setting', async 
 test('a link is disconnected in both directions, unless one is asked for', async () => {
   const items = await itemsAfter({ kind: 'link', from: 'client', to: 1 });
   expect(
-    items.filter(({ label }) => label === 'Disconnect').map(({ action }) => action),
+    items.filter(({ label }) => /^(Disconnect|Drop)/.test(label)).map(({ action }) => action),
   ).toMatchObject([
+    { command: { type: 'disconnect', node: 1, peer: 'client', holds: true } },
     { command: { type: 'disconnect', node: 1, peer: 'client' } },
     { command: { type: 'setLink', from: 'client', to: 1, state: 'cut' } },
     { command: { type: 'setLink', from: 1, to: 'client', state: 'cut' } },

@@ -1,5 +1,6 @@
 import type { CommandType } from '../../../core/command';
 import type { BrokerId, EndPoint, NodeId } from '../../../core/ids';
+import { losesMessages } from '../../../core/link';
 import type { Selection } from '../../../core/model';
 import {
   brokerOf,
@@ -187,9 +188,14 @@ function networkItems(node: NodeId, view: View): readonly MenuItem[] {
   const faults = view.links.filter(({ from, to }) => from === node || to === node);
   const { leader } = view.partition;
   return [
-    commandItem(t().isolate, { type: 'disconnect', node }, unless(!isIsolated, t().isIsolated)),
+    commandItem(
+      t().isolate,
+      { type: 'disconnect', node, holds: true },
+      unless(!isIsolated, t().isIsolated),
+    ),
     submenu(t().disconnectFrom, [
       ...peers.map((peer) => disconnectItem(endName(peer), node, peer, view)),
+      formItem(t().dropConnectionForm, 'disconnect', { node, holds: 'false' }),
       formItem(t().oneDirection, 'setLink', {
         from: node,
         to: others.find((other) => other === leader) ?? others[0],
@@ -201,7 +207,7 @@ function networkItems(node: NodeId, view: View): readonly MenuItem[] {
 
 function disconnectItem(label: string, node: NodeId, peer: EndPoint, view: View): MenuItem {
   const unavailable = unless(!isDisconnected(view, node, peer), t().isDisconnected);
-  return commandItem(label, { type: 'disconnect', node, peer }, unavailable);
+  return commandItem(label, { type: 'disconnect', node, peer, holds: true }, unavailable);
 }
 
 function faultOf({ links }: View, from: EndPoint, to: EndPoint): LinkView | undefined {
@@ -231,6 +237,11 @@ function linkItems(
   const faults = [faultOf(view, from, to), faultOf(view, to, from)];
   return [
     disconnectItem(t().disconnect, node, peer, view),
+    commandItem(
+      t().dropConnection,
+      { type: 'disconnect', node, peer },
+      unless(!faults.every(losesMessages), t().isDisconnected),
+    ),
     commandItem(t().reconnect, { type: 'reconnect', node, peer }, needsOwnFault(faults)),
     directionMenu(from, to, view),
     directionMenu(to, from, view),
@@ -242,9 +253,9 @@ function directionMenu(from: EndPoint, to: EndPoint, view: View): MenuItem {
   const link = { type: 'setLink', from, to } as const;
   return submenu(t().onlyDirection(nodeNamed(from), nodeNamed(to)), [
     commandItem(
-      t().disconnect,
+      t().dropMessages,
       { ...link, state: 'cut' },
-      unless(fault?.state !== 'cut', t().isDisconnected),
+      unless(!losesMessages(fault), t().isDisconnected),
     ),
     commandItem(
       t().holdMessages,

@@ -53,6 +53,7 @@ test('the controller’s menu has its voters and the zones without a broker', as
   expect(availableIn(items, 'Zone C')).toEqual([
     'Restore the zone',
     'Disconnect from the other zones',
+    'Drop its connections',
   ]);
   expect(named(items, 'Restart').unavailable).toContain('majority');
 });

@@ -26,6 +26,11 @@ export function zoneMenus(
         ),
         commandItem(
           t().partitionZone,
+          { type: 'partitionZone', zone, holds: true },
+          unless(!partitioned, t().zoneIsPartitioned),
+        ),
+        commandItem(
+          t().dropZoneConnections,
           { type: 'partitionZone', zone },
           unless(!partitioned, t().zoneIsPartitioned),
         ),

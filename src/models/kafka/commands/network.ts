@@ -9,6 +9,7 @@ import {
   type FormContext,
 } from '../../common/command-definition';
 import { kafkaCommands as t } from '../messages/kafka-commands';
+import { holdsInput } from './outage';
 
 /** Commands for links and for single messages in flight. */
 export const NETWORK_COMMANDS = [
@@ -30,6 +31,7 @@ export const NETWORK_COMMANDS = [
     form: ({ view }) => ({
       node: { label: t().nodeLabel, start: view.brokers.at(-1)?.brokerId },
       peer: { label: t().disconnectPeerLabel, hint: t().disconnectPeerHint },
+      holds: holdsInput(),
     }),
     checkForm: differentEnds,
     quick: true,

@@ -3,6 +3,7 @@ import { signed } from '../../../input/schemas';
 import { defineCommand, type FormContext } from '../../common/command-definition';
 import { zoneName } from '../config-schema';
 import { zoneCommands as t } from '../messages/zone-commands';
+import { holdsInput } from './outage';
 
 /** Commands for a whole zone, and for one dedicated voter of the controller quorum. */
 export const ZONE_COMMANDS = [
@@ -20,7 +21,7 @@ export const ZONE_COMMANDS = [
     }),
     name: () => t().partitionZoneName,
     describe: ({ zone }) => t().partitionZone(zone),
-    form: zoneInput,
+    form: (context) => ({ ...zoneInput(context), holds: holdsInput() }),
   }),
   // Reconnects a zone to the other zones.
   zoneCommand('healZone'),

@@ -22,7 +22,10 @@ export function explainLink(state: KafkaState, { from, to }: Direction): Explana
     { from, to },
     { from: to, to: from },
   ];
-  const [there, back] = directions.map((way) => linkOf(state, way.from, way.to)?.state ?? 'open');
+  const [there, back] = directions.map((way) => {
+    const link = linkOf(state, way.from, way.to);
+    return link?.holds === true ? 'outage' : (link?.state ?? 'open');
+  });
   const sentence = there === back && there !== undefined ? t()[there] : t().asymmetric;
   const ends = [from, to];
   const crossesPartition = isAmong(partitionedLinks(state), { from, to });
@@ -37,6 +40,7 @@ export function explainLink(state: KafkaState, { from, to }: Direction): Explana
     notes: [
       ...(crossesPartition ? [zoneWhy().linkCrossesPartition] : []),
       carries,
+      ...(there === 'outage' || back === 'outage' ? [t().tcpRetransmits] : []),
       ...(there === 'cut' || back === 'cut' ? [t().senderIsNotTold] : []),
     ],
     facts: directions.map((direction) => directionFact(state, direction)),

@@ -8,6 +8,10 @@ export const kafkaLink = messages('kafka-link', {
     `The link between ${one} and ${other} holds all messages until it is restored.`,
   cut: (one: Value, other: Value) =>
     `The link between ${one} and ${other} is disconnected and loses all messages.`,
+  outage: (one: Value, other: Value) =>
+    `The link between ${one} and ${other} is disconnected, and its messages wait.`,
+  tcpRetransmits:
+    'TCP delivers the waiting messages in order once the link is restored. If a request times out first, its connection is closed, and the request and its response are lost.',
   asymmetric: (one: Value, other: Value) =>
     `The link between ${one} and ${other} has a fault that differs by direction.`,
   carriesClientRequests:

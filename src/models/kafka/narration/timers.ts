@@ -1,5 +1,6 @@
 import { upcoming as t } from '../messages/upcoming';
 import type { BrokerId, Ms, NodeId, Offset } from '../../../core/ids';
+import { losesMessages } from '../../../core/link';
 import { brokerOf, type BrokerView, type ClusterView, type TimerView } from '../../../core/view';
 import { brokersNamed, nodeNamed } from '../../../i18n/words';
 
@@ -72,7 +73,7 @@ function isInFlight(owner: NodeId, kinds: readonly string[], view: AnyView): boo
     ({ internals, brokerId }) =>
       internals?.parked.some(({ follower }) => follower === owner) === true &&
       !view.links.some(
-        ({ from, to, state }) => from === brokerId && to === owner && state === 'cut',
+        (link) => link.from === brokerId && link.to === owner && losesMessages(link),
       ),
   );
   return (

@@ -8,6 +8,7 @@ import { ACTIONS, WRITES } from './walk-actions';
 import { anyCluster, anyClusterWithTopics } from './walk-clusters';
 import { pick, type Dice, type Move } from './walk-move';
 import { OPERATIONS, withOperations } from './walk-operations';
+import { OUTAGES } from './walk-outages';
 import { WAITS } from './walk-waits';
 import { anyZonedCluster, ZONE_ACTIONS } from './walk-zones';
 import { partitionLayout, partitionOf, scopedTo } from '../topics/scope';
@@ -35,6 +36,7 @@ export const MOVES: Readonly<Record<string, Move>> = {
   ...ACTIONS,
   ...ZONE_ACTIONS,
   ...OPERATIONS,
+  ...OUTAGES,
   ...WAITS,
 };
 const SIDES = 1_000;
@@ -80,6 +82,12 @@ export function anyZoneWalk(steps: number): fc.Arbitrary<Walk> {
 /** The same through a cluster with several partitions and clients, and with all operations. */
 export function anyTopicsWalk(steps: number): fc.Arbitrary<Walk> {
   return anyWalk(steps, withOperations(anyClusterWithTopics), { ...ACTIONS, ...OPERATIONS });
+}
+
+/** The same through either kind of cluster, with outages. A further move in the other walks would change what their seeds give. */
+export function anyOutageWalk(steps: number): fc.Arbitrary<Walk> {
+  const clusters = withOperations(fc.oneof(anyZonedCluster, anyClusterWithTopics));
+  return anyWalk(steps, clusters, { ...ACTIONS, ...ZONE_ACTIONS, ...OPERATIONS, ...OUTAGES });
 }
 
 /** Plays wishes; stops after the command that makes `ends` true: by default where an invariant breaks that must hold. */

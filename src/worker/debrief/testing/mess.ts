@@ -46,7 +46,7 @@ const KINDS: readonly Kind[] = [
   ],
   (node) => [
     about(node, ' is isolated'),
-    { type: 'disconnect', node },
+    { type: 'disconnect', node, holds: true },
     { type: 'reconnect', node },
   ],
   (node, peer) => [
@@ -54,7 +54,7 @@ const KINDS: readonly Kind[] = [
       `broker (${node} is disconnected from broker ${peer}|${peer} is disconnected from broker ${node})`,
       'i',
     ),
-    { type: 'disconnect', node, peer },
+    { type: 'disconnect', node, peer, holds: node > peer },
     { type: 'reconnect', node, peer },
   ],
   (node) => [
@@ -62,7 +62,7 @@ const KINDS: readonly Kind[] = [
       `broker ${node} is disconnected from a client|producer is disconnected from broker ${node}`,
       'i',
     ),
-    { type: 'disconnect', node, peer: 'client' },
+    { type: 'disconnect', node, peer: 'client', holds: true },
     { type: 'reconnect', node, peer: 'client' },
   ],
   (broker, _, pick) => [

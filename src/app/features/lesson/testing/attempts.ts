@@ -10,13 +10,13 @@ const produce = (acks: string, more = {}): Command => ({
 const act = (
   type: 'pause' | 'resume' | 'crash' | 'start' | 'disconnect' | 'reconnect',
   node: number,
-): Command => ({ type, node });
+): Command => (type === 'disconnect' ? { type, node, holds: true } : { type, node });
 const shutDown = (broker: number): Command => ({ type: 'shutdown', broker });
 const ELECT_PREFERRED: Command = { type: 'electLeader', election: 'preferred' };
 const VERIFY: Command = { type: 'verifyReassignment' };
 const MOVE = { type: 'reassign', replicas: [1, 3, 4] } as const satisfies Command;
 const THROTTLED_MOVE: Command = { ...MOVE, throttle: 500_000 };
-const DISCONNECT_3_FROM_1: Command = { type: 'disconnect', node: 3, peer: 1 };
+const DISCONNECT_3_FROM_1: Command = { type: 'disconnect', node: 3, peer: 1, holds: true };
 const REPAIR_DISK: Command = { type: 'repairLogDir', broker: 3 };
 
 interface Attempts {
@@ -43,7 +43,7 @@ export const ATTEMPTS: Record<(typeof COURSE)[number], Attempts> = {
       [act('pause', 3), produce('1'), produce('1')],
     ],
     neutral: act('pause', 3),
-    setback: { type: 'disconnect', node: 1, peer: 'client' },
+    setback: { type: 'disconnect', node: 1, peer: 'client', holds: true },
   },
   'how-a-record-is-committed': {
     right: [[act('pause', 2), produce('all'), act('resume', 2)]],
@@ -53,7 +53,7 @@ export const ATTEMPTS: Record<(typeof COURSE)[number], Attempts> = {
       [act('pause', 2), produce('1'), act('resume', 2)],
     ],
     neutral: produce('all'),
-    setback: { type: 'disconnect', node: 1, peer: 'client' },
+    setback: { type: 'disconnect', node: 1, peer: 'client', holds: true },
   },
   'acks-and-min-isr': {
     right: [
@@ -75,8 +75,11 @@ export const ATTEMPTS: Record<(typeof COURSE)[number], Attempts> = {
     setback: act('crash', 1),
   },
   'follower-leaves-the-isr': {
-    right: [[{ type: 'disconnect', node: 2, peer: 1 }, produce('all')]],
-    wrong: [[act('crash', 2), produce('all')], [{ type: 'disconnect', node: 2, peer: 1 }]],
+    right: [[{ type: 'disconnect', node: 2, peer: 1, holds: true }, produce('all')]],
+    wrong: [
+      [act('crash', 2), produce('all')],
+      [{ type: 'disconnect', node: 2, peer: 1, holds: true }],
+    ],
     neutral: produce('all'),
     setback: act('pause', 2),
   },
@@ -185,14 +188,18 @@ export const ATTEMPTS: Record<(typeof COURSE)[number], Attempts> = {
   'reading-from-a-follower': {
     right: [
       [act('disconnect', 3), act('crash', 3)],
-      [{ type: 'disconnect', node: 3, peer: 'controller' }, act('crash', 3)],
+      [{ type: 'disconnect', node: 3, peer: 'controller', holds: true }, act('crash', 3)],
       [DISCONNECT_3_FROM_1, produce('all'), shutDown(3)],
     ],
     wrong: [
       [DISCONNECT_3_FROM_1, produce('all')],
       [act('crash', 3)],
       [act('pause', 3), produce('all')],
-      [{ type: 'disconnect', node: 3, peer: 'client' }, DISCONNECT_3_FROM_1, produce('all')],
+      [
+        { type: 'disconnect', node: 3, peer: 'client', holds: true },
+        DISCONNECT_3_FROM_1,
+        produce('all'),
+      ],
     ],
     neutral: produce('all'),
     setback: act('pause', 3),

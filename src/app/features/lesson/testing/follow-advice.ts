@@ -15,7 +15,7 @@ export function commandsFor(remedy: string, { partition }: ClusterView): readonl
   const numbers = (remedy.match(/(?<!=)\d+/g) ?? []).map(Number);
   const node: NodeId = numbers[0] ?? 'controller';
   const follower = isr.find((id) => id !== leader) ?? node;
-  const fromController: Command = { type: 'disconnect', node, peer: 'controller' };
+  const fromController: Command = { type: 'disconnect', node, peer: 'controller', holds: true };
   const topic = /^open (\S+)-\d/.exec(remedy)?.[1];
   const broker = Number(/broker (\d)/.exec(remedy)?.[1]);
   const dir = Number(/directory (\d)/.exec(remedy)?.[1] ?? 0);
@@ -33,8 +33,8 @@ export function commandsFor(remedy: string, { partition }: ClusterView): readonl
     [/^reassign/, [{ type: 'reassign', replicas: numbers }]],
     [/^remove it in the controller/, [{ type: 'verifyReassignment' }]],
     [/^pause/, [{ type: 'pause', node }]],
-    [/^isolate/, [{ type: 'disconnect', node }]],
-    [/^disconnect.*leader only/, [{ type: 'disconnect', node, peer: leader ?? node }]],
+    [/^isolate/, [{ type: 'disconnect', node, holds: true }]],
+    [/^disconnect.*leader only/, [{ type: 'disconnect', node, peer: leader ?? node, holds: true }]],
     [/^disconnect.*then resume/, [fromController, { type: 'resume', node }]],
     [/^disconnect/, [fromController]],
     [/^stop broker/, [{ type: 'pause', node }, produce('1')]],
