@@ -995,7 +995,7 @@ export const kafkaRules = {
       '0.4': {
         name: 'Commands, time and message delivery',
         statement:
-          'The simulation handles one command, message or timer at a time on a virtual clock, and rejects commands that cannot apply. The network can delay or drop any message. An outage holds messages until it ends, unless their request times out first. Each broker receives the metadata log in order, and applies broker changes first, then the partition, then the topic’s configuration.',
+          'The simulation handles one command, message or timer at a time on a virtual clock, and rejects commands that cannot apply. The network can delay or drop any message, and an outage holds messages until it ends, unless their request times out first. Each broker receives the metadata log in order, and applies broker changes first, then the partition, then the topic’s configuration.',
         sources: [
           'BrokerMetadataPublisher.onMetadataUpdate',
           'NetworkClient.handleTimedOutRequests',

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../core/command';
 import type { EndPoint, Ms } from '../../../core/ids';
 import { messagesIn } from '../in-flight';
+import { ask } from '../testing/ask';
 import { clock, produce, Run } from '../testing/play';
 
 const outage = (node: number, peer: EndPoint): Command => ({
@@ -125,4 +126,10 @@ it.each<[string, Command[]]>([
   run.then({ type: 'partitionZone', zone: 'c', holds: true }, produce('1', 'a'), clock(500));
   expect(run.then(commands, clock(500)).log(3)).toBe('');
   expect(run.then({ type: 'healZone', zone: 'c' }, clock(20)).log(3)).toBe(log);
+});
+
+it('is explained as a disconnected link whose messages wait', () => {
+  const { sentence, notes } = ask(new Run().then(outage(3, 1)), { kind: 'link', from: 1, to: 3 });
+  expect(sentence).toMatch('is disconnected, and its messages wait');
+  expect(notes).toMatch('If a request times out first');
 });
