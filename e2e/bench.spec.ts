@@ -5,6 +5,7 @@ import { expect, test } from './simulator-page';
 const ROWS = [
   'Playback frame, Kafka with 3 brokers',
   'Random seek in a 1,000-frame run, MiniKafka',
+  'Dragging a fault in a five-minute run',
   'Open a scenario from the list',
   'Worker heap, Kafka',
   'Live display frame, main-thread CPU',

@@ -66,7 +66,7 @@ const EVERY_METHOD = `export default {
   start: '#/minikafka/shrink-recover-fence/0',
   run: async (tour) => {
     const { page } = tour;
-    const slider = page.getByRole('slider');
+    const slider = page.getByRole('slider', { name: 'Timeline' });
     const dialog = page.getByRole('dialog');
     const produce = dialog.getByRole('button', { name: 'produce', exact: true });
     const check = (what, actual, wanted) => {

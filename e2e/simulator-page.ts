@@ -89,7 +89,7 @@ export class SimulatorPage {
   }
 
   get timeline(): Locator {
-    return this.page.getByRole('slider');
+    return this.page.locator('.tracks').getByRole('slider');
   }
 
   /** The stage's elements and texts, for comparing pictures. Attributes are sorted, since their order depends on earlier frames. */
@@ -104,7 +104,7 @@ export class SimulatorPage {
 
   /** Number of the frame at the playhead. */
   async frame(): Promise<number> {
-    return Number(await this.page.locator('[role="slider"]').getAttribute('aria-valuenow'));
+    return Number(await this.page.locator('.tracks [role="slider"]').getAttribute('aria-valuenow'));
   }
 
   /** Shows a panel of the inspector, which it opens first if necessary. */

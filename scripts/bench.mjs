@@ -21,6 +21,7 @@ import {
   growthTable,
   liveReport,
   partitionsTable,
+  ratioTable,
   report,
   table,
   videoReport,
@@ -39,6 +40,7 @@ const USAGE = `npm run bench -- [options]
   --tiny          take every measurement once on the least input, to see that the benchmark works
   --built DIR     measure the page that is built in DIR, and do not build it
   --live          measure only live play
+  --fault         measure only dragging a fault in a five-minute run
   --growth        measure only ten times the commands, held messages and waiting requests; needs no browser
   --partitions    measure only several partitions against one; needs no browser
   --simulation    measure only ten minutes of a cluster, against release 0.3.0; needs no browser
@@ -109,6 +111,14 @@ async function run(builds) {
     askModelWorker(context, url, join(workDir, 'model'), { type, lengths: sizes });
   const isComparison = builds.length > 1;
   // The model worker goes first: once the service worker is installed, Playwright cannot serve its script.
+  if (options.fault) {
+    const { fault } = await ask('runFiles', []);
+    const only = new Figures(context, await Sampler.open(context, size), builds, size);
+    await only.installOffline();
+    await only.draggingFault(fault);
+    console.log(ratioTable('Main-thread CPU time', 'cpu', only.figures));
+    return;
+  }
   console.error('Running the models');
   const liveLengths = [Math.round(options.frames / 100), options.frames];
   const liveRuns = isComparison ? null : await ask('live', liveLengths);
@@ -181,6 +191,7 @@ function readOptions() {
         built: { type: 'string' },
         'no-films': { type: 'boolean', default: false },
         live: { type: 'boolean', default: false },
+        fault: { type: 'boolean', default: false },
         growth: { type: 'boolean', default: false },
         partitions: { type: 'boolean', default: false },
         simulation: { type: 'boolean', default: false },
@@ -216,6 +227,13 @@ function readOptions() {
       [values.simulation, values.partitions, values.cluster, ...others].some(Boolean)
     )
       throw new Error('--debrief cannot be combined with another part or with --against.');
+    if (
+      values.fault &&
+      [values.debrief, values.simulation, values.partitions, values.cluster, ...others].some(
+        Boolean,
+      )
+    )
+      throw new Error('--fault cannot be combined with another part or with --against.');
     const noCheckout = values.against.find((folder) => !existsSync(join(folder, 'src/check')));
     if (values.check && noCheckout !== undefined)
       throw new Error(

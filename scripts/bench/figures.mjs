@@ -50,6 +50,7 @@ export class Figures {
     const kafkaRuns = await this.longRuns('Kafka', runFiles.kafka, lengths);
     await this.longRuns('MiniKafka', runFiles.miniKafka, lengths);
     await this.dragging(kafkaRuns, lengths[1]);
+    await this.draggingFault(runFiles.fault);
     await this.crowdedStage(JSON.stringify(crowdedRun(JSON.parse(runFiles.kafka[0]))));
     await this.openingScenarios();
     await this.firstVisit();
@@ -144,6 +145,22 @@ export class Figures {
       { rounds, baselinesPerRound: 7 },
       (page, key, round) =>
         act(page, 'drag', key, { from: round / rounds, to: (round + 1) / rounds, moves }),
+    );
+  }
+
+  async draggingFault(file) {
+    if (this.urls.length > 1) return;
+    await this.measureInPages(
+      { name: 'Dragging a fault in a five-minute run', continuous: true },
+      await this.importRun(file),
+      { rounds: 6, baselinesPerRound: 7 },
+      async (page, key, round) => {
+        if (round === 0) await act(page, 'pressKey', '', 'End');
+        await act(page, 'dragFault', key, {
+          pixels: 100 * (round + 1),
+          moves: 2 * this.size.dragMoves,
+        });
+      },
     );
   }
 

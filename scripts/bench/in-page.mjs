@@ -146,6 +146,30 @@ export function installTools() {
       await settle();
     },
 
+    async dragFault(key, { pixels, moves }) {
+      const find = () => document.querySelector('[data-testid="fault-bar"] .whole');
+      await until(find);
+      const target = find();
+      target.setPointerCapture = () => undefined;
+      const { left, width } = target.getBoundingClientRect();
+      const mouse = { isPrimary: true, pointerId: 7, pointerType: 'mouse', bubbles: true };
+      const send = (type, by) =>
+        target.dispatchEvent(new PointerEvent(type, { clientX: left + width / 2 + by, ...mouse }));
+      const before = target.ariaValueNow;
+      send('pointerdown', 0);
+      await settle();
+      start();
+      for (let move = 1; move <= moves; move += 1) {
+        send('pointermove', (pixels * move) / moves);
+        await painted();
+        end(key);
+      }
+      if (target.ariaValueNow === before) throw new Error('The fault did not move.');
+      send('pointercancel', pixels);
+      await until(() => document.querySelector('[data-idle="true"]') !== null);
+      await settle();
+    },
+
     async pressKey(key, name) {
       await timeUntilPainted(key, () => press(name));
       await settle();

@@ -52,7 +52,7 @@ export function videoReport({ exported, recorded }, { height }) {
 }
 
 /** Divides each figure by the baseline samples that were interleaved with it: median by median, p95 by p95. */
-function ratioTable(title, field, figures) {
+export function ratioTable(title, field, figures) {
   const rows = figures.map(({ name, baseline, samples: [samples] }) => {
     const [own, base] = [samples, baseline].map((list) => list.map((sample) => sample[field]));
     const cell = (fraction) => {

@@ -1,6 +1,7 @@
 /// <reference lib="webworker" />
 import { kafka } from '../models/kafka/model';
 import { miniKafka } from '../models/minikafka/model';
+import { faultRunFile } from './fault-run';
 import { liveRunFile, measureLiveFrames } from './live-bench';
 import { kafkaLoad, MINIKAFKA_LOAD } from './long-run';
 import { longRunFile, measureModel, type Lengths } from './model-bench';
@@ -24,6 +25,7 @@ function live(lengths: Lengths) {
 
 function runFiles(lengths: Lengths) {
   return {
+    fault: faultRunFile(300_000),
     kafka: lengths.map((frames) => longRunFile(kafka, threeBrokers, frames)),
     miniKafka: lengths.map((frames) => longRunFile(miniKafka, MINIKAFKA_LOAD, frames)),
   };

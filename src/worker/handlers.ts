@@ -57,6 +57,7 @@ type Handlers = {
 
 // A lesson's first frame needs none of these.
 const lessons = () => loaded(import('./lessons/requests'));
+const faultEdits = () => loaded(import('./runs/edit-fault'));
 const links = () => loaded(import('./links/requests'));
 export const tryIts = () => loaded(import('./try-it/requests'));
 
@@ -135,6 +136,7 @@ export const handlers: Handlers = {
   }),
   undo: opening(({ loader, runs }, { runId }) => loader.undo(runs.get(runId))),
   redo: opening(({ loader, runs }, { runId }) => loader.redo(runs.get(runId))),
+  editFault: opening(async (context, edit) => (await faultEdits()).editFault(context, edit)),
   closeRun: queued(({ runs }, { runId }) => {
     runs.release(runs.get(runId));
     return DONE;

@@ -37,7 +37,7 @@ export class Commands {
   /** Set while a lesson is edited. A command then goes into the lesson instead of starting a branch. */
   insert = $state.raw<((command: Command) => Promise<void>) | null>(null);
   /** While a challenge is open, the clock runs after each action until the cluster has settled. */
-  isInChallenge = false;
+  isInChallenge = $state(false);
   /** How many actions in a challenge have not had their clock run yet. */
   private unsettled = $state(0);
   readonly isSettling: boolean = $derived(this.unsettled > 0);

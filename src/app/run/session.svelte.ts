@@ -198,8 +198,9 @@ export class Session {
       await this.adopt(await this.request(request), { keepFailure });
       onshown?.();
     });
-    // A Try it adds nothing to the catalogue, and its slider must not wait for that.
-    if (done && (!this.run?.tryIt || this.catalogue === null)) await this.refreshCatalogue();
+    // A Try it or a draft adds nothing to the catalogue, and dragging must not wait for that.
+    const isListed = !this.run?.tryIt && !this.run?.draftOf;
+    if (done && (isListed || this.catalogue === null)) await this.refreshCatalogue();
     else if (!done && failure !== null) this.failure = failure;
     return done;
   }

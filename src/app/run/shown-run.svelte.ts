@@ -69,7 +69,9 @@ export class ShownRun {
     const { runId } = run;
     const target = Math.min(frame ?? Math.ceil(wanted), run.frames - 1);
     const continues =
-      [runId, run.forkedFrom?.runId].includes(this.run?.runId ?? '') ||
+      [runId, run.draftOf, run.forkedFrom?.runId].includes(
+        this.run?.draftOf ?? this.run?.runId ?? '',
+      ) ||
       (run.tryIt !== null && run.tryIt.key === this.run?.tryIt?.key);
     if (!continues) this.requests.partition = null;
     const { partition } = this.requests;
@@ -77,8 +79,8 @@ export class ShownRun {
     frameStore.columns = this.columnsFor(run.config.brokers);
     frameStore.pinnedMetrics = this.pins.of(run) ?? [];
     const [frames, { overview }] = await Promise.all([
-      // A slider passes many runs, of which it shows one frame each.
-      frameStore.fetch(target, { runId, ...(run.tryIt !== null && { reach: 1 }) }),
+      // Dragging passes many runs, of which it shows one frame each.
+      frameStore.fetch(target, { runId, ...((run.tryIt ?? run.draftOf) !== null && { reach: 1 }) }),
       this.requests.send({ type: 'overview', runId, columns: OVERVIEW_COLUMNS }),
     ]);
     if (runId !== this.run?.runId) this.listeners.onLeave();

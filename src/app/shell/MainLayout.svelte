@@ -268,6 +268,7 @@
         {@attach observeSize(timelineResized)}
       >
         <RunTimeline
+          editsFaults
           detailed={detail.level === 'internals'}
           phone={stacked.current}
           shown={inSpaceTime ? shown : null}

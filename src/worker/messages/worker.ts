@@ -18,6 +18,7 @@ export const worker = messages('worker', {
     `This run has more than ${most} frames, so it opens only when you choose it.`,
   readingFile: 'Reading the file…',
   replaying: (title: string) => `Replaying “${title}”…`,
+  faultEdit: 'change a fault',
   runningCommand: 'Running the command…',
   countingFrames: 'Checking the run against the limit on frames…',
   comparing: 'Comparing the runs…',

@@ -17,6 +17,7 @@ export const worker: Translation<typeof english> = {
   largerThanLimit: (most) => `这次运行超过 ${most} 帧，只有在你选择它时才会打开。`,
   readingFile: '正在读取文件…',
   replaying: (title) => `正在重放“${title}”…`,
+  faultEdit: '修改故障',
   runningCommand: '正在执行命令…',
   countingFrames: '正在检查运行是否超过帧数上限…',
   comparing: '正在比较两次运行…',

@@ -35,6 +35,7 @@ import type {
   RunSnapshot,
   SpaceTime,
 } from './runs';
+import type { FaultEdit } from './faults';
 import type { TryChart } from './try-it';
 
 /** The parameter of every request about one run. */
@@ -143,6 +144,9 @@ export interface Requests {
   keepRun: Call<OfRun & { frame: FrameIndex }, Opened>;
   undo: Call<OfRun, Opened>;
   redo: Call<OfRun, Opened>;
+
+  /** Opens a draft or a branch in which one fault is moved, resized or deleted. */
+  editFault: Call<OfRun & FaultEdit, Opened>;
 
   /** Releases the reference that one {@link Opened} response added. */
   closeRun: Call<OfRun, Done>;

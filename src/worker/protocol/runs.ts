@@ -16,6 +16,7 @@ import type { FrameGroup } from '../../engine/partitions/frame-group';
 import type { ConclusionInfo } from './challenge';
 import type { LiveTopic, WholeCluster } from './cluster';
 import type { Failure } from './failure';
+import type { RunFaults } from './faults';
 import type { MetricTile, Staging, Subject } from './subject';
 import type { TryItInfo } from './try-it';
 import type { Importance } from '../../engine/importance';
@@ -188,6 +189,10 @@ export interface RunInfo {
   readonly live: LiveInfo;
   /** True while nothing of the run is stored. The user's first command or branch stores it. */
   readonly isEphemeral: boolean;
+  /** While a fault is dragged, the run that this one is a draft of. */
+  readonly draftOf: string | null;
+  /** Null unless the run is the user's or a Try it. */
+  readonly faults: RunFaults | null;
   readonly beats: readonly StepInfo[];
   readonly questions: readonly QuestionInfo[];
   /** Null unless the run is a lesson of the course, or a branch of one that reaches its challenge. */

@@ -115,12 +115,15 @@ export class ActiveRuns {
       playhead,
       from,
       isEphemeral = false,
-    }: { playhead: FrameIndex; from: FrameIndex; isEphemeral?: boolean },
+      isEdit = false,
+    }: { playhead: FrameIndex; from: FrameIndex; isEphemeral?: boolean; isEdit?: boolean },
   ): Promise<ActiveRun> {
     const open = newRun(this.repository, run, track);
     open.playhead = playhead;
     open.isEphemeral = isEphemeral;
-    const parent = this.parentWithUndoneCommands(run);
+    if (run.forkedFrom !== null) this.repository.edits.endRedo(run.forkedFrom.runId);
+    // Undoing the edit of a fault returns to the parent as it is now.
+    const parent = isEdit ? null : this.parentWithUndoneCommands(run);
     const puts = [
       ...sessionPut(run.runId),
       ...recordSolutions(this.repository, this.exercises, open, from),
@@ -136,8 +139,8 @@ export class ActiveRuns {
   }
 
   /** Opens a run that is never stored, so that it needs no lock. It replaces an open one with the same id. */
-  addUnstored(open: OpenRun): ActiveRun {
-    const lock = { role: 'writer', release: () => undefined } as const;
+  addUnstored(open: OpenRun, release = (): void => undefined): ActiveRun {
+    const lock = { role: 'writer', release } as const;
     const active = this.find(open.run.runId) ?? {
       open,
       lock,
@@ -148,6 +151,16 @@ export class ActiveRuns {
     active.open = open;
     this.runs.set(open.run.runId, active);
     return active;
+  }
+
+  /** Opens a variation of a run that is never stored. It keeps that run open, for the next draft and for Escape. */
+  addDraft(parent: ActiveRun, runId: string, track: TrackHandle, playhead: FrameIndex): ActiveRun {
+    const draftOf = parent.open.run;
+    const open = newRun(this.repository, { ...draftOf, runId }, track);
+    parent.references += 1;
+    return this.addUnstored({ ...open, playhead, isEphemeral: true, draftOf }, () => {
+      this.release(parent);
+    });
   }
 
   /** Appends a command to a run that this tab writes. */
@@ -169,7 +182,7 @@ export class ActiveRuns {
   /** Stores an ephemeral run, which is an ordinary one from then on. */
   async keep(active: ActiveRun): Promise<void> {
     const { open } = active;
-    if (!open.isEphemeral || open.narration !== undefined) return;
+    if (!open.isEphemeral || open.narration !== undefined || open.draftOf !== undefined) return;
     open.isEphemeral = false;
     // Other runs may have been created since this one was named.
     const { repository } = this;

@@ -24,6 +24,8 @@ export interface OpenRun {
   trouble: StorageTrouble | null;
   /** An ephemeral run is neither stored nor listed until the user acts on it. */
   isEphemeral: boolean;
+  /** Only for a draft, which stays ephemeral: the run whose fault is being dragged. */
+  readonly draftOf?: Run;
   /** Only for a position of a Try it, which stays ephemeral. */
   readonly narration?: Narration;
 }

@@ -9,6 +9,8 @@ import { endsFrom } from '../../engine/runs-clock';
 import { conclusionOf } from '../scenarios/conclusion';
 import { scenarioCommandCount, lessonOf } from '../scenarios/lesson';
 import type { RunRepository } from './run-repository';
+import { worker as t } from '../messages/worker';
+import { faultBarsOf } from '../vary/bars';
 import { liveInfo } from './live-play';
 import { undoTarget, type ActiveRun } from './open-run';
 import type { RunInfo } from '../protocol';
@@ -24,7 +26,7 @@ export function runInfo(
     grade: Grader;
   },
 ): RunInfo {
-  const { run, track, writer, trouble, solved, narration } = active.open;
+  const { run, track, writer, trouble, solved, narration, draftOf } = active.open;
   const { scenario } = around;
   const taught = narration === undefined ? scenario : null;
   const lesson = lessonOf(taught, track, around.grade);
@@ -48,6 +50,8 @@ export function runInfo(
     endsFrom: endsFrom(track),
     live: liveInfo(track),
     isEphemeral: active.open.isEphemeral,
+    draftOf: draftOf?.runId ?? null,
+    faults: run.kind === 'own' || narration !== undefined ? faultBarsOf(track) : null,
     beats: lesson.beats,
     questions: lesson.questions,
     conclusion: conclusionOf(taught, track),
@@ -66,12 +70,12 @@ export function runInfo(
     }),
     forkedFrom: run.forkedFrom,
     origin: originOf(run, around.repository),
-    family: narration === undefined ? around.repository.family(run) : [],
+    family: narration === undefined ? around.repository.family(draftOf ?? run) : [],
     exercises: [...solved]
       .filter(([, frame]) => frame < track.frameCount)
       .map(([exerciseId, frame]) => ({ exerciseId, frame })),
     role: active.role,
-    ...ends(active, scenarioCommandCount(scenario, track)),
+    ...ends(active, scenarioCommandCount(scenario, track), around.repository),
     storage: { kind: isStored ? 'indexeddb' : 'memory', trouble },
     ...narration?.info(),
   };
@@ -106,7 +110,11 @@ function originOf(run: Run, repository: RunRepository): RunInfo['origin'] {
 }
 
 /** What undo and redo would do. Only the writer of a user's run has them, and the scenario's steps stay. */
-function ends({ open, role }: ActiveRun, given: StepNumber): Pick<RunInfo, 'undo' | 'redo'> {
+function ends(
+  { open, role }: ActiveRun,
+  given: StepNumber,
+  { edits }: RunRepository,
+): Pick<RunInfo, 'undo' | 'redo'> {
   const { run, track, fullTrack } = open;
   if (run.kind !== 'own' || role !== 'writer') return { undo: null, redo: null };
   const { length } = track.commands;
@@ -116,5 +124,7 @@ function ends({ open, role }: ActiveRun, given: StepNumber): Pick<RunInfo, 'undo
   return {
     undo: last === undefined ? null : commandName(last.type),
     redo: next === undefined ? null : commandName(next.type),
+    ...(edits.undoOf(open) !== null && { undo: t().faultEdit }),
+    ...(edits.redoOf(open) !== null && { redo: t().faultEdit }),
   };
 }

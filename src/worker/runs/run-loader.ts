@@ -150,6 +150,20 @@ export class RunLoader {
     });
   }
 
+  /** Stores a run with an edited fault as a branch, which shares its parent's commands up to `step`. */
+  async addEdited(
+    parent: ActiveRun,
+    track: TrackHandle,
+    { step, playhead }: { step: StepNumber; playhead: FrameIndex },
+  ): Promise<ActiveRun> {
+    await this.runs.keep(parent);
+    const frame = track.lastFrameOf(step);
+    const run = this.branchOf(parent.open.run, step, frame);
+    const edited = await this.runs.add(run, track, { playhead, from: frame + 1, isEdit: true });
+    this.repository.edits.noteEdit(parent.open, edited.open);
+    return edited;
+  }
+
   /** Runs a command: at the end of a user's run that this tab writes, otherwise on a new branch. */
   async perform(active: ActiveRun, input: Command, after: FrameIndex): Promise<ActiveRun> {
     const { open, role } = active;
@@ -159,8 +173,9 @@ export class RunLoader {
       throw wrongInput('command.type', (t) => t.notOffered(track.modelTitle, command.type));
     }
     if (isLive(command)) throw wrongInput('command.live', (t) => t.liveIsNoCommand);
-    const isEnd = checkFrame(track, after, 'after') >= endsFrom(track) && undoneCount(open) === 0;
-    if (isEnd && run.kind === 'own' && role === 'writer') {
+    const canRedo = undoneCount(open) > 0 || this.repository.edits.redoOf(open) !== null;
+    const isEnd = checkFrame(track, after, 'after') >= endsFrom(track) && !canRedo;
+    if (isEnd && run.kind === 'own' && role === 'writer' && open.draftOf === undefined) {
       if (!(await open.writer?.isOutdated())) return await this.runs.extend(active, command);
       // The branch's title must not repeat one that the other tab has used.
       await this.repository.refresh();
@@ -168,18 +183,30 @@ export class RunLoader {
     return await this.branch(active, after, command);
   }
 
-  /** Undoes the newest command of a user's run. Commands that came from the scenario cannot be undone. */
+  /** Undoes the newest command or edit of a user's run. Commands that came from the scenario cannot be undone. */
   async undo(active: ActiveRun): Promise<ActiveRun> {
     const { run, track } = await this.editable(active);
+    const originalId = this.repository.edits.undoOf(active.open);
+    if (originalId !== null) {
+      const original = await this.openRun(originalId, null);
+      this.repository.edits.noteUndo(original.open, active.open);
+      return original;
+    }
     const given = scenarioCommandCount(this.scenarios.cached(run.scenarioId), track);
     const step = undoTarget(active.open);
     if (step < given) throw nothingTo('nothingToTakeBack', 'nothingGivenByHand');
     return await this.runs.showStep(active, step);
   }
 
-  /** Redoes the command that was undone last. */
+  /** Redoes the command or edit that was undone last. */
   async redo(active: ActiveRun): Promise<ActiveRun> {
     const { track, fullTrack } = await this.editable(active);
+    const editedId = this.repository.edits.redoOf(active.open);
+    if (editedId !== null) {
+      const edited = await this.openRun(editedId, null);
+      this.repository.edits.endRedo(active.open.run.runId);
+      return edited;
+    }
     const { length } = track.commands;
     if (length === fullTrack.commands.length) {
       throw nothingTo('nothingToGiveAgain', 'nothingTakenBack');

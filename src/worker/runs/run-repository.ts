@@ -1,6 +1,7 @@
 import { localizeScenario } from '../../lessons/localize';
 import { RUN_FRAMES_MAX, TITLE_LENGTH_MAX } from '../../core/limits';
 import type { KeyValue } from '../storage/key-value';
+import { EditHistory } from './edit-history';
 import type { OpenRun } from './open-run';
 import type { RunBranch, RunSummary, StorageTrouble } from '../protocol';
 import { worker as t } from '../messages/worker';
@@ -21,6 +22,7 @@ export class RunRepository {
   readonly memory = new Map<string, OpenRun>();
   /** Where exercises were solved, by exercise. */
   readonly solutions = new Map<string, Solution>();
+  readonly edits = new EditHistory((runId) => this.has(runId));
   private stored = new Map<string, ListedRun>();
   private readonly scenarios: Scenarios;
 

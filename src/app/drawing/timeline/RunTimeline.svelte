@@ -10,6 +10,8 @@
   interface Props {
     /** Adds the log end offset and high watermark lines, a glyph for each event, and single-frame buttons. */
     readonly detailed?: boolean;
+    /** Lets the user drag the faults of their own runs. */
+    readonly editsFaults?: boolean;
     /** Makes the targets large enough for a finger. */
     readonly phone?: boolean;
     /** The frames that the space-time view shows; `to` is exclusive. */
@@ -22,7 +24,14 @@
     readonly run?: RunInfo;
     readonly overview?: Overview;
   }
-  const { detailed = false, phone = false, shown = null, ahead, ...given }: Props = $props();
+  const {
+    detailed = false,
+    editsFaults = false,
+    phone = false,
+    shown = null,
+    ahead,
+    ...given
+  }: Props = $props();
   const { session } = getRunContext();
 
   const run = $derived(given.run ?? session.run);
@@ -33,7 +42,16 @@
   {#snippet children(width, stacked)}
     {#if run !== null && overview !== null}
       <RunTransport startMs={overview.startMs} {stacked} {detailed} />
-      <RunTracks {run} {overview} {width} {detailed} {stacked} touch={phone} {shown} />
+      <RunTracks
+        {run}
+        {overview}
+        {width}
+        {detailed}
+        {editsFaults}
+        {stacked}
+        touch={phone}
+        {shown}
+      />
       {#if detailed && ahead !== undefined}<div class="ahead">{@render ahead()}</div>{/if}
     {/if}
   {/snippet}

@@ -1,3 +1,9 @@
+<script lang="ts" module>
+  import { Chunk } from '../../ui/chunk.svelte';
+
+  const faultChunk = new Chunk(() => import('./FaultBars.svelte'));
+</script>
+
 <script lang="ts">
   import { reachedStep } from '../../../engine/reached-step';
   import type { Overview, RunInfo } from '../../../worker/protocol';
@@ -12,7 +18,7 @@
   import { layoutOf } from './layout/layout';
   import { drawnUntil, notableGaps, roomFor } from './layout/live';
   import { violationMarks } from './layout/marks';
-  import { frameScale } from './layout/scale';
+  import { frameScale, type FrameScale } from './layout/scale';
   import { markersOf } from './layout/steps';
   import { underReplicatedName } from './layout/under-replicated';
   import { timeline as t } from './messages/timeline';
@@ -26,11 +32,28 @@
     readonly width: number;
     readonly detailed: boolean;
     readonly stacked: boolean;
+    readonly editsFaults: boolean;
     readonly touch: boolean;
     readonly shown: { readonly from: number; readonly to: number } | null;
   }
-  const { run, overview: whole, width, detailed, stacked, touch, shown }: Props = $props();
-  const { session, player, predictions, detail, narrative } = getRunContext();
+  const {
+    run,
+    overview: whole,
+    width,
+    detailed,
+    stacked,
+    editsFaults,
+    touch,
+    shown,
+  }: Props = $props();
+  const { session, player, predictions, detail, narrative, commands } = getRunContext();
+
+  // A challenge must not be solved by deleting its fault.
+  const isEditable = $derived(editsFaults && run.isOwn && !commands.isInChallenge);
+  const faults = $derived(isEditable || run.tryIt !== null ? run.faults : null);
+  const hasFaults = $derived(faults !== null && faults.bars.length > 0);
+  const FaultBars = $derived((hasFaults ? faultChunk.load() : faultChunk).module?.default);
+  let faultBars = $state<{ heldScale(): FrameScale | null }>();
 
   // None of this is recomputed when the playhead moves, unless it passes a question.
   const known = $derived(player.isLive ? drawnUntil(session.index) : run.frames);
@@ -51,7 +74,9 @@
       isWholeCluster,
     }),
   );
-  const scale = $derived(frameScale({ left: layout.left, width: layout.width, frames: room }));
+  const ownScale = $derived(frameScale({ left: layout.left, width: layout.width, frames: room }));
+  const heldScale = $derived(faultBars?.heldScale() ?? null);
+  const scale = $derived(heldScale ?? ownScale);
   const bands = $derived(brokers.map((broker) => bandOf(overview, broker, scale, until)));
   const idle = $derived(idleMarks(notableGaps(overview.gaps, liveFrom), scale));
   const violations = $derived(
@@ -83,6 +108,7 @@
 <Tracks
   drawn={{ overview, layout, scale, until, bands, idle, markers }}
   coloursEpochs={detail.coloursEpochs}
+  hasLabels={!hasFaults && heldScale === null}
   {names}
   {width}
   frames={run.frames}
@@ -121,6 +147,16 @@
     <Branches {run} {scale} {until} {stacked} />
   {/if}
 </Tracks>
+{#if faults !== null && FaultBars !== undefined}
+  <FaultBars
+    bind:this={faultBars}
+    {faults}
+    scale={ownScale}
+    {until}
+    overlap={layout.height - layout.stepsY + 11}
+    {isEditable}
+  />
+{/if}
 
 <style>
   .shown {

@@ -29,6 +29,8 @@
     /** Marks on top of the slider. */
     readonly children?: Snippet;
     readonly coloursEpochs?: boolean;
+    /** False where something else takes their row. */
+    readonly hasLabels?: boolean;
   }
   const {
     drawn,
@@ -45,12 +47,13 @@
     details,
     children,
     coloursEpochs = false,
+    hasLabels = true,
   }: Props = $props();
 
   const { layout, scale, bands, idle, markers } = $derived(drawn);
   const fixedLabels = $derived(chooseLabels(markers, scale));
   const current = $derived(markers[reachedStep(markers, index) ?? -1]);
-  const labels = $derived(withCurrent(fixedLabels, current, scale));
+  const labels = $derived(hasLabels ? withCurrent(fixedLabels, current, scale) : []);
 
   /** The mouse's position in the slider. */
   let mouse = $state.raw<Point | null>(null);

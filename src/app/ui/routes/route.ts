@@ -160,6 +160,12 @@ export function withDisplay(place: string, { view, partition }: Display): string
 
 /** The hash that names a frame of a run. */
 export function frameHash(run: RunInfo, frame: number | null, display: Display): string {
+  if (run.draftOf)
+    return frameHash(
+      { ...run, runId: run.draftOf, draftOf: null, isEphemeral: false },
+      null,
+      display,
+    );
   const { modelId, scenarioId, runId, isOwn, isEphemeral, partitions, tryIt } = run;
   if (tryIt !== null && scenarioId !== null)
     return withDisplay(

@@ -1,0 +1,61 @@
+import type { FaultBar, FaultSpan } from '../../worker/protocol';
+import type { Session } from './session.svelte';
+
+/** One change of a fault: any number of drafts, and then one branch or none. */
+export class FaultGesture {
+  private readonly runId: string;
+  private readonly shownMs: number;
+  /** The newest position that has not been requested. It replaces an older one, so a slow replay builds no queue. */
+  private waiting: FaultSpan | null = null;
+  private isReplaying = false;
+  private hasDrafts = false;
+
+  constructor(
+    private readonly session: Session,
+    private readonly bar: FaultBar,
+    private readonly onrejected: () => void,
+  ) {
+    this.runId = session.run?.runId ?? '';
+    this.shownMs = session.moment?.frame.view.nowMs ?? 0;
+  }
+
+  /** False once the user has opened an unrelated run. */
+  private get isShown(): boolean {
+    const { run } = this.session;
+    return (run?.draftOf ?? run?.runId) === this.runId;
+  }
+
+  async show(span: FaultSpan): Promise<void> {
+    this.waiting = span;
+    if (this.isReplaying) return;
+    this.isReplaying = this.hasDrafts = true;
+    for (let next = this.take(); next !== null && this.isShown; next = this.take())
+      if (!(await this.request(next, true))) this.onrejected();
+    this.isReplaying = false;
+  }
+
+  /** Null deletes the fault. Returns whether the run has changed. */
+  async commit(span: FaultSpan | null): Promise<boolean> {
+    this.waiting = null;
+    const isSame = span?.fromMs === this.bar.fromMs && span.toMs === this.bar.toMs;
+    if (!isSame && this.isShown && (await this.request(span, false))) return true;
+    if (this.hasDrafts && this.isShown)
+      await this.session.open(
+        { type: 'openRun', runId: this.runId, frame: null },
+        { keepFailure: true },
+      );
+    return false;
+  }
+
+  private take(): FaultSpan | null {
+    const { waiting } = this;
+    this.waiting = null;
+    return waiting;
+  }
+
+  private request(span: FaultSpan | null, isDraft: boolean): Promise<boolean> {
+    const { runId, shownMs } = this;
+    const { position } = this.bar;
+    return this.session.open({ type: 'editFault', runId, position, span, shownMs, isDraft });
+  }
+}

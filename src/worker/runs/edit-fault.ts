@@ -1,0 +1,79 @@
+import { firstIndex } from '../../core/first-index';
+import { CLUSTER_TIME_MAX_MS } from '../../core/limits';
+import type { TrackHandle } from '../../engine/track-handle';
+import { variations as t } from '../messages/variations';
+import { worker } from '../messages/worker';
+import type { FaultEdit, OfRun } from '../protocol';
+import { Rejection } from '../validation/rejection';
+import { CannotVary, vary, type Variation } from '../vary';
+import { faultsOf, startMsOf, type Fault } from '../vary/faults';
+import { spreadFrom } from '../vary/schedule';
+import type { ActiveRun } from './open-run';
+import { runCommands } from './run-commands';
+import type { RunContext } from './run-context';
+
+/** Moves, resizes or deletes a fault. The result is a draft or a branch, so the run itself stays as it is. */
+export async function editFault(
+  context: RunContext,
+  { runId, ...edit }: OfRun & FaultEdit,
+): Promise<ActiveRun> {
+  const parent = context.runs.get(runId);
+  const { track, step } = await replayEdited(parent.open.track, edit).catch(explain);
+  const { nowMs } = track.rows;
+  const playhead =
+    firstIndex(1, track.frameCount, (frame) => (nowMs[frame] ?? 0) > edit.shownMs) - 1;
+  return edit.isDraft
+    ? context.runs.addDraft(parent, `draft-${context.newId()}`, track, playhead)
+    : await context.loader.addEdited(parent, track, { step, playhead });
+}
+
+/** `step` is the last one that both runs share. */
+async function replayEdited(original: TrackHandle, edit: FaultEdit) {
+  const faults = faultsOf(original);
+  const fault = faults.find(({ position }) => position === edit.position);
+  if (fault === undefined) throw new CannotVary(t().noFault(edit.position));
+  const { commands, shared } = vary(original, variationsOf(original, fault, edit));
+  const step = shared ?? 0;
+  const track = original.upTo(step);
+  await runCommands(track, commands.slice(step), {
+    activity: worker().runningCommand,
+    pathOf: () => 'command',
+  });
+  // A fault without an effect has no bar, so it could not be dragged back.
+  if (!edit.isDraft && edit.span !== null && faultsOf(track).length < faults.length)
+    throw new CannotVary(t().faultsCollide);
+  return { track, step };
+}
+
+function variationsOf(
+  track: TrackHandle,
+  fault: Fault,
+  { position, span }: FaultEdit,
+): Variation[] {
+  if (span === null) return [{ kind: 'remove', position }];
+  const { fromMs, toMs } = span;
+  if (Math.max(fromMs, toMs ?? 0) > CLUSTER_TIME_MAX_MS) throw new CannotVary(t().tooLate);
+  const lengthMs = (toMs ?? Infinity) - fromMs;
+  if (lengthMs < 0) throw new CannotVary(t().endsBeforeStart);
+  const move = { kind: 'move', position, atMs: fromMs } as const;
+  if (lengthMs === fault.toMs - fault.fromMs) return [move];
+  if (toMs === null) return [move, { kind: 'resize', position, forMs: null }];
+  // A bar ends with the last command of its repair, and a variation places the first.
+  const isRepaired = fault.toMs !== Infinity;
+  const repairMs = isRepaired
+    ? fault.toMs - startMsOf(track, fault.repairedBy[0]?.position ?? position)
+    : (spreadFrom(0, fault.repair).at(-1)?.atMs ?? 0);
+  const resize = { kind: 'resize', position, forMs: Math.max(0, lengthMs - repairMs) } as const;
+  // A repair that was only begun gives way to a whole one.
+  return isRepaired ? [move, resize] : [move, { ...resize, forMs: null }, resize];
+}
+
+function explain(error: unknown): never {
+  if (!(error instanceof CannotVary)) throw error;
+  const sentence = t().cannotEditFault(error.reason);
+  throw new Rejection({ kind: 'input', field: null }, () => ({
+    reason: sentence,
+    sentence,
+    advice: '',
+  }));
+}
