@@ -166,7 +166,8 @@ export function installTools() {
       }
       if (target.ariaValueNow === before) throw new Error('The fault did not move.');
       send('pointercancel', pixels);
-      await until(() => document.querySelector('[data-idle="true"]') !== null);
+      await painted();
+      await until(() => target.closest('[aria-busy="true"]') === null);
       await settle();
     },
 

@@ -42,6 +42,6 @@ test('a fault is moved, resized and deleted without dragging', async () => {
 });
 
 test('a Try it shows its fault, which cannot be edited', async () => {
-  await open('#/kafka/slow-follower/try');
+  await open('#/kafka/follower-leaves-the-isr/try');
   expect((await find('fault-bar')).getAttribute('role')).toBe('img');
 });

@@ -117,6 +117,7 @@
   class:scrolls={lanes.includes(LANES_MAX)}
   role="group"
   aria-label={t().faults}
+  aria-busy={editor.isBusy}
   hidden={placed.length === 0}
   style:margin-top="{-overlap}px"
   style:height="{overlap + (laneCount - 1) * LANE_HEIGHT}px"
@@ -218,6 +219,9 @@
   .whole {
     flex-grow: 1;
     cursor: grab;
+  }
+  [aria-busy='true'] .grip {
+    cursor: progress;
   }
   .grip:not(.whole)::before {
     content: '';

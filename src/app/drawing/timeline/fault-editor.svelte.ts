@@ -40,6 +40,8 @@ export class FaultEditor {
   /** These two are set from the beginning of a gesture until its result is shown. */
   held = $state.raw<Scene | null>(null);
   moved = $state.raw<FaultBar | null>(null);
+  /** A gesture has ended, and the next cannot begin until its result is shown. */
+  isBusy = $state(false);
   /** The fault whose form is open. */
   inForm = $state.raw<FaultBar | null>(null);
   private gesture: { readonly run: FaultGesture; readonly bar: FaultBar } | null = null;
@@ -56,7 +58,7 @@ export class FaultEditor {
   down(press: Press): void {
     this.confirm();
     this.wasDragged = false;
-    if (this.held !== null) return;
+    if (this.isBusy) return;
     this.context.player.stop();
     this.press = press;
   }
@@ -92,7 +94,7 @@ export class FaultEditor {
     // The page's shortcuts must not act on a draft.
     if (isOwn || this.gesture !== null) event.stopPropagation();
     if (key === 'Escape') this.cancel();
-    if (this.press !== null || (this.held !== null && this.gesture === null)) return;
+    if (this.press !== null || this.isBusy) return;
     if (ms !== undefined)
       this.show(shiftedBar(bar, grip, shiftKey ? ms / 10 : ms, this.begin(bar).times));
     else if (deletes) this.change(bar, null);
@@ -138,8 +140,10 @@ export class FaultEditor {
     const { gesture } = this;
     this.gesture = this.press = null;
     if (gesture === null) return;
+    this.isBusy = true;
     const hasChanged = await gesture.run.commit(span);
     this.held = this.moved = null;
+    this.isBusy = false;
     if (!hasChanged) return;
     if (span === null) this.context.notify(t().deleted(gesture.bar.label));
     this.onchanged(span && { ...gesture.bar, ...span });
