@@ -48,8 +48,8 @@ const PURE_TYPES = [PROTOCOL, '^src/app/run/(moment|motion)[.]ts$'];
 /** The only features that may import others, each with those that it may import. They must not form a circle. */
 const FEATURE_EDGES = {
   chapter: ['library'],
-  compare: ['present', 'reference', 'share'],
-  editor: ['sandbox'],
+  compare: ['configuration', 'present', 'reference', 'share'],
+  editor: ['configuration', 'sandbox'],
   home: ['library', 'sandbox'],
   library: ['editor', 'playlists'],
   'open-files': ['editor', 'incident', 'playlists'],

@@ -66,12 +66,33 @@ function lessonBlocks(): readonly string[] {
     declaration(SCENARIO, 'Expectation').comment,
     fields(expectation, 'PartitionExpectation', 'Expectation'),
     meanings('`PartitionCount`', membersOf(declaration(SCENARIO, 'PARTITION_COUNTS'))),
+    ...tryItBlocks(),
     '### `conclusion`',
     fields(schemaAt(lessonSchema, 'conclusion'), 'Conclusion'),
     '### `challenge`',
     fields(schemaAt(lessonSchema, 'conclusion', 'challenge'), 'Challenge'),
     declaration(SCENARIO, 'Milestone').comment,
     meanings('Milestone', variants('PartitionMilestone', 'Milestone')),
+  ];
+}
+
+function tryItBlocks(): readonly string[] {
+  const type = (name: string) => declaration('src/lessons/try-it/try-it.ts', name);
+  const parts = { slider: 'Slider', switch: 'Switch', regions: 'Region' };
+  const measures = declaration('src/lessons/try-it/measure-names.ts', 'MEASURE_UNITS');
+  return [
+    '### `tryIt`',
+    fieldTable(schemaAt(lessonSchema, 'tryIt'), membersOf(type('TryIt'))),
+    ...Object.entries(parts).flatMap(([field, name]) => [
+      `### ${code(field)}`,
+      fieldTable(schemaAt(lessonSchema, 'tryIt', field), membersOf(type(name))),
+    ]),
+    type('Cause').comment,
+    meanings('`varies`', variantsOf(type('Cause'))),
+    type('Shown').comment,
+    meanings('`shows`', variantsOf(type('Shown'))),
+    measures.comment,
+    meanings('Measure', membersOf(measures)),
   ];
 }
 

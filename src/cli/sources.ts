@@ -24,6 +24,7 @@ import type { Scenario } from '../lessons/scenario';
 import { scenarioLoaders } from '../content/scenario-loaders';
 import { MODELS } from '../models';
 import { replayInput, type ReplayOptions } from '../worker/runs/replay';
+import { checkVariations } from '../worker/try-it/requests';
 import { replayLesson } from '../worker/lessons/replay-lesson';
 import { unstoredRun } from '../worker/links/write-link';
 import { scenarioRun } from '../worker/storage/run';
@@ -178,6 +179,7 @@ export async function replay(
 ): Promise<TrackHandle> {
   if ('scenario' in playable) return await replayInput(scenarioRun(playable.scenario), options);
   try {
+    if ('lesson' in playable) await checkVariations(playable.lesson);
     return await showingProgress(context, () =>
       'lesson' in playable
         ? replayLesson(playable.lesson, options)

@@ -53,7 +53,7 @@ test('a lesson is written, reloaded, shared, presented and carried by a playlist
   await edit('Details');
   await fill(field('Title', 'editor'), 'My failover');
   const file = await savedFile(button('Download as a file', 'editor'));
-  expect(JSON.parse(file)).toMatchObject({ format: 'isrscope-lesson/1', title: 'My failover' });
+  expect(JSON.parse(file)).toMatchObject({ format: 'isrscope-lesson/3', title: 'My failover' });
   await edit('Done');
   await reload();
   await expectText('caption-text', CAPTION);

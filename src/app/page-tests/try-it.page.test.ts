@@ -6,6 +6,7 @@ import {
   button,
   byRole,
   click,
+  emptyProfile,
   expectAbsent,
   expectText,
   field,
@@ -14,6 +15,8 @@ import {
   frame,
   idle,
   library,
+  load,
+  more,
   open,
   press,
   reload,
@@ -84,4 +87,33 @@ test.each([
 ])('%s is explained', async (position, reason) => {
   await open(`${LESSON}/${position}`);
   await expectText(byRole('alert'), reason);
+});
+
+test('an author adds one from a fault, a range and an outcome, and shares it with its value', async () => {
+  const edit = (name: string) => click(button(name, 'editor'));
+  await open('#/kafka/follower-rejoins-the-isr/0');
+  await more('Edit a copy');
+  await edit('Try it');
+  await edit('Remove the Try it');
+  await expectAbsent('try-it');
+  await fill(field('The chart shows'), 'Time under-replicated');
+  await fill(field('Words before the slider’s value'), 'Down <b>for</b>');
+  await fill(field('To (s)'), '201');
+  await edit('Save and try');
+  await expectText(byRole('alert'), 'The range has 201 values');
+  await fill(field('From (s)'), '19');
+  await fill(field('To (s)'), '20');
+  await edit('Add a region');
+  await fill(field('Name'), 'Degraded');
+  await edit('Save and try');
+  await expectText('region', 'Degraded');
+  const shorter = parseFloat(textOf(await find('try-result')));
+  await fill(field('Down <b>for</b>'), '1');
+  const headline = `Time under-replicated: ${(shorter + 1).toFixed(1).replace('.0', '')} s.`;
+  await expectText('caption', headline);
+
+  const link = await sharedLink();
+  await emptyProfile();
+  await load(link);
+  await expectText('caption', headline);
 });

@@ -124,7 +124,7 @@ export const scenario = defineScenario({
       'A broker must register, be unfenced and catch up before it rejoins. It cannot register while its old session lasts.',
     commands: [
       { type: 'produce', acks: 'all', values: ['a'] },
-      { type: 'advanceClock', ms: 600 },
+      { type: 'advanceClock', ms: 1_000 },
       { type: 'crash', node: 3 },
       { type: 'produce', acks: 'all', values: ['b'] },
       { type: 'advanceClock', ms: 12_000 },

@@ -8,7 +8,7 @@
   import { RejectedRequest } from '../../run/simulator';
   import Dialog from '../../ui/Dialog.svelte';
   import { compare as t } from './messages/compare';
-  import { comparableSettings } from './settings';
+  import { comparableSettings } from '../configuration/comparable-settings';
   import { openComparison } from '../../ui/routes/comparison-route';
 
   /** Asks what to show beside the open run. */

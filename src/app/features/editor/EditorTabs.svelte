@@ -4,6 +4,7 @@
   import { getUiContext } from '../../ui/context';
   import { keepFocus } from '../../ui/keep-focus';
   import { actionOf, pressOf } from '../../ui/keys';
+  import { lessonEnding } from '../../ui/messages/lesson-ending';
   import SegmentedSwitch from '../../ui/SegmentedSwitch.svelte';
   import CommandList from './CommandList.svelte';
   import { downloadLesson } from './download';
@@ -12,13 +13,25 @@
   import LessonDetails from './LessonDetails.svelte';
   import { editor as t } from './messages/editor';
   import { editorMenu } from './messages/editor-menu';
+  import { tryForm } from './messages/try-form';
   import StepList from './StepList.svelte';
+  import TryForm from './TryForm.svelte';
 
   const { editor, isShown }: { editor: LessonEditor; isShown: boolean } = $props();
   const { session, commands, notify } = getRunContext();
   const { toast } = getUiContext();
-  let tab = $state<'steps' | 'commands' | 'details'>('steps');
+  type Tab = 'steps' | 'commands' | 'try' | 'details';
+  let chosenTab = $state<Tab>('steps');
+  const isTrying = $derived((session.run?.tryIt ?? null) !== null);
+  /** The other tabs are about the lesson's own run. */
+  const tab = $derived(isTrying ? 'try' : chosenTab);
   const problems = $derived(editor.review.problems.filter(({ kind }) => kind !== 'invariant'));
+
+  function choose(next: Tab): void {
+    chosenTab = next;
+    if (next === 'try') void editor.showTryIt();
+    else if (isTrying) void editor.show(0);
+  }
 
   /** Undo also works inside the inputs, so that there is only one history. */
   function keydown(event: KeyboardEvent): void {
@@ -42,6 +55,10 @@
 
   /** Adds a command that was given on the stage or with a key. */
   async function insert(command: Command): Promise<void> {
+    if (isTrying) {
+      notify(tryForm().existingHint);
+      return;
+    }
     const before = editor.lesson;
     await editor.edit(() => editor.withCommandAtPlayhead(command));
     if (editor.lesson === before) return;
@@ -86,9 +103,10 @@
     options={[
       { value: 'steps', name: t().stepsTab },
       { value: 'commands', name: t().commandsTab },
+      { value: 'try', name: lessonEnding().tryIt },
       { value: 'details', name: t().detailsTab },
     ]}
-    bind:value={tab}
+    bind:value={() => tab, choose}
   />
   <span class="count" role="status">
     {problems.length > 0 ? t().problemCount(problems.length) : ''}
@@ -105,6 +123,8 @@
     <StepList {editor} />
   {:else if tab === 'commands'}
     <CommandList {editor} />
+  {:else if tab === 'try'}
+    <TryForm {editor} />
   {:else}
     <LessonDetails {editor} ondownload={download} />
   {/if}
@@ -163,7 +183,7 @@
     cursor: not-allowed;
   }
 
-  /* The look that the three tabs share. */
+  /* The look that the tabs share. */
   .content :global {
     ol,
     ul {

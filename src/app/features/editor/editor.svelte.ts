@@ -3,6 +3,9 @@ import type { StepNumber } from '../../../core/ids';
 import type { AwaitedRecord } from '../../../lessons/awaited-record';
 import { insertCommand, type Cut } from '../../../lessons/edit';
 import type { Probe, ProbeValue, Scenario } from '../../../lessons/scenario';
+import { TRY_LABEL } from '../../../lessons/try-it/position';
+import type { TryIt } from '../../../lessons/try-it/try-it';
+import type { Failure } from '../../../worker/protocol';
 import type { EditedLesson, LessonReview } from '../../../worker/protocol/lessons';
 import type { RunContext } from '../../run/context';
 import { editing } from './editing.svelte';
@@ -34,6 +37,7 @@ export class LessonEditor {
   private isRecomputing = false;
 
   readonly review: LessonReview = $derived.by(() => this.saved.review);
+  readonly storedLesson: Scenario = $derived.by(() => this.saved.lesson);
   readonly canUndo = $derived(this.past.length > 0);
   readonly canRedo = $derived(this.future.length > 0);
   readonly status = $derived.by(() =>
@@ -86,6 +90,25 @@ export class LessonEditor {
       await this.save(step);
     });
     this.isRecomputing = false;
+  }
+
+  /** Saves a Try it and shows it. Returns why it was rejected, which the caller shows instead of the session. */
+  async saveTryIt(tryIt: TryIt): Promise<Failure | null> {
+    const { session } = this.context;
+    await this.edit((lesson) => ({ lesson: { ...lesson, tryIt } }));
+    if (this.lesson.tryIt === tryIt) {
+      if (!session.run?.tryIt) await this.showTryIt();
+      return null;
+    }
+    const { failure } = session;
+    session.failure = null;
+    return failure;
+  }
+
+  async showTryIt(): Promise<void> {
+    const { id: scenarioId, tryIt } = this.saved.lesson;
+    if (tryIt === undefined) return;
+    await this.context.session.open({ type: 'openScenario', scenarioId, at: TRY_LABEL });
   }
 
   /** The lesson with one more command at the playhead. */
@@ -207,6 +230,7 @@ export class LessonEditor {
     const { session } = this.context;
     const { lesson, runId, review } = this.saved;
     if (session.run?.isOwn !== false || session.run.scenarioId !== shownId) return;
+    if (session.run.tryIt && lesson.tryIt && step === undefined) return this.showTryIt();
     const last = review.steps.at(-1)?.frame ?? 0;
     const frame = step === undefined ? undefined : (review.steps[step]?.frame ?? last);
     if (session.run.runId !== runId) {

@@ -57,7 +57,6 @@ export const compare = messages('compare', {
   settingLabel: 'Another setting',
   valueLabel: 'New value',
   currentValue: (value: string) => `Now ${value}`,
-  acksOfCommands: 'acks of the produce commands',
   runLabel: 'Another branch or run',
   compareButton: 'Compare',
   sameValue: 'This run already has that value. Enter a different one.',

@@ -47,7 +47,6 @@ export const compare: Translation<typeof english> = {
   settingLabel: '另一项设置',
   valueLabel: '新的值',
   currentValue: (value) => `当前为 ${value}`,
-  acksOfCommands: '写入命令的 acks',
   runLabel: '另一个分支或运行',
   compareButton: '比较',
   sameValue: '这个运行已经是这个值，请输入不同的值。',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { kafkaDefinition } from '../../../models/kafka/definition';
-import { comparableSettings } from './settings';
+import { comparableSettings } from './comparable-settings';
 
 function choicesOf(newestAcks: string | null, producer?: Record<string, string | boolean>) {
   const run = { modelId: 'kafka', config: kafkaDefinition.defaultConfig, newestAcks };

@@ -1,0 +1,33 @@
+import type { Translation } from '../../../../i18n/messages';
+import type { tryForm as english } from './try-form';
+
+export const tryForm: Translation<typeof english> = {
+  newHint: '最后一步之后的滑块让人改变一个故障或设置。它改变的是本课命令的一份副本。',
+  existingHint: '“试一试”有自己的运行。要改用本课的命令，请移除后重新添加。',
+  question: '问题',
+  firstQuestion: '拖动时会发生什么变化？',
+  cause: '滑块改变',
+  lengthOf: (command) => `${command}：持续`,
+  startOf: (command) => `${command}：时刻`,
+  from: '起点',
+  to: '终点',
+  step: '步长',
+  inSeconds: (name) => `${name}（秒）`,
+  outcome: '图表显示',
+  label: '滑块数值前的文字',
+  switch: '开关',
+  noSwitch: '无',
+  values: '开关的值，用逗号分隔',
+  explanation: '结果下方的说明',
+  regionsHint: '区域为图表的各部分命名。一次运行属于它满足界限的第一个区域。',
+  region: (number) => `区域 ${number}`,
+  regionName: '名称',
+  condition: '取决于',
+  atLeast: '至少',
+  atMost: '至多',
+  headline: '标题，可使用 {value} 和 {outcome}',
+  removeRegion: '移除此区域',
+  addRegion: '添加区域',
+  apply: '保存并试用',
+  remove: '移除“试一试”',
+};
