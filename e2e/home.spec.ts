@@ -20,7 +20,9 @@ test('a newcomer starts the course, and is offered the same step on the next vis
   expect(scenarioChunks.filter((url) => !url.includes('kafka-k0-'))).toEqual([]);
   expect(await violationsInBothThemes(page)).toEqual([]);
 
-  // Neither the cluster on the home page nor a look at the library counts as a visit.
+  await page.getByRole('button', { name: 'Crash the leader' }).click();
+
+  // Neither the run on the home page nor a look at the library counts as a visit.
   await simulator.library();
   expect(await violationsInBothThemes(page), 'library').toEqual([]);
   await goBack(page);
@@ -69,11 +71,10 @@ test('a search is kept in the URL, and Back returns to its results', async ({
   await expect(results.nth(1)).toBeFocused();
 });
 
-test('the home page plays its cluster, and leads to the chapter and the sandbox', async ({
+test('the home page pictures each lesson, and leads to the chapter and the sandbox', async ({
   simulator,
   page,
 }) => {
-  await watchScheduling(page);
   await test.step('the chapter page leads to the experiment', async () => {
     await simulator.open('');
     await page.getByRole('link', { name: /^Chapter 6/ }).click();
@@ -84,20 +85,70 @@ test('the home page plays its cluster, and leads to the chapter and the sandbox'
     await expect(simulator.stage).toContainText('NOT_ENOUGH_REPLICAS');
   });
 
-  await test.step('the cluster on the home page plays until it is paused', async () => {
-    await simulator.enableAnimation();
+  await test.step('a picture is drawn once it is in view', async () => {
     await simulator.open('');
-    const stage = page.getByTestId('home-cluster').locator('svg.stage');
-    const start = await stage.innerHTML();
-    await expect.poll(() => stage.innerHTML()).not.toBe(start);
-    await page.getByRole('button', { name: 'Pause' }).click();
-    await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
-    const paused = await stage.innerHTML();
-    await expectAtRest(page);
-    expect(await stage.innerHTML()).toBe(paused);
-    await page.getByRole('button', { name: 'Play' }).click();
-    await expect.poll(() => stage.innerHTML()).not.toBe(paused);
+    const pictures = page.getByTestId('lesson-picture');
+    await expect(pictures).toHaveCount(17);
+    await expect(pictures.last().locator('svg')).toHaveCount(0);
+    for (const picture of await pictures.all()) {
+      await picture.scrollIntoViewIfNeeded();
+      await expect(picture.locator('svg.stage')).toBeVisible();
+    }
     await page.getByRole('button', { name: 'Open the sandbox' }).click();
     await expect(page.getByTestId('sandbox-bar')).toBeVisible();
   });
+});
+
+test('a visitor loses an order and then saves it, with one key', async ({ simulator, page }) => {
+  await watchScheduling(page);
+  await simulator.open('');
+  const order = page.getByTestId('order');
+  await expect(order).toContainText('is saved');
+  await page.getByRole('button', { name: 'Crash the leader' }).press('Enter');
+  await expect(order).toContainText(/is lost\s+No copy is left/, { timeout: 30_000 });
+  await expect(page.getByRole('img', { name: 'Broker 1 has the orders a, b, c.' })).toBeVisible();
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('radio', { name: 'every copy' })).toBeChecked();
+  await expect(order).toContainText('is not confirmed yet');
+  await page.keyboard.press('Enter');
+  await expect(order).toContainText(/is saved\s+The retry/, { timeout: 30_000 });
+  await page.getByRole('radio', { name: 'the leader' }).check();
+  await expect(order).toContainText(/is saved\s+Only broker 1/);
+  await expectAtRest(page);
+});
+
+test('the first screen has the whole experiment and at most 70 words @quick', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.open('');
+  await expect(page.getByTestId('lesson-picture')).toHaveCount(17);
+  for (const size of [
+    { width: 1920, height: 1080 },
+    { width: 1366, height: 768 },
+    { width: 390, height: 844 },
+  ]) {
+    await page.setViewportSize(size);
+    for (const part of [
+      page.getByTestId('home-cluster'),
+      page.getByRole('button', { name: 'Crash the leader' }),
+      page.getByRole('group', { name: 'Your app waits for' }),
+    ])
+      await expect(part).toBeInViewport({ ratio: 1 });
+    const words = await page.getByTestId('home').evaluate((home) => {
+      const texts = document.createTreeWalker(home, NodeFilter.SHOW_TEXT);
+      const found: string[] = [];
+      while (texts.nextNode()) {
+        const { parentElement: parent, textContent } = texts.currentNode;
+        if (
+          parent?.closest('figure, svg') === null &&
+          parent.getBoundingClientRect().top < innerHeight
+        )
+          found.push(...(textContent?.match(/\S+/g) ?? []));
+      }
+      return found;
+    });
+    expect(words).toContain('order');
+    expect(words.length, words.join(' ')).toBeLessThanOrEqual(70);
+  }
 });

@@ -58,6 +58,7 @@ type Handlers = {
 // A lesson's first frame needs none of these.
 const lessons = () => loaded(import('./lessons/requests'));
 const faultEdits = () => loaded(import('./runs/edit-fault'));
+const home = () => loaded(import('./home/requests'));
 const links = () => loaded(import('./links/requests'));
 export const tryIts = () => loaded(import('./try-it/requests'));
 
@@ -87,6 +88,8 @@ export const handlers: Handlers = {
   lastVisit: queued(
     async (context) => ({ type: 'lastVisit', visit: await lastVisit(context) }) as const,
   ),
+  orderRun: lazy(async () => (await home()).orderRun),
+  lessonPicture: whenIdle(lazy(async () => (await home()).lessonPicture)),
   openLast: opening(({ loader }) => loader.openLast()),
   openFirst: opening(({ loader }) => loader.openFirst()),
   takeOver: queued(async (context, { runId }) => {

@@ -2,6 +2,7 @@
 export { default as Caption } from './caption/Caption.svelte';
 export type { CaptionButton } from './caption/caption-button';
 export { default as MarkList } from './stage/MarkList.svelte';
+export { default as PlainStage } from './stage/PlainStage.svelte';
 export { default as Stage } from './stage/Stage.svelte';
 export { default as StageDrawing } from './stage/StageDrawing.svelte';
 export { default as Texts } from './stage/marks/Texts.svelte';

@@ -10,6 +10,7 @@ export {
   type StageLayout,
   type StageSize,
 } from './stage/layout/layout';
+export type { PlainScene } from './stage/layout/plain';
 export { showsCountdown } from './stage/layout/shows-countdown';
 export { contentsOf, type Scene } from './stage/layout/scene';
 export { GLYPHS } from './timeline/layout/glyphs';

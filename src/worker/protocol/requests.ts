@@ -17,6 +17,7 @@ import type {
 } from './comparison';
 import type { DebriefQuery, DebriefReport } from './debrief';
 import type { EditedLesson, LessonId, OfLesson, OwnLessons } from './lessons';
+import type { OrderAcks, OrderStill } from './home';
 import type { LastVisit, LibraryEntry } from './library';
 import type {
   Answer,
@@ -77,6 +78,12 @@ export interface Requests {
     { ids: readonly string[] | null },
     Tagged<'library', { entries: readonly LibraryEntry[] }>
   >;
+
+  /** The stills of the home page's run. */
+  orderRun: Call<{ acks: OrderAcks }, Tagged<'orderRun', { stills: readonly OrderStill[] }>>;
+
+  /** A lesson's key step, without opening the lesson. */
+  lessonPicture: Call<{ scenarioId: string }, Tagged<'lessonPicture', { frame: FrameData }>>;
 
   /** Describes the run that was open last, without opening it. */
   lastVisit: Call<unknown, Tagged<'lastVisit', { visit: LastVisit | null }>>;

@@ -7,6 +7,7 @@
   import { courseParts } from '../library/messages/course-parts';
   import type { LessonProgress } from '../library/progress.svelte';
   import ProgressMark from '../library/ProgressMark.svelte';
+  import LessonPicture from './LessonPicture.svelte';
   import { home as t } from './messages/home';
 
   const { lessons, progress }: { lessons: readonly LibraryEntry[]; progress: LessonProgress } =
@@ -20,16 +21,17 @@
     <p>{lessons.length === 0 ? '' : t().courseLength(lessons.length, minutes)}</p>
     <a href="#/library">{t().allScenarios} <span aria-hidden="true">›</span></a>
   </div>
-  <div class="parts" data-testid="course">
+  <div data-testid="course">
     {#each COURSE_PARTS as { number, subject } (number)}
       <div class="part-heading">
         <h3>{courseParts()[subject]}</h3>
         {#if number === 2}<a href={CLUSTER_SANDBOX_HASH}>{t().clusterLink}</a>{/if}
       </div>
-      <ol class="part-{number}">
+      <ol>
         {#each lessons.filter(({ id }) => partOf(id)?.number === number) as lesson (lesson.id)}
           <li>
             <a href={startHash(lesson)} title={lesson.summary}>
+              <LessonPicture scenarioId={lesson.id} />
               <span class="number">{lesson.number}</span>
               <b lang={foreign(lesson.language)}>{lesson.title}</b>
               <ProgressMark progress={progress.progressOf(lesson.id)} />
@@ -50,20 +52,14 @@
   }
   h2 {
     margin: 0;
-    font-size: 20px;
-  }
-  .parts {
-    display: grid;
-    grid-template: auto auto / minmax(0, 3fr) minmax(0, 2fr);
-    grid-auto-flow: column;
-    column-gap: 24px;
+    font-size: 22px;
   }
   .part-heading {
     display: flex;
     flex-wrap: wrap;
     justify-content: space-between;
     gap: 0 12px;
-    margin: 2px 0 6px;
+    margin: 4px 0 8px;
     font-size: 14px;
   }
   .part-heading a {
@@ -90,24 +86,21 @@
   }
   ol {
     display: grid;
-    grid-template-columns: repeat(3, minmax(0, 1fr));
-    grid-auto-rows: 1fr;
-    gap: 4px 8px;
-    /* Four rows, so that nothing moves when the lessons arrive. */
-    min-height: 164px;
-    margin: 0;
+    grid-template-columns: repeat(auto-fill, minmax(min(230px, 45%), 1fr));
+    gap: 12px;
+    /* Keeps what follows off the first screen until the lessons arrive. */
+    min-height: 380px;
+    margin: 0 0 24px;
     padding: 0;
     list-style: none;
   }
-  .part-2 {
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-  }
   li a {
-    display: flex;
+    display: grid;
+    grid-template: auto 1fr / auto 1fr auto;
     align-items: center;
     gap: 8px;
     height: 100%;
-    padding: 1px 10px;
+    padding: 6px 8px 10px;
     border: 1px solid var(--line2);
     border-radius: 10px;
     background: var(--surface);
@@ -119,29 +112,13 @@
     border-color: var(--accent);
   }
   .number {
-    flex: none;
     min-width: 16px;
     color: var(--ink2);
     font-size: 13px;
   }
   b {
-    flex: 1;
     line-height: 1.2;
     font-size: 14px;
     font-weight: 600;
-  }
-  @media (width < 1024px) {
-    .parts {
-      display: block;
-    }
-    ol + .part-heading {
-      margin-top: 12px;
-    }
-    ol {
-      grid-template-columns: repeat(2, minmax(0, 1fr));
-    }
-    li a {
-      min-height: 44px;
-    }
   }
 </style>

@@ -1,14 +1,14 @@
 <script lang="ts">
   import { COURSE } from '../../../content/course/order';
   import { getRunContext } from '../../run/context';
-  import { contentTitle } from '../../ui/routes/content-pages';
   import { scenarioHash } from '../../ui/routes/route';
   import { libraryEntries, requestLocalized, startHash } from '../library/entries.svelte';
   import type { LessonProgress } from '../library/progress.svelte';
   import CourseCards from './CourseCards.svelte';
-  import HomeCluster from './HomeCluster.svelte';
+  import Hero from './Hero.svelte';
   import { home as t } from './messages/home';
   import { positionText } from './position';
+  import Tools from './Tools.svelte';
 
   interface Props {
     readonly progress: LessonProgress;
@@ -26,7 +26,7 @@
   const visit = $derived(
     session.run === null ? stored.value : { ...session.run, frame: session.index },
   );
-  /** The main button leads to the first lesson that is not finished, or else to the recap. */
+  /** The course's button leads to the first lesson that is not finished, or else to the recap. */
   const main = $derived.by(() => {
     const id = COURSE.find((lesson) => progress.progressOf(lesson) !== 'finished');
     if (id === undefined) return { href: '#/recap', label: t().seeRecap };
@@ -40,81 +40,24 @@
   });
 </script>
 
-<div class="hero" {@attach lessons.load} {@attach stored.load}>
-  <div class="intro">
-    <h1 tabindex="-1">{contentTitle('home')}</h1>
-    <p class="lead">{t().lead}</p>
-    <p class="actions">
-      <a class="primary" href={main.href}>{main.label}</a>
-      <button type="button" onclick={onsandbox}>{t().openSandbox}</button>
-    </p>
-    {#if visit !== null}
-      <button type="button" class="resume" data-testid="resume" onclick={onresume}>
-        <span class="label">{t().resume} <span aria-hidden="true">›</span></span>
-        <span><b>{visit.title}</b> · {positionText(visit)}</span>
-      </button>
-    {/if}
-  </div>
-  <HomeCluster />
+<Hero course={main} />
+<div {@attach lessons.load} {@attach stored.load}>
+  {#if visit !== null}
+    <button type="button" class="resume" data-testid="resume" onclick={onresume}>
+      <span class="label">{t().resume} <span aria-hidden="true">›</span></span>
+      <span><b>{visit.title}</b> · {positionText(visit)}</span>
+    </button>
+  {/if}
+  <CourseCards lessons={lessons.value ?? []} {progress} />
 </div>
-<CourseCards lessons={lessons.value ?? []} {progress} />
-<div class="more">
-  <p><b>{t().checkQuestion}</b> <a href="#/check">{t().checkLink}</a></p>
-  <p><b>{t().logsQuestion}</b> <a href="#/logs">{t().logsLink}</a></p>
-  <p><b>{t().bookQuestion}</b> <a href="#/chapter">{t().bookLink}</a></p>
-  <p><b>{t().teachingQuestion}</b> <a href="#/playlists">{t().talksLink}</a></p>
-</div>
+<Tools {onsandbox} />
 
 <style>
-  .hero {
-    display: grid;
-    grid-template-columns: minmax(0, 460px) minmax(58%, 1fr);
-    gap: 16px 24px;
-    margin: -8px 0 10px;
-  }
-  .intro {
-    padding-top: 24px;
-  }
-  h1 {
-    margin: 0;
-    font-size: 44px;
-    line-height: 1.16;
-    letter-spacing: -0.02em;
-  }
-  .lead {
-    margin: 16px 0 22px;
-    color: var(--ink2);
-    font-size: 18px;
-    line-height: 1.5;
-  }
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 12px;
-    margin: 0;
-  }
-  .actions > * {
-    display: grid;
-    place-items: center;
-    min-width: 170px;
-    min-height: 48px;
-    padding: 0 18px;
-    border-radius: 8px;
-    font-size: 15px;
-    font-weight: 600;
-  }
-  .primary {
-    border: 1px solid var(--accent);
-    background: var(--accent);
-    color: var(--on-accent);
-    text-decoration: none;
-    forced-color-adjust: none;
-  }
   .resume {
     display: grid;
     gap: 2px;
     width: 100%;
-    margin-top: 16px;
+    margin-bottom: 48px;
     padding: 9px 14px;
     border-color: transparent;
     border-radius: 10px;
@@ -129,38 +72,5 @@
   }
   b {
     font-weight: 600;
-  }
-  .more {
-    display: grid;
-    grid-template-columns: auto auto;
-    justify-content: space-between;
-    gap: 6px 32px;
-    margin-top: 12px;
-  }
-  .more p {
-    margin: 0;
-  }
-  .more a {
-    color: var(--accent);
-  }
-  @media (width < 1024px) {
-    .hero {
-      grid-template-columns: 100%;
-      margin-bottom: 24px;
-    }
-    .more {
-      grid-template-columns: 100%;
-      gap: 12px;
-    }
-    .intro {
-      padding-top: 8px;
-    }
-    h1 {
-      font-size: 32px;
-    }
-    .lead {
-      margin-block: 10px 16px;
-      font-size: 16px;
-    }
   }
 </style>

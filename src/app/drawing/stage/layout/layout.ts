@@ -12,7 +12,7 @@
 import { scaleBand } from 'd3';
 import type { BrokerId } from '../../../../core/ids';
 import type { Internal } from '../../../../core/internals';
-import { clamp, type Box } from '../../../ui/layout/geometry';
+import { clamp, grow, type Box } from '../../../ui/layout/geometry';
 import { TILE_ROW } from './tiles';
 
 export interface StageSize {
@@ -35,6 +35,8 @@ export interface StageSize {
   readonly longestLog?: number | null;
   /** Whether it shows one of several partitions, and so has its name and a way back. */
   readonly hasPartitionBar?: boolean;
+  /** The lanes fill the stage, with no room for cards, offsets or messages. */
+  readonly isPlain?: boolean;
 }
 
 /** One broker's row. */
@@ -208,6 +210,7 @@ export function stageLayout(size: StageSize): StageLayout {
     pinnedTiles = 0,
     hasTiles = false,
     longestLog = null,
+    isPlain = false,
   } = size;
   const width = Math.max(1, size.width);
   const height = Math.max(1, size.height);
@@ -234,7 +237,7 @@ export function stageLayout(size: StageSize): StageLayout {
   // The wide arrangement reads better, so it is worth a slightly smaller scale.
   const prefersStacked = stackedScale > wideScale * 1.12;
   const fullScale = prefersStacked ? stackedScale : wideScale;
-  const hasCards = fullScale >= SMALLEST_SCALE_WITH_CARDS * Math.min(1, wanted);
+  const hasCards = !isPlain && fullScale >= SMALLEST_SCALE_WITH_CARDS * Math.min(1, wanted);
   const stacked = !hasCards || prefersStacked;
   const scale = hasCards
     ? fullScale
@@ -242,7 +245,7 @@ export function stageLayout(size: StageSize): StageLayout {
   const area = { width: width / scale, height: height / scale };
   const extras = hasCards ? fittingExtras(area.height, contents) : { card: 0, details: 0 };
   const regions = !hasCards
-    ? lanesOnlyRegions(area, contents)
+    ? (isPlain ? plainRegions : lanesOnlyRegions)(area, contents)
     : stacked
       ? stackedRegions(area, contents, extras)
       : wideRegions(area, contents, size.scale === undefined ? SWITCH_HEIGHT : 10);
@@ -257,7 +260,7 @@ export function stageLayout(size: StageSize): StageLayout {
     stacked || !hasDetails(contents)
       ? 0
       : clamp(share, { min: Math.min(needed, 170), max: Math.min(400, cluster.width * 0.42) });
-  const roomy = logHeight >= 84 && cluster.width - detailsWidth >= 640;
+  const roomy = logHeight >= 84 && cluster.width - detailsWidth >= (isPlain ? 480 : 640);
   const head = roomy ? 'badge' : logHeight >= 53.5 ? 'three-lines' : 'two-lines';
   const logX = cluster.x + HEAD_WIDTH[head];
   const log = {
@@ -288,7 +291,7 @@ export function stageLayout(size: StageSize): StageLayout {
       index,
       box,
       // Cells sit above the middle where that leaves room for the pins.
-      cellY: y + spare / 2 - clamp((spare - 24) / 4, { min: 0, max: 8 }),
+      cellY: y + spare / 2 - clamp((spare - 24) / 4, { min: 0, max: isPlain ? 0 : 8 }),
       details: detailsWidth + detailsHeight > 0 ? details : null,
     };
   });
@@ -321,7 +324,7 @@ export function stageLayout(size: StageSize): StageLayout {
             width: barWidth,
             height: stacked ? 24 : 26,
           },
-    spacious: !stacked && gap >= 28 && cluster.y >= 60,
+    spacious: gap >= 28 && (isPlain || (!stacked && cluster.y >= 60)),
     internals,
     lanes,
     head,
@@ -417,6 +420,11 @@ function lanesOnlyRegions({ width, height }: Area, { count, bar }: Contents): Re
     controller: { ...edge, y: height - 2 },
     tiles: null,
   };
+}
+
+function plainRegions(area: Area, contents: Contents): Regions {
+  const cluster = grow({ x: 0, y: 0, ...area }, -STACKED_MARGIN.left);
+  return { ...lanesOnlyRegions(area, contents), cluster };
 }
 
 function stackedSpan(width: number): Pick<Box, 'x' | 'width'> {

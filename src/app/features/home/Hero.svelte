@@ -1,0 +1,172 @@
+<script lang="ts">
+  import { getRunContext } from '../../run/context';
+  import { requestLocalized } from '../library/entries.svelte';
+  import { home as t } from './messages/home';
+  import { OrderPlayer } from './order-player.svelte';
+  import OrderPicture from './OrderPicture.svelte';
+
+  /** The first screen, on which a visitor loses an order and then saves it. */
+  const { course }: { course: { href: string; label: string } } = $props();
+  const { session } = getRunContext();
+
+  const runs = requestLocalized(session, async () => {
+    const [one, all] = await Promise.all([
+      session.request({ type: 'orderRun', acks: '1' }),
+      session.request({ type: 'orderRun', acks: 'all' }),
+    ]);
+    return { 1: one.stills, all: all.stills };
+  });
+  const player = new OrderPlayer(() => runs.value);
+</script>
+
+<div class="hero" {@attach runs.load} {@attach player.play}>
+  <div class="intro">
+    <h1 tabindex="-1">{t().headline} <span>{t().doubt}</span></h1>
+    <p>{t().lead}</p>
+  </div>
+  <OrderPicture stills={player.stills} index={player.index} />
+  <div class="controls">
+    <button type="button" onclick={player.act}>{t()[player.action]}</button>
+    <a href={course.href}>{course.label}</a>
+    <fieldset>
+      <legend>{t().waitsFor}</legend>
+      <div class="switch">
+        {#each ['1', 'all'] as const as acks (acks)}
+          <label>
+            <input
+              type="radio"
+              name="order-acks"
+              checked={player.acks === acks}
+              onchange={() => {
+                player.choose(acks);
+              }}
+            />
+            <span>{acks === '1' ? t().acksOne : t().acksAll}</span>
+          </label>
+        {/each}
+      </div>
+    </fieldset>
+  </div>
+</div>
+
+<style>
+  .hero {
+    display: grid;
+    grid-template: 'intro picture' auto 'controls picture' auto / minmax(0, 450px) minmax(0, 660px);
+    place-content: center space-between;
+    gap: 24px;
+    /* The course begins at the bottom edge, with its pictures but not yet its titles. */
+    min-height: calc(100dvh - 230px);
+    padding-bottom: 16px;
+  }
+  .intro {
+    align-self: end;
+  }
+  h1 {
+    margin: 0;
+    font-size: 50px;
+    line-height: 1.15;
+    letter-spacing: -0.02em;
+  }
+  h1 span {
+    display: block;
+    color: var(--accent);
+  }
+  p {
+    margin: 0.8em 0 0;
+    color: var(--ink2);
+    font-size: 18px;
+    line-height: 1.5;
+  }
+  .controls {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    align-content: start;
+    gap: 16px 12px;
+  }
+  button,
+  a {
+    display: grid;
+    place-items: center;
+    min-height: 52px;
+    padding: 0 10px;
+    border: 1px solid var(--line2);
+    border-radius: 8px;
+    background: var(--surface);
+    color: var(--ink);
+    font-size: 15px;
+    font-weight: 600;
+    text-align: center;
+    text-decoration: none;
+  }
+  .controls button {
+    border-color: var(--accent);
+    background: var(--accent);
+    color: var(--on-accent);
+  }
+  fieldset {
+    grid-column: 1 / -1;
+    min-width: 0;
+    margin: 0;
+    padding: 0;
+    border: 0;
+  }
+  legend {
+    padding: 0 0 6px;
+    color: var(--ink2);
+  }
+  .switch {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    padding: 2px;
+    border: 1px solid var(--line2);
+    border-radius: 8px;
+    background: var(--surface);
+  }
+  label {
+    position: relative;
+  }
+  input {
+    position: absolute;
+    width: 100%;
+    height: 100%;
+    margin: 0;
+    opacity: 0;
+    cursor: pointer;
+  }
+  label span {
+    display: grid;
+    place-items: center;
+    min-height: 42px;
+    border-radius: 6px;
+    font-size: 14px;
+    text-align: center;
+  }
+  :checked + span {
+    background: var(--ink);
+    color: var(--surface);
+    font-weight: 600;
+    forced-color-adjust: none;
+  }
+  :focus-visible + span {
+    outline: 2px solid var(--accent);
+    outline-offset: 2px;
+  }
+  @media (width < 1024px) {
+    .hero {
+      grid-template: 'intro' 'picture' 'controls' / minmax(0, 660px);
+      justify-content: center;
+      gap: 10px;
+    }
+    h1 {
+      font-size: 28px;
+    }
+    h1 span {
+      display: inline-block;
+    }
+    p {
+      margin-top: 6px;
+      font-size: 15px;
+    }
+  }
+</style>

@@ -1,0 +1,117 @@
+<script lang="ts">
+  import { cubicInOut } from 'svelte/easing';
+  import { prefersReducedMotion, Tween } from 'svelte/motion';
+  import type { OrderStill } from '../../../worker/protocol/home';
+  import { PlainStage } from '../../drawing';
+  import { cellBox, laneOf, type PlainScene } from '../../drawing/layout';
+  import { grow } from '../../ui/layout/geometry';
+  import LegendButton from '../../ui/LegendButton.svelte';
+  import { observeSize } from '../../ui/observe-size';
+  import { home as t } from './messages/home';
+
+  const { stills, index }: { stills: readonly OrderStill[]; index: number } = $props();
+
+  const TONES = { saved: 'ok', unconfirmed: 'warn', lost: 'bad' };
+  const SIGNS = { saved: '✓', unconfirmed: '…', lost: '✗' };
+  const SLIDE_MS = 700;
+
+  let size = $state.raw({ width: 0, height: 0 });
+  const position = Tween.of(() => index, {
+    duration: (from, to) => (prefersReducedMotion.current || to < from ? 0 : SLIDE_MS),
+    easing: cubicInOut,
+  });
+  const still = $derived(stills[index]);
+  const tone = $derived(TONES[still?.order.status ?? 'saved']);
+  /** Where the first leader has stored the order. */
+  const offset = $derived(
+    stills[0]?.frame.view.brokers
+      .flatMap(({ log }) => log.records)
+      .find(({ value }) => value === still?.order.value)?.offset ?? 0,
+  );
+  const logs = $derived(
+    still?.frame.view.brokers.map(({ brokerId, log }) =>
+      t().brokerHas(brokerId, log.records.map(({ value }) => value).join(', ')),
+    ),
+  );
+</script>
+
+<figure data-testid="home-cluster" style:--tone="var(--{tone})" style:--tint="var(--{tone}-bg)">
+  <figcaption aria-live="polite" aria-atomic="true" data-testid="order">
+    {#if still !== undefined}
+      {@const { status, situation, value, leader } = still.order}
+      <b><span aria-hidden="true">{SIGNS[status]}</span> {t()[status](value)}</b>
+      <span>{t()[situation](leader)}</span>
+    {/if}
+  </figcaption>
+  <div class="drawing" {@attach observeSize((next) => (size = next))}>
+    {#if still !== undefined && size.width > 0}
+      <div role="img" aria-label={logs?.join(' ')}>
+        <div inert>
+          <PlainStage
+            frame={still.frame}
+            previous={stills[index - 1]?.frame ?? null}
+            change={Math.max(0, Math.min(1, position.current - index + 1))}
+            {...size}
+          >
+            {#snippet marks({ layout, columns }: PlainScene)}
+              {@const lane = laneOf(layout, still.order.leader)}
+              {#if lane !== undefined}
+                <rect {...grow(cellBox(columns, lane, offset), 3)} rx="10" />
+              {/if}
+            {/snippet}
+          </PlainStage>
+        </div>
+      </div>
+    {/if}
+  </div>
+  <div class="legend"><LegendButton of={{ modelId: 'kafka', hasCluster: false }} /></div>
+</figure>
+
+<style>
+  figure {
+    grid-area: picture;
+    align-self: center;
+    margin: 0;
+  }
+  figcaption {
+    display: grid;
+    place-items: start center;
+    grid-template-rows: auto 1fr;
+    gap: 6px;
+    min-height: 78px;
+    font-size: 17px;
+    line-height: 1.3;
+    text-align: center;
+  }
+  b {
+    padding: 7px 22px;
+    border: 2px solid var(--tone);
+    border-radius: 24px;
+    background: var(--tint);
+    color: var(--tone);
+    font-size: 1.1em;
+    font-weight: 600;
+  }
+  rect {
+    fill: none;
+    stroke: var(--tone);
+    stroke-width: 3;
+  }
+  .drawing {
+    height: 370px;
+    contain: strict;
+  }
+  .legend {
+    display: flex;
+    justify-content: end;
+  }
+  @media (width < 700px) {
+    figcaption {
+      min-height: 84px;
+      font-size: 15px;
+    }
+    .drawing {
+      height: 246px;
+    }
+  }
+</style>

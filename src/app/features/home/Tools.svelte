@@ -1,0 +1,75 @@
+<script lang="ts">
+  import { home as t } from './messages/home';
+
+  const { onsandbox }: { onsandbox: () => void } = $props();
+</script>
+
+<section aria-labelledby="tools-heading">
+  <h2 id="tools-heading">{t().toolsHeading}</h2>
+  <ul>
+    <li class="sandbox">
+      <h3>{t().sandboxHeading}</h3>
+      <p>{t().sandboxText}</p>
+      <button type="button" onclick={onsandbox}>{t().openSandbox}</button>
+    </li>
+    <li>
+      <h3>{t().checkQuestion}</h3>
+      <a href="#/check">{t().checkLink}</a>
+    </li>
+    <li>
+      <h3>{t().logsQuestion}</h3>
+      <a href="#/logs">{t().logsLink}</a>
+    </li>
+    <li>
+      <h3>{t().teachingQuestion}</h3>
+      <a href="#/playlists">{t().talksLink}</a>
+    </li>
+    <li class="book">
+      <h3>{t().bookQuestion}</h3>
+      <p>{t().bookText}</p>
+      <a href="#/chapter">{t().bookLink}</a>
+    </li>
+  </ul>
+</section>
+
+<style>
+  h2 {
+    margin: 40px 0 12px;
+    font-size: 22px;
+  }
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 12px;
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  li {
+    flex: 1 1 260px;
+    padding: 16px;
+    border: 1px solid var(--line2);
+    border-radius: 10px;
+    background: var(--surface);
+  }
+  .sandbox,
+  .book {
+    flex-basis: 100%;
+  }
+  h3 {
+    margin: 0 0 6px;
+    font-size: 17px;
+  }
+  p {
+    margin: 0 0 10px;
+    color: var(--ink2);
+  }
+  a {
+    color: var(--accent);
+  }
+  button {
+    min-height: 44px;
+    padding-inline: 18px;
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,47 @@
+import { BEFORE_CRASH, FROM_CRASH, ORDER, orderCluster } from '../../content/lost-order';
+import { brokerOf } from '../../core/view';
+import { CLUSTER_COLUMNS, windowOf } from '../../engine/window';
+import type { Frame } from '../../engine/frame';
+import { openTrack } from '../../models/load';
+import { frameData } from '../frames/frame-data';
+import type { FrameData } from '../protocol';
+import type { Order, OrderAcks, OrderStill } from '../protocol/home';
+
+type View = FrameData['view'];
+
+/** The frame before the crash, and then the last frame of each situation that follows. */
+export async function orderStills(acks: OrderAcks): Promise<readonly OrderStill[]> {
+  const track = await openTrack('kafka', orderCluster(acks));
+  for (const command of [...BEFORE_CRASH, ...FROM_CRASH]) track.perform(command);
+  return track
+    .frames({ from: track.lastFrameOf(BEFORE_CRASH.length), to: track.frameCount })
+    .map((frame) => ({ frame, order: orderAt(frame) }))
+    .filter(({ order }, index, all) => order.situation !== all[index + 1]?.order.situation)
+    .map(({ frame, order }) => ({
+      frame: frameData(track, frame, { columns: CLUSTER_COLUMNS }),
+      order,
+    }));
+}
+
+function orderAt({ after }: Frame): Order {
+  const { view } = windowOf(after.view, CLUSTER_COLUMNS);
+  const { leader } = view.partition;
+  const record = view.clients?.producers[0]?.records.find(({ value }) => value === ORDER);
+  if (record === undefined || leader === null) throw new Error('the run has no order or no leader');
+  const { state, retries } = record;
+  const status = state === 'acknowledged' ? 'saved' : state === 'lost' ? 'lost' : 'unconfirmed';
+  const retried = status === 'saved' ? 'rescued' : 'resent';
+  const situation = troubleIn(view, leader) ?? (retries === 0 ? 'written' : retried);
+  return { value: ORDER, status, situation, leader };
+}
+
+/** Null if the leader runs and has the order. */
+function troubleIn(view: View, leader: Order['leader']): Order['situation'] | null {
+  if (brokerOf(view, leader)?.state !== 'running') return 'crashed';
+  const holders = view.brokers.filter(({ log }) =>
+    log.records.some(({ value }) => value === ORDER),
+  );
+  if (holders.length === 0) return 'gone';
+  if (holders.some(({ brokerId }) => brokerId === leader)) return null;
+  return holders.some(({ state }) => state === 'running') ? 'returned' : 'missing';
+}

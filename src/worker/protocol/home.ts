@@ -1,0 +1,24 @@
+import type { BrokerId } from '../../core/ids';
+import type { FrameData } from './runs';
+
+export type OrderAcks = '1' | 'all';
+
+/** What has become of the home page's order at one frame. */
+export interface Order {
+  readonly value: string;
+  readonly status: 'saved' | 'unconfirmed' | 'lost';
+  readonly situation:
+    | 'written'
+    | 'crashed'
+    | 'missing'
+    | 'returned'
+    | 'gone'
+    | 'resent'
+    | 'rescued';
+  readonly leader: BrokerId;
+}
+
+export interface OrderStill {
+  readonly frame: FrameData;
+  readonly order: Order;
+}
