@@ -54,6 +54,7 @@ const FEATURE_EDGES = {
   library: ['editor', 'playlists'],
   'open-files': ['editor', 'incident', 'playlists'],
   pictures: ['playlists', 'present'],
+  present: ['try-it'],
   recap: ['library'],
   sandbox: ['configuration'],
   share: ['editor'],

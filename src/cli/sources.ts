@@ -24,6 +24,7 @@ import type { Scenario } from '../lessons/scenario';
 import { scenarioLoaders } from '../content/scenario-loaders';
 import { MODELS } from '../models';
 import { replayInput, type ReplayOptions } from '../worker/runs/replay';
+import { TRY_LABEL } from '../lessons/try-it/position';
 import { checkVariations } from '../worker/try-it/requests';
 import { replayLesson } from '../worker/lessons/replay-lesson';
 import { unstoredRun } from '../worker/links/write-link';
@@ -107,10 +108,14 @@ function warnAboutItems(
     .flatMap((each) =>
       'scenario' in each ? [each.scenario] : 'lesson' in each ? [each.lesson] : [],
     )
-    .map(({ id, modelId, start, steps }) => ({
+    .map(({ id, modelId, start, steps, tryIt }) => ({
       id,
       modelId,
-      beats: [start, ...steps.flatMap(({ beat }) => beat ?? [])],
+      beats: [
+        start,
+        ...steps.flatMap(({ beat }) => beat ?? []),
+        ...(tryIt ? [{ label: TRY_LABEL }] : []),
+      ],
     }));
   for (const [index, item] of items.entries()) {
     const problem = problemOf(item, known);

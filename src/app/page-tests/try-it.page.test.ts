@@ -117,3 +117,13 @@ test('an author adds one from a fault, a range and an outcome, and shares it wit
   await load(link);
   await expectText('caption', headline);
 });
+
+test('an embed has the slider, and links to its position', async () => {
+  await load(`?embed=1&beat=try-7000${LESSON}`);
+  await expectText('sentence', 'The producer waits 7 s');
+  await fill(slider(), '1');
+  await expectText('sentence', 'The producer waits 2 s');
+  expect((await byRole('link', /Open in isrscope/)).getAttribute('href')).toContain(
+    'try-2000-10000',
+  );
+});

@@ -42,6 +42,7 @@
 
   /** Phones and upright tablets stack the parts. Only phones need the narrow stage. */
   const stacked = new MediaQuery('width < 1024px');
+  const low = new MediaQuery('height < 740px');
   const phone = new MediaQuery('width < 700px');
   /** The height of the stage on a tablet, and of the space-time view wherever the parts are stacked, in px. */
   const STACKED_STAGE_HEIGHT = 460;
@@ -234,7 +235,10 @@
       {#if tryIt !== null}
         <div class="try">
           <ChunkOutlet chunk={tryPanel}>
-            {#snippet children({ default: TryPanel })}<TryPanel {tryIt} />{/snippet}
+            {#snippet children({ default: TryPanel })}<TryPanel
+                {tryIt}
+                isCompact={stacked.current || low.current}
+              />{/snippet}
           </ChunkOutlet>
         </div>
       {/if}

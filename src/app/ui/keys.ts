@@ -49,7 +49,10 @@ export function pressOf(event: KeyboardEvent): KeyPress {
     shiftKey: event.shiftKey,
     modified: event.ctrlKey || event.altKey || event.metaKey,
     control: (event.ctrlKey || event.metaKey) && !event.altKey,
-    typing: inside('dialog, input, select, textarea'),
+    // A slider takes only the keys that move it, so that a presenter's remote still works.
+    typing:
+      inside('dialog, input:not([type="range"]), select, textarea') ||
+      (inside('input') && /^(Arrow|Home|End)/.test(event.key)),
     pressing: inside('button, a, summary, [role="button"]'),
   };
 }

@@ -1,12 +1,16 @@
 import type { Exercise } from '../../lessons/exercise';
 import type { Scenario } from '../../lessons/scenario';
 import { localizeChapter, localizeExercise, localizeScenario } from '../../lessons/localize';
+import { TRY_LABEL } from '../../lessons/try-it/position';
 import { GUEST_PREFIX } from '../../lessons/user-lesson';
 import { MODELS } from '../../models';
 import { charactersOf } from '../../i18n/characters';
 import { worker as t } from '../messages/worker';
 import type { RunRepository } from '../runs/run-repository';
 import type { StepSummary, Catalogue, ScenarioSummary } from '../protocol';
+
+/** Showing a Try it takes about as long as saying this many letters. */
+const TRY_LETTERS = 400;
 
 /** What can be opened: scenarios by chapter, exercises and the user's runs, in the current language. */
 export function catalogueOf(
@@ -49,6 +53,8 @@ function summaryOf(scenario: Scenario): ScenarioSummary {
     beats.push({ label, name, letters: charactersOf(text + asked), isAsked: asked !== '' });
     asked = '';
   }
+  if (scenario.tryIt !== undefined)
+    beats.push({ label: TRY_LABEL, name: t().tryItStep, letters: TRY_LETTERS, isAsked: false });
   const { language, title, summary } = localized;
   return { id, number, title, summary, language, modelId, beats };
 }

@@ -2,6 +2,7 @@ import { messages, type Value } from '../../i18n/messages';
 
 /** The worker’s progress messages and size limits. */
 export const worker = messages('worker', {
+  tryItStep: 'Try it',
   guestChapter: 'Lessons from links',
   opening: 'Opening',
   branchOf: (number: Value, title: string) => `Branch ${number} of ${title}`,

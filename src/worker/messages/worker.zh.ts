@@ -3,6 +3,7 @@ import type { Translation } from '../../i18n/messages';
 
 /** Chinese of worker.ts. */
 export const worker: Translation<typeof english> = {
+  tryItStep: '试一试',
   guestChapter: '来自链接的课程',
   opening: '起点',
   branchOf: (number, title) => `${title} · 分支 ${number}`,

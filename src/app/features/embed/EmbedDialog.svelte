@@ -1,5 +1,6 @@
 <script lang="ts">
   import { embedDialog as t } from './messages/embed-dialog';
+  import { tryLabelAt } from '../../../lessons/try-it/position';
   import type { RunInfo } from '../../../worker/protocol';
   import Dialog from '../../ui/Dialog.svelte';
   import { formatEmbedUrl, LANGUAGES, originOf, PARTS, THEMES, DEFAULT_PARTS, VIEWS } from './url';
@@ -32,7 +33,8 @@
   let scenarioId = $state<string | null>(null);
   let isTooLarge = $state(false);
   void session.attempt(async () => {
-    scenarioId = (await session.request({ type: 'portableId', id: run.runId, frame: null })).id;
+    const id = (run.tryIt && run.scenarioId) ?? run.runId;
+    scenarioId = (await session.request({ type: 'portableId', id, frame: null })).id;
     isTooLarge = scenarioId === null;
   });
 
@@ -42,6 +44,8 @@
   const isHeight = $derived(sizeOf(height, 'height') !== null);
   const isOrigin = $derived(origin === '' || originOf(origin) !== null);
   const at = $derived.by(() => {
+    if (run.tryIt !== null && start !== 'opening')
+      return tryLabelAt(run.tryIt, start === 'frame' ? index : null);
     if (start === 'frame') return index;
     return start === 'beat' ? (narrative.reachedStep?.label ?? null) : null;
   });

@@ -43,7 +43,7 @@ const KNOWN: readonly string[] = [
   'lang',
   /** The frame at which the first scenario starts. One that does not exist opens the start. */
   'frame',
-  /** The same by the label of a step. Without either, the position after the `#` counts. */
+  /** The same by the label of a step, or `try` for a lesson's Try it. Without either, the position after the `#` counts. */
   'beat',
   /** `stage` or `space-time`. By default, it is the view after the `#`. */
   'view',

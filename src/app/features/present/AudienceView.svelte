@@ -13,7 +13,7 @@
   import CaptionBand from './CaptionBand.svelte';
   import Narration from './Narration.svelte';
   import PresentationKeys from './PresentationKeys.svelte';
-  import PresentationStage from './PresentationStage.svelte';
+  import PresentationScreen from './PresentationScreen.svelte';
   import TextSlide from './TextSlide.svelte';
   import type { WindowProps } from './window-props';
   import { reproducedRuns } from '../../run/reproduced-runs.svelte';
@@ -111,7 +111,7 @@
 >
   <div class="upper">
     {#if slide === null}
-      <PresentationStage
+      <PresentationScreen
         {presentation}
         {pointing}
         phone={small.current}

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { presentActionOf, pressOf, type PresentAction } from './keys';
+  import { presentActionOf, type PresentAction } from './keys';
+  import { pressOf } from '../../ui/keys';
   import type { Presentation } from './presentation.svelte';
   import { getUiContext } from '../../ui/context';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { brokerZoom, presentationScale, PROJECTOR_STAGE } from './layout/audience-view';
+  import { brokerZoom, PROJECTOR_STAGE } from './layout/audience-view';
   import { Stage } from '../../drawing';
   import { contentsOf, phoneStageHeight, stageColumns } from '../../drawing/layout';
   import type { StagePoint } from './window-messages';
@@ -12,6 +12,7 @@
     presentation,
     pointing,
     phone = false,
+    scale,
     onpoint,
   }: {
     presentation: Presentation;
@@ -19,6 +20,7 @@
     pointing: boolean;
     /** Uses the phone layout, for a small screen. */
     phone?: boolean;
+    scale: number;
     onpoint: (at: StagePoint | null) => void;
   } = $props();
   const { session, detail } = getRunContext();
@@ -38,7 +40,6 @@
         )
       : height,
   );
-  const scale = $derived(presentationScale({ width, height, phone }));
   const zoom = $derived(
     brokerZoom({
       width,
@@ -56,7 +57,7 @@
 
   function resized(size: { readonly width: number; readonly height: number }): void {
     ({ width, height } = size);
-    const room = { width, height, phone, scale: presentationScale({ width, height, phone }) };
+    const room = { width, height, phone, scale };
     void session.fit((brokers) => stageColumns({ ...room, brokers }));
   }
 

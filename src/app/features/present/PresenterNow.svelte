@@ -3,7 +3,7 @@
   import type { Presentation } from './presentation.svelte';
   import { PROJECTOR_STAGE } from './layout/audience-view';
   import PresenterPane from './PresenterPane.svelte';
-  import PresentationStage from './PresentationStage.svelte';
+  import PresentationScreen from './PresentationScreen.svelte';
   import LegendButton from '../../ui/LegendButton.svelte';
   import TextSlide from './TextSlide.svelte';
 
@@ -41,7 +41,7 @@
       style:transform="scale({Math.min(paneWidth / width, paneHeight / height)})"
     >
       {#if presentation.slide === null}
-        <PresentationStage {presentation} {pointing} onpoint={presentation.point} />
+        <PresentationScreen {presentation} {pointing} onpoint={presentation.point} />
       {:else}
         <div class="slide"><TextSlide slide={presentation.slide} tag="h2" /></div>
       {/if}

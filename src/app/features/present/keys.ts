@@ -34,17 +34,3 @@ export function presentActionOf(press: KeyPress, onStage: boolean): PresentActio
   if (/^[1-9]$/.test(key)) return { do: 'broker', broker: Number(key) };
   return Object.hasOwn(KEYS, key) ? (KEYS[key] ?? null) : null;
 }
-
-/** The parts of an event that matter for its meaning. */
-export function pressOf(event: KeyboardEvent): KeyPress {
-  const target = event.target instanceof Element ? event.target : null;
-  const within = (what: string): boolean => (target?.closest(what) ?? null) !== null;
-  return {
-    key: event.key,
-    shiftKey: event.shiftKey,
-    modified: event.ctrlKey || event.altKey || event.metaKey,
-    control: (event.ctrlKey || event.metaKey) && !event.altKey,
-    typing: within('dialog, input, select, textarea'),
-    pressing: within('button, a, summary, [role="button"]'),
-  };
-}

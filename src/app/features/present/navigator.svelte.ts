@@ -7,6 +7,7 @@ import {
   type PlaylistSlide,
   type PlaylistStep,
 } from '../../../lessons/playlist';
+import { TRY_LABEL } from '../../../lessons/try-it/position';
 import type { FrameIndex } from '../../../core/ids';
 import { reachedStep } from '../../../engine/reached-step';
 import type { QuestionInfo, RunInfo } from '../../../worker/protocol';
@@ -280,7 +281,7 @@ export class PresentationNavigator {
     if (step === undefined) return;
     const beats = scenarioOf(session.catalogue, step.scenarioId)?.beats ?? [];
     const at = beats[beats.findIndex(({ label }) => label === next?.beat) - 1]?.label ?? step.beat;
-    if (shows(session.run, step)) {
+    if (shows(session.run, { ...step, beat: at })) {
       player.seek(session.run?.beats.find(({ label }) => label === at)?.frame ?? 0);
     } else {
       void this.hold(() => session.open({ type: 'openScenario', scenarioId: step.scenarioId, at }));
@@ -332,7 +333,8 @@ function itemOf(place: PlaylistPosition | null): PlaylistItem | null {
   return place?.playlist.items[place.item] ?? null;
 }
 
-/** Whether a run is the scenario's own that an item is of. */
+/** Whether a run is the one that an item shows: the scenario's own, or one of its Try it. */
 function shows(run: RunInfo | null, item: PlaylistStep): boolean {
-  return run !== null && !run.isOwn && run.scenarioId === item.scenarioId;
+  if (run === null || run.isOwn || run.scenarioId !== item.scenarioId) return false;
+  return (run.tryIt !== null) === (run.hasTryIt && item.beat === TRY_LABEL);
 }

@@ -10,6 +10,7 @@ import type { PresentAction } from './keys';
 import { WindowLink, windowChannel } from './window-link.svelte';
 import { savePresentationId, newId, ownPresentationId } from './presentation-id';
 import type { PlaylistPosition, PlaylistSlide } from '../../../lessons/playlist';
+import { TRY_LABEL } from '../../../lessons/try-it/position';
 import type { RunReference, StagePoint, WindowRole, PresentationState } from './window-messages';
 import { present as t } from './messages/present';
 import type { RunContext } from '../../run/context';
@@ -264,7 +265,7 @@ export class Presentation {
     player.stop();
     const { scenarioId, runId, isOwn } = run;
     const request: OpeningRequest =
-      isOwn || scenarioId === null
+      isOwn || scenarioId === null || runId.startsWith(`${scenarioId}@${TRY_LABEL}`)
         ? { type: 'openRun', runId, frame, ignoresSize: true }
         : { type: 'openScenario', scenarioId, at: frame };
     await this.navigation.hold(() => session.open(request));

@@ -14,7 +14,7 @@
   import { TryControls } from './try-controls.svelte';
 
   /** The question, the chart, the slider and the switch of the Try it that the nearest session shows. */
-  const { tryIt }: { tryIt: TryItInfo } = $props();
+  const { tryIt, isCompact }: { tryIt: TryItInfo; isCompact: boolean } = $props();
   const context = getRunContext();
   const controls = new TryControls(context);
   const id = $props.id();
@@ -70,6 +70,7 @@
 
 <section
   class="try-it"
+  class:compact={isCompact}
   aria-labelledby="{id}-question"
   data-testid="try-it"
   data-complete={controls.chart?.isComplete}
@@ -166,6 +167,9 @@
   .key {
     margin: 8px 0 4px;
   }
+  .others {
+    flex: none;
+  }
   .others::before {
     content: '';
     display: inline-block;
@@ -175,7 +179,7 @@
     vertical-align: middle;
   }
   .chart {
-    flex: 1 0 140px;
+    flex: 1 0 160px;
     contain: strict;
   }
   svg {
@@ -243,7 +247,7 @@
       appearance: auto;
     }
   }
-  @media (width < 1024px) {
+  .compact {
     h2 {
       font-size: 16px;
     }

@@ -22,7 +22,8 @@
   import { setUiContext } from '../../ui/context';
   import { LessonProgress } from '../../features/library/progress.svelte';
   import ProgressHost from '../ProgressHost.svelte';
-  import { spaceTimeView } from '../chunks';
+  import { spaceTimeView, tryPanel } from '../chunks';
+  import ChunkOutlet from '../../ui/ChunkOutlet.svelte';
   import LegendDialog from '../LegendDialog.svelte';
 
   /** The root of an embed, which shows the chosen parts of one scenario in an iframe. */
@@ -80,10 +81,11 @@
   });
   $effect(() => {
     const { index } = session;
+    const shown = run;
     const isHere = embedding.opened && moment !== null;
     untrack(() => {
       if (!isHere) return;
-      if (given.stores) progress.saw(run, index);
+      if (given.stores) progress.saw(shown, index);
       embedding.reportPosition();
     });
   });
@@ -145,24 +147,34 @@
     </p>
   {:else}
     {#if embedding.has('stage')}
-      <section
-        class="stage"
-        style:min-height="{leastHeight}px"
-        aria-label={shellTexts().stage}
-        data-testid="stage"
-        {@attach observeSize(resized)}
-      >
-        {#if moment !== null && stageWidth > 0}
-          <MainView
-            {run}
-            {moment}
-            width={stageWidth}
-            height={stageHeight}
-            {phone}
-            onshown={() => undefined}
-          />
+      <div class="picture">
+        <section
+          class="stage"
+          style:min-height="{leastHeight}px"
+          aria-label={shellTexts().stage}
+          data-testid="stage"
+          {@attach observeSize(resized)}
+        >
+          {#if moment !== null && stageWidth > 0}
+            <MainView
+              {run}
+              {moment}
+              width={stageWidth}
+              height={stageHeight}
+              {phone}
+              onshown={() => undefined}
+            />
+          {/if}
+        </section>
+        {#if run.tryIt !== null}
+          {@const { tryIt } = run}
+          <div class="try">
+            <ChunkOutlet chunk={tryPanel}>
+              {#snippet children({ default: TryPanel })}<TryPanel {tryIt} isCompact />{/snippet}
+            </ChunkOutlet>
+          </div>
         {/if}
-      </section>
+      </div>
     {/if}
     {#if embedding.has('sentence') && moment !== null}
       <EmbedSentence {embedding} {run} />
@@ -214,9 +226,22 @@
     font-size: 13px;
     overflow-wrap: anywhere;
   }
+  .picture {
+    flex: 1 0 auto;
+    display: flex;
+    flex-wrap: wrap;
+  }
+  .try {
+    flex: 1 1 320px;
+    display: grid;
+    grid-template-columns: 100%;
+    min-width: 0;
+    padding: 8px 14px;
+    background: var(--surface);
+  }
   /* Its size follows from the room alone: what is drawn in it never moves the rest. */
   .stage {
-    flex: 1 0 0;
+    flex: 3 1 350px;
     min-width: 0;
     contain: strict;
   }
@@ -239,7 +264,7 @@
   .beside .problems {
     grid-area: problems;
   }
-  .beside .stage {
+  .beside .picture {
     grid-area: stage;
   }
   .beside .panel {

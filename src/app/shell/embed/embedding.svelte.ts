@@ -2,6 +2,7 @@ import { readHostMessage, type Problem } from '../../features/embed/host-message
 import { urlReason, NOT_READY, noSuchStep, noSuchFrame } from '../../features/embed/error-reasons';
 import { embed as t } from '../../features/embed/messages/embed';
 import type { Language } from '../../../i18n/messages';
+import { tryLabelAt } from '../../../lessons/try-it/position';
 import type { StepInfo, FrameSentence } from '../../../worker/protocol';
 import { pageLanguage } from '../../ui/language.svelte';
 import type { Simulator } from '../../run/simulator';
@@ -14,7 +15,7 @@ import {
 import type { Host } from '../../features/embed/host';
 import { createRunContext, type RunContext } from '../../run/context';
 import { createUiContext } from '../../ui/context';
-import { formatRoute, withDisplay } from '../../ui/routes/route';
+import { scenarioHash, withDisplay } from '../../ui/routes/route';
 import { openAtFirstPosition } from '../open-position';
 
 /** Whether a run was opened, and what is wrong with the requested position. */
@@ -76,9 +77,9 @@ export class Embedding {
   get hash(): string {
     const { session, view } = this.context;
     if (session.run === null) return '';
-    const { modelId, runId } = session.run;
-    const place = { modelId, runId, scenarioId: this.openId, ownRun: false, frame: session.index };
-    return withDisplay(formatRoute(place), view.display);
+    const { modelId, tryIt } = session.run;
+    const at = tryIt === null ? session.index : tryLabelAt(tryIt, session.index);
+    return withDisplay(scenarioHash({ modelId, scenarioId: this.openId, at }), view.display);
   }
 
   /** Opens what the URL names, notifies the host, and starts autoplay. */
