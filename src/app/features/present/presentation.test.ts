@@ -240,3 +240,15 @@ test('a lesson’s takeaway is a slide after its last step, in both windows', as
   ]);
   expect(presentation.slide).toBeNull();
 });
+
+test('a talk goes into a lesson’s Try it and out of it, in both directions', async () => {
+  const step = { modelId: 'kafka', scenarioId: 'follower-leaves-the-isr', note: '' };
+  const items = ['metrics', 'try', 'healthy'].map((beat) => ({ ...step, beat }));
+  const { session, presentation, go } = await course({ playlist: { title: '', items }, item: 0 });
+  const seen = [];
+  for (const direction of [1, 1, -1, -1] as const) {
+    await go(direction);
+    seen.push(session.run?.beats.find(({ text }) => text === presentation.sentence)?.label);
+  }
+  expect(seen).toEqual(['try', 'healthy', 'try', 'metrics']);
+});
