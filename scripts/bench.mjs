@@ -41,6 +41,7 @@ const USAGE = `npm run bench -- [options]
   --built DIR     measure the page that is built in DIR, and do not build it
   --live          measure only live play
   --fault         measure only dragging a fault in a five-minute run
+  --try           measure only the slider of every lesson's Try it
   --growth        measure only ten times the commands, held messages and waiting requests; needs no browser
   --partitions    measure only several partitions against one; needs no browser
   --simulation    measure only ten minutes of a cluster, against release 0.3.0; needs no browser
@@ -50,6 +51,19 @@ const USAGE = `npm run bench -- [options]
   --check         measure only the configuration check; needs no browser
   --against DIR   compare the page with another build of it in DIR; can be repeated.
                   With --check, DIR is another checkout, and only the default table is measured`;
+
+const PARTS = [
+  'live',
+  'fault',
+  'try',
+  'growth',
+  'partitions',
+  'simulation',
+  'debrief',
+  'logs',
+  'cluster',
+  'check',
+];
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const options = readOptions();
@@ -117,6 +131,17 @@ async function run(builds) {
     await only.installOffline();
     await only.draggingFault(fault);
     console.log(ratioTable('Main-thread CPU time', 'cpu', only.figures));
+    return;
+  }
+  if (options.try) {
+    const only = new Figures(context, await Sampler.open(context, size), builds, size);
+    await only.installOffline();
+    await only.movingSliders();
+    if (isComparison) console.log(comparisonReport(only, builds));
+    else {
+      console.log(ratioTable('Main-thread CPU time', 'cpu', only.figures));
+      console.log(`\n${ratioTable('Elapsed time until painted', 'elapsed', only.figures)}`);
+    }
     return;
   }
   console.error('Running the models');
@@ -192,6 +217,7 @@ function readOptions() {
         'no-films': { type: 'boolean', default: false },
         live: { type: 'boolean', default: false },
         fault: { type: 'boolean', default: false },
+        try: { type: 'boolean', default: false },
         growth: { type: 'boolean', default: false },
         partitions: { type: 'boolean', default: false },
         simulation: { type: 'boolean', default: false },
@@ -207,33 +233,10 @@ function readOptions() {
     if (!Number.isInteger(frames) || frames < 1000) {
       throw new Error(`--frames must be a whole number of at least 1000, not "${values.frames}".`);
     }
-    if (values.live && values.against.length > 0)
-      throw new Error('--live cannot be combined with --against.');
-    if (values.growth && (values.live || values.against.length > 0))
-      throw new Error('--growth cannot be combined with --live or --against.');
-    if (values.logs && (values.live || values.growth || values.against.length > 0))
-      throw new Error('--logs cannot be combined with --live, --growth or --against.');
-    if (values.check && (values.live || values.growth || values.logs))
-      throw new Error('--check cannot be combined with --live, --growth or --logs.');
-    const others = [values.live, values.growth, values.logs, values.check, values.against.length];
-    if (values.partitions && others.some(Boolean))
-      throw new Error('--partitions cannot be combined with another part or with --against.');
-    if (values.cluster && [values.partitions, ...others].some(Boolean))
-      throw new Error('--cluster cannot be combined with another part or with --against.');
-    if (values.simulation && [values.partitions, values.cluster, ...others].some(Boolean))
-      throw new Error('--simulation cannot be combined with another part or with --against.');
-    if (
-      values.debrief &&
-      [values.simulation, values.partitions, values.cluster, ...others].some(Boolean)
-    )
-      throw new Error('--debrief cannot be combined with another part or with --against.');
-    if (
-      values.fault &&
-      [values.debrief, values.simulation, values.partitions, values.cluster, ...others].some(
-        Boolean,
-      )
-    )
-      throw new Error('--fault cannot be combined with another part or with --against.');
+    const [part, second] = PARTS.filter((name) => values[name]);
+    if (second !== undefined) throw new Error(`--${part} cannot be combined with --${second}.`);
+    if (values.against.length > 0 && ![undefined, 'check', 'try'].includes(part))
+      throw new Error(`--${part} cannot be combined with --against.`);
     const noCheckout = values.against.find((folder) => !existsSync(join(folder, 'src/check')));
     if (values.check && noCheckout !== undefined)
       throw new Error(

@@ -1,3 +1,4 @@
+import { importTypeScript } from '../typescript.mjs';
 import { crowdedRun } from './crowded-run.mjs';
 import { installTools } from './in-page.mjs';
 import { workerHeapBytes } from './memory.mjs';
@@ -51,6 +52,7 @@ export class Figures {
     await this.longRuns('MiniKafka', runFiles.miniKafka, lengths);
     await this.dragging(kafkaRuns, lengths[1]);
     await this.draggingFault(runFiles.fault);
+    if (this.urls.length === 1) await this.movingSliders();
     await this.crowdedStage(JSON.stringify(crowdedRun(JSON.parse(runFiles.kafka[0]))));
     await this.openingScenarios();
     await this.firstVisit();
@@ -162,6 +164,18 @@ export class Figures {
         });
       },
     );
+  }
+
+  async movingSliders() {
+    const { COURSE } = await importTypeScript('src/content/course/order.ts');
+    for (const id of COURSE.slice(0, this.size.lessonsMax)) {
+      await this.measureInPages(
+        { name: `Move the slider, ${id}` },
+        this.urls.map((url) => `${url}#/kafka/${id}/try`),
+        { rounds: 40 },
+        (page, key, round) => act(page, 'moveSlider', key, scattered(round)),
+      );
+    }
   }
 
   async crowdedStage(file) {

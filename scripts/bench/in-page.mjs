@@ -171,6 +171,23 @@ export function installTools() {
       await settle();
     },
 
+    async moveSlider(key, fraction) {
+      const find = () => document.querySelector('[data-testid="try-it"][data-complete="true"]');
+      await until(find);
+      const input = find().querySelector('input[type="range"]');
+      const index = Math.floor(fraction * Number(input.max));
+      const move = () => {
+        input.value = index < input.valueAsNumber ? index : index + 1;
+        input.dispatchEvent(new Event('input', { bubbles: true }));
+      };
+      // The thumb moves at once, but the chart's marker moves together with the stage.
+      const marker = find().querySelector('svg line');
+      const before = marker.getAttribute('x1');
+      const shown = until(() => marker.getAttribute('x1') !== before, marker);
+      await timeUntilPainted(key, move, shown);
+      await pause(30);
+    },
+
     async pressKey(key, name) {
       await timeUntilPainted(key, () => press(name));
       await settle();

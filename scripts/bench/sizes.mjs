@@ -4,6 +4,7 @@ export const FULL_SIZE = {
   roundsMax: Infinity,
   livePlayMs: 6_000,
   dragMoves: 50,
+  lessonsMax: Infinity,
   /** Whether the growth figures wait for compiled code and a fully collected heap. */
   settles: true,
   /** A reused window opens a page for much less CPU, but the earlier pages distort the figures. */
@@ -26,6 +27,7 @@ export const TINY_SIZE = {
   roundsMax: 1,
   livePlayMs: 300,
   dragMoves: 2,
+  lessonsMax: 1,
   settles: false,
   reusesWindows: true,
   serviceWorkers: 'block',
