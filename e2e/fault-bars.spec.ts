@@ -41,8 +41,11 @@ test('a fault follows the pointer, and the run follows the fault', async ({ simu
   await expect(simulator.title).not.toContainText('Branch');
 
   await dragLeft();
+  const released = await xOf('.fault .bar');
   await page.mouse.up();
   await expect(simulator.title).toContainText('Branch 1');
+  await simulator.idle();
+  expect(await xOf('.fault .bar')).toBeCloseTo(released, 0);
   expect(await violationsInBothThemes(page, { within: '[data-timeline]' })).toEqual([]);
   await simulator.press('Control+z');
   await expect(bar).toHaveAttribute('aria-valuetext', before);

@@ -98,6 +98,13 @@ describe('the overview', () => {
     ]);
   });
 
+  test('of a long run does not move a change past the quiet period after it', () => {
+    const busy = Array.from({ length: 103 }, (): Command => ({ type: 'advanceClock', ms: 1 }));
+    const quiet: Command = { type: 'advanceClock', ms: 60_000 };
+    const { rows } = run([...busy, { type: 'promote', broker: 2 }, quiet, ...busy]);
+    expect(overviewOf(rows, 10).leaderBands.map(({ from }) => rows.nowMs[from])).toEqual([0, 103]);
+  });
+
   test('of one column still has both ends', () => {
     const { rows } = run(experiment);
     expect(overviewOf(rows, 1).highWatermark).toEqual([

@@ -2,10 +2,11 @@ import type { BrokerId, FrameIndex, LeaderEpoch, Ms, Offset } from '../core/ids'
 import { IMPORTANCE, mostImportant, type Importance } from './importance';
 import type { Mark } from './mark';
 import type { Rows } from './rows';
+import { withTimeSamples } from './time-samples';
 
 /**
- * A whole run at the width of the timeline. A run of more than twice `columns` frames is sampled: bands and
- * steps then begin and end at sampled frames. `frames` is the number of all frames.
+ * A whole run at the width of the timeline. A run of more than twice `columns` frames is sampled, by frame and
+ * by time: bands and steps then begin and end at sampled frames. `frames` is the number of all frames.
  */
 export interface Overview {
   readonly frames: number;
@@ -57,7 +58,8 @@ interface Level {
 
 /** Samples a run to `columns` (at least 1) columns; reads rows only. */
 export function overviewOf(rows: Rows, columns: number): Overview {
-  const samples = sampledFrames(rows.kinds.length, 2 * columns);
+  const evenly = sampledFrames(rows.kinds.length, 2 * columns);
+  const samples = withTimeSamples(evenly, rows.nowMs, columns / 2);
   return {
     frames: rows.kinds.length,
     startMs: rows.nowMs[0] ?? 0,

@@ -12,12 +12,11 @@ export interface FaultBar extends FaultSpan {
   readonly position: number;
   readonly label: string;
   readonly fromFrame: FrameIndex;
-  readonly toFrame: FrameIndex | null;
   /** False for a fault that nothing repairs, such as a deleted log. It ends when it begins. */
   readonly hasLength: boolean;
 }
 
-/** The times of some frames in order, among them the first, the last and those at which a bar begins or ends. */
+/** The times of some frames in order, from the first to the last. The others can be interpolated. */
 export type FrameTimes = readonly { readonly frame: FrameIndex; readonly ms: Ms }[];
 
 export interface RunFaults {

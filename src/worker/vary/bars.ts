@@ -1,3 +1,4 @@
+import { withTimeSamples } from '../../engine/time-samples';
 import type { TrackHandle } from '../../engine/track-handle';
 import { commandSentence } from '../../models';
 import type { FaultBar, RunFaults } from '../protocol';
@@ -6,17 +7,16 @@ import { faultsOf } from './faults';
 /** Only the newest faults get a bar, because more would not fit. */
 const BARS_MAX = 50;
 /** One for every few pixels of the timeline. */
-const TIME_SAMPLES = 400;
+const TIME_SLICES = 600;
 
 /** What the timeline needs to draw a run's faults. An operator's request gets no bar. */
 export function faultBarsOf(track: TrackHandle): RunFaults {
   const { nowMs } = track.rows;
   const originMs = nowMs[0] ?? 0;
-  const frameOf = (position: number): number => track.stepStarts[position + 1] ?? 0;
   const bars = faultsOf(track)
     .filter(({ isRequest }) => isRequest !== true)
     .slice(-BARS_MAX)
-    .flatMap(({ position, fromMs, toMs, repair, repairedBy }): FaultBar | [] => {
+    .flatMap(({ position, fromMs, toMs, repair }): FaultBar | [] => {
       const command = track.commands[position];
       if (command === undefined) return [];
       const lasts = toMs === Infinity;
@@ -25,17 +25,14 @@ export function faultBarsOf(track: TrackHandle): RunFaults {
         label: commandSentence(command).replace(/[.。]$/, ''),
         fromMs: fromMs - originMs,
         toMs: lasts ? null : toMs - originMs,
-        fromFrame: frameOf(position),
-        toFrame: lasts ? null : frameOf(repairedBy.at(-1)?.position ?? position),
+        fromFrame: track.stepStarts[position + 1] ?? 0,
         hasLength: repair.length > 0,
       };
     });
-  const last = track.frameCount - 1;
-  const frames = new Set(bars.flatMap(({ fromFrame, toFrame }) => [fromFrame, toFrame ?? last]));
-  for (let sample = 0; sample <= TIME_SAMPLES; sample += 1)
-    frames.add(Math.round((last * sample) / TIME_SAMPLES));
-  const times = [...frames]
-    .sort((one, other) => one - other)
-    .map((frame) => ({ frame, ms: (nowMs[frame] ?? 0) - originMs }));
+  const starts = bars.map(({ fromFrame }) => fromFrame);
+  const times = withTimeSamples(starts, nowMs, TIME_SLICES).map((frame) => ({
+    frame,
+    ms: (nowMs[frame] ?? 0) - originMs,
+  }));
   return { bars, times };
 }

@@ -25,7 +25,7 @@
 {#each layout.bands as row, index (index)}
   <div class="row" style:top="{row.top}px" style:height="{row.bottom - row.top}px">
     <span class="name" style:width="{layout.left - 12}px">{names[index]}</span>
-    {#each bands[index] ?? [] as segment, at (segment.from)}
+    {#each bands[index] ?? [] as segment, at (at)}
       {@const look =
         segment.state === 'leader' && segment.leaderEpoch !== null
           ? epochLook(segment.leaderEpoch, coloursEpochs)

@@ -4,25 +4,21 @@
   import { getRunContext } from '../../run/context';
   import { FaultEditor } from './fault-editor.svelte';
   import FaultDialog from './FaultDialog.svelte';
-  import { LANE_HEIGHT, placeBars, type Grip } from './layout/fault-bars';
-  import type { FrameScale } from './layout/scale';
-  import { onAxisOf } from './layout/time-axis';
+  import { placeBars, placeFixedBars, stripOf, type Grip } from './layout/fault-bars';
+  import type { Layout } from './layout/layout';
+  import type { TimeScale } from './layout/time-axis';
   import { faultBars as t } from './messages/fault-bars';
 
   /** A bar for each fault, from its start to its repair. The first lane lies over the row of step labels. */
   interface Props {
     readonly faults: RunFaults;
-    readonly scale: FrameScale;
+    readonly scale: TimeScale;
     readonly until: number;
-    /** How far the first lane reaches up into the tracks, in px. */
-    readonly overlap: number;
+    readonly layout: Layout;
     readonly isEditable: boolean;
   }
-  const { faults, scale, until, overlap, isEditable }: Props = $props();
+  const { faults, scale, until, layout, isEditable }: Props = $props();
   const id = $props.id();
-
-  /** Further lanes scroll. */
-  const LANES_MAX = 3;
 
   let root = $state<HTMLElement>();
   const current = $derived({ ...faults, scale, until });
@@ -34,20 +30,23 @@
   onDestroy(editor.cancel);
 
   const scene = $derived(editor.held ?? current);
-  const atRest = $derived(placeBars(scene.bars, scene));
+  const atRest = $derived((isEditable ? placeBars : placeFixedBars)(scene.bars, scene));
   const lanes = $derived(atRest.map(({ lane }) => lane));
-  const laneCount = $derived(Math.min(LANES_MAX, Math.max(0, ...lanes) + 1));
+  const strip = $derived(stripOf(layout, lanes, isEditable));
   const placed = $derived.by(() => {
     const { moved } = editor;
     if (moved === null) return atRest;
-    const bars = scene.bars.map((bar) => (bar.position === moved.position ? moved : bar));
-    return placeBars(bars, scene, lanes);
+    const labelled = { ...moved, label: spanText(moved) };
+    const bars = scene.bars.map((bar) => (bar.position === moved.position ? labelled : bar));
+    return placeBars(bars, scene, lanes).map((each) =>
+      each.bar === labelled ? { ...each, bar: moved } : each,
+    );
   });
   const endMs = $derived(scene.times.at(-1)?.ms ?? 0);
 
-  /** The scale for the tracks during a gesture, and otherwise null. */
-  export function heldScale(): FrameScale | null {
-    return editor.held && onAxisOf(editor.held, faults.times, scale.frames);
+  /** The length of the axis during a gesture, and otherwise null. */
+  export function heldSpanMs(): number | null {
+    return editor.held?.scale.spanMs ?? null;
   }
 
   const seconds = (ms: number): number => Math.round(ms / 100) / 10;
@@ -62,8 +61,7 @@
     if (button !== 0 || !isPrimary) return;
     target.focus({ preventScroll: true });
     target.setPointerCapture(pointerId);
-    const x = clientX - (root?.getBoundingClientRect().left ?? 0);
-    editor.down({ pointerId, clientX, frame: (x - scale.left) / scale.column, bar, grip });
+    editor.down({ pointerId, clientX, bar, grip });
   }
 
   /** The focus follows a bar that has passed another one, and goes to the playhead after a deletion. */
@@ -114,15 +112,16 @@
 <div
   bind:this={root}
   class="faults"
-  class:scrolls={lanes.includes(LANES_MAX)}
+  class:scrolls={strip.scrolls}
   role="group"
   aria-label={t().faults}
   aria-busy={editor.isBusy}
   hidden={placed.length === 0}
-  style:margin-top="{-overlap}px"
-  style:height="{overlap + (laneCount - 1) * LANE_HEIGHT}px"
+  style:margin-top="{-strip.overlap}px"
+  style:height="{strip.height}px"
+  style:--bar-height="{strip.barHeight}px"
 >
-  {#each placed as { bar, lane, from, to, left, right, labelAt }, index (index)}
+  {#each placed as { bar, lane, from, to, left, right, label, labelAt }, index (index)}
     <div
       class="fault"
       data-testid="fault-bar"
@@ -130,7 +129,7 @@
       aria-label={isEditable ? undefined : t().described(bar.label, spanText(bar))}
       style:left="{left}px"
       style:width="{right - left}px"
-      style:top="{lane * LANE_HEIGHT}px"
+      style:top="{lane * strip.pitch}px"
     >
       <div
         class="bar"
@@ -138,9 +137,7 @@
         style:left="{from - left}px"
         style:width="{to - from}px"
       ></div>
-      <span class="label {labelAt}" aria-hidden="true">
-        {bar === editor.moved ? spanText(bar) : bar.label}
-      </span>
+      <span class="label {labelAt}" aria-hidden="true">{label}</span>
       {#if isEditable}
         {#if bar.hasLength}{@render handle(bar, 'start')}{/if}
         {@render handle(bar, 'whole')}
@@ -175,7 +172,7 @@
   .fault {
     position: absolute;
     display: flex;
-    height: 24px;
+    height: var(--bar-height);
     color: var(--bad);
   }
   .bar {
@@ -192,14 +189,12 @@
   .label {
     position: absolute;
     font-weight: 600;
-    line-height: 24px;
+    line-height: var(--bar-height);
     white-space: nowrap;
   }
   .inside {
-    inset: 0 18px;
-    overflow: hidden;
+    inset: 0;
     text-align: center;
-    text-overflow: ellipsis;
   }
   .before {
     right: calc(100% + 4px);

@@ -18,8 +18,9 @@
   import { layoutOf } from './layout/layout';
   import { drawnUntil, notableGaps, roomFor } from './layout/live';
   import { violationMarks } from './layout/marks';
-  import { frameScale, type FrameScale } from './layout/scale';
+  import { frameScale } from './layout/scale';
   import { markersOf } from './layout/steps';
+  import { showsTime, spanOf, timeAt, timeScale } from './layout/time-axis';
   import { underReplicatedName } from './layout/under-replicated';
   import { timeline as t } from './messages/timeline';
   import Tracks from './Tracks.svelte';
@@ -53,7 +54,7 @@
   const faults = $derived(isEditable || run.tryIt !== null ? run.faults : null);
   const hasFaults = $derived(faults !== null && faults.bars.length > 0);
   const FaultBars = $derived((hasFaults ? faultChunk.load() : faultChunk).module?.default);
-  let faultBars = $state<{ heldScale(): FrameScale | null }>();
+  let faultBars = $state<{ heldSpanMs(): number | null }>();
 
   // None of this is recomputed when the playhead moves, unless it passes a question.
   const known = $derived(player.isLive ? drawnUntil(session.index) : run.frames);
@@ -74,11 +75,21 @@
       isWholeCluster,
     }),
   );
-  const ownScale = $derived(frameScale({ left: layout.left, width: layout.width, frames: room }));
-  const heldScale = $derived(faultBars?.heldScale() ?? null);
-  const scale = $derived(heldScale ?? ownScale);
+  const heldSpanMs = $derived(faultBars?.heldSpanMs() ?? null);
+  const hasBars = $derived(hasFaults || heldSpanMs !== null);
+  const byTime = $derived.by(() => {
+    if (run.faults === null || !showsTime(run, hasBars)) return null;
+    const { times } = run.faults;
+    const spanMs = heldSpanMs ?? spanOf(run, timeAt(times, known - 1));
+    return timeScale({ left: layout.left, width: layout.width, frames: known, times, spanMs });
+  });
+  const scale = $derived(
+    byTime ?? frameScale({ left: layout.left, width: layout.width, frames: room }),
+  );
   const bands = $derived(brokers.map((broker) => bandOf(overview, broker, scale, until)));
-  const idle = $derived(idleMarks(notableGaps(overview.gaps, liveFrom), scale));
+  const idle = $derived(
+    byTime === null ? idleMarks(notableGaps(overview.gaps, liveFrom), scale) : [],
+  );
   const violations = $derived(
     violationMarks(
       detail.level === 'internals' ? run.invariants : [],
@@ -108,12 +119,12 @@
 <Tracks
   drawn={{ overview, layout, scale, until, bands, idle, markers }}
   coloursEpochs={detail.coloursEpochs}
-  hasLabels={!hasFaults && heldScale === null}
+  hasLabels={!hasBars}
   {names}
   {width}
   frames={run.frames}
   {known}
-  hiddenFrom={hiddenFrom < known ? until : room}
+  hiddenFrom={hiddenFrom < known ? until : scale.frames}
   position={session.position}
   {index}
   {valueText}
@@ -131,7 +142,10 @@
     <div
       class="shown"
       style:left="{scale.start(shown.from)}px"
-      style:width="{Math.max(0, Math.min(shown.to, until) - shown.from) * scale.column}px"
+      style:width="{Math.max(
+        0,
+        scale.start(Math.min(shown.to, until)) - scale.start(shown.from),
+      )}px"
       style:top="{layout.ticksTop}px"
     ></div>
   {/if}
@@ -147,15 +161,8 @@
     <Branches {run} {scale} {until} {stacked} />
   {/if}
 </Tracks>
-{#if faults !== null && FaultBars !== undefined}
-  <FaultBars
-    bind:this={faultBars}
-    {faults}
-    scale={ownScale}
-    {until}
-    overlap={layout.height - layout.stepsY + 11}
-    {isEditable}
-  />
+{#if faults !== null && byTime !== null && FaultBars !== undefined}
+  <FaultBars bind:this={faultBars} {faults} scale={byTime} {until} {layout} {isEditable} />
 {/if}
 
 <style>

@@ -2,20 +2,18 @@ import type { FaultBar, FaultSpan, RunFaults } from '../../../worker/protocol';
 import type { RunContext } from '../../run/context';
 import { FaultGesture } from '../../run/fault-gesture';
 import { draggedBar, shiftedBar, type Grip } from './layout/fault-bars';
-import type { FrameScale } from './layout/scale';
+import type { TimeScale } from './layout/time-axis';
 import { faultBars as t } from './messages/fault-bars';
 
 /** The bars and their axis. A gesture holds on to those that it began with. */
 export interface Scene extends RunFaults {
-  readonly scale: FrameScale;
+  readonly scale: TimeScale;
   readonly until: number;
 }
 
 interface Press {
   readonly pointerId: number;
   readonly clientX: number;
-  /** The frame under the pointer, with its fraction. */
-  readonly frame: number;
   readonly bar: FaultBar;
   readonly grip: Grip;
 }
@@ -69,9 +67,7 @@ export class FaultEditor {
     const px = clientX - press.clientX;
     this.wasDragged ||= Math.abs(px) >= DRAG_FROM;
     if (!this.wasDragged) return;
-    const { scale, times } = this.begin(press.bar);
-    const path = { from: press.frame, by: px / scale.column };
-    this.show(draggedBar(press.bar, press.grip, path, times));
+    this.show(draggedBar(press.bar, press.grip, px, this.begin(press.bar)));
   };
 
   readonly up = ({ pointerId, type }: PointerEvent): void => {

@@ -116,12 +116,12 @@ export function thinned(
   optional: (frame: FrameIndex) => boolean,
 ): readonly FrameIndex[] {
   if (starts.length <= DENSE_SEGMENTS) return starts;
-  const least = DENSE_WIDTH / scale.column;
   let last = -Infinity;
   return starts.filter((frame, index) => {
-    const isNarrow = (starts[index + 1] ?? scale.frames) - frame < least;
-    if (isNarrow && frame - last < least && optional(frame)) return false;
-    last = frame;
+    const x = scale.start(frame);
+    const isNarrow = scale.start(starts[index + 1] ?? scale.frames) - x < DENSE_WIDTH;
+    if (isNarrow && x - last < DENSE_WIDTH && optional(frame)) return false;
+    last = x;
     return true;
   });
 }

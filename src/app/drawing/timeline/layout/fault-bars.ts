@@ -3,17 +3,24 @@
  *
  *   (‖  Crash broker 1  ‖)      ‖ () ‖ Pause broker 2      a short bar has its grips and its label outside
  *             (‖  Disconnect broker 3          ‖ ┄        an unrepaired one is open
+ *
+ * Bars that cannot be edited need no targets, so two thin lanes fit into that row and the timeline keeps its height.
  */
+import { greatest, groups } from 'd3';
 import type { Ms } from '../../../../core/ids';
 import type { FaultBar, FrameTimes } from '../../../../worker/protocol';
 import { clamp } from '../../../ui/layout/geometry';
-import { labelWidth } from './layout';
-import type { FrameScale } from './scale';
-import { frameAtTime, timeAt } from './time-axis';
+import { textWidth } from '../../../ui/layout/text';
+import { FONT_SIZE, type Layout } from './layout';
+import type { TimeScale } from './time-axis';
 
 export type Grip = 'start' | 'whole' | 'end';
 
-export const LANE_HEIGHT = 26;
+/** In px. Lanes beyond the `most` scroll. */
+const LANES = { pitch: 26, barHeight: 24, most: 3 };
+const THIN_LANES = { pitch: 16, barHeight: 15, most: 2 };
+const LABEL_FONT = { size: FONT_SIZE, bold: true, snug: true };
+const LABEL_GAP = 6;
 /** The least width of a pointer's target, in px. */
 const TARGET = 24;
 const BAR_WIDTH_MIN = 6;
@@ -27,22 +34,51 @@ export interface PlacedBar {
   /** The edges of its three targets together. */
   readonly left: number;
   readonly right: number;
+  /** As many whole words as fit. */
+  readonly label: string;
   readonly labelAt: 'inside' | 'before' | 'after';
+}
+
+/** The strip of lanes in px. It reaches up into the tracks by `overlap`, and the rest adds to the timeline's height. */
+export function stripOf(layout: Layout, lanes: readonly number[], isEditable: boolean) {
+  const count = Math.max(0, ...lanes) + 1;
+  const isThin = !isEditable && count > 1;
+  const { pitch, barHeight, most } = isThin ? THIN_LANES : LANES;
+  const overlap = layout.height - (isThin ? layout.ticksTop : layout.stepsY - 11);
+  const height = overlap + (isThin ? 0 : (Math.min(most, count) - 1) * pitch);
+  return { pitch, barHeight, overlap, height, scrolls: count > most };
+}
+
+/** Bars that cannot be edited. Faults with the same times share one, and two bars keep their lanes as a slider moves. */
+export function placeFixedBars(
+  bars: readonly FaultBar[],
+  { scale, until }: { scale: TimeScale; until: number },
+): readonly PlacedBar[] {
+  const merged =
+    bars.length <= THIN_LANES.most
+      ? bars
+      : groups(bars, ({ fromMs, toMs }) => `${fromMs}-${toMs}`).map(([, same]) =>
+          same.reduce((all, bar) => ({ ...all, label: `${all.label} · ${bar.label}` })),
+        );
+  const lanes = merged.length <= THIN_LANES.most ? [...merged.keys()] : [];
+  return placeBars(merged, { scale, until, gripWidth: 0 }, lanes);
 }
 
 /** The bars that begin before frame `until`. With `lanes`, each keeps the lane at its index. */
 export function placeBars(
   bars: readonly FaultBar[],
-  { scale, until }: { scale: FrameScale; until: number },
+  { scale, until, gripWidth = TARGET }: { scale: TimeScale; until: number; gripWidth?: number },
   lanes: readonly number[] = [],
 ): readonly PlacedBar[] {
   const laneEnds: number[] = [];
   const boxes = bars
     .filter(({ fromFrame }, index) => fromFrame < until || index < lanes.length)
     .map((bar, index) => {
-      const from = scale.start(bar.fromFrame);
-      const to = Math.max(from + BAR_WIDTH_MIN, scale.start(Math.min(bar.toFrame ?? until, until)));
-      const width = Math.max(to - from, 3 * TARGET);
+      const from = scale.xOf(bar.fromMs);
+      const end = bar.toMs === null ? scale.start(until) : scale.xOf(bar.toMs);
+      const limit = until < scale.frames ? scale.start(until) : scale.right;
+      const to = Math.max(from + BAR_WIDTH_MIN, Math.min(end, limit));
+      const width = Math.max(to - from, 3 * gripWidth);
       const left = Math.min((from + to - width) / 2, scale.right + TARGET / 2 - width);
       const free = laneEnds.findIndex((end) => end <= left);
       const lane = lanes[index] ?? (free === -1 ? laneEnds.length : free);
@@ -51,19 +87,28 @@ export function placeBars(
     });
   const taken = boxes.map(({ lane, left, right }) => ({ lane, left, right }));
   return boxes.map((box) => {
-    const { lane } = box;
-    const width = labelWidth(box.bar.label) + 4;
-    const take = (left: number, right: number): boolean => {
-      if (left < scale.left || right > scale.right) return false;
-      if (taken.some((one) => one.lane === lane && one.left < right && one.right > left))
-        return false;
-      taken.push({ lane, left, right });
-      return true;
-    };
-    if (width <= box.right - box.left - 2 * TARGET) return { ...box, labelAt: 'inside' };
-    if (take(box.right, box.right + width)) return { ...box, labelAt: 'after' };
-    return { ...box, labelAt: take(box.left - width, box.left) ? 'before' : 'inside' };
+    const { bar, lane, left, right } = box;
+    const others = taken.filter((one) => one.lane === lane);
+    const next = others.filter((one) => one.right > right).map((one) => one.left);
+    const previous = others.filter((one) => one.left < left).map((one) => one.right);
+    const fit = (labelAt: PlacedBar['labelAt'], room: number) => ({
+      labelAt,
+      label: wordsThatFit(bar.label, room - 2 * LABEL_GAP),
+    });
+    const inside = fit('inside', right - left - 1.5 * gripWidth);
+    const after = fit('after', Math.min(scale.right, ...next) - right);
+    const before = fit('before', left - Math.max(scale.left, ...previous));
+    const best = greatest([inside, after, before], ({ label }) => label.length) ?? inside;
+    const width = textWidth(best.label, LABEL_FONT) + LABEL_GAP;
+    if (best === after) taken.push({ lane, left: right, right: right + width });
+    if (best === before) taken.push({ lane, left: left - width, right: left });
+    return { ...box, ...best };
   });
+}
+
+function wordsThatFit(text: string, room: number): string {
+  const beginnings = [...text.matchAll(/ (· )?/g)].map(({ index }) => `${text.slice(0, index)}…`);
+  return [...beginnings, text].findLast((each) => textWidth(each, LABEL_FONT) <= room) ?? '';
 }
 
 /** A bar after a grip has moved by `ms`. A fault begins within the run, and an end beyond the run means no repair. */
@@ -77,32 +122,15 @@ export function shiftedBar(bar: FaultBar, grip: Grip, ms: Ms, times: FrameTimes)
     fromMs = clamp(fromMs + ms, { min: 0, max: grip === 'start' ? (toMs ?? endMs) : endMs });
     if (grip === 'whole' && toMs !== null) toMs += fromMs - bar.fromMs;
   }
-  return nearFrames({ ...bar, fromMs, toMs }, times);
+  return { ...bar, fromMs, toMs };
 }
 
-/** A bar after the pointer took a grip at frame `from` and moved it `by` frames. The time that it took stays under it. */
+/** A bar after the pointer has moved a grip by `px`. */
 export function draggedBar(
   bar: FaultBar,
   grip: Grip,
-  { from, by }: { from: number; by: number },
-  times: FrameTimes,
+  px: number,
+  { scale, times }: { scale: TimeScale; times: FrameTimes },
 ): FaultBar {
-  const end = (times.at(-1)?.frame ?? 0) + 1;
-  const [min, max] = [bar.fromFrame, bar.toFrame ?? end];
-  const taken = { start: min, whole: clamp(from, { min, max }), end: max }[grip];
-  const ms =
-    grip === 'end' && taken + by >= end
-      ? Infinity
-      : Math.round(timeAt(times, taken + by) - timeAt(times, taken));
-  const fromFrame = grip === 'end' ? min : min + by;
-  const toFrame = grip === 'start' ? max : max + by;
-  return shiftedBar({ ...bar, fromFrame, toFrame }, grip, ms, times);
-}
-
-function nearFrames(bar: FaultBar, times: FrameTimes): FaultBar {
-  return {
-    ...bar,
-    fromFrame: frameAtTime(times, bar.fromMs, bar.fromFrame),
-    toFrame: bar.toMs === null ? null : frameAtTime(times, bar.toMs, bar.toFrame ?? Infinity),
-  };
+  return shiftedBar(bar, grip, Math.round((px * scale.spanMs) / (scale.right - scale.left)), times);
 }

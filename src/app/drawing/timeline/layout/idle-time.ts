@@ -19,7 +19,8 @@ const SPACING = 12;
 export function idleMarks(gaps: readonly Gap[], scale: FrameScale): readonly IdleMark[] {
   const kept: Gap[] = [];
   for (const gap of gaps.toSorted((one, other) => other.ms - one.ms)) {
-    const isFree = kept.every(({ frame }) => Math.abs(frame - gap.frame) * scale.column >= SPACING);
+    const x = scale.start(gap.frame);
+    const isFree = kept.every(({ frame }) => Math.abs(x - scale.start(frame)) >= SPACING);
     if (isFree) kept.push(gap);
   }
   kept.sort((one, other) => one.frame - other.frame);

@@ -8,10 +8,10 @@ const REDRAWS = 300;
 /** Live play skips no time, so only a wait this long is worth a mark. */
 const LIVE_GAP_MS = 5_000;
 
-/** The frames that the timeline of a live run has room for. It grows in rare steps, so that what is drawn stays put. */
-export function roomFor(frames: number): number {
+/** The frames or ms that the timeline of a growing run has room for. It grows in rare steps, so that what is drawn stays put. */
+export function roomFor(length: number): number {
   let room = FIRST_ROOM;
-  while (room < frames) room = Math.ceil(room * ROOM_GROWTH);
+  while (room < length) room = Math.ceil(room * ROOM_GROWTH);
   return room;
 }
 

@@ -5,7 +5,7 @@ describe('frameScale', () => {
   const scale = frameScale({ left: 134, width: 1100, frames: 11 });
 
   it('gives every frame a column', () => {
-    expect(scale.column).toBe(100);
+    expect(scale.start(1) - scale.start(0)).toBe(100);
     expect(scale.start(5)).toBe(634);
     expect(scale.center(5)).toBe(684);
     expect(scale.start(11)).toBe(scale.right);

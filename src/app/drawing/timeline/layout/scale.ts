@@ -2,21 +2,20 @@ import { scaleLinear } from 'd3';
 import type { FrameIndex } from '../../../../core/ids';
 import { clamp } from '../../../ui/layout/geometry';
 
-/** Maps frames to px. Every frame has a column of the same width, however much cluster time it covers. */
+/** Maps frames to px. */
 export interface FrameScale {
   readonly left: number;
   readonly right: number;
   readonly frames: number;
-  /** The width of a column; below 1 in a long run. */
-  readonly column: number;
-  /** The left edge of a frame's column. `frames` itself gives the right end. */
+  /** Where a frame's state begins. `frames` itself gives the end of the last one. */
   readonly start: (frame: number) => number;
-  /** The middle of a frame's column. A fraction lies between two of them. */
+  /** Where a frame's marks and the playhead are. A fraction lies between two of them. */
   readonly center: (frame: number) => number;
   /** The frame at x, clamped to the run. */
   readonly frameAt: (x: number) => FrameIndex;
 }
 
+/** Every frame has a column of the same width, however much cluster time it covers. */
 export function frameScale(size: { left: number; width: number; frames: number }): FrameScale {
   const { left } = size;
   const frames = Math.max(1, size.frames);
@@ -28,7 +27,6 @@ export function frameScale(size: { left: number; width: number; frames: number }
     left,
     right: left + width,
     frames,
-    column,
     start,
     center: (frame) => start(frame + 0.5),
     frameAt: (x) => clamp(Math.floor(start.invert(x)), { min: 0, max: frames - 1 }),

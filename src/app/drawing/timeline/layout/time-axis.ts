@@ -1,48 +1,61 @@
-/** The timeline counts frames, so cluster time is not linear on it, and many frames can share one time. */
+/** An axis that is linear in cluster time. Frames that share a time share an x, and only keys tell them apart. */
 import { firstIndex } from '../../../../core/first-index';
 import type { Ms } from '../../../../core/ids';
-import type { FrameTimes } from '../../../../worker/protocol';
-import { clamp } from '../../../ui/layout/geometry';
+import type { FrameTimes, RunInfo } from '../../../../worker/protocol';
+import { roomFor } from './live';
 import type { FrameScale } from './scale';
 
-type Unit = keyof FrameTimes[number];
+export interface TimeScale extends FrameScale {
+  /** The time at the right edge. */
+  readonly spanMs: Ms;
+  readonly xOf: (ms: Ms) => number;
+}
+
+/** Without this much room, the axis would change many times in the first seconds of live play. */
+const LIVE_ROOM_MS = 15_000;
+
+/** A lesson's events are milliseconds apart, so its branches count frames too, until they have a bar to drag. */
+export function showsTime(
+  run: Pick<RunInfo, 'tryIt' | 'scenarioId' | 'capabilities'>,
+  hasBars: boolean,
+): boolean {
+  return hasBars || (run.capabilities.network && (run.tryIt !== null || run.scenarioId === null));
+}
+
+/** The time that the axis covers. A user's run gets spare room, so that the axis rarely changes with it. */
+export function spanOf({ isOwn, live }: Pick<RunInfo, 'isOwn' | 'live'>, endMs: Ms): Ms {
+  return isOwn ? roomFor(Math.max(endMs, live.from === null ? 0 : LIVE_ROOM_MS)) : endMs;
+}
+
+/** A live run has `times` beyond the `frames` that are drawn. */
+export function timeScale(size: {
+  left: number;
+  width: number;
+  frames: number;
+  times: FrameTimes;
+  spanMs: Ms;
+}): TimeScale {
+  const { left, width, frames, times } = size;
+  const spanMs = Math.max(1, size.spanMs);
+  const xOf = (ms: Ms): number => left + (Math.min(ms, spanMs) * width) / spanMs;
+  const center = (frame: number): number => xOf(timeAt(times, frame));
+  return {
+    left,
+    right: left + width,
+    frames,
+    spanMs,
+    xOf,
+    center,
+    start: (frame) => center(Math.min(frame, frames - 1)),
+    frameAt: (x) => (x <= left ? 0 : firstIndex(1, frames, (frame) => center(frame) > x) - 1),
+  };
+}
 
 /** The time at a frame or between two, clamped to the run. */
 export function timeAt(times: FrameTimes, frame: number): Ms {
-  return convert(times, { from: 'frame', to: 'ms', value: frame }, (each) => each > frame);
-}
-
-/** Where a time lies, in frames. Of several frames with that time, it takes the one nearest to `near`. */
-export function frameAtTime(times: FrameTimes, ms: Ms, near: number): number {
-  const query = { from: 'ms', to: 'frame', value: ms } as const;
-  return clamp(near, {
-    min: convert(times, query, (each) => each >= ms),
-    max: convert(times, query, (each) => each > ms),
-  });
-}
-
-/** Draws another run on the axis of `held`, so that every time stays at its x while a fault is dragged. */
-export function onAxisOf(
-  held: { readonly scale: FrameScale; readonly times: FrameTimes },
-  times: FrameTimes,
-  frames: number,
-): FrameScale {
-  const [last = 0, heldLast = 0] = [times.at(-1)?.frame, held.times.at(-1)?.frame];
-  const start = (frame: number): number =>
-    held.scale.start(
-      frame > last ? heldLast + 1 : frameAtTime(held.times, timeAt(times, frame), frame),
-    );
-  return { ...held.scale, frames, start, center: (frame) => start(frame) + held.scale.column / 2 };
-}
-
-function convert(
-  times: FrameTimes,
-  { from, to, value }: { from: Unit; to: Unit; value: number },
-  isPast: (each: number) => boolean,
-): number {
-  const index = firstIndex(0, times.length, (at) => isPast(times[at]?.[from] ?? 0));
+  const index = firstIndex(0, times.length, (at) => (times[at]?.frame ?? 0) > frame);
   const [before, after] = [times[index - 1], times[index]];
-  if (before === undefined || after === undefined) return (before ?? after)?.[to] ?? 0;
-  const share = (value - before[from]) / (after[from] - before[from]);
-  return before[to] + share * (after[to] - before[to]);
+  if (before === undefined || after === undefined) return (before ?? after)?.ms ?? 0;
+  const share = (frame - before.frame) / (after.frame - before.frame);
+  return before.ms + share * (after.ms - before.ms);
 }
