@@ -53,14 +53,14 @@ const FEATURE_EDGES = {
   home: ['library'],
   library: ['editor', 'playlists'],
   'open-files': ['editor', 'incident', 'playlists'],
-  pictures: ['playlists', 'present'],
+  pictures: ['playlists', 'present', 'try-it'],
   present: ['try-it'],
   recap: ['library'],
   sandbox: ['configuration'],
   share: ['editor'],
   'space-time': ['partition'],
   upcoming: ['configuration'],
-  video: ['compare', 'present'],
+  video: ['compare', 'present', 'try-it'],
   why: ['lesson', 'partition'],
 };
 

@@ -34,6 +34,8 @@ async function record({ root, page, mediabunny }, args, resolveNames) {
     options.playlist = playlist;
     options.scenarios = named.filter((one) => typeof one === 'string');
     options.runs = named.filter((one) => typeof one !== 'string');
+    if (options.check && options.runs.some((one) => one.tryAt))
+      throw new Error('--check takes no Try it');
     if (options.check && options.runs.length > 0) throw new Error('--check takes no run files');
     for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stop.abort());
     const built = options.built === undefined ? page : resolve(options.built);

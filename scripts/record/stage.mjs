@@ -33,8 +33,11 @@ export async function openStage(site, { width, height, theme }) {
   return {
     catalogue: () => page.evaluate(() => window.isrscopeFilm.catalogue()),
     /** Opens a scenario by id, or a run file given as `name` and `text`. Returns its script. */
-    open: async (subject) => {
-      const script = await page.evaluate((one) => window.isrscopeFilm.open(one), subject);
+    open: async (subject, tryAt) => {
+      const script = await page.evaluate(
+        (args) => window.isrscopeFilm.open(...args),
+        [subject, tryAt],
+      );
       await page.waitForSelector('[data-idle="true"]');
       return script;
     },

@@ -36,7 +36,7 @@ export async function recordScenarios(site, options, signal) {
     for (const [at, subject] of wanted.entries()) {
       const script = await (isComparison(subject)
         ? stage.openComparison(subject)
-        : stage.open(subject.code ?? subject));
+        : stage.open(subject.lesson ?? subject.code ?? subject, subject.tryAt));
       const id = subject.id ?? script.scenario.id;
       const place = wanted.length === 1 ? '' : ` (${at + 1} of ${wanted.length})`;
       const name = `${id}${place}`;

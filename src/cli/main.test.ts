@@ -200,6 +200,26 @@ test('record skips a playlist’s slides, and gives each scenario the section of
   });
 });
 
+test('record takes a Try it by its link, by its position and from a playlist', async () => {
+  const lesson = 'follower-leaves-the-isr';
+  const recorded = async (name: string): Promise<unknown> =>
+    JSON.parse((await cli(['record', name])).stdout);
+  const tryAt = 'try-4000-20000';
+  const sweep = { id: `${lesson}.try-20000`, lesson, tryAt };
+  for (const prefix of ['', 'kafka/', 'https://tools.example/#/kafka/'])
+    expect(await recorded(`${prefix}${lesson}/${tryAt}`)).toMatchObject({ subjects: [sweep] });
+  const items = [tryAt, 'start', 'try-5000-20000'].map((beat) => ({
+    modelId: 'kafka',
+    scenarioId: lesson,
+    beat,
+  }));
+  expect(await recorded(file('try.json', JSON.stringify({ items })))).toMatchObject({
+    subjects: [sweep, lesson],
+    playlist: { chapters: [{ id: sweep.id }, { id: lesson }] },
+  });
+  expect((await cli(['record', 'slow-follower/try'])).stderr).toContain('has no Try it');
+});
+
 test('run, record and link accept a playlist with slides', async () => {
   const slide = { slide: 'title', heading: 'Hello' };
   const { items } = readAs('playlist', { text: PLAYLIST, name: null });

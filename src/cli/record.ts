@@ -1,11 +1,23 @@
+import { existsSync } from 'node:fs';
 import { linkRouteOf } from '../files/link-route';
 import { links } from '../files/messages/links';
 import { readAs, type Source } from '../files/read-file';
 import { fileNameOf } from '../i18n/file-name';
 import { isSlide } from '../lessons/playlist';
+import type { Scenario } from '../lessons/scenario';
+import { readTryPosition, TRY_LABEL } from '../lessons/try-it/position';
+import { optionsOf } from '../lessons/try-it/try-it';
 import { differs } from '../worker/links/checksum';
-import { inputOf, playablesIn, replay } from './sources';
-import type { Context, PlaylistToJoin, ResolvedNames, RunToRecord, Subcommand } from './subcommand';
+import { inputOf, playablesIn, replay, type Playable } from './sources';
+import {
+  CliError,
+  type Context,
+  type PlaylistToJoin,
+  type ResolvedNames,
+  type RunToRecord,
+  type Subcommand,
+  type TryToRecord,
+} from './subcommand';
 
 /** The end of a comparison's URL. A file in a folder of the same name has an extension that no comparison has. */
 const COMPARISON = /^(#\/)?(kips|versus|compare)\/(?!.*\.json$)/;
@@ -15,6 +27,7 @@ export const subcommand: Subcommand = {
     const { OPTIONS_HELP } = await installation.loadRecorder();
     return `Records a video of each scenario, run file, lesson file or link, and of each scenario in a playlist. Without a name, it records all
 scenarios. A comparison is named by the end of its URL, such as kips/lost-record or versus/promotion.
+A Try it is named by its link, or as LESSON/try or LESSON/try-VALUE-OPTION. Its video moves the slider from end to end.
 It needs Playwright, and Chrome, Edge or Chromium.
 
 ${OPTIONS_HELP}`;
@@ -26,65 +39,115 @@ ${OPTIONS_HELP}`;
   },
 };
 
-/** A scenario becomes its id. The video of a run or a lesson is named after its file. */
+type Subject = ResolvedNames['subjects'][number];
+
+/** A whole scenario, lesson or run. `scenario` is null for a run. */
+interface Whole {
+  readonly subject: string | RunToRecord;
+  readonly scenario: Scenario | null;
+}
+
+const idOf = (subject: Subject): string => (typeof subject === 'string' ? subject : subject.id);
+
 async function resolveNames(names: readonly string[], context: Context): Promise<ResolvedNames> {
-  const resolved: (string | RunToRecord)[] = [];
+  const subjects: Subject[] = [];
   const taken = new Set<string>();
   let playlist: PlaylistToJoin | null = null;
   for (const name of names) {
     const route = linkRouteOf(name);
     if (route?.kind === 'comparison' || COMPARISON.test(name)) {
-      resolved.push(route?.hash ?? name);
+      subjects.push(route?.hash ?? name);
       continue;
     }
-    const input = await inputOf(name, context);
-    for (const playable of await playablesIn(input, context)) {
-      if ('scenario' in playable) {
-        resolved.push(playable.scenario.id);
-        continue;
-      }
-      const { source, link } = playable;
-      if (link !== undefined && differs(await replay(playable, context), link)) {
-        context.warn(`isrscope: ${links().differentResult}`);
-      }
-      const [kind, content] =
-        'lesson' in playable
-          ? (['lesson', playable.lesson] as const)
-          : (['run', playable.run] as const);
-      const title = source.name?.replace(/(\.isrscope|\.lesson)?\.\w+$/, '') ?? content.title;
-      // The suffix keeps the video from replacing that of a scenario with the same name.
-      let id = fileNameOf(title, kind);
-      for (let count = 2; taken.has(id); count += 1) id = fileNameOf(title, `${count}.${kind}`);
-      taken.add(id);
-      const file = {
-        id,
-        name: source.name,
-        text: source.text,
-        ...(link === undefined ? {} : { code: link.code }),
-      };
-      resolved.push(kind === 'lesson' ? { ...file, isLesson: true } : file);
-    }
-    if (names.length === 1 && 'source' in input && input.source.kind === 'playlist') {
-      playlist = playlistToJoin(input.source, resolved);
-    }
+    const { base, tryAt } = splitPosition(name);
+    const input = await inputOf(base, context);
+    const wholes: Whole[] = [];
+    for (const playable of await playablesIn(input, context))
+      wholes.push(await wholeOf(playable, taken, context));
+    if (tryAt !== null) subjects.push(...wholes.map((whole) => namedTry(whole, tryAt)));
+    else if ('source' in input && input.source.kind === 'playlist') {
+      const listed = resolvePlaylist(input.source, wholes);
+      subjects.push(...listed.subjects);
+      if (names.length === 1) playlist = listed.playlist;
+    } else subjects.push(...wholes.map(({ subject }) => subject));
   }
-  return { subjects: resolved, playlist };
+  return { subjects, playlist };
 }
 
-/** `subjects` has the playlist's scenarios, each once, in the order of their first steps. */
-function playlistToJoin(source: Source, subjects: ResolvedNames['subjects']): PlaylistToJoin {
+/** The position of a Try it at the end of a link or a name, and what names its lesson. */
+function splitPosition(name: string): { base: string; tryAt: string | null } {
+  const route = linkRouteOf(name);
+  const slash = name.lastIndexOf('/');
+  const at = route === null ? name.slice(slash + 1) : (route.hash.split(/[/?]/)[3] ?? '');
+  if (slash < 1 || readTryPosition(at) === null || existsSync(name))
+    return { base: name, tryAt: null };
+  return { base: route === null ? name.slice(0, slash) : name, tryAt: at };
+}
+
+/** A scenario becomes its id. The video of a run or a lesson is named after its file. */
+async function wholeOf(playable: Playable, taken: Set<string>, context: Context): Promise<Whole> {
+  if ('scenario' in playable) return { ...playable, subject: playable.scenario.id };
+  const { source, link } = playable;
+  if (link !== undefined && differs(await replay(playable, context), link)) {
+    context.warn(`isrscope: ${links().differentResult}`);
+  }
+  const [kind, content] =
+    'lesson' in playable
+      ? (['lesson', playable.lesson] as const)
+      : (['run', playable.run] as const);
+  const title = source.name?.replace(/(\.isrscope|\.lesson)?\.\w+$/, '') ?? content.title;
+  // The suffix keeps the video from replacing that of a scenario with the same name.
+  let id = fileNameOf(title, kind);
+  for (let count = 2; taken.has(id); count += 1) id = fileNameOf(title, `${count}.${kind}`);
+  taken.add(id);
+  const file = {
+    id,
+    name: source.name,
+    text: source.text,
+    ...(link === undefined ? {} : { code: link.code }),
+  };
+
+  return 'lesson' in playable
+    ? { subject: { ...file, isLesson: true }, scenario: playable.lesson }
+    : { subject: file, scenario: null };
+}
+
+/** Null unless the label is a position of the lesson's Try it. Positions that differ only in the slider share a video. */
+function tryOf({ subject, scenario }: Whole, tryAt: string): TryToRecord | null {
+  const [position, tryIt] = [readTryPosition(tryAt), scenario?.tryIt];
+  if (position === null || tryIt === undefined) return null;
+  const option = position.option ?? tryIt.switch?.start ?? optionsOf(tryIt)[0] ?? null;
+  const id = `${idOf(subject)}.${TRY_LABEL}${option === null ? '' : `-${option}`}`;
+  return { id, lesson: subject, tryAt };
+}
+
+/** A lesson without a Try it can have an ordinary step with such a label. */
+function namedTry(whole: Whole, label: string): Subject {
+  const { subject, scenario } = whole;
+  const found = tryOf(whole, label);
+  if (found !== null) return found;
+  if (scenario?.start.label === label || scenario?.steps.some(({ beat }) => beat?.label === label))
+    return subject;
+  throw new CliError(`“${idOf(subject)}” has no Try it. Leave out “/${label}” to record its run.`);
+}
+
+/** Each scenario and each Try it once, in the order of their first items. */
+function resolvePlaylist(source: Source, wholes: readonly Whole[]): ResolvedNames {
   const { title, items } = readAs('playlist', source);
-  const sections = new Map<string, string | null>();
+  const subjects: Subject[] = [];
+  const chapters: PlaylistToJoin['chapters'][number][] = [];
   let section: string | null = null;
   for (const item of items) {
-    if (isSlide(item)) section = item.slide === 'section' ? item.heading.trim() || null : section;
-    else if (!sections.has(item.scenarioId)) sections.set(item.scenarioId, section);
+    if (isSlide(item)) {
+      if (item.slide === 'section') section = item.heading.trim() || null;
+      continue;
+    }
+    const whole = wholes.find(({ scenario }) => scenario?.id === item.scenarioId);
+    const subject = whole && (tryOf(whole, item.beat) ?? whole.subject);
+    if (subject === undefined || chapters.some(({ id }) => id === idOf(subject))) continue;
+    subjects.push(subject);
+    chapters.push({ id: idOf(subject), section });
   }
-  const sectionAt = [...sections.values()];
   const stem = source.name?.replace(/(\.playlist)?\.\w+$/, '') ?? title;
-  const chapters = subjects.map((subject, at) => ({
-    id: typeof subject === 'string' ? subject : subject.id,
-    section: sectionAt[at] ?? null,
-  }));
-  return { id: fileNameOf(stem, 'playlist'), title, chapters };
+  return { subjects, playlist: { id: fileNameOf(stem, 'playlist'), title, chapters } };
 }

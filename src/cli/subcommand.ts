@@ -24,7 +24,7 @@ export interface Recorder {
 
 export interface ResolvedNames {
   /** A string is a scenario's id or the end of a comparison's URL. */
-  readonly subjects: readonly (string | RunToRecord)[];
+  readonly subjects: readonly (string | RunToRecord | TryToRecord)[];
   /** Null unless the only name is a playlist. */
   readonly playlist: PlaylistToJoin | null;
 }
@@ -44,6 +44,13 @@ export interface RunToRecord {
   readonly isLesson?: true;
   /** The share code that carried the file. The page opens it instead, because it can also carry a branch's captions. */
   readonly code?: string;
+}
+
+/** A lesson's Try it, which is swept with its switch as at the position `tryAt`. */
+export interface TryToRecord {
+  readonly id: string;
+  readonly lesson: string | RunToRecord;
+  readonly tryAt: string;
 }
 
 /** What a subcommand may use of the outside world. Tests pass their own. */

@@ -9,10 +9,11 @@ const AT_ONCE = 24;
 export class Moments {
   private frames: ReadonlyMap<number, FrameData> = new Map();
 
-  /** `columns`: offsets that fit the picture's stage. */
+  /** `columns`: offsets that fit the picture's stage. `runId` names another open run than the session's. */
   constructor(
     private readonly session: Session,
     private readonly columns: number,
+    private readonly runId?: string,
   ) {}
 
   /** The state at a fractional frame position. Throws if the worker rejects the request or has no such frame. */
@@ -24,6 +25,7 @@ export class Moments {
         from: Math.max(0, index - 1),
         to: index + AT_ONCE,
         columns: this.columns,
+        ...(this.runId !== undefined && { runId: this.runId }),
       });
       this.frames = new Map(frames.map((frame) => [frame.index, frame]));
     }

@@ -31,7 +31,7 @@
       planned = handoutFigures(run, (await session.request({ type: 'notableFrames' })).frames);
       for (const figure of planned.slice(figures.length, figures.length + BATCH)) {
         if (session.generation !== generation) return;
-        const loaded = await loadFigure(moments, run, figure);
+        const loaded = await loadFigure({ session, moments }, run, figure);
         figures = [...figures, loaded];
       }
     });

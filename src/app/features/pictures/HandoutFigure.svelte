@@ -2,6 +2,7 @@
   import type { Internal } from '../../../core/internals';
   import { foreign } from '../../../i18n/format';
   import type { Language } from '../../../i18n/messages';
+  import { paragraph } from '../../../i18n/words';
   import { captionText, clockText } from '../../drawing/layout';
   import { answerLine } from '../present/stops';
   import Slide from './Slide.svelte';
@@ -16,13 +17,22 @@
     readonly showsAnswers: boolean;
   }
   const { figure, number, internals, language, showsAnswers }: Props = $props();
-  const { step, question, asked } = $derived(figure);
+  const { step, question, asked, charted } = $derived(figure);
   /** A step's name, picture and narration would all give its answer away. */
   const moment = $derived(showsAnswers ? figure.moment : (asked ?? figure.moment));
 </script>
 
 <figure>
-  <Slide {moment} {internals} caption={null} theme="light" description={moment.frame.sentence} />
+  <Slide
+    {moment}
+    {charted}
+    {internals}
+    caption={null}
+    theme="light"
+    description={charted === null
+      ? moment.frame.sentence
+      : paragraph([charted.tryIt.question, charted.tryIt.result.headline])}
+  />
   <figcaption lang={foreign(language)}>
     {#if question !== undefined && !showsAnswers}
       <h3>{number}. {question.ask}</h3>

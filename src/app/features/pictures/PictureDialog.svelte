@@ -1,11 +1,13 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { onDestroy, untrack } from 'svelte';
+  import { tryLabelAt } from '../../../lessons/try-it/position';
   import type { RunInfo } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
   import { fileStemOf } from '../../run/file-stem';
   import { saveFile } from '../../run/run-files';
   import Dialog from '../../ui/Dialog.svelte';
   import { readSaved, writeSaved } from '../../ui/local-storage';
+  import { chartedTry } from '../try-it/figure-data';
   import { copyFile } from './copy-file';
   import { pictures as t } from './messages/pictures';
   import { pngFile, svgFile } from './picture-files';
@@ -21,8 +23,15 @@
   const CAPTION_SETTING = 'isrscope.picture-caption';
 
   const { index } = narrative;
+  const closed = new AbortController();
+  onDestroy(() => {
+    closed.abort();
+  });
   const loading = untrack(() =>
-    slideMoments(session, run).at(index - 1 + (session.moment?.progress ?? 1)),
+    Promise.all([
+      slideMoments(session, run).at(index - 1 + (session.moment?.progress ?? 1)),
+      chartedTry(session, run, closed.signal),
+    ]),
   );
   const caption = context.caption.text;
   let hasCaption = $state(readSaved(CAPTION_SETTING) !== 'off');
@@ -37,7 +46,8 @@
   }
 
   async function download(format: Format): Promise<void> {
-    const name = `${fileStemOf(run)}-${index}.${format.toLowerCase()}`;
+    const position = run.tryIt === null ? index : tryLabelAt(run.tryIt, index);
+    const name = `${fileStemOf(run)}-${position}.${format.toLowerCase()}`;
     try {
       saveFile(name, await fileOf(format));
       status = t().downloaded(name);
@@ -59,10 +69,11 @@
 <Dialog title={t().dialogTitle} {onclose}>
   {#await loading}
     <p role="status">{t().loading}</p>
-  {:then moment}
+  {:then [moment, charted]}
     <div bind:this={preview}>
       <Slide
         {moment}
+        {charted}
         internals={detail.internals}
         caption={hasCaption ? caption : null}
         theme={isDark ? 'dark' : 'light'}

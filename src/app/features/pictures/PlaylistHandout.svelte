@@ -6,6 +6,7 @@
     type Playlist,
     type PlaylistSlide,
   } from '../../../lessons/playlist';
+  import { readTryPosition } from '../../../lessons/try-it/position';
   import type { RunInfo } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
   import { Session } from '../../run/session.svelte';
@@ -34,13 +35,20 @@
         continue;
       }
       const { scenarioId, beat } = item;
+      // Each position of a Try it is a run of its own, with one step.
+      const isTry = readTryPosition(beat) !== null;
       const isOpen =
-        session.run?.scenarioId === scenarioId ||
-        (await session.open({ type: 'copyScenario', scenarioId, at: beat }));
+        (!isTry && session.run?.scenarioId === scenarioId && session.run.tryIt === null) ||
+        (await session.open({
+          type: isTry ? 'openScenario' : 'copyScenario',
+          scenarioId,
+          at: beat,
+        }));
       const { run } = session;
-      const step = run?.beats.find(({ label }) => label === beat);
+      const step = run?.beats.find(({ label }) => run.tryIt !== null || label === beat);
       if (!isOpen || run === null || step === undefined) return;
-      const figure = await loadFigure(slideMoments(session, run), run, { frame: step.frame, step });
+      const moments = slideMoments(session, run);
+      const figure = await loadFigure({ session, moments }, run, { frame: step.frame, step });
       parts = [...parts, { figure, run }];
     }
   }

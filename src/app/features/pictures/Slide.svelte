@@ -2,19 +2,22 @@
   import type { Internal } from '../../../core/internals';
   import type { Moment } from '../../run/moment';
   import { Stage } from '../../drawing';
+  import type { ChartedTry } from '../try-it/figure-data';
+  import TryFigure from '../try-it/TryFigure.svelte';
   import { slideLayout } from './layout/slide';
   import { SLIDE_STAGE } from './slide-moments';
 
   /** One frame as a single SVG that scales to its container. It is only a picture, so nothing in it takes the focus. */
   interface Props {
     readonly moment: Moment;
+    readonly charted: ChartedTry | null;
     readonly internals: readonly Internal[];
     readonly caption: string | null;
     readonly theme: 'light' | 'dark';
     /** The picture's accessible name. */
     readonly description: string;
   }
-  const { moment, internals, caption, theme, description }: Props = $props();
+  const { moment, charted, internals, caption, theme, description }: Props = $props();
   const { width, height, lines } = $derived(slideLayout(caption));
 </script>
 
@@ -22,13 +25,17 @@
   <div inert>
     <svg viewBox="0 0 {width} {height}" style:aspect-ratio={width / height}>
       <rect {width} {height} fill="var(--bg)" />
-      <Stage
-        {moment}
-        {...SLIDE_STAGE}
-        {internals}
-        selection={{ kind: 'frame' }}
-        onselect={() => undefined}
-      />
+      {#if charted === null}
+        <Stage
+          {moment}
+          {...SLIDE_STAGE}
+          {internals}
+          selection={{ kind: 'frame' }}
+          onselect={() => undefined}
+        />
+      {:else}
+        <TryFigure {...charted} {moment} {internals} />
+      {/if}
       {#if caption !== null}
         <rect
           y={SLIDE_STAGE.height}

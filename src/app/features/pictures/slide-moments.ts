@@ -4,29 +4,34 @@ import { Moments } from '../../run/moments';
 import type { Session } from '../../run/session.svelte';
 import { presentationScale, PROJECTOR_STAGE } from '../present/layout/audience-view';
 import { stageColumns } from '../../drawing/layout';
+import { chartedTry, figureMoments, type ChartedTry } from '../try-it/figure-data';
 import type { HandoutFigure } from './layout/handout';
 
 /** A slide's stage is that of a presentation, whatever the size of the window. */
 export const SLIDE_STAGE = { ...PROJECTOR_STAGE, scale: presentationScale(PROJECTOR_STAGE) };
 
 /** The frames of the open run, with as many offsets as a slide shows. */
-export function slideMoments(session: Session, { config }: RunInfo): Moments {
-  return new Moments(session, stageColumns({ ...SLIDE_STAGE, brokers: config.brokers }));
+export function slideMoments(session: Session, run: RunInfo): Moments {
+  if (run.tryIt !== null) return figureMoments(session, run);
+  return new Moments(session, stageColumns({ ...SLIDE_STAGE, brokers: run.config.brokers }));
 }
 
 export interface LoadedFigure extends HandoutFigure {
   readonly moment: Moment;
+  readonly charted: ChartedTry | null;
   /** The question that the figure answers, and the moment at which it is asked. */
   readonly question: QuestionInfo | undefined;
   readonly asked: Moment | null;
 }
 
 export async function loadFigure(
-  moments: Moments,
-  { questions }: RunInfo,
+  { session, moments }: { session: Session; moments: Moments },
+  run: RunInfo,
   figure: HandoutFigure,
 ): Promise<LoadedFigure> {
-  const question = questions.find(({ answeredAt }) => answeredAt === figure.frame);
+  // The chart belongs to the step of a Try it, and not to the frames after it.
+  const charted = figure.step === null ? null : await chartedTry(session, run);
+  const question = run.questions.find(({ answeredAt }) => answeredAt === figure.frame);
   const asked = question === undefined ? null : await moments.at(question.askedAt);
-  return { ...figure, moment: await moments.at(figure.frame), question, asked };
+  return { ...figure, moment: await moments.at(figure.frame), charted, question, asked };
 }

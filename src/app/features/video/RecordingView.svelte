@@ -58,9 +58,11 @@
       onselect={() => undefined}
     />
   {:else if width > 0}
+    {@const still = recording.sweep?.stills[recording.shown.position]}
     <VideoFrame
-      run={session.run}
-      moment={session.moment}
+      run={still?.run ?? session.run}
+      moment={still?.moment ?? session.moment}
+      charted={still?.charted}
       shown={recording.shown}
       scenario={recording.script?.scenario ?? null}
       {width}

@@ -13,6 +13,9 @@
   import AudienceQuestion from '../present/AudienceQuestion.svelte';
   import CaptionBand from '../present/CaptionBand.svelte';
   import Narration from '../present/Narration.svelte';
+  import type { ChartedTry } from '../try-it/figure-data';
+  import TryFigure from '../try-it/TryFigure.svelte';
+  import { FIGURE } from '../try-it/layout/figure';
   import { captionHeadingOf } from './caption-heading';
 
   /**
@@ -23,13 +26,14 @@
     readonly run: RunInfo | null;
     /** Null before the run is open. */
     readonly moment: Moment | null;
+    readonly charted?: ChartedTry | undefined;
     readonly shown: VideoFrameState;
     readonly scenario: VideoScript['scenario'] | null;
     /** Size of the whole picture in px. */
     readonly width: number;
     readonly height: number;
   }
-  const { run, moment, shown, scenario, width, height }: Props = $props();
+  const { run, moment, charted, shown, scenario, width, height }: Props = $props();
 
   const { words } = $derived(shown);
   const room = $derived(stageArea({ width, height }));
@@ -48,7 +52,9 @@
   const head = $derived(
     [scenario?.number ?? '', run?.modelTitle ?? ''].filter(Boolean).join(' · '),
   );
-  const text = $derived(words.kind === 'text' ? words.text : '');
+  const text = $derived(
+    charted?.tryIt.result.headline ?? (words.kind === 'text' ? words.text : ''),
+  );
   const letter = $derived(words.kind === 'text' ? words.letter : null);
   const lead = $derived(captionHeadingOf(words, shown.position, run?.questions ?? []));
 </script>
@@ -61,7 +67,11 @@
   style:grid-template-rows={`${room.height}px minmax(0, 1fr)`}
 >
   <div class="upper">
-    {#if moment !== null}
+    {#if moment !== null && charted !== undefined}
+      <svg viewBox="0 0 {FIGURE.width} {FIGURE.height}" width={room.width} height={room.height}>
+        <TryFigure {...charted} {moment} internals={run?.internals ?? []} />
+      </svg>
+    {:else if moment !== null}
       <Stage
         {moment}
         width={room.width}
@@ -93,7 +103,9 @@
           <Narration {text} {letter} {lead} tag="p" />
         {/if}
         {#snippet steps()}
-          <ProgressBar {beats} {at} askedFor={null} onjump={() => undefined} />
+          {#if charted === undefined}
+            <ProgressBar {beats} {at} askedFor={null} onjump={() => undefined} />
+          {/if}
         {/snippet}
       </CaptionBand>
     {/if}

@@ -9,6 +9,7 @@ import type { VideoFrameState } from './layout/frames';
 import type { VideoScript } from './layout/script';
 import { scriptOfComparison } from './script-of-comparison';
 import { scriptOfRun } from './script-of-run';
+import { sweepOf, type TrySweep } from './try-sweep';
 import type { DetailLevel } from '../../run/detail.svelte';
 import type { Session } from '../../run/session.svelte';
 
@@ -24,6 +25,8 @@ export class Recording {
   /** The comparison that is shown instead of the run. */
   comparison = $state.raw<{ info: ComparisonInfo; moments: ComparedMoments } | null>(null);
   comparedMoment = $state.raw<ComparedMoment | null>(null);
+  /** The Try it that is shown instead of the run. */
+  sweep = $state.raw<TrySweep | null>(null);
 
   /** `fit` requests as many offsets as the stage can show now. */
   constructor(
@@ -36,21 +39,29 @@ export class Recording {
     return (await this.session.request({ type: 'catalogue' })).catalogue;
   }
 
-  /** Opens a scenario's original run by id, or a file, and returns its video script. Throws if the worker rejects it. */
-  async open(subject: string | (Source & { isLesson?: true })): Promise<VideoScript> {
+  /**
+   * Opens a scenario's original run by id, or a file, and returns its video script. With `tryAt`, such as `try`, it opens
+   * the lesson's Try it instead. Throws if the worker rejects it.
+   */
+  async open(
+    subject: string | (Source & { isLesson?: true }),
+    tryAt?: string,
+  ): Promise<VideoScript> {
     const { session } = this;
     this.comparison = null;
+    this.sweep = null;
     if (typeof subject !== 'string' && subject.isLesson) {
       const { text, name } = subject;
       const { id } = await session.request({ type: 'addLesson', text, name, keep: false });
-      return await this.open(id);
+      return await this.open(id, tryAt);
     }
     const isOpen = await session.open(
       typeof subject === 'string'
-        ? { type: 'openScenario', scenarioId: subject, at: 0 }
+        ? { type: 'openScenario', scenarioId: subject, at: tryAt ?? 0 }
         : { type: 'importRun', text: subject.text, name: subject.name },
     );
-    const script = isOpen ? await scriptOfRun(session) : null;
+    if (isOpen && session.run?.tryIt) this.sweep = await sweepOf(session, session.run);
+    const script = isOpen ? (this.sweep?.script ?? (await scriptOfRun(session))) : null;
     if (script === null) {
       throw new Error(session.failure?.sentence ?? session.failure?.reason ?? 'no run is open');
     }
@@ -81,8 +92,9 @@ export class Recording {
 
   /** Shows a video frame and resolves once it is in the document. Throws if the run has no such position. */
   async show(shown: VideoFrameState): Promise<void> {
-    if (this.comparison === null) await this.seek(shown.position, null);
-    else this.comparedMoment = await this.comparison.moments.at(shown.position);
+    if (this.comparison !== null)
+      this.comparedMoment = await this.comparison.moments.at(shown.position);
+    else if (this.sweep === null) await this.seek(shown.position, null);
     this.shown = shown;
     await tick();
   }

@@ -102,3 +102,28 @@ export function secondsText(ms: number): string {
   const rounded = seconds < 0.1 ? seconds.toFixed(3) : seconds.toFixed(1);
   return `${rounded} s`;
 }
+
+/** A line may break after a space or after a Chinese character, but not before closing or after opening punctuation. */
+const BREAK = /(?<= )|(?<=[\p{Script=Han}，。；：！？、）])(?![，。；：！？、）” ])/u;
+
+/** Running text in English or Chinese as lines. A word that is wider than `room` is broken. */
+export function wrapText(
+  text: string,
+  { room, font }: { room: number; font: Font },
+): readonly string[] {
+  const fits = (line: string): boolean => textWidth(line.trimEnd(), font) <= room;
+  const pieces = text
+    .replace(/\s+/g, ' ')
+    .split(BREAK)
+    .flatMap((word) => (fits(word) ? [word] : Array.from(word)));
+  const lines: string[] = [];
+  let line = '';
+  for (const piece of pieces) {
+    if (!fits(line + piece)) {
+      lines.push(line);
+      line = '';
+    }
+    line += piece;
+  }
+  return [...lines, line].map((each) => each.trimEnd()).filter((each) => each !== '');
+}

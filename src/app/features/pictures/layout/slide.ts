@@ -1,4 +1,4 @@
-import { textWidth, type Font } from '../../../ui/layout/text';
+import { wrapText } from '../../../ui/layout/text';
 import { captionText } from '../../../drawing/layout';
 import { PROJECTOR_STAGE } from '../../present/layout/audience-view';
 import { CAPTION_STYLE } from '../../present/layout/caption';
@@ -22,8 +22,6 @@ const SLIDE_HEIGHT = 720;
 const MARGIN_X = 48;
 const MARGIN_Y = 24;
 const LINE_HEIGHT = 1.35;
-/** A line may break after a space or after a Chinese character, but not before closing or after opening punctuation. */
-const BREAK = /(?<= )|(?<=[\p{Script=Han}，。；：！？、）])(?![，。；：！？、）” ])/u;
 
 /** A 16:9 slide with the stage above its caption, or the stage alone. A very long caption makes the slide taller. */
 export function slideLayout(caption: string | null): SlideLayout {
@@ -49,24 +47,9 @@ export function slideLayout(caption: string | null): SlideLayout {
 
 function linesOf(text: string, size: number, isHeadline: boolean) {
   const font = { size, bold: isHeadline, snug: true };
-  return wrap(text, font).map((line) => ({ text: line, size, isHeadline }));
-}
-
-function wrap(text: string, font: Font): readonly string[] {
-  const fits = (line: string): boolean =>
-    textWidth(line.trimEnd(), font) <= PROJECTOR_STAGE.width - 2 * MARGIN_X;
-  const pieces = text
-    .replace(/\s+/g, ' ')
-    .split(BREAK)
-    .flatMap((word) => (fits(word) ? [word] : Array.from(word)));
-  const lines: string[] = [];
-  let line = '';
-  for (const piece of pieces) {
-    if (!fits(line + piece)) {
-      lines.push(line);
-      line = '';
-    }
-    line += piece;
-  }
-  return [...lines, line].map((each) => each.trimEnd()).filter((each) => each !== '');
+  return wrapText(text, { room: PROJECTOR_STAGE.width - 2 * MARGIN_X, font }).map((line) => ({
+    text: line,
+    size,
+    isHeadline,
+  }));
 }

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { video as t } from '../messages/video';
-  import { onMount, untrack } from 'svelte';
+  import { onDestroy, untrack } from 'svelte';
   import type { VideoScript } from '../layout/script';
   import {
     choicesOf,
@@ -18,8 +18,11 @@
   import { supportOf } from './support';
   import type { VideoSubject } from './subject';
 
-  const { subject, onclose }: { subject: VideoSubject; onclose: () => void } = $props();
-  const { step, lastFrame } = untrack(() => subject);
+  const { subject: given, onclose }: { subject: VideoSubject; onclose: () => void } = $props();
+  /** The subject that wrote the script also paints it. */
+  const subject = untrack(() => given);
+  const { step, lastFrame } = subject;
+  const closed = new AbortController();
 
   const exporter = new Exporter();
   /** What the form needs to know; asked once. */
@@ -29,7 +32,7 @@
     readonly script: VideoScript;
     readonly support: Awaited<ReturnType<typeof supportOf>>;
   }> {
-    const [script, support] = await Promise.all([subject.script(), supportOf()]);
+    const [script, support] = await Promise.all([subject.script(closed.signal), supportOf()]);
     choices = withSupportedFormat(choices, support);
     return { script, support };
   }
@@ -45,7 +48,10 @@
   });
   let tried = $state(false);
 
-  onMount(() => exporter.reset);
+  onDestroy(() => {
+    closed.abort();
+    exporter.reset();
+  });
 
   function choose(next: ExportChoices): void {
     choices = next;

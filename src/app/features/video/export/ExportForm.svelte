@@ -93,7 +93,7 @@
       {/each}
     </div>
   </fieldset>
-  <fieldset>
+  <fieldset hidden={script.isSweep}>
     <legend>{t().frames}</legend>
     <label class="choice">
       <input
@@ -208,7 +208,7 @@
     </label>
   </div>
   <p class="note">
-    {t().contentNote}
+    {script.isSweep ? t().sweepNote : t().contentNote}
     {#if choices.format !== 'gif'}{t().captionFilesNote}{/if}
   </p>
   <p class="sum" class:bad={problem !== null} aria-live="polite" data-testid="export-plan">

@@ -1,8 +1,10 @@
+import { TRY_LABEL } from '../../../../lessons/try-it/position';
 import type {
   ComparisonInfo,
   ComparisonSource,
   RunInfo,
   StepInfo,
+  TryItInfo,
 } from '../../../../worker/protocol';
 import { fileStemOf } from '../../../run/file-stem';
 import { Moments } from '../../../run/moments';
@@ -16,17 +18,18 @@ import type { VideoScript } from '../layout/script';
 import { stageArea } from '../layout/stage-area';
 import { comparisonFileName, scriptOfComparison } from '../script-of-comparison';
 import { scriptOfRun } from '../script-of-run';
+import { sweepOf, type TrySweep } from '../try-sweep';
 import VideoFrame from '../VideoFrame.svelte';
 import { FrameRenderer, layoutSize, type RenderOptions } from './frame-renderer.svelte';
 
-/** What a video shows: one run, or two side by side. */
+/** What a video shows: one run, two side by side, or a Try it. */
 export interface VideoSubject {
   /** Without an extension. */
   readonly fileName: string;
   readonly lastFrame: number;
   /** The step at the playhead, which can be exported alone. */
   readonly step: StepInfo | null;
-  script(): Promise<VideoScript>;
+  script(signal: AbortSignal): Promise<VideoScript>;
   painter(script: VideoScript, options: RenderOptions): Painter;
 }
 
@@ -37,6 +40,7 @@ export interface Painter {
 }
 
 export function runSubject(session: Session, run: RunInfo, step: StepInfo | null): VideoSubject {
+  if (run.tryIt !== null) return sweepSubject(session, run, run.tryIt);
   return {
     fileName: fileStemOf(run),
     lastFrame: run.frames - 1,
@@ -62,6 +66,32 @@ export function runSubject(session: Session, run: RunInfo, step: StepInfo | null
             moment: await moments.at(shown.position),
             ...size,
           }),
+        end: () => {
+          renderer.end();
+        },
+      };
+    },
+  };
+}
+
+function sweepSubject(session: Session, run: RunInfo, { slider, option }: TryItInfo): VideoSubject {
+  let sweep: TrySweep | undefined;
+  return {
+    fileName: `${fileStemOf(run)}.${TRY_LABEL}${option === null ? '' : `-${option}`}`,
+    lastFrame: slider.values.length - 1,
+    step: null,
+    async script(signal) {
+      sweep = await sweepOf(session, run, signal);
+      return sweep.script;
+    },
+    painter({ scenario }, options) {
+      const renderer = new FrameRenderer(VideoFrame, options);
+      return {
+        async picture(shown) {
+          const still = sweep?.stills[shown.position];
+          if (still === undefined) throw new Error(`There is no frame ${shown.position}.`);
+          return await renderer.picture({ ...still, scenario, shown, ...layoutSize(options) });
+        },
         end: () => {
           renderer.end();
         },

@@ -16,6 +16,8 @@ const BREATH_MS = 900;
 const READ_MS_PER_LETTER = 60;
 const READ_LEAST_MS = 1_600;
 const LAST_MS = 1_500;
+/** A slider takes about this long from end to end, without its pauses. */
+const SWEEP_MS = 10_000;
 /** The pause for a prediction, in whole seconds; it does not follow the pace. */
 const PAUSE_SECONDS = 5;
 
@@ -79,7 +81,10 @@ export function shotsOf(script: VideoScript, pace: number): readonly Shot[] {
   add({ ms: TITLE_MS, frame: 0, moves: false, words: { kind: 'title' } });
   for (const part of partsOf(script)) {
     chapter = chapterOf(script, part) ?? chapter;
-    for (const shot of partShots(script, part, shots.at(-1)?.words)) add(shot);
+    const cuts = script.isSweep
+      ? regionShots(script, part)
+      : partShots(script, part, shots.at(-1)?.words);
+    for (const shot of cuts) add(shot);
     for (const shot of part.asks === null ? [] : questionShots(part.asks, part.to)) add(shot);
   }
   if (script.takeaway !== undefined) {
@@ -115,6 +120,22 @@ function partShots(script: VideoScript, part: Part, earlier: Caption | undefined
   const leastMs = (beat?.text ?? null) === null ? REST_MS : HOLD_MS;
   const ms = Math.max(leastMs, readMs - motion.reduce((sum, shot) => sum + shot.ms, 0));
   return [...motion, { ms, frame: to, moves: false, words }];
+}
+
+/** The slider pauses where it enters a region until the headline has been read, and then crosses the region. */
+function regionShots(script: VideoScript, { from, to, beat }: Part): readonly Cut[] {
+  const headline = headlineAt(script, from);
+  const words = { ...headline, text: beat?.text ?? headline.text };
+  const ms = Math.max(SWEEP_MS / script.frames.length, readingMs(words.text) / (to - from));
+  return [
+    { ms: readingMs(headline.text), frame: from, moves: false, words: headline },
+    ...Array.from({ length: to - from }, (_, at) => ({
+      ms,
+      frame: from + 1 + at,
+      moves: false,
+      words,
+    })),
+  ];
 }
 
 type TextCaption = Extract<Caption, { kind: 'text' }>;

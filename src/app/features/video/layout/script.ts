@@ -20,6 +20,8 @@ export interface VideoScript {
   readonly questions: readonly QuestionInfo[];
   /** Frames at which something breaks, ascending. */
   readonly faults: readonly FrameIndex[];
+  /** Set for a Try it, whose frames are the values of its slider, and whose steps are its regions. */
+  readonly isSweep?: true;
   /** The closing caption of a lesson of the course. */
   readonly takeaway?: string | undefined;
 }

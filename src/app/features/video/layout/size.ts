@@ -37,6 +37,9 @@ export function estimatedBytes(
     const { moving, still } = TAKEN[format];
     return ((moving * movingMs + still * (videoMs(shots) - movingMs)) * bitrateOf(file)) / 8_000;
   }
-  const changes = (movingMs * fps) / 1_000;
+  const jumps = shots.filter(
+    ({ moves, frame }, at) => !moves && frame > (shots[at - 1]?.frame ?? frame),
+  );
+  const changes = (movingMs * fps) / 1_000 + jumps.length;
   return (GIF.first + GIF.change * changes) * Math.sqrt((width * height) / PIXELS);
 }

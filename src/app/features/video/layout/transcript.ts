@@ -39,7 +39,8 @@ export function transcriptOf(script: VideoScript, shots: readonly Shot[], startM
     next = Math.max(next, to + 1);
     lines.push('');
     for (const { index, nowMs, sentence } of rows) {
-      lines.push(`- ${t().frame(index, milliseconds(nowMs), asMarkdown(oneLine(sentence)))}`);
+      const row = asMarkdown(oneLine(sentence));
+      lines.push(`- ${script.isSweep ? row : t().frame(index, milliseconds(nowMs), row)}`);
       const answered = questions.find(({ answeredAt }) => answeredAt === index);
       if (answered !== undefined && answers.has(index)) lines.push('', answerOf(answered));
       if (index === to) narrate(text);

@@ -29,6 +29,7 @@ export const video = messages('video', {
   dark: 'dark',
   light: 'light',
   contentNote: 'The video shows the stage with the narration below it.',
+  sweepNote: 'The video moves the slider from end to end, and pauses in each region.',
   captionFilesNote: 'Captions and chapters are saved as separate files.',
   estimate: (duration: Value, size: Value) => `${duration}, about ${size}`,
   export: 'Export',

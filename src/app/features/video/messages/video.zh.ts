@@ -28,6 +28,7 @@ export const video: Translation<typeof english> = {
   dark: '深色',
   light: '浅色',
   contentNote: '画面是舞台，下方是解说。',
+  sweepNote: '视频把滑块从一端移到另一端，并在每个区间停顿。',
   captionFilesNote: '字幕和章节是单独的文件。',
   estimate: (length, bytes) => `${length}，约 ${bytes}`,
   export: '导出',

@@ -1,0 +1,42 @@
+import { series } from '../../../i18n/words';
+import type { RunInfo, TryChart, TryItInfo } from '../../../worker/protocol';
+import { stageColumns } from '../../drawing/layout';
+import { Moments } from '../../run/moments';
+import type { Session } from '../../run/session.svelte';
+import { FIGURE_STAGE } from './layout/figure';
+import { tryFigure as t } from './messages/try-figure';
+
+/** A Try it at one position, with its complete chart. */
+export interface ChartedTry {
+  readonly tryIt: TryItInfo;
+  readonly chart: TryChart;
+}
+
+/** Runs every position that the chart still lacks. Null for a run that belongs to no Try it. */
+export async function chartedTry(
+  session: Session,
+  { tryIt, scenarioId }: RunInfo,
+  signal?: AbortSignal,
+): Promise<ChartedTry | null> {
+  if (tryIt === null || scenarioId === null) return null;
+  for (;;) {
+    signal?.throwIfAborted();
+    const { chart } = await session.request({ type: 'tryChart', scenarioId, option: tryIt.option });
+    if (chart.isComplete) return { tryIt, chart };
+  }
+}
+
+/** The frames of an open run, with as many offsets as the figure shows. */
+export function figureMoments(session: Session, { config, runId }: RunInfo): Moments {
+  return new Moments(session, stageColumns({ ...FIGURE_STAGE, brokers: config.brokers }), runId);
+}
+
+/** The switch with its value or with its other options, such as "acks: all"; empty without a switch. */
+export function optionsText(
+  { switch: second, option }: TryItInfo,
+  which: 'chosen' | 'others',
+): string {
+  if (second === null) return '';
+  const options = second.options.filter(({ value }) => (value === option) === (which === 'chosen'));
+  return t().labelled(second.label, series(options.map(({ name }) => name)));
+}
