@@ -35,9 +35,10 @@ export async function openStage(site, { width, height, theme }) {
     /** Opens a scenario by id, or a run file given as `name` and `text`. Returns its script. */
     open: async (subject, tryAt) => {
       const script = await page.evaluate(
-        (args) => window.isrscopeFilm.open(...args),
+        (args) => window.isrscopeFilm.open(...args).catch((error) => ({ failure: error.message })),
         [subject, tryAt],
       );
+      if ('failure' in script) throw new Error(script.failure);
       await page.waitForSelector('[data-idle="true"]');
       return script;
     },
