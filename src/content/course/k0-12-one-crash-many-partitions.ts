@@ -181,20 +181,20 @@ export const scenario = defineScenario({
     outcome: 'blockedPartitions',
     regions: [
       {
-        name: 'Some are offline',
+        name: 'Offline',
         headline: 'Writes fail in {outcome} of 4 partitions, and at least one has no replica left.',
         tone: 'bad',
         when: [{ measure: 'offlinePartitions', min: 1 }],
       },
       {
-        name: 'Too few in sync',
+        name: 'Below min ISR',
         headline:
           'Every partition has a leader, but {outcome} of 4 have too few replicas for acks=all.',
         tone: 'warn',
         when: [{ measure: 'blockedPartitions', min: 1 }],
       },
       {
-        name: 'All writable',
+        name: 'Writable',
         headline:
           'After the failover, every partition has enough in-sync replicas to accept writes.',
         tone: 'ok',

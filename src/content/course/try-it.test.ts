@@ -61,8 +61,8 @@ const RULES: Record<(typeof COURSE)[number], Rule> = {
       ? ['All are used', partitions]
       : ['Some stay empty', 1 + +furtherKeys],
   'one-crash-many-partitions': (replicas, crashed) => {
-    if (replicas - +crashed >= 2) return ['All writable', 0];
-    return [replicas <= +crashed ? 'Some are offline' : 'Too few in sync', 1, 3];
+    if (replicas - +crashed >= 2) return ['Writable', 0];
+    return [replicas <= +crashed ? 'Offline' : 'Below min ISR', 1, 3];
   },
   'restarting-a-cluster': (ms, startUp) => (ms <= +startUp ? ['Too soon', 3] : ['Safe', 0]),
   'leader-imbalance': (ms, isOn) =>

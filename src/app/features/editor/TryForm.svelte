@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
   import { TITLE_LENGTH_MAX } from '../../../core/limits';
   import { capitalized, ended } from '../../../i18n/words';
   import { without } from '../../../lessons/edit';
@@ -19,15 +18,14 @@
 
   const lesson = $derived(editor.storedLesson);
   const offers = $derived(offersOf(lesson, producer));
-  let draft = $state<Draft | null>(null);
+  /** A change that is rejected leaves the stored lesson as it is, and so also what was typed. */
+  const draft = $derived.by(() => {
+    const [first] = offers.sliders;
+    const editable = $state(first === undefined ? null : draftOf(lesson, first));
+    return editable;
+  });
   let problem = $state('');
   const slider = $derived(offers.sliders[draft?.slider ?? 0]);
-
-  // A change that is rejected leaves the stored lesson as it is, and so also what was typed.
-  $effect.pre(() => {
-    const [first] = offers.sliders;
-    draft = first === undefined ? null : untrack(() => draftOf(lesson, first));
-  });
 
   const named = (name: string, unit: Unit): string => (unit === 'ms' ? t().inSeconds(name) : name);
 

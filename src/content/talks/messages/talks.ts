@@ -40,7 +40,7 @@ export const talks = messages('talks', {
   retriesSection: 'Retries and idempotence',
   retriesQuestion: 'Is it safe to send a record again?',
   opening:
-    'Open with a question: what has to happen before a record is safe? Each row is one broker’s copy of a partition. The leader has the crown, and the blue outline is the ISR.',
+    'Ask: when is a record safe? Each row is one broker’s copy of a partition. The leader has the crown, and the blue outline is the ISR.',
   overviewClosing:
     'Close with the one idea to remember: Kafka commits a record only when every in-sync replica has it, so any of them can take over. Use acks=all to wait for that.',
   isrClosing:
@@ -64,7 +64,7 @@ export const talks = messages('talks', {
   commitStored:
     'Point at the offset in the fetch request. One number does two jobs: it asks for the next record, and it confirms everything before it.',
   commitTracked:
-    'Show the two pins and the flag. Ask everyone to keep an eye on them: the flag never passes the slowest pin of an ISR member.',
+    'Show the two pins and the flag. The flag never passes the slowest pin of an ISR member.',
   commitInvisible:
     'Anyone who knows Raft will expect two of three to be enough. Kafka waits for the whole ISR instead. That is why any single member can take over later.',
   commitAllStored:
