@@ -24,7 +24,7 @@ import type { Scenario } from '../lessons/scenario';
 import { scenarioLoaders } from '../content/scenario-loaders';
 import { MODELS } from '../models';
 import { replayInput, type ReplayOptions } from '../worker/runs/replay';
-import { TRY_LABEL } from '../lessons/try-it/position';
+import { TRY_LABEL } from '../input/try-position';
 import { checkVariations } from '../worker/try-it/requests';
 import { replayLesson } from '../worker/lessons/replay-lesson';
 import { unstoredRun } from '../worker/links/write-link';

@@ -26,7 +26,7 @@ import { MISCONCEPTION_IDS } from './misconception-ids';
 import { CHAPTERS, PARTITION_COUNTS, WITHHOLDABLE } from './scenario';
 import { SITUATIONS } from './situations';
 import { MEASURE_NAMES } from './try-it/measure-names';
-import { OPTION_VALUE } from './try-it/position';
+import { OPTION_VALUE } from '../input/try-position';
 import { REGION_TONES, UNITS } from './try-it/try-it';
 
 /**

@@ -4,7 +4,7 @@ import { lessonStepsOf } from '../check';
 import { TRY_RUN_MS_MAX, TRY_VALUES_MAX } from '../lesson-limits';
 import type { Scenario } from '../scenario';
 import { tryItWords as t } from './messages/try-it-words';
-import { readTryPosition } from './position';
+import { readTryPosition } from '../../input/try-position';
 import { valueCountOf, valuesOf, type Cause, type TryIt } from './try-it';
 
 /** Throws InputError for what is wrong with a lesson's Try it, as far as that shows without a run. */

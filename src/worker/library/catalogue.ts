@@ -1,7 +1,7 @@
 import type { Exercise } from '../../lessons/exercise';
 import type { Scenario } from '../../lessons/scenario';
 import { localizeChapter, localizeExercise, localizeScenario } from '../../lessons/localize';
-import { TRY_LABEL } from '../../lessons/try-it/position';
+import { TRY_LABEL } from '../../input/try-position';
 import { GUEST_PREFIX } from '../../lessons/user-lesson';
 import { MODELS } from '../../models';
 import { charactersOf } from '../../i18n/characters';

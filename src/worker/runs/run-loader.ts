@@ -1,5 +1,5 @@
 import type { Scenario } from '../../lessons/scenario';
-import { readTryPosition, type TryPosition } from '../../lessons/try-it/position';
+import { readTryPosition, type TryPosition } from '../../input/try-position';
 import { isLive, type Command } from '../../core/command';
 import type { FrameIndex, StepNumber } from '../../core/ids';
 import { forkAt } from '../../engine/fork';

@@ -5,7 +5,7 @@ import { localizeScenario } from '../../lessons/localize';
 import type { Scenario } from '../../lessons/scenario';
 import { MEASURE_UNITS } from '../../lessons/try-it/measure-names';
 import { tryItWords as t } from '../../lessons/try-it/messages/try-it-words';
-import { TRY_LABEL } from '../../lessons/try-it/position';
+import { TRY_LABEL } from '../../input/try-position';
 import { valuesOf } from '../../lessons/try-it/try-it';
 import { headlineOf, localizeTryIt, outcomeLabelOf, outcomeText } from '../../lessons/try-it/words';
 import { NO_SCRIPT, scriptOf, type Script } from '../frames/subject/script';

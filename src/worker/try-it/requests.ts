@@ -3,7 +3,7 @@ import { shortHash } from '../../core/short-hash';
 import { series } from '../../i18n/words';
 import type { Scenario } from '../../lessons/scenario';
 import { tryItWords as t } from '../../lessons/try-it/messages/try-it-words';
-import { tryLabel, type TryPosition } from '../../lessons/try-it/position';
+import { tryLabel, type TryPosition } from '../../input/try-position';
 import { optionsOf, valuesOf } from '../../lessons/try-it/try-it';
 import { newRun } from '../runs/load-run';
 import type { OpenRun } from '../runs/open-run';

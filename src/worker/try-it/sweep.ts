@@ -6,7 +6,7 @@ import type { TrackHandle } from '../../engine/track-handle';
 import type { Scenario } from '../../lessons/scenario';
 import { checkLength } from '../../lessons/try-it/check-try-it';
 import { MEASURES, type Measured } from '../../lessons/try-it/measures';
-import { tryLabel } from '../../lessons/try-it/position';
+import { tryLabel } from '../../input/try-position';
 import {
   optionsOf,
   valuesOf,

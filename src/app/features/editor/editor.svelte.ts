@@ -3,7 +3,7 @@ import type { StepNumber } from '../../../core/ids';
 import type { AwaitedRecord } from '../../../lessons/awaited-record';
 import { insertCommand, type Cut } from '../../../lessons/edit';
 import type { Probe, ProbeValue, Scenario } from '../../../lessons/scenario';
-import { TRY_LABEL } from '../../../lessons/try-it/position';
+import { TRY_LABEL } from '../../../input/try-position';
 import type { TryIt } from '../../../lessons/try-it/try-it';
 import type { Failure } from '../../../worker/protocol';
 import type { EditedLesson, LessonReview } from '../../../worker/protocol/lessons';

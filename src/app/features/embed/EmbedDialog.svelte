@@ -1,6 +1,6 @@
 <script lang="ts">
   import { embedDialog as t } from './messages/embed-dialog';
-  import { tryLabelAt } from '../../../lessons/try-it/position';
+  import { tryLabelAt } from '../../../input/try-position';
   import type { RunInfo } from '../../../worker/protocol';
   import Dialog from '../../ui/Dialog.svelte';
   import { formatEmbedUrl, LANGUAGES, originOf, PARTS, THEMES, DEFAULT_PARTS, VIEWS } from './url';

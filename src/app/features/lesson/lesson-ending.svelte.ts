@@ -1,5 +1,5 @@
 import { COURSE_PARTS, partOf, type CoursePart } from '../../../content/course/order';
-import { TRY_LABEL } from '../../../lessons/try-it/position';
+import { TRY_LABEL } from '../../../input/try-position';
 import type { ConclusionInfo } from '../../../worker/protocol';
 import type { RunContext } from '../../run/context';
 import type { CaptionButton } from '../../drawing';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import { tryLabelAt } from '../../../lessons/try-it/position';
+  import { tryLabelAt } from '../../../input/try-position';
   import type { RunInfo } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
   import { fileStemOf } from '../../run/file-stem';

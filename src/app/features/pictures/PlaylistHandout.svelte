@@ -6,7 +6,7 @@
     type Playlist,
     type PlaylistSlide,
   } from '../../../lessons/playlist';
-  import { readTryPosition } from '../../../lessons/try-it/position';
+  import { readTryPosition } from '../../../input/try-position';
   import type { RunInfo } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
   import { Session } from '../../run/session.svelte';

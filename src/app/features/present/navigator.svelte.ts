@@ -7,7 +7,7 @@ import {
   type PlaylistSlide,
   type PlaylistStep,
 } from '../../../lessons/playlist';
-import { TRY_LABEL } from '../../../lessons/try-it/position';
+import { TRY_LABEL } from '../../../input/try-position';
 import type { FrameIndex } from '../../../core/ids';
 import { reachedStep } from '../../../engine/reached-step';
 import type { QuestionInfo, RunInfo } from '../../../worker/protocol';

@@ -10,7 +10,7 @@ import type { PresentAction } from './keys';
 import { WindowLink, windowChannel } from './window-link.svelte';
 import { savePresentationId, newId, ownPresentationId } from './presentation-id';
 import type { PlaylistPosition, PlaylistSlide } from '../../../lessons/playlist';
-import { TRY_LABEL } from '../../../lessons/try-it/position';
+import { TRY_LABEL } from '../../../input/try-position';
 import type { RunReference, StagePoint, WindowRole, PresentationState } from './window-messages';
 import { present as t } from './messages/present';
 import type { RunContext } from '../../run/context';

@@ -1,5 +1,5 @@
 import { untrack } from 'svelte';
-import { tryLabel } from '../../../lessons/try-it/position';
+import { tryLabel } from '../../../input/try-position';
 import type { TryChart } from '../../../worker/protocol';
 import type { RunContext } from '../../run/context';
 

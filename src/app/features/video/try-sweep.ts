@@ -1,5 +1,5 @@
 import { IMPORTANCE } from '../../../engine/importance';
-import { tryLabel } from '../../../lessons/try-it/position';
+import { tryLabel } from '../../../input/try-position';
 import { valueText } from '../../../lessons/try-it/words';
 import type { FrameSentence, RunInfo, StepInfo } from '../../../worker/protocol';
 import { fileStemOf } from '../../run/file-stem';

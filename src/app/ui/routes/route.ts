@@ -1,7 +1,7 @@
 import { displayQuery, PARTITION, readHash } from '../../../input/link';
 import { linkNameOf, scenarioIdOf } from '../../../input/scenario-aliases';
 import { isShareCode } from '../../../input/share-code';
-import { tryLabelAt } from '../../../lessons/try-it/position';
+import { tryLabelAt } from '../../../input/try-position';
 import type { OpeningRequest, RunInfo } from '../../../worker/protocol';
 import { isContentPage, type ContentRoute } from './content-route';
 import { routes as t } from '../messages/routes';

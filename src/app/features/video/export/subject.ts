@@ -1,4 +1,4 @@
-import { TRY_LABEL } from '../../../../lessons/try-it/position';
+import { TRY_LABEL } from '../../../../input/try-position';
 import type {
   ComparisonInfo,
   ComparisonSource,

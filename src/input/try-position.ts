@@ -1,12 +1,12 @@
 /**
- * A Try it takes the place of a step's label in links, embeds and playlists:
+ * A Try it takes the place of a step's label in links and embeds. A playlist takes only the first form.
  *
  *   try                the slider and the switch as they are at first
  *   try-20000          the slider at 20,000
  *   try-20000-all      the switch at `all` too
  *   try-20000-all~37   frame 37 of that run, instead of the one that decides its outcome
  */
-import type { FrameIndex } from '../../core/ids';
+import type { FrameIndex } from '../core/ids';
 
 export const TRY_LABEL = 'try';
 
