@@ -5,6 +5,7 @@ import type { Scenario } from '../../lessons/scenario';
 import { tryItWords as t } from '../../lessons/try-it/messages/try-it-words';
 import { tryLabel, type TryPosition } from '../../input/try-position';
 import { optionsOf, valuesOf } from '../../lessons/try-it/try-it';
+import { framesResponse } from '../frames/queries';
 import { newRun } from '../runs/load-run';
 import type { OpenRun } from '../runs/open-run';
 import type { RunContext } from '../runs/run-context';
@@ -59,15 +60,24 @@ export async function tryRun(
   };
 }
 
-/** Each request runs one more position, so a move of the slider waits for one run at most. */
+/** Each request runs one more position, so a request of the slider waits for one run at most. */
 export async function tryChart(
   { scenarios }: RunContext,
   { scenarioId, option }: { scenarioId: string; option: string | null },
 ) {
   const lesson = await scenarios.find(scenarioId);
   if (lesson === null) throw notFound('scenario', scenarioId);
-  const { sweep } = await sweepOf(lesson);
-  return { type: 'tryChart', chart: await sweep.extend(option) } as const;
+  const { sweep, key } = await sweepOf(lesson);
+  const chart = await sweep.extend(option, ({ point, track }) => {
+    // A picture's messages take another replay. The track caches it, so the slider's first visit does not wait for it.
+    const { script } = narrationOf({ lesson, key, sweep, point, track });
+    framesResponse(
+      track,
+      { from: Math.max(0, point.frame - 1), to: point.frame + 1, columns: 1 },
+      script,
+    );
+  });
+  return { type: 'tryChart', chart } as const;
 }
 
 /** Rejects with an InputError if a lesson's Try it varies a fault or a setting that its run lacks. */

@@ -34,6 +34,11 @@ export interface Point {
   readonly frame: FrameIndex;
 }
 
+interface PointRun {
+  readonly point: Point;
+  readonly track: TrackHandle;
+}
+
 type Position = Pick<Point, 'value' | 'option'>;
 
 /** Runs are cached so that dragging replays nothing. Past this many frames, the least recently used are dropped. */
@@ -57,7 +62,7 @@ export class Sweep {
   }
 
   /** Rejects with an InputError if the run cannot be varied in this way. */
-  async at(position: Position): Promise<{ point: Point; track: TrackHandle }> {
+  async at(position: Position): Promise<PointRun> {
     const label = tryLabel(position);
     const track = this.tracks.get(label) ?? (await this.run(position));
     const point = this.points.get(label) ?? pointOf(this.tryIt, position, track);
@@ -73,13 +78,14 @@ export class Sweep {
   }
 
   /** Runs one more position, first those with this option, and returns all that is known. */
-  async extend(first: string | null): Promise<TryChart> {
+  async extend(first: string | null, onrun?: (run: PointRun) => void): Promise<TryChart> {
     const [options, values] = [optionsOf(this.tryIt), valuesOf(this.tryIt.slider)];
     const [next, further] = options
       .toSorted((one, other) => Number(other === first) - Number(one === first))
       .flatMap((option) => values.map((value) => ({ value, option })))
       .filter((position) => !this.points.has(tryLabel(position)));
-    if (next !== undefined) await this.at(next);
+    const run = next && (await this.at(next));
+    if (run !== undefined) onrun?.(run);
     const series = options.map((option) => ({
       option,
       points: values.map((value) => {

@@ -5,6 +5,7 @@ import { writeLesson } from '../../files/lesson-format';
 import { readAs } from '../../files/read-file';
 import type { TryIt } from '../../lessons/try-it/try-it';
 import { outcomeText } from '../../lessons/try-it/words';
+import { openTab } from '../testing/worlds';
 import { checkVariations } from './requests';
 import { Sweep } from './sweep';
 
@@ -56,6 +57,16 @@ test('a chart grows by one run at a time, first for the option that is shown', a
     ({ isComplete } = chart);
   }
   expect(counts).toEqual(['0,1', '0,2', '1,2', '2,2']);
+});
+
+test('a move overtakes a point of the chart that was requested before it', async () => {
+  const tab = openTab({ scenarios: [{ ...scenario, tryIt: withSlider({ to: 9_000 }) }] });
+  const scenarioId = scenario.id;
+  const [{ chart }] = await Promise.all([
+    tab.ask({ type: 'tryChart', scenarioId, option: '10000' }),
+    tab.ask({ type: 'openScenario', scenarioId, at: 'try-9000-10000' }),
+  ]);
+  expect(chart.series[0]?.points.flatMap((point, at) => (point ? at + 1 : []))).toEqual([1, 9]);
 });
 
 test('a wait that outlasts the run is only a lower bound', async () => {

@@ -1,0 +1,40 @@
+import { expect, test, vi } from 'vitest';
+import { scenario as lesson } from '../../../content/course/k0-04-follower-leaves-the-isr';
+import { RunPlayer } from '../../run/run-player.svelte';
+import { Session } from '../../run/session.svelte';
+import { realSimulator } from '../../run/testing/real-simulator';
+import { TryControls } from './try-controls.svelte';
+
+/** Under its own id, because other tests may have charted the lesson already. */
+const scenario = { ...lesson, id: 'uncharted' };
+
+test('a move is shown while a point of the chart is awaited, and the chart then continues', async () => {
+  const held: (() => void)[] = [];
+  const { simulator } = realSimulator(
+    ({ type }) => (type === 'tryChart' ? new Promise((done) => held.push(done)) : undefined),
+    { scenarios: [scenario] },
+  );
+  const session = new Session(simulator);
+  const player = new RunPlayer(session, { reducedMotion: () => true, asks: () => false });
+  await session.start({ type: 'openScenario', scenarioId: scenario.id, at: 'try' });
+  const controls = new TryControls({ session, player });
+  const charted = () =>
+    controls.chart?.series[0]?.points.flatMap((point, at) => (point ? at + 1 : []));
+  const computed = (points: number) => vi.waitUntil(() => held.length === points, 20_000);
+  const leave = controls.fillChart();
+  await computed(1);
+
+  await controls.move({ value: 20_000, option: '10000' });
+  expect(session.run?.tryIt?.value).toBe(20_000);
+  expect(session.moment?.frame.view.partition.isr).toEqual([1, 2]);
+  expect(controls.chart).toBeNull();
+
+  held[0]?.();
+  await computed(2);
+  expect(charted()).toEqual([1, 4]);
+  held[1]?.();
+  await computed(3);
+  expect(charted()).toEqual([1, 2, 4, 20]);
+  leave();
+  await session.close();
+});
