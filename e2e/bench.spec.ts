@@ -6,6 +6,7 @@ const ROWS = [
   'Playback frame, Kafka with 3 brokers',
   'Random seek in a 1,000-frame run, MiniKafka',
   'Dragging a fault in a five-minute run',
+  'Move the slider, leader-and-followers',
   'Open a scenario from the list',
   'Worker heap, Kafka',
   'Live display frame, main-thread CPU',
