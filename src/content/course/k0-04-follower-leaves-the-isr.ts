@@ -137,7 +137,7 @@ export const scenario = defineScenario({
   tryIt: {
     question: 'How long does the producer have to wait?',
     explanation:
-      'A lower limit shortens the wait, but also removes followers that were only briefly late.',
+      'The leader checks periodically, so a removal comes after the limit. A lower limit shortens the wait, but also removes followers that are briefly late.',
     commands: [
       { type: 'produce', acks: 'all', values: ['a'] },
       { type: 'advanceClock', ms: 600 },

@@ -121,7 +121,7 @@ export const scenario = defineScenario({
   tryIt: {
     question: 'Does a faster restart bring a follower back sooner?',
     explanation:
-      'A broker must register, be unfenced and catch up before it rejoins. It cannot register while its old session lasts.',
+      'A broker registers about 3 s after it starts, but not while its old session lasts. Until then, its old process still counts as an ISR member.',
     commands: [
       { type: 'produce', acks: 'all', values: ['a'] },
       { type: 'advanceClock', ms: 1_000 },

@@ -189,7 +189,7 @@ export const scenario = defineScenario({
         when: [{ measure: 'lost', min: 1 }],
       },
       {
-        name: 'Deposed, and writes fail',
+        name: 'Deposed, nothing acknowledged',
         headline: 'The controller deposes broker 1, which has acknowledged none of its records.',
         tone: 'warn',
       },

@@ -116,7 +116,7 @@ export const scenario = defineScenario({
     },
   ],
   tryIt: {
-    question: 'The followers stall until 5 s. What does a crash lose?',
+    question: 'The followers stall until 4.9 s. What does a crash lose?',
     explanation:
       'The old leader truncates whatever no follower had fetched. With acks=1, it has already acknowledged those records.',
     commands: [

@@ -121,7 +121,7 @@ export const scenario = defineScenario({
     },
   ],
   tryIt: {
-    question: 'Wait for the replicas that have the data, or go on without it?',
+    question: 'An outdated replica is ready at 20 s. Elect it, or keep waiting?',
     explanation:
       'Broker 3 lacks “b” and “c”, and is ready after 20 s. Electing it ends the outage, at the price of both records.',
     commands: [

@@ -145,7 +145,7 @@ export const scenario = defineScenario({
     },
   ],
   tryIt: {
-    question: 'You send one record. How often is it stored?',
+    question: 'You send one record, with a 2 s timeout. How often is it stored?',
     explanation:
       'The producer retries after each request timeout, which is 2 s here. With idempotence, the leader recognizes those retries.',
     commands: [

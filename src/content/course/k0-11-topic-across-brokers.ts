@@ -147,7 +147,7 @@ export const scenario = defineScenario({
   tryIt: {
     question: 'Do more partitions spread the load?',
     explanation:
-      'All records with one key go to one partition, so a topic never uses more partitions than it has keys.',
+      'All records with one key go to one partition, so three keys can fill three partitions at most.',
     config: clusterWith(
       [1, 2, 3],
       [{ name: 'orders', minInsyncReplicas: 2, partitions: 2, replicationFactor: 3 }],

@@ -149,9 +149,9 @@ export const scenario = defineScenario({
     },
   ],
   tryIt: {
-    question: 'How many replicas keep every partition writable?',
+    question: 'With min.insync.replicas=2, how many replicas keep you writing?',
     explanation:
-      'Here min.insync.replicas is 2, so a partition needs two replicas more than the number of brokers that can fail.',
+      'You need two replicas more than the brokers that can fail. With only one replica, Kafka lowers the minimum to 1, so partitions on other brokers keep working.',
     config: clusterWith(
       [1, 2, 3, 4],
       [{ name: 'orders', minInsyncReplicas: 2, partitions: 4, replicationFactor: 3 }],

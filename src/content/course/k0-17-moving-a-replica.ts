@@ -128,7 +128,7 @@ export const scenario = defineScenario({
   tryIt: {
     question: 'How low can you set the throttle?',
     explanation:
-      'What the in-sync followers fetch also counts against the leader’s throttle. The new replica gets only the rest, so set it far above the producer’s rate.',
+      'What the in-sync followers fetch also counts against the leader’s throttle. Set it far above the producer’s rate.',
     commands: [
       { type: 'send', client: 'producer' },
       { type: 'send', client: 'producer' },
@@ -161,7 +161,7 @@ export const scenario = defineScenario({
     outcome: 'reassignmentTime',
     regions: [
       {
-        name: 'Still copying',
+        name: 'Unfinished after 1 min',
         headline: 'At {value}, broker 4 has not caught up after a minute.',
         tone: 'warn',
         when: [{ measure: 'reassignmentTime', min: 61_500 }],

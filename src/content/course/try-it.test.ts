@@ -38,7 +38,7 @@ const RULES: Record<(typeof COURSE)[number], Rule> = {
     ms <= +session ? ['Stays the leader', ms] : ['Replaced', +session, +session + 1_000],
   'deposed-leader-is-fenced': (ms, acks) => {
     if (ms <= 9_000) return ['Stays the leader', 0];
-    if (acks === 'all') return ['Deposed, and writes fail', 0];
+    if (acks === 'all') return ['Deposed, nothing acknowledged', 0];
     return ['Deposed, and loses records', sentBefore(ms, [1_500, 5_500, 9_500, 13_500])];
   },
   'log-truncation': (ms, acks) => {
@@ -79,7 +79,7 @@ const RULES: Record<(typeof COURSE)[number], Rule> = {
   'moving-a-replica': (rate, interval) => {
     const idleMs = 5_000_000_000 / rate;
     if (interval === '0') return ['Finishes', idleMs, idleMs + 1_100];
-    return rate <= 600_000 ? ['Still copying', Infinity] : ['Finishes', idleMs + 1_100, 60_000];
+    return rate <= 600_000 ? ['Unfinished after 1 min', Infinity] : ['Finishes', idleMs + 1_100, 60_000];
   },
 };
 

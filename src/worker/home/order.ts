@@ -17,10 +17,12 @@ export async function orderStills(acks: OrderAcks): Promise<readonly OrderStill[
     .frames({ from: track.lastFrameOf(BEFORE_CRASH.length), to: track.frameCount })
     .map((frame) => ({ frame, order: orderAt(frame) }))
     .filter(({ order }, index, all) => order.situation !== all[index + 1]?.order.situation)
-    .map(({ frame, order }) => ({
-      frame: frameData(track, frame, { columns: CLUSTER_COLUMNS }),
-      order,
-    }));
+    .map(({ frame, order }) => {
+      const data = frameData(track, frame, { columns: CLUSTER_COLUMNS });
+      // The old leader's truncated copy would make a saved order look lost.
+      const events = order.status === 'lost' ? data.subject.events : [];
+      return { frame: { ...data, subject: { ...data.subject, events } }, order };
+    });
 }
 
 function orderAt({ after }: Frame): Order {

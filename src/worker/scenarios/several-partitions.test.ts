@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { scenario as keys } from '../../content/course/k0-11-topic-across-brokers';
-import { scenario as failover } from '../../content/course/k0-06-leader-failover';
+import { scenario as lessonSix } from '../../content/course/k0-06-leader-failover';
+import { without } from '../../lessons/edit';
 import type { Command } from '../../core/command';
 import { defined } from '../../core/testing/defined';
 import { lessonVersionOf } from '../../files/format-version';
@@ -137,6 +138,7 @@ test('the editor can ask about the response to a write in any partition', async 
 });
 
 test('a lesson with one partition needs format version 2 only if it uses the newer fields', () => {
+  const failover = without(lessonSix, 'tryIt');
   const conclusion = defined(failover.conclusion);
   const withGoal = (milestone: Milestone): Scenario => ({
     ...failover,

@@ -38,6 +38,7 @@
       regions,
       option: shownOption,
       series: controls.chart?.series ?? [],
+      including: controls.chart?.isComplete === true ? 0 : tryIt.result.outcome,
       format: valueText,
       ...size,
     }),
@@ -88,7 +89,7 @@
         {second.options.length > 2 ? t().otherOptions : t().otherOption}
       </span>{/if}
   </p>
-  <div class="chart" {@attach observeSize((next) => (size = next))}>
+  <div class="chart" class:outdated={controls.wanted !== null} {@attach observeSize((next) => (size = next))}>
     <svg
       width={size.width}
       height={size.height}
@@ -181,6 +182,11 @@
   .chart {
     flex: 1 0 160px;
     contain: strict;
+  }
+  /* Only a result that lags noticeably behind the slider is dimmed. */
+  .outdated {
+    opacity: 0.4;
+    transition: opacity 0s 400ms;
   }
   svg {
     display: block;

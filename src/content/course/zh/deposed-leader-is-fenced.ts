@@ -74,7 +74,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
         headline: 'controller 罢免了 broker 1，它确认过的 {outcome} 条记录丢失。',
       },
       {
-        name: '被罢免，写入失败',
+        name: '被罢免，均未确认',
         headline: 'controller 罢免了 broker 1，它没有确认过任何一条记录。',
       },
     ],

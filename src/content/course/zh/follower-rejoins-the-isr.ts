@@ -50,7 +50,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   tryIt: {
     question: '重启得越快，follower 就回来得越早吗？',
     explanation:
-      'broker 要先注册、解除隔离并追上 leader，才能重新加入。旧会话未过期时，它无法注册。',
+      'broker 启动约 3 秒后注册，但旧会话未过期时无法注册。在那之前，它的旧进程仍算作 ISR 成员。',
     outcomeLabel: '从崩溃到重新加入的时间',
     slider: 'broker 3 崩溃后再启动的间隔',
     regions: [

@@ -52,7 +52,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
   },
   tryIt: {
-    question: 'follower 停顿到第 5 秒。崩溃会丢失什么？',
+    question: 'follower 停顿到第 4.9 秒。崩溃会丢失什么？',
     explanation: '旧 leader 会截断所有未被 follower 拉取的记录。在 acks=1 时，这些记录已经被确认。',
     slider: 'leader 崩溃的时刻',
     regions: [

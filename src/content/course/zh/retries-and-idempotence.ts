@@ -48,7 +48,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
   },
   tryIt: {
-    question: '你发送一条记录。它会被存几次？',
+    question: '你发送一条记录，超时为 2 秒。它会被存几次？',
     explanation: '每次请求超时（这里是 2 秒）后生产者都会重试。启用幂等后，leader 能识别这些重试。',
     outcomeLabel: '“a”在日志中出现的次数',
     slider: 'broker 3 使响应推迟',

@@ -50,7 +50,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   tryIt: {
     question: '更多分区能分散负载吗？',
-    explanation: '同一个键的记录都进入同一个分区，所以主题用到的分区不会多于键的个数。',
+    explanation: '同一个键的记录都进入同一个分区，所以三个键最多用到三个分区。',
     slider: '主题的分区数：',
     switch: { label: '不同的键', options: ['3', '1'] },
     regions: [

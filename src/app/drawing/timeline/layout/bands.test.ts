@@ -24,16 +24,16 @@ const paused: Overview = {
 describe('bandOf', () => {
   it('says what a broker is at every frame', () => {
     expect(band(chapterOverview, 2).map(({ from, to, label }) => [from, to, label])).toEqual([
-      [0, 3, 'in sync'],
+      [0, 3, 'in ISR'],
       [3, 7, 'out of sync'],
-      [7, 8, 'in sync'],
+      [7, 8, 'in ISR'],
       [8, 11, 'leader, epoch 1'],
     ]);
   });
 
   it('uses a shorter wording or none where there is little room, and keeps the description', () => {
     const narrow = band(chapterOverview, 2, 242);
-    expect(labels(narrow)).toEqual(['in sync', null, null, 'leader']);
+    expect(labels(narrow)).toEqual(['in ISR', null, null, 'leader']);
     expect(narrow[1]?.description).toBe('Broker 2, from frame 3: out of sync');
   });
 

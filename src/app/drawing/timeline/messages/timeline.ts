@@ -26,7 +26,7 @@ export const timeline = messages('timeline', {
   brokerRow: (broker: number) => `Broker ${broker}`,
   leader: 'leader',
   leaderInEpoch: (epoch: number) => `leader, epoch ${epoch}`,
-  inSync: 'in sync',
+  inSync: 'in ISR',
   outOfSync: 'out of sync',
   noReplica: 'no replica',
   thinksItLeads: 'thinks it leads',

@@ -27,7 +27,7 @@ export const timeline: Translation<typeof english> = {
   brokerRow: (broker) => `broker ${broker}`,
   leader: 'leader',
   leaderInEpoch: (epoch) => `leader，epoch ${epoch}`,
-  inSync: '已同步',
+  inSync: 'ISR 内',
   outOfSync: '未同步',
   noReplica: '没有副本',
   thinksItLeads: '自认为是 leader',

@@ -25,6 +25,8 @@ type Series = TryChart['series'][number];
 
 export interface ChartInput extends Pick<TryItInfo, 'slider' | 'outcome' | 'regions' | 'option'> {
   readonly series: TryChart['series'];
+  /** An outcome that must fit although the series may not have it yet. */
+  readonly including?: number;
   readonly width: number;
   readonly height: number;
   readonly format: (value: number, unit: TryItInfo['slider']['unit']) => string;
@@ -59,7 +61,7 @@ export function chartLayout(input: ChartInput): ChartLayout {
   const x = scaleLinear([-0.5, values.length - 0.5], [plot.x, plot.x + plot.width]);
   const highest =
     max(series.flatMap(({ points }) => points.map((point) => point?.outcome ?? 0))) ?? 0;
-  const y = scaleLinear([0, Math.max(1, highest)], [plot.height - 8, HEADROOM]).clamp(true);
+  const y = scaleLinear([0, Math.max(1, highest, input.including ?? 0)], [plot.height - 8, HEADROOM]).clamp(true);
   const pathOf = line<Series['points'][number]>(
     (_, at) => x(at),
     (point) => y(point?.outcome ?? 0),
