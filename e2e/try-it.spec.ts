@@ -58,3 +58,14 @@ for (const size of [
     }
   });
 }
+
+test('the editor varies another cause after a save', async ({ simulator, page }) => {
+  await simulator.open(TRY_IT);
+  await simulator.more('Edit a copy');
+  await page.getByTestId('editor').getByRole('button', { name: 'Try it', exact: true }).click();
+  for (const label of ['broker.session.timeout.ms', 'min.insync.replicas']) {
+    await page.getByLabel('The slider changes').selectOption({ label });
+    await page.getByRole('button', { name: 'Save and try' }).click();
+    await expect(page.getByTestId('try-it').getByRole('slider')).toHaveAccessibleName(label);
+  }
+});

@@ -1,5 +1,7 @@
 import { fireEvent } from '@testing-library/dom';
 import { expect, test } from 'vitest';
+import { scenarios } from '../../content/catalogue';
+import { openTab } from '../../worker/testing/worlds';
 import {
   act,
   all,
@@ -18,7 +20,7 @@ import {
   load,
   more,
   open,
-  press,
+  pressOn,
   reload,
   sharedLink,
   textOf,
@@ -42,7 +44,7 @@ test('the stage, the headline and the link follow the slider and the switch', as
   await expectText('caption', 'The producer waits 15 s');
   expect(await sharedLink()).toContain(`${LESSON}/try-15000-20000`);
 
-  await press('ArrowLeft');
+  await pressOn(button('20 s', 'try-it'), 'ArrowLeft');
   const earlier = frame();
   await reload();
   expect([await valueOf(slider()), frame()]).toEqual(['14', earlier]);
@@ -98,6 +100,8 @@ test('an author adds one from a fault, a range and an outcome, and shares it wit
   await expectAbsent('try-it');
   await fill(field('The chart shows'), 'Time under-replicated');
   await fill(field('Words before the slider’s value'), 'Down <b>for</b>');
+  await edit('Steps');
+  await edit('Try it');
   await fill(field('To (s)'), '201');
   await edit('Save and try');
   await expectText(byRole('alert'), 'The range has 201 values');
@@ -126,4 +130,18 @@ test('an embed has the slider, and links to its position', async () => {
   expect((await byRole('link', /Open in isrscope/)).getAttribute('href')).toContain(
     'try-2000-10000',
   );
+});
+
+test('its transcript and its id name its own run, not the lesson’s', async () => {
+  await open(`${LESSON}/try-27000-20000`);
+  await more('Transcript');
+  await click(byRole('link', 'Frame 24'));
+  await expectText('try-result', '21.3 s');
+  expect(frame()).toBe(24);
+
+  const tab = openTab({ scenarios });
+  const run = 'follower-leaves-the-isr@try-27000-20000';
+  const { id } = await tab.ask({ type: 'portableId', id: run, frame: null });
+  const shared = await tab.ask({ type: 'openScenario', scenarioId: id ?? '', at: 0 });
+  expect(shared.run.config.replicaLagTimeMaxMs).toBe(20_000);
 });

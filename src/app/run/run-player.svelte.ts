@@ -27,6 +27,7 @@ export class RunPlayer extends Player {
       this.allowsLive && run !== null && run.isOwn && run.role === 'writer' && !run.live.isFull
     );
   });
+  private playedGeneration = 0;
   private livePlayback: LivePlayback | null = null;
   private readonly session: Session;
   private plannedPause: { readonly frame: number; readonly generation: number } | null = null;
@@ -103,7 +104,12 @@ export class RunPlayer extends Player {
     const { request, session } = this;
     await session.settled();
     if (this.isCancelled(request)) return;
-    if (session.wanted >= session.lastFrame && !this.canGoLive) await session.seek(0);
+    // A Try it opens at its result, so its first playback shows how that came about.
+    const isAtResult =
+      session.wanted === session.run?.tryIt?.frame && this.playedGeneration !== session.generation;
+    this.playedGeneration = session.generation;
+    if (isAtResult || (session.wanted >= session.lastFrame && !this.canGoLive))
+      await session.seek(0);
     if (this.isCancelled(request)) return;
     const { plannedPause } = this;
     const isAhead =

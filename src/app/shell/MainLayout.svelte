@@ -99,6 +99,9 @@
   const editedLesson = $derived(editing.lessonOf(run));
   const hasSidePanel = $derived(inspector.isOpen || editedLesson !== null);
 
+  /** Beside a chart and a panel, the stage has no free corner. */
+  const isNarrowed = $derived(tryIt !== null && hasSidePanel && !inSpaceTime);
+
   function uncoverEditor(): void {
     untrack(inspector.close);
   }
@@ -223,7 +226,7 @@
         <p class="loading" role="status">{t().openingTheCluster}</p>
       {/if}
     </div>
-    {#if !stacked.current}{@render viewSwitch()}{/if}
+    {#if !stacked.current && !isNarrowed}{@render viewSwitch()}{/if}
   </section>
   <div
     class="below"
@@ -237,6 +240,7 @@
           <ChunkOutlet chunk={tryPanel}>
             {#snippet children({ default: TryPanel })}<TryPanel
                 {tryIt}
+                takesFocus={!hasSidePanel}
                 isCompact={stacked.current || low.current}
               />{/snippet}
           </ChunkOutlet>
@@ -250,7 +254,7 @@
         {:else}
           <Caption
             hasSteps={!isLive}
-            hasLegend={stacked.current && !inSpaceTime}
+            hasLegend={(stacked.current || isNarrowed) && !inSpaceTime}
             showsLosses={!isLive && tryIt === null && ending.part !== 'challenge'}
             showsInvariants={ending.part !== 'challenge'}
             prompt={hasPrompt ? prompt : undefined}

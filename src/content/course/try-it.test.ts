@@ -79,7 +79,9 @@ const RULES: Record<(typeof COURSE)[number], Rule> = {
   'moving-a-replica': (rate, interval) => {
     const idleMs = 5_000_000_000 / rate;
     if (interval === '0') return ['Finishes', idleMs, idleMs + 1_100];
-    return rate <= 600_000 ? ['Unfinished after 1 min', Infinity] : ['Finishes', idleMs + 1_100, 60_000];
+    return rate <= 600_000
+      ? ['Unfinished after 1 min', Infinity]
+      : ['Finishes', idleMs + 1_100, 60_000];
   },
 };
 

@@ -33,7 +33,7 @@ import { cannotCompare } from '../vary/settings';
 import { isolate } from '../../i18n/user-text';
 import { worker } from '../messages/worker';
 
-type Context = Pick<RunContext, 'scenarios' | 'repository' | 'runs'>;
+type Context = Pick<RunContext, 'scenarios' | 'repository' | 'runs' | 'loader'>;
 
 interface ComparedTexts {
   readonly title: string;

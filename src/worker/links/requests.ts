@@ -33,7 +33,7 @@ export async function portableId(
   const scenario = await context.scenarios.find(run.scenarioId);
   const lesson = scenario !== null && isUserLessonId(scenario.id) ? scenario : null;
   const at = frame === null ? null : checkFrame(track, frame, 'frame');
-  if (run.kind === 'own') {
+  if (run.kind === 'own' || 'narration' in found) {
     const file = { ...run, scenarioId: scenario?.id ?? null, commands: track.commands };
     return { type: 'portableId', id: await shareCodeOf({ run: file, lesson }, track, at) };
   }

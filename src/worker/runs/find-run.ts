@@ -9,11 +9,18 @@ import type { RunContext } from './run-context';
  * affected. Rejects with UnusableRun if it is damaged.
  */
 export async function findRun(
-  { scenarios, repository, runs }: Pick<RunContext, 'scenarios' | 'repository' | 'runs'>,
+  {
+    scenarios,
+    repository,
+    runs,
+    loader,
+  }: Pick<RunContext, 'scenarios' | 'repository' | 'runs' | 'loader'>,
   id: string,
 ): Promise<{ run: Run; track: TrackHandle } | null> {
   const active = runs.find(id);
   if (active !== null) return active.open;
+  const tried = await loader.tryRunOf(id, null);
+  if (tried !== null) return tried;
   const scenario = await scenarios.find(scenarioIdOf(id) ?? id);
   if (scenario !== null) {
     const source = scenarioRun(scenario);

@@ -99,8 +99,8 @@ export class RunLoader {
     const frameOf = (track: TrackHandle): FrameIndex | null =>
       frame === null ? null : checkFrame(track, frame, 'frame');
     const scenario = await this.scenarios.find(scenarioIdOf(runId));
-    const position = scenario && readTryPosition(runId.slice(scenario.id.length + 1));
-    if (position) return this.runs.addUnstored(await this.tryRun(scenario, { ...position, frame }));
+    const tried = await this.tryRunOf(runId, frame);
+    if (tried !== null) return this.runs.addUnstored(tried);
     if (scenario !== null && scenarioRunId(scenario) === runId) {
       const isKnown = this.repository.has(runId);
       return await this.openOwnRunOf(scenario, (track) =>
@@ -113,6 +113,13 @@ export class RunLoader {
       if (error instanceof UnusableRun) return await this.openInstead(error);
       throw error;
     }
+  }
+
+  /** The run of a Try it that an id names, without opening it; null for any other id. */
+  async tryRunOf(runId: string, frame: FrameIndex | null): Promise<OpenRun | null> {
+    const position = readTryPosition(runId.split('@')[1]);
+    const lesson = position && (await this.scenarios.find(scenarioIdOf(runId)));
+    return lesson ? await this.tryRun(lesson, { ...position, frame }) : null;
   }
 
   /** Creates a user's run: an empty one, or existing commands with another configuration. */

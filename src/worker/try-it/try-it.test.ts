@@ -17,7 +17,7 @@ const withSlider = (change: Partial<TryIt['slider']>): TryIt => ({
 const read = (tryIt: TryIt) =>
   readAs('lesson', { text: writeLesson({ ...scenario, tryIt }), name: null });
 
-test('a lesson file keeps its Try it, with up to 200 values, under a version that older releases refuse', () => {
+test('a lesson file keeps its Try it, with up to 200 values, under a version that older releases reject', () => {
   const tryIt = withSlider({ from: 100, to: 20_000, step: 100 });
   expect(read(tryIt).tryIt).toEqual(tryIt);
   expect(writeLesson(scenario)).toContain('isrscope-lesson/3');

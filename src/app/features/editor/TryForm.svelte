@@ -9,7 +9,8 @@
   import type { LessonEditor } from './editor.svelte';
   import MeasureSelect from './MeasureSelect.svelte';
   import { tryForm as t } from './messages/try-form';
-  import { draftOf, offersOf, sliderFields, switchValues, tryItOf, type Draft } from './try-draft';
+  import { offersOf, sliderFields, switchValues, tryItOf, type Draft } from './try-draft';
+  import { draftFor } from './unsaved-draft.svelte';
 
   /** The lesson's Try it. Its fields depend on each other, so they are saved together. */
   const { editor }: { editor: LessonEditor } = $props();
@@ -18,12 +19,8 @@
 
   const lesson = $derived(editor.storedLesson);
   const offers = $derived(offersOf(lesson, producer));
-  /** A change that is rejected leaves the stored lesson as it is, and so also what was typed. */
-  const draft = $derived.by(() => {
-    const [first] = offers.sliders;
-    const editable = $state(first === undefined ? null : draftOf(lesson, first));
-    return editable;
-  });
+  const unsaved = $derived(draftFor(lesson, offers));
+  const draft = $derived(unsaved?.fields ?? null);
   let problem = $state('');
   const slider = $derived(offers.sliders[draft?.slider ?? 0]);
 
@@ -62,7 +59,14 @@
     </label>
     <label class="input">
       {t().cause}
-      <select bind:value={() => form.slider, chooseSlider.bind(null, form)}>
+      <select
+        bind:value={
+          () => form.slider,
+          (index: number) => {
+            chooseSlider(form, index);
+          }
+        }
+      >
         {#each offers.sliders as { label }, index (index)}<option value={index}>
             {label}
           </option>{/each}
@@ -75,7 +79,7 @@
           <input
             type="number"
             required
-            min="0"
+            min={field !== 'step' ? 0 : slider.unit === 'ms' ? 0.001 : 1}
             step={slider.unit === 'ms' ? 'any' : 1}
             bind:value={form[field]}
           />
@@ -154,6 +158,7 @@
     {/if}
     <footer>
       {#if problem !== ''}<p class="problem" role="alert">{problem}</p>{/if}
+      {#if unsaved?.isChanged}<p class="hint" role="status">{t().notSaved}</p>{/if}
       <button type="submit" class="primary">{t().apply}</button>
       {#if lesson.tryIt !== undefined}
         <button
@@ -190,7 +195,7 @@
   footer {
     flex-wrap: wrap;
   }
-  .problem {
+  footer p {
     width: 100%;
   }
 </style>

@@ -100,6 +100,8 @@ export class LessonEditor {
       if (!session.run?.tryIt) await this.showTryIt();
       return null;
     }
+    // The form still has the rejected change, so Redo need not.
+    this.future = this.future.filter((lesson) => lesson.tryIt !== tryIt);
     const { failure } = session;
     session.failure = null;
     return failure;

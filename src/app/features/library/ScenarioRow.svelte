@@ -19,7 +19,7 @@
   }
   const { entry, progress, excerpt = null }: Props = $props();
   const { session } = getRunContext();
-  const open = $derived(session.run?.isOwn === false ? session.run : null);
+  const open = $derived(session.run?.isOwn === false && !session.run.tryIt ? session.run : null);
   const isOpen = $derived(open?.scenarioId === entry.id);
   const counterpart = $derived(counterpartOf(entry.id));
 

@@ -46,9 +46,7 @@
   void untrack(load);
 
   function hrefOf(frame: number): string {
-    if (run === null) return '#/';
-    const { modelId, scenarioId, runId, isOwn } = run;
-    return formatRoute({ modelId, scenarioId, runId, ownRun: isOwn, frame });
+    return run === null ? '#/' : formatRoute(run, frame);
   }
 
   async function copy(): Promise<void> {

@@ -13,7 +13,13 @@
 <g font-size={CHART_FONT.size} text-anchor="middle" fill="var(--ink2)">
   {#each layout.bands as { box, tone }, at (at)}
     <rect {...box} fill="var(--{tone === undefined ? 'bg' : `${tone}-bg`})" />
-    {#if at > 0}<rect {...box} width="1" fill="var(--ink3)" />{/if}
+    {#if at > 0}<rect
+        x={box.x}
+        y={2 * NAME_LINE + 6}
+        height={box.height - 2 * NAME_LINE - 6}
+        width="1"
+        fill="var(--ink3)"
+      />{/if}
   {/each}
   {#each layout.yTicks as { y, text }, at (at)}
     <rect {...plot} {y} height="1" fill="var(--line2)" opacity="0.6" />

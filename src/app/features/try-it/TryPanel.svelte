@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { foreign } from '../../../i18n/format';
   import { paragraph } from '../../../i18n/words';
   import { valueText } from '../../../lessons/try-it/words';
@@ -14,7 +15,11 @@
   import { TryControls } from './try-controls.svelte';
 
   /** The question, the chart, the slider and the switch of the Try it that the nearest session shows. */
-  const { tryIt, isCompact }: { tryIt: TryItInfo; isCompact: boolean } = $props();
+  const {
+    tryIt,
+    isCompact,
+    takesFocus = false,
+  }: { tryIt: TryItInfo; isCompact: boolean; takesFocus?: boolean } = $props();
   const context = getRunContext();
   const controls = new TryControls(context);
   const id = $props.id();
@@ -89,7 +94,11 @@
         {second.options.length > 2 ? t().otherOptions : t().otherOption}
       </span>{/if}
   </p>
-  <div class="chart" class:outdated={controls.wanted !== null} {@attach observeSize((next) => (size = next))}>
+  <div
+    class="chart"
+    class:outdated={controls.wanted !== null}
+    {@attach observeSize((next) => (size = next))}
+  >
     <svg
       width={size.width}
       height={size.height}
@@ -104,6 +113,9 @@
   </div>
   <input
     id="{id}-slider"
+    {@attach (input) => {
+      if (untrack(() => takesFocus)) input.focus({ preventScroll: true });
+    }}
     type="range"
     min="0"
     max={last}

@@ -16,7 +16,8 @@ export function sourceOf({ page, id }: Pick<ContentRoute, 'page' | 'id'>): Compa
   return { kind: 'changes', run, changes: Object.fromEntries(changes) };
 }
 
-type ComparableRun = Pick<RunInfo, 'runId' | 'isOwn' | 'scenarioId'>;
+type ComparableRun = Pick<RunInfo, 'runId' | 'isOwn' | 'scenarioId'> &
+  Partial<Pick<RunInfo, 'tryIt'>>;
 
 /** The hash of a run beside another run, given by its id, or beside the same commands with changed settings. */
 export function comparisonHash(run: ComparableRun, other: string | SettingChanges): string {
@@ -25,7 +26,7 @@ export function comparisonHash(run: ComparableRun, other: string | SettingChange
       ? [other]
       : Object.entries(other).map(([name, value]) => `${name}=${value.replaceAll(/\s/g, '')}`);
   // A scenario's id works in every browser.
-  const base = run.isOwn ? run.runId : (run.scenarioId ?? run.runId);
+  const base = run.isOwn || run.tryIt ? run.runId : (run.scenarioId ?? run.runId);
   const id = [base, ...parts].map(linkNameOf).join('~');
   return formatContentRoute({ page: 'compare', id, at: null });
 }

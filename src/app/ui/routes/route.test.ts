@@ -13,11 +13,12 @@ describe('link', () => {
       modelId: 'minikafka',
       scenarioId: 'shrink-recover-fence',
       runId: 'x',
-      ownRun: false,
+      isOwn: false,
+      tryIt: null,
       frame: 5,
     };
-    expect(formatRoute(place)).toBe('#/minikafka/shrink-recover-fence/5');
-    expect(parseRoute(formatRoute(place))).toEqual({
+    expect(formatRoute(place, place.frame)).toBe('#/minikafka/shrink-recover-fence/5');
+    expect(parseRoute(formatRoute(place, place.frame))).toEqual({
       kind: 'scenario',
       modelId: 'minikafka',
       scenarioId: 'shrink-recover-fence',
@@ -35,10 +36,15 @@ describe('link', () => {
       modelId: 'minikafka',
       scenarioId: 's',
       runId: 'run-1@x',
-      ownRun: true,
+      isOwn: true,
+      tryIt: null,
       frame: 0,
     };
-    expect(parseRoute(formatRoute(place))).toEqual({ kind: 'run', runId: 'run-1@x', frame: 0 });
+    expect(parseRoute(formatRoute(place, place.frame))).toEqual({
+      kind: 'run',
+      runId: 'run-1@x',
+      frame: 0,
+    });
     expect(parseRoute('#/run/run-1')).toEqual({ kind: 'run', runId: 'run-1', frame: null });
   });
 

@@ -118,18 +118,18 @@ export function readRoute(hash: string): ReadRoute {
   return { route, ...display, otherPositions };
 }
 
-/** The hash that names a frame of a run: by scenario when it is the scenario's own run, else by run. */
-export function formatRoute(place: {
-  modelId: string;
-  scenarioId: string | null;
-  runId: string;
-  ownRun: boolean;
-  /** Null stands for the saved playhead. */
-  frame: number | null;
-}): string {
-  const { modelId, scenarioId, runId, ownRun, frame } = place;
-  if (scenarioId !== null && !ownRun) return scenarioHash({ modelId, scenarioId, at: frame });
-  return hashOf(['run', runId, frame]);
+/** The hash that names a frame of a run: by its scenario, unless the run is the user's. Null stands for the saved playhead. */
+export function formatRoute(
+  run: Pick<RunInfo, 'modelId' | 'scenarioId' | 'runId' | 'isOwn' | 'tryIt'>,
+  frame: number | null,
+): string {
+  const { modelId, scenarioId, runId, isOwn, tryIt } = run;
+  if (scenarioId === null || isOwn) return hashOf(['run', runId, frame]);
+  return scenarioHash({
+    modelId,
+    scenarioId,
+    at: tryIt === null ? frame : tryLabelAt(tryIt, frame),
+  });
 }
 
 /** The hash of a scenario, at a frame, at a step's label, or (null) where it opens by itself. */
@@ -166,15 +166,8 @@ export function frameHash(run: RunInfo, frame: number | null, display: Display):
       null,
       display,
     );
-  const { modelId, scenarioId, runId, isOwn, isEphemeral, partitions, tryIt } = run;
-  if (tryIt !== null && scenarioId !== null)
-    return withDisplay(
-      scenarioHash({ modelId, scenarioId, at: tryLabelAt(tryIt, frame) }),
-      display,
-    );
-  const sandbox = partitions.length > 0 ? CLUSTER_SANDBOX_HASH : SANDBOX_HASH;
-  const place = { modelId, scenarioId, runId, ownRun: isOwn, frame };
-  return withDisplay(isEphemeral ? sandbox : formatRoute(place), display);
+  const sandbox = run.partitions.length > 0 ? CLUSTER_SANDBOX_HASH : SANDBOX_HASH;
+  return withDisplay(run.isEphemeral && run.isOwn ? sandbox : formatRoute(run, frame), display);
 }
 
 /** The request that opens a route, or null if the route is invalid or names no existing run. */

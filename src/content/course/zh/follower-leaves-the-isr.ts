@@ -7,7 +7,8 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   summary: 'leader 发现 follower 滞后，提议缩小 ISR；controller 做出决定，并通知所有 broker。',
   tryIt: {
     question: '生产者要等多久？',
-    explanation: 'leader 定期检查，所以移出会晚于上限。上限越低，等待越短，但只是短暂落后的 follower 也会被移出。',
+    explanation:
+      'leader 定期检查，所以移出会晚于上限。上限越低，等待越短，但只是短暂落后的 follower 也会被移出。',
     slider: 'broker 3 断开的时长',
     regions: [
       { name: '留在 ISR 中', headline: '生产者等待 {outcome}，直到 broker 3 恢复并拉取到“b”。' },

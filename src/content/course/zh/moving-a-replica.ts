@@ -49,8 +49,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   tryIt: {
     question: '限流可以设得多低？',
-    explanation:
-      '同步 follower 拉取的流量也计入 leader 的限流，所以限流要远高于生产者的速率。',
+    explanation: '同步 follower 拉取的流量也计入 leader 的限流，所以限流要远高于生产者的速率。',
     slider: '限流为',
     switch: { label: '生产者的写入速率', options: ['250 kB/s', '不写入'] },
     regions: [

@@ -62,7 +62,8 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   tryIt: {
     question: 'min.insync.replicas=2 时，要几个副本才能一直可写？',
-    explanation: '副本数要比可能故障的 broker 数多两个。只有一个副本时，Kafka 把最小值降为 1，所以其他 broker 上的分区照常工作。',
+    explanation:
+      '副本数要比可能故障的 broker 数多两个。只有一个副本时，Kafka 把最小值降为 1，所以其他 broker 上的分区照常工作。',
     slider: '副本因子：',
     switch: { label: '崩溃的 broker 数', options: ['1', '2'] },
     regions: [

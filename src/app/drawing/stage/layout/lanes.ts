@@ -257,8 +257,11 @@ function headOf(
       : null;
   const placed = laneHead(lane, layout, {
     status:
-      processStatus(frame, broker, roleOf(view, broker) !== 'deposed') ??
-      replicaStatus(view, broker),
+      processStatus(
+        frame,
+        broker,
+        roleOf(view, broker) !== 'deposed' && !emphasis.withheld.includes('heartbeats'),
+      ) ?? replicaStatus(view, broker),
     epoch,
     keepsRoom: showsEpoch,
     icon: broker.state === 'paused' ? 'pause' : ROLE_ICONS[roleOf(view, broker)],

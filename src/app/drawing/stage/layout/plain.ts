@@ -13,7 +13,7 @@ export function plainScene(frame: FrameData, size: Pick<StageSize, 'width' | 'he
   const emphasis = {
     ...emphasisOf({ frame, shown: frame, internals: [], isAtRest: true, isOverview: true }),
     added: [],
-    withheld: ['highWatermark'] as const,
+    withheld: ['highWatermark', 'heartbeats'] as const,
   };
   const lanes = frame.view.brokers.flatMap((broker) => {
     const lane = laneOf(layout, broker.brokerId);

@@ -9,8 +9,8 @@ export const tryForm = messages('try-form', {
   question: 'Question',
   firstQuestion: 'What changes as you drag?',
   cause: 'The slider changes',
-  lengthOf: (command: string) => `${command}: for`,
-  startOf: (command: string) => `${command}: at`,
+  lengthOf: (command: string) => `Length of “${command}”:`,
+  startOf: (command: string) => `Time of “${command}”:`,
   from: 'From',
   to: 'To',
   step: 'Step',
@@ -31,6 +31,7 @@ export const tryForm = messages('try-form', {
   headline: 'Headline, which can use {value} and {outcome}',
   removeRegion: 'Remove this region',
   addRegion: 'Add a region',
+  notSaved: 'The changes in this form are not saved yet.',
   apply: 'Save and try',
   remove: 'Remove the Try it',
 });

@@ -7,8 +7,8 @@ export const tryForm: Translation<typeof english> = {
   question: '问题',
   firstQuestion: '拖动时会发生什么变化？',
   cause: '滑块改变',
-  lengthOf: (command) => `${command}：持续`,
-  startOf: (command) => `${command}：时刻`,
+  lengthOf: (command) => `“${command}”的时长：`,
+  startOf: (command) => `“${command}”的时刻：`,
   from: '起点',
   to: '终点',
   step: '步长',
@@ -28,6 +28,7 @@ export const tryForm: Translation<typeof english> = {
   headline: '标题，可使用 {value} 和 {outcome}',
   removeRegion: '移除此区域',
   addRegion: '添加区域',
+  notSaved: '此表单中的修改尚未保存。',
   apply: '保存并试用',
   remove: '移除“试一试”',
 };

@@ -114,7 +114,7 @@ test('the brokers of a deleted topic and of its successor are not out of sync in
   ]);
   const { bands } = tracksOf(events, { brokers, width: 900, touch: false });
   expect(bands.slice(1).map((band) => band.map(({ label }) => label))).toEqual([
-    ['in sync', 'no replica', 'unknown'],
+    ['in ISR', 'no replica', 'unknown'],
     ['unknown', 'no replica', 'leader, epoch 0'],
   ]);
 });

@@ -39,6 +39,7 @@ test.each([292, 440, 700])(
           range(count).map((at) => Number(at >= border)),
           width,
         );
+        expect(names.map(({ lines }) => lines.join(' '))).toEqual(regions.map(({ name }) => name));
         expect(indexAt(xOf(border))).toBe(border);
         for (const row of [names, xTicks.map(({ x, text }) => ({ x, lines: [text] }))]) {
           const edges = row.flatMap(({ x, lines }) => {

@@ -6,13 +6,25 @@
  *    0 s ───────────╯      │    ┊ 10 s
  *        1 s         10 s         20 s
  */
-import { curveLinear, curveStep, line, max, range, scaleLinear, ticks } from 'd3';
+import {
+  curveLinear,
+  curveStep,
+  greatest,
+  least,
+  line,
+  max,
+  range,
+  scaleLinear,
+  sum,
+  ticks,
+} from 'd3';
 import type { TryChart, TryItInfo } from '../../../../worker/protocol';
 import { clamp, type Box, type Point } from '../../../ui/layout/geometry';
-import { shortenText, textWidth, wrapWords } from '../../../ui/layout/text';
+import { shortenText, textWidth } from '../../../ui/layout/text';
 
 export const CHART_FONT = { size: 14 };
 export const NAME_LINE = 16;
+const NAME_GAP = 10;
 const BOLD = { ...CHART_FONT, bold: true };
 const MARGIN = { left: 58, right: 16, bottom: 22 };
 /** Above the highest point: two lines of names, and the result's label. */
@@ -61,7 +73,10 @@ export function chartLayout(input: ChartInput): ChartLayout {
   const x = scaleLinear([-0.5, values.length - 0.5], [plot.x, plot.x + plot.width]);
   const highest =
     max(series.flatMap(({ points }) => points.map((point) => point?.outcome ?? 0))) ?? 0;
-  const y = scaleLinear([0, Math.max(1, highest, input.including ?? 0)], [plot.height - 8, HEADROOM]).clamp(true);
+  const y = scaleLinear(
+    [0, Math.max(1, highest, input.including ?? 0)],
+    [plot.height - 8, HEADROOM],
+  ).clamp(true);
   const pathOf = line<Series['points'][number]>(
     (_, at) => x(at),
     (point) => y(point?.outcome ?? 0),
@@ -109,29 +124,45 @@ function bandsOf(
   });
 }
 
-/** Each region is named once, in its widest band. The outer bands can use the margins. */
+/** Each region is named once, over its widest band. A name that is wider than that pushes its neighbours aside. */
 function namesOf(bands: ChartLayout['bands'], width: number): ChartLayout['names'] {
-  return bands.flatMap((band) => {
-    const { box, name, tone } = band;
-    const [widest] = bands
-      .filter((each) => each.name === name)
-      .sort((one, other) => other.box.width - one.box.width);
-    if (band !== widest) return [];
-    const left = band === bands[0] ? 0 : box.x + 3;
-    const right = band === bands.at(-1) ? width : box.x + box.width - 3;
-    const wrapped = (room: number) => wrapWords(name.split(' '), { room, font: BOLD });
-    const fits = (lines: readonly string[]) =>
-      lines.length <= 2 && lines.every((text) => textWidth(text, BOLD) < box.width);
-    const [first = '', ...rest] = [wrapped(box.width - 6)].find(fits) ?? wrapped(right - left);
-    const lines = [first, ...(rest.length > 0 ? [rest.join(' ')] : [])].map((text) =>
-      shortenText(text, { room: right - left, font: BOLD }),
+  const named = bands.filter(
+    (band) =>
+      band ===
+      greatest(
+        bands.filter(({ name }) => name === band.name),
+        ({ box }) => box.width,
+      ),
+  );
+  const widthOf = (lines: readonly string[]): number =>
+    NAME_GAP + Math.max(...lines.map((text) => textWidth(text, BOLD)));
+  const halves = (name: string): readonly string[] => {
+    // Chinese can break between any two characters.
+    const breaks = Array.from(name.matchAll(/ |(?=\p{Script=Han})/gu), ({ index }) => index).filter(
+      (at) => at > 0,
     );
-    const half = Math.max(...lines.map((text) => textWidth(text, BOLD))) / 2;
-    return {
-      x: clamp(box.x + box.width / 2, { min: left + half, max: right - half }),
-      lines,
-      tone,
-    };
+    return (
+      least(
+        breaks.map((at) => [name.slice(0, at).trim(), name.slice(at).trim()]),
+        widthOf,
+      ) ?? [name]
+    );
+  };
+  const room = width / named.length - NAME_GAP;
+  const wordings =
+    [
+      named.map(({ name, box }) => (widthOf([name]) <= box.width ? [name] : halves(name))),
+      named.map(({ name }) => halves(name)),
+    ].find((all) => sum(all, widthOf) <= width) ??
+    named.map(({ name }) => halves(name).map((text) => shortenText(text, { room, font: BOLD })));
+  let taken = 0;
+  return named.map(({ box, tone }, at) => {
+    const lines = wordings[at] ?? [];
+    const half = widthOf(lines) / 2;
+    const limits = { min: taken + half, max: width - sum(wordings.slice(at + 1), widthOf) - half };
+    const x = clamp(box.x + box.width / 2, limits);
+    taken = x + half;
+    return { x, lines, tone };
   });
 }
 
