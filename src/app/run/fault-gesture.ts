@@ -9,20 +9,23 @@ export class FaultGesture {
   private waiting: FaultSpan | null = null;
   private isReplaying = false;
   private hasDrafts = false;
+  /** The session's count after this gesture's last request. */
+  private departures: number;
 
   constructor(
     private readonly session: Session,
     private readonly bar: FaultBar,
     private readonly onrejected: () => void,
   ) {
+    this.departures = session.departures;
     this.runId = session.run?.runId ?? '';
     this.shownMs = session.moment?.frame.view.nowMs ?? 0;
   }
 
-  /** False once the user has opened an unrelated run. */
+  /** False once the user has asked for an unrelated run. */
   private get isShown(): boolean {
-    const { run } = this.session;
-    return (run?.draftOf ?? run?.runId) === this.runId;
+    const { run, departures } = this.session;
+    return departures === this.departures && (run?.draftOf ?? run?.runId) === this.runId;
   }
 
   async show(span: FaultSpan): Promise<void> {
@@ -56,6 +59,15 @@ export class FaultGesture {
   private request(span: FaultSpan | null, isDraft: boolean): Promise<boolean> {
     const { runId, shownMs } = this;
     const { position } = this.bar;
-    return this.session.open({ type: 'editFault', runId, position, span, shownMs, isDraft });
+    const opening = this.session.open({
+      type: 'editFault',
+      runId,
+      position,
+      span,
+      shownMs,
+      isDraft,
+    });
+    this.departures = this.session.departures;
+    return opening;
   }
 }

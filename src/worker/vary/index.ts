@@ -104,6 +104,9 @@ function rescheduled(
   for (const one of variations) {
     if (one.kind === 'number') entries.set(one.position, withNumber(entryAt(one.position), one));
   }
+  const isShared = (at: number): boolean =>
+    faults.filter(({ repairedBy }) => repairedBy.some(({ position }) => position === at)).length >
+    1;
   const placed = new Map<Fault, readonly Scheduled[]>();
   for (const one of variations) {
     if (one.kind === 'settings' || one.kind === 'number') continue;
@@ -124,7 +127,7 @@ function rescheduled(
       entryAt(fault.position),
       ...fault.repairedBy.map(({ position, step }) => {
         const entry = entryAt(position);
-        return entry.command.type === step.type && !isFault(faults, position)
+        return entry.command.type === step.type && !isFault(faults, position) && !isShared(position)
           ? entry
           : { ...entry, command: step };
       }),
@@ -137,11 +140,15 @@ function rescheduled(
     for (const repair of repairedBy)
       if (!isFault(staying, repair.position)) entries.delete(repair.position);
   }
+  const moved = [...placed].flatMap(([{ repairedBy }, own]) =>
+    own.length === 0 ? [] : repairedBy.map(({ position }) => position),
+  );
   // A fault that stays keeps its repair, even where that was another fault or was shared with one.
   for (const { position, step } of staying.flatMap(({ repairedBy }) => repairedBy)) {
     const entry = schedule[position];
     if (entry === undefined || entries.has(position)) continue;
-    if (isFault(faults, position)) added.push({ ...entry, command: step });
+    if (isFault(faults, position) || moved.includes(position))
+      added.push({ ...entry, command: step });
     else entries.set(position, entry);
   }
   const kept = [...entries.values()].sort((one, other) => one.order - other.order);

@@ -226,3 +226,13 @@ test.each<[Variation, RegExp]>([
   const run = await runOf(...TWO_FAULTS);
   expect(() => vary(run, [variation])).toThrow(reason);
 });
+
+test.each([1_000, 3_000])(
+  'a fault that shared its repair lasts %i ms, and the other keeps its length',
+  async (forMs) => {
+    const outages = [1, 2].map((peer): Command => ({ type: 'disconnect', node: 3, peer }));
+    const track = await runOf(...outages, wait(2_000), { type: 'reconnect', node: 3 }, wait(2_000));
+    const varied = await runOf(...vary(track, [{ kind: 'resize', position: 0, forMs }]).commands);
+    expect(faultsOf(varied).map(({ fromMs, toMs }) => toMs - fromMs)).toEqual([forMs, 2_000]);
+  },
+);
