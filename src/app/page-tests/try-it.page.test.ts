@@ -50,7 +50,7 @@ test('the stage, the headline and the link follow the slider and the switch', as
   expect([await valueOf(slider()), frame()]).toEqual(['14', earlier]);
 });
 
-test('of many quick moves the last one wins, and none is stored', async () => {
+test('of many quick moves the last one wins, and the lesson does not count as seen', async () => {
   await open(`${LESSON}/try`);
   const input = await slider();
   for (const value of [20, 1, 25, 6]) fireEvent.input(input, { target: { value } });

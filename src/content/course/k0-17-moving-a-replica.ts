@@ -128,7 +128,7 @@ export const scenario = defineScenario({
   tryIt: {
     question: 'How low can you set the throttle?',
     explanation:
-      'What the in-sync followers fetch also counts against the leader’s throttle. Set it far above the producer’s rate.',
+      'What the in-sync followers fetch also counts against the leader’s throttle. Set the throttle far above the producer’s rate.',
     commands: [
       { type: 'send', client: 'producer' },
       { type: 'send', client: 'producer' },

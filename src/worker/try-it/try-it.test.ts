@@ -78,3 +78,10 @@ test('a wait that outlasts the run is only a lower bound', async () => {
   const { point } = await (await Sweep.of(scenario, tryIt)).at({ value: 3_000, option: null });
   expect(outcomeText(tryIt, point.outcome)).toBe('at least 3 s');
 });
+
+test('the run of a Try it is not the one that a later visit continues', async () => {
+  const tab = openTab({ scenarios: [scenario] });
+  const { run } = await tab.ask({ type: 'openScenario', scenarioId: scenario.id, at: 'try' });
+  await tab.ask({ type: 'keepRun', runId: run.runId, frame: 0 });
+  expect((await tab.ask({ type: 'lastVisit' })).visit).toBeNull();
+});

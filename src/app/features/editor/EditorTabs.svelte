@@ -33,9 +33,14 @@
     else if (isTrying) void editor.show(0);
   }
 
-  /** Undo also works inside the inputs, so that there is only one history. */
+  /** Undo also works inside the inputs that save as one types, so that there is only one history. */
   function keydown(event: KeyboardEvent): void {
-    if (!isShown || (event.target instanceof Element && event.target.closest('dialog'))) return;
+    if (
+      !isShown ||
+      (event.target instanceof Element &&
+        event.target.closest('dialog, [data-draft] :is(input, textarea)'))
+    )
+      return;
     const action = actionOf({ ...pressOf(event), typing: false })?.do;
     if (action !== 'undo' && action !== 'redo') return;
     event.preventDefault();

@@ -9,7 +9,7 @@
   import type { LessonEditor } from './editor.svelte';
   import MeasureSelect from './MeasureSelect.svelte';
   import { tryForm as t } from './messages/try-form';
-  import { offersOf, sliderFields, switchValues, tryItOf, type Draft } from './try-draft';
+  import { draftOf, offersOf, sliderFields, switchValues, tryItOf, type Draft } from './try-draft';
   import { draftFor } from './unsaved-draft.svelte';
 
   /** The lesson's Try it. Its fields depend on each other, so they are saved together. */
@@ -29,8 +29,12 @@
   /** The words about another cause would no longer be true. */
   function chooseSlider(form: Draft, index: number): void {
     const offer = offers.sliders[index];
-    if (offer !== undefined)
-      Object.assign(form, sliderFields(offer), { slider: index, regions: [], explanation: '' });
+    if (offer === undefined) return;
+    const { regions, explanation } = draftOf(
+      index === 0 ? lesson : without(lesson, 'tryIt'),
+      offer,
+    );
+    Object.assign(form, sliderFields(offer), { slider: index, regions, explanation });
   }
 
   async function apply(form: Draft, chosen: Slider): Promise<void> {
@@ -46,7 +50,7 @@
 {#if draft !== null && slider !== undefined}
   {@const form = draft}
   <form
-    data-testid="try-form"
+    data-draft
     onsubmit={(event) => {
       event.preventDefault();
       void apply(form, slider);

@@ -17,6 +17,7 @@ import type { PresentationState } from './window-messages';
 import { stopFrom, stopsOf, stopsTo, type Stop, type PresentationPosition } from './stops';
 import { present as t } from './messages/present';
 import type { RunContext } from '../../run/context';
+import { lessonEnding } from '../../ui/messages/lesson-ending';
 import type { Toast } from '../../ui/toast.svelte';
 
 /** What the presenter is shown about the next step. */
@@ -64,6 +65,11 @@ export class PresentationNavigator {
     if (this.following !== null || run?.isOwn !== false || run.conclusion === null) return null;
     return { slide: 'summary', heading: t().takeaway, text: run.conclusion.takeaway, note: '' };
   });
+  /** A lesson's Try it comes last, so that it is on screen for the audience's questions. */
+  private readonly endsWithTryIt: boolean = $derived.by(() => {
+    const { run } = this.context.session;
+    return run?.isOwn === false && run.hasTryIt && run.tryIt === null;
+  });
   /** The slide that takes the place of the stage. */
   readonly slide: PlaylistSlide | null = $derived.by(() => {
     if (this.item !== null) return isSlide(this.item) ? this.item : null;
@@ -93,6 +99,17 @@ export class PresentationNavigator {
       ? [
           ...agendaOfStops(this.stops),
           ...(this.takeaway === null ? [] : [agendaStepOfSlide(this.takeaway, 'takeaway')]),
+          ...(this.endsWithTryIt
+            ? [
+                {
+                  key: TRY_LABEL,
+                  name: lessonEnding().tryIt,
+                  isAsked: false,
+                  letters: 0,
+                  begins: null,
+                },
+              ]
+            : []),
         ]
       : agendaOfPlaylist(this.following.playlist, this.context.session.catalogue),
   );
@@ -112,6 +129,8 @@ export class PresentationNavigator {
     const { run, catalogue } = this.context.session;
     const name = this.beats[this.at + 1]?.name;
     if (name === undefined) return null;
+    if (this.beats[this.at + 1]?.key === TRY_LABEL)
+      return { name, frame: null, caption: name, note: '' };
     const stop = this.following === null ? this.ownStops[this.at + 1] : undefined;
     if (stop !== undefined)
       return { name, frame: stop.frame, caption: stop.beat?.text ?? null, note: '' };
@@ -177,12 +196,14 @@ export class PresentationNavigator {
   go(direction: -1 | 1): void {
     if (this.following === null && this.slide !== null) {
       if (direction === -1) this.concluded = null;
+      else this.openTryIt();
       return;
     }
     const stop = this.stopFrom(direction);
     if (stop !== null) this.goTo(stop);
     else if (this.following !== null) this.toItem(this.following.item + direction, direction);
     else if (direction === 1) this.conclude();
+    else this.leaveTryIt();
   }
 
   /** The stop that lies so, seen from the place that was asked for last; null: none in this run. */
@@ -228,17 +249,38 @@ export class PresentationNavigator {
 
   private jumpInRun(at: number, to: 'beat' | 'question'): void {
     const stop = this.ownStops[at];
-    if (stop === undefined) this.conclude();
+    if (at > this.ownStops.length) this.openTryIt();
+    else if (stop === undefined) this.conclude();
     const asks = this.stops.find((one) => one.asks !== null && one.asks === stop?.answers);
     const wanted = to === 'question' ? asks : stop;
     if (wanted !== undefined) this.goTo(wanted);
   }
 
   private conclude(): void {
-    if (this.takeaway === null) return;
+    if (this.takeaway === null) {
+      this.openTryIt();
+      return;
+    }
     this.asking = false;
     this.concluded = this.context.session.run?.scenarioId ?? null;
     this.context.player.end('end');
+  }
+
+  private openTryIt(): void {
+    if (!this.endsWithTryIt) return;
+    const { session } = this.context;
+    const scenarioId = session.run?.scenarioId ?? '';
+    void this.hold(() => session.open({ type: 'openScenario', scenarioId, at: TRY_LABEL }));
+  }
+
+  private leaveTryIt(): void {
+    const { session } = this.context;
+    const { scenarioId, tryIt } = session.run ?? {};
+    if (!scenarioId || !tryIt) return;
+    void this.hold(async () => {
+      await session.open({ type: 'openScenario', scenarioId, at: tryIt.lastStep });
+      if (tryIt.hasConclusion) this.conclude();
+    });
   }
 
   /** What the other window has to know of this. */

@@ -225,7 +225,10 @@ test('a lesson’s takeaway is a slide after its last step, in both windows', as
   const before = presentation.state();
   await go(1);
   expect(presentation.slide?.text).toBe(session.run?.conclusion?.takeaway);
-  expect(presentation.navigation.nextStep).toBeNull();
+  await go(1);
+  expect([presentation.slide, presentation.navigation.nextStep]).toEqual([null, null]);
+  expect(presentation.sentence).toContain('The producer waits 4 s');
+  await go(-1);
   const concluded = presentation.state();
   await go(-1);
   expect([presentation.slide, presentation.state()]).toEqual([null, before]);

@@ -116,6 +116,9 @@ test('a link is disconnected in both directions, unless one is asked for', async
     { command: { type: 'setLink', from: 'client', to: 1, state: 'cut' } },
     { command: { type: 'setLink', from: 1, to: 'client', state: 'cut' } },
   ]);
+  expect(JSON.stringify(items.filter(({ label }) => label.startsWith('Drop')))).not.toContain(
+    'holds',
+  );
 });
 
 test.each([

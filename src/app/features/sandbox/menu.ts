@@ -197,6 +197,7 @@ function networkItems(node: NodeId, view: View): readonly MenuItem[] {
       ...peers.map((peer) => disconnectItem(endName(peer), node, peer, view)),
       formItem(t().dropConnectionForm, 'disconnect', { node, holds: 'false' }),
       formItem(t().oneDirection, 'setLink', {
+        state: 'held',
         from: node,
         to: others.find((other) => other === leader) ?? others[0],
       }),
