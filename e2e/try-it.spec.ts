@@ -59,13 +59,20 @@ for (const size of [
   });
 }
 
-test('the editor varies another cause after a save', async ({ simulator, page }) => {
+test('the editor saves each change of a Try it, and loses no text', async ({ simulator, page }) => {
   await simulator.open(TRY_IT);
   await simulator.more('Edit a copy');
   await page.getByTestId('editor').getByRole('button', { name: 'Try it', exact: true }).click();
   for (const label of ['broker.session.timeout.ms', 'min.insync.replicas']) {
     await page.getByLabel('The slider changes').selectOption({ label });
-    await page.getByRole('button', { name: 'Save and try' }).click();
+    await page.getByRole('button', { name: 'Try the slider' }).click();
     await expect(page.getByTestId('try-it').getByRole('slider')).toHaveAccessibleName(label);
   }
+  await page.getByLabel('Question', { exact: true }).fill('What now?');
+  await page.getByRole('button', { name: 'Done' }).click();
+  await expect(page.getByTestId('try-it')).toContainText('What now?');
+  await simulator.idle();
+  await page.reload();
+  await expect(page.getByTestId('try-it')).toContainText('What now?');
+  await expect(simulator.caption).toContainText('The leader checks periodically');
 });

@@ -103,13 +103,13 @@ test('an author adds one from a fault, a range and an outcome, and shares it wit
   await edit('Steps');
   await edit('Try it');
   await fill(field('To (s)'), '201');
-  await edit('Save and try');
+  await edit('Try the slider');
   await expectText(byRole('alert'), 'The range has 201 values');
   await fill(field('From (s)'), '19');
   await fill(field('To (s)'), '20');
   await edit('Add a region');
   await fill(field('Name'), 'Degraded');
-  await edit('Save and try');
+  await edit('Try the slider');
   await expectText('region', 'Degraded');
   const shorter = parseFloat(textOf(await find('try-result')));
   await fill(field('Down <b>for</b>'), '1');
@@ -120,6 +120,7 @@ test('an author adds one from a fault, a range and an outcome, and shares it wit
   await emptyProfile();
   await load(link);
   await expectText('caption', headline);
+  expect(textOf(document.body)).not.toContain('different result');
 });
 
 test('an embed has the slider, and links to its position', async () => {

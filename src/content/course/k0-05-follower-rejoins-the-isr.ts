@@ -160,7 +160,7 @@ export const scenario = defineScenario({
         subject: { topics: ['heartbeats', 'controller'], brokers: [3] },
       },
       {
-        name: 'Registers at once',
+        name: 'No extra wait',
         headline: 'Broker 3 registers, catches up, and is back in the ISR after {outcome}.',
       },
     ],

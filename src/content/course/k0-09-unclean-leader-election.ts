@@ -121,7 +121,7 @@ export const scenario = defineScenario({
     },
   ],
   tryIt: {
-    question: 'An outdated replica is ready at 20 s. Elect it, or keep waiting?',
+    question: 'After 20 s offline, an outdated replica is ready. Elect it, or wait?',
     explanation:
       'Broker 3 lacks “b” and “c”, and is ready after 20 s. Electing it ends the outage, at the price of both records.',
     commands: [

@@ -189,7 +189,7 @@ export const scenario = defineScenario({
       {
         name: 'Below min ISR',
         headline:
-          'Every partition has a leader, but {outcome} of 4 have too few replicas for acks=all.',
+          'Every partition has a leader, but {outcome} of 4 have too few in-sync replicas for acks=all.',
         tone: 'warn',
         when: [{ measure: 'blockedPartitions', min: 1 }],
       },

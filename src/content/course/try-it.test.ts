@@ -33,7 +33,7 @@ const RULES: Record<(typeof COURSE)[number], Rule> = {
   'follower-rejoins-the-isr': (ms, session) =>
     ms + REJOIN.min < +session
       ? ['Waits for its old session', +session, +session + 3_000]
-      : ['Registers at once', ms + REJOIN.min, ms + REJOIN.max],
+      : ['No extra wait', ms + REJOIN.min, ms + REJOIN.max],
   'leader-failover': (ms, session) =>
     ms <= +session ? ['Stays the leader', ms] : ['Replaced', +session, +session + 1_000],
   'deposed-leader-is-fenced': (ms, acks) => {

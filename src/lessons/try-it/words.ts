@@ -1,6 +1,6 @@
 import { number } from '../../i18n/format';
 import { chosen } from '../../i18n/messages';
-import { byteRate, milliseconds } from '../../i18n/words';
+import { byteRate, ended, milliseconds } from '../../i18n/words';
 import { MEASURE_UNITS } from './measure-names';
 import type { Measured } from './measures';
 import { measureNames } from './messages/measure-names';
@@ -35,7 +35,7 @@ export function headlineOf(
   const headline = tryIt.regions[region]?.headline.trim() ?? '';
   return headline === ''
     ? t().result(outcomeLabelOf(tryIt), result)
-    : headline
+    : (/[.!?。！？]$/.test(headline) ? headline : ended(headline))
         .replaceAll('{value}', valueText(value, tryIt.slider.unit))
         .replaceAll('{outcome}', result);
 }

@@ -66,7 +66,9 @@ export function openLink(
       sentence,
       advice: '',
     } as const;
-    return { active, warning: differs(open.track, link) ? warning : null };
+    // The checksum of a lesson is that of its own run, also where the link opens its Try it.
+    const checked = (open.narration && (await findRun(context, open.run.scenarioId ?? ''))) ?? open;
+    return { active, warning: differs(checked.track, link) ? warning : null };
   });
 }
 

@@ -31,6 +31,8 @@ export interface TryItInfo {
 
 export interface ChartPoint {
   readonly outcome: number;
+  /** The outcome is only a lower bound. */
+  readonly isUnfinished?: boolean;
   /** An index of the regions; -1 for none. */
   readonly region: number;
 }

@@ -90,7 +90,13 @@ export class Sweep {
       option,
       points: values.map((value) => {
         const point = this.points.get(tryLabel({ value, option }));
-        return point === undefined ? null : { outcome: point.outcome.value, region: point.region };
+        return point === undefined
+          ? null
+          : {
+              outcome: point.outcome.value,
+              isUnfinished: point.outcome.isUnfinished === true,
+              region: point.region,
+            };
       }),
     }));
     return { series, isComplete: further === undefined };

@@ -1,61 +1,57 @@
 <script lang="ts">
   import { TITLE_LENGTH_MAX } from '../../../core/limits';
-  import { capitalized, ended } from '../../../i18n/words';
-  import { without } from '../../../lessons/edit';
   import { LESSON_TEXT_MAX, TRY_REGIONS_MAX } from '../../../lessons/lesson-limits';
   import { MEASURE_UNITS } from '../../../lessons/try-it/measure-names';
-  import type { Slider, Unit } from '../../../lessons/try-it/try-it';
+  import type { Unit } from '../../../lessons/try-it/try-it';
   import { getRunContext } from '../../run/context';
   import type { LessonEditor } from './editor.svelte';
   import MeasureSelect from './MeasureSelect.svelte';
   import { tryForm as t } from './messages/try-form';
-  import { draftOf, offersOf, sliderFields, switchValues, tryItOf, type Draft } from './try-draft';
-  import { draftFor } from './unsaved-draft.svelte';
+  import { sliderFields, switchValues, type Draft } from './try-draft';
+  import { tryFormOf } from './try-form-state.svelte';
 
-  /** The lesson's Try it. Its fields depend on each other, so they are saved together. */
+  /** The lesson's Try it. It is saved whenever a field is left. */
   const { editor }: { editor: LessonEditor } = $props();
   const { session } = getRunContext();
   const producer = session.moment?.frame.view.clients?.producers[0]?.settings;
 
-  const lesson = $derived(editor.storedLesson);
-  const offers = $derived(offersOf(lesson, producer));
-  const unsaved = $derived(draftFor(lesson, offers));
-  const draft = $derived(unsaved?.fields ?? null);
-  let problem = $state('');
+  const { lesson } = $derived(editor);
+  const typed = $derived(tryFormOf(editor, producer));
+  const { fields: draft, offers, problem } = $derived(typed);
   const slider = $derived(offers.sliders[draft?.slider ?? 0]);
 
   const named = (name: string, unit: Unit): string => (unit === 'ms' ? t().inSeconds(name) : name);
 
-  /** The words about another cause would no longer be true. */
   function chooseSlider(form: Draft, index: number): void {
     const offer = offers.sliders[index];
-    if (offer === undefined) return;
-    const { regions, explanation } = draftOf(
-      index === 0 ? lesson : without(lesson, 'tryIt'),
-      offer,
-    );
-    Object.assign(form, sliderFields(offer), { slider: index, regions, explanation });
+    if (offer !== undefined) Object.assign(form, sliderFields(offer), { slider: index });
   }
 
-  async function apply(form: Draft, chosen: Slider): Promise<void> {
-    const tryIt = tryItOf($state.snapshot(form) as Draft, lesson, {
-      slider: chosen,
-      switch: offers.switches[form.switch],
+  function addRegion({ regions, outcome: measure }: Draft): void {
+    regions.push({
+      name: t().region(regions.length + 1),
+      headline: '',
+      measure,
+      min: null,
+      max: null,
     });
-    const failure = await editor.saveTryIt(tryIt);
-    problem = failure === null ? '' : capitalized(ended(failure.reason));
+    void typed.save();
+  }
+
+  function changed({ currentTarget }: { currentTarget: HTMLFormElement }): void {
+    if (currentTarget.checkValidity()) void typed.save();
+    else typed.problem = t().invalidField;
+  }
+
+  async function submit(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    if (await typed.save()) await editor.showTryIt();
   }
 </script>
 
 {#if draft !== null && slider !== undefined}
   {@const form = draft}
-  <form
-    data-draft
-    onsubmit={(event) => {
-      event.preventDefault();
-      void apply(form, slider);
-    }}
-  >
+  <form data-draft onchange={changed} onsubmit={submit}>
     <p class="hint">{lesson.tryIt === undefined ? t().newHint : t().existingHint}</p>
     <label class="input">
       {t().question}
@@ -140,7 +136,13 @@
           {t().headline}
           <textarea rows="2" maxlength={LESSON_TEXT_MAX} bind:value={region.headline}></textarea>
         </label>
-        <button type="button" onclick={() => form.regions.splice(index, 1)}>
+        <button
+          type="button"
+          onclick={() => {
+            form.regions.splice(index, 1);
+            void typed.save();
+          }}
+        >
           {t().removeRegion}
         </button>
       </fieldset>
@@ -148,27 +150,18 @@
     {#if form.regions.length < TRY_REGIONS_MAX}
       <button
         type="button"
-        onclick={() =>
-          form.regions.push({
-            name: '',
-            headline: '',
-            measure: form.outcome,
-            min: null,
-            max: null,
-          })}
+        onclick={() => {
+          addRegion(form);
+        }}
       >
         {t().addRegion}
       </button>
     {/if}
     <footer>
-      {#if problem !== ''}<p class="problem" role="alert">{problem}</p>{/if}
-      {#if unsaved?.isChanged}<p class="hint" role="status">{t().notSaved}</p>{/if}
+      {#if problem !== ''}<p class="problem" role="alert">{t().notSaved(problem)}</p>{/if}
       <button type="submit" class="primary">{t().apply}</button>
       {#if lesson.tryIt !== undefined}
-        <button
-          type="button"
-          onclick={() => editor.edit((current) => ({ lesson: without(current, 'tryIt') }))}
-        >
+        <button type="button" onclick={editor.removeTryIt}>
           {t().remove}
         </button>
       {/if}

@@ -1,7 +1,7 @@
 import type { Command } from '../../../core/command';
 import type { StepNumber } from '../../../core/ids';
 import type { AwaitedRecord } from '../../../lessons/awaited-record';
-import { insertCommand, type Cut } from '../../../lessons/edit';
+import { insertCommand, without, type Cut } from '../../../lessons/edit';
 import type { Probe, ProbeValue, Scenario } from '../../../lessons/scenario';
 import { TRY_LABEL } from '../../../input/try-position';
 import type { TryIt } from '../../../lessons/try-it/try-it';
@@ -25,6 +25,8 @@ let latest: LessonEditor | null = null;
 /** A lesson with its undo history. Every change is saved at once, and saves run one after the other. */
 export class LessonEditor {
   lesson: Scenario;
+  /** Counts the changes after which the form of the Try it must be filled in again. */
+  resets = $state(0);
   private saved: EditedLesson;
   private past = $state.raw<readonly Scenario[]>([]);
   private future = $state.raw<readonly Scenario[]>([]);
@@ -37,7 +39,6 @@ export class LessonEditor {
   private isRecomputing = false;
 
   readonly review: LessonReview = $derived.by(() => this.saved.review);
-  readonly storedLesson: Scenario = $derived.by(() => this.saved.lesson);
   readonly canUndo = $derived(this.past.length > 0);
   readonly canRedo = $derived(this.future.length > 0);
   readonly status = $derived.by(() =>
@@ -92,20 +93,26 @@ export class LessonEditor {
     this.isRecomputing = false;
   }
 
-  /** Saves a Try it and shows it. Returns why it was rejected, which the caller shows instead of the session. */
+  /** Returns why it was rejected, which the caller shows instead of the session. */
   async saveTryIt(tryIt: TryIt): Promise<Failure | null> {
     const { session } = this.context;
-    await this.edit((lesson) => ({ lesson: { ...lesson, tryIt } }));
-    if (this.lesson.tryIt === tryIt) {
-      if (!session.run?.tryIt) await this.showTryIt();
-      return null;
-    }
+    await this.queue;
+    if (JSON.stringify(tryIt) === JSON.stringify(this.lesson.tryIt)) return null;
+    const lesson = { ...this.lesson, tryIt };
+    this.change(lesson, null);
+    await this.save();
+    if (!this.future.includes(lesson)) return null;
     // The form still has the rejected change, so Redo need not.
-    this.future = this.future.filter((lesson) => lesson.tryIt !== tryIt);
+    this.future = [];
     const { failure } = session;
     session.failure = null;
     return failure;
   }
+
+  readonly removeTryIt = async (): Promise<void> => {
+    await this.edit((lesson) => ({ lesson: without(lesson, 'tryIt') }));
+    this.resets += 1;
+  };
 
   async showTryIt(): Promise<void> {
     const { id: scenarioId, tryIt } = this.saved.lesson;
@@ -188,6 +195,7 @@ export class LessonEditor {
   /** Shows the first step that the undo or redo changes, so that the user sees its effect. */
   private restore(lesson: Scenario): void {
     const old = this.lesson;
+    if (lesson.tryIt !== old.tryIt) this.resets += 1;
     const changed = lesson.steps.findIndex((step, index) => step !== old.steps[index]) + 1;
     this.typedField = null;
     this.lesson = lesson;

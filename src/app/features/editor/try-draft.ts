@@ -11,7 +11,6 @@ import { tryForm as t } from './messages/try-form';
 
 /** A lesson ends soon after its last event, but a longer or later fault needs time to take effect. */
 const AFTERMATH: Command = { type: 'advanceClock', ms: 30_000 };
-const SECONDS = { unit: 'ms', from: 1_000, to: 20_000, step: 1_000 } as const;
 
 export interface RegionDraft {
   name: string;
@@ -55,17 +54,24 @@ export function offersOf(lesson: Scenario, producer: ClientConfig | undefined): 
   const { modelId, tryIt } = lesson;
   const config = tryIt?.config ?? lesson.config;
   const commands = commandsOf(lesson);
+  const spanMs = commands.reduce(
+    (sum, each) => sum + (each.type === 'advanceClock' ? each.ms : 0),
+    0,
+  );
+  // Twenty values over about the first two thirds of the run.
+  const stepMs = 1_000 * Math.max(1, Math.round(spanMs / 30_000));
+  const range = { unit: 'ms', from: stepMs, to: 20 * stepMs, step: stepMs } as const;
   const faults = commands.flatMap((command, at): Slider[] => {
     const fault = modelOf(modelId).faults.faultOf(command, config);
     if (fault === null) return [];
     const name = commandSentence(command).replace(/[.。]$/, '');
     const start: Slider = {
-      ...SECONDS,
+      ...range,
       label: t().startOf(name),
       varies: { of: 'start', commands: [at] },
     };
     const length: Slider = {
-      ...SECONDS,
+      ...range,
       label: t().lengthOf(name),
       varies: { of: 'length', commands: [at] },
     };

@@ -45,6 +45,7 @@
     stroke-width="3"
     stroke-linejoin="round"
   />
+  <path d={layout.arrows} fill="none" stroke="var(--accent)" stroke-width="1.5" />
   {#each layout.dots as { x, y }, at (at)}<circle cx={x} cy={y} r="4" fill="var(--accent)" />{/each}
   <line
     x1={marker.x}

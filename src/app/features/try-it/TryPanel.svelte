@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { foreign } from '../../../i18n/format';
-  import { paragraph } from '../../../i18n/words';
+  import { paragraph, series } from '../../../i18n/words';
   import { valueText } from '../../../lessons/try-it/words';
   import type { TryItInfo } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
@@ -91,7 +91,9 @@
   <p class="key">
     <span>{outcome.label}</span>
     {#if second !== null}<span class="others">
-        {second.options.length > 2 ? t().otherOptions : t().otherOption}
+        {t().otherOptions(
+          series(second.options.flatMap((each) => (each.value === shownOption ? [] : each.name))),
+        )}
       </span>{/if}
   </p>
   <div

@@ -58,7 +58,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
         name: '等待旧会话过期',
         headline: 'broker 3 必须等旧会话过期，在 {outcome} 后才重新加入。',
       },
-      { name: '立即注册', headline: 'broker 3 注册并追上 leader，在 {outcome} 后回到 ISR。' },
+      { name: '无需额外等待', headline: 'broker 3 注册并追上 leader，在 {outcome} 后回到 ISR。' },
     ],
   },
   conclusion: {

@@ -73,7 +73,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       },
       {
         name: '同步副本不足',
-        headline: '每个分区都有 leader，但 4 个中有 {outcome} 个的副本不够 acks=all 所需。',
+        headline: '每个分区都有 leader，但 4 个中有 {outcome} 个的同步副本不够 acks=all 所需。',
       },
       { name: '全部可写', headline: '故障转移后，每个分区都有足够的同步副本来接受写入。' },
     ],

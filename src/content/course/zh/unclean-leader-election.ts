@@ -48,7 +48,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
   },
   tryIt: {
-    question: '一个落后的副本在第 20 秒就绪。选它，还是继续等？',
+    question: '离线 20 秒后，一个落后的副本就绪。选它，还是继续等？',
     explanation: 'broker 3 缺少“b”和“c”，20 秒后就绪。选它可以结束中断，代价是这两条记录。',
     slider: 'broker 1 和 2 停机的时长',
     regions: [

@@ -3,7 +3,7 @@ import { messages } from '../../../../i18n/messages';
 /** The form of a lesson’s Try it. */
 export const tryForm = messages('try-form', {
   newHint:
-    'A slider after the last step lets people change one fault or setting. It varies a copy of the lesson’s commands.',
+    'A slider after the last step lets people change one fault or setting. It varies a copy of the lesson’s commands, followed by 30 s.',
   existingHint:
     'The Try it has a run of its own. To use the lesson’s commands instead, remove it and add it again.',
   question: 'Question',
@@ -31,7 +31,8 @@ export const tryForm = messages('try-form', {
   headline: 'Headline, which can use {value} and {outcome}',
   removeRegion: 'Remove this region',
   addRegion: 'Add a region',
-  notSaved: 'The changes in this form are not saved yet.',
-  apply: 'Save and try',
+  notSaved: (problem: string) => `Not saved. ${problem}`,
+  invalidField: 'A field is empty or out of range. Press “Try the slider” to see which.',
+  apply: 'Try the slider',
   remove: 'Remove the Try it',
 });

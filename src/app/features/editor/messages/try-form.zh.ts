@@ -2,7 +2,8 @@ import type { Translation } from '../../../../i18n/messages';
 import type { tryForm as english } from './try-form';
 
 export const tryForm: Translation<typeof english> = {
-  newHint: '最后一步之后的滑块让人改变一个故障或设置。它改变的是本课命令的一份副本。',
+  newHint:
+    '最后一步之后的滑块让人改变一个故障或设置。它改变的是本课命令的一份副本，之后再运行 30 秒。',
   existingHint: '“试一试”有自己的运行。要改用本课的命令，请移除后重新添加。',
   question: '问题',
   firstQuestion: '拖动时会发生什么变化？',
@@ -28,7 +29,8 @@ export const tryForm: Translation<typeof english> = {
   headline: '标题，可使用 {value} 和 {outcome}',
   removeRegion: '移除此区域',
   addRegion: '添加区域',
-  notSaved: '此表单中的修改尚未保存。',
-  apply: '保存并试用',
+  notSaved: (problem) => `未保存。${problem}`,
+  invalidField: '有字段为空或超出范围。点“试用滑块”查看是哪一个。',
+  apply: '试用滑块',
   remove: '移除“试一试”',
 };

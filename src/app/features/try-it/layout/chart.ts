@@ -52,6 +52,8 @@ export interface ChartLayout {
   readonly line: string;
   /** The lines of the switch's other options. */
   readonly others: string;
+  /** An upward arrow on each point that is only a lower bound. */
+  readonly arrows: string;
   readonly dots: readonly Point[];
   readonly xTicks: readonly { x: number; text: string }[];
   readonly yTicks: readonly { y: number; text: string }[];
@@ -95,6 +97,11 @@ export function chartLayout(input: ChartInput): ChartLayout {
     names: namesOf(bands, width),
     line: pathOf(points) ?? '',
     others: series.map((each) => (each.option === option ? '' : pathOf(each.points))).join(''),
+    arrows: points
+      .map((point, at) =>
+        point?.isUnfinished === true ? `M${x(at)},${y(point.outcome)}v-15m-4,4l4,-4l4,4` : '',
+      )
+      .join(''),
     dots: points.flatMap((point, at) =>
       point === null || values.length > DOTS_MAX ? [] : { x: x(at), y: y(point.outcome) },
     ),

@@ -4,6 +4,5 @@ import { messages } from '../../../../i18n/messages';
 export const tryPanel = messages('try-panel', {
   chart: (outcome: string) => `Chart for every value of the slider: ${outcome}.`,
   region: (from: string, to: string, name: string) => `From ${from} to ${to}: ${name}.`,
-  otherOption: 'the other option',
-  otherOptions: 'the other options',
+  otherOptions: (names: string) => `with ${names}`,
 });

@@ -4,6 +4,5 @@ import type { tryPanel as english } from './try-panel';
 export const tryPanel: Translation<typeof english> = {
   chart: (outcome) => `滑块各个取值的图表：${outcome}。`,
   region: (from, to, name) => `从 ${from} 到 ${to}：${name}。`,
-  otherOption: '另一个选项',
-  otherOptions: '其他选项',
+  otherOptions: (names) => `选 ${names} 时`,
 };

@@ -1,0 +1,51 @@
+import type { ClientConfig } from '../../../core/clients-view';
+import { capitalized, ended } from '../../../i18n/words';
+import type { Scenario } from '../../../lessons/scenario';
+import type { LessonEditor } from './editor.svelte';
+import { draftOf, offersOf, tryItOf, type Draft, type Offers } from './try-draft';
+
+/** The fields of a Try it. They depend on each other, so they can be invalid for a while, and then stay as they were typed. */
+export class TryFormState {
+  readonly fields: Draft | null;
+  readonly offers: Offers;
+  /** Why the fields are not saved; empty if they are. */
+  problem = $state('');
+  readonly lesson: Scenario;
+  readonly resets: number;
+
+  constructor(
+    private readonly editor: LessonEditor,
+    producer: ClientConfig | undefined,
+  ) {
+    this.lesson = editor.lesson;
+    this.resets = editor.resets;
+    this.offers = offersOf(this.lesson, producer);
+    const [first] = this.offers.sliders;
+    this.fields = $state(first === undefined ? null : draftOf(this.lesson, first));
+  }
+
+  /** Resolves with whether the fields were accepted. */
+  async save(): Promise<boolean> {
+    const { fields, offers, lesson } = this;
+    const slider = offers.sliders[fields?.slider ?? -1];
+    if (fields === null || slider === undefined) return false;
+    const chosen = { slider, switch: offers.switches[fields.switch] };
+    const failure = await this.editor.saveTryIt(
+      tryItOf($state.snapshot(fields) as Draft, lesson, chosen),
+    );
+    this.problem = failure === null ? '' : capitalized(ended(failure.reason));
+    return failure === null;
+  }
+}
+
+const states = new WeakMap<LessonEditor, TryFormState>();
+
+/** The state outlasts its form, until something else changes the Try it or the steps. */
+export function tryFormOf(editor: LessonEditor, producer: ClientConfig | undefined): TryFormState {
+  const { lesson, resets } = editor;
+  const known = states.get(editor);
+  if (known?.resets === resets && known.lesson.steps === lesson.steps) return known;
+  const state = new TryFormState(editor, producer);
+  states.set(editor, state);
+  return state;
+}
