@@ -22,7 +22,7 @@ export async function presentationProblems(
   const { page } = simulator;
   await present(simulator, '#/minikafka/shrink-recover-fence/0');
   const problems: string[] = [];
-  for (const { id, modelId, config, steps, conclusion } of scenarios) {
+  for (const { id, modelId, config, steps, conclusion, tryIt } of scenarios) {
     const hash = `#/${modelId}/${id}/0`;
     await page.evaluate((to) => {
       location.hash = to;
@@ -32,11 +32,13 @@ export async function presentationProblems(
     await expect(currentStep(page)).toBeVisible();
     await expect(simulator.stage.locator('svg text').first()).toBeVisible();
     const walked = await walk(page, { least: minFontPx, small, brokers: config.brokers });
-    // No step or question was left out. The opening counts as a step, and so does a lesson's takeaway.
+    // No step or question was left out. The opening counts as a step, and so do a lesson's takeaway and its Try it.
     expect({ id, beats: walked.beats, questions: walked.questions }).toEqual({
       id,
       beats:
-        (conclusion === undefined ? 1 : 2) + steps.filter(({ beat }) => beat !== undefined).length,
+        1 +
+        [conclusion, tryIt].filter(Boolean).length +
+        steps.filter(({ beat }) => beat !== undefined).length,
       questions: steps.filter(({ question }) => question !== undefined).length,
     });
     problems.push(...walked.problems.map((problem) => `${id}, ${problem}`));
@@ -59,6 +61,8 @@ async function walk(
       readonly box: DOMRect;
       /** On the stage, not below it. */
       readonly drawn: boolean;
+      /** The scrolling box of a Try it, if the text is in it. */
+      readonly panel: HTMLElement | null;
       readonly px: number;
     }
     const { innerWidth: width, innerHeight: height } = window;
@@ -67,9 +71,10 @@ async function walk(
     const leastDrawn = small ? 11 : least * unit;
     const showsSlide = (): boolean => document.querySelector('[data-testid="slide"]') !== null;
     /** The box that a text has to stay in: in a small window that of stage or words, what scrolls included. */
-    const boundsOf = (
-      drawn: boolean,
-    ): { top: number; bottom: number; left: number; right: number } => {
+    const boundsOf = ({
+      drawn,
+      panel,
+    }: Seen): { top: number; bottom: number; left: number; right: number } => {
       if (showsSlide()) return { top: -1, bottom: height + 1, left: -1, right: width + 1 };
       if (!small) {
         return {
@@ -79,9 +84,8 @@ async function walk(
           right: width + 1,
         };
       }
-      const part = document.querySelector(
-        drawn ? '[data-testid="stage"] > .part' : 'main > .lower',
-      );
+      const part =
+        panel ?? document.querySelector(drawn ? '[data-testid="stage"] > .part' : 'main > .lower');
       if (part === null) return { top: 0, bottom: 0, left: 0, right: 0 };
       const { left, right, top } = part.getBoundingClientRect();
       const from = top - part.scrollTop;
@@ -105,19 +109,22 @@ async function walk(
         // The stage is drawn in its own units, which its viewBox scales.
         const matrix = parent instanceof SVGGraphicsElement ? parent.getScreenCTM() : null;
         // A zone's name is turned by a right angle.
-        const scale = matrix === null ? 1 : Math.hypot(matrix.a, matrix.b);
+        const panel = parent.closest('[data-testid="try-it"]')?.parentElement ?? null;
+        const zoom = panel === null ? 1 : parseFloat(getComputedStyle(panel).scale) || 1;
+        const scale = matrix === null ? zoom : Math.hypot(matrix.a, matrix.b);
         const px = parseFloat(getComputedStyle(parent).fontSize) * scale;
-        const drawn = parent.closest('svg') !== null;
+        const drawn = parent.closest('svg') !== null || panel !== null;
         for (const box of range.getClientRects()) {
-          if (box.width >= 1) seen.push({ text, box, drawn, px });
+          if (box.width >= 1) seen.push({ text, box, drawn, panel, px });
         }
       }
       return seen;
     };
-    const isOutside = ({ box, drawn }: Seen): boolean => {
+    const isOutside = (seen: Seen): boolean => {
+      const { box } = seen;
       // Ascenders and descenders are within, the line's own leading need not be.
       const inner = box.height * 0.15;
-      const { top, bottom, left, right } = boundsOf(drawn);
+      const { top, bottom, left, right } = boundsOf(seen);
       return (
         box.top + inner < top || box.bottom - inner > bottom || box.left < left || box.right > right
       );
@@ -138,7 +145,8 @@ async function walk(
     const problemsAt = (): readonly string[] => {
       const root = document.documentElement;
       const texts = textsOf(document.querySelector('main') ?? document.body);
-      const isPair = (a: Seen, b: Seen): boolean => !small || a.drawn === b.drawn;
+      const isPair = (a: Seen, b: Seen): boolean =>
+        !small || (a.drawn === b.drawn && a.panel === b.panel);
       return [
         ...(root.scrollWidth > width || root.scrollHeight > height ? ['the page scrolls'] : []),
         // An empty stage would pass the other checks.

@@ -125,7 +125,7 @@ async function audienceStage(simulator: SimulatorPage, frame: number): Promise<s
   // The controls cover a corner until the pointer rests.
   await simulator.page.evaluate(() => {
     for (const node of document.querySelectorAll<HTMLElement>(
-      '.upper > :not([data-testid="stage"])',
+      '.upper > :not(:has([data-testid="stage"]))',
     ))
       node.style.visibility = 'hidden';
   });

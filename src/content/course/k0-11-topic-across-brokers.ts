@@ -149,7 +149,7 @@ export const scenario = defineScenario({
     explanation:
       'All records with one key go to one partition, so three keys can fill three partitions at most.',
     config: clusterWith(
-      [1, 2, 3],
+      [1, 2, 3, 4],
       [{ name: 'orders', minInsyncReplicas: 2, partitions: 2, replicationFactor: 3 }],
     ),
     commands: [

@@ -155,7 +155,7 @@ export const scenario = defineScenario({
       varies: { of: 'number', commands: [7], field: 'intervalMs' },
       options: [
         { value: '4000', name: '250 kB/s' },
-        { value: '0', name: 'nothing' },
+        { value: '0', name: '0 kB/s' },
       ],
     },
     outcome: 'reassignmentTime',

@@ -30,6 +30,7 @@
     width,
     height,
     scale,
+    keepsScale,
     phone = false,
     internals = [],
     selection,
@@ -49,7 +50,7 @@
   const frame = $derived(moment.frame);
   const before = $derived(moment.before);
   const contents = $derived(keep('contents', contentsOf(frame, internals)));
-  const layout = $derived(stageLayout({ width, height, scale, phone, ...contents }));
+  const layout = $derived(stageLayout({ width, height, scale, keepsScale, phone, ...contents }));
   // Only what moves reads `motion`, which changes with every paint. The rest follows the phase.
   const motion = $derived(motionOf(moment));
   const phase = $derived(phaseOf(moment));

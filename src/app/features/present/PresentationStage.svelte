@@ -40,12 +40,15 @@
         )
       : height,
   );
+  /** Beside a chart, the cards would make the type too small for a room. */
+  const keepsScale = $derived(!phone && (session.run?.tryIt ?? null) !== null);
   const zoom = $derived(
     brokerZoom({
       width,
       height: stageHeight,
       seen: height,
       scale,
+      keepsScale,
       phone,
       ...(moment === null ? { brokers: [] } : contentsOf(moment.frame, detail.internals)),
       broker: moment?.frame.cluster === undefined ? presentation.zoom : null,
@@ -106,6 +109,7 @@
           {width}
           height={stageHeight}
           {scale}
+          {keepsScale}
           {phone}
           internals={detail.internals}
           selection={session.selection}

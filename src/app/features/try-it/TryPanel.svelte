@@ -194,7 +194,7 @@
     vertical-align: middle;
   }
   .chart {
-    flex: 1 0 160px;
+    flex: 1 0 140px;
     contain: strict;
   }
   /* Only a result that lags noticeably behind the slider is dimmed. */

@@ -51,7 +51,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     question: '限流可以设得多低？',
     explanation: '同步 follower 拉取的流量也计入 leader 的限流，所以限流要远高于生产者的速率。',
     slider: '限流为',
-    switch: { label: '生产者的写入速率', options: ['250 kB/s', '不写入'] },
+    switch: { label: '生产者的写入速率', options: ['250 kB/s', '0 kB/s'] },
     regions: [
       { name: '1 分钟后仍未完成', headline: '限流为 {value} 时，broker 4 一分钟后仍未追上。' },
       { name: '完成', headline: '限流为 {value} 时，broker 4 追上了，迁移在 {outcome} 后完成。' },

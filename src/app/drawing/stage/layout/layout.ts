@@ -37,6 +37,8 @@ export interface StageSize {
   readonly hasPartitionBar?: boolean;
   /** The lanes fill the stage, with no room for cards, offsets or messages. */
   readonly isPlain?: boolean;
+  /** The cards are left out before anything shrinks. */
+  readonly keepsScale?: boolean | undefined;
 }
 
 /** One broker's row. */
@@ -237,7 +239,9 @@ export function stageLayout(size: StageSize): StageLayout {
   // The wide arrangement reads better, so it is worth a slightly smaller scale.
   const prefersStacked = stackedScale > wideScale * 1.12;
   const fullScale = prefersStacked ? stackedScale : wideScale;
-  const hasCards = !isPlain && fullScale >= SMALLEST_SCALE_WITH_CARDS * Math.min(1, wanted);
+  const smallest =
+    size.keepsScale === true ? wanted : SMALLEST_SCALE_WITH_CARDS * Math.min(1, wanted);
+  const hasCards = !isPlain && fullScale >= smallest;
   const stacked = !hasCards || prefersStacked;
   const scale = hasCards
     ? fullScale

@@ -172,7 +172,10 @@ function toClient(lane: Lane, { client, side }: Trip, ground: Ground): readonly 
   const y = portOf(lane, layout, side);
   const top = bottomOf(card) + 4;
   const up = (start: number, x: number): Path => {
-    const cardX = clamp(x, { min: card.x + 24 + 8 * side, max: rightOf(card) - 24 + 8 * side });
+    // Without cards, it leaves the stage at the top.
+    const cardX = !layout.hasCards
+      ? x
+      : clamp(x, { min: card.x + 24 + 8 * side, max: rightOf(card) - 24 + 8 * side });
     const run = top + 8 - 2 * side;
     const last =
       cardX === x
