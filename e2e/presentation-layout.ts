@@ -155,7 +155,10 @@ async function walk(
           .map((id) => `broker ${id} is not there`),
         ...texts.filter(isOutside).map(({ text }) => `clipped: ${text}`),
         ...texts
-          .filter(({ drawn, px }) => px < (drawn ? leastDrawn : least * unit) - 0.1)
+          .filter(
+            ({ drawn, panel, px }) =>
+              px < (drawn && panel === null ? leastDrawn : least * unit) - 0.1,
+          )
           .map(({ text, px }) => `small: ${px} px: ${text}`),
         ...texts.flatMap((a, at) =>
           texts

@@ -105,6 +105,8 @@ test('an author adds one from a fault, a range and an outcome, and shares it wit
   await fill(field('To (s)'), '201');
   await edit('Try the slider');
   await expectText(byRole('alert'), 'The range has 201 values');
+  await edit('Done');
+  await button('Close anyway');
   await fill(field('From (s)'), '19');
   await fill(field('To (s)'), '20');
   await edit('Add a region');

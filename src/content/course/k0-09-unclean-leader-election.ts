@@ -123,7 +123,7 @@ export const scenario = defineScenario({
   tryIt: {
     question: 'After 20 s offline, an outdated replica is ready. Elect it, or wait?',
     explanation:
-      'Broker 3 lacks “b” and “c”, and is ready after 20 s. Electing it ends the outage, at the price of both records.',
+      'Brokers 1 and 2 need about 3 s more to start. Electing broker 3 ends the outage, at the price of “b” and “c”, which it lacks.',
     commands: [
       { type: 'produce', acks: 'all', values: ['a'] },
       { type: 'advanceClock', ms: 100 },

@@ -35,7 +35,7 @@ export function headlineOf(
   const headline = tryIt.regions[region]?.headline.trim() ?? '';
   return headline === ''
     ? t().result(outcomeLabelOf(tryIt), result)
-    : (/[.!?。！？]$/.test(headline) ? headline : ended(headline))
+    : (/[.!?…。！？][”"]?$/.test(headline) ? headline : ended(headline))
         .replaceAll('{value}', valueText(value, tryIt.slider.unit))
         .replaceAll('{outcome}', result);
 }

@@ -15,6 +15,7 @@
   import { editorMenu } from './messages/editor-menu';
   import { tryForm } from './messages/try-form';
   import StepList from './StepList.svelte';
+  import { tryFormProblem } from './try-form-state.svelte';
   import TryForm from './TryForm.svelte';
 
   const { editor, isShown }: { editor: LessonEditor; isShown: boolean } = $props();
@@ -81,7 +82,17 @@
     await downloadLesson(session, await editor.savedId());
   }
 
-  function finish(): void {
+  async function finish(): Promise<void> {
+    const problem = await tryFormProblem(editor);
+    if (problem === '') {
+      close();
+      return;
+    }
+    chosenTab = 'try';
+    notify(tryForm().notSaved(problem), { label: tryForm().closeAnyway, run: close });
+  }
+
+  function close(): void {
     notify(editor.status === 'notStored' ? t().notStoredAdvice : t().savedInLibrary, {
       label: t().download,
       run: () => void download(),

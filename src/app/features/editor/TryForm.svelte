@@ -72,6 +72,9 @@
           </option>{/each}
       </select>
     </label>
+    {#if form.slider !== 0 && (form.regions.length > 0 || form.explanation !== '')}
+      <p class="hint">{t().rereadHint}</p>
+    {/if}
     <div class="row">
       {#each [['from', t().from], ['to', t().to], ['step', t().step]] as const as [field, name] (field)}
         <label class="input">

@@ -10,6 +10,8 @@ export class TryFormState {
   readonly offers: Offers;
   /** Why the fields are not saved; empty if they are. */
   problem = $state('');
+  /** The newest save. They run one after the other. */
+  saving = Promise.resolve(true);
   readonly lesson: Scenario;
   readonly resets: number;
 
@@ -25,7 +27,12 @@ export class TryFormState {
   }
 
   /** Resolves with whether the fields were accepted. */
-  async save(): Promise<boolean> {
+  save(): Promise<boolean> {
+    this.saving = this.saving.then(() => this.store());
+    return this.saving;
+  }
+
+  private async store(): Promise<boolean> {
     const { fields, offers, lesson } = this;
     const slider = offers.sliders[fields?.slider ?? -1];
     if (fields === null || slider === undefined) return false;
@@ -40,12 +47,23 @@ export class TryFormState {
 
 const states = new WeakMap<LessonEditor, TryFormState>();
 
-/** The state outlasts its form, until something else changes the Try it or the steps. */
+/** The state outlasts its form, until something else changes the Try it, or the steps that a new one would copy. */
 export function tryFormOf(editor: LessonEditor, producer: ClientConfig | undefined): TryFormState {
   const { lesson, resets } = editor;
   const known = states.get(editor);
-  if (known?.resets === resets && known.lesson.steps === lesson.steps) return known;
+  if (
+    known?.resets === resets &&
+    (lesson.tryIt !== undefined || known.lesson.steps === lesson.steps)
+  )
+    return known;
   const state = new TryFormState(editor, producer);
   states.set(editor, state);
   return state;
+}
+
+/** Why what was typed into the form is not saved, once its saves have ended; empty if it is. */
+export async function tryFormProblem(editor: LessonEditor): Promise<string> {
+  const state = states.get(editor);
+  await state?.saving;
+  return state?.resets === editor.resets ? state.problem : '';
 }

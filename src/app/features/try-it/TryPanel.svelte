@@ -184,6 +184,7 @@
   }
   .others {
     flex: none;
+    max-width: 50%;
   }
   .others::before {
     content: '';
@@ -265,6 +266,7 @@
   @media (forced-colors: active) {
     input {
       appearance: auto;
+      outline: revert;
     }
   }
   .compact {

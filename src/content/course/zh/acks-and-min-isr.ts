@@ -49,7 +49,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   tryIt: {
     question: '停掉几个 broker 后 acks=all 会失败？',
-    explanation: '最小值越高，每条已确认记录的副本越多，但能容忍停止的 broker 越少。',
+    explanation: '最小值越高，每条已确认记录保证的副本数越多，但能容忍停止的 broker 越少。',
     outcomeLabel: '“a”的副本数',
     slider: '停止的 broker 数：',
     regions: [

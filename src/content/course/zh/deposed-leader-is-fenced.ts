@@ -61,9 +61,9 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
   },
   tryIt: {
-    question: '写到被隔离的 leader 上的记录会怎样？',
+    question: '写到失联的 leader 上的记录会怎样？',
     explanation: '被罢免的 leader 无法提交任何记录，所以绝不会确认 acks=all 的写入。',
-    slider: 'broker 1 被隔离的时长',
+    slider: 'broker 1 失联的时长',
     regions: [
       {
         name: '仍是 leader',

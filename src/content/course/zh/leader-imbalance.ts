@@ -58,7 +58,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   tryIt: {
     question: '两个 broker 重启了。它们何时再当 leader？',
     explanation:
-      '除非关闭该功能，controller 每五分钟检查一次是否失衡。首选选举可以立即做到同样的事。',
+      '除非关闭该功能，controller 每五分钟检查一次是否失衡。首选副本选举可以立即做到同样的事。',
     slider: '重启之后经过的时间：',
     regions: [
       {

@@ -49,7 +49,8 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   tryIt: {
     question: '离线 20 秒后，一个落后的副本就绪。选它，还是继续等？',
-    explanation: 'broker 3 缺少“b”和“c”，20 秒后就绪。选它可以结束中断，代价是这两条记录。',
+    explanation:
+      'broker 1 和 2 启动还需要约 3 秒。选 broker 3 可以结束中断，代价是它缺少的“b”和“c”。',
     slider: 'broker 1 和 2 停机的时长',
     regions: [
       { name: '等待，不丢数据', headline: '分区离线 {outcome}，直到拥有全部记录的副本就绪。' },

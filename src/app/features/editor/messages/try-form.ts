@@ -5,7 +5,9 @@ export const tryForm = messages('try-form', {
   newHint:
     'A slider after the last step lets people change one fault or setting. It varies a copy of the lesson’s commands, followed by 30 s.',
   existingHint:
-    'The Try it has a run of its own. To use the lesson’s commands instead, remove it and add it again.',
+    'The Try it has a run of its own, which changes to the lesson’s commands do not affect.',
+  rereadHint: 'Check that the explanation and the regions below fit this cause.',
+  closeAnyway: 'Close anyway',
   question: 'Question',
   firstQuestion: 'What changes as you drag?',
   cause: 'The slider changes',

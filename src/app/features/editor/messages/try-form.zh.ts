@@ -4,7 +4,9 @@ import type { tryForm as english } from './try-form';
 export const tryForm: Translation<typeof english> = {
   newHint:
     '最后一步之后的滑块让人改变一个故障或设置。它改变的是本课命令的一份副本，之后再运行 30 秒。',
-  existingHint: '“试一试”有自己的运行。要改用本课的命令，请移除后重新添加。',
+  existingHint: '“试一试”有自己的运行，修改本课的命令不会影响它。',
+  rereadHint: '请检查下面的说明和区域是否适用于这个原因。',
+  closeAnyway: '仍然关闭',
   question: '问题',
   firstQuestion: '拖动时会发生什么变化？',
   cause: '滑块改变',
