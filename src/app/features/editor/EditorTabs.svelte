@@ -15,7 +15,7 @@
   import { editorMenu } from './messages/editor-menu';
   import { tryForm } from './messages/try-form';
   import StepList from './StepList.svelte';
-  import { tryFormProblem } from './try-form-state.svelte';
+  import { flushTryForm } from './try-form-state.svelte';
   import TryForm from './TryForm.svelte';
 
   const { editor, isShown }: { editor: LessonEditor; isShown: boolean } = $props();
@@ -83,7 +83,7 @@
   }
 
   async function finish(): Promise<void> {
-    const problem = await tryFormProblem(editor);
+    const problem = await flushTryForm(editor);
     if (problem === '') {
       close();
       return;

@@ -11,7 +11,9 @@ export class TryFormState {
   /** Why the fields are not saved; empty if they are. */
   problem = $state('');
   /** The newest save. They run one after the other. */
-  saving = Promise.resolve(true);
+  private saving = Promise.resolve(true);
+  /** The fields as they were at first, or at the newest save. */
+  private sent: string;
   readonly lesson: Scenario;
   readonly resets: number;
 
@@ -24,12 +26,19 @@ export class TryFormState {
     this.offers = offersOf(this.lesson, producer);
     const [first] = this.offers.sliders;
     this.fields = $state(first === undefined ? null : draftOf(this.lesson, first));
+    this.sent = JSON.stringify(this.fields);
   }
 
   /** Resolves with whether the fields were accepted. */
   save(): Promise<boolean> {
+    this.sent = JSON.stringify(this.fields);
     this.saving = this.saving.then(() => this.store());
     return this.saving;
+  }
+
+  /** Also saves a field whose change the browser has not reported yet. */
+  async flush(): Promise<void> {
+    await (this.sent === JSON.stringify(this.fields) ? this.saving : this.save());
   }
 
   private async store(): Promise<boolean> {
@@ -61,9 +70,10 @@ export function tryFormOf(editor: LessonEditor, producer: ClientConfig | undefin
   return state;
 }
 
-/** Why what was typed into the form is not saved, once its saves have ended; empty if it is. */
-export async function tryFormProblem(editor: LessonEditor): Promise<string> {
+/** Saves what was typed into the form. Resolves with why that failed; empty if it did not. */
+export async function flushTryForm(editor: LessonEditor): Promise<string> {
   const state = states.get(editor);
-  await state?.saving;
-  return state?.resets === editor.resets ? state.problem : '';
+  if (state?.resets !== editor.resets) return '';
+  await state.flush();
+  return state.problem;
 }
