@@ -148,3 +148,18 @@ test('its transcript and its id name its own run, not the lesson’s', async () 
   const shared = await tab.ask({ type: 'openScenario', scenarioId: id ?? '', at: 0 });
   expect(shared.run.config.replicaLagTimeMaxMs).toBe(20_000);
 });
+
+test('Done saves no empty field, and a changed step keeps the texts of an unsaved form', async () => {
+  const edit = (name: string) => click(button(name, 'editor'));
+  await open('#/kafka/slow-follower/3');
+  await more('Edit a copy');
+  await edit('Try it');
+  await fill(field('From (s)'), '');
+  await fill(field('Question'), 'Mine?');
+  await edit('Steps');
+  await edit('Next event');
+  await edit('Mark a step here');
+  await edit('Done');
+  await button('Close anyway');
+  expect(await valueOf(field('Question'))).toBe('Mine?');
+});

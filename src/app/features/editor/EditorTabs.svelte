@@ -89,7 +89,13 @@
       return;
     }
     chosenTab = 'try';
-    notify(tryForm().notSaved(problem), { label: tryForm().closeAnyway, run: close });
+    notify(tryForm().notSaved(problem), {
+      label: tryForm().closeAnyway,
+      run: () => {
+        editor.resets += 1;
+        close();
+      },
+    });
   }
 
   function close(): void {

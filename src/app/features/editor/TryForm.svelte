@@ -40,7 +40,7 @@
 
   function changed({ currentTarget }: { currentTarget: HTMLFormElement }): void {
     if (currentTarget.checkValidity()) void typed.save();
-    else typed.problem = t().invalidField;
+    else typed.reject(t().invalidField);
   }
 
   async function submit(event: SubmitEvent): Promise<void> {

@@ -17,16 +17,25 @@ export class TryFormState {
   readonly lesson: Scenario;
   readonly resets: number;
 
+  /** `earlier` has the texts of a form whose causes are out of date. */
   constructor(
     private readonly editor: LessonEditor,
     producer: ClientConfig | undefined,
+    earlier: Draft | null,
   ) {
     this.lesson = editor.lesson;
     this.resets = editor.resets;
     this.offers = offersOf(this.lesson, producer);
     const [first] = this.offers.sliders;
-    this.fields = $state(first === undefined ? null : draftOf(this.lesson, first));
-    this.sent = JSON.stringify(this.fields);
+    const texts = earlier && {
+      question: earlier.question,
+      explanation: earlier.explanation,
+      outcome: earlier.outcome,
+      regions: earlier.regions,
+    };
+    const given = first === undefined ? null : draftOf(this.lesson, first);
+    this.fields = $state(given && { ...given, ...texts });
+    this.sent = JSON.stringify(given);
   }
 
   /** Resolves with whether the fields were accepted. */
@@ -34,6 +43,12 @@ export class TryFormState {
     this.sent = JSON.stringify(this.fields);
     this.saving = this.saving.then(() => this.store());
     return this.saving;
+  }
+
+  /** Keeps the fields from being saved until they change again. */
+  reject(problem: string): void {
+    this.sent = JSON.stringify(this.fields);
+    this.problem = problem;
   }
 
   /** Also saves a field whose change the browser has not reported yet. */
@@ -44,7 +59,7 @@ export class TryFormState {
   private async store(): Promise<boolean> {
     const { fields, offers, lesson } = this;
     const slider = offers.sliders[fields?.slider ?? -1];
-    if (fields === null || slider === undefined) return false;
+    if (fields === null || slider === undefined || this.resets !== this.editor.resets) return false;
     const chosen = { slider, switch: offers.switches[fields.switch] };
     const failure = await this.editor.saveTryIt(
       tryItOf($state.snapshot(fields) as Draft, lesson, chosen),
@@ -65,7 +80,7 @@ export function tryFormOf(editor: LessonEditor, producer: ClientConfig | undefin
     (lesson.tryIt !== undefined || known.lesson.steps === lesson.steps)
   )
     return known;
-  const state = new TryFormState(editor, producer);
+  const state = new TryFormState(editor, producer, known?.resets === resets ? known.fields : null);
   states.set(editor, state);
   return state;
 }
