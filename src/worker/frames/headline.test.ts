@@ -16,6 +16,7 @@ import { clusterStateAt } from './cluster-state';
 import { frameData } from './frame-data';
 import { headlineAt } from './headline';
 import { scriptOf } from './subject/script';
+import { showsWholeCluster } from './whole-cluster';
 
 const ONLY_TIME = /^([\d.,]+ \w+ )+pass(es)?\.|^The clock stays/;
 
@@ -39,6 +40,15 @@ function checkHeadlines(track: TrackHandle): void {
       Math.max(...importances.slice(from, last + 1)),
     );
     expect(frameData(track, track.frame(last), { columns: 4 }).sentence).not.toMatch(ONLY_TIME);
+    if (showsWholeCluster(track)) return;
+    const { isr, leader } = track.frame(last).after.view.partition;
+    for (const told of [text, headlineAt(track, last, 0)?.text ?? '']) {
+      const [, members = isr.join(', ')] = /ISR is (?:now )?\{([^}]*)\}/.exec(told) ?? [];
+      expect(members, told).toBe(isr.join(', '));
+      const [, named = leader] =
+        /Broker (\d)[^.]* (?:becomes the|is elected) leader/.exec(told) ?? [];
+      expect(`${named}`, told).toBe(`${leader}`);
+    }
   });
 }
 
@@ -52,7 +62,7 @@ test.each([
   ['zones', anyZoneWalk(12)],
   ['several partitions', anyTopicsWalk(8)],
 ])(
-  'in random runs with %s, a headline tells the most important event, and never only that time passes',
+  'in random runs with %s, a headline tells the most important event, agrees with the picture, and never says only that time passes',
   (_, walks) => {
     for (const seed of SEEDS) {
       const { config, wishes } = defined(fc.sample(walks, { seed, numRuns: 1 })[0]);
@@ -113,6 +123,15 @@ test.each<[Command[], RegExp]>([
   expect(headlineAt(track, track.frameCount - 1)?.text).toMatch(expected);
 });
 
+test('a headline leaves out an ISR that has changed again', () => {
+  const commands: Command[] = [crash(1), wait(11_000), { type: 'start', node: 1 }, wait(9_000)];
+  const track = trackOf(configOf({ minIsr: 2 }), commands);
+  expect(headlineAt(track, track.lastFrameOf(2), 0)?.text).toContain('The ISR is now {2, 3}');
+  expect(headlineAt(track, track.frameCount - 1, 0)?.text).toMatch(
+    /^Broker 2, [^.]* becomes the leader in epoch 1\. Broker 2 leads, and every replica is in the ISR\.$/,
+  );
+});
+
 test('the state of a cluster names the partitions without writes', () => {
   const lesson = defined(scenarios.find(({ id }) => id === 'one-crash-many-partitions'));
   const track = trackOf(
@@ -134,4 +153,13 @@ test('Why explains a step in which only the lag grows by the follower’s number
   const { answer } = frameData(track, track.frame(24), { columns: 4, script });
   expect(answer.sentence).toMatch(/Broker 3/);
   expect(answer.why.compared.map(({ right }) => right.name)).toContain('replica.lag.time.max.ms');
+});
+
+test('the caption of an outage says that messages wait, unlike that of a dropped connection', () => {
+  const captionAfter = (holds: boolean) => {
+    const track = trackOf(configOf({}), [{ type: 'disconnect', node: 3, peer: 1, holds }]);
+    return headlineAt(track, track.frameCount - 1)?.text;
+  };
+  expect(captionAfter(true)).toContain('Messages wait');
+  expect(captionAfter(false)).not.toContain('Messages wait');
 });

@@ -1,14 +1,16 @@
 import type { FrameIndex } from '../../core/ids';
 import type { Frame } from '../../engine/frame';
 import { mostImportant } from '../../engine/importance';
+import { situationsOf } from '../../engine/partitions/totals';
 import { type Stretch, isLiveAt, stretchTo, stillTrueIn } from '../../engine/stretch';
 import type { TrackHandle } from '../../engine/track-handle';
-import { paragraph, roundedDuration } from '../../i18n/words';
+import { firstSentence, paragraph, roundedDuration } from '../../i18n/words';
 import { clusterState as t } from '../messages/cluster-state';
 import type { Answer } from '../protocol';
 import { type ClusterState, clusterStateAt } from './cluster-state';
 import { explainSelection } from './explain-selection';
 import { captionOf, frameAnswer } from './frame-answer';
+import { showsWholeCluster } from './whole-cluster';
 
 /** The caption of a stretch: its most important event, or else the state that the cluster is in. */
 export type Headline =
@@ -65,5 +67,17 @@ function headlineFor(track: TrackHandle, main: FrameIndex | null, { to }: Stretc
     return { text: state.text, state };
   }
   const frame = track.frame(main);
-  return { text: captionOf(track, frame), frame };
+  const text = captionOf(track, frame);
+  if (!isOutdated(track, frame, track.frame(to - 1))) return { text, frame };
+  return { text: paragraph([firstSentence(text), clusterStateAt(track, to - 1).text]), frame };
+}
+
+/** A caption tells what happened, and then the ISR that came of it, which less important events may have changed since. */
+function isOutdated(track: TrackHandle, event: Frame, pictured: Frame): boolean {
+  const isrsOf = (frame: Frame, side: 'before' | 'after'): readonly string[] =>
+    (showsWholeCluster(track) ? situationsOf(track, frame, side) : [frame[side]]).map(({ view }) =>
+      view.partition.isr.join(),
+    );
+  const [before, now] = [isrsOf(event, 'before'), isrsOf(pictured, 'after')];
+  return isrsOf(event, 'after').some((isr, at) => isr !== before[at] && isr !== now[at]);
 }

@@ -75,6 +75,7 @@ export const clusterSentence = messages('cluster-sentence', {
     `${node} is isolated from the rest of the cluster, but not from clients.`,
   disconnected: (node: Value, peer: Value) =>
     `${node} is disconnected from ${peer} in both directions.`,
+  messagesWait: 'Messages wait until the outage ends, unless they time out first.',
   reconnected: (node: Value, peer: Value) => `${node} is reconnected to ${peer}.`,
   allReconnected: (node: Value) => `${node} is reconnected to the cluster.`,
   restoredWhileDown: (node: Value, peer: Value) =>

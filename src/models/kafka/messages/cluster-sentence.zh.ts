@@ -65,6 +65,7 @@ export const clusterSentence: Translation<typeof english> = {
   linkDisconnected: (from, to) => `从 ${from} 到 ${to} 的链路断开。`,
   isolated: (node) => `${node} 与集群的其余节点断开，与客户端的连接不受影响。`,
   disconnected: (node, peer) => `${node} 与 ${peer} 之间双向断开。`,
+  messagesWait: '消息会一直等到中断结束，除非先超时。',
   reconnected: (node, peer) => `${node} 与 ${peer} 重新连通。`,
   allReconnected: (node) => `${node} 的所有连接都已恢复。`,
   restoredWhileDown: (node, peer) => `${node} 仍未运行，但它与 ${peer} 之间的网络链路已恢复。`,

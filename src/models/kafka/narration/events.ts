@@ -158,7 +158,10 @@ export function connectionSentence(
     return peer === null ? t().allReconnected(name) : t().reconnected(name, nodeNamed(peer));
   }
   const change = peer === null ? t().isolated(name) : t().disconnected(name, nodeNamed(peer));
-  return withLostMessages(change, lost);
+  const isOutage = after.links.some(
+    ({ from, to, holds }) => holds === true && from === node && to === (peer ?? to),
+  );
+  return isOutage ? paragraph([change, t().messagesWait]) : withLostMessages(change, lost);
 }
 
 function withLostMessages(change: string, lost: number): string {
