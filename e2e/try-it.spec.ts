@@ -59,20 +59,27 @@ for (const size of [
   });
 }
 
-test('the editor saves each change of a Try it, and loses no text', async ({ simulator, page }) => {
+test('the editor saves a Try it as it is typed, and keeps the focus', async ({
+  simulator,
+  page,
+}) => {
   await simulator.open(TRY_IT);
   await simulator.more('Edit a copy');
   await page.getByTestId('editor').getByRole('button', { name: 'Try it', exact: true }).click();
+  const panel = page.getByTestId('try-it');
   for (const label of ['broker.session.timeout.ms', 'min.insync.replicas']) {
     await page.getByLabel('The slider changes').selectOption({ label });
-    await page.getByRole('button', { name: 'Try the slider' }).click();
-    await expect(page.getByTestId('try-it').getByRole('slider')).toHaveAccessibleName(label);
+    await expect(panel.getByRole('slider')).toHaveAccessibleName(label);
   }
-  await page.getByLabel('Question', { exact: true }).fill('What now?');
+  for (const [label, text] of Object.entries({ To: '2500', Question: 'What now?' })) {
+    await page.getByLabel(label, { exact: true }).selectText();
+    await page.keyboard.type(text, { delay: 30 });
+    await expect(page.getByLabel(label, { exact: true })).toHaveValue(text);
+  }
   await page.getByRole('button', { name: 'Done' }).click();
-  await expect(page.getByTestId('try-it')).toContainText('What now?');
+  await expect(panel).toContainText('What now?');
   await simulator.idle();
   await page.reload();
-  await expect(page.getByTestId('try-it')).toContainText('What now?');
+  await expect(panel).toContainText('What now?');
   await expect(simulator.caption).toContainText('The leader checks periodically');
 });

@@ -3,6 +3,7 @@ import type { Ms, StepNumber } from '../core/ids';
 import { CLUSTER_STEP_MS_MAX } from '../core/limits';
 import type { NamedSubject } from '../core/subject';
 import type { LessonStep, Question, Scenario } from './scenario';
+import type { TryIt } from './try-it/try-it';
 
 /** Changes to a lesson. Each returns a new lesson. Step 0 is the opening, and step N is the Nth command. */
 
@@ -159,6 +160,11 @@ export function moveToTime(
   const added = split === lesson ? 0 : 1;
   const step = previous + added + (from > previous ? 1 : 0);
   return { lesson: moveCommand(split, from > previous ? from + added : from, step), step };
+}
+
+/** A lesson without a Try it stays as it is. */
+export function withTryIt(lesson: Scenario, changed: (old: TryIt) => TryIt): Scenario {
+  return lesson.tryIt === undefined ? lesson : { ...lesson, tryIt: changed(lesson.tryIt) };
 }
 
 /** An object without one of its fields. */

@@ -39,6 +39,8 @@ const many = <Item extends v.GenericSchema>(item: Item) => list(item, LESSON_LIS
 
 const prose = text(LESSON_TEXT_MAX);
 const name = text(TITLE_LENGTH_MAX, 1);
+/** A short text that has a default while it is empty. */
+const words = text(TITLE_LENGTH_MAX);
 /** In a URL, digits alone name a frame. */
 const label = v.pipe(text(STEP_NAME_MAX, 1), v.regex(/\D/));
 const values = list(recordValue, LESSON_COMMANDS_MAX);
@@ -222,7 +224,7 @@ const shown = v.variant('at', [
 const picture = { shows: optional(shown), subject: optional(subject) };
 
 const region = v.strictObject({
-  name,
+  name: words,
   headline: optional(prose, ''),
   tone: optional(v.picklist(REGION_TONES)),
   when: optional(
@@ -241,12 +243,12 @@ const switchOption = v.strictObject({
 
 function tryIt(config: Schema<ClusterConfig>) {
   return v.strictObject({
-    question: name,
+    question: words,
     explanation: optional(prose),
     config: optional(config),
     commands: list(anyCommand, TRY_COMMANDS_MAX),
     slider: v.strictObject({
-      label: name,
+      label: words,
       varies: cause,
       unit: v.picklist(UNITS),
       from: whole(0),

@@ -50,6 +50,11 @@ export function commandSentence(command: Command): string {
   return withTarget(sentence, command as Command & Target);
 }
 
+/** The same without its full stop. */
+export function commandLabel(command: Command): string {
+  return commandSentence(command).replace(/[.。]$/, '');
+}
+
 function commandsOf({ commandGroups }: ModelDefinition): readonly CommandDefinition[] {
   return commandGroups.flatMap(({ commands }) => commands);
 }

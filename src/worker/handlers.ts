@@ -164,6 +164,7 @@ export const handlers: Handlers = {
   copyLesson: lazy(async () => (await lessons()).copyLesson),
   loadLesson: lazy(async () => (await lessons()).loadLesson),
   saveLesson: lazy(async () => (await lessons()).saveLesson),
+  checkLesson: lazy(async () => (await lessons()).checkLesson),
   renameLesson: lazy(async () => (await lessons()).renameLesson),
   exportLesson: lazy(async () => (await lessons()).exportLesson),
   deleteLesson: lazy(async () => (await lessons()).deleteLesson),

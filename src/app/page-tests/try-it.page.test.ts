@@ -8,7 +8,6 @@ import {
   button,
   byRole,
   click,
-  emptyProfile,
   expectAbsent,
   expectText,
   field,
@@ -91,40 +90,6 @@ test.each([
   await expectText(byRole('alert'), reason);
 });
 
-test('an author adds one from a fault, a range and an outcome, and shares it with its value', async () => {
-  const edit = (name: string) => click(button(name, 'editor'));
-  await open('#/kafka/follower-rejoins-the-isr/0');
-  await more('Edit a copy');
-  await edit('Try it');
-  await edit('Remove the Try it');
-  await expectAbsent('try-it');
-  await fill(field('The chart shows'), 'Time under-replicated');
-  await fill(field('Words before the slider’s value'), 'Down <b>for</b>');
-  await edit('Steps');
-  await edit('Try it');
-  await fill(field('To (s)'), '201');
-  await edit('Try the slider');
-  await expectText(byRole('alert'), 'The range has 201 values');
-  await edit('Done');
-  await button('Close anyway');
-  await fill(field('From (s)'), '19');
-  await fill(field('To (s)'), '20');
-  await edit('Add a region');
-  await fill(field('Name'), 'Degraded');
-  await edit('Try the slider');
-  await expectText('region', 'Degraded');
-  const shorter = parseFloat(textOf(await find('try-result')));
-  await fill(field('Down <b>for</b>'), '1');
-  const headline = `Time under-replicated: ${(shorter + 1).toFixed(1).replace('.0', '')} s.`;
-  await expectText('caption', headline);
-
-  const link = await sharedLink();
-  await emptyProfile();
-  await load(link);
-  await expectText('caption', headline);
-  expect(textOf(document.body)).not.toContain('different result');
-});
-
 test('an embed has the slider, and links to its position', async () => {
   await load(`?embed=1&beat=try-7000${LESSON}`);
   await expectText('sentence', 'The producer waits 7 s');
@@ -147,19 +112,4 @@ test('its transcript and its id name its own run, not the lesson’s', async () 
   const { id } = await tab.ask({ type: 'portableId', id: run, frame: null });
   const shared = await tab.ask({ type: 'openScenario', scenarioId: id ?? '', at: 0 });
   expect(shared.run.config.replicaLagTimeMaxMs).toBe(20_000);
-});
-
-test('Done saves no empty field, and a changed step keeps the texts of an unsaved form', async () => {
-  const edit = (name: string) => click(button(name, 'editor'));
-  await open('#/kafka/slow-follower/3');
-  await more('Edit a copy');
-  await edit('Try it');
-  await fill(field('From (s)'), '');
-  await fill(field('Question'), 'Mine?');
-  await edit('Steps');
-  await edit('Next event');
-  await edit('Mark a step here');
-  await edit('Done');
-  await button('Close anyway');
-  expect(await valueOf(field('Question'))).toBe('Mine?');
 });

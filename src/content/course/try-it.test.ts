@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { defined } from '../../core/testing/defined';
 import { checkTryIt } from '../../lessons/try-it/check-try-it';
 import { optionsOf, valuesOf } from '../../lessons/try-it/try-it';
-import { headlineOf } from '../../lessons/try-it/words';
+import { resultSentence } from '../../lessons/try-it/words';
 import { sampled } from '../../testing/sweep';
 import { Sweep } from '../../worker/try-it/sweep';
 import { scenarios } from '../catalogue';
@@ -73,7 +73,7 @@ const RULES: Record<(typeof COURSE)[number], Rule> = {
       : ['Recovers', ms + REJOIN.min, ms + 2_000 + REJOIN.max],
   'reading-from-a-follower': (ms, zone) =>
     zone === 'c'
-      ? ['Waits for the next fetch response', ms, ms + 10]
+      ? [ms > 1_000 ? 'Still waiting after 1 s' : 'Read within 1 s', ms, ms + 10]
       : ['Waits only for the commit', 1, 10],
   // Six records of 1 MB, of which the first is not throttled. Two in-sync followers take 500 kB/s of the throttle.
   'moving-a-replica': (rate, interval) => {
@@ -113,7 +113,7 @@ test.each(COURSE)('the Try it of %s follows its rule, and reaches every region',
         track.rows.kinds.filter((kind) => kind.startsWith('Command')),
         where,
       ).toEqual([]);
-      expect(headlineOf(tryIt, point)).not.toContain('{');
+      expect(resultSentence(tryIt, point)).not.toContain('{');
       reached.add(region);
     }
   }

@@ -5,7 +5,7 @@ import { TRY_RUN_MS_MAX, TRY_VALUES_MAX } from '../lesson-limits';
 import type { Scenario } from '../scenario';
 import { tryItWords as t } from './messages/try-it-words';
 import { readTryPosition } from '../../input/try-position';
-import { valueCountOf, valuesOf, type Cause, type TryIt } from './try-it';
+import { causeKey, lengthOf, valueCountOf, valuesOf, type Cause, type TryIt } from './try-it';
 
 /** Throws InputError for what is wrong with a lesson's Try it, as far as that shows without a run. */
 export function checkTryIt(lesson: Scenario): void {
@@ -27,6 +27,8 @@ export function checkTryIt(lesson: Scenario): void {
   checkLength(tryIt.commands, 'tryIt.commands');
   checkCause(tryIt, slider.varies, values, 'tryIt.slider');
   if (tryIt.switch === undefined) return;
+  if (causeKey(tryIt.switch) === causeKey(slider))
+    throw new InputError('tryIt.switch.varies', t().sameCause);
   const options = tryIt.switch.options.map(({ value }) => value);
   if (new Set(options).size < Math.max(2, options.length))
     throw new InputError('tryIt.switch.options', t().tooFewOptions);
@@ -38,8 +40,8 @@ export function checkTryIt(lesson: Scenario): void {
 
 /** A chart runs the commands for every value, so they must be short. */
 export function checkLength(commands: TryIt['commands'], field: string): void {
-  const ms = commands.reduce((sum, each) => sum + (each.type === 'advanceClock' ? each.ms : 0), 0);
-  if (ms > TRY_RUN_MS_MAX) throw new InputError(field, t().runTooLong(TRY_RUN_MS_MAX / 60_000));
+  if (lengthOf(commands) > TRY_RUN_MS_MAX)
+    throw new InputError(field, t().runTooLong(TRY_RUN_MS_MAX / 60_000));
 }
 
 function checkCause(

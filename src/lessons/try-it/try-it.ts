@@ -111,6 +111,17 @@ export type Shown =
   /** The last frame. */
   | { readonly at: 'end' };
 
+/** The cluster time for which the commands run the clock. */
+export function lengthOf(commands: TryIt['commands']): Ms {
+  return commands.reduce((sum, each) => sum + (each.type === 'advanceClock' ? each.ms : 0), 0);
+}
+
+/** Equal for two sliders or switches that vary the same thing. */
+export function causeKey({ varies }: Slider | Switch): string {
+  if (varies.of === 'setting') return varies.name;
+  return [varies.of, ...varies.commands, ...(varies.of === 'number' ? [varies.field] : [])].join();
+}
+
 type Range = Pick<Slider, 'from' | 'to' | 'step'>;
 
 export function valueCountOf({ from, to, step }: Range): number {

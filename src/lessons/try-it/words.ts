@@ -27,7 +27,7 @@ export function outcomeLabelOf({ outcome, outcomeLabel }: TryIt): string {
 }
 
 /** The result at one value. `region` is an index, or -1 for none. */
-export function headlineOf(
+export function resultSentence(
   tryIt: TryIt,
   { value, outcome, region }: { value: number; outcome: Measured; region: number },
 ): string {
@@ -38,6 +38,20 @@ export function headlineOf(
     : (/[.!?…。！？][”"]?$/.test(headline) ? headline : ended(headline))
         .replaceAll('{value}', valueText(value, tryIt.slider.unit))
         .replaceAll('{outcome}', result);
+}
+
+/** Fills in the texts that an author has left empty. */
+export function withDefaultTexts(tryIt: TryIt): TryIt {
+  const { question, slider, regions } = tryIt;
+  return {
+    ...tryIt,
+    question: question.trim() || t().defaultQuestion,
+    slider: { ...slider, label: slider.label.trim() || t().defaultLabel },
+    regions: regions.map((region, at) => ({
+      ...region,
+      name: region.name.trim() || t().defaultRegion(at + 1),
+    })),
+  };
 }
 
 /** A lesson's Try it in the chosen language. */

@@ -131,6 +131,12 @@ export async function saveLesson(
   return await edited(context, lesson, track);
 }
 
+/** Rejects a lesson that {@link saveLesson} would reject because of its form or its Try it. */
+export async function checkLesson(_context: RunContext, { lesson }: { lesson: Scenario }) {
+  await checkVariations(readAs('lesson', { text: writeLesson(lesson), name: null }));
+  return { type: 'done' } as const;
+}
+
 export async function renameLesson(
   context: RunContext,
   { id, title }: OfLesson & { title: string },

@@ -177,6 +177,7 @@ export interface Requests {
   copyLesson: Call<OfLesson, LessonId>;
   loadLesson: Call<OfLesson, EditedLesson>;
   saveLesson: Call<{ lesson: Scenario; checksum: string }, EditedLesson>;
+  checkLesson: Call<{ lesson: Scenario }, Done>;
   renameLesson: Call<OfLesson & { title: string }, LessonId>;
   exportLesson: Call<OfLesson, TextFile>;
   deleteLesson: Call<OfLesson, TextFile>;

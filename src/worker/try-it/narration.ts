@@ -6,11 +6,17 @@ import type { Scenario } from '../../lessons/scenario';
 import { MEASURE_UNITS } from '../../lessons/try-it/measure-names';
 import { tryItWords as t } from '../../lessons/try-it/messages/try-it-words';
 import { TRY_LABEL } from '../../input/try-position';
-import { valuesOf } from '../../lessons/try-it/try-it';
-import { headlineOf, localizeTryIt, outcomeLabelOf, outcomeText } from '../../lessons/try-it/words';
+import { valuesOf, type TryIt } from '../../lessons/try-it/try-it';
+import {
+  resultSentence,
+  localizeTryIt,
+  outcomeLabelOf,
+  outcomeText,
+  withDefaultTexts,
+} from '../../lessons/try-it/words';
 import { NO_SCRIPT, scriptOf, type Script } from '../frames/subject/script';
 import type { Narration } from '../runs/open-run';
-import type { Point, Sweep } from './sweep';
+import type { Point } from './sweep';
 
 /** A variation can have more records than the unvaried run, so rows have room for this many. */
 const RECORDS_MIN = 4;
@@ -19,8 +25,10 @@ const NEWS_MS = 1_000;
 
 interface Position {
   readonly lesson: Scenario;
+  readonly tryIt: TryIt;
   readonly key: string;
-  readonly sweep: Sweep;
+  /** The unvaried run. */
+  readonly original: TrackHandle;
   readonly point: Point;
   readonly track: TrackHandle;
 }
@@ -29,11 +37,17 @@ export function narrationOf(position: Position): Narration {
   return { script: scriptAt(position), info: () => infoAt(position) };
 }
 
-function infoAt({ lesson, key, sweep, point, track }: Position): ReturnType<Narration['info']> {
-  const tryIt = localizeTryIt(lesson.id, sweep.tryIt);
+function infoAt({
+  lesson,
+  tryIt: written,
+  key,
+  point,
+  track,
+}: Position): ReturnType<Narration['info']> {
+  const tryIt = withDefaultTexts(localizeTryIt(lesson.id, written));
   const { question, explanation, slider, regions } = tryIt;
   const { value, option, outcome, region, frame } = point;
-  const headline = headlineOf(tryIt, point);
+  const headline = resultSentence(tryIt, point);
   return {
     language: localizeScenario(lesson).language,
     beats: [
@@ -71,7 +85,7 @@ function infoAt({ lesson, key, sweep, point, track }: Position): ReturnType<Narr
 }
 
 /** The cards and the width of the records are those of the unvaried run, so that nothing shifts under the slider. */
-function scriptAt({ lesson, sweep: { tryIt, original }, point, track }: Position): Script {
+function scriptAt({ lesson, tryIt, original, point, track }: Position): Script {
   const topics = [tryIt, ...tryIt.regions].flatMap(({ subject }) => subject?.topics ?? []);
   const taught = [lesson.start, ...lesson.steps.map(({ beat }) => beat)].flatMap(
     (beat) => beat?.subject?.topics ?? [],

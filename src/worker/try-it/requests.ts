@@ -20,15 +20,20 @@ const SWEEPS_MAX = 2;
 /** By what they consist of, the most recently used last. */
 const sweeps = new Map<string, Sweep>();
 
-async function sweepOf(lesson: Scenario): Promise<{ sweep: Sweep; key: string }> {
-  const { id, modelId, config, tryIt } = lesson;
+async function sweepOf(lesson: Scenario) {
+  const { id, modelId, tryIt } = lesson;
   if (tryIt === undefined) throw wrongInput('at', () => t().noTryIt);
-  const content = JSON.stringify([id, modelId, config, tryIt]);
+  // Without its texts, so that an author's typing replays nothing.
+  const content = JSON.stringify([
+    [id, modelId, tryIt.config ?? lesson.config, tryIt.commands],
+    [tryIt.slider.varies, valuesOf(tryIt.slider), tryIt.switch?.varies, optionsOf(tryIt)],
+    [tryIt.outcome, tryIt.shows, tryIt.regions.map(({ when, shows }) => [when, shows])],
+  ]);
   const sweep = sweeps.get(content) ?? (await Sweep.of(lesson, tryIt));
   sweeps.delete(content);
   sweeps.set(content, sweep);
   for (const old of [...sweeps.keys()].slice(0, -SWEEPS_MAX)) sweeps.delete(old);
-  return { sweep, key: shortHash(content) };
+  return { sweep, told: { lesson, tryIt, key: shortHash(content), original: sweep.original } };
 }
 
 /** The run at a position of the slider and the switch. */
@@ -37,11 +42,11 @@ export async function tryRun(
   lesson: Scenario,
   position: TryPosition,
 ): Promise<OpenRun> {
-  const { sweep, key } = await sweepOf(lesson);
-  const { slider } = sweep.tryIt;
-  const options = optionsOf(sweep.tryIt);
+  const { sweep, told } = await sweepOf(lesson);
+  const { slider } = told.tryIt;
+  const options = optionsOf(told.tryIt);
   const value = position.value ?? slider.start ?? slider.from;
-  const option = position.option ?? sweep.tryIt.switch?.start ?? options[0] ?? null;
+  const option = position.option ?? told.tryIt.switch?.start ?? options[0] ?? null;
   if (!valuesOf(slider).includes(value))
     throw wrongInput('at', () => t().noSuchValue(value, slider.from, slider.to, slider.step));
   if (!options.includes(option)) {
@@ -56,7 +61,7 @@ export async function tryRun(
     ...newRun(repository, { ...scenarioRun(lesson).run, runId, config: track.config }, track),
     playhead: checkFrame(track, position.frame ?? point.frame, 'at'),
     isEphemeral: true,
-    narration: narrationOf({ lesson, key, sweep, point, track }),
+    narration: narrationOf({ ...told, point, track }),
   };
 }
 
@@ -67,10 +72,10 @@ export async function tryChart(
 ) {
   const lesson = await scenarios.find(scenarioId);
   if (lesson === null) throw notFound('scenario', scenarioId);
-  const { sweep, key } = await sweepOf(lesson);
+  const { sweep, told } = await sweepOf(lesson);
   const chart = await sweep.extend(option, ({ point, track }) => {
     // A picture's messages take another replay. The track caches it, so the slider's first visit does not wait for it.
-    const { script } = narrationOf({ lesson, key, sweep, point, track });
+    const { script } = narrationOf({ ...told, point, track });
     framesResponse(
       track,
       { from: Math.max(0, point.frame - 1), to: point.frame + 1, columns: 1 },

@@ -50,7 +50,7 @@ export class Sweep {
 
   private constructor(
     private readonly lesson: Scenario,
-    readonly tryIt: TryIt,
+    private readonly tryIt: TryIt,
     readonly original: TrackHandle,
   ) {}
 

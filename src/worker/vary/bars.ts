@@ -1,6 +1,6 @@
 import { withTimeSamples } from '../../engine/time-samples';
 import type { TrackHandle } from '../../engine/track-handle';
-import { commandSentence } from '../../models';
+import { commandLabel } from '../../models';
 import type { FaultBar, RunFaults } from '../protocol';
 import { faultsOf } from './faults';
 
@@ -22,7 +22,7 @@ export function faultBarsOf(track: TrackHandle): RunFaults {
       const lasts = toMs === Infinity;
       return {
         position,
-        label: commandSentence(command).replace(/[.。]$/, ''),
+        label: commandLabel(command),
         fromMs: fromMs - originMs,
         toMs: lasts ? null : toMs - originMs,
         fromFrame: track.stepStarts[position + 1] ?? 0,

@@ -15,8 +15,7 @@
   import { editorMenu } from './messages/editor-menu';
   import { tryForm } from './messages/try-form';
   import StepList from './StepList.svelte';
-  import { flushTryForm } from './try-form-state.svelte';
-  import TryForm from './TryForm.svelte';
+  import TryTab from './TryTab.svelte';
 
   const { editor, isShown }: { editor: LessonEditor; isShown: boolean } = $props();
   const { session, commands, notify } = getRunContext();
@@ -36,12 +35,7 @@
 
   /** Undo also works inside the inputs that save as one types, so that there is only one history. */
   function keydown(event: KeyboardEvent): void {
-    if (
-      !isShown ||
-      (event.target instanceof Element &&
-        event.target.closest('dialog, [data-draft] :is(input, textarea)'))
-    )
-      return;
+    if (!isShown || (event.target instanceof Element && event.target.closest('dialog'))) return;
     const action = actionOf({ ...pressOf(event), typing: false })?.do;
     if (action !== 'undo' && action !== 'redo') return;
     event.preventDefault();
@@ -82,22 +76,6 @@
     await downloadLesson(session, await editor.savedId());
   }
 
-  async function finish(): Promise<void> {
-    const problem = await flushTryForm(editor);
-    if (problem === '') {
-      close();
-      return;
-    }
-    chosenTab = 'try';
-    notify(tryForm().notSaved(problem), {
-      label: tryForm().closeAnyway,
-      run: () => {
-        editor.resets += 1;
-        close();
-      },
-    });
-  }
-
   function close(): void {
     notify(editor.status === 'notStored' ? t().notStoredAdvice : t().savedInLibrary, {
       label: t().download,
@@ -117,7 +95,7 @@
   </div>
   <button type="button" aria-disabled={!editor.canUndo} onclick={editor.undo}>{t().undo}</button>
   <button type="button" aria-disabled={!editor.canRedo} onclick={editor.redo}>{t().redo}</button>
-  <button type="button" onclick={finish}>{t().done}</button>
+  <button type="button" onclick={close}>{t().done}</button>
 </header>
 <div class="tabs">
   <SegmentedSwitch
@@ -146,7 +124,7 @@
   {:else if tab === 'commands'}
     <CommandList {editor} />
   {:else if tab === 'try'}
-    <TryForm {editor} />
+    <TryTab {editor} />
   {:else}
     <LessonDetails {editor} ondownload={download} />
   {/if}
@@ -238,6 +216,12 @@
       margin: 0;
       color: var(--ink2);
       font-size: 13px;
+    }
+    .row {
+      display: grid;
+      grid-auto-flow: column;
+      grid-auto-columns: 1fr;
+      gap: 8px;
     }
     .actions {
       display: flex;

@@ -1,13 +1,13 @@
 import type { Command } from '../../../core/command';
 import type { StepNumber } from '../../../core/ids';
 import type { AwaitedRecord } from '../../../lessons/awaited-record';
-import { insertCommand, without, type Cut } from '../../../lessons/edit';
+import { insertCommand, type Cut } from '../../../lessons/edit';
 import type { Probe, ProbeValue, Scenario } from '../../../lessons/scenario';
-import { TRY_LABEL } from '../../../input/try-position';
-import type { TryIt } from '../../../lessons/try-it/try-it';
-import type { Failure } from '../../../worker/protocol';
+import { TRY_LABEL, tryLabel } from '../../../input/try-position';
+import { optionsOf, valuesOf } from '../../../lessons/try-it/try-it';
 import type { EditedLesson, LessonReview } from '../../../worker/protocol/lessons';
 import type { RunContext } from '../../run/context';
+import { RejectedRequest } from '../../run/simulator';
 import { editing } from './editing.svelte';
 import { editor as t } from './messages/editor';
 
@@ -25,8 +25,6 @@ let latest: LessonEditor | null = null;
 /** A lesson with its undo history. Every change is saved at once, and saves run one after the other. */
 export class LessonEditor {
   lesson: Scenario;
-  /** Counts the changes after which the form of the Try it must be filled in again. */
-  resets = $state(0);
   private saved: EditedLesson;
   private past = $state.raw<readonly Scenario[]>([]);
   private future = $state.raw<readonly Scenario[]>([]);
@@ -64,7 +62,8 @@ export class LessonEditor {
     await latest?.queue;
     const isLoaded = await session.attempt(async () => {
       const saved = await session.request({ type: 'loadLesson', id });
-      if (latest?.saved.checksum === saved.checksum) latest.saved = saved;
+      if (latest?.context === context && latest.saved.checksum === saved.checksum)
+        latest.saved = saved;
       else latest = new LessonEditor(context, saved);
     });
     return isLoaded ? latest : null;
@@ -93,32 +92,42 @@ export class LessonEditor {
     this.isRecomputing = false;
   }
 
-  /** Returns why it was rejected, which the caller shows instead of the session. */
-  async saveTryIt(tryIt: TryIt): Promise<Failure | null> {
-    const { session } = this.context;
-    await this.queue;
-    if (JSON.stringify(tryIt) === JSON.stringify(this.lesson.tryIt)) return null;
-    const lesson = { ...this.lesson, tryIt };
-    this.change(lesson, null);
-    await this.save();
-    if (!this.future.includes(lesson)) return null;
-    // The form still has the rejected change, so Redo need not.
-    this.future = [];
-    const { failure } = session;
-    session.failure = null;
-    return failure;
+  /**
+   * A change of an input whose value can be wrong. The worker checks it first, so a wrong one never enters the lesson
+   * or its history. Resolves with the reason, or with null once it is saved.
+   */
+  async propose(field: string, make: (lesson: Scenario) => Scenario): Promise<string | null> {
+    return await this.enqueue(async () => {
+      const lesson = { ...make(this.lesson), id: this.saved.lesson.id };
+      try {
+        await this.context.session.request({ type: 'checkLesson', lesson });
+      } catch (error) {
+        if (error instanceof RejectedRequest) return error.failure.reason;
+        throw error;
+      }
+      // It is made again, because a text may have been typed during the check.
+      this.change(make(this.lesson), field);
+      if (await this.store()) await this.showRun();
+      return null;
+    });
   }
 
-  readonly removeTryIt = async (): Promise<void> => {
-    await this.edit((lesson) => ({ lesson: without(lesson, 'tryIt') }));
-    this.resets += 1;
-  };
-
-  async showTryIt(): Promise<void> {
+  /** Opens the Try it, with its slider and its switch where they are if it still has those values. */
+  readonly showTryIt = async (): Promise<void> => {
+    const { session } = this.context;
     const { id: scenarioId, tryIt } = this.saved.lesson;
     if (tryIt === undefined) return;
-    await this.context.session.open({ type: 'openScenario', scenarioId, at: TRY_LABEL });
-  }
+    const shown = session.run?.tryIt;
+    const stays =
+      shown &&
+      valuesOf(tryIt.slider).includes(shown.value) &&
+      optionsOf(tryIt).includes(shown.option);
+    await session.open({
+      type: 'openScenario',
+      scenarioId,
+      at: stays ? tryLabel(shown) : TRY_LABEL,
+    });
+  };
 
   /** The lesson with one more command at the playhead. */
   async withCommandAtPlayhead(command: Command): Promise<Edit> {
@@ -195,7 +204,6 @@ export class LessonEditor {
   /** Shows the first step that the undo or redo changes, so that the user sees its effect. */
   private restore(lesson: Scenario): void {
     const old = this.lesson;
-    if (lesson.tryIt !== old.tryIt) this.resets += 1;
     const changed = lesson.steps.findIndex((step, index) => step !== old.steps[index]) + 1;
     this.typedField = null;
     this.lesson = lesson;
@@ -204,12 +212,16 @@ export class LessonEditor {
   }
 
   private async save(step?: StepNumber): Promise<void> {
-    this.pending += 1;
-    this.queue = this.queue.then(async () => {
+    await this.enqueue(async () => {
       if (await this.store()) await this.showRun(step);
-      this.pending -= 1;
     });
-    await this.queue;
+  }
+
+  private enqueue<Result>(work: () => Promise<Result>): Promise<Result> {
+    this.pending += 1;
+    const done = this.queue.then(work).finally(() => (this.pending -= 1));
+    this.queue = done.catch(() => undefined);
+    return done;
   }
 
   private async store(): Promise<boolean> {

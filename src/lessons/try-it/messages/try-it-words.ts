@@ -5,6 +5,10 @@ export const tryItWords = messages('try-it-words', {
   atLeast: (time: string) => `at least ${time}`,
   result: (name: string, outcome: string) => `${name}: ${outcome}.`,
   resultStep: 'Result',
+  defaultQuestion: 'What changes as you drag?',
+  defaultLabel: 'Value:',
+  defaultRegion: (number: number) => `Region ${number}`,
+  sameCause: 'the slider and the switch change the same thing, so choose another for one of them',
   noTryIt: 'this lesson has no Try it',
   noSwitch: 'this Try it has no switch',
   noSuchOption: (option: string, options: string) =>

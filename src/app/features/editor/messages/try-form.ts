@@ -5,11 +5,12 @@ export const tryForm = messages('try-form', {
   newHint:
     'A slider after the last step lets people change one fault or setting. It varies a copy of the lesson’s commands, followed by 30 s.',
   existingHint:
-    'The Try it has a run of its own, which changes to the lesson’s commands do not affect.',
+    'The Try it has its own copy of the commands. To use the lesson’s current ones, remove it and add another.',
   rereadHint: 'Check that the explanation and the regions below fit this cause.',
-  closeAnyway: 'Close anyway',
+  add: 'Add a Try it',
+  nothingToVary: 'This lesson has no fault or setting that a slider could change.',
+  cannotAdd: (reason: string) => `A Try it cannot be added, because ${reason}.`,
   question: 'Question',
-  firstQuestion: 'What changes as you drag?',
   cause: 'The slider changes',
   lengthOf: (command: string) => `Length of “${command}”:`,
   startOf: (command: string) => `Time of “${command}”:`,
@@ -25,7 +26,6 @@ export const tryForm = messages('try-form', {
   explanation: 'Explanation under the result',
   regionsHint:
     'Regions name the parts of the chart. A run belongs to the first region whose limits it meets.',
-  region: (number: number) => `Region ${number}`,
   regionName: 'Name',
   condition: 'Depends on',
   atLeast: 'At least',
@@ -33,8 +33,12 @@ export const tryForm = messages('try-form', {
   headline: 'Headline, which can use {value} and {outcome}',
   removeRegion: 'Remove this region',
   addRegion: 'Add a region',
-  notSaved: (problem: string) => `Not saved. ${problem}`,
-  invalidField: 'A field is empty or out of range. Press “Try the slider” to see which.',
-  apply: 'Try the slider',
+  enterNumbers: 'enter a start and an end of 0 or more, and a step above 0',
+  enterValues: (most: number) =>
+    `enter from two to ${most} values, each made of letters and digits`,
+  sliderKept: (reason: string, from: string, to: string) =>
+    `Not applied. ${reason} For now, the slider goes from ${from} to ${to}.`,
+  switchKept: (reason: string) => `Not applied. ${reason}`,
+  show: 'Show the slider',
   remove: 'Remove the Try it',
 });

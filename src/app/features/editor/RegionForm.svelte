@@ -1,0 +1,97 @@
+<script lang="ts">
+  import { TITLE_LENGTH_MAX } from '../../../core/limits';
+  import { without } from '../../../lessons/edit';
+  import { LESSON_TEXT_MAX } from '../../../lessons/lesson-limits';
+  import { MEASURE_UNITS, type MeasureName } from '../../../lessons/try-it/measure-names';
+  import { tryItWords } from '../../../lessons/try-it/messages/try-it-words';
+  import type { Region } from '../../../lessons/try-it/try-it';
+  import MeasureSelect from './MeasureSelect.svelte';
+  import { tryForm as t } from './messages/try-form';
+  import { shownNumber, storedNumber, withUnit } from './try-units';
+
+  /** A region of a Try it's chart, with its first condition. A file can have further ones. */
+  interface Props {
+    readonly region: Region;
+    readonly number: number;
+    readonly outcome: MeasureName;
+    readonly onchange: (field: string, region: Region) => void;
+    readonly onremove: () => void;
+  }
+  const { region, number, outcome, onchange, onremove }: Props = $props();
+  const condition = $derived(region.when?.[0] ?? { measure: outcome });
+  const unit = $derived(MEASURE_UNITS[condition.measure]);
+  const title = $derived(tryItWords().defaultRegion(number));
+
+  function type(field: 'name' | 'headline', text: string): void {
+    onchange(field, { ...region, [field]: text });
+  }
+
+  function setCondition(field: string, first: typeof condition): void {
+    onchange(field, { ...region, when: [first, ...(region.when?.slice(1) ?? [])] });
+  }
+
+  /** Limits in another unit would mean nothing. */
+  function chooseMeasure(measure: MeasureName): void {
+    setCondition(
+      measure,
+      MEASURE_UNITS[measure] === unit ? { ...condition, measure } : { measure },
+    );
+  }
+
+  function limitOf(field: 'min' | 'max'): number | null {
+    const limit = condition[field];
+    return limit === undefined ? null : shownNumber(limit, unit);
+  }
+
+  function typeLimit(field: 'min' | 'max', value: number | null): void {
+    const limit = value === null ? {} : { [field]: storedNumber(Math.max(0, value), unit) };
+    setCondition(field, { ...without(condition, field), ...limit });
+  }
+</script>
+
+<fieldset>
+  <legend>{title}</legend>
+  <label class="input">
+    {t().regionName}
+    <input
+      type="text"
+      maxlength={TITLE_LENGTH_MAX}
+      placeholder={title}
+      bind:value={() => region.name, type.bind(null, 'name')}
+    />
+  </label>
+  <MeasureSelect label={t().condition} bind:value={() => condition.measure, chooseMeasure} />
+  <div class="row">
+    {#each [['min', t().atLeast], ['max', t().atMost]] as const as [field, name] (field)}
+      <label class="input">
+        {withUnit(name, unit)}
+        <input
+          type="number"
+          min="0"
+          step="any"
+          bind:value={() => limitOf(field), typeLimit.bind(null, field)}
+        />
+      </label>
+    {/each}
+  </div>
+  <label class="input">
+    {t().headline}
+    <textarea
+      rows="2"
+      maxlength={LESSON_TEXT_MAX}
+      bind:value={() => region.headline, type.bind(null, 'headline')}></textarea>
+  </label>
+  <button type="button" onclick={onremove}>{t().removeRegion}</button>
+</fieldset>
+
+<style>
+  fieldset {
+    display: grid;
+    grid-template-columns: 100%;
+    gap: 10px;
+    min-width: 0;
+    margin: 0;
+    border: 1px solid var(--line2);
+    border-radius: 10px;
+  }
+</style>

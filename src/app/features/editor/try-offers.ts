@@ -1,0 +1,97 @@
+/** What a lesson's Try it can vary, each with values to begin with. */
+import type { ClientConfig } from '../../../core/clients-view';
+import type { Command } from '../../../core/command';
+import type { Scenario } from '../../../lessons/scenario';
+import {
+  causeKey,
+  lengthOf,
+  type Slider,
+  type Switch,
+  type TryIt,
+} from '../../../lessons/try-it/try-it';
+import { commandLabel, modelOf } from '../../../models';
+import { comparableSettings } from '../configuration/comparable-settings';
+import { tryForm as t } from './messages/try-form';
+
+/** A lesson ends soon after its last event, but a longer or later fault needs time to take effect. */
+const AFTERMATH: Command = { type: 'advanceClock', ms: 30_000 };
+
+export interface Offers {
+  readonly sliders: readonly Slider[];
+  readonly switches: readonly Switch[];
+}
+
+function commandsOf({ tryIt, steps }: Scenario): readonly Command[] {
+  return tryIt?.commands ?? [...steps.map(({ command }) => command), AFTERMATH];
+}
+
+/** `producer` has the settings of the first simulated producer. */
+export function offersOf(lesson: Scenario, producer: ClientConfig | undefined): Offers {
+  const { modelId, tryIt } = lesson;
+  const config = tryIt?.config ?? lesson.config;
+  const commands = commandsOf(lesson);
+  // Twenty values over about the first two thirds of the run.
+  const stepMs = 1_000 * Math.max(1, Math.round(lengthOf(commands) / 30_000));
+  const range = { unit: 'ms', from: stepMs, to: 20 * stepMs, step: stepMs } as const;
+  const faults = commands.flatMap((command, at): Slider[] => {
+    const fault = modelOf(modelId).faults.faultOf(command, config);
+    if (fault === null) return [];
+    const name = commandLabel(command);
+    const start: Slider = {
+      ...range,
+      label: t().startOf(name),
+      varies: { of: 'start', commands: [at] },
+    };
+    const length: Slider = {
+      ...range,
+      label: t().lengthOf(name),
+      varies: { of: 'length', commands: [at] },
+    };
+    return fault.repair.length > 0 ? [length, start] : [start];
+  });
+  const newestAcks = commands.findLast((command) => command.type === 'produce')?.acks ?? null;
+  const settings = comparableSettings({ modelId, config, newestAcks }, producer).filter(
+    ({ name, start }) => /^\w+$/.test(start) && !/startMs|seed|showRoutine|^brokers/.test(name),
+  );
+  const numbers = settings.flatMap(({ name, label, start }): Slider | [] => {
+    if (!/^\d+$/.test(start) || name.endsWith('acks')) return [];
+    const varies = { of: 'setting', name } as const;
+    if (!/ms$/i.test(name))
+      return { label, varies, unit: 'count', from: 1, to: config.brokers.length, step: 1 };
+    const step = Math.max(1, Math.round(Number(start) / 10));
+    return { label, varies, unit: 'ms', from: 3 * step, to: 20 * step, step };
+  });
+  const switches = settings.map(({ name, label, start, choices }): Switch => {
+    const others =
+      choices.length > 0
+        ? choices.slice(0, 2).map(({ value }) => value)
+        : [`${2 * Number(start) || 1}`];
+    return {
+      label,
+      varies: { of: 'setting', name },
+      options: [start, ...others].map((value) => ({ value })),
+    };
+  });
+  return { sliders: [...faults, ...numbers], switches };
+}
+
+export function newTryIt(lesson: Scenario, slider: Slider): TryIt {
+  const commands = commandsOf(lesson);
+  return { question: '', commands, slider, outcome: 'producerWait', regions: [] };
+}
+
+/**
+ * The causes of a menu, by their keys. An author's own slider or switch takes the place of the offer with the same
+ * cause, so that choosing another cause and then this one again loses nothing. A file can have causes that are not offered.
+ */
+export function menuOf<Offer extends Slider | Switch>(
+  offers: readonly Offer[],
+  own: readonly Offer[],
+): ReadonlyMap<string, { readonly name: string; readonly offer: Offer }> {
+  const named = (offer: Offer) => {
+    const key = causeKey(offer);
+    const { label } = offers.find((each) => causeKey(each) === key) ?? offer;
+    return [key, { name: label.replace(/[:：]$/, ''), offer }] as const;
+  };
+  return new Map([...offers, ...own].map(named));
+}

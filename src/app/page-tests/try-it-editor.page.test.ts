@@ -1,0 +1,144 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { defined } from '../../core/testing/defined';
+import type { Scenario } from '../../lessons/scenario';
+import { sampled } from '../../testing/sweep';
+import {
+  all,
+  button,
+  byRole,
+  click,
+  emptyProfile,
+  expectAbsent,
+  expectText,
+  field,
+  fill,
+  find,
+  load,
+  more,
+  open,
+  reload,
+  savedFile,
+  sharedLink,
+  textOf,
+  upload,
+  valueOf,
+} from '../testing/user';
+
+const edit = (name: string) => click(button(name, 'editor'));
+const enter = (label: string, text: string) => fill(field(label, 'editor'), text);
+const entered = (label: string) => valueOf(field(label, 'editor'));
+const LABEL = 'Words before the slider’s value';
+const VALUES = 'Its values, with commas between them';
+
+async function editCopy(id: string) {
+  await open(`#/kafka/${id}/0`);
+  await more('Edit a copy');
+  await edit('Try it');
+}
+
+test('an author adds one from a fault, a range and an outcome, and shares it with its value', async () => {
+  await editCopy('follower-rejoins-the-isr');
+  await edit('Remove the Try it');
+  await expectAbsent('try-it');
+  await edit('Add a Try it');
+  await expectText('try-it', 'What changes as you drag?');
+  await enter('To (s)', '201');
+  await expectText(byRole('alert'), /The range has 201 values.*goes from 1 s to 20 s/);
+  await enter('The chart shows', 'Time under-replicated');
+  await enter('To (s)', '20');
+  await enter('From (s)', '19');
+  await edit('Add a region');
+  await expectText('region', 'Region 1');
+  await enter('Name', 'Degraded');
+  await expectText('region', 'Degraded');
+  const shorter = parseFloat(textOf(await find('try-result')));
+  await fill(field(/^Length of/, 'try-it'), '1');
+  await enter(LABEL, 'Down <b>for</b>');
+  expect(await valueOf(field('Down <b>for</b>'))).toBe('1');
+  const headline = `Time under-replicated: ${(shorter + 1).toFixed(1).replace('.0', '')} s.`;
+  await expectText('caption', headline);
+
+  const link = await sharedLink();
+  await emptyProfile();
+  await load(link);
+  await expectText('caption', headline);
+  expect(textOf(document.body)).not.toContain('different result');
+});
+
+test('another cause and then the first one again lose nothing, and a wrong switch is explained @full', async () => {
+  await editCopy('follower-leaves-the-isr');
+  const [cause, second] = [await entered('The slider changes'), await entered('Switch')];
+  await enter('The slider changes', 'replica.lag.time.max.ms');
+  await expectText(byRole('alert'), 'The slider and the switch change the same thing');
+  await enter('The slider changes', 'min.insync.replicas');
+  await enter('Switch', 'None');
+  await enter('The slider changes', cause);
+  await enter('Switch', second);
+  await expectText('try-it', /Broker 3 is disconnected for 4 s.*10 s.*20 s/);
+
+  await enter(VALUES, '10000,');
+  await expectText(byRole('alert'), 'Enter from two to 4 values');
+  await enter(VALUES, '10000, soon');
+  await expectText(byRole('alert'), /Not applied/);
+  await enter(VALUES, '10000, 5000,');
+  await button('5000', 'try-it');
+  expect(await entered(VALUES)).toBe('10000, 5000,');
+  await edit('Undo');
+  expect(await entered(VALUES)).not.toContain('5000');
+});
+
+test('a lesson whose run cannot be varied says why it gets none', async () => {
+  const steps = [{ command: { type: 'advanceClock', ms: 600_000 } }];
+  const lesson = { format: 'isrscope-lesson/1', start: { label: 'start', text: 'Idle.' }, steps };
+  await open('#/library');
+  await upload(field('Open a file'), 'long.lesson.json', JSON.stringify(lesson));
+  await expectText('caption', 'Idle.');
+  await more('Edit lesson');
+  await edit('Try it');
+  await edit('Add a Try it');
+  await expectText(
+    byRole('alert'),
+    'cannot be added, because the run of a Try it may last at most',
+  );
+  expect(all('try-it')).toEqual([]);
+});
+
+const TEXTS = ['Question', LABEL, 'Explanation under the result'];
+const anyAction = fc.oneof(
+  fc.record({ label: fc.constantFrom(...TEXTS), text: fc.constantFrom('', 'a', 'b <c>') }),
+  fc.record({ to: fc.constantFrom('', '-1', '1', '2', '3', '999') }),
+  fc.constantFrom('tab', 'done', 'reload'),
+);
+
+test.each(sampled([1, 2, 3, 4, 5, 6, 7, 8], 8))(
+  'whatever is typed and however the form is left, each text and the last right range are saved (seed %i)',
+  async (seed) => {
+    await editCopy('leader-and-followers');
+    await enter('From (s)', '1');
+    const texts = new Map<string, string>();
+    for (const label of TEXTS) texts.set(label, await entered(label));
+    let toMs = 4_000;
+    for (const action of fc.sample(anyAction, { seed, numRuns: 12 })) {
+      if (typeof action === 'string') {
+        if (action === 'tab') await edit('Steps');
+        if (action === 'reload') await reload();
+        if (action === 'done') await edit('Done').then(() => more('Edit lesson'));
+        await edit('Try it');
+      } else if ('label' in action) {
+        await enter(action.label, action.text);
+        texts.set(action.label, action.text);
+      } else {
+        await enter('To (s)', action.to);
+        if (['2', '3'].includes(action.to)) toMs = 1_000 * Number(action.to);
+        else await expectText(byRole('alert'), `goes from 1 s to ${toMs / 1_000} s`);
+      }
+      for (const [label, text] of texts) expect(await entered(label)).toBe(text);
+    }
+    await reload();
+    await edit('Details');
+    const file = JSON.parse(await savedFile(button(/^Download/, 'editor'))) as Scenario;
+    const { question, slider, explanation = '' } = defined(file.tryIt);
+    expect([question, slider.label, explanation, slider.to]).toEqual([...texts.values(), toMs]);
+  },
+);
