@@ -130,7 +130,8 @@ export const scenario = defineScenario({
     commands: [
       { type: 'advanceClock', ms: 1_150 },
       { type: 'send', client: 'producer', value: 'a' },
-      { type: 'advanceClock', ms: 2_500 },
+      { type: 'advanceClock', ms: 1_050 },
+      { type: 'advanceClock', ms: 1_450 },
     ],
     slider: {
       label: 'replica.fetch.wait.max.ms is',
@@ -152,10 +153,17 @@ export const scenario = defineScenario({
     outcome: 'consumerWait',
     regions: [
       {
-        name: 'Waits for the next fetch response',
+        name: 'Still waiting after 1 s',
+        headline:
+          'After 1 s, broker 3 has not heard of the commit, so the consumer waits {outcome}.',
+        tone: 'warn',
+        when: [{ measure: 'consumerWait', min: 1_050 }],
+        shows: { at: 'time', ms: 2_200 },
+      },
+      {
+        name: 'Read within 1 s',
         headline:
           'The consumer gets “a” after {outcome}, once broker 3 knows that it is committed.',
-        tone: 'warn',
         when: [{ measure: 'followerReads', min: 1 }],
       },
       {

@@ -51,7 +51,11 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     switch: { label: '消费者读取自', options: ['broker 3', 'leader'] },
     regions: [
       {
-        name: '等待下一次拉取响应',
+        name: '1 秒后仍在等待',
+        headline: '1 秒后 broker 3 仍不知道“a”已提交，所以消费者要等 {outcome}。',
+      },
+      {
+        name: '1 秒内读到',
         headline: 'broker 3 得知“a”已提交后，消费者才读到它，用时 {outcome}。',
       },
       { name: '只等待提交', headline: 'leader 一提交“a”，消费者就读到它，用时 {outcome}。' },
