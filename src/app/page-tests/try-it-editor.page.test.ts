@@ -1,3 +1,4 @@
+import { fireEvent } from '@testing-library/dom';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { defined } from '../../core/testing/defined';
@@ -14,6 +15,7 @@ import {
   field,
   fill,
   find,
+  idle,
   load,
   more,
   open,
@@ -29,12 +31,19 @@ const edit = (name: string) => click(button(name, 'editor'));
 const enter = (label: string, text: string) => fill(field(label, 'editor'), text);
 const entered = (label: string) => valueOf(field(label, 'editor'));
 const LABEL = 'Words before the slider’s value';
-const VALUES = 'Its values, with commas between them';
+const VALUES = 'The switch’s values in ms';
 
 async function editCopy(id: string) {
   await open(`#/kafka/${id}/0`);
   await more('Edit a copy');
   await edit('Try it');
+}
+
+async function savedTryIt() {
+  await edit('Details');
+  const file = JSON.parse(await savedFile(button(/^Download/, 'editor'))) as Scenario;
+  await edit('Try it');
+  return defined(file.tryIt);
 }
 
 test('an author adds one from a fault, a range and an outcome, and shares it with its value', async () => {
@@ -66,26 +75,38 @@ test('an author adds one from a fault, a range and an outcome, and shares it wit
   expect(textOf(document.body)).not.toContain('different result');
 });
 
-test('another cause and then the first one again lose nothing, and a wrong switch is explained @full', async () => {
+test('values that are only passed on the way lose nothing, and a wrong switch is explained @full', async () => {
   await editCopy('follower-leaves-the-isr');
   const [cause, second] = [await entered('The slider changes'), await entered('Switch')];
-  await enter('The slider changes', 'replica.lag.time.max.ms');
-  await expectText(byRole('alert'), 'The slider and the switch change the same thing');
+  const original = await savedTryIt();
   await enter('The slider changes', 'min.insync.replicas');
   await enter('Switch', 'None');
   await enter('The slider changes', cause);
   await enter('Switch', second);
-  await expectText('try-it', /Broker 3 is disconnected for 4 s.*10 s.*20 s/);
-
+  for (const to of ['2', '28']) await enter('To (s)', to);
   await enter(VALUES, '10000,');
   await expectText(byRole('alert'), 'Enter from two to 4 values');
   await enter(VALUES, '10000, soon');
-  await expectText(byRole('alert'), /Not applied/);
-  await enter(VALUES, '10000, 5000,');
-  await button('5000', 'try-it');
-  expect(await entered(VALUES)).toBe('10000, 5000,');
-  await edit('Undo');
-  expect(await entered(VALUES)).not.toContain('5000');
+  await expectText(byRole('alert'), 'the switch has its earlier values');
+  for (const values of ['10000, 2000', '10000, 20000,']) await enter(VALUES, values);
+  expect(await entered(VALUES)).toBe('10000, 20000,');
+  expect(await savedTryIt()).toEqual(original);
+});
+
+test('Undo during the check of a range undoes that range, and Remove throws nothing', async () => {
+  await editCopy('leader-and-followers');
+  await enter('Question', 'Mine?');
+  const [to, undo] = [await field('To (s)'), await button('Undo', 'editor')];
+  fireEvent.input(to, { target: { value: '2' } });
+  fireEvent.click(undo);
+  await idle();
+  expect([await entered('Question'), await entered('To (s)')]).toEqual(['Mine?', '4']);
+  const remove = await button('Remove the Try it');
+  fireEvent.input(to, { target: { value: '3' } });
+  fireEvent.click(remove);
+  await button('Add a Try it');
+  await idle();
+  await expectText('save-status', 'Saved');
 });
 
 test('a lesson whose run cannot be varied says why it gets none', async () => {
@@ -136,9 +157,7 @@ test.each(sampled([1, 2, 3, 4, 5, 6, 7, 8], 8))(
       for (const [label, text] of texts) expect(await entered(label)).toBe(text);
     }
     await reload();
-    await edit('Details');
-    const file = JSON.parse(await savedFile(button(/^Download/, 'editor'))) as Scenario;
-    const { question, slider, explanation = '' } = defined(file.tryIt);
+    const { question, slider, explanation = '' } = await savedTryIt();
     expect([question, slider.label, explanation, slider.to]).toEqual([...texts.values(), toMs]);
   },
 );

@@ -42,12 +42,12 @@ function checkHeadlines(track: TrackHandle): void {
     expect(frameData(track, track.frame(last), { columns: 4 }).sentence).not.toMatch(ONLY_TIME);
     if (showsWholeCluster(track)) return;
     const { isr, leader } = track.frame(last).after.view.partition;
-    for (const told of [text, headlineAt(track, last, 0)?.text ?? '']) {
-      const [, members = isr.join(', ')] = /ISR is (?:now )?\{([^}]*)\}/.exec(told) ?? [];
-      expect(members, told).toBe(isr.join(', '));
+    for (const caption of [text, headlineAt(track, last, 0)?.text ?? '']) {
+      const [, members = isr.join(', ')] = /ISR is (?:now )?\{([^}]*)\}/.exec(caption) ?? [];
+      expect(members, caption).toBe(isr.join(', '));
       const [, named = leader] =
-        /Broker (\d)[^.]* (?:becomes the|is elected) leader/.exec(told) ?? [];
-      expect(`${named}`, told).toBe(`${leader}`);
+        /Broker (\d)[^.]* (?:becomes the|is elected) leader/.exec(caption) ?? [];
+      expect(`${named}`, caption).toBe(`${leader}`);
     }
   });
 }

@@ -42,7 +42,7 @@ export function headlineAt(
 
 /**
  * The next caption while a run plays; null keeps the current one. The replay of its last command tells the most important
- * event so far and never a state, so that what is being read when it ends is the caption at rest.
+ * event so far and never a state alone, so that what is being read when it ends is the caption at rest.
  */
 export function playingCaption(track: TrackHandle, stretch: Stretch): string | null {
   const last = stretch.to - 1;

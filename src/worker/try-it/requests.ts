@@ -33,7 +33,7 @@ async function sweepOf(lesson: Scenario) {
   sweeps.delete(content);
   sweeps.set(content, sweep);
   for (const old of [...sweeps.keys()].slice(0, -SWEEPS_MAX)) sweeps.delete(old);
-  return { sweep, told: { lesson, tryIt, key: shortHash(content), original: sweep.original } };
+  return { sweep, narrated: { lesson, tryIt, key: shortHash(content), original: sweep.original } };
 }
 
 /** The run at a position of the slider and the switch. */
@@ -42,11 +42,11 @@ export async function tryRun(
   lesson: Scenario,
   position: TryPosition,
 ): Promise<OpenRun> {
-  const { sweep, told } = await sweepOf(lesson);
-  const { slider } = told.tryIt;
-  const options = optionsOf(told.tryIt);
+  const { sweep, narrated } = await sweepOf(lesson);
+  const { slider } = narrated.tryIt;
+  const options = optionsOf(narrated.tryIt);
   const value = position.value ?? slider.start ?? slider.from;
-  const option = position.option ?? told.tryIt.switch?.start ?? options[0] ?? null;
+  const option = position.option ?? narrated.tryIt.switch?.start ?? options[0] ?? null;
   if (!valuesOf(slider).includes(value))
     throw wrongInput('at', () => t().noSuchValue(value, slider.from, slider.to, slider.step));
   if (!options.includes(option)) {
@@ -61,7 +61,7 @@ export async function tryRun(
     ...newRun(repository, { ...scenarioRun(lesson).run, runId, config: track.config }, track),
     playhead: checkFrame(track, position.frame ?? point.frame, 'at'),
     isEphemeral: true,
-    narration: narrationOf({ ...told, point, track }),
+    narration: narrationOf({ ...narrated, point, track }),
   };
 }
 
@@ -72,10 +72,10 @@ export async function tryChart(
 ) {
   const lesson = await scenarios.find(scenarioId);
   if (lesson === null) throw notFound('scenario', scenarioId);
-  const { sweep, told } = await sweepOf(lesson);
+  const { sweep, narrated } = await sweepOf(lesson);
   const chart = await sweep.extend(option, ({ point, track }) => {
     // A picture's messages take another replay. The track caches it, so the slider's first visit does not wait for it.
-    const { script } = narrationOf({ ...told, point, track });
+    const { script } = narrationOf({ ...narrated, point, track });
     framesResponse(
       track,
       { from: Math.max(0, point.frame - 1), to: point.frame + 1, columns: 1 },

@@ -40,7 +40,7 @@
     if (action !== 'undo' && action !== 'redo') return;
     event.preventDefault();
     event.stopPropagation();
-    editor[action]();
+    void editor[action]();
   }
 
   function mounted(heading: HTMLElement): () => void {
@@ -67,7 +67,7 @@
       label: t().undo,
       run: () => {
         toast.dismiss();
-        if (editor.lesson === added) editor.undo();
+        if (editor.lesson === added) void editor.undo();
       },
     });
   }

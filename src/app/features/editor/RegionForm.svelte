@@ -4,7 +4,7 @@
   import { LESSON_TEXT_MAX } from '../../../lessons/lesson-limits';
   import { MEASURE_UNITS, type MeasureName } from '../../../lessons/try-it/measure-names';
   import { tryItWords } from '../../../lessons/try-it/messages/try-it-words';
-  import type { Region } from '../../../lessons/try-it/try-it';
+  import type { Region, Unit } from '../../../lessons/try-it/try-it';
   import MeasureSelect from './MeasureSelect.svelte';
   import { tryForm as t } from './messages/try-form';
   import { shownNumber, storedNumber, withUnit } from './try-units';
@@ -30,22 +30,24 @@
     onchange(field, { ...region, when: [first, ...(region.when?.slice(1) ?? [])] });
   }
 
-  /** Limits in another unit would mean nothing. */
+  /** The limits keep the numbers that their inputs show. */
   function chooseMeasure(measure: MeasureName): void {
-    setCondition(
-      measure,
-      MEASURE_UNITS[measure] === unit ? { ...condition, measure } : { measure },
-    );
+    const converted = (field: 'min' | 'max') =>
+      limit(field, limitOf(field), MEASURE_UNITS[measure]);
+    setCondition(measure, { measure, ...converted('min'), ...converted('max') });
+  }
+
+  function limit(field: 'min' | 'max', shown: number | null, inUnit: Unit) {
+    return shown === null ? {} : { [field]: storedNumber(Math.max(0, shown), inUnit) };
   }
 
   function limitOf(field: 'min' | 'max'): number | null {
-    const limit = condition[field];
-    return limit === undefined ? null : shownNumber(limit, unit);
+    const stored = condition[field];
+    return stored === undefined ? null : shownNumber(stored, unit);
   }
 
   function typeLimit(field: 'min' | 'max', value: number | null): void {
-    const limit = value === null ? {} : { [field]: storedNumber(Math.max(0, value), unit) };
-    setCondition(field, { ...without(condition, field), ...limit });
+    setCondition(field, { ...without(condition, field), ...limit(field, value, unit) });
   }
 </script>
 
@@ -74,6 +76,9 @@
       </label>
     {/each}
   </div>
+  {#if (condition.min ?? 0) > (condition.max ?? Infinity)}
+    <p class="problem" role="alert">{t().limitsCross}</p>
+  {/if}
   <label class="input">
     {t().headline}
     <textarea

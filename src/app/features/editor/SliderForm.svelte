@@ -1,11 +1,12 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { withTryIt } from '../../../lessons/edit';
   import { causeKey, type Slider, type TryIt } from '../../../lessons/try-it/try-it';
   import { valueText } from '../../../lessons/try-it/words';
+  import CauseSelect from './CauseSelect.svelte';
   import { CheckedFields } from './checked-fields.svelte';
   import type { LessonEditor } from './editor.svelte';
   import { tryForm as t } from './messages/try-form';
-  import { menuOf } from './try-offers';
   import { shownNumber, storedNumber, withUnit } from './try-units';
 
   /** The cause and the range of a Try it's slider. */
@@ -15,75 +16,73 @@
     offers,
   }: { editor: LessonEditor; tryIt: TryIt; offers: readonly Slider[] } = $props();
   const { slider } = $derived(tryIt);
+  /** Its starting value has no input, and must outlast a range that is only passed while typing. */
+  const original = untrack(() => slider);
+  const isOriginal = $derived(causeKey(slider) === causeKey(original));
 
+  const NAMES = ['from', 'to', 'step'] as const;
   /** An empty input is null. */
-  type Fields = { cause: string } & Record<'from' | 'to' | 'step', number | null>;
+  type Range = Record<(typeof NAMES)[number], number | null>;
 
-  let replaced = $state.raw<readonly Slider[]>([]);
-  const menu = $derived(menuOf(offers, [...replaced, slider]));
-  const fields = new CheckedFields(() => fieldsOf(slider), save);
-  const chosen = $derived(menu.get(fields.current.cause)?.offer ?? slider);
-  const hasTexts = $derived(tryIt.explanation !== undefined || tryIt.regions.length > 0);
+  const range = new CheckedFields<Range>({
+    saved: () => ({
+      from: shownNumber(slider.from, slider.unit),
+      to: shownNumber(slider.to, slider.unit),
+      step: shownNumber(slider.step, slider.unit),
+    }),
+    version: () => `${editor.restores} ${causeKey(slider)}`,
+    save: saveRange,
+  });
 
-  function fieldsOf(given: Slider): Fields {
-    const shown = (value: number): number => shownNumber(value, given.unit);
-    const { from, to, step } = given;
-    return { cause: causeKey(given), from: shown(from), to: shown(to), step: shown(step) };
+  function propose(field: string, changed: (old: Slider) => Slider): Promise<string | null> {
+    return editor.propose(`try slider ${field}`, (lesson) =>
+      withTryIt(lesson, (old) => ({ ...old, slider: changed(old.slider) })),
+    );
   }
 
-  function choose(cause: string): void {
-    const offer = menu.get(cause)?.offer ?? slider;
-    replaced = [...replaced, slider];
-    void fields.change(fieldsOf(offer));
+  /** An offer's range is a guess, so its first two values get a second chance. */
+  async function choose(offer = slider): Promise<string | null> {
+    const shortest = { ...offer, to: offer.from + offer.step };
+    const reason = await propose('cause', () => offer);
+    return reason && (await propose('cause', () => shortest));
   }
 
-  async function save(typed: Fields, changed: string): Promise<string | null> {
-    const offer = menu.get(typed.cause)?.offer ?? slider;
-    const stored = (value: number | null): number => storedNumber(value ?? -1, offer.unit);
+  async function saveRange(typed: Range, changed: string): Promise<string | null> {
+    const stored = (value: number | null): number => storedNumber(value ?? -1, slider.unit);
     const [from, to, step] = [stored(typed.from), stored(typed.to), stored(typed.step)];
     if (from < 0 || to < 0 || step < 1) return t().enterNumbers;
-    const { start = from } = offer;
+    const { start = from } = isOriginal ? original : slider;
     const fits = start >= from && start <= to && (start - from) % step === 0;
-    const range = { from, to, step, start: fits ? start : from };
-    return await editor.propose(`try slider ${typed.cause} ${changed}`, (lesson) =>
-      withTryIt(lesson, (old) => ({
-        ...old,
-        slider: { ...(causeKey(old.slider) === typed.cause ? old.slider : offer), ...range },
-      })),
-    );
+    return await propose(changed, (old) => ({
+      ...old,
+      from,
+      to,
+      step,
+      start: fits ? start : from,
+    }));
   }
 </script>
 
-<label class="input">
-  {t().cause}
-  <select
-    value={fields.current.cause}
-    onchange={({ currentTarget }) => {
-      choose(currentTarget.value);
-    }}
-  >
-    {#each menu as [cause, { name }] (cause)}<option value={cause}>{name}</option>{/each}
-  </select>
-</label>
+<CauseSelect label={t().cause} {offers} saved={slider} other={tryIt.switch} onchoose={choose} />
 <div class="row">
-  {#each ['from', 'to', 'step'] as const as field (field)}
+  {#each NAMES as name (name)}
     <label class="input">
-      {withUnit(t()[field], chosen.unit)}
+      {withUnit(t()[name], slider.unit)}
       <input
         type="number"
         min="0"
         step="any"
-        aria-invalid={fields.problem !== null}
-        bind:value={() => fields.current[field], (value) => void fields.change({ [field]: value })}
+        aria-invalid={range.problem !== null}
+        bind:value={() => range.current[name], (value) => void range.change({ [name]: value })}
       />
     </label>
   {/each}
 </div>
-{#if fields.problem !== null}
+{#if range.problem !== null}
   {@const { from, to, unit } = slider}
   <p class="problem" role="alert">
-    {t().sliderKept(fields.problem, valueText(from, unit), valueText(to, unit))}
+    {t().rangeRejected(range.problem, valueText(from, unit), valueText(to, unit))}
   </p>
-{:else if hasTexts && replaced[0] !== undefined && causeKey(replaced[0]) !== causeKey(slider)}
+{:else if !isOriginal && (tryIt.explanation !== undefined || tryIt.regions.length > 0)}
   <p class="hint">{t().rereadHint}</p>
 {/if}

@@ -1,83 +1,71 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { OPTION_VALUE } from '../../../input/try-position';
   import { without, withTryIt } from '../../../lessons/edit';
   import { TRY_OPTIONS_MAX } from '../../../lessons/lesson-limits';
-  import { causeKey, type Switch } from '../../../lessons/try-it/try-it';
+  import { causeKey, optionsOf, type Switch, type TryIt } from '../../../lessons/try-it/try-it';
+  import CauseSelect from './CauseSelect.svelte';
   import { CheckedFields } from './checked-fields.svelte';
   import type { LessonEditor } from './editor.svelte';
   import { tryForm as t } from './messages/try-form';
-  import { menuOf } from './try-offers';
 
   /** The cause and the values of a Try it's switch, if it has one. */
-  interface Props {
-    readonly editor: LessonEditor;
-    readonly saved: Switch | undefined;
-    readonly offers: readonly Switch[];
-  }
-  const { editor, saved, offers }: Props = $props();
+  const {
+    editor,
+    tryIt,
+    offers,
+  }: { editor: LessonEditor; tryIt: TryIt; offers: readonly Switch[] } = $props();
+  const saved = $derived(tryIt.switch);
+  const cause = $derived(saved === undefined ? '' : causeKey(saved));
+  /** Its starting value and the names of its options have no inputs, and must outlast values that are only passed while typing. */
+  const original = untrack(() => saved);
 
-  let replaced = $state.raw<readonly Switch[]>([]);
-  const own = $derived(saved === undefined ? replaced : [...replaced, saved]);
-  const menu = $derived(menuOf(offers, own));
-  const fields = new CheckedFields(() => fieldsOf(saved), save);
+  const values = new CheckedFields({
+    saved: () => ({ text: optionsOf(tryIt).join(', ') }),
+    version: () => `${editor.restores} ${cause}`,
+    save: saveValues,
+  });
 
-  function fieldsOf(given: Switch | undefined): { cause: string; values: string } {
-    if (given === undefined) return { cause: '', values: '' };
-    return { cause: causeKey(given), values: given.options.map(({ value }) => value).join(', ') };
-  }
-
-  function choose(cause: string): void {
-    replaced = own;
-    void fields.change(fieldsOf(menu.get(cause)?.offer));
-  }
-
-  async function save(
-    { cause, values }: ReturnType<typeof fieldsOf>,
-    changed: string,
-  ): Promise<string | null> {
-    const offer = menu.get(cause)?.offer;
-    const typed = values.split(/[\s,，、]+/).filter((value) => value !== '');
-    const isWellFormed =
-      typed.length >= 2 &&
-      typed.length <= TRY_OPTIONS_MAX &&
-      typed.every((value) => OPTION_VALUE.test(value));
-    if (offer !== undefined && !isWellFormed) return t().enterValues(TRY_OPTIONS_MAX);
-    return await editor.propose(`try switch ${cause} ${changed}`, (lesson) =>
+  function propose(field: string, next: Switch | undefined): Promise<string | null> {
+    return editor.propose(`try switch ${field}`, (lesson) =>
       withTryIt(lesson, (old) =>
-        offer === undefined ? without(old, 'switch') : { ...old, switch: withValues(offer, typed) },
+        next === undefined ? without(old, 'switch') : { ...old, switch: next },
       ),
     );
   }
 
-  /** Other values have no names, and the first of them is shown at first. */
-  function withValues(offer: Switch, values: readonly string[]): Switch {
-    if (values.join(', ') === fieldsOf(offer).values) return offer;
-    return { ...without(offer, 'start'), options: values.map((value) => ({ value })) };
+  async function saveValues({ text }: { text: string }): Promise<string | null> {
+    const base = original !== undefined && causeKey(original) === cause ? original : saved;
+    if (base === undefined) return null;
+    const typed = text.split(/[\s,，、]+/).filter((value) => value !== '');
+    const fits = typed.length >= 2 && typed.length <= TRY_OPTIONS_MAX;
+    if (!fits || !typed.every((value) => OPTION_VALUE.test(value)))
+      return t().enterValues(TRY_OPTIONS_MAX);
+    return await propose('values', {
+      ...(typed.includes(base.start ?? '') ? base : without(base, 'start')),
+      options: typed.map((value) => base.options.find((each) => each.value === value) ?? { value }),
+    });
   }
 </script>
 
-<label class="input">
-  {t().switch}
-  <select
-    value={fields.current.cause}
-    onchange={({ currentTarget }) => {
-      choose(currentTarget.value);
-    }}
-  >
-    <option value="">{t().noSwitch}</option>
-    {#each menu as [cause, { name }] (cause)}<option value={cause}>{name}</option>{/each}
-  </select>
-</label>
-{#if fields.current.cause !== ''}
+<CauseSelect
+  label={t().switch}
+  none={t().noSwitch}
+  {offers}
+  {saved}
+  other={tryIt.slider}
+  onchoose={(offer) => propose('cause', offer)}
+/>
+{#if saved !== undefined}
   <label class="input">
-    {t().values}
+    {cause.toLowerCase().endsWith('ms') ? t().valuesInMs : t().values}
     <input
       type="text"
-      aria-invalid={fields.problem !== null}
-      bind:value={() => fields.current.values, (values) => void fields.change({ values })}
+      aria-invalid={values.problem !== null}
+      bind:value={() => values.current.text, (text) => void values.change({ text })}
     />
   </label>
 {/if}
-{#if fields.problem !== null}
-  <p class="problem" role="alert">{t().switchKept(fields.problem)}</p>
+{#if values.problem !== null}
+  <p class="problem" role="alert">{t().valuesRejected(values.problem)}</p>
 {/if}

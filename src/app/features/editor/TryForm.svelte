@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { TITLE_LENGTH_MAX } from '../../../core/limits';
   import { without, withTryIt } from '../../../lessons/edit';
   import { LESSON_TEXT_MAX, TRY_REGIONS_MAX } from '../../../lessons/lesson-limits';
@@ -17,6 +18,8 @@
   const { editor, tryIt, offers }: { editor: LessonEditor; tryIt: TryIt; offers: Offers } =
     $props();
   const { regions } = $derived(tryIt);
+  /** A file can name its outcome, and that name returns with the outcome. */
+  const { outcome: named, outcomeLabel } = untrack(() => tryIt);
 
   function type(field: string, changed: (old: TryIt) => TryIt): void {
     editor.type(`try ${field}`, withTryIt(editor.lesson, changed));
@@ -37,7 +40,11 @@
   }
 
   function chooseOutcome(outcome: MeasureName): void {
-    type(`outcome ${outcome}`, (old) => ({ ...without(old, 'outcomeLabel'), outcome }));
+    type(`outcome ${outcome}`, (old) => ({
+      ...without(old, 'outcomeLabel'),
+      outcome,
+      ...(outcome === named && outcomeLabel !== undefined && { outcomeLabel }),
+    }));
   }
 
   function changeRegions(field: string, changed: readonly Region[]): void {
@@ -69,7 +76,7 @@
   />
 </label>
 <MeasureSelect label={t().outcome} bind:value={() => tryIt.outcome, chooseOutcome} />
-<SwitchForm {editor} saved={tryIt.switch} offers={offers.switches} />
+<SwitchForm {editor} {tryIt} offers={offers.switches} />
 <label class="input">
   {t().explanation}
   <textarea

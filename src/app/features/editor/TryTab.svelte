@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { onDestroy } from 'svelte';
   import { without } from '../../../lessons/edit';
   import { getRunContext } from '../../run/context';
   import type { LessonEditor } from './editor.svelte';
@@ -13,6 +14,8 @@
   const { tryIt } = $derived(editor.lesson);
   const offers = $derived(offersOf(editor.lesson, producer));
   let problem = $state<string | null>(null);
+  let isOpen = true;
+  onDestroy(() => (isOpen = false));
 
   /** It begins with the first cause that the run accepts. */
   async function add(): Promise<void> {
@@ -24,7 +27,8 @@
       }));
       if (reason === null) {
         problem = null;
-        return editor.showTryIt();
+        if (isOpen) await editor.showTryIt();
+        return;
       }
       reasons.push(reason);
     }

@@ -1,47 +1,41 @@
 import { capitalized, ended } from '../../../i18n/words';
 
-interface Typed<Fields> {
-  readonly fields: Fields;
-  readonly problem: string | null;
-  /** The saved fields once these were checked; null until then. */
-  readonly over: string | null;
+interface Source<Fields> {
+  readonly saved: () => Fields;
+  /** Changes when something else replaces what is saved, such as Undo. */
+  readonly version: () => string;
+  /** Resolves with why they are wrong, or with null once they are saved. `changed` names the input. */
+  readonly save: (fields: Fields, changed: string) => Promise<string | null>;
 }
 
-/**
- * Inputs that are right or wrong only together, such as a range. They are saved at each change that leaves them right,
- * and show what was typed until something else, such as Undo, changes what is saved.
- */
+/** Inputs that are right or wrong only together, such as a range. They are saved at each change that leaves them right. */
 export class CheckedFields<Fields extends object> {
-  private typed = $state.raw<Typed<Fields> | null>(null);
+  private typed = $state.raw<{ fields: Fields; problem: string | null; version: string }>();
 
-  constructor(
-    private readonly saved: () => Fields,
-    /** Resolves with why they are wrong, or with null once they are saved. `changed` names the input, for Undo. */
-    private readonly save: (fields: Fields, changed: string) => Promise<string | null>,
-  ) {}
+  constructor(private readonly source: Source<Fields>) {}
 
-  private get shown(): Omit<Typed<Fields>, 'over'> {
-    const [{ typed }, fields] = [this, this.saved()];
-    return typed !== null && [null, JSON.stringify(fields)].includes(typed.over)
-      ? typed
-      : { fields, problem: null };
+  private get shown() {
+    return this.typed?.version === this.source.version() ? this.typed : undefined;
   }
 
   get current(): Fields {
-    return this.shown.fields;
+    return this.shown?.fields ?? this.source.saved();
   }
 
   /** Why they are not saved, as a sentence. */
   get problem(): string | null {
-    const { problem } = this.shown;
+    const problem = this.shown?.problem ?? null;
     return problem && capitalized(ended(problem));
   }
 
   async change(part: Partial<Fields>): Promise<void> {
-    const fields = { ...this.current, ...part };
-    this.typed = { fields, problem: this.shown.problem, over: null };
-    const problem = await this.save(fields, Object.keys(part).join());
-    if (this.typed.fields === fields)
-      this.typed = { fields, problem, over: JSON.stringify(this.saved()) };
+    const typed = {
+      fields: { ...this.current, ...part },
+      problem: this.shown?.problem ?? null,
+      version: this.source.version(),
+    };
+    this.typed = typed;
+    const problem = await this.source.save(typed.fields, Object.keys(part).join());
+    if (this.typed === typed) this.typed = { ...typed, problem };
   }
 }

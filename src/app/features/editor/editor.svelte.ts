@@ -25,6 +25,8 @@ let latest: LessonEditor | null = null;
 /** A lesson with its undo history. Every change is saved at once, and saves run one after the other. */
 export class LessonEditor {
   lesson: Scenario;
+  /** Counts undos and redos, after which an input shows the lesson again instead of what was typed. */
+  restores = $state(0);
   private saved: EditedLesson;
   private past = $state.raw<readonly Scenario[]>([]);
   private future = $state.raw<readonly Scenario[]>([]);
@@ -34,6 +36,8 @@ export class LessonEditor {
   /** The input that was typed into last. Consecutive changes of one input are undone together. */
   private typedField: string | null = null;
   private queue: Promise<unknown> = Promise.resolve();
+  /** The newest proposal. It replaces those of its input that still wait, and Undo waits for it. */
+  private proposed: { readonly field: string; readonly done: Promise<unknown> } | null = null;
   private isRecomputing = false;
 
   readonly review: LessonReview = $derived.by(() => this.saved.review);
@@ -96,20 +100,26 @@ export class LessonEditor {
    * A change of an input whose value can be wrong. The worker checks it first, so a wrong one never enters the lesson
    * or its history. Resolves with the reason, or with null once it is saved.
    */
-  async propose(field: string, make: (lesson: Scenario) => Scenario): Promise<string | null> {
-    return await this.enqueue(async () => {
-      const lesson = { ...make(this.lesson), id: this.saved.lesson.id };
+  propose(field: string, make: (lesson: Scenario) => Scenario): Promise<string | null> {
+    const { session } = this.context;
+    const done: Promise<string | null> = this.enqueue(async () => {
+      if (this.proposed?.field === field && this.proposed.done !== done) return null;
+      const lesson = make(this.lesson);
+      if (JSON.stringify(lesson) === JSON.stringify(this.lesson)) return null;
       try {
-        await this.context.session.request({ type: 'checkLesson', lesson });
+        await session.request({ type: 'checkLesson', lesson });
       } catch (error) {
         if (error instanceof RejectedRequest) return error.failure.reason;
         throw error;
       }
       // It is made again, because a text may have been typed during the check.
       this.change(make(this.lesson), field);
-      if (await this.store()) await this.showRun();
+      if (!(await this.store())) return session.failure?.reason ?? null;
+      await this.showRun();
       return null;
     });
+    this.proposed = { field, done };
+    return done;
   }
 
   /** Opens the Try it, with its slider and its switch where they are if it still has those values. */
@@ -135,7 +145,8 @@ export class LessonEditor {
     return { lesson: insertCommand(this.lesson, cut, command), step: cut.step + 1 };
   }
 
-  readonly undo = (): void => {
+  readonly undo = async (): Promise<void> => {
+    await this.proposed?.done;
     const previous = this.past.at(-1);
     if (previous === undefined) return;
     this.past = this.past.slice(0, -1);
@@ -143,7 +154,8 @@ export class LessonEditor {
     this.restore(previous);
   };
 
-  readonly redo = (): void => {
+  readonly redo = async (): Promise<void> => {
+    await this.proposed?.done;
     const next = this.future.at(-1);
     if (next === undefined) return;
     this.future = this.future.slice(0, -1);
@@ -204,6 +216,7 @@ export class LessonEditor {
   /** Shows the first step that the undo or redo changes, so that the user sees its effect. */
   private restore(lesson: Scenario): void {
     const old = this.lesson;
+    this.restores += 1;
     const changed = lesson.steps.findIndex((step, index) => step !== old.steps[index]) + 1;
     this.typedField = null;
     this.lesson = lesson;

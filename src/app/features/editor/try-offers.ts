@@ -2,13 +2,7 @@
 import type { ClientConfig } from '../../../core/clients-view';
 import type { Command } from '../../../core/command';
 import type { Scenario } from '../../../lessons/scenario';
-import {
-  causeKey,
-  lengthOf,
-  type Slider,
-  type Switch,
-  type TryIt,
-} from '../../../lessons/try-it/try-it';
+import { lengthOf, type Slider, type Switch, type TryIt } from '../../../lessons/try-it/try-it';
 import { commandLabel, modelOf } from '../../../models';
 import { comparableSettings } from '../configuration/comparable-settings';
 import { tryForm as t } from './messages/try-form';
@@ -78,20 +72,4 @@ export function offersOf(lesson: Scenario, producer: ClientConfig | undefined): 
 export function newTryIt(lesson: Scenario, slider: Slider): TryIt {
   const commands = commandsOf(lesson);
   return { question: '', commands, slider, outcome: 'producerWait', regions: [] };
-}
-
-/**
- * The causes of a menu, by their keys. An author's own slider or switch takes the place of the offer with the same
- * cause, so that choosing another cause and then this one again loses nothing. A file can have causes that are not offered.
- */
-export function menuOf<Offer extends Slider | Switch>(
-  offers: readonly Offer[],
-  own: readonly Offer[],
-): ReadonlyMap<string, { readonly name: string; readonly offer: Offer }> {
-  const named = (offer: Offer) => {
-    const key = causeKey(offer);
-    const { label } = offers.find((each) => causeKey(each) === key) ?? offer;
-    return [key, { name: label.replace(/[:：]$/, ''), offer }] as const;
-  };
-  return new Map([...offers, ...own].map(named));
 }

@@ -22,7 +22,8 @@ export const tryForm = messages('try-form', {
   label: 'Words before the slider’s value',
   switch: 'Switch',
   noSwitch: 'None',
-  values: 'Its values, with commas between them',
+  values: 'The switch’s values, separated by commas',
+  valuesInMs: 'The switch’s values in ms, separated by commas',
   explanation: 'Explanation under the result',
   regionsHint:
     'Regions name the parts of the chart. A run belongs to the first region whose limits it meets.',
@@ -36,9 +37,11 @@ export const tryForm = messages('try-form', {
   enterNumbers: 'enter a start and an end of 0 or more, and a step above 0',
   enterValues: (most: number) =>
     `enter from two to ${most} values, each made of letters and digits`,
-  sliderKept: (reason: string, from: string, to: string) =>
-    `Not applied. ${reason} For now, the slider goes from ${from} to ${to}.`,
-  switchKept: (reason: string) => `Not applied. ${reason}`,
+  causeRejected: (reason: string) => `That cannot be chosen, because ${reason}.`,
+  rangeRejected: (reason: string, from: string, to: string) =>
+    `${reason} For now, the slider goes from ${from} to ${to}.`,
+  valuesRejected: (reason: string) => `${reason} For now, the switch has its earlier values.`,
+  limitsCross: 'No run can meet these limits. Lower the first, or raise the second.',
   show: 'Show the slider',
   remove: 'Remove the Try it',
 });
