@@ -212,6 +212,10 @@
       field-sizing: content;
       min-height: 3.6em;
     }
+    ::placeholder {
+      color: var(--ink2);
+      font-style: italic;
+    }
     .hint {
       margin: 0;
       color: var(--ink2);
