@@ -109,7 +109,7 @@ test('Undo during the check of a range undoes that range, and Remove throws noth
   await expectText('save-status', 'Saved');
 });
 
-test('a lesson whose run cannot be varied says why it gets none', async () => {
+test('a lesson whose run cannot be varied says why it gets none @full', async () => {
   const steps = [{ command: { type: 'advanceClock', ms: 600_000 } }];
   const lesson = { format: 'isrscope-lesson/1', start: { label: 'start', text: 'Idle.' }, steps };
   await open('#/library');
