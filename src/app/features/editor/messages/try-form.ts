@@ -5,7 +5,7 @@ export const tryForm = messages('try-form', {
   newHint:
     'A slider after the last step lets people change one fault or setting. It varies a copy of the lesson’s commands, followed by 30 s.',
   existingHint:
-    'The Try it has its own copy of the commands. To use the lesson’s current ones, remove it and add another.',
+    'The Try it has its own copy of the commands. To copy them again, remove the Try it and add a new one.',
   rereadHint: 'Check that the explanation and the regions below fit this cause.',
   add: 'Add a Try it',
   nothingToVary: 'This lesson has no fault or setting that a slider could change.',
