@@ -5,7 +5,14 @@ import { TRY_RUN_MS_MAX, TRY_VALUES_MAX } from '../lesson-limits';
 import type { Scenario } from '../scenario';
 import { tryItWords as t } from './messages/try-it-words';
 import { readTryPosition } from '../../input/try-position';
-import { causeKey, lengthOf, valueCountOf, valuesOf, type Cause, type TryIt } from './try-it';
+import {
+  causeKey,
+  longestDurationOf,
+  valueCountOf,
+  valuesOf,
+  type Cause,
+  type TryIt,
+} from './try-it';
 
 /** Throws InputError for what is wrong with a lesson's Try it, as far as that shows without a run. */
 export function checkTryIt(lesson: Scenario): void {
@@ -40,7 +47,7 @@ export function checkTryIt(lesson: Scenario): void {
 
 /** A chart runs the commands for every value, so they must be short. */
 export function checkLength(commands: TryIt['commands'], field: string): void {
-  if (lengthOf(commands) > TRY_RUN_MS_MAX)
+  if (longestDurationOf(commands) > TRY_RUN_MS_MAX)
     throw new InputError(field, t().runTooLong(TRY_RUN_MS_MAX / 60_000));
 }
 

@@ -111,9 +111,12 @@ export type Shown =
   /** The last frame. */
   | { readonly at: 'end' };
 
-/** The cluster time for which the commands run the clock. */
-export function lengthOf(commands: TryIt['commands']): Ms {
-  return commands.reduce((sum, each) => sum + (each.type === 'advanceClock' ? each.ms : 0), 0);
+/** The longest cluster time for which the commands can run the clock. */
+export function longestDurationOf(commands: TryIt['commands']): Ms {
+  return commands.reduce((sum, command) => {
+    if (command.type === 'runUntil') return sum + command.limitMs;
+    return sum + (command.type === 'advanceClock' ? command.ms : 0);
+  }, 0);
 }
 
 /** Equal for two sliders or switches that vary the same thing. */

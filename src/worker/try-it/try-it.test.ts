@@ -48,6 +48,13 @@ test.each<[Partial<TryIt['slider']>, string]>([
   }).rejects.toThrow(reason);
 });
 
+test('a run until an event counts with its limit', () => {
+  const until = { type: 'runUntil', until: { kind: 'leaderChange' }, limitMs: 600_000 } as const;
+  expect(() => read({ ...given, commands: [...given.commands, until] })).toThrow(
+    'at most 10 minutes',
+  );
+});
+
 test('a chart grows by one run at a time, first for the option that is shown', async () => {
   const sweep = await Sweep.of(scenario, withSlider({ to: 2_000 }));
   const counts = [];

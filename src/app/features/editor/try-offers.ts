@@ -2,7 +2,12 @@
 import type { ClientConfig } from '../../../core/clients-view';
 import type { Command } from '../../../core/command';
 import type { Scenario } from '../../../lessons/scenario';
-import { lengthOf, type Slider, type Switch, type TryIt } from '../../../lessons/try-it/try-it';
+import {
+  longestDurationOf,
+  type Slider,
+  type Switch,
+  type TryIt,
+} from '../../../lessons/try-it/try-it';
 import { commandLabel, modelOf } from '../../../models';
 import { comparableSettings } from '../configuration/comparable-settings';
 import { tryForm as t } from './messages/try-form';
@@ -25,7 +30,7 @@ export function offersOf(lesson: Scenario, producer: ClientConfig | undefined): 
   const config = tryIt?.config ?? lesson.config;
   const commands = commandsOf(lesson);
   // Twenty values over about the first two thirds of the run.
-  const stepMs = 1_000 * Math.max(1, Math.round(lengthOf(commands) / 30_000));
+  const stepMs = 1_000 * Math.max(1, Math.round(longestDurationOf(commands) / 30_000));
   const range = { unit: 'ms', from: stepMs, to: 20 * stepMs, step: stepMs } as const;
   const faults = commands.flatMap((command, at): Slider[] => {
     const fault = modelOf(modelId).faults.faultOf(command, config);
