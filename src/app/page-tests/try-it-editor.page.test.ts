@@ -3,7 +3,6 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { defined } from '../../core/testing/defined';
 import type { Scenario } from '../../lessons/scenario';
-import { sampled } from '../../testing/sweep';
 import {
   all,
   button,
@@ -132,8 +131,8 @@ const anyAction = fc.oneof(
   fc.constantFrom('tab', 'done', 'reload'),
 );
 
-test.each(sampled([1, 2, 3, 4, 5, 6, 7, 8], 8))(
-  'whatever is typed and however the form is left, each text and the last right range are saved (seed %i)',
+test.each([1, 2, 3, 4, 5, 6, 7, 8])(
+  'whatever is typed and however the form is left, each text and the last right range are saved (seed %i) @full',
   async (seed) => {
     await editCopy('leader-and-followers');
     await enter('From (s)', '1');

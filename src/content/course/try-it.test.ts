@@ -101,7 +101,10 @@ test.each(COURSE)('the Try it of %s follows its rule, and reaches every region',
       [values[at - 1], values[at + 1]].some(
         (other = value) => ruleAt(other)[0] !== ruleAt(value)[0],
       );
-    for (const value of new Set([...values.filter(isAtBorder), ...sampled(values, 12)])) {
+    for (const value of new Set([
+      ...values.filter(isAtBorder),
+      ...sampled(values, values.length),
+    ])) {
       const { point, track } = await sweep.at({ value, option });
       const [region, min, max = min] = ruleAt(value);
       const outcome = point.outcome.isUnfinished === true ? Infinity : point.outcome.value;

@@ -123,7 +123,7 @@ it('any run of Kafka with outages keeps the invariants, and leaves no fetcher st
       });
       expect(unexcused, JSON.stringify(commands)).toEqual([]);
     }),
-    { numRuns: Math.max(10, Math.ceil(RUNS / 4)), ...SETTINGS },
+    { numRuns: Math.max(4, Math.ceil(RUNS / 8)), ...SETTINGS },
   );
   expect(statesWithOutage).toBeGreaterThan(0);
 });

@@ -51,7 +51,7 @@ function causesByDefinition(
   return new Set(causes);
 }
 
-test.each(sampled(SEEDS, 11))(
+test.each(sampled(SEEDS, 17))(
   'the debriefs of mess %i agree with a replay of every subset',
   (seed) => {
     const { config, faults, lengthMs } = messOf(seed);

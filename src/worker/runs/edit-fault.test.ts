@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Command } from '../../core/command';
 import { busyKafka } from '../../models/kafka/testing/busy';
+import { sampleSize } from '../../testing/sweep';
 import type { FaultSpan, RunInfo } from '../protocol';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { FailingKeyValue, openTab } from '../testing/worlds';
@@ -72,7 +73,7 @@ test('any edit changes only its own bar, stores no draft, and is one step of und
       for (const { runId, faults, storage } of order.slice(1))
         expect((await tab.ask({ type })).run).toMatchObject({ runId, faults, storage });
   });
-  await fc.assert(property, { numRuns: 15 });
+  await fc.assert(property, { numRuns: sampleSize(24) });
 });
 
 test('a command after an edit is undone first, and one after its undo ends redo', async () => {
