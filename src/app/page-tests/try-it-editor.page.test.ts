@@ -92,6 +92,16 @@ test('values that are only passed on the way lose nothing, and a wrong switch is
   expect(await savedTryIt()).toEqual(original);
 });
 
+test('a new one lets messages wait, and texts for another chart are flagged @full', async () => {
+  await editCopy('follower-leaves-the-isr');
+  await enter('The chart shows', 'Smallest ISR');
+  await expectText('editor', 'were written for another chart');
+  await edit('Remove the Try it');
+  await edit('Add a Try it');
+  await expectText('try-result', /^1 s/);
+  expect(textOf(await find('editor'))).not.toContain('another chart');
+});
+
 test('Undo during the check of a range undoes that range, and Remove throws nothing', async () => {
   await editCopy('leader-and-followers');
   await enter('Question', 'Mine?');

@@ -83,6 +83,4 @@
   <p class="problem" role="alert">
     {t().rangeRejected(range.problem, valueText(from, unit), valueText(to, unit))}
   </p>
-{:else if !isOriginal && (tryIt.explanation !== undefined || tryIt.regions.length > 0)}
-  <p class="hint">{t().rereadHint}</p>
 {/if}

@@ -5,7 +5,7 @@
   import { LESSON_TEXT_MAX, TRY_REGIONS_MAX } from '../../../lessons/lesson-limits';
   import type { MeasureName } from '../../../lessons/try-it/measure-names';
   import { tryItWords } from '../../../lessons/try-it/messages/try-it-words';
-  import type { Region, TryIt } from '../../../lessons/try-it/try-it';
+  import { causeKey, type Region, type TryIt } from '../../../lessons/try-it/try-it';
   import type { LessonEditor } from './editor.svelte';
   import MeasureSelect from './MeasureSelect.svelte';
   import { tryForm as t } from './messages/try-form';
@@ -20,6 +20,10 @@
   const { regions } = $derived(tryIt);
   /** A file can name its outcome, and that name returns with the outcome. */
   const { outcome: named, outcomeLabel } = untrack(() => tryIt);
+  const chart = $derived(`${causeKey(tryIt.slider)} ${tryIt.outcome}`);
+  const hasTexts = $derived(tryIt.explanation !== undefined || regions.length > 0);
+  /** The chart that the texts were last written for. */
+  let described = $state(untrack(() => chart));
 
   function type(field: string, changed: (old: TryIt) => TryIt): void {
     editor.type(`try ${field}`, withTryIt(editor.lesson, changed));
@@ -37,6 +41,7 @@
     type('explanation', (old) =>
       explanation === '' ? without(old, 'explanation') : { ...old, explanation },
     );
+    if (regions.length === 0) described = chart;
   }
 
   function chooseOutcome(outcome: MeasureName): void {
@@ -49,6 +54,7 @@
 
   function changeRegions(field: string, changed: readonly Region[]): void {
     type(`region ${field}`, (old) => ({ ...old, regions: changed }));
+    described = chart;
   }
 
   function addRegion(): void {
@@ -76,6 +82,7 @@
   />
 </label>
 <MeasureSelect label={t().outcome} bind:value={() => tryIt.outcome, chooseOutcome} />
+{#if hasTexts && chart !== described}<p class="problem" role="status">{t().rereadHint}</p>{/if}
 <SwitchForm {editor} {tryIt} offers={offers.switches} />
 <label class="input">
   {t().explanation}

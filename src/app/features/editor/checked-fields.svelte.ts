@@ -25,7 +25,7 @@ export class CheckedFields<Fields extends object> {
   /** Why they are not saved, as a sentence. */
   get problem(): string | null {
     const problem = this.shown?.problem ?? null;
-    return problem && capitalized(ended(problem));
+    return problem && capitalized(ended(problem.replace(/[.。]$/, '')));
   }
 
   async change(part: Partial<Fields>): Promise<void> {

@@ -21,7 +21,13 @@ export interface Offers {
 }
 
 function commandsOf({ tryIt, steps }: Scenario): readonly Command[] {
-  return tryIt?.commands ?? [...steps.map(({ command }) => command), AFTERMATH];
+  return tryIt?.commands ?? [...steps.map(({ command }) => asOutage(command)), AFTERMATH];
+}
+
+/** A dropped connection does its harm however short it is, so its chart would be flat. */
+function asOutage(command: Command): Command {
+  const disconnects = command.type === 'disconnect' || command.type === 'partitionZone';
+  return disconnects ? { ...command, holds: true } : command;
 }
 
 /** `producer` has the settings of the first simulated producer. */

@@ -3,10 +3,11 @@ import { messages } from '../../../../i18n/messages';
 /** The form of a lesson’s Try it. */
 export const tryForm = messages('try-form', {
   newHint:
-    'A slider after the last step lets people change one fault or setting. It varies a copy of the lesson’s commands, followed by 30 s.',
+    'A slider after the last step lets people change one fault or setting. It varies a copy of the lesson’s commands, followed by 30 s. In the copy, messages on a disconnected link wait, as with TCP.',
   existingHint:
     'The Try it has its own copy of the commands. To copy them again, remove the Try it and add a new one.',
-  rereadHint: 'Check that the explanation and the regions below fit this cause.',
+  rereadHint:
+    'The question, the explanation and the regions were written for another chart. Rewrite them, or they may say something false.',
   add: 'Add a Try it',
   nothingToVary: 'This lesson has no fault or setting that a slider could change.',
   cannotAdd: (reason: string) => `A Try it cannot be added, because ${reason}.`,

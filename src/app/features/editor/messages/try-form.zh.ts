@@ -3,9 +3,9 @@ import type { tryForm as english } from './try-form';
 
 export const tryForm: Translation<typeof english> = {
   newHint:
-    '最后一步之后的滑块让人改变一个故障或设置。它改变的是本课命令的一份副本，之后再运行 30 秒。',
+    '最后一步之后的滑块让人改变一个故障或设置。它改变的是本课命令的一份副本，之后再运行 30 秒。在副本中，断开的链路上的消息会像 TCP 那样等待。',
   existingHint: '“试一试”有自己的一份命令副本。要使用本课当前的命令，请先移除它再重新添加。',
-  rereadHint: '请检查下面的说明和区域是否适用于这个原因。',
+  rereadHint: '问题、说明和区域是为另一张图表写的。请改写它们，否则内容可能不对。',
   add: '添加“试一试”',
   nothingToVary: '这节课没有可以用滑块改变的故障或设置。',
   cannotAdd: (reason) => `无法添加“试一试”：${reason}。`,
