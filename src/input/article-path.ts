@@ -1,0 +1,17 @@
+/** The folders of the site's articles, relative to its root. Links hold them, so they never change. */
+import type { Language } from '../i18n/messages';
+import { linkNameOf } from './scenario-aliases';
+
+/** The table of contents, above all articles of a language. */
+export function contentsPath(language: Language): string {
+  return language === 'en' ? 'learn/' : `${language}/learn/`;
+}
+
+/** Every built-in scenario has an article in English, and the course's lessons have one in Chinese too. */
+export function articlePath(
+  { modelId, scenarioId }: { modelId: string; scenarioId: string },
+  language: Language,
+): string {
+  const model = modelId === 'kafka' ? '' : `${modelId}/`;
+  return `${contentsPath(language)}${model}${linkNameOf(scenarioId)}/`;
+}
