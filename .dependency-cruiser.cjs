@@ -47,6 +47,7 @@ const PURE_TYPES = [PROTOCOL, '^src/app/run/(moment|motion)[.]ts$'];
 
 /** The only features that may import others, each with those that it may import. They must not form a circle. */
 const FEATURE_EDGES = {
+  article: ['try-it'],
   chapter: ['library'],
   compare: ['configuration', 'present', 'reference', 'share'],
   editor: ['configuration', 'sandbox'],
@@ -195,6 +196,12 @@ const TABLE = [
     path: src('app/shell'),
     may: [...PAGE, src('content', 'app/(ui|run|features)'), DRAWING],
     types: [PROTOCOL],
+  },
+  {
+    name: 'site',
+    path: src('site'),
+    may: [...PAGE, src('content', 'worker', 'app/(ui|run|features|shell)'), DRAWING],
+    node: true,
   },
   { name: 'main', path: '^src/main[.]ts$', may: [src('app', 'i18n'), ...SVELTE] },
 ];

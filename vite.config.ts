@@ -4,6 +4,7 @@ import { documents } from './vite/documents.ts';
 import { collectLicences, licences } from './vite/licences.ts';
 import { offline } from './vite/offline.ts';
 import { portableNames } from './vite/portable-names.ts';
+import { site, siteOnRequest } from './vite/site.ts';
 import { workerEntry } from './vite/worker-entry.ts';
 
 const CONTENT_SECURITY_POLICY = [
@@ -54,7 +55,16 @@ const port = process.env['PORT'];
 export default defineConfig({
   // Relative, so that dist works from any sub-path.
   base: './',
-  plugins: [svelte(), documents(), contentSecurityPolicy(), portableNames(), licences(), offline()],
+  plugins: [
+    svelte(),
+    documents(),
+    contentSecurityPolicy(),
+    portableNames(),
+    licences(),
+    site(CONTENT_SECURITY_POLICY),
+    siteOnRequest(),
+    offline(),
+  ],
   // PORT is strict. Without it, the server takes the first free port from 4173 on.
   preview: port ? { port: Number(port), strictPort: true } : {},
   worker: {

@@ -20,4 +20,5 @@
   var app = document.getElementById('app');
   app.setAttribute('data-unsupported', '');
   app.appendChild(message);
+  document.documentElement.setAttribute('data-player', '');
 })();

@@ -1,13 +1,18 @@
 import { mount } from 'svelte';
 import './app/shell/app.css';
 import './app/shell/fonts.css';
+import { failWantedFigures } from './app/features/article/figure-state';
 import App from './app/shell/App.svelte';
 import { pageLanguage } from './app/ui/language.svelte';
 import { common as t } from './app/ui/messages/common';
 
 const target = document.getElementById('app');
-if (target === null) throw new Error('index.html has no element with the id "app"');
-if (target.hasAttribute('data-unsupported')) {
+if (target === null) {
+  // An article loads this script for its figures.
+  import('./app/features/article/start')
+    .then(({ start }) => start(document.body.dataset['scenario'] ?? ''))
+    .catch(failWantedFigures);
+} else if (target.hasAttribute('data-unsupported')) {
   // public/check-browser.js has told the user that this browser is too old.
 } else if (new URLSearchParams(location.search).get('embed') === '1') {
   void import('./app/shell/embed/start').then(

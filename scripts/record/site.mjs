@@ -31,7 +31,12 @@ export async function openSite(root, folder = undefined, mediabunny = resolve(ro
   const outDir = resolve(root, folder ?? 'node_modules/.cache/isrscope/record');
   if (folder === undefined) {
     const { build } = await import('vite');
-    await build({ root, logLevel: 'error', build: { outDir, emptyOutDir: true } });
+    await build({
+      root,
+      mode: 'recording',
+      logLevel: 'error',
+      build: { outDir, emptyOutDir: true },
+    });
   }
   if (!existsSync(resolve(outDir, 'index.html'))) throw new Error(`${outDir} has no built page`);
   const { serveFolder } = await importTypeScript('src/cli/static-server.ts');

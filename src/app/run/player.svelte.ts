@@ -94,10 +94,15 @@ export class Player {
       void this.playable.seek(destination);
       return;
     }
+    void this.playStep();
+  };
+
+  /** Plays to the next stop, or to the end. Resolves when it is there, or has been interrupted. */
+  async playStep(): Promise<void> {
     const target = this.stopFrom(this.playable.wanted, 1);
     this.destination = target;
-    void this.whilePlaying(() => this.playTo(target));
-  };
+    await this.whilePlaying(() => this.playTo(target));
+  }
 
   /** Plays from `target` to a later frame. With reduced motion, it jumps there. */
   readonly playToFrame = (frame: number): void => {

@@ -19,6 +19,7 @@
   import LiveRegion from './LiveRegion.svelte';
   import MainLayout from './MainLayout.svelte';
   import ProgressHost from './ProgressHost.svelte';
+  import { removeStillHome } from './still-home';
   import ToastMessage from './ToastMessage.svelte';
   import TopBar from './TopBar.svelte';
   import { requestPersistentStorage } from '../ui/persistent-storage';
@@ -53,6 +54,10 @@
       (isMainLayoutLoaded || !showsMainLayout),
   );
 
+  $effect(() => {
+    const isAtHome = router.content?.page === 'home';
+    if (idle || !isAtHome || session.failure !== null) untrack(() => removeStillHome(isAtHome));
+  });
   // The service worker downloads every file, which must not delay the first frame.
   let updatesStarted = !import.meta.env.PROD;
   $effect(() => {

@@ -10,6 +10,7 @@
   import { openPicture, openSandbox } from './actions';
   import type { PresentationMode } from '../features/present/mode.svelte';
   import { shell as t } from './messages/shell';
+  import Bar from './Bar.svelte';
   import MoreMenu from './MoreMenu.svelte';
   import type { Router } from './router.svelte';
 
@@ -61,9 +62,8 @@
   ]);
 </script>
 
-<header class:shows-run={showsRun}>
-  <a class="name" href="#/">isrscope</a>
-  <nav aria-label={t().mainNavigation}>
+<Bar home="#/">
+  {#snippet navigation()}
     <a href="#/" aria-current={page === 'home' ? 'page' : undefined}>{t().learn}</a>
     <button
       type="button"
@@ -76,11 +76,16 @@
       {contentTitle('library')}
     </a>
     {#each ['check', 'logs'] as const as tool (tool)}
-      <a class="tool" href={`#/${tool}`} aria-current={page === tool ? 'page' : undefined}>
+      <a
+        class="tool"
+        class:beside-run={showsRun}
+        href={`#/${tool}`}
+        aria-current={page === tool ? 'page' : undefined}
+      >
         {contentTitle(tool)}
       </a>
     {/each}
-  </nav>
+  {/snippet}
   {#if showsRun}
     <h1 class="title" data-testid="title" {title}>{title}</h1>
     <span class="model" data-testid="run-model">{model}</span>
@@ -119,56 +124,9 @@
     {/if}
     <MoreMenu {showsRun} {inSandbox} {picture} {runActions} {ontour} />
   </div>
-</header>
+</Bar>
 
 <style>
-  header {
-    /* Above the stage, for the menu. */
-    position: relative;
-    z-index: 4;
-    flex: none;
-    display: flex;
-    align-items: center;
-    gap: 10px;
-    height: 52px;
-    padding: 0 20px 0 24px;
-    background: var(--surface);
-    border-bottom: 1px solid var(--line);
-    white-space: nowrap;
-  }
-  .name {
-    color: var(--ink);
-    font-size: 18px;
-    font-weight: 700;
-    text-decoration: none;
-    letter-spacing: -0.01em;
-  }
-  nav {
-    display: flex;
-    align-self: stretch;
-  }
-  nav > * {
-    display: grid;
-    place-items: center;
-    padding: 3px 10px 0;
-    border: 0;
-    border-bottom: 3px solid transparent;
-    border-radius: 0;
-    background: none;
-    color: var(--ink2);
-    font-size: 15px;
-    text-decoration: none;
-    forced-color-adjust: none;
-    outline-offset: -3px;
-  }
-  nav > :hover {
-    color: var(--ink);
-  }
-  nav > [aria-current] {
-    border-bottom-color: var(--accent);
-    color: var(--accent);
-    font-weight: 600;
-  }
   .title {
     min-width: 0;
     margin: 0;
@@ -200,29 +158,14 @@
     display: block;
     margin-inline: -5px;
   }
-  /* Leaves room for the longest title of a scenario at 1366 px. */
   @media (width < 1440px) {
-    header {
-      gap: 6px;
-      padding-inline: 16px;
-    }
-    nav > * {
-      padding-inline: 7px;
-    }
     .title {
       padding-left: 10px;
     }
   }
   @media (width < 1200px) {
-    header {
-      gap: 4px;
-      padding: 0 6px 0 2px;
-    }
     .model {
       display: none;
-    }
-    .name {
-      padding: 0 8px 0 12px;
     }
     a.title {
       padding-block: 12px;
@@ -230,26 +173,19 @@
   }
   /* The menu offers the tools where the bar has no room for them. */
   @media (width < 1360px) {
-    .shows-run .tool {
+    .tool.beside-run {
       display: none;
     }
   }
   @media (width < 1024px) {
-    header:has(.title) .tool:not([aria-current]) {
+    :global(header:has(.title)) .tool:not([aria-current]) {
       display: none;
     }
   }
   /* On a phone, the menu offers whatever is hidden here. */
   @media (width < 700px) {
-    header:has(.title) .name,
-    nav > .tool,
     .run-action {
       display: none;
-    }
-    nav > * {
-      min-width: 44px;
-      padding-inline: 5px;
-      font-size: 14px;
     }
     h1.title {
       display: -webkit-box;
@@ -260,12 +196,6 @@
       -webkit-box-orient: vertical;
       -webkit-line-clamp: 3;
       line-clamp: 3;
-    }
-  }
-  @media (width < 360px) {
-    .name {
-      padding-inline: 8px 2px;
-      font-size: 16px;
     }
   }
 </style>

@@ -1,16 +1,13 @@
-import { readSaved, writeSaved } from './local-storage';
+import { savedTheme, saveTheme, THEMES, type Theme } from './saved-theme';
 
-const THEMES = ['system', 'light', 'dark'] as const;
-const KEY = 'isrscope.theme';
-
-export type Theme = (typeof THEMES)[number];
+export type { Theme };
 
 /** The colour theme. Only {@link next} saves it, so an embed can set `current` without storing anything. */
 export class ThemeSetting {
-  current = $state<Theme>(THEMES.find((theme) => theme === readSaved(KEY)) ?? 'system');
+  current = $state<Theme>(savedTheme());
 
   readonly next = (): void => {
     this.current = THEMES[(THEMES.indexOf(this.current) + 1) % THEMES.length] ?? 'system';
-    writeSaved(KEY, this.current);
+    saveTheme(this.current);
   };
 }

@@ -32,7 +32,7 @@
     scale,
     phone = false,
     internals = [],
-    selection,
+    selection = { kind: 'frame' },
     onselect,
     isStepping = false,
     isOverview = false,

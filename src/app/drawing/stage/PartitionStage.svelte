@@ -33,7 +33,7 @@
     keepsScale,
     phone = false,
     internals = [],
-    selection,
+    selection = { kind: 'frame' },
     onselect,
     onwindow,
     isStepping = false,

@@ -55,7 +55,7 @@
     readonly solidBelow?: (brokerId: number) => number;
     readonly selection?: Selection;
     /** Without it, nothing can be selected. */
-    readonly onselect?: (selection: Selection, anchor?: Point) => void;
+    readonly onselect?: ((selection: Selection, anchor?: Point) => void) | undefined;
     readonly onwindow?: ((offset?: number) => void) | undefined;
     /** More marks, drawn on the lanes and under the labels. */
     readonly children?: Snippet;

@@ -26,9 +26,9 @@ export interface StageProps {
   readonly marks?: Snippet<[Scene]>;
   /** More marks in the cluster view, drawn over its cards. */
   readonly clusterMarks?: Snippet<[readonly Card[]]>;
-  readonly selection: Selection;
-  /** `anchor` is the point of the viewport that was clicked, or the mark's place for the keyboard. */
-  readonly onselect: (selection: Selection, anchor?: Point) => void;
+  readonly selection?: Selection;
+  /** `anchor` is the point of the viewport that was clicked, or the mark's place for the keyboard. Without it, the stage is a picture. */
+  readonly onselect?: ((selection: Selection, anchor?: Point) => void) | undefined;
   /** Moves the window of the logs to an offset, or back to their end; without it the mini-map is a picture. */
   readonly onwindow?: (offset?: number) => void;
   /** Opens a partition of the cluster view, or returns to that view with null; without it neither is a control. */

@@ -1,17 +1,23 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { COURSE_PARTS, partOf } from '../../../content/course/order';
   import { foreign } from '../../../i18n/format';
+  import { chosen } from '../../../i18n/messages';
+  import { contentsPath } from '../../../input/article-path';
   import type { LibraryEntry } from '../../../worker/protocol/library';
   import { CLUSTER_SANDBOX_HASH } from '../../ui/routes/route';
   import { startHash } from '../library/entries.svelte';
   import { courseParts } from '../library/messages/course-parts';
   import type { LessonProgress } from '../library/progress.svelte';
   import ProgressMark from '../library/ProgressMark.svelte';
-  import LessonPicture from './LessonPicture.svelte';
   import { home as t } from './messages/home';
 
-  const { lessons, progress }: { lessons: readonly LibraryEntry[]; progress: LessonProgress } =
-    $props();
+  interface Props {
+    readonly lessons: readonly LibraryEntry[];
+    readonly progress?: LessonProgress;
+    readonly picture?: Snippet<[scenarioId: string]>;
+  }
+  const { lessons, progress, picture }: Props = $props();
   const minutes = $derived(lessons.reduce((sum, lesson) => sum + lesson.minutes, 0));
 </script>
 
@@ -19,6 +25,7 @@
   <div class="heading">
     <h2 id="course-heading">{t().courseHeading}</h2>
     <p>{lessons.length === 0 ? '' : t().courseLength(lessons.length, minutes)}</p>
+    <a href={contentsPath(chosen().language)}>{t().readAsBook} <span aria-hidden="true">›</span></a>
     <a href="#/library">{t().allScenarios} <span aria-hidden="true">›</span></a>
   </div>
   <div data-testid="course">
@@ -27,14 +34,14 @@
         <h3>{courseParts()[subject]}</h3>
         {#if number === 2}<a href={CLUSTER_SANDBOX_HASH}>{t().clusterLink}</a>{/if}
       </div>
-      <ol>
+      <ol class:pictured={picture !== undefined}>
         {#each lessons.filter(({ id }) => partOf(id)?.number === number) as lesson (lesson.id)}
           <li>
             <a href={startHash(lesson)} title={lesson.summary}>
-              <LessonPicture scenarioId={lesson.id} />
+              {@render picture?.(lesson.id)}
               <span class="number">{lesson.number}</span>
               <b lang={foreign(lesson.language)}>{lesson.title}</b>
-              <ProgressMark progress={progress.progressOf(lesson.id)} />
+              <ProgressMark progress={progress?.progressOf(lesson.id) ?? 'new'} />
             </a>
           </li>
         {/each}
@@ -88,11 +95,17 @@
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(min(230px, 45%), 1fr));
     gap: 12px;
-    /* Keeps what follows off the first screen until the lessons arrive. */
-    min-height: 380px;
     margin: 0 0 24px;
     padding: 0;
     list-style: none;
+  }
+  /* Keeps what follows off the first screen until the lessons arrive. */
+  .pictured {
+    min-height: 380px;
+  }
+  ol:not(.pictured) a {
+    grid-template-rows: minmax(44px, auto);
+    padding-bottom: 6px;
   }
   li a {
     display: grid;

@@ -1,34 +1,28 @@
 <script lang="ts">
-  import { getRunContext } from '../../run/context';
-  import { requestLocalized } from '../library/entries.svelte';
   import { home as t } from './messages/home';
-  import { OrderPlayer } from './order-player.svelte';
+  import type { OrderPlayer } from './order-player.svelte';
   import OrderPicture from './OrderPicture.svelte';
 
   /** The first screen, on which a visitor loses an order and then saves it. */
-  const { course }: { course: { href: string; label: string } } = $props();
-  const { session } = getRunContext();
-
-  const runs = requestLocalized(session, async () => {
-    const [one, all] = await Promise.all([
-      session.request({ type: 'orderRun', acks: '1' }),
-      session.request({ type: 'orderRun', acks: 'all' }),
-    ]);
-    return { 1: one.stills, all: all.stills };
-  });
-  const player = new OrderPlayer(() => runs.value);
+  interface Props {
+    readonly player: OrderPlayer;
+    readonly course: { readonly href: string; readonly label: string };
+    /** No script answers its controls. */
+    readonly isStill?: boolean;
+  }
+  const { player, course, isStill = false }: Props = $props();
 </script>
 
-<div class="hero" {@attach runs.load} {@attach player.play}>
+<div class="hero" {@attach player.play}>
   <div class="intro">
     <h1 tabindex="-1">{t().headline} <span>{t().doubt}</span></h1>
     <p>{t().lead}</p>
   </div>
-  <OrderPicture stills={player.stills} index={player.index} />
+  <OrderPicture stills={player.stills} index={player.index} {isStill} />
   <div class="controls">
-    <button type="button" onclick={player.act}>{t()[player.action]}</button>
+    <button type="button" disabled={isStill} onclick={player.act}>{t()[player.action]}</button>
     <a href={course.href}>{course.label}</a>
-    <fieldset>
+    <fieldset disabled={isStill}>
       <legend>{t().waitsFor}</legend>
       <div class="switch">
         {#each ['1', 'all'] as const as acks (acks)}

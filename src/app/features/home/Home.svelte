@@ -6,7 +6,9 @@
   import type { LessonProgress } from '../library/progress.svelte';
   import CourseCards from './CourseCards.svelte';
   import Hero from './Hero.svelte';
+  import LessonPicture from './LessonPicture.svelte';
   import { home as t } from './messages/home';
+  import { OrderPlayer } from './order-player.svelte';
   import { positionText } from './position';
   import Tools from './Tools.svelte';
 
@@ -18,6 +20,14 @@
   const { progress, onresume, onsandbox }: Props = $props();
   const { session } = getRunContext();
 
+  const runs = requestLocalized(session, async () => {
+    const [one, all] = await Promise.all([
+      session.request({ type: 'orderRun', acks: '1' }),
+      session.request({ type: 'orderRun', acks: 'all' }),
+    ]);
+    return { 1: one.stills, all: all.stills };
+  });
+  const player = new OrderPlayer(() => runs.value);
   const lessons = libraryEntries(session, COURSE);
   const stored = requestLocalized(
     session,
@@ -40,15 +50,17 @@
   });
 </script>
 
-<Hero course={main} />
-<div {@attach lessons.load} {@attach stored.load}>
+<Hero {player} course={main} />
+<div {@attach runs.load} {@attach lessons.load} {@attach stored.load}>
   {#if visit !== null}
     <button type="button" class="resume" data-testid="resume" onclick={onresume}>
       <span class="label">{t().resume} <span aria-hidden="true">›</span></span>
       <span><b>{visit.title}</b> · {positionText(visit)}</span>
     </button>
   {/if}
-  <CourseCards lessons={lessons.value ?? []} {progress} />
+  <CourseCards lessons={lessons.value ?? []} {progress}>
+    {#snippet picture(scenarioId: string)}<LessonPicture {scenarioId} />{/snippet}
+  </CourseCards>
 </div>
 <Tools {onsandbox} />
 

@@ -34,8 +34,6 @@
       moment={{ before: null, frame: picture.value, progress: 1 }}
       {...CLUSTER_SIZE}
       isOverview
-      selection={{ kind: 'frame' }}
-      onselect={() => undefined}
     />
   {:else if picture.value !== null}
     <PlainStage frame={picture.value} {...PARTITION_SIZE} />

@@ -9,13 +9,25 @@
   import { observeSize } from '../../ui/observe-size';
   import { home as t } from './messages/home';
 
-  const { stills, index }: { stills: readonly OrderStill[]; index: number } = $props();
+  interface Props {
+    readonly stills: readonly OrderStill[];
+    readonly index: number;
+    readonly isStill: boolean;
+  }
+  const { stills, index, isStill }: Props = $props();
 
   const TONES = { saved: 'ok', unconfirmed: 'warn', lost: 'bad' };
   const SIGNS = { saved: '✓', unconfirmed: '…', lost: '✗' };
   const SLIDE_MS = 700;
 
+  /** Nothing measures a still, so it has a drawing for each height that the styles give. */
+  const STILL_SIZES = [
+    { form: 'wide', width: 660, height: 370 },
+    { form: 'narrow', width: 362, height: 246 },
+  ];
+
   let size = $state.raw({ width: 0, height: 0 });
+  const sizes = $derived(isStill ? STILL_SIZES : size.width > 0 ? [{ form: '', ...size }] : []);
   const position = Tween.of(() => index, {
     duration: (from, to) => (prefersReducedMotion.current || to < from ? 0 : SLIDE_MS),
     easing: cubicInOut,
@@ -35,7 +47,7 @@
   );
 </script>
 
-<figure data-testid="home-cluster" style:--tone="var(--{tone})" style:--tint="var(--{tone}-bg)">
+<figure data-testid="home-cluster" class={tone}>
   <figcaption aria-live="polite" aria-atomic="true" data-testid="order">
     {#if still !== undefined}
       {@const { status, situation, value, leader } = still.order}
@@ -44,27 +56,32 @@
     {/if}
   </figcaption>
   <div class="drawing" {@attach observeSize((next) => (size = next))}>
-    {#if still !== undefined && size.width > 0}
+    {#if still !== undefined}
       <div role="img" aria-label={logs?.join(' ')}>
-        <div inert>
-          <PlainStage
-            frame={still.frame}
-            previous={stills[index - 1]?.frame ?? null}
-            change={Math.max(0, Math.min(1, position.current - index + 1))}
-            {...size}
-          >
-            {#snippet marks({ layout, columns }: PlainScene)}
-              {@const lane = laneOf(layout, still.order.leader)}
-              {#if lane !== undefined}
-                <rect {...grow(cellBox(columns, lane, offset), 3)} rx="10" />
-              {/if}
-            {/snippet}
-          </PlainStage>
-        </div>
+        {#each sizes as { form, width, height } (form)}
+          <div class={form} inert>
+            <PlainStage
+              frame={still.frame}
+              previous={stills[index - 1]?.frame ?? null}
+              change={Math.max(0, Math.min(1, position.current - index + 1))}
+              {width}
+              {height}
+            >
+              {#snippet marks({ layout, columns }: PlainScene)}
+                {@const lane = laneOf(layout, still.order.leader)}
+                {#if lane !== undefined}
+                  <rect {...grow(cellBox(columns, lane, offset), 3)} rx="10" />
+                {/if}
+              {/snippet}
+            </PlainStage>
+          </div>
+        {/each}
       </div>
     {/if}
   </div>
-  <div class="legend"><LegendButton of={{ modelId: 'kafka', hasCluster: false }} /></div>
+  <div class="legend" class:hidden={isStill}>
+    <LegendButton of={{ modelId: 'kafka', hasCluster: false }} />
+  </div>
 </figure>
 
 <style>
@@ -72,6 +89,18 @@
     grid-area: picture;
     align-self: center;
     margin: 0;
+  }
+  .ok {
+    --tone: var(--ok);
+    --tint: var(--ok-bg);
+  }
+  .warn {
+    --tone: var(--warn);
+    --tint: var(--warn-bg);
+  }
+  .bad {
+    --tone: var(--bad);
+    --tint: var(--bad-bg);
   }
   figcaption {
     display: grid;
@@ -105,7 +134,23 @@
     display: flex;
     justify-content: end;
   }
+  .hidden {
+    visibility: hidden;
+  }
+  .narrow {
+    display: none;
+  }
+  :is(.wide, .narrow) :global(svg) {
+    max-width: 100%;
+    margin-inline: auto;
+  }
   @media (width < 700px) {
+    .wide {
+      display: none;
+    }
+    .narrow {
+      display: block;
+    }
     figcaption {
       min-height: 84px;
       font-size: 15px;

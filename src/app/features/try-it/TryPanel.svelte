@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { foreign } from '../../../i18n/format';
-  import { paragraph, series } from '../../../i18n/words';
+  import { series } from '../../../i18n/words';
   import { valueText } from '../../../lessons/try-it/words';
   import type { TryItInfo } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
@@ -9,6 +9,7 @@
   import { lessonEnding } from '../../ui/messages/lesson-ending';
   import { observeSize } from '../../ui/observe-size';
   import SegmentedSwitch from '../../ui/SegmentedSwitch.svelte';
+  import { chartDescription } from './chart-description';
   import { chartLayout } from './layout/chart';
   import { tryPanel as t } from './messages/try-panel';
   import OutcomeChart from './OutcomeChart.svelte';
@@ -48,14 +49,7 @@
       ...size,
     }),
   );
-  const description = $derived(
-    paragraph([
-      t().chart(outcome.label),
-      ...layout.bands.map(({ name, from, to }) =>
-        t().region(valueText(from, slider.unit), valueText(to, slider.unit), name),
-      ),
-    ]),
-  );
+  const description = $derived(chartDescription({ slider, outcome }, layout));
 
   function moveTo(at: number): void {
     const wanted = slider.values[at] ?? value;

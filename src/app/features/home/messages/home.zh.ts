@@ -32,6 +32,7 @@ export const home: Translation<typeof english> = {
   atFrame: (frame, last) => `第 ${frame} / ${last} 帧`,
   courseHeading: '课程',
   courseLength: (count, minutes) => `共 ${count} 课，约 ${minutes} 分钟`,
+  readAsBook: '阅读图文版',
   allScenarios: '全部场景',
   clusterLink: '试试整个集群',
   toolsHeading: '沙盒和工具',

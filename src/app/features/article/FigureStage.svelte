@@ -1,0 +1,23 @@
+<script lang="ts">
+  import { Stage } from '../../drawing';
+  import type { Moment } from '../../run/moment';
+  import { figureSize, type FigureForm, type FigureRun } from './figure-size';
+
+  /** The stage as a picture in an article, as wide as its parent. */
+  const { run, moment, form }: { run: FigureRun; moment: Moment; form: FigureForm } = $props();
+</script>
+
+<div class={form}>
+  <Stage {moment} {...figureSize(run, form)} internals={run.internals} />
+</div>
+
+<style>
+  .narrow {
+    max-width: 420px;
+    margin-inline: auto;
+  }
+  div :global(svg.stage) {
+    width: 100%;
+    height: auto;
+  }
+</style>

@@ -1,0 +1,63 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { Moment } from '../../run/moment';
+  import type { FigureRun } from './figure-size';
+  import FigureStage from './FigureStage.svelte';
+
+  /** A Try it in an article. No size depends on the slider, so the slider stays under the finger. */
+  interface Props {
+    readonly run: FigureRun;
+    readonly moment: Moment;
+    readonly headline: string;
+    /** The chart and its controls. */
+    readonly children: Snippet;
+  }
+  const { run, moment, headline, children }: Props = $props();
+</script>
+
+<div class="layout">
+  <div class="picture"><FigureStage {run} {moment} form="narrow" /></div>
+  <p role="status" data-testid="try-headline">{headline}</p>
+  <div class="panel">{@render children()}</div>
+</div>
+
+<style>
+  .layout {
+    display: grid;
+    grid-template: 'picture' auto 'headline' 4.2em 'panel' 310px / minmax(0, 1fr);
+    gap: 0 16px;
+    font-size: 16px;
+    line-height: 1.3;
+  }
+  .picture {
+    grid-area: picture;
+    align-self: center;
+  }
+  p {
+    grid-area: headline;
+    align-self: center;
+    margin: 0 8px;
+    font-weight: 600;
+  }
+  .panel {
+    grid-area: panel;
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    padding: 10px 12px;
+    border-radius: 10px;
+    background: var(--surface);
+  }
+  /* The article has asked the question already. */
+  .panel :global(h2) {
+    display: none;
+  }
+  @media (width >= 760px) {
+    .layout {
+      grid-template: 'picture panel' auto 'headline headline' 3.4em / minmax(0, 5fr) minmax(0, 6fr);
+      font-size: 18px;
+    }
+    .panel {
+      contain: size;
+    }
+  }
+</style>

@@ -1,0 +1,24 @@
+import type { RunInfo } from '../../../worker/protocol';
+import { phoneStageHeight, stageColumns } from '../../drawing/layout';
+
+/** A figure is laid out for one of two sizes and then scaled, so the build and the browser draw the same picture. */
+export type FigureForm = 'wide' | 'narrow';
+
+/** Where the wide form is shown. The styles of the site's figures have the same width. */
+export const WIDE_FIGURES = 'width >= 760px';
+
+export type FigureRun = Pick<RunInfo, 'config' | 'internals' | 'partitions'>;
+
+export function figureSize({ config, internals, partitions }: FigureRun, form: FigureForm) {
+  const { length } = config.brokers;
+  return form === 'wide'
+    ? { width: 880, height: 120 + 88 * Math.max(3, length), scale: 1, phone: false }
+    : { width: 360, height: phoneStageHeight(length, internals, partitions) + 30, phone: true };
+}
+
+/** How many offsets a frame needs, so that it serves both forms. */
+export function figureColumns(run: FigureRun): number {
+  const columnsIn = (form: FigureForm): number =>
+    stageColumns({ ...figureSize(run, form), brokers: run.config.brokers });
+  return Math.max(columnsIn('wide'), columnsIn('narrow'));
+}

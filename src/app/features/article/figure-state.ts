@@ -1,0 +1,31 @@
+/**
+ * An article's figures, as its HTML, its small script and the simulator's part of the page all see them:
+ *
+ *   <body data-scenario="ID">
+ *     <figure data-from="12" data-state="wanted">   plays from frame 12 to the next step
+ *     <figure data-try data-state="live">
+ *       <div data-live>                             takes the moving picture, which covers the still
+ */
+export type FigureState = 'still' | 'wanted' | 'live' | 'failed';
+
+/** Sent on the document whenever a figure's state changes. */
+export const FIGURE_EVENT = 'isrscope-figure';
+
+export function setFigureState(figure: HTMLElement, state: FigureState): void {
+  figure.dataset['state'] = state;
+  document.dispatchEvent(new Event(FIGURE_EVENT));
+}
+
+export function figuresIn(...states: readonly FigureState[]): readonly HTMLElement[] {
+  const selector = states.map((state) => `figure[data-state="${state}"]`).join();
+  return [...document.querySelectorAll<HTMLElement>(selector)];
+}
+
+/** For when the simulator cannot be loaded: every figure that is wanted, now or later, says so. */
+export function failWantedFigures(): void {
+  const fail = (): void => {
+    for (const figure of figuresIn('wanted')) figure.dataset['state'] = 'failed';
+  };
+  document.addEventListener(FIGURE_EVENT, fail);
+  fail();
+}

@@ -1,0 +1,75 @@
+import { mount, unmount } from 'svelte';
+import { TRY_LABEL } from '../../../input/try-position';
+import { createRunContext, type RunContext } from '../../run/context';
+import { startSimulator } from '../../run/worker-client';
+import { createUiContext } from '../../ui/context';
+import { pageLanguage } from '../../ui/language.svelte';
+import { figureColumns } from './figure-size';
+import { FIGURE_EVENT, figuresIn, setFigureState } from './figure-state';
+import LiveFigure from './LiveFigure.svelte';
+import LiveTry from './LiveTry.svelte';
+
+/** Brings an article's figures to life as they are wanted. They share one worker, which stores nothing. */
+export async function start(scenarioId: string): Promise<void> {
+  await pageLanguage.show(document.documentElement.lang.startsWith('zh') ? 'zh' : 'en');
+  const reduced = matchMedia('(prefers-reduced-motion: reduce)');
+  const options = {
+    simulator: startSimulator(false),
+    ui: createUiContext(),
+    reducedMotion: () => reduced.matches,
+    asksQuestions: () => false,
+  };
+  const running = new Map<HTMLElement, AbortController>();
+
+  async function run(figure: HTMLElement, signal: AbortSignal): Promise<void> {
+    const context = createRunContext(options);
+    const { session, player } = context;
+    signal.addEventListener('abort', () => {
+      player.stop();
+      void session.close();
+    });
+    const { from } = figure.dataset;
+    const isOpen = await open(context, scenarioId, from === undefined ? TRY_LABEL : Number(from));
+    const target = figure.querySelector('[data-live]');
+    if (signal.aborted || target === null) return;
+    if (!isOpen) {
+      setFigureState(figure, 'failed');
+      return;
+    }
+    const component =
+      from === undefined
+        ? mount(LiveTry, { target, props: { context } })
+        : mount(LiveFigure, { target, props: { session } });
+    signal.addEventListener('abort', () => void unmount(component));
+    setFigureState(figure, 'live');
+    if (from === undefined) return;
+    player.stop();
+    await player.playStep();
+    if (running.get(figure)?.signal === signal) setFigureState(figure, 'still');
+  }
+
+  function follow(): void {
+    const active = figuresIn('wanted', 'live');
+    for (const [figure, controller] of running) {
+      if (active.includes(figure)) continue;
+      running.delete(figure);
+      controller.abort();
+    }
+    for (const figure of active.filter((each) => !running.has(each))) {
+      const controller = new AbortController();
+      running.set(figure, controller);
+      void run(figure, controller.signal);
+    }
+  }
+
+  document.addEventListener(FIGURE_EVENT, follow);
+  follow();
+}
+
+async function open({ session }: RunContext, scenarioId: string, at: number | string) {
+  await session.setWorkerLanguage(pageLanguage.current);
+  await session.open({ type: 'openScenario', scenarioId, at });
+  const { run } = session;
+  if (run !== null) await session.fit(() => figureColumns(run));
+  return run !== null;
+}

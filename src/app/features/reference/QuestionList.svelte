@@ -1,0 +1,168 @@
+<script lang="ts">
+  import { foreign } from '../../../i18n/format';
+  import { reference as t } from './messages/reference';
+  import type { Verdict } from '../../../content/questions/entry';
+  import { questionGroups } from '../../../content/questions';
+  import { shownLink, type Known } from './scenario-link';
+
+  /** Questions about the ISR: what one reads, what is exact for Kafka 4, and where one sees it. */
+  const { known }: { known: Known } = $props();
+
+  const VERDICTS: Readonly<Record<Verdict, { readonly sign: string; readonly words: string }>> =
+    $derived({
+      right: { sign: '✓', words: t().verdictCorrect },
+      loose: { sign: '≈', words: t().verdictIncomplete },
+      wrong: { sign: '≠', words: t().verdictWrong },
+    });
+</script>
+
+<p class="lead">
+  {t().questionsIntroduction}
+</p>
+<ul class="contents">
+  {#each questionGroups as { id, title, questions } (id)}
+    <li>
+      <a href={`#/questions/${id}`} lang={foreign('en')}>{title}</a> <span>{questions.length}</span>
+    </li>
+  {/each}
+</ul>
+{#each questionGroups as { id, title, questions } (id)}
+  <section aria-labelledby={id}>
+    <h2 {id} tabindex="-1" lang={foreign('en')}>{title}</h2>
+    {#each questions as question (question.id)}
+      {@const verdict = VERDICTS[question.verdict]}
+      <article>
+        <h3 id={question.id} tabindex="-1">
+          <a href={`#/questions/${question.id}`} lang={foreign('en')}>{question.ask}</a>
+        </h3>
+        <p class="belief">
+          <span class="who">{t().commonExplanationLabel}</span>
+          <span>
+            <span lang={foreign('en')}>{question.belief}</span>
+            <span class="verdict {question.verdict}">
+              <span aria-hidden="true">{verdict.sign}</span>
+              {verdict.words}
+            </span>
+          </span>
+        </p>
+        <p>
+          <span class="who">{t().kafkaLabel}</span>
+          <span lang={foreign('en')}>{question.exact}</span>
+        </p>
+        <ul class="shown" aria-label={t().scenarioLinksName}>
+          {#each question.shown as shown, place (place)}
+            {@const link = shownLink(shown, known)}
+            {#if link !== null}
+              <li><span aria-hidden="true">▸</span> <a href={link.href}>{link.text}</a></li>
+            {/if}
+          {/each}
+        </ul>
+      </article>
+    {/each}
+  </section>
+{/each}
+
+<style>
+  .lead {
+    font-size: 15px;
+    margin-block: 0 12px;
+  }
+  .contents {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 4px 18px;
+    padding: 0;
+    list-style: none;
+    font-size: 13px;
+  }
+  .contents span {
+    font: 13px var(--mono);
+    color: var(--ink2);
+  }
+  a {
+    color: var(--accent);
+  }
+  h2 {
+    margin: 28px 0 8px;
+    font-size: 17px;
+  }
+  article {
+    padding: 12px 16px 12px;
+    margin-bottom: 10px;
+    background: var(--surface);
+    border: 1px solid var(--line);
+    border-radius: 10px;
+  }
+  h3 {
+    margin: 0 0 6px;
+    font-size: 15px;
+    line-height: 1.3;
+  }
+  h3 a {
+    color: inherit;
+    text-decoration: none;
+  }
+  h3 a:hover {
+    text-decoration: underline;
+  }
+  p {
+    margin: 4px 0 0;
+    max-width: 100ch;
+  }
+  article p {
+    display: grid;
+    grid-template-columns: 84px 1fr;
+    align-items: baseline;
+  }
+  .belief {
+    color: var(--ink2);
+  }
+  .who {
+    font-size: 13px;
+    color: var(--ink2);
+  }
+  .verdict {
+    display: inline-block;
+    padding: 0 8px;
+    border: 1px solid currentcolor;
+    border-radius: 9px;
+    font-size: 13px;
+    white-space: nowrap;
+    color: var(--ink);
+  }
+  .verdict.right {
+    color: var(--ok);
+  }
+  .verdict.wrong {
+    color: var(--bad);
+  }
+  .shown {
+    margin: 8px 0 0;
+    padding: 0 0 0 84px;
+    list-style: none;
+    font-size: 13px;
+  }
+  @media (width < 760px) {
+    article p {
+      display: block;
+    }
+    .who {
+      display: block;
+    }
+    .contents {
+      gap: 0 18px;
+    }
+    .shown {
+      padding: 0;
+    }
+    .shown a,
+    .contents a {
+      display: inline-block;
+      padding-block: 12px;
+    }
+    h3 a {
+      display: block;
+      padding-block: 10px;
+    }
+  }
+</style>

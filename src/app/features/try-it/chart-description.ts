@@ -1,0 +1,18 @@
+import { paragraph } from '../../../i18n/words';
+import { valueText } from '../../../lessons/try-it/words';
+import type { TryItInfo } from '../../../worker/protocol';
+import type { ChartLayout } from './layout/chart';
+import { tryPanel as t } from './messages/try-panel';
+
+/** The chart in words, for a screen reader. */
+export function chartDescription(
+  { slider, outcome }: Pick<TryItInfo, 'slider' | 'outcome'>,
+  { bands }: ChartLayout,
+): string {
+  return paragraph([
+    t().chart(outcome.label),
+    ...bands.map(({ name, from, to }) =>
+      t().region(valueText(from, slider.unit), valueText(to, slider.unit), name),
+    ),
+  ]);
+}

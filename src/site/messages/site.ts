@@ -1,0 +1,38 @@
+import { messages, type Value } from '../../i18n/messages';
+
+/** The words that the site's pages add to those of the scenarios. */
+export const site = messages('site', {
+  homeTitle: 'See how Kafka replication works',
+  homeDescription:
+    'An animated course and simulator for Kafka replication: the ISR, the high watermark, leader epochs and failover.',
+  needsScript: 'The simulator needs JavaScript. The lessons below can be read without it.',
+  bookTitle: 'How Kafka replication works',
+  bookLead:
+    'Kafka says that your record is saved. These illustrated lessons show what that promises, how the brokers keep the promise, and when they cannot.',
+  bookAudience:
+    'You need to have used a Kafka client, and nothing more. Every figure is drawn from a simulator that is checked against real Kafka clusters.',
+  reference: 'Reference',
+  glossaryDescription:
+    'Kafka’s replication terms in plain words, from the ISR and the high watermark to leader epochs and fencing.',
+  questionsDescription:
+    'Common questions about Kafka’s ISR, each with the usual explanation, what Kafka 4 really does, and a scenario that shows it.',
+  miniKafkaTitle: (title: Value) => `${title} (MiniKafka)`,
+  lessonOf: (number: Value, count: Value) => `Lesson ${number} of ${count}`,
+  onThisPage: 'On this page',
+  openInPlayer: 'Open in the player',
+  openStepInPlayer: (step: Value) => `Open in the player: ${step}`,
+  play: 'Play this',
+  starting: 'Starting…',
+  stop: 'Stop',
+  loadFailed: 'The simulator could not be loaded. Check your connection and reload the page.',
+  showAnswer: 'Show the answer',
+  tryTitle: (question: Value) => `Try it: ${question}`,
+  sliderNeedsScript: 'The slider needs JavaScript. The chart shows all of its results.',
+  dashedLine: (options: Value) => `The dashed line is for ${options}.`,
+  takeaway: 'Takeaway',
+  related: 'Go deeper',
+  otherPages: 'Other pages',
+  previous: 'Previous',
+  next: 'Next',
+  contents: 'Contents',
+});

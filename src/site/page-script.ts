@@ -1,0 +1,103 @@
+/** The one script that every page loads before it is painted. It is small, and loads the simulator only for a figure. */
+import { failWantedFigures, figuresIn, setFigureState } from '../app/features/article/figure-state';
+import { savedTheme } from '../app/ui/saved-theme';
+
+/** What the build says of this page (document.ts). */
+const { root = './', player, script, styles = '' } = document.currentScript?.dataset ?? {};
+const html = document.documentElement;
+/** A frame's number, or a position of the Try it. The player repairs whatever follows. */
+const POSITION = /^#(\d|try(?![a-z]|-[a-z]))/;
+
+html.dataset['script'] = '';
+if (script === undefined) prepareHome();
+else prepareArticle(script);
+
+function prepareHome(): void {
+  const isHome =
+    /^(#\/?)?$/.test(location.hash) && !/[?&](embed|presenter|film)\b/.test(location.search);
+  if (isHome) html.dataset['theme'] = savedTheme();
+  else html.dataset['player'] = '';
+}
+
+function prepareArticle(application: string): void {
+  html.dataset['theme'] = savedTheme();
+  // Paper is white.
+  addEventListener('beforeprint', () => (html.dataset['theme'] = 'light'));
+  addEventListener('afterprint', () => (html.dataset['theme'] = savedTheme()));
+  addEventListener('hashchange', forward);
+  if (forward()) return;
+
+  let loading: Promise<unknown> | undefined;
+  const want = (figure: HTMLElement): void => {
+    setFigureState(figure, 'wanted');
+    loading ??= load(application).catch(failWantedFigures);
+  };
+  addEventListener('click', ({ target }) => {
+    const figure = target instanceof Element && target.closest('[data-play]')?.closest('figure');
+    if (!figure) return;
+    const playing = figuresIn('wanted', 'live').filter((each) => 'from' in each.dataset);
+    for (const each of playing) setFigureState(each, 'still');
+    if (!playing.includes(figure)) want(figure);
+  });
+  addEventListener('DOMContentLoaded', () => {
+    whenNear(document.querySelector('figure[data-try]'), want);
+    markCurrentSection();
+  });
+  addEventListener('load', () => {
+    const { serviceWorker } = navigator as Partial<Pick<Navigator, 'serviceWorker'>>;
+    // A private window may deny the registration.
+    serviceWorker?.register(`${root}sw.js`, { scope: root }).catch(() => undefined);
+  });
+}
+
+/** A shared link names a position, which the player shows. */
+function forward(): boolean {
+  if (player === undefined || !POSITION.test(location.hash)) return false;
+  html.hidden = true;
+  location.replace(`${player}/${location.hash.slice(1)}`);
+  return true;
+}
+
+async function load(application: string): Promise<void> {
+  const sheets = styles.split(' ').filter((href) => href !== '');
+  await Promise.all([
+    ...sheets.map((href) =>
+      append(Object.assign(document.createElement('link'), { rel: 'stylesheet', href })),
+    ),
+    append(Object.assign(document.createElement('script'), { type: 'module', src: application })),
+  ]);
+}
+
+function append(element: HTMLElement): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    element.addEventListener('load', resolve);
+    element.addEventListener('error', reject);
+    document.head.append(element);
+  });
+}
+
+function whenNear(figure: HTMLElement | null, act: (figure: HTMLElement) => void): void {
+  if (figure === null) return;
+  const observer = new IntersectionObserver(
+    (entries) => {
+      if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+      observer.disconnect();
+      act(figure);
+    },
+    { rootMargin: '100% 0px' },
+  );
+  observer.observe(figure);
+}
+
+function markCurrentSection(): void {
+  const observer = new IntersectionObserver(
+    (entries) => {
+      for (const { target, isIntersecting } of entries) {
+        const link = document.querySelector(`nav a[href="#${CSS.escape(target.id)}"]`);
+        link?.setAttribute('aria-current', isIntersecting ? 'location' : 'false');
+      }
+    },
+    { rootMargin: '-45% 0px -55%' },
+  );
+  for (const section of document.querySelectorAll('section[id]')) observer.observe(section);
+}

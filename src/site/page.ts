@@ -1,0 +1,33 @@
+import type { Language } from '../i18n/messages';
+
+/** A page of the site, before the names of the application's files are known. */
+export interface Page {
+  /** Its folder, relative to the site's root and with a slash at the end. */
+  readonly path: string;
+  readonly language: Language;
+  /** The value of the `lang` attribute. */
+  readonly languageTag: string;
+  readonly title: string;
+  readonly description: string;
+  /** The path of its preview picture. */
+  readonly preview: string;
+  readonly body: string;
+  /** The same page in other languages, by tag. */
+  readonly translations: Readonly<Record<string, string>>;
+  /** Only in a scenario's article. `player` is the scenario's URL relative to the root, without a position. */
+  readonly scenario?: { readonly id: string; readonly player: string };
+}
+
+export interface Site {
+  readonly home: Page;
+  readonly articles: readonly Page[];
+  /** SVG documents, by the path of the PNG file that is made of each. */
+  readonly previews: Readonly<Record<string, string>>;
+}
+
+export const PREVIEW_SIZE = { width: 1200, height: 630 } as const;
+
+/** The relative URL of the site's root, from a page's folder. */
+export function rootOf(path: string): string {
+  return '../'.repeat(path.split('/').length - 1) || './';
+}

@@ -1,0 +1,187 @@
+<script lang="ts">
+  import { withUnitsJoined } from '../../app/drawing/layout';
+  import { home } from '../../app/features/home/messages/home';
+  import { library } from '../../app/features/library/messages/library';
+  import type { Marked } from '../../app/ui/glossary/glossary';
+  import { lessonEnding } from '../../app/ui/messages/lesson-ending';
+  import { COURSE } from '../../content/course/order';
+  import { foreign } from '../../i18n/format';
+  import { TRY_LABEL } from '../../input/try-position';
+  import type { LibraryEntry } from '../../worker/protocol/library';
+  import { articleOf, contents, playerAt, sectionOf, TRY_SECTION } from '../links';
+  import { site as t } from '../messages/site';
+  import { transitions } from '../messages/transitions';
+  import type { ArticleContent } from '../reader';
+  import { firstMentions } from '../first-mentions';
+  import FoldedPrediction from './FoldedPrediction.svelte';
+  import Layout from './Layout.svelte';
+  import Neighbours from './Neighbours.svelte';
+  import Outline from './Outline.svelte';
+  import StepFigure from './StepFigure.svelte';
+  import StillTry from './StillTry.svelte';
+
+  /** A scenario as a text with figures. */
+  interface Props {
+    readonly root: string;
+    readonly translation: string | null;
+    readonly entry: LibraryEntry;
+    /** Every scenario, in the library's order. */
+    readonly entries: readonly LibraryEntry[];
+    readonly content: ArticleContent;
+    readonly findTerms: (text: string) => readonly Marked[];
+  }
+  const { root, translation, entry, entries, content, findTerms }: Props = $props();
+  const { run, steps, tryIt } = $derived(content);
+  const lessonId = $derived(COURSE.find((id) => id === entry.id));
+  const group = $derived(entries.filter((each) => each.group === entry.group));
+  const next = $derived(group[group.indexOf(entry) + 1]);
+  const related = $derived(
+    run.conclusion?.related.flatMap((id) => entries.find((each) => each.id === id) ?? []) ??
+      entries.filter((each) => each.chapter === entry.chapter && each !== entry),
+  );
+  const paragraphs = $derived(
+    firstMentions(steps.map(({ text }) => findTerms(withUnitsJoined(text ?? '')))),
+  );
+  const sections = $derived([
+    ...steps.map(({ label, name }) => ({ id: sectionOf(label), name })),
+    ...(tryIt === null ? [] : [{ id: TRY_SECTION, name: lessonEnding().tryIt }]),
+    ...(run.conclusion === null ? [] : [{ id: 'takeaway', name: t().takeaway }]),
+  ]);
+</script>
+
+<Layout {root} {translation}>
+  <p class="place">
+    <a href={root + contents()}>
+      {lessonId === undefined ? library()[`${entry.group}Heading`] : t().bookTitle}
+    </a>
+    ·
+    {lessonId === undefined
+      ? `${entry.chapter} · ${run.modelTitle}`
+      : t().lessonOf(entry.number, group.length)}
+  </p>
+  <h1>{entry.title}</h1>
+  <a class="player" href={root + playerAt(entry, 0)}>{t().openInPlayer}</a>
+  <Outline {sections} />
+  {#if lessonId === undefined}<p>{withUnitsJoined(entry.summary)}</p>{/if}
+  {#if entry.group === 'minikafka'}<p class="aside">{library().minikafkaDescription}</p>{/if}
+
+  {#each steps as step, index (step.label)}
+    {#each step.questions as question (question.step)}<FoldedPrediction {question} />{/each}
+    <section id={sectionOf(step.label)}>
+      <h2 class={index === 0 ? 'visually-hidden' : undefined}>{step.name}</h2>
+      <p>
+        {#each paragraphs[index] ?? [] as part, at (at)}
+          {#if typeof part === 'string'}{part}{:else}<a class="term" href="#/glossary/{part.id}">
+              {part.text}
+            </a>{/if}
+        {/each}
+      </p>
+      <StepFigure {run} {step} href={root + playerAt(entry, step.label)} />
+    </section>
+  {/each}
+
+  {#if tryIt !== null}
+    <section id={TRY_SECTION}>
+      <h2>{t().tryTitle(tryIt.info.question)}</h2>
+      <StillTry {tryIt} href={root + playerAt(entry, TRY_LABEL)} />
+      <p class="after">{withUnitsJoined(tryIt.explanation)}</p>
+    </section>
+  {/if}
+
+  {#if run.conclusion !== null}
+    <section id="takeaway">
+      <h2>{t().takeaway}</h2>
+      <p class="takeaway">{withUnitsJoined(run.conclusion.takeaway)}</p>
+    </section>
+  {/if}
+  {#if lessonId !== undefined}
+    <p class="after">{transitions()[lessonId]}</p>
+    {#if next === undefined}<p><a href="#/check">{home().checkLink}</a></p>{/if}
+  {/if}
+  <Neighbours {root} previous={group[group.indexOf(entry) - 1]} {next} />
+
+  {#if related.length > 0}
+    <h2>{t().related}</h2>
+    <ul>
+      {#each related as other (other.id)}
+        <li lang={foreign(other.language)}>
+          <a href={root + articleOf(other)}>{other.title}</a>
+          <span class="aside">{other.summary}</span>
+        </li>
+      {/each}
+    </ul>
+  {/if}
+</Layout>
+
+<style>
+  p {
+    margin: 0 0 12px;
+  }
+  h2 {
+    margin: 40px 0 6px;
+    font-size: 22px;
+    line-height: 1.25;
+    break-after: avoid;
+  }
+  section {
+    scroll-margin-top: 16px;
+    break-inside: avoid;
+  }
+  .place {
+    margin-bottom: 6px;
+  }
+  .place,
+  .aside {
+    color: var(--ink2);
+    font-size: 15px;
+  }
+  .place a,
+  .term {
+    color: inherit;
+  }
+  .term {
+    text-decoration: underline dotted var(--ink3);
+    text-underline-offset: 3px;
+  }
+  .player {
+    position: absolute;
+    top: 62px;
+    left: calc(100% + 64px);
+    padding: 8px 20px;
+    border: 1px solid var(--line2);
+    border-radius: 8px;
+    color: var(--ink);
+    font-size: 14px;
+    font-weight: 600;
+    text-decoration: none;
+    white-space: nowrap;
+  }
+  .player:hover {
+    border-color: var(--accent);
+  }
+  .after {
+    margin-top: 20px;
+  }
+  .takeaway {
+    padding-left: 16px;
+    border-left: 4px solid var(--accent);
+    font-weight: 600;
+  }
+  ul {
+    margin: 0;
+    padding: 0;
+    font-size: 16px;
+    list-style: none;
+  }
+  li {
+    display: grid;
+    justify-items: start;
+    margin-bottom: 10px;
+  }
+  /* Every figure has the same link. */
+  @media print, (width < 1260px) {
+    .player {
+      display: none;
+    }
+  }
+</style>

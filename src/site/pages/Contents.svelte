@@ -1,0 +1,96 @@
+<script lang="ts">
+  import { courseParts } from '../../app/features/library/messages/course-parts';
+  import { library } from '../../app/features/library/messages/library';
+  import { contentTitle } from '../../app/ui/routes/content-pages';
+  import { COURSE_PARTS, partOf } from '../../content/course/order';
+  import type { LibraryEntry } from '../../worker/protocol/library';
+  import { articleOf } from '../links';
+  import { site as t } from '../messages/site';
+  import Layout from './Layout.svelte';
+
+  /** The course's table of contents, and every other article in its language. */
+  interface Props {
+    readonly root: string;
+    readonly translation: string | null;
+    readonly entries: readonly LibraryEntry[];
+  }
+  const { root, translation, entries }: Props = $props();
+  const GROUPS = ['kafka', 'minikafka', 'history'] as const;
+</script>
+
+<Layout {root} {translation}>
+  <h1>{t().bookTitle}</h1>
+  <p>{t().bookLead}</p>
+  <p>{t().bookAudience}</p>
+  {#each COURSE_PARTS as part (part.number)}
+    <h2>{courseParts()[part.subject]}</h2>
+    <ol>
+      {#each entries.filter(({ id }) => partOf(id) === part) as entry (entry.id)}
+        <li value={Number(entry.number)}>
+          <a href={root + articleOf(entry)}>{entry.title}</a>
+          <span>{entry.summary}</span>
+        </li>
+      {/each}
+    </ol>
+  {/each}
+
+  <h2>{t().reference}</h2>
+  <ul>
+    <li><a href="#/glossary">{contentTitle('glossary')}</a></li>
+    <li><a href="#/questions">{contentTitle('questions')}</a></li>
+  </ul>
+
+  {#each GROUPS as group (group)}
+    {@const members = entries.filter((entry) => entry.group === group)}
+    {#if members.length > 0}
+      <h2>{library()[`${group}Heading`]}</h2>
+      <p>{library()[`${group}Description`]}</p>
+      {#each new Set(members.map(({ chapter }) => chapter)) as chapter (chapter)}
+        <h3>{chapter}</h3>
+        <ul>
+          {#each members.filter((entry) => entry.chapter === chapter) as entry (entry.id)}
+            <li><a href={root + articleOf(entry)}>{entry.title}</a></li>
+          {/each}
+        </ul>
+      {/each}
+    {/if}
+  {/each}
+</Layout>
+
+<style>
+  p {
+    margin: 0 0 12px;
+  }
+  h2 {
+    margin: 40px 0 8px;
+    font-size: 22px;
+    line-height: 1.25;
+  }
+  h3 {
+    margin: 20px 0 4px;
+    font-size: 17px;
+  }
+  ol,
+  ul {
+    margin: 0;
+    padding-left: 34px;
+  }
+  ol li {
+    margin-bottom: 12px;
+  }
+  ol a {
+    font-weight: 600;
+  }
+  ul {
+    font-size: 16px;
+  }
+  ul li {
+    margin-bottom: 6px;
+  }
+  span {
+    display: block;
+    color: var(--ink2);
+    font-size: 15px;
+    line-height: 1.45;
+  }
+</style>

@@ -1,0 +1,110 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { site as t } from '../messages/site';
+
+  /** A still, which the simulator can cover with the moving picture (figure-state.ts). */
+  interface Props {
+    readonly name: string;
+    /** The URL of the same position in the player. */
+    readonly href: string;
+    /** The frame from which it plays. */
+    readonly from?: number | null;
+    readonly isTry?: boolean;
+    readonly children: Snippet;
+  }
+  const { name, href, from = null, isTry = false, children }: Props = $props();
+</script>
+
+<figure data-from={from} data-try={isTry ? '' : undefined}>
+  <div class="picture">
+    <div class="still">{@render children()}</div>
+    <div data-live></div>
+  </div>
+  <div class="controls">
+    <a {href} aria-label={t().openStepInPlayer(name)}>{t().openInPlayer}</a>
+    {#if from !== null}
+      <button type="button" class="primary" data-play>
+        <span class="play"><span aria-hidden="true">▸</span> {t().play}</span>
+        <span class="starting">{t().starting}</span>
+        <span class="stop">{t().stop}</span>
+      </button>
+    {/if}
+  </div>
+  <div role="alert"><p class="failure">{t().loadFailed}</p></div>
+</figure>
+
+<style>
+  figure {
+    /* Wider than the text where there is room, so that the stage is drawn at its own size. */
+    --overhang: max(0px, min(91px, (100vw - var(--column)) / 2 - 24px));
+    margin: 16px calc(-1 * var(--overhang)) 0;
+    padding: 10px;
+    border: 1px solid var(--line);
+    border-radius: 14px;
+    background: var(--bg);
+    break-inside: avoid;
+  }
+  .picture {
+    position: relative;
+  }
+  [data-live] {
+    position: absolute;
+    inset: 0;
+  }
+  [data-live]:empty,
+  .failure,
+  .starting,
+  .stop,
+  :global(html:not([data-script])) button,
+  figure:global(:is([data-state='wanted'], [data-state='live'])) .play {
+    display: none;
+  }
+  figure:global([data-state='live']) .still {
+    visibility: hidden;
+  }
+  figure:global([data-state='wanted']) .starting,
+  figure:global([data-state='live']) .stop,
+  figure:global([data-state='failed']) .failure {
+    display: block;
+  }
+  .controls {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    font-size: 14px;
+  }
+  a {
+    padding: 10px 6px;
+    color: var(--ink2);
+  }
+  .controls button {
+    min-width: 112px;
+    padding: 7px 14px;
+    font-size: 14px;
+    line-height: 1.4;
+  }
+  .failure {
+    margin: 4px 6px;
+    color: var(--bad);
+    font-size: 14px;
+  }
+  @media (width < 760px) {
+    figure {
+      margin-inline: calc(-1 * var(--margin));
+      padding: 10px 6px;
+      border-inline: 0;
+      border-radius: 0;
+    }
+    .controls {
+      padding: 4px 6px 0;
+    }
+  }
+  @media print {
+    figure {
+      margin-inline: 0;
+    }
+    .controls {
+      display: none;
+    }
+  }
+</style>

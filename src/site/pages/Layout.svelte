@@ -1,0 +1,64 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import SiteBar from './SiteBar.svelte';
+
+  /** The bar and the column of text that all articles share. */
+  interface Props {
+    readonly root: string;
+    readonly translation: string | null;
+    readonly children: Snippet;
+  }
+  const { root, translation, children }: Props = $props();
+</script>
+
+<div class="page">
+  <SiteBar {root} {translation} />
+  <main>{@render children()}</main>
+</div>
+
+<style>
+  .page {
+    min-height: 100%;
+    background: var(--surface);
+  }
+  main {
+    --column: 720px;
+    --margin: 16px;
+    position: relative;
+    max-width: calc(var(--column) + 2 * var(--margin));
+    margin-inline: auto;
+    padding: 32px var(--margin) 64px;
+    font-size: 18px;
+    line-height: 1.6;
+    overflow-wrap: break-word;
+  }
+  main :global(h1) {
+    margin: 0 0 12px;
+    font-size: 38px;
+    line-height: 1.15;
+    letter-spacing: -0.02em;
+  }
+  :where(main) :global(:where(a)) {
+    color: var(--accent);
+  }
+  @media (width < 760px) {
+    main {
+      padding-top: 18px;
+      font-size: 17px;
+      line-height: 1.5;
+    }
+    main :global(h1) {
+      font-size: 28px;
+    }
+  }
+  @media print {
+    main {
+      max-width: none;
+      padding: 0;
+      font-size: 11pt;
+    }
+    .page > :global(header) {
+      display: none;
+    }
+  }
+</style>

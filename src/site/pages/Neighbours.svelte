@@ -1,0 +1,59 @@
+<script lang="ts">
+  import type { LibraryEntry } from '../../worker/protocol/library';
+  import { articleOf, contents } from '../links';
+  import { site as t } from '../messages/site';
+
+  /** The links at the end of an article. Before the first article and after the last, they lead to the contents. */
+  interface Props {
+    readonly root: string;
+    readonly previous: LibraryEntry | undefined;
+    readonly next: LibraryEntry | undefined;
+  }
+  const { root, previous, next }: Props = $props();
+</script>
+
+{#snippet link(rel: 'prev' | 'next', label: string, entry: LibraryEntry | undefined)}
+  <a class={rel} {rel} href={root + (entry === undefined ? contents() : articleOf(entry))}>
+    <span>{label}</span>
+    <b>{entry?.title ?? t().contents}</b>
+  </a>
+{/snippet}
+
+<nav aria-label={t().otherPages}>
+  {@render link('prev', t().previous, previous)}
+  {@render link('next', t().next, next)}
+</nav>
+
+<style>
+  nav {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    gap: 12px;
+    margin-top: 20px;
+  }
+  a {
+    padding: 12px 16px;
+    border: 1px solid var(--line2);
+    border-radius: 10px;
+    font-size: 16px;
+    line-height: 1.35;
+    text-decoration: none;
+  }
+  a:hover,
+  .next {
+    border-color: var(--accent);
+  }
+  .next {
+    text-align: right;
+  }
+  span {
+    display: block;
+    color: var(--ink2);
+    font-size: 14px;
+  }
+  @media print {
+    nav {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,48 @@
+<script lang="ts">
+  import { site as t } from '../messages/site';
+
+  /** The sections of an article, beside it on a wide screen. */
+  const { sections }: { sections: readonly { id: string; name: string }[] } = $props();
+</script>
+
+<nav aria-label={t().onThisPage}>
+  <ol>
+    {#each sections as { id, name } (id)}<li><a href="#{id}">{name}</a></li>{/each}
+  </ol>
+</nav>
+
+<style>
+  nav {
+    position: absolute;
+    inset: 196px calc(100% + 92px) 0 auto;
+    width: min(220px, 50vw - 492px);
+  }
+  ol {
+    position: sticky;
+    top: 24px;
+    max-height: calc(100dvh - 48px);
+    margin: 0;
+    padding: 4px;
+    overflow-y: auto;
+    font-size: 14px;
+    line-height: 1.3;
+    list-style: none;
+  }
+  a {
+    display: block;
+    padding: 6px 0 6px 10px;
+    border-left: 2px solid var(--line);
+    color: var(--ink2);
+    text-decoration: none;
+  }
+  a:hover,
+  a:global([aria-current='location']) {
+    border-color: var(--accent);
+    color: var(--accent);
+  }
+  @media print, (width < 1260px) {
+    nav {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,34 @@
+<script lang="ts">
+  import GlossaryList from '../../app/features/reference/GlossaryList.svelte';
+  import QuestionList from '../../app/features/reference/QuestionList.svelte';
+  import type { Known } from '../../app/features/reference/scenario-link';
+  import type { TermPart } from '../../app/ui/glossary/glossary';
+  import Layout from './Layout.svelte';
+
+  /** The glossary, or the questions. */
+  interface Props {
+    readonly root: string;
+    readonly translation: string | null;
+    readonly title: string;
+    readonly content: { readonly glossary: readonly TermPart[] } | Known;
+  }
+  const { root, translation, title, content }: Props = $props();
+</script>
+
+<Layout {root} {translation}>
+  <h1>{title}</h1>
+  <div>
+    {#if 'glossary' in content}
+      <GlossaryList parts={content.glossary} />
+    {:else}
+      <QuestionList known={content} />
+    {/if}
+  </div>
+</Layout>
+
+<style>
+  div {
+    font-size: 15px;
+    line-height: 1.45;
+  }
+</style>

@@ -1,0 +1,34 @@
+<script lang="ts">
+  import Bar from '../../app/shell/Bar.svelte';
+  import { shell as t } from '../../app/shell/messages/shell';
+  import { contentTitle } from '../../app/ui/routes/content-pages';
+  import { SANDBOX_HASH } from '../../app/ui/routes/route';
+  import { contents, inPlayer } from '../links';
+
+  /** The top bar of a page that works without a script. */
+  const { root, translation }: { root: string; translation: string | null } = $props();
+</script>
+
+<Bar home={root + inPlayer('')}>
+  {#snippet navigation()}
+    <a href={root + contents()} aria-current="true">{t().learn}</a>
+    <a href={SANDBOX_HASH}>{t().sandbox}</a>
+    <a href="#/library">{contentTitle('library')}</a>
+    <a class="tool" href="#/check">{contentTitle('check')}</a>
+    <a class="tool" href="#/logs">{contentTitle('logs')}</a>
+  {/snippet}
+  {#if translation !== null}
+    {@const tag = t().otherLanguageTag}
+    <a class="language" href={root + translation} lang={tag} hreflang={tag}>
+      {t().otherLanguageName}
+    </a>
+  {/if}
+</Bar>
+
+<style>
+  .language {
+    margin-left: auto;
+    padding: 12px 6px;
+    color: var(--ink2);
+  }
+</style>

@@ -1,0 +1,53 @@
+<script lang="ts">
+  import CourseCards from '../../app/features/home/CourseCards.svelte';
+  import Hero from '../../app/features/home/Hero.svelte';
+  import { home } from '../../app/features/home/messages/home';
+  import { OrderPlayer } from '../../app/features/home/order-player.svelte';
+  import { startHash } from '../../app/features/library/entries.svelte';
+  import SitePage from '../../app/shell/SitePage.svelte';
+  import { createUiContext, setUiContext } from '../../app/ui/context';
+  import { COURSE } from '../../content/course/order';
+  import type { OrderStill } from '../../worker/protocol/home';
+  import type { LibraryEntry } from '../../worker/protocol/library';
+  import { site as t } from '../messages/site';
+  import SiteBar from './SiteBar.svelte';
+
+  /** The home page until the application has drawn its own, which looks the same. */
+  interface Props {
+    readonly root: string;
+    readonly lessons: readonly LibraryEntry[];
+    readonly stills: readonly OrderStill[];
+  }
+  const { root, lessons, stills }: Props = $props();
+  setUiContext(createUiContext());
+  const player = new OrderPlayer(() => ({ 1: stills, all: [] }));
+  const course = {
+    href: startHash({ modelId: 'kafka', id: COURSE[0] }),
+    label: home().startCourse,
+  };
+</script>
+
+<div id="still-home">
+  <SiteBar {root} translation={null} />
+  <SitePage page="home">
+    <Hero {player} {course} isStill />
+    <noscript><p>{t().needsScript}</p></noscript>
+    <CourseCards {lessons} />
+  </SitePage>
+</div>
+
+<style>
+  div {
+    position: fixed;
+    inset: 0;
+    display: flex;
+    flex-direction: column;
+    background: var(--bg);
+  }
+  :global(html[data-player]) div {
+    display: none;
+  }
+  :global(html:not([data-player])) div + :global(#app) {
+    visibility: hidden;
+  }
+</style>

@@ -1,0 +1,65 @@
+<script lang="ts">
+  import TryLayout from '../../app/features/article/TryLayout.svelte';
+  import { optionsText } from '../../app/features/try-it/figure-data';
+  import { chartDescription } from '../../app/features/try-it/chart-description';
+  import { chartLayout } from '../../app/features/try-it/layout/chart';
+  import OutcomeChart from '../../app/features/try-it/OutcomeChart.svelte';
+  import { valueText } from '../../lessons/try-it/words';
+  import { site as t } from '../messages/site';
+  import type { ArticleTry } from '../reader';
+  import Figure from './Figure.svelte';
+
+  /** A Try it at its first position, with its whole chart. */
+  const { tryIt, href }: { tryIt: ArticleTry; href: string } = $props();
+  const { run, info, moment, chart } = $derived(tryIt);
+  const SIZE = { width: 380, height: 240 };
+  const layout = $derived(
+    chartLayout({ ...info, ...SIZE, series: chart.series, including: 0, format: valueText }),
+  );
+</script>
+
+<Figure name={info.question} {href} isTry>
+  <TryLayout {run} {moment} headline={info.result.headline}>
+    <div class="chart">
+      <p>{info.outcome.label}</p>
+      <svg
+        viewBox="0 0 {SIZE.width} {SIZE.height}"
+        role="img"
+        aria-label={chartDescription(info, layout)}
+      >
+        <OutcomeChart {layout} tryIt={info} />
+      </svg>
+      <p class="value">{info.slider.label} <b>{valueText(info.value, info.slider.unit)}</b></p>
+      {#if info.switch !== null}
+        <p>{optionsText(info, 'chosen')}</p>
+        <p>{t().dashedLine(optionsText(info, 'others'))}</p>
+      {/if}
+    </div>
+  </TryLayout>
+  <noscript><p>{t().sliderNeedsScript}</p></noscript>
+</Figure>
+
+<style>
+  .chart {
+    display: flex;
+    flex-direction: column;
+  }
+  svg {
+    flex: 1;
+    min-height: 0;
+  }
+  p {
+    margin: 0;
+    color: var(--ink2);
+    font-size: 14px;
+  }
+  noscript p {
+    margin-inline: 6px;
+  }
+  .value {
+    margin-bottom: 6px;
+    color: var(--ink);
+    font-size: 15px;
+    text-align: center;
+  }
+</style>
