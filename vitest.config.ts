@@ -5,18 +5,8 @@ import { IS_FULL } from './src/testing/sweep.ts';
 import page from './vite.config.ts';
 import { documents } from './vite/documents.ts';
 import { plainExports } from './vite/plain-exports.ts';
+import { V8_FLAGS } from './vite/v8-flags.ts';
 import { workerScopes } from './vite/worker-scopes.ts';
-
-// With every core busy, V8's work on other threads is not free. These flags and `plainExports` together save a quarter
-// of the unit tests' CPU time.
-const V8_FLAGS = [
-  '--single-threaded-gc',
-  '--min-semi-space-size=64',
-  '--max-semi-space-size=64',
-  '--initial-old-space-size=1500',
-  // Optimizes only code that is fifteen times as hot. Later versions of V8 reject this flag.
-  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : []),
-];
 
 const PAGE_TESTS = 'src/**/*.page.test.ts';
 const SVELTE_ENV = fileURLToPath(new URL('src/app/testing/svelte-env.ts', import.meta.url));

@@ -12,19 +12,14 @@ export async function previewPainter(stylesheet: string): Promise<(svg: string) 
   const read = (file: string): Buffer => readFileSync(require.resolve(file));
   await (initialized ??= initWasm(read('@resvg/resvg-wasm/index_bg.wasm')));
   const fontBuffers = [
-    // resvg takes no weight from a variable font. The page's own Inter comes last, for its arrows and ticks.
-    ...[400, 700].map((weight) =>
-      read(`@fontsource/inter/files/inter-latin-${weight}-normal.woff2`),
-    ),
-    ...['jetbrains-mono-regular', 'jetbrains-mono-bold', 'inter', 'dejavu-symbols'].map((name) =>
-      readFileSync(new URL(`${name}.woff2`, OWN_FONTS)),
-    ),
+    // resvg takes no weight from a variable font, so the page's own fonts only supply the symbols.
+    ...[400, 700].map((weight) => read(`@fontsource/inter/files/inter-latin-${weight}-normal.woff2`)),
+    ...['inter', 'dejavu-symbols'].map((name) => readFileSync(new URL(`${name}.woff2`, OWN_FONTS))),
   ];
   const values = lightValues(stylesheet);
-  const rules = plainRules(stylesheet);
   return (svg) => {
-    const styled = svg.replace('>', () => `><style>${rules}</style>`);
-    const painter = new Resvg(withoutVariables(styled, values), { font: { fontBuffers } });
+    const styled = svg.replace('>', () => `><style>${rulesFor(svg, stylesheet)}</style>`);
+    const painter = new Resvg(withoutVariables(styled, values), { font: { fontBuffers, monospaceFamily: 'Inter' } });
     const image = painter.render();
     const png = image.asPng();
     image.free();
@@ -33,28 +28,32 @@ export async function previewPainter(stylesheet: string): Promise<(svg: string) 
   };
 }
 
-/** The light theme comes first, so each custom property's first value is its own. */
+/** The light theme comes first in the stylesheet. */
 function lightValues(stylesheet: string): ReadonlyMap<string, string> {
-  const [theme = ''] = /[^{}]*--surface:[^}]*/.exec(stylesheet) ?? [];
-  const declarations = [...theme.matchAll(/(--[\w-]+):([^;]+)/g)];
+  const start = stylesheet.lastIndexOf('{', stylesheet.indexOf('--surface:'));
+  const block = stylesheet.slice(start, stylesheet.indexOf('}', start));
+  const declarations = [...block.matchAll(/(--[\w-]+):([^;]+)/g)];
   return new Map(declarations.map(([, name = '', value = '']) => [name, value.trim()]));
 }
 
-/** The rules outside of at-rules and without states, which are all that a still needs and that resvg reads. */
-function plainRules(stylesheet: string): string {
+/** The rules of the picture's components, without at-rules and pseudo-classes: a still needs none, and resvg reads none. */
+function rulesFor(svg: string, stylesheet: string): string {
   return stylesheet
     .replace(/@[^{]*\{(?:[^{}]|\{[^{}]*\})*\}/g, '')
     .replace(/:where\((\.[\w-]+)\)/g, '$1')
     .split(/(?<=\})/)
     .filter((rule) => /^[^:&<{]*\{[^{&<]*\}$/.test(rule))
+    .filter((rule) => rule.startsWith('svg') || svg.includes(/svelte-\w+/.exec(rule)?.[0] ?? rule))
     .join('');
 }
 
+/** Throws for a custom property that the theme lacks, which resvg would paint black. */
 function withoutVariables(text: string, values: ReadonlyMap<string, string>): string {
   const innermost = /var\((--[\w-]+)(?:,\s*([^()]*))?\)/g;
-  const replaced = text.replace(
-    innermost,
-    (_, name: string, fallback = 'inherit') => values.get(name) ?? (fallback as string),
-  );
+  const replaced = text.replace(innermost, (_, name: string, fallback: string | undefined) => {
+    const value = values.get(name) ?? fallback;
+    if (value === undefined) throw new Error(`A preview uses ${name}, which is not in theme.css.`);
+    return value;
+  });
   return replaced === text ? text : withoutVariables(replaced, values);
 }

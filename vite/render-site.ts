@@ -1,21 +1,26 @@
+import { fork, type ChildProcess } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { once } from 'node:events';
+import { on } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Worker } from 'node:worker_threads';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { build, type InlineConfig, type Rolldown } from 'vite';
-import type { Site } from '../src/site/page.ts';
+import type { Page, SitePart } from '../src/site/page.ts';
 import { documents } from './documents.ts';
 import { previewPainter } from './previews.ts';
+import { V8_FLAGS } from './v8-flags.ts';
 
-export interface RenderedSite extends Omit<Site, 'previews'> {
+export interface RenderedSite {
+  readonly home: Page;
+  readonly articles: readonly Page[];
   readonly stylesheet: string;
   readonly pageScript: string;
   /** Those two, the fonts and the previews, by their paths. */
   readonly files: ReadonlyMap<string, string | Uint8Array>;
 }
+
+const PROCESSES_MAX = 4;
 
 /** Bundles `src/site` for Node, and runs it. */
 export async function renderSite(root: string): Promise<RenderedSite> {
@@ -29,22 +34,47 @@ export async function renderSite(root: string): Promise<RenderedSite> {
         css = String(file.source).replaceAll('url(/assets/', 'url(./');
       else files.set(file.fileName, file.source);
     }
-    const worker = new Worker(join(folder, 'site.worker.mjs'));
-    const [[{ previews, ...pages }], script, paint] = await Promise.all([
-      once(worker, 'message') as Promise<[Site]>,
-      bundlePageScript(root),
-      previewPainter(css),
-    ]);
-    for (const [path, svg] of Object.entries(previews)) files.set(path, paint(svg));
+    const pages: Page[] = [];
+    const [script, paint] = await Promise.all([bundlePageScript(root), previewPainter(css)]);
+    await runJobs(join(folder, 'site.worker.mjs'), (part) => {
+      pages.push(...part.pages);
+      for (const [path, svg] of Object.entries(part.previews)) files.set(path, paint(svg));
+    });
+    const [home, ...articles] = pages.sort((one, other) => (one.path < other.path ? -1 : 1));
+    if (home?.path !== '') throw new Error('The home page was not rendered.');
     const [stylesheet, pageScript] = [hashedName(css, 'css'), hashedName(script, 'js')];
     return {
-      ...pages,
+      home,
+      articles,
       stylesheet,
       pageScript,
       files: files.set(stylesheet, css).set(pageScript, script),
     };
   } finally {
     await rm(folder, { recursive: true, force: true });
+  }
+}
+
+/** Shares the site's jobs among a process for each core. */
+async function runJobs(program: string, onresult: (part: SitePart) => void): Promise<void> {
+  const children = Array.from({ length: Math.min(PROCESSES_MAX, availableParallelism()) }, () =>
+    fork(program, { execArgv: V8_FLAGS, serialization: 'advanced' }),
+  );
+  let next = 0;
+  const work = async (child: ChildProcess): Promise<void> => {
+    child.send(next++);
+    for await (const message of on(child, 'message', { close: ['exit'] })) {
+      const [part] = message as [SitePart | null];
+      if (part === null) return;
+      child.send(next++);
+      onresult(part);
+    }
+    throw new Error('A page of the site could not be rendered. The reason is above.');
+  };
+  try {
+    await Promise.all(children.map(work));
+  } finally {
+    for (const child of children) child.kill();
   }
 }
 

@@ -1,10 +1,7 @@
-import type { Language } from '../i18n/messages';
-
 /** A page of the site, before the names of the application's files are known. */
 export interface Page {
-  /** Its folder, relative to the site's root and with a slash at the end. */
+  /** Its folder, relative to the site's root and with a slash at the end. The home page's is empty. */
   readonly path: string;
-  readonly language: Language;
   /** The value of the `lang` attribute. */
   readonly languageTag: string;
   readonly title: string;
@@ -18,9 +15,8 @@ export interface Page {
   readonly scenario?: { readonly id: string; readonly player: string };
 }
 
-export interface Site {
-  readonly home: Page;
-  readonly articles: readonly Page[];
+export interface SitePart {
+  readonly pages: readonly Page[];
   /** SVG documents, by the path of the PNG file that is made of each. */
   readonly previews: Readonly<Record<string, string>>;
 }

@@ -20,10 +20,12 @@ import type {
 import { Simulation } from '../worker/simulation';
 import { MemoryKeyValue } from '../worker/storage/memory-key-value';
 import { OnlyTab } from '../worker/tabs/tabs';
+import { Sweep } from '../worker/try-it/sweep';
 
 export interface ArticleStep extends StepInfo {
-  readonly moment: Moment;
-  /** The frame of the step before, from which the figure plays; null if nothing happens in between. */
+  /** Null for a step without a figure. */
+  readonly moment: Moment | null;
+  /** The frame of the step before, from which the figure plays. */
   readonly from: number | null;
   /** Those that this step answers. */
   readonly questions: readonly QuestionInfo[];
@@ -47,6 +49,7 @@ export class Reader {
   private readonly simulator: Simulator;
   /** A chart has no words, so it serves every language. */
   private readonly charts = new Map<string, TryChart>();
+  private readonly openRuns: string[] = [];
 
   constructor() {
     let ids = 0;
@@ -78,32 +81,41 @@ export class Reader {
   }
 
   async article(scenarioId: string): Promise<ArticleContent> {
-    const { run } = await this.ask({ type: 'openScenario', scenarioId, at: 0 });
+    const { run } = await this.open(scenarioId, 0);
     const steps: ArticleStep[] = [];
     for (const step of run.beats) {
       const before = steps.at(-1);
+      // Only a lesson's opening is about its picture. Any other shows empty brokers.
+      const matters = before === undefined ? run.conclusion !== null : before.frame < step.frame;
       steps.push({
         ...step,
-        moment: await this.momentAt(run, step.frame),
-        from: before !== undefined && before.frame < step.frame ? before.frame : null,
+        moment: matters ? await this.momentAt(run, step.frame) : null,
+        from: before?.frame ?? null,
         questions: run.questions.filter(
           (question) => question.step > (before?.step ?? 0) && question.step <= step.step,
         ),
       });
     }
-    await this.ask({ type: 'closeRun', runId: run.runId });
     return { run, steps, tryIt: run.hasTryIt ? await this.tryIt(scenarioId) : null };
   }
 
+  /** Closes the runs of the articles so far. Until then, an article in another language replays nothing. */
+  async release(): Promise<void> {
+    for (const runId of this.openRuns.splice(0)) await this.ask({ type: 'closeRun', runId });
+  }
+
+  private async open(scenarioId: string, at: number | string) {
+    const opened = await this.ask({ type: 'openScenario', scenarioId, at });
+    this.openRuns.push(opened.run.runId);
+    return opened;
+  }
+
   private async tryIt(scenarioId: string): Promise<ArticleTry | null> {
-    const { run, frame } = await this.ask({ type: 'openScenario', scenarioId, at: TRY_LABEL });
+    const { run, frame } = await this.open(scenarioId, TRY_LABEL);
     const { tryIt: info } = run;
     if (info === null) return null;
     const moment = await this.momentAt(run, frame);
-    await this.ask({ type: 'closeRun', runId: run.runId });
-    let chart = this.charts.get(scenarioId);
-    while (chart?.isComplete !== true)
-      ({ chart } = await this.ask({ type: 'tryChart', scenarioId, option: info.option }));
+    const chart = this.charts.get(scenarioId) ?? (await chartOf(scenarioId));
     this.charts.set(scenarioId, chart);
     const caption = run.beats.find((step) => step.frame === frame)?.text ?? '';
     const explanation = caption.replace(info.result.headline, '').trim();
@@ -115,5 +127,16 @@ export class Reader {
     const [frame] = (await this.ask({ type: 'frames', runId: run.runId, ...range })).frames;
     if (frame === undefined) throw new Error(`${run.title} has no frame ${index}.`);
     return { before: null, frame, progress: 1 };
+  }
+}
+
+/** The player's request for a chart also prepares a picture for each point, which takes as long again. */
+async function chartOf(scenarioId: string): Promise<TryChart> {
+  const lesson = await scenarioLoaders.get(scenarioId)?.();
+  if (lesson?.tryIt === undefined) throw new Error(`${scenarioId} has no Try it.`);
+  const sweep = await Sweep.of(lesson, lesson.tryIt);
+  for (;;) {
+    const chart = await sweep.extend(null);
+    if (chart.isComplete) return chart;
   }
 }

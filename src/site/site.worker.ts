@@ -1,5 +1,9 @@
-/** Renders the site in a thread of its own, while the build bundles the application. */
-import { parentPort } from 'node:worker_threads';
-import { renderSite } from './render-site';
+/** One of the processes that render the site. It responds to a job's number with its result, or with null past the last. */
+import { siteJobs } from './site-jobs';
 
-parentPort?.postMessage(await renderSite());
+const jobs = siteJobs();
+
+process.on('message', (index: number) => {
+  // A rejection ends the process, and so the build.
+  void jobs.then(async (all) => process.send?.((await all[index]?.()) ?? null));
+});

@@ -2,11 +2,18 @@
 
 <script lang="ts">
   import { Stage } from '../../app/drawing';
-  import type { FrameData } from '../../worker/protocol';
+  import type { Moment } from '../../app/run/moment';
+  import type { Internal } from '../../core/internals';
   import { PREVIEW_SIZE } from '../page';
 
   /** The picture that a chat shows for a link. */
-  const { frame, label, heading }: { frame: FrameData; label: string; heading: string } = $props();
+  interface Props {
+    readonly moment: Moment;
+    readonly internals: readonly Internal[];
+    readonly label: string;
+    readonly heading: string;
+  }
+  const { moment, internals, label, heading }: Props = $props();
   const { width, height } = PREVIEW_SIZE;
   const [MARGIN, TOP] = [24, 140];
 </script>
@@ -19,11 +26,6 @@
   </g>
   <text x="40" y="114" font-size="52" font-weight="700" fill="var(--ink)">{heading}</text>
   <g transform="translate({MARGIN} {TOP})">
-    <Stage
-      moment={{ before: null, frame, progress: 1 }}
-      width={width - 2 * MARGIN}
-      height={height - TOP - 10}
-      scale={1.3}
-    />
+    <Stage {moment} {internals} width={width - 2 * MARGIN} height={height - TOP - 10} scale={1.3} />
   </g>
 </svg>

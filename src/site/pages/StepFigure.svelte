@@ -8,10 +8,10 @@
   const { run, step, href }: { run: RunInfo; step: ArticleStep; href: string } = $props();
 </script>
 
-<Figure name={step.name} from={step.from} {href}>
-  <div class="wide"><FigureStage {run} moment={step.moment} form="wide" /></div>
-  <div class="narrow"><FigureStage {run} moment={step.moment} form="narrow" /></div>
-</Figure>
+{#if step.moment !== null}<Figure name={step.name} from={step.from} {href}>
+    <div class="wide"><FigureStage {run} moment={step.moment} form="wide" /></div>
+    <div class="narrow"><FigureStage {run} moment={step.moment} form="narrow" /></div>
+  </Figure>{/if}
 
 <style>
   .narrow {

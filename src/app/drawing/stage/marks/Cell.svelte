@@ -30,6 +30,8 @@
   const look = $derived(
     truncated ? 'truncated' : deleted ? 'deleted' : down ? 'stored' : solid ? 'solid' : 'hatched',
   );
+  const onSolid = $derived(hue === 'ink3' ? 'ink' : `on-${hue}`);
+  const ink = $derived(receded ? 'ink2' : look === 'solid' ? onSolid : 'ink');
 
   function baselineOf({ box, fontSize, corner }: Cell): number {
     return (box.height + (corner === null ? 0 : CORNER_HEIGHT)) / 2 + fontSize * 0.35;
@@ -43,7 +45,12 @@
   }
 </script>
 
-<g transform="translate({cell.box.x} {cell.box.y})" class="{hue} {look} {receded ? 'receded' : ''}">
+<g
+  transform="translate({cell.box.x} {cell.box.y})"
+  class="{look} {receded ? 'receded' : ''}"
+  color="var(--{hue})"
+  fill="var(--{ink})"
+>
   <rect
     width={cell.box.width}
     height={cell.box.height}
@@ -58,28 +65,9 @@
 </g>
 
 <style>
-  .e0 {
-    --hue: var(--e0);
-    --on-hue: var(--on-e0);
-  }
-  .e1 {
-    --hue: var(--e1);
-    --on-hue: var(--on-e1);
-  }
-  .e2 {
-    --hue: var(--e2);
-    --on-hue: var(--on-e2);
-  }
-  .ink3 {
-    --hue: var(--ink3);
-    --on-hue: var(--ink);
-  }
   rect {
-    stroke: var(--hue);
+    stroke: currentcolor;
     stroke-width: 2;
-  }
-  text {
-    fill: var(--ink);
   }
   .value {
     font-weight: 700;
@@ -90,11 +78,9 @@
     stroke-width: 1.5;
     stroke-linecap: round;
   }
-  :is(.solid, .stored) rect {
-    fill: var(--hue);
-  }
-  .solid text {
-    fill: var(--on-hue);
+  .solid rect,
+  .stored rect {
+    fill: currentcolor;
   }
   .truncated rect {
     fill: var(--bad-bg);
@@ -114,10 +100,8 @@
     stroke-opacity: 0.5;
   }
   .stored rect,
-  .receded:is(.solid, .stored) rect {
+  .receded.solid rect,
+  .receded.stored rect {
     fill-opacity: 0.14;
-  }
-  .receded text {
-    fill: var(--ink2);
   }
 </style>
