@@ -42,6 +42,7 @@ const USAGE = `npm run bench -- [options]
   --live          measure only live play
   --fault         measure only dragging a fault in a five-minute run
   --try           measure only the slider of every lesson's Try it
+  --articles      measure only the first picture of an article against the player's, on a slow connection
   --growth        measure only ten times the commands, held messages and waiting requests; needs no browser
   --partitions    measure only several partitions against one; needs no browser
   --simulation    measure only ten minutes of a cluster, against release 0.3.0; needs no browser
@@ -56,6 +57,7 @@ const PARTS = [
   'live',
   'fault',
   'try',
+  'articles',
   'growth',
   'partitions',
   'simulation',
@@ -124,6 +126,12 @@ async function run(builds) {
   const ask = (type, sizes = lengths) =>
     askModelWorker(context, url, join(workDir, 'model'), { type, lengths: sizes });
   const isComparison = builds.length > 1;
+  if (options.articles) {
+    const { articlesTable } = await importTypeScript('scripts/bench/articles.ts');
+    const [head, ...rows] = await articlesTable(context.browser(), url, options.tiny ? 1 : 5);
+    console.log(table(head, rows));
+    return;
+  }
   // The model worker goes first: once the service worker is installed, Playwright cannot serve its script.
   if (options.fault) {
     const { fault } = await ask('runFiles', []);
@@ -218,6 +226,7 @@ function readOptions() {
         live: { type: 'boolean', default: false },
         fault: { type: 'boolean', default: false },
         try: { type: 'boolean', default: false },
+        articles: { type: 'boolean', default: false },
         growth: { type: 'boolean', default: false },
         partitions: { type: 'boolean', default: false },
         simulation: { type: 'boolean', default: false },

@@ -13,13 +13,17 @@ export async function previewPainter(stylesheet: string): Promise<(svg: string) 
   await (initialized ??= initWasm(read('@resvg/resvg-wasm/index_bg.wasm')));
   const fontBuffers = [
     // resvg takes no weight from a variable font, so the page's own fonts only supply the symbols.
-    ...[400, 700].map((weight) => read(`@fontsource/inter/files/inter-latin-${weight}-normal.woff2`)),
+    ...[400, 700].map((weight) =>
+      read(`@fontsource/inter/files/inter-latin-${weight}-normal.woff2`),
+    ),
     ...['inter', 'dejavu-symbols'].map((name) => readFileSync(new URL(`${name}.woff2`, OWN_FONTS))),
   ];
   const values = lightValues(stylesheet);
   return (svg) => {
     const styled = svg.replace('>', () => `><style>${rulesFor(svg, stylesheet)}</style>`);
-    const painter = new Resvg(withoutVariables(styled, values), { font: { fontBuffers, monospaceFamily: 'Inter' } });
+    const painter = new Resvg(withoutVariables(styled, values), {
+      font: { fontBuffers, monospaceFamily: 'Inter' },
+    });
     const image = painter.render();
     const png = image.asPng();
     image.free();

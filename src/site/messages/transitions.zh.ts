@@ -13,7 +13,7 @@ export const transitions: Translation<typeof english> = {
   'follower-rejoins-the-isr':
     '到目前为止，出故障的都是 follower。如此小心地维护 ISR，是为了应对 leader 出故障的那一天。',
   'leader-failover':
-    '这个 leader 确实崩溃了。但控制器只能看到心跳缺失，所以它也可能替换一个仍在运行的 leader。',
+    '这个 leader 确实崩溃了。但 controller 只能看到心跳缺失，所以它也可能替换一个仍在运行的 leader。',
   'deposed-leader-is-fenced':
     '最后，两个 broker 删除了一条新 leader 没有的记录。它们怎么知道该删什么？被删的会不会是已确认的记录？',
   'log-truncation':
@@ -21,7 +21,7 @@ export const transitions: Translation<typeof english> = {
   'unclean-leader-election':
     '使用 acks=all 且不进行 unclean 选举时，故障会让生产者收到错误，然后重试。重试本身也有风险。',
   'retries-and-idempotence':
-    '以上就是一个分区的复制过程。第 2 部分把同样的规则用于集群，其中许多分区共用每个 broker。',
+    '以上就是一个分区的复制过程。第二部分把同样的规则用于集群，其中许多分区共用每个 broker。',
   'topic-across-brokers':
     '每个 broker 在各个分区中的角色不同，所以一次崩溃会同时造成几种不同的故障。',
   'one-crash-many-partitions': '崩溃是意外。更多时候是你主动停止 broker，这时的节奏由你掌握。',
@@ -32,5 +32,5 @@ export const transitions: Translation<typeof english> = {
   'reading-from-a-follower':
     '每个副本一直留在创建它的 broker 上。最后一课要迁移一个副本，用的仍是同样的拉取和同样的 ISR。',
   'moving-a-replica':
-    '课程到此结束。follower 拉取数据，高水位跟随最慢的 ISR 成员，控制器决定谁是 leader、谁处于同步状态。现在看看这些规则对你自己的集群意味着什么。',
+    '课程到此结束。follower 拉取数据，高水位跟随最慢的 ISR 成员，controller 决定谁是 leader、谁处于同步状态。现在看看这些规则对你自己的集群意味着什么。',
 };

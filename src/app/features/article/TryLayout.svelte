@@ -24,7 +24,7 @@
 <style>
   .layout {
     display: grid;
-    grid-template: 'picture' auto 'headline' 4.2em 'panel' 310px / minmax(0, 1fr);
+    grid-template: 'picture' auto 'headline' 4.2em 'panel' 290px / minmax(0, 1fr);
     gap: 0 16px;
     font-size: 16px;
     line-height: 1.3;
@@ -50,6 +50,12 @@
   /* The article has asked the question already. */
   .panel :global(h2) {
     display: none;
+  }
+  /* The stage stays in view while a finger is on the slider. */
+  @media (width < 760px) {
+    .picture :global(svg.stage) {
+      max-height: max(300px, 100svh - 370px);
+    }
   }
   @media (width >= 760px) {
     .layout {

@@ -1,0 +1,158 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
+import type { Page } from '@playwright/test';
+import { COURSE } from '../src/content/course/order';
+import { violationsInBothThemes } from './axe';
+import { expect, test } from './simulator-page';
+
+const LESSON = 'learn/follower-leaves-the-isr/';
+/** The crawl resolves links below a path, as a host may serve the site. */
+const BASE = 'https://example.org/some/path/';
+
+const fileAt = (path: string) => readFileSync(`dist/${path.replace(/(^|\/)$/, '$1index.html')}`);
+const allOf = (html: string, pattern: RegExp) =>
+  [...html.matchAll(pattern)].map(([, one]) => one ?? '');
+
+test('without scripts, every page is reached from the home page, and is small and its own @quick', () => {
+  const pages = new Map([['', fileAt('').toString()]]);
+  const files = new Map<string, Buffer>();
+  const broken: string[] = [];
+  for (const [path, html] of pages) {
+    for (const link of new Set(allOf(html, /(?: href| src|"og:image" content)="([^"]*)"/g))) {
+      const url = new URL(link, BASE + path);
+      // With SITE_URL, canonical links and previews are absolute.
+      if (/^https:/.test(link)) continue;
+      if (!url.href.startsWith(BASE)) broken.push(`${path}: ${link}`);
+      const target = url.pathname.slice(new URL(BASE).pathname.length);
+      if (/\.\w+$/.test(target)) files.set(target, files.get(target) ?? fileAt(target));
+      else if (!pages.has(target)) pages.set(target, fileAt(target).toString());
+      const id = decodeURIComponent(url.hash.slice(1));
+      if (target !== '' && id !== '' && pages.get(target)?.includes(` id="${id}"`) !== true)
+        broken.push(`${path}: ${link}`);
+    }
+  }
+  expect(broken).toEqual([]);
+
+  const built = readdirSync('dist', { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('index.html'))
+    .map((name) => name.replaceAll('\\', '/').replace('index.html', ''));
+  expect([...pages.keys()].sort()).toEqual(built.sort());
+  expect(built).toEqual(expect.arrayContaining(COURSE.map((id) => `zh/learn/${id}/`)));
+  for (const pattern of [/<title>([^<]*)/, /name="description" content="([^"]*)/]) {
+    const texts = [...pages.values()].map((html) => pattern.exec(html)?.[1]);
+    expect(texts.filter((text, at) => !text || texts.indexOf(text) !== at)).toEqual([]);
+  }
+
+  const shared = [...files].filter(([path]) => path.startsWith('assets/site-'));
+  const sharedSize = shared.reduce((sum, [, file]) => sum + gzipSync(file).length, 0);
+  expect(shared).toHaveLength(2);
+  const tooLarge = [...pages].filter(([, html]) => gzipSync(html).length + sharedSize > 50_000);
+  expect(tooLarge.map(([path]) => path)).toEqual([]);
+  // The content security policy would drop them.
+  expect(
+    [...pages].filter(([, html]) => /<[^>]* style=|<style/.test(html)).map(([path]) => path),
+  ).toEqual([]);
+  const previews = COURSE.map((id) => fileAt(`learn/previews/${id}.png`));
+  expect(new Set(previews.map((png) => png.toString('base64'))).size).toBe(COURSE.length);
+  expect(new Set(previews.map((png) => `${png.readUInt32BE(16)}x${png.readUInt32BE(20)}`))).toEqual(
+    new Set(['1200x630']),
+  );
+});
+
+/** Where every section is on the page. */
+const positionsIn = (page: Page) =>
+  page
+    .locator('section[id], figure')
+    .evaluateAll((all) =>
+      all.map((each) => Math.round(each.getBoundingClientRect().top + scrollY)),
+    );
+
+test('a figure plays and the Try it works in place, with one worker and no shift @quick', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.enableAnimation();
+  await page.goto(LESSON);
+  await page.evaluate(() => document.fonts.ready);
+  const positions = await positionsIn(page);
+  expect(page.workers()).toHaveLength(0);
+
+  const figure = page.locator('#step-healthy figure');
+  const live = figure.locator('[data-live] svg.stage');
+  const shown = await figure.locator('[data-live]').evaluateHandle((target) => {
+    const labels = new Set<string>();
+    const note = () => labels.add(target.querySelector('svg')?.ariaLabel ?? '');
+    new MutationObserver(note).observe(target, { subtree: true, attributes: true });
+    return labels;
+  });
+  const still = await figure.getByRole('img').getAttribute('aria-label');
+  await figure.getByRole('button', { name: 'Play this' }).click();
+  await expect
+    .poll(() => shown.evaluate((labels) => [...labels]))
+    .toEqual(expect.arrayContaining([expect.stringContaining('Broker 1 appends “a”')]));
+  await expect(figure.getByRole('button', { name: 'Play this' })).toBeVisible();
+  await expect(live).toHaveCount(0);
+  await expect(figure.getByRole('img')).toHaveAttribute('aria-label', still ?? '');
+
+  await page.locator('#section-try').scrollIntoViewIfNeeded();
+  await page.getByRole('slider').press('End');
+  await expect(page.getByTestId('try-headline')).toContainText('broker 3 is removed from the ISR');
+  expect(page.workers()).toHaveLength(1);
+  expect(await positionsIn(page)).toEqual(positions);
+
+  await figure.getByRole('link', { name: /^Open in the player/ }).click();
+  await expect(page.getByTestId('caption')).toContainText('all three replicas store it');
+});
+
+test('Stop and another figure end a figure’s motion', async ({ simulator, page }) => {
+  await simulator.enableAnimation();
+  await page.goto(LESSON);
+  const [first, second] = [page.locator('#step-healthy'), page.locator('#step-lagging')];
+  await first.getByRole('button').click();
+  await expect(first.locator('[data-live] svg')).toBeVisible();
+  await second.getByRole('button').click();
+  await expect(first.locator('[data-live] svg')).toHaveCount(0);
+  await second.getByRole('button', { name: 'Stop' }).click();
+  await expect(page.locator('[data-from] [data-live] svg')).toHaveCount(0);
+  await expect(second.getByRole('img')).toBeVisible();
+});
+
+test('a position after the # opens in the player, in the article’s language', async ({ page }) => {
+  await page.goto(`zh/${LESSON}#try-20000-10000`);
+  await expect(page).toHaveURL(/\/\?lang=zh#\/kafka\/follower-leaves-the-isr\/try-20000-10000$/);
+  await page.goto('learn/session-timeout-versus-lag-time/#12?view=space-time');
+  await expect(page).toHaveURL(/\/#\/kafka\/session-timeout-versus-lag-time\/12\?view=space-time$/);
+});
+
+for (const path of [
+  LESSON,
+  'zh/learn/one-crash-many-partitions/',
+  'learn/minikafka/isr-membership-conditions/',
+  'learn/',
+  'learn/questions/',
+]) {
+  test(`${path} is accessible, and fits a phone`, async ({ page }) => {
+    await page.goto(path);
+    expect(await violationsInBothThemes(page)).toEqual([]);
+    await page.setViewportSize({ width: 320, height: 640 });
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+    expect(await violationsInBothThemes(page)).toEqual([]);
+  });
+}
+
+test('without JavaScript, the home page leads to a whole lesson', async ({ browser, baseURL }) => {
+  const context = await browser.newContext({ javaScriptEnabled: false });
+  const page = await context.newPage();
+  await page.goto(baseURL ?? '');
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('your order was saved');
+  await expect(page.getByRole('img', { name: /^Broker 1 has the orders/ })).toBeVisible();
+  await page.getByRole('link', { name: /A follower falls out of the ISR/ }).click();
+  await expect(page.getByRole('img', { name: /In-sync replicas/ })).toHaveCount(10);
+  await expect(page.getByRole('img', { name: /Removed from the ISR/ })).toBeVisible();
+  await expect(page.getByRole('button')).toHaveCount(0);
+  const answer = page.getByText('The answer is: acknowledged.');
+  await expect(answer).toBeHidden();
+  await page.getByText('Show the answer').click();
+  await expect(answer).toBeVisible();
+  await context.close();
+});
