@@ -2,8 +2,9 @@
   import { embedDialog as t } from './messages/embed-dialog';
   import { tryLabelAt } from '../../../input/try-position';
   import type { RunInfo } from '../../../worker/protocol';
+  import { phoneStageHeight } from '../../drawing/layout';
   import Dialog from '../../ui/Dialog.svelte';
-  import { formatEmbedUrl, LANGUAGES, originOf, PARTS, THEMES, DEFAULT_PARTS, VIEWS } from './url';
+  import { formatEmbedUrl, LANGUAGES, originOf, PARTS, THEMES, VIEWS } from './url';
   import type { Part } from './url';
   import EmbedHtml from './EmbedHtml.svelte';
   import { frameHtml, SIZES, sizeOf, defaultHeight } from './snippet';
@@ -13,17 +14,22 @@
 
   /** Makes the text with which a page of one’s own shows the open scenario or run, from a few choices. */
   const { run, onclose }: { run: RunInfo; onclose: () => void } = $props();
-  const { session, narrative, view: shownView } = getRunContext();
+  const { session, narrative, detail, view: shownView } = getRunContext();
 
   const STARTS = ['frame', 'beat', 'opening'] as const;
   const TONGUES = ['', ...LANGUAGES] as const;
-  let parts = $state<readonly Part[]>(DEFAULT_PARTS);
+  let parts = $state<readonly Part[]>(['stage', 'sentence']);
   let start = $state<(typeof STARTS)[number]>('frame');
   let theme = $state<Theme>('system');
   let language = $state<(typeof TONGUES)[number]>('');
   let view = $state<View>(shownView.current);
-  let autoplay = $state(false);
-  let stores = $state(false);
+  const switches = $state({
+    questions: false,
+    tryIt: false,
+    resize: true,
+    autoplay: false,
+    store: false,
+  });
   let width = $state('');
   /** Null: as high as the parts need. */
   let wantedHeight = $state<string | null>(null);
@@ -39,7 +45,18 @@
   });
 
   const { index } = $derived(session);
-  const height = $derived(wantedHeight ?? String(defaultHeight(parts)));
+  /** The caption has the questions and the Next button. The panel asks in any case. */
+  const offered = $derived({
+    questions: run.questions.length > 0 && parts.includes('sentence') && !parts.includes('panel'),
+    tryIt: run.hasTryIt && !run.isOwn && parts.includes('sentence') && parts.includes('stage'),
+  });
+  const asksQuestions = $derived(offered.questions && switches.questions);
+  const stageHeight = $derived(
+    phoneStageHeight(run.config.brokers.length, detail.internals, run.partitions),
+  );
+  const height = $derived(
+    wantedHeight ?? String(defaultHeight({ parts, asksQuestions }, stageHeight)),
+  );
   const isWidth = $derived(width.trim() === '' || sizeOf(width, 'width') !== null);
   const isHeight = $derived(sizeOf(height, 'height') !== null);
   const isOrigin = $derived(origin === '' || originOf(origin) !== null);
@@ -57,7 +74,11 @@
     const { partition } = session;
     const address = formatEmbedUrl({
       place: { modelId, scenarioId, at, ...(partition !== null && { partition }) },
-      ...{ parts, theme, view, autoplay, stores },
+      ...{ parts, theme, view, asksQuestions },
+      offersTryIt: offered.tryIt && switches.tryIt,
+      resizes: switches.resize,
+      autoplay: switches.autoplay,
+      stores: switches.store,
       language: language === '' ? null : language,
       origin: origin === '' ? null : origin,
     });
@@ -67,6 +88,7 @@
       title: `${title} · isrscope`,
       width: sizeOf(width, 'width'),
       height: px,
+      resizes: switches.resize,
     });
   });
 
@@ -89,6 +111,19 @@
     parts = PARTS.filter((one) => (one === part ? isChosen : parts.includes(one)));
   }
 </script>
+
+{#snippet checkbox(name: keyof typeof switches, label: string)}
+  <label class="switch">
+    <input
+      type="checkbox"
+      checked={switches[name]}
+      onchange={(event) => {
+        switches[name] = event.currentTarget.checked;
+      }}
+    />
+    {label}
+  </label>
+{/snippet}
 
 <Dialog title={run.isOwn ? t().embedThisRun : t().embedThisScenario} {onclose}>
   {#if isTooLarge}<p role="alert">{t().tooLarge}</p>{:else}<p>{t().introduction}</p>{/if}
@@ -176,7 +211,7 @@
       {/if}
     </label>
     <label>
-      <span>{t().height}</span>
+      <span>{switches.resize ? t().fallbackHeight : t().height}</span>
       <input
         inputmode="numeric"
         value={height}
@@ -206,26 +241,11 @@
       {#if !isOrigin}<small id="embed-origin-problem">{t().invalidOrigin}</small>{/if}
     </label>
   </div>
-  <label class="switch">
-    <input
-      type="checkbox"
-      checked={autoplay}
-      onchange={(event) => {
-        autoplay = event.currentTarget.checked;
-      }}
-    />
-    {t().autoplay}
-  </label>
-  <label class="switch">
-    <input
-      type="checkbox"
-      checked={stores}
-      onchange={(event) => {
-        stores = event.currentTarget.checked;
-      }}
-    />
-    {t().store}
-  </label>
+  {#if offered.questions}{@render checkbox('questions', t().questions)}{/if}
+  {#if offered.tryIt}{@render checkbox('tryIt', t().tryIt)}{/if}
+  {@render checkbox('resize', t().resize)}
+  {@render checkbox('autoplay', t().autoplay)}
+  {@render checkbox('store', t().store)}
   {#if html !== null}<EmbedHtml {html} />{/if}
 </Dialog>
 

@@ -42,6 +42,8 @@ export type EmbedMessage =
     }
   /** Sent after the first `frame`, and whenever the last step reached changes. `text` is its narration. */
   | ({ readonly type: 'beat'; readonly text: string | null } & EmbedBeat)
+  /** Sent with `resize=1`, whenever the height in px that the iframe needs at its width changes. Steps do not change it, but opening a Try it can. */
+  | { readonly type: 'height'; readonly height: number }
   /** The URL is invalid (sent before `ready`), or a message is. */
   | ({ readonly type: 'error' } & Problem);
 
@@ -55,16 +57,16 @@ const isrscope = v.literal(EMBED_VERSION);
 const hostMessage = v.variant('type', [
   v.strictObject({
     isrscope,
-    /** `play` plays, from the start if it is at the end, and stops at questions if the panel is shown. `pause` also cancels a `play` that has not started yet. */
+    /** `play` plays, from the start if it is at the end, and stops at questions if they are asked. `pause` also cancels a `play` that has not started yet. */
     type: v.picklist(['play', 'pause']),
   }),
   v.strictObject({
     isrscope,
     /** `seek` moves the playhead, and takes one of the next two fields. */
     type: v.literal('seek'),
-    /** A frame, from 0 to `frames` - 1. */
+    /** A frame, from 0 to `frames` - 1. A Try it has its own frames, which count while it is shown. */
     frame: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(0))),
-    /** The label of a step. */
+    /** The label of a step, or a position of the lesson's Try it, such as `try`. Moving between the two sends no `ready`. */
     beat: v.exactOptional(v.pipe(v.string(), v.minLength(1), v.maxLength(LABEL_MAX))),
   }),
 ]);

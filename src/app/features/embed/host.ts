@@ -9,19 +9,21 @@ export interface Host {
 }
 
 /**
- * The page that holds this one in a frame, if it is of `origin`: nothing is sent to any other, and nothing of any
- * other window or origin is heard. Without an origin (null), or where no page is around this one, nobody is.
+ * The parent page. With an `origin`, only a parent of that origin is told anything or heard. Without one, the parent
+ * is never heard, and is told only the height, which a snippet needs before its author knows where it will be pasted.
  */
 export function hostOf(origin: string | null): Host {
   const { parent } = window;
-  const isAlone = origin === null || parent === window;
+  const isAlone = parent === window;
   return {
     tell: (message) => {
+      const receiver = origin ?? (message.type === 'height' ? '*' : null);
+      if (isAlone || receiver === null) return;
       // The browser gives it to this origin alone, whatever page is there by now.
-      if (!isAlone) parent.postMessage({ isrscope: EMBED_VERSION, ...message }, origin);
+      parent.postMessage({ isrscope: EMBED_VERSION, ...message }, receiver);
     },
     listen: (listener) => {
-      if (isAlone) return;
+      if (isAlone || origin === null) return;
       addEventListener('message', (event: MessageEvent<unknown>) => {
         if (event.source === parent && event.origin === origin) listener(event.data);
       });

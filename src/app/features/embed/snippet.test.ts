@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { frameHtml, sizeOf, defaultHeight } from './snippet';
+import type { Part } from './url';
 
 test('the iframe HTML has the title and size, and escapes attribute values', () => {
   const html = frameHtml({
@@ -7,6 +8,7 @@ test('the iframe HTML has the title and size, and escapes attribute values', () 
     title: 'He said "a < b"',
     width: null,
     height: 640,
+    resizes: false,
   });
   expect(html).toContain('src="https://host.example/?embed=1&amp;beat=a%22b#/kafka/x"');
   expect(html).toContain('title="He said &quot;a &lt; b&quot;"');
@@ -26,6 +28,9 @@ test('sizes are whole numbers within what a frame may have', () => {
 });
 
 test('more parts are higher, and none is lower than a frame may be', () => {
-  expect(defaultHeight(['sentence'])).toBe(240);
-  expect(defaultHeight(['stage', 'timeline'])).toBeGreaterThan(defaultHeight(['stage']));
+  const height = (parts: readonly Part[], asksQuestions = false) =>
+    defaultHeight({ parts, asksQuestions }, 100);
+  expect(height(['stage'])).toBe(240);
+  expect(height(['stage', 'timeline'])).toBeGreaterThan(height(['stage']));
+  expect(height(['sentence'], true)).toBeGreaterThan(height(['sentence']));
 });

@@ -1,21 +1,27 @@
 import { parseWholeNumber } from '../../../input/whole-number';
-import type { Part } from './url';
+import { EMBED_VERSION } from './limits';
+import type { EmbedChoice } from './url';
 
 /** Least and most px that a frame may be wide or high. */
 export const SIZES = { width: { min: 320, max: 7680 }, height: { min: 240, max: 4320 } } as const;
 
-/** Px that each part takes in a wide frame; the panel stands beside the stage. */
-const HEIGHTS: Readonly<Record<Part, number>> = {
-  stage: 400,
-  sentence: 90,
-  timeline: 180,
-  panel: 0,
-};
-const FOOT = 34;
+/** The px that the parts below the stage take in a lesson, at a width of 360 px. */
+const HEIGHTS = { caption: 230, question: 80, timeline: 200, panel: 320, footer: 76 } as const;
 
-/** A height in px at which the parts need not be scrolled where the frame is wide. */
-export function defaultHeight(parts: readonly Part[]): number {
-  const needed = parts.reduce((sum, part) => sum + HEIGHTS[part], FOOT);
+/**
+ * The height in px for a host that runs no script. It suits a phone, because a wider frame gives what it does not need
+ * to the stage. `stageHeight` is what the scenario's stage needs on a phone.
+ */
+export function defaultHeight(
+  { parts, asksQuestions }: Pick<EmbedChoice, 'parts' | 'asksQuestions'>,
+  stageHeight: number,
+): number {
+  const heights = {
+    ...HEIGHTS,
+    stage: stageHeight,
+    sentence: HEIGHTS.caption + (asksQuestions ? HEIGHTS.question : 0),
+  };
+  const needed = parts.reduce<number>((sum, part) => sum + heights[part], HEIGHTS.footer);
   return Math.max(SIZES.height.min, Math.ceil(needed / 20) * 20);
 }
 
@@ -34,19 +40,31 @@ export function frameHtml(given: {
   readonly title: string;
   readonly width: number | null;
   readonly height: number;
+  /** Adds the script that follows the frame's `height` messages. */
+  readonly resizes: boolean;
 }): string {
-  const { address, title, width, height } = given;
+  const { address, title, width, height, resizes } = given;
   const attributes = {
     src: address,
     title,
     width: width === null ? '100%' : String(width),
     height: String(height),
     loading: 'lazy',
-    style: 'border: 0',
+    style: 'border: 0; max-width: 100%',
   };
   const written = Object.entries(attributes).map(([name, value]) => `${name}="${escaped(value)}"`);
-  return `<iframe\n  ${written.join('\n  ')}\n></iframe>`;
+  const frame = `<iframe\n  ${written.join('\n  ')}\n></iframe>`;
+  return resizes ? `${frame}\n${RESIZE_SCRIPT}` : frame;
 }
+
+/** It declares no name and finds the frame by the message's sender, so a page can have any number of copies. */
+const RESIZE_SCRIPT = `<script>
+  addEventListener('message', ({ source, data }) => {
+    if (data?.isrscope !== ${EMBED_VERSION} || data.type !== 'height') return;
+    for (const frame of document.querySelectorAll('iframe'))
+      if (frame.contentWindow === source) frame.style.height = data.height + 'px';
+  });
+</script>`;
 
 function escaped(text: string): string {
   return text

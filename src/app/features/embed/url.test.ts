@@ -25,6 +25,9 @@ describe('an address', () => {
       language: null,
       view: 'stage',
       autoplay: false,
+      asksQuestions: false,
+      offersTryIt: false,
+      resizes: false,
       origin: null,
       stores: false,
       problems: [],
@@ -33,7 +36,7 @@ describe('an address', () => {
 
   test('names everything that can be chosen', () => {
     const search =
-      '?embed=1&parts=panel,stage&theme=dark&lang=zh-CN&frame=12&view=space-time&autoplay=1&origin=https://a.example&store=1';
+      '?embed=1&parts=panel,stage&theme=dark&lang=zh-CN&frame=12&view=space-time&autoplay=1&questions=1&try=1&resize=1&origin=https://a.example&store=1';
     expect(parseEmbedUrl(search, HASH)).toMatchObject({
       place: { at: 12 },
       parts: ['stage', 'panel'],
@@ -41,6 +44,9 @@ describe('an address', () => {
       language: 'zh',
       view: 'space-time',
       autoplay: true,
+      asksQuestions: true,
+      offersTryIt: true,
+      resizes: true,
       origin: 'https://a.example',
       stores: true,
       problems: [],
@@ -66,6 +72,7 @@ describe('what is wrong is named, and what is right counts', () => {
     ['?embed=1&beat=', ['beat']],
     ['?embed=1&frame=3&beat=cut', ['beat']],
     ['?embed=1&autoplay=yes', ['autoplay']],
+    ['?embed=1&questions=on&try=2&resize=', ['questions', 'try', 'resize']],
     ['?embed=1&store=2', ['store']],
     ['?embed=1&view=list', ['view']],
     ['?embed=1&origin=https://a.example/', ['origin']],
@@ -126,6 +133,9 @@ test('what is written is read as it was chosen', () => {
     language: fc.constantFrom(null, 'en', 'zh'),
     view: fc.constantFrom('stage', 'space-time'),
     autoplay: fc.boolean(),
+    asksQuestions: fc.boolean(),
+    offersTryIt: fc.boolean(),
+    resizes: fc.boolean(),
     origin: fc.constantFrom(null, 'https://school.example', 'http://127.0.0.1:8080'),
     stores: fc.boolean(),
   });

@@ -15,11 +15,11 @@ import type { Theme } from '../../ui/theme.svelte';
 export const PARTS = [
   /** The cluster at the Basic level, with the internals that the scenario is about. */
   'stage',
-  /** The caption: a step's headline and explanation, or else an event. With `panel`, it has only the headline. */
+  /** The caption, with Back, Next and the number of the step. It has a step's headline and explanation, or else an event. With `panel`, it has only the headline. */
   'sentence',
   /** The timeline with its controls. Without it, the last line has the play button and the clock. */
   'timeline',
-  /** The Why panel, which is beside the stage from a width of 1024 px. Questions are asked only when it is shown. */
+  /** The Why panel, which is beside the stage from a width of 1024 px. It always asks the scenario's questions. */
   'panel',
 ] as const;
 export type Part = (typeof PARTS)[number];
@@ -49,7 +49,13 @@ const KNOWN: readonly string[] = [
   'view',
   /** `1` plays on opening, unless the reader prefers reduced motion. */
   'autoplay',
-  /** The host page's origin, such as `https://school.example`. Without it, no messages are exchanged. */
+  /** `1` stops at the scenario's questions, and asks them in the caption. */
+  'questions',
+  /** `1` lets Next go on from a lesson's last step to its Try it. */
+  'try',
+  /** `1` sends `height` messages. Without `origin`, any host page receives them, and nothing else. */
+  'resize',
+  /** The host page's origin, such as `https://school.example`. Only that page exchanges messages with the iframe. Without it, only `height` can be sent. */
   'origin',
   /** `1` saves position and progress in the browser, and follows the reader's choice of Basic or Internals. */
   'store',
@@ -76,7 +82,13 @@ export interface EmbedChoice {
   readonly language: Language | null;
   readonly view: View;
   readonly autoplay: boolean;
-  /** The origin of the page around it, with which messages are exchanged; null: none are. */
+  /** Whether the caption asks the questions where no panel does. */
+  readonly asksQuestions: boolean;
+  /** Whether Next leads from the last step to the Try it. */
+  readonly offersTryIt: boolean;
+  /** Whether the host is told the height that the embed needs. */
+  readonly resizes: boolean;
+  /** The origin of the only page with which messages are exchanged; null if none is named. */
   readonly origin: string | null;
   /** Whether the browser keeps the place and the progress, as it does for the page itself. */
   readonly stores: boolean;
@@ -98,13 +110,16 @@ export function parseEmbedUrl(search: string, hash: string): EmbedUrl {
   const at = reading.place();
   const view = reading.oneOf('view', VIEWS);
   const autoplay = reading.oneOf('autoplay', SWITCH) === '1';
+  const asksQuestions = reading.oneOf('questions', SWITCH) === '1';
+  const offersTryIt = reading.oneOf('try', SWITCH) === '1';
+  const resizes = reading.oneOf('resize', SWITCH) === '1';
   const origin = reading.origin();
   const stores = reading.oneOf('store', SWITCH) === '1';
   const link = readRoute(hash);
   const place = placeOf(link, at, reading);
   const { problems } = reading;
   const read = { parts, theme, language, autoplay, origin, stores, problems };
-  return { ...read, view: view ?? link.view, place };
+  return { ...read, asksQuestions, offersTryIt, resizes, view: view ?? link.view, place };
 }
 
 /** The address of an embedded scenario, relative to the page: from `?` on. What is as usual is left out. */
@@ -120,6 +135,9 @@ export function formatEmbedUrl(choice: EmbedChoice): string {
     beat: typeof place.at === 'string' ? place.at : null,
     view: view === 'stage' ? null : view,
     autoplay: autoplay ? '1' : null,
+    questions: choice.asksQuestions ? '1' : null,
+    try: choice.offersTryIt ? '1' : null,
+    resize: choice.resizes ? '1' : null,
     origin,
     store: stores ? '1' : null,
   };

@@ -16,10 +16,21 @@
     readonly context?: Snippet;
     /** The id of the button that plays on. Without one, the verdict has a button of its own. */
     readonly nextButtonId?: string;
+    /** False in an iframe, where scrolling to the question would scroll the host page. */
+    readonly revealsAnswers?: boolean;
+    /** Makes this a copy that is only measured, with a fixed choice or none. */
+    readonly sample?: { readonly choice: number | null };
   }
-  const { question, language, context, nextButtonId }: Props = $props();
+  const {
+    question,
+    language,
+    context,
+    nextButtonId,
+    revealsAnswers = true,
+    sample,
+  }: Props = $props();
   const { session, player, predictions } = getRunContext();
-  const chosen = $derived(predictions.choice);
+  const chosen = $derived((sample ?? predictions).choice);
   const isRight = $derived(chosen === question.right);
   const assumption = $derived(chosen === null ? null : (question.choices[chosen]?.ifOnly ?? null));
   /** What happens, as the caption after the question says it. */
@@ -41,7 +52,8 @@
 
   /** In a low caption, the answers may be below its edge. A page that scrolls as a whole stays where it is. */
   function revealAnswers(node: HTMLElement): (() => void) | undefined {
-    if (nextButtonId === undefined || untrack(() => player.dragging)) return undefined;
+    if (nextButtonId === undefined || !revealsAnswers || untrack(() => player.dragging))
+      return undefined;
     const request = requestAnimationFrame(() => {
       if (document.documentElement.scrollHeight <= innerHeight)
         node.scrollIntoView({ block: 'nearest' });
@@ -52,7 +64,11 @@
   }
 </script>
 
-<section id="prediction" aria-label={t().predictionRegion} bind:this={card}>
+<section
+  id={sample === undefined ? 'prediction' : undefined}
+  aria-label={t().predictionRegion}
+  bind:this={card}
+>
   {#if chosen === null}
     {@render context?.()}
     <div class="question" {@attach revealAnswers}>

@@ -14,9 +14,11 @@
   import { Embedding, ownUrl } from './embedding.svelte';
   import EmbedFooter from './EmbedFooter.svelte';
   import EmbedSentence from './EmbedSentence.svelte';
+  import EmbedSteps from './EmbedSteps.svelte';
   import EmbedTimeline from './EmbedTimeline.svelte';
   import { hostOf } from '../../features/embed/host';
   import { performEmbedKeyAction } from './keys';
+  import { neededHeight } from './needed-height';
   import { observeSize } from '../../ui/observe-size';
   import { setRunContext } from '../../run/context';
   import { setUiContext } from '../../ui/context';
@@ -55,6 +57,10 @@
   let width = $state(0);
   let stageWidth = $state(0);
   let stageHeight = $state(0);
+  let main = $state<HTMLElement>();
+  let mainHeight = $state(0);
+  let frameHeight = $state(0);
+  let wantedHeight = $state<number | null>(null);
   const beside = $derived(width >= PANEL_BESIDE && embedding.has('panel'));
   const phone = $derived(stageWidth < DESKTOP_STAGE);
   const inSpaceTime = $derived(view.current === 'space-time');
@@ -66,6 +72,7 @@
   const isViewLoaded = $derived(!inSpaceTime || !embedding.has('stage') || spaceTimeView.settled);
   const idle = $derived(
     session.pending === 0 &&
+      !embedding.isLoading &&
       !player.moving &&
       (moment === null ? embedding.problems.length > 0 : isViewLoaded),
   );
@@ -88,6 +95,25 @@
       if (given.stores) progress.saw(shown, index);
       embedding.reportPosition();
     });
+  });
+
+  const isLaidOut = $derived(
+    !embedding.isLoading &&
+      width > 0 &&
+      (!run?.tryIt || !embedding.has('stage') || tryPanel.settled),
+  );
+  /** Changes whenever the needed height may have. In a frame with room to spare, the stage takes up a change below it. */
+  const sizes = $derived([width, mainHeight, stageHeight, leastHeight].join());
+  $effect(() => {
+    if (!given.resizes || !isLaidOut || main === undefined || sizes === '') return;
+    const height = neededHeight(main);
+    wantedHeight = height;
+    embedding.reportHeight(height);
+  });
+  // Once the host follows, no scroll bar may appear between two heights: it would change the width, and so the height.
+  $effect(() => {
+    if (wantedHeight !== null && Math.abs(frameHeight - wantedHeight) <= 1)
+      document.documentElement.style.scrollbarWidth = 'none';
   });
 
   /** The number of visible offsets follows the size of the stage. */
@@ -115,6 +141,7 @@
 </script>
 
 <svelte:window
+  bind:innerHeight={frameHeight}
   onkeydown={keydown}
   onclick={clicked}
   onhashchange={() => {
@@ -124,11 +151,15 @@
 
 <main
   class:beside
+  class:resizes={given.resizes}
+  class:staged={embedding.has('stage')}
   class:below={embedding.has('panel') && !beside}
   aria-label={t().embeddedScenario}
   data-idle={idle ? 'true' : undefined}
   data-testid="embed"
+  bind:this={main}
   bind:clientWidth={width}
+  bind:clientHeight={mainHeight}
 >
   <ProgressHost />
   {#if embedding.problems.length > 0 || failure !== null}
@@ -177,7 +208,10 @@
       </div>
     {/if}
     {#if embedding.has('sentence') && moment !== null}
-      <EmbedSentence {embedding} {run} />
+      <div class="caption">
+        <EmbedSentence {embedding} {run} />
+        <EmbedSteps {embedding} {run} />
+      </div>
     {/if}
     {#if embedding.has('timeline') && session.overview !== null && width > 0}
       <EmbedTimeline
@@ -207,6 +241,26 @@
     min-height: 100vh;
     /* The stage has no room for its words below that: a narrower frame scrolls. */
     min-width: 300px;
+  }
+  /* Only the stage can use room to spare. */
+  .resizes:not(.staged) {
+    min-height: 0;
+  }
+  .caption {
+    display: contents;
+  }
+  .caption > :global(.sentence) {
+    border-top: 1px solid var(--line);
+  }
+  @media (width >= 860px) {
+    .caption {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr) 300px;
+      border-top: 1px solid var(--line);
+    }
+    .caption > :global(.sentence) {
+      border-top: 0;
+    }
   }
   .loading {
     flex: 1;
@@ -250,6 +304,12 @@
     border-top: 1px solid var(--line);
     background: var(--surface);
   }
+  /* Its length changes from frame to frame, and the frame's height must not. */
+  .resizes .panel {
+    min-height: 320px;
+    overflow: auto;
+    contain: size;
+  }
   .panel:focus-visible {
     outline-offset: -2px;
   }
@@ -274,7 +334,7 @@
     border-top: 0;
     border-left: 1px solid var(--line);
   }
-  .beside :global(.sentence) {
+  .beside .caption {
     grid-area: sentence;
   }
   .beside :global(.embedded-timeline) {

@@ -12,52 +12,107 @@
     $props();
   const { session, player } = getRunContext();
   const { run } = $derived(session);
+  const playLabel = $derived(player.playing ? t().pause : t().play);
 </script>
 
 <div class="foot">
   {#if run !== null && !embedding.has('timeline')}
-    <button type="button" onclick={player.toggle}>{player.playing ? t().pause : t().play}</button>
+    <button
+      type="button"
+      class="play"
+      aria-label={playLabel}
+      title={playLabel}
+      onclick={player.toggle}
+    >
+      <svg viewBox="-10 -10 20 20" aria-hidden="true">
+        <path d={player.playing ? 'M-5,-6H-2V6H-5ZM2,-6H5V6H2Z' : 'M-4,-6.5L7,0L-4,6.5Z'} />
+      </svg>
+    </button>
     {#if session.moment !== null}
       <span class="clock">{clockText(motionOf(session.moment).elapsedMs, false)}</span>
     {/if}
   {/if}
   <h1>{run?.title ?? 'isrscope'}</h1>
-  {#if run !== null && embedding.has('stage')}<LegendButton />{/if}
+  {#if run !== null && embedding.has('stage')}<div class="legend"><LegendButton /></div>{/if}
   <a href={ownUrl(embedding.hash, language)} target="_blank" rel="noopener" title={t().newTabHint}>
     {t().openInIsrscope}
   </a>
 </div>
 
 <style>
+  /* A grid, so that no label or time can add a line. */
   .foot {
     grid-area: foot;
-    display: flex;
-    flex-wrap: wrap;
+    display: grid;
+    grid-template: 'play clock title legend link' / auto auto minmax(0, 1fr) auto auto;
     align-items: center;
-    gap: 4px 14px;
     margin-top: auto;
     min-height: 32px;
-    padding: 1px 14px;
+    padding: 3px 14px;
     border-top: 1px solid var(--line);
     background: var(--surface);
     font-size: 13px;
   }
   h1 {
-    flex: 1 1 80px;
+    grid-area: title;
     margin: 0;
-    min-width: 0;
     color: var(--ink2);
     font-size: 13px;
     font-weight: 400;
     overflow-wrap: anywhere;
   }
+  .play {
+    grid-area: play;
+    display: grid;
+    place-items: center;
+    width: 44px;
+    margin-right: 10px;
+    padding: 0;
+  }
+  svg {
+    width: 18px;
+    fill: currentColor;
+  }
   .clock {
+    grid-area: clock;
+    width: 11ch;
     font-family: var(--mono);
+    white-space: nowrap;
+  }
+  .legend {
+    grid-area: legend;
+    margin-left: 12px;
   }
   a {
-    flex: none;
+    grid-area: link;
+    margin-left: 12px;
     padding: 4px 0;
     color: var(--accent);
+  }
+  @media (width < 560px) {
+    .foot {
+      grid-template: 'title title title title' auto 'play clock legend link' auto / auto minmax(
+          0,
+          1fr
+        ) auto auto;
+      row-gap: 3px;
+      padding-inline: 10px;
+    }
+    h1 {
+      padding-inline: 4px;
+    }
+    .play {
+      margin-right: 5px;
+    }
+    .clock {
+      width: auto;
+      font-family: inherit;
+      font-variant-numeric: tabular-nums;
+    }
+    .legend,
+    a {
+      margin-left: 8px;
+    }
   }
   @media (width < 1024px) {
     .foot a,

@@ -2,88 +2,166 @@
   import { embed as t } from '../../features/embed/messages/embed';
   import { foreign } from '../../../i18n/format';
   import { common } from '../../ui/messages/common';
-  import { captionText } from '../../drawing/layout';
+  import { captionText, type CaptionText } from '../../drawing/layout';
   import type { RunInfo } from '../../../worker/protocol';
+  import Prediction from '../../features/lesson/Prediction.svelte';
   import { longest } from './longest';
   import type { Embedding } from './embedding.svelte';
   import { getRunContext } from '../../run/context';
+  import { keepFocus } from '../../ui/keep-focus';
+  import { observeSize } from '../../ui/observe-size';
 
   /**
-   * The caption: a step's headline and explanation, or else an event's sentence. Without a panel, the explanation of a
-   * selection goes below it. Room is kept for the longest texts of the run, so nothing else moves.
+   * The caption: a step's headline and explanation, a question, or else an event's sentence. Without a panel, the
+   * explanation of a selection goes below it. Hidden copies of the run's longest captions and of its questions keep the
+   * room for them, so nothing else moves.
    */
   const { embedding, run }: { embedding: Embedding; run: RunInfo } = $props();
-  const { session, narrative, caption } = getRunContext();
+  const { session, narrative, caption, predictions } = getRunContext();
   const narrates = $derived(!embedding.has('panel'));
+  const asks = $derived(narrates && embedding.asksQuestions);
   const narrated = $derived(session.selection.kind === 'frame');
+  const question = $derived(asks && narrated ? predictions.question : null);
   const own = $derived(caption.step === null ? null : captionText(caption.text));
-  /** Under one of a step's earlier events, its narration says where the step leads. */
-  const ahead = $derived(
-    narrative.step !== null && narrative.index < narrative.step.frame ? narrative.step.text : null,
-  );
+  /** Under one of a step's earlier events, its narration says where the step leads, unless a question comes first. */
+  const ahead = $derived.by(() => {
+    const { step, index } = narrative;
+    if (step === null || index >= step.frame) return null;
+    return (predictions.nextUnansweredAt ?? Infinity) < step.frame ? null : step.text;
+  });
   const narration = $derived(
     narrated
-      ? (own?.explanation ?? ahead ?? '')
+      ? (own?.explanation ?? (ahead === null ? '' : captionText(ahead).headline))
       : (session.selectedAnswer?.whyNot ?? session.selectedAnswer?.sentence ?? ''),
   );
   const isAhead = $derived(narrated && own === null && ahead !== null);
-  const texts = $derived(run.beats.map(({ text }) => text ?? ''));
-  const sentences = $derived(
-    longest([
-      ...embedding.sentences.flatMap(({ sentence, headline }) => [sentence, headline ?? '']),
-      ...texts.map((text) => `${common().endOfStepLabel} ${captionText(text).headline}`),
-    ]),
-  );
-  const narrations = $derived(longest(texts));
+
+  const lengthOf = ({ headline, explanation }: CaptionText): number =>
+    headline.length + (narrates ? explanation.length : 0);
+  const rulers = $derived.by(() => {
+    const label = common().endOfStepLabel;
+    const steps = run.beats.map(({ text }) => captionText(text ?? ''));
+    const events = embedding.sentences.map(({ index, sentence, headline = '' }) => {
+      const step = steps[run.beats.findIndex(({ frame }) => frame >= index)]?.headline ?? '';
+      return {
+        headline: headline.length > sentence.length ? headline : sentence,
+        explanation: step === '' ? '' : `${label} ${step}`,
+      };
+    });
+    const approached = steps.map((step) => ({ ...step, headline: `${label} ${step.headline}` }));
+    return [...longest(approached, lengthOf), ...longest(events, lengthOf)];
+  });
+
+  /**
+   * The most room that these sentences have taken at this width. The results of a Try it and the explanations of
+   * selections are not known in advance, so the caption grows for them, but does not shrink again.
+   */
+  let tallest = $state.raw({ sentences: [] as readonly unknown[], width: 0, height: 0 });
+  const keptHeight = $derived(tallest.sentences === embedding.sentences ? tallest.height : 0);
+
+  function keepRoom({ width, height }: { readonly width: number; readonly height: number }): void {
+    if (embedding.isLoading) return;
+    const least = width === tallest.width ? keptHeight : 0;
+    tallest = { sentences: embedding.sentences, width, height: Math.max(height, least) };
+  }
 </script>
 
-<section class="sentence" aria-label={t().sentence}>
-  <div class="room">
-    <p class="frame">
-      {#if caption.isAhead}<span class="ahead">{common().endOfStepLabel}</span>{/if}
-      <span data-testid="sentence" lang={own === null ? undefined : foreign(run.language)}>
-        {own?.headline ?? caption.text}
-      </span>
-    </p>
-    {#each sentences as sentence, at (at)}
-      <p class="frame ruler" aria-hidden="true">{sentence}</p>
+{#snippet context()}
+  {#if !caption.isState}
+    <p class="narration" lang={own === null ? undefined : foreign(run.language)}>{caption.text}</p>
+  {/if}
+{/snippet}
+
+<section
+  class="sentence"
+  style:min-height="{keptHeight}px"
+  aria-label={t().sentence}
+  tabindex="-1"
+  {@attach keepFocus}
+>
+  <div class="room" {@attach embedding.isLoading ? undefined : observeSize(keepRoom)}>
+    <div>
+      {#if question !== null}
+        {#key question}
+          <Prediction
+            {question}
+            language={run.language}
+            {context}
+            nextButtonId="next-button"
+            revealsAnswers={false}
+          />
+        {/key}
+      {:else}
+        <p class="frame">
+          {#if caption.isAhead}<span class="ahead">{common().endOfStepLabel}</span>{/if}
+          <span data-testid="sentence" lang={own === null ? undefined : foreign(run.language)}>
+            {own?.headline ?? caption.text}
+          </span>
+        </p>
+        {#if narrates}
+          <p class="narration" data-testid="narration">
+            {#if isAhead}{common().endOfStepLabel}{/if}
+            <span lang={narrated ? foreign(run.language) : undefined}>{narration}</span>
+          </p>
+        {/if}
+      {/if}
+    </div>
+    {#each rulers as { headline, explanation }, at (at)}
+      <div class="ruler" aria-hidden="true">
+        <p class="frame">{headline}</p>
+        {#if narrates}<p class="narration">{explanation}</p>{/if}
+      </div>
+    {/each}
+    {#each asks ? run.questions : [] as each (each.step)}
+      {#snippet before()}
+        <p class="narration">
+          {run.beats.find(({ frame }) => frame === each.askedAt)?.text ??
+            embedding.sentences[each.askedAt]?.headline ??
+            embedding.sentences[each.askedAt]?.sentence}
+        </p>
+      {/snippet}
+      {#each [null, ...each.choices.keys()] as choice (choice)}
+        <div class="ruler" aria-hidden="true">
+          <Prediction
+            question={each}
+            language={run.language}
+            context={before}
+            nextButtonId="next-button"
+            revealsAnswers={false}
+            sample={{ choice }}
+          />
+        </div>
+      {/each}
     {/each}
   </div>
-  {#if narrates}
-    <div class="room">
-      <p class="narration" data-testid="narration">
-        {#if isAhead}{common().endOfStepLabel}{/if}
-        <span lang={narrated ? foreign(run.language) : undefined}>{narration}</span>
-      </p>
-      {#each narrations as text, at (at)}
-        <p class="narration ruler" aria-hidden="true">{common().endOfStepLabel} {text}</p>
-      {/each}
-    </div>
-  {/if}
 </section>
 
 <style>
   .sentence {
-    display: flex;
-    flex-direction: column;
-    gap: 2px;
-    padding: 8px 14px;
-    border-top: 1px solid var(--line);
+    min-width: 0;
     background: var(--surface);
   }
-  /* All that may stand here lies in one cell, which is as high as the highest. */
+  .sentence:focus-visible {
+    outline-offset: -2px;
+  }
+  /* All captions lie in one cell, which is as high as the highest. */
   .room {
     display: grid;
-  }
-  .room > p {
-    grid-area: 1 / 1;
-    margin: 0;
+    grid-template-columns: 100%;
+    padding: 8px 14px 6px;
     overflow-wrap: anywhere;
+  }
+  .room > div {
+    grid-area: 1 / 1;
   }
   .ruler {
     visibility: hidden;
   }
+  p {
+    margin: 0;
+  }
   .frame {
+    margin-bottom: 2px;
     font-size: clamp(15px, 1.8vw, 20px);
     font-weight: 600;
     line-height: 1.3;

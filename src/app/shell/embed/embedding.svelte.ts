@@ -2,7 +2,7 @@ import { readHostMessage, type Problem } from '../../features/embed/host-message
 import { urlReason, NOT_READY, noSuchStep, noSuchFrame } from '../../features/embed/error-reasons';
 import { embed as t } from '../../features/embed/messages/embed';
 import type { Language } from '../../../i18n/messages';
-import { tryLabelAt } from '../../../input/try-position';
+import { readTryPosition, tryLabelAt } from '../../../input/try-position';
 import type { StepInfo, FrameSentence } from '../../../worker/protocol';
 import { pageLanguage } from '../../ui/language.svelte';
 import type { Simulator } from '../../run/simulator';
@@ -37,6 +37,10 @@ export class Embedding {
   opened = $state(false);
   /** All sentences of the run, so that space can be reserved for the longest. */
   sentences = $state.raw<readonly FrameSentence[]>([]);
+  /** Whether a run or its sentences are being loaded, so that the layout is not final. */
+  isLoading = $state(true);
+  /** Whether Next leads from the last step to the Try it. A reader who has been there can always return. */
+  offersTryIt = $state(false);
   /** The id or the share code in the URL that is open. */
   private openId = $state('');
   private readonly host: Host;
@@ -45,6 +49,17 @@ export class Embedding {
   private generation = 0;
   private reportedFrame: number | null = null;
   private reportedStep: StepInfo | null = null;
+  private reportedHeight: number | null = null;
+  /** The labels of the lesson's steps that `ready` listed; none if it listed those of a Try it. */
+  private lessonSteps: readonly string[] = [];
+  /**
+   * A move between a lesson and its Try it, for which messages wait. Otherwise:
+   *
+   * 1. The host seeks `try`, which takes a while to open.
+   * 2. The host seeks a step, and the lesson is still there to show it.
+   * 3. The Try it opens, although the host asked for the step last.
+   */
+  private switching: Promise<unknown> | null = null;
 
   constructor(
     world: { simulator: Simulator; host: Host; reducedMotion: () => boolean },
@@ -54,12 +69,12 @@ export class Embedding {
     this.given = given;
     this.host = host;
     this.reducedMotion = reducedMotion;
-    // Questions can only be answered in the panel.
+    this.offersTryIt = given.offersTryIt;
     this.context = createRunContext({
       simulator,
       ui: this.ui,
       reducedMotion,
-      asksQuestions: () => this.has('panel'),
+      asksQuestions: () => this.asksQuestions,
     });
     this.context.player.allowsLive = false;
     this.ui.theme.current = given.theme;
@@ -71,6 +86,11 @@ export class Embedding {
 
   has(part: Part): boolean {
     return this.given.parts.includes(part);
+  }
+
+  /** Questions need a place where they can be answered. */
+  get asksQuestions(): boolean {
+    return this.has('panel') || (this.given.asksQuestions && this.has('sentence'));
   }
 
   /** The hash of the current frame in the full page, which does not have what a share code brought here. */
@@ -125,18 +145,56 @@ export class Embedding {
     this.host.tell({ type: 'beat', label, name, frame, text });
   }
 
+  /** Sends the height that the embed needs, in px, if it has changed. */
+  reportHeight(height: number): void {
+    if (height === this.reportedHeight) return;
+    this.reportedHeight = height;
+    this.host.tell({ type: 'height', height });
+  }
+
+  /** Moves from a lesson to its Try it or back, by the label of a position. Returns false if there is no such position. */
+  async switchTo(label: string): Promise<boolean> {
+    const switching = this.openLabel(label);
+    this.switching = switching;
+    const isOpen = await switching;
+    if (this.switching === switching) this.switching = null;
+    return isOpen;
+  }
+
+  private async openLabel(at: string): Promise<boolean> {
+    const { session, player } = this.context;
+    const { generation } = this;
+    player.stop();
+    this.isLoading = true;
+    this.offersTryIt = true;
+    const onshown = (): void => {
+      this.reportedFrame = null;
+    };
+    const isOpen = await session.open(
+      { type: 'openScenario', scenarioId: this.openId, at },
+      { onshown },
+    );
+    if (session.failure?.field === 'at') session.failure = null;
+    if (generation === this.generation) await this.loadSentences();
+    return isOpen;
+  }
+
   /** Opens a position and reports the result to the host. Returns false if the previous scenario stays open. */
   private async open(place: EmbedPosition | null, problems: readonly Problem[]): Promise<boolean> {
     const generation = (this.generation += 1);
     // Until the host receives `ready`, it neither receives nor sets the playhead.
     this.opened = false;
+    this.isLoading = true;
     const result = place === null ? NOTHING : await this.openPlace(place, generation);
     if (generation !== this.generation) return false;
     this.problems = [...problems, ...result.problems];
     for (const { field } of this.problems) this.reject({ field, reason: urlReason(field) });
     const { run } = this.context.session;
+    if (!result.opened) this.isLoading = false;
     if (run === null) return false;
     if (result.opened) {
+      this.offersTryIt = this.given.offersTryIt;
+      this.lessonSteps = run.tryIt === null ? run.beats.map(({ label }) => label) : [];
       this.reportedFrame = this.reportedStep = null;
       this.host.tell({
         type: 'ready',
@@ -179,18 +237,25 @@ export class Embedding {
   }
 
   private async loadSentences(): Promise<void> {
-    if (!this.has('sentence')) return;
     const { session } = this.context;
     const { run, generation } = session;
-    if (run === null) return;
+    const opening = this.generation;
     await session.attempt(async () => {
+      if (run === null || !this.has('sentence')) return;
       const request = { type: 'sentences', from: 0, to: run.frames } as const;
       const { sentences } = await session.request(request);
       if (generation === session.generation) this.sentences = sentences;
     });
+    if (opening === this.generation) this.isLoading = false;
   }
 
   private receive(data: unknown): void {
+    if (this.switching !== null) {
+      void this.switching.then(() => {
+        this.receive(data);
+      });
+      return;
+    }
     const message = readHostMessage(data);
     if (message === null) return;
     const { player } = this.context;
@@ -209,9 +274,18 @@ export class Embedding {
       else this.reject({ field: 'frame', reason: noSuchFrame(to, lastFrame) });
       return;
     }
-    const beat = run?.beats.find(({ label }) => label === to);
-    if (beat !== undefined) this.context.player.seek(beat.frame);
-    else this.reject({ field: 'beat', reason: noSuchStep(to, run?.scenarioId ?? '') });
+    if (run === null) return;
+    const beat = run.beats.find(({ label }) => label === to);
+    const isInTryIt = run.tryIt !== null;
+    // A Try it's own steps may have the labels of the lesson's. The host means those that it was told of.
+    const isOnScreen = beat !== undefined && !(isInTryIt && this.lessonSteps.includes(to));
+    const missing = { field: 'beat', reason: noSuchStep(to, run.scenarioId ?? '') };
+    if (isOnScreen) this.context.player.seek(beat.frame);
+    else if (isInTryIt || (run.hasTryIt && !run.isOwn && readTryPosition(to) !== null)) {
+      void this.switchTo(to).then((isOpen) => {
+        if (!isOpen) this.reject(missing);
+      });
+    } else this.reject(missing);
   }
 
   private reject(problem: Problem): void {

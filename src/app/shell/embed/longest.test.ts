@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { longest } from './longest';
 
-test('the longest texts come first, each once', () => {
-  expect(longest(['aa', 'a', 'aaaa', 'aa', 'aaa', ''])).toEqual(['aaaa', 'aaa', 'aa']);
-  expect(longest([])).toEqual([]);
+test('only the longest captions are measured', () => {
+  const lengths = [3, 10, 1, 9, 2, 8, 4, 7, 5, 6];
+  expect(longest(lengths, (length) => length)).toEqual([10, 9, 8, 7, 6, 5, 4, 3]);
+  expect(longest([], () => 0)).toEqual([]);
 });

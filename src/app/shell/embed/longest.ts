@@ -1,10 +1,13 @@
-/** Texts that are measured: two of about the same length may need other numbers of lines. */
-const MEASURED = 3;
+/** How many captions are measured. Two of about the same length may need different numbers of lines. */
+const MEASURED = 8;
 
 /**
- * The longest of some texts, by characters, the longest first. Room for these is nearly always room for all: lines
- * break at words and letters differ in width, so a shorter text may still need one line more.
+ * The longest of some captions, by characters, the longest first. Room for these is nearly always room for all: lines
+ * break at words and letters differ in width, so a shorter caption may still need one line more.
  */
-export function longest(texts: readonly string[]): readonly string[] {
-  return [...new Set(texts)].toSorted((one, other) => other.length - one.length).slice(0, MEASURED);
+export function longest<Caption>(
+  captions: readonly Caption[],
+  lengthOf: (caption: Caption) => number,
+): readonly Caption[] {
+  return captions.toSorted((one, other) => lengthOf(other) - lengthOf(one)).slice(0, MEASURED);
 }

@@ -7,6 +7,8 @@ export const embed = messages('embed', {
   embeddedScenario: 'Embedded scenario',
   sentence: 'Caption',
   why: 'Why',
+  steps: 'Steps',
+  stepCounter: (step: Value, steps: Value) => `${step} of ${steps}`,
   play: 'Play (Space)',
   pause: 'Pause (Space)',
   problem: (parameter: Value, reason: Value) => `Check “${parameter}” in the embed URL. ${reason}`,
@@ -21,7 +23,7 @@ export const embed = messages('embed', {
     `“${given}” is not a step label, so the scenario starts from the beginning.`,
   overriddenByFrame: 'The parameter is ignored because “frame” is also set.',
   invalidOrigin: (given: Value) =>
-    `“${given}” is not an origin such as https://school.example, so postMessage is disabled.`,
+    `“${given}” is not an origin such as https://school.example, so the host page cannot control the embed.`,
   onlyScenarios: 'This URL names no scenario. To embed a run of your own, use the link from Share.',
   startsFromBeginning: (reason: Value) =>
     `The scenario starts from the beginning instead (${reason}).`,

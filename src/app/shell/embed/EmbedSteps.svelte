@@ -1,0 +1,98 @@
+<script lang="ts">
+  import { TRY_LABEL } from '../../../input/try-position';
+  import type { RunInfo } from '../../../worker/protocol';
+  import { embed as t } from '../../features/embed/messages/embed';
+  import { getRunContext } from '../../run/context';
+  import { lessonEnding } from '../../ui/messages/lesson-ending';
+  import type { Embedding } from './embedding.svelte';
+  import { stopNumber, stopsOf } from './stops';
+
+  /** Back, "3 of 9" and Next. A lesson's Try it comes after its last step. */
+  const { embedding, run }: { embedding: Embedding; run: RunInfo } = $props();
+  const { session, player } = getRunContext();
+
+  const stops = $derived(stopsOf(run.beats, embedding.asksQuestions ? run.questions : []));
+  const atStart = $derived(run.tryIt === null && session.position === 0);
+  const hasStepsLeft = $derived(run.tryIt === null && session.position < (stops.at(-1) ?? 0));
+  const isTryItNext = $derived(
+    !hasStepsLeft &&
+      run.tryIt === null &&
+      run.hasTryIt &&
+      !run.isOwn &&
+      embedding.offersTryIt &&
+      embedding.has('stage'),
+  );
+
+  function back(): void {
+    if (run.tryIt === null) player.jump(-1);
+    else void embedding.switchTo(run.tryIt.lastStep);
+  }
+
+  function next(): void {
+    if (hasStepsLeft) player.playToNextStop();
+    else if (isTryItNext) void embedding.switchTo(TRY_LABEL);
+  }
+</script>
+
+<div class="steps" role="group" aria-label={t().steps}>
+  <button type="button" aria-disabled={atStart} onclick={back}>
+    <span aria-hidden="true">‹</span>
+    {lessonEnding().backButton}
+  </button>
+  <p role="status" data-testid="step-counter">
+    {run.tryIt === null
+      ? t().stepCounter(stopNumber(stops, session.position), stops.length)
+      : lessonEnding().tryIt}
+  </p>
+  <button
+    type="button"
+    id="next-button"
+    class:primary={hasStepsLeft || isTryItNext}
+    aria-disabled={!hasStepsLeft && !isTryItNext}
+    onclick={next}
+  >
+    {isTryItNext ? lessonEnding().tryIt : lessonEnding().nextButton}
+    <span aria-hidden="true">›</span>
+  </button>
+</div>
+
+<style>
+  .steps {
+    flex: none;
+    display: grid;
+    grid-template-columns: minmax(0, 120px) 84px minmax(0, 120px);
+    justify-content: center;
+    align-items: center;
+    align-content: center;
+    padding: 6px 14px 8px;
+    background: var(--surface);
+  }
+  p {
+    margin: 0;
+    color: var(--ink2);
+    font-size: 15px;
+    font-variant-numeric: tabular-nums;
+    text-align: center;
+  }
+  button {
+    height: 44px;
+    padding-inline: 4px;
+    font-size: 15px;
+    white-space: nowrap;
+  }
+  [aria-disabled='true'] {
+    border-style: dashed;
+    color: var(--ink2);
+    cursor: default;
+  }
+  /* In a frame that is too low for everything, the buttons stay in view. */
+  @media (width < 860px) and (height >= 400px) {
+    .steps {
+      position: sticky;
+      bottom: 0;
+    }
+    :global(html) {
+      scroll-padding-bottom: 60px;
+    }
+  }
+</style>
