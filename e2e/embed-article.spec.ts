@@ -3,19 +3,17 @@ import { frameHtml } from '../src/app/features/embed/snippet';
 import { violationsInBothThemes } from './axe';
 import { HostPage, hostHtml, hostServer } from './embed-host';
 import { openEmbed } from './embedded-page';
-import { expect, test as base } from './simulator-page';
+import { expect, test } from './simulator-page';
 
 const CLUSTER = '#/kafka/one-crash-many-partitions';
 const FAILOVER = '#/kafka/leader-failover';
 const WITH_TRY_IT = '#/kafka/follower-leaves-the-isr';
 
-const test = base.extend<{ article: Awaited<ReturnType<typeof hostServer>> }>({
-  article: async ({ baseURL: _baseURL }, use) => {
-    const server = await hostServer();
-    await use(server);
-    await server.close();
-  },
+let article: Awaited<ReturnType<typeof hostServer>>;
+test.beforeEach(async () => {
+  article = await hostServer();
 });
+test.afterEach(() => article.close());
 
 /** The snippet for a picture and a caption. Its own height is too low, so that only its script can make it fit. */
 function snippet(baseURL: string | undefined, query: string, width: number | null = null): string {
@@ -53,7 +51,6 @@ async function sharedSnippet(page: Page, hash: string): Promise<string> {
 test('two snippets in an article each get their height, and have Back and Next @quick', async ({
   page,
   baseURL,
-  article,
 }) => {
   article.html = hostHtml(snippet(baseURL, CLUSTER, 360) + snippet(baseURL, CLUSTER, 700));
   await page.goto(article.origin);
@@ -72,10 +69,7 @@ test('two snippets in an article each get their height, and have Back and Next @
   );
 });
 
-test('the snippet from Share cuts nothing off, with or without its script', async ({
-  page,
-  article,
-}) => {
+test('the snippet from Share cuts nothing off, with or without its script', async ({ page }) => {
   const html = await sharedSnippet(page, CLUSTER);
   const iframe = page.locator('iframe');
   for (const width of [360, 700]) {
@@ -92,7 +86,6 @@ test('the snippet from Share cuts nothing off, with or without its script', asyn
 test('the height follows the width, and not the steps, the questions or the answers', async ({
   page,
   baseURL,
-  article,
 }) => {
   article.html = hostHtml(snippet(baseURL, `&questions=1${FAILOVER}`));
   await page.setViewportSize({ width: 336, height: 900 });
@@ -124,11 +117,7 @@ test('the height follows the width, and not the steps, the questions or the answ
   await expect.poll(() => fittedHeight(iframe)).toBe(height);
 });
 
-test('Next and the host reach the Try it, and return from it', async ({
-  page,
-  baseURL,
-  article,
-}) => {
+test('Next and the host reach the Try it, and return from it', async ({ page, baseURL }) => {
   article.html = hostHtml(snippet(baseURL, `&try=1&origin=${article.origin}${WITH_TRY_IT}`, 360));
   await page.goto(article.origin);
   const iframe = page.locator('iframe');
@@ -161,7 +150,6 @@ test('Next and the host reach the Try it, and return from it', async ({
 test('with an origin in the URL, another host is not even told the height', async ({
   page,
   baseURL,
-  article,
 }) => {
   article.html = hostHtml(snippet(baseURL, `&origin=${new URL(baseURL ?? '').origin}${CLUSTER}`));
   await page.goto(article.origin);

@@ -54,8 +54,9 @@
   const stageHeight = $derived(
     phoneStageHeight(run.config.brokers.length, detail.internals, run.partitions),
   );
+  const startsAtTryIt = $derived(run.tryIt !== null && start !== 'opening');
   const height = $derived(
-    wantedHeight ?? String(defaultHeight({ parts, asksQuestions }, stageHeight)),
+    wantedHeight ?? String(defaultHeight({ parts, asksQuestions }, { stageHeight, startsAtTryIt })),
   );
   const isWidth = $derived(width.trim() === '' || sizeOf(width, 'width') !== null);
   const isHeight = $derived(sizeOf(height, 'height') !== null);

@@ -6,7 +6,14 @@ import type { EmbedChoice } from './url';
 export const SIZES = { width: { min: 320, max: 7680 }, height: { min: 240, max: 4320 } } as const;
 
 /** The px that the parts below the stage take in a lesson, at a width of 360 px. */
-const HEIGHTS = { caption: 230, question: 80, timeline: 200, panel: 320, footer: 76 } as const;
+const HEIGHTS = {
+  caption: 230,
+  question: 80,
+  tryIt: 330,
+  timeline: 200,
+  panel: 320,
+  footer: 76,
+} as const;
 
 /**
  * The height in px for a host that runs no script. It suits a phone, because a wider frame gives what it does not need
@@ -14,11 +21,11 @@ const HEIGHTS = { caption: 230, question: 80, timeline: 200, panel: 320, footer:
  */
 export function defaultHeight(
   { parts, asksQuestions }: Pick<EmbedChoice, 'parts' | 'asksQuestions'>,
-  stageHeight: number,
+  { stageHeight, startsAtTryIt }: { stageHeight: number; startsAtTryIt: boolean },
 ): number {
   const heights = {
     ...HEIGHTS,
-    stage: stageHeight,
+    stage: stageHeight + (startsAtTryIt ? HEIGHTS.tryIt : 0),
     sentence: HEIGHTS.caption + (asksQuestions ? HEIGHTS.question : 0),
   };
   const needed = parts.reduce<number>((sum, part) => sum + heights[part], HEIGHTS.footer);

@@ -102,10 +102,10 @@
       width > 0 &&
       (!run?.tryIt || !embedding.has('stage') || tryPanel.settled),
   );
-  /** Changes whenever the needed height may have. In a frame with room to spare, the stage takes up a change below it. */
-  const sizes = $derived([width, mainHeight, stageHeight, leastHeight].join());
   $effect(() => {
-    if (!given.resizes || !isLaidOut || main === undefined || sizes === '') return;
+    // In a frame with room to spare, only the stage shows that something below it has changed.
+    void [width, mainHeight, stageHeight, leastHeight];
+    if (!given.resizes || !isLaidOut || main === undefined) return;
     const height = neededHeight(main);
     wantedHeight = height;
     embedding.reportHeight(height);

@@ -91,10 +91,9 @@
   }
   @media (width < 560px) {
     .foot {
-      grid-template: 'title title title title' auto 'play clock legend link' auto / auto minmax(
-          0,
-          1fr
-        ) auto auto;
+      grid-template:
+        'title title title title' auto 'play clock legend link' auto / auto minmax(0, 1fr)
+        auto auto;
       row-gap: 3px;
       padding-inline: 10px;
     }

@@ -166,8 +166,8 @@ export class Embedding {
     const { generation } = this;
     player.stop();
     this.isLoading = true;
-    this.offersTryIt = true;
     const onshown = (): void => {
+      this.offersTryIt = true;
       this.reportedFrame = null;
     };
     const isOpen = await session.open(
