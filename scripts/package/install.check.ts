@@ -175,7 +175,7 @@ describe.each([
     expect(stdout).toContain('{"id":"one-disk","loss":true,"writes":"blocked","runsTried":');
   });
 
-  test('serves the page', async () => {
+  test('serves the page and its articles', async () => {
     // Without npx, whose child would outlive the test.
     const server = spawn(process.execPath, [
       join(installed, 'lib/cli/isrscope.js'),
@@ -189,6 +189,9 @@ describe.each([
       const [, script = ''] = /type="module"[^>]* src="([^"]+)"/.exec(page) ?? [];
       const response = await fetch(new URL(script, url));
       expect(response.headers.get('content-type')).toContain('text/javascript');
+      const article = await fetch(`${url}learn/leader-failover`);
+      expect(article.url).toBe(`${url}learn/leader-failover/`);
+      expect(await article.text()).toContain('<meta name="generator" content="isrscope"');
     } finally {
       server.kill();
     }

@@ -13,6 +13,7 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.css': 'text/css; charset=utf-8',
   '.txt': 'text/plain; charset=utf-8',
   '.json': 'application/json',
+  '.xml': 'application/xml',
   '.webmanifest': 'application/manifest+json',
   '.svg': 'image/svg+xml',
   '.png': 'image/png',
@@ -44,9 +45,16 @@ async function respond(root: string, request: IncomingMessage, response: ServerR
     response.writeHead(405, { Allow: 'GET, HEAD' }).end();
     return;
   }
-  const file = await fileAt(root, request.url ?? '/');
+  const [, path = '', query = ''] = /^([^?]*)(.*)/s.exec(request.url ?? '/') ?? [];
+  const file = await fileAt(root, path);
   if (file === null) {
-    response.writeHead(404, { 'Content-Type': 'text/plain' }).end('Not found\n');
+    if ((await fileAt(root, `${path}/`)) === null) {
+      response.writeHead(404, { 'Content-Type': 'text/plain' }).end('Not found\n');
+    } else {
+      // A page's relative URLs need its folder's slash. Browsers would remember a permanent redirect for this port.
+      const folder = path.slice(path.lastIndexOf('/') + 1);
+      response.writeHead(302, { Location: `./${folder}/${query}` }).end();
+    }
     return;
   }
   response.writeHead(200, {
@@ -60,9 +68,9 @@ async function respond(root: string, request: IncomingMessage, response: ServerR
 }
 
 /** Null for a malformed URL, a missing file, and a path or symbolic link that leads out of the root. */
-async function fileAt(root: string, url: string) {
+async function fileAt(root: string, urlPath: string) {
   try {
-    const name = decodeURIComponent(url.replace(/\?.*/s, ''));
+    const name = decodeURIComponent(urlPath);
     const path = await realpath(join(root, name.endsWith('/') ? `${name}index.html` : name));
     return path.startsWith(root + sep) ? { path, body: await readFile(path) } : null;
   } catch {
