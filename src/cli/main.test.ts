@@ -254,6 +254,31 @@ test('serve gives out the page and nothing beside it, and reports a busy port', 
   }
 });
 
+test('serve redirects to a folder’s trailing slash, and knows the type of the sitemap', async () => {
+  mkdirSync(join(page, 'learn/lesson'), { recursive: true });
+  file('page/learn/lesson/index.html', '<title>article</title>');
+  file('page/sitemap.xml', '<urlset/>');
+  const server = await serveFolder(page, 0);
+  try {
+    const article = await fetch(`${server.url}learn/lesson?a=b/c`);
+    expect(article.url).toBe(`${server.url}learn/lesson/?a=b/c`);
+    expect(await article.text()).toBe('<title>article</title>');
+    expect(await fetch(`${server.url}learn`)).toMatchObject({ status: 404, redirected: false });
+    const { headers } = await fetch(`${server.url}sitemap.xml`);
+    expect(headers.get('content-type')).toBe('application/xml');
+  } finally {
+    await server.close();
+  }
+});
+
+test('an article’s URL names its scenario', async () => {
+  const site = 'https://tools.example/isrscope/';
+  const byId = await cli(['run', 'min-insync']);
+  expect(await cli(['run', `<${site}learn/minikafka/min-insync/#3>.`])).toEqual(byId);
+  expect((await cli(['read', `${site}learn/slow-follower`])).stderr).toContain('Use isrscope run');
+  expect((await cli(['run', `${site}learn/`])).stderr).toContain('Open it in a browser');
+});
+
 describe('link', () => {
   const BASE = 'https://tools.example/isrscope/';
   const linkOf = async (text: string, ...options: string[]) =>

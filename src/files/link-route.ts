@@ -5,7 +5,7 @@ import { MODELS } from '../models';
 
 /** A link to isrscope that someone pasted or gave to the command line. */
 export interface LinkRoute {
-  /** Its part from `#` on, with every repair. */
+  /** Its part from `#` on, with every repair. For an article, the hash of the same position in the player. */
   readonly hash: string;
   /** The same with its position unchanged, for the page, which knows the labels of the steps. */
   readonly given: string;

@@ -14,6 +14,30 @@ const HASHES = [
   '#/run/run-1@x/5',
   '#/sandbox',
 ];
+const SITE = 'https://tools.example/isrscope/';
+const ARTICLES = Object.entries({
+  'learn/slow-follower/': '#/kafka/slow-follower',
+  'learn/slow-follower': '#/kafka/slow-follower',
+  'learn/slow-follower/index.html': '#/kafka/slow-follower',
+  'learn/slow-follower/?utm_source=chat&fbclid=1': '#/kafka/slow-follower',
+  'learn/slow-follower/#38': '#/kafka/slow-follower/38',
+  'learn/slow-follower#38?view=space-time': '#/kafka/slow-follower/38?view=space-time',
+  'learn/slow-follower/index.html?ref=mail#0': '#/kafka/slow-follower/0',
+  'learn/slow-follower/#step-caught%20up': '#/kafka/slow-follower/caught%20up',
+  'learn/slow-follower/#section-takeaway': '#/kafka/slow-follower',
+  'learn/slow-follower/#:~:text=ISR': '#/kafka/slow-follower',
+  'zh/learn/acks-and-min-isr/#section-try': '#/kafka/acks-and-min-isr/try',
+  'zh/learn/acks-and-min-isr/#try-2-all~37': '#/kafka/acks-and-min-isr/try-2-all~37',
+  'learn/disk-failure/#4?view=space-time&partition=orders-2':
+    '#/kafka/disk-failure/4?view=space-time&partition=orders-2',
+  'learn/minikafka/min-insync/#3': '#/minikafka/min-insync/3',
+  'learn/learn/minikafka/min-insync': '#/minikafka/min-insync',
+  'learn/': '#/library',
+  'zh/learn/index.html': '#/library',
+  'zh/learn/glossary/': '#/glossary',
+  'learn/questions/': '#/questions',
+  'learn/#/kafka/slow-follower/38': '#/kafka/slow-follower/38',
+});
 const SEARCH = '#/library?q=a%2Fb%3F+%7C+loss.';
 const wrap = (text: string, lineBreak: string) => text.replaceAll(/.{23}(?=.)/g, `$&${lineBreak}`);
 
@@ -62,6 +86,11 @@ describe.each(Object.entries(ENCLOSED))('a link %s', (_, change) => {
   test('reads as the link that was sent', () => {
     for (const hash of [...HASHES, SEARCH]) expect(readLink(change(BASE + hash))).toEqual([hash]);
   });
+
+  test('to an article reads as the same position in the player', () => {
+    for (const [path, hash] of ARTICLES)
+      expect(readLink(change(SITE + path)), path).toEqual([hash]);
+  });
 });
 
 test.each(TAILS)('“%s” after a link is dropped, in a text and in the address bar', (tail) => {
@@ -69,6 +98,14 @@ test.each(TAILS)('“%s” after a link is dropped, in a text and in the address
     expect(readLink(BASE + hash + tail)).toContain(hash);
     expect(readHash(new URL(BASE + hash + tail).hash)).toContain(hash);
   }
+  for (const [path, hash] of ARTICLES) expect(readLink(SITE + path + tail), path).toContain(hash);
+});
+
+test('an article’s URL can be partly encoded', () => {
+  const article = `${SITE}learn/slow-follower/`;
+  for (const url of [`${article}%2338`, `https://safe.example/url?sa=D&q=${article}%2338&usg=1`])
+    expect(readLink(url)).toEqual(['#/kafka/slow-follower/38']);
+  expect(readLink(encodeURI(`${article}，请看`))).toEqual(['#/kafka/slow-follower']);
 });
 
 test('the address bar can have an encoded hash, a wrapped code and tracking parameters', () => {
@@ -122,6 +159,17 @@ test.each([
   'https://a.example/',
   'Topic: orders Partition: 0 Leader: 1\nsee<https://a.example/#/logs>',
   'see https://a.example/#/kafka/x',
+  'see https://a.example/learn/x/',
+  'learn/slow-follower',
+  './dist/learn/slow-follower/index.html',
+  '/home/me/learn/kafka/#1.json',
+  'C:/learn/slow-follower/',
+  'file:///home/me/learn/slow-follower/',
+  'https://learn/slow-follower/',
+  'https://a.example/learning/',
+  'https://a.example/learn/run.json',
+  'https://a.example/learn/previews/x.png',
+  'https://a.example/learn/a/b/',
   '//https://a.example/#/kafka/x\n{"commands": []}',
   'https://a.example/#/logs\nTopic: orders Partition: 0 Leader: 1',
 ])('%j is not a link', (text) => {

@@ -5,9 +5,11 @@
  *   <https://host/#/kips/lost-record/35|this one>.   →  #/kips/lost-record/35
  *   https%3A%2F%2Fhost%2F%23%2Fcheck%3Fzones%3D1     →  #/check?zones=1
  *   (#/kafka/ID/latest?)                             →  #/kafka/ID/latest%3F, or else #/kafka/ID/latest
+ *   "https://host/learn/ID/#38",                     →  #/kafka/ID/38
  *
  * It removes only what cannot be a part of a link. Anything else stays, so that whoever opens the link reports it.
  */
+import { hashOfArticle } from './article-link';
 
 /** A link can be encoded by a chat program, and again by each scanner that redirects it. */
 const ENCODINGS_MAX = 3;
@@ -51,13 +53,28 @@ const OUTLOOK_TEXT = /^(?:\w+:\/\/[^< ]*|[^<\r\n]{1,80}) ?(?=<\w+:\/\/[^<]*>\W{0
 
 /** The hashes that a text can stand for, as {@link readHash} gives them; none unless the text consists of one link. */
 export function readLink(text: string): readonly string[] {
-  const url = urlIn(text.trim());
-  if (url === null) return [];
-  const at = url.indexOf('#');
-  return readHash(url.slice(at)).map((hash) => withEmbedPosition(hash, url.slice(0, at)));
+  const given = urlIn(text.trim());
+  if (given === null) return [];
+  const url = unwrapped(given, /%(25)*23(\/|%(25)*2F)/i, (each) => each.includes('#/'));
+  if (/^[^\s#{]*#\//.test(url)) {
+    const at = url.indexOf('#');
+    return readHash(url.slice(at)).map((hash) => withEmbedPosition(hash, url.slice(0, at)));
+  }
+  const isArticle = (each: string): boolean => hashOfArticle(each) !== null;
+  const hash = hashOfArticle(unwrapped(given, /(\/|%(25)*2F)learn/i, isArticle));
+  return hash === null ? [] : readHash(hash);
 }
 
-/** The URL, with a `#/`, that a text consists of. */
+/** Decodes a URL until it is plain. A redirect has the link in one of its parameters, which is the one with `sign`. */
+function unwrapped(given: string, sign: RegExp, isPlain: (url: string) => boolean): string {
+  let url = given;
+  for (let count = 0; count < ENCODINGS_MAX && !isPlain(url); count += 1) {
+    url = decoded(url.split('&').find((each) => sign.test(each)) ?? url);
+  }
+  return url;
+}
+
+/** A text as one line, without what encloses it. Null if it cannot be a URL. */
 function urlIn(text: string): string | null {
   // Half of a surrogate pair cannot be encoded.
   if (text.length > LINK_MAX || /\{\s*"|\p{Surrogate}/u.test(text)) return null;
@@ -66,15 +83,9 @@ function urlIn(text: string): string | null {
     .replace(OUTLOOK_TEXT, '')
     .split(/[\r\n]+/)
     .map((line) => line.replace(/^[\s>]+/, '').trimEnd());
-  let url = withoutBrackets(lines.join('').replaceAll(/[\u00ad\u200b\ufeff]/g, ''));
+  const url = withoutBrackets(lines.join('').replaceAll(/[\u00ad\u200b\ufeff]/g, ''));
   // Only a step's label, a search or a link's text has spaces, and a text of several lines with spaces is prose or a log.
-  if (lines.length > 1 && /\s/.test(url.replace(LINK_TEXT, ''))) return null;
-  for (let count = 0; count < ENCODINGS_MAX && !url.includes('#/'); count += 1) {
-    // A redirect has the link in one of its parameters.
-    const parameter = url.split('&').find((each) => /%(25)*23(\/|%(25)*2F)/i.test(each));
-    url = decoded(parameter ?? url);
-  }
-  return /^[^\s#{]*#\//.test(url) ? url : null;
+  return lines.length > 1 && /\s/.test(url.replace(LINK_TEXT, '')) ? null : url;
 }
 
 /** Removes the quotes, brackets or Markdown around a link. Only here is it certain that a mark is not the link's own. */
