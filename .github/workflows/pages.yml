@@ -21,10 +21,19 @@ jobs:
     # The reference screenshots are those of Debian's Chromium, which the tests install.
     container: node:24-bookworm
     timeout-minutes: 30
+    permissions:
+      contents: read
+      # configure-pages asks for the site's URL.
+      pages: read
     steps:
       - uses: actions/checkout@v5
+      - id: pages
+        uses: actions/configure-pages@v5
       # This builds dist, so the page that is published is the one that was tested.
       - run: npm test
+        env:
+          # For canonical links, previews and the sitemap. base_url has no trailing slash.
+          SITE_URL: ${{ steps.pages.outputs.base_url }}/
       - uses: actions/upload-pages-artifact@v4
         with:
           path: dist
