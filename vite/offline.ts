@@ -6,6 +6,8 @@ import type { Plugin } from 'vite';
 const SERVICE_WORKER = 'sw.js';
 /** Files that a user may add to `public/`, which hosts read but do not serve. */
 const HOST_SETTINGS = ['_headers', '_redirects'];
+/** The service worker keeps only the articles that are visited. Their previews and the sitemap are for other sites. */
+const NOT_PRECACHED = /^(zh\/)?learn\/|^sitemap\.xml$/;
 
 /** Builds the service worker to `sw.js` and, when all else is written, tells it the files of this version. */
 export function offline(): Plugin {
@@ -29,6 +31,7 @@ export function offline(): Plugin {
           (entry) => entry.isFile() && ![SERVICE_WORKER, ...HOST_SETTINGS].includes(entry.name),
         )
         .map((entry) => relative(folder, join(entry.parentPath, entry.name)).replaceAll('\\', '/'))
+        .filter((file) => !NOT_PRECACHED.test(file))
         .sort();
       const page = readFileSync(join(folder, 'index.html'), 'utf8');
       const hash = createHash('sha256');

@@ -48,6 +48,7 @@ async function worker(
   vi.stubGlobal('caches', {
     open: () => Promise.resolve(cache),
     match: cache.match,
+    has: (name: string) => Promise.resolve(names.has(name)),
     keys: () => Promise.resolve([...names]),
     delete: (name: string) => Promise.resolve(names.delete(name)),
   });
@@ -56,7 +57,7 @@ async function worker(
     clients: {
       // eslint-disable-next-line id-denylist -- The browser's name for it.
       claim: () => Promise.resolve(),
-      matchAll: () => Promise.resolve(Array.from({ length: tabs }, () => ({}))),
+      matchAll: () => Promise.resolve(Array.from({ length: tabs }, () => ({ url: scope }))),
     },
     addEventListener: (type: string, handler: (event: WorkerEvent) => void) => {
       handlers.set(type, handler);
