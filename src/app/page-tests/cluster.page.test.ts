@@ -31,7 +31,9 @@ test('a partition opens at the same moment, and the URL, a reload and a link kee
   await click(button(/^Partition orders-2/));
   await expect.poll(() => location.hash).toBe(`${LESSON}/${last}?partition=orders-2`);
   await reload();
-  expect(await sharedLink()).toMatch(/\?partition=orders-2$/);
+  expect(await sharedLink()).toBe(
+    `${location.origin}/learn/topic-across-brokers/#${last}?partition=orders-2`,
+  );
   await click(button(/All partitions/));
   await expect.poll(() => location.hash).toBe(`${LESSON}/${last}`);
 });

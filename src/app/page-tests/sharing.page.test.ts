@@ -48,6 +48,40 @@ test('a branch is embedded and compared in an empty profile', async () => {
   await expect.poll(heading).toBe(title);
 });
 
+test('a built-in scenario is shared by its article, whose link opens when it is dropped', async () => {
+  await open('#/kafka/second-fetch/3?view=space-time');
+  const shared = await sharedLink();
+  expect(shared).toBe(`${location.origin}/learn/commit-takes-two-fetches/#3?view=space-time`);
+  await open('#/minikafka/min-insync/2');
+  expect(await sharedLink()).toBe(`${location.origin}/learn/minikafka/min-insync/#2`);
+
+  const dataTransfer = { types: ['text/uri-list'], files: [], getData: () => shared };
+  dispatchEvent(Object.assign(new Event('drop'), { dataTransfer }));
+  await expect.poll(() => location.hash).toBe('#/kafka/commit-takes-two-fetches/3?view=space-time');
+});
+
+test('the menu links to the article at the current step, in Chinese if there is one', async () => {
+  const articleLinks = async () => {
+    await click('more');
+    const links = [...(await find('more-menu')).querySelectorAll('a[href*="learn/"]')];
+    await click('more');
+    return links.map((each) => each.getAttribute('href'));
+  };
+  await open('#/kafka/watermark-goes-back/latest%3F');
+  expect(await articleLinks()).toEqual(['learn/watermark-goes-back/#step-latest%3F', 'learn/']);
+  await command('produce', { Records: 'mine', acks: '1' });
+  expect(await articleLinks()).toEqual(['learn/']);
+
+  await click('more');
+  await click(button(/中文/, 'more-menu'));
+  await button(/English/, 'more-menu');
+  await click('more');
+  await open('#/kafka/watermark-goes-back/latest%3F');
+  expect(await articleLinks()).toEqual(['learn/watermark-goes-back/#step-latest%3F', 'zh/learn/']);
+  await open('#/kafka/leader-failover/0');
+  expect(await articleLinks()).toEqual(['zh/learn/leader-failover/#step-start', 'zh/learn/']);
+});
+
 test('a run that is too large for a link is offered as a file', async () => {
   const commands = Array.from({ length: 60 }, (_, step) => ({
     type: 'produce',

@@ -16,6 +16,7 @@ import {
   frame,
   idle,
   library,
+  link,
   load,
   more,
   open,
@@ -41,7 +42,13 @@ test('the stage, the headline and the link follow the slider and the switch', as
   expect(textOf(await find('spoken'))).toMatch(/^The wait ends after 10.\d s/);
   await click(button('20 s', 'try-it'));
   await expectText('caption', 'The producer waits 15 s');
-  expect(await sharedLink()).toContain(`${LESSON}/try-15000-20000`);
+  expect(await sharedLink()).toContain('/learn/follower-leaves-the-isr/#try-15000-20000');
+  await click('more');
+  expect(await link('Read as an article')).toHaveAttribute(
+    'href',
+    'learn/follower-leaves-the-isr/#section-try',
+  );
+  await click('more');
 
   await pressOn(button('20 s', 'try-it'), 'ArrowLeft');
   const earlier = frame();

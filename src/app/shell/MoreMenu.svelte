@@ -1,6 +1,9 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
+  import { chosen } from '../../i18n/messages';
+  import { contentsPath } from '../../input/article-path';
   import { editActionName, startEditing } from '../features/editor/start-editing';
+  import { currentSectionLink } from '../features/share/article-link';
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
   import { contentPages, contentTitle } from '../ui/routes/content-pages';
@@ -31,6 +34,7 @@
   const phone = new MediaQuery('width < 700px');
   const narrow = new MediaQuery('width < 1360px');
   const tools = $derived(narrow.current ? (['check', 'logs'] as const) : []);
+  const article = $derived(currentSectionLink(context));
 
   let isOpen = $state(false);
   let root = $state<HTMLElement>();
@@ -128,12 +132,14 @@
       {#if showsRun}
         <div class="group">
           {#each runItems as runItem, index (index)}{@render item(runItem)}{/each}
+          {#if article !== null}<a href={article} onclick={close}>{t().readArticle}</a>{/if}
         </div>
       {/if}
       <div class="group">
         {#each tools as page (page)}
           <a href={`#/${page}`} onclick={close}>{contentTitle(page)}</a>
         {/each}
+        <a href={contentsPath(chosen().language)} onclick={close}>{t().allArticles}</a>
         {#each contentPages() as { page, title } (page)}
           <a href={`#/${page}`} onclick={close}>{title}</a>
         {/each}

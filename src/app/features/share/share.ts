@@ -11,9 +11,13 @@ import { formatContentRoute, type ContentRoute } from '../../ui/routes/content-r
 import { scenarioHash, withDisplay } from '../../ui/routes/route';
 import { downloadLesson } from '../editor/download';
 import { editing } from '../editor/editing.svelte';
+import { articleOf } from './article-link';
 import { share as t } from './messages/share';
 
-/** Copies a link to the current frame that works in any browser, or offers a file if the run is too large. */
+/**
+ * Copies a link to the current frame that works in any browser, or offers a file if the run is too large. A built-in
+ * scenario is shared by its article, which has a preview for chats and forwards to the frame.
+ */
 export async function shareRun(context: RunContext, ui: UiContext): Promise<void> {
   const { session, player, view, runs, notify } = context;
   // A live run has been computed beyond the playhead, and pausing trims it.
@@ -42,11 +46,13 @@ export async function shareRun(context: RunContext, ui: UiContext): Promise<void
       });
       return;
     }
+    const tryAt = tryIt === null ? null : tryLabelAt(tryIt, frame);
     // A share code holds its own frame.
-    const at = tryIt === null ? (isShareCode(id) ? null : frame) : tryLabelAt(tryIt, frame);
-    const hash = scenarioHash({ modelId, scenarioId: id, at });
+    const link = isShareCode(id)
+      ? scenarioHash({ modelId, scenarioId: id, at: tryAt })
+      : `${articleOf({ modelId, scenarioId: id })}#${tryAt ?? frame}`;
     await copyLink(context, ui, {
-      hash: withDisplay(hash, view.display),
+      link: withDisplay(link, view.display),
       canEmbed: true,
       opensAtStart,
     });
@@ -74,24 +80,25 @@ export async function shareComparison(
     );
     if (parts.includes(null)) notify(t().comparisonTooLarge);
     else {
-      const hash = formatContentRoute({ ...route, id: parts.join('~') });
-      await copyLink(context, ui, { hash, canEmbed: false });
+      const link = formatContentRoute({ ...route, id: parts.join('~') });
+      await copyLink(context, ui, { link, canEmbed: false });
     }
   });
   // The page of a comparison has no banner for the failure.
   if (!isShared) notify(session.failure?.reason ?? '');
 }
 
+/** `link` is relative to the page. */
 async function copyLink(
   { notify }: RunContext,
   { toast, dialogs }: UiContext,
   {
-    hash,
+    link,
     canEmbed,
     opensAtStart = false,
-  }: { hash: string; canEmbed: boolean; opensAtStart?: boolean },
+  }: { link: string; canEmbed: boolean; opensAtStart?: boolean },
 ): Promise<void> {
-  const url = new URL(hash, location.href).href;
+  const url = new URL(link, location.href).href;
   if (!(await copyToClipboard(url))) {
     dialogs.open({ kind: 'link', url, canEmbed });
     return;

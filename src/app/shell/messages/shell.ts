@@ -50,6 +50,8 @@ export const shell = messages('shell', {
   compareWith: 'Compare with…',
   exportVideo: 'Export a video…',
   tour: 'Tour of the page',
+  readArticle: 'Read as an article',
+  allArticles: 'All articles',
   internalsLevel: 'Internals',
   inspector: 'Inspector',
   inspectorPanels: 'Inspector panels',

@@ -49,6 +49,8 @@ export const shell: Translation<typeof english> = {
   compareWith: '与…比较',
   exportVideo: '导出视频…',
   tour: '页面导览',
+  readArticle: '以文章形式阅读',
+  allArticles: '全部文章',
   internalsLevel: '内部细节',
   inspector: '检查器',
   inspectorPanels: '检查器面板',

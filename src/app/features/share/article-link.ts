@@ -1,0 +1,23 @@
+import { partOf } from '../../../content/course/order';
+import { chosen } from '../../../i18n/messages';
+import { stepSection, TRY_SECTION } from '../../../input/article-link';
+import { articlePath } from '../../../input/article-path';
+import { isUserLessonId } from '../../../lessons/user-lesson';
+import type { RunContext } from '../../run/context';
+
+/** A built-in scenario's article, relative to the page. It is in the page's language if the scenario has one in it. */
+export function articleOf(scenario: { modelId: string; scenarioId: string }): string {
+  const isTranslated = partOf(scenario.scenarioId) !== undefined;
+  return articlePath(scenario, isTranslated ? chosen().language : 'en');
+}
+
+/** The section of an article that tells the step at the playhead. Null for the user's own runs and lessons. */
+export function currentSectionLink({ session, narrative }: RunContext): string | null {
+  if (session.run === null) return null;
+  const { modelId, scenarioId, isOwn, tryIt } = session.run;
+  if (scenarioId === null || isUserLessonId(scenarioId) || isOwn) return null;
+  const article = articleOf({ modelId, scenarioId });
+  if (tryIt !== null) return `${article}#${TRY_SECTION}`;
+  const step = narrative.step ?? narrative.reachedStep;
+  return step === null ? article : `${article}#${stepSection(step.label)}`;
+}
