@@ -5,6 +5,7 @@
  *   https://host/learn/NAME/#38?view=space-time   →  #/kafka/NAME/38?view=space-time
  *   https://host/zh/learn/NAME#step-caught%20up   →  #/kafka/NAME/caught%20up
  *   https://host/learn/minikafka/NAME/index.html  →  #/minikafka/NAME
+ *   https://host/learn/glossary/#isr              →  #/glossary/isr
  *   https://host/learn/                           →  #/library
  */
 import { TRY_LABEL } from './try-position';
@@ -38,7 +39,8 @@ export function hashOfArticle(url: string): string | null {
   if (found === undefined) return null;
   const { model = 'kafka', name, fragment = '' } = found;
   if (name === undefined) return '#/library';
-  if (name === 'glossary' || name === 'questions') return `#/${name}`;
+  if (name === 'glossary' || name === 'questions')
+    return /^\w/.test(fragment) ? `#/${name}/${fragment}` : `#/${name}`;
   const position = positionOf(fragment);
   return `#/${model}/${name}${position === '' ? '' : `/${position}`}`;
 }
@@ -47,5 +49,5 @@ export function hashOfArticle(url: string): string | null {
 function positionOf(fragment: string): string {
   if (fragment.startsWith(STEP_SECTION)) return fragment.slice(STEP_SECTION.length);
   const position = fragment.replace(TRY_SECTION, TRY_LABEL);
-  return /^(\d|try(?![a-z]))/.test(position) ? position : '';
+  return /^(\d|try(?!-?[a-z]))/.test(position) ? position : '';
 }

@@ -24,7 +24,7 @@ const ARTICLES = Object.entries({
   'learn/slow-follower#38?view=space-time': '#/kafka/slow-follower/38?view=space-time',
   'learn/slow-follower/index.html?ref=mail#0': '#/kafka/slow-follower/0',
   'learn/slow-follower/#step-caught%20up': '#/kafka/slow-follower/caught%20up',
-  'learn/slow-follower/#section-takeaway': '#/kafka/slow-follower',
+  'learn/slow-follower/#takeaway': '#/kafka/slow-follower',
   'learn/slow-follower/#:~:text=ISR': '#/kafka/slow-follower',
   'zh/learn/acks-and-min-isr/#section-try': '#/kafka/acks-and-min-isr/try',
   'zh/learn/acks-and-min-isr/#try-2-all~37': '#/kafka/acks-and-min-isr/try-2-all~37',
@@ -35,6 +35,7 @@ const ARTICLES = Object.entries({
   'learn/': '#/library',
   'zh/learn/index.html': '#/library',
   'zh/learn/glossary/': '#/glossary',
+  'learn/glossary/#high-watermark': '#/glossary/high-watermark',
   'learn/questions/': '#/questions',
   'learn/#/kafka/slow-follower/38': '#/kafka/slow-follower/38',
 });

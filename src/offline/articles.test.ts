@@ -183,12 +183,12 @@ it('offline, any other article leads to the position that the reader of links fi
     'learn/a/index.html#try-2-all~37',
     'learn/a/#step-caught%20up',
     'learn/a/#section-try',
-    'learn/a/#section-takeaway',
+    'learn/a/#takeaway',
     'learn/minikafka/a/#0',
     'learn/',
     'learn/index.html',
     'learn/questions/',
-    'zh/learn/glossary/',
+    'zh/learn/glossary/#high-watermark',
     'zh/learn/a/#3',
   ]) {
     const page = SCOPE + (path.startsWith('zh/') ? '?lang=zh' : '');

@@ -227,10 +227,12 @@ function articleAt(url: string): Article | null {
   const found = ARTICLE_PATH.exec((origin + pathname).slice(scope.length))?.groups;
   if (found === undefined) return null;
   const { folder = '', zh, model = 'kafka', name, end } = found;
-  const [, frame, label] = /^#(?:((?:\d|try(?![a-z])).*)|step-(.+))/.exec(hash) ?? [];
+  const [, frame, label] = /^#(?:((?:\d|try(?!-?[a-z])).*)|step-(.+))/.exec(hash) ?? [];
   const position = hash === '#section-try' ? 'try' : (frame ?? label);
   const isScenario = name !== undefined && name !== 'glossary' && name !== 'questions';
-  const route = isScenario ? [model, name, position] : [name ?? 'library'];
+  const route = isScenario
+    ? [model, name, position]
+    : [name ?? 'library', name && /^#(\w.*)/.exec(hash)?.[1]];
   return {
     url: urlOf(`${folder}/`),
     lacksSlash: end === undefined,
