@@ -4,6 +4,23 @@ import { goTo } from './history';
 import { sharedLink } from './shared-link';
 import { expect, test } from './simulator-page';
 
+test('a built-in scenario opens from the link to its article, and leads back to it', async ({
+  simulator,
+}) => {
+  const { page } = simulator;
+  await simulator.open('#/kafka/slow-follower/38?view=space-time');
+  const link = await sharedLink(page);
+  expect(link).toMatch(/\/learn\/slow-follower\/#38\?view=space-time$/);
+  await page.goto(link);
+  await simulator.expectHash('#/kafka/slow-follower/38?view=space-time');
+
+  await simulator.open('#/kafka/watermark-goes-back/latest%3F');
+  await page.getByTestId('more').click();
+  await page.getByRole('link', { name: 'Read as an article' }).click();
+  await expect(page.locator('section:target')).toHaveId('step-latest?');
+  await expect(page.locator('section:target')).toBeInViewport();
+});
+
 test('a sandbox run opens from its link in an empty profile, paused at the same moment @quick', async ({
   simulator,
 }) => {

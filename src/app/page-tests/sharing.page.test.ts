@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import playlistLink from '../../../compatibility/data/c38ea4c4/playlist.link.txt?raw';
 import {
   button,
@@ -22,6 +22,7 @@ import {
   upload,
   valueOf,
 } from '../testing/user';
+import { pageLanguage } from '../ui/language.svelte';
 
 const heading = () => textOf(document.querySelector('h1'));
 
@@ -72,10 +73,8 @@ test('the menu links to the article at the current step, in Chinese if there is 
   await command('produce', { Records: 'mine', acks: '1' });
   expect(await articleLinks()).toEqual(['learn/']);
 
-  await click('more');
-  await click(button(/中文/, 'more-menu'));
-  await button(/English/, 'more-menu');
-  await click('more');
+  onTestFinished(() => pageLanguage.show('en'));
+  await pageLanguage.show('zh');
   await open('#/kafka/watermark-goes-back/latest%3F');
   expect(await articleLinks()).toEqual(['learn/watermark-goes-back/#step-latest%3F', 'zh/learn/']);
   await open('#/kafka/leader-failover/0');
