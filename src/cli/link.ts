@@ -20,7 +20,8 @@ import {
 export const subcommand: Subcommand = {
   help: () => `Prints the link that Share copies in the page. The link carries the whole file, so it needs no server of its own.
 
-  FILE         A run, lesson or playlist file, or - for the standard input. A scenario's id or a link also works
+  FILE         A run, lesson or playlist file, or - for the standard input. A link also works, and a scenario's id
+               gives a link to the player instead of the article
   --base URL   Where the page is served (${DEFAULT_PAGE_URL}, as by isrscope serve)
   --frame N    The frame at which a run or lesson opens (0), or "end"
 
