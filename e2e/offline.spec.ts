@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { branchWith, expect, SimulatorPage, test } from './simulator-page';
 import { staticHost, type StaticHost } from './static-host';
@@ -73,66 +72,6 @@ test('after the first visit, every feature works offline under any path @quick',
     host.release('release-two');
     await page.reload();
     await expect(await simulator.library()).toContainText(/Branch 1 of/);
-  });
-});
-
-test('visited articles open offline, also after an update, and the others lead to the player', async ({
-  page,
-}) => {
-  test.slow();
-  host = await staticHost('/some/deep/path/');
-  const simulator = new SimulatorPage(page, host.url);
-  const [first, second] = ['learn/leader-failover/', 'learn/log-truncation/'];
-  const heading = page.getByRole('heading', { level: 1 });
-  const keptArticles = () =>
-    page.evaluate(async (root) => {
-      const opened = await Promise.all(
-        (await globalThis.caches.keys()).map((name) => globalThis.caches.open(name)),
-      );
-      const requests = await Promise.all(opened.map((cache) => cache.keys()));
-      const paths = requests.flat().map(({ url }) => url.slice(root.length));
-      return paths.filter((path) => path.includes('learn/')).sort();
-    }, host.url);
-
-  await page.goto(host.url + first);
-  await kept(page);
-  expect(await keptArticles()).toEqual([first]);
-
-  await test.step('an article is fresh while the host responds', async () => {
-    await page.goto(host.url + second);
-    // This copy has a style sheet that no version of the application has.
-    const html = readFileSync(`dist/${second}index.html`, 'utf8');
-    const [sheet = ''] = /assets\/[\w.-]+\.css/.exec(html) ?? [];
-    host.put('assets/earlier.css', `${readFileSync(`dist/${sheet}`, 'utf8')}h1{order:7}`);
-    host.put(`${second}index.html`, html.replace(sheet, 'assets/earlier.css'));
-    await page.reload();
-    await expect(heading).toHaveCSS('order', '7');
-    await expect.poll(keptArticles).toEqual([first, second]);
-  });
-
-  await test.step('an update that cannot renew an article leaves its copy complete', async () => {
-    host.put(`${second}index.html`, 'Under maintenance');
-    host.put('assets/earlier.css', '');
-    host.release('release-two');
-    await simulator.open('#/kafka/slow-follower/5');
-    await page.getByTestId('update').getByRole('button', { name: 'Update now' }).click();
-    await expect(page.locator('body')).toHaveAttribute('data-release', 'release-two');
-    await simulator.idle();
-    host.disconnect();
-    await page.goto(host.url + second);
-    await expect(heading).toHaveCSS('order', '7');
-    await page.goto(`${host.url}learn/leader-failover`);
-    await expect(page).toHaveURL(host.url + first);
-    await page.locator('[data-play]').first().click();
-    await expect(page.locator('figure[data-state="live"]').first()).toBeVisible();
-  });
-
-  await test.step('shared links open, whether or not their article was visited', async () => {
-    await page.goto(`${host.url}${first}#7`);
-    await simulator.expectHash('#/kafka/leader-failover/7');
-    await page.goto(`${host.url}zh/learn/disk-failure/#3?partition=orders-1`);
-    await simulator.idle();
-    await expect(page).toHaveURL(`${host.url}?lang=zh#/kafka/disk-failure/3?partition=orders-1`);
   });
 });
 

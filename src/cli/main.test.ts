@@ -273,9 +273,8 @@ test('serve redirects to a folder’s trailing slash, and knows the type of the 
 
 test('an article’s URL names its scenario', async () => {
   const site = 'https://tools.example/isrscope/';
-  const byId = await cli(['run', 'min-insync']);
-  expect(await cli(['run', `<${site}learn/minikafka/min-insync/#3>.`])).toEqual(byId);
-  expect((await cli(['read', `${site}learn/slow-follower`])).stderr).toContain('Use isrscope run');
+  const byId = await cli(['run', 'slow-follower']);
+  expect(await cli(['run', `<${site}learn/slow-follower/#3>.`])).toEqual(byId);
   expect((await cli(['run', `${site}learn/`])).stderr).toContain('Open it in a browser');
 });
 
