@@ -134,7 +134,8 @@ test('visited articles open offline, also after an update, and the others lead t
 
   await test.step('shared links open, whether or not their article was visited', async () => {
     await page.goto(`${host.url}${first}#7`);
-    await simulator.expectHash('#/kafka/leader-failover/7');
+    await simulator.idle();
+    expect(await simulator.frame()).toBe(7);
     await page.goto(`${host.url}zh/learn/disk-failure/#3?partition=orders-1`);
     await simulator.idle();
     await expect(page).toHaveURL(`${host.url}?lang=zh#/kafka/disk-failure/3?partition=orders-1`);

@@ -12,6 +12,7 @@ test('a built-in scenario opens from the link to its article, and leads back to 
   const link = await sharedLink(page);
   expect(link).toMatch(/\/learn\/slow-follower\/#38\?view=space-time$/);
   await page.goto(link);
+  await simulator.idle();
   await simulator.expectHash('#/kafka/slow-follower/38?view=space-time');
 
   await simulator.open('#/kafka/watermark-goes-back/latest%3F');
