@@ -82,6 +82,7 @@ export default defineConfig({
     assetsInlineLimit: 0,
     // `npm run size` is the alarm, and it counts what is downloaded.
     chunkSizeWarningLimit: Infinity,
+    reportCompressedSize: false,
     modulePreload: { polyfill: false },
     rolldownOptions: {
       output: { codeSplitting: oneChunkPerEntry },

@@ -26,7 +26,7 @@ test('without scripts, every page is reached from the home page, and is small an
       const target = url.pathname.slice(new URL(BASE).pathname.length);
       if (/\.\w+$/.test(target)) files.set(target, files.get(target) ?? fileAt(target));
       else if (!pages.has(target)) pages.set(target, fileAt(target).toString());
-      const id = decodeURIComponent(url.hash.slice(1));
+      const id = url.hash.slice(1);
       if (target !== '' && id !== '' && pages.get(target)?.includes(` id="${id}"`) !== true)
         broken.push(`${path}: ${link}`);
     }

@@ -1,23 +1,16 @@
 /** Where the site's pages lead. Every URL here is relative to the site's root. */
+import { articleOf } from '../app/features/share/article-link';
 import { scenarioHash, parseRoute } from '../app/ui/routes/route';
-import { partOf } from '../content/course/order';
 import { chosen } from '../i18n/messages';
-import { articlePath, contentsPath } from '../input/article-path';
-
-export const TRY_SECTION = 'section-try';
-
-export function sectionOf(label: string): string {
-  return `step-${label}`;
-}
+import { stepSection } from '../input/article-link';
+import { contentsPath } from '../input/article-path';
 
 export function contents(): string {
   return contentsPath(chosen().language);
 }
 
-/** In the chosen language if the scenario has an article in it, and else in English. */
-export function articleOf({ modelId, id }: { modelId: string; id: string }): string {
-  const language = partOf(id) === undefined ? 'en' : chosen().language;
-  return articlePath({ modelId, scenarioId: id }, language);
+export function articleOfEntry({ modelId, id }: { modelId: string; id: string }): string {
+  return articleOf({ modelId, scenarioId: id });
 }
 
 /** A page of the application, in the chosen language. */
@@ -37,8 +30,8 @@ export function playerAt(
 export function readableAt(hash: string): string {
   const route = parseRoute(hash);
   if (route.kind === 'scenario') {
-    const section = typeof route.at === 'string' ? `#${sectionOf(route.at)}` : '';
-    return articleOf({ modelId: route.modelId, id: route.scenarioId }) + section;
+    const section = typeof route.at === 'string' ? `#${stepSection(route.at)}` : '';
+    return articleOf(route) + section;
   }
   if (route.kind !== 'learn') return inPlayer(hash);
   const { page, id } = route.place;

@@ -10,7 +10,7 @@ import { COURSE } from '../content/course/order';
 import { languageTag } from '../i18n/format';
 import { chosen, type Language } from '../i18n/messages';
 import type { LibraryEntry } from '../worker/protocol/library';
-import { articleOf, contents, playerAt } from './links';
+import { articleOfEntry, contents, playerAt } from './links';
 import { site as t } from './messages/site';
 import { rootOf, type Page, type SitePart } from './page';
 import Article from './pages/Article.svelte';
@@ -77,7 +77,7 @@ async function scenarioPages(
     if (entry === undefined) throw new Error(`The library lacks ${id}.`);
     const isLesson = entry.group === 'course';
     const heading = {
-      path: articleOf(entry),
+      path: articleOfEntry(entry),
       title: entry.modelId === 'minikafka' ? t().miniKafkaTitle(entry.title) : entry.title,
       description: entry.summary,
       preview: isLesson ? previewOf(id) : SHARED_PREVIEW,

@@ -6,9 +6,10 @@
   import { lessonEnding } from '../../app/ui/messages/lesson-ending';
   import { COURSE } from '../../content/course/order';
   import { foreign } from '../../i18n/format';
+  import { stepSection, TRY_SECTION } from '../../input/article-link';
   import { TRY_LABEL } from '../../input/try-position';
   import type { LibraryEntry } from '../../worker/protocol/library';
-  import { articleOf, contents, playerAt, sectionOf, TRY_SECTION } from '../links';
+  import { articleOfEntry, contents, playerAt } from '../links';
   import { site as t } from '../messages/site';
   import { transitions } from '../messages/transitions';
   import type { ArticleContent } from '../reader';
@@ -43,7 +44,7 @@
     firstMentions(steps.map(({ text }) => findTerms(withUnitsJoined(text ?? '')))),
   );
   const sections = $derived([
-    ...steps.map(({ label, name }) => ({ id: sectionOf(label), name })),
+    ...steps.map(({ label, name }) => ({ id: stepSection(label), name })),
     ...(tryIt === null ? [] : [{ id: TRY_SECTION, name: lessonEnding().tryIt }]),
     ...(run.conclusion === null ? [] : [{ id: 'takeaway', name: t().takeaway }]),
   ]);
@@ -67,7 +68,7 @@
 
   {#each steps as step, index (step.label)}
     {#each step.questions as question (question.step)}<FoldedPrediction {question} />{/each}
-    <section id={sectionOf(step.label)}>
+    <section id={stepSection(step.label)}>
       <h2 class={index === 0 ? 'visually-hidden' : undefined}>{step.name}</h2>
       <p>
         {#each paragraphs[index] ?? [] as part, at (at)}
@@ -105,7 +106,7 @@
     <ul>
       {#each related as other (other.id)}
         <li lang={foreign(other.language)}>
-          <a href={root + articleOf(other)}>{other.title}</a>
+          <a href={root + articleOfEntry(other)}>{other.title}</a>
           <span class="aside">{other.summary}</span>
         </li>
       {/each}

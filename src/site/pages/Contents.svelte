@@ -4,7 +4,7 @@
   import { contentTitle } from '../../app/ui/routes/content-pages';
   import { COURSE_PARTS, partOf } from '../../content/course/order';
   import type { LibraryEntry } from '../../worker/protocol/library';
-  import { articleOf } from '../links';
+  import { articleOfEntry } from '../links';
   import { site as t } from '../messages/site';
   import Layout from './Layout.svelte';
 
@@ -27,7 +27,7 @@
     <ol>
       {#each entries.filter(({ id }) => partOf(id) === part) as entry (entry.id)}
         <li value={Number(entry.number)}>
-          <a href={root + articleOf(entry)}>{entry.title}</a>
+          <a href={root + articleOfEntry(entry)}>{entry.title}</a>
           <span>{entry.summary}</span>
         </li>
       {/each}
@@ -49,7 +49,7 @@
         <h3>{chapter}</h3>
         <ul>
           {#each members.filter((entry) => entry.chapter === chapter) as entry (entry.id)}
-            <li><a href={root + articleOf(entry)}>{entry.title}</a></li>
+            <li><a href={root + articleOfEntry(entry)}>{entry.title}</a></li>
           {/each}
         </ul>
       {/each}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { LibraryEntry } from '../../worker/protocol/library';
-  import { articleOf, contents } from '../links';
+  import { articleOfEntry, contents } from '../links';
   import { site as t } from '../messages/site';
 
   /** The links at the end of an article. Before the first article and after the last, they lead to the contents. */
@@ -13,7 +13,7 @@
 </script>
 
 {#snippet link(rel: 'prev' | 'next', label: string, entry: LibraryEntry | undefined)}
-  <a class={rel} {rel} href={root + (entry === undefined ? contents() : articleOf(entry))}>
+  <a class={rel} {rel} href={root + (entry === undefined ? contents() : articleOfEntry(entry))}>
     <span>{label}</span>
     <b>{entry?.title ?? t().contents}</b>
   </a>
