@@ -17,11 +17,11 @@ test('without scripts, every page is reached from the home page, and is small an
   const pages = new Map([['', fileAt('').toString()]]);
   const files = new Map<string, Buffer>();
   const broken: string[] = [];
+  // With SITE_URL, canonical links and previews are absolute.
+  const siteUrl = /rel="canonical" href="([^"]*)/.exec(pages.get('') ?? '')?.[1] ?? BASE;
   for (const [path, html] of pages) {
     for (const link of new Set(allOf(html, /(?: href| src|"og:image" content)="([^"]*)"/g))) {
-      const url = new URL(link, BASE + path);
-      // With SITE_URL, canonical links and previews are absolute.
-      if (/^https:/.test(link)) continue;
+      const url = new URL(link.replace(siteUrl, BASE), BASE + path);
       if (!url.href.startsWith(BASE)) broken.push(`${path}: ${link}`);
       const target = url.pathname.slice(new URL(BASE).pathname.length);
       if (/\.\w+$/.test(target)) files.set(target, files.get(target) ?? fileAt(target));
@@ -59,6 +59,19 @@ test('without scripts, every page is reached from the home page, and is small an
   );
 });
 
+test('a lesson’s figures have their epochs on a phone too @quick', () => {
+  const labelled = COURSE.flatMap((id) =>
+    allOf(fileAt(`learn/${id}/`).toString(), /(<figure.*?<\/figure>)/gs).flatMap((figure, at) => {
+      const [wide, narrow] = allOf(figure, /(<svg [^>]*class="stage.*?<\/svg>)/gs).map((svg) =>
+        />e\d</.test(svg),
+      );
+      return wide === true ? [{ id, at, narrow }] : [];
+    }),
+  );
+  expect(labelled.length).toBeGreaterThan(10);
+  expect(labelled.filter(({ narrow }) => narrow === false)).toEqual([]);
+});
+
 /** Where every section is on the page. */
 const positionsIn = (page: Page) =>
   page
@@ -86,17 +99,21 @@ test('a figure plays and the Try it works in place, with one worker and no shift
     return labels;
   });
   const still = await figure.getByRole('img').getAttribute('aria-label');
-  await figure.getByRole('button', { name: 'Play this' }).click();
+  await figure.getByRole('button', { name: 'Play this step' }).click();
   await expect
     .poll(() => shown.evaluate((labels) => [...labels]))
     .toEqual(expect.arrayContaining([expect.stringContaining('Broker 1 appends “a”')]));
-  await expect(figure.getByRole('button', { name: 'Play this' })).toBeVisible();
+  await expect(figure.getByRole('button', { name: 'Play this step' })).toBeVisible();
   await expect(live).toHaveCount(0);
   await expect(figure.getByRole('img')).toHaveAttribute('aria-label', still ?? '');
 
   await page.locator('#section-try').scrollIntoViewIfNeeded();
   await page.getByRole('slider').press('End');
   await expect(page.getByTestId('try-headline')).toContainText('broker 3 is removed from the ISR');
+  await expect(page.locator('#section-try [data-position]')).toHaveAttribute(
+    'href',
+    /\/try-28000-10000$/,
+  );
   expect(page.workers()).toHaveLength(1);
   expect(await positionsIn(page)).toEqual(positions);
 

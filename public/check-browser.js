@@ -19,6 +19,8 @@
     : 'This browser is too old for isrscope. Use Chrome or Edge 110, Firefox 121, Safari 16.4, or a newer version.';
   var app = document.getElementById('app');
   app.setAttribute('data-unsupported', '');
-  app.appendChild(message);
-  document.documentElement.setAttribute('data-player', '');
+  // The home page in the HTML stays, because its links lead to articles that this browser can show.
+  var home = document.getElementById('still-home');
+  var shown = home && home.offsetHeight > 0 ? home : app;
+  shown.insertBefore(message, shown.firstChild);
 })();

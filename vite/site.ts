@@ -81,6 +81,10 @@ export function siteOnRequest(): Plugin {
       watcher.on('change', () => (files = undefined));
       middlewares.use(({ url = '' }, response, next) => {
         const path = url.replace(/^\/|\?.*/g, '').replace(/\/$/, '/index.html');
+        if (/^(zh\/)?learn(\/[\w-]+)*$/.test(path)) {
+          response.writeHead(302, { Location: `/${path}/` }).end();
+          return;
+        }
         if (!/^((zh\/)?learn|assets)\//.test(path)) {
           next();
           return;

@@ -27,6 +27,27 @@ export function urlsPage(): string {
     ]),
     '## Other pages',
     routeTable(variantsOf(named(membersOf(contentRoute), 'page'))),
+    '## Articles',
+    'These are folders of the site, and need no JavaScript. The course, the glossary and the legend are also under `zh/`.',
+    table(
+      ['Example', 'Opens'],
+      [
+        ['`learn/`', 'The table of contents.'],
+        [
+          '`learn/slow-follower/`, `learn/minikafka/ID/`',
+          'A scenario, by its alias if it has one.',
+        ],
+        [
+          '`learn/slow-follower/#step-before`, `learn/leader-failover/#section-try`',
+          'One of its sections.',
+        ],
+        [
+          '`learn/slow-follower/#38`, `learn/leader-failover/#try`',
+          'That position in the player, as from _Share_.',
+        ],
+        ['`learn/glossary/`, `learn/legend/`, `learn/questions/`', 'The reference pages.'],
+      ],
+    ),
     '## Aliases of scenarios',
     'A URL and the command line take either name. Files, storage, embed messages and videos have the id.',
     table(

@@ -38,16 +38,21 @@ export function hashOfArticle(url: string): string | null {
   const found = url.length > URL_MAX ? undefined : ARTICLE_URL.exec(url)?.groups;
   if (found === undefined) return null;
   const { model = 'kafka', name, fragment = '' } = found;
-  if (name === undefined) return '#/library';
+  if (name === undefined || name === 'legend') return '#/library';
   if (name === 'glossary' || name === 'questions')
     return /^\w/.test(fragment) ? `#/${name}/${fragment}` : `#/${name}`;
   const position = positionOf(fragment);
   return `#/${model}/${name}${position === '' ? '' : `/${position}`}`;
 }
 
+/** Whether a fragment begins with a frame's number or a position of the Try it, as one from Share does. */
+export function isPosition(fragment: string): boolean {
+  return /^(\d|try(?!-?[a-z]))/.test(fragment);
+}
+
 /** Empty for a section that has no position in the player. */
 function positionOf(fragment: string): string {
   if (fragment.startsWith(STEP_SECTION)) return fragment.slice(STEP_SECTION.length);
   const position = fragment.replace(TRY_SECTION, TRY_LABEL);
-  return /^(\d|try(?!-?[a-z]))/.test(position) ? position : '';
+  return isPosition(position) ? position : '';
 }

@@ -226,7 +226,8 @@ function articleAt(url: string): Article | null {
   if (!url.startsWith(scope)) return null;
   const found = ARTICLE_PATH.exec((origin + pathname).slice(scope.length))?.groups;
   if (found === undefined) return null;
-  const { folder = '', zh, model = 'kafka', name, end } = found;
+  const { folder = '', zh, model = 'kafka', end } = found;
+  const name = found['name'] === 'legend' ? undefined : found['name'];
   const [, frame, label] = /^#(?:((?:\d|try(?!-?[a-z])).*)|step-(.+))/.exec(hash) ?? [];
   const position = hash === '#section-try' ? 'try' : (frame ?? label);
   const isScenario = name !== undefined && name !== 'glossary' && name !== 'questions';

@@ -28,6 +28,8 @@ export function playerAt(
 
 /** The article that has what a hash of the application names, or else that hash. */
 export function readableAt(hash: string): string {
+  // In the application, the legend is a dialog and has no route.
+  if (hash === '#/legend') return `${contents()}legend/`;
   const route = parseRoute(hash);
   if (route.kind === 'scenario') {
     const section = typeof route.at === 'string' ? `#${stepSection(route.at)}` : '';

@@ -1,12 +1,11 @@
 /** The one script that every page loads before it is painted. It is small, and loads the simulator only for a figure. */
 import { failWantedFigures, figuresIn, setFigureState } from '../app/features/article/figure-state';
 import { savedTheme } from '../app/ui/saved-theme';
+import { isPosition } from '../input/article-link';
 
 /** What the build says of this page (document.ts). */
 const { root = './', player, script, styles = '' } = document.currentScript?.dataset ?? {};
 const html = document.documentElement;
-/** A frame's number, or a position of the Try it. The player repairs whatever follows. */
-const POSITION = /^#(\d|try(?![a-z]|-[a-z]))/;
 
 html.dataset['script'] = '';
 if (script === undefined) prepareHome();
@@ -44,6 +43,7 @@ function prepareArticle(application: string): void {
     markCurrentSection();
   });
   addEventListener('load', () => {
+    if (import.meta.env.DEV) return;
     const { serviceWorker } = navigator as Partial<Pick<Navigator, 'serviceWorker'>>;
     // A private window may deny the registration.
     serviceWorker?.register(`${root}sw.js`, { scope: root }).catch(() => undefined);
@@ -52,7 +52,7 @@ function prepareArticle(application: string): void {
 
 /** A shared link names a position, which the player shows. */
 function forward(): boolean {
-  if (player === undefined || !POSITION.test(location.hash)) return false;
+  if (player === undefined || !isPosition(location.hash.slice(1))) return false;
   html.hidden = true;
   location.replace(`${player}/${location.hash.slice(1)}`);
   return true;

@@ -5,6 +5,7 @@ import type { Component, ComponentProps } from 'svelte';
 import { shell } from '../app/shell/messages/shell';
 import { glossaryParts, termFinder, type TermPart } from '../app/ui/glossary/glossary';
 import { glossaryText } from '../app/ui/glossary/glossary-text';
+import { common } from '../app/ui/messages/common';
 import { contentTitle } from '../app/ui/routes/content-pages';
 import { COURSE } from '../content/course/order';
 import { languageTag } from '../i18n/format';
@@ -43,7 +44,7 @@ interface Edition {
   readonly findTerms: ReturnType<typeof termFinder>;
 }
 
-/** The site as jobs that can be done in any order, one at a time. Only the course and the glossary are translated. */
+/** The site as jobs that can be done in any order, one at a time. Only the course, the glossary and the legend are translated. */
 export async function siteJobs(): Promise<readonly (() => Promise<SitePart>)[]> {
   const reader = new Reader();
   const [chinese, english] = [await editionIn('zh', reader), await editionIn('en', reader)];
@@ -115,6 +116,7 @@ async function otherPages(reader: Reader, editions: readonly Edition[]): Promise
         entries: language === 'en' ? entries : lessons,
       }),
       referencePage('glossary', t().glossaryDescription, { glossary }),
+      referencePage('legend', t().legendDescription, 'legend'),
     );
     if (language !== 'en') continue;
     const { catalogue } = await reader.ask({ type: 'catalogue' });
@@ -130,13 +132,13 @@ async function otherPages(reader: Reader, editions: readonly Edition[]): Promise
 }
 
 function referencePage(
-  name: 'glossary' | 'questions',
+  name: 'glossary' | 'legend' | 'questions',
   description: string,
   content: ComponentProps<typeof Reference>['content'],
 ): Page {
-  const title = contentTitle(name);
+  const title = name === 'legend' ? common().legend : contentTitle(name);
   const path = `${contents()}${name}/`;
-  const heading = { path, title, description, isTranslated: name === 'glossary' };
+  const heading = { path, title, description, isTranslated: name !== 'questions' };
   return pageOf(heading, Reference, { title, content });
 }
 

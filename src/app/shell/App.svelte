@@ -56,7 +56,8 @@
 
   $effect(() => {
     const isAtHome = router.content?.page === 'home';
-    if (idle || !isAtHome || session.failure !== null) untrack(() => removeStillHome(isAtHome));
+    const isSamePage = isAtHome && pageLanguage.current === 'en' && session.failure === null;
+    if (idle || !isSamePage) untrack(() => removeStillHome(isAtHome));
   });
   // The service worker downloads every file, which must not delay the first frame.
   let updatesStarted = !import.meta.env.PROD;

@@ -14,6 +14,10 @@ export async function switchLanguage({ session, notify }: RunContext): Promise<v
     return;
   }
   pageLanguage.save();
+  // After a reload, a link's language would override this choice.
+  const url = new URL(location.href);
+  url.searchParams.delete('lang');
+  if (url.href !== location.href) history.replaceState(history.state, '', url);
   await session.changeLanguage(next);
 }
 

@@ -4,5 +4,8 @@ export function removeStillHome(keepsPosition: boolean): void {
   if (still === null) return;
   const top = still.querySelector('main')?.scrollTop ?? 0;
   still.remove();
-  if (keepsPosition) document.querySelector('main')?.scrollTo({ top });
+  if (!keepsPosition) return;
+  // While it was hidden, the page could not take the focus.
+  document.querySelector<HTMLElement>('main h1')?.focus({ preventScroll: true });
+  document.querySelector('main')?.scrollTo({ top });
 }

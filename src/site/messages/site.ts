@@ -8,12 +8,13 @@ export const site = messages('site', {
   needsScript: 'The simulator needs JavaScript. The lessons below can be read without it.',
   bookTitle: 'How Kafka replication works',
   bookLead:
-    'Kafka says that your record is saved. These illustrated lessons show what that promises, how the brokers keep the promise, and when they cannot.',
+    'Kafka says that your record is saved. These illustrated lessons show what that guarantees, how the brokers do it, and when a saved record can still be lost.',
   bookAudience:
     'You need to have used a Kafka client, and nothing more. Every figure is drawn from a simulator that is checked against real Kafka clusters.',
   reference: 'Reference',
   glossaryDescription:
     'Kafka’s replication terms in plain words, from the ISR and the high watermark to leader epochs and fencing.',
+  legendDescription: 'What each mark and colour in the figures means.',
   questionsDescription:
     'Common questions about Kafka’s ISR, each with the usual explanation, what Kafka 4 really does, and a scenario that shows it.',
   miniKafkaTitle: (title: Value) => `${title} (MiniKafka)`,
@@ -21,14 +22,14 @@ export const site = messages('site', {
   onThisPage: 'On this page',
   openInPlayer: 'Open in the player',
   openStepInPlayer: (step: Value) => `Open in the player: ${step}`,
-  play: 'Play this',
+  play: 'Play this step',
   starting: 'Starting…',
   stop: 'Stop',
   loadFailed: 'The simulator could not be loaded. Check your connection and reload the page.',
   showAnswer: 'Show the answer',
   tryTitle: (question: Value) => `Try it: ${question}`,
   sliderNeedsScript: 'The slider needs JavaScript. The chart shows all of its results.',
-  dashedLine: (options: Value) => `The dashed line is for ${options}.`,
+  dashedLine: (options: Value) => `Dashed line (${options})`,
   takeaway: 'Takeaway',
   related: 'Go deeper',
   otherPages: 'Other pages',

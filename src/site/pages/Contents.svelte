@@ -1,6 +1,7 @@
 <script lang="ts">
   import { courseParts } from '../../app/features/library/messages/course-parts';
   import { library } from '../../app/features/library/messages/library';
+  import { common } from '../../app/ui/messages/common';
   import { contentTitle } from '../../app/ui/routes/content-pages';
   import { COURSE_PARTS, partOf } from '../../content/course/order';
   import type { LibraryEntry } from '../../worker/protocol/library';
@@ -37,6 +38,7 @@
   <h2>{t().reference}</h2>
   <ul>
     <li><a href="#/glossary">{contentTitle('glossary')}</a></li>
+    <li><a href="#/legend">{common().legend}</a></li>
     <li><a href="#/questions">{contentTitle('questions')}</a></li>
   </ul>
 

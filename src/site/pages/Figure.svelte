@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { common } from '../../app/ui/messages/common';
   import { site as t } from '../messages/site';
 
   /** A still, which the simulator can cover with the moving picture (figure-state.ts). */
@@ -21,7 +22,8 @@
     <div data-live></div>
   </div>
   <div class="controls">
-    <a {href} aria-label={t().openStepInPlayer(name)}>{t().openInPlayer}</a>
+    <a {href} aria-label={t().openStepInPlayer(name)} data-position>{t().openInPlayer}</a>
+    <a class="legend" href="#/legend">{common().legend}</a>
     {#if from !== null}
       <button type="button" class="primary" data-play>
         <span class="play"><span aria-hidden="true">▸</span> {t().play}</span>
@@ -70,16 +72,19 @@
   .controls {
     display: flex;
     align-items: center;
-    justify-content: space-between;
+    line-height: 1.2;
     font-size: 14px;
   }
   a {
-    padding: 10px 6px;
+    padding: 12px 6px;
     color: var(--ink2);
   }
+  .legend {
+    margin-right: auto;
+  }
   .controls button {
-    min-width: 112px;
-    padding: 7px 14px;
+    min-width: 132px;
+    padding: 7px 8px;
     font-size: 14px;
     line-height: 1.4;
   }

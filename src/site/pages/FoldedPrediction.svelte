@@ -1,5 +1,6 @@
 <script lang="ts">
   import { lesson as t } from '../../app/features/lesson/messages/lesson';
+  import BreakableName from '../../app/ui/BreakableName.svelte';
   import { misconceptionOf } from '../../content/misconceptions';
   import type { QuestionInfo } from '../../worker/protocol';
   import { site } from '../messages/site';
@@ -11,7 +12,7 @@
 <div class="prediction">
   <p><b>{t().predictLead}</b> {question.ask}</p>
   <ul>
-    {#each choices as { label }, index (index)}<li>{label}</li>{/each}
+    {#each choices as { label }, index (index)}<li><BreakableName text={label} /></li>{/each}
   </ul>
   <details>
     <summary>{site().showAnswer}</summary>

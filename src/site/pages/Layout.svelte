@@ -54,7 +54,7 @@
   @media print {
     main {
       max-width: none;
-      padding: 0;
+      padding: 0 12mm;
       font-size: 11pt;
     }
     .page > :global(header) {

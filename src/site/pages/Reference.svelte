@@ -1,16 +1,17 @@
 <script lang="ts">
+  import { MarkList } from '../../app/drawing';
   import GlossaryList from '../../app/features/reference/GlossaryList.svelte';
   import QuestionList from '../../app/features/reference/QuestionList.svelte';
   import type { Known } from '../../app/features/reference/scenario-link';
   import type { TermPart } from '../../app/ui/glossary/glossary';
   import Layout from './Layout.svelte';
 
-  /** The glossary, or the questions. */
+  /** The glossary, the legend or the questions. */
   interface Props {
     readonly root: string;
     readonly translation: string | null;
     readonly title: string;
-    readonly content: { readonly glossary: readonly TermPart[] } | Known;
+    readonly content: { readonly glossary: readonly TermPart[] } | Known | 'legend';
   }
   const { root, translation, title, content }: Props = $props();
 </script>
@@ -18,7 +19,9 @@
 <Layout {root} {translation}>
   <h1>{title}</h1>
   <div>
-    {#if 'glossary' in content}
+    {#if content === 'legend'}
+      <MarkList modelId="kafka" hasCluster />
+    {:else if 'glossary' in content}
       <GlossaryList parts={content.glossary} />
     {:else}
       <QuestionList known={content} />

@@ -7,6 +7,7 @@
   import SitePage from '../../app/shell/SitePage.svelte';
   import { createUiContext, setUiContext } from '../../app/ui/context';
   import { COURSE } from '../../content/course/order';
+  import { contentsPath } from '../../input/article-path';
   import type { OrderStill } from '../../worker/protocol/home';
   import type { LibraryEntry } from '../../worker/protocol/library';
   import { site as t } from '../messages/site';
@@ -28,7 +29,7 @@
 </script>
 
 <div id="still-home">
-  <SiteBar {root} translation={null} />
+  <SiteBar {root} translation={contentsPath('zh')} />
   <SitePage page="home">
     <Hero {player} {course} isStill />
     <noscript><p>{t().needsScript}</p></noscript>

@@ -1,17 +1,25 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { setRunContext, type RunContext } from '../../run/context';
+  import { formatRoute } from '../../ui/routes/route';
   import TryPanel from '../try-it/TryPanel.svelte';
   import TryLayout from './TryLayout.svelte';
 
   /** An article's Try it, once the simulator runs. */
-  const { context }: { context: RunContext } = $props();
+  const { context, link }: { context: RunContext; link: HTMLAnchorElement | null } = $props();
   const { session } = setRunContext(untrack(() => context));
   const { run, moment } = $derived(session);
+
+  /** The figure's link opens the player at the reader's values. */
+  function keepLink(): void {
+    if (link !== null && run !== null) link.hash = formatRoute(run, null);
+  }
 </script>
 
-{#if run?.tryIt && moment !== null}
-  <TryLayout {run} {moment} headline={run.tryIt.result.headline}>
-    <TryPanel tryIt={run.tryIt} isCompact />
-  </TryLayout>
-{/if}
+<div {@attach keepLink}>
+  {#if run?.tryIt && moment !== null}
+    <TryLayout {run} {moment} headline={run.tryIt.result.headline}>
+      <TryPanel tryIt={run.tryIt} isCompact />
+    </TryLayout>
+  {/if}
+</div>

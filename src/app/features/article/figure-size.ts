@@ -9,11 +9,12 @@ export const WIDE_FIGURES = 'width >= 760px';
 
 export type FigureRun = Pick<RunInfo, 'config' | 'internals' | 'partitions'>;
 
+/** In a narrower figure, a record would have no room for its epoch. */
 export function figureSize({ config, internals, partitions }: FigureRun, form: FigureForm) {
   const { length } = config.brokers;
   return form === 'wide'
     ? { width: 880, height: 120 + 88 * Math.max(3, length), scale: 1, phone: false }
-    : { width: 360, height: phoneStageHeight(length, internals, partitions) + 30, phone: true };
+    : { width: 378, height: phoneStageHeight(length, internals, partitions) + 30, phone: true };
 }
 
 /** How many offsets a frame needs, so that it serves both forms. */

@@ -5,6 +5,7 @@
  *     <figure data-from="12" data-state="wanted">   plays from frame 12 to the next step
  *     <figure data-try data-state="live">
  *       <div data-live>                             takes the moving picture, which covers the still
+ *       <a data-position>                           opens the same position in the player
  */
 export type FigureState = 'still' | 'wanted' | 'live' | 'failed';
 

@@ -38,7 +38,10 @@ export async function start(scenarioId: string): Promise<void> {
     }
     const component =
       from === undefined
-        ? mount(LiveTry, { target, props: { context } })
+        ? mount(LiveTry, {
+            target,
+            props: { context, link: figure.querySelector<HTMLAnchorElement>('a[data-position]') },
+          })
         : mount(LiveFigure, { target, props: { session } });
     signal.addEventListener('abort', () => void unmount(component));
     setFigureState(figure, 'live');

@@ -25,7 +25,9 @@
   <div class="heading">
     <h2 id="course-heading">{t().courseHeading}</h2>
     <p>{lessons.length === 0 ? '' : t().courseLength(lessons.length, minutes)}</p>
-    <a href={contentsPath(chosen().language)}>{t().readAsBook} <span aria-hidden="true">›</span></a>
+    <a href="./{contentsPath(chosen().language)}">
+      {t().readAsBook} <span aria-hidden="true">›</span>
+    </a>
     <a href="#/library">{t().allScenarios} <span aria-hidden="true">›</span></a>
   </div>
   <div data-testid="course">

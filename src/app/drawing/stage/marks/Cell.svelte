@@ -48,14 +48,14 @@
 <g
   transform="translate({cell.box.x} {cell.box.y})"
   class="{look} {receded ? 'receded' : ''}"
-  color="var(--{hue})"
   fill="var(--{ink})"
 >
   <rect
     width={cell.box.width}
     height={cell.box.height}
     rx={cell.box.height * 0.15}
-    fill={look === 'hatched' ? `url(#${id}-${hue})` : undefined}
+    fill={look === 'hatched' ? `url(#${id}-${hue})` : `var(--${hue})`}
+    stroke="var(--{hue})"
   />
   {#if cell.corner !== null}<text x="4" y="13.5" font-size="14">{cell.corner}</text>{/if}
   <text x={cell.box.width / 2} y={baselineOf(cell)} font-size={cell.fontSize} class="value mono">
@@ -66,7 +66,6 @@
 
 <style>
   rect {
-    stroke: currentcolor;
     stroke-width: 2;
   }
   .value {
@@ -77,10 +76,6 @@
     stroke: var(--bad);
     stroke-width: 1.5;
     stroke-linecap: round;
-  }
-  .solid rect,
-  .stored rect {
-    fill: currentcolor;
   }
   .truncated rect {
     fill: var(--bad-bg);

@@ -32,7 +32,7 @@ export const home = messages('home', {
   atFrame: (frame: Value, last: Value) => `Frame ${frame} of ${last}`,
   courseHeading: 'The course',
   courseLength: (count: Value, minutes: Value) => `${count} lessons, about ${minutes} minutes`,
-  readAsBook: 'Read it',
+  readAsBook: 'Read as a book',
   allScenarios: 'All scenarios',
   clusterLink: 'Try a whole cluster',
   toolsHeading: 'The sandbox and the tools',
