@@ -104,7 +104,7 @@ function bundleRenderer(root: string, outDir: string) {
       cssTarget: 'es2022',
       reportCompressedSize: false,
       rolldownOptions: {
-        checks: { pluginTimings: false },
+        checks: { bundlerTimings: false },
         output: { entryFileNames: '[name].mjs', chunkFileNames: '[name]-[hash].mjs' },
       },
     },

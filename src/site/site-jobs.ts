@@ -1,7 +1,7 @@
 /** Every page of the site, from the scenarios and the application's own components. */
 import '../app/shell/app.css';
 import '../app/shell/fonts.css';
-import type { Component, ComponentProps } from 'svelte';
+import type { Component } from 'svelte';
 import { shell } from '../app/shell/messages/shell';
 import { glossaryParts, termFinder, type TermPart } from '../app/ui/glossary/glossary';
 import { glossaryText } from '../app/ui/glossary/glossary-text';
@@ -20,6 +20,7 @@ import Preview from './pages/Preview.svelte';
 import Reference from './pages/Reference.svelte';
 import StillHome from './pages/StillHome.svelte';
 import { Reader, type ArticleContent } from './reader';
+import type { ReferenceContent } from './reference-content';
 import { stillMarkup } from './still-markup';
 
 const previewOf = (name: string): string => `learn/previews/${name}.png`;
@@ -134,7 +135,7 @@ async function otherPages(reader: Reader, editions: readonly Edition[]): Promise
 function referencePage(
   name: 'glossary' | 'legend' | 'questions',
   description: string,
-  content: ComponentProps<typeof Reference>['content'],
+  content: ReferenceContent,
 ): Page {
   const title = name === 'legend' ? common().legend : contentTitle(name);
   const path = `${contents()}${name}/`;

@@ -2,8 +2,7 @@
   import { MarkList } from '../../app/drawing';
   import GlossaryList from '../../app/features/reference/GlossaryList.svelte';
   import QuestionList from '../../app/features/reference/QuestionList.svelte';
-  import type { Known } from '../../app/features/reference/scenario-link';
-  import type { TermPart } from '../../app/ui/glossary/glossary';
+  import type { ReferenceContent } from '../reference-content';
   import Layout from './Layout.svelte';
 
   /** The glossary, the legend or the questions. */
@@ -11,7 +10,7 @@
     readonly root: string;
     readonly translation: string | null;
     readonly title: string;
-    readonly content: { readonly glossary: readonly TermPart[] } | Known | 'legend';
+    readonly content: ReferenceContent;
   }
   const { root, translation, title, content }: Props = $props();
 </script>
