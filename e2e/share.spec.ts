@@ -18,7 +18,7 @@ test('a built-in scenario opens from the link to its article, and leads back to 
   await simulator.open('#/kafka/watermark-goes-back/latest%3F');
   await page.getByTestId('more').click();
   await page.getByRole('link', { name: 'Read as an article' }).click();
-  await expect(page.locator('section:target')).toHaveId('step-latest?');
+  await expect(page.locator('section:target')).toHaveId('step-latest%3F');
   await expect(page.locator('section:target')).toBeInViewport();
 });
 
