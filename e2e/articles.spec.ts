@@ -121,6 +121,19 @@ test('a figure plays and the Try it works in place, with one worker and no shift
   await expect(page.getByTestId('caption')).toContainText('all three replicas store it');
 });
 
+test('the Try it’s chart is complete as soon as its slider is there', async ({ page }) => {
+  await page.goto(LESSON);
+  const regions = await page.locator('[data-try] [data-live]').evaluateHandle((target) => {
+    const counts = new Set<number>();
+    const note = () => counts.add(target.querySelectorAll('[data-testid="region"]').length);
+    new MutationObserver(note).observe(target, { subtree: true, childList: true });
+    return counts;
+  });
+  await page.locator('#section-try').scrollIntoViewIfNeeded();
+  await expect(page.locator('[data-complete="true"]')).toBeVisible();
+  expect(await regions.evaluate((counts) => [...counts])).toEqual([2]);
+});
+
 test('Stop and another figure end a figure’s motion', async ({ simulator, page }) => {
   await simulator.enableAnimation();
   await page.goto(LESSON);

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { common } from '../../app/ui/messages/common';
+  import type { TryChart } from '../../worker/protocol';
   import { site as t } from '../messages/site';
 
   /** A still, which the simulator can cover with the moving picture (figure-state.ts). */
@@ -10,13 +11,14 @@
     readonly href: string;
     /** The frame from which it plays. */
     readonly from?: number | null;
-    readonly isTry?: boolean;
+    /** Only in a Try it. */
+    readonly chart?: TryChart;
     readonly children: Snippet;
   }
-  const { name, href, from = null, isTry = false, children }: Props = $props();
+  const { name, href, from = null, chart, children }: Props = $props();
 </script>
 
-<figure data-from={from} data-try={isTry ? '' : undefined}>
+<figure data-from={from} data-try={chart && JSON.stringify(chart)}>
   <div class="picture">
     <div class="still">{@render children()}</div>
     <div data-live></div>

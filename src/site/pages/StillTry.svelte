@@ -18,7 +18,7 @@
   );
 </script>
 
-<Figure name={info.question} {href} isTry>
+<Figure name={info.question} {href} {chart}>
   <TryLayout {run} {moment} headline={info.result.headline}>
     <div class="chart">
       <p>{info.outcome.label}</p>

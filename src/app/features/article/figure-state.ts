@@ -3,7 +3,7 @@
  *
  *   <body data-scenario="ID">
  *     <figure data-from="12" data-state="wanted">   plays from frame 12 to the next step
- *     <figure data-try data-state="live">
+ *     <figure data-try="…" data-state="live">      has its chart as JSON
  *       <div data-live>                             takes the moving picture, which covers the still
  *       <a data-position>                           opens the same position in the player
  */

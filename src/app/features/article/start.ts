@@ -40,7 +40,7 @@ export async function start(scenarioId: string): Promise<void> {
       from === undefined
         ? mount(LiveTry, {
             target,
-            props: { context, link: figure.querySelector<HTMLAnchorElement>('a[data-position]') },
+            props: { context, figure },
           })
         : mount(LiveFigure, { target, props: { session } });
     signal.addEventListener('abort', () => void unmount(component));

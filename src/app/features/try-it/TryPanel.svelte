@@ -3,7 +3,7 @@
   import { foreign } from '../../../i18n/format';
   import { series } from '../../../i18n/words';
   import { valueText } from '../../../lessons/try-it/words';
-  import type { TryItInfo } from '../../../worker/protocol';
+  import type { TryChart, TryItInfo } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
   import { shareUnchanged } from '../../ui/layout/structural-sharing';
   import { lessonEnding } from '../../ui/messages/lesson-ending';
@@ -16,11 +16,14 @@
   import { TryControls } from './try-controls.svelte';
 
   /** The question, the chart, the slider and the switch of the Try it that the nearest session shows. */
-  const {
-    tryIt,
-    isCompact,
-    takesFocus = false,
-  }: { tryIt: TryItInfo; isCompact: boolean; takesFocus?: boolean } = $props();
+  interface Props {
+    readonly tryIt: TryItInfo;
+    readonly isCompact: boolean;
+    readonly takesFocus?: boolean;
+    /** The complete chart, where it was computed ahead. It is shown until the worker's own is complete. */
+    readonly knownChart?: TryChart | null;
+  }
+  const { tryIt, isCompact, takesFocus = false, knownChart = null }: Props = $props();
   const context = getRunContext();
   const controls = new TryControls(context);
   const id = $props.id();
@@ -37,14 +40,17 @@
   const { value, option } = $derived(controls.wanted ?? tryIt);
   const index = $derived(slider.values.indexOf(value));
   const last = $derived(slider.values.length - 1);
+  const chart = $derived(
+    controls.chart?.isComplete === true ? controls.chart : (knownChart ?? controls.chart),
+  );
   const layout = $derived(
     chartLayout({
       slider,
       outcome,
       regions,
       option: shownOption,
-      series: controls.chart?.series ?? [],
-      including: controls.chart?.isComplete === true ? 0 : tryIt.result.outcome,
+      series: chart?.series ?? [],
+      including: chart?.isComplete === true ? 0 : tryIt.result.outcome,
       format: valueText,
       ...size,
     }),
@@ -58,12 +64,12 @@
 
   /** The chart is a larger handle for the slider. */
   function drag(event: PointerEvent & { currentTarget: Element }): void {
-    const { currentTarget: chart, pointerId } = event;
-    if (event.type === 'pointerdown' && event.button === 0) chart.setPointerCapture(pointerId);
+    const { currentTarget: handle, pointerId } = event;
+    if (event.type === 'pointerdown' && event.button === 0) handle.setPointerCapture(pointerId);
     // A finger that has only landed may be about to scroll.
     if (event.type === 'pointerdown' && event.pointerType === 'touch') return;
-    if (!chart.hasPointerCapture(pointerId)) return;
-    const { left, width } = chart.getBoundingClientRect();
+    if (!handle.hasPointerCapture(pointerId)) return;
+    const { left, width } = handle.getBoundingClientRect();
     moveTo(layout.indexAt(((event.clientX - left) * size.width) / width));
   }
 </script>
