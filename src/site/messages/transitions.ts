@@ -31,7 +31,7 @@ export const transitions = messages('transitions', {
   'leader-imbalance':
     'So far, every disk has worked. When one fails, a broker can keep running and still lose some of its replicas.',
   'disk-failure':
-    'Against the failure of a whole zone, you put each replica in a different one. That is safer, but traffic between zones costs money.',
+    'To survive the loss of a whole zone, you put each replica in a different zone. That is safer, but traffic between zones costs money.',
   'reading-from-a-follower':
     'Every replica has stayed on the broker where it was created. The last lesson moves one, with the same fetches and the same ISR.',
   'moving-a-replica':
