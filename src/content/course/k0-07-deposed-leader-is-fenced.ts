@@ -178,7 +178,7 @@ export const scenario = defineScenario({
     regions: [
       {
         name: 'Stays the leader',
-        headline: 'Broker 1 is back before an election, so its followers will get every record.',
+        headline: 'The outage ends before an election, so the followers will get every record.',
         when: [{ measure: 'leaderChanges', max: 0 }],
       },
       {
