@@ -48,7 +48,7 @@ async function sharedSnippet(page: Page, hash: string): Promise<string> {
   return await page.getByLabel('Embed code').inputValue();
 }
 
-test('two snippets in an article each get their height, and have Back and Next @quick', async ({
+test('two snippets in an article each get their height, and have Back and Next', async ({
   page,
   baseURL,
 }) => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { expectAbsent, expectText, frame, load, textOf } from '../testing/user';
+import { button, click, expectAbsent, expectText, frame, load, textOf } from '../testing/user';
 
 const embed = (query: string, hash = '#/kafka/slow-follower') => load(`?embed=1${query}${hash}`);
 const problems = () => [...document.querySelectorAll('[role="alert"] li')].map(textOf);
@@ -62,4 +62,12 @@ test('an embed without questions shows the whole run', async () => {
     .poll(() => textOf(document.querySelector('[data-timeline]')))
     .toContain('out of sync');
   await expectAbsent('timeline-hidden');
+});
+
+test('an embed has Back and Next, and counts its steps', async () => {
+  await embed('', '#/kafka/one-crash-many-partitions');
+  await click(await button(/Next/));
+  await expectText('step-counter', '2 of 9');
+  await click(await button(/Back/));
+  await expectText('step-counter', '1 of 9');
 });
