@@ -6,6 +6,7 @@
   import type { QuestionInfo } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
   import { captionText } from '../../drawing/layout';
+  import BreakableName from '../../ui/BreakableName.svelte';
   import { lesson as t } from './messages/lesson';
 
   interface Props {
@@ -85,7 +86,7 @@
               void focusNext(nextButtonId);
             }}
           >
-            {choice.label}
+            <BreakableName text={choice.label} />
           </button>
         {/each}
       </div>
