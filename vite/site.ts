@@ -1,5 +1,5 @@
-import { extname } from 'node:path';
 import type { Plugin } from 'vite';
+import { contentTypeOf } from '../src/cli/static-server.ts';
 import { documentOf, headOf, sitemapOf, siteUrlOf, type Deployment } from '../src/site/document.ts';
 import type { RenderedSite } from './render-site.ts';
 
@@ -62,14 +62,6 @@ export function site(securityPolicy: string): Plugin {
   };
 }
 
-const CONTENT_TYPES: Readonly<Record<string, string>> = {
-  '.html': 'text/html; charset=utf-8',
-  '.css': 'text/css',
-  '.js': 'text/javascript',
-  '.png': 'image/png',
-  '.woff2': 'font/woff2',
-};
-
 /** The development server renders the articles when one is first opened, and again after a change. */
 export function siteOnRequest(): Plugin {
   return {
@@ -94,10 +86,7 @@ export function siteOnRequest(): Plugin {
         );
         files.then((all) => {
           if (!all.has(path)) next();
-          else
-            response
-              .setHeader('Content-Type', CONTENT_TYPES[extname(path)] ?? '')
-              .end(all.get(path));
+          else response.setHeader('Content-Type', contentTypeOf(path)).end(all.get(path));
         }, next);
       });
     },

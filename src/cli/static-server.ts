@@ -20,6 +20,10 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.woff2': 'font/woff2',
 };
 
+export function contentTypeOf(path: string): string {
+  return CONTENT_TYPES[extname(path)] ?? 'application/octet-stream';
+}
+
 export interface StaticServer {
   readonly url: string;
   close(): Promise<void>;
@@ -58,7 +62,7 @@ async function respond(root: string, request: IncomingMessage, response: ServerR
     return;
   }
   response.writeHead(200, {
-    'Content-Type': CONTENT_TYPES[extname(file.path)] ?? 'application/octet-stream',
+    'Content-Type': contentTypeOf(file.path),
     'Content-Length': file.body.length,
     // Another version, or another application, may use this port tomorrow.
     'Cache-Control': 'no-cache',

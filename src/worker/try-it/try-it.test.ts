@@ -48,7 +48,7 @@ test.each<[Partial<TryIt['slider']>, string]>([
   }).rejects.toThrow(reason);
 });
 
-test('a run until an event counts with its limit', () => {
+test('a run until an event is taken to last as long as its limit', () => {
   const until = { type: 'runUntil', until: { kind: 'leaderChange' }, limitMs: 600_000 } as const;
   expect(() => read({ ...given, commands: [...given.commands, until] })).toThrow(
     'at most 10 minutes',

@@ -1,3 +1,4 @@
+import { escapeHtml } from '../../../i18n/user-text';
 import { parseWholeNumber } from '../../../input/whole-number';
 import { EMBED_VERSION } from './limits';
 import type { EmbedChoice } from './url';
@@ -59,7 +60,9 @@ export function frameHtml(given: {
     loading: 'lazy',
     style: 'border: 0; max-width: 100%',
   };
-  const written = Object.entries(attributes).map(([name, value]) => `${name}="${escaped(value)}"`);
+  const written = Object.entries(attributes).map(
+    ([name, value]) => `${name}="${escapeHtml(value)}"`,
+  );
   const frame = `<iframe\n  ${written.join('\n  ')}\n></iframe>`;
   return resizes ? `${frame}\n${RESIZE_SCRIPT}` : frame;
 }
@@ -72,11 +75,3 @@ const RESIZE_SCRIPT = `<script>
       if (frame.contentWindow === source) frame.style.height = data.height + 'px';
   });
 </script>`;
-
-function escaped(text: string): string {
-  return text
-    .replaceAll('&', '&amp;')
-    .replaceAll('"', '&quot;')
-    .replaceAll('<', '&lt;')
-    .replaceAll('>', '&gt;');
-}
