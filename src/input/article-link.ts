@@ -28,7 +28,7 @@ const ARTICLE_URL = new RegExp(
   'i',
 );
 
-/** The fragment, without `#`, of the section of an article that tells a step. */
+/** The fragment, without `#`, of the section of an article that describes a step. */
 export function stepSection(label: string): string {
   return STEP_SECTION + encodeURIComponent(label);
 }

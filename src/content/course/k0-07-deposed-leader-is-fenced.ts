@@ -178,7 +178,8 @@ export const scenario = defineScenario({
     regions: [
       {
         name: 'Stays the leader',
-        headline: 'The outage ends before an election, so the followers will get every record.',
+        headline:
+          'The network recovers before an election, so the followers will get every record.',
         when: [{ measure: 'leaderChanges', max: 0 }],
       },
       {

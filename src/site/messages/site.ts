@@ -8,7 +8,7 @@ export const site = messages('site', {
   needsScript: 'The simulator needs JavaScript. The lessons below can be read without it.',
   bookTitle: 'How Kafka replication works',
   bookLead:
-    'Kafka says that your record is saved. These illustrated lessons show what that guarantees, how the brokers do it, and when a saved record can still be lost.',
+    'Kafka says that your record is saved. These illustrated lessons show what that guarantees, how the brokers keep that guarantee, and when a saved record can still be lost.',
   bookAudience:
     'You need to have used a Kafka client, and nothing more. Every figure is drawn from a simulator that is checked against real Kafka clusters.',
   reference: 'Reference',

@@ -16,7 +16,7 @@ export const transitions = messages('transitions', {
   'leader-failover':
     'That leader had really crashed. But the controller sees only missing heartbeats, so it can also replace a leader that is still running.',
   'deposed-leader-is-fenced':
-    'A deposed leader can be left with records that the new leader never received. Those records have to go before it can follow.',
+    'A deposed leader can be left with records that the new leader never received. It must truncate them before it can become a follower.',
   'log-truncation':
     'Truncation removed only uncommitted records, because the new leader came from the ISR. Sometimes no ISR member is left to elect.',
   'unclean-leader-election':

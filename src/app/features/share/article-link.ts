@@ -11,7 +11,7 @@ export function articleOf(scenario: { modelId: string; scenarioId: string }): st
   return articlePath(scenario, isTranslated ? chosen().language : 'en');
 }
 
-/** The section of an article that tells the step at the playhead. Null for the user's own runs and lessons. */
+/** The section of an article that describes the step at the playhead. Null for the user's own runs and lessons. */
 export function currentSectionLink({ session, narrative }: RunContext): string | null {
   if (session.run === null) return null;
   const { modelId, scenarioId, isOwn, tryIt } = session.run;
