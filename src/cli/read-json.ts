@@ -28,12 +28,17 @@ export function* jsonLines(input: ClusterInput): Generator<string> {
 }
 
 function storyFields({ cluster, history, zones }: ClusterInput) {
-  if (cluster.layout.partitions.length === 0) return { story: null, brokers: [] };
+  if (cluster.layout.partitions.length + history.episodes.length === 0)
+    return { story: null, brokers: [] };
   const story = storyOf(cluster, history, { zones, episodesMax: Infinity });
   return {
-    /** Null without a partition. */
+    /** Null without a partition or an episode. */
     story: {
       headline: story.headline,
+      /** The present state, or null if the headline has it. */
+      present: story.present,
+      /** The most likely cause, with its `text` and the next `step`. */
+      cause: story.cause && { text: story.cause.text, step: story.cause.step },
       /** The counts of the story's chart over time. */
       series: story.series,
       /**

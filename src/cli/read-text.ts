@@ -9,7 +9,6 @@ import {
   type PartitionEvidence,
   type SourceLine,
 } from '../evidence/evidence';
-import { explainBrokerEvents } from '../evidence/explain/broker-event';
 import { explainPartition } from '../evidence/explain/explain';
 import type { ExplainedEvent, Situation } from '../evidence/explain/explanation';
 import { rankPartitions } from '../evidence/explain/overview';
@@ -35,13 +34,13 @@ export function* partitionsLines({ source, cluster }: ClusterInput): Generator<s
           ({ partition }) => partition,
         );
   for (const partition of partitions) yield* partitionLines(partition, evidence);
-  if (source.partitionCount === 0) yield* brokerLines(evidence);
   yield* restartLines(cluster);
   yield* settingLines(evidence);
 }
 
 /** The advice on restarts in short. */
 export function* safetyLines(cluster: Cluster): Generator<string> {
+  if (cluster.layout.partitions.length === 0) return;
   const safe = safeToRestart(adviceOn(cluster));
   const doubts = doubtsAbout(cluster).filter((doubt) => !caveatsOf(cluster).includes(doubt));
   const which =
@@ -105,15 +104,6 @@ function sourcesOf(lines: readonly SourceLine[], count: number): string {
   const cited = lines.slice(0, CITED_LINES).map(({ file, line }) => `${oneLine(file)}:${line}`);
   const more = count - cited.length;
   return more > 0 ? `${cited.join(', ')} and ${more.toLocaleString('en')} more` : cited.join(', ');
-}
-
-/** Without a partition, the brokers' events have no timeline to appear in. */
-function* brokerLines({ brokerEvents }: ClusterEvidence) {
-  if (brokerEvents.length > 0) yield '\nBrokers';
-  for (const { time, headline, lines, lineCount } of explainBrokerEvents(brokerEvents)) {
-    yield `  ${timeOf({ time, timeInherited: false })}${headline}`;
-    if (hasSources(lines)) yield `      From ${sourcesOf(lines, lineCount)}`;
-  }
 }
 
 function* restartLines(cluster: Cluster) {

@@ -27,7 +27,7 @@ test.each(SAMPLE_NAMES)('--json prints the expected states of %s', async (name) 
 test('prints the timeline with the lines that prove it', async () => {
   const { code, stdout } = await read([pathOfSample('pasted/log-3.6-unclean-election')]);
   expect(code).toBe(0);
-  expect(stdout).toMatch(/^1 partition had an unclean election[^]*\n\nsensor\.temp-0/);
+  expect(stdout).toMatch(/^Records of 1 partition were truncated[^]*wins an unclean election[^]*\n\nsensor\.temp-0/);
   expect(stdout).toMatch(/02:41:09\.774 .*unclean.*\n +Leader 3, epoch 15, ISR \{3\}/i);
   expect(stdout).toContain('log-3.6-unclean-election.txt:2');
   expect(stdout).toContain('Read 5 lines: 5 recognized, 0 not recognized.');

@@ -25,7 +25,7 @@ export const subcommand: Subcommand = {
 partition, and which broker can be restarted.
 
 ${INPUT_HELP}
-  --summary  Print the story alone
+  --summary  Print the harm, its most likely cause, a next step and the episodes
   --markdown Print the story as a report, with a chart, all brokers and a restart plan
   --json     Print each partition's states, the story and the brokers. null is unknown, and leader -1 is none:
              {"partitions": [{"topic": "orders", "partition": 0, "replicas": [1, 2, 3],
@@ -70,19 +70,21 @@ Exits with 2 if no input can be read. Without --json, it exits with 1 if no line
       context.warn(`${oneLine(file)}:${line}: ${oneLine(text)}`);
     }
     if (isAllSkipped) return EXIT.badInput;
-    if (input.source.partitionCount === 0) context.warn(`isrscope: ${nothingFound(evidence)}`);
+    if (input.source.partitionCount + input.history.episodes.length === 0)
+      context.warn(`isrscope: ${nothingFound(evidence)}`);
     return recognisedLines === 0 && !values.json ? EXIT.failed : EXIT.ok;
   },
 };
 
 function* linesOf(input: ClusterInput, format: Format): Generator<string> {
   const { cluster, history, zones } = input;
-  const hasStory = cluster.layout.partitions.length > 0;
+  const hasStory = cluster.layout.partitions.length + history.episodes.length > 0;
   if (format === 'json') yield* jsonLines(input);
   else if (format === 'markdown' && hasStory)
     yield reportOf(cluster, history, { zones, pageUrl: DEFAULT_PAGE_URL }).trimEnd();
   else {
-    if (hasStory) yield* storyLines(storyOf(cluster, history, { zones }), zones);
+    if (hasStory)
+      yield* storyLines(storyOf(cluster, history, { zones }), zones, format === 'summary');
     yield* format === 'summary' && hasStory ? safetyLines(cluster) : partitionsLines(input);
   }
 }

@@ -17,11 +17,22 @@ import { DEFAULT_PAGE_URL } from './serve';
 /** Of more brokers, only those that need a look are listed. */
 const BROKERS_LISTED = 6;
 
-export function* storyLines(story: Story, zones: Zones): Generator<string> {
-  const { episodes, omittedEpisodes, findings, caveats } = story;
+/** With `isShort`, an episode or a finding is only its title. */
+export function* storyLines(story: Story, zones: Zones, isShort: boolean): Generator<string> {
+  const { cause, episodes, omittedEpisodes, findings, caveats } = story;
   yield oneLine(story.headline);
-  yield story.scope;
-  yield* textChart(story.series);
+  yield* [story.present ?? '', story.scope].filter((line) => line !== '');
+  if (!isShort) yield* textChart(story.series);
+  if (cause !== null) {
+    const from = cause.line === null ? [] : [`From ${oneLine(cause.line.file)}:${cause.line.line}`];
+    yield `\n${t().labelled(t().causeTitle, paragraph([cause.text, ...from]))}`;
+    if (cause.step !== null) {
+      yield t().labelled(t().nextStepTitle, cause.step.purpose);
+      yield* commandLines(cause.step, '  ');
+    }
+  }
+  // The findings say more than their titles only where no episode explains them.
+  const isFindingShort = isShort && cause !== null;
 
   if (episodes.length > 0) yield `\n${t().episodesTitle}`;
   for (const caveat of story.historyCaveats) yield `  ${caveat}`;
@@ -29,7 +40,7 @@ export function* storyLines(story: Story, zones: Zones): Generator<string> {
   for (const item of episodes) {
     const { date, clock } = timeParts(item.time ?? 0);
     const when = item.time === null ? '' : `${isOneDay ? '' : `${date} `}${clock.slice(0, 8)}  `;
-    yield* itemLines(item, when);
+    yield* itemLines(item, when, isShort);
   }
   if (omittedEpisodes > 0) yield `  ${t().omittedEpisodes(omittedEpisodes)} --markdown lists more.`;
 
@@ -37,33 +48,36 @@ export function* storyLines(story: Story, zones: Zones): Generator<string> {
   for (const caveat of caveats) yield `  ${caveat}`;
   const printed = new Set<string>();
   for (const item of findings) {
-    yield* itemLines(item, '');
+    yield* itemLines(item, '', isFindingShort);
+    if (isFindingShort) continue;
     const steps = item.steps.filter(
       ({ purpose, command }) => printed.size < printed.add(purpose + command).size,
     );
     for (const step of steps) yield* stepLines(step, '      ');
     yield `      ${t().labelled(t().lesson, DEFAULT_PAGE_URL + lessonHash(item.lesson))}`;
   }
-  yield* brokerLines(story, zones);
+  if (story.brokers.length > 0) yield* brokerLines(story, zones);
 }
 
-function* itemLines(item: Item, when: string): Generator<string> {
+function* itemLines(item: Item, when: string, isShort: boolean): Generator<string> {
   const [line] = item.lines.filter(({ file }) => file !== '');
   const sentences = [
     ...sentencesWithExample(item),
     ...(line === undefined ? [] : [`From ${oneLine(line.file)}:${line.line}`]),
   ];
   yield `  ${when}${item.title}.`;
-  yield `      ${paragraph(sentences)}`;
+  if (!isShort) yield `      ${paragraph(sentences)}`;
 }
 
 /** A command that only looks needs no explanation, unless it reads one broker's log. Any other has its risk on the line above it. */
-export function* stepLines(
-  { risk, purpose, command, isLocal, note }: Step,
-  indent: string,
-): Generator<string> {
+export function* stepLines(step: Step, indent: string): Generator<string> {
+  const { risk, purpose, isLocal } = step;
   if (risk !== 'looks') yield `${indent}${t().labelled(nextSteps()[risk], purpose)}`;
   else if (isLocal === true) yield `${indent}${purpose}`;
+  yield* commandLines(step, indent);
+}
+
+function* commandLines({ command, note }: Step, indent: string): Generator<string> {
   yield `${indent}$ ${command}`;
   if (note !== undefined) yield `${indent}  ${note}`;
 }

@@ -77,6 +77,12 @@ export const FAMILY_OF_FORM = {
    * partitions it held.
    */
   brokerLifecycle: 'serverLog',
+  /**
+   * A follower's `could not be established`, `Error sending fetch request` and `Cancelled in-flight FETCH` prove that it
+   * could not fetch, but not whether the leader or the network failed. A request far past its timeout proves a pause,
+   * and `no clean shutdown file was found` a crash.
+   */
+  brokerSymptom: 'serverLog',
   /** `Kafka version` proves the version. */
   kafkaVersion: 'serverLog',
   /** `Leader … starts at leader epoch` proves a committed state and offsets, but not when it was committed. */
@@ -296,6 +302,8 @@ export type PartitionFactDetails =
       readonly leader: number | null;
       readonly offset: number;
       readonly highWatermark: number | null;
+      /** The log end offset with which the broker had loaded the log. */
+      readonly endOffset?: number | undefined;
     }
   | { readonly kind: 'failedElection'; readonly strategy: string | null }
   | {
@@ -430,6 +438,31 @@ export interface BrokerEvent extends Sourced {
   readonly sessionExpired: boolean | null;
 }
 
+/** Lines that show trouble with a broker, but no decision of the controller. */
+export interface Symptom extends Sourced {
+  readonly kind: (typeof SYMPTOM_KINDS)[number];
+  readonly broker: number;
+  /** The follower that could not fetch from the broker, if its line names it. */
+  readonly observer: number | null;
+  /** The trouble had begun by `from`, and lasted at least until `until`. */
+  readonly from: number;
+  readonly until: number;
+  /** For `offlineLogs`: how many the directory held. */
+  readonly replicas?: number | undefined;
+}
+
+export const SYMPTOM_KINDS = [
+  // Logged by a follower.
+  'noConnection',
+  'noResponse',
+  'failedFetch',
+  // Logged by the broker itself.
+  'pause',
+  'noZooKeeper',
+  'uncleanStart',
+  'offlineLogs',
+] as const;
+
 export interface BrokerZone {
   readonly broker: number;
   /** The value of `broker.rack`. */
@@ -549,6 +582,8 @@ export type OutputOrder = 'asGiven' | readonly number[];
 export interface ClusterEvidence {
   /** In time order. Reports of one event by several sources are merged. */
   readonly brokerEvents: readonly BrokerEvent[];
+  /** In the order in which they began. */
+  readonly symptoms: readonly Symptom[];
   readonly liveBrokers: readonly LiveBrokers[];
   /** Ascending by broker. A broker whose zone the input does not give, or gives ambiguously, is left out. */
   readonly zones: readonly BrokerZone[];

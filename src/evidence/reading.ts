@@ -137,6 +137,7 @@ export class Reading {
     const [mode = null] = modes.size === 1 ? modes : [];
     return {
       brokerEvents: brokers.events(),
+      symptoms: this.findings.symptoms.all(),
       liveBrokers: brokers.liveBrokers(),
       zones: this.findings.zones.all(),
       failedDirectories: this.findings.directories.failed,

@@ -18,7 +18,7 @@ export interface Follower {
 }
 
 /** From the simplest to the most specific. Of two that fit equally well, the simpler wins. */
-const KINDS = ['follower', 'leader', 'zone', 'topic', 'directory', 'pair'] as const;
+const KINDS = ['follower', 'leader', 'zone', 'topic', 'link', 'directory', 'pair'] as const;
 type FactorKind = (typeof KINDS)[number];
 /** These blame the follower's side. */
 const OF_FOLLOWER: readonly FactorKind[] = ['follower', 'zone', 'directory'];
@@ -136,6 +136,8 @@ function keyFor(kind: FactorKind, zones: Zones): KeyOf {
         const directory = directoryOf(follower);
         return directory === undefined ? undefined : `${follower.broker} ${directory}`;
       };
+    case 'link':
+      return ({ leader, broker }) => (leader === NO_LEADER ? undefined : `${leader} ${broker}`);
     case 'pair':
       return ({ leader, broker }) =>
         leader === NO_LEADER

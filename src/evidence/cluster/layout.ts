@@ -1,4 +1,5 @@
 /** The last known state of every partition, without its history or its lines. Plain data that a worker can post. */
+import type { PartitionHistory } from '../history/changes';
 import {
   NO_BROKERS,
   NO_LEADER,
@@ -110,26 +111,23 @@ export class LayoutBuilder {
 
   constructor(private readonly partitions: PartitionSink) {}
 
-  /**
-   * Returns the partition's position in the layout, or null if it has none. `awaited` is set if its whole ISR is down, to
-   * the broker that left last.
-   */
-  add(
-    evidence: PartitionEvidence,
-    presumedReplicas: Brokers,
-    awaited: number | null,
-  ): number | null {
+  /** Returns the partition's position in the layout, or null if it has none. */
+  add(evidence: PartitionEvidence, history: PartitionHistory): number | null {
+    const { awaited, mayHaveRecovered, assignments } = history;
     const { output, rivals, last, worst, isDisputed } = presentOf(evidence);
     const { topic, partition, lastOutput } = evidence;
     const isOutdated = isDisputed && rivals.length === 0 && isOutputOutdated(evidence);
     const shown = isOutdated ? last : (worst ?? output);
     const isPresumed =
       awaited !== null && last !== null && shown !== null && shown.leader !== NO_LEADER;
-    const main = isPresumed ? { ...shown, leader: NO_LEADER, isr: [awaited], elr: null } : shown;
+    const isUnknown =
+      mayHaveRecovered && shown !== null && output === null && shown.leader !== NO_LEADER;
+    const inferred = isUnknown ? { ...shown, isr: null, underMinIsr: null } : shown;
+    const main = isPresumed ? { ...shown, leader: NO_LEADER, isr: [awaited], elr: null } : inferred;
     const added =
       main === null
         ? null
-        : partitionOf(evidence, presumedReplicas, main, [output, ...rivals, last]);
+        : partitionOf(evidence, assignments.last, main, [output, ...rivals, last]);
     // Not `added`, which a sink that packs it must be able to free.
     const id = { topic, partition };
 

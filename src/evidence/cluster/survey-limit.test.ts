@@ -13,7 +13,7 @@ test('the story counts every change, although partitions keep only their latest 
   for (let at = 10; at <= 10 * rounds; at += 10) text.lag(at, 1).rejoin([at + 1, at + 2], 1);
   const reading = new Reading();
   reading.addText('server.log', text.log);
-  const survey = surveyOf(reading.wholePartitions(), { brokerEvents: [], families: [] });
+  const survey = surveyOf(reading.wholePartitions(), reading.cluster());
   expect(survey.history).toMatchObject({
     isShortened: false,
     episodes: [{ kind: 'lag', removals: rounds * followed }],
@@ -25,5 +25,5 @@ test('the story counts every change, although partitions keep only their latest 
     ({ states, omittedStates }) => states.length > 1 && omittedStates === 0,
   );
   expect(whole.map(partitionName)).toEqual([...featured]);
-  expect(surveyOf(kept, { brokerEvents: [], families: [] }).history.isShortened).toBe(true);
+  expect(surveyOf(kept, reading.cluster()).history.isShortened).toBe(true);
 });

@@ -1,23 +1,22 @@
 /** One pass over all partitions, which keeps what the views of the whole cluster need and none of the partitions. */
-import type { ClusterEvidence, PartitionEvidence } from '../evidence';
-import { incarnationsOf } from '../explain/incarnations';
+import { NO_LEADER, type BrokerEvent, type PartitionEvidence } from '../evidence';
+import { deletionTime, incarnationsOf } from '../explain/incarnations';
 import { hadOtherMinIsr, partitionName } from '../explain/partition';
-import { Assignments } from './history/assignments';
-import { EFFECTS, findChanges } from './history/changes';
+import { isOffline, type Change } from '../history/change';
+import { PartitionHistory, sourcesOf, type ClusterFacts } from '../history/changes';
+import type { Outage, Outages } from '../history/outages';
+import { truncationsIn, type Truncation } from '../history/truncations';
+import { impactsOf, type Effect, type Impact } from './history/effects';
 import { mostImportant, type ClusterHistory } from './history/episode';
 import { EpisodeBuilder } from './history/episode-builder';
-import { lastToLead, withOfflinePeriods } from './history/inferred';
-import { LateDepartures } from './history/late-departures';
-import { Outages } from './history/outages';
-import { controllerLogIn } from './history/outside-isr';
+import { Faults } from './history/faults';
+import { addHarms, noHarms } from './history/harms';
 import { SeriesBuilder } from './history/series';
 import { StateChangeWriters } from './history/writers';
 import { LayoutBuilder, type Layout, type LayoutPartition, type PartitionSink } from './layout';
 
 /** The most important episodes that are kept. */
 const EPISODES_MAX = 100;
-
-type ClusterFacts = Pick<ClusterEvidence, 'brokerEvents' | 'families'>;
 
 /** Plain data that a worker can post. */
 export interface Survey {
@@ -35,61 +34,49 @@ export function surveyOf(evidence: Iterable<PartitionEvidence>, cluster: Cluster
 export function surveyInto(
   sink: PartitionSink,
   partitions: Iterable<PartitionEvidence>,
-  { brokerEvents, families }: ClusterFacts,
+  cluster: ClusterFacts,
 ): { layout: Omit<Layout, 'partitions'>; history: ClusterHistory } {
-  const outages = new Outages(brokerEvents);
-  const hasBrokerRecords = brokerEvents.some(({ lines }) =>
-    lines.some(({ form }) => form === 'brokerRecord'),
-  );
-  const hasOutputs = families.includes('describe') || families.includes('kcat');
-  const sources = { outages, hasBrokerRecords, hasControllerLogAt: controllerLogIn(brokerEvents) };
+  const sources = sourcesOf(cluster);
+  const { outages } = sources;
+  const faults = new Faults(outages.all);
   const [layout, builder, series] = [
     new LayoutBuilder(sink),
     new EpisodeBuilder(),
     new SeriesBuilder(),
   ];
   const writers = new StateChangeWriters();
-  const late = new LateDepartures();
+  const harms = noHarms();
+  const recovered = new Set<Outage>();
+  const counts = { shortAtStart: 0, undatedOffline: 0, underOtherMinIsr: 0 };
   let unplaced = 0;
   let isShortened = false;
-  let shortAtStart = 0;
-  let underOtherMinIsr = 0;
   for (const whole of partitions) {
     isShortened ||= whole.omittedStates > 0;
     writers.add(whole);
     const incarnations = incarnationsOf(whole);
-    if (incarnations.some(({ partition }) => hadOtherMinIsr(partition))) underOtherMinIsr += 1;
+    if (incarnations.some(({ partition }) => hadOtherMinIsr(partition)))
+      counts.underOtherMinIsr += 1;
     let position: number | undefined;
     // The last one comes first, because only it has a place in the layout.
     for (const { partition, firstState } of incarnations.reverse()) {
-      const steps = withOfflinePeriods(partition, outages, hasOutputs);
-      const assignments = new Assignments(partition, outages);
-      position ??= layout.add(partition, assignments.last, lastToLead(steps)) ?? --unplaced;
-      const place = position;
-      series.beginPartition();
-      findChanges(partition, { steps, assignments }, sources, {
-        change: (change) => {
-          const stateIndex = firstState + change.stateIndex;
-          const placed = firstState === 0 ? change : { ...change, stateIndex };
-          if (!late.add(partition, place, placed)) builder.add(partition, place, placed);
-        },
-        condition: (condition) => {
-          series.add(condition);
-        },
-        beginsShort: () => {
-          shortAtStart += 1;
-        },
-      });
+      const history = new PartitionHistory(partition, sources);
+      const { changes } = history;
+      position ??= layout.add(partition, history) ?? --unplaced;
+      const truncations = truncationsIn(partition);
+      const impacts = changes.flatMap((change) => impactsOf(change, faults));
+      for (const impact of impacts.concat(otherImpacts(partition, changes.at(-1), truncations))) {
+        const stateIndex = firstState + impact.stateIndex;
+        builder.add(partition, position, firstState === 0 ? impact : { ...impact, stateIndex });
+      }
+      addHarms(harms, partition, changes, truncations);
+      series.add(changes, deletionTime(partition));
+      noteRecovered(recovered, changes, outages);
+      const [first] = changes;
+      if (first?.source === 'log' && first.before.isUnderReplicated) counts.shortAtStart += 1;
+      if (changes.some(isUndatedOffline)) counts.undatedOffline += 1;
     }
   }
-  let undatedOffline = 0;
-  for (const { id, position, change, leftAt } of late.finish()) {
-    builder.add(id, position, { ...change, time: leftAt ?? change.time });
-    if (change.effects < EFFECTS.offline) continue;
-    if (leftAt === null) undatedOffline += 1;
-    else series.addOffline(leftAt, change.time ?? leftAt, change.wasShort);
-  }
-  const all = builder.finish(outages.causes);
+  const all = builder.finish(faults, recovered);
   const episodes = mostImportant(all, EPISODES_MAX);
   for (const { time } of episodes) if (time !== null) series.cover(time);
   const rest = layout.finish();
@@ -101,14 +88,91 @@ export function surveyInto(
       episodes,
       omittedEpisodes: all.length - episodes.length,
       isShortened,
-      shortAtStart,
-      undatedOffline,
-      underOtherMinIsr,
+      harms,
+      ...counts,
       loggingBrokers: writers.finish(),
       series: series.finish(),
-      lastEvents: outages.lastEvents(),
+      lastEvents: lastEventsOf(outages, recovered),
     },
   };
+}
+
+/** The deletion of a partition that is in trouble would otherwise read as its recovery. */
+function otherImpacts(
+  partition: PartitionEvidence,
+  last: Change | undefined,
+  truncations: readonly Truncation[],
+): Impact[] {
+  const impacts = truncations.map(({ fact, broker, isBelowHighWatermark }): Impact => {
+    const effects: Effect[] = isBelowHighWatermark
+      ? ['truncated', 'truncatedCommitted']
+      : ['truncated'];
+    const { time, lines, afterState: stateIndex } = fact;
+    return {
+      cause: 'truncation',
+      effects,
+      broker: broker ?? NO_LEADER,
+      time,
+      lines,
+      stateIndex,
+      change: null,
+      hungMs: null,
+    };
+  });
+  const time = deletionTime(partition);
+  if (time === null || last?.after.isUnderReplicated !== true) return impacts;
+  const isDown = isOffline(last.after) || last.after.mayBeOffline;
+  const effects: Effect[] = [isDown ? 'deletedOffline' : 'deletedUnderReplicated'];
+  const [lines, { stateIndex }] = [partition.facts.at(-1)?.lines ?? [], last];
+  return [
+    ...impacts,
+    {
+      cause: 'deletion',
+      effects,
+      broker: NO_LEADER,
+      time,
+      lines,
+      stateIndex,
+      change: null,
+      hungMs: null,
+    },
+  ];
+}
+
+function isUndatedOffline({ source, time, before, after }: Change): boolean {
+  return (
+    source === 'log' &&
+    isOffline(after) &&
+    !isOffline(before) &&
+    time !== null &&
+    time.earliest < time.latest
+  );
+}
+
+/** Adds the outages after which a line shows the broker in this partition's ISR. */
+function noteRecovered(recovered: Set<Outage>, changes: readonly Change[], outages: Outages): void {
+  if (outages.all.length === 0) return;
+  const shown = changes.filter(({ source }) => source !== 'inferred');
+  // A leader that has not heard of the outage still lists the broker, so a line must also show that it left.
+  const unseen = changes.flatMap(({ source, left }) => (source === 'inferred' ? left : []));
+  for (const { joined } of shown)
+    for (const { reason, outage } of joined)
+      if (reason === 'outage' && !unseen.some((each) => each.outage === outage))
+        recovered.add(outage);
+  const { after, state } = shown.at(-1) ?? {};
+  for (const broker of after?.isr ?? [])
+    for (const outage of outages.of(broker).slice(-1))
+      if (outage.ended.earliest <= (state?.time ?? -Infinity)) recovered.add(outage);
+}
+
+function lastEventsOf(outages: Outages, recovered: ReadonlySet<Outage>): BrokerEvent[] {
+  const latest = new Map<number, BrokerEvent | null>();
+  for (const outage of outages.all) {
+    const { broker, leaving, start, unfencing, cause } = outage;
+    const event = unfencing ?? start ?? leaving.at(cause === 'failedDirectory' ? -1 : 0);
+    if (event !== undefined) latest.set(broker, recovered.has(outage) ? null : event);
+  }
+  return [...latest.values()].filter((event) => event !== null);
 }
 
 /** The partitions that the episodes open, which must keep their whole history. */

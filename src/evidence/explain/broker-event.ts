@@ -1,4 +1,4 @@
-import type { BrokerEvent, Sourced } from '../evidence';
+import type { BrokerEvent } from '../evidence';
 import type { Explanation } from './explanation';
 import { LESSONS } from './lessons';
 import { logBrokers as t } from './messages/log-brokers';
@@ -80,14 +80,4 @@ export function explainBrokerEvent(
         lesson: LESSONS.rejoin,
       };
   }
-}
-
-/** The events with their explanations, for an input that has no partition in whose timeline they could appear. */
-export function explainBrokerEvents(events: readonly BrokerEvent[]): (Explanation & Sourced)[] {
-  const latest = new Map<number, BrokerEvent>();
-  return events.map((event) => {
-    const explanation = explainBrokerEvent(event, latest.get(event.broker));
-    latest.set(event.broker, event);
-    return { ...event, ...explanation };
-  });
 }

@@ -6,12 +6,16 @@ import type {
   PartitionEvidence,
   PartitionState,
 } from '../evidence';
+import type { Bounds } from '../history/bounds';
+import type { Change as Entry, Movement } from '../history/change';
+import type { Proposal } from '../history/proposals';
 import { logBrokers as t } from './messages/log-brokers';
 import { logChanges } from './messages/log-changes';
-import type { Proposal } from './sequence';
 
 /** A new state, with what was known when it began. */
 export interface Change {
+  /** What the partition's history says of it. */
+  readonly entry: Entry | undefined;
   readonly partition: PartitionEvidence;
   readonly cluster: ClusterEvidence;
   readonly before: PartitionState;
@@ -32,34 +36,27 @@ export interface Change {
     readonly removed: Brokers;
     readonly replicas: Brokers | null;
   } | null;
-  /** For each broker that is away, the event with which its outage began. */
-  readonly outages: ReadonlyMap<number, BrokerEvent>;
-  /** For each broker that left the ISR, the state in which it did. */
-  readonly leftAt: ReadonlyMap<number, PartitionState>;
+  /** Why each broker that is out of the ISR left it, with the change in which it did. */
+  readonly departures: ReadonlyMap<number, Movement & { readonly change: Entry }>;
+  /** How long the partition had no leader, if this change ends that. */
+  readonly offline: Bounds | null;
 }
 
-/** The controller changes a broker's partitions at once, and brokers log the change a moment later. */
-const REACTION_MS = 5_000;
-
-/** The outage that came so shortly before the change that it is its cause. */
-export function causeOf({ outages, after }: Change, broker: number): BrokerEvent | null {
-  const outage = outages.get(broker);
-  if (outage === undefined || after.timeInherited) return null;
-  if (outage.time === null || after.time === null) {
-    return outage.lines[0]?.line === (after.lines[0]?.line ?? 0) + 1 ? outage : null;
-  }
-  return after.time - outage.time <= REACTION_MS ? outage : null;
+/** The first event of the outage in which the broker left the ISR. */
+export function causeOf({ departures }: Change, broker: number): BrokerEvent | null {
+  const departure = departures.get(broker);
+  return departure?.reason === 'outage' ? (departure.outage.leaving[0] ?? null) : null;
 }
 
 /** What is known about the absence of some brokers, a sentence for each. */
-export function absences({ outages, after }: Change, brokers: Brokers): readonly string[] {
+export function absences(change: Change, brokers: Brokers): readonly string[] {
   return brokers.flatMap((broker) => {
-    const kind = outages.get(broker)?.kind;
+    const kind = causeOf(change, broker)?.kind;
     if (kind === 'fenced') return t().wasFenced(broker);
     if (kind === 'zkSessionLost') return t().lostSession(broker);
     if (kind === 'logDirFailed') return t().hadLogDirFailure(broker);
     if (kind !== undefined) return t().wasShuttingDown(broker);
-    return after.offlineReplicas?.includes(broker) === true ? t().listedOffline(broker) : [];
+    return change.after.offlineReplicas?.includes(broker) === true ? t().listedOffline(broker) : [];
   });
 }
 

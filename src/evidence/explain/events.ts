@@ -1,4 +1,4 @@
-/** Walks through a partition's history, keeps what is known so far, and explains each event with it. */
+/** Words a partition's history, with an event for each state, fact and event of a broker. */
 import {
   NO_LEADER,
   type BrokerEvent,
@@ -9,6 +9,17 @@ import {
   type PartitionState,
   type Sourced,
 } from '../evidence';
+import {
+  isOffline,
+  lengthOf,
+  periodsOf,
+  type Change,
+  type Movement,
+  type Period,
+} from '../history/change';
+import { PartitionHistory, sourcesOf } from '../history/changes';
+import { isDeparture } from '../history/outages';
+import type { Proposal } from '../history/proposals';
 import { explainBrokerEvent } from './broker-event';
 import type {
   BrokerStatus,
@@ -22,7 +33,8 @@ import { incarnationsOf, type Incarnation } from './incarnations';
 import { brokersOf, isBelowMinIsr, isNextState, minIsrOf, without } from './partition';
 import { removedBy, replicasAfter, type ReassignmentPeriod } from './reassignment-period';
 import { addedByReassignments, reassignmentsIn } from './reassignments';
-import { isOutage, sequenceOf, withLinesOf, type Proposal, type StateEntry } from './sequence';
+import { logBrokers } from './messages/log-brokers';
+import { sequenceOf, withLinesOf, type StateEntry } from './sequence';
 import { explainChange, explainFirstState, explainUnorderedLeader } from './state';
 
 const UNKNOWN: Situation = {
@@ -44,6 +56,9 @@ const UNKNOWN: Situation = {
 /** A broker that is in a new ISR this long after its outage began has returned unseen. */
 const OUTLIVED_MS = 60_000;
 
+/** How many inferred changes can come before the one that a broker's event causes: returns, and outages without an event. */
+const LOOKAHEAD = 10;
+
 const STATUSES: Partial<Record<BrokerEvent['kind'], BrokerStatus>> = {
   fenced: 'fenced',
   controlledShutdown: 'shuttingDown',
@@ -55,21 +70,35 @@ export function explainEvents(
   partition: PartitionEvidence,
   cluster: ClusterEvidence,
 ): readonly ExplainedEvent[] {
-  const history = new History(partition, cluster);
-  return sequenceOf(partition, cluster).map((entry) => {
-    if (entry.type === 'state') return history.state(entry);
-    return entry.type === 'fact' ? history.fact(entry.item) : history.brokerEvent(entry.item);
+  const timeline = new Timeline(partition, cluster);
+  const events = sequenceOf(partition, cluster).map((entry) => {
+    if (entry.type === 'state') return timeline.state(entry);
+    return entry.type === 'fact' ? timeline.fact(entry.item) : timeline.brokerEvent(entry.item);
   });
+  const last = events.pop();
+  return last === undefined
+    ? []
+    : [...events, { ...last, changes: [...last.changes, ...timeline.take(() => true)] }];
 }
 
-class History {
+/** A change that no event has shown yet, with the index of the state that shows or follows it. */
+interface Pending {
+  readonly change: Change;
+  readonly upTo: number;
+}
+
+class Timeline {
   private situation: Situation;
   private before: PartitionState | null = null;
   private lastLeader: number | null = null;
   private lastEpoch: number | null = null;
   private lastIsr: Brokers | null = null;
   private readonly outages = new Map<number, BrokerEvent>();
-  private readonly leftAt = new Map<number, PartitionState>();
+  /** Of all incarnations, with the next one last. */
+  private readonly pending: Pending[] = [];
+  private readonly offlineUntil = new Map<Change | null, Period>();
+  private readonly departures = new Map<number, Movement & { readonly change: Change }>();
+  private stateIndex = -1;
   /** By the index of the state that ends them. */
   private readonly reassignments = new Map<number, ReassignmentPeriod>();
   private readonly incarnations: readonly Incarnation[];
@@ -83,9 +112,20 @@ class History {
     const first = this.incarnations[0]?.partition ?? partition;
     this.situation = { ...UNKNOWN, minIsr: withoutSource(minIsrOf(first.states[0], first)) };
     for (const { partition: own, firstState } of this.incarnations) {
+      const { changes } = new PartitionHistory(own, sourcesOf(cluster));
+      let shown = -1;
+      for (const change of changes) {
+        if (change.source !== 'inferred') shown = change.stateIndex;
+        this.pending.push({
+          change,
+          upTo: firstState + shown + Number(change.source === 'inferred'),
+        });
+      }
+      for (const period of periodsOf(changes, isOffline)) this.offlineUntil.set(period.end, period);
       for (const period of reassignmentsIn(own))
         if (period.to !== null) this.reassignments.set(firstState + period.to, period);
     }
+    this.pending.reverse();
   }
 
   state({ item: after, index, proposal }: StateEntry): ExplainedEvent {
@@ -95,10 +135,14 @@ class History {
     const isNewTopic = index > 0 && incarnation?.firstState === index;
     if (after.orderUnknown || isNewTopic) {
       this.before = this.lastLeader = this.lastIsr = null;
-      this.leftAt.clear();
+      this.departures.clear();
     }
     if (isNewTopic) this.lastEpoch = null;
-    const { cluster, before, lastLeader, lastIsr, outages, leftAt } = this;
+    const { cluster, before, lastLeader, lastIsr, outages, departures } = this;
+    this.stateIndex = index;
+    const changes = this.take(({ upTo }) => upTo <= index);
+    const entry = changes.findLast(({ source }) => source !== 'inferred');
+    const [offline] = changes.flatMap((change) => this.offlineUntil.get(change) ?? []);
     const removed = without(lastIsr, after.isr);
     const added = without(after.isr, lastIsr);
     const { leader, leaderEpoch, partitionEpoch, isr, elr, observers, believed } = after;
@@ -107,8 +151,6 @@ class History {
       incarnation?.firstState === index
         ? this.unprovenHolders(partition)
         : this.situation.unprovenReplicas;
-    // After a gap or a time without a leader, a broker can have left long before an ISR shows it.
-    const isRemovalDated = this.situation.isr !== null && this.situation.leader !== NO_LEADER;
     const known = isNewTopic ? null : this.situation.replicas;
     const replicas = after.replicas ?? (ended && known ? replicasAfter(ended, known) : known);
     const reassignment =
@@ -121,8 +163,9 @@ class History {
             ...{
               proposal,
               reassignment,
-              outages,
-              leftAt,
+              entry,
+              departures,
+              offline: offline === undefined ? null : lengthOf(offline),
               lastEpoch: this.lastEpoch,
               lastElr: this.situation.elr,
             },
@@ -140,9 +183,8 @@ class History {
     for (const broker of [...added, ...outlived, ...(isElected ? [leader] : [])]) {
       this.setStatus(broker, null);
       outages.delete(broker);
-      leftAt.delete(broker);
+      departures.delete(broker);
     }
-    for (const broker of isRemovalDated ? removed : []) leftAt.set(broker, after);
     this.markOffline(after.offlineReplicas);
     this.before = after;
     this.lastLeader = leader ?? lastLeader;
@@ -164,6 +206,7 @@ class History {
       ),
       timeInherited: after.timeInherited,
       stateIndex: index,
+      changes,
       // A broker that is away prints its offsets for this state only after it has returned.
       offsets:
         proposal === null
@@ -222,9 +265,48 @@ class History {
     // A broker that has started again stays fenced until the controller says otherwise.
     const staysFenced = kind !== 'unfenced' && this.situation.statuses.get(broker) === 'fenced';
     this.setStatus(broker, STATUSES[kind] ?? (staysFenced ? 'fenced' : null));
-    if (!isOutage(event)) this.outages.delete(broker);
+    if (!isDeparture(event)) this.outages.delete(broker);
     else if (earlier === undefined) this.outages.set(broker, event);
-    return this.event(explainBrokerEvent(event, earlier), event);
+    const explanation = explainBrokerEvent(event, earlier);
+    const isCaused = ({ change, upTo }: Pending): boolean =>
+      upTo === this.stateIndex + 1 &&
+      change.source === 'inferred' &&
+      change.left[0]?.outage?.removal?.event === event;
+    const caused = this.before === null ? undefined : this.pending.slice(-LOOKAHEAD).find(isCaused);
+    if (caused === undefined) return this.event(explanation, event);
+
+    const { after } = caused.change;
+    const remaining = this.pending.lastIndexOf(caused);
+    const changes = this.take(() => this.pending.length > remaining);
+    const isDown = isOffline(after);
+    const result = isDown
+      ? 'inferredOffline'
+      : after.mayBeOffline
+        ? 'inferredMaybeOffline'
+        : 'inferredRemoval';
+    this.situation = {
+      ...this.situation,
+      ...{ leader: after.leader, leaderEpoch: null, partitionEpoch: null, believed: false },
+      isr: after.mayBeOffline ? null : after.isr,
+      belowMinIsr: after.isBelowMinIsr || null,
+    };
+    if (isDown) this.lastLeader = NO_LEADER;
+    else if (!after.mayBeOffline) this.lastIsr = after.isr;
+    const details = [...explanation.details, logBrokers()[result](broker)];
+    const tone = isDown ? 'bad' : explanation.tone;
+    return { ...this.event({ ...explanation, tone, details }, event), changes, removed: [broker] };
+  }
+
+  /** Takes the next changes for as long as `holds`, and notes who left in them. */
+  take(holds: (next: Pending) => boolean): Change[] {
+    const changes: Change[] = [];
+    for (let next; (next = this.pending.at(-1)) && holds(next); this.pending.pop()) {
+      const { change } = next;
+      changes.push(change);
+      for (const movement of change.left)
+        this.departures.set(movement.broker, { ...movement, change });
+    }
+    return changes;
   }
 
   private unprovenHolders(own: PartitionEvidence): Brokers {
@@ -236,7 +318,14 @@ class History {
       ...explanation,
       ...{ time, lines, lineCount, timeInherited: false, stateIndex: null },
       incarnation: this.incarnation,
-      ...{ situation: this.situation, offsets: [], removed: [], added: [], proposed: [] },
+      ...{
+        situation: this.situation,
+        changes: [],
+        offsets: [],
+        removed: [],
+        added: [],
+        proposed: [],
+      },
     };
   }
 

@@ -8,7 +8,6 @@ import type { ClusterEvidence, PartitionEvidence } from '../evidence';
 import { explainEvents } from './events';
 import type { ExplainedEvent, Finding } from './explanation';
 import { incarnationsOf } from './incarnations';
-import { withCausesDated } from './late-reports';
 import { statesWithMinIsrMarks } from './partition';
 import { summarize } from './summary';
 
@@ -22,7 +21,7 @@ export function explainPartition(
   cluster: ClusterEvidence,
 ): ExplainedPartition {
   const states = incarnationsOf(partition).flatMap((each) => statesWithMinIsrMarks(each.partition));
-  const dated = withCausesDated({ ...partition, states }, cluster);
-  const events = explainEvents(dated, cluster);
-  return { summary: summarize(dated, events), events };
+  const marked = { ...partition, states };
+  const events = explainEvents(marked, cluster);
+  return { summary: summarize(marked, events), events };
 }

@@ -1,4 +1,5 @@
 import type { Brokers, Setting, Sourced } from '../evidence';
+import type { Change } from '../history/change';
 import type { Lesson } from './lessons';
 
 export type Tone = 'neutral' | 'good' | 'warning' | 'bad';
@@ -103,6 +104,8 @@ export interface ExplainedEvent extends Explanation, Sourced {
   readonly stateIndex: number | null;
   /** The index in `incarnationsOf` of the topic that it belongs to. */
   readonly incarnation: number;
+  /** The entries of the partition's history that it shows. A broker's event has those that are inferred from it. */
+  readonly changes: readonly Change[];
   readonly situation: Situation;
   readonly offsets: readonly PrintedOffsets[];
   /** The brokers that left and joined the ISR, and those for which a change was only proposed. */

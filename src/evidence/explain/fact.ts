@@ -1,12 +1,12 @@
 /** Explains what a partition's lines report beside its states. */
 import { braces, brokersNamed, series } from '../../i18n/words';
 import { NO_LEADER, type Brokers, type PartitionFact } from '../evidence';
+import type { Proposal } from '../history/proposals';
 import type { Explanation } from './explanation';
 import { lagOf } from './isr-change';
 import { LESSONS } from './lessons';
 import { logFacts as t } from './messages/log-facts';
 import { without } from './partition';
-import type { Proposal } from './sequence';
 
 type Fact<Kind> = Extract<PartitionFact, { kind: Kind }>;
 

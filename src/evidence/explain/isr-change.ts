@@ -1,19 +1,14 @@
-/**
- * Explains a change of the ISR under the same leader.
- *
- * The leader removed a follower if it proposed exactly that ISR, or logged "ISR updated" with the next partition
- * epoch. The controller did if the broker's fencing, shutdown or lost ZooKeeper session came at most 5 s earlier, or
- * if a ZooKeeper controller logged the change. With weaker evidence, every cause that fits is listed.
- */
+/** Words a change of the ISR under the same leader. Where the history knows no cause, every one that fits is listed. */
 import { braces, brokersNamed, capitalized } from '../../i18n/words';
 import type { Brokers } from '../evidence';
+import { isNarrow, lengthBetween } from '../history/bounds';
+import type { Proposal } from '../history/proposals';
 import { absences, causeOf, isUnassigned, newReplicas, type Change } from './change';
 import type { Explanation } from './explanation';
 import { groupBy } from '../../core/group-by';
 import { LESSONS } from './lessons';
 import { logChanges as t } from './messages/log-changes';
-import type { Proposal } from './sequence';
-import { lengthText, msBetween } from './time';
+import { lengthText } from './time';
 
 export function explainIsrChange(change: Change): Explanation {
   const { removed, added, after, before, lastIsr } = change;
@@ -54,11 +49,13 @@ function unassigned(change: Change): readonly string[] {
   return removed.length > 0 ? [t().reassigned(brokersNamed(removed)), ...newReplicas(change)] : [];
 }
 
-function timesOut({ added, after, leftAt }: Change): readonly string[] {
+function timesOut({ added, entry, departures }: Change): readonly string[] {
   return added.flatMap((broker) => {
-    const left = leftAt.get(broker);
-    const ms = left === undefined ? null : msBetween(left, after);
-    return ms === null ? [] : t().wasOutFor(broker, lengthText(ms));
+    const left = departures.get(broker)?.change.time;
+    const length = left && entry?.time ? lengthBetween(left, entry.time) : null;
+    return length !== null && isNarrow(length) && length.latest > 0
+      ? t().wasOutFor(broker, lengthText(length.latest))
+      : [];
   });
 }
 
@@ -67,7 +64,7 @@ function explainShrink(change: Change): Explanation {
   const named = brokersNamed(removed);
   const has = (form: string): boolean => after.lines.some((line) => line.form === form);
   const isOffline = (broker: number): boolean =>
-    change.outages.get(broker)?.kind === 'logDirFailed' ||
+    causeOf(change, broker)?.kind === 'logDirFailed' ||
     (after.offlineReplicas?.includes(broker) === true && !isDirect);
   if (removed.every(isOffline)) {
     const headline = t().leaves(capitalized(named), removed.length);
@@ -79,8 +76,9 @@ function explainShrink(change: Change): Explanation {
       lesson: LESSONS.fencing,
     };
   }
-  // The controller's own changes never produce “ISR updated”.
-  if (proposal !== null || (isDirect && has('isrUpdated'))) {
+  const reasons = removed.map((broker) => change.departures.get(broker)?.reason);
+  const isLag = reasons.every((reason) => reason === 'lag' || reason === 'link');
+  if (proposal !== null || (isLag && (!partition.fromMetadataDump || has('isrUpdated')))) {
     const { lagTimeMs } = cluster.settings;
     const wasAll = removed.length > 1 && after.isr?.length === 1;
     return {
@@ -90,6 +88,9 @@ function explainShrink(change: Change): Explanation {
       details: [
         ...(proposal === null ? [] : lagOf(proposal)),
         lagTimeMs === null ? t().lagRule : t().lagRuleWithLimit(lengthText(lagTimeMs.value)),
+        ...removed.flatMap((broker, at) =>
+          reasons[at] === 'link' ? t().couldNotFetch(broker) : [],
+        ),
         ...(wasAll ? [t().allFollowersAtOnce] : []),
         ...(proposal?.answer === 'assumed' ? [t().commitAssumed] : []),
       ],
@@ -112,15 +113,11 @@ function explainShrink(change: Change): Explanation {
     };
   }
   const away = absences(change, removed);
-  const dumpHasBrokers = cluster.brokerEvents.some(({ lines }) =>
-    lines.some(({ form }) => form === 'brokerRecord'),
-  );
-  const pointsToLeader = partition.fromMetadataDump && dumpHasBrokers && away.length === 0;
   return {
     kind: 'shrink',
     tone: 'warning',
     headline: t().leaves(capitalized(named), removed.length),
-    details: [...away, pointsToLeader ? t().noFencingRecord : t().removerUnknown],
+    details: [...away, isLag ? t().noFencingRecord : t().removerUnknown],
     causes: {
       candidates: [t().causeLeaderShrank(named), t().causeControllerRemoved(named)],
       check: t().checkRemover,

@@ -9,10 +9,9 @@ import { brokersNamed, series } from '../../i18n/words';
 import { NO_LEADER, type PartitionState } from '../evidence';
 import { absences, causeOf, isUnassigned, newReplicas, type Change } from './change';
 import type { Explanation } from './explanation';
-import { mayHaveBegunEarlier } from './late-reports';
 import { LESSONS } from './lessons';
 import { logChanges as t } from './messages/log-changes';
-import { lengthText, msBetween } from './time';
+import { boundedLength } from './time';
 
 export function explainLeaderLoss(change: Change): Explanation {
   const { lastLeader, after } = change;
@@ -44,11 +43,9 @@ export function leaderlessDetails({ isr, elr, lastKnownElr }: PartitionState): r
 export function explainElection(change: Change, leader: number): Explanation {
   const { before, after, lastLeader, lastIsr, lastElr, isDirect } = change;
   const previous = lastLeader === NO_LEADER ? null : lastLeader;
-  const offlineMs = before.leader === NO_LEADER ? msBetween(before, after) : null;
   const away = previous === null ? [] : absences(change, [previous]);
-  const sayLength = t()[mayHaveBegunEarlier(before) ? 'wasLeaderlessAtLeast' : 'wasLeaderlessFor'];
-  const context = offlineMs === null ? away : [sayLength(lengthText(offlineMs))];
-
+  const length = change.offline && boundedLength(change.offline);
+  const context = length === null ? away : [t().wasLeaderlessFor(length)];
   if (after.unclean === true) {
     return {
       kind: 'uncleanElection',
@@ -99,7 +96,7 @@ export function explainElection(change: Change, leader: number): Explanation {
     };
   }
   const stayed = previous !== null && after.isr?.includes(previous) === true;
-  const isPreferred = stayed && (after.replicas ?? change.partition.replicas)?.[0] === leader;
+  const isPreferred = change.entry?.election === 'preferred';
   const isPlanned = previous !== null && causeOf(change, previous)?.kind === 'controlledShutdown';
   const isOpen = previous !== null && away.length === 0 && !isPreferred;
   return {

@@ -19,6 +19,10 @@ export function without(list: Brokers | null, other: Brokers | null): Brokers {
   return list === null || other === null ? [] : list.filter((broker) => !other.includes(broker));
 }
 
+export function ascending(brokers: Iterable<number>): Brokers {
+  return [...new Set(brokers)].sort((one, other) => one - other);
+}
+
 export function sameBrokers(one: Brokers | null, other: Brokers | null): boolean {
   return one !== null && one.length === other?.length && without(one, other).length === 0;
 }
@@ -39,7 +43,7 @@ export function brokersOf({ replicas, states, facts }: PartitionEvidence): Broke
     if (fact.kind === 'truncation') add([fact.leader]);
     if (fact.kind === 'stale') add([fact.observed.leader]);
   }
-  return [...brokers].sort((one, other) => one - other);
+  return ascending(brokers);
 }
 
 /** The states of one incarnation, split where their order is unknown. */

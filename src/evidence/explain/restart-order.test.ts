@@ -218,7 +218,7 @@ test('a later output gives the minimum ISR, and only bounds the time below it', 
   const evidence = readEvidence(rejected(2) + LATE + HEALTHY.replace('=2', '=3'));
   expect(evidence.partitions).toMatchObject([{ minIsr: { value: 3, certain: true } }]);
   const summary = evidence.partitions.flatMap((each) => explainPartition(each, evidence).summary);
-  expect(summary.map(({ text }) => text).join()).toContain('at most');
+  expect(summary.map(({ text }) => text).join()).toContain('for a while');
 });
 
 test('a date and a command are recognized, and a timeout is no damage', () => {

@@ -8,9 +8,9 @@ import type {
   Sourced,
 } from '../evidence';
 import { groupBy } from '../../core/group-by';
+import { isDeparture } from '../history/outages';
+import { proposalFor, type Proposal } from '../history/proposals';
 import { brokersOf, sameBrokers } from './partition';
-
-export type Proposal = Extract<PartitionFact, { kind: 'proposal' }>;
 
 export interface StateEntry {
   readonly type: 'state';
@@ -28,20 +28,9 @@ export type Entry =
   | FactEntry
   | { readonly type: 'broker'; readonly item: BrokerEvent };
 
-const OUTAGES: readonly BrokerEvent['kind'][] = [
-  'fenced',
-  'controlledShutdown',
-  'stopped',
-  'zkSessionLost',
-  'logDirFailed',
-];
 /** An outage that began longer than this before the first line about a partition may have ended unseen. */
 const LEAD_IN_MS = 60_000;
 const LINES_KEPT = 12;
-
-export function isOutage({ kind }: BrokerEvent): boolean {
-  return OUTAGES.includes(kind);
-}
 
 export function sequenceOf(
   partition: PartitionEvidence,
@@ -94,7 +83,7 @@ function precedes(event: BrokerEvent | undefined, item: Sourced): boolean {
 function leadIn(events: readonly BrokerEvent[], first: Sourced): readonly BrokerEvent[] {
   const latest = new Map(events.map((event) => [event.broker, event]));
   return [...latest.values()].filter(
-    (event) => isOutage(event) && (first.time ?? 0) - (event.time ?? 0) <= LEAD_IN_MS,
+    (event) => isDeparture(event) && (first.time ?? 0) - (event.time ?? 0) <= LEAD_IN_MS,
   );
 }
 
@@ -123,19 +112,6 @@ function partitionEntries({ states, facts }: PartitionEvidence): readonly Entry[
   return entries;
 }
 
-/** Among the facts just before a state, the leader's proposal of exactly its ISR. */
-export function proposalFor(
-  { leader, isr }: PartitionState,
-  facts: readonly PartitionFact[],
-): Proposal | null {
-  const isFulfilled = (fact: PartitionFact): fact is Proposal =>
-    fact.kind === 'proposal' &&
-    fact.answer !== 'rejected' &&
-    fact.broker === leader &&
-    sameBrokers(fact.to, isr);
-  return facts.findLast(isFulfilled) ?? null;
-}
-
 /** Makes one fact of neighbours that report the same thing, and drops truncations that removed nothing. */
 function folded(facts: readonly PartitionFact[]): readonly PartitionFact[] {
   const kept: PartitionFact[] = [];
@@ -155,6 +131,8 @@ function combined(last: PartitionFact, next: PartitionFact): PartitionFact | nul
   switch (last.kind) {
     case 'truncation': {
       if (next.kind !== 'truncation' || next.offset !== last.offset) return null;
+      // Kafka 4.4 warns before it truncates, and older versions afterwards.
+      if (last.outcome === 'belowHighWatermark' && next.outcome === 'removed') return last;
       const isOneAct = last.outcome === 'attempted' || next.outcome === 'belowHighWatermark';
       if (!isOneAct || next.outcome === 'attempted') return null;
       const { outcome, highWatermark } = next;

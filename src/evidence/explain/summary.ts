@@ -1,27 +1,21 @@
 /** The few sentences that sum up one partition. */
+import { sum } from 'd3';
 import { number } from '../../i18n/format';
 import { braces, brokersNamed, capitalized, paragraph, series } from '../../i18n/words';
 import { NO_LEADER, type PartitionEvidence, type PartitionState } from '../evidence';
+import { isOffline, lengthOf, periodsOf, type Condition } from '../history/change';
 import { outputDoubts } from './doubts';
 import type { EventKind, ExplainedEvent, Finding, Tone } from './explanation';
 import { groupBy } from '../../core/group-by';
 import { leaderlessDetails } from './leader-change';
 import { incarnationsOf } from './incarnations';
-import { mayHaveBegunEarlier } from './late-reports';
 import { LESSONS, type Lesson } from './lessons';
 import { logChanges } from './messages/log-changes';
 import { logSummary as t } from './messages/log-summary';
-import {
-  hadOtherMinIsr,
-  isBelowMinIsr,
-  isFromOutput,
-  missingFromIsr,
-  orderedRuns,
-  without,
-} from './partition';
+import { hadOtherMinIsr, isBelowMinIsr, missingFromIsr, orderedRuns, without } from './partition';
 import { healthOf, presentOf } from './present';
 import { belowMinIsr, stateSentence } from './state';
-import { lengthText, msBetween } from './time';
+import { boundedLength, msBetween } from './time';
 
 /** A broker flaps if it leaves the ISR twice within this time. Without times, it takes three departures. */
 const FLAPPING_MS = 10 * 60_000;
@@ -84,7 +78,12 @@ export function summarize(
       finding: finding('neutral', topics.length > 1 ? t().recreated : t().deleted),
       event: first('topicDeleted'),
     },
-    ...topics.flatMap((each) => outages(each, eventOf)),
+    ...topics.flatMap((each, index) =>
+      harms(
+        each,
+        events.filter(({ incarnation }) => incarnation === index),
+      ),
+    ),
     { finding: finding('bad', t().writesRejected, LESSONS.minIsr), event: first('rejectedWrite') },
     { finding: finding('warning', t().truncated, LESSONS.truncation), event: first('truncation') },
     { finding: finding('warning', t().outOfDateLeader, LESSONS.deposedLeader), event: stale },
@@ -115,76 +114,44 @@ export function inShort({ leader, isr }: Pick<PartitionState, 'leader' | 'isr'>)
   ]);
 }
 
-/** The periods that have ended. One that lasts is part of the last state. */
-function outages(partition: PartitionEvidence, eventOf: EventOf): readonly Dated[] {
-  const { states, minIsr } = partition;
-  const leaderless = periods(states, ({ leader }) =>
-    leader === null ? null : leader === NO_LEADER,
-  );
-  const below = periods(states, (state) =>
-    state.leader === NO_LEADER ? false : isBelowMinIsr(state, partition),
-  );
-  const findings: Dated[] = [];
-  if (leaderless.count > 0) {
-    const { count, ms, isBound } = leaderless;
-    const isLow = states.some(mayHaveBegunEarlier);
-    const say = isLow
-      ? logChanges().wasLeaderlessAtLeast
-      : t()[isBound ? 'leaderlessAtMost' : 'leaderlessFor'];
-    const text =
-      ms === null || (isLow && isBound) ? t().leaderlessTimes(count) : say(lengthText(ms));
-    findings.push({
-      finding: finding('bad', text, LESSONS.noLeader),
-      event: eventOf(leaderless.first),
+/** The periods that have ended, or that the last state does not show. */
+function harms({ minIsr }: PartitionEvidence, events: readonly ExplainedEvent[]): readonly Dated[] {
+  const changes = events.flatMap((event) => event.changes);
+  const dated = (
+    holds: (condition: Condition) => boolean,
+    say: (count: number, length: string | null) => string[],
+    lesson: Lesson,
+  ): Dated[] => {
+    const periods = periodsOf(changes, holds).filter(
+      ({ start, end }) => end !== null || start.source === 'inferred',
+    );
+    const [first] = periods;
+    if (first === undefined) return [];
+    const lengths = periods.map(lengthOf);
+    const length = boundedLength({
+      earliest: sum(lengths, (each) => each.earliest),
+      latest: sum(lengths, (each) => each.latest),
     });
-  }
-  if (below.count > 0) {
-    // A lower minimum can have ended the period before the ISR grew.
-    const isBound = below.isBound || below.first?.predatesMinIsr === true;
-    const text =
-      below.ms === null
-        ? t().belowMinTimes(below.count)
-        : t()[isBound ? 'belowMinAtMost' : 'belowMinFor'](lengthText(below.ms));
-    const assumed = minIsr?.certain === false ? [t().assumesMinIsr(minIsr.value)] : [];
-    findings.push({
-      finding: finding('bad', paragraph([text, ...assumed]), LESSONS.minIsr),
-      event: eventOf(below.first),
-    });
-  }
-  return findings;
-}
-
-/**
- * How often a condition held and ended, and for how long in all; `ms` is null if a time is missing. An output does not say
- * when its state began, so a period that ends with one gives only a bound.
- */
-function periods(
-  states: readonly PartitionState[],
-  holds: (state: PartitionState) => boolean | null,
-): { count: number; ms: number | null; isBound: boolean; first: PartitionState | undefined } {
-  let first: PartitionState | undefined;
-  let count = 0;
-  let isBound = false;
-  let ms: number | null = 0;
-  let start: PartitionState | null = null;
-  for (const state of states) {
-    if (state.orderUnknown) start = null;
-    const held = holds(state);
-    if (held === true) start ??= state;
-    else if (held === false && start !== null) {
-      const length = msBetween(start, state);
-      first ??= start;
-      count += 1;
-      isBound ||= isFromOutput(state);
-      ms = ms === null || length === null ? null : ms + length;
-      start = null;
-    }
-  }
-  const last = states.at(-1);
-  if (start === null || last === undefined || holds(last) !== null)
-    return { count, ms, isBound, first };
-  // The period may have ended.
-  return { count: count + 1, ms: null, isBound, first: first ?? start };
+    const event = events.find((each) => each.changes.includes(first.start));
+    return [{ finding: finding('bad', paragraph(say(periods.length, length)), lesson), event }];
+  };
+  return [
+    ...dated(
+      isOffline,
+      (count, length) => [
+        length === null ? t().leaderlessTimes(count) : logChanges().wasLeaderlessFor(length),
+      ],
+      LESSONS.noLeader,
+    ),
+    ...dated(
+      ({ isBelowMinIsr: isBelow }) => isBelow,
+      (count, length) => [
+        length === null ? t().belowMinTimes(count) : t().belowMinFor(length),
+        ...(minIsr?.certain === false ? [t().assumesMinIsr(minIsr.value)] : []),
+      ],
+      LESSONS.minIsr,
+    ),
+  ];
 }
 
 /** The leaders that lost their session, which is the usual start of an incident. */
@@ -217,7 +184,9 @@ function leaders(states: readonly PartitionState[], eventOf: EventOf): readonly 
 
 function departures(events: readonly ExplainedEvent[]): readonly Dated[] {
   // An election removes the old leader from the ISR too, but is summed up as an election.
-  const states = events.filter(({ stateIndex }) => stateIndex !== null);
+  const states = events.filter(
+    ({ stateIndex, removed }) => stateIndex !== null || removed.length > 0,
+  );
   const left = states.flatMap((event, index) =>
     event.removed
       .filter(
@@ -239,7 +208,11 @@ function departures(events: readonly ExplainedEvent[]): readonly Dated[] {
     const kind = own.every(({ event }) => event.kind === own[0].event.kind)
       ? own[0].event.kind
       : null;
-    const group = kind === 'leaderShrink' || kind === 'controllerRemoval' ? kind : 'shrink';
+    const group = own.every(({ event }) => event.stateIndex === null)
+      ? 'controllerRemoval'
+      : kind === 'leaderShrink' || kind === 'controllerRemoval'
+        ? kind
+        : 'shrink';
     others.set(group, [...(others.get(group) ?? []), broker]);
   }
   for (const [kind, brokers] of others) {

@@ -1,4 +1,5 @@
 import { roundedDuration } from '../../i18n/words';
+import { isNarrow, type Bounds } from '../history/bounds';
 import { logSummary as t } from './messages/log-summary';
 
 interface Timed {
@@ -24,6 +25,14 @@ export function lengthText(ms: number): string {
   if (ms < 2 * MINUTE_MS) return roundedDuration(ms);
   if (ms < 2 * HOUR_MS) return t().minutes(Math.round(ms / MINUTE_MS));
   return t().hours(Math.round((10 * ms) / HOUR_MS) / 10);
+}
+
+/** `about 4.1 s`, `at least 12 min` or `at most 3.5 h`. Null if the bounds say nothing. */
+export function boundedLength(length: Bounds): string | null {
+  const { earliest, latest } = length;
+  if (isNarrow(length)) return latest > 0 ? t().about(lengthText(latest)) : null;
+  if (earliest > 0) return t().atLeast(lengthText(earliest));
+  return latest < Infinity ? t().atMost(lengthText(latest)) : null;
 }
 
 /** The date and the time of day as a log prints them: `2025-03-04` and `10:15:02.123`. */

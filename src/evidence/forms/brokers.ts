@@ -28,6 +28,7 @@ const ZOOKEEPER_CONTROLLER: readonly Message[] = [
 const KRAFT_SERVER = sticky`(?<=\[BrokerServer id=(\d+)\] )`;
 const KRAFT_BROKER: readonly Message[] = [
   ['Transition from SHUTDOWN to STARTING', KRAFT_SERVER, 'registered'],
+  ['The broker has been unfenced', sticky`(?<=\[BrokerLifecycleManager id=(\d+)\] )`, 'unfenced'],
   ['Transition from STARTED to SHUTTING_DOWN', KRAFT_SERVER, 'controlledShutdown'],
   ['Transition from SHUTTING_DOWN to SHUTDOWN', KRAFT_SERVER, 'stopped'],
 ];
@@ -57,6 +58,7 @@ export const brokerLines: Family = (findings, line) => {
         for (const broker of brokers.split(',')) {
           findings.brokers.add(kind, Number(broker), source, kind === 'fenced');
         }
+        if (form === 'brokerLifecycle') findings.symptoms.noteWriter(Number(brokers));
         findings.modes.add(mode);
         return true;
       },

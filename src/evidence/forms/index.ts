@@ -19,6 +19,7 @@ import { replicaFiles } from './replica-files';
 import { replicaPaths } from './replica-paths';
 import { staticSettings } from './static-settings';
 import { strimziOperator } from './strimzi';
+import { symptomLines } from './symptoms';
 import { topicDeletions } from './topic-deletions';
 import { truncationLines } from './truncation';
 import { wholeStateLines } from './whole-states';
@@ -36,6 +37,7 @@ const FAMILIES: readonly Family[] = [
   assignmentChanges,
   topicDeletions,
   brokerLines,
+  symptomLines,
   nodeLines,
   logDirectories,
   replicaPaths,

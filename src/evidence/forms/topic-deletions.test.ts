@@ -37,7 +37,7 @@ test.each([
   const story = storyWith(...lines);
   expect(topicsIn(story)).toEqual(['other', 't']);
   expect(story.cluster.isInDoubt).toBe(true);
-  expect(story.headline).toMatch(/may still be under-replicated$/);
+  expect(story.headline).toMatch(/^1 partition may still be under-replicated/);
   expect(story.caveats.join()).toContain(
     'Only the logs mention t-0. Ignore the findings about a topic that was deleted.',
   );
@@ -52,7 +52,9 @@ test.each([
   'a topic that is deleted %s its only ISR member is fenced ends healthy',
   (_, second, offline) => {
     const { history, series } = storyWith(at(second, DELETION), at(30, FENCING));
-    expect(history.episodes.find(({ kind }) => kind === 'fenced')?.counts.offline).toBe(offline);
+    expect(history.episodes.find(({ kind }) => kind === 'fenced')?.counts.mayBeOffline).toBe(
+      offline,
+    );
     expect(series.at(-1)).toMatchObject({ offline: 0, underReplicated: 0 });
   },
 );
@@ -73,30 +75,31 @@ describe('the deletion of a partition that has not recovered', () => {
   ])('is an episode, and no recovery, if an offline topic is deleted %s', (_, later) => {
     const { headline, episodes, history } = storyWith(at(15, FENCING), at(20, DELETION), ...later);
     expect(headline).toBe(
-      'The outage of broker 1 took 1 partition offline, and 1 partition was deleted before any sign of recovery',
+      '1 partition was deleted before any sign of recovery, and 1 partition may have been offline',
     );
-    expect(episodes.at(-1)).toMatchObject({
+    const deletion = episodes.find(({ kind }) => kind === 'deletion');
+    expect(deletion).toMatchObject({
       title: 'Partitions are deleted before any sign of recovery',
       tone: 'bad',
       time: Date.UTC(2025, 2, 4, 10, 15, 20, 123),
       example: { topic: 't', stateIndex: 1, laterAt: Date.UTC(2025, 2, 4, 10, 15, 20, 123) },
       lines: [{ form: 'topicDeletion' }],
     });
-    expect(episodes.at(-1)?.details[0]).toBe('1 deleted partition was last seen offline.');
-    expect(history.episodes.at(-1)?.brokers).toEqual([]);
+    expect(deletion?.details[0]).toBe('1 partition was last seen offline.');
+    expect(history.episodes.find(({ kind }) => kind === 'deletion')?.brokers).toEqual([]);
   });
 
   test('leaves the headline alone if the partition had a leader', () => {
     const { headline, episodes } = storyWith(at(20, DELETION));
     expect(headline).not.toContain('deleted');
-    expect(episodes.at(-1)?.details[0]).toBe('1 deleted partition was last seen under-replicated.');
+    expect(episodes.at(-1)?.details[0]).toBe('1 partition was last seen under-replicated.');
   });
 
   test('does not hide a problem that still holds', () => {
     const log = [...SHRINK, at(15, FENCING), at(20, DELETION)].join('\n');
     const output = described('2,3', 'other').replace('Leader: 1', 'Leader: 2');
     const { headline } = storyIn(readEvidence(`${log}\n2025-03-04 11:00:00\n${output}`));
-    expect(headline).toMatch(/, and 1 partition is under-replicated$/);
+    expect(headline).toMatch(/^1 partition is .*, and 1 partition was deleted/);
   });
 
   test('is the only one that makes an episode', () => {
@@ -114,7 +117,7 @@ test('an outage opens a partition that went offline, although only another has a
     at(20, DELETION),
   );
   expect(history.episodes.find(({ kind }) => kind === 'fenced')).toMatchObject({
-    counts: { lostReplica: 2, offline: 1 },
+    counts: { lostReplica: 2, mayBeOffline: 1 },
     typical: { topic: 't' },
   });
 });

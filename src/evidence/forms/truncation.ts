@@ -32,7 +32,10 @@ export const truncationLines: Family = (findings, line) => ({
       report.leader = numberOrNull(fetcher?.[2]);
       report.offset = Number(offset);
       report.highWatermark = numberOrNull(highWatermark);
-      report.details = findings.details({ outcome });
+      const endOffset =
+        outcome === 'removed' ? findings.loadedEndOffsets.get(partition) : undefined;
+      if (outcome === 'removed') findings.loadedEndOffsets.delete(partition);
+      report.details = findings.details({ outcome, endOffset });
       findings.observe(partitionName(partition), report, line);
       return true;
     }

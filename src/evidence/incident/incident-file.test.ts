@@ -14,7 +14,15 @@ const open = (text: string) => readAs('incident', { text, name: null });
 function explained(evidence: Evidence) {
   return all(evidence).map((partition) => {
     const { summary, events } = explainPartition(partition, evidence);
-    return { summary, events: events.map((event) => ({ ...event, lines: [], lineCount: 0 })) };
+    return {
+      summary,
+      events: events.map((event) => ({
+        ...event,
+        lines: [],
+        lineCount: 0,
+        changes: event.changes.map(({ time, after }) => ({ time, after })),
+      })),
+    };
   });
 }
 

@@ -44,6 +44,7 @@ export function writeIncident(
     brokerEvents: cluster.brokerEvents
       .filter(({ broker }) => brokers.has(broker))
       .map(withoutLines),
+    symptoms: cluster.symptoms.filter(({ broker }) => brokers.has(broker)).map(withoutLines),
     zones: zones.length === 0 ? undefined : names.size === 0 ? zones : withNeutralNames(zones),
     ...cluster.settings,
     mode: cluster.mode,
@@ -78,6 +79,7 @@ export function readIncident(fields: unknown): Evidence {
     statelessPartitions: all.filter(({ states }) => states.length === 0),
     partitionCount: all.length,
     brokerEvents: file.brokerEvents.map(withBlankLines),
+    symptoms: file.symptoms.map(withBlankLines),
     liveBrokers: [],
     failedDirectories: [],
     zones: zones.all(),

@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { list, signed, text, whole } from '../../input/schemas';
-import { DOUBT_KINDS, FAMILY_OF_FORM, type LineForm } from '../evidence';
+import { DOUBT_KINDS, FAMILY_OF_FORM, SYMPTOM_KINDS, type LineForm } from '../evidence';
 import { LIMITS } from '../limits';
 
 const ITEMS_MAX = 1_000_000;
@@ -123,6 +123,7 @@ const anyFact = v.variant('kind', [
     leader: known(broker),
     offset,
     highWatermark: known(offset),
+    endOffset: v.optional(offset),
   }),
   fact('failedElection', { strategy: v.fallback(v.null(), null) }),
   fact('restartBlocked', { broker: known(broker), minIsr: known(whole(0)) }),
@@ -203,6 +204,18 @@ export const incidentSchema = v.object({
       ]),
       broker,
       sessionExpired: known(v.boolean()),
+      ...sourced,
+    }),
+  ),
+  /** Failed fetches, pauses and other signs of trouble with those brokers, with their first and last times. */
+  symptoms: many(
+    v.object({
+      kind: v.picklist(SYMPTOM_KINDS),
+      broker,
+      observer: known(broker),
+      from: signed,
+      until: signed,
+      replicas: v.optional(whole(0)),
       ...sourced,
     }),
   ),

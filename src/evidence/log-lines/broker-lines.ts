@@ -1,9 +1,10 @@
 // What a broker writes to server.log about its process and its log.
 
 import type { EventOf } from '../../core/event';
+import type { BrokerId } from '../../core/ids';
 import { brokerOf } from '../../core/view';
 import { RULES } from '../../models/kafka/rule-catalogue';
-import { haltLines, unreportedLogDirText } from './disk-lines';
+import { haltLines, logManagerLine, unreportedLogDirText } from './disk-lines';
 import {
   isSince,
   logDirPath,
@@ -29,14 +30,15 @@ export function processLines(
   ) {
     return silent('notCovered');
   }
+  const recovery = change === 'started' ? recoveryLines(scene, node) : [];
   if (!usesKRaft(scene)) {
-    const prefix = isSince(scene, '2.0') ? `[KafkaServer id=${node}] ` : `[Kafka Server ${node}], `;
+    const prefix = serverPrefix(scene, node);
     const message = {
       started: 'starting',
       stopping: `${prefix}Starting controlled shutdown`,
       stopped: `${prefix}Controlled shutdown succeeded`,
     }[change];
-    return logged(serverLine(node, message, 'kafka.server.KafkaServer'));
+    return logged(serverLine(node, message, 'kafka.server.KafkaServer'), ...recovery);
   }
   const transition = (states: string): LogLine =>
     serverLine(
@@ -44,11 +46,9 @@ export function processLines(
       `[BrokerServer id=${node}] Transition from ${states}`,
       'kafka.server.BrokerServer',
     );
-  const manager = `${isSince(scene, '4.4') ? 'org.apache.kafka' : 'kafka'}.server.BrokerLifecycleManager`;
-  const lifecycle = (text: string): LogLine =>
-    serverLine(node, `[BrokerLifecycleManager id=${node}] ${text}`, manager);
+  const lifecycle = (text: string): LogLine => lifecycleLine(scene, node, text);
   const lines = {
-    started: [transition('SHUTDOWN to STARTING')],
+    started: [transition('SHUTDOWN to STARTING'), ...recovery],
     stopping: [transition('STARTED to SHUTTING_DOWN'), lifecycle('Beginning controlled shutdown.')],
     stopped: [
       lifecycle('The controller has asked us to exit controlled shutdown.'),
@@ -57,6 +57,40 @@ export function processLines(
   };
   if (scene.event.why.rule !== RULES.logDirOffline) return logged(...lines[change]);
   return logged({ ...lifecycle(unreportedLogDirText(node)), level: 'ERROR' }, ...lines[change]);
+}
+
+/** What a broker logs itself when it is first unfenced after a start. */
+export function servingLines(scene: Scene, broker: BrokerId): LogLine[] {
+  const previous = scene.before.controller?.records.findLast(
+    ({ change }) => change.kind === 'broker' && change.broker === broker,
+  )?.change;
+  if (previous?.kind !== 'broker' || previous.change !== 'registered') return [];
+  return usesKRaft(scene)
+    ? [
+        lifecycleLine(
+          scene,
+          broker,
+          'The broker has been unfenced. Transitioning from RECOVERY to RUNNING.',
+        ),
+      ]
+    : [serverLine(broker, `${serverPrefix(scene, broker)}started`, 'kafka.server.KafkaServer')];
+}
+
+function serverPrefix(scene: Scene, broker: BrokerId): string {
+  return isSince(scene, '2.0') ? `[KafkaServer id=${broker}] ` : `[Kafka Server ${broker}], `;
+}
+
+function lifecycleLine(scene: Scene, broker: BrokerId, text: string): LogLine {
+  const logger = `${isSince(scene, '4.4') ? 'org.apache.kafka' : 'kafka'}.server.BrokerLifecycleManager`;
+  return serverLine(broker, `[BrokerLifecycleManager id=${broker}] ${text}`, logger);
+}
+
+function recoveryLines(scene: Scene, broker: BrokerId): LogLine[] {
+  if (!isSince(scene, '2.7') || brokerOf(scene.before, broker)?.internals?.cleanShutdown !== false)
+    return [];
+  const what = usesKRaft(scene) ? 'Recovering 1 logs from' : 'Attempting recovery for all logs in';
+  const text = `${what} ${logDirPath()} since no clean shutdown file was found`;
+  return [logManagerLine(scene, broker, 'INFO', text)];
 }
 
 export function truncationLines(scene: Scene, event: EventOf<'LogTruncated'>): Logged {
@@ -82,15 +116,14 @@ export function truncationLines(scene: Scene, event: EventOf<'LogTruncated'>): L
   }
   const name = usesKRaft(scene) ? 'UnifiedLog' : 'Log';
   const folder = isSince(scene, '4.4') ? 'org.apache.kafka.storage.internals' : 'kafka';
-  const message = `[${name} partition=${partition}, dir=${logDirPath(brokerOf(scene.after, broker)?.logDir)}] Truncating to offset ${to}`;
-  lines.push(serverLine(broker, message, `${folder}.log.${name}`));
-  if (belowHighWatermark !== undefined) {
-    const warning = fetcherLine(
-      `${partition} to offset ${to} below high watermark ${belowHighWatermark}`,
-    );
-    lines.push({ ...warning, level: 'WARN' });
-  }
-  return logged(...lines);
+  const prefix = `[${name} partition=${partition}, dir=${logDirPath(brokerOf(scene.after, broker)?.logDir)}] Truncating `;
+  const logger = `${folder}.log.${name}`;
+  const truncation = serverLine(broker, `${prefix}to offset ${to}`, logger);
+  if (belowHighWatermark === undefined) return logged(...lines, truncation);
+  const below = `${partition} to offset ${to} below high watermark ${belowHighWatermark}`;
+  return isSince(scene, '4.4')
+    ? logged(...lines, { ...serverLine(broker, prefix + below, logger), level: 'WARN' }, truncation)
+    : logged(...lines, truncation, { ...fetcherLine(below), level: 'WARN' });
 }
 
 /** Why the fetcher truncates, from the numbers that rule TR-4 compared. */

@@ -1,4 +1,4 @@
-// What a consumer logs about its read replica, and what the reassignment tool prints about throttles.
+// What a producer logs about a retry, a consumer about its read replica, and what the reassignment tool prints about throttles.
 
 import type { EventOf } from '../../core/event';
 import {
@@ -10,6 +10,17 @@ import {
   type LogLine,
   type Scene,
 } from './line';
+
+export function retryLine(scene: Scene, event: EventOf<'RecordRetried'>): LogLine {
+  const { client, record, brokerError } = event;
+  return {
+    node: 'client',
+    file: 'producer.log',
+    level: 'WARN',
+    message: `[Producer clientId=${client}] Got error produce response with correlation id ${record} on topic-partition ${namesOf(scene).name}, retrying (2147483646 attempts left). Error: ${brokerError}`,
+    logger: 'org.apache.kafka.clients.producer.internals.Sender',
+  };
+}
 
 export function readReplicaLines(scene: Scene, event: EventOf<'ReadReplicaChanged'>): Logged {
   const { client, broker, reason, error } = event;

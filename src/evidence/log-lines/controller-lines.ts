@@ -115,6 +115,10 @@ export function registrationLines(
   event: EventOf<'BrokerRegistrationChanged'>,
 ): Logged {
   const { broker, brokerEpoch, change } = event;
+  if (change === 'registered' && isSince(scene, '4.0')) {
+    const text = `Registering a new incarnation of broker ${broker}. Previous incarnation ID was ${directoryIdOf(broker)}; new incarnation ID is ${directoryIdOf(broker, 1)}. Generated 0 record(s) to clean up previous incarnations. Broker epoch will become ${brokerEpoch}.`;
+    return logged(controllerLine(scene, text, 'ClusterControlManager'));
+  }
   if (change === 'registered' || change === 'unregistered') return silent('notCovered');
   if (change === 'logDirOffline') {
     if (!isSince(scene, '3.7')) return silent('notCovered');

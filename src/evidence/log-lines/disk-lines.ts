@@ -25,7 +25,7 @@ function managerLine(broker: BrokerId, level: LogLine['level'], text: string): L
   return { ...serverLine(broker, message, 'kafka.server.ReplicaManager'), level };
 }
 
-function logManagerLine(
+export function logManagerLine(
   scene: Scene,
   broker: BrokerId,
   level: LogLine['level'],

@@ -24,7 +24,13 @@ export type View = ClusterView<{ readonly endOffset: number }>;
 export interface LogLine {
   readonly node: EndPoint;
   /** `stdout` is what the reassignment tool prints, without a time, a level or a logger. */
-  readonly file: 'server.log' | 'state-change.log' | 'controller.log' | 'consumer.log' | 'stdout';
+  readonly file:
+    | 'server.log'
+    | 'state-change.log'
+    | 'controller.log'
+    | 'producer.log'
+    | 'consumer.log'
+    | 'stdout';
   readonly level: 'TRACE' | 'DEBUG' | 'INFO' | 'WARN' | 'ERROR';
   readonly message: string;
   readonly logger: string;
@@ -118,7 +124,7 @@ export function controllerIdOf({ after }: Scene): number {
 }
 
 /** A model time as Java's `System.currentTimeMillis()`. */
-export function wallClockMs({ startMs }: Scene, modelMs: Ms): number {
+export function wallClockMs({ startMs }: Pick<Scene, 'startMs'>, modelMs: Ms): number {
   return ORIGIN_MS + modelMs - startMs;
 }
 

@@ -1,3 +1,4 @@
+import { recordedIncident } from '../testing/oracle/recorded';
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../core/command';
 import { defined } from '../../core/testing/defined';
@@ -112,21 +113,25 @@ it('a rejected AlterPartition request is logged by the controller and by the lea
 it('the lines of 4.4 have the wording, level, logger and file of the recorded clusters', () => {
   const shapeOf = (file: string, text: string): string =>
     `${file.replace(/.*\//, '')} ${text}`
-      .replace(/(?<=^|[ (:=[])[\w-]{22}(?=$|[ ,.):\]])/g, 'ID')
-      .replace(/\b(orders|t)-0/g, 'PARTITION')
+      .replace(/(?<=^|[ (:=[])[\w-]{22}(?=$|[ ,.;):\]])/g, 'ID')
+      .replace(/\b[a-z]+-\d+/g, 'NAME')
+      .replace(/data\d|(?<=clientId=)[\w-]+/g, 'data')
       .replace(/\[[-\dID, ]*\]|(?<=Set)\(.*?\)|-?\d+(,\d+)*/g, '#')
       .replace(/Some\(#\)|None/g, '#')
       .replace('(under-min-isr)', '');
   const recorded = new Set(
-    SAMPLE_NAMES.filter((name) => name.startsWith('clusters'))
-      .flatMap(filesOfSample)
-      .flatMap(({ name, text }) => text.split('\n').map((line) => shapeOf(name, line))),
+    [
+      ...SAMPLE_NAMES.filter((name) => name.startsWith('clusters')).flatMap(filesOfSample),
+      ...(['broken-link', 'unclean-election'] as const).flatMap(
+        (name) => recordedIncident(name).files,
+      ),
+    ].flatMap(({ name, text }) => text.split('\n').map((line) => shapeOf(name, line))),
   );
   const shown = runLog(configWith(), INCIDENT).lines.flatMap(({ file, text }) =>
     text.split('\n').map((line) => shapeOf(file, line)),
   );
-  // The recorded clusters had no unclean election, and truncated no record.
-  const comparable = new Set(shown.filter((shape) => !/UNCLEAN|Truncating|RECOVERING/.test(shape)));
+  // The recorded unclean elections changed other fields, and their leaders logged no recovery.
+  const comparable = new Set(shown.filter((shape) => !/UNCLEAN|RECOVERING/.test(shape)));
   expect(comparable.size).toBeGreaterThan(12);
   expect([...comparable].filter((shape) => !recorded.has(shape))).toEqual([]);
 });

@@ -1,12 +1,12 @@
-// The wording is that of the version whose rules are closest to the run's. The topic, the ids and the date are made
-// up. For 4.4, a test compares the wording, level, logger and file with the recorded clusters. Those have no unclean
-// election, truncated record, rejected AlterPartition request or controlled shutdown of a leader, so these lines, and
-// those of older versions, follow Kafka's source and public logs. Before 2.7, one line stands for a whole ISR change,
-// and is shown at the frame where the change is stored.
+// The wording is that of the version whose rules are closest to the run's. The topic, the ids, the date and the counters
+// of requests and logs are made up. For 4.4, a test compares the wording, level, logger and file with the recorded
+// clusters. Other lines follow Kafka's source and public logs. Before 2.7, one line stands for a whole ISR change, and
+// is shown at the frame where the change is stored.
 
 import type { EventType } from '../../core/event';
-import { processLines, truncationLines } from './broker-lines';
-import { readReplicaLines, throttleLines } from './client-lines';
+import { brokerOf } from '../../core/view';
+import { processLines, servingLines, truncationLines } from './broker-lines';
+import { readReplicaLines, retryLine, throttleLines } from './client-lines';
 import {
   creationLines,
   partitionChangeLines,
@@ -14,12 +14,13 @@ import {
   rejectionLines,
 } from './controller-lines';
 import { failedPartitionLines, offlineLogDirLines } from './disk-lines';
+import { lostFetchLines } from './fetch-lines';
 import { commitLines, failureLines, notEnoughReplicasLines, proposalLines } from './isr-lines';
 import { newEpochLines, skippedLines } from './leadership-lines';
 import { logged, silent, type Logged, type Scene } from './line';
 
 /** The ordinary work of replication, which brokers log only at DEBUG or TRACE. */
-const UNLOGGED: ReadonlySet<EventType> = new Set([
+export const UNLOGGED: ReadonlySet<EventType> = new Set([
   'RecordsAppended',
   'ProduceWaiting',
   'ProduceAcknowledged',
@@ -77,8 +78,14 @@ export function logLinesOf(scene: Scene): Logged {
       return failureLines(scene, event);
     case 'PartitionChanged':
       return partitionChangeLines(scene, event);
-    case 'BrokerRegistrationChanged':
-      return registrationLines(scene, event);
+    case 'BrokerRegistrationChanged': {
+      const { lines, remark } = registrationLines(scene, event);
+      const own = event.change === 'unfenced' ? servingLines(scene, event.broker) : [];
+      return { lines: [...lines, ...own], remark };
+    }
+    case 'FetchFailed':
+      if (event.error !== 'CONNECTION_LOST') return silent('notCovered');
+      return lostFetchLines(scene, event.broker, event.leader);
     case 'NodeChanged':
       return processLines(scene, event);
     case 'LogDirChanged':
@@ -97,15 +104,22 @@ export function logLinesOf(scene: Scene): Logged {
     case 'ProduceRejected':
       return produceErrorLines(scene, event.error, event.broker);
     case 'RecordRetried':
-      return produceErrorLines(scene, event.brokerError, event.broker);
+      return logged(
+        ...produceErrorLines(scene, event.brokerError, event.broker).lines,
+        retryLine(scene, event),
+      );
     case 'RecordFailed':
       if (event.reason !== 'error') return silent('notABrokerEvent');
       return produceErrorLines(scene, event.brokerError, after.partition.leader);
     case 'Routine':
-      if (event.what === 'metadataApplied' && event.node !== 'controller') {
-        return skippedLines(scene, event.node);
-      }
-      return silent(event.what === 'fetchFailedAgain' ? 'notCovered' : 'notLogged');
+      if (event.node === 'controller') return silent('notLogged');
+      if (event.what === 'metadataApplied') return skippedLines(scene, event.node);
+      if (event.what !== 'fetchFailedAgain') return silent('notLogged');
+      return lostFetchLines(
+        scene,
+        event.node,
+        brokerOf(after, event.node)?.believes?.leader ?? null,
+      );
     default:
       if (UNLOGGED.has(event.type)) return silent('notLogged');
       return silent(OUTSIDE_BROKERS.has(event.type) ? 'notABrokerEvent' : 'notCovered');

@@ -30,7 +30,7 @@ export function factOf({ seen, answer }: Step): PartitionFactDetails | null {
     return { kind: 'notEnoughReplicas', broker: writer, isr, isrSize, minIsr, lastTime: seen.time };
   }
   if (form === 'truncation') {
-    const { outcome = 'attempted' } = details;
+    const { outcome = 'attempted', endOffset } = details;
     const { leader } = seen;
     return {
       kind: 'truncation',
@@ -39,6 +39,7 @@ export function factOf({ seen, answer }: Step): PartitionFactDetails | null {
       leader,
       offset: offset ?? 0,
       highWatermark,
+      endOffset,
     };
   }
   if (form === 'assignmentChange') {

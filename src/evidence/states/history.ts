@@ -1,3 +1,4 @@
+import { CLOCK_SKEW_MS } from '../history/bounds';
 import { NO_BROKERS, isToolRow, type Brokers, type PartitionFactDetails } from '../evidence';
 import type { Observation } from '../store/observation';
 import { Consistency } from './consistency';
@@ -222,7 +223,13 @@ function showsLaterIsr(seen: Observation, state: StateDraft | undefined): boolea
 function isLaterThan(state: StateDraft, seen: Observation): boolean {
   if (state.partitionEpoch !== null && seen.partitionEpoch !== null)
     return seen.partitionEpoch > state.partitionEpoch;
-  return isToolRow(seen.form) && (seen.time ?? -Infinity) > (state.time ?? Infinity);
+  // With KRaft, an ISR changes within a leader epoch, and only some lines have the partition epoch.
+  const marginMs = isToolRow(seen.form)
+    ? 0
+    : state.partitionEpoch === null
+      ? Infinity
+      : CLOCK_SKEW_MS;
+  return (seen.time ?? -Infinity) > (state.time ?? Infinity) + marginMs;
 }
 
 function hasNoPlace(state: StateDraft | undefined): boolean {

@@ -5,6 +5,7 @@
 // - The old form, with no full stop after B, gives ISR A and then an update to B.
 // - If "ISR updated" to B follows, it gives ISR A.
 // - Otherwise the broker only believed that it led with ISR A, as with NotEnoughReplicasException.
+// - If its next "ISR updated" takes a removed follower back, the history also infers B. `--json` lists only printed states.
 //
 // Each observation then goes through four steps:
 // - It is dropped if its leader epoch or partition epoch is lower than an earlier one. A belief is dropped if another
@@ -22,6 +23,9 @@ import { sortRows, type StateSummary, type Step } from './step';
 
 /** The leader that ZooKeeper's controller announces for a topic that is being deleted. */
 export const DELETED = -2;
+
+/** A deposed leader's shrinks fail without a line, and after this long it may have been elected again. */
+const SAME_LEADERSHIP_MS = 5 * 60_000;
 
 const ISR_LINES = new Set<LineForm>([
   'shrinkingIsr',
@@ -44,6 +48,7 @@ export function* logSteps(
   store: Rows,
   inReadingOrder: Int32Array,
   placeOf = (row: number) => store.time(row),
+  infersShrinks = false,
 ): Generator<Step> {
   const rows = sortRows(inReadingOrder, placeOf);
   const answers = answersOf(store, rows);
@@ -61,12 +66,29 @@ export function* logSteps(
     } else if (seen.details.synchronous) {
       yield states.step(seen, 'plain', answer);
       yield states.step({ ...seen, isr: seen.proposedIsr, proposedIsr: null }, 'update', null);
-    } else yield states.step(seen, commits(answer, seen) ? 'plain' : 'belief', answer);
+    } else {
+      const step = states.step(seen, commits(answer, seen) ? 'plain' : 'belief', answer);
+      yield step;
+      if (infersShrinks && step.verdict !== 'deposedLeader' && undoes(answer, seen))
+        yield states.step({ ...seen, isr: seen.proposedIsr, proposedIsr: null }, 'update', null);
+    }
   }
 }
 
 export function commits(answer: Observation | null, proposal: Observation): boolean {
   return answer?.form === 'isrUpdated' && answer.isr === proposal.proposedIsr;
+}
+
+/** Kafka does not always log "ISR updated" for a shrink. The leader can take back only a follower that has left. */
+function undoes(answer: Observation | null, { isr, proposedIsr, time }: Observation): boolean {
+  if (answer?.form !== 'isrUpdated' || answer.isr === null || proposedIsr === null) return false;
+  const [back, ...others] = answer.isr.filter((broker) => !proposedIsr.includes(broker));
+  return (
+    isr?.includes(back ?? NaN) === true &&
+    others.length === 0 &&
+    answer.isr.length > proposedIsr.length &&
+    (answer.time ?? 0) - (time ?? 0) <= SAME_LEADERSHIP_MS
+  );
 }
 
 function roleOf({ form, leader, isr }: Observation): Role | null {

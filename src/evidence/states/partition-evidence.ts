@@ -112,7 +112,7 @@ function logHistory(
     );
     let index = 0;
     for (const { rows, deletion } of parts) {
-      for (const step of logSteps(findings.rows, rows, (row) => placeOf(findings, row))) {
+      for (const step of logSteps(findings.rows, rows, (row) => placeOf(findings, row), true)) {
         if (index++ < first) history.omit(step);
         else history.add(step);
       }

@@ -1,10 +1,11 @@
-import type {
-  Limit,
-  LineForm,
-  OutputOrder,
-  SkippedInput,
-  SkipReason,
-  SourceLine,
+import {
+  FAMILY_OF_FORM,
+  type Limit,
+  type LineForm,
+  type OutputOrder,
+  type SkippedInput,
+  type SkipReason,
+  type SourceLine,
 } from '../evidence';
 import type { Line } from '../forms/line';
 import { LIMITS } from '../limits';
@@ -17,6 +18,7 @@ import { Outputs } from './outputs';
 import { shortened } from './quotes';
 import { Rows } from './rows';
 import { Settings, type FoundSetting } from './settings';
+import { Symptoms } from './symptoms';
 import { TopicDeletions } from './topic-deletions';
 import { UnreadLines } from './unread-lines';
 import { Zones } from './zones';
@@ -45,6 +47,7 @@ export class Findings {
   readonly rows = new Rows(this.files);
   readonly settings: Settings;
   readonly brokers = new BrokerLog();
+  readonly symptoms = new Symptoms();
   readonly zones = new Zones();
   readonly directories = new Directories();
   readonly outputs: Outputs;
@@ -63,6 +66,8 @@ export class Findings {
   readonly modes = new Set<'kraft' | 'zookeeper'>();
   readonly limitsReached = new Set<Limit>();
   readonly skipped: SkippedInput[] = [];
+  /** By `topic-partition`, where each log ended when the open file's broker loaded it. */
+  readonly loadedEndOffsets = new Map<string, number>();
   recognisedLines = 0;
   unrecognisedLines = 0;
   /** How often the output of a tool that lists brokers or log directories has begun. */
@@ -92,6 +97,7 @@ export class Findings {
 
   addFile(name: string): number {
     this.ignoredRows = 0;
+    this.loadedEndOffsets.clear();
     this.unread.beginFile(name);
     return this.files.push(name) - 1;
   }
@@ -111,6 +117,8 @@ export class Findings {
   }
 
   observe(partition: string, report: Report, line: Line): void {
+    if (report.writer !== null && FAMILY_OF_FORM[report.form] === 'serverLog')
+      this.symptoms.noteWriter(report.writer);
     this.append(this.observed, partition, report, line);
   }
 

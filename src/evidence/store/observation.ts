@@ -24,6 +24,7 @@ export type Details<List = Brokers> = Readonly<
   /** An error code or an election strategy. */
   readonly label?: string | undefined;
   readonly outcome?: TruncationOutcome;
+  readonly endOffset?: number | undefined;
   readonly minIsr?: number | undefined;
   readonly isrSize?: number;
   /** Of a record that a controller replays, which can be long after the topic's deletion. */

@@ -74,6 +74,7 @@ export class Scanner {
     this.dispatcher.end(hasFinalLineFeed, this.clock.hasStamp);
     this.lineEnds.end();
     this.findings.settings.endFile();
+    this.findings.symptoms.endFile();
     this.findings.zones.endBlocks();
     this.findings.directories.endFile();
   }

@@ -1,6 +1,7 @@
 <script lang="ts">
-  import { explainBrokerEvents } from '../../../evidence/explain/broker-event';
+  import { storyOf } from '../../../evidence/cluster/story/story';
   import { contentTitle } from '../../ui/routes/content-pages';
+  import CauseCard from './cluster/CauseCard.svelte';
   import Findings from './Findings.svelte';
   import type { Incident } from './incident.svelte';
   import LogInput from './LogInput.svelte';
@@ -13,11 +14,9 @@
   /** `incident` is what was read so far, if that names no partition. */
   const { incident }: { incident: Incident | null } = $props();
 
-  const EVENTS_SHOWN = 10;
+  const story = $derived(incident && storyOf(incident.cluster, incident.history));
   const findings = $derived(
-    explainBrokerEvents(incident?.evidence.brokerEvents ?? [])
-      .slice(-EVENTS_SHOWN)
-      .map(({ tone, headline, lesson }) => ({ tone, text: headline, lesson })),
+    story?.episodes.map(({ tone, title, lesson }) => ({ tone, text: title, lesson })) ?? [],
   );
 </script>
 
@@ -28,7 +27,8 @@
   </header>
   <ReadStatus />
   {#if incident !== null}
-    {#if findings.length > 0}<Findings {findings} />{/if}
+    {#if story?.cause}<CauseCard cause={story.cause} />{/if}
+    {#if findings.length > (story?.cause ? 1 : 0)}<Findings {findings} />{/if}
     <div class="partial">
       <div role="status">{t().noPartitions}<ReadCounts evidence={incident.evidence} /></div>
       <button type="button" onclick={logs.clear}>{t().clearButton}</button>

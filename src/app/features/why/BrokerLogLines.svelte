@@ -17,6 +17,7 @@
   const { lines, remark } = $derived(logLinesOf(scene));
 
   function placeOf({ node, file }: LogLine): string {
+    if (file === 'producer.log') return t().producerLog;
     if (node === 'client') return file === 'stdout' ? t().toolOutput : t().consumerLog;
     return node === 'controller' ? t().controllerFile(file) : t().brokerFile(file, node);
   }

@@ -1,12 +1,15 @@
-import type { BrokerEvent, Brokers, SourceLine } from '../../evidence';
+import type { BrokerEvent, Brokers, SourceLine, Symptom } from '../../evidence';
 import type { PartitionId } from '../../explain/partition';
-import type { Effect, OwnCause } from './changes';
-import type { CauseKind } from './outages';
+import type { Bounds } from '../../history/bounds';
+import type { OutageCause } from '../../history/outages';
+import type { Effect, OwnCause } from './effects';
+import type { FaultKind } from './faults';
+import type { Harms } from './harms';
 import type { Point } from './series';
 
 /** All the changes that share one cause. */
 export interface Episode {
-  readonly kind: CauseKind | OwnCause;
+  readonly kind: FaultKind | OwnCause;
   /** Those that left, came back or took over, ascending. */
   readonly brokers: Brokers;
   /** Of its first line, and of its last change if a log dates all of them. */
@@ -14,6 +17,8 @@ export interface Episode {
   readonly endTime: number | null;
   /** Only an output shows it, so it happened at some time before `time`. */
   readonly isFromOutputs: boolean;
+  /** Some of its changes follow from an outage, and no line of their partition shows them. */
+  readonly isInferred: boolean;
   /** How many partitions had each effect. */
   readonly counts: Readonly<Record<Effect, number>>;
   /** How often a broker left an ISR. It exceeds `shrinks` if followers flap. */
@@ -27,15 +32,23 @@ export interface Episode {
   readonly typical: Typical | null;
   /** The lines about its brokers, and then those of the typical partition. */
   readonly lines: readonly SourceLine[];
-  /** The outage that it begins or ends. */
+  /** How long acks=all writes waited for a broker before it left the ISRs: at least so long if that is proven, or else at most. 0 is unknown. */
+  readonly hang: { readonly ms: number; readonly isProven: boolean } | null;
+  /** The outages that it begins or ends. */
   readonly outage: {
-    readonly wasPlanned: boolean;
-    /** A line shows a controlled shutdown, even if only after a fencing. */
-    readonly hasShutDown: boolean;
-    /** A new process started, so that it was neither a pause nor a network fault. */
+    readonly cause: OutageCause;
+    /** The followers that could not fetch from its brokers. */
+    readonly observers: Brokers;
+    readonly symptoms: readonly Symptom['kind'][];
+    /** How many replicas the failed log directories held, or 0 if no line tells. */
+    readonly offlineLogs: number;
+    readonly hasStopped: boolean;
     readonly hasRestarted: boolean;
-    /** Until its brokers were back. Null unless lines show that for all of them. */
-    readonly ms: { readonly shortest: number; readonly longest: number } | null;
+    /** No line shows that a broker which left is back. */
+    readonly isUnended: boolean;
+    /** From the least that the shortest lasted to the most that the longest did. */
+    readonly length: Bounds;
+    readonly atOnce: { readonly count: number; readonly ms: number };
   } | null;
 }
 
@@ -49,6 +62,7 @@ export interface Typical extends PartitionId {
 export interface ClusterHistory {
   /** In order. */
   readonly episodes: readonly Episode[];
+  readonly harms: Harms;
   /** How many less important ones were left out. */
   readonly omittedEpisodes: number;
   /** Some partition has lost the beginning of its history, so episodes may be missing or too small. */
@@ -79,24 +93,29 @@ export function weightOf(episode: Episode): number {
   const { kind, counts, outage } = episode;
   const harms = [
     kind === 'uncleanElection',
+    counts.truncatedCommitted > 0,
     kind === 'electionOutsideIsr',
     counts.offline + counts.deletedOffline > 0,
-    counts.belowMinIsr > 0,
+    counts.belowMinIsr + counts.mayBeOffline > 0,
     kind === 'logDirFailed',
     isUnended(episode),
-    kind !== 'return' && outage?.wasPlanned === false,
+    kind !== 'return' && outage !== null && outage.cause !== 'shutdown',
     counts.lostReplica > 0,
   ];
   const rank = harms.includes(true) ? harms.length - harms.indexOf(true) : 0;
-  const minutes = (outage?.ms?.longest ?? 0) / 60_000;
-  const harmed = counts.offline || counts.belowMinIsr || Math.max(...Object.values(counts));
-  const size = harmed * Math.max(1, minutes);
+  const minutes = (outage?.length.earliest ?? 0) / 60_000;
+  const harmed =
+    counts.offline ||
+    counts.belowMinIsr ||
+    counts.mayBeOffline ||
+    Math.max(...Object.values(counts));
+  const size = Math.max(1, harmed) * Math.max(1, minutes);
   return 2 * rank + Number(isUnended(episode)) + size / (size + 1);
 }
 
 /** It begins an outage whose end no line shows. */
 export function isUnended({ kind, outage }: Episode): boolean {
-  return kind !== 'return' && outage?.ms === null;
+  return kind !== 'return' && outage?.isUnended === true;
 }
 
 /** Keeps their order. */

@@ -1,4 +1,4 @@
-import type { Condition } from './changes';
+import { isOffline, periodsOf, type Change, type Period } from '../../history/change';
 import { NumberList } from './number-list';
 
 /** The counts from a time on. */
@@ -23,32 +23,32 @@ export class SeriesBuilder {
   private readonly steps = new NumberList(Float64Array);
   private from = Infinity;
   private to = -Infinity;
-  private last: Condition | null = null;
-  /** The partitions whose last condition is not healthy. */
-  private troubled = 0;
+  private endsInTrouble = false;
 
-  beginPartition(): void {
-    this.last = null;
+  /** `until` is when the partition was deleted. */
+  add(changes: readonly Change[], until: number | null): void {
+    for (const { time } of changes)
+      if (time !== null && time.latest < Infinity) this.cover(time.latest);
+    for (const period of periodsOf(changes, (each) => each.isUnderReplicated))
+      this.addPeriod(0, period, until);
+    for (const period of periodsOf(changes, isOffline)) this.addPeriod(1, period, until);
   }
 
-  add(condition: Condition): void {
-    // Lines from brokers with different clocks can be out of order.
-    const time = Math.max(condition.time, this.last?.time ?? 0);
-    const { isUnderReplicated, isOffline } = condition;
-    if (isUnderReplicated !== (this.last?.isUnderReplicated ?? false))
-      this.steps.push(time * STEPS.length + (isUnderReplicated ? 2 : 0));
-    if (isOffline !== (this.last?.isOffline ?? false))
-      this.steps.push(time * STEPS.length + (isOffline ? 3 : 1));
-    this.troubled += Number(isTroubled(condition)) - Number(isTroubled(this.last));
-    this.last = { time, isUnderReplicated, isOffline };
-    this.cover(time);
-  }
-
-  /** Adds a time without a leader to a partition whose other conditions have been added. */
-  addOffline(from: number, to: number, wasUnderReplicated: boolean): void {
-    this.beginPartition();
-    this.add({ time: from, isOffline: true, isUnderReplicated: !wasUnderReplicated });
-    this.add({ time: to, isOffline: false, isUnderReplicated: false });
+  /** A period ends when it is last proven, if it may have ended then, or else when its end is seen. `kind` is that of the step at the end. */
+  private addPeriod(kind: number, { start, end, heldUntil }: Period, until: number | null): void {
+    if (start.time === null) return;
+    const from = start.time.latest;
+    const isBoundByReturn =
+      end !== null && heldUntil > from && heldUntil >= (end?.time?.earliest ?? Infinity);
+    const to = isBoundByReturn ? heldUntil : (end?.time?.latest ?? until);
+    this.steps.push(from * STEPS.length + kind + 2);
+    if (to === null) this.endsInTrouble = true;
+    else {
+      // Lines from brokers with different clocks can be out of order.
+      const time = Math.max(from, to === Infinity ? from : to);
+      this.steps.push(time * STEPS.length + kind);
+      this.cover(time);
+    }
   }
 
   /** Makes the series begin no later, and end no earlier, than this time. */
@@ -59,7 +59,7 @@ export class SeriesBuilder {
 
   /** Makes a series that ends in trouble go on until this time, at which an output still shows it. */
   holdUntil(time: number): void {
-    if (this.troubled > 0) this.to = Math.max(this.to, time);
+    if (this.endsInTrouble) this.to = Math.max(this.to, time);
   }
 
   /** Empty unless the states have different times. */
@@ -96,8 +96,4 @@ export class SeriesBuilder {
       ...(points.at(-1)?.time === to ? [] : [{ time: to, ...counts }]),
     ];
   }
-}
-
-function isTroubled(condition: Condition | null): boolean {
-  return condition !== null && (condition.isUnderReplicated || condition.isOffline);
 }

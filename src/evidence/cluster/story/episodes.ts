@@ -1,12 +1,15 @@
-/** Words an episode. */
-import { capitalized, inQuotes } from '../../../i18n/words';
+/** Words an episode: a title, its effects, and one sentence on why. The rest is folded. */
+import { capitalized, ended, inQuotes, listed } from '../../../i18n/words';
 import type { Tone } from '../../explain/explanation';
 import { LESSONS } from '../../explain/lessons';
 import { logBrokers } from '../../explain/messages/log-brokers';
 import { without } from '../../explain/partition';
-import { lengthText } from '../../explain/time';
+import { boundedLength, lengthText } from '../../explain/time';
+import { isNarrow } from '../../history/bounds';
+import { isEveryPartitionListed } from '../brokers';
 import type { Cluster, Zones } from '../cluster';
 import { groupsOf } from '../common-factor';
+import type { Effect } from '../history/effects';
 import { shrinksOf, type Episode } from '../history/episode';
 import { consequences, diagnose, someBrokers, zoneOfAll, type Diagnosis } from './factors';
 import type { Draft } from './item';
@@ -14,29 +17,61 @@ import { clusterEpisodes as t } from './messages/cluster-episodes';
 import { commonFactors } from './messages/common-factors';
 import { STEPS } from './steps';
 
-const BROKER_OUTAGES: readonly Episode['kind'][] = ['fenced', 'sessionLost', 'shutdown'];
+const BROKER_OUTAGES: readonly Episode['kind'][] = ['fenced', 'sessionLost', 'shutdown', 'outage'];
 
+/** The brokers of one batch stop within this time of each other. */
+const BATCH_MS = 10_000;
+
+/** In the order in which a sentence names them. */
+const WORDED = [
+  'lostReplica',
+  'newLeader',
+  'belowMinIsr',
+  'offline',
+  'mayBeOffline',
+  'regainedLeader',
+  'rejoined',
+  'truncated',
+  'deletedOffline',
+  'deletedUnderReplicated',
+] as const satisfies readonly Effect[];
+
+/** `why` is the sentence among its details that gives the cause. */
 export function describeEpisode(
   episode: Episode,
-  { earlier, hidesReturns }: { earlier: readonly Episode[]; hidesReturns: boolean },
+  earlier: readonly Episode[],
   cluster: Cluster,
   zones: Zones,
-): Draft {
-  const { kind, time, typical, lines, blockedTopics } = episode;
-  const { details, ...advice } = diagnosisOf(episode, cluster, zones);
+): Draft & { readonly why: string | null } {
+  const { kind, time, endTime, typical, lines, blockedTopics, hang, counts, removals, shrinks } =
+    episode;
+  const { details, reasoning = [], ...advice } = diagnosisOf(episode, cluster, zones);
+  const [why = null, ...more] = details;
+  const effects = effectsOf(episode);
+  const catchUpMs =
+    kind === 'return' && counts.rejoined > 0 ? (endTime ?? 0) - (time ?? Infinity) : 0;
+  const when = (condition: boolean, sentence: () => string) => (condition ? [sentence()] : []);
   return {
     kind,
     tone: toneOf(episode),
     time,
-    title: titleOf(episode),
-    details: [
-      ...effectsOf(episode),
-      ...(episode.leftTooEarly.length > 0 && isOneOutage(episode) ? [t().wasShortAlready] : []),
-      ...(hidesReturns ? endOf(episode) : []),
-      ...unseenIn(episode, earlier, cluster),
-      ...(episode.isFromOutputs && time !== null ? [t().seenInOutput] : []),
+    title: withLength(titleOf(episode), episode),
+    why,
+    details: [effects, why].filter((sentence) => sentence !== null),
+    reasoning: [
+      ...more,
+      ...when(hang !== null, () =>
+        hang?.isProven === true && hang.ms > 0 ? t().hung(lengthText(hang.ms)) : t().mayHang,
+      ),
+      ...when(kind === 'lag' && removals > shrinks.length / 3, () => t().removals(removals)),
+      ...when(catchUpMs > 0, () => t().rejoinedWithin(lengthText(catchUpMs))),
+      ...when(episode.leftTooEarly.length > 0 && isOneOutage(episode), () => t().wasShortAlready),
       ...consequences(blockedTopics),
-      ...details,
+      ...when(effects === null, () => t().noChanges),
+      ...unseenIn(episode, earlier, cluster),
+      ...when(episode.isInferred, () => t().someInferred),
+      ...when(episode.isFromOutputs && time !== null, () => t().seenInOutput),
+      ...reasoning,
     ],
     example: typical,
     lines,
@@ -45,9 +80,19 @@ export function describeEpisode(
 }
 
 function toneOf({ kind, counts }: Episode): Tone {
-  const isHarmful = counts.offline + counts.belowMinIsr + counts.deletedOffline > 0;
+  const isHarmful =
+    counts.offline + counts.belowMinIsr + counts.deletedOffline + counts.truncatedCommitted > 0;
   if (isHarmful || kind === 'uncleanElection' || kind === 'logDirFailed') return 'bad';
-  return ['fenced', 'sessionLost', 'lag', 'departure', 'electionOutsideIsr'].includes(kind)
+  return [
+    'fenced',
+    'sessionLost',
+    'outage',
+    'brokenLink',
+    'lag',
+    'departure',
+    'electionOutsideIsr',
+    'truncation',
+  ].includes(kind)
     ? 'warning'
     : 'neutral';
 }
@@ -60,19 +105,40 @@ function titleOf({
   removals,
   shrinks,
   isFromOutputs,
+  leftTooEarly,
 }: Episode): string {
   const named = someBrokers(brokers);
   const subject = [capitalized(named), brokers.length] as const;
   switch (kind) {
     case 'fenced':
-    case 'logDirFailed':
-    case 'rollingRestart':
-      return t()[kind](named);
     case 'sessionLost':
+    case 'outage':
+    case 'brokenLink': {
+      const { cause, observers = [], symptoms = [], hasRestarted } = outage ?? {};
+      if (cause === 'crash' || cause === 'pause' || cause === 'network')
+        return t()[cause](...subject);
+      if (kind === 'fenced') return t().fenced(named);
+      if (kind === 'sessionLost') return t().sessionLost(...subject);
+      if (symptoms.includes('noZooKeeper')) return t().noZooKeeper(...subject);
+      if (hasRestarted === true || symptoms.length === 0) return t().goesDown(...subject);
+      return t().cannotFetch(
+        observers.length === 0 ? t().someFollower : capitalized(someBrokers(observers)),
+        named,
+      );
+    }
+    case 'logDirFailed':
+      return t().logDirFailed(named, brokers.length === 1 ? (outage?.offlineLogs ?? 0) : 0);
+    case 'rollingRestart':
+      return (isHasty(outage) || leftTooEarly.length > 0 ? t().hastyRestart : t().rollingRestart)(
+        named,
+      );
     case 'shutdown':
+    case 'uncleanElection':
     case 'departure':
     case 'rejoin':
       return t()[kind](...subject);
+    case 'truncation':
+      return brokers.length === 0 ? t().truncation(t().someReplica, 1) : t().truncation(...subject);
     case 'return':
       return (outage?.hasRestarted === true ? t().returnsAfterRestart : t().returns)(...subject);
     case 'lag':
@@ -84,7 +150,6 @@ function titleOf({
     case 'preferredElection':
       return (isFromOutputs ? t().backWithPreferred : t().preferredElection)(named);
     case 'leaderMove':
-    case 'uncleanElection':
     case 'electionOutsideIsr':
     case 'reassignment':
     case 'deletion':
@@ -92,37 +157,44 @@ function titleOf({
   }
 }
 
-function effectsOf({ kind, counts, time, endTime, removals, shrinks }: Episode): string[] {
-  const { lostReplica, newLeader, offline, belowMinIsr, rejoined, regainedLeader } = counts;
-  const { deletedOffline, deletedUnderReplicated } = counts;
-  if (Object.values(counts).every((count) => count === 0)) return [t().noChanges];
-  if (kind === 'reassignment') return [t().reassigned(Math.max(lostReplica, rejoined))];
-  const ms = kind !== 'return' || time === null || endTime === null ? 0 : endTime - time;
-  const when = (condition: boolean, sentence: () => string) => (condition ? [sentence()] : []);
-  return [
-    ...when(lostReplica > 0 && newLeader > 0, () => t().lostAndNewLeader(lostReplica, newLeader)),
-    ...when(lostReplica > 0 && newLeader === 0, () => t().lostReplica(lostReplica)),
-    ...when(lostReplica === 0 && newLeader > 0, () => t().newLeader(newLeader)),
-    ...when(kind === 'lag' && removals > shrinks.length / 3, () => t().removals(removals)),
-    ...when(offline > 0, () => t().offline(offline)),
-    ...when(belowMinIsr > 0, () => t().belowMinIsr(belowMinIsr)),
-    ...when(deletedOffline > 0, () => t().deletedOffline(deletedOffline)),
-    ...when(deletedUnderReplicated > 0, () => t().deletedUnderReplicated(deletedUnderReplicated)),
-    ...when(regainedLeader > 0, () => t().regainedLeader(regainedLeader)),
-    ...when(rejoined > 0, () =>
-      ms > 0 ? t().rejoinedWithin(rejoined, lengthText(ms)) : t().rejoined(rejoined),
-    ),
-  ];
+/** A restart in batches also has several brokers down at once, but each batch stops together. */
+function isHasty(outage: Episode['outage']): boolean {
+  return (
+    outage !== null &&
+    outage.atOnce.count > 1 &&
+    outage.atOnce.ms + BATCH_MS < outage.length.earliest
+  );
+}
+
+function withLength(title: string, { kind, outage, brokers }: Episode): string {
+  if (outage === null || kind === 'return' || kind === 'logDirFailed') return title;
+  const { earliest, latest } = outage.length;
+  const isRange =
+    brokers.length > 1 &&
+    latest < Infinity &&
+    !isNarrow(outage.length) &&
+    outage.cause === 'shutdown';
+  const length = isRange
+    ? t().between(lengthText(earliest), lengthText(latest))
+    : boundedLength(outage.length);
+  const isState =
+    outage.cause === 'pause' ||
+    outage.cause === 'network' ||
+    kind === 'brokenLink' ||
+    (kind === 'outage' && !outage.hasRestarted);
+  return length === null ? title : (isState ? t().lasting : t().downFor)(title, length);
+}
+
+function effectsOf({ kind, counts }: Episode): string | null {
+  if (kind === 'reassignment') return t().reassigned(Math.max(counts.lostReplica, counts.rejoined));
+  const clauses = WORDED.filter((effect) => counts[effect] > 0).map((effect, index) =>
+    t()[effect](counts[effect], index === 0),
+  );
+  return clauses.length === 0 ? null : ended(listed(clauses));
 }
 
 function isOneOutage({ kind, brokers }: Episode): boolean {
   return BROKER_OUTAGES.includes(kind) && brokers.length === 1;
-}
-
-/** Without this, a broker whose return is not listed would seem to be down still. */
-function endOf({ kind, outage }: Episode): string[] {
-  const ms = kind === 'return' || kind === 'rollingRestart' ? undefined : outage?.ms?.longest;
-  return ms === undefined ? [] : [t().endsAfter(lengthText(ms))];
 }
 
 /** An outage affects every partition of its brokers, so the logs lack the lines of any others. */
@@ -144,22 +216,35 @@ function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
   const waiting = [STEPS.underReplicated()];
   switch (kind) {
     case 'fenced':
-    case 'sessionLost': {
-      const fitsCrash = outage?.hasRestarted === true && !outage.hasShutDown;
+    case 'sessionLost':
+    case 'outage': {
+      const { why, steps } = diagnoseOutage(episode);
       return {
-        details: [
-          ...(zone === null ? [] : [commonFactors().absentInZone(inQuotes(zone))]),
-          ...(fitsCrash ? [t().fitsCrash] : []),
-        ],
-        reasoning: [fitsCrash ? t().signsOfCrash : t().fitsAnyOutage],
-        steps: [STEPS.liveBrokers(), ...waiting],
+        details: [...(zone === null ? [] : [commonFactors().absentInZone(inQuotes(zone))]), why],
+        steps: [...steps, STEPS.liveBrokers(), ...waiting],
         lesson: zone === null ? LESSONS.brokerCrash : LESSONS.zoneFailure,
+      };
+    }
+    case 'brokenLink':
+      return {
+        details: [t().fitsLink(capitalized(someBrokers(brokers)))],
+        steps: [...fetcherSteps(episode), ...waiting],
+        lesson: LESSONS.shrink,
+      };
+    case 'truncation': {
+      const isCommitted = episode.counts.truncatedCommitted > 0;
+      return {
+        details: [isCommitted ? t().belowHighWatermark : t().uncommitted],
+        steps: [STEPS.consumerGroups(), STEPS.truncatedLines()],
+        lesson: isCommitted ? LESSONS.uncleanElection : LESSONS.truncation,
       };
     }
     case 'logDirFailed':
       return {
-        details: [],
-        reasoning: [logBrokers().logDirRule],
+        details: [logBrokers().logDirRule],
+        reasoning: outage?.hasStopped
+          ? [t().halts(capitalized(someBrokers(brokers)), brokers.length)]
+          : [],
         steps: [STEPS.logDirectories(brokers)],
         lesson: LESSONS.diskFailure,
       };
@@ -171,14 +256,19 @@ function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
         early.length > 0
           ? t().stoppedTooEarly(capitalized(someBrokers(early)), early.length)
           : t().tooFewReplicas;
-      const details = counts.offline + counts.belowMinIsr > 0 ? [why] : [];
+      const { count = 0, ms = 0 } = outage?.atOnce ?? {};
+      const details = [
+        ...(isHasty(outage) ? [t().downAtOnce(count, lengthText(ms))] : []),
+        ...(counts.offline + counts.belowMinIsr > 0 ? [why] : []),
+      ];
       return { details, steps: waiting, lesson: LESSONS.clusterRestart };
     }
     case 'return':
       return { details: [], steps: waiting, lesson: LESSONS.rejoin };
     case 'rejoin':
       return {
-        details: unseenReassignment(episode, cluster),
+        details: [],
+        reasoning: unseenReassignment(episode, cluster),
         steps: waiting,
         lesson: LESSONS.rejoin,
       };
@@ -186,6 +276,7 @@ function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
       return {
         details: [
           t().causeUnknown,
+          t().addLogs,
           ...(removedSince(episode, cluster) ?? unseenReassignment(episode, cluster)),
         ],
         steps: [STEPS.liveBrokers(), ...waiting],
@@ -201,12 +292,16 @@ function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
         lesson: LESSONS.preferredElection,
       };
     case 'leaderMove':
-      return { details: [t().moveUnknown], steps: [look], lesson: LESSONS.failover };
+      return { details: [t().causeUnknown, t().addLogs], steps: [look], lesson: LESSONS.failover };
     case 'uncleanElection':
     case 'electionOutsideIsr':
       return {
         details: [kind === 'uncleanElection' ? t().uncleanLoses : t().outsideIsrLoses],
-        steps: [...(typical ? [STEPS.topicSettings(typical.topic)] : []), STEPS.consumerGroups()],
+        steps: [
+          STEPS.consumerGroups(),
+          STEPS.truncatedLines(),
+          ...(typical ? [STEPS.topicSettings(typical.topic)] : []),
+        ],
         lesson: LESSONS.uncleanElection,
       };
     case 'reassignment': {
@@ -222,6 +317,35 @@ function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
         lesson: LESSONS.noLeader,
       };
   }
+}
+
+function diagnoseOutage(episode: Episode): { why: string; steps: Diagnosis['steps'] } {
+  const { brokers, outage } = episode;
+  const { cause = 'unknown', symptoms = [], hasRestarted = false } = outage ?? {};
+  if (cause === 'crash' || cause === 'likelyCrash')
+    return {
+      why: cause === 'crash' ? t().provesCrash : t().fitsCrash,
+      steps: [STEPS.outOfMemory(brokers)],
+    };
+  if (cause === 'pause' || cause === 'pauseOrNetwork')
+    return {
+      why: cause === 'pause' ? t().provesPause : t().fitsPauseOrNetwork,
+      steps: [STEPS.gcPauses(brokers)],
+    };
+  if (cause === 'network') return { why: t().provesNetwork, steps: fetcherSteps(episode) };
+  if (hasRestarted && episode.kind === 'outage') return { why: t().fitsRestart, steps: [] };
+  if (symptoms.includes('noConnection')) return { why: t().fitsNoConnection, steps: [] };
+  return {
+    why: symptoms.includes('noResponse') ? t().fitsNoResponse : t().fitsAnyOutage,
+    steps: [],
+  };
+}
+
+function fetcherSteps({ brokers: [leader], outage }: Episode): Diagnosis['steps'] {
+  const [follower] = outage?.observers ?? [];
+  return leader === undefined || follower === undefined
+    ? []
+    : [STEPS.fetcherLines(follower, leader)];
 }
 
 /** A reassignment that only removes replicas can end at once (RA-4, RA-5), and its lines then show just a smaller ISR. */
@@ -250,12 +374,24 @@ function diagnoseLag(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
   });
   const groups = groupsOf(followers, cluster, zones);
   const diagnoses = groups.map((group) => {
-    const { details, steps, lesson } = diagnose(group, zones);
+    // Logs may list only one leader's partitions, which says nothing about the follower's others.
+    const [{ leader }, ...others] = group.followers;
+    const isOneLink =
+      group.kind === 'follower' &&
+      others.length > 0 &&
+      others.every((each) => each.leader === leader) &&
+      !isEveryPartitionListed(cluster);
+    const {
+      details: [fact, suggestion, ...rest],
+      steps,
+      lesson,
+    } = diagnose(isOneLink ? { ...group, kind: 'pair' } : group, zones);
+    const details = [suggestion, fact, ...rest].filter((sentence) => sentence !== undefined);
     const size = new Set(group.followers.map(({ partition }) => partition)).size;
     return {
       steps,
       lesson,
-      details: groups.length > 1 ? [t().shareCause(size), ...details] : details,
+      details: groups.length > 1 ? [...details, t().shareCause(size)] : details,
     };
   });
   return {

@@ -76,6 +76,7 @@ export function diagnose({ kind, followers }: Group, zones: Zones): Diagnosis {
         steps: [STEPS.logDirectories([broker])],
         lesson: LESSONS.diskFailure,
       };
+    case 'link':
     case 'pair':
       if (brokers.length > 1) {
         return {

@@ -1,74 +1,163 @@
 /**
- * One sentence: the most important thing that happened, and the worst that still holds.
+ * What users suffered, the worst first: a possible loss of committed records, what still holds, and then what is over.
  *
- * An unclean election comes first, then an outage or lag that still blocks writes, and the stop of a drained broker
- * last. The sentence says "may" if only logs show the present, or if outputs disagree or cover different topics. An
- * outage is measured from the broker's fencing or shutdown to its unfencing, and has no length if only an output shows
- * its end.
+ * The present says "may" if only logs show it, or if outputs disagree or cover different topics. A count or a length of the
+ * past is what the lines prove, so more input can only raise it.
  */
 import { capitalized } from '../../../i18n/words';
 import { NO_LEADER } from '../../evidence';
-import { without } from '../../explain/partition';
 import { lengthText } from '../../explain/time';
+import { isNarrow } from '../../history/bounds';
 import { isServing, type BrokerRow } from '../brokers';
 import type { Cluster } from '../cluster';
-import type { Effect } from '../history/changes';
-import {
-  isUnended,
-  shrinksOf,
-  weightOf,
-  type ClusterHistory,
-  type Episode,
-} from '../history/episode';
+import type { Effect } from '../history/effects';
+import { isUnended, weightOf, type ClusterHistory, type Episode } from '../history/episode';
+import type { Harm } from '../history/harms';
 import { countsOf } from '../what-if';
 import { someBrokers } from './factors';
 import { clusterFindings } from './messages/cluster-findings';
 import { clusterHeadline as t } from './messages/cluster-headline';
 
-const SHORT_OUTAGE_MS = 120_000;
-/** The shortest outage stands for all only if it is this share of the longest. */
-const SIMILAR = 0.7;
+/** Beside a loss of committed records. */
+const HARMS_NAMED = 2;
+
+/** These end trouble, or are no trouble. */
+const HARMLESS: readonly Episode['kind'][] = [
+  'return',
+  'rejoin',
+  'preferredElection',
+  'leaderMove',
+  'reassignment',
+  'deletion',
+];
 
 interface Present {
   readonly text: string;
-  /** How many partitions are proven to be offline, if any are. */
-  readonly offline?: number;
-  readonly isWell?: true;
+  /** The harm that goes on, and how many partitions suffer it. */
+  readonly harm?: {
+    readonly kind: 'offline' | 'belowMinIsr' | 'underReplicated';
+    readonly count: number;
+  };
+}
+
+export interface Headline {
+  /** Null if no harm is known, so that the main episode says more. */
+  readonly harm: string | null;
+  /** The present state, unless `harm` has it. */
+  readonly present: string | null;
 }
 
 export function headlineOf(
   cluster: Cluster,
-  { episodes, omittedEpisodes }: ClusterHistory,
+  history: ClusterHistory,
   rows: readonly BrokerRow[],
-): string {
-  const main = mainEpisode(cluster, episodes, rows);
+  main: Episode | undefined,
+): Headline {
+  const { episodes, harms } = history;
   const present = presentClause(cluster, episodes, rows, main);
+  const past = (
+    kind: NonNullable<Present['harm']>['kind'],
+    say: (count: number) => string,
+  ): string[] => {
+    const { count } = harms[kind];
+    const goesOnNow = present.harm?.kind === kind;
+    // Outputs alone show a state, but not how long it lasted.
+    const isOver =
+      episodes.length > 0 &&
+      (goesOnNow ? kind === 'offline' && count > present.harm.count : count > 0);
+    return [
+      ...(goesOnNow ? [present.text] : []),
+      ...(isOver ? [kind === 'underReplicated' ? say(count) : withLength(say(count), harms[kind])] : []),
+    ];
+  };
   const deleted = totalIn(episodes, 'deletedOffline');
-  // Health must not read as the recovery of partitions that are gone.
-  const loss = present.isWell && deleted > 0 ? t().deletedOffline(deleted) : null;
-  if (main === undefined) return capitalized(loss ? t().both(loss, present.text) : present.text);
-  const past = pastClause(main, episodes, omittedEpisodes > 0) ?? '';
-  if (loss !== null) return capitalized(t().both(past, loss));
-  const { offline, belowMinIsr } = main.counts;
-  if (main.kind !== 'logDirFailed' && goesOn(main, rows) && present.offline === offline)
-    return capitalized(t().both(past, t().stillOffline(offline)));
-  const wasTrouble = main.outage?.wasPlanned !== true || offline + belowMinIsr > 0;
-  return capitalized((present.isWell && wasTrouble ? t().but : t().both)(past, present.text));
+  const loss = lossClause(history);
+  const isLossLikely = episodes.some(mayHaveLostCommitted);
+  const isOffline = present.harm?.kind === 'offline' || harms.offline.count > 0;
+  const clauses = [
+    ...past('offline', t().wasOffline),
+    // Health must not read as the recovery of partitions that are gone.
+    ...(deleted > 0 ? [t().deletedOffline(deleted)] : []),
+    ...past('belowMinIsr', t().wasBelowMinIsr),
+    ...(harms.mayBeOffline > 0 && !isOffline ? [t().mayHaveBeenOffline(harms.mayBeOffline)] : []),
+    ...hangClause(main),
+    ...(isLossLikely || loss === null ? [] : [loss]),
+    // A partition that is offline or below its minimum is under-replicated too.
+    ...(harms.underReplicated.count >
+    Math.max(harms.offline.count + harms.mayBeOffline, harms.belowMinIsr.count)
+      ? past('underReplicated', t().wasUnderReplicated)
+      : []),
+  ];
+  const [first, second] = [...new Set([...(present.harm ? [present.text] : []), ...clauses])].slice(
+    0,
+    HARMS_NAMED,
+  );
+  const rest = first && capitalized(second === undefined ? first : t().both(first, second));
+  const lead = isLossLikely ? loss : null;
+  return {
+    harm:
+      lead === null
+        ? (rest ?? null)
+        : rest === undefined
+          ? capitalized(lead)
+          : t().afterLoss(capitalized(lead), rest),
+    present: present.harm ? null : capitalized(present.text),
+  };
 }
 
-/** An outage that is over must not seem to cause the harm of one that goes on. Only a possible loss of records comes first. */
-function mainEpisode(
+function lossClause({ harms: { truncated }, episodes }: ClusterHistory): string | null {
+  const electionsOf = (kind: Episode['kind']): number =>
+    totalIn(
+      episodes.filter((each) => each.kind === kind),
+      'newLeader',
+    );
+  const [unclean, outside] = [electionsOf('uncleanElection'), electionsOf('electionOutsideIsr')];
+  if (truncated.count > 0 && truncated.count >= unclean)
+    return truncated.offsets > truncated.count
+      ? t().truncated(truncated.offsets, truncated.count)
+      : t().someTruncated(truncated.count);
+  if (unclean > 0) return t().hadUncleanElection(unclean);
+  return outside > 0 ? t().mayHaveHadUncleanElection(outside) : null;
+}
+
+function withLength(harm: string, { count, longest }: Harm): string {
+  if (longest.earliest === 0) return harm;
+  if (isNarrow(longest))
+    return (count === 1 ? t().forLength : t().forUpTo)(harm, lengthText(longest.latest));
+  return (count === 1 ? t().forAtLeast : t().longestAtLeast)(harm, lengthText(longest.earliest));
+}
+
+function hangClause(episode: Episode | undefined): string[] {
+  if (!episode?.hang) return [];
+  const { ms, isProven } = episode.hang;
+  const harm = (isProven ? t().hung : t().mayHaveHung)(episode.counts.lostReplica);
+  return [ms === 0 ? harm : (isProven ? t().forAtLeast : t().forUpTo)(harm, lengthText(ms))];
+}
+
+/**
+ * The most likely cause of the harm. An outage that is over must not seem to cause the harm of one that goes on, so only a
+ * possible loss of records comes before that. The stop of a drained broker comes last.
+ */
+export function mainEpisode(
   cluster: Cluster,
   episodes: readonly Episode[],
   rows: readonly BrokerRow[],
 ): Episode | undefined {
   const ranked = episodes
-    .toSorted((one, other) => weightOf(other) - weightOf(one))
-    .filter((episode) => pastClause(episode, episodes) !== null);
+    .filter(
+      ({ kind, counts }) => !HARMLESS.includes(kind) && (kind !== 'lag' || counts.lostReplica > 0),
+    )
+    .sort((one, other) => weightOf(other) - weightOf(one));
   const worst =
     ranked.find((episode) => !isOfDrainedBrokers(episode, episodes, rows, cluster)) ?? ranked[0];
-  if (worst?.kind === 'uncleanElection' || worst?.kind === 'electionOutsideIsr') return worst;
-  return ranked.find((episode) => goesOn(episode, rows)) ?? worst;
+  const mayHaveLost = worst !== undefined && mayHaveLostCommitted(worst);
+  return (mayHaveLost ? undefined : ranked.find((episode) => goesOn(episode, rows))) ?? worst;
+}
+
+function mayHaveLostCommitted({ kind, counts }: Episode): boolean {
+  return (
+    kind === 'uncleanElection' || kind === 'electionOutsideIsr' || counts.truncatedCommitted > 0
+  );
 }
 
 /** Whether it changed nothing, and a reassignment or a sound output explains why its brokers have no replica. */
@@ -88,8 +177,9 @@ function isOfDrainedBrokers(
 /** Whether it has stopped writes to some partition, and one of its brokers is not back. */
 function goesOn(episode: Episode, rows: readonly BrokerRow[]): boolean {
   const { kind, counts, brokers } = episode;
-  const own = rows.filter(({ broker }) => brokers.includes(broker));
-  if (kind === 'lag')
+  const missing = kind === 'brokenLink' ? (episode.outage?.observers ?? []) : brokers;
+  const own = rows.filter(({ broker }) => missing.includes(broker));
+  if (kind === 'lag' || kind === 'brokenLink')
     return (
       counts.belowMinIsr > 0 &&
       own.some(({ missingFrom }) => missingFrom.some((each) => each.isBelowMinIsr))
@@ -99,74 +189,6 @@ function goesOn(episode: Episode, rows: readonly BrokerRow[]): boolean {
     counts.offline + counts.belowMinIsr > 0 &&
     !own.every(isServing)
   );
-}
-
-function pastClause(episode: Episode, all: readonly Episode[], hasOmitted = false): string | null {
-  const { kind, brokers, counts, outage } = episode;
-  const subject = [someBrokers(brokers), brokers.length] as const;
-  const length = lengthOf(outage);
-  switch (kind) {
-    case 'uncleanElection':
-      return t().hadUncleanElection(counts.newLeader);
-    case 'electionOutsideIsr':
-      return t().mayHaveHadUncleanElection(counts.newLeader);
-    case 'fenced':
-    case 'sessionLost':
-    case 'shutdown': {
-      if (counts.offline > 0) return t().outageTookOffline(subject[0], counts.offline);
-      if (length === null)
-        return kind === 'sessionLost' ? t().sessionLost(subject[0]) : t()[kind](...subject);
-      const alike = all.filter(
-        (other) => other.kind === kind && other.brokers.join() === brokers.join(),
-      );
-      const longest = Math.max(...alike.map((other) => other.outage?.ms?.longest ?? 0));
-      const shared = all.filter(
-        (other) => other.kind === kind && without(brokers, other.brokers).length === 0,
-      );
-      const mayBeMore = hasOmitted || shared.length > alike.length;
-      if (alike.length > 1)
-        return t().wasAwayOften(...subject, alike.length, mayBeMore, lengthText(longest));
-      return (outage?.hasRestarted === true ? t().wasDown : t().wasAway)(...subject, length);
-    }
-    case 'logDirFailed':
-      return t().logDirFailed(subject[0]);
-    case 'rollingRestart':
-      if (counts.offline > 0) return t().restartTookOffline(counts.offline);
-      if (counts.belowMinIsr > 0) return t().restartBlockedWrites(counts.belowMinIsr);
-      return t().rollingRestart(subject[0]);
-    case 'lag': {
-      const [leader, ...others] = new Set(Array.from(shrinksOf(episode), (each) => each.leader));
-      if (leader === undefined) return null;
-      return others.length === 0 && brokers.length > 1 && leader !== NO_LEADER
-        ? t().removedFollowers(leader, counts.lostReplica)
-        : t().leftIsrs(subject[0], counts.lostReplica);
-    }
-    case 'departure': {
-      if (counts.offline === 0)
-        return counts.lostReplica > 0 ? t().leftIsrs(subject[0], counts.lostReplica) : null;
-      // Each broker has an episode of its own, even if one output shows them all.
-      const together = all.filter((other) => other.kind === kind && other.time === episode.time);
-      return t().wentOffline(totalIn(together, 'offline'));
-    }
-    case 'return':
-    case 'rejoin':
-    case 'preferredElection':
-    case 'leaderMove':
-    case 'reassignment':
-    case 'deletion':
-      return null;
-  }
-}
-
-function lengthOf(outage: Episode['outage']): string | null {
-  if (outage === null || outage.ms === null) return null;
-  const { shortest, longest } = outage.ms;
-  if (shortest < SIMILAR * longest) return t().upTo(lengthText(longest));
-  // A broker that has failed is gone for a session timeout before any line says so, which matters in a short outage.
-  const isBound = longest < SHORT_OUTAGE_MS && !outage.wasPlanned;
-  if (isBound) return t().atLeast(lengthText(shortest));
-  const length = lengthText(longest);
-  return lengthText(shortest) === length ? length : t().upTo(length);
 }
 
 function presentClause(
@@ -181,16 +203,17 @@ function presentClause(
     ({ leader, missing }) => leader !== NO_LEADER && missing.length > 0,
   ).length;
   const { isCurrent } = cluster;
-  if (offline > 0)
-    return isCurrent
-      ? { text: t().offline(offline), offline }
-      : { text: t().mayBeOffline(offline) };
+  if (offline > 0) {
+    const text = (isCurrent ? t().offline : t().mayBeOffline)(offline);
+    return { text, harm: { kind: 'offline', count: offline } };
+  }
   if (belowMinIsr > 0) {
     const isAssumed = partitions.some(
       (each) => each.isBelowMinIsr && each.minIsr?.certain === false,
     );
     return {
       text: (isCurrent && !isAssumed ? t().rejectWrites : t().mayRejectWrites)(belowMinIsr),
+      harm: { kind: 'belowMinIsr', count: belowMinIsr },
     };
   }
   if (short > 0) {
@@ -202,7 +225,7 @@ function presentClause(
       main === undefined || absent.every((broker) => main.brokers.includes(broker))
         ? (isCurrent ? t().underReplicated : t().mayBeUnderReplicated)(short)
         : (isCurrent ? t().missing : t().mayBeMissing)(short, someBrokers(absent));
-    return { text };
+    return { text, harm: { kind: 'underReplicated', count: short } };
   }
   if (cluster.isInDoubt || !isCurrent) return unprovenClause(cluster, episodes, rows);
   if (reassignments.length > 0)
@@ -210,7 +233,7 @@ function presentClause(
   const sole = rows.find(({ leaders }) => leaders === partitions.length);
   return sole !== undefined && rows.length > 1 && partitions.length > 2
     ? { text: t().leadsAll(sole.broker, partitions.length) }
-    : { text: t().healthy(partitions.length), isWell: true };
+    : { text: t().healthy(partitions.length) };
 }
 
 function totalIn(episodes: readonly Episode[], effect: Effect): number {
@@ -233,6 +256,6 @@ function unprovenClause(
     partitions.every(({ replicas }) => replicas !== null) ||
     (lost > 0 && totalIn(episodes, 'rejoined') >= lost);
   return isWhole && rows.every(({ status }) => status === 'inSync')
-    ? { text: t().logsEndWell, isWell: true }
+    ? { text: t().logsEndWell }
     : { text: t().unknown };
 }

@@ -35,7 +35,7 @@ test('the headline counts all that went offline between two outputs', () => {
     output('10:00', described('1', 'a'), described('2', 'b').replace('Leader: 1', 'Leader: 2')),
     output('10:20', offline('a', 1), offline('b', 2)),
   );
-  expect(story.headline).toMatch(/^2 partitions went offline/);
+  expect(story.headline).toMatch(/^2 partitions are offline now/);
 });
 
 test.each([

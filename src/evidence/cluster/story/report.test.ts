@@ -27,7 +27,8 @@ afterEach(() => {
 test('has the story, the chart, the brokers and the plan', () => {
   const markdown = report();
   expect(markdown.match(/^##? .*/gm)).toEqual([
-    '# Broker 2 was fenced, and 6 partitions reject acks=all writes now',
+    '# 6 partitions reject acks=all writes now',
+    '## Most likely cause',
     '## What happened',
     '## When last seen',
     '## Brokers',

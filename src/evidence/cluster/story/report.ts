@@ -1,6 +1,6 @@
 /** The story as a Markdown document for a post-mortem. Everything that comes from the input stays text. */
 import { oneLine } from '../../../i18n/user-text';
-import { brokersNamed, paragraph, series } from '../../../i18n/words';
+import { brokersNamed, ended, paragraph, series } from '../../../i18n/words';
 import { lessonHash } from '../../explain/lessons';
 import { partitionName } from '../../explain/partition';
 import { openQuestions } from '../../explain/restart';
@@ -30,14 +30,20 @@ export function reportOf(
   { zones, pageUrl }: { zones: Zones; pageUrl: string },
 ): string {
   const story = storyOf(cluster, history, { zones, episodesMax: LISTED.episodes });
-  const { episodes, findings, omittedEpisodes, singlePoints } = story;
+  const { cause, episodes, findings, omittedEpisodes, singlePoints } = story;
   const hasChart = story.series.length > 0;
   const section = (title: string, blocks: readonly string[]): string[] =>
     blocks.length === 0 ? [] : [`## ${title}`, ...blocks];
   const [head = [], ...rows] = brokerTable(story.brokers, zones).map((row) => row.map(text));
   const blocks = [
     `# ${text(story.headline)}`,
-    text(story.scope),
+    ...[story.present && ended(story.present), story.scope].flatMap((line) =>
+      line ? text(line) : [],
+    ),
+    ...section(
+      t().causeTitle,
+      cause === null ? [] : [text(cause.text), ...(cause.step ? stepBlocks(cause.step) : [])],
+    ),
     // Some viewers, such as GitHub's, show no embedded picture.
     ...(hasChart ? [`![${t().chartTitle}][chart]`, code(textChart(story.series))] : []),
     ...section(t().episodesTitle, [

@@ -205,11 +205,15 @@ describe('commands', () => {
       preferredElection,
       uncleanElection,
       lowerMinIsr,
+      gcPauses,
+      outOfMemory,
       ...plain
     } = STEPS;
     const suggestions = [
       ...Object.values(plain).map((suggest) => suggest()),
       describeTopic('t'),
+      gcPauses([1]),
+      outOfMemory([1]),
       topicSettings('t'),
       logDirectories([1]),
       fetcherLines(1, 2),
@@ -245,6 +249,8 @@ describe('commands', () => {
     const steps = everyStep(null);
     expect(steps.length).toBeGreaterThan(5);
     for (const { command, purpose, note } of steps) {
+      // These search for text that no version of Kafka has changed, or that it does not write.
+      if (/gc\.log|dmesg|below high watermark/.test(command)) continue;
       expect(note).toMatch(/Kafka \d/);
       if (command.includes('leader-election'))
         expect(purpose).toMatch(/--admin.config.*4.2.*--command-config/);

@@ -59,10 +59,12 @@ export function shellQuoted(text: string): string {
 }
 
 const look = (purpose: string, command: string): Step => ({ risk: 'looks', purpose, command });
-const grep = (purpose: string, pattern: string): Step => ({
-  ...look(purpose, `grep ${pattern} server.log`),
+const local = (purpose: string, command: string): Step => ({
+  ...look(purpose, command),
   isLocal: true,
 });
+const grep = (purpose: string, pattern: string): Step =>
+  local(purpose, `grep ${pattern} server.log`);
 const named = (topic: string): string => `--entity-name ${shellQuoted(topic)}`;
 const inZooKeeper = (query: string): string => `zookeeper-shell.sh HOST:2181 ${query}`;
 
@@ -150,6 +152,18 @@ export const STEPS = {
         ...(others.length > 0 ? [diskLines(others)] : []),
       ];
     },
+  gcPauses:
+    (brokers: Brokers): Suggestion =>
+    () => [
+      local(
+        t().gcPauses(brokersNamed(brokers)),
+        String.raw`grep -E 'Pause.* [0-9]{4,}\.[0-9]+ms|real=[1-9]' kafkaServer-gc.log*`,
+      ),
+    ],
+  outOfMemory:
+    (brokers: Brokers): Suggestion =>
+    () => [local(t().outOfMemory(brokersNamed(brokers)), "dmesg -T | grep -i 'killed process'")],
+  truncatedLines: (): Suggestion => () => [grep(t().truncatedLines, "'below high watermark'")],
   fetcherLines: (follower: number, leader: number) => {
     const purpose = t().fetcherLines(follower, leader);
     return since(

@@ -1,9 +1,10 @@
 /** The story of a cluster in the chosen language: a headline, its episodes, and what is wrong now. */
 import { number } from '../../../i18n/format';
-import { brokersNamed } from '../../../i18n/words';
+import { brokersNamed, ended, paragraph } from '../../../i18n/words';
+import type { SourceLine } from '../../evidence';
 import { logDoubts } from '../../explain/messages/log-doubts';
 import { logOverview } from '../../explain/messages/log-overview';
-import { without } from '../../explain/partition';
+import { sameBrokers, without } from '../../explain/partition';
 import { sayOf } from '../../explain/tally';
 import { timeParts } from '../../explain/time';
 import {
@@ -14,7 +15,7 @@ import {
   type SinglePoint,
 } from '../brokers';
 import { brokersByZone, type Cluster, type Zones } from '../cluster';
-import { mostImportant, returnedIn, type ClusterHistory } from '../history/episode';
+import { mostImportant, returnedIn, type ClusterHistory, type Episode } from '../history/episode';
 import { deletedButDescribed, troubledOnlyInLogs } from '../layout';
 import type { Point } from '../history/series';
 import { describeEpisode } from './episodes';
@@ -27,16 +28,29 @@ import {
   singlePointFinding,
   underReplicatedFindings,
 } from './findings';
-import { headlineOf } from './headline';
+import { headlineOf, mainEpisode } from './headline';
 import type { Draft, Item } from './item';
+import { clusterEpisodes } from './messages/cluster-episodes';
 import { clusterHeadline as t } from './messages/cluster-headline';
-import { stepsOf } from './steps';
+import { stepsOf, type Step } from './steps';
 
 /** How many episodes make a short list. */
 const EPISODES_SHOWN = 5;
 
+export interface Cause {
+  /** Whole sentences. */
+  readonly text: string;
+  readonly line: SourceLine | null;
+  readonly step: Step | null;
+}
+
 export interface Story {
+  /** What users suffered. Without any harm, the main episode or the present state. */
   readonly headline: string;
+  /** The present state, unless the headline has it. */
+  readonly present: string | null;
+  /** The episode that most likely caused the harm, with the one thing to do next. */
+  readonly cause: Cause | null;
   /** The size of the cluster, and the period. */
   readonly scope: string;
   /** Empty if no partition was under-replicated or offline at any known time. */
@@ -68,32 +82,46 @@ export function storyOf(
   // Saying that one is left out would take as much room as listing it.
   const shown =
     episodes.length <= episodesMax + 1 ? episodes : mostImportant(episodes, episodesMax);
-  const hidesReturns = episodes.some((each) => each.kind === 'return' && !shown.includes(each));
   const down = brokersDown(cluster, brokers, lastEvents);
   const itemOf = (draft: Draft): Item => ({ ...draft, steps: stepsOf(draft.steps, cluster, down) });
+  const describe = (episode: Episode) =>
+    describeEpisode(episode, episodes.slice(0, episodes.indexOf(episode)), cluster, zones);
+  const findings = [
+    ...offlineFinding(cluster, brokers),
+    ...belowMinIsrFinding(cluster),
+    ...underReplicatedFindings(cluster, brokers, zones, returnedIn(episodes)),
+    ...reassignmentFinding(cluster),
+    ...leadershipFinding(cluster, brokers),
+    ...singlePointFinding(points),
+  ].map(itemOf);
+  const main = mainEpisode(cluster, episodes, brokers);
+  const times = episodes.filter(
+    ({ kind, brokers: ids }) => kind === main?.kind && sameBrokers(ids, main.brokers),
+  ).length;
+  const draft = main && describe(main);
+  const { harm, present } = headlineOf(cluster, history, brokers, main);
+  const headline = harm ?? draft?.title ?? null;
   return {
-    headline: headlineOf(cluster, history, brokers),
+    headline: headline ?? present ?? '',
+    present: headline === null ? null : present,
+    cause:
+      draft === undefined
+        ? null
+        : {
+            text: paragraph([
+              ended(draft.title),
+              ...(draft.why === null ? [] : [draft.why]),
+              ...(times > 1 ? [clusterEpisodes().repeats(times, omittedEpisodes > 0)] : []),
+            ]),
+            line: draft.lines.find(({ file }) => file !== '') ?? null,
+            // What still blocks writes comes before the cause.
+            step: (findings.find(({ tone }) => tone === 'bad') ?? itemOf(draft)).steps[0] ?? null,
+          },
     scope: scopeOf(cluster, series, zones),
     series: series.some((point) => point.underReplicated + point.offline > 0) ? series : [],
-    episodes: shown
-      .map((episode) =>
-        describeEpisode(
-          episode,
-          { earlier: episodes.slice(0, episodes.indexOf(episode)), hidesReturns },
-          cluster,
-          zones,
-        ),
-      )
-      .map(itemOf),
+    episodes: shown.map(describe).map(itemOf),
     omittedEpisodes: omittedEpisodes + episodes.length - shown.length,
-    findings: [
-      ...offlineFinding(cluster, brokers),
-      ...belowMinIsrFinding(cluster),
-      ...underReplicatedFindings(cluster, brokers, zones, returnedIn(episodes)),
-      ...reassignmentFinding(cluster),
-      ...leadershipFinding(cluster, brokers),
-      ...singlePointFinding(points),
-    ].map(itemOf),
+    findings,
     historyCaveats: historyCaveatsOf(cluster, history),
     caveats: caveatsOf(cluster),
     brokers,
@@ -115,6 +143,7 @@ function scopeOf({ brokers, layout }: Cluster, series: readonly Point[], zones: 
     if (start === end) return start;
     return t().period(start, first.date === last.date ? shown(last.clock) : end);
   }
+  if (layout.partitions.length + gone === 0) return '';
   return [
     zoneCount > 0 ? t().brokersInZones(brokers.length, zoneCount) : t().brokers(brokers.length),
     gone > 0

@@ -34,4 +34,10 @@ export const logBrokers = messages('log-brokers', {
   hadLogDirFailure: (broker: number) => `A log directory of broker ${broker} failed.`,
   logDirRule: 'An I/O error, such as a full disk, takes every replica in that directory offline.',
   stoppedByDisk: (broker: number) => `Broker ${broker} shuts down after its log directory failed.`,
+  inferredRemoval: (broker: number) =>
+    `Broker ${broker} is out of the ISR now, which is inferred from its outage.`,
+  inferredOffline: (broker: number) =>
+    `Without broker ${broker}, the partition has no leader. This is inferred, because a broker that is down logs nothing.`,
+  inferredMaybeOffline: (broker: number) =>
+    `Broker ${broker} was the last known member of the ISR, so the partition may have no leader now.`,
 });

@@ -32,4 +32,9 @@ export const logBrokers: Translation<typeof english> = {
   hadLogDirFailure: (broker) => `Broker ${broker} 的一个日志目录曾发生故障。`,
   logDirRule: 'I/O 错误（例如磁盘已满）会使该目录中的所有副本离线。',
   stoppedByDisk: (broker) => `Broker ${broker} 在日志目录故障后关闭。`,
+  inferredRemoval: (broker) => `根据这次故障推断，broker ${broker} 此时已离开 ISR。`,
+  inferredOffline: (broker) =>
+    `没有 broker ${broker}，该分区就没有 leader。这是推断，因为宕机的 broker 不会写日志。`,
+  inferredMaybeOffline: (broker) =>
+    `Broker ${broker} 是 ISR 中最后一个已知成员，因此该分区现在可能没有 leader。`,
 };

@@ -76,9 +76,7 @@ export const logChanges = messages('log-changes', {
   unavailable: 'Clients can neither write nor read.',
   waitsForLastMember: (brokers: string) =>
     `The ISR still lists ${brokers}, because Kafka keeps the last member even while it is down. A clean election needs it back.`,
-  wasLeaderlessAtLeast: (duration: string) =>
-    `The partition had no leader for at least ${duration}.`,
-  wasLeaderlessFor: (duration: string) => `The partition had no leader for about ${duration}.`,
+  wasLeaderlessFor: (duration: string) => `The partition had no leader for ${duration}.`,
   becomesLeader: (leader: number) => `Broker ${leader} becomes the leader.`,
   takesOver: (leader: number, previous: number) =>
     `Broker ${leader} replaces broker ${previous} as the leader.`,
@@ -129,4 +127,6 @@ export const logChanges = messages('log-changes', {
   orderUnknown:
     'No time orders this state and the one shown before it. Either view may be stale, so no change is proven.',
   causeDisk: (brokers: string) => `A full or failed disk on ${brokers}.`,
+  couldNotFetch: (broker: number) =>
+    `Broker ${broker} logged that its fetches from the leader failed.`,
 });

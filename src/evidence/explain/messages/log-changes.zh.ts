@@ -62,8 +62,7 @@ export const logChanges: Translation<typeof english> = {
   unavailable: '客户端既不能写入也不能读取。',
   waitsForLastMember: (brokers) =>
     `ISR 仍列出 ${brokers}，因为即使最后一个成员宕机，Kafka 也会保留它。干净的选举需要它恢复。`,
-  wasLeaderlessAtLeast: (duration) => `分区至少有 ${duration} 没有 leader。`,
-  wasLeaderlessFor: (duration) => `分区约有 ${duration} 没有 leader。`,
+  wasLeaderlessFor: (duration) => `分区有${duration} 没有 leader。`,
   becomesLeader: (leader) => `Broker ${leader} 成为 leader。`,
   takesOver: (leader, previous) => `Broker ${leader} 接替 broker ${previous} 成为 leader。`,
   cleanRule: (leader) => `这是干净的选举：broker ${leader} 当时在 ISR 中。`,
@@ -103,4 +102,5 @@ export const logChanges: Translation<typeof english> = {
   orderUnknown:
     '没有时间能确定此状态与前一个状态的先后。任何一个都可能已过时，因此无法证明发生了变更。',
   causeDisk: (brokers) => `${brokers} 的磁盘已满或发生故障。`,
+  couldNotFetch: (broker) => `Broker ${broker} 的日志显示它从 leader 拉取失败。`,
 };

@@ -6,17 +6,12 @@ const times = (count: number): string => (count === 2 ? 'twice' : `${count} time
 export const logSummary = messages('log-summary', {
   unclean: (count: number) =>
     `There ${count === 1 ? 'was' : 'were'} ${count} unclean ${count === 1 ? 'election' : 'elections'}, so acknowledged records may be lost.`,
-  leaderlessFor: (duration: string) => `The partition had no leader for about ${duration}.`,
   leaderlessTimes: (count: number) =>
     count === 1
       ? 'The partition had no leader for a while.'
       : `The partition had no leader ${times(count)}.`,
   belowMinFor: (duration: string) =>
-    `The ISR was below min.insync.replicas for about ${duration}, which blocks acks=all writes.`,
-  leaderlessAtMost: (duration: string) =>
-    `The partition had no leader for at most ${duration} after that was first seen.`,
-  belowMinAtMost: (duration: string) =>
-    `The ISR was below min.insync.replicas, which blocks acks=all writes, for at most ${duration} after that was first seen.`,
+    `The ISR was below min.insync.replicas for ${duration}, which blocks acks=all writes.`,
   belowMinTimes: (count: number) =>
     count === 1
       ? 'The ISR was below min.insync.replicas for a while, which blocks acks=all writes.'
@@ -68,4 +63,7 @@ export const logSummary = messages('log-summary', {
   deleted: 'The topic was deleted.',
   recreated: 'The topic was deleted and created again.',
   reassignmentCompleted: 'A reassignment completed.',
+  about: (length: string) => `about ${length}`,
+  atLeast: (length: string) => `at least ${length}`,
+  atMost: (length: string) => `at most ${length}`,
 });

@@ -4,13 +4,9 @@ import type { logSummary as english } from './log-summary';
 /** Chinese of log-summary.ts. */
 export const logSummary: Translation<typeof english> = {
   unclean: (count) => `发生了 ${count} 次 unclean 选举，已确认的记录可能丢失。`,
-  leaderlessFor: (duration) => `分区约有 ${duration} 没有 leader。`,
   leaderlessTimes: (count) => `分区有 ${count} 次没有 leader。`,
   belowMinFor: (duration) =>
-    `ISR 约有 ${duration} 小于 min.insync.replicas，这会阻止 acks=all 的写入。`,
-  leaderlessAtMost: (duration) => `自首次发现起，分区最多有 ${duration} 没有 leader。`,
-  belowMinAtMost: (duration) =>
-    `自首次发现起，ISR 最多有 ${duration} 小于 min.insync.replicas，这会阻止 acks=all 的写入。`,
+    `ISR 有${duration} 小于 min.insync.replicas，这会阻止 acks=all 的写入。`,
   belowMinTimes: (count) =>
     `ISR 有 ${count} 次小于 min.insync.replicas，这会阻止 acks=all 的写入。`,
   assumesMinIsr: (minimum) => `这里假定 min.insync.replicas=${minimum} 适用于该主题。`,
@@ -51,4 +47,7 @@ export const logSummary: Translation<typeof english> = {
   deleted: '该主题已被删除。',
   recreated: '该主题被删除后又重新创建。',
   reassignmentCompleted: '一次副本重新分配已完成。',
+  about: (length) => `约 ${length}`,
+  atLeast: (length) => `至少 ${length}`,
+  atMost: (length) => `至多 ${length}`,
 };

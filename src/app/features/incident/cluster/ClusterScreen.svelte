@@ -66,6 +66,7 @@
   <header>
     <h1 tabindex="-1">{story.headline}</h1>
     <div class="scope">
+      {#if story.present !== null}<p data-testid="present">{story.present}</p>{/if}
       <p>
         {#each story.scope.split(/(?<=· )/) as part, index (index)}<span>{part}</span>{/each}
       </p>

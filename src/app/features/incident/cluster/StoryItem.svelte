@@ -41,11 +41,11 @@
       </PartitionLink>
     </span>
   {/if}
-  <p>{paragraph(details)}</p>
+  {#if details.length > 0}<p>{paragraph(details)}</p>{/if}
   <details>
     <summary>{lines.length > 0 ? t().linesAndNextStep : t().nextStep}</summary>
     <div>
-      {#if reasoning !== undefined}<p>{paragraph(reasoning)}</p>{/if}
+      {#if reasoning?.length}<p>{paragraph(reasoning)}</p>{/if}
       <SourceLines {lines} />
       <NextSteps {steps} />
       <LessonLink {lesson} />

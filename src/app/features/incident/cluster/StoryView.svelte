@@ -5,6 +5,7 @@
   import { paragraph } from '../../../../i18n/words';
   import type { Incident } from '../incident.svelte';
   import ToneMark from '../ToneMark.svelte';
+  import CauseCard from './CauseCard.svelte';
   import { clusterPage as t } from './messages/cluster-page';
   import SeriesChart from './SeriesChart.svelte';
   import StoryItem from './StoryItem.svelte';
@@ -19,6 +20,7 @@
 </script>
 
 <div class="story">
+  {#if story.cause !== null}<CauseCard cause={story.cause} />{/if}
   {#if story.historyCaveats.length > 0}
     <p><ToneMark tone="warning" /> {paragraph(story.historyCaveats)}</p>
   {/if}

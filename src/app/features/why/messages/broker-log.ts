@@ -5,9 +5,10 @@ export const brokerLog = messages('broker-log', {
   brokerFile: (file: string, broker: Value) => `${file} on broker ${broker}`,
   controllerFile: (file: string) => `${file} on the controller`,
   toolOutput: 'Output of kafka-reassign-partitions.sh',
+  producerLog: 'The producer’s log',
   consumerLog: 'The consumer’s log',
   versionNote: (version: string) =>
-    `Worded as in Kafka ${version}. The topic, the ids and the date are made up.`,
+    `Worded as in Kafka ${version}. The topic, the ids, the counters and the date are made up.`,
   notLogged: 'Kafka logs nothing for this event at the default level, INFO.',
   notABrokerEvent: 'This event does not happen in a broker, so no broker logs it.',
   crash:

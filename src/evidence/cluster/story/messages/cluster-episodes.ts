@@ -4,12 +4,15 @@ import { messages } from '../../../../i18n/messages';
 
 const s = (size: number): string => (size === 1 ? 's' : '');
 
+/** The first clause of a sentence names the partitions. */
+const clause = (one: string, many: string) => (count: number, isFirst: boolean) =>
+  `${isFirst ? counted(count, 'partition') : number(count)} ${count === 1 ? one : many}`;
+
 /** The episodes of a real cluster. `size` is the number of brokers. */
 export const clusterEpisodes = messages('cluster-episodes', {
   fenced: (brokers: string) => `The controller fences ${brokers}`,
   sessionLost: (brokers: string, size: number) => `${brokers} disappear${s(size)} from ZooKeeper`,
   shutdown: (brokers: string, size: number) => `${brokers} shut${s(size)} down`,
-  logDirFailed: (brokers: string) => `A log directory fails on ${brokers}`,
   rollingRestart: (brokers: string) => `A rolling restart of ${brokers}`,
   returns: (brokers: string, size: number) => `${brokers} return${s(size)}`,
   returnsAfterRestart: (brokers: string, size: number) =>
@@ -28,7 +31,6 @@ export const clusterEpisodes = messages('cluster-episodes', {
   preferredOrFailover:
     'A preferred leader election would fit, and so would a restart of the old leaders.',
   leaderMove: 'Leadership moves',
-  uncleanElection: 'An unclean leader election',
   electionOutsideIsr: 'An election that may have been unclean',
   reassignment: 'A reassignment moves replicas',
   deletion: 'Partitions are deleted before any sign of recovery',
@@ -36,48 +38,86 @@ export const clusterEpisodes = messages('cluster-episodes', {
   noChanges: 'No line shows an effect on any partition.',
   unseen: (count: number) =>
     `The input shows no change for ${counted(count, 'other partition')} with a replica there, so these counts may be too low.`,
-  lostReplica: (count: number) =>
-    `${counted(count, 'partition loses', 'partitions lose')} a replica.`,
-  lostAndNewLeader: (count: number, leaders: number) =>
-    `${counted(count, 'partition loses', 'partitions lose')} a replica, and ${counted(leaders, 'gets', 'get')} a new leader.`,
-  newLeader: (count: number) =>
-    `${counted(count, 'partition gets', 'partitions get')} a new leader.`,
   removals: (count: number) => `A follower is removed ${number(count)} times in all.`,
-  offline: (count: number) => `${counted(count, 'partition goes', 'partitions go')} offline.`,
-  belowMinIsr: (count: number) =>
-    `${counted(count, 'partition falls', 'partitions fall')} below min.insync.replicas, which blocks acks=all writes.`,
-  deletedOffline: (count: number) =>
-    `${counted(count, 'deleted partition was', 'deleted partitions were')} last seen offline.`,
-  deletedUnderReplicated: (count: number) =>
-    `${counted(count, 'deleted partition was', 'deleted partitions were')} last seen under-replicated.`,
-  regainedLeader: (count: number) =>
-    `${counted(count, 'offline partition gets', 'offline partitions get')} a leader again.`,
-  rejoined: (count: number) =>
-    `${counted(count, 'partition gets', 'partitions get')} a replica back.`,
-  rejoinedWithin: (count: number, length: string) =>
-    `${counted(count, 'partition gets', 'partitions get')} a replica back within ${length}.`,
   wasShortAlready: 'Some of the interrupted partitions had lost another replica before.',
-  endsAfter: (length: string) => `The outage ends after ${length}.`,
   reassigned: (count: number) => `The ISR changes in ${counted(count, 'partition')}.`,
 
-  fitsCrash: 'The outage looks like a crash.',
-  signsOfCrash: 'A new process starts later, and no controlled shutdown is logged.',
   fitsAnyOutage: 'A crash, a long pause or a network fault would all fit.',
   stoppedTooEarly: (brokers: string, size: number) =>
     `${brokers} ${size === 1 ? 'was' : 'were'} stopped while another replica was still out of sync.`,
   tooFewReplicas: 'Some partitions have so few replicas that any restart interrupts them.',
-  causeUnknown:
-    'The input does not say why. Add logs from that time: controller.log for an outage, and the leaders’ server.log for a slow follower.',
   fitsReassignment: 'Without state-change.log, a reassignment would look the same.',
   fitsRemoval: (brokers: string) =>
     `A later list of replicas omits ${brokers}, so a reassignment would fit too.`,
   fitsNewTopic: 'One topic has two ids, so it may have been deleted and created again instead.',
   fitsPreferred: 'Each new leader is the first replica, and the old one stays in sync.',
-  moveUnknown:
-    'The input does not say why. Add controller.log and the brokers’ state-change.log from that time.',
   uncleanLoses: 'A replica that was not in sync took over, so acknowledged records may be lost.',
-  outsideIsrLoses:
-    'The new leader was not in the last ISR that the lines show, so acknowledged records may be lost. Look for “Truncating” in the old leader’s server.log.',
   startsEmpty: 'A topic that is created again with the same name starts empty.',
-  shareCause: (count: number) => `The following holds for ${number(count)} of the partitions.`,
+  shareCause: (count: number) => `That holds for ${number(count)} of the partitions.`,
+  crash: (brokers: string, size: number) => `${brokers} ${size === 1 ? 'crashes' : 'crash'}`,
+  pause: (brokers: string, size: number) => `${brokers} pause${s(size)}`,
+  network: (brokers: string, size: number) =>
+    `${brokers} ${size === 1 ? 'is' : 'are'} disconnected from other brokers`,
+  goesDown: (brokers: string, size: number) => `${brokers} ${size === 1 ? 'goes' : 'go'} down`,
+  noZooKeeper: (brokers: string, size: number) =>
+    `${brokers} hear${s(size)} nothing from ZooKeeper`,
+  cannotFetch: (followers: string, leaders: string) => `${followers} cannot fetch from ${leaders}`,
+  someFollower: 'A follower',
+  logDirFailed: (brokers: string, replicas: number) =>
+    `A log directory ${replicas > 0 ? `with ${counted(replicas, 'replica')} ` : ''}fails on ${brokers}`,
+  hastyRestart: (brokers: string) =>
+    `A rolling restart of ${brokers} does not wait for each broker`,
+  truncation: (brokers: string, size: number) => `${brokers} truncate${s(size)} records`,
+  someReplica: 'A replica',
+
+  lostReplica: clause('loses a replica', 'lose a replica'),
+  newLeader: clause('gets a new leader', 'get a new leader'),
+  belowMinIsr: clause('rejects acks=all writes', 'reject acks=all writes'),
+  offline: clause('goes offline', 'go offline'),
+  regainedLeader: clause('gets a leader again', 'get a leader again'),
+  rejoined: clause('gets a replica back', 'get a replica back'),
+  truncated: clause('is truncated', 'are truncated'),
+  deletedOffline: clause('was last seen offline', 'were last seen offline'),
+  deletedUnderReplicated: clause(
+    'was last seen under-replicated',
+    'were last seen under-replicated',
+  ),
+  rejoinedWithin: (length: string) => `The last replica rejoins after ${length}.`,
+  someInferred:
+    'Some of these changes are inferred from the outage, because no line of the partition shows them.',
+  hung: (length: string) =>
+    `Writes with acks=all hang for at least ${length}, until the ISRs change.`,
+  mayHang: 'Writes with acks=all wait for a follower until it has left the ISR.',
+
+  fitsCrash:
+    'That looks like a crash: a new process starts later, and no controlled shutdown is logged.',
+  provesCrash: 'The next start finds no clean shutdown file.',
+  provesPause:
+    'Its own requests waited far past their timeout, so the process was frozen, as by garbage collection.',
+  provesNetwork: 'It keeps running and its own fetches fail too, which points to its network.',
+  fitsPauseOrNetwork: 'No new process starts, which fits a long pause or a network fault.',
+  fitsNoConnection: 'Connections fail, which fits a crash, a shutdown or a network fault.',
+  fitsNoResponse: 'Fetches get no response, which fits a long pause or a network fault.',
+  fitsRestart: 'A new process starts later, so this was a crash or a shutdown.',
+  fitsLink: (leader: string) =>
+    `${leader} keeps leading meanwhile, which points to the link between the two.`,
+  downAtOnce: (count: number, length: string) =>
+    `For ${length}, ${count} brokers are down at once.`,
+  belowHighWatermark:
+    'Truncating below the high watermark removes committed records, which points to an unclean election.',
+  uncommitted: 'The new leader lacked these records, which may have been acknowledged.',
+  causeUnknown: 'The input does not say why.',
+  addLogs:
+    'Add logs from that time: controller.log, and the brokers’ server.log and state-change.log.',
+  outsideIsrLoses:
+    'The new leader was not in the last ISR that the lines show, so acknowledged records may be lost.',
+  lasting: (title: string, length: string) => `${title} for ${length}`,
+  downFor: (title: string, length: string) => `${title} (down for ${length})`,
+  between: (shortest: string, longest: string) => `${shortest} to ${longest} each`,
+  uncleanElection: (brokers: string, size: number) =>
+    `${brokers} win${s(size)} an unclean election`,
+  mayBeOffline: clause('may go offline', 'may go offline'),
+  repeats: (times: number, mayBeMore: boolean) =>
+    `That happens ${mayBeMore ? 'at least ' : ''}${times === 2 ? 'twice' : `${number(times)} times`}.`,
+  halts: (brokers: string, size: number) => `${brokers} then shut${s(size)} down.`,
 });

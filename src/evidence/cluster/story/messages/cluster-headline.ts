@@ -2,50 +2,36 @@ import { counted } from '../../../../i18n/counted';
 import { number } from '../../../../i18n/format';
 import { messages } from '../../../../i18n/messages';
 
-const was = (size: number): string => (size === 1 ? 'was' : 'were');
+/** A count of 0 is unknown. */
+const writes = (count: number): string =>
+  `writes with acks=all${count === 0 ? '' : ` to ${counted(count, 'partition')}`}`;
+const were = (count: number): string => counted(count, 'partition was', 'partitions were');
 
 /** The clauses of a cluster's headline, and the line under it. */
 export const clusterHeadline = messages('cluster-headline', {
-  but: (past: string, present: string) => `${past}, but ${present}`,
   both: (past: string, present: string) => `${past}, and ${present}`,
 
-  hadUncleanElection: (count: number) => `${counted(count, 'partition')} had an unclean election`,
+  afterLoss: (loss: string, rest: string) => `${loss}. ${rest}`,
+  truncated: (offsets: number, count: number) =>
+    `at least ${counted(offsets, 'offset')} of ${counted(count, 'partition')} were truncated, which may have held acknowledged records`,
+  someTruncated: (count: number) =>
+    `records of ${counted(count, 'partition')} were truncated, which may have been acknowledged`,
+  hadUncleanElection: (count: number) =>
+    `${counted(count, 'partition')} had an unclean election, which may have lost acknowledged records`,
   mayHaveHadUncleanElection: (count: number) =>
     `${counted(count, 'partition')} may have had an unclean election`,
-  wentOffline: (count: number) => `${counted(count, 'partition')} went offline`,
-  atLeast: (length: string) => `at least ${length}`,
-  upTo: (length: string) => `up to ${length}`,
-  wasDown: (brokers: string, size: number, length: string) =>
-    `${brokers} ${was(size)} down for ${length}`,
-  wasAway: (brokers: string, size: number, length: string) =>
-    `${brokers} ${was(size)} unavailable for ${length}`,
-  wasAwayOften: (
-    brokers: string,
-    size: number,
-    times: number,
-    mayBeMore: boolean,
-    length: string,
-  ) =>
-    `${brokers} ${was(size)} unavailable ${mayBeMore ? 'at least ' : ''}${times === 2 ? 'twice' : `${times} times`}, for up to ${length}`,
-  outageTookOffline: (brokers: string, count: number) =>
-    `the outage of ${brokers} took ${counted(count, 'partition')} offline`,
+  wasOffline: (count: number) => `${were(count)} offline`,
+  mayHaveBeenOffline: (count: number) => `${counted(count, 'partition')} may have been offline`,
+  wasBelowMinIsr: (count: number) => `${counted(count, 'partition')} rejected acks=all writes`,
+  wasUnderReplicated: (count: number) => `${were(count)} under-replicated`,
+  forLength: (harm: string, length: string) => `${harm} for ${length}`,
+  forUpTo: (harm: string, length: string) => `${harm} for up to ${length}`,
+  forAtLeast: (harm: string, length: string) => `${harm} for at least ${length}`,
+  longestAtLeast: (harm: string, length: string) => `${harm} (some for at least ${length})`,
   deletedOffline: (count: number) =>
     `${counted(count, 'partition was', 'partitions were')} deleted before any sign of recovery`,
-  restartTookOffline: (count: number) =>
-    `a rolling restart took ${counted(count, 'partition')} offline`,
-  restartBlockedWrites: (count: number) =>
-    `a rolling restart blocked writes to ${counted(count, 'partition')}`,
-  removedFollowers: (leader: number, count: number) =>
-    `broker ${leader} removed followers from ${counted(count, 'ISR')}`,
-  fenced: (brokers: string, size: number) => `${brokers} ${was(size)} fenced`,
-  sessionLost: (brokers: string) => `${brokers} disappeared from ZooKeeper`,
-  shutdown: (brokers: string, size: number) => `${brokers} ${was(size)} shut down`,
-  logDirFailed: (brokers: string) => `a log directory failed on ${brokers}`,
-  rollingRestart: (brokers: string) => `${brokers} were restarted in turn`,
-  leftIsrs: (brokers: string, count: number) => `${brokers} left ${counted(count, 'ISR')}`,
 
   offline: (count: number) => `${counted(count, 'partition is', 'partitions are')} offline now`,
-  stillOffline: (count: number) => `${counted(count, 'is', 'are')} still offline`,
   mayBeOffline: (count: number) => `${counted(count, 'partition')} may still be offline`,
   rejectWrites: (count: number) =>
     `${counted(count, 'partition rejects', 'partitions reject')} acks=all writes now`,
@@ -92,4 +78,6 @@ export const clusterHeadline = messages('cluster-headline', {
     `${counted(count, 'partition')} may have gone offline earlier than shown, because a broker that is down logs nothing. Add the controller.log from that time.`,
   shortened: 'Some partitions keep only their latest states, so the counts may be too low.',
   period: (from: string, to: string) => `${from} to ${to}`,
+  hung: (count: number) => `${writes(count)} hung`,
+  mayHaveHung: (count: number) => `${writes(count)} may have hung`,
 });

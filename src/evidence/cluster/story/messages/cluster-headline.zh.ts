@@ -4,33 +4,25 @@ import type { clusterHeadline as english } from './cluster-headline';
 
 /** Chinese of cluster-headline.ts. */
 export const clusterHeadline: Translation<typeof english> = {
-  but: (past, present) => `${past}，但${present}`,
   both: (past, present) => `${past}，${present}`,
 
-  hadUncleanElection: (count) => `${number(count)} 个分区发生过 unclean 选举`,
+  afterLoss: (loss, rest) => `${loss}。${rest}`,
+  truncated: (offsets, count) =>
+    `${number(count)} 个分区至少有 ${number(offsets)} 个偏移量被截断，其中可能有已确认的记录`,
+  someTruncated: (count) => `${number(count)} 个分区有记录被截断，这些记录可能已被确认`,
+  hadUncleanElection: (count) => `${number(count)} 个分区发生过 unclean 选举，已确认的记录可能丢失`,
   mayHaveHadUncleanElection: (count) => `${number(count)} 个分区可能发生过 unclean 选举`,
-  wentOffline: (count) => `${number(count)} 个分区曾经离线`,
-  atLeast: (length) => `${length} 以上`,
-  upTo: (length) => `${length}（最长）`,
-  wasDown: (brokers, _size, length) => `${brokers} 曾宕机 ${length}`,
-  wasAway: (brokers, _size, length) => `${brokers} 曾不可用 ${length}`,
-  wasAwayOften: (brokers, _size, times, mayBeMore, length) =>
-    `${brokers} 曾${mayBeMore ? '至少' : ''} ${times} 次不可用，最长 ${length}`,
-  outageTookOffline: (brokers, count) => `${brokers} 不可用曾使 ${number(count)} 个分区离线`,
+  wasOffline: (count) => `${number(count)} 个分区曾经离线`,
+  mayHaveBeenOffline: (count) => `${number(count)} 个分区可能曾经离线`,
+  wasBelowMinIsr: (count) => `${number(count)} 个分区曾拒绝 acks=all 写入`,
+  wasUnderReplicated: (count) => `${number(count)} 个分区曾经副本不足`,
+  forLength: (harm, length) => `${harm}（${length}）`,
+  forUpTo: (harm, length) => `${harm}（最长 ${length}）`,
+  forAtLeast: (harm, length) => `${harm}（至少 ${length}）`,
+  longestAtLeast: (harm, length) => `${harm}（最久的至少 ${length}）`,
   deletedOffline: (count) => `${number(count)} 个分区未见恢复就被删除`,
-  restartTookOffline: (count) => `滚动重启曾使 ${number(count)} 个分区离线`,
-  restartBlockedWrites: (count) => `滚动重启曾阻止 ${number(count)} 个分区的写入`,
-  removedFollowers: (leader, count) =>
-    `broker ${leader} 曾把 follower 移出 ${number(count)} 个 ISR`,
-  fenced: (brokers) => `${brokers} 被隔离`,
-  sessionLost: (brokers) => `${brokers} 从 ZooKeeper 中消失`,
-  shutdown: (brokers) => `${brokers} 被关闭`,
-  logDirFailed: (brokers) => `${brokers} 的日志目录发生故障`,
-  rollingRestart: (brokers) => `${brokers} 依次重启`,
-  leftIsrs: (brokers, count) => `${brokers} 曾离开 ${number(count)} 个 ISR`,
 
   offline: (count) => `目前 ${number(count)} 个分区离线`,
-  stillOffline: (count) => `目前仍有 ${number(count)} 个离线`,
   mayBeOffline: (count) => `${number(count)} 个分区可能仍然离线`,
   rejectWrites: (count) => `目前 ${number(count)} 个分区拒绝 acks=all 写入`,
   mayRejectWrites: (count) => `${number(count)} 个分区可能仍在拒绝 acks=all 写入`,
@@ -68,4 +60,7 @@ export const clusterHeadline: Translation<typeof english> = {
     `${number(count)} 个分区实际离线的时间可能比显示的更早，因为宕机的 broker 不会写日志。请添加当时的 controller.log。`,
   shortened: '部分分区只保留了最近的状态，因此图表和事件中的数量可能偏少。',
   period: (from, to) => `${from} 至 ${to}`,
+  hung: (count) => `${count === 0 ? '使用' : `${number(count)} 个分区上`} acks=all 的写入曾被挂起`,
+  mayHaveHung: (count) =>
+    `${count === 0 ? '使用' : `${number(count)} 个分区上`} acks=all 的写入可能曾被挂起`,
 };

@@ -40,4 +40,6 @@ export const clusterReport = messages('cluster-report', {
   offlineStatus: 'Offline',
   startedStatus: 'Started',
   unknownStatus: 'Unknown',
+  causeTitle: 'Most likely cause',
+  nextStepTitle: 'Next step',
 });

@@ -39,4 +39,6 @@ export const clusterReport: Translation<typeof english> = {
   offlineStatus: '离线',
   startedStatus: '已启动',
   unknownStatus: '未知',
+  causeTitle: '最可能的原因',
+  nextStepTitle: '下一步',
 };

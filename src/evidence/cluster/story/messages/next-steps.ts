@@ -35,4 +35,7 @@ export const nextSteps = messages('next-steps', {
   looks: 'Read-only',
   changes: 'Changes the cluster',
   losesData: 'Can lose data',
+  gcPauses: (brokers: string) => `On ${brokers}, look for garbage collections of a second or more.`,
+  outOfMemory: (brokers: string) => `On ${brokers}, see whether the kernel killed the process.`,
+  truncatedLines: 'On each broker, list the truncations that removed committed records.',
 });

@@ -35,4 +35,7 @@ export const nextSteps: Translation<typeof english> = {
   looks: '只读',
   changes: '会更改集群',
   losesData: '可能丢失数据',
+  gcPauses: (brokers) => `在 ${brokers} 上查找持续一秒以上的垃圾回收。`,
+  outOfMemory: (brokers) => `在 ${brokers} 上查看进程是否被内核杀死。`,
+  truncatedLines: '在每个 broker 上列出删除了已提交记录的截断。',
 };

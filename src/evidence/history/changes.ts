@@ -1,0 +1,488 @@
+/**
+ * The history of one partition: a change for each of its states, and between them those that outages imply.
+ *
+ * A broker that leaves the ISR has the first of these reasons that fits: a reassignment, its failures to fetch from a leader
+ * that kept working, its own outage, and lag if the leader made the change.
+ */
+import { groupBy } from '../../core/group-by';
+import {
+  NO_LEADER,
+  type Brokers,
+  type ClusterEvidence,
+  type LineForm,
+  type PartitionEvidence,
+  type PartitionFact,
+  type PartitionState,
+} from '../evidence';
+import { deletionTime } from '../explain/incarnations';
+import {
+  isBelowMinIsr,
+  isFromOutput,
+  isNextState,
+  minIsrOf,
+  missingFromIsr,
+  sameBrokers,
+  without,
+} from '../explain/partition';
+import { Assignments } from './assignments';
+import { beforeFirst, firstIsr, timeBeforeFirst } from './before-first';
+import { CLOCK_SKEW_MS, exactly, overlaps, type Bounds } from './bounds';
+import { isOffline, type Change, type Condition, type Election, type Movement } from './change';
+import { inferredIn, type Gap } from './inferred';
+import { mayBeLink, Outages, showsDeparture, type Outage } from './outages';
+import { controllerLogIn, isElectedOutsideIsr } from './outside-isr';
+import { lagMsOf, proposalFor } from './proposals';
+
+/** What the histories of all partitions share. */
+export interface Sources {
+  readonly outages: Outages;
+  readonly hasOutputs: boolean;
+  /** A KRaft leader's server.log lacks some of its changes. */
+  readonly hasAllChanges: boolean;
+  /** A metadata dump would show every fencing, so a shrink without one is the leader's. */
+  readonly hasBrokerRecords: boolean;
+  /** Whether the input has a KRaft controller's log of that time, which would mark an unclean election. */
+  readonly hasControllerLogAt: (time: number | null) => boolean;
+}
+
+export type ClusterFacts = Pick<ClusterEvidence, 'brokerEvents' | 'symptoms' | 'families' | 'mode'>;
+
+const known = new WeakMap<ClusterFacts, Sources>();
+
+export function sourcesOf(cluster: ClusterFacts): Sources {
+  const { brokerEvents, families } = cluster;
+  const sources = known.get(cluster) ?? {
+    outages: new Outages(cluster),
+    hasOutputs: families.includes('describe') || families.includes('kcat'),
+    hasAllChanges: families.includes('stateChangeLog') || cluster.mode === 'zookeeper',
+    hasBrokerRecords: brokerEvents.some(({ lines }) =>
+      lines.some(({ form }) => form === 'brokerRecord'),
+    ),
+    hasControllerLogAt: controllerLogIn(brokerEvents),
+  };
+  known.set(cluster, sources);
+  return sources;
+}
+
+const UNKNOWN: Condition = {
+  leader: null,
+  isr: null,
+  isBelowMinIsr: false,
+  isUnderReplicated: false,
+  mayBeOffline: false,
+};
+const NONE: readonly never[] = [];
+
+/** A leader writes these lines at any time after its election, so they show neither when nor why it moved. */
+const LEADER_AT_WORK: readonly LineForm[] = [
+  'shrinkingIsr',
+  'expandingIsr',
+  'isrUpdated',
+  'notEnoughReplicas',
+];
+
+/** Of one incarnation of a topic. */
+export class PartitionHistory {
+  readonly changes: Change[] = [];
+  readonly assignments: Assignments;
+  private condition = UNKNOWN;
+  private previous: PartitionState | undefined;
+  /** Why each broker that is out of the ISR left it, and when. */
+  private readonly absent = new Map<number, { movement: Movement; time: number }>();
+  private readonly used = new Set<Outage>();
+  private readonly factsAfter: ReadonlyMap<number, readonly PartitionFact[]> | null;
+
+  constructor(
+    private readonly partition: PartitionEvidence,
+    private readonly sources: Sources,
+  ) {
+    const { states, facts } = partition;
+    this.assignments = new Assignments(partition, sources.outages);
+    this.factsAfter = facts.length === 0 ? null : groupBy(facts, ({ afterState }) => afterState);
+    for (let index = 0; index <= states.length; index++) {
+      const state = states[index];
+      if (isCopy(states, index)) continue;
+      if (state !== undefined) this.assumeBefore(state, index);
+      this.infer(state, index);
+      if (state !== undefined) this.observe(state, index);
+    }
+  }
+
+  /** If no line shows it, but the history ends with the whole ISR down, the broker that left last. */
+  get awaited(): number | null {
+    const last = this.changes.at(-1);
+    const isDown =
+      last?.source === 'inferred' && (isOffline(last.after) || last.after.mayBeOffline);
+    return isDown ? (last.left[0]?.broker ?? null) : null;
+  }
+
+  /** Whether the history ends with the return of a broker that no line shows in the ISR again. */
+  get mayHaveRecovered(): boolean {
+    const last = this.changes.at(-1);
+    return (
+      last?.source === 'inferred' &&
+      last.joined.length > 0 &&
+      this.changes.some(({ source, after }) => source === 'log' && after.isUnderReplicated)
+    );
+  }
+
+  private assumeBefore(state: PartitionState, index: number): void {
+    const { previous, partition, sources, condition, assignments } = this;
+    // An undated output comes first in the history, whenever it was taken.
+    const isFirstDated =
+      state.time !== null && previous?.time === null && !partition.fromMetadataDump;
+    if (previous === undefined || isFirstDated || state.orderUnknown) {
+      const { leader, isr } = beforeFirst(state, partition, sources.outages);
+      const isUnderReplicated = isr !== null && isr.length < assignments.sizeAt(index);
+      this.condition = {
+        ...UNKNOWN,
+        leader: leader === NO_LEADER ? null : leader,
+        isr: leader === NO_LEADER ? null : isr,
+        isUnderReplicated,
+      };
+      this.previous = undefined;
+    } else if (condition.isr === null && state.isr !== null)
+      this.condition = { ...condition, isr: firstIsr(state, previous, partition, sources.outages) };
+  }
+
+  /** Adds the changes that no state shows, up to `next` or to the end. */
+  private infer(next: PartitionState | undefined, index: number): void {
+    const { previous, partition, sources } = this;
+    const facts = this.factsAfter?.get(index - 1) ?? NONE;
+    const failure = facts.find(isFailedElection);
+    const state = previous ?? next;
+    if (state === undefined || (failure === undefined && sources.outages.all.length === 0)) return;
+    const stateIndex = previous === undefined ? index : index - 1;
+    const since = previous === undefined ? timeBeforeFirst(state)?.earliest : previous.time;
+    const until = next === undefined ? (deletionTime(partition) ?? Infinity) : next.time;
+    if (typeof since !== 'number' || until === null || partition.fromMetadataDump) return;
+    const hasNoGap =
+      previous !== undefined && next !== undefined && isNextState(previous, next, partition);
+    // With only a controller's log, the ISR after a reassignment is unknown.
+    const isReassigned = facts.some(({ lines }) => lines[0]?.form === 'assignmentChange');
+    // A partition that the outputs lack may have been deleted after its last line.
+    const mayBeGone =
+      until === Infinity && sources.hasOutputs && partition.lastOutput === null && !failure;
+    if (hasNoGap || isReassigned || mayBeGone) return;
+    const gap = {
+      known: this.condition,
+      absences: Array.from(this.absent.values(), ({ movement }) => movement).flatMap((each) =>
+        each.reason === 'outage' && each.outage.removal !== null ? each.outage : [],
+      ),
+      showsRejoins: next === undefined && (sources.hasAllChanges || isFromOutput(state)),
+      since,
+      isBeforeFirst: previous === undefined,
+      next,
+      until,
+      lastSeen: lastSeenIn(partition),
+      replicas: state.replicas ?? partition.replicas,
+      minIsr: minIsrOf(state, partition)?.value ?? null,
+      hasFailedElection: failure !== undefined,
+    };
+    const inferred = inferredIn(gap, sources.outages, this.used);
+    const { leader } = this.condition;
+    const failedAt = failure?.time ?? null;
+    if (failedAt !== null && inferred.length === 0 && leader !== null && leader !== NO_LEADER) {
+      const time = { earliest: since, latest: failedAt };
+      const after = { ...UNKNOWN, leader: NO_LEADER, isr: NONE, isUnderReplicated: true };
+      inferred.push({
+        time,
+        after,
+        left: [this.departure(leader, time, state, stateIndex, false)],
+        joined: NONE,
+      });
+    }
+    for (const { time, after, left, joined } of inferred)
+      this.add({
+        time,
+        heldUntil: left.length > 0 ? time.latest : time.earliest,
+        source: 'inferred',
+        state,
+        stateIndex,
+        before: this.condition,
+        after,
+        left,
+        joined,
+        election: null,
+        lagMs: null,
+      });
+  }
+
+  private observe(state: PartitionState, stateIndex: number): void {
+    const { previous, condition: before, partition } = this;
+    const facts = this.factsAfter?.get(stateIndex - 1) ?? NONE;
+    const leader =
+      state.leader ?? (before.leader === NO_LEADER && state.isr?.length ? null : before.leader);
+    const former = before.leader === NO_LEADER || before.leader === leader ? null : before.leader;
+    const isDirect = previous !== undefined && isNextState(previous, state, partition);
+    const proposal = facts.length === 0 ? null : proposalFor(state, facts);
+    const source = isFromOutput(state) ? 'output' : 'log';
+    // Around a time without a leader, a follower may have been down, and logs the state only when it is back.
+    const isLate =
+      source === 'output' ||
+      state.timeInherited ||
+      ((leader === NO_LEADER || isOffline(before)) && state.lines[0]?.form === 'followerStarts');
+    const loggedAt = proposal?.answer === 'unanswered' ? (proposal.time ?? state.time) : state.time;
+    const since = Math.max(
+      previous?.time ?? -Infinity,
+      this.changes.at(-1)?.time?.earliest ?? -Infinity,
+    );
+    const wide =
+      loggedAt === null
+        ? null
+        : {
+            earliest: previous === undefined && !isLate ? loggedAt : Math.min(since, loggedAt),
+            latest: loggedAt,
+          };
+    const isPrompt = !isLate && (isDirect || proposal !== null);
+    const searched = isPrompt && loggedAt !== null ? exactly(loggedAt) : wide;
+
+    // A leader's update either shrinks or expands. Any other difference, or a change in between, may be the controller's.
+    const isByLeader =
+      proposal !== null ||
+      (isDirect &&
+        without(state.isr, before.isr).length === 0 &&
+        state.lines.some(({ form }) => form === 'isrUpdated')) ||
+      (partition.fromMetadataDump && this.sources.hasBrokerRecords);
+    // Only the new leader logs the ISR, and an old leader that has an outage is in none.
+    const ofFormer =
+      former === null ? null : this.departure(former, searched, state, stateIndex, false);
+    const isFormerOut =
+      leader === NO_LEADER ||
+      (state.isr === null
+        ? ofFormer?.reason === 'outage'
+        : !state.isr.includes(former ?? NO_LEADER));
+    const stableUntil = this.stableUntil(since, stateIndex);
+    const isIsrCurrent =
+      isDirect || !before.isUnderReplicated || stableUntil >= (loggedAt ?? Infinity);
+    const gone = ofFormer !== null && isFormerOut ? [ofFormer.broker] : NONE;
+    const isr =
+      leader === NO_LEADER
+        ? NONE
+        : (state.isr ?? (before.isr?.length && isIsrCurrent ? without(before.isr, gone) : null));
+    const left = without(before.isr, isr)
+      .filter(
+        (broker) =>
+          broker !== former &&
+          (leader !== NO_LEADER || state.isr?.includes(broker) !== true || former === null),
+      )
+      .map((broker) => this.departure(broker, searched, state, stateIndex, isByLeader));
+    if (ofFormer !== null && isFormerOut) left.push(ofFormer);
+    const election = this.electionOf(state, stateIndex, leader, former !== null && !isFormerOut);
+    // A broker that is elected from outside the ISR has not caught up with anyone.
+    const isElectedAlone = isr?.length === 1 && leader !== before.leader && election !== 'recovery';
+    const joined = (isElectedAlone ? NONE : without(isr, before.isr)).map((broker) =>
+      this.comeback(broker, state, stateIndex),
+    );
+
+    const filled = leader === state.leader && isr === state.isr ? state : { ...state, leader, isr };
+    const after = {
+      leader,
+      isr,
+      isBelowMinIsr: isr !== null && isBelowMinIsr(filled, partition) === true,
+      isUnderReplicated:
+        leader === NO_LEADER || (isr !== null && this.lacksReplica(filled, isr, stateIndex)),
+      mayBeOffline: false,
+    };
+    const gained = without(isr, before.isr).length;
+    const isSeveral = left.length + gained > 1 || (isr === null && before.isr !== null);
+    const followsOutput = previous !== undefined && isFromOutput(previous);
+    const hasGap =
+      isLate ||
+      facts.some(({ kind }) => kind === 'gap') ||
+      (!isDirect && proposal === null && (isSeveral || followsOutput));
+    // A broker that is back without a line about its return has come back at any time.
+    const unseenFrom = stableUntil === Infinity && gained > 0 ? since : stableUntil;
+    const heldUntil = Math.min(hasGap ? unseenFrom : Infinity, loggedAt ?? Infinity);
+    const time =
+      wide && (hasGap ? narrowed(wide, left, joined, heldUntil, isLate) : exactly(wide.latest));
+    this.previous = state;
+    this.add({
+      time,
+      heldUntil,
+      source,
+      state,
+      stateIndex,
+      before,
+      after,
+      left,
+      joined,
+      election,
+      lagMs: lagMsOf(proposal),
+    });
+  }
+
+  private add(change: Change): void {
+    for (const movement of change.left) {
+      this.absent.set(movement.broker, { movement, time: change.time?.latest ?? -Infinity });
+      if (movement.reason === 'outage') this.used.add(movement.outage);
+    }
+    if (change.source !== 'inferred')
+      for (const { broker } of change.joined) this.absent.delete(broker);
+    this.changes.push(change);
+    this.condition = change.after;
+  }
+
+  /** No replica can rejoin the ISR while it is away. `since` is the time of the last change. */
+  private stableUntil(since: number, stateIndex: number): number {
+    const { outages } = this.sources;
+    const { isr } = this.condition;
+    if (outages.all.length === 0 || isr === null) return since;
+    const outside = without(
+      [...this.assignments.last, ...this.assignments.beingAdded(stateIndex)],
+      isr,
+    );
+    const returns = outside.map(
+      (broker) => outages.latest(broker, since + CLOCK_SKEW_MS)?.ended.earliest ?? since,
+    );
+    return Math.max(since, Math.min(...returns));
+  }
+
+  private departure(
+    broker: number,
+    time: Bounds | null,
+    state: PartitionState,
+    stateIndex: number,
+    isByLeader: boolean,
+  ): Movement {
+    const { outages } = this.sources;
+    if (
+      state.replicas?.includes(broker) === false ||
+      this.assignments.removedBy(stateIndex).includes(broker)
+    )
+      return { broker, reason: 'reassignment' };
+    // An outage is over for this partition once a later ISR has the broker.
+    const inSyncAt = (this.previous?.time ?? -Infinity) - CLOCK_SKEW_MS;
+    const own = (
+      time === null
+        ? [outages.atLine(broker, state.lines[0]?.line ?? 0)]
+        : outages.during(broker, time)
+    ).find(
+      (outage) =>
+        outage !== undefined &&
+        !this.used.has(outage) &&
+        (outage.removal?.time.latest ?? Infinity) >= inSyncAt &&
+        !(isByLeader && (mayBeLink(outage) || !showsDeparture(outage))),
+    );
+    if (own !== undefined && !mayBeLink(own)) return { broker, reason: 'outage', outage: own };
+    const leader = state.leader ?? NO_LEADER;
+    const link = (time === null ? NONE : outages.during(leader, time)).findLast(
+      (outage) => mayBeLink(outage) && outage.observers.every((observer) => observer === broker),
+    );
+    if (link !== undefined && leader === this.condition.leader)
+      return { broker, reason: 'link', outage: link };
+    if (own !== undefined && overlaps(own.window, exactly(time?.latest ?? NaN)))
+      return { broker, reason: 'outage', outage: own };
+    return { broker, reason: isByLeader ? 'lag' : 'unknown' };
+  }
+
+  /** A follower that went down after its removal comes back from that outage. */
+  private comeback(broker: number, { time, lines }: PartitionState, stateIndex: number): Movement {
+    const { outages } = this.sources;
+    if (this.assignments.beingAdded(stateIndex - 1).includes(broker))
+      return { broker, reason: 'reassignment' };
+    const absence = this.absent.get(broker);
+    const outage =
+      time === null
+        ? outages.atLine(broker, lines[0]?.line ?? 0)
+        : outages.latest(broker, time + CLOCK_SKEW_MS);
+    const isLater =
+      outage !== undefined &&
+      !mayBeLink(outage) &&
+      (outage.began?.latest ?? Infinity) > (absence?.time ?? -Infinity) &&
+      (outage.began?.latest ?? 0) <= (time ?? 0);
+    if (
+      isLater ||
+      (outage !== undefined && absence?.movement.reason === 'unknown' && !mayBeLink(outage))
+    )
+      return { broker, reason: 'outage', outage };
+    return absence === undefined || absence.movement.reason === 'reassignment'
+      ? { broker, reason: 'unknown' }
+      : absence.movement;
+  }
+
+  private electionOf(
+    state: PartitionState,
+    stateIndex: number,
+    leader: number | null,
+    isFormerInSync: boolean,
+  ): Election | null {
+    const { condition: before, previous, partition } = this;
+    if (leader === null) return null;
+    if (state.unclean === true) return 'unclean';
+    if (leader === NO_LEADER || leader === before.leader) return null;
+    const wasDown = isOffline(before) || before.mayBeOffline;
+    const wasIsrDown = isOffline(before) && this.changes.at(-1)?.source === 'inferred';
+    if (
+      isElectedOutsideIsr(partition, stateIndex, wasIsrDown) &&
+      !this.sources.hasControllerLogAt(state.time)
+    )
+      return 'outsideIsr';
+    if (wasDown) return 'recovery';
+    const [line] = state.lines;
+    if (!isFormerInSync || (line !== undefined && LEADER_AT_WORK.includes(line.form))) return null;
+    const epochs = (state.leaderEpoch ?? 0) - (previous?.leaderEpoch ?? Infinity);
+    const isFirst = (state.replicas ?? partition.replicas)?.[0] === leader;
+    return isFirst && state.isr !== null && epochs <= 1 ? 'preferred' : 'move';
+  }
+
+  private lacksReplica(state: PartitionState, isr: Brokers, stateIndex: number): boolean {
+    const adding = this.assignments.beingAdded(stateIndex);
+    return state.replicas === null
+      ? without(isr, adding).length < this.assignments.sizeAt(stateIndex)
+      : without(missingFromIsr(state), adding).length > 0;
+  }
+}
+
+/** A change that may be logged late happened when the outages that explain it removed their brokers. */
+function narrowed(
+  time: Bounds,
+  left: readonly Movement[],
+  joined: readonly Movement[],
+  heldUntil: number,
+  isLate: boolean,
+): Bounds {
+  const clamped = (value: number): number => Math.min(Math.max(value, time.earliest), time.latest);
+  if (left.length === 0) return { earliest: clamped(heldUntil), latest: time.latest };
+  const removals = left.flatMap(({ reason, outage }) =>
+    reason === 'outage' ? (outage.removal?.time ?? []) : [],
+  );
+  if (removals.length < left.length) return time;
+  const latest =
+    isLate && joined.length === 0 ? Math.max(...removals.map((each) => each.latest)) : time.latest;
+  return {
+    earliest: clamped(Math.max(...removals.map(({ earliest }) => earliest))),
+    latest: clamped(latest),
+  };
+}
+
+function lastSeenIn({ lastOutput, lateOutages }: PartitionEvidence): Gap['lastSeen'] {
+  if (typeof lastOutput?.takenAt !== 'number' || lastOutput.leader === NO_LEADER) return null;
+  return { time: lastOutput.takenAt, isr: without(lastOutput.isr, lateOutages) };
+}
+
+/** A ZooKeeper controller found no running member of the ISR. */
+function isFailedElection(fact: PartitionFact): boolean {
+  return fact.kind === 'failedElection' && fact.strategy?.startsWith('OfflinePartition') === true;
+}
+
+/**
+ * Where clocks differ, a follower's line can come just before the leader's proposal of that state, or just after the next
+ * one. One partition epoch then stands on both sides of a state without any, and the closer of the two is out of place.
+ */
+function isCopy(states: readonly PartitionState[], index: number): boolean {
+  const distanceOf = (at: number, step: number): number => {
+    const [own, between, other] = [states[at], states[at + step], states[at + 2 * step]];
+    const isSame =
+      between?.partitionEpoch === null &&
+      typeof own?.partitionEpoch === 'number' &&
+      other?.partitionEpoch === own.partitionEpoch &&
+      other.leader === own.leader &&
+      sameBrokers(other.isr, own.isr);
+    return isSame ? Math.abs((between.time ?? 0) - (own.time ?? 0)) : NaN;
+  };
+  return (
+    distanceOf(index, 1) <= distanceOf(index + 2, -1) ||
+    distanceOf(index, -1) < distanceOf(index - 2, 1)
+  );
+}

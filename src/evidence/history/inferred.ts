@@ -1,0 +1,146 @@
+/**
+ * The changes between two states of a partition that follow from its brokers' outages. The controller takes a broker that
+ * it fences out of every ISR, whether or not a line of the partition says so, and no broker logs a partition whose whole
+ * ISR is down (EL-7).
+ *
+ * The last logged ISR may be outdated, so harm counts as proven only if the replicas that are not away would allow no better.
+ */
+import { NO_LEADER, type Brokers, type PartitionState } from '../evidence';
+import { isFromOutput } from '../explain/partition';
+import { CLOCK_SKEW_MS, type Bounds } from './bounds';
+import type { Change, Condition } from './change';
+import { showsDeparture, type Outage, type Outages } from './outages';
+
+/** A controller elects a broker as it returns, and that broker logs it once it has applied the change. */
+const ELECTED_WITHIN_MS = 15_000;
+
+export interface Gap {
+  /** What the state before it shows. */
+  readonly known: Condition;
+  /** The outages that have taken brokers out of that ISR. */
+  readonly absences: readonly Outage[];
+  /** The lines would show if one of those brokers rejoined. */
+  readonly showsRejoins: boolean;
+  /** When that was logged. Before the first state, an outage must have lasted until `since` instead. */
+  readonly since: number;
+  readonly isBeforeFirst: boolean;
+  /** The state after it, and its time or that of the topic's deletion. */
+  readonly next: PartitionState | undefined;
+  readonly until: number;
+  /** An output that repeats the last state, with the members of its ISR that have not been away since. */
+  readonly lastSeen: { readonly time: number; readonly isr: Brokers } | null;
+  readonly replicas: Brokers | null;
+  readonly minIsr: number | null;
+  /** A line shows that an election found no candidate. */
+  readonly hasFailedElection: boolean;
+}
+
+export type Inferred = Pick<Change, 'after' | 'left' | 'joined'> & { readonly time: Bounds };
+
+type Removed = Outage & { readonly removal: NonNullable<Outage['removal']> };
+
+/** `used` are the outages that have changed the partition already. */
+export function inferredIn(gap: Gap, outages: Outages, used: ReadonlySet<Outage>): Inferred[] {
+  const { known, next, until } = gap;
+  if (known.leader === NO_LEADER) return [];
+  const inSync = known.isr ?? gap.replicas ?? (known.leader === null ? [] : [known.leader]);
+  // A broker that was back by the last state, and not in it, may stay out.
+  const absences = gap.showsRejoins
+    ? []
+    : gap.absences.filter(({ ended }) => ended.earliest > gap.since || next === undefined);
+  const members = [...new Set([...inSync, ...absences.map(({ broker }) => broker)])];
+  const removals = members
+    .flatMap((broker) => outages.during(broker, { earliest: gap.since, latest: until }))
+    .filter((outage): outage is Removed => !used.has(outage) && isInside(outage, gap))
+    .sort((one, other) => one.removal.time.latest - other.removal.time.latest);
+  const changes: Inferred[] = [];
+  let away: Outage[] = absences;
+  let { leader } = known;
+
+  /** A broker that is back may be in the ISR again at any time. */
+  function noteBack(back: readonly Outage[], latest: number): void {
+    if (back.length === 0) return;
+    away = away.filter((outage) => !back.includes(outage));
+    const earliest = Math.max(
+      gap.since,
+      Math.min(
+        ...back.map(({ ended, removal }) =>
+          ended.earliest < Infinity ? ended.earliest : (removal?.time.latest ?? 0),
+        ),
+      ),
+    );
+    const isr = members.filter((id) => away.every(({ broker }) => broker !== id));
+    changes.push({
+      time: { earliest, latest },
+      after: {
+        ...known,
+        leader: null,
+        isr,
+        isBelowMinIsr: false,
+        isUnderReplicated: isr.length < (gap.replicas ?? members).length,
+      },
+      left: [],
+      joined: back.map((outage) => ({ broker: outage.broker, reason: 'outage', outage })),
+    });
+  }
+
+  for (const outage of removals) {
+    const { broker, removal } = outage;
+    const time = removal.time.latest;
+    noteBack(
+      away.filter(({ ended }) => ended.earliest <= time),
+      until,
+    );
+    away = [...away, outage];
+    const isr = members.filter((id) => away.every((each) => each.broker !== id));
+    const atMost = gap.replicas?.filter((id) => id !== broker && !outages.isAway(id, time)).length;
+    const isOffline = isr.length === 0 && (atMost === 0 || isConfirmed(gap, time, outages));
+    const minimum = Math.min(gap.minIsr ?? 0, gap.replicas?.length ?? 0);
+    if (leader === broker) leader = null;
+    changes.push({
+      time: removal.time,
+      after: {
+        leader: isOffline ? NO_LEADER : leader,
+        isr: known.isr === null && isr.length > 0 ? null : isr,
+        isBelowMinIsr: isr.length > 0 && (atMost ?? Infinity) < minimum,
+        isUnderReplicated: true,
+        mayBeOffline: isr.length === 0 && !isOffline && (known.isr ?? gap.replicas) !== null,
+      },
+      left: [{ broker, reason: 'outage', outage }],
+      joined: [],
+    });
+  }
+  if (next !== undefined) return changes;
+  const { time = Infinity, isr = [] } = gap.lastSeen ?? {};
+  noteBack(
+    away.filter(({ broker }) => isr.includes(broker)),
+    time,
+  );
+  noteBack(
+    away.filter(({ ended }) => ended.earliest < Infinity),
+    Infinity,
+  );
+  return changes;
+}
+
+/** A removal at about the time of the next state is left to that state, which shows whether it came before or after. */
+function isInside(outage: Outage, { since, isBeforeFirst, next, until }: Gap): boolean {
+  const { broker, removal, ended } = outage;
+  if (removal === null) return false;
+  const time = removal.time.latest;
+  const isAfterStart = isBeforeFirst
+    ? showsDeparture(outage) && ended.earliest > since
+    : time > since - CLOCK_SKEW_MS && Math.max(time, ended.earliest) > since + CLOCK_SKEW_MS;
+  const isBack = next?.isr?.includes(broker) === true && ended.earliest <= until + CLOCK_SKEW_MS;
+  return isAfterStart && (time < until - CLOCK_SKEW_MS || (time <= until && (isBack || !next)));
+}
+
+/** Whether later lines show that no other replica took over: there is still no leader, or a broker that was away is elected alone. */
+function isConfirmed({ next, hasFailedElection }: Gap, time: number, outages: Outages): boolean {
+  if (hasFailedElection || next?.leader === NO_LEADER) return true;
+  if (typeof next?.leader !== 'number' || next.isr?.length !== 1 || isFromOutput(next))
+    return false;
+  const outage = outages.latest(next.leader, time);
+  const backAt = outage?.ended.earliest ?? NaN;
+  return backAt > time && Math.abs((next.time ?? NaN) - backAt) <= ELECTED_WITHIN_MS;
+}
