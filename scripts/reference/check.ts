@@ -2,7 +2,7 @@ import { failureDescription } from '../../src/app/features/check/row-texts';
 import { ROWS } from '../../src/check/failures';
 import { limitsOf } from '../../src/check/limits';
 import { ROW_IDS } from '../../src/check/result';
-import { PRODUCTS } from '../../src/check/settings-text/products';
+import { PRODUCTS, SECTIONS } from '../../src/check/settings-text/products';
 import { BROKERS_MAX } from '../../src/core/limits';
 import { code, page, table } from './markdown';
 
@@ -34,6 +34,7 @@ export function checkPage(): string {
       ['Product', 'Source'],
       [...images, ...platforms].map(({ name, source }) => [name, source]),
     ),
+    `Keys do not count in a disabled block, or in the section of a program such as Cruise Control. Beside the brokers’ section, a key in an unknown one only makes its setting uncertain. The sections are from ${SECTIONS.source}.`,
     '## Producer libraries',
     'Two values of acks mean that the default depends on the version of the library.',
     table(

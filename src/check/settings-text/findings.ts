@@ -3,8 +3,9 @@
 
 import type { Finding, Owner } from './facts';
 import { emptyDirOf, generalStatements } from './owners/general';
-import { nodesOf, runsKafka, unconfiguredCluster } from './owners/nodes';
+import { nodesOf, platformNodes, runsKafka } from './owners/nodes';
 import { producersOf } from './owners/producers';
+import { withoutDisabled } from './owners/sections';
 import { skippedOf } from './owners/skipped';
 import { topicsOf } from './owners/topics';
 import { unitsOf, type Unit } from './owners/units';
@@ -34,7 +35,7 @@ function ownersIn(text: string, file: string | null): Owner[] {
   const documents = new Documents();
   const entries = parts.map(({ lines }) => documents.entriesOf(lines));
   if (entries.flat().length > SETTINGS_LIMITS.keys) throw new RangeError('too many keys');
-  const fields = fieldsOf(entries);
+  const fields = withoutDisabled(fieldsOf(entries));
   const units = fields.map(unitsOf);
   if (units.flat().length > SETTINGS_LIMITS.units) throw new RangeError('too many containers');
   const unread = new Set(fields.flat());
@@ -66,7 +67,7 @@ function ownersOfPart(part: Part, units: readonly Unit[], unread: Set<Field>): O
       ...nodesOf(unit, part.name, unread),
     ]),
     ...emptyDirOf(units, code),
-    ...unconfiguredCluster(platform, code),
+    ...platformNodes(platform, code),
     ...producersOf(
       // Properties and code that were pasted beside a Kafka resource are outside its brokers' settings.
       files.flatMap(({ fields, kind }) =>

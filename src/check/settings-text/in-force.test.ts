@@ -410,3 +410,78 @@ test('reads a Terraform variable with “custom” in its name', () => {
 test('spaces around an equals sign do not end a properties file', () => {
   expectInForce('minIsr=2', 'broker.id=1\nlisteners = PLAINTEXT://:9092\nmin.insync.replicas=2');
 });
+
+describe('sections of a document', () => {
+  const VALUES = 'kafka:\n  config:\n    default.replication.factor: 2\n';
+  const CLUSTER = 'kind: KafkaCluster\nspec:\n  readOnlyConfig: default.replication.factor=2\n';
+  const nested = (path: string, line: string) =>
+    [...path.split('/').map((step) => `${step}:`), line]
+      .map((text, depth) => `${'  '.repeat(depth)}${text}\n`)
+      .join('');
+
+  test.each([
+    'cruiseControl',
+    'cruiseControlConfig/clusterConfig',
+    'cp-schema-registry/configurationOverrides',
+    'kminion/config/endToEnd',
+    'monitoring/kafka-ui',
+    'loki/ingester',
+  ])('no key under %s counts or raises a doubt', (section) => {
+    for (const line of [
+      'min.insync.replicas: 2',
+      'default.replication.factor: 1',
+      'topicConfig: { partitions: 1, replicationFactor: 3 }',
+      'sample.store.topic.replication.factor: 3',
+    ]) {
+      expectInForce('replicas=2 minIsr=1', VALUES + nested(section, line));
+      expectInForce(
+        'replicas=2 minIsr=1',
+        CLUSTER + nested(section, line).replace(/^(?=.)/gm, '  '),
+      );
+    }
+  });
+
+  test.each(['auditor', 'auditor/clusterConfig', 'kafkaAuditor/config', 'x/kafka/auditor'])(
+    'beside the brokers’ section, a key under %s only raises a doubt',
+    (section) => {
+      expectInForce('minIsr=1|2', VALUES + nested(section, 'min.insync.replicas: 2'));
+      expectInForce('replicas=2|1', VALUES + nested(`${section}/topic`, 'replicationFactor: 3'));
+    },
+  );
+
+  test.each([
+    'config',
+    'cp-kafka/configurationOverrides',
+    'nodePools/large/config',
+    'spec/brokerConfigGroups/east/config',
+    'all/vars/kafka_custom_properties',
+    'Resources/Shop/Properties/ServerProperties',
+  ])('a key under %s is the brokers’', (section) => {
+    expectInForce('minIsr=2', VALUES + nested(section, 'min.insync.replicas: 2'));
+  });
+
+  const POOLS = 'pools:\n  a:\n    roles: [broker]\n  b:\n    roles: [broker, controller]\n';
+  test.each([
+    ['replicas=1 minIsr=1', 'apiVersion: kafka.banzaicloud.io/v1beta1\nkind: KafkaCluster'],
+    ['minIsr=2', nested('shop/config', 'min.insync.replicas: 2')],
+    ['replicas=1', VALUES + nested('topics/ksql', 'replicationFactor: 1')],
+    ['replicas=1', VALUES + nested('shop/topic', '{ name: a, replicationFactor: 1 }')],
+    ['acks=1', VALUES + nested('loki/kafka/producer', 'acks: 1')],
+    ['controllers=dedicated', `${POOLS}    enabled: false`],
+    ['controllers=dedicated', `Our values\n${POOLS}    enabled: false`],
+    ['controllers=combined', `${POOLS}    enabled: true`],
+    ['controllers=combined', `${POOLS}    enabled: false\n---\npools:\n  b:\n    enabled: true`],
+    ['controllers=combined', `${POOLS}    metrics:\n      enabled: false`],
+    ['zones=1', `${VALUES}  rack:\n    enabled: false\n    topologyKey: zone`],
+    ['replicas=2', `${VALUES}topics:\n- { name: a, enabled: false, replicas: 1 }`],
+    ['minIsr=1', `${VALUES}broker:\n  replicaCount: 0\n  config: min.insync.replicas=2`],
+    ['acks=0', 'spring:\n  kafka:\n    enabled: false\n    producer:\n      acks: 0'],
+  ])('%s in %j', (expected, text) => {
+    expectInForce(expected, text);
+  });
+
+  test('a checked key that does not count is listed as skipped', () => {
+    const text = VALUES + nested('cruiseControl', 'min.insync.replicas: 2');
+    expect(read(text).skipped).toEqual(['min.insync.replicas']);
+  });
+});

@@ -24,6 +24,8 @@ export interface Image extends Product {
 export interface Platform extends Product {
   /** Matches a text that uses it. */
   readonly mark: RegExp;
+  /** Matches a line that defines the brokers, which have the defaults for all that the text does not set. */
+  readonly defines?: RegExp;
   readonly hasDedicatedControllers?: true;
   /** A cluster in the text gets a configuration only through a reference to it. */
   readonly attachment?: { readonly cluster: RegExp; readonly reference: RegExp };
@@ -91,6 +93,22 @@ export const BITNAMI_CHART = {
   replicas: 1,
 };
 
+/** Whose settings a section of a document holds. The patterns are in Kafka's spelling. */
+export const SECTIONS = {
+  source:
+    'values.yaml in bitnami/charts and confluentinc/cp-helm-charts; confluentinc/cp-ansible; KafkaSpec in strimzi/strimzi-kafka-operator; KafkaClusterSpec in banzaicloud/koperator',
+  /** The last word of the brokers' section. */
+  brokers: /^(?:kafka|brokers?|controllers?|kraft|msk)$/,
+  /** The last word of a section whose children have any name, and can hold the brokers' settings. */
+  collections: /^(?:brokers|clusters|pools|groups|hosts|children|environments|resources)$/,
+  /** Words that do not change whose section it is. */
+  neutral:
+    /^(?:\d*|spec|data|values|vars|all|global|common|defaults?|custom|extra|additional|overrides?|conf|cfg|configs?|configurations?|properties|settings|options|env|environment|server|cluster|wide|read|only|topic|template|pod|dev|test|staging|prod|production)$/,
+  /** Programs with replicas or internal topics of their own. */
+  others:
+    /cruise\.?control|schema\.?registry|control\.?center|ksql|kminion|akhq|kafka\.(?:ui|minion)\b|strimzi\.canary|cassandra|scylla|keyspace|\bh?dfs|loki|mimir|cortex|tempo\b|ingester|thanos|solr|rabbit|pulsar|celery/,
+};
+
 /** An image's own script, which turns the environment into Kafka's configuration. */
 export const START_SCRIPTS = {
   source:
@@ -140,6 +158,12 @@ export const PRODUCTS: {
       name: 'Strimzi',
       source: 'strimzi/strimzi-kafka-operator: KafkaConfiguration.java and examples/kafka',
       mark: /\bkafka\.strimzi\.io\//,
+    },
+    {
+      name: 'Koperator',
+      source: 'banzaicloud/koperator: KafkaClusterSpec in api/v1beta1/kafkacluster_types.go',
+      mark: /\bkafka\.banzaicloud\.io\//,
+      defines: /\bkind\W{1,4}KafkaCluster\b/,
     },
     {
       name: 'Confluent for Kubernetes',

@@ -5,7 +5,7 @@ export const settingsText = messages('settings-text', {
   line: (line: Value) => `line ${line}`,
   lineOfFile: (line: Value, file: string) => `line ${line} of ${file}`,
   nothingFound:
-    'None of the checked settings was found. Include a line such as min.insync.replicas=2 or acks=all. Comments do not count.',
+    'None of the checked settings was found. Include a line such as min.insync.replicas=2 or acks=all. Comments, disabled blocks and other programs’ sections do not count.',
   invalidCount: (key: string, place: string, max: Value) =>
     `${key} on ${place} must be a whole number from 1 to ${max} for this check, whose model has at most ${max} brokers.`,
   invalidFlag: (key: string, place: string) => `${key} on ${place} must be true or false.`,

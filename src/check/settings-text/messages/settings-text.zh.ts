@@ -5,7 +5,7 @@ export const settingsText: Translation<typeof english> = {
   line: (line) => `第 ${line} 行`,
   lineOfFile: (line, file) => `${file} 第 ${line} 行`,
   nothingFound:
-    '没有找到任何要检查的配置项。请包含 min.insync.replicas=2 或 acks=all 这样的行。注释不算在内。',
+    '没有找到任何要检查的配置项。请包含 min.insync.replicas=2 或 acks=all 这样的行。注释、已禁用的配置块和其他程序的配置段不算在内。',
   invalidCount: (key, place, max) =>
     `${place}的 ${key} 必须是 1 到 ${max} 的整数才能检查，因为模型最多有 ${max} 个 broker。`,
   invalidFlag: (key, place) => `${place}的 ${key} 必须是 true 或 false。`,

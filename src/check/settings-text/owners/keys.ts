@@ -1,5 +1,6 @@
 import type { Fact } from '../facts';
 import type { Field } from '../syntax/fields';
+import { isOfOtherProgram } from './sections';
 
 const KEYS = {
   'default.replication.factor': 'replicas',
@@ -18,8 +19,6 @@ const ENDING = new RegExp(`(?:^|\\.)(${Object.keys(KEYS).join('|').replaceAll('.
 /** Keys for the internal topics and clients of Kafka and of the tools around it. */
 const INTERNAL =
   /(?:^|\.)(?:offsets?\.(?:topic|commit|syncs)|state\.(?:log|topic)|(?:config|offset|status)\.storage|confluent\.(?!kafka)\w+|metrics?\.(?:reporter|topic)|metadata\.topic|cruise\.control|control\.center|kafkastore|ksql|internal\.topics?|(?:checkpoints|heartbeats)\.topic|deadletterqueue)\./;
-const OTHER_PRODUCT =
-  /cassandra|scylla|keyspace|\bh?dfs|loki|mimir|cortex|tempo\b|ingester|thanos|solr|rabbit|pulsar|celery/;
 const SIMILAR: readonly (readonly [RegExp, keyof typeof KEYS])[] = [
   [/in\.?sync\.?repl|min(?:imum)?\.?(?:isr|(?:in)?\.?sync)/, 'min.insync.replicas'],
   [
@@ -66,13 +65,14 @@ export function similarKey(field: Field): Omit<KnownKey, 'prefix'> | null {
   return key === undefined || isUnrelated(field) ? null : { key, fact: KEYS[key] };
 }
 
-function isUnrelated({ name, word, path }: Field): boolean {
+function isUnrelated(field: Field): boolean {
+  const { name, word } = field;
   return (
     INTERNAL.test(word) ||
     (word.endsWith('replication.factor') &&
       !word.includes('default') &&
       /(?:offsets?\.topic|state\.log|storage|reporter)\.repl/.test(name)) ||
-    path.includes('cruiseControl') ||
-    (OTHER_PRODUCT.test(name) && !/kafka|topic|producer/.test(name))
+    // Any program can have a producer.
+    (isOfOtherProgram(field) && !/(?:kafka|producer|outgoing).*(?:acks|idempot)/.test(name))
   );
 }

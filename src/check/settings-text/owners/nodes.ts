@@ -77,14 +77,6 @@ export function nodesOf(unit: Unit, file: string | null, unread: Set<Field>): Ow
     ];
   });
   if (isContainer && !isNode) return dynamic;
-  if (
-    !isContainer &&
-    /^(?:broker|controller)$/.test(label) &&
-    fields.some(({ name, value }) => name.endsWith(`${label}.replica.count`) && value === '0')
-  ) {
-    for (const field of fields) unread.delete(field);
-    return [];
-  }
 
   // `--override` beats the environment, wherever the file lists it.
   const isOverride = ({ path }: Field) => Number(path.includes('command') || path.includes('args'));
@@ -128,21 +120,16 @@ export function nodesOf(unit: Unit, file: string | null, unread: Set<Field>): Ow
   ];
 }
 
-/** A managed cluster that refers to no configuration has the defaults, whichever configuration the text defines. */
-export function unconfiguredCluster(
-  platform: Platform | undefined,
-  code: readonly Line[],
-): Owner[] {
-  const { cluster, reference } = platform?.attachment ?? {};
-  const line = code.find(({ text }) => cluster?.test(text))?.number;
-  if (line === undefined || code.some(({ text }) => reference?.test(text))) return [];
-  const statement: Statement = {
-    fact: 'unconfigured',
-    key: 'configuration_info',
-    line,
-    value: true,
-  };
-  return [{ scope: 'node', line, statements: [statement] }];
+/** What a platform's own definition of a cluster says about the settings that the text lacks. */
+export function platformNodes(platform: Platform | undefined, code: readonly Line[]): Owner[] {
+  const lineOf = (pattern?: RegExp) => code.find(({ text }) => pattern?.test(text))?.number;
+  const defined = lineOf(platform?.defines);
+  if (defined) return [{ scope: 'shared', line: defined, product: platform?.name, statements: [] }];
+  // A managed cluster that refers to no configuration has the defaults, whichever configuration the text defines.
+  const line = lineOf(platform?.attachment?.cluster);
+  if (line === undefined || lineOf(platform?.attachment?.reference)) return [];
+  const key = 'configuration_info';
+  return [{ scope: 'node', line, statements: [{ fact: 'unconfigured', key, line, value: true }] }];
 }
 
 function isServerFile(name: string, fields: readonly Field[]): boolean {
@@ -152,7 +139,8 @@ function isServerFile(name: string, fields: readonly Field[]): boolean {
   return name.endsWith('.properties') && fields.some(({ key }) => sign.test(key));
 }
 
-function statementOf(field: Field, { image, isContainer }: Unit, unread: Set<Field>): Statement[] {
+function statementOf(field: Field, unit: Unit, unread: Set<Field>): Statement[] {
+  const { image, isContainer } = unit;
   const known = unread.has(field) ? knownKey(field) : null;
   if (known === null || known.key === 'replication.factor') return [];
   const { fact, key } = known;
@@ -160,6 +148,7 @@ function statementOf(field: Field, { image, isContainer }: Unit, unread: Set<Fie
   // A client does not pass a broker's setting on, wherever its configuration lists it.
   if (/\b(?:spring|quarkus|mp\.messaging)\.|\b(?:producer|consumer)(?:\.|$)/.test(known.prefix))
     return [];
+  if (!isContainer && !field.target && unit.isUnplaced(field)) return [];
   if (field.path.some((step) => image?.product?.foreignBlocks?.includes(step))) return [];
   const isEnvironment =
     VARIABLE.test(field.key) ||

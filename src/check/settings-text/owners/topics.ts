@@ -4,6 +4,7 @@ import type { Field } from '../syntax/fields';
 import { BITNAMI_CHART } from '../products';
 import { knownKey } from './keys';
 import { runsKafka } from './nodes';
+import { isOfOtherProgram } from './sections';
 import { IDENTITY, type Unit } from './units';
 
 const CONFIG_BLOCK =
@@ -11,6 +12,7 @@ const CONFIG_BLOCK =
 const GENERIC_STEP =
   /^(?:#\d+|topics?|producer|configs?|properties|settings|spec|min|insync|replication|unclean|leader|election)$/i;
 const INTERNAL_TOPIC = /^(?:__|_confluent|_schemas$)/;
+const TOPIC_FACTS = ['replicas', 'minIsr', 'unclean'];
 const NAME = /^[\w.-]{1,249}$/;
 
 /** The topics of a unit. Takes the fields that it understands out of `unread`. */
@@ -23,10 +25,9 @@ export function topicsOf(unit: Unit, unread: Set<Field>): Owner[] {
   const values = new Map(fields.map(({ name, value }) => [name, value]));
   const child = (block: string, key: string) => values.get(block === '' ? key : `${block}.${key}`);
 
-  const provisioning = (key: string) =>
-    fields.find(({ name }) => name.endsWith(`provisioning.${key}`));
-  const provisionedFactor = provisioning('replication.factor');
-  const isProvisioned = provisioning('enabled')?.value !== 'false';
+  const provisionedFactor = fields.find(({ name }) =>
+    name.endsWith('provisioning.replication.factor'),
+  );
 
   /** The block of the topic that a field belongs to. */
   function blockOf(field: Field): string | null {
@@ -39,7 +40,7 @@ export function topicsOf(unit: Unit, unread: Set<Field>): Owner[] {
       known?.prefix ??
       (/^(?:replicas|replication|partitions)$/.test(word) ? name.slice(0, -word.length - 1) : null);
     if (prefix === null || isBroker || known?.key === 'default.replication.factor') return null;
-    if (known && !['replicas', 'minIsr', 'unclean'].includes(known.fact)) return null;
+    if (known ? !TOPIC_FACTS.includes(known.fact) : isOfOtherProgram(field)) return null;
     const block = prefix
       .replace(/(?<=topic\.)config(?=\.#)/, 'definition')
       .replace(CONFIG_BLOCK, '');
@@ -48,10 +49,13 @@ export function topicsOf(unit: Unit, unread: Set<Field>): Owner[] {
       (block === '' && hasBrokerKeys) ||
       /\bmsk\.configuration\b/.test(block) ||
       child(block, 'default.replication.factor') !== undefined;
+    const hasName = ['name', 'topic', 'topic.name'].some((key) => child(block, key));
     const hasPartitions =
       !isOfBroker &&
-      ['partitions', 'num.partitions', 'partitions.count'].some((key) => child(block, key)) &&
-      ['name', 'topic', 'topic.name'].some((key) => child(block, key));
+      hasName &&
+      ['partitions', 'num.partitions', 'partitions.count'].some((key) => child(block, key));
+    // An unknown program's one topic without a name may be its internal topic.
+    if (!hasName && block.endsWith('.topic') && unit.isUnplaced(field)) return null;
     return /\btopics?\b(?!\.operator)/.test(block) || hasPartitions ? block : null;
   }
 
@@ -76,9 +80,7 @@ export function topicsOf(unit: Unit, unread: Set<Field>): Owner[] {
   const found = [...groups].flatMap(([block, own]): Owner[] => {
     if (block === null) return [];
     const statements = topicStatements(own, unread);
-    const isOfChart = BITNAMI_CHART.topic.test(block);
-    if (isOfChart && !isProvisioned) return [];
-    if (isOfChart && !hasReplicas(statements))
+    if (BITNAMI_CHART.topic.test(block) && !hasReplicas(statements))
       statements.push(...provisionedReplicas(provisionedFactor, own[0]));
     // A command that only reads or writes a topic says nothing about its settings.
     const isDefined = !own[0].target || own.some(({ key }) => key === 'topic exists');
@@ -148,7 +150,7 @@ function topicStatements(fields: readonly Field[], unread: Set<Field>): Statemen
             key: field.path.includes('spec') ? 'spec.replicas' : 'replicas',
           } as const)
         : knownKey(field);
-    if (known === null || !['replicas', 'minIsr', 'unclean'].includes(known.fact)) return [];
+    if (known === null || !TOPIC_FACTS.includes(known.fact)) return [];
     unread.delete(field);
     return say(known.fact, known.key, field);
   });

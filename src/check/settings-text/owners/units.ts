@@ -1,6 +1,7 @@
 import { groupBy } from '../../../core/group-by';
 import { kafkaImageOf, type KafkaImage } from '../release';
 import type { Field } from '../syntax/fields';
+import { unplacedIn } from './sections';
 
 /** The fields of one container, Kubernetes resource, host or file. */
 export interface Unit {
@@ -11,6 +12,8 @@ export interface Unit {
   /** The last key of the unit's path. */
   readonly label: string;
   readonly isContainer: boolean;
+  /** Whether a field is in an unknown section beside that of the brokers. */
+  readonly isUnplaced: (field: Field) => boolean;
   readonly image: (KafkaImage & { readonly field: Field }) | null;
 }
 
@@ -45,6 +48,7 @@ export function unitsOf(fields: readonly Field[]): Unit[] {
     }
     return '';
   };
+  const isUnplaced = unplacedIn(fields);
   return [...groupBy(fields, rootOf)].flatMap(([id, group]) => {
     const isContainer = containers.has(id);
     return (isContainer ? [group] : splitNodes(group)).map((own) => ({
@@ -53,6 +57,7 @@ export function unitsOf(fields: readonly Field[]): Unit[] {
       kind: kinds.get(id) ?? null,
       label: id.slice(id.lastIndexOf('\n') + 1),
       isContainer,
+      isUnplaced,
       image: imageOf(own),
     }));
   });

@@ -46,8 +46,11 @@ export function problemsIn(findings: readonly Finding[]): SettingsProblem[] {
       ),
     ];
   }
-  const saysSomething = ({ scope, statements, isFile }: Finding) =>
-    statements.length > 0 || scope === 'producer' || (scope === 'node' && isFile === false);
+  const saysSomething = ({ scope, statements, isFile, product }: Finding) =>
+    statements.length > 0 ||
+    scope === 'producer' ||
+    (scope === 'node' && isFile === false) ||
+    (scope === 'shared' && product !== undefined);
   if (!findings.some(saysSomething)) return [textError(t().nothingFound)];
   const all = findings.flatMap((finding) => [
     ...finding.statements.flatMap((statement) => flawProblem(statement, finding.file)),

@@ -21,7 +21,7 @@ export class Documents {
     const lineAt = lineFinder(lines);
     const tree = this.parse(text);
     if (tree === null) return propertyEntries(text, path, lineAt) ?? lineEntries(lines, path);
-    return this.flatten(tree, path, lineAt);
+    return this.flatten(tree, path, lineAt).map((entry) => ({ ...entry, isParsed: true }));
   }
 
   private parse(text: string): Tree | null {

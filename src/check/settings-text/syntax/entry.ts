@@ -19,6 +19,8 @@ export interface Entry {
   readonly isFallback?: boolean;
   /** In source code, a bare word is a variable. */
   readonly isCode?: boolean;
+  /** It is from a complete YAML or JSON document, so its path is exact. */
+  readonly isParsed?: boolean | undefined;
 }
 
 export interface Line {

@@ -64,6 +64,7 @@ export function fieldsOf(parts: readonly (readonly Entry[])[]): Field[][] {
       key: entry.key,
       line: entry.line,
       target: entry.target,
+      isParsed: entry.isParsed,
       isCode: entry.isCode ?? false,
       ...valueOrFallback(values[part]?.[index] ?? null),
       word: wordOf(entry.key),
