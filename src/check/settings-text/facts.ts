@@ -12,6 +12,10 @@ export interface Facts extends Omit<CheckSettings, 'controllers'> {
   readonly javaClient: string;
   readonly roles: 'broker' | 'controller' | 'both';
   readonly rack: string;
+  /** The brokers' pods are spread over zones, which makes no broker aware of its rack. */
+  readonly spread: boolean;
+  /** The text has a Kafka chart's values, even if they set nothing that is checked. */
+  readonly chart: boolean;
   readonly zookeeper: boolean;
   readonly tiered: boolean;
   /** The brokers' logs go with their pods. */
@@ -111,6 +115,8 @@ const PARSERS: { readonly [Name in Fact]: (text: string) => Facts[Name] | undefi
   idempotence: flag,
   unclean: flag,
   elr: (text) => (/^\d$/.test(text) ? text !== '0' : undefined),
+  spread: flag,
+  chart: flag,
   zookeeper: flag,
   tiered: flag,
   ephemeral: flag,

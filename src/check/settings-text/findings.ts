@@ -2,7 +2,7 @@
 //         syntax/                       owners/
 
 import type { Finding, Owner } from './facts';
-import { emptyDirOf, generalStatements } from './owners/general';
+import { emptyDirOf, generalStatements, spreadOf } from './owners/general';
 import { nodesOf, platformNodes, runsKafka } from './owners/nodes';
 import { producersOf } from './owners/producers';
 import { withoutDisabled } from './owners/sections';
@@ -55,7 +55,7 @@ function ownersOfPart(part: Part, units: readonly Unit[], unread: Set<Field>): O
   const applications = units.filter((unit) =>
     unit.isContainer ? !runsKafka(unit) : unit.label.includes('.'),
   );
-  return [
+  const owners = [
     ...units.flatMap((unit): Owner[] => [
       {
         scope: 'general',
@@ -79,5 +79,12 @@ function ownersOfPart(part: Part, units: readonly Unit[], unread: Set<Field>): O
       unread,
     ),
     ...applications.flatMap(({ fields }) => producersOf(fields, [], unread)),
+  ];
+  return [
+    ...owners,
+    ...spreadOf(
+      units.flatMap(({ fields }) => fields),
+      owners,
+    ),
   ];
 }

@@ -454,6 +454,7 @@ describe('sections of a document', () => {
     'cp-kafka/configurationOverrides',
     'nodePools/large/config',
     'spec/brokerConfigGroups/east/config',
+    'spec/brokerConfigGroups/default/config',
     'all/vars/kafka_custom_properties',
     'Resources/Shop/Properties/ServerProperties',
   ])('a key under %s is the brokers’', (section) => {
@@ -483,5 +484,53 @@ describe('sections of a document', () => {
   test('a checked key that does not count is listed as skipped', () => {
     const text = VALUES + nested('cruiseControl', 'min.insync.replicas: 2');
     expect(read(text).skipped).toEqual(['min.insync.replicas']);
+  });
+});
+
+describe('pods that are spread over zones', () => {
+  const ZONE = '[{ topologyKey: topology.kubernetes.io/zone }]';
+  const SPREAD = `topologySpreadConstraints: ${ZONE}`;
+  const pods = (image: string) =>
+    `${BROKER}---\nkind: StatefulSet\nspec:\n  template:\n    spec:\n      ${SPREAD}\n      containers:\n      - image: ${image}\n        env: [{ name: KAFKA_DEFAULT_REPLICATION_FACTOR, value: 3 }]`;
+  test.each([
+    ['zones=3|1', `${KAFKA_RESOURCE}    template: { pod: { ${SPREAD} } }`],
+    ['zones=3|1', `${KAFKA_RESOURCE}    affinity: { podAntiAffinity: { required: ${ZONE} } }`],
+    ['zones=3|1', `defaultReplicationFactor: 3\n${SPREAD}`],
+    ['zones=3|1', pods(APACHE)],
+    ['zones=1', pods('shop:1')],
+    ['zones=1', `${KAFKA_RESOURCE}    affinity: { podAffinity: { required: ${ZONE} } }`],
+    [
+      'zones=1',
+      `${KAFKA_RESOURCE}    ${SPREAD.replace(/topology\.\S+/, 'kubernetes.io/hostname')}`,
+    ],
+    ['zones=1', `${KAFKA_RESOURCE}  zookeeper: { template: { pod: { ${SPREAD} } } }`],
+    ['zones=2', `a: { broker.rack: a }\nb: { broker.rack: b }\n${SPREAD}`],
+  ])('%s in %j', (expected, text) => {
+    expectInForce(expected, text);
+  });
+});
+
+describe('a chart’s values that leave the defaults alone', () => {
+  const HELM = 'helm upgrade --install shop bitnami/kafka';
+  test.each([
+    ['replicas=1 minIsr=1 unclean=false', HELM],
+    [
+      'kafka=3.8 replicas=1',
+      `${HELM} \\\n --set image.tag=3.8.1-debian-12-r0,controller.replicaCount=3`,
+    ],
+    [
+      'replicas=3 minIsr=2',
+      `${HELM} --set defaultReplicationFactor=3,config.min.insync.replicas=2`,
+    ],
+    [
+      'minIsr=2',
+      `${HELM} --set controller.replicaCount=3 --set extraConfig="${BROKER.split('\n')[1]}"`,
+    ],
+    ['kafka=3.8 unclean=false|true', `${HELM} -f a.yaml --set image.tag=3.8.1`],
+    ['unclean=false|true', `${HELM} --set controller.replicaCount=3 \\\n --values a.yaml`],
+    ['replicas=1|3', 'kafka:\n  replicaCount: 3'],
+    ['replicas=1|3', 'listeners:\n  interbroker:\n    protocol: PLAINTEXT'],
+  ])('%s in %j', (expected, text) => {
+    expectInForce(expected, text);
   });
 });

@@ -91,6 +91,8 @@ export const BITNAMI_CHART = {
   source: 'bitnami/charts: provisioning.replicationFactor in bitnami/kafka/README.md',
   topic: /\bprovisioning\.topics\.#\d+(?:\.name)?$/,
   replicas: 1,
+  /** Matches `name=value` for the keys that show its values. */
+  keys: /(?:^|\bkafka\.)(?:kraft\.enabled|auth\.client\.protocol|listeners\.(?:client|interbroker)\.protocol|(?:broker|controller)\.replica\.count)=|\bkafka\.replica\.count=/,
 };
 
 /** Whose settings a section of a document holds. The patterns are in Kafka's spelling. */
@@ -158,6 +160,12 @@ export const PRODUCTS: {
       name: 'Strimzi',
       source: 'strimzi/strimzi-kafka-operator: KafkaConfiguration.java and examples/kafka',
       mark: /\bkafka\.strimzi\.io\//,
+    },
+    {
+      name: 'Bitnami’s chart',
+      source: 'bitnami/charts: values.yaml and templates in bitnami/kafka',
+      mark: /\bhelm .{0,300}\bbitnami\w*\/kafka\b/,
+      defines: /^(?!.*\s(?:-f|--values)\b).{0,80}\bhelm (?:install|upgrade) /,
     },
     {
       name: 'Koperator',

@@ -62,6 +62,8 @@ export const settingsText = messages('settings-text', {
   unconfigured: (place: string) =>
     `The cluster on ${place} refers to no configuration (configuration_info), so Amazon MSK’s defaults apply.`,
   noZoneCount: 'The text does not show how many zones the brokers are in.',
+  spreadWithoutRacks: (place: string) =>
+    `The rule on ${place} spreads the pods over zones, but the text does not show over how many. Without broker.rack, Kafka can also put all replicas of a partition in one zone if that zone has enough brokers.`,
   noProducer: (key: string) =>
     `The text does not set ${key}, and its default depends on the client library.`,
   acksByVersion: (client: string) =>

@@ -48,6 +48,8 @@ export const settingsText: Translation<typeof english> = {
   unconfigured: (place) =>
     `${place}的集群没有引用任何配置（configuration_info），所以适用 Amazon MSK 的默认值。`,
   noZoneCount: '文本没有说明 broker 分布在几个可用区。',
+  spreadWithoutRacks: (place) =>
+    `${place}的规则把 pod 分散到多个可用区，但文本没有说明有几个。如果没有 broker.rack，只要某个可用区的 broker 足够多，Kafka 也可能把一个分区的所有副本都放在该可用区。`,
   noProducer: (key) => `文本没有设置 ${key}，而其默认值取决于客户端库。`,
   acksByVersion: (client) => `acks 的默认值取决于库（${client}）的版本：3.0 之前为 1，此后为 all。`,
   idempotenceByVersion: (client) => `默认值取决于库（${client}）的版本：3.0 之前不启用幂等。`,

@@ -1,10 +1,12 @@
 import { SETTING_MAX } from '../../settings';
 import { say, type Fact, type Owner, type Statement } from '../facts';
 import { groupBy } from '../../../core/group-by';
+import { BITNAMI_CHART } from '../products';
 import { releaseOf } from '../release';
 import type { Line } from '../syntax/entry';
 import type { Field } from '../syntax/fields';
 import { runsKafka } from './nodes';
+import { isOfBrokers } from './sections';
 import type { Unit } from './units';
 
 const LOG_DIRECTORY = /(?:kafka|kraft|data)/;
@@ -36,6 +38,7 @@ const SWITCHES: readonly (readonly [RegExp, Fact, string])[] = [
   ],
   [new RegExp(String.raw`\btmpfs(?:\.#\d+)?=.*${LOG_DIRECTORY.source}`), 'ephemeral', 'tmpfs'],
   [/\bkraft\.enabled=false$/, 'zookeeper', 'kraft.enabled'],
+  [BITNAMI_CHART.keys, 'chart', 'values'],
 ];
 const SUBNETS = /^(.*\b(?:client\.subnets|subnet\.ids))(\.#\d+)?/;
 
@@ -156,4 +159,23 @@ export function emptyDirOf(units: readonly Unit[], code: readonly Line[]): Owner
       statements: [{ fact: 'ephemeral', key: 'emptyDir', line, value: true }],
     },
   ];
+}
+
+/** A rule that keeps the brokers' pods in different zones. `owners` are those of the same document. */
+export function spreadOf(fields: readonly Field[], owners: readonly Owner[]): Owner[] {
+  const rule = fields.find(({ key, value, path }) => {
+    if (key !== 'topologyKey' || !value?.endsWith('zone') || path.includes('podAffinity'))
+      return false;
+    const end = path.findIndex((step) => /affinity|spread/i.test(step));
+    return isOfBrokers(end < 0 ? path : path.slice(0, end));
+  });
+  const showsBrokers = owners.some(
+    ({ scope, statements }) =>
+      scope === 'node' ||
+      scope === 'shared' ||
+      statements.some(({ fact }) => fact === 'roles' || fact === 'chart'),
+  );
+  return rule && showsBrokers
+    ? [{ scope: 'general', line: rule.line, statements: say('spread', rule.key, rule, 'true') }]
+    : [];
 }

@@ -49,7 +49,7 @@ export function isOfBrokers(path: readonly string[]): boolean {
     index < 0 ||
     path.some((step) => /server.?properties$/i.test(step)) ||
     SECTIONS.brokers.test(words[index] ?? '') ||
-    SECTIONS.collections.test(words[index - 1] ?? '')
+    [words[index], words[index - 1]].some((word = '') => SECTIONS.collections.test(word))
   );
 }
 

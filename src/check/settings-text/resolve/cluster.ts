@@ -3,7 +3,7 @@
 // What is assumed where the text is silent:
 // - The version is uncertain: 4.4 (3.9 with ZooKeeper) or 3.6. A protocol version is a lower bound.
 // - ELR is off before 4.1, and uncertain from then on, because an upgrade does not enable it.
-// - There is one zone. That is uncertain if racks are on but not listed, or if the text shows no broker.
+// - There is one zone. That is uncertain if racks are on but not listed, pods are spread, or the text shows no broker.
 // - The controllers are uncertain, but dedicated with ZooKeeper and on the platforms that products.ts marks.
 
 import { isAtLeast, SETTING_MAX, type CheckSettings } from '../../settings';
@@ -16,6 +16,7 @@ import {
   doubted,
   lastOfEach,
   leastSafe,
+  placeText,
   statementsOn,
   unknown,
   USUAL,
@@ -101,6 +102,10 @@ export function rackZonesOf(findings: readonly Finding[], replicas: number): Val
   );
   const statements = others.flatMap((finding) => statementsOn(finding, 'rack'));
   const showsBrokers = others.some(({ scope }) => scope === 'node' || scope === 'shared');
+  const spread = allRead(findings, 'spread')[0]?.origin;
+  const assumed = byDefault(Math.min(replicas, USUAL.zones[0]));
+  if (statements.length === 0 && spread?.kind === 'read')
+    return doubted(assumed, [1], t().spreadWithoutRacks(placeText(spread.place)));
   if (statements.length === 0)
     return doubted(byDefault(1), showsBrokers ? [] : [USUAL.zones[0]], t().noZoneCount);
   const racks = allRead(others, 'rack');
@@ -108,7 +113,7 @@ export function rackZonesOf(findings: readonly Finding[], replicas: number): Val
   const count = Math.min(new Set(racks.map(({ value }) => value)).size, SETTING_MAX.zones);
   const showsSeveral = count > 1 || (brokers.length > 1 && racks.length > 1);
   if (racks[0] === undefined || !showsSeveral || racks.length < statements.length)
-    return doubted(byDefault(Math.min(replicas, USUAL.zones[0])), [1], t().noZoneCount);
+    return doubted(assumed, [1], t().noZoneCount);
   return doubted(
     { value: count, origin: racks[0].origin, alternatives: [] },
     racks.length < brokers.length ? [1] : [],

@@ -19,6 +19,7 @@ const MENTION =
 /** A call whose arguments, which may have no names, go on in the next lines. */
 const OPEN_TOPIC = /\bNewTopic\([^()]{0,200}$/;
 const TOPIC_CALL = /\b(?:new )?NewTopic(?:::new)?\(|\bTopicBuilder ?\.name\(/g;
+const HELM = /\bhelm (?:install|upgrade) /;
 const JOINED_MAX = 200;
 
 /** Without comments, and with each continued line joined to its start. */
@@ -87,11 +88,16 @@ export function lineEntries(lines: readonly Line[], outer: readonly string[] = [
     const text = body.replace(/\ssynonyms=\{.*/, '');
     const isCode = CODE.test(text);
     const phrases = phrasesIn(text);
+    const isHelm = HELM.test(text);
     const assignments = opens
       ? []
       : assignmentsIn(
           text,
-          (key, start) => (key === first && start < 9) || RELEVANT.test(key) || key === 'default',
+          (key, start) =>
+            (key === first && start < 9) ||
+            RELEVANT.test(key) ||
+            key === 'default' ||
+            (isHelm && key.includes('.')),
         );
     const mentions = mentionsIn(
       text,
