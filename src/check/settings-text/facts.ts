@@ -10,6 +10,9 @@ export interface Facts extends Omit<CheckSettings, 'controllers'> {
   /** The protocol or metadata version. The brokers are at least as new. */
   readonly protocol: string;
   readonly javaClient: string;
+  /** The replicas and the minimum of `__consumer_offsets`. */
+  readonly offsetsReplicas: number;
+  readonly offsetsMinIsr: number;
   readonly roles: 'broker' | 'controller' | 'both';
   readonly rack: string;
   /** The brokers' pods are spread over zones, which makes no broker aware of its rack. */
@@ -41,6 +44,8 @@ export interface Statement<Name extends Fact = Fact> {
   readonly line: number;
   readonly value?: Facts[Name];
   readonly isFallback?: boolean;
+  /** The text has 0, which this library would replace with its default. `value` is the likelier of the two. */
+  readonly reinterpreted?: { readonly by: string; readonly other: Facts[Name] };
   readonly flaw?: Flaw;
 }
 
@@ -80,6 +85,8 @@ export interface Finding extends Owner {
   readonly file: string | null;
 }
 
+export const OFFSETS_KEY = 'offsets.topic.replication.factor';
+
 const ACKS_NAMES = new Map(
   PRODUCTS.clients.flatMap(({ constants = {} }) =>
     Object.entries(constants).map(([name, acks]) => [name.toLowerCase(), acks] as const),
@@ -99,6 +106,8 @@ const PARSERS: { readonly [Name in Fact]: (text: string) => Facts[Name] | undefi
   javaClient: version,
   replicas: count(SETTING_MAX.replicas),
   minIsr: count(SETTING_MAX.minIsr),
+  offsetsReplicas: count(Infinity),
+  offsetsMinIsr: count(Infinity),
   zones: count(SETTING_MAX.zones),
   rack: (text) => (/^\w[\w./ -]*$|^\/[\w/-]+$/.test(text) ? text : undefined),
   roles(text) {

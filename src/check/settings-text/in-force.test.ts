@@ -534,3 +534,73 @@ describe('a chart’s values that leave the defaults alone', () => {
     expectInForce(expected, text);
   });
 });
+
+describe('a value that its library may reinterpret', () => {
+  const writer = (acks: string) =>
+    `w := kafka.NewWriter(kafka.WriterConfig{RequiredAcks: ${acks}})`;
+  test.each([
+    ['acks=all|0', writer('0')],
+    ['acks=all|0', writer('int(kafka.RequireNone)')],
+    ['acks=all|0', `a := &kafka.Writer{RequiredAcks: kafka.RequireAll}\n${writer('0')}`],
+    ['acks=1', writer('1')],
+    ['acks=0|all', 'w := kafka.NewWriter(kafka.WriterConfig{})\nw.RequiredAcks = 0'],
+    ['acks=0|all', 'c := queue.Config{RequiredAcks: 0}'],
+    ['acks=0', 'w := &kafka.Writer{RequiredAcks: 0}'],
+    ['acks=0', 'c := sarama.NewConfig()\nc.Producer.RequiredAcks = 0'],
+  ])('%s in %j', (expected, text) => {
+    expectInForce(expected, text);
+  });
+
+  test('is asked about with its line', () => {
+    expect(JSON.stringify(read(`\n${writer('0')}`).origins.acks)).toMatch(/line 2.*NewWriter/);
+  });
+});
+
+describe('__consumer_offsets', () => {
+  const factor = (count: number) => `offsets.topic.replication.factor=${count}\n`;
+  const described = (configs: string) =>
+    `Topic: __consumer_offsets PartitionCount: 50 ReplicationFactor: 1 Configs: ${configs}`;
+  const [BLOCKED, ALONE] = [/no consumer group can join/, /only one replica/];
+  const warnings = (text: string, kafka: string) =>
+    read(text, { given: { kafka } })
+      .problems.map(({ message }) => message)
+      .filter((message) => message.includes('__consumer_offsets'));
+
+  test.each([
+    [BROKER + factor(1), '3.6', [BLOCKED]],
+    [BROKER + factor(1), '3.7', [ALONE]],
+    [
+      `${BROKER}${factor(1)}Topic: a ReplicationFactor: 3 Configs: min.insync.replicas=1`,
+      '3.6',
+      [BLOCKED],
+    ],
+    [compose(APACHE, MINIMUM, 'KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1'), '3.6', [BLOCKED]],
+    [BROKER + described('cleanup.policy=compact'), '3.6', [BLOCKED]],
+    [BROKER + described('min.insync.replicas=1'), '3.6', [ALONE]],
+    [BROKER + factor(1) + described('').replace('Factor: 1', 'Factor: 3'), '3.6', []],
+    [BROKER + factor(2), '3.6', []],
+    [BROKER + factor(9), '3.6', []],
+    [`broker.id=1\n${factor(1)}`, '3.6', []],
+  ])('%j in Kafka %s', (text, kafka, expected) => {
+    expect(warnings(text, kafka)).toEqual(
+      expected.map((each) => expect.stringMatching(each) as unknown),
+    );
+    expect(read(text).skipped).not.toContain('offsets.topic.replication.factor');
+  });
+});
+
+test.each([
+  ['zones=3 replicas=3 minIsr=2', 9, 'var.subnets'],
+  ['zones=2 replicas=2 minIsr=1', 4, 'var.subnets'],
+  ['zones=3|2', 6, 'var.subnets'],
+  ['zones=2', 6, '[a, b]'],
+])('Amazon MSK has %s with %i brokers in %s', (expected, brokers, subnets) => {
+  expectInForce(
+    expected,
+    msk(`  number_of_broker_nodes = ${brokers}\n  client_subnets = ${subnets}`),
+  );
+});
+
+test('Koperator’s ZooKeeper addresses settle the controllers', () => {
+  expectInForce('controllers=dedicated', 'kind: KafkaCluster\nspec:\n  zkAddresses: [a]');
+});

@@ -62,10 +62,13 @@ export interface Client extends Product {
   readonly acks: readonly [Acks, Acks?];
   /** The default with acks=all. */
   readonly idempotence: boolean;
+  /** It cannot tell 0 under this key from no value, and then uses its default. */
+  readonly zeroIsUnset?: string;
   /** The library's names for the values of acks. */
   readonly constants?: Readonly<Record<string, Acks>>;
 }
 
+const KAFKA_GO_ACKS = { RequireNone: '0', RequireOne: '1', RequireAll: 'all' } as const;
 const PLAIN_VARIABLES = /^KAFKA_(?!CFG_)/;
 
 const propertiesIn = ({ source }: RegExp) =>
@@ -270,7 +273,7 @@ export const PRODUCTS: {
       creates: /\bkafka\w{0,2}\.Writer\{/,
       acks: ['0'],
       idempotence: false,
-      constants: { RequireNone: '0', RequireOne: '1', RequireAll: 'all' },
+      constants: KAFKA_GO_ACKS,
     },
     {
       name: 'kafka-go NewWriter',
@@ -279,6 +282,8 @@ export const PRODUCTS: {
       creates: /\.WriterConfig\{/,
       acks: ['all'],
       idempotence: false,
+      zeroIsUnset: 'RequiredAcks',
+      constants: KAFKA_GO_ACKS,
     },
     {
       name: 'franz-go',

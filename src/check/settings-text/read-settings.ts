@@ -9,7 +9,7 @@ import { settingsText as t } from './messages/settings-text';
 import { inheritedValue } from './resolve/brokers';
 import { producersOf, topicsOf } from './resolve/candidates';
 import { controllersOf, elrOf, managedZonesOf, rackZonesOf, versionOf } from './resolve/cluster';
-import { problemsIn, textError, type SettingsProblem } from './resolve/problems';
+import { offsetsWarning, problemsIn, textError, type SettingsProblem } from './resolve/problems';
 import {
   allRead,
   asGiven,
@@ -102,9 +102,11 @@ export function resolveSettings(
     elr,
   };
 
-  const problems = [...problemsIn(findings), ...warningsOn(values)].filter(
-    ({ setting }) => setting === null || given[setting] === undefined,
-  );
+  const problems = [
+    ...problemsIn(findings),
+    ...offsetsWarning(findings, { ...values, minIsr: inherited.minIsr }),
+    ...warningsOn(values),
+  ].filter(({ setting }) => setting === null || given[setting] === undefined);
   if (choices.topic !== undefined && topics.chosen !== choices.topic)
     problems.push(textError(t().unknownTopic(choices.topic)));
   if (choices.producer !== undefined && producers.chosen !== choices.producer)

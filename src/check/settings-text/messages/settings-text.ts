@@ -33,6 +33,12 @@ export const settingsText = messages('settings-text', {
     `${key} on ${place} may take its value from somewhere else.`,
   fallback: (key: string, place: string) =>
     `${key} on ${place} has this value only while its variable is not set.`,
+  reinterpreted: (key: string, place: string, library: string) =>
+    `${key} on ${place} is 0, but ${library} takes 0 to mean that no value is set, and uses its default instead.`,
+  consumersBlocked: (place: string, replicas: Value, minIsr: Value) =>
+    `The replication factor of __consumer_offsets is ${replicas} (${place}), but its min.insync.replicas is ${minIsr}. Before Kafka 3.7, no consumer group can join or commit offsets with these values. Give that topic more replicas.`,
+  oneOffsetsReplica: (place: string) =>
+    `__consumer_offsets gets only one replica (${place}). While a broker is down, the consumer groups that it coordinates cannot join or commit offsets. Give that topic more replicas.`,
   similar: (key: string, place: string) =>
     `The key on ${place} resembles ${key}, but may not be in force.`,
   partlySet: (key: string, place: string) =>

@@ -28,6 +28,12 @@ export const settingsText: Translation<typeof english> = {
   namedAt: (name, place) => `${name}（${place}）`,
   variable: (key, place) => `${place}的 ${key} 可能从别处取值。`,
   fallback: (key, place) => `${place}的 ${key} 只有在其变量未设置时才取这个值。`,
+  reinterpreted: (key, place, library) =>
+    `${place}的 ${key} 是 0，但 ${library} 会把 0 当作未设置，并改用其默认值。`,
+  consumersBlocked: (place, replicas, minIsr) =>
+    `__consumer_offsets 的副本因子是 ${replicas}（${place}），而它的 min.insync.replicas 是 ${minIsr}。在 Kafka 3.7 之前，这样的取值会使任何消费者组都无法加入或提交 offset。请为该 topic 增加副本。`,
+  oneOffsetsReplica: (place) =>
+    `__consumer_offsets 只有一个副本（${place}）。某个 broker 宕机期间，由它协调的消费者组无法加入或提交 offset。请为该 topic 增加副本。`,
   similar: (key, place) => `${place}的配置项很像 ${key}，但未必生效。`,
   partlySet: (key, place) => `${place}设置了 ${key}，但文本没有表明它对每个节点都生效。`,
   notDescribed: 'broker 设置了最小值，但 topic 的描述里没有列出。',

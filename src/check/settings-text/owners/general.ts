@@ -1,5 +1,5 @@
 import { SETTING_MAX } from '../../settings';
-import { say, type Fact, type Owner, type Statement } from '../facts';
+import { OFFSETS_KEY, say, type Fact, type Owner, type Statement } from '../facts';
 import { groupBy } from '../../../core/group-by';
 import { BITNAMI_CHART } from '../products';
 import { releaseOf } from '../release';
@@ -19,13 +19,14 @@ const RULES: readonly (readonly [RegExp, Fact, string, (string | null)?])[] = [
   [/(?:^|\bkafka\.)rack\.topology\.key$/, 'rack', 'rack.topologyKey', null],
   [/\brack\.assignment\.|\brack\.command$/, 'rack', 'rackAssignment', null],
   [
-    /\bzookeeper\.connect$|\b(?:spec|dependencies)\.zookeeper\./,
+    /\bzookeeper\.connect$|\b(?:spec|dependencies)\.(?:zookeeper\.|zk\.addresses)/,
     'zookeeper',
     'zookeeper.connect',
     'true',
   ],
   // Kafka 0.9 removed this key, but it stays in files that were copied.
   [/\breplica\.lag\.max\.messages$/, 'protocol', 'replica.lag.max.messages', '0.10'],
+  [/\boffsets\.topic\.replication\.factor$/, 'offsetsReplicas', OFFSETS_KEY],
   [/\barchive$/, 'tools', 'image'],
 ];
 /** The same where only one value says something. The pattern is matched against `name=value`. */
@@ -113,7 +114,7 @@ function tmpfsVolumes(fields: readonly Field[]): Statement[] {
     .flatMap((field) => say('ephemeral', 'tmpfs', field, 'true'));
 }
 
-/** Amazon MSK needs each subnet to be in another zone. */
+/** Amazon MSK needs two or three subnets in different zones, and the same number of brokers in each. */
 function managedStatements(fields: readonly Field[]): Statement[] {
   const tiered = fields.find(({ word, value }) =>
     word === 'storage.mode' ? value !== 'LOCAL' : /\.tiered$|^express\./.test(value ?? ''),
@@ -143,7 +144,19 @@ function managedStatements(fields: readonly Field[]): Statement[] {
       );
     },
   );
-  return [...zones, ...(tiered ? say('tiered', 'storage_mode', tiered, 'true') : [])];
+  const byBrokers = fields
+    .filter(({ word, isFallback }) => word.endsWith('number.of.broker.nodes') && !isFallback)
+    .flatMap((field) => {
+      const fitting = [2, 3].filter((count) => Number(field.value) % count === 0);
+      return fitting.length === 1
+        ? say('zones', 'number_of_broker_nodes', field, fitting.join())
+        : [];
+    });
+  const isOpen = byBrokers.length > 0 && zones.every(({ flaw }) => flaw);
+  return [
+    ...(isOpen ? byBrokers : zones),
+    ...(tiered ? say('tiered', 'storage_mode', tiered, 'true') : []),
+  ];
 }
 
 /** A broker's pod that has an `emptyDir` and no persistent volume. */

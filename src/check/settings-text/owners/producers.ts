@@ -93,8 +93,19 @@ function producer(
     product: client?.name,
     name,
     line,
-    statements: settings.map(({ statement }) => statement),
+    statements: settings.map((setting) => asLibraryReads(setting, client)),
   };
+}
+
+/** Code that shows no library may use any. An assignment to a member may come after the library has read its options. */
+function asLibraryReads({ field, statement }: Setting, client: Client | undefined): Statement {
+  const library = (client ? [client] : PRODUCTS.clients).find(
+    ({ zeroIsUnset }) => zeroIsUnset === field.key.split('.').at(-1),
+  );
+  if (library === undefined || statement.value !== '0') return statement;
+  const [byDefault] = library.acks;
+  const [value, other] = client?.zeroIsUnset === field.key ? [byDefault, '0'] : ['0', byDefault];
+  return { ...statement, value, reinterpreted: { by: library.name, other } };
 }
 
 function plainProducers(settings: readonly Setting[]): Owner[] {

@@ -119,7 +119,21 @@ export function topicsOf(unit: Unit, unread: Set<Field>): Owner[] {
     if (known.prefix.endsWith('provisioning')) return [];
     return [{ scope: 'topics', line: field.line, statements: say('replicas', known.key, field) }];
   });
-  return [...topics, ...others].filter(({ name = '' }) => !INTERNAL_TOPIC.test(name));
+  return [...topics, ...others].flatMap((topic) => {
+    if (topic.name === '__consumer_offsets') return offsetsTopic(topic);
+    return INTERNAL_TOPIC.test(topic.name ?? '') ? [] : topic;
+  });
+}
+
+/** It is never the topic that is checked, but every consumer group depends on it. */
+function offsetsTopic({ line, statements }: Owner): Owner {
+  const own = statements
+    .filter(({ fact }) => fact !== 'unclean')
+    .map((each): Statement => ({
+      ...each,
+      fact: each.fact === 'minIsr' ? 'offsetsMinIsr' : 'offsetsReplicas',
+    }));
+  return { scope: 'general', line, statements: own };
 }
 
 function hasReplicas(statements: readonly Statement[]): boolean {

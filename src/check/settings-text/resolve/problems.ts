@@ -1,8 +1,8 @@
-import { SETTING_MAX, type SettingName } from '../../settings';
-import type { Fact, Finding, Statement } from '../facts';
+import { isAtLeast, SETTING_MAX, type SettingName } from '../../settings';
+import { OFFSETS_KEY, type Fact, type Finding, type Statement } from '../facts';
 import { groupBy } from '../../../core/group-by';
 import { settingsText as t } from '../messages/settings-text';
-import { placeText, statementsOn } from './value';
+import { allRead, placeText, possible, statementsOn, type Values } from './value';
 import { number } from '../../../i18n/format';
 import { SETTINGS_LIMITS } from '../limits';
 
@@ -67,6 +67,26 @@ export function problemsIn(findings: readonly Finding[]): SettingsProblem[] {
   return [...groupBy(unique, ({ severity, setting }) => `${severity} ${setting}`).values()].flatMap(
     (group) => group.slice(0, PROBLEMS_MAX),
   );
+}
+
+/** The topic has the brokers' minimum unless it sets its own, and coordinators write to it with acks=all. */
+export function offsetsWarning(
+  findings: readonly Finding[],
+  { kafka, replicas, minIsr }: Values,
+): SettingsProblem[] {
+  const all = allRead(findings, 'offsetsReplicas');
+  // The brokers' key only applies when the topic is created.
+  const ofTopic = all.filter(({ origin }) => origin.kind === 'read' && origin.key !== OFFSETS_KEY);
+  const [fewest] = (ofTopic.length > 0 ? ofTopic : all).toSorted((a, b) => a.value - b.value);
+  if (fewest?.origin.kind !== 'read') return [];
+  const place = placeText(fewest.origin.place);
+  const minimum = (allRead(findings, 'offsetsMinIsr').at(-1) ?? minIsr).value;
+  const warning = (message: string) => [{ severity: 'warning', setting: null, message } as const];
+  if (fewest.value < minimum && possible(kafka).some((version) => !isAtLeast(version, '3.7')))
+    return warning(t().consumersBlocked(place, fewest.value, minimum));
+  return fewest.value === 1 && Math.max(replicas.value, minimum) > 1
+    ? warning(t().oneOffsetsReplica(place))
+    : [];
 }
 
 function flawProblem({ fact, key, line, flaw }: Statement, file: string | null): SettingsProblem[] {

@@ -132,12 +132,13 @@ export function lastOfEach<Name extends Fact & SettingName>(
     const place = { file: finding.file, line };
     const value = last.value as CheckSettings[Name] | undefined;
     if (value === undefined) return unknown(name, t().variable(key, placeText(place)));
+    const read = { value, origin: { kind: 'read', key, place }, alternatives: [] } as const;
+    if (last.reinterpreted) {
+      const { by, other } = last.reinterpreted;
+      return doubted(read, [other as typeof value], t().reinterpreted(key, placeText(place), by));
+    }
     const weaker = USUAL[name].filter((usual) => safety(name, usual) < safety(name, value));
-    return doubted(
-      { value, origin: { kind: 'read', key, place }, alternatives: [] },
-      last.isFallback ? weaker : [],
-      t().fallback(key, placeText(place)),
-    );
+    return doubted(read, last.isFallback ? weaker : [], t().fallback(key, placeText(place)));
   });
 }
 
