@@ -1,6 +1,11 @@
 import { describeTopicConfigs, describeTopics, has, viaBroker } from '../input/kafka-tools';
-import type { RowId } from './result';
-import type { Alternatives, CheckSettings, SettingName } from './settings';
+import type { Dependence, RowId, RowResult } from './result';
+import {
+  rejectsEveryWrite,
+  type Alternatives,
+  type CheckSettings,
+  type SettingName,
+} from './settings';
 
 const topicConfig = (key: string) => (kafka: string) => {
   const command = describeTopicConfigs(kafka, '--entity-name TOPIC');
@@ -28,6 +33,29 @@ export function uncertainNames(alternatives: Alternatives): readonly SettingName
   return (Object.keys(SETTLING_COMMANDS) as SettingName[]).filter(
     (name) => alternatives[name] !== undefined,
   );
+}
+
+/**
+ * The uncertain settings that are worth a question, given the rows that have been searched. A row names the fewest settings
+ * that turn it, so each of them matters. Others that matter come up in the search that follows an answer.
+ */
+export function decidingNames(
+  settings: CheckSettings,
+  alternatives: Alternatives,
+  rows: readonly { result: Pick<RowResult, 'verdict'> | null; dependence: Dependence | null }[],
+): readonly SettingName[] {
+  const mayTurnRow = (name: SettingName) =>
+    rows.some(({ result, dependence }) =>
+      dependence?.kind === 'depends'
+        ? name in dependence.change
+        : dependence?.kind === 'unfinished' || result?.verdict === 'unfinished',
+    );
+  // The search leaves out clusters that accept no write.
+  const decidesWrites = (name: SettingName) =>
+    alternatives[name]?.some(
+      (value) => rejectsEveryWrite({ ...settings, [name]: value }) !== rejectsEveryWrite(settings),
+    ) === true;
+  return uncertainNames(alternatives).filter((name) => mayTurnRow(name) || decidesWrites(name));
 }
 
 const DISKS_SURVIVE: readonly RowId[] = [

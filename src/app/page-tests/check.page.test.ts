@@ -71,7 +71,9 @@ test('an uncertain value is asked about, and keeps its rows from being green, al
   await expectText('check-question', 'Which acks does your producer use?');
   await click(button('acks=all', 'check-question'));
   await expect.poll(row('one-crash')).toContain('✓ No loss was found');
-  await click(button('Idempotence on', 'check-question'));
+  // Idempotence stays uncertain, and changes no verdict.
+  await expect.poll(() => document.querySelector('[data-status="finished"]')).not.toBeNull();
+  expect(await field('Idempotence')).toHaveAccessibleDescription('Uncertain');
   await expectAbsent('check-question');
 });
 

@@ -137,7 +137,7 @@
   />
   {#if reading !== null}<ScopeChoice {reading} onchoose={choose} />{/if}
   <SettingControls {settings} {alternatives} {reading} onchange={change} />
-  <Questions {settings} {alternatives} {reading} onanswer={change} />
+  <Questions {search} {reading} onanswer={change} />
   <SearchStatus {search} />
   {#if alternatives.isEphemeral}
     <div>

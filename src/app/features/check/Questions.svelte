@@ -1,30 +1,35 @@
 <script lang="ts">
   import { CHOICES } from '../../../check/link-settings';
-  import type { Alternatives, CheckSettings, SettingName } from '../../../check/settings';
+  import type { CheckSettings, SettingName } from '../../../check/settings';
   import type { SettingsReading } from '../../../check/settings-text/read-settings';
-  import { SETTLING_COMMANDS, uncertainNames } from '../../../check/uncertainty';
+  import { decidingNames, SETTLING_COMMANDS, uncertainNames } from '../../../check/uncertainty';
   import { keepFocus } from '../../ui/keep-focus';
+  import type { CheckSearch } from './check-search.svelte';
   import { checkQuestions as t } from './messages/check-questions';
   import { choiceTitle } from './setting-choices';
 
-  /** Asks about the uncertain settings, one at a time. */
+  /** Asks about the uncertain settings that can change a verdict, one at a time. */
   interface Props {
-    readonly settings: CheckSettings;
-    readonly alternatives: Alternatives;
+    readonly search: CheckSearch;
     /** Null after a reload, which keeps the doubts but not their reasons. */
     readonly reading: SettingsReading | null;
     readonly onanswer: (given: Partial<CheckSettings>) => void;
   }
-  const { settings, alternatives, reading, onanswer }: Props = $props();
+  const { search, reading, onanswer }: Props = $props();
+  const { settings, alternatives, rows, status } = $derived(search);
   const id = $props.id();
-  /** Those that the user has put off, which come last. */
-  let skipped = $state.raw<readonly SettingName[]>([]);
   const names = $derived(
-    uncertainNames(alternatives).toSorted(
-      (one, other) => skipped.lastIndexOf(one) - skipped.lastIndexOf(other),
-    ),
+    // A search that has stopped cannot tell which settings matter.
+    status === 'cancelled' || status === 'failed'
+      ? uncertainNames(alternatives)
+      : decidingNames(settings, alternatives, rows),
   );
-  const name = $derived(names[0]);
+  /** The question on the screen, which a row that finishes later must not replace under the pointer. */
+  let shown = $state<SettingName>();
+  const name = $derived(names.find((each) => each === shown) ?? names[0]);
+  $effect(() => {
+    shown = name;
+  });
   const USUAL_ANSWERS = 3;
 
   /** The likely values and the usual ones. The control above has the rest. */
@@ -59,7 +64,11 @@
         </button>
       {/each}
       {#if names.length > 1}
-        <button type="button" class="skip" onclick={() => (skipped = [...skipped, name])}>
+        <button
+          type="button"
+          class="skip"
+          onclick={() => (shown = names[(names.indexOf(name) + 1) % names.length])}
+        >
           {t().skip(names.length - 1)}
         </button>
       {/if}
