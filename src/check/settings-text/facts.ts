@@ -45,7 +45,7 @@ export interface Statement<Name extends Fact = Fact> {
   readonly value?: Facts[Name];
   readonly isFallback?: boolean;
   /** The text has 0, which this library would replace with its default. `value` is the likelier of the two. */
-  readonly reinterpreted?: { readonly by: string; readonly other: Facts[Name] };
+  readonly reinterpreted?: { readonly by: string; readonly other: Facts['acks'] };
   readonly flaw?: Flaw;
 }
 

@@ -24,12 +24,10 @@
       ? uncertainNames(alternatives)
       : decidingNames(settings, alternatives, rows),
   );
-  /** The question on the screen, which a row that finishes later must not replace under the pointer. */
+  /** The question that the user has turned to, which a row that finishes later must not replace. */
   let shown = $state<SettingName>();
   const name = $derived(names.find((each) => each === shown) ?? names[0]);
-  $effect(() => {
-    shown = name;
-  });
+  const hold = () => (shown = name);
   const USUAL_ANSWERS = 3;
 
   /** The likely values and the usual ones. The control above has the rest. */
@@ -55,6 +53,8 @@
       {#each answers as value (`${name} ${value}`)}
         <button
           type="button"
+          onpointerenter={hold}
+          onfocus={hold}
           onclick={({ detail }) => {
             // A double click must not answer the next question too.
             if (detail <= 1) onanswer({ [name]: value });

@@ -104,7 +104,8 @@ function asLibraryReads({ field, statement }: Setting, client: Client | undefine
   );
   if (library === undefined || statement.value !== '0') return statement;
   const [byDefault] = library.acks;
-  const [value, other] = client?.zeroIsUnset === field.key ? [byDefault, '0'] : ['0', byDefault];
+  const isReplaced = client?.zeroIsUnset === field.key;
+  const [value, other] = isReplaced ? ([byDefault, '0'] as const) : (['0', byDefault] as const);
   return { ...statement, value, reinterpreted: { by: library.name, other } };
 }
 
