@@ -426,6 +426,8 @@ describe('sections of a document', () => {
     'kminion/config/endToEnd',
     'monitoring/kafka-ui',
     'loki/ingester',
+    'pulsar/broker',
+    'schemaRegistry/kafkastore',
   ])('no key under %s counts or raises a doubt', (section) => {
     for (const line of [
       'min.insync.replicas: 2',
@@ -441,7 +443,7 @@ describe('sections of a document', () => {
     }
   });
 
-  test.each(['auditor', 'auditor/clusterConfig', 'kafkaAuditor/config', 'x/kafka/auditor'])(
+  test.each(['auditor', 'auditor/clusterConfig', 'kafkaAuditor/config'])(
     'beside the brokers’ section, a key under %s only raises a doubt',
     (section) => {
       expectInForce('minIsr=1|2', VALUES + nested(section, 'min.insync.replicas: 2'));
@@ -452,6 +454,7 @@ describe('sections of a document', () => {
   test.each([
     'config',
     'cp-kafka/configurationOverrides',
+    'shop/kafka/east/replication',
     'nodePools/large/config',
     'spec/brokerConfigGroups/east/config',
     'spec/brokerConfigGroups/default/config',
@@ -476,6 +479,10 @@ describe('sections of a document', () => {
     ['zones=1', `${VALUES}  rack:\n    enabled: false\n    topologyKey: zone`],
     ['replicas=2', `${VALUES}topics:\n- { name: a, enabled: false, replicas: 1 }`],
     ['minIsr=1', `${VALUES}broker:\n  replicaCount: 0\n  config: min.insync.replicas=2`],
+    [
+      'replicas=1',
+      'topics: [{ name: a, enabled: false }]\n---\ntopics: [{ name: b, replicas: 1 }]',
+    ],
     ['acks=0', 'spring:\n  kafka:\n    enabled: false\n    producer:\n      acks: 0'],
   ])('%s in %j', (expected, text) => {
     expectInForce(expected, text);
@@ -504,6 +511,7 @@ describe('pods that are spread over zones', () => {
       `${KAFKA_RESOURCE}    ${SPREAD.replace(/topology\.\S+/, 'kubernetes.io/hostname')}`,
     ],
     ['zones=1', `${KAFKA_RESOURCE}  zookeeper: { template: { pod: { ${SPREAD} } } }`],
+    ['zones=1', `kafka:\n  defaultReplicationFactor: 3\n  zookeeper: { ${SPREAD} }`],
     ['zones=2', `a: { broker.rack: a }\nb: { broker.rack: b }\n${SPREAD}`],
   ])('%s in %j', (expected, text) => {
     expectInForce(expected, text);

@@ -104,8 +104,8 @@ export const SECTIONS = {
     'values.yaml in bitnami/charts and confluentinc/cp-helm-charts; confluentinc/cp-ansible; KafkaSpec in strimzi/strimzi-kafka-operator; KafkaClusterSpec in banzaicloud/koperator',
   /** The last word of the brokers' section. */
   brokers: /^(?:kafka|brokers?|controllers?|kraft|msk)$/,
-  /** The last word of a section whose children have any name, and can hold the brokers' settings. */
-  collections: /^(?:brokers|clusters|pools|groups|hosts|children|environments|resources)$/,
+  /** The last word of a section whose children can be groups of brokers. */
+  collections: /^(?:clusters|pools|groups|hosts|environments)$/,
   /** Words that do not change whose section it is. */
   neutral:
     /^(?:\d*|spec|data|values|vars|all|global|common|defaults?|custom|extra|additional|overrides?|conf|cfg|configs?|configurations?|properties|settings|options|env|environment|server|cluster|wide|read|only|topic|template|pod|dev|test|staging|prod|production)$/,

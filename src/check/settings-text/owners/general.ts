@@ -6,7 +6,7 @@ import { releaseOf } from '../release';
 import type { Line } from '../syntax/entry';
 import type { Field } from '../syntax/fields';
 import { runsKafka } from './nodes';
-import { isOfBrokers } from './sections';
+import { isOfBrokers, isOfOtherProgram } from './sections';
 import type { Unit } from './units';
 
 const LOG_DIRECTORY = /(?:kafka|kraft|data)/;
@@ -176,8 +176,10 @@ export function emptyDirOf(units: readonly Unit[], code: readonly Line[]): Owner
 
 /** A rule that keeps the brokers' pods in different zones. `owners` are those of the same document. */
 export function spreadOf(fields: readonly Field[], owners: readonly Owner[]): Owner[] {
-  const rule = fields.find(({ key, value, path }) => {
-    if (key !== 'topologyKey' || !value?.endsWith('zone') || path.includes('podAffinity'))
+  const rule = fields.find((field) => {
+    const { key, value, path, name } = field;
+    if (key !== 'topologyKey' || !value?.endsWith('zone')) return false;
+    if (/\bpod\.affinity\.(?:required|preferred)|zookeeper/.test(name) || isOfOtherProgram(field))
       return false;
     const end = path.findIndex((step) => /affinity|spread/i.test(step));
     return isOfBrokers(end < 0 ? path : path.slice(0, end));

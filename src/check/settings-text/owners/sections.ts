@@ -9,28 +9,32 @@ import { SECTIONS } from '../products';
 import { kafkaKey } from '../syntax/assignments';
 import type { Field } from '../syntax/fields';
 
-/** The fields of each part, without the blocks that are turned off. As in Helm, a key's last value wins. */
+const SWITCH = /^(?!spring\.).*(?:\.enabled|(?:broker|controller)\.replica\.count)$/;
+
+/** The fields of each part, without the blocks that it turns off. As in Helm, a later part can turn them on again. */
 export function withoutDisabled(parts: readonly (readonly Field[])[]): Field[][] {
   // Spring's Kafka settings have no such switch.
-  const switches = parts
-    .flat()
-    .filter(({ name }) =>
-      /^(?!spring\.).*(?:\.enabled|(?:broker|controller)\.replica\.count)$/.test(name),
-    )
-    .filter(({ key, isCode }) => /^(?:enabled|replicaCount)$/.test(key) && !isCode);
-  const off = new Set(
-    [...new Map(switches.map((field) => [field.name, field])).values()]
-      .filter(({ value, isFallback }) => !isFallback && (value === 'false' || value === '0'))
-      .map(({ path }) => path.join()),
+  const isSwitch = ({ key, name, isCode }: Field) =>
+    /^(?:enabled|replicaCount)$/.test(key) && !isCode && SWITCH.test(name);
+  const last = new Map(
+    parts
+      .flat()
+      .filter(isSwitch)
+      .map((field) => [field.name, field]),
   );
-  const counts = ({ path, key }: Field) => {
-    let block = '';
-    // The switch itself can say something, as `persistence.enabled` does.
-    return (key === 'enabled' ? path.slice(0, -1) : path).every(
-      (step) => !off.has((block += block === '' ? step : `,${step}`)),
+  const isOff = (field?: Field) => !field?.isFallback && /^(?:false|0)$/.test(field?.value ?? '');
+  return parts.map((fields) => {
+    const switches = fields.filter(
+      (field) => isOff(field) && isSwitch(field) && isOff(last.get(field.name)),
     );
-  };
-  return parts.map((fields) => fields.filter(counts));
+    const off = new Set(switches.map(({ path }) => `,${path.join()}`));
+    return fields.filter(({ path, key }) => {
+      let block = '';
+      // The switch itself can say something, as `persistence.enabled` does.
+      const steps = key === 'enabled' ? path.slice(0, -1) : path;
+      return steps.every((step) => !off.has((block += `,${step}`)));
+    });
+  });
 }
 
 /** The innermost section decides, but a topic may be named after any program. */
@@ -38,18 +42,16 @@ export function isOfOtherProgram({ name, target }: Field): boolean {
   const [before = '', ...rest] = name.split(SECTIONS.others);
   const inner = rest.at(-1);
   if (inner === undefined || target !== undefined) return false;
-  return !/\btopics?\b/.test(before) && !/kafka|broker|\btopics\b/.test(inner);
+  return !/\btopics?\b/.test(before) && !/\b(?:kafka|topics)\b/.test(inner);
 }
 
-/** Whether the table gives a section to the brokers. The top level is theirs too. */
+/** Whether the table gives a section, or one around it, to the brokers. The top level is theirs too. */
 export function isOfBrokers(path: readonly string[]): boolean {
-  const words = path.map(lastWord);
-  const index = words.findLastIndex(Boolean);
+  const words = path.flatMap((step) => lastWord(step) ?? []);
   return (
-    index < 0 ||
-    path.some((step) => /server.?properties$/i.test(step)) ||
-    SECTIONS.brokers.test(words[index] ?? '') ||
-    [words[index], words[index - 1]].some((word = '') => SECTIONS.collections.test(word))
+    words.length === 0 ||
+    words.some((word) => SECTIONS.brokers.test(word) || SECTIONS.collections.test(word)) ||
+    path.some((step) => /server.?properties$/i.test(step))
   );
 }
 
