@@ -2,7 +2,7 @@
 import { NO_LEADER, type BrokerEvent, type Brokers, type Doubt } from '../evidence';
 import { brokersByZone, type Cluster, type Zones } from './cluster';
 import { holdersOf, type LayoutPartition } from './layout';
-import { whatIf, type WhatIf } from './what-if';
+import { whatIf } from './what-if';
 
 export type BrokerStatus =
   | 'inSync'
@@ -126,21 +126,6 @@ export function brokersDown(
     const mayHaveHalted = status === 'logDirFailed' && !cluster.serving.has(broker);
     return DOWN.includes(status) || mayHaveHalted || live?.includes(broker) === false ? broker : [];
   });
-}
-
-/** What a stop comes to, from the worst to the best. */
-export type StopVerdict =
-  | 'offline'
-  | 'blocksWrites'
-  | 'unknown'
-  /** Nothing gets worse, but a partition that is offline or below its minimum has a replica there. */
-  | 'needed'
-  | 'safe';
-
-export function verdictOf({ safe, affected, needing }: WhatIf): StopVerdict {
-  if (safe === null) return 'unknown';
-  if (!safe) return affected.offline.length > 0 ? 'offline' : 'blocksWrites';
-  return needing.length > 0 ? 'needed' : 'safe';
 }
 
 /** A broker, or the brokers of a zone, and the partitions that go offline without them. */

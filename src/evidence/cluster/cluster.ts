@@ -1,6 +1,12 @@
 import { has } from '../../input/kafka-tools';
 import { NO_LEADER, type Brokers, type ClusterEvidence, type Doubt } from '../evidence';
-import { holdersOf, troubledOnlyInLogs, type Layout, type LayoutPartition } from './layout';
+import {
+  holdersOf,
+  isJudgeable,
+  troubledOnlyInLogs,
+  type Layout,
+  type LayoutPartition,
+} from './layout';
 
 const MAY_BE_NEWER: readonly Doubt['kind'][] = ['partlyOutdated', 'laterLogs', 'possibleChange'];
 
@@ -45,6 +51,7 @@ export class Cluster {
     this.isPartlyOutdated = evidence.doubts.some(({ kind }) => kind === 'partlyOutdated');
     this.isInDoubt =
       oldestOutput === null ||
+      layout.partitions.some((each) => !isJudgeable(each) && each.others.length === 0) ||
       [evidence.doubts, lateOutages, disputed, troubled, impossible, notDescribed].some(
         ({ length }) => length > 0,
       );

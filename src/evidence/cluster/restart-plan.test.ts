@@ -75,7 +75,7 @@ test.each<[string, string[], string[]]>([
   [
     'an unknown minimum',
     [t(2, three(1, 2)) + u(null, { replicas: [4, 5] })],
-    [...each([1, 2], 'atMinIsr t-0'), ...each([3, 4, 5], 'unprovenMinIsr u-0')],
+    ['3', ...each([1, 2], 'atMinIsr t-0'), ...each([4, 5], 'unprovenMinIsr u-0')],
   ],
   [
     'a minimum that the topic may override',
@@ -98,7 +98,11 @@ test.each<[string, string[], string[]]>([
     [`2025-03-04 10:00:00\n${t(2, HEALTHY)}`, at(1, updated(1, '1,2', 4))],
     each([1, 2, 3], 'inDoubt'),
   ],
-  ['an impossible row', [t(2, { ...three(1, 2), leader: 3 })], each([1, 2, 3], 'inDoubt')],
+  [
+    'an impossible row',
+    [t(2, { ...three(1, 2), leader: 3 })],
+    [...each([1, 2], 'atMinIsr t-0'), '3 inDoubt'],
+  ],
   [
     'outputs that disagree on who is at the minimum',
     [t(2, three(1, 2)), t(2, three(1, 3))],

@@ -1,13 +1,17 @@
 // What the model cannot show: evidence that is incomplete. reproduce/what-if.property.test.ts compares with the model.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { defined } from '../../core/testing/defined';
 import { wholeOption } from '../../models/kafka/testing/whole-option';
 import { partitionName } from '../explain/partition';
-import { adviceOn, safeToRestart } from '../explain/restart';
+import { adviceOn, ANSWER_TONES, safeToRestart } from '../explain/restart';
 import { anyOutputs, clusterOf } from '../testing/cluster-of';
 import { topicText, type Row } from '../testing/cluster-text';
 import { at, leads, updated } from '../testing/short-states';
-import { whatIf } from './what-if';
+import { restartPlan } from './restart-plan';
+import { describePlan } from './story/plan';
+import { describeStop } from './story/stop';
+import { answerOf, whatIf } from './what-if';
 
 const numRuns = wholeOption('WHAT_IF_RUNS', process.env.WHAT_IF_RUNS ?? '100', 1);
 const seed = wholeOption('WHAT_IF_SEED', process.env.WHAT_IF_SEED ?? '1');
@@ -99,4 +103,51 @@ test('a broker that the restart advice approves is safe to stop, in every output
     { seed, numRuns },
   );
   expect(approved).toBeGreaterThan(numRuns / 2);
+});
+
+test('the advice, the what-if and the plan agree on every broker', () => {
+  const seen = new Set<string>();
+  const WARNING = 'the restart plan warns';
+  const extra = fc.constantFrom('', '', '', STATIC_MINIMUM, WITH_ELR, INCOMPLETE, FENCED);
+  fc.assert(
+    fc.property(anyOutputs, extra, (texts, more) => {
+      const cluster = clusterOf(...texts, ...(more === '' ? [] : [more]));
+      const advice = defined(adviceOn(cluster));
+      const plan = restartPlan(cluster, new Map());
+      for (const { brokers, tone, answer, reason } of advice.rows) {
+        for (const broker of brokers) {
+          const stop = whatIf(cluster, [broker]);
+          const { verdict, reasons } = describeStop(cluster, stop);
+          const isPlanned = plan.batches.flat().includes(broker);
+          const isWarned = isPlanned && verdict !== 'safe';
+          seen.add(isWarned ? 'warned' : verdict);
+          expect({
+            yes: [answer.startsWith('Yes'), safeToRestart(advice).includes(broker)],
+            no: answer === 'No',
+            tone: tone === 'neutral' ? 'good' : tone,
+            isPlanned,
+            warns: [reason.includes(WARNING), reasons.join().includes(WARNING)],
+          }).toEqual({
+            yes: [verdict === 'safe', verdict === 'safe'],
+            no: stop.safe === false,
+            tone: ANSWER_TONES[verdict],
+            isPlanned: verdict === 'safe' || isWarned,
+            warns: [isWarned, isWarned],
+          });
+          expect(plan.unprotected).toEqual(expect.arrayContaining([...stop.unavoidable]));
+        }
+      }
+    }),
+    { seed, numRuns },
+  );
+  expect([...seen].sort().join()).toBe('blocksWrites,needed,offline,safe,unknown,warned');
+});
+
+test('two replicas with a minimum of 2 are not safe in any answer, and the plan warns', () => {
+  const cluster = clusterOf(t(2, { replicas: [1, 2] }));
+  expect(adviceOn(cluster)?.rows).toMatchObject([{ brokers: [1, 2], answer: 'No' }]);
+  expect(answerOf(whatIf(cluster, [1]))).toBe('blocksWrites');
+  expect(describePlan(cluster, restartPlan(cluster, new Map()), new Map()).summary).toBe(
+    '2 brokers can be restarted in 2 batches, but that is not safe for 1 partition with no replica to spare.',
+  );
 });

@@ -3,8 +3,9 @@ import { number } from '../../i18n/format';
 import { brokersNamed, capitalized, paragraph } from '../../i18n/words';
 import { describeTopicConfigs, describeTopics, has, SINCE } from '../../input/kafka-tools';
 import type { Cluster } from '../cluster/cluster';
-import { awaitedBy, isJudgeable, type Layout } from '../cluster/layout';
-import { NO_LEADER, type Brokers, type OutputSource } from '../evidence';
+import { isJudgeable, type Layout, type LayoutPartition } from '../cluster/layout';
+import { answerOf, whatIf, type Answer, type Objection, type WhatIf } from '../cluster/what-if';
+import type { Brokers, OutputSource } from '../evidence';
 import type { Tone } from './explanation';
 import { groupBy } from '../../core/group-by';
 import { logDoubts } from './messages/log-doubts';
@@ -12,24 +13,11 @@ import { logOverview as t } from './messages/log-overview';
 import { partitionName } from './partition';
 import { restartDoubts } from './restart-doubts';
 import { inShort } from './summary';
-import { sayOf, Tally } from './tally';
+import { sayOf } from './tally';
 import { timeParts } from './time';
 
-export type Verdict =
-  /** A partition would lose its only in-sync replica. */
-  | 'offline'
-  /** An ISR would be smaller than min.insync.replicas. */
-  | 'blocksWrites'
-  /** A partition without a leader waits for this broker. */
-  | 'awaited'
-  /** Safe unless an unknown min.insync.replicas is too high. */
-  | 'conditional'
-  /** Nothing gets worse, but a partition without a leader or below min.insync.replicas lacks this broker. */
-  | 'needed'
-  /** Nothing rules it out, but the evidence is in doubt. */
-  | 'unknown'
-  | 'safe'
-  | 'outOfSync';
+/** The worst objection to a restart, proven or not. Without one, `outOfSync` is a yes for a broker that is in no ISR. */
+type Verdict = Exclude<Objection, 'leaderless'> | 'unknown' | 'safe' | 'outOfSync';
 
 /** An output, with a row that tells it from the others. */
 export interface Rival extends OutputSource {
@@ -57,27 +45,12 @@ export interface RestartAdvice {
   readonly caveats: readonly string[];
 }
 
-/** The partitions that a broker's restart would affect. */
-class Impact {
-  readonly offline = new Tally();
-  readonly blocksWrites = new Tally();
-  readonly awaited = new Tally();
-  readonly leaderless = new Tally();
-  readonly needed = new Tally();
-  isInSync = false;
-  /** The smallest ISR that would remain among the partitions whose minimum is not certain. */
-  smallest = Infinity;
-}
-
-const TONES: Record<Verdict, Tone> = {
+export const ANSWER_TONES: Readonly<Record<Answer, Tone>> = {
   offline: 'bad',
   blocksWrites: 'bad',
-  awaited: 'warning',
-  conditional: 'warning',
-  needed: 'warning',
   unknown: 'warning',
+  needed: 'warning',
   safe: 'good',
-  outOfSync: 'neutral',
 };
 
 /** What keeps the input from proving the present state, and how to settle it. */
@@ -120,74 +93,39 @@ export function safeToRestart(advice: RestartAdvice | null): Brokers {
 export function adviceOn(cluster: Cluster): RestartAdvice | null {
   const { partitions, oldestOutput, contested, rivalRows } = cluster.layout;
   if (oldestOutput === null) return null;
-  const impacts = new Map<number, Impact>();
-  const impactOn = (broker: number): Impact => {
-    const impact = impacts.get(broker) ?? new Impact();
-    impacts.set(broker, impact);
-    return impact;
-  };
-  const unconfirmed = new Tally();
-  let lacksMinIsr = false;
-  let judged = 0;
-  let assumed: number | null = null;
-  for (const partition of partitions) {
-    const states = [partition, ...partition.others].filter(isJudgeable);
-    const { minIsr } = partition;
-    const note = (tally: Tally): void => {
-      tally.add(partition);
-    };
-    const isOfTopic = minIsr?.source === 'topic' || minIsr?.source === 'enforced';
-    if (isOfTopic && !minIsr.certain) note(unconfirmed);
-    lacksMinIsr ||= minIsr?.certain !== true && partition.replicas?.length !== 1;
-    if (states.length > 0) judged += 1;
-    for (const state of states) {
-      const { leader, replicas, missing } = state;
-      const isr = state.isr ?? [];
-      for (const broker of replicas ?? []) impactOn(broker);
-      if (leader === NO_LEADER) {
-        for (const broker of awaitedBy(state)) note(impactOn(broker).awaited);
-        for (const broker of replicas ?? []) note(impactOn(broker).leaderless);
-        continue;
-      }
-      if (state.isBelowMinIsr) {
-        for (const broker of missing) note(impactOn(broker).needed);
-      } else if (minIsr?.certain !== true) {
-        for (const impact of missing.map(impactOn))
-          impact.smallest = Math.min(impact.smallest, Math.max(1, isr.length));
-      }
-      const remaining = isr.length - 1;
-      for (const impact of isr.map(impactOn)) {
-        impact.isInSync = true;
-        if (remaining === 0) note(impact.offline);
-        else if (minIsr !== null && remaining < minIsr.value) {
-          note(impact.blocksWrites);
-          if (!minIsr.certain && !isOfTopic) assumed = minIsr.value;
-        } else if (minIsr?.certain !== true) impact.smallest = Math.min(impact.smallest, remaining);
-      }
-    }
-  }
-
-  const verdicts = [...impacts]
-    .sort(([one], [other]) => one - other)
-    .map(([broker, impact]) => ({ broker, ...verdictOf(impact, cluster.isInDoubt, oldestOutput) }));
-  const rows = [...groupBy(verdicts, ({ reason }) => reason).values()].flatMap((group) => {
+  let assumed: number | undefined;
+  const answers = cluster.brokers
+    .filter((broker) => cluster.partitionsOn(broker).length > 0)
+    .map((broker) => {
+      const stop = whatIf(cluster, [broker]);
+      assumed ??= stop.objections.blocksWrites.find(hasMinIsrOfBroker)?.minIsr?.value;
+      return { broker, ...wordsFor(stop, cluster, cluster.serving.has(broker)) };
+    });
+  const alike = groupBy(answers, ({ answer, reason }) => answer + reason);
+  const rows = [...alike.values()].flatMap((group) => {
     const brokers = group.map(({ broker }) => broker);
     const subject = capitalized(brokersNamed(brokers));
-    return group.slice(0, 1).map(({ verdict, answer, reason }) => ({
-      brokers,
-      verdict,
-      tone: TONES[verdict],
-      subject,
-      answer,
-      reason,
-    }));
+    return group
+      .slice(0, 1)
+      .map(({ verdict, tone, answer, reason }) => ({
+        brokers,
+        verdict,
+        tone,
+        subject,
+        answer,
+        reason,
+      }));
   });
+  const unproven = partitions.filter(({ minIsr }) => minIsr?.certain !== true);
+  const lacksMinIsr = unproven.some(({ replicas }) => replicas?.length !== 1);
+  const unconfirmed = unproven.filter((each) => each.minIsr !== null && !hasMinIsrOfBroker(each));
+  const judged = partitions.filter((each) => isJudgeable(each) || each.others.length > 0).length;
   const doubts = [...restartDoubts(cluster), ...sayOf(contested, logDoubts().rivals)];
   const hasLaterLogs = cluster.evidence.doubts.some(({ kind }) => kind === 'laterLogs');
-  const unsettled = unconfirmed.say(t().minIsrUnconfirmed);
+  const unsettled = sayOf(unconfirmed, t().minIsrUnconfirmed);
   const caveats = [
     t().restartScope(number(judged), judged),
-    ...(assumed === null ? [] : [t().restartAssumes(assumed)]),
+    ...(assumed === undefined ? [] : [t().restartAssumes(assumed)]),
   ];
   return {
     rows,
@@ -206,50 +144,59 @@ export function adviceOn(cluster: Cluster): RestartAdvice | null {
   };
 }
 
-function verdictOf(
-  impact: Impact,
-  isInDoubt: boolean,
-  oldest: Layout['oldestOutput'],
-): { verdict: Verdict; answer: string; reason: string } {
-  for (const verdict of ['offline', 'blocksWrites', 'awaited'] as const) {
-    const [reason] = impact[verdict].say(t()[`${verdict}Reason`]);
-    if (reason !== undefined)
-      return { verdict, answer: verdict === 'awaited' ? t().answerStartIt : t().answerNo, reason };
+/** Its topic may override that value. */
+function hasMinIsrOfBroker({ minIsr }: LayoutPartition): boolean {
+  return minIsr?.certain === false && (minIsr.source === 'static' || minIsr.source === 'dynamic');
+}
+
+function wordsFor(stop: WhatIf, { isInDoubt, layout }: Cluster, isServing: boolean) {
+  const { objections, safe, smallestUnprovenIsr: smallest } = stop;
+  const words = (verdict: Verdict, answer: string, ...reasons: string[]) => ({
+    verdict,
+    tone: verdict === 'outOfSync' ? ('neutral' as const) : ANSWER_TONES[answerOf(stop)],
+    answer,
+    reason: paragraph([...reasons, ...unavoidableWarning(stop)]),
+  });
+  for (const verdict of ['offline', 'blocksWrites'] as const) {
+    const reasons = sayOf(objections[verdict], t()[`${verdict}Reason`]);
+    if (reasons.length === 0) continue;
+    if (safe === false) return words(verdict, t().answerNo, ...reasons);
+    return words(verdict, t().answerUnknown, t().worstCase, ...reasons);
   }
-  const { smallest, isInSync } = impact;
-  const more = [
-    ...impact.leaderless.say(t().leaderlessReason),
-    ...impact.needed.say(t().alsoNeeded),
-  ];
-  if (smallest !== Infinity) {
-    return {
-      verdict: 'conditional',
-      answer: isInDoubt ? t().answerUnknown : t().answerIf(smallest),
-      reason: paragraph([
-        ...(isInDoubt
-          ? [t().unknownReason, t().alsoNeedsMinimum(smallest)]
-          : [t().conditionalReason(smallest)]),
-        ...more,
-      ]),
-    };
-  }
+  if (objections.awaited.length > 0)
+    return words('awaited', t().answerStartIt, ...sayOf(objections.awaited, t().awaitedReason));
   const needs = [
-    ...impact.leaderless.say(t().leaderlessReason),
-    ...impact.needed.say(t().neededReason),
+    ...sayOf(objections.leaderless, t().leaderlessReason),
+    ...sayOf(objections.needed, t().neededReason),
   ];
-  if (needs.length > 0) {
-    return {
-      verdict: 'needed',
-      answer: t().answerIfNecessary,
-      reason: paragraph(isInDoubt ? [t().unknownReason, ...more] : needs),
-    };
+  if (smallest !== null) {
+    return isInDoubt
+      ? words(
+          'conditional',
+          t().answerUnknown,
+          t().unknownReason,
+          t().alsoNeedsMinimum(smallest),
+          ...needs,
+        )
+      : words('conditional', t().answerIf(smallest), t().conditionalReason(smallest), ...needs);
   }
-  if (isInDoubt)
-    return { verdict: 'unknown', answer: t().answerUnknown, reason: t().unknownReason };
-  const answer = yesAsOf(oldest);
-  return isInSync
-    ? { verdict: 'safe', answer, reason: t().safeReason }
-    : { verdict: 'outOfSync', answer, reason: t().outOfSyncReason };
+  if (safe === null)
+    return words(
+      needs.length > 0 ? 'needed' : 'unknown',
+      t().answerUnknown,
+      t().unknownReason,
+      ...needs,
+    );
+  if (needs.length > 0) return words('needed', t().answerIfNecessary, ...needs);
+  const yes = yesAsOf(layout.oldestOutput);
+  return isServing
+    ? words('safe', yes, t().safeReason)
+    : words('outOfSync', yes, t().outOfSyncReason);
+}
+
+/** Why the restart plan has brokers that are not safe to stop. */
+export function unavoidableWarning({ unavoidable }: WhatIf): string[] {
+  return sayOf(unavoidable, t().unavoidable);
 }
 
 function yesAsOf(output: Layout['oldestOutput']): string {

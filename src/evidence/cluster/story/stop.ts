@@ -1,29 +1,19 @@
 /** Words the result of a what-if. */
 import { number } from '../../../i18n/format';
 import { inQuotes } from '../../../i18n/words';
-import type { Tone } from '../../explain/explanation';
-import { outputTime } from '../../explain/restart';
+import { outputTime, unavoidableWarning } from '../../explain/restart';
 import { partitionsNamed, sayOf } from '../../explain/tally';
-import { verdictOf, type StopVerdict } from '../brokers';
 import type { Cluster } from '../cluster';
 import type { LayoutPartition } from '../layout';
-import type { WhatIf } from '../what-if';
+import { answerOf, type Answer, type WhatIf } from '../what-if';
 import { consequences } from './factors';
 import { clusterStops as t } from './messages/cluster-stops';
-
-export const VERDICT_TONES: Readonly<Record<StopVerdict, Tone>> = {
-  offline: 'bad',
-  blocksWrites: 'bad',
-  unknown: 'warning',
-  needed: 'warning',
-  safe: 'good',
-};
 
 /** The effects of a stop, the worst first. */
 const EFFECTS = ['offline', 'belowMinIsr', 'underReplicated', 'newLeader'] as const;
 
 export interface StopAnswer {
-  readonly verdict: StopVerdict;
+  readonly verdict: Answer;
   readonly answer: string;
   readonly effects: readonly {
     readonly effect: (typeof EFFECTS)[number];
@@ -39,7 +29,7 @@ export interface StopAnswer {
 
 export function describeStop(cluster: Cluster, result: WhatIf): StopAnswer {
   const { affected, fromElr, needing, smallestUnprovenIsr, safe } = result;
-  const verdict = verdictOf(result);
+  const verdict = answerOf(result);
   const harmed = [...affected.offline, ...affected.belowMinIsr];
   const assumed = affected.belowMinIsr.find(({ minIsr }) => minIsr?.certain === false)?.minIsr;
   return {
@@ -68,6 +58,7 @@ export function describeStop(cluster: Cluster, result: WhatIf): StopAnswer {
       ...sayOf(fromElr, t().fromElr),
       ...(safe === true ? onlyTopicOf(cluster) : []),
       ...sayOf(needing, t().needing),
+      ...unavoidableWarning(result),
       ...sayOf(cluster.layout.reassignments, t().waitForReassignment),
     ],
   };

@@ -37,9 +37,10 @@ export const logOverview = messages('log-overview', {
     `Before Kafka ${version}, add the brokers’ server.properties and the output of ${command}.`,
   answerIfNecessary: 'Only if necessary',
   neededReason: (partitions: string) =>
-    `A restart blocks no further writes, but it delays catching up, and ${partitions} cannot reach min.insync.replicas until a missing replica is back.`,
-  alsoNeeded: (partitions: string) =>
-    `A restart also delays catching up on ${partitions}, where the ISR is below min.insync.replicas.`,
+    `A restart delays the recovery of ${partitions}, where writes may be failing already.`,
+  worstCase: 'The input does not settle this, so here is the worst case.',
+  unavoidable: (partitions: string) =>
+    `Even a full ISR has no replica to spare in ${partitions}, so the restart plan warns of this instead of waiting.`,
   disputed: (count: string, size: number) =>
     `The last describe or kcat output and the other lines disagree on ${count} ${size === 1 ? 'partition' : 'partitions'}, so the worse state is shown.`,
   restartDisputed:

@@ -30,10 +30,10 @@ export const logOverview: Translation<typeof english> = {
   olderConfigs: (version, command) =>
     `在 Kafka ${version} 之前，请添加各 broker 的 server.properties 以及 ${command} 的输出。`,
   answerIfNecessary: '仅在必要时',
-  neededReason: (partitions) =>
-    `重启不会阻止更多写入，但会推迟追赶，而 ${partitions} 要等缺失的副本回来才能达到 min.insync.replicas。`,
-  alsoNeeded: (partitions) =>
-    `重启还会推迟 ${partitions} 的追赶，其 ISR 已小于 min.insync.replicas。`,
+  neededReason: (partitions) => `${partitions} 的写入可能已经在失败，重启会推迟其恢复。`,
+  worstCase: '输入无法确定这一点，以下是最坏的情况。',
+  unavoidable: (partitions) =>
+    `即使 ISR 完整，${partitions} 也没有多余的副本，因此重启计划只给出警告，而不是等待。`,
   disputed: (count) =>
     `最后一份 describe 或 kcat 输出与其他日志行在 ${count} 个分区上不一致，因此显示较差的状态。`,
   restartDisputed: '最后一份 describe 或 kcat 输出与其他行不一致，因此本建议以较差者为准。',

@@ -1,8 +1,7 @@
 <script lang="ts">
-  import { verdictOf } from '../../../../evidence/cluster/brokers';
   import { brokersByZone } from '../../../../evidence/cluster/cluster';
-  import { VERDICT_TONES } from '../../../../evidence/cluster/story/stop';
-  import { whatIf } from '../../../../evidence/cluster/what-if';
+  import { answerOf, whatIf } from '../../../../evidence/cluster/what-if';
+  import { ANSWER_TONES } from '../../../../evidence/explain/restart';
   import type { Incident } from '../incident.svelte';
   import ToneMark from '../ToneMark.svelte';
   import { clusterPage as t } from './messages/cluster-page';
@@ -13,12 +12,12 @@
 
   /** More brokers get only their id and a sign, with a legend. */
   const LARGE_TILES_MAX = 12;
-  const TONES = { ...VERDICT_TONES, idle: 'neutral' } as const;
+  const TONES = { ...ANSWER_TONES, idle: 'neutral' } as const;
   const isCompact = $derived(cluster.brokers.length > LARGE_TILES_MAX);
   const verdicts = $derived(
     new Map(
       cluster.brokers.map((broker) => {
-        const verdict = verdictOf(whatIf(cluster, [broker]));
+        const verdict = answerOf(whatIf(cluster, [broker]));
         // A broker that is probably down must not look healthy.
         return [
           broker,

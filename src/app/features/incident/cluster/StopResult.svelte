@@ -2,8 +2,9 @@
   import { brokersByZone } from '../../../../evidence/cluster/cluster';
   import { someBrokers } from '../../../../evidence/cluster/story/factors';
   import { clusterStops as t } from '../../../../evidence/cluster/story/messages/cluster-stops';
-  import { describeStop, VERDICT_TONES } from '../../../../evidence/cluster/story/stop';
+  import { describeStop } from '../../../../evidence/cluster/story/stop';
   import { whatIf } from '../../../../evidence/cluster/what-if';
+  import { ANSWER_TONES } from '../../../../evidence/explain/restart';
   import { paragraph } from '../../../../i18n/words';
   import type { Incident } from '../incident.svelte';
   import ToneMark from '../ToneMark.svelte';
@@ -46,7 +47,7 @@
     {/if}
   {/each}
   <p>
-    <ToneMark tone={VERDICT_TONES[verdict]} />
+    <ToneMark tone={ANSWER_TONES[verdict]} />
     <span><strong>{answer}</strong> {paragraph(reasons)}</span>
   </p>
   {#if isZoneStopped && unplaced.length > 0}

@@ -37,7 +37,7 @@ export const clusterStops = messages('cluster-stops', {
   wholePlan: (brokers: number, batches: number) =>
     `${counted(brokers, 'broker')} can be restarted in ${counted(batches, 'batch', 'batches')}.`,
   planWithWarnings: (brokers: number, batches: number, count: number) =>
-    `${counted(brokers, 'broker')} can be restarted in ${counted(batches, 'batch', 'batches')}, but that interrupts ${counted(count, 'partition')}.`,
+    `${counted(brokers, 'broker')} can be restarted in ${counted(batches, 'batch', 'batches')}, but that is not safe for ${counted(count, 'partition')} with no replica to spare.`,
   partialPlan: (brokers: number, total: number) =>
     `Only ${number(brokers)} of the ${number(total)} brokers can be restarted now.`,
   noPlan: 'No broker is known to be safe to restart now.',
@@ -64,7 +64,7 @@ export const clusterStops = messages('cluster-stops', {
   offlineReason: (partitions: string) => `There is no leader for ${partitions}.`,
   mayBeDown: (brokers: string, size: number) =>
     `${brokers} ${size === 1 ? 'is' : 'are'} not in sync for any partition. A broker that is down should be started first.`,
-  warningsTitle: 'Interrupted by any restart',
+  warningsTitle: 'Not safe: interrupted by any restart',
   staysOffline: (partitions: string) =>
     `There is no leader for ${partitions} already, and a restart delays the recovery.`,
   shouldWait: (partitions: string) =>

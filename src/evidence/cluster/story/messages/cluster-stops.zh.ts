@@ -31,7 +31,7 @@ export const clusterStops: Translation<typeof english> = {
   planTitle: '滚动重启计划',
   wholePlan: (brokers, batches) => `${number(brokers)} 个 broker 可以分 ${batches} 批重启。`,
   planWithWarnings: (brokers, batches, count) =>
-    `${number(brokers)} 个 broker 可以分 ${batches} 批重启，但会中断 ${number(count)} 个分区的服务。`,
+    `${number(brokers)} 个 broker 可以分 ${batches} 批重启，但这对 ${number(count)} 个没有多余副本的分区不安全。`,
   partialPlan: (brokers, total) =>
     `${number(total)} 个 broker 中，现在只有 ${number(brokers)} 个可以重启。`,
   noPlan: '目前无法确定任何 broker 可以安全重启。',
@@ -53,7 +53,7 @@ export const clusterStops: Translation<typeof english> = {
   belowMinIsrReason: (partitions) => `${partitions} 的 ISR 已经小于 min.insync.replicas。`,
   offlineReason: (partitions) => `${partitions} 没有 leader。`,
   mayBeDown: (brokers) => `${brokers} 在任何分区中都未同步。已宕机的 broker 应当先启动。`,
-  warningsTitle: '任何重启都会中断服务的分区',
+  warningsTitle: '不安全：任何重启都会中断服务的分区',
   staysOffline: (partitions) => `${partitions} 已经没有 leader，重启会推迟其恢复。`,
   shouldWait: (partitions) =>
     `唯一的同步副本重启期间，${partitions} 会离线。等缺失的 follower 重新加入后再重启即可避免。`,
