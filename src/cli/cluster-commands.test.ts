@@ -163,3 +163,40 @@ describe('restart-plan', () => {
     ]);
   });
 });
+
+describe.each([
+  ['read', '--summary'],
+  ['what-if', '--stop=1'],
+  ['restart-plan', '--zone=a=1,4'],
+])('%s --ignore-unknown', (command, option) => {
+  const OUTPUT = topicText('t', 2, [{ replicas: [1, 2, 3, 4] }]);
+  const UNKNOWN = `${OUTPUT}Sent from my phone\n`;
+  const run = (text: string, ...more: string[]) => cli([command, '-', option, ...more], text);
+  const YES = /^(?:Any one broker can|Safe:|4 brokers can)/m;
+
+  test('dismisses an unknown line, and says so', async () => {
+    const doubted = await run(UNKNOWN);
+    expect(doubted.stdout).not.toMatch(YES);
+    expect(doubted.stdout).toContain('add --ignore-unknown');
+    const { code, stdout } = await run(UNKNOWN, '--ignore-unknown');
+    expect(code).toBe(0);
+    expect(stdout).toMatch(YES);
+    expect(stdout).toMatch(/You dismissed the doubt .* See line 3/);
+    expect(await run(OUTPUT, '--ignore-unknown')).toEqual(await run(OUTPUT));
+  });
+
+  test('says so once beside JSON', async () => {
+    const args = [command, '-', ...(command === 'read' ? [] : [option]), '--ignore-unknown'];
+    const { stderr } = await cli([...args, '--json'], UNKNOWN);
+    expect(stderr.match(/You dismissed/g)).toHaveLength(1);
+  });
+
+  test.each([
+    `${UNKNOWN}$ docker stop k2\n`,
+    `We have a question on this one.\n${OUTPUT}$ docker stop k2\n`,
+    `${UNKNOWN}[2025-03-04 10:15:05,123] INFO Something happened\n`,
+    UNKNOWN.replace('Count: 1', 'Count: 2'),
+  ])('dismisses no other doubt (case %#)', async (text) => {
+    expect((await run(text, '--ignore-unknown')).stdout).not.toMatch(YES);
+  });
+});

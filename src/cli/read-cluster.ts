@@ -4,6 +4,7 @@ import { Cluster, type Zones } from '../evidence/cluster/cluster';
 import type { ClusterHistory } from '../evidence/cluster/history/episode';
 import { surveyOf } from '../evidence/cluster/survey';
 import type { ClusterEvidence } from '../evidence/evidence';
+import { dismissalText } from '../evidence/explain/doubts';
 import { openQuestions } from '../evidence/explain/restart';
 import { readStreams } from '../evidence/read-streams';
 import { oneLine } from '../i18n/user-text';
@@ -20,6 +21,7 @@ import { CliError, UsageError, type Context } from './subcommand';
 export const INPUT_OPTIONS = {
   json: { type: 'boolean', default: false },
   'in-order': { type: 'boolean', default: false },
+  'ignore-unknown': { type: 'boolean', default: false },
   zone: { type: 'string', multiple: true },
 } as const;
 
@@ -27,6 +29,8 @@ export const INPUT_HELP = `  FILE|DIR   Text, gzip, zip or tar files, folders of
              one cluster. An incident file or link from Share is read on its own
   --in-order Take logs and outputs as given from the oldest to the newest where their times prove no
              order. Otherwise a restart is safe only if it is safe in any order
+  --ignore-unknown
+             Dismiss the doubt that unrecognized lines beside an output raise. Every other doubt remains
   --zone NAME=ID,...
              Put these brokers in a zone. Repeat it for each zone`;
 
@@ -41,7 +45,9 @@ export interface ClusterInput {
 
 export async function readCluster(
   paths: readonly string[],
-  options: { readonly 'in-order': boolean; readonly zone?: readonly string[] | undefined },
+  options: Readonly<Record<'json' | 'in-order' | 'ignore-unknown', boolean>> & {
+    readonly zone?: readonly string[] | undefined;
+  },
   context: Context,
 ): Promise<ClusterInput> {
   if (paths.length === 0) {
@@ -77,7 +83,10 @@ export async function readCluster(
   }
   const source = incident === undefined ? reading : await printableOf(incident);
   const { layout, history } = surveyOf(source.wholePartitions(), source.cluster());
-  const cluster = new Cluster(layout, source.cluster());
+  const cluster = new Cluster(layout, source.cluster(), {
+    ignoresUnknown: options['ignore-unknown'],
+  });
+  if (options.json) for (const text of dismissalText(cluster)) context.warn(`isrscope: ${text}`);
   const [stranger] = assigned.find(([broker]) => !cluster.brokers.includes(broker)) ?? [];
   if (stranger !== undefined && !cluster.isInDoubt)
     throw new CliError(`--zone names broker ${stranger}, which holds no replica in this input.`);
@@ -119,5 +128,20 @@ export function doubtsAbout(cluster: Cluster): string[] {
     ...(cluster.layout.rivalRows.length > 0
       ? ['To order the outputs, name them from the oldest to the newest, and add --in-order.']
       : []),
+    ...(cluster.hasUnknownLines
+      ? ['If the unrecognized lines are harmless, add --ignore-unknown.']
+      : []),
   ];
+}
+
+/** Prints JSON, and the notes on stderr, where `readCluster` has reported a dismissal already. */
+export async function printJson(
+  fields: object,
+  notes: readonly string[],
+  cluster: Cluster,
+  context: Context,
+): Promise<void> {
+  const [dismissal] = dismissalText(cluster);
+  await context.print(JSON.stringify({ ...fields, ...(dismissal && { ignoredUnknown: true }) }));
+  for (const note of notes) if (note !== dismissal) context.warn(`isrscope: ${note}`);
 }

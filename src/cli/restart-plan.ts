@@ -8,6 +8,7 @@ import {
   doubtsAbout,
   INPUT_HELP,
   INPUT_OPTIONS,
+  printJson,
   readCluster,
   requirePartitions,
 } from './read-cluster';
@@ -41,10 +42,14 @@ Exits with 1 if any broker is blocked. Incomplete input blocks them all.`,
     if (values.json) {
       const blocked = plan.blocked.map(({ broker }) => broker);
       const { warnings, caveats } = words;
-      await context.print(JSON.stringify({ batches: plan.batches, blocked, warnings, caveats }));
       const waiting = sayOf(cluster.layout.reassignments, t().waitForReassignment);
-      for (const note of [...words.blocked, ...notes, ...waiting])
-        context.warn(`isrscope: ${note}`);
+      const reasons = [...words.blocked, ...notes, ...waiting];
+      await printJson(
+        { batches: plan.batches, blocked, warnings, caveats },
+        reasons,
+        cluster,
+        context,
+      );
     } else await context.print([...planLines(words, notes)].join('\n'));
     return plan.blocked.length > 0 ? EXIT.failed : EXIT.ok;
   },

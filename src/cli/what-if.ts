@@ -13,6 +13,7 @@ import {
   doubtsAbout,
   INPUT_HELP,
   INPUT_OPTIONS,
+  printJson,
   readCluster,
   requirePartitions,
   type ClusterInput,
@@ -75,8 +76,7 @@ or a zone that the input does not have.`,
 
     if (values.json) {
       const newLeader = affected.newLeader.length;
-      await context.print(JSON.stringify({ safe, before, after, newLeader }));
-      for (const note of notes) context.warn(`isrscope: ${note}`);
+      await printJson({ safe, before, after, newLeader }, notes, cluster, context);
     } else {
       const rows = effects.map(({ name, count, already, partitions }) => {
         const some = partitions.slice(0, PARTITIONS_NAMED).map(partitionName);

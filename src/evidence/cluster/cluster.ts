@@ -15,6 +15,10 @@ export type Zones = ReadonlyMap<number, string>;
 
 /** A layout, indexed by broker, with the rest of the evidence. */
 export class Cluster {
+  /** Without the doubts that the user has dismissed. */
+  readonly evidence: ClusterEvidence;
+  /** The doubt about unrecognized lines, if there is one and the user has dismissed it. */
+  readonly dismissed: Doubt | null;
   /** Those that hold a replica or that kcat lists, ascending. */
   readonly brokers: Brokers;
   /** The brokers that lead a partition, or are in the ISR of one that has a leader. */
@@ -33,8 +37,13 @@ export class Cluster {
 
   constructor(
     readonly layout: Layout,
-    readonly evidence: ClusterEvidence,
+    given: ClusterEvidence,
+    { ignoresUnknown = false } = {},
   ) {
+    const isDismissed = ({ kind }: Doubt): boolean => ignoresUnknown && kind === 'unknownLine';
+    const evidence = { ...given, doubts: given.doubts.filter((doubt) => !isDismissed(doubt)) };
+    this.evidence = evidence;
+    this.dismissed = given.doubts.find(isDismissed) ?? null;
     for (const broker of evidence.liveBrokers.at(-1)?.brokers ?? []) this.byBroker.set(broker, []);
     for (const partition of layout.partitions) {
       const { leader, isr, others } = partition;
@@ -72,6 +81,11 @@ export class Cluster {
   /** The partitions that have a replica on the broker, in the layout's order. */
   partitionsOn(broker: number): readonly LayoutPartition[] {
     return this.byBroker.get(broker) ?? [];
+  }
+
+  /** Some unrecognized line is a doubt, which the user can dismiss. */
+  get hasUnknownLines(): boolean {
+    return this.evidence.doubts.some(({ kind }) => kind === 'unknownLine');
   }
 
   /** The zones that the input gives. */

@@ -18,15 +18,20 @@ export function doubtText({
   if (kind === 'missingTopics') return t().missingTopics(absent, expected);
   if (kind === 'emptyFile')
     return t().emptyFile(position ? oneLine(position.file) : t().unnamedFile);
-  if (kind !== 'missingPartitions')
-    return paragraph([
-      t()[kind],
-      ...(position ? [t().seeLine(position.line, oneLine(position.file))] : []),
-    ]);
+  if (kind !== 'missingPartitions') return paragraph([t()[kind], ...seeLine(position)]);
   return paragraph([
     ...(absent > 0 ? [t().missingPartitions(oneLine(topic), absent, expected)] : []),
     ...(cutOff > 0 ? [t().rowsCutOff(oneLine(topic), cutOff)] : []),
   ]);
+}
+
+/** Says that the user has dismissed the doubt about unrecognized lines, if so. */
+export function dismissalText({ dismissed }: { readonly dismissed: Doubt | null }): string[] {
+  return dismissed === null ? [] : [paragraph([t().dismissed, ...seeLine(dismissed.position)])];
+}
+
+function seeLine(position: Doubt['position']): string[] {
+  return position ? [t().seeLine(position.line, oneLine(position.file))] : [];
 }
 
 function positionText({ file, line }: NonNullable<Doubt['position']>): string {

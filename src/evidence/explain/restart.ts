@@ -6,6 +6,7 @@ import type { Cluster } from '../cluster/cluster';
 import { isJudgeable, type Layout, type LayoutPartition } from '../cluster/layout';
 import { answerOf, whatIf, type Answer, type Objection, type WhatIf } from '../cluster/what-if';
 import type { Brokers, OutputSource } from '../evidence';
+import { dismissalText } from './doubts';
 import type { Tone } from './explanation';
 import { groupBy } from '../../core/group-by';
 import { logDoubts } from './messages/log-doubts';
@@ -53,12 +54,17 @@ export const ANSWER_TONES: Readonly<Record<Answer, Tone>> = {
   safe: 'good',
 };
 
-/** What keeps the input from proving the present state, and how to settle it. */
+/** What keeps the input from proving the present state, how to settle it, and what the user has dismissed. */
 export function openQuestions(cluster: Cluster): string[] {
   const advice = adviceOn(cluster);
   if (advice === null) return requestForOutput(cluster);
   const { doubts, remedy, minIsrAdvice } = advice;
-  return [...doubts, ...(doubts.length > 0 ? [remedy] : []), ...minIsrAdvice];
+  return [
+    ...doubts,
+    ...(doubts.length > 0 ? [remedy] : []),
+    ...minIsrAdvice,
+    ...dismissalText(cluster),
+  ];
 }
 
 /** For an input without describe or kcat output. Each is a paragraph. */
@@ -105,16 +111,14 @@ export function adviceOn(cluster: Cluster): RestartAdvice | null {
   const rows = [...alike.values()].flatMap((group) => {
     const brokers = group.map(({ broker }) => broker);
     const subject = capitalized(brokersNamed(brokers));
-    return group
-      .slice(0, 1)
-      .map(({ verdict, tone, answer, reason }) => ({
-        brokers,
-        verdict,
-        tone,
-        subject,
-        answer,
-        reason,
-      }));
+    return group.slice(0, 1).map(({ verdict, tone, answer, reason }) => ({
+      brokers,
+      verdict,
+      tone,
+      subject,
+      answer,
+      reason,
+    }));
   });
   const unproven = partitions.filter(({ minIsr }) => minIsr?.certain !== true);
   const lacksMinIsr = unproven.some(({ replicas }) => replicas?.length !== 1);

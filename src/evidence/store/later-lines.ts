@@ -41,11 +41,13 @@ export class LaterLines {
     const log = [...this.logEnds.values()].find(
       (end) => !isProvenBefore(end, output) && !(isOrdered && isGivenBefore(end, output)),
     );
-    const other = [...this.sessionLines.values()].find(({ file, line, affects }) => {
+    const others = [...this.sessionLines.values()].filter(({ file, line, affects }) => {
       if (affects === 'all') return true;
       if (file === output.file) return line >= output.line;
       return affects === 'unlessNewer' && (file > output.file || !isOrdered);
     });
+    // An unknown line can be dismissed, so it must not hide a doubt of another kind.
+    const other = others.find(({ kind }) => kind !== 'unknownLine') ?? others[0];
     return [
       ...(log === undefined ? [] : [this.doubtAt('laterLogs', log.latest)]),
       ...(other === undefined ? [] : [this.doubtAt(other.kind, other)]),

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { dismissalText } from '../../../evidence/explain/doubts';
   import { requestForOutput, type RestartAdvice } from '../../../evidence/explain/restart';
   import { paragraph } from '../../../i18n/words';
   import type { Incident } from './incident.svelte';
@@ -8,7 +9,8 @@
   /** What keeps the input from proving the present state, and how to settle it. `advice` is null without an output. */
   const { advice, incident }: { advice: RestartAdvice | null; incident: Incident } = $props();
   const isOwn = $derived(incident.origin === 'own');
-  const { doubts, unrecognisedSample } = $derived(incident.evidence);
+  const { cluster } = $derived(incident);
+  const { doubts, unrecognisedSample } = $derived(cluster.evidence);
   const quoted = $derived(
     unrecognisedSample.filter(({ file, line }) =>
       doubts.some(({ position }) => position?.file === file && position.line === line),
@@ -17,7 +19,7 @@
 </script>
 
 {#if advice === null}
-  {#each requestForOutput(incident.cluster) as text (text)}<p><WithCommands {text} /></p>{/each}
+  {#each requestForOutput(cluster) as text (text)}<p><WithCommands {text} /></p>{/each}
 {:else}
   {#if advice.doubts.length > 0}
     <div class="doubts" data-testid="restart-doubts">
@@ -26,6 +28,14 @@
       <div>
         <WithCommands text={paragraph([advice.remedy, ...(isOwn ? [t().startOverHint] : [])])} />
       </div>
+    </div>
+  {/if}
+  {#if cluster.hasUnknownLines || cluster.dismissed !== null}
+    <div class="unknown">
+      <p role="status">{paragraph(dismissalText(cluster))}</p>
+      <button type="button" onclick={() => (incident.ignoresUnknown = !incident.ignoresUnknown)}>
+        {incident.ignoresUnknown ? t().doubtUnknownButton : t().ignoreUnknownButton}
+      </button>
     </div>
   {/if}
   {#if advice.minIsrAdvice.length > 0}
@@ -44,6 +54,10 @@
     padding-left: 10px;
     border-left: 3px solid var(--warn);
     font: 13px/1.5 var(--mono);
+  }
+  .unknown p:not(:empty) {
+    margin-bottom: 6px;
+    overflow-wrap: anywhere;
   }
   .doubts {
     display: grid;

@@ -13,6 +13,8 @@ export class Incident {
   readonly history: ClusterHistory;
   readonly choices: ClusterChoices;
   readonly partitions: PartitionStore;
+  /** The user has dismissed the doubt about unrecognized lines. More input raises it again. */
+  ignoresUnknown = $state(false);
   query = $state('');
   /** How many pages of the list are shown. */
   pages = $state(1);
@@ -35,7 +37,10 @@ export class Incident {
     before: Incident | null = null,
   ) {
     this.evidence = evidence;
-    this.cluster = new Cluster(survey.layout, evidence);
+    this.ignoresUnknown = before?.evidence.files === evidence.files && before.ignoresUnknown;
+    this.cluster = $derived(
+      new Cluster(survey.layout, evidence, { ignoresUnknown: this.ignoresUnknown }),
+    );
     this.history = survey.history;
     this.choices = new ClusterChoices(this.cluster, before?.choices);
     this.partitions = partitions;

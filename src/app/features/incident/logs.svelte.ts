@@ -77,7 +77,7 @@ class Logs {
     const result = await this.read(() => Promise.resolve(inputs), pending);
     if (result === null) return;
     const { evidence } = result;
-    const before = this.own?.evidence;
+    const before = this.own?.cluster.evidence;
     // A damaged or later line can put earlier advice in doubt, so it is kept although it was not recognised.
     const addsDoubt = before !== undefined && doubtsFromLines(evidence) > doubtsFromLines(before);
     if (evidence.recognisedLines === (before?.recognisedLines ?? 0) && !addsDoubt) {

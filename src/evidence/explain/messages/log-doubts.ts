@@ -17,8 +17,9 @@ export const logDoubts = messages('log-doubts', {
     'Some log lines are not proven older than the output: they are later, a time is missing, or the time zones may differ.',
   possibleChange:
     'A line suggests a stopped broker or a changed topic, which the output may not reflect.',
-  unknownLine:
-    'An unrecognized line may show that the output is outdated or incomplete. If the line is harmless, leave it out.',
+  unknownLine: 'An unrecognized line may show that the output is outdated or incomplete.',
+  dismissed:
+    'You dismissed the doubt about unrecognized lines, so this answer ignores all of them.',
   seeLine: (line: number, file: string) => `See line ${line} of “${file}”.`,
   emptyFile: (file: string) => `${file} is empty, so the command that wrote it may have failed.`,
   unnamedFile: 'A file',

@@ -36,6 +36,8 @@ export const incidentPage = messages('incident-page', {
   newestHint: 'The output that you choose also counts as newer than any log lines above it.',
   rivalButton: (place: string, difference: string) => `${place} (${difference})`,
   startOverHint: 'Press “Start over” before you paste the new output.',
+  ignoreUnknownButton: 'Ignore unrecognized lines',
+  doubtUnknownButton: 'Stop ignoring them',
   newestAnswer: (place: string) => `The newest output is ${place}.`,
   changeAnswerButton: 'Change answer',
 });

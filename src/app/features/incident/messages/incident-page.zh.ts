@@ -36,6 +36,8 @@ export const incidentPage: Translation<typeof english> = {
   newestHint: '所选的输出也会被视为晚于它上方的所有日志行。',
   rivalButton: (place, difference) => `${place}（${difference}）`,
   startOverHint: '粘贴新的输出之前，请先点击“重新开始”。',
+  ignoreUnknownButton: '忽略未识别的行',
+  doubtUnknownButton: '不再忽略',
   newestAnswer: (place) => `最新的输出是：${place}。`,
   changeAnswerButton: '更改回答',
 };
