@@ -3,7 +3,8 @@ import type { Family } from './family';
 import { matchAt, sticky, TOPIC } from './patterns';
 import { listField } from './printed-state';
 
-const CHANGE = sticky`Replayed partition assignment change PartitionChangeRecord\(partitionId=(\d{1,9}),.{0,4000}?\) for topic (${TOPIC})`;
+/** Kafka 4.4 adds `. (isr: …)` to the name. Before that, only the logger follows, and a final dot is a part of the name. */
+const CHANGE = sticky`Replayed partition assignment change PartitionChangeRecord\(partitionId=(\d{1,9}),.{0,4000}?\) for topic (${TOPIC}?)(?:\. \((?:\w+: |\))|(?![\w.-]))`;
 
 /** The start of a reassignment, as a KRaft controller logs it. The record has no epochs, so it gives no state. */
 export const assignmentChanges: Family = (findings, line) => ({
