@@ -237,3 +237,34 @@ test('a bundle is never taken as an order', async () => {
     topics: 't',
   });
 });
+
+const evidenceOf = async (...files: [name: string, data: string | Uint8Array][]) =>
+  (
+    await readStreams(files.map(([name, data]) => ({ name, chunks: () => [Buffer.from(data)] })))
+  ).evidence();
+
+test.each(['META-INF/MANIFEST.MF', 'a/desktop.ini', '.directory', 'a.txt:Zone.Identifier'])(
+  '%s is no doubt, in an archive or in a folder',
+  async (name) => {
+    const data = 'Created-By: 21 (Some Vendor Inc.)\n';
+    expect((await read(zipOf([{ name, data }, OUTPUT]))).doubts).toEqual([]);
+    expect((await evidenceOf([name, data], ['b', described('1,2,3')])).doubts).toEqual([]);
+  },
+);
+
+test('a part of a split archive is not read, but a text with the name of a zip file is', async () => {
+  const data = described('1,2,3') + '\n'.repeat(9000);
+  const rest = zipOf([{ name: 'a', data }], { method: 0 }).subarray(31);
+  const middle = rest.subarray(0, 5000);
+  for (const file of [
+    ['a.zip', rest],
+    ['a.z02', middle],
+    ['a.tar.ab', middle],
+  ] as const) {
+    expect(await evidenceOf([...file])).toMatchObject({
+      partitions: [],
+      skipped: [{ reason: 'unsupportedArchive' }],
+    });
+  }
+  expect(await evidenceOf(['a.zip', data])).toMatchObject({ partitionCount: 1, doubts: [] });
+});

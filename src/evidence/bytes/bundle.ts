@@ -7,8 +7,9 @@ import { detach } from '../text/detach';
 import { inFolderOrder } from './folder-order';
 import { IGNORING_SINK, type ByteSink } from './sink';
 
-/** What macOS adds to an archive. */
-const MACOS_METADATA = /(?:^|\/)(?:__MACOSX(?:\/|$)|\._[^/]*$|\.DS_Store$)/;
+/** What macOS, Windows, KDE and `jar` add to a folder or an archive. */
+export const METADATA =
+  /(?:^|[/\\])(?:__MACOSX(?:[/\\]|$)|(?:\._[^/\\]*|META-INF[/\\]MANIFEST\.MF|\.DS_Store|\.localized|\.directory|[Dd]esktop\.ini|Thumbs\.db)$)|Zone\.Identifier$/;
 const LONGEST_PATH = 1000;
 
 interface HeldMember {
@@ -142,7 +143,7 @@ export class Bundle {
     // An archive need not list its directories. The loop also visits the parents that it adds.
     for (const path of paths) if (paths.size < 10 * LIMITS.bundleEntries) paths.add(parentOf(path));
     for (const [path, target] of links) {
-      if (!MACOS_METADATA.test(path) && !this.leadsToMember(parentOf(path), target))
+      if (!METADATA.test(path) && !this.leadsToMember(parentOf(path), target))
         this.skip(this.nameOf(path), 'brokenLink');
     }
   }
@@ -166,7 +167,7 @@ export class Bundle {
 }
 
 function isFile(printed: string): boolean {
-  return !/[/\\]$/.test(printed) && !MACOS_METADATA.test(pathOf(printed));
+  return !/[/\\]$/.test(printed) && !METADATA.test(pathOf(printed));
 }
 
 /** The path is only shown and never opened, so `..` may stay. */

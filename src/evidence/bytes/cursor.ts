@@ -52,7 +52,7 @@ export class Cursor {
   }
 
   putBack(bytes: Uint8Array): void {
-    this.bytes = concatenate(bytes, this.bytes);
+    this.bytes = concatenate([bytes, this.bytes]);
   }
 }
 

@@ -30,7 +30,7 @@ function utf8Decoder(): (bytes: Uint8Array) => string {
   const decoder = new TextDecoder();
   let held = new Uint8Array(0);
   return (chunk) => {
-    const bytes = held.length === 0 ? chunk : concatenate(held, chunk);
+    const bytes = held.length === 0 ? chunk : concatenate([held, chunk]);
     const end = endOfWholeCharacters(bytes);
     held = new Uint8Array(bytes.subarray(end));
     return decoder.decode(bytes.subarray(0, end));

@@ -1,17 +1,20 @@
 import type { SkipReason } from '../evidence';
+import { LIMITS } from '../limits';
 import type { LineBuffer } from '../text/line-buffer';
-import { Bundle } from './bundle';
+import { Bundle, METADATA } from './bundle';
 import { parsingSink } from './cursor';
 import { decodingSink } from './decode';
 import { Expansion } from './expansion';
 import { gunzipSink } from './gzip';
 import { concatenate, IGNORING_SINK, type ByteSink } from './sink';
-import { contentOf, HEAD_BYTES, type Content } from './sniff';
+import { contentOf, endsLikeZip, HEAD_BYTES, type Content } from './sniff';
 import { parseTar } from './tar';
 import { parseZip } from './zip';
 
-/** Damage at its start makes a bundle look like any binary file, which would raise no doubt. `._` marks macOS metadata. */
-const BUNDLE_NAME = /(?:^|[/\\])(?!\._)[^/\\]*\.(?:zip|tgz|tar(?:\.gz)?)$/i;
+/** Damage at its start makes a bundle look like any binary file, which would raise no doubt. */
+const BUNDLE_NAME = /\.(?:zip|tgz|tar(?:\.gz)?)$/i;
+/** Only the first part of a split archive has a signature, and any other can begin with the text of a stored member. */
+const PART_NAME = /\.(?:z\d{2,}|(?:zip|7z|tgz|tar(?:\.gz)?)\.(?:\d{3}|a[a-z]))$/i;
 
 /** Where the files of an input go. */
 export interface Destination {
@@ -62,6 +65,9 @@ export function fileSink(inputName: string, destination: Destination): ByteSink 
   }
 
   function sinkFor(name: string, content: Content, layers: Layers): ByteSink {
+    if (METADATA.test(name)) return content === 'binary' ? skipped(name, content) : IGNORING_SINK;
+    if (PART_NAME.test(name) && (content === 'binary' || content.startsWith('utf')))
+      return skipped(name, 'unsupportedArchive');
     switch (content) {
       case 'binary':
         return skipped(name, BUNDLE_NAME.test(name) ? 'damagedArchive' : content);
@@ -81,12 +87,19 @@ export function fileSink(inputName: string, destination: Destination): ByteSink 
       case 'utf-8':
       case 'utf-16le':
       case 'utf-16be':
-        return decodingSink(content, destination.linesOf(name));
+        if (!/\.zip$/i.test(name)) return decodingSink(content, destination.linesOf(name));
+        // The last part of a split zip file has the archive's name, and only its end tells it from a misnamed text.
+        return sniffingSink(LIMITS.heldBundleBytes, (bytes) =>
+          bytes.length >= LIMITS.heldBundleBytes || endsLikeZip(bytes)
+            ? skipped(name, 'unsupportedArchive')
+            : decodingSink(content, destination.linesOf(name)),
+        );
     }
   }
 
   function open(name: string, layers: Layers): ByteSink {
-    return sniffingSink((content) => {
+    return sniffingSink(HEAD_BYTES, (head) => {
+      const content = contentOf(head.subarray(0, HEAD_BYTES));
       const sink = sinkFor(name, content, layers);
       const isPackedInput = !layers.gzip && !layers.bundle && !content.startsWith('utf');
       return isPackedInput ? expansion.counting(sink) : sink;
@@ -96,28 +109,29 @@ export function fileSink(inputName: string, destination: Destination): ByteSink 
   return open(inputName, { gzip: false, bundle: false });
 }
 
-/** Waits for the head of a file, which decides where its bytes go. A file that broke off before any byte goes nowhere. */
-function sniffingSink(choose: (content: Content) => ByteSink): ByteSink {
-  let head: Uint8Array = new Uint8Array(0);
+/** Waits for `length` bytes of a file, which decide where it goes. A file that broke off before any byte goes nowhere. */
+function sniffingSink(length: number, choose: (head: Uint8Array) => ByteSink): ByteSink {
+  const parts: Uint8Array[] = [];
+  let held = 0;
   let sink: ByteSink | null = null;
   let wantsMore = true;
 
   function open(): ByteSink {
-    const chosen = choose(contentOf(head.subarray(0, HEAD_BYTES)));
+    const head = concatenate(parts.splice(0));
+    const chosen = choose(head);
     wantsMore = chosen.push(head);
-    head = new Uint8Array(0);
     return chosen;
   }
 
   return {
     push(bytes) {
       if (sink !== null) return (wantsMore &&= sink.push(bytes));
-      head = head.length === 0 && bytes.length >= HEAD_BYTES ? bytes : concatenate(head, bytes);
-      if (head.length >= HEAD_BYTES) sink = open();
+      parts.push(new Uint8Array(bytes));
+      if ((held += bytes.length) >= length) sink = open();
       return wantsMore;
     },
     end(isComplete) {
-      if (isComplete || head.length > 0) sink ??= open();
+      if (isComplete || held > 0) sink ??= open();
       sink?.end(isComplete);
     },
   };

@@ -39,7 +39,7 @@ export function gunzipSink(next: ByteSink, expansion: Expansion, onDamage: () =>
   }
 
   function inflate(bytes: Uint8Array, isFinal: boolean): void {
-    recent = concatenate(recent.subarray(-BYTES_KEPT), bytes);
+    recent = concatenate([recent.subarray(-BYTES_KEPT), bytes]);
     try {
       gunzip.push(new Uint8Array(bytes), isFinal);
       if (!isFinal) return;

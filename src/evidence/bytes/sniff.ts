@@ -49,3 +49,8 @@ export function isBundle(bytes: Uint8Array): boolean {
   const content = contentOf(bytes.subarray(0, HEAD_BYTES));
   return content === 'zip' || content === 'tar';
 }
+
+/** Whether a file has a zip file's end record, which only a short comment may follow. */
+export function endsLikeZip(bytes: Uint8Array): boolean {
+  return String.fromCharCode(...bytes.subarray(-HEAD_BYTES)).includes('PK\x05\x06');
+}

@@ -143,7 +143,7 @@ function* passToDescriptor(cursor: Cursor, use?: Use): Parsing<number> {
   let window: Uint8Array = new Uint8Array(0);
   let passed = 0;
   for (;;) {
-    window = concatenate(window, yield* cursor.some(STEP_BYTES));
+    window = concatenate([window, yield* cursor.some(STEP_BYTES)]);
     const view = viewOf(window);
     for (let at = -1; (at = window.indexOf(LETTER_P, at + 1)) >= 0 && at + 4 <= window.length;) {
       const signature = view.getUint32(at, true);
