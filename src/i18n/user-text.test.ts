@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { messages } from './messages';
-import { isolate } from './user-text';
+import { isolate, oneLine } from './user-text';
 import { quoted } from './words';
 
 test('a quoted value cannot reorder its sentence or split its line', () => {
@@ -16,4 +16,10 @@ test('every message isolates its values, but only once', () => {
   const sentence = t().open('\u202eabc');
   expect(sentence).toBe('Open “\u2068\u202eabc\u2069” now');
   expect(isolate(sentence)).toBe(sentence);
+});
+
+test('an override in a file name ends with that name', () => {
+  const name = oneLine('a\u202egol.txt');
+  expect([name, oneLine(name)]).toEqual(Array(2).fill('\u2068a\u202egol.txt\u2069'));
+  expect(oneLine('שלום')).toBe('שלום');
 });
