@@ -105,6 +105,12 @@ export class Outputs {
     this.selectionLine = -Infinity;
   }
 
+  /** The output that has just ended turns out to be for one topic. */
+  filterLast(): void {
+    const output = this.all.at(-1);
+    if (output !== undefined) this.gaps.push({ output, topic: '', doubt: { kind: 'filtered' } });
+  }
+
   expectTopics(count: number): void {
     this.end();
     this.expectedTopics = count;
