@@ -10,23 +10,21 @@ const NUMBER_IN_NAME = /(?<=[a-z][-_]?)\d+/i;
 /** The processes that one terminal session has stopped, until it starts them again or an output shows their outage. */
 export class Stops {
   private readonly lines = new Map<string, number>();
-  /** The first stop that was too many to follow. Nothing accounts for it. */
-  private overflowLine: number | null = null;
   /** The brokers that some ISR lacks, in the present output and in the one before it. */
   private missing = new Set<number>();
   private missingBefore = new Set<number>();
 
   get firstLine(): number | null {
-    return this.lines.values().next().value ?? this.overflowLine;
+    return this.lines.values().next().value ?? null;
   }
 
   stop(target: string, line: number): void {
     if (this.lines.size < STOPS_MAX) this.lines.set(target, line);
-    else this.overflowLine ??= line;
   }
 
+  /** At the limit, some stop may be missing from the list, so nothing is taken off it. */
   start(target: string): void {
-    this.lines.delete(target);
+    if (this.lines.size < STOPS_MAX) this.lines.delete(target);
   }
 
   beginOutput(): void {
@@ -49,6 +47,6 @@ export class Stops {
       const number = NUMBER_IN_NAME.exec(each);
       return number === null ? this.lines.size === 1 : Number(number[0]) === broker;
     });
-    if (target !== undefined) this.lines.delete(target);
+    if (target !== undefined) this.start(target);
   }
 }
