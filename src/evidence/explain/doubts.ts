@@ -16,6 +16,7 @@ export function doubtText({
   position,
 }: Doubt): string {
   if (kind === 'missingTopics') return t().missingTopics(absent, expected);
+  if (kind === 'severalIds') return t().severalIds(oneLine(topic));
   if (kind === 'emptyFile')
     return t().emptyFile(position ? oneLine(position.file) : t().unnamedFile);
   if (kind !== 'missingPartitions') return paragraph([t()[kind], ...seeLine(position)]);

@@ -3,6 +3,8 @@
 //   {"brokers":[{"broker":1,"logDirs":[{"partitions":[{"partition":"t-0","size":9,"offsetLag":0,"isFuture":false}],
 //     "error":null,"logDir":"/disk0"}]}],"version":1}
 import { LIMITS } from '../limits';
+import type { Findings } from '../store/findings';
+import type { Moment } from '../store/moment';
 import { detach } from '../text/detach';
 import { parseObject } from '../wrappers/json-line';
 import type { Family, LineReader } from './family';
@@ -55,7 +57,8 @@ export const toolJson: Family = (findings, line, fileName) => {
     } else if (depth === DEPTH.directory) {
       if (broker !== null && path !== null)
         for (const each of partitions) findings.directories.addListed(each, broker, path);
-      if (hasError && broker !== null) findings.directories.addFailed(broker, path ?? '');
+      if (hasError && broker !== null)
+        addFailure(findings, broker, path ?? '', findings.outputs.momentOfQuery(line));
       else hasUnplacedError ||= hasError;
       [path, partitions, hasError] = [null, [], false];
     } else if (depth === DEPTH.broker) broker = null;
@@ -112,6 +115,18 @@ export const toolJson: Family = (findings, line, fileName) => {
     'Received log directory': readPreamble,
   };
 };
+
+/** A newer describe output outweighs the failure. Only a restart brings a failed directory back (SF-1). */
+function addFailure(findings: Findings, broker: number, path: string, moment: Moment): void {
+  findings.directories.addFailed(broker, path, ({ directory }) => {
+    const events = findings.brokers.events().filter((event) => event.broker === broker);
+    const failure = events.findLastIndex(({ kind }) => kind === 'logDirFailed');
+    const isRepairLogged =
+      events[failure]?.lines.some(({ text }) => text.includes(`${directory} `)) === true &&
+      events.slice(failure).some(({ kind }) => kind === 'registered' || kind === 'restarted');
+    return findings.outputs.showsRecovery(broker, moment, isRepairLogged);
+  });
+}
 
 function unescaped(quoted: string): string | null {
   const value = parseObject(`{"value":"${quoted}"}`)?.['value'];

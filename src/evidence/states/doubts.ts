@@ -24,9 +24,15 @@ export function doubtsOf({
   hasToolError,
   topicNames,
   directories,
+  deletions,
 }: Findings): Doubt[] {
   const all = outputs.doubts();
-  if (new Set(topicNames.values()).size < topicNames.size) all.push({ kind: 'severalIds' });
+  const named = new Set<string>();
+  for (const [id, topic] of topicNames) {
+    if (deletions.of(topic).some((deletion) => deletion.id === id)) continue;
+    if (named.has(topic)) all.push({ kind: 'severalIds', topic });
+    named.add(topic);
+  }
   if (directories.failed.length > 0) all.push({ kind: 'failedDirectory' });
   if (hasToolError) all.push({ kind: 'toolFailed' });
   if ([...unread.damaged.keys()].some((damage) => damage !== 'mayBeCut'))

@@ -23,6 +23,7 @@ const NONE: LatestOutputs = { lastOutput: null, rivalOutputs: [], time: null };
  */
 export function latestOutputs(
   { rows, outputs }: Findings,
+  topic: string,
   chain: Int32Array,
   deletedAt: number | null,
 ): LatestOutputs {
@@ -37,7 +38,9 @@ export function latestOutputs(
     time !== null &&
     time < deletedAt &&
     deletedAt < outputs.latestDate;
-  if (all.every(isReplaced)) return NONE;
+  const isGone = all.every(isReplaced);
+  if (all.length > 0) outputs.noteDeleted(topic, isGone);
+  if (isGone) return NONE;
   const newest = all.reduce((best, next) =>
     outputs.isNewer(best.output, next.output) ? best : next,
   );

@@ -58,7 +58,7 @@ export function partitionEvidence(
   if (draft.omittedStates + draft.omittedFacts > 0) findings.limitsReached.add('history');
   const history = withLines(draft, findings);
   const deletedAt = deletionTime(history);
-  const latest = latestOutputs(findings, chain, deletedAt);
+  const latest = latestOutputs(findings, entry.topic, chain, deletedAt);
   const atEnd = dump === null ? replicasAtEnd(history.states, latest.lastOutput) : null;
   const replicas = atEnd ?? (dump ?? log).replicas;
   const states = atEnd === null ? history.states : withLastReplicas(history.states, atEnd);

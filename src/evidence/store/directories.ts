@@ -40,8 +40,7 @@ interface LoggedPath {
 
 /** The log directory of each replica. Each mention has a rank, so that the order of the input does not matter. */
 export class Directories {
-  /** Those that `kafka-log-dirs` lists with an error. */
-  readonly failed: ReplicaDirectory[] = [];
+  private readonly failures: { entry: ReplicaDirectory; isRepaired: () => boolean }[] = [];
   private readonly entries: ReplicaDirectory[] = [];
   private readonly brokers = new Map<number, BrokerDirectories>();
   /** The first mention, by `topic-partition`, or by `topicId-partition` for a dump. */
@@ -55,11 +54,21 @@ export class Directories {
   private readonly loaded = new Map<string, LoggedPath>();
   private writer: number | 'several' | null = null;
 
-  addFailed(broker: number, path: string): void {
-    const directory = detach(path.slice(0, LONGEST_PATH));
-    if (this.failed.length >= FAILED_MAX) return;
-    if (!this.failed.some((each) => each.broker === broker && each.directory === directory))
-      this.failed.push({ broker, directory });
+  /** Those that `kafka-log-dirs` lists with an error, and that are not repaired since. */
+  get failed(): ReplicaDirectory[] {
+    const open = this.failures.filter(({ isRepaired }) => !isRepaired());
+    return [
+      ...new Map(open.map(({ entry }) => [`${entry.broker} ${entry.directory}`, entry])).values(),
+    ];
+  }
+
+  /** `isRepaired` is asked once all input is read. */
+  addFailed(broker: number, path: string, isRepaired: (entry: ReplicaDirectory) => boolean): void {
+    const entry = { broker, directory: detach(path.slice(0, LONGEST_PATH)) };
+    // A failure past the limit is not kept, so the last one must stay a doubt.
+    const isLast = this.failures.length === FAILED_MAX - 1;
+    if (this.failures.length < FAILED_MAX)
+      this.failures.push({ entry, isRepaired: () => !isLast && isRepaired(entry) });
   }
 
   /** From `kafka-log-dirs`. Outputs that disagree leave the directory unknown. */

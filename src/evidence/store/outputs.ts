@@ -1,9 +1,17 @@
-import type { Doubt, LineForm, OutputOrder, OutputSource } from '../evidence';
+import {
+  NO_BROKERS,
+  NO_LEADER,
+  type Brokers,
+  type Doubt,
+  type LineForm,
+  type OutputOrder,
+  type OutputSource,
+} from '../evidence';
 import type { Line } from '../forms/line';
 import { LIMITS } from '../limits';
 import { detach } from '../text/detach';
 import { LaterLines } from './later-lines';
-import { hasTimeOfLog, isProvenBefore, momentOf, type Moment } from './moment';
+import { hasTimeOfLog, isGivenBefore, isProvenBefore, momentOf, type Moment } from './moment';
 import type { Report } from './observation';
 import { parseBrokers } from './pools';
 import type { Rows } from './rows';
@@ -13,6 +21,8 @@ import { Stops } from './stops';
 const SAME_OUTPUT_MS = 5_000;
 /** Outputs for different topics that are further apart do not show one moment. */
 const SAME_MOMENT_MS = 300_000;
+/** By default, a broker has this long to report a failed directory to the controller (log.dir.failure.timeout.ms). */
+const FAILURE_SPREADS_MS = 30_000;
 
 /** An output this close below a command such as `grep` is what that command printed. */
 const SELECTION_LINES = 2;
@@ -30,11 +40,13 @@ export interface Output extends Moment {
   readonly isTopicNamed: boolean;
   /** A line above it with a stop or a change that it may not reflect. */
   stopLine: number | null;
-  /** Some row has a replica outside the ISR. */
-  hasShortIsr: boolean;
+  /** The brokers with a replica that is outside its ISR, or whose partition has no leader. */
+  lacking: Brokers;
   topicCount: number;
   /** An output that is not proven older repeats only some of its topics. */
   isPartlyRepeated: boolean;
+  /** A newer output has one of its topics. */
+  isRepeated: boolean;
 }
 
 /** One topic in one output. */
@@ -68,6 +80,8 @@ export class Outputs {
   /** The line of the last command such as `grep`, until the next output is announced. */
   private selectionLine = -Infinity;
   private expectedTopics = 0;
+  /** By topic, whether each of its partitions was deleted between its last row and a later output. */
+  private readonly deleted = new Map<string, boolean>();
   /** From `kafka-topics --list` and `kafka-configs`. */
   private readonly listedTopics = new Set<string>();
 
@@ -140,13 +154,17 @@ export class Outputs {
     if (listing.partitions.size < LIMITS.partitions) listing.partitions.add(partition);
   }
 
-  noteIsr({ isr, replicas }: Report): void {
+  noteIsr({ leader, isr, replicas }: Report): void {
     const { current, stops } = this;
-    if (current === null || replicas === null || (isr?.length ?? 0) >= replicas.length) return;
+    if (current === null || replicas === null) return;
+    if (leader !== NO_LEADER && (isr?.length ?? 0) >= replicas.length) return;
     const { isSaved } = this;
-    current.hasShortIsr = true;
-    const inSync = parseBrokers(isr ?? '');
-    const missing = parseBrokers(replicas).filter((broker) => !inSync.includes(broker));
+    const [inSync, all] = [parseBrokers(isr ?? ''), parseBrokers(replicas)];
+    const missing = all.filter((broker) => !inSync.includes(broker));
+    for (const broker of leader === NO_LEADER ? all : missing) {
+      if (current.lacking.length < LIMITS.brokers && !current.lacking.includes(broker))
+        current.lacking = [...current.lacking, broker];
+    }
     stops.noteMissing(missing, isSaved);
     if (current.stopLine !== null && !isSaved) current.stopLine = stops.firstLine;
   }
@@ -202,6 +220,50 @@ export class Outputs {
     return this.order.includes(id) ? 1 / (2 + this.order.indexOf(id)) : 0;
   }
 
+  noteDeleted(topic: string, isDeleted: boolean): void {
+    this.deleted.set(topic, isDeleted && this.deleted.get(topic) !== false);
+  }
+
+  /** The newest output of each topic. A deleted topic does not keep an output in use that a newer one repeats. */
+  private get used(): Output[] {
+    const used = new Set<Output>();
+    for (const [topic, output] of this.newestOfTopic)
+      if (!output.isRepeated || this.deleted.get(topic) !== true) used.add(output);
+    return [...used];
+  }
+
+  /** When another tool printed a line. A date counts only if it was printed for that tool. */
+  momentOfQuery(line: Line): Moment {
+    const moment = momentOf(line);
+    const previous = this.all.at(-1);
+    const isShared = previous?.file === moment.file && previous.time === moment.time;
+    return this.isSaved || isShared || hasTimeOfLog(line) ? { ...moment, time: null } : moment;
+  }
+
+  /**
+   * Whether the newest outputs have the broker in all of its ISRs, and are newer than a report of its failed directory.
+   * `isRepairLogged` dates a report without a time: it is then older than any output that is newer than the logs.
+   */
+  showsRecovery(broker: number, report: Moment, isRepairLogged: boolean): boolean {
+    const { used } = this;
+    const settled = {
+      ...report,
+      time: report.time === null ? null : report.time + FAILURE_SPREADS_MS,
+    };
+    const isNewer = (output: Output): boolean => {
+      if (output.isDated && isProvenBefore(settled, output)) return true;
+      if (this.isOrdered(output)) return isGivenBefore(report, output);
+      const isBelow = report.file === output.file && report.line > output.line;
+      return (
+        isRepairLogged &&
+        report.time === null &&
+        !isBelow &&
+        this.laterDoubts(output).every(({ kind }) => kind !== 'laterLogs')
+      );
+    };
+    return used.length > 0 && used.every((each) => !each.lacking.includes(broker) && isNewer(each));
+  }
+
   /** What is missing from the outputs that may be the newest of their topics. */
   doubts(): Doubt[] {
     const doubts = this.gaps
@@ -212,16 +274,17 @@ export class Outputs {
           : this.isNewer(newest, output));
       })
       .map(({ doubt }) => doubt);
-    const used = [...new Set(this.newestOfTopic.values())];
+    const { used } = this;
     const latest = used.reduce((most, { time }) => Math.max(most, time ?? 0), 0);
-    if (
-      used.some(
-        ({ time, isPartlyRepeated }) =>
-          isPartlyRepeated || latest - (time ?? latest) > SAME_MOMENT_MS,
-      )
-    )
-      doubts.push({ kind: 'partlyOutdated' });
-    for (const output of used) doubts.push(...this.laterDoubts(output));
+    for (const output of used) {
+      const isOlder = latest - (output.time ?? latest) > SAME_MOMENT_MS;
+      if (isOlder || output.isPartlyRepeated) doubts.push({ kind: 'partlyOutdated' });
+      // That logs go on after an output is no second reason, if a newer output exists.
+      const isBehind = isOlder || (output.isPartlyRepeated && output.isRepeated);
+      doubts.push(
+        ...this.laterDoubts(output).filter(({ kind }) => !isBehind || kind !== 'laterLogs'),
+      );
+    }
     const absent = [...this.listedTopics].filter((topic) => !this.newestOfTopic.has(topic)).length;
     if (absent > 0 && used.length > 0)
       doubts.push({ kind: 'missingTopics', absent, expected: this.listedTopics.size });
@@ -232,14 +295,24 @@ export class Outputs {
   /** An output with full ISRs adds nothing to one below it, unless it is proven newer. */
   private replaces(one: Output, other: Output): boolean {
     const isBelow = one.file === other.file && one.line > other.line;
-    return this.isNewer(one, other) || (isBelow && !other.hasShortIsr && !this.isNewer(other, one));
+    return (
+      this.isNewer(one, other) ||
+      (isBelow && other.lacking.length === 0 && !this.isNewer(other, one))
+    );
   }
 
   private laterDoubts(output: Output): Doubt[] {
-    const { file, stopLine, source, isDated } = output;
+    const { file, stopLine, isDated } = output;
     if (stopLine !== null) return [this.later.doubtAt('possibleChange', { file, line: stopLine })];
-    const isOrdered = this.order === 'asGiven' || this.order.includes(source.id);
-    return this.later.doubtsAbout(isDated ? output : { ...output, time: null }, isOrdered);
+    return this.later.doubtsAbout(
+      isDated ? output : { ...output, time: null },
+      this.isOrdered(output),
+    );
+  }
+
+  /** The user says that the output is newer than the input before it. */
+  private isOrdered({ source }: Output): boolean {
+    return this.order === 'asGiven' || this.order.includes(source.id);
   }
 
   private begin(form: LineForm, topic: string, line: Line): Output {
@@ -253,7 +326,7 @@ export class Outputs {
     const output = {
       source: { id: this.all.length, file: this.files[file] ?? '', line: number },
       ...moment,
-      hasShortIsr: false,
+      lacking: NO_BROKERS,
       form,
       firstRow: this.rows.count,
       isFiltered: this.isFiltered || number - this.selectionLine <= SELECTION_LINES,
@@ -264,6 +337,7 @@ export class Outputs {
         .includes(topic),
       topicCount: 0,
       isPartlyRepeated: false,
+      isRepeated: false,
       isDated: time !== null && (!timeInherited || !(sharesTime || hasTimeOfLog(line))),
     };
     if (output.isDated) this.latestDate = Math.max(this.latestDate, time ?? -Infinity);
@@ -290,6 +364,8 @@ export class Outputs {
         const excess = newest.topicCount - output.topicCount;
         const isWider = excess === 0 ? !this.isNewer(newest, output) : excess > 0;
         const [wider, narrower] = isWider ? [newest, output] : [output, newest];
+        newest.isRepeated ||= this.isNewer(output, newest);
+        output.isRepeated ||= this.isNewer(newest, output);
         wider.isPartlyRepeated ||= !this.replaces(wider, narrower);
       }
       if (

@@ -24,10 +24,10 @@ export const logDoubts = messages('log-doubts', {
   emptyFile: (file: string) => `${file} is empty, so the command that wrote it may have failed.`,
   unnamedFile: 'A file',
   printDate: "To compare the output with logs, first run date '+%F %T' in the brokers’ time zone.",
-  severalIds:
-    'A topic has more than one id, so the input is from several clusters, or the topic was created again.',
+  severalIds: (topic: string) =>
+    `The input has more than one id for ${topic}, so it is from several clusters, or the topic was created again.`,
   failedDirectory:
-    'kafka-log-dirs reports a failed log directory, which the describe output may not reflect.',
+    'kafka-log-dirs reports a failed log directory, and no output that is proven newer has that broker back in its ISRs.',
   toolFailed: 'The tool failed or was interrupted, so its output may be incomplete.',
   damagedLines: 'Some lines about replication could not be used.',
   unreadInput: 'A part of the input was skipped or not used.',

@@ -19,8 +19,9 @@ export const logDoubts: Translation<typeof english> = {
   emptyFile: (file) => `${file} 是空的，因此写入它的命令可能已失败。`,
   unnamedFile: '有一个文件',
   printDate: "若要与日志一起解读，请先在 broker 的时区下运行 date '+%F %T'。",
-  severalIds: '某个主题有多个 id，因此输入来自多个集群，或该主题曾被重新创建。',
-  failedDirectory: 'kafka-log-dirs 报告有日志目录发生故障，describe 输出可能还没有反映这一点。',
+  severalIds: (topic) => `${topic} 有多个 id，因此输入来自多个集群，或该主题曾被重新创建。`,
+  failedDirectory:
+    'kafka-log-dirs 报告有日志目录发生故障，且没有可证明更新的输出显示该 broker 已回到其 ISR。',
   toolFailed: '工具出错或被中断，因此其输出可能不完整。',
   damagedLines: '有些关于副本复制的行无法使用。',
   unreadInput: '部分输入被跳过或未被使用。',
