@@ -147,6 +147,7 @@ test('two replicas with a minimum of 2 are not safe in any answer, and the plan 
   const cluster = clusterOf(t(2, { replicas: [1, 2] }));
   expect(adviceOn(cluster)?.rows).toMatchObject([{ brokers: [1, 2], answer: 'No' }]);
   expect(answerOf(whatIf(cluster, [1]))).toBe('blocksWrites');
+  expect(whatIf(cluster, [1, 2]).unavoidable).toEqual([]);
   expect(describePlan(cluster, restartPlan(cluster, new Map()), new Map()).summary).toBe(
     '2 brokers can be restarted in 2 batches, but that is not safe for 1 partition with no replica to spare.',
   );

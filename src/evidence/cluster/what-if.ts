@@ -43,7 +43,7 @@ export interface WhatIf {
   readonly safe: boolean | null;
   /** The partitions that raise each objection, in any state that may be the latest. */
   readonly objections: Readonly<Record<Objection, readonly LayoutPartition[]>>;
-  /** The partitions that object, if nothing is in doubt and all of them are unprotected. The restart plan only warns of these. */
+  /** What objects to one broker's stop, if all of it is unprotected and nothing is in doubt. The restart plan only warns of it. */
   readonly unavoidable: readonly LayoutPartition[];
   readonly before: Counts;
   readonly after: Counts;
@@ -157,10 +157,11 @@ export function whatIf(cluster: Cluster, stopped: Brokers): WhatIf {
     cluster.isInDoubt || offline.length + blocksWrites.length + conditional.length > 0;
   // A log does not say that its last state still holds.
   const isUnsafe = isHarmCertain && cluster.layout.oldestOutput !== null;
+  const isExcepted = stopped.length === 1 && !cluster.isInDoubt && objecting.every(isUnprotected);
   return {
     safe: isUnsafe ? false : mayHarm ? null : true,
     objections,
-    unavoidable: !cluster.isInDoubt && objecting.every(isUnprotected) ? objecting : [],
+    unavoidable: isExcepted ? objecting : [],
     before,
     after: {
       offline: before.offline + affected.offline.length,

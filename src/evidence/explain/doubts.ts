@@ -5,7 +5,7 @@ import { brokersNamed, paragraph } from '../../i18n/words';
 import type { DamagedLines, Doubt, PartitionEvidence } from '../evidence';
 import type { Finding } from './explanation';
 import { logDoubts as t } from './messages/log-doubts';
-import { Tally } from './tally';
+import { sayOf } from './tally';
 
 export function doubtText({
   kind,
@@ -49,15 +49,12 @@ export function outputDoubts(partitions: readonly PartitionEvidence[]): Finding[
   const away = [...new Set(partitions.flatMap(({ lateOutages }) => lateOutages))].sort(
     (a, b) => a - b,
   );
-  const [contested, troubled] = [new Tally(), new Tally()];
-  for (const partition of partitions) {
-    if (partition.rivalOutputs.length > 0) contested.add(partition);
-    if (partition.hasLateTrouble) troubled.add(partition);
-  }
+  const contested = partitions.filter(({ rivalOutputs }) => rivalOutputs.length > 0);
+  const troubled = partitions.filter(({ hasLateTrouble }) => hasLateTrouble);
   return [
     ...(away.length > 0 ? [t().lateOutage(brokersNamed(away))] : []),
-    ...troubled.say(t().lateTrouble),
-    ...contested.say(t().rivals),
+    ...sayOf(troubled, t().lateTrouble),
+    ...sayOf(contested, t().rivals),
   ].map((text) => ({ tone: 'warning', text, lesson: null }));
 }
 
