@@ -1,0 +1,55 @@
+/** Recognizes the known messages. It loads none of their texts, because a worker runs it over whole logs. */
+import { GENERAL, KEYWORDS, type MessageName } from './keywords';
+
+export type { MessageName };
+
+export interface MessageMatch {
+  readonly name: MessageName;
+  /** As `topic-0`. Null if the line names none, or a list of them. */
+  readonly partition: string | null;
+}
+
+export const MESSAGE_KEYWORDS: readonly {
+  readonly name: MessageName;
+  readonly keywords: readonly string[];
+}[] = (Object.keys(KEYWORDS) as MessageName[]).map((name) => ({ name, keywords: KEYWORDS[name] }));
+
+/** A longer keyword comes first, because NOT_ENOUGH_REPLICAS_AFTER_APPEND also contains NOT_ENOUGH_REPLICAS. */
+const MOST_SPECIFIC_FIRST = MESSAGE_KEYWORDS.flatMap(({ name, keywords }) =>
+  keywords.map((keyword) => ({ name, keyword })),
+).sort(
+  (one, other) =>
+    Number(GENERAL.has(one.name)) - Number(GENERAL.has(other.name)) ||
+    other.keyword.length - one.keyword.length,
+);
+
+const TOPIC = String.raw`([\w.-]{1,249})`;
+const BEFORE_PARTITION = String.raw`[Pp]artition[ =]|records to |record\(s\) for |Truncating |change for |local leader |recovered for |from node \d+ for `;
+/** Each captures a topic and a partition's number. */
+const PARTITION_FORMS = [
+  // Kafka 4 may put the topic's ID in front.
+  new RegExp(String.raw`(?:${BEFORE_PARTITION})(?:[\w-]{22}:)?${TOPIC}-(\d+)(?![\w-]|\.\w)`),
+  // Before Kafka 1.0.
+  new RegExp(String.raw`(?:[Pp]artition|for) \[${TOPIC},(\d+)\]`),
+  new RegExp(String.raw`Topic: ${TOPIC}\s+Partition: (\d+)`),
+];
+/** Brokers write lists of replicas in the same way, so this form counts only in librdkafka's lines. */
+const LIBRDKAFKA_PARTITION = new RegExp(String.raw`(?<![\w.-])${TOPIC} ?\[(\d+)\](?!: ?%)`);
+const LIBRDKAFKA = /rdkafka#|\b(?:Broker|Local): /;
+
+/** The most specific known message in a line. It tries every keyword, so find candidates in a log with a `KeywordFinder`. */
+export function messageIn(line: string): MessageMatch | null {
+  const found = MOST_SPECIFIC_FIRST.find(({ keyword }) => line.includes(keyword));
+  return found === undefined ? null : { name: found.name, partition: partitionIn(line) };
+}
+
+function partitionIn(line: string): string | null {
+  const forms = LIBRDKAFKA.test(line)
+    ? [...PARTITION_FORMS, LIBRDKAFKA_PARTITION]
+    : PARTITION_FORMS;
+  for (const form of forms) {
+    const [, topic, number] = form.exec(line) ?? [];
+    if (topic !== undefined) return `${topic}-${number}`;
+  }
+  return null;
+}
