@@ -156,7 +156,12 @@ const TABLE = [
     may: [src('core', 'engine', 'models', 'evidence', 'check', 'worker')],
   },
   { name: 'offline', path: src('offline'), may: [] },
-  { name: 'ui', path: src('app/ui'), may: [...BASE, ...SVELTE, VIRTUAL], types: [PROTOCOL] },
+  {
+    name: 'ui',
+    path: src('app/ui'),
+    may: [...BASE, ...SVELTE, VIRTUAL],
+    types: [PROTOCOL, '^src/evidence/known-messages/answer[.]ts$'],
+  },
   { name: 'run', path: src('app/run'), may: [...PAGE, src('app/ui'), PROTOCOL, VIRTUAL] },
   {
     name: 'drawing',

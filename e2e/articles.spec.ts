@@ -2,12 +2,14 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { COURSE } from '../src/content/course/order';
+import { MESSAGE_KEYWORDS } from '../src/evidence/known-messages/match';
 import { violationsInBothThemes } from './axe';
 import { expect, test } from './simulator-page';
 
 const LESSON = 'learn/follower-leaves-the-isr/';
 /** The crawl resolves links below a path, as a host may serve the site. */
 const BASE = 'https://example.org/some/path/';
+const KAFKA_SOURCE = 'https://github.com/apache/kafka/blob/';
 
 const fileAt = (path: string) => readFileSync(`dist/${path.replace(/(^|\/)$/, '$1index.html')}`);
 const allOf = (html: string, pattern: RegExp) =>
@@ -21,6 +23,7 @@ test('without scripts, every page is reached from the home page, and is small an
   const siteUrl = /rel="canonical" href="([^"]*)/.exec(pages.get('') ?? '')?.[1] ?? BASE;
   for (const [path, html] of pages) {
     for (const link of new Set(allOf(html, /(?: href| src|"og:image" content)="([^"]*)"/g))) {
+      if (link.startsWith(KAFKA_SOURCE)) continue;
       const url = new URL(link.replace(siteUrl, BASE), BASE + path);
       if (!url.href.startsWith(BASE)) broken.push(`${path}: ${link}`);
       const target = url.pathname.slice(new URL(BASE).pathname.length);
@@ -38,6 +41,11 @@ test('without scripts, every page is reached from the home page, and is small an
     .map((name) => name.replaceAll('\\', '/').replace('index.html', ''));
   expect([...pages.keys()].sort()).toEqual(built.sort());
   expect(built).toEqual(expect.arrayContaining(COURSE.map((id) => `zh/learn/${id}/`)));
+  const messages = MESSAGE_KEYWORDS.flatMap(({ name }) => [
+    `messages/${name}/`,
+    `zh/messages/${name}/`,
+  ]);
+  expect(built).toEqual(expect.arrayContaining(messages));
   for (const pattern of [/<title>([^<]*)/, /name="description" content="([^"]*)/]) {
     const texts = [...pages.values()].map((html) => pattern.exec(html)?.[1]);
     expect(texts.filter((text, at) => !text || texts.indexOf(text) !== at)).toEqual([]);
@@ -147,6 +155,16 @@ test('Stop and another figure end a figure’s motion', async ({ simulator, page
   await expect(second.getByRole('img')).toBeVisible();
 });
 
+test('a known message has its answer, and a figure that plays', async ({ simulator, page }) => {
+  await simulator.enableAnimation();
+  await page.goto('messages/SHRINKING_ISR/');
+  await expect(page.getByRole('definition').first()).toContainText('replica.lag.time.max.ms');
+  await page.getByRole('button', { name: 'Play this step' }).click();
+  await expect(page.locator('[data-live] svg.stage')).toBeVisible();
+  await page.getByRole('link', { name: /^Open in the player/ }).click();
+  await expect(page.getByTestId('caption')).toContainText('to remove broker 3 from the ISR');
+});
+
 test('a position after the # opens in the player, in the article’s language', async ({ page }) => {
   await page.goto(`zh/${LESSON}#try-20000-10000`);
   await expect(page).toHaveURL(/\/\?lang=zh#\/kafka\/follower-leaves-the-isr\/try-20000-10000$/);
@@ -160,6 +178,8 @@ for (const path of [
   'learn/minikafka/isr-membership-conditions/',
   'learn/',
   'learn/questions/',
+  'messages/',
+  'zh/messages/NOT_ENOUGH_REPLICAS_AFTER_APPEND/',
 ]) {
   test(`${path} is accessible, and fits a phone`, async ({ page }) => {
     await page.goto(path);

@@ -73,11 +73,11 @@ export function siteOnRequest(): Plugin {
       watcher.on('change', () => (files = undefined));
       middlewares.use(({ url = '' }, response, next) => {
         const path = url.replace(/^\/|\?.*/g, '').replace(/\/$/, '/index.html');
-        if (/^(zh\/)?learn(\/[\w-]+)*$/.test(path)) {
+        if (/^(zh\/)?(learn|messages)(\/[\w-]+)*$/.test(path)) {
           response.writeHead(302, { Location: `/${path}/` }).end();
           return;
         }
-        if (!/^((zh\/)?learn|assets)\//.test(path)) {
+        if (!/^((zh\/)?(learn|messages)|assets)\//.test(path)) {
           next();
           return;
         }

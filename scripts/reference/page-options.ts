@@ -28,7 +28,7 @@ export function urlsPage(): string {
     '## Other pages',
     routeTable(variantsOf(named(membersOf(contentRoute), 'page'))),
     '## Articles',
-    'These are folders of the site, and need no JavaScript. The course, the glossary and the legend are also under `zh/`.',
+    'These are folders of the site, and need no JavaScript. The course, the glossary, the legend and the known messages are also under `zh/`.',
     table(
       ['Example', 'Opens'],
       [
@@ -46,6 +46,7 @@ export function urlsPage(): string {
           'That position in the player, as from _Share_.',
         ],
         ['`learn/glossary/`, `learn/legend/`, `learn/questions/`', 'The reference pages.'],
+        ['`messages/`, `messages/NOT_ENOUGH_REPLICAS/`', 'The known messages, and one of them.'],
       ],
     ),
     '## Aliases of scenarios',

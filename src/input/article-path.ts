@@ -15,3 +15,9 @@ export function articlePath(
   const model = modelId === 'kafka' ? '' : `${modelId}/`;
   return `${contentsPath(language)}${model}${linkNameOf(scenarioId)}/`;
 }
+
+/** The page of a known message, such as NOT_ENOUGH_REPLICAS. Null gives their index. */
+export function messagePath(name: string | null, language: Language): string {
+  const index = language === 'en' ? 'messages/' : `${language}/messages/`;
+  return name === null ? index : `${index}${name}/`;
+}

@@ -197,3 +197,15 @@ it('offline, any other article leads to the position that the reader of links fi
   }
   expect(await visit('learn/previews/a.png')).toBeUndefined();
 });
+
+it('keeps the page of a known message that was visited, and leads from any other to the search', async () => {
+  const { visit } = await installed('one');
+  const page = 'messages/NOT_ENOUGH_REPLICAS/';
+  host[page] = host[ARTICLE] ?? null;
+  await visit(page);
+  host = {};
+  expect(await (await visit(page))?.text()).toContain('name=generator');
+  expect((await visit('zh/messages/UNDER_MIN_ISR/'))?.headers.get('location')).toBe(
+    `${SCOPE}?lang=zh#/library?q=UNDER_MIN_ISR`,
+  );
+});

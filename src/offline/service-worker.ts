@@ -35,7 +35,7 @@ const LOCAL_WAIT_MS = 2_000;
 const ARTICLE_WAIT_MS = 4_000;
 /** An article's path below the scope (src/input/article-path.ts). The table of contents has no name. */
 const ARTICLE_PATH =
-  /^(?<folder>(?<zh>zh\/)?learn(?:\/(?<model>minikafka))?(?:\/(?<name>[a-z\d-]+))?)(?<end>\/|\/index\.html)?$/;
+  /^(?<folder>(?<zh>zh\/)?(?:learn(?:\/(?<model>minikafka))?(?:\/(?<name>[a-z\d-]+))?|messages(?:\/(?<message>[A-Z_]+))?))(?<end>\/|\/index\.html)?$/;
 /** Tells an article from whatever else a host sends. The host may reorder attributes and remove their quotes. */
 const ARTICLE_META = /<meta(?=[^>]*name=["']?generator)[^>]*content=["']?isrscope/;
 /** A file that HTML, a style sheet or a script loads at once. A dynamic import does not match. */
@@ -226,14 +226,16 @@ function articleAt(url: string): Article | null {
   if (!url.startsWith(scope)) return null;
   const found = ARTICLE_PATH.exec((origin + pathname).slice(scope.length))?.groups;
   if (found === undefined) return null;
-  const { folder = '', zh, model = 'kafka', end } = found;
+  const { folder = '', zh, model = 'kafka', message, end } = found;
   const name = found['name'] === 'legend' ? undefined : found['name'];
   const [, frame, label] = /^#(?:((?:\d|try(?!-?[a-z])).*)|step-(.+))/.exec(hash) ?? [];
   const position = hash === '#section-try' ? 'try' : (frame ?? label);
   const isScenario = name !== undefined && name !== 'glossary' && name !== 'questions';
+  // The library's search gives a known message's answer too.
+  const library = message === undefined ? 'library' : `library?q=${message}`;
   const route = isScenario
     ? [model, name, position]
-    : [name ?? 'library', name && /^#(\w.*)/.exec(hash)?.[1]];
+    : [name ?? library, name && /^#(\w.*)/.exec(hash)?.[1]];
   return {
     url: urlOf(`${folder}/`),
     lacksSlash: end === undefined,

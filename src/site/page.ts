@@ -11,7 +11,7 @@ export interface Page {
   readonly body: string;
   /** The same page in other languages, by tag. */
   readonly translations: Readonly<Record<string, string>>;
-  /** Only in a scenario's article. `player` is the scenario's URL relative to the root, without a position. */
+  /** Only in a page with figures of a scenario. `player` is the scenario's URL relative to the root, without a position. */
   readonly scenario?: { readonly id: string; readonly player: string };
 }
 

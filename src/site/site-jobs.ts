@@ -8,14 +8,18 @@ import { glossaryText } from '../app/ui/glossary/glossary-text';
 import { common } from '../app/ui/messages/common';
 import { contentTitle } from '../app/ui/routes/content-pages';
 import { COURSE } from '../content/course/order';
+import { allAnswers, type MessageAnswer } from '../evidence/known-messages/answer';
 import { languageTag } from '../i18n/format';
 import { chosen, type Language } from '../i18n/messages';
 import type { LibraryEntry } from '../worker/protocol/library';
-import { articleOfEntry, contents, playerAt } from './links';
+import type { Excerpt } from './excerpt';
+import { articleOfEntry, contents, messageAt, playerAt } from './links';
 import { site as t } from './messages/site';
 import { rootOf, type Page, type SitePart } from './page';
 import Article from './pages/Article.svelte';
 import Contents from './pages/Contents.svelte';
+import Message from './pages/Message.svelte';
+import MessageIndex from './pages/MessageIndex.svelte';
 import Preview from './pages/Preview.svelte';
 import Reference from './pages/Reference.svelte';
 import StillHome from './pages/StillHome.svelte';
@@ -45,15 +49,15 @@ interface Edition {
   readonly findTerms: ReturnType<typeof termFinder>;
 }
 
-/** The site as jobs that can be done in any order, one at a time. Only the course, the glossary and the legend are translated. */
+/** The site as jobs that can be done in any order, one at a time. Only the course, the glossary, the legend and the known messages are translated. */
 export async function siteJobs(): Promise<readonly (() => Promise<SitePart>)[]> {
   const reader = new Reader();
   const [chinese, english] = [await editionIn('zh', reader), await editionIn('en', reader)];
   return [
     ...english.entries.map(
-      ({ id, group }) =>
+      ({ id }) =>
         () =>
-          scenarioPages(reader, id, group === 'course' ? [english, chinese] : [english]),
+          scenarioPages(reader, id, [english, chinese]),
     ),
     () => otherPages(reader, [english, chinese]),
   ];
@@ -66,6 +70,7 @@ async function editionIn(language: Language, reader: Reader): Promise<Edition> {
   return { language, entries, glossary, findTerms: termFinder(glossary) };
 }
 
+/** A scenario's articles, and the pages that show one of their figures. English comes first among the editions. */
 async function scenarioPages(
   reader: Reader,
   id: string,
@@ -73,25 +78,60 @@ async function scenarioPages(
 ): Promise<SitePart> {
   const pages: Page[] = [];
   const previews: Record<string, string> = {};
-  for (const { language, entries, findTerms } of editions) {
-    await reader.choose(language);
-    const entry = entries.find((each) => each.id === id);
+  let latest: { readonly article: Page; readonly content: ArticleContent } | undefined;
+  for (const edition of editions) {
+    await reader.choose(edition.language);
+    const entry = edition.entries.find((each) => each.id === id);
     if (entry === undefined) throw new Error(`The library lacks ${id}.`);
     const isLesson = entry.group === 'course';
-    const heading = {
-      path: articleOfEntry(entry),
-      title: entry.modelId === 'minikafka' ? t().miniKafkaTitle(entry.title) : entry.title,
-      description: entry.summary,
-      preview: isLesson ? previewOf(id) : SHARED_PREVIEW,
-      scenario: { id, player: playerAt(entry, null) },
-      isTranslated: isLesson,
+    if (latest === undefined || isLesson) {
+      const content = await reader.article(id);
+      latest = { article: articlePage(entry, content, edition), content };
+      pages.push(latest.article);
+      if (isLesson && edition.language === 'en')
+        Object.assign(previews, previewsOf(entry, content));
+    }
+    const { article, content } = latest;
+    const excerptAt = (label: string): Excerpt => {
+      const text = content.steps.find((step) => step.label === label)?.text ?? '';
+      return { article, label, text };
     };
-    const content = await reader.article(id);
-    pages.push(pageOf(heading, Article, { entry, entries, content, findTerms }));
-    if (isLesson && language === 'en') Object.assign(previews, previewsOf(entry, content));
+    for (const answer of allAnswers()) {
+      const { shownIn } = answer;
+      if (shownIn?.scenarioId === id) pages.push(messagePage(answer, excerptAt(shownIn.step)));
+    }
   }
   await reader.release();
   return { pages, previews };
+}
+
+function articlePage(
+  entry: LibraryEntry,
+  content: ArticleContent,
+  { entries, findTerms }: Edition,
+): Page {
+  const isLesson = entry.group === 'course';
+  const heading = {
+    path: articleOfEntry(entry),
+    title: entry.modelId === 'minikafka' ? t().miniKafkaTitle(entry.title) : entry.title,
+    description: entry.summary,
+    preview: isLesson ? previewOf(entry.id) : SHARED_PREVIEW,
+    scenario: { id: entry.id, player: playerAt(entry, null) },
+    isTranslated: isLesson,
+  };
+  return pageOf(heading, Article, { entry, entries, content, findTerms });
+}
+
+function messagePage(answer: MessageAnswer, excerpt: Excerpt | null): Page {
+  const scenario = excerpt?.article.scenario;
+  const heading = {
+    path: messageAt(answer.name),
+    title: t().messageTitle(answer.title),
+    description: answer.meaning,
+    ...(scenario !== undefined && { scenario }),
+    isTranslated: true,
+  };
+  return pageOf(heading, Message, { answer, excerpt });
 }
 
 /** A lesson's key step is the one that answers its first question. */
@@ -112,7 +152,16 @@ async function otherPages(reader: Reader, editions: readonly Edition[]): Promise
     await reader.choose(language);
     const lessons = entries.filter(({ group }) => group === 'course');
     const book = { path: contents(), title: t().bookTitle, description: t().bookLead };
+    const index = {
+      path: messageAt(null),
+      title: t().messagesTitle,
+      description: t().messagesDescription,
+    };
     pages.push(
+      pageOf({ ...index, isTranslated: true }, MessageIndex, {}),
+      ...allAnswers()
+        .filter(({ shownIn }) => shownIn === null)
+        .map((answer) => messagePage(answer, null)),
       pageOf({ ...book, isTranslated: true }, Contents, {
         entries: language === 'en' ? entries : lessons,
       }),

@@ -1,4 +1,5 @@
 import type { MessageName } from './keywords';
+import { MESSAGE_KEYWORDS } from './match';
 import { knownMessages as t } from './messages/known-messages';
 import { KNOWN_MESSAGES, SOURCE_VERSION, type KnownMessage } from './table';
 
@@ -27,4 +28,9 @@ export function answerOf(name: MessageName): MessageAnswer {
     source: { path, version, url: `https://github.com/apache/kafka/blob/${version}/${path}` },
     shownIn: shownIn ?? null,
   };
+}
+
+/** Every answer, in the order of the table. */
+export function allAnswers(): readonly MessageAnswer[] {
+  return MESSAGE_KEYWORDS.map(({ name }) => answerOf(name));
 }

@@ -2,14 +2,14 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { scenarioLoaders } from '../../content/scenario-loaders';
 import { loadLanguage } from '../../i18n/load';
 import { choose, ENGLISH } from '../../i18n/messages';
-import { answerOf } from './answer';
+import { allAnswers, answerOf } from './answer';
 import { MESSAGE_KEYWORDS, messageIn } from './match';
 
 afterEach(() => {
   choose(ENGLISH);
 });
 
-const answers = MESSAGE_KEYWORDS.map(({ name }) => answerOf(name));
+const answers = allAnswers();
 
 test('has at least 60 messages, with names that fit a URL and titles of their own', () => {
   expect(answers.length).toBeGreaterThanOrEqual(60);
@@ -42,7 +42,7 @@ test('each step exists in a scenario of the Kafka model', async () => {
       name,
     ).toContain(shownIn.step);
   }
-}, 30_000);
+});
 
 test('answers in the chosen language, and links to the version that has the message', async () => {
   choose(await loadLanguage('zh'));

@@ -481,7 +481,7 @@ export const KNOWN_MESSAGES: Readonly<Record<MessageName, KnownMessage>> = {
     shownIn: { scenarioId: 'dead-follower', step: 'unfenced' },
   },
   CONTROLLED_SHUTDOWN: {
-    title: 'Controlled shutdown',
+    title: 'Broker has been granted a controlled shutdown',
     group: 'kraft',
     example:
       'INFO [QuorumController id=100] Unfenced broker 3 has requested and been granted a controlled shutdown.',
@@ -529,7 +529,7 @@ export const KNOWN_MESSAGES: Readonly<Record<MessageName, KnownMessage>> = {
     shownIn: { scenarioId: 'fenced-and-complete', step: 'refused' },
   },
   UNCLEAN_LEADER_ELECTION: {
-    title: 'Unclean leader election',
+    title: 'UNCLEAN partition change',
     group: 'kraft',
     example:
       'INFO UNCLEAN partition change for orders-2 with topic ID hdJyYkwmRjaqsbTzd2Q0NA: isr: [] -> [3], leader: -1 -> 3, leaderEpoch: 7 -> 8',

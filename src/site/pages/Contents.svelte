@@ -5,7 +5,7 @@
   import { contentTitle } from '../../app/ui/routes/content-pages';
   import { COURSE_PARTS, partOf } from '../../content/course/order';
   import type { LibraryEntry } from '../../worker/protocol/library';
-  import { articleOfEntry } from '../links';
+  import { articleOfEntry, messageAt } from '../links';
   import { site as t } from '../messages/site';
   import Layout from './Layout.svelte';
 
@@ -40,6 +40,7 @@
     <li><a href="#/glossary">{contentTitle('glossary')}</a></li>
     <li><a href="#/legend">{common().legend}</a></li>
     <li><a href="#/questions">{contentTitle('questions')}</a></li>
+    <li><a href={root + messageAt(null)}>{t().messagesTitle}</a></li>
   </ul>
 
   {#each GROUPS as group (group)}
