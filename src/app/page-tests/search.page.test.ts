@@ -19,3 +19,24 @@ test('the search answers in place, and links to where each answer comes from', a
   await fill(await byRole('searchbox'), 'orange boxes');
   await expectText('search-results', /^Legend.*Amber means waiting or at risk.*A hatched record/);
 });
+
+test('the search answers a known message, from its name or from a line of any length', async () => {
+  await open('#/library?q=shrinking_isr');
+  await expectText(
+    'search-results',
+    /^Shrinking ISR Kafka message What it means The leader proposes/,
+  );
+  expect(await link(/^Shrinking ISR$/)).toHaveAttribute('href', './messages/SHRINKING_ISR/');
+
+  const line = `[2025-03-04 10:15:02,114] WARN [Producer clientId=${'worker-'.repeat(30)}] Got error produce response with correlation id 18 on topic-partition worker-state-0, retrying (99 attempts left). Error: NOT_ENOUGH_REPLICAS`;
+  await fill(await byRole('searchbox'), line);
+  await expectText(
+    'search-results',
+    /^NOT_ENOUGH_REPLICAS Kafka message Partition worker-state-0 /,
+  );
+  await expectText('search-results', /Is it harmless\? No\. Every acks=all write/);
+  expect(await link('See how it happens')).toHaveAttribute(
+    'href',
+    '#/kafka/not-enough-replicas/refused',
+  );
+});

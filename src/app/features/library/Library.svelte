@@ -1,7 +1,9 @@
 <script lang="ts">
   import fidelity from 'virtual:fidelity';
   import { questionGroups } from '../../../content/questions';
+  import { messagePath } from '../../../input/article-path';
   import { getRunContext } from '../../run/context';
+  import { Chunk } from '../../ui/chunk.svelte';
   import { getUiContext } from '../../ui/context';
   import { glossaryParts } from '../../ui/glossary/glossary';
   import { glossaryText } from '../../ui/glossary/glossary-text';
@@ -31,7 +33,9 @@
   const { dialogs } = getUiContext();
   const { catalogue, run } = $derived(session);
 
-  const QUERY_LENGTH_MAX = 200;
+  /** A pasted line may name its error at the end, but only the start of a query is ranked. */
+  const QUERY_LENGTH_MAX = 10_000;
+  const RANKED_LENGTH_MAX = 200;
   const entries = libraryEntries(session, null);
   const glossary = requestLocalized(session, async () =>
     glossaryParts(await glossaryText(pageLanguage.current)),
@@ -47,12 +51,18 @@
       leftOut: leftOutSubjects(fidelity),
     }),
   );
-  const wanted = $derived(query.slice(0, QUERY_LENGTH_MAX).trim());
+  const wanted = $derived(query.slice(0, RANKED_LENGTH_MAX).trim());
   const results = $derived(wanted === '' ? null : search.find(wanted));
-  // Results would change places under the pointer if the glossary arrived after them.
+  const knownMessages = new Chunk(() => import('./search/known-message'));
+  const message = $derived(
+    wanted === '' ? null : (knownMessages.load().module?.knownMessageFor(query) ?? null),
+  );
+  const count = $derived((results?.length ?? 0) + (message === null ? 0 : 1));
+  // Results would change places under the pointer if the glossary or the known messages arrived after them.
   const isLoading = $derived(
     entries.value === null ||
-      (wanted !== '' && glossary.value === null && session.failure === null),
+      (wanted !== '' && glossary.value === null && session.failure === null) ||
+      (wanted !== '' && message === null && !knownMessages.settled),
   );
   const examples = $derived([
     t().exampleQuestion,
@@ -93,7 +103,7 @@
       {#if isLoading}
         {session.failure === null ? t().loading : ''}
       {:else if results !== null}
-        {results.length === 0 ? t().noResults(wanted) : t().resultCount(results.length)}
+        {count === 0 ? t().noResults(wanted) : t().resultCount(count)}
       {/if}
     </p>
     {#if entries.value !== null && !isLoading}
@@ -101,9 +111,9 @@
         {#if hasOwn}<MyLessons list={own} />{/if}
         <LibraryGroups entries={entries.value} {progress} />
         {#if !hasOwn}<MyLessons list={own} />{/if}
-      {:else if results.length > 0}
+      {:else if count > 0}
         <div class="card" data-testid="search-results">
-          <SearchResults {results} {progress} />
+          <SearchResults {message} {results} {progress} />
         </div>
       {:else}
         <p>{t().noResultsAdvice}</p>
@@ -111,6 +121,7 @@
           {#each ['glossary', 'questions', 'kips', 'fidelity'] as const as page (page)}
             <li><a href="#/{page}">{contentTitle(page)}</a></li>
           {/each}
+          <li><a href="./{messagePath(null, pageLanguage.current)}">{t().allMessages}</a></li>
         </ul>
         <button type="button" onclick={searchFor.bind(null, '')}>{t().clearSearch}</button>
       {/if}

@@ -3,7 +3,7 @@ import { messages, type Value } from '../../../../i18n/messages';
 /** The library of scenarios, its search, and the list of the user's runs. */
 export const library = messages('library', {
   searchLabel: 'Search the scenarios, the glossary and the questions',
-  searchPlaceholder: 'Ask a question, or enter an error, a config key or a KIP',
+  searchPlaceholder: 'Ask a question, or paste a log line, an error or a config key',
   searchExamples: 'Try:',
   exampleQuestion: 'What is the ISR?',
   exampleDataLoss: 'data loss',
@@ -14,6 +14,8 @@ export const library = messages('library', {
   clearSearch: 'Show all scenarios',
   excerpt: (text: Value) => `Matches: ${text}`,
   definitionLabel: 'Definition',
+  messageLabel: 'Kafka message',
+  allMessages: 'Errors, log messages and alerts',
   questionLabel: 'Question',
   incompleteBeliefLabel: 'Often said, but incomplete:',
   wrongBeliefLabel: 'Often said, but not true in Kafka 4:',

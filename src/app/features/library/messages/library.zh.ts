@@ -3,7 +3,7 @@ import type { library as english } from './library';
 
 export const library: Translation<typeof english> = {
   searchLabel: '搜索场景、词汇表和问题',
-  searchPlaceholder: '提一个问题，或输入错误名、配置项或 KIP',
+  searchPlaceholder: '提一个问题，或粘贴一行日志、错误或配置项',
   searchExamples: '试试：',
   exampleQuestion: '什么是 ISR？',
   exampleDataLoss: '数据丢失',
@@ -14,6 +14,8 @@ export const library: Translation<typeof english> = {
   clearSearch: '显示全部场景',
   excerpt: (text) => `匹配：${text}`,
   definitionLabel: '定义',
+  messageLabel: 'Kafka 消息',
+  allMessages: '错误、日志消息和告警',
   questionLabel: '问题',
   incompleteBeliefLabel: '通常的说法（不完整）：',
   wrongBeliefLabel: '通常的说法（在 Kafka 4 中并非如此）：',
