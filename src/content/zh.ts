@@ -23,6 +23,7 @@ import { texts as slowLeaderDisk } from './library/kafka/zh/slow-leader-disk';
 import { texts as slowDiskFlapping } from './library/kafka/zh/slow-disk-flapping';
 import { texts as consumerOnAFrozenFollower } from './library/kafka/zh/consumer-on-a-frozen-follower';
 import { texts as throttleTooLow } from './library/kafka/zh/throttle-too-low';
+import { texts as reassignmentTargetIsDown } from './library/kafka/zh/reassignment-target-is-down';
 import { texts as capturedSet } from './library/minikafka/zh/captured-set';
 import { texts as minInsync } from './library/minikafka/zh/min-insync';
 import { texts as shrinkRecoverFence } from './library/minikafka/zh/shrink-recover-fence';
@@ -77,5 +78,6 @@ export const lessons: LessonTexts = {
     'slow-disk-flapping': slowDiskFlapping,
     'consumer-on-a-frozen-follower': consumerOnAFrozenFollower,
     'throttle-too-low': throttleTooLow,
+    'reassignment-target-is-down': reassignmentTargetIsDown,
   },
 };

@@ -37,6 +37,6 @@ test('the search answers a known message, from its name or from a line of any le
   await expectText('search-results', /Is it harmless\? No\. Every acks=all write/);
   expect(await link('See how it happens')).toHaveAttribute(
     'href',
-    '#/kafka/not-enough-replicas/refused',
+    '#/kafka/acks-and-min-isr/rejected',
   );
 });

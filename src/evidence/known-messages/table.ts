@@ -46,7 +46,7 @@ export const KNOWN_MESSAGES: Readonly<Record<MessageName, KnownMessage>> = {
       'org.apache.kafka.common.errors.NotEnoughReplicasException: The size of the current ISR Set(1) is insufficient to satisfy the min.isr requirement of 2 for partition orders-0',
     harmless: 'no',
     path: PARTITION,
-    shownIn: { scenarioId: 'refused-at-once', step: 'refused' },
+    shownIn: { scenarioId: 'acks-and-min-isr', step: 'rejected' },
   },
   NOT_ENOUGH_REPLICAS_AFTER_APPEND: {
     group: 'client',
@@ -181,6 +181,7 @@ export const KNOWN_MESSAGES: Readonly<Record<MessageName, KnownMessage>> = {
       'org.apache.kafka.common.errors.UnknownLeaderEpochException: The leader epoch in the request is newer than the epoch on the broker.',
     harmless: 'when',
     path: ERRORS,
+    shownIn: { scenarioId: 'first-fetch-of-the-term', step: 'too early' },
   },
   REPLICA_NOT_AVAILABLE: {
     group: 'client',
@@ -621,7 +622,7 @@ export const KNOWN_MESSAGES: Readonly<Record<MessageName, KnownMessage>> = {
     example: 'Reassignment of partition orders-0 is still in progress.',
     harmless: 'when',
     path: 'tools/src/main/java/org/apache/kafka/tools/reassign/ReassignPartitionsCommand.java',
-    shownIn: { scenarioId: 'throttle-too-low', step: 'behind' },
+    shownIn: { scenarioId: 'reassignment-target-is-down', step: 'waiting' },
   },
   INVALID_REPLICATION_FACTOR: {
     group: 'tool',

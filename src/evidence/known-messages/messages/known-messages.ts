@@ -35,7 +35,7 @@ export const knownMessages = messages('known-messages', {
   'REQUEST_TIMED_OUT.harm':
     'It costs only time if an idempotent producer’s retry succeeds. The record may be stored despite the error, so other retries can duplicate it.',
   'REQUEST_TIMED_OUT.check':
-    'Look for Shrinking ISR in the leader’s log at that time. The line names the follower for which the write waited.',
+    'Look for “Shrinking ISR” in the leader’s log at that time. The line names the follower for which the write waited.',
 
   'EXPIRING_RECORDS.meaning':
     'The producer gave up on records that were not acknowledged within delivery.timeout.ms. This error hides the reason why the attempts failed.',
@@ -158,7 +158,7 @@ export const knownMessages = messages('known-messages', {
   'GROUP_COORDINATOR_UNAVAILABLE.meaning':
     'The consumer lost contact with its group’s coordinator, which is the leader of one partition of __consumer_offsets.',
   'GROUP_COORDINATOR_UNAVAILABLE.harm':
-    'It is harmless if Discovered group coordinator follows within seconds and the line does not repeat.',
+    'It is harmless if “Discovered group coordinator” follows within seconds and the line does not repeat.',
   'GROUP_COORDINATOR_UNAVAILABLE.check':
     'Check whether the named broker is up, and whether every partition of __consumer_offsets has a leader.',
 
@@ -205,17 +205,17 @@ export const knownMessages = messages('known-messages', {
     'Compare the list with Replicas in the output of kafka-topics.sh --describe.',
 
   'EXPANDING_ISR.meaning':
-    'A follower has caught up, and the leader adds it to the ISR. Newer versions log only ISR updated.',
+    'A follower has caught up, and the leader adds it to the ISR. Newer versions log only “ISR updated”.',
   'EXPANDING_ISR.harm': 'The partition gains an in-sync replica.',
   'EXPANDING_ISR.check':
-    'If this line alternates with Shrinking ISR, check the disk and the network of the follower that keeps leaving.',
+    'If this line alternates with “Shrinking ISR”, check the disk and the network of the follower that keeps leaving.',
 
   'FAILED_TO_ALTER_PARTITION.meaning':
     'The controller did not accept the leader’s change of the ISR. Often the partition changed first, so the proposal was out of date.',
   'FAILED_TO_ALTER_PARTITION.harm':
     'It is harmless once, around a restart or an election. While a shrink keeps failing, acks=all writes wait for the lagging follower.',
   'FAILED_TO_ALTER_PARTITION.check':
-    'Read the reason in the line, and look for Rejecting AlterPartition in the controller’s log.',
+    'Read the reason in the line, and look for “Rejecting AlterPartition” in the controller’s log.',
 
   'CACHED_ZK_VERSION.meaning':
     'The leader could not write a new ISR to ZooKeeper, because the controller had changed the partition’s state in the meantime.',
@@ -225,7 +225,7 @@ export const knownMessages = messages('known-messages', {
     'Look for an expired ZooKeeper session on this broker, and check that the controller can reach the broker. A restart gives the broker the current state.',
 
   'OLDER_LEADER_EPOCH.meaning':
-    'This follower stopped fetching the partition until it learns the new leader epoch from the controller. The line marked as failed follows.',
+    'This follower stopped fetching the partition until it learns the new leader epoch from the controller. A line that ends in “marked as failed” follows.',
   'OLDER_LEADER_EPOCH.harm':
     'It is normal in a leader change or a shutdown. The follower resumes by itself when the metadata arrives.',
   'OLDER_LEADER_EPOCH.check':
@@ -263,7 +263,7 @@ export const knownMessages = messages('known-messages', {
   'TRUNCATING_PARTITION.harm':
     'After a clean election, only uncommitted records are removed. They can still include records that were acknowledged with acks=1.',
   'TRUNCATING_PARTITION.check':
-    'Check whether has no effect follows, which means that nothing was removed, or below high watermark, which means that committed records were.',
+    'Check whether “has no effect” follows, which means that nothing was removed, or “below high watermark”, which means that committed records were.',
 
   'TRUNCATION_HAS_NO_EFFECT.meaning':
     'A follower was about to truncate its log, and had no records at or after that offset. A largest offset of -1 means that the log is empty.',
@@ -325,7 +325,7 @@ export const knownMessages = messages('known-messages', {
   'REPLICA_IN_OFFLINE_DIRECTORY.harm':
     'The partition has one replica fewer until the broker restarts with a working directory.',
   'REPLICA_IN_OFFLINE_DIRECTORY.check':
-    'Search this broker’s log for Stopping serving replicas, and read the error before that line.',
+    'Search this broker’s log for “Stopping serving replicas”, and read the error before that line.',
 
   'NO_CLEAN_SHUTDOWN_FILE.meaning':
     'The broker did not close this log directory cleanly, so it checks every segment that may not have been flushed before it starts.',
@@ -414,7 +414,7 @@ export const knownMessages = messages('known-messages', {
   'INELIGIBLE_REPLICA.check': 'If the error repeats, find out why the named broker stays fenced.',
 
   'UNCLEAN_LEADER_ELECTION.meaning':
-    'A replica from outside the ISR became the leader. Kafka 3.8 also logs UNCLEAN partition change, without any loss, when a reassignment completes and the added replica takes over.',
+    'A replica from outside the ISR became the leader. Kafka 3.8 also logs “UNCLEAN partition change”, without any loss, when a reassignment completes and the added replica takes over.',
   'UNCLEAN_LEADER_ELECTION.harm':
     'Any committed records that the new leader lacks are lost. The other replicas truncate them when they return.',
   'UNCLEAN_LEADER_ELECTION.check':
@@ -560,7 +560,7 @@ export const knownMessages = messages('known-messages', {
   'ISR_SHRINK_RATE.harm':
     'One shrink and one expansion are a passing delay. If both keep rising, the ISR is flapping, and acks=all writes stall each time.',
   'ISR_SHRINK_RATE.check':
-    'Find the broker that the Shrinking ISR lines have in common, and check its disks, network and garbage collection.',
+    'Find the broker that the “Shrinking ISR” lines have in common, and check its disks, network and garbage collection.',
 
   'OFFLINE_LOG_DIRECTORIES.meaning':
     'This metric counts the broker’s log directories that failed with an I/O error. OfflineReplicaCount counts its offline replicas.',
@@ -581,7 +581,7 @@ export const knownMessages = messages('known-messages', {
   'FENCED_BROKER_COUNT.harm':
     'A value above 0 is expected during a restart. A broker that was removed for good is counted until it is unregistered.',
   'FENCED_BROKER_COUNT.check':
-    'Search the controller’s log for Fencing broker, and check the broker that it names.',
+    'Search the controller’s log for “Fencing broker”, and check the broker that it names.',
 
   'PREFERRED_REPLICA_IMBALANCE.meaning':
     'This metric counts the partitions that are not led by the first broker in their list of replicas.',

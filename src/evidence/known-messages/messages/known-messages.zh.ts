@@ -34,7 +34,7 @@ export const knownMessages: Translation<typeof english> = {
   'REQUEST_TIMED_OUT.harm':
     '如果幂等生产者重试成功，则只是耽误了时间。尽管返回了错误，记录仍可能已被存储，因此非幂等的重试可能造成重复。',
   'REQUEST_TIMED_OUT.check':
-    '在 leader 当时的日志中查找 Shrinking ISR。这一行会指出写入在等待哪个 follower。',
+    '在 leader 当时的日志中查找“Shrinking ISR”。这一行会指出写入在等待哪个 follower。',
 
   'EXPIRING_RECORDS.meaning':
     '生产者放弃了在 delivery.timeout.ms 内未获确认的记录。这个错误掩盖了各次尝试失败的原因。',
@@ -140,7 +140,7 @@ export const knownMessages: Translation<typeof english> = {
   'GROUP_COORDINATOR_UNAVAILABLE.meaning':
     '消费者与所在组的协调者失去了联系。协调者是 __consumer_offsets 某个分区的 leader。',
   'GROUP_COORDINATOR_UNAVAILABLE.harm':
-    '如果几秒内就出现 Discovered group coordinator，且这一行不再重复，则无害。',
+    '如果几秒内就出现“Discovered group coordinator”，且这一行不再重复，则无害。',
   'GROUP_COORDINATOR_UNAVAILABLE.check':
     '检查所指的 broker 是否在运行，以及 __consumer_offsets 的每个分区是否都有 leader。',
 
@@ -181,17 +181,17 @@ export const knownMessages: Translation<typeof english> = {
   'ISR_UPDATED.check': '把该列表与 kafka-topics.sh --describe 输出中的 Replicas 作比较。',
 
   'EXPANDING_ISR.meaning':
-    '某个 follower 已经追上，leader 把它加入 ISR。较新的版本只打印 ISR updated。',
+    '某个 follower 已经追上，leader 把它加入 ISR。较新的版本只打印“ISR updated”。',
   'EXPANDING_ISR.harm': '该分区多了一个同步副本。',
   'EXPANDING_ISR.check':
-    '如果这一行与 Shrinking ISR 交替出现，请检查反复离开的那个 follower 的磁盘和网络。',
+    '如果这一行与“Shrinking ISR”交替出现，请检查反复离开的那个 follower 的磁盘和网络。',
 
   'FAILED_TO_ALTER_PARTITION.meaning':
     'controller 没有接受 leader 的 ISR 变更。常见原因是分区先发生了变化，提议已经过时。',
   'FAILED_TO_ALTER_PARTITION.harm':
     '在重启或选举前后出现一次是无害的。如果收缩持续失败，acks=all 写入会一直等待落后的 follower。',
   'FAILED_TO_ALTER_PARTITION.check':
-    '查看这一行中的原因，并在 controller 的日志中查找 Rejecting AlterPartition。',
+    '查看这一行中的原因，并在 controller 的日志中查找“Rejecting AlterPartition”。',
 
   'CACHED_ZK_VERSION.meaning':
     'leader 无法把新的 ISR 写入 ZooKeeper，因为 controller 在此期间修改了分区的状态。',
@@ -201,7 +201,7 @@ export const knownMessages: Translation<typeof english> = {
     '查找该 broker 的 ZooKeeper 会话是否过期，并确认 controller 能连上它。重启可以让该 broker 获得当前状态。',
 
   'OLDER_LEADER_EPOCH.meaning':
-    '这个 follower 暂停拉取该分区，直到从 controller 得知新的 leader epoch。随后会出现 marked as failed 这一行。',
+    '这个 follower 暂停拉取该分区，直到从 controller 得知新的 leader epoch。随后会出现“marked as failed”这一行。',
   'OLDER_LEADER_EPOCH.harm':
     '这在 leader 变更或关闭时是正常的。元数据到达后，follower 会自行恢复。',
   'OLDER_LEADER_EPOCH.check': '如果该 follower 一直不在 ISR 中，请检查它与 controller 的连接。',
@@ -235,7 +235,7 @@ export const knownMessages: Translation<typeof english> = {
   'TRUNCATING_PARTITION.harm':
     '在正常选举之后，只会删除未提交的记录。但其中仍可能有以 acks=1 确认过的记录。',
   'TRUNCATING_PARTITION.check':
-    '看随后是否出现 has no effect（表示没有删除任何内容），或 below high watermark（表示删除了已提交的记录）。',
+    '看随后是否出现“has no effect”（表示没有删除任何内容），或“below high watermark”（表示删除了已提交的记录）。',
 
   'TRUNCATION_HAS_NO_EFFECT.meaning':
     'follower 准备截断日志，但在该偏移量及其之后没有记录。最大偏移量为 -1 表示日志是空的。',
@@ -293,7 +293,7 @@ export const knownMessages: Translation<typeof english> = {
     '该 broker 无法担任这个分区的 leader 或 follower，因为它的副本位于此前已故障的日志目录中。',
   'REPLICA_IN_OFFLINE_DIRECTORY.harm': '在该 broker 带着可用目录重启之前，这个分区会少一个副本。',
   'REPLICA_IN_OFFLINE_DIRECTORY.check':
-    '在该 broker 的日志中搜索 Stopping serving replicas，并查看那一行之前的错误。',
+    '在该 broker 的日志中搜索“Stopping serving replicas”，并查看那一行之前的错误。',
 
   'NO_CLEAN_SHUTDOWN_FILE.meaning':
     'broker 上次没有正常关闭这个日志目录，因此启动前要检查每个可能尚未刷盘的日志段。',
@@ -375,7 +375,7 @@ export const knownMessages: Translation<typeof english> = {
   'INELIGIBLE_REPLICA.check': '如果错误反复出现，请查明所指的 broker 为何一直处于隔离状态。',
 
   'UNCLEAN_LEADER_ELECTION.meaning':
-    '一个不在 ISR 中的副本成为了 leader。在重新分配完成、新增副本接任 leader 时，Kafka 3.8 也会打印 UNCLEAN partition change，这时没有任何丢失。',
+    '一个不在 ISR 中的副本成为了 leader。在重新分配完成、新增副本接任 leader 时，Kafka 3.8 也会打印“UNCLEAN partition change”，这时没有任何丢失。',
   'UNCLEAN_LEADER_ELECTION.harm':
     '新 leader 缺少的已提交记录都会丢失。其他副本回来时会把这些记录截断。',
   'UNCLEAN_LEADER_ELECTION.check':
@@ -511,7 +511,7 @@ export const knownMessages: Translation<typeof english> = {
   'ISR_SHRINK_RATE.harm':
     '一次收缩加一次扩张只是暂时的延迟。如果两者持续上升，说明 ISR 在抖动，acks=all 写入每次都会停顿。',
   'ISR_SHRINK_RATE.check':
-    '找出各条 Shrinking ISR 日志共同涉及的 broker，检查它的磁盘、网络和垃圾回收。',
+    '找出各条“Shrinking ISR”日志共同涉及的 broker，检查它的磁盘、网络和垃圾回收。',
 
   'OFFLINE_LOG_DIRECTORIES.meaning':
     '该指标统计此 broker 上因 I/O 错误而故障的日志目录。OfflineReplicaCount 统计它的离线副本。',
@@ -530,7 +530,8 @@ export const knownMessages: Translation<typeof english> = {
   'FENCED_BROKER_COUNT.meaning':
     '该指标统计已注册但已停止、仍在启动或与 controller 失去联系的 broker。',
   'FENCED_BROKER_COUNT.harm': '重启期间大于 0 是正常的。已永久移除的 broker 在注销之前也会被计入。',
-  'FENCED_BROKER_COUNT.check': '在 controller 的日志中搜索 Fencing broker，并检查它所指的 broker。',
+  'FENCED_BROKER_COUNT.check':
+    '在 controller 的日志中搜索“Fencing broker”，并检查它所指的 broker。',
 
   'PREFERRED_REPLICA_IMBALANCE.meaning': '该指标统计 leader 不是副本列表中第一个 broker 的分区。',
   'PREFERRED_REPLICA_IMBALANCE.harm':
