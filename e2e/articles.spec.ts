@@ -178,6 +178,7 @@ for (const path of [
   'learn/minikafka/isr-membership-conditions/',
   'learn/',
   'learn/questions/',
+  'learn/questions/why-did-my-consumers-stop/',
   'messages/',
   'zh/messages/NOT_ENOUGH_REPLICAS_AFTER_APPEND/',
 ]) {

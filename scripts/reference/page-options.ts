@@ -46,6 +46,7 @@ export function urlsPage(): string {
           'That position in the player, as from _Share_.',
         ],
         ['`learn/glossary/`, `learn/legend/`, `learn/questions/`', 'The reference pages.'],
+        ['`learn/questions/why-did-my-consumers-stop/`', 'A question with a longer answer.'],
         ['`messages/`, `messages/NOT_ENOUGH_REPLICAS/`', 'The known messages, and one of them.'],
       ],
     ),

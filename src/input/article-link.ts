@@ -6,6 +6,7 @@
  *   https://host/zh/learn/NAME#step-caught%20up   →  #/kafka/NAME/caught%20up
  *   https://host/learn/minikafka/NAME/index.html  →  #/minikafka/NAME
  *   https://host/learn/glossary/#isr              →  #/glossary/isr
+ *   https://host/learn/questions/NAME/            →  #/questions/NAME
  *   https://host/learn/                           →  #/library
  */
 import { TRY_LABEL } from './try-position';
@@ -20,7 +21,7 @@ const ARTICLE_URL = new RegExp(
   [
     // A redirect has the URL in a parameter. The scheme tells a URL from the path of a file.
     String.raw`^(?:[^\s#]*?=)??https?://[^\s?#|]*/learn`,
-    String.raw`(?:/(?<model>minikafka))?(?:/(?<name>[a-z\d-]+))??(?:/index\.html)?`,
+    String.raw`(?:/(?<model>minikafka|questions(?=/(?!index)[a-z])))?(?:/(?<name>[a-z\d-]+))??(?:/index\.html)?`,
     String.raw`(?:/?\?[^\s#|]*)?`,
     // Without a fragment, only punctuation, a link's text or the rest of a Chinese sentence may follow.
     String.raw`(?:/?#(?<fragment>.*)|[^\w#]{0,12}(?:(?:\||\]\(|[\u3000-\u9fff，；：！？（）]).*)?)$`,

@@ -21,3 +21,8 @@ export function messagePath(name: string | null, language: Language): string {
   const index = language === 'en' ? 'messages/' : `${language}/messages/`;
   return name === null ? index : `${index}${name}/`;
 }
+
+/** The page of a question with a longer answer, which is in English only. Null gives the list of all questions. */
+export function questionPath(id: string | null): string {
+  return `${contentsPath('en')}questions/${id === null ? '' : `${id}/`}`;
+}

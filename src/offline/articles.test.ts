@@ -188,6 +188,8 @@ it('offline, any other article leads to the position that the reader of links fi
     'learn/',
     'learn/index.html',
     'learn/questions/',
+    'learn/questions/index.html',
+    'learn/questions/why-a/',
     'zh/learn/glossary/#high-watermark',
     'zh/learn/a/#3',
   ]) {
@@ -195,6 +197,8 @@ it('offline, any other article leads to the position that the reader of links fi
     const location = (await visit(path))?.headers.get('location');
     expect(location).toBe(page + String(hashOfArticle(SCOPE + path)));
   }
+  expect(hashOfArticle(`${SCOPE}learn/questions/why-a/`)).toBe('#/questions/why-a');
+  expect(hashOfArticle(`${SCOPE}learn/questions/index.html`)).toBe('#/questions');
   expect(await visit('learn/previews/a.png')).toBeUndefined();
 });
 

@@ -35,7 +35,7 @@ const LOCAL_WAIT_MS = 2_000;
 const ARTICLE_WAIT_MS = 4_000;
 /** An article's path below the scope (src/input/article-path.ts). The table of contents has no name. */
 const ARTICLE_PATH =
-  /^(?<folder>(?<zh>zh\/)?(?:learn(?:\/(?<model>minikafka))?(?:\/(?<name>[a-z\d-]+))?|messages(?:\/(?<message>[A-Z_]+))?))(?<end>\/|\/index\.html)?$/;
+  /^(?<folder>(?<zh>zh\/)?(?:learn(?:\/(?<model>minikafka|questions(?=\/(?!index)[a-z])))?(?:\/(?<name>[a-z\d-]+))?|messages(?:\/(?<message>[A-Z_]+))?))(?<end>\/|\/index\.html)?$/;
 /** Tells an article from whatever else a host sends. The host may reorder attributes and remove their quotes. */
 const ARTICLE_META = /<meta(?=[^>]*name=["']?generator)[^>]*content=["']?isrscope/;
 /** A file that HTML, a style sheet or a script loads at once. A dynamic import does not match. */

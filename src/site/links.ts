@@ -3,7 +3,7 @@ import { articleOf } from '../app/features/share/article-link';
 import { scenarioHash, parseRoute } from '../app/ui/routes/route';
 import { chosen } from '../i18n/messages';
 import { stepSection } from '../input/article-link';
-import { contentsPath, messagePath } from '../input/article-path';
+import { contentsPath, messagePath, questionPath } from '../input/article-path';
 
 export function contents(): string {
   return contentsPath(chosen().language);
@@ -44,5 +44,5 @@ export function readableAt(hash: string): string {
   const { page, id } = route.place;
   const part = id === null ? '' : `#${id}`;
   if (page === 'glossary') return `${contents()}glossary/${part}`;
-  return page === 'questions' ? `${contentsPath('en')}questions/${part}` : inPlayer(hash);
+  return page === 'questions' ? questionPath(null) + part : inPlayer(hash);
 }

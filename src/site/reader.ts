@@ -1,5 +1,6 @@
 /** Asks the simulator what the site's pages show, with the requests that the player sends. */
 import { figureColumns } from '../app/features/article/figure-size';
+import type { Known } from '../app/features/reference/scenario-link';
 import type { Moment } from '../app/run/moment';
 import { sendRequest, type Simulator } from '../app/run/simulator';
 import { exercises } from '../content/exercises';
@@ -97,6 +98,13 @@ export class Reader {
       });
     }
     return { run, steps, tryIt: run.hasTryIt ? await this.tryIt(scenarioId) : null };
+  }
+
+  /** What links to scenarios and comparisons are named by. */
+  async known(): Promise<Known> {
+    const { catalogue } = await this.ask({ type: 'catalogue' });
+    const { comparisons } = await this.ask({ type: 'comparisons' });
+    return { catalogue, comparisons };
   }
 
   /** Closes the runs of the articles so far. Until then, an article in another language replays nothing. */

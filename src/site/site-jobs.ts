@@ -8,9 +8,11 @@ import { glossaryText } from '../app/ui/glossary/glossary-text';
 import { common } from '../app/ui/messages/common';
 import { contentTitle } from '../app/ui/routes/content-pages';
 import { COURSE } from '../content/course/order';
+import { questionGroups } from '../content/questions';
 import { allAnswers, type MessageAnswer } from '../evidence/known-messages/answer';
 import { languageTag } from '../i18n/format';
 import { chosen, type Language } from '../i18n/messages';
+import { questionPath } from '../input/article-path';
 import type { LibraryEntry } from '../worker/protocol/library';
 import type { Excerpt } from './excerpt';
 import { articleOfEntry, contents, messageAt, playerAt } from './links';
@@ -21,6 +23,7 @@ import Contents from './pages/Contents.svelte';
 import Message from './pages/Message.svelte';
 import MessageIndex from './pages/MessageIndex.svelte';
 import Preview from './pages/Preview.svelte';
+import Question from './pages/Question.svelte';
 import Reference from './pages/Reference.svelte';
 import StillHome from './pages/StillHome.svelte';
 import { Reader, type ArticleContent } from './reader';
@@ -100,6 +103,7 @@ async function scenarioPages(
       const { shownIn } = answer;
       if (shownIn?.scenarioId === id) pages.push(messagePage(answer, excerptAt(shownIn.step)));
     }
+    if (edition.language === 'en') pages.push(...(await questionPages(reader, id, excerptAt)));
   }
   await reader.release();
   return { pages, previews };
@@ -123,15 +127,43 @@ function articlePage(
 }
 
 function messagePage(answer: MessageAnswer, excerpt: Excerpt | null): Page {
-  const scenario = excerpt?.article.scenario;
   const heading = {
     path: messageAt(answer.name),
     title: t().messageTitle(answer.title),
     description: answer.meaning,
-    ...(scenario !== undefined && { scenario }),
+    ...playing(excerpt),
     isTranslated: true,
   };
   return pageOf(heading, Message, { answer, excerpt });
+}
+
+/** The pages of the questions whose figure is from this scenario. */
+async function questionPages(
+  reader: Reader,
+  scenarioId: string,
+  excerptAt: (label: string) => Excerpt,
+): Promise<readonly Page[]> {
+  const pages: Page[] = [];
+  for (const question of questionGroups.flatMap(({ questions }) => questions)) {
+    const step = question.shown.find((place) => place.of === 'beat');
+    if (question.sections === undefined || step?.scenarioId !== scenarioId) continue;
+    const excerpt = excerptAt(step.beat);
+    const heading = {
+      path: questionPath(question.id),
+      title: question.ask,
+      description: question.exact,
+      ...playing(excerpt),
+      isTranslated: false,
+    };
+    pages.push(pageOf(heading, Question, { question, known: await reader.known(), excerpt }));
+  }
+  return pages;
+}
+
+/** What a page needs to play an excerpt's figure. */
+function playing(excerpt: Excerpt | null): Pick<Page, 'scenario'> {
+  const scenario = excerpt?.article.scenario;
+  return scenario === undefined ? {} : { scenario };
 }
 
 /** A lesson's key step is the one that answers its first question. */
@@ -169,12 +201,10 @@ async function otherPages(reader: Reader, editions: readonly Edition[]): Promise
       referencePage('legend', t().legendDescription, 'legend'),
     );
     if (language !== 'en') continue;
-    const { catalogue } = await reader.ask({ type: 'catalogue' });
-    const { comparisons } = await reader.ask({ type: 'comparisons' });
     const { stills } = await reader.ask({ type: 'orderRun', acks: '1' });
     const home = { path: '', title: t().homeTitle, description: t().homeDescription };
     pages.push(
-      referencePage('questions', t().questionsDescription, { catalogue, comparisons }),
+      referencePage('questions', t().questionsDescription, await reader.known()),
       pageOf({ ...home, isTranslated: false }, StillHome, { lessons, stills }),
     );
   }

@@ -22,6 +22,17 @@ export interface AskedQuestion {
   readonly keywords?: readonly string[];
   readonly covers: readonly string[];
   readonly shown: readonly Shown[];
+  /** A longer answer. It gives the question a page of its own, with the figure of the first step in `shown`. */
+  readonly sections?: readonly AnswerSection[];
+}
+
+/** One case of a longer answer. */
+export interface AnswerSection {
+  readonly title: string;
+  readonly text: string;
+  /** The names of the known messages by which one recognizes this case. */
+  readonly messages: readonly string[];
+  readonly shown: readonly Shown[];
 }
 
 /** Questions that belong together, in the order in which they are asked. */

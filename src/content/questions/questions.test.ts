@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { KEYWORDS } from '../../evidence/known-messages/keywords';
 import { nonStandardWording } from '../../i18n/testing/dialect';
 import { openTrack } from '../../models/load';
 import { lessonStepsOf } from '../../lessons/check';
@@ -7,13 +8,14 @@ import { scenarios } from '../catalogue';
 import { questionGroups } from './index';
 
 const questions = questionGroups.flatMap((group) => group.questions);
+const sections = questions.flatMap((question) => question.sections ?? []);
 
 describe('the questions', () => {
   it.each(questions.map((question) => [question.id, question] as const))(
     '%s links to steps and comparisons that exist',
-    (_id, { shown }) => {
+    (_id, { shown, sections: own = [] }) => {
       expect(shown.length).toBeGreaterThan(0);
-      for (const place of shown) {
+      for (const place of [...shown, ...own.flatMap((section) => section.shown)]) {
         if (place.of === 'comparison') {
           expect(comparisons.map(({ id }) => id)).toContain(place.id);
           continue;
@@ -24,6 +26,12 @@ describe('the questions', () => {
       }
     },
   );
+
+  it('name only known messages', () => {
+    const names = sections.flatMap(({ messages }) => messages);
+    expect(names).toContain('UNDER_MIN_ISR');
+    expect(names.filter((name) => !(name in KEYWORDS))).toEqual([]);
+  });
 
   it('cover every common belief, 1 to 14 and a to h', () => {
     const covers = new Set(questions.flatMap((question) => question.covers));
@@ -57,6 +65,7 @@ describe('the questions', () => {
     const texts = [
       ...questionGroups.map(({ title }) => title),
       ...questions.flatMap(({ ask, belief, exact }) => [ask, belief, exact]),
+      ...sections.flatMap(({ title, text }) => [title, text]),
     ];
     expect(texts.flatMap(nonStandardWording)).toEqual([]);
   });

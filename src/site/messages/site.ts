@@ -29,6 +29,8 @@ export const site = messages('site', {
   zookeeperGroup: 'Clusters with ZooKeeper',
   toolGroup: 'Creating topics, reassignments and elections',
   alertGroup: 'Metrics and alerts',
+  messageLinkLabel: 'Message:',
+  scenarioLinkLabel: 'Scenario:',
   figureHeading: 'How it happens',
   figureOrigin: 'This step is from:',
   miniKafkaTitle: (title: Value) => `${title} (MiniKafka)`,

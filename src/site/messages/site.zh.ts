@@ -25,6 +25,8 @@ export const site: Translation<typeof english> = {
   zookeeperGroup: '使用 ZooKeeper 的集群',
   toolGroup: '创建主题、重新分配与选举',
   alertGroup: '指标与告警',
+  messageLinkLabel: '消息：',
+  scenarioLinkLabel: '场景：',
   figureHeading: '它是怎样发生的',
   figureOrigin: '这一步出自：',
   miniKafkaTitle: (title) => `${title}（MiniKafka）`,

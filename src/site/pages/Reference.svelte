@@ -23,7 +23,7 @@
     {:else if 'glossary' in content}
       <GlossaryList parts={content.glossary} />
     {:else}
-      <QuestionList known={content} />
+      <QuestionList known={content} {root} />
     {/if}
   </div>
 </Layout>

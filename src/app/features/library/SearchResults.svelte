@@ -1,7 +1,7 @@
 <script lang="ts">
   import { foreign } from '../../../i18n/format';
   import { chosen } from '../../../i18n/messages';
-  import { messagePath } from '../../../input/article-path';
+  import { messagePath, questionPath } from '../../../input/article-path';
   import KnownMessageAnswer from '../../ui/KnownMessageAnswer.svelte';
   import InlineText from '../../ui/documents/InlineText.svelte';
   import { formatContentRoute } from '../../ui/routes/content-route';
@@ -52,12 +52,12 @@
           <p><InlineText text={meaning} /></p>
         </AnswerRow>
       {:else if result.kind === 'question'}
-        {@const { id, ask, belief, verdict, exact } = result.question}
+        {@const { id, ask, belief, verdict, exact, sections } = result.question}
         <AnswerRow
           label={t().questionLabel}
           title={ask}
           lang={foreign('en')}
-          href={hashOf('questions', id)}
+          href={sections === undefined ? hashOf('questions', id) : `./${questionPath(id)}`}
         >
           {#if verdict === 'right'}
             <p lang={foreign('en')}>{belief} {exact}</p>

@@ -3,10 +3,11 @@
   import { reference as t } from './messages/reference';
   import type { Verdict } from '../../../content/questions/entry';
   import { questionGroups } from '../../../content/questions';
+  import { questionPath } from '../../../input/article-path';
   import { shownLink, type Known } from './scenario-link';
 
   /** Questions about the ISR: what one reads, what is exact for Kafka 4, and where one sees it. */
-  const { known }: { known: Known } = $props();
+  const { known, root = './' }: { known: Known; root?: string } = $props();
 
   const VERDICTS: Readonly<Record<Verdict, { readonly sign: string; readonly words: string }>> =
     $derived({
@@ -49,6 +50,11 @@
           <span class="who">{t().kafkaLabel}</span>
           <span lang={foreign('en')}>{question.exact}</span>
         </p>
+        {#if question.sections !== undefined}
+          <div class="shown">
+            <a href={root + questionPath(question.id)}>{t().fullAnswerLink}</a>
+          </div>
+        {/if}
         <ul class="shown" aria-label={t().scenarioLinksName}>
           {#each question.shown as shown, place (place)}
             {@const link = shownLink(shown, known)}

@@ -14,6 +14,7 @@ export const scenario = defineScenario({
     'Three brokers shut down in turn. The ISR becomes empty, and the next leader is elected from the eligible leader replicas (ELR).',
   level: 'intermediate',
   keywords: [
+    'stop every broker',
     'offline partition',
     'empty ISR',
     'data loss',

@@ -98,8 +98,13 @@ export class Search {
       named.length > 0
         ? this.furtherReading(tokensOfWords(rest))
         : strong.slice(0, isDefined ? FURTHER_RESULTS_MAX : RESULTS_MAX);
+    // The words that tell such a question from the others, such as “should”, are stop words.
+    const asked = others.filter(
+      ({ item: { found } }) =>
+        found.kind === 'question' && isSame(wordsOf(found.question.ask), wordsOf(query)),
+    );
     // Whoever looks up an error name, a config key or a KIP wants every scenario that is tagged with it.
-    const matches = [...definitions, ...further, ...(asksForDefinition ? [] : tagged)];
+    const matches = [...asked, ...definitions, ...further, ...(asksForDefinition ? [] : tagged)];
     const introduction = asksForIntroduction(query) ? this.firstLesson : [];
     return [
       ...(asksAboutAppearance(query)

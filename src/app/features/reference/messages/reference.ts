@@ -24,6 +24,7 @@ export const reference = messages('reference', {
     'How does a follower fall out of the ISR and rejoin it, who decides, and who is notified? Each entry gives the common explanation, what Kafka 4 really does, and a scenario that shows it.',
   commonExplanationLabel: 'Often said',
   kafkaLabel: 'Kafka 4',
+  fullAnswerLink: 'Read the full answer',
   scenarioLinksName: 'Scenarios that show this',
   stepLink: (scenario: Value, step: Value) => `${scenario}, step “${step}”`,
   comparisonLink: (title: Value, before: Value, after: Value) => `${title}: ${before} vs. ${after}`,

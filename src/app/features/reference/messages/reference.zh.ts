@@ -23,6 +23,7 @@ export const reference: Translation<typeof english> = {
     'follower 怎样掉出 ISR，怎样回来，由谁决定，又告诉了谁？通常的说法、Kafka 4 中的确切情况，以及能看到它的地方。',
   commonExplanationLabel: '通常的说法',
   kafkaLabel: 'Kafka 4',
+  fullAnswerLink: '阅读完整解答（英文）',
   scenarioLinksName: '去看',
   stepLink: (text, beat) => `${text}，步骤“${beat}”`,
   comparisonLink: (title, name, name2) => `${title}：${name}与${name2}`,
