@@ -62,13 +62,15 @@ test('a search is kept in the URL, and Back returns to its results', async ({
   await expect(page.getByText('Nothing matches “walrus”.')).toBeVisible();
   await page.getByRole('button', { name: 'FENCED_LEADER_EPOCH' }).click();
   await simulator.expectHash('#/library?q=FENCED_LEADER_EPOCH');
+  await expect(results.first()).toHaveAttribute('href', './messages/FENCED_LEADER_EPOCH/');
   expect(await violations(page)).toEqual([]);
-  await expect(results.first()).toHaveAttribute('href', '#/glossary/fenced-leader-epoch');
-  await results.nth(1).click();
+  // The known message has three links.
+  await expect(results.nth(3)).toHaveAttribute('href', '#/glossary/fenced-leader-epoch');
+  await results.nth(4).click();
   await expect(simulator.title).toContainText('A deposed leader is fenced');
   await goBack(page);
   await expect(page.getByRole('searchbox')).toHaveValue('FENCED_LEADER_EPOCH');
-  await expect(results.nth(1)).toBeFocused();
+  await expect(results.nth(4)).toBeFocused();
 });
 
 test('the home page pictures each lesson, and leads to the chapter and the sandbox', async ({

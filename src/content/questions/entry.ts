@@ -27,7 +27,7 @@ export interface AskedQuestion {
 }
 
 /** One case of a longer answer. */
-export interface AnswerSection {
+interface AnswerSection {
   readonly title: string;
   readonly text: string;
   /** The names of the known messages by which one recognizes this case. */

@@ -1,9 +1,14 @@
+<script lang="ts" module>
+  import { Chunk } from '../../ui/chunk.svelte';
+
+  const knownMessages = new Chunk(() => import('./search/known-message'));
+</script>
+
 <script lang="ts">
   import fidelity from 'virtual:fidelity';
   import { questionGroups } from '../../../content/questions';
   import { messagePath } from '../../../input/article-path';
   import { getRunContext } from '../../run/context';
-  import { Chunk } from '../../ui/chunk.svelte';
   import { getUiContext } from '../../ui/context';
   import { glossaryParts } from '../../ui/glossary/glossary';
   import { glossaryText } from '../../ui/glossary/glossary-text';
@@ -53,7 +58,6 @@
   );
   const wanted = $derived(query.slice(0, RANKED_LENGTH_MAX).trim());
   const results = $derived(wanted === '' ? null : search.find(wanted));
-  const knownMessages = new Chunk(() => import('./search/known-message'));
   const message = $derived(
     wanted === '' ? null : (knownMessages.load().module?.knownMessageFor(query) ?? null),
   );
