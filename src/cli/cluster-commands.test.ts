@@ -32,7 +32,13 @@ describe('read', () => {
 
   test('--json gains the story and the brokers', async () => {
     const [, result] = await json(['read', DOWN, '--zone', 'a=1,4']);
-    expect(Object.keys(result)).toEqual(['partitions', 'safeToRestart', 'story', 'brokers']);
+    expect(Object.keys(result)).toEqual([
+      'partitions',
+      'safeToRestart',
+      'messages',
+      'story',
+      'brokers',
+    ]);
     expect(result['brokers']).toContainEqual({
       id: 1,
       zone: 'a',

@@ -15,7 +15,7 @@ import {
   type SharedIncident,
 } from './read-incident';
 import { inputsOf } from './read-inputs';
-import { CLIENT_LOG, noticesOf, USABLE_OUTPUT } from './read-notices';
+import { noticesOf, USABLE_OUTPUT } from './read-notices';
 import { CliError, UsageError, type Context } from './subcommand';
 
 export const INPUT_OPTIONS = {
@@ -112,7 +112,7 @@ export function nothingFound(evidence: ClusterEvidence): string {
       : evidence.recognisedLines === 0
         ? 'No line was recognized.'
         : 'No line names a leader or an ISR.';
-  return `${evidence.hasClientErrors ? CLIENT_LOG : problem} ${USABLE_OUTPUT}`;
+  return `${problem} ${USABLE_OUTPUT}`;
 }
 
 /** Reports skipped input. Throws CliError if there is no partition to judge. */

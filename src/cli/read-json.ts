@@ -1,3 +1,4 @@
+import { answersIn, type LineAnswer } from '../evidence/cluster/story/answers';
 import { sentencesOf, type Item } from '../evidence/cluster/story/item';
 import { storyOf } from '../evidence/cluster/story/story';
 import type { Brokers } from '../evidence/evidence';
@@ -23,6 +24,8 @@ export function* jsonLines(input: ClusterInput): Generator<string> {
   if (!isFirst) yield '  ]}';
   const { story, brokers } = storyFields(input);
   yield `], "safeToRestart": ${list(safeToRestart(adviceOn(input.cluster)))},`;
+  if (input.cluster.dismissed !== null) yield '"ignoredUnknown": true,';
+  yield `"messages": ${JSON.stringify(answersIn(input.cluster, input.history).map(messageFields))},`;
   yield `"story": ${JSON.stringify(story)},`;
   yield `"brokers": ${JSON.stringify(brokers)}}`;
 }
@@ -66,6 +69,11 @@ function storyFields({ cluster, history, zones }: ClusterInput) {
       missingFromIsrs: row.missingFrom.length,
     })),
   };
+}
+
+function messageFields({ answer, partitions }: LineAnswer) {
+  const { name, meaning, harmless, harm, check, source } = answer;
+  return { name, partitions, meaning, harmless, harm, check, source: source.url };
 }
 
 function itemFields(item: Item | undefined) {

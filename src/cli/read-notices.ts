@@ -14,9 +14,6 @@ export const USABLE_OUTPUT = `These commands produce usable output:
   cat server.log state-change.log controller.log
   kafka-dump-log.sh --cluster-metadata-decoder --files __cluster_metadata-0/00000000000000000000.log`;
 
-export const CLIENT_LOG =
-  'This is a client’s log. NOT_ENOUGH_REPLICAS means that an ISR was below min.insync.replicas. To see why, the brokers’ logs are needed.';
-
 const SKIPPED: Readonly<Record<SkipReason, (files: string) => string>> = {
   binary: (files) =>
     `Skipped binary data in ${files}. Convert a metadata segment with kafka-dump-log.sh --cluster-metadata-decoder first.`,

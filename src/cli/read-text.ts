@@ -38,8 +38,8 @@ export function* partitionsLines({ source, cluster }: ClusterInput): Generator<s
   yield* settingLines(evidence);
 }
 
-/** The advice on restarts in short. */
-export function* safetyLines(cluster: Cluster): Generator<string> {
+/** The advice on restarts in short. Below an incident's story, it leaves the doubts to what-if. */
+export function* safetyLines(cluster: Cluster, isBelowStory: boolean): Generator<string> {
   if (cluster.layout.partitions.length === 0) return;
   const safe = safeToRestart(adviceOn(cluster));
   const doubts = doubtsAbout(cluster).filter((doubt) => !caveatsOf(cluster).includes(doubt));
@@ -56,7 +56,7 @@ export function* safetyLines(cluster: Cluster): Generator<string> {
     cluster,
     safe.filter((broker) => cluster.partitionsOn(broker).length > 0),
   );
-  yield* doubts;
+  if (!isBelowStory) yield* doubts;
 }
 
 function* partitionLines(partition: PartitionEvidence, cluster: ClusterEvidence) {

@@ -16,7 +16,8 @@ const read = (args: string[], stdin: string | Buffer = '') => cli(['read', ...ar
 
 test.each(SAMPLE_NAMES)('--json prints the expected states of %s', async (name) => {
   const { code, stdout } = await read([pathOfSample(name), '--json']);
-  const { story, brokers, ...rest } = JSON.parse(stdout) as Record<string, unknown>;
+  const { story, brokers, messages, ...rest } = JSON.parse(stdout) as Record<string, unknown>;
+  expect(messages).toBeInstanceOf(Array);
   expect([code, rest]).toEqual([
     0,
     { ...expectedOfSample(name), safeToRestart: expect.any(Array) as number[] },
@@ -27,7 +28,9 @@ test.each(SAMPLE_NAMES)('--json prints the expected states of %s', async (name) 
 test('prints the timeline with the lines that prove it', async () => {
   const { code, stdout } = await read([pathOfSample('pasted/log-3.6-unclean-election')]);
   expect(code).toBe(0);
-  expect(stdout).toMatch(/^Records of 1 partition were truncated[^]*wins an unclean election[^]*\n\nsensor\.temp-0/);
+  expect(stdout).toMatch(
+    /^Records of 1 partition were truncated[^]*wins an unclean election[^]*\n\nsensor\.temp-0/,
+  );
   expect(stdout).toMatch(/02:41:09\.774 .*unclean.*\n +Leader 3, epoch 15, ISR \{3\}/i);
   expect(stdout).toContain('log-3.6-unclean-election.txt:2');
   expect(stdout).toContain('Read 5 lines: 5 recognized, 0 not recognized.');
@@ -53,17 +56,9 @@ test('says which commands to run when it recognizes nothing', async () => {
   const json = await read(['-', '--json'], 'hello');
   expect([json.code, JSON.parse(json.stdout), json.stderr]).toEqual([
     0,
-    { partitions: [], safeToRestart: [], story: null, brokers: [] },
+    { partitions: [], safeToRestart: [], messages: [], story: null, brokers: [] },
     text.stderr,
   ]);
-});
-
-test('says that a client’s log is not enough', async () => {
-  const { stderr } = await read(
-    ['-'],
-    'WARN [Producer clientId=p] Got error produce response on topic-partition t-0, retrying. Error: NOT_ENOUGH_REPLICAS',
-  );
-  expect(stderr).toMatch(/client’s log.*brokers’ logs are needed/);
 });
 
 test.each([

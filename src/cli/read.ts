@@ -1,7 +1,9 @@
+import { answersIn, isQuestion } from '../evidence/cluster/story/answers';
 import { reportOf } from '../evidence/cluster/story/report';
 import { storyOf } from '../evidence/cluster/story/story';
 import { doubtText } from '../evidence/explain/doubts';
 import { oneLine } from '../i18n/user-text';
+import { answerLines, answerList } from './answer-text';
 import {
   INPUT_HELP,
   INPUT_OPTIONS,
@@ -22,7 +24,7 @@ type Format = (typeof FORMATS)[number] | 'text';
 
 export const subcommand: Subcommand = {
   help: () => `Reads a real cluster's logs and tool output. It prints the cluster's story, what happened to each
-partition, and which broker can be restarted.
+partition, what Kafka's known errors and messages in it mean, and which broker can be restarted.
 
 ${INPUT_HELP}
   --summary  Print the harm, its most likely cause, a next step and the episodes
@@ -30,7 +32,7 @@ ${INPUT_HELP}
   --json     Print each partition's states, the story and the brokers. null is unknown, and leader -1 is none:
              {"partitions": [{"topic": "orders", "partition": 0, "replicas": [1, 2, 3],
                "states": [{"leader": 1, "leaderEpoch": 4, "isr": [1, 2]}]}], "safeToRestart": [3],
-              "story": {...}, "brokers": [...]}
+              "story": {...}, "brokers": [...], "messages": [...]}
              The brokers in "safeToRestart" are safe one at a time, not together
   --unrecognized
              List the first unrecognized lines of each file on stderr
@@ -70,7 +72,8 @@ Exits with 2 if no input can be read. Without --json, it exits with 1 if no line
       context.warn(`${oneLine(file)}:${line}: ${oneLine(text)}`);
     }
     if (isAllSkipped) return EXIT.badInput;
-    if (input.source.partitionCount + input.history.episodes.length === 0)
+    const isAnswered = evidence.knownLines.length > 0 && unrecognisedLines === 0;
+    if (input.source.partitionCount + input.history.episodes.length === 0 && !isAnswered)
       context.warn(`isrscope: ${nothingFound(evidence)}`);
     return recognisedLines === 0 && !values.json ? EXIT.failed : EXIT.ok;
   },
@@ -79,14 +82,23 @@ Exits with 2 if no input can be read. Without --json, it exits with 1 if no line
 function* linesOf(input: ClusterInput, format: Format): Generator<string> {
   const { cluster, history, zones } = input;
   const hasStory = cluster.layout.partitions.length + history.episodes.length > 0;
-  if (format === 'json') yield* jsonLines(input);
-  else if (format === 'markdown' && hasStory)
-    yield reportOf(cluster, history, { zones, pageUrl: DEFAULT_PAGE_URL }).trimEnd();
-  else {
-    if (hasStory)
-      yield* storyLines(storyOf(cluster, history, { zones }), zones, format === 'summary');
-    yield* format === 'summary' && hasStory ? safetyLines(cluster) : partitionsLines(input);
+  if (format === 'json') {
+    yield* jsonLines(input);
+    return;
   }
+  if (format === 'markdown' && hasStory) {
+    yield reportOf(cluster, history, { zones, pageUrl: DEFAULT_PAGE_URL }).trimEnd();
+    return;
+  }
+  const story = hasStory ? storyOf(cluster, history, { zones }) : null;
+  const answers = answersIn(cluster, history);
+  const isShort = format === 'summary' && story !== null;
+  // A summary leaves the lines to the cause that it names.
+  const isAsked = story === null || (isQuestion(cluster) && !(isShort && story.cause !== null));
+  if (story !== null) yield* storyLines(story, zones, isShort);
+  if (isAsked) yield* answerLines(answers);
+  else if (!isShort) yield* answerList(answers);
+  yield* isShort ? safetyLines(cluster, story.cause !== null) : partitionsLines(input);
 }
 
 /** A section begins with a blank line, which the first one does not need. */

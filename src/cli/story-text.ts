@@ -17,9 +17,12 @@ import { DEFAULT_PAGE_URL } from './serve';
 /** Of more brokers, only those that need a look are listed. */
 const BROKERS_LISTED = 6;
 
+/** Findings that harm nobody yet. */
+const RISKS = ['notOnPreferredLeader', 'unevenLeaders', 'singlePointOfFailure'];
+
 /** With `isShort`, an episode or a finding is only its title. */
 export function* storyLines(story: Story, zones: Zones, isShort: boolean): Generator<string> {
-  const { cause, episodes, omittedEpisodes, findings, caveats } = story;
+  const { cause, episodes, omittedEpisodes, caveats } = story;
   yield oneLine(story.headline);
   yield* [story.present ?? '', story.scope].filter((line) => line !== '');
   if (!isShort) yield* textChart(story.series);
@@ -33,6 +36,7 @@ export function* storyLines(story: Story, zones: Zones, isShort: boolean): Gener
   }
   // The findings say more than their titles only where no episode explains them.
   const isFindingShort = isShort && cause !== null;
+  const findings = story.findings.filter(({ kind }) => !isFindingShort || !RISKS.includes(kind));
 
   if (episodes.length > 0) yield `\n${t().episodesTitle}`;
   for (const caveat of story.historyCaveats) yield `  ${caveat}`;

@@ -42,6 +42,7 @@ function read(text: string) {
     warns:
       evidence.damaged.length > 0 ||
       evidence.recognisedLines === 0 ||
+      (evidence.partitions.length === 0 && evidence.unrecognisedLines > 0) ||
       evidence.doubts.some(({ expected }) => expected !== undefined),
   };
 }

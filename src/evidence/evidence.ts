@@ -1,3 +1,4 @@
+import type { KnownLines } from './store/known-lines';
 // What logs and command output prove about a cluster, as plain data that can be posted between threads.
 //
 // Entry points:
@@ -601,8 +602,8 @@ export interface ClusterEvidence {
   readonly unrecognisedSample: readonly ShownLine[];
   readonly damaged: readonly DamagedLines[];
   readonly doubts: readonly Doubt[];
-  /** Some line has the error that a producer logs below the minimum ISR, which proves no state. */
-  readonly hasClientErrors: boolean;
+  /** The lines with a known message. A shared incident has none. */
+  readonly knownLines: readonly KnownLines[];
   readonly skipped: readonly SkippedInput[];
   readonly limitsReached: readonly Limit[];
 }

@@ -119,7 +119,7 @@ test('a deleted topic opens at its deletion, and is listed as deleted', async ()
   ];
   const output = `2025-03-04 11:00:00\n${described('1,2,3', 'other')}`;
   await upload('log-files', 'input.txt', `${log.join('\n')}\n${output}`);
-  await expectText('episodes', '1 deleted partition was last seen under-replicated.');
+  await expectText('episodes', '1 partition was last seen under-replicated.');
   await click(defined([...document.querySelectorAll('.example a')][1]));
   await expectText(document.body, /The topic is deleted\.[^]*RemoveTopicRecord/);
   await click(link(/Whole cluster/));

@@ -55,13 +55,13 @@ test('an incident is shared without its lines, and a cut link is explained', asy
 test('a fresh output that is added to a log decides the advice', async () => {
   await open('#/logs');
   await read('Got error produce response on t-0, retrying. Error: NOT_ENOUGH_REPLICAS');
-  await expectText(byRole('alert'), 'This is a client’s log.');
+  await expectText('answer', /NOT_ENOUGH_REPLICAS[^]*The leader rejected an acks=all write/);
   await read(
     '[2025-03-04 10:15:02,123] INFO [Partition t-0 broker=1] ISR updated to 1,2,3  and version updated to 14',
   );
   await click(button(/^Add more logs/));
   await read(describeRow(1, '1'));
-  await expectText('restart-advice', 'Broker 1: No.');
+  await expectText('restart-advice', /Broker 1: Unknown.*would go offline/);
   await expectText('findings', 'Either may be newer');
 });
 
@@ -168,13 +168,13 @@ test('a deleted topic and its successor are drawn and reproduced apart', async (
 test('asks which of two outputs is the newest, and follows the answer', async () => {
   await open('#/logs');
   await read(described('1,2,3') + described('1'));
-  await expectText('restart-advice', 'Broker 1: No.');
+  await expectText('restart-advice', /Broker 1: Unknown.*would go offline/);
   await expectText('restart-doubts', 'One view may be stale');
   await expectText('restart-doubts', 'Start over');
   await click(button(/^Pasted text, line 1 \(t-0 has .*ISR\s\{1,\s2,\s3\}\)$/));
   await expectText('restart-advice', 'Brokers 1, 2 and 3: Yes.');
   await click(button('Change answer'));
-  await expectText('restart-advice', 'Broker 1: No.');
+  await expectText('restart-advice', /Broker 1: Unknown.*would go offline/);
 });
 
 test('shows the lines that it did not recognize, as text, and the events of brokers alone', async () => {
@@ -186,5 +186,5 @@ test('shows the lines that it did not recognize, as text, and the events of brok
   await click(button('Unrecognized lines'));
   await expectText(byRole('group', 'Unrecognized lines'), '<b>hello</b>');
   await read(sample('disk-failure'));
-  await expectText('findings', 'A log directory of broker 2 fails.');
+  await expectText('cause', 'A log directory fails on broker 2.');
 });

@@ -7,6 +7,9 @@ export interface Reassignment extends PartitionId {
   readonly target: Brokers;
   /** How many of them are then in sync at least, if none leaves the ISR before. Up to Kafka 3.7, it waits only for the new ones. */
   readonly leastInSync: number;
+  readonly adding: Brokers;
+  /** The replicas of the target that are not in the ISR. */
+  readonly awaited: Brokers;
   /** Null unless it is proven. */
   readonly minIsr: number | null;
 }
@@ -27,6 +30,8 @@ export function reassignmentOf(evidence: PartitionEvidence): Reassignment | null
     topic,
     partition,
     target,
+    adding,
+    awaited: without(target, isr),
     leastInSync: target.filter((broker) => inSync.has(broker)).length,
     minIsr: minIsr?.certain === true ? minIsr.value : null,
   };

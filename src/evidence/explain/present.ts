@@ -105,7 +105,7 @@ function underLatestMinIsr(state: PartitionState | undefined): PartitionState | 
     : state;
 }
 
-export function mayBeOutdated({ lateOutages, hasLateTrouble }: PartitionEvidence): boolean {
+function mayBeOutdated({ lateOutages, hasLateTrouble }: PartitionEvidence): boolean {
   return hasLateTrouble || lateOutages.length > 0;
 }
 

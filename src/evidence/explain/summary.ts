@@ -21,7 +21,7 @@ import { boundedLength, msBetween } from './time';
 const FLAPPING_MS = 10 * 60_000;
 const LEADERS_NAMED = 6;
 
-export function finding(tone: Tone, text: string, lesson: Lesson | null = null): Finding {
+function finding(tone: Tone, text: string, lesson: Lesson | null = null): Finding {
   return { tone, text, lesson };
 }
 

@@ -3,26 +3,6 @@ import { oneLine } from '../../i18n/user-text';
 import { logOverview as t } from './messages/log-overview';
 import { partitionName, type PartitionId } from './partition';
 
-/** Counts partitions and names the first, without holding them all in memory. */
-export class Tally {
-  private first: string | null = null;
-  private last: PartitionId | null = null;
-  private others = -1;
-
-  add(partition: PartitionId): void {
-    if (this.last === partition) return;
-    this.last = partition;
-    this.first ??= partitionName(partition);
-    this.others++;
-  }
-
-  /** The sentence about these partitions; none if there are none. */
-  say(sentence: (partitions: string) => string): string[] {
-    const { first, others } = this;
-    return first === null ? [] : [sentence(firstAndOthers(first, others))];
-  }
-}
-
 /** Partitions inside a sentence: `orders-0 and 2 other partitions`. */
 export function partitionsNamed(partitions: readonly PartitionId[]): string {
   const [first] = partitions;

@@ -40,15 +40,7 @@ export const notEnoughReplicas: Family = (findings, line) => {
     return true;
   }
 
-  function noteClientError(): false {
-    findings.hasClientErrors = true;
-    return false;
-  }
-
   return {
-    NOT_ENOUGH_REPLICAS: noteClientError,
-    'fewer in-sync replicas than': noteClientError,
-    'Not enough in-sync replicas': noteClientError,
     'ReplicaManager broker': readManager,
     'Replica Manager on Broker': readManager,
 

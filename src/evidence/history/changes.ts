@@ -353,17 +353,24 @@ export class PartitionHistory {
       return { broker, reason: 'reassignment' };
     // An outage is over for this partition once a later ISR has the broker.
     const inSyncAt = (this.previous?.time ?? -Infinity) - CLOCK_SKEW_MS;
-    const own = (
+    const possible = (
       time === null
         ? [outages.atLine(broker, state.lines[0]?.line ?? 0)]
         : outages.during(broker, time)
-    ).find(
+    ).filter(
       (outage) =>
         outage !== undefined &&
         !this.used.has(outage) &&
         (outage.removal?.time.latest ?? Infinity) >= inSyncAt &&
         !(isByLeader && (mayBeLink(outage) || !showsDeparture(outage))),
     );
+    // A failed directory takes only some replicas offline, and any other outage takes all of them.
+    const own =
+      possible.find(
+        (outage) =>
+          outage?.cause !== 'failedDirectory' &&
+          (outage === possible[0] || (outage?.began?.latest ?? Infinity) <= (time?.latest ?? 0)),
+      ) ?? possible[0];
     if (own !== undefined && !mayBeLink(own)) return { broker, reason: 'outage', outage: own };
     const leader = state.leader ?? NO_LEADER;
     const link = (time === null ? NONE : outages.during(leader, time)).findLast(

@@ -97,7 +97,7 @@ export function readIncident(fields: unknown): Evidence {
     unrecognisedSample: [],
     damaged: [],
     doubts: file.doubts,
-    hasClientErrors: false,
+    knownLines: [],
     skipped: [],
     limitsReached: [],
   };

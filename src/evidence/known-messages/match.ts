@@ -1,4 +1,5 @@
 /** Recognizes the known messages. It loads none of their texts, because a worker runs it over whole logs. */
+import { KeywordFinder } from '../text/keywords';
 import { GENERAL, KEYWORDS, type MessageName } from './keywords';
 
 export type { MessageName };
@@ -37,8 +38,13 @@ const PARTITION_FORMS = [
 const LIBRDKAFKA_PARTITION = new RegExp(String.raw`(?<![\w.-])${TOPIC} ?\[(\d+)\](?!: ?%)`);
 const LIBRDKAFKA = /rdkafka#|\b(?:Broker|Local): /;
 
-/** The most specific known message in a line. It tries every keyword, so find candidates in a log with a `KeywordFinder`. */
+/** Most lines have no keyword, which this finds out faster. */
+let finder: KeywordFinder<null> | undefined;
+
+/** The most specific known message in a line. */
 export function messageIn(line: string): MessageMatch | null {
+  finder ??= new KeywordFinder(MOST_SPECIFIC_FIRST.map(({ keyword }) => [keyword, null]));
+  if (finder.find(line, 0) < 0) return null;
   const found = MOST_SPECIFIC_FIRST.find(({ keyword }) => line.includes(keyword));
   return found === undefined ? null : { name: found.name, partition: partitionIn(line) };
 }

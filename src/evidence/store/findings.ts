@@ -13,6 +13,7 @@ import { detach } from '../text/detach';
 import { BrokerLog } from './brokers';
 import { DeletedReplicas } from './deleted-replicas';
 import { Directories } from './directories';
+import { KnownLineLog } from './known-lines';
 import type { Details, Report } from './observation';
 import { Outputs } from './outputs';
 import { shortened } from './quotes';
@@ -48,6 +49,7 @@ export class Findings {
   readonly settings: Settings;
   readonly brokers = new BrokerLog();
   readonly symptoms = new Symptoms();
+  readonly knownLines = new KnownLineLog();
   readonly zones = new Zones();
   readonly directories = new Directories();
   readonly outputs: Outputs;
@@ -69,10 +71,11 @@ export class Findings {
   /** By `topic-partition`, where each log ended when the open file's broker loaded it. */
   readonly loadedEndOffsets = new Map<string, number>();
   recognisedLines = 0;
+  /** Recognized by a known message alone. They prove nothing, so they raise the same doubts as unknown lines. */
+  answeredLines = 0;
   unrecognisedLines = 0;
   /** How often the output of a tool that lists brokers or log directories has begun. */
   queryOutputs = 0;
-  hasClientErrors = false;
   hasToolError = false;
   private lastForm: LineForm | null = null;
   private ignoredRows = 0;
@@ -98,6 +101,7 @@ export class Findings {
   addFile(name: string): number {
     this.ignoredRows = 0;
     this.loadedEndOffsets.clear();
+    this.knownLines.beginFile();
     this.unread.beginFile(name);
     return this.files.push(name) - 1;
   }

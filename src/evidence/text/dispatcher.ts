@@ -2,6 +2,7 @@ import { readersOf } from '../forms/index';
 import type { Line } from '../forms/line';
 import type { LineReader } from '../forms/family';
 import type { Findings } from '../store/findings';
+import { nextAlarm } from '../store/known-lines';
 import {
   continuesNumber,
   damageOf,
@@ -74,6 +75,15 @@ export class LineDispatcher {
     if (isTailOfRow(text)) this.findings.unread.report('cutOff', text, number);
   }
 
+  /** Counts a line that has no keyword, if it has a known message. */
+  passKnown(text: string, number: number): boolean {
+    this.release();
+    if (!this.findings.knownLines.add(text, this.name, number)) return false;
+    this.line.ordinal++;
+    this.findings.answeredLines++;
+    return true;
+  }
+
   /** Counts a line that has no keyword and is not blank. */
   pass(): void {
     this.release();
@@ -100,7 +110,7 @@ export class LineDispatcher {
     this.line.datedBy = datedBy ?? text;
     if (!text.endsWith(')') && isToolLine(text)) this.held = 'toolLine';
     else if (endsInNumber(text)) this.held = 'message';
-    else this.count(this.dispatch(keywordAt));
+    else this.count(this.dispatch(keywordAt), false);
   }
 
   /** Without a final line feed, the text may have been cut off inside its last list. */
@@ -149,7 +159,7 @@ export class LineDispatcher {
     if (held === null) return false;
     this.held = null;
     const isRecognised = this.dispatch(-1);
-    this.count(isRecognised);
+    this.count(isRecognised, held === 'toolLine');
     if (isRecognised && held === 'toolLine') this.checkColumns(line);
     if (
       isRecognised &&
@@ -176,18 +186,26 @@ export class LineDispatcher {
     return text.length === this.headerLength && hasFullIsr(text) === false;
   }
 
-  private count(isRecognised: boolean): void {
+  private count(isRecognised: boolean, isOfTool: boolean): void {
     const { findings } = this;
+    const { knownLines } = findings;
+    const isAsked =
+      knownLines.isNearTop || (!isRecognised && nextAlarm(this.line.text, 0) < Infinity);
+    const isKnown =
+      isAsked && !isOfTool && knownLines.add(this.line.text, this.name, this.line.number);
     if (isRecognised) {
       this.commands.addRecognised(this.line.text, this.line.number);
       findings.recognisedLines++;
       return;
     }
     const text = this.line.text.slice(0, EXAMINED_CHARACTERS);
-    findings.unrecognisedLines++;
-    findings.unread.add(text, this.line.number);
     const damage =
       isTailOfRow(text) || (this.followsToolLine && isStump(text)) ? 'cutOff' : damageOf(text);
+    if (isKnown) findings.answeredLines++;
+    else {
+      findings.unrecognisedLines++;
+      findings.unread.add(text, this.line.number);
+    }
     if (damage !== null) {
       findings.unread.report(damage, text, this.line.number);
       if (isRow(text)) findings.outputs.cutOffRow();

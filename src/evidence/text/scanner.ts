@@ -1,4 +1,5 @@
 import type { Findings } from '../store/findings';
+import { nextAlarm } from '../store/known-lines';
 import { hasColours, withoutColours } from '../wrappers/colours';
 import { CsvTable, mayBeCsvHeader } from '../wrappers/csv';
 import { mayHaveEscapes, withoutEntities, withoutEscapes } from '../wrappers/escapes';
@@ -81,8 +82,9 @@ export class Scanner {
 
   private scanPlain(text: string, from: number, to: number): void {
     const { dispatcher } = this;
-    const { unread } = this.findings;
+    const { unread, knownLines } = this.findings;
     let keywordAt = -1;
+    let alarmAt = -1;
     let passedFrom = from;
     let passedTo = from;
     for (let start = from, next: number; start < to; start = next) {
@@ -103,8 +105,12 @@ export class Scanner {
         else this.readPlain(line, this.lineNumber, null, keywordAt < end ? keywordAt - start : -1);
         passedFrom = next;
       } else if (!isBlank(text, start, end)) {
-        dispatcher.pass();
-        if (unread.hasRoom) unread.add(text.slice(start, end), this.lineNumber);
+        if (alarmAt < start) alarmAt = knownLines.hasRoom ? nextAlarm(text, start) : Infinity;
+        const isAsked = alarmAt < end || knownLines.isNearTop;
+        if (!isAsked || !dispatcher.passKnown(text.slice(start, end), this.lineNumber)) {
+          dispatcher.pass();
+          if (unread.hasRoom) unread.add(text.slice(start, end), this.lineNumber);
+        }
       }
       // Stack traces and "KafkaConfig values" can be most of a log's lines.
       if (this.isInLogEntry && text.charCodeAt(start) === TAB && isLowerCase(text, start + 1))

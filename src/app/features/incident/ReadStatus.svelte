@@ -25,11 +25,7 @@
   <div class="bar problem" {@attach reveal}>
     <div role="alert">
       {problem?.() ??
-        (unrecognised?.hasClientErrors === true
-          ? t().clientLog
-          : unrecognised?.damaged[0] === undefined
-            ? t().nothingRecognised
-            : t().onlyDamaged)}
+        (unrecognised?.damaged[0] === undefined ? t().nothingRecognised : t().onlyDamaged)}
       {#if problem === null && unrecognised !== null}<ReadCounts evidence={unrecognised} />{/if}
     </div>
     <button type="button" aria-label={common().close} onclick={logs.dismiss}>×</button>

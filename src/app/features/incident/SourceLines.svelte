@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { SourceLine } from '../../../evidence/evidence';
+  import type { ShownLine } from '../../../evidence/evidence';
   import { number } from '../../../i18n/format';
   import { incidentPage as t } from './messages/incident-page';
 
-  const { lines }: { lines: readonly SourceLine[] } = $props();
+  const { lines }: { lines: readonly ShownLine[] } = $props();
 </script>
 
 {#each lines as { file, line, text }, index (index)}

@@ -4,6 +4,7 @@
   import CauseCard from './cluster/CauseCard.svelte';
   import Findings from './Findings.svelte';
   import type { Incident } from './incident.svelte';
+  import LineAnswers from './LineAnswers.svelte';
   import LogInput from './LogInput.svelte';
   import { logs } from './logs.svelte';
   import { logInput as t } from './messages/log-input';
@@ -27,6 +28,7 @@
   </header>
   <ReadStatus />
   {#if incident !== null}
+    <LineAnswers {incident} />
     {#if story?.cause}<CauseCard cause={story.cause} />{/if}
     {#if findings.length > (story?.cause ? 1 : 0)}<Findings {findings} />{/if}
     <div class="partial">
@@ -35,7 +37,7 @@
     </div>
   {/if}
   <LogInput offersExample />
-  <UsableOutput open={incident !== null || logs.unrecognised !== null} />
+  <UsableOutput open={incident?.evidence.knownLines.length === 0 || logs.unrecognised !== null} />
 </div>
 
 <style>

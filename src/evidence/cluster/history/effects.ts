@@ -114,15 +114,15 @@ export function impactsOf(change: Change, faults: Faults): Impact[] {
 }
 
 /** A broker that stops on purpose, or loses a log directory, says so at once. */
-function hungMsOf({ time }: Change, { outage }: Movement): number | null {
-  if (
-    !outage?.began ||
-    time === null ||
-    outage.cause === 'shutdown' ||
-    outage.cause === 'failedDirectory'
-  )
-    return null;
-  const removedAt = Math.min(time.latest, outage.removal?.time.latest ?? time.earliest);
-  const ms = removedAt - outage.began.latest;
+function hungMsOf({ time, lagMs }: Change, { outage, reason }: Movement): number | null {
+  if (!outage?.began || time === null) return null;
+  if (outage.cause === 'shutdown' || outage.cause === 'failedDirectory') return null;
+  // Only the leader's line or the controller's dates the end of the wait.
+  const logged = outage.leaving.length > 0 ? outage.removal?.time.latest : undefined;
+  const removedAt = reason === 'link' && lagMs !== null ? time.earliest : (logged ?? -Infinity);
+  const ms = Math.min(
+    Math.min(time.latest, removedAt) - outage.began.latest,
+    (reason === 'link' ? lagMs : null) ?? Infinity,
+  );
   return ms > CLOCK_SKEW_MS && removedAt <= outage.window.latest ? ms : null;
 }

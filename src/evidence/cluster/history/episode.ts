@@ -42,6 +42,8 @@ export interface Episode {
     readonly symptoms: readonly Symptom['kind'][];
     /** How many replicas the failed log directories held, or 0 if no line tells. */
     readonly offlineLogs: number;
+    /** Only its end is logged, so the episode's time is the latest at which it can have begun. */
+    readonly isUndated: boolean;
     readonly hasStopped: boolean;
     readonly hasRestarted: boolean;
     /** No line shows that a broker which left is back. */

@@ -1,7 +1,7 @@
 /** What an episode knows from its brokers' outages, and not from any partition. */
 import { ascending } from '../../explain/partition';
 import { CLOCK_SKEW_MS, lengthBetween } from '../../history/bounds';
-import { mayBeLink, showsDeparture, type Outage } from '../../history/outages';
+import { showsDeparture, type Outage } from '../../history/outages';
 import type { Episode } from './episode';
 import type { Fault } from './faults';
 
@@ -66,8 +66,14 @@ function hangOf(outages: readonly Outage[]): Episode['hang'] {
     ({ broker, observer }) => broker === outage.broker && observer !== null,
   );
   if (failures.length === 0 && outage.cause !== 'pause') return null;
-  const ms = Math.max(0, ...failures.map(({ from, until }) => until - from));
-  const isProven = outage.cause === 'pause' || (!mayBeLink(outage) && ms > CLOCK_SKEW_MS);
+  // Followers give up when another broker leads. One that goes on for longer has a fault of its own.
+  const lengths = outage.observers.map((follower) =>
+    Math.max(
+      ...failures.map(({ observer, from, until }) => (observer === follower ? until - from : 0)),
+    ),
+  );
+  const ms = lengths.length > 1 && Math.min(...lengths) > CLOCK_SKEW_MS ? Math.min(...lengths) : 0;
+  const isProven = outage.cause === 'pause' || (ms > 0 && outage.start !== null);
   return { ms: isProven ? ms : 0, isProven };
 }
 
@@ -85,6 +91,10 @@ function summaryOf(outages: readonly Outage[], recovered: ReadonlySet<Outage>): 
     observers: ascending(outages.flatMap(({ observers }) => observers)),
     symptoms: [...new Set(symptoms.map(({ kind }) => kind))],
     offlineLogs: symptoms.reduce((sum, { replicas = 0 }) => sum + replicas, 0),
+    isUndated: outages.every(
+      ({ leaving, symptoms }) =>
+        leaving.length === 0 && symptoms.every(({ kind }) => kind === 'uncleanStart'),
+    ),
     hasStopped: outages.every(({ leaving }) => leaving.some(({ kind }) => kind === 'stopped')),
     hasRestarted: outages.every(
       ({ start, cause }) => start !== null && cause !== 'pause' && cause !== 'pauseOrNetwork',

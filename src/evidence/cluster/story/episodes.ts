@@ -3,7 +3,7 @@ import { capitalized, ended, inQuotes, listed } from '../../../i18n/words';
 import type { Tone } from '../../explain/explanation';
 import { LESSONS } from '../../explain/lessons';
 import { logBrokers } from '../../explain/messages/log-brokers';
-import { without } from '../../explain/partition';
+import { sameBrokers, without } from '../../explain/partition';
 import { boundedLength, lengthText } from '../../explain/time';
 import { isNarrow } from '../../history/bounds';
 import { isEveryPartitionListed } from '../brokers';
@@ -36,18 +36,18 @@ const WORDED = [
   'deletedUnderReplicated',
 ] as const satisfies readonly Effect[];
 
-/** `why` is the sentence among its details that gives the cause. */
+/** `why` is the sentence among its details that gives the cause, and `checks` would confirm that. */
 export function describeEpisode(
   episode: Episode,
   earlier: readonly Episode[],
   cluster: Cluster,
   zones: Zones,
-): Draft & { readonly why: string | null } {
+): Draft & { readonly why: string | null; readonly checks: Diagnosis['steps'] } {
   const { kind, time, endTime, typical, lines, blockedTopics, hang, counts, removals, shrinks } =
     episode;
   const { details, reasoning = [], ...advice } = diagnosisOf(episode, cluster, zones);
   const [why = null, ...more] = details;
-  const effects = effectsOf(episode);
+  const effects = effectsOf(episode, earlier);
   const catchUpMs =
     kind === 'return' && counts.rejoined > 0 ? (endTime ?? 0) - (time ?? Infinity) : 0;
   const when = (condition: boolean, sentence: () => string) => (condition ? [sentence()] : []);
@@ -57,6 +57,7 @@ export function describeEpisode(
     time,
     title: withLength(titleOf(episode), episode),
     why,
+    checks: BROKER_OUTAGES.includes(kind) ? diagnoseOutage(episode).steps : [],
     details: [effects, why].filter((sentence) => sentence !== null),
     reasoning: [
       ...more,
@@ -168,6 +169,7 @@ function isHasty(outage: Episode['outage']): boolean {
 
 function withLength(title: string, { kind, outage, brokers }: Episode): string {
   if (outage === null || kind === 'return' || kind === 'logDirFailed') return title;
+  if (outage.isUndated) return t().earlier(title);
   const { earliest, latest } = outage.length;
   const isRange =
     brokers.length > 1 &&
@@ -185,12 +187,19 @@ function withLength(title: string, { kind, outage, brokers }: Episode): string {
   return length === null ? title : (isState ? t().lasting : t().downFor)(title, length);
 }
 
-function effectsOf({ kind, counts }: Episode): string | null {
+function effectsOf(
+  { kind, counts, brokers, isInferred }: Episode,
+  earlier: readonly Episode[],
+): string | null {
   if (kind === 'reassignment') return t().reassigned(Math.max(counts.lostReplica, counts.rejoined));
   const clauses = WORDED.filter((effect) => counts[effect] > 0).map((effect, index) =>
     t()[effect](counts[effect], index === 0),
   );
-  return clauses.length === 0 ? null : ended(listed(clauses));
+  if (clauses.length === 0) return null;
+  // Without their own lines, the replicas that a failed directory had taken offline cannot be told from the others.
+  const before = earlier.findLast((other) => sameBrokers(other.brokers, brokers));
+  const isShared = isInferred && counts.lostReplica > 0 && before?.kind === 'logDirFailed';
+  return isShared ? t().withDirectory(listed(clauses)) : ended(listed(clauses));
 }
 
 function isOneOutage({ kind, brokers }: Episode): boolean {
@@ -218,10 +227,10 @@ function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
     case 'fenced':
     case 'sessionLost':
     case 'outage': {
-      const { why, steps } = diagnoseOutage(episode);
+      const { why } = diagnoseOutage(episode);
       return {
         details: [...(zone === null ? [] : [commonFactors().absentInZone(inQuotes(zone))]), why],
-        steps: [...steps, STEPS.liveBrokers(), ...waiting],
+        steps: [STEPS.liveBrokers(), ...waiting],
         lesson: zone === null ? LESSONS.brokerCrash : LESSONS.zoneFailure,
       };
     }
@@ -305,7 +314,9 @@ function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
         lesson: LESSONS.uncleanElection,
       };
     case 'reassignment': {
-      const hasTwoIds = cluster.evidence.doubts.some((doubt) => doubt.kind === 'severalIds');
+      const hasTwoIds = cluster.evidence.doubts.some(
+        (doubt) => doubt.kind === 'severalIds' && doubt.topic === typical?.topic,
+      );
       const details = hasTwoIds ? [t().fitsNewTopic] : [];
       return { details, steps: [STEPS.reassignments()], lesson: LESSONS.reassignment };
     }

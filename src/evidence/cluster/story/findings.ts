@@ -4,6 +4,7 @@ import { capitalized, inQuotes } from '../../../i18n/words';
 import { NO_LEADER, type Brokers } from '../../evidence';
 import { LESSONS } from '../../explain/lessons';
 import { logSummary } from '../../explain/messages/log-summary';
+import { ascending, partitionName, without } from '../../explain/partition';
 import { partitionsNamed, sayOf } from '../../explain/tally';
 import {
   isEveryPartitionListed,
@@ -80,6 +81,12 @@ export function belowMinIsrFinding({ layout, isCurrent }: Cluster): Draft[] {
   const below = layout.partitions.filter(({ isBelowMinIsr }) => isBelowMinIsr);
   const [example] = below;
   if (example === undefined) return [];
+  const tooSmall = below.filter(
+    ({ replicas, minIsr }) => (replicas?.length ?? Infinity) < (minIsr?.value ?? 0),
+  );
+  const unlisted = below.filter(
+    ({ replicas, missing }) => replicas === null && missing.length === 0,
+  );
   const assumed = below.find(({ minIsr }) => minIsr?.certain === false)?.minIsr;
   return [
     {
@@ -90,11 +97,17 @@ export function belowMinIsrFinding({ layout, isCurrent }: Cluster): Draft[] {
       details: [
         ...(isCurrent ? [] : [t().mayBeOver]),
         t().belowMinIsrMeans,
+        ...sayOf(tooSmall, t().tooFewReplicas),
+        ...sayOf(unlisted, t().mayHaveTooFewReplicas),
         ...aboutTopics(below),
         ...(assumed ? [logSummary().assumesMinIsr(assumed.value)] : []),
       ],
       example,
-      steps: [STEPS.belowMinIsr(), STEPS.lowerMinIsr(example)],
+      steps: [
+        ...unlisted.slice(0, 1).map(({ topic }) => STEPS.describeTopic(topic)),
+        STEPS.belowMinIsr(),
+        STEPS.lowerMinIsr(example),
+      ],
       lesson: LESSONS.minIsr,
     },
   ];
@@ -191,10 +204,14 @@ const ABSENCES: Partial<Record<BrokerStatus, Absence>> = {
 
 export function leadershipFinding(cluster: Cluster, rows: readonly BrokerRow[]): Draft[] {
   const { partitions } = cluster.layout;
-  const displaced = partitions.filter(
-    ({ leader, replicas }) =>
-      leader !== null && leader !== NO_LEADER && leader !== (replicas?.[0] ?? leader),
-  );
+  // A reassignment lists its target replicas first, and moves the leadership when it ends.
+  const moving = new Set(cluster.layout.reassignments.map(partitionName));
+  const displaced = partitions
+    .filter(
+      ({ leader, replicas }) =>
+        leader !== null && leader !== NO_LEADER && leader !== (replicas?.[0] ?? leader),
+    )
+    .filter((each) => !moving.has(partitionName(each)));
   // While the preferred leader is out of the ISR, no election can help, and another finding says why it is out.
   const movable = displaced.filter(({ replicas, isr }) =>
     isr?.includes(replicas?.[0] ?? NO_LEADER),
@@ -250,15 +267,26 @@ export function leadershipFinding(cluster: Cluster, rows: readonly BrokerRow[]):
 }
 
 export function reassignmentFinding({ layout: { reassignments }, isCurrent }: Cluster): Draft[] {
-  const [example] = reassignments;
+  const stuck = reassignments.filter(
+    ({ adding, awaited }) =>
+      adding.length > 0 && awaited.length > 0 && without(adding, awaited).length === adding.length,
+  );
+  const example = stuck[0] ?? reassignments[0];
   if (example === undefined) return [];
+  const brokersOf = (list: 'adding' | 'awaited'): string =>
+    someBrokers(ascending(stuck.flatMap((each) => each[list])));
   return [
     {
       ...UNDATED,
       kind: 'reassignment',
       tone: 'warning',
       title: t().beingReassigned(reassignments.length, isCurrent),
-      details: [t().reassignmentMeans],
+      details: [
+        ...(stuck.length > 0
+          ? [t().waitsForOthers(brokersOf('adding'), brokersOf('awaited'))]
+          : []),
+        t().reassignmentMeans,
+      ],
       example,
       steps: [STEPS.reassignments()],
       lesson: LESSONS.reassignment,

@@ -67,7 +67,9 @@ export function headlineOf(
       (goesOnNow ? kind === 'offline' && count > present.harm.count : count > 0);
     return [
       ...(goesOnNow ? [present.text] : []),
-      ...(isOver ? [kind === 'underReplicated' ? say(count) : withLength(say(count), harms[kind])] : []),
+      ...(isOver
+        ? [kind === 'underReplicated' ? say(count) : withLength(say(count), harms[kind])]
+        : []),
     ];
   };
   const deleted = totalIn(episodes, 'deletedOffline');

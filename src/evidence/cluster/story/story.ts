@@ -115,7 +115,10 @@ export function storyOf(
             ]),
             line: draft.lines.find(({ file }) => file !== '') ?? null,
             // What still blocks writes comes before the cause.
-            step: (findings.find(({ tone }) => tone === 'bad') ?? itemOf(draft)).steps[0] ?? null,
+            step:
+              findings.find(({ tone }) => tone === 'bad')?.steps[0] ??
+              stepsOf([...draft.checks, ...draft.steps], cluster, down)[0] ??
+              null,
           },
     scope: scopeOf(cluster, series, zones),
     series: series.some((point) => point.underReplicated + point.offline > 0) ? series : [],

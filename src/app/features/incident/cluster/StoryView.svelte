@@ -1,9 +1,11 @@
 <script lang="ts">
+  import { isQuestion } from '../../../../evidence/cluster/story/answers';
   import { clusterReport } from '../../../../evidence/cluster/story/messages/cluster-report';
   import type { Story } from '../../../../evidence/cluster/story/story';
   import { timeParts } from '../../../../evidence/explain/time';
   import { paragraph } from '../../../../i18n/words';
   import type { Incident } from '../incident.svelte';
+  import LineAnswers from '../LineAnswers.svelte';
   import ToneMark from '../ToneMark.svelte';
   import CauseCard from './CauseCard.svelte';
   import { clusterPage as t } from './messages/cluster-page';
@@ -14,12 +16,14 @@
     $props();
   const { episodes, findings, caveats, omittedEpisodes } = $derived(story);
   const { choices } = $derived(incident);
+  const isAsked = $derived(isQuestion(incident.cluster));
   const showsDates = $derived(
     new Set(episodes.map(({ time }) => time && timeParts(time).date)).size > 1,
   );
 </script>
 
 <div class="story">
+  {#if isAsked}<LineAnswers {incident} />{/if}
   {#if story.cause !== null}<CauseCard cause={story.cause} />{/if}
   {#if story.historyCaveats.length > 0}
     <p><ToneMark tone="warning" /> {paragraph(story.historyCaveats)}</p>
@@ -56,6 +60,7 @@
       </li>
     {/each}
   </ul>
+  {#if !isAsked}<LineAnswers {incident} />{/if}
   {#if episodes.length === 0 && incident.origin === 'own'}<p>{t().noEpisodes}</p>{/if}
 </div>
 

@@ -77,8 +77,6 @@ export const logInput = messages('log-input', {
   brokerEventsLimit: 'There were too many broker events, so later ones were ignored.',
   dumpPeriodLimit:
     'The logs have states that the metadata dump does not cover, and those are not shown. Read the logs without the dump to see them.',
-  clientLog:
-    'This is a client’s log. NOT_ENOUGH_REPLICAS means that an ISR was below min.insync.replicas. To see why, add the brokers’ logs or describe output.',
   unrecognisedLines: 'Unrecognized lines',
   unrecognisedNote: (shown: string, total: string) =>
     `Lines shown: ${shown} of ${total}. What looks like a setting’s value or a password is left out.`,

@@ -59,8 +59,6 @@ export const logInput: Translation<typeof english> = {
   brokerEventsLimit: 'Broker 事件太多，后面的已被忽略。',
   dumpPeriodLimit:
     '日志中有些状态不在元数据转储的范围内，因此没有显示。要查看它们，请不带转储单独读取日志。',
-  clientLog:
-    '这是客户端的日志。NOT_ENOUGH_REPLICAS 表示某个 ISR 曾小于 min.insync.replicas。要了解原因，请添加 broker 的日志或 describe 输出。',
   unrecognisedLines: '未识别的行',
   unrecognisedNote: (shown, total) =>
     `共 ${total} 行，显示其中 ${shown} 行。疑似配置值或密码的内容已省略。`,

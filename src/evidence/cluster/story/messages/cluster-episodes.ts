@@ -120,4 +120,6 @@ export const clusterEpisodes = messages('cluster-episodes', {
   repeats: (times: number, mayBeMore: boolean) =>
     `That happens ${mayBeMore ? 'at least ' : ''}${times === 2 ? 'twice' : `${number(times)} times`}.`,
   halts: (brokers: string, size: number) => `${brokers} then shut${s(size)} down.`,
+  earlier: (title: string) => `${title} (at this time or earlier)`,
+  withDirectory: (effects: string) => `Through this or the failed directory, ${effects}.`,
 });

@@ -92,4 +92,6 @@ export const clusterEpisodes: Translation<typeof english> = {
   mayBeOffline: clause('可能离线'),
   repeats: (times, mayBeMore) => `这种情况${mayBeMore ? '至少' : ''}发生了 ${number(times)} 次。`,
   halts: (brokers) => `随后 ${brokers} 关闭。`,
+  earlier: (title) => `${title}（不晚于此时）`,
+  withDirectory: (effects) => `由于此事或之前的目录故障，${effects}。`,
 };

@@ -33,7 +33,11 @@ export const clusterFindings = messages('cluster-findings', {
   belowMinIsr: (count: number, isNow: boolean) =>
     `${partitionsAre(count, isNow)} below min.insync.replicas${when(isNow)}`,
   belowMinIsrMeans:
-    'Producers with acks=all get NOT_ENOUGH_REPLICAS until a missing follower has caught up.',
+    'Producers with acks=all get NOT_ENOUGH_REPLICAS until the ISR has reached the minimum.',
+  tooFewReplicas: (partitions: string) =>
+    `Waiting cannot help ${partitions}, with fewer replicas than the minimum. Add replicas, or lower it.`,
+  mayHaveTooFewReplicas: (partitions: string) =>
+    `No line shows the replicas of ${partitions}. A follower may be missing. Before Kafka 3.7, the topic may instead have too few replicas, such as only one, which no waiting cures.`,
   underReplicated: (count: number, isNow: boolean) =>
     `${partitionsAre(count, isNow)} under-replicated${when(isNow)}`,
   partOfUnderReplicated: (count: number, total: number, brokers: string, isNow: boolean) =>
@@ -71,4 +75,6 @@ export const clusterFindings = messages('cluster-findings', {
   oneInSync: (partitions: string) => `Only the leader is in sync for ${partitions}.`,
   oneZone: (partitions: string) => `One zone holds the whole ISR of ${partitions}.`,
   zoneName: (zone: string) => `Zone ${zone}`,
+  waitsForOthers: (added: string, awaited: string) =>
+    `The new replicas on ${added} are in sync already, so the move probably waits for ${awaited}. A ZooKeeper controller waits for every target replica, as KRaft does from Kafka 3.8 until the fix for KAFKA-19975.`,
 });

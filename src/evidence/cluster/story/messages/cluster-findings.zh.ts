@@ -23,7 +23,7 @@ export const clusterFindings: Translation<typeof english> = {
   startLastLeader: '请先恢复已宕机的 broker。分区在等待最后处于同步状态的 broker。',
   belowMinIsr: (count, isNow) =>
     `${when(isNow)}${number(count)} 个分区的 ISR 小于 min.insync.replicas`,
-  belowMinIsrMeans: '在缺失的 follower 追上之前，acks=all 的生产者会收到 NOT_ENOUGH_REPLICAS。',
+  belowMinIsrMeans: '在 ISR 达到最小值之前，acks=all 的生产者会收到 NOT_ENOUGH_REPLICAS。',
   underReplicated: (count, isNow) => `${when(isNow)}${number(count)} 个分区副本不足`,
   partOfUnderReplicated: (count, total, brokers, isNow) =>
     `${when(isNow)}${number(total)} 个副本不足的分区中，有 ${number(count)} 个缺少 ${brokers} 上的副本`,
@@ -53,4 +53,10 @@ export const clusterFindings: Translation<typeof english> = {
   oneInSync: (partitions) => `${partitions} 只有 leader 处于同步状态。`,
   oneZone: (partitions) => `${partitions} 的整个 ISR 都在同一个可用区。`,
   zoneName: (zone) => `可用区 ${zone}`,
+  tooFewReplicas: (partitions) =>
+    `${partitions} 的副本数少于最小值，等待无济于事。请增加副本，或调低最小值。`,
+  mayHaveTooFewReplicas: (partitions) =>
+    `没有任何一行显示 ${partitions} 的副本。可能缺少一个 follower。在 Kafka 3.7 之前，也可能是主题的副本太少，例如只有一个，这种情况等待无济于事。`,
+  waitsForOthers: (added, awaited) =>
+    `${added} 上的新副本已经同步，所以这次迁移很可能在等待 ${awaited}。ZooKeeper 控制器会等待每个目标副本，KRaft 从 Kafka 3.8 起到 KAFKA-19975 修复之前也是如此。`,
 };

@@ -1,0 +1,132 @@
+/** Checks the story against what really happened, in simulated runs and in recorded incidents. */
+import { describe, expect, test } from 'vitest';
+import { IS_FULL, sampled } from '../../../testing/sweep';
+import { readEvidence, type NamedText } from '../../read-evidence';
+import { seededRandom } from '../../testing/cluster-text';
+import { contradictions, faultsNamedIn } from '../../testing/oracle/contradictions';
+import {
+  SKEW_MS,
+  withoutBeginnings,
+  withoutSomeFiles,
+  withSkew,
+} from '../../testing/oracle/partial';
+import { INCIDENTS, recordedIncident } from '../../testing/oracle/recorded';
+import { simulatedIncident } from '../../testing/oracle/simulated';
+import { CONDITIONS, longestPeriods, type Truth } from '../../testing/oracle/truth';
+import { storyIn } from '../../testing/story-of';
+
+/** Two clocks can be off in opposite directions, and a line comes a little after its event. */
+const TOLERANCE_MS = 2 * SKEW_MS + 1000;
+/** A shorter period can leave no line. */
+const NOTICEABLE_MS = 5000;
+const HARMS = ['offline', 'belowMinIsr', 'underReplicated'] as const;
+
+const storyOf = (files: readonly NamedText[]) => storyIn(readEvidence(files));
+const named = (files: readonly NamedText[], pattern: RegExp) =>
+  files.filter(({ name }) => pattern.test(name));
+
+function partsOf(files: readonly NamedText[], seed: number): Record<string, readonly NamedText[]> {
+  const random = seededRandom(seed);
+  const some = () => withoutSomeFiles(files, random);
+  return {
+    'server.log alone': named(files, /server\.log/),
+    'skewed clocks': withSkew(files, random),
+    'some files': some(),
+    'some files, cut': withoutBeginnings(some(), random),
+    'some files, cut and skewed': withSkew(withoutBeginnings(some(), random), random),
+  };
+}
+
+function expectTrueStories(files: readonly NamedText[], truth: Truth, seed: number): void {
+  const { history, episodes } = storyOf(files);
+  expect(contradictions(history, truth, TOLERANCE_MS)).toEqual([]);
+  expect(faultsNamedIn(history, truth)).toEqual(truth.faults);
+  for (const { details } of episodes) expect(details.length).toBeLessThanOrEqual(2);
+  const noticeable = (name: (typeof HARMS)[number]) =>
+    longestPeriods(truth, CONDITIONS[name]).filter((ms) => ms > NOTICEABLE_MS).length;
+  for (const name of HARMS)
+    expect(history.harms[name].count, name).toBeGreaterThanOrEqual(noticeable(name));
+  // The whole input gives every fault and count, so no part of it that is free of contradictions can be more right.
+  for (const [title, part] of Object.entries(partsOf(files, seed)))
+    expect(contradictions(storyOf(part).history, truth, TOLERANCE_MS), title).toEqual([]);
+}
+
+const SEEDS = Array.from({ length: 80 }, (_, index) => index + 1);
+
+test.each(sampled(SEEDS, 27, 1))(
+  'the story of simulated run %i is true, whatever is missing',
+  (seed) => {
+    const { files, truth } = simulatedIncident(seed);
+    expect.hasAssertions();
+    expectTrueStories(files, truth, seed);
+  },
+);
+
+describe('a recorded incident', () => {
+  const RIGHT = {
+    'broken-link': [
+      /acks=all to 10 partitions hung for at least 3\d s/,
+      /^Broker 3 cannot fetch from broker 2 .* link/,
+    ],
+    'long-pause': [/acks=all .*hung for at least (19|20) s/, /^Broker 2 pauses for about 4[56] s/],
+    'failed-disk': [
+      /^4[89] partitions were under-replicated/,
+      /^A log directory with 24 replicas fails on broker 3/,
+    ],
+    'hasty-roll': [
+      /partitions (were|may have been) offline/,
+      /^A rolling restart .* 37 s to 44 s each.* 4 brokers are down at once/,
+    ],
+    'unclean-election': [
+      /^At least 310 offsets of 5 partitions were truncated/,
+      /unclean election/,
+    ],
+  } as const;
+
+  test.each(INCIDENTS)(
+    '%s leads with its harm and its cause, also from server.log alone',
+    (name) => {
+      const { files, truth } = recordedIncident(name);
+      const [harm, cause] = RIGHT[name];
+      for (const given of [files, named(files, /server\.log/)]) {
+        const story = storyOf(given);
+        expect(story.headline).toMatch(harm);
+        expect(story.cause?.text).toMatch(cause);
+        expect(story.cause?.line).not.toBeNull();
+        expect(contradictions(story.history, truth, TOLERANCE_MS)).toEqual([]);
+      }
+      if (IS_FULL) expectTrueStories(files, truth, 1);
+    },
+  );
+
+  test.each(INCIDENTS)('%s is not misread from one server.log and an output', (name) => {
+    const { files, truth } = recordedIncident(name);
+    const pairs = [1, 2, 3, 4].flatMap((broker) =>
+      ['before', 'during', 'after'].map((when) => `broker-${broker}/server|describe-${when}`),
+    );
+    for (const pair of sampled(pairs, 4, INCIDENTS.indexOf(name))) {
+      const { history } = storyOf(named(files, new RegExp(pair)));
+      expect(contradictions(history, truth, TOLERANCE_MS), pair).toEqual([]);
+    }
+  });
+
+  test('divides the removals between a failed directory and the restart that repairs it, and has one return', () => {
+    const { history } = storyOf(recordedIncident('failed-disk').files);
+    expect(
+      history.episodes.map(({ kind, counts }) => [kind, counts.lostReplica, counts.rejoined]),
+    ).toEqual([
+      ['logDirFailed', 24, 0],
+      ['shutdown', 25, 0],
+      ['return', 0, 49],
+    ]);
+  });
+
+  test('contradicts the truth of another', () => {
+    const { history } = storyOf(recordedIncident('long-pause').files);
+    const { truth } = recordedIncident('broken-link');
+    expect(contradictions(history, truth, TOLERANCE_MS).join()).toMatch(
+      /49, but really 10.*no such fault/,
+    );
+    expect(faultsNamedIn(history, truth)).toEqual([]);
+  });
+});
