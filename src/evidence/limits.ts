@@ -67,8 +67,8 @@ export const LIMITS = {
   /** Characters that are quoted of one line. */
   quotedCharacters: 1000,
   /**
-   * Bytes of quoted text, once for the first lines of each partition and once for the latest lines of all. Other lines
+   * Characters of quoted text, once for the first lines of each partition and once for the latest lines of all. Other lines
    * keep only their file and number.
    */
-  quotedBytes: 12 * MB,
+  quotedText: 12 * MB,
 } as const;

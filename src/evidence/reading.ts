@@ -11,9 +11,9 @@ import {
   type SkipReason,
 } from './evidence';
 import { groupBy } from '../core/group-by';
-import { allowancesOf, WHOLE_HISTORY } from './states/allowance';
+import { partitionName } from './explain/partition';
+import { allowancesOf, withinAllowance } from './states/allowance';
 import { doubtsOf } from './states/doubts';
-import type { Allowance } from './states/draft';
 import { partitionEvidence, type TopicEvidence } from './states/partition-evidence';
 import { partitionsOf, type PartitionRows } from './states/partitions';
 import { summaryOf, type PartitionSummary } from './states/summary';
@@ -67,31 +67,42 @@ export class Reading {
     return this.findings.observed.size + this.findings.dumped.size;
   }
 
-  /**
-   * Includes the partitions that have facts but no state. The limit on states is shared among them, except that those
-   * named in `featured`, such as `orders-0`, keep their whole history.
-   */
-  partitions(featured: ReadonlySet<string> = new Set()): Generator<PartitionEvidence> {
+  /** Includes the partitions that have facts but no state. The limit on states is shared among them. */
+  *partitions(): Generator<PartitionEvidence> {
+    for (const { share } of this.histories()) yield share;
+  }
+
+  /** Each partition's whole history, and the part that fits its share of the limit on states. */
+  *histories(): Generator<Record<'whole' | 'share', PartitionEvidence>> {
     const entries = partitionsOf(this.findings);
-    const shareOf = allowancesOf(
+    const allowanceOf = allowancesOf(
       Int32Array.from(entries, ({ observed, dumped }) =>
         dumped.reduce((sum, { count }) => sum + count, observed?.count ?? 0),
       ),
     );
-    return this.evidenceOf(entries, ({ topic, partition }, index) =>
-      featured.size > 0 && featured.has(`${topic}-${partition}`) ? WHOLE_HISTORY : shareOf(index),
-    );
+    let index = 0;
+    for (const whole of this.evidenceOf(entries)) {
+      const allowance = allowanceOf(index++);
+      if (Math.max(whole.states.length, whole.facts.length) > allowance.entries)
+        this.findings.limitsReached.add('history');
+      yield { whole, share: withinAllowance(whole, allowance) };
+    }
   }
 
   /** With their whole histories, for a caller that keeps none of them. */
   wholePartitions(): Generator<PartitionEvidence> {
-    return this.evidenceOf(partitionsOf(this.findings), () => WHOLE_HISTORY);
+    return this.evidenceOf(partitionsOf(this.findings));
   }
 
-  private *evidenceOf(
-    entries: readonly PartitionRows[],
-    allowanceOf: (entry: PartitionRows, index: number) => Allowance,
-  ): Generator<PartitionEvidence> {
+  /** The whole histories of a few, by names such as `orders-0`, each after its position among all. */
+  *named(names: ReadonlySet<string>): Generator<[number, PartitionEvidence]> {
+    const all = partitionsOf(this.findings);
+    const positions = [...all.keys()].filter((at) => all[at] && names.has(partitionName(all[at])));
+    for (const whole of this.evidenceOf(positions.flatMap((at) => all[at] ?? [])))
+      yield [positions.shift() ?? 0, whole];
+  }
+
+  private *evidenceOf(entries: readonly PartitionRows[]): Generator<PartitionEvidence> {
     const { findings } = this;
     const topicIds = new Map(Array.from(findings.topicNames, ([id, name]) => [name, id]));
     const news = {
@@ -103,7 +114,7 @@ export class Reading {
       (a, b) => rows.place(a.beforeRow, a.file) - rows.place(b.beforeRow, b.file),
     );
     let topic: (TopicEvidence & { readonly name: string }) | undefined;
-    for (const [index, entry] of entries.entries()) {
+    for (const entry of entries) {
       const name = entry.topic;
       if (topic?.name !== name) {
         const minIsr = findings.settings.minIsr(name);
@@ -117,7 +128,7 @@ export class Reading {
           elrClearings: elrClearings.filter((each) => (each.topic ?? name) === name),
         };
       }
-      yield partitionEvidence(findings, entry, topic, allowanceOf(entry, index), news);
+      yield partitionEvidence(findings, entry, topic, news);
     }
   }
 
@@ -131,7 +142,7 @@ export class Reading {
   /** Call this after going through `partitions`, which can reach further limits. */
   cluster(): ClusterEvidence {
     const { brokers, rows, settings, modes, forms, files, limitsReached, skipped } = this.findings;
-    if (brokers.isFull) limitsReached.add('brokerEvents');
+    if (brokers.isFull || this.findings.symptoms.isFull) limitsReached.add('brokerEvents');
     if (brokers.hasLongList || this.findings.hasTooManyBrokers) limitsReached.add('brokers');
     if (rows.hasLostText) limitsReached.add('quotedText');
     const [mode = null] = modes.size === 1 ? modes : [];

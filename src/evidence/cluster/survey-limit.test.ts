@@ -20,10 +20,13 @@ test('the story counts every change, although partitions keep only their latest 
   });
 
   const featured = featuredIn(survey);
-  const kept = [...reading.partitions(featured)];
-  const whole = kept.filter(
-    ({ states, omittedStates }) => states.length > 1 && omittedStates === 0,
+  const kept = [...reading.partitions()];
+  const named = [...reading.named(featured)];
+  expect(named.map(([, whole]) => [partitionName(whole), whole.omittedStates])).toEqual(
+    [...featured].map((name) => [name, 0]),
   );
-  expect(whole.map(partitionName)).toEqual([...featured]);
+  expect(
+    named.map(([position]) => kept.slice(position, position + 1).map(partitionName)).flat(),
+  ).toEqual([...featured]);
   expect(surveyOf(kept, reading.cluster()).history.isShortened).toBe(true);
 });

@@ -3,7 +3,7 @@ import { NO_LEADER, type BrokerEvent, type PartitionEvidence } from '../evidence
 import { deletionTime, incarnationsOf } from '../explain/incarnations';
 import { hadOtherMinIsr, partitionName } from '../explain/partition';
 import { isOffline, type Change } from '../history/change';
-import { PartitionHistory, sourcesOf, type ClusterFacts } from '../history/changes';
+import { PartitionHistory, sourcesOf, type ClusterFacts, type Sources } from '../history/changes';
 import type { Outage, Outages } from '../history/outages';
 import { truncationsIn, type Truncation } from '../history/truncations';
 import { impactsOf, type Effect, type Impact } from './history/effects';
@@ -26,33 +26,36 @@ export interface Survey {
 
 export function surveyOf(evidence: Iterable<PartitionEvidence>, cluster: ClusterFacts): Survey {
   const partitions: LayoutPartition[] = [];
-  const { layout, history } = surveyInto(partitions, evidence, cluster);
+  const builder = new SurveyBuilder(partitions, cluster);
+  for (const whole of evidence) builder.add(whole);
+  const { layout, history } = builder.finish();
   return { layout: { partitions, ...layout }, history };
 }
 
-/** The same, but the layout's partitions go to `sink`. */
-export function surveyInto(
-  sink: PartitionSink,
-  partitions: Iterable<PartitionEvidence>,
-  cluster: ClusterFacts,
-): { layout: Omit<Layout, 'partitions'>; history: ClusterHistory } {
-  const sources = sourcesOf(cluster);
-  const { outages } = sources;
-  const faults = new Faults(outages.all);
-  const [layout, builder, series] = [
-    new LayoutBuilder(sink),
-    new EpisodeBuilder(),
-    new SeriesBuilder(),
-  ];
-  const writers = new StateChangeWriters();
-  const harms = noHarms();
-  const recovered = new Set<Outage>();
-  const counts = { shortAtStart: 0, undatedOffline: 0, underOtherMinIsr: 0 };
-  let unplaced = 0;
-  let isShortened = false;
-  for (const whole of partitions) {
-    isShortened ||= whole.omittedStates > 0;
-    writers.add(whole);
+export class SurveyBuilder {
+  private readonly sources: Sources;
+  private readonly faults: Faults;
+  private readonly layout: LayoutBuilder;
+  private readonly episodes = new EpisodeBuilder();
+  private readonly series = new SeriesBuilder();
+  private readonly writers = new StateChangeWriters();
+  private readonly harms = noHarms();
+  private readonly recovered = new Set<Outage>();
+  private readonly counts = { shortAtStart: 0, undatedOffline: 0, underOtherMinIsr: 0 };
+  private unplaced = 0;
+  private isShortened = false;
+
+  /** The layout's partitions go to `sink`. */
+  constructor(sink: PartitionSink, cluster: ClusterFacts) {
+    this.sources = sourcesOf(cluster);
+    this.faults = new Faults(this.sources.outages.all);
+    this.layout = new LayoutBuilder(sink);
+  }
+
+  add(whole: PartitionEvidence): void {
+    const { sources, faults, episodes, counts } = this;
+    this.isShortened ||= whole.omittedStates > 0;
+    this.writers.add(whole);
     const incarnations = incarnationsOf(whole);
     if (incarnations.some(({ partition }) => hadOtherMinIsr(partition)))
       counts.underOtherMinIsr += 1;
@@ -61,40 +64,45 @@ export function surveyInto(
     for (const { partition, firstState } of incarnations.reverse()) {
       const history = new PartitionHistory(partition, sources);
       const { changes } = history;
-      position ??= layout.add(partition, history) ?? --unplaced;
+      position ??= this.layout.add(partition, history) ?? --this.unplaced;
       const truncations = truncationsIn(partition);
-      const impacts = changes.flatMap((change) => impactsOf(change, faults));
+      const impacts: Impact[] = [];
+      for (const change of changes) impacts.push(...impactsOf(change, faults));
       for (const impact of impacts.concat(otherImpacts(partition, changes.at(-1), truncations))) {
         const stateIndex = firstState + impact.stateIndex;
-        builder.add(partition, position, firstState === 0 ? impact : { ...impact, stateIndex });
+        episodes.add(partition, position, firstState === 0 ? impact : { ...impact, stateIndex });
       }
-      addHarms(harms, partition, changes, truncations);
-      series.add(changes, deletionTime(partition));
-      noteRecovered(recovered, changes, outages);
+      addHarms(this.harms, partition, changes, truncations);
+      this.series.add(changes, deletionTime(partition));
+      noteRecovered(this.recovered, changes, sources.outages);
       const [first] = changes;
       if (first?.source === 'log' && first.before.isUnderReplicated) counts.shortAtStart += 1;
       if (changes.some(isUndatedOffline)) counts.undatedOffline += 1;
     }
   }
-  const all = builder.finish(faults, recovered);
-  const episodes = mostImportant(all, EPISODES_MAX);
-  for (const { time } of episodes) if (time !== null) series.cover(time);
-  const rest = layout.finish();
-  const takenAt = rest.oldestOutput?.takenAt ?? null;
-  if (takenAt !== null) series.holdUntil(takenAt);
-  return {
-    layout: rest,
-    history: {
-      episodes,
-      omittedEpisodes: all.length - episodes.length,
-      isShortened,
-      harms,
-      ...counts,
-      loggingBrokers: writers.finish(),
-      series: series.finish(),
-      lastEvents: lastEventsOf(outages, recovered),
-    },
-  };
+
+  finish(): { layout: Omit<Layout, 'partitions'>; history: ClusterHistory } {
+    const { series, recovered } = this;
+    const all = this.episodes.finish(this.faults, recovered);
+    const episodes = mostImportant(all, EPISODES_MAX);
+    for (const { time } of episodes) if (time !== null) series.cover(time);
+    const layout = this.layout.finish();
+    const takenAt = layout.oldestOutput?.takenAt ?? null;
+    if (takenAt !== null) series.holdUntil(takenAt);
+    return {
+      layout,
+      history: {
+        episodes,
+        omittedEpisodes: all.length - episodes.length,
+        isShortened: this.isShortened,
+        harms: this.harms,
+        ...this.counts,
+        loggingBrokers: this.writers.finish(),
+        series: series.finish(),
+        lastEvents: lastEventsOf(this.sources.outages, recovered),
+      },
+    };
+  }
 }
 
 /** The deletion of a partition that is in trouble would otherwise read as its recovery. */

@@ -17,6 +17,8 @@ const UNKNOWN_ONCE_DELETED = {
 /** More than one if the topic was deleted and created again. Only the last has the outputs and the known settings. */
 export function incarnationsOf(whole: PartitionEvidence): Incarnation[] {
   const { states, facts } = whole;
+  if (facts.every(({ kind }) => kind !== 'topicDeleted'))
+    return [{ partition: whole, firstState: 0 }];
   const ends = facts.flatMap(({ kind, afterState }, index) =>
     kind === 'topicDeleted' && afterState < states.length - 1
       ? { state: afterState + 1, fact: index + 1 }

@@ -1,6 +1,7 @@
 /** Plain facts about a partition and its states. No texts. */
 import {
   isToolRow,
+  NO_BROKERS,
   NO_LEADER,
   type Brokers,
   type PartitionEvidence,
@@ -16,7 +17,12 @@ export function partitionName({ topic, partition }: PartitionId): string {
 
 /** The brokers of `list` that are not in `other`; none if either is unknown. */
 export function without(list: Brokers | null, other: Brokers | null): Brokers {
-  return list === null || other === null ? [] : list.filter((broker) => !other.includes(broker));
+  // Every change of a partition asks this several times, and mostly nothing has to be copied.
+  if (list === null || other === null || list === other) return NO_BROKERS;
+  let kept = 0;
+  for (const broker of list) if (!other.includes(broker)) kept++;
+  if (kept === 0) return NO_BROKERS;
+  return kept === list.length ? list : list.filter((broker) => !other.includes(broker));
 }
 
 export function ascending(brokers: Iterable<number>): Brokers {
@@ -48,14 +54,13 @@ export function brokersOf({ replicas, states, facts }: PartitionEvidence): Broke
 
 /** The states of one incarnation, split where their order is unknown. */
 export function orderedRuns({ states }: PartitionEvidence): readonly (readonly PartitionState[])[] {
-  const starts = states.flatMap(({ orderUnknown }, index) =>
-    orderUnknown || index === 0 ? index : [],
-  );
+  const starts = [...states.keys()].filter((index) => index === 0 || states[index]?.orderUnknown);
   return starts.map((start, index) => states.slice(start, starts[index + 1]));
 }
 
 /** The replicas that should be in the ISR and are not. Observers, and replicas that are still being added, need not be. */
 export function missingFromIsr(state: PartitionState): Brokers {
+  if (state.replicas === null) return NO_BROKERS;
   const excused = [...(state.observers ?? []), ...(state.addingReplicas ?? [])];
   return without(without(state.replicas, state.isr), excused);
 }
@@ -93,7 +98,8 @@ export function isSnapshotLine({ form }: SourceLine): boolean {
 /** Whether an output is the first to show the state, which may then have begun long before. */
 export function isFromOutput({ lines }: PartitionState): boolean {
   // An undated output comes first in a history, whenever it was taken.
-  const first = lines.find(({ time }) => time !== null) ?? lines[0];
+  const first =
+    lines[0]?.time === null ? (lines.find(({ time }) => time !== null) ?? lines[0]) : lines[0];
   return first !== undefined && isSnapshotLine(first);
 }
 

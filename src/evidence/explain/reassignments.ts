@@ -32,12 +32,13 @@ function loggedReassignmentsIn(partition: PartitionEvidence): ReassignmentPeriod
     ({ afterState }) => afterState,
   );
   const periods: ReassignmentPeriod[] = [];
-  for (const [index, state] of partition.states.entries()) {
-    const swap = periods.at(-1)?.to === null ? null : swapAt(partition, index);
+  partition.states.forEach((state, index) => {
+    const swap = index === 0 || periods.at(-1)?.to === null ? null : swapAt(partition, index);
     if (swap !== null) periods.push(swap);
     follow(periods, state, state.isr, index);
-    for (const fact of details.get(index) ?? []) follow(periods, fact, state.isr, index);
-  }
+    if (details.size > 0)
+      for (const fact of details.get(index) ?? []) follow(periods, fact, state.isr, index);
+  });
   return periods;
 }
 
@@ -48,11 +49,12 @@ function follow(
   isr: Brokers | null,
   index: number,
 ): void {
+  const isListed = Boolean(lists.addingReplicas?.length) || Boolean(lists.removingReplicas?.length);
+  if (periods.length === 0 && !isListed) return;
   const running = periods.at(-1)?.to === null ? periods.pop() : undefined;
   const adding = lists.addingReplicas ?? running?.adding ?? [];
   const removing = lists.removingReplicas ?? running?.removing ?? [];
   const hasAll = without(running?.adding ?? [], isr).length === 0;
-  const isListed = Boolean(lists.addingReplicas?.length) || Boolean(lists.removingReplicas?.length);
   // Once the new replicas are in sync, the controller removes the old ones (RA-4, RA-5).
   const isDone = !isListed && hasAll && isr?.every((broker) => !removing.includes(broker)) === true;
   if (adding.length + removing.length > 0 && !isDone)
@@ -62,10 +64,12 @@ function follow(
 
 /** No other change both adds and removes members, except an election that leaves only one (EL-4). */
 function swapAt(partition: PartitionEvidence, index: number): ReassignmentPeriod | null {
-  const [before, after] = [partition.states[index - 1], partition.states[index]];
+  const before = partition.states[index - 1];
+  const after = partition.states[index];
   if (!before?.isr || !after?.isr || after.isr.length < 2 || !isNextState(before, after, partition))
     return null;
-  const [adding, removing] = [without(after.isr, before.isr), without(before.isr, after.isr)];
+  const adding = without(after.isr, before.isr);
+  const removing = without(before.isr, after.isr);
   return adding.length > 0 && removing.length > 0
     ? { adding, removing, from: index - 1, to: index, isCompleted: true }
     : null;

@@ -40,7 +40,7 @@ export class Assignments {
 
   /** These need not be in sync yet. */
   beingAdded(stateIndex: number): Brokers {
-    return this.running[stateIndex]?.adding ?? NO_BROKERS;
+    return (this.running.length === 0 ? null : this.running[stateIndex]?.adding) ?? NO_BROKERS;
   }
 
   removedBy(stateIndex: number): Brokers {
@@ -53,10 +53,10 @@ export class Assignments {
     const { states } = partition;
     const first = states.find(({ isr }) => isr !== null);
     const members = new Set(first && beforeFirst(first, partition, outages).isr);
-    for (const [index, { isr }] of states.entries()) {
+    states.forEach(({ isr }, index) => {
       for (const broker of this.removedBy(index)) members.delete(broker);
       for (const broker of isr ?? NO_BROKERS) members.add(broker);
-    }
+    });
     return [...members];
   }
 }

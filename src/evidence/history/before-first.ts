@@ -24,6 +24,7 @@ export function beforeFirst(
   const { leader, isr, lines, previousLeader } = state;
   const time = timeBeforeFirst(state);
   if (time === null || isr === null) return state;
+  if (outages.all.length === 0 && previousLeader === null) return state;
   // A later list can be from after a reassignment, so the first is the best.
   const listed = state.replicas ?? firstListIn(partition);
   const holders = without(listed ?? brokersOf(partition), addedByReassignments(partition));

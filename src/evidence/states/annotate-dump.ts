@@ -1,4 +1,4 @@
-import { cite, trim, type Allowance, type Draft, type StateDraft } from './draft';
+import { cite, trim, type Draft, type StateDraft } from './draft';
 import { merges } from './log-steps';
 
 /** How many states before and after the previous match are searched. */
@@ -8,7 +8,7 @@ const REACH = 200;
  * Adds what the logs say to the states of a metadata dump: lines, offsets and facts, but never a state. Epochs place
  * them where they can, because a log's clock may be in any zone. Returns whether the dump covers the logs.
  */
-export function annotateDump(dump: Draft, log: Draft, allowance: Allowance): boolean {
+export function annotateDump(dump: Draft, log: Draft): boolean {
   const { states } = dump;
   const byVersion = new Map(states.map((state, index) => [state.partitionEpoch, index]));
   let near = 0;
@@ -17,7 +17,7 @@ export function annotateDump(dump: Draft, log: Draft, allowance: Allowance): boo
     const index = matchOf(state, states, hint ?? near);
     const match = states[index];
     if (match === undefined) return -1;
-    absorb(match, state, allowance);
+    absorb(match, state);
     // Output without a time was sorted to the front, so its place says nothing about its neighbours.
     return state.time === null ? -1 : (near = index);
   });
@@ -36,7 +36,7 @@ export function annotateDump(dump: Draft, log: Draft, allowance: Allowance): boo
   }
   dump.facts.sort((a, b) => a.afterState - b.afterState || (a.time ?? 0) - (b.time ?? 0));
   dump.omittedFacts += log.omittedFacts;
-  trim(dump, allowance.entries);
+  trim(dump);
   // A shortened history has its own notice.
   return (
     dump.omittedStates > 0 ||
@@ -71,8 +71,8 @@ function hasVersion(
   return version >= candidate.partitionEpoch && version < (next?.partitionEpoch ?? Infinity);
 }
 
-function absorb(target: StateDraft, state: StateDraft, allowance: Allowance): void {
-  for (const line of state.lines) cite(target, line, allowance);
+function absorb(target: StateDraft, state: StateDraft): void {
+  for (const line of state.lines) cite(target, line);
   target.lineCount += state.lineCount - state.lines.length;
   target.highWatermark ??= state.highWatermark;
   target.underMinIsr ??= state.underMinIsr;

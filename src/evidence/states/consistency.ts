@@ -17,10 +17,8 @@ export class Consistency {
 
   /** Call this before the observation is applied, so that a gap stands between two states. */
   findGap(seen: Observation, note: Note): void {
-    const [epoch, version] = [
-      this.ofEpoch?.leaderEpoch ?? null,
-      this.ofVersion?.partitionEpoch ?? null,
-    ];
+    const epoch = this.ofEpoch?.leaderEpoch ?? null;
+    const version = this.ofVersion?.partitionEpoch ?? null;
     const { leaderEpoch, partitionEpoch } = seen;
     if (epoch !== null && leaderEpoch !== null && leaderEpoch > epoch + 1 + this.statesSinceEpoch) {
       note({ kind: 'gap', counter: 'leaderEpoch', from: epoch, to: leaderEpoch }, []);

@@ -1,4 +1,5 @@
 import type { PartitionFactDetails, PartitionState, SourceLine } from '../evidence';
+import { LIMITS } from '../limits';
 
 type Mutable<Type> = { -readonly [Key in keyof Type]: Type[Key] };
 
@@ -27,20 +28,16 @@ export interface Draft {
   omittedFacts: number;
 }
 
-/** How much of a partition's history is kept. */
-export interface Allowance {
-  /** Of states, and of facts. */
-  readonly entries: number;
-  readonly linesPerEntry: number;
-}
-
-export function cite(target: Cited, line: LineRef, { linesPerEntry }: Allowance): void {
+export function cite(target: Cited, line: LineRef): void {
   if (target.lines.at(-1) === line) return;
-  if (++target.lineCount <= linesPerEntry) target.lines.push(line);
+  if (++target.lineCount <= LIMITS.linesPerEvent) target.lines.push(line);
 }
 
 /** Keeps the latest states, and the latest facts that come after the first of them. */
-export function trim(draft: Draft, entries: number): void {
+export function trim(draft: Draft): void {
+  const entries = LIMITS.statesPerPartition;
+  if (Math.max(draft.states.length, draft.facts.length) <= entries && draft.omittedStates === 0)
+    return;
   const states = Math.max(0, draft.states.length - entries);
   draft.states.splice(0, states);
   draft.omittedStates += states;

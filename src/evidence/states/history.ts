@@ -1,8 +1,9 @@
 import { CLOCK_SKEW_MS } from '../history/bounds';
 import { NO_BROKERS, isToolRow, type Brokers, type PartitionFactDetails } from '../evidence';
+import { LIMITS } from '../limits';
 import type { Observation } from '../store/observation';
 import { Consistency } from './consistency';
-import { cite, trim, type Allowance, type Draft, type LineRef, type StateDraft } from './draft';
+import { cite, trim, type Draft, type LineRef, type StateDraft } from './draft';
 import { factOf, observedOf, repeats } from './facts';
 import { CHANGING_LISTS, listsAddedBy, NO_LISTS, type Lists } from './lists';
 import { differ } from './log-steps';
@@ -28,7 +29,6 @@ export class History {
 
   /** In a dump, a list that a record does not mention is unchanged. Elsewhere it is unknown. */
   constructor(
-    private readonly allowance: Allowance,
     private readonly isDump: boolean,
     private readonly areUnordered: (earlierRow: number, laterRow: number) => boolean = () => false,
   ) {}
@@ -45,8 +45,7 @@ export class History {
     const fact = factOf(step);
     if (fact !== null) this.noteFact(fact, step);
     const { states, facts } = this.draft;
-    const { entries } = this.allowance;
-    if (Math.max(states.length, facts.length) > 2 * entries + 100) trim(this.draft, entries);
+    if (Math.max(states.length, facts.length) > 2 * LIMITS.statesPerPartition) trim(this.draft);
   }
 
   /** Counts a step that comes before everything that is kept. */
@@ -57,7 +56,7 @@ export class History {
 
   /** Whether it has more states than it keeps, so that nothing before them matters. */
   get overflows(): boolean {
-    return this.newStates > this.allowance.entries;
+    return this.newStates > LIMITS.statesPerPartition;
   }
 
   clearElr(line: LineRef, time: number | null): void {
@@ -78,7 +77,7 @@ export class History {
   }
 
   finish(): Draft {
-    trim(this.draft, this.allowance.entries);
+    trim(this.draft);
     return this.draft;
   }
 
@@ -114,7 +113,7 @@ export class History {
     state.previousLeader ??= seen.details.previousLeader ?? null;
     state.underMinIsr ??= seen.details.underMinIsr ?? null;
     addOffsets(state, seen);
-    cite(state, seen.row, this.allowance);
+    cite(state, seen.row);
     this.updateLists(state, seen, isNew, isLate);
     this.lastRow = seen.row;
     const isNewLeader = isNew && differ(state.leader, previous?.leader ?? null);
@@ -161,7 +160,7 @@ export class History {
       if (details.kind !== 'proposal' || details.broker !== writer) continue;
       if (details.answer !== 'unanswered' || details.to !== isr) return;
       fact.details = { ...details, answer: 'rejected' };
-      cite(fact, row, this.allowance);
+      cite(fact, row);
       return;
     }
   }
@@ -174,7 +173,7 @@ export class History {
       if (earlier?.afterState !== afterState) break;
       if (!repeats(details, earlier.details)) continue;
       earlier.details = details;
-      for (const line of lines) cite(earlier, line, this.allowance);
+      for (const line of lines) cite(earlier, line);
       return;
     }
     facts.push({

@@ -27,6 +27,7 @@ export function latestOutputs(
   chain: Int32Array,
   deletedAt: number | null,
 ): LatestOutputs {
+  if (outputs.count === 0) return NONE;
   const all: { row: number; output: Output }[] = [];
   for (const row of chain) {
     const output = isToolRow(rows.form(row)) ? outputs.of(row) : undefined;

@@ -8,12 +8,13 @@ import {
 } from '../evidence';
 import { deletionTime } from '../explain/incarnations';
 import { laggingReplicasIn } from '../forms/isr';
+import { LIMITS } from '../limits';
 import type { ElrClearing, Findings } from '../store/findings';
 import type { Deletion } from '../store/topic-deletions';
 import { hasLateTrouble, lateOutages, type BrokerNews } from './after-output';
 import { annotateDump } from './annotate-dump';
 import { splitAtDeletions, withDeletionsOfReplicas } from './deletions';
-import type { Allowance, Draft, LineRef } from './draft';
+import type { Draft, LineRef } from './draft';
 import { dumpSteps } from './dump-steps';
 import { History } from './history';
 import { areUnordered, latestOutputs, placeOf } from './latest-outputs';
@@ -37,7 +38,6 @@ export function partitionEvidence(
   findings: Findings,
   entry: PartitionRows,
   topic: TopicEvidence,
-  allowance: Allowance,
   news: BrokerNews,
 ): PartitionEvidence {
   const chain = rowsOf(findings.rows, entry.observed === null ? [] : [entry.observed]);
@@ -49,10 +49,10 @@ export function partitionEvidence(
         chain,
         topic.deletions,
       );
-  const log = logHistory(findings, chain, deletions, allowance);
-  const dump = entry.topicId === null ? null : dumpHistory(findings, entry, topic, allowance);
+  const log = logHistory(findings, chain, deletions);
+  const dump = entry.topicId === null ? null : dumpHistory(findings, entry, topic);
   const draft = (dump ?? log).finish();
-  if (dump !== null && !annotateDump(draft, log.finish(), allowance)) {
+  if (dump !== null && !annotateDump(draft, log.finish())) {
     findings.limitsReached.add('dumpPeriod');
   }
   if (draft.omittedStates + draft.omittedFacts > 0) findings.limitsReached.add('history');
@@ -103,13 +103,10 @@ function logHistory(
   findings: Findings,
   chain: Int32Array,
   deletions: readonly Deletion[],
-  allowance: Allowance,
 ): History {
   const parts = splitAtDeletions(findings.rows, withoutRepeatedChanges(findings, chain), deletions);
   function historyFrom(first: number): History {
-    const history = new History(allowance, false, (one, other) =>
-      areUnordered(findings, one, other),
-    );
+    const history = new History(false, (one, other) => areUnordered(findings, one, other));
     let index = 0;
     for (const { rows, deletion } of parts) {
       for (const step of logSteps(findings.rows, rows, (row) => placeOf(findings, row), true)) {
@@ -121,7 +118,7 @@ function logHistory(
     return history;
   }
   // In a very long history, the last lines usually give all the states that are kept.
-  const first = chain.length - LINES_PER_STATE * (allowance.entries + 1);
+  const first = chain.length - LINES_PER_STATE * (LIMITS.statesPerPartition + 1);
   const latest = first > 0 ? historyFrom(first) : null;
   return latest?.overflows ? latest : historyFrom(0);
 }
@@ -138,9 +135,8 @@ function dumpHistory(
   { rows, removedTopics }: Findings,
   { dumped, topicId }: PartitionRows,
   { elrClearings }: TopicEvidence,
-  allowance: Allowance,
 ): History {
-  const history = new History(allowance, true);
+  const history = new History(true);
   let cleared = 0;
   function clearBefore(place: number): void {
     for (let next; (next = elrClearings[cleared]); cleared++) {
@@ -168,7 +164,8 @@ function withLines(draft: Draft, { rows }: Findings): Pick<PartitionEvidence, 's
     return source;
   }
   return {
-    states: draft.states.map((state) => ({ ...state, lines: state.lines.map(lineOf) })),
+    // The draft is used up, because copying each state would take much longer.
+    states: draft.states.map((state) => Object.assign(state, { lines: state.lines.map(lineOf) })),
     facts: draft.facts.map((fact): PartitionFact => {
       const { details, time, lineCount } = fact;
       const lines = fact.lines.map(lineOf);

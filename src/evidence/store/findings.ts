@@ -79,6 +79,7 @@ export class Findings {
   hasToolError = false;
   private lastForm: LineForm | null = null;
   private ignoredRows = 0;
+  private readonly recent: { chains?: Map<string, Chain>; key?: string; chain?: Chain } = {};
 
   constructor(order: OutputOrder) {
     this.outputs = new Outputs(this.files, this.rows, order, (dateLine) => {
@@ -191,7 +192,9 @@ export class Findings {
       return false;
     }
     if (this.hasTooManyBrokers) return false;
-    let chain = chains.get(key);
+    // Lines about one partition often follow each other, and comparing is faster than looking up.
+    const { recent } = this;
+    let chain = recent.chains === chains && recent.key === key ? recent.chain : chains.get(key);
     if (chain === undefined) {
       if (this.observed.size + this.dumped.size >= LIMITS.partitions) {
         this.limitsReached.add('partitions');
@@ -200,6 +203,9 @@ export class Findings {
       chain = { last: -1, count: 0 };
       chains.set(detach(key), chain);
     }
+    recent.chains = chains;
+    recent.key = key;
+    recent.chain = chain;
     chain.last = this.rows.add(report, line, chain.last, chain.count++ < FIRST_LINES);
     return true;
   }

@@ -150,7 +150,8 @@ export class Rows {
     const { pools } = this;
     // Looking the block up once, and not for each column, is measurably faster.
     const { integers, floats } = this.blocks[row >> BLOCK_BITS] ?? NO_BLOCK;
-    const [at, floatAt] = [(row % BLOCK_ROWS) * INTEGERS, (row % BLOCK_ROWS) * FLOATS];
+    const at = (row % BLOCK_ROWS) * INTEGERS;
+    const floatAt = (row % BLOCK_ROWS) * FLOATS;
     const tag = integers[at + TAG] ?? 0;
     const list = pools.list(integers[at + LIST] ?? UNKNOWN);
     return {

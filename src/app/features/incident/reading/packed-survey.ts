@@ -4,10 +4,9 @@ import {
   type Layout,
   type LayoutPartition,
 } from '../../../../evidence/cluster/layout';
-import { surveyInto, type Survey } from '../../../../evidence/cluster/survey';
+import type { Survey, SurveyBuilder } from '../../../../evidence/cluster/survey';
 import type { PartitionId } from '../../../../evidence/explain/partition';
-import type { Reading } from '../../../../evidence/reading';
-import { ListPacker, packList, unpackList, type PackedList } from './deltas';
+import { packList, unpackList, type ListPacker, type PackedList } from './deltas';
 
 /** Posting 200,000 objects as they are takes over 100 MB, at the moment when the worker is at its largest. */
 export interface PackedSurvey {
@@ -17,9 +16,12 @@ export interface PackedSurvey {
   readonly lists: Readonly<Record<IdList, PackedList<PartitionId>>>;
 }
 
-export function packedSurveyOf(reading: Reading): PackedSurvey {
-  const packer = new ListPacker<LayoutPartition>();
-  const { layout, history } = surveyInto(packer, reading.wholePartitions(), reading.cluster());
+/** `packer` is the sink of `builder`. */
+export function packedSurveyOf(
+  builder: SurveyBuilder,
+  packer: ListPacker<LayoutPartition>,
+): PackedSurvey {
+  const { layout, history } = builder.finish();
   const { oldestOutput, lateOutages, rivalRows, reassignments, unnamedTopics, isFromRecentKafka } =
     layout;
   return {

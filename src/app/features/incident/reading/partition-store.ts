@@ -33,42 +33,57 @@ const GROUP_LINES = 32;
 /** The most bytes that one UTF-16 unit takes in UTF-8. */
 const BYTES_PER_UNIT = 3;
 
-export async function packPartitions(
-  partitions: Iterable<PartitionEvidence>,
-): Promise<PackedPartitions> {
-  const ids = new ListPacker<PartitionId>();
-  const ranks: number[] = [];
-  const batches: Batch[] = [];
-  const utf8 = new TextEncoder();
-  let encoder = new DeltaEncoder();
-  // One buffer serves all batches, because browsers are slow to free large ones.
-  let buffer = new Uint8Array(2 * BATCH_BYTES);
-  let [length, firstLine] = [0, 0];
-  const endBatch = async (): Promise<void> => {
-    batches.push({ firstLine, bytes: await deflated(buffer.subarray(0, length)) });
-    [length, firstLine] = [0, ranks.length];
-  };
-  for (const evidence of partitions) {
-    if (length >= BATCH_BYTES) await endBatch();
-    if ((ranks.length - firstLine) % GROUP_LINES === 0) encoder = new DeltaEncoder();
-    const line = `${JSON.stringify(encoder.encode(evidence))}\n`;
-    const end = length + BYTES_PER_UNIT * line.length;
-    if (end > buffer.length) {
-      const written = buffer.subarray(0, length);
-      buffer = new Uint8Array(end + BATCH_BYTES);
-      buffer.set(written);
-    }
-    length += utf8.encodeInto(line, buffer.subarray(length)).written;
-    const { topic, partition, states } = evidence;
-    ids.push({ topic, partition });
-    // The same order as that of `rankPartitions`: by the score, which is whole, and then those with a state first.
-    ranks.push(2 * overviewOf(evidence).score + Number(states.length > 0));
+export class PartitionPacker {
+  private readonly ids = new ListPacker<PartitionId>();
+  /** By the position at which a partition was first added. */
+  private readonly ranks: number[] = [];
+  private readonly lines: number[] = [];
+  private readonly batches: Batch[] = [];
+  private readonly utf8 = new TextEncoder();
+  private encoder = new DeltaEncoder();
+  /** One buffer serves all batches, because browsers are slow to free large ones. */
+  private buffer = new Uint8Array(2 * BATCH_BYTES);
+  private length = 0;
+  private firstLine = 0;
+  private lineCount = 0;
+
+  get isBatchFull(): boolean {
+    return this.length >= BATCH_BYTES;
   }
-  await endBatch();
-  const lines = Int32Array.from(ranks.keys()).sort(
-    (one, other) => (ranks[other] ?? 0) - (ranks[one] ?? 0),
-  );
-  return { ids: ids.finish(), lines, batches };
+
+  /** With the position of an earlier partition, it replaces that one. */
+  add(evidence: PartitionEvidence, position = this.ranks.length): void {
+    if ((this.lineCount - this.firstLine) % GROUP_LINES === 0) this.encoder = new DeltaEncoder();
+    const line = `${JSON.stringify(this.encoder.encode(evidence))}\n`;
+    const end = this.length + BYTES_PER_UNIT * line.length;
+    if (end > this.buffer.length) {
+      const written = this.buffer.subarray(0, this.length);
+      this.buffer = new Uint8Array(end + BATCH_BYTES);
+      this.buffer.set(written);
+    }
+    this.length += this.utf8.encodeInto(line, this.buffer.subarray(this.length)).written;
+    const { topic, partition, states } = evidence;
+    this.ids.push({ topic, partition });
+    this.lines[position] = this.lineCount++;
+    // The same order as that of `rankPartitions`: by the score, which is whole, and then those with a state first.
+    this.ranks[position] = 2 * overviewOf(evidence).score + Number(states.length > 0);
+  }
+
+  async endBatch(): Promise<void> {
+    const bytes = await deflated(this.buffer.subarray(0, this.length));
+    this.batches.push({ firstLine: this.firstLine, bytes });
+    this.length = 0;
+    this.firstLine = this.lineCount;
+  }
+
+  async finish(): Promise<PackedPartitions> {
+    await this.endBatch();
+    const { ranks, batches } = this;
+    const lines = Int32Array.from(ranks.keys())
+      .sort((one, other) => (ranks[other] ?? 0) - (ranks[one] ?? 0))
+      .map((position) => this.lines[position] ?? 0);
+    return { ids: this.ids.finish(), lines, batches };
+  }
 }
 
 async function deflated(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array<ArrayBuffer>> {
