@@ -38,6 +38,19 @@ test('a client’s error is tied to its partition, or asks for its topic', async
   expect(stdout).toMatch(/does not describe jobs-0[^]*--describe --topic 'jobs'/);
 });
 
+test.each([
+  'Broker: Not enough in-sync replicas',
+  'No space left on device',
+  'UnderMinIsrPartitionCount 12',
+])('“%s” below a healthy output is a doubt that cannot be dismissed', async (line) => {
+  const healthy = described('jobs', 'Leader: 1\tReplicas: 1,2,3\tIsr: 1,2,3');
+  const safeIn = async (text: string) =>
+    /"safeToRestart": (.*),/.exec((await read(text, '--json', '--ignore-unknown')).stdout)?.[1];
+  expect(await safeIn(`${healthy}some other words here\n`)).toBe('[1, 2, 3]');
+  expect(await safeIn(`${healthy}some other words here\n${line}\n`)).toBe('[]');
+  expect(await safeIn(`${healthy}${line}\n`)).toBe('[]');
+});
+
 test('a rejected write proves no missing follower', async () => {
   const { stdout } = await read(
     logged(
@@ -46,7 +59,7 @@ test('a rejected write proves no missing follower', async () => {
     ) +
       'org.apache.kafka.common.errors.NotEnoughReplicasException: The size of the current ISR Set(5) is insufficient to satisfy the min.isr requirement of 2 for partition jobs-0\n',
   );
-  expect(stdout).toMatch(/only one, which no waiting cures[^]*--describe --topic 'jobs'/);
+  expect(stdout).toMatch(/only one, and waiting will not fix that[^]*--describe --topic 'jobs'/);
   expect(stdout).not.toContain('missing follower');
 });
 

@@ -43,7 +43,8 @@ export function* storyLines(story: Story, zones: Zones, isShort: boolean): Gener
   const isOneDay = new Set(episodes.map(({ time }) => time && timeParts(time).date)).size === 1;
   for (const item of episodes) {
     const { date, clock } = timeParts(item.time ?? 0);
-    const when = item.time === null ? '' : `${isOneDay ? '' : `${date} `}${clock.slice(0, 8)}  `;
+    const time = `${isOneDay ? '' : `${date} `}${clock.slice(0, 8)}`;
+    const when = item.time === null ? '' : `${item.isLatest === true ? t().byTime(time) : time}  `;
     yield* itemLines(item, when, isShort);
   }
   if (omittedEpisodes > 0) yield `  ${t().omittedEpisodes(omittedEpisodes)} --markdown lists more.`;

@@ -1,4 +1,3 @@
-import type { KnownLines } from './store/known-lines';
 // What logs and command output prove about a cluster, as plain data that can be posted between threads.
 //
 // Entry points:
@@ -8,6 +7,8 @@ import type { KnownLines } from './store/known-lines';
 //
 // `null` always means unknown. Times are milliseconds since 1970, and a time without a zone is read as UTC, so
 // formatting it as UTC gives back what the log printed. Equal lists of brokers may be one shared array.
+
+import type { KnownLines } from './store/known-lines';
 
 /** Broker ids. An ISR or ELR is sorted; replicas are in printed order, the preferred leader first. */
 export type Brokers = readonly number[];
@@ -531,6 +532,8 @@ export const DOUBT_KINDS = [
   'laterLogs',
   /** The output may not reflect a command or a status line of the terminal session. */
   'possibleChange',
+  /** An error or an alert without a time. */
+  'knownMessage',
   /** An unrecognized line may show that the output is outdated or incomplete. */
   'unknownLine',
   /** One topic name has several ids. */

@@ -92,7 +92,10 @@ export function lengthOf({ start, end, heldUntil }: Period): Bounds {
   // An output that is pasted below a log line is no older than that line, but may be much newer.
   const isEndDated =
     end.source === 'inferred' || !end.state.timeInherited || start.state.timeInherited;
-  const length = lengthBetween(start.time, { earliest: heldUntil, latest: end.time.latest });
+  const length = lengthBetween(start.time, {
+    earliest: Math.min(heldUntil, end.time.latest),
+    latest: end.time.latest,
+  });
   // A partition's first line does not say since when its state had held, and an inferred ISR may have been smaller.
   const isBeginning =
     start.source === 'inferred'

@@ -353,6 +353,9 @@ export class PartitionHistory {
       return { broker, reason: 'reassignment' };
     // An outage is over for this partition once a later ISR has the broker.
     const inSyncAt = (this.previous?.time ?? -Infinity) - CLOCK_SKEW_MS;
+    // A start alone may be the broker's first, unless an earlier line has it in the ISR.
+    const wasRunningBefore = ({ began }: Outage): boolean =>
+      began === null || (this.previous?.time ?? Infinity) + CLOCK_SKEW_MS < began.latest;
     const possible = (
       time === null
         ? [outages.atLine(broker, state.lines[0]?.line ?? 0)]
@@ -362,7 +365,8 @@ export class PartitionHistory {
         outage !== undefined &&
         !this.used.has(outage) &&
         (outage.removal?.time.latest ?? Infinity) >= inSyncAt &&
-        !(isByLeader && (mayBeLink(outage) || !showsDeparture(outage))),
+        (showsDeparture(outage) || (!isByLeader && wasRunningBefore(outage))) &&
+        !(isByLeader && mayBeLink(outage)),
     );
     // A failed directory takes only some replicas offline, and any other outage takes all of them.
     const own =
@@ -478,7 +482,12 @@ function isFailedElection(fact: PartitionFact): boolean {
  * one. One partition epoch then stands on both sides of a state without any, and the closer of the two is out of place.
  */
 function isCopy(states: readonly PartitionState[], index: number): boolean {
+  const isBesideProposal =
+    (index > 0 && states[index - 1]?.partitionEpoch === null) ||
+    (index + 1 < states.length && states[index + 1]?.partitionEpoch === null);
+  if (!isBesideProposal || (states[index]?.partitionEpoch ?? null) === null) return false;
   const distanceOf = (at: number, step: number): number => {
+    if (Math.min(at, at + 2 * step) < 0) return NaN;
     const [own, between, other] = [states[at], states[at + step], states[at + 2 * step]];
     const isSame =
       between?.partitionEpoch === null &&

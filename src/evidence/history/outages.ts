@@ -179,14 +179,9 @@ function continues({ leaving, start, unfencing }: Lines, event: BrokerEvent): bo
  * controller noticed first. The rest are outages of their own. Those with the most evidence come first, because they may explain the others.
  */
 function withSymptoms(logged: readonly Lines[], symptoms: readonly Symptom[]): Lines[] {
-  const byBroker = new Map<number, Lines[]>(groupBy(logged, ({ broker }) => broker));
+  const timeline = new LinesByTime(logged);
   const loggedAt = (broker: number | null, { from, until }: Symptom): Lines | undefined =>
-    byBroker
-      .get(broker ?? NaN)
-      ?.find(
-        (lines) =>
-          isLost(lines) && overlaps(reachOf(lines, false), { earliest: from, latest: until }),
-      );
+    timeline.at(broker, { earliest: from, latest: until }, false).find(isLost);
   const rest = symptoms.filter((symptom) => {
     const [ofObserver, ofBroker] = [
       loggedAt(symptom.observer, symptom),
@@ -202,19 +197,51 @@ function withSymptoms(logged: readonly Lines[], symptoms: readonly Symptom[]): L
   for (const run of runsOf(rest).sort((one, other) => rankOf(other) - rankOf(one) || 0)) {
     const [{ broker, from }] = run;
     const time = { earliest: from, latest: Math.max(...run.map(({ until }) => until)) };
-    const own = byBroker.get(broker) ?? [];
     const isDown = run.some(({ kind }) => kind === 'noConnection');
-    const [observer = NaN, ...others] = observersOf(run);
-    const ofObserver = (byBroker.get(observer) ?? []).filter(
-      (lines) => others.length === 0 && !mayBeLink(outageOf(lines)),
-    );
+    const [observer = null, ...others] = observersOf(run);
     const found =
-      own.find((lines) => overlaps(reachOf(lines, isDown), time)) ??
-      ofObserver.find((lines) => overlaps(reachOf(lines, false), time));
+      timeline.at(broker, time, isDown)[0] ??
+      timeline
+        .at(others.length === 0 ? observer : null, time, false)
+        .find((lines) => !mayBeLink(outageOf(lines)));
     if (found !== undefined) found.symptoms.push(...run);
-    else byBroker.set(broker, [...own, { ...noLines(broker), symptoms: [...run] }]);
+    else timeline.add({ ...noLines(broker), symptoms: [...run] });
   }
-  return [...byBroker.values()].flat();
+  return timeline.all;
+}
+
+const byBeginning = bisector((entry: { readonly time: number }) => entry.time);
+
+/** One broker's outages follow each other, so only those next to a time can reach it. */
+class LinesByTime {
+  readonly all: Lines[] = [];
+  private readonly byBroker = new Map<
+    number | null,
+    { time: number; order: number; lines: Lines }[]
+  >();
+
+  constructor(logged: readonly Lines[]) {
+    for (const lines of logged) this.add(lines);
+  }
+
+  add(lines: Lines): void {
+    const order = this.all.push(lines);
+    const time = reachOf(lines, false).earliest;
+    const own = this.byBroker.get(lines.broker) ?? [];
+    this.byBroker.set(lines.broker, own);
+    if (time < Infinity) own.splice(byBeginning.right(own, time), 0, { time, order, lines });
+  }
+
+  /** In the order in which they were added. */
+  at(broker: number | null, time: Bounds, isDown: boolean): Lines[] {
+    const own = this.byBroker.get(broker) ?? [];
+    const next = byBeginning.right(own, time.earliest);
+    return own
+      .slice(Math.max(0, next - 2), next + 2)
+      .sort((one, other) => one.order - other.order)
+      .map(({ lines }) => lines)
+      .filter((lines) => overlaps(reachOf(lines, isDown), time));
+  }
 }
 
 function isLost({ leaving: [first] }: Lines): boolean {

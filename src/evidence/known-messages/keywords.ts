@@ -135,6 +135,7 @@ export const KEYWORDS = {
     'Bootstrap broker ',
     'IOException: Connection to ',
     'Local: Broker transport failure',
+    'failed: Connection refused',
     'All broker connections are down',
   ],
   DISCONNECTING_AFTER_TIMEOUT: ['due to request timeout.'],

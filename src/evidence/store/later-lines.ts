@@ -4,7 +4,7 @@ import { isGivenBefore, isProvenBefore, type Moment } from './moment';
 type Position = Pick<Moment, 'file' | 'line'>;
 
 interface SessionLine extends Position {
-  readonly kind: 'possibleChange' | 'unknownLine' | 'emptyFile';
+  readonly kind: 'possibleChange' | 'knownMessage' | 'unknownLine' | 'emptyFile';
   /** The outputs that it puts in doubt: those above it in its file, also those of other files unless they are newer, or all. */
   readonly affects: 'above' | 'unlessNewer' | 'all';
 }

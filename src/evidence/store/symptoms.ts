@@ -21,9 +21,13 @@ export class Symptoms {
   private ofWriter: { readonly reported: Reported; readonly line: SourceLine }[] = [];
   private writer: number | 'several' | null = null;
 
+  get isFull(): boolean {
+    return this.runs.length + this.ofWriter.length >= LIMITS.brokerEvents;
+  }
+
   add(reported: Reported, lineOf: () => SourceLine): void {
     const { kind, broker, observer = null, from, until } = reported;
-    if (this.runs.length + this.ofWriter.length >= LIMITS.brokerEvents) return;
+    if (this.isFull) return;
     if (broker === undefined) {
       this.ofWriter.push({ reported, line: lineOf() });
       return;

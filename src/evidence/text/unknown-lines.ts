@@ -7,6 +7,7 @@
 // - Above an output, three or more words that no command printed are, and so is one such as "down" or "stale", unless
 //   they only greet, introduce the output or ask about a restart.
 
+import { messageIn } from '../known-messages/match';
 import type { Findings } from '../store/findings';
 import { processChangesIn } from './process-changes';
 import { isNeutral, isRemark, isReport } from './prose';
@@ -40,6 +41,8 @@ export class UnknownLines {
   private unknown: { readonly line: number; readonly outputs: number } | null = null;
   /** The first prose that no command has printed. It may be newer than an output below it. */
   private readonly remarks: { sentence?: number; comment?: number } = {};
+  /** The first error or alert, whose doubt cannot be dismissed. */
+  private knownMessage: number | undefined;
   private section: 'configuration' | 'signature' | null = null;
   private command: string | null = null;
   private readonly before: Pick<Findings, 'recognisedLines' | 'queryOutputs'> & {
@@ -60,6 +63,10 @@ export class UnknownLines {
     // A bare `#` is the root prompt, but more often a comment.
     const isCommand = command !== null && (!text.startsWith('#') || OPTION.test(text));
     if (isCommand) this.command = command;
+    else if (messageIn(text) !== null) {
+      this.knownMessage ??= line;
+      return;
+    }
     const kind = text.startsWith('#') ? 'comment' : 'sentence';
     if (!isCommand && !(kind in this.remarks) && this.isProse(text) && !this.isHarmless(text))
       this.remarks[kind] = line;
@@ -78,6 +85,8 @@ export class UnknownLines {
     const isSession = this.command !== null || hasOutput || queryOutputs > before.queryOutputs;
     const remark = remarks.sentence ?? (hasOutput ? remarks.comment : undefined);
     if (isLog && !isSession) return;
+    if (this.knownMessage !== undefined)
+      outputs.later.add({ kind: 'knownMessage', file, line: this.knownMessage, affects: 'all' });
     if (remark !== undefined)
       outputs.later.add({ kind: 'unknownLine', file, line: remark, affects: 'all' });
     else if (unknown !== null && (isSession || recognisedLines === before.recognisedLines)) {

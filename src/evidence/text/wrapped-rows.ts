@@ -46,7 +46,7 @@ export function joined(text: string, next: string): string | null {
   const start = text.search(ROW_START);
   if (start < 0) return HEADER.test(text) ? joinedHeader(text, rest) : null;
   // kcat ends a row with the partition's error.
-  if (/^[\d, ]*Broker: /.test(rest)) return text + rest;
+  if (/^[\d, ]*Broker: /.test(rest)) return text.includes(', leader ') ? text + rest : null;
   if (/^\s*partition/.test(rest) || (/^\s*\d/.test(rest) && hasFullIsr(text) === true)) return null;
   const row = (text.slice(start) + rest).replace(/\s/g, '');
   const unfinished = row.replace(WHOLE_WORDS, '');

@@ -37,12 +37,15 @@ export function withoutDisabled(parts: readonly (readonly Field[])[]): Field[][]
   });
 }
 
-/** The innermost section decides, but a topic may be named after any program. */
+/** The innermost section decides, but a topic or a cluster may be named after any program. */
 export function isOfOtherProgram({ name, target }: Field): boolean {
   const [before = '', ...rest] = name.split(SECTIONS.others);
   const inner = rest.at(-1);
   if (inner === undefined || target !== undefined) return false;
-  return !/\btopics?\b/.test(before) && !/\b(?:kafka|topics)\b/.test(inner);
+  const isNamedByUser =
+    /\btopics?\b/.test(before) ||
+    before.split(/\W/).some((word) => SECTIONS.collections.test(word));
+  return !isNamedByUser && !/\b(?:kafka|topics)\b/.test(inner);
 }
 
 /** Whether the table gives a section, or one around it, to the brokers. The top level is theirs too. */

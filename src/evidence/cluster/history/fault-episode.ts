@@ -115,14 +115,19 @@ function summaryOf(outages: readonly Outage[], recovered: ReadonlySet<Outage>): 
 
 /** The most brokers that were down at one time, and for how long at least. */
 function mostAtOnce(outages: readonly Outage[]): { count: number; ms: number } {
+  const periods = outages.filter(
+    ({ began, ended }) => (began?.latest ?? Infinity) < ended.earliest,
+  );
+  const ends = periods.map(({ ended }) => ended.earliest).sort((one, other) => one - other || 0);
+  const beginnings = periods
+    .map(({ began }) => began?.latest ?? 0)
+    .sort((one, other) => one - other);
   let most = { count: 0, ms: 0 };
-  for (const { began } of outages) {
-    const time = began?.latest ?? NaN;
-    const down = outages.filter(
-      (each) => (each.began?.latest ?? NaN) <= time && each.ended.earliest > time,
-    );
-    const ms = Math.min(...down.map(({ ended }) => ended.earliest)) - time;
-    if (down.length > most.count) most = { count: down.length, ms };
+  let over = 0;
+  for (const [index, time] of beginnings.entries()) {
+    while ((ends[over] ?? Infinity) <= time) over++;
+    if (index + 1 - over > most.count)
+      most = { count: index + 1 - over, ms: (ends[over] ?? time) - time };
   }
   return most;
 }

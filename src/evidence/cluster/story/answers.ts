@@ -57,7 +57,9 @@ export function answersIn(cluster: Cluster, { episodes }: ClusterHistory): LineA
         if (state !== undefined) return stateOf(each, state);
         return layout.oldestOutput === null ? [] : t().notDescribed(each);
       });
-      const asks = unknown !== undefined && answer.harmless !== 'yes';
+      // A coordinator's error is about its own topic, whichever partition the client was reading.
+      const asks =
+        unknown !== undefined && answer.harmless !== 'yes' && !name.includes('COORDINATOR');
       const steps = asks ? [STEPS.describeTopic(unknown.replace(/-\d+$/, ''))] : [];
       return {
         answer,

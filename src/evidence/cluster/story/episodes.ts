@@ -1,5 +1,5 @@
 /** Words an episode: a title, its effects, and one sentence on why. The rest is folded. */
-import { capitalized, ended, inQuotes, listed } from '../../../i18n/words';
+import { capitalized, inQuotes } from '../../../i18n/words';
 import type { Tone } from '../../explain/explanation';
 import { LESSONS } from '../../explain/lessons';
 import { logBrokers } from '../../explain/messages/log-brokers';
@@ -55,6 +55,11 @@ export function describeEpisode(
     kind,
     tone: toneOf(episode),
     time,
+    // The controller's removal of a broker shows only in a later line.
+    isLatest:
+      kind === 'departure' ||
+      episode.isFromOutputs ||
+      (kind !== 'return' && episode.outage?.isUndated === true),
     title: withLength(titleOf(episode), episode),
     why,
     checks: BROKER_OUTAGES.includes(kind) ? diagnoseOutage(episode).steps : [],
@@ -169,7 +174,6 @@ function isHasty(outage: Episode['outage']): boolean {
 
 function withLength(title: string, { kind, outage, brokers }: Episode): string {
   if (outage === null || kind === 'return' || kind === 'logDirFailed') return title;
-  if (outage.isUndated) return t().earlier(title);
   const { earliest, latest } = outage.length;
   const isRange =
     brokers.length > 1 &&
@@ -199,7 +203,7 @@ function effectsOf(
   // Without their own lines, the replicas that a failed directory had taken offline cannot be told from the others.
   const before = earlier.findLast((other) => sameBrokers(other.brokers, brokers));
   const isShared = isInferred && counts.lostReplica > 0 && before?.kind === 'logDirFailed';
-  return isShared ? t().withDirectory(listed(clauses)) : ended(listed(clauses));
+  return isShared ? t().withDirectory(t().effects(clauses)) : t().effects(clauses);
 }
 
 function isOneOutage({ kind, brokers }: Episode): boolean {

@@ -95,14 +95,12 @@ export function headlineOf(
     HARMS_NAMED,
   );
   const rest = first && capitalized(second === undefined ? first : t().both(first, second));
-  const lead = isLossLikely ? loss : null;
+  // A possible loss is always named.
+  const ofLoss = loss === null || loss === first || loss === second ? [] : [capitalized(loss)];
+  const ofRest = rest === undefined ? [] : [rest];
+  const [lead = null, more] = isLossLikely ? [...ofLoss, ...ofRest] : [...ofRest, ...ofLoss];
   return {
-    harm:
-      lead === null
-        ? (rest ?? null)
-        : rest === undefined
-          ? capitalized(lead)
-          : t().afterLoss(capitalized(lead), rest),
+    harm: lead === null || more === undefined ? lead : t().twoSentences(lead, more),
     present: present.harm ? null : capitalized(present.text),
   };
 }

@@ -13,6 +13,8 @@ export interface Item {
   readonly tone: Tone;
   /** Null for a finding, and for an episode without a time. */
   readonly time: number | null;
+  /** It may have happened before `time`. */
+  readonly isLatest?: boolean;
   readonly title: string;
   /** Whole sentences. */
   readonly details: readonly string[];

@@ -1,4 +1,6 @@
 /** Checks the story against what really happened, in simulated runs and in recorded incidents. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { IS_FULL, sampled } from '../../../testing/sweep';
 import { readEvidence, type NamedText } from '../../read-evidence';
@@ -13,6 +15,7 @@ import {
 import { INCIDENTS, recordedIncident } from '../../testing/oracle/recorded';
 import { simulatedIncident } from '../../testing/oracle/simulated';
 import { CONDITIONS, longestPeriods, type Truth } from '../../testing/oracle/truth';
+import { SAMPLES } from '../../testing/sample-files';
 import { storyIn } from '../../testing/story-of';
 
 /** Two clocks can be off in opposite directions, and a line comes a little after its event. */
@@ -119,6 +122,27 @@ describe('a recorded incident', () => {
       ['shutdown', 25, 0],
       ['return', 0, 49],
     ]);
+  });
+
+  test.each([/\.log$/, /server\.log$/])(
+    'does not take a cluster’s first start for an outage (%s)',
+    (pattern) => {
+      const folder = join(SAMPLES, 'clusters/elr-election');
+      const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+        .filter((name) => pattern.test(name))
+        .map((name) => ({ name, text: readFileSync(join(folder, name), 'utf8') }));
+      const { episodes } = storyOf(files).history;
+      expect(
+        episodes.flatMap(({ kind, outage }) => (kind === 'return' ? [] : outage?.cause)),
+      ).toEqual(['shutdown', 'crash']);
+    },
+  );
+
+  test('dates a removal that only a later line shows by that line, at the latest', () => {
+    const { files } = recordedIncident('unclean-election');
+    const { episodes } = storyOf(named(files, /broker-1\/server|describe-after/));
+    expect(episodes.find(({ kind }) => kind === 'departure')?.isLatest).toBe(true);
+    expect(episodes.find(({ kind }) => kind === 'outage')?.isLatest).toBe(false);
   });
 
   test('contradicts the truth of another', () => {

@@ -79,11 +79,13 @@ export function reportOf(
 function itemBlocks(item: Item, numbering: string, pageUrl: string): string[] {
   const { time, title, lines, steps, lesson } = item;
   const when = time === null ? null : timeParts(time);
+  const stamp = when && `${when.date} ${when.clock.slice(0, 8)}`;
+  const label = stamp !== null && item.isLatest === true ? t().byTime(stamp) : stamp;
   const quoted = lines
     .filter(({ file }) => file !== '')
     .map(({ file, line, text: quote }) => `${file}:${line}: ${quote.replaceAll('\t', ' ')}`);
   return [
-    `### ${numbering}${text(when ? t().labelled(`${when.date} ${when.clock.slice(0, 8)}`, title) : title)}`,
+    `### ${numbering}${text(label === null ? title : t().labelled(label, title))}`,
     text(paragraph(sentencesWithExample(item))),
     ...(quoted.length > 0 ? [code(quoted)] : []),
     ...steps.flatMap(stepBlocks),

@@ -15,6 +15,7 @@ export const logDoubts = messages('log-doubts', {
     'The command selected only some topics or partitions, and a restart affects the others too.',
   laterLogs:
     'Some log lines are not proven older than the output: they are later, a time is missing, or the time zones may differ.',
+  knownMessage: 'An error or an alert may be newer than the output.',
   possibleChange:
     'A line suggests a stopped broker or a changed topic, which the output may not reflect.',
   unknownLine: 'An unrecognized line may show that the output is outdated or incomplete.',

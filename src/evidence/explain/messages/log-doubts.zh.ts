@@ -12,6 +12,7 @@ export const logDoubts: Translation<typeof english> = {
     '有些行没有附带主题的分区数（例如使用了 --under-replicated-partitions 之类的过滤条件），因此可能缺少分区。',
   filtered: '该命令只选择了部分主题或分区，而重启也会影响其余分区。',
   laterLogs: '无法证明某些日志行早于输出：它们的时间更晚、缺少时间，或时区可能不同。',
+  knownMessage: '某条错误或告警可能比输出更新。',
   possibleChange: '某一行表明可能有 broker 已停止或主题已更改，而输出未必反映了这一点。',
   unknownLine: '有一行未被识别，它可能表明输出已过时或不完整。',
   dismissed: '你已排除对未识别行的疑问，因此本结论忽略了所有这些行。',

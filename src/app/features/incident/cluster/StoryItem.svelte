@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Item } from '../../../../evidence/cluster/story/item';
+  import { clusterReport } from '../../../../evidence/cluster/story/messages/cluster-report';
   import { timeParts } from '../../../../evidence/explain/time';
   import { paragraph } from '../../../../i18n/words';
   import type { Incident } from '../incident.svelte';
@@ -28,8 +29,11 @@
   <div class="lead">
     {#if position === undefined}<ToneMark {tone} />{:else}<b>{position}</b>{/if}
     {#if when !== null}
+      {@const clock = when.clock.slice(0, 8)}
       <time>
-        {#if showsDates}{when.date}<br />{/if}{when.clock.slice(0, 8)}
+        {#if showsDates}{when.date}<br />{/if}{item.isLatest === true
+          ? clusterReport().byTime(clock)
+          : clock}
       </time>
     {/if}
   </div>

@@ -1,6 +1,7 @@
 import { counted } from '../../../../i18n/counted';
 import { number } from '../../../../i18n/format';
 import { messages } from '../../../../i18n/messages';
+import { listed } from '../../../../i18n/words';
 
 const s = (size: number): string => (size === 1 ? 's' : '');
 
@@ -93,8 +94,9 @@ export const clusterEpisodes = messages('cluster-episodes', {
     'That looks like a crash: a new process starts later, and no controlled shutdown is logged.',
   provesCrash: 'The next start finds no clean shutdown file.',
   provesPause:
-    'Its own requests waited far past their timeout, so the process was frozen, as by garbage collection.',
-  provesNetwork: 'It keeps running and its own fetches fail too, which points to its network.',
+    'Requests waited far past their timeout, so the process that sent them was frozen, as by garbage collection.',
+  provesNetwork:
+    'The process keeps running, and its own fetches fail too, which points to its network.',
   fitsPauseOrNetwork: 'No new process starts, which fits a long pause or a network fault.',
   fitsNoConnection: 'Connections fail, which fits a crash, a shutdown or a network fault.',
   fitsNoResponse: 'Fetches get no response, which fits a long pause or a network fault.',
@@ -105,7 +107,8 @@ export const clusterEpisodes = messages('cluster-episodes', {
     `For ${length}, ${count} brokers are down at once.`,
   belowHighWatermark:
     'Truncating below the high watermark removes committed records, which points to an unclean election.',
-  uncommitted: 'The new leader lacked these records, which may have been acknowledged.',
+  uncommitted:
+    'A follower does that if its leader lacks the records, which may have been acknowledged.',
   causeUnknown: 'The input does not say why.',
   addLogs:
     'Add logs from that time: controller.log, and the brokers’ server.log and state-change.log.',
@@ -120,6 +123,6 @@ export const clusterEpisodes = messages('cluster-episodes', {
   repeats: (times: number, mayBeMore: boolean) =>
     `That happens ${mayBeMore ? 'at least ' : ''}${times === 2 ? 'twice' : `${number(times)} times`}.`,
   halts: (brokers: string, size: number) => `${brokers} then shut${s(size)} down.`,
-  earlier: (title: string) => `${title} (at this time or earlier)`,
-  withDirectory: (effects: string) => `Through this or the failed directory, ${effects}.`,
+  withDirectory: (effects: string) => `Through this or the failed directory, ${effects}`,
+  effects: (clauses: readonly string[]) => `${listed(clauses)}.`,
 });

@@ -81,7 +81,7 @@ export const clusterEpisodes: Translation<typeof english> = {
   fitsLink: (leader) => `${leader} 在此期间一直是 leader，这指向两者之间的链路。`,
   downAtOnce: (count, length) => `有 ${length}，${count} 个 broker 同时宕机。`,
   belowHighWatermark: '截断到高水位以下会删除已提交的记录，这指向一次 unclean 选举。',
-  uncommitted: '新 leader 没有这些记录，而它们可能已被确认。',
+  uncommitted: 'leader 没有这些记录时，follower 就会这样做，而这些记录可能已被确认。',
   causeUnknown: '输入没有说明原因。',
   addLogs: '请添加当时的日志：controller.log，以及各 broker 的 server.log 和 state-change.log。',
   outsideIsrLoses: '新 leader 不在日志显示的最后一个 ISR 中，已确认的记录可能丢失。',
@@ -92,6 +92,6 @@ export const clusterEpisodes: Translation<typeof english> = {
   mayBeOffline: clause('可能离线'),
   repeats: (times, mayBeMore) => `这种情况${mayBeMore ? '至少' : ''}发生了 ${number(times)} 次。`,
   halts: (brokers) => `随后 ${brokers} 关闭。`,
-  earlier: (title) => `${title}（不晚于此时）`,
-  withDirectory: (effects) => `由于此事或之前的目录故障，${effects}。`,
+  withDirectory: (effects) => `由于此事或之前的目录故障，${effects}`,
+  effects: (clauses) => `${clauses.join('，')}。`,
 };

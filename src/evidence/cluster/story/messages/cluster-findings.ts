@@ -35,9 +35,9 @@ export const clusterFindings = messages('cluster-findings', {
   belowMinIsrMeans:
     'Producers with acks=all get NOT_ENOUGH_REPLICAS until the ISR has reached the minimum.',
   tooFewReplicas: (partitions: string) =>
-    `Waiting cannot help ${partitions}, with fewer replicas than the minimum. Add replicas, or lower it.`,
+    `Waiting cannot help ${partitions}, with fewer replicas than the minimum. Add replicas, or lower min.insync.replicas.`,
   mayHaveTooFewReplicas: (partitions: string) =>
-    `No line shows the replicas of ${partitions}. A follower may be missing. Before Kafka 3.7, the topic may instead have too few replicas, such as only one, which no waiting cures.`,
+    `No line shows the replicas of ${partitions}. A follower may be missing. Before Kafka 3.7, the topic may instead have too few replicas, such as only one, and waiting will not fix that.`,
   underReplicated: (count: number, isNow: boolean) =>
     `${partitionsAre(count, isNow)} under-replicated${when(isNow)}`,
   partOfUnderReplicated: (count: number, total: number, brokers: string, isNow: boolean) =>

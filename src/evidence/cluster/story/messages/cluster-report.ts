@@ -42,4 +42,5 @@ export const clusterReport = messages('cluster-report', {
   unknownStatus: 'Unknown',
   causeTitle: 'Most likely cause',
   nextStepTitle: 'Next step',
+  byTime: (time: string) => `By ${time}`,
 });

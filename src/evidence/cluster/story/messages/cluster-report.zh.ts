@@ -41,4 +41,5 @@ export const clusterReport: Translation<typeof english> = {
   unknownStatus: '未知',
   causeTitle: '最可能的原因',
   nextStepTitle: '下一步',
+  byTime: (time) => `不晚于 ${time}`,
 };
