@@ -65,6 +65,12 @@ test('a fresh output that is added to a log decides the advice', async () => {
   await expectText('findings', 'Either may be newer');
 });
 
+test('an error is answered beside a single partition too', async () => {
+  await open('#/logs');
+  await read(`Error on topic-partition jobs-0: NOT_ENOUGH_REPLICAS\n${described('1,2,3')}`);
+  await expectText('answer', 'The output does not describe jobs-0.');
+});
+
 test('a doubt quotes its line as text, and sets the command as code', async () => {
   await open('#/logs');
   await read(`${describeRow(1, '1')}\n$ ./roll <b>`);

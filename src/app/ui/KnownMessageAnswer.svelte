@@ -85,6 +85,14 @@
     min-height: 24px;
     color: var(--accent);
   }
+  @container (width < 520px) {
+    dl {
+      display: block;
+    }
+    dd {
+      margin-bottom: 0.6em;
+    }
+  }
   @media (width < 760px) {
     dl {
       display: block;

@@ -488,6 +488,12 @@ describe('sections of a document', () => {
     expectInForce(expected, text);
   });
 
+  test('a cluster may be named after another program', () => {
+    const line = 'unclean.leader.election.enable: true';
+    expect(read(VALUES + nested('clusters/loki/config', line)).skipped).toEqual([]);
+    expect(read(VALUES + nested('loki/config', line)).skipped).toHaveLength(1);
+  });
+
   test('a checked key that does not count is listed as skipped', () => {
     const text = VALUES + nested('cruiseControl', 'min.insync.replicas: 2');
     expect(read(text).skipped).toEqual(['min.insync.replicas']);

@@ -21,17 +21,17 @@
     <details class="answer" open={isAsked && at === 0} data-testid="answer">
       <summary><h3 id="{id}-{at}" lang="en">{answer.title}</h3></summary>
       <div>
-        <KnownMessageAnswer {answer} partition={partitions.join(', ') || null} />
         {#if ties.length > 0}
           <p>
             {paragraph(ties)}
-            {#if example !== null}
+            {#if example !== null && incident.partitions.ids.length > 1}
               <PartitionLink {incident} partition={example} describedBy="{id}-{at}">
                 {clusterPage().showOneLink} <span aria-hidden="true">›</span>
               </PartitionLink>
             {/if}
           </p>
         {/if}
+        <KnownMessageAnswer {answer} partition={partitions.join(', ') || null} />
         {#if step !== null}<NextSteps steps={[step]} />{/if}
         <SourceLines lines={[line]} />
       </div>
@@ -77,6 +77,7 @@
     background: var(--surface);
   }
   div {
+    container-type: inline-size;
     display: grid;
     grid-template-columns: 100%;
     gap: 10px;

@@ -7,7 +7,7 @@ export const knownMessages = messages('known-messages', {
   'NOT_ENOUGH_REPLICAS.harm':
     'Every acks=all write to the partition fails until the ISR is large enough. Producers retry until delivery.timeout.ms has passed.',
   'NOT_ENOUGH_REPLICAS.check':
-    'Run kafka-topics.sh --describe --topic with the topic’s name, and bring back each broker that is in Replicas but not in Isr. Before Kafka 3.7, the topic may instead have fewer replicas than the minimum, which no waiting cures.',
+    'Run kafka-topics.sh --describe --topic with the topic’s name, and bring back each broker that is in Replicas but not in Isr. Before Kafka 3.7, the topic may instead have fewer replicas than the minimum, and waiting will not fix that.',
 
   'NOT_ENOUGH_REPLICAS_AFTER_APPEND.meaning':
     'The leader appended an acks=all write, and the ISR then shrank below min.insync.replicas. Since Kafka 3.7, such a write usually times out instead.',

@@ -3,7 +3,7 @@ import { messages } from '../../../../i18n/messages';
 /** Giving logs to the page, and what became of them. */
 export const logInput = messages('log-input', {
   intro: 'See what happened to your partitions and why, and which broker can be restarted.',
-  pasteLabel: 'Paste kafka-topics --describe output or broker logs, or drop files here',
+  pasteLabel: 'Paste an error, broker logs or kafka-topics --describe output, or drop files here',
   pasteFirst: 'Paste some text first, or choose files.',
   placeholder: (sample: string) => `For example:\n${sample}`,
   readButton: 'Read',

@@ -4,7 +4,7 @@ import type { logInput as english } from './log-input';
 /** Chinese of log-input.ts. */
 export const logInput: Translation<typeof english> = {
   intro: '看看你的分区发生了什么、原因何在，以及哪个 broker 可以重启。',
-  pasteLabel: '粘贴 kafka-topics --describe 的输出或 broker 日志，或把文件拖到这里',
+  pasteLabel: '粘贴错误消息、broker 日志或 kafka-topics --describe 的输出，或把文件拖到这里',
   pasteFirst: '请先粘贴文本，或选择文件。',
   placeholder: (sample) => `例如：\n${sample}`,
   readButton: '解读',
