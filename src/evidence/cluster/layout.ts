@@ -228,11 +228,10 @@ function partitionOf(
   candidates: readonly (PartitionState | null)[],
 ): LayoutPartition {
   const { topic, partition, minIsr, directories } = evidence;
-  const others = [...new Set(candidates)].flatMap((state) =>
-    state === null || state === main || !isJudgeable(state)
-      ? []
-      : lastStateOf(state, evidence, presumedReplicas),
-  );
+  const others = candidates
+    .filter((state, at) => state !== main && candidates.indexOf(state) === at)
+    .filter((state): state is PartitionState => state !== null && isJudgeable(state))
+    .map((state) => lastStateOf(state, evidence, presumedReplicas));
   // Spelled out, because an object that is built by spreading takes much more memory.
   const { leader, isr, replicas, elr, lastKnownElr, offlineReplicas, missing, isBelowMinIsr } =
     lastStateOf(main, evidence, presumedReplicas);

@@ -54,9 +54,9 @@ export function overviewOf(partition: PartitionEvidence): PartitionOverview {
     deletions: partition.facts.filter(({ kind }) => kind === 'topicDeleted').length,
   };
   let score = Math.min(partition.facts.length, 3);
-  const runs = incarnationsOf(partition).flatMap(({ partition: own }) =>
-    orderedRuns(own).map((run) => ({ run, own })),
-  );
+  const runs = [];
+  for (const { partition: own } of incarnationsOf(partition))
+    for (const run of orderedRuns(own)) runs.push({ run, own });
   for (const { run, own } of runs) {
     let leader: number | null = null;
     let lastBroker: number | null = null;

@@ -20,9 +20,15 @@ export function without(list: Brokers | null, other: Brokers | null): Brokers {
   // Every change of a partition asks this several times, and mostly nothing has to be copied.
   if (list === null || other === null || list === other) return NO_BROKERS;
   let kept = 0;
-  for (const broker of list) if (!other.includes(broker)) kept++;
+  for (const broker of list) if (!has(other, broker)) kept++;
   if (kept === 0) return NO_BROKERS;
   return kept === list.length ? list : list.filter((broker) => !other.includes(broker));
+}
+
+/** For so short a list, a loop is faster than `includes`. */
+function has(list: Brokers, broker: number): boolean {
+  for (const each of list) if (each === broker) return true;
+  return false;
 }
 
 export function ascending(brokers: Iterable<number>): Brokers {
@@ -54,6 +60,7 @@ export function brokersOf({ replicas, states, facts }: PartitionEvidence): Broke
 
 /** The states of one incarnation, split where their order is unknown. */
 export function orderedRuns({ states }: PartitionEvidence): readonly (readonly PartitionState[])[] {
+  if (states.length > 0 && states.every(({ orderUnknown }) => !orderUnknown)) return [states];
   const starts = [...states.keys()].filter((index) => index === 0 || states[index]?.orderUnknown);
   return starts.map((start, index) => states.slice(start, starts[index + 1]));
 }

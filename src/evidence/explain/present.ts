@@ -114,7 +114,8 @@ export function isImpossible({ leader, isr, replicas }: PartitionState): boolean
   if (isr === null) return false;
   if (leader !== null && leader !== NO_LEADER && !isr.includes(leader)) return true;
   return isr.some(
-    (broker, index) => broker === isr[index - 1] || replicas?.includes(broker) === false,
+    (broker, index) =>
+      (index > 0 && broker === isr[index - 1]) || replicas?.includes(broker) === false,
   );
 }
 

@@ -169,9 +169,27 @@ function withLines(draft: Draft, { rows }: Findings): Pick<PartitionEvidence, 's
     facts: draft.facts.map((fact): PartitionFact => {
       const { details, time, lineCount } = fact;
       const lines = fact.lines.map(lineOf);
-      const cited = { time, lines, lineCount, afterState: fact.afterState - draft.omittedStates };
-      if (details.kind !== 'proposal') return Object.assign(cited, details);
-      return Object.assign(cited, details, { outOfSync: laggingReplicasIn(lines[0]?.text ?? '') });
+      const afterState = fact.afterState - draft.omittedStates;
+      if (details.kind !== 'proposal')
+        return Object.assign({ time, lines, lineCount, afterState }, details);
+      // Spelled out, because most facts of a long log are proposals.
+      const { kind, change, broker, from, to, highWatermark, endOffset, answer } = details;
+      const outOfSync = laggingReplicasIn(lines[0]?.text ?? '');
+      return {
+        time,
+        lines,
+        lineCount,
+        afterState,
+        kind,
+        change,
+        broker,
+        from,
+        to,
+        highWatermark,
+        endOffset,
+        outOfSync,
+        answer,
+      };
     }),
   };
 }

@@ -53,7 +53,7 @@ export class KeywordFinder<Value> {
       for (const keyword of this.byEnding.get(ending) ?? []) {
         const start = end - keyword.word.length;
         if (start < from || text.charCodeAt(start) !== keyword.word.charCodeAt(0)) continue;
-        if (text.slice(start, end) !== keyword.word) continue;
+        if (!text.startsWith(keyword.word, start)) continue;
         this.found = keyword;
         return start;
       }

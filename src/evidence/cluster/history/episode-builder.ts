@@ -204,9 +204,11 @@ function distinctShrinks(periods: readonly Period[]): number[] {
   const distinct: number[] = [];
   for (const { shrinks } of periods)
     for (let at = 0; at < shrinks.length; at += 3) {
-      const [position = 0, leader = 0, follower = 0] = shrinks.slice(at, at + 3);
+      const position = shrinks[at] ?? 0;
+      const follower = shrinks[at + 2] ?? 0;
       const seen = valueOf(positionsOf, follower, () => new Set());
-      if (seen.size < seen.add(position).size) distinct.push(position, leader, follower);
+      if (seen.size < seen.add(position).size)
+        distinct.push(position, shrinks[at + 1] ?? 0, follower);
     }
   return distinct;
 }

@@ -38,10 +38,12 @@ export class DeltaEncoder {
   private encodeObject(object: Fields): unknown {
     const keys = Object.keys(object);
     const values = Object.values(object);
-    const number = this.shapes.findIndex((shape) => areEqual(shape.keys, keys));
-    const shape = this.shapes[number];
+    let number = 0;
+    while (number < this.shapes.length && !areEqual(this.shapes[number]?.keys, keys)) number++;
+    const shape = this.shapes.at(number);
     if (shape === undefined) {
-      const first = Object.fromEntries(keys.map((key) => [key, this.encode(object[key])]));
+      const first = { ...object };
+      for (const key of keys) first[key] = this.encode(object[key]);
       this.shapes.push({ keys, values });
       return first;
     }
@@ -127,8 +129,10 @@ export function unpackList<Item>({ parts }: PackedList<Item>): Item[] {
   );
 }
 
-function areEqual(one: readonly string[], other: readonly string[]): boolean {
-  return one.length === other.length && one.every((key, at) => key === other[at]);
+function areEqual(one: readonly string[] | undefined, other: readonly string[]): boolean {
+  if (one?.length !== other.length) return false;
+  for (let at = 0; at < other.length; at++) if (one[at] !== other[at]) return false;
+  return true;
 }
 
 function isEmptyList(value: unknown): boolean {

@@ -29,7 +29,7 @@ interface Batch {
 
 const BATCH_BYTES = 500_000;
 /** So many lines of a batch share an encoder, so a line needs those before it in its group. */
-const GROUP_LINES = 32;
+const GROUP_LINES = 64;
 /** The most bytes that one UTF-16 unit takes in UTF-8. */
 const BYTES_PER_UNIT = 3;
 
