@@ -115,6 +115,8 @@ export const FAMILY_OF_FORM = {
    * not a crash.
    */
   controllerBroker: 'controllerLog',
+  /** A new ZooKeeper controller's `Currently active brokers in the cluster` proves that every other broker is down. */
+  activeBrokers: 'controllerLog',
   /** `Replayed ConfigRecord` proves the value of a setting. */
   controllerConfig: 'controllerLog',
   /** `Replayed partition assignment change` proves that a reassignment began, but no state. */

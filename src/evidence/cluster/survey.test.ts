@@ -437,7 +437,7 @@ describe('the story claims no more than the lines prove', () => {
     const text = incident().shutDown(60, 1).rejoin([70, 80], 1);
     const outputs = text.describe(100) + text.electPreferred(200).describe(900);
     expect(storyIn(readEvidence(outputs)).text).toMatch(
-      /Leadership is back with the preferred[^]*at some time before[^]*restart of the old leaders/,
+      /Some partitions are back with their preferred[^]*at some time before[^]*restart of the old leaders/,
     );
   });
 

@@ -25,6 +25,9 @@ const ZOOKEEPER_CONTROLLER: readonly Message[] = [
   ['Shutting down broker', sticky`(?<=\]:? )Shutting down broker (\d+)`, 'controlledShutdown'],
 ];
 
+const ELECTED = sticky`(?<=(\d{1,9}) )[a-z ]{38}(?:\. Epoch incremented to (\d+))?`;
+const ACTIVE = sticky`Currently active brokers in the cluster: \w{0,12}Set\((${LIST})\)`;
+
 const KRAFT_SERVER = sticky`(?<=\[BrokerServer id=(\d+)\] )`;
 const KRAFT_BROKER: readonly Message[] = [
   ['Transition from SHUTDOWN to STARTING', KRAFT_SERVER, 'registered'],
@@ -64,7 +67,29 @@ export const brokerLines: Family = (findings, line) => {
       },
     ]);
 
+  // A controller that fails logs nothing, and its successor only lists the brokers that are left.
+  let isFirstController = false;
+  const readElection: LineReader = (text, at) => {
+    const [, broker, epoch] = matchAt(ELECTED, text, at) ?? [];
+    if (broker === undefined) return false;
+    isFirstController = epoch === '1';
+    findings.brokers.noteKnown([Number(broker)]);
+    return true;
+  };
+  const readActive: LineReader = (text, at) => {
+    const [, list] = matchAt(ACTIVE, text, at) ?? [];
+    if (list === undefined) return false;
+    const brokers = list.split(',').map(Number);
+    findings.brokers.noteKnown(brokers);
+    if (!isFirstController)
+      findings.brokers.addActive(brokers, findings.sourceLine('activeBrokers', line));
+    findings.modes.add('zookeeper');
+    return true;
+  };
+
   return Object.fromEntries([
+    ['successfully elected as the controller', readElection],
+    ['Currently active brokers', readActive],
     ...readers(KRAFT_CONTROLLER, 'kraft', 'controllerBroker'),
     ...readers(ZOOKEEPER_CONTROLLER, 'zookeeper', 'controllerBroker'),
     ...readers(KRAFT_BROKER, 'kraft', 'brokerLifecycle'),

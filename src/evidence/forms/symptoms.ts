@@ -13,6 +13,9 @@ const OFFLINE = sticky`(?<=Broker (\d{1,9}) )stopped fetcher for partitions (\S+
 /** A leader responds to a fetch within replica.fetch.wait.max.ms, 0.5 s by default, and a running process notices a timeout at once. */
 const OVERDUE_MS = 5_000;
 
+/** A healthy broker hears from ZooKeeper only this often: a third of the default session. */
+const PING_MS = 6_000;
+
 /** What brokers log when they cannot fetch from each other, were frozen, or start after a crash. */
 export const symptomLines: Family = (findings, line) => {
   function report(found: Omit<Reported, 'from' | 'until'>, lastedMs = 0): true {
@@ -62,7 +65,7 @@ export const symptomLines: Family = (findings, line) => {
     },
     'have not heard from server'(text, at) {
       const [, ms] = matchAt(NO_ZOOKEEPER, text, at) ?? [];
-      return ms !== undefined && report({ kind: 'noZooKeeper' }, Number(ms));
+      return ms !== undefined && report({ kind: 'noZooKeeper' }, Math.max(0, Number(ms) - PING_MS));
     },
     'no clean shutdown file was found': () => report({ kind: 'uncleanStart' }),
     'stopped fetcher for partitions'(text, at) {

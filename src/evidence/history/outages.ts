@@ -44,6 +44,8 @@ interface Lines {
 
 export interface Outage extends Readonly<Lines> {
   readonly cause: OutageCause;
+  /** A new process has started. */
+  readonly hasRestarted: boolean;
   /** When it stopped working. Null without a time. */
   readonly began: Bounds | null;
   /** When the controller took it out of every ISR. Null unless an event proves that. */
@@ -63,9 +65,13 @@ export class Outages {
   readonly all: readonly Outage[];
   private readonly byBroker: ReadonlyMap<number, readonly Outage[]>;
 
-  constructor({ brokerEvents, symptoms }: Pick<ClusterEvidence, 'brokerEvents' | 'symptoms'>) {
+  constructor({
+    brokerEvents,
+    symptoms,
+    mode,
+  }: Pick<ClusterEvidence, 'brokerEvents' | 'symptoms' | 'mode'>) {
     this.all = withSymptoms(linesOfEvents(brokerEvents), symptoms)
-      .map(outageOf)
+      .map((lines) => outageOf(lines, mode === 'zookeeper'))
       .sort((one, other) => (one.began?.latest ?? 0) - (other.began?.latest ?? 0));
     this.byBroker = groupBy(
       this.all.toSorted((one, other) => one.window.earliest - other.window.earliest || 0),
@@ -135,6 +141,11 @@ function isObserved({ kind }: Symptom): boolean {
   return kind === 'noConnection' || kind === 'noResponse' || kind === 'failedFetch';
 }
 
+/** The broker has logged it itself. */
+function isOfProcess({ lines }: BrokerEvent): boolean {
+  return lines.some(({ form }) => form === 'brokerLifecycle');
+}
+
 function noLines(broker: number): Lines {
   return { broker, leaving: [], start: null, unfencing: null, symptoms: [] };
 }
@@ -164,7 +175,8 @@ function continues({ leaving, start, unfencing }: Lines, event: BrokerEvent): bo
   // The old session can expire after the new process has started, and only then does that register.
   if (start !== null)
     return (
-      (kind === 'fenced' || !isDeparture(event)) && (time ?? 0) - (start.time ?? 0) <= RECOVERY_MS
+      (kind === 'fenced' || (!isDeparture(event) && !isOfProcess(event))) &&
+      (time ?? 0) - (start.time ?? 0) <= RECOVERY_MS
     );
   // A broker with a failed log directory keeps running unless it halts.
   const [first] = leaving;
@@ -181,7 +193,7 @@ function continues({ leaving, start, unfencing }: Lines, event: BrokerEvent): bo
 function withSymptoms(logged: readonly Lines[], symptoms: readonly Symptom[]): Lines[] {
   const timeline = new LinesByTime(logged);
   const loggedAt = (broker: number | null, { from, until }: Symptom): Lines | undefined =>
-    timeline.at(broker, { earliest: from, latest: until }, false).find(isLost);
+    timeline.at(broker, { earliest: from, latest: until }).find(isLost);
   const rest = symptoms.filter((symptom) => {
     const [ofObserver, ofBroker] = [
       loggedAt(symptom.observer, symptom),
@@ -197,12 +209,12 @@ function withSymptoms(logged: readonly Lines[], symptoms: readonly Symptom[]): L
   for (const run of runsOf(rest).sort((one, other) => rankOf(other) - rankOf(one) || 0)) {
     const [{ broker, from }] = run;
     const time = { earliest: from, latest: Math.max(...run.map(({ until }) => until)) };
-    const isDown = run.some(({ kind }) => kind === 'noConnection');
+    const sign = run.find(({ kind }) => kind === 'noConnection' || kind === 'uncleanStart')?.kind;
     const [observer = null, ...others] = observersOf(run);
     const found =
-      timeline.at(broker, time, isDown)[0] ??
+      timeline.at(broker, time, sign)[0] ??
       timeline
-        .at(others.length === 0 ? observer : null, time, false)
+        .at(others.length === 0 ? observer : null, time)
         .find((lines) => !mayBeLink(outageOf(lines)));
     if (found !== undefined) found.symptoms.push(...run);
     else timeline.add({ ...noLines(broker), symptoms: [...run] });
@@ -226,21 +238,21 @@ class LinesByTime {
 
   add(lines: Lines): void {
     const order = this.all.push(lines);
-    const time = reachOf(lines, false).earliest;
+    const time = reachOf(lines).earliest;
     const own = this.byBroker.get(lines.broker) ?? [];
     this.byBroker.set(lines.broker, own);
     if (time < Infinity) own.splice(byBeginning.right(own, time), 0, { time, order, lines });
   }
 
   /** In the order in which they were added. */
-  at(broker: number | null, time: Bounds, isDown: boolean): Lines[] {
+  at(broker: number | null, time: Bounds, sign?: Symptom['kind']): Lines[] {
     const own = this.byBroker.get(broker) ?? [];
     const next = byBeginning.right(own, time.earliest);
     return own
       .slice(Math.max(0, next - 2), next + 2)
       .sort((one, other) => one.order - other.order)
       .map(({ lines }) => lines)
-      .filter((lines) => overlaps(reachOf(lines, isDown), time));
+      .filter((lines) => overlaps(reachOf(lines, sign), time));
   }
 }
 
@@ -270,27 +282,37 @@ function observersOf(symptoms: readonly Symptom[]): Brokers {
   return ascending(symptoms.flatMap(({ observer }) => observer ?? []));
 }
 
-/** When a symptom can belong to these lines. Followers stop trying long before a broker that `isDown` starts again. */
-function reachOf({ leaving, start, unfencing, symptoms }: Lines, isDown: boolean): Bounds {
+/**
+ * When a symptom can belong to these lines. With a `sign` that the broker was down, that can be long before its start. A
+ * failure that begins after the start is another outage, but a new process can take a while to find its logs unclean.
+ */
+function reachOf({ leaving, start, unfencing, symptoms }: Lines, sign?: Symptom['kind']): Bounds {
   const times = [
     ...[...leaving, start, unfencing].flatMap((event) => event?.time ?? []),
     ...symptoms.flatMap(({ from, until }) => [from, until]),
   ];
   const isStartOnly = leaving.length === 0 && (start ?? unfencing) !== null;
-  const isOpen = unfencing === null && (start !== null || leaving.length > 0);
+  const isOpen =
+    unfencing === null && (start === null ? leaving.length > 0 : sign === 'uncleanStart');
   return {
-    earliest: Math.min(...times) - (isStartOnly && isDown ? LONGEST_STOP_MS : 0),
+    earliest: Math.min(...times) - (isStartOnly && sign !== undefined ? LONGEST_STOP_MS : 0),
     latest: Math.max(...times) + (isOpen ? UNNOTICED_MS : 0),
   };
 }
 
-function outageOf(lines: Lines): Outage {
+function outageOf(lines: Lines, isZooKeeper = false): Outage {
   const { broker, leaving, start, unfencing, symptoms } = lines;
   const [first] = leaving;
-  const cause = causeOf(lines);
+  // ZooKeeper's controller also reports a start when a running broker gets a new session.
+  const isNewProcess =
+    start !== null &&
+    (isOfProcess(start) || !(isZooKeeper || leaving.some(({ kind }) => kind === 'zkSessionLost')));
+  const cause = causeOf(lines, isNewProcess);
+  const hasRestarted =
+    start !== null && (isNewProcess || cause === 'shutdown' || cause === 'crash');
   const own = symptoms.filter((symptom) => symptom.broker === broker);
   const signs = own.filter(({ kind }) => kind !== 'uncleanStart');
-  const known = { ...lines, cause, observers: observersOf(own) };
+  const known = { ...lines, cause, hasRestarted, observers: observersOf(own) };
   const isAnnounced = first?.kind === 'controlledShutdown' || first?.kind === 'logDirFailed';
   const latest = Math.min(
     (first ?? start ?? unfencing)?.time ?? Infinity,
@@ -333,17 +355,16 @@ function removalOf(
   return { event, time: { earliest: began.latest, latest: Math.min(lastFetch, event.time) } };
 }
 
-function causeOf({ broker, leaving, start, unfencing, symptoms }: Lines): OutageCause {
+function causeOf(
+  { broker, leaving, start, unfencing, symptoms }: Lines,
+  isNewProcess: boolean,
+): OutageCause {
   const has = (kind: Symptom['kind']): boolean => symptoms.some((each) => each.kind === kind);
   const [first] = leaving;
   if (first?.kind === 'logDirFailed' || has('offlineLogs')) return 'failedDirectory';
   if (first?.kind === 'controlledShutdown' || first?.kind === 'stopped') return 'shutdown';
   if (has('uncleanStart')) return 'crash';
   if (has('pause')) return 'pause';
-  // ZooKeeper's controller also reports a start when a running broker gets a new session.
-  const isNewProcess =
-    start !== null &&
-    (first?.kind !== 'zkSessionLost' || start.lines.some(({ form }) => form === 'brokerLifecycle'));
   // A log that begins with the fencing may have lost the lines of a shutdown.
   const hasNoShutdown =
     first?.lines[0]?.line !== 1 && leaving.every(({ kind }) => kind === first?.kind);
@@ -356,9 +377,7 @@ function causeOf({ broker, leaving, start, unfencing, symptoms }: Lines): Outage
       (each.time ?? Infinity) < backAt - CLOCK_SKEW_MS,
   );
   if (wasRunning) return 'network';
-  const hasNoRestart =
-    first !== undefined &&
-    unfencing?.lines.every(({ form }) => form !== 'brokerLifecycle') === true;
+  const hasNoRestart = first !== undefined && unfencing !== null && !isOfProcess(unfencing);
   return (hasNoRestart && !has('noConnection')) || has('noZooKeeper')
     ? 'pauseOrNetwork'
     : 'unknown';

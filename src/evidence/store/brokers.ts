@@ -9,6 +9,7 @@ const SAME_START_MS = 60_000;
 /** Kafka 4.4 also logs an expired session seconds after a clean stop, when the broker is already fenced. */
 const SAME_MOMENT_MS = 1000;
 const LIVE_LISTS = 1000;
+const ACTIVE_LISTS = 200;
 
 interface Reported {
   readonly kind: Kind;
@@ -32,9 +33,27 @@ export class BrokerLog {
   private readonly reported: Reported[] = [];
   private readonly incarnations = new Map<number, Set<string | null>>();
 
+  private readonly active: { readonly brokers: readonly number[]; readonly line: SourceLine }[] =
+    [];
+  private readonly known = new Set<number>();
+
+  /** `ofPartitions` are the brokers that any line about a partition names. */
+  constructor(private readonly ofPartitions: ReadonlySet<number>) {}
+
+  noteKnown(brokers: readonly number[]): void {
+    for (const broker of brokers) if (this.known.size < LIMITS.brokers) this.known.add(broker);
+  }
+
+  /** The brokers that a new ZooKeeper controller finds. */
+  addActive(brokers: readonly number[], line: SourceLine): void {
+    if (this.active.length >= ACTIVE_LISTS) this.isFull = true;
+    else this.active.push({ brokers, line });
+  }
+
   add(kind: Kind, broker: number, line: SourceLine, sessionExpired: boolean): void {
     if (this.reported.length >= LIMITS.brokerEvents) this.isFull = true;
     else this.reported.push({ kind, broker, line, sessionExpired });
+    this.noteKnown([broker]);
   }
 
   addLive(brokers: number[], line: SourceLine): void {
@@ -62,11 +81,32 @@ export class BrokerLog {
   events(): BrokerEvent[] {
     const events: Merged[] = [];
     const byBroker = new Map<number, Merged[]>();
-    const inOrder = this.reported.toSorted((a, b) => (a.line.time ?? 0) - (b.line.time ?? 0));
+    const all = [...new Set([...this.known, ...this.ofPartitions])];
+    const absent = this.active.flatMap(({ brokers, line }) =>
+      all
+        .filter((broker) => !brokers.includes(broker))
+        .map((broker): Reported => ({
+          kind: 'zkSessionLost',
+          broker,
+          line,
+          sessionExpired: false,
+        })),
+    );
+    const inOrder = [...this.reported, ...absent].sort(
+      (a, b) => (a.line.time ?? 0) - (b.line.time ?? 0),
+    );
     for (const { kind, broker, line, sessionExpired } of inOrder) {
       const earlier = byBroker.get(broker) ?? [];
       byBroker.set(broker, earlier);
-      const same = sameEvent(earlier, kind, line.time ?? 0);
+      const last = earlier.at(-1)?.kind;
+      if (
+        line.form === 'activeBrokers' &&
+        last !== undefined &&
+        last !== 'logDirFailed' &&
+        isStop(last)
+      )
+        continue;
+      const same = sameEvent(earlier, kind, line);
       if (same === undefined) {
         const event = {
           kind: kind === 'registered' && earlier.length > 0 ? 'restarted' : kind,
@@ -92,10 +132,16 @@ const isStart = (kind: Kind) => kind === 'registered' || kind === 'restarted';
 const isStop = (kind: Kind) => !isStart(kind) && kind !== 'unfenced';
 
 /** The steps of one stop are reported in any order, so those of other kinds are looked past. */
-function sameEvent(earlier: readonly Merged[], kind: Kind, time: number): Merged | undefined {
+function sameEvent(earlier: readonly Merged[], kind: Kind, line: SourceLine): Merged | undefined {
   for (const event of earlier.slice(-4).reverse()) {
-    const age = time - (event.time ?? 0);
-    if (isStart(kind) && isStart(event.kind)) return age <= SAME_START_MS ? event : undefined;
+    const age = (line.time ?? 0) - (event.time ?? 0);
+    if (isStart(kind) && isStart(event.kind)) {
+      // A process logs its start once, and a ZooKeeper controller notices it at once.
+      const isPrompt =
+        line.text.includes('startup callback') ||
+        event.lines.some(({ form }) => form === line.form);
+      return age <= (isPrompt ? SAME_EVENT_MS : SAME_START_MS) ? event : undefined;
+    }
     if (event.kind === kind) return age <= SAME_EVENT_MS ? event : undefined;
     if (!isStop(kind) || !isStop(event.kind)) break;
   }

@@ -27,6 +27,10 @@ import { Zones } from './zones';
 /** How many lines of a partition keep their text however many follow. */
 const FIRST_LINES = 40;
 
+const OF_SERVER_LOG = new Set(
+  Object.keys(FAMILY_OF_FORM).filter((form) => FAMILY_OF_FORM[form as LineForm] === 'serverLog'),
+);
+
 /** The rows of one partition. */
 export interface Chain {
   last: number;
@@ -47,7 +51,7 @@ export class Findings {
   readonly files: string[] = [];
   readonly rows = new Rows(this.files);
   readonly settings: Settings;
-  readonly brokers = new BrokerLog();
+  readonly brokers = new BrokerLog(this.rows.pools.brokers);
   readonly symptoms = new Symptoms();
   readonly knownLines = new KnownLineLog();
   readonly zones = new Zones();
@@ -122,7 +126,7 @@ export class Findings {
   }
 
   observe(partition: string, report: Report, line: Line): void {
-    if (report.writer !== null && FAMILY_OF_FORM[report.form] === 'serverLog')
+    if (report.writer !== null && OF_SERVER_LOG.has(report.form))
       this.symptoms.noteWriter(report.writer);
     this.append(this.observed, partition, report, line);
   }

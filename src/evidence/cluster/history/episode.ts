@@ -42,7 +42,9 @@ export interface Episode {
     readonly symptoms: readonly Symptom['kind'][];
     /** How many replicas the failed log directories held, or 0 if no line tells. */
     readonly offlineLogs: number;
-    /** Only its end is logged, so the episode's time is the latest at which it can have begun. */
+    /** A new controller does not list the brokers, and no line shows them leave. */
+    readonly isOnlyAbsent: boolean;
+    /** Only a later line shows it, so the episode's time is the latest at which it can have happened. */
     readonly isUndated: boolean;
     readonly hasStopped: boolean;
     readonly hasRestarted: boolean;

@@ -1,4 +1,5 @@
 /** What an episode knows from its brokers' outages, and not from any partition. */
+import type { BrokerEvent } from '../../evidence';
 import { ascending } from '../../explain/partition';
 import { CLOCK_SKEW_MS, lengthBetween } from '../../history/bounds';
 import { showsDeparture, type Outage } from '../../history/outages';
@@ -46,7 +47,7 @@ export function withFault(
     isFromOutputs: episode.isFromOutputs && evidence.length === 0,
     lines: [...evidence.slice(0, LINES_KEPT), ...episode.lines],
     hang: episode.hang ?? (isEnd ? null : hangOf(outages)),
-    outage: summaryOf(outages, recovered),
+    outage: summaryOf(outages, recovered, isEnd),
   };
 }
 
@@ -77,7 +78,15 @@ function hangOf(outages: readonly Outage[]): Episode['hang'] {
   return { ms: isProven ? ms : 0, isProven };
 }
 
-function summaryOf(outages: readonly Outage[], recovered: ReadonlySet<Outage>): Episode['outage'] {
+function isAbsence({ lines }: BrokerEvent): boolean {
+  return lines[0]?.form === 'activeBrokers';
+}
+
+function summaryOf(
+  outages: readonly Outage[],
+  recovered: ReadonlySet<Outage>,
+  isEnd: boolean,
+): Episode['outage'] {
   const symptoms = outages.flatMap((outage) =>
     outage.symptoms.filter(({ broker }) => broker === outage.broker),
   );
@@ -91,14 +100,14 @@ function summaryOf(outages: readonly Outage[], recovered: ReadonlySet<Outage>): 
     observers: ascending(outages.flatMap(({ observers }) => observers)),
     symptoms: [...new Set(symptoms.map(({ kind }) => kind))],
     offlineLogs: symptoms.reduce((sum, { replicas = 0 }) => sum + replicas, 0),
-    isUndated: outages.every(
-      ({ leaving, symptoms }) =>
-        leaving.length === 0 && symptoms.every(({ kind }) => kind === 'uncleanStart'),
+    isUndated: outages.every(({ leaving, symptoms, start, unfencing }) =>
+      isEnd
+        ? (start ?? unfencing) === null
+        : leaving.every(isAbsence) && symptoms.every(({ kind }) => kind === 'uncleanStart'),
     ),
+    isOnlyAbsent: outages.every(({ leaving }) => leaving.length > 0 && leaving.every(isAbsence)),
     hasStopped: outages.every(({ leaving }) => leaving.some(({ kind }) => kind === 'stopped')),
-    hasRestarted: outages.every(
-      ({ start, cause }) => start !== null && cause !== 'pause' && cause !== 'pauseOrNetwork',
-    ),
+    hasRestarted: outages.every(({ hasRestarted }) => hasRestarted),
     isUnended: outages.some(
       (outage) =>
         outage.leaving.length > 0 &&

@@ -55,11 +55,12 @@ export function describeEpisode(
     kind,
     tone: toneOf(episode),
     time,
-    // The controller's removal of a broker shows only in a later line.
+    // Without a line about the broker, a change of an ISR may show only with the next one.
     isLatest:
       kind === 'departure' ||
+      kind === 'rejoin' ||
       episode.isFromOutputs ||
-      (kind !== 'return' && episode.outage?.isUndated === true),
+      episode.outage?.isUndated === true,
     title: withLength(titleOf(episode), episode),
     why,
     checks: BROKER_OUTAGES.includes(kind) ? diagnoseOutage(episode).steps : [],
@@ -124,6 +125,7 @@ function titleOf({
       if (cause === 'crash' || cause === 'pause' || cause === 'network')
         return t()[cause](...subject);
       if (kind === 'fenced') return t().fenced(named);
+      if (outage?.isOnlyAbsent === true) return t().absent(...subject);
       if (kind === 'sessionLost') return t().sessionLost(...subject);
       if (symptoms.includes('noZooKeeper')) return t().noZooKeeper(...subject);
       if (hasRestarted === true || symptoms.length === 0) return t().goesDown(...subject);
@@ -350,6 +352,7 @@ function diagnoseOutage(episode: Episode): { why: string; steps: Diagnosis['step
   if (cause === 'network') return { why: t().provesNetwork, steps: fetcherSteps(episode) };
   if (hasRestarted && episode.kind === 'outage') return { why: t().fitsRestart, steps: [] };
   if (symptoms.includes('noConnection')) return { why: t().fitsNoConnection, steps: [] };
+  if (outage?.isOnlyAbsent === true) return { why: t().fitsAbsence, steps: [] };
   return {
     why: symptoms.includes('noResponse') ? t().fitsNoResponse : t().fitsAnyOutage,
     steps: [],

@@ -1,5 +1,4 @@
 /** Checks the story against what really happened, in simulated runs and in recorded incidents. */
-import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { IS_FULL, sampled } from '../../../testing/sweep';
@@ -12,11 +11,12 @@ import {
   withoutSomeFiles,
   withSkew,
 } from '../../testing/oracle/partial';
-import { INCIDENTS, recordedIncident } from '../../testing/oracle/recorded';
+import { filesIn, INCIDENTS, recordedIncident } from '../../testing/oracle/recorded';
 import { simulatedIncident } from '../../testing/oracle/simulated';
 import { CONDITIONS, longestPeriods, type Truth } from '../../testing/oracle/truth';
 import { SAMPLES } from '../../testing/sample-files';
 import { storyIn } from '../../testing/story-of';
+import { storyOf as wordedStory } from './story';
 
 /** Two clocks can be off in opposite directions, and a line comes a little after its event. */
 const TOLERANCE_MS = 2 * SKEW_MS + 1000;
@@ -127,10 +127,7 @@ describe('a recorded incident', () => {
   test.each([/\.log$/, /server\.log$/])(
     'does not take a cluster’s first start for an outage (%s)',
     (pattern) => {
-      const folder = join(SAMPLES, 'clusters/elr-election');
-      const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-        .filter((name) => pattern.test(name))
-        .map((name) => ({ name, text: readFileSync(join(folder, name), 'utf8') }));
+      const files = named(filesIn(join(SAMPLES, 'clusters/elr-election')), pattern);
       const { episodes } = storyOf(files).history;
       expect(
         episodes.flatMap(({ kind, outage }) => (kind === 'return' ? [] : outage?.cause)),
@@ -152,5 +149,35 @@ describe('a recorded incident', () => {
       /49, but really 10.*no such fault/,
     );
     expect(faultsNamedIn(history, truth)).toEqual([]);
+  });
+});
+
+describe('a controller’s crash, a pause and a restart with ZooKeeper', () => {
+  const files = filesIn(join(SAMPLES, 'incidents/zookeeper'));
+  const titlesOf = (pattern: RegExp) => {
+    const { cluster, history } = storyOf(named(files, pattern));
+    return wordedStory(cluster, history, { episodesMax: Infinity }).episodes.map(
+      ({ title }) => title,
+    );
+  };
+
+  test.each([/./, /server\.log/])('are told from %s, and the first start is not', (pattern) => {
+    const [crash, ...rest] = titlesOf(pattern);
+    expect(crash).toBe('Broker 1 crashes (down for at least 32 s)');
+    expect(rest.join()).toMatch(/Broker 2 .* ZooKeeper.* at least 3[02] s.*Broker 3 shuts down/);
+    expect(rest.join()).not.toMatch(/go(es)? down|Broker 2 returns after a restart/);
+  });
+
+  test('a broker that has just started is not blamed for another’s crash', () => {
+    expect(titlesOf(/broker-2\/server|after/)[0]).toMatch(/^Broker 2 cannot fetch from broker 1/);
+  });
+
+  test('the next controller’s log shows the crash, and no restart after the pause', () => {
+    expect(titlesOf(/broker-3\/controller/).slice(0, 4)).toEqual([
+      'Broker 1 is missing when a new controller takes over (down for at least 13 s)',
+      'Broker 1 returns',
+      'Broker 2 disappears from ZooKeeper (down for at least 15 s)',
+      'Broker 2 returns',
+    ]);
   });
 });

@@ -27,7 +27,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   preferredElection: (brokers: string) =>
     `A preferred leader election moves leadership to ${brokers}`,
   backWithPreferred: (brokers: string) =>
-    `Leadership is back with the preferred leaders, on ${brokers}`,
+    `Some partitions are back with their preferred leaders, on ${brokers}`,
   seenInOutput: 'Only an output shows this, so it happened at some time before the one given here.',
   preferredOrFailover:
     'A preferred leader election would fit, and so would a restart of the old leaders.',
@@ -125,4 +125,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   halts: (brokers: string, size: number) => `${brokers} then shut${s(size)} down.`,
   withDirectory: (effects: string) => `Through this or the failed directory, ${effects}`,
   effects: (clauses: readonly string[]) => `${listed(clauses)}.`,
+  absent: (brokers: string, size: number) =>
+    `${brokers} ${size === 1 ? 'is' : 'are'} missing when a new controller takes over`,
+  fitsAbsence: 'A crash, a shutdown or a long pause of the previous controller would fit.',
 });

@@ -18,7 +18,7 @@ export const clusterEpisodes: Translation<typeof english> = {
   flapping: (brokers) => `${brokers} 反复离开并重新加入 ISR`,
   catchesUp: (brokers) => `${brokers} 追上 leader`,
   preferredElection: (brokers) => `首选 leader 选举把 leader 身份交给 ${brokers}`,
-  backWithPreferred: (brokers) => `Leader 身份回到首选 leader，即 ${brokers}`,
+  backWithPreferred: (brokers) => `一些分区的 leader 身份回到首选 leader，即 ${brokers}`,
   seenInOutput: '只有输出显示了这一变化，因此它发生在这里所示时间之前的某个时刻。',
   preferredOrFailover: '可能是首选 leader 选举，也可能是原 leader 重启过。',
   leaderMove: 'Leader 发生变更',
@@ -94,4 +94,6 @@ export const clusterEpisodes: Translation<typeof english> = {
   halts: (brokers) => `随后 ${brokers} 关闭。`,
   withDirectory: (effects) => `由于此事或之前的目录故障，${effects}`,
   effects: (clauses) => `${clauses.join('，')}。`,
+  absent: (brokers) => `新控制器接管时缺少 ${brokers}`,
+  fitsAbsence: '这符合前一个控制器崩溃、关闭或长时间停顿的情况。',
 };
