@@ -3,7 +3,8 @@ import { NO_LEADER, type BrokerEvent, type PartitionEvidence } from '../evidence
 import { deletionTime, incarnationsOf } from '../explain/incarnations';
 import { hadOtherMinIsr, partitionName } from '../explain/partition';
 import { isOffline, type Change } from '../history/change';
-import { PartitionHistory, sourcesOf, type ClusterFacts, type Sources } from '../history/changes';
+import { PartitionHistory } from '../history/changes';
+import { sourcesOf, type ClusterFacts, type Sources } from '../history/sources';
 import type { Outage, Outages } from '../history/outages';
 import { truncationsIn, type Truncation } from '../history/truncations';
 import { impactsOf, type Effect, type Impact } from './history/effects';

@@ -17,8 +17,9 @@ import {
   type Movement,
   type Period,
 } from '../history/change';
-import { PartitionHistory, sourcesOf } from '../history/changes';
-import { isDeparture } from '../history/outages';
+import { PartitionHistory } from '../history/changes';
+import { sourcesOf } from '../history/sources';
+import { isDeparture } from '../history/outage-lines';
 import type { Proposal } from '../history/proposals';
 import { explainBrokerEvent } from './broker-event';
 import type {

@@ -8,7 +8,7 @@ import type {
   Sourced,
 } from '../evidence';
 import { groupBy } from '../../core/group-by';
-import { isDeparture } from '../history/outages';
+import { isDeparture } from '../history/outage-lines';
 import { proposalFor, type Proposal } from '../history/proposals';
 import { brokersOf, sameBrokers } from './partition';
 

@@ -3,7 +3,8 @@ import { NO_LEADER, type Brokers, type PartitionEvidence, type PartitionState } 
 import { brokersOf, isFromOutput, without } from '../explain/partition';
 import { addedByReassignments } from '../explain/reassignments';
 import { exactly, overlaps, type Bounds } from './bounds';
-import { mayBeLink, RECOVERY_MS, showsDeparture, type Outage, type Outages } from './outages';
+import { mayBeLink, RECOVERY_MS } from './outage-lines';
+import { showsDeparture, type Outage, type Outages } from './outages';
 
 /**
  * When an outage must have gone on to have touched the partition before its first state. The partition may be newer than

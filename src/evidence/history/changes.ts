@@ -1,14 +1,8 @@
-/**
- * The history of one partition: a change for each of its states, and between them those that outages imply.
- *
- * A broker that leaves the ISR has the first of these reasons that fits: a reassignment, its failures to fetch from a leader
- * that kept working, its own outage, and lag if the leader made the change.
- */
+/** The history of one partition: a change for each of its states, and between them those that outages imply. */
 import { groupBy } from '../../core/group-by';
 import {
   NO_LEADER,
   type Brokers,
-  type ClusterEvidence,
   type LineForm,
   type PartitionEvidence,
   type PartitionFact,
@@ -26,43 +20,13 @@ import {
 } from '../explain/partition';
 import { Assignments } from './assignments';
 import { beforeFirst, firstIsr, timeBeforeFirst } from './before-first';
-import { CLOCK_SKEW_MS, exactly, overlaps, type Bounds } from './bounds';
+import { CLOCK_SKEW_MS, exactly, type Bounds } from './bounds';
 import { isOffline, type Change, type Condition, type Election, type Movement } from './change';
 import { inferredIn, type Gap } from './inferred';
-import { mayBeLink, Outages, showsDeparture, type Outage } from './outages';
-import { controllerLogIn, isElectedOutsideIsr } from './outside-isr';
+import { isElectedOutsideIsr } from './outside-isr';
 import { lagMsOf, proposalFor } from './proposals';
-
-/** What the histories of all partitions share. */
-export interface Sources {
-  readonly outages: Outages;
-  readonly hasOutputs: boolean;
-  /** A KRaft leader's server.log lacks some of its changes. */
-  readonly hasAllChanges: boolean;
-  /** A metadata dump would show every fencing, so a shrink without one is the leader's. */
-  readonly hasBrokerRecords: boolean;
-  /** Whether the input has a KRaft controller's log of that time, which would mark an unclean election. */
-  readonly hasControllerLogAt: (time: number | null) => boolean;
-}
-
-export type ClusterFacts = Pick<ClusterEvidence, 'brokerEvents' | 'symptoms' | 'families' | 'mode'>;
-
-const known = new WeakMap<ClusterFacts, Sources>();
-
-export function sourcesOf(cluster: ClusterFacts): Sources {
-  const { brokerEvents, families } = cluster;
-  const sources = known.get(cluster) ?? {
-    outages: new Outages(cluster),
-    hasOutputs: families.includes('describe') || families.includes('kcat'),
-    hasAllChanges: families.includes('stateChangeLog') || cluster.mode === 'zookeeper',
-    hasBrokerRecords: brokerEvents.some(({ lines }) =>
-      lines.some(({ form }) => form === 'brokerRecord'),
-    ),
-    hasControllerLogAt: controllerLogIn(brokerEvents),
-  };
-  known.set(cluster, sources);
-  return sources;
-}
+import { Reasons } from './reasons';
+import type { Sources } from './sources';
 
 const UNKNOWN: Condition = {
   leader: null,
@@ -87,9 +51,7 @@ export class PartitionHistory {
   readonly assignments: Assignments;
   private condition = UNKNOWN;
   private previous: PartitionState | undefined;
-  /** Why each broker that is out of the ISR left it, and when. */
-  private readonly absent = new Map<number, { movement: Movement; time: number }>();
-  private readonly used = new Set<Outage>();
+  private readonly reasons: Reasons;
   private readonly factsAfter: ReadonlyMap<number, readonly PartitionFact[]> | null;
 
   constructor(
@@ -98,6 +60,7 @@ export class PartitionHistory {
   ) {
     const { states, facts } = partition;
     this.assignments = new Assignments(partition, sources.outages);
+    this.reasons = new Reasons(sources.outages, this.assignments);
     this.factsAfter = facts.length === 0 ? null : groupBy(facts, ({ afterState }) => afterState);
     for (let index = 0; index <= states.length; index++) {
       const state = states[index];
@@ -166,9 +129,7 @@ export class PartitionHistory {
     if (hasNoGap || isReassigned || mayBeGone) return;
     const gap = {
       known: this.condition,
-      absences: Array.from(this.absent.values(), ({ movement }) => movement).flatMap((each) =>
-        each.reason === 'outage' && each.outage.removal !== null ? each.outage : [],
-      ),
+      absences: this.reasons.absences,
       showsRejoins: next === undefined && (sources.hasAllChanges || isFromOutput(state)),
       since,
       isBeforeFirst: previous === undefined,
@@ -179,7 +140,7 @@ export class PartitionHistory {
       minIsr: minIsrOf(state, partition)?.value ?? null,
       hasFailedElection: failure !== undefined,
     };
-    const inferred = inferredIn(gap, sources.outages, this.used);
+    const inferred = inferredIn(gap, sources.outages, this.reasons.used);
     const { leader } = this.condition;
     const failedAt = failure?.time ?? null;
     if (failedAt !== null && inferred.length === 0 && leader !== null && leader !== NO_LEADER) {
@@ -272,7 +233,7 @@ export class PartitionHistory {
     // A broker that is elected from outside the ISR has not caught up with anyone.
     const isElectedAlone = isr?.length === 1 && leader !== before.leader && election !== 'recovery';
     const joined = (isElectedAlone ? NONE : without(isr, before.isr)).map((broker) =>
-      this.comeback(broker, state, stateIndex),
+      this.reasons.ofReturn(broker, state, stateIndex),
     );
 
     const filled = leader === state.leader && isr === state.isr ? state : { ...state, leader, isr };
@@ -313,12 +274,7 @@ export class PartitionHistory {
   }
 
   private add(change: Change): void {
-    for (const movement of change.left) {
-      this.absent.set(movement.broker, { movement, time: change.time?.latest ?? -Infinity });
-      if (movement.reason === 'outage') this.used.add(movement.outage);
-    }
-    if (change.source !== 'inferred')
-      for (const { broker } of change.joined) this.absent.delete(broker);
+    this.reasons.note(change);
     this.changes.push(change);
     this.condition = change.after;
   }
@@ -345,71 +301,8 @@ export class PartitionHistory {
     stateIndex: number,
     isByLeader: boolean,
   ): Movement {
-    const { outages } = this.sources;
-    if (
-      state.replicas?.includes(broker) === false ||
-      this.assignments.removedBy(stateIndex).includes(broker)
-    )
-      return { broker, reason: 'reassignment' };
-    // An outage is over for this partition once a later ISR has the broker.
-    const inSyncAt = (this.previous?.time ?? -Infinity) - CLOCK_SKEW_MS;
-    // A start alone may be the broker's first, unless an earlier line has it in the ISR.
-    const wasRunningBefore = ({ began }: Outage): boolean =>
-      began === null || (this.previous?.time ?? Infinity) + CLOCK_SKEW_MS < began.latest;
-    const possible = (
-      time === null
-        ? [outages.atLine(broker, state.lines[0]?.line ?? 0)]
-        : outages.during(broker, time)
-    ).filter(
-      (outage) =>
-        outage !== undefined &&
-        !this.used.has(outage) &&
-        (outage.removal?.time.latest ?? Infinity) >= inSyncAt &&
-        (showsDeparture(outage) || (!isByLeader && wasRunningBefore(outage))) &&
-        !(isByLeader && mayBeLink(outage)),
-    );
-    // A failed directory takes only some replicas offline, and any other outage takes all of them.
-    const own =
-      possible.find(
-        (outage) =>
-          outage?.cause !== 'failedDirectory' &&
-          (outage === possible[0] || (outage?.began?.latest ?? Infinity) <= (time?.latest ?? 0)),
-      ) ?? possible[0];
-    if (own !== undefined && !mayBeLink(own)) return { broker, reason: 'outage', outage: own };
-    const leader = state.leader ?? NO_LEADER;
-    const link = (time === null ? NONE : outages.during(leader, time)).findLast(
-      (outage) => mayBeLink(outage) && outage.observers.every((observer) => observer === broker),
-    );
-    if (link !== undefined && leader === this.condition.leader)
-      return { broker, reason: 'link', outage: link };
-    if (own !== undefined && overlaps(own.window, exactly(time?.latest ?? NaN)))
-      return { broker, reason: 'outage', outage: own };
-    return { broker, reason: isByLeader ? 'lag' : 'unknown' };
-  }
-
-  /** A follower that went down after its removal comes back from that outage. */
-  private comeback(broker: number, { time, lines }: PartitionState, stateIndex: number): Movement {
-    const { outages } = this.sources;
-    if (this.assignments.beingAdded(stateIndex - 1).includes(broker))
-      return { broker, reason: 'reassignment' };
-    const absence = this.absent.get(broker);
-    const outage =
-      time === null
-        ? outages.atLine(broker, lines[0]?.line ?? 0)
-        : outages.latest(broker, time + CLOCK_SKEW_MS);
-    const isLater =
-      outage !== undefined &&
-      !mayBeLink(outage) &&
-      (outage.began?.latest ?? Infinity) > (absence?.time ?? -Infinity) &&
-      (outage.began?.latest ?? 0) <= (time ?? 0);
-    if (
-      isLater ||
-      (outage !== undefined && absence?.movement.reason === 'unknown' && !mayBeLink(outage))
-    )
-      return { broker, reason: 'outage', outage };
-    return absence === undefined || absence.movement.reason === 'reassignment'
-      ? { broker, reason: 'unknown' }
-      : absence.movement;
+    const before = { time: this.previous?.time ?? null, leader: this.condition.leader };
+    return this.reasons.ofRemoval(broker, { time, state, stateIndex, isByLeader, before });
   }
 
   private electionOf(
