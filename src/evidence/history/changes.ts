@@ -45,6 +45,8 @@ const LEADER_AT_WORK: readonly LineForm[] = [
   'notEnoughReplicas',
 ];
 
+const HEARSAY: readonly LineForm[] = ['shrinkingIsr', 'expandingIsr', 'cachedLeaderInfo'];
+
 /** Of one incarnation of a topic. */
 export class PartitionHistory {
   readonly changes: Change[] = [];
@@ -130,7 +132,14 @@ export class PartitionHistory {
     const gap = {
       known: this.condition,
       absences: this.reasons.absences,
-      showsRejoins: next === undefined && (sources.hasAllChanges || isFromOutput(state)),
+      showsRejoinsUntil:
+        next !== undefined
+          ? since
+          : sources.hasAllChanges
+            ? Infinity
+            : isFromOutput(state)
+              ? since
+              : -Infinity,
       since,
       isBeforeFirst: previous === undefined,
       next,
@@ -248,8 +257,12 @@ export class PartitionHistory {
     const gained = without(isr, before.isr).length;
     const isSeveral = left.length + gained > 1 || (isr === null && before.isr !== null);
     const followsOutput = previous !== undefined && isFromOutput(previous);
+    // A proposal's old ISR, and what a ZooKeeper controller passes on, show a rejoin only some time after it.
+    const isHearsay =
+      gained > 0 && proposal === null && state.lines.every(({ form }) => HEARSAY.includes(form));
     const hasGap =
       isLate ||
+      isHearsay ||
       facts.some(({ kind }) => kind === 'gap') ||
       (!isDirect && proposal === null && (isSeveral || followsOutput));
     // A broker that is back without a line about its return has come back at any time.

@@ -19,8 +19,8 @@ export interface Gap {
   readonly known: Condition;
   /** The outages that have taken brokers out of that ISR. */
   readonly absences: readonly Outage[];
-  /** The lines would show if one of those brokers rejoined. */
-  readonly showsRejoins: boolean;
+  /** The lines would show the rejoin of a broker that was back by this time. */
+  readonly showsRejoinsUntil: number;
   /** When that was logged. Before the first state, an outage must have lasted until `since` instead. */
   readonly since: number;
   readonly isBeforeFirst: boolean;
@@ -44,10 +44,7 @@ export function inferredIn(gap: Gap, outages: Outages, used: ReadonlySet<Outage>
   const { known, next, until } = gap;
   if (known.leader === NO_LEADER) return [];
   const inSync = known.isr ?? gap.replicas ?? (known.leader === null ? [] : [known.leader]);
-  // A broker that was back by the last state, and not in it, may stay out.
-  const absences = gap.showsRejoins
-    ? []
-    : gap.absences.filter(({ ended }) => ended.earliest > gap.since || next === undefined);
+  const absences = gap.absences.filter(({ ended }) => ended.earliest > gap.showsRejoinsUntil);
   const members = [...new Set([...inSync, ...absences.map(({ broker }) => broker)])];
   const removals = members
     .flatMap((broker) => outages.during(broker, { earliest: gap.since, latest: until }))

@@ -179,7 +179,8 @@ function causeOf(
   const [first] = leaving;
   if (first?.kind === 'logDirFailed' || has('offlineLogs')) return 'failedDirectory';
   if (first?.kind === 'controlledShutdown' || first?.kind === 'stopped') return 'shutdown';
-  if (has('uncleanStart')) return 'crash';
+  // A failed log directory gets no clean shutdown file either, and a log that lacks the start may lack that failure.
+  if (has('uncleanStart') && (start !== null || symptoms.length > 1)) return 'crash';
   if (has('pause')) return 'pause';
   // A log that begins with the fencing may have lost the lines of a shutdown.
   const hasNoShutdown =

@@ -30,5 +30,6 @@
     background: var(--bg);
     font: 12px/1.45 var(--mono);
     white-space: pre-wrap;
+    overflow-wrap: anywhere;
   }
 </style>

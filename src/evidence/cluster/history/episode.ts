@@ -12,9 +12,8 @@ export interface Episode {
   readonly kind: FaultKind | OwnCause;
   /** Those that left, came back or took over, ascending. */
   readonly brokers: Brokers;
-  /** Of its first line, and of its last change if a log dates all of them. */
+  /** Of its first line. */
   readonly time: number | null;
-  readonly endTime: number | null;
   /** Only an output shows it, so it happened at some time before `time`. */
   readonly isFromOutputs: boolean;
   /** Some of its changes follow from an outage, and no line of their partition shows them. */

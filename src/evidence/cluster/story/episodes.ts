@@ -43,13 +43,10 @@ export function describeEpisode(
   cluster: Cluster,
   zones: Zones,
 ): Draft & { readonly why: string | null; readonly checks: Diagnosis['steps'] } {
-  const { kind, time, endTime, typical, lines, blockedTopics, hang, counts, removals, shrinks } =
-    episode;
+  const { kind, time, typical, lines, blockedTopics, hang, counts, removals, shrinks } = episode;
   const { details, reasoning = [], ...advice } = diagnosisOf(episode, cluster, zones);
   const [why = null, ...more] = details;
   const effects = effectsOf(episode, earlier);
-  const catchUpMs =
-    kind === 'return' && counts.rejoined > 0 ? (endTime ?? 0) - (time ?? Infinity) : 0;
   const when = (condition: boolean, sentence: () => string) => (condition ? [sentence()] : []);
   return {
     kind,
@@ -71,7 +68,6 @@ export function describeEpisode(
         hang?.isProven === true && hang.ms > 0 ? t().hung(lengthText(hang.ms)) : t().mayHang,
       ),
       ...when(kind === 'lag' && removals > shrinks.length / 3, () => t().removals(removals)),
-      ...when(catchUpMs > 0, () => t().rejoinedWithin(lengthText(catchUpMs))),
       ...when(episode.leftTooEarly.length > 0 && isOneOutage(episode), () => t().wasShortAlready),
       ...consequences(blockedTopics),
       ...when(effects === null, () => t().noChanges),
@@ -312,6 +308,7 @@ function diagnosisOf(episode: Episode, cluster: Cluster, zones: Zones): Diagnosi
     case 'electionOutsideIsr':
       return {
         details: [kind === 'uncleanElection' ? t().uncleanLoses : t().outsideIsrLoses],
+        reasoning: [t().copyOldLog],
         steps: [
           STEPS.consumerGroups(),
           STEPS.truncatedLines(),
@@ -354,7 +351,11 @@ function diagnoseOutage(episode: Episode): { why: string; steps: Diagnosis['step
   if (symptoms.includes('noConnection')) return { why: t().fitsNoConnection, steps: [] };
   if (outage?.isOnlyAbsent === true) return { why: t().fitsAbsence, steps: [] };
   return {
-    why: symptoms.includes('noResponse') ? t().fitsNoResponse : t().fitsAnyOutage,
+    why: symptoms.includes('noResponse')
+      ? t().fitsNoResponse
+      : episode.kind === 'outage'
+        ? t().fitsNoConnection
+        : t().fitsAnyOutage,
     steps: [],
   };
 }

@@ -27,16 +27,15 @@ import {
 import type { Draft } from './item';
 import { clusterFindings as t } from './messages/cluster-findings';
 import { commonFactors } from './messages/common-factors';
+import { startOrder } from './plan';
 import { STEPS } from './steps';
 
 const UNDATED = { time: null, lines: [] } as const;
 /** A broker leads too much if it has this many times its even share, among at least this many partitions. */
 const SKEW = { factor: 2, partitions: 3 };
 
-export function offlineFinding(
-  { layout, isCurrent, evidence }: Cluster,
-  rows: readonly BrokerRow[],
-): Draft[] {
+export function offlineFinding(cluster: Cluster, rows: readonly BrokerRow[]): Draft[] {
+  const { layout, isCurrent, evidence } = cluster;
   const offline = layout.partitions.filter(({ leader }) => leader === NO_LEADER);
   const [example] = offline;
   if (example === undefined) return [];
@@ -60,6 +59,7 @@ export function offlineFinding(
         ...sayOf(layout.presumedOffline, t().presumedOffline),
         ...aboutTopics(offline),
         adviceOnAwaited(awaited, rows),
+        ...startOrder(cluster),
         ...(withFailedDisk.length > 0 ? [t().keepFailedDisk(someBrokers(withFailedDisk))] : []),
         ...sayOf(withElr, t().keepElr),
         ...(isCurrent && hasOtherReplicas ? [t().onlyUnclean] : []),

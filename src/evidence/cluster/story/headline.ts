@@ -143,7 +143,14 @@ export function mainEpisode(
   episodes: readonly Episode[],
   rows: readonly BrokerRow[],
 ): Episode | undefined {
+  const missing = rows.flatMap(({ broker, missingFrom }) => (missingFrom.length > 0 ? broker : []));
+  // An episode that changed nothing cannot be why other brokers are missing.
+  const isUnrelated = ({ counts, brokers, outage }: Episode): boolean =>
+    missing.length > 0 &&
+    Object.values(counts).every((count) => count === 0) &&
+    [...brokers, ...(outage?.observers ?? [])].every((broker) => !missing.includes(broker));
   const ranked = episodes
+    .filter((episode) => !isUnrelated(episode))
     .filter(
       ({ kind, counts }) => !HARMLESS.includes(kind) && (kind !== 'lag' || counts.lostReplica > 0),
     )

@@ -2,10 +2,10 @@
 import { groupBy } from '../../../core/group-by';
 import { brokersNamed, capitalized, paragraph } from '../../../i18n/words';
 import { NO_LEADER, type Brokers } from '../../evidence';
-import { partitionName } from '../../explain/partition';
+import { ascending, partitionName, without } from '../../explain/partition';
 import { partitionsNamed, sayOf } from '../../explain/tally';
 import { brokersByZone, type Cluster, type Zones } from '../cluster';
-import type { LayoutPartition } from '../layout';
+import { awaitedBy, holdersOf, type LayoutPartition } from '../layout';
 import type { RestartPlan } from '../restart-plan';
 import { someBrokers } from './factors';
 import { clusterStops as t } from './messages/cluster-stops';
@@ -113,9 +113,23 @@ function summaryOf({ brokers }: Cluster, plan: RestartPlan): string {
 }
 
 /** Neither “restart it” nor “do not stop it” is advice for a broker that has stopped already. */
-export function mayBeDown({ serving }: Cluster, brokers: Brokers): string[] {
-  const idle = brokers.filter((broker) => !serving.has(broker));
-  return idle.length === 0 ? [] : [t().mayBeDown(capitalized(someBrokers(idle)), idle.length)];
+export function mayBeDown(cluster: Cluster, brokers: Brokers): string[] {
+  const idle = brokers.filter((broker) => !cluster.serving.has(broker));
+  if (idle.length === 0) return [];
+  return [t().mayBeDown(capitalized(someBrokers(idle)), idle.length), ...startOrder(cluster)];
+}
+
+/** The order of starts matters where a partition without a leader has a replica that is down and out of sync. */
+export function startOrder({ layout, serving }: Cluster): string[] {
+  const atRisk = layout.partitions.filter(
+    (each) =>
+      each.leader === NO_LEADER &&
+      without(holdersOf(each), awaitedBy(each)).some((broker) => !serving.has(broker)),
+  );
+  const awaited = ascending(atRisk.flatMap(awaitedBy));
+  return sayOf(atRisk, (partitions) =>
+    t().startOrder(partitions, awaited.length === 0 ? t().lastInSync : someBrokers(awaited)),
+  );
 }
 
 function fateOf({ leader, isr, missing }: LayoutPartition) {

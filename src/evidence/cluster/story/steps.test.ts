@@ -128,6 +128,29 @@ describe('a step that can lose data', () => {
   });
 });
 
+test('the last in-sync replica starts first, where another is down too', () => {
+  const orderIn = (serving: number[]) => {
+    const offline = { replicas: [1, 2], isr: [2], leader: null, elr: null };
+    const { cluster, text } = advice(topicText('t', 1, [offline, { replicas: serving }]));
+    const plan = describePlan(cluster, restartPlan(cluster, cluster.zones), cluster.zones);
+    return [text, JSON.stringify(plan)].map((each) =>
+      each.includes('start broker 2 before any other replica'),
+    );
+  };
+  expect(orderIn([3])).toEqual([true, true]);
+  expect(orderIn([1, 3])).toEqual([false, false]);
+});
+
+test('a restart that changed nothing is not why another broker is missing', () => {
+  const lifecycle = (change: string, second: number) =>
+    logged(`[BrokerServer id=1] Transition from ${change}`, second);
+  const restart = lifecycle('STARTED to SHUTTING_DOWN', 1) + lifecycle('SHUTDOWN to STARTING', 9);
+  const causeWith = (isr: number[]) =>
+    advice(restart, dated('04 10:05:00', topicText('t', 1, [{ replicas, isr }]))).cause?.text;
+  expect(causeWith([1, 3])).toBeUndefined();
+  expect(causeWith(replicas)).toMatch(/^Broker 1 shuts down/);
+});
+
 describe('kafka-log-dirs', () => {
   const FAILED = logged(
     '[ReplicaManager broker=3] Stopping serving replicas in dir /data with uuid None because the log directory has failed.',

@@ -31,8 +31,7 @@ export const logFacts = messages('log-facts', {
   brokerTruncates: (broker: number, offset: number) =>
     `Broker ${broker} truncates its log to offset ${offset}.`,
   replicaTruncates: (offset: number) => `A replica truncates its log to offset ${offset}.`,
-  recordsRemoved:
-    'Records were removed. The lines do not say how many, or whether they had been acknowledged.',
+  recordsRemoved: 'Records were removed. The lines do not say whether they had been acknowledged.',
   belowHighWatermark: (offset: number) =>
     `That is below its high watermark of ${offset}, so committed records may be lost.`,
   electionFails: 'The controller fails to elect a leader.',

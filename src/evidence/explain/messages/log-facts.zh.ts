@@ -21,7 +21,7 @@ export const logFacts: Translation<typeof english> = {
     `ISR 有 ${size} 个成员，而 min.insync.replicas 为 ${minimum}。被拒绝的记录没有被存储。`,
   brokerTruncates: (broker, offset) => `Broker ${broker} 将日志截断到偏移量 ${offset}。`,
   replicaTruncates: (offset) => `某个副本将日志截断到偏移量 ${offset}。`,
-  recordsRemoved: '有记录被删除。这些日志行没有说明删除了多少，也没有说明它们是否已被确认。',
+  recordsRemoved: '有记录被删除。日志没有说明它们是否已被确认。',
   belowHighWatermark: (offset) => `这低于它的高水位 ${offset}，因此已提交的记录可能丢失。`,
   electionFails: 'Controller 未能选出 leader。',
   noCandidate: '没有符合这类选举条件的可用副本。',

@@ -83,7 +83,6 @@ export const clusterEpisodes = messages('cluster-episodes', {
     'was last seen under-replicated',
     'were last seen under-replicated',
   ),
-  rejoinedWithin: (length: string) => `The last replica rejoins after ${length}.`,
   someInferred:
     'Some of these changes are inferred from the outage, because no line of the partition shows them.',
   hung: (length: string) =>
@@ -128,4 +127,5 @@ export const clusterEpisodes = messages('cluster-episodes', {
   absent: (brokers: string, size: number) =>
     `${brokers} ${size === 1 ? 'is' : 'are'} missing when a new controller takes over`,
   fitsAbsence: 'A crash, a shutdown or a long pause of the previous controller would fit.',
+  copyOldLog: 'The old leader truncates those records when it starts, so copy its log first.',
 });

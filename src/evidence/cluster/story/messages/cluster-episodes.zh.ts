@@ -65,7 +65,6 @@ export const clusterEpisodes: Translation<typeof english> = {
   truncated: clause('被截断'),
   deletedOffline: clause('最后处于离线状态'),
   deletedUnderReplicated: clause('最后处于副本不足的状态'),
-  rejoinedWithin: (length) => `最后一个副本在 ${length}后重新加入。`,
   someInferred: '其中一些变化是根据故障推断的，因为分区的日志行没有显示它们。',
   hung: (length) => `acks=all 写入被挂起至少 ${length}，直到 ISR 发生变化。`,
   mayHang: 'acks=all 写入会一直等待 follower，直到它离开 ISR。',
@@ -96,4 +95,5 @@ export const clusterEpisodes: Translation<typeof english> = {
   effects: (clauses) => `${clauses.join('，')}。`,
   absent: (brokers) => `新控制器接管时缺少 ${brokers}`,
   fitsAbsence: '这符合前一个控制器崩溃、关闭或长时间停顿的情况。',
+  copyOldLog: '旧 leader 启动时会截断这些记录，所以请先复制它的日志。',
 };

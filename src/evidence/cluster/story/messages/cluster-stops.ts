@@ -85,4 +85,7 @@ export const clusterStops = messages('cluster-stops', {
     `This covers only the topic ${topic}. If the cluster has others, describe them all.`,
   planScope:
     'The plan considers only partitions. Check that the other brokers can take the load, and that no batch holds a majority of the KRaft controllers or ZooKeeper servers.',
+  startOrder: (partitions: string, brokers: string) =>
+    `For ${partitions}, start ${brokers} before any other replica. If unclean elections are enabled, one that starts earlier takes over, and acknowledged records can be lost.`,
+  lastInSync: 'the broker that was last in sync',
 });

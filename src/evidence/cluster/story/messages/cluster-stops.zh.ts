@@ -70,4 +70,7 @@ export const clusterStops: Translation<typeof english> = {
   onlyTopic: (topic) => `此结论只涵盖主题 ${topic}。如果集群还有其他主题，请查看全部主题。`,
   planScope:
     '本计划只考虑分区。请确认其余 broker 能承担负载，且没有一批包含过半数的 KRaft controller 或 ZooKeeper 服务器。',
+  startOrder: (partitions, brokers) =>
+    `对于 ${partitions}，请先启动 ${brokers}，再启动其他副本。如果启用了 unclean 选举，先启动的副本会接管，已确认的记录可能丢失。`,
+  lastInSync: '最后处于同步状态的 broker',
 };
