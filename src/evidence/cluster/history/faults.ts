@@ -3,7 +3,7 @@ import { groupBy } from '../../../core/group-by';
 import type { BrokerEvent } from '../../evidence';
 import { CLOCK_SKEW_MS } from '../../history/bounds';
 import { mayBeLink, RECOVERY_MS } from '../../history/outage-lines';
-import { type Outage } from '../../history/outages';
+import type { Outage } from '../../history/outages';
 
 /** Brokers that fail at once are noticed within this time of each other. */
 const TOGETHER_MS = 2 * CLOCK_SKEW_MS;

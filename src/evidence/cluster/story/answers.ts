@@ -10,8 +10,8 @@ import type { LayoutPartition } from '../layout';
 import { lineAnswers as t } from './messages/line-answers';
 import { STEPS, stepsOf, type Step } from './steps';
 
-/** Someone who gives no more such lines than these asks what they mean. */
-const PASTED_LINES = 12;
+/** Someone who gives no more such lines than these, and perhaps an output, asks what they mean. */
+const PASTED = { lines: 12, files: 3 };
 const ORDER: readonly MessageAnswer['harmless'][] = ['no', 'when', 'yes'];
 
 export interface LineAnswer {
@@ -27,9 +27,11 @@ export interface LineAnswer {
   readonly step: Step | null;
 }
 
-/** Whether the answers come before the story. */
-export function isQuestion({ evidence: { knownLines } }: Cluster): boolean {
-  return knownLines.reduce((sum, { count }) => sum + count, 0) <= PASTED_LINES;
+/** Whether the answers are shown in full. */
+export function isQuestion({ evidence: { knownLines, files } }: Cluster): boolean {
+  return (
+    files <= PASTED.files && knownLines.reduce((sum, { count }) => sum + count, 0) <= PASTED.lines
+  );
 }
 
 /** The harmful ones first. */

@@ -1,5 +1,5 @@
 /** Words an episode: a title, its effects, and one sentence on why. The rest is folded. */
-import { capitalized, inQuotes } from '../../../i18n/words';
+import { capitalized, ended, inQuotes } from '../../../i18n/words';
 import type { Tone } from '../../explain/explanation';
 import { LESSONS } from '../../explain/lessons';
 import { logBrokers } from '../../explain/messages/log-brokers';
@@ -43,7 +43,7 @@ export function describeEpisode(
   cluster: Cluster,
   zones: Zones,
 ): Draft & { readonly why: string | null; readonly checks: Diagnosis['steps'] } {
-  const { kind, time, typical, lines, blockedTopics, hang, counts, removals, shrinks } = episode;
+  const { kind, time, typical, lines, blockedTopics, hang, removals, shrinks } = episode;
   const { details, reasoning = [], ...advice } = diagnosisOf(episode, cluster, zones);
   const [why = null, ...more] = details;
   const effects = effectsOf(episode, earlier);
@@ -197,11 +197,13 @@ function effectsOf(
   const clauses = WORDED.filter((effect) => counts[effect] > 0).map((effect, index) =>
     t()[effect](counts[effect], index === 0),
   );
-  if (clauses.length === 0) return null;
+  const last = clauses.pop();
+  if (last === undefined) return null;
+  const all = clauses.length === 0 ? last : t().andClause(clauses.join(t().clauseComma), last);
   // Without their own lines, the replicas that a failed directory had taken offline cannot be told from the others.
   const before = earlier.findLast((other) => sameBrokers(other.brokers, brokers));
   const isShared = isInferred && counts.lostReplica > 0 && before?.kind === 'logDirFailed';
-  return isShared ? t().withDirectory(t().effects(clauses)) : t().effects(clauses);
+  return ended(isShared ? t().withDirectory(all) : all);
 }
 
 function isOneOutage({ kind, brokers }: Episode): boolean {
@@ -354,7 +356,7 @@ function diagnoseOutage(episode: Episode): { why: string; steps: Diagnosis['step
     why: symptoms.includes('noResponse')
       ? t().fitsNoResponse
       : episode.kind === 'outage'
-        ? t().fitsNoConnection
+        ? t().fitsAnyStop
         : t().fitsAnyOutage,
     steps: [],
   };

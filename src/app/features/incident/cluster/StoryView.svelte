@@ -23,8 +23,8 @@
 </script>
 
 <div class="story">
-  {#if isAsked}<LineAnswers {incident} />{/if}
   {#if story.cause !== null}<CauseCard cause={story.cause} />{/if}
+  {#if isAsked}<LineAnswers {incident} />{/if}
   {#if story.historyCaveats.length > 0}
     <p><ToneMark tone="warning" /> {paragraph(story.historyCaveats)}</p>
   {/if}

@@ -10,8 +10,7 @@ const BLOCK_MARKUP = /^[-+=]|(?<=^\d+)[.)](?= |$)/;
 
 /** A text on one line, with symbols in place of its control characters. */
 export function printable(text: string): string {
-  return oneLine(text.replace(/[\s\x85]+/g, ' '))
-    .replace(DIRECTION_CONTROLS, '')
+  return oneLine(text.replace(/[\s\x85]+/g, ' ').replace(DIRECTION_CONTROLS, ''))
     .replace(/\p{Noncharacter_Code_Point}/gu, '\ufffd')
     .trim();
 }

@@ -1,7 +1,6 @@
 import { counted } from '../../../../i18n/counted';
 import { number } from '../../../../i18n/format';
 import { messages } from '../../../../i18n/messages';
-import { listed } from '../../../../i18n/words';
 
 const s = (size: number): string => (size === 1 ? 's' : '');
 
@@ -123,9 +122,11 @@ export const clusterEpisodes = messages('cluster-episodes', {
     `That happens ${mayBeMore ? 'at least ' : ''}${times === 2 ? 'twice' : `${number(times)} times`}.`,
   halts: (brokers: string, size: number) => `${brokers} then shut${s(size)} down.`,
   withDirectory: (effects: string) => `Through this or the failed directory, ${effects}`,
-  effects: (clauses: readonly string[]) => `${listed(clauses)}.`,
   absent: (brokers: string, size: number) =>
     `${brokers} ${size === 1 ? 'is' : 'are'} missing when a new controller takes over`,
   fitsAbsence: 'A crash, a shutdown or a long pause of the previous controller would fit.',
   copyOldLog: 'The old leader truncates those records when it starts, so copy its log first.',
+  clauseComma: ', ',
+  andClause: (clauses: string, last: string) => `${clauses} and ${last}`,
+  fitsAnyStop: 'A crash, a shutdown, a long pause or a network fault would all fit.',
 });

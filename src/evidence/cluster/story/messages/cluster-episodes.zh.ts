@@ -92,8 +92,10 @@ export const clusterEpisodes: Translation<typeof english> = {
   repeats: (times, mayBeMore) => `这种情况${mayBeMore ? '至少' : ''}发生了 ${number(times)} 次。`,
   halts: (brokers) => `随后 ${brokers} 关闭。`,
   withDirectory: (effects) => `由于此事或之前的目录故障，${effects}`,
-  effects: (clauses) => `${clauses.join('，')}。`,
   absent: (brokers) => `新控制器接管时缺少 ${brokers}`,
   fitsAbsence: '这符合前一个控制器崩溃、关闭或长时间停顿的情况。',
   copyOldLog: '旧 leader 启动时会截断这些记录，所以请先复制它的日志。',
+  clauseComma: '，',
+  andClause: (clauses, last) => `${clauses}，${last}`,
+  fitsAnyStop: '崩溃、关闭、长时间停顿或网络故障都有可能。',
 };

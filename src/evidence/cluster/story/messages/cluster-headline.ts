@@ -11,7 +11,7 @@ const were = (count: number): string => counted(count, 'partition was', 'partiti
 export const clusterHeadline = messages('cluster-headline', {
   both: (past: string, present: string) => `${past}, and ${present}`,
 
-  twoSentences: (loss: string, rest: string) => `${loss}. ${rest}`,
+  twoSentences: (first: string, second: string) => `${first}. ${second}`,
   truncated: (offsets: number, count: number) =>
     `at least ${counted(offsets, 'offset')} of ${counted(count, 'partition')} were truncated, which may have held acknowledged records`,
   someTruncated: (count: number) =>

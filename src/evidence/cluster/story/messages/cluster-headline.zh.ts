@@ -6,7 +6,7 @@ import type { clusterHeadline as english } from './cluster-headline';
 export const clusterHeadline: Translation<typeof english> = {
   both: (past, present) => `${past}，${present}`,
 
-  twoSentences: (loss, rest) => `${loss}。${rest}`,
+  twoSentences: (first, second) => `${first}。${second}`,
   truncated: (offsets, count) =>
     `${number(count)} 个分区至少有 ${number(offsets)} 个偏移量被截断，其中可能有已确认的记录`,
   someTruncated: (count) => `${number(count)} 个分区有记录被截断，这些记录可能已被确认`,
