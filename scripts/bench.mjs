@@ -47,7 +47,7 @@ const USAGE = `npm run bench -- [options]
   --partitions    measure only several partitions against one; needs no browser
   --simulation    measure only ten minutes of a cluster, against release 0.3.0; needs no browser
   --debrief       measure only the debrief of ten minutes with three faults; needs no browser
-  --logs          measure only the log reader; needs no browser
+  --logs          measure only the log reader, against release 0.3.0; needs no browser
   --cluster       measure only the story, what-ifs and restart plan of a whole cluster; needs no browser
   --check         measure only the configuration check; needs no browser
   --against DIR   compare the page with another build of it in DIR; can be repeated.

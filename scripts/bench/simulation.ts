@@ -1,13 +1,13 @@
-// Compares the simulator and `isrscope run` with those of a release, which is taken from the git history.
-import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+// Compares the simulator and `isrscope run` with those of a release.
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { median } from 'd3';
 import { slowDiskFile } from '../../src/bench/slow-disk';
+import { RELEASE, releaseIn } from './release';
 
-const RELEASE = { name: 'Release 0.3.0', commit: 'a3a0c9c4' };
 /** The same files in every checkout. */
 const ENTRIES = {
   main: 'src/cli/main.ts',
@@ -72,23 +72,6 @@ export async function simulationTable({ root, size, build }: Options): Promise<s
   } finally {
     rmSync(work, { recursive: true, force: true });
   }
-}
-
-/** Unpacks the release's source into `folder`. Returns that folder, or none if the history lacks the release. */
-function releaseIn(root: string, folder: string): string[] {
-  const paths = ['src', 'package.json', 'tsconfig.json'];
-  const archive = spawnSync('git', ['archive', RELEASE.commit, ...paths], {
-    cwd: root,
-    maxBuffer: Infinity,
-  });
-  if (archive.status !== 0) {
-    console.error(`${RELEASE.name} is left out, because git has no commit ${RELEASE.commit} here.`);
-    return [];
-  }
-  mkdirSync(folder);
-  execFileSync('tar', ['-x'], { cwd: folder, input: archive.stdout });
-  symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
-  return [folder];
 }
 
 function sampleOf(args: readonly [folder: string, ...rest: string[]]): Sample {
