@@ -7,7 +7,7 @@ import { PartitionHistory } from '../history/changes';
 import { sourcesOf, type ClusterFacts, type Sources } from '../history/sources';
 import type { Outage, Outages } from '../history/outages';
 import { truncationsIn, type Truncation } from '../history/truncations';
-import { impactsOf, type Effect, type Impact } from './history/effects';
+import { addImpacts, type Effect, type Impact } from './history/effects';
 import { mostImportant, type ClusterHistory } from './history/episode';
 import { EpisodeBuilder } from './history/episode-builder';
 import { Faults } from './history/faults';
@@ -68,8 +68,10 @@ export class SurveyBuilder {
       position ??= this.layout.add(partition, history) ?? --this.unplaced;
       const truncations = truncationsIn(partition);
       const impacts: Impact[] = [];
-      for (const change of changes) impacts.push(...impactsOf(change, faults));
-      for (const impact of impacts.concat(otherImpacts(partition, changes.at(-1), truncations))) {
+      for (const change of changes) addImpacts(impacts, change, faults);
+      for (const impact of otherImpacts(partition, changes.at(-1), truncations))
+        impacts.push(impact);
+      for (const impact of impacts) {
         const stateIndex = firstState + impact.stateIndex;
         episodes.add(partition, position, firstState === 0 ? impact : { ...impact, stateIndex });
       }

@@ -19,10 +19,13 @@ export function partitionName({ topic, partition }: PartitionId): string {
 export function without(list: Brokers | null, other: Brokers | null): Brokers {
   // Every change of a partition asks this several times, and mostly nothing has to be copied.
   if (list === null || other === null || list === other) return NO_BROKERS;
-  let kept = 0;
-  for (const broker of list) if (!has(other, broker)) kept++;
-  if (kept === 0) return NO_BROKERS;
-  return kept === list.length ? list : list.filter((broker) => !other.includes(broker));
+  let kept: number[] | null = null;
+  for (const broker of list) {
+    if (has(other, broker)) continue;
+    if (kept === null) kept = [broker];
+    else kept.push(broker);
+  }
+  return kept === null ? NO_BROKERS : kept.length === list.length ? list : kept;
 }
 
 /** For so short a list, a loop is faster than `includes`. */

@@ -16,7 +16,8 @@ type Lists = Pick<PartitionState, 'addingReplicas' | 'removingReplicas'>;
 /** Those of one incarnation, in their order. Only the last can be running. */
 export function reassignmentsIn(partition: PartitionEvidence): ReassignmentPeriod[] {
   const logged = loggedReassignmentsIn(partition);
-  if (partition.states.length < 2) return logged;
+  if (partition.states.every(({ replicas }, index) => index === 0 || replicas === null))
+    return logged;
   return [...logged, ...inferredReassignmentsIn(partition, logged)].sort(
     (one, other) => one.from - other.from,
   );
@@ -69,8 +70,8 @@ function swapAt(partition: PartitionEvidence, index: number): ReassignmentPeriod
   if (!before?.isr || !after?.isr || after.isr.length < 2 || !isNextState(before, after, partition))
     return null;
   const adding = without(after.isr, before.isr);
-  const removing = without(before.isr, after.isr);
-  return adding.length > 0 && removing.length > 0
+  const removing = adding.length === 0 ? adding : without(before.isr, after.isr);
+  return removing.length > 0
     ? { adding, removing, from: index - 1, to: index, isCompleted: true }
     : null;
 }

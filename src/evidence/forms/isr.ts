@@ -5,11 +5,13 @@ import {
   isCutOff,
   LIST,
   matchAt,
+  numberOf,
   numberOrNull,
   PARTITION,
   partitionName,
   partitionPrefix,
   sticky,
+  type PartitionPrefix,
 } from './patterns';
 import { printedIsr } from './printed-state';
 
@@ -24,6 +26,10 @@ export const isrLines: Family = (findings, line) => {
   const synchronous = findings.details({ synchronous: true });
   const underMinIsr = findings.details({ underMinIsr: true });
   const staleVersion = findings.details({ label: 'STALE_ZK_VERSION' });
+  // The lines of one change follow each other.
+  let lastPrefix: PartitionPrefix | null = null;
+  const prefixAt = (text: string, at: number) =>
+    (lastPrefix = partitionPrefix(text, at, lastPrefix));
 
   const proposal =
     (form: 'shrinkingIsr' | 'expandingIsr'): LineReader =>
@@ -32,7 +38,7 @@ export const isrLines: Family = (findings, line) => {
       if (match === null) return false;
       const isSynchronous = match[4] === undefined;
       if (isSynchronous && isCutOff(text, PROPOSAL.lastIndex)) return false;
-      const prefix = partitionPrefix(text, at);
+      const prefix = prefixAt(text, at);
       if (prefix === null) return false;
       const report = new Report(form);
       report.writer = report.leader = prefix.broker;
@@ -53,19 +59,19 @@ export const isrLines: Family = (findings, line) => {
 
     'ISR updated'(text, at) {
       const match = matchAt(UPDATE, text, at);
-      const prefix = partitionPrefix(text, at);
+      const prefix = prefixAt(text, at);
       if (match === null || prefix === null) return false;
       const report = new Report('isrUpdated');
       report.writer = report.leader = prefix.broker;
       report.isr = match[1] ?? '';
-      report.partitionEpoch = Number(match[3] ?? match[4]);
+      report.partitionEpoch = numberOrNull(match[3] ?? match[4]);
       if (match[2] !== undefined) report.details = underMinIsr;
       findings.observe(prefix.partition, report, line);
       return true;
     },
 
     'Cached zkVersion'(text, at) {
-      const prefix = partitionPrefix(text, at);
+      const prefix = prefixAt(text, at);
       if (prefix === null || matchAt(STALE_VERSION, text, at) === null) return false;
       const report = new Report('cachedZkVersion');
       report.writer = prefix.broker;
@@ -77,7 +83,7 @@ export const isrLines: Family = (findings, line) => {
 
     'Failed to alter partition'(text, at) {
       const [, change] = matchAt(FAILED, text, at) ?? [];
-      const prefix = partitionPrefix(text, at);
+      const prefix = prefixAt(text, at);
       if (change === undefined || prefix === null) return false;
       const report = new Report('failedToAlter');
       report.writer = prefix.broker;
@@ -97,10 +103,10 @@ export function laggingReplicasIn(text: string): LaggingReplica[] {
   const replicas: LaggingReplica[] = [];
   // `matchAll` would copy the pattern for each line.
   for (let match = matchAt(LAGGING, text, 0); match !== null; match = LAGGING.exec(text)) {
-    const time = Number(match[3]);
+    const time = numberOrNull(match[3]) ?? 0;
     replicas.push({
-      broker: Number(match[1]),
-      endOffset: Number(match[2]),
+      broker: numberOf(match[1] ?? ''),
+      endOffset: numberOf(match[2] ?? ''),
       lastCaughtUpTime: time > 0 ? time : null,
     });
   }

@@ -23,7 +23,19 @@ export function partitionName(printed: string): string {
 }
 
 export function numberOrNull(digits: string | undefined): number | null {
-  return digits === undefined ? null : Number(digits);
+  return digits === undefined ? null : numberOf(digits);
+}
+
+/** The same as `Number`, but several times faster for a few digits. */
+export function numberOf(text: string): number {
+  if (text.length > 15) return Number(text);
+  let value = 0;
+  for (let at = 0; at < text.length; at++) {
+    const digit = text.charCodeAt(at) - 48;
+    if (digit < 0 || digit > 9) return Number(text);
+    value = 10 * value + digit;
+  }
+  return value;
 }
 
 const CUT_OFF = /,\s*$|,? ?(?:\.\.\.|…|\[trunc|[>$]$)|,?[ \t]+,?\d+(?:[,\s]|$)/y;
@@ -34,19 +46,28 @@ export function isCutOff(text: string, end: number): boolean {
   return CUT_OFF.test(text);
 }
 
-const PARTITION_PREFIX = sticky`(?<=\[Partition (${TOPIC}-\d{1,9}) broker=(\d+)\]:?\s+|Partition (\[${TOPIC},\d{1,9}\]) on broker (\d+):\s+)`;
+const PARTITION_PREFIX = sticky`(?<=(\[Partition (${TOPIC}-\d{1,9}) broker=(\d+)\]:?\s+|Partition (\[${TOPIC},\d{1,9}\]) on broker (\d+):\s+))`;
 const NODE_PREFIX = sticky`(?<=(?:\[(?:Broker|Controller|QuorumController) (?:id=)?(\d+)(?: epoch=\d+)?\]:?|Broker (\d+))\s+)`;
 
-/** `[Partition t-0 broker=1] `, or its form before 1.0, just before the position. */
+export interface PartitionPrefix {
+  readonly text: string;
+  readonly partition: string;
+  readonly broker: number;
+}
+
+/** `[Partition t-0 broker=1] `, or its form before 1.0, just before the position. `likely` is tried first. */
 export function partitionPrefix(
   text: string,
   at: number,
-): { readonly partition: string; readonly broker: number } | null {
+  likely: PartitionPrefix | null = null,
+): PartitionPrefix | null {
+  if (likely !== null && text.endsWith(likely.text, at)) return likely;
   const match = matchAt(PARTITION_PREFIX, text, at);
   if (match === null) return null;
   return {
-    partition: match[1] ?? partitionName(match[3] ?? ''),
-    broker: Number(match[2] ?? match[4]),
+    text: match[1] ?? '',
+    partition: match[2] ?? partitionName(match[4] ?? ''),
+    broker: numberOf(match[3] ?? match[5] ?? ''),
   };
 }
 

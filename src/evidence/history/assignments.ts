@@ -23,7 +23,7 @@ export class Assignments {
     }
     const replicas = lastAssignment(partition).replicas ?? this.isrMembers(partition, outages);
     this.last = without(replicas, this.beingAdded(states.length - 1));
-    this.sizes = states.map(() => 0);
+    this.sizes = new Array<number>(states.length).fill(0);
     for (let index = states.length - 1, size = this.last.length; index >= 0; index--) {
       const listed = states[index]?.replicas;
       if (listed) size = without(listed, this.beingAdded(index)).length;
@@ -52,11 +52,12 @@ export class Assignments {
   private isrMembers(partition: PartitionEvidence, outages: Outages): Brokers {
     const { states } = partition;
     const first = states.find(({ isr }) => isr !== null);
-    const members = new Set(first && beforeFirst(first, partition, outages).isr);
-    states.forEach(({ isr }, index) => {
-      for (const broker of this.removedBy(index)) members.delete(broker);
-      for (const broker of isr ?? NO_BROKERS) members.add(broker);
-    });
-    return [...members];
+    let members = (first && beforeFirst(first, partition, outages).isr) ?? NO_BROKERS;
+    for (let index = 0; index < states.length; index++) {
+      members = without(members, this.removedBy(index));
+      const added = without(states[index]?.isr ?? null, members);
+      if (added.length > 0) members = [...members, ...added];
+    }
+    return members;
   }
 }

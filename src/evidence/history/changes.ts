@@ -1,6 +1,6 @@
 /** The history of one partition: a change for each of its states, and between them those that outages imply. */
-import { groupBy } from '../../core/group-by';
 import {
+  NO_BROKERS,
   NO_LEADER,
   type Brokers,
   type LineForm,
@@ -54,7 +54,8 @@ export class PartitionHistory {
   private condition = UNKNOWN;
   private previous: PartitionState | undefined;
   private readonly reasons: Reasons;
-  private readonly factsAfter: ReadonlyMap<number, readonly PartitionFact[]> | null;
+  /** By the index of the next state. */
+  private readonly facts: (PartitionFact[] | undefined)[] = [];
 
   constructor(
     private readonly partition: PartitionEvidence,
@@ -63,7 +64,7 @@ export class PartitionHistory {
     const { states, facts } = partition;
     this.assignments = new Assignments(partition, sources.outages);
     this.reasons = new Reasons(sources.outages, this.assignments);
-    this.factsAfter = facts.length === 0 ? null : groupBy(facts, ({ afterState }) => afterState);
+    for (const fact of facts) (this.facts[fact.afterState + 1] ??= []).push(fact);
     for (let index = 0; index <= states.length; index++) {
       const state = states[index];
       if (isCopy(states, index)) continue;
@@ -113,7 +114,7 @@ export class PartitionHistory {
   /** Adds the changes that no state shows, up to `next` or to the end. */
   private infer(next: PartitionState | undefined, index: number): void {
     const { previous, partition, sources } = this;
-    const facts = this.factsAfter?.get(index - 1) ?? NONE;
+    const facts = this.facts[index] ?? NONE;
     const failure = facts.find(isFailedElection);
     const state = previous ?? next;
     if (state === undefined || (failure === undefined && sources.outages.all.length === 0)) return;
@@ -180,7 +181,7 @@ export class PartitionHistory {
 
   private observe(state: PartitionState, stateIndex: number): void {
     const { previous, condition: before, partition } = this;
-    const facts = this.factsAfter?.get(stateIndex - 1) ?? NONE;
+    const facts = this.facts[stateIndex] ?? NONE;
     const leader =
       state.leader ?? (before.leader === NO_LEADER && state.isr?.length ? null : before.leader);
     const former = before.leader === NO_LEADER || before.leader === leader ? null : before.leader;
@@ -230,20 +231,21 @@ export class PartitionHistory {
       leader === NO_LEADER
         ? NONE
         : (state.isr ?? (before.isr?.length && isIsrCurrent ? without(before.isr, gone) : null));
-    const left = without(before.isr, isr)
-      .filter(
-        (broker) =>
-          broker !== former &&
-          (leader !== NO_LEADER || state.isr?.includes(broker) !== true || former === null),
-      )
-      .map((broker) => this.departure(broker, searched, state, stateIndex, isByLeader));
+    const left: Movement[] = [];
+    for (const broker of without(before.isr, isr)) {
+      const isKept =
+        leader === NO_LEADER && former !== null && state.isr?.includes(broker) === true;
+      if (broker !== former && !isKept)
+        left.push(this.departure(broker, searched, state, stateIndex, isByLeader));
+    }
     if (ofFormer !== null && isFormerOut) left.push(ofFormer);
     const election = this.electionOf(state, stateIndex, leader, former !== null && !isFormerOut);
     // A broker that is elected from outside the ISR has not caught up with anyone.
     const isElectedAlone = isr?.length === 1 && leader !== before.leader && election !== 'recovery';
-    const joined = (isElectedAlone ? NONE : without(isr, before.isr)).map((broker) =>
-      this.reasons.ofReturn(broker, state, stateIndex),
-    );
+    const added = without(isr, before.isr);
+    const joined: Movement[] = [];
+    for (const broker of isElectedAlone ? NO_BROKERS : added)
+      joined.push(this.reasons.ofReturn(broker, state, stateIndex));
 
     const filled = leader === state.leader && isr === state.isr ? state : { ...state, leader, isr };
     const after = {
@@ -254,7 +256,7 @@ export class PartitionHistory {
         leader === NO_LEADER || (isr !== null && this.lacksReplica(filled, isr, stateIndex)),
       mayBeOffline: false,
     };
-    const gained = without(isr, before.isr).length;
+    const gained = added.length;
     const isSeveral = left.length + gained > 1 || (isr === null && before.isr !== null);
     const followsOutput = previous !== undefined && isFromOutput(previous);
     // A proposal's old ISR, and what a ZooKeeper controller passes on, show a rejoin only some time after it.

@@ -21,7 +21,7 @@ interface Removal {
 
 export class Reasons {
   /** Why each broker that is out of the ISR left it, and when. */
-  private readonly absent = new Map<number, { movement: Movement; time: number }>();
+  private readonly absent: { readonly movement: Movement; readonly time: number }[] = [];
   /** The outages that have changed the partition already. */
   readonly used = new Set<Outage>();
 
@@ -32,18 +32,26 @@ export class Reasons {
 
   /** The outages that keep brokers out of the ISR. */
   get absences(): Outage[] {
-    return Array.from(this.absent.values(), ({ movement }) => movement).flatMap((each) =>
+    return this.absent.flatMap(({ movement: each }) =>
       each.reason === 'outage' && each.outage.removal !== null ? each.outage : [],
     );
   }
 
   note(change: Change): void {
+    const { absent } = this;
     for (const movement of change.left) {
-      this.absent.set(movement.broker, { movement, time: change.time?.latest ?? -Infinity });
+      const at = this.positionOf(movement.broker);
+      absent[at] = { movement, time: change.time?.latest ?? -Infinity };
       if (movement.reason === 'outage') this.used.add(movement.outage);
     }
     if (change.source !== 'inferred')
-      for (const { broker } of change.joined) this.absent.delete(broker);
+      for (const { broker } of change.joined) absent.splice(this.positionOf(broker), 1);
+  }
+
+  /** In `absent`, or else its end. */
+  private positionOf(broker: number): number {
+    const at = this.absent.findIndex(({ movement }) => movement.broker === broker);
+    return at < 0 ? this.absent.length : at;
   }
 
   ofRemoval(broker: number, { time, state, stateIndex, isByLeader, before }: Removal): Movement {
@@ -53,6 +61,7 @@ export class Reasons {
       this.assignments.removedBy(stateIndex).includes(broker)
     )
       return { broker, reason: 'reassignment' };
+    if (outages.all.length === 0) return { broker, reason: isByLeader ? 'lag' : 'unknown' };
     // An outage is over for this partition once a later ISR has the broker.
     const inSyncAt = (before.time ?? -Infinity) - CLOCK_SKEW_MS;
     // A start alone may be the broker's first, unless an earlier line has it in the ISR.
@@ -94,7 +103,7 @@ export class Reasons {
     const { outages } = this;
     if (this.assignments.beingAdded(stateIndex - 1).includes(broker))
       return { broker, reason: 'reassignment' };
-    const absence = this.absent.get(broker);
+    const absence = this.absent.at(this.positionOf(broker));
     const outage =
       time === null
         ? outages.atLine(broker, lines[0]?.line ?? 0)

@@ -14,6 +14,7 @@ export interface Truncation {
 /** A truncation takes up to three lines, of which one names the broker and another proves that records were removed. */
 export function truncationsIn({ facts, states }: PartitionEvidence): Truncation[] {
   const all = facts.filter((fact) => fact.kind === 'truncation');
+  if (all.length === 0) return [];
   return all.flatMap((fact, index) => {
     const { outcome, offset, highWatermark, afterState } = fact;
     if (outcome !== 'removed' && outcome !== 'belowHighWatermark') return [];

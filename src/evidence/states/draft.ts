@@ -30,7 +30,9 @@ export interface Draft {
 
 export function cite(target: Cited, line: LineRef): void {
   if (target.lines.at(-1) === line) return;
-  if (++target.lineCount <= LIMITS.linesPerEvent) target.lines.push(line);
+  // Pushing to an empty array would reserve room for 17 lines.
+  if (++target.lineCount === 1) target.lines = [line];
+  else if (target.lineCount <= LIMITS.linesPerEvent) target.lines.push(line);
 }
 
 /** Keeps the latest states, and the latest facts that come after the first of them. */

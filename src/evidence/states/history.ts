@@ -18,7 +18,7 @@ export class History {
   private readonly draft: Draft = { states: [], facts: [], omittedStates: 0, omittedFacts: 0 };
   private consistency = new Consistency();
   /** The latest values within the current state. */
-  private lists: Lists = { ...NO_LISTS };
+  private lists = NO_LISTS;
   private time: number | null = null;
   private newStates = 0;
   private lastRow = -1;
@@ -64,8 +64,12 @@ export class History {
     const cleared = (list: Brokers | null) => (list !== null && list.length > 0 ? [] : null);
     const [elr, lastKnownElr] = [cleared(this.lists.elr), cleared(this.lists.lastKnownElr)];
     if (elr === null && lastKnownElr === null) return;
-    this.lists.elr = elr ?? this.lists.elr;
-    this.lists.lastKnownElr = lastKnownElr ?? this.lists.lastKnownElr;
+    const { lists } = this;
+    this.lists = {
+      ...lists,
+      elr: elr ?? lists.elr,
+      lastKnownElr: lastKnownElr ?? lists.lastKnownElr,
+    };
     this.note({ kind: 'detailsChanged', ...NO_LISTS, elr, lastKnownElr }, [line]);
   }
 
@@ -121,11 +125,12 @@ export class History {
   }
 
   private updateLists(state: StateDraft, seen: Observation, isNew: boolean, isLate: boolean): void {
-    if (isNew && !this.isDump) this.lists = { ...NO_LISTS };
+    if (isNew && !this.isDump) this.lists = NO_LISTS;
     if (seen.replicas === null && !this.isDump && !('elr' in seen.details)) {
       if (!('addingReplicas' in seen.details)) return;
     }
-    const { lists } = this;
+    const lists = { ...this.lists };
+    this.lists = lists;
     if (seen.replicas?.length && !this.isDump) {
       // An undated output can be from after a reassignment, so a dated list replaces its own without being a change.
       if (this.hasUndatedReplicas && seen.time !== null) state.replicas = lists.replicas = null;

@@ -27,12 +27,6 @@ export const DELETED = -2;
 /** A deposed leader's shrinks fail without a line, and after this long it may have been elected again. */
 const SAME_LEADERSHIP_MS = 5 * 60_000;
 
-const ISR_LINES = new Set<LineForm>([
-  'shrinkingIsr',
-  'expandingIsr',
-  'isrUpdated',
-  'cachedZkVersion',
-]);
 const STATELESS = new Set<LineForm>([
   'assignmentChange',
   'cachedZkVersion',
@@ -53,14 +47,16 @@ export function* logSteps(
   const rows = sortRows(inReadingOrder, placeOf);
   const answers = answersOf(store, rows);
   const states = new States();
+  let answer: Observation | null = null;
   for (let index = 0; index < rows.length; index++) {
-    const seen = store.get(rows[index] ?? 0);
+    const row = rows[index] ?? 0;
+    const seen: Observation = answer?.row === row ? answer : store.get(row);
     if (seen.proposedIsr === null) {
       yield states.step(seen, roleOf(seen), null);
       continue;
     }
     const answerRow = answers[index] ?? -1;
-    const answer = answerRow < 0 ? null : store.get(answerRow);
+    answer = answerRow < 0 ? null : store.get(answerRow);
     if (answer?.form === 'cachedZkVersion') {
       yield states.step(seen, states.last === null ? 'belief' : null, answer);
     } else if (seen.details.synchronous) {
@@ -82,11 +78,11 @@ export function commits(answer: Observation | null, proposal: Observation): bool
 /** Kafka does not always log "ISR updated" for a shrink. The leader can take back only a follower that has left. */
 function undoes(answer: Observation | null, { isr, proposedIsr, time }: Observation): boolean {
   if (answer?.form !== 'isrUpdated' || answer.isr === null || proposedIsr === null) return false;
+  if (answer.isr.length <= proposedIsr.length) return false;
   const [back, ...others] = answer.isr.filter((broker) => !proposedIsr.includes(broker));
   return (
     isr?.includes(back ?? NaN) === true &&
     others.length === 0 &&
-    answer.isr.length > proposedIsr.length &&
     (answer.time ?? 0) - (time ?? 0) <= SAME_LEADERSHIP_MS
   );
 }
@@ -97,16 +93,33 @@ function roleOf({ form, leader, isr }: Observation): Role | null {
   return STATELESS.has(form) || leader === DELETED ? null : 'plain';
 }
 
+function isIsrLine(form: LineForm): boolean {
+  return (
+    form === 'isrUpdated' ||
+    form === 'shrinkingIsr' ||
+    form === 'expandingIsr' ||
+    form === 'cachedZkVersion'
+  );
+}
+
 /** For each ISR line, the row of the same broker's next one, or -1. */
 function answersOf(store: Rows, rows: Int32Array): Int32Array {
   const answers = new Int32Array(rows.length);
-  const nextOfBroker = new Map<number | null, number>();
+  // Most lines follow one of the same broker, so the others' rows are looked up only when the broker changes.
+  let nextOfOthers: Map<number | null, number> | undefined;
+  let broker: number | null = null;
+  let next = -1;
   for (let index = rows.length - 1; index >= 0; index--) {
     const row = rows[index] ?? 0;
-    if (!ISR_LINES.has(store.form(row))) continue;
+    if (!isIsrLine(store.form(row))) continue;
     const writer = store.writer(row);
-    answers[index] = nextOfBroker.get(writer) ?? -1;
-    nextOfBroker.set(writer, row);
+    if (writer !== broker) {
+      if (next >= 0) (nextOfOthers ??= new Map()).set(broker, next);
+      broker = writer;
+      next = nextOfOthers?.get(writer) ?? -1;
+    }
+    answers[index] = next;
+    next = row;
   }
   return answers;
 }

@@ -155,20 +155,15 @@ function dumpHistory(
 }
 
 function withLines(draft: Draft, { rows }: Findings): Pick<PartitionEvidence, 'states' | 'facts'> {
-  // A state and a fact often cite the same line, and then share it.
-  const known = new Map<number, SourceLine>();
-  function lineOf(line: LineRef): SourceLine {
-    if (typeof line !== 'number') return line;
-    const source = known.get(line) ?? rows.sourceLine(line);
-    known.set(line, source);
-    return source;
-  }
+  const lineOf = (line: LineRef): SourceLine =>
+    typeof line === 'number' ? rows.sourceLine(line) : line;
+  // The draft is used up, because copying each state would take much longer.
+  for (const { lines } of draft.states) lookUp(lines, lineOf);
   return {
-    // The draft is used up, because copying each state would take much longer.
-    states: draft.states.map((state) => Object.assign(state, { lines: state.lines.map(lineOf) })),
+    states: draft.states as PartitionState[],
     facts: draft.facts.map((fact): PartitionFact => {
       const { details, time, lineCount } = fact;
-      const lines = fact.lines.map(lineOf);
+      const lines = lookUp(fact.lines, lineOf);
       const afterState = fact.afterState - draft.omittedStates;
       if (details.kind !== 'proposal')
         return Object.assign({ time, lines, lineCount, afterState }, details);
@@ -192,4 +187,9 @@ function withLines(draft: Draft, { rows }: Findings): Pick<PartitionEvidence, 's
       };
     }),
   };
+}
+
+function lookUp(lines: LineRef[], lineOf: (line: LineRef) => SourceLine): SourceLine[] {
+  for (let at = 0; at < lines.length; at++) lines[at] = lineOf(lines[at] ?? 0);
+  return lines as SourceLine[];
 }

@@ -30,7 +30,11 @@ export function replicasOf({ seen, verdict }: Step): Brokers | null {
 
 /** Sorts rows by a number, and keeps the order of equal ones. */
 export function sortRows(rows: Int32Array, keyOf: (row: number) => number): Int32Array {
-  let previous = -Infinity;
-  const isSorted = rows.every((row) => previous <= (previous = keyOf(row)));
-  return isSorted ? rows : rows.slice().sort((a, b) => keyOf(a) - keyOf(b));
+  let sorted = 0;
+  for (let previous = -Infinity; sorted < rows.length; sorted++) {
+    const key = keyOf(rows[sorted] ?? 0);
+    if (key < previous) break;
+    previous = key;
+  }
+  return sorted === rows.length ? rows : rows.slice().sort((a, b) => keyOf(a) - keyOf(b));
 }

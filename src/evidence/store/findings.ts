@@ -126,8 +126,9 @@ export class Findings {
   }
 
   observe(partition: string, report: Report, line: Line): void {
-    if (report.writer !== null && OF_SERVER_LOG.has(report.form))
-      this.symptoms.noteWriter(report.writer);
+    const { writer, form } = report;
+    if (writer !== null && writer !== this.symptoms.writer && OF_SERVER_LOG.has(form))
+      this.symptoms.noteWriter(writer);
     this.append(this.observed, partition, report, line);
   }
 

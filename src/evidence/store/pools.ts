@@ -85,8 +85,10 @@ export class Pools {
       const taken = slots[slot] ?? 0;
       if (taken === 0) return slot;
       const list = lists[taken - 1];
-      if (list?.length === length && list.every((broker, at) => broker === brokers[at]))
-        return slot;
+      if (list?.length !== length) continue;
+      let same = 0;
+      while (same < length && list[same] === brokers[same]) same++;
+      if (same === length) return slot;
     }
   }
 }

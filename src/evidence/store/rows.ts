@@ -52,6 +52,7 @@ export class Rows {
   count = 0;
   /** Whether `sourceLine` was asked for a text that is no longer stored. */
   hasLostText = false;
+  private lastLeader = -1;
   private readonly blocks: Block[] = [];
   /** The places of the files that were not read in their order. */
   private readonly movedFiles = new Map<number, number>();
@@ -68,10 +69,11 @@ export class Rows {
       floats: new Float64Array(BLOCK_ROWS * FLOATS),
     });
     const { pools } = this;
-    const { isr, replicas, proposedIsr } = report;
-    if (report.leader !== null && report.leader >= 0) pools.brokers.add(report.leader);
+    const { leader, isr, replicas, proposedIsr } = report;
+    if (leader !== null && leader >= 0 && leader !== this.lastLeader)
+      pools.brokers.add((this.lastLeader = leader));
     const isFirstQuote = isAmongFirst && !this.firstQuotes.isFull;
-    const at = (row % BLOCK_ROWS) * INTEGERS;
+    const at = (row & (BLOCK_ROWS - 1)) * INTEGERS;
     integers[at + PREVIOUS] = previous;
     integers[at + TAG] =
       (line.file << FILE_SHIFT) |
@@ -81,14 +83,14 @@ export class Rows {
       (FORM_IDS.get(report.form) ?? 0);
     integers[at + LINE] = line.number;
     integers[at + WRITER] = packed(report.writer);
-    integers[at + LEADER] = packed(report.leader);
+    integers[at + LEADER] = packed(leader);
     integers[at + EPOCH] = packed(report.leaderEpoch);
     integers[at + VERSION] = packed(report.partitionEpoch);
     integers[at + ISR] = isr === null ? -1 : pools.sortedId(isr);
     if (proposedIsr !== null) integers[at + LIST] = pools.sortedId(proposedIsr);
     else integers[at + LIST] = replicas === null ? -1 : pools.orderedId(replicas);
     integers[at + DETAILS] = report.details;
-    const floatAt = (row % BLOCK_ROWS) * FLOATS;
+    const floatAt = (row & (BLOCK_ROWS - 1)) * FLOATS;
     floats[floatAt + TIME] = line.time ?? UNKNOWN;
     floats[floatAt + OFFSET] = report.offset ?? UNKNOWN;
     floats[floatAt + HIGH_WATERMARK] = report.highWatermark ?? UNKNOWN;
@@ -150,8 +152,8 @@ export class Rows {
     const { pools } = this;
     // Looking the block up once, and not for each column, is measurably faster.
     const { integers, floats } = this.blocks[row >> BLOCK_BITS] ?? NO_BLOCK;
-    const at = (row % BLOCK_ROWS) * INTEGERS;
-    const floatAt = (row % BLOCK_ROWS) * FLOATS;
+    const at = (row & (BLOCK_ROWS - 1)) * INTEGERS;
+    const floatAt = (row & (BLOCK_ROWS - 1)) * FLOATS;
     const tag = integers[at + TAG] ?? 0;
     const list = pools.list(integers[at + LIST] ?? UNKNOWN);
     return {

@@ -16,10 +16,11 @@ export type Reported = Pick<Symptom, 'kind' | 'from' | 'until'> &
 
 /** The lines that show trouble with a broker. Those that repeat each other are one symptom. */
 export class Symptoms {
+  /** Who wrote the open file. */
+  writer: number | 'several' | null = null;
   private readonly runs: Run[] = [];
   private readonly latest = new Map<string, Run>();
   private ofWriter: { readonly reported: Reported; readonly line: SourceLine }[] = [];
-  private writer: number | 'several' | null = null;
 
   get isFull(): boolean {
     return this.runs.length + this.ofWriter.length >= LIMITS.brokerEvents;

@@ -23,6 +23,7 @@ const EXAMINED_CHARACTERS = 2000;
 const TOOL_FAILURE = /Error while executing|^[\s>]*(?:\^[CZ]|Killed|Terminated|command terminated)/;
 /** Kafka leaves some of its logs empty. Any other empty file may be that of a tool that failed. */
 const MAY_BE_EMPTY = /(?:\.(?:log|err)\b|kafkaServer\.out)[^/\\]*$|(?:^|[/\\])\.\w+$/;
+const CLOSING_PARENTHESIS = 41;
 const BLANK = /^[\s>]*$/;
 
 /** Hands each unwrapped line of one file to the reader of its keyword, and counts the lines. */
@@ -37,6 +38,7 @@ export class LineDispatcher {
   private followsToolLine = false;
   private hasElrColumns = false;
   private headerLength = 0;
+  private rowsBefore = 0;
 
   constructor(
     private readonly findings: Findings,
@@ -63,8 +65,8 @@ export class LineDispatcher {
   }
 
   /** The position of the next keyword, or the end of the text. */
-  nextKeyword(text: string, from: number): number {
-    const at = this.finder.find(text, from);
+  nextKeyword(text: string, codes: DataView, from: number): number {
+    const at = this.finder.find(text, from, codes);
     this.nextReader = this.finder.found?.value;
     return at < 0 ? text.length : at;
   }
@@ -102,14 +104,16 @@ export class LineDispatcher {
     datedBy: string | null,
     keywordAt: number,
   ) {
-    if (BLANK.test(text) || (this.held !== null && this.continueHeld(text))) return;
+    if (keywordAt < 0 && BLANK.test(text)) return;
+    if (this.held !== null && this.continueHeld(text)) return;
     const followsToolLine = this.held === 'toolLine';
     this.release();
     this.followsToolLine = followsToolLine;
     this.moveTo(text, number, time, datedBy !== null);
     this.line.datedBy = datedBy ?? text;
-    if (!text.endsWith(')') && isToolLine(text)) this.held = 'toolLine';
-    else if (endsInNumber(text)) this.held = 'message';
+    const isWhole = text.charCodeAt(text.length - 1) === CLOSING_PARENTHESIS;
+    if (!isWhole && isToolLine(text)) this.held = 'toolLine';
+    else if (!isWhole && endsInNumber(text)) this.held = 'message';
     else this.count(this.dispatch(keywordAt), false);
   }
 
@@ -194,7 +198,10 @@ export class LineDispatcher {
     const isKnown =
       isAsked && !isOfTool && knownLines.add(this.line.text, this.name, this.line.number);
     if (isRecognised) {
-      this.commands.addRecognised(this.line.text, this.line.number);
+      // Only a line that says nothing about a partition can be a part of a command.
+      if (findings.rows.count === this.rowsBefore)
+        this.commands.addSetting(this.line.text, this.line.number);
+      this.commands.end();
       findings.recognisedLines++;
       return;
     }
@@ -222,6 +229,7 @@ export class LineDispatcher {
 
   private moveTo(text: string, number: number, time: number | null, inherited: boolean): void {
     const { line } = this;
+    this.rowsBefore = this.findings.rows.count;
     line.ordinal++;
     line.number = number;
     line.text = text;

@@ -1,14 +1,17 @@
-import { lastTimeIn } from './time';
+import { timeOfStamp } from './time';
 
 /** `2025-03-04 10:15:02,123` */
 const LENGTH = 23;
 
-/** The latest time in lines of one layout. Such times sort as text, so only the latest is parsed. */
+/** The latest time in lines of one layout. */
 export class LatestStamp {
+  time: number | null = null;
   /** The line with the latest time, and the last line with any. */
   latestLine = 0;
   lastLine = 0;
-  private readonly codes = new Uint16Array(LENGTH);
+  /** The time of that last line, and the position after it. */
+  lastTime: number | null = null;
+  end = 0;
 
   /** A match of the sticky pattern ends with the time's milliseconds. */
   constructor(
@@ -16,20 +19,15 @@ export class LatestStamp {
     readonly zone: string,
   ) {}
 
-  get time(): number | null {
-    return lastTimeIn(String.fromCharCode(...this.codes));
-  }
-
   /** Returns whether the pattern matches at `start`. */
-  read(text: string, start: number, line: number): boolean {
-    const { pattern, codes } = this;
+  read(text: string, codes: DataView, start: number, line: number): boolean {
+    const { pattern } = this;
     pattern.lastIndex = start;
     if (!pattern.test(text)) return false;
-    const from = pattern.lastIndex - LENGTH;
-    let at = 0;
-    while (at < LENGTH && text.charCodeAt(from + at) === codes[at]) at++;
-    if (at < LENGTH && text.charCodeAt(from + at) > (codes[at] ?? 0)) {
-      for (; at < LENGTH; at++) codes[at] = text.charCodeAt(from + at);
+    this.end = pattern.lastIndex;
+    const time = (this.lastTime = timeOfStamp(codes, this.end - LENGTH));
+    if (this.time === null || (time ?? 0) > this.time) {
+      this.time = time;
       this.latestLine = line;
     }
     this.lastLine = line;

@@ -46,22 +46,29 @@ export class LogClock {
     this.file = findings.files.length - 1;
   }
 
-  /** A line that no reader has seen is no part of an output. Returns whether it is a routine log line. */
-  add(text: string, start: number, end: number, number: number, isPassed: boolean): boolean {
-    const mayBeJson = isPassed && text.charCodeAt(start) === BRACE;
-    if (
-      (mayBeJson && this.json.read(text, start, number)) ||
-      this.routine.read(text, start, number)
-    ) {
-      this.outputsAtStamp = this.findings.outputs.count;
-      return true;
-    }
-    const line = text.slice(start, end);
+  /** Null unless it is a routine log line. One that no reader sees is no part of an output, even as JSON. */
+  stampOf(
+    text: string,
+    codes: DataView,
+    start: number,
+    number: number,
+    isPassed: boolean,
+  ): LatestStamp | null {
+    const { json, routine } = this;
+    if (isPassed && codes.getUint8(start) === BRACE && json.read(text, codes, start, number))
+      return json;
+    return routine.read(text, codes, start, number) ? routine : null;
+  }
+
+  addRoutine(): void {
+    this.outputsAtStamp = this.findings.outputs.count;
+  }
+
+  addOther(line: string, number: number): void {
     if (startsCommand(line)) this.outputsAtStamp = -1;
-    if (this.outputsAtStamp === this.findings.outputs.count && !line.includes(':')) return false;
+    if (this.outputsAtStamp === this.findings.outputs.count && !line.includes(':')) return;
     if (!line.includes('\\n') || !isOutput(line)) this.examine(line, number);
     else for (const part of line.split('\\n')) this.examine(part, number);
-    return false;
   }
 
   end(): void {

@@ -4,6 +4,7 @@ import { hasColours, withoutColours } from '../wrappers/colours';
 import { CsvTable, mayBeCsvHeader } from '../wrappers/csv';
 import { mayHaveEscapes, withoutEntities, withoutEscapes } from '../wrappers/escapes';
 import { unwrapJson } from '../wrappers/json-line';
+import { CharCodes } from './char-codes';
 import { LineDispatcher } from './dispatcher';
 import { LineEnds, LINES_EXAMINED } from './line-ends';
 import { LogClock } from './log-clock';
@@ -29,6 +30,7 @@ export class Scanner {
   private datedBy = '';
   private readonly lineEnds: LineEnds;
   private readonly clock: LogClock;
+  private readonly codes = new CharCodes();
   private mayHaveEscapes = false;
   /** A line that is indented by a tab would continue a log line. */
   private isInLogEntry = false;
@@ -81,46 +83,61 @@ export class Scanner {
   }
 
   private scanPlain(text: string, from: number, to: number): void {
-    const { dispatcher } = this;
+    const { dispatcher, clock } = this;
     const { unread, knownLines } = this.findings;
+    const codes = this.codes.of(text);
     let keywordAt = -1;
     let alarmAt = -1;
+    let braceAt = -1;
     let passedFrom = from;
     let passedTo = from;
     for (let start = from, next: number; start < to; start = next) {
       next = text.indexOf('\n', start) + 1;
       let end = next - 1;
-      while (end > start && text.charCodeAt(end - 1) === CR) end--;
-      this.lineNumber++;
-      if (this.lineNumber <= LINES_EXAMINED)
-        this.lineEnds.add(text.slice(start, end), this.lineNumber);
+      while (end > start && codes.getUint8(end - 1) === CR) end--;
+      const number = ++this.lineNumber;
+      if (number <= LINES_EXAMINED) this.lineEnds.add(text.slice(start, end), number);
       const wantsLine = this.csv !== null || dispatcher.wantsNextLine;
-      if (keywordAt < start && !wantsLine) keywordAt = dispatcher.nextKeyword(text, start);
+      if (keywordAt < start && !wantsLine) keywordAt = dispatcher.nextKeyword(text, codes, start);
       const mayBeHeader = mayBeCsvHeader(text, start, end);
-      if (wantsLine || keywordAt < end || mayBeHeader) {
+      const isPassed = !wantsLine && keywordAt >= end && !mayBeHeader;
+      // Stack traces and "KafkaConfig values" can be most of a log's lines.
+      const continuesEntry =
+        this.isInLogEntry &&
+        codes.getUint8(start) === TAB &&
+        isLowerCase(codes.getUint8(start + 1));
+      const stamp = continuesEntry ? null : clock.stampOf(text, codes, start, number, isPassed);
+      if (!isPassed) {
         this.passed = passedFrom < passedTo ? text.slice(passedFrom, passedTo) : '';
         const line = text.slice(start, end);
-        if (mayBeHeader || this.csv !== null || line.includes('{') || this.mayHaveEscapes)
+        if (braceAt < start) braceAt = text.indexOf('{', start) >>> 0;
+        if (mayBeHeader || this.csv !== null || braceAt < end || this.mayHaveEscapes)
           this.readWrapped(line, mayBeHeader);
-        else this.readPlain(line, this.lineNumber, null, keywordAt < end ? keywordAt - start : -1);
+        else {
+          const time = stamp?.lastTime
+            ? (lastTimeIn(line, stamp.end - start) ?? stamp.lastTime)
+            : lastTimeIn(line);
+          this.readPlain(line, number, time, keywordAt < end ? keywordAt - start : -1);
+        }
         passedFrom = next;
-      } else if (!isBlank(text, start, end)) {
+      } else if (!isBlank(codes, start, end)) {
         if (alarmAt < start) alarmAt = knownLines.hasRoom ? nextAlarm(text, start) : Infinity;
         const isAsked = alarmAt < end || knownLines.isNearTop;
-        if (!isAsked || !dispatcher.passKnown(text.slice(start, end), this.lineNumber)) {
+        if (!isAsked || !dispatcher.passKnown(text.slice(start, end), number)) {
           dispatcher.pass();
-          if (unread.hasRoom) unread.add(text.slice(start, end), this.lineNumber);
+          if (unread.hasRoom) unread.add(text.slice(start, end), number);
         }
       }
-      // Stack traces and "KafkaConfig values" can be most of a log's lines.
-      if (this.isInLogEntry && text.charCodeAt(start) === TAB && isLowerCase(text, start + 1))
-        continue;
-      const isPassed = passedFrom !== next;
-      const isRoutine = this.clock.add(text, start, end, this.lineNumber, isPassed);
-      if (isPassed && !isRoutine) dispatcher.examine(text.slice(start, end), this.lineNumber);
+      if (continuesEntry) continue;
+      if (stamp !== null) clock.addRoutine();
+      else {
+        const line = text.slice(start, end);
+        clock.addOther(line, number);
+        if (isPassed) dispatcher.examine(line, number);
+      }
       this.isInLogEntry =
-        (isRoutine || (this.isInLogEntry && isException(text, start))) &&
-        text.charCodeAt(start) !== TAB;
+        (stamp !== null || (this.isInLogEntry && isException(text, start))) &&
+        codes.getUint8(start) !== TAB;
       passedTo = next;
     }
     this.passed = text.slice(passedFrom, passedTo);
@@ -153,12 +170,11 @@ export class Scanner {
       }
     } else if (this.mayHaveEscapes && mayHaveEscapes(text)) {
       for (const line of withoutEscapes(text).split('\n'))
-        this.readPlain(line, number, wrapperTime, -1);
-    } else this.readPlain(text, number, wrapperTime, -1);
+        this.readPlain(line, number, lastTimeIn(line) ?? wrapperTime, -1);
+    } else this.readPlain(text, number, lastTimeIn(text) ?? wrapperTime, -1);
   };
 
-  private readPlain(text: string, number: number, wrapperTime: number | null, keywordAt: number) {
-    const ownTime = lastTimeIn(text) ?? wrapperTime;
+  private readPlain(text: string, number: number, ownTime: number | null, keywordAt: number) {
     this.lastTime = ownTime ?? this.inheritedTime();
     this.passed = '';
     if (ownTime !== null) this.datedBy = text;
@@ -193,9 +209,8 @@ function timeOfWrapped(text: string): number | null {
   return json === null ? lastTimeIn(text) : (timeOfWrapped(json.text) ?? json.time);
 }
 
-function isLowerCase(text: string, at: number): boolean {
-  const letter = text.charAt(at);
-  return letter >= 'a' && letter <= 'z';
+function isLowerCase(code: number): boolean {
+  return code >= 97 && code <= 122;
 }
 
 function isException(text: string, start: number): boolean {
@@ -203,9 +218,9 @@ function isException(text: string, start: number): boolean {
   return EXCEPTION.test(text);
 }
 
-function isBlank(text: string, start: number, end: number): boolean {
+function isBlank(codes: DataView, start: number, end: number): boolean {
   for (let at = end - 1; at >= start; at--) {
-    const code = text.charCodeAt(at);
+    const code = codes.getUint8(at);
     if (code > SPACE && code !== QUOTE_MARK) return false;
   }
   return true;

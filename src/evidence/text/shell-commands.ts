@@ -58,9 +58,13 @@ export class ShellCommands {
     this.interpret();
   }
 
-  /** A recognised line ends the command above it. It may be the part of that command that has a setting. */
-  addRecognised(line: string, number: number): void {
+  /** A recognised line may be the part of a command that has a setting. */
+  addSetting(line: string, number: number): void {
     if (line.includes('--config')) this.add(line, number);
+  }
+
+  /** A recognised line ends the command above it. */
+  end(): void {
     if (this.lines.length > 0) this.lines = [];
     this.listsTopics = false;
   }

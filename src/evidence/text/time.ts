@@ -3,6 +3,7 @@
 // in a file of its own comes before all logs, and no change between the two is explained or counted.
 
 const MONTHS = 'JanFebMarAprMayJunJulAugSepOctNovDec';
+const ZERO = 48;
 const COLON = 58;
 const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;
@@ -19,15 +20,33 @@ const PRINTED_ZONE =
   /:\d\d:\d\d(?:[.,]\d+)?(?:(Z| ?[+-]\d\d:?\d\d|[+-]\d\d)| (UTC|MSK|[A-Z]{2,4}T|[A-Z]{3,5}(?= \d{4}$))\b)?/g;
 
 /** The last date with a year and a time of day in the text, in milliseconds with a fraction. No zone means UTC. */
-export function lastTimeIn(text: string): number | null {
+export function lastTimeIn(text: string, from = 0): number | null {
   let time: number | null = null;
   const last = text.length - 6;
-  for (let at = text.indexOf(':', 2); at >= 0 && at <= last; at = text.indexOf(':', at + 1)) {
+  for (
+    let at = text.indexOf(':', from + 2);
+    at >= 0 && at <= last;
+    at = text.indexOf(':', at + 1)
+  ) {
     if (text.charCodeAt(at + 3) !== COLON) continue;
     time = timeAt(text, at - 2) ?? time;
     at += 3;
   }
   return time;
+}
+
+/** The time of `2025-03-04 10:15:02,123`, whose digits are known to be at `at`. */
+export function timeOfStamp(codes: DataView, at: number): number | null {
+  const year = 100 * digitPair(codes, at) + digitPair(codes, at + 2);
+  const day = dayNumber(year, digitPair(codes, at + 5), digitPair(codes, at + 8));
+  if (day === null) return null;
+  const minutes = 60 * digitPair(codes, at + 11) + digitPair(codes, at + 14);
+  const ms = 10 * digitPair(codes, at + 20) + codes.getUint8(at + 22) - ZERO;
+  return day * DAY_MS + minutes * MINUTE_MS + 1000 * digitPair(codes, at + 17) + ms;
+}
+
+function digitPair(codes: DataView, at: number): number {
+  return 10 * codes.getUint8(at) + codes.getUint8(at + 1) - 11 * ZERO;
 }
 
 /**
@@ -96,8 +115,8 @@ function zoneOffsetMs(text: string, at: number): number {
 function dayNumber(year: number, month: number, day: number): number | null {
   if (!(year >= 1970 && month >= 1 && month <= 12 && day >= 1 && day <= 31)) return null;
   const years = month > 2 ? year : year - 1;
-  const leapDays = Math.floor(years / 4) - Math.floor(years / 100) + Math.floor(years / 400);
-  const dayOfYear = Math.floor((153 * ((month + 9) % 12) + 2) / 5) + day - 1;
+  const leapDays = (years >> 2) - ((years / 100) | 0) + ((years / 400) | 0);
+  const dayOfYear = (((153 * ((month + 9) % 12) + 2) / 5) | 0) + day - 1;
   return years * 365 + leapDays + dayOfYear - 719_468;
 }
 

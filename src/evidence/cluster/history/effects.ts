@@ -61,9 +61,8 @@ const OF_ELECTION: Readonly<Record<Exclude<Election, 'recovery'>, OwnCause>> = {
   move: 'leaderMove',
 };
 
-export function impactsOf(change: Change, faults: Faults): Impact[] {
+export function addImpacts(impacts: Impact[], change: Change, faults: Faults): void {
   const { before, after, left, joined, election, source, state, stateIndex } = change;
-  const impacts: Impact[] = [];
   const time = change.time?.latest ?? null;
   const lines = source === 'inferred' ? [] : state.lines;
   const add = (
@@ -110,7 +109,6 @@ export function impactsOf(change: Change, faults: Faults): Impact[] {
       add(cause === 'lag' ? 'leaderMove' : cause, ['regainedLeader'], leader);
     else add(cause, ['rejoined'], movement.broker);
   }
-  return impacts;
 }
 
 /** A broker that stops on purpose, or loses a log directory, says so at once. */

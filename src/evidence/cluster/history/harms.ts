@@ -40,14 +40,9 @@ export function addHarms(
   truncations: readonly Truncation[],
 ): void {
   const offline = periodsOf(changes, isOffline);
-  const rejections = facts.flatMap((fact) =>
-    fact.kind === 'notEnoughReplicas'
-      ? { earliest: (fact.lastTime ?? 0) - (fact.time ?? 0), latest: Infinity }
-      : [],
-  );
   const below = periodsOf(changes, ({ isBelowMinIsr }) => isBelowMinIsr).map(lengthOf);
   add(harms.offline, offline.map(lengthOf));
-  add(harms.belowMinIsr, below.length > 0 ? below : rejections);
+  add(harms.belowMinIsr, below.length > 0 ? below : rejectionsIn(facts));
   if (changes.some(({ before, after }) => before.isUnderReplicated || after.isUnderReplicated))
     harms.underReplicated.count += 1;
   if (offline.length === 0 && changes.some(({ after }) => after.mayBeOffline))
@@ -55,6 +50,12 @@ export function addHarms(
   if (truncations.length === 0) return;
   harms.truncated.count += 1;
   harms.truncated.offsets += offsetsRemovedBy(truncations);
+}
+
+function rejectionsIn(facts: PartitionEvidence['facts']): Bounds[] {
+  return facts
+    .filter((fact) => fact.kind === 'notEnoughReplicas')
+    .map(({ time, lastTime }) => ({ earliest: (lastTime ?? 0) - (time ?? 0), latest: Infinity }));
 }
 
 function add(harm: Harm, lengths: readonly Bounds[]): void {

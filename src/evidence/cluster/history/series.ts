@@ -70,10 +70,11 @@ export class SeriesBuilder {
     const timeOf = (step: number | undefined) => Math.floor((step ?? Infinity) / STEPS.length);
     const counts = { underReplicated: 0, offline: 0 };
     const periods = new Map<number, { peak: Point; last: Point }>();
-    for (const [index, step] of steps.entries()) {
-      const [name, by] = STEPS[step % STEPS.length] ?? STEPS[0];
-      counts[name] += by;
+    for (let index = 0; index < steps.length; index++) {
+      const step = steps[index] ?? 0;
       const time = timeOf(step);
+      const kind = STEPS[step - time * STEPS.length] ?? STEPS[0];
+      counts[kind[0]] += kind[1];
       if (timeOf(steps[index + 1]) === time) continue;
       const period = Math.floor(((time - from) / (to - from)) * PERIODS);
       const last = { time, ...counts };
