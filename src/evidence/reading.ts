@@ -26,6 +26,7 @@ export class Reading {
   /** Whether an input is a zip or tar file. Its members have no order, so it is skipped if the order is `asGiven`. */
   hasBundle = false;
   private readonly findings: Findings;
+  private entries: readonly PartitionRows[] = [];
 
   constructor(private readonly order: OutputOrder = []) {
     this.findings = new Findings(order);
@@ -74,7 +75,7 @@ export class Reading {
 
   /** Each partition's whole history, and the part that fits its share of the limit on states. */
   *histories(): Generator<Record<'whole' | 'share', PartitionEvidence>> {
-    const entries = partitionsOf(this.findings);
+    const entries = (this.entries = partitionsOf(this.findings));
     const allowanceOf = allowancesOf(
       Int32Array.from(entries, ({ observed, dumped }) =>
         dumped.reduce((sum, { count }) => sum + count, observed?.count ?? 0),
@@ -94,10 +95,12 @@ export class Reading {
     return this.evidenceOf(partitionsOf(this.findings));
   }
 
-  /** The whole histories of a few, by names such as `orders-0`, each after its position among all. */
+  /** The whole histories of a few, by names such as `orders-0`, each after its position among `histories`. */
   *named(names: ReadonlySet<string>): Generator<[number, PartitionEvidence]> {
-    const all = partitionsOf(this.findings);
-    const positions = [...all.keys()].filter((at) => all[at] && names.has(partitionName(all[at])));
+    const all = this.entries;
+    const positions: number[] = [];
+    for (const [at, entry] of all.entries())
+      if (names.has(partitionName(entry))) positions.push(at);
     for (const whole of this.evidenceOf(positions.flatMap((at) => all[at] ?? [])))
       yield [positions.shift() ?? 0, whole];
   }

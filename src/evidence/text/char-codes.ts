@@ -1,3 +1,5 @@
+/** A call of the encoder costs more than copying one line. */
+const SHORTEST_ENCODED = 1000;
 const utf8 = new TextEncoder();
 
 /** A text's character codes as bytes, which are read several times faster than with `charCodeAt`. 255 stands for any above. */
@@ -16,8 +18,8 @@ export class CharCodes {
       this.view = new DataView(this.bytes.buffer);
     }
     const { bytes } = this;
-    const { read, written } = utf8.encodeInto(text, bytes);
-    if (read !== length || written !== length)
+    const encoded = length < SHORTEST_ENCODED ? null : utf8.encodeInto(text, bytes);
+    if (encoded?.read !== length || encoded.written !== length)
       for (let at = 0; at < length; at++) bytes[at] = Math.min(255, text.charCodeAt(at));
     return this.view;
   }

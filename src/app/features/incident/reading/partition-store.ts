@@ -41,6 +41,8 @@ export class PartitionPacker {
   private readonly batches: Batch[] = [];
   private readonly utf8 = new TextEncoder();
   private encoder = new DeltaEncoder();
+  private group: string[] = [];
+  private groupLength = 0;
   /** One buffer serves all batches, because browsers are slow to free large ones. */
   private buffer = new Uint8Array(2 * BATCH_BYTES);
   private length = 0;
@@ -48,20 +50,15 @@ export class PartitionPacker {
   private lineCount = 0;
 
   get isBatchFull(): boolean {
-    return this.length >= BATCH_BYTES;
+    return this.length + this.groupLength >= BATCH_BYTES;
   }
 
   /** With the position of an earlier partition, it replaces that one. */
   add(evidence: PartitionEvidence, position = this.ranks.length): void {
-    if ((this.lineCount - this.firstLine) % GROUP_LINES === 0) this.encoder = new DeltaEncoder();
+    if (this.group.length === GROUP_LINES) this.endGroup();
     const line = `${JSON.stringify(this.encoder.encode(evidence))}\n`;
-    const end = this.length + BYTES_PER_UNIT * line.length;
-    if (end > this.buffer.length) {
-      const written = this.buffer.subarray(0, this.length);
-      this.buffer = new Uint8Array(end + BATCH_BYTES);
-      this.buffer.set(written);
-    }
-    this.length += this.utf8.encodeInto(line, this.buffer.subarray(this.length)).written;
+    this.group.push(line);
+    this.groupLength += line.length;
     const { topic, partition, states } = evidence;
     this.ids.push({ topic, partition });
     this.lines[position] = this.lineCount++;
@@ -69,7 +66,23 @@ export class PartitionPacker {
     this.ranks[position] = 2 * overviewOf(evidence).score + Number(states.length > 0);
   }
 
+  /** Chromium keeps something of each call of a TextEncoder until a full collection, so lines are encoded together. */
+  private endGroup(): void {
+    const text = this.group.join('');
+    const end = this.length + BYTES_PER_UNIT * text.length;
+    if (end > this.buffer.length) {
+      const written = this.buffer.subarray(0, this.length);
+      this.buffer = new Uint8Array(end + BATCH_BYTES);
+      this.buffer.set(written);
+    }
+    this.length += this.utf8.encodeInto(text, this.buffer.subarray(this.length)).written;
+    this.group = [];
+    this.groupLength = 0;
+    this.encoder = new DeltaEncoder();
+  }
+
   async endBatch(): Promise<void> {
+    this.endGroup();
     const bytes = await deflated(this.buffer.subarray(0, this.length));
     this.batches.push({ firstLine: this.firstLine, bytes });
     this.length = 0;
