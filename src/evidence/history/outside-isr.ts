@@ -36,6 +36,9 @@ export function isElectedOutsideIsr(
     ),
   ];
   if (eligible.some((brokers) => brokers?.includes(leader))) return false;
+  // A Kafka that has an ELR marks an unclean election in the new leader's own start (EL-8).
+  const hasOwnStart = after.lines.some(({ form }) => form === 'leaderStarts');
+  if (hasOwnStart && last.elr === null && states.some(({ elr }) => elr !== null)) return false;
   // Losing the leader takes a version that no broker logs, and no replica can rejoin without a leader.
   if (wasIsrDown) return true;
   // If a state may be missing in between, a rejoin is the likelier reason, unless the topic allows unclean elections.

@@ -142,6 +142,13 @@ describe('a recorded incident', () => {
     expect(episodes.find(({ kind }) => kind === 'outage')?.isLatest).toBe(false);
   });
 
+  test('takes an election from the ELR for no unclean one, but still sees a marked one', () => {
+    const headlineOf = (name: (typeof INCIDENTS)[number]) =>
+      storyOf(named(recordedIncident(name).files, /state-change/)).headline;
+    expect(headlineOf('hasty-roll')).toBe('56 partitions were offline');
+    expect(headlineOf('unclean-election')).toMatch(/^5 partitions had an unclean election/);
+  });
+
   test('contradicts the truth of another', () => {
     const { history } = storyOf(recordedIncident('long-pause').files);
     const { truth } = recordedIncident('broken-link');
