@@ -34,6 +34,9 @@ test('a client’s error is tied to its partition, or asks for its topic', async
   expect((await read(REJECTED + described('jobs', row))).stdout).toContain(
     'jobs-0 had leader 1, replicas {1, 2, 3} and the ISR {1}',
   );
+  expect((await read(REJECTED + described('jobs', row), '--markdown')).stdout).toMatch(
+    /^## Known messages.*\n\n- NOT\\?_ENOUGH\\?_REPLICAS: /m,
+  );
   const { stdout } = await read(REJECTED + described('other', row));
   expect(stdout).toMatch(/does not describe jobs-0[^]*--describe --topic 'jobs'/);
 });
@@ -61,6 +64,7 @@ test('a rejected write proves no missing follower', async () => {
   );
   expect(stdout).toMatch(/only one, and waiting will not fix that[^]*--describe --topic 'jobs'/);
   expect(stdout).not.toContain('missing follower');
+  expect(stdout).toMatch(/^NOT_ENOUGH_REPLICAS[^]*^Error processing append/m);
 });
 
 test('a failed directory is tied to the exception below it', async () => {

@@ -310,6 +310,7 @@ export const KEYWORDS = {
   AT_MIN_ISR: ['AtMinIsr', 'atminisr'],
   OFFLINE_PARTITIONS: [
     'OfflinePartitionsCount',
+    'KafkaOfflinePartitions',
     'offlinepartitionscount',
     'Leader: none',
     'Leader: -1',

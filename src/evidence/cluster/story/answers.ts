@@ -3,6 +3,7 @@ import { braces, inQuotes } from '../../../i18n/words';
 import { NO_LEADER, type ShownLine } from '../../evidence';
 import { partitionName } from '../../explain/partition';
 import { answerOf, type MessageAnswer } from '../../known-messages/answer';
+import { GENERAL } from '../../known-messages/keywords';
 import type { KnownLines } from '../../store/known-lines';
 import type { Cluster } from '../cluster';
 import type { ClusterHistory } from '../history/episode';
@@ -34,7 +35,7 @@ export function isQuestion({ evidence: { knownLines, files } }: Cluster): boolea
   );
 }
 
-/** The harmful ones first. */
+/** The harmful ones first, and among those the ones that say why. */
 export function answersIn(cluster: Cluster, { episodes }: ClusterHistory): LineAnswer[] {
   const { evidence, layout } = cluster;
   const names = new Set(evidence.knownLines.flatMap(({ partitions }) => partitions));
@@ -72,9 +73,11 @@ export function answersIn(cluster: Cluster, { episodes }: ClusterHistory): LineA
         step: stepsOf(steps, cluster, [])[0] ?? null,
       };
     })
-    .sort(
-      (one, other) => ORDER.indexOf(one.answer.harmless) - ORDER.indexOf(other.answer.harmless),
-    );
+    .sort((one, other) => rankOf(one.answer) - rankOf(other.answer));
+}
+
+function rankOf({ name, harmless }: MessageAnswer): number {
+  return 2 * ORDER.indexOf(harmless) + Number(GENERAL.has(name));
 }
 
 function stateOf(name: string, { leader, isr, replicas }: LayoutPartition): string[] {

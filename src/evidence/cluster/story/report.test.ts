@@ -31,6 +31,7 @@ test('has the story, the chart, the brokers and the plan', () => {
     '## Most likely cause',
     '## What happened',
     '## When last seen',
+    '## Known messages in the logs (1)',
     '## Brokers',
     '## Partitions that one broker or zone can take offline',
     '## Rolling restart plan',

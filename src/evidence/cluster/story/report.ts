@@ -8,12 +8,14 @@ import { timeParts } from '../../explain/time';
 import type { Cluster, Zones } from '../cluster';
 import type { ClusterHistory } from '../history/episode';
 import { restartPlan } from '../restart-plan';
+import { answersIn } from './answers';
 import { brokerTable } from './broker-table';
 import { chartOf, MARK_RADIUS } from './chart';
 import { pointName } from './findings';
 import { sentencesWithExample, type Item } from './item';
 import { clusterReport as t } from './messages/cluster-report';
 import { clusterStops } from './messages/cluster-stops';
+import { lineAnswers } from './messages/line-answers';
 import { nextSteps } from './messages/next-steps';
 import { describePlan } from './plan';
 import type { Step } from './steps';
@@ -31,6 +33,7 @@ export function reportOf(
 ): string {
   const story = storyOf(cluster, history, { zones, episodesMax: LISTED.episodes });
   const { cause, episodes, findings, omittedEpisodes, singlePoints } = story;
+  const answers = answersIn(cluster, history);
   const hasChart = story.series.length > 0;
   const section = (title: string, blocks: readonly string[]): string[] =>
     blocks.length === 0 ? [] : [`## ${title}`, ...blocks];
@@ -55,6 +58,10 @@ export function reportOf(
       ...story.caveats.map(text),
       ...findings.flatMap((item) => itemBlocks(item, '', pageUrl)),
     ]),
+    ...section(
+      lineAnswers().folded(answers.length),
+      list(answers.map(({ answer }) => t().labelled(answer.title, answer.meaning))),
+    ),
     ...section(t().brokersTitle, [
       [head, head.map(() => '---'), ...rows].map((row) => `| ${row.join(' | ')} |`).join('\n'),
     ]),
