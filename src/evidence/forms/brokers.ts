@@ -73,14 +73,14 @@ export const brokerLines: Family = (findings, line) => {
     const [, broker, epoch] = matchAt(ELECTED, text, at) ?? [];
     if (broker === undefined) return false;
     isFirstController = epoch === '1';
-    findings.brokers.noteKnown([Number(broker)]);
+    findings.brokers.noteKnown([Number(broker)], line.time);
     return true;
   };
   const readActive: LineReader = (text, at) => {
     const [, list] = matchAt(ACTIVE, text, at) ?? [];
     if (list === undefined) return false;
     const brokers = list.split(',').map(Number);
-    findings.brokers.noteKnown(brokers);
+    findings.brokers.noteKnown(brokers, line.time);
     if (!isFirstController)
       findings.brokers.addActive(brokers, findings.sourceLine('activeBrokers', line));
     findings.modes.add('zookeeper');

@@ -1,5 +1,6 @@
 import type { BrokerEvent, LiveBrokers, SourceLine } from '../evidence';
 import { LIMITS } from '../limits';
+import type { Rows } from './rows';
 
 type Kind = BrokerEvent['kind'];
 
@@ -8,6 +9,8 @@ const SAME_EVENT_MS = 10_000;
 const SAME_START_MS = 60_000;
 /** Kafka 4.4 also logs an expired session seconds after a clean stop, when the broker is already fenced. */
 const SAME_MOMENT_MS = 1000;
+/** A broker that is first named so long after a list of active brokers may be new. */
+const RETURN_MS = 10 * 60_000;
 const LIVE_LISTS = 1000;
 const ACTIVE_LISTS = 200;
 
@@ -35,13 +38,17 @@ export class BrokerLog {
 
   private readonly active: { readonly brokers: readonly number[]; readonly line: SourceLine }[] =
     [];
-  private readonly known = new Set<number>();
+  /** When each broker is first named, or infinity if only in lines without a time. */
+  private readonly known = new Map<number, number>();
+  private notedRows = 0;
 
-  /** `ofPartitions` are the brokers that any line about a partition names. */
-  constructor(private readonly ofPartitions: ReadonlySet<number>) {}
+  constructor(private readonly rows: Rows) {}
 
-  noteKnown(brokers: readonly number[]): void {
-    for (const broker of brokers) if (this.known.size < LIMITS.brokers) this.known.add(broker);
+  noteKnown(brokers: readonly number[], time: number | null): void {
+    const { known } = this;
+    for (const broker of brokers)
+      if (known.has(broker) || known.size < LIMITS.brokers)
+        known.set(broker, Math.min(known.get(broker) ?? Infinity, time ?? Infinity));
   }
 
   /** The brokers that a new ZooKeeper controller finds. */
@@ -53,7 +60,7 @@ export class BrokerLog {
   add(kind: Kind, broker: number, line: SourceLine, sessionExpired: boolean): void {
     if (this.reported.length >= LIMITS.brokerEvents) this.isFull = true;
     else this.reported.push({ kind, broker, line, sessionExpired });
-    this.noteKnown([broker]);
+    this.noteKnown([broker], line.time);
   }
 
   addLive(brokers: number[], line: SourceLine): void {
@@ -81,18 +88,7 @@ export class BrokerLog {
   events(): BrokerEvent[] {
     const events: Merged[] = [];
     const byBroker = new Map<number, Merged[]>();
-    const all = [...new Set([...this.known, ...this.ofPartitions])];
-    const absent = this.active.flatMap(({ brokers, line }) =>
-      all
-        .filter((broker) => !brokers.includes(broker))
-        .map((broker): Reported => ({
-          kind: 'zkSessionLost',
-          broker,
-          line,
-          sessionExpired: false,
-        })),
-    );
-    const inOrder = [...this.reported, ...absent].sort(
+    const inOrder = [...this.reported, ...this.absences()].sort(
       (a, b) => (a.line.time ?? 0) - (b.line.time ?? 0),
     );
     for (const { kind, broker, line, sessionExpired } of inOrder) {
@@ -125,6 +121,25 @@ export class BrokerLog {
       if (sessionExpired && isAtOnce) same.sessionExpired = true;
     }
     return events;
+  }
+
+  /** The brokers that a new controller did not find, although they belonged to the cluster. */
+  private absences(): Reported[] {
+    const { active, rows } = this;
+    if (active.length === 0) return [];
+    for (; this.notedRows < rows.count; this.notedRows++) {
+      const { time, leader, isr, replicas } = rows.get(this.notedRows);
+      const leaders = leader !== null && leader >= 0 ? [leader] : [];
+      for (const list of [leaders, isr, replicas]) this.noteKnown(list ?? [], time);
+    }
+    return active.flatMap(({ brokers, line }) =>
+      [...this.known].flatMap(([broker, since]): Reported[] => {
+        const mayBeNew = since < Infinity && since > (line.time ?? Infinity) + RETURN_MS;
+        return mayBeNew || brokers.includes(broker)
+          ? []
+          : [{ kind: 'zkSessionLost', broker, line, sessionExpired: false }];
+      }),
+    );
   }
 }
 

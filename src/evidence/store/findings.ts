@@ -51,7 +51,7 @@ export class Findings {
   readonly files: string[] = [];
   readonly rows = new Rows(this.files);
   readonly settings: Settings;
-  readonly brokers = new BrokerLog(this.rows.pools.brokers);
+  readonly brokers = new BrokerLog(this.rows);
   readonly symptoms = new Symptoms();
   readonly knownLines = new KnownLineLog();
   readonly zones = new Zones();
