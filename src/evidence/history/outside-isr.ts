@@ -3,7 +3,12 @@
 // fencing or an unfencing in the two minutes before, since that log would have the mark too.
 
 import { bisectLeft } from 'd3';
-import { NO_LEADER, type BrokerEvent, type PartitionEvidence } from '../evidence';
+import {
+  NO_LEADER,
+  type BrokerEvent,
+  type PartitionEvidence,
+  type PartitionState,
+} from '../evidence';
 import { isNextState } from '../explain/partition';
 
 /** How long before and after a broker's line about an election the controller can have logged its cause. */
@@ -36,9 +41,12 @@ export function isElectedOutsideIsr(
     ),
   ];
   if (eligible.some((brokers) => brokers?.includes(leader))) return false;
-  // A Kafka that has an ELR marks an unclean election in the new leader's own start (EL-8).
+  // A Kafka that logs an ELR marks an unclean election just before the new leader's start (EL-8). A log that also has
+  // skipped state changes was not filtered down to the starts, so it would have that mark.
   const hasOwnStart = after.lines.some(({ form }) => form === 'leaderStarts');
-  if (hasOwnStart && last.elr === null && states.some(({ elr }) => elr !== null)) return false;
+  const logsElr = ({ elr, lines }: PartitionState): boolean =>
+    elr !== null && lines.some(({ form }) => form.startsWith('skippedBecome'));
+  if (hasOwnStart && last.elr === null && states.some(logsElr)) return false;
   // Losing the leader takes a version that no broker logs, and no replica can rejoin without a leader.
   if (wasIsrDown) return true;
   // If a state may be missing in between, a rejoin is the likelier reason, unless the topic allows unclean elections.

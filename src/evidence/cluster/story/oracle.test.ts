@@ -149,6 +149,16 @@ describe('a recorded incident', () => {
     expect(headlineOf('unclean-election')).toMatch(/^5 partitions had an unclean election/);
   });
 
+  test('suspects an unclean election whose mark a filter has removed', () => {
+    const { files } = recordedIncident('unclean-election');
+    const starts = named(files, /state-change/).map(({ name, text }) => ({
+      name,
+      text: text.replace(/^(?!.*starts at leader epoch).*\n/gm, ''),
+    }));
+    const { headline } = storyOf([...starts, ...named(files, /describe-after/)]);
+    expect(headline).toMatch(/may have had an unclean election/);
+  });
+
   test('contradicts the truth of another', () => {
     const { history } = storyOf(recordedIncident('long-pause').files);
     const { truth } = recordedIncident('broken-link');
