@@ -1,6 +1,6 @@
 import type { Cluster } from '../evidence/cluster/cluster';
 import { someBrokers } from '../evidence/cluster/story/factors';
-import { mayBeDown } from '../evidence/cluster/story/plan';
+import { mayBeDown, startOrder } from '../evidence/cluster/story/plan';
 import { caveatsOf } from '../evidence/cluster/story/story';
 import {
   evidenceOf,
@@ -52,11 +52,12 @@ export function* safetyLines(cluster: Cluster, isBelowStory: boolean): Generator
         ? 'Any one broker can be restarted.'
         : `${capitalized(someBrokers(safe))} can be restarted${safe.length > 1 ? ', one at a time' : ''}.`;
   yield `\n${which} See isrscope what-if and isrscope restart-plan.`;
-  yield* mayBeDown(
-    cluster,
-    safe.filter((broker) => cluster.partitionsOn(broker).length > 0),
-  );
-  if (!isBelowStory) yield* doubts;
+  const withReplicas = safe.filter((broker) => cluster.partitionsOn(broker).length > 0);
+  // Below a story, the findings have only their titles.
+  yield* new Set([
+    ...mayBeDown(cluster, withReplicas),
+    ...(isBelowStory ? startOrder(cluster) : doubts),
+  ]);
 }
 
 function* partitionLines(partition: PartitionEvidence, cluster: ClusterEvidence) {

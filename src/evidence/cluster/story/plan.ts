@@ -121,12 +121,14 @@ export function mayBeDown(cluster: Cluster, brokers: Brokers): string[] {
 
 /** The order of starts matters where a partition without a leader has a replica that is down and out of sync. */
 export function startOrder({ layout, serving }: Cluster): string[] {
-  const atRisk = layout.partitions.filter(
-    (each) =>
-      each.leader === NO_LEADER &&
-      without(holdersOf(each), awaitedBy(each)).some((broker) => !serving.has(broker)),
-  );
+  const staleIn = (each: LayoutPartition): Brokers =>
+    without(holdersOf(each), awaitedBy(each)).filter((broker) => !serving.has(broker));
+  const offline = layout.partitions.filter(({ leader }) => leader === NO_LEADER);
+  const atRisk = offline.filter((each) => staleIn(each).length > 0);
   const awaited = ascending(atRisk.flatMap(awaitedBy));
+  const needed = new Set(offline.flatMap(awaitedBy));
+  const conflicts = ascending(atRisk.flatMap(staleIn)).filter((broker) => needed.has(broker));
+  if (conflicts.length > 0) return [t().startConflict(someBrokers(conflicts))];
   return sayOf(atRisk, (partitions) =>
     t().startOrder(partitions, awaited.length === 0 ? t().lastInSync : someBrokers(awaited)),
   );

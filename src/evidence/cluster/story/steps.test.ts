@@ -141,6 +141,27 @@ test('the last in-sync replica starts first, where another is down too', () => {
   expect(orderIn([1, 3])).toEqual([false, false]);
 });
 
+test('no broker is named first that is out of sync for another offline partition', () => {
+  const offline = (replicas: number[]) => ({
+    replicas,
+    isr: replicas.slice(1),
+    leader: null,
+    elr: null,
+  });
+  const { text } = advice(topicText('t', 1, [offline([1, 2]), offline([2, 3]), { replicas: [4] }]));
+  expect(text).toMatch(/disable them before you start any broker.* wait for broker 2,/);
+  expect(text).not.toContain('before any other replica');
+});
+
+test.each([
+  ['10:00:30', true],
+  ['15:00:00', false],
+])('a broker that first appears at %s was missing at 10:00: %s', (clock, isMissing) => {
+  const log = `[2025-03-04 10:00:00,100] INFO [Controller id=1] Currently active brokers in the cluster: Set(1, 2, 3)
+[2025-03-04 ${clock},010] INFO [Controller id=1] New broker startup callback for 4 (kafka.controller.KafkaController)\n`;
+  expect(advice(log).cause?.text.startsWith('Broker 4 is missing') ?? false).toBe(isMissing);
+});
+
 test('a restart that changed nothing is not why another broker is missing', () => {
   const lifecycle = (change: string, second: number) =>
     logged(`[BrokerServer id=1] Transition from ${change}`, second);

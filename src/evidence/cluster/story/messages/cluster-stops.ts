@@ -87,5 +87,7 @@ export const clusterStops = messages('cluster-stops', {
     'The plan considers only partitions. Check that the other brokers can take the load, and that no batch holds a majority of the KRaft controllers or ZooKeeper servers.',
   startOrder: (partitions: string, brokers: string) =>
     `For ${partitions}, start ${brokers} before any other replica. If unclean elections are enabled, one that starts earlier takes over, and acknowledged records can be lost.`,
+  startConflict: (brokers: string) =>
+    `If unclean elections are enabled, disable them before you start any broker. Some offline partitions wait for ${brokers}, but others would get an outdated leader from that start, and could lose acknowledged records.`,
   lastInSync: 'the broker that was last in sync',
 });
