@@ -167,8 +167,16 @@ function wordsFor(stop: WhatIf, { isInDoubt, layout }: Cluster, isServing: boole
     if (safe === false) return words(verdict, t().answerNo, ...reasons);
     return words(verdict, t().answerUnknown, t().worstCase, ...reasons);
   }
-  if (objections.awaited.length > 0)
-    return words('awaited', t().answerStartIt, ...sayOf(objections.awaited, t().awaitedReason));
+  if (objections.awaited.length > 0) {
+    const isOutdatedElsewhere = objections.leaderless.length > objections.awaited.length;
+    const reasons = sayOf(objections.awaited, t().awaitedReason);
+    return words(
+      'awaited',
+      t().answerStartIt,
+      ...reasons,
+      ...(isOutdatedElsewhere ? [t().disableUncleanFirst] : []),
+    );
+  }
   const needs = [
     ...sayOf(objections.leaderless, t().leaderlessReason),
     ...sayOf(objections.needed, t().neededReason),

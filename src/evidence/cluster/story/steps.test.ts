@@ -1,3 +1,4 @@
+import { adviceOn } from '../../explain/restart';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { openQuestions } from '../../explain/restart';
@@ -148,9 +149,13 @@ test('no broker is named first that is out of sync for another offline partition
     leader: null,
     elr: null,
   });
-  const { text } = advice(topicText('t', 1, [offline([1, 2]), offline([2, 3]), { replicas: [4] }]));
-  expect(text).toMatch(/disable them before you start any broker.* wait for broker 2,/);
+  const { cluster, text } = advice(
+    topicText('t', 1, [offline([1, 2]), offline([2, 3]), { replicas: [4] }]),
+  );
+  expect(text).toMatch(/Before you start any broker, make sure.* wait for broker 2,/);
   expect(text).not.toContain('before any other replica');
+  const warned = adviceOn(cluster)?.rows.filter(({ reason }) => reason.includes('disable unclean'));
+  expect(warned?.flatMap(({ brokers }) => brokers)).toEqual([2]);
 });
 
 test.each([

@@ -51,6 +51,8 @@ export const logOverview = messages('log-overview', {
   alsoNeedsMinimum: (size: number) =>
     `At best, it is safe if min.insync.replicas is ${size === 1 ? '1' : `at most ${size}`}.`,
   awaitedReason: (partitions: string) => `The election of a leader for ${partitions} waits for it.`,
+  disableUncleanFirst:
+    'It is out of sync for another offline partition, so first disable unclean elections for that topic, or acknowledged records can be lost.',
   leaderlessReason: (partitions: string) =>
     `The replicas there may be needed to end the outage of ${partitions}.`,
 });

@@ -42,5 +42,7 @@ export const logOverview: Translation<typeof english> = {
   unknownReason: '输入无法证明重启是安全的。',
   alsoNeedsMinimum: (size) => `即使在最好的情况下，也需要 min.insync.replicas 不超过 ${size}。`,
   awaitedReason: (partitions) => `${partitions} 的 leader 选举正在等待它。`,
+  disableUncleanFirst:
+    '它在另一个离线分区上不同步，所以请先为该 topic 禁用 unclean 选举，否则已确认的记录可能丢失。',
   leaderlessReason: (partitions) => `可能需要它的副本来恢复 ${partitions}。`,
 };
