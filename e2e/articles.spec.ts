@@ -179,6 +179,7 @@ for (const path of [
   'learn/',
   'learn/questions/',
   'learn/questions/why-did-my-consumers-stop/',
+  'zh/learn/questions/from-an-alert-to-its-cause/',
   'messages/',
   'zh/messages/NOT_ENOUGH_REPLICAS_AFTER_APPEND/',
 ]) {

@@ -1,5 +1,5 @@
 /** The folders of the site's articles, relative to its root. Links hold them, so they never change. */
-import type { Language } from '../i18n/messages';
+import { chosen, type Language } from '../i18n/messages';
 import { linkNameOf } from './scenario-aliases';
 
 /** The table of contents, above all articles of a language. */
@@ -22,7 +22,11 @@ export function messagePath(name: string | null, language: Language): string {
   return name === null ? index : `${index}${name}/`;
 }
 
-/** The page of a question with a longer answer, which is in English only. Null gives the list of all questions. */
+/** The id of the question that leads from an alert to its cause. */
+export const METHOD_QUESTION = 'from-an-alert-to-its-cause';
+
+/** The page of a question with a longer answer. Only the method's follows the chosen language. Null gives the list of all questions. */
 export function questionPath(id: string | null): string {
-  return `${contentsPath('en')}questions/${id === null ? '' : `${id}/`}`;
+  const language = id === METHOD_QUESTION ? chosen().language : 'en';
+  return `${contentsPath(language)}questions/${id === null ? '' : `${id}/`}`;
 }

@@ -52,7 +52,7 @@ interface Edition {
   readonly findTerms: ReturnType<typeof termFinder>;
 }
 
-/** The site as jobs that can be done in any order, one at a time. Only the course, the glossary, the legend and the known messages are translated. */
+/** The site as jobs that can be done in any order, one at a time. Only the course, the method, the glossary, the legend and the known messages are translated. */
 export async function siteJobs(): Promise<readonly (() => Promise<SitePart>)[]> {
   const reader = new Reader();
   const [chinese, english] = [await editionIn('zh', reader), await editionIn('en', reader)];
@@ -103,7 +103,7 @@ async function scenarioPages(
       const { shownIn } = answer;
       if (shownIn?.scenarioId === id) pages.push(messagePage(answer, excerptAt(shownIn.step)));
     }
-    if (edition.language === 'en') pages.push(...(await questionPages(reader, id, excerptAt)));
+    pages.push(...(await questionPages(reader, id, excerptAt)));
   }
   await reader.release();
   return { pages, previews };
@@ -147,13 +147,15 @@ async function questionPages(
   for (const question of questionGroups.flatMap(({ questions }) => questions)) {
     const step = question.shown.find((place) => place.of === 'beat');
     if (question.sections === undefined || step?.scenarioId !== scenarioId) continue;
+    const isTranslated = question.isTranslated === true;
+    if (!isTranslated && chosen().language !== 'en') continue;
     const excerpt = excerptAt(step.beat);
     const heading = {
       path: questionPath(question.id),
       title: question.ask,
       description: question.exact,
       ...playing(excerpt),
-      isTranslated: false,
+      isTranslated,
     };
     pages.push(pageOf(heading, Question, { question, known: await reader.known(), excerpt }));
   }

@@ -39,4 +39,7 @@ test('the search answers a known message, from its name or from a line of any le
     'href',
     '#/kafka/acks-and-min-isr/rejected',
   );
+
+  await fill(await byRole('searchbox'), 'OfflinePartitionsCount');
+  await expectText('search-results', /Find the cause From an alert to its cause/);
 });

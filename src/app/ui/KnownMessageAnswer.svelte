@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { MessageAnswer } from '../../evidence/known-messages/answer';
+  import { METHOD_QUESTION, questionPath } from '../../input/article-path';
   import { messageAnswer as t } from './messages/message-answer';
   import { scenarioHash } from './routes/route';
 
@@ -8,8 +9,10 @@
     readonly answer: MessageAnswer;
     /** The partition that the user's line names. */
     readonly partition?: string | null;
+    /** The way from this page to the site's root. */
+    readonly root?: string;
   }
-  const { answer, partition = null }: Props = $props();
+  const { answer, partition = null, root = './' }: Props = $props();
   const { harmless, source, shownIn } = $derived(answer);
   const verdict = $derived(
     { yes: t().harmlessYes, no: t().harmlessNo, when: t().harmlessWhen }[harmless],
@@ -32,6 +35,10 @@
       {#if at % 2 === 0}{part}{:else}<span>{part}</span>{/if}
     {/each}
   </dd>
+  {#if answer.group === 'alert'}
+    <dt>{t().methodLabel}</dt>
+    <dd><a href={root + questionPath(METHOD_QUESTION)}>{t().methodLink}</a></dd>
+  {/if}
   {#if shownIn !== null}
     <dt>{t().scenarioLabel}</dt>
     <dd>

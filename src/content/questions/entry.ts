@@ -24,10 +24,14 @@ export interface AskedQuestion {
   readonly shown: readonly Shown[];
   /** A longer answer. It gives the question a page of its own, with the figure of the first step in `shown`. */
   readonly sections?: readonly AnswerSection[];
+  /** Where its page leads after the sections. */
+  readonly next?: { readonly hash: string; readonly text: string };
+  /** Whether its texts follow the chosen language. Those of other questions are in English. */
+  readonly isTranslated?: true;
 }
 
 /** One case of a longer answer. */
-interface AnswerSection {
+export interface AnswerSection {
   readonly title: string;
   readonly text: string;
   /** The names of the known messages by which one recognizes this case. */

@@ -1,4 +1,67 @@
-import { beat, comparison, type QuestionGroup } from './entry';
+import { drillMethod as t } from '../../drills/messages/drill-method';
+import { METHOD_ID, METHOD_STEPS, textsOf, type MethodStep } from '../../drills/method';
+import {
+  beat,
+  comparison,
+  type AnswerSection,
+  type AskedQuestion,
+  type QuestionGroup,
+} from './entry';
+
+const LINKS_OF_STEP: Record<MethodStep, Pick<AnswerSection, 'messages' | 'shown'>> = {
+  silent: {
+    messages: ['BROKER_FENCED', 'OFFLINE_PARTITIONS'],
+    shown: [beat('dead-follower', 'fenced')],
+  },
+  restarted: { messages: ['CONTROLLED_SHUTDOWN', 'FENCED_BROKER_COUNT'], shown: [] },
+  directory: {
+    messages: ['LOG_DIRECTORY_FAILED', 'OFFLINE_LOG_DIRECTORIES'],
+    shown: [beat('disk-failure', 'offline')],
+  },
+  missing: {
+    messages: ['SHRINKING_ISR', 'UNDER_REPLICATED_PARTITIONS', 'REPLICA_MAX_LAG'],
+    shown: [beat('slow-disk-flapping', 'out again')],
+  },
+  settings: {
+    messages: ['UNDER_MIN_ISR', 'REASSIGNMENT_STILL_IN_PROGRESS'],
+    shown: [beat('more-than-there-are', 'accepted')],
+  },
+};
+
+/** Its sections are the drills' hints. The getters read them in the language that is chosen at the time. */
+const method: AskedQuestion = {
+  id: METHOD_ID,
+  isTranslated: true,
+  get ask() {
+    return t().title;
+  },
+  get belief() {
+    return t().belief;
+  },
+  verdict: 'wrong',
+  get exact() {
+    return t().summary;
+  },
+  keywords: [
+    'alert',
+    'on call',
+    'runbook',
+    'troubleshooting',
+    'root cause',
+    'ReassigningPartitions',
+  ],
+  covers: [],
+  shown: [beat('follower-leaves-the-isr', 'metrics')],
+  get sections() {
+    return METHOD_STEPS.map((step, index) => {
+      const { question, advice } = textsOf(step);
+      return { title: `${index + 1}. ${question}`, text: advice, ...LINKS_OF_STEP[step] };
+    });
+  },
+  get next() {
+    return { hash: '#/drills', text: t().practice };
+  },
+};
 
 /** Questions whose answers have several cases, and so a page each. */
 export const operatingQuestions: readonly QuestionGroup[] = [
@@ -6,6 +69,7 @@ export const operatingQuestions: readonly QuestionGroup[] = [
     id: 'operating',
     title: 'Symptoms and settings',
     questions: [
+      method,
       {
         id: 'why-did-my-consumers-stop',
         ask: 'Why did my consumers stop?',

@@ -1,5 +1,9 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { METHOD_ID, METHOD_STEPS, textsOf } from '../../drills/method';
 import { KEYWORDS } from '../../evidence/known-messages/keywords';
+import { loadLanguage } from '../../i18n/load';
+import { choose, ENGLISH } from '../../i18n/messages';
+import { questionPath } from '../../input/article-path';
 import { nonStandardWording } from '../../i18n/testing/dialect';
 import { openTrack } from '../../models/load';
 import { lessonStepsOf } from '../../lessons/check';
@@ -61,6 +65,22 @@ describe('the questions', () => {
     for (const id of ids) expect(id).toMatch(/^[a-z0-9-]+$/);
   });
 
+  it.each([
+    ['en', 'learn/', 'From an alert to its cause'],
+    ['zh', 'zh/learn/', '从告警到原因'],
+  ] as const)('have the drills’ hints as a page in %s', async (language, book, title) => {
+    choose(await loadLanguage(language));
+    onTestFinished(() => {
+      choose(ENGLISH);
+    });
+    expect(questions.find(({ id }) => id === METHOD_ID)).toMatchObject({
+      ask: title,
+      sections: METHOD_STEPS.map((step) => ({ text: textsOf(step).advice })),
+      next: { hash: '#/drills' },
+    });
+    expect(questionPath(METHOD_ID)).toBe(`${book}questions/${METHOD_ID}/`);
+  });
+
   it('use standard terms', () => {
     const texts = [
       ...questionGroups.map(({ title }) => title),
@@ -71,8 +91,8 @@ describe('the questions', () => {
   });
 
   it('are asked and answered in short texts', () => {
-    for (const { ask, belief, exact } of questions) {
-      expect(ask).toMatch(/[?]( |$)/);
+    for (const { id, ask, belief, exact } of questions) {
+      expect(ask).toMatch(id === METHOD_ID ? /^From an alert to its cause$/ : /[?]( |$)/);
       for (const text of [ask, belief, exact]) {
         expect(text.length, text).toBeLessThanOrEqual(300);
         expect(text).not.toMatch(/!|\s\s|["']/);

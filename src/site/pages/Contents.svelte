@@ -4,6 +4,8 @@
   import { common } from '../../app/ui/messages/common';
   import { contentTitle } from '../../app/ui/routes/content-pages';
   import { COURSE_PARTS, partOf } from '../../content/course/order';
+  import { drillMethod } from '../../drills/messages/drill-method';
+  import { METHOD_QUESTION, questionPath } from '../../input/article-path';
   import type { LibraryEntry } from '../../worker/protocol/library';
   import { articleOfEntry, messageAt } from '../links';
   import { site as t } from '../messages/site';
@@ -40,6 +42,7 @@
     <li><a href="#/glossary">{contentTitle('glossary')}</a></li>
     <li><a href="#/legend">{common().legend}</a></li>
     <li><a href="#/questions">{contentTitle('questions')}</a></li>
+    <li><a href={root + questionPath(METHOD_QUESTION)}>{drillMethod().title}</a></li>
     <li><a href={root + messageAt(null)}>{t().messagesTitle}</a></li>
   </ul>
 

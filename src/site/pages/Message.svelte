@@ -25,7 +25,7 @@
     <span class="visually-hidden">{t().exampleHeading}</span>
     <samp lang={foreign('en')}>{answer.example}</samp>
   </p>
-  <KnownMessageAnswer {answer} />
+  <KnownMessageAnswer {answer} {root} />
   {#if excerpt !== null}<ArticleExcerpt {root} {excerpt} />{/if}
 </AnswerLayout>
 

@@ -44,6 +44,9 @@
       </ul>
     {/if}
   {/each}
+  {#if question.next !== undefined}
+    <p class="next"><a href={question.next.hash}>{question.next.text}</a></p>
+  {/if}
   <ArticleExcerpt {root} {excerpt} />
 </AnswerLayout>
 
@@ -51,6 +54,10 @@
   .answer {
     padding-left: 16px;
     border-left: 4px solid var(--accent);
+    font-weight: 600;
+  }
+  .next {
+    margin-top: 32px;
     font-weight: 600;
   }
   li {

@@ -52,21 +52,22 @@
           <p><InlineText text={meaning} /></p>
         </AnswerRow>
       {:else if result.kind === 'question'}
-        {@const { id, ask, belief, verdict, exact, sections } = result.question}
+        {@const { id, ask, belief, verdict, exact, sections, isTranslated } = result.question}
+        {@const lang = isTranslated ? undefined : foreign('en')}
         <AnswerRow
           label={t().questionLabel}
           title={ask}
-          lang={foreign('en')}
+          {lang}
           href={sections === undefined ? hashOf('questions', id) : `./${questionPath(id)}`}
         >
           {#if verdict === 'right'}
-            <p lang={foreign('en')}>{belief} {exact}</p>
+            <p {lang}>{belief} {exact}</p>
           {:else}
             <p>
               <b>{verdict === 'loose' ? t().incompleteBeliefLabel : t().wrongBeliefLabel}</b>
-              <span lang={foreign('en')}>{belief}</span>
+              <span {lang}>{belief}</span>
             </p>
-            <p><b>{t().exactAnswerLabel}</b> <span lang={foreign('en')}>{exact}</span></p>
+            <p><b>{t().exactAnswerLabel}</b> <span {lang}>{exact}</span></p>
           {/if}
         </AnswerRow>
       {:else}

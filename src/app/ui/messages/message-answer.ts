@@ -9,6 +9,8 @@ export const messageAnswer = messages('message-answer', {
   harmlessNo: 'No.',
   harmlessWhen: 'It depends.',
   checkLabel: 'Check first',
+  methodLabel: 'Find the cause',
+  methodLink: 'From an alert to its cause',
   sourceLabel: 'Source',
   sourceLink: (file: Value, version: Value) => `${file} in Kafka ${version}`,
   scenarioLabel: 'Scenario',

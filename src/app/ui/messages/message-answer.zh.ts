@@ -9,6 +9,8 @@ export const messageAnswer: Translation<typeof english> = {
   harmlessNo: '有害。',
   harmlessWhen: '视情况而定。',
   checkLabel: '先检查',
+  methodLabel: '查找原因',
+  methodLink: '从告警到原因',
   sourceLabel: '源码',
   sourceLink: (file, version) => `Kafka ${version} 中的 ${file}`,
   scenarioLabel: '场景',

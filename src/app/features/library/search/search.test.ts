@@ -244,3 +244,23 @@ test.each([
 ])('“%s” leads to lesson 1', (query) => {
   expect(found(query)[0]).toBe('leader-and-followers');
 });
+
+test.each([
+  'From an alert to its cause',
+  'runbook',
+  'ReassigningPartitions > 0',
+  '从告警到原因',
+  'UnderReplicatedPartitions > 0 for 30 s on broker 2',
+  'kafka.server:type=ReplicaManager,name=UnderMinIsrPartitionCount 4',
+  'kafka_controller_kafkacontroller_offlinepartitionscount{instance="kafka-2:9404"} 5',
+  '[FIRING:1] KafkaReplicasOutOfSync prod-eu (severity=critical team=platform)',
+  'ALARM: "msk-prod-urp" in EU (Ireland)',
+])('“%s” finds the method first', (query) => {
+  expect(found(query).find((id) => !id.startsWith('left-out:'))).toBe(
+    'question:from-an-alert-to-its-cause',
+  );
+});
+
+test.each(['acks=1', 'min.insync.replicas > 2'])('“%s” is not taken for an alert', (query) => {
+  expect(found(query)).not.toContain('question:from-an-alert-to-its-cause');
+});

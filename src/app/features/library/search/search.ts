@@ -1,4 +1,5 @@
 import type { QuestionGroup } from '../../../../content/questions/entry';
+import { METHOD_QUESTION } from '../../../../input/article-path';
 import type { LibraryEntry } from '../../../../worker/protocol/library';
 import type { TermPart } from '../../../ui/glossary/glossary';
 import {
@@ -47,6 +48,9 @@ const INTRODUCTORY: ReadonlySet<string> = new Set(
 );
 /** An error name or a config key, of which a part means something else. */
 const ONE_NAME = /^\s*[\w.-]+\s*$/;
+/** An alert as monitoring systems word it, a metric's full name, or a metric above a threshold. Its labels would mislead the ranking. */
+const PASTED_ALERT =
+  /\b(?:FIRING|ALARM|alertname)\b|\[(?:Firing|Triggered|Alerting)|\bkafka[._](?:server|controller|cluster|log)[:_]|[a-z][A-Z]\w{1,60} ?(?:>=?|is above) ?\d/;
 /** A KIP or an issue. The historical scenarios are the ones that show what it changed. */
 const PROPOSAL = /^(?:kip|kafka)\d/;
 const HISTORY_FACTOR_FOR_PROPOSAL = 1.8;
@@ -56,6 +60,7 @@ export class Search {
   private readonly ranking: Ranking<SearchDocument>;
   private readonly speller: Speller;
   private readonly firstLesson: readonly Findable[];
+  private readonly method: readonly Findable[];
   private readonly leftOut: readonly LeftOutSubject[];
 
   constructor({ entries, glossary, questions, leftOut }: SearchSources) {
@@ -75,6 +80,9 @@ export class Search {
       .map(({ found }) => found)
       .filter((found) => found.kind === 'scenario' && found.entry.group === 'course')
       .slice(0, 1);
+    this.method = documents
+      .map(({ found }) => found)
+      .filter((found) => found.kind === 'question' && found.question.id === METHOD_QUESTION);
   }
 
   /** The legend, the subjects that the query names and the model leaves out, the terms that it asks for, then the best matches. */
@@ -105,7 +113,10 @@ export class Search {
     );
     // Whoever looks up an error name, a config key or a KIP wants every scenario that is tagged with it.
     const matches = [...asked, ...definitions, ...further, ...(asksForDefinition ? [] : tagged)];
-    const introduction = asksForIntroduction(query) ? this.firstLesson : [];
+    const introduction = [
+      ...(asksForIntroduction(query) ? this.firstLesson : []),
+      ...(PASTED_ALERT.test(query) ? this.method : []),
+    ];
     return [
       ...(asksAboutAppearance(query)
         ? [{ kind: 'legend' as const, found: legendEntriesFor(query) }]
