@@ -22,6 +22,10 @@ const sections = (): Readonly<Record<string, readonly Definition[]>> => ({
     ...constants('src/files/share-code.ts', 'SHARE_CODE_MAX', 'SHARED_BYTES_MAX'),
     ...constants('src/app/features/video/export/plan.ts', 'VIDEO_MS_MAX', 'GIF_MS_MAX'),
   ],
+  'Drills and homework': [
+    ...membersOf(declaration('src/drills/attempt.ts', 'DRILL_LIMITS')),
+    ...membersOf(declaration('src/files/homework-format.ts', 'HOMEWORK_LIMITS')),
+  ],
   'Reading logs': [
     ...membersOf(declaration('src/evidence/limits.ts', 'LIMITS')),
     ...constants('src/cli/read-text.ts', 'RANKED_PARTITIONS'),
