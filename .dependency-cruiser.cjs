@@ -22,6 +22,8 @@ const MODEL_FRONT = [
 ];
 /** What the page may know of the configuration check. The search itself brings the model's rules along. */
 const CHECK_FRONT = '^src/check/((link-)?settings[.]ts$|(result|uncertainty)[.]ts$|settings-text/)';
+/** What the page may know of drills. Their simulation brings the model's rules along. */
+const DRILLS_FRONT = '^src/drills/(?!simulation/)';
 /** What the log reader uses of the settings reader: whole files, and single lines of a log. */
 const SETTINGS_READER =
   '^src/check/settings-text/(findings|configured|syntax/(assignments|targets))[.]ts$';
@@ -33,12 +35,14 @@ const PAGE = [
   ...BASE,
   src('rpc', 'engine', 'lessons', 'files', 'evidence'),
   ...MODEL_FRONT,
+  DRILLS_FRONT,
   ...SVELTE,
 ];
 /** Pure functions from data to what is drawn may import no Svelte and no state. */
 const PURE = [
   src('core', 'engine', 'i18n', 'evidence', 'app/ui/layout'),
   ...MODEL_FRONT,
+  DRILLS_FRONT,
   MESSAGES,
   D3,
   MOTION,
@@ -50,8 +54,10 @@ const FEATURE_EDGES = {
   article: ['try-it'],
   chapter: ['library'],
   compare: ['configuration', 'present', 'reference', 'share'],
+  drills: ['library'],
   editor: ['configuration', 'sandbox'],
   home: ['library'],
+  homework: ['drills', 'lesson', 'library'],
   library: ['editor', 'playlists'],
   'open-files': ['editor', 'incident', 'playlists'],
   pictures: ['playlists', 'present', 'try-it'],
@@ -84,6 +90,7 @@ const WORKER_FOLDERS = [
   'lessons',
   'links',
   'compare',
+  'drills',
 ];
 
 // path: who; except: part of it that has another row; self: what counts as its own, if not `path`;
@@ -102,11 +109,20 @@ const TABLE = [
   },
   { name: 'model-table', path: '^src/models/[^/]+$', may: [...BASE, src('engine', 'models')] },
   { name: 'lessons', path: src('lessons'), may: [...BASE, src('models')] },
-  { name: 'content', path: src('content'), may: [src('core', 'i18n', 'models', 'lessons')] },
+  {
+    name: 'content',
+    path: src('content'),
+    may: [src('core', 'i18n', 'models', 'lessons'), DRILLS_FRONT],
+  },
+  {
+    name: 'drills',
+    path: src('drills'),
+    may: [...BASE, src('models/kafka', 'evidence/log-lines')],
+  },
   {
     name: 'files',
     path: src('files'),
-    may: [...BASE, src('models', 'lessons', 'evidence'), npm('jsonc-parser')],
+    may: [...BASE, src('models', 'lessons', 'evidence'), DRILLS_FRONT, D3, npm('jsonc-parser')],
   },
   {
     name: 'check',
@@ -129,7 +145,7 @@ const TABLE = [
     path: src('worker'),
     may: [
       ...BASE,
-      src('rpc', 'engine', 'lessons', 'content', 'files', 'check'),
+      src('rpc', 'engine', 'lessons', 'content', 'files', 'check', 'drills'),
       src('evidence/reproduce', 'models/common'),
       '^src/models/(index|load|config-forms|command-schema)[.]ts$',
       npm('idb-keyval'),
@@ -141,7 +157,7 @@ const TABLE = [
     may: [
       ...BASE,
       src('engine', 'models', 'lessons', 'content', 'files', 'evidence', 'check', 'worker'),
-      src('rpc', 'simulate'),
+      src('rpc', 'simulate', 'drills'),
     ],
     node: true,
   },

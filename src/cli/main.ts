@@ -59,6 +59,16 @@ const SUBCOMMANDS: Readonly<Record<string, Row>> = {
     hasVerdict: true,
     load: () => import('./restart-plan'),
   },
+  drill: {
+    usage: '--list | ID --out DIR [options]',
+    summary: 'Write the logs and metrics of an on-call drill',
+    load: () => import('./drill'),
+  },
+  grade: {
+    usage: 'FILE...',
+    summary: 'Replay a class’s homework links and print a CSV',
+    load: () => import('./grade'),
+  },
   record: {
     usage: '[FILE|LINK|SCENARIO...] [options]',
     summary: 'Record videos',

@@ -58,6 +58,7 @@ type Handlers = {
 // A lesson's first frame needs none of these.
 const lessons = () => loaded(import('./lessons/requests'));
 const faultEdits = () => loaded(import('./runs/edit-fault'));
+const drills = () => loaded(import('./drills/requests'));
 const home = () => loaded(import('./home/requests'));
 const links = () => loaded(import('./links/requests'));
 export const tryIts = () => loaded(import('./try-it/requests'));
@@ -190,6 +191,16 @@ export const handlers: Handlers = {
   preview: whenIdle(query(previewResponse)),
   outcome: query(outcomeResponse),
   nextEvent: query(nextEventResponse),
+  drillScreen: lazy(async () => (await drills()).drillScreen),
+  drillVerdict: lazy(async () => (await drills()).drillVerdict),
+  openDrillRun: opening(async (context, params) => (await drills()).openDrillRun(context, params)),
+  frameAtTime: lazy(async () => (await drills()).frameAtTime),
+  challengeMoves: lazy(async () => (await drills()).challengeMoves),
+  openChallengeRun: opening(async (context, params) =>
+    (await drills()).openChallengeRun(context, params),
+  ),
+  submission: lazy(async () => (await drills()).submission),
+  grades: lazy(async () => (await drills()).grades),
   comparisons: queued(async (context) => (await context.loadComparisons()).list()),
   openComparison: queued(async (context, params) => (await context.loadComparisons()).open(params)),
   comparedHighlights: queued(async (context, params) =>

@@ -63,12 +63,16 @@ const ONLY_PARTITION = { topic: 'orders', partition: 0 };
 /** Midnight on 1 January 2025, so that a line's time of day is the run's clock. */
 const ORIGIN_MS = 1_735_689_600_000;
 
-/** How the lines name the scene's partition. The topic's id is made up from its name: 16 bytes in URL-safe Base64. */
+/** How the lines name the scene's partition. */
 export function namesOf(scene: Scene) {
   const { topic, partition: number } = splitPartitionName(scene.partition ?? '') ?? ONLY_PARTITION;
+  return { topic, number, topicId: topicIdOf(topic), name: `${topic}-${number}` };
+}
+
+/** A topic's id is made up from its name: 16 bytes in URL-safe Base64. */
+export function topicIdOf(topic: string): string {
   const bytes = `${topic}-topic-id`.padEnd(16, '!').slice(0, 16);
-  const topicId = btoa(bytes).slice(0, 22).replaceAll('+', '-').replaceAll('/', '_');
-  return { topic, number, topicId, name: `${topic}-${number}` };
+  return btoa(bytes).slice(0, 22).replaceAll('+', '-').replaceAll('/', '_');
 }
 
 /** The made-up path of a broker's log directory. */

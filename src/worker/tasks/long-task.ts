@@ -45,6 +45,17 @@ export async function runAsTask<Result>(
   }
 }
 
+/** Runs a part of a task that must not report a progress of its own. */
+export async function withoutPauses<Result>(work: () => Promise<Result>): Promise<Result> {
+  const task = running;
+  running = null;
+  try {
+    return await work();
+  } finally {
+    running = task;
+  }
+}
+
 /** Cheap enough to ask after every command. */
 export function isPauseDue(): boolean {
   return running !== null && performance.now() >= running.pauseAtMs;

@@ -1,6 +1,5 @@
 /** A seeded run of the Kafka model with known faults, as the files that its operator would have. */
 import type { Command } from '../../../core/command';
-import { viewOfPartition } from '../../../core/model';
 import { takeStep, type StepFrame } from '../../../core/step';
 import { defined } from '../../../core/testing/defined';
 import { concerns } from '../../../engine/situations';
@@ -12,8 +11,8 @@ import type { KafkaState } from '../../../models/kafka/state';
 import { partitionOf, scopedTo } from '../../../models/kafka/topics/scope';
 import { GENERATIONS, type GenerationName } from '../../../models/kafka/versions';
 import { timeParts } from '../../explain/time';
-import { textOf, wallClockMs, type Scene } from '../../log-lines/line';
-import { logLinesOf, UNLOGGED } from '../../log-lines/log-lines';
+import { linesOfFrame } from '../../log-lines/frame-lines';
+import { wallClockMs } from '../../log-lines/line';
 import type { NamedText } from '../../read-evidence';
 import { seededRandom, topicText } from '../cluster-text';
 import type { TrueFault, TrueState, Truth } from './truth';
@@ -144,7 +143,6 @@ function configOf(version: GenerationName, seed: number): KafkaConfig {
     })),
     behaviour: GENERATIONS[version],
     startAtRest: true,
-    // A broker logs metadata that changes no leader, and a fetch that fails again.
     showRoutine: true,
     ...(Number.parseFloat(version) >= 3.7 && { logDirs: [2, 2, 2, 2] }),
   };
@@ -179,14 +177,12 @@ class Recorder {
 
   run(command: Command | null): void {
     for (const frame of takeStep(kafka, this.state, this.step++, command)) {
-      const { event } = frame;
-      const isSilent =
-        event.type === 'Routine'
-          ? event.what !== 'metadataApplied' && event.what !== 'fetchFailedAgain'
-          : UNLOGGED.has(event.type);
-      if (!isSilent)
-        for (const index of PARTITIONS.keys())
-          if (concerns(event, index)) this.record(frame, index);
+      const { version, startMs } = this;
+      const run = { model: kafka, version, startMs, names: PARTITIONS.map(({ name }) => name) };
+      for (const { node, file, text } of linesOfFrame(run, this.state, frame))
+        this.write(`${typeof node === 'number' ? `broker-${node}` : node}/${file}`, text);
+      for (const index of PARTITIONS.keys())
+        if (concerns(frame.event, index)) this.record(frame, index);
       this.state = frame.state;
     }
   }
@@ -244,21 +240,6 @@ class Recorder {
   }
 
   private record({ event, state }: StepFrame<KafkaState>, index: number): void {
-    const [earlier, { version, startMs }] = [this.state, this];
-    const scene: Scene = {
-      event,
-      get before() {
-        return viewOfPartition(kafka, earlier, index);
-      },
-      after: viewOfPartition(kafka, state, index),
-      version,
-      startMs,
-      partition: PARTITIONS[index]?.name,
-    };
-    for (const line of logLinesOf(scene).lines) {
-      const folder = typeof line.node === 'number' ? `broker-${line.node}` : line.node;
-      this.write(`${folder}/${line.file}`, textOf(line, scene));
-    }
     const time = this.timeOf(state.nowMs);
     if (event.type === 'ClusterOpened' || event.type === 'PartitionChanged') {
       const { leader, isr } =
@@ -279,7 +260,6 @@ class Recorder {
         this.truncated[index]?.add(offset);
   }
 
-  /** An event of a whole broker has the same line for every partition. */
   private write(file: string, text: string): void {
     this.files.set(file, (this.files.get(file) ?? new Set<string>()).add(text));
   }

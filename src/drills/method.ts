@@ -1,0 +1,44 @@
+/** The questions that lead from an alert to its cause, in their order. */
+import { groupBy } from '../core/group-by';
+import type { BrokerId } from '../core/ids';
+import { brokersNamed, paragraph, series } from '../i18n/words';
+import { drillMethod as t } from './messages/drill-method';
+import type { Findings } from './report';
+
+/** Of the method's page among the questions. */
+export const METHOD_ID = 'from-an-alert-to-its-cause';
+
+export const METHOD_STEPS = ['silent', 'restarted', 'directory', 'missing', 'settings'] as const;
+
+export type MethodStep = (typeof METHOD_STEPS)[number];
+
+export function textsOf(step: MethodStep): { readonly question: string; readonly advice: string } {
+  return { question: t()[`${step}Question`], advice: t()[`${step}Advice`] };
+}
+
+/** What one run answers to a question. */
+export function answerTo(step: MethodStep, findings: Findings): string {
+  const either = (brokers: readonly BrokerId[], none: string, some: (named: string) => string) =>
+    brokers.length === 0 ? none : some(brokersNamed(brokers));
+  switch (step) {
+    case 'silent':
+      return either(findings.silent, t().allReport, t().someSilent);
+    case 'restarted':
+      return either(findings.restarted, t().noneRestarted, t().someRestarted);
+    case 'directory':
+      return either(findings.withOfflineDirectory, t().noDirectory, t().someDirectory);
+    case 'missing': {
+      const sentences = Array.from(
+        groupBy(findings.missing, ({ leader }) => leader),
+        ([leader, pairs]) =>
+          t().leaderMisses(leader, brokersNamed(pairs.map(({ follower }) => follower).sort())),
+      );
+      return paragraph(sentences.sort()) || t().noneMissing;
+    }
+    case 'settings':
+      if (findings.tooSmall.length > 0) return t().tooSmall(series(findings.tooSmall));
+      return findings.reassigning.length > 0
+        ? t().moving(series(findings.reassigning))
+        : t().noSetting;
+  }
+}

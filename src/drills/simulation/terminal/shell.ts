@@ -1,0 +1,74 @@
+/** Runs one line: a program, perhaps followed by `| grep TEXT` or `> FILE`. */
+import { series } from '../../../i18n/words';
+import { drillTerminal as t } from '../../messages/drill-terminal';
+import { kafkaConfigs } from './configs';
+import { kafkaLeaderElection } from './leader-election';
+import { kafkaLogDirs } from './log-dirs';
+import { repair, systemctl } from './machines';
+import { fileCalled, plainName, TerminalError, type Host, type Program } from './program';
+import { kafkaReassignPartitions } from './reassign-partitions';
+import { kafkaTopics } from './topics';
+
+const SLEEP_MAX_S = 300;
+/** Characters of a file, so that no line can double what the one before wrote. */
+const FILE_MAX = 10_000;
+
+const PROGRAMS: Readonly<Record<string, Program>> = {
+  'kafka-topics.sh': kafkaTopics,
+  'kafka-configs.sh': kafkaConfigs,
+  'kafka-log-dirs.sh': kafkaLogDirs,
+  'kafka-leader-election.sh': kafkaLeaderElection,
+  'kafka-reassign-partitions.sh': kafkaReassignPartitions,
+  systemctl,
+  repair,
+  sleep([seconds = '', ...rest], host) {
+    if (!/^\d+$/.test(seconds) || Number(seconds) > SLEEP_MAX_S || rest.length > 0)
+      throw new TerminalError(t().sleepUsage(SLEEP_MAX_S));
+    host.wait(1_000 * Number(seconds));
+    return [];
+  },
+  ls: (_, { files }) => [...files.keys()],
+  cat: (names, host) => names.slice(0, 10).map((name) => fileCalled(name, host)),
+  echo: (words) => [words.join(' ')],
+  help: () => [t().help],
+};
+
+const TOKEN = /[|>;&]+|(?:'[^']*'|"[^"]*"|[^\s'"|>;&])+|['"]/g;
+
+/** Throws TerminalError. */
+export function runLine(line: string, host: Host): readonly string[] {
+  // Phones turn straight quotes and two hyphens into typographic ones.
+  const plain = line.replaceAll(/[‘’]/g, "'").replaceAll(/[“”]/g, '"').replaceAll(/[—–]/g, '--');
+  const tokens = plain.replace(/^\s*(\$ )?(sudo )?/, '').match(TOKEN) ?? [];
+  if (tokens.some((token) => /^['"]$/.test(token))) throw new TerminalError(t().unclosedQuote);
+  const end = tokens.findIndex((token) => /^[|>;&]/.test(token));
+  const [path = '', ...args] = (end < 0 ? tokens : tokens.slice(0, end)).map(unquoted);
+  // What follows is checked first, so that a line that fails changes nothing.
+  const finish = end < 0 ? (lines: readonly string[]) => lines : tailOf(tokens.slice(end), host);
+  const name = path.replace(/^.*\//, '').replace(/^(kafka-[a-z-]+)$/, '$1.sh');
+  const program = Object.hasOwn(PROGRAMS, name) ? PROGRAMS[name] : undefined;
+  if (program === undefined)
+    throw new TerminalError(t().unknownCommand(path, series(Object.keys(PROGRAMS))));
+  const isVersion = name.startsWith('kafka-') && args.includes('--version');
+  return finish(isVersion ? [`${host.version}.0`] : program(args, host));
+}
+
+function unquoted(token: string): string {
+  return token.replaceAll(/'([^']*)'|"([^"]*)"/g, '$1$2');
+}
+
+function tailOf(tokens: readonly string[], { files }: Host) {
+  const [operator, first, ...rest] = tokens.map(unquoted);
+  if (operator === '>' && first !== undefined && rest.length === 0)
+    return (lines: readonly string[]) => {
+      files.set(plainName(first), lines.join('\n').slice(0, FILE_MAX));
+      return [];
+    };
+  const options = rest.filter((word) => /^-[iv]+$/.test(word)).join('');
+  const [text, extra] = rest.filter((word) => !/^-[iv]+$/.test(word));
+  if (operator !== '|' || first !== 'grep' || text === undefined || extra !== undefined)
+    throw new TerminalError(t().unknownOperator);
+  const folded = (each: string): string => (options.includes('i') ? each.toLowerCase() : each);
+  return (lines: readonly string[]) =>
+    lines.filter((each) => folded(each).includes(folded(text)) !== options.includes('v'));
+}
