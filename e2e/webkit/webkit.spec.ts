@@ -29,6 +29,10 @@ const PAGES: Record<ContentRoute['page'], Visit> = {
   handout: ['#/handout', `main ${STAGE}`],
   playlists: ['#/playlists', byId('talks')],
   rules: ['#/rules', 'main h4'],
+  drills: ['#/drills/paged-again', byId('chart')],
+  homework: ['#/homework', 'main fieldset input'],
+  submission: ['#/submission', 'main textarea'],
+  grade: ['#/grade', 'main textarea'],
 };
 
 const VISITS: Record<string, Visit> = {

@@ -14,7 +14,14 @@
   import { AddressBar } from './address-bar.svelte';
   import { createAppState } from './app-state';
   import Banners from './Banners.svelte';
-  import { chunkOfPage, dialogHost, prefetched, presentationViews, spaceTimeView } from './chunks';
+  import {
+    chunkOfPage,
+    dialogHost,
+    homeworkBanner,
+    prefetched,
+    presentationViews,
+    spaceTimeView,
+  } from './chunks';
   import { performKeyAction } from './key-actions';
   import LiveRegion from './LiveRegion.svelte';
   import MainLayout from './MainLayout.svelte';
@@ -151,7 +158,7 @@
     <Banners {updates} />
     <ChunkOutlet chunk={chunkOfPage(route.page)}>
       {#snippet children({ default: Page })}
-        <Page {router} {route} {progress} onpresent={presentPlaylist} />
+        <Page {router} {route} {progress} {exercise} onpresent={presentPlaylist} />
       {/snippet}
     </ChunkOutlet>
   {:else if presentation.active}
@@ -163,6 +170,12 @@
   {:else}
     <TopBar {router} {presentation} ontour={tour.start} />
     <Banners {updates} />
+    {#if exercise.homework !== null && exercise.homework.id === session.run?.scenarioId}
+      {@const { homework } = exercise}
+      <ChunkOutlet chunk={homeworkBanner}>
+        {#snippet children({ default: Banner })}<Banner {exercise} {...homework} />{/snippet}
+      </ChunkOutlet>
+    {/if}
     <MainLayout {inspector} {tour} {exercise} />
   {/if}
   {#if dialogs.current !== null}

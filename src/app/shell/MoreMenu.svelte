@@ -33,7 +33,9 @@
   const { dialogs, theme } = ui;
   const phone = new MediaQuery('width < 700px');
   const narrow = new MediaQuery('width < 1360px');
-  const tools = $derived(narrow.current ? (['check', 'logs'] as const) : []);
+  const tools = $derived(
+    narrow.current ? (['check', 'logs', 'drills'] as const) : (['drills'] as const),
+  );
   const article = $derived(currentSectionLink(context));
 
   let isOpen = $state(false);

@@ -18,11 +18,17 @@ type PageChunk = Chunk<{ default: Component<SitePageProps> }>;
 
 const contentPage: PageChunk = new Chunk(() => import('./ContentPage.svelte'));
 
+const homeworkPage: PageChunk = new Chunk(() => import('./HomeworkPage.svelte'));
+
 const sitePages: Partial<Record<ContentRoute['page'], PageChunk>> = {
   home: new Chunk(() => import('./HomePage.svelte')),
   library: new Chunk(() => import('./LibraryPage.svelte')),
   check: new Chunk(() => import('./CheckPage.svelte')),
   logs: new Chunk(() => import('./LogsPage.svelte')),
+  drills: new Chunk(() => import('./DrillsPage.svelte')),
+  homework: homeworkPage,
+  submission: homeworkPage,
+  grade: homeworkPage,
   recap: new Chunk(() => import('./RecapPage.svelte')),
   chapter: new Chunk(() => import('./ChapterPage.svelte')),
 };
@@ -35,6 +41,8 @@ export function chunkOfPage(page: ContentRoute['page']): PageChunk {
 // The tools that open on request beside a run. Together they would take the first frame past the size alarm.
 
 export const lessonEditor = new Chunk(() => import('../features/editor/EditorPanel.svelte'));
+
+export const homeworkBanner = new Chunk(() => import('../features/homework/HomeworkBanner.svelte'));
 
 export const tryPanel = new Chunk(() => import('../features/try-it/TryPanel.svelte'));
 

@@ -1,3 +1,4 @@
+import type { ActiveExercise } from '../features/lesson/active-exercise.svelte';
 import type { LessonProgress } from '../features/library/progress.svelte';
 import type { PlaylistPosition } from '../../lessons/playlist';
 import type { ContentRoute } from '../ui/routes/content-route';
@@ -8,5 +9,6 @@ export interface SitePageProps {
   readonly router: Router;
   readonly route: ContentRoute;
   readonly progress: LessonProgress;
+  readonly exercise: ActiveExercise;
   readonly onpresent: (from: PlaylistPosition) => void;
 }

@@ -44,6 +44,26 @@ export type EmbedMessage =
   | ({ readonly type: 'beat'; readonly text: string | null } & EmbedBeat)
   /** Sent with `resize=1`, whenever the height in px that the iframe needs at its width changes. Steps do not change it, but opening a Try it can. */
   | { readonly type: 'height'; readonly height: number }
+  /**
+   * Someone has answered. In a drill, `task` is its id, `part` its variant, and `answer` the fault. For a lesson's
+   * question, they are the scenario, the step's number and the choice, from 0.
+   */
+  | {
+      readonly type: 'answer';
+      readonly task: string;
+      readonly part: string;
+      readonly answer: string;
+      readonly brokers: readonly number[];
+    }
+  /** Follows an `answer`. `attempts` and `hints` are self-reported. */
+  | {
+      readonly type: 'verdict';
+      readonly task: string;
+      readonly part: string;
+      readonly solved: boolean;
+      readonly attempts: number;
+      readonly hints: number;
+    }
   /** The URL is invalid (sent before `ready`), or a message is. */
   | ({ readonly type: 'error' } & Problem);
 

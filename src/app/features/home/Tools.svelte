@@ -21,6 +21,10 @@
       <a href="#/logs">{t().logsLink}</a>
     </li>
     <li>
+      <h3>{t().drillsQuestion}</h3>
+      <a href="#/drills">{t().drillsLink}</a>
+    </li>
+    <li>
       <h3>{t().teachingQuestion}</h3>
       <a href="#/playlists">{t().talksLink}</a>
     </li>

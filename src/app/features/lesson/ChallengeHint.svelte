@@ -8,10 +8,11 @@
     readonly solution: string;
     /** When this changes, the hint closes, so that each move is the learner's own again. */
     readonly position: string;
+    readonly onhint: () => void;
     /** The text that the button follows. */
     readonly children: Snippet;
   }
-  const { nudge, solution, position, children }: Props = $props();
+  const { nudge, solution, position, onhint, children }: Props = $props();
   let shown = $derived.by((): 'nothing' | 'nudge' | 'solution' => {
     void position;
     return 'nothing';
@@ -32,6 +33,7 @@
   <button
     type="button"
     onclick={() => {
+      if (next !== 'nothing') onhint();
       shown = next;
     }}
   >

@@ -7,7 +7,7 @@
   import ChallengeHint from './ChallengeHint.svelte';
 
   /** What an unsolved challenge says about the attempt so far. `hint` is the lesson's whole solution. */
-  const { nudge, hint }: { nudge: string; hint: string } = $props();
+  const { nudge, hint, onhint }: { nudge: string; hint: string; onhint: () => void } = $props();
   const { session, player, commands } = getRunContext();
   let known = $state.raw<{ run: RunInfo; verdict: Verdict | null } | null>(null);
 
@@ -32,7 +32,7 @@
   }
 </script>
 
-<ChallengeHint {nudge} {solution} {position}>
+<ChallengeHint {nudge} {solution} {position} {onhint}>
   <span role="status" data-testid="verdict" {@attach requestVerdict}>
     {#if isRunning}
       <span aria-hidden="true">{t().settling}</span>

@@ -42,7 +42,11 @@
       <GoalChecklist {parts} {done} />
     {/if}
     {#if part === 'challenge' && !isSolved}
-      <ChallengeVerdict nudge={parts[done]?.nudge ?? ''} hint={conclusion.hint} />
+      <ChallengeVerdict
+        nudge={parts[done]?.nudge ?? ''}
+        hint={conclusion.hint}
+        onhint={ending.reportHint}
+      />
     {:else if related.length > 0}
       <p class="related">
         {t().relatedLead}

@@ -1,11 +1,23 @@
-import { readSaved, writeSaved } from '../../ui/local-storage';
+import { readSaved, removeSaved, writeSaved } from '../../ui/local-storage';
 
 const KEY = 'isrscope.exercise';
+const HOMEWORK_KEY = 'isrscope.exercise-homework';
 
 /** The exercise that the user is working on, or the lesson whose challenge is open. It survives a reload. */
 export class ActiveExercise {
   /** Empty or null when there is none. */
   id = $state(readSaved(KEY));
+
+  /** The lesson whose challenge was opened from a homework, and the code of that homework's link. */
+  homework = $state.raw(readHomework());
+  /** Called whenever a hint or a solution is shown. */
+  onhint: (() => void) | null = null;
+
+  setHomework(homework: ActiveExercise['homework']): void {
+    this.homework = homework;
+    if (homework === null) removeSaved(HOMEWORK_KEY);
+    else writeSaved(HOMEWORK_KEY, `${homework.id} ${homework.code}`);
+  }
 
   readonly start = (id: string): void => {
     this.id = id;
@@ -15,4 +27,9 @@ export class ActiveExercise {
   readonly stop = (): void => {
     this.start('');
   };
+}
+
+function readHomework(): { readonly id: string; readonly code: string } | null {
+  const [id, code] = readSaved(HOMEWORK_KEY)?.split(' ') ?? [];
+  return id === undefined || code === undefined ? null : { id, code };
 }

@@ -2,7 +2,7 @@
   import { contentTitle } from '../../ui/routes/content-pages';
   import { recap as t } from './messages/recap';
 
-  const PAGES = ['sandbox', 'check', 'logs', 'library', 'playlists'] as const;
+  const PAGES = ['drills', 'sandbox', 'check', 'logs', 'library', 'playlists'] as const;
 </script>
 
 <ul data-testid="next-steps">

@@ -96,6 +96,9 @@
       embedding.reportPosition();
     });
   });
+  $effect(() => {
+    embedding.reportAnswer();
+  });
 
   const isLaidOut = $derived(
     !embedding.isLoading &&

@@ -60,6 +60,9 @@ export class Embedding {
    * 3. The Try it opens, although the host asked for the step last.
    */
   private switching: Promise<unknown> | null = null;
+  /** By scenario and step. */
+  // eslint-disable-next-line svelte/prefer-svelte-reactivity -- nothing is drawn from it
+  private readonly answers = new Map<string, { choice: number | null; attempts: number }>();
 
   constructor(
     world: { simulator: Simulator; host: Host; reducedMotion: () => boolean },
@@ -143,6 +146,27 @@ export class Embedding {
     if (beat === null) return;
     const { label, name, frame, text } = beat;
     this.host.tell({ type: 'beat', label, name, frame, text });
+  }
+
+  /** Sends the answer to the question at the playhead, and its verdict, once for each choice. */
+  reportAnswer(): void {
+    const { question, choice } = this.context.predictions;
+    if (question === null) return;
+    const about = { task: this.context.session.run?.scenarioId ?? '', part: String(question.step) };
+    const key = `${about.task} ${about.part}`;
+    const last = this.answers.get(key) ?? { choice: null, attempts: 0 };
+    if (choice === last.choice) return;
+    const attempts = last.attempts + Number(choice !== null);
+    this.answers.set(key, { choice, attempts });
+    if (choice === null) return;
+    this.host.tell({ type: 'answer', ...about, answer: String(choice), brokers: [] });
+    this.host.tell({
+      type: 'verdict',
+      ...about,
+      solved: choice === question.right,
+      attempts,
+      hints: 0,
+    });
   }
 
   /** Sends the height that the embed needs, in px, if it has changed. */

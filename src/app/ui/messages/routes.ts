@@ -21,5 +21,9 @@ export const routes = messages('routes', {
   recap: 'Course recap',
   check: 'Check a config',
   logs: 'Read your logs',
+  drills: 'On-call drills',
+  homework: 'Homework',
+  submission: 'Handed-in homework',
+  grade: 'Grade homework',
   chapter: 'MiniKafka, chapter 6: ISR and fencing',
 });

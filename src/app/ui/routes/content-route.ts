@@ -20,6 +20,14 @@ export interface ContentRoute {
      * shared incident.
      */
     | 'logs'
+    /** `#/drills`, `#/drills/writes-are-slow`, `#/drills/writes-are-slow/7`: The drills, one of them, and a numbered variant. */
+    | 'drills'
+    /** `#/homework`, `#/homework/z1.CODE`, `#/homework/z1.CODE/2`: Set homework, do it, and one of its drills. */
+    | 'homework'
+    /** `#/submission/z1.CODE`, `#/submission/z1.CODE/2`: What a student handed in, and the replay of one task. */
+    | 'submission'
+    /** `#/grade`: Grade the links of a class. */
+    | 'grade'
     /** `#/kips`, `#/kips/lost-record/35`: What each KIP changed, or one of its comparisons at a position. */
     | 'kips'
     /** `#/versus`, `#/versus/promotion`: Where MiniKafka and Kafka differ. */

@@ -42,6 +42,8 @@ export const home: Translation<typeof english> = {
   checkLink: '检查你的配置会不会丢数据',
   logsQuestion: '遇到了故障？',
   logsLink: '从 broker 日志看看发生了什么',
+  drillsQuestion: '要值班了？',
+  drillsLink: '在值班演练中找出隐藏的故障',
   bookQuestion: '正在读 MiniKafka 这本书？',
   bookText: 'MiniKafka 是用于教学的小型 Kafka，规则更简单，并配有一本讲解这些规则的书。',
   bookLink: '第 6 章“ISR 与隔离”的实验和练习',

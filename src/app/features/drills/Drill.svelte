@@ -1,0 +1,49 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { KnownDrill } from './known-drill';
+  import type { Diagnosis } from '../../../drills/drill';
+  import type { DrillVerdict } from '../../../drills/report';
+  import { defaultMetrics } from './default-metrics';
+  import type { DrillRecord } from './drill-record.svelte';
+  import Investigation from './Investigation.svelte';
+  import { drillReveal as t } from './messages/drill-reveal';
+  import Reveal from './Reveal.svelte';
+
+  /** One variant of a drill, from the alert to the reveal. Another variant needs a new instance. */
+  interface Props {
+    readonly drill: KnownDrill;
+    readonly record: DrillRecord;
+    readonly onanswer?: (diagnosis: Diagnosis) => void;
+    readonly onverdict?: (isSolved: boolean) => void;
+    /** Where to go on after the reveal. */
+    readonly children?: Snippet;
+  }
+  const { drill, record, onanswer, onverdict, children }: Props = $props();
+  let metrics = $derived(defaultMetrics(drill));
+
+  function answer(): void {
+    record.update({ isAnswered: true });
+    if (record.diagnosis !== null) onanswer?.(record.diagnosis);
+  }
+
+  function judged({ shortfalls, screen: { wrongRequests } }: DrillVerdict): void {
+    if (record.diagnosis === null) return;
+    const isSolved = shortfalls.length === 0;
+    record.update({ wrongRequests, wasSolved: record.saved.wasSolved || isSolved });
+    onverdict?.(isSolved);
+  }
+</script>
+
+{#if record.diagnosis === null}
+  <Investigation {drill} {record} bind:metrics onanswer={answer} />
+{:else}
+  <Reveal
+    {drill}
+    attempt={{ ...record.attempt, diagnosis: record.diagnosis }}
+    {metrics}
+    onverdict={judged}
+  >
+    <button type="button" onclick={record.tryAgain}>{t().tryAgain}</button>
+    {@render children?.()}
+  </Reveal>
+{/if}

@@ -1,0 +1,88 @@
+/** Turns a metric's samples into the lines of its chart. */
+import { groupBy } from '../../../core/group-by';
+import { isMeter, METRICS, SAMPLE_MS, type MetricName, type Series } from '../../../drills/metrics';
+import { number } from '../../../i18n/format';
+import { listed, roundedDuration } from '../../../i18n/words';
+import { drills as t } from './messages/drills';
+
+const HOUR_MS = 3_600_000;
+
+export interface ChartLine {
+  readonly name: string;
+  readonly nodes: readonly Series['node'][];
+  /** Which of four looks it has, or null for a line that several nodes share. */
+  readonly look: number | null;
+  readonly values: Series['values'];
+  /** The first and the last missing sample of each gap. */
+  readonly gaps: readonly (readonly [number, number])[];
+}
+
+export function titleOf(metric: MetricName): string {
+  return metric === 'maxLatencyMs' || metric === 'retried' || metric === 'failed'
+    ? t()[metric]
+    : metric;
+}
+
+export function valueText(metric: MetricName, value: number): string {
+  const isDuration = metric === 'Uptime' || metric === 'maxLatencyMs';
+  if (isDuration && value >= HOUR_MS) return t().hours(Math.floor(value / HOUR_MS));
+  return isDuration && value > 0 ? roundedDuration(value) : number(value);
+}
+
+/** Nodes with the same values share a line, which would otherwise hide the others. */
+export function linesOf(metric: MetricName, all: readonly Series[]): ChartLine[] {
+  const isCount = isMeter(metric) || metric === 'retried' || metric === 'failed';
+  const series = all
+    .filter((one) => one.metric === metric)
+    .map(({ node, values }, look) => ({ node, look, values: isCount ? ratesOf(values) : values }));
+  return [...groupBy(series, ({ values }) => values.join()).values()].map((group) => {
+    const { values = [], look = 0 } = group[0] ?? {};
+    const nodes = group.map(({ node }) => node);
+    const isShared = nodes.length > 1;
+    return {
+      name: nameOf(metric, nodes),
+      nodes,
+      look: isShared ? null : look,
+      values,
+      gaps: gapsOf(values),
+    };
+  });
+}
+
+function nameOf(metric: MetricName, nodes: readonly Series['node'][]): string {
+  const [first = ''] = nodes;
+  if (METRICS[metric] === 'controller') return t().theController;
+  if (typeof first === 'string') return nodes.length > 1 ? t().allTopics : first;
+  return nodes.length > 1 ? listed(nodes) : t().oneBroker(first);
+}
+
+/** A count starts again at 0 after a restart. */
+function ratesOf(counts: Series['values']): Series['values'] {
+  let last = counts[0] ?? 0;
+  return counts.map((count) => {
+    if (count === null) return null;
+    const added = count < last ? count : count - last;
+    last = count;
+    return (added * 1_000) / SAMPLE_MS;
+  });
+}
+
+function gapsOf(values: Series['values']): [number, number][] {
+  const gaps: [number, number][] = [];
+  for (const [at, value] of values.entries()) {
+    if (value !== null) continue;
+    const last = gaps.at(-1);
+    if (last?.[1] === at - 1) last[1] = at;
+    else gaps.push([at, at]);
+  }
+  return gaps;
+}
+
+/** Moves labels apart, so that each has `height` px and the last is not below `bottom`. `wanted` is ascending. */
+export function spread(wanted: readonly number[], height: number, bottom: number): number[] {
+  let above = -Infinity;
+  return wanted.map((y, at) => {
+    above = Math.min(Math.max(y, above + height), bottom - (wanted.length - 1 - at) * height);
+    return above;
+  });
+}

@@ -1,0 +1,81 @@
+import * as v from 'valibot';
+import { countSchema, diagnosisSchema, inputsSchema, type Attempt } from '../../../drills/attempt';
+import type { Diagnosis } from '../../../drills/drill';
+import { normalizedName } from '../../../drills/variant';
+import type { Work } from '../../../files/homework-format';
+import { readSaved, savedNames, writeSaved } from '../../ui/local-storage';
+
+const FORMAT = 'isrscope.drill/1';
+
+const schema = v.object({
+  inputs: inputsSchema,
+  /** What is chosen so far. */
+  choice: v.nullable(diagnosisSchema),
+  isAnswered: v.boolean(),
+  /** Whether any attempt has passed. It marks the list, and is never handed in. */
+  wasSolved: v.boolean(),
+  hints: countSchema,
+  /** Of the current attempt. */
+  wrongRequests: countSchema,
+  earlierAttempts: countSchema,
+});
+
+type Saved = v.InferOutput<typeof schema>;
+
+const FRESH = { inputs: [], choice: null, isAnswered: false, wrongRequests: 0 } as const;
+
+function read(key: string): Saved {
+  const { success, output } = v.safeParse(
+    v.pipe(v.string(), v.parseJson(), schema),
+    readSaved(key),
+  );
+  return success ? output : { ...FRESH, wasSolved: false, hints: 0, earlierAttempts: 0 };
+}
+
+/** What someone has done in one variant of a drill. It survives a reload. */
+export class DrillRecord {
+  saved: Saved;
+  private readonly key: string;
+
+  /** `scope` keeps a homework's attempts apart from practice. */
+  constructor(
+    readonly drill: string,
+    readonly variant: string,
+    scope = 'practice',
+  ) {
+    this.key = [FORMAT, scope, drill, normalizedName(variant)].join(' ');
+    this.saved = $state.raw(read(this.key));
+  }
+
+  get attempt(): Attempt {
+    return { drill: this.drill, variant: this.variant, inputs: this.saved.inputs };
+  }
+
+  /** Null until it is final. */
+  get diagnosis(): Diagnosis | null {
+    return this.saved.isAnswered ? this.saved.choice : null;
+  }
+
+  get work(): Extract<Work, { kind: 'drill' }> {
+    const { inputs, isAnswered, hints, wrongRequests, earlierAttempts } = this.saved;
+    const attempts = earlierAttempts + wrongRequests + Number(isAnswered || inputs.length > 0);
+    const { drill: id, variant, diagnosis } = this;
+    return { kind: 'drill', id, variant, inputs, diagnosis, attempts, hints };
+  }
+
+  update(change: Partial<Saved>): void {
+    this.saved = { ...this.saved, ...change };
+    writeSaved(this.key, JSON.stringify(this.saved));
+  }
+
+  readonly tryAgain = (): void => {
+    this.update({ ...FRESH, earlierAttempts: this.work.attempts });
+  };
+}
+
+/** How far practice has come in any variant of a drill. */
+export function practiceOf(drill: string): 'solved' | 'begun' | null {
+  const records = savedNames(`${FORMAT} practice ${drill} `).map(read);
+  if (records.some(({ wasSolved }) => wasSolved)) return 'solved';
+  return records.some(({ inputs, isAnswered }) => isAnswered || inputs.length > 0) ? 'begun' : null;
+}

@@ -1,0 +1,59 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { HOMEWORK_LIMITS } from '../../../files/homework-format';
+  import { getRunContext } from '../../run/context';
+  import type { ActiveExercise } from '../lesson/active-exercise.svelte';
+  import { homework as t } from './messages/homework';
+  import { Student } from './student';
+
+  /** Stands above a challenge that is homework, and saves each attempt at it. */
+  const { exercise, id, code }: { exercise: ActiveExercise; id: string; code: string } = $props();
+  const { session } = getRunContext();
+  const student = $derived(new Student(code));
+  const { run } = $derived(session);
+  let status = $state<'challengeCounts' | 'challengeSolved' | 'tooManyMoves'>('challengeCounts');
+
+  $effect(() => {
+    exercise.onhint = () => {
+      student.updateChallenge(id, ({ hints }) => ({ hints: hints + 1 }));
+    };
+    return () => (exercise.onhint = null);
+  });
+
+  $effect(() => {
+    if (run?.isOwn !== true || run.conclusion === null) return;
+    const { runId, conclusion } = run;
+    const isSolved = conclusion.solvedAt !== null;
+    void untrack(() =>
+      session.attempt(async () => {
+        const { moves } = await session.request({ type: 'challengeMoves' });
+        if (student.challenge(id).isSolved) status = 'challengeSolved';
+        else if (moves.length > HOMEWORK_LIMITS.moves) status = 'tooManyMoves';
+        else {
+          student.updateChallenge(id, (last) => {
+            const attempts = last.attempts + Number(last.runId !== runId);
+            return { moves: [...moves], attempts, runId, isSolved };
+          });
+          status = isSolved ? 'challengeSolved' : 'challengeCounts';
+        }
+      }),
+    );
+  });
+</script>
+
+<p data-testid="homework-banner">
+  <span role="status">{t()[status]}</span>
+  <a href="#/homework/{code}">{t().back}</a>
+</p>
+
+<style>
+  p {
+    margin: 0;
+    padding: 5px 16px;
+    border-bottom: 1px solid var(--line);
+    background: var(--isr);
+  }
+  a {
+    color: var(--accent);
+  }
+</style>

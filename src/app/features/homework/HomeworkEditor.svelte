@@ -1,0 +1,88 @@
+<script lang="ts">
+  import { COURSE } from '../../../content/course/order';
+  import { DRILLS } from '../../../content/drills/drills';
+  import { drillTexts } from '../../../content/drills/messages/drill-texts';
+  import { TITLE_LENGTH_MAX } from '../../../core/limits';
+  import { codeOf } from '../../../files/homework-format';
+  import { getRunContext } from '../../run/context';
+  import { libraryEntries } from '../library/entries.svelte';
+  import LinkField from './LinkField.svelte';
+  import { homework as t } from './messages/homework';
+  import TextPage from './TextPage.svelte';
+
+  const lessons = libraryEntries(getRunContext().session, COURSE);
+  let title = $state('');
+  const chosen = $state<{ drill: string[]; challenge: string[] }>({ drill: [], challenge: [] });
+  const groups = $derived([
+    {
+      kind: 'drill',
+      legend: t().drills,
+      all: DRILLS.map(({ id }) => ({ id, title: drillTexts()[`${id}.title`] })),
+    },
+    { kind: 'challenge', legend: t().challenges, all: lessons.value ?? [] },
+  ] as const);
+  const tasks = $derived(
+    groups.flatMap(({ kind, all }) =>
+      all.filter(({ id }) => chosen[kind].includes(id)).map(({ id }) => ({ kind, id })),
+    ),
+  );
+  let code = $state('');
+
+  $effect(() => {
+    let isCurrent = true;
+    void codeOf({ format: 'isrscope-homework/1', title: title.trim(), tasks }).then((written) => {
+      if (isCurrent) code = written;
+    });
+    return () => (isCurrent = false);
+  });
+</script>
+
+<TextPage title={t().setHeading}>
+  <p>{t().setText}</p>
+  <label class="field">{t().title}<input maxlength={TITLE_LENGTH_MAX} bind:value={title} /></label>
+  <div {@attach lessons.load}>
+    {#each groups as { kind, legend, all } (kind)}
+      <fieldset>
+        <legend>{legend}</legend>
+        {#each all as task, at (task.id)}
+          <label>
+            <input type="checkbox" value={task.id} bind:group={chosen[kind]} />
+            {at + 1}. {task.title}
+          </label>
+        {/each}
+      </fieldset>
+    {/each}
+  </div>
+  {#if tasks.length === 0}
+    <p><b>{t().chooseTasks}</b></p>
+  {:else}
+    <LinkField label={t().classLink} hash="#/homework/{code}" />
+  {/if}
+  <p class="note">{t().trust}</p>
+  <a href="#/grade">{t().gradeLink}</a>
+</TextPage>
+
+<style>
+  div {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 320px), 1fr));
+    gap: 12px;
+  }
+  fieldset {
+    margin: 0;
+    border: 1px solid var(--line2);
+    border-radius: 10px;
+  }
+  legend {
+    font-weight: 600;
+  }
+  fieldset label {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    min-height: var(--row-height);
+  }
+  fieldset input {
+    flex: none;
+  }
+</style>

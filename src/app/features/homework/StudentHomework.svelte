@@ -1,0 +1,76 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { drillById } from '../../../content/drills/drills';
+  import { drillTexts } from '../../../content/drills/messages/drill-texts';
+  import { DRILL_LIMITS } from '../../../drills/attempt';
+  import type { Homework } from '../../../files/homework-format';
+  import { contentTitle } from '../../ui/routes/content-pages';
+  import Drill from '../drills/Drill.svelte';
+  import DrillFrame from '../drills/DrillFrame.svelte';
+  import { drills } from '../drills/messages/drills';
+  import { homework as t } from './messages/homework';
+  import { Student } from './student';
+  import TaskList from './TaskList.svelte';
+  import TextPage from './TextPage.svelte';
+
+  /** One homework. Another needs a new instance. */
+  interface Props {
+    readonly code: string;
+    readonly homework: Homework;
+    /** The open task, from 1. */
+    readonly number: number | null;
+    readonly onchallenge: (id: string) => void;
+  }
+  const { code, homework, number, onchallenge }: Props = $props();
+  const student = untrack(() => new Student(code));
+  let name = $state(student.readName());
+  let typed = $state(student.readName());
+  const hash = $derived(`#/homework/${code}`);
+  const task = $derived(homework.tasks[(number ?? 0) - 1]);
+  const drill = $derived(task?.kind === 'drill' ? drillById(task.id) : undefined);
+
+  function begin(event: SubmitEvent): void {
+    event.preventDefault();
+    name = typed.trim();
+    student.saveName(name);
+  }
+</script>
+
+{#if drill !== undefined && name !== ''}
+  {#key drill}
+    <DrillFrame
+      title={drillTexts()[`${drill.id}.title`]}
+      detail={drills().version(drill.version)}
+      back={{ href: hash, label: t().back }}
+    >
+      <Drill {drill} record={student.drill(drill.id, name)}><a href={hash}>{t().back}</a></Drill>
+    </DrillFrame>
+  {/key}
+{:else}
+  {#key name}
+    <TextPage title={homework.title || contentTitle('homework')}>
+      {#if name === ''}
+        <form onsubmit={begin}>
+          <label class="field">
+            {t().nameLabel}
+            <input
+              required
+              pattern=".*\S.*"
+              autocomplete="name"
+              maxlength={DRILL_LIMITS.nameCharacters}
+              bind:value={typed}
+            />
+          </label>
+          <p class="note">{t().nameText}</p>
+          <button type="submit" class="primary">{t().begin}</button>
+        </form>
+      {:else}
+        <p>
+          {t().workingAs(name)}
+          <button type="button" onclick={() => (name = '')}>{t().changeName}</button>
+        </p>
+        <TaskList {homework} {student} {name} {hash} {onchallenge} />
+      {/if}
+    </TextPage>
+  {/key}
+{/if}

@@ -1,0 +1,69 @@
+/** What a browser keeps of one homework: the student's name, and their work under that name. */
+import * as v from 'valibot';
+import { countSchema } from '../../../drills/attempt';
+import { normalizedName } from '../../../drills/variant';
+import { codeOf, type Homework, type Task, type Work } from '../../../files/homework-format';
+import { readSaved, writeSaved } from '../../ui/local-storage';
+import { DrillRecord } from '../drills/drill-record.svelte';
+
+const FORMAT = 'isrscope.homework/1';
+
+const challengeSchema = v.object({
+  moves: v.array(v.unknown()),
+  attempts: countSchema,
+  hints: countSchema,
+  /** Every attempt is a run of its own. */
+  runId: v.string(),
+  /** Keeps later attempts from replacing the moves. It is never handed in. */
+  isSolved: v.boolean(),
+});
+
+type ChallengeRecord = v.InferOutput<typeof challengeSchema>;
+
+export class Student {
+  private readonly scope: string;
+
+  /** `code` is that of the homework's link, which ends with its digest. */
+  constructor(code: string) {
+    this.scope = code.split('.').at(-1) ?? '';
+  }
+
+  /** Empty until one is entered. */
+  readName(): string {
+    return readSaved(`${FORMAT} ${this.scope}`) ?? '';
+  }
+
+  saveName(name: string): void {
+    writeSaved(`${FORMAT} ${this.scope}`, name);
+  }
+
+  drill(id: string, name: string): DrillRecord {
+    return new DrillRecord(id, name, this.scope);
+  }
+
+  challenge(id: string): ChallengeRecord {
+    const schema = v.pipe(v.string(), v.parseJson(), challengeSchema);
+    const { success, output } = v.safeParse(schema, readSaved(this.keyOf(id)));
+    return success ? output : { moves: [], attempts: 0, hints: 0, runId: '', isSolved: false };
+  }
+
+  updateChallenge(id: string, change: (record: ChallengeRecord) => Partial<ChallengeRecord>): void {
+    const record = this.challenge(id);
+    writeSaved(this.keyOf(id), JSON.stringify({ ...record, ...change(record) }));
+  }
+
+  submissionCode({ title, tasks }: Homework, name: string): Promise<string> {
+    const work = tasks.map((task) => this.workOn(task, name));
+    return codeOf({ format: 'isrscope-submission/1', title, name, work });
+  }
+
+  private workOn({ kind, id }: Task, name: string): Work {
+    if (kind === 'drill') return this.drill(id, name).work;
+    const { moves, attempts, hints } = this.challenge(id);
+    return { kind, id, moves, attempts, hints };
+  }
+
+  private keyOf(id: string): string {
+    return [FORMAT, this.scope, id, normalizedName(this.readName())].join(' ');
+  }
+}

@@ -1,0 +1,61 @@
+<script lang="ts">
+  import { readHomework } from '../../files/homework-format';
+  import { LinkError } from '../../files/share-code';
+  import Grading from '../features/homework/Grading.svelte';
+  import HomeworkEditor from '../features/homework/HomeworkEditor.svelte';
+  import StudentHomework from '../features/homework/StudentHomework.svelte';
+  import Submission from '../features/homework/Submission.svelte';
+  import TextPage from '../features/homework/TextPage.svelte';
+  import { getRunContext } from '../run/context';
+  import { contentTitle } from '../ui/routes/content-pages';
+  import type { SitePageProps } from './site-page-props';
+  import SitePage from './SitePage.svelte';
+
+  const { route, router, exercise }: SitePageProps = $props();
+  const { session } = getRunContext();
+  const page = $derived(route.page);
+  const code = $derived(route.id);
+
+  $effect(() => {
+    exercise.setHomework(null);
+  });
+
+  async function openChallenge(homework: string, id: string): Promise<void> {
+    if (!(await session.open({ type: 'openScenario', scenarioId: id, at: 0 }))) return;
+    const at = session.run?.conclusion?.startsAt ?? 0;
+    const onshown = (): void => {
+      exercise.start(id);
+      exercise.setHomework({ id, code: homework });
+      router.leaveContent();
+    };
+    await session.open({ type: 'openScenario', scenarioId: id, at }, { onshown });
+  }
+
+  function reasonOf(error: unknown): string {
+    if (error instanceof LinkError) return error.reason;
+    throw error;
+  }
+</script>
+
+<SitePage {page} layout="full">
+  {#if page === 'homework' && code === null}
+    <HomeworkEditor />
+  {:else if page === 'grade' || code === null}
+    <Grading />
+  {:else if page === 'submission'}
+    {#key code}<Submission {code} number={route.at} />{/key}
+  {:else}
+    {#key code}
+      {#await readHomework(code) then homework}
+        <StudentHomework
+          {code}
+          {homework}
+          number={route.at}
+          onchallenge={(id: string) => void openChallenge(code, id)}
+        />
+      {:catch error}
+        <TextPage title={contentTitle('homework')}><p role="alert">{reasonOf(error)}</p></TextPage>
+      {/await}
+    {/key}
+  {/if}
+</SitePage>
