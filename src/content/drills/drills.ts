@@ -193,9 +193,11 @@ export const DRILLS = [
     script({ roles: { a, b, c, d }, coin }) {
       // As in the recording, the first and the last share a zone.
       const order = coin ? ([a, b, c, d] as const) : ([d, c, b, a] as const);
+      // There the first was back in sync only some seconds after the second had become a leader.
+      const registerMs = (index: number): number => (index === 0 ? 36_000 : 24_000);
       const events = order.flatMap((broker, index): Timed[] => [
         [8_000 * index, { type: 'shutdown', broker }],
-        [8_000 * index + 6_000, { type: 'start', node: broker, registerMs: 24_000 }],
+        [8_000 * index + 6_000, { type: 'start', node: broker, registerMs: registerMs(index) }],
       ]);
       return {
         brokers: order,
