@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { onMount } from 'svelte';
   import { readHomework } from '../../files/homework-format';
   import { LinkError } from '../../files/share-code';
   import Grading from '../features/homework/Grading.svelte';
@@ -16,7 +17,7 @@
   const page = $derived(route.page);
   const code = $derived(route.id);
 
-  $effect(() => {
+  onMount(() => {
     exercise.setHomework(null);
   });
 

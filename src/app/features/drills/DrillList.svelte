@@ -1,7 +1,7 @@
 <script lang="ts">
   import { DRILLS } from '../../../content/drills/drills';
   import { drillTexts } from '../../../content/drills/messages/drill-texts';
-  import { METHOD_ID } from '../../../drills/method';
+  import { METHOD_QUESTION, questionPath } from '../../../input/article-path';
   import { drillHash, randomDrillHash } from './drill-links';
   import { practiceOf } from './drill-record.svelte';
   import { drills as t } from './messages/drills';
@@ -26,7 +26,7 @@
   <button type="button" class="primary" onclick={() => (location.hash = randomDrillHash())}>
     {t().random}
   </button>
-  <a href="#/questions/{METHOD_ID}">{t().method}</a>
+  <a href={questionPath(METHOD_QUESTION)}>{t().method}</a>
   <a href="#/homework">{t().setHomework}</a>
 </p>
 <ol>

@@ -6,14 +6,14 @@
   /** Each hint answers the last question of the method, for the time of the alert, and asks the next. */
   const { count, findings }: { count: number; findings: Findings } = $props();
 
-  let list = $state<HTMLElement>();
   const shownAtFirst = untrack(() => count);
-  $effect(() => {
-    if (count > shownAtFirst) list?.scrollIntoView({ block: 'end' });
-  });
+
+  function showNewest(list: HTMLElement): void {
+    if (count > shownAtFirst) list.scrollIntoView({ block: 'end' });
+  }
 </script>
 
-<ol aria-live="polite" data-testid="hints" bind:this={list}>
+<ol aria-live="polite" data-testid="hints" {@attach showNewest}>
   {#each METHOD_STEPS.slice(0, count) as step, at (step)}
     {@const { question, advice } = textsOf(step)}
     <li>

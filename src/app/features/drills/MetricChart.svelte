@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { curveStepAfter, line, scaleLinear } from 'd3';
   import type { Ms } from '../../../core/ids';
   import { clockOf, SAMPLE_MS, type MetricName } from '../../../drills/metrics';
   import type { DrillScreen } from '../../../drills/report';
   import { paragraph } from '../../../i18n/words';
-  import { linesOf, spread, titleOf, valueText, type ChartLine } from './chart-lines';
+  import { linesOf, titleOf, valueText } from './chart-lines';
+  import { CHART, highestOf, layoutChart } from './layout/chart';
   import { drills as t } from './messages/drills';
 
   interface Props {
@@ -16,37 +16,13 @@
   }
   const { metric, screen, cursorMs, onremove }: Props = $props();
 
-  const HEIGHT = 138;
-  const MARGIN = { top: 10, right: 100, bottom: 22, left: 48 };
-  const LABEL_HEIGHT = 15;
-  const bottom = HEIGHT - MARGIN.bottom;
+  const { height, top, bottom, left, labelHeight } = CHART;
   let width = $state(320);
 
   const lines = $derived(linesOf(metric, screen.series));
-  const highestOf = ({ values }: ChartLine): number => Math.max(0, ...values.map(Number));
-  const highest = $derived(Math.max(0, ...lines.map(highestOf)));
-  const right = $derived(width - MARGIN.right);
-  const x = $derived(scaleLinear([0, screen.nowMs], [MARGIN.left, right]).clamp(true));
-  const y = $derived(scaleLinear([0, highest || 1], [bottom, MARGIN.top]));
-  const pathOf = $derived(
-    line<number | null>(
-      (_, at) => x(at * SAMPLE_MS),
-      (value) => y(value ?? 0),
-    )
-      .defined((value) => value !== null)
-      .curve(curveStepAfter),
+  const { highest, right, x, placed } = $derived(
+    layoutChart(lines, screen.nowMs / SAMPLE_MS, width),
   );
-  const labels = $derived.by(() => {
-    const ends = lines
-      .map((one) => ({ ...one, end: y(one.values.findLast((value) => value !== null) ?? 0) }))
-      .sort((one, other) => one.end - other.end);
-    const places = spread(
-      ends.map(({ end }) => end),
-      LABEL_HEIGHT,
-      bottom,
-    );
-    return ends.map((one, at) => ({ ...one, y: places[at] ?? 0 }));
-  });
   const summary = $derived(
     paragraph(
       lines.flatMap((one) => {
@@ -72,31 +48,31 @@
     </button>
   </figcaption>
   <div bind:clientWidth={width}>
-    <svg {width} height={HEIGHT} role="img" aria-label={summary}>
+    <svg {width} {height} role="img" aria-label={summary}>
       {#each silent as { nodes, gaps }, row (row)}
         {#each gaps as [from, to] (from)}
-          {@const [start, end] = [x((from - 1) * SAMPLE_MS), x((to + 1) * SAMPLE_MS)]}
-          <rect x={start} y={MARGIN.top} width={end - start} height={bottom - MARGIN.top} />
-          <text x={(start + end) / 2} y={MARGIN.top + 22 + row * LABEL_HEIGHT} text-anchor="middle">
+          {@const [start, end] = [x(from - 1), x(to + 1)]}
+          <rect x={start} y={top} width={end - start} height={bottom - top} />
+          <text x={(start + end) / 2} y={top + 22 + row * labelHeight} text-anchor="middle">
             {nodes.join()}
           </text>
         {/each}
       {/each}
-      <path class="axis" d="M{MARGIN.left},{bottom}H{right}" />
-      <text x={MARGIN.left - 6} y={bottom + 4} text-anchor="end">0</text>
+      <path class="axis" d="M{left},{bottom}H{right}" />
+      <text x={left - 6} y={bottom + 4} text-anchor="end">0</text>
       {#if highest > 0}
-        <text x={MARGIN.left - 6} y={MARGIN.top + 4} text-anchor="end">
+        <text x={left - 6} y={top + 4} text-anchor="end">
           {valueText(metric, highest)}
         </text>
       {/if}
-      <text x={MARGIN.left} y={HEIGHT - 4}>{clockOf(0)}</text>
-      <text x={right} y={HEIGHT - 4} text-anchor="end">{clockOf(screen.nowMs)}</text>
-      {#each labels as { name, look, values, y: labelY } (name)}
-        <path class="line" data-look={look} d="{pathOf(values)}M{right + 6},{labelY}h16" />
+      <text x={left} y={height - 4}>{clockOf(0)}</text>
+      <text x={right} y={height - 4} text-anchor="end">{clockOf(screen.nowMs)}</text>
+      {#each placed as { name, look, path, labelY } (name)}
+        <path class="line" data-look={look} d="{path}M{right + 6},{labelY}h16" />
         <text class="name" x={right + 26} y={labelY + 4}>{name}</text>
       {/each}
       {#if cursorMs !== null}
-        <path class="cursor" d="M{x(cursorMs)},0V{bottom}" />
+        <path class="cursor" d="M{x(cursorMs / SAMPLE_MS)},0V{bottom}" />
       {/if}
     </svg>
   </div>

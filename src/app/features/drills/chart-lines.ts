@@ -77,12 +77,3 @@ function gapsOf(values: Series['values']): [number, number][] {
   }
   return gaps;
 }
-
-/** Moves labels apart, so that each has `height` px and the last is not below `bottom`. `wanted` is ascending. */
-export function spread(wanted: readonly number[], height: number, bottom: number): number[] {
-  let above = -Infinity;
-  return wanted.map((y, at) => {
-    above = Math.min(Math.max(y, above + height), bottom - (wanted.length - 1 - at) * height);
-    return above;
-  });
-}

@@ -13,14 +13,14 @@
   const { run } = $derived(session);
   let status = $state<'challengeCounts' | 'challengeSolved' | 'tooManyMoves'>('challengeCounts');
 
-  $effect(() => {
+  function countHints(): () => void {
     exercise.onhint = () => {
       student.updateChallenge(id, ({ hints }) => ({ hints: hints + 1 }));
     };
     return () => (exercise.onhint = null);
-  });
+  }
 
-  $effect(() => {
+  function saveAttempt(): void {
     if (run?.isOwn !== true || run.conclusion === null) return;
     const { runId, conclusion } = run;
     const isSolved = conclusion.solvedAt !== null;
@@ -38,10 +38,10 @@
         }
       }),
     );
-  });
+  }
 </script>
 
-<p data-testid="homework-banner">
+<p data-testid="homework-banner" {@attach countHints} {@attach saveAttempt}>
   <span role="status">{t()[status]}</span>
   <a href="#/homework/{code}">{t().back}</a>
 </p>

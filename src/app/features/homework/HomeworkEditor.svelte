@@ -28,19 +28,19 @@
   );
   let code = $state('');
 
-  $effect(() => {
+  function writeCode(): () => void {
     let isCurrent = true;
     void codeOf({ format: 'isrscope-homework/1', title: title.trim(), tasks }).then((written) => {
       if (isCurrent) code = written;
     });
     return () => (isCurrent = false);
-  });
+  }
 </script>
 
 <TextPage title={t().setHeading}>
   <p>{t().setText}</p>
   <label class="field">{t().title}<input maxlength={TITLE_LENGTH_MAX} bind:value={title} /></label>
-  <div {@attach lessons.load}>
+  <div {@attach lessons.load} {@attach writeCode}>
     {#each groups as { kind, legend, all } (kind)}
       <fieldset>
         <legend>{legend}</legend>

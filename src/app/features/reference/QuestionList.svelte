@@ -32,14 +32,15 @@
     <h2 {id} tabindex="-1" lang={foreign('en')}>{title}</h2>
     {#each questions as question (question.id)}
       {@const verdict = VERDICTS[question.verdict]}
+      {@const lang = question.isTranslated === true ? undefined : foreign('en')}
       <article>
         <h3 id={question.id} tabindex="-1">
-          <a href={`#/questions/${question.id}`} lang={foreign('en')}>{question.ask}</a>
+          <a href={`#/questions/${question.id}`} {lang}>{question.ask}</a>
         </h3>
         <p class="belief">
           <span class="who">{t().commonExplanationLabel}</span>
           <span>
-            <span lang={foreign('en')}>{question.belief}</span>
+            <span {lang}>{question.belief}</span>
             <span class="verdict {question.verdict}">
               <span aria-hidden="true">{verdict.sign}</span>
               {verdict.words}
@@ -48,7 +49,7 @@
         </p>
         <p>
           <span class="who">{t().kafkaLabel}</span>
-          <span lang={foreign('en')}>{question.exact}</span>
+          <span {lang}>{question.exact}</span>
         </p>
         {#if question.sections !== undefined}
           <div class="shown">

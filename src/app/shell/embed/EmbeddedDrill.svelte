@@ -40,9 +40,9 @@
   if (drill === undefined)
     host.tell({ type: 'error', field: 'address', reason: urlReason('address') });
 
-  $effect(() => {
+  function reportHeight(): void {
     if (given.resizes && height > 0) host.tell({ type: 'height', height });
-  });
+  }
 
   function onanswer({ fault, brokers }: Diagnosis): void {
     host.tell({ type: 'answer', task, part: record.variant, answer: fault, brokers });
@@ -64,6 +64,7 @@
   data-testid="embed"
   data-idle={session.pending === 0 ? 'true' : undefined}
   bind:offsetHeight={height}
+  {@attach reportHeight}
 >
   <ProgressHost />
   {#if session.failure !== null}<p role="alert">{session.failure.reason}</p>{/if}

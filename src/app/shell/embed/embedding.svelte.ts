@@ -61,7 +61,6 @@ export class Embedding {
    */
   private switching: Promise<unknown> | null = null;
   /** By scenario and step. */
-  // eslint-disable-next-line svelte/prefer-svelte-reactivity -- nothing is drawn from it
   private readonly answers = new Map<string, { choice: number | null; attempts: number }>();
 
   constructor(

@@ -1,5 +1,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import type { EmbedMessage } from '../../features/embed/host-message';
+import { scenarios } from '../../../content/catalogue';
+import { defined } from '../../../core/testing/defined';
 import { loadLanguage } from '../../../i18n/load';
 import { ENGLISH, readChosenFrom } from '../../../i18n/messages';
 import type { Request } from '../../../worker/protocol';
@@ -18,7 +20,7 @@ afterEach(() => {
 });
 
 /** An embedded page on a real simulation and what its host hears. Replies to `held` requests wait to be let go. */
-function embedded(search = '', hash = LESSON) {
+function embedded(search = '', hash = LESSON, content = {}) {
   const heard: EmbedMessage[] = [];
   const held = new Set<Request['type']>();
   const waiting: (() => void)[] = [];
@@ -26,7 +28,7 @@ function embedded(search = '', hash = LESSON) {
   const { simulator } = realSimulator(async ({ type }) => {
     if (held.has(type)) await new Promise<void>((go) => waiting.push(go));
     void look();
-  });
+  }, content);
   const host = {
     tell: (message: EmbedMessage) => heard.push(message),
     listen: (listener: (data: unknown) => void) => {
@@ -164,6 +166,26 @@ describe('another address in the same frame', () => {
     expect(frame.session.run?.scenarioId).toBe('lesson');
     expect(frame.session.index).toBe(3);
   });
+});
+
+test('each answer to a question is reported once, with its verdict', async () => {
+  const { embedding, heard } = embedded('&questions=1', '#/kafka/slow-follower', { scenarios });
+  const { session, predictions } = embedding.context;
+  await embedding.start();
+  const { askedAt, right, step } = defined(session.run?.questions[0]);
+  await session.seek(askedAt);
+  const wrong = right === 0 ? 1 : 0;
+  for (const choice of [wrong, wrong, right]) {
+    predictions.choose(choice);
+    embedding.reportAnswer();
+  }
+  const about = { task: 'slow-follower', part: String(step) };
+  expect(heard.filter(({ type }) => type === 'answer' || type === 'verdict')).toMatchObject([
+    { type: 'answer', ...about, answer: String(wrong) },
+    { type: 'verdict', ...about, solved: false, attempts: 1 },
+    { type: 'answer', ...about, answer: String(right) },
+    { type: 'verdict', ...about, solved: true, attempts: 2 },
+  ]);
 });
 
 describe('what the host says', () => {

@@ -18,7 +18,7 @@ export const drillReveal = messages('drill-reveal', {
   'slow-disk.signs':
     'A slow disk leaves its broker running, and that broker is the leader or the follower in every missing pair.',
   'failed-disk.signs': 'A failed disk raises OfflineLogDirectoryCount.',
-  'link.signs': 'A cut link affects one pair of brokers, and both keep reporting.',
+  'link.signs': 'A link that is down affects one pair of brokers, and both keep reporting.',
   'zone.signs': 'In a lost zone, every machine of that zone is unreachable at once.',
   'rolling-restart.signs': 'Overlapping restarts reset the uptime of several brokers.',
   'throttle.signs': 'A throttle holds back a reassignment that is in progress.',
@@ -35,7 +35,7 @@ export const drillReveal = messages('drill-reveal', {
   noCost: 'No cost.',
   wrongRequest: 'Nothing was broken there, so this counts as an attempt.',
   lostCost: (records: number) => `Acknowledged records lost: ${records}.`,
-  blockedCost: (partitions: number) => `Further partitions that refused writes: ${partitions}.`,
+  blockedCost: (partitions: number) => `Further partitions that accepted no writes: ${partitions}.`,
   missingCost: (replicas: number) => `Further replicas outside their ISR: ${replicas}.`,
   fixHeading: 'What ends it',
   tryAgain: 'Try again',

@@ -83,7 +83,7 @@ export const drills = messages('drills', {
   pause: 'A broker pauses',
   'slow-disk': 'A disk is slow',
   'failed-disk': 'A disk has failed',
-  link: 'A link is cut',
+  link: 'A link is down',
   zone: 'A zone is lost',
   'rolling-restart': 'Restarts overlap',
   throttle: 'A throttle is too low',

@@ -1,0 +1,42 @@
+import { violations, violationsInBothThemes } from './axe';
+import { HostPage, hostHtml, hostServer, iframeHtml } from './embed-host';
+import { expect, test } from './simulator-page';
+
+test('a drill fits a laptop and a phone, and is accessible', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto('#/drills/paged-again');
+  await page.getByRole('button', { name: 'Describe topics' }).click();
+  await expect(page.getByRole('log')).toContainText('Isr:');
+  const reveal = page.getByRole('button', { name: 'Show what happened' });
+  for (const part of [page.getByTestId('alert'), reveal])
+    await expect(part).toBeInViewport({ ratio: 1 });
+  expect(await violationsInBothThemes(page)).toEqual([]);
+
+  await page.setViewportSize({ width: 360, height: 740 });
+  const overflow = () =>
+    page.getByRole('main').evaluate((main) => main.scrollWidth - main.clientWidth);
+  await expect.poll(overflow).toBe(0);
+  await page.getByRole('button', { name: 'Nothing is wrong' }).click();
+  await reveal.click();
+  await expect(page.getByRole('heading', { name: 'Solved' })).toBeFocused();
+  await expect(page.getByTestId('replay').getByRole('slider')).toBeVisible();
+  await expect.poll(overflow).toBe(0);
+  expect(await violations(page)).toEqual([]);
+});
+
+test('an embedded drill reports its answer and its verdict', async ({ page, baseURL }) => {
+  const server = await hostServer();
+  const url = `${baseURL ?? ''}?embed=1&origin=${server.origin}#/drills/paged-again/4`;
+  server.html = hostHtml(iframeHtml(url));
+  await page.goto(server.origin);
+  const host = new HostPage(page);
+  await host.frame.getByRole('button', { name: 'Restarts overlap' }).click();
+  await host.frame.getByRole('button', { name: 'Show what happened' }).click();
+  await host.waitForMessage({ type: 'verdict' });
+  const about = { isrscope: 1, task: 'paged-again', part: '4' };
+  expect((await host.messages()).map(({ data }) => data)).toEqual([
+    { ...about, type: 'answer', answer: 'rolling-restart', brokers: [] },
+    { ...about, type: 'verdict', solved: false, attempts: 1, hints: 0 },
+  ]);
+  await server.close();
+});

@@ -1,0 +1,103 @@
+import { expect, test } from 'vitest';
+import {
+  act,
+  all,
+  button,
+  byRole,
+  click,
+  expectAbsent,
+  expectText,
+  field,
+  fill,
+  find,
+  link,
+  open,
+  press,
+  reload,
+  savedFile,
+  textOf,
+  valueOf,
+} from '../testing/user';
+
+async function enter(line: string): Promise<void> {
+  await fill(field('Command'), line);
+  await click(button('Run'));
+}
+
+const hashIn = async (label: string) => new URL(await valueOf(field(label))).hash;
+
+test('a drill hides the truth, survives a reload, and judges the answer and the actions', async () => {
+  await open('#/drills/under-replicated-at-night/3');
+  await click(button('Brokers'));
+  const [, broker = ''] = /kafka@(\d) zone \w failed/.exec(textOf(await byRole('log'))) ?? [];
+  await enter(`repair disk ${broker}`);
+  await click(button('Hint'));
+  await click(button('Answer and next hint'));
+  await expectText('hints', `roker ${broker}`);
+  await click(button('A broker pauses'));
+  expect(await button('Show what happened')).toBeDisabled();
+  await click(button(new RegExp(`^Broker ${broker}`)));
+  await expectAbsent('replay');
+
+  await reload();
+  await expectText(byRole('log'), `$ repair disk ${broker}`);
+  await click(button('Show what happened'));
+  await expectText('drill-verdict', /Not solved.*diagnosis is wrong.*still unhealthy/);
+  await expectText('drill-verdict', `A broker is down: broker ${broker}`);
+  await expectText('drill-verdict', 'this counts as an attempt');
+  await expectText('replay', `Broker ${broker}`);
+
+  await click(button('Try again'));
+  await enter(`systemctl start kafka@${broker}`);
+  await click(button('A broker is down'));
+  await click(button(new RegExp(`^Broker ${broker}`)));
+  await click(button('Show what happened'));
+  await expectText('drill-verdict', '✓ Solved');
+  await open('#/drills/no-such-drill');
+  await expectText(byRole('alert'), 'There is no drill “no-such-drill”');
+  await expectText(link(/^Drill 1 /), 'Solved');
+});
+
+test('homework goes from a teacher to a student and back', async () => {
+  await open('#/homework');
+  await click(byRole('checkbox', /Paged again/));
+  await click(byRole('checkbox', /How a record gets committed/));
+  await expect.poll(() => hashIn('The link for your class')).toMatch(/z1\..{100}/);
+  await open(await hashIn('The link for your class'));
+  await fill(field(/^Your name/), '=Ana');
+  await click(button('Begin'));
+
+  await click(link('Paged again'));
+  await click(button('Nothing is wrong'));
+  await click(button('Show what happened'));
+  await find('drill-verdict');
+  await click(link('Back to the homework', document.querySelector('main header') as HTMLElement));
+
+  await click(button('How a record gets committed'));
+  await find('homework-banner');
+  await click(button(/^Show a hint/, 'caption'));
+  await act('broker-2', /^Pause/);
+  await act('producer-card', /acks=all$/);
+  await act('broker-2', /^Resume/);
+  await press('End');
+  await expectText('homework-banner', 'Solved, and saved');
+  await click(button(/^Finish/, 'caption'));
+  const handedIn = await hashIn('The link to hand in');
+
+  await open(handedIn);
+  await expectText('submission', /=Ana.*✓ Solved.*Nothing is wrong.*✓ Solved.*Hints: 1.*[Pp]ause/);
+  await open(`${handedIn}/2`);
+  await expectText('replay', 'Broker 2');
+  expect(all('drill-verdict')).toEqual([]);
+
+  await open('#/grade');
+  const url = `https://example.org/${handedIn}`;
+  await fill(field('The links of your class'), `${url.slice(0, -20)}\n\n${url}`);
+  await click(button('Grade'));
+  expect((await savedFile(button('Download the CSV file'))).trim().split('\n')).toEqual([
+    'name,task,solved,attempts,hints',
+    ',,damaged,,',
+    "'=Ana,paged-again,yes,1,0",
+    "'=Ana,how-a-record-is-committed,yes,1,1",
+  ]);
+});
