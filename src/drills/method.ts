@@ -2,6 +2,7 @@
 import { groupBy } from '../core/group-by';
 import type { BrokerId } from '../core/ids';
 import { brokersNamed, paragraph, series } from '../i18n/words';
+import type { Fault } from './drill';
 import { drillMethod as t } from './messages/drill-method';
 import type { Findings } from './report';
 
@@ -11,6 +12,20 @@ export const METHOD_ID = 'from-an-alert-to-its-cause';
 export const METHOD_STEPS = ['silent', 'restarted', 'directory', 'missing', 'settings'] as const;
 
 export type MethodStep = (typeof METHOD_STEPS)[number];
+
+/** The question whose answer shows each fault. */
+export const STEP_OF_FAULT: Readonly<Record<Fault, MethodStep>> = {
+  crash: 'silent',
+  pause: 'silent',
+  zone: 'silent',
+  'rolling-restart': 'restarted',
+  nothing: 'restarted',
+  'failed-disk': 'directory',
+  'slow-disk': 'missing',
+  link: 'missing',
+  throttle: 'settings',
+  'min-isr': 'settings',
+};
 
 export function textsOf(step: MethodStep): { readonly question: string; readonly advice: string } {
   return { question: t()[`${step}Question`], advice: t()[`${step}Advice`] };

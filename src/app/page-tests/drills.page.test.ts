@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { codeOf, readSubmission } from '../../files/homework-format';
 import {
   act,
   all,
@@ -32,24 +33,28 @@ test('a drill hides the truth, survives a reload, and judges the answer and the 
   const [, broker = ''] = /kafka@(\d) zone \w failed/.exec(textOf(await byRole('log'))) ?? [];
   await enter(`repair disk ${broker}`);
   await click(button('Hint'));
-  await click(button('Answer and next hint'));
+  await click(button('Next hint'));
   await expectText('hints', `roker ${broker}`);
   await click(button('A broker pauses'));
   expect(await button('Show what happened')).toBeDisabled();
   await click(button(new RegExp(`^Broker ${broker}`)));
+  await fill(field('+ Add a metric'), 'MaxLag');
   await expectAbsent('replay');
 
   await reload();
+  await expectText('chart', 'MaxLag');
   await expectText(byRole('log'), `$ repair disk ${broker}`);
   await click(button('Show what happened'));
   await expectText('drill-verdict', /Not solved.*diagnosis is wrong.*still unhealthy/);
-  await expectText('drill-verdict', `A broker is down: broker ${broker}`);
+  await expectText('drill-verdict', `A broker crashed: broker ${broker}`);
   await expectText('drill-verdict', 'this counts as an attempt');
+  await expectText('drill-verdict', `no metrics came from broker ${broker}`);
+  await expectText('drills', 'Attempts: 2. Hints: 2.');
   await expectText('replay', `Broker ${broker}`);
 
   await click(button('Try again'));
   await enter(`systemctl start kafka@${broker}`);
-  await click(button('A broker is down'));
+  await click(button('A broker crashed'));
   await click(button(new RegExp(`^Broker ${broker}`)));
   await click(button('Show what happened'));
   await expectText('drill-verdict', '✓ Solved');
@@ -71,17 +76,20 @@ test('homework goes from a teacher to a student and back', async () => {
   await click(button('Nothing is wrong'));
   await click(button('Show what happened'));
   await find('drill-verdict');
-  await click(link('Back to the homework', document.querySelector('main header') as HTMLElement));
+  await click(button('Try again'));
+  await click(link('Back to the homework'));
 
   await click(button('How a record gets committed'));
   await find('homework-banner');
   await click(button(/^Show a hint/, 'caption'));
   await act('broker-2', /^Pause/);
+  await click(link('Back to the homework'));
+  await click(link(/Back to Lesson 2/));
   await act('producer-card', /acks=all$/);
   await act('broker-2', /^Resume/);
   await press('End');
-  await expectText('homework-banner', 'Solved, and saved');
-  await click(button(/^Finish/, 'caption'));
+  await expectText('homework-banner', 'Solved.');
+  await click(link('Back to the homework'));
   const handedIn = await hashIn('The link to hand in');
 
   await open(handedIn);
@@ -100,4 +108,23 @@ test('homework goes from a teacher to a student and back', async () => {
     "'=Ana,paged-again,yes,1,0",
     "'=Ana,how-a-record-is-committed,yes,1,1",
   ]);
+});
+
+test('work that the browser does not save is still handed in, with a warning', async () => {
+  const tasks = [{ kind: 'drill', id: 'paged-again' }] as const;
+  await open(`#/homework/${await codeOf({ format: 'isrscope-homework/1', title: '', tasks })}`);
+  const storage = localStorage;
+  const setItem = () => {
+    throw new Error('The storage is full.');
+  };
+  vi.stubGlobal('localStorage', { getItem: () => null, setItem, clear: () => undefined });
+  onTestFinished(() => void vi.stubGlobal('localStorage', storage));
+  await fill(field(/^Your name/), 'Bo');
+  await click(button('Begin'));
+  await expectText(byRole('alert'), 'not saving your work');
+  await click(link('Paged again'));
+  await click(button('Hint'));
+  await click(link('Back to the homework'));
+  const [, , code = ''] = (await hashIn('The link to hand in')).split('/');
+  expect(await readSubmission(code)).toMatchObject({ name: 'Bo', work: [{ hints: 1 }] });
 });

@@ -170,7 +170,7 @@
   {:else}
     <TopBar {router} {presentation} ontour={tour.start} />
     <Banners {updates} />
-    {#if exercise.homework !== null && exercise.homework.id === session.run?.scenarioId}
+    {#if exercise.homework?.id === exercise.id && exercise.id === session.run?.scenarioId}
       {@const { homework } = exercise}
       <ChunkOutlet chunk={homeworkBanner}>
         {#snippet children({ default: Banner })}<Banner {exercise} {...homework} />{/snippet}

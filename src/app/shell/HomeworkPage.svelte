@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { onMount } from 'svelte';
   import { readHomework } from '../../files/homework-format';
   import { LinkError } from '../../files/share-code';
   import Grading from '../features/homework/Grading.svelte';
@@ -17,16 +16,11 @@
   const page = $derived(route.page);
   const code = $derived(route.id);
 
-  onMount(() => {
-    exercise.setHomework(null);
-  });
-
   async function openChallenge(homework: string, id: string): Promise<void> {
     if (!(await session.open({ type: 'openScenario', scenarioId: id, at: 0 }))) return;
     const at = session.run?.conclusion?.startsAt ?? 0;
     const onshown = (): void => {
-      exercise.start(id);
-      exercise.setHomework({ id, code: homework });
+      exercise.startHomework(id, homework);
       router.leaveContent();
     };
     await session.open({ type: 'openScenario', scenarioId: id, at }, { onshown });

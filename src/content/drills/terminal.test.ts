@@ -182,3 +182,11 @@ describe('lines that act', () => {
     expect(actions.map(({ lostRecords }) => lostRecords > 0)).toEqual([true, false]);
   });
 });
+
+it('stops a paused broker once it resumes', () => {
+  const incident = open('a-latency-spike');
+  const [broker] = truthOf(incident).brokers;
+  const { nowMs } = incident.screen();
+  expect(run(incident, `systemctl stop kafka@${broker}`)).toMatch(/inactive \(dead\)$/);
+  expect(incident.screen().nowMs - nowMs).toBeGreaterThan(20_000);
+});

@@ -9,7 +9,7 @@ export const drillMethod: Translation<typeof english> = {
   practice: '在值班演练中练习这个方法',
   silentQuestion: '每个 broker 都在上报指标吗？',
   silentAdvice:
-    '看 Uptime 有没有中断。宕机或暂停的 broker 什么也不上报，所以告警总是来自其他 broker。然后运行 systemctl status。进程已失败说明是崩溃；进程在运行却没有指标说明是暂停。如果一个可用区的机器都无法访问，就是该可用区宕机了。',
+    '看 Uptime 有没有中断。宕机或暂停的 broker 什么也不上报，所以告警总是来自其他 broker。然后运行 systemctl status。进程已失败说明是崩溃；进程未激活（inactive）说明是有人停止了它，应查看还有哪些 broker 重启过；进程在运行却没有指标说明是暂停，通常会自行恢复。如果一个可用区的机器都无法访问，就是该可用区宕机了。',
   restartedQuestion: '最近一分钟有 broker 重启过吗？',
   restartedAdvice:
     '只有重启才会让 Uptime 归零。如果只有一个 broker 正常关闭后正在启动，等待即可。如果有多个，且 FencedBrokerCount 大于 1，就是滚动重启没有等待。',

@@ -45,6 +45,8 @@ export const drillTerminal = messages('drill-terminal', {
   repairUsage: 'Name what to repair, as in repair disk 2, repair link 1 3 or repair zone a.',
   sleepUsage: (most: Value) => `Give sleep a number of seconds, up to ${most}.`,
   repaired: 'The operations team found the fault there, and has repaired it.',
+  killed: (broker: Value, seconds: Value) =>
+    `kafka@${broker} did not stop within ${seconds} s, so systemd killed it.`,
   nothingToRepair: 'The operations team found no fault there. The request counts as an attempt.',
   timeIsUp: (minutes: Value) =>
     `A drill’s clock stops ${minutes} minutes after the alert. Give your diagnosis now.`,

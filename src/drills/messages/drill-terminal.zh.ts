@@ -37,6 +37,7 @@ export const drillTerminal: Translation<typeof english> = {
   repairUsage: '请说明要修什么，例如 repair disk 2、repair link 1 3 或 repair zone a。',
   sleepUsage: (most) => `请给 sleep 指定秒数，最多 ${most}。`,
   repaired: '运维团队在那里找到了故障，并已修复。',
+  killed: (broker, seconds) => `kafka@${broker} 在 ${seconds} 秒内没有停止，所以被 systemd 杀死。`,
   nothingToRepair: '运维团队在那里没有找到故障。这次报修计为一次尝试。',
   timeIsUp: (minutes) => `演练的时钟在告警后 ${minutes} 分钟停止。请现在给出诊断。`,
 };

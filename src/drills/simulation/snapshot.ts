@@ -21,6 +21,7 @@ export interface BrokerSnapshot {
   readonly zone: string;
   /** What systemd says, which cannot tell that a process is paused. */
   readonly unit: 'active' | 'failed' | 'inactive' | 'unreachable';
+  readonly isPaused: boolean;
   /** Whether it responds to clients. */
   readonly isServing: boolean;
 }
@@ -69,6 +70,7 @@ export function snapshotOf(
       id,
       zone,
       unit: last?.[1].type === 'failZone' ? 'unreachable' : UNITS[state],
+      isPaused: state === 'paused',
       isServing: state === 'running' && registered?.fenced === false,
     };
   });

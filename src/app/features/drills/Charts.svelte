@@ -10,8 +10,9 @@
     readonly screen: DrillScreen;
     readonly metrics: readonly MetricName[];
     readonly cursorMs?: Ms | null;
+    readonly onchange: (metrics: readonly MetricName[]) => void;
   }
-  let { screen, metrics = $bindable(), cursorMs = null }: Props = $props();
+  const { screen, metrics, cursorMs = null, onchange }: Props = $props();
   let chooser = $state<HTMLSelectElement>();
 
   const others = $derived(
@@ -21,12 +22,12 @@
   );
 
   function add({ currentTarget: select }: { currentTarget: HTMLSelectElement }): void {
-    metrics = [...others.filter((name) => name === select.value), ...metrics];
+    onchange([...others.filter((name) => name === select.value), ...metrics]);
     select.value = '';
   }
 
   function remove(metric: MetricName): void {
-    metrics = metrics.filter((name) => name !== metric);
+    onchange(metrics.filter((name) => name !== metric));
     chooser?.focus();
   }
 </script>

@@ -19,7 +19,7 @@
     readonly children?: Snippet;
   }
   const { drill, record, onanswer, onverdict, children }: Props = $props();
-  let metrics = $derived(defaultMetrics(drill));
+  const metrics = $derived(record.saved.metrics ?? defaultMetrics(drill));
 
   function answer(): void {
     record.update({ isAnswered: true });
@@ -27,15 +27,26 @@
   }
 
   function judged({ shortfalls, screen: { wrongRequests } }: DrillVerdict): void {
-    if (record.diagnosis === null) return;
+    const { diagnosis, saved } = record;
+    if (diagnosis === null) return;
     const isSolved = shortfalls.length === 0;
-    record.update({ wrongRequests, wasSolved: record.saved.wasSolved || isSolved });
+    record.update({
+      wrongRequests,
+      solution: isSolved ? { inputs: saved.inputs, diagnosis } : saved.solution,
+    });
     onverdict?.(isSolved);
+  }
+
+  function tryAgain({ currentTarget }: { currentTarget: HTMLElement }): void {
+    currentTarget.closest('main')?.querySelector('h1')?.focus();
+    record.tryAgain();
   }
 </script>
 
+<svelte:window onstorage={record.follow} />
+
 {#if record.diagnosis === null}
-  <Investigation {drill} {record} bind:metrics onanswer={answer} />
+  <Investigation {drill} {record} {metrics} onanswer={answer} />
 {:else}
   <Reveal
     {drill}
@@ -43,7 +54,16 @@
     {metrics}
     onverdict={judged}
   >
-    <button type="button" onclick={record.tryAgain}>{t().tryAgain}</button>
+    <p>{t().counts(record.work.attempts, record.work.hints)}</p>
+    <button type="button" onclick={tryAgain}>{t().tryAgain}</button>
     {@render children?.()}
   </Reveal>
 {/if}
+
+<style>
+  p {
+    flex-basis: 100%;
+    margin: 0;
+    color: var(--ink2);
+  }
+</style>

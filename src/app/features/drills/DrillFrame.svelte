@@ -5,6 +5,7 @@
   interface Props {
     readonly title: string;
     readonly detail?: string;
+    /** An embed has none. */
     readonly back?: { readonly href: string; readonly label: string };
     readonly children: Snippet;
   }
@@ -18,7 +19,8 @@
     <h1
       tabindex="-1"
       {@attach (heading) => {
-        heading.focus();
+        // An embed must not take the focus from its host.
+        if (back !== undefined) heading.focus();
       }}
     >
       {title}

@@ -23,7 +23,7 @@
     readonly metrics: readonly MetricName[];
     readonly onanswer: () => void;
   }
-  let { drill, record, metrics = $bindable(), onanswer }: Props = $props();
+  const { drill, record, metrics, onanswer }: Props = $props();
   const { session } = getRunContext();
   const variant = $derived(variantOf(drill.id, record.variant));
   const inputs = $derived(record.saved.inputs);
@@ -40,6 +40,10 @@
         record.update({ wrongRequests: screen.wrongRequests });
       }),
     );
+  }
+
+  function show(chosen: readonly MetricName[]): void {
+    record.update({ metrics: chosen });
   }
 
   function enter(line: string): void {
@@ -60,7 +64,7 @@
     {#if screen === null}
       <p role="status">{t().loading}</p>
     {:else}
-      <Charts {screen} bind:metrics />
+      <Charts {screen} {metrics} onchange={show} />
       <Console {screen} topics={[variant.main.name, variant.side.name]} onenter={enter} />
     {/if}
   </div>

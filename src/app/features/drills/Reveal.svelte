@@ -25,7 +25,10 @@
   const { drill, attempt: given, metrics: seen, onverdict, children: links }: Props = $props();
   const attempt = untrack(() => given);
   const { session } = getRunContext();
-  let metrics = $derived([drill.clueMetric, ...seen.filter((name) => name !== drill.clueMetric)]);
+  let metrics: readonly MetricName[] = $derived([
+    drill.clueMetric,
+    ...seen.filter((name) => name !== drill.clueMetric),
+  ]);
   const judged = requestLocalized(session, async () => {
     const { verdict } = await session.request({ type: 'drillVerdict', ...attempt });
     onverdict?.(verdict);
@@ -65,7 +68,12 @@
               </button>
             {/each}
           </div>
-          <Charts {screen} {cursorMs} bind:metrics />
+          <Charts
+            {screen}
+            {cursorMs}
+            {metrics}
+            onchange={(chosen: readonly MetricName[]) => (metrics = chosen)}
+          />
         {/snippet}
       </Replay>
     </div>

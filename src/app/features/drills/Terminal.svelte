@@ -142,4 +142,11 @@
   select {
     width: 180px;
   }
+  /* A narrow screen would hide the ISR, which comes last. */
+  @media (width < 700px) {
+    pre {
+      white-space: pre-wrap;
+      overflow-wrap: anywhere;
+    }
+  }
 </style>

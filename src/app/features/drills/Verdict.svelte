@@ -2,6 +2,7 @@
   import type { KnownDrill } from './known-drill';
   import { drillTexts } from '../../../content/drills/messages/drill-texts';
   import type { Diagnosis } from '../../../drills/drill';
+  import { answerTo, STEP_OF_FAULT } from '../../../drills/method';
   import { clockOf } from '../../../drills/metrics';
   import type { ActionCost, DrillVerdict } from '../../../drills/report';
   import { brokersNamed, paragraph } from '../../../i18n/words';
@@ -25,7 +26,13 @@
     if (!shortfalls.includes('diagnosis')) return t().fits(answer);
     return signsOfChoice !== null && signsOfChoice.length > 0
       ? t().signsElsewhere(answer, brokersNamed(signsOfChoice))
-      : t().noSigns(answer, t()[`${diagnosis.fault}.signs`]);
+      : t().noSigns(
+          answer,
+          paragraph([
+            t()[`${diagnosis.fault}.signs`],
+            answerTo(STEP_OF_FAULT[diagnosis.fault], screen.findings),
+          ]),
+        );
   });
 
   function costOf({ lostRecords, blockedPartitions, missingReplicas, isWrongRequest }: ActionCost) {
@@ -51,7 +58,8 @@
   </h2>
   <p>{paragraph(shortfalls.map((shortfall) => t()[shortfall]))}</p>
   <h3>{t().truthHeading}</h3>
-  <p>{diagnosisText(truth)}</p>
+  <p><b>{diagnosisText(truth)}</b></p>
+  <p>{t().distraction}</p>
   <h3>{t().clueHeading}</h3>
   <p>{drillTexts()[`${drill.id}.clue`](place)}</p>
   {#if clue.evidence.length > 0}<pre>{clue.evidence.join('\n')}</pre>{/if}

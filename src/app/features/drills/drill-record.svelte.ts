@@ -1,9 +1,11 @@
 import * as v from 'valibot';
 import { countSchema, diagnosisSchema, inputsSchema, type Attempt } from '../../../drills/attempt';
 import type { Diagnosis } from '../../../drills/drill';
+import { METRIC_NAMES } from '../../../drills/metrics';
 import { normalizedName } from '../../../drills/variant';
 import type { Work } from '../../../files/homework-format';
-import { readSaved, savedNames, writeSaved } from '../../ui/local-storage';
+import { savedNames } from '../../ui/local-storage';
+import { readWork, writeWork } from './saved-work.svelte';
 
 const FORMAT = 'isrscope.drill/1';
 
@@ -12,8 +14,10 @@ const schema = v.object({
   /** What is chosen so far. */
   choice: v.nullable(diagnosisSchema),
   isAnswered: v.boolean(),
-  /** Whether any attempt has passed. It marks the list, and is never handed in. */
-  wasSolved: v.boolean(),
+  /** The last attempt that passed. It is handed in, whatever is tried afterwards. */
+  solution: v.nullable(v.object({ inputs: inputsSchema, diagnosis: diagnosisSchema })),
+  /** The open charts, once they differ from the default. */
+  metrics: v.optional(v.pipe(v.array(v.picklist(METRIC_NAMES)), v.readonly())),
   hints: countSchema,
   /** Of the current attempt. */
   wrongRequests: countSchema,
@@ -25,11 +29,7 @@ type Saved = v.InferOutput<typeof schema>;
 const FRESH = { inputs: [], choice: null, isAnswered: false, wrongRequests: 0 } as const;
 
 function read(key: string): Saved {
-  const { success, output } = v.safeParse(
-    v.pipe(v.string(), v.parseJson(), schema),
-    readSaved(key),
-  );
-  return success ? output : { ...FRESH, wasSolved: false, hints: 0, earlierAttempts: 0 };
+  return readWork(key, schema) ?? { ...FRESH, solution: null, hints: 0, earlierAttempts: 0 };
 }
 
 /** What someone has done in one variant of a drill. It survives a reload. */
@@ -57,16 +57,21 @@ export class DrillRecord {
   }
 
   get work(): Extract<Work, { kind: 'drill' }> {
-    const { inputs, isAnswered, hints, wrongRequests, earlierAttempts } = this.saved;
+    const { inputs, isAnswered, hints, wrongRequests, earlierAttempts, solution } = this.saved;
     const attempts = earlierAttempts + wrongRequests + Number(isAnswered || inputs.length > 0);
     const { drill: id, variant, diagnosis } = this;
-    return { kind: 'drill', id, variant, inputs, diagnosis, attempts, hints };
+    return { kind: 'drill', id, variant, inputs, diagnosis, ...solution, attempts, hints };
   }
 
   update(change: Partial<Saved>): void {
     this.saved = { ...this.saved, ...change };
-    writeSaved(this.key, JSON.stringify(this.saved));
+    writeWork(this.key, this.saved);
   }
+
+  /** Takes over what another tab has done. */
+  readonly follow = ({ key }: StorageEvent): void => {
+    if (key === this.key) this.saved = read(key);
+  };
 
   readonly tryAgain = (): void => {
     this.update({ ...FRESH, earlierAttempts: this.work.attempts });
@@ -76,6 +81,6 @@ export class DrillRecord {
 /** How far practice has come in any variant of a drill. */
 export function practiceOf(drill: string): 'solved' | 'begun' | null {
   const records = savedNames(`${FORMAT} practice ${drill} `).map(read);
-  if (records.some(({ wasSolved }) => wasSolved)) return 'solved';
+  if (records.some(({ solution }) => solution !== null)) return 'solved';
   return records.some(({ inputs, isAnswered }) => isAnswered || inputs.length > 0) ? 'begun' : null;
 }

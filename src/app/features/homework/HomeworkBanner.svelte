@@ -28,7 +28,7 @@
       session.attempt(async () => {
         const { moves } = await session.request({ type: 'challengeMoves' });
         if (student.challenge(id).isSolved) status = 'challengeSolved';
-        else if (moves.length > HOMEWORK_LIMITS.moves) status = 'tooManyMoves';
+        else if (moves.length >= HOMEWORK_LIMITS.moves) status = 'tooManyMoves';
         else {
           student.updateChallenge(id, (last) => {
             const attempts = last.attempts + Number(last.runId !== runId);

@@ -8,6 +8,7 @@
   import Drill from '../drills/Drill.svelte';
   import DrillFrame from '../drills/DrillFrame.svelte';
   import { drills } from '../drills/messages/drills';
+  import { hasUnsavedWork } from '../drills/saved-work.svelte';
   import { homework as t } from './messages/homework';
   import { Student } from './student';
   import TaskList from './TaskList.svelte';
@@ -25,6 +26,8 @@
   const student = untrack(() => new Student(code));
   let name = $state(student.readName());
   let typed = $state(student.readName());
+  /** Counts the changes that other tabs have made. */
+  let revision = $state(0);
   const hash = $derived(`#/homework/${code}`);
   const task = $derived(homework.tasks[(number ?? 0) - 1]);
   const drill = $derived(task?.kind === 'drill' ? drillById(task.id) : undefined);
@@ -34,7 +37,17 @@
     name = typed.trim();
     student.saveName(name);
   }
+
+  function follow({ key }: StorageEvent): void {
+    if (key === null || !student.owns(key)) return;
+    name = student.readName();
+    revision += 1;
+  }
 </script>
+
+<svelte:window onstorage={follow} />
+
+{#if hasUnsavedWork()}<p class="unsaved" role="alert">{t().unsaved}</p>{/if}
 
 {#if drill !== undefined && name !== ''}
   {#key drill}
@@ -69,8 +82,16 @@
           {t().workingAs(name)}
           <button type="button" onclick={() => (name = '')}>{t().changeName}</button>
         </p>
-        <TaskList {homework} {student} {name} {hash} {onchallenge} />
+        {#key revision}<TaskList {homework} {student} {name} {hash} {onchallenge} />{/key}
       {/if}
     </TextPage>
   {/key}
 {/if}
+
+<style>
+  .unsaved {
+    margin: 0;
+    padding: 8px 24px;
+    background: var(--warn-bg);
+  }
+</style>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { onDestroy } from 'svelte';
   import { drillById } from '../../../content/drills/drills';
   import { paragraph } from '../../../i18n/words';
   import { getRunContext } from '../../run/context';
@@ -15,7 +16,8 @@
 
   /** What one student handed in. `number` is the task whose replay is open, from 1. Another code needs a new instance. */
   const { code, number }: { code: string; number: number | null } = $props();
-  const { session } = getRunContext();
+  const { session, clearInputFailure } = getRunContext();
+  onDestroy(clearInputFailure);
   const submission = graded(session, () => code);
   const { name, title, tasks } = $derived(submission.value ?? { name: '', title: '', tasks: [] });
   const hash = $derived(`#/submission/${code}`);
@@ -57,10 +59,10 @@
           <h2>{t()[work.kind]} · {task.title}</h2>
           {#if task.task !== ''}<p class="note">{task.task}</p>{/if}
           <p>
-            <b>{t()[solved]}</b>
+            <b>{solved === 'no' && work.attempts === 0 ? t().notBegun : t()[solved]}</b> ·
             {paragraph([
               ...shortfalls.map((one) => drillReveal()[one]),
-              t().counts(work.attempts, work.hints),
+              drillReveal().counts(work.attempts, work.hints),
             ])}
           </p>
           {#if work.kind === 'drill'}

@@ -22,7 +22,7 @@
 
   function statusOf({ work, solved }: GradedWork): string {
     if (solved === 'damaged') return t().unknownTask;
-    if (work.attempts === 0) return t().notBegun;
+    if (work.attempts === 0) return work.hints === 0 ? t().notBegun : t().begun;
     return work.kind === 'drill' && work.diagnosis === null ? t().begun : t()[solved];
   }
 </script>

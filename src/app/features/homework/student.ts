@@ -1,10 +1,10 @@
 /** What a browser keeps of one homework: the student's name, and their work under that name. */
 import * as v from 'valibot';
-import { countSchema } from '../../../drills/attempt';
+import { countSchema, nameSchema } from '../../../drills/attempt';
 import { normalizedName } from '../../../drills/variant';
 import { codeOf, type Homework, type Task, type Work } from '../../../files/homework-format';
-import { readSaved, writeSaved } from '../../ui/local-storage';
 import { DrillRecord } from '../drills/drill-record.svelte';
+import { readWork, writeWork } from '../drills/saved-work.svelte';
 
 const FORMAT = 'isrscope.homework/1';
 
@@ -30,11 +30,16 @@ export class Student {
 
   /** Empty until one is entered. */
   readName(): string {
-    return readSaved(`${FORMAT} ${this.scope}`) ?? '';
+    return readWork(`${FORMAT} ${this.scope}`, nameSchema) ?? '';
   }
 
   saveName(name: string): void {
-    writeSaved(`${FORMAT} ${this.scope}`, name);
+    writeWork(`${FORMAT} ${this.scope}`, name);
+  }
+
+  /** Whether a key of the browser's storage belongs to this homework. */
+  owns(key: string): boolean {
+    return key.split(' ')[1] === this.scope;
   }
 
   drill(id: string, name: string): DrillRecord {
@@ -42,14 +47,13 @@ export class Student {
   }
 
   challenge(id: string): ChallengeRecord {
-    const schema = v.pipe(v.string(), v.parseJson(), challengeSchema);
-    const { success, output } = v.safeParse(schema, readSaved(this.keyOf(id)));
-    return success ? output : { moves: [], attempts: 0, hints: 0, runId: '', isSolved: false };
+    const fresh = { moves: [], attempts: 0, hints: 0, runId: '', isSolved: false };
+    return readWork(this.keyOf(id), challengeSchema) ?? fresh;
   }
 
   updateChallenge(id: string, change: (record: ChallengeRecord) => Partial<ChallengeRecord>): void {
     const record = this.challenge(id);
-    writeSaved(this.keyOf(id), JSON.stringify({ ...record, ...change(record) }));
+    writeWork(this.keyOf(id), { ...record, ...change(record) });
   }
 
   submissionCode({ title, tasks }: Homework, name: string): Promise<string> {

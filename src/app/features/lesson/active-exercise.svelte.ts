@@ -1,4 +1,4 @@
-import { readSaved, removeSaved, writeSaved } from '../../ui/local-storage';
+import { readSaved, writeSaved } from '../../ui/local-storage';
 
 const KEY = 'isrscope.exercise';
 const HOMEWORK_KEY = 'isrscope.exercise-homework';
@@ -8,15 +8,15 @@ export class ActiveExercise {
   /** Empty or null when there is none. */
   id = $state(readSaved(KEY));
 
-  /** The lesson whose challenge was opened from a homework, and the code of that homework's link. */
+  /** The lesson whose challenge was last opened from a homework, and the code of that homework's link. */
   homework = $state.raw(readHomework());
   /** Called whenever a hint or a solution is shown. */
   onhint: (() => void) | null = null;
 
-  setHomework(homework: ActiveExercise['homework']): void {
-    this.homework = homework;
-    if (homework === null) removeSaved(HOMEWORK_KEY);
-    else writeSaved(HOMEWORK_KEY, `${homework.id} ${homework.code}`);
+  startHomework(id: string, code: string): void {
+    this.start(id);
+    this.homework = { id, code };
+    writeSaved(HOMEWORK_KEY, `${id} ${code}`);
   }
 
   readonly start = (id: string): void => {

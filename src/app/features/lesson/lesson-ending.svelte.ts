@@ -59,11 +59,6 @@ export class LessonEnding {
 
   /** Replaces the caption's Next button. */
   get next(): CaptionButton | undefined {
-    const { homework } = this.exercise;
-    if (this.part === 'challenge' && homework?.id === this.exercise.id) {
-      const perform = (): void => void (location.hash = `#/homework/${homework.code}`);
-      return { label: t().finishButton, isPrimary: this.isSolved, perform };
-    }
     if (this.part === 'challenge') {
       const label = this.nextLessonId === null ? t().finishButton : t().nextLessonButton;
       return { label, isPrimary: this.isSolved, perform: this.openNextLesson };

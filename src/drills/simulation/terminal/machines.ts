@@ -29,13 +29,11 @@ export const systemctl: Program = ([verb = '', ...units], host) => {
     throw new TerminalError(t().systemctlUsage);
   const unreachable = named.find(({ unit }) => unit === 'unreachable');
   if (unreachable !== undefined) throw new TerminalError(statusOf(unreachable));
-  if (verb !== 'start') for (const { id } of named) stop(id, host);
+  const notes = verb === 'start' ? [] : named.flatMap(({ id }) => stop(id, host));
   const idle = host.snapshot().brokers.filter(({ id }) => brokers.includes(id) && !isUp(id, host));
   if (verb !== 'stop') host.act(idle.map(({ id }) => ({ type: 'start', node: id })));
-  return host
-    .snapshot()
-    .brokers.filter(({ id }) => brokers.includes(id))
-    .map(statusOf);
+  const after = host.snapshot().brokers.filter(({ id }) => brokers.includes(id));
+  return [...notes, ...after.map(statusOf)];
 };
 
 export function statusOf({ id, zone, unit }: BrokerSnapshot): string {
@@ -46,11 +44,19 @@ function isUp(broker: BrokerId, host: Host): boolean {
   return host.snapshot().brokers.some(({ id, unit }) => id === broker && unit === 'active');
 }
 
-function stop(broker: BrokerId, host: Host): void {
-  if (!isUp(broker, host)) return;
-  host.act([{ type: 'shutdown', broker }]);
-  for (let second = 0; second < STOP_TIMEOUT_S && isUp(broker, host); second += 2) host.wait(2_000);
-  if (isUp(broker, host)) host.act([{ type: 'crash', node: broker }]);
+/** A paused process handles the signal only when it resumes. Returns what to print. */
+function stop(broker: BrokerId, host: Host): string[] {
+  let seconds = 0;
+  const waitWhile = (holds: (state: BrokerSnapshot) => boolean): boolean => {
+    const stillHolds = () => host.snapshot().brokers.some((one) => one.id === broker && holds(one));
+    for (; seconds < STOP_TIMEOUT_S && stillHolds(); seconds += 2) host.wait(2_000);
+    return stillHolds();
+  };
+  if (!waitWhile(({ isPaused }) => isPaused) && isUp(broker, host))
+    host.act([{ type: 'shutdown', broker }]);
+  if (!waitWhile(({ unit }) => unit === 'active')) return [];
+  host.act([{ type: 'crash', node: broker }]);
+  return [t().killed(broker, STOP_TIMEOUT_S)];
 }
 
 export const repair: Program = ([what, ...places], host) => {

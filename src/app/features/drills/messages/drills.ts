@@ -50,7 +50,7 @@ export const drills = messages('drills', {
   command: 'Command',
   run: 'Run',
   full: (lines: number) =>
-    `An attempt holds ${lines} commands. Answer now, or start the drill again.`,
+    `An attempt holds ${lines} commands. Answer now. You can try again afterwards.`,
   describeTopics: 'Describe topics',
   topicSettings: 'Topic settings',
   logDirectories: 'Log directories',
@@ -79,7 +79,7 @@ export const drills = messages('drills', {
 
   question: 'What is wrong, and where?',
   instruction: 'Fix it in the terminal first, unless waiting is right.',
-  crash: 'A broker is down',
+  crash: 'A broker crashed',
   pause: 'A broker pauses',
   'slow-disk': 'A disk is slow',
   'failed-disk': 'A disk has failed',
@@ -96,7 +96,7 @@ export const drills = messages('drills', {
   chooseTwo: 'Choose two brokers.',
   chooseReceiver: 'Choose the broker that receives the replica.',
   hint: 'Hint',
-  nextHint: 'Answer and next hint',
-  lastHint: 'Answer',
+  nextHint: 'Next hint',
+  lastHint: 'Last hint',
   reveal: 'Show what happened',
 });

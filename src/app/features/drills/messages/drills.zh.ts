@@ -48,7 +48,7 @@ export const drills: Translation<typeof english> = {
   terminalHelp: '输入命令，或在下面选择一条。“help”会列出全部命令。',
   command: '命令',
   run: '运行',
-  full: (lines) => `一次尝试最多 ${lines} 条命令。请现在作答，或重新开始演练。`,
+  full: (lines) => `一次尝试最多 ${lines} 条命令。请现在作答，之后可以再试一次。`,
   describeTopics: '查看主题',
   topicSettings: '主题配置',
   logDirectories: '日志目录',
@@ -76,7 +76,7 @@ export const drills: Translation<typeof english> = {
 
   question: '哪里出了什么问题？',
   instruction: '除非等待才是对的，否则先在终端里修复。',
-  crash: 'broker 宕机',
+  crash: 'broker 崩溃',
   pause: 'broker 暂停',
   'slow-disk': '磁盘变慢',
   'failed-disk': '磁盘故障',
@@ -93,7 +93,7 @@ export const drills: Translation<typeof english> = {
   chooseTwo: '请选择两个 broker。',
   chooseReceiver: '请选择接收副本的 broker。',
   hint: '提示',
-  nextHint: '答案和下一条提示',
-  lastHint: '答案',
+  nextHint: '下一条提示',
+  lastHint: '最后一条提示',
   reveal: '看看发生了什么',
 };

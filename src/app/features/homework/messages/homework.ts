@@ -20,7 +20,8 @@ export const homework = messages('homework', {
   gradeLink: 'Grade the links that were handed in',
 
   nameLabel: 'Your name, as your teacher knows it',
-  nameText: 'It decides your variants of the drills.',
+  nameText:
+    'It decides your variants of the drills. Work is kept for each name: under another one you start again, and the earlier name brings its work back.',
   begin: 'Begin',
   workingAs: (name: string) => `Working as ${name}.`,
   changeName: 'Change the name',
@@ -29,10 +30,12 @@ export const homework = messages('homework', {
   unknownTask: 'This page does not have this task. Reload it, or ask your teacher.',
   handIn: 'The link to hand in',
   handInText:
-    'It holds your name and your last attempt at each task, so copy it when you have finished. Your work is kept in this browser only.',
+    'It holds your name and your solution or last attempt for each task, so copy it when you have finished. Your work is kept in this browser only.',
+  unsaved:
+    'This browser is not saving your work. Copy the link to hand in before you reload or close this tab.',
   back: 'Back to the homework',
   challengeCounts: 'This challenge is part of your homework.',
-  challengeSolved: 'Solved, and saved for your homework.',
+  challengeSolved: 'Solved. The link to hand in now includes it.',
   tooManyMoves: 'This attempt is too long to hand in. Choose “Try again”.',
 
   checking: 'Replaying…',
@@ -40,7 +43,6 @@ export const homework = messages('homework', {
   no: '✗ Not solved',
   damaged: 'Damaged: it cannot be replayed',
   'wrong-name': 'Wrong name: it was done under another name',
-  counts: (attempts: number, hints: number) => `Attempts: ${attempts}. Hints: ${hints}.`,
   answer: (answer: string) => `Answer: ${answer}`,
   noAnswer: 'No answer was given.',
   watch: 'Watch the replay',

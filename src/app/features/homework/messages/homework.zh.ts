@@ -20,7 +20,8 @@ export const homework: Translation<typeof english> = {
   gradeLink: '批改提交的链接',
 
   nameLabel: '你的姓名（与老师名单一致）',
-  nameText: '它决定你的演练变体。',
+  nameText:
+    '它决定你的演练变体。作业按姓名分别保存：换一个姓名就要从头开始，换回原来的姓名即可找回。',
   begin: '开始',
   workingAs: (name) => `当前姓名：${name}。`,
   changeName: '更改姓名',
@@ -29,10 +30,11 @@ export const homework: Translation<typeof english> = {
   unknownTask: '此页面没有这项任务。请重新加载，或询问老师。',
   handIn: '要提交的链接',
   handInText:
-    '其中包含你的姓名和每项任务的最后一次尝试，所以请在完成后再复制。你的作业只保存在这个浏览器里。',
+    '其中包含你的姓名和每项任务的解答或最后一次尝试，所以请在完成后再复制。你的作业只保存在这个浏览器里。',
+  unsaved: '这个浏览器没有保存你的作业。请在重新加载或关闭此标签页之前复制要提交的链接。',
   back: '返回作业',
   challengeCounts: '这个挑战是你作业的一部分。',
-  challengeSolved: '已解决，并已存入你的作业。',
+  challengeSolved: '已解决。要提交的链接已包含它。',
   tooManyMoves: '这次尝试太长，无法提交。请选择“再试一次”。',
 
   checking: '正在回放…',
@@ -40,7 +42,6 @@ export const homework: Translation<typeof english> = {
   no: '✗ 未解决',
   damaged: '已损坏：无法回放',
   'wrong-name': '姓名不符：是用另一个姓名完成的',
-  counts: (attempts, hints) => `尝试次数：${attempts}。提示次数：${hints}。`,
   answer: (answer) => `作答：${answer}`,
   noAnswer: '没有作答。',
   watch: '观看回放',
