@@ -73,7 +73,8 @@ export default defineConfig({
     rolldownOptions: {
       output: {
         codeSplitting: { groups: [scenariosByChapter] },
-        chunkFileNames: ({ facadeModuleId }) => chunkName(facadeModuleId),
+        chunkFileNames: ({ facadeModuleId, moduleIds }) =>
+          chunkName(facadeModuleId ?? moduleIds.at(-1)),
       },
     },
   },
@@ -105,7 +106,7 @@ function contentSecurityPolicy(): Plugin {
   };
 }
 
-/** Names the chunks that open a model after that model, so that scripts/first-frame.mjs finds them. */
+/** Names the chunks that open a model after that model, so that scripts/first-frame.mjs finds them. A shared chunk goes by its last module. */
 function chunkName(module: string | null | undefined): string {
   const [, model] = /\/models\/(\w+)\/(?:model|causes)\.ts$/.exec(module ?? '') ?? [];
   return model === undefined ? 'assets/[name]-[hash].js' : `assets/${model}-model-[hash].js`;

@@ -64,7 +64,7 @@ export type Shortfall =
   | 'unhealthy'
   | 'lostRecords'
   | 'blockedWrites'
-  /** A broker was stopped that had nothing to do with the fault. */
+  /** A broker was stopped that the fault did not call for. */
   | 'needlessStop'
   /** A topic ends with a lower min.insync.replicas than it began with, or with unclean elections. */
   | 'weakened';
@@ -75,6 +75,8 @@ export interface DrillVerdict {
   readonly shortfalls: readonly Shortfall[];
   /** The brokers to which the signs of the chosen fault pointed at the time of the alert; null if there were none. */
   readonly signsOfChoice: readonly BrokerId[] | null;
+  /** What systemctl said of the chosen brokers at that time. */
+  readonly statusOfChoice: readonly string[];
   /** What the clue points to, and the rows of the terminal or the logs that show it. */
   readonly clue: { readonly brokers: readonly BrokerId[]; readonly evidence: readonly string[] };
   readonly actions: readonly ActionCost[];

@@ -66,8 +66,11 @@ test('a drill hides the truth, survives a reload, and judges the answer and the 
 test('homework goes from a teacher to a student and back', async () => {
   await open('#/homework');
   await click(byRole('checkbox', /Paged again/));
+  await reload();
   await click(byRole('checkbox', /How a record gets committed/));
-  await expect.poll(() => hashIn('The link for your class')).toMatch(/z1\..{100}/);
+  const before = await hashIn('The link for your class');
+  await click(byRole('checkbox', /Leader failover/));
+  await expect.poll(() => hashIn('The link for your class')).not.toBe(before);
   await open(await hashIn('The link for your class'));
   await fill(field(/^Your name/), '=Ana');
   await click(button('Begin'));
@@ -77,6 +80,7 @@ test('homework goes from a teacher to a student and back', async () => {
   await click(button('Show what happened'));
   await find('drill-verdict');
   await click(button('Try again'));
+  await click(button('Hint'));
   await click(link('Back to the homework'));
 
   await click(button('How a record gets committed'));
@@ -84,7 +88,11 @@ test('homework goes from a teacher to a student and back', async () => {
   await click(button(/^Show a hint/, 'caption'));
   await act('broker-2', /^Pause/);
   await click(link('Back to the homework'));
-  await click(link(/Back to Lesson 2/));
+  const attempt = (await link(/Back to Lesson 2/)).getAttribute('href') ?? '';
+  await click(button('Leader failover'));
+  await find('homework-banner');
+  await open(attempt);
+  await find('conclusion');
   await act('producer-card', /acks=all$/);
   await act('broker-2', /^Resume/);
   await press('End');
@@ -107,6 +115,7 @@ test('homework goes from a teacher to a student and back', async () => {
     ',,damaged,,',
     "'=Ana,paged-again,yes,1,0",
     "'=Ana,how-a-record-is-committed,yes,1,1",
+    "'=Ana,leader-failover,no,0,0",
   ]);
 });
 

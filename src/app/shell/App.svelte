@@ -51,6 +51,11 @@
     prefetched.every(({ settled }) => settled) &&
       (app.run.view.current !== 'space-time' || spaceTimeView.settled),
   );
+  const homework = $derived.by(() => {
+    const { scenarioId: id = null, isOwn = false } = session.run ?? {};
+    const code = id !== null && (isOwn || id === exercise.id) ? exercise.homeworkOf(id) : null;
+    return id === null || code === null ? null : { id, code };
+  });
   const idle = $derived(
     session.pending === 0 &&
       (!player.moving || player.isLive) &&
@@ -170,8 +175,7 @@
   {:else}
     <TopBar {router} {presentation} ontour={tour.start} />
     <Banners {updates} />
-    {#if exercise.homework?.id === exercise.id && exercise.id === session.run?.scenarioId}
-      {@const { homework } = exercise}
+    {#if homework !== null}
       <ChunkOutlet chunk={homeworkBanner}>
         {#snippet children({ default: Banner })}<Banner {exercise} {...homework} />{/snippet}
       </ChunkOutlet>

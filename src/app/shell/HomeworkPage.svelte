@@ -16,11 +16,11 @@
   const page = $derived(route.page);
   const code = $derived(route.id);
 
-  async function openChallenge(homework: string, id: string): Promise<void> {
+  async function openChallenge(id: string): Promise<void> {
     if (!(await session.open({ type: 'openScenario', scenarioId: id, at: 0 }))) return;
     const at = session.run?.conclusion?.startsAt ?? 0;
     const onshown = (): void => {
-      exercise.startHomework(id, homework);
+      exercise.start(id);
       router.leaveContent();
     };
     await session.open({ type: 'openScenario', scenarioId: id, at }, { onshown });
@@ -46,7 +46,8 @@
           {code}
           {homework}
           number={route.at}
-          onchallenge={(id: string) => void openChallenge(code, id)}
+          onchallenge={(id: string) => void openChallenge(id)}
+          {exercise}
         />
       {:catch error}
         <TextPage title={contentTitle('homework')}><p role="alert">{reasonOf(error)}</p></TextPage>

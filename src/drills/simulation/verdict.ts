@@ -55,6 +55,9 @@ export function verdictOf(incident: Incident, diagnosis: Diagnosis): DrillVerdic
     truth,
     shortfalls: (Object.keys(failed) as Shortfall[]).filter((name) => failed[name]),
     signsOfChoice: signs ? ascending(signs) : null,
+    statusOfChoice: atAlert.brokers
+      .filter(({ id }) => diagnosis.brokers.includes(id))
+      .map(statusOf),
     clue: { brokers: pointedTo, evidence: evidenceFor(drill.clue, atAlert, pointedTo, incident) },
     actions: costs,
     faultAtMs: variant.faultAtMs,
@@ -95,7 +98,7 @@ function evidenceFor(
   const logged = (pattern: RegExp): string[] =>
     incident
       .screen()
-      .logs.filter(({ atMs }) => atMs >= incident.variant.faultAtMs && atMs <= incident.alertAtMs)
+      .logs.filter(({ atMs }) => atMs >= incident.variant.faultAtMs && atMs < incident.alertAtMs)
       .flatMap(({ text }) => (pattern.test(text) ? text.split('\n', 1) : []));
   switch (clue) {
     case 'processGone':

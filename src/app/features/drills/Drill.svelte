@@ -30,10 +30,9 @@
     const { diagnosis, saved } = record;
     if (diagnosis === null) return;
     const isSolved = shortfalls.length === 0;
-    record.update({
-      wrongRequests,
-      solution: isSolved ? { inputs: saved.inputs, diagnosis } : saved.solution,
-    });
+    record.update({ wrongRequests });
+    if (isSolved && saved.solution === null)
+      record.update({ solution: { inputs: saved.inputs, diagnosis, ...record.counts } });
     onverdict?.(isSolved);
   }
 
@@ -54,7 +53,7 @@
     {metrics}
     onverdict={judged}
   >
-    <p>{t().counts(record.work.attempts, record.work.hints)}</p>
+    <p>{t().counts(record.counts.attempts, record.counts.hints)}</p>
     <button type="button" onclick={tryAgain}>{t().tryAgain}</button>
     {@render children?.()}
   </Reveal>

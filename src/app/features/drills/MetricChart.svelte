@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
   import type { Ms } from '../../../core/ids';
   import { clockOf, SAMPLE_MS, type MetricName } from '../../../drills/metrics';
   import type { DrillScreen } from '../../../drills/report';
@@ -16,12 +17,17 @@
   }
   const { metric, screen, cursorMs, onremove }: Props = $props();
 
-  const { height, top, bottom, left, labelHeight } = CHART;
+  const { top, left } = CHART;
+  const TIMES_HEIGHT = 22;
+  const LANE_HEIGHT = 13;
+  const tallScreen = new MediaQuery('height >= 1000px');
+  // The reveal needs that room for its stage.
+  const bottom = $derived(tallScreen.current && cursorMs === null ? 250 : 110);
   let width = $state(320);
 
   const lines = $derived(linesOf(metric, screen.series));
   const { highest, right, x, placed } = $derived(
-    layoutChart(lines, screen.nowMs / SAMPLE_MS, width),
+    layoutChart(lines, screen.nowMs / SAMPLE_MS, { width, bottom }),
   );
   const summary = $derived(
     paragraph(
@@ -38,6 +44,7 @@
     ),
   );
   const silent = $derived(lines.filter(({ gaps }) => gaps.length > 0));
+  const height = $derived(bottom + TIMES_HEIGHT + silent.length * LANE_HEIGHT);
 </script>
 
 <figure data-testid="chart">
@@ -50,13 +57,11 @@
   <div bind:clientWidth={width}>
     <svg {width} {height} role="img" aria-label={summary}>
       {#each silent as { nodes, gaps }, row (row)}
+        {@const y = bottom + TIMES_HEIGHT + row * LANE_HEIGHT}
         {#each gaps as [from, to] (from)}
-          {@const [start, end] = [x(from - 1), x(to + 1)]}
-          <rect x={start} y={top} width={end - start} height={bottom - top} />
-          <text x={(start + end) / 2} y={top + 22 + row * labelHeight} text-anchor="middle">
-            {nodes.join()}
-          </text>
+          <rect x={x(from - 1)} y={y + 2} width={x(to + 1) - x(from - 1)} height="8" rx="2" />
         {/each}
+        <text x={right + 6} y={y + 10}>{t().silent(nodes.join(', '))}</text>
       {/each}
       <path class="axis" d="M{left},{bottom}H{right}" />
       <text x={left - 6} y={bottom + 4} text-anchor="end">0</text>
@@ -65,8 +70,8 @@
           {valueText(metric, highest)}
         </text>
       {/if}
-      <text x={left} y={height - 4}>{clockOf(0)}</text>
-      <text x={right} y={height - 4} text-anchor="end">{clockOf(screen.nowMs)}</text>
+      <text x={left} y={bottom + 17}>{clockOf(0)}</text>
+      <text x={right} y={bottom + 17} text-anchor="end">{clockOf(screen.nowMs)}</text>
       {#each placed as { name, look, path, labelY } (name)}
         <path class="line" data-look={look} d="{path}M{right + 6},{labelY}h16" />
         <text class="name" x={right + 26} y={labelY + 4}>{name}</text>
@@ -76,7 +81,6 @@
       {/if}
     </svg>
   </div>
-  <p aria-hidden="true">{silent.length > 0 ? t().shaded : ''}</p>
 </figure>
 
 <style>
@@ -105,23 +109,17 @@
   svg {
     display: block;
   }
-  text,
-  p {
+  text {
     color: var(--ink2);
     fill: currentcolor;
     font-size: 12px;
-  }
-  p {
-    min-height: 17px;
-    margin: 0 0 0 14px;
   }
   .name {
     color: var(--ink);
     font-weight: 600;
   }
   rect {
-    fill: var(--line);
-    opacity: 0.7;
+    fill: var(--ink3);
   }
   path {
     fill: none;

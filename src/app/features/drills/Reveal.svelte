@@ -43,7 +43,9 @@
     {:else}
       <Verdict {drill} diagnosis={attempt.diagnosis} verdict={judged.value} />
     {/if}
-    <div class="row links">{@render links?.()}</div>
+    {#if judged.value !== null || session.failure !== null}<div class="row links">
+        {@render links?.()}
+      </div>{/if}
   </div>
   {#if judged.value !== null}
     {@const { screen, faultAtMs, actions } = judged.value}

@@ -21,6 +21,10 @@
       ? brokersNamed(clue.brokers)
       : (screen.findings.tooSmall[0]?.replace(/-\d+$/, '') ?? ''),
   );
+  /** Silence comes first in the method, and rules out every fault of a running broker. */
+  const step = $derived(
+    screen.findings.silent.length > 0 ? 'silent' : STEP_OF_FAULT[diagnosis.fault],
+  );
   const fit = $derived.by(() => {
     const answer = diagnosisText(diagnosis);
     if (!shortfalls.includes('diagnosis')) return t().fits(answer);
@@ -28,10 +32,7 @@
       ? t().signsElsewhere(answer, brokersNamed(signsOfChoice))
       : t().noSigns(
           answer,
-          paragraph([
-            t()[`${diagnosis.fault}.signs`],
-            answerTo(STEP_OF_FAULT[diagnosis.fault], screen.findings),
-          ]),
+          paragraph([t()[`${diagnosis.fault}.signs`], answerTo(step, screen.findings)]),
         );
   });
 
@@ -65,6 +66,9 @@
   {#if clue.evidence.length > 0}<pre>{clue.evidence.join('\n')}</pre>{/if}
   <h3>{t().answerHeading}</h3>
   <p>{fit}</p>
+  {#if shortfalls.includes('diagnosis') && verdict.statusOfChoice.length > 0}
+    <pre>{verdict.statusOfChoice.join('\n')}</pre>
+  {/if}
   <h3>{t().actionsHeading}</h3>
   {#each actions as action, at (at)}
     <p><code>{clockOf(action.atMs)} {action.input}</code><br />{costOf(action)}</p>

@@ -35,5 +35,7 @@ test('a long uptime is given in hours', () => {
 
 test('labels keep their distance and stay above the axis', () => {
   const lines = [0, 5, 0, 5].map((last) => ({ values: [0, last] }));
-  expect(layoutChart(lines, 1, 300).placed.map(({ labelY }) => labelY)).toEqual([10, 25, 101, 116]);
+  expect(
+    layoutChart(lines, 1, { width: 300, bottom: 116 }).placed.map(({ labelY }) => labelY),
+  ).toEqual([10, 25, 101, 116]);
 });

@@ -14,8 +14,15 @@ const schema = v.object({
   /** What is chosen so far. */
   choice: v.nullable(diagnosisSchema),
   isAnswered: v.boolean(),
-  /** The last attempt that passed. It is handed in, whatever is tried afterwards. */
-  solution: v.nullable(v.object({ inputs: inputsSchema, diagnosis: diagnosisSchema })),
+  /** The first attempt that passed. It is handed in with its counts, whatever is tried afterwards. */
+  solution: v.nullable(
+    v.object({
+      inputs: inputsSchema,
+      diagnosis: diagnosisSchema,
+      attempts: countSchema,
+      hints: countSchema,
+    }),
+  ),
   /** The open charts, once they differ from the default. */
   metrics: v.optional(v.pipe(v.array(v.picklist(METRIC_NAMES)), v.readonly())),
   hints: countSchema,
@@ -56,11 +63,25 @@ export class DrillRecord {
     return this.saved.isAnswered ? this.saved.choice : null;
   }
 
+  get counts(): { readonly attempts: number; readonly hints: number } {
+    const { inputs, isAnswered, hints, wrongRequests, earlierAttempts } = this.saved;
+    return {
+      attempts: earlierAttempts + wrongRequests + Number(isAnswered || inputs.length > 0),
+      hints,
+    };
+  }
+
   get work(): Extract<Work, { kind: 'drill' }> {
-    const { inputs, isAnswered, hints, wrongRequests, earlierAttempts, solution } = this.saved;
-    const attempts = earlierAttempts + wrongRequests + Number(isAnswered || inputs.length > 0);
-    const { drill: id, variant, diagnosis } = this;
-    return { kind: 'drill', id, variant, inputs, diagnosis, ...solution, attempts, hints };
+    const { drill: id, variant, diagnosis, counts, saved } = this;
+    return {
+      kind: 'drill',
+      id,
+      variant,
+      inputs: saved.inputs,
+      diagnosis,
+      ...counts,
+      ...saved.solution,
+    };
   }
 
   update(change: Partial<Saved>): void {
@@ -74,7 +95,7 @@ export class DrillRecord {
   };
 
   readonly tryAgain = (): void => {
-    this.update({ ...FRESH, earlierAttempts: this.work.attempts });
+    this.update({ ...FRESH, earlierAttempts: this.counts.attempts });
   };
 }
 

@@ -15,22 +15,27 @@
 
   function countHints(): () => void {
     exercise.onhint = () => {
-      student.updateChallenge(id, ({ hints }) => ({ hints: hints + 1 }));
+      student.updateChallenge(id, ({ hints, isSolved }) => ({ hints: hints + Number(!isSolved) }));
     };
     return () => (exercise.onhint = null);
   }
 
   function saveAttempt(): void {
+    status = untrack(() => student.challenge(id).isSolved) ? 'challengeSolved' : 'challengeCounts';
     if (run?.isOwn !== true || run.conclusion === null) return;
     const { runId, conclusion } = run;
     const isSolved = conclusion.solvedAt !== null;
+    const lessonId = id;
     void untrack(() =>
       session.attempt(async () => {
         const { moves } = await session.request({ type: 'challengeMoves' });
-        if (student.challenge(id).isSolved) status = 'challengeSolved';
+        if (moves.length === 0) return;
+        // Back, or another tab, may have left another challenge active.
+        if (session.run?.runId === runId) exercise.start(lessonId);
+        if (student.challenge(lessonId).isSolved) status = 'challengeSolved';
         else if (moves.length >= HOMEWORK_LIMITS.moves) status = 'tooManyMoves';
         else {
-          student.updateChallenge(id, (last) => {
+          student.updateChallenge(lessonId, (last) => {
             const attempts = last.attempts + Number(last.runId !== runId);
             return { moves: [...moves], attempts, runId, isSolved };
           });

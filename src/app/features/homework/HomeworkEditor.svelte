@@ -1,18 +1,28 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
+  import * as v from 'valibot';
   import { COURSE } from '../../../content/course/order';
   import { DRILLS } from '../../../content/drills/drills';
   import { drillTexts } from '../../../content/drills/messages/drill-texts';
   import { TITLE_LENGTH_MAX } from '../../../core/limits';
   import { codeOf } from '../../../files/homework-format';
   import { getRunContext } from '../../run/context';
+  import { readWork, writeWork } from '../drills/saved-work.svelte';
   import { libraryEntries } from '../library/entries.svelte';
   import LinkField from './LinkField.svelte';
   import { homework as t } from './messages/homework';
   import TextPage from './TextPage.svelte';
 
   const lessons = libraryEntries(getRunContext().session, COURSE);
-  let title = $state('');
-  const chosen = $state<{ drill: string[]; challenge: string[] }>({ drill: [], challenge: [] });
+  const DRAFT = 'isrscope.homework-draft/1';
+  const ids = v.array(v.string());
+  const chosen = $state(
+    readWork(DRAFT, v.object({ title: v.string(), drill: ids, challenge: ids })) ?? {
+      title: '',
+      drill: [],
+      challenge: [],
+    },
+  );
   const groups = $derived([
     {
       kind: 'drill',
@@ -28,19 +38,30 @@
   );
   let code = $state('');
 
+  function saveDraft(): void {
+    const draft = $state.snapshot(chosen);
+    untrack(() => {
+      writeWork(DRAFT, draft);
+    });
+  }
+
   function writeCode(): () => void {
     let isCurrent = true;
-    void codeOf({ format: 'isrscope-homework/1', title: title.trim(), tasks }).then((written) => {
-      if (isCurrent) code = written;
-    });
+    void codeOf({ format: 'isrscope-homework/1', title: chosen.title.trim(), tasks }).then(
+      (written) => {
+        if (isCurrent) code = written;
+      },
+    );
     return () => (isCurrent = false);
   }
 </script>
 
 <TextPage title={t().setHeading}>
   <p>{t().setText}</p>
-  <label class="field">{t().title}<input maxlength={TITLE_LENGTH_MAX} bind:value={title} /></label>
-  <div {@attach lessons.load} {@attach writeCode}>
+  <label class="field">
+    {t().title}<input maxlength={TITLE_LENGTH_MAX} bind:value={chosen.title} />
+  </label>
+  <div {@attach lessons.load} {@attach saveDraft} {@attach writeCode}>
     {#each groups as { kind, legend, all } (kind)}
       <fieldset>
         <legend>{legend}</legend>
@@ -53,7 +74,7 @@
       </fieldset>
     {/each}
   </div>
-  {#if tasks.length === 0}
+  {#if tasks.length === 0 || lessons.value === null}
     <p><b>{t().chooseTasks}</b></p>
   {:else}
     <LinkField label={t().classLink} hash="#/homework/{code}" />

@@ -9,6 +9,7 @@
   import DrillFrame from '../drills/DrillFrame.svelte';
   import { drills } from '../drills/messages/drills';
   import { hasUnsavedWork } from '../drills/saved-work.svelte';
+  import type { ActiveExercise } from '../lesson/active-exercise.svelte';
   import { homework as t } from './messages/homework';
   import { Student } from './student';
   import TaskList from './TaskList.svelte';
@@ -20,9 +21,10 @@
     readonly homework: Homework;
     /** The open task, from 1. */
     readonly number: number | null;
+    readonly exercise: ActiveExercise;
     readonly onchallenge: (id: string) => void;
   }
-  const { code, homework, number, onchallenge }: Props = $props();
+  const { code, homework, number, exercise, onchallenge }: Props = $props();
   const student = untrack(() => new Student(code));
   let name = $state(student.readName());
   let typed = $state(student.readName());
@@ -38,6 +40,14 @@
     student.saveName(name);
   }
 
+  function assignChallenges(): void {
+    if (name === '') return;
+    untrack(() => {
+      for (const { kind, id } of homework.tasks)
+        if (kind === 'challenge') exercise.assign(id, code);
+    });
+  }
+
   function follow({ key }: StorageEvent): void {
     if (key === null || !student.owns(key)) return;
     name = student.readName();
@@ -45,7 +55,7 @@
   }
 </script>
 
-<svelte:window onstorage={follow} />
+<svelte:window onstorage={follow} {@attach assignChallenges} />
 
 {#if hasUnsavedWork()}<p class="unsaved" role="alert">{t().unsaved}</p>{/if}
 

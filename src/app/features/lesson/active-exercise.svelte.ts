@@ -1,3 +1,4 @@
+import { SvelteMap } from 'svelte/reactivity';
 import { readSaved, writeSaved } from '../../ui/local-storage';
 
 const KEY = 'isrscope.exercise';
@@ -8,15 +9,19 @@ export class ActiveExercise {
   /** Empty or null when there is none. */
   id = $state(readSaved(KEY));
 
-  /** The lesson whose challenge was last opened from a homework, and the code of that homework's link. */
-  homework = $state.raw(readHomework());
   /** Called whenever a hint or a solution is shown. */
   onhint: (() => void) | null = null;
 
-  startHomework(id: string, code: string): void {
-    this.start(id);
-    this.homework = { id, code };
-    writeSaved(HOMEWORK_KEY, `${id} ${code}`);
+  private readonly homework = new SvelteMap<string, string>();
+
+  /** The code of the homework that a lesson's challenge counts for, however that challenge is reached. */
+  homeworkOf(lessonId: string): string | null {
+    return this.homework.get(lessonId) ?? readSaved(`${HOMEWORK_KEY} ${lessonId}`);
+  }
+
+  assign(lessonId: string, code: string): void {
+    this.homework.set(lessonId, code);
+    writeSaved(`${HOMEWORK_KEY} ${lessonId}`, code);
   }
 
   readonly start = (id: string): void => {
@@ -27,9 +32,4 @@ export class ActiveExercise {
   readonly stop = (): void => {
     this.start('');
   };
-}
-
-function readHomework(): { readonly id: string; readonly code: string } | null {
-  const [id, code] = readSaved(HOMEWORK_KEY)?.split(' ') ?? [];
-  return id === undefined || code === undefined ? null : { id, code };
 }

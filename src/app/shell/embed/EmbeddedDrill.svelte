@@ -49,8 +49,7 @@
   }
 
   function onverdict(solved: boolean): void {
-    const { variant: part, attempts, hints } = record.work;
-    host.tell({ type: 'verdict', task, part, solved, attempts, hints });
+    host.tell({ type: 'verdict', task, part: record.variant, solved, ...record.counts });
   }
 </script>
 

@@ -1,7 +1,7 @@
 /** Where the lines and labels of a metric's chart go. */
 import { curveStepAfter, line, scaleLinear } from 'd3';
 
-export const CHART = { height: 138, top: 10, bottom: 116, left: 48, labelHeight: 15 } as const;
+export const CHART = { top: 10, left: 48, labelHeight: 15 } as const;
 const LABELS_WIDTH = 100;
 
 interface Sampled {
@@ -16,12 +16,12 @@ export function highestOf({ values }: Sampled): number {
 export function layoutChart<Line extends Sampled>(
   lines: readonly Line[],
   end: number,
-  width: number,
+  { width, bottom }: { readonly width: number; readonly bottom: number },
 ) {
   const highest = Math.max(0, ...lines.map(highestOf));
   const right = width - LABELS_WIDTH;
   const x = scaleLinear([0, end], [CHART.left, right]).clamp(true);
-  const y = scaleLinear([0, highest || 1], [CHART.bottom, CHART.top]);
+  const y = scaleLinear([0, highest || 1], [bottom, CHART.top]);
   const pathOf = line<number | null>(
     (_, at) => x(at),
     (value) => y(value ?? 0),
@@ -30,7 +30,7 @@ export function layoutChart<Line extends Sampled>(
     .curve(curveStepAfter);
   const endOf = ({ values }: Line): number => y(values.findLast((value) => value !== null) ?? 0);
   const sorted = lines.toSorted((one, other) => endOf(one) - endOf(other));
-  const places = spread(sorted.map(endOf), CHART.labelHeight, CHART.bottom);
+  const places = spread(sorted.map(endOf), CHART.labelHeight, bottom);
   const placed = sorted.map((one, at) => ({
     ...one,
     path: pathOf(one.values) ?? '',

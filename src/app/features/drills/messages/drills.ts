@@ -37,7 +37,7 @@ export const drills = messages('drills', {
   allTopics: 'all topics',
   hours: (hours: number) => `${hours} h`,
   noData: 'no data',
-  shaded: 'Shaded: no data from the numbered broker',
+  silent: (brokers: string) => `no data from ${brokers}`,
   lineSummary: (name: string, last: string, highest: string) =>
     `${name}: now ${last}, highest ${highest}.`,
   gapSummary: (from: string, to: string) => `No data from ${from} to ${to}.`,

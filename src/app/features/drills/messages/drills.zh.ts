@@ -37,7 +37,7 @@ export const drills: Translation<typeof english> = {
   allTopics: '全部主题',
   hours: (hours) => `${hours} 时`,
   noData: '无数据',
-  shaded: '阴影：所标编号的 broker 没有数据',
+  silent: (brokers) => `${brokers} 号无数据`,
   lineSummary: (name, last, highest) => `${name}：当前 ${last}，最高 ${highest}。`,
   gapSummary: (from, to) => `从 ${from} 到 ${to} 没有数据。`,
 

@@ -34,7 +34,7 @@ export const homework = messages('homework', {
   unsaved:
     'This browser is not saving your work. Copy the link to hand in before you reload or close this tab.',
   back: 'Back to the homework',
-  challengeCounts: 'This challenge is part of your homework.',
+  challengeCounts: 'This lesson’s challenge is part of your homework.',
   challengeSolved: 'Solved. The link to hand in now includes it.',
   tooManyMoves: 'This attempt is too long to hand in. Choose “Try again”.',
 

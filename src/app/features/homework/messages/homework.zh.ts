@@ -33,7 +33,7 @@ export const homework: Translation<typeof english> = {
     '其中包含你的姓名和每项任务的解答或最后一次尝试，所以请在完成后再复制。你的作业只保存在这个浏览器里。',
   unsaved: '这个浏览器没有保存你的作业。请在重新加载或关闭此标签页之前复制要提交的链接。',
   back: '返回作业',
-  challengeCounts: '这个挑战是你作业的一部分。',
+  challengeCounts: '本课的挑战是你作业的一部分。',
   challengeSolved: '已解决。要提交的链接已包含它。',
   tooManyMoves: '这次尝试太长，无法提交。请选择“再试一次”。',
 
