@@ -14,7 +14,7 @@ export const METHOD_STEPS = ['silent', 'restarted', 'directory', 'missing', 'set
 export type MethodStep = (typeof METHOD_STEPS)[number];
 
 /** The question whose answer shows each fault. */
-export const STEP_OF_FAULT: Readonly<Record<Fault, MethodStep>> = {
+const STEP_OF_FAULT: Readonly<Record<Fault, MethodStep>> = {
   crash: 'silent',
   pause: 'silent',
   zone: 'silent',
@@ -56,4 +56,15 @@ export function answerTo(step: MethodStep, findings: Findings): string {
         ? t().moving(series(findings.reassigning))
         : t().noSetting;
   }
+}
+
+/** What a run shows against a fault that it does not have. Short ISRs and settings count only once the earlier questions have found nothing. */
+export function findingAgainst(fault: Fault, findings: Findings): string {
+  const step = STEP_OF_FAULT[fault];
+  const { silent, restarted, withOfflineDirectory } = findings;
+  const found = [silent, restarted, withOfflineDirectory].findIndex(({ length }) => length > 0);
+  const earlier = step === 'missing' || step === 'settings' ? METHOD_STEPS[found] : undefined;
+  return earlier === undefined
+    ? answerTo(step, findings)
+    : paragraph([t().foundEarlier, answerTo(earlier, findings)]);
 }

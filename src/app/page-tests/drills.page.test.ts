@@ -71,7 +71,8 @@ test('homework goes from a teacher to a student and back', async () => {
   const before = await hashIn('The link for your class');
   await click(byRole('checkbox', /Leader failover/));
   await expect.poll(() => hashIn('The link for your class')).not.toBe(before);
-  await open(await hashIn('The link for your class'));
+  const homework = await hashIn('The link for your class');
+  await open(homework);
   await fill(field(/^Your name/), '=Ana');
   await click(button('Begin'));
 
@@ -91,13 +92,19 @@ test('homework goes from a teacher to a student and back', async () => {
   const attempt = (await link(/Back to Lesson 2/)).getAttribute('href') ?? '';
   await click(button('Leader failover'));
   await find('homework-banner');
+  const tasks = [{ kind: 'challenge', id: 'how-a-record-is-committed' }] as const;
+  await open(
+    `#/homework/${await codeOf({ format: 'isrscope-homework/1', title: 'Other', tasks })}`,
+  );
+  await fill(field(/^Your name/), 'Ana');
+  await click(button('Begin'));
   await open(attempt);
   await find('conclusion');
   await act('producer-card', /acks=all$/);
   await act('broker-2', /^Resume/);
   await press('End');
   await expectText('homework-banner', 'Solved.');
-  await click(link('Back to the homework'));
+  await open(homework);
   const handedIn = await hashIn('The link to hand in');
 
   await open(handedIn);

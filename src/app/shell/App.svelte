@@ -53,8 +53,8 @@
   );
   const homework = $derived.by(() => {
     const { scenarioId: id = null, isOwn = false } = session.run ?? {};
-    const code = id !== null && (isOwn || id === exercise.id) ? exercise.homeworkOf(id) : null;
-    return id === null || code === null ? null : { id, code };
+    const codes = id !== null && (isOwn || id === exercise.id) ? exercise.homeworkOf(id) : [];
+    return id === null || codes.length === 0 ? null : { id, codes };
   });
   const idle = $derived(
     session.pending === 0 &&

@@ -190,3 +190,12 @@ it('stops a paused broker once it resumes', () => {
   expect(run(incident, `systemctl stop kafka@${broker}`)).toMatch(/inactive \(dead\)$/);
   expect(incident.screen().nowMs - nowMs).toBeGreaterThan(20_000);
 });
+
+it.each(['a-latency-spike', 'a-burst-of-errors'] as const)('calls for no restart in %s', (id) => {
+  const incident = open(id);
+  const truth = truthOf(incident);
+  const running = incident.snapshot().brokers.filter(({ unit }) => unit === 'active');
+  const culprit = defined(running.find((broker) => truth.brokers.includes(broker.id)));
+  run(incident, `systemctl restart kafka@${culprit.id}`);
+  expect(verdictOf(incident, truth).shortfalls).toContain('needlessStop');
+});

@@ -23,6 +23,7 @@ export const drillMethod = messages('drill-method', {
   settingsAdvice:
     'Compare min.insync.replicas with the replication factor in kafka-topics.sh --describe. Before Kafka 3.7, a higher minimum rejects every acks=all write. Then run kafka-reassign-partitions.sh --list. A replica that moves under too low a throttle never catches up.',
 
+  foundEarlier: 'Here, an earlier question of the method already has a finding.',
   allReport: 'At the time of the alert, every broker reported metrics.',
   someSilent: (brokers: string) => `At the time of the alert, no metrics came from ${brokers}.`,
   noneRestarted: 'No broker that reported metrics had restarted.',

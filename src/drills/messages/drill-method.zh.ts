@@ -23,6 +23,7 @@ export const drillMethod: Translation<typeof english> = {
   settingsAdvice:
     '在 kafka-topics.sh --describe 中比较 min.insync.replicas 和副本因子。在 Kafka 3.7 之前，下限更高会让所有 acks=all 写入被拒绝。然后运行 kafka-reassign-partitions.sh --list。限流过低时，迁移中的副本永远追不上。',
 
+  foundEarlier: '在这里，方法中更靠前的问题已经有了发现。',
   allReport: '告警时，每个 broker 都在上报指标。',
   someSilent: (brokers) => `告警时，${brokers} 没有上报指标。`,
   noneRestarted: '上报指标的 broker 都没有重启过。',

@@ -1,6 +1,13 @@
 /** Judges an attempt by what the run shows. Nothing that the student's page computed is trusted. */
 import type { BrokerId } from '../../core/ids';
-import { FAULT_OF_CLUE, faultOf, isSameDiagnosis, type Clue, type Diagnosis } from '../drill';
+import {
+  FAULT_OF_CLUE,
+  FAULTS,
+  faultOf,
+  isSameDiagnosis,
+  type Clue,
+  type Diagnosis,
+} from '../drill';
 import type { ActionCost, DrillVerdict, Shortfall } from '../report';
 import { CLUES, type Seen } from './clues';
 import { DrillCluster } from './cluster';
@@ -32,7 +39,12 @@ export function verdictOf(incident: Incident, diagnosis: Diagnosis): DrillVerdic
   );
   const stopped = actions
     .flatMap(({ commands }) => commands)
-    .flatMap((command) => (command.type === 'shutdown' ? command.broker : []));
+    .flatMap((command) => {
+      if (command.type === 'shutdown') return command.broker;
+      return command.type === 'crash' ? command.node : [];
+    });
+  // A fault that has no place, or that ends by itself, calls for no stop.
+  const mayStop = FAULTS[truth.fault] > 0 && incident.script.fix.length > 0 ? truth.brokers : [];
   const leastOf = (topic: string): number =>
     (topic === variant.main.name ? variant.main : variant.side).minInsyncReplicas;
   const failed: Record<Shortfall, boolean> = {
@@ -40,7 +52,7 @@ export function verdictOf(incident: Incident, diagnosis: Diagnosis): DrillVerdic
     unhealthy: !isHealthy(end),
     lostRecords: lostRecordsIn(end) > 0,
     blockedWrites: costs.some(({ blockedPartitions }) => blockedPartitions > 0),
-    needlessStop: stopped.some((broker) => !truth.brokers.includes(broker)),
+    needlessStop: stopped.some((broker) => !mayStop.some((culprit) => culprit === broker)),
     weakened: end.partitions.some(
       ({ topic, minIsr, replicas, allowsUnclean }) =>
         allowsUnclean || Math.min(minIsr, replicas.length - 1) < leastOf(topic),

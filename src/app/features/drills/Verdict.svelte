@@ -2,7 +2,7 @@
   import type { KnownDrill } from './known-drill';
   import { drillTexts } from '../../../content/drills/messages/drill-texts';
   import type { Diagnosis } from '../../../drills/drill';
-  import { answerTo, STEP_OF_FAULT } from '../../../drills/method';
+  import { findingAgainst } from '../../../drills/method';
   import { clockOf } from '../../../drills/metrics';
   import type { ActionCost, DrillVerdict } from '../../../drills/report';
   import { brokersNamed, paragraph } from '../../../i18n/words';
@@ -21,10 +21,6 @@
       ? brokersNamed(clue.brokers)
       : (screen.findings.tooSmall[0]?.replace(/-\d+$/, '') ?? ''),
   );
-  /** Silence comes first in the method, and rules out every fault of a running broker. */
-  const step = $derived(
-    screen.findings.silent.length > 0 ? 'silent' : STEP_OF_FAULT[diagnosis.fault],
-  );
   const fit = $derived.by(() => {
     const answer = diagnosisText(diagnosis);
     if (!shortfalls.includes('diagnosis')) return t().fits(answer);
@@ -32,7 +28,10 @@
       ? t().signsElsewhere(answer, brokersNamed(signsOfChoice))
       : t().noSigns(
           answer,
-          paragraph([t()[`${diagnosis.fault}.signs`], answerTo(step, screen.findings)]),
+          paragraph([
+            t()[`${diagnosis.fault}.signs`],
+            findingAgainst(diagnosis.fault, screen.findings),
+          ]),
         );
   });
 

@@ -14,14 +14,18 @@ export class ActiveExercise {
 
   private readonly homework = new SvelteMap<string, string>();
 
-  /** The code of the homework that a lesson's challenge counts for, however that challenge is reached. */
-  homeworkOf(lessonId: string): string | null {
-    return this.homework.get(lessonId) ?? readSaved(`${HOMEWORK_KEY} ${lessonId}`);
+  /** The codes of all homework that a lesson's challenge counts for, however it is reached. The last opened comes first. */
+  homeworkOf(lessonId: string): readonly string[] {
+    const codes = this.homework.get(lessonId) ?? readSaved(`${HOMEWORK_KEY} ${lessonId}`);
+    return codes?.split(' ') ?? [];
   }
 
   assign(lessonId: string, code: string): void {
-    this.homework.set(lessonId, code);
-    writeSaved(`${HOMEWORK_KEY} ${lessonId}`, code);
+    const saved = readSaved(`${HOMEWORK_KEY} ${lessonId}`)?.split(' ') ?? [];
+    const all = [code, ...saved, ...this.homeworkOf(lessonId)];
+    const codes = all.filter((one, at) => all.indexOf(one) === at).join(' ');
+    this.homework.set(lessonId, codes);
+    writeSaved(`${HOMEWORK_KEY} ${lessonId}`, codes);
   }
 
   readonly start = (id: string): void => {

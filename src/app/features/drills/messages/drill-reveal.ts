@@ -7,7 +7,7 @@ export const drillReveal = messages('drill-reveal', {
   judging: 'Letting the cluster recover…',
   placed: (fault: string, place: string) => `${fault}: ${place}`,
   truthHeading: 'What happened',
-  distraction: 'An earlier, brief disturbance just after 03:00 was harmless and unrelated.',
+  distraction: 'The brief disturbance just after 03:00 was harmless and unrelated.',
   counts: (attempts: number, hints: number) => `Attempts: ${attempts}. Hints: ${hints}.`,
   clueHeading: 'The clue',
   answerHeading: 'The answer',

@@ -7,7 +7,7 @@ export const drillReveal: Translation<typeof english> = {
   judging: '正在等待集群恢复…',
   placed: (fault, place) => `${fault}：${place}`,
   truthHeading: '发生了什么',
-  distraction: '更早在 03:00 刚过时的短暂扰动是无害的，与此无关。',
+  distraction: '03:00 刚过时的短暂扰动是无害的，与此无关。',
   counts: (attempts, hints) => `尝试次数：${attempts}。提示次数：${hints}。`,
   clueHeading: '线索',
   answerHeading: '作答',
