@@ -30,7 +30,7 @@ export const INPUT_HELP = `  FILE|DIR   Text, gzip, zip or tar files, folders of
   --in-order Take logs and outputs as given from the oldest to the newest where their times prove no
              order. Otherwise a restart is safe only if it is safe in any order
   --ignore-unknown
-             Dismiss the doubt that unrecognized lines beside an output raise. Every other doubt remains
+             Ignore unrecognized lines next to a tool's output. All other checks still apply
   --zone NAME=ID,...
              Put these brokers in a zone. Repeat it for each zone`;
 

@@ -1,6 +1,6 @@
 import type { Cluster } from '../evidence/cluster/cluster';
 import { someBrokers } from '../evidence/cluster/story/factors';
-import { mayBeDown, startOrder } from '../evidence/cluster/story/plan';
+import { mayBeDown, startWarnings } from '../evidence/cluster/story/plan';
 import { caveatsOf } from '../evidence/cluster/story/story';
 import {
   evidenceOf,
@@ -54,10 +54,7 @@ export function* safetyLines(cluster: Cluster, isBelowStory: boolean): Generator
   yield `\n${which} See isrscope what-if and isrscope restart-plan.`;
   const withReplicas = safe.filter((broker) => cluster.partitionsOn(broker).length > 0);
   // Below a story, the findings have only their titles.
-  yield* new Set([
-    ...mayBeDown(cluster, withReplicas),
-    ...(isBelowStory ? startOrder(cluster) : doubts),
-  ]);
+  yield* [...mayBeDown(cluster, withReplicas), ...(isBelowStory ? startWarnings(cluster) : doubts)];
 }
 
 function* partitionLines(partition: PartitionEvidence, cluster: ClusterEvidence) {

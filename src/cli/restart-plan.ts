@@ -58,6 +58,7 @@ Exits with 1 if any broker is blocked. Incomplete input blocks them all.`,
 function* planLines(plan: PlanInWords, notes: readonly string[]): Generator<string> {
   const { summary, batches, between, blocked, warnings, caveats } = plan;
   yield summary;
+  yield* plan.startWarnings;
   for (const [index, { brokers, zone }] of batches.entries()) {
     const name = zone === null ? t().batch(index + 1) : t().batchOfZone(index + 1, oneLine(zone));
     yield `  ${name}: ${brokersNamed(brokers)}`;

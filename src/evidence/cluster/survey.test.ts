@@ -749,3 +749,41 @@ describe('the story claims no more than the lines prove', () => {
     expect(finding?.details).toContainEqual(expect.stringContaining('no line shows a return'));
   });
 });
+
+describe('lines that are hours apart', () => {
+  const line = (time: string, text: string) => `[2025-03-01 ${time},000] INFO ${text}\n`;
+  const isr = (time: string, members: string, version: number) =>
+    line(
+      time,
+      `[Partition t-0 broker=1] ISR updated to ${members} and version updated to ${version}`,
+    );
+  const lag =
+    line('10:13:00', '[Partition t-0 broker=1] Shrinking ISR from 1,2,3 to 1,2.') +
+    isr('10:13:01', '1,2', 4) +
+    isr('12:30:00', '1,2,3', 5);
+  const LAG = /^Leaders remove broker 3 for lagging/;
+
+  test('do not count catching up as lagging again', () => {
+    const cause = causeIn(storyIn(readEvidence(lag)));
+    expect(cause).toMatch(LAG);
+    expect(cause).not.toContain('twice');
+  });
+
+  test('do not make a warning without effects the cause', () => {
+    const warning = line(
+      '03:00:00',
+      '[ReplicaFetcher replicaId=2, leaderId=1, fetcherId=0] Connection to node 1 (b1/10.0.0.1:9092) could not be established. Broker may not be available.',
+    );
+    expect(causeIn(storyIn(readEvidence(warning + lag)))).toMatch(LAG);
+  });
+
+  test.each(['Set(1)', ': 1'])('do not join two rejections into one outage: ISR %s', (size) => {
+    const rejection = `NotEnoughReplicasException: The size of the current ISR ${size} is insufficient to satisfy the min.isr requirement of 2 for partition t-0`;
+    const log =
+      line('10:00:00', rejection) +
+      line('15:00:00', rejection) +
+      isr('15:00:10', '1,2', 9) +
+      isr('15:00:11', '1,2,3', 10);
+    expect(storyIn(readEvidence(log)).headline).toMatch(/rejected acks=all writes(?! for)/);
+  });
+});

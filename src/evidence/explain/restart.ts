@@ -4,6 +4,7 @@ import { brokersNamed, capitalized, paragraph } from '../../i18n/words';
 import { describeTopicConfigs, describeTopics, has, SINCE } from '../../input/kafka-tools';
 import type { Cluster } from '../cluster/cluster';
 import { isJudgeable, type Layout, type LayoutPartition } from '../cluster/layout';
+import { awaitsLastKnownLeader, outdatedIn } from '../cluster/start-risks';
 import { answerOf, whatIf, type Answer, type Objection, type WhatIf } from '../cluster/what-if';
 import type { Brokers, OutputSource } from '../evidence';
 import { dismissalText } from './doubts';
@@ -105,7 +106,7 @@ export function adviceOn(cluster: Cluster): RestartAdvice | null {
     .map((broker) => {
       const stop = whatIf(cluster, [broker]);
       assumed ??= stop.objections.blocksWrites.find(hasMinIsrOfBroker)?.minIsr?.value;
-      return { broker, ...wordsFor(stop, cluster, cluster.serving.has(broker)) };
+      return { broker, ...wordsFor(stop, cluster, broker) };
     });
   const alike = groupBy(answers, ({ answer, reason }) => answer + reason);
   const rows = [...alike.values()].flatMap((group) => {
@@ -153,13 +154,21 @@ function hasMinIsrOfBroker({ minIsr }: LayoutPartition): boolean {
   return minIsr?.certain === false && (minIsr.source === 'static' || minIsr.source === 'dynamic');
 }
 
-function wordsFor(stop: WhatIf, { isInDoubt, layout }: Cluster, isServing: boolean) {
+function wordsFor(stop: WhatIf, cluster: Cluster, broker: number) {
+  const { isInDoubt, layout, serving } = cluster;
   const { objections, safe, smallestUnprovenIsr: smallest } = stop;
+  const outdated = objections.leaderless.filter((each) =>
+    outdatedIn(each, cluster).includes(broker),
+  );
+  const startWarnings = [
+    ...sayOf(outdated, t().disableUncleanFirst),
+    ...sayOf(objections.awaited.filter(awaitsLastKnownLeader), t().awaitsLastKnownLeader),
+  ];
   const words = (verdict: Verdict, answer: string, ...reasons: string[]) => ({
     verdict,
     tone: verdict === 'outOfSync' ? ('neutral' as const) : ANSWER_TONES[answerOf(stop)],
     answer,
-    reason: paragraph([...reasons, ...unavoidableWarning(stop)]),
+    reason: paragraph([...reasons, ...startWarnings, ...unavoidableWarning(stop)]),
   });
   for (const verdict of ['offline', 'blocksWrites'] as const) {
     const reasons = sayOf(objections[verdict], t()[`${verdict}Reason`]);
@@ -167,16 +176,8 @@ function wordsFor(stop: WhatIf, { isInDoubt, layout }: Cluster, isServing: boole
     if (safe === false) return words(verdict, t().answerNo, ...reasons);
     return words(verdict, t().answerUnknown, t().worstCase, ...reasons);
   }
-  if (objections.awaited.length > 0) {
-    const isOutdatedElsewhere = objections.leaderless.length > objections.awaited.length;
-    const reasons = sayOf(objections.awaited, t().awaitedReason);
-    return words(
-      'awaited',
-      t().answerStartIt,
-      ...reasons,
-      ...(isOutdatedElsewhere ? [t().disableUncleanFirst] : []),
-    );
-  }
+  if (objections.awaited.length > 0)
+    return words('awaited', t().answerStartIt, ...sayOf(objections.awaited, t().awaitedReason));
   const needs = [
     ...sayOf(objections.leaderless, t().leaderlessReason),
     ...sayOf(objections.needed, t().neededReason),
@@ -201,7 +202,7 @@ function wordsFor(stop: WhatIf, { isInDoubt, layout }: Cluster, isServing: boole
     );
   if (needs.length > 0) return words('needed', t().answerIfNecessary, ...needs);
   const yes = yesAsOf(layout.oldestOutput);
-  return isServing
+  return serving.has(broker)
     ? words('safe', yes, t().safeReason)
     : words('outOfSync', yes, t().outOfSyncReason);
 }

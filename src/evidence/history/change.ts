@@ -101,8 +101,10 @@ export function lengthOf({ start, end, heldUntil }: Period): Bounds {
     start.source === 'inferred'
       ? isOffline(start.after)
       : start.left.length > 0 || start.election !== null;
-  // A lower minimum can have ended the period before the ISR grew.
-  const mayBeShorter = start.after.isBelowMinIsr && start.state.predatesMinIsr === true;
+  // A lower minimum can have ended the period before the ISR grew, and a rejection proves only its own moment.
+  const mayBeShorter =
+    start.after.isBelowMinIsr &&
+    (start.state.predatesMinIsr === true || start.state.lines[0]?.form === 'notEnoughReplicas');
   return {
     earliest: mayBeShorter ? 0 : length.earliest,
     latest: isBeginning && isEndDated ? length.latest : Infinity,

@@ -94,6 +94,8 @@ export function* shrinksOf({ shrinks }: Episode) {
 /** Higher for an episode that matters more: by the worst that it did, and then by how many suffered that, and for how long. */
 export function weightOf(episode: Episode): number {
   const { kind, counts, outage } = episode;
+  const isOnlyWarning =
+    kind === 'outage' && outage?.cause === 'unknown' && counts.lostReplica === 0;
   const harms = [
     kind === 'uncleanElection',
     counts.truncatedCommitted > 0,
@@ -102,7 +104,7 @@ export function weightOf(episode: Episode): number {
     counts.belowMinIsr + counts.mayBeOffline > 0,
     kind === 'logDirFailed',
     isUnended(episode),
-    kind !== 'return' && outage !== null && outage.cause !== 'shutdown',
+    kind !== 'return' && outage !== null && outage.cause !== 'shutdown' && !isOnlyWarning,
     counts.lostReplica > 0,
   ];
   const rank = harms.includes(true) ? harms.length - harms.indexOf(true) : 0;

@@ -52,10 +52,11 @@ export function addHarms(
   harms.truncated.offsets += offsetsRemovedBy(truncations);
 }
 
+/** Two rejections do not prove that the writes between them were rejected too. */
 function rejectionsIn(facts: PartitionEvidence['facts']): Bounds[] {
-  return facts
-    .filter((fact) => fact.kind === 'notEnoughReplicas')
-    .map(({ time, lastTime }) => ({ earliest: (lastTime ?? 0) - (time ?? 0), latest: Infinity }));
+  return facts.some(({ kind }) => kind === 'notEnoughReplicas')
+    ? [{ earliest: 0, latest: Infinity }]
+    : [];
 }
 
 function add(harm: Harm, lengths: readonly Bounds[]): void {

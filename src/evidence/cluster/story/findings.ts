@@ -27,7 +27,7 @@ import {
 import type { Draft } from './item';
 import { clusterFindings as t } from './messages/cluster-findings';
 import { commonFactors } from './messages/common-factors';
-import { startOrder } from './plan';
+import { startWarnings } from './plan';
 import { STEPS } from './steps';
 
 const UNDATED = { time: null, lines: [] } as const;
@@ -58,7 +58,7 @@ export function offlineFinding(cluster: Cluster, rows: readonly BrokerRow[]): Dr
         t().offlineMeans,
         ...sayOf(layout.presumedOffline, t().presumedOffline),
         ...aboutTopics(offline),
-        ...startOrder(cluster),
+        ...startWarnings(cluster),
         adviceOnAwaited(awaited, rows),
         ...(withFailedDisk.length > 0 ? [t().keepFailedDisk(someBrokers(withFailedDisk))] : []),
         ...sayOf(withElr, t().keepElr),

@@ -81,7 +81,7 @@ describe('a recorded incident', () => {
       /^A rolling restart .* 37 s to 44 s each.* 4 brokers are down at once/,
     ],
     'unclean-election': [
-      /^At least 310 offsets of 5 partitions were truncated/,
+      /^At least 310 offsets in 5 partitions were truncated/,
       /unclean election/,
     ],
   } as const;

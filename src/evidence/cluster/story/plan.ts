@@ -2,11 +2,13 @@
 import { groupBy } from '../../../core/group-by';
 import { brokersNamed, capitalized, paragraph } from '../../../i18n/words';
 import { NO_LEADER, type Brokers } from '../../evidence';
-import { ascending, partitionName, without } from '../../explain/partition';
+import { logOverview } from '../../explain/messages/log-overview';
+import { ascending, partitionName } from '../../explain/partition';
 import { partitionsNamed, sayOf } from '../../explain/tally';
 import { brokersByZone, type Cluster, type Zones } from '../cluster';
-import { awaitedBy, holdersOf, type LayoutPartition } from '../layout';
+import { awaitedBy, type LayoutPartition } from '../layout';
 import type { RestartPlan } from '../restart-plan';
+import { awaitsLastKnownLeader, outdatedIn } from '../start-risks';
 import { someBrokers } from './factors';
 import { clusterStops as t } from './messages/cluster-stops';
 import { STEPS, stepsOf, type Step } from './steps';
@@ -14,6 +16,8 @@ import { asOf, onlyTopicOf } from './stop';
 
 export interface PlanInWords {
   readonly summary: string;
+  /** To be shown before any batch. */
+  readonly startWarnings: readonly string[];
   /** `zone` is set if the batch is exactly one zone. */
   readonly batches: readonly { readonly brokers: Brokers; readonly zone: string | null }[];
   /** What to wait for after each batch, and how to see it. Null without a batch. */
@@ -38,11 +42,13 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
   // Kafka's filter does not count the replicas that are being added, so it can be empty before a batch is back.
   const isReassigning = cluster.layout.reassignments.length > 0;
   const check = isReassigning ? STEPS.describeAll() : STEPS.underReplicated();
+  const risks = startWarnings(cluster);
   const reasons = groupBy(blocked, ({ reason, partitions }) =>
     reason === 'inDoubt' ? t().inDoubtReason : t()[`${reason}Reason`](partitionsNamed(partitions)),
   );
   return {
     summary: summaryOf(cluster, plan),
+    startWarnings: risks,
     batches: batches.map((brokers) => ({ brokers, zone: zoneOf.get(brokers.join()) ?? null })),
     between:
       batches.length === 0
@@ -83,7 +89,7 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
         : [
             ...asOf(cluster),
             ...sayOf(cluster.layout.reassignments, t().waitForReassignment),
-            ...(missing.size > 0
+            ...(missing.size > 0 && risks.length === 0
               ? [t().missingNow(someBrokers(cluster.brokers.filter((id) => missing.has(id))))]
               : []),
             ...mayBeDown(
@@ -112,18 +118,24 @@ function summaryOf({ brokers }: Cluster, plan: RestartPlan): string {
     : t().planWithWarnings(brokers.length, batches.length, interrupted);
 }
 
-/** Neither “restart it” nor “do not stop it” is advice for a broker that has stopped already. */
+/** Neither “restart it” nor “do not stop it” is advice for a broker that has stopped already. Where a start has a risk, its warning is the only advice. */
 export function mayBeDown(cluster: Cluster, brokers: Brokers): string[] {
   const idle = brokers.filter((broker) => !cluster.serving.has(broker));
-  if (idle.length === 0) return [];
-  return [t().mayBeDown(capitalized(someBrokers(idle)), idle.length), ...startOrder(cluster)];
+  if (idle.length === 0 || startWarnings(cluster).length > 0) return [];
+  return [t().mayBeDown(capitalized(someBrokers(idle)), idle.length)];
+}
+
+export function startWarnings(cluster: Cluster): string[] {
+  const offline = cluster.layout.partitions.filter(({ leader }) => leader === NO_LEADER);
+  return [
+    ...startOrder(cluster, offline),
+    ...sayOf(offline.filter(awaitsLastKnownLeader), logOverview().awaitsLastKnownLeader),
+  ];
 }
 
 /** The order of starts matters where a partition without a leader has a replica that is down and out of sync. */
-export function startOrder({ layout, serving }: Cluster): string[] {
-  const staleIn = (each: LayoutPartition): Brokers =>
-    without(holdersOf(each), awaitedBy(each)).filter((broker) => !serving.has(broker));
-  const offline = layout.partitions.filter(({ leader }) => leader === NO_LEADER);
+function startOrder(cluster: Cluster, offline: readonly LayoutPartition[]): string[] {
+  const staleIn = (each: LayoutPartition): Brokers => outdatedIn(each, cluster);
   const atRisk = offline.filter((each) => staleIn(each).length > 0);
   const awaited = ascending(atRisk.flatMap(awaitedBy));
   const needed = new Set(offline.flatMap(awaitedBy));

@@ -116,7 +116,7 @@ function planBlocks(cluster: Cluster, zones: Zones): string[] {
     blocks.length === 0 ? [] : [`### ${title}`, ...blocks];
   const more = plan.warnings.length - LISTED.warnings;
   return [
-    text(paragraph([plan.summary, ...plan.caveats])),
+    text(paragraph([plan.summary, ...plan.startWarnings, ...plan.caveats])),
     ...list(
       plan.batches.map(({ brokers, zone }, index) =>
         t().labelled(

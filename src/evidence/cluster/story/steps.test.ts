@@ -1,7 +1,6 @@
-import { adviceOn } from '../../explain/restart';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { openQuestions } from '../../explain/restart';
+import { adviceOn, openQuestions } from '../../explain/restart';
 import { readEvidence } from '../../read-evidence';
 import { topicText, type Row } from '../../testing/cluster-text';
 import { storyIn } from '../../testing/story-of';
@@ -152,10 +151,47 @@ test('no broker is named first that is out of sync for another offline partition
   const { cluster, text } = advice(
     topicText('t', 1, [offline([1, 2]), offline([2, 3]), { replicas: [4] }]),
   );
-  expect(text).toMatch(/Before you start any broker, make sure.* wait for broker 2,/);
+  expect(text).toMatch(/Before you start any broker, make sure.* starting broker 2 for/);
   expect(text).not.toContain('before any other replica');
   const warned = adviceOn(cluster)?.rows.filter(({ reason }) => reason.includes('disable unclean'));
-  expect(warned?.flatMap(({ brokers }) => brokers)).toEqual([2]);
+  expect(warned?.flatMap(({ brokers }) => brokers)).toEqual([1, 2]);
+});
+
+test('the story, the plan and each broker’s advice warn of exactly the starts that can lose records', () => {
+  const offline = fc.record({
+    holders: fc.shuffledSubarray([1, 2, 3], { minLength: 2 }),
+    firstIsIn: fc.constantFrom('Isr', 'Elr', 'LastKnownElr'),
+  });
+  const cases = fc.record({
+    rows: fc.array(offline, { minLength: 1, maxLength: 3 }),
+    up: fc.subarray([1, 2, 3]),
+    minIsr: fc.integer({ min: 1, max: 3 }),
+  });
+  const warns = (text: string) => text.includes('acknowledged records can be lost');
+  fc.assert(
+    fc.property(cases, ({ rows, up, minIsr }) => {
+      const topics = rows.map(({ holders, firstIsIn }, at) =>
+        topicText(`t${at}`, minIsr, [{ replicas: holders, isr: [], elr: [] }]).replace(
+          `\t${firstIsIn}: `,
+          `$&${holders[0]}`,
+        ),
+      );
+      const live = topicText('live', 1, [{ replicas: [4, 1, 2, 3], isr: [4, ...up] }]);
+      const { cluster, text } = advice(topics.join('') + live);
+      const risky = new Set(
+        rows.flatMap(({ holders, firstIsIn }) =>
+          holders.filter((id, at) => (at === 0 ? firstIsIn === 'LastKnownElr' : !up.includes(id))),
+        ),
+      );
+      const warned = adviceOn(cluster)?.rows.filter(({ reason }) => warns(reason));
+      expect(new Set(warned?.flatMap(({ brokers }) => brokers))).toEqual(risky);
+      const plan = describePlan(cluster, restartPlan(cluster, cluster.zones), cluster.zones);
+      for (const each of [text, plan.startWarnings.join()])
+        expect(warns(each)).toBe(risky.size > 0);
+      if (risky.size > 0) expect(JSON.stringify(plan)).not.toMatch(/started first|safest to fix/);
+    }),
+    { seed: 1, numRuns: 100 },
+  );
 });
 
 test.each([

@@ -95,9 +95,7 @@ export function storyOf(
     ...singlePointFinding(points),
   ].map(itemOf);
   const main = mainEpisode(cluster, episodes, brokers);
-  const times = episodes.filter(
-    ({ kind, brokers: ids }) => kind === main?.kind && sameBrokers(ids, main.brokers),
-  ).length;
+  const times = episodes.filter((each) => main !== undefined && isRepetition(each, main)).length;
   const draft = main && describe(main);
   const { harm, present } = headlineOf(cluster, history, brokers, main);
   const headline = harm ?? draft?.title ?? null;
@@ -189,4 +187,16 @@ export function caveatsOf({ layout, isPartlyOutdated }: Cluster): string[] {
     ...sayOf(troubled, logDoubts().lateTrouble),
     ...sayOf(contested, logDoubts().rivals),
   ];
+}
+
+/** The same thing happens to the same brokers. An episode of lag can also be a mere catching up. */
+function isRepetition(one: Episode, other: Episode): boolean {
+  return (
+    one.kind === other.kind &&
+    sameBrokers(one.brokers, other.brokers) &&
+    one.outage?.cause === other.outage?.cause &&
+    (['lostReplica', 'truncatedCommitted'] as const).every(
+      (effect) => one.counts[effect] > 0 === other.counts[effect] > 0,
+    )
+  );
 }

@@ -42,7 +42,9 @@ export const logOverview: Translation<typeof english> = {
   unknownReason: '输入无法证明重启是安全的。',
   alsoNeedsMinimum: (size) => `即使在最好的情况下，也需要 min.insync.replicas 不超过 ${size}。`,
   awaitedReason: (partitions) => `${partitions} 的 leader 选举正在等待它。`,
-  disableUncleanFirst:
-    '它在另一个离线分区上不同步，所以请先为该 topic 禁用 unclean 选举，否则已确认的记录可能丢失。',
+  disableUncleanFirst: (partitions) =>
+    `对于 ${partitions}，无法确认那里的副本处于同步状态。启动之前，请为所有含离线分区的 topic 禁用 unclean 选举，否则已确认的记录可能丢失。`,
+  awaitsLastKnownLeader: (partitions) =>
+    `${partitions} 没有已知完整的副本。即使最后已知的 leader 恢复，已确认的记录也可能丢失。`,
   leaderlessReason: (partitions) => `可能需要它的副本来恢复 ${partitions}。`,
 };

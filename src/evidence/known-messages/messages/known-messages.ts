@@ -82,7 +82,7 @@ export const knownMessages = messages('known-messages', {
   'UNKNOWN_TOPIC_ID.meaning':
     'The request names a topic by an ID that the broker does not know. A topic gets a new ID each time that it is created.',
   'UNKNOWN_TOPIC_ID.harm':
-    'It is harmless for a moment while a topic is created or deleted. A follower that keeps getting this error replicates nothing of the partition.',
+    'It is harmless for a moment while a topic is created or deleted. A follower that keeps getting this error does not replicate the partition.',
   'UNKNOWN_TOPIC_ID.check':
     'Check whether the topic was just deleted or recreated, and whether both brokers still receive the controller’s updates.',
 
@@ -107,7 +107,7 @@ export const knownMessages = messages('known-messages', {
     'Look for an unclean election in the controller’s log. The two offsets in the line give the range that was lost.',
 
   'OFFSET_NOT_AVAILABLE.meaning':
-    'A new leader does not report the latest offset until its high watermark reaches the start of its leader epoch. An earlier response could make the offset go backwards.',
+    'A new leader does not report the latest offset until its high watermark reaches the start of its leader epoch. Responding sooner could make the offset go backwards.',
   'OFFSET_NOT_AVAILABLE.harm':
     'It is harmless for a moment after an election, because the client retries.',
   'OFFSET_NOT_AVAILABLE.check':
@@ -365,7 +365,7 @@ export const knownMessages = messages('known-messages', {
   'BROKER_FENCED.harm':
     'Unless the broker had already shut down cleanly, its partitions were unavailable or waited for it until now. They now have one replica fewer.',
   'BROKER_FENCED.check':
-    'Read that broker’s log. A new start means a crash, a gap without a start means a pause, and heartbeat errors point to the network.',
+    'Read that broker’s log. A restart suggests a crash, a gap without a restart means a pause, and heartbeat errors point to the network.',
 
   'BROKER_UNFENCED.meaning':
     'The broker has caught up with the cluster’s metadata, and may join ISRs and lead again. Its replicas may still be behind.',
@@ -401,7 +401,7 @@ export const knownMessages = messages('known-messages', {
     'If the error lasts, look for a second running process with the same node.id.',
 
   'STALE_BROKER_EPOCH.meaning':
-    'The request carries the epoch of another registration of the broker than the current one.',
+    'The request carries a broker epoch that does not match the broker’s current registration.',
   'STALE_BROKER_EPOCH.harm':
     'It is harmless for a request that was in flight during a restart. A running broker that keeps getting this error is no longer the registered one.',
   'STALE_BROKER_EPOCH.check':
@@ -539,14 +539,14 @@ export const knownMessages = messages('known-messages', {
   'UNDER_MIN_ISR.harm':
     'Above 0, acks=all writes are rejected. Since Kafka 3.7, consumers also see no new records, even those written with acks=1.',
   'UNDER_MIN_ISR.check':
-    'Run kafka-topics.sh --describe --under-min-isr-partitions, and bring back the missing brokers. Stop no other broker.',
+    'Run kafka-topics.sh --describe --under-min-isr-partitions, and bring back the missing brokers. Do not stop any other broker.',
 
   'AT_MIN_ISR.meaning':
     'This metric counts the partitions that the broker leads and whose ISR has exactly min.insync.replicas members.',
   'AT_MIN_ISR.harm':
     'Writes still succeed, but one more failure blocks them. A topic whose replication factor equals its minimum is always counted.',
   'AT_MIN_ISR.check':
-    'Run kafka-topics.sh --describe --at-min-isr-partitions, and stop no broker that is in those ISRs.',
+    'Run kafka-topics.sh --describe --at-min-isr-partitions, and do not stop any broker in those ISRs.',
 
   'OFFLINE_PARTITIONS.meaning':
     'This metric counts the partitions that have no leader, because no replica that is safe to elect is available.',
@@ -558,7 +558,7 @@ export const knownMessages = messages('known-messages', {
   'ISR_SHRINK_RATE.meaning':
     'This metric counts the shrinks that the broker proposed as a leader, and IsrExpandsPerSec its expansions. A removal by the controller is not counted.',
   'ISR_SHRINK_RATE.harm':
-    'One shrink and one expansion are a passing delay. If both keep rising, the ISR is flapping, and acks=all writes stall each time.',
+    'One shrink and one expansion indicate a brief delay. If both keep rising, the ISR is flapping, and acks=all writes stall each time.',
   'ISR_SHRINK_RATE.check':
     'Find the broker that the “Shrinking ISR” lines have in common, and check its disks, network and garbage collection.',
 
@@ -572,7 +572,7 @@ export const knownMessages = messages('known-messages', {
   'ACTIVE_CONTROLLER_COUNT.meaning':
     'This metric is 1 on the active controller, and 0 on the other nodes. Its sum over the cluster should be 1.',
   'ACTIVE_CONTROLLER_COUNT.harm':
-    'Another sum is harmless for a moment during a failover. While the sum is 0, no ISR and no leader can change, so any broker failure blocks writes.',
+    'A sum other than 1 is harmless for a moment during a failover. While the sum is 0, no ISR and no leader can change, so any broker failure blocks writes.',
   'ACTIVE_CONTROLLER_COUNT.check':
     'Check that a majority of the controllers, or of the ZooKeeper servers, is running and connected.',
 

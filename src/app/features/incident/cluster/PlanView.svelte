@@ -14,7 +14,7 @@
 
   const { incident, advice }: { incident: Incident; advice: RestartAdvice | null } = $props();
   const { cluster, choices } = $derived(incident);
-  const { summary, batches, between, blocked, warnings, caveats } = $derived(
+  const { summary, startWarnings, batches, between, blocked, warnings, caveats } = $derived(
     describePlan(cluster, restartPlan(cluster, choices.zones), choices.zones),
   );
 
@@ -25,6 +25,7 @@
 <div class="plan" data-testid="restart-plan">
   <section class="card">
     <h2>{summary}</h2>
+    {#if startWarnings.length > 0}<p><b>{paragraph(startWarnings)}</b></p>{/if}
     {#if batches.length > 0}
       <p>{paragraph(caveats)}</p>
       <ol>

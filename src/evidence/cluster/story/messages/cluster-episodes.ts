@@ -92,7 +92,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
     'That looks like a crash: a new process starts later, and no controlled shutdown is logged.',
   provesCrash: 'The next start finds no clean shutdown file.',
   provesPause:
-    'Requests waited far past their timeout, so the process that sent them was frozen, as by garbage collection.',
+    'Requests waited far past their timeout, so the process that sent them was frozen, possibly by garbage collection.',
   provesNetwork:
     'The process keeps running, and its own fetches fail too, which points to its network.',
   fitsPauseOrNetwork: 'No new process starts, which fits a long pause or a network fault.',
@@ -121,7 +121,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   repeats: (times: number, mayBeMore: boolean) =>
     `That happens ${mayBeMore ? 'at least ' : ''}${times === 2 ? 'twice' : `${number(times)} times`}.`,
   halts: (brokers: string, size: number) => `${brokers} then shut${s(size)} down.`,
-  withDirectory: (effects: string) => `Through this or the failed directory, ${effects}`,
+  withDirectory: (effects: string) => `Because of this outage or the failed directory, ${effects}`,
   absent: (brokers: string, size: number) =>
     `${brokers} ${size === 1 ? 'is' : 'are'} missing when a new controller takes over`,
   fitsAbsence: 'A crash, a shutdown or a long pause of the previous controller would fit.',

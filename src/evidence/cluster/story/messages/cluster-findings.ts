@@ -35,7 +35,7 @@ export const clusterFindings = messages('cluster-findings', {
   belowMinIsrMeans:
     'Producers with acks=all get NOT_ENOUGH_REPLICAS until the ISR has reached the minimum.',
   tooFewReplicas: (partitions: string) =>
-    `Waiting cannot help ${partitions}, with fewer replicas than the minimum. Add replicas, or lower min.insync.replicas.`,
+    `The replication factor of ${partitions} is below the minimum, so waiting cannot help. Add replicas, or lower min.insync.replicas.`,
   mayHaveTooFewReplicas: (partitions: string) =>
     `No line shows the replicas of ${partitions}. A follower may be missing. Before Kafka 3.7, the topic may instead have too few replicas, such as only one, and waiting will not fix that.`,
   underReplicated: (count: number, isNow: boolean) =>

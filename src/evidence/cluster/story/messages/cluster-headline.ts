@@ -13,9 +13,9 @@ export const clusterHeadline = messages('cluster-headline', {
 
   twoSentences: (first: string, second: string) => `${first}. ${second}`,
   truncated: (offsets: number, count: number) =>
-    `at least ${counted(offsets, 'offset')} of ${counted(count, 'partition')} were truncated, which may have held acknowledged records`,
+    `at least ${counted(offsets, 'offset')} in ${counted(count, 'partition')} ${offsets === 1 ? 'was' : 'were'} truncated and may have held acknowledged records`,
   someTruncated: (count: number) =>
-    `records of ${counted(count, 'partition')} were truncated, which may have been acknowledged`,
+    `records that may have been acknowledged were truncated from ${counted(count, 'partition')}`,
   hadUncleanElection: (count: number) =>
     `${counted(count, 'partition')} had an unclean election, which may have lost acknowledged records`,
   mayHaveHadUncleanElection: (count: number) =>
@@ -28,8 +28,7 @@ export const clusterHeadline = messages('cluster-headline', {
   forUpTo: (harm: string, length: string) => `${harm} for up to ${length}`,
   forAtLeast: (harm: string, length: string) => `${harm} for at least ${length}`,
   longestAtLeast: (harm: string, length: string) => `${harm} (some for at least ${length})`,
-  deletedOffline: (count: number) =>
-    `${counted(count, 'partition was', 'partitions were')} deleted before any sign of recovery`,
+  deletedOffline: (count: number) => `${were(count)} deleted before any sign of recovery`,
 
   offline: (count: number) => `${counted(count, 'partition is', 'partitions are')} offline now`,
   mayBeOffline: (count: number) => `${counted(count, 'partition')} may still be offline`,

@@ -88,6 +88,6 @@ export const clusterStops = messages('cluster-stops', {
   startOrder: (partitions: string, brokers: string) =>
     `For ${partitions}, start ${brokers} before any other replica. If unclean elections are enabled, one that starts earlier takes over, and acknowledged records can be lost.`,
   startConflict: (brokers: string) =>
-    `Before you start any broker, make sure that unclean.leader.election.enable is false for every topic with an offline partition. Some offline partitions wait for ${brokers}, but others would get an outdated leader from that start, and could lose acknowledged records.`,
+    `Before you start any broker, make sure that unclean.leader.election.enable is false for every topic with an offline partition. Otherwise, starting ${brokers} for one partition can give another an out-of-sync leader, and acknowledged records can be lost.`,
   lastInSync: 'the broker that was last in sync',
 });

@@ -73,6 +73,6 @@ export const clusterStops: Translation<typeof english> = {
   startOrder: (partitions, brokers) =>
     `对于 ${partitions}，请先启动 ${brokers}，再启动其他副本。如果启用了 unclean 选举，先启动的副本会接管，已确认的记录可能丢失。`,
   startConflict: (brokers) =>
-    `启动任何 broker 之前，请确认所有含离线分区的 topic 的 unclean.leader.election.enable 为 false。一些离线分区在等待 ${brokers}，但启动后另一些分区会得到落后的 leader，已确认的记录可能丢失。`,
+    `启动任何 broker 之前，请确认所有含离线分区的 topic 的 unclean.leader.election.enable 为 false。否则，为一个分区启动 ${brokers} 可能让另一个分区得到落后的 leader，已确认的记录可能丢失。`,
   lastInSync: '最后处于同步状态的 broker',
 };
