@@ -169,7 +169,9 @@ const TABLE = [
   {
     name: 'bench',
     path: src('bench'),
-    may: [src('core', 'engine', 'models', 'evidence', 'check', 'worker')],
+    may: [
+      src('core', 'engine', 'models', 'evidence', 'check', 'worker', 'content', 'drills', 'files'),
+    ],
   },
   { name: 'offline', path: src('offline'), may: [] },
   {

@@ -47,6 +47,7 @@ const USAGE = `npm run bench -- [options]
   --partitions    measure only several partitions against one; needs no browser
   --simulation    measure only ten minutes of a cluster, against release 0.3.0; needs no browser
   --debrief       measure only the debrief of ten minutes with three faults; needs no browser
+  --drills        measure only opening drills and grading homework; needs no browser
   --logs          measure only the log reader, against release 0.3.0; needs no browser
   --cluster       measure only the story, what-ifs and restart plan of a whole cluster; needs no browser
   --check         measure only the configuration check; needs no browser
@@ -62,6 +63,7 @@ const PARTS = [
   'partitions',
   'simulation',
   'debrief',
+  'drills',
   'logs',
   'cluster',
   'check',
@@ -85,6 +87,10 @@ if (options.simulation) {
 }
 if (options.debrief) {
   console.log(`${describeMachine()}\n\n${await debriefReport()}`);
+  process.exit(0);
+}
+if (options.drills) {
+  console.log(`${describeMachine()}\n\n${await drillsReport()}`);
   process.exit(0);
 }
 if (options.logs) {
@@ -176,6 +182,7 @@ async function run(builds) {
   console.log(`\n${await partitionsReport()}`);
   console.log(`\n${await simulationReport()}`);
   console.log(`\n${await debriefReport()}`);
+  console.log(`\n${await drillsReport()}`);
   console.log(`\n${await logsReport(options.frames / 500, size)}`);
   console.log(`\n${await clusterReport(size)}`);
   console.log(`\n${await checkReport(size)}`);
@@ -215,6 +222,12 @@ async function debriefReport() {
   return table(head, rows);
 }
 
+async function drillsReport() {
+  const { drillsTable } = await importTypeScript('src/bench/drills.ts');
+  const [head, ...rows] = await drillsTable(size.simulation.rounds, options.tiny ? 1 : 6);
+  return table(head, rows);
+}
+
 function readOptions() {
   try {
     const { values } = parseArgs({
@@ -231,6 +244,7 @@ function readOptions() {
         partitions: { type: 'boolean', default: false },
         simulation: { type: 'boolean', default: false },
         debrief: { type: 'boolean', default: false },
+        drills: { type: 'boolean', default: false },
         logs: { type: 'boolean', default: false },
         cluster: { type: 'boolean', default: false },
         check: { type: 'boolean', default: false },

@@ -4,6 +4,7 @@ import type { TrackHandle } from '../engine/track-handle';
 import { kafkaDefinition } from '../models/kafka/definition';
 import { openTrack } from '../models/load';
 import { DebriefCase } from '../worker/debrief/debrief-case';
+import { cpuMs } from './cpu-time';
 
 const CLIENTS = {
   producers: [{ client: 'producer', intervalMs: 500 }],
@@ -46,13 +47,6 @@ function commandsOf(
     : [...faults, wait(to - passed), ...REPAIRS, wait(1 - to)];
 }
 
-function cpuMs(work: () => unknown): number {
-  const before = process.cpuUsage();
-  work();
-  const { user, system } = process.cpuUsage(before);
-  return (user + system) / 1_000;
-}
-
 /** The rows of a table that compares a debrief, without its search for a setting, with one replay. Times are the least of some rounds. */
 export async function debriefTable({
   totalMs,
@@ -69,19 +63,13 @@ export async function debriefTable({
       const open = () => openTrack('kafka', { ...kafkaDefinition.defaultConfig, clients: CLIENTS });
       const track = await open();
       const others = await Promise.all(Array.from({ length: REPLAYS - 1 }, open));
-      const allMs = cpuMs(() => {
+      const allMs = await cpuMs(() => {
         for (const each of [track, ...others])
           for (const command of commands) each.perform(command);
       });
       replayMs = Math.min(replayMs, allMs / REPLAYS);
-      outcomeMs = Math.min(
-        outcomeMs,
-        cpuMs(() => caseOf(track).debrief()),
-      );
-      wholeMs = Math.min(
-        wholeMs,
-        cpuMs(() => finish(caseOf(track).account())),
-      );
+      outcomeMs = Math.min(outcomeMs, await cpuMs(() => caseOf(track).debrief()));
+      wholeMs = Math.min(wholeMs, await cpuMs(() => finish(caseOf(track).account())));
     }
     const times = [replayMs, outcomeMs, wholeMs].map((ms) => `${ms.toFixed(0)} ms`);
     rows.push([name, ...times, `${(wholeMs / replayMs).toFixed(1)}×`]);

@@ -6,9 +6,6 @@ import type { Fault } from './drill';
 import { drillMethod as t } from './messages/drill-method';
 import type { Findings } from './report';
 
-/** Of the method's page among the questions. */
-export const METHOD_ID = 'from-an-alert-to-its-cause';
-
 export const METHOD_STEPS = ['silent', 'restarted', 'directory', 'missing', 'settings'] as const;
 
 export type MethodStep = (typeof METHOD_STEPS)[number];

@@ -78,7 +78,11 @@ export interface DrillVerdict {
   /** What systemctl said of the chosen brokers at that time. */
   readonly statusOfChoice: readonly string[];
   /** What the clue points to, and the rows of the terminal or the logs that show it. */
-  readonly clue: { readonly brokers: readonly BrokerId[]; readonly evidence: readonly string[] };
+  readonly clue: {
+    readonly brokers: readonly BrokerId[];
+    readonly topic: string | null;
+    readonly evidence: readonly string[];
+  };
   readonly actions: readonly ActionCost[];
   readonly faultAtMs: Ms;
   /** The screen once the cluster has had time to recover. */

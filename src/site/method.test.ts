@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { scenarios } from '../content/catalogue';
-import { METHOD_ID, METHOD_STEPS, textsOf } from '../drills/method';
+import { METHOD_STEPS, textsOf } from '../drills/method';
+import { METHOD_QUESTION } from '../input/article-path';
 import { loadLanguage } from '../i18n/load';
 import { readChosenFrom } from '../i18n/messages';
 
@@ -19,11 +20,11 @@ test.each([
   async (language, folder, title, drills) => {
     const pages = await pagesOfLesson();
     const pageAt = (wanted: string) => pages.find((each) => each.path === wanted);
-    const path = `${folder}learn/questions/${METHOD_ID}/`;
+    const path = `${folder}learn/questions/${METHOD_QUESTION}/`;
     const page = pageAt(path);
     expect(page?.title).toBe(title);
     expect(Object.values(page?.translations ?? {}).map((other) => pageAt(other)?.path)).toEqual([
-      expect.stringContaining(METHOD_ID),
+      expect.stringContaining(METHOD_QUESTION),
     ]);
     expect(page?.body).toContain(drills);
     const texts = await loadLanguage(language);

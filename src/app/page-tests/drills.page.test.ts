@@ -35,7 +35,7 @@ test('a drill hides the truth, survives a reload, and judges the answer and the 
   await click(button('Hint'));
   await click(button('Next hint'));
   await expectText('hints', `roker ${broker}`);
-  await click(button('A broker pauses'));
+  await click(button('A broker is paused'));
   expect(await button('Show what happened')).toBeDisabled();
   await click(button(new RegExp(`^Broker ${broker}`)));
   await fill(field('+ Add a metric'), 'MaxLag');
@@ -46,7 +46,7 @@ test('a drill hides the truth, survives a reload, and judges the answer and the 
   await expectText(byRole('log'), `$ repair disk ${broker}`);
   await click(button('Show what happened'));
   await expectText('drill-verdict', /Not solved.*diagnosis is wrong.*still unhealthy/);
-  await expectText('drill-verdict', `A broker crashed: broker ${broker}`);
+  await expectText('drill-verdict', `A broker has crashed: broker ${broker}`);
   await expectText('drill-verdict', 'this counts as an attempt');
   await expectText('drill-verdict', `no metrics came from broker ${broker}`);
   await expectText('drills', 'Attempts: 2. Hints: 2.');
@@ -54,7 +54,7 @@ test('a drill hides the truth, survives a reload, and judges the answer and the 
 
   await click(button('Try again'));
   await enter(`systemctl start kafka@${broker}`);
-  await click(button('A broker crashed'));
+  await click(button('A broker has crashed'));
   await click(button(new RegExp(`^Broker ${broker}`)));
   await click(button('Show what happened'));
   await expectText('drill-verdict', '✓ Solved');

@@ -116,6 +116,7 @@ describe.each(DRILLS.map((drill, index) => [drill.id, drill, index] as const))(
       const { shortfalls, clue } = verdictAfter(incident, script.fix);
       expect(shortfalls).toEqual([]);
       expect(clue.evidence).not.toEqual([]);
+      expect(clue.topic).toBe(id === 'writes-are-rejected' ? incident.variant.side.name : null);
       // A restart is no fault, so its clue points to a broker that the diagnosis does not name.
       const places = id === 'paged-again' ? [incident.variant.shuffled[0]] : script.brokers;
       expect(new Set(clue.brokers)).toEqual(new Set(places));

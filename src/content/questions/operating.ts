@@ -1,5 +1,6 @@
 import { drillMethod as t } from '../../drills/messages/drill-method';
-import { METHOD_ID, METHOD_STEPS, textsOf, type MethodStep } from '../../drills/method';
+import { METHOD_STEPS, textsOf, type MethodStep } from '../../drills/method';
+import { METHOD_QUESTION } from '../../input/article-path';
 import {
   beat,
   comparison,
@@ -30,7 +31,7 @@ const LINKS_OF_STEP: Record<MethodStep, Pick<AnswerSection, 'messages' | 'shown'
 
 /** Its sections are the drills' hints. The getters read them in the language that is chosen at the time. */
 const method: AskedQuestion = {
-  id: METHOD_ID,
+  id: METHOD_QUESTION,
   isTranslated: true,
   get ask() {
     return t().title;

@@ -1,9 +1,9 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { METHOD_ID, METHOD_STEPS, textsOf } from '../../drills/method';
+import { METHOD_STEPS, textsOf } from '../../drills/method';
 import { KEYWORDS } from '../../evidence/known-messages/keywords';
 import { loadLanguage } from '../../i18n/load';
 import { choose, ENGLISH } from '../../i18n/messages';
-import { questionPath } from '../../input/article-path';
+import { METHOD_QUESTION, questionPath } from '../../input/article-path';
 import { nonStandardWording } from '../../i18n/testing/dialect';
 import { openTrack } from '../../models/load';
 import { lessonStepsOf } from '../../lessons/check';
@@ -73,12 +73,12 @@ describe('the questions', () => {
     onTestFinished(() => {
       choose(ENGLISH);
     });
-    expect(questions.find(({ id }) => id === METHOD_ID)).toMatchObject({
+    expect(questions.find(({ id }) => id === METHOD_QUESTION)).toMatchObject({
       ask: title,
       sections: METHOD_STEPS.map((step) => ({ text: textsOf(step).advice })),
       next: { hash: '#/drills' },
     });
-    expect(questionPath(METHOD_ID)).toBe(`${book}questions/${METHOD_ID}/`);
+    expect(questionPath(METHOD_QUESTION)).toBe(`${book}questions/${METHOD_QUESTION}/`);
   });
 
   it('use standard terms', () => {
@@ -92,7 +92,7 @@ describe('the questions', () => {
 
   it('are asked and answered in short texts', () => {
     for (const { id, ask, belief, exact } of questions) {
-      expect(ask).toMatch(id === METHOD_ID ? /^From an alert to its cause$/ : /[?]( |$)/);
+      expect(ask).toMatch(id === METHOD_QUESTION ? /^From an alert to its cause$/ : /[?]( |$)/);
       for (const text of [ask, belief, exact]) {
         expect(text.length, text).toBeLessThanOrEqual(300);
         expect(text).not.toMatch(/!|\s\s|["']/);

@@ -70,7 +70,13 @@ export function verdictOf(incident: Incident, diagnosis: Diagnosis): DrillVerdic
     statusOfChoice: atAlert.brokers
       .filter(({ id }) => diagnosis.brokers.includes(id))
       .map(statusOf),
-    clue: { brokers: pointedTo, evidence: evidenceFor(drill.clue, atAlert, pointedTo, incident) },
+    clue: {
+      brokers: pointedTo,
+      topic:
+        atAlert.partitions.find(({ name }) => atAlert.findings.tooSmall.includes(name))?.topic ??
+        null,
+      evidence: evidenceFor(drill.clue, atAlert, pointedTo, incident),
+    },
     actions: costs,
     faultAtMs: variant.faultAtMs,
     screen: incident.screen(),

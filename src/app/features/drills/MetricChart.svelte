@@ -4,8 +4,8 @@
   import { clockOf, SAMPLE_MS, type MetricName } from '../../../drills/metrics';
   import type { DrillScreen } from '../../../drills/report';
   import { paragraph } from '../../../i18n/words';
-  import { linesOf, titleOf, valueText } from './chart-lines';
-  import { CHART, highestOf, layoutChart } from './layout/chart';
+  import { linesOf, titleOf, valueText, type ChartLine } from './chart-lines';
+  import { highestOf, layoutChart } from './layout/chart';
   import { drills as t } from './messages/drills';
 
   interface Props {
@@ -17,34 +17,31 @@
   }
   const { metric, screen, cursorMs, onremove }: Props = $props();
 
-  const { top, left } = CHART;
   const TIMES_HEIGHT = 22;
-  const LANE_HEIGHT = 13;
   const tallScreen = new MediaQuery('height >= 1000px');
   // The reveal needs that room for its stage.
-  const bottom = $derived(tallScreen.current && cursorMs === null ? 250 : 110);
+  const height = $derived(cursorMs !== null ? 88 : tallScreen.current ? 260 : 128);
   let width = $state(320);
 
   const lines = $derived(linesOf(metric, screen.series));
-  const { highest, right, x, placed } = $derived(
-    layoutChart(lines, screen.nowMs / SAMPLE_MS, { width, bottom }),
+  const { highest, left, right, x, rows } = $derived(
+    layoutChart(lines, screen.nowMs / SAMPLE_MS, { width, height }),
   );
   const summary = $derived(
     paragraph(
-      lines.flatMap((one) => {
-        const last = one.values.at(-1) ?? null;
-        const now = last === null ? t().noData : valueText(metric, last);
-        return [
-          t().lineSummary(one.name, now, valueText(metric, highestOf(one))),
-          ...one.gaps.map(([from, to]) =>
-            t().gapSummary(clockOf(from * SAMPLE_MS), clockOf(to * SAMPLE_MS)),
-          ),
-        ];
-      }),
+      lines.flatMap((one) => [
+        t().lineSummary(one.name, latestOf(one), valueText(metric, highestOf(one))),
+        ...one.gaps.map(([from, to]) =>
+          t().gapSummary(clockOf(from * SAMPLE_MS), clockOf(to * SAMPLE_MS)),
+        ),
+      ]),
     ),
   );
-  const silent = $derived(lines.filter(({ gaps }) => gaps.length > 0));
-  const height = $derived(bottom + TIMES_HEIGHT + silent.length * LANE_HEIGHT);
+
+  function latestOf({ values }: ChartLine): string {
+    const last = values.at(-1) ?? null;
+    return last === null ? t().noData : valueText(metric, last);
+  }
 </script>
 
 <figure data-testid="chart">
@@ -55,29 +52,30 @@
     </button>
   </figcaption>
   <div bind:clientWidth={width}>
-    <svg {width} {height} role="img" aria-label={summary}>
-      {#each silent as { nodes, gaps }, row (row)}
-        {@const y = bottom + TIMES_HEIGHT + row * LANE_HEIGHT}
+    <svg {width} height={height + TIMES_HEIGHT} role="img" aria-label={summary}>
+      {#each rows as row (row.name)}
+        {@const { name, gaps, bottom, fill, outline } = row}
+        <text class="name" x={left - 6} y={bottom} text-anchor="end">{name}</text>
+        <path class="fill" d={fill} />
+        <path class="line" class:isZero={highestOf(row) === 0} d={outline} />
         {#each gaps as [from, to] (from)}
-          <rect x={x(from - 1)} y={y + 2} width={x(to + 1) - x(from - 1)} height="8" rx="2" />
+          <rect x={x(from - 1)} y={bottom - 5} width={x(to + 1) - x(from - 1)} height="7" />
         {/each}
-        <text x={right + 6} y={y + 10}>{t().silent(nodes.join(', '))}</text>
+        <text class="name" x={right + 6} y={bottom}>{latestOf(row)}</text>
       {/each}
-      <path class="axis" d="M{left},{bottom}H{right}" />
-      <text x={left - 6} y={bottom + 4} text-anchor="end">0</text>
+      {#if lines.some(({ gaps }) => gaps.length > 0)}
+        <rect x={(left + right) / 2 - 28} y={height + 9} width="11" height="7" />
+        <text x={(left + right) / 2 - 14} y={height + 17}>{t().noData}</text>
+      {/if}
       {#if highest > 0}
-        <text x={left - 6} y={top + 4} text-anchor="end">
-          {valueText(metric, highest)}
+        <text x={left - 10} y={height + 17} text-anchor="end">
+          {t().peak(valueText(metric, highest))}
         </text>
       {/if}
-      <text x={left} y={bottom + 17}>{clockOf(0)}</text>
-      <text x={right} y={bottom + 17} text-anchor="end">{clockOf(screen.nowMs)}</text>
-      {#each placed as { name, look, path, labelY } (name)}
-        <path class="line" data-look={look} d="{path}M{right + 6},{labelY}h16" />
-        <text class="name" x={right + 26} y={labelY + 4}>{name}</text>
-      {/each}
+      <text x={left} y={height + 17}>{clockOf(0)}</text>
+      <text x={right} y={height + 17} text-anchor="end">{clockOf(screen.nowMs)}</text>
       {#if cursorMs !== null}
-        <path class="cursor" d="M{x(cursorMs / SAMPLE_MS)},0V{bottom}" />
+        <path class="cursor" d="M{x(cursorMs / SAMPLE_MS)},0V{height}" />
       {/if}
     </svg>
   </div>
@@ -119,39 +117,26 @@
     font-weight: 600;
   }
   rect {
-    fill: var(--ink3);
-  }
-  path {
-    fill: none;
-  }
-  .axis {
-    stroke: var(--line2);
+    fill: var(--line);
+    stroke: var(--ink3);
+    stroke-dasharray: 2 2;
   }
   .cursor {
     stroke: var(--accent);
     stroke-width: 2;
   }
+  .fill {
+    fill: var(--e1);
+    opacity: 0.2;
+  }
   .line {
-    stroke: var(--ink3);
-    stroke-width: 1.5;
+    fill: none;
+    stroke: var(--e1);
+    stroke-width: 2;
     stroke-linejoin: round;
   }
-  [data-look] {
-    stroke-width: 2.5;
-  }
-  [data-look='0'] {
-    stroke: var(--e1);
-  }
-  [data-look='1'] {
-    stroke: var(--e2);
-    stroke-dasharray: 6 2;
-  }
-  [data-look='2'] {
-    stroke: var(--e0);
-    stroke-dasharray: 2 2;
-  }
-  [data-look='3'] {
-    stroke: var(--ink);
-    stroke-dasharray: 7 2 2 2;
+  .isZero {
+    stroke: var(--ink3);
+    stroke-width: 1.5;
   }
 </style>

@@ -16,11 +16,7 @@
   }
   const { drill, diagnosis, verdict }: Props = $props();
   const { truth, shortfalls, signsOfChoice, clue, actions, screen } = $derived(verdict);
-  const place = $derived(
-    clue.brokers.length > 0
-      ? brokersNamed(clue.brokers)
-      : (screen.findings.tooSmall[0]?.replace(/-\d+$/, '') ?? ''),
-  );
+  const place = $derived(clue.brokers.length > 0 ? brokersNamed(clue.brokers) : (clue.topic ?? ''));
   const fit = $derived.by(() => {
     const answer = diagnosisText(diagnosis);
     if (!shortfalls.includes('diagnosis')) return t().fits(answer);

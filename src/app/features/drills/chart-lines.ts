@@ -1,17 +1,13 @@
 /** Turns a metric's samples into the lines of its chart. */
-import { groupBy } from '../../../core/group-by';
 import { isMeter, METRICS, SAMPLE_MS, type MetricName, type Series } from '../../../drills/metrics';
 import { number } from '../../../i18n/format';
-import { listed, roundedDuration } from '../../../i18n/words';
+import { roundedDuration } from '../../../i18n/words';
 import { drills as t } from './messages/drills';
 
 const HOUR_MS = 3_600_000;
 
 export interface ChartLine {
   readonly name: string;
-  readonly nodes: readonly Series['node'][];
-  /** Which of four looks it has, or null for a line that several nodes share. */
-  readonly look: number | null;
   readonly values: Series['values'];
   /** The first and the last missing sample of each gap. */
   readonly gaps: readonly (readonly [number, number])[];
@@ -29,31 +25,20 @@ export function valueText(metric: MetricName, value: number): string {
   return isDuration && value > 0 ? roundedDuration(value) : number(value);
 }
 
-/** Nodes with the same values share a line, which would otherwise hide the others. */
 export function linesOf(metric: MetricName, all: readonly Series[]): ChartLine[] {
   const isCount = isMeter(metric) || metric === 'retried' || metric === 'failed';
-  const series = all
+  return all
     .filter((one) => one.metric === metric)
-    .map(({ node, values }, look) => ({ node, look, values: isCount ? ratesOf(values) : values }));
-  return [...groupBy(series, ({ values }) => values.join()).values()].map((group) => {
-    const { values = [], look = 0 } = group[0] ?? {};
-    const nodes = group.map(({ node }) => node);
-    const isShared = nodes.length > 1;
-    return {
-      name: nameOf(metric, nodes),
-      nodes,
-      look: isShared ? null : look,
-      values,
+    .map(({ node, values }) => ({
+      name: nameOf(metric, node),
+      values: isCount ? ratesOf(values) : values,
       gaps: gapsOf(values),
-    };
-  });
+    }));
 }
 
-function nameOf(metric: MetricName, nodes: readonly Series['node'][]): string {
-  const [first = ''] = nodes;
+function nameOf(metric: MetricName, node: Series['node']): string {
   if (METRICS[metric] === 'controller') return t().theController;
-  if (typeof first === 'string') return nodes.length > 1 ? t().allTopics : first;
-  return nodes.length > 1 ? listed(nodes) : t().oneBroker(first);
+  return typeof node === 'string' ? node : t().oneBroker(node);
 }
 
 /** A count starts again at 0 after a restart. */

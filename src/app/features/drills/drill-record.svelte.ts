@@ -5,7 +5,7 @@ import { METRIC_NAMES } from '../../../drills/metrics';
 import { normalizedName } from '../../../drills/variant';
 import type { Work } from '../../../files/homework-format';
 import { savedNames } from '../../ui/local-storage';
-import { readWork, writeWork } from './saved-work.svelte';
+import { readWork, writeWork } from '../../ui/saved-work.svelte';
 
 const FORMAT = 'isrscope.drill/1';
 

@@ -7,7 +7,7 @@
   import { TITLE_LENGTH_MAX } from '../../../core/limits';
   import { codeOf } from '../../../files/homework-format';
   import { getRunContext } from '../../run/context';
-  import { readWork, writeWork } from '../drills/saved-work.svelte';
+  import { readWork, writeWork } from '../../ui/saved-work.svelte';
   import { libraryEntries } from '../library/entries.svelte';
   import LinkField from './LinkField.svelte';
   import { homework as t } from './messages/homework';

@@ -8,7 +8,7 @@
   import Drill from '../drills/Drill.svelte';
   import DrillFrame from '../drills/DrillFrame.svelte';
   import { drills } from '../drills/messages/drills';
-  import { hasUnsavedWork } from '../drills/saved-work.svelte';
+  import { hasUnsavedWork } from '../../ui/saved-work.svelte';
   import type { ActiveExercise } from '../lesson/active-exercise.svelte';
   import { homework as t } from './messages/homework';
   import { Student } from './student';

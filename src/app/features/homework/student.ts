@@ -4,7 +4,7 @@ import { countSchema, nameSchema } from '../../../drills/attempt';
 import { normalizedName } from '../../../drills/variant';
 import { codeOf, type Homework, type Task, type Work } from '../../../files/homework-format';
 import { DrillRecord } from '../drills/drill-record.svelte';
-import { readWork, writeWork } from '../drills/saved-work.svelte';
+import { readWork, writeWork } from '../../ui/saved-work.svelte';
 
 const FORMAT = 'isrscope.homework/1';
 

@@ -1,5 +1,5 @@
-import { SvelteMap } from 'svelte/reactivity';
 import { readSaved, writeSaved } from '../../ui/local-storage';
+import { readWorkText, writeWorkText } from '../../ui/saved-work.svelte';
 
 const KEY = 'isrscope.exercise';
 const HOMEWORK_KEY = 'isrscope.exercise-homework';
@@ -12,20 +12,19 @@ export class ActiveExercise {
   /** Called whenever a hint or a solution is shown. */
   onhint: (() => void) | null = null;
 
-  private readonly homework = new SvelteMap<string, string>();
+  /** Tells readers of the storage that it has changed. */
+  private assignments = $state(0);
 
   /** The codes of all homework that a lesson's challenge counts for, however it is reached. The last opened comes first. */
   homeworkOf(lessonId: string): readonly string[] {
-    const codes = this.homework.get(lessonId) ?? readSaved(`${HOMEWORK_KEY} ${lessonId}`);
-    return codes?.split(' ') ?? [];
+    void this.assignments;
+    return readWorkText(`${HOMEWORK_KEY} ${lessonId}`)?.split(' ') ?? [];
   }
 
   assign(lessonId: string, code: string): void {
-    const saved = readSaved(`${HOMEWORK_KEY} ${lessonId}`)?.split(' ') ?? [];
-    const all = [code, ...saved, ...this.homeworkOf(lessonId)];
-    const codes = all.filter((one, at) => all.indexOf(one) === at).join(' ');
-    this.homework.set(lessonId, codes);
-    writeSaved(`${HOMEWORK_KEY} ${lessonId}`, codes);
+    const others = this.homeworkOf(lessonId).filter((one) => one !== code);
+    writeWorkText(`${HOMEWORK_KEY} ${lessonId}`, [code, ...others].join(' '));
+    this.assignments += 1;
   }
 
   readonly start = (id: string): void => {

@@ -1,8 +1,14 @@
-/** Where the lines and labels of a metric's chart go. */
-import { curveStepAfter, line, scaleLinear } from 'd3';
+/**
+ * A metric's chart has one row for each line, all on the same scale, so that no line hides another:
+ *
+ *   broker 1  ____|‾‾‾‾‾‾  2
+ *   broker 2  ___░░░░░░░░  no data
+ */
+import { area, curveStepAfter, scaleLinear } from 'd3';
 
-export const CHART = { top: 10, left: 48, labelHeight: 15 } as const;
-const LABELS_WIDTH = 100;
+const NAMES_WIDTH = 78;
+const VALUES_WIDTH = 52;
+const ROW_GAP = 7;
 
 interface Sampled {
   readonly values: readonly (number | null)[];
@@ -16,34 +22,23 @@ export function highestOf({ values }: Sampled): number {
 export function layoutChart<Line extends Sampled>(
   lines: readonly Line[],
   end: number,
-  { width, bottom }: { readonly width: number; readonly bottom: number },
+  { width, height }: { readonly width: number; readonly height: number },
 ) {
   const highest = Math.max(0, ...lines.map(highestOf));
-  const right = width - LABELS_WIDTH;
-  const x = scaleLinear([0, end], [CHART.left, right]).clamp(true);
-  const y = scaleLinear([0, highest || 1], [bottom, CHART.top]);
-  const pathOf = line<number | null>(
-    (_, at) => x(at),
-    (value) => y(value ?? 0),
-  )
-    .defined((value) => value !== null)
-    .curve(curveStepAfter);
-  const endOf = ({ values }: Line): number => y(values.findLast((value) => value !== null) ?? 0);
-  const sorted = lines.toSorted((one, other) => endOf(one) - endOf(other));
-  const places = spread(sorted.map(endOf), CHART.labelHeight, bottom);
-  const placed = sorted.map((one, at) => ({
-    ...one,
-    path: pathOf(one.values) ?? '',
-    labelY: places[at] ?? 0,
-  }));
-  return { highest, right, x, placed };
-}
-
-/** Moves labels apart, so that each has `height` px and the last is not below `bottom`. `wanted` is ascending. */
-function spread(wanted: readonly number[], height: number, bottom: number): number[] {
-  let above = -Infinity;
-  return wanted.map((y, at) => {
-    above = Math.min(Math.max(y, above + height), bottom - (wanted.length - 1 - at) * height);
-    return above;
+  const [left, right] = [NAMES_WIDTH, width - VALUES_WIDTH];
+  const x = scaleLinear([0, end], [left, right]).clamp(true);
+  const rows = lines.map((line, at) => {
+    const top = (at * height) / lines.length + ROW_GAP;
+    const bottom = ((at + 1) * height) / lines.length;
+    const y = scaleLinear([0, highest || 1], [bottom, top]);
+    const shape = area<number | null>(
+      (_, sample) => x(sample),
+      bottom,
+      (value) => y(value ?? 0),
+    )
+      .defined((value) => value !== null)
+      .curve(curveStepAfter);
+    return { ...line, bottom, fill: shape(line.values), outline: shape.lineY1()(line.values) };
   });
+  return { highest, left, right, x, rows };
 }

@@ -34,10 +34,9 @@ export const drills = messages('drills', {
   failed: 'Producer errors per second',
   oneBroker: (id: number) => `broker ${id}`,
   theController: 'controller',
-  allTopics: 'all topics',
   hours: (hours: number) => `${hours} h`,
   noData: 'no data',
-  silent: (brokers: string) => `no data from ${brokers}`,
+  peak: (value: string) => `max ${value}`,
   lineSummary: (name: string, last: string, highest: string) =>
     `${name}: now ${last}, highest ${highest}.`,
   gapSummary: (from: string, to: string) => `No data from ${from} to ${to}.`,
@@ -79,8 +78,8 @@ export const drills = messages('drills', {
 
   question: 'What is wrong, and where?',
   instruction: 'Fix it in the terminal first, unless waiting is right.',
-  crash: 'A broker crashed',
-  pause: 'A broker pauses',
+  crash: 'A broker has crashed',
+  pause: 'A broker is paused',
   'slow-disk': 'A disk is slow',
   'failed-disk': 'A disk has failed',
   link: 'A link is down',
