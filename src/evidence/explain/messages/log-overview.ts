@@ -52,7 +52,7 @@ export const logOverview = messages('log-overview', {
     `At best, it is safe if min.insync.replicas is ${size === 1 ? '1' : `at most ${size}`}.`,
   awaitedReason: (partitions: string) => `The election of a leader for ${partitions} waits for it.`,
   disableUncleanFirst: (partitions: string) =>
-    `For ${partitions}, the replicas there are not known to be in sync. Before a start, disable unclean elections for every topic with an offline partition, or acknowledged records can be lost.`,
+    `For ${partitions}, the replicas there are not known to be in sync. Before you start any broker, disable unclean elections for every topic with an offline partition, or acknowledged records can be lost.`,
   awaitsLastKnownLeader: (partitions: string) =>
     `No replica of ${partitions} is known to be complete. Even if the last known leader returns, acknowledged records can be lost.`,
   leaderlessReason: (partitions: string) =>

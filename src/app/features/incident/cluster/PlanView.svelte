@@ -25,7 +25,9 @@
 <div class="plan" data-testid="restart-plan">
   <section class="card">
     <h2>{summary}</h2>
-    {#if startWarnings.length > 0}<p><b>{paragraph(startWarnings)}</b></p>{/if}
+    {#if startWarnings.length > 0}<ul>
+        <li><ToneMark tone="warning" /> <b>{paragraph(startWarnings)}</b></li>
+      </ul>{/if}
     {#if batches.length > 0}
       <p>{paragraph(caveats)}</p>
       <ol>

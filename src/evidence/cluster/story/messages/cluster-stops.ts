@@ -86,8 +86,10 @@ export const clusterStops = messages('cluster-stops', {
   planScope:
     'The plan considers only partitions. Check that the other brokers can take the load, and that no batch holds a majority of the KRaft controllers or ZooKeeper servers.',
   startOrder: (partitions: string, brokers: string) =>
-    `For ${partitions}, start ${brokers} before any other replica. If unclean elections are enabled, one that starts earlier takes over, and acknowledged records can be lost.`,
+    `For ${partitions}, start ${brokers} before any other replica, and wait until there is a leader. If unclean elections are enabled, a replica that starts earlier takes over, and acknowledged records can be lost.`,
   startConflict: (brokers: string) =>
     `Before you start any broker, make sure that unclean.leader.election.enable is false for every topic with an offline partition. Otherwise, starting ${brokers} for one partition can give another an out-of-sync leader, and acknowledged records can be lost.`,
+  recoverFirst:
+    'Do not begin the batches. Bring the offline partitions back first, and then make a new plan.',
   lastInSync: 'the broker that was last in sync',
 });
