@@ -24,6 +24,8 @@ export interface Grade {
   readonly hints: number | null;
 }
 
+export const GRADE_COLUMNS = ['name', 'task', 'solved', 'attempts', 'hints'] as const;
+
 const NAME_COLUMN =
   /^(?:what is |what['’]s )?(?:(?:student(?:['’]s)?|your)[ _]?)?(?:full[ _]?)?name[ :?*]*$|^(?:学生|你的|您的)?(?:姓名|名字)[ ：*]*$/i;
 /** A title or a few notes can come before a table's header. */
@@ -107,7 +109,7 @@ export function csvOf(grades: readonly Grade[]): string {
     String(attempts ?? ''),
     String(hints ?? ''),
   ]);
-  return `${csvFormatRows([['name', 'task', 'solved', 'attempts', 'hints'], ...rows])}\n`;
+  return `${csvFormatRows([[...GRADE_COLUMNS], ...rows])}\n`;
 }
 
 const FORMULA = /^\s*[=+\-@＝＋－＠]/;

@@ -115,7 +115,7 @@ test('homework goes from a teacher to a student and back', async () => {
 
   await open('#/grade');
   const url = `https://example.org/${handedIn}`;
-  await fill(field('The links of your class'), `${url.slice(0, -20)}\n\n${url}`);
+  await fill(field('Your students’ links'), `${url.slice(0, -20)}\n\n${url}`);
   await click(button('Grade'));
   expect((await savedFile(button('Download the CSV file'))).trim().split('\n')).toEqual([
     'name,task,solved,attempts,hints',

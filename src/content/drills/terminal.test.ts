@@ -23,6 +23,10 @@ describe('lines that change nothing', () => {
     incident = open('one-topic-is-stuck');
   });
 
+  it('filters a text of several lines by line', () => {
+    expect(run(incident, 'help | grep Files:')).toMatch(/^Files:.*$/);
+  });
+
   it('describes a topic as Kafka does', () => {
     expect(run(incident, 'kafka-topics.sh --describe --topic reviews').split('\n')).toEqual([
       'Topic: reviews\tTopicId: cmV2aWV3cy10b3BpYy1pZA\tPartitionCount: 4\tReplicationFactor: 2\tConfigs: min.insync.replicas=1',
@@ -85,6 +89,7 @@ describe('lines that change nothing', () => {
     ['systemctl start kafka@5', /1, 2, 3, 4/],
     ['systemctl start kafka@2; ls', /one command at a time/],
     ['repair link 1 1', /repair link 1 3/],
+    ['help | grep "re.*r"', /only plain text/],
     ['sleep 301', /up to 300/],
     [`echo 'a`, /not closed/],
   ])('rejects %s, and says what exists', (line, message) => {

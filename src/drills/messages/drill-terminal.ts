@@ -40,6 +40,7 @@ export const drillTerminal = messages('drill-terminal', {
     'The controller rejected the cancellation, because no original replica is in sync.',
   unclosedQuote: 'A quotation mark is not closed.',
   unknownOperator: 'Run one command at a time. Only “| grep TEXT” or “> FILE” can follow it.',
+  plainTextOnly: 'In a drill, grep matches only plain text. Leave out *, ^, $ and backslashes.',
   systemctlUsage:
     'Use systemctl status, or systemctl start, stop or restart with a unit such as kafka@2.',
   repairUsage: 'Name what to repair, as in repair disk 2, repair link 1 3 or repair zone a.',

@@ -32,6 +32,7 @@ export const drillTerminal: Translation<typeof english> = {
   cancelRejected: 'Controller 拒绝了取消请求，因为原有的副本都不同步。',
   unclosedQuote: '有一个引号没有闭合。',
   unknownOperator: '每次只能运行一个命令。后面只能接“| grep TEXT”或“> FILE”。',
+  plainTextOnly: '演练中的 grep 只匹配纯文本。请去掉 *、^、$ 和反斜杠。',
   systemctlUsage:
     '请使用 systemctl status，或 systemctl start、stop、restart 加上 kafka@2 这样的单元名。',
   repairUsage: '请说明要修什么，例如 repair disk 2、repair link 1 3 或 repair zone a。',

@@ -8,7 +8,7 @@ import { kafka } from '../../models/kafka/model';
 import { DRILL_LIMITS } from '../attempt';
 import type { Drill, Script } from '../drill';
 import { drillTerminal as t } from '../messages/drill-terminal';
-import { FIRST_HOUR_MS } from '../metrics';
+import { FIRST_HOUR_MS, SAMPLE_MS } from '../metrics';
 import type { DrillScreen, Exchange, LoggedLine } from '../report';
 import { partitionsOf, variantOf, type Variant } from '../variant';
 import { seenIn, type Seen } from './clues';
@@ -82,7 +82,7 @@ export class Incident {
       },
     });
     // The operator arrives at a sample, so that the charts and the tools agree.
-    this.alertAtMs = 2_000 * Math.ceil((variant.faultAtMs + drill.alertAfterMs) / 2_000);
+    this.alertAtMs = SAMPLE_MS * Math.ceil((variant.faultAtMs + drill.alertAfterMs) / SAMPLE_MS);
     this.cluster.wait(this.alertAtMs);
     this.atAlert = seenIn(this.snapshot(), this.series());
   }
@@ -131,9 +131,9 @@ export class Incident {
 
   private hostFor(action: Action): Host {
     const { cluster, files } = this;
+    const leftMs = this.alertAtMs + DRILL_LIMITS.afterAlertMs - action.atMs;
     const checkTime = (): void => {
-      if (action.atMs >= this.alertAtMs + DRILL_LIMITS.afterAlertMs)
-        throw new TerminalError(t().timeIsUp(DRILL_LIMITS.afterAlertMs / 60_000));
+      if (leftMs <= 0) throw new TerminalError(t().timeIsUp(DRILL_LIMITS.afterAlertMs / 60_000));
     };
     return {
       version: this.drill.version,
@@ -146,9 +146,10 @@ export class Incident {
       },
       wait(ms) {
         checkTime();
-        cluster.wait(ms);
+        cluster.wait(Math.min(ms, leftMs));
       },
       noteWrongRequest() {
+        checkTime();
         action.isWrongRequest = true;
       },
     };

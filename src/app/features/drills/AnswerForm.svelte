@@ -28,7 +28,7 @@
     return hints < METHOD_STEPS.length ? t().nextHint : t().lastHint;
   });
 
-  /** Keeps as many of the last chosen brokers as the fault names. */
+  /** Keeps as many brokers as the fault names, among them the one that was chosen last. */
   function choose(fault: Fault, chosen: readonly BrokerId[]): void {
     const brokers = chosen.slice(Math.max(0, chosen.length - FAULTS[fault])).sort();
     record.update({ choice: { fault, brokers } });
@@ -118,7 +118,7 @@
     padding: 8px 16px;
   }
   .chips button {
-    padding-inline: 11px;
+    padding-inline: 9px;
     border-radius: 22px;
   }
   [aria-pressed='true'] {

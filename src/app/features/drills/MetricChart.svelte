@@ -38,8 +38,8 @@
     ),
   );
 
-  function latestOf({ values }: ChartLine): string {
-    const last = values.at(-1) ?? null;
+  function latestOf({ values }: ChartLine, untilMs = Infinity): string {
+    const last = values[Math.min(values.length - 1, Math.floor(untilMs / SAMPLE_MS))] ?? null;
     return last === null ? t().noData : valueText(metric, last);
   }
 </script>
@@ -61,7 +61,7 @@
         {#each gaps as [from, to] (from)}
           <rect x={x(from - 1)} y={bottom - 5} width={x(to + 1) - x(from - 1)} height="7" />
         {/each}
-        <text class="name" x={right + 6} y={bottom}>{latestOf(row)}</text>
+        <text class="name" x={right + 6} y={bottom}>{latestOf(row, cursorMs ?? Infinity)}</text>
       {/each}
       {#if lines.some(({ gaps }) => gaps.length > 0)}
         <rect x={(left + right) / 2 - 28} y={height + 9} width="11" height="7" />

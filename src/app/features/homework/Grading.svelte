@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { csvOf, type Grade } from '../../../files/class-list';
+  import { csvOf, GRADE_COLUMNS, type Grade } from '../../../files/class-list';
   import { getRunContext } from '../../run/context';
   import { saveFile } from '../../run/run-files';
   import { contentTitle } from '../../ui/routes/content-pages';
@@ -7,7 +7,6 @@
   import TextPage from './TextPage.svelte';
 
   const { session, clearInputFailure } = getRunContext();
-  const COLUMNS = ['name', 'task', 'solved', 'attempts', 'hints'] as const;
   let text = $state('');
   let grades = $state.raw<readonly Grade[]>([]);
 
@@ -43,13 +42,13 @@
     <table>
       <thead>
         <tr>
-          {#each COLUMNS as column (column)}<th scope="col" lang="en">{column}</th>{/each}
+          {#each GRADE_COLUMNS as column (column)}<th scope="col" lang="en">{column}</th>{/each}
         </tr>
       </thead>
       <tbody>
         {#each grades as row, at (at)}
           <tr>
-            {#each COLUMNS as column (column)}<td>{row[column]}</td>{/each}
+            {#each GRADE_COLUMNS as column (column)}<td>{row[column]}</td>{/each}
           </tr>
         {/each}
       </tbody>

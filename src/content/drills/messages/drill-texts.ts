@@ -13,9 +13,9 @@ export const drillTexts = messages('drill-texts', {
   'leaders-have-moved.clue': (place: string) =>
     `OfflineLogDirectoryCount is 1 on ${place}, which keeps running. Only the replicas in that directory have left their ISRs.`,
   'leaders-have-moved.fix':
-    'Have the disk repaired, and then restart the broker. A broker takes a log directory back only when it starts.',
+    'Have the disk repaired, and then restart the broker. An offline log directory comes back only after a restart.',
 
-  'many-short-isrs.title': 'Many ISRs are short',
+  'many-short-isrs.title': 'Many ISRs have shrunk',
   'many-short-isrs.note': 'Some writes were slow for a few seconds.',
   'many-short-isrs.clue': (place: string) =>
     `The metrics of ${place} stop in the same second, and neither machine can be reached. They are the only brokers in their zone.`,
@@ -47,7 +47,7 @@ export const drillTexts = messages('drill-texts', {
   'a-long-wait.clue': (place: string) =>
     `A replica is moving to ${place}, under a throttle that is lower than the rate at which the partition is written. The new replica can never catch up.`,
   'a-long-wait.fix':
-    'Run the reassignment again with --additional and a higher throttle, and afterwards with --verify.',
+    'Run the reassignment again with --additional and a throttle of several times the write rate, and afterwards with --verify. Cancelling also clears the alert, but the replica still has to be moved.',
 
   'a-burst-of-errors.title': 'A burst of errors',
   'a-burst-of-errors.note': 'Both services have had trouble writing.',
@@ -66,18 +66,18 @@ export const drillTexts = messages('drill-texts', {
   'writes-are-slow.title': 'Writes are slow',
   'writes-are-slow.note': 'Some writes have taken much longer than usual.',
   'writes-are-slow.clue': (place: string) =>
-    `Several leaders report the problem, and all of them miss the same follower: ${place}. That broker is running and has no offline directory, so it is too slow.`,
+    `Several leaders report the problem, and all of them have removed the same follower: ${place}. That broker is running and has no offline directory, so it is too slow.`,
   'writes-are-slow.fix': 'Have that follower’s disk repaired. It then catches up by itself.',
 
   'requests-time-out.title': 'Requests time out',
   'requests-time-out.note': 'Some writes have taken much longer than usual.',
   'requests-time-out.clue': (place: string) =>
-    `Every short ISR has the same leader, ${place}, and it has lost all its followers. Those followers are in sync with other leaders, so the leader is the slow one.`,
+    `Every under-replicated partition has the same leader, ${place}, and it has lost all its followers. Those followers are in sync with other leaders, so the leader is the slow one.`,
   'requests-time-out.fix': 'Have that leader’s disk repaired. Restarting a follower cannot help.',
 
   'a-replica-stays-out.title': 'A replica stays out of sync',
   'a-replica-stays-out.note': 'Some writes have taken much longer than usual.',
   'a-replica-stays-out.clue': (place: string) =>
-    `Every short ISR involves the same leader and the same follower: ${place}. Each works well with the other brokers. MaxLag stays at 0, because a follower that cannot fetch learns of no lag.`,
+    `Every under-replicated partition involves the same leader and the same follower: ${place}. Each works well with the other brokers. MaxLag stays at 0, because a follower that cannot fetch learns of no lag.`,
   'a-replica-stays-out.fix': 'Have the link between the two repaired.',
 });

@@ -42,7 +42,8 @@ export const drillTexts: Translation<typeof english> = {
   'a-long-wait.note': '一项维护任务现在本该完成了。',
   'a-long-wait.clue': (place) =>
     `一个副本正在迁往 ${place}，而限流速率低于该分区的写入速率。新副本永远追不上。`,
-  'a-long-wait.fix': '加上 --additional 和更高的限流重新运行迁移，之后再用 --verify 运行一次。',
+  'a-long-wait.fix':
+    '加上 --additional 和数倍于写入速率的限流重新运行迁移，之后再用 --verify 运行一次。取消迁移也能消除告警，但副本仍需迁移。',
 
   'a-burst-of-errors.title': '错误集中爆发',
   'a-burst-of-errors.note': '两个服务的写入都出过问题。',

@@ -6,9 +6,6 @@ import { logDirPath } from '../../../evidence/log-lines/line';
 import type { PartitionSnapshot } from '../snapshot';
 import { brokerCalled, connect, oneOf, readFlags, TerminalError, type Program } from './program';
 
-/** A batch with one short record. */
-const RECORD_BYTES = 70;
-
 export const kafkaLogDirs: Program = (args, host) => {
   const flags = readFlags('kafka-log-dirs.sh', args, {
     describe: false,
@@ -50,9 +47,9 @@ function logDirsOf(
     partitions: replicas
       .filter(({ replicas: holders, own }) => holders.includes(broker) && (own.logDir ?? 0) === dir)
       .filter(({ topic }) => !isOffline && (topics?.includes(topic) ?? true))
-      .map(({ name, own, view }) => ({
+      .map(({ name, own }) => ({
         partition: name,
-        size: own.log.endOffset * (view.throttle ? THROTTLED_RECORD_BYTES : RECORD_BYTES),
+        size: own.log.endOffset * THROTTLED_RECORD_BYTES,
         offsetLag: Math.max(0, own.highWatermark - own.log.endOffset),
         isFuture: false,
       })),

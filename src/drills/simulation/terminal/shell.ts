@@ -68,7 +68,10 @@ function tailOf(tokens: readonly string[], { files }: Host) {
   const [text, extra] = rest.filter((word) => !/^-[iv]+$/.test(word));
   if (operator !== '|' || first !== 'grep' || text === undefined || extra !== undefined)
     throw new TerminalError(t().unknownOperator);
+  if (/[*^$\\]/.test(text)) throw new TerminalError(t().plainTextOnly);
   const folded = (each: string): string => (options.includes('i') ? each.toLowerCase() : each);
   return (lines: readonly string[]) =>
-    lines.filter((each) => folded(each).includes(folded(text)) !== options.includes('v'));
+    lines
+      .flatMap((each) => each.split('\n'))
+      .filter((each) => folded(each).includes(folded(text)) !== options.includes('v'));
 }

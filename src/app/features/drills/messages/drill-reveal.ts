@@ -1,3 +1,4 @@
+import { counted } from '../../../../i18n/counted';
 import { messages } from '../../../../i18n/messages';
 
 /** What a drill shows after the answer. */
@@ -19,7 +20,7 @@ export const drillReveal = messages('drill-reveal', {
     'After a crash, systemd shows a failed process. A broker that was stopped is inactive, and one in a lost zone cannot be reached.',
   'pause.signs': 'A paused broker has a gap in its metrics while its process keeps running.',
   'slow-disk.signs':
-    'A broker with a slow disk keeps reporting metrics, and every short ISR involves it.',
+    'A broker with a slow disk keeps reporting metrics, and every under-replicated partition involves it.',
   'failed-disk.signs': 'A failed disk raises OfflineLogDirectoryCount.',
   'link.signs': 'A link that is down affects one pair of brokers, and both keep reporting.',
   'zone.signs': 'In a lost zone, every machine of that zone is unreachable at once.',
@@ -39,9 +40,8 @@ export const drillReveal = messages('drill-reveal', {
   wrongRequest: 'Nothing was broken there, so this counts as an attempt.',
   lostCost: (records: number) => `Acknowledged records that were lost: ${records}.`,
   blockedCost: (partitions: number) =>
-    `Compared with waiting, up to ${partitions} more of the partitions accepted no writes.`,
-  missingCost: (replicas: number) =>
-    `Compared with waiting, up to ${replicas} more of the replicas were out of their ISRs.`,
+    `It blocked writes to ${counted(partitions, 'more partition')} than waiting would have.`,
+  missingCost: (replicas: number) => `It left ${counted(replicas, 'more replica')} out of sync.`,
   fixHeading: 'How to fix it',
   tryAgain: 'Try again',
   anotherVariant: 'Another variant',

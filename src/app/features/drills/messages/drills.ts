@@ -49,7 +49,7 @@ export const drills = messages('drills', {
   command: 'Command',
   run: 'Run',
   full: (lines: number) =>
-    `An attempt holds ${lines} commands. Answer now. You can try again afterwards.`,
+    `You have reached the limit of ${lines} commands. Answer now. You can try again afterwards.`,
   describeTopics: 'Describe topics',
   topicSettings: 'Topic settings',
   logDirectories: 'Log directories',

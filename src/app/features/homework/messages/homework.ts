@@ -9,7 +9,7 @@ export const homework = messages('homework', {
     'Verdicts are recomputed by replay. Attempts and hints are self-reported, and a determined student can read the answer out of a static page.',
   title: 'Title',
   drills: 'Drills',
-  challenges: 'Challenges of the course',
+  challenges: 'Course challenges',
   drill: 'Drill',
   challenge: 'Challenge',
   classLink: 'The link for your class',
@@ -20,8 +20,7 @@ export const homework = messages('homework', {
   gradeLink: 'Grade the links that were handed in',
 
   nameLabel: 'Your name, as your teacher knows it',
-  nameText:
-    'It decides your variants of the drills. Work is kept for each name: under another one you start again, and the earlier name brings its work back.',
+  nameText: 'Your name determines which variants you get. Work is saved separately for each name.',
   begin: 'Begin',
   workingAs: (name: string) => `Working as ${name}.`,
   changeName: 'Change the name',
@@ -50,7 +49,7 @@ export const homework = messages('homework', {
 
   gradeText:
     'Paste the links, with or without the text around them. If you paste a table with a column “name”, each link must carry the name in its row.',
-  links: 'The links of your class',
+  links: 'Your students’ links',
   grade: 'Grade',
   download: 'Download the CSV file',
 });
