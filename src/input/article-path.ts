@@ -1,4 +1,5 @@
 /** The folders of the site's articles, relative to its root. Links hold them, so they never change. */
+import { METHOD_QUESTION } from '../core/method-question';
 import { chosen, type Language } from '../i18n/messages';
 import { linkNameOf } from './scenario-aliases';
 
@@ -21,9 +22,6 @@ export function messagePath(name: string | null, language: Language): string {
   const index = language === 'en' ? 'messages/' : `${language}/messages/`;
   return name === null ? index : `${index}${name}/`;
 }
-
-/** The id of the question that leads from an alert to its cause. */
-export const METHOD_QUESTION = 'from-an-alert-to-its-cause';
 
 /** The page of a question with a longer answer. Only the method's follows the chosen language. Null gives the list of all questions. */
 export function questionPath(id: string | null): string {

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { MessageAnswer } from '../../evidence/known-messages/answer';
-  import { METHOD_QUESTION, questionPath } from '../../input/article-path';
+  import { METHOD_QUESTION } from '../../core/method-question';
+  import { questionPath } from '../../input/article-path';
   import { messageAnswer as t } from './messages/message-answer';
   import { scenarioHash } from './routes/route';
 

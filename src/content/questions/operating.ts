@@ -1,6 +1,6 @@
 import { drillMethod as t } from '../../drills/messages/drill-method';
 import { METHOD_STEPS, textsOf, type MethodStep } from '../../drills/method';
-import { METHOD_QUESTION } from '../../input/article-path';
+import { METHOD_QUESTION } from '../../core/method-question';
 import {
   beat,
   comparison,

@@ -5,7 +5,8 @@
   import { contentTitle } from '../../app/ui/routes/content-pages';
   import { COURSE_PARTS, partOf } from '../../content/course/order';
   import { drillMethod } from '../../drills/messages/drill-method';
-  import { METHOD_QUESTION, questionPath } from '../../input/article-path';
+  import { METHOD_QUESTION } from '../../core/method-question';
+  import { questionPath } from '../../input/article-path';
   import type { LibraryEntry } from '../../worker/protocol/library';
   import { articleOfEntry, messageAt } from '../links';
   import { site as t } from '../messages/site';

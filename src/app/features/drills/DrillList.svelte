@@ -1,7 +1,8 @@
 <script lang="ts">
   import { DRILLS } from '../../../content/drills/drills';
   import { drillTexts } from '../../../content/drills/messages/drill-texts';
-  import { METHOD_QUESTION, questionPath } from '../../../input/article-path';
+  import { METHOD_QUESTION } from '../../../core/method-question';
+  import { questionPath } from '../../../input/article-path';
   import { drillHash, randomDrillHash } from './drill-links';
   import { practiceOf } from './drill-record.svelte';
   import { drills as t } from './messages/drills';

@@ -1,5 +1,5 @@
 import type { QuestionGroup } from '../../../../content/questions/entry';
-import { METHOD_QUESTION } from '../../../../input/article-path';
+import { METHOD_QUESTION } from '../../../../core/method-question';
 import type { LibraryEntry } from '../../../../worker/protocol/library';
 import type { TermPart } from '../../../ui/glossary/glossary';
 import {
