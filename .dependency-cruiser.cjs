@@ -61,13 +61,14 @@ const FEATURE_EDGES = {
   library: ['editor', 'playlists'],
   'open-files': ['editor', 'incident', 'playlists'],
   pictures: ['playlists', 'present', 'try-it'],
+  playlists: ['present'],
   present: ['try-it'],
   recap: ['library'],
   sandbox: ['configuration'],
   share: ['editor'],
   'space-time': ['partition'],
   upcoming: ['configuration'],
-  video: ['compare', 'present', 'try-it'],
+  video: ['compare', 'playlists', 'present', 'try-it'],
   why: ['lesson', 'partition'],
 };
 
@@ -85,6 +86,7 @@ const WORKER_FOLDERS = [
   'debrief',
   'runs',
   'try-it',
+  'what-if',
   'home',
   'library',
   'lessons',
@@ -122,7 +124,13 @@ const TABLE = [
   {
     name: 'files',
     path: src('files'),
-    may: [...BASE, src('models', 'lessons', 'evidence'), DRILLS_FRONT, D3, npm('jsonc-parser')],
+    may: [
+      ...BASE,
+      src('models', 'lessons', 'evidence'),
+      DRILLS_FRONT,
+      D3,
+      npm('(jsonc-parser|image-dimensions)'),
+    ],
   },
   {
     name: 'check',
@@ -199,7 +207,7 @@ const TABLE = [
       DRAWING,
       CHECK_FRONT,
       VIRTUAL,
-      npm('fflate'),
+      npm('(fflate|uqr)'),
     ],
     types: [PROTOCOL],
   },

@@ -25,7 +25,7 @@ export function filesPage(): string {
     meanings('Field', membersOf(declaration('src/files/run-format.ts', 'RunFile'))),
     ...lessonBlocks(),
     '## Playlists',
-    ...['Playlist', 'PlaylistStep', 'PlaylistSlide'].flatMap((name) => {
+    ...['Playlist', 'PlaylistStep', 'PlaylistSlide', 'SlidePicture'].flatMap((name) => {
       const type = declaration(PLAYLIST, name);
       return [type.comment, meanings('Field', membersOf(type))];
     }),

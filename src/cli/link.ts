@@ -1,4 +1,4 @@
-import { PLAYLIST_BYTES_MAX } from '../core/limits';
+import { LINK_BYTES_MAX } from '../core/limits';
 import { writeLesson } from '../files/lesson-format';
 import { linkCode, LONG_LINK } from '../files/link-code';
 import { readAs, type Source } from '../files/read-file';
@@ -90,7 +90,7 @@ function contentOf(playable: Exclude<Playable, { scenario: unknown }>): LinkCont
 async function playlistHash(source: Source): Promise<string> {
   const { lessons, ...playlist } = readAs('playlist', source);
   const text = writePlaylist(playlist, lessons.map(writeLesson));
-  if (Buffer.byteLength(text) > PLAYLIST_BYTES_MAX) throw tooLarge();
+  if (Buffer.byteLength(text) > LINK_BYTES_MAX) throw tooLarge();
   return `/playlists/${await linkCode(text)}`;
 }
 

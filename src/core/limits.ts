@@ -50,8 +50,22 @@ export const SLIDE_HEADING_MAX = 80;
 export const SLIDE_TEXT_MAX = 500;
 /** Lines of a slide's text. More do not fit a screen. */
 export const SLIDE_LINES_MAX = 6;
-/** Characters of a playlist file, and bytes of a playlist or an incident that is unpacked from a link. */
-export const PLAYLIST_BYTES_MAX = 1024 * 1024;
+/** Characters of a slide's code. */
+export const SLIDE_CODE_MAX = 1_000;
+/** Lines of a slide's code. */
+export const SLIDE_CODE_LINES_MAX = 14;
+/** Characters of a slide's link after percent-encoding. A longer link makes its QR code too fine to scan in a room. */
+export const SLIDE_LINK_MAX = 300;
+/** Bytes of a slide's picture file. */
+export const SLIDE_PICTURE_BYTES_MAX = 1024 * 1024;
+/** Width and height of a slide's picture, in pixels. */
+export const SLIDE_PICTURE_SIDE_MAX = 8_192;
+/** Characters of a picture's description. */
+export const SLIDE_DESCRIPTION_MAX = 300;
+/** Characters of a playlist file. An embedded picture takes a third more than its own file. */
+export const PLAYLIST_BYTES_MAX = 8 * 1024 * 1024;
+/** Bytes of a playlist or an incident that is unpacked from a link. */
+export const LINK_BYTES_MAX = 1024 * 1024;
 /** Records of a message that the stage draws. */
 export const MESSAGE_RECORDS_SHOWN = 4;
 /** The waiting requests that a view lists. It only counts the others. */

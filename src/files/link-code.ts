@@ -1,4 +1,4 @@
-import { PLAYLIST_BYTES_MAX } from '../core/limits';
+import { LINK_BYTES_MAX } from '../core/limits';
 import { InputError } from '../core/model';
 import { links as t } from './messages/links';
 
@@ -32,7 +32,7 @@ export async function textOfCode(code: string): Promise<string> {
   if (!code.startsWith(MARK)) {
     throw new InputError('link', t().unknownPrefix(code.slice(0, 2), MARK));
   }
-  return await decompress(code.slice(MARK.length), PLAYLIST_BYTES_MAX);
+  return await decompress(code.slice(MARK.length), LINK_BYTES_MAX);
 }
 
 /** A code that decompresses to more than its limit. */

@@ -4,7 +4,7 @@ import { InputError } from '../core/model';
 import { list, text } from '../input/schemas';
 import { validate } from '../input/validate';
 import { PLAYLIST_LESSONS_MAX } from '../lessons/lesson-limits';
-import { isSlide } from '../lessons/playlist';
+import { isSlide, type PlaylistItem } from '../lessons/playlist';
 import type { Scenario } from '../lessons/scenario';
 import { MODELS } from '../models';
 import { isObject, type Fields } from './json';
@@ -31,7 +31,7 @@ export function readPlaylistFields(fields: Fields, fileName: string | null) {
   return {
     title: titleOf(title, fileName) ?? t().untitledPlaylist,
     // An item with an unknown model or scenario is kept, and the page marks it.
-    items: items.map((item) =>
+    items: items.map((item: PlaylistItem) =>
       isSlide(item)
         ? item
         : {

@@ -1,7 +1,20 @@
-import { SLIDE_LINES_MAX } from '../core/limits';
+import { SLIDE_CODE_LINES_MAX, SLIDE_LINES_MAX, SLIDE_LINK_MAX } from '../core/limits';
 import { isBlank } from '../input/is-blank';
 import { checks as t } from '../input/messages/checks';
-import { isSlide, slideLines, type PlaylistItem } from '../lessons/playlist';
+import {
+  codeLines,
+  isSlide,
+  slideLines,
+  type PlaylistItem,
+  type PlaylistSlide,
+} from '../lessons/playlist';
+import { slideFile } from './messages/slide-file';
+import { linkProblem } from './slide-link';
+
+interface Problem {
+  readonly field: string;
+  readonly reason: string;
+}
 
 /** A scenario that items may name, with the labels of its steps. */
 interface KnownScenario {
@@ -11,15 +24,8 @@ interface KnownScenario {
 }
 
 /** What is wrong with an item for this version of the scenarios; null: nothing. Names the item's field. */
-export function problemOf(
-  item: PlaylistItem,
-  known: readonly KnownScenario[],
-): { readonly field: string; readonly reason: string } | null {
-  if (isSlide(item)) {
-    if (isBlank(item.heading)) return { field: 'heading', reason: t().missing };
-    const isTooLong = slideLines(item).length > SLIDE_LINES_MAX;
-    return isTooLong ? { field: 'text', reason: t().tooManyLines(SLIDE_LINES_MAX) } : null;
-  }
+export function problemOf(item: PlaylistItem, known: readonly KnownScenario[]): Problem | null {
+  if (isSlide(item)) return slideProblem(item);
   const { modelId, scenarioId, beat } = item;
   const scenario = known.find(({ id }) => id === scenarioId);
   if (scenario === undefined) {
@@ -32,4 +38,22 @@ export function problemOf(
     return { field: 'beat', reason: t().unknownStep(beat, scenarioId) };
   }
   return null;
+}
+
+function slideProblem(slide: PlaylistSlide): Problem | null {
+  const { heading, picture, link = '' } = slide;
+  if (isBlank(heading)) return { field: 'heading', reason: t().missing };
+  if (slideLines(slide).length > SLIDE_LINES_MAX) {
+    return { field: 'text', reason: t().tooManyLines(SLIDE_LINES_MAX) };
+  }
+  if (codeLines(slide).length > SLIDE_CODE_LINES_MAX) {
+    return { field: 'code', reason: t().tooManyLines(SLIDE_CODE_LINES_MAX) };
+  }
+  if (picture !== undefined && isBlank(picture.description)) {
+    return { field: 'picture', reason: slideFile().noDescription };
+  }
+  const problem = isBlank(link) ? null : linkProblem(link);
+  if (problem === null) return null;
+  const { linkTooLong, notALink } = slideFile();
+  return { field: 'link', reason: problem === 'tooLong' ? linkTooLong(SLIDE_LINK_MAX) : notALink };
 }

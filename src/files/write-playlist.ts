@@ -8,15 +8,15 @@ const FORMAT_WITH_LESSONS = 'isrscope-playlist/2';
 export const FORMAT_WITH_SLIDES = 'isrscope-playlist/3';
 /** The format of a playlist that carries a lesson of version 2. It may have slides too. */
 const FORMAT_WITH_PARTITIONS = 'isrscope-playlist/4';
-/** The same for a lesson of version 3. */
-export const FORMAT_WITH_OUTAGES = 'isrscope-playlist/5';
+/** The same for a lesson of version 3, or a slide with a picture, code or a link. */
+export const NEWEST_FORMAT = 'isrscope-playlist/5';
 
 /** The formats that may carry lessons. */
 export const CARRYING_FORMATS = [
   FORMAT_WITH_LESSONS,
   FORMAT_WITH_SLIDES,
   FORMAT_WITH_PARTITIONS,
-  FORMAT_WITH_OUTAGES,
+  NEWEST_FORMAT,
 ];
 
 /**
@@ -38,17 +38,30 @@ function formatOf(items: readonly PlaylistItem[], lessons: readonly string[]): s
   const versions = lessons.map(
     (lesson) => /^\{\s*"format": "isrscope-lesson\/(\d+)"/.exec(lesson)?.[1],
   );
-  if (versions.includes('3')) return FORMAT_WITH_OUTAGES;
+  if (versions.includes('3') || items.some(hasNewerField)) return NEWEST_FORMAT;
   if (versions.includes('2')) return FORMAT_WITH_PARTITIONS;
   if (items.some(isSlide)) return FORMAT_WITH_SLIDES;
   return lessons.length === 0 ? FORMAT : FORMAT_WITH_LESSONS;
 }
 
+function hasNewerField(item: PlaylistItem): boolean {
+  return isSlide(item) && [item.picture, item.code, item.link].some(Boolean);
+}
+
 function fieldsOf(item: PlaylistItem): object {
   const note = item.note === '' ? {} : { note: item.note };
   if (isSlide(item)) {
-    const { slide, heading, text } = item;
-    return { slide, heading, ...(text === '' ? {} : { text }), ...note };
+    const { slide, heading, text, picture, code, link } = item;
+    return {
+      slide,
+      heading,
+      ...(text ? { text } : {}),
+      ...(code ? { code } : {}),
+      ...(link ? { link } : {}),
+      ...note,
+      // The picture is last, so that the rest of its line stays readable.
+      ...(picture && { picture: { description: picture.description, data: picture.data } }),
+    };
   }
   const { modelId, scenarioId, beat } = item;
   return { modelId, scenarioId, beat, ...note };

@@ -49,6 +49,7 @@ function reasonOf(issue: v.BaseIssue<unknown>): string {
   const requirement = 'requirement' in issue ? String(issue.requirement) : '';
   if (input === undefined) return t().missing;
   if (type === 'strict_object' && issue.expected === 'never') return t().notAField;
+  if (type === 'raw_transform') return issue.message;
   if (type === 'integer') return t().notWhole(shown(input));
   if (type === 'min_value') return t().below(shown(input), requirement);
   if (type === 'max_value') return t().above(shown(input), requirement);

@@ -12,7 +12,15 @@ export interface PlaylistStep {
 
 export const SLIDE_KINDS = ['title', 'section', 'summary'] as const;
 
-/** A slide of plain text, which takes the place of the stage. */
+/** A picture that is embedded in its slide, so that showing it makes no request. */
+export interface SlidePicture {
+  /** A PNG, JPEG, GIF, WebP or SVG file as a data URL, such as `data:image/png;base64,…`. */
+  readonly data: string;
+  /** What the picture shows, for screen readers. Without it, the playlist opens but cannot be presented. */
+  readonly description: string;
+}
+
+/** A slide, which takes the place of the stage. Its texts are never read as markup, and shrink to fit. */
 export interface PlaylistSlide {
   /** `title`, `section` or `summary`. */
   readonly slide: (typeof SLIDE_KINDS)[number];
@@ -20,6 +28,12 @@ export interface PlaylistSlide {
   readonly heading: string;
   /** The lines under the heading. A summary lists them as points. */
   readonly text: string;
+  /** A picture, with the fields below. Added in version 5. */
+  readonly picture?: SlidePicture;
+  /** A block of code, which keeps its indentation. Added in version 5. */
+  readonly code?: string;
+  /** An http(s) URL, or a route of this page such as `#/drills`. It is shown with a QR code. Added in version 5. */
+  readonly link?: string;
   /** An optional speaker note, by default the slide's text. */
   readonly note: string;
 }
@@ -56,4 +70,10 @@ export function slideLines({ text }: Pick<PlaylistSlide, 'text'>): readonly stri
     .split('\n')
     .map((line) => line.trim())
     .filter((line) => line !== '');
+}
+
+/** The lines of a slide's code, without blank lines at either end. A tab becomes four spaces. */
+export function codeLines({ code = '' }: Pick<PlaylistSlide, 'code'>): readonly string[] {
+  const lines = code.split(/\r\n?|\n/).map((line) => line.trimEnd().replaceAll('\t', '    '));
+  return lines.slice(lines.findIndex(Boolean), lines.findLastIndex(Boolean) + 1);
 }

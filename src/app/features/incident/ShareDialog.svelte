@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { PLAYLIST_BYTES_MAX } from '../../../core/limits';
+  import { LINK_BYTES_MAX } from '../../../core/limits';
   import {
     INCIDENT_BYTES_MAX,
     neutralNames,
@@ -66,7 +66,7 @@
   }
 
   async function copyLink(): Promise<void> {
-    const text = write(PLAYLIST_BYTES_MAX);
+    const text = write(LINK_BYTES_MAX);
     if (text === null) {
       status = t().tooLargeForLink;
       return;

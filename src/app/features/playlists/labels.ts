@@ -41,7 +41,7 @@ export function itemName(catalogue: Catalogue, item: PlaylistItem): string {
 export function itemProblem(catalogue: Catalogue, item: PlaylistItem): string | null {
   const known = catalogue.chapters.flatMap(({ scenarios }) => scenarios);
   const problem = problemOf(item, known);
-  return problem === null ? null : problemText(problem);
+  return problem === null ? null : t().problem(problem.field, problem.reason);
 }
 
 /** Why a playlist cannot be presented, as a sentence; null if it can. */

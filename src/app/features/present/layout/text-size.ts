@@ -1,5 +1,4 @@
 import { clamp } from '../../../ui/layout/geometry';
-import { textWidth } from '../../../ui/layout/text';
 
 /** Sizes are in units in which the smallest widescreen display is 1280 by 720. */
 const WIDTH = 1200;
@@ -28,17 +27,6 @@ export function sizeOfChoices(labels: readonly string[]): number {
   const byWord = width / (longest * LETTER + LETTER);
   const byText = Math.min(...labels.map(({ length }) => sizeOfText(length, { width, height: 80 })));
   return clamp(Math.min(byWord, byText, 28), { min: 20, max: 28 });
-}
-
-/** The width of a slide's text. */
-const SLIDE_WIDTH = 1075;
-
-/** Whether a slide has too much text for its usual type: more than two lines of heading, or eight below it. */
-export function isCrowded(heading: string, lines: readonly string[]): boolean {
-  const linesOf = (text: string, size: number): number =>
-    Math.ceil(textWidth(text, { size, snug: true }) / SLIDE_WIDTH);
-  const textLines = lines.reduce((sum, line) => sum + linesOf(line, 34), 0);
-  return linesOf(heading, 72) > 2 || textLines > 8;
 }
 
 /** The progress bar shares its row with the clock. */
