@@ -1,7 +1,7 @@
 import { SLIDE_LINK_MAX } from '../core/limits';
 
 /** Whether a link is a route of this page, such as `#/drills`. */
-export function isRoute(link: string): boolean {
+function isRoute(link: string): boolean {
   return link.trim().startsWith('#/');
 }
 
@@ -22,4 +22,11 @@ export function slideUrl(link: string | undefined, pageUrl: string): string | nu
   if (link === undefined || linkProblem(link) !== null) return null;
   // A query such as `?presenter` belongs to the speaker's window only.
   return new URL(link.trim(), pageUrl.replace(/[?#].*/, '')).href;
+}
+
+/** Whether a link leads to the computer that opens it, so that its QR code is of no use on a phone. */
+export function isLocalLink(link: string | undefined, pageUrl: string): boolean {
+  const url = slideUrl(link, pageUrl);
+  const local = /^((.+\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1\])$/;
+  return url !== null && local.test(new URL(url).hostname);
 }

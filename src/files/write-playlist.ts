@@ -1,4 +1,4 @@
-import { isSlide, type Playlist, type PlaylistItem } from '../lessons/playlist';
+import { hasMoreThanText, isSlide, type Playlist, type PlaylistItem } from '../lessons/playlist';
 
 /** Names the kind and the version of a playlist's text: of a file, a link and what the browser keeps. */
 export const FORMAT = 'isrscope-playlist/1';
@@ -38,14 +38,10 @@ function formatOf(items: readonly PlaylistItem[], lessons: readonly string[]): s
   const versions = lessons.map(
     (lesson) => /^\{\s*"format": "isrscope-lesson\/(\d+)"/.exec(lesson)?.[1],
   );
-  if (versions.includes('3') || items.some(hasNewerField)) return NEWEST_FORMAT;
+  if (versions.includes('3') || items.filter(isSlide).some(hasMoreThanText)) return NEWEST_FORMAT;
   if (versions.includes('2')) return FORMAT_WITH_PARTITIONS;
   if (items.some(isSlide)) return FORMAT_WITH_SLIDES;
   return lessons.length === 0 ? FORMAT : FORMAT_WITH_LESSONS;
-}
-
-function hasNewerField(item: PlaylistItem): boolean {
-  return isSlide(item) && [item.picture, item.code, item.link].some(Boolean);
 }
 
 function fieldsOf(item: PlaylistItem): object {

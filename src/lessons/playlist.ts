@@ -77,3 +77,7 @@ export function codeLines({ code = '' }: Pick<PlaylistSlide, 'code'>): readonly 
   const lines = code.split(/\r\n?|\n/).map((line) => line.trimEnd().replaceAll('\t', '    '));
   return lines.slice(lines.findIndex(Boolean), lines.findLastIndex(Boolean) + 1);
 }
+
+export function hasMoreThanText({ picture, code, link }: PlaylistSlide): boolean {
+  return [picture, code, link].some(Boolean);
+}

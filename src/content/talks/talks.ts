@@ -1,8 +1,10 @@
 import type { COURSE } from '../course/order';
+import { drillSlide, type TalkDrill } from './drill-slide';
 import { talks as t } from './messages/talks';
 import type { Playlist, PlaylistItem, PlaylistSlide } from '../../lessons/playlist';
 
-type Text = keyof ReturnType<typeof t>;
+type Texts = ReturnType<typeof t>;
+type Text = { [Key in keyof Texts]: Texts[Key] extends string ? Key : never }[keyof Texts];
 type Lesson = (typeof COURSE)[number];
 
 interface Outline {
@@ -11,6 +13,8 @@ interface Outline {
   readonly name: 'overview' | 'isr' | 'cluster' | 'course';
   /** The speaker note for each step, by lesson and step label, in the order of the talk. */
   readonly notes: Partial<Record<Lesson, Readonly<Record<string, Text>>>>;
+  /** A drill after the summary, about a fault that the talk has shown. */
+  readonly drill?: TalkDrill;
 }
 
 /** Starts the names of the texts on the section slide before each lesson. */
@@ -52,8 +56,8 @@ const OUTLINES: readonly Outline[] = [
         start: 'opening',
         append: 'commitAppend',
         tracked: 'commitTracked',
-        invisible: 'commitInvisible',
         committed: 'commitCommitted',
+        try: 'commitTry',
       },
       'leader-failover': {
         crash: 'failoverCrash',
@@ -78,8 +82,7 @@ const OUTLINES: readonly Outline[] = [
         proposed: 'shrinkProposed',
         accepted: 'shrinkAccepted',
         confirmed: 'shrinkConfirmed',
-        propagated: 'shrinkPropagated',
-        metrics: 'shrinkMetrics',
+        try: 'shrinkTry',
       },
       'follower-rejoins-the-isr': {
         fenced: 'rejoinFenced',
@@ -94,14 +97,15 @@ const OUTLINES: readonly Outline[] = [
         proposed: 'fencingProposed',
         fenced: 'fencingFenced',
         'steps down': 'fencingStepsDown',
-        'stale fetch': 'fencingStaleFetch',
         recovered: 'fencingRecovered',
+        try: 'fencingTry',
       },
     },
   },
   {
     minutes: 30,
     name: 'cluster',
+    drill: 'leaders-have-moved',
     notes: {
       'topic-across-brokers': {
         start: 'topicStart',
@@ -121,17 +125,16 @@ const OUTLINES: readonly Outline[] = [
         fenced: 'crashFenced',
         recovered: 'crashRecovered',
         offline: 'crashOffline',
-        expired: 'crashExpired',
       },
       'restarting-a-cluster': {
         start: 'restartStart',
         shutdown: 'restartShutdown',
-        writes: 'restartWrites',
         rejoined: 'restartRejoined',
         starting: 'restartStarting',
         'too fast': 'restartTooFast',
         rejected: 'restartRejected',
         recovered: 'restartRecovered',
+        try: 'restartTry',
       },
       'leader-imbalance': {
         start: 'balanceStart',
@@ -139,7 +142,6 @@ const OUTLINES: readonly Outline[] = [
         returns: 'balanceReturns',
         imbalanced: 'balanceImbalanced',
         preferred: 'balancePreferred',
-        automatic: 'balanceAutomatic',
       },
       'disk-failure': {
         start: 'diskStart',
@@ -148,36 +150,33 @@ const OUTLINES: readonly Outline[] = [
         repaired: 'diskRepaired',
         restarted: 'diskRestarted',
         halts: 'diskHalts',
-        fenced: 'diskFenced',
       },
       'reading-from-a-follower': {
         leader: 'zonesLeader',
         redirected: 'zonesRedirected',
         'not yet': 'zonesNotYet',
         visible: 'zonesVisible',
-        fallback: 'zonesFallback',
       },
       'moving-a-replica': {
         data: 'moveData',
         adding: 'moveAdding',
         copying: 'moveCopying',
-        write: 'moveWrite',
         complete: 'moveComplete',
         'left over': 'moveLeftOver',
         verified: 'moveVerified',
+        try: 'moveTry',
       },
     },
   },
   {
     minutes: 45,
     name: 'course',
+    drill: 'under-replicated-at-night',
     notes: {
       'leader-and-followers': {
         start: 'replicasStart',
         append: 'replicasAppend',
         copied: 'replicasCopied',
-        rejected: 'replicasRejected',
-        retried: 'replicasRetried',
         behind: 'replicasBehind',
       },
       'how-a-record-is-committed': {
@@ -186,7 +185,6 @@ const OUTLINES: readonly Outline[] = [
         stored: 'commitStored',
         tracked: 'commitTracked',
         invisible: 'commitInvisible',
-        'all stored': 'commitAllStored',
         committed: 'commitCommitted',
         read: 'commitRead',
       },
@@ -196,8 +194,7 @@ const OUTLINES: readonly Outline[] = [
         'acks=all': 'acksAll',
         'two left': 'acksTwoLeft',
         rejected: 'acksRejected',
-        accepted: 'acksAccepted',
-        read: 'acksRead',
+        try: 'acksTry',
       },
       'follower-leaves-the-isr': {
         start: 'shrinkStart',
@@ -208,6 +205,7 @@ const OUTLINES: readonly Outline[] = [
         confirmed: 'shrinkConfirmed',
         propagated: 'shrinkPropagated',
         metrics: 'shrinkMetrics',
+        try: 'shrinkTry',
       },
       'follower-rejoins-the-isr': {
         start: 'rejoinStart',
@@ -216,7 +214,6 @@ const OUTLINES: readonly Outline[] = [
         'caught up': 'rejoinCaughtUp',
         proposed: 'rejoinProposed',
         rejoined: 'rejoinRejoined',
-        'three copies': 'rejoinThreeCopies',
       },
       'leader-failover': {
         start: 'failoverStart',
@@ -224,8 +221,7 @@ const OUTLINES: readonly Outline[] = [
         unavailable: 'failoverUnavailable',
         elected: 'failoverElected',
         write: 'failoverWrite',
-        returns: 'failoverReturns',
-        preferred: 'failoverPreferred',
+        try: 'failoverTry',
       },
       'deposed-leader-is-fenced': {
         start: 'fencingStart',
@@ -269,7 +265,7 @@ const OUTLINES: readonly Outline[] = [
 
 /** The ready-made talks in the current language, shortest first. */
 export function readyMadeTalks(): readonly Talk[] {
-  return OUTLINES.map(({ minutes, name, notes }) => {
+  return OUTLINES.map(({ minutes, name, notes, drill }) => {
     const title = t()[`${name}Title`];
     const items: PlaylistItem[] = [
       { slide: 'title', heading: title, text: t()[`${name}Subtitle`], note: t().welcome },
@@ -288,6 +284,7 @@ export function readyMadeTalks(): readonly Talk[] {
         text: t()[`${name}Summary`],
         note: t()[`${name}Closing`],
       },
+      ...(drill === undefined ? [] : [drillSlide(drill)]),
     ];
     return { id: `talk-${minutes}`, minutes, playlist: { title, items } };
   });

@@ -1,6 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import {
+    codeLines,
+    hasMoreThanText,
     isSlide,
     slideLines,
     type Playlist,
@@ -10,6 +12,8 @@
   import type { RunInfo } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
   import { Session } from '../../run/session.svelte';
+  import { slideUrl } from '../../../files/slide-link';
+  import SlideLink from '../present/SlideLink.svelte';
   import HandoutFigure from './HandoutFigure.svelte';
   import HandoutHeader from './HandoutHeader.svelte';
   import { loadFigure, slideMoments, type LoadedFigure } from './slide-moments';
@@ -82,7 +86,9 @@
         {showsAnswers}
       />
     {:else if showsAnswers || part.slide !== 'summary'}
-      <section class={part.slide} data-testid="slide">
+      {@const code = codeLines(part).join('\n')}
+      {@const url = slideUrl(part.link, location.href)}
+      <section class={[part.slide, hasMoreThanText(part) && 'figure']} data-testid="slide">
         {#if part.heading !== playlist.title}<h2>{part.heading}</h2>{/if}
         {#if part.slide === 'summary'}
           <ul>
@@ -91,6 +97,12 @@
         {:else}
           {#each slideLines(part) as line, at (at)}<p>{line}</p>{/each}
         {/if}
+        {#if code !== ''}<pre>{code}</pre>{/if}
+        {#if part.picture !== undefined}<img
+            src={part.picture.data}
+            alt={part.picture.description}
+          />{/if}
+        {#if url !== null}<div class="link"><SlideLink {url} /></div>{/if}
       </section>
     {/if}
   {/each}
@@ -113,5 +125,27 @@
   p,
   ul {
     margin: 2px 0 0;
+  }
+  .figure {
+    break-after: auto;
+  }
+  pre {
+    padding: 8px 12px;
+    border: 1px solid var(--line2);
+    border-radius: 7px;
+    font: 13px / 1.4 var(--mono);
+    font-variant-ligatures: none;
+    white-space: pre-wrap;
+  }
+  img {
+    display: block;
+    max-width: 100%;
+    max-height: 10cm;
+    margin: 8px auto;
+    background: #fff;
+  }
+  .link {
+    --qr-size: 4cm;
+    margin-top: 8px;
   }
 </style>

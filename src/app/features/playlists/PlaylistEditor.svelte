@@ -56,7 +56,9 @@
     const heading = kind === 'summary' ? t().newSummaryHeading : t().newSectionHeading;
     change(withNewSlide(playlist, kind, heading));
     await tick();
-    const input = [...(list?.querySelectorAll('input') ?? [])].at(kind === 'title' ? 0 : -1);
+    const input = [...(list?.querySelectorAll<HTMLInputElement>('.slide-heading') ?? [])].at(
+      kind === 'title' ? 0 : -1,
+    );
     input?.focus();
     input?.select();
   }
@@ -64,12 +66,13 @@
   async function download(): Promise<void> {
     saveFile(
       fileNameOf(playlist.title, 'playlist.json'),
-      await portablePlaylist(session, playlist),
+      await portablePlaylist(session, playlist, 'file'),
     );
+    playlistStore.markDownloaded(id);
   }
 
   async function copyLink(): Promise<void> {
-    const code = await linkCode(await portablePlaylist(session, playlist));
+    const code = await linkCode(await portablePlaylist(session, playlist, 'link'));
     const url = new URL(`#/playlists/${code}`, location.href).href;
     const isCopied = await copyToClipboard(url);
     const warning = url.length > LONG_LINK ? [t().longLinkWarning] : [];
@@ -90,7 +93,7 @@
     }}
   />
 </label>
-{#if playlistStore.refused}
+{#if playlistStore.find(id)?.isUnsaved}
   <p class="bad" role="alert">
     {t().saveFailed}
   </p>
@@ -191,7 +194,15 @@
     color: var(--ink2);
     font-size: 13px;
   }
+  /* The change that failed may be far down the list. */
   .bad {
+    position: sticky;
+    top: 0;
+    z-index: 1;
+    padding: 8px 14px;
+    border: 1px solid;
+    border-radius: 10px;
+    background: var(--surface);
     color: var(--bad);
   }
 </style>

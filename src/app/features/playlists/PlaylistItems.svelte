@@ -2,21 +2,20 @@
   import { playlist as t } from './messages/playlist';
   import { tick } from 'svelte';
   import {
+    hasMoreThanText,
     isSlide,
     type Playlist,
     type PlaylistItem,
     type PlaylistPosition,
+    type PlaylistSlide,
   } from '../../../lessons/playlist';
-  import {
-    PLAYLIST_ITEMS_MAX,
-    PLAYLIST_NOTE_MAX,
-    SLIDE_HEADING_MAX,
-    SLIDE_LINES_MAX,
-    SLIDE_TEXT_MAX,
-  } from './limits';
+  import { PLAYLIST_ITEMS_MAX, PLAYLIST_NOTE_MAX } from './limits';
   import type { Catalogue } from '../../../worker/protocol';
-  import { inserted, moved, noted, without, withSlide } from './edit';
+  import { fitsFile, inserted, moved, noted, without, withSlide } from './edit';
   import { itemName, itemProblem, playlistProblem, itemOrigin } from './labels';
+  import { isLocalLink } from '../../../files/slide-link';
+  import SlideFields from './SlideFields.svelte';
+  import SlidePreview from './SlidePreview.svelte';
 
   /** The items of a playlist in their order; with `onchange` they can be changed. */
   const {
@@ -32,6 +31,9 @@
   } = $props();
   const { items } = $derived(playlist);
   const isWhole = $derived(playlistProblem(catalogue, playlist) === null);
+  const localLinkAt = $derived(
+    items.findIndex((item) => isSlide(item) && isLocalLink(item.link, location.href)),
+  );
   let list = $state<HTMLElement | null>(null);
 
   /** The button that moved an item goes along with it, so that one can press it again. */
@@ -89,6 +91,7 @@
   {/if}
 {/snippet}
 
+{#if localLinkAt >= 0}<p class="hint">{t().localLink(localLinkAt + 1)}</p>{/if}
 <ol bind:this={list} data-testid="playlist-items">
   {#each items as item, at (at)}
     {@const problem = itemProblem(catalogue, item)}
@@ -144,30 +147,20 @@
         </button>
       </span>
       {#if isSlide(item) && onchange !== null}
-        <small aria-hidden="true">{t().headingField}</small>
-        <input
-          maxlength={SLIDE_HEADING_MAX}
-          aria-label={t().headingLabel(at + 1)}
-          value={item.heading}
-          oninput={(event) => {
-            onchange(withSlide(playlist, at, { ...item, heading: event.currentTarget.value }));
-          }}
-        />
-        <small aria-hidden="true">{t().textField}</small>
-        <textarea
-          rows={item.slide === 'summary' ? 4 : 2}
-          maxlength={SLIDE_TEXT_MAX}
-          aria-label={t().textLabel(at + 1)}
-          placeholder={(item.slide === 'summary' ? t().pointsPlaceholder : t().textPlaceholder)(
-            SLIDE_LINES_MAX,
-          )}
-          value={item.text}
-          oninput={(event) => {
-            onchange(withSlide(playlist, at, { ...item, text: event.currentTarget.value }));
-          }}></textarea>
+        <div class="wide">
+          <SlideFields
+            slide={item}
+            number={at + 1}
+            fits={(slide: PlaylistSlide) => fitsFile(withSlide(playlist, at, slide))}
+            onchange={(slide: PlaylistSlide) => {
+              onchange(withSlide(playlist, at, slide));
+            }}
+          />
+        </div>
         <small aria-hidden="true">{t().noteField}</small>
-      {:else if isSlide(item) && item.text !== ''}
-        <p class="text">{item.text}</p>
+      {:else if isSlide(item)}
+        {#if item.text !== ''}<p class="text">{item.text}</p>{/if}
+        {#if hasMoreThanText(item)}<div class="wide"><SlidePreview slide={item} /></div>{/if}
       {/if}
       {#if onchange !== null}
         <textarea
@@ -249,15 +242,16 @@
     min-width: 32px;
     padding: 0;
   }
-  input,
+  .wide,
   textarea,
-  p {
+  li p {
     grid-column: 2 / -1;
     width: 100%;
     margin: 0;
   }
-  input,
-  textarea {
+  /* These also style the fields of a slide. */
+  li :global(:where(input, textarea)) {
+    width: 100%;
     font: inherit;
     font-size: 13px;
     color: var(--ink);
@@ -267,7 +261,7 @@
     padding: 4px 8px;
     resize: vertical;
   }
-  ::placeholder {
+  li :global(::placeholder) {
     color: var(--ink2);
     opacity: 1;
   }

@@ -45,7 +45,7 @@
   }
 </script>
 
-<svelte:window onstorage={playlistStore.read} />
+<svelte:window onstorage={playlistStore.onStorage} />
 
 {#if catalogue === null}
   <p role="status">{t().loading}</p>
@@ -76,6 +76,7 @@
         {#if kept.playlist !== null}
           <a href={`#/playlists/${kept.id}`}>{nameOf(kept)}</a>
           <span>{lengthText(catalogue, kept.playlist)}</span>
+          {#if kept.isUnsaved}<span class="bad">{t().unsaved}</span>{/if}
         {:else if kept.problem !== null}
           <span class="bad">{t().unreadable(nameOf(kept), problemText(kept.problem))}</span>
           <button

@@ -1,4 +1,4 @@
-import { PLAYLIST_BYTES_MAX } from '../../../core/limits';
+import { LINK_BYTES_MAX, PLAYLIST_BYTES_MAX } from '../../../core/limits';
 import { writeLesson } from '../../../files/lesson-format';
 import type { Content } from '../../../files/kinds';
 import { PLAYLIST_LESSONS_MAX } from '../../../lessons/lesson-limits';
@@ -13,7 +13,11 @@ import { writePlaylist } from '../../../files/write-playlist';
 /** In this browser, a playlist names the user's lessons by id. In a file or a link, it carries them along. */
 
 /** The text of a playlist's file or link. Rejects with RejectedRequest. */
-export async function portablePlaylist(session: Session, playlist: Playlist): Promise<string> {
+export async function portablePlaylist(
+  session: Session,
+  playlist: Playlist,
+  target: 'file' | 'link',
+): Promise<string> {
   const ids = new Set(playlist.items.filter(isStep).map(({ scenarioId }) => scenarioId));
   // The item of a deleted lesson stays, and is marked wherever the playlist is opened.
   const carried = [...ids].filter((id) => isUserLessonId(id) && scenarioOf(session.catalogue, id));
@@ -24,14 +28,18 @@ export async function portablePlaylist(session: Session, playlist: Playlist): Pr
     playlist,
     files.map((file) => file.text),
   );
-  if (files.length <= PLAYLIST_LESSONS_MAX && new Blob([text]).size <= PLAYLIST_BYTES_MAX)
-    return text;
-  throw new RejectedRequest({
-    kind: 'input',
-    field: null,
-    reason: t().lessonsTooLarge(PLAYLIST_LESSONS_MAX),
-    advice: t().splitPlaylist,
-  });
+  const rejection = (reason: string, advice: string) =>
+    new RejectedRequest({ kind: 'input', field: null, reason, advice });
+  if (files.length > PLAYLIST_LESSONS_MAX || text.length > PLAYLIST_BYTES_MAX) {
+    throw rejection(
+      t().tooLargeForFile(PLAYLIST_LESSONS_MAX, PLAYLIST_BYTES_MAX / 2 ** 20),
+      t().splitPlaylist,
+    );
+  }
+  if (target === 'link' && new Blob([text]).size > LINK_BYTES_MAX) {
+    throw rejection(t().tooLargeForLink(LINK_BYTES_MAX / 2 ** 20), t().sendFile);
+  }
+  return text;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { DRILL_MINUTES } from '../../../content/talks/drill-slide';
 import { charactersOf } from '../../../i18n/characters';
 import type { Catalogue } from '../../../worker/protocol';
 import { scenarioOf } from '../../run/scenario-of';
@@ -13,8 +14,10 @@ const QUESTION_SECONDS = 30;
 /** An estimate of how long it takes to present a playlist, saying every caption and note and asking every question. */
 export function playlistMinutes(catalogue: Catalogue, { items }: Playlist): number {
   const seconds = items.map((item) => {
-    if (isSlide(item))
-      return charactersOf(item.heading + item.text + item.note) / CHARACTERS_PER_SECOND;
+    if (isSlide(item)) {
+      const working = item.link?.includes('#/drills/') === true ? DRILL_MINUTES * 60 : 0;
+      return charactersOf(item.heading + item.text + item.note) / CHARACTERS_PER_SECOND + working;
+    }
     const { scenarioId, beat, note } = item;
     const step = scenarioOf(catalogue, scenarioId)?.beats.find(({ label }) => label === beat);
     const speaking = ((step?.letters ?? 0) + charactersOf(note)) / CHARACTERS_PER_SECOND;

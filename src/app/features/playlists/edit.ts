@@ -1,10 +1,12 @@
 import type { Playlist, PlaylistItem, PlaylistSlide } from '../../../lessons/playlist';
 import {
+  PLAYLIST_BYTES_MAX,
   PLAYLIST_ITEMS_MAX,
   PLAYLIST_NOTE_MAX,
   SLIDE_HEADING_MAX,
   TITLE_LENGTH_MAX,
 } from '../../../core/limits';
+import { writePlaylist } from '../../../files/write-playlist';
 
 /** Changes of a playlist; each answers a new one. `at` counts items from 0. */
 
@@ -62,4 +64,9 @@ export function withNewSlide(
   const item = { slide, heading, text: '', note: '' };
   if (slide !== 'title') return withItems(playlist, [item]);
   return inserted(playlist, 0, { ...item, heading: playlist.title.slice(0, SLIDE_HEADING_MAX) });
+}
+
+/** Whether a playlist can be saved as a file and opened again. */
+export function fitsFile(playlist: Playlist): boolean {
+  return writePlaylist(playlist).length <= PLAYLIST_BYTES_MAX;
 }

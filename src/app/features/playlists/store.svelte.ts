@@ -1,6 +1,7 @@
 import type { Playlist } from '../../../lessons/playlist';
 import { readPlaylist } from './playlist-file';
 import { writePlaylist } from '../../../files/write-playlist';
+import { PLAYLIST_BYTES_MAX } from '../../../core/limits';
 import { InputError } from '../../../core/model';
 import { removeSaved, writeSaved, readSaved, savedNames } from '../../ui/local-storage';
 import { requestPersistentStorage } from '../../ui/persistent-storage';
@@ -15,24 +16,33 @@ export interface SavedPlaylist {
   readonly problem: { readonly field: string; readonly reason: string } | null;
   /** The text as it is kept. */
   readonly text: string;
+  /** The browser did not store the newest change, which then lasts only as long as this page. */
+  readonly isUnsaved?: boolean;
 }
 
 /** The playlists of this browser. Each is kept by itself, so that a damaged one costs no other. */
 class Shelf {
   /** By title. */
   kept = $state.raw<readonly SavedPlaylist[]>([]);
-  /** Whether the browser refused to keep the newest change; it lasts as long as this page then. */
-  refused = $state(false);
+  /** The ids of playlists whose newest change is neither stored nor in a file. */
+  private atRisk: readonly string[] = [];
 
   constructor() {
     this.read();
   }
 
-  /** Reads again what is kept: another tab may have changed it. */
-  readonly read = (): void => {
-    this.kept = savedNames(START)
-      .map((name) => savedPlaylist(name.slice(START.length), readSaved(name) ?? ''))
-      .sort(byTitle);
+  /** Reads what is stored. The playlists in `unsaved` take the place of their stored versions. */
+  read(unsaved: readonly SavedPlaylist[] = []): void {
+    const stored = savedNames(START)
+      .map((name) => name.slice(START.length))
+      .filter((id) => !unsaved.some((one) => one.id === id))
+      .map((id) => savedPlaylist(id, readSaved(START + id) ?? ''));
+    this.kept = [...stored, ...unsaved].sort(byTitle);
+  }
+
+  /** Follows a change in another tab, without losing what only this page has. */
+  readonly onStorage = ({ key }: StorageEvent): void => {
+    if (key?.startsWith(START) ?? true) this.read(this.kept.filter(({ isUnsaved }) => isUnsaved));
   };
 
   find(id: string): SavedPlaylist | null {
@@ -49,15 +59,34 @@ class Shelf {
 
   put(id: string, playlist: Playlist): void {
     const text = writePlaylist(playlist);
-    this.refused = !writeSaved(START + id, text);
+    // A text past the limit could not be read again.
+    const isUnsaved = text.length > PLAYLIST_BYTES_MAX || !writeSaved(START + id, text);
+    this.setAtRisk(id, isUnsaved);
     const others = this.kept.filter((one) => one.id !== id);
-    this.kept = [...others, { id, playlist, problem: null, text }].sort(byTitle);
+    this.kept = [...others, { id, playlist, problem: null, text, isUnsaved }].sort(byTitle);
   }
 
   remove(id: string): void {
     removeSaved(START + id);
     this.kept = this.kept.filter((one) => one.id !== id);
+    this.setAtRisk(id, false);
   }
+
+  markDownloaded(id: string): void {
+    this.setAtRisk(id, false);
+  }
+
+  /** The listener exists only while it is needed, because it can keep a page out of the back/forward cache. */
+  private setAtRisk(id: string, isAtRisk: boolean): void {
+    if (isAtRisk === this.atRisk.includes(id)) return;
+    this.atRisk = isAtRisk ? [...this.atRisk, id] : this.atRisk.filter((other) => other !== id);
+    if (this.atRisk.length > 0) addEventListener('beforeunload', askBeforeLeaving);
+    else removeEventListener('beforeunload', askBeforeLeaving);
+  }
+}
+
+function askBeforeLeaving(event: Event): void {
+  event.preventDefault();
 }
 
 /** The one shelf of this page: what a browser refuses to keep lasts as long as the page. */

@@ -40,16 +40,22 @@ test('no talk goes backwards within a lesson', () => {
         .filter(({ scenarioId }) => scenarioId === id)
         .map(({ beat }) => beat);
       const labels = [start, ...steps.flatMap(({ beat }) => beat ?? [])].map(({ label }) => label);
-      expect(used).toEqual(labels.filter((label) => used.includes(label)));
+      expect(used).toEqual([...labels, 'try'].filter((label) => used.includes(label)));
     }
   }
 });
 
 test('a talk has a title, a section heading before each new cluster, and a summary', () => {
-  for (const { playlist } of readyMadeTalks()) {
+  for (const { minutes, playlist } of readyMadeTalks()) {
     const kinds = playlist.items.map((item) => (isSlide(item) ? item.slide : item.scenarioId));
     const parts = kinds.filter((kind, at) => kind !== kinds[at - 1]);
     const lessons = [...new Set(playlist.items.filter(isStep).map(({ scenarioId }) => scenarioId))];
-    expect(parts).toEqual(['title', ...lessons.flatMap((id) => ['section', id]), 'summary']);
+    expect(parts).toEqual([
+      'title',
+      ...lessons.flatMap((id) => ['section', id]),
+      'summary',
+      ...(minutes >= 30 ? ['section'] : []),
+    ]);
+    expect(playlist.items.filter(isStep).map(({ beat }) => beat)).toContain('try');
   }
 });

@@ -21,6 +21,13 @@
   /** A single line goes above a picture, and more text goes beside it. */
   const isStacked = $derived(lines.length <= 1 && code.length === 0 && url === null);
 
+  const hasEveryPart = $derived(
+    picture !== undefined && url !== null && lines.length + code.length > 0,
+  );
+
+  let naturalWidth = $state(0);
+  let naturalHeight = $state(0);
+
   /** Reading the slide makes each new one fit. */
   const fitting = (_slide: PlaylistSlide) => (element: HTMLElement) => shrinkToFit(element);
 </script>
@@ -36,7 +43,14 @@
 >
   <div class="content">
     <svelte:element this={tag} class="heading">{slide.heading}</svelte:element>
-    <div class={['body', picture && 'with-picture', isStacked && 'stacked']}>
+    <div
+      class={[
+        'body',
+        picture && 'with-picture',
+        isStacked && 'stacked',
+        hasEveryPart && 'every-part',
+      ]}
+    >
       {#if lines.length + code.length > 0}
         <div class="words">
           {#if slide.slide === 'summary' && lines.length > 1}
@@ -53,7 +67,14 @@
       {/if}
       {#if picture !== undefined}
         <div class="picture">
-          <img src={picture.data} alt={picture.description} decoding="sync" />
+          <img
+            src={picture.data}
+            alt={picture.description}
+            decoding="sync"
+            bind:naturalWidth
+            bind:naturalHeight
+            style:--ratio={naturalHeight > 0 ? naturalWidth / naturalHeight : 1}
+          />
         </div>
       {/if}
       {#if url !== null}<div class="link"><SlideLink {url} /></div>{/if}
@@ -173,17 +194,19 @@
   /* The layout does not depend on the picture, so nothing moves when it has been decoded. */
   .picture {
     position: relative;
+    container-type: inline-size;
     flex: 1;
     align-self: stretch;
     min-height: 25cqh;
   }
   img {
     position: absolute;
-    width: 100%;
-    height: 100%;
+    inset: 0;
+    height: min(100%, 100cqw / var(--ratio));
+    max-width: 100%;
+    margin: auto;
     object-fit: contain;
     /* A white backing for dark lines on a transparent background. */
-    border-radius: calc(8 * var(--u));
     background: #fff;
   }
   .link {
@@ -200,6 +223,16 @@
   }
   .stacked .words {
     flex: none;
+  }
+  /* Three columns would be too narrow for code. */
+  @container slide (orientation: landscape) {
+    .every-part {
+      display: grid;
+      grid-template: auto 1fr / minmax(0, 1fr) auto;
+    }
+    .every-part .link {
+      grid-area: 1 / 2 / span 2;
+    }
   }
   @container slide (orientation: portrait) {
     .body {

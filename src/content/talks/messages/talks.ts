@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages, type Value } from '../../../i18n/messages';
 
 /** The slides and speaker notes of the ready-made talks. */
 export const talks = messages('talks', {
@@ -18,7 +18,27 @@ export const talks = messages('talks', {
   courseSummary:
     'Keep three replicas, and set min.insync.replicas=2.\nProduce with acks=all. With acks=1, a failover can lose records.\nLeave idempotence on, so that a retry writes no duplicate.\nLeave unclean leader election off, unless you can afford data loss.\nAlert on under-replicated partitions and on those under min ISR.',
   courseClosing:
-    'Close with the checklist. The audience has now seen the reason for each item. Take questions.',
+    'Close with the checklist. The audience has now seen the reason for each item. A drill follows.',
+  commitTry: 'Ask: would a faster broker 3 help? Then move the slider.',
+  acksTry:
+    'Ask how many brokers may be down, and then move the slider. Writes are rejected once the ISR is smaller than min.insync.replicas.',
+  shrinkTry:
+    'Ask whether a longer outage always means a longer wait, and then move the slider. The wait stops growing once broker 3 is removed from the ISR.',
+  failoverTry:
+    'Ask how long a garbage collection pause may last, and then move the slider. The leader is replaced once its session expires.',
+  fencingTry:
+    'These writes use acks=1. Ask what a longer isolation costs, and then move the slider. With acks=all, the lost records would not have been acknowledged.',
+  restartTry:
+    'Ask how long people’s restart scripts wait, and then move the slider. The next stop is safe only once broker 1 is back in every ISR.',
+  moveTry:
+    'Ask whether a lower throttle is always safer, and then move the slider. If the throttle is too low, the new replica does not catch up.',
+  drillHeading: 'Your turn: you are on call',
+  drillTask: 'Scan the code. What is wrong, and on which broker?',
+  drillAlert: (metric: Value) => `ALERT: ${metric} > 0`,
+  drillNote: (minutes: Value) =>
+    `Give people ${minutes} minutes in pairs, and then take a vote. Without phones, click the link and solve it together.`,
+  drillAnswer: (clue: Value) => `Answer: ${clue}`,
+  drillCommands: (commands: Value) => `The fix in the terminal: ${commands}`,
   replicasSection: 'Leader and followers',
   replicasQuestion: 'How does a record reach every replica?',
   commitSection: 'Committing a record',
@@ -41,8 +61,7 @@ export const talks = messages('talks', {
   retriesQuestion: 'Is it safe to send a record again?',
   opening:
     'Ask: when is a record safe? Each row is one broker’s copy of a partition. The leader has the crown, and the blue outline is the ISR.',
-  overviewClosing:
-    'Close with the one idea to remember: Kafka commits a record only when every in-sync replica has it, so any of them can take over. Use acks=all to wait for that.',
+  overviewClosing: 'Close with the first point. The others follow from it.',
   isrClosing:
     'Close with three points: the leader proposes ISR changes, the controller decides, and the leader epoch keeps a replaced leader from interfering. Take questions.',
   replicasStart:
@@ -51,10 +70,6 @@ export const talks = messages('talks', {
     'Point at the cell as it lands. For the moment, one broker has this record. Everything in this talk is about the time between now and the last copy.',
   replicasCopied:
     'Stress the direction: followers pull. That choice comes back again and again, because a fetch is the only way the leader learns how a follower is doing.',
-  replicasRejected:
-    'People often expect the follower to forward the write. Tell them that this error is normal in client logs after a leader change, and that the client retries by itself.',
-  replicasRetried:
-    'This is why a client needs only a few bootstrap addresses. It asks any broker for the metadata, and then talks directly to the leader of each partition.',
   replicasBehind:
     'Leave the audience with a question: two brokers have this record and one does not. Is it safe? May a consumer see it? The next part answers both.',
   commitStart:
@@ -67,8 +82,6 @@ export const talks = messages('talks', {
     'Show the two pins and the flag. The flag never passes the slowest pin of an ISR member.',
   commitInvisible:
     'Anyone who knows Raft will expect two of three to be enough. Kafka waits for the whole ISR instead. That is why any single member can take over later.',
-  commitAllStored:
-    'Ask whether the records are committed now that all three brokers have them. They are not. The leader can act only on what it has been told.',
   commitCommitted:
     'This is the moment that acks=all waits for. From here on, every in-sync replica has the records, and consumers are allowed to read them.',
   commitRead:
@@ -83,10 +96,6 @@ export const talks = messages('talks', {
     'This is why three replicas and a minimum of two go together: you can restart one broker and keep writing. With a minimum of three, every restart would block acks=all.',
   acksRejected:
     'Here Kafka gives up availability to protect durability. The error is a clean one: nothing was written, so a retry cannot create a duplicate.',
-  acksAccepted:
-    'Ask who has a producer with acks=1 somewhere. No topic setting forces that producer to wait for a second copy.',
-  acksRead:
-    'In production, this looks like healthy producers and stuck consumers. Check UnderMinIsrPartitionCount before you debug the consumer.',
   shrinkStart:
     'Introduce the controller card. Then set up the question for this part: when a follower is stuck, who notices, who decides, and how does everyone else find out?',
   shrinkWaiting:
@@ -114,8 +123,6 @@ export const talks = messages('talks', {
     'The target is the high watermark, because that is what has been promised to clients. The leader starts waiting for broker 3 now, before the controller responds.',
   rejoinRejoined:
     'Sum up both directions in one sentence: the leader proposes, the controller decides, and the metadata log tells everyone.',
-  rejoinThreeCopies:
-    'Raising replica.lag.time.max.ms hides flapping, but a stuck follower then blocks writes for longer. Look for the cause before you change the limit.',
   failoverStart:
     'So far, only followers have failed. Now it is the leader’s turn. Think of the epoch as a version number for leadership: the higher number always wins.',
   failoverCrash:
@@ -126,10 +133,6 @@ export const talks = messages('talks', {
     'Nobody compares logs, and nobody votes. The hard work was done at commit time, so the controller can simply pick a live member of the ISR.',
   failoverWrite:
     'To the application, this was a pause and a few retries. Check that your producers’ delivery.timeout.ms is comfortably longer than a failover.',
-  failoverReturns:
-    'The old leader gets no special treatment. It takes the same path back into the ISR as any other follower.',
-  failoverPreferred:
-    'Without this step, leaders would pile up on the brokers that restarted least recently. The same broker leads again, but the epoch is new, and that matters next.',
   fencingStart:
     'A crash is the easy case. The hard case is a leader that is replaced while it keeps running. Every election raises the leader epoch, and that number is the defence.',
   fencingPartition:
@@ -191,7 +194,7 @@ export const talks = messages('talks', {
   clusterSummary:
     'Alert on offline and under-replicated partitions, and on free disk space.\nRestart the next broker only when no partition is under-replicated.\nAfter restarts, elect the preferred leaders.\nAfter repairing a disk, restart its broker.\nThrottle a reassignment, and remove the throttle afterwards.',
   clusterClosing:
-    'Close with the checklist. In each case, a running broker was not enough: what mattered was the ISR of each partition. Take questions.',
+    'Close with the checklist. In each case, a running broker was not enough: what mattered was the ISR of each partition. A drill follows.',
   topicSection: 'Topics and partitions',
   topicQuestion: 'Where does a record go?',
   topicStart:
@@ -226,16 +229,12 @@ export const talks = messages('talks', {
     'Nobody had to act, and the application saw only a pause. But these partitions cannot spare another broker, so the alert still matters.',
   crashOffline:
     'From the outside, some customers fail every time and the others never do. That pattern points to a partition, not to the network.',
-  crashExpired:
-    'This is the first error that the application sees, two minutes after the send. Ask what the audience’s callbacks do with it.',
   restartSection: 'Rolling restarts',
   restartQuestion: 'When may the next broker stop?',
   restartStart:
     'Brokers restart far more often for upgrades than for failures. This part is about the outages that we cause ourselves.',
   restartShutdown:
     'Compare this with the crash. Give a broker enough time to shut down, or your orchestrator will turn every restart into a crash.',
-  restartWrites:
-    'This is what the third replica is for. With two replicas and a minimum of two, every restart would stop acks=all writes.',
   restartRejoined:
     'This is the condition to put in a restart script: no under-replicated partitions.',
   restartStarting:
@@ -258,8 +257,6 @@ export const talks = messages('talks', {
     'Point at the crowns, which are all in one row. Graph the leader count of each broker, because the health metrics are all green.',
   balancePreferred:
     'This is cheap, because no data moves. Make it the last step of every rolling restart.',
-  balanceAutomatic:
-    'Broker 3 has restarted once more, and this time nobody stepped in. This explains a short burst of client retries some minutes after a restart.',
   diskSection: 'Disks',
   diskQuestion: 'What happens when a disk fails or fills up?',
   diskStart:
@@ -273,8 +270,6 @@ export const talks = messages('talks', {
     'The restart takes the healthy replicas out of their ISRs too. Treat it like one step of a rolling restart.',
   diskHalts:
     'Replicas grow at the same rate, so the other brokers may be nearly full too. Alert on free space long before this.',
-  diskFenced:
-    'An automatic restart does not help, because the disk is still full. Never delete segment files by hand while a broker runs.',
   zonesSection: 'Reading from a follower',
   zonesQuestion: 'Can a consumer stay in its own zone?',
   zonesLeader:
@@ -285,8 +280,6 @@ export const talks = messages('talks', {
     'Compare the leader’s flag with broker 3’s pin. The consumer never sees an uncommitted record, but it sees committed ones later.',
   zonesVisible:
     'Half a second is nothing for analytics, but it may matter for a request that waits for a response. Decide for each consumer.',
-  zonesFallback:
-    'The setting is a preference, not a restriction. Warn that a frozen follower is worse than a stopped one, because the consumer waits for a timeout.',
   moveSection: 'Moving a replica',
   moveQuestion: 'How does a new broker get its data?',
   moveData:
@@ -295,8 +288,6 @@ export const talks = messages('talks', {
     'Adding a broker moves nothing by itself. A reassignment copies first and deletes last, so it needs spare disk space.',
   moveCopying:
     'Leave headroom in the rate. In-sync replication counts against it too, and a move that is outpaced never finishes.',
-  moveWrite:
-    'This is why a move is safe during working hours. However long the copying takes, no producer waits for it.',
   moveComplete: 'The same rule as always decides: the new replica counts once it is in the ISR.',
   moveLeftOver:
     'Ask who has verified their last reassignment. A forgotten throttle shows up months later, as a broker that is slow to catch up.',

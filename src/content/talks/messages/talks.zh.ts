@@ -17,7 +17,25 @@ export const talks: Translation<typeof english> = {
     'ISR 的每个成员都拥有一条记录时，它才被提交。\nleader 提议 ISR 变更，由 controller 做决定。\nfollower 追上高水位之后才能重新加入。\nleader epoch 让被替换的 leader 无法提交任何记录。',
   courseSummary:
     '保留三个副本，并设置 min.insync.replicas=2。\n用 acks=all 写入。使用 acks=1 时，故障转移可能丢失记录。\n保持幂等性开启，这样重试不会写入重复记录。\n除非能承受数据丢失，否则不要开启 unclean leader 选举。\n对副本不足的分区和低于最小 ISR 的分区设置告警。',
-  courseClosing: '用这份清单收尾。听众已经看到了每一项的理由。然后进入提问。',
+  courseClosing: '用这份清单收尾。听众已经看到了每一项的理由。接下来是一次演练。',
+  commitTry: '提问：broker 3 再快一些有用吗？然后移动滑块。',
+  acksTry:
+    '先问最多可以停掉几个 broker，再移动滑块。一旦 ISR 小于 min.insync.replicas，写入就会被拒绝。',
+  shrinkTry:
+    '先问中断越久是否总是等得越久，再移动滑块。一旦 broker 3 被移出 ISR，等待时间就不再增长。',
+  failoverTry: '先问垃圾回收最多可以停顿多久，再移动滑块。会话一过期，leader 就会被替换。',
+  fencingTry:
+    '这些写入使用 acks=1。先问隔离更久会有什么代价，再移动滑块。如果使用 acks=all，这些丢失的记录根本不会被确认。',
+  restartTry:
+    '先问大家的重启脚本会等多久，再移动滑块。只有 broker 1 回到每个 ISR 之后，停下一个才安全。',
+  moveTry: '先问限流值是否越低越安全，再移动滑块。限流值太低，新副本就追不上。',
+  drillHeading: '轮到你值班了',
+  drillTask: '请扫码。出了什么问题？在哪个 broker 上？',
+  drillAlert: (metric) => `告警：${metric} > 0`,
+  drillNote: (minutes) =>
+    `让大家两人一组排查 ${minutes} 分钟，然后投票。如果不能用手机，就点击链接，大家一起排查。`,
+  drillAnswer: (clue) => `答案：${clue}`,
+  drillCommands: (commands) => `在终端中修复：${commands}`,
   replicasSection: 'Leader 与 follower',
   replicasQuestion: '一条记录如何到达每个副本？',
   commitSection: '提交一条记录',
@@ -40,8 +58,7 @@ export const talks: Translation<typeof english> = {
   retriesQuestion: '再发送一次记录安全吗？',
   opening:
     '用一个问题开场：一条记录要经过什么才算安全？每一行是一个 broker 上的分区副本。戴王冠的是 leader，蓝色轮廓就是 ISR。',
-  overviewClosing:
-    '用唯一需要记住的一点收尾：只有每个同步副本都拥有一条记录，Kafka 才提交它，所以其中任何一个都能接任。要等到这一刻，请用 acks=all。',
+  overviewClosing: '用第一点收尾，其余两点都由它而来。',
   isrClosing:
     '用三点收尾：leader 提议 ISR 变更，controller 做决定，leader epoch 让被替换的 leader 无法干扰。然后进入提问。',
   replicasStart:
@@ -50,10 +67,6 @@ export const talks: Translation<typeof english> = {
     '记录落下时指给大家看。此刻只有一个 broker 拥有它。整场讲座讲的都是从现在到最后一份副本写完之间的这段时间。',
   replicasCopied:
     '强调方向：是 follower 主动拉取。这一点会反复出现，因为拉取请求是 leader 了解 follower 状况的唯一途径。',
-  replicasRejected:
-    '很多人以为 follower 会转发写入。告诉大家：leader 变更之后，客户端日志里出现这个错误很正常，客户端会自己重试。',
-  replicasRetried:
-    '所以客户端只需要几个引导地址：它向任意一个 broker 请求元数据，然后直接与每个分区的 leader 通信。',
   replicasBehind:
     '给听众留一个问题：两个 broker 有这条记录，一个没有。它安全吗？消费者可以看到它吗？下一部分会回答这两个问题。',
   commitStart:
@@ -66,8 +79,6 @@ export const talks: Translation<typeof english> = {
     '指出两个标记和那面旗子。请大家一直留意它们：旗子永远不会越过 ISR 成员中最慢的那个标记。',
   commitInvisible:
     '熟悉 Raft 的人会以为三个里有两个就够了。Kafka 等的却是整个 ISR。正因为如此，之后任何一个成员都能单独接任。',
-  commitAllStored:
-    '问问大家：三个 broker 都有这些记录了，现在算提交了吗？还不算。leader 只能根据它已经得知的情况行事。',
   commitCommitted:
     'acks=all 等的就是这一刻。从现在起，每个同步副本都有这些记录，消费者也可以读取它们了。',
   commitRead: '指出代价：最慢的同步副本决定了 acks=all 生产者的延迟，也决定了所有消费者的延迟。',
@@ -80,10 +91,6 @@ export const talks: Translation<typeof english> = {
     '这就是三副本要搭配最小值 2 的原因：重启一个 broker 时仍然可以写入。如果最小值是 3，每次重启都会挡住 acks=all。',
   acksRejected:
     '在这里，Kafka 为了持久性放弃了可用性。这个错误很干净：什么都没有写入，所以重试不会产生重复。',
-  acksAccepted:
-    '问问谁的系统里还有 acks=1 的生产者。没有任何主题配置能强迫这样的生产者等待第二份副本。',
-  acksRead:
-    '在生产环境里，这表现为生产者正常而消费者卡住。先看 UnderMinIsrPartitionCount，再去排查消费者。',
   shrinkStart:
     '先介绍 controller 卡片，再提出这一部分的问题：follower 卡住时，谁来发现，谁来决定，其他人又怎么得知？',
   shrinkWaiting:
@@ -110,8 +117,6 @@ export const talks: Translation<typeof english> = {
   rejoinProposed:
     '追赶的目标是高水位，因为那才是对客户端承诺过的内容。leader 从现在起就开始等待 broker 3，而不是等 controller 响应之后。',
   rejoinRejoined: '用一句话总结两个方向：leader 提议，controller 决定，元数据日志通知所有人。',
-  rejoinThreeCopies:
-    '调大 replica.lag.time.max.ms 可以掩盖抖动，但卡住的 follower 也会把写入挡得更久。改上限之前，先找原因。',
   failoverStart:
     '到目前为止出故障的都是 follower，现在轮到 leader 了。可以把 epoch 看作领导权的版本号：数字大的总是获胜。',
   failoverCrash:
@@ -122,9 +127,6 @@ export const talks: Translation<typeof english> = {
     '没有人比较日志，也没有人投票。难的工作在提交时已经做完，所以 controller 只需从 ISR 里挑一个存活的成员。',
   failoverWrite:
     '对应用来说，这只是一次停顿加几次重试。请确认生产者的 delivery.timeout.ms 明显长于一次故障转移。',
-  failoverReturns: '旧 leader 没有任何特殊待遇。它和其他 follower 一样，走同一条路回到 ISR。',
-  failoverPreferred:
-    '没有这一步，leader 会堆积在最久没有重启的 broker 上。还是同一个 broker 当 leader，epoch 却是新的，这一点马上就会用到。',
   fencingStart:
     '崩溃是简单的情况。难的是 leader 还在运行就被替换了。每次选举都会增大 leader epoch，防线就是这个数字。',
   fencingPartition:
@@ -182,7 +184,7 @@ export const talks: Translation<typeof english> = {
   clusterSummary:
     '对离线分区、副本不足的分区和磁盘剩余空间设置告警。\n没有分区副本不足时，才重启下一个 broker。\n重启之后，选举首选 leader。\n修好磁盘之后，重启它的 broker。\n给重新分配限流，完成后移除限流。',
   clusterClosing:
-    '用这份清单收尾。在每个例子里，broker 在运行都还不够，关键是每个分区的 ISR。然后回答提问。',
+    '用这份清单收尾。在每个例子里，broker 在运行都还不够，关键是每个分区的 ISR。接下来是一次演练。',
   topicSection: '主题与分区',
   topicQuestion: '一条记录去了哪里？',
   topicStart:
@@ -210,14 +212,11 @@ export const talks: Translation<typeof english> = {
     '不需要任何人介入，应用只经历了一次停顿。但这些分区再也经不起少一个 broker，所以告警仍然重要。',
   crashOffline:
     '从外面看，有些客户每次都失败，其他客户从不失败。这种现象指向某个分区，而不是网络。',
-  crashExpired: '这是应用看到的第一个错误，距离发送已经过了两分钟。问问大家的回调会如何处理它。',
   restartSection: '滚动重启',
   restartQuestion: '什么时候可以停下一个 broker？',
   restartStart: 'broker 因升级而重启的次数远多于因故障而重启。这一部分讲的是我们自己造成的故障。',
   restartShutdown:
     '和刚才的崩溃对比一下。要给 broker 留足关闭的时间，否则编排系统会把每次重启都变成崩溃。',
-  restartWrites:
-    '第三个副本的用处就在这里。如果只有两个副本，下限也是二，那么每次重启都会让 acks=all 的写入停下来。',
   restartRejoined: '重启脚本里应该写的就是这个条件：没有副本不足的分区。',
   restartStarting: '问问大家的就绪检查检查的是什么。端口已打开，说明不了 ISR 的任何情况。',
   restartTooFast: '这里没有发生任何故障。两次正确的关闭挨得太近，就让写入停了下来。',
@@ -235,8 +234,6 @@ export const talks: Translation<typeof english> = {
   balanceImbalanced:
     '指出所有皇冠都在同一行。健康指标全是绿的，所以要把每个 broker 的 leader 数量画成图。',
   balancePreferred: '这个操作代价很小，因为不用搬数据。把它作为每次滚动重启的最后一步。',
-  balanceAutomatic:
-    'broker 3 又重启了一次，这次没有人介入。这就解释了为什么重启几分钟之后，客户端会出现一小阵重试。',
   diskSection: '磁盘',
   diskQuestion: '磁盘损坏或写满时会发生什么？',
   diskStart:
@@ -247,7 +244,6 @@ export const talks: Translation<typeof english> = {
   diskRepaired: '把重启写进操作手册。在重启之前，这个分区一直少一份拷贝。',
   diskRestarted: '重启也会让健康的副本掉出 ISR。要把它当作滚动重启中的一步来对待。',
   diskHalts: '各个副本增长得一样快，所以其他 broker 可能也快满了。要远在这之前就对剩余空间告警。',
-  diskFenced: '自动重启没有用，因为磁盘仍然是满的。broker 运行期间，绝不要手动删除日志段文件。',
   zonesSection: '从 follower 读取',
   zonesQuestion: '消费者能只在自己的可用区里读取吗？',
   zonesLeader: '指出三个可用区。leader 均匀分布时，大约三分之二的读取都要跨可用区。',
@@ -256,15 +252,12 @@ export const talks: Translation<typeof english> = {
     '对比 leader 的旗子和 broker 3 的图钉。消费者绝不会看到未提交的记录，但看到已提交的记录会晚一些。',
   zonesVisible:
     '半秒对数据分析来说不算什么，但对等待响应的请求可能很重要。要为每个消费者分别决定。',
-  zonesFallback:
-    '这个设置是偏好，而不是限制。提醒大家：冻结的 follower 比停止的更糟，因为消费者要等到超时。',
   moveSection: '迁移副本',
   moveQuestion: '新 broker 如何得到数据？',
   moveData: '算一个例子：速率为 50 MB/s 时，复制一个 500 GB 的副本需要将近三个小时。',
   moveAdding:
     '只添加 broker 不会搬动任何数据。重新分配先复制、最后才删除，所以需要空余的磁盘空间。',
   moveCopying: '速率要留有余量。同步副本的复制流量也计入其中，赶不上写入的迁移永远无法完成。',
-  moveWrite: '所以在工作时间迁移也是安全的。不管复制要多久，都没有生产者需要等它。',
   moveComplete: '起作用的还是那条规则：新副本进入 ISR 之后才算数。',
   moveLeftOver:
     '问问谁验证过自己上一次的重新分配。被遗忘的限流会在几个月后现身，表现为某个 broker 追赶得特别慢。',

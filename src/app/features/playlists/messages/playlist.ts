@@ -32,14 +32,43 @@ export const playlist = messages('playlist', {
   textLabel: (number: Value) => `Text of slide ${number}`,
   textPlaceholder: (lines: Value) => `Text under the heading, up to ${lines} lines.`,
   pointsPlaceholder: (lines: Value) => `Up to ${lines} points, one on each line.`,
+  preview: 'Preview',
+  moreFields: 'Picture, code and link',
+  pictureLabel: (number: Value) => `Picture of slide ${number}`,
+  addPicture: 'Add a picture…',
+  replacePicture: 'Replace the picture…',
+  removePicture: 'Remove the picture',
+  pictureHint: (size: Value) => `PNG, JPEG, GIF, WebP or SVG, up to ${size} MiB`,
+  pictureRejected: (name: Value, reason: Value) => `“${name}” was not added: ${reason}.`,
+  noRoomForPicture:
+    'the playlist would be too large for a file. Remove another picture, or use smaller ones',
+  descriptionField: 'Description of the picture',
+  descriptionLabel: (number: Value) => `Description of the picture of slide ${number}`,
+  descriptionPlaceholder: 'What the picture shows, for screen readers.',
+  codeField: 'Code',
+  codeLabel: (number: Value) => `Code of slide ${number}`,
+  codePlaceholder: (lines: Value) => `Up to ${lines} lines.`,
+  codeTooLong: (limit: Value) =>
+    `The code can have at most ${limit} characters. Split it over two slides.`,
+  linkField: 'Link',
+  slideLinkLabel: (number: Value) => `Link of slide ${number}`,
+  linkPlaceholder: 'https://… or #/drills, shown with a QR code.',
+  slideLinkTooLong: (limit: Value) =>
+    `A link with more than ${limit} characters is too long for its QR code. Use a shorter link.`,
+  localLink: (number: Value) =>
+    `Phones cannot open the QR code on slide ${number}, because its link works only on this computer. Present from, or link to, a copy of isrscope that your audience can reach.`,
   slideNotePlaceholder: 'Speaker note.',
   slideRemoved: (heading: Value) => `The slide “${heading}” was removed.`,
   fixSlideFirst: (number: Value, problem: Value) =>
     `Slide ${number} cannot be presented: ${problem}.`,
   handout: 'Handout',
 
-  lessonsTooLarge: (count: Value) =>
-    `A playlist file or link can carry at most ${count} of your own lessons and 1 MiB.`,
+  tooLargeForFile: (count: Value, size: Value) =>
+    `A playlist file can carry at most ${count} of your own lessons and ${size} MiB.`,
+  tooLargeForLink: (size: Value) =>
+    `This playlist is too large for a link, which can carry ${size} MiB.`,
+  sendFile: 'Save it as a file, and send that instead.',
+  unsaved: 'Not saved in this browser',
   splitPlaylist: 'Split this playlist into two.',
   longLinkWarning: 'Some apps truncate links this long, so a file is safer.',
   linkCopied: 'The link to this playlist was copied.',

@@ -1,0 +1,150 @@
+import type { Locator, Page } from '@playwright/test';
+import jsQR from 'jsqr';
+import { PNG } from 'pngjs';
+import * as limits from '../src/core/limits';
+import { violations, violationsInBothThemes } from './axe';
+import { savedFile } from './saved-file';
+import { expect, test, type SimulatorPage } from './simulator-page';
+
+const LINK = 'https://tools.example/handout';
+const CODE = 'acks=all\n  <b>min.insync.replicas</b>=2';
+const PICTURE = PNG.sync.write(new PNG({ width: 160, height: 90 }));
+const padded = (bytes: number): Buffer => Buffer.concat([PICTURE], bytes);
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+async function scan(area: Locator): Promise<string | undefined> {
+  const { data, width, height } = PNG.sync.read(await area.screenshot());
+  return jsQR(new Uint8ClampedArray(data), width, height, { inversionAttempts: 'dontInvert' })
+    ?.data;
+}
+
+async function editFirstSlide(simulator: SimulatorPage): Promise<void> {
+  await simulator.open('#/playlists/talk-5');
+  await button(simulator.page, 'Copy and edit').click();
+  await simulator.page.getByText('Picture, code and link').first().click();
+}
+
+async function choose(page: Page, buffer: Buffer): Promise<void> {
+  const input = page
+    .getByRole('group', { name: 'Picture of slide 1', exact: true })
+    .locator('input');
+  await input.setInputFiles({ name: 'zones.png', mimeType: 'image/png', buffer });
+}
+
+async function fill(page: Page, fields: Readonly<Record<string, string>>): Promise<void> {
+  for (const [name, value] of Object.entries(fields)) {
+    await page.getByLabel(`${name} of slide 1`, { exact: true }).fill(value);
+  }
+}
+
+test('a picture, code and a link survive a reload, and appear in the handout', async ({
+  simulator,
+}) => {
+  test.slow();
+  const { page } = simulator;
+  await editFirstSlide(simulator);
+  for (const [file, reason] of [
+    [Buffer.from('Some notes'), 'is not a PNG'],
+    [PICTURE.subarray(0, 30), 'damaged'],
+    [padded(limits.SLIDE_PICTURE_BYTES_MAX + 1), 'the limit is 1,024 KiB'],
+  ] as const) {
+    await choose(page, file);
+    await expect(page.getByRole('alert').filter({ hasText: 'zones.png' })).toContainText(reason);
+  }
+  await choose(page, PICTURE);
+  await fill(page, { 'Description of the picture': 'Three zones', Code: CODE, Link: LINK });
+  await fill(page, { Link: LINK.repeat(20) });
+  await expect(page.getByText('too long for its QR code')).toBeVisible();
+  await expect(page.getByTestId('slide-preview').first()).toContainText(CODE);
+  expect(await violationsInBothThemes(page)).toEqual([]);
+  await page.reload();
+  await button(page, 'Handout').click();
+  const slide = page.locator('article').getByTestId('slide').first();
+  await expect(slide.getByAltText('Three zones')).toHaveJSProperty('naturalWidth', 160);
+  expect(await slide.locator('pre').textContent()).toBe(CODE);
+  expect(await scan(slide)).toBe(LINK);
+});
+
+test('a slide at every limit fits the screen, and its QR code scans', async ({ simulator }) => {
+  test.slow();
+  const { page } = simulator;
+  const lines = (count: number, length: number): string =>
+    '分\n'.repeat(count - 1).padEnd(length, '分');
+  const link = LINK.padEnd(limits.SLIDE_LINK_MAX, 'w');
+  await editFirstSlide(simulator);
+  await choose(page, PICTURE);
+  await fill(page, {
+    'Description of the picture': 'Three zones',
+    Heading: lines(1, limits.SLIDE_HEADING_MAX),
+    Text: lines(limits.SLIDE_LINES_MAX, limits.SLIDE_TEXT_MAX),
+    Code: lines(limits.SLIDE_CODE_LINES_MAX, limits.SLIDE_CODE_MAX),
+    Link: link,
+  });
+  const slide = page.getByTestId('slide').first();
+  const overflow = () =>
+    slide.evaluate((box) => [
+      box.scrollWidth - box.clientWidth,
+      box.scrollHeight - box.clientHeight,
+    ]);
+  await expect.poll(overflow).toEqual([0, 0]);
+  // A full-screen window cannot be resized.
+  await page.evaluate(() => {
+    Element.prototype.requestFullscreen = () => Promise.resolve();
+  });
+  await button(page, 'Present').click();
+  await expect(page.getByTestId('slide-preview')).toHaveCount(0);
+  for (const [width, height] of [
+    [1280, 720],
+    [1024, 768],
+    [1080, 1920],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await expect.poll(overflow).toEqual([0, 0]);
+    expect(await scan(slide)).toBe(link);
+  }
+});
+
+test('the last slide of a long talk scans in the dark theme, and leads to its drill', async ({
+  simulator,
+}) => {
+  test.slow();
+  const { page } = simulator;
+  await page.addInitScript(() => {
+    localStorage.setItem('isrscope.theme', 'dark');
+  });
+  await simulator.open('#/playlists/talk-30');
+  await expect(page.getByText('Phones cannot open the QR code')).toBeVisible();
+  expect(await violations(page)).toEqual([]);
+  await page.getByTitle('Present from here').last().click();
+  await expect(page.getByTestId('slide-preview')).toHaveCount(0);
+  const slide = page.getByTestId('slide');
+  const url = (await slide.getByRole('link').getAttribute('href')) ?? '';
+  await expect(page.getByRole('main')).toHaveAttribute('data-theme', 'dark');
+  expect(await scan(slide)).toBe(url);
+  const opened = page.context().waitForEvent('page');
+  await slide.getByRole('link').click();
+  await expect((await opened).getByText('Leaders have moved').first()).toBeVisible();
+});
+
+test('a playlist that fits neither the storage nor a link is saved as a file', async ({
+  simulator,
+}) => {
+  const { page } = simulator;
+  await editFirstSlide(simulator);
+  await page.evaluate(() => {
+    localStorage.setItem('other', 'x'.repeat(4_500_000));
+  });
+  const picture = padded(limits.SLIDE_PICTURE_BYTES_MAX);
+  await choose(page, picture);
+  await page.getByRole('button', { name: 'Summary slide' }).scrollIntoViewIfNeeded();
+  await expect(page.getByText('This change could not be saved')).toBeInViewport();
+  await page.evaluate(() => dispatchEvent(new StorageEvent('storage')));
+  const mayLeave = () =>
+    page.evaluate(() => dispatchEvent(new Event('beforeunload', { cancelable: true })));
+  expect(await mayLeave()).toBe(false);
+  await button(page, 'Copy the link').click();
+  await expect(page.getByText('too large for a link')).toBeVisible();
+  const text = await savedFile(page, () => button(page, 'Save as a file').click());
+  expect(text.includes(picture.toString('base64'))).toBe(true);
+  expect(await mayLeave()).toBe(true);
+});
