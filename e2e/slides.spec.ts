@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import jsQR from 'jsqr';
 import { PNG } from 'pngjs';
@@ -8,7 +9,7 @@ import { expect, test, type SimulatorPage } from './simulator-page';
 
 const LINK = 'https://tools.example/handout';
 const CODE = 'acks=all\n  <b>min.insync.replicas</b>=2';
-const PICTURE = PNG.sync.write(new PNG({ width: 160, height: 90 }));
+const PICTURE = readFileSync('docs/pictures/embed.png');
 const padded = (bytes: number): Buffer => Buffer.concat([PICTURE], bytes);
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
@@ -60,9 +61,10 @@ test('a picture, code and a link survive a reload, and appear in the handout', a
   await page.reload();
   await button(page, 'Handout').click();
   const slide = page.locator('article').getByTestId('slide').first();
-  await expect(slide.getByAltText('Three zones')).toHaveJSProperty('naturalWidth', 160);
+  const { width } = PNG.sync.read(PICTURE);
+  await expect(slide.getByAltText('Three zones')).toHaveJSProperty('naturalWidth', width);
   expect(await slide.locator('pre').textContent()).toBe(CODE);
-  expect(await scan(slide)).toBe(LINK);
+  expect(await scan(slide.getByRole('link'))).toBe(LINK);
 });
 
 test('a slide at every limit fits the screen, and its QR code scans', async ({ simulator }) => {

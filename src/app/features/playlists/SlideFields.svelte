@@ -28,12 +28,11 @@
   const { slide, number, fits, onchange }: Props = $props();
   const { picture } = $derived(slide);
 
-  let isOpen = $state(false);
   const hasMore = $derived(hasMoreThanText(slide));
   // Emptying the last of these fields must not close them.
-  $effect(() => {
-    if (hasMore) isOpen = true;
-  });
+  function openIfUsed(details: HTMLDetailsElement): void {
+    if (hasMore) details.open = true;
+  }
   let rejection = $state<string | null>(null);
   let picker = $state<HTMLInputElement>();
   let chooseButton = $state<HTMLElement>();
@@ -99,7 +98,7 @@
       oninput={(event) => {
         change({ ...slide, text: event.currentTarget.value });
       }}></textarea>
-    <details bind:open={isOpen}>
+    <details {@attach openIfUsed}>
       <summary>{t().moreFields}</summary>
       <div class="buttons" role="group" aria-label={t().pictureLabel(number)}>
         <button type="button" bind:this={chooseButton} onclick={() => picker?.click()}>

@@ -29,7 +29,10 @@
   let naturalHeight = $state(0);
 
   /** Reading the slide makes each new one fit. */
-  const fitting = (_slide: PlaylistSlide) => (element: HTMLElement) => shrinkToFit(element);
+  function fit(element: HTMLElement): () => void {
+    void slide;
+    return shrinkToFit(element);
+  }
 </script>
 
 <!-- With `--least`, a slide may scroll, also by keyboard. -->
@@ -39,7 +42,7 @@
   aria-label={slide.heading}
   class={[slide.slide, hasFigure && 'with-figure']}
   data-testid="slide"
-  {@attach fitting(slide)}
+  {@attach fit}
 >
   <div class="content">
     <svelte:element this={tag} class="heading">{slide.heading}</svelte:element>
