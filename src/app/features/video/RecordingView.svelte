@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { INTERNALS } from '../../../core/internals';
-  import ComparisonSlide from '../compare/ComparisonSlide.svelte';
+  import ComparisonFrame from './ComparisonFrame.svelte';
   import { Stage } from '../../drawing';
   import { stageColumns } from '../../drawing/layout';
   import { stageArea } from './layout/stage-area';
@@ -18,7 +18,8 @@
   let height = $state(0);
 
   async function fit(): Promise<void> {
-    const area = recording.stageLevel === null ? stageArea({ width, height }) : { width, height };
+    const area =
+      recording.stageLevel === null ? stageArea({ width, height }, session.run) : { width, height };
     await session.fit((brokers) => stageColumns({ ...area, brokers }));
   }
 
@@ -41,10 +42,10 @@
   {@attach observeSize(resized)}
 >
   {#if recording.comparison !== null}
-    <ComparisonSlide
+    <ComparisonFrame
       info={recording.comparison.info}
       moment={recording.comparedMoment}
-      showsTitle={recording.shown.words.kind === 'title'}
+      words={recording.shown.words}
       {width}
       {height}
     />

@@ -16,7 +16,7 @@ test('narration is marked as ahead until the video reaches its step', () => {
   expect(leadsAt(2)).toEqual(['']);
 });
 
-test('an answer names its choice from its first motion on', () => {
-  expect(leadsAt(3.5)).toEqual(['Answer: yes & at once']);
+test('an answer names its choice only once the stage shows it', () => {
+  expect(leadsAt(3.5)).toEqual([]);
   expect(leadsAt(5)).toEqual(['Answer: yes & at once']);
 });

@@ -11,6 +11,11 @@ export function captionHeadingOf(
 ): string {
   if (words.kind !== 'text') return '';
   const answered = questions.find(({ answeredAt }) => answeredAt === words.at);
-  if (answered !== undefined && words.letter !== null) return answerLine(answered);
+  if (answered !== undefined && words.letter !== null) {
+    // A question that no step answers has its right choice as the caption.
+    return words.text === answered.choices[answered.right]?.label
+      ? answered.ask
+      : answerLine(answered);
+  }
   return position < words.at ? t().endOfStepLabel : '';
 }

@@ -26,22 +26,62 @@ function isMoving(script: VideoScript, { frame, moves, progress: [from, to] = [0
 }
 
 test.each(sampled(COURSE, 6, 2))(
-  'the stage moves for half of the video of %s, outside questions',
+  'the stage moves for half of the video of %s, outside cards, questions and answers',
   async (id) => {
     const script = await scriptOf(id);
-    const shots = shotsOf(script, 1).filter(({ words }) => words.kind !== 'question');
+    const all = shotsOf(script, 1);
+    const shots = all.filter(({ words }) => words.kind === 'text' && words.letter === null);
     const share = videoMs(shots.filter((shot) => isMoving(script, shot))) / videoMs(shots);
     expect(share).toBeGreaterThanOrEqual(0.5);
 
     for (const [frame, ms] of script.durations.entries()) {
       expect(totalMs(script.spans?.[frame] ?? [])).toBeCloseTo(ms);
     }
-    for (const { frame, text } of script.beats) {
-      const step = shots.filter(({ words }) => words.kind === 'text' && words.text === text);
+    for (const { frame, text: whole } of script.beats) {
+      const text = frame === 0 ? whole?.slice(script.problem?.length).trim() : whole;
+      const step = all.filter(({ words }) => words.kind === 'text' && words.text === text);
       expect(Math.ceil(videoMs(step))).toBeGreaterThanOrEqual(readingMs(text ?? ''));
       const still = step.find((shot) => shot.frame === frame && !shot.moves);
       expect(still?.ms).toBeGreaterThanOrEqual(2_000);
     }
+  },
+);
+
+test.each(
+  sampled(
+    scenarios.map(({ id }) => id),
+    30,
+    5,
+  ),
+)('the video of %s shows only its author’s words, and no answer early', async (id) => {
+  const script = await scriptOf(id);
+  const shots = shotsOf(script, 1);
+  const authored = [
+    ...script.beats.map(({ text, name }) => text ?? name),
+    ...script.questions.map(({ choices, right }) => choices[right]?.label),
+  ].join('\n');
+  for (const { words } of shots) if (words.kind === 'text') expect(authored).toContain(words.text);
+  for (const { answeredAt } of script.questions) {
+    const shown = shots.findIndex(({ frame, moves }) => frame === answeredAt && !moves);
+    const stated = shots.findIndex(({ words }) => words.kind === 'text' && words.at >= answeredAt);
+    expect(stated).toBe(shown + 1);
+    expect(shots[stated]?.line?.text).toMatch(/^Answer [A-Z]\./);
+  }
+  expect(shots.map(({ words }) => words.kind).join()).toMatch(/^card,((text|question),)+card$/);
+});
+
+test.each(sampled(COURSE, 6, 1))(
+  'the stage of %s moves within 5 s of the title card',
+  async (id) => {
+    const shots = shotsOf(await scriptOf(id), 1);
+    expect(
+      videoMs(
+        shots.slice(
+          1,
+          shots.findIndex(({ moves }) => moves),
+        ),
+      ),
+    ).toBeLessThanOrEqual(5_000);
   },
 );
 

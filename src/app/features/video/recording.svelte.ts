@@ -65,6 +65,7 @@ export class Recording {
     if (script === null) {
       throw new Error(session.failure?.sentence ?? session.failure?.reason ?? 'no run is open');
     }
+    await this.fit();
     this.script = script;
     return script;
   }
@@ -97,6 +98,7 @@ export class Recording {
     else if (this.sweep === null) await this.seek(shown.position, null);
     this.shown = shown;
     await tick();
+    await Promise.allSettled([...document.images].map((image) => image.decode()));
   }
 
   /** Like `show`, but the stage fills the window, at the scale that the page gives it. */

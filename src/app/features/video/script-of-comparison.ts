@@ -9,6 +9,7 @@ import type {
 import type { Session } from '../../run/session.svelte';
 import { ComparedMoments } from '../compare/compared-moments';
 import { captionAt, stopsOf } from '../compare/layout/caption';
+import { closingLink } from './closing-link';
 import type { VideoScript } from './layout/script';
 import { IMPORTANCE } from '../../../engine/importance';
 
@@ -54,6 +55,9 @@ export async function scriptOfComparison(
     durations.push((await moments.instant(index)).durationMs);
   }
   return {
+    ...closingLink('id' in source ? `#/${source.kind}/${source.id}` : undefined),
+    // The summary tells the outcome, so it waits for the closing card.
+    problem: '',
     scenario: {
       id: comparisonFileName(source),
       number: '',

@@ -1,7 +1,9 @@
+import { isUserLessonId } from '../../../lessons/user-lesson';
 import { GLYPHS } from '../../drawing/layout';
 import type { VideoScript } from './layout/script';
 import { spansOf } from './layout/spans';
-import { lessonEnding } from '../../ui/messages/lesson-ending';
+import { firstSentence } from '../../../i18n/words';
+import { closingLink, pathOfRun } from './closing-link';
 import { scenarioOf } from '../../run/scenario-of';
 import type { Session } from '../../run/session.svelte';
 
@@ -30,10 +32,17 @@ export async function scriptOfRun(session: Session): Promise<VideoScript | null>
     async (range) => (await session.request({ type: 'frames', ...range, columns: 1 })).frames,
   );
   const { overview } = await session.request({ type: 'overview', columns: EVERY_FRAME });
-  const takeaway = run.isOwn ? undefined : run.conclusion?.takeaway;
+  const scenario = known === null || run.isOwn ? own : known;
+  const isLesson = !run.isOwn && run.beats.some(({ frame }) => frame > 0);
+  const opening = run.beats.find(({ frame }) => frame === 0)?.text ?? null;
+  // A built-in scenario opens on its problem, and its summary would give the outcome away.
+  const opensOnProblem = !isUserLessonId(scenario.id) || scenario.summary.trim() === '';
   return {
-    takeaway: takeaway === undefined ? undefined : lessonEnding().takeaway(takeaway),
-    scenario: known === null || run.isOwn ? own : known,
+    ...closingLink(pathOfRun(run)),
+    isLesson,
+    problem: isLesson && opensOnProblem && opening !== null ? firstSentence(opening) : undefined,
+    takeaway: run.isOwn ? undefined : run.conclusion?.takeaway,
+    scenario,
     modelTitle: run.modelTitle,
     frames: sentences,
     durations,

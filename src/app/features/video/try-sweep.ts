@@ -8,6 +8,7 @@ import type { Session } from '../../run/session.svelte';
 import { lessonEnding } from '../../ui/messages/lesson-ending';
 import { chartedTry, figureMoments, optionsText, type ChartedTry } from '../try-it/figure-data';
 import { tryFigure as t } from '../try-it/messages/try-figure';
+import { closingLink, pathOfRun } from './closing-link';
 import type { VideoScript } from './layout/script';
 
 /** What a video shows at one value of the slider: the frame that decides its outcome. */
@@ -48,6 +49,7 @@ export async function sweepOf(
     }
   }
   const script: VideoScript = {
+    ...closingLink(pathOfRun(shown)),
     isSweep: true,
     scenario: {
       id: fileStemOf(shown),

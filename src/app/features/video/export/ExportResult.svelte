@@ -10,7 +10,13 @@
   }
   const { phase, onagain, onclose }: Props = $props();
 
-  const names = $derived([t().videoFile, t().captionsFile, t().chaptersFile]);
+  const names = $derived([
+    t().videoFile,
+    t().captionsFile,
+    t().chaptersFile,
+    t().chapterListFile,
+    t().thumbnailFile,
+  ]);
   const video = $derived(phase.files[0]);
 
   /** The button that was pressed last is gone. */
@@ -26,7 +32,7 @@
     <img src={video.url} alt={t().gifPreviewName} />
   {:else}
     <video src={video.url} controls muted aria-label={t().videoPreviewName}>
-      {#each phase.files.slice(1) as { url, name }, at (name)}
+      {#each phase.files.slice(1, 3) as { url, name }, at (name)}
         <track
           kind={at === 0 ? 'captions' : 'chapters'}
           src={url}

@@ -1,7 +1,7 @@
 import { Encoder } from '../encoder/client';
 import type { VideoOptions } from '../encoder/protocol';
-import { chaptersOf, cuesOf, vttOf } from '../layout/captions';
-import { stillsOf, type VideoStill } from '../layout/frames';
+import { chapterListOf, chaptersOf, cuesOf, vttOf } from '../layout/captions';
+import { stillsOf, thumbnailOf, type VideoStill } from '../layout/frames';
 import type { VideoScript, Shot } from '../layout/script';
 import { bitrateOf } from '../layout/size';
 import type { ExportChoices } from './export-choices';
@@ -25,7 +25,7 @@ export type ExportPhase =
       readonly total: number;
       readonly secondsLeft: number | null;
     }
-  /** `files` holds the video, then the captions and the chapters. */
+  /** `files` holds the video, the captions, the chapters, the chapter list and the thumbnail. */
   | { readonly kind: 'made'; readonly isGif: boolean; readonly files: readonly MadeFile[] }
   | { readonly kind: 'failed'; readonly reason: string };
 
@@ -53,13 +53,19 @@ export class Exporter {
     const { signal } = this.stop;
     try {
       const encoded = await this.make(task, signal);
-      signal.throwIfAborted();
       const { name, choices, script, shots } = task;
       const isGif = choices.format === 'gif';
+      const thumbnail = isGif ? null : await paintThumbnail(task);
+      signal.throwIfAborted();
       const files = [fileOf(`${name}.${choices.format}`, encoded)];
-      if (!isGif) {
+      if (thumbnail !== null) {
         files.push(vttFile(`${name}.vtt`, vttOf(cuesOf(script, shots))));
         files.push(vttFile(`${name}.chapters.vtt`, vttOf(chaptersOf(shots))));
+        const list = new Blob([chapterListOf(chaptersOf(shots))], { type: 'text/plain' });
+        files.push(
+          fileOf(`${name}.chapters.txt`, list),
+          fileOf(`${name}.thumbnail.png`, thumbnail),
+        );
       }
       this.phase = { kind: 'made', isGif, files };
     } catch (error) {
@@ -131,6 +137,20 @@ export class Exporter {
     }
     await Promise.all(underWay);
     signal.throwIfAborted();
+  }
+}
+
+async function paintThumbnail({ subject, script, shots, choices }: ExportTask): Promise<Blob> {
+  const size = { width: widthOf(choices), height: choices.height };
+  const painter = subject.painter(script, { ...size, theme: choices.theme });
+  try {
+    const canvas = new OffscreenCanvas(size.width, size.height);
+    const picture = await painter.picture(thumbnailOf(script, shots));
+    canvas.getContext('2d')?.drawImage(picture, 0, 0);
+    picture.close();
+    return await canvas.convertToBlob();
+  } finally {
+    painter.end();
   }
 }
 

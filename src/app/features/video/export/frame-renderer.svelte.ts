@@ -4,6 +4,7 @@
 import { flushSync, mount, unmount, type Component } from 'svelte';
 import { stylesheetText } from '../../../ui/stylesheet';
 import { writableAsXml } from '../../../ui/xml';
+import type { Caption } from '../layout/script';
 import { collectGarbageSoon } from './collect-garbage';
 
 /** What a drawing is made for. */
@@ -55,12 +56,15 @@ export class FrameRenderer<Props extends object> {
     if (context === null) throw new Error('The browser gives no canvas to draw on.');
     this.context = context;
     this.host.hidden = true;
+    this.host.style.cssText = 'position: fixed; top: 0; visibility: hidden';
     this.host.dataset['theme'] = theme;
     document.body.append(this.host);
   }
 
   /** The picture of the component with these props; it belongs to the caller, who closes it. Throws when the browser cannot paint it. */
-  async picture(props: Props): Promise<ImageBitmap> {
+  async picture(props: Props, { kind }: Caption): Promise<ImageBitmap> {
+    // A card measures its text to fit it. No other frame needs a layout in this document.
+    this.host.hidden = kind !== 'card';
     const { width, height } = this.options;
     this.props = props;
     this.component ??= mount(this.frame, {

@@ -78,10 +78,14 @@ export function planOf(script: VideoScript, range: FrameRange, choices: ExportCh
  * step starts with the frame before it, so that the change in its first frame is visible.
  */
 function clipOf(script: VideoScript, { from, to }: FrameRange, pace: number): readonly Shot[] {
+  if (from === 0 && to === script.frames.length - 1) return shotsOf(script, pace);
   const questions = script.questions.filter(
     ({ askedAt, answeredAt }) => from <= askedAt && answeredAt <= to,
   );
-  const shots = shotsBetween(shotsOf({ ...script, questions }, pace), { from, to });
+  const shots = shotsBetween(shotsOf({ ...script, questions }, pace, { isClip: true }), {
+    from,
+    to,
+  });
   const [first] = shots;
   const isBeat = script.beats.some(({ firstFrame, frame }) => firstFrame === from && frame === to);
   if (first === undefined || from === 0 || !isBeat) return shots;

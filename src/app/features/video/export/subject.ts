@@ -10,7 +10,7 @@ import { fileStemOf } from '../../../run/file-stem';
 import { Moments } from '../../../run/moments';
 import type { Session } from '../../../run/session.svelte';
 import { ComparedMoments } from '../../compare/compared-moments';
-import ComparisonSlide from '../../compare/ComparisonSlide.svelte';
+import ComparisonFrame from '../ComparisonFrame.svelte';
 import { columnsFor, slideLayout } from '../../compare/layout/slide';
 import { stageColumns } from '../../../drawing/layout';
 import type { VideoFrameState } from '../layout/frames';
@@ -54,18 +54,21 @@ export function runSubject(session: Session, run: RunInfo, step: StepInfo | null
       const size = layoutSize(options);
       const moments = new Moments(
         session,
-        stageColumns({ ...stageArea(size), brokers: run.config.brokers }),
+        stageColumns({ ...stageArea(size, run), brokers: run.config.brokers }),
       );
       const renderer = new FrameRenderer(VideoFrame, options);
       return {
         picture: async (shown) =>
-          await renderer.picture({
-            run,
-            scenario,
-            shown,
-            moment: await moments.at(shown.position),
-            ...size,
-          }),
+          await renderer.picture(
+            {
+              run,
+              scenario,
+              shown,
+              moment: await moments.at(shown.position),
+              ...size,
+            },
+            shown.words,
+          ),
         end: () => {
           renderer.end();
         },
@@ -90,7 +93,10 @@ function sweepSubject(session: Session, run: RunInfo, { slider, option }: TryItI
         async picture(shown) {
           const still = sweep?.stills[shown.position];
           if (still === undefined) throw new Error(`There is no frame ${shown.position}.`);
-          return await renderer.picture({ ...still, scenario, shown, ...layoutSize(options) });
+          return await renderer.picture(
+            { ...still, scenario, shown, ...layoutSize(options) },
+            shown.words,
+          );
         },
         end: () => {
           renderer.end();
@@ -117,15 +123,18 @@ export function comparisonSubject(
         { source, info },
         columnsFor(info, slideLayout(size).stage),
       );
-      const renderer = new FrameRenderer(ComparisonSlide, options);
+      const renderer = new FrameRenderer(ComparisonFrame, options);
       return {
         picture: async ({ position, words }) =>
-          await renderer.picture({
-            info,
-            moment: await moments.at(position),
-            showsTitle: words.kind === 'title',
-            ...size,
-          }),
+          await renderer.picture(
+            {
+              info,
+              moment: await moments.at(position),
+              words,
+              ...size,
+            },
+            words,
+          ),
         end: () => {
           renderer.end();
         },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { chaptersOf, cuesOf, vttOf } from './captions';
+import { chapterListOf, chaptersOf, cuesOf, vttOf } from './captions';
 import { asMarkdown } from './file-text';
 import { shotsOf } from './pacing';
 import { beginningOf, videoMs, stillsOf } from './frames';
@@ -19,7 +19,7 @@ test('each cue stands exactly while its text is in the picture', () => {
     const cue = cues.find((one) => one.fromMs <= fromMs + 1e-6 && fromMs + 1e-6 < one.toMs);
     if (words.kind === 'text') expect(cue?.text).toContain(words.text);
     if (words.kind === 'question') expect(cue?.text).toContain('Does it count?');
-    if (words.kind === 'title') expect(cue?.text).toBe('X.1 An example');
+    if (words.kind === 'card') expect(cue?.text).toBe('An example. What a video does.');
     index += count;
   }
   expect(index).toBeGreaterThan(1_000);
@@ -41,6 +41,21 @@ test('chapters match the steps and leave no gap', () => {
     ...chapters.slice(0, -1).map(({ toMs }) => toMs),
   ]);
   expect(chapters.at(-1)?.toMs).toBeCloseTo(videoMs(shots));
+});
+
+test.each([
+  [[3, 20, 4, 4, 5, 30, 9], '0:00 b\n0:23 e\n0:36 f\n'],
+  [[9.9, 0.2, 3_600, 11], '0:00 a\n0:10 c\n1:00:10 d\n'],
+  [[600, 20], '0:00 a\n10:00 b\n'],
+  [[2], '0:00 a\n'],
+])('chapters of %j s are listed from 0:00, at least 10 s apart', (lengths, list) => {
+  let nowMs = 0;
+  const chapters = lengths.map((seconds, at) => ({
+    fromMs: nowMs,
+    toMs: (nowMs += seconds * 1_000),
+    text: 'abcdefg'.charAt(at),
+  }));
+  expect(chapterListOf(chapters)).toBe(list);
 });
 
 test('WebVTT: a head, times with hours, letters that mean something written out, one line a cue', () => {
@@ -78,7 +93,8 @@ test('the transcript of a shortened video has its steps and frames', () => {
   const cut = beginningOf(shots, (crash?.toMs ?? 0) - 100);
   const text = transcriptOf(SCRIPT, cut);
   const quoted = SCRIPT.frames.filter(({ sentence }) => text.includes(sentence));
-  expect(quoted.map(({ index }) => index)).toEqual([0, 1, 2]);
+  expect(quoted.map(({ index }) => index)).toEqual([0, 1, 2, 3, 4, 5]);
+  expect(text).not.toContain('**Answer');
   expect(text.match(/^## \w+/gm)).toEqual(['## start', '## crash']);
 });
 

@@ -1,8 +1,8 @@
 import { videoCaptions as t } from '../messages/video-captions';
 import type { Ms } from '../../../../core/ids';
-import { withoutHtml } from './file-text';
+import { printable, withoutHtml } from './file-text';
 import { questionText } from './pacing';
-import type { VideoScript, Shot, Caption } from './script';
+import type { Line, VideoScript, Shot, Caption } from './script';
 
 /** A text and when it is shown: from `fromMs` inclusive to `toMs` exclusive, in ms of video. */
 export interface Cue {
@@ -12,13 +12,53 @@ export interface Cue {
 }
 
 /** The captions: one cue for each text in the video, for as long as it is shown. */
-export function cuesOf(script: VideoScript, shots: readonly Shot[]): readonly Cue[] {
+export function cuesOf(
+  script: Pick<VideoScript, 'questions'>,
+  shots: readonly Shot[],
+): readonly Cue[] {
   return stretches(shots, ({ words }) => captionOf(script, words));
 }
 
 /** The chapters: one cue for each step, without gaps. */
 export function chaptersOf(shots: readonly Shot[]): readonly Cue[] {
   return stretches(shots, ({ chapter }) => chapter);
+}
+
+/** What a voice says, and when each line starts. */
+export function linesOf(shots: readonly Shot[]): readonly (Line & { readonly fromMs: Ms })[] {
+  let nowMs = 0;
+  return shots.flatMap(({ line, ms }) => {
+    const fromMs = nowMs;
+    nowMs += ms;
+    return line !== undefined && /[\p{L}\p{N}]/u.test(line.text) ? [{ ...line, fromMs }] : [];
+  });
+}
+
+const CHAPTER_SECONDS_MIN = 10;
+
+/**
+ * Chapters for a video site's description: one line each, from 0:00. Short ones are merged until each lasts ten whole
+ * seconds, under the name of the longest.
+ */
+export function chapterListOf(chapters: readonly Cue[]): string {
+  const secondsOf = (ms: Ms): number => Math.floor(ms / 1_000);
+  const lengthOf = ({ fromMs, toMs }: Cue): Ms => toMs - fromMs;
+  // The file's length is rounded to whole frames, so it can end up to half a second earlier.
+  const end = secondsOf((chapters.at(-1)?.toMs ?? 0) - 500);
+  const merged: { start: number; longest: Cue }[] = [];
+  for (const chapter of chapters) {
+    const last = merged.at(-1);
+    const start = last === undefined ? 0 : secondsOf(chapter.fromMs);
+    if (last === undefined || Math.min(start - last.start, end - start) >= CHAPTER_SECONDS_MIN)
+      merged.push({ start, longest: chapter });
+    else if (lengthOf(chapter) > lengthOf(last.longest)) last.longest = chapter;
+  }
+  return merged
+    .map(({ start, longest }) => {
+      const time = vttTime(start * 1_000).replace(/^(00:)?0?|\.000$/g, '');
+      return `${time} ${printable(longest.text)}\n`;
+    })
+    .join('');
 }
 
 /** Shots in a row with the same text are one cue; null has none. */
@@ -38,10 +78,13 @@ function stretches(shots: readonly Shot[], textOf: (shot: Shot) => string | null
   return cues;
 }
 
-function captionOf(script: VideoScript, words: Caption): string | null {
+function captionOf(script: Pick<VideoScript, 'questions'>, words: Caption): string | null {
   switch (words.kind) {
     case 'title':
-      return `${script.scenario.number} ${script.scenario.title}`;
+    case 'thumbnail':
+      return null;
+    case 'card':
+      return words.text;
     case 'text':
       return words.letter === null ? words.text : t().answer(words.letter, words.text);
     case 'question': {

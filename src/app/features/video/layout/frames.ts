@@ -18,22 +18,37 @@ export interface VideoStill {
 const DECIMALS = 1e4;
 
 /** The length of a video in ms. */
-export function videoMs(shots: readonly Shot[]): Ms {
+export function videoMs(shots: readonly Pick<Shot, 'ms'>[]): Ms {
   return shots.reduce((sum, { ms }) => sum + ms, 0);
 }
 
 /** The shots in the first `ms` of a video, with the last one cut off. */
 export function beginningOf(shots: readonly Shot[], ms: Ms): readonly Shot[] {
-  let left = ms;
-  return shots.flatMap((shot) => {
-    const taken = Math.min(left, shot.ms);
-    left -= taken;
-    if (taken <= 0) return [];
-    if (taken === shot.ms || !shot.moves) return [{ ...shot, ms: taken }];
-    return [
-      { ...shot, ms: taken, progress: [progressAt(shot, 0), progressAt(shot, taken)] as const },
-    ];
-  });
+  return splitShots(shots, ms)[0];
+}
+
+type Motion = Pick<Shot, 'ms' | 'moves' | 'progress'>;
+
+/** The shots before and after a time. A shot that spans it is divided, and keeps its speed. */
+export function splitShots<One extends Motion>(shots: readonly One[], atMs: Ms): [One[], One[]] {
+  const before: One[] = [];
+  const after: One[] = [];
+  let startMs = 0;
+  for (const shot of shots) {
+    const piece = (fromMs: Ms, toMs: Ms): One => ({
+      ...shot,
+      ms: toMs - fromMs,
+      ...(shot.moves && { progress: [progressAt(shot, fromMs), progressAt(shot, toMs)] }),
+    });
+    if (startMs >= atMs) after.push(shot);
+    else if (startMs + shot.ms <= atMs) before.push(shot);
+    else {
+      before.push(piece(0, atMs - startMs));
+      after.push(piece(atMs - startMs, shot.ms));
+    }
+    startMs += shot.ms;
+  }
+  return [before, after];
 }
 
 /** The last frame of the run that a video shows. */
@@ -57,6 +72,15 @@ export function posterOf(
   };
 }
 
+/** The thumbnail of a video: its title in large type, with the frame of the first question or else the poster's. */
+export function thumbnailOf(script: VideoScript, shots: readonly Shot[]): VideoFrameState {
+  const asked = script.questions.find(({ askedAt }) => askedAt > 0)?.askedAt ?? Infinity;
+  return {
+    position: Math.min(asked, posterOf(script, shots).position),
+    words: { kind: 'thumbnail' },
+  };
+}
+
 /**
  * The images of a video. Video frame i shows the time i / fps, and identical consecutive frames share one image.
  * There is at least one frame, and the counts add up to the video's length, rounded to whole frames.
@@ -77,7 +101,8 @@ export function stillsOf(shots: readonly Shot[], fps: number): readonly VideoSti
     if (shot === undefined) break;
     const shown = shownIn(shot, ms - start);
     const last = pictures.at(-1);
-    const now = JSON.stringify(shown);
+    // A card can hold a large picture, and never changes during its shot.
+    const now = shot.words.kind === 'card' ? `card ${at}` : JSON.stringify(shown);
     if (last !== undefined && now === key) last.count += 1;
     else pictures.push({ shown, count: 1 });
     key = now;
@@ -94,6 +119,6 @@ function shownIn(shot: Shot, sinceMs: Ms): VideoFrameState {
   return { position, words };
 }
 
-function progressAt({ ms, progress: [from, to] = [0, 1] }: Shot, sinceMs: Ms): number {
+function progressAt({ ms, progress: [from, to] = [0, 1] }: Motion, sinceMs: Ms): number {
   return from + (to - from) * Math.min(1, sinceMs / ms);
 }

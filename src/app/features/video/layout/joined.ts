@@ -4,11 +4,12 @@ import { videoCaptions as t } from '../messages/video-captions';
 import { cuesOf, type Cue } from './captions';
 import { asMarkdown } from './file-text';
 import type { Shot, VideoScript } from './script';
-import { transcriptOf } from './transcript';
+import { clock, transcriptOf } from './transcript';
 
 /** One of the videos in a joined video. */
 export interface JoinedPart {
-  readonly script: VideoScript;
+  /** Null for a playlist's slide. */
+  readonly script: VideoScript | null;
   readonly shots: readonly Shot[];
   /** The length of its file, which is that of its shots rounded to whole video frames. */
   readonly ms: Ms;
@@ -30,13 +31,21 @@ export function joinedTextsOf(title: string, parts: readonly JoinedPart[]): Join
   const transcripts = [`# ${asMarkdown(isolate(title))}\n`];
   for (const { script, shots, ms, section = null } of parts) {
     const fromMs = chapters.at(-1)?.toMs ?? 0;
-    const name = `${script.scenario.number} ${script.scenario.title}`.trim();
+    const name =
+      script === null
+        ? (shots[0]?.chapter ?? '')
+        : `${script.scenario.number} ${script.scenario.title}`.trim();
     const text = section === null ? name : t().sectionChapter(section, name);
     chapters.push({ fromMs, toMs: fromMs + ms, text });
-    for (const cue of cuesOf(script, shots)) {
+    const cues = cuesOf(script ?? { questions: [] }, shots);
+    for (const cue of cues) {
       captions.push({ ...cue, fromMs: fromMs + cue.fromMs, toMs: fromMs + Math.min(ms, cue.toMs) });
     }
-    transcripts.push(transcriptOf(script, shots, fromMs));
+    transcripts.push(
+      script === null
+        ? `## ${asMarkdown(isolate(name))} (${clock(fromMs)})\n\n${asMarkdown(cues[0]?.text ?? '')}\n`
+        : transcriptOf(script, shots, fromMs),
+    );
   }
   return { captions, chapters, transcript: transcripts.join('\n') };
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { cuesOf, linesOf } from './captions';
 import { questionText, readingMs, shotsOf } from './pacing';
 import { beginningOf, videoMs, stillsOf, posterOf } from './frames';
 import type { Shot } from './script';
@@ -41,7 +42,8 @@ test('motion slows down only so far', () => {
 });
 
 test('motion is never faster than on the page, and a wait without a countdown is short', () => {
-  expect(shots.filter(({ frame, moves }) => moves && frame === 4)).toMatchObject([
+  const unasked = shotsOf({ ...SCRIPT, questions: [] }, 1);
+  expect(unasked.filter(({ frame, moves }) => moves && frame === 4)).toMatchObject([
     { ms: 200, progress: [0, 640 / 1_060] },
     { ms: 400, progress: [640 / 1_060, 1_040 / 1_060] },
     { ms: 20, progress: [1_040 / 1_060, 1] },
@@ -69,7 +71,9 @@ test('frames in which only time passes keep the caption before them', () => {
 
 test('a question is read, then counted down for five seconds at any pace, then answered by the motion', () => {
   for (const pace of [0.5, 1, 4]) {
-    const asked = shotsOf(SCRIPT, pace).filter(({ words }) => words.kind === 'question');
+    const asked = shotsOf(SCRIPT, pace).filter(
+      ({ words, frame }) => words.kind === 'question' && frame === 3,
+    );
     const [read, ...pause] = asked;
     expect(read?.ms).toBe(readingMs(questionText(SCRIPT.questions[0] as never)) / pace);
     expect(pause.map(({ ms, words }) => [ms, words.kind === 'question' && words.left])).toEqual([
@@ -81,8 +85,34 @@ test('a question is read, then counted down for five seconds at any pace, then a
     ]);
   }
   const answer = shots.findIndex(({ words }) => words.kind === 'text' && words.letter === 'B');
-  expect(shots[answer]).toMatchObject({ frame: 4, moves: true });
-  expect(shots[answer - 1]?.words).toMatchObject({ kind: 'question', left: 1 });
+  expect(shots.slice(answer - 2, answer + 1)).toMatchObject([
+    { frame: 5, moves: true, words: { kind: 'question' }, chapter: 'crash' },
+    { frame: 5, moves: false, words: { kind: 'question' }, chapter: 'crash' },
+    { frame: 5, moves: false, chapter: 'answer' },
+  ]);
+});
+
+test.each([
+  [3_000, 1],
+  [40_000, 1],
+  [9_000, 2],
+])('speech of %i ms at pace %i starts with its caption and sets its length', (ms, pace) => {
+  const lesson = { ...SCRIPT, isLesson: true };
+  const speech = new Map(linesOf(shotsOf(lesson, pace)).map(({ id }) => [id, { ms }]));
+  const spoken = shotsOf(lesson, pace, { speech });
+  const [lines, cues] = [linesOf(spoken), cuesOf(lesson, spoken)];
+  expect(lines.map(({ label }) => label)).toEqual([
+    'title',
+    'start',
+    'crash',
+    'question',
+    'answer',
+    'closing',
+  ]);
+  expect(lines.map(({ fromMs }) => fromMs)).toEqual(cues.map(({ fromMs }) => fromMs));
+  const silences = cues.map(({ fromMs, toMs }) => near((toMs - fromMs - ms) * pace));
+  expect(silences.toSpliced(3, 1)).toEqual([600, 600, 600, 600, 2_100]);
+  expect(silences[3]).toBeGreaterThan(5_000);
 });
 
 test('the pace scales everything except the pause, and must be positive', () => {

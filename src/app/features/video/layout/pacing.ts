@@ -1,13 +1,32 @@
+/**
+ * Times a video. A caption lasts as long as it takes to read or to say, and the stage moves meanwhile. The question
+ * stays on screen until the stage has reached its answer:
+ *
+ *     text    | title card | opening  | step 1       | question 5 4 3 2 1        | answer | closing card |
+ *     stage                | still | motion  | still | motion | still   | motion | still  |
+ */
 import { firstIndex } from '../../../../core/first-index';
 import type { FrameIndex, Ms } from '../../../../core/ids';
 import type { StepInfo, QuestionInfo } from '../../../../worker/protocol';
 import { charactersOf } from '../../../../i18n/characters';
-import { letterOf, type VideoScript, type Shot, type Caption, type Span } from './script';
+import { videoCaptions as t } from '../messages/video-captions';
+import { asSentences, closingCard, titleCard, type Card } from './cards';
+import { splitShots, videoMs } from './frames';
+import {
+  letterOf,
+  type Line,
+  type VideoScript,
+  type Shot,
+  type Caption,
+  type Span,
+} from './script';
 import { spreadOver, totalMs } from './spread';
 import { mostImportant } from '../../../../engine/importance';
 
 /** Durations in ms of video at pace 1. */
-const TITLE_MS = 3_000;
+const CARD_MS = 3_000;
+/** A card with a picture, code or a QR code takes longer to look at than its text takes to read. */
+const RICH_CARD_MS = 6_000;
 /** The least time for which a step's still stays after its motion, and the same for frames without narration. */
 const HOLD_MS = 2_000;
 const REST_MS = 700;
@@ -15,7 +34,15 @@ const BREATH_MS = 900;
 /** 16 to 17 letters a second, what captions are commonly set to. */
 const READ_MS_PER_LETTER = 60;
 const READ_LEAST_MS = 1_600;
+/** How long the opening caption may keep the first step waiting. */
+const OPENING_MS_MAX = 5_000;
 const LAST_MS = 1_500;
+/** The motion from a question to its answer is spread over this long. */
+const REVEAL_MS = 4_000;
+/** The silence after a spoken line. */
+const GAP_MS = 600;
+/** How many times faster than on the page a step may play to end with its speech. */
+const SPEEDUP_MAX = 3;
 /** A slider takes about this long from end to end, without its pauses. */
 const SWEEP_MS = 10_000;
 /** The pause for a prediction, in whole seconds; it does not follow the pace. */
@@ -65,32 +92,86 @@ function partsOf({ frames, beats, questions }: VideoScript): readonly Part[] {
     });
 }
 
-/**
- * The shots of a video in order: the title, each step's motion for as long as its narration takes to read and then its
- * still, a pause after each fault, and five seconds for each question before its answer. `pace` 2 is twice as fast.
- * Throws a RangeError if the pace is not positive.
- */
-export function shotsOf(script: VideoScript, pace: number): readonly Shot[] {
-  if (!(pace > 0)) throw new RangeError(`the pace ${pace} is not positive`);
-  const shots: Shot[] = [];
-  const first = script.beats[0]?.name ?? script.scenario.title;
-  let chapter = first;
-  const add = (shot: Cut): void => {
-    if (shot.ms > 0) shots.push({ chapter, ...shot });
+export interface PacingOptions {
+  /** The length of each line's speech by its id. A line without one lasts as long as it takes to read. */
+  readonly speech?: ReadonlyMap<string, { readonly ms: Ms }> | undefined;
+  /** Set if a range of frames will be taken: every frame is reached under its own step's caption, and no card closes. */
+  readonly isClip?: boolean;
+}
+
+/** A shot at pace 1, before it has a chapter. */
+type Cut = Omit<Shot, 'chapter'>;
+type TextCaption = Extract<Caption, { kind: 'text' }>;
+/** How long a line's speech lasts at pace 1; undefined if it is not spoken. */
+type SpokenMs = (line: Line) => Ms | undefined;
+
+/** The pace does not change a voice, so this undoes the later division by it. */
+function spokenMsOf(pace: number, { speech }: PacingOptions): SpokenMs {
+  return ({ id }) => {
+    const ms = speech?.get(id)?.ms;
+    return ms === undefined ? undefined : ms * pace + GAP_MS;
   };
-  add({ ms: TITLE_MS, frame: 0, moves: false, words: { kind: 'title' } });
+}
+
+/** The shots of a video in order. `pace` 2 is twice as fast. Throws a RangeError if the pace is not positive. */
+export function shotsOf(
+  script: VideoScript,
+  pace: number,
+  options: PacingOptions = {},
+): readonly Shot[] {
+  if (!(pace > 0)) throw new RangeError(`the pace ${pace} is not positive`);
+  const spokenMs = spokenMsOf(pace, options);
+  const isWholeLesson = script.isLesson === true && options.isClip !== true;
+  const shots: Shot[] = [];
+  let chapter = script.beats[0]?.name ?? script.scenario.title;
+  const add = (cuts: readonly Cut[]): void => {
+    for (const cut of cuts) if (cut.ms > 0) shots.push({ chapter, ...cut });
+  };
+  add([cardCut(titleCard(script), 'title', spokenMs)]);
   for (const part of partsOf(script)) {
+    const { to, beat, asks, answers } = part;
+    const isUnnarrated = beat === null && answers === null;
+    if (script.isLesson && isUnnarrated && asks !== null) {
+      add(questionShots(script, part, asks, spokenMs));
+      continue;
+    }
+    if (isWholeLesson && isUnnarrated) break;
+    const previous = shots.at(-1);
+    let cuts: readonly Cut[];
+    if (script.isSweep) cuts = regionShots(script, part, spokenMs);
+    else if (answers !== null) {
+      // A step's name can give the answer away too, so its chapter starts afterwards.
+      const words: Caption = { kind: 'question', at: answers.askedAt, left: null };
+      add([
+        ...motionShots(script, part, words, REVEAL_MS),
+        { ms: REST_MS, frame: to, moves: false, words },
+      ]);
+      cuts = partShots(script, { ...part, from: to + 1 }, captionOf(script, part), spokenMs);
+    } else if (isWholeLesson && previous?.frame === 0 && previous.words.kind === 'text') {
+      const [opening, step] = overlapOpening(script, part, previous, spokenMs);
+      shots.pop();
+      add(opening);
+      cuts = step;
+    } else {
+      const words = captionOf(script, part);
+      // Time that passes without an event needs no new caption.
+      cuts =
+        words === null && previous?.words.kind === 'text'
+          ? [
+              ...motionShots(script, part, previous.words, 0),
+              { ms: REST_MS, frame: to, moves: false, words: previous.words },
+            ]
+          : partShots(script, part, words, spokenMs);
+    }
     chapter = chapterOf(script, part) ?? chapter;
-    const cuts = script.isSweep
-      ? regionShots(script, part)
-      : partShots(script, part, shots.at(-1)?.words);
-    for (const shot of cuts) add(shot);
-    for (const shot of part.asks === null ? [] : questionShots(part.asks, part.to)) add(shot);
+    add(cuts);
+    if (asks !== null) add(questionShots(script, { ...part, from: to + 1 }, asks, spokenMs));
   }
-  if (script.takeaway !== undefined) {
-    const frame = script.frames.length - 1;
-    const words: Caption = { kind: 'text', text: script.takeaway, at: frame, letter: null };
-    add({ ms: readingMs(script.takeaway), frame, moves: false, words });
+  if (options.isClip !== true) {
+    if (script.takeaway !== undefined) chapter = t().takeaway;
+    add([
+      { ...cardCut(closingCard(script), 'closing', spokenMs), frame: shots.at(-1)?.frame ?? 0 },
+    ]);
   }
   const end = shots.at(-1);
   if (end !== undefined) shots[shots.length - 1] = { ...end, ms: end.ms + LAST_MS };
@@ -101,46 +182,139 @@ export function shotsOf(script: VideoScript, pace: number): readonly Shot[] {
   );
 }
 
-/** The name of the step that a part ends with or leads to; null after the last step. */
-function chapterOf({ beats }: VideoScript, { to }: Part): string | null {
-  return beats[firstIndex(0, beats.length, (at) => (beats[at]?.frame ?? 0) >= to)]?.name ?? null;
+/** A playlist's slide as a video of its own. */
+export function shotsOfCard(
+  card: Card,
+  pace: number,
+  options: PacingOptions = {},
+): readonly Shot[] {
+  const cut = cardCut(card, 'slide', spokenMsOf(pace, options));
+  return [{ ...cut, ms: cut.ms / pace, chapter: card.slide.heading }];
 }
 
-type Cut = Omit<Shot, 'chapter'>;
+function cardCut(words: Card, label: string, spokenMs: SpokenMs): Cut {
+  const line = { id: label, label, text: words.text };
+  const { picture, code, link } = words.slide;
+  const leastMs = [picture, code, link].some(Boolean) ? RICH_CARD_MS : CARD_MS;
+  const ms = Math.max(leastMs, spokenMs(line) ?? readingMs(line.text));
+  return { ms, frame: 0, moves: false, words, line };
+}
+
+/** The name of the step that a part ends with or leads to; null after the last step, and before an answer. */
+function chapterOf({ beats, questions }: VideoScript, { to }: Part): string | null {
+  const beat = beats[firstIndex(0, beats.length, (at) => (beats[at]?.frame ?? 0) >= to)];
+  if (beat === undefined) return null;
+  return questions.some(({ answeredAt }) => to < answeredAt && answeredAt <= beat.frame)
+    ? null
+    : beat.name;
+}
 
 /** One caption is shown from a part's first motion to the end of its still. */
-function partShots(script: VideoScript, part: Part, earlier: Caption | undefined): readonly Cut[] {
-  const { to, beat } = part;
-  const own = captionOf(script, part);
-  // Time that passes without an event needs no new caption.
-  const keepsCaption = own === null && earlier?.kind === 'text';
-  const words = own ?? (keepsCaption ? earlier : headlineAt(script, to));
-  const readMs = keepsCaption ? 0 : readingMs(words.text);
-  const motion = motionShots(script, part, words, readMs);
-  const leastMs = (beat?.text ?? null) === null ? REST_MS : HOLD_MS;
-  const ms = Math.max(leastMs, readMs - motion.reduce((sum, shot) => sum + shot.ms, 0));
-  return [...motion, { ms, frame: to, moves: false, words }];
+function partShots(
+  script: VideoScript,
+  part: Part,
+  caption: TextCaption | null,
+  spokenMs: SpokenMs,
+): readonly Cut[] {
+  const words = caption ?? headlineAt(script, part.to);
+  if (words.text === '' && part.to === 0) return [];
+  const motion = motionShots(script, part, words, motionTargetMs(lineOf(part, words), spokenMs));
+  return withStill(motion, part, words, spokenMs);
 }
 
-/** The slider pauses where it enters a region until the headline has been read, and then crosses the region. */
-function regionShots(script: VideoScript, { from, to, beat }: Part): readonly Cut[] {
-  const headline = headlineAt(script, from);
-  const words = { ...headline, text: beat?.text ?? headline.text };
-  const ms = Math.max(SWEEP_MS / script.frames.length, readingMs(words.text) / (to - from));
+function lineOf({ to, beat }: Part, { text, letter }: TextCaption): Line {
+  return {
+    id: `frame ${to}`,
+    label: beat?.label ?? `frame ${to}`,
+    text: letter === null ? text : t().answer(letter, text),
+  };
+}
+
+/** A reader looks at the still afterwards, and a listener during the last words. */
+function motionTargetMs(line: Line, spokenMs: SpokenMs): Ms {
+  const ms = spokenMs(line);
+  return ms === undefined ? readingMs(line.text) : Math.max(ms / 2, ms - HOLD_MS);
+}
+
+/** Completes a step's motion with its still, which stays until the caption has been read or said. */
+function withStill(
+  motion: readonly Cut[],
+  part: Part,
+  words: TextCaption,
+  spokenMs: SpokenMs,
+): readonly Cut[] {
+  const line = lineOf(part, words);
+  const speechMs = spokenMs(line);
+  const factor =
+    speechMs === undefined
+      ? 1
+      : Math.min(1, Math.max(1 / SPEEDUP_MAX, (speechMs - REST_MS) / (videoMs(motion) || 1)));
+  const fitted = motion.map((cut) => ({ ...cut, ms: cut.ms * factor }));
+  const leastMs = speechMs !== undefined || (part.beat?.text ?? null) === null ? REST_MS : HOLD_MS;
+  const ms = Math.max(leastMs, (speechMs ?? readingMs(words.text)) - videoMs(fitted));
+  return startingWith(line, [...fitted, { ms, frame: part.to, moves: false, words }]);
+}
+
+function startingWith(line: Line, cuts: readonly Cut[]): readonly Cut[] {
+  return cuts.filter(({ ms }) => ms > 0).map((cut, at) => (at === 0 ? { ...cut, line } : cut));
+}
+
+/**
+ * The first step starts to move under the opening caption, so that nobody waits in front of empty brokers. A fault
+ * waits for as long as it may. Returns the shots of the opening and those of the step.
+ */
+function overlapOpening(
+  script: VideoScript,
+  part: Part,
+  opening: Cut,
+  spokenMs: SpokenMs,
+): readonly [readonly Cut[], readonly Cut[]] {
+  const words = captionOf(script, part) ?? headlineAt(script, part.to);
+  const spareMs = Math.max(0, opening.ms - HOLD_MS);
+  const targetMs = spareMs + motionTargetMs(lineOf(part, words), spokenMs);
+  const motion = motionShots(script, part, words, targetMs);
+  const healthy = motion.filter(({ frame }) => frame < (script.faults[0] ?? Infinity));
+  const fairMs = Math.min(spareMs, videoMs(healthy), (videoMs(motion) * spareMs) / targetMs);
+  const earlyMs = Math.max(fairMs, opening.ms - OPENING_MS_MAX);
+  const [early, rest] = splitShots(motion, earlyMs);
+  early.push({ ms: earlyMs - videoMs(motion), frame: part.to, moves: false, words });
   return [
-    { ms: readingMs(headline.text), frame: from, moves: false, words: headline },
-    ...Array.from({ length: to - from }, (_, at) => ({
-      ms,
-      frame: from + 1 + at,
-      moves: false,
-      words,
-    })),
+    [
+      { ...opening, ms: opening.ms - earlyMs },
+      ...early.map((cut) => ({ ...cut, words: opening.words })),
+    ],
+    withStill(rest, part, words, spokenMs),
   ];
 }
 
-type TextCaption = Extract<Caption, { kind: 'text' }>;
+/** The slider pauses where it enters a region until the headline has been read, and then crosses the region. */
+function regionShots(
+  script: VideoScript,
+  { from, to, beat }: Part,
+  spokenMs: SpokenMs,
+): readonly Cut[] {
+  const headline = headlineAt(script, from);
+  const words = { ...headline, text: beat?.text ?? headline.text };
+  const outcome = { id: `outcome ${from}`, label: 'outcome', text: headline.text };
+  const region = { id: `region ${from}`, label: 'region', text: words.text };
+  const msOf = (line: Line): Ms => spokenMs(line) ?? readingMs(line.text);
+  const ms = Math.max(SWEEP_MS / script.frames.length, msOf(region) / (to - from));
+  const crossing = Array.from({ length: to - from }, (_, at) => ({
+    ms,
+    frame: from + 1 + at,
+    moves: false,
+    words,
+  }));
+  return [
+    { ms: msOf(outcome), frame: from, moves: false, words: headline, line: outcome },
+    ...startingWith(region, crossing),
+  ];
+}
 
-/** The step's narration, or else the part's most important event; null if only time passes between two steps. */
+/**
+ * The step's narration. Without one, a lesson shows the step's name or the right choice, and any other run its most
+ * important event. Null if only time passes between two steps.
+ */
 function captionOf(script: VideoScript, { from, to, beat, answers }: Part): TextCaption | null {
   const frames = script.frames.slice(from, to + 1);
   const importances = frames.map(({ importance }) => importance);
@@ -152,7 +326,12 @@ function captionOf(script: VideoScript, { from, to, beat, answers }: Part): Text
   }
   const last = headlineAt(script, to);
   const letter = answers === null ? null : letterOf(answers.right);
-  return { ...last, text: beat?.text ?? main?.sentence ?? last.text, letter };
+  const fallback = script.isLesson
+    ? (beat?.name ?? answers?.choices[answers.right]?.label)
+    : main?.sentence;
+  const text = beat?.text ?? fallback ?? last.text;
+  // The title card has shown the problem.
+  return { ...last, text: to === 0 ? text.slice(script.problem?.length).trim() : text, letter };
 }
 
 function headlineAt({ frames }: VideoScript, at: FrameIndex): TextCaption {
@@ -186,17 +365,31 @@ function isFault({ faults }: VideoScript, frame: FrameIndex): boolean {
   return faults[firstIndex(0, faults.length, (at) => (faults[at] ?? 0) >= frame)] === frame;
 }
 
-/** A question: as long as it takes to read, then five seconds that are counted down. */
-function questionShots(question: QuestionInfo, frame: FrameIndex): readonly Cut[] {
-  const at = question.askedAt;
-  const shot = (ms: Ms, left: number | null): Cut => ({
-    ms,
-    frame,
-    moves: false,
-    words: { kind: 'question', at, left },
-  });
-  const pause = Array.from({ length: PAUSE_SECONDS }, (_, second) =>
-    shot(1_000, PAUSE_SECONDS - second),
-  );
-  return [shot(readingMs(questionText(question)), null), ...pause];
+/** A question is read while the part that leads to it plays. Then five seconds are counted down. */
+function questionShots(
+  script: VideoScript,
+  part: Part,
+  question: QuestionInfo,
+  spokenMs: SpokenMs,
+): readonly Cut[] {
+  const words = { kind: 'question', at: question.askedAt, left: null } as const;
+  const choices = question.choices.map(({ label }, at) => t().spokenChoice(letterOf(at), label));
+  const line = {
+    id: `question ${words.at}`,
+    label: 'question',
+    text: asSentences([question.ask, ...choices]),
+  };
+  const readMs = spokenMs(line) ?? readingMs(questionText(question));
+  const motion = motionShots(script, part, words, readMs / 2);
+  const still = { frame: part.to, moves: false };
+  const pause = Array.from({ length: PAUSE_SECONDS }, (_, second) => ({
+    ...still,
+    ms: 1_000,
+    words: { ...words, left: PAUSE_SECONDS - second },
+  }));
+  return startingWith(line, [
+    ...motion,
+    { ...still, ms: readMs - videoMs(motion), words },
+    ...pause,
+  ]);
 }

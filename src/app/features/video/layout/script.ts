@@ -22,8 +22,15 @@ export interface VideoScript {
   readonly faults: readonly FrameIndex[];
   /** Set for a Try it, whose frames are the values of its slider, and whose steps are its regions. */
   readonly isSweep?: true;
-  /** The closing caption of a lesson of the course. */
+  /** Set where an author wrote the steps. The video then shows no event's own sentence, and ends at the last step. */
+  readonly isLesson?: boolean;
+  /** What the title card says instead of the summary. The opening step's text begins with it. */
+  readonly problem?: string | undefined;
   readonly takeaway?: string | undefined;
+  /** Where any copy of the site has this scenario, relative to its root. */
+  readonly path?: string | undefined;
+  /** The public URL on the closing card. */
+  readonly link?: string | undefined;
 }
 
 /** A part of a transition in which the stage does one kind of thing. */
@@ -37,9 +44,23 @@ export interface Span {
   readonly kind: 'flight' | 'slide' | 'countdown' | 'jump' | 'wait' | 'unknown';
 }
 
-/** What stands below the stage. */
+/** A slide as a playlist has it. */
+export interface Slide {
+  readonly slide: 'title' | 'section' | 'summary';
+  readonly heading: string;
+  readonly text: string;
+  readonly note: string;
+  readonly picture?: { readonly data: string; readonly description: string };
+  readonly code?: string;
+  readonly link?: string;
+}
+
+/** The text of a video frame. */
 export type Caption =
-  | { readonly kind: 'title' }
+  /** The title below the stage, for the poster and the thumbnail. */
+  | { readonly kind: 'title' | 'thumbnail' }
+  /** A slide that fills the frame. `text` is its subtitle. */
+  | { readonly kind: 'card'; readonly slide: Slide; readonly text: string }
   /** A step's narration or a frame's sentence, true at frame `at`. `letter` is the choice that it proves correct, or null. */
   | {
       readonly kind: 'text';
@@ -47,8 +68,17 @@ export type Caption =
       readonly at: FrameIndex;
       readonly letter: string | null;
     }
-  /** `left`: whole seconds of the pause that are left; null while the question is read. */
+  /** `left`: whole seconds of the pause that are left; null before and after the pause. */
   | { readonly kind: 'question'; readonly at: FrameIndex; readonly left: number | null };
+
+/** What a voice says in one piece. */
+export interface Line {
+  /** Unique in its video. */
+  readonly id: string;
+  /** Names the file of a recording. */
+  readonly label: string;
+  readonly text: string;
+}
 
 /** A segment of the video in which one thing happens. */
 export interface Shot {
@@ -60,6 +90,8 @@ export interface Shot {
   /** The part of the transition that a moving shot plays, from 0 to 1. Absent: all of it. */
   readonly progress?: readonly [from: number, to: number];
   readonly words: Caption;
+  /** The line that starts with this shot. */
+  readonly line?: Line;
   /** The name of the step that this shot belongs to. */
   readonly chapter: string;
 }

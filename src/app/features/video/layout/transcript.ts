@@ -25,6 +25,10 @@ export function transcriptOf(script: VideoScript, shots: readonly Shot[], startM
     t().transcriptSummary(asMarkdown(modelTitle), asMarkdown(scenario.summary)),
   ];
   const shownTexts = new Set(shots.map(({ words }) => (words.kind === 'text' ? words.text : null)));
+  // The opening's first sentence is on the title card, and only the rest is a caption.
+  const opening = beats[0]?.text ?? '';
+  const rest = opening.slice(script.problem?.length).trim();
+  if (rest === '' || shownTexts.has(rest)) shownTexts.add(opening);
   const answers = new Set(
     shots.map(({ words }) => (words.kind === 'text' && words.letter !== null ? words.at : null)),
   );
@@ -48,11 +52,7 @@ export function transcriptOf(script: VideoScript, shots: readonly Shot[], startM
       if (asked !== undefined) lines.push('', ...questionOf(asked), '');
     }
     // The video ends before the step does, but its narration is already on screen.
-    if (to < frames.length) return;
-    const answered = questions.find(({ answeredAt }) => answeredAt >= frames.length);
-    if (answered !== undefined && answered.answeredAt <= to && answers.has(answered.answeredAt))
-      lines.push('', answerOf(answered));
-    narrate(text);
+    if (to >= frames.length) narrate(text);
   };
   for (const { name, frame, text } of beats) {
     const chapter = chapters.find((cue) => cue.text === name);
@@ -64,9 +64,12 @@ export function transcriptOf(script: VideoScript, shots: readonly Shot[], startM
     tell(frame, text);
   }
   if (next < frames.length) {
-    lines.push('', `${stepHeading} ${t().end}`);
+    // A shortened video can stop in a question, which belongs to the chapter before its answer.
+    if (next > (beats.at(-1)?.frame ?? -1)) lines.push('', `${stepHeading} ${t().end}`);
     tell(frames.length - 1, null);
   }
+  if (script.takeaway !== undefined && shots.some(({ line }) => line?.id === 'closing'))
+    lines.push('', `${stepHeading} ${t().takeaway}`, '', asMarkdown(script.takeaway));
   return `${lines.join('\n').replace(/\n{3,}/g, '\n\n')}\n`;
 }
 

@@ -30,7 +30,7 @@ export const video = messages('video', {
   light: 'light',
   contentNote: 'The video shows the stage with the narration below it.',
   sweepNote: 'The video moves the slider from end to end, and pauses in each region.',
-  captionFilesNote: 'Captions and chapters are saved as separate files.',
+  captionFilesNote: 'Captions, chapters and a thumbnail are saved as separate files.',
   estimate: (duration: Value, size: Value) => `${duration}, about ${size}`,
   export: 'Export',
   progressWithEstimate: (done: Value, total: Value, percent: Value, remaining: Value) =>
@@ -62,4 +62,6 @@ export const video = messages('video', {
   videoFile: 'video',
   captionsFile: 'captions',
   chaptersFile: 'chapters',
+  chapterListFile: 'chapter list',
+  thumbnailFile: 'thumbnail',
 });

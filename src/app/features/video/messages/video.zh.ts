@@ -29,7 +29,7 @@ export const video: Translation<typeof english> = {
   light: '浅色',
   contentNote: '画面是舞台，下方是解说。',
   sweepNote: '视频把滑块从一端移到另一端，并在每个区间停顿。',
-  captionFilesNote: '字幕和章节是单独的文件。',
+  captionFilesNote: '字幕、章节和缩略图是单独的文件。',
   estimate: (length, bytes) => `${length}，约 ${bytes}`,
   export: '导出',
   progressWithEstimate: (done, total, percent, remaining) =>
@@ -56,4 +56,6 @@ export const video: Translation<typeof english> = {
   videoFile: '视频',
   captionsFile: '字幕',
   chaptersFile: '章节',
+  chapterListFile: '章节列表',
+  thumbnailFile: '缩略图',
 };
