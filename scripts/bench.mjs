@@ -51,6 +51,8 @@ const USAGE = `npm run bench -- [options]
   --logs          measure only the log reader, against release 0.3.0; needs no browser
   --cluster       measure only the story, what-ifs and restart plan of a whole cluster; needs no browser
   --check         measure only the configuration check; needs no browser
+  --recorder      measure only the recorder's memory for the whole course against one lesson; needs espeak-ng.
+                  With --against and a built checkout, measure its CPU time per second of video instead
   --against DIR   compare the page with another build of it in DIR; can be repeated.
                   With --check, DIR is another checkout, and only the default table is measured`;
 
@@ -67,6 +69,7 @@ const PARTS = [
   'logs',
   'cluster',
   'check',
+  'recorder',
 ];
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -115,12 +118,23 @@ const servers = [];
 let context;
 try {
   if (options.built === undefined) await buildPage(pageDir);
-  await buildModelWorker(root, join(workDir, 'model'));
-  const builds = [await serve('This build', pageDir)];
-  for (const folder of options.against) builds.push(await serve(folder, resolve(folder)));
-  context = await launch();
-  console.log(`${describeMachine(context.browser())}\n`);
-  await run(builds);
+  if (options.recorder) {
+    const { recorderTable } = await importTypeScript('scripts/bench/recorder.ts');
+    const [head, ...rows] = recorderTable({
+      root,
+      pageDir,
+      against: options.against,
+      isTiny: options.tiny,
+    });
+    console.log(`${describeMachine()}\n\n${table(head, rows)}`);
+  } else {
+    await buildModelWorker(root, join(workDir, 'model'));
+    const builds = [await serve('This build', pageDir)];
+    for (const folder of options.against) builds.push(await serve(folder, resolve(folder)));
+    context = await launch();
+    console.log(`${describeMachine(context.browser())}\n`);
+    await run(builds);
+  }
 } finally {
   await context?.close();
   for (const server of servers) await server.close();
@@ -248,6 +262,7 @@ function readOptions() {
         logs: { type: 'boolean', default: false },
         cluster: { type: 'boolean', default: false },
         check: { type: 'boolean', default: false },
+        recorder: { type: 'boolean', default: false },
         against: { type: 'string', multiple: true, default: [] },
       },
     });
@@ -258,7 +273,7 @@ function readOptions() {
     }
     const [part, second] = PARTS.filter((name) => values[name]);
     if (second !== undefined) throw new Error(`--${part} cannot be combined with --${second}.`);
-    if (values.against.length > 0 && ![undefined, 'check', 'try'].includes(part))
+    if (values.against.length > 0 && ![undefined, 'check', 'try', 'recorder'].includes(part))
       throw new Error(`--${part} cannot be combined with --against.`);
     const noCheckout = values.against.find((folder) => !existsSync(join(folder, 'src/check')));
     if (values.check && noCheckout !== undefined)

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 
 const PAGE = 4_096;
+const TICKS_PER_SECOND = 100;
 const EVERY_MS = 250;
 
 /**
@@ -33,6 +34,11 @@ export function startedBytes() {
   return family === null ? null : sumOf(family.filter(({ id }) => id !== process.pid));
 }
 
+/** The CPU time of this process and all that it started, ended ones included. Null without /proc. */
+export function familyCpuSeconds() {
+  return familyOf()?.reduce((sum, { ticks }) => sum + ticks / TICKS_PER_SECOND, 0) ?? null;
+}
+
 function sumOf(family) {
   return family.reduce((sum, { bytes }) => sum + bytes, 0);
 }
@@ -48,7 +54,10 @@ function familyOf() {
     try {
       // The name of a program, in brackets, may have spaces.
       const fields = readFileSync(`/proc/${name}/stat`, 'latin1').split(') ').at(-1).split(' ');
-      return [{ id: Number(name), parent: Number(fields[1]), bytes: Number(fields[21]) * PAGE }];
+      const ticks = fields.slice(11, 15).reduce((sum, field) => sum + Number(field), 0);
+      return [
+        { ticks, id: Number(name), parent: Number(fields[1]), bytes: Number(fields[21]) * PAGE },
+      ];
     } catch {
       return [];
     }
