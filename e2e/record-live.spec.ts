@@ -139,7 +139,16 @@ test('two recordings of a script are identical, byte for byte', async () => {
   }
   expect(videos[0]?.length).toBeGreaterThan(20_000);
   expect(videos[0]?.equals(videos[1] ?? Buffer.alloc(0))).toBe(true);
-  const kinds = ['chapters.vtt', 'md', 'mjs', 'png', 'vtt', 'webm'];
+  const kinds = [
+    'chapters.txt',
+    'chapters.vtt',
+    'md',
+    'mjs',
+    'png',
+    'thumbnail.png',
+    'vtt',
+    'webm',
+  ];
   expect(readdirSync(folder).sort()).toEqual([
     'films.json',
     'index.html',

@@ -29,6 +29,8 @@ function record(args: readonly string[], stopAt?: RegExp): Promise<RecorderResul
 }
 
 const SHORT = ['shrink-recover-fence', '--size', '320x180', '--seconds', '6', '--fps', '15'];
+/** The title card, and then the stage. */
+const OPENING = [...SHORT, '--pace', '2'];
 
 test('two recordings of a scenario are identical, byte for byte', async () => {
   // At this pace, the six seconds include the first record's journey.
@@ -66,24 +68,26 @@ test('a playlist is joined into one video that plays, the same every time', asyn
 
   await page.goto(pathToFileURL(join(folder, 'index.html')).href);
   const talk = page.getByRole('article', { name: 'A talk' });
-  await expect(talk.getByRole('button')).toHaveText([/^Faults: 8 /, /^Faults: 6 /]);
+  await expect(talk.getByRole('button')).toHaveText(['Faults', /^Faults: 8 /, /^Faults: 6 /]);
   await talk.getByRole('button').last().click();
   const video = talk.locator('video');
   await expect
     .poll(() => video.evaluate((one: HTMLVideoElement) => one.currentTime))
-    .toBeGreaterThan(4);
-  expect(await video.evaluate((one: HTMLVideoElement) => one.duration)).toBeCloseTo(8, 1);
+    .toBeGreaterThan(7);
+  expect(await video.evaluate((one: HTMLVideoElement) => one.duration)).toBeCloseTo(11, 1);
 });
 
 test('a recorded video plays in the gallery, with captions and chapters', async ({ page }) => {
-  expectSuccess(await record(SHORT));
+  expectSuccess(await record(OPENING));
   expect(readFileSync(join(folder, 'shrink-recover-fence.webm')).length).toBeGreaterThan(10_000);
   expect(readdirSync(folder).sort()).toEqual([
     'films.json',
     'index.html',
+    'shrink-recover-fence.chapters.txt',
     'shrink-recover-fence.chapters.vtt',
     'shrink-recover-fence.md',
     'shrink-recover-fence.png',
+    'shrink-recover-fence.thumbnail.png',
     'shrink-recover-fence.vtt',
     'shrink-recover-fence.webm',
   ]);
@@ -142,8 +146,12 @@ test('a recorded video plays in the gallery, with captions and chapters', async 
     for (const value of played.corner) expect(value).toBeGreaterThan(235);
     expect(played.colours).toBeGreaterThan(20);
     expect(played.captions).toEqual([
-      [0, 3, '6.1 ISR shrink, recovery and fencing in MiniKafka'],
-      [3, 6, expect.stringMatching(/^[A-Z].+\.$/)],
+      [
+        0,
+        3.3,
+        expect.stringMatching(/^ISR shrink, recovery and fencing in MiniKafka. Two brokers/),
+      ],
+      [3.3, 6, expect.stringMatching(/^[A-Z].+\.$/)],
     ]);
     expect(played.chapters).toBeGreaterThanOrEqual(1);
     await page.getByRole('button', { name: 'Both replicas are in sync' }).click();
@@ -170,14 +178,14 @@ test('a recorded video plays in the gallery, with captions and chapters', async 
 
 test('MP4 and GIF files are valid, and the GIF stores each distinct frame once', async () => {
   for (const format of ['mp4', 'gif']) {
-    const args = [...SHORT, '--format', format];
+    const args = [...SHORT, '--seconds', '8', '--format', format];
     expectSuccess(await record(args));
   }
   const mp4 = readFileSync(join(folder, 'shrink-recover-fence.mp4'));
   expect(mp4.subarray(4, 8).toString()).toBe('ftyp');
   const gif = readFileSync(join(folder, 'shrink-recover-fence.gif'));
   expect(gif.subarray(0, 6).toString()).toBe('GIF89a');
-  // Six seconds without motion: the title, then the first step.
+  // Eight seconds without motion: the title, then the first step.
   expect(gif.toString('latin1').split('\x21\xf9\x04')).toHaveLength(3);
   expect(readFileSync(join(folder, 'index.html'), 'utf8')).toMatch(/<video[^]*<img/);
 });

@@ -1,6 +1,6 @@
 // Prepares a fresh checkout: checks Node and installs the packages. --browser adds a Chromium for the browser tests,
-// --firefox adds Firefox, and --webkit WebKitGTK. --if-missing keeps packages that the user installed, if they match
-// the lock file.
+// --firefox adds Firefox, --webkit WebKitGTK, and --speech espeak-ng and ffmpeg, which the full tests always get.
+// --if-missing keeps packages that the user installed, if they match the lock file.
 // Uses only Node's own modules, since it runs before anything is installed.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -22,6 +22,8 @@ try {
     installChromium();
   }
   if (flags.includes('--firefox')) installFirefox();
+  if (flags.includes('--speech') || process.env.npm_lifecycle_event === 'pretest:full')
+    installSpeechTools();
   if (flags.includes('--webkit')) installWebKit();
 } catch (error) {
   fail(error.message);
@@ -88,6 +90,14 @@ function installFirefox() {
 /** Optional, as Firefox is. */
 function installWebKit() {
   if (findWebKit() === undefined && canUseApt()) aptInstall('webkit2gtk-driver', 'xvfb', 'xauth');
+}
+
+/** The tests of videos with sound speak with espeak-ng, and examine the result with ffmpeg and ffprobe. */
+function installSpeechTools() {
+  const missing = ['espeak-ng', 'ffmpeg'].filter((name) => spawnSync(name, ['-h']).error);
+  if (missing.length === 0) return;
+  if (canUseApt()) aptInstall(...missing);
+  else say(`the tests of videos with sound fail until you install ${missing.join(' and ')}`);
 }
 
 /** As root on Debian. Not on Ubuntu: its chromium package is a snap, which does not work in a container. */

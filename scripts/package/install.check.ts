@@ -207,8 +207,9 @@ describe.each([
       join(folder, 'node_modules/playwright'),
       'junction',
     );
-    const recorded = isrscope(...args);
+    const recorded = isrscope(...args, '--voice', 'espeak-ng --stdin -w {out}');
     expect(recorded.status, recorded.stderr).toBe(0);
     expect(readFileSync(join(folder, 'films/mine.run.webm')).length).toBeGreaterThan(1_000);
+    expect(readFileSync(join(folder, 'films/mine.run.webm'), 'latin1')).toContain('A_OPUS');
   });
 });

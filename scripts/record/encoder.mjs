@@ -3,12 +3,13 @@ import { closeSync, openSync, readFileSync, renameSync, rmSync, writeSync } from
 
 /** VP9 gives the same bytes every time; H.264, which other programs want in an MP4 if the browser has it, need not. */
 const CODECS = { webm: ['vp9'], mp4: ['avc', 'vp9'] };
+const AUDIO_CODECS = { webm: ['opus'], mp4: ['aac', 'opus'] };
 
 /**
  * Begins a video. Answers `add(png, count)` for a picture (base64) that stands for so many frames, `finish()`, which
- * answers the number of bytes, and `cancel()`. The file has its name only once it is whole.
+ * answers the number of bytes, and `cancel()`. The file has its name only once it is whole. `sound` is an optional Soundtrack.
  */
-export async function openEncoder(site, { file, format, width, height, fps, bitrate }) {
+export async function openEncoder(site, { file, format, width, height, fps, bitrate, sound }) {
   const context = await site.browser.newContext();
   const page = await context.newPage();
   const part = `${file}.part`;
@@ -29,20 +30,37 @@ export async function openEncoder(site, { file, format, width, height, fps, bitr
   );
   // A page of the server is a secure context, which the encoder needs; an empty one is not.
   await page.goto(`${site.url}encoder/`);
-  await page.evaluate(startEncoder, {
+  const audioCodec = await page.evaluate(startEncoder, {
     library: '/encoder/mediabunny.mjs',
     format,
     codecs: CODECS[format],
     size: { width, height },
     fps,
     bitrate,
+    audio: sound && { codecs: AUDIO_CODECS[format], sampleRate: sound.sampleRate },
   });
+  const seconds = (sound?.seconds ?? [])[Symbol.iterator]();
+  let soundSeconds = 0;
+  let frames = 0;
   const end = async () => {
     closeSync(handle);
     await context.close();
   };
   return {
-    add: (png, count) => page.evaluate(([data, n]) => window.isrscopeAdd(data, n), [png, count]),
+    audioCodec,
+    add: async (png, count) => {
+      frames += count;
+      // The sound keeps up with the picture, because the muxer holds whichever track is ahead in memory.
+      for (; soundSeconds < frames / fps; soundSeconds += 1) {
+        const { done, value } = seconds.next();
+        if (done) break;
+        await page.evaluate(
+          (args) => window.isrscopeAddSound(...args),
+          [value.toString('base64'), soundSeconds],
+        );
+      }
+      await page.evaluate(([data, n]) => window.isrscopeAdd(data, n), [png, count]);
+    },
     finish: async () => {
       await page.evaluate(() => window.isrscopeFinish());
       await end();
@@ -57,7 +75,7 @@ export async function openEncoder(site, { file, format, width, height, fps, bitr
 }
 
 /** Runs in the encoder's page. */
-async function startEncoder({ library, format, codecs, size, fps, bitrate }) {
+async function startEncoder({ library, format, codecs, size, fps, bitrate, audio }) {
   const media = await import(library);
   const codec = await media.getFirstEncodableVideoCodec(codecs, size);
   if (codec === null) throw new Error(`this browser cannot encode any of ${codecs.join(', ')}`);
@@ -67,17 +85,46 @@ async function startEncoder({ library, format, codecs, size, fps, bitrate }) {
       text += String.fromCharCode(...data.subarray(at, at + 0x8000));
     await window.isrscopeWrite(position, btoa(text));
   };
-  const target = new media.StreamTarget(new WritableStream({ write }), { chunked: true });
+  const target = new media.StreamTarget(new WritableStream({ write }), {
+    chunked: true,
+    chunkSize: 2 ** 20,
+  });
   const output = new media.Output({
     format: format === 'mp4' ? new media.Mp4OutputFormat() : new media.WebMOutputFormat(),
     target,
   });
   const source = new media.VideoSampleSource({ codec, bitrate, keyFrameInterval: 2 });
   output.addVideoTrack(source, { frameRate: fps });
+  const bytesOf = (base64) => {
+    const binary = atob(base64);
+    const bytes = new Uint8Array(binary.length);
+    for (let at = 0; at < bytes.length; at += 1) bytes[at] = binary.charCodeAt(at);
+    return bytes;
+  };
+  let audioCodec = null;
+  if (audio) {
+    const layout = { numberOfChannels: 1, sampleRate: audio.sampleRate };
+    const quality = { bitrate: 96_000 };
+    audioCodec = await media.getFirstEncodableAudioCodec(audio.codecs, { ...layout, ...quality });
+    if (audioCodec === null)
+      throw new Error(`this browser cannot encode any of ${audio.codecs.join(', ')}`);
+    const track = new media.AudioSampleSource({ codec: audioCodec, ...quality });
+    output.addAudioTrack(track);
+    window.isrscopeAddSound = async (data, timestamp) => {
+      const sample = new media.AudioSample({
+        ...layout,
+        format: 's16',
+        data: bytesOf(data),
+        timestamp,
+      });
+      await track.add(sample);
+      sample.close();
+    };
+  }
   await output.start();
   let index = 0;
   window.isrscopeAdd = async (data, count) => {
-    const png = Uint8Array.from(atob(data), (letter) => letter.charCodeAt(0));
+    const png = bytesOf(data);
     const bitmap = await createImageBitmap(new Blob([png], { type: 'image/png' }));
     for (let n = 0; n < count; n += 1) {
       const times = { timestamp: index / fps, duration: 1 / fps };
@@ -89,4 +136,5 @@ async function startEncoder({ library, format, codecs, size, fps, bitrate }) {
     bitmap.close();
   };
   window.isrscopeFinish = () => output.finalize();
+  return audioCodec;
 }

@@ -66,12 +66,12 @@ ${chapters.map(chapterOf).join('\n')}
       </article>`;
 }
 
-function videoOf(folder, { id, file, width, height }, name) {
+function videoOf(folder, { id, file, width, height, language = 'en' }, name) {
   const base = html(id);
   return `<video controls preload="none" width="${width}" height="${height}" poster="${base}.png" aria-label="${name}">
           <source src="${html(file)}" type="video/${file.endsWith('.mp4') ? 'mp4' : 'webm'}" />
-          <track kind="captions" src="${trackOf(`${folder}/${id}.vtt`)}" srclang="en" label="English" />
-          <track kind="chapters" src="${trackOf(`${folder}/${id}.chapters.vtt`)}" srclang="en" label="Chapters" />
+          <track kind="captions" src="${trackOf(`${folder}/${id}.vtt`)}" srclang="${html(language)}" label="${language === 'zh' ? '中文' : 'English'}" />
+          <track kind="chapters" src="${trackOf(`${folder}/${id}.chapters.vtt`)}" srclang="${html(language)}" label="Chapters" />
         </video>`;
 }
 
@@ -108,7 +108,7 @@ body { margin: 0; background: #f7f8fa; color: #16202c; }
 main { max-width: 1000px; margin: 0 auto; padding: 24px 20px 60px; }
 article { margin: 32px 0; padding: 20px; border: 1px solid #c5ced8; border-radius: 12px; background: #fff; }
 h2 { margin: 0; font-size: 21px; }
-video, img { display: block; width: 100%; height: auto; background: #000; border-radius: 8px; }
+video, img { display: block; width: 100%; height: auto; max-height: 90vh; object-fit: contain; background: #000; border-radius: 8px; }
 ol { display: flex; flex-wrap: wrap; gap: 6px; margin: 12px 0; padding: 0; list-style: none; }
 ol[hidden] { display: none; }
 button { min-height: 44px; padding: 6px 14px; border: 1px solid #7d8996; border-radius: 8px; background: none; color: inherit; font: inherit; cursor: pointer; }

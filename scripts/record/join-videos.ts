@@ -5,7 +5,7 @@ import type * as Mediabunny from 'mediabunny';
 export interface JoinTask {
   /** An installed package carries its own copy of the library, so the caller loads it. */
   readonly media: typeof Mediabunny;
-  /** Videos with one codec, size and frame rate, in order. */
+  /** Videos with one codec, size and frame rate, in order. Either all have sound or none. */
   readonly parts: readonly string[];
   readonly file: string;
   readonly format: 'webm' | 'mp4';
@@ -44,9 +44,11 @@ async function writeJoined(task: JoinTask, handle: FileHandle): Promise<void> {
     target: new media.StreamTarget(stream),
   });
   let source: Mediabunny.EncodedVideoPacketSource | undefined;
+  const sound = new JoinedSound(media, output);
   let frames = 0;
   for (const part of task.parts) {
     await withTrack(media, part, async (track, codec, decoderConfig) => {
+      await sound.continueWith(await track.input.getPrimaryAudioTrack());
       if (source === undefined) {
         source = new media.EncodedVideoPacketSource(codec);
         output.addVideoTrack(source, { frameRate: fps });
@@ -60,10 +62,60 @@ async function writeJoined(task: JoinTask, handle: FileHandle): Promise<void> {
         const timestamp = (first + Math.round(packet.timestamp * fps)) / fps;
         await source.add(packet.clone({ timestamp, duration: 1 / fps }), { decoderConfig });
         frames += 1;
+        await sound.copyUntil(frames / fps);
       }
     });
   }
   await output.finalize();
+}
+
+/**
+ * Copies the parts' sound without gaps. An encoder pads each part to whole packets, which would delay every later part
+ * a little more. So packets are copied only as far as the picture has come, and the padding is left behind.
+ */
+class JoinedSound {
+  private source: Mediabunny.EncodedAudioPacketSource | undefined;
+  private part:
+    | {
+        packets: AsyncGenerator<Mediabunny.EncodedPacket, void>;
+        decoderConfig: AudioDecoderConfig;
+        duration: number;
+      }
+    | undefined;
+  private copied = 0;
+
+  constructor(
+    private readonly media: typeof Mediabunny,
+    private readonly output: Mediabunny.Output,
+  ) {}
+
+  /** The first call must come before the output starts. */
+  async continueWith(track: Mediabunny.InputAudioTrack | null): Promise<void> {
+    const codec = await track?.getCodec();
+    const decoderConfig = await track?.getDecoderConfig();
+    if (!track || !codec || !decoderConfig) return;
+    if (this.source === undefined) {
+      this.source = new this.media.EncodedAudioPacketSource(codec);
+      this.output.addAudioTrack(this.source);
+    }
+    await this.part?.packets.return();
+    const sink = new this.media.EncodedPacketSink(track);
+    // An AAC packet has 1,024 samples, and WebCodecs gives an Opus packet 20 ms.
+    const duration = codec === 'aac' ? 1_024 / decoderConfig.sampleRate : 0.02;
+    this.part = { packets: sink.packets(), decoderConfig, duration };
+  }
+
+  async copyUntil(seconds: number): Promise<void> {
+    if (this.part === undefined) return;
+    const { packets, decoderConfig, duration } = this.part;
+    for (; this.copied < Math.round(seconds / duration); this.copied += 1) {
+      const next = await packets.next();
+      if (next.done) return;
+      await this.source?.add(next.value.clone({ timestamp: this.copied * duration, duration }), {
+        decoderConfig,
+      });
+    }
+  }
 }
 
 async function withTrack(

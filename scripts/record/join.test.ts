@@ -45,7 +45,14 @@ async function writePart(id: string, mark: number, section: string | null) {
   writeFileSync(join(folder, `${id}.png`), id);
   const script = { ...SCRIPT, scenario: { ...SCRIPT.scenario, number: String(mark), title: id } };
   const shots = beginningOf(shotsOf(script, 1), 4_400);
-  return { id, script, shots, section, ms: (FRAMES * 1_000) / FPS };
+  return {
+    id,
+    file: join(folder, `${id}.webm`),
+    script,
+    shots,
+    section,
+    ms: (FRAMES * 1_000) / FPS,
+  };
 }
 
 async function joinOf(): Promise<Join> {
@@ -53,6 +60,7 @@ async function joinOf(): Promise<Join> {
     id: 'all',
     title: 'The <course>',
     folder,
+    thumbnail: new Uint8Array(),
     parts: [await writePart('one', 1, null), await writePart('two', 2, 'Faults')],
     format: 'webm',
     fps: FPS,
@@ -85,7 +93,7 @@ test('its chapters, captions and transcript count from its start', async () => {
   expect(entry.chapters.map(({ label }) => label)).toEqual(['1 one', 'Faults: 2 two']);
   expect(read('all.chapters.vtt')).toContain('00:00:04.333 --> 00:00:08.667\nFaults: 2 two');
   expect(read('all.vtt')).toContain(
-    '00:00:03.000 --> 00:00:04.333\nThree brokers.\n\n00:00:04.333 --> 00:00:07.333\n2 two',
+    '00:00:03.000 --> 00:00:04.333\nThree brokers.\n\n00:00:04.333 --> 00:00:07.333\ntwo. What a video does.',
   );
   expect(read('all.md').match(/^#.*/gm)).toEqual([
     '# The &lt;course&gt;',

@@ -1,7 +1,7 @@
 /** `--join`: one video of all that were just recorded, with its captions, chapters, poster and transcript. */
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { vttOf } from '../../src/app/features/video/layout/captions';
+import { chapterListOf, vttOf } from '../../src/app/features/video/layout/captions';
 import { printable } from '../../src/app/features/video/layout/file-text';
 import { joinedTextsOf, type JoinedPart } from '../../src/app/features/video/layout/joined';
 import { clock } from '../../src/app/features/video/layout/transcript';
@@ -12,8 +12,10 @@ export interface Join extends Pick<JoinTask, 'format' | 'fps' | 'signal' | 'onPr
   readonly id: string;
   readonly title: string;
   readonly folder: string;
-  /** Each has its video and its poster in the folder, under its id. */
-  readonly parts: readonly (JoinedPart & { readonly id: string })[];
+  /** Each has its video in `file`. All but slides have a poster in the folder, under their id. */
+  readonly parts: readonly (JoinedPart & { readonly id: string; readonly file: string })[];
+  /** A PNG file's content. */
+  readonly thumbnail: Uint8Array;
   /** The path of the library's bundle. */
   readonly mediabunny: string;
 }
@@ -27,12 +29,15 @@ export async function writeJoinedVideo(join: Join) {
     ...join,
     media,
     file: `${folder}/${file}`,
-    parts: parts.map((part) => `${folder}/${part.id}.${format}`),
+    parts: parts.map((part) => part.file),
   });
   const { captions, chapters, transcript } = joinedTextsOf(title, parts);
-  copyFileSync(`${folder}/${parts[0]?.id ?? ''}.png`, `${folder}/${id}.png`);
+  const first = parts.find(({ script }) => script !== null);
+  copyFileSync(`${folder}/${first?.id ?? ''}.png`, `${folder}/${id}.png`);
   writeFileSync(`${folder}/${id}.vtt`, vttOf(captions));
   writeFileSync(`${folder}/${id}.chapters.vtt`, vttOf(chapters));
+  writeFileSync(`${folder}/${id}.chapters.txt`, chapterListOf(chapters));
+  writeFileSync(`${folder}/${id}.thumbnail.png`, join.thumbnail);
   writeFileSync(`${folder}/${id}.md`, transcript);
   const entry = {
     file,

@@ -1,17 +1,32 @@
 // What npm run record understands.
+import { statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 
 const FORMATS = ['webm', 'mp4', 'gif'];
 const SIZES = ['1280x720', '1920x1080', '3840x2160'];
 
 export const OPTIONS_HELP = `  --course          only the lessons of the course, both parts
-  --join            with --course or one playlist: also joins the videos into one, with a chapter for each
+  --join            with --course or one playlist: also joins the videos and slides into one, with a chapter for each
+  --voice COMMAND   speaks each caption with a program that reads standard input and writes the WAV file {out}:
+                      eSpeak NG   "espeak-ng --stdin -w {out}"; add -v cmn for Chinese
+                      Piper       "python3 -m piper -m en_US-lessac-medium -f {out}", after pip install piper-tts
+                                  and python3 -m piper.download_voices en_US-lessac-medium
+                      macOS       "say -o {out} --data-format=LEF32@22050"
+                    It runs without a shell, has 2 minutes for each caption, and gets spoken forms such as
+                    "I S R" and "acks equals all". A step lasts as long as its speech, unless its motion would
+                    have to play more than three times as fast. An MP4 has AAC if the browser can encode it, or Opus
+  --audio DIR       takes your own recordings, under the names that --script prints or their numbers alone:
+                    WAV, FLAC, MP3, M4A or Ogg, each up to 50 MB and 5 minutes
+  --script          records nothing: prints each recording's file name and text; with --voice, its spoken form
+  --link URL        the link and QR code on the closing card (the scenario's article below SITE_URL, if that is set)
+  --vertical        the phone's layout at 1080x1920, or at a --size that is higher than wide; adds .vertical to the ID
+  --lang NAME       en or zh (en); zh adds .zh to the ID
   --model NAME      only scenarios of this model: minikafka or kafka
   --size WxH        ${SIZES.join(', ')} (1280x720), or another even size from 320x180 to 3840x2160;
                     with --live of the form 16:9, from 1280x720
   --fps N           1 to 60 (30); 30 or 60 move smoothly
   --theme NAME      light or dark (light)
-  --pace N          2 is twice as fast, 0.5 half (1)
+  --pace N          2 is twice as fast, 0.5 half (1); speech keeps its speed
   --format NAME     ${FORMATS.join(', ')} (webm)
   --out DIR         where to (films)
   --live FILE       records what a script does on the page, such as e2e/videos/first-look.mjs; can be given again
@@ -30,7 +45,13 @@ export function optionsOf(args) {
       course: { type: 'boolean', default: false },
       join: { type: 'boolean', default: false },
       model: { type: 'string' },
-      size: { type: 'string', default: '1280x720' },
+      voice: { type: 'string' },
+      audio: { type: 'string' },
+      script: { type: 'boolean', default: false },
+      link: { type: 'string' },
+      vertical: { type: 'boolean', default: false },
+      lang: { type: 'string' },
+      size: { type: 'string' },
       fps: { type: 'string', default: '30' },
       theme: { type: 'string', default: 'light' },
       pace: { type: 'string', default: '1' },
@@ -44,6 +65,7 @@ export function optionsOf(args) {
       update: { type: 'boolean', default: false },
     },
   });
+  values.size ??= values.vertical ? '1080x1920' : SIZES[0];
   const [, width, height] = /^(\d+)x(\d+)$/.exec(values.size) ?? [];
   const isLive = values.live.length > 0;
   const selectsOthers = isLive || values.model !== undefined || positionals.length > 0;
@@ -59,8 +81,25 @@ export function optionsOf(args) {
     throw new Error('--join needs --format webm or mp4, because a GIF has no chapters');
   if (isLive && (values.check || values.model !== undefined || positionals.length > 0))
     throw new Error('--live names what is recorded: no scenario, model or check goes with it');
+  const added = ['voice', 'audio', 'script', 'link', 'vertical', 'lang'].find(
+    (name) => values[name],
+  );
+  if (added !== undefined && (isLive || values.check))
+    throw new Error(`--${added} cannot be combined with --live or --check`);
+  const hasSound = values.voice !== undefined || values.audio !== undefined;
+  if (hasSound) checkSound(values);
+  if (values.vertical && Number(width) >= Number(height))
+    throw new Error(
+      `--size is “${values.size}”; with --vertical it is higher than wide, as 1080x1920 is`,
+    );
+  const lang = oneOf('lang', values.lang ?? 'en', ['en', 'zh']);
   // The page is laid out for the smallest of these; smaller letters could not be read.
-  const [leastWidth, leastHeight] = isLive ? [1280, 720] : [320, 180];
+  const [leastWidth, leastHeight] = isLive
+    ? [1280, 720]
+    : values.vertical
+      ? [180, 320]
+      : [320, 180];
+  const [mostWidth, mostHeight] = values.vertical ? [2160, 3840] : [3840, 2160];
   // Places are looked for in a layout of this form.
   if (isLive && Number(width) * 9 !== Number(height) * 16)
     throw new Error(
@@ -70,15 +109,38 @@ export function optionsOf(args) {
     ...values,
     scenarios: positionals,
     runs: [],
+    hasSound,
+    lang,
+    link: values.link === undefined ? undefined : webLink(values.link),
+    suffix: `${lang === 'en' ? '' : `.${lang}`}${values.vertical ? '.vertical' : ''}`,
     theme: oneOf('theme', values.theme, ['light', 'dark']),
     format: oneOf('format', values.format, FORMATS),
     model: values.model === undefined ? null : oneOf('model', values.model, ['minikafka', 'kafka']),
-    width: even('width', number('width', width, leastWidth, 3840)),
-    height: even('height', number('height', height, leastHeight, 2160)),
+    width: even('width', number('width', width, leastWidth, mostWidth)),
+    height: even('height', number('height', height, leastHeight, mostHeight)),
     fps: number('fps', values.fps, 1, 60),
     pace: number('pace', values.pace, 0.1, 20),
     seconds: values.seconds === undefined ? null : number('seconds', values.seconds, 0.1, 36_000),
   };
+}
+
+function checkSound({ voice, audio, format, script }) {
+  if (voice !== undefined && audio !== undefined)
+    throw new Error('--voice and --audio cannot be combined; choose one');
+  if (format === 'gif') throw new Error('a GIF has no sound; use --format webm or mp4');
+  if (voice !== undefined && !voice.includes('{out}'))
+    throw new Error(
+      '--voice needs {out} for the path of the WAV file, as in "espeak-ng --stdin -w {out}"',
+    );
+  if (audio !== undefined && !script && !statSync(audio, { throwIfNoEntry: false })?.isDirectory())
+    throw new Error(
+      `--audio is “${audio}”, which is not a folder; --script prints the recordings that belong there`,
+    );
+}
+
+function webLink(text) {
+  if (/^https?:\/\/\S+$/i.test(text) && URL.canParse(text)) return text;
+  throw new Error(`--link is “${text}”; it is a URL such as https://example.org/kafka`);
 }
 
 function oneOf(name, value, allowed) {

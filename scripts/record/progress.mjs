@@ -1,7 +1,7 @@
 // How far a film is: a line that is rewritten on a terminal, a line each tenth elsewhere.
 
 /** Answers `at(frame)`, to be called with the number of frames that are done, and `done(text)`. */
-export function progressOf(name, total, out = process.stdout) {
+export function progressOf(name, total, out = process.stdout, unit = 'frame') {
   const started = performance.now();
   let told = -1;
   return {
@@ -12,7 +12,7 @@ export function progressOf(name, total, out = process.stdout) {
       told = step;
       const seconds = (performance.now() - started) / 1_000;
       const left = frame === 0 ? '' : `, ${timeText((seconds * (total - frame)) / frame)} left`;
-      writeLine(out, `${name}: frame ${frame} of ${total}, ${percent} %${left}`);
+      writeLine(out, `${name}: ${unit} ${frame} of ${total}, ${percent} %${left}`);
     },
     done: (text) => endLine(out, `${name}: ${text}`),
   };

@@ -15,6 +15,9 @@ vi.mock('./encoder.mjs', () => ({ openEncoder: () => encoder }));
 vi.mock('../typescript.mjs', () => ({
   importTypeScript: async () => ({
     ...(await import('./compare-images')),
+    loadLanguage: () => null,
+    choose: () => undefined,
+    siteUrlOf: () => null,
     shotsOf: () => [],
     beginningOf: () => [],
     bitrateOf: () => 1,

@@ -21,6 +21,13 @@ test.each([
   [['--join', 'one.json', 'two.json'], 'needs --course or one playlist'],
   [['--join', 'talk.json', '--check'], 'cannot be combined'],
   [['--join', '--course', '--format', 'gif'], 'a GIF has no chapters'],
+  [['--voice', 'espeak-ng'], 'needs {out}'],
+  [['--voice', 'say {out}', '--audio', '.'], 'choose one'],
+  [['--voice', 'say {out}', '--format', 'gif'], 'a GIF has no sound'],
+  [['--voice', 'say {out}', '--live', 'tour.mjs'], 'cannot be combined'],
+  [['--audio', 'no-such-folder'], 'not a folder'],
+  [['--vertical', '--size', '1280x720'], 'higher than wide'],
+  [['--link', 'my course'], 'a URL such as'],
 ])('%j is rejected', (args, message) => {
   expect(() => optionsOf(args)).toThrow(message);
 });

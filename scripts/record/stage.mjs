@@ -2,7 +2,7 @@
 import { waitForFonts } from './fonts.mjs';
 
 /** Opens the filmed page of a site. Answers a Stage. */
-export async function openStage(site, { width, height, theme }) {
+export async function openStage(site, { width, height, theme, lang = 'en' }) {
   const context = await site.browser.newContext({
     viewport: { width, height },
     colorScheme: theme,
@@ -14,7 +14,7 @@ export async function openStage(site, { width, height, theme }) {
   const page = await context.newPage();
   const problems = [];
   page.on('pageerror', (error) => problems.push(error.message));
-  await page.goto(`${site.url}?film#/minikafka/shrink-recover-fence/0`);
+  await page.goto(`${site.url}?film&lang=${lang}#/minikafka/shrink-recover-fence/0`);
   const opened = page.waitForFunction(() => window.isrscopeFilm !== undefined);
   await opened.catch((error) => {
     throw new Error(`the page to record did not start: ${problems[0] ?? error.message}`, {

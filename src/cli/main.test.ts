@@ -176,7 +176,7 @@ test('record passes scenarios and files to the recorder, each file under a name 
   });
 });
 
-test('record skips a playlist’s slides, and gives each scenario the section of its first step', async () => {
+test('record keeps a playlist’s slides, and gives each scenario the section of its first step', async () => {
   const step = (scenarioId: string) => ({ modelId: 'kafka', scenarioId, beat: 'start' });
   const items = [
     { slide: 'title', heading: 'Welcome' },
@@ -186,6 +186,11 @@ test('record skips a playlist’s slides, and gives each scenario the section of
     step('slow-follower'),
     { slide: 'summary', heading: 'Remember' },
   ];
+  const slide = (number: number, at: number) => ({
+    id: `slide-${number}`,
+    section: null,
+    slide: { text: '', note: '', ...items[at] },
+  });
   const talk = file('Monday.playlist.json', JSON.stringify({ title: 'A talk', items }));
   expect(JSON.parse((await cli(['record', talk])).stdout)).toEqual({
     subjects: ['log-truncation', 'slow-follower'],
@@ -193,8 +198,11 @@ test('record skips a playlist’s slides, and gives each scenario the section of
       id: 'monday.playlist',
       title: 'A talk',
       chapters: [
+        slide(1, 0),
         { id: 'log-truncation', section: null },
+        slide(2, 2),
         { id: 'slow-follower', section: 'Faults' },
+        slide(3, 5),
       ],
     },
   });

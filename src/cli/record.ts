@@ -28,6 +28,7 @@ export const subcommand: Subcommand = {
     return `Records a video of each scenario, run file, lesson file or link, and of each scenario in a playlist. Without a name, it records all
 scenarios. A comparison is named by the end of its URL, such as kips/lost-record or versus/promotion.
 A Try it is named by its link, or as LESSON/try or LESSON/try-VALUE-OPTION. Its video moves the slider from end to end.
+Each video comes with subtitles (ID.vtt), chapters (ID.chapters.vtt, and ID.chapters.txt for video sites), ID.thumbnail.png, a poster and a transcript.
 It needs Playwright, and Chrome, Edge or Chromium.
 
 ${OPTIONS_HELP}`;
@@ -131,15 +132,18 @@ function namedTry(whole: Whole, label: string): Subject {
   throw new CliError(`“${idOf(subject)}” has no Try it. Leave out “/${label}” to record its run.`);
 }
 
-/** Each scenario and each Try it once, in the order of their first items. */
+/** Each scenario and each Try it once, at its first item, between the slides. */
 function resolvePlaylist(source: Source, wholes: readonly Whole[]): ResolvedNames {
   const { title, items } = readAs('playlist', source);
   const subjects: Subject[] = [];
   const chapters: PlaylistToJoin['chapters'][number][] = [];
   let section: string | null = null;
+  let slides = 0;
   for (const item of items) {
     if (isSlide(item)) {
       if (item.slide === 'section') section = item.heading.trim() || null;
+      slides += 1;
+      chapters.push({ id: `slide-${slides}`, section: null, slide: item });
       continue;
     }
     const whole = wholes.find(({ scenario }) => scenario?.id === item.scenarioId);

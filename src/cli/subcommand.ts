@@ -1,4 +1,5 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util';
+import type { PlaylistSlide } from '../lessons/playlist';
 
 /** What differs between a checkout and an installed package. */
 export interface Installation {
@@ -29,11 +30,15 @@ export interface ResolvedNames {
   readonly playlist: PlaylistToJoin | null;
 }
 
-/** How the videos of a playlist's scenarios are joined. Each `id` is the stem of a video's file name. */
+/** How the videos of a playlist's scenarios and slides are joined. Each `id` is the stem of a video's file name. */
 export interface PlaylistToJoin {
   readonly id: string;
   readonly title: string;
-  readonly chapters: readonly { readonly id: string; readonly section: string | null }[];
+  readonly chapters: readonly {
+    readonly id: string;
+    readonly section: string | null;
+    readonly slide?: PlaylistSlide;
+  }[];
 }
 
 /** A run file or a lesson file for the recorder. `id` is the stem of the video's file name. */

@@ -77,7 +77,8 @@ async function filmOne({ site, plan, options, out, signal, id, script }) {
     progress.done(
       `${(reel.ms / 1_000).toFixed(1)} s of video in ${seconds.toFixed(1)} s, ${(bytes / 1e6).toFixed(1)} MB`,
     );
-    writeFileSync(`${out}/${id}.png`, Buffer.from(tour.poster ?? last, 'base64'));
+    for (const ending of ['png', 'thumbnail.png'])
+      writeFileSync(`${out}/${id}.${ending}`, Buffer.from(tour.poster ?? last, 'base64'));
   } catch (error) {
     await encoder.cancel();
     if (signal.aborted) throw error;
@@ -92,6 +93,7 @@ async function filmOne({ site, plan, options, out, signal, id, script }) {
   const { captions, chapters } = cuesOf(reel);
   writeFileSync(`${out}/${id}.vtt`, plan.vttOf(captions));
   writeFileSync(`${out}/${id}.chapters.vtt`, plan.vttOf(chapters));
+  writeFileSync(`${out}/${id}.chapters.txt`, plan.chapterListOf(chapters));
   writeFileSync(
     `${out}/${id}.md`,
     transcriptOfTour(script, tour.log, (frame) => plan.clock(msOf(reel, frame)), plan.asMarkdown),

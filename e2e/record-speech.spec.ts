@@ -1,0 +1,145 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expectSuccess, record } from './recorder';
+import { expect, test } from './simulator-page';
+
+// `node scripts/setup.mjs --speech` installs espeak-ng, ffmpeg and ffprobe.
+test.skip(({ browserName }) => browserName !== 'chromium', 'the recorder brings its own Chromium');
+test.use({ trace: 'off' });
+test.describe.configure({ mode: 'default' });
+test.setTimeout(180_000);
+
+const SMALL = ['--size', '320x180', '--fps', '3'];
+const LESSON = {
+  id: 'my-writes',
+  title: 'Writes',
+  summary: 'Who has it?',
+  modelId: 'minikafka',
+  start: { label: 'start', text: 'The ISR is full.' },
+  steps: ['a', 'b'].map((value) => ({
+    command: { type: 'produce', acks: '1', values: [value] },
+    beat: { label: value, text: `Send “${value}”.` },
+  })),
+};
+
+let folder: string;
+let out: string;
+
+test.beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'isrscope-speech-'));
+  out = join(folder, 'films');
+});
+
+test.afterEach(() => {
+  rmSync(folder, { recursive: true, force: true });
+});
+
+function saved(name: string, content: object): string {
+  writeFileSync(join(folder, name), JSON.stringify(content));
+  return join(folder, name);
+}
+
+function run(program: string, ...args: string[]): Buffer {
+  return execFileSync(program, ['-v', 'error', ...args], { maxBuffer: Infinity });
+}
+
+/** Checks that the sound starts with each subtitle, ends before the next, and lasts as long as the picture. */
+function expectInSync(id: string, format: string): { seconds: number; text: string }[] {
+  const file = join(out, `${id}.${format}`);
+  const [picture = 0, sound = 0] = ['v', 'a'].map((stream) => {
+    const json = run('ffprobe', '-select_streams', stream, '-show_packets', '-of', 'json', file);
+    const { packets } = JSON.parse(json.toString()) as {
+      packets: { pts_time: string; duration_time: string }[];
+    };
+    return Math.max(...packets.map((one) => Number(one.pts_time) + Number(one.duration_time)));
+  });
+  expect(Math.abs(picture - sound)).toBeLessThan(0.08);
+  const samples = run('ffmpeg', '-i', file, '-ar', '8000', '-f', 'u8', '-');
+  const isAudible = (from: number, to: number): boolean =>
+    samples.subarray(from * 8_000, to * 8_000).some((value) => Math.abs(value - 128) > 4);
+  const vtt = readFileSync(join(out, `${id}.vtt`), 'utf8');
+  return [...vtt.matchAll(/00:00:(\S+) --> 00:00:(\S+)\n(.*)/g)].map(
+    ([, start, end, text = '']) => {
+      const [from, to] = [Number(start), Number(end)];
+      expect([isAudible(from, from + 0.6), isAudible(to - 0.1, to - 0.02)], text).toEqual([
+        true,
+        false,
+      ]);
+      return { seconds: to - from, text };
+    },
+  );
+}
+
+for (const format of ['webm', 'mp4']) {
+  test(`a joined ${format} speaks its slides and its lesson`, async () => {
+    const items = [
+      { slide: 'title', heading: 'Welcome' },
+      { modelId: 'minikafka', scenarioId: LESSON.id, beat: 'start' },
+      { slide: 'summary', heading: 'Remember', text: 'Use acks=all.' },
+    ];
+    const talk = saved('talk.json', { title: 'A talk', items, lessons: [LESSON] });
+    const voice = ['--voice', 'espeak-ng --stdin -w {out}'];
+    expectSuccess(await record(out, [talk, '--join', '--format', format, ...voice, ...SMALL]));
+    const lesson = expectInSync('writes.lesson', format).map(({ text }) => text);
+    expect(lesson).toHaveLength(5);
+    expect(expectInSync('talk.playlist', format).map(({ text }) => text)).toEqual([
+      'Welcome.',
+      ...lesson,
+      'Remember. Use acks=all.',
+    ]);
+    expect(readFileSync(join(out, 'talk.playlist.chapters.txt'), 'utf8')).toBe('0:00 Writes\n');
+  });
+}
+
+test('recordings are named in the script, reported if missing, and read as people save them', async () => {
+  const args = [
+    saved('writes.json', LESSON),
+    '--audio',
+    folder,
+    '--vertical',
+    '--size',
+    '180x320',
+    '--fps',
+    '3',
+  ];
+  expect((await record(out, [...args, '--script'])).text).toContain(
+    '02-start.wav\nThe ISR is full.',
+  );
+  const tone = (seconds: number, ...options: string[]): Buffer =>
+    run('ffmpeg', '-f', 'lavfi', '-i', `sine=d=${seconds}`, ...options);
+  tone(3, '-ac', '2', '-ar', '96000', '-c:a', 'pcm_s24le', join(folder, '01-title.wav'));
+  tone(2, '-ar', '8000', '-c:a', 'pcm_f32le', join(folder, '02-start.wav'));
+  const missing = await record(out, args);
+  expect(missing.code).toBe(1);
+  expect(missing.text).toMatch(/missing.*\n.*03-a.wav\n.*04-b.wav\n.*05-closing.wav/);
+  expect(existsSync(out)).toBe(false);
+
+  // A program that writes to a pipe cannot fill in the lengths, and leaves them at their maximum or at zero.
+  writeFileSync(join(folder, '03-a.wav'), tone(7, '-f', 'wav', '-'));
+  const streamed = tone(2, '-f', 'wav', '-');
+  for (const at of [4, streamed.indexOf('data') + 4]) streamed.writeUInt32LE(0, at);
+  writeFileSync(join(folder, '04-b.wav'), streamed);
+  tone(3, join(folder, '5.mp3'));
+  expectSuccess(await record(out, args));
+  const cues = expectInSync('writes.lesson.vertical', 'webm');
+  expect(cues.map(({ seconds }) => seconds.toFixed(1))).toEqual([
+    '3.6',
+    '2.6',
+    '7.6',
+    '2.6',
+    '5.1',
+  ]);
+});
+
+test('a failing speech program is reported before any frame is rendered', async () => {
+  const { code, text } = await record(out, [
+    'leader-failover',
+    '--voice',
+    'espeak-ng -v zzz -w {out}',
+  ]);
+  expect(code).toBe(1);
+  expect(text).toContain('The speech program “espeak-ng” failed');
+  expect(existsSync(out)).toBe(false);
+});
