@@ -1,7 +1,10 @@
+import { isLive } from '../core/command';
 import { jmxNamesOf } from '../core/metric-name';
 import { InputError } from '../core/model';
 import { series } from '../i18n/words';
 import { validate } from '../input/validate';
+import { isWait } from '../lessons/edit';
+import { usesEndingFields } from '../lessons/ending';
 import { lessonSchema } from '../lessons/lesson-schema';
 import type { Scenario } from '../lessons/scenario';
 import { checkTryIt } from '../lessons/try-it/check-try-it';
@@ -63,15 +66,17 @@ export function readLesson(fields: Fields, fileName: string | null): Scenario {
     ...(lesson.unplaced !== undefined && { unplaced: lesson.unplaced.map(withNumericAnswers) }),
   };
   checkSubjects(read);
+  checkSolution(read);
   checkTryIt(read);
   return read;
 }
 
 /** A lesson as the text of a file. Each step is one line, so that two files can be compared by line. */
 export function writeLesson(lesson: Scenario): string {
-  const format = `isrscope-lesson/${lessonVersionOf(lesson)}`;
+  const format = `isrscope-lesson/${usesEndingFields(lesson) ? 3 : lessonVersionOf(lesson)}`;
   const fields = Object.entries({ format, ...lesson }).map(([name, value]) => {
-    const isLong = ['steps', 'unplaced', 'checks'].includes(name) && Array.isArray(value);
+    const isLong =
+      ['steps', 'unplaced', 'afterEnd', 'checks'].includes(name) && Array.isArray(value);
     const lines = isLong ? value.map((item) => `\n    ${JSON.stringify(item)}`) : [];
     return `  "${name}": ${lines.length > 0 ? `[${lines.join(',')}\n  ]` : JSON.stringify(value)}`;
   });
@@ -119,4 +124,14 @@ function checkSubjects({ modelId, config, start, steps, unplaced = [] }: Scenari
       throw new InputError(`${path}.subject.metrics[${index}]`, t().metricOfOtherModel(metric));
     }
   }
+}
+
+/** Only in a model without a network does the learner advance the clock. */
+function checkSolution({ modelId, conclusion }: Scenario): void {
+  const { network } = modelOf(modelId).capabilities;
+  const index = (conclusion?.challenge?.solution ?? []).findIndex((move) =>
+    network ? isWait(move) : isLive(move),
+  );
+  if (index >= 0)
+    throw new InputError(`conclusion.challenge.solution[${index}]`, t().waitInSolution);
 }

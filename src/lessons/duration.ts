@@ -17,6 +17,6 @@ export function minutesOf({ start, steps, conclusion }: Scenario): number {
     [...captions, ...questions].join('').length / CHARACTERS_PER_SECOND +
     captions.length * STEP_SECONDS +
     questions.length * QUESTION_SECONDS +
-    (conclusion === undefined ? 0 : CONCLUSION_SECONDS);
+    (conclusion?.challenge === undefined ? 0 : CONCLUSION_SECONDS);
   return Math.max(1, Math.round(seconds / 60));
 }

@@ -10,6 +10,10 @@ export const LESSON_TEXT_MAX = 1_000;
 export const STEP_NAME_MAX = 60;
 /** Choices of a question. */
 export const CHOICES_MAX = 6;
+/** Steps that the editor proposes for a run. */
+export const PROPOSED_STEPS_MAX = 12;
+/** Moves of a challenge's solution. */
+export const SOLUTION_MOVES_MAX = 8;
 /** Items of any other list, such as keywords or checks. */
 export const LESSON_LIST_MAX = 500;
 /** Lessons that one playlist carries. */

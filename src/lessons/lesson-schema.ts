@@ -17,6 +17,7 @@ import {
   LESSON_LIST_MAX,
   LESSON_TEXT_MAX,
   PARTITION_NAME_MAX,
+  SOLUTION_MOVES_MAX,
   STEP_NAME_MAX,
   TRY_COMMANDS_MAX,
   TRY_OPTIONS_MAX,
@@ -193,16 +194,19 @@ const milestone = v.variant('of', [
 
 const conclusion = v.strictObject({
   takeaway: prose,
-  challenge: v.strictObject({
-    task: prose,
-    hint: prose,
-    success: prose,
-    from: optional(label),
-    waitMs: whole(0, CLUSTER_STEP_MS_MAX),
-    goal: many(milestone),
-    avoid: optional(many(partitionCount)),
-  }),
-  related: many(name),
+  challenge: optional(
+    v.strictObject({
+      task: prose,
+      hint: prose,
+      success: prose,
+      from: optional(label),
+      waitMs: whole(0, CLUSTER_STEP_MS_MAX),
+      goal: many(milestone),
+      solution: optional(list(anyCommand, SOLUTION_MOVES_MAX)),
+      avoid: optional(many(partitionCount)),
+    }),
+  ),
+  related: optional(many(name), []),
 });
 
 const positions = list(whole(0), TRY_COMMANDS_MAX);
@@ -314,6 +318,7 @@ export function lessonEntries(config: Schema<ClusterConfig>) {
     start: beat,
     steps: list(v.strictObject({ command: anyCommand, ...narration }), LESSON_COMMANDS_MAX),
     unplaced: optional(many(v.strictObject(narration))),
+    afterEnd: optional(list(anyCommand, LESSON_COMMANDS_MAX)),
     tryIt: optional(tryIt(config)),
     conclusion: optional(conclusion),
     checks: optional(many(v.strictObject({ after: label, expect: expectation })), []),

@@ -70,7 +70,7 @@ export function localizeExercise({ id, title, task, hint, answer }: Exercise): E
 
 /** A lesson's takeaway and challenge in the chosen language. */
 export function localizeConclusion(scenarioId: string, conclusion: Conclusion): ConclusionTexts {
-  const { task, hint, success } = conclusion.challenge;
+  const { task = '', hint = '', success = '' } = conclusion.challenge ?? {};
   const english = { takeaway: conclusion.takeaway, task, hint, success };
   return chosen().lessons?.scenarios[scenarioId]?.conclusion ?? english;
 }

@@ -10,6 +10,8 @@ import type { Scenario } from './scenario';
 /** What the model did with a lesson's commands. */
 export interface Replay {
   framesOf(step: StepNumber): readonly LessonFrame[];
+  /** Whether the lesson's challenge has a solution that fails, or that its goal does not need. */
+  hasWrongSolution(lesson: Scenario): boolean;
   /** The step at which each violated invariant was first violated. */
   readonly violations: readonly { readonly invariant: string; readonly step: StepNumber }[];
 }
@@ -30,6 +32,7 @@ export function problemsOf(lesson: Scenario, replay: Replay): readonly LessonPro
     ...checkProblems(lesson, replay),
     ...referenceProblems(lesson),
     ...goalProblems(lesson, replay),
+    ...solutionProblems(lesson, replay),
     ...invariantProblems(lesson, replay),
   ];
 }
@@ -94,7 +97,7 @@ function referenceProblems(lesson: Scenario): readonly LessonProblem[] {
     const sentence = t().opensAtMissingStep(lesson.opensAt);
     problems.push({ kind: 'opensAt', index: 0, field: 'opensAt', sentence });
   }
-  const from = lesson.conclusion?.challenge.from;
+  const from = lesson.conclusion?.challenge?.from;
   if (from !== undefined && stepOf(from) === undefined) {
     const sentence = t().challengeAtMissingStep(from);
     problems.push({ kind: 'challenge', index: 0, field: 'conclusion.challenge.from', sentence });
@@ -103,7 +106,7 @@ function referenceProblems(lesson: Scenario): readonly LessonProblem[] {
 }
 
 function goalProblems({ conclusion }: Scenario, replay: Replay): readonly LessonProblem[] {
-  const named = (conclusion?.challenge.goal ?? []).flatMap((milestone) =>
+  const named = (conclusion?.challenge?.goal ?? []).flatMap((milestone) =>
     milestone.of === 'state'
       ? Object.keys(milestone.expect.partitions ?? {})
       : (partitionNamedBy(milestone) ?? []),
@@ -116,6 +119,12 @@ function goalProblems({ conclusion }: Scenario, replay: Replay): readonly Lesson
       field: 'conclusion.challenge.goal',
       sentence: t().goalAboutMissingPartition(name),
     }));
+}
+
+function solutionProblems(lesson: Scenario, replay: Replay): readonly LessonProblem[] {
+  if (!replay.hasWrongSolution(lesson)) return [];
+  const field = 'conclusion.challenge.solution';
+  return [{ kind: 'goal', index: 0, field, sentence: t().wrongSolution }];
 }
 
 function invariantProblems(lesson: Scenario, replay: Replay): readonly LessonProblem[] {

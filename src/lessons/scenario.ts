@@ -82,6 +82,8 @@ export interface Scenario<Label extends string = string> {
   readonly steps: readonly ScenarioStep<Label>[];
   /** Captions and questions whose command was removed in the editor. They are kept, but not played. */
   readonly unplaced?: readonly Omit<ScenarioStep, 'command'>[];
+  /** The commands of the author's run that followed the last step. They are kept for the editor, but not played. */
+  readonly afterEnd?: readonly Command[];
   /** A slider that follows the last step. */
   readonly tryIt?: TryIt;
   /** The takeaway and the challenge that follow the last step. */
@@ -98,13 +100,14 @@ export interface Scenario<Label extends string = string> {
 /** What follows the last step of a lesson. */
 export interface Conclusion<Label extends string = string> {
   readonly takeaway: string;
-  readonly challenge: Challenge<Label>;
+  /** Absent: the lesson ends on its takeaway. */
+  readonly challenge?: Challenge<Label>;
   /** The ids of scenarios that go deeper. */
   readonly related: readonly string[];
 }
 
 /** A task that the learner solves on the stage, in a branch of the lesson. */
-interface Challenge<Label extends string = string> {
+export interface Challenge<Label extends string = string> {
   readonly task: string;
   /** The whole solution. The hint button shows it after a nudge. */
   readonly hint: string;
@@ -116,6 +119,11 @@ interface Challenge<Label extends string = string> {
   readonly waitMs: number;
   /** What must happen, in this order. */
   readonly goal: readonly Milestone[];
+  /**
+   * Moves that reach the goal, by which the learner's are judged. The editor and `isrscope run` report it if they fail. With
+   * a solution, the learner also sees the goal in words and the sandbox's commands.
+   */
+  readonly solution?: readonly Command[];
   /** Counts that must stay at 0 from the start. An attempt in which one rises, however briefly, has failed. */
   readonly avoid?: readonly PartitionCount[];
 }

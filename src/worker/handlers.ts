@@ -171,6 +171,7 @@ export const handlers: Handlers = {
   deleteLesson: lazy(async () => (await lessons()).deleteLesson),
   restoreLesson: lazy(async () => (await lessons()).restoreLesson),
   lessonCut: lazy(async () => (await lessons()).lessonCut),
+  lessonChallenge: lazy(async () => (await lessons()).lessonChallenge),
   lessonAwaited: lazy(async () => (await lessons()).lessonAwaited),
   lessonAnswers: lazy(async () => (await lessons()).lessonAnswers),
   frames: queued((context, params) => {

@@ -145,7 +145,7 @@
 {/snippet}
 
 {#snippet sandbox()}
-  {#if run?.isOwn === true && ending.part === null}
+  {#if run !== null && (ending.part === null ? run.isOwn : ending.offersAllCommands)}
     <div class="sandbox">
       <ChunkOutlet chunk={sandboxControls}>
         {#snippet children({ default: SandboxControls })}<SandboxControls {run} />{/snippet}

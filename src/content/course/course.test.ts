@@ -34,7 +34,8 @@ test('the course comes first in the list, and only its lessons have a conclusion
 
 describe.each(COURSE)('the lesson %s', (id) => {
   const lesson = lessonOf(id);
-  const { takeaway, challenge, related } = defined(lesson.conclusion);
+  const { takeaway, related } = defined(lesson.conclusion);
+  const challenge = defined(lesson.conclusion?.challenge);
 
   test('has at most ten steps, one or two predictions, and links to deeper scenarios', () => {
     expect(lessonStepsOf(lesson).length).toBeLessThanOrEqual(10);

@@ -11,4 +11,5 @@ export const lessonFile = messages('lesson-file', {
     `the cluster has no broker ${broker}. Its brokers are ${brokers}`,
   metricOfOtherModel: (metric: Value) =>
     `this model does not report the metric ${metric}. Remove it from the subject`,
+  waitInSolution: 'the clock runs by itself after each move of a solution, so remove this command',
 });

@@ -8,4 +8,5 @@ export const lessonFile: Translation<typeof english> = {
   repeatedChoice: '前面的选项有相同的答案。请删除其中一个',
   unknownBroker: (broker, brokers) => `集群中没有 broker ${broker}。现有的 broker 是 ${brokers}`,
   metricOfOtherModel: (metric) => `此模型不报告指标 ${metric}。请把它从画面重点中删除`,
+  waitInSolution: '解法的每一步之后时钟都会自动运行，请删除这条命令',
 };

@@ -23,4 +23,6 @@ export const lessonProblems = messages('lesson-problems', {
     `The run violates the invariant ${invariant} by the step “${label}”, and the lesson does not expect that.`,
   absentViolation: (invariant: Value, label: Value) =>
     `The lesson expects the first violation of the invariant ${invariant} at the step “${label}”, but it does not happen there.`,
+  wrongSolution:
+    'The challenge’s solution does not reach its goal, or the goal needs no move. Choose the goal again.',
 });

@@ -20,4 +20,5 @@ export const lessonProblems: Translation<typeof english> = {
     `运行到步骤“${label}”时违反了不变量 ${invariant}，而课程没有这项预期。`,
   absentViolation: (invariant, label) =>
     `课程预期在步骤“${label}”首次违反不变量 ${invariant}，但那里并未发生。`,
+  wrongSolution: '挑战的解法无法达到目标，或者目标无需任何操作即可达到。请重新选择目标。',
 };

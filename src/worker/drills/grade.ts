@@ -119,7 +119,7 @@ async function gradeChallenge(scenarios: Scenarios, work: Of<'challenge'>): Prom
 
 /** How many of a lesson's commands come before its challenge. */
 export function startOfChallenge(lesson: Scenario): number {
-  const from = lesson.conclusion?.challenge.from;
+  const from = lesson.conclusion?.challenge?.from;
   return (from === undefined ? undefined : stepOfLabel(lesson)(from)) ?? lesson.steps.length;
 }
 

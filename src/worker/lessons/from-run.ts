@@ -22,7 +22,7 @@ export function localizedCopy(scenario: Scenario): Scenario {
       ...(question === undefined ? {} : { question: localized.question(question, beat) }),
     })),
   };
-  if (conclusion === undefined) return copy;
+  if (conclusion?.challenge === undefined) return copy;
   const { takeaway, task, hint, success } = localizeConclusion(id, conclusion);
   const challenge = { ...conclusion.challenge, task, hint, success };
   return { ...copy, conclusion: { ...conclusion, takeaway, challenge } };

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { writeLesson } from '../../files/lesson-format';
 import { linkCode } from '../../files/link-code';
 import { withCommand, withSubject } from '../../lessons/edit';
+import { endAtLastStep, withChallenge, withRestOfRun, withTakeaway } from '../../lessons/ending';
 import type { Scenario } from '../../lessons/scenario';
 import { scenario as template } from '../../content/scenario-template';
 import { MemoryKeyValue } from '../storage/memory-key-value';
@@ -44,7 +45,10 @@ test('a branch becomes a lesson that keeps the captions of the shared steps', as
   await tab.ask({ type: 'perform', command: TWO_RECORDS, after: frame });
   const { id } = await tab.ask({ type: 'lessonFromOpenRun' });
   const { lesson, review } = await tab.ask({ type: 'loadLesson', id });
-  expect(lesson.steps).toEqual([template.steps[0], { command: TWO_RECORDS }]);
+  expect(lesson.steps[0]).toEqual(template.steps[0]);
+  expect(lesson.steps.slice(1)).toMatchObject([
+    { command: TWO_RECORDS, beat: { label: 'step-1' } },
+  ]);
   expect(review.problems).toEqual([]);
 });
 
@@ -143,4 +147,44 @@ test('a damaged lesson is listed, and is exported as it is', async () => {
   await store.write({ puts: [['lesson/my-damaged', '{"steps": [']], deletes: [] });
   expect((await tab.ask({ type: 'ownLessons' })).damaged).toMatchObject([{ id: 'my-damaged' }]);
   expect((await tab.ask({ type: 'exportLesson', id: 'my-damaged' })).text).toBe('{"steps": [');
+});
+
+test('a takeaway needs no challenge, and its file says that it needs version 3', async () => {
+  const { tab, id } = await browserWithCopy();
+  await edit(tab, id, (lesson) => withTakeaway(lesson, 'Followers pull.'));
+  const { text } = await tab.ask({ type: 'exportLesson', id });
+  expect(text).toContain('isrscope-lesson/3');
+  const added = await tab.ask({ type: 'addLesson', text, name: null, keep: false });
+  const { run } = await tab.ask({ type: 'openScenario', scenarioId: added.id, at: 0 });
+  expect(run.conclusion).toMatchObject({ takeaway: 'Followers pull.', hasChallenge: false });
+});
+
+test('a stored lesson plays past its last step until it is ended there, which loses nothing', async () => {
+  const { tab, id } = await browserWithCopy();
+  const played = async () =>
+    (await tab.ask({ type: 'openScenario', scenarioId: id, at: 0 })).run.steps;
+  const steps = [...template.steps, { command: TWO_RECORDS }];
+  await edit(tab, id, (lesson) => ({ ...lesson, steps }));
+  expect(await played()).toBe(steps.length);
+  await edit(tab, id, endAtLastStep);
+  expect(await played()).toBe(steps.length - 1);
+  expect((await edit(tab, id, withRestOfRun)).lesson.steps).toEqual(steps);
+});
+
+test('a solution that does not reach its goal is reported', async () => {
+  const { tab, id } = await browserWithCopy();
+  const frame = (await tab.ask({ type: 'loadLesson', id })).review.steps.at(-1)?.frame ?? 0;
+  const { proposed } = await tab.ask({ type: 'lessonChallenge', id, frame, from: null });
+  if ('reason' in proposed) throw new Error(proposed.reason);
+  const problemsWith = async (changes: object) =>
+    (
+      await edit(tab, id, (lesson) => withChallenge(lesson, { ...proposed.challenge, ...changes }))
+    ).review.problems.map(({ field }) => field);
+  expect(await problemsWith({})).toEqual([]);
+  for (const changes of [
+    { solution: [{ type: 'crash', node: 9 }] },
+    { solution: [{ type: 'promote', broker: 9 }] },
+    { from: 'fetch' },
+  ])
+    expect(await problemsWith(changes)).toEqual(['conclusion.challenge.solution']);
 });

@@ -18,7 +18,7 @@ import { checkTitle } from '../validation/check-input';
 import { libraryEntryOf } from '../library/library';
 import { ownLessons as t } from '../messages/own-lessons';
 import type { TextFile } from '../protocol';
-import type { EditedLesson, LessonId, OfLesson, OwnLessons } from '../protocol/lessons';
+import type { EditedLesson, GoalChoice, LessonId, OfLesson, OwnLessons } from '../protocol/lessons';
 import { checkFrame } from '../validation/check-frame';
 import { notFound, Rejection, storageFailed } from '../validation/rejection';
 import { scenarioRunId } from '../storage/run';
@@ -29,9 +29,11 @@ import { tidyGuests } from './guests';
 import { deleteOutdatedRuns } from './outdated-runs';
 import { replayLesson } from './replay-lesson';
 import { answersAt, awaitedAt, cutAt, replayOf, reviewOf } from './review';
-import { nameOfMark } from '../../engine/mark';
 import { runsClock } from '../../engine/runs-clock';
-import { headlineOf } from '../frames/headline';
+import { withProgress } from '../tasks/long-task';
+import { proposingChallenge } from './propose-challenge';
+import { withProposedSteps } from './propose-steps';
+import { wordsFor } from './step-words';
 
 /** The requests about the user's lessons. */
 
@@ -47,7 +49,7 @@ export async function ownLessons(context: RunContext): Promise<OwnLessons> {
   };
 }
 
-/** Adds a lesson with the commands of an open run to the library. */
+/** Adds a lesson with the commands of an open run, and steps at its important events, to the library. */
 export async function lessonFromOpenRun(
   context: RunContext,
   { runId }: { runId: string },
@@ -60,7 +62,7 @@ export async function lessonFromOpenRun(
     }));
   }
   const lesson = lessonFromRun(run.title, track, await context.scenarios.find(run.scenarioId));
-  return await addToLibrary(context, { ...lesson, breaks: breaksOf(lesson, replayOf(track)) });
+  return await addToLibrary(context, await withProposedSteps(lesson, track));
 }
 
 /** Adds a copy of any scenario to the library. */
@@ -185,24 +187,37 @@ export function lessonCut(
   readonly type: 'cut';
   readonly cut: Cut;
   readonly sentence: string;
-  readonly name: string | null;
+  readonly name: string;
 } {
   const { track } = runs.get(runId).open;
   const step = track.stepOf(checkFrame(track, frame, 'frame'));
   // Only a run of the clock can be cut short.
   const last = runsClock(track, step) ? frame : track.lastFrameOf(step);
-  const headline = headlineOf(track, {
+  const { text, name } = wordsFor(track, {
     from: Math.min(checkFrame(track, from, 'from'), frame),
     to: last + 1,
   });
-  const name = nameOfMark(track.rows.marks[headline.frame?.index ?? -1] ?? 'clock');
-  return { type: 'cut', cut: cutAt(track, frame), sentence: headline.text, name };
+  return { type: 'cut', cut: cutAt(track, frame), sentence: text, name };
+}
+
+/** A challenge whose goal is the state at a frame of the lesson. */
+export async function lessonChallenge(
+  context: RunContext,
+  { id, frame, from }: OfLesson & GoalChoice,
+) {
+  const lesson = await find(context, id);
+  const track = await trackOf(context, lesson);
+  const search = proposingChallenge(lesson, track, {
+    frame: checkFrame(track, frame, 'frame'),
+    from,
+  });
+  return { type: 'challenge', proposed: await withProgress(search, t().findingSolution) } as const;
 }
 
 /** The right answer to a question before a step, then plausible wrong ones. */
 export async function lessonAnswers(
   context: RunContext,
-  params: OfLesson & { step: StepNumber; about: Probe },
+  params: OfLesson & { step: StepNumber; about: Probe; most?: number },
 ): Promise<{ readonly type: 'answers'; readonly answers: readonly ProbeValue[] }> {
   const lesson = await find(context, params.id);
   return { type: 'answers', answers: answersAt(lesson, await trackOf(context, lesson), params) };

@@ -10,6 +10,8 @@ import { problemsOf, type Replay } from '../../lessons/problems';
 import { proposeAnswers } from '../../lessons/propose-choices';
 import type { Probe, ProbeValue, Scenario } from '../../lessons/scenario';
 import type { LessonReview } from '../protocol/lessons';
+import { labelOf as labelOfMilestone } from '../scenarios/milestone-label';
+import { hasWrongSolution } from '../scenarios/solution';
 
 export function replayOf(track: TrackHandle): Replay {
   // A lesson declares an invariant once, in however many partitions it breaks.
@@ -18,6 +20,7 @@ export function replayOf(track: TrackHandle): Replay {
   );
   return {
     framesOf: (step) => framesOf(track, step),
+    hasWrongSolution: (lesson) => hasWrongSolution(lesson, track),
     violations: firsts.map(({ invariant, frame }) => ({
       invariant,
       step: track.stepOf(frame),
@@ -39,6 +42,7 @@ export function reviewOf(lesson: Scenario, track: TrackHandle): LessonReview {
         right: question === undefined ? -1 : rightChoiceOf(lesson, question, framesOf(track, step)),
       };
     }),
+    goal: lesson.conclusion?.challenge?.goal.map(labelOfMilestone) ?? [],
     problems: problemsOf(lesson, replayOf(track)),
   };
 }
@@ -63,14 +67,18 @@ export function cutAt(track: TrackHandle, frame: FrameIndex): Cut {
 export function answersAt(
   lesson: Scenario,
   track: TrackHandle,
-  { step, about }: { step: StepNumber; about: Probe },
+  { step, about, most }: { step: StepNumber; about: Probe; most?: number },
 ): readonly ProbeValue[] {
   const valueAfter = (of: StepNumber) => probeStep(about, framesOf(track, of), stepOfLabel(lesson));
-  return proposeAnswers(about, {
-    before: valueAfter(step - 1),
-    after: valueAfter(step),
-    brokers: track.config.brokers,
-  });
+  return proposeAnswers(
+    about,
+    {
+      before: valueAfter(step - 1),
+      after: valueAfter(step),
+      brokers: track.config.brokers,
+    },
+    most,
+  );
 }
 
 /** The write whose response a question before a step can ask about. */

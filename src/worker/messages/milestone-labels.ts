@@ -31,4 +31,6 @@ export const milestoneLabels = messages('milestone-labels', {
   count: (counted: Value, count: Value) => `the number of ${counted} is ${count}`,
   asInTask: (clause: Value) => `${clause}, as the task describes`,
   otherState: 'the cluster is in the state that the task describes',
+  logEndOffset: (broker: Value, offset: Value) => `broker ${broker}’s log end offset is ${offset}`,
+  both: (one: Value, other: Value) => `${one}; ${other}`,
 });

@@ -29,4 +29,6 @@ export const milestoneLabels: Translation<typeof english> = {
   count: (counted, count) => `${counted}有 ${count} 个`,
   asInTask: (clause) => `${clause}，且符合任务的描述`,
   otherState: '集群达到任务所描述的状态',
+  logEndOffset: (broker, offset) => `broker ${broker} 的日志末端偏移量是 ${offset}`,
+  both: (one, other) => `${one}；${other}`,
 };

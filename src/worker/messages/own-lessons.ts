@@ -8,4 +8,23 @@ export const ownLessons = messages('own-lessons', {
   tooManyCommands: (count: Value, limit: Value) =>
     `This run has ${count} commands, and a lesson can have at most ${limit}.`,
   branchEarlier: 'Start a branch earlier in the run, and turn that branch into a lesson.',
+  proposingSteps: 'Proposing steps…',
+  timeName: (time: Value) => `At ${time}`,
+  haltName: 'Broker halts',
+  stoppedName: 'Shutdown complete',
+  acknowledgedName: 'Write acknowledged',
+  misplacedName: 'Duplicate or reordering',
+  sendFailedName: 'Send fails',
+  pollFailedName: 'Poll fails',
+  configuredName: 'Configuration change',
+  unknownName: 'Outcome unknown',
+  findingSolution: 'Checking that the challenge can be solved…',
+  task: 'Bring the cluster into this state.',
+  success: 'The cluster has reached the goal.',
+  goalBeforeStart:
+    'The goal must come after the start of the challenge. Move the playhead to a later moment.',
+  goalAlreadyMet:
+    'A learner would need no move to get these leaders and ISRs. Move the playhead to where a command has changed one, or choose another start.',
+  goalOutOfReach: (most: Value) =>
+    `A learner cannot reach this state with up to ${most} of the lesson’s commands. It may pass too quickly, or depend on timing. Choose a state that lasts, or another start.`,
 });

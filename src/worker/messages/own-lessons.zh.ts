@@ -8,4 +8,22 @@ export const ownLessons: Translation<typeof english> = {
   startCaption: '集群启动。',
   tooManyCommands: (count, limit) => `此运行有 ${count} 条命令，而一节课程最多只能有 ${limit} 条。`,
   branchEarlier: '请在更早的位置创建分支，再把该分支转为课程。',
+  proposingSteps: '正在生成建议的步骤…',
+  timeName: (time) => `${time} 时`,
+  haltName: 'Broker 停机',
+  stoppedName: '关闭完成',
+  acknowledgedName: '写入已确认',
+  misplacedName: '重复或乱序',
+  sendFailedName: '发送失败',
+  pollFailedName: '拉取失败',
+  configuredName: '配置变更',
+  unknownName: '结果未知',
+  findingSolution: '正在检查挑战是否可解…',
+  task: '让集群达到以下状态。',
+  success: '集群已达到目标。',
+  goalBeforeStart: '目标必须在挑战的起点之后。请把播放头移到更晚的时刻。',
+  goalAlreadyMet:
+    '学习者无需任何操作就能得到这些 leader 和 ISR。请把播放头移到命令已改变它们的时刻，或另选起点。',
+  goalOutOfReach: (most) =>
+    `学习者无法用课程中至多 ${most} 条命令达到此状态。它可能转瞬即逝，或取决于时机。请选择一个持续的状态，或另选起点。`,
 };

@@ -4,6 +4,10 @@ import type { ConclusionTexts } from '../../i18n/lesson-texts';
 
 /** The takeaway and the challenge of a lesson. */
 export interface ConclusionInfo extends ConclusionTexts {
+  /** False if there is only a takeaway. The challenge's texts and parts are then empty. */
+  readonly hasChallenge: boolean;
+  /** Whether the challenge comes with its moves, as one from the editor does. */
+  readonly hasSolution: boolean;
   /** The ids of scenarios that go deeper. */
   readonly related: readonly string[];
   /** How long the clock runs at most after an action in the challenge, unless only time is missing. */

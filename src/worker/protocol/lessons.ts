@@ -1,6 +1,6 @@
 import type { FrameIndex, Ms } from '../../core/ids';
 import type { LessonProblem } from '../../lessons/problems';
-import type { Scenario } from '../../lessons/scenario';
+import type { Challenge, Scenario } from '../../lessons/scenario';
 import type { LibraryEntry } from './library';
 
 /** What the model says about a user's lesson. */
@@ -14,6 +14,8 @@ export interface LessonReview {
     readonly choices: readonly string[];
     readonly right: number;
   }[];
+  /** The parts of the challenge's goal in words. */
+  readonly goal: readonly string[];
   readonly problems: readonly LessonProblem[];
 }
 
@@ -45,3 +47,12 @@ export interface OfLesson {
 export interface LessonId extends OfLesson {
   readonly type: 'lessonId';
 }
+
+/** The state that is to become a goal, and the label of the step to start from. Null: the nearest that works. */
+export interface GoalChoice {
+  readonly frame: FrameIndex;
+  readonly from: string | null;
+}
+
+/** A challenge, or why the state cannot be its goal. */
+export type ProposedChallenge = { readonly challenge: Challenge } | { readonly reason: string };

@@ -21,7 +21,14 @@ import type {
   ComparisonSource,
 } from './comparison';
 import type { DebriefQuery, DebriefReport } from './debrief';
-import type { EditedLesson, LessonId, OfLesson, OwnLessons } from './lessons';
+import type {
+  EditedLesson,
+  GoalChoice,
+  LessonId,
+  OfLesson,
+  OwnLessons,
+  ProposedChallenge,
+} from './lessons';
 import type { OrderAcks, OrderStill } from './home';
 import type { LastVisit, LibraryEntry } from './library';
 import type {
@@ -189,14 +196,18 @@ export interface Requests {
   restoreLesson: Call<OfLesson & { text: string }, LessonId>;
   lessonCut: Call<
     OfRun & { frame: FrameIndex; from: FrameIndex },
-    Tagged<'cut', { cut: Cut; sentence: string; name: string | null }>
+    Tagged<'cut', { cut: Cut; sentence: string; name: string }>
+  >;
+  lessonChallenge: Call<
+    OfLesson & GoalChoice,
+    Tagged<'challenge', { proposed: ProposedChallenge }>
   >;
   lessonAwaited: Call<
     OfLesson & { step: StepNumber },
     Tagged<'awaited', { record: AwaitedRecord | null }>
   >;
   lessonAnswers: Call<
-    OfLesson & { step: StepNumber; about: Probe },
+    OfLesson & { step: StepNumber; about: Probe; most?: number },
     Tagged<'answers', { answers: readonly ProbeValue[] }>
   >;
 

@@ -7,7 +7,7 @@ import { progressOf } from './conclusion';
 import { whyFailed, whyNotReached } from './why-not-reached';
 
 /** Longer than any timeout that a challenge can be waiting for, in cluster time. */
-const SETTLE_MS = 120_000;
+export const SETTLE_MS = 120_000;
 
 /** What is in the way at the end of a run. Null if the run has no challenge, or has solved it. */
 export function obstacleOf(scenario: Scenario | null, track: TrackHandle): Obstacle | null {
@@ -25,7 +25,7 @@ export function obstacleOf(scenario: Scenario | null, track: TrackHandle): Obsta
  * stop before a timeout that it has not taught. It does not apply when nothing but time is missing.
  */
 export function clockAfterAction(scenario: Scenario | null, track: TrackHandle): Command {
-  const ms = scenario?.conclusion?.challenge.waitMs ?? 0;
+  const ms = scenario?.conclusion?.challenge?.waitMs ?? 0;
   if (!track.rows.capabilities.network || ms === 0) return { type: 'advanceClock', ms };
   if (ms >= SETTLE_MS) return settle(ms);
   const copy = track.upTo(track.commands.length);
@@ -33,7 +33,7 @@ export function clockAfterAction(scenario: Scenario | null, track: TrackHandle):
   return settle(obstacleOf(scenario, copy)?.needs === 'time' ? SETTLE_MS : ms);
 }
 
-function settle(limitMs: number): Command {
+export function settle(limitMs: number): Command {
   return { type: 'runUntil', until: { kind: 'settled' }, limitMs };
 }
 

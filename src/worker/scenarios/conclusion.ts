@@ -1,7 +1,7 @@
 import { guidesOf } from '../../content/course/challenge-guides';
-import type { FrameIndex } from '../../core/ids';
+import type { FrameIndex, StepNumber } from '../../core/ids';
 import type { TrackHandle } from '../../engine/track-handle';
-import { stepOfLabel } from '../../lessons/check';
+import { lessonStepsOf, stepOfLabel } from '../../lessons/check';
 import { risenCount, trackGoal } from '../../lessons/goal';
 import { localizeConclusion } from '../../lessons/localize';
 import type { LessonFrame } from '../../lessons/lesson-frame';
@@ -12,6 +12,17 @@ import { labelOf } from './milestone-label';
 import { releasedGoalOf } from './released-goals';
 import { challengeVerdict as t } from '../messages/challenge-verdict';
 import type { ConclusionInfo } from '../protocol';
+
+const NO_CHALLENGE = {
+  hasChallenge: false,
+  hasSolution: false,
+  task: '',
+  hint: '',
+  success: '',
+  parts: [],
+  waitMs: 0,
+  solvedAt: null,
+};
 
 interface Progress {
   readonly startsAt: FrameIndex;
@@ -24,12 +35,18 @@ interface Progress {
   readonly solvedReleased?: boolean;
 }
 
+/** The step that the learner starts from; undefined if the lesson no longer has it. */
+export function startStepOf(scenario: Scenario): StepNumber | undefined {
+  const from = scenario.conclusion?.challenge?.from;
+  return from === undefined ? scenario.steps.length : stepOfLabel(scenario)(from);
+}
+
 /** How far a run has got in a lesson's challenge. Null without one, and for a branch that left the lesson before it. */
 export function progressOf(scenario: Scenario | null, track: TrackHandle): Progress | null {
-  if (scenario?.conclusion === undefined) return null;
-  const { id, modelId, conclusion, steps } = scenario;
-  const { from, goal, avoid = [] } = conclusion.challenge;
-  const startStep = from === undefined ? steps.length : stepOfLabel(scenario)(from);
+  if (scenario?.conclusion?.challenge === undefined) return null;
+  const { id, modelId } = scenario;
+  const { goal, avoid = [] } = scenario.conclusion.challenge;
+  const startStep = startStepOf(scenario);
   const shared = sharedSteps(scenario, track);
   if (startStep === undefined || shared < startStep) return null;
   const startsAt = track.lastFrameOf(startStep);
@@ -61,23 +78,38 @@ export function progressOf(scenario: Scenario | null, track: TrackHandle): Progr
       };
 }
 
-/** The takeaway and the challenge of a lesson or one of its branches, wherever {@link progressOf} knows one. */
+/** The takeaway and the challenge of a lesson, or of a branch that has not left the lesson before them. */
 export function conclusionOf(scenario: Scenario | null, track: TrackHandle): ConclusionInfo | null {
   const progress = progressOf(scenario, track);
-  if (scenario?.conclusion === undefined || progress === null) return null;
-  const { id, conclusion } = scenario;
+  if (scenario?.conclusion === undefined) return null;
+  const { id, conclusion, steps } = scenario;
+  const { challenge, related } = conclusion;
+  const texts = localizeConclusion(id, conclusion);
+  const hasTakeaway = texts.takeaway.trim() !== '';
+  if (challenge === undefined || progress === null) {
+    if (
+      !hasTakeaway ||
+      sharedSteps(scenario, track) < Math.max(steps.length, track.commands.length)
+    )
+      return null;
+    return { ...NO_CHALLENGE, takeaway: texts.takeaway, related, startsAt: track.frameCount - 1 };
+  }
   const guides = guidesOf(id);
-  const parts = conclusion.challenge.goal.map((milestone, index) => ({
+  const parts = challenge.goal.map((milestone, index) => ({
     label: guides[index]?.label ?? labelOf(milestone),
     nudge: guides[index]?.nudge ?? t().generalNudge,
     doneAt: progress.reachedAt[index] ?? null,
   }));
   return {
-    ...localizeConclusion(id, conclusion),
+    ...texts,
+    // The page, a slide and a video all show a takeaway, so the last caption replaces a missing one.
+    ...(!hasTakeaway && { takeaway: lessonStepsOf(scenario).at(-1)?.beat.text ?? '' }),
+    hasChallenge: true,
+    hasSolution: challenge.solution !== undefined,
     parts,
     ...(progress.solvedReleased === true && { success: t().solvedReleased, parts: [] }),
-    related: conclusion.related,
-    waitMs: conclusion.challenge.waitMs,
+    related,
+    waitMs: challenge.waitMs,
     startsAt: progress.startsAt,
     solvedAt: progress.solvedAt,
   };

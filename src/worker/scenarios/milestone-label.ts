@@ -60,6 +60,7 @@ function clauseOfState(expect: Expectation<never>): string {
     replicas,
     throttled,
     highWatermark,
+    logEndOffset = {},
     counts,
     partitions = {},
     ...rest
@@ -70,12 +71,21 @@ function clauseOfState(expect: Expectation<never>): string {
     replicas === undefined ? [] : t().replicas(series(replicas)),
     throttled === undefined ? [] : throttled ? t().throttled : t().unthrottled,
     highWatermark === undefined ? [] : t().highWatermark(highWatermark),
+    Object.entries(logEndOffset).map(([broker, offset]) => t().logEndOffset(broker, offset)),
     PARTITION_COUNTS.flatMap((count) =>
       counts?.[count] === undefined ? [] : t().count(challengeVerdict()[count], counts[count]),
     ),
-    Object.entries(partitions).map(([name, own]) => inPartition(name, clauseOfState(own))),
   ].flat();
-  return clauses.length === 0 ? t().otherState : qualified(listed(clauses), rest);
+  const groups = [
+    ...(clauses.length === 0 ? [] : [listed(clauses)]),
+    ...Object.entries(partitions).map(([name, own]) => inPartition(name, clauseOfState(own))),
+  ];
+  return groups.length === 0
+    ? t().otherState
+    : qualified(
+        groups.reduce((one, next) => t().both(one, next)),
+        rest,
+      );
 }
 
 /** A line must not seem true while conditions that it has no words for are still unmet. */

@@ -6,7 +6,7 @@ import type { Command } from '../../core/command';
 import { defined } from '../../core/testing/defined';
 import { lessonVersionOf } from '../../files/format-version';
 import { probeStep } from '../../lessons/probe';
-import type { Conclusion, Milestone, Probe, ProbeValue, Scenario } from '../../lessons/scenario';
+import type { Challenge, Milestone, Probe, ProbeValue, Scenario } from '../../lessons/scenario';
 import { settingsOf } from '../../models/kafka/defaults';
 import { openTrack } from '../../models/load';
 import { awaitedAt, replayOf, reviewOf } from '../lessons/review';
@@ -22,10 +22,7 @@ async function play(...commands: Command[]) {
   return track;
 }
 
-function challenge(
-  goal: readonly Milestone[],
-  more: Partial<Conclusion['challenge']> = {},
-): Scenario {
+function challenge(goal: readonly Milestone[], more: Partial<Challenge> = {}): Scenario {
   const texts = { task: '', hint: '', success: '', waitMs: 0 };
   const conclusion = { takeaway: '', related: [], challenge: { ...texts, goal, ...more } };
   return { ...keys, steps: [], checks: [], conclusion };
@@ -142,7 +139,10 @@ test('a lesson with one partition needs format version 2 only if it uses the new
   const conclusion = defined(failover.conclusion);
   const withGoal = (milestone: Milestone): Scenario => ({
     ...failover,
-    conclusion: { ...conclusion, challenge: { ...conclusion.challenge, goal: [milestone] } },
+    conclusion: {
+      ...conclusion,
+      challenge: { ...defined(conclusion.challenge), goal: [milestone] },
+    },
   });
   const lessons: Scenario[] = [
     withGoal({ of: 'inSync', broker: 1 }),

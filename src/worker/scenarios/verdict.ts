@@ -5,19 +5,21 @@
  * - It is wrong if it undoes a part, or leaves only longer ways.
  * - It is neutral if the shortest ways would have worked without it, or if no way is found before or after it.
  *
- * Ways are made of the repairs of the faults on the stage, the course's own moves and a write, in that order and with
+ * Ways are made of the repairs of the faults on the stage, the lesson's own moves and a write, in that order and with
  * any of them left out. So a pause that does the work of a crash is right too. A first step that none of these can
  * follow is not recognized.
  */
 import { guidesOf, WRITE } from '../../content/course/challenge-guides';
 import type { Command } from '../../core/command';
 import type { TrackHandle } from '../../engine/track-handle';
+import { isWait } from '../../lessons/edit';
 import type { Scenario } from '../../lessons/scenario';
 import type { Verdict } from '../protocol';
 import { sameData } from '../storage/same-data';
 import { faultsOf } from '../vary/faults';
 import { afterActions, obstacleOf } from './attempt';
-import { progressOf } from './conclusion';
+import { progressOf, startStepOf } from './conclusion';
+import { solves } from './solution';
 
 /** Bounds the work for one state. It covers every choice among six moves. */
 const REPLAYS_MAX = 63;
@@ -26,8 +28,24 @@ const REPLAYS_MAX = 63;
 export function verdictOf(scenario: Scenario | null, track: TrackHandle): Verdict | null {
   const obstacle = obstacleOf(scenario, track);
   if (scenario === null || obstacle === null) return null;
+  const made = movesOfSolution(scenario, track);
+  // The model's remedy concerns one fact of the goal, and could lead away from a solution that is known to work.
+  if (made !== null)
+    return { ...obstacle, remedy: null, needs: 'action', move: made > 0 ? 'right' : 'neutral' };
   const move = obstacle.needs === 'newAttempt' ? 'wrong' : judgeLastMove(scenario, track);
   return { ...obstacle, move };
+}
+
+/** How many moves of the challenge's solution an attempt has made. Null if it made others, or if the rest would fail. */
+function movesOfSolution(scenario: Scenario, track: TrackHandle): number | null {
+  const solution = scenario.conclusion?.challenge?.solution;
+  if (solution === undefined) return null;
+  let made = 0;
+  for (const command of track.commands.slice(startStepOf(scenario))) {
+    if (sameData(command, solution[made])) made += 1;
+    else if (!isWait(command)) return null;
+  }
+  return solves(scenario, track, solution.slice(made)) ? made : null;
 }
 
 function judgeLastMove(scenario: Scenario, after: TrackHandle): Verdict['move'] {
@@ -63,7 +81,7 @@ function* waysFrom(
   const { view } = start.end;
   const candidates = [
     ...repairsOf(start),
-    ...(guidesOf(scenario.id)[done]?.moves ?? []),
+    ...(guidesOf(scenario.id)[done]?.moves ?? scenario.conclusion?.challenge?.solution ?? []),
     ...(view.capabilities.network ? [WRITE] : []),
   ];
   const queue = [{ track: start, made: [] as readonly Command[], left: candidates }];

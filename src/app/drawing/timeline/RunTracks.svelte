@@ -62,7 +62,8 @@
   const until = $derived(Math.min(known, hiddenFrom));
   const overview = $derived(until >= whole.frames ? whole : hideFuture(whole, until));
   const liveFrom = $derived(run.live.from);
-  const room = $derived(liveFrom === null ? run.frames : roomFor(known));
+  // A lesson that was made from live play does not grow.
+  const room = $derived(liveFrom === null || !run.isOwn ? run.frames : roomFor(known));
   const isWholeCluster = $derived(whole.underReplicated !== undefined);
   const brokers = $derived(isWholeCluster ? [] : whole.brokers);
   const names = $derived(brokers.map((broker) => t().brokerRow(broker)));

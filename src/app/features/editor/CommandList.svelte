@@ -13,6 +13,7 @@
   import type { Edit, LessonEditor } from './editor.svelte';
   import { editor as t } from './messages/editor';
   import PlayheadFooter from './PlayheadFooter.svelte';
+  import RestOfRun from './RestOfRun.svelte';
 
   /** The lesson's commands. The one that contains the playhead can be changed, moved or removed. */
   const { editor }: { editor: LessonEditor } = $props();
@@ -94,6 +95,7 @@
     </li>
   {/each}
 </ol>
+<RestOfRun {editor} />
 <PlayheadFooter action={t().addCommand} onaction={() => openDialog(null)} />
 
 {#if dialog !== null}

@@ -10,9 +10,11 @@
   import { downloadLesson } from './download';
   import { editing } from './editing.svelte';
   import type { LessonEditor } from './editor.svelte';
+  import EndingTab from './EndingTab.svelte';
   import LessonDetails from './LessonDetails.svelte';
   import { editor as t } from './messages/editor';
   import { editorMenu } from './messages/editor-menu';
+  import { endingForm } from './messages/ending-form';
   import { tryForm } from './messages/try-form';
   import StepList from './StepList.svelte';
   import TryTab from './TryTab.svelte';
@@ -20,7 +22,7 @@
   const { editor, isShown }: { editor: LessonEditor; isShown: boolean } = $props();
   const { session, commands, notify } = getRunContext();
   const { toast } = getUiContext();
-  type Tab = 'steps' | 'commands' | 'try' | 'details';
+  type Tab = 'steps' | 'commands' | 'try' | 'ending' | 'details';
   let chosenTab = $state<Tab>('steps');
   const isTrying = $derived((session.run?.tryIt ?? null) !== null);
   /** The other tabs are about the lesson's own run. */
@@ -76,7 +78,9 @@
     await downloadLesson(session, await editor.savedId());
   }
 
-  function close(): void {
+  async function close(): Promise<void> {
+    if (editor.ended(editor.lesson) !== editor.lesson)
+      await editor.edit((lesson) => ({ lesson: editor.ended(lesson) }));
     notify(editor.status === 'notStored' ? t().notStoredAdvice : t().savedInLibrary, {
       label: t().download,
       run: () => void download(),
@@ -104,6 +108,7 @@
       { value: 'steps', name: t().stepsTab },
       { value: 'commands', name: t().commandsTab },
       { value: 'try', name: lessonEnding().tryIt },
+      { value: 'ending', name: endingForm().endingTab },
       { value: 'details', name: t().detailsTab },
     ]}
     bind:value={() => tab, choose}
@@ -125,6 +130,8 @@
     <CommandList {editor} />
   {:else if tab === 'try'}
     <TryTab {editor} />
+  {:else if tab === 'ending'}
+    <EndingTab {editor} />
   {:else}
     <LessonDetails {editor} ondownload={download} />
   {/if}
@@ -172,6 +179,9 @@
     justify-content: space-between;
     gap: 0 6px;
     padding: 6px 16px;
+  }
+  .tabs :global(button) {
+    padding-inline: 8px;
   }
   .count {
     color: var(--bad);

@@ -4,7 +4,7 @@
   import type { WithheldTopic } from '../../../core/subject';
   import { without } from '../../../lessons/edit';
   import { LESSON_TEXT_MAX } from '../../../lessons/lesson-limits';
-  import { WITHHOLDABLE, type Scenario } from '../../../lessons/scenario';
+  import { WITHHOLDABLE } from '../../../lessons/scenario';
   import { modelOf } from '../../../models';
   import Checkboxes from './Checkboxes.svelte';
   import type { LessonEditor } from './editor.svelte';
@@ -14,7 +14,7 @@
   /** What belongs to the whole lesson. */
   const { editor, ondownload }: { editor: LessonEditor; ondownload: () => void } = $props();
   const { lesson } = $derived(editor);
-  const { internals = [], conclusion } = $derived(lesson);
+  const { internals = [] } = $derived(lesson);
 
   /** A model without a controller has none of the other internals. */
   const SHARED_INTERNALS: readonly Internal[] = ['fetchTimers', 'savedState', 'producerState'];
@@ -28,11 +28,6 @@
     editor.type(field, { ...lesson, [field]: value });
   }
 
-  function typeTakeaway(takeaway: string): void {
-    if (conclusion === undefined) return;
-    editor.type('takeaway', { ...lesson, conclusion: { ...conclusion, takeaway } });
-  }
-
   function show(shown: readonly Internal[]): void {
     editor.type(`internals ${shown.join()}`, { ...lesson, internals: shown });
   }
@@ -41,10 +36,6 @@
     const changed =
       withholds.length === 0 ? without(lesson, 'withholds') : { ...lesson, withholds };
     editor.type(`withholds ${withholds.join()}`, changed);
-  }
-
-  function withoutConclusion(current: Scenario) {
-    return { lesson: without(current, 'conclusion') };
   }
 </script>
 
@@ -63,20 +54,6 @@
     maxlength={LESSON_TEXT_MAX}
     bind:value={() => lesson.summary, type.bind(null, 'summary')}></textarea>
 </label>
-{#if conclusion !== undefined}
-  <label class="input">
-    {t().takeawayLabel}
-    <textarea
-      rows="2"
-      maxlength={LESSON_TEXT_MAX}
-      bind:value={() => conclusion.takeaway, typeTakeaway}></textarea>
-  </label>
-  <div class="actions">
-    <button type="button" onclick={() => editor.edit(withoutConclusion)}>
-      {t().removeConclusion}
-    </button>
-  </div>
-{/if}
 <Checkboxes
   legend={t().internalsLabel}
   {offered}

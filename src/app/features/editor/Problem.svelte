@@ -41,7 +41,7 @@
 
   function withoutReference(lesson: Scenario): Scenario {
     const { conclusion } = lesson;
-    if (kind === 'opensAt' || conclusion === undefined) {
+    if (kind === 'opensAt' || conclusion?.challenge === undefined) {
       return { ...lesson, opensAt: lesson.start.label };
     }
     const challenge = edit.without(conclusion.challenge, 'from');

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { withQuestion } from '../../../lessons/edit';
-  import { LESSON_TEXT_MAX } from '../../../lessons/lesson-limits';
-  import type { Question } from '../../../lessons/scenario';
+  import { CHOICES_MAX, LESSON_TEXT_MAX } from '../../../lessons/lesson-limits';
+  import type { ProbeValue, Question } from '../../../lessons/scenario';
+  import ChoicePicker from './ChoicePicker.svelte';
   import type { LessonEditor } from './editor.svelte';
   import { editor as t } from './messages/editor';
 
@@ -9,6 +10,8 @@
     $props();
   const graded = $derived(editor.review.steps[step]);
   const CHOICES_MIN = 2;
+  let isAdding = $state(false);
+  let addButton = $state<HTMLElement>();
 
   function type(field: string, changes: Partial<Question>): void {
     editor.type(`${step} ${field}`, withQuestion(editor.lesson, step, { ...question, ...changes }));
@@ -24,6 +27,12 @@
 
   function replace(next: Question | null): void {
     void editor.edit((lesson) => ({ lesson: withQuestion(lesson, step, next) }));
+  }
+
+  function add(answer?: ProbeValue): void {
+    isAdding = false;
+    addButton?.focus();
+    if (answer !== undefined) replace({ ...question, choices: [...question.choices, { answer }] });
   }
 </script>
 
@@ -71,7 +80,18 @@
       </li>
     {/each}
   </ul>
+  {#if isAdding}<ChoicePicker {editor} {step} {question} onclose={add} />{/if}
   <div class="actions">
+    {#if question.choices.length < CHOICES_MAX}
+      <button
+        type="button"
+        aria-expanded={isAdding}
+        bind:this={addButton}
+        onclick={() => (isAdding = !isAdding)}
+      >
+        {t().addChoice}
+      </button>
+    {/if}
     <button type="button" onclick={replace.bind(null, null)}>{t().removePrediction}</button>
   </div>
 </div>

@@ -2,7 +2,7 @@
   import { unmark, withBeat, without } from '../../../lessons/edit';
   import { LESSON_TEXT_MAX, STEP_NAME_MAX } from '../../../lessons/lesson-limits';
   import type { LessonProblem } from '../../../lessons/problems';
-  import type { LessonStep, Question } from '../../../lessons/scenario';
+  import type { LessonStep, Question, Scenario } from '../../../lessons/scenario';
   import type { LessonEditor } from './editor.svelte';
   import { editor as t } from './messages/editor';
   import Problem from './Problem.svelte';
@@ -26,6 +26,11 @@
     const typed =
       field === 'name' && value === '' ? without(beat, field) : { ...beat, [field]: value };
     editor.type(`${beat.label} ${field}`, withBeat(editor.lesson, step, typed));
+  }
+
+  function withoutStep(lesson: Scenario): Scenario {
+    const unmarked = unmark(lesson, step);
+    return step === lesson.steps.length ? editor.ended(unmarked) : unmarked;
   }
 </script>
 
@@ -63,7 +68,7 @@
       {/if}
       <button
         type="button"
-        onclick={() => editor.edit((lesson) => ({ lesson: unmark(lesson, step) }))}
+        onclick={() => editor.edit((lesson) => ({ lesson: withoutStep(lesson) }))}
       >
         {t().removeStep}
       </button>

@@ -2,19 +2,17 @@
   import { tick } from 'svelte';
   import { roundedDuration } from '../../../i18n/words';
   import { stepOfLabel } from '../../../lessons/check';
-  import { beatAt, freeLabel, isWait, splitAt, withBeat } from '../../../lessons/edit';
+  import { beatAt, freeLabel, splitAt, withBeat } from '../../../lessons/edit';
   import type { LessonProblem } from '../../../lessons/problems';
-  import { commandName } from '../../../models';
-  import { getRunContext } from '../../run/context';
   import type { LessonEditor } from './editor.svelte';
   import { editor as t } from './messages/editor';
   import PlayheadFooter from './PlayheadFooter.svelte';
   import Problem from './Problem.svelte';
+  import RestOfRun from './RestOfRun.svelte';
   import StepForm from './StepForm.svelte';
 
   /** The lesson's steps. The one at the playhead is open for editing. */
   const { editor }: { editor: LessonEditor } = $props();
-  const { session } = getRunContext();
   const { lesson, review } = $derived(editor);
   const rows = $derived([
     { step: 0, beat: lesson.start, question: undefined },
@@ -39,14 +37,8 @@
       const { cut, sentence, name } = await editor.cutAtPlayhead();
       const { step } = cut;
       const split = splitAt(editor.lesson, cut);
-      const command = split.steps[step - 1]?.command;
-      if (command === undefined || beatAt(split, step) !== undefined)
-        return { lesson: split, step };
-      const frame = session.moment?.frame;
-      const plainName = isWait(command)
-        ? t().defaultStepName(roundedDuration(frame ? frame.view.nowMs - frame.startMs : 0))
-        : commandName(command.type);
-      const beat = { label: freeLabel(split), name: name ?? plainName, text: sentence };
+      if (beatAt(split, step) !== undefined) return { lesson: split, step };
+      const beat = { label: freeLabel(split), name, text: sentence };
       return { lesson: withBeat(split, step, beat), step };
     });
     await tick();
@@ -82,6 +74,7 @@
 {#if rows.length === 1}
   <p class="hint">{lesson.steps.length === 0 ? t().noCommandsHint : t().firstStepHint}</p>
 {/if}
+<RestOfRun {editor} />
 <PlayheadFooter action={t().markStep} onaction={mark} />
 
 <style>

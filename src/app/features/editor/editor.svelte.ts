@@ -2,6 +2,7 @@ import type { Command } from '../../../core/command';
 import type { StepNumber } from '../../../core/ids';
 import type { AwaitedRecord } from '../../../lessons/awaited-record';
 import { insertCommand, type Cut } from '../../../lessons/edit';
+import { endAtLastStep, playsPastLastStep } from '../../../lessons/ending';
 import type { Probe, ProbeValue, Scenario } from '../../../lessons/scenario';
 import { TRY_LABEL, tryLabel } from '../../../input/try-position';
 import { optionsOf, valuesOf } from '../../../lessons/try-it/try-it';
@@ -27,6 +28,8 @@ export class LessonEditor {
   lesson: Scenario;
   /** Counts undos and redos, after which an input shows the lesson again instead of what was typed. */
   restores = $state(0);
+  /** A lesson that was written to play on after its last step does so until its author says otherwise. */
+  private readonly playsOn: boolean;
   private saved: EditedLesson;
   private past = $state.raw<readonly Scenario[]>([]);
   private future = $state.raw<readonly Scenario[]>([]);
@@ -58,6 +61,7 @@ export class LessonEditor {
     this.saved = $state.raw(saved);
     this.lesson = $state.raw(saved.lesson);
     this.accepted = saved.lesson;
+    this.playsOn = playsPastLastStep(saved.lesson);
   }
 
   /** Null if the lesson cannot be loaded; the session then shows why. */
@@ -139,6 +143,10 @@ export class LessonEditor {
     });
   };
 
+  /** Ends a lesson at its last step, unless it was written to play on. */
+  readonly ended = (lesson: Scenario): Scenario =>
+    this.playsOn && lesson.afterEnd === undefined ? lesson : endAtLastStep(lesson);
+
   /** The lesson with one more command at the playhead. */
   async withCommandAtPlayhead(command: Command): Promise<Edit> {
     const { cut } = await this.cutAtPlayhead();
@@ -173,7 +181,7 @@ export class LessonEditor {
   async cutAtPlayhead(): Promise<{
     readonly cut: Cut;
     readonly sentence: string;
-    readonly name: string | null;
+    readonly name: string;
   }> {
     const { session } = this.context;
     const { index: frame, run } = session;

@@ -10,7 +10,7 @@ export function editActionName(run: RunInfo | null): string {
   return isOwnLessonId(run.scenarioId ?? '') ? t().editLesson : t().editCopy;
 }
 
-/** Opens the editor at the current frame: on the user's own lesson, on a copy of another, or on a new one made from a run. */
+/** Opens the editor at the current frame of the user's own lesson or of a copy of another, or at the start of one made from a run. */
 export async function startEditing({ session, player }: RunContext): Promise<void> {
   player.stop();
   await session.attempt(async () => {
@@ -25,6 +25,6 @@ export async function startEditing({ session, player }: RunContext): Promise<voi
       ? session.request({ type: 'lessonFromOpenRun' })
       : session.request({ type: 'copyLesson', id: source }));
     editing.open(id);
-    await session.open({ type: 'openScenario', scenarioId: id, at: index });
+    await session.open({ type: 'openScenario', scenarioId: id, at: source === null ? 0 : index });
   });
 }

@@ -38,7 +38,7 @@
         {/if}
       </h2>
     </div>
-    {#if part === 'challenge' && parts.length > 1}
+    {#if part === 'challenge' && (parts.length > 1 || conclusion.hasSolution)}
       <GoalChecklist {parts} {done} />
     {/if}
     {#if part === 'challenge' && !isSolved}

@@ -108,7 +108,7 @@ function endlessAdvice(verdicts: Verdicts): readonly string[] {
 
 describe.each(COURSE)('the challenge of %s', (id) => {
   const lesson = defined(scenarios.find((scenario) => scenario.id === id));
-  const { from } = defined(lesson.conclusion).challenge;
+  const { from } = defined(lesson.conclusion?.challenge);
   /** Each lesson samples other actions. */
   const offset = COURSE.indexOf(id);
   const { track: start, perform } = openFingerprinted(lesson);

@@ -1,5 +1,6 @@
 import { COURSE_PARTS, partOf, type CoursePart } from '../../../content/course/order';
 import { TRY_LABEL } from '../../../input/try-position';
+import { isUserLessonId } from '../../../lessons/user-lesson';
 import type { ConclusionInfo } from '../../../worker/protocol';
 import type { RunContext } from '../../run/context';
 import type { CaptionButton } from '../../drawing';
@@ -21,19 +22,27 @@ export class LessonEnding {
   readonly part: 'takeaway' | 'challenge' | null = $derived.by(() => {
     const { run, index } = this.context.session;
     if (run === null || this.conclusion === null) return null;
-    const { startsAt } = this.conclusion;
-    const isInPlace = run.isOwn ? index >= startsAt : index === startsAt;
+    const { startsAt, hasChallenge } = this.conclusion;
+    const isInPlace = hasChallenge && (run.isOwn ? index >= startsAt : index === startsAt);
     if (this.exercise.id === run.scenarioId && isInPlace) return 'challenge';
     return this.atLastStep && this.wantsTakeaway ? 'takeaway' : null;
   });
   readonly isSolved: boolean = $derived.by(
     () => this.context.session.index >= (this.conclusion?.solvedAt ?? Infinity),
   );
+  /** An author's solution can use commands that the stage's menus do not have. */
+  readonly offersAllCommands: boolean = $derived(
+    this.part === 'challenge' && this.conclusion?.hasSolution === true,
+  );
+  private readonly isUserLesson: boolean = $derived.by(() =>
+    isUserLessonId(this.context.session.run?.scenarioId ?? ''),
+  );
   private readonly coursePart: CoursePart = $derived.by(
     () => partOf(this.context.session.run?.scenarioId) ?? COURSE_PARTS[0],
   );
-  /** The id of the following lesson; null after the last one of a part. */
+  /** The id of the following lesson; null after the last one of a part, and outside the course. */
   readonly nextLessonId: string | null = $derived.by(() => {
+    if (this.isUserLesson) return null;
     const scenarioId = this.context.session.run?.scenarioId;
     const { lessons } = this.coursePart;
     return lessons[lessons.findIndex((id) => id === scenarioId) + 1] ?? null;
@@ -64,6 +73,8 @@ export class LessonEnding {
       return { label, isPrimary: this.isSolved, perform: this.openNextLesson };
     }
     if (this.part === 'takeaway') {
+      if (this.conclusion?.hasChallenge === false)
+        return { label: t().finishButton, isPrimary: true, perform: this.openNextLesson };
       return { label: t().challengeButton, isPrimary: true, perform: this.startChallenge };
     }
     const { run } = this.context.session;
@@ -92,7 +103,8 @@ export class LessonEnding {
 
   readonly openNextLesson = (): void => {
     this.exercise.stop();
-    if (this.nextLessonId === null) location.hash = this.coursePart.recap;
+    if (this.isUserLesson) location.hash = '#/library';
+    else if (this.nextLessonId === null) location.hash = this.coursePart.recap;
     else this.context.runs.openScenario(this.nextLessonId);
   };
 
@@ -118,8 +130,11 @@ export class LessonEnding {
   };
 
   private readonly goBack = (): void => {
+    const { session } = this.context;
     this.wantsTakeaway = this.part === 'challenge';
     this.exercise.stop();
+    // A challenge can start at an earlier step.
+    if (!this.atLastStep) void session.seek(session.lastFrame).then(this.showTakeaway);
   };
 
   private readonly startChallenge = (): void => {

@@ -23,14 +23,14 @@ const MOVE =
 const CODE_NAME = /\b[A-Za-z][a-z]+[A-Z][a-z]/;
 
 const lessonOf = (id: string) => defined(scenarios.find((scenario) => scenario.id === id));
-const goalOf = ({ conclusion }: Scenario) => defined(conclusion).challenge.goal;
+const goalOf = ({ conclusion }: Scenario) => defined(conclusion?.challenge).goal;
 const solutionOf = (id: string) => guidesOf(id).flatMap(({ moves }) => moves);
 const starts = new Map<string, TrackHandle>();
 
 function startOf(lesson: Scenario): TrackHandle {
   const known = starts.get(lesson.id);
   if (known !== undefined) return known;
-  const { from } = defined(lesson.conclusion).challenge;
+  const { from } = defined(lesson.conclusion?.challenge);
   const track = openTrackOf(kafka, lesson.config);
   const steps = from === undefined ? undefined : stepOfLabel(lesson)(from);
   for (const { command } of lesson.steps.slice(0, steps)) track.perform(command);

@@ -130,7 +130,7 @@ function solutionEndingAt(
   scenario: Scenario,
   track: TrackHandle,
 ): EndingStep | undefined {
-  if (scenario.conclusion?.challenge.goal.at(-1)?.of !== 'event') return undefined;
+  if (scenario.conclusion?.challenge?.goal.at(-1)?.of !== 'event') return undefined;
   const { step } = track.frame(frame);
   if (track.lastFrameOf(step) !== frame) return undefined;
   const solvedAt = progressOf(scenario, track)?.solvedAt ?? null;

@@ -45,3 +45,24 @@ test('a broker that ends because of its disk has halted, not crashed', async () 
   expect(band.at(-1)?.description).toContain('halted, still leader');
   expect(names.slice(0, 2)).toEqual(['Disk fault', 'Broker halts']);
 });
+
+test('a user’s lesson keeps the marks of its run', async () => {
+  const { overview, names } = await timelineAfter(
+    { type: 'crash', node: 1 },
+    { type: 'advanceClock', ms: 12_000 },
+  );
+  const { frames } = overview;
+  const step = {
+    label: 'end',
+    name: 'End',
+    text: 'The end.',
+    step: 4,
+    firstFrame: 0,
+    frame: frames - 1,
+    nowMs: 0,
+  };
+  const run = { beats: [step], questions: [], isOwn: false, scenarioId: 'my-1' };
+  const markers = markersOf(run, overview, frameScale({ left: 0, width: 2_000, frames }), frames);
+  expect(names).toEqual(expect.arrayContaining(['Crash', 'Broker fenced']));
+  expect(markers.map(({ name }) => name)).toEqual([...names, 'End']);
+});

@@ -7,6 +7,7 @@ import type { FrameScale } from './scale';
 import { isHalt } from './bands';
 import { IMPORTANCE } from '../../../../engine/importance';
 import { GLYPHS, type Glyph } from './glyphs';
+import { isUserLessonId } from '../../../../lessons/user-lesson';
 import { nameOfMark } from '../../../../engine/mark';
 
 /** A frame that the row of steps offers to jump to. */
@@ -42,10 +43,10 @@ const TICK_REACH = 8;
 
 /**
  * The markers before frame `until`, at most one per frame, in order. Where a run has no lesson, or has left it,
- * its key events take the place of the lesson's steps.
+ * its key events take the place of the lesson's steps. A user's lesson has both, since its steps may leave events out.
  */
 export function markersOf(
-  run: Pick<RunInfo, 'beats' | 'questions' | 'isOwn'>,
+  run: Pick<RunInfo, 'beats' | 'questions' | 'isOwn'> & Partial<Pick<RunInfo, 'scenarioId'>>,
   overview: Pick<Overview, 'marks' | 'unassigned' | 'underReplicated'>,
   scale: FrameScale,
   until: number,
@@ -60,7 +61,8 @@ export function markersOf(
     byFrame.set(frame, { frame, x, name: '', tone: 'accent', hasQuestion: false, ...marker });
   };
   const lessonSteps = run.beats.filter(({ text }) => text !== null);
-  const lessonEnd = lessonSteps.at(-1)?.frame ?? -1;
+  const keepsEvents = isUserLessonId(run.scenarioId ?? '');
+  const lessonEnd = keepsEvents ? -1 : (lessonSteps.at(-1)?.frame ?? -1);
 
   // A later marker replaces an earlier one at the same frame.
   for (const { frame, name, text } of run.beats) {
@@ -95,8 +97,17 @@ export function markersOf(
   for (const frame of reassignments) {
     add(frame, { kind: 'event', name: t().reassignmentEvent, rank: 1 });
   }
+  let previous = -1;
   for (const { frame, name } of lessonSteps) {
-    add(frame, { kind: 'step', name: asLabel(name), rank: 1 + IMPORTANCE.loss });
+    // A step that is named after one of its events takes the place of that event's marker.
+    const events = [...byFrame.values()].filter(
+      (one) => one.kind === 'event' && one.frame > previous && one.frame <= frame,
+    );
+    const same = events.findLast((one) => one.name === name);
+    if (same !== undefined) byFrame.delete(same.frame);
+    const rank = keepsEvents ? 1 : 1 + IMPORTANCE.loss;
+    add(frame, { kind: 'step', name: asLabel(name), tone: same?.tone ?? 'accent', rank });
+    previous = frame;
   }
   for (const { askedAt } of run.questions) {
     add(askedAt, { kind: 'step', ...byFrame.get(askedAt), hasQuestion: true, rank: 0 });

@@ -26,7 +26,6 @@ export const editor = messages('editor', {
   firstStepHint:
     'A step is a moment where the lesson pauses and shows a caption. Move the playhead to such a moment, and mark it.',
   noCommandsHint: 'Nothing happens in this lesson yet. Add a command under “Commands”.',
-  defaultStepName: (time: Value) => `At ${time}`,
   unnamedStep: 'Without a caption',
   predictionTag: 'Prediction',
   problemTag: 'Problem',
@@ -42,6 +41,9 @@ export const editor = messages('editor', {
   feedbackLabel: (choice: Value) => `What “${choice}” wrongly assumes (optional)`,
   feedbackPlaceholder: 'assumes that…',
   removeChoice: (choice: Value) => `Remove the choice “${choice}”`,
+  addChoice: 'Add a choice',
+  newChoiceLabel: 'New choice',
+  noMoreChoices: 'The model has no other answer to offer for this question.',
   removePrediction: 'Remove prediction',
   leaderTopic: 'The leader',
   leaderQuestion: 'Which broker will be the leader?',
@@ -99,8 +101,6 @@ export const editor = messages('editor', {
 
   titleLabel: 'Title',
   summaryLabel: 'Summary for the library',
-  takeawayLabel: 'Takeaway',
-  removeConclusion: 'Remove the takeaway and the challenge',
   internalsLabel: 'Internals to show on the stage',
   metadataLog: 'Metadata log',
   partitionEpoch: 'Partition epoch',

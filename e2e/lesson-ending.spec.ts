@@ -1,0 +1,77 @@
+import { violationsInBothThemes } from './axe';
+import { savedFile } from './saved-file';
+import { sharedLink } from './shared-link';
+import { expect, SimulatorPage, test } from './simulator-page';
+
+async function crash({ page, stage }: SimulatorPage, broker: number): Promise<void> {
+  await stage
+    .getByRole('button', { name: new RegExp(`^Broker ${broker}`) })
+    .first()
+    .press('Enter');
+  await page.getByRole('menuitem', { name: `Crash broker ${broker}` }).click();
+}
+
+test('live play in a cluster becomes a lesson whose challenge a learner solves', async ({
+  simulator,
+  page,
+  browser,
+}) => {
+  test.setTimeout(240_000);
+  const editor = page.getByTestId('editor');
+  const button = (name: string) => editor.getByRole('button', { name, exact: true });
+  await simulator.open('#/sandbox/cluster');
+  await expect.poll(() => simulator.frame()).toBeGreaterThan(8);
+  await crash(simulator, 1);
+  await expect(simulator.caption).toContainText('is fenced', { timeout: 90_000 });
+  await simulator.more('Turn into a lesson');
+  await expect(page.getByTestId('timeline-area')).toContainText('Crash');
+  await editor.getByRole('button', { name: /Election/ }).click();
+  await expect(editor.getByLabel('Caption')).toHaveValue(/^Broker 1 is fenced/);
+
+  await button('Add a prediction').click();
+  await button('Add').click();
+  await button('Add a choice').click();
+  await expect(editor.getByLabel('New choice')).toBeFocused();
+  await button('Add').click();
+  await expect(editor.getByTestId('editor-question').getByRole('listitem')).toHaveCount(4);
+
+  await button('Ending').click();
+  await editor.getByLabel('Takeaway').fill('Leadership moves once the broker is fenced.');
+  await button('Make this state the goal').click();
+  await expect(editor.getByTestId('editor-goal')).toContainText('is the leader', {
+    timeout: 60_000,
+  });
+  await expect(editor.getByLabel('Solution')).toHaveValue('Crash broker 1.');
+  expect(await violationsInBothThemes(page)).toEqual([]);
+  await button('Details').click();
+  const file = await savedFile(page, () => button('Download as a file').click());
+  expect(JSON.parse(file)).toMatchObject({ conclusion: { challenge: { from: 'start' } } });
+  const link = await sharedLink(page);
+
+  const learner = new SimulatorPage(await browser.newPage());
+  const choose = (name: string) => learner.caption.getByRole('button', { name }).click();
+  const conclusion = learner.page.getByTestId('conclusion');
+  await learner.page.goto(link);
+  await learner.idle();
+  await learner.press('End');
+  await choose('Next');
+  await choose('Try the challenge');
+  await expect(learner.page.getByTestId('checklist')).toContainText('is the leader');
+  await choose('Back');
+  await expect(conclusion).toContainText('Leadership moves');
+  await choose('Try the challenge');
+  await expect(conclusion).toContainText('Challenge:');
+  await crash(learner, 2);
+  await expect(conclusion).toContainText('because', { timeout: 90_000 });
+  await choose('Show a hint');
+  await choose('Show the solution');
+  await expect(learner.page.getByTestId('hint')).toContainText(/start broker 2/i);
+  await expect(conclusion).toBeInViewport({ ratio: 1 });
+  await choose('Try again');
+  await learner.idle();
+  await crash(learner, 1);
+  await expect(conclusion).toContainText('Solved', { timeout: 60_000 });
+  await choose('Finish');
+  await expect(learner.page.getByTestId('library')).toBeVisible();
+  await learner.page.close();
+});

@@ -1,0 +1,75 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { labelOf } from '../../../lessons/grading';
+  import { sameValue } from '../../../lessons/probe';
+  import type { ProbeValue, Question } from '../../../lessons/scenario';
+  import { getRunContext } from '../../run/context';
+  import { common } from '../../ui/messages/common';
+  import type { LessonEditor } from './editor.svelte';
+  import { editor as t } from './messages/editor';
+
+  /** Lets the author choose one more answer that a question could have. */
+  interface Props {
+    readonly editor: LessonEditor;
+    readonly step: number;
+    readonly question: Question;
+    /** Gets no answer if the author cancels. */
+    readonly onclose: (answer?: ProbeValue) => void;
+  }
+  const { editor, step, question, onclose }: Props = $props();
+  const { session } = getRunContext();
+  const OFFERED_MAX = 30;
+  let answers = $state.raw<readonly ProbeValue[] | null>(null);
+  const offered = $derived(
+    answers?.filter((one) => !question.choices.some(({ answer }) => sameValue(answer, one))),
+  );
+  let chosen = $state(0);
+
+  onMount(() => {
+    void session.attempt(async () => {
+      const asked = { id: await editor.savedId(), step, about: question.about, most: OFFERED_MAX };
+      ({ answers } = await session.request({ type: 'lessonAnswers', ...asked }));
+    });
+  });
+
+  function focus(select: HTMLElement): void {
+    select.focus();
+  }
+</script>
+
+<div class="actions">
+  {#if offered?.length === 0}
+    <p class="hint" role="alert">{t().noMoreChoices}</p>
+  {:else if offered !== undefined}
+    <label class="input">
+      {t().newChoiceLabel}
+      <select bind:value={chosen} {@attach focus}>
+        {#each offered as answer, index (index)}<option value={index}>
+            {labelOf(question.about, answer)}
+          </option>{/each}
+      </select>
+    </label>
+    <button
+      type="button"
+      onclick={() => {
+        onclose(offered[chosen]);
+      }}
+    >
+      {t().add}
+    </button>
+  {/if}
+  <button
+    type="button"
+    onclick={() => {
+      onclose();
+    }}
+  >
+    {common().cancel}
+  </button>
+</div>
+
+<style>
+  label {
+    flex: 1;
+  }
+</style>

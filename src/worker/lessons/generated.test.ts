@@ -1,0 +1,148 @@
+import { expect, test } from 'vitest';
+import type { Command } from '../../core/command';
+import { defined } from '../../core/testing/defined';
+import { finish } from '../../engine/finish';
+import { IMPORTANCE } from '../../engine/importance';
+import type { TrackHandle } from '../../engine/track-handle';
+import { writeLesson } from '../../files/lesson-format';
+import { readAs } from '../../files/read-file';
+import { firstSentence } from '../../i18n/words';
+import { lessonStepsOf, stepOfLabel } from '../../lessons/check';
+import { withChallenge, withRestOfRun } from '../../lessons/ending';
+import { holdsAfter } from '../../lessons/goal';
+import { PROPOSED_STEPS_MAX } from '../../lessons/lesson-limits';
+import type { Scenario } from '../../lessons/scenario';
+import { commandSentence, modelOf } from '../../models';
+import { chance } from '../../models/kafka/chance';
+import { openTrack } from '../../models/load';
+import { commandsWith, messOf } from '../debrief/testing/mess';
+import { captionOf } from '../frames/frame-answer';
+import { afterActions } from '../scenarios/attempt';
+import { conclusionOf } from '../scenarios/conclusion';
+import { verdictOf } from '../scenarios/verdict';
+import { lessonFromRun } from './from-run';
+import { proposingChallenge } from './propose-challenge';
+import { withProposedSteps } from './propose-steps';
+import { replayLesson } from './replay-lesson';
+import { reviewOf } from './review';
+
+/** Even seeds are played live, and every third has several partitions. */
+async function kafkaRun(seed: number): Promise<TrackHandle> {
+  const { config, faults } = messOf(seed);
+  const track = await openTrack('kafka', config);
+  for (const command of commandsWith(faults, 60_000)) {
+    const isLive = command.type === 'advanceClock' && seed % 2 === 0;
+    track.perform(isLive ? { ...command, live: true } : command);
+  }
+  return track;
+}
+
+const MINI_COMMANDS: readonly Command[] = [
+  { type: 'produce', acks: '1', values: ['a'] },
+  { type: 'fetchFollowers' },
+  { type: 'refreshIsr' },
+  { type: 'removeFromIsr', broker: 2 },
+  { type: 'promote', broker: 2 },
+  { type: 'rejoin', broker: 1 },
+  { type: 'advanceClock', ms: 11_000 },
+  { type: 'advanceClock', ms: 5_000, live: true },
+];
+
+async function miniKafkaRun(seed: number): Promise<TrackHandle> {
+  const track = await openTrack('minikafka', modelOf('minikafka').defaultConfig);
+  for (let draw = 0; draw < 10; draw += 1)
+    track.perform(defined(MINI_COMMANDS[Math.floor(chance(seed, draw) * MINI_COMMANDS.length)]));
+  return track;
+}
+
+function eventsOf({ rows }: TrackHandle, least: number): readonly string[] {
+  return rows.importances.flatMap((importance, at) =>
+    importance >= least ? `${rows.nowMs[at]} ${rows.kinds[at]}` : [],
+  );
+}
+
+async function expectSteps(lesson: Scenario, played: TrackHandle, run: TrackHandle) {
+  const steps = lessonStepsOf(lesson).slice(1);
+  expect(steps.length).toBeLessThanOrEqual(PROPOSED_STEPS_MAX);
+  expect(steps.at(-1)?.step).toBe(lesson.steps.length);
+  expect(eventsOf(played, IMPORTANCE.fault)).toEqual(eventsOf(run, IMPORTANCE.fault));
+  const restored = await replayLesson(withRestOfRun(lesson));
+  expect(eventsOf(restored, IMPORTANCE.request)).toEqual(eventsOf(run, IMPORTANCE.request));
+  for (const { step, beat } of steps) {
+    const frames = played.frames({
+      from: played.lastFrameOf(step - 1) + 1,
+      to: played.lastFrameOf(step) + 1,
+    });
+    const nowMs = defined(frames.at(-1)).after.view.nowMs;
+    const recent = frames.filter(
+      ({ index, after }) =>
+        after.view.nowMs >= nowMs - 1_000 && played.rows.importances[index] !== IMPORTANCE.idle,
+    );
+    if (recent.length === 0) continue;
+    expect(recent.map((frame) => firstSentence(captionOf(played, frame)))).toContain(
+      firstSentence(beat.text),
+    );
+  }
+}
+
+/** Plays the challenge from the lesson's file, as a learner who follows its hint. */
+function expectSolvable(written: Scenario, played: TrackHandle, goalFrame: number): void {
+  const lesson = readAs('lesson', { text: writeLesson(written), name: null });
+  const { from, goal, solution, hint } = defined(lesson.conclusion?.challenge);
+  const review = reviewOf(lesson, played);
+  expect(review.problems).toEqual([]);
+  expect(review.goal.join()).toMatch(/leader|high watermark/);
+  expect(review.goal.join()).not.toContain('describes');
+  let attempt = played.upTo(defined(stepOfLabel(lesson)(defined(from))));
+  expect(holdsAfter(defined(goal[0]), played.frame(goalFrame))).toBe(true);
+  expect(holdsAfter(defined(goal[0]), played.frame(attempt.frameCount - 1))).toBe(false);
+  for (const [index, move] of defined(solution).entries()) {
+    expect(hint).toContain(commandSentence(move));
+    expect(verdictOf(lesson, attempt)?.move).toBe(index === 0 ? 'neutral' : 'right');
+    attempt = afterActions(lesson, attempt, move);
+  }
+  expect(conclusionOf(lesson, attempt)?.solvedAt).toEqual(expect.any(Number));
+}
+
+async function expectLessons(runOf: typeof kafkaRun, seeds: readonly number[]): Promise<void> {
+  const isGoal: boolean[] = [];
+  for (const seed of seeds) {
+    const run = await runOf(seed);
+    const lesson = await withProposedSteps(lessonFromRun(`Seed ${seed}`, run, null), run);
+    const played = await replayLesson(lesson);
+    await expectSteps(lesson, played, run);
+    for (const { step, beat } of lessonStepsOf(lesson)) {
+      const frame = played.lastFrameOf(step);
+      const proposed = finish(proposingChallenge(lesson, played, { frame, from: null }));
+      if ('challenge' in proposed)
+        expectSolvable(withChallenge(lesson, proposed.challenge), played, frame);
+      if (/^(Election|ISR|No leader)/.test(beat.name ?? '')) isGoal.push('challenge' in proposed);
+    }
+  }
+  // A state that passes by itself is rightly rejected, but most changes of a leader or an ISR last.
+  expect(isGoal.filter(Boolean).length / isGoal.length).toBeGreaterThan(0.7);
+}
+
+const SEEDS = Array.from({ length: 12 }, (_, index) => index + 1);
+
+test.each([
+  ['Kafka', kafkaRun, [3]],
+  ['MiniKafka', miniKafkaRun, [1, 2, 3]],
+] as const)(
+  'generated %s runs become lessons with solvable challenges',
+  async (_, runOf, seeds) => {
+    await expectLessons(runOf, seeds);
+  },
+  60_000,
+);
+
+test.each([
+  ['Kafka', kafkaRun],
+  ['MiniKafka', miniKafkaRun],
+] as const)(
+  'many generated %s runs become lessons with solvable challenges @full',
+  async (_, runOf) => {
+    await expectLessons(runOf, SEEDS);
+  },
+  600_000,
+);

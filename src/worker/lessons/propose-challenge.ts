@@ -1,0 +1,125 @@
+/**
+ * Makes a state of a lesson the goal of its challenge.
+ *
+ * A learner's clock runs by itself after each move, so the lesson's own run proves nothing. Going back from the state, each
+ * step is tried as the start, and the lesson's commands since then are replayed as a learner's moves. The first start wins
+ * from which they reach the goal and waiting alone does not. Moves that the goal does not need are then left out.
+ */
+import { isLive, type Command } from '../../core/command';
+import type { Ms, StepNumber } from '../../core/ids';
+import { forkAt } from '../../engine/fork';
+import type { TrackHandle } from '../../engine/track-handle';
+import { paragraph } from '../../i18n/words';
+import { lessonStepsOf } from '../../lessons/check';
+import { isWait } from '../../lessons/edit';
+import { withChallenge } from '../../lessons/ending';
+import { goalsBetween } from '../../lessons/goals-between';
+import { LESSON_TEXT_MAX, SOLUTION_MOVES_MAX } from '../../lessons/lesson-limits';
+import type { Challenge, Scenario } from '../../lessons/scenario';
+import { commandSentence, offeredTypes } from '../../models';
+import { ownLessons as t } from '../messages/own-lessons';
+import type { GoalChoice, ProposedChallenge } from '../protocol/lessons';
+import { SETTLE_MS } from '../scenarios/attempt';
+import { afterWaiting, solves } from '../scenarios/solution';
+
+/** A longer list is not searched for a solution, since shortening it takes a replay for each move. */
+const SEARCHED_MOVES_MAX = 3 * SOLUTION_MOVES_MAX;
+
+/** With the default settings, a broker is fenced within this time, or restarts and rejoins the ISR. */
+const USUAL_WAIT_MS = 15_000;
+
+/** The calls that MiniKafka makes by itself in live play. In a challenge, the learner makes them. */
+const LIVE_CALLS: readonly Command[] = [
+  { type: 'produce', acks: 'all', values: ['x'] },
+  { type: 'fetchFollowers' },
+  { type: 'refreshIsr' },
+];
+
+/** Yields its share done. `whole` is the lesson's run. */
+export function* proposingChallenge(
+  lesson: Scenario,
+  whole: TrackHandle,
+  { frame, from }: GoalChoice,
+): Generator<number, ProposedChallenge> {
+  // Nothing can stop in the middle of a command or of one message's effects.
+  const fork = forkAt(whole, frame);
+  const track = fork.track.upTo(fork.step);
+  const end = track.frame(track.frameCount - 1);
+  const starts = lessonStepsOf(lesson)
+    .filter(({ step, beat }) => step < fork.step && (from ?? beat.label) === beat.label)
+    .reverse();
+  let reason = starts.length === 0 ? t().goalBeforeStart : t().goalAlreadyMet;
+  for (const [index, { step, beat }] of starts.entries()) {
+    const share = index / starts.length;
+    const moves = movesAfter(track, step);
+    if (moves.length > SEARCHED_MOVES_MAX)
+      return { reason: t().goalOutOfReach(SOLUTION_MOVES_MAX) };
+    if (moves.length === 0) continue;
+    const start = track.upTo(step);
+    let waited: TrackHandle | undefined;
+    for (const expect of goalsBetween(track.frame(track.lastFrameOf(step)), end)) {
+      for (const waitMs of waitsFor(track)) {
+        yield share;
+        const challenge: Challenge = {
+          task: t().task,
+          hint: '',
+          success: t().success,
+          from: beat.label,
+          waitMs,
+          goal: [{ of: 'state', expect }],
+        };
+        const tried = withChallenge(lesson, challenge);
+        waited ??= afterWaiting(start);
+        if (solves(tried, waited)) break;
+        reason = t().goalOutOfReach(SOLUTION_MOVES_MAX);
+        const solution = yield* shortening(moves, (some) => solves(tried, start, some), share);
+        if (solution === null || solution.length > SOLUTION_MOVES_MAX) continue;
+        const hint = paragraph(solution.map(commandSentence)).slice(0, LESSON_TEXT_MAX);
+        return { challenge: { ...challenge, hint, solution } };
+      }
+    }
+  }
+  return { reason };
+}
+
+function movesAfter(
+  { commands, modelId, rows }: TrackHandle,
+  step: StepNumber,
+): readonly Command[] {
+  const offered = offeredTypes(modelId);
+  return commands
+    .slice(step)
+    .filter(
+      (command) =>
+        offered.includes(command.type) && !(rows.capabilities.network && isWait(command)),
+    )
+    .flatMap((command) => (isLive(command) ? LIVE_CALLS : command));
+}
+
+/**
+ * How long the clock may run after a move, the best first. A cluster whose producer keeps sending never settles, so the
+ * learner watches all of that time. A state that does not last needs just the time that it took in the lesson.
+ */
+function waitsFor(track: TrackHandle): readonly Ms[] {
+  const { nowMs, capabilities } = track.rows;
+  if (!capabilities.network) return [0];
+  const lastMove = track.commands.findLastIndex((command) => !isWait(command)) + 1;
+  const tookMs = track.end.view.nowMs - (nowMs[track.lastFrameOf(lastMove)] ?? 0);
+  const exactMs = Math.min(SETTLE_MS, Math.ceil(tookMs / 1_000) * 1_000);
+  return [...new Set([Math.max(USUAL_WAIT_MS, exactMs), exactMs, SETTLE_MS])];
+}
+
+/** Leaves out each move that is not needed. Null if the moves do not work at all. */
+function* shortening(
+  moves: readonly Command[],
+  works: (moves: readonly Command[]) => boolean,
+  share: number,
+): Generator<number, readonly Command[] | null> {
+  if (!works(moves)) return null;
+  for (let index = moves.length - 1; index >= 0; index -= 1) {
+    yield share;
+    const shorter = yield* shortening(moves.toSpliced(index, 1), works, share);
+    if (shorter !== null) return shorter;
+  }
+  return moves;
+}

@@ -1,0 +1,41 @@
+/** Replays the solution that a challenge comes with, as a learner would give it. */
+import type { Command } from '../../core/command';
+import type { TrackHandle } from '../../engine/track-handle';
+import type { Scenario } from '../../lessons/scenario';
+import { afterActions, SETTLE_MS, settle } from './attempt';
+import { progressOf, startStepOf } from './conclusion';
+
+/** Whether the challenge is solved after some more moves. */
+export function solves(
+  lesson: Scenario,
+  before: TrackHandle,
+  moves: readonly Command[] = [],
+): boolean {
+  const track = moves.length === 0 ? before : afterActions(lesson, before, ...moves);
+  return (progressOf(lesson, track)?.solvedAt ?? null) !== null;
+}
+
+/** The attempt of a learner who makes no move. Its clock stops at the start, and once the cluster has settled. */
+export function afterWaiting(start: TrackHandle): TrackHandle {
+  const track = start.upTo(start.commands.length);
+  track.perform({ type: 'advanceClock', ms: 0 });
+  if (track.rows.capabilities.network) track.perform(settle(SETTLE_MS));
+  return track;
+}
+
+/** The editor asks with every key that is typed, and texts do not change the answer. */
+const checked = new WeakMap<TrackHandle, { key: string; isWrong: boolean }>();
+
+/** `track` is the lesson's own run. */
+export function hasWrongSolution(lesson: Scenario, track: TrackHandle): boolean {
+  const { solution, goal, avoid, waitMs } = lesson.conclusion?.challenge ?? {};
+  const step = startStepOf(lesson);
+  if (solution === undefined || step === undefined) return false;
+  const key = JSON.stringify([step, solution, goal, avoid, waitMs]);
+  const known = checked.get(track);
+  if (known?.key === key) return known.isWrong;
+  const start = track.upTo(step);
+  const isWrong = solves(lesson, afterWaiting(start)) || !solves(lesson, start, solution);
+  checked.set(track, { key, isWrong });
+  return isWrong;
+}
