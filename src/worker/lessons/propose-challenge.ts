@@ -109,14 +109,14 @@ function waitsFor(track: TrackHandle): readonly Ms[] {
   return [...new Set([Math.max(USUAL_WAIT_MS, exactMs), exactMs, SETTLE_MS])];
 }
 
-/** Leaves out each move that is not needed. Null if the moves do not work at all. */
+/** Leaves out each move that is not needed, the earliest first. Null if the moves do not work at all. */
 function* shortening(
   moves: readonly Command[],
   works: (moves: readonly Command[]) => boolean,
   share: number,
 ): Generator<number, readonly Command[] | null> {
   if (!works(moves)) return null;
-  for (let index = moves.length - 1; index >= 0; index -= 1) {
+  for (const index of moves.keys()) {
     yield share;
     const shorter = yield* shortening(moves.toSpliced(index, 1), works, share);
     if (shorter !== null) return shorter;
