@@ -19,6 +19,8 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
   test.setTimeout(240_000);
   const editor = page.getByTestId('editor');
   const button = (name: string) => editor.getByRole('button', { name, exact: true });
+  // In a lower window, a field that is half under the sticky footer counts as a target that is too small.
+  await page.setViewportSize({ width: 1366, height: 768 });
   await simulator.open('#/sandbox/cluster');
   await expect.poll(() => simulator.frame()).toBeGreaterThan(8);
   await crash(simulator, 1);
@@ -74,4 +76,47 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
   await choose('Finish');
   await expect(learner.page.getByTestId('library')).toBeVisible();
   await learner.page.close();
+});
+
+test('a MiniKafka lesson ends on its takeaway, and then gets a challenge', async ({
+  simulator,
+  page,
+}) => {
+  test.setTimeout(240_000);
+  const editor = page.getByTestId('editor');
+  const button = (name: string) => editor.getByRole('button', { name, exact: true });
+  const choice = (name: string) => simulator.caption.getByRole('button', { name });
+  await simulator.open('#/library');
+  const lesson = {
+    modelId: 'minikafka',
+    start: { label: 'start', text: 'The logs are empty.' },
+    steps: [
+      {
+        command: { type: 'produce', acks: '1', values: ['a'] },
+        beat: { label: 'write', text: 'A write.' },
+      },
+      { command: { type: 'fetchFollowers' }, beat: { label: 'fetch', text: 'A fetch.' } },
+    ],
+  };
+  const buffer = Buffer.from(JSON.stringify(lesson));
+  await page
+    .locator('input[type=file]')
+    .first()
+    .setInputFiles({ name: 'pull.lesson.json', mimeType: 'application/json', buffer });
+  await expect(simulator.captionText).toContainText('The logs are empty.');
+  await simulator.more('Edit lesson');
+  await button('Ending').click();
+  await editor.getByLabel('Takeaway').fill('Followers pull.');
+  await button('Make this state the goal').click();
+  await expect(editor.getByRole('alert')).toContainText('Move the playhead');
+  await editor.getByLabel('State to reach').selectOption({ index: 3 });
+  await expect(simulator.captionText).toContainText('A fetch.');
+  await choice('Next').click();
+  await expect(page.getByTestId('conclusion')).toContainText('Followers pull.');
+  await expect(choice('Finish')).toBeVisible();
+  await button('Make this state the goal').click();
+  await choice('Try the challenge').click();
+  await expect(page.getByTestId('checklist')).toContainText('The high watermark is 1');
+  await page.getByRole('button', { name: /^Fetch round/ }).click();
+  await expect(page.getByTestId('conclusion')).toContainText('Solved');
 });

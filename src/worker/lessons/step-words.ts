@@ -38,6 +38,7 @@ function nameOf(track: TrackHandle, { index, step, event }: Frame): string | nul
   if (event.type === 'RecordFailed') return t().sendFailedName;
   if (event.type === 'PollFailed') return t().pollFailedName;
   const mark = track.rows.marks[index] ?? 'clock';
+  if (mark === 'rejected') return t().rejectedName;
   const common: Partial<Record<Mark, string>> = {
     acknowledged: t().acknowledgedName,
     configured: t().configuredName,

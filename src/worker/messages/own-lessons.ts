@@ -17,6 +17,7 @@ export const ownLessons = messages('own-lessons', {
   sendFailedName: 'Send fails',
   pollFailedName: 'Poll fails',
   configuredName: 'Configuration change',
+  rejectedName: 'Rejection',
   unknownName: 'Outcome unknown',
   findingSolution: 'Checking that the challenge can be solved…',
   task: 'Bring the cluster into this state.',

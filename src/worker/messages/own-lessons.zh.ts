@@ -17,6 +17,7 @@ export const ownLessons: Translation<typeof english> = {
   sendFailedName: '发送失败',
   pollFailedName: '拉取失败',
   configuredName: '配置变更',
+  rejectedName: '被拒绝',
   unknownName: '结果未知',
   findingSolution: '正在检查挑战是否可解…',
   task: '让集群达到以下状态。',
