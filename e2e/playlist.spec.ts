@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { violations, violationsInBothThemes } from './axe';
 import { goBack } from './history';
 import { expect, SimulatorPage, test } from './simulator-page';
-import { currentStep, openPresenterWindow, audienceCaption } from './presentation';
+import { askWhatIf, currentStep, openPresenterWindow, audienceCaption } from './presentation';
 
 const APPEND = 'The leader appends “one”';
 const SHRINK = 'Broker 2 leaves the ISR';
@@ -47,6 +47,7 @@ test('the audience view and the presenter window follow a playlist across scenar
   const number = presenter.page.getByTestId('beat-number');
   const list = presenter.page.getByTestId('playlist');
   await expect(number).toHaveText(/^step 1 of 5$/i);
+  await presenter.page.getByRole('button', { name: 'Menu' }).click();
   await expect(list.getByRole('button')).toHaveCount(5);
   // The question before the shrink is asked on the way to it.
   await presenter.page.keyboard.press('PageDown');
@@ -59,7 +60,7 @@ test('the audience view and the presenter window follow a playlist across scenar
   await page.keyboard.press('PageDown');
   await expect(currentStep(page)).toHaveText(REJECT);
   // Two quick presses lead into the next scenario and on to the question before its second step.
-  await expect(presenter.page.getByText('The next step starts another scenario.')).toBeVisible();
+  await expect(presenter.page.getByTestId('next-picture')).toContainText('Broker 3');
   await page.keyboard.press('PageDown');
   await page.keyboard.press('PageDown');
   await expect(page.getByTestId('room-question')).toContainText('min.insync.replicas is 2');
@@ -67,9 +68,11 @@ test('the audience view and the presenter window follow a playlist across scenar
   await presenter.page.keyboard.press('PageDown');
   await expect(currentStep(page)).toHaveText(WAITING);
   await expect(list.locator('[aria-current="step"]')).toContainText(WAITING);
-  // A fault is a branch; Back leads to the item, and further back into the scenario before.
-  await presenter.page.getByRole('button', { name: 'Crash leader 1' }).click();
+  // Back leads from a what-if to the item, and further back into the scenario before.
+  await askWhatIf(presenter.page, 1, 'crashes');
+  await presenter.page.keyboard.press('PageDown');
   await expect(audienceCaption(page)).toContainText('Broker 1 crashes.');
+  await page.keyboard.press('PageUp');
   await page.keyboard.press('PageUp');
   for (const shown of [audienceCaption(page), presenter.page.getByTestId('now-sentence')]) {
     await expect(shown).toContainText('has not fetched “b”');
@@ -82,6 +85,7 @@ test('the audience view and the presenter window follow a playlist across scenar
   await expect(currentStep(page)).toHaveText(REJECT);
   await expect(number).toHaveText(/^step 3 of 5$/i);
   await presenter.idle();
+  await presenter.page.getByRole('button', { name: 'Menu' }).click();
   await list.getByRole('button', { name: COMMITTED }).click();
   await expect(currentStep(page)).toHaveText(COMMITTED);
   await page.keyboard.press('Escape');
@@ -96,6 +100,7 @@ test('the audience view and the presenter window follow a playlist across scenar
     const again = await openPresenterWindow(simulator);
     await expect(again.page.getByTestId('beat-number')).toHaveText(/^step 1 of 4$/i);
     await again.idle();
+    await again.page.getByRole('button', { name: 'Menu' }).click();
     await again.page.getByTestId('playlist').getByRole('button', { name: REJECT }).click();
     await expect(currentStep(page)).toHaveText(REJECT);
     const card = again.page.getByRole('region', { name: 'Question' });

@@ -82,7 +82,7 @@ test('a presentation works on small screens', async ({ simulator, page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await present(simulator, '#/minikafka/shrink-recover-fence/append');
     const buttons = page.getByRole('toolbar', { name: 'Presenting' }).getByRole('button');
-    expect(await buttons.count()).toBe(7);
+    expect(await buttons.count()).toBe(8);
     for (const button of await buttons.all()) {
       const box = await button.boundingBox();
       expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(44);

@@ -1,6 +1,7 @@
 import { violationsInBothThemes } from './axe';
 import { expect, test } from './simulator-page';
 import {
+  askWhatIf,
   currentStep,
   preventFirefoxFullscreen,
   present,
@@ -22,7 +23,9 @@ test('the next step is played in both windows', async ({ simulator }) => {
   // The stage has no messages in flight at either step, so they can only appear on the way.
   const flights = [page, presenter.page].map((shown) =>
     shown.waitForFunction(() =>
-      document.querySelector('[data-in-flight]')?.textContent.includes('Fetch'),
+      document
+        .querySelector('[data-testid="stage"] [data-in-flight]')
+        ?.textContent.includes('Fetch'),
     ),
   );
   await presenter.page.keyboard.press('PageDown');
@@ -37,19 +40,20 @@ test('either window drives both, and one goes on without the other', async ({ si
   const presenter = await openPresenterWindow(simulator);
   const number = presenter.page.getByTestId('beat-number');
   await expect(number).toHaveText('Step 2 of 7');
-  await expect(presenter.page.getByText('not shown yet')).toBeVisible();
+  await expect(presenter.page.getByText('The next press asks it')).toBeVisible();
   await expect(presenter.page.getByText('✓ correct')).toBeVisible();
   await presenter.page.keyboard.press('PageDown');
   await expect(page.getByTestId('room-question')).toBeVisible();
   await expect(presenter.page.getByText('on screen now')).toBeVisible();
   await page.keyboard.press('PageDown');
   await expect(number).toHaveText('Step 3 of 7');
+  await presenter.page.getByRole('button', { name: 'Menu' }).click();
   await presenter.page.getByRole('button', { name: 'Black' }).click();
   await expect(page.getByRole('button', { name: 'Screen is blacked out' })).toBeVisible();
   await presenter.page.getByRole('button', { name: 'Black' }).click();
-  // A fault starts a branch in both windows, and Back returns to the step.
-  await presenter.page.getByRole('button', { name: 'Promote broker 2' }).click();
-  await expect(currentStep(page)).toHaveText('Promote');
+  // A what-if shows in both windows, and Back returns to the step.
+  await askWhatIf(presenter.page, 2, 'recovers');
+  await expect(audienceCaption(page)).toContainText('What if broker 2 recovers?');
   await presenter.page.keyboard.press('PageUp');
   await expect(currentStep(page)).toHaveText('Broker 2 leaves the ISR');
   await expect(number).toHaveText('Step 3 of 7');
@@ -92,7 +96,7 @@ test('a presentation has its own keys', async ({ simulator, page }) => {
   await test.step('shortcuts of the main layout open nothing during a presentation', async () => {
     await present(simulator, '#/kafka/slow-follower/25');
     const { hash } = new URL(page.url());
-    for (const key of ['/', 'v', 'c', 'w', 'r', 'e', 'u']) {
+    for (const key of ['/', 'v', 'c', 'r', 'e', 'u']) {
       await page.keyboard.press(key);
       await simulator.idle();
       expect(new URL(page.url()).hash).toBe(hash);
@@ -199,7 +203,12 @@ test('the presenter window is accessible, and works alone', async ({ simulator, 
   });
 
   await test.step('a step with longer notes gets more of the time', async () => {
-    const times = await presenter.page.locator('[aria-label="Steps"] small').allTextContents();
+    await presenter.page.getByRole('button', { name: 'Menu' }).click();
+    const cells = presenter.page.getByTestId('playlist').locator('span:last-child');
+    await expect(cells).toHaveCount(7);
+    const times = await cells.allTextContents();
+    await presenter.page.keyboard.press('Escape');
+    await expect(cells).toHaveCount(0);
     const seconds = times.map((text) => Number(text.slice(0, 2)) * 60 + Number(text.slice(3)));
     const lengths = seconds.slice(1).map((begins, at) => begins - (seconds[at] ?? 0));
     // Equal shares would differ by the rounding of a second.
@@ -242,7 +251,8 @@ test('the presenter window is accessible, and works alone', async ({ simulator, 
         .map((part) => part.textContent.trim().slice(0, 40)),
     );
     expect(cut).toEqual([]);
-    await presenter.page.getByRole('button', { name: 'Promote broker 2' }).click();
+    await askWhatIf(presenter.page, 2, 'is promoted');
+    await presenter.page.keyboard.press('PageDown');
     await expect(presenter.page.getByTestId('now-sentence')).toContainText(/[Bb]roker 2.*leader/);
   });
 });

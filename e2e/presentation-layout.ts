@@ -178,25 +178,39 @@ async function walk(
       await rested();
     };
     /** The current step's name, or the current question. */
-    const stopNow = (): { readonly asks: boolean; readonly name: string } => {
+    const stopNow = (): {
+      readonly asks: boolean;
+      readonly isTried: boolean;
+      readonly name: string;
+    } => {
       const question = document.querySelector('[data-testid="room-question"] h1');
       const beat = document.querySelector('[aria-label="Steps"] [aria-current="step"]');
-      return { asks: question !== null, name: (question ?? beat)?.textContent ?? '' };
+      const tried = document.querySelector('[data-testid="try-it"]');
+      const controls = [...(tried?.querySelectorAll('.value, [aria-pressed="true"]') ?? [])];
+      const shown = [question ?? beat ?? document.querySelector('h1'), ...controls];
+      return {
+        asks: question !== null,
+        isTried: tried !== null,
+        name: shown.map((each) => each?.textContent).join(),
+      };
     };
 
     await rested();
     const problems: string[] = [];
     const stops: string[] = [];
     let questions = 0;
+    let tried = 0;
     for (;;) {
-      const { asks, name } = stopNow();
+      const { asks, isTried, name } = stopNow();
       const stop = `${asks ? 'question' : 'beat'} “${name}”`;
       if (stop === stops.at(-1)) break;
       stops.push(stop);
+      if (isTried) tried += 1;
       if (asks) questions += 1;
       problems.push(...problemsAt().map((problem) => `${stop}: ${problem}`));
       await press('PageDown');
     }
-    return { beats: stops.length - questions, questions, problems };
+    // All positions of a Try it are one step.
+    return { beats: stops.length - questions - Math.max(0, tried - 1), questions, problems };
   }, options);
 }

@@ -35,3 +35,11 @@ export async function preventFirefoxFullscreen({
     Element.prototype.requestFullscreen = () => Promise.resolve();
   });
 }
+
+/** Chooses a what-if in either window. */
+export async function askWhatIf(page: Page, broker: number, what: string): Promise<void> {
+  await page.getByRole('button', { name: 'What if…' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('button', { name: new RegExp(`^Broker ${broker}`) }).click();
+  await dialog.getByRole('button', { name: `What if broker ${broker} ${what}?` }).click();
+}

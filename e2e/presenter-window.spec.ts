@@ -22,6 +22,7 @@ test('two presentations in two tabs are independent, each with its own presenter
   await one.press('PageUp');
   await expect(currentStep(simulator.page)).toHaveText('Both replicas are in sync');
   // Broadcasts arrive in order, so once this one has, the other pair has heard all the earlier ones.
+  await two.page.getByRole('button', { name: 'Menu' }).click();
   await two.page.getByRole('button', { name: 'Black' }).click();
   await expect(other.page.getByRole('button', { name: 'Screen is blacked out' })).toBeVisible();
   await two.page.getByRole('button', { name: 'Black' }).click();
@@ -42,7 +43,7 @@ test('a presenter window that stayed open uses the language of the next presenta
   await page.keyboard.press('p');
   await expect(presenter.page.locator('html')).toHaveAttribute('lang', 'zh-CN');
   await expect(presenter.page.getByTestId('now-sentence')).toContainText(/[一-鿿]/);
-  await expect(presenter.page.locator('.right .body p').first()).toContainText(/[一-鿿]/);
+  await expect(presenter.page.getByTestId('next-sentence')).toContainText(/[一-鿿]/);
   // The presenter window follows to the new run, and does not pull the audience view back to the old one.
   const here = (await audienceCaption(page).textContent()) ?? '';
   await expect(presenter.page.getByTestId('now-sentence')).toHaveText(here);
@@ -82,7 +83,7 @@ test('the presenter window names the step and previews the next caption', async 
     await simulator.open('#/kafka/slow-follower/0');
     await expect(presenter.page.getByTestId('beat-number')).toContainText('Step 1 of');
     await presenter.idle();
-    const next = presenter.page.getByRole('region', { name: 'Next' }).locator('.body p').first();
+    const next = presenter.page.getByTestId('next-sentence');
     const asked = page.getByTestId('room-question');
     for (let beat = 2; beat < 6; beat += 1) {
       await presenter.idle();

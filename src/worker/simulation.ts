@@ -6,7 +6,7 @@ import type { ComparisonRunner } from './compare/comparison-runner';
 import { handlers, tryIts, type WorkerContext } from './handlers';
 import type { ActiveRun } from './runs/open-run';
 import type { Failed, Notice, Request, RunSnapshot, WorkerResponse } from './protocol';
-import { failureOf } from './validation/rejection';
+import { failureOf, loaded } from './validation/rejection';
 import { RequestQueue } from './tasks/request-queue';
 import { writeRunFile } from './runs/run-file';
 import { runInfo } from './runs/run-info';
@@ -68,6 +68,8 @@ export class Simulation {
         runs,
         newId: () => options.newId(),
         tryRun: async (...position) => await (await tryIts()).tryRun({ repository }, ...position),
+        whatIfRun: async (...asked) =>
+          await (await loaded(import('./what-if/what-if-run'))).whatIfRun(this.context, ...asked),
       }),
       management: new RunManagement(repository, runs, tabs),
       loadComparisons: () => this.loadComparisons(),

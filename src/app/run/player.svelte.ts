@@ -110,7 +110,7 @@ export class Player {
     this.seek(isReduced ? frame : this.target);
     if (isReduced) return;
     this.destination = frame;
-    void this.whilePlaying(() => this.animate(frame));
+    void this.whilePlaying(() => this.animateToStop(frame));
   };
 
   /** Jumps to the next or previous stop, or else to that end. */
@@ -234,6 +234,10 @@ export class Player {
       if (!this.isCancelled(request)) await this.hold(holdMs);
     }
     return false;
+  }
+
+  protected animateToStop(frame: number): Promise<void> {
+    return this.animate(frame);
   }
 
   /** Plays the transitions up to a frame, `hurry` times as fast as the chosen speed. */

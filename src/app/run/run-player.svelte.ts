@@ -73,7 +73,9 @@ export class RunPlayer extends Player {
     this.replaying = true;
     const stills = isReduced ? REPLAY_STILLS.reducedMotion : REPLAY_STILLS.usual;
     const animates = !isReduced && lastFrame - index < REPLAY_FRAMES;
-    void this.whilePlaying(() => (animates ? this.animateReplay() : this.showReplay(stills)));
+    void this.whilePlaying(() =>
+      animates ? this.animateBriefly(index, lastFrame) : this.showReplay(stills),
+    );
   }
 
   override step(direction: -1 | 1): void {
@@ -171,9 +173,16 @@ export class RunPlayer extends Player {
     await this.livePlayback.play();
   }
 
-  private async animateReplay(): Promise<void> {
+  /** No author has paced the steps of a what-if. */
+  protected override animateToStop(frame: number): Promise<void> {
+    const { run, wanted } = this.session;
+    return run?.whatIf
+      ? this.animateBriefly(Math.floor(wanted) + 1, frame)
+      : super.animateToStop(frame);
+  }
+
+  private async animateBriefly(index: number, lastFrame: number): Promise<void> {
     const { request, session } = this;
-    const { index, lastFrame } = session;
     this.moving = true;
     void session.seek(index - 1 + JUST_STARTED);
     let totalMs = 0;

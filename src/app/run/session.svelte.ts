@@ -31,8 +31,6 @@ export class Session {
   rescued = $state.raw<string | null>(null);
   /** Whether the position follows the tab that writes the run. The windows of a presentation sync it themselves. */
   followsWriter = true;
-  /** A frame past the end of the run, which is shown once the writer has reported it. */
-  awaitedFrame: number | null = null;
   /** True during live play, in which the playhead never rests. */
   isLive = false;
   /**
@@ -416,11 +414,6 @@ export class Session {
       // The writer reports every move of its playhead. Showing the same run anew would interrupt playback.
       if (!this.followsWriter && JSON.stringify(notice.run) === JSON.stringify(this.run)) return;
       await this.shown.show(notice, frame);
-      // Read only now, because the other window can name the frame while the run is being fetched.
-      const { awaitedFrame } = this;
-      if (awaitedFrame === null || awaitedFrame > this.lastFrame) return;
-      this.awaitedFrame = null;
-      await this.seek(awaitedFrame);
     });
   }
 }

@@ -156,7 +156,8 @@
   class:reading={router.content !== null}
   data-idle={idle ? 'true' : undefined}
 >
-  <ProgressHost />
+  {#if !presentation.active || windowKind === 'presenter' || router.content !== null}<ProgressHost
+    />{/if}
   {#if router.content !== null}
     {@const route = router.content}
     <TopBar {router} {presentation} ontour={tour.start} />

@@ -22,6 +22,7 @@ export function keyTable(): readonly (readonly [keys: string, action: string])[]
     ['v', t().exportVideo],
     ['p', t().present],
     ['← → PageUp PageDown, .', t().presentingStep],
+    ['w', t().presentingWhatIf],
     ['b', t().presentingBlack],
     [t().zoomKeys, t().presentingZoom],
     ['l', t().presentingLaser],

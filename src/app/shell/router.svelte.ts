@@ -15,7 +15,8 @@ export class Router {
   /** The hash of the run's current frame, even while a content page is shown. */
   readonly runHash: string | null = $derived.by(() => {
     const { session, player, view } = this.run;
-    if (session.run === null) return null;
+    // During a what-if, the URL stays at the step of the talk.
+    if (session.run === null || session.run.whatIf) return null;
     // Without a frame, a reload opens a live run at its stored playhead.
     return frameHash(session.run, player.isLive ? null : session.index, view.display);
   });

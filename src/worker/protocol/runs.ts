@@ -201,6 +201,12 @@ export interface RunInfo {
   readonly tryIt: TryItInfo | null;
   /** Whether its lesson has one. */
   readonly hasTryIt: boolean;
+  /** Only for the answer to a question from the audience. */
+  readonly whatIf?: {
+    readonly question: string;
+    readonly outcome: string;
+    readonly causes: readonly string[];
+  };
   /** What the scenario is taken from; none for a run with other settings. */
   readonly sources: readonly Source[];
   /** The internals that the scenario is about; none for a run without a scenario. */

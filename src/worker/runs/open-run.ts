@@ -26,7 +26,7 @@ export interface OpenRun {
   isEphemeral: boolean;
   /** Only for a draft, which stays ephemeral: the run whose fault is being dragged. */
   readonly draftOf?: Run;
-  /** Only for a position of a Try it, which stays ephemeral. */
+  /** Only for a position of a Try it or a what-if, which stay ephemeral. */
   readonly narration?: Narration;
 }
 
@@ -34,7 +34,7 @@ export interface OpenRun {
 export interface Narration {
   readonly script: Script;
   /** In the language that is chosen by then. */
-  info(): Pick<RunInfo, 'language' | 'beats' | 'tryIt'>;
+  info(): Pick<RunInfo, 'language' | 'beats' | 'tryIt' | 'whatIf'>;
 }
 
 /** How many of the run's newest commands are undone. */

@@ -1,5 +1,6 @@
 import type { Scenario } from '../../lessons/scenario';
 import { readTryPosition, type TryPosition } from '../../input/try-position';
+import { readWhatIfId, whatIfId, type AskedWhatIf } from '../../input/what-if-id';
 import { isLive, type Command } from '../../core/command';
 import type { FrameIndex, StepNumber } from '../../core/ids';
 import { forkAt } from '../../engine/fork';
@@ -37,6 +38,7 @@ interface Dependencies {
   readonly runs: ActiveRuns;
   readonly newId: () => string;
   readonly tryRun: (lesson: Scenario, position: TryPosition) => Promise<OpenRun>;
+  readonly whatIfRun: (origin: OpenRun, asked: AskedWhatIf) => Promise<OpenRun>;
 }
 
 /** Decides which run a request results in: opening, creating, importing, branching, commands, undo and redo. */
@@ -46,13 +48,15 @@ export class RunLoader {
   private readonly runs: ActiveRuns;
   private readonly newId: () => string;
   private readonly tryRun: Dependencies['tryRun'];
+  private readonly whatIfRun: Dependencies['whatIfRun'];
 
-  constructor({ scenarios, repository, runs, newId, tryRun }: Dependencies) {
+  constructor({ scenarios, repository, runs, newId, tryRun, whatIfRun }: Dependencies) {
     this.scenarios = scenarios;
     this.repository = repository;
     this.runs = runs;
     this.newId = newId;
     this.tryRun = tryRun;
+    this.whatIfRun = whatIfRun;
   }
 
   /** The run that was open last; the first scenario if there is none or it is damaged. Rejects if it is too large or the user cancels. */
@@ -95,6 +99,8 @@ export class RunLoader {
 
   /** A stored run at a frame, or where it was left. One that cannot be used is shown as its scenario. */
   async openRun(runId: string, frame: FrameIndex | null, ignoresSize = false): Promise<ActiveRun> {
+    const asked = readWhatIfId(runId);
+    if (asked !== null) return await this.openWhatIf(asked, frame);
     await this.repository.refresh();
     const frameOf = (track: TrackHandle): FrameIndex | null =>
       frame === null ? null : checkFrame(track, frame, 'frame');
@@ -231,6 +237,28 @@ export class RunLoader {
 
   async openFirst(): Promise<ActiveRun> {
     return await this.openScenario(this.scenarios.firstId, null);
+  }
+
+  /** It keeps the run that it is about open, so that the return to a talk replays nothing. */
+  private async openWhatIf(asked: AskedWhatIf, frame: FrameIndex | null): Promise<ActiveRun> {
+    const { runs } = this;
+    let active = runs.find(whatIfId(asked));
+    if (active === null) {
+      const origin = runs.find(asked.runId) ?? (await this.openRun(asked.runId, null, true));
+      const release = (): void => {
+        runs.release(origin);
+      };
+      runs.retain(origin);
+      try {
+        active = runs.addUnstored(await this.whatIfRun(origin.open, asked), release);
+      } catch (error) {
+        release();
+        throw error;
+      }
+    }
+    const { open } = active;
+    open.playhead = Math.min(frame ?? open.playhead, open.track.frameCount - 1);
+    return active;
   }
 
   private async openOwnRunOf(

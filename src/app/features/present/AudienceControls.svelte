@@ -10,9 +10,8 @@
     /** The buttons go down the caption's right margin, or else take a row. Any part of the stage can hold a label. */
     readonly isColumn: boolean;
     readonly onact: (action: PresentAction) => void;
-    readonly onleave: () => void;
   }
-  const { awake, isColumn, onact, onleave }: Props = $props();
+  const { awake, isColumn, onact }: Props = $props();
   const { dialogs } = getUiContext();
 
   interface Button {
@@ -33,6 +32,12 @@
       title: t().pageDown,
       path: 'M18 15l8 7-8 7',
       action: { do: 'go', direction: 1 },
+    },
+    {
+      name: t().whatIf,
+      title: 'w',
+      path: 'M24 13l-8 11h6l-2 7 8-11h-6z',
+      action: { do: 'whatIf' },
     },
     {
       name: t().zoom,
@@ -62,7 +67,7 @@
       name: t().exitButton,
       title: t().exitShortcut,
       path: 'M16 16l12 12M28 16L16 28',
-      action: onleave,
+      action: { do: 'leave' },
     },
   ]);
 </script>
@@ -93,8 +98,9 @@
   .controls {
     display: flex;
     justify-content: flex-end;
-    /* Seven targets of 44 px fit a phone of 320 px. */
-    gap: clamp(0px, (100vw - 320px) / 8, 4px);
+    flex-wrap: wrap;
+    /* Eight targets of 44 px fit a phone of 360 px. */
+    gap: clamp(0px, (100vw - 360px) / 8, 4px);
     opacity: 0;
     transition: opacity 300ms;
   }
@@ -120,11 +126,11 @@
     z-index: 3;
     right: var(--u);
     bottom: calc(2 * var(--u));
-    gap: var(--u);
+    gap: 0;
     flex-direction: column;
   }
   .column button {
-    --size: max(24px, 26 * var(--u));
+    --size: max(24px, 24.5 * var(--u));
     border-radius: 7px;
   }
   svg {

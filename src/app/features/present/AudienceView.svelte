@@ -15,6 +15,7 @@
   import PresentationKeys from './PresentationKeys.svelte';
   import PresentationScreen from './PresentationScreen.svelte';
   import TextSlide from './TextSlide.svelte';
+  import WhatIfDialog from './WhatIfDialog.svelte';
   import type { WindowProps } from './window-props';
   import { reproducedRuns } from '../../run/reproduced-runs.svelte';
   import { frameHash } from '../../ui/routes/route';
@@ -22,7 +23,7 @@
   import { getUiContext } from '../../ui/context';
   import { common } from '../../ui/messages/common';
 
-  /** The audience view: the stage and its caption, or a slide, above the progress bar. */
+  /** The audience view: the stage above its caption and the progress bar, or a slide. */
   const { mode, onescape }: WindowProps = $props();
   const context = getRunContext();
   const ui = getUiContext();
@@ -43,8 +44,11 @@
   const notes = $derived(presentation.notes ? presentation.spoken : null);
   const words = $derived(notes ?? presentation.sentence);
   const { slide } = $derived(presentation);
+  const showsOnlySlide = $derived(slide !== null && notes === null);
   const answered = $derived(notes === null ? navigation.answered : null);
   const lead = $derived.by(() => {
+    if (presentation.whatIf !== null)
+      return words.startsWith(presentation.whatIf) ? '' : presentation.whatIf;
     if (answered !== null) return answerLine(answered);
     // The audience must not take a run that was made from logs for what happened.
     const origin = reproducedRuns.get(session.run?.runId)?.label();
@@ -78,7 +82,9 @@
   });
 
   function openWindow(): void {
-    const hash = session.run === null ? '' : frameHash(session.run, session.index, view.display);
+    const { run } = session;
+    const hash =
+      run === null || run.whatIf ? location.hash : frameHash(run, session.index, view.display);
     if (!refused && openPresenter(presentation.link.room ?? '', hash)) return;
     if (refused) presentation.notes = !presentation.notes;
     else toast.show(t().popupBlocked);
@@ -88,6 +94,7 @@
   function performKeyAction(action: PresentAction): void {
     if (action.do === 'window') openWindow();
     else if (action.do === 'full') toggleFullscreen();
+    else if (action.do === 'leave') presentation.leave(mode.stop);
     else if (!presentation.act(action)) onescape();
   }
 </script>
@@ -105,7 +112,8 @@
 <main
   class:asleep={!awake}
   class:small={small.current}
-  class:slide={slide !== null && notes === null}
+  class:slide={showsOnlySlide}
+  {@attach presentation.prepareAhead}
   style:--stage-height={`${STAGE_SHARE * 100}%`}
   data-theme={theme.current === 'system' ? 'light' : theme.current}
 >
@@ -120,27 +128,24 @@
     {:else}
       <TextSlide {slide} tag="h1" />
     {/if}
-    <AudienceControls
-      {awake}
-      isColumn={!small.current}
-      onact={performKeyAction}
-      onleave={mode.stop}
-    />
+    <AudienceControls {awake} isColumn={!small.current} onact={performKeyAction} />
   </div>
-  <!-- On a small screen a question may scroll, and it contains nothing else that is focusable. -->
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div
-    class="lower"
-    data-scrolls={small.current ? '' : undefined}
-    role={small.current ? 'group' : undefined}
-    aria-label={small.current ? t().captionAndStepsName : undefined}
-    tabindex={small.current ? 0 : undefined}
-  >
-    {#if navigation.question !== null}
-      <AudienceQuestion question={navigation.question} />
-    {:else}
-      <CaptionBand moment={small.current || slide !== null ? null : session.moment}>
-        {#if slide === null || notes !== null}
+  {#if showsOnlySlide}
+    {#if presentation.whatIf !== null}<p class="what-if">{presentation.whatIf}</p>{/if}
+  {:else}
+    <!-- On a small screen a question may scroll, and it contains nothing else that is focusable. -->
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <div
+      class="lower"
+      data-scrolls={small.current ? '' : undefined}
+      role={small.current ? 'group' : undefined}
+      aria-label={small.current ? t().captionAndStepsName : undefined}
+      tabindex={small.current ? 0 : undefined}
+    >
+      {#if navigation.question !== null}
+        <AudienceQuestion question={navigation.question} />
+      {:else}
+        <CaptionBand moment={small.current || slide !== null ? null : session.moment}>
           <Narration
             text={words}
             letter={answered === null ? null : letterOf(answered.right)}
@@ -148,17 +153,17 @@
             tag={slide === null ? 'h1' : 'p'}
             isQuiet={notes !== null}
           />
-        {/if}
-        {#snippet steps()}<ProgressBar
-            beats={navigation.beats}
-            at={navigation.at}
-            askedFor={navigation.askedFor}
-            most={small.current ? 1 : 9}
-            onjump={presentation.jump}
-          />{/snippet}
-      </CaptionBand>
-    {/if}
-  </div>
+          {#snippet steps()}<ProgressBar
+              beats={navigation.beats}
+              at={navigation.at}
+              askedFor={navigation.askedFor}
+              most={small.current ? 1 : 9}
+              onjump={presentation.jump}
+            />{/snippet}
+        </CaptionBand>
+      {/if}
+    </div>
+  {/if}
   {#if presentation.black}
     <button
       type="button"
@@ -166,6 +171,9 @@
       aria-label={t().endBlackoutButton}
       onclick={() => presentation.act({ do: 'black' })}
     ></button>
+  {/if}
+  {#if presentation.isChoosing && session.moment !== null}
+    <WhatIfDialog {presentation} frame={session.moment.frame} />
   {/if}
 </main>
 
@@ -214,6 +222,14 @@
   }
   main.slide {
     grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+  }
+  .what-if {
+    margin: 0;
+    padding: calc(14 * var(--u)) 8%;
+    background: var(--accent);
+    color: var(--on-accent);
+    font-size: max(var(--least, 0px), 26 * var(--u));
+    font-weight: 700;
   }
   .asleep {
     cursor: none;

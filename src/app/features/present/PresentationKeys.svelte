@@ -7,14 +7,11 @@
   /** The keys of both windows of a presentation, and its end when the window goes. */
   const {
     presentation,
-    keeps = [],
     onact,
     onlaser,
     ontab = () => undefined,
   }: {
     presentation: Presentation;
-    /** Keys of the page that mean nothing in this window, besides those that mean nothing in a presentation. */
-    keeps?: readonly string[];
     onact: (action: PresentAction) => void;
     /** The laser's key is held, or let go. */
     onlaser: (held: boolean) => void;
@@ -24,23 +21,24 @@
 
   /**
    * These shortcuts open dialogs, other pages or the main layout, or run the clock, which would surprise the audience.
-   * Faults are injected from the presenter view instead.
    */
-  const NEVER = ['/', 'v', 'c', 'w', 'r', 'e', 'u'];
+  const NEVER = ['/', 'v', 'c', 'r', 'e', 'u'];
 
   function keydown(event: KeyboardEvent): void {
     if (event.key === 'Tab') ontab();
     if (dialogs.current !== null) return;
+    // The browser closes an open menu.
+    if (event.key === 'Escape' && document.querySelector(':popover-open') !== null) {
+      event.stopPropagation();
+      return;
+    }
     // Among marks, and in what scrolls, the vertical arrows have a meaning of their own.
     const keepsArrows =
       event.target instanceof Element && event.target.closest('.stage, [data-scrolls]') !== null;
     const press = pressOf(event);
     const action = presentActionOf(press, keepsArrows);
     const isKept =
-      [...NEVER, ...keeps].includes(event.key.toLowerCase()) &&
-      !press.typing &&
-      !press.modified &&
-      !press.control;
+      NEVER.includes(event.key.toLowerCase()) && !press.typing && !press.modified && !press.control;
     if (action === null && !isKept) return;
     event.preventDefault();
     event.stopPropagation();

@@ -3,7 +3,7 @@
   import type { PresentationNavigator } from './navigator.svelte';
   import PresenterPane from './PresenterPane.svelte';
 
-  /** The playlist of a presentation, by its items. */
+  /** The steps of a presentation. */
   const {
     navigation,
     times,
@@ -20,8 +20,8 @@
   }
 </script>
 
-<PresenterPane label={t().playlist}>
-  {#snippet head()}{navigation.playlist?.title ?? ''}{/snippet}
+<PresenterPane label={t().stepsName}>
+  {#snippet head()}{navigation.playlist?.title ?? t().stepsName}{/snippet}
   {#snippet aside()}<span>{t().stepCount(navigation.beats.length)}</span>{/snippet}
   <ol data-testid="playlist">
     {#each navigation.beats as { key, name, begins }, at (key)}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { present as t } from './messages/present';
   import type { Presentation } from './presentation.svelte';
-  import { PROJECTOR_STAGE } from './layout/audience-view';
+  import Miniature from './Miniature.svelte';
   import PresenterPane from './PresenterPane.svelte';
   import PresentationScreen from './PresentationScreen.svelte';
   import LegendButton from '../../ui/LegendButton.svelte';
@@ -10,10 +10,6 @@
   /** What the audience currently sees. */
   const { presentation, pointing }: { presentation: Presentation; pointing: boolean } = $props();
   const { navigation } = $derived(presentation);
-  let paneWidth = $state(756);
-  let paneHeight = $state(307);
-  /** The stage is laid out as on a projector, and then scaled down. */
-  const { width, height } = PROJECTOR_STAGE;
   const room = $derived(
     [
       presentation.link.connected ? t().audienceConnected : t().audienceDisconnected,
@@ -25,55 +21,24 @@
 
 <PresenterPane label={t().now}>
   {#snippet head()}<b>{t().nowHeading}</b>
-    {navigation.at + 1}
-    {navigation.beats[navigation.at]?.name ?? ''}{/snippet}
+    {navigation.question === null ? navigation.beats[navigation.at]?.name : t().question}{/snippet}
   {#snippet aside()}<span data-testid="room-state">{room}</span><LegendButton />{/snippet}
-  <div
-    class="screen"
-    style:aspect-ratio="{width} / {height}"
-    bind:clientWidth={paneWidth}
-    bind:clientHeight={paneHeight}
-  >
-    <div
-      class="room"
-      style:width="{width}px"
-      style:height="{height}px"
-      style:transform="scale({Math.min(paneWidth / width, paneHeight / height)})"
-    >
-      {#if presentation.slide === null}
-        <PresentationScreen {presentation} {pointing} onpoint={presentation.point} />
-      {:else}
-        <div class="slide"><TextSlide slide={presentation.slide} tag="h2" /></div>
-      {/if}
-    </div>
-  </div>
-  {#if presentation.slide === null}<p data-testid="now-sentence">{presentation.sentence}</p>{/if}
+  <Miniature isSlide={presentation.slide !== null}>
+    {#if presentation.slide === null}
+      <PresentationScreen {presentation} {pointing} onpoint={presentation.point} />
+    {:else}
+      <TextSlide slide={presentation.slide} tag="h2" />
+    {/if}
+  </Miniature>
+  {#if presentation.slide === null}
+    <p class="caption" data-testid="now-sentence">
+      {navigation.question?.ask ?? presentation.sentence}
+    </p>
+  {/if}
 </PresenterPane>
 
 <style>
   span {
     margin-left: auto;
-  }
-  .screen {
-    position: relative;
-    flex: none;
-    width: 100%;
-    max-height: var(--screen-most, 46vh);
-    overflow: hidden;
-    background: var(--bg);
-  }
-  .room {
-    position: absolute;
-    transform-origin: 0 0;
-  }
-  .slide {
-    --u: 0.8px;
-    display: contents;
-  }
-  p {
-    margin: 0;
-    padding: 6px 14px;
-    border-top: 1px solid var(--line);
-    font-size: 14px;
   }
 </style>

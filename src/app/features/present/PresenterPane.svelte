@@ -53,8 +53,17 @@
     color: var(--accent);
   }
   header > :global(span) {
+    flex: none;
+    max-width: 50%;
     color: var(--ink2);
     font-size: 13px;
+  }
+  section > :global(.caption) {
+    margin: 0;
+    padding: 6px 14px;
+    border-top: 1px solid var(--line);
+    font-size: 14px;
+    line-height: 1.3;
   }
   section > :global(.body) {
     margin: 0;

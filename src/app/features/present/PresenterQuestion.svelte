@@ -6,20 +6,14 @@
   import PresenterPane from './PresenterPane.svelte';
 
   /** A question and its answer, shown to the presenter before the audience sees it. */
-  const {
-    question,
-    number,
-    total,
-    state,
-  }: { question: QuestionInfo; number: number; total: number; state: string } = $props();
-  const right = $derived(question.choices[question.right]);
+  const { question, state }: { question: QuestionInfo; state: string } = $props();
   const misconception = $derived(
     question.corrects === null ? null : misconceptionOf(question.corrects),
   );
 </script>
 
 <PresenterPane label={t().question}>
-  {#snippet head()}{t().questionPosition(number, total)}{/snippet}
+  {#snippet head()}{t().question}{/snippet}
   {#snippet aside()}<span>{state}</span>{/snippet}
   <!-- A pane that scrolls must be reachable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -36,8 +30,6 @@
     </ol>
     {#if misconception !== null}
       <p class="note">{t().misconception(misconception.belief, misconception.right)}</p>
-    {:else}
-      <p class="note">{t().computedAnswer(right?.label ?? '')}</p>
     {/if}
   </div>
 </PresenterPane>

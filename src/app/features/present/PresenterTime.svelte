@@ -1,14 +1,17 @@
 <script lang="ts">
   import { present as t } from './messages/present';
   import { onMount } from 'svelte';
-  import { clockText } from './faults';
+  import { clockText } from './agenda';
   import type { Presentation } from './presentation.svelte';
 
   /** The elapsed time, the target length, and when the current step should end. */
   const {
     presentation,
     until,
-  }: { presentation: Presentation; /** In ms of the presentation. */ until: number } = $props();
+  }: {
+    presentation: Presentation;
+    /** In ms of the presentation; Infinity outside the plan. */ until: number;
+  } = $props();
   let now = $state(Date.now());
   const LOOK_MS = 500;
   const passed = $derived(now - presentation.startedAt);
@@ -42,7 +45,9 @@
       {t().minutesUnit}
     </label>
     <button type="button" onclick={presentation.restart}>{t().resetTimer}</button>
-    <small>{(late ? t().stepOverdue : t().stepDue)(clockText(until))}</small>
+    {#if until < Infinity}<small>
+        {(late ? t().stepOverdue : t().stepDue)(clockText(until))}
+      </small>{/if}
   </div>
 </div>
 

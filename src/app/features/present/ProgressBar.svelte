@@ -12,9 +12,7 @@
     beats,
     at,
     askedFor,
-    times = null,
     most = 9,
-    showsAnswers = false,
     onjump,
   }: {
     beats: readonly AgendaStep[];
@@ -22,12 +20,8 @@
     at: number;
     /** The step whose question is on screen, or null. */
     askedFor: number | null;
-    /** The scheduled time of each step, as text; null hides the times. */
-    times?: readonly string[] | null;
     /** The maximum number of steps shown. */
     most?: number;
-    /** Also names the upcoming steps that answer a question, which the audience must not read yet. */
-    showsAnswers?: boolean;
     onjump: (beat: number, to: 'beat' | 'question') => void;
   } = $props();
 
@@ -76,8 +70,8 @@
         }}
       >
         <i></i><span>
-          {isAsked && index > at && !showsAnswers ? capitalized(t().answer) : name}
-        </span>{#if times !== null}<small>{times[index] ?? ''}</small>{/if}
+          {isAsked && index > at ? capitalized(t().answer) : name}
+        </span>
       </button>
     </li>
   {/each}
@@ -170,9 +164,6 @@
   .beat[aria-current] span {
     color: var(--accent);
     font-weight: 700;
-  }
-  small {
-    font: max(11px, 14 * var(--u)) / 1.3 var(--mono);
   }
   .question {
     position: absolute;

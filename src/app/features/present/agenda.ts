@@ -80,3 +80,10 @@ export function plannedTimes(
     return begins;
   });
 }
+
+/** A time of the presentation: minutes and seconds of so many ms, `-` before it when negative. */
+export function clockText(ms: number): string {
+  const seconds = Math.floor(Math.abs(ms) / 1_000);
+  const two = (value: number): string => String(value).padStart(2, '0');
+  return `${ms < 0 ? '-' : ''}${two(Math.floor(seconds / 60))}:${two(seconds % 60)}`;
+}

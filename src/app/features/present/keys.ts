@@ -3,7 +3,18 @@ import type { KeyPress } from '../../ui/keys';
 /** What a key asks for while presenting; everything else keeps its meaning of the page. */
 export type PresentAction =
   | { readonly do: 'go'; readonly direction: -1 | 1 }
-  | { readonly do: 'black' | 'zoom' | 'window' | 'notes' | 'full' | 'laser' | 'escape' }
+  | {
+      readonly do:
+        | 'black'
+        | 'zoom'
+        | 'window'
+        | 'notes'
+        | 'full'
+        | 'laser'
+        | 'whatIf'
+        | 'leave'
+        | 'escape';
+    }
   | { readonly do: 'broker'; readonly broker: number };
 
 const KEYS: Readonly<Record<string, PresentAction>> = {
@@ -20,6 +31,8 @@ const KEYS: Readonly<Record<string, PresentAction>> = {
   n: { do: 'notes' },
   f: { do: 'full' },
   l: { do: 'laser' },
+  w: { do: 'whatIf' },
+  p: { do: 'leave' },
   Escape: { do: 'escape' },
 };
 

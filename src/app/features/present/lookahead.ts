@@ -1,55 +1,92 @@
-import type { PlaylistStep } from '../../../lessons/playlist';
-import type { Language } from '../../../i18n/messages';
-import type { QuestionInfo } from '../../../worker/protocol';
-import { sendRequest, type Simulator } from '../../run/simulator';
-import { stopsOf, stopsTo } from './stops';
+import { untrack } from 'svelte';
+import { chosen } from '../../../i18n/messages';
+import { readTryPosition, TRY_LABEL } from '../../../input/try-position';
+import type { RunInfo } from '../../../worker/protocol';
+import type { Session } from '../../run/session.svelte';
+import { tryStopsOf, type TryStop } from './try-stops';
 
-/** A question of a scenario: its number from 1, and how many the scenario has. */
-export interface UpcomingQuestion {
-  readonly question: QuestionInfo;
-  readonly number: number;
-  readonly total: number;
+/** A step of a scenario, or a position of its Try it. */
+export interface StepReference {
+  readonly scenarioId: string;
+  readonly beat: string;
 }
 
-/**
- * Loads later scenarios of a presentation, so that the presenter sees a question and its answer before the audience
- * does. It uses its own simulator, which must store nothing; `start` is called when it is first needed.
- */
+/** Enough for the lessons before, at and after a step, with their Try its. */
+const RUNS_MAX = 10;
+
+/** Keeps the runs of later steps open in the worker, so that going there replays nothing and the presenter can preview them. */
 export class Lookahead {
-  private readonly start: () => Simulator;
-  private simulator: Simulator | null = null;
-  private turn: Promise<unknown> = Promise.resolve();
+  /** The most recently wanted last. */
+  private readonly runs = new Map<string, Promise<RunInfo>>();
+  private readonly stops = new Map<string, Promise<readonly TryStop[]>>();
+  private hasEnded = false;
 
-  constructor(start: () => Simulator) {
-    this.start = start;
+  constructor(private readonly session: Session) {}
+
+  /** Rejects with RejectedRequest if the scenario cannot be opened. The next call tries again. */
+  runOf({ scenarioId, beat }: StepReference): Promise<RunInfo> {
+    const at = readTryPosition(beat) === null ? null : beat;
+    const key = JSON.stringify([scenarioId, at, chosen().language]);
+    const run = remembered(
+      this.runs,
+      key,
+      async () => (await this.session.request({ type: 'openScenario', scenarioId, at })).run,
+    );
+    this.trim();
+    return run;
   }
 
-  /**
-   * The question that is asked on the way to the beat of an item, in a language; null: none is. Rejects with Refused
-   * where the scenario cannot be opened.
-   */
-  questionBefore(item: PlaylistStep, language: Language): Promise<UpcomingQuestion | null> {
-    // One scenario is open at a time.
-    const found = this.turn.then(() => this.look(item, language));
-    this.turn = found.catch(() => undefined);
-    return found;
-  }
-
-  private async look(
-    { scenarioId, beat }: PlaylistStep,
-    language: Language,
-  ): Promise<UpcomingQuestion | null> {
-    const simulator = (this.simulator ??= this.start());
-    await sendRequest(simulator, { type: 'language', language });
-    const { run } = await sendRequest(simulator, {
-      type: 'openScenario',
-      scenarioId,
-      at: null,
+  /** Computes the whole chart of a lesson's Try it. */
+  tryStopsOf(scenarioId: string): Promise<readonly TryStop[]> {
+    return remembered(this.stops, scenarioId, async () => {
+      const { tryIt } = await this.runOf({ scenarioId, beat: TRY_LABEL });
+      while (tryIt !== null && !this.hasEnded) {
+        const { chart } = await this.session.request({
+          type: 'tryChart',
+          scenarioId,
+          option: tryIt.option,
+        });
+        if (chart.isComplete) return tryStopsOf(tryIt, tryIt.slider.values, chart);
+      }
+      return [];
     });
-    await sendRequest(simulator, { type: 'closeRun', runId: run.runId });
-    const asks = stopsTo(stopsOf(run), beat).find((stop) => stop.asks !== null)?.asks ?? null;
-    if (asks === null) return null;
-    const { questions } = run;
-    return { question: asks, number: questions.indexOf(asks) + 1, total: questions.length };
   }
+
+  /** One at a time, so that a press waits for one at most. A step that fails says so when it is reached. */
+  async prepare(steps: readonly StepReference[]): Promise<void> {
+    for (const step of steps) {
+      if (this.hasEnded) return;
+      await (step.beat === TRY_LABEL ? this.tryStopsOf(step.scenarioId) : this.runOf(step)).catch(
+        () => undefined,
+      );
+    }
+  }
+
+  end(): void {
+    this.hasEnded = true;
+    this.trim();
+  }
+
+  private trim(): void {
+    for (const [key, run] of this.runs) {
+      if (!this.hasEnded && this.runs.size <= RUNS_MAX) return;
+      this.runs.delete(key);
+      run
+        .then(({ runId }) => this.session.request({ type: 'closeRun', runId }))
+        .catch(() => undefined);
+    }
+  }
+}
+
+/** Moves the entry to the end, and forgets it if it fails. */
+function remembered<Value>(
+  known: Map<string, Promise<Value>>,
+  key: string,
+  compute: () => Promise<Value>,
+): Promise<Value> {
+  const value = known.get(key) ?? untrack(compute);
+  known.delete(key);
+  known.set(key, value);
+  value.catch(() => known.delete(key));
+  return value;
 }

@@ -7,12 +7,14 @@ import {
   type PlaylistSlide,
   type PlaylistStep,
 } from '../../../lessons/playlist';
-import { TRY_LABEL } from '../../../input/try-position';
+import { TRY_LABEL, tryLabel } from '../../../input/try-position';
 import type { FrameIndex } from '../../../core/ids';
 import { reachedStep } from '../../../engine/reached-step';
 import type { QuestionInfo, RunInfo } from '../../../worker/protocol';
 import { scenarioOf } from '../../run/scenario-of';
 import { agendaOfPlaylist, agendaOfStops, agendaStepOfSlide, type AgendaStep } from './agenda';
+import type { Lookahead, StepReference } from './lookahead';
+import { tryStopFrom, type TryStop } from './try-stops';
 import type { PresentationState } from './window-messages';
 import { stopFrom, stopsOf, stopsTo, type Stop, type PresentationPosition } from './stops';
 import { present as t } from './messages/present';
@@ -20,27 +22,27 @@ import type { RunContext } from '../../run/context';
 import { lessonEnding } from '../../ui/messages/lesson-ending';
 import type { Toast } from '../../ui/toast.svelte';
 
-/** What the presenter is shown about the next step. */
-export interface UpcomingStep {
-  readonly name: string;
-  /** Its frame in the open run; null for a slide, and in a scenario that is not open. */
-  readonly frame: FrameIndex | null;
-  /** What the audience will read; null if that is the sentence of the frame. */
-  readonly caption: string | null;
-  /** The speaker note; of another scenario without one, what that scenario is about. */
-  readonly note: string;
-}
+/** What comes after the current step: a slide, a frame of the open run, or a step of another. */
+export type UpcomingStep = { readonly name: string } & (
+  | { readonly slide: PlaylistSlide }
+  | { readonly frame: FrameIndex }
+  | StepReference
+);
 
 /** The position in a presentation, which moves through the steps of one run or the items of a playlist. */
 export class PresentationNavigator {
   asking = $state(false);
-  /** The scenario whose takeaway is asked for; a URL can open another one meanwhile. */
+  /** The run whose takeaway is asked for; a URL can open another one meanwhile. */
   private concluded = $state<string | null>(null);
-  private following = $state.raw<PlaylistPosition | null>(null);
+  private position = $state.raw<PlaylistPosition | null>(null);
+  /** A what-if is presented like a run by itself, while the playlist waits. */
+  private readonly following: PlaylistPosition | null = $derived.by(() =>
+    this.context.session.run?.whatIf ? null : this.position,
+  );
   private asked = $state.raw<readonly string[]>([]);
   /** Runs that are being opened: what is pressed meanwhile comes after them. */
   private opening = 0;
-  private turn: Promise<unknown> = Promise.resolve();
+  private readonly waiting: (() => void)[] = [];
 
   /** The last frame whose transition is complete, so that no question or answer appears ahead of the picture. */
   private readonly reached = $derived.by(() => Math.floor(this.context.session.position));
@@ -59,9 +61,13 @@ export class PresentationNavigator {
     asking: this.question !== null,
   }));
   private readonly item: PlaylistItem | null = $derived.by(() => itemOf(this.following));
-  /** The slide that follows the last step of a lesson. A playlist has its own summary instead. */
+  /** The slide that follows the last step of a lesson or a what-if. A playlist has its own summary instead. */
   private readonly takeaway: PlaylistSlide | null = $derived.by(() => {
     const { run } = this.context.session;
+    if (run?.whatIf) {
+      const { outcome, causes } = run.whatIf;
+      return { slide: 'summary', heading: outcome, text: causes.join('\n'), note: '' };
+    }
     if (this.following !== null || run?.isOwn !== false || run.conclusion === null) return null;
     return { slide: 'summary', heading: t().takeaway, text: run.conclusion.takeaway, note: '' };
   });
@@ -75,7 +81,7 @@ export class PresentationNavigator {
     if (this.item !== null) return isSlide(this.item) ? this.item : null;
     const { run, lastFrame } = this.context.session;
     if (this.concluded === null) return null;
-    return this.concluded === run?.scenarioId && this.reached === lastFrame ? this.takeaway : null;
+    return this.concluded === run?.runId && this.reached === lastFrame ? this.takeaway : null;
   });
   /** Where the presentation stands still: in the open run, or on the way to this item of the playlist. */
   readonly stops: readonly Stop[] = $derived.by(() => {
@@ -98,7 +104,14 @@ export class PresentationNavigator {
     this.following === null
       ? [
           ...agendaOfStops(this.stops),
-          ...(this.takeaway === null ? [] : [agendaStepOfSlide(this.takeaway, 'takeaway')]),
+          ...(this.takeaway === null
+            ? []
+            : [
+                {
+                  ...agendaStepOfSlide(this.takeaway, 'takeaway'),
+                  ...(this.context.session.run?.whatIf && { name: t().causes }),
+                },
+              ]),
           ...(this.endsWithTryIt
             ? [
                 {
@@ -126,24 +139,28 @@ export class PresentationNavigator {
   });
   /** The next step; null after the last one. */
   readonly nextStep: UpcomingStep | null = $derived.by(() => {
-    const { run, catalogue } = this.context.session;
-    const name = this.beats[this.at + 1]?.name;
+    const { run } = this.context.session;
+    const at = this.askedFor ?? this.at + 1;
+    const { name, key } = this.beats[at] ?? {};
     if (name === undefined) return null;
-    if (this.beats[this.at + 1]?.key === TRY_LABEL)
-      return { name, frame: null, caption: name, note: '' };
-    const stop = this.following === null ? this.ownStops[this.at + 1] : undefined;
-    if (stop !== undefined)
-      return { name, frame: stop.frame, caption: stop.beat?.text ?? null, note: '' };
-    const item = this.following?.playlist.items[this.at + 1] ?? this.takeaway;
+    if (key === TRY_LABEL) return { name, scenarioId: run?.scenarioId ?? '', beat: TRY_LABEL };
+    const stop = this.following === null ? this.ownStops[at] : undefined;
+    if (stop !== undefined) return { name, frame: stop.frame };
+    const item = this.following?.playlist.items[at] ?? this.takeaway;
     if (item === null) return null;
-    if (isSlide(item)) return { name, frame: null, caption: item.text, note: item.note };
-    const { note, scenarioId } = item;
-    if (!shows(run, item)) {
-      const { title, summary } = scenarioOf(catalogue, scenarioId) ?? { title: '', summary: '' };
-      return { name, frame: null, caption: t().nextScenario, note: note || `${title}. ${summary}` };
-    }
-    const beat = run?.beats.find(({ label }) => label === item.beat);
-    return { name, frame: beat?.frame ?? null, caption: beat?.text ?? null, note };
+    return isSlide(item) ? { name, slide: item } : { name, ...item };
+  });
+  /** The steps whose runs should be ready: those of this scenario and of the next. */
+  readonly stepsAhead: readonly StepReference[] = $derived.by(() => {
+    const { run } = this.context.session;
+    if (this.position === null)
+      return run?.hasTryIt && !run.isOwn
+        ? [{ scenarioId: run.scenarioId ?? '', beat: TRY_LABEL }]
+        : [];
+    const steps = this.position.playlist.items.slice(this.position.item).filter(isStep);
+    const here = steps[0]?.scenarioId;
+    const next = steps.find(({ scenarioId }) => scenarioId !== here);
+    return [...steps.filter(({ scenarioId }) => scenarioId === here), ...(next ? [next] : [])];
   });
   /** The note of the playlist at this item; empty where it has none. */
   readonly note: string = $derived.by(() => this.item?.note ?? '');
@@ -156,21 +173,14 @@ export class PresentationNavigator {
       ) ?? null;
     return found !== null && this.hasSeen(found) && !this.asking ? found : null;
   });
-  /** The question that is asked or comes next in the open run; null: none comes. */
-  readonly coming: QuestionInfo | null = $derived.by(() => {
-    const { run } = this.context.session;
-    if (this.question !== null || run === null) return this.question;
-    const isIncluded = (question: QuestionInfo): boolean =>
-      this.following === null || this.followed(run).some(({ asks }) => asks === question);
-    return run.questions.find((one) => one.answeredAt > this.reached && isIncluded(one)) ?? null;
-  });
 
   constructor(
     private readonly context: Pick<RunContext, 'session' | 'player' | 'caption'>,
     private readonly toast: Toast,
+    private readonly lookahead: Lookahead,
     playlist: PlaylistPosition | null,
   ) {
-    this.following = playlist;
+    this.position = playlist;
   }
 
   get playlist(): Playlist | null {
@@ -194,7 +204,43 @@ export class PresentationNavigator {
 
   /** One stop on or back, at once: the frames may still be on their way when the next press comes. */
   go(direction: -1 | 1): void {
-    if (this.following === null && this.slide !== null) {
+    const { session } = this.context;
+    if (this.slide !== null || !session.run?.tryIt) {
+      this.goByStep(direction);
+      return;
+    }
+    const scenarioId = session.run.scenarioId ?? '';
+    void this.hold(async () => {
+      const stop = await this.tryStopFrom(direction);
+      if (stop === null) this.goByStep(direction);
+      else await session.open({ type: 'openScenario', scenarioId, at: tryLabel(stop) });
+    });
+  }
+
+  /** Where a press moves the Try it on screen; null if it leaves it, or there is none. */
+  async tryStopFrom(direction: -1 | 1): Promise<TryStop | null> {
+    const { tryIt, scenarioId } = this.context.session.run ?? {};
+    if (!tryIt || !scenarioId || this.slide !== null) return null;
+    return tryStopFrom(
+      await this.lookahead.tryStopsOf(scenarioId).catch(() => []),
+      tryIt,
+      direction,
+    );
+  }
+
+  /** Whether a press leads out of the open run and its closing slide. */
+  leavesRun(direction: -1 | 1): boolean {
+    return direction === 1 ? this.isConcluded : !this.isConcluded && this.stopFrom(-1) === null;
+  }
+
+  /** Whether the closing slide is asked for, although its frame may not have arrived yet. */
+  private get isConcluded(): boolean {
+    const { run, wanted, lastFrame } = this.context.session;
+    return this.concluded === run?.runId && wanted === lastFrame;
+  }
+
+  private goByStep(direction: -1 | 1): void {
+    if (this.following === null && this.isConcluded) {
       if (direction === -1) this.concluded = null;
       else this.openTryIt();
       return;
@@ -207,7 +253,7 @@ export class PresentationNavigator {
   }
 
   /** The stop that lies so, seen from the place that was asked for last; null: none in this run. */
-  stopFrom(direction: -1 | 1): Stop | null {
+  private stopFrom(direction: -1 | 1): Stop | null {
     const from = { frame: this.context.player.target, asking: this.asking };
     return stopFrom(this.stops, from, direction);
   }
@@ -239,12 +285,8 @@ export class PresentationNavigator {
 
   /** Does something at once, or after the run that is being opened and what waits for it already. */
   inTurn(move: () => void): void {
-    if (!this.isOpening) move();
-    else {
-      this.turn = this.turn.then(() => {
-        this.inTurn(move);
-      });
-    }
+    if (this.isOpening) this.waiting.push(move);
+    else move();
   }
 
   private jumpInRun(at: number, to: 'beat' | 'question'): void {
@@ -262,7 +304,7 @@ export class PresentationNavigator {
       return;
     }
     this.asking = false;
-    this.concluded = this.context.session.run?.scenarioId ?? null;
+    this.concluded = this.context.session.run?.runId ?? null;
     this.context.player.end('end');
   }
 
@@ -285,7 +327,7 @@ export class PresentationNavigator {
 
   /** What the other window has to know of this. */
   state(): Pick<PresentationState, 'asking' | 'asked' | 'following' | 'concluded'> {
-    const { asking, asked, following, concluded } = this;
+    const { asking, asked, position: following, concluded } = this;
     return { asking, asked, following, concluded };
   }
 
@@ -299,7 +341,7 @@ export class PresentationNavigator {
     this.asking = asking;
     this.asked = asked;
     this.concluded = concluded;
-    this.following = following;
+    this.position = following;
   }
 
   /** Goes to a playlist item: forward to the question before it, if any, and backward to the step itself. */
@@ -308,7 +350,7 @@ export class PresentationNavigator {
     const next = { playlist: this.following.playlist, item: at };
     const item = itemOf(next);
     if (item === null) return;
-    this.following = next;
+    this.position = next;
     this.asking = false;
     if (isSlide(item)) this.prepare(next);
     else if (shows(this.context.session.run, item)) this.arrive(direction);
@@ -333,11 +375,12 @@ export class PresentationNavigator {
   /** Runs something that opens a run; what is pressed meanwhile comes after it. */
   async hold(action: () => Promise<unknown>): Promise<void> {
     this.opening += 1;
-    const done = action().finally(() => {
+    try {
+      await action();
+    } finally {
       this.opening -= 1;
-    });
-    this.turn = Promise.allSettled([this.turn, done]);
-    await done;
+      while (!this.isOpening && this.waiting.length > 0) this.waiting.shift()?.();
+    }
   }
 
   private arrive(direction: -1 | 1): void {
@@ -355,15 +398,6 @@ export class PresentationNavigator {
     const done = await session.open({ type: 'openScenario', scenarioId, at: before ?? beat });
     if (!done) this.toast.show(session.failure?.reason ?? t().openFailed);
     else if (itemOf(this.following) === item) this.arrive(direction);
-  }
-
-  /** All stops of the open run that the rest of the playlist stands still at, as long as it stays in this run. */
-  private followed(run: RunInfo): readonly Stop[] {
-    const { playlist, item } = this.following ?? { playlist: null, item: 0 };
-    const rest = playlist?.items.slice(item).filter(isStep) ?? [];
-    const other = rest.findIndex((one) => !shows(run, one));
-    const here = other === -1 ? rest : rest.slice(0, other);
-    return here.flatMap(({ beat }) => stopsTo(stopsOf(run), beat));
   }
 
   private keyOf({ step }: QuestionInfo): string {

@@ -1,10 +1,13 @@
-import type { Command } from '../../../core/command';
+import { untrack } from 'svelte';
+import type { WhatIf } from '../../../core/what-if';
+import { whatIfId } from '../../../input/what-if-id';
 import type { Selection } from '../../../core/model';
 import type { Language } from '../../../i18n/messages';
 import type { OpeningRequest, RunInfo } from '../../../worker/protocol';
 import { pageLanguage } from '../../ui/language.svelte';
 import { writeSaved, readSaved } from '../../ui/local-storage';
 import { presenterUrl, presentationIdOfUrl } from '../../ui/routes/window-url';
+import { Lookahead } from './lookahead';
 import { PresentationNavigator } from './navigator.svelte';
 import type { PresentAction } from './keys';
 import { WindowLink, windowChannel } from './window-link.svelte';
@@ -25,30 +28,35 @@ export class Presentation {
   zoom = $state<number | null>(null);
   /** Whether this window shows the speaker notes. The other window does not follow. */
   notes = $state(false);
+  /** Whether this window shows the list of what-ifs. */
+  isChoosing = $state(false);
   laser = $state.raw<StagePoint | null>(null);
   startedAt = $state(Date.now());
   targetMinutes = $state(Number(readSaved(TARGET_KEY)) || TARGET_MINUTES);
   private origin = $state.raw<PresentationState['origin']>(null);
   readonly link: WindowLink;
+  readonly lookahead: Lookahead;
   readonly navigation: PresentationNavigator;
 
-  /** The slide in the audience view. An injected fault uncovers the stage. */
-  readonly slide: PlaylistSlide | null = $derived.by(() =>
-    this.branched ? null : this.navigation.slide,
-  );
+  /** The slide in the audience view. */
+  readonly slide: PlaylistSlide | null = $derived.by(() => this.navigation.slide);
   /** The caption in the audience view. There is no inspector here, so it also says what a selected thing waits for. */
   readonly sentence: string = $derived.by(() => {
     const { session, player, caption } = this.context;
     return (player.playing ? undefined : session.selectedAnswer?.whyNot) ?? caption.text;
   });
-  /** The speaker notes: the playlist's note, or else the text of the slide or of the step. */
+  /** The speaker notes: a what-if's answer, the playlist's note, or else the text of the slide or of the step. */
   readonly spoken: string = $derived.by(() => {
-    const { caption, narrative } = this.context;
+    const { session, caption, narrative } = this.context;
+    const { whatIf } = session.run ?? {};
+    if (whatIf) return [whatIf.outcome, ...whatIf.causes].join('\n');
     const text = this.slide?.text ?? (caption.step ?? narrative.reachedStep)?.text ?? '';
     return this.navigation.note || text || t().noNotes;
   });
-  /** Whether an injected fault is on screen. Back then returns to the step where it was injected. */
-  readonly branched: boolean = $derived.by(() => this.origin !== null);
+  /** The question from the audience that is being answered. */
+  readonly whatIf: string | null = $derived.by(
+    () => this.context.session.run?.whatIf?.question ?? null,
+  );
 
   constructor(
     private readonly context: Pick<RunContext, 'session' | 'player' | 'narrative' | 'caption'>,
@@ -58,7 +66,8 @@ export class Presentation {
   ) {
     context.session.followsWriter = false;
     this.targetMinutes = playlist?.minutes ?? this.targetMinutes;
-    this.navigation = new PresentationNavigator(context, ui.toast, playlist);
+    this.lookahead = new Lookahead(context.session);
+    this.navigation = new PresentationNavigator(context, ui.toast, this.lookahead, playlist);
     this.link = new WindowLink({
       role,
       room: role === 'room' ? ownPresentationId() : presentationIdOfUrl(location.search),
@@ -73,6 +82,20 @@ export class Presentation {
   readonly end = (): void => {
     this.context.session.followsWriter = true;
     this.link.end();
+    this.lookahead.end();
+  };
+
+  /** Calls `done` once the run of the talk is on screen again, because a what-if exists only in a presentation. */
+  leave(done: () => void): void {
+    this.endWhatIf();
+    this.navigation.inTurn(this.link.tell);
+    this.navigation.inTurn(done);
+  }
+
+  /** Attach this to the window's view. The worker prepares later steps while the picture is at rest. */
+  readonly prepareAhead = (): void => {
+    const { stepsAhead } = this.navigation;
+    if (!this.context.player.playing) untrack(() => void this.lookahead.prepare(stepsAhead));
   };
 
   /** Opens the first item if the presentation follows a playlist. */
@@ -80,60 +103,58 @@ export class Presentation {
     this.navigation.begin();
   };
 
-  /** Moves one stop forward or back. Leaving the branch of an injected fault comes first. */
+  /** Moves one stop forward or back. Either end of a what-if returns to the talk. */
   readonly go = (direction: -1 | 1): void => {
     this.black = false;
     const { navigation } = this;
     navigation.inTurn(() => {
-      const { origin } = this;
-      const stop = navigation.stopFrom(direction);
-      if (origin !== null && (stop === null || stop.frame <= origin.frame))
-        void this.goBack(origin);
+      if (this.whatIf !== null && navigation.leavesRun(direction)) this.endWhatIf();
       else navigation.go(direction);
       this.link.tell();
     });
   };
 
-  /** Jumps to a step or to the question before it, and abandons an injected fault. */
+  /** Jumps to a step or to the question before it. */
   readonly jump = (at: number, to: 'beat' | 'question' = 'beat'): void => {
     this.navigation.inTurn(() => {
-      if (this.navigation.playlist !== null) this.origin = null;
       this.navigation.jump(at, to);
       this.link.tell();
     });
   };
 
-  /** Runs a command in a branch, from which the presentation can return. */
-  readonly tryOut = (command: Command): void => {
-    this.navigation.inTurn(() => {
-      void this.branchOff(command);
+  /** Answers a question about the requested step, even if its frames have not arrived yet. */
+  readonly ask = (whatIf: WhatIf): void => {
+    const { navigation } = this;
+    const { session, player } = this.context;
+    this.isChoosing = false;
+    navigation.inTurn(() => {
+      const { run, partition } = session;
+      if (run === null) return;
+      const frame = Math.ceil(player.target);
+      const { asking, concluded } = navigation.state();
+      if (!run.whatIf) this.origin = { run: placeOfRun(run), frame, asking, concluded, partition };
+      player.seek(frame);
+      const runId = whatIfId({ ...whatIf, runId: run.runId, frame });
+      void navigation
+        .hold(async () => {
+          if (await session.open({ type: 'openRun', runId, frame: null })) {
+            navigation.asking = this.black = false;
+            this.zoom = null;
+          } else this.ui.toast.show(session.failure?.reason ?? t().openFailed);
+        })
+        .then(this.link.tell);
     });
   };
 
-  private async branchOff(command: Command): Promise<void> {
-    const { navigation } = this;
-    const { session, player } = this.context;
-    player.seek(Math.ceil(player.target));
-    await navigation.hold(async () => {
-      // The command applies at the requested step, even if that step's frames have not arrived yet.
-      await session.seek(session.wanted);
-      const { run } = session;
-      if (run === null) return;
-      const origin = this.origin ?? { ...placeOfRun(run), ...navigation.place };
-      if (!(await session.perform(command))) return;
-      this.origin = origin;
-      navigation.asking = false;
-      await session.seek(session.lastFrame);
+  readonly endWhatIf = (): void => {
+    this.navigation.inTurn(() => {
+      const [{ origin }, state] = [this, this.state()];
+      if (origin === null || state === null || this.whatIf === null) return;
+      void this.navigation
+        .hold(() => this.take({ ...state, ...origin, zoom: null, origin: null }))
+        .then(this.link.tell);
     });
-    this.link.tell();
-  }
-
-  private async goBack(origin: NonNullable<PresentationState['origin']>): Promise<void> {
-    this.origin = null;
-    this.navigation.asking = origin.asking;
-    await this.show(origin, origin.frame);
-    this.link.tell();
-  }
+  };
 
   /** Performs the action of a key or button. Returns false if the window must handle it. */
   act(action: PresentAction): boolean {
@@ -152,6 +173,9 @@ export class Presentation {
         break;
       case 'notes':
         this.notes = !this.notes;
+        return true;
+      case 'whatIf':
+        this.isChoosing = true;
         return true;
       case 'escape':
         return this.escape();
@@ -248,17 +272,20 @@ export class Presentation {
     this.startedAt = state.startedAt;
     this.targetMinutes = state.targetMinutes;
     this.origin = state.origin;
-    this.navigation.follow(state);
-    await this.show(state.run, state.frame);
+    const follow = (): void => {
+      this.navigation.follow(state);
+    };
+    // The slide that ends a what-if stays until the talk's run is on screen. Any other covers the change of run.
+    if (this.whatIf === null) follow();
+    await this.show(state.run, state.frame, follow);
     await this.context.session.openPartition(state.partition ?? null);
   }
 
-  private async show(run: RunReference, frame: number): Promise<void> {
+  private async show(run: RunReference, frame: number, onshown: () => void): Promise<void> {
     const { session, player } = this.context;
     const isOpen = session.run?.runId === run.runId;
-    // The other window can name the end of a new command before its frames come here.
-    session.awaitedFrame = isOpen && frame > session.lastFrame ? frame : null;
     if (isOpen) {
+      onshown();
       await this.navigation.moveTo(frame);
       return;
     }
@@ -268,7 +295,7 @@ export class Presentation {
       isOwn || scenarioId === null || runId.startsWith(`${scenarioId}@${TRY_LABEL}`)
         ? { type: 'openRun', runId, frame, ignoresSize: true }
         : { type: 'openScenario', scenarioId, at: frame };
-    await this.navigation.hold(() => session.open(request));
+    await this.navigation.hold(() => session.open(request, { onshown }));
   }
 
   /** A row of the cluster view is as wide as the screen already. */
@@ -299,6 +326,7 @@ export class Presentation {
       if (session.selection.kind === 'broker') void session.select({ kind: 'frame' });
     } else if (session.partition !== null) this.openPartition(null);
     else if (this.notes) this.notes = false;
+    else if (this.whatIf !== null) this.endWhatIf();
     else return false;
     this.link.tell();
     return true;

@@ -3,6 +3,7 @@ import type { Request } from '../../../worker/protocol';
 import { breaking, lesson } from '../../../worker/testing/lesson';
 import { realSimulator } from '../../run/testing/real-simulator';
 import { Presentation } from './presentation.svelte';
+import { previewOf } from './preview';
 import { createRunContext } from '../../run/context';
 import { createUiContext } from '../../ui/context';
 import { scenarios } from '../../../content/catalogue';
@@ -87,42 +88,23 @@ test('a fault applies at the requested step even while its frames are loading', 
   presentation.jump(1);
   const { wanted } = context.session;
   expect(context.session.index).not.toBe(wanted);
-  presentation.tryOut({ type: 'fetchFollowers' });
+  presentation.ask({ fault: 'crash', target: 'cluster' });
   await settled(presentation);
-  expect(presentation.branched).toBe(true);
+  expect(presentation.whatIf).toBe('What if the cluster crashes?');
   expect(presentation.state()?.origin?.frame).toBe(wanted);
-});
-
-test('the window goes to the end of the other one’s command, also if its frames come late', async () => {
-  const { context, presentation, notice } = await room();
-  const { session } = context;
-  presentation.tryOut({ type: 'refreshIsr' });
-  await settled(presentation);
-  const [state, runId] = [presentation.state(), session.run?.runId ?? ''];
-  if (state === null) throw new Error('no state');
-  const { run } = await session.request({
-    type: 'perform',
-    runId,
-    after: session.lastFrame,
-    command: { type: 'fetchFollowers' },
-  });
-  await presentation.follow({ ...state, frame: run.frames - 1 });
-  expect(session.position).toBeLessThan(run.frames - 1);
-  notice({ type: 'runChanged', run, frame: 0 });
-  await expect.poll(() => session.position).toBe(run.frames - 1);
 });
 
 test('what is pressed while a fault is tried comes after it, in its order', async () => {
   const { context, presentation, slow, shows } = await room();
-  slow.add('perform');
+  slow.add('openRun');
   slow.add('openScenario');
-  presentation.tryOut({ type: 'refreshIsr' });
+  presentation.ask({ fault: 'crash', target: 'cluster' });
   presentation.go(-1); // Back to the beat.
   presentation.go(1); // The question of the next.
   expect(context.session.run?.isOwn).toBe(false);
   await settled(presentation);
   expect(context.session.run?.isOwn).toBe(false);
-  expect(presentation.branched).toBe(false);
+  expect(presentation.whatIf).toBeNull();
   expect(shows()).toEqual(['lesson', 'append', 'Who is in the ISR?']);
 });
 
@@ -186,6 +168,7 @@ async function course(playlist: PlaylistPosition | null) {
   const arrived = () =>
     vi.waitUntil(() => !presentation.navigation.isOpening && session.position === session.wanted, {
       interval: 1,
+      timeout: 20_000,
     });
   presentation.begin();
   await arrived();
@@ -193,7 +176,7 @@ async function course(playlist: PlaylistPosition | null) {
     presentation.go(direction);
     await arrived();
   };
-  return { session, presentation, go };
+  return { session, presentation, go, arrived };
 }
 
 test('a talk shows each of its slides, and each step with its whole narration, in both directions', async () => {
@@ -213,6 +196,7 @@ test('a talk shows each of its slides, and each step with its whole narration, i
         ]);
       }
       expect(presentation.spoken).toBe(item.note);
+      while ((await navigation.tryStopFrom(direction)) !== null) await go(direction);
       await go(direction);
     }
   }
@@ -244,14 +228,77 @@ test('a lesson’s takeaway is a slide after its last step, in both windows', as
   expect(presentation.slide).toBeNull();
 });
 
-test('a talk goes into a lesson’s Try it and out of it, in both directions', async () => {
-  const step = { modelId: 'kafka', scenarioId: 'follower-leaves-the-isr', note: '' };
-  const items = ['metrics', 'try', 'healthy'].map((beat) => ({ ...step, beat }));
+function stepsOf(scenarioId: string, ...beats: string[]) {
+  return beats.map((beat) => ({ modelId: 'kafka', scenarioId, beat, note: '' }));
+}
+
+test('a clicker moves a Try it through every region, and the presenter sees each caption ahead', async () => {
+  const items = stepsOf('follower-leaves-the-isr', 'metrics', 'try', 'healthy');
   const { session, presentation, go } = await course({ playlist: { title: '', items }, item: 0 });
+  const regions = [];
+  let count = 0;
+  while (presentation.navigation.at < 2) {
+    const preview = await previewOf(presentation, session);
+    await go(1);
+    expect(preview).toMatchObject({ caption: presentation.sentence });
+    regions.push(session.run?.tryIt?.result.region ?? []);
+    count ||= session.run?.tryIt?.regions.length ?? 0;
+  }
+  expect(count).toBeGreaterThan(1);
+  expect(new Set(regions.flat()).size).toBe(count);
   const seen = [];
-  for (const direction of [1, 1, -1, -1] as const) {
+  for (const direction of [-1, -1] as const) {
     await go(direction);
     seen.push(session.run?.beats.find(({ text }) => text === presentation.sentence)?.label);
   }
-  expect(seen).toEqual(['try', 'healthy', 'try', 'metrics']);
+  expect(seen).toEqual(['try', 'metrics']);
+});
+
+test('the presenter sees a question of the next scenario with its answer', async () => {
+  const asked = scenarios
+    .find(({ id }) => id === 'leader-failover')
+    ?.steps.find(({ question, beat }) => question && beat);
+  const items = [
+    ...stepsOf('follower-leaves-the-isr', 'healthy'),
+    ...stepsOf('leader-failover', asked?.beat?.label ?? ''),
+  ];
+  const { session, presentation, go } = await course({ playlist: { title: '', items }, item: 0 });
+  const preview = await previewOf(presentation, session);
+  await go(1);
+  expect(presentation.navigation.question?.ask).toBe(asked?.question?.ask);
+  expect(preview).toMatchObject({ question: presentation.navigation.question });
+});
+
+test('a what-if plays to its outcome and its causes in both windows, and then the talk goes on', async () => {
+  const playlist = { title: '', items: stepsOf('follower-leaves-the-isr', 'healthy', 'metrics') };
+  const { session, presentation, go, arrived } = await course({ playlist, item: 0 });
+  const other = await course(null);
+  const before = presentation.state();
+  presentation.ask({ fault: 'crash', target: 1 });
+  await arrived();
+  for (const caption of [
+    /producer keeps writing/,
+    /^Broker 1 crashes/,
+    /^Broker 2.* becomes the leader/,
+    /^Writes paused/,
+  ]) {
+    await other.presentation.follow(presentation.state() ?? expect.unreachable());
+    for (const { whatIf, sentence } of [presentation, other.presentation]) {
+      expect(whatIf).toBe('What if broker 1 crashes?');
+      expect(sentence).toMatch(caption);
+    }
+    await go(1);
+  }
+  expect(presentation.slide?.text).toContain('because broker 1’s session has expired');
+
+  presentation.ask({ fault: 'crash', target: 2 });
+  await arrived();
+  expect(presentation.spoken).toMatch(/^No write has succeeded[^]*min.insync.replicas is 2/);
+  // No press waits for the one before it.
+  presentation.navigation.beats.forEach(() => {
+    presentation.go(1);
+  });
+  await arrived();
+  expect(presentation.state()).toEqual(before);
+  expect(session.catalogue?.runs).toEqual([]);
 });

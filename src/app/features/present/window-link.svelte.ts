@@ -8,7 +8,7 @@ import {
   type PresentationState,
 } from './window-messages';
 
-const NAME = 'isrscope-talk/3';
+const NAME = 'isrscope-talk/4';
 /** How often a window looks whether it has something to say, in ms. */
 const LOOK_MS = 200;
 /** How often it asks whether the other is there, and after which silence the other is gone, in ms. */
@@ -57,6 +57,7 @@ export class WindowLink {
   private lastSent = '';
   /** States of the other window that are being followed. */
   private taking = 0;
+  private hasEnded = false;
   private heardAt = 0;
   private readonly since = Date.now();
   /** A presenter view sends no state until it has heard from the audience view or has been used. */
@@ -109,6 +110,7 @@ export class WindowLink {
   readonly end = (): void => {
     for (const timer of this.timers) clearInterval(timer);
     this.greet('bye');
+    this.hasEnded = true;
     this.channel.close();
   };
 
@@ -130,7 +132,7 @@ export class WindowLink {
 
   private say(message: Said<WindowMessage>): void {
     const { id: from, role, room } = this;
-    this.channel.postMessage({ ...message, from, role, room });
+    if (!this.hasEnded) this.channel.postMessage({ ...message, from, role, room });
   }
 
   /** Whether a message is of this presentation. */

@@ -20,7 +20,7 @@ export interface PresentationState {
   readonly run: RunReference;
   readonly frame: FrameIndex;
   readonly asking: boolean;
-  /** The scenario whose takeaway is on screen, or null. */
+  /** The run whose takeaway is on screen, or null. */
   readonly concluded: string | null;
   /** The playlist that the presentation follows; null: the run alone. */
   readonly following: PlaylistPosition | null;
@@ -34,8 +34,11 @@ export interface PresentationState {
   /** When the presentation began, in ms of this computer's clock, and how long it may take. */
   readonly startedAt: number;
   readonly targetMinutes: number;
-  /** Where a fault was tried: the presentation goes on there. Null: nowhere. */
-  readonly origin: (RunReference & { readonly frame: FrameIndex; readonly asking: boolean }) | null;
+  /** Where the talk goes on after the what-if on screen; null without one. */
+  readonly origin: Pick<
+    PresentationState,
+    'run' | 'frame' | 'asking' | 'concluded' | 'partition'
+  > | null;
 }
 
 /** The audience view or the presenter view. */

@@ -22,6 +22,7 @@ export const shellDialogs = messages('shell-dialogs', {
   runCommand: 'Run a command',
   present: 'Start or stop presenting',
   presentingStep: 'While presenting: go to the previous or next step',
+  presentingWhatIf: 'While presenting: answer a “what if” from the audience',
   presentingBlack: 'While presenting: black out the screen',
   zoomKeys: 'z, 1 to 9',
   presentingZoom: 'While presenting: zoom in on a broker, or zoom out',

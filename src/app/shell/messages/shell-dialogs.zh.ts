@@ -22,6 +22,7 @@ export const shellDialogs: Translation<typeof english> = {
   runCommand: '按名称下命令',
   present: '开始或结束演示',
   presentingStep: '演示中：上一步或下一步',
+  presentingWhatIf: '演示中：回答观众的“如果……会怎样”',
   presentingBlack: '演示中：黑屏',
   zoomKeys: 'z，1 到 9',
   presentingZoom: '演示中：放大某个 broker，或还原',

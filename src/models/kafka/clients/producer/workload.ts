@@ -5,19 +5,18 @@ import type { Alarm } from '../alarm';
 import { isReachable } from '../network/connections';
 import { CLIENT_RULES } from '../rule-catalogue';
 import { clientsOf, knownLeader, producerOf, updateClients, updateProducer } from '../store';
+import { letterValue } from '../../../common/letter-value';
 import { callSend, pendingCount, reportQueued } from './accumulator';
 import { partitionOfRecord } from './partitioner';
 
-const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 /** The longest wait for the first record at a new rate, so that a change shows soon. */
 const FIRST_SEND_MS = 500;
 
-/** The next of a, b, … z, a2, b2 and so on. All producers share the series, so each value is unique. */
+/** All producers share one series, so each value is unique. */
 export function nextValue(sim: Sim): string {
   const { generatedValues } = clientsOf(sim);
   updateClients(sim, { generatedValues: generatedValues + 1 });
-  const round = Math.floor(generatedValues / LETTERS.length) + 1;
-  return `${LETTERS.charAt(generatedValues % LETTERS.length)}${round === 1 ? '' : round}`;
+  return letterValue(generatedValues);
 }
 
 export function setSendInterval(sim: Sim, name: string, wantedMs: Ms): void {

@@ -1,0 +1,71 @@
+import { violationsInBothThemes } from './axe';
+import {
+  askWhatIf,
+  audienceCaption,
+  currentStep,
+  openPresenterWindow,
+  present,
+  preventFirefoxFullscreen,
+} from './presentation';
+import { expect, test } from './simulator-page';
+
+test.beforeEach(preventFirefoxFullscreen);
+
+test('with one screen, a what-if ends on its causes, and no way out leaves it on screen', async ({
+  simulator,
+  page,
+}) => {
+  await present(simulator, '#/kafka/one-crash-many-partitions/0');
+  const step = await currentStep(page).innerText();
+  await page.keyboard.press('w');
+  await expect(page.getByRole('dialog')).toBeVisible();
+  expect(await violationsInBothThemes(page)).toEqual([]);
+  await page.keyboard.press('Escape');
+
+  await askWhatIf(page, 4, 'crashes');
+  await page.keyboard.press('PageDown');
+  await expect(page.getByTestId('lead')).toHaveText('What if broker 4 crashes?');
+  await page.getByRole('button', { name: 'Why', exact: true }).click();
+  await expect(page.getByTestId('slide')).toContainText(/Broker 4 crashes.*because/);
+  await page.keyboard.press('PageDown');
+  await expect(currentStep(page)).toHaveText(step);
+
+  for (const key of ['Escape', 'p']) {
+    await askWhatIf(page, 1, 'freezes');
+    await expect(audienceCaption(page)).toContainText('What if');
+    await page.keyboard.press(key);
+    await expect(page.getByText('What if broker')).toHaveCount(0);
+  }
+  await expect(simulator.title).toBeVisible();
+  await simulator.expectHash('#/kafka/one-crash-many-partitions/0');
+});
+
+test('a whole talk has complete notes, a next picture, and nothing but its slides', async ({
+  simulator,
+  page,
+}) => {
+  test.setTimeout(300_000);
+  await simulator.open('#/playlists');
+  await page.getByRole('link', { name: /The ISR: shrinking/ }).click();
+  await page.getByRole('button', { name: 'Present', exact: true }).click();
+  await expect(page.getByTestId('slide')).toBeVisible();
+  await expect(currentStep(page).or(page.getByTestId('clock'))).toHaveCount(0);
+  await simulator.idle();
+  const presenter = await openPresenterWindow(simulator);
+  await presenter.page.setViewportSize({ width: 1280, height: 720 });
+  const number = presenter.page.getByTestId('beat-number');
+  await expect(presenter.page.getByTestId('slide').first()).toContainText('The ISR');
+  while (!/Step (\d+) of \1$/.test(await number.innerText())) {
+    await expect(presenter.page.getByTestId('next-picture')).toBeVisible();
+    const { px, hidden } = await presenter.page.getByTestId('notes').evaluate((node) => ({
+      px: parseFloat(getComputedStyle(node).fontSize),
+      hidden: node.scrollHeight - node.clientHeight,
+    }));
+    expect(px).toBeGreaterThanOrEqual(20);
+    expect(hidden).toBe(0);
+    await presenter.press('PageDown');
+  }
+  await expect(page.getByTestId('slide')).toHaveText(
+    (await presenter.page.getByTestId('slide').first().textContent()) ?? '',
+  );
+});

@@ -1,0 +1,79 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { PresentAction } from './keys';
+  import { present as t } from './messages/present';
+  import type { Presentation } from './presentation.svelte';
+
+  /** The buttons that repeat a key, above the list of steps. It stays open, so that a mouse can drive the talk. */
+  interface Props {
+    readonly presentation: Presentation;
+    readonly pointing: boolean;
+    readonly onact: (action: PresentAction) => void;
+    readonly children: Snippet;
+  }
+  const { presentation, pointing, onact, children }: Props = $props();
+  const id = $props.id();
+  let isOpen = $state(false);
+  const items: readonly [name: string, key: string, action: PresentAction, isOn?: boolean][] =
+    $derived([
+      [t().backControl, '←', { do: 'go', direction: -1 }],
+      [t().next, '→', { do: 'go', direction: 1 }],
+      [t().blackoutButton, 'b', { do: 'black' }, presentation.black],
+      [t().laser, 'l', { do: 'laser' }, pointing],
+      [t().zoom, 'z', { do: 'zoom' }, presentation.zoom !== null],
+      [t().fullScreen, 'f', { do: 'full' }],
+    ]);
+</script>
+
+<button type="button" popovertarget={id}>{t().menu}</button>
+<div {id} class="menu" popover="auto" ontoggle={({ newState }) => (isOpen = newState === 'open')}>
+  <div class="items" role="group" aria-label={t().controlsTitle}>
+    {#each items as [name, key, action, isOn] (key)}
+      <button
+        type="button"
+        class:primary={isOn}
+        aria-pressed={isOn}
+        onclick={() => {
+          onact(action);
+        }}
+      >
+        {name} <span aria-hidden="true">{key}</span>
+      </button>
+    {/each}
+  </div>
+  {#if isOpen}{@render children()}{/if}
+</div>
+
+<style>
+  .menu {
+    inset: 64px 12px auto auto;
+    flex-direction: column;
+    gap: 10px;
+    width: min(420px, 100vw - 24px);
+    max-height: calc(100vh - 76px);
+    padding: 10px;
+    border: 1px solid var(--ink3);
+    border-radius: 10px;
+    background: var(--surface);
+    color: var(--ink);
+  }
+  .menu:popover-open {
+    display: flex;
+  }
+  .items {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    gap: 6px;
+  }
+  button {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    min-height: 44px;
+    padding-inline: 14px;
+    font-size: 15px;
+  }
+  span {
+    font-family: var(--mono);
+  }
+</style>

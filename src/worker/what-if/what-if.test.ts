@@ -1,0 +1,105 @@
+import { describe, expect, test } from 'vitest';
+import { scenarios } from '../../content/catalogue';
+import { slice } from '../../core/vector';
+import { faultsFor, targetsIn, type WhatIf } from '../../core/what-if';
+import { finish } from '../../engine/finish';
+import { eachPartition } from '../../engine/partitions/each-partition';
+import type { TrackHandle } from '../../engine/track-handle';
+import { whatIfId } from '../../input/what-if-id';
+import { sampled } from '../../testing/sweep';
+import { NO_SCRIPT } from '../frames/subject/script';
+import { replay } from '../runs/replay';
+import { scenarioRun } from '../storage/run';
+import { testClient } from '../testing/worlds';
+import { wasApplied } from '../vary/faults';
+import { answerOf } from './answer';
+import { narrationOf } from './narration';
+import { playOut } from './play-out';
+
+async function ask(scenarioId: string, at: string | number, whatIf: WhatIf) {
+  const client = testClient({ scenarios });
+  const opened = await client.ask({ type: 'openScenario', scenarioId, at });
+  if (opened.type !== 'opened') throw new Error('The scenario did not open.');
+  const runId = whatIfId({ ...whatIf, runId: opened.run.runId, frame: opened.frame });
+  const response = await client.ask({ type: 'openRun', runId, frame: null });
+  return response.type === 'opened' ? response.run.whatIf?.outcome : JSON.stringify(response);
+}
+
+test.each([
+  ['leader-and-followers', 0, 'shutdown', 1, /^Nothing was lost/],
+  ['leader-and-followers', 0, 'crash', 3, /^Writes paused for 9/],
+  ['leader-and-followers', 0, 'pause', 1, /^Writes paused for 30 s/],
+  ['one-crash-many-partitions', 0, 'crash', 2, /^clicks-0: No write has succeeded for \d+ s\.$/],
+  ['shrink-recover-fence', 'append', 'promotion', 2, /^“one” was acknowledged and then lost/],
+  ['leader-and-followers', 0, 'recovery', 1, /cannot happen at this step/],
+  ['leader-and-followers', 0, 'crash', 9, /cannot happen at this step/],
+] as const)('%s at %s answers %s of broker %i', async (id, at, fault, target, outcome) => {
+  expect(await ask(id, at, { fault, target })).toMatch(outcome);
+});
+
+function lossesIn(track: TrackHandle): number {
+  return eachPartition(track)
+    .flatMap(({ end }) => slice(end.history.harms.ended))
+    .filter(({ kind }) => kind === 'lost').length;
+}
+
+describe('at every step of the course', () => {
+  const steps = scenarios
+    .filter(({ conclusion }) => conclusion !== undefined)
+    .flatMap((lesson) =>
+      lesson.steps.flatMap(({ beat }, at) =>
+        beat ? [{ lesson, id: lesson.id, step: at + 1 }] : [],
+      ),
+    )
+    .map((each, index) => ({ ...each, index }));
+
+  test.each(sampled(steps, 40))(
+    'the answers agree with the run: $id, step $step',
+    async ({ lesson, step, index }) => {
+      const origin = (await replay(scenarioRun(lesson))).upTo(step);
+      const { view } = origin.end;
+      const faults = targetsIn(view)
+        .flatMap((target) =>
+          Object.values(faultsFor(target, view, origin.partitionNames.length > 0)),
+        )
+        .filter(({ length }) => length > 0);
+      for (const fault of faults.filter((_, at) => (at + index) % 7 === 0)) {
+        const played = finish(playOut(origin.upTo(step), fault));
+        const { track } = played;
+        const answer = finish(answerOf(played));
+        const { beats } = narrationOf({
+          ...played,
+          answer,
+          question: () => '',
+          staging: NO_SCRIPT.stagingAt(0),
+        }).info();
+        const told = beats.map(({ text }) => text).join('\n');
+        const context = `${JSON.stringify(fault)}\n${told}`;
+        const { outcome, causes } = answer();
+        const frames = beats.map(({ frame }) => frame);
+        expect(frames, context).toEqual([...new Set(frames)].sort((one, other) => one - other));
+        expect(
+          track.commands.filter((_, at) => at >= step && !wasApplied(track, at)),
+          context,
+        ).toEqual([]);
+        expect(causes, context).not.toEqual([]);
+        expect(outcome.includes('and then lost'), context).toBe(lossesIn(track) > lossesIn(origin));
+
+        const { leader } = track.end.view.partition;
+        if (
+          origin.partitionNames.length === 0 &&
+          leader !== null &&
+          leader !== view.partition.leader
+        )
+          expect(told, context).toMatch(
+            new RegExp(`roker ${leader}[^.]*(becomes|elected|is the new)`),
+          );
+        if (/No.* lost/.test(outcome)) {
+          track.perform({ type: 'advanceClock', ms: 60_000 });
+          expect(lossesIn(track), context).toBe(lossesIn(origin));
+        }
+      }
+    },
+    60_000,
+  );
+});
