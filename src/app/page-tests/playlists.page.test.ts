@@ -196,7 +196,7 @@ test('a ready-made talk is presented in one click, and its copy can be edited @f
   await press('PageDown');
   await find('room-sentence');
   await press('n');
-  await expectText('room-sentence', /^Open with a question/);
+  await expectText('room-sentence', /^Ask: when is a record safe/);
 
   await load('#/playlists/talk-15');
   await click(button('Copy and edit'));
