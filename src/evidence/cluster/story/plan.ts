@@ -48,7 +48,7 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
   );
   return {
     summary: summaryOf(cluster, plan),
-    startWarnings: risks.length > 0 && batches.length > 0 ? [t().recoverFirst, ...risks] : risks,
+    startWarnings: risks.length > 0 && batches.length > 0 ? [...risks, t().recoverFirst] : risks,
     batches: batches.map((brokers) => ({ brokers, zone: zoneOf.get(brokers.join()) ?? null })),
     between:
       batches.length === 0

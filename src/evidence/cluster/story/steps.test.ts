@@ -188,7 +188,7 @@ test('the story, the plan and each broker’s advice warn of exactly the starts 
       const plan = describePlan(cluster, restartPlan(cluster, cluster.zones), cluster.zones);
       for (const each of [text, plan.startWarnings.join()])
         expect(warns(each)).toBe(risky.size > 0);
-      expect(plan.startWarnings.join().startsWith('Do not begin the batches')).toBe(
+      expect(plan.startWarnings.join().includes('Do not begin the batches')).toBe(
         risky.size > 0 && plan.batches.length > 0,
       );
       if (risky.size > 0) expect(JSON.stringify(plan)).not.toMatch(/started first|safest to fix/);
