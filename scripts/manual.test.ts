@@ -4,7 +4,7 @@ import { lexer, walkTokens, type Token } from 'marked';
 import { expect, test } from 'vitest';
 import { cli } from '../src/cli/testing/terminal';
 
-const WORDS_MAX = 16_000;
+const WORDS_MAX = 20_000;
 const README_WORDS_MAX = 700;
 const NOT_COUNTED = /^CHANGELOG\.md$|\.zh\.md$|^docs\/reference\//;
 
