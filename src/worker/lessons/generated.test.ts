@@ -125,16 +125,9 @@ async function expectLessons(runOf: typeof kafkaRun, seeds: readonly number[]): 
 
 const SEEDS = Array.from({ length: 12 }, (_, index) => index + 1);
 
-test.each([
-  ['Kafka', kafkaRun, [3]],
-  ['MiniKafka', miniKafkaRun, [1, 2, 3]],
-] as const)(
-  'generated %s runs become lessons with solvable challenges',
-  async (_, runOf, seeds) => {
-    await expectLessons(runOf, seeds);
-  },
-  60_000,
-);
+test('generated MiniKafka runs become lessons with solvable challenges', async () => {
+  await expectLessons(miniKafkaRun, [1, 2, 3]);
+});
 
 test.each([
   ['Kafka', kafkaRun],

@@ -6,6 +6,7 @@
 
 <script lang="ts">
   import { reachedStep } from '../../../engine/reached-step';
+  import { isUserLessonId } from '../../../lessons/user-lesson';
   import type { Overview, RunInfo } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
   import Branches from './Branches.svelte';
@@ -99,7 +100,8 @@
       session.partition,
     ),
   );
-  const markers = $derived(markersOf(run, overview, scale, until));
+  const isUserLesson = $derived(isUserLessonId(run.scenarioId ?? ''));
+  const markers = $derived(markersOf({ ...run, isUserLesson }, overview, scale, until));
 
   const { index } = $derived(session);
   const frameMs = $derived(session.moment?.frame.view.nowMs ?? whole.startMs);

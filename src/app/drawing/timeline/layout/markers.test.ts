@@ -61,7 +61,7 @@ test('a user’s lesson keeps the marks of its run', async () => {
     frame: frames - 1,
     nowMs: 0,
   };
-  const run = { beats: [step], questions: [], isOwn: false, scenarioId: 'my-1' };
+  const run = { beats: [step], questions: [], isOwn: false, isUserLesson: true };
   const markers = markersOf(run, overview, frameScale({ left: 0, width: 2_000, frames }), frames);
   expect(names).toEqual(expect.arrayContaining(['Crash', 'Broker fenced']));
   expect(markers.map(({ name }) => name)).toEqual([...names, 'End']);

@@ -7,7 +7,6 @@ import type { FrameScale } from './scale';
 import { isHalt } from './bands';
 import { IMPORTANCE } from '../../../../engine/importance';
 import { GLYPHS, type Glyph } from './glyphs';
-import { isUserLessonId } from '../../../../lessons/user-lesson';
 import { nameOfMark } from '../../../../engine/mark';
 
 /** A frame that the row of steps offers to jump to. */
@@ -46,7 +45,7 @@ const TICK_REACH = 8;
  * its key events take the place of the lesson's steps. A user's lesson has both, since its steps may leave events out.
  */
 export function markersOf(
-  run: Pick<RunInfo, 'beats' | 'questions' | 'isOwn'> & Partial<Pick<RunInfo, 'scenarioId'>>,
+  run: Pick<RunInfo, 'beats' | 'questions' | 'isOwn'> & { readonly isUserLesson?: boolean },
   overview: Pick<Overview, 'marks' | 'unassigned' | 'underReplicated'>,
   scale: FrameScale,
   until: number,
@@ -61,7 +60,7 @@ export function markersOf(
     byFrame.set(frame, { frame, x, name: '', tone: 'accent', hasQuestion: false, ...marker });
   };
   const lessonSteps = run.beats.filter(({ text }) => text !== null);
-  const keepsEvents = isUserLessonId(run.scenarioId ?? '');
+  const keepsEvents = run.isUserLesson === true;
   const lessonEnd = keepsEvents ? -1 : (lessonSteps.at(-1)?.frame ?? -1);
 
   // A later marker replaces an earlier one at the same frame.
