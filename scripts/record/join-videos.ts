@@ -48,12 +48,12 @@ async function writeJoined(task: JoinTask, handle: FileHandle): Promise<void> {
   let frames = 0;
   for (const part of task.parts) {
     await withTrack(media, part, async (track, codec, decoderConfig) => {
-      await sound.continueWith(await track.input.getPrimaryAudioTrack());
       if (source === undefined) {
         source = new media.EncodedVideoPacketSource(codec);
         output.addVideoTrack(source, { frameRate: fps });
-        await output.start();
       }
+      await sound.continueWith(await track.input.getPrimaryAudioTrack());
+      if (output.state === 'pending') await output.start();
       const first = frames;
       for await (const packet of new media.EncodedPacketSink(track).packets()) {
         task.signal.throwIfAborted();
