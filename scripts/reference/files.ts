@@ -57,7 +57,7 @@ function lessonBlocks(): readonly string[] {
     fields(beat, 'LessonStep'),
     '### `subject`',
     fieldTable(schemaAt(beat, 'subject'), subject('NamedSubject')),
-    meanings('Topic', subject('TOPICS')),
+    meanings('Highlight', subject('TOPICS')),
     '### `question`',
     fields(question, 'Question'),
     declaration(SCENARIO, 'PartitionProbe').comment,

@@ -1,6 +1,7 @@
 import type { Command } from '../core/command';
 import type { ClusterConfig } from '../core/config';
 import { usesClusterFields } from '../lessons/cluster-fields';
+import { usesEndingFields } from '../lessons/ending';
 import type { Scenario } from '../lessons/scenario';
 
 type Version = 1 | 2 | 3;
@@ -41,7 +42,7 @@ export function runVersionOf(config: ClusterConfig, commands: readonly Command[]
 }
 
 export function lessonVersionOf(lesson: Scenario): Version {
-  if (lesson.tryIt !== undefined) return 3;
+  if (lesson.tryIt !== undefined || usesEndingFields(lesson)) return 3;
   const { config, steps } = lesson;
   const version = runVersionOf(
     config,

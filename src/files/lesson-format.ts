@@ -4,7 +4,6 @@ import { InputError } from '../core/model';
 import { series } from '../i18n/words';
 import { validate } from '../input/validate';
 import { isWait } from '../lessons/edit';
-import { usesEndingFields } from '../lessons/ending';
 import { lessonSchema } from '../lessons/lesson-schema';
 import type { Scenario } from '../lessons/scenario';
 import { checkTryIt } from '../lessons/try-it/check-try-it';
@@ -73,7 +72,7 @@ export function readLesson(fields: Fields, fileName: string | null): Scenario {
 
 /** A lesson as the text of a file. Each step is one line, so that two files can be compared by line. */
 export function writeLesson(lesson: Scenario): string {
-  const format = `isrscope-lesson/${usesEndingFields(lesson) ? 3 : lessonVersionOf(lesson)}`;
+  const format = `isrscope-lesson/${lessonVersionOf(lesson)}`;
   const fields = Object.entries({ format, ...lesson }).map(([name, value]) => {
     const isLong =
       ['steps', 'unplaced', 'afterEnd', 'checks'].includes(name) && Array.isArray(value);

@@ -1,4 +1,4 @@
-import type { WhatIf } from '../core/what-if';
+import type { WhatIf } from './what-if';
 import { nodeNamed } from '../i18n/words';
 import { whatIfQuestions as t } from './messages/what-if-questions';
 

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../lessons/scenario';
 import { readTryPosition, type TryPosition } from '../../input/try-position';
-import { readWhatIfId, whatIfId, type AskedWhatIf } from '../../input/what-if-id';
+import { readWhatIfId, whatIfId, type AskedWhatIf } from '../../lessons/what-if-id';
 import { isLive, type Command } from '../../core/command';
 import type { FrameIndex, StepNumber } from '../../core/ids';
 import { forkAt } from '../../engine/fork';

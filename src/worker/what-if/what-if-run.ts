@@ -1,7 +1,7 @@
-import { faultsFor, WHAT_IF_FAULTS } from '../../core/what-if';
+import { faultsFor, WHAT_IF_FAULTS } from '../../lessons/what-if';
 import { forkAt } from '../../engine/fork';
 import { paragraph } from '../../i18n/words';
-import { readWhatIfId, whatIfId, type AskedWhatIf } from '../../input/what-if-id';
+import { readWhatIfId, whatIfId, type AskedWhatIf } from '../../lessons/what-if-id';
 import { questionOf } from '../../lessons/what-if-question';
 import { scriptOf } from '../frames/subject/script';
 import { whatIf as t } from '../messages/what-if';

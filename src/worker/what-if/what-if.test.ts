@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { scenarios } from '../../content/catalogue';
 import { slice } from '../../core/vector';
-import { faultsFor, targetsIn, type WhatIf } from '../../core/what-if';
+import { faultsFor, targetsIn, type WhatIf } from '../../lessons/what-if';
 import { finish } from '../../engine/finish';
 import { eachPartition } from '../../engine/partitions/each-partition';
 import type { TrackHandle } from '../../engine/track-handle';
-import { whatIfId } from '../../input/what-if-id';
+import { whatIfId } from '../../lessons/what-if-id';
 import { sampled } from '../../testing/sweep';
 import { NO_SCRIPT } from '../frames/subject/script';
 import { replay } from '../runs/replay';

@@ -27,11 +27,6 @@
   function keydown(event: KeyboardEvent): void {
     if (event.key === 'Tab') ontab();
     if (dialogs.current !== null) return;
-    // The browser closes an open menu.
-    if (event.key === 'Escape' && document.querySelector(':popover-open') !== null) {
-      event.stopPropagation();
-      return;
-    }
     // Among marks, and in what scrolls, the vertical arrows have a meaning of their own.
     const keepsArrows =
       event.target instanceof Element && event.target.closest('.stage, [data-scrolls]') !== null;

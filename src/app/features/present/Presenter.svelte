@@ -30,6 +30,7 @@
   const presentation = new Presentation(context, ui, 'presenter', mode.takePlaylist());
   const { navigation } = presentation;
   const { whatIf } = $derived(presentation);
+  let showsMenu = $state(false);
   let pointing = $state(false);
   let preview = $state.raw<Preview | string>('');
   /** One column that scrolls. */
@@ -70,6 +71,7 @@
   function act(action: PresentAction): void {
     if (action.do === 'full') toggleFullscreen();
     else if (action.do === 'laser') setPointing(!pointing);
+    else if (action.do === 'escape' && showsMenu) showsMenu = false;
     else presentation.act(action);
   }
 
@@ -101,13 +103,13 @@
     <button type="button" class="primary" onclick={() => presentation.act({ do: 'whatIf' })}>
       {t().whatIf}
     </button>
-    <PresenterMenu {presentation} {pointing} onact={act}>
+    <PresenterMenu bind:isOpen={showsMenu} {presentation} {pointing} onact={act}>
       <PresenterList {navigation} times={plan.map(clockText)} onjump={presentation.jump} />
     </PresenterMenu>
   </header>
   <div class="panes">
     <div class="words">
-      <PresenterNotes text={presentation.spoken} isSmall={small.current} />
+      <PresenterNotes text={presentation.spoken} />
       {#if question !== null}
         <PresenterQuestion
           {question}

@@ -10,10 +10,10 @@
     readonly pointing: boolean;
     readonly onact: (action: PresentAction) => void;
     readonly children: Snippet;
+    isOpen: boolean;
   }
-  const { presentation, pointing, onact, children }: Props = $props();
-  const id = $props.id();
-  let isOpen = $state(false);
+  let { presentation, pointing, onact, children, isOpen = $bindable() }: Props = $props();
+  let root = $state<HTMLElement>();
   const items: readonly [name: string, key: string, action: PresentAction, isOn?: boolean][] =
     $derived([
       [t().backControl, '←', { do: 'go', direction: -1 }],
@@ -23,29 +23,44 @@
       [t().zoom, 'z', { do: 'zoom' }, presentation.zoom !== null],
       [t().fullScreen, 'f', { do: 'full' }],
     ]);
+
+  function closeFromOutside({ target }: Event): void {
+    if (target instanceof Node && !root?.contains(target)) isOpen = false;
+  }
 </script>
 
-<button type="button" popovertarget={id}>{t().menu}</button>
-<div {id} class="menu" popover="auto" ontoggle={({ newState }) => (isOpen = newState === 'open')}>
-  <div class="items" role="group" aria-label={t().controlsTitle}>
-    {#each items as [name, key, action, isOn] (key)}
-      <button
-        type="button"
-        class:primary={isOn}
-        aria-pressed={isOn}
-        onclick={() => {
-          onact(action);
-        }}
-      >
-        {name} <span aria-hidden="true">{key}</span>
-      </button>
-    {/each}
-  </div>
-  {#if isOpen}{@render children()}{/if}
+<svelte:window onpointerdown={closeFromOutside} onfocusin={closeFromOutside} />
+
+<div bind:this={root}>
+  <button type="button" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}>
+    {t().menu}
+  </button>
+  {#if isOpen}
+    <div class="menu">
+      <div class="items" role="group" aria-label={t().controlsTitle}>
+        {#each items as [name, key, action, isOn] (key)}
+          <button
+            type="button"
+            class:primary={isOn}
+            aria-pressed={isOn}
+            onclick={() => {
+              onact(action);
+            }}
+          >
+            {name} <span aria-hidden="true">{key}</span>
+          </button>
+        {/each}
+      </div>
+      {@render children()}
+    </div>
+  {/if}
 </div>
 
 <style>
   .menu {
+    position: fixed;
+    z-index: 3;
+    display: flex;
     inset: 64px 12px auto auto;
     flex-direction: column;
     gap: 10px;
@@ -56,9 +71,6 @@
     border-radius: 10px;
     background: var(--surface);
     color: var(--ink);
-  }
-  .menu:popover-open {
-    display: flex;
   }
   .items {
     display: grid;

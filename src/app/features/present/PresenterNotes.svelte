@@ -1,24 +1,10 @@
 <script lang="ts">
   import { present as t } from './messages/present';
   import PresenterPane from './PresenterPane.svelte';
+  import { shrinkToFit } from './shrink-to-fit';
 
   /** The speaker notes, in the largest type in which all of them fit. */
-  const { text, isSmall }: { text: string; isSmall: boolean } = $props();
-  const SIZES = [28, 26, 24, 22, 20, 18, 16, 14];
-
-  function fit(node: HTMLElement): () => void {
-    const observer = new ResizeObserver(() => {
-      for (const size of SIZES) {
-        node.style.fontSize = `calc(${size} * var(--u))`;
-        if (node.scrollHeight <= node.clientHeight) break;
-      }
-    });
-    observer.observe(node, { box: 'border-box' });
-    return () => {
-      observer.disconnect();
-      node.style.fontSize = '';
-    };
-  }
+  const { text }: { text: string } = $props();
 </script>
 
 <PresenterPane label={t().notes}>
@@ -30,7 +16,7 @@
       aria-label={t().stepNotesName}
       tabindex="0"
       data-testid="notes"
-      {@attach isSmall ? null : fit}
+      {@attach shrinkToFit}
     >
       {#each text.split('\n') as line, at (at)}<p>{line}</p>{/each}
     </div>
@@ -43,7 +29,7 @@
     padding: 12px 18px;
     overflow: auto;
     overflow-wrap: anywhere;
-    font-size: 20px;
+    font-size: max(16px, 28 * var(--u) * var(--fit, 1));
     line-height: 1.35;
     outline-offset: -2px;
   }

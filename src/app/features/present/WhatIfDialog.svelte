@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { faultsFor, targetsIn, WHAT_IF_FAULTS, type WhatIf } from '../../../core/what-if';
+  import { faultsFor, targetsIn, WHAT_IF_FAULTS, type WhatIf } from '../../../lessons/what-if';
   import { capitalized } from '../../../i18n/words';
   import { questionOf, targetNamed } from '../../../lessons/what-if-question';
   import type { FrameData } from '../../../worker/protocol';

@@ -1,6 +1,6 @@
 import { untrack } from 'svelte';
-import type { WhatIf } from '../../../core/what-if';
-import { whatIfId } from '../../../input/what-if-id';
+import type { WhatIf } from '../../../lessons/what-if';
+import { whatIfId } from '../../../lessons/what-if-id';
 import type { Selection } from '../../../core/model';
 import type { Language } from '../../../i18n/messages';
 import type { OpeningRequest, RunInfo } from '../../../worker/protocol';

@@ -94,7 +94,7 @@ export class WindowLink {
     const state = this.presentation.state();
     if (state === null) return;
     this.quiet = false;
-    const text = JSON.stringify(state);
+    const text = textOf(state);
     if (text === this.lastSent) return;
     this.lastSent = text;
     this.revision += 1;
@@ -180,7 +180,7 @@ export class WindowLink {
         this.taking += 1;
         void this.presentation.follow(message.state).finally(() => {
           // What could not be followed is not sent back: it would take the other along.
-          this.lastSent = JSON.stringify(this.presentation.state());
+          this.lastSent = textOf(this.presentation.state());
           this.taking -= 1;
         });
         return;
@@ -208,4 +208,11 @@ export class WindowLink {
 export function windowChannel(): WindowChannel {
   if (typeof BroadcastChannel !== 'undefined') return new BroadcastChannel(NAME);
   return { postMessage: () => undefined, onmessage: null, close: () => undefined };
+}
+
+/** For comparing states five times a second, which must not copy a playlist's megabytes of pictures. */
+function textOf(state: PresentationState | null): string {
+  return JSON.stringify(state, (key, value: unknown) =>
+    key === 'data' && typeof value === 'string' ? value.length : value,
+  );
 }

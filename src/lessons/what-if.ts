@@ -1,8 +1,8 @@
 /** The questions that an audience can ask, and the commands that each stands for. */
-import type { Command } from './command';
-import type { NodeId } from './ids';
-import { CLUSTER_TIME_MAX_MS } from './limits';
-import { brokerOf, type BrokerView, type ClusterView } from './view';
+import type { Command } from '../core/command';
+import type { NodeId } from '../core/ids';
+import { CLUSTER_TIME_MAX_MS } from '../core/limits';
+import { brokerOf, type BrokerView, type ClusterView } from '../core/view';
 
 export const WHAT_IF_FAULTS = [
   'crash',
