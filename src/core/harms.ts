@@ -121,7 +121,10 @@ function observePause(harms: Harms, { scoreboard }: ClientsView, nowMs: Ms): Har
   const pausedMs = scoreboard.withoutWritesMs - (nowMs - (scoreboard.outageSinceMs ?? nowMs));
   if (pausedMs === harms.pausedMs) return harms;
   const pause = pauseSince(harms, nowMs - (pausedMs - harms.pausedMs), nowMs);
-  return { ...withHarm(harms, pause), pausedMs };
+  // Writes have resumed, even if a hand-made request, which has no timeout, still waits for a paused broker.
+  const ofRequests = pauseSince(harms, harms.requestsWaitMs, nowMs);
+  const requestsWaitMs = ofRequests === null ? harms.requestsWaitMs : null;
+  return { ...withHarm(withHarm(harms, ofRequests), pause), pausedMs, requestsWaitMs };
 }
 
 function observeConsumer(harms: Harms, position: Offset | null, nowMs: Ms): Harms {

@@ -96,7 +96,11 @@ export function faultsFor(
     fullDisk: when(hasDisk, { type: 'fillLogDir', ...disk }),
     failedDisk: when(hasDisk, { type: 'failLogDir', ...disk }),
     emptyDisk: [...crash, ...repairs, { type: 'loseLog', broker }, { type: 'start', node: broker }],
-    recovery: [...repairs, ...recovery],
+    // An offline log directory comes back only with a restart.
+    recovery:
+      isRunning && logDirs.some(({ isOffline }) => isOffline)
+        ? [...crash, ...repairs, ...recovery, { type: 'start', node: broker }]
+        : [...repairs, ...recovery],
   };
 }
 

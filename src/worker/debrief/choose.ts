@@ -90,11 +90,14 @@ function mostTelling(run: TrackHandle, outcomes: readonly Outcome[]): Outcome | 
   const sizeOf = (one: Outcome): number =>
     one.harms.some(isOfRecords) ? recordCountOf(one) : one.ms;
   const sorted = outcomes.toSorted((one, other) => sizeOf(other) - sizeOf(one));
-  const isOwn = ({ kind, partition, fromMs, toMs }: Outcome): boolean =>
-    kind !== 'paused' ||
-    run.inPartition(partition).frame(frameAt(run, (fromMs + toMs) / 2)).after.view.clients
-      ?.blocked === undefined;
   const [largest] = sorted;
   if (largest === undefined || sorted.length === 1) return largest ?? null;
-  return sorted.find((one) => overlap(one, largest) && isOwn(one)) ?? largest;
+  return sorted.find((one) => overlap(one, largest) && !isBlocked(run, one)) ?? largest;
+}
+
+/** Whether writes wait behind another partition's request. */
+export function isBlocked(run: TrackHandle, { kind, partition, fromMs, toMs }: Outcome): boolean {
+  if (kind !== 'paused') return false;
+  const { view } = run.inPartition(partition).frame(frameAt(run, (fromMs + toMs) / 2)).after;
+  return view.clients?.blocked !== undefined;
 }

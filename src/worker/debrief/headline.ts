@@ -1,5 +1,6 @@
 /** What a debrief can say and show at once, before any replay. */
 import type { FrameIndex } from '../../core/ids';
+import { OUTAGE_AFTER_MS } from '../../core/scoreboard';
 import { slice } from '../../core/vector';
 import type { TrackHandle } from '../../engine/track-handle';
 import { paragraph, quoted, roundedDuration } from '../../i18n/words';
@@ -9,6 +10,7 @@ import { faultsOf } from '../vary/faults';
 import { isOfRecords, outcomesIn, overlap, recordCountOf, type Outcome } from './outcomes';
 import { batchIn, framesOfRecord, holdersOf, wasOnlySent } from './record-steps';
 import { frameAt, framesIn } from './step';
+import { united } from './waits';
 
 export function headlineOfOutcome(run: TrackHandle, outcome: Outcome): string {
   const [first] = outcome.harms;
@@ -40,9 +42,18 @@ function waitHeadline(run: TrackHandle, outcome: Outcome): string {
     .filter((other) => other.kind === 'failed')
     .reduce((sum, other) => sum + recordCountOf(other), 0);
   const isHarmless = !isOpen && failed === 0 && !meanwhile.some((other) => other.kind === 'lost');
-  const paused = isOpen ? t().stillPaused(time) : t().paused(time);
+  const last = united(harms).at(-1) ?? outcome;
+  const unbrokenMs = isOpen ? last.toMs - last.fromMs : longestMs;
+  const acknowledgedAt = (ms: number): number =>
+    run.inPartition(partition).frame(frameAt(run, ms)).after.view.clients?.scoreboard
+      .acknowledged ?? 0;
+  const isAlone =
+    isOpen && acknowledgedAt(last.toMs) > acknowledgedAt(last.fromMs + OUTAGE_AFTER_MS);
+  const paused = isOpen
+    ? (isAlone ? t().stillWaiting : t().stillPaused)(roundedDuration(unbrokenMs))
+    : t().paused(time);
   return paragraph([
-    longestMs > ms / 2 ? paused : t().slowed(time, roundedDuration(longestMs)),
+    unbrokenMs > ms / 2 ? paused : t().slowed(time, roundedDuration(longestMs)),
     ...(failed > 0 ? [t().failedMeanwhile(failed)] : []),
     ...(isHarmless ? [t().nothingLost] : []),
   ]);

@@ -21,7 +21,7 @@ import { frameAt, headlineOf, timeOf, type Span, type Step } from './step';
 import { joined, longestOf, obstacleOf, stretchesOfWaits, whyWaiting, type Stretch } from './waits';
 
 /** Every write waits a moment for something. */
-const WAIT_MS_MIN = 1_000;
+export const WAIT_MS_MIN = 1_000;
 /** Steps this close in time share a line. */
 const SAME_LINE_MS = 250;
 /** A step comes at about the same time in a replay, since the timers stay as they are. */
@@ -69,7 +69,7 @@ export function harmlessSteps(
 }
 
 /** Says each thing once, and a wait after what began it. */
-function inOrder(steps: readonly Step[]): readonly Step[] {
+export function inOrder(steps: readonly Step[]): readonly Step[] {
   const sorted = steps.toSorted(
     (a, b) => a.frame - b.frame || Number(a.role === 'wait') - Number(b.role === 'wait'),
   );

@@ -71,7 +71,7 @@ export function stretchesOfWaits(
 }
 
 /** Spans in the order of their beginnings, with those that overlap as one. */
-function united(spans: readonly Span[]): readonly Span[] {
+export function united(spans: readonly Span[]): readonly Span[] {
   const all: Span[] = [];
   for (const { fromMs, toMs } of spans) {
     const last = all.at(-1);

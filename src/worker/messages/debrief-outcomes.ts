@@ -23,6 +23,8 @@ export const debriefOutcomes = messages('debrief-outcomes', {
   isBack: 'A later leader has brought back what was lost.',
   paused: (time: Value) => `Writes paused for ${time}.`,
   stillPaused: (time: Value) => `No write has succeeded for ${time}.`,
+  stillWaiting: (time: Value) =>
+    `Some writes have succeeded, but others have been waiting for ${time}.`,
   slowed: (time: Value, longest: Value) =>
     `Writes were slow, and waited ${time} in all, with up to ${longest} between two acknowledgements.`,
   failedMeanwhile: (count: number) =>

@@ -1,63 +1,87 @@
-/** A what-if's outcome and its causes: the debrief of the partition that fared worst. */
-import { finish } from '../../engine/finish';
-import { eachPartition } from '../../engine/partitions/each-partition';
+/** A what-if's outcome in the partition that fared worst, compared with the same run without the fault. */
 import { brokerOf } from '../../core/view';
-import { paragraph, roundedDuration } from '../../i18n/words';
-import { choose } from '../debrief/choose';
-import { DebriefCase } from '../debrief/debrief-case';
+import { eachPartition } from '../../engine/partitions/each-partition';
+import type { TrackHandle } from '../../engine/track-handle';
+import { firstSentence, paragraph, quoted, roundedDuration } from '../../i18n/words';
+import { targets } from '../../models/common/messages/targets';
+import { namedPartitions } from '../../models/common/partition-sentences';
+import { choose, isBlocked } from '../debrief/choose';
+import { headlineOfOutcome, placeOf } from '../debrief/headline';
 import { isOfRecords, outcomesOf, type Outcome } from '../debrief/outcomes';
-import type { Work } from '../debrief/replays';
 import { timeOf } from '../debrief/step';
 import { clusterStateAt } from '../frames/cluster-state';
 import { debriefOutcomes } from '../messages/debrief-outcomes';
 import { whatIf as t } from '../messages/what-if';
 import type { PlayedOut } from './play-out';
+import { storyOf } from './story';
 
 export interface WhatIfAnswer {
   readonly outcome: string;
+  /** One sentence about the last frame. */
+  readonly state: string;
+  /** The lines that follow the outcome's first sentence on the closing slide. */
   readonly causes: readonly string[];
 }
 
-/** Does the replays, and returns what words their result in the language that is chosen by then. */
-export function* answerOf(played: PlayedOut): Work<() => WhatIfAnswer> {
-  const { track, start, acks } = played;
-  const query = { of: { from: start }, upTo: track.frameCount - 1, partition: null };
-  const kind = choose(track, query).outcome?.kind;
-  const all = outcomesOf(track);
-  const since = all.filter(({ toMs }) => toMs >= timeOf(track, start));
-  const [worst] = since
-    .filter((each) => each.kind === kind)
-    .sort((one, other) => other.ms - one.ms);
-  const partition = track.partitionNames[worst?.partition ?? -1] ?? null;
-  const debrief = new DebriefCase(track, { ...query, partition });
-  yield* debrief.account();
-  const hasLoss = all.some((each) => each.kind === 'lost');
-  return () => {
-    const { lines, notes, recovery } = finish(debrief.account());
-    const harmless = hasLoss ? t().nothingMoreLost : t().nothingLost;
-    const headline = worst === undefined ? harmless : (debrief.debrief()?.headline ?? '');
-    const speaksOfLoss =
-      worst === undefined || hasLoss || headline.includes(debriefOutcomes().nothingLost);
-    return {
-      outcome: paragraph([headline, ...(speaksOfLoss || !hasLeaders(played) ? [] : [t().noLoss])]),
-      causes: [
-        ...lines.map(({ cause, text }) => paragraph([cause ?? '', text].filter(Boolean))),
-        paragraph([
-          ...notes,
-          ...(worst === undefined
-            ? [clusterStateAt(track, query.upTo).text]
-            : earlierWait(played, worst)),
-          ...(since.some(isOfSingleRequest) ? [t().notRetried] : []),
-          ...(acks !== 'all' && kind !== 'lost' ? [t().dependsOnTiming(acks)] : []),
-        ]),
-        recovery ?? '',
-      ].filter(Boolean),
-    };
+export function answerOf(played: PlayedOut, without: PlayedOut): WhatIfAnswer {
+  const { track, acks } = played;
+  const [worst, ...others] = worstOutcomes(played);
+  const outcome = outcomeText(played, worst);
+  const headline = firstSentence(outcome);
+  const shown = worst ? track.inPartition(worst.partition) : track;
+  const state = firstSentence(clusterStateAt(shown, track.frameCount - 1).text);
+  const [anyway] = worstOutcomes(without);
+  const otherwise = outcomeText(without, anyway);
+  const isSame = anyway !== undefined && otherwise === outcome;
+  const comparison = isSame ? t().sameWithout : t().without(firstSentence(otherwise));
+  const notes = [
+    [
+      outcome.slice(headline.length).trim(),
+      ...(worst ? failedWrites(played, worst) : [state]),
+      ...(acks !== 'all' && worst?.kind !== 'lost' ? [t().dependsOnTiming(acks)] : []),
+    ],
+    worst ? elsewhere(track, worst, others) : [],
+    [...(worst ? earlierWait(played, worst) : []), ...(anyway ? [comparison] : [])],
+  ];
+  return {
+    outcome: paragraph([outcome, ...(isSame ? [comparison] : [])]),
+    state,
+    causes: [
+      ...storyOf(played, worst),
+      ...notes.map((sentences) => paragraph(sentences.filter(Boolean))),
+    ].filter(Boolean),
   };
 }
 
+function outcomesSince({ track, start }: PlayedOut): readonly Outcome[] {
+  return outcomesOf(track).filter(({ toMs }) => toMs >= timeOf(track, start));
+}
+
+/** Those of the worst kind since the question, the longest first, and last those that only waited for another partition. */
+function worstOutcomes(played: PlayedOut): readonly Outcome[] {
+  const { track, start } = played;
+  const query = { of: { from: start }, upTo: track.frameCount - 1, partition: null };
+  const kind = choose(track, query).outcome?.kind;
+  const rankOf = (outcome: Outcome): number => (isBlocked(track, outcome) ? -1 : outcome.ms);
+  return outcomesSince(played)
+    .filter((each) => each.kind === kind)
+    .sort((one, other) => rankOf(other) - rankOf(one));
+}
+
+function outcomeText({ track }: PlayedOut, worst: Outcome | undefined): string {
+  const hasLoss = outcomesOf(track).some(({ kind }) => kind === 'lost');
+  if (worst === undefined) return hasLoss ? t().nothingMoreLost : t().nothingLost;
+  const text = headlineOfOutcome(track, worst);
+  const name = track.partitionNames[worst.partition];
+  const speaksOfLoss = hasLoss || text.includes(debriefOutcomes().nothingLost);
+  return paragraph([
+    name === undefined ? text : targets().about(name, text),
+    ...(speaksOfLoss || !hasLeaders(track) ? [] : [t().noLoss]),
+  ]);
+}
+
 /** A loss shows only in a leader's log, so without one nobody can tell. */
-function hasLeaders({ track }: PlayedOut): boolean {
+function hasLeaders(track: TrackHandle): boolean {
   return eachPartition(track).every(
     ({ end: { view } }) => brokerOf(view, view.partition.leader)?.state === 'running',
   );
@@ -68,6 +92,31 @@ function earlierWait({ track, before }: PlayedOut, { kind, fromMs }: Outcome): r
   return kind === 'paused' && ms >= 1_000 ? [t().beganEarlier(roundedDuration(ms))] : [];
 }
 
-function isOfSingleRequest({ kind, harms }: Outcome): boolean {
-  return kind === 'failed' && harms.filter(isOfRecords).some(({ record }) => 'request' in record);
+function failedWrites(played: PlayedOut, { partition }: Outcome): readonly string[] {
+  const failed = outcomesSince(played).find(
+    (each) => each.kind === 'failed' && each.partition === partition,
+  );
+  const first = failed?.harms.find(isOfRecords);
+  if (failed === undefined || first === undefined) return [];
+  const track = played.track.inPartition(partition);
+  const isKept =
+    placeOf(played.track, failed, track.frameCount - 1)?.broker === track.end.view.partition.leader;
+  return [
+    ...('request' in first.record ? [t().notRetried(quoted([first.value]))] : []),
+    ...(isKept ? [t().failedButKept(quoted([first.value]))] : []),
+  ];
+}
+
+function elsewhere(track: TrackHandle, worst: Outcome, others: readonly Outcome[]): string[] {
+  const namesOf = (some: readonly Outcome[]): readonly string[] =>
+    track.partitionNames.filter(
+      (_, at) => at !== worst.partition && some.some(({ partition }) => partition === at),
+    );
+  const own = namesOf(others.filter((each) => !isBlocked(track, each)));
+  const blocked = namesOf(others).filter((name) => !own.includes(name));
+  const also = worst.kind === 'paused' ? t().alsoPaused : t().alsoAffected;
+  return [
+    ...(own.length > 0 ? [also(namedPartitions(own))] : []),
+    ...(blocked.length > 0 ? [t().alsoBlocked(namedPartitions(blocked))] : []),
+  ];
 }

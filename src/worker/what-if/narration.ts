@@ -1,4 +1,4 @@
-/** A what-if as a short lesson: the cluster before it, the fault, the important moments, and the debrief's outcome. */
+/** A what-if as a short lesson: the cluster before it, the fault, the important moments, and the outcome. */
 import type { NamedSubject } from '../../core/subject';
 import { mostImportant } from '../../engine/importance';
 import { nameOfMark } from '../../engine/mark';
@@ -45,19 +45,19 @@ export function narrationOf(narrated: Narrated): Narration {
   return {
     script: scriptOf(narrated, stops),
     info() {
-      const { outcome, causes } = narrated.answer();
+      const { outcome, state, causes } = narrated.answer();
       const words = [
         [
           t().questionStep,
           narrated.question(),
-          firstSentence(clusterStateAt(track, start).text),
+          clusterStateAt(track, start).text,
           t().producerWrites(acks),
         ],
         ...moments.map((moment, at) => [
           nameOf(moment.main),
           at === 0 ? faultCaption(narrated) : headlineOf(track, moment).text,
         ]),
-        [t().outcomeStep, outcome, firstSentence(clusterStateAt(track, end).text)],
+        [t().outcomeStep, outcome, state],
       ];
       const beats = stops.map(({ firstFrame, frame }, at): StepInfo => {
         const [name = '', ...sentences] = words[at] ?? [];

@@ -1,5 +1,5 @@
 /**
- * Gives a what-if's fault, and runs on until all its effects have shown.
+ * Injects a what-if's fault, and runs on until all its effects have shown.
  *
  * The run is watched for longer than any timer that the fault can start, and then ends at the first round of writes
  * after the last thing that happened. Unless a producer writes by itself, each round sends one record to every

@@ -1,7 +1,6 @@
 import { faultsFor, WHAT_IF_FAULTS } from '../../lessons/what-if';
 import { forkAt } from '../../engine/fork';
-import { paragraph } from '../../i18n/words';
-import { readWhatIfId, whatIfId, type AskedWhatIf } from '../../lessons/what-if-id';
+import { whatIfId, type AskedWhatIf } from '../../lessons/what-if-id';
 import { questionOf } from '../../lessons/what-if-question';
 import { scriptOf } from '../frames/subject/script';
 import { whatIf as t } from '../messages/what-if';
@@ -12,7 +11,7 @@ import { sharedSteps } from '../scenarios/lesson';
 import { withProgress } from '../tasks/long-task';
 import { checkFrame } from '../validation/check-frame';
 import { Rejection } from '../validation/rejection';
-import { answerOf } from './answer';
+import { answerOf, type WhatIfAnswer } from './answer';
 import { narrationOf } from './narration';
 import { playOut } from './play-out';
 
@@ -34,13 +33,13 @@ export async function whatIfRun(
 
   const played = await withProgress(playOut(copy, fault), t().computing);
   const { track, start } = played;
-  const answer = await withProgress(answerOf(played), t().computing);
+  const without = await withProgress(playOut(fork.track.upTo(fork.step), []), t().computing);
+  const answer = (): WhatIfAnswer => answerOf(played, without);
 
   const lesson = scenarios.cached(origin.run.scenarioId);
   const script =
     origin.narration?.script ?? scriptOf(lesson, origin.track, sharedSteps(lesson, origin.track));
-  const earlier = readWhatIfId(asked.runId);
-  const question = (): string => paragraph([...(earlier ? [earlier] : []), asked].map(questionOf));
+  const question = (): string => questionOf(asked);
   const identity = {
     runId: whatIfId(asked),
     kind: 'scenario',

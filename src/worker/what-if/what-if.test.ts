@@ -7,6 +7,7 @@ import { eachPartition } from '../../engine/partitions/each-partition';
 import type { TrackHandle } from '../../engine/track-handle';
 import { whatIfId } from '../../lessons/what-if-id';
 import { sampled } from '../../testing/sweep';
+import { frameAt, headlineOf } from '../debrief/step';
 import { NO_SCRIPT } from '../frames/subject/script';
 import { replay } from '../runs/replay';
 import { scenarioRun } from '../storage/run';
@@ -29,6 +30,7 @@ test.each([
   ['leader-and-followers', 0, 'shutdown', 1, /^Nothing was lost/],
   ['leader-and-followers', 0, 'crash', 3, /^Writes paused for 9/],
   ['leader-and-followers', 0, 'pause', 1, /^Writes paused for 30 s/],
+  ['follower-leaves-the-isr', 0, 'slowDisk', 1, /^Writes were slow/],
   ['one-crash-many-partitions', 0, 'crash', 2, /^clicks-0: No write has succeeded for \d+ s\.$/],
   ['shrink-recover-fence', 'append', 'promotion', 2, /^“one” was acknowledged and then lost/],
   ['leader-and-followers', 0, 'recovery', 1, /cannot happen at this step/],
@@ -63,10 +65,11 @@ describe('at every step of the course', () => {
           Object.values(faultsFor(target, view, origin.partitionNames.length > 0)),
         )
         .filter(({ length }) => length > 0);
+      const without = finish(playOut(origin.upTo(step), []));
       for (const fault of faults.filter((_, at) => (at + index) % 7 === 0)) {
         const played = finish(playOut(origin.upTo(step), fault));
         const { track } = played;
-        const answer = finish(answerOf(played));
+        const answer = () => answerOf(played, without);
         const { beats } = narrationOf({
           ...played,
           answer,
@@ -82,7 +85,14 @@ describe('at every step of the course', () => {
           track.commands.filter((_, at) => at >= step && !wasApplied(track, at)),
           context,
         ).toEqual([]);
-        expect(causes, context).not.toEqual([]);
+        expect(causes.join(), context).toContain(headlineOf(track, track.frame(played.before + 1)));
+        const [, seconds] = /^No write has succeeded for ([\d.]+) s/.exec(outcome) ?? [];
+        if (seconds !== undefined) {
+          const since = frameAt(track, track.end.view.nowMs - (Number(seconds) - 1) * 1_000);
+          expect(track.end.view.clients?.scoreboard.acknowledged, context).toBe(
+            track.frame(since).after.view.clients?.scoreboard.acknowledged ?? 0,
+          );
+        }
         expect(outcome.includes('and then lost'), context).toBe(lossesIn(track) > lossesIn(origin));
 
         const { leader } = track.end.view.partition;

@@ -22,7 +22,7 @@
   /**
    * These shortcuts open dialogs, other pages or the main layout, or run the clock, which would surprise the audience.
    */
-  const NEVER = ['/', 'v', 'c', 'r', 'e', 'u'];
+  const NEVER = ['/', 'v', 'c', 'r', 'e', 'u', 'w', 'p', 'n'];
 
   function keydown(event: KeyboardEvent): void {
     if (event.key === 'Tab') ontab();

@@ -11,6 +11,8 @@ import { TRY_LABEL, tryLabel } from '../../../input/try-position';
 import type { FrameIndex } from '../../../core/ids';
 import { reachedStep } from '../../../engine/reached-step';
 import type { QuestionInfo, RunInfo } from '../../../worker/protocol';
+import { firstSentence } from '../../../i18n/words';
+import { withUnitsJoined } from '../../drawing/layout';
 import { scenarioOf } from '../../run/scenario-of';
 import { agendaOfPlaylist, agendaOfStops, agendaStepOfSlide, type AgendaStep } from './agenda';
 import type { Lookahead, StepReference } from './lookahead';
@@ -66,7 +68,8 @@ export class PresentationNavigator {
     const { run } = this.context.session;
     if (run?.whatIf) {
       const { outcome, causes } = run.whatIf;
-      return { slide: 'summary', heading: outcome, text: causes.join('\n'), note: '' };
+      const heading = withUnitsJoined(firstSentence(outcome));
+      return { slide: 'summary', heading, text: withUnitsJoined(causes.join('\n')), note: '' };
     }
     if (this.following !== null || run?.isOwn !== false || run.conclusion === null) return null;
     return { slide: 'summary', heading: t().takeaway, text: run.conclusion.takeaway, note: '' };
@@ -357,14 +360,18 @@ export class PresentationNavigator {
     else void this.hold(() => this.open(item, direction));
   }
 
-  /** Behind a slide, goes to the step before the next one, so that it can play, or else to the last step. */
+  /**
+   * Behind a slide, goes to the step before the next one, so that it can play.
+   * After the last step it goes to that lesson's first, so that a closing what-if inherits no hidden fault.
+   */
   private prepare({ playlist: { items }, item }: PlaylistPosition): void {
     const { session, player } = this.context;
     const next = items.slice(item).find(isStep);
     const step = next ?? items.findLast(isStep);
     if (step === undefined) return;
     const beats = scenarioOf(session.catalogue, step.scenarioId)?.beats ?? [];
-    const at = beats[beats.findIndex(({ label }) => label === next?.beat) - 1]?.label ?? step.beat;
+    const index = next ? beats.findIndex(({ label }) => label === next.beat) - 1 : 0;
+    const at = beats[index]?.label ?? step.beat;
     if (shows(session.run, { ...step, beat: at })) {
       player.seek(session.run?.beats.find(({ label }) => label === at)?.frame ?? 0);
     } else {

@@ -3,6 +3,7 @@ import type { WhatIf } from '../../../lessons/what-if';
 import { whatIfId } from '../../../lessons/what-if-id';
 import type { Selection } from '../../../core/model';
 import type { Language } from '../../../i18n/messages';
+import { firstSentence } from '../../../i18n/words';
 import type { OpeningRequest, RunInfo } from '../../../worker/protocol';
 import { pageLanguage } from '../../ui/language.svelte';
 import { writeSaved, readSaved } from '../../ui/local-storage';
@@ -49,7 +50,7 @@ export class Presentation {
   readonly spoken: string = $derived.by(() => {
     const { session, caption, narrative } = this.context;
     const { whatIf } = session.run ?? {};
-    if (whatIf) return [whatIf.outcome, ...whatIf.causes].join('\n');
+    if (whatIf) return [firstSentence(whatIf.outcome), ...whatIf.causes].join('\n');
     const text = this.slide?.text ?? (caption.step ?? narrative.reachedStep)?.text ?? '';
     return this.navigation.note || text || t().noNotes;
   });
@@ -151,7 +152,12 @@ export class Presentation {
       const [{ origin }, state] = [this, this.state()];
       if (origin === null || state === null || this.whatIf === null) return;
       void this.navigation
-        .hold(() => this.take({ ...state, ...origin, zoom: null, origin: null }))
+        .hold(async () => {
+          await this.take({ ...state, ...origin, zoom: null, origin: null });
+          if (this.whatIf === null) return;
+          this.origin = origin;
+          this.ui.toast.show(this.context.session.failure?.reason ?? t().openFailed);
+        })
         .then(this.link.tell);
     });
   };

@@ -45,7 +45,7 @@ export function tryStopsOf(
   return [...visited.map((at) => stopAt(at, start.option)), ...switched];
 }
 
-/** The stop after or before the one that is nearest to a position, which a hand may have chosen. */
+/** The stop after or before the one that is nearest to a position, which the user may have set. */
 export function tryStopFrom(
   stops: readonly TryStop[],
   { value, option }: TryStop,

@@ -1,0 +1,59 @@
+/** What happened from a what-if's fault on, in order. Unlike a debrief, it tells the fault even if that did no harm. */
+import type { TrackHandle } from '../../engine/track-handle';
+import { paragraph, roundedDuration } from '../../i18n/words';
+import { changesIn } from '../debrief/changes';
+import { isOfRecords, type Outcome } from '../debrief/outcomes';
+import { recordSteps } from '../debrief/record-steps';
+import { endMsOf } from '../debrief/replays';
+import { headlineOf, timeOf, type Step } from '../debrief/step';
+import { inOrder, linesOf, WAIT_MS_MIN } from '../debrief/story';
+import { obstacleOf, stretchesOfWaits, whyWaiting } from '../debrief/waits';
+import { debriefOutcomes } from '../messages/debrief-outcomes';
+import { whatIf as t } from '../messages/what-if';
+import type { PlayedOut } from './play-out';
+
+export function storyOf(
+  { track: run, before, faultEnd }: PlayedOut,
+  outcome: Outcome | undefined,
+): readonly string[] {
+  const track = run.inPartition(outcome?.partition ?? 0);
+  const fromMs = timeOf(run, before);
+  const fault = run.stepStarts
+    .filter((frame) => frame > before && frame <= faultEnd)
+    .map((frame): Step => ({ frame, role: 'change', text: headlineOf(run, run.frame(frame)) }));
+  const changes = changesIn(track, { fromMs, toMs: endMsOf(run) }, fromMs - 1).filter(
+    ({ frame }) => frame > before && !fault.some((step) => step.frame === frame),
+  );
+  const steps = inOrder([...fault, ...changes, ...harmSteps(track, outcome, fromMs, changes)]);
+  const earlier = steps.filter(({ frame }) => frame <= before);
+  const example = outcome === undefined && changes.length > 0 ? run.partitionNames[0] : undefined;
+  return [
+    ...earlier.map(({ text }) => t().earlier(text)),
+    ...linesOf(run, steps.slice(earlier.length)).map(({ frame, text }, index) => {
+      const ms = timeOf(run, frame) - fromMs;
+      if (index === 0 && example) return paragraph([debriefOutcomes().forExample(example), text]);
+      return ms < WAIT_MS_MIN ? text : t().later(roundedDuration(ms), text);
+    }),
+    ...(inOrder(changes).length < changes.length ? [t().repeats] : []),
+  ];
+}
+
+function harmSteps(
+  track: TrackHandle,
+  outcome: Outcome | undefined,
+  sinceMs: number,
+  changes: readonly Step[],
+): readonly Step[] {
+  if (outcome === undefined) return [];
+  const record = outcome.harms.find(isOfRecords);
+  if (record !== undefined) return recordSteps(track, record);
+  const role = outcome.kind === 'stuck' ? 'consumer' : 'producer';
+  const waits = outcome.harms
+    .filter(({ toMs }) => toMs > sinceMs)
+    .map(({ fromMs, toMs }) => ({ fromMs: Math.max(fromMs, sinceMs), toMs }));
+  const turns = changes.map(({ frame }) => frame);
+  const say = role === 'consumer' ? t().consumerWaits : t().writesWait;
+  return stretchesOfWaits(track, waits, (frame) => whyWaiting(track, role, frame), turns)
+    .filter(({ ms }) => ms >= WAIT_MS_MIN)
+    .map(({ frame, whyNot }) => ({ frame, role: 'wait', text: say(obstacleOf(whyNot)) }));
+}
