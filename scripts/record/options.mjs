@@ -19,7 +19,7 @@ export const OPTIONS_HELP = `  --course          only the lessons of the course,
                     WAV, FLAC, MP3, M4A or Ogg, each up to 50 MB and 5 minutes
   --script          records nothing: prints each recording's file name and text; with --voice, its spoken form
   --link URL        the link and QR code on the closing card (the scenario's article below SITE_URL, if that is set)
-  --vertical        the phone's layout at 1080x1920, or at a --size that is higher than wide; adds .vertical to the ID
+  --vertical        the phone's layout at 1080x1920, or at a portrait --size; adds .vertical to the ID
   --lang NAME       en or zh (en); zh adds .zh to the ID
   --model NAME      only scenarios of this model: minikafka or kafka
   --size WxH        ${SIZES.join(', ')} (1280x720), or another even size from 320x180 to 3840x2160;
@@ -90,7 +90,7 @@ export function optionsOf(args) {
   if (hasSound) checkSound(values);
   if (values.vertical && Number(width) >= Number(height))
     throw new Error(
-      `--size is “${values.size}”; with --vertical it is higher than wide, as 1080x1920 is`,
+      `--size is “${values.size}”; --vertical needs a portrait size, such as 1080x1920`,
     );
   const lang = oneOf('lang', values.lang ?? 'en', ['en', 'zh']);
   // The page is laid out for the smallest of these; smaller letters could not be read.
@@ -140,7 +140,7 @@ function checkSound({ voice, audio, format, script }) {
 
 function webLink(text) {
   if (/^https?:\/\/\S+$/i.test(text) && URL.canParse(text)) return text;
-  throw new Error(`--link is “${text}”; it is a URL such as https://example.org/kafka`);
+  throw new Error(`--link is “${text}”; it must be a URL such as https://example.org/kafka`);
 }
 
 function oneOf(name, value, allowed) {

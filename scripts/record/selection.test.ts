@@ -26,7 +26,7 @@ test.each([
   [['--voice', 'say {out}', '--format', 'gif'], 'a GIF has no sound'],
   [['--voice', 'say {out}', '--live', 'tour.mjs'], 'cannot be combined'],
   [['--audio', 'no-such-folder'], 'not a folder'],
-  [['--vertical', '--size', '1280x720'], 'higher than wide'],
+  [['--vertical', '--size', '1280x720'], 'needs a portrait size'],
   [['--link', 'my course'], 'a URL such as'],
 ])('%j is rejected', (args, message) => {
   expect(() => optionsOf(args)).toThrow(message);

@@ -28,7 +28,9 @@ export async function recordScenarios(site, options, signal) {
   try {
     stage = await openStage(site, options);
     const catalogue = await stage.catalogue();
-    const order = scenariosOf(catalogue, { scenarios: [], model: null });
+    const order = scenariosOf(catalogue, { scenarios: [], model: null }).map(
+      (id) => id + options.suffix,
+    );
     const wanted = subjectsOf(catalogue, options);
     if (options.script) {
       console.log(plan.scriptText(await linesOf(job, stage, wanted), options.voice !== undefined));
@@ -52,11 +54,7 @@ export async function recordScenarios(site, options, signal) {
       const video = { ...job, stage, script, shots, speech, id, file, name: `${id}${place}` };
       const work = await filmOne(video);
       if (script !== null) {
-        addToGallery(
-          out,
-          await writeCompanionFiles(video),
-          order.map((one) => one + options.suffix),
-        );
+        addToGallery(out, await writeCompanionFiles(video), order);
         lacksLink ||= script.link === undefined;
       }
       works.push(work);

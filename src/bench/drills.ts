@@ -23,7 +23,9 @@ export async function drillsTable(rounds: number, students: number): Promise<str
     let [openMs, replayMs] = [Infinity, Infinity];
     for (let round = 0; round < rounds; round += 1) {
       const track = await openTrack('kafka', config);
-      const replay = () => commandsOf(cluster).map((command) => track.perform(command));
+      const replay = (): void => {
+        for (const command of commandsOf(cluster)) track.perform(command);
+      };
       replayMs = Math.min(replayMs, await cpuMs(replay));
       openMs = Math.min(openMs, await cpuMs(() => new Incident(drill, 'Ada').screen()));
     }

@@ -9,7 +9,7 @@ const MINUTES_MAX = 5;
 
 /** The samples of a file, as a soundtrack has them. `name` stands for the file in errors. */
 export async function decodeSound(page: Page, file: string, name: string): Promise<Buffer> {
-  const tooLong = `${name} is too long. The sound of one step can have ${MEGABYTES_MAX} MB and ${MINUTES_MAX} minutes.`;
+  const tooLong = `${name} is too long. Audio for one step is limited to ${MEGABYTES_MAX} MB and ${MINUTES_MAX} minutes.`;
   if (statSync(file).size > MEGABYTES_MAX * 1e6) throw new Error(tooLong);
   const result = await page.evaluate(decodeInPage, {
     base64: readFileSync(file, 'base64'),

@@ -1,7 +1,6 @@
-/** An attachment that keeps the last line in view whenever `content` is replaced. */
-export function scrollToEnd(content: unknown) {
+/** An attachment that keeps the last line in view whenever `lines` is replaced. */
+export function scrollToEnd(lines: readonly unknown[]) {
   return (element: HTMLElement): void => {
-    void content;
-    element.scrollTop = element.scrollHeight;
+    if (lines.length > 0) element.scrollTop = element.scrollHeight;
   };
 }

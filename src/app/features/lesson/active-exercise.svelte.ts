@@ -1,3 +1,4 @@
+import { SvelteMap } from 'svelte/reactivity';
 import { readSaved, writeSaved } from '../../ui/local-storage';
 import { readWorkText, writeWorkText } from '../../ui/saved-work.svelte';
 
@@ -12,19 +13,19 @@ export class ActiveExercise {
   /** Called whenever a hint or a solution is shown. */
   onhint: (() => void) | null = null;
 
-  /** Tells readers of the storage that it has changed. */
-  private assignments = $state(0);
+  /** The newest code for each lesson, which also makes reads of the storage reactive. */
+  private readonly assigned = new SvelteMap<string, string>();
 
   /** The codes of all homework that a lesson's challenge counts for, however it is reached. The last opened comes first. */
   homeworkOf(lessonId: string): readonly string[] {
-    void this.assignments;
-    return readWorkText(`${HOMEWORK_KEY} ${lessonId}`)?.split(' ') ?? [];
+    const assigned = this.assigned.get(lessonId);
+    return (readWorkText(`${HOMEWORK_KEY} ${lessonId}`) ?? assigned)?.split(' ') ?? [];
   }
 
   assign(lessonId: string, code: string): void {
     const others = this.homeworkOf(lessonId).filter((one) => one !== code);
     writeWorkText(`${HOMEWORK_KEY} ${lessonId}`, [code, ...others].join(' '));
-    this.assignments += 1;
+    this.assigned.set(lessonId, code);
   }
 
   readonly start = (id: string): void => {

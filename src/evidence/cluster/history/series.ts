@@ -39,7 +39,7 @@ export class SeriesBuilder {
     if (start.time === null) return;
     const from = start.time.latest;
     const isBoundByReturn =
-      end !== null && heldUntil > from && heldUntil >= (end?.time?.earliest ?? Infinity);
+      end !== null && heldUntil > from && heldUntil >= (end.time?.earliest ?? Infinity);
     const to = isBoundByReturn ? heldUntil : (end?.time?.latest ?? until);
     this.steps.push(from * STEPS.length + kind + 2);
     if (to === null) this.endsInTrouble = true;

@@ -112,7 +112,7 @@ export const playlist = messages('playlist', {
   openFile: 'Open a playlist file',
 
   present: 'Present',
-  addStepFirst: 'Add a step to start your playlist.',
+  addStepFirst: 'Add a step from a lesson to present your playlist.',
   fixStepFirst: (number: Value, problem: Value) =>
     `Step ${number} cannot be presented: ${problem}.`,
   linkInvalid: (problem: Value) =>
