@@ -13,8 +13,8 @@ export const OPTIONS_HELP = `  --course          only the lessons of the course,
                                   and python3 -m piper.download_voices en_US-lessac-medium
                       macOS       "say -o {out} --data-format=LEF32@22050"
                     It runs without a shell, has 2 minutes for each caption, and gets spoken forms such as
-                    "I S R" and "acks equals all". A step lasts as long as its speech, unless its motion would
-                    have to play more than three times as fast. An MP4 has AAC if the browser can encode it, or Opus
+                    "I S R" and "acks equals all". A step lasts as long as its speech, and a much longer motion
+                    is fast-forwarded. An MP4 has AAC if the browser can encode it, or Opus
   --audio DIR       takes your own recordings, under the names that --script prints or their numbers alone:
                     WAV, FLAC, MP3, M4A or Ogg, each up to 50 MB and 5 minutes
   --script          records nothing: prints each recording's file name and text; with --voice, its spoken form

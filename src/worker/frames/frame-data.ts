@@ -4,6 +4,7 @@ import { readableEnd } from '../../core/history';
 import type { Offset, PartitionIndex } from '../../core/ids';
 import { WINDOW_RECORDS_MAX } from '../../core/limits';
 import { METRIC_TILES_MAX } from '../../core/subject';
+import type { ClusterView } from '../../core/view';
 import { partitionNameOf } from '../../engine/partitions/each-partition';
 import { groupAround } from '../../engine/partitions/frame-group';
 import { metricTotalsAt } from '../../engine/partitions/metric-totals';
@@ -38,17 +39,20 @@ export interface FrameOptions {
 export function frameData(
   track: TrackHandle,
   frame: Frame,
-  { columns: asked, heldAt, script = NO_SCRIPT, pinnedMetrics = [] }: FrameOptions,
+  { columns: asked, heldAt: heldByUser, script = NO_SCRIPT, pinnedMetrics = [] }: FrameOptions,
 ): FrameData {
   const group = track.partitionNames.length === 0 ? null : groupAround(track, frame.index);
   const whole = showsWholeCluster(track) ? group : null;
   const { view, history } = (whole === null ? frame : track.frame(whole.last)).after;
   const columns = Math.max(asked, view.capabilities.controller ? CLUSTER_COLUMNS : 1);
+  const step = script.stepEndingAt(frame.index);
+  const subject = subjectOf(track, frame, step);
+  const heldAt =
+    heldByUser ?? (step && whole === null ? distantTruncation(subject, view) : undefined);
   const { from, view: windowed } = windowOf(view, columns, heldAt);
   const main = whole === null ? frame : mainFrameOf(track, whole);
   const last = whole?.last ?? frame.index;
   const partition = partitionNameOf(track);
-  const step = script.stepEndingAt(frame.index);
   const headline = headlineAt(track, last, script.stepEndingAt(last)?.firstFrame);
   const summary = headline && {
     sentence: headline.text,
@@ -61,7 +65,6 @@ export function frameData(
     sentence: captionOf(track, frame),
     answer: frameAnswer(track, main),
   };
-  const subject = subjectOf(track, frame, step);
   const metricTotals = metricTotalsAt(track, modelOf(track.modelId).metrics, last);
   return {
     index: frame.index,
@@ -93,6 +96,16 @@ export function frameData(
     ...(whole !== null && { cluster: wholeClusterOf(track, whole, script, step?.firstFrame) }),
     ...(partition !== null && { partition }),
   };
+}
+
+/** Where the window must begin for a step that is about a truncation far behind the end of the logs. */
+function distantTruncation({ topics, events }: Subject, view: ClusterView): Offset | undefined {
+  const event = events.findLast((each) => each.type === 'LogTruncated');
+  if (event === undefined || !topics.includes('truncation')) return undefined;
+  const isDistant = view.brokers.some(
+    ({ log }) => log.endOffset - event.from >= CLUSTER_COLUMNS - 2,
+  );
+  return isDistant ? Math.max(0, event.to - 1) : undefined;
 }
 
 /** A view has the newest records of all partitions. An open partition shows only its own. */

@@ -34,6 +34,8 @@ function nameOf(track: TrackHandle, { index, step, event }: Frame): string | nul
     if (event.change === 'crashed') return nameOfMark('crashed');
     return ofCommand ?? (event.change === 'stopped' ? t().stoppedName : null);
   }
+  if (command?.type === 'reconnect' && track.rows.marks[index] === 'link')
+    return t().reconnectedName;
   if (event.type === 'RecordMisplaced') return t().misplacedName;
   if (event.type === 'RecordFailed') return t().sendFailedName;
   if (event.type === 'PollFailed') return t().pollFailedName;

@@ -10,6 +10,7 @@ export const ownLessons = messages('own-lessons', {
   branchEarlier: 'Start a branch earlier in the run, and turn that branch into a lesson.',
   proposingSteps: 'Proposing steps…',
   timeName: (time: Value) => `At ${time}`,
+  reconnectedName: 'Reconnected',
   haltName: 'Broker halts',
   stoppedName: 'Shutdown complete',
   acknowledgedName: 'Write acknowledged',

@@ -10,6 +10,7 @@ export const ownLessons: Translation<typeof english> = {
   branchEarlier: '请在更早的位置创建分支，再把该分支转为课程。',
   proposingSteps: '正在生成建议的步骤…',
   timeName: (time) => `${time} 时`,
+  reconnectedName: '重新连接',
   haltName: 'Broker 停机',
   stoppedName: '关闭完成',
   acknowledgedName: '写入已确认',

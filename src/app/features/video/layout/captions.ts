@@ -38,25 +38,23 @@ const CHAPTER_SECONDS_MIN = 10;
 
 /**
  * Chapters for a video site's description: one line each, from 0:00. Short ones are merged until each lasts ten whole
- * seconds, under the name of the longest.
+ * seconds, under the name of the first.
  */
 export function chapterListOf(chapters: readonly Cue[]): string {
   const secondsOf = (ms: Ms): number => Math.floor(ms / 1_000);
-  const lengthOf = ({ fromMs, toMs }: Cue): Ms => toMs - fromMs;
   // The file's length is rounded to whole frames, so it can end up to half a second earlier.
   const end = secondsOf((chapters.at(-1)?.toMs ?? 0) - 500);
-  const merged: { start: number; longest: Cue }[] = [];
+  const merged: { start: number; name: string }[] = [];
   for (const chapter of chapters) {
     const last = merged.at(-1);
     const start = last === undefined ? 0 : secondsOf(chapter.fromMs);
     if (last === undefined || Math.min(start - last.start, end - start) >= CHAPTER_SECONDS_MIN)
-      merged.push({ start, longest: chapter });
-    else if (lengthOf(chapter) > lengthOf(last.longest)) last.longest = chapter;
+      merged.push({ start, name: chapter.text });
   }
   return merged
-    .map(({ start, longest }) => {
+    .map(({ start, name }) => {
       const time = vttTime(start * 1_000).replace(/^(00:)?0?|\.000$/g, '');
-      return `${time} ${printable(longest.text)}\n`;
+      return `${time} ${printable(name)}\n`;
     })
     .join('');
 }

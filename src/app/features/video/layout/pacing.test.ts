@@ -93,27 +93,34 @@ test('a question is read, then counted down for five seconds at any pace, then a
 });
 
 test.each([
-  [3_000, 1],
-  [40_000, 1],
-  [9_000, 2],
-])('speech of %i ms at pace %i starts with its caption and sets its length', (ms, pace) => {
-  const lesson = { ...SCRIPT, isLesson: true };
-  const speech = new Map(linesOf(shotsOf(lesson, pace)).map(({ id }) => [id, { ms }]));
-  const spoken = shotsOf(lesson, pace, { speech });
-  const [lines, cues] = [linesOf(spoken), cuesOf(lesson, spoken)];
-  expect(lines.map(({ label }) => label)).toEqual([
-    'title',
-    'start',
-    'crash',
-    'question',
-    'answer',
-    'closing',
-  ]);
-  expect(lines.map(({ fromMs }) => fromMs)).toEqual(cues.map(({ fromMs }) => fromMs));
-  const silences = cues.map(({ fromMs, toMs }) => near((toMs - fromMs - ms) * pace));
-  expect(silences.toSpliced(3, 1)).toEqual([600, 600, 600, 600, 2_100]);
-  expect(silences[3]).toBeGreaterThan(5_000);
-});
+  [3_000, 1, 1],
+  [40_000, 1, 1],
+  [9_000, 2, 1],
+  [3_000, 1, 100],
+])(
+  'speech of %i ms at pace %i sets its caption’s length, with %ix the motion',
+  (ms, pace, factor) => {
+    const spans =
+      SCRIPT.spans?.map((all) => all.map((span) => ({ ...span, ms: span.ms * factor }))) ?? [];
+    const lesson = { ...SCRIPT, spans, isLesson: true };
+    const speech = new Map(linesOf(shotsOf(lesson, pace)).map(({ id }) => [id, { ms }]));
+    const spoken = shotsOf(lesson, pace, { speech });
+    const [lines, cues] = [linesOf(spoken), cuesOf(lesson, spoken)];
+    expect(lines.map(({ label }) => label)).toEqual([
+      'title',
+      'start',
+      'crash',
+      'question',
+      'answer',
+      'closing',
+    ]);
+    expect(lines.map(({ fromMs }) => fromMs)).toEqual(cues.map(({ fromMs }) => fromMs));
+    const silences = cues.map(({ fromMs, toMs }) => near((toMs - fromMs - ms) * pace));
+    expect(silences.toSpliced(3, 1)).toEqual([600, 600, 600, 600, 2_100]);
+    expect(silences[3]).toBeGreaterThan(5_000);
+    expect(silences[3]).toBeLessThan(5_000 * pace + 7_500);
+  },
+);
 
 test('the pace scales everything except the pause, and must be positive', () => {
   const pauses = 5_000;

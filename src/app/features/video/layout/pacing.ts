@@ -12,6 +12,7 @@ import type { StepInfo, QuestionInfo } from '../../../../worker/protocol';
 import { charactersOf } from '../../../../i18n/characters';
 import { videoCaptions as t } from '../messages/video-captions';
 import { asSentences, closingCard, titleCard, type Card } from './cards';
+import { fitInto } from './fit';
 import { splitShots, videoMs } from './frames';
 import {
   letterOf,
@@ -40,10 +41,10 @@ const OPENING_MS_MAX = 5_000;
 const LAST_MS = 1_500;
 /** The motion from a question to its answer is spread over this long. */
 const REVEAL_MS = 4_000;
+/** With a voice, it takes at most this long. */
+const SILENCE_MS_MAX = 6_000;
 /** The silence after a spoken line. */
 const GAP_MS = 600;
-/** How many times faster than on the page a step may play to end with its speech. */
-const SPEEDUP_MAX = 3;
 /** A slider takes about this long from end to end, without its pauses. */
 const SWEEP_MS = 10_000;
 /** The pause for a prediction, in whole seconds; it does not follow the pace. */
@@ -143,8 +144,9 @@ export function shotsOf(
     else if (answers !== null) {
       // A step's name can give the answer away too, so its chapter starts afterwards.
       const words: Caption = { kind: 'question', at: answers.askedAt, left: null };
+      const motion = motionShots(script, part, words, REVEAL_MS);
       add([
-        ...motionShots(script, part, words, REVEAL_MS),
+        ...fitInto(motion, options.speech ? SILENCE_MS_MAX : Infinity),
         { ms: REST_MS, frame: to, moves: false, words },
       ]);
       cuts = partShots(script, { ...part, from: to + 1 }, captionOf(script, part), spokenMs);
@@ -245,11 +247,7 @@ function withStill(
 ): readonly Cut[] {
   const line = lineOf(part, words);
   const speechMs = spokenMs(line);
-  const factor =
-    speechMs === undefined
-      ? 1
-      : Math.min(1, Math.max(1 / SPEEDUP_MAX, (speechMs - REST_MS) / (videoMs(motion) || 1)));
-  const fitted = motion.map((cut) => ({ ...cut, ms: cut.ms * factor }));
+  const fitted = speechMs === undefined ? motion : fitInto(motion, motionTargetMs(line, spokenMs));
   const leastMs = speechMs !== undefined || (part.beat?.text ?? null) === null ? REST_MS : HOLD_MS;
   const ms = Math.max(leastMs, (speechMs ?? readingMs(words.text)) - videoMs(fitted));
   return startingWith(line, [...fitted, { ms, frame: part.to, moves: false, words }]);
@@ -380,7 +378,7 @@ function questionShots(
     text: asSentences([question.ask, ...choices]),
   };
   const readMs = spokenMs(line) ?? readingMs(questionText(question));
-  const motion = motionShots(script, part, words, readMs / 2);
+  const motion = fitInto(motionShots(script, part, words, readMs / 2), spokenMs(line) ?? Infinity);
   const still = { frame: part.to, moves: false };
   const pause = Array.from({ length: PAUSE_SECONDS }, (_, second) => ({
     ...still,
