@@ -89,7 +89,9 @@ for (const format of ['webm', 'mp4']) {
       ...lesson,
       'Remember. Use acks=all.',
     ]);
-    expect(readFileSync(join(out, 'talk.playlist.chapters.txt'), 'utf8')).toBe('0:00 Writes\n');
+    expect(readFileSync(join(out, 'talk.playlist.chapters.txt'), 'utf8')).toBe(
+      '0:00 Welcome · Writes · Remember\n',
+    );
   });
 }
 

@@ -98,9 +98,9 @@ export const handlers: Handlers = {
     if (active !== null && (await context.runs.takeOver(active))) await context.announce(active);
     return DONE;
   }),
-  openScenario: queued(async (context, { scenarioId, at }) => {
+  openScenario: queued(async (context, { scenarioId, at, keepsPlace }) => {
     if (!isShareCode(scenarioId)) {
-      return await opened(context, await context.loader.openScenario(scenarioId, at));
+      return await opened(context, await context.loader.openScenario(scenarioId, at, keepsPlace));
     }
     const { active, warning } = await (await links()).openLink(context, scenarioId, at);
     const response = await opened(context, active);

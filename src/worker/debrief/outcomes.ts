@@ -29,11 +29,12 @@ export function outcomesIn(
   track: TrackHandle,
   partition: PartitionIndex,
   only?: OutcomeKind,
+  sinceMs: Ms = -Infinity,
 ): readonly Outcome[] {
   const { view, history } = track.inPartition(partition).end;
   const open = openWaits(history.harms, view);
   const harms = [...slice(history.harms.ended), ...open]
-    .filter(({ kind }) => kind === (only ?? kind))
+    .filter(({ kind, toMs }) => kind === (only ?? kind) && toMs >= sinceMs)
     .sort((a, b) => a.fromMs - b.fromMs);
   const groups: { harms: Harm[]; toMs: Ms; waitedMs: Ms }[] = [];
   const newest = new Map<OutcomeKind, (typeof groups)[number]>();
@@ -60,10 +61,10 @@ export function outcomesIn(
   });
 }
 
-/** The outcomes in all partitions, in the order of their beginnings. */
-export function outcomesOf(track: TrackHandle): readonly Outcome[] {
+/** The outcomes in all partitions, in the order of their beginnings. Harm that ended before `sinceMs` is left out. */
+export function outcomesOf(track: TrackHandle, sinceMs?: Ms): readonly Outcome[] {
   return Array.from({ length: Math.max(1, track.partitionNames.length) })
-    .flatMap((_, partition) => outcomesIn(track, partition))
+    .flatMap((_, partition) => outcomesIn(track, partition, undefined, sinceMs))
     .sort((one, other) => one.fromMs - other.fromMs);
 }
 

@@ -170,7 +170,11 @@ function commandText(
   return { frame, text };
 }
 
-function faultStep(run: TrackHandle, { position, isRequest }: Fault, role: Step['role']): Step {
+export function faultStep(
+  run: TrackHandle,
+  { position, isRequest }: Fault,
+  role: Step['role'],
+): Step {
   return { ...commandText(run, position, isRequest === true), role };
 }
 

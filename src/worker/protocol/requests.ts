@@ -109,9 +109,12 @@ export interface Requests {
 
   /**
    * Opens a scenario's own run. `at` is a frame, a step label, a position of its Try it, or null for the scenario's opening step. `scenarioId` can
-   * also be a share code, which carries a lesson or a run.
+   * also be a share code, which carries a lesson or a run. With `keepsPlace`, the playhead stays where the user left it.
    */
-  openScenario: Call<{ scenarioId: string; at: FrameIndex | string | null }, Opened>;
+  openScenario: Call<
+    { scenarioId: string; at: FrameIndex | string | null; keepsPlace?: boolean },
+    Opened
+  >;
 
   /** Runs one more position of a lesson's Try it, first those with this option of its switch. */
   tryChart: Call<

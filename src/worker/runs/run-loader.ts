@@ -76,11 +76,16 @@ export class RunLoader {
   }
 
   /** A scenario's own run at a frame, at a step label, or at its opening step; or a run of its Try it. */
-  async openScenario(scenarioId: string, at: FrameIndex | string | null): Promise<ActiveRun> {
+  async openScenario(
+    scenarioId: string,
+    at: FrameIndex | string | null,
+    keepsPlace = false,
+  ): Promise<ActiveRun> {
     const scenario = await this.scenarios.find(scenarioId);
     if (scenario === null) throw notFound('scenario', scenarioId);
     const position = scenario.tryIt && readTryPosition(at);
     if (position) return this.runs.addUnstored(await this.tryRun(scenario, position));
+    if (keepsPlace) return await this.openRun(scenarioRunId(scenario), null);
     return await this.openOwnRunOf(scenario, (track) => frameIn(scenario, track, at));
   }
 

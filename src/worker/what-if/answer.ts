@@ -30,7 +30,9 @@ export function answerOf(played: PlayedOut, without: PlayedOut): WhatIfAnswer {
   const headline = firstSentence(outcome);
   const shown = worst ? track.inPartition(worst.partition) : track;
   const state = firstSentence(clusterStateAt(shown, track.frameCount - 1).text);
-  const [anyway] = worstOutcomes(without);
+  const anyway = worstOutcomes(without).find(
+    ({ partition }) => partition === (worst?.partition ?? partition),
+  );
   const otherwise = outcomeText(without, anyway);
   const isSame = anyway !== undefined && otherwise === outcome;
   const comparison = isSame ? t().sameWithout : t().without(firstSentence(otherwise));
@@ -54,7 +56,12 @@ export function answerOf(played: PlayedOut, without: PlayedOut): WhatIfAnswer {
 }
 
 function outcomesSince({ track, start }: PlayedOut): readonly Outcome[] {
-  return outcomesOf(track).filter(({ toMs }) => toMs >= timeOf(track, start));
+  // A step often ends on the acknowledgement that ends a wait, while records can be lost without any time passing.
+  const ms = timeOf(track, start);
+  return [
+    ...outcomesOf(track, ms).filter(({ harms }) => harms.some(isOfRecords)),
+    ...outcomesOf(track, ms + 1).filter(({ harms }) => !harms.some(isOfRecords)),
+  ];
 }
 
 /** Those of the worst kind since the question, the longest first, and last those that only waited for another partition. */

@@ -4,6 +4,7 @@ import { mostImportant } from '../../engine/importance';
 import { nameOfMark } from '../../engine/mark';
 import { chosen } from '../../i18n/messages';
 import { firstSentence, paragraph, roundedDuration } from '../../i18n/words';
+import { DebriefCase } from '../debrief/debrief-case';
 import { timeOf } from '../debrief/step';
 import { clusterStateAt } from '../frames/cluster-state';
 import { headlineOf } from '../frames/headline';
@@ -12,7 +13,7 @@ import { whatIf as t } from '../messages/what-if';
 import type { Staging, StepInfo } from '../protocol';
 import type { Narration } from '../runs/open-run';
 import type { WhatIfAnswer } from './answer';
-import { momentsOf } from './moments';
+import { momentsOf, type Moment } from './moments';
 import type { PlayedOut } from './play-out';
 
 const OVERVIEW: NamedSubject = { topics: ['producer', 'isr', 'minIsr', 'highWatermark'] };
@@ -51,11 +52,12 @@ export function narrationOf(narrated: Narrated): Narration {
           t().questionStep,
           narrated.question(),
           clusterStateAt(track, start).text,
+          ...(narrated.lasting.length > 0 ? [t().faultsLast] : []),
           t().producerWrites(acks),
         ],
         ...moments.map((moment, at) => [
           nameOf(moment.main),
-          at === 0 ? faultCaption(narrated) : headlineOf(track, moment).text,
+          at === 0 ? faultCaption(narrated) : momentCaption(narrated, moment),
         ]),
         [t().outcomeStep, outcome, state],
       ];
@@ -68,6 +70,14 @@ export function narrationOf(narrated: Narrated): Narration {
       return { language: chosen().language, beats, tryIt: null, whatIf };
     },
   };
+}
+
+/** One loss can be several events, and the picture shows their sum. */
+function momentCaption({ track }: PlayedOut, moment: Moment): string {
+  const query = { of: { kind: 'lost' }, upTo: moment.to - 1, partition: null } as const;
+  const loss =
+    track.rows.marks[moment.main] === 'lost' ? new DebriefCase(track, query).debrief() : null;
+  return loss?.headline ?? headlineOf(track, moment).text;
 }
 
 /** Of several commands, each gets one sentence. */

@@ -16,6 +16,7 @@ import { letterValue } from '../../models/common/letter-value';
 import { outcomesOf } from '../debrief/outcomes';
 import type { Work } from '../debrief/replays';
 import { timeOf } from '../debrief/step';
+import { faultsOf, type Fault } from '../vary/faults';
 
 const FIRST_WRITE: Command = { type: 'advanceClock', ms: 100 };
 const ROUND_MS = 4_000;
@@ -31,6 +32,8 @@ export interface PlayedOut {
   readonly before: FrameIndex;
   readonly faultEnd: FrameIndex;
   readonly acks: string;
+  /** The talk's faults that were in effect when the question was asked. */
+  readonly lasting: readonly Fault[];
 }
 
 /** Extends `track`, which must be a copy. */
@@ -49,6 +52,7 @@ export function* playOut(track: TrackHandle, fault: readonly Command[]): Work<Pl
       ? [{ type: 'configureProducer', client, config: { acks } }]
       : [];
   const start = track.frameCount - 1;
+  const lasting = faultsOf(track).filter(({ toMs, isRequest }) => toMs === Infinity && !isRequest);
   // A new producer connects before the fault, unless that would pass the moment that was asked about.
   const connectsFirst = setUp.length > 0 && isAtRest(track);
   if (connectsFirst) {
@@ -58,7 +62,7 @@ export function* playOut(track: TrackHandle, fault: readonly Command[]): Work<Pl
   }
   const before = track.frameCount - 1;
   for (const command of fault) track.perform(command);
-  const played = { track, start, before, faultEnd: track.frameCount - 1, acks };
+  const played = { track, start, before, faultEnd: track.frameCount - 1, acks, lasting };
   if (!connectsFirst) for (const command of setUp) track.perform(command);
 
   if (!view.capabilities.network) {

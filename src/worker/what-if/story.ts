@@ -6,14 +6,14 @@ import { isOfRecords, type Outcome } from '../debrief/outcomes';
 import { recordSteps } from '../debrief/record-steps';
 import { endMsOf } from '../debrief/replays';
 import { headlineOf, timeOf, type Step } from '../debrief/step';
-import { inOrder, linesOf, WAIT_MS_MIN } from '../debrief/story';
+import { faultStep, inOrder, linesOf, WAIT_MS_MIN } from '../debrief/story';
 import { obstacleOf, stretchesOfWaits, whyWaiting } from '../debrief/waits';
 import { debriefOutcomes } from '../messages/debrief-outcomes';
 import { whatIf as t } from '../messages/what-if';
 import type { PlayedOut } from './play-out';
 
 export function storyOf(
-  { track: run, before, faultEnd }: PlayedOut,
+  { track: run, before, faultEnd, lasting }: PlayedOut,
   outcome: Outcome | undefined,
 ): readonly string[] {
   const track = run.inPartition(outcome?.partition ?? 0);
@@ -24,11 +24,16 @@ export function storyOf(
   const changes = changesIn(track, { fromMs, toMs: endMsOf(run) }, fromMs - 1).filter(
     ({ frame }) => frame > before && !fault.some((step) => step.frame === frame),
   );
-  const steps = inOrder([...fault, ...changes, ...harmSteps(track, outcome, fromMs, changes)]);
+  const steps = inOrder([
+    ...(outcome ? lasting : []).map((one) => faultStep(run, one, 'change')),
+    ...fault,
+    ...changes,
+    ...harmSteps(track, outcome, fromMs, changes),
+  ]);
   const earlier = steps.filter(({ frame }) => frame <= before);
   const example = outcome === undefined && changes.length > 0 ? run.partitionNames[0] : undefined;
   return [
-    ...earlier.map(({ text }) => t().earlier(text)),
+    ...(earlier.length > 0 ? [t().earlier(paragraph(earlier.map(({ text }) => text)))] : []),
     ...linesOf(run, steps.slice(earlier.length)).map(({ frame, text }, index) => {
       const ms = timeOf(run, frame) - fromMs;
       if (index === 0 && example) return paragraph([debriefOutcomes().forExample(example), text]);

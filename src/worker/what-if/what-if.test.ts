@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { scenarios } from '../../content/catalogue';
+import { openWaits } from '../../core/harms';
 import { slice } from '../../core/vector';
 import { faultsFor, targetsIn, type WhatIf } from '../../lessons/what-if';
 import { finish } from '../../engine/finish';
@@ -86,6 +87,13 @@ describe('at every step of the course', () => {
           context,
         ).toEqual([]);
         expect(causes.join(), context).toContain(headlineOf(track, track.frame(played.before + 1)));
+        if (causes.join().includes('had already waited'))
+          expect(
+            eachPartition(origin).flatMap(({ end }) =>
+              openWaits(end.history.harms, { ...end.view, nowMs: end.view.nowMs + 200 }),
+            ),
+            context,
+          ).not.toEqual([]);
         const [, seconds] = /^No write has succeeded for ([\d.]+) s/.exec(outcome) ?? [];
         if (seconds !== undefined) {
           const since = frameAt(track, track.end.view.nowMs - (Number(seconds) - 1) * 1_000);

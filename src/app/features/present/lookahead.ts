@@ -30,7 +30,9 @@ export class Lookahead {
     const run = remembered(
       this.runs,
       key,
-      async () => (await this.session.request({ type: 'openScenario', scenarioId, at })).run,
+      async () =>
+        (await this.session.request({ type: 'openScenario', scenarioId, at, keepsPlace: true }))
+          .run,
     );
     this.trim();
     return run;

@@ -302,3 +302,11 @@ test('a what-if plays to its outcome and its causes in both windows, and then th
   expect(presentation.state()).toEqual(before);
   expect(session.catalogue?.runs).toEqual([]);
 });
+
+test('preparing a lesson keeps the place at which it was left', async () => {
+  const { context, presentation } = await room();
+  const { runId } = await presentation.lookahead.runOf({ scenarioId: lesson.id, beat: 'append' });
+  const { frame } = await context.session.request({ type: 'openRun', runId, frame: null });
+  expect(frame).toBeGreaterThan(0);
+  expect(frame).toBe(context.session.index);
+});

@@ -44,8 +44,8 @@ test('chapters match the steps and leave no gap', () => {
 });
 
 test.each([
-  [[3, 20, 4, 4, 5, 30, 9], '0:00 a\n0:23 c\n0:36 f\n'],
-  [[9.9, 0.2, 3_600, 11], '0:00 a\n0:10 c\n1:00:10 d\n'],
+  [[3, 20, 4, 4, 5, 30, 9], '0:00 a · b\n0:23 c · d · e\n0:36 f · g\n'],
+  [[9.9, 0.2, 3_600, 11], '0:00 a · b\n0:10 c\n1:00:10 d\n'],
   [[600, 20], '0:00 a\n10:00 b\n'],
   [[2], '0:00 a\n'],
 ])('chapters of %j s are listed from 0:00, at least 10 s apart', (lengths, list) => {

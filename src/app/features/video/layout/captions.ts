@@ -38,23 +38,24 @@ const CHAPTER_SECONDS_MIN = 10;
 
 /**
  * Chapters for a video site's description: one line each, from 0:00. Short ones are merged until each lasts ten whole
- * seconds, under the name of the first.
+ * seconds, under all their names.
  */
 export function chapterListOf(chapters: readonly Cue[]): string {
   const secondsOf = (ms: Ms): number => Math.floor(ms / 1_000);
   // The file's length is rounded to whole frames, so it can end up to half a second earlier.
   const end = secondsOf((chapters.at(-1)?.toMs ?? 0) - 500);
-  const merged: { start: number; name: string }[] = [];
+  const merged: { start: number; names: Set<string> }[] = [];
   for (const chapter of chapters) {
     const last = merged.at(-1);
     const start = last === undefined ? 0 : secondsOf(chapter.fromMs);
     if (last === undefined || Math.min(start - last.start, end - start) >= CHAPTER_SECONDS_MIN)
-      merged.push({ start, name: chapter.text });
+      merged.push({ start, names: new Set([chapter.text]) });
+    else last.names.add(chapter.text);
   }
   return merged
-    .map(({ start, name }) => {
+    .map(({ start, names }) => {
       const time = vttTime(start * 1_000).replace(/^(00:)?0?|\.000$/g, '');
-      return `${time} ${printable(name)}\n`;
+      return `${time} ${printable([...names].join(' · '))}\n`;
     })
     .join('');
 }
