@@ -96,10 +96,10 @@ export function faultsFor(
     fullDisk: when(hasDisk, { type: 'fillLogDir', ...disk }),
     failedDisk: when(hasDisk, { type: 'failLogDir', ...disk }),
     emptyDisk: [...crash, ...repairs, { type: 'loseLog', broker }, { type: 'start', node: broker }],
-    // An offline log directory comes back only with a restart.
+    // An offline log directory comes back only with a restart, so the broker must be stopped first.
     recovery:
       isRunning && logDirs.some(({ isOffline }) => isOffline)
-        ? [...crash, ...repairs, ...recovery, { type: 'start', node: broker }]
+        ? recovery
         : [...repairs, ...recovery],
   };
 }

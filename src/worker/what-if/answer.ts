@@ -25,7 +25,10 @@ export interface WhatIfAnswer {
 
 export function answerOf(played: PlayedOut, without: PlayedOut): WhatIfAnswer {
   const { track, acks } = played;
-  const [worst, ...others] = worstOutcomes(played);
+  const changed = changedPartitions(played, without);
+  const all = worstOutcomes(played);
+  const caused = all.filter(({ partition }) => changed.includes(partition));
+  const [worst, ...others] = caused.length > 0 ? caused : all;
   const outcome = outcomeText(played, worst);
   const headline = firstSentence(outcome);
   const shown = worst ? track.inPartition(worst.partition) : track;
@@ -34,7 +37,7 @@ export function answerOf(played: PlayedOut, without: PlayedOut): WhatIfAnswer {
     ({ partition }) => partition === (worst?.partition ?? partition),
   );
   const otherwise = outcomeText(without, anyway);
-  const isSame = anyway !== undefined && otherwise === outcome;
+  const isSame = anyway !== undefined && changed.length === 0;
   const comparison = isSame ? t().sameWithout : t().without(firstSentence(otherwise));
   const notes = [
     [
@@ -62,6 +65,18 @@ function outcomesSince({ track, start }: PlayedOut): readonly Outcome[] {
     ...outcomesOf(track, ms).filter(({ harms }) => harms.some(isOfRecords)),
     ...outcomesOf(track, ms + 1).filter(({ harms }) => !harms.some(isOfRecords)),
   ];
+}
+
+/** The partitions whose harms differ from those without the fault. */
+function changedPartitions(one: PlayedOut, other: PlayedOut): readonly number[] {
+  const harmsOf = (played: PlayedOut, at: number): string =>
+    outcomesSince(played)
+      .filter(({ partition }) => partition === at)
+      .map((outcome) => headlineOfOutcome(played.track, outcome))
+      .join();
+  return [...eachPartition(one.track).keys()].filter(
+    (at) => harmsOf(one, at) !== harmsOf(other, at),
+  );
 }
 
 /** Those of the worst kind since the question, the longest first, and last those that only waited for another partition. */

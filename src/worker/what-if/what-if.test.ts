@@ -40,10 +40,21 @@ test.each([
   expect(await ask(id, at, { fault, target })).toMatch(outcome);
 });
 
+test('an outage that the talk has caused does not hide the one that was asked about', async () => {
+  const lesson = scenarios.find(({ id }) => id === 'one-crash-many-partitions');
+  const at = lesson?.steps.find(({ beat }) => beat?.name === 'A key is not rerouted')?.beat?.label;
+  const outcome = await ask('one-crash-many-partitions', at ?? '', { fault: 'crash', target: 3 });
+  expect(outcome).toMatch(/^orders-\d: No write has succeeded for \d+ s\.$/);
+});
+
 function lossesIn(track: TrackHandle): number {
   return eachPartition(track)
     .flatMap(({ end }) => slice(end.history.harms.ended))
     .filter(({ kind }) => kind === 'lost').length;
+}
+
+function stalledIn(track: TrackHandle): readonly boolean[] {
+  return eachPartition(track).map(({ end }) => openWaits(end.history.harms, end.view).length > 0);
 }
 
 describe('at every step of the course', () => {
@@ -94,6 +105,8 @@ describe('at every step of the course', () => {
             ),
             context,
           ).not.toEqual([]);
+        if (outcome.includes('fare the same'))
+          expect(stalledIn(track), context).toEqual(stalledIn(without.track));
         const [, seconds] = /^No write has succeeded for ([\d.]+) s/.exec(outcome) ?? [];
         if (seconds !== undefined) {
           const since = frameAt(track, track.end.view.nowMs - (Number(seconds) - 1) * 1_000);

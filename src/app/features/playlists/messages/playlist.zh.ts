@@ -103,7 +103,7 @@ export const playlist: Translation<typeof english> = {
   openFile: '打开播放列表文件',
 
   present: '演示',
-  addStepFirst: '请先给播放列表添加一个步骤。',
+  addStepFirst: '请先添加课程中的一个步骤，才能演示这个播放列表。',
   fixStepFirst: (number, problem) => `第 ${number} 步无法演示：${problem}。`,
   linkInvalid: (problem) =>
     `无法打开这个链接里的播放列表。${problem}。请对方重新发送链接，或改发文件。`,
