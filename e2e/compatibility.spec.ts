@@ -41,7 +41,7 @@ async function expectRunsAndPlaylist(simulator: SimulatorPage, release: Release)
   }
 
   const { address, link, file, title, note, items } = expected.playlist;
-  const listed = page.getByTestId('playlist-items').getByRole('listitem');
+  const listed = page.getByTestId('playlist-items').locator('> li');
   const expectEditor = async (): Promise<void> => {
     await expect(page.getByLabel('Title')).toHaveValue(title);
     await expect(listed).toHaveCount(items);
@@ -113,7 +113,7 @@ test('the slides, first answers, pins and preferences that a3a0c9c4 stored are k
   for (const { address, title, items } of defined(morePlaylists)) {
     await simulator.open(address);
     await expect(page.getByLabel('Title', { exact: true })).toHaveValue(title);
-    await expect(page.getByTestId('playlist-items').getByRole('listitem')).toHaveCount(items);
+    await expect(page.getByTestId('playlist-items').locator('> li')).toHaveCount(items);
   }
 });
 

@@ -83,8 +83,8 @@
 
   function openWindow(): void {
     const { run } = session;
-    const hash =
-      run === null || run.whatIf ? location.hash : frameHash(run, session.index, view.display);
+    // Until the first run is open, the URL is still the playlist's page. The window follows this one anyway.
+    const hash = run === null || run.whatIf ? '' : frameHash(run, session.index, view.display);
     if (!refused && openPresenter(presentation.link.room ?? '', hash)) return;
     if (refused) presentation.notes = !presentation.notes;
     else toast.show(t().popupBlocked);
