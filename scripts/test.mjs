@@ -18,6 +18,8 @@ const isFull = process.argv.includes('--full');
 
 // A report of an earlier run must not be counted.
 rmSync(`${root}reports`, { recursive: true, force: true });
+// svelte-check would go on checking its copy of a deleted component.
+rmSync(`${root}.svelte-check`, { recursive: true, force: true });
 const env = {
   // The type checker is a Go program, and fewer garbage collections save a quarter of its CPU time.
   GOGC: '400',

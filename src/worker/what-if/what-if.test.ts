@@ -88,8 +88,8 @@ describe('at every step of the course', () => {
           question: () => '',
           staging: NO_SCRIPT.stagingAt(0),
         }).info();
-        const told = beats.map(({ text }) => text).join('\n');
-        const context = `${JSON.stringify(fault)}\n${told}`;
+        const captions = beats.map(({ text }) => text).join('\n');
+        const context = `${JSON.stringify(fault)}\n${captions}`;
         const { outcome, causes } = answer();
         const frames = beats.map(({ frame }) => frame);
         expect(frames, context).toEqual([...new Set(frames)].sort((one, other) => one - other));
@@ -122,7 +122,7 @@ describe('at every step of the course', () => {
           leader !== null &&
           leader !== view.partition.leader
         )
-          expect(told, context).toMatch(
+          expect(captions, context).toMatch(
             new RegExp(`roker ${leader}[^.]*(becomes|elected|is the new)`),
           );
         if (/No.* lost/.test(outcome)) {

@@ -48,7 +48,7 @@
   );
 
   // The old preview stays until the new one is ready, so that the pane does not flash.
-  $effect(() => {
+  function loadPreview(): () => void {
     let isWanted = true;
     const atEnd = whatIf === null ? t().lastStep : t().returnsToTalk;
     void previewOf(presentation, session)
@@ -57,7 +57,7 @@
         if (isWanted) preview = found ?? atEnd;
       });
     return () => (isWanted = false);
-  });
+  }
 
   onMount(() => {
     const letSleep = keepAwake();
@@ -107,7 +107,7 @@
       <PresenterList {navigation} times={plan.map(clockText)} onjump={presentation.jump} />
     </PresenterMenu>
   </header>
-  <div class="panes">
+  <div class="panes" {@attach loadPreview}>
     <div class="words">
       <PresenterNotes text={presentation.spoken} />
       {#if question !== null}
