@@ -1,7 +1,7 @@
 import { SLIDE_LINK_MAX } from '../core/limits';
 
 /** Whether a link is a route of this page, such as `#/drills`. */
-export function isRoute(link: string): boolean {
+function isRoute(link: string): boolean {
   return link.trim().startsWith('#/');
 }
 
@@ -27,9 +27,6 @@ export function slideUrl(link: string | undefined, pageUrl: string): string | nu
 /** Whether a link leads to the computer that opens it, so that its QR code is of no use on a phone. */
 export function isLocalLink(link: string | undefined, pageUrl: string): boolean {
   const url = slideUrl(link, pageUrl);
-  return url !== null && isLocalHost(new URL(url).hostname);
-}
-
-export function isLocalHost(hostname: string): boolean {
-  return /^((.+\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1?\])$/.test(hostname);
+  const local = /^((.+\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1?\])$/;
+  return url !== null && local.test(new URL(url).hostname);
 }

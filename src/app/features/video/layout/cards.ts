@@ -1,9 +1,7 @@
 /** The slides of a video: its title card, its closing card and a playlist's own slides. */
-import type { PlaylistSlide } from '../../../../lessons/playlist';
-import { isLocalHost, isRoute } from '../../../../files/slide-link';
 import { ended, paragraph } from '../../../../i18n/words';
 import { videoCaptions as t } from '../messages/video-captions';
-import type { Caption, VideoScript } from './script';
+import type { Caption, Slide, VideoScript } from './script';
 
 export type Card = Extract<Caption, { kind: 'card' }>;
 
@@ -18,7 +16,7 @@ export function asSentences(texts: readonly string[]): string {
 }
 
 /** A slide's note is for the speaker alone, so a video leaves it out. */
-export function cardOf(slide: PlaylistSlide): Card {
+export function cardOf(slide: Slide): Card {
   return { kind: 'card', slide, text: asSentences([slide.heading, ...slide.text.split('\n')]) };
 }
 
@@ -38,19 +36,15 @@ export function closingCard({ scenario, takeaway, link, path }: VideoScript): Ca
 }
 
 /** A playlist's slide. A link to a route needs the site's URL, because the recorder's own is of no use to viewers. */
-export function playlistCard({ link, ...slide }: PlaylistSlide, siteUrl: string | null): Card {
-  const route = link !== undefined && isRoute(link) ? link.trim() : undefined;
+export function playlistCard({ link, ...slide }: Slide, siteUrl: string | null): Card {
+  const route = link?.trim().startsWith('#/') ? link.trim() : undefined;
   const url =
     route === undefined ? link : siteUrl === null ? undefined : publicLink(siteUrl, route);
   return { ...cardOf(slide), slide: withLink(slide, url, route) };
 }
 
 /** Without a public URL, a slide names the path that any copy of the site has. Neither is read aloud. */
-function withLink(
-  slide: PlaylistSlide,
-  link: string | undefined,
-  path: string | undefined,
-): PlaylistSlide {
+function withLink(slide: Slide, link: string | undefined, path: string | undefined): Slide {
   if (link !== undefined) return { ...slide, link };
   return path === undefined ? slide : { ...slide, text: `${slide.text}\n${t().openPath(path)}` };
 }
@@ -58,7 +52,8 @@ function withLink(
 /** The URL of `path` on a site; undefined if only this computer could open it. */
 export function publicLink(siteUrl: string, path = ''): string | undefined {
   const { protocol, hostname, host, pathname, hash } = new URL(`./${path}`, siteUrl);
-  return isLocalHost(hostname) || !/^https?:$/.test(protocol)
+  const isLocal = /^(127(\.\d+){3}|0\.0\.0\.0|\[::1?\]|(.+\.)?localhost)$/.test(hostname);
+  return isLocal || !/^https?:$/.test(protocol)
     ? undefined
     : `${protocol}//${host}${pathname}${hash}`;
 }

@@ -5,7 +5,6 @@
  *     text    | title card | opening  | step 1       | question 5 4 3 2 1        | answer | closing card |
  *     stage                | still | motion  | still | motion | still   | motion | still  |
  */
-import { hasMoreThanText } from '../../../../lessons/playlist';
 import { firstIndex } from '../../../../core/first-index';
 import type { FrameIndex, Ms } from '../../../../core/ids';
 import type { StepInfo, QuestionInfo } from '../../../../worker/protocol';
@@ -197,7 +196,8 @@ export function shotsOfCard(
 
 function cardCut(words: Card, label: string, spokenMs: SpokenMs): Cut {
   const line = { id: label, label, text: words.text };
-  const leastMs = hasMoreThanText(words.slide) ? RICH_CARD_MS : CARD_MS;
+  const { picture, code, link } = words.slide;
+  const leastMs = [picture, code, link].some(Boolean) ? RICH_CARD_MS : CARD_MS;
   const ms = Math.max(leastMs, spokenMs(line) ?? readingMs(line.text));
   return { ms, frame: 0, moves: false, words, line };
 }

@@ -1,4 +1,3 @@
-import type { PlaylistSlide } from '../../../../lessons/playlist';
 import type { FrameIndex, Ms } from '../../../../core/ids';
 import type {
   StepInfo,
@@ -45,12 +44,23 @@ export interface Span {
   readonly kind: 'flight' | 'slide' | 'countdown' | 'jump' | 'wait' | 'unknown';
 }
 
+/** A slide as a playlist has it. */
+export interface Slide {
+  readonly slide: 'title' | 'section' | 'summary';
+  readonly heading: string;
+  readonly text: string;
+  readonly note: string;
+  readonly picture?: { readonly data: string; readonly description: string };
+  readonly code?: string;
+  readonly link?: string;
+}
+
 /** The text of a video frame. */
 export type Caption =
   /** The title below the stage, for the poster and the thumbnail. */
   | { readonly kind: 'title' | 'thumbnail' }
   /** A slide that fills the frame. `text` is its subtitle. */
-  | { readonly kind: 'card'; readonly slide: PlaylistSlide; readonly text: string }
+  | { readonly kind: 'card'; readonly slide: Slide; readonly text: string }
   /** A step's narration or a frame's sentence, true at frame `at`. `letter` is the choice that it proves correct, or null. */
   | {
       readonly kind: 'text';
