@@ -1,4 +1,5 @@
 /** A what-if's outcome in the partition that fared worst, compared with the same run without the fault. */
+import { OUTAGE_AFTER_MS } from '../../core/scoreboard';
 import { brokerOf } from '../../core/view';
 import { eachPartition } from '../../engine/partitions/each-partition';
 import type { TrackHandle } from '../../engine/track-handle';
@@ -111,7 +112,7 @@ function hasLeaders(track: TrackHandle): boolean {
 
 function earlierWait({ track, before }: PlayedOut, { kind, fromMs }: Outcome): readonly string[] {
   const ms = timeOf(track, before) - fromMs;
-  return kind === 'paused' && ms >= 1_000 ? [t().beganEarlier(roundedDuration(ms))] : [];
+  return kind === 'paused' && ms > OUTAGE_AFTER_MS ? [t().beganEarlier(roundedDuration(ms))] : [];
 }
 
 function failedWrites(played: PlayedOut, { partition }: Outcome): readonly string[] {
