@@ -13,6 +13,7 @@ import { EpisodeBuilder } from './history/episode-builder';
 import { Faults } from './history/faults';
 import { addHarms, noHarms } from './history/harms';
 import { SeriesBuilder } from './history/series';
+import { UnexplainedHarms } from './history/unexplained';
 import { StateChangeWriters } from './history/writers';
 import { LayoutBuilder, type Layout, type LayoutPartition, type PartitionSink } from './layout';
 
@@ -41,6 +42,7 @@ export class SurveyBuilder {
   private readonly series = new SeriesBuilder();
   private readonly writers = new StateChangeWriters();
   private readonly harms = noHarms();
+  private readonly unexplained = new UnexplainedHarms();
   private readonly recovered = new Set<Outage>();
   private readonly counts = { shortAtStart: 0, undatedOffline: 0, underOtherMinIsr: 0 };
   private unplaced = 0;
@@ -76,6 +78,7 @@ export class SurveyBuilder {
         episodes.add(partition, position, firstState === 0 ? impact : { ...impact, stateIndex });
       }
       addHarms(this.harms, partition, changes, truncations);
+      this.unexplained.add(partition, changes, truncations);
       this.series.add(changes, deletionTime(partition));
       noteRecovered(this.recovered, changes, sources.outages);
       const [first] = changes;
@@ -99,6 +102,7 @@ export class SurveyBuilder {
         omittedEpisodes: all.length - episodes.length,
         isShortened: this.isShortened,
         harms: this.harms,
+        unexplained: this.unexplained.finish(),
         ...this.counts,
         loggingBrokers: this.writers.finish(),
         series: series.finish(),

@@ -174,6 +174,7 @@ function episodeOf(kind: Episode['kind'], periods: readonly Period[]): Episode {
     kind,
     brokers: ascending(periods.flatMap(({ brokers }) => [...brokers])),
     time: timeOf(periods[0]?.from),
+    until: timeOf(periods.at(-1)?.to),
     isFromOutputs: sources.size === 1 && sources.has('output'),
     isInferred: sources.has('inferred'),
     counts: Object.fromEntries(EFFECTS.map((effect) => [effect, countOf(effect)])) as Record<

@@ -6,6 +6,7 @@ import type { Effect, OwnCause } from './effects';
 import type { FaultKind } from './faults';
 import type { Harms } from './harms';
 import type { Point } from './series';
+import type { UnexplainedHarm } from './unexplained';
 
 /** All the changes that share one cause. */
 export interface Episode {
@@ -14,6 +15,8 @@ export interface Episode {
   readonly brokers: Brokers;
   /** Of its first line. */
   readonly time: number | null;
+  /** Of its last line, or Infinity if a broker stays down. */
+  readonly until: number | null;
   /** Only an output shows it, so it happened at some time before `time`. */
   readonly isFromOutputs: boolean;
   /** Some of its changes follow from an outage, and no line of their partition shows them. */
@@ -38,6 +41,8 @@ export interface Episode {
     readonly cause: OutageCause;
     /** The followers that could not fetch from its brokers. */
     readonly observers: Brokers;
+    /** Only one follower's failed fetches show it. */
+    readonly mayBeLink: boolean;
     readonly symptoms: readonly Symptom['kind'][];
     /** How many replicas the failed log directories held, or 0 if no line tells. */
     readonly offlineLogs: number;
@@ -66,6 +71,7 @@ export interface ClusterHistory {
   /** In order. */
   readonly episodes: readonly Episode[];
   readonly harms: Harms;
+  readonly unexplained: readonly UnexplainedHarm[];
   /** How many less important ones were left out. */
   readonly omittedEpisodes: number;
   /** Some partition has lost the beginning of its history, so episodes may be missing or too small. */

@@ -2,6 +2,7 @@
 import type { BrokerEvent } from '../../evidence';
 import { ascending } from '../../explain/partition';
 import { CLOCK_SKEW_MS, lengthBetween } from '../../history/bounds';
+import { mayBeLink } from '../../history/outage-lines';
 import { showsDeparture, type Outage } from '../../history/outages';
 import type { Episode } from './episode';
 import type { Fault } from './faults';
@@ -44,6 +45,7 @@ export function withFault(
     ...episode,
     brokers: ascending(outages.map(({ broker }) => broker)),
     time: time === Infinity ? null : time,
+    until: Math.max(episode.until ?? -Infinity, ...outages.map(({ ended }) => ended.earliest)),
     isFromOutputs: episode.isFromOutputs && evidence.length === 0,
     lines: [...evidence.slice(0, LINES_KEPT), ...episode.lines],
     hang: episode.hang ?? (isEnd ? null : hangOf(outages)),
@@ -98,6 +100,7 @@ function summaryOf(
   return {
     cause: outages[0]?.cause ?? 'unknown',
     observers: ascending(outages.flatMap(({ observers }) => observers)),
+    mayBeLink: outages.every(mayBeLink),
     symptoms: [...new Set(symptoms.map(({ kind }) => kind))],
     offlineLogs: symptoms.reduce((sum, { replicas = 0 }) => sum + replicas, 0),
     isUndated: outages.every(({ leaving, symptoms, start, unfencing }) =>

@@ -8,28 +8,19 @@ import { capitalized } from '../../../i18n/words';
 import { NO_LEADER } from '../../evidence';
 import { lengthText } from '../../explain/time';
 import { isNarrow } from '../../history/bounds';
-import { isServing, type BrokerRow } from '../brokers';
+import type { BrokerRow } from '../brokers';
 import type { Cluster } from '../cluster';
 import type { Effect } from '../history/effects';
-import { isUnended, weightOf, type ClusterHistory, type Episode } from '../history/episode';
+import type { ClusterHistory, Episode } from '../history/episode';
 import type { Harm } from '../history/harms';
 import { countsOf } from '../what-if';
+import { mayHaveLostCommitted } from './cause';
 import { someBrokers } from './factors';
 import { clusterFindings } from './messages/cluster-findings';
 import { clusterHeadline as t } from './messages/cluster-headline';
 
 /** Beside a loss of committed records. */
 const HARMS_NAMED = 2;
-
-/** These end trouble, or are no trouble. */
-const HARMLESS: readonly Episode['kind'][] = [
-  'return',
-  'rejoin',
-  'preferredElection',
-  'leaderMove',
-  'reassignment',
-  'deletion',
-];
 
 interface Present {
   readonly text: string;
@@ -132,70 +123,6 @@ function hangClause(episode: Episode | undefined): string[] {
   const { ms, isProven } = episode.hang;
   const harm = (isProven ? t().hung : t().mayHaveHung)(episode.counts.lostReplica);
   return [ms === 0 ? harm : (isProven ? t().forAtLeast : t().forUpTo)(harm, lengthText(ms))];
-}
-
-/**
- * The most likely cause of the harm. An outage that is over must not seem to cause the harm of one that goes on, so only a
- * possible loss of records comes before that. The stop of a drained broker comes last.
- */
-export function mainEpisode(
-  cluster: Cluster,
-  episodes: readonly Episode[],
-  rows: readonly BrokerRow[],
-): Episode | undefined {
-  const missing = rows.flatMap(({ broker, missingFrom }) => (missingFrom.length > 0 ? broker : []));
-  // An episode that changed nothing cannot be why other brokers are missing.
-  const isUnrelated = ({ counts, brokers, outage }: Episode): boolean =>
-    missing.length > 0 &&
-    Object.values(counts).every((count) => count === 0) &&
-    [...brokers, ...(outage?.observers ?? [])].every((broker) => !missing.includes(broker));
-  const ranked = episodes
-    .filter((episode) => !isUnrelated(episode))
-    .filter(
-      ({ kind, counts }) => !HARMLESS.includes(kind) && (kind !== 'lag' || counts.lostReplica > 0),
-    )
-    .sort((one, other) => weightOf(other) - weightOf(one));
-  const worst =
-    ranked.find((episode) => !isOfDrainedBrokers(episode, episodes, rows, cluster)) ?? ranked[0];
-  const mayHaveLost = worst !== undefined && mayHaveLostCommitted(worst);
-  return (mayHaveLost ? undefined : ranked.find((episode) => goesOn(episode, rows))) ?? worst;
-}
-
-function mayHaveLostCommitted({ kind, counts }: Episode): boolean {
-  return (
-    kind === 'uncleanElection' || kind === 'electionOutsideIsr' || counts.truncatedCommitted > 0
-  );
-}
-
-/** Whether it changed nothing, and a reassignment or a sound output explains why its brokers have no replica. */
-function isOfDrainedBrokers(
-  { brokers, counts }: Episode,
-  all: readonly Episode[],
-  rows: readonly BrokerRow[],
-  { isInDoubt }: Cluster,
-): boolean {
-  const isDrained = (id: number): boolean =>
-    (!isInDoubt ||
-      all.some((other) => other.kind === 'reassignment' && other.brokers.includes(id))) &&
-    rows.every(({ broker, replicas }) => broker !== id || replicas === 0);
-  return Object.values(counts).every((count) => count === 0) && brokers.every(isDrained);
-}
-
-/** Whether it has stopped writes to some partition, and one of its brokers is not back. */
-function goesOn(episode: Episode, rows: readonly BrokerRow[]): boolean {
-  const { kind, counts, brokers } = episode;
-  const missing = kind === 'brokenLink' ? (episode.outage?.observers ?? []) : brokers;
-  const own = rows.filter(({ broker }) => missing.includes(broker));
-  if (kind === 'lag' || kind === 'brokenLink')
-    return (
-      counts.belowMinIsr > 0 &&
-      own.some(({ missingFrom }) => missingFrom.some((each) => each.isBelowMinIsr))
-    );
-  return (
-    (isUnended(episode) || kind === 'departure') &&
-    counts.offline + counts.belowMinIsr > 0 &&
-    !own.every(isServing)
-  );
 }
 
 function presentClause(

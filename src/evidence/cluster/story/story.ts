@@ -18,6 +18,7 @@ import { brokersByZone, type Cluster, type Zones } from '../cluster';
 import { mostImportant, returnedIn, type ClusterHistory, type Episode } from '../history/episode';
 import { deletedButDescribed, troubledOnlyInLogs } from '../layout';
 import type { Point } from '../history/series';
+import { blockedByOtherThan, mainEpisode } from './cause';
 import { describeEpisode } from './episodes';
 import { someBrokers } from './factors';
 import {
@@ -28,7 +29,7 @@ import {
   singlePointFinding,
   underReplicatedFindings,
 } from './findings';
-import { headlineOf, mainEpisode } from './headline';
+import { headlineOf } from './headline';
 import type { Draft, Item } from './item';
 import { clusterEpisodes } from './messages/cluster-episodes';
 import { clusterHeadline as t } from './messages/cluster-headline';
@@ -94,7 +95,8 @@ export function storyOf(
     ...leadershipFinding(cluster, brokers),
     ...singlePointFinding(points),
   ].map(itemOf);
-  const main = mainEpisode(cluster, episodes, brokers);
+  const main = mainEpisode(cluster, history, brokers);
+  const blocked = main && blockedByOtherThan(main, history);
   const times = episodes.filter((each) => main !== undefined && isRepetition(each, main)).length;
   const draft = main && describe(main);
   const { harm, present } = headlineOf(cluster, history, brokers, main);
@@ -110,6 +112,7 @@ export function storyOf(
               ended(draft.title),
               ...(draft.why === null ? [] : [draft.why]),
               ...(times > 1 ? [clusterEpisodes().repeats(times, omittedEpisodes > 0)] : []),
+              ...(blocked === undefined ? [] : [clusterEpisodes().notConnected(blocked)]),
             ]),
             line: draft.lines.find(({ file }) => file !== '') ?? null,
             // What still blocks writes comes before the cause.

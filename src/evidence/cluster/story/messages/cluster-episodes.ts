@@ -120,6 +120,8 @@ export const clusterEpisodes = messages('cluster-episodes', {
   mayBeOffline: clause('may go offline', 'may go offline'),
   repeats: (times: number, mayBeMore: boolean) =>
     `That happens ${mayBeMore ? 'at least ' : ''}${times === 2 ? 'twice' : `${number(times)} times`}.`,
+  notConnected: (partition: string) =>
+    `No line connects this with the blocked writes to ${partition}.`,
   halts: (brokers: string, size: number) => `${brokers} then shut${s(size)} down.`,
   withDirectory: (effects: string) => `Because of this outage or the failed directory, ${effects}`,
   absent: (brokers: string, size: number) =>

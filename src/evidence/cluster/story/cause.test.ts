@@ -1,0 +1,81 @@
+/** Combines each harm with each event, at several times and on several brokers, and knows which pairs are connected. */
+import { describe, expect, test } from 'vitest';
+import { readEvidence } from '../../read-evidence';
+import { described, shrinking, updated } from '../../testing/short-states';
+import { storyIn } from '../../testing/story-of';
+
+const NOON = Date.UTC(2025, 0, 1, 12);
+const HOUR_S = 3600;
+const stamp = (second: number) =>
+  new Date(NOON + 1000 * second).toISOString().slice(0, 19).replace('T', ' ');
+const line = (second: number, text: string) => `[${stamp(second)},000] WARN ${text} (kafka.Log)\n`;
+const causeOf = (...texts: string[]) =>
+  storyIn(readEvidence(texts.map((text, index) => ({ name: `${index}.log`, text })))).cause?.text;
+
+/** At noon, broker 1 is alone in the ISR of orders-0. The outputs list brokers 1 to 3 as its replicas. */
+const REJECTION = `${line(0, '[ReplicaManager broker=1] Error processing append operation on partition orders-0')}org.apache.kafka.common.errors.NotEnoughReplicasException: The size of the current ISR Set(1) is insufficient to satisfy the min.isr requirement of 2 for partition orders-0\n`;
+const output = (second: number, isr: string) => `${stamp(second)}\n${described(isr, 'orders')}`;
+
+const warning = (second: number, leader: number, follower = 6) =>
+  line(
+    second,
+    `[ReplicaFetcher replicaId=${follower}, leaderId=${leader}, fetcherId=0] Connection to node ${leader} (broker-${leader}:9092) could not be established. Node may not be available.`,
+  );
+const outage = (first: (broker: number) => string) => (second: number, broker: number) =>
+  line(second, `[QuorumController id=9] ${first(broker)}`) +
+  line(
+    second + 60,
+    `[QuorumController id=9] The request from broker ${broker} to unfence has been granted.`,
+  );
+const EVENTS = {
+  'one follower’s warning': warning,
+  'two followers’ warnings': (second: number, broker: number) =>
+    warning(second, broker) + warning(second, broker, 7),
+  'a fencing': outage((id) => `Fencing broker ${id} because its session has timed out.`),
+  'a shutdown': outage(
+    (id) => `Unfenced broker ${id} has requested and been granted a controlled shutdown.`,
+  ),
+};
+
+describe.each(Object.entries(EVENTS))('%s', (_, event) => {
+  test('is the cause where no harm is known', () => {
+    expect(causeOf(event(0, 3))).toMatch(/roker 3/);
+  });
+
+  test.each([-3 * HOUR_S, -600, 600, 3 * HOUR_S])(
+    'is no cause of a rejection %i s away',
+    (second) => {
+      expect(causeOf(REJECTION, event(second, 3))).toBeUndefined();
+    },
+  );
+
+  test.each([
+    ['a rejection', [REJECTION, output(100, '1,2,3')]],
+    ['a blocked partition', [output(0, '1')]],
+    ['an under-replicated partition', [output(0, '1,2')]],
+  ])('is the cause of %s only on a missing replica, whatever else happens', (_name, harm) => {
+    expect(causeOf(...harm, event(-10, 5))).toBeUndefined();
+    const cause = causeOf(...harm, event(-10, 3));
+    expect(cause).toMatch(/roker 3/);
+    for (const other of Object.values(EVENTS))
+      for (const second of [-HOUR_S, -100, HOUR_S])
+        expect(causeOf(...harm, event(-10, 3), other(second, 5))).toBe(cause);
+  });
+});
+
+test.each([
+  [3, 6, false],
+  [3, 1, true],
+  [1, 3, true],
+])(
+  'without the replicas, a failed fetch from %i by %i needs a member of the ISR',
+  (leader, follower, isCause) => {
+    expect(causeOf(REJECTION, warning(-3, leader, follower)) !== undefined).toBe(isCause);
+  },
+);
+
+test('the cause of another partition’s harm says what it does not explain, and yields to one that does', () => {
+  const lag = line(-HOUR_S, shrinking(2, '2,3,4', '2,4')) + line(-HOUR_S, updated(2, '2,4', 5));
+  expect(causeOf(REJECTION, lag)).toMatch(/lagging.* No line connects this .* orders-0\.$/);
+  expect(causeOf(REJECTION, lag, warning(-3, 2, 1))).toMatch(/^Broker 1 cannot fetch(?!.*No line)/);
+});
