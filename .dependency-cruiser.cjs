@@ -119,7 +119,7 @@ const TABLE = [
   {
     name: 'drills',
     path: src('drills'),
-    may: [...BASE, src('models/kafka', 'evidence/log-lines')],
+    may: [...BASE, src('models/kafka', 'evidence/log-lines'), npm('re2js')],
   },
   {
     name: 'files',

@@ -43,6 +43,7 @@ describe('lines that change nothing', () => {
     ['--under-min-isr-partitions', ['reviews-2']],
     ['--unavailable-partitions', ['reviews-2']],
     ['| grep -i NONE', ['reviews-2']],
+    ['| grep reviews | grep "Leader: [13]" | grep -v "Partition: 3"', ['reviews-0', 'reviews-1']],
   ])('filters the partitions with %s', (filter, names) => {
     const output = run(incident, `kafka-topics.sh --describe ${filter}`);
     const rows = output.matchAll(/Topic: (\w+)\tPartition: (\d)/g);
@@ -89,7 +90,11 @@ describe('lines that change nothing', () => {
     ['systemctl start kafka@5', /1, 2, 3, 4/],
     ['systemctl start kafka@2; ls', /one command at a time/],
     ['repair link 1 1', /repair link 1 3/],
-    ['help | grep "re.*r"', /only plain text/],
+    ['help | grep "re[p"', /cannot read.* -F/],
+    ['help | grep -E "(a{900}){900}"', /cannot read/],
+    ['systemctl start kafka@2 | grep -A3 x', /no “-A3”.* -c, -E/],
+    ['help | grep Leader: 1', /in quotes/],
+    ['grep ERROR /var/log/kafka/server.log', /Broker logs/],
     ['sleep 301', /up to 300/],
     [`echo 'a`, /not closed/],
   ])('rejects %s, and says what exists', (line, message) => {

@@ -9,7 +9,7 @@ export const drillTerminal = messages('drill-terminal', {
     'Brokers:  systemctl status   systemctl start|stop|restart kafka@2',
     'Repairs:  repair disk 2   repair link 1 3   repair zone a',
     'Time:     sleep 30',
-    'Files:    ls   cat FILE   echo TEXT > FILE   COMMAND | grep TEXT',
+    'Files:    ls   cat FILE   echo TEXT > FILE   COMMAND | grep PATTERN',
   ].join('\n'),
   unknownCommand: (name: string, known: string) =>
     `There is no command “${name}”. The commands are ${known}.`,
@@ -39,8 +39,13 @@ export const drillTerminal = messages('drill-terminal', {
   cancelRejected:
     'The controller rejected the cancellation, because no original replica is in sync.',
   unclosedQuote: 'A quotation mark is not closed.',
-  unknownOperator: 'Run one command at a time. Only “| grep TEXT” or “> FILE” can follow it.',
-  plainTextOnly: 'In a drill, grep matches only plain text. Leave out *, ^, $ and backslashes.',
+  unknownOperator: 'Run one command at a time. Only “| grep PATTERN” or “> FILE” can follow it.',
+  grepUsage:
+    'Use COMMAND | grep PATTERN, or grep PATTERN FILE. Put a pattern with spaces in quotes.',
+  unknownPattern: (pattern: string) =>
+    `In a drill, grep cannot read “${pattern}”. Use a pattern such as "Leader: [13]", or add -F for plain text.`,
+  logsElsewhere:
+    'The terminal has no log files. Read and filter them under “Broker logs” and “Client logs”.',
   systemctlUsage:
     'Use systemctl status, or systemctl start, stop or restart with a unit such as kafka@2.',
   repairUsage: 'Name what to repair, as in repair disk 2, repair link 1 3 or repair zone a.',

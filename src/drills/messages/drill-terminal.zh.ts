@@ -9,7 +9,7 @@ export const drillTerminal: Translation<typeof english> = {
     'Broker：systemctl status   systemctl start|stop|restart kafka@2',
     '报修：repair disk 2   repair link 1 3   repair zone a',
     '时间：sleep 30',
-    '文件：ls   cat FILE   echo TEXT > FILE   COMMAND | grep TEXT',
+    '文件：ls   cat FILE   echo TEXT > FILE   COMMAND | grep PATTERN',
   ].join('\n'),
   unknownCommand: (name, known) => `没有“${name}”这个命令。可用的命令有：${known}。`,
   flagsOf: (tool, known) => `在演练中，${tool} 有这些选项：${known}。`,
@@ -31,8 +31,11 @@ export const drillTerminal: Translation<typeof english> = {
   malformedFile: (name, example) => `文件“${name}”必须是以下格式，且 broker 不能重复：${example}`,
   cancelRejected: 'Controller 拒绝了取消请求，因为原有的副本都不同步。',
   unclosedQuote: '有一个引号没有闭合。',
-  unknownOperator: '每次只能运行一个命令。后面只能接“| grep TEXT”或“> FILE”。',
-  plainTextOnly: '演练中的 grep 只匹配纯文本。请去掉 *、^、$ 和反斜杠。',
+  unknownOperator: '每次只能运行一个命令。后面只能接“| grep PATTERN”或“> FILE”。',
+  grepUsage: '请使用 COMMAND | grep PATTERN 或 grep PATTERN FILE。含空格的模式要加引号。',
+  unknownPattern: (pattern) =>
+    `演练中的 grep 无法识别“${pattern}”。请使用 "Leader: [13]" 这样的模式，或加上 -F 匹配纯文本。`,
+  logsElsewhere: '终端里没有日志文件。请在“broker 日志”和“客户端日志”中查看和筛选。',
   systemctlUsage:
     '请使用 systemctl status，或 systemctl start、stop、restart 加上 kafka@2 这样的单元名。',
   repairUsage: '请说明要修什么，例如 repair disk 2、repair link 1 3 或 repair zone a。',

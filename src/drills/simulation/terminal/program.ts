@@ -107,6 +107,7 @@ export function plainName(path: string): string {
 
 export function fileCalled(name: string, { files }: Host): string {
   const text = files.get(plainName(name));
-  if (text === undefined) throw new TerminalError(t().unknownFile(name));
+  if (text === undefined)
+    throw new TerminalError(name.includes('.log') ? t().logsElsewhere : t().unknownFile(name));
   return text;
 }

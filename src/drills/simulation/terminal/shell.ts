@@ -1,7 +1,8 @@
-/** Runs one line: a program, perhaps followed by `| grep TEXT` or `> FILE`. */
+/** Runs one line: a program, perhaps followed by `| grep PATTERN` or `> FILE`. */
 import { series } from '../../../i18n/words';
 import { drillTerminal as t } from '../../messages/drill-terminal';
 import { kafkaConfigs } from './configs';
+import { grep, type Filter } from './grep';
 import { kafkaLeaderElection } from './leader-election';
 import { kafkaLogDirs } from './log-dirs';
 import { repair, systemctl } from './machines';
@@ -29,6 +30,7 @@ const PROGRAMS: Readonly<Record<string, Program>> = {
   },
   ls: (_, { files }) => [...files.keys()],
   cat: (names, host) => names.slice(0, 10).map((name) => fileCalled(name, host)),
+  grep: (args, host) => grep(args, host, false)([]),
   echo: (words) => [words.join(' ')],
   help: () => [t().help],
 };
@@ -41,10 +43,12 @@ export function runLine(line: string, host: Host): readonly string[] {
   const plain = line.replaceAll(/[‘’]/g, "'").replaceAll(/[“”]/g, '"').replaceAll(/[—–]/g, '--');
   const tokens = plain.replace(/^\s*(\$ )?(sudo )?/, '').match(TOKEN) ?? [];
   if (tokens.some((token) => /^['"]$/.test(token))) throw new TerminalError(t().unclosedQuote);
-  const end = tokens.findIndex((token) => /^[|>;&]/.test(token));
-  const [path = '', ...args] = (end < 0 ? tokens : tokens.slice(0, end)).map(unquoted);
+  const {
+    words: [path = '', ...args],
+    tail,
+  } = split(tokens);
   // What follows is checked first, so that a line that fails changes nothing.
-  const finish = end < 0 ? (lines: readonly string[]) => lines : tailOf(tokens.slice(end), host);
+  const finish = filterOf(tail, host);
   const name = path.replace(/^.*\//, '').replace(/^(kafka-[a-z-]+)$/, '$1.sh');
   const program = Object.hasOwn(PROGRAMS, name) ? PROGRAMS[name] : undefined;
   if (program === undefined)
@@ -57,21 +61,25 @@ function unquoted(token: string): string {
   return token.replaceAll(/'([^']*)'|"([^"]*)"/g, '$1$2');
 }
 
-function tailOf(tokens: readonly string[], { files }: Host) {
-  const [operator, first, ...rest] = tokens.map(unquoted);
-  if (operator === '>' && first !== undefined && rest.length === 0)
-    return (lines: readonly string[]) => {
-      files.set(plainName(first), lines.join('\n').slice(0, FILE_MAX));
+/** The words up to the first operator, and the tokens from there on. */
+function split(tokens: readonly string[]): { words: string[]; tail: readonly string[] } {
+  const found = tokens.findIndex((token) => /^[|>;&]/.test(token));
+  const end = found < 0 ? tokens.length : found;
+  return { words: tokens.slice(0, end).map(unquoted), tail: tokens.slice(end) };
+}
+
+function filterOf([operator, ...tokens]: readonly string[], host: Host): Filter {
+  if (operator === undefined) return (lines) => lines;
+  const {
+    words: [first, ...args],
+    tail,
+  } = split(tokens);
+  if (operator === '>' && first !== undefined && tokens.length === 1)
+    return (lines) => {
+      host.files.set(plainName(first), lines.join('\n').slice(0, FILE_MAX));
       return [];
     };
-  const options = rest.filter((word) => /^-[iv]+$/.test(word)).join('');
-  const [text, extra] = rest.filter((word) => !/^-[iv]+$/.test(word));
-  if (operator !== '|' || first !== 'grep' || text === undefined || extra !== undefined)
-    throw new TerminalError(t().unknownOperator);
-  if (/[*^$\\]/.test(text)) throw new TerminalError(t().plainTextOnly);
-  const folded = (each: string): string => (options.includes('i') ? each.toLowerCase() : each);
-  return (lines: readonly string[]) =>
-    lines
-      .flatMap((each) => each.split('\n'))
-      .filter((each) => folded(each).includes(folded(text)) !== options.includes('v'));
+  if (operator !== '|' || first !== 'grep') throw new TerminalError(t().unknownOperator);
+  const [filter, next] = [grep(args, host, true), filterOf(tail, host)];
+  return (lines) => next(filter(lines));
 }
