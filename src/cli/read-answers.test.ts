@@ -41,6 +41,13 @@ test('a client’s error is tied to its partition, or asks for its topic', async
   expect(stdout).toMatch(/does not describe jobs-0[^]*--describe --topic 'jobs'/);
 });
 
+test('a summary keeps the answer to a client’s error that its cause does not cover', async () => {
+  const fencing = logged('INFO', 'Fencing broker 3 because its session has timed out.');
+  expect((await read(fencing + REJECTED, '--summary')).stdout).toMatch(
+    /Most likely cause[^]*NOT_ENOUGH_REPLICAS \(jobs-0\)/,
+  );
+});
+
 test.each([
   'Broker: Not enough in-sync replicas',
   'No space left on device',

@@ -1,4 +1,4 @@
-import { answersIn, isQuestion } from '../evidence/cluster/story/answers';
+import { answersIn, isQuestion, type LineAnswer } from '../evidence/cluster/story/answers';
 import { reportOf } from '../evidence/cluster/story/report';
 import { storyOf } from '../evidence/cluster/story/story';
 import { doubtText } from '../evidence/explain/doubts';
@@ -98,7 +98,13 @@ function* linesOf(input: ClusterInput, format: Format): Generator<string> {
   if (story !== null) yield* storyLines(story, zones, isShort);
   if (isAsked) yield* answerLines(answers);
   else if (!isShort) yield* answerList(answers);
+  else if (isQuestion(cluster)) yield* answerLines(answers.filter(isOutsideStory));
   yield* isShort ? safetyLines(cluster, story.cause !== null) : partitionsLines(input);
+}
+
+/** A client's error about a partition of which no other line tells. */
+function isOutsideStory({ answer, example }: LineAnswer): boolean {
+  return answer.group === 'client' && answer.harmless !== 'yes' && example === null;
 }
 
 /** A section begins with a blank line, which the first one does not need. */

@@ -11,7 +11,7 @@ const KEPT_MAX = 1000;
 /** Null is unknown. */
 export interface UnexplainedHarm {
   /** The first of the partitions that have these brokers, and suffer it within the same minute. */
-  readonly partition: string;
+  readonly partition: string | null;
   readonly blocksWrites: boolean;
   readonly began: Bounds | null;
   readonly isr: Brokers | null;
@@ -69,6 +69,6 @@ function beginningOf({ time, source }: Change): Bounds | null {
   return source === 'output' ? time : boundsOf(time?.latest ?? null);
 }
 
-function boundsOf(time: number | null): Bounds | null {
+export function boundsOf(time: number | null): Bounds | null {
   return time === null ? null : exactly(time);
 }

@@ -14,6 +14,10 @@ const causeOf = (...texts: string[]) =>
 
 /** At noon, broker 1 is alone in the ISR of orders-0. The outputs list brokers 1 to 3 as its replicas. */
 const REJECTION = `${line(0, '[ReplicaManager broker=1] Error processing append operation on partition orders-0')}org.apache.kafka.common.errors.NotEnoughReplicasException: The size of the current ISR Set(1) is insufficient to satisfy the min.isr requirement of 2 for partition orders-0\n`;
+const PRODUCER = line(
+  0,
+  '[Producer clientId=shop] Got error produce response with correlation id 7 on topic-partition orders-0, retrying (9 attempts left). Error: NOT_ENOUGH_REPLICAS',
+);
 const output = (second: number, isr: string) => `${stamp(second)}\n${described(isr, 'orders')}`;
 
 const warning = (second: number, leader: number, follower = 6) =>
@@ -45,16 +49,19 @@ describe.each(Object.entries(EVENTS))('%s', (_, event) => {
   test.each([-3 * HOUR_S, -600, 600, 3 * HOUR_S])(
     'is no cause of a rejection %i s away',
     (second) => {
-      expect(causeOf(REJECTION, event(second, 3))).toBeUndefined();
+      for (const harm of [REJECTION, PRODUCER])
+        expect(causeOf(harm, event(second, 3))).toBeUndefined();
     },
   );
 
   test.each([
     ['a rejection', [REJECTION, output(100, '1,2,3')]],
+    ['a producer’s error', [PRODUCER, output(100, '1,2,3')]],
     ['a blocked partition', [output(0, '1')]],
     ['an under-replicated partition', [output(0, '1,2')]],
   ])('is the cause of %s only on a missing replica, whatever else happens', (_name, harm) => {
     expect(causeOf(...harm, event(-10, 5))).toBeUndefined();
+    expect(causeOf(...harm, warning(-10, 5, 3))).toBeUndefined();
     const cause = causeOf(...harm, event(-10, 3));
     expect(cause).toMatch(/roker 3/);
     for (const other of Object.values(EVENTS))
@@ -77,5 +84,9 @@ test.each([
 test('the cause of another partition’s harm says what it does not explain, and yields to one that does', () => {
   const lag = line(-HOUR_S, shrinking(2, '2,3,4', '2,4')) + line(-HOUR_S, updated(2, '2,4', 5));
   expect(causeOf(REJECTION, lag)).toMatch(/lagging.* No line connects this .* orders-0\.$/);
+  const blocking = line(-HOUR_S, shrinking(1, '1,3', '1')) + line(-HOUR_S, updated(1, '1', 5));
+  const earlier = REJECTION.replace(stamp(0), stamp(1 - HOUR_S)).replaceAll('orders', 't');
+  expect(causeOf(blocking + earlier)).not.toContain('No line');
+  expect(causeOf(blocking + earlier + REJECTION)).toMatch(/No line connects .* orders-0/);
   expect(causeOf(REJECTION, lag, warning(-3, 2, 1))).toMatch(/^Broker 1 cannot fetch(?!.*No line)/);
 });

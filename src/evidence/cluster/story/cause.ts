@@ -2,12 +2,14 @@
  * Chooses the most likely cause. Where there is harm, an episode qualifies only if it did harm itself, or if it kept a
  * broker from a harmed partition's ISR at the time when that harm began.
  */
-import { exactly } from '../../history/bounds';
+import { partitionName } from '../../explain/partition';
+import { exactly, type Bounds } from '../../history/bounds';
 import { RECOVERY_MS, UNNOTICED_MS } from '../../history/outage-lines';
+import { lastTimeIn } from '../../text/time';
 import { isServing, type BrokerRow } from '../brokers';
 import type { Cluster } from '../cluster';
 import { isUnended, weightOf, type ClusterHistory, type Episode } from '../history/episode';
-import type { UnexplainedHarm } from '../history/unexplained';
+import { boundsOf, type UnexplainedHarm } from '../history/unexplained';
 
 /** These end trouble, or are no trouble. */
 const HARMLESS: readonly Episode['kind'][] = [
@@ -25,9 +27,11 @@ const HARMLESS: readonly Episode['kind'][] = [
  */
 export function mainEpisode(
   cluster: Cluster,
-  { episodes, harms, unexplained }: ClusterHistory,
+  history: ClusterHistory,
   rows: readonly BrokerRow[],
 ): Episode | undefined {
+  const { episodes, harms } = history;
+  const unexplained = unexplainedIn(cluster, history);
   // Where one broker has two episodes at once, the removals that are counted for one may be the other's.
   const removals = episodes.flatMap(({ counts, time, brokers }) =>
     counts.lostReplica > 0 && time !== null
@@ -52,13 +56,32 @@ export function mainEpisode(
   );
 }
 
-/** A partition whose writes were blocked, if the episode explains only lesser harm. */
+/** A partition whose blocked writes the episode does not explain. All that is blocked at one time is taken for one incident. */
 export function blockedByOtherThan(
   episode: Episode,
-  { unexplained }: ClusterHistory,
-): string | undefined {
-  if (mayHaveLostCommitted(episode) || mayBlockWrites(episode, unexplained)) return undefined;
-  return unexplained.find(({ blocksWrites }) => blocksWrites)?.partition;
+  cluster: Cluster,
+  history: ClusterHistory,
+): string | null {
+  const unexplained = unexplainedIn(cluster, history);
+  const blocksSome = mayHaveLostCommitted(episode) || mayBlockWrites(episode, unexplained);
+  const other = unexplained.find(
+    ({ blocksWrites, began }) => blocksWrites && !(blocksSome && coincides(episode, began)),
+  );
+  return other?.partition ?? null;
+}
+
+/** A producer's rejected writes are in no partition's history. */
+function unexplainedIn(
+  { evidence, layout }: Cluster,
+  { unexplained, harms }: ClusterHistory,
+): readonly UnexplainedHarm[] {
+  const rejection = evidence.knownLines.find(({ name }) => name.startsWith('NOT_ENOUGH_REPLICAS'));
+  if (rejection === undefined || harms.belowMinIsr.count > 0) return unexplained;
+  const [partition = null] = rejection.partitions;
+  const replicas =
+    layout.partitions.find((each) => partitionName(each) === partition)?.replicas ?? null;
+  const began = boundsOf(lastTimeIn(rejection.first.text));
+  return [...unexplained, { partition, blocksWrites: true, began, isr: null, replicas }];
 }
 
 function mayBlockWrites(episode: Episode, unexplained: readonly UnexplainedHarm[]): boolean {
@@ -81,18 +104,23 @@ function mayExplain(
   episode: Episode,
   { began, isr, replicas }: Pick<UnexplainedHarm, 'began' | 'isr' | 'replicas'>,
 ): boolean {
-  const { kind, time, until, brokers, outage } = episode;
-  const isThen =
-    began === null ||
-    time === null ||
-    (time - UNNOTICED_MS <= began.latest && began.earliest <= (until ?? time) + RECOVERY_MS);
-  if (!isThen || kind === 'truncation') return false;
+  const { kind, brokers, outage } = episode;
+  if (!coincides(episode, began) || kind === 'truncation') return false;
   const mayBeMissing = (id: number): boolean =>
     !isr?.includes(id) && (replicas?.includes(id) ?? true);
   if (outage?.mayBeLink !== true) return brokers.some(mayBeMissing);
-  // One follower's failed fetches do not say which end is at fault, nor that either broker has a replica.
-  const ends = [...brokers, ...outage.observers];
-  return ends.some(mayBeMissing) && ends.some((id) => (replicas ?? isr)?.includes(id));
+  // One follower's failed fetches do not say which end is at fault, so a broker of the partition must be at one of them.
+  const isInSync = (id: number): boolean => isr?.includes(id) === true;
+  return brokers.some((leader) =>
+    isInSync(leader)
+      ? outage.observers.some(mayBeMissing)
+      : (replicas?.includes(leader) ?? outage.observers.some(isInSync)),
+  );
+}
+
+function coincides({ time, until }: Episode, began: Bounds | null): boolean {
+  if (began === null || time === null) return true;
+  return time - UNNOTICED_MS <= began.latest && began.earliest <= (until ?? time) + RECOVERY_MS;
 }
 
 export function mayHaveLostCommitted({ kind, counts }: Episode): boolean {

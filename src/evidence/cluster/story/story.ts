@@ -96,7 +96,7 @@ export function storyOf(
     ...singlePointFinding(points),
   ].map(itemOf);
   const main = mainEpisode(cluster, history, brokers);
-  const blocked = main && blockedByOtherThan(main, history);
+  const blocked = main && blockedByOtherThan(main, cluster, history);
   const times = episodes.filter((each) => main !== undefined && isRepetition(each, main)).length;
   const draft = main && describe(main);
   const { harm, present } = headlineOf(cluster, history, brokers, main);
@@ -112,7 +112,7 @@ export function storyOf(
               ended(draft.title),
               ...(draft.why === null ? [] : [draft.why]),
               ...(times > 1 ? [clusterEpisodes().repeats(times, omittedEpisodes > 0)] : []),
-              ...(blocked === undefined ? [] : [clusterEpisodes().notConnected(blocked)]),
+              ...(blocked ? [clusterEpisodes().notConnected(blocked)] : []),
             ]),
             line: draft.lines.find(({ file }) => file !== '') ?? null,
             // What still blocks writes comes before the cause.

@@ -121,7 +121,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   repeats: (times: number, mayBeMore: boolean) =>
     `That happens ${mayBeMore ? 'at least ' : ''}${times === 2 ? 'twice' : `${number(times)} times`}.`,
   notConnected: (partition: string) =>
-    `No line connects this with the blocked writes to ${partition}.`,
+    `No line connects this episode with the blocked writes to ${partition}.`,
   halts: (brokers: string, size: number) => `${brokers} then shut${s(size)} down.`,
   withDirectory: (effects: string) => `Because of this outage or the failed directory, ${effects}`,
   absent: (brokers: string, size: number) =>
