@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { IS_FULL } from '../../../testing/sweep';
 import { grep } from './grep';
 import type { Host } from './program';
+import { runLine } from './shell';
 
 const LINES = [
   'Topic: orders\tConfigs: min.insync.replicas=2',
@@ -17,7 +18,7 @@ const ATOMS = [
   ...String.raw`1 3 , isr . \. [13] [^1] []1] [\] [[:digit:]] \s \w \[ (1|3) \(1\|3\)`.split(' '),
   'Leader: ',
 ];
-const REPEATS = ['', '', '', ...String.raw`* + \+ ? \? {2} \{1,2\}`.split(' ')];
+const REPEATS = ['', '', '', ...String.raw`* + \+ ? \? {2} {,2} \{1,2\}`.split(' ')];
 const piece = fc.oneof(
   { weight: 4, arbitrary: fc.tuple(fc.constantFrom(...ATOMS), fc.constantFrom(...REPEATS)) },
   fc.constantFrom(['^1'], ['3$'], ['1$'], ['1|n'], [String.raw`3\|n`], [String.raw`1\b`]),
@@ -38,6 +39,17 @@ test.runIf(hasGnuGrep)('prints what GNU grep prints', () => {
     ),
     { numRuns: IS_FULL ? 600 : 40, seed: 1 },
   );
+});
+
+test.runIf(hasGnuGrep)('gets the words that a shell would pass to it', () => {
+  const parts = ['a', ...String.raw`\. \\ \" \| \$ \s`.split(' ')];
+  const words = parts.flatMap((one) =>
+    parts.flatMap((other) => ['', "'", '"'].map((quote) => `${quote}${one}${other}${quote}`)),
+  );
+  const { stdout } = spawnSync('sh', ['-c', `printf '%s ' ${words.join(' ')}`], {
+    encoding: 'utf8',
+  });
+  expect(runLine(`echo ${words.join(' ')}`, host)).toEqual([stdout.trimEnd()]);
 });
 
 test('reads a file, with several flags in one word', () => {

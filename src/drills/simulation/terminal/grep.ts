@@ -26,7 +26,7 @@ export function grep(args: readonly string[], host: Host, isPiped: boolean): Fil
   const [pattern, name, extra] = args.filter((word) => !isFlag(word));
   if (pattern === undefined || extra !== undefined || isPiped === (name !== undefined))
     throw new TerminalError(t().grepUsage);
-  const file = name === undefined ? null : [fileCalled(name, host)];
+  const file = name === undefined ? null : [fileCalled(name, host)].filter(Boolean);
   const expression = compiled(pattern, flags);
   return (input) => {
     const lines = (file ?? input)
@@ -49,11 +49,12 @@ function compiled(pattern: string, flags: readonly string[]): RE2JS {
   throw new TerminalError(t().unknownPattern(pattern));
 }
 
-/** In RE2's syntax. An escape that the two read differently is rejected. */
+/** In RE2's syntax. A part that the two read differently is rejected. */
 function translated(pattern: string, isExtended: boolean): string {
   const parts = (pattern.match(PART) ?? []).map((part) => {
+    if (/^\\(?![bBsSwW])[\w<>`']|^\[:\w+:\]/.test(part))
+      throw new TerminalError(t().unknownPattern(pattern));
     if (part.startsWith('[')) return part.replaceAll('\\', '\\\\');
-    if (/^\\(?![bBsSwW])[\w<>`']/.test(part)) throw new TerminalError(t().unknownPattern(pattern));
     if (isExtended || !/^\\?[(){}|+?]$/.test(part)) return part;
     // In a basic pattern, these are operators only after a backslash.
     return part.length === 1 ? `\\${part}` : part.slice(1);
@@ -65,5 +66,6 @@ function translated(pattern: string, isExtended: boolean): string {
       : part === '$' && ![')', '|'].includes(parts[index + 1] ?? ')');
   return parts
     .map((part, index) => (!isExtended && isLiteral(part, index) ? `\\${part}` : part))
+    .map((part, index) => (part === '{' && parts[index + 1] === ',' ? '{0' : part))
     .join('');
 }

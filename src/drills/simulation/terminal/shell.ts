@@ -35,12 +35,17 @@ const PROGRAMS: Readonly<Record<string, Program>> = {
   help: () => [t().help],
 };
 
-const TOKEN = /[|>;&]+|(?:'[^']*'|"[^"]*"|[^\s'"|>;&])+|['"]/g;
+const TOKEN = /[|>;&]+|(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^\s'"|>;&\\])+|['"]/g;
 
 /** Throws TerminalError. */
 export function runLine(line: string, host: Host): readonly string[] {
   // Phones turn straight quotes and two hyphens into typographic ones.
-  const plain = line.replaceAll(/[‘’]/g, "'").replaceAll(/[“”]/g, '"').replaceAll(/[—–]/g, '--');
+  const plain = line
+    .replaceAll(/[‘’]/g, "'")
+    .replaceAll(/[“”]/g, '"')
+    .replaceAll(/[—–]/g, '--')
+    // A pasted command of several lines keeps the backslashes at their ends.
+    .replaceAll(/\s\\\s/g, ' ');
   const tokens = plain.replace(/^\s*(\$ )?(sudo )?/, '').match(TOKEN) ?? [];
   if (tokens.some((token) => /^['"]$/.test(token))) throw new TerminalError(t().unclosedQuote);
   const {
@@ -57,8 +62,13 @@ export function runLine(line: string, host: Host): readonly string[] {
   return finish(isVersion ? [`${host.version}.0`] : program(args, host));
 }
 
+/** By the POSIX shell's rules for quotes and backslashes. */
 function unquoted(token: string): string {
-  return token.replaceAll(/'([^']*)'|"([^"]*)"/g, '$1$2');
+  return token.replaceAll(/'[^']*'|"(?:\\.|[^"\\])*"|\\./g, (part) => {
+    if (part.startsWith('\\')) return part.slice(1);
+    const inner = part.slice(1, -1);
+    return part.startsWith('"') ? inner.replaceAll(/\\(["$`\\])/g, '$1') : inner;
+  });
 }
 
 /** The words up to the first operator, and the tokens from there on. */
