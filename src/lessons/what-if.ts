@@ -96,7 +96,7 @@ export function faultsFor(
     fullDisk: when(hasDisk, { type: 'fillLogDir', ...disk }),
     failedDisk: when(hasDisk, { type: 'failLogDir', ...disk }),
     emptyDisk: [...crash, ...repairs, { type: 'loseLog', broker }, { type: 'start', node: broker }],
-    // An offline log directory comes back only with a restart, so the broker must be stopped first.
+    // An offline log directory comes back only with a restart, so a running broker is offered no repair.
     recovery:
       isRunning && logDirs.some(({ isOffline }) => isOffline)
         ? recovery

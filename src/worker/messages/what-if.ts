@@ -22,6 +22,8 @@ export const whatIf = messages('what-if', {
   consumerWaits: (obstacle: Value) => `The consumer gets nothing, because ${obstacle}.`,
   repeats: 'Then these changes start to repeat.',
   alsoPaused: (partitions: Value) => `Writes also had to wait in ${partitions}.`,
+  alsoChanges: (partitions: Value) => `This what-if also changes the outcome in ${partitions}.`,
+  spares: (partitions: Value) => `This what-if prevents harm in ${partitions}.`,
   alsoAffected: (partitions: Value) => `The outcome is similar in ${partitions}.`,
   alsoBlocked: (partitions: Value) =>
     `In ${partitions}, writes waited behind the same producer’s writes to another partition.`,

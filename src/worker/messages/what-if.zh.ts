@@ -22,6 +22,8 @@ export const whatIf: Translation<typeof english> = {
   consumerWaits: (obstacle) => joined('消费者读不到记录，因为', obstacle, '。'),
   repeats: '随后这些变化开始重复。',
   alsoPaused: (partitions) => `${partitions} 的写入也暂停了。`,
+  alsoChanges: (partitions) => `这个假设还改变了 ${partitions} 的结果。`,
+  spares: (partitions) => `这个假设使 ${partitions} 免受影响。`,
   alsoAffected: (partitions) => `${partitions} 的结果类似。`,
   alsoBlocked: (partitions) => `${partitions} 的写入排在同一生产者对其他分区的写入之后等待。`,
   sameWithout: '如果不做任何修复，即使没有这个假设，写入的结果也一样。',

@@ -40,17 +40,28 @@ export function answerOf(played: PlayedOut, without: PlayedOut): WhatIfAnswer {
   const otherwise = outcomeText(without, anyway);
   const isSame = anyway !== undefined && changed.length === 0;
   const comparison = isSame ? t().sameWithout : t().without(firstSentence(otherwise));
+  const named = worst && [worst, ...others].map(({ partition }) => partition);
+  const further = named
+    ? furtherChanges(
+        played,
+        changed.filter((at) => !named.includes(at)),
+      )
+    : [];
   const notes = [
     [
       outcome.slice(headline.length).trim(),
       ...(worst ? failedWrites(played, worst) : [state]),
       ...(acks !== 'all' && worst?.kind !== 'lost' ? [t().dependsOnTiming(acks)] : []),
     ],
-    worst ? elsewhere(track, worst, others) : [],
+    [...(worst ? elsewhere(track, worst, others) : []), ...further],
     [...(worst ? earlierWait(played, worst) : []), ...(anyway ? [comparison] : [])],
   ];
   return {
-    outcome: paragraph([outcome, ...(isSame ? [comparison] : [])]),
+    outcome: paragraph([
+      outcome,
+      ...(isSame ? [comparison] : []),
+      ...(caused.length === 0 ? further : []),
+    ]),
     state,
     causes: [
       ...storyOf(played, worst),
@@ -128,6 +139,19 @@ function failedWrites(played: PlayedOut, { partition }: Outcome): readonly strin
     ...('request' in first.record ? [t().notRetried(quoted([first.value]))] : []),
     ...(isKept ? [t().failedButKept(quoted([first.value]))] : []),
   ];
+}
+
+/** No partition that the fault changed goes unnamed. */
+function furtherChanges(played: PlayedOut, changed: readonly number[]): string[] {
+  const harmed = outcomesSince(played).map(({ partition }) => partition);
+  return [false, true].flatMap((isHarmed) => {
+    const names = played.track.partitionNames.filter(
+      (_, at) => changed.includes(at) && harmed.includes(at) === isHarmed,
+    );
+    return names.length === 0
+      ? []
+      : (isHarmed ? t().alsoChanges : t().spares)(namedPartitions(names));
+  });
 }
 
 function elsewhere(track: TrackHandle, worst: Outcome, others: readonly Outcome[]): string[] {

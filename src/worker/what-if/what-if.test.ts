@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { scenarios } from '../../content/catalogue';
 import { openWaits } from '../../core/harms';
+import { defined } from '../../core/testing/defined';
 import { slice } from '../../core/vector';
 import { faultsFor, targetsIn, type WhatIf } from '../../lessons/what-if';
 import { finish } from '../../engine/finish';
@@ -45,6 +46,35 @@ test('an outage that the talk has caused does not hide the one that was asked ab
   const at = lesson?.steps.find(({ beat }) => beat?.name === 'A key is not rerouted')?.beat?.label;
   const outcome = await ask('one-crash-many-partitions', at ?? '', { fault: 'crash', target: 3 });
   expect(outcome).toMatch(/^orders-\d: No write has succeeded for \d+ s\.$/);
+});
+
+async function lessonAt(id: string, label: string) {
+  const lesson = defined(scenarios.find((each) => each.id === id));
+  const step = lesson.steps.findIndex(({ beat }) => beat?.label === label) + 1;
+  return (await replay(scenarioRun(lesson))).upTo(step);
+}
+
+test.each(sampled([4, 3, 1], 3))(
+  'the recovery of broker %i names every partition that it saves',
+  async (node) => {
+    const origin = await lessonAt('one-crash-many-partitions', 'offline');
+    origin.perform({ type: 'pause', node });
+    const copy = () => origin.upTo(origin.commands.length);
+    const played = finish(playOut(copy(), [{ type: 'resume', node }]));
+    const without = finish(playOut(copy(), []));
+    const saved = origin.partitionNames.filter(
+      (_, at) => stalledIn(without.track)[at] && !stalledIn(played.track)[at],
+    );
+    const { outcome, causes } = answerOf(played, without);
+    expect(saved).not.toEqual([]);
+    for (const name of saved) expect([outcome, ...causes].join()).toContain(name);
+  },
+);
+
+test('a running broker with an offline log directory is not stopped to recover', async () => {
+  const { view } = (await lessonAt('disk-failure', 'offline')).end;
+  expect(view.brokers[1]?.logDirs?.some(({ isOffline }) => isOffline)).toBe(true);
+  expect(faultsFor(2, view, true).recovery).toEqual([]);
 });
 
 function lossesIn(track: TrackHandle): number {
