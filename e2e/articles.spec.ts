@@ -192,7 +192,12 @@ for (const path of [
   });
 }
 
-test('without JavaScript, the home page leads to a whole lesson', async ({ browser, baseURL }) => {
+test('without JavaScript, the home page leads to a whole lesson', async ({
+  browser,
+  browserName,
+  baseURL,
+}) => {
+  test.skip(browserName === 'firefox', 'Playwright cannot turn off its JavaScript');
   const context = await browser.newContext({ javaScriptEnabled: false });
   const page = await context.newPage();
   await page.goto(baseURL ?? '');

@@ -23,7 +23,7 @@ export async function goTo(page: Page, url: string): Promise<void> {
   }, target?.hash ?? '');
 }
 
-function isFirefox(page: Page): boolean {
+export function isFirefox(page: Page): boolean {
   return page.context().browser()?.browserType().name() === 'firefox';
 }
 

@@ -1,6 +1,8 @@
 import { violations } from './axe';
-import { openPresenterWindow, present } from './presentation';
+import { openPresenterWindow, present, preventFirefoxFullscreen } from './presentation';
 import { expect, test } from './simulator-page';
+
+test.beforeEach(preventFirefoxFullscreen);
 
 const LESSON = '#/kafka/follower-leaves-the-isr/14';
 const STAGES = {
