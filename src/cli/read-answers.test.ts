@@ -43,6 +43,11 @@ test('a client’s error is tied to its partition, or asks for its topic', async
 
 test('a summary keeps the answer to a client’s error that its cause does not cover', async () => {
   const fencing = logged('INFO', 'Fencing broker 3 because its session has timed out.');
+  const known =
+    REJECTED.replace('jobs', 'other') + described('other', 'Leader: 1\tReplicas: 1,2,3\tIsr: 1');
+  expect((await read(fencing + REJECTED + known, '--summary')).stdout).toMatch(
+    /Most likely cause[^]*does not describe jobs-0/,
+  );
   expect((await read(fencing + REJECTED, '--summary')).stdout).toMatch(
     /Most likely cause[^]*NOT_ENOUGH_REPLICAS \(jobs-0\)/,
   );

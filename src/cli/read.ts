@@ -102,9 +102,11 @@ function* linesOf(input: ClusterInput, format: Format): Generator<string> {
   yield* isShort ? safetyLines(cluster, story.cause !== null) : partitionsLines(input);
 }
 
-/** A client's error about a partition of which no other line tells. */
-function isOutsideStory({ answer, example }: LineAnswer): boolean {
-  return answer.group === 'client' && answer.harmless !== 'yes' && example === null;
+/** A client's error about a partition whose state the input does not show. */
+function isOutsideStory({ answer, example, step }: LineAnswer): boolean {
+  return (
+    answer.group === 'client' && answer.harmless !== 'yes' && (example === null || step !== null)
+  );
 }
 
 /** A section begins with a blank line, which the first one does not need. */

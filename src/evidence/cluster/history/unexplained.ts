@@ -5,7 +5,7 @@ import { exactly, type Bounds } from '../../history/bounds';
 import { isOffline, type Change, type Condition } from '../../history/change';
 import type { Truncation } from '../../history/truncations';
 
-/** Of each kind. To leave more out can hide a cause, but never names a wrong one. */
+/** The limit for blocking harms, and for lesser ones. Leaving some out can hide a cause, but never names a wrong one. */
 const KEPT_MAX = 1000;
 
 /** Null is unknown. */

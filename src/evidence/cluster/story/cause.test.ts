@@ -83,10 +83,12 @@ test.each([
 
 test('the cause of another partition’s harm says what it does not explain, and yields to one that does', () => {
   const lag = line(-HOUR_S, shrinking(2, '2,3,4', '2,4')) + line(-HOUR_S, updated(2, '2,4', 5));
-  expect(causeOf(REJECTION, lag)).toMatch(/lagging.* No line connects this .* orders-0\.$/);
+  expect(causeOf(REJECTION, lag)).toMatch(/lagging.* orders-0 may have another cause\.$/);
   const blocking = line(-HOUR_S, shrinking(1, '1,3', '1')) + line(-HOUR_S, updated(1, '1', 5));
   const earlier = REJECTION.replace(stamp(0), stamp(1 - HOUR_S)).replaceAll('orders', 't');
-  expect(causeOf(blocking + earlier)).not.toContain('No line');
-  expect(causeOf(blocking + earlier + REJECTION)).toMatch(/No line connects .* orders-0/);
-  expect(causeOf(REJECTION, lag, warning(-3, 2, 1))).toMatch(/^Broker 1 cannot fetch(?!.*No line)/);
+  expect(causeOf(blocking + earlier)).not.toContain('another cause');
+  expect(causeOf(blocking + earlier + REJECTION)).toMatch(/orders-0 may have another cause/);
+  expect(causeOf(REJECTION, lag, warning(-3, 2, 1))).toMatch(
+    /^Broker 1 cannot fetch(?!.*another cause)/,
+  );
 });

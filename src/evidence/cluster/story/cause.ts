@@ -56,7 +56,7 @@ export function mainEpisode(
   );
 }
 
-/** A partition whose blocked writes the episode does not explain. All that is blocked at one time is taken for one incident. */
+/** A partition whose blocked writes the episode is not known to explain. All that is blocked at one time is taken for one incident. */
 export function blockedByOtherThan(
   episode: Episode,
   cluster: Cluster,

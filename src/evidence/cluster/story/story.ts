@@ -112,7 +112,7 @@ export function storyOf(
               ended(draft.title),
               ...(draft.why === null ? [] : [draft.why]),
               ...(times > 1 ? [clusterEpisodes().repeats(times, omittedEpisodes > 0)] : []),
-              ...(blocked ? [clusterEpisodes().notConnected(blocked)] : []),
+              ...(blocked ? [clusterEpisodes().otherCause(blocked)] : []),
             ]),
             line: draft.lines.find(({ file }) => file !== '') ?? null,
             // What still blocks writes comes before the cause.

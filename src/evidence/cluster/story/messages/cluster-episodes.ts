@@ -120,8 +120,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   mayBeOffline: clause('may go offline', 'may go offline'),
   repeats: (times: number, mayBeMore: boolean) =>
     `That happens ${mayBeMore ? 'at least ' : ''}${times === 2 ? 'twice' : `${number(times)} times`}.`,
-  notConnected: (partition: string) =>
-    `No line connects this episode with the blocked writes to ${partition}.`,
+  otherCause: (partition: string) => `The blocked writes to ${partition} may have another cause.`,
   halts: (brokers: string, size: number) => `${brokers} then shut${s(size)} down.`,
   withDirectory: (effects: string) => `Because of this outage or the failed directory, ${effects}`,
   absent: (brokers: string, size: number) =>
