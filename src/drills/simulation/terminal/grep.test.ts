@@ -49,7 +49,7 @@ test.runIf(hasGnuGrep)('gets the words that a shell would pass to it', () => {
   const { stdout } = spawnSync('sh', ['-c', `printf '%s ' ${words.join(' ')}`], {
     encoding: 'utf8',
   });
-  expect(runLine(`echo ${words.join(' ')}`, host)).toEqual([stdout.trimEnd()]);
+  expect(runLine(`echo -n ${words.join(' ')}`, host)).toEqual([stdout.trimEnd()]);
 });
 
 test('reads a file, with several flags in one word', () => {

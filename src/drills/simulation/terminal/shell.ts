@@ -31,7 +31,7 @@ const PROGRAMS: Readonly<Record<string, Program>> = {
   ls: (_, { files }) => [...files.keys()],
   cat: (names, host) => names.slice(0, 10).map((name) => fileCalled(name, host)),
   grep: (args, host) => grep(args, host, false)([]),
-  echo: (words) => [words.join(' ')],
+  echo: (words) => [words.slice(words[0] === '-n' ? 1 : 0).join(' ')],
   help: () => [t().help],
 };
 
