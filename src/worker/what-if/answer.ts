@@ -18,7 +18,7 @@ import { storyOf } from './story';
 
 export interface WhatIfAnswer {
   readonly outcome: string;
-  /** One sentence about the last frame. */
+  /** One sentence about the last frame, and what the fault changed if the outcome does not say so. */
   readonly state: string;
   /** The lines that follow the outcome's first sentence on the closing slide. */
   readonly causes: readonly string[];
@@ -57,12 +57,8 @@ export function answerOf(played: PlayedOut, without: PlayedOut): WhatIfAnswer {
     [...(worst ? earlierWait(played, worst) : []), ...(anyway ? [comparison] : [])],
   ];
   return {
-    outcome: paragraph([
-      outcome,
-      ...(isSame ? [comparison] : []),
-      ...(caused.length === 0 ? further : []),
-    ]),
-    state,
+    outcome: paragraph([outcome, ...(isSame ? [comparison] : [])]),
+    state: paragraph([state, ...(caused.length === 0 ? further : [])]),
     causes: [
       ...storyOf(played, worst),
       ...notes.map((sentences) => paragraph(sentences.filter(Boolean))),
