@@ -69,7 +69,10 @@
   $effect(() => {
     const isAtHome = router.content?.page === 'home';
     const isSamePage = isAtHome && pageLanguage.current === 'en' && session.failure === null;
-    if (idle || !isSamePage) untrack(() => removeStillHome(isAtHome));
+    if (idle || !isSamePage)
+      untrack(() => {
+        removeStillHome(isAtHome);
+      });
   });
   // The service worker downloads every file, which must not delay the first frame.
   let updatesStarted = !import.meta.env.PROD;

@@ -3,6 +3,7 @@
   import type { DebriefReport } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
   import type { ShownDebrief } from '../../run/debriefing.svelte';
+  import { dependOn } from '../../ui/depend-on';
   import { openComparison } from '../../ui/routes/comparison-route';
   import DebriefLines from './DebriefLines.svelte';
   import { debrief as t } from './messages/debrief';
@@ -19,14 +20,16 @@
 
   /** Keeps the worker's replays going while the debrief is open. New frames come with another language, and so do its words. */
   function investigate(): () => void {
-    const [{ query }] = [shown, session.generation];
+    const { query } = shown;
+    dependOn(session.generation);
     let isOpen = true;
     void untrack(async () => {
       const isAnswered = await session.attempt(async () => {
         try {
-          for (let isDone = false; isOpen && !isDone;) {
+          for (let isDone = false; !isDone;) {
             const next = await session.request({ type: 'debrief', query, goesOn: true });
-            if (isOpen) report = next;
+            if (!isOpen) return;
+            report = next;
             ({ isDone } = next);
           }
         } catch (error) {

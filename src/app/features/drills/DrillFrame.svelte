@@ -18,7 +18,7 @@
   <header>
     <h1
       tabindex="-1"
-      {@attach (heading) => {
+      {@attach (heading: HTMLElement) => {
         // An embed must not take the focus from its host.
         if (back !== undefined) heading.focus();
       }}

@@ -15,7 +15,7 @@
 
 <h1
   tabindex="-1"
-  {@attach (heading) => {
+  {@attach (heading: HTMLElement) => {
     heading.focus();
   }}
 >

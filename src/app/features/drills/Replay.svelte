@@ -7,6 +7,7 @@
   import { RunTimeline, Stage } from '../../drawing';
   import { createRunContext, getRunContext, setRunContext } from '../../run/context';
   import { getUiContext } from '../../ui/context';
+  import { dependOn } from '../../ui/depend-on';
   import { pageLanguage } from '../../ui/language.svelte';
   import { drillReveal as t } from './messages/drill-reveal';
 
@@ -37,7 +38,7 @@
   const elapsedMs = $derived((moment?.frame.view.nowMs ?? 0) - (overview?.startMs ?? 0));
 
   function open(): void {
-    void pageLanguage.current;
+    dependOn(pageLanguage.current);
     void untrack(async () => {
       player.stop();
       if ((await session.open(request)) && !reducedMotion.current) player.playOn();

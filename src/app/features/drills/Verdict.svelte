@@ -46,7 +46,7 @@
   <h2
     class:isSolved={shortfalls.length === 0}
     tabindex="-1"
-    {@attach (heading) => {
+    {@attach (heading: HTMLElement) => {
       heading.focus();
     }}
   >

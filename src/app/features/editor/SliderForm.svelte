@@ -73,7 +73,9 @@
         min="0"
         step="any"
         aria-invalid={range.problem !== null}
-        bind:value={() => range.current[name], (value) => void range.change({ [name]: value })}
+        bind:value={
+          () => range.current[name], (value: number | null) => void range.change({ [name]: value })
+        }
       />
     </label>
   {/each}

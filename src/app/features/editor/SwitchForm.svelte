@@ -62,7 +62,7 @@
     <input
       type="text"
       aria-invalid={values.problem !== null}
-      bind:value={() => values.current.text, (text) => void values.change({ text })}
+      bind:value={() => values.current.text, (text: string) => void values.change({ text })}
     />
   </label>
 {/if}

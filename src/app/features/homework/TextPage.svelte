@@ -10,7 +10,7 @@
 <div>
   <h1
     tabindex="-1"
-    {@attach (heading) => {
+    {@attach (heading: HTMLElement) => {
       heading.focus();
     }}
   >

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { dependOn } from '../../ui/depend-on';
   import { lessonEnding as t } from '../../ui/messages/lesson-ending';
 
   /** The hint button, which gives first the nudge and then the solution. */
@@ -14,7 +15,7 @@
   }
   const { nudge, solution, position, onhint, children }: Props = $props();
   let shown = $derived.by((): 'nothing' | 'nudge' | 'solution' => {
-    void position;
+    dependOn(position);
     return 'nothing';
   });
   const { text, label, next } = $derived(

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { slideUrl } from '../../../files/slide-link';
   import { codeLines, slideLines, type PlaylistSlide } from '../../../lessons/playlist';
+  import { dependOn } from '../../ui/depend-on';
   import { textWidth } from '../../ui/layout/text';
   import { shrinkToFit } from './shrink-to-fit';
   import SlideLink from './SlideLink.svelte';
@@ -28,9 +29,8 @@
   let naturalWidth = $state(0);
   let naturalHeight = $state(0);
 
-  /** Reading the slide makes each new one fit. */
   function fit(element: HTMLElement): () => void {
-    void slide;
+    dependOn(slide);
     return shrinkToFit(element);
   }
 </script>

@@ -115,7 +115,7 @@
   </div>
   <input
     id="{id}-slider"
-    {@attach (input) => {
+    {@attach (input: HTMLElement) => {
       if (untrack(() => takesFocus)) input.focus({ preventScroll: true });
     }}
     type="range"

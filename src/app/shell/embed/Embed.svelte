@@ -8,6 +8,7 @@
   import MainView from '../MainView.svelte';
   import { startSimulator } from '../../run/worker-client';
   import LiveRegion from '../LiveRegion.svelte';
+  import { dependOn } from '../../ui/depend-on';
   import { actionOf, pressOf } from '../../ui/keys';
   import { pageLanguage } from '../../ui/language.svelte';
   import type { EmbedUrl } from '../../features/embed/url';
@@ -107,7 +108,7 @@
   );
   $effect(() => {
     // In a frame with room to spare, only the stage shows that something below it has changed.
-    void [width, mainHeight, stageHeight, leastHeight];
+    dependOn(width, mainHeight, stageHeight, leastHeight);
     if (!given.resizes || !isLaidOut || main === undefined) return;
     const height = neededHeight(main);
     wantedHeight = height;
