@@ -268,17 +268,12 @@ describe('a reassignment', () => {
   });
 
   test.each([
-    ['has drained', '1,2,4', false, /^The controller fences broker 3/],
-    [
-      'has drained before the logs, as an output shows,',
-      '1,2,3',
-      true,
-      /^The controller fences broker 3/,
-    ],
-    ['may not have drained', '1,2,3', false, /^The controller fences broker 4/],
+    ['has drained', '1,2,4', false],
+    ['has drained before the logs, as an output shows,', '1,2,3', true],
+    ['may not have drained', '1,2,3', false],
   ])(
-    'decides whether the stop of a broker that it %s is the cause',
-    (_, first, hasOutput, cause) => {
+    'lists the stop of a broker that it %s, but not as the cause of earlier harm',
+    (_, first, hasOutput) => {
       const controller = (message: string) => `[QuorumController id=9] ${message}`;
       const fencing = (id: number) =>
         controller(`Fencing broker ${id} because its session has timed out.`);
@@ -297,7 +292,10 @@ describe('a reassignment', () => {
         at(1, fencing(4)).replace('10:15', '10:30'),
         hasOutput ? `2025-03-04 11:00:00\n${described('1,2,3')}` : '',
       ];
-      expect(storyIn(readEvidence(lines.join('\n'))).cause?.text).toMatch(cause);
+      const { cause, episodes, present } = storyIn(readEvidence(lines.join('\n')));
+      expect(cause?.text).toMatch(/^The controller fences broker 3/);
+      expect(episodes.at(-1)?.title).toMatch(/^The controller fences broker 4/);
+      expect(present).toMatch(hasOutput ? /fully replicated/ : /unknown/);
     },
   );
 

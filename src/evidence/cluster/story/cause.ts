@@ -21,16 +21,13 @@ const HARMLESS: readonly Episode['kind'][] = [
   'deletion',
 ];
 
-/**
- * An outage that is over must not seem to cause the harm of one that goes on, so only a possible loss of records comes before
- * that. The stop of a drained broker comes last.
- */
+/** An outage that goes on yields only to a possible loss of records, so that one that is over does not seem to cause its harm. */
 export function mainEpisode(
   cluster: Cluster,
   history: ClusterHistory,
   rows: readonly BrokerRow[],
 ): Episode | undefined {
-  const { episodes, harms } = history;
+  const episodes = history.episodes.filter(isTrouble);
   const unexplained = unexplainedIn(cluster, history);
   // Where one broker has two episodes at once, the removals that are counted for one may be the other's.
   const removals = episodes.flatMap(({ counts, time, brokers }) =>
@@ -39,19 +36,18 @@ export function mainEpisode(
       : [],
   );
   const known = [...unexplained, ...removals];
-  const hasHarm = known.length + harms.underReplicated.count > 0;
+  const hasHarm = known.length + history.harms.underReplicated.count > 0;
   const qualifies = (episode: Episode): boolean =>
     hasEffects(episode) ||
     episode.hang?.isProven === true ||
     known.some((harm) => mayExplain(episode, harm));
   const ranked = episodes
-    .filter((episode) => isTrouble(episode) && (!hasHarm || qualifies(episode)))
+    .filter((episode) => !hasHarm || qualifies(episode))
     .sort((one, other) => weightOf(other) - weightOf(one));
   return (
     ranked.find(mayHaveLostCommitted) ??
     ranked.find((episode) => goesOn(episode, rows)) ??
     ranked.find((episode) => mayBlockWrites(episode, unexplained)) ??
-    ranked.find((episode) => !isOfDrainedBrokers(episode, episodes, rows, cluster)) ??
     ranked[0]
   );
 }
@@ -127,20 +123,6 @@ export function mayHaveLostCommitted({ kind, counts }: Episode): boolean {
   return (
     kind === 'uncleanElection' || kind === 'electionOutsideIsr' || counts.truncatedCommitted > 0
   );
-}
-
-/** Whether it changed nothing, and a reassignment or a sound output explains why its brokers have no replica. */
-function isOfDrainedBrokers(
-  episode: Episode,
-  all: readonly Episode[],
-  rows: readonly BrokerRow[],
-  { isInDoubt }: Cluster,
-): boolean {
-  const isDrained = (id: number): boolean =>
-    (!isInDoubt ||
-      all.some((other) => other.kind === 'reassignment' && other.brokers.includes(id))) &&
-    rows.every(({ broker, replicas }) => broker !== id || replicas === 0);
-  return !hasEffects(episode) && episode.brokers.every(isDrained);
 }
 
 /** Whether it has stopped writes to some partition, and one of its brokers is not back. */

@@ -11,7 +11,7 @@ import { isNarrow } from '../../history/bounds';
 import type { BrokerRow } from '../brokers';
 import type { Cluster } from '../cluster';
 import type { Effect } from '../history/effects';
-import type { ClusterHistory, Episode } from '../history/episode';
+import { isUnended, type ClusterHistory, type Episode } from '../history/episode';
 import type { Harm } from '../history/harms';
 import { countsOf } from '../what-if';
 import { mayHaveLostCommitted } from './cause';
@@ -189,7 +189,8 @@ function unprovenClause(
   const isWhole =
     partitions.every(({ replicas }) => replicas !== null) ||
     (lost > 0 && totalIn(episodes, 'rejoined') >= lost);
-  return isWhole && rows.every(({ status }) => status === 'inSync')
+  // A broker that is still down may have replicas that no line mentions.
+  return isWhole && !episodes.some(isUnended) && rows.every(({ status }) => status === 'inSync')
     ? { text: t().logsEndWell }
     : { text: t().unknown };
 }
