@@ -24,9 +24,12 @@ describe('read', () => {
       await cli(['read', '-'], input),
       await cli(['read', '-', '--summary'], input),
     ];
-    expect(summary.lines[0]).toMatch(/^Broker 3 was down for 2 min, and \d+ partitions are under/);
+    expect(summary.lines[0]).toBe('5 partitions are under-replicated');
+    expect(summary.stdout).toMatch(/Most likely cause: .*roker 3 \(down for .*2 min/);
     expect(summary.lines.length).toBeLessThan(40);
-    expect(whole.lines.slice(0, 20)).toEqual(summary.lines.slice(0, 20));
+    // The whole story has the summary's lines, with details between them.
+    const shared = whole.lines.filter((line) => summary.lines.includes(line));
+    expect(shared.slice(0, 20)).toEqual(summary.lines.slice(0, 20));
     expect(whole.stdout).toMatch(/\ntopic-0-0, replicas[^]*Which broker can be restarted/);
   });
 

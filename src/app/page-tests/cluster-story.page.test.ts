@@ -38,7 +38,7 @@ test('an episode opens its typical partition at its lines, and a what-if opens a
   await click(link('Example: a cluster'));
   await byRole(
     'heading',
-    'Broker 1 was down for at least 55 s, but all 6 partitions are fully replicated now',
+    '1 partition rejected acks=all writes for 56 s, and 3 partitions were under-replicated',
   );
   await expectText('episodes', /fences broker 1.*Fencing broker 1.*returns.*preferred leader/);
   await click(all('episodes')[0]?.querySelector('a') ?? 'a link');
@@ -58,7 +58,9 @@ test('an episode opens its typical partition at its lines, and a what-if opens a
 
   await click(button('Plan a rolling restart'));
   await expectText('restart-plan', /in 3 batches.*Brokers 1 and 4.*audit-0 and 1 other/);
-  expect(await savedFile(button('Save report'))).toMatch(/^# Broker 1 was down[^]*data:image\/svg/);
+  expect(await savedFile(button('Save report'))).toMatch(
+    /^# 1 partition rejected[^]*data:image\/svg/,
+  );
 });
 
 test('zones can be assigned, survive more input, and show what a zone takes offline', async () => {

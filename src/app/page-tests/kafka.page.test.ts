@@ -177,8 +177,9 @@ test('an incident is played by hand from an empty cluster @full', async () => {
   await command('produce', { Records: 'b', acks: 'all' });
   await runUntil('The ISR changes');
   await expectText('said', 'ISR goes from {1, 2, 3} to {1, 2}');
-  await expectSentence('The ISR has changed from {1, 2, 3} to {1, 2}.');
-  await byRole('img', /^\d+ s of idle time skipped before frame/);
+  await expectSentence(
+    'removes broker 3 from the ISR, as broker 1 requested. The ISR is now {1, 2}.',
+  );
   await act('broker-1');
   await expectText('action-preview', 'Broker 2 becomes the leader after about');
   await click(menuItem('Crash broker 1'));
@@ -189,9 +190,14 @@ test('an incident is played by hand from an empty cluster @full', async () => {
   await choose('broker-3', 'Restore all connections');
   await command('start', { Process: '1' });
   await runUntil('The cluster settles');
-  await expectSentence('idle except for background traffic');
+  await expectSentence('The ISR is now {1, 2, 3}.');
   await expectText('said', 'ISR goes from {2} to {1, 2, 3}');
   await expectText('said', 'high watermark goes from 1 to 2');
+});
+
+test('a timeline without fault bars marks the idle time that it skips @full', async () => {
+  await open('#/kafka/slow-follower/answered');
+  await byRole('img', /^[\d.]+ s of idle time skipped before frame/);
 });
 
 test('undo and redo survive a reload, and a new command starts a branch', async () => {
@@ -317,10 +323,9 @@ test('failing the larger of two zones by keyboard loses the quorum @full', async
   await pressOn(menuItem(/^Fail the whole zone/), 'Enter');
   await expectText('controller-card', 'No quorum');
   await expectText('controller-card', '1 of 3 voters up');
-  // The command's name replaces the event's while the playhead is just after it.
-  const tracks = await byRole('group', 'Tracks');
-  await expectText(tracks, /Fail a zone|Zone fails/);
-  expect(within(tracks).queryByText(/Crash/)).toBeNull();
+  const timeline = await find('timeline-area');
+  await expectText(timeline, 'Fail zone east');
+  expect(within(timeline).queryByText(/Crash/)).toBeNull();
 });
 
 test('the records of a crashed broker are neither solid nor hatched, also when they are the subject', async () => {
