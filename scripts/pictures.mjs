@@ -32,7 +32,8 @@ try {
       { ms, frame, moves: true },
       { ms: pauses.get(frame) ?? 0, frame, moves: false },
     ])
-    .filter(({ ms }) => ms > 0);
+    .filter(({ ms }) => ms > 0)
+    .map((shot) => ({ ...shot, words: { kind: 'title' } }));
   mkdirSync(`${root}docs/pictures`, { recursive: true });
   const gif = await openGif({ file: root + FILE, fps: FPS });
   for (const { shown, count } of stillsOf(shots, FPS)) {
