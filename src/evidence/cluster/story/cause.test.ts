@@ -92,3 +92,15 @@ test('the cause of another partition’s harm says what it does not explain, and
     /^Broker 1 cannot fetch(?!.*another cause)/,
   );
 });
+
+test('logs alone do not end well if a producer is rejected', () => {
+  const log =
+    line(-90, shrinking(1, '1,2', '1')) +
+    line(-90, updated(1, '1', 5)) +
+    line(-60, updated(1, '1,2', 6));
+  expect(storyIn(readEvidence(log)).present).toMatch(/^The logs end with no partition/);
+  for (const topic of ['t', 'orders'])
+    expect(storyIn(readEvidence(log + PRODUCER.replace('orders', topic))).present).toMatch(
+      /unknown/,
+    );
+});

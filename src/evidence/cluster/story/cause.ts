@@ -5,6 +5,7 @@
 import { partitionName } from '../../explain/partition';
 import { exactly, type Bounds } from '../../history/bounds';
 import { RECOVERY_MS, UNNOTICED_MS } from '../../history/outage-lines';
+import type { KnownLines } from '../../store/known-lines';
 import { lastTimeIn } from '../../text/time';
 import { isServing, type BrokerRow } from '../brokers';
 import type { Cluster } from '../cluster';
@@ -21,7 +22,7 @@ const HARMLESS: readonly Episode['kind'][] = [
   'deletion',
 ];
 
-/** An outage that goes on yields only to a possible loss of records, so that one that is over does not seem to cause its harm. */
+/** A possible loss of records comes first. Next is an outage that still blocks writes, so that no past outage is blamed for those. */
 export function mainEpisode(
   cluster: Cluster,
   history: ClusterHistory,
@@ -66,12 +67,16 @@ export function blockedByOtherThan(
   return other?.partition ?? null;
 }
 
+export function rejectionsIn({ knownLines }: Cluster['evidence']): KnownLines | undefined {
+  return knownLines.find(({ name }) => name.startsWith('NOT_ENOUGH_REPLICAS'));
+}
+
 /** A producer's rejected writes are in no partition's history. */
 function unexplainedIn(
   { evidence, layout }: Cluster,
   { unexplained, harms }: ClusterHistory,
 ): readonly UnexplainedHarm[] {
-  const rejection = evidence.knownLines.find(({ name }) => name.startsWith('NOT_ENOUGH_REPLICAS'));
+  const rejection = rejectionsIn(evidence);
   if (rejection === undefined || harms.belowMinIsr.count > 0) return unexplained;
   const [partition = null] = rejection.partitions;
   const replicas =

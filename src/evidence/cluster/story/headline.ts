@@ -14,7 +14,7 @@ import type { Effect } from '../history/effects';
 import { isUnended, type ClusterHistory, type Episode } from '../history/episode';
 import type { Harm } from '../history/harms';
 import { countsOf } from '../what-if';
-import { mayHaveLostCommitted } from './cause';
+import { mayHaveLostCommitted, rejectionsIn } from './cause';
 import { someBrokers } from './factors';
 import { clusterFindings } from './messages/cluster-findings';
 import { clusterHeadline as t } from './messages/cluster-headline';
@@ -176,7 +176,7 @@ function totalIn(episodes: readonly Episode[], effect: Effect): number {
 
 /** For an input that shows no problem, but does not prove the present state. */
 function unprovenClause(
-  { layout: { partitions, oldestOutput, lateOutages, troubled } }: Cluster,
+  { evidence, layout: { partitions, oldestOutput, lateOutages, troubled } }: Cluster,
   episodes: readonly Episode[],
   rows: readonly BrokerRow[],
 ): Present {
@@ -189,8 +189,13 @@ function unprovenClause(
   const isWhole =
     partitions.every(({ replicas }) => replicas !== null) ||
     (lost > 0 && totalIn(episodes, 'rejoined') >= lost);
-  // A broker that is still down may have replicas that no line mentions.
-  return isWhole && !episodes.some(isUnended) && rows.every(({ status }) => status === 'inSync')
+  // A broker that is still down may have replicas that no line mentions, and a rejection may be newer than every state.
+  const mayGoOn =
+    rejectionsIn(evidence) !== undefined ||
+    episodes
+      .filter(isUnended)
+      .some(({ brokers }) => brokers.some((id) => rows.every(({ broker }) => broker !== id)));
+  return isWhole && !mayGoOn && rows.every(({ status }) => status === 'inSync')
     ? { text: t().logsEndWell }
     : { text: t().unknown };
 }

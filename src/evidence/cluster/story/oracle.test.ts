@@ -113,6 +113,14 @@ describe('a recorded incident', () => {
     }
   });
 
+  test('ends well once a restart has repaired the failed directory', () => {
+    const logs = named(
+      recordedIncident('failed-disk').files,
+      /(server|state-change|controller)\.log/,
+    );
+    expect(storyOf(logs).present).toMatch(/^The logs end with no partition/);
+  });
+
   test('divides the removals between a failed directory and the restart that repairs it, and has one return', () => {
     const { history } = storyOf(recordedIncident('failed-disk').files);
     expect(
