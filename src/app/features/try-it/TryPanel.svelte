@@ -99,7 +99,10 @@
   <div
     class="chart"
     class:outdated={controls.wanted !== null}
-    {@attach observeSize((next) => (size = next))}
+    {@attach observeSize((next) => {
+      // A hidden chart has no room for its margins.
+      if (next.height > 0) size = next;
+    })}
   >
     <svg
       width={size.width}
