@@ -28,7 +28,8 @@ ${INPUT_HELP}
 It needs the whole output of kafka-topics.sh --describe. Partitions that
 cannot survive any restart, such as those with one replica, block nothing and are listed as warnings.
 
-Exits with 1 if any broker is blocked. Incomplete input blocks them all.`,
+Exits with 1 if any broker is blocked. Incomplete input blocks them all. Warnings do not change the
+exit code, so a script must also check that "warnings" is empty before it restarts anything.`,
 
   async run(args, context) {
     const { values, positionals } = parseOptions(args, INPUT_OPTIONS);
@@ -41,9 +42,10 @@ Exits with 1 if any broker is blocked. Incomplete input blocks them all.`,
 
     if (values.json) {
       const blocked = plan.blocked.map(({ broker }) => broker);
-      const { warnings, caveats } = words;
+      const { startWarnings, caveats } = words;
+      const warnings = [...startWarnings, ...words.warnings];
       const waiting = sayOf(cluster.layout.reassignments, t().waitForReassignment);
-      const reasons = [...words.blocked, ...notes, ...waiting];
+      const reasons = [...startWarnings, ...words.blocked, ...notes, ...waiting];
       await printJson(
         { batches: plan.batches, blocked, warnings, caveats },
         reasons,
