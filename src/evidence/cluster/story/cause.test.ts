@@ -19,6 +19,10 @@ const PRODUCER = line(
   '[Producer clientId=shop] Got error produce response with correlation id 7 on topic-partition orders-0, retrying (9 attempts left). Error: NOT_ENOUGH_REPLICAS',
 );
 const output = (second: number, isr: string) => `${stamp(second)}\n${described(isr, 'orders')}`;
+const recovery =
+  line(-90, shrinking(1, '1,2', '1')) +
+  line(-90, updated(1, '1', 5)) +
+  line(-60, updated(1, '1,2', 6));
 
 const warning = (second: number, leader: number, follower = 6) =>
   line(
@@ -94,13 +98,38 @@ test('the cause of another partition’s harm says what it does not explain, and
 });
 
 test('logs alone do not end well if a producer is rejected', () => {
-  const log =
-    line(-90, shrinking(1, '1,2', '1')) +
-    line(-90, updated(1, '1', 5)) +
-    line(-60, updated(1, '1,2', 6));
-  expect(storyIn(readEvidence(log)).present).toMatch(/^The logs end with no partition/);
+  expect(storyIn(readEvidence(recovery)).present).toMatch(/^The logs end with no partition/);
   for (const topic of ['t', 'orders'])
-    expect(storyIn(readEvidence(log + PRODUCER.replace('orders', topic))).present).toMatch(
+    expect(storyIn(readEvidence(recovery + PRODUCER.replace('orders', topic))).present).toMatch(
       /unknown/,
     );
+});
+
+describe('the headline names rejected writes', () => {
+  const others = {
+    'an earlier recovery': recovery,
+    'an earlier output': output(-100, '1,2,3'),
+    'a later output': output(100, '1,2,3'),
+    'an under-replicated partition': output(100, '1,2'),
+    'a blocked partition': output(100, '1'),
+    ...Object.fromEntries(Object.entries(EVENTS).map(([name, event]) => [name, event(-10, 3)])),
+  };
+  const headlineOf = (text: string) => storyIn(readEvidence(text)).headline;
+
+  test.each(Object.entries(others))('once, beside %s', (_, other) => {
+    for (const rejection of [REJECTION, PRODUCER, PRODUCER.repeat(20)])
+      for (const text of [other + rejection, rejection + other, recovery + other + rejection])
+        expect(headlineOf(text).match(/reject/g), text).toHaveLength(1);
+  });
+
+  test('as possible where the error has no partition', () => {
+    expect(headlineOf(recovery + PRODUCER)).toMatch(/^Writes with acks=all to orders-0 were rej/);
+    expect(headlineOf(recovery + PRODUCER + PRODUCER.replace('orders', 'users'))).toMatch(
+      /^Writes with acks=all to orders-0 and others were rejected/,
+    );
+    expect(headlineOf(`${recovery}NotEnoughReplicasException\n`)).toMatch(
+      /^Writes with acks=all may have been rejected/,
+    );
+    expect(headlineOf(recovery)).not.toContain('reject');
+  });
 });

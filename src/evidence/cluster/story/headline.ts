@@ -67,11 +67,12 @@ export function headlineOf(
   const loss = lossClause(history);
   const isLossLikely = episodes.some(mayHaveLostCommitted);
   const isOffline = present.harm?.kind === 'offline' || harms.offline.count > 0;
+  const blocked = past('belowMinIsr', t().wasBelowMinIsr);
   const clauses = [
     ...past('offline', t().wasOffline),
     // Health must not read as the recovery of partitions that are gone.
     ...(deleted > 0 ? [t().deletedOffline(deleted)] : []),
-    ...past('belowMinIsr', t().wasBelowMinIsr),
+    ...(blocked.length > 0 ? blocked : rejectionClause(cluster)),
     ...(harms.mayBeOffline > 0 && !isOffline ? [t().mayHaveBeenOffline(harms.mayBeOffline)] : []),
     ...hangClause(main),
     ...(isLossLikely || loss === null ? [] : [loss]),
@@ -109,6 +110,14 @@ function lossClause({ harms: { truncated }, episodes }: ClusterHistory): string 
       : t().someTruncated(truncated.count);
   if (unclean > 0) return t().hadUncleanElection(unclean);
   return outside > 0 ? t().mayHaveHadUncleanElection(outside) : null;
+}
+
+/** A producer's errors are in no partition's history. One without a partition may be only the error's name. */
+function rejectionClause({ evidence }: Cluster): string[] {
+  const rejections = rejectionsIn(evidence);
+  if (rejections === undefined) return [];
+  const [first, second] = rejections.partitions;
+  return [first === undefined ? t().mayHaveRejected : t().rejected(first, second !== undefined)];
 }
 
 function withLength(harm: string, { count, longest }: Harm): string {

@@ -108,6 +108,7 @@
     font-size: 24px;
     letter-spacing: -0.01em;
     line-height: 1.25;
+    overflow-wrap: anywhere;
   }
   .scope {
     display: flex;
