@@ -43,6 +43,9 @@ test('frames become SVG files and a handout', async ({ simulator, page }) => {
         dialog.getByRole('button', { name: 'Download SVG' }).click(),
       );
       expect(source).not.toMatch(/var\(|foreignObject|class=/);
+      const fonts = source.match(/@font-face[^}]*/g) ?? [];
+      expect(fonts.length).toBeGreaterThan(0);
+      expect(fonts.length, 'Each font is embedded once.').toBe(new Set(fonts).size);
       // The page's content security policy would report the file's embedded fonts.
       return await page.evaluate(
         (text) => {

@@ -14,7 +14,9 @@ async function textOfRules(isWanted: (rule: CSSRule) => boolean): Promise<string
       .filter(isWanted)
       .map((rule) => ruleText(rule, sheet.href ?? document.baseURI)),
   );
-  return (await Promise.all(rules)).join('\n');
+  // The prerendered home page's stylesheet repeats the fonts and other rules. Of equal rules, only the last has an effect.
+  const lastToFirst = new Set((await Promise.all(rules)).reverse());
+  return [...lastToFirst].reverse().join('\n');
 }
 
 async function ruleText(rule: CSSRule, base: string): Promise<string> {
