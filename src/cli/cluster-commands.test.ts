@@ -158,12 +158,13 @@ describe('restart-plan', () => {
   test('warns of a start that can lose records in the JSON and on stderr too', async () => {
     const input = topicText('t', 2, [{ replicas: [1, 2], isr: [1], leader: null }]);
     const { stdout, stderr } = await cli(['restart-plan', '-', '--json'], input);
-    const warnings = (JSON.parse(stdout) as { warnings: string[] }).warnings;
+    const { warnings = [], startWarnings } = JSON.parse(stdout) as Record<string, string[]>;
     expect(warnings).toEqual([
       expect.stringMatching(/^For t-0, start broker 1 before .* acknowledged records can be lost/),
       expect.stringMatching(/^Do not begin the batches/),
       expect.stringMatching(/^There is no leader for t-0/),
     ]);
+    expect(startWarnings).toEqual(warnings.slice(0, 2));
     for (const warning of warnings.slice(0, 2)) expect(stderr).toContain(warning);
   });
 

@@ -29,7 +29,8 @@ It needs the whole output of kafka-topics.sh --describe. Partitions that
 cannot survive any restart, such as those with one replica, block nothing and are listed as warnings.
 
 Exits with 1 if any broker is blocked. Incomplete input blocks them all. Warnings do not change the
-exit code, so a script must also check that "warnings" is empty before it restarts anything.`,
+exit code, so a script must read them too. If starting a broker can lose records, the JSON repeats
+those warnings as "startWarnings", and no batch may begin.`,
 
   async run(args, context) {
     const { values, positionals } = parseOptions(args, INPUT_OPTIONS);
@@ -47,7 +48,13 @@ exit code, so a script must also check that "warnings" is empty before it restar
       const waiting = sayOf(cluster.layout.reassignments, t().waitForReassignment);
       const reasons = [...startWarnings, ...words.blocked, ...notes, ...waiting];
       await printJson(
-        { batches: plan.batches, blocked, warnings, caveats },
+        {
+          batches: plan.batches,
+          blocked,
+          warnings,
+          caveats,
+          ...(startWarnings.length > 0 && { startWarnings }),
+        },
         reasons,
         cluster,
         context,

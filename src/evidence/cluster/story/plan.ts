@@ -43,12 +43,13 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
   const isReassigning = cluster.layout.reassignments.length > 0;
   const check = isReassigning ? STEPS.describeAll() : STEPS.underReplicated();
   const risks = startWarnings(cluster);
+  const mustWait = risks.length > 0 && batches.length > 0;
   const reasons = groupBy(blocked, ({ reason, partitions }) =>
     reason === 'inDoubt' ? t().inDoubtReason : t()[`${reason}Reason`](partitionsNamed(partitions)),
   );
   return {
-    summary: summaryOf(cluster, plan),
-    startWarnings: risks.length > 0 && batches.length > 0 ? [...risks, t().recoverFirst] : risks,
+    summary: mustWait ? t().notSafeYet : summaryOf(cluster, plan),
+    startWarnings: mustWait ? [...risks, t().recoverFirst] : risks,
     batches: batches.map((brokers) => ({ brokers, zone: zoneOf.get(brokers.join()) ?? null })),
     between:
       batches.length === 0

@@ -191,7 +191,8 @@ test('the story, the plan and each broker’s advice warn of exactly the starts 
       expect(plan.startWarnings.join().includes('Do not begin the batches')).toBe(
         risky.size > 0 && plan.batches.length > 0,
       );
-      if (risky.size > 0) expect(JSON.stringify(plan)).not.toMatch(/started first|safest to fix/);
+      if (risky.size > 0)
+        expect(JSON.stringify(plan)).not.toMatch(/started first|safest to fix|can be restarted/);
     }),
     { seed: 1, numRuns: 100 },
   );

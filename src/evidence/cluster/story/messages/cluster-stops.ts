@@ -40,6 +40,7 @@ export const clusterStops = messages('cluster-stops', {
     `${counted(brokers, 'broker')} can be restarted in ${counted(batches, 'batch', 'batches')}, but that is not safe for ${counted(count, 'partition')} with no replica to spare.`,
   partialPlan: (brokers: number, total: number) =>
     `Only ${number(brokers)} of the ${number(total)} brokers can be restarted now.`,
+  notSafeYet: 'A rolling restart is not safe while partitions are offline.',
   noPlan: 'No broker is known to be safe to restart now.',
   batch: (position: number) => `Batch ${position}`,
   batchOfZone: (position: number, zone: string) => `Batch ${position} (zone ${zone})`,

@@ -34,6 +34,7 @@ export const clusterStops: Translation<typeof english> = {
     `${number(brokers)} 个 broker 可以分 ${batches} 批重启，但这对 ${number(count)} 个没有多余副本的分区不安全。`,
   partialPlan: (brokers, total) =>
     `${number(total)} 个 broker 中，现在只有 ${number(brokers)} 个可以重启。`,
+  notSafeYet: '有分区离线时，滚动重启并不安全。',
   noPlan: '目前无法确定任何 broker 可以安全重启。',
   batch: (position) => `第 ${position} 批`,
   batchOfZone: (position, zone) => `第 ${position} 批（可用区 ${zone}）`,
