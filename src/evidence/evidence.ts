@@ -523,6 +523,7 @@ export type Limit =
 export const DOUBT_KINDS = [
   /** An output has fewer rows than its header announces. */
   'missingPartitions',
+  /** With a count if a tool lists them. Without one, only an error names the topic. */
   'missingTopics',
   /** Rows without a header, as a filter prints them. */
   'noHeader',

@@ -11,9 +11,10 @@ import { addImpacts, type Effect, type Impact } from './history/effects';
 import { mostImportant, type ClusterHistory } from './history/episode';
 import { EpisodeBuilder } from './history/episode-builder';
 import { Faults } from './history/faults';
-import { addHarms, noHarms } from './history/harms';
+import { addHarms, noHarms, type Harms } from './history/harms';
 import { SeriesBuilder } from './history/series';
 import { UnexplainedHarms } from './history/unexplained';
+import { writeErrorsIn } from './history/write-errors';
 import { StateChangeWriters } from './history/writers';
 import { LayoutBuilder, type Layout, type LayoutPartition, type PartitionSink } from './layout';
 
@@ -41,7 +42,7 @@ export class SurveyBuilder {
   private readonly episodes = new EpisodeBuilder();
   private readonly series = new SeriesBuilder();
   private readonly writers = new StateChangeWriters();
-  private readonly harms = noHarms();
+  private readonly harms: Harms;
   private readonly unexplained = new UnexplainedHarms();
   private readonly recovered = new Set<Outage>();
   private readonly counts = { shortAtStart: 0, undatedOffline: 0, underOtherMinIsr: 0 };
@@ -53,6 +54,7 @@ export class SurveyBuilder {
     this.sources = sourcesOf(cluster);
     this.faults = new Faults(this.sources.outages.all);
     this.layout = new LayoutBuilder(sink);
+    this.harms = noHarms(writeErrorsIn(cluster.knownLines));
   }
 
   add(whole: PartitionEvidence): void {

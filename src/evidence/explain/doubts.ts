@@ -15,7 +15,8 @@ export function doubtText({
   cutOff = 0,
   position,
 }: Doubt): string {
-  if (kind === 'missingTopics') return t().missingTopics(absent, expected);
+  if (kind === 'missingTopics')
+    return absent > 0 ? t().missingTopics(absent, expected) : t().notDescribed(oneLine(topic));
   if (kind === 'severalIds') return t().severalIds(oneLine(topic));
   if (kind === 'emptyFile')
     return t().emptyFile(position ? oneLine(position.file) : t().unnamedFile);

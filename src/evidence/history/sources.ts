@@ -14,7 +14,10 @@ export interface Sources {
   readonly hasControllerLogAt: (time: number | null) => boolean;
 }
 
-export type ClusterFacts = Pick<ClusterEvidence, 'brokerEvents' | 'symptoms' | 'families' | 'mode'>;
+export type ClusterFacts = Pick<
+  ClusterEvidence,
+  'brokerEvents' | 'symptoms' | 'families' | 'mode' | 'knownLines'
+>;
 
 const known = new WeakMap<ClusterFacts, Sources>();
 

@@ -25,6 +25,8 @@ export function doubtsOf({
   topicNames,
   directories,
   deletions,
+  knownLines,
+  observed,
 }: Findings): Doubt[] {
   const all = outputs.doubts();
   const named = new Set<string>();
@@ -33,6 +35,10 @@ export function doubtsOf({
     if (named.has(topic)) all.push({ kind: 'severalIds', topic });
     named.add(topic);
   }
+  // The layout has the partitions that were observed, but a client's error is no observation.
+  for (const [topic, partition] of knownLines.partitionByTopic)
+    if (outputs.lacks(topic) && !observed.has(partition) && deletions.of(topic).length === 0)
+      all.push({ kind: 'missingTopics', topic });
   if (directories.failed.length > 0) all.push({ kind: 'failedDirectory' });
   if (hasToolError) all.push({ kind: 'toolFailed' });
   if ([...unread.damaged.keys()].some((damage) => damage !== 'mayBeCut'))

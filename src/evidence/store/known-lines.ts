@@ -1,10 +1,15 @@
+import type { Bounds } from '../history/bounds';
 import { messageIn, type MessageName } from '../known-messages/match';
 import { LIMITS } from '../limits';
 import { detach } from '../text/detach';
+import { lastTimeIn } from '../text/time';
 import { shortened } from './quotes';
 
-const PARTITIONS_KEPT = 3;
+const PARTITIONS_KEPT = 100;
 const EXAMINED_CHARACTERS = 2000;
+
+/** These name a partition that may not exist. */
+const OF_UNKNOWN_TOPIC = /^UNKNOWN_TOPIC|^TOPIC_NOT_PRESENT/;
 
 const ALARM = /WARN|ERROR|FATAL|Exception/g;
 
@@ -20,12 +25,14 @@ export interface KnownLines {
   readonly first: { readonly file: string; readonly line: number; readonly text: string };
   /** Of those that were looked up. */
   count: number;
-  /** The first few that they name, as `topic-0`. */
-  readonly partitions: string[];
+  /** The first that they name, as `topic-0`, each with the period of its dated lines. */
+  readonly partitions: Map<string, Bounds | null>;
 }
 
 /** The known messages of an input, in the order in which they first appear. */
 export class KnownLineLog {
+  /** For each topic that the lines show to have existed, one of its partitions. */
+  readonly partitionByTopic = new Map<string, string>();
   private readonly byName = new Map<MessageName, KnownLines>();
   private lookups = 0;
 
@@ -49,25 +56,35 @@ export class KnownLineLog {
     const match = messageIn(text.slice(0, EXAMINED_CHARACTERS));
     if (match === null) return false;
     const { name, partition } = match;
-    const lines = this.byName.get(name) ?? {
+    const lines: KnownLines = this.byName.get(name) ?? {
       name,
       first: { file, line, text: detach(shortened(text)) },
       count: 0,
-      partitions: [],
+      partitions: new Map(),
     };
     this.byName.set(name, lines);
     lines.count++;
-    const { partitions } = lines;
-    if (
-      partition !== null &&
-      partitions.length < PARTITIONS_KEPT &&
-      !partitions.includes(partition)
-    )
-      partitions.push(detach(partition));
+    if (partition !== null) this.addPartition(lines, detach(partition), text);
     return true;
   }
 
   all(): KnownLines[] {
     return [...this.byName.values()];
+  }
+
+  private addPartition({ name, partitions }: KnownLines, partition: string, text: string): void {
+    if (!OF_UNKNOWN_TOPIC.test(name) && this.partitionByTopic.size < LIMITS.partitions)
+      this.partitionByTopic.set(partition.slice(0, partition.lastIndexOf('-')), partition);
+    if (partitions.size >= PARTITIONS_KEPT && !partitions.has(partition)) return;
+    const [period = null, time] = [partitions.get(partition), lastTimeIn(text)];
+    partitions.set(
+      partition,
+      time === null
+        ? period
+        : {
+            earliest: Math.min(time, period?.earliest ?? time),
+            latest: Math.max(time, period?.latest ?? time),
+          },
+    );
   }
 }

@@ -264,6 +264,11 @@ export class Outputs {
     return used.length > 0 && used.every((each) => !each.lacking.includes(broker) && isNewer(each));
   }
 
+  /** Whether there are outputs, and none has the topic. */
+  lacks(topic: string): boolean {
+    return this.newestOfTopic.size > 0 && !this.newestOfTopic.has(topic);
+  }
+
   /** What is missing from the outputs that may be the newest of their topics. */
   doubts(): Doubt[] {
     const doubts = this.gaps

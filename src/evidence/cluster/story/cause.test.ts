@@ -105,8 +105,9 @@ test('logs alone do not end well if a producer is rejected', () => {
     );
 });
 
-describe('the headline names rejected writes', () => {
-  const others = {
+describe('the headline names blocked writes', () => {
+  const AFTER_APPEND = PRODUCER.replace('NOT_ENOUGH_REPLICAS', '$&_AFTER_APPEND');
+  const contexts = {
     'an earlier recovery': recovery,
     'an earlier output': output(-100, '1,2,3'),
     'a later output': output(100, '1,2,3'),
@@ -116,20 +117,54 @@ describe('the headline names rejected writes', () => {
   };
   const headlineOf = (text: string) => storyIn(readEvidence(text)).headline;
 
-  test.each(Object.entries(others))('once, beside %s', (_, other) => {
-    for (const rejection of [REJECTION, PRODUCER, PRODUCER.repeat(20)])
-      for (const text of [other + rejection, rejection + other, recovery + other + rejection])
-        expect(headlineOf(text).match(/reject/g), text).toHaveLength(1);
+  describe.each(Object.entries(contexts))('beside %s', (_, context) => {
+    test('once for each partition', () => {
+      for (const error of [REJECTION, PRODUCER, PRODUCER.repeat(20), AFTER_APPEND])
+        for (const text of [context + error, error + context, recovery + context + error])
+          expect(headlineOf(text).match(/reject|blocked/g), text).toHaveLength(1);
+    });
+
+    test('whichever error names another partition', () => {
+      for (const error of [PRODUCER, AFTER_APPEND].map((each) => each.replace('orders', 'users'))) {
+        for (const earlier of ['', 'NotEnoughReplicasAfterAppendException\n'])
+          expect(headlineOf(context + earlier + error)).toMatch(/ to users-0 were blocked/);
+        // A headline has room for two harms, and what still holds comes first.
+        expect(headlineOf(context + REJECTION + error)).toMatch(
+          / to users-0 were blocked|^1 partition is under-replicated, and 1 partition rejected/,
+        );
+        expect(headlineOf(context + error + PRODUCER)).toMatch(
+          /to users-0 and others were blocked|reject.* to users-0 were blocked/,
+        );
+      }
+    });
   });
 
-  test('as possible where the error has no partition', () => {
-    expect(headlineOf(recovery + PRODUCER)).toMatch(/^Writes with acks=all to orders-0 were rej/);
-    expect(headlineOf(recovery + PRODUCER + PRODUCER.replace('orders', 'users'))).toMatch(
-      /^Writes with acks=all to orders-0 and others were rejected/,
+  describe.each(['t', 'orders'])('of %s, after t-0 was below its minimum', (topic) => {
+    const blocking = recovery + output(2 * HOUR_S, '1,2,3').replaceAll('orders', 't');
+    const errorAt = (second: number) =>
+      PRODUCER.replace(stamp(0), stamp(second)).replace('orders', topic);
+
+    test.each([[[-80]], [[-HOUR_S]], [[HOUR_S]], [[-80, HOUR_S]], [[-HOUR_S, -80]]])(
+      'unless that accounts for the errors at %j s',
+      (seconds) => {
+        const { headline, cause } = storyIn(readEvidence(seconds.map(errorAt).join('') + blocking));
+        const other = seconds.find((second) => topic !== 't' || second !== -80);
+        expect(headline).toMatch(/^1 partition rejected acks=all writes for 30/);
+        expect(/ to (\S+) were blocked \(seen at (.*)\)/.exec(headline)?.slice(1)).toEqual(
+          other === undefined ? undefined : [`${topic}-0`, stamp(other).slice(0, 16)],
+        );
+        expect(cause?.text.includes(`${topic}-0 may have another cause`)).toBe(
+          seconds.some((second) => second !== -80),
+        );
+      },
     );
-    expect(headlineOf(`${recovery}NotEnoughReplicasException\n`)).toMatch(
-      /^Writes with acks=all may have been rejected/,
+  });
+
+  test('as possible, and after every other harm, where no error has a partition', () => {
+    const mention = 'NotEnoughReplicasException\n';
+    expect(headlineOf(output(0, '1,2,3') + mention)).toBe(
+      'Writes with acks=all may have been blocked',
     );
-    expect(headlineOf(recovery)).not.toContain('reject');
+    expect(headlineOf(recovery + mention)).toBe(headlineOf(recovery));
   });
 });

@@ -5,8 +5,6 @@
 import { partitionName } from '../../explain/partition';
 import { exactly, type Bounds } from '../../history/bounds';
 import { RECOVERY_MS, UNNOTICED_MS } from '../../history/outage-lines';
-import type { KnownLines } from '../../store/known-lines';
-import { lastTimeIn } from '../../text/time';
 import { isServing, type BrokerRow } from '../brokers';
 import type { Cluster } from '../cluster';
 import { isUnended, weightOf, type ClusterHistory, type Episode } from '../history/episode';
@@ -64,24 +62,21 @@ export function blockedByOtherThan(
   const other = unexplained.find(
     ({ blocksWrites, began }) => blocksWrites && !(blocksSome && coincides(episode, began)),
   );
-  return other?.partition ?? null;
+  const later = history.harms.otherErrors.find(({ time }) => !coincides(episode, boundsOf(time)));
+  return other?.partition ?? later?.partition ?? null;
 }
 
-export function rejectionsIn({ knownLines }: Cluster['evidence']): KnownLines | undefined {
-  return knownLines.find(({ name }) => name.startsWith('NOT_ENOUGH_REPLICAS'));
-}
-
-/** A producer's rejected writes are in no partition's history. */
+/** Adds the first write error that no partition's history accounts for. */
 function unexplainedIn(
-  { evidence, layout }: Cluster,
+  { layout }: Cluster,
   { unexplained, harms }: ClusterHistory,
 ): readonly UnexplainedHarm[] {
-  const rejection = rejectionsIn(evidence);
-  if (rejection === undefined || harms.belowMinIsr.count > 0) return unexplained;
-  const [partition = null] = rejection.partitions;
+  const [error] = harms.otherErrors;
+  if (error === undefined) return unexplained;
+  const { partition } = error;
   const replicas =
     layout.partitions.find((each) => partitionName(each) === partition)?.replicas ?? null;
-  const began = boundsOf(lastTimeIn(rejection.first.text));
+  const began = boundsOf(error.time);
   return [...unexplained, { partition, blocksWrites: true, began, isr: null, replicas }];
 }
 

@@ -6,15 +6,16 @@
  */
 import { capitalized } from '../../../i18n/words';
 import { NO_LEADER } from '../../evidence';
-import { lengthText } from '../../explain/time';
+import { lengthText, timeParts } from '../../explain/time';
 import { isNarrow } from '../../history/bounds';
 import type { BrokerRow } from '../brokers';
 import type { Cluster } from '../cluster';
 import type { Effect } from '../history/effects';
 import { isUnended, type ClusterHistory, type Episode } from '../history/episode';
 import type { Harm } from '../history/harms';
+import { writeErrorsIn, type WriteError } from '../history/write-errors';
 import { countsOf } from '../what-if';
-import { mayHaveLostCommitted, rejectionsIn } from './cause';
+import { mayHaveLostCommitted } from './cause';
 import { someBrokers } from './factors';
 import { clusterFindings } from './messages/cluster-findings';
 import { clusterHeadline as t } from './messages/cluster-headline';
@@ -68,11 +69,14 @@ export function headlineOf(
   const isLossLikely = episodes.some(mayHaveLostCommitted);
   const isOffline = present.harm?.kind === 'offline' || harms.offline.count > 0;
   const blocked = past('belowMinIsr', t().wasBelowMinIsr);
+  const errors =
+    blocked.length > 0 ? harms.otherErrors : writeErrorsIn(cluster.evidence.knownLines);
   const clauses = [
     ...past('offline', t().wasOffline),
     // Health must not read as the recovery of partitions that are gone.
     ...(deleted > 0 ? [t().deletedOffline(deleted)] : []),
-    ...(blocked.length > 0 ? blocked : rejectionClause(cluster)),
+    ...blocked,
+    ...errorClause(errors),
     ...(harms.mayBeOffline > 0 && !isOffline ? [t().mayHaveBeenOffline(harms.mayBeOffline)] : []),
     ...hangClause(main),
     ...(isLossLikely || loss === null ? [] : [loss]),
@@ -81,6 +85,8 @@ export function headlineOf(
     Math.max(harms.offline.count + harms.mayBeOffline, harms.belowMinIsr.count)
       ? past('underReplicated', t().wasUnderReplicated)
       : []),
+    // A line without a partition may only mention the error's name.
+    ...(errors[0]?.partition === null ? [t().mayHaveBeenBlocked] : []),
   ];
   const [first, second] = [...new Set([...(present.harm ? [present.text] : []), ...clauses])].slice(
     0,
@@ -112,12 +118,17 @@ function lossClause({ harms: { truncated }, episodes }: ClusterHistory): string 
   return outside > 0 ? t().mayHaveHadUncleanElection(outside) : null;
 }
 
-/** A producer's errors are in no partition's history. One without a partition may be only the error's name. */
-function rejectionClause({ evidence }: Cluster): string[] {
-  const rejections = rejectionsIn(evidence);
-  if (rejections === undefined) return [];
-  const [first, second] = rejections.partitions;
-  return [first === undefined ? t().mayHaveRejected : t().rejected(first, second !== undefined)];
+/** It says “blocked”, because a retry may have succeeded, and some errors come after the append. */
+function errorClause([first, ...others]: readonly WriteError[]): string[] {
+  const { partition = null, time = null } = first ?? {};
+  if (partition === null) return [];
+  const harm = t().wereBlocked(
+    partition,
+    others.some((each) => each.partition !== partition),
+  );
+  if (time === null) return [harm];
+  const { date, clock } = timeParts(time);
+  return [t().seenAt(harm, `${date} ${clock.slice(0, 5)}`)];
 }
 
 function withLength(harm: string, { count, longest }: Harm): string {
@@ -200,7 +211,7 @@ function unprovenClause(
     (lost > 0 && totalIn(episodes, 'rejoined') >= lost);
   // A broker that is still down may have replicas that no line mentions, and a rejection may be newer than every state.
   const mayGoOn =
-    rejectionsIn(evidence) !== undefined ||
+    writeErrorsIn(evidence.knownLines).length > 0 ||
     episodes
       .filter(isUnended)
       .some(({ brokers }) => brokers.some((id) => rows.every(({ broker }) => broker !== id)));

@@ -23,9 +23,10 @@ export const clusterHeadline = messages('cluster-headline', {
   wasOffline: (count: number) => `${were(count)} offline`,
   mayHaveBeenOffline: (count: number) => `${counted(count, 'partition')} may have been offline`,
   wasBelowMinIsr: (count: number) => `${counted(count, 'partition')} rejected acks=all writes`,
-  rejected: (partition: string, hasOthers: boolean) =>
-    `writes with acks=all to ${partition}${hasOthers ? ' and others' : ''} were rejected`,
-  mayHaveRejected: 'writes with acks=all may have been rejected',
+  wereBlocked: (partition: string, hasOthers: boolean) =>
+    `writes with acks=all to ${partition}${hasOthers ? ' and others' : ''} were blocked`,
+  mayHaveBeenBlocked: 'writes with acks=all may have been blocked',
+  seenAt: (harm: string, time: string) => `${harm} (seen at ${time})`,
   wasUnderReplicated: (count: number) => `${were(count)} under-replicated`,
   forLength: (harm: string, length: string) => `${harm} for ${length}`,
   forUpTo: (harm: string, length: string) => `${harm} for up to ${length}`,

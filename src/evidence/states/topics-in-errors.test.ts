@@ -1,0 +1,50 @@
+/** An error that names a partition proves that its topic existed, so an output without that topic is incomplete. */
+import { describe, expect, test } from 'vitest';
+import { Cluster } from '../cluster/cluster';
+import { surveyOf } from '../cluster/survey';
+import type { Evidence } from '../evidence';
+import { adviceOn, safeToRestart } from '../explain/restart';
+import { readIncident, writeIncident } from '../incident/incident-file';
+import { readEvidence } from '../read-evidence';
+import { described } from '../testing/short-states';
+
+const error = (name: string, partition: string) =>
+  `[2025-01-01 10:00:00,000] WARN [Producer clientId=shop] Got error produce response with correlation id 7 on topic-partition ${partition}, retrying (9 attempts left). Error: ${name} (org.apache.kafka.clients.producer.internals.Sender)\n`;
+const withOutput = (log: string) =>
+  readEvidence([
+    { name: 'producer.log', text: log },
+    { name: 'describe.txt', text: `2025-01-01 11:00:00\n${described('1,2,3', 'orders')}` },
+  ]);
+const advice = (evidence: Evidence) =>
+  adviceOn(new Cluster(surveyOf(evidence.partitions, evidence).layout, evidence));
+
+describe.each([
+  'NOT_ENOUGH_REPLICAS',
+  'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
+  'NOT_LEADER_OR_FOLLOWER',
+  'REQUEST_TIMED_OUT',
+  'KAFKA_STORAGE_ERROR',
+])('%s', (name) => {
+  const many = Array.from({ length: 150 }, (_, at) => error(name, `orders-${at}`)).join('');
+
+  test('allows a yes if a later output has its topic', () => {
+    expect(safeToRestart(advice(withOutput(error(name, 'orders-0'))))).toEqual([1, 2, 3]);
+  });
+
+  test('rules out a yes otherwise, after any number of errors and in a shared incident', () => {
+    for (const before of ['', many]) {
+      const evidence = withOutput(before + error(name, 'pay-outs-0'));
+      expect(advice(evidence)?.doubts).toEqual([expect.stringMatching(/mention pay-outs, which/)]);
+      const file = JSON.parse(writeIncident(evidence.partitions, evidence)) as { format?: string };
+      delete file.format;
+      expect(JSON.stringify(file)).not.toContain('pay-outs');
+      for (const each of [evidence, readIncident(file)])
+        expect(safeToRestart(advice(each))).toEqual([]);
+    }
+  });
+});
+
+test('an error about an unknown topic does not prove that it existed', () => {
+  const evidence = withOutput(error('UNKNOWN_TOPIC_OR_PARTITION', 'typo-0'));
+  expect(safeToRestart(advice(evidence))).toEqual([1, 2, 3]);
+});
