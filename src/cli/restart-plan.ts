@@ -29,8 +29,8 @@ It needs the whole output of kafka-topics.sh --describe. Partitions that
 cannot survive any restart, such as those with one replica, block nothing and are listed as warnings.
 
 Exits with 1 if any broker is blocked. Incomplete input blocks them all. Warnings do not change the
-exit code, so a script must read them too. If starting a broker can lose records, the JSON repeats
-those warnings as "startWarnings", and no batch may begin.`,
+exit code, so a script must read them too. Those that say that starting a broker can lose records
+are also listed in "startWarnings". If there are any, do not begin the batches.`,
 
   async run(args, context) {
     const { values, positionals } = parseOptions(args, INPUT_OPTIONS);

@@ -19,6 +19,9 @@ export const NO_BROKERS: Brokers = [];
 /** The value of `leader` for a partition that has none. */
 export const NO_LEADER = -1;
 
+/** KRaft's own log, which no tool lists among the topics. */
+export const METADATA_PARTITION = '__cluster_metadata-0';
+
 export type SourceFamily =
   /** `kafka-topics --describe` and other tables */
   | 'describe'

@@ -1,3 +1,4 @@
+import { METADATA_PARTITION } from '../evidence';
 import { Report, type TruncationOutcome } from '../store/observation';
 import type { Family } from './family';
 import { matchAt, numberOrNull, PARTITION, partitionName, sticky, TOPIC } from './patterns';
@@ -25,7 +26,7 @@ export const truncationLines: Family = (findings, line) => ({
       const [, partition, offset, highWatermark] = matchAt(pattern, text, at) ?? [];
       if (partition === undefined) continue;
       // This log belongs to the controller quorum.
-      if (partition === '__cluster_metadata-0') return false;
+      if (partition === METADATA_PARTITION) return false;
       const fetcher = matchAt(FETCHER, text, at);
       const report = new Report('truncation');
       report.writer = numberOrNull(fetcher?.[1]);

@@ -96,6 +96,19 @@ describe('a line', () => {
       'NOT_ENOUGH_REPLICAS',
       'orders-7',
     ],
+    ...['', 'host python3[812]: ', 'app: ERROR [812] '].flatMap((prefix) =>
+      (
+        [
+          ['Delivery failed: ', null],
+          ['Delivery failed: orders[7]@unset ', 'orders-7'],
+          ['%7|1.1|MSGSET|rdkafka#producer-1| [thrd:kafka:9092/1]: orders [7]: ', 'orders-7'],
+        ] as const
+      ).map(([text, partition]) => [
+        `${prefix}${text}Broker: Not enough in-sync replicas`,
+        'NOT_ENOUGH_REPLICAS',
+        partition,
+      ]),
+    ),
     [
       'app[4711]: %3|1700000000.1|FAIL|rdkafka#producer-1| Local: Broker transport failure',
       'CONNECTION_FAILED',

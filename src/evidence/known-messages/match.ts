@@ -34,8 +34,11 @@ const PARTITION_FORMS = [
   new RegExp(String.raw`(?:[Pp]artition|for) \[${TOPIC},(\d+)\]`),
   new RegExp(String.raw`Topic: ${TOPIC}\s+Partition: (\d+)`),
 ];
-/** Brokers write lists of replicas in the same way, so this form counts only in librdkafka's lines. */
-const LIBRDKAFKA_PARTITION = new RegExp(String.raw`(?<![\w.-])${TOPIC} ?\[(\d+)\](?!: ?%)`);
+/** Brokers write lists of replicas in the same way, so these count only in librdkafka's lines. A process id looks alike too. */
+const LIBRDKAFKA_FORMS = [
+  new RegExp(String.raw`(?:\b(?:for|to|[Tt]opic) |rdkafka#.*?: )${TOPIC} \[(\d+)\]`),
+  new RegExp(String.raw`(?<![\w.-])${TOPIC}\[(\d+)\]@`),
+];
 const LIBRDKAFKA = /rdkafka#|\b(?:Broker|Local): /;
 
 /** Most lines have no keyword, which this finds out faster. */
@@ -50,9 +53,7 @@ export function messageIn(line: string): MessageMatch | null {
 }
 
 function partitionIn(line: string): string | null {
-  const forms = LIBRDKAFKA.test(line)
-    ? [...PARTITION_FORMS, LIBRDKAFKA_PARTITION]
-    : PARTITION_FORMS;
+  const forms = LIBRDKAFKA.test(line) ? [...PARTITION_FORMS, ...LIBRDKAFKA_FORMS] : PARTITION_FORMS;
   for (const form of forms) {
     const [, topic, number] = form.exec(line) ?? [];
     if (topic !== undefined) return `${topic}-${number}`;

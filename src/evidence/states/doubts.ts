@@ -36,9 +36,11 @@ export function doubtsOf({
     named.add(topic);
   }
   // The layout has the partitions that were observed, but a client's error is no observation.
-  for (const [topic, partition] of knownLines.partitionByTopic)
-    if (outputs.lacks(topic) && !observed.has(partition) && deletions.of(topic).length === 0)
+  for (const [topic, { partition, time }] of knownLines.lastErrors) {
+    const isDeleted = deletions.of(topic).some(({ until }) => until >= time);
+    if (outputs.lacks(topic) && !observed.has(partition) && !isDeleted)
       all.push({ kind: 'missingTopics', topic });
+  }
   if (directories.failed.length > 0) all.push({ kind: 'failedDirectory' });
   if (hasToolError) all.push({ kind: 'toolFailed' });
   if ([...unread.damaged.keys()].some((damage) => damage !== 'mayBeCut'))

@@ -6,6 +6,7 @@ import type { Evidence } from '../evidence';
 import { adviceOn, safeToRestart } from '../explain/restart';
 import { readIncident, writeIncident } from '../incident/incident-file';
 import { readEvidence } from '../read-evidence';
+import { INCIDENTS, recordedIncident } from '../testing/oracle/recorded';
 import { described } from '../testing/short-states';
 
 const error = (name: string, partition: string) =>
@@ -44,7 +45,25 @@ describe.each([
   });
 });
 
-test('an error about an unknown topic does not prove that it existed', () => {
-  const evidence = withOutput(error('UNKNOWN_TOPIC_OR_PARTITION', 'typo-0'));
-  expect(safeToRestart(advice(evidence))).toEqual([1, 2, 3]);
+test.each([
+  ['UNKNOWN_TOPIC_OR_PARTITION', 'typo-0'],
+  ['NOT_LEADER_OR_FOLLOWER', '__cluster_metadata-0'],
+])('%s for %s does not prove that a topic is missing', (name, partition) => {
+  expect(safeToRestart(advice(withOutput(error(name, partition))))).toEqual([1, 2, 3]);
+});
+
+test.each([
+  ['09:50', []],
+  ['10:10', [1, 2, 3]],
+])('a deletion at %s explains the missing topic only after its last error', (clock, safe) => {
+  const deletion = `[2025-01-01 ${clock}:00,000] INFO [QuorumController id=9] Replayed RemoveTopicRecord for topic old with ID hdJyYkwmRjaqsbTzd2Q0NA. (org.apache.kafka.controller.ReplicationControlManager)\n`;
+  const log = error('NOT_ENOUGH_REPLICAS', 'old-0');
+  expect(safeToRestart(advice(withOutput(log.replace('10:00', '09:00') + deletion + log)))).toEqual(
+    safe,
+  );
+});
+
+test.each(INCIDENTS)('no topic is missing from the recording of %s @full', (name) => {
+  const { doubts } = readEvidence(recordedIncident(name).files);
+  expect(doubts.map(({ kind }) => kind)).not.toContain('missingTopics');
 });

@@ -1,3 +1,4 @@
+import { METADATA_PARTITION } from '../evidence';
 import type { Bounds } from '../history/bounds';
 import { messageIn, type MessageName } from '../known-messages/match';
 import { LIMITS } from '../limits';
@@ -8,8 +9,20 @@ import { shortened } from './quotes';
 const PARTITIONS_KEPT = 100;
 const EXAMINED_CHARACTERS = 2000;
 
-/** These name a partition that may not exist. */
-const OF_UNKNOWN_TOPIC = /^UNKNOWN_TOPIC|^TOPIC_NOT_PRESENT/;
+/** The errors that a client gets for a partition that exists. */
+const OF_EXISTING_PARTITION: ReadonlySet<MessageName> = new Set([
+  'NOT_ENOUGH_REPLICAS',
+  'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
+  'NOT_LEADER_OR_FOLLOWER',
+  'LEADER_NOT_AVAILABLE',
+  'REQUEST_TIMED_OUT',
+  'EXPIRING_RECORDS',
+  'NETWORK_EXCEPTION',
+  'KAFKA_STORAGE_ERROR',
+  'OUT_OF_ORDER_SEQUENCE_NUMBER',
+  'OFFSET_OUT_OF_RANGE',
+  'TRUNCATION_DETECTED',
+] as const);
 
 const ALARM = /WARN|ERROR|FATAL|Exception/g;
 
@@ -25,14 +38,14 @@ export interface KnownLines {
   readonly first: { readonly file: string; readonly line: number; readonly text: string };
   /** Of those that were looked up. */
   count: number;
-  /** The first that they name, as `topic-0`, each with the period of its dated lines. */
+  /** The first partitions that they name, as `topic-0`, each with the period of its dated lines. */
   readonly partitions: Map<string, Bounds | null>;
 }
 
 /** The known messages of an input, in the order in which they first appear. */
 export class KnownLineLog {
-  /** For each topic that the lines show to have existed, one of its partitions. */
-  readonly partitionByTopic = new Map<string, string>();
+  /** By topic, the latest error that shows it to exist. An undated one may be the latest, and has an infinite time. */
+  readonly lastErrors = new Map<string, { readonly partition: string; readonly time: number }>();
   private readonly byName = new Map<MessageName, KnownLines>();
   private lookups = 0;
 
@@ -64,7 +77,11 @@ export class KnownLineLog {
     };
     this.byName.set(name, lines);
     lines.count++;
-    if (partition !== null) this.addPartition(lines, detach(partition), text);
+    if (partition === null) return true;
+    const [kept, time] = [detach(partition), lastTimeIn(text)];
+    addPartition(lines, kept, time);
+    if (OF_EXISTING_PARTITION.has(name) && kept !== METADATA_PARTITION)
+      this.addError(kept, time ?? Infinity);
     return true;
   }
 
@@ -72,19 +89,24 @@ export class KnownLineLog {
     return [...this.byName.values()];
   }
 
-  private addPartition({ name, partitions }: KnownLines, partition: string, text: string): void {
-    if (!OF_UNKNOWN_TOPIC.test(name) && this.partitionByTopic.size < LIMITS.partitions)
-      this.partitionByTopic.set(partition.slice(0, partition.lastIndexOf('-')), partition);
-    if (partitions.size >= PARTITIONS_KEPT && !partitions.has(partition)) return;
-    const [period = null, time] = [partitions.get(partition), lastTimeIn(text)];
-    partitions.set(
-      partition,
-      time === null
-        ? period
-        : {
-            earliest: Math.min(time, period?.earliest ?? time),
-            latest: Math.max(time, period?.latest ?? time),
-          },
-    );
+  private addError(partition: string, time: number): void {
+    const topic = partition.slice(0, partition.lastIndexOf('-'));
+    const last = this.lastErrors.get(topic);
+    if (last === undefined ? this.lastErrors.size < LIMITS.partitions : time > last.time)
+      this.lastErrors.set(topic, { partition, time });
   }
+}
+
+function addPartition({ partitions }: KnownLines, partition: string, time: number | null): void {
+  if (partitions.size >= PARTITIONS_KEPT && !partitions.has(partition)) return;
+  const period = partitions.get(partition) ?? null;
+  partitions.set(
+    partition,
+    time === null
+      ? period
+      : {
+          earliest: Math.min(time, period?.earliest ?? time),
+          latest: Math.max(time, period?.latest ?? time),
+        },
+  );
 }

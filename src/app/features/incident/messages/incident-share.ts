@@ -6,7 +6,8 @@ export const incidentShare = messages('incident-share', {
     size === 1 ? 'Share this partition' : `Share ${count} partitions`,
   contents:
     'The link or file holds topic names, broker ids, zone names, epochs, offsets, times and replication settings.',
-  neverContains: 'It holds no log lines, file names, directories or host names.',
+  neverContains:
+    'It holds no log lines, file names, directories or host names. Its story omits the errors that only clients logged.',
   replaceNames: 'Replace topic and zone names',
   otherTopics: (count: string) => `Further topics, which get numbered names: ${count}.`,
   copyButton: 'Copy link',

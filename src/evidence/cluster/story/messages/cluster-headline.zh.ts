@@ -16,8 +16,8 @@ export const clusterHeadline: Translation<typeof english> = {
   mayHaveBeenOffline: (count) => `${number(count)} 个分区可能曾经离线`,
   wasBelowMinIsr: (count) => `${number(count)} 个分区曾拒绝 acks=all 写入`,
   wereBlocked: (partition, hasOthers) =>
-    `对 ${partition} ${hasOthers ? '等分区' : ''}的 acks=all 写入曾被阻止`,
-  mayHaveBeenBlocked: '使用 acks=all 的写入可能曾被阻止',
+    `对 ${partition} ${hasOthers ? '等分区' : ''}的 acks=all 写入曾受阻`,
+  mayHaveBeenBlocked: '使用 acks=all 的写入可能曾受阻',
   seenAt: (harm, time) => `${harm}（见于 ${time}）`,
   wasUnderReplicated: (count) => `${number(count)} 个分区曾经副本不足`,
   forLength: (harm, length) => `${harm}（${length}）`,

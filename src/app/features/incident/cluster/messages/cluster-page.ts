@@ -21,7 +21,7 @@ export const clusterPage = messages('cluster-page', {
   noEpisodes:
     'The input shows no change over time. To see what happened, add controller.log and the brokers’ state-change.log and server.log.',
   nothingWrong: 'Every partition had a leader and was fully replicated.',
-  nothingSeen: 'The input shows no problem, but it does not prove the present state.',
+  nothingSeen: 'The last known states show no problem, but they may have changed or be incomplete.',
   copyButton: 'Copy',
   commandCopied: 'Command copied. Replace HOST:9092 with one of your brokers.',
   copyByHand: 'The browser did not allow copying. Select the command and copy it yourself.',

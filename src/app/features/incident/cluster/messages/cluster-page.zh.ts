@@ -21,7 +21,7 @@ export const clusterPage: Translation<typeof english> = {
   noEpisodes:
     '输入中没有随时间发生的变化。要了解事件经过，请添加 controller.log 以及各 broker 的 state-change.log 和 server.log。',
   nothingWrong: '每个分区都有 leader 且副本齐全。',
-  nothingSeen: '输入中没有发现问题，但它无法证明当前状态。',
+  nothingSeen: '最后已知的状态没有问题，但它们可能已经改变或并不完整。',
   copyButton: '复制',
   commandCopied: '命令已复制。请把 HOST:9092 换成你的某个 broker。',
   copyByHand: '浏览器不允许复制。请选中命令后手动复制。',
