@@ -19,9 +19,6 @@ export const NO_BROKERS: Brokers = [];
 /** The value of `leader` for a partition that has none. */
 export const NO_LEADER = -1;
 
-/** KRaft's own log, which no tool lists among the topics. */
-export const METADATA_PARTITION = '__cluster_metadata-0';
-
 export type SourceFamily =
   /** `kafka-topics --describe` and other tables */
   | 'describe'
@@ -526,7 +523,7 @@ export type Limit =
 export const DOUBT_KINDS = [
   /** An output has fewer rows than its header announces. */
   'missingPartitions',
-  /** With a count if a tool lists them. Without one, only an error names the topic. */
+  /** With a count if a tool lists them. Without one, only a known message names the topic. */
   'missingTopics',
   /** Rows without a header, as a filter prints them. */
   'noHeader',

@@ -92,3 +92,6 @@ const WITH_TOPIC_ID = sticky` with topic (?:id|ID) (?:Some\(|Optional\[)?(${TOPI
 export function topicIdAt(text: string, at: number): string | undefined {
   return matchAt(WITH_TOPIC_ID, text, at)?.[1];
 }
+
+/** KRaft's own log, which no tool lists among the topics. */
+export const METADATA_PARTITION = '__cluster_metadata-0';

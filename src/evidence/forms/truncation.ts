@@ -1,7 +1,14 @@
-import { METADATA_PARTITION } from '../evidence';
 import { Report, type TruncationOutcome } from '../store/observation';
 import type { Family } from './family';
-import { matchAt, numberOrNull, PARTITION, partitionName, sticky, TOPIC } from './patterns';
+import {
+  matchAt,
+  METADATA_PARTITION,
+  numberOrNull,
+  PARTITION,
+  partitionName,
+  sticky,
+  TOPIC,
+} from './patterns';
 
 const LOG = String.raw`(?<=Log partition=(${TOPIC}-\d{1,9}), dir=[^\]]{0,500}\] )`;
 /** The groups are the partition, the offset and the high watermark. */

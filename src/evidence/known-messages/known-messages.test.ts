@@ -96,19 +96,6 @@ describe('a line', () => {
       'NOT_ENOUGH_REPLICAS',
       'orders-7',
     ],
-    ...['', 'host python3[812]: ', 'app: ERROR [812] '].flatMap((prefix) =>
-      (
-        [
-          ['Delivery failed: ', null],
-          ['Delivery failed: orders[7]@unset ', 'orders-7'],
-          ['%7|1.1|MSGSET|rdkafka#producer-1| [thrd:kafka:9092/1]: orders [7]: ', 'orders-7'],
-        ] as const
-      ).map(([text, partition]) => [
-        `${prefix}${text}Broker: Not enough in-sync replicas`,
-        'NOT_ENOUGH_REPLICAS',
-        partition,
-      ]),
-    ),
     [
       'app[4711]: %3|1700000000.1|FAIL|rdkafka#producer-1| Local: Broker transport failure',
       'CONNECTION_FAILED',
@@ -131,7 +118,23 @@ describe('a line', () => {
       null,
     ],
   ])('%s', (line, name, partition) => {
-    expect(messageIn(line)).toEqual({ name, partition });
+    expect(messageIn(line)).toMatchObject({ name, partition });
+  });
+
+  test.each([
+    ['Delivery failed: ', null, false],
+    ['Delivery failed: orders [7]: ', 'orders-7', true],
+    ['Delivery failed for message [17]: ', 'message-17', true],
+    ['Delivery failed: orders[7]@unset ', 'orders-7', false],
+    ['%7|1.1|MSGSET|rdkafka#producer-1| [thrd:kafka:9092/1]: orders [7]: ', 'orders-7', false],
+    ['MSGSET [shop#producer-1] [thrd:kafka:9092/1]: kafka:9092/1: orders [7]: ', 'orders-7', false],
+  ])('only a library’s own form proves the partition in %s', (text, partition, isGuess) => {
+    for (const prefix of ['', 'Jan 01 10:00:00 host python3[812]: '])
+      expect(messageIn(`${prefix}${text}Broker: Not enough in-sync replicas`)).toEqual({
+        name: 'NOT_ENOUGH_REPLICAS',
+        partition,
+        isGuess,
+      });
   });
 
   test.each([

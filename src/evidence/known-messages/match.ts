@@ -8,6 +8,8 @@ export interface MessageMatch {
   readonly name: MessageName;
   /** As `topic-0`. Null if the line names none, or a list of them. */
   readonly partition: string | null;
+  /** Neither Kafka nor a client library wrote the partition, so it may be something else, as in `message [17]`. */
+  readonly isGuess: boolean;
 }
 
 export const MESSAGE_KEYWORDS: readonly {
@@ -33,12 +35,12 @@ const PARTITION_FORMS = [
   // Before Kafka 1.0.
   new RegExp(String.raw`(?:[Pp]artition|for) \[${TOPIC},(\d+)\]`),
   new RegExp(String.raw`Topic: ${TOPIC}\s+Partition: (\d+)`),
-];
-/** Brokers write lists of replicas in the same way, so these count only in librdkafka's lines. A process id looks alike too. */
-const LIBRDKAFKA_FORMS = [
-  new RegExp(String.raw`(?:\b(?:for|to|[Tt]opic) |rdkafka#.*?: )${TOPIC} \[(\d+)\]`),
+  // librdkafka's own log, after the client's name, and the Go client's TopicPartition.
+  new RegExp(String.raw`#(?:producer|consumer)-\d.*?(?::|[Tt]opic) ${TOPIC} \[(\d+)\]`),
   new RegExp(String.raw`(?<![\w.-])${TOPIC}\[(\d+)\]@`),
 ];
+/** An application's own words around librdkafka's error. Brokers write lists of replicas in the same way, and syslog a process id. */
+const GUESSED_PARTITION = new RegExp(String.raw`(?<![\w.-])${TOPIC}(?: |(?!\[\d+\]: ))\[(\d+)\]`);
 const LIBRDKAFKA = /rdkafka#|\b(?:Broker|Local): /;
 
 /** Most lines have no keyword, which this finds out faster. */
@@ -49,11 +51,14 @@ export function messageIn(line: string): MessageMatch | null {
   finder ??= new KeywordFinder(MOST_SPECIFIC_FIRST.map(({ keyword }) => [keyword, null]));
   if (finder.find(line, 0) < 0) return null;
   const found = MOST_SPECIFIC_FIRST.find(({ keyword }) => line.includes(keyword));
-  return found === undefined ? null : { name: found.name, partition: partitionIn(line) };
+  if (found === undefined) return null;
+  const named = partitionIn(line, PARTITION_FORMS);
+  const guess =
+    named === null && LIBRDKAFKA.test(line) ? partitionIn(line, [GUESSED_PARTITION]) : null;
+  return { name: found.name, partition: named ?? guess, isGuess: guess !== null };
 }
 
-function partitionIn(line: string): string | null {
-  const forms = LIBRDKAFKA.test(line) ? [...PARTITION_FORMS, ...LIBRDKAFKA_FORMS] : PARTITION_FORMS;
+function partitionIn(line: string, forms: readonly RegExp[]): string | null {
   for (const form of forms) {
     const [, topic, number] = form.exec(line) ?? [];
     if (topic !== undefined) return `${topic}-${number}`;

@@ -35,8 +35,8 @@ export function doubtsOf({
     if (named.has(topic)) all.push({ kind: 'severalIds', topic });
     named.add(topic);
   }
-  // The layout has the partitions that were observed, but a client's error is no observation.
-  for (const [topic, { partition, time }] of knownLines.lastErrors) {
+  // The layout has the partitions that were observed, but a known message alone is no observation.
+  for (const [topic, { partition, time }] of knownLines.lastOfTopic) {
     const isDeleted = deletions.of(topic).some(({ until }) => until >= time);
     if (outputs.lacks(topic) && !observed.has(partition) && !isDeleted)
       all.push({ kind: 'missingTopics', topic });

@@ -24,7 +24,7 @@ describe.each([
   'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
   'NOT_LEADER_OR_FOLLOWER',
   'REQUEST_TIMED_OUT',
-  'KAFKA_STORAGE_ERROR',
+  'UNKNOWN_PRODUCER_ID',
 ])('%s', (name) => {
   const many = Array.from({ length: 150 }, (_, at) => error(name, `orders-${at}`)).join('');
 
@@ -50,6 +50,11 @@ test.each([
   ['NOT_LEADER_OR_FOLLOWER', '__cluster_metadata-0'],
 ])('%s for %s does not prove that a topic is missing', (name, partition) => {
   expect(safeToRestart(advice(withOutput(error(name, partition))))).toEqual([1, 2, 3]);
+});
+
+test('a guessed partition does not prove that a topic is missing', () => {
+  const line = '2025-01-01 10:00:00 ERROR Lost message [17]: Broker: Not enough in-sync replicas\n';
+  expect(safeToRestart(advice(withOutput(line)))).toEqual([1, 2, 3]);
 });
 
 test.each([

@@ -1,4 +1,4 @@
-import { METADATA_PARTITION } from '../evidence';
+import { METADATA_PARTITION } from '../forms/patterns';
 import type { Bounds } from '../history/bounds';
 import { messageIn, type MessageName } from '../known-messages/match';
 import { LIMITS } from '../limits';
@@ -6,23 +6,12 @@ import { detach } from '../text/detach';
 import { lastTimeIn } from '../text/time';
 import { shortened } from './quotes';
 
-const PARTITIONS_KEPT = 100;
+const PARTITIONS_KEPT = 3;
+const PERIODS_KEPT = 100;
 const EXAMINED_CHARACTERS = 2000;
 
-/** The errors that a client gets for a partition that exists. */
-const OF_EXISTING_PARTITION: ReadonlySet<MessageName> = new Set([
-  'NOT_ENOUGH_REPLICAS',
-  'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
-  'NOT_LEADER_OR_FOLLOWER',
-  'LEADER_NOT_AVAILABLE',
-  'REQUEST_TIMED_OUT',
-  'EXPIRING_RECORDS',
-  'NETWORK_EXCEPTION',
-  'KAFKA_STORAGE_ERROR',
-  'OUT_OF_ORDER_SEQUENCE_NUMBER',
-  'OFFSET_OUT_OF_RANGE',
-  'TRUNCATION_DETECTED',
-] as const);
+/** These name a partition that may not exist. */
+const OF_UNKNOWN_TOPIC = /^UNKNOWN_TOPIC|^TOPIC_NOT_PRESENT/;
 
 const ALARM = /WARN|ERROR|FATAL|Exception/g;
 
@@ -38,14 +27,16 @@ export interface KnownLines {
   readonly first: { readonly file: string; readonly line: number; readonly text: string };
   /** Of those that were looked up. */
   count: number;
-  /** The first partitions that they name, as `topic-0`, each with the period of its dated lines. */
-  readonly partitions: Map<string, Bounds | null>;
+  /** The first few that they name, as `topic-0`. */
+  readonly partitions: string[];
+  /** For the first partitions that are no guess, the period of their dated lines. */
+  readonly periods: Map<string, Bounds | null>;
 }
 
 /** The known messages of an input, in the order in which they first appear. */
 export class KnownLineLog {
-  /** By topic, the latest error that shows it to exist. An undated one may be the latest, and has an infinite time. */
-  readonly lastErrors = new Map<string, { readonly partition: string; readonly time: number }>();
+  /** By topic, the latest line that shows it to exist. An undated one may be the latest, and has an infinite time. */
+  readonly lastOfTopic = new Map<string, { readonly partition: string; readonly time: number }>();
   private readonly byName = new Map<MessageName, KnownLines>();
   private lookups = 0;
 
@@ -68,20 +59,24 @@ export class KnownLineLog {
     this.lookups++;
     const match = messageIn(text.slice(0, EXAMINED_CHARACTERS));
     if (match === null) return false;
-    const { name, partition } = match;
+    const { name, partition, isGuess } = match;
     const lines: KnownLines = this.byName.get(name) ?? {
       name,
       first: { file, line, text: detach(shortened(text)) },
       count: 0,
-      partitions: new Map(),
+      partitions: [],
+      periods: new Map(),
     };
     this.byName.set(name, lines);
     lines.count++;
     if (partition === null) return true;
-    const [kept, time] = [detach(partition), lastTimeIn(text)];
-    addPartition(lines, kept, time);
-    if (OF_EXISTING_PARTITION.has(name) && kept !== METADATA_PARTITION)
-      this.addError(kept, time ?? Infinity);
+    const [{ partitions }, kept] = [lines, detach(partition)];
+    if (partitions.length < PARTITIONS_KEPT && !partitions.includes(kept)) partitions.push(kept);
+    if (isGuess) return true;
+    const time = lastTimeIn(text);
+    extendPeriod(lines, kept, time);
+    if (!OF_UNKNOWN_TOPIC.test(name) && kept !== METADATA_PARTITION)
+      this.addTopic(kept, time ?? Infinity);
     return true;
   }
 
@@ -89,18 +84,18 @@ export class KnownLineLog {
     return [...this.byName.values()];
   }
 
-  private addError(partition: string, time: number): void {
+  private addTopic(partition: string, time: number): void {
     const topic = partition.slice(0, partition.lastIndexOf('-'));
-    const last = this.lastErrors.get(topic);
-    if (last === undefined ? this.lastErrors.size < LIMITS.partitions : time > last.time)
-      this.lastErrors.set(topic, { partition, time });
+    const last = this.lastOfTopic.get(topic);
+    if (last === undefined ? this.lastOfTopic.size < LIMITS.partitions : time > last.time)
+      this.lastOfTopic.set(topic, { partition, time });
   }
 }
 
-function addPartition({ partitions }: KnownLines, partition: string, time: number | null): void {
-  if (partitions.size >= PARTITIONS_KEPT && !partitions.has(partition)) return;
-  const period = partitions.get(partition) ?? null;
-  partitions.set(
+function extendPeriod({ periods }: KnownLines, partition: string, time: number | null): void {
+  if (periods.size >= PERIODS_KEPT && !periods.has(partition)) return;
+  const period = periods.get(partition) ?? null;
+  periods.set(
     partition,
     time === null
       ? period

@@ -14,7 +14,7 @@ export interface WriteError {
 export function writeErrorsIn(knownLines: readonly KnownLines[]): WriteError[] {
   const errors = knownLines.filter(({ name }) => name.startsWith('NOT_ENOUGH_REPLICAS'));
   const named = errors
-    .flatMap(({ partitions }) => [...partitions])
+    .flatMap(({ periods }) => [...periods])
     .flatMap(([partition, period]): WriteError[] =>
       period === null
         ? [{ partition, time: null }]

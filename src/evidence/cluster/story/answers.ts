@@ -13,7 +13,6 @@ import { STEPS, stepsOf, type Step } from './steps';
 
 /** Someone who gives no more such lines than these, and perhaps an output, asks what they mean. */
 const PASTED = { lines: 12, files: 3 };
-const PARTITIONS_NAMED = 3;
 const ORDER: readonly MessageAnswer['harmless'][] = ['no', 'when', 'yes'];
 
 export interface LineAnswer {
@@ -39,7 +38,7 @@ export function isQuestion({ evidence: { knownLines, files } }: Cluster): boolea
 /** The harmful ones first, and among those the ones that say why. */
 export function answersIn(cluster: Cluster, { episodes }: ClusterHistory): LineAnswer[] {
   const { evidence, layout } = cluster;
-  const names = new Set(evidence.knownLines.flatMap(firstPartitionsOf));
+  const names = new Set(evidence.knownLines.flatMap(({ partitions }) => partitions));
   const states = new Map(
     (names.size === 0 ? [] : layout.partitions)
       .filter((each) => names.has(partitionName(each)))
@@ -53,8 +52,7 @@ export function answersIn(cluster: Cluster, { episodes }: ClusterHistory): LineA
   return evidence.knownLines
     .filter((lines) => !isMisleading(lines))
     .map((lines): LineAnswer => {
-      const { name, first } = lines;
-      const partitions = firstPartitionsOf(lines);
+      const { name, first, partitions } = lines;
       const answer = answerOf(name);
       const unknown = partitions.find((each) => !states.has(each));
       const ties = partitions.flatMap((each) => {
@@ -76,10 +74,6 @@ export function answersIn(cluster: Cluster, { episodes }: ClusterHistory): LineA
       };
     })
     .sort((one, other) => rankOf(one.answer) - rankOf(other.answer));
-}
-
-function firstPartitionsOf({ partitions }: KnownLines): string[] {
-  return [...partitions.keys()].slice(0, PARTITIONS_NAMED);
 }
 
 function rankOf({ name, harmless }: MessageAnswer): number {

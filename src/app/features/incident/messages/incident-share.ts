@@ -5,9 +5,8 @@ export const incidentShare = messages('incident-share', {
   title: (count: string, size: number) =>
     size === 1 ? 'Share this partition' : `Share ${count} partitions`,
   contents:
-    'The link or file holds topic names, broker ids, zone names, epochs, offsets, times and replication settings.',
-  neverContains:
-    'It holds no log lines, file names, directories or host names. Its story omits the errors that only clients logged.',
+    'The link or file holds topic names, broker ids, zone names, epochs, offsets, times and replication settings. Errors that only clients logged are left out.',
+  neverContains: 'It holds no log lines, file names, directories or host names.',
   replaceNames: 'Replace topic and zone names',
   otherTopics: (count: string) => `Further topics, which get numbered names: ${count}.`,
   copyButton: 'Copy link',

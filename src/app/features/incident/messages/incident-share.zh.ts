@@ -4,8 +4,9 @@ import type { incidentShare as english } from './incident-share';
 /** Chinese of incident-share.ts. */
 export const incidentShare: Translation<typeof english> = {
   title: (count, size) => (size === 1 ? '分享这个分区' : `分享 ${count} 个分区`),
-  contents: '链接或文件包含主题名、broker id、可用区名称、epoch、偏移量、时间和副本复制配置。',
-  neverContains: '它不包含日志行、文件名、目录或主机名。只有客户端记录的错误不会出现在它的经过中。',
+  contents:
+    '链接或文件包含主题名、broker id、可用区名称、epoch、偏移量、时间和副本复制配置。仅由客户端记录的错误不包含在内。',
+  neverContains: '它不包含日志行、文件名、目录或主机名。',
   replaceNames: '替换主题名和可用区名称',
   otherTopics: (count) => `另有 ${count} 个主题，它们会得到带编号的名称。`,
   copyButton: '复制链接',
