@@ -53,7 +53,8 @@ test('a pasted incident is explained step by step, on a desktop and on a phone @
   await page.reload();
   await expect(page.getByRole('textbox')).toHaveValue('');
   await read(page, 'hello');
-  await expect(page.getByRole('alert')).toContainText('Not recognized: 1');
+  // The lesson's run reopens in the background, and its progress is an alert too.
+  await expect(page.getByRole('alert').filter({ hasText: 'Not recognized: 1' })).toBeVisible();
   expect(await violationsInBothThemes(page), 'no log').toEqual([]);
 });
 
