@@ -46,8 +46,6 @@ export const LIMITS = {
   brokerEvents: 20_000,
   /** Lines at the top of a file in which any known message is looked up. Further down, only warnings and errors are. */
   pastedLines: 200,
-  /** Lines of a file that are looked up in all. Further ones get no answer, without a notice. */
-  messageLookups: 20_000,
   /** Log directories. Further ones stay unknown, without a notice. */
   directories: 50_000,
   /** Replicas with a known directory. A replica counts once for each kind of source that has it. */

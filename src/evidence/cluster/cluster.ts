@@ -1,5 +1,6 @@
 import { has } from '../../input/kafka-tools';
 import { NO_LEADER, type Brokers, type ClusterEvidence, type Doubt } from '../evidence';
+import { partitionName } from '../explain/partition';
 import {
   holdersOf,
   isJudgeable,
@@ -91,6 +92,11 @@ export class Cluster {
   /** The zones that the input gives. */
   get zones(): Zones {
     return new Map(this.evidence.zones.map(({ broker, zone }) => [broker, zone]));
+  }
+
+  /** An application's words can look like `topic-0`, so only a partition that this finds is named as harmed. */
+  partitionNamed(name: string | null): LayoutPartition | undefined {
+    return this.layout.partitions.find((each) => partitionName(each) === name);
   }
 
   private hold(broker: number, partition: LayoutPartition): void {

@@ -16,7 +16,9 @@ export function doubtText({
   position,
 }: Doubt): string {
   if (kind === 'missingTopics')
-    return absent > 0 ? t().missingTopics(absent, expected) : t().notDescribed(oneLine(topic));
+    return absent > 0
+      ? t().missingTopics(absent, expected)
+      : paragraph([t().mayLackTopic, ...seeLine(position), t().ifDeleted]);
   if (kind === 'severalIds') return t().severalIds(oneLine(topic));
   if (kind === 'emptyFile')
     return t().emptyFile(position ? oneLine(position.file) : t().unnamedFile);

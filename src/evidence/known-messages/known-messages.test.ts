@@ -3,6 +3,7 @@ import { scenarioLoaders } from '../../content/scenario-loaders';
 import { loadLanguage } from '../../i18n/load';
 import { choose, ENGLISH } from '../../i18n/messages';
 import { allAnswers, answerOf } from './answer';
+import { GENERAL } from './keywords';
 import { MESSAGE_KEYWORDS, messageIn } from './match';
 
 afterEach(() => {
@@ -30,6 +31,19 @@ test('each keyword gives its own entry, and can be found before JSON is unwrappe
       expect(messageIn(keyword)?.name, keyword).toBe(name);
     }
   }
+});
+
+test('of two keywords in a line, a specific one wins and then the longer, in either order', () => {
+  const all = MESSAGE_KEYWORDS.flatMap(({ name, keywords }) =>
+    keywords.map((word) => ({ name, word, weight: word.length - (GENERAL.has(name) ? 1000 : 0) })),
+  );
+  const wrong = all.flatMap((winner) =>
+    all
+      .filter(({ weight }) => weight < winner.weight)
+      .flatMap(({ word }) => [`${word} | ${winner.word}`, `${winner.word} | ${word}`])
+      .filter((line) => messageIn(line)?.name !== winner.name),
+  );
+  expect(wrong).toEqual([]);
 });
 
 test('each step exists in a scenario of the Kafka model', async () => {
@@ -125,6 +139,7 @@ describe('a line', () => {
     ['Delivery failed: ', null, false],
     ['Delivery failed: orders [7]: ', 'orders-7', true],
     ['Delivery failed for message [17]: ', 'message-17', true],
+    ['rdkafka#producer-1 delivery failed: message [17]: ', 'message-17', true],
     ['Delivery failed: orders[7]@unset ', 'orders-7', false],
     ['%7|1.1|MSGSET|rdkafka#producer-1| [thrd:kafka:9092/1]: orders [7]: ', 'orders-7', false],
     ['MSGSET [shop#producer-1] [thrd:kafka:9092/1]: kafka:9092/1: orders [7]: ', 'orders-7', false],

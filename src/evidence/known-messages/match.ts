@@ -35,27 +35,45 @@ const PARTITION_FORMS = [
   // Before Kafka 1.0.
   new RegExp(String.raw`(?:[Pp]artition|for) \[${TOPIC},(\d+)\]`),
   new RegExp(String.raw`Topic: ${TOPIC}\s+Partition: (\d+)`),
-  // librdkafka's own log, after the client's name, and the Go client's TopicPartition.
-  new RegExp(String.raw`#(?:producer|consumer)-\d.*?(?::|[Tt]opic) ${TOPIC} \[(\d+)\]`),
-  new RegExp(String.raw`(?<![\w.-])${TOPIC}\[(\d+)\]@`),
+  // librdkafka's own log, after the client's field or the thread's name.
+  new RegExp(
+    String.raw`(?:#(?:producer|consumer)-\d+\||\[thrd:).*?(?::|[Tt]opic) ${TOPIC} \[(\d+)\]`,
+  ),
+  // The Go client's TopicPartition. Looking behind a bracket is many times faster than trying every word.
+  new RegExp(String.raw`\[(?<=(?<![\w.-])${TOPIC}\[)(\d+)\]@`),
 ];
 /** An application's own words around librdkafka's error. Brokers write lists of replicas in the same way, and syslog a process id. */
 const GUESSED_PARTITION = new RegExp(String.raw`(?<![\w.-])${TOPIC}(?: |(?!\[\d+\]: ))\[(\d+)\]`);
 const LIBRDKAFKA = /rdkafka#|\b(?:Broker|Local): /;
 
-/** Most lines have no keyword, which this finds out faster. */
-let finder: KeywordFinder<null> | undefined;
+/** A keyword's value has the ranks of all that can begin where it does. */
+let finder: KeywordFinder<number[]> | undefined;
 
 /** The most specific known message in a line. */
 export function messageIn(line: string): MessageMatch | null {
-  finder ??= new KeywordFinder(MOST_SPECIFIC_FIRST.map(({ keyword }) => [keyword, null]));
-  if (finder.find(line, 0) < 0) return null;
-  const found = MOST_SPECIFIC_FIRST.find(({ keyword }) => line.includes(keyword));
-  if (found === undefined) return null;
+  const name = nameIn(line);
+  if (name === undefined) return null;
   const named = partitionIn(line, PARTITION_FORMS);
   const guess =
     named === null && LIBRDKAFKA.test(line) ? partitionIn(line, [GUESSED_PARTITION]) : null;
-  return { name: found.name, partition: named ?? guess, isGuess: guess !== null };
+  return { name, partition: named ?? guess, isGuess: guess !== null };
+}
+
+function nameIn(line: string): MessageName | undefined {
+  finder ??= new KeywordFinder(
+    MOST_SPECIFIC_FIRST.map(({ keyword }) => [keyword, ranksAt(keyword)]),
+  );
+  let best = MOST_SPECIFIC_FIRST.length;
+  for (let at = finder.find(line, 0); at >= 0; at = finder.find(line, at + 1))
+    for (const rank of finder.found?.value ?? [])
+      if (rank < best && line.startsWith(MOST_SPECIFIC_FIRST[rank]?.keyword ?? '', at)) best = rank;
+  return MOST_SPECIFIC_FIRST[best]?.name;
+}
+
+function ranksAt(word: string): number[] {
+  return MOST_SPECIFIC_FIRST.flatMap(({ keyword }, rank) =>
+    keyword.startsWith(word) || word.startsWith(keyword) ? rank : [],
+  );
 }
 
 function partitionIn(line: string, forms: readonly RegExp[]): string | null {

@@ -36,10 +36,11 @@ export function doubtsOf({
     named.add(topic);
   }
   // The layout has the partitions that were observed, but a known message alone is no observation.
-  for (const [topic, { partition, time }] of knownLines.lastOfTopic) {
+  // Its words may only look like a partition's name, so the doubt points to the line.
+  for (const [topic, { partition, time, position }] of knownLines.lastOfTopic) {
     const isDeleted = deletions.of(topic).some(({ until }) => until >= time);
     if (outputs.lacks(topic) && !observed.has(partition) && !isDeleted)
-      all.push({ kind: 'missingTopics', topic });
+      all.push({ kind: 'missingTopics', position });
   }
   if (directories.failed.length > 0) all.push({ kind: 'failedDirectory' });
   if (hasToolError) all.push({ kind: 'toolFailed' });

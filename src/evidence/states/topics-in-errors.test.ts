@@ -1,4 +1,4 @@
-/** An error that names a partition proves that its topic existed, so an output without that topic is incomplete. */
+/** An error that names a partition suggests that its topic existed, so an output without that topic may be incomplete. */
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '../cluster/cluster';
 import { surveyOf } from '../cluster/survey';
@@ -35,7 +35,9 @@ describe.each([
   test('rules out a yes otherwise, after any number of errors and in a shared incident', () => {
     for (const before of ['', many]) {
       const evidence = withOutput(before + error(name, 'pay-outs-0'));
-      expect(advice(evidence)?.doubts).toEqual([expect.stringMatching(/mention pay-outs, which/)]);
+      expect(advice(evidence)?.doubts).toEqual([
+        expect.stringContaining(`describes. See line ${before ? 151 : 1} of “producer.log”.`),
+      ]);
       const file = JSON.parse(writeIncident(evidence.partitions, evidence)) as { format?: string };
       delete file.format;
       expect(JSON.stringify(file)).not.toContain('pay-outs');
@@ -43,6 +45,13 @@ describe.each([
         expect(safeToRestart(advice(each))).toEqual([]);
     }
   });
+});
+
+test('the last error of a long log counts', () => {
+  const log = error('NOT_ENOUGH_REPLICAS', 'orders-0').repeat(30_000);
+  expect(advice(withOutput(log + error('NOT_ENOUGH_REPLICAS', 'payments-0')))?.doubts).toEqual([
+    expect.stringContaining('See line 30001 '),
+  ]);
 });
 
 test.each([

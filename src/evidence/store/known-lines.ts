@@ -29,14 +29,23 @@ export interface KnownLines {
   count: number;
   /** The first few that they name, as `topic-0`. */
   readonly partitions: string[];
+  /** The same for guesses, which count only if the rest of the input has such a partition. */
+  readonly guesses: string[];
   /** For the first partitions that are no guess, the period of their dated lines. */
   readonly periods: Map<string, Bounds | null>;
 }
 
+/** A line that names a partition. An undated one may be the latest, and has an infinite time. */
+interface Mention {
+  readonly partition: string;
+  readonly time: number;
+  readonly position: { readonly file: string; readonly line: number };
+}
+
 /** The known messages of an input, in the order in which they first appear. */
 export class KnownLineLog {
-  /** By topic, the latest line that shows it to exist. An undated one may be the latest, and has an infinite time. */
-  readonly lastOfTopic = new Map<string, { readonly partition: string; readonly time: number }>();
+  /** By topic, the latest line that may show it to exist. */
+  readonly lastOfTopic = new Map<string, Mention>();
   private readonly byName = new Map<MessageName, KnownLines>();
   private lookups = 0;
 
@@ -45,17 +54,12 @@ export class KnownLineLog {
     return this.lookups < LIMITS.pastedLines;
   }
 
-  get hasRoom(): boolean {
-    return this.lookups < LIMITS.messageLookups;
-  }
-
   beginFile(): void {
     this.lookups = 0;
   }
 
   /** Returns whether the line has a known message. */
   add(text: string, file: string, line: number): boolean {
-    if (!this.hasRoom) return false;
     this.lookups++;
     const match = messageIn(text.slice(0, EXAMINED_CHARACTERS));
     if (match === null) return false;
@@ -65,18 +69,20 @@ export class KnownLineLog {
       first: { file, line, text: detach(shortened(text)) },
       count: 0,
       partitions: [],
+      guesses: [],
       periods: new Map(),
     };
     this.byName.set(name, lines);
     lines.count++;
     if (partition === null) return true;
-    const [{ partitions }, kept] = [lines, detach(partition)];
-    if (partitions.length < PARTITIONS_KEPT && !partitions.includes(kept)) partitions.push(kept);
+    const names = isGuess ? lines.guesses : lines.partitions;
+    const kept = detach(partition);
+    if (names.length < PARTITIONS_KEPT && !names.includes(kept)) names.push(kept);
     if (isGuess) return true;
     const time = lastTimeIn(text);
     extendPeriod(lines, kept, time);
     if (!OF_UNKNOWN_TOPIC.test(name) && kept !== METADATA_PARTITION)
-      this.addTopic(kept, time ?? Infinity);
+      this.addMention({ partition: kept, time: time ?? Infinity, position: { file, line } });
     return true;
   }
 
@@ -84,11 +90,11 @@ export class KnownLineLog {
     return [...this.byName.values()];
   }
 
-  private addTopic(partition: string, time: number): void {
-    const topic = partition.slice(0, partition.lastIndexOf('-'));
+  private addMention(mention: Mention): void {
+    const topic = mention.partition.slice(0, mention.partition.lastIndexOf('-'));
     const last = this.lastOfTopic.get(topic);
-    if (last === undefined ? this.lastOfTopic.size < LIMITS.partitions : time > last.time)
-      this.lastOfTopic.set(topic, { partition, time });
+    if (last === undefined ? this.lastOfTopic.size < LIMITS.partitions : mention.time > last.time)
+      this.lastOfTopic.set(topic, mention);
   }
 }
 

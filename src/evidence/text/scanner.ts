@@ -121,7 +121,7 @@ export class Scanner {
         }
         passedFrom = next;
       } else if (!isBlank(codes, start, end)) {
-        if (alarmAt < start) alarmAt = knownLines.hasRoom ? nextAlarm(text, start) : Infinity;
+        if (alarmAt < start) alarmAt = nextAlarm(text, start);
         const isAsked = alarmAt < end || knownLines.isNearTop;
         if (!isAsked || !dispatcher.passKnown(text.slice(start, end), number)) {
           dispatcher.pass();

@@ -38,7 +38,9 @@ export function isQuestion({ evidence: { knownLines, files } }: Cluster): boolea
 /** The harmful ones first, and among those the ones that say why. */
 export function answersIn(cluster: Cluster, { episodes }: ClusterHistory): LineAnswer[] {
   const { evidence, layout } = cluster;
-  const names = new Set(evidence.knownLines.flatMap(({ partitions }) => partitions));
+  const names = new Set(
+    evidence.knownLines.flatMap(({ partitions, guesses }) => [...partitions, ...guesses]),
+  );
   const states = new Map(
     (names.size === 0 ? [] : layout.partitions)
       .filter((each) => names.has(partitionName(each)))
@@ -52,7 +54,10 @@ export function answersIn(cluster: Cluster, { episodes }: ClusterHistory): LineA
   return evidence.knownLines
     .filter((lines) => !isMisleading(lines))
     .map((lines): LineAnswer => {
-      const { name, first, partitions } = lines;
+      const { name, first, guesses } = lines;
+      const partitions = [
+        ...new Set([...lines.partitions, ...guesses.filter((each) => states.has(each))]),
+      ];
       const answer = answerOf(name);
       const unknown = partitions.find((each) => !states.has(each));
       const ties = partitions.flatMap((each) => {

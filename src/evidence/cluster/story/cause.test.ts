@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { readEvidence } from '../../read-evidence';
 import { described, shrinking, updated } from '../../testing/short-states';
 import { storyIn } from '../../testing/story-of';
+import { answersIn } from './answers';
 
 const NOON = Date.UTC(2025, 0, 1, 12);
 const HOUR_S = 3600;
@@ -116,6 +117,8 @@ describe('the headline names blocked writes', () => {
     ...Object.fromEntries(Object.entries(EVENTS).map(([name, event]) => [name, event(-10, 3)])),
   };
   const headlineOf = (text: string) => storyIn(readEvidence(text)).headline;
+  const orders = output(100, '1,2,3');
+  const users = output(100, '1,2,3').replaceAll('orders', 'users');
 
   describe.each(Object.entries(contexts))('beside %s', (_, context) => {
     test('once for each partition', () => {
@@ -127,20 +130,38 @@ describe('the headline names blocked writes', () => {
     test('whichever error names another partition', () => {
       for (const error of [PRODUCER, AFTER_APPEND].map((each) => each.replace('orders', 'users'))) {
         for (const earlier of ['', 'NotEnoughReplicasAfterAppendException\n'])
-          expect(headlineOf(context + earlier + error)).toMatch(/ to users-0 were blocked/);
+          expect(headlineOf(context + earlier + error + users)).toMatch(/ to users-0 were blocked/);
         // A headline has room for two harms, and what still holds comes first.
-        expect(headlineOf(context + REJECTION + error)).toMatch(
+        expect(headlineOf(context + REJECTION + error + users)).toMatch(
           / to users-0 were blocked|^1 partition is under-replicated, and 1 partition rejected/,
         );
-        expect(headlineOf(context + error + PRODUCER)).toMatch(
+        expect(headlineOf(context + error + PRODUCER + users + orders)).toMatch(
           /to users-0 and others were blocked|reject.* to users-0 were blocked/,
         );
+      }
+    });
+
+    test.each([
+      'rdkafka#producer-1 delivery failed: NAME [17]:',
+      'could not write records to NAME-17:',
+      'failed for partition NAME-17:',
+      'lost NAME[17]@unset',
+      'lost NAME [17]:',
+    ])('but no partition that only an error has, as in %s', (words) => {
+      const error = line(
+        0,
+        `${words.replace('NAME', 'shard')} Broker: Not enough in-sync replicas`,
+      );
+      for (const text of [context + error, error + PRODUCER + context]) {
+        const { headline, cause, present } = storyIn(readEvidence(text));
+        expect([headline, cause?.text, present].join(' ')).not.toContain('shard');
       }
     });
   });
 
   describe.each(['t', 'orders'])('of %s, after t-0 was below its minimum', (topic) => {
-    const blocking = recovery + output(2 * HOUR_S, '1,2,3').replaceAll('orders', 't');
+    const blocking =
+      recovery + `${stamp(2 * HOUR_S)}\n` + described('1,2,3', 't') + described('1,2,3', 'orders');
     const errorAt = (second: number) =>
       PRODUCER.replace(stamp(0), stamp(second)).replace('orders', topic);
 
@@ -158,6 +179,21 @@ describe('the headline names blocked writes', () => {
         );
       },
     );
+  });
+
+  test('without a name, where only the error has the partition', () => {
+    const { headline, cause } = storyIn(
+      readEvidence(recovery + PRODUCER.replace(stamp(0), stamp(HOUR_S))),
+    );
+    expect(headline).toMatch(/ome writes with acks=all were blocked \(seen at 2025-01-01 13:00\)/);
+    expect(cause?.text).toMatch(/ Some blocked writes may have another cause\.$/);
+  });
+
+  test('and an answer takes a guessed partition only if an output has it', () => {
+    const error = (name: string) =>
+      line(0, `lost ${name} [0]: Broker: Not enough in-sync replicas`);
+    const { cluster, history } = storyIn(readEvidence(error('message') + error('orders') + orders));
+    expect(answersIn(cluster, history).map(({ partitions }) => partitions)).toEqual([['orders-0']]);
   });
 
   test('as possible, and after every other harm, where no error has a partition', () => {

@@ -2,7 +2,6 @@
  * Chooses the most likely cause. Where there is harm, an episode qualifies only if it did harm itself, or if it kept a
  * broker from a harmed partition's ISR at the time when that harm began.
  */
-import { partitionName } from '../../explain/partition';
 import { exactly, type Bounds } from '../../history/bounds';
 import { RECOVERY_MS, UNNOTICED_MS } from '../../history/outage-lines';
 import { isServing, type BrokerRow } from '../brokers';
@@ -68,14 +67,13 @@ export function blockedByOtherThan(
 
 /** Adds the first write error that no partition's history accounts for. */
 function unexplainedIn(
-  { layout }: Cluster,
+  cluster: Cluster,
   { unexplained, harms }: ClusterHistory,
 ): readonly UnexplainedHarm[] {
   const [error] = harms.otherErrors;
   if (error === undefined) return unexplained;
   const { partition } = error;
-  const replicas =
-    layout.partitions.find((each) => partitionName(each) === partition)?.replicas ?? null;
+  const replicas = cluster.partitionNamed(partition)?.replicas ?? null;
   const began = boundsOf(error.time);
   return [...unexplained, { partition, blocksWrites: true, began, isr: null, replicas }];
 }

@@ -76,7 +76,7 @@ export function headlineOf(
     // Health must not read as the recovery of partitions that are gone.
     ...(deleted > 0 ? [t().deletedOffline(deleted)] : []),
     ...blocked,
-    ...errorClause(errors),
+    ...errorClause(cluster, errors),
     ...(harms.mayBeOffline > 0 && !isOffline ? [t().mayHaveBeenOffline(harms.mayBeOffline)] : []),
     ...hangClause(main),
     ...(isLossLikely || loss === null ? [] : [loss]),
@@ -119,13 +119,13 @@ function lossClause({ harms: { truncated }, episodes }: ClusterHistory): string 
 }
 
 /** It says “blocked”, because a retry may have succeeded, and some errors come after the append. */
-function errorClause([first, ...others]: readonly WriteError[]): string[] {
+function errorClause(cluster: Cluster, [first, ...others]: readonly WriteError[]): string[] {
   const { partition = null, time = null } = first ?? {};
   if (partition === null) return [];
-  const harm = t().wereBlocked(
-    partition,
-    others.some((each) => each.partition !== partition),
-  );
+  const hasOthers = others.some((each) => each.partition !== partition);
+  const harm = cluster.partitionNamed(partition)
+    ? t().wereBlocked(partition, hasOthers)
+    : t().someWereBlocked;
   if (time === null) return [harm];
   const { date, clock } = timeParts(time);
   return [t().seenAt(harm, `${date} ${clock.slice(0, 5)}`)];

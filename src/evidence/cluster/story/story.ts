@@ -112,7 +112,7 @@ export function storyOf(
               ended(draft.title),
               ...(draft.why === null ? [] : [draft.why]),
               ...(times > 1 ? [clusterEpisodes().repeats(times, omittedEpisodes > 0)] : []),
-              ...(blocked ? [clusterEpisodes().otherCause(blocked)] : []),
+              ...(blocked ? [otherCauseText(cluster, blocked)] : []),
             ]),
             line: draft.lines.find(({ file }) => file !== '') ?? null,
             // What still blocks writes comes before the cause.
@@ -202,4 +202,9 @@ function isRepetition(one: Episode, other: Episode): boolean {
       (effect) => one.counts[effect] > 0 === other.counts[effect] > 0,
     )
   );
+}
+
+function otherCauseText(cluster: Cluster, blocked: string): string {
+  const t = clusterEpisodes();
+  return cluster.partitionNamed(blocked) ? t.otherCause(blocked) : t.otherCauseOfSome;
 }

@@ -38,6 +38,8 @@ export const logDoubts = messages('log-doubts', {
     `Lines that may be newer than the output report trouble with ${partitions}.`,
   notDescribed: (partitions: string) =>
     `The logs mention ${partitions}, which no output describes. If the topic was deleted, add controller.log.`,
+  mayLackTopic: 'A log line may be about a topic that no output describes.',
+  ifDeleted: 'If the topic was deleted, add controller.log.',
   impossible: (partitions: string) =>
     `The leader, the ISR and the replicas of ${partitions} contradict each other.`,
   rivals: (partitions: string) =>

@@ -31,6 +31,8 @@ export const logDoubts: Translation<typeof english> = {
   lateTrouble: (partitions) => `可能比输出更新的行报告了 ${partitions} 的问题。`,
   notDescribed: (partitions) =>
     `日志提到了 ${partitions}，但没有任何输出描述它。如果该主题已被删除，请添加 controller.log。`,
+  mayLackTopic: '有一行日志可能涉及任何输出都未描述的主题。',
+  ifDeleted: '如果该主题已被删除，请添加 controller.log。',
   impossible: (partitions) => `${partitions} 的 leader、ISR 和副本互相矛盾。`,
   rivals: (partitions) =>
     `多份输出对 ${partitions} 的描述不一致，也没有时间表明哪份更新。其中一份可能已过时，因此以最差的为准。`,

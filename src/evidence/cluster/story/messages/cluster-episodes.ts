@@ -121,6 +121,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   repeats: (times: number, mayBeMore: boolean) =>
     `That happens ${mayBeMore ? 'at least ' : ''}${times === 2 ? 'twice' : `${number(times)} times`}.`,
   otherCause: (partition: string) => `The blocked writes to ${partition} may have another cause.`,
+  otherCauseOfSome: 'Some blocked writes may have another cause.',
   halts: (brokers: string, size: number) => `${brokers} then shut${s(size)} down.`,
   withDirectory: (effects: string) => `Because of this outage or the failed directory, ${effects}`,
   absent: (brokers: string, size: number) =>

@@ -91,6 +91,7 @@ export const clusterEpisodes: Translation<typeof english> = {
   mayBeOffline: clause('可能离线'),
   repeats: (times, mayBeMore) => `这种情况${mayBeMore ? '至少' : ''}发生了 ${number(times)} 次。`,
   otherCause: (partition) => `${partition} 的写入受阻可能另有原因。`,
+  otherCauseOfSome: '部分写入受阻可能另有原因。',
   halts: (brokers) => `随后 ${brokers} 关闭。`,
   withDirectory: (effects) => `由于此事或之前的目录故障，${effects}`,
   absent: (brokers) => `新控制器接管时缺少 ${brokers}`,

@@ -25,6 +25,7 @@ export const clusterHeadline = messages('cluster-headline', {
   wasBelowMinIsr: (count: number) => `${counted(count, 'partition')} rejected acks=all writes`,
   wereBlocked: (partition: string, hasOthers: boolean) =>
     `writes with acks=all to ${partition}${hasOthers ? ' and others' : ''} were blocked`,
+  someWereBlocked: 'some writes with acks=all were blocked',
   mayHaveBeenBlocked: 'writes with acks=all may have been blocked',
   seenAt: (harm: string, time: string) => `${harm} (seen at ${time})`,
   wasUnderReplicated: (count: number) => `${were(count)} under-replicated`,

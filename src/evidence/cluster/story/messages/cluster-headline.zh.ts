@@ -17,6 +17,7 @@ export const clusterHeadline: Translation<typeof english> = {
   wasBelowMinIsr: (count) => `${number(count)} 个分区曾拒绝 acks=all 写入`,
   wereBlocked: (partition, hasOthers) =>
     `对 ${partition} ${hasOthers ? '等分区' : ''}的 acks=all 写入曾受阻`,
+  someWereBlocked: '部分使用 acks=all 的写入曾受阻',
   mayHaveBeenBlocked: '使用 acks=all 的写入可能曾受阻',
   seenAt: (harm, time) => `${harm}（见于 ${time}）`,
   wasUnderReplicated: (count) => `${number(count)} 个分区曾经副本不足`,
