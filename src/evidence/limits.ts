@@ -44,8 +44,10 @@ export const LIMITS = {
   ignoredRows: 10_000,
   /** Lines about brokers. */
   brokerEvents: 20_000,
-  /** Lines at the top of a file in which any known message is looked up. Further down, only warnings and errors are. */
+  /** Lines at the top of a file in which any known message is looked up. Further down, a line needs WARN, ERROR, FATAL or Exception. */
   pastedLines: 200,
+  /** Characters at the start of a line in which a known message is looked up. */
+  messageCharacters: 2000,
   /** Log directories. Further ones stay unknown, without a notice. */
   directories: 50_000,
   /** Replicas with a known directory. A replica counts once for each kind of source that has it. */

@@ -94,9 +94,13 @@ export class Cluster {
     return new Map(this.evidence.zones.map(({ broker, zone }) => [broker, zone]));
   }
 
-  /** An application's words can look like `topic-0`, so only a partition that this finds is named as harmed. */
+  /** Finds none for a name that only errors have, which may be an application's own words. */
   partitionNamed(name: string | null): LayoutPartition | undefined {
-    return this.layout.partitions.find((each) => partitionName(each) === name);
+    // Comparing numbers first is much faster than building every name.
+    const number = Number(name?.slice(name.lastIndexOf('-') + 1));
+    return this.layout.partitions.find(
+      (each) => each.partition === number && partitionName(each) === name,
+    );
   }
 
   private hold(broker: number, partition: LayoutPartition): void {

@@ -35,9 +35,9 @@ const PARTITION_FORMS = [
   // Before Kafka 1.0.
   new RegExp(String.raw`(?:[Pp]artition|for) \[${TOPIC},(\d+)\]`),
   new RegExp(String.raw`Topic: ${TOPIC}\s+Partition: (\d+)`),
-  // librdkafka's own log, after the client's field or the thread's name.
+  // librdkafka's own log, after its name for the client, the thread or the broker.
   new RegExp(
-    String.raw`(?:#(?:producer|consumer)-\d+\||\[thrd:).*?(?::|[Tt]opic) ${TOPIC} \[(\d+)\]`,
+    String.raw`(?:#(?:producer|consumer)-\d+\||\[thrd:|:\d+/\d).*?(?::|[Tt]opic) ${TOPIC} \[(\d+)\]`,
   ),
   // The Go client's TopicPartition. Looking behind a bracket is many times faster than trying every word.
   new RegExp(String.raw`\[(?<=(?<![\w.-])${TOPIC}\[)(\d+)\]@`),
@@ -46,7 +46,7 @@ const PARTITION_FORMS = [
 const GUESSED_PARTITION = new RegExp(String.raw`(?<![\w.-])${TOPIC}(?: |(?!\[\d+\]: ))\[(\d+)\]`);
 const LIBRDKAFKA = /rdkafka#|\b(?:Broker|Local): /;
 
-/** A keyword's value has the ranks of all that can begin where it does. */
+/** A keyword's value lists the keywords that can begin where it does, by rank in `MOST_SPECIFIC_FIRST`. */
 let finder: KeywordFinder<number[]> | undefined;
 
 /** The most specific known message in a line. */

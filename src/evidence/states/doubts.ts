@@ -55,8 +55,16 @@ export function doubtsOf({
   const kept: Doubt[] = [];
   for (const doubt of all) {
     const alike = kept.filter(({ kind }) => kind === doubt.kind);
-    if (alike.length < DOUBTS_PER_KIND && alike.every(({ topic }) => topic !== doubt.topic))
+    if (
+      alike.length < DOUBTS_PER_KIND &&
+      alike.every((each) => subjectOf(each) !== subjectOf(doubt))
+    )
       kept.push(doubt);
   }
   return kept;
+}
+
+/** Each line that suggests a missing topic stands for another topic. */
+function subjectOf({ kind, topic, position }: Doubt): Doubt['topic' | 'position'] {
+  return kind === 'missingTopics' ? (position ?? topic) : topic;
 }

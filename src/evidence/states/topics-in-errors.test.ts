@@ -47,6 +47,14 @@ describe.each([
   });
 });
 
+test('each missing topic has a line of its own', () => {
+  const log = ['a-0', 'a-1', 'b-0'].map((each) => error('NOT_ENOUGH_REPLICAS', each)).join('');
+  expect(advice(withOutput(log))?.doubts?.map((each) => /line (\d)/.exec(each)?.[1])).toEqual([
+    '1',
+    '3',
+  ]);
+});
+
 test('the last error of a long log counts', () => {
   const log = error('NOT_ENOUGH_REPLICAS', 'orders-0').repeat(30_000);
   expect(advice(withOutput(log + error('NOT_ENOUGH_REPLICAS', 'payments-0')))?.doubts).toEqual([

@@ -8,7 +8,6 @@ import { shortened } from './quotes';
 
 const PARTITIONS_KEPT = 3;
 const PERIODS_KEPT = 100;
-const EXAMINED_CHARACTERS = 2000;
 
 /** These name a partition that may not exist. */
 const OF_UNKNOWN_TOPIC = /^UNKNOWN_TOPIC|^TOPIC_NOT_PRESENT/;
@@ -61,7 +60,7 @@ export class KnownLineLog {
   /** Returns whether the line has a known message. */
   add(text: string, file: string, line: number): boolean {
     this.lookups++;
-    const match = messageIn(text.slice(0, EXAMINED_CHARACTERS));
+    const match = messageIn(text.slice(0, LIMITS.messageCharacters));
     if (match === null) return false;
     const { name, partition, isGuess } = match;
     const lines: KnownLines = this.byName.get(name) ?? {

@@ -181,6 +181,12 @@ describe('the headline names blocked writes', () => {
     );
   });
 
+  test('with the first partition that an output has', () => {
+    expect(headlineOf(PRODUCER.replace('orders', 'shard') + PRODUCER + orders)).toMatch(
+      /^Writes with acks=all to orders-0 were blocked/,
+    );
+  });
+
   test('without a name, where only the error has the partition', () => {
     const { headline, cause } = storyIn(
       readEvidence(recovery + PRODUCER.replace(stamp(0), stamp(HOUR_S))),

@@ -119,13 +119,14 @@ function lossClause({ harms: { truncated }, episodes }: ClusterHistory): string 
 }
 
 /** It says “blocked”, because a retry may have succeeded, and some errors come after the append. */
-function errorClause(cluster: Cluster, [first, ...others]: readonly WriteError[]): string[] {
-  const { partition = null, time = null } = first ?? {};
+function errorClause(cluster: Cluster, errors: readonly WriteError[]): string[] {
+  const confirmed = errors.find(({ partition }) => cluster.partitionNamed(partition));
+  const { partition = null, time = null } = confirmed ?? errors[0] ?? {};
   if (partition === null) return [];
-  const hasOthers = others.some((each) => each.partition !== partition);
-  const harm = cluster.partitionNamed(partition)
-    ? t().wereBlocked(partition, hasOthers)
-    : t().someWereBlocked;
+  const hasOthers = errors.some(
+    (each) => each.partition !== partition && cluster.partitionNamed(each.partition),
+  );
+  const harm = confirmed ? t().wereBlocked(partition, hasOthers) : t().someWereBlocked;
   if (time === null) return [harm];
   const { date, clock } = timeParts(time);
   return [t().seenAt(harm, `${date} ${clock.slice(0, 5)}`)];
