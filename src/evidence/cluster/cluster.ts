@@ -94,7 +94,7 @@ export class Cluster {
     return new Map(this.evidence.zones.map(({ broker, zone }) => [broker, zone]));
   }
 
-  /** Finds none for a name that only errors have, which may be an application's own words. */
+  /** The partition with a name such as `orders-0`, if an output or a broker's log has it. */
   partitionNamed(name: string | null): LayoutPartition | undefined {
     // Comparing numbers first is much faster than building every name.
     const number = Number(name?.slice(name.lastIndexOf('-') + 1));

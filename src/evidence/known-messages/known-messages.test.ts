@@ -141,6 +141,7 @@ describe('a line', () => {
     ['Delivery failed for message [17]: ', 'message-17', true],
     ['rdkafka#producer-1 delivery failed: message [17]: ', 'message-17', true],
     ['[rdkafka#producer-1] kafka:9092/1: orders [7]: ', 'orders-7', false],
+    ['POST http://shop:8080/1/pay failed: message [17]: ', 'message-17', true],
     ['Delivery failed: orders[7]@unset ', 'orders-7', false],
     ['%7|1.1|MSGSET|rdkafka#producer-1| [thrd:kafka:9092/1]: orders [7]: ', 'orders-7', false],
     ['MSGSET [shop#producer-1] [thrd:kafka:9092/1]: kafka:9092/1: orders [7]: ', 'orders-7', false],

@@ -37,7 +37,7 @@ const PARTITION_FORMS = [
   new RegExp(String.raw`Topic: ${TOPIC}\s+Partition: (\d+)`),
   // librdkafka's own log, after its name for the client, the thread or the broker.
   new RegExp(
-    String.raw`(?:#(?:producer|consumer)-\d+\||\[thrd:|:\d+/\d).*?(?::|[Tt]opic) ${TOPIC} \[(\d+)\]`,
+    String.raw`(?:#(?:producer|consumer)-\d+\||\[thrd:|:\d+/\d+(?=: )).*?(?::|[Tt]opic) ${TOPIC} \[(\d+)\]`,
   ),
   // The Go client's TopicPartition. Looking behind a bracket is many times faster than trying every word.
   new RegExp(String.raw`\[(?<=(?<![\w.-])${TOPIC}\[)(\d+)\]@`),

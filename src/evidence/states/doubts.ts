@@ -64,7 +64,7 @@ export function doubtsOf({
   return kept;
 }
 
-/** Each line that suggests a missing topic stands for another topic. */
+/** No two lines that suggest a missing topic are about the same one. */
 function subjectOf({ kind, topic, position }: Doubt): Doubt['topic' | 'position'] {
   return kind === 'missingTopics' ? (position ?? topic) : topic;
 }
