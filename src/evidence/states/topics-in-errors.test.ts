@@ -49,7 +49,7 @@ describe.each([
 
 test('each missing topic has a line of its own', () => {
   const log = ['a-0', 'a-1', 'b-0'].map((each) => error('NOT_ENOUGH_REPLICAS', each)).join('');
-  expect(advice(withOutput(log))?.doubts?.map((each) => /line (\d)/.exec(each)?.[1])).toEqual([
+  expect(advice(withOutput(log))?.doubts.map((each) => /line (\d)/.exec(each)?.[1])).toEqual([
     '1',
     '3',
   ]);
