@@ -46,9 +46,9 @@ export class SimulatorPage {
     });
   }
 
-  /** Waits until nothing is loading or animating. */
+  /** Waits until nothing is loading or animating. That can be dozens of runs for a chart, so only the test's timeout applies. */
   async idle(): Promise<void> {
-    await expect(this.page.locator('[data-idle="true"]')).toBeVisible();
+    await this.page.locator('[data-idle="true"]').waitFor();
   }
 
   async press(key: string, times = 1): Promise<void> {
