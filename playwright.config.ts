@@ -12,6 +12,7 @@ const firefoxPath = findFirefox();
 const port = Number(process.env['PORT'] ?? 4183);
 const slowly = SLOW_MS > 0;
 const WEBKIT_TESTS = 'webkit/*.spec.ts';
+const BENCHMARK_TEST = 'bench.spec.ts';
 const viewport = { width: 1280, height: 720 };
 
 // `npm run test:full` runs every test. `npm test` runs only the journeys whose title ends with `@quick`: about 30, one
@@ -38,7 +39,7 @@ export default defineConfig({
   projects: [
     {
       name: 'chromium',
-      testIgnore: WEBKIT_TESTS,
+      testIgnore: [WEBKIT_TESTS, BENCHMARK_TEST],
       use: {
         ...devices['Desktop Chrome'],
         viewport,
@@ -57,7 +58,7 @@ export default defineConfig({
     },
     {
       name: 'firefox',
-      testIgnore: WEBKIT_TESTS,
+      testIgnore: [WEBKIT_TESTS, BENCHMARK_TEST],
       // Every step over WebDriver BiDi takes several times as long.
       timeout: 180_000,
       expect: { timeout: 40_000 },
@@ -77,6 +78,9 @@ export default defineConfig({
     },
     // Its tests start the browser themselves. One at a time, because two displays can race for the same number.
     { name: 'webkitgtk', testMatch: WEBKIT_TESTS, workers: 1, timeout: 180_000 },
+    // It needs the machine to itself, because a starved page paints no frames to measure. The dependency makes it run
+    // after all other projects, and `--no-deps` runs it alone.
+    { name: 'benchmark', testMatch: BENCHMARK_TEST, dependencies: ['chromium'], timeout: 400_000 },
   ],
   webServer: {
     command: `node node_modules/vite/bin/vite.js preview --config e2e/preview.config.ts --host 127.0.0.1 --port ${port} --strictPort`,

@@ -1,6 +1,6 @@
 import { execFile, spawnSync } from 'node:child_process';
 import { promisify } from 'node:util';
-import { expect, test } from './simulator-page';
+import { expect, test } from '@playwright/test';
 
 const ROWS = [
   'Playback frame, Kafka with 3 brokers',
@@ -24,9 +24,7 @@ const ROWS = [
   '`npm run record`',
 ];
 
-test('the benchmark takes every measurement', async ({ browserName }) => {
-  test.skip(browserName !== 'chromium', 'It starts its own Chromium');
-  test.setTimeout(400_000);
+test('the benchmark takes every measurement', async () => {
   const args = ['scripts/bench.mjs', '--tiny', '--built', 'dist'];
   const { stdout } = await promisify(execFile)(process.execPath, args);
   const measured = stdout

@@ -82,7 +82,7 @@ async function browserArguments() {
     args.push('--project=firefox');
   if (isRequired || findWebKit() !== undefined) args.push('--project=webkitgtk');
   else console.log('Skipping WebKit: Debian’s webkit2gtk-driver and xvfb are not installed.');
-  return [...args, '--fail-on-flaky-tests'];
+  return [...args, '--project=benchmark', '--fail-on-flaky-tests'];
 }
 
 function vitestCounts() {
