@@ -140,6 +140,7 @@ describe('restart-plan', () => {
         blocked: [],
         warnings: [expect.stringMatching(/^one-0 will be offline/)],
         caveats: [
+          expect.stringContaining('covers the 3 topics'),
           expect.stringContaining('considers only partitions'),
           expect.stringContaining('does not always show a reassignment'),
         ],
@@ -190,13 +191,20 @@ describe.each([
   ['read', '--summary'],
   ['what-if', '--stop=1'],
   ['restart-plan', '--zone=a=1,4'],
-])('%s --ignore-unknown', (command, option) => {
+])('%s', (command, option) => {
   const OUTPUT = topicText('t', 2, [{ replicas: [1, 2, 3, 4] }]);
   const UNKNOWN = `${OUTPUT}Sent from my phone\n`;
   const run = (text: string, ...more: string[]) => cli([command, '-', option, ...more], text);
   const YES = /^(?:Any one broker can|Safe:|4 brokers can)/m;
 
-  test('dismisses an unknown line, and says so', async () => {
+  test('says which topics a yes covers', async () => {
+    expect((await run(OUTPUT)).stdout).toContain('covers only the topic “t”');
+    const { stdout } = await run(OUTPUT + topicText('u', 2, [{ replicas: [1, 2, 3, 4] }]));
+    expect(stdout).toMatch(YES);
+    expect(stdout).toContain('covers the 2 topics');
+  });
+
+  test('--ignore-unknown dismisses an unknown line, and says so', async () => {
     const doubted = await run(UNKNOWN);
     expect(doubted.stdout).not.toMatch(YES);
     expect(doubted.stdout).toContain('add --ignore-unknown');
@@ -207,7 +215,7 @@ describe.each([
     expect(await run(OUTPUT, '--ignore-unknown')).toEqual(await run(OUTPUT));
   });
 
-  test('says so once beside JSON', async () => {
+  test('--ignore-unknown says so once beside JSON', async () => {
     const args = [command, '-', ...(command === 'read' ? [] : [option]), '--ignore-unknown'];
     const { stderr } = await cli([...args, '--json'], UNKNOWN);
     expect(stderr.match(/You dismissed/g)).toHaveLength(1);
@@ -218,7 +226,7 @@ describe.each([
     `We have a question on this one.\n${OUTPUT}$ docker stop k2\n`,
     `${UNKNOWN}[2025-03-04 10:15:05,123] INFO Something happened\n`,
     UNKNOWN.replace('Count: 1', 'Count: 2'),
-  ])('dismisses no other doubt (case %#)', async (text) => {
+  ])('--ignore-unknown dismisses no other doubt (case %#)', async (text) => {
     expect((await run(text, '--ignore-unknown')).stdout).not.toMatch(YES);
   });
 });

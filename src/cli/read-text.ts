@@ -1,6 +1,7 @@
 import type { Cluster } from '../evidence/cluster/cluster';
 import { someBrokers } from '../evidence/cluster/story/factors';
 import { mayBeDown, startWarnings } from '../evidence/cluster/story/plan';
+import { scopeOf } from '../evidence/cluster/story/stop';
 import { caveatsOf } from '../evidence/cluster/story/story';
 import {
   evidenceOf,
@@ -52,6 +53,7 @@ export function* safetyLines(cluster: Cluster, isBelowStory: boolean): Generator
         ? 'Any one broker can be restarted.'
         : `${capitalized(someBrokers(safe))} can be restarted${safe.length > 1 ? ', one at a time' : ''}.`;
   yield `\n${which} See isrscope what-if and isrscope restart-plan.`;
+  if (safe.length > 0) yield* scopeOf(cluster);
   const withReplicas = safe.filter((broker) => cluster.partitionsOn(broker).length > 0);
   // Below a story, the findings have only their titles.
   yield* [...mayBeDown(cluster, withReplicas), ...(isBelowStory ? startWarnings(cluster) : doubts)];

@@ -12,7 +12,7 @@ import { awaitsLastKnownLeader, outdatedIn } from '../start-risks';
 import { someBrokers } from './factors';
 import { clusterStops as t } from './messages/cluster-stops';
 import { STEPS, stepsOf, type Step } from './steps';
-import { asOf, onlyTopicOf } from './stop';
+import { asOf, scopeOf } from './stop';
 
 export interface PlanInWords {
   readonly summary: string;
@@ -97,7 +97,7 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
               cluster,
               batches.flat().filter((id) => missing.has(id)),
             ),
-            ...onlyTopicOf(cluster),
+            ...scopeOf(cluster),
             t().planScope,
             // Last, because it ends with a command.
             ...(isReassigning

@@ -56,7 +56,7 @@ export function describeStop(cluster: Cluster, result: WhatIf): StopAnswer {
       ...(assumed ? [t().assumesMinIsr(assumed.value)] : []),
       ...(smallestUnprovenIsr === null ? [] : [t().needsMinIsr(smallestUnprovenIsr)]),
       ...sayOf(fromElr, t().fromElr),
-      ...(safe === true ? onlyTopicOf(cluster) : []),
+      ...(safe === true ? scopeOf(cluster) : []),
       ...sayOf(needing, t().needing),
       ...unavoidableWarning(result),
       ...sayOf(cluster.layout.reassignments, t().waitForReassignment),
@@ -70,9 +70,10 @@ export function asOf({ layout }: Cluster): string[] {
   return time === null ? [] : [t().asOf(time)];
 }
 
-/** Output for one topic looks the same as that of a cluster with no other. */
-export function onlyTopicOf({ layout: { partitions } }: Cluster): string[] {
-  const topic = partitions[0]?.topic;
-  const isOnly = topic !== undefined && partitions.every((each) => each.topic === topic);
-  return isOnly ? [t().onlyTopic(inQuotes(topic))] : [];
+/** Goes with every yes, because output for some topics looks the same as that of a cluster with no others. */
+export function scopeOf({ layout: { partitions } }: Cluster): string[] {
+  const topics = new Set(partitions.map(({ topic }) => topic));
+  return topics.size > 1
+    ? [t().onlyTopics(topics.size)]
+    : [...topics].map((topic) => t().onlyTopic(inQuotes(topic)));
 }

@@ -84,6 +84,8 @@ export const clusterStops = messages('cluster-stops', {
     `Describe output does not always show a reassignment, and this plan assumes that there is none. Check first with: ${command}`,
   onlyTopic: (topic: string) =>
     `This covers only the topic ${topic}. If the cluster has others, describe them all.`,
+  onlyTopics: (count: number) =>
+    `This covers the ${counted(count, 'topic')} in the input. If the cluster has others, describe them all.`,
   planScope:
     'The plan considers only partitions. Check that the other brokers can take the load, and that no batch holds a majority of the KRaft controllers or ZooKeeper servers.',
   startOrder: (partitions: string, brokers: string) =>

@@ -69,6 +69,8 @@ export const clusterStops: Translation<typeof english> = {
   assumesNoReassignment: (command) =>
     `describe 输出不一定显示重新分配，而本计划假定没有重新分配。请先用这条命令确认：${command}`,
   onlyTopic: (topic) => `此结论只涵盖主题 ${topic}。如果集群还有其他主题，请查看全部主题。`,
+  onlyTopics: (count) =>
+    `此结论涵盖输入中的 ${number(count)} 个主题。如果集群还有其他主题，请查看全部主题。`,
   planScope:
     '本计划只考虑分区。请确认其余 broker 能承担负载，且没有一批包含过半数的 KRaft controller 或 ZooKeeper 服务器。',
   startOrder: (partitions, brokers) =>
