@@ -3,6 +3,7 @@ import { NO_LEADER, type Brokers, type PartitionEvidence, type PartitionState } 
 import { brokersOf, isFromOutput, without } from '../explain/partition';
 import { addedByReassignments } from '../explain/reassignments';
 import { exactly, overlaps, type Bounds } from './bounds';
+import { lastInSync } from './last-in-sync';
 import { mayBeLink, RECOVERY_MS } from './outage-lines';
 import { showsDeparture, type Outage, type Outages } from './outages';
 
@@ -44,7 +45,7 @@ export function beforeFirst(
   if (named === null || (listed?.includes(named) === false && !outages.of(named).length))
     return {
       leader: leader === NO_LEADER && gone.length > 0 ? null : leader,
-      isr: [...isr, ...gone],
+      isr: [...new Set([...(lastInSync(state) ?? isr), ...gone])],
     };
   return { leader: named, isr: [...new Set([...isr, ...gone, named])] };
 }

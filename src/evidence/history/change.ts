@@ -42,6 +42,8 @@ export interface Change {
   /** The state that shows it. For an inferred change, the one before, or else the first. */
   readonly state: PartitionState;
   readonly stateIndex: number;
+  /** The epochs prove that no state is missing before this one. */
+  readonly isDirect: boolean;
   readonly before: Condition;
   readonly after: Condition;
   readonly left: readonly Movement[];
@@ -102,9 +104,12 @@ export function lengthOf({ start, end, heldUntil }: Period): Bounds {
       ? isOffline(start.after)
       : start.left.length > 0 || start.election !== null;
   // A lower minimum can have ended the period before the ISR grew, and a rejection proves only its own moment.
+  // An output also proves only its own moment, unless a later line shows the partition.
   const mayBeShorter =
     start.after.isBelowMinIsr &&
-    (start.state.predatesMinIsr === true || start.state.lines[0]?.form === 'notEnoughReplicas');
+    ((start.source === 'output' && end.source === 'inferred') ||
+      start.state.predatesMinIsr === true ||
+      start.state.lines[0]?.form === 'notEnoughReplicas');
   return {
     earliest: mayBeShorter ? 0 : length.earliest,
     latest: isBeginning && isEndDated ? length.latest : Infinity,

@@ -68,8 +68,9 @@ export class PartitionHistory {
     for (let index = 0; index <= states.length; index++) {
       const state = states[index];
       if (isCopy(states, index)) continue;
+      const shown = this.condition;
       if (state !== undefined) this.assumeBefore(state, index);
-      this.infer(state, index);
+      this.infer(state, index, this.condition !== shown);
       if (state !== undefined) this.observe(state, index);
     }
   }
@@ -112,7 +113,7 @@ export class PartitionHistory {
   }
 
   /** Adds the changes that no state shows, up to `next` or to the end. */
-  private infer(next: PartitionState | undefined, index: number): void {
+  private infer(next: PartitionState | undefined, index: number, isIsrAssumed: boolean): void {
     const { previous, partition, sources } = this;
     const facts = this.facts[index] ?? NONE;
     const failure = facts.find(isFailedElection);
@@ -132,6 +133,7 @@ export class PartitionHistory {
     if (hasNoGap || isReassigned || mayBeGone) return;
     const gap = {
       known: this.condition,
+      isIsrAssumed,
       absences: this.reasons.absences,
       showsRejoinsUntil:
         next !== undefined
@@ -170,6 +172,7 @@ export class PartitionHistory {
         source: 'inferred',
         state,
         stateIndex,
+        isDirect: false,
         before: this.condition,
         after,
         left,
@@ -279,6 +282,7 @@ export class PartitionHistory {
       source,
       state,
       stateIndex,
+      isDirect,
       before,
       after,
       left,

@@ -9,6 +9,7 @@ import { NO_LEADER, type Brokers, type PartitionState } from '../evidence';
 import { isFromOutput } from '../explain/partition';
 import { CLOCK_SKEW_MS, type Bounds } from './bounds';
 import type { Change, Condition } from './change';
+import { lastInSync } from './last-in-sync';
 import { showsDeparture, type Outage, type Outages } from './outages';
 
 /** A controller elects a broker as it returns, and that broker logs it once it has applied the change. */
@@ -17,6 +18,8 @@ const ELECTED_WITHIN_MS = 15_000;
 export interface Gap {
   /** What the state before it shows. */
   readonly known: Condition;
+  /** The ISR in `known` is taken from the next state, so it may have had more members. */
+  readonly isIsrAssumed: boolean;
   /** The outages that have taken brokers out of that ISR. */
   readonly absences: readonly Outage[];
   /** The lines would show the rejoin of a broker that was back by this time. */
@@ -91,7 +94,7 @@ export function inferredIn(gap: Gap, outages: Outages, used: ReadonlySet<Outage>
     away = [...away, outage];
     const isr = members.filter((id) => away.every((each) => each.broker !== id));
     const atMost = gap.replicas?.filter((id) => id !== broker && !outages.isAway(id, time)).length;
-    const isOffline = isr.length === 0 && (atMost === 0 || isConfirmed(gap, time, outages));
+    const isOffline = isr.length === 0 && (atMost === 0 || isConfirmed(gap, broker, time, outages));
     const minimum = Math.min(gap.minIsr ?? 0, gap.replicas?.length ?? 0);
     if (leader === broker) leader = null;
     changes.push({
@@ -133,8 +136,12 @@ function isInside(outage: Outage, { since, isBeforeFirst, next, until }: Gap): b
 }
 
 /** Whether later lines show that no other replica took over: there is still no leader, or a broker that was away is elected alone. */
-function isConfirmed({ next, hasFailedElection }: Gap, time: number, outages: Outages): boolean {
-  if (hasFailedElection || next?.leader === NO_LEADER) return true;
+function isConfirmed(gap: Gap, broker: number, time: number, outages: Outages): boolean {
+  const { next, hasFailedElection, isIsrAssumed } = gap;
+  if (hasFailedElection) return true;
+  if (next?.leader === NO_LEADER) return lastInSync(next)?.includes(broker) ?? !isIsrAssumed;
+  // A state cannot confirm what was assumed from it.
+  if (isIsrAssumed) return false;
   if (typeof next?.leader !== 'number' || next.isr?.length !== 1 || isFromOutput(next))
     return false;
   const outage = outages.latest(next.leader, time);

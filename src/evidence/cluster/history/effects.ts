@@ -2,6 +2,7 @@
 import { NO_LEADER, type SourceLine } from '../../evidence';
 import { CLOCK_SKEW_MS } from '../../history/bounds';
 import { isOffline, type Change, type Election, type Movement } from '../../history/change';
+import { finalDeparture } from '../../history/last-in-sync';
 import type { Fault, Faults } from './faults';
 
 /** What can happen to a partition, with the most telling last. */
@@ -90,7 +91,7 @@ export function addImpacts(impacts: Impact[], change: Change, faults: Faults): v
     if (movement.broker === before.leader && after.isr?.length !== 0) effects.push('newLeader');
     if (after.isBelowMinIsr && !before.isBelowMinIsr) effects.push('belowMinIsr');
     if (after.mayBeOffline) effects.push('mayBeOffline');
-    if (isOffline(after) && movement === left.at(-1)) effects.push('offline');
+    if (movement === finalDeparture(change)) effects.push('offline');
     add(
       causeOf(movement, faults.departures, 'departure'),
       effects,

@@ -29,25 +29,31 @@ export class SeriesBuilder {
   add(changes: readonly Change[], until: number | null): void {
     for (const { time } of changes)
       if (time !== null && time.latest < Infinity) this.cover(time.latest);
-    for (const period of periodsOf(changes, (each) => each.isUnderReplicated))
-      this.addPeriod(0, period, until);
-    for (const period of periodsOf(changes, isOffline)) this.addPeriod(1, period, until);
+    this.addPeriods(
+      0,
+      periodsOf(changes, (each) => each.isUnderReplicated),
+      until,
+    );
+    this.addPeriods(1, periodsOf(changes, isOffline), until);
   }
 
   /** A period ends when it is last proven, if it may have ended then, or else when its end is seen. `kind` is that of the step at the end. */
-  private addPeriod(kind: number, { start, end, heldUntil }: Period, until: number | null): void {
-    if (start.time === null) return;
-    const from = start.time.latest;
-    const isBoundByReturn =
-      end !== null && heldUntil > from && heldUntil >= (end.time?.earliest ?? Infinity);
-    const to = isBoundByReturn ? heldUntil : (end?.time?.latest ?? until);
-    this.steps.push(from * STEPS.length + kind + 2);
-    if (to === null) this.endsInTrouble = true;
-    else {
-      // Lines from brokers with different clocks can be out of order.
-      const time = Math.max(from, to === Infinity ? from : to);
-      this.steps.push(time * STEPS.length + kind);
-      this.cover(time);
+  private addPeriods(kind: number, periods: readonly Period[], until: number | null): void {
+    // Lines from brokers with different clocks can be out of order, but a partition must count only once.
+    let countedUntil = -Infinity;
+    for (const { start, end, heldUntil } of periods) {
+      if (start.time === null) continue;
+      const from = Math.max(start.time.latest, countedUntil);
+      const isBoundByReturn =
+        end !== null && heldUntil > from && heldUntil >= (end.time?.earliest ?? Infinity);
+      const to = isBoundByReturn ? heldUntil : (end?.time?.latest ?? until);
+      this.steps.push(from * STEPS.length + kind + 2);
+      if (to === null) this.endsInTrouble = true;
+      else {
+        countedUntil = Math.max(from, to === Infinity ? from : to);
+        this.steps.push(countedUntil * STEPS.length + kind);
+        this.cover(countedUntil);
+      }
     }
   }
 

@@ -2,7 +2,7 @@
  * Chooses the most likely cause. Where there is harm, an episode qualifies only if it did harm itself, or if it kept a
  * broker from a harmed partition's ISR at the time when that harm began.
  */
-import { exactly, type Bounds } from '../../history/bounds';
+import { CLOCK_SKEW_MS, exactly, type Bounds } from '../../history/bounds';
 import { RECOVERY_MS, UNNOTICED_MS } from '../../history/outage-lines';
 import { isServing, type BrokerRow } from '../brokers';
 import type { Cluster } from '../cluster';
@@ -112,9 +112,11 @@ function mayExplain(
   );
 }
 
-function coincides({ time, until }: Episode, began: Bounds | null): boolean {
+function coincides({ time, until, outage }: Episode, began: Bounds | null): boolean {
   if (began === null || time === null) return true;
-  return time - UNNOTICED_MS <= began.latest && began.earliest <= (until ?? time) + RECOVERY_MS;
+  // A shutdown is logged as it begins, so it explains no earlier harm.
+  const unnoticedMs = outage?.cause === 'shutdown' ? CLOCK_SKEW_MS : UNNOTICED_MS;
+  return time - unnoticedMs <= began.latest && began.earliest <= (until ?? time) + RECOVERY_MS;
 }
 
 export function mayHaveLostCommitted({ kind, counts }: Episode): boolean {

@@ -23,6 +23,10 @@ const TOLERANCE_MS = 2 * SKEW_MS + 1000;
 /** A shorter period can leave no line. */
 const NOTICEABLE_MS = 5000;
 const HARMS = ['offline', 'belowMinIsr', 'underReplicated'] as const;
+/** One server.log and one output. */
+const PAIRS = [1, 2, 3, 4].flatMap((broker) =>
+  ['before', 'during', 'after'].map((when) => `broker-${broker}/server|describe-${when}`),
+);
 
 const storyOf = (files: readonly NamedText[]) => storyIn(readEvidence(files));
 const named = (files: readonly NamedText[], pattern: RegExp) =>
@@ -37,6 +41,7 @@ function partsOf(files: readonly NamedText[], seed: number): Record<string, read
     'some files': some(),
     'some files, cut': withoutBeginnings(some(), random),
     'some files, cut and skewed': withSkew(withoutBeginnings(some(), random), random),
+    ...Object.fromEntries(PAIRS.map((pair) => [pair, named(files, new RegExp(pair))])),
   };
 }
 
@@ -104,13 +109,25 @@ describe('a recorded incident', () => {
 
   test.each(INCIDENTS)('%s is not misread from one server.log and an output', (name) => {
     const { files, truth } = recordedIncident(name);
-    const pairs = [1, 2, 3, 4].flatMap((broker) =>
-      ['before', 'during', 'after'].map((when) => `broker-${broker}/server|describe-${when}`),
-    );
-    for (const pair of sampled(pairs, 4, INCIDENTS.indexOf(name))) {
+    for (const pair of sampled(PAIRS, 4, INCIDENTS.indexOf(name))) {
       const { history } = storyOf(named(files, new RegExp(pair)));
       expect(contradictions(history, truth, TOLERANCE_MS), pair).toEqual([]);
     }
+  });
+
+  test('blames the last member of an ISR for going offline, and not the broker whose log was read', () => {
+    const { files } = recordedIncident('hasty-roll');
+    const { episodes, series } = storyOf(named(files, /broker-1\/server|describe-during/)).history;
+    expect(series[0]).toMatchObject({ underReplicated: 26, offline: 0 });
+    expect(
+      episodes.flatMap(({ brokers, counts }) => (counts.offline > 0 ? brokers : [])).sort(),
+    ).toEqual([2, 3]);
+  });
+
+  test('does not let a shutdown account for the harm in an earlier output', () => {
+    const { files } = recordedIncident('hasty-roll');
+    const { cause } = storyOf(named(files, /broker-4\/server|describe-during/));
+    expect(cause?.text).toMatch(/^Broker 4 shuts down.* may have another cause/);
   });
 
   test('ends well once a restart has repaired the failed directory', () => {

@@ -71,3 +71,26 @@ export function removalsOf({ partitions }: Truth, brokers: readonly number[]): n
     )
     .filter((times) => times.length > 0);
 }
+
+/** How many partitions had been in the condition by this time. */
+export function countBy(
+  { partitions }: Truth,
+  holds: (state: TrueState, partition: TruePartition) => boolean,
+  time: number,
+): number {
+  return partitions.filter((partition) =>
+    partition.states.some((state) => state.time <= time && holds(state, partition)),
+  ).length;
+}
+
+/** How many partitions went offline while one of these brokers was in their ISR. */
+export function takenOfflineBy({ partitions }: Truth, brokers: readonly number[]): number {
+  return partitions.filter(({ states }) =>
+    states.some(
+      ({ leader, isr }, at) =>
+        leader !== null &&
+        states[at + 1]?.leader === null &&
+        isr.some((id) => brokers.includes(id)),
+    ),
+  ).length;
+}
