@@ -25,9 +25,6 @@
 <div class="story">
   {#if story.cause !== null}<CauseCard cause={story.cause} />{/if}
   {#if isAsked}<LineAnswers {incident} />{/if}
-  {#if story.historyCaveats.length > 0}
-    <p><ToneMark tone="warning" /> {paragraph(story.historyCaveats)}</p>
-  {/if}
   {#if story.series.length > 0}<SeriesChart {story} />{/if}
   {#if episodes.length > 0}
     <h2 class="visually-hidden">{clusterReport().episodesTitle}</h2>
@@ -47,6 +44,9 @@
         </button>
       </p>
     {/if}
+  {/if}
+  {#if story.historyCaveats.length > 0}
+    <p><ToneMark tone="warning" /> {paragraph(story.historyCaveats)}</p>
   {/if}
   <h2 class:visually-hidden={episodes.length === 0}>{clusterReport().findingsTitle}</h2>
   {#if caveats.length > 0}<p data-testid="caveats">{paragraph(caveats)}</p>{/if}
