@@ -42,7 +42,7 @@ function storyFields({ cluster, history, zones }: ClusterInput) {
       present: story.present,
       /** The most likely cause, with its `text` and the next `step`. */
       cause: story.cause && { text: story.cause.text, step: story.cause.step },
-      /** The counts of the story's chart over time. */
+      /** The counts of the story's chart over time, as last seen. Where partitions may have recovered, `proven` leaves them out. */
       series: story.series,
       /**
        * Each has a `kind`, `title`, `details`, an `example` partition, `steps`, a `lesson`, and its `time`, `brokers`

@@ -360,7 +360,8 @@ describe('the story claims no more than the lines prove', () => {
 
     test('a later output with a leader ends it, although no line shows the return', () => {
       const { series, cluster } = storyWith(at(1, leads(1, 0, 0, '1')), fencing);
-      expect(series.map(({ offline }) => offline)).toEqual([0, 1, 0]);
+      expect(series.map(({ offline }) => offline)).toEqual([0, 1, 1, 0]);
+      expect(series[2]?.proven?.offline).toBe(0);
       expect(countsOf(cluster).offline).toBe(0);
     });
 
@@ -411,7 +412,7 @@ describe('the story claims no more than the lines prove', () => {
       const other = topicText('u', 1, [{ replicas: [2], isr: [2], leader: null }]);
       const lines = [at(1, leads(1, 0, 0, '1')), fencing, unfencing, output + other];
       expect(storyIn(readEvidence(lines.join('\n'))).headline).toBe(
-        '1 partition is offline now, and 2 partitions were offline (some for at least 30 s)',
+        '1 partition is offline now, and a total of 2 went offline (some for at least 30 s)',
       );
     });
 

@@ -81,7 +81,7 @@ export class SurveyBuilder {
       }
       addHarms(this.harms, partition, changes, truncations);
       this.unexplained.add(partition, changes, truncations);
-      this.series.add(changes, deletionTime(partition));
+      this.series.add(history, deletionTime(partition));
       noteRecovered(this.recovered, changes, sources.outages);
       const [first] = changes;
       if (first?.source === 'log' && first.before.isUnderReplicated) counts.shortAtStart += 1;

@@ -142,7 +142,8 @@ test('a topic that is created again starts anew, and the old one keeps its story
     { kind: 'lag', brokers: [2, 5], removals: 2 },
     { kind: 'deletion', counts: { deletedUnderReplicated: 1 } },
   ]);
-  expect(series.map(({ underReplicated }) => underReplicated)).toEqual([0, 1, 0, 1]);
+  expect(series.map(({ underReplicated }) => underReplicated)).toEqual([0, 1, 1, 0, 1]);
+  expect(series[2]?.proven?.underReplicated).toBe(0);
 });
 
 describe('a topic that is created again with other replicas and another minimum', () => {

@@ -11,10 +11,16 @@ import { showsDeparture, type Outage, type Outages } from './outages';
  * When an outage must have gone on to have touched the partition before its first state. The partition may be newer than
  * one that is over, unless it logs a change just after it. Null if the partition is new, or the state has no time.
  */
-export function timeBeforeFirst(state: PartitionState): Bounds | null {
+export function timeBeforeFirst(
+  state: PartitionState,
+  { states }: PartitionEvidence,
+): Bounds | null {
   const { time, leaderEpoch, partitionEpoch } = state;
   if (time === null || ((partitionEpoch ?? leaderEpoch) === 0 && !leaderEpoch)) return null;
-  return isFromOutput(state) ? exactly(time) : { earliest: time - RECOVERY_MS, latest: time };
+  const logged = isFromOutput(state)
+    ? states.find((each) => (each.time ?? NaN) >= time && !isFromOutput(each))
+    : state;
+  return { earliest: Math.min(time, (logged?.time ?? Infinity) - RECOVERY_MS), latest: time };
 }
 
 /** Logs that begin with an incident have no earlier state. A replica that an outage explains is taken to have been in sync. */
@@ -24,7 +30,7 @@ export function beforeFirst(
   outages: Outages,
 ): Pick<PartitionState, 'leader' | 'isr'> {
   const { leader, isr, lines, previousLeader } = state;
-  const time = timeBeforeFirst(state);
+  const time = timeBeforeFirst(state, partition);
   if (time === null || isr === null) return state;
   if (outages.all.length === 0 && previousLeader === null) return state;
   // A later list can be from after a reassignment, so the first is the best.
@@ -60,7 +66,9 @@ export function firstIsr(
   const isFirstChange = previous?.partitionEpoch === 0 && state.partitionEpoch === 1;
   const listed = isFirstChange ? (state.replicas ?? firstListIn(partition)) : null;
   const replicas = listed && without(listed, addedByReassignments(partition));
-  const isCreatedWhole = replicas?.every((broker) => !outages.isAway(broker, previous?.time ?? 0));
+  const isCreatedWhole = replicas?.every(
+    (broker) => !outages.absenceAt(broker, previous?.time ?? 0),
+  );
   return isCreatedWhole === true ? replicas : beforeFirst(state, partition, outages).isr;
 }
 

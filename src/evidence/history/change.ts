@@ -7,6 +7,8 @@ export interface Condition {
   readonly leader: number | null;
   /** Empty without a leader, although Kafka may still list the last member. */
   readonly isr: Brokers | null;
+  /** A line lists that ISR. Otherwise it is assumed or carried over, and may have members that had left. */
+  readonly isIsrShown: boolean;
   readonly isBelowMinIsr: boolean;
   readonly isUnderReplicated: boolean;
   /** Its last known ISR is down, but another replica may have rejoined or been elected unseen. */
@@ -104,12 +106,9 @@ export function lengthOf({ start, end, heldUntil }: Period): Bounds {
       ? isOffline(start.after)
       : start.left.length > 0 || start.election !== null;
   // A lower minimum can have ended the period before the ISR grew, and a rejection proves only its own moment.
-  // An output also proves only its own moment, unless a later line shows the partition.
   const mayBeShorter =
     start.after.isBelowMinIsr &&
-    ((start.source === 'output' && end.source === 'inferred') ||
-      start.state.predatesMinIsr === true ||
-      start.state.lines[0]?.form === 'notEnoughReplicas');
+    (start.state.predatesMinIsr === true || start.state.lines[0]?.form === 'notEnoughReplicas');
   return {
     earliest: mayBeShorter ? 0 : length.earliest,
     latest: isBeginning && isEndDated ? length.latest : Infinity,

@@ -15,14 +15,15 @@ import {
   isNextState,
   minIsrOf,
   missingFromIsr,
-  sameBrokers,
   without,
 } from '../explain/partition';
 import { Assignments } from './assignments';
 import { beforeFirst, firstIsr, timeBeforeFirst } from './before-first';
 import { CLOCK_SKEW_MS, exactly, type Bounds } from './bounds';
 import { isOffline, type Change, type Condition, type Election, type Movement } from './change';
+import { isCopy } from './copies';
 import { inferredIn, type Gap } from './inferred';
+import { mayBeLoggedLate, narrowed } from './late-lines';
 import { isElectedOutsideIsr } from './outside-isr';
 import { lagMsOf, proposalFor } from './proposals';
 import { Reasons } from './reasons';
@@ -31,6 +32,7 @@ import type { Sources } from './sources';
 const UNKNOWN: Condition = {
   leader: null,
   isr: null,
+  isIsrShown: false,
   isBelowMinIsr: false,
   isUnderReplicated: false,
   mayBeOffline: false,
@@ -68,9 +70,8 @@ export class PartitionHistory {
     for (let index = 0; index <= states.length; index++) {
       const state = states[index];
       if (isCopy(states, index)) continue;
-      const shown = this.condition;
-      if (state !== undefined) this.assumeBefore(state, index);
-      this.infer(state, index, this.condition !== shown);
+      const isIsrAssumed = state !== undefined && this.assumeBefore(state, index);
+      this.infer(state, index, isIsrAssumed);
       if (state !== undefined) this.observe(state, index);
     }
   }
@@ -93,7 +94,29 @@ export class PartitionHistory {
     );
   }
 
-  private assumeBefore(state: PartitionState, index: number): void {
+  /** Until when some replica that is away at this time keeps the partition under-replicated. */
+  shortUntil(time: number): number {
+    const { outages } = this.sources;
+    return Math.max(
+      ...this.assignments.last.map((id) => outages.earliestReturn(outages.absenceAt(id, time))),
+    );
+  }
+
+  /** Until when the last condition certainly held. */
+  get heldUntil(): number {
+    return this.stableUntil(this.since, this.partition.states.length - 1);
+  }
+
+  /** The earliest time at which the next change can have happened. */
+  private get since(): number {
+    return Math.max(
+      this.previous?.time ?? -Infinity,
+      this.changes.at(-1)?.time?.earliest ?? -Infinity,
+    );
+  }
+
+  /** Returns whether the ISR before `state` had to be assumed. */
+  private assumeBefore(state: PartitionState, index: number): boolean {
     const { previous, partition, sources, condition, assignments } = this;
     // An undated output comes first in the history, whenever it was taken.
     const isFirstDated =
@@ -108,8 +131,16 @@ export class PartitionHistory {
         isUnderReplicated,
       };
       this.previous = undefined;
-    } else if (condition.isr === null && state.isr !== null)
-      this.condition = { ...condition, isr: firstIsr(state, previous, partition, sources.outages) };
+      return true;
+    }
+    if (condition.isr !== null || state.isr === null) return false;
+    const stillOut = without(
+      this.reasons.absences.map(({ broker }) => broker),
+      state.isr,
+    );
+    const isr = firstIsr(state, previous, partition, sources.outages);
+    this.condition = { ...condition, isr: without(isr, stillOut) };
+    return true;
   }
 
   /** Adds the changes that no state shows, up to `next` or to the end. */
@@ -120,7 +151,8 @@ export class PartitionHistory {
     const state = previous ?? next;
     if (state === undefined || (failure === undefined && sources.outages.all.length === 0)) return;
     const stateIndex = previous === undefined ? index : index - 1;
-    const since = previous === undefined ? timeBeforeFirst(state)?.earliest : previous.time;
+    const since =
+      previous === undefined ? timeBeforeFirst(state, partition)?.earliest : previous.time;
     const until = next === undefined ? (deletionTime(partition) ?? Infinity) : next.time;
     if (typeof since !== 'number' || until === null || partition.fromMetadataDump) return;
     const hasNoGap =
@@ -147,7 +179,7 @@ export class PartitionHistory {
       isBeforeFirst: previous === undefined,
       next,
       until,
-      lastSeen: lastSeenIn(partition),
+      lastSeen: lastSeenIn(partition, since),
       replicas: state.replicas ?? partition.replicas,
       minIsr: minIsrOf(state, partition)?.value ?? null,
       hasFailedElection: failure !== undefined,
@@ -168,7 +200,10 @@ export class PartitionHistory {
     for (const { time, after, left, joined } of inferred)
       this.add({
         time,
-        heldUntil: left.length > 0 ? time.latest : time.earliest,
+        heldUntil: Math.min(
+          left.length > 0 ? time.latest : time.earliest,
+          this.stableUntil(this.since, stateIndex),
+        ),
         source: 'inferred',
         state,
         stateIndex,
@@ -191,16 +226,9 @@ export class PartitionHistory {
     const isDirect = previous !== undefined && isNextState(previous, state, partition);
     const proposal = facts.length === 0 ? null : proposalFor(state, facts);
     const source = isFromOutput(state) ? 'output' : 'log';
-    // Around a time without a leader, a follower may have been down, and logs the state only when it is back.
-    const isLate =
-      source === 'output' ||
-      state.timeInherited ||
-      ((leader === NO_LEADER || isOffline(before)) && state.lines[0]?.form === 'followerStarts');
+    const isLate = source === 'output' || mayBeLoggedLate(state, before);
     const loggedAt = proposal?.answer === 'unanswered' ? (proposal.time ?? state.time) : state.time;
-    const since = Math.max(
-      previous?.time ?? -Infinity,
-      this.changes.at(-1)?.time?.earliest ?? -Infinity,
-    );
+    const { since } = this;
     const wide =
       loggedAt === null
         ? null
@@ -254,6 +282,7 @@ export class PartitionHistory {
     const after = {
       leader,
       isr,
+      isIsrShown: state.isr !== null,
       isBelowMinIsr: isr !== null && isBelowMinIsr(filled, partition) === true,
       isUnderReplicated:
         leader === NO_LEADER || (isr !== null && this.lacksReplica(filled, isr, stateIndex)),
@@ -307,8 +336,8 @@ export class PartitionHistory {
       [...this.assignments.last, ...this.assignments.beingAdded(stateIndex)],
       isr,
     );
-    const returns = outside.map(
-      (broker) => outages.latest(broker, since + CLOCK_SKEW_MS)?.ended.earliest ?? since,
+    const returns = outside.map((broker) =>
+      outages.earliestReturn(outages.latest(broker, since + CLOCK_SKEW_MS)),
     );
     return Math.max(since, Math.min(...returns));
   }
@@ -357,60 +386,16 @@ export class PartitionHistory {
   }
 }
 
-/** A change that may be logged late happened when the outages that explain it removed their brokers. */
-function narrowed(
-  time: Bounds,
-  left: readonly Movement[],
-  joined: readonly Movement[],
-  heldUntil: number,
-  isLate: boolean,
-): Bounds {
-  const clamped = (value: number): number => Math.min(Math.max(value, time.earliest), time.latest);
-  if (left.length === 0) return { earliest: clamped(heldUntil), latest: time.latest };
-  const removals = left.flatMap(({ reason, outage }) =>
-    reason === 'outage' ? (outage.removal?.time ?? []) : [],
-  );
-  if (removals.length < left.length) return time;
-  const latest =
-    isLate && joined.length === 0 ? Math.max(...removals.map((each) => each.latest)) : time.latest;
-  return {
-    earliest: clamped(Math.max(...removals.map(({ earliest }) => earliest))),
-    latest: clamped(latest),
-  };
-}
-
-function lastSeenIn({ lastOutput, lateOutages }: PartitionEvidence): Gap['lastSeen'] {
+function lastSeenIn(
+  { lastOutput, lateOutages }: PartitionEvidence,
+  since: number,
+): Gap['lastSeen'] {
   if (typeof lastOutput?.takenAt !== 'number' || lastOutput.leader === NO_LEADER) return null;
+  if (lastOutput.takenAt < since) return null;
   return { time: lastOutput.takenAt, isr: without(lastOutput.isr, lateOutages) };
 }
 
 /** A ZooKeeper controller found no running member of the ISR. */
 function isFailedElection(fact: PartitionFact): boolean {
   return fact.kind === 'failedElection' && fact.strategy?.startsWith('OfflinePartition') === true;
-}
-
-/**
- * Where clocks differ, a follower's line can come just before the leader's proposal of that state, or just after the next
- * one. One partition epoch then stands on both sides of a state without any, and the closer of the two is out of place.
- */
-function isCopy(states: readonly PartitionState[], index: number): boolean {
-  const isBesideProposal =
-    (index > 0 && states[index - 1]?.partitionEpoch === null) ||
-    (index + 1 < states.length && states[index + 1]?.partitionEpoch === null);
-  if (!isBesideProposal || (states[index]?.partitionEpoch ?? null) === null) return false;
-  const distanceOf = (at: number, step: number): number => {
-    if (Math.min(at, at + 2 * step) < 0) return NaN;
-    const [own, between, other] = [states[at], states[at + step], states[at + 2 * step]];
-    const isSame =
-      between?.partitionEpoch === null &&
-      typeof own?.partitionEpoch === 'number' &&
-      other?.partitionEpoch === own.partitionEpoch &&
-      other.leader === own.leader &&
-      sameBrokers(other.isr, own.isr);
-    return isSame ? Math.abs((between.time ?? 0) - (own.time ?? 0)) : NaN;
-  };
-  return (
-    distanceOf(index, 1) <= distanceOf(index + 2, -1) ||
-    distanceOf(index, -1) < distanceOf(index - 2, 1)
-  );
 }

@@ -9,7 +9,7 @@ import { NO_LEADER, type Brokers, type PartitionState } from '../evidence';
 import { isFromOutput } from '../explain/partition';
 import { CLOCK_SKEW_MS, type Bounds } from './bounds';
 import type { Change, Condition } from './change';
-import { lastInSync } from './last-in-sync';
+import { lastInSync, mayBeLast } from './last-in-sync';
 import { showsDeparture, type Outage, type Outages } from './outages';
 
 /** A controller elects a broker as it returns, and that broker logs it once it has applied the change. */
@@ -49,10 +49,6 @@ export function inferredIn(gap: Gap, outages: Outages, used: ReadonlySet<Outage>
   const inSync = known.isr ?? gap.replicas ?? (known.leader === null ? [] : [known.leader]);
   const absences = gap.absences.filter(({ ended }) => ended.earliest > gap.showsRejoinsUntil);
   const members = [...new Set([...inSync, ...absences.map(({ broker }) => broker)])];
-  const removals = members
-    .flatMap((broker) => outages.during(broker, { earliest: gap.since, latest: until }))
-    .filter((outage): outage is Removed => !used.has(outage) && isInside(outage, gap))
-    .sort((one, other) => one.removal.time.latest - other.removal.time.latest);
   const changes: Inferred[] = [];
   let away: Outage[] = absences;
   let { leader } = known;
@@ -76,6 +72,7 @@ export function inferredIn(gap: Gap, outages: Outages, used: ReadonlySet<Outage>
         ...known,
         leader: null,
         isr,
+        isIsrShown: false,
         isBelowMinIsr: false,
         isUnderReplicated: isr.length < (gap.replicas ?? members).length,
       },
@@ -84,7 +81,7 @@ export function inferredIn(gap: Gap, outages: Outages, used: ReadonlySet<Outage>
     });
   }
 
-  for (const outage of removals) {
+  for (const outage of removalsIn(gap, members, outages, used)) {
     const { broker, removal } = outage;
     const time = removal.time.latest;
     noteBack(
@@ -93,18 +90,23 @@ export function inferredIn(gap: Gap, outages: Outages, used: ReadonlySet<Outage>
     );
     away = [...away, outage];
     const isr = members.filter((id) => away.every((each) => each.broker !== id));
-    const atMost = gap.replicas?.filter((id) => id !== broker && !outages.isAway(id, time)).length;
-    const isOffline = isr.length === 0 && (atMost === 0 || isConfirmed(gap, broker, time, outages));
+    const atMost = gap.replicas?.filter(
+      (id) => id !== broker && !outages.absenceAt(id, time),
+    ).length;
+    const isOffline = atMost === 0 || (isr.length === 0 && isConfirmed(gap, broker, time, outages));
+    const isRuledOut = next?.leader === NO_LEADER && mayBeLast(next)?.includes(broker) === false;
     const minimum = Math.min(gap.minIsr ?? 0, gap.replicas?.length ?? 0);
     if (leader === broker) leader = null;
     changes.push({
       time: removal.time,
       after: {
         leader: isOffline ? NO_LEADER : leader,
-        isr: known.isr === null && isr.length > 0 ? null : isr,
-        isBelowMinIsr: isr.length > 0 && (atMost ?? Infinity) < minimum,
+        isr: isOffline ? [] : known.isr === null && isr.length > 0 ? null : isr,
+        isIsrShown: false,
+        isBelowMinIsr: !isOffline && isr.length > 0 && (atMost ?? Infinity) < minimum,
         isUnderReplicated: true,
-        mayBeOffline: isr.length === 0 && !isOffline && (known.isr ?? gap.replicas) !== null,
+        mayBeOffline:
+          isr.length === 0 && !isOffline && !isRuledOut && (known.isr ?? gap.replicas) !== null,
       },
       left: [{ broker, reason: 'outage', outage }],
       joined: [],
@@ -123,10 +125,32 @@ export function inferredIn(gap: Gap, outages: Outages, used: ReadonlySet<Outage>
   return changes;
 }
 
+/** In order. A removal brings in those of the members that were away then, since what it does depends on them. */
+function removalsIn(
+  gap: Gap,
+  members: Brokers,
+  outages: Outages,
+  used: ReadonlySet<Outage>,
+): Removed[] {
+  const isNew = (outage?: Outage): outage is Removed =>
+    outage !== undefined && outage.removal !== null && !used.has(outage);
+  const removals = new Set(
+    members
+      .flatMap((broker) => outages.during(broker, { earliest: gap.since, latest: gap.until }))
+      .filter(isNew)
+      .filter((outage) => isInside(outage, gap)),
+  );
+  for (const { removal } of gap.isBeforeFirst ? removals : [])
+    for (const broker of members) {
+      const absence = outages.absenceAt(broker, removal.time.latest);
+      if (isNew(absence)) removals.add(absence);
+    }
+  return [...removals].sort((one, other) => one.removal.time.latest - other.removal.time.latest);
+}
+
 /** A removal at about the time of the next state is left to that state, which shows whether it came before or after. */
-function isInside(outage: Outage, { since, isBeforeFirst, next, until }: Gap): boolean {
+function isInside(outage: Removed, { since, isBeforeFirst, next, until }: Gap): boolean {
   const { broker, removal, ended } = outage;
-  if (removal === null) return false;
   const time = removal.time.latest;
   const isAfterStart = isBeforeFirst
     ? showsDeparture(outage) && ended.earliest > since

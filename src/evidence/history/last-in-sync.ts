@@ -1,25 +1,41 @@
-/** Only the last member of an ISR takes a partition offline. The broker whose log was read need not be that one. */
+/** Which departure from an ISR blocked writes. The broker whose log was read need not be that one. */
 import { NO_LEADER, type Brokers, type PartitionState } from '../evidence';
+import { CLOCK_SKEW_MS } from './bounds';
 import { isOffline, type Change, type Movement } from './change';
 
-/** The brokers that a state without a leader names as the last in its ISR. Null if it names none. */
-export function lastInSync({ leader, isr, elr, lastKnownElr }: PartitionState): Brokers | null {
+const NONE: readonly never[] = [];
+
+/** The brokers among which a state without a leader has the last member of its ISR (ELR-4). Null if it names none. */
+export function mayBeLast({ leader, isr, elr, lastKnownElr }: PartitionState): Brokers | null {
   if (leader !== NO_LEADER) return null;
-  // A larger ELR also has brokers that left earlier.
-  return (
-    [isr, lastKnownElr, elr?.length === 1 ? elr : null].find((brokers) => brokers?.length) ?? null
+  return [isr, lastKnownElr, elr].find((brokers) => brokers?.length) ?? null;
+}
+
+/** Those that were the last in the ISR. An ELR of several brokers also has some that left earlier. */
+export function lastInSync(state: PartitionState): Brokers | null {
+  const named = mayBeLast(state);
+  return named?.length === 1 || state.isr?.length || state.lastKnownElr?.length ? named : null;
+}
+
+/** The departures that took the partition offline or below its minimum. Empty if none did, or if their order is unknown. */
+export function decisiveDepartures(change: Change): readonly Movement[] {
+  const { source, state, time, isDirect, before, after, left } = change;
+  if (!isOffline(after) && (!after.isBelowMinIsr || before.isBelowMinIsr)) return NONE;
+  if (source === 'inferred') return left;
+  const named = lastInSync(state);
+  if (named !== null) return left.filter(({ broker }) => named.includes(broker)).slice(-1);
+  // During a gap in the lines, the brokers may have left in any order, and another one may have led.
+  const hasGap = !isDirect && time !== null && (source === 'output' || time.earliest < time.latest);
+  if (isOffline(after)) return hasGap ? NONE : left.slice(-1);
+  if (before.isIsrShown && (!hasGap || left.length === 1)) return left;
+  return left.filter(
+    ({ broker, outage }) =>
+      (broker === before.leader && !hasGap) ||
+      (source === 'log' && !state.believed && isRemovedAt(outage, state.time)),
   );
 }
 
-/** The departure that took the partition offline, if the lines tell which it was. */
-export function finalDeparture(change: Change): Movement | undefined {
-  const { source, state, time, isDirect, after, left } = change;
-  if (!isOffline(after)) return undefined;
-  const last = left.at(-1);
-  if (source === 'inferred') return last;
-  const named = lastInSync(state);
-  if (named !== null) return left.findLast(({ broker }) => named.includes(broker));
-  // During a gap in the lines, another member may have led.
-  const hasGap = !isDirect && time !== null && time.earliest < time.latest;
-  return hasGap ? undefined : last;
+function isRemovedAt(outage: Movement['outage'], time: number | null): boolean {
+  const { earliest = NaN, latest = NaN } = outage?.removal?.time ?? {};
+  return time !== null && time - CLOCK_SKEW_MS <= earliest && latest <= time + CLOCK_SKEW_MS;
 }

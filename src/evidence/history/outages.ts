@@ -102,12 +102,21 @@ export class Outages {
     );
   }
 
-  /** Whether the broker certainly could not be in any ISR at this time. */
-  isAway(broker: number, time: number): boolean {
-    const { removal, ended } = this.latest(broker, time + CLOCK_SKEW_MS) ?? {};
-    return (
-      (removal?.time.latest ?? Infinity) <= time && time + CLOCK_SKEW_MS < (ended?.earliest ?? 0)
-    );
+  /** How early the broker can have been back. Without a line about its return, its next outage shows that there was one. */
+  earliestReturn(outage: Outage | undefined): number {
+    if (outage?.ended.earliest !== Infinity) return outage?.ended.earliest ?? -Infinity;
+    const own = this.of(outage.broker);
+    const next = own[byWindow.right(own, outage.window.earliest)];
+    if (next === undefined || !showsDeparture(next)) return next?.ended.earliest ?? Infinity;
+    // Only a restart repairs a log directory.
+    return outage.cause === 'failedDirectory' ? next.ended.earliest : -Infinity;
+  }
+
+  /** The outage that certainly kept the broker out of every ISR at this time. */
+  absenceAt(broker: number, time: number): Outage | undefined {
+    const outage = this.latest(broker, time + CLOCK_SKEW_MS);
+    if (!outage?.removal || outage.removal.time.latest > time) return undefined;
+    return time + CLOCK_SKEW_MS < outage.ended.earliest ? outage : undefined;
   }
 }
 
@@ -194,7 +203,10 @@ function causeOf(
       (each.time ?? Infinity) < backAt - CLOCK_SKEW_MS,
   );
   if (wasRunning) return 'network';
-  const hasNoRestart = first !== undefined && unfencing !== null && !isOfProcess(unfencing);
+  // A controller logs "Registering a new incarnation" from Kafka 3.9 on, and an epoch in a fencing only after that.
+  const mayHideStart = /Fencing broker \d+ because/.test(first?.lines[0]?.text ?? '');
+  const hasNoRestart =
+    first !== undefined && unfencing !== null && !isOfProcess(unfencing) && !mayHideStart;
   return (hasNoRestart && !has('noConnection')) || has('noZooKeeper')
     ? 'pauseOrNetwork'
     : 'unknown';

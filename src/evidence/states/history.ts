@@ -109,7 +109,9 @@ export class History {
     state.leader = summary.leader;
     state.leaderEpoch = summary.leaderEpoch;
     state.isr = summary.isr;
-    state.partitionEpoch ??= seen.partitionEpoch;
+    // A line without an ISR can be from a later partition epoch of the same leader epoch.
+    if (this.isDump || seen.isr !== null || state.isr === null)
+      state.partitionEpoch ??= seen.partitionEpoch;
     state.time ??= seen.time;
     state.believed &&= isBelief;
     state.observers ??= seen.details.observers ?? null;

@@ -2,7 +2,7 @@
 import { NO_LEADER, type SourceLine } from '../../evidence';
 import { CLOCK_SKEW_MS } from '../../history/bounds';
 import { isOffline, type Change, type Election, type Movement } from '../../history/change';
-import { finalDeparture } from '../../history/last-in-sync';
+import { decisiveDepartures } from '../../history/last-in-sync';
 import type { Fault, Faults } from './faults';
 
 /** What can happen to a partition, with the most telling last. */
@@ -84,14 +84,14 @@ export function addImpacts(impacts: Impact[], change: Change, faults: Faults): v
         : movement.reason
       : ((movement.reason === 'link' ? faults.links : ofOutage).get(movement.outage) ?? unknown);
 
+  const decisive = decisiveDepartures(change);
   for (const movement of left) {
     // The unclean election has an impact of its own.
     if (election === 'unclean' && movement.reason === 'unknown') continue;
     const effects: Effect[] = ['lostReplica'];
     if (movement.broker === before.leader && after.isr?.length !== 0) effects.push('newLeader');
-    if (after.isBelowMinIsr && !before.isBelowMinIsr) effects.push('belowMinIsr');
     if (after.mayBeOffline) effects.push('mayBeOffline');
-    if (movement === finalDeparture(change)) effects.push('offline');
+    if (decisive.includes(movement)) effects.push(isOffline(after) ? 'offline' : 'belowMinIsr');
     add(
       causeOf(movement, faults.departures, 'departure'),
       effects,

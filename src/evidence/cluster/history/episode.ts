@@ -50,6 +50,8 @@ export interface Episode {
     readonly isOnlyAbsent: boolean;
     /** Only a later line shows it, so the episode's time is the latest at which it can have happened. */
     readonly isUndated: boolean;
+    /** Its lines give the moment at which it began, as those of a shutdown do. */
+    readonly hasExactBeginning: boolean;
     readonly hasStopped: boolean;
     readonly hasRestarted: boolean;
     /** No line shows that a broker which left is back. */

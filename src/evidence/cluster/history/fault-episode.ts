@@ -109,6 +109,7 @@ function summaryOf(
         : leaving.every(isAbsence) && symptoms.every(({ kind }) => kind === 'uncleanStart'),
     ),
     isOnlyAbsent: outages.every(({ leaving }) => leaving.length > 0 && leaving.every(isAbsence)),
+    hasExactBeginning: outages.every(({ began }) => began?.earliest === began?.latest),
     hasStopped: outages.every(({ leaving }) => leaving.some(({ kind }) => kind === 'stopped')),
     hasRestarted: outages.every(({ hasRestarted }) => hasRestarted),
     isUnended: outages.some(

@@ -1,22 +1,32 @@
-import { isOffline, periodsOf, type Change, type Period } from '../../history/change';
+import { CLOCK_SKEW_MS } from '../../history/bounds';
+import { isOffline, type Change } from '../../history/change';
+import type { PartitionHistory } from '../../history/changes';
 import { NumberList } from './number-list';
 
-/** The counts from a time on. */
-export interface Point {
-  readonly time: number;
+export interface Counts {
   readonly underReplicated: number;
   readonly offline: number;
 }
 
+/** The counts from a time on, with each partition as it was last seen. */
+export interface Point extends Counts {
+  readonly time: number;
+  /** The counts without the partitions that may have recovered unseen. Absent if there are none. */
+  readonly proven?: Counts;
+}
+
+export function provenAt(point: Point): Counts {
+  return point.proven ?? point;
+}
+
 /** A longer series keeps the highest and the last counts of this many equal periods. */
 const PERIODS = 500;
-/** A step is stored as `time * KINDS + kind`. At one time, counts fall before they rise. */
-const STEPS = [
-  ['underReplicated', -1],
-  ['offline', -1],
-  ['underReplicated', 1],
-  ['offline', 1],
-] as const;
+/** A partition's level has a bit for each count that includes it. */
+const [SHORT, OFFLINE, PROVEN_SHORT, PROVEN_OFFLINE] = [1, 2, 4, 8];
+/** A step is stored as `(time * LEVELS + before) * LEVELS + after`, which is exact until the year 3084. */
+const LEVELS = 16;
+/** How long an output, which proves only a moment, is drawn as proven. */
+const MOMENT_MS = 1_000;
 
 /** Counts the under-replicated and the offline partitions over time. */
 export class SeriesBuilder {
@@ -24,37 +34,52 @@ export class SeriesBuilder {
   private from = Infinity;
   private to = -Infinity;
   private endsInTrouble = false;
+  /** Of the partition that is being added. */
+  private level = 0;
+  private time = -Infinity;
 
   /** `until` is when the partition was deleted. */
-  add(changes: readonly Change[], until: number | null): void {
-    for (const { time } of changes)
-      if (time !== null && time.latest < Infinity) this.cover(time.latest);
-    this.addPeriods(
-      0,
-      periodsOf(changes, (each) => each.isUnderReplicated),
-      until,
-    );
-    this.addPeriods(1, periodsOf(changes, isOffline), until);
+  add(history: PartitionHistory, until: number | null): void {
+    [this.level, this.time] = [0, -Infinity];
+    let seenAt = -Infinity;
+    for (const change of history.changes) {
+      const { time, heldUntil, source, joined, state } = change;
+      if (time === null) continue;
+      const level = levelAfter(change);
+      // Where no line shows a rejoin, the count falls when the broker is back.
+      const isBack = source === 'inferred' && joined.length > 0 && time.earliest > this.time;
+      const at = isBack || time.latest === Infinity ? time.earliest : time.latest;
+      if (heldUntil > this.time && heldUntil >= time.earliest && heldUntil < at)
+        this.move(heldUntil, this.level & level);
+      this.doubt(history, Math.max(heldUntil, seenAt), at);
+      this.move(at, level);
+      this.cover(this.time);
+      if (time.latest < Infinity) this.cover(time.latest);
+      seenAt = source === 'inferred' ? at : (state.lines.at(-1)?.time ?? at);
+    }
+    if (this.level === 0) return;
+    this.doubt(history, Math.max(history.heldUntil, seenAt), until ?? Infinity);
+    if (until === null) this.endsInTrouble = true;
+    else {
+      this.move(until, 0);
+      this.cover(this.time);
+    }
   }
 
-  /** A period ends when it is last proven, if it may have ended then, or else when its end is seen. `kind` is that of the step at the end. */
-  private addPeriods(kind: number, periods: readonly Period[], until: number | null): void {
-    // Lines from brokers with different clocks can be out of order, but a partition must count only once.
-    let countedUntil = -Infinity;
-    for (const { start, end, heldUntil } of periods) {
-      if (start.time === null) continue;
-      const from = Math.max(start.time.latest, countedUntil);
-      const isBoundByReturn =
-        end !== null && heldUntil > from && heldUntil >= (end.time?.earliest ?? Infinity);
-      const to = isBoundByReturn ? heldUntil : (end?.time?.latest ?? until);
-      this.steps.push(from * STEPS.length + kind + 2);
-      if (to === null) this.endsInTrouble = true;
-      else {
-        countedUntil = Math.max(from, to === Infinity ? from : to);
-        this.steps.push(countedUntil * STEPS.length + kind);
-        this.cover(countedUntil);
-      }
-    }
+  /** Takes the partition out of the proven counts, if nothing shows its state between the two times. */
+  private doubt(history: PartitionHistory, heldUntil: number, next: number): void {
+    const offlineUntil = Math.max(heldUntil, this.time + MOMENT_MS);
+    if (this.level === 0 || offlineUntil + CLOCK_SKEW_MS >= next) return;
+    const shortUntil = Math.max(offlineUntil, history.shortUntil(this.time));
+    this.move(offlineUntil, this.level & ~PROVEN_OFFLINE);
+    if (shortUntil + CLOCK_SKEW_MS < next) this.move(shortUntil, this.level & ~PROVEN_SHORT);
+  }
+
+  /** Lines from brokers with different clocks can be out of order, but a partition must count only once. */
+  private move(time: number, level: number): void {
+    this.time = Math.max(this.time, time);
+    if (level !== this.level) this.steps.push((this.time * LEVELS + this.level) * LEVELS + level);
+    this.level = level;
   }
 
   /** Makes the series begin no later, and end no earlier, than this time. */
@@ -73,34 +98,47 @@ export class SeriesBuilder {
     const { from, to } = this;
     if (!(from < to)) return [];
     const steps = this.steps.values.sort();
-    const timeOf = (step: number | undefined) => Math.floor((step ?? Infinity) / STEPS.length);
-    const counts = { underReplicated: 0, offline: 0 };
-    const periods = new Map<number, { peak: Point; last: Point }>();
-    for (let index = 0; index < steps.length; index++) {
-      const step = steps[index] ?? 0;
-      const time = timeOf(step);
-      const kind = STEPS[step - time * STEPS.length] ?? STEPS[0];
-      counts[kind[0]] += kind[1];
+    const timeOf = (step: number | undefined) => Math.floor((step ?? Infinity) / LEVELS ** 2);
+    const counts = [0, 0, 0, 0];
+    const periods = new Map<
+      number,
+      { first: number; last: number; peaks: number[]; counts: number[] }
+    >();
+    for (let index = 0; timeOf(steps[index]) <= to; index++) {
+      const time = timeOf(steps[index]);
+      const levels = (steps[index] ?? 0) - time * LEVELS ** 2;
+      for (let bit = 0; bit < counts.length; bit++)
+        counts[bit] = (counts[bit] ?? 0) + ((levels >> bit) & 1) - (((levels / LEVELS) >> bit) & 1);
       if (timeOf(steps[index + 1]) === time) continue;
       const period = Math.floor(((time - from) / (to - from)) * PERIODS);
-      const last = { time, ...counts };
-      const peak = periods.get(period)?.peak ?? last;
-      periods.set(period, {
-        last,
-        peak: {
-          time: peak.time,
-          underReplicated: Math.max(peak.underReplicated, last.underReplicated),
-          offline: Math.max(peak.offline, last.offline),
-        },
-      });
+      const known = periods.get(period);
+      const peaks = counts.map((count, bit) => Math.max(count, known?.peaks[bit] ?? 0));
+      periods.set(period, { first: known?.first ?? time, last: time, peaks, counts: [...counts] });
     }
-    const points = [...periods.values()].flatMap(({ peak, last }) =>
-      peak.time === last.time ? [last] : [peak, last],
-    );
+    const points = [...periods.values()].flatMap(({ first, last, peaks, counts }) => [
+      ...(first === last ? [] : [pointOf(first, peaks)]),
+      pointOf(last, counts),
+    ]);
     return [
-      ...(points[0]?.time === from ? [] : [{ time: from, underReplicated: 0, offline: 0 }]),
+      ...(points[0]?.time === from ? [] : [pointOf(from, [])]),
       ...points,
-      ...(points.at(-1)?.time === to ? [] : [{ time: to, ...counts }]),
+      ...(points.at(-1)?.time === to ? [] : [pointOf(to, counts)]),
     ];
   }
+}
+
+function levelAfter({ after }: Change): number {
+  return (
+    (after.isUnderReplicated ? SHORT | PROVEN_SHORT : 0) |
+    (isOffline(after) ? OFFLINE | PROVEN_OFFLINE : 0)
+  );
+}
+
+/** `counts` are in the order of a level's bits. */
+function pointOf(time: number, counts: readonly number[]): Point {
+  const [underReplicated = 0, offline = 0, provenShort = 0, provenOffline = 0] = counts;
+  const point = { time, underReplicated, offline };
+  return provenShort === underReplicated && provenOffline === offline
+    ? point
+    : { ...point, proven: { underReplicated: provenShort, offline: provenOffline } };
 }

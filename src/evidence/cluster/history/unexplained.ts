@@ -3,7 +3,7 @@ import type { Brokers, PartitionEvidence } from '../../evidence';
 import { partitionName } from '../../explain/partition';
 import { exactly, type Bounds } from '../../history/bounds';
 import { isOffline, type Change, type Condition } from '../../history/change';
-import { finalDeparture } from '../../history/last-in-sync';
+import { decisiveDepartures } from '../../history/last-in-sync';
 import type { Truncation } from '../../history/truncations';
 
 /** The limit for blocking harms, and for lesser ones. Leaving some out can hide a cause, but never names a wrong one. */
@@ -29,9 +29,8 @@ export class UnexplainedHarms {
     truncations: readonly Truncation[],
   ): void {
     for (const change of changes) {
-      const { before, after, left } = change;
-      const isExplained = isOffline(after) ? finalDeparture(change) !== undefined : left.length > 0;
-      if (!isExplained && isBlocked(after) && !isBlocked(before))
+      const { before, after } = change;
+      if (isBlocked(after) && !isBlocked(before) && decisiveDepartures(change).length === 0)
         this.keep(partition, true, beginningOf(change), after.isr);
       else if (change === changes[0] && before.isUnderReplicated)
         this.keep(partition, false, beginningOf(change), before.isr);

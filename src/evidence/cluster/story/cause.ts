@@ -114,8 +114,7 @@ function mayExplain(
 
 function coincides({ time, until, outage }: Episode, began: Bounds | null): boolean {
   if (began === null || time === null) return true;
-  // A shutdown is logged as it begins, so it explains no earlier harm.
-  const unnoticedMs = outage?.cause === 'shutdown' ? CLOCK_SKEW_MS : UNNOTICED_MS;
+  const unnoticedMs = outage?.hasExactBeginning === true ? CLOCK_SKEW_MS : UNNOTICED_MS;
   return time - unnoticedMs <= began.latest && began.earliest <= (until ?? time) + RECOVERY_MS;
 }
 

@@ -2,7 +2,8 @@
 import { area, curveStepAfter, max, scaleLinear, scaleUtc } from 'd3';
 import { number } from '../../../i18n/format';
 import { timeParts } from '../../explain/time';
-import type { Point } from '../history/series';
+import { provenAt, type Counts, type Point } from '../history/series';
+import { clusterReport as t } from './messages/cluster-report';
 import type { Story } from './story';
 
 export const MARK_RADIUS = 11;
@@ -20,17 +21,28 @@ export interface Chart {
   readonly underReplicated: string;
   /** Null if no partition was offline. */
   readonly offline: string | null;
+  /** Both counts with the partitions that may have recovered, for dashed outlines. Null if there are none. */
+  readonly unproven: Readonly<Record<keyof Counts, string>> | null;
   readonly counts: readonly { readonly y: number; readonly label: string }[];
   readonly times: readonly { readonly x: number; readonly label: string }[];
   /** The episodes, by their number in the list. */
   readonly marks: readonly { readonly x: number; readonly y: number; readonly label: number }[];
 }
 
-export function peaksOf(series: readonly Point[]): Omit<Point, 'time'> {
+export function peaksOf(series: readonly Counts[]): Counts {
   return {
     underReplicated: max(series, (point) => point.underReplicated) ?? 0,
     offline: max(series, (point) => point.offline) ?? 0,
   };
+}
+
+/** Names a count with its proven peak. */
+export function peakText(series: readonly Point[], name: keyof Counts): string {
+  const proven = peaksOf(series.map(provenAt))[name];
+  return (series.some((point) => point.proven) ? t().leastPeak : t().peak)(
+    t()[name],
+    number(proven),
+  );
 }
 
 export function chartOf(
@@ -47,7 +59,8 @@ export function chartOf(
   const x = scaleUtc([from - room, to + room], [left, right]);
   const y = scaleLinear([0, peak], [bottom, MARGIN.top]);
   const drawn = [...series, ...series.slice(-1).map((last) => ({ ...last, time: to + room }))];
-  const areaOf = (name: keyof typeof peaks): string =>
+  const proven = drawn.map((point) => ({ ...point, ...point.proven }));
+  const areaOf = (points: readonly Point[], name: keyof Counts): string =>
     area<Point>(
       ({ time }) => x(time),
       bottom,
@@ -56,10 +69,10 @@ export function chartOf(
       // An outage that is too short to have an area still has an outline.
       .defined(
         (point, index) =>
-          name !== 'offline' || point.offline + (drawn[index - 1]?.offline ?? 0) > 0,
+          name !== 'offline' || point.offline + (points[index - 1]?.offline ?? 0) > 0,
       )
       .curve(curveStepAfter)
-      .digits(1)(drawn) ?? '';
+      .digits(1)(points) ?? '';
   const ticks = x.ticks(Math.max(2, Math.floor((right - left) / TICK_WIDTH))).map(Number);
   let nextFree = -Infinity;
   const marks = episodes.flatMap(({ time }, index) => {
@@ -75,8 +88,11 @@ export function chartOf(
     left,
     right,
     bottom,
-    underReplicated: areaOf('underReplicated'),
-    offline: peaks.offline > 0 ? areaOf('offline') : null,
+    underReplicated: areaOf(proven, 'underReplicated'),
+    offline: peaks.offline > 0 ? areaOf(proven, 'offline') : null,
+    unproven: series.some((point) => point.proven)
+      ? { underReplicated: areaOf(drawn, 'underReplicated'), offline: areaOf(drawn, 'offline') }
+      : null,
     counts: [0, peak].map((count) => ({ y: y(count), label: number(count) })),
     times: ticks.map((time) => ({ x: x(time), label: tickLabel(time, ticks) })),
     // Marks that were pushed apart move back where they would leave the chart.

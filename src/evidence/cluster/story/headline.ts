@@ -72,7 +72,7 @@ export function headlineOf(
   const errors =
     blocked.length > 0 ? harms.otherErrors : writeErrorsIn(cluster.evidence.knownLines);
   const clauses = [
-    ...past('offline', t().wasOffline),
+    ...past('offline', present.harm?.kind === 'offline' ? t().wasOfflineInAll : t().wasOffline),
     // Health must not read as the recovery of partitions that are gone.
     ...(deleted > 0 ? [t().deletedOffline(deleted)] : []),
     ...blocked,

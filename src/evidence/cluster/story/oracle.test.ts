@@ -3,19 +3,17 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { IS_FULL, sampled } from '../../../testing/sweep';
 import { readEvidence, type NamedText } from '../../read-evidence';
-import { seededRandom } from '../../testing/cluster-text';
 import { contradictions, faultsNamedIn } from '../../testing/oracle/contradictions';
-import {
-  SKEW_MS,
-  withoutBeginnings,
-  withoutSomeFiles,
-  withSkew,
-} from '../../testing/oracle/partial';
+import { partsOf, SKEW_MS } from '../../testing/oracle/partial';
+import { partitionContradictions } from '../../testing/oracle/partition-contradictions';
 import { filesIn, INCIDENTS, recordedIncident } from '../../testing/oracle/recorded';
 import { simulatedIncident } from '../../testing/oracle/simulated';
 import { CONDITIONS, longestPeriods, type Truth } from '../../testing/oracle/truth';
 import { SAMPLES } from '../../testing/sample-files';
 import { storyIn } from '../../testing/story-of';
+import type { Harms } from '../history/harms';
+import { chartOf } from './chart';
+import { textChart } from './text-chart';
 import { storyOf as wordedStory } from './story';
 
 /** Two clocks can be off in opposite directions, and a line comes a little after its event. */
@@ -23,40 +21,57 @@ const TOLERANCE_MS = 2 * SKEW_MS + 1000;
 /** A shorter period can leave no line. */
 const NOTICEABLE_MS = 5000;
 const HARMS = ['offline', 'belowMinIsr', 'underReplicated'] as const;
-/** One server.log and one output. */
-const PAIRS = [1, 2, 3, 4].flatMap((broker) =>
-  ['before', 'during', 'after'].map((when) => `broker-${broker}/server|describe-${when}`),
-);
 
 const storyOf = (files: readonly NamedText[]) => storyIn(readEvidence(files));
 const named = (files: readonly NamedText[], pattern: RegExp) =>
   files.filter(({ name }) => pattern.test(name));
 
-function partsOf(files: readonly NamedText[], seed: number): Record<string, readonly NamedText[]> {
-  const random = seededRandom(seed);
-  const some = () => withoutSomeFiles(files, random);
-  return {
-    'server.log alone': named(files, /server\.log/),
-    'skewed clocks': withSkew(files, random),
-    'some files': some(),
-    'some files, cut': withoutBeginnings(some(), random),
-    'some files, cut and skewed': withSkew(withoutBeginnings(some(), random), random),
-    ...Object.fromEntries(PAIRS.map((pair) => [pair, named(files, new RegExp(pair))])),
-  };
+/** The documented limits that a run meets with a part of its files. Each is matched against `title: contradiction`. */
+const LIMITS_MET: Partial<Record<number, RegExp>> = {
+  // A leader with ZooKeeper takes a broker that is shutting down back into the ISR.
+  19: /^(skewed|some files, cut|controller).*: underReplicated at/,
+  // A disconnected broker logs old states when it is back.
+  24: /^broker-3\/state-change.*: (offline at|orders-\d was not made belowMinIsr)/,
+};
+
+function checked(files: readonly NamedText[], truth: Truth) {
+  const evidence = readEvidence(files);
+  const story = storyIn(evidence);
+  const found = [
+    ...contradictions(story.history, truth, TOLERANCE_MS),
+    ...partitionContradictions(evidence, truth, TOLERANCE_MS),
+  ];
+  return { ...story, found };
+}
+
+/** Also finds the outputs that lower a count of the logs that they are added to. */
+function contradictionsInParts(parts: readonly [string, NamedText[]][], truth: Truth): string[] {
+  const known = new Map<string, Harms>();
+  return parts.flatMap(([title, files]) => {
+    const {
+      found,
+      history: { harms },
+    } = checked(files, truth);
+    const alone = known.get(title.replace(/\.log and .*/, '.log')) ?? harms;
+    known.set(title, harms);
+    const lowered = HARMS.filter((name) => harms[name].count < alone[name].count);
+    return [...found, ...lowered.map((name) => `fewer ${name}`)].map((text) => `${title}: ${text}`);
+  });
 }
 
 function expectTrueStories(files: readonly NamedText[], truth: Truth, seed: number): void {
-  const { history, episodes } = storyOf(files);
-  expect(contradictions(history, truth, TOLERANCE_MS)).toEqual([]);
+  const { history, episodes, found } = checked(files, truth);
+  expect(found).toEqual([]);
+  expect(history.series.filter(({ proven }) => proven)).toEqual([]);
   expect(faultsNamedIn(history, truth)).toEqual(truth.faults);
   for (const { details } of episodes) expect(details.length).toBeLessThanOrEqual(2);
   const noticeable = (name: (typeof HARMS)[number]) =>
     longestPeriods(truth, CONDITIONS[name]).filter((ms) => ms > NOTICEABLE_MS).length;
   for (const name of HARMS)
     expect(history.harms[name].count, name).toBeGreaterThanOrEqual(noticeable(name));
-  // The whole input gives every fault and count, so no part of it that is free of contradictions can be more right.
-  for (const [title, part] of Object.entries(partsOf(files, seed)))
-    expect(contradictions(storyOf(part).history, truth, TOLERANCE_MS), title).toEqual([]);
+  const inParts = contradictionsInParts(partsOf(files, truth, seed), truth);
+  expect(inParts.filter((text) => !LIMITS_MET[seed]?.test(text))).toEqual([]);
+  expect(inParts.length > 0).toBe(seed in LIMITS_MET);
 }
 
 const SEEDS = Array.from({ length: 80 }, (_, index) => index + 1);
@@ -97,22 +112,69 @@ describe('a recorded incident', () => {
       const { files, truth } = recordedIncident(name);
       const [harm, cause] = RIGHT[name];
       for (const given of [files, named(files, /server\.log/)]) {
-        const story = storyOf(given);
+        const story = checked(given, truth);
         expect(story.headline).toMatch(harm);
         expect(story.cause?.text).toMatch(cause);
         expect(story.cause?.line).not.toBeNull();
-        expect(contradictions(story.history, truth, TOLERANCE_MS)).toEqual([]);
+        expect(story.found).toEqual([]);
       }
       if (IS_FULL) expectTrueStories(files, truth, 1);
     },
   );
 
-  test.each(INCIDENTS)('%s is not misread from one server.log and an output', (name) => {
+  test.each(INCIDENTS)('%s is not misread from a part of its files', (name) => {
     const { files, truth } = recordedIncident(name);
-    for (const pair of sampled(PAIRS, 4, INCIDENTS.indexOf(name))) {
-      const { history } = storyOf(named(files, new RegExp(pair)));
-      expect(contradictions(history, truth, TOLERANCE_MS), pair).toEqual([]);
-    }
+    const parts = sampled(partsOf(files, truth, 2), 8, INCIDENTS.indexOf(name));
+    expect(contradictionsInParts(parts, truth)).toEqual([]);
+  });
+
+  test.each([
+    'server.log and describe-during.txt',
+    'server.log and no-elr/describe-during.txt',
+    'controller.log and describe-during.txt',
+  ])('keeps two crashes in order if the first broker is just back, from %s', (title) => {
+    const { files, truth } = recordedIncident('unclean-election');
+    const { episodes } = storyOf(new Map(partsOf(files, truth, 1)).get(title) ?? []).history;
+    expect(episodes.slice(0, 2)).toMatchObject([
+      { brokers: [3], counts: { belowMinIsr: 0, offline: 0 } },
+      { brokers: [2], counts: { belowMinIsr: 38, offline: 5 } },
+    ]);
+  });
+
+  test('charts an output’s counts as proven for its moment, and as unproven after it', () => {
+    const story = storyOf(named(recordedIncident('hasty-roll').files, /describe-/));
+    expect(textChart(story.series)).toEqual([
+      expect.stringMatching(/^_+#\?+_ +Under-replicated \(peak: at least 56\)$/),
+      expect.stringMatching(/^_+#\?+_ +Offline \(peak: at least 28\)$/),
+      expect.stringMatching(/\? +May have recovered$/),
+    ]);
+    const { offline, unproven } = chartOf(story, { width: 700, height: 100 });
+    expect(unproven?.offline).toMatch(/^M/);
+    expect(unproven?.offline).not.toBe(offline);
+  });
+
+  test('takes the last member of an ISR from the ELR, if no last known leader is printed', () => {
+    const given = named(
+      recordedIncident('hasty-roll').files,
+      /broker-1\/server|describe-during/,
+    ).map(({ name, text }) => ({
+      name,
+      text: text.replace(/LastKnownElr: .*/g, 'LastKnownElr: '),
+    }));
+    const blamed = storyOf(given).history.episodes.filter(
+      ({ counts }) => counts.offline + counts.mayBeOffline > 0,
+    );
+    expect(blamed.flatMap(({ brokers }) => brokers).sort()).toEqual([2, 3]);
+  });
+
+  test('does not rule out a crash if the controller is too old to log a new process', () => {
+    const logs = named(recordedIncident('long-pause').files, /controller\.log/);
+    const older = logs.map(({ name, text }) => ({
+      name,
+      text: text.replace(/ at epoch \d+/g, ''),
+    }));
+    expect(storyOf(logs).cause?.text).toMatch(/No line shows a new process/);
+    expect(storyOf(older).cause?.text).toMatch(/A crash, a long pause or a network fault/);
   });
 
   test('blames the last member of an ISR for going offline, and not the broker whose log was read', () => {
@@ -191,6 +253,9 @@ describe('a recorded incident', () => {
       /49, but really 10.*no such fault/,
     );
     expect(faultsNamedIn(history, truth)).toEqual([]);
+    expect(checked(recordedIncident('hasty-roll').files, truth).found.join()).toMatch(
+      /offline at.*was not blocked.*was not made offline.*was offline for 0 ms/,
+    );
   });
 });
 

@@ -170,6 +170,14 @@ function chartSvg(story: Story): string {
     `<rect y="${-legend}" width="100%" height="100%" fill="#fff"/>`,
     key(chart.left, t().underReplicated, '#fff4dc', '#8a5a00'),
     `<path d="${chart.underReplicated}" fill="#fff4dc" stroke="#8a5a00"/>`,
+    ...(chart.unproven === null
+      ? []
+      : [
+          '<g fill="none" stroke-dasharray="4 3">',
+          key(chart.left + 320, t().unproven, 'none', '#53616f'),
+          `<path d="${chart.unproven.underReplicated}" stroke="#8a5a00"/>`,
+          `<path d="${chart.unproven.offline}" stroke="#c4313b" stroke-width="3"/></g>`,
+        ]),
     ...(chart.offline === null
       ? []
       : [

@@ -10,11 +10,11 @@ import { kafkaCluster } from '../../../models/kafka/scenario-config';
 import type { KafkaState } from '../../../models/kafka/state';
 import { partitionOf, scopedTo } from '../../../models/kafka/topics/scope';
 import { GENERATIONS, type GenerationName } from '../../../models/kafka/versions';
-import { timeParts } from '../../explain/time';
 import { linesOfFrame } from '../../log-lines/frame-lines';
 import { wallClockMs } from '../../log-lines/line';
 import type { NamedText } from '../../read-evidence';
-import { seededRandom, topicText } from '../cluster-text';
+import { seededRandom } from '../cluster-text';
+import { outputAt } from './output';
 import type { TrueFault, TrueState, Truth } from './truth';
 
 const BROKERS = [1, 2, 3, 4];
@@ -188,17 +188,11 @@ class Recorder {
   }
 
   describe(file: string): void {
-    const { date, clock } = timeParts(this.timeOf(this.state.nowMs));
-    const topics = TOPICS.map(({ name, minInsyncReplicas }) => {
-      const rows = PARTITIONS.flatMap((partition, index) => {
-        const { leader, isr } = defined(this.states[index]?.at(-1));
-        return partition.name.startsWith(name)
-          ? { replicas: partition.replicas, isr, leader, elr: null }
-          : [];
-      });
-      return topicText(name, minInsyncReplicas, rows);
-    });
-    this.write(file, `${date} ${clock.slice(0, 8)}\n${topics.join('').trimEnd()}`);
+    this.write(file, outputAt(this.partitions, this.timeOf(this.state.nowMs)).trimEnd());
+  }
+
+  private get partitions(): Truth['partitions'] {
+    return PARTITIONS.map((each, index) => ({ ...each, states: defined(this.states[index]) }));
   }
 
   finish(plan: readonly TrueFault[]): Omit<Simulated, 'title'> {
@@ -226,10 +220,7 @@ class Recorder {
       })),
       truth: {
         faults,
-        partitions: PARTITIONS.map((partition, index) => ({
-          ...partition,
-          states: defined(this.states[index]),
-        })),
+        partitions: this.partitions,
         uncleanElections: this.uncleanElections,
         truncated: {
           count: truncated.length,

@@ -1,4 +1,5 @@
 /** What really happened in an incident, whether it was simulated or recorded. Times are those of the logs. */
+import type { Bounds } from '../../history/bounds';
 
 export interface TrueFault {
   readonly kind: 'crash' | 'pause' | 'shutdown' | 'isolation' | 'link' | 'disk';
@@ -37,13 +38,15 @@ export interface Truth {
 export const CONDITIONS = {
   offline: ({ leader }) => leader === null,
   belowMinIsr: ({ leader, isr }, { minIsr }) => leader !== null && isr.length < minIsr,
+  /** Writes stay blocked when a partition below its minimum goes offline. */
+  blocked: ({ leader, isr }, { minIsr }) => leader === null || isr.length < minIsr,
   underReplicated: ({ leader, isr }, { replicas }) =>
     leader === null || isr.length < replicas.length,
 } satisfies Record<string, (state: TrueState, partition: TruePartition) => boolean>;
 
 /** For each partition that was ever in the condition, its longest period. */
 export function longestPeriods(
-  { partitions }: Truth,
+  { partitions }: Pick<Truth, 'partitions'>,
   holds: (state: TrueState, partition: TruePartition) => boolean,
 ): number[] {
   return partitions.flatMap((partition) => {
@@ -72,25 +75,20 @@ export function removalsOf({ partitions }: Truth, brokers: readonly number[]): n
     .filter((times) => times.length > 0);
 }
 
-/** How many partitions had been in the condition by this time. */
-export function countBy(
-  { partitions }: Truth,
-  holds: (state: TrueState, partition: TruePartition) => boolean,
-  time: number,
-): number {
-  return partitions.filter((partition) =>
-    partition.states.some((state) => state.time <= time && holds(state, partition)),
-  ).length;
+/** The states that held at some moment of this time. */
+export function statesDuring({ states }: TruePartition, { earliest, latest }: Bounds): TrueState[] {
+  return states.filter(
+    ({ time }, at) => time <= latest && (states[at + 1]?.time ?? Infinity) >= earliest,
+  );
 }
 
-/** How many partitions went offline while one of these brokers was in their ISR. */
-export function takenOfflineBy({ partitions }: Truth, brokers: readonly number[]): number {
-  return partitions.filter(({ states }) =>
-    states.some(
-      ({ leader, isr }, at) =>
-        leader !== null &&
-        states[at + 1]?.leader === null &&
-        isr.some((id) => brokers.includes(id)),
-    ),
+/** How many partitions were in the condition at some moment of this time. */
+export function countDuring(
+  { partitions }: Truth,
+  holds: (state: TrueState, partition: TruePartition) => boolean,
+  time: Bounds,
+): number {
+  return partitions.filter((partition) =>
+    statesDuring(partition, time).some((state) => holds(state, partition)),
   ).length;
 }

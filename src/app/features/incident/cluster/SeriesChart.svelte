@@ -1,5 +1,10 @@
 <script lang="ts">
-  import { chartOf, MARK_RADIUS, peaksOf } from '../../../../evidence/cluster/story/chart';
+  import {
+    chartOf,
+    MARK_RADIUS,
+    peaksOf,
+    peakText,
+  } from '../../../../evidence/cluster/story/chart';
   import { clusterReport as t } from '../../../../evidence/cluster/story/messages/cluster-report';
   import type { Story } from '../../../../evidence/cluster/story/story';
   import { number } from '../../../../i18n/format';
@@ -18,8 +23,9 @@
   <figcaption>
     <span class="short">{clusterPage().underReplicatedLegend}</span>
     {#if chart.offline !== null}
-      <span class="offline">{t().peak(t().offline, number(peaks.offline))}</span>
+      <span class="offline">{peakText(story.series, 'offline')}</span>
     {/if}
+    {#if chart.unproven !== null}<span class="unproven">{t().unproven}</span>{/if}
   </figcaption>
   <div bind:clientWidth={measured}>
     <svg
@@ -30,6 +36,10 @@
     >
       <line x1={chart.left} x2={chart.right} y1={chart.bottom} y2={chart.bottom} />
       <path class="short" d={chart.underReplicated} />
+      {#if chart.unproven !== null}
+        <path class="short unproven" d={chart.unproven.underReplicated} />
+        <path class="offline unproven" d={chart.unproven.offline} />
+      {/if}
       {#if chart.offline !== null}<path class="offline" d={chart.offline} />{/if}
       {#each chart.counts as { y, label } (label)}
         <text x={chart.left - 14} y={y + 4} text-anchor="end">{label}</text>
@@ -71,6 +81,10 @@
     border-color: var(--bad);
     background: var(--bad);
   }
+  span.unproven::before {
+    border: 1px dashed var(--ink2);
+    background: none;
+  }
   div {
     overflow: hidden;
   }
@@ -89,6 +103,10 @@
     fill: var(--bad);
     stroke: var(--bad);
     stroke-width: 3;
+  }
+  path.unproven {
+    fill: none;
+    stroke-dasharray: 4 3;
   }
   text {
     fill: var(--ink2);

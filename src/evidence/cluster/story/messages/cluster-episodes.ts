@@ -73,7 +73,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   lostReplica: clause('loses a replica', 'lose a replica'),
   newLeader: clause('gets a new leader', 'get a new leader'),
   belowMinIsr: clause('rejects acks=all writes', 'reject acks=all writes'),
-  offline: clause('goes offline', 'go offline'),
+  offline: clause('is offline', 'are offline'),
   regainedLeader: clause('gets a leader again', 'get a leader again'),
   rejoined: clause('gets a replica back', 'get a replica back'),
   truncated: clause('is truncated', 'are truncated'),
@@ -95,7 +95,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
     'Requests waited far past their timeout, so the process that sent them was frozen, possibly by garbage collection.',
   provesNetwork:
     'The process keeps running, and its own fetches fail too, which points to its network.',
-  fitsPauseOrNetwork: 'No new process starts, which fits a long pause or a network fault.',
+  fitsPauseOrNetwork: 'No line shows a new process, which fits a long pause or a network fault.',
   fitsNoConnection: 'Connections fail, which fits a crash, a shutdown or a network fault.',
   fitsNoResponse: 'Fetches get no response, which fits a long pause or a network fault.',
   fitsRestart: 'A new process starts later, so this was a crash or a shutdown.',
@@ -117,7 +117,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   between: (shortest: string, longest: string) => `${shortest} to ${longest} each`,
   uncleanElection: (brokers: string, size: number) =>
     `${brokers} win${s(size)} an unclean election`,
-  mayBeOffline: clause('may go offline', 'may go offline'),
+  mayBeOffline: clause('may be offline', 'may be offline'),
   repeats: (times: number, mayBeMore: boolean) =>
     `That happens ${mayBeMore ? 'at least ' : ''}${times === 2 ? 'twice' : `${number(times)} times`}.`,
   otherCause: (partition: string) => `The blocked writes to ${partition} may have another cause.`,

@@ -21,6 +21,7 @@ export const clusterHeadline = messages('cluster-headline', {
   mayHaveHadUncleanElection: (count: number) =>
     `${counted(count, 'partition')} may have had an unclean election`,
   wasOffline: (count: number) => `${were(count)} offline`,
+  wasOfflineInAll: (count: number) => `a total of ${number(count)} went offline`,
   mayHaveBeenOffline: (count: number) => `${counted(count, 'partition')} may have been offline`,
   wasBelowMinIsr: (count: number) => `${counted(count, 'partition')} rejected acks=all writes`,
   wereBlocked: (partition: string, hasOthers: boolean) =>

@@ -13,6 +13,7 @@ export const clusterHeadline: Translation<typeof english> = {
   hadUncleanElection: (count) => `${number(count)} 个分区发生过 unclean 选举，已确认的记录可能丢失`,
   mayHaveHadUncleanElection: (count) => `${number(count)} 个分区可能发生过 unclean 选举`,
   wasOffline: (count) => `${number(count)} 个分区曾经离线`,
+  wasOfflineInAll: (count) => `共有 ${number(count)} 个分区曾离线`,
   mayHaveBeenOffline: (count) => `${number(count)} 个分区可能曾经离线`,
   wasBelowMinIsr: (count) => `${number(count)} 个分区曾拒绝 acks=all 写入`,
   wereBlocked: (partition, hasOthers) =>

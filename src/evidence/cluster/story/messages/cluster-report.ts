@@ -8,6 +8,8 @@ export const clusterReport = messages('cluster-report', {
   underReplicated: 'Under-replicated',
   offline: 'Offline',
   peak: (name: string, count: string) => `${name} (peak: ${count})`,
+  leastPeak: (name: string, count: string) => `${name} (peak: at least ${count})`,
+  unproven: 'May have recovered',
   episodesTitle: 'What happened',
   omittedEpisodes: (count: number) =>
     `${counted(count, 'smaller episode is', 'smaller episodes are')} not listed.`,

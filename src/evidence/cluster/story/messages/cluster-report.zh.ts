@@ -8,6 +8,8 @@ export const clusterReport: Translation<typeof english> = {
   underReplicated: '副本不足',
   offline: '离线',
   peak: (name, count) => `${name}（峰值：${count}）`,
+  leastPeak: (name, count) => `${name}（峰值：至少 ${count}）`,
+  unproven: '可能已恢复',
   episodesTitle: '事件经过',
   omittedEpisodes: (count) => `另有 ${number(count)} 个较小的事件未列出。`,
   findingsTitle: '最后看到的状态',
