@@ -111,7 +111,7 @@ export const FAMILY_OF_FORM = {
   /** `Replayed PartitionRecord` proves a first state. */
   replayedPartition: 'controllerLog',
   /**
-   * Fencing, unfencing, shutdown, registration and `Broker failure callback` prove what the controller decided, but
+   * Fencing, unfencing, shutdown, registration, an offline directory and `Broker failure callback` prove what the controller decided, but
    * not a crash.
    */
   controllerBroker: 'controllerLog',

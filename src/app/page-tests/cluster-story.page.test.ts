@@ -86,7 +86,7 @@ test('the chart counts the partitions that went offline', async () => {
   const text = new IncidentText({ brokers: 3, partitions: 6 }).begin(0);
   for (const broker of [1, 2, 3]) text.fence(60 * broker, broker);
   await upload('log-files', 'all.log', text.log + text.describe(300));
-  await expectText('series-chart', 'Offline (peak: 6)');
+  await expectText('series-chart', 'Offline (peak: at least 6)');
 });
 
 test('incomplete output makes no broker safe', async () => {

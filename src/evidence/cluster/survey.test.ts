@@ -412,7 +412,7 @@ describe('the story claims no more than the lines prove', () => {
       const other = topicText('u', 1, [{ replicas: [2], isr: [2], leader: null }]);
       const lines = [at(1, leads(1, 0, 0, '1')), fencing, unfencing, output + other];
       expect(storyIn(readEvidence(lines.join('\n'))).headline).toBe(
-        '1 partition is offline now, and a total of 2 went offline (some for at least 30 s)',
+        '1 partition is offline now, and a total of 2 went offline (some for about 30 s or more)',
       );
     });
 

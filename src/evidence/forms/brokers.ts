@@ -15,6 +15,7 @@ const KRAFT_CONTROLLER: readonly Message[] = [
     sticky`(?<=enced broker (\d+) )[a-z ]{30,50} shutdown`,
     'controlledShutdown',
   ],
+  ['marked offline, remaining', sticky`(?<=\] in broker (\d+) )`, 'logDirFailed'],
   ['No previous registration found', sticky`[A-Za-z ]{30} for broker (\d+)`, 'registered'],
   ['Registering a new incarnation', sticky`[A-Za-z ]{29} of broker (\d+)`, 'restarted'],
 ];

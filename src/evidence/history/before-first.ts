@@ -86,10 +86,11 @@ function lastToLeave(
   { time, isr }: PartitionState,
   outages: Outages,
 ): number | null {
-  const isCandidate = ({ broker, removal }: Outage): boolean =>
-    removal !== null &&
-    overlaps(removal.time, exactly(time ?? NaN)) &&
-    isr?.includes(broker) === false &&
-    listed?.includes(broker) !== false;
+  const isCandidate = (outage: Outage): boolean =>
+    outage.removal !== null &&
+    outage.leaving.length > 0 &&
+    overlaps(outage.removal.time, exactly(time ?? NaN)) &&
+    isr?.includes(outage.broker) === false &&
+    listed?.includes(outage.broker) !== false;
   return outages.all.findLast(isCandidate)?.broker ?? null;
 }

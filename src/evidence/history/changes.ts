@@ -176,6 +176,7 @@ export class PartitionHistory {
               ? since
               : -Infinity,
       since,
+      restoredAt: previous?.lines.findLast(({ form }) => form === 'isrUpdated')?.time ?? -Infinity,
       isBeforeFirst: previous === undefined,
       next,
       until,

@@ -36,13 +36,18 @@ function isRelayedLate(states: readonly PartitionState[], index: number): boolea
   return at < index - 2 && states[at]?.partitionEpoch === state.partitionEpoch;
 }
 
-/** A leader rejects writes until it hears of the larger ISR, which a follower can log first. */
+/** A leader rejects writes until it hears of the larger ISR, which a follower or an output can show first. */
 function isLateRejection(states: readonly PartitionState[], index: number): boolean {
   const state = states[index];
-  if (index === 0 || state?.believed !== true) return false;
-  const until = (states[index - 1]?.time ?? NaN) + CLOCK_SKEW_MS;
+  if (index < 2 || state?.believed !== true) return false;
+  const grown = states[index - 1];
+  const until = (grown?.time ?? NaN) + CLOCK_SKEW_MS;
   return (
-    (states[index - 1]?.isr?.length ?? 0) > (state.isr?.length ?? 0) &&
+    grown !== undefined &&
+    (grown.lines[0]?.form === 'skippedBecomeFollower' || isFromOutput(grown)) &&
+    [states[index - 2], state].every(
+      (each) => (each?.isr?.length ?? 0) < (grown.isr?.length ?? 0),
+    ) &&
     state.lines.every(({ form, time }) => form === 'notEnoughReplicas' && (time ?? NaN) <= until)
   );
 }

@@ -26,6 +26,8 @@ export interface Gap {
   readonly showsRejoinsUntil: number;
   /** When that was logged. Before the first state, an outage must have lasted until `since` instead. */
   readonly since: number;
+  /** When the leader last logged an update to that same ISR, so that its members were back. */
+  readonly restoredAt: number;
   readonly isBeforeFirst: boolean;
   /** The state after it, and its time or that of the topic's deletion. */
   readonly next: PartitionState | undefined;
@@ -85,15 +87,15 @@ export function inferredIn(gap: Gap, outages: Outages, used: ReadonlySet<Outage>
     const { broker, removal } = outage;
     const time = removal.time.latest;
     noteBack(
-      away.filter(({ ended }) => ended.earliest <= time),
+      away.filter((each) => backBy(each, gap) <= time),
       until,
     );
     away = [...away, outage];
     const isr = members.filter((id) => away.every((each) => each.broker !== id));
-    const atMost = gap.replicas?.filter(
-      (id) => id !== broker && !outages.absenceAt(id, time),
-    ).length;
-    const isOffline = atMost === 0 || (isr.length === 0 && isConfirmed(gap, broker, time, outages));
+    const present = gap.replicas?.filter((id) => id !== broker && !outages.absenceAt(id, time));
+    // The list can be from after a reassignment, and an ISR can show a return that no other line does.
+    const atMost = present && new Set([...present, ...isr]).size;
+    const isOffline = isr.length === 0 && (atMost === 0 || isConfirmed(gap, broker, time, outages));
     const isRuledOut = next?.leader === NO_LEADER && mayBeLast(next)?.includes(broker) === false;
     const minimum = Math.min(gap.minIsr ?? 0, gap.replicas?.length ?? 0);
     if (leader === broker) leader = null;
@@ -101,9 +103,9 @@ export function inferredIn(gap: Gap, outages: Outages, used: ReadonlySet<Outage>
       time: removal.time,
       after: {
         leader: isOffline ? NO_LEADER : leader,
-        isr: isOffline ? [] : known.isr === null && isr.length > 0 ? null : isr,
+        isr: known.isr === null && isr.length > 0 ? null : isr,
         isIsrShown: false,
-        isBelowMinIsr: !isOffline && isr.length > 0 && (atMost ?? Infinity) < minimum,
+        isBelowMinIsr: isr.length > 0 && (atMost ?? Infinity) < minimum,
         isUnderReplicated: true,
         mayBeOffline:
           isr.length === 0 && !isOffline && !isRuledOut && (known.isr ?? gap.replicas) !== null,
@@ -123,6 +125,13 @@ export function inferredIn(gap: Gap, outages: Outages, used: ReadonlySet<Outage>
     Infinity,
   );
   return changes;
+}
+
+function backBy({ broker, removal, ended }: Outage, { known, restoredAt }: Gap): number {
+  const isRestored =
+    known.isr?.includes(broker) === true &&
+    (removal?.time.latest ?? NaN) + CLOCK_SKEW_MS < restoredAt;
+  return Math.min(ended.earliest, isRestored ? restoredAt : Infinity);
 }
 
 /** In order. A removal brings in those of the members that were away then, since what it does depends on them. */

@@ -27,7 +27,9 @@ export function decisiveDepartures(change: Change): readonly Movement[] {
   // During a gap in the lines, the brokers may have left in any order, and another one may have led.
   const hasGap = !isDirect && time !== null && (source === 'output' || time.earliest < time.latest);
   if (isOffline(after)) return hasGap ? NONE : left.slice(-1);
-  if (before.isIsrShown && (!hasGap || left.length === 1)) return left;
+  const isOneStep =
+    isDirect || time === null || left.every(({ reason }) => reason === 'lag' || reason === 'link');
+  if (before.isIsrShown && ((isOneStep && !hasGap) || left.length === 1)) return left;
   return left.filter(
     ({ broker, outage }) =>
       (broker === before.leader && !hasGap) ||

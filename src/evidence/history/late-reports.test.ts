@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 import { defined } from '../../core/testing/defined';
 import { readEvidence } from '../read-evidence';
+import { provenAt } from '../cluster/history/series';
+import { topicText } from '../testing/cluster-text';
+import { storyIn } from '../testing/story-of';
 import { at, leads, updated } from '../testing/short-states';
 import { explainPartition } from '../explain/explain';
 
@@ -47,4 +50,29 @@ test('the timeline shows the loss of the leader at the fencing that causes it, a
     ['unfenced', -1, []],
   ]);
   expect(events[2]?.details.join()).toContain('This is inferred');
+});
+
+test('a broker that a later ISR has is not away, although no line shows its return', () => {
+  const lines = [
+    at(1, leads(1, 0, 0, '1,2')),
+    fences(10, 2),
+    at(30, updated(1, '1,2', 2)),
+    fences(50, 1),
+  ];
+  const output = topicText('t', 1, [{ replicas: [1, 2], isr: [1, 2], leader: 1, elr: null }]);
+  const { harms } = storyIn(readEvidence(`${output}${lines.join('\n')}\n`)).history;
+  expect(harms).toMatchObject({
+    offline: { count: 0 },
+    belowMinIsr: { count: 0 },
+    underReplicated: { count: 1 },
+  });
+});
+
+test('two equal outputs prove their own moments, and not the day between them', () => {
+  const outputs = [[1, 2], [1], [1]].map((isr, day) => ({
+    name: `${day}.txt`,
+    text: `2025-03-1${day} 10:00:00\n${topicText('t', 1, [{ replicas: [1, 2], isr, leader: 1, elr: null }])}`,
+  }));
+  const { series } = storyIn(readEvidence(outputs));
+  expect(series.map((point) => provenAt(point).underReplicated)).toEqual([0, 1, 0, 1]);
 });

@@ -9,7 +9,7 @@ import {
   type PartitionEvidence,
   type PartitionState,
 } from '../evidence';
-import { isNextState } from '../explain/partition';
+import { isBelowMinIsr, isNextState } from '../explain/partition';
 
 /** How long before and after a broker's line about an election the controller can have logged its cause. */
 const CAUSE_MS = { before: 120_000, after: 5_000 };
@@ -46,7 +46,11 @@ export function isElectedOutsideIsr(
   const hasOwnStart = after.lines.some(({ form }) => form === 'leaderStarts');
   const logsElr = ({ elr, lines }: PartitionState): boolean =>
     elr !== null && lines.some(({ form }) => form.startsWith('skippedBecome'));
-  if (hasOwnStart && last.elr === null && states.some(logsElr)) return false;
+  // Below the minimum, the members that left last are eligible, although a leader's start does not list them (ELR-1).
+  // If the minimum is unknown, that is likely only with three or more replicas.
+  const mayBeClean =
+    hasOwnStart || (isBelowMinIsr(last, partition) ?? (partition.replicas?.length ?? 0) > 2);
+  if (mayBeClean && last.elr === null && states.some(logsElr)) return false;
   // Losing the leader takes a version that no broker logs, and no replica can rejoin without a leader.
   if (wasIsrDown) return true;
   // If a state may be missing in between, a rejoin is the likelier reason, unless the topic allows unclean elections.

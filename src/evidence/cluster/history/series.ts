@@ -1,3 +1,5 @@
+import type { SourceLine } from '../../evidence';
+import { isSnapshotLine } from '../../explain/partition';
 import { CLOCK_SKEW_MS } from '../../history/bounds';
 import { isOffline, type Change } from '../../history/change';
 import type { PartitionHistory } from '../../history/changes';
@@ -41,7 +43,7 @@ export class SeriesBuilder {
   /** `until` is when the partition was deleted. */
   add(history: PartitionHistory, until: number | null): void {
     [this.level, this.time] = [0, -Infinity];
-    let seenAt = -Infinity;
+    let lines: readonly SourceLine[] = [];
     for (const change of history.changes) {
       const { time, heldUntil, source, joined, state } = change;
       if (time === null) continue;
@@ -51,14 +53,14 @@ export class SeriesBuilder {
       const at = isBack || time.latest === Infinity ? time.earliest : time.latest;
       if (heldUntil > this.time && heldUntil >= time.earliest && heldUntil < at)
         this.move(heldUntil, this.level & level);
-      this.doubt(history, Math.max(heldUntil, seenAt), at);
+      this.hold(history, lines, heldUntil, at);
       this.move(at, level);
       this.cover(this.time);
       if (time.latest < Infinity) this.cover(time.latest);
-      seenAt = source === 'inferred' ? at : (state.lines.at(-1)?.time ?? at);
+      lines = source === 'inferred' ? [] : state.lines;
     }
     if (this.level === 0) return;
-    this.doubt(history, Math.max(history.heldUntil, seenAt), until ?? Infinity);
+    this.hold(history, lines, history.heldUntil, until ?? Infinity);
     if (until === null) this.endsInTrouble = true;
     else {
       this.move(until, 0);
@@ -66,10 +68,33 @@ export class SeriesBuilder {
     }
   }
 
+  /** Keeps the level until `next`. After `heldUntil`, only the outputs among the state's `lines` prove it, each for a moment. */
+  private hold(
+    history: PartitionHistory,
+    lines: readonly SourceLine[],
+    heldUntil: number,
+    next: number,
+  ): void {
+    const { level } = this;
+    if (level === 0 || heldUntil >= next) return;
+    // The lines of a state without a leader share its leader epoch, so no election came between them.
+    if (level & OFFLINE)
+      heldUntil = Math.max(
+        heldUntil,
+        lines.findLast((line) => !isSnapshotLine(line))?.time ?? heldUntil,
+      );
+    for (const { time } of lines.filter(isSnapshotLine)) {
+      if (time === null || time >= next) continue;
+      this.doubt(history, heldUntil, time);
+      this.move(time, level);
+    }
+    this.doubt(history, heldUntil, next);
+  }
+
   /** Takes the partition out of the proven counts, if nothing shows its state between the two times. */
   private doubt(history: PartitionHistory, heldUntil: number, next: number): void {
     const offlineUntil = Math.max(heldUntil, this.time + MOMENT_MS);
-    if (this.level === 0 || offlineUntil + CLOCK_SKEW_MS >= next) return;
+    if (offlineUntil + CLOCK_SKEW_MS >= next) return;
     const shortUntil = Math.max(offlineUntil, history.shortUntil(this.time));
     this.move(offlineUntil, this.level & ~PROVEN_OFFLINE);
     if (shortUntil + CLOCK_SKEW_MS < next) this.move(shortUntil, this.level & ~PROVEN_SHORT);

@@ -65,6 +65,17 @@ export function blockedByOtherThan(
   return other?.partition ?? later?.partition ?? null;
 }
 
+/** Whether some partition lacked a replica, for no known reason, before this outage began. */
+export function followsOtherHarm(episode: Episode, { unexplained }: ClusterHistory): boolean {
+  return (
+    episode.outage !== null &&
+    unexplained.some(
+      ({ isr, began }) =>
+        isr !== null && began !== null && !coincides(episode, { ...began, earliest: -Infinity }),
+    )
+  );
+}
+
 /** Adds the first write error that no partition's history accounts for. */
 function unexplainedIn(
   cluster: Cluster,

@@ -29,7 +29,7 @@ export interface Chart {
   readonly marks: readonly { readonly x: number; readonly y: number; readonly label: number }[];
 }
 
-export function peaksOf(series: readonly Counts[]): Counts {
+function peaksOf(series: readonly Counts[]): Counts {
   return {
     underReplicated: max(series, (point) => point.underReplicated) ?? 0,
     offline: max(series, (point) => point.offline) ?? 0,
@@ -38,11 +38,7 @@ export function peaksOf(series: readonly Counts[]): Counts {
 
 /** Names a count with its proven peak. */
 export function peakText(series: readonly Point[], name: keyof Counts): string {
-  const proven = peaksOf(series.map(provenAt))[name];
-  return (series.some((point) => point.proven) ? t().leastPeak : t().peak)(
-    t()[name],
-    number(proven),
-  );
+  return t().peak(t()[name], number(peaksOf(series.map(provenAt))[name]));
 }
 
 export function chartOf(

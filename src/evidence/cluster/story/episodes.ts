@@ -57,7 +57,8 @@ export function describeEpisode(
       kind === 'departure' ||
       kind === 'rejoin' ||
       episode.isFromOutputs ||
-      episode.outage?.isUndated === true,
+      episode.outage?.isUndated === true ||
+      isDatedBySymptom(episode),
     title: withLength(titleOf(episode), episode),
     why,
     checks: BROKER_OUTAGES.includes(kind) ? diagnoseOutage(episode).steps : [],
@@ -80,6 +81,11 @@ export function describeEpisode(
     lines,
     ...advice,
   };
+}
+
+/** A log can begin in the middle of an outage, so its first failed fetch need not be the first. */
+function isDatedBySymptom({ kind, outage }: Episode): boolean {
+  return kind !== 'return' && outage?.hasExactBeginning === false && outage.symptoms.length > 0;
 }
 
 function toneOf({ kind, counts }: Episode): Tone {
@@ -120,7 +126,8 @@ function titleOf({
       const { cause, observers = [], symptoms = [], hasRestarted } = outage ?? {};
       if (cause === 'crash' || cause === 'pause' || cause === 'network')
         return t()[cause](...subject);
-      if (kind === 'fenced') return t().fenced(named);
+      // The episode begins with the first failed fetch, which comes before the fencing.
+      if (kind === 'fenced' && symptoms.length === 0) return t().fenced(named);
       if (outage?.isOnlyAbsent === true) return t().absent(...subject);
       if (kind === 'sessionLost') return t().sessionLost(...subject);
       if (symptoms.includes('noZooKeeper')) return t().noZooKeeper(...subject);
@@ -173,6 +180,8 @@ function isHasty(outage: Episode['outage']): boolean {
 function withLength(title: string, { kind, outage, brokers }: Episode): string {
   if (outage === null || kind === 'return' || kind === 'logDirFailed') return title;
   const { earliest, latest } = outage.length;
+  // An upper bound alone assumes that the logs cover the beginning.
+  if (earliest === 0 && !outage.hasExactBeginning) return title;
   const isRange =
     brokers.length > 1 &&
     latest < Infinity &&
@@ -185,7 +194,8 @@ function withLength(title: string, { kind, outage, brokers }: Episode): string {
     outage.cause === 'pause' ||
     outage.cause === 'network' ||
     kind === 'brokenLink' ||
-    (kind === 'outage' && !outage.hasRestarted);
+    (!outage.hasRestarted &&
+      (kind === 'outage' || (kind === 'fenced' && outage.symptoms.length > 0)));
   return length === null ? title : (isState ? t().lasting : t().downFor)(title, length);
 }
 
@@ -340,7 +350,12 @@ function diagnoseOutage(episode: Episode): { why: string; steps: Diagnosis['step
   const { cause = 'unknown', symptoms = [], hasRestarted = false } = outage ?? {};
   if (cause === 'crash' || cause === 'likelyCrash')
     return {
-      why: cause === 'crash' ? t().provesCrash : t().fitsCrash,
+      why:
+        cause === 'likelyCrash'
+          ? t().fitsCrash
+          : symptoms.length > 1
+            ? t().provesCrash
+            : t().fitsCrashOrDisk,
       steps: [STEPS.outOfMemory(brokers)],
     };
   if (cause === 'pause' || cause === 'pauseOrNetwork')

@@ -1,6 +1,7 @@
 /** Checks the story against what really happened, in simulated runs and in recorded incidents. */
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { groupBy } from '../../../core/group-by';
 import { IS_FULL, sampled } from '../../../testing/sweep';
 import { readEvidence, type NamedText } from '../../read-evidence';
 import { contradictions, faultsNamedIn } from '../../testing/oracle/contradictions';
@@ -29,9 +30,11 @@ const named = (files: readonly NamedText[], pattern: RegExp) =>
 /** The documented limits that a run meets with a part of its files. Each is matched against `title: contradiction`. */
 const LIMITS_MET: Partial<Record<number, RegExp>> = {
   // A leader with ZooKeeper takes a broker that is shutting down back into the ISR.
-  19: /^(skewed|some files, cut|controller).*: underReplicated at/,
+  19: /^(skewed|some files, cut|controller|rotated).*: underReplicated at/,
   // A disconnected broker logs old states when it is back.
-  24: /^broker-3\/state-change.*: (offline at|orders-\d was not made belowMinIsr)/,
+  24: /^(broker-3\/state-change|rotated).*: (offline at|orders-\d was not made belowMinIsr)/,
+  // A start after a failed directory finds no clean shutdown file either.
+  32: /^rotated: outage crash/,
 };
 
 function checked(files: readonly NamedText[], truth: Truth) {
@@ -124,7 +127,8 @@ describe('a recorded incident', () => {
 
   test.each(INCIDENTS)('%s is not misread from a part of its files', (name) => {
     const { files, truth } = recordedIncident(name);
-    const parts = sampled(partsOf(files, truth, 2), 8, INCIDENTS.indexOf(name));
+    const byLogs = groupBy(partsOf(files, truth, 2), ([title]) => title.split(' and ')[0]);
+    const parts = sampled([...byLogs.values()], 8, INCIDENTS.indexOf(name)).flat();
     expect(contradictionsInParts(parts, truth)).toEqual([]);
   });
 
@@ -192,6 +196,24 @@ describe('a recorded incident', () => {
     expect(cause?.text).toMatch(/^Broker 4 shuts down.* may have another cause/);
   });
 
+  test('finds a failed directory in the controller’s log, and never blames its harm on the repair', () => {
+    const given = named(recordedIncident('failed-disk').files, /controller\.log|describe-during/);
+    const filtered = given.map(({ name, text }) => ({
+      name,
+      text: text.replace(/.*marked offline.*/, ''),
+    }));
+    expect(storyOf(given).cause?.text).toMatch(/^A log directory fails on broker 3/);
+    expect(storyOf(filtered).cause?.text).toMatch(
+      /^Broker 3 shuts down.* before that, for another/,
+    );
+  });
+
+  test('does not suspect an election from the ELR that only a follower logs', () => {
+    const { headline, cause } = storyOf(named(recordedIncident('hasty-roll').files, /broker-3/));
+    expect(headline).not.toMatch(/unclean/);
+    expect(cause?.text).toMatch(/^Broker 3 shuts down/);
+  });
+
   test('ends well once a restart has repaired the failed directory', () => {
     const logs = named(
       recordedIncident('failed-disk').files,
@@ -226,7 +248,8 @@ describe('a recorded incident', () => {
     const { files } = recordedIncident('unclean-election');
     const { episodes } = storyOf(named(files, /broker-1\/server|describe-after/));
     expect(episodes.find(({ kind }) => kind === 'departure')?.isLatest).toBe(true);
-    expect(episodes.find(({ kind }) => kind === 'outage')?.isLatest).toBe(false);
+    expect(episodes.find(({ kind }) => kind === 'outage')?.isLatest).toBe(true);
+    expect(storyOf(recordedIncident('hasty-roll').files).episodes[0]?.isLatest).toBe(false);
   });
 
   test('takes an election from the ELR for no unclean one, but still sees a marked one', () => {

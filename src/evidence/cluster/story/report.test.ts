@@ -81,6 +81,6 @@ test('the chart as text keeps a short peak', () => {
     offline: 0,
   }));
   expect(textChart(series)).toEqual([
-    expect.stringMatching(/^_+#_+ {2}Under-replicated \(peak: 9\)$/),
+    expect.stringMatching(/^_+#_+ {2}Under-replicated \(peak: at least 9\)$/),
   ]);
 });

@@ -18,7 +18,7 @@ import { brokersByZone, type Cluster, type Zones } from '../cluster';
 import { mostImportant, returnedIn, type ClusterHistory, type Episode } from '../history/episode';
 import { deletedButDescribed, troubledOnlyInLogs } from '../layout';
 import type { Point } from '../history/series';
-import { blockedByOtherThan, mainEpisode } from './cause';
+import { blockedByOtherThan, followsOtherHarm, mainEpisode } from './cause';
 import { describeEpisode } from './episodes';
 import { someBrokers } from './factors';
 import {
@@ -113,6 +113,9 @@ export function storyOf(
               ...(draft.why === null ? [] : [draft.why]),
               ...(times > 1 ? [clusterEpisodes().repeats(times, omittedEpisodes > 0)] : []),
               ...(blocked ? [otherCauseText(cluster, blocked)] : []),
+              ...(!blocked && main && followsOtherHarm(main, history)
+                ? [clusterEpisodes().earlierHarm]
+                : []),
             ]),
             line: draft.lines.find(({ file }) => file !== '') ?? null,
             // What still blocks writes comes before the cause.

@@ -48,19 +48,27 @@ function falseConditions({ after }: Change, real: TruePartition, time: Bounds): 
     .map((name) => `was not ${name}`);
 }
 
-/** A broker is to blame if the condition began with its removal from the ISR. An inference claims only the condition. */
+/**
+ * A broker is to blame if the condition began with its removal from the ISR. An inference cannot know that a partition was
+ * blocked already, so the story says "is offline", and that is enough if the broker was out of the ISR by then.
+ */
 function falseBlame(
   { effects, broker, change }: Impact,
   real: TruePartition,
   { latest }: Bounds,
 ): string[] {
-  if (change?.source === 'inferred') return [];
   const states = statesDuring(real, { earliest: -Infinity, latest });
   const began = (holds: typeof CONDITIONS.blocked): boolean =>
     states.slice(1).some((after, at) => {
       const before = defined(states[at]);
       const hasLeft =
         before.isr.includes(broker) && (after.leader === null || !after.isr.includes(broker));
+      if (
+        change?.source === 'inferred' &&
+        CONDITIONS.blocked(after, real) &&
+        !after.isr.includes(broker)
+      )
+        return true;
       return hasLeft && holds(after, real) && !holds(before, real);
     });
   return (['offline', 'belowMinIsr'] as const)

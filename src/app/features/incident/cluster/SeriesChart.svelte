@@ -1,13 +1,7 @@
 <script lang="ts">
-  import {
-    chartOf,
-    MARK_RADIUS,
-    peaksOf,
-    peakText,
-  } from '../../../../evidence/cluster/story/chart';
+  import { chartOf, MARK_RADIUS, peakText } from '../../../../evidence/cluster/story/chart';
   import { clusterReport as t } from '../../../../evidence/cluster/story/messages/cluster-report';
   import type { Story } from '../../../../evidence/cluster/story/story';
-  import { number } from '../../../../i18n/format';
   import { clusterPage } from './messages/cluster-page';
 
   const { story }: { story: Story } = $props();
@@ -16,7 +10,6 @@
   let measured = $state(0);
   const width = $derived(measured || 760);
   const chart = $derived(chartOf(story, { width, height: HEIGHT }));
-  const peaks = $derived(peaksOf(story.series));
 </script>
 
 <figure class="card" data-testid="series-chart">
@@ -32,7 +25,10 @@
       {width}
       height={HEIGHT}
       role="img"
-      aria-label={clusterPage().chartName(number(peaks.underReplicated), number(peaks.offline))}
+      aria-label={clusterPage().chartName(
+        peakText(story.series, 'underReplicated'),
+        peakText(story.series, 'offline'),
+      )}
     >
       <line x1={chart.left} x2={chart.right} y1={chart.bottom} y2={chart.bottom} />
       <path class="short" d={chart.underReplicated} />

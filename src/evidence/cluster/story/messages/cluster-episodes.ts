@@ -89,7 +89,9 @@ export const clusterEpisodes = messages('cluster-episodes', {
   mayHang: 'Writes with acks=all wait for a follower until it has left the ISR.',
 
   fitsCrash:
-    'That looks like a crash: a new process starts later, and no controlled shutdown is logged.',
+    'A new process starts later, which looks like a crash, unless a controlled shutdown came before these logs.',
+  fitsCrashOrDisk:
+    'The next start finds no clean shutdown file, although a log directory that failed before these logs would fit too.',
   provesCrash: 'The next start finds no clean shutdown file.',
   provesPause:
     'Requests waited far past their timeout, so the process that sent them was frozen, possibly by garbage collection.',
@@ -122,6 +124,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
     `That happens ${mayBeMore ? 'at least ' : ''}${times === 2 ? 'twice' : `${number(times)} times`}.`,
   otherCause: (partition: string) => `The blocked writes to ${partition} may have another cause.`,
   otherCauseOfSome: 'Some blocked writes may have another cause.',
+  earlierHarm: 'Some partitions were under-replicated before that, for another reason.',
   halts: (brokers: string, size: number) => `${brokers} then shut${s(size)} down.`,
   withDirectory: (effects: string) => `Because of this outage or the failed directory, ${effects}`,
   absent: (brokers: string, size: number) =>

@@ -69,7 +69,9 @@ export const clusterEpisodes: Translation<typeof english> = {
   hung: (length) => `acks=all 写入被挂起至少 ${length}，直到 ISR 发生变化。`,
   mayHang: 'acks=all 写入会一直等待 follower，直到它离开 ISR。',
 
-  fitsCrash: '这符合崩溃的特征：之后有新进程启动，且日志中没有受控关闭。',
+  fitsCrash: '之后有新进程启动，看起来是崩溃，除非在这些日志之前有过受控关闭。',
+  fitsCrashOrDisk:
+    '下次启动时没有找到正常关闭标记文件，不过在这些日志之前发生的日志目录故障也会如此。',
   provesCrash: '下一次启动时没有找到正常关闭的标记文件。',
   provesPause: '它自己的请求远远超过了超时时间，说明进程被冻结过，例如因为垃圾回收。',
   provesNetwork: '它一直在运行，而且自己的拉取也失败了，这指向它的网络。',
@@ -92,6 +94,7 @@ export const clusterEpisodes: Translation<typeof english> = {
   repeats: (times, mayBeMore) => `这种情况${mayBeMore ? '至少' : ''}发生了 ${number(times)} 次。`,
   otherCause: (partition) => `${partition} 的写入受阻可能另有原因。`,
   otherCauseOfSome: '部分写入受阻可能另有原因。',
+  earlierHarm: '部分分区在此之前已因其他原因副本不足。',
   halts: (brokers) => `随后 ${brokers} 关闭。`,
   withDirectory: (effects) => `由于此事或之前的目录故障，${effects}`,
   absent: (brokers) => `新控制器接管时缺少 ${brokers}`,

@@ -33,7 +33,7 @@ export const clusterHeadline = messages('cluster-headline', {
   forLength: (harm: string, length: string) => `${harm} for ${length}`,
   forUpTo: (harm: string, length: string) => `${harm} for up to ${length}`,
   forAtLeast: (harm: string, length: string) => `${harm} for at least ${length}`,
-  longestAtLeast: (harm: string, length: string) => `${harm} (some for at least ${length})`,
+  longestAtLeast: (harm: string, length: string) => `${harm} (some for about ${length} or more)`,
   deletedOffline: (count: number) => `${were(count)} deleted before any sign of recovery`,
 
   offline: (count: number) => `${counted(count, 'partition is', 'partitions are')} offline now`,
@@ -64,7 +64,7 @@ export const clusterHeadline = messages('cluster-headline', {
   partitionsAndDeleted: (count: number, deleted: number) =>
     `${counted(count, 'partition')}, plus ${number(deleted)} deleted`,
   noStateChangeLog:
-    'Without the brokers’ state-change.log, most elections and removals by the controller are missing, so the counts are too low. Add that log.',
+    'Without the brokers’ state-change.log, most elections and removals by the controller are missing, so the counts may be too low. Add that log.',
   noLogOf: (brokers: string) =>
     `The input has no state-change.log line from ${brokers}. If that log was left out, the counts may be too low.`,
   gapToOutput:

@@ -25,7 +25,7 @@ export const clusterHeadline: Translation<typeof english> = {
   forLength: (harm, length) => `${harm}（${length}）`,
   forUpTo: (harm, length) => `${harm}（最长 ${length}）`,
   forAtLeast: (harm, length) => `${harm}（至少 ${length}）`,
-  longestAtLeast: (harm, length) => `${harm}（最久的至少 ${length}）`,
+  longestAtLeast: (harm, length) => `${harm}（最久的至少约 ${length}）`,
   deletedOffline: (count) => `${number(count)} 个分区未见恢复就被删除`,
 
   offline: (count) => `目前 ${number(count)} 个分区离线`,
@@ -48,7 +48,7 @@ export const clusterHeadline: Translation<typeof english> = {
   partitionsAndDeleted: (count, deleted) =>
     `${number(count)} 个分区，另有 ${number(deleted)} 个已删除`,
   noStateChangeLog:
-    '缺少各 broker 的 state-change.log，controller 执行的选举和移除大多看不到，因此数量偏少。请添加该日志。',
+    '缺少各 broker 的 state-change.log，controller 执行的选举和移除大多看不到，因此数量可能偏少。请添加该日志。',
   noLogOf: (brokers) =>
     `输入中没有来自 ${brokers} 的 state-change.log 日志行。如果漏掉了该日志，数量可能偏少。`,
   gapToOutput: '有些变化只出现在输出中，因此图表显示的时间可能晚于实际发生的时间。',

@@ -7,8 +7,7 @@ export const clusterReport = messages('cluster-report', {
   chartTitle: 'Under-replicated and offline partitions over time',
   underReplicated: 'Under-replicated',
   offline: 'Offline',
-  peak: (name: string, count: string) => `${name} (peak: ${count})`,
-  leastPeak: (name: string, count: string) => `${name} (peak: at least ${count})`,
+  peak: (name: string, count: string) => `${name} (peak: at least ${count})`,
   unproven: 'May have recovered',
   episodesTitle: 'What happened',
   omittedEpisodes: (count: number) =>

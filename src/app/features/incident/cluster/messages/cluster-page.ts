@@ -12,7 +12,7 @@ export const clusterPage = messages('cluster-page', {
 
   underReplicatedLegend: 'Under-replicated partitions',
   chartName: (underReplicated: string, offline: string) =>
-    `A chart of partitions over time. The input shows up to ${underReplicated} under-replicated, and up to ${offline} offline.`,
+    `A chart of partitions over time. ${underReplicated}. ${offline}.`,
   showOneLink: 'Show one',
   nextStep: 'Next step',
   linesAndNextStep: 'Log lines and next step',

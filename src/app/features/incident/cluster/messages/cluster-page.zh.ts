@@ -12,7 +12,7 @@ export const clusterPage: Translation<typeof english> = {
 
   underReplicatedLegend: '副本不足的分区',
   chartName: (underReplicated, offline) =>
-    `分区数随时间变化的图表。输入显示最多 ${underReplicated} 个分区副本不足，最多 ${offline} 个分区离线。`,
+    `分区数随时间变化的图表。${underReplicated}。${offline}。`,
   showOneLink: '查看一例',
   nextStep: '下一步',
   linesAndNextStep: '日志行和下一步',
