@@ -13,7 +13,7 @@ export interface Episode {
   readonly kind: FaultKind | OwnCause;
   /** Those that left, came back or took over, ascending. */
   readonly brokers: Brokers;
-  /** Of its first line. */
+  /** Of the first line about its brokers, or else of its first change. */
   readonly time: number | null;
   /** Of its last line, or Infinity if a broker stays down. */
   readonly until: number | null;

@@ -37,14 +37,10 @@ export function withFault(
     return showsDeparture(outage) ? (outage.began?.latest ?? []) : [];
   });
   const isEnd = kind === 'return';
-  const time = Math.min(
-    ...times,
-    isEnd && times.length > 0 ? Infinity : (episode.time ?? Infinity),
-  );
   return {
     ...episode,
     brokers: ascending(outages.map(({ broker }) => broker)),
-    time: time === Infinity ? null : time,
+    time: times.length > 0 ? Math.min(...times) : episode.time,
     until: Math.max(episode.until ?? -Infinity, ...outages.map(({ ended }) => ended.earliest)),
     isFromOutputs: episode.isFromOutputs && evidence.length === 0,
     lines: [...evidence.slice(0, LINES_KEPT), ...episode.lines],

@@ -151,6 +151,13 @@ function titleOf({
     case 'truncation':
       return brokers.length === 0 ? t().truncation(t().someReplica, 1) : t().truncation(...subject);
     case 'return':
+      // A new process serves nothing until it is unfenced.
+      if (
+        outage?.hasRestarted === true &&
+        outage.length.latest === Infinity &&
+        counts.rejoined + counts.regainedLeader === 0
+      )
+        return t().startsAgain(...subject);
       return (outage?.hasRestarted === true ? t().returnsAfterRestart : t().returns)(...subject);
     case 'lag':
       if (counts.lostReplica === 0) return t().catchesUp(...subject);
@@ -186,6 +193,7 @@ function withLength(title: string, { kind, outage, brokers }: Episode): string {
     brokers.length > 1 &&
     latest < Infinity &&
     !isNarrow(outage.length) &&
+    outage.hasExactBeginning &&
     outage.cause === 'shutdown';
   const length = isRange
     ? t().between(lengthText(earliest), lengthText(latest))

@@ -5,13 +5,14 @@ import { groupBy } from '../../../core/group-by';
 import { IS_FULL, sampled } from '../../../testing/sweep';
 import { readEvidence, type NamedText } from '../../read-evidence';
 import { contradictions, faultsNamedIn } from '../../testing/oracle/contradictions';
-import { partsOf, SKEW_MS } from '../../testing/oracle/partial';
+import { partsOf, rotated, SKEW_MS } from '../../testing/oracle/partial';
 import { partitionContradictions } from '../../testing/oracle/partition-contradictions';
 import { filesIn, INCIDENTS, recordedIncident } from '../../testing/oracle/recorded';
 import { simulatedIncident } from '../../testing/oracle/simulated';
 import { CONDITIONS, longestPeriods, type Truth } from '../../testing/oracle/truth';
 import { SAMPLES } from '../../testing/sample-files';
 import { storyIn } from '../../testing/story-of';
+import { lastTimeIn } from '../../text/time';
 import type { Harms } from '../history/harms';
 import { chartOf } from './chart';
 import { textChart } from './text-chart';
@@ -212,6 +213,24 @@ describe('a recorded incident', () => {
     const { headline, cause } = storyOf(named(recordedIncident('hasty-roll').files, /broker-3/));
     expect(headline).not.toMatch(/unclean/);
     expect(cause?.text).toMatch(/^Broker 3 shuts down/);
+  });
+
+  test('takes neither a time nor a length from the beginning of rotated logs', () => {
+    const { files } = recordedIncident('hasty-roll');
+    const time = lastTimeIn('2026-12-30 00:53:34') ?? NaN;
+    const firstOf = (kind: string, pattern: RegExp) =>
+      storyOf(named(files, pattern).flatMap((file) => rotated(file, time))).episodes.find(
+        (each) => each.kind === kind,
+      );
+    expect(firstOf('shutdown', /broker-[34]/)?.title).toMatch(/\(down for at least 40 s\)/);
+    expect(firstOf('fenced', /controller|broker-4/)?.time).toBeCloseTo(time + 8_600, -3);
+  });
+
+  test('does not say that a broker is back before it is unfenced', () => {
+    const logs = named(recordedIncident('hasty-roll').files, /broker-1\/server/).map(
+      ({ name, text }) => ({ name, text: text.slice(0, text.indexOf('[2026-12-30 00:53:4')) }),
+    );
+    expect(storyOf(logs).episodes.at(-1)?.title).toBe('Broker 1 starts again');
   });
 
   test('ends well once a restart has repaired the failed directory', () => {

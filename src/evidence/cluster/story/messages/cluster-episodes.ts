@@ -15,6 +15,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   shutdown: (brokers: string, size: number) => `${brokers} shut${s(size)} down`,
   rollingRestart: (brokers: string) => `A rolling restart of ${brokers}`,
   returns: (brokers: string, size: number) => `${brokers} return${s(size)}`,
+  startsAgain: (brokers: string, size: number) => `${brokers} start${s(size)} again`,
   returnsAfterRestart: (brokers: string, size: number) =>
     `${brokers} return${s(size)} after a restart`,
   departure: (brokers: string, size: number) => `${brokers} drop${s(size)} out of sync`,

@@ -11,6 +11,7 @@ export const clusterEpisodes: Translation<typeof english> = {
   shutdown: (brokers) => `${brokers} 关闭`,
   rollingRestart: (brokers) => `滚动重启 ${brokers}`,
   returns: (brokers) => `${brokers} 恢复`,
+  startsAgain: (brokers) => `${brokers} 重新启动`,
   returnsAfterRestart: (brokers) => `${brokers} 重启后恢复`,
   departure: (brokers) => `${brokers} 不再同步`,
   rejoin: (brokers) => `${brokers} 恢复同步`,
