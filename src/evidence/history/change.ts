@@ -46,6 +46,8 @@ export interface Change {
   readonly stateIndex: number;
   /** The epochs prove that no state is missing before this one. */
   readonly isDirect: boolean;
+  /** An inferred removal may have come before that of another broker which is away. */
+  readonly isUnordered?: boolean;
   readonly before: Condition;
   readonly after: Condition;
   readonly left: readonly Movement[];

@@ -198,7 +198,7 @@ export class PartitionHistory {
         joined: NONE,
       });
     }
-    for (const { time, after, left, joined } of inferred)
+    for (const { time, after, left, joined, isUnordered = false } of inferred)
       this.add({
         time,
         heldUntil: Math.min(
@@ -209,6 +209,7 @@ export class PartitionHistory {
         state,
         stateIndex,
         isDirect: false,
+        isUnordered,
         before: this.condition,
         after,
         left,

@@ -40,7 +40,9 @@ export interface Gap {
   readonly hasFailedElection: boolean;
 }
 
-export type Inferred = Pick<Change, 'after' | 'left' | 'joined'> & { readonly time: Bounds };
+export type Inferred = Pick<Change, 'after' | 'left' | 'joined' | 'isUnordered'> & {
+  readonly time: Bounds;
+};
 
 type Removed = Outage & { readonly removal: NonNullable<Outage['removal']> };
 
@@ -90,6 +92,10 @@ export function inferredIn(gap: Gap, outages: Outages, used: ReadonlySet<Outage>
       away.filter((each) => backBy(each, gap) <= time),
       until,
     );
+    // Failed fetches date a removal only if the broker was in the ISR before them.
+    const earliest =
+      known.isr === null && outage.leaving.length === 0 ? -Infinity : removal.time.earliest;
+    const isUnordered = away.some((each) => (each.removal?.time.latest ?? NaN) > earliest);
     away = [...away, outage];
     const isr = members.filter((id) => away.every((each) => each.broker !== id));
     const present = gap.replicas?.filter((id) => id !== broker && !outages.absenceAt(id, time));
@@ -101,6 +107,7 @@ export function inferredIn(gap: Gap, outages: Outages, used: ReadonlySet<Outage>
     if (leader === broker) leader = null;
     changes.push({
       time: removal.time,
+      isUnordered,
       after: {
         leader: isOffline ? NO_LEADER : leader,
         isr: known.isr === null && isr.length > 0 ? null : isr,

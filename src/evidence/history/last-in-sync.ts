@@ -21,7 +21,7 @@ export function lastInSync(state: PartitionState): Brokers | null {
 export function decisiveDepartures(change: Change): readonly Movement[] {
   const { source, state, time, isDirect, before, after, left } = change;
   if (!isOffline(after) && (!after.isBelowMinIsr || before.isBelowMinIsr)) return NONE;
-  if (source === 'inferred') return left;
+  if (source === 'inferred') return change.isUnordered === true ? NONE : left;
   const named = lastInSync(state);
   if (named !== null) return left.filter(({ broker }) => named.includes(broker)).slice(-1);
   // During a gap in the lines, the brokers may have left in any order, and another one may have led.

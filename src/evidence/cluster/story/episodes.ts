@@ -52,13 +52,7 @@ export function describeEpisode(
     kind,
     tone: toneOf(episode),
     time,
-    // Without a line about the broker, a change of an ISR may show only with the next one.
-    isLatest:
-      kind === 'departure' ||
-      kind === 'rejoin' ||
-      episode.isFromOutputs ||
-      episode.outage?.isUndated === true ||
-      isDatedBySymptom(episode),
+    isLatest: mayBeEarlier(episode),
     title: withLength(titleOf(episode), episode),
     why,
     checks: BROKER_OUTAGES.includes(kind) ? diagnoseOutage(episode).steps : [],
@@ -83,8 +77,17 @@ export function describeEpisode(
   };
 }
 
-/** A log can begin in the middle of an outage, so its first failed fetch need not be the first. */
-function isDatedBySymptom({ kind, outage }: Episode): boolean {
+/** Without a line about its broker, a change may show only with the next one. */
+const UNANNOUNCED: readonly Episode['kind'][] = [
+  'departure',
+  'rejoin',
+  'leaderMove',
+  'electionOutsideIsr',
+];
+
+function mayBeEarlier({ kind, outage, isFromOutputs }: Episode): boolean {
+  if (UNANNOUNCED.includes(kind) || isFromOutputs || outage?.isUndated === true) return true;
+  // A log can begin in the middle of an outage, so its first failed fetch need not be the first.
   return kind !== 'return' && outage?.hasExactBeginning === false && outage.symptoms.length > 0;
 }
 
@@ -127,7 +130,8 @@ function titleOf({
       if (cause === 'crash' || cause === 'pause' || cause === 'network')
         return t()[cause](...subject);
       // The episode begins with the first failed fetch, which comes before the fencing.
-      if (kind === 'fenced' && symptoms.length === 0) return t().fenced(named);
+      if (kind === 'fenced')
+        return symptoms.length === 0 ? t().fenced(named) : t().failsAndIsFenced(...subject);
       if (outage?.isOnlyAbsent === true) return t().absent(...subject);
       if (kind === 'sessionLost') return t().sessionLost(...subject);
       if (symptoms.includes('noZooKeeper')) return t().noZooKeeper(...subject);
@@ -158,7 +162,10 @@ function titleOf({
         counts.rejoined + counts.regainedLeader === 0
       )
         return t().startsAgain(...subject);
-      return (outage?.hasRestarted === true ? t().returnsAfterRestart : t().returns)(...subject);
+      if (brokers.length > 1) return t().beginToReturn(capitalized(named));
+      return (outage?.hasRestarted === true ? t().returnsAfterRestart : t().returns)(
+        capitalized(named),
+      );
     case 'lag':
       if (counts.lostReplica === 0) return t().catchesUp(...subject);
       // Of several brokers, most must have left again.
@@ -202,8 +209,7 @@ function withLength(title: string, { kind, outage, brokers }: Episode): string {
     outage.cause === 'pause' ||
     outage.cause === 'network' ||
     kind === 'brokenLink' ||
-    (!outage.hasRestarted &&
-      (kind === 'outage' || (kind === 'fenced' && outage.symptoms.length > 0)));
+    (kind === 'outage' && !outage.hasRestarted && outage.cause !== 'crash');
   return length === null ? title : (isState ? t().lasting : t().downFor)(title, length);
 }
 
@@ -213,7 +219,11 @@ function effectsOf(
 ): string | null {
   if (kind === 'reassignment') return t().reassigned(Math.max(counts.lostReplica, counts.rejoined));
   const clauses = WORDED.filter((effect) => counts[effect] > 0).map((effect, index) =>
-    t()[effect](counts[effect], index === 0),
+    // An inference cannot know that a replica was out of the ISR already.
+    t()[effect === 'lostReplica' && isInferred ? 'lacksReplica' : effect](
+      counts[effect],
+      index === 0,
+    ),
   );
   const last = clauses.pop();
   if (last === undefined) return null;

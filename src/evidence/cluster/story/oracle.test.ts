@@ -204,9 +204,7 @@ describe('a recorded incident', () => {
       text: text.replace(/.*marked offline.*/, ''),
     }));
     expect(storyOf(given).cause?.text).toMatch(/^A log directory fails on broker 3/);
-    expect(storyOf(filtered).cause?.text).toMatch(
-      /^Broker 3 shuts down.* before that, for another/,
-    );
+    expect(storyOf(filtered).cause?.text).toMatch(/^Broker 3 shuts down.* before that/);
   });
 
   test('does not suspect an election from the ELR that only a follower logs', () => {
@@ -232,6 +230,24 @@ describe('a recorded incident', () => {
     );
     expect(storyOf(logs).episodes.at(-1)?.title).toBe('Broker 1 starts again');
   });
+
+  test.each([
+    ['failed-disk', '00:51:40', /49 partitions are missing a replica/],
+    [
+      'hasty-roll',
+      '00:53:35',
+      /2 and 3 stop responding and are later fenced.*2 and 3 begin to return/,
+    ],
+  ] as const)(
+    '%s from %s on claims no change at a time that is not proven',
+    (name, clock, words) => {
+      const time = lastTimeIn(`2026-12-30 ${clock}`) ?? NaN;
+      const { episodes } = storyOf(
+        recordedIncident(name).files.flatMap((file) => rotated(file, time)),
+      );
+      expect(episodes.map(({ title, details }) => [title, details]).join()).toMatch(words);
+    },
+  );
 
   test('ends well once a restart has repaired the failed directory', () => {
     const logs = named(

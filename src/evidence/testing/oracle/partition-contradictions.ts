@@ -34,7 +34,9 @@ export function partitionContradictions(
       addImpacts(impacts, change, faults);
       return [
         ...falseConditions(change, real, time),
-        ...impacts.flatMap((impact) => falseBlame(impact, real, time)),
+        ...impacts
+          .filter((impact) => !isOnlyCondition(impact, truth))
+          .flatMap((impact) => falseBlame(impact, real, time)),
       ].map((text) => `${text} (${change.source})`);
     });
     return [...found, ...falseLengths(changes, real, toleranceMs)].map((text) => `${name} ${text}`);
@@ -49,11 +51,20 @@ function falseConditions({ after }: Change, real: TruePartition, time: Bounds): 
 }
 
 /**
- * A broker is to blame if the condition began with its removal from the ISR. An inference cannot know that a partition was
- * blocked already, so the story says "is offline", and that is enough if the broker was out of the ISR by then.
+ * An inference cannot know that an earlier fault has removed the broker already, or whether a broker that is back can lead.
+ * The story gives only the condition, which `falseConditions` checks.
  */
+function isOnlyCondition({ change, broker, effects }: Impact, { faults }: Truth): boolean {
+  const own = faults.filter((fault) => fault.broker === broker);
+  const hasSecondFault = own.some(({ from }) =>
+    own.some((each) => each.from < from && from < each.to),
+  );
+  return change?.source === 'inferred' && (hasSecondFault || !effects.includes('offline'));
+}
+
+/** A broker is to blame if the condition began with its removal from the ISR. */
 function falseBlame(
-  { effects, broker, change }: Impact,
+  { effects, broker }: Impact,
   real: TruePartition,
   { latest }: Bounds,
 ): string[] {
@@ -63,12 +74,6 @@ function falseBlame(
       const before = defined(states[at]);
       const hasLeft =
         before.isr.includes(broker) && (after.leader === null || !after.isr.includes(broker));
-      if (
-        change?.source === 'inferred' &&
-        CONDITIONS.blocked(after, real) &&
-        !after.isr.includes(broker)
-      )
-        return true;
       return hasLeft && holds(after, real) && !holds(before, real);
     });
   return (['offline', 'belowMinIsr'] as const)

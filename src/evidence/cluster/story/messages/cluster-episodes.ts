@@ -14,10 +14,12 @@ export const clusterEpisodes = messages('cluster-episodes', {
   sessionLost: (brokers: string, size: number) => `${brokers} disappear${s(size)} from ZooKeeper`,
   shutdown: (brokers: string, size: number) => `${brokers} shut${s(size)} down`,
   rollingRestart: (brokers: string) => `A rolling restart of ${brokers}`,
-  returns: (brokers: string, size: number) => `${brokers} return${s(size)}`,
+  returns: (broker: string) => `${broker} returns`,
+  failsAndIsFenced: (brokers: string, size: number) =>
+    `${brokers} stop${s(size)} responding and ${size === 1 ? 'is' : 'are'} later fenced`,
+  beginToReturn: (brokers: string) => `${brokers} begin to return`,
   startsAgain: (brokers: string, size: number) => `${brokers} start${s(size)} again`,
-  returnsAfterRestart: (brokers: string, size: number) =>
-    `${brokers} return${s(size)} after a restart`,
+  returnsAfterRestart: (broker: string) => `${broker} returns after a restart`,
   departure: (brokers: string, size: number) => `${brokers} drop${s(size)} out of sync`,
   rejoin: (brokers: string, size: number) => `${brokers} ${size === 1 ? 'is' : 'are'} back in sync`,
   lag: (brokers: string) => `Leaders remove ${brokers} for lagging`,
@@ -72,6 +74,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   someReplica: 'A replica',
 
   lostReplica: clause('loses a replica', 'lose a replica'),
+  lacksReplica: clause('is missing a replica', 'are missing a replica'),
   newLeader: clause('gets a new leader', 'get a new leader'),
   belowMinIsr: clause('rejects acks=all writes', 'reject acks=all writes'),
   offline: clause('is offline', 'are offline'),
@@ -125,7 +128,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
     `That happens ${mayBeMore ? 'at least ' : ''}${times === 2 ? 'twice' : `${number(times)} times`}.`,
   otherCause: (partition: string) => `The blocked writes to ${partition} may have another cause.`,
   otherCauseOfSome: 'Some blocked writes may have another cause.',
-  earlierHarm: 'Some partitions were under-replicated before that, for another reason.',
+  earlierHarm: 'Some partitions were under-replicated before that.',
   halts: (brokers: string, size: number) => `${brokers} then shut${s(size)} down.`,
   withDirectory: (effects: string) => `Because of this outage or the failed directory, ${effects}`,
   absent: (brokers: string, size: number) =>
