@@ -77,7 +77,7 @@ export function describeEpisode(
   };
 }
 
-/** Without a line about its broker, a change may show only with the next one. */
+/** Without a line about its broker, a change may show only in a much later line. */
 const UNANNOUNCED: readonly Episode['kind'][] = [
   'departure',
   'rejoin',

@@ -33,7 +33,7 @@ const LIMITS_MET: Partial<Record<number, RegExp>> = {
   // A leader with ZooKeeper takes a broker that is shutting down back into the ISR.
   19: /^(skewed|some files, cut|controller|rotated).*: underReplicated at/,
   // A disconnected broker logs old states when it is back.
-  24: /^(broker-3\/state-change|rotated).*: (offline at|orders-\d was not made belowMinIsr)/,
+  24: /^broker-3\/state-change.*: (offline at|orders-\d was not made belowMinIsr)/,
   // A start after a failed directory finds no clean shutdown file either.
   32: /^rotated: outage crash/,
 };
@@ -88,6 +88,11 @@ test.each(sampled(SEEDS, 27, 1))(
     expectTrueStories(files, truth, seed);
   },
 );
+
+test('a ZooKeeper controller’s outdated ISR is no removal', () => {
+  const { files, truth } = simulatedIncident(234);
+  expect(checked(files, truth).found).toEqual([]);
+});
 
 describe('a recorded incident', () => {
   const RIGHT = {
@@ -238,16 +243,13 @@ describe('a recorded incident', () => {
       '00:53:35',
       /2 and 3 stop responding and are later fenced.*2 and 3 begin to return/,
     ],
-  ] as const)(
-    '%s from %s on claims no change at a time that is not proven',
-    (name, clock, words) => {
-      const time = lastTimeIn(`2026-12-30 ${clock}`) ?? NaN;
-      const { episodes } = storyOf(
-        recordedIncident(name).files.flatMap((file) => rotated(file, time)),
-      );
-      expect(episodes.map(({ title, details }) => [title, details]).join()).toMatch(words);
-    },
-  );
+  ] as const)('%s from %s on is worded without the times that it lacks', (name, clock, words) => {
+    const time = lastTimeIn(`2026-12-30 ${clock}`) ?? NaN;
+    const { episodes } = storyOf(
+      recordedIncident(name).files.flatMap((file) => rotated(file, time)),
+    );
+    expect(episodes.map(({ title, details }) => [title, details]).join()).toMatch(words);
+  });
 
   test('ends well once a restart has repaired the failed directory', () => {
     const logs = named(
