@@ -78,7 +78,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   newLeader: clause('gets a new leader', 'get a new leader'),
   belowMinIsr: clause('rejects acks=all writes', 'reject acks=all writes'),
   offline: clause('is offline', 'are offline'),
-  regainedLeader: clause('gets a leader again', 'get a leader again'),
+  regainedLeader: clause('has a leader again later', 'have a leader again later'),
   rejoined: clause('gets a replica back', 'get a replica back'),
   truncated: clause('is truncated', 'are truncated'),
   deletedOffline: clause('was last seen offline', 'were last seen offline'),

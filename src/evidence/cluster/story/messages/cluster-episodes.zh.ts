@@ -64,7 +64,7 @@ export const clusterEpisodes: Translation<typeof english> = {
   newLeader: clause('更换 leader'),
   belowMinIsr: clause('拒绝 acks=all 写入'),
   offline: clause('处于离线状态'),
-  regainedLeader: clause('重新有了 leader'),
+  regainedLeader: clause('之后重新有了 leader'),
   rejoined: clause('的副本重新加入 ISR'),
   truncated: clause('被截断'),
   deletedOffline: clause('最后处于离线状态'),
