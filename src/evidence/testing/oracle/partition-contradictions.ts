@@ -8,7 +8,14 @@ import type { Bounds } from '../../history/bounds';
 import { isOffline, lengthOf, periodsOf, type Change, type Condition } from '../../history/change';
 import { PartitionHistory } from '../../history/changes';
 import { sourcesOf } from '../../history/sources';
-import { CONDITIONS, longestPeriods, statesDuring, type TruePartition, type Truth } from './truth';
+import {
+  CONDITIONS,
+  hasSecondFault,
+  longestPeriods,
+  statesDuring,
+  type TruePartition,
+  type Truth,
+} from './truth';
 
 const STATED = {
   offline: isOffline,
@@ -54,12 +61,10 @@ function falseConditions({ after }: Change, real: TruePartition, time: Bounds): 
  * An inference cannot know that an earlier fault has removed the broker already, or whether a broker that is back can lead.
  * The story gives only the condition, which `falseConditions` checks.
  */
-function isOnlyCondition({ change, broker, effects }: Impact, { faults }: Truth): boolean {
-  const own = faults.filter((fault) => fault.broker === broker);
-  const hasSecondFault = own.some(({ from }) =>
-    own.some((each) => each.from < from && from < each.to),
+function isOnlyCondition({ change, broker, effects }: Impact, truth: Truth): boolean {
+  return (
+    change?.source === 'inferred' && (hasSecondFault(truth, broker) || !effects.includes('offline'))
   );
-  return change?.source === 'inferred' && (hasSecondFault || !effects.includes('offline'));
 }
 
 /** A broker is to blame if the condition began with its removal from the ISR. */
