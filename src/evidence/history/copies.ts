@@ -31,14 +31,14 @@ function isLoggedOutput(states: readonly PartitionState[], index: number): boole
 function isRelayedLate(states: readonly PartitionState[], index: number): boolean {
   const state = states[index];
   if (state?.lines[0]?.form !== 'cachedLeaderInfo' || state.partitionEpoch === null) return false;
-  // The leader's next expansion starts from the ISR before, so this one is older.
+  // The leader's next expansion starts from the previous state's ISR, so the relayed state is outdated.
   const [before, next] = [states[index - 1], states[index + 1]];
-  const isSkipped =
+  const isBetweenExpansions =
     state.lineCount === state.lines.filter(({ form }) => form === 'cachedLeaderInfo').length &&
     [before, next].every(
       (each) => each?.lines[0]?.form === 'expandingIsr' && each.leader === state.leader,
     );
-  if (isSkipped && sameBrokers(before?.isr ?? null, next?.isr ?? null)) return true;
+  if (isBetweenExpansions && sameBrokers(before?.isr ?? null, next?.isr ?? null)) return true;
   let at = index - 1;
   while (at > 0 && states[at]?.partitionEpoch === null) at--;
   return at < index - 2 && states[at]?.partitionEpoch === state.partitionEpoch;

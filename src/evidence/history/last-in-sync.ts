@@ -5,7 +5,7 @@ import { isOffline, type Change, type Movement } from './change';
 
 const NONE: readonly never[] = [];
 
-/** The brokers among which a state without a leader has the last member of its ISR (ELR-4). Null if it names none. */
+/** The candidates for the last ISR member of a partition without a leader (ELR-4). Null if the state names none. */
 export function mayBeLast({ leader, isr, elr, lastKnownElr }: PartitionState): Brokers | null {
   if (leader !== NO_LEADER) return null;
   return [isr, lastKnownElr, elr].find((brokers) => brokers?.length) ?? null;

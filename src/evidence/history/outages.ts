@@ -108,7 +108,7 @@ export class Outages {
     const own = this.of(outage.broker);
     const next = own[byWindow.right(own, outage.window.earliest)];
     if (next === undefined || !showsDeparture(next)) return next?.ended.earliest ?? Infinity;
-    // Only a restart repairs a log directory.
+    // Only a restart repairs a log directory (SF-1).
     return outage.cause === 'failedDirectory' ? next.ended.earliest : -Infinity;
   }
 
@@ -203,7 +203,7 @@ function causeOf(
       (each.time ?? Infinity) < backAt - CLOCK_SKEW_MS,
   );
   if (wasRunning) return 'network';
-  // A controller logs "Registering a new incarnation" from Kafka 3.9 on, and an epoch in a fencing only after that.
+  // A controller logs "Registering a new incarnation" from Kafka 3.9 on (KAFKA-16952), and an epoch in a fencing only after that.
   const mayHideStart = /Fencing broker \d+ because/.test(first?.lines[0]?.text ?? '');
   const hasNoRestart =
     first !== undefined && unfencing !== null && !isOfProcess(unfencing) && !mayHideStart;

@@ -13,7 +13,7 @@ export interface Counts {
 /** The counts from a time on, with each partition as it was last seen. */
 export interface Point extends Counts {
   readonly time: number;
-  /** The counts without the partitions that may have recovered unseen. Absent if there are none. */
+  /** Excludes the partitions that may have recovered unseen. Absent if there are none. */
   readonly proven?: Counts;
 }
 

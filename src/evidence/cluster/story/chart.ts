@@ -21,7 +21,7 @@ export interface Chart {
   readonly underReplicated: string;
   /** Null if no partition was offline. */
   readonly offline: string | null;
-  /** Both counts with the partitions that may have recovered, for dashed outlines. Null if there are none. */
+  /** The dashed outlines, which include the partitions that may have recovered. Null if there are none. */
   readonly unproven: Readonly<Record<keyof Counts, string>> | null;
   readonly counts: readonly { readonly y: number; readonly label: string }[];
   readonly times: readonly { readonly x: number; readonly label: string }[];
@@ -36,7 +36,7 @@ function peaksOf(series: readonly Counts[]): Counts {
   };
 }
 
-/** Names a count with its proven peak. */
+/** A legend entry, which gives the proven peak. */
 export function peakText(series: readonly Point[], name: keyof Counts): string {
   return t().peak(t()[name], number(peaksOf(series.map(provenAt))[name]));
 }

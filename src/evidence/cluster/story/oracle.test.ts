@@ -89,7 +89,7 @@ test.each(sampled(SEEDS, 27, 1))(
   },
 );
 
-test('a ZooKeeper controller’s outdated ISR is no removal', () => {
+test('a ZooKeeper controller’s outdated ISR does not count as a removal', () => {
   const { files, truth } = simulatedIncident(234);
   expect(checked(files, truth).found).toEqual([]);
 });

@@ -78,7 +78,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   newLeader: clause('gets a new leader', 'get a new leader'),
   belowMinIsr: clause('rejects acks=all writes', 'reject acks=all writes'),
   offline: clause('is offline', 'are offline'),
-  regainedLeader: clause('has a leader again later', 'have a leader again later'),
+  regainedLeader: clause('later regains a leader', 'later regain a leader'),
   rejoined: clause('gets a replica back', 'get a replica back'),
   truncated: clause('is truncated', 'are truncated'),
   deletedOffline: clause('was last seen offline', 'were last seen offline'),
@@ -95,7 +95,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   fitsCrash:
     'A new process starts later, which looks like a crash, unless a controlled shutdown came before these logs.',
   fitsCrashOrDisk:
-    'The next start finds no clean shutdown file, although a log directory that failed before these logs would fit too.',
+    'The next start finds no clean shutdown file, although an earlier log directory failure could also explain that.',
   provesCrash: 'The next start finds no clean shutdown file.',
   provesPause:
     'Requests waited far past their timeout, so the process that sent them was frozen, possibly by garbage collection.',
