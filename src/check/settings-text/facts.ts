@@ -78,6 +78,8 @@ export interface Owner {
   readonly isFile?: boolean;
   /** The topic is from `kafka-topics --describe`, which also lists the values that it inherits. */
   readonly isDescribed?: boolean;
+  /** The settings are for whichever topics a program creates. `name` is then only a part of their key. */
+  readonly isTemplate?: boolean;
   readonly skipped?: readonly { readonly key: string; readonly isSimilar: boolean }[];
 }
 

@@ -18,6 +18,7 @@ import {
   fewAlternatives,
   lastOfEach,
   leastSafe,
+  orWeakerDefault,
   placeText,
   possible,
   unknown,
@@ -75,8 +76,11 @@ export function resolveSettings(
     'replicas',
   );
   const inherited = {
-    replicas:
-      leastSafe('replicas', ofApplications) ?? inheritedValue(findings, 'replicas', cluster),
+    replicas: orWeakerDefault(
+      'replicas',
+      leastSafe('replicas', ofApplications),
+      inheritedValue(findings, 'replicas', cluster),
+    ),
     minIsr: inheritedValue(findings, 'minIsr', cluster),
     unclean: inheritedValue(findings, 'unclean', cluster),
   };

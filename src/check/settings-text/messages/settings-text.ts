@@ -46,6 +46,10 @@ export const settingsText = messages('settings-text', {
   notDescribed: 'The brokers set a minimum, but the topic’s description does not list it.',
   otherFile:
     'The brokers take more settings from a separate file, which may be missing from the text.',
+  namesNoTopic: (key: string, place: string) =>
+    `${key} on ${place} names no topic, and may apply only to topics that the program creates. Your topic may have the brokers’ default.`,
+  mayHaveDefault:
+    'The values in the text name no topic, so your topic may have the brokers’ default.',
   noBrokers: 'The text does not show the brokers’ configuration.',
   noController: 'The controllers’ configuration can decide this, and the text does not show it.',
   controllerMinimum:

@@ -38,6 +38,9 @@ export const settingsText: Translation<typeof english> = {
   partlySet: (key, place) => `${place}设置了 ${key}，但文本没有表明它对每个节点都生效。`,
   notDescribed: 'broker 设置了最小值，但 topic 的描述里没有列出。',
   otherFile: 'broker 还从另一个文件读取配置，而文本中可能没有该文件。',
+  namesNoTopic: (key, place) =>
+    `${place}的 ${key} 没有指明 topic，可能只对该程序创建的 topic 生效。你的 topic 可能使用 broker 的默认值。`,
+  mayHaveDefault: '文本中的值没有指明 topic，所以你的 topic 可能使用 broker 的默认值。',
   noBrokers: '文本没有给出 broker 的配置。',
   noController: '这一项可能由控制器的配置决定，而文本没有给出该配置。',
   controllerMinimum: '启用 ELR 时以控制器的最小值为准，而它与 broker 的最小值不同。',

@@ -13,7 +13,10 @@ const GENERIC_STEP =
   /^(?:#\d+|topics?|producer|configs?|properties|settings|spec|min|insync|replication|unclean|leader|election)$/i;
 const INTERNAL_TOPIC = /^(?:__|_confluent|_schemas$)/;
 const TOPIC_FACTS = ['replicas', 'minIsr', 'unclean'];
+const NAME_KEYS = ['name', 'topic', 'topic.name'];
 const NAME = /^[\w.-]{1,249}$/;
+/** A block whose key names one topic or binding, unlike `streams.topic`, `topics.defaults` or Connect's `topic.creation.GROUP`. */
+const NAMING_BLOCK = /\b(?:topics?|bindings)\.(?!creation\.|(?:defaults?|common|global|all)$)/;
 
 /** The topics of a unit. Takes the fields that it understands out of `unread`. */
 export function topicsOf(unit: Unit, unread: Set<Field>): Owner[] {
@@ -49,7 +52,7 @@ export function topicsOf(unit: Unit, unread: Set<Field>): Owner[] {
       (block === '' && hasBrokerKeys) ||
       /\bmsk\.configuration\b/.test(block) ||
       child(block, 'default.replication.factor') !== undefined;
-    const hasName = ['name', 'topic', 'topic.name'].some((key) => child(block, key));
+    const hasName = NAME_KEYS.some((key) => child(block, key));
     const hasPartitions =
       !isOfBroker &&
       hasName &&
@@ -75,6 +78,11 @@ export function topicsOf(unit: Unit, unread: Set<Field>): Owner[] {
     return name && NAME.test(name) ? name : undefined;
   }
 
+  function isTemplate(block: string, { target }: Field): boolean {
+    if (target !== undefined || kind === 'KafkaTopic') return false;
+    return !NAMING_BLOCK.test(block) && NAME_KEYS.every((key) => child(block, key) === undefined);
+  }
+
   const groups = groupBy(fields, blockOf);
   const inCode = new Set<Owner>();
   const found = [...groups].flatMap(([block, own]): Owner[] => {
@@ -91,6 +99,7 @@ export function topicsOf(unit: Unit, unread: Set<Field>): Owner[] {
       line: own[0].line,
       statements,
       isDescribed: own.some(({ key }) => key === 'topic described'),
+      isTemplate: isTemplate(block, own[0]),
     };
     if (own.some(({ isCode }) => isCode)) inCode.add(topic);
     return [topic];

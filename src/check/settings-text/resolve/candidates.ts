@@ -13,10 +13,12 @@ import {
   doubted,
   lastOfEach,
   leastSafe,
+  orWeakerDefault,
   placeText,
   possible,
   safety,
   unknown,
+  type Value,
   type Values,
 } from './value';
 
@@ -37,20 +39,18 @@ export function topicsOf(
     name,
     replicas:
       asGiven(given.replicas) ??
-      leastSafe('replicas', lastOfEach(own, 'replicas')) ??
+      statedValue(own, 'replicas', inherited.replicas) ??
       inherited.replicas,
     minIsr:
       asGiven(given.minIsr) ??
-      leastSafe('minIsr', lastOfEach(own, 'minIsr')) ??
+      statedValue(own, 'minIsr', inherited.minIsr) ??
       doubted(
         inherited.minIsr,
         own.some(({ isDescribed }) => isDescribed) ? [1] : [],
         t().notDescribed,
       ),
     unclean:
-      asGiven(given.unclean) ??
-      leastSafe('unclean', lastOfEach(own, 'unclean')) ??
-      inherited.unclean,
+      asGiven(given.unclean) ?? statedValue(own, 'unclean', inherited.unclean) ?? inherited.unclean,
   }));
   // A single replica comes first, then unclean election, then the fewest copies of an acknowledged record.
   return sortedBy(topics, (topic) => {
@@ -64,6 +64,20 @@ export function topicsOf(
       topic.minIsr.alternatives.length,
     ];
   });
+}
+
+function statedValue<Name extends TopicSetting>(
+  own: readonly Finding[],
+  name: Name,
+  inherited: Value<CheckSettings[Name]>,
+): Value<CheckSettings[Name]> | undefined {
+  const stated = leastSafe(name, lastOfEach(own, name));
+  const isNamed =
+    lastOfEach(
+      own.filter(({ isTemplate }) => !isTemplate),
+      name,
+    ).length > 0;
+  return stated === undefined || isNamed ? stated : orWeakerDefault(name, stated, inherited);
 }
 
 export function producersOf(findings: readonly Finding[]): Producer[] {

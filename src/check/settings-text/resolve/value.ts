@@ -154,6 +154,25 @@ export function leastSafe<Type extends string | number | boolean>(
   return doubted(chosen, sorted.flatMap(possible), conflictText(chosen, other));
 }
 
+/** A value that belongs to no named topic may not reach the checked one, so it never overrides a less safe default. */
+export function orWeakerDefault<Type extends string | number | boolean>(
+  name: SettingName,
+  stated: Value<Type> | undefined,
+  fallback: Value<Type>,
+): Value<Type> {
+  if (stated === undefined) return fallback;
+  const weaker = possible(fallback).filter(
+    (each) => safety(name, each) < safety(name, stated.value),
+  );
+  const assumed = weaker.includes(fallback.value) ? byDefault(fallback.value) : stated;
+  const { origin } = stated;
+  const reason =
+    origin.kind === 'read'
+      ? t().namesNoTopic(origin.key, placeText(origin.place))
+      : t().mayHaveDefault;
+  return doubted(assumed, [...possible(stated), ...weaker], reason);
+}
+
 function conflictText(
   chosen: Value<string | number | boolean>,
   other: Value<string | number | boolean>,
