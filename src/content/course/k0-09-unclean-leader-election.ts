@@ -67,7 +67,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'offline',
         name: 'The partition is offline',
-        text: 'The controller elects no leader, and the partition goes offline. Broker 3 may be missing committed records. By default, Kafka waits for a replica that has them, however long that takes.',
+        text: 'The controller elects no leader, and the partition goes offline. Broker 3 may be missing committed records. By default, Kafka waits for both crashed brokers, and then elects the last known leader, even if its crash lost records.',
         subject: { topics: ['controller', 'isr'], brokers: [3] },
       },
       question: {
@@ -123,7 +123,7 @@ export const scenario = defineScenario({
   tryIt: {
     question: 'After 20 s offline, an outdated replica is ready. Elect it, or wait?',
     explanation:
-      'Brokers 1 and 2 need about 3 s more to start. Electing broker 3 ends the outage, at the price of “b” and “c”, which it lacks.',
+      'Brokers 1 and 2 shut down cleanly, so they keep every record, and need about 3 s to start. Electing broker 3 ends the outage, but loses “b” and “c”.',
     commands: [
       { type: 'produce', acks: 'all', values: ['a'] },
       { type: 'advanceClock', ms: 100 },
@@ -175,7 +175,7 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'Force an unclean election only if you would rather lose data than wait. It can lose committed records, even with acks=all, so it is off by default.',
+      'Force an unclean election only if you would rather lose data than wait. It is off by default. After crashes, even waiting can lose acks=all records, so copy every replica’s log before restarting.',
     challenge: {
       task: 'You are back before the outage, and broker 3 is down without “b”. Make it the leader without losing “b”.',
       hint: 'Restart broker 3 first, so that it copies “b” and rejoins the ISR. Only then stop brokers 1 and 2.',

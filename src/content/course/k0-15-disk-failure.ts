@@ -119,7 +119,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'restarted',
         name: 'A restart brings it back',
-        text: 'Broker 2 restarts, and disk 1 is online again. Its replica of orders-1 copies “a” and “c”, and rejoins the ISR.',
+        text: 'Broker 2 restarts, and disk 1 is online again. Its replica of orders-1 copies “a” and “c”, and rejoins the ISR. A replaced disk must first be formatted with Kafka’s storage tool, or the broker exits.',
         subject: { topics: ['logDirs', 'isr'] },
       },
     },
@@ -147,7 +147,7 @@ export const scenario = defineScenario({
   tryIt: {
     question: 'Repairing the disk takes 20 s. When should its broker start?',
     explanation:
-      'A broker looks at a failed log directory again only when it starts, so repair first and start afterwards.',
+      'A broker looks at a failed log directory again only when it starts, so repair first and start afterwards. A replaced disk must also be formatted for Kafka.',
     commands: [
       { type: 'failLogDir', broker: 2, dir: 1 },
       { type: 'send', client: 'producer', value: 'a', key: 'dave' },
@@ -188,7 +188,7 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'A replica on a failed or full disk stays offline until you repair the disk and restart the broker. If that disk is its only one, or holds its metadata log, the broker halts.',
+      'A failed or full disk stays offline until you repair it and restart the broker. A replaced disk first needs kafka-storage.sh format. A broker halts if its only disk, or its metadata disk, fails.',
     challenge: {
       task: 'Broker 3 has halted, and its disk is still full. Bring it back into every ISR.',
       hint: 'A broker that starts with a full disk halts again. Repair the disk from broker 3’s menu first, and then restart the broker.',

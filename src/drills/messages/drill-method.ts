@@ -15,7 +15,7 @@ export const drillMethod = messages('drill-method', {
     'Only a restart resets Uptime. One broker that shut down cleanly and is starting again needs nothing but time. Several such brokers, with FencedBrokerCount above 1, are a rolling restart that did not wait.',
   directoryQuestion: 'Is a log directory offline?',
   directoryAdvice:
-    'Look at OfflineLogDirectoryCount, or run kafka-log-dirs.sh --describe. A broker with a failed disk can keep running, and then leaves only some of its ISRs. It needs a repair, and then a restart.',
+    'Look at OfflineLogDirectoryCount, or run kafka-log-dirs.sh --describe. A broker with a failed disk can keep running, and then leaves only some of its ISRs. It needs a repair, and then a restart. In KRaft, a replaced disk needs kafka-storage.sh format before the restart.',
   missingQuestion: 'What do the under-replicated partitions have in common?',
   missingAdvice:
     'Run kafka-topics.sh --describe --under-replicated-partitions. If one running follower is missing from the ISRs of several leaders, that follower is slow. If all the followers of one leader are missing, that leader is slow. If only one follower of only one leader is missing, suspect the link between them. MaxLag stays at 0 on a follower that cannot fetch at all.',

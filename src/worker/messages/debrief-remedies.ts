@@ -13,7 +13,7 @@ export const debriefRemedies = messages('debrief-remedies', {
   uncleanPrice:
     'The price is that the new leader can lack acknowledged records, which are then lost.',
   cleanPrice:
-    'The price is that the partition stays offline until a replica with every committed record returns.',
+    'The price is that the partition stays offline until an eligible replica returns. If they all crashed, the last leader is elected, even if it has lost records.',
   higherMinIsrPrice: (count: Value) =>
     `The price is that acks=all writes are rejected while fewer than ${count} replicas are in sync.`,
   lowerMinIsrPrice: (count: number) =>

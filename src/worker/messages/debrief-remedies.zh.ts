@@ -10,7 +10,8 @@ export const debriefRemedies: Translation<typeof english> = {
   acksAllPrice: '代价是每次写入都要等待最慢的同步副本。',
   idempotencePrice: '代价是生产者必须使用 acks=all 并允许重试，在途请求最多 5 个。',
   uncleanPrice: '代价是新 leader 可能缺少已确认的记录，这些记录就会丢失。',
-  cleanPrice: '代价是在拥有全部已提交记录的副本回来之前，分区一直离线。',
+  cleanPrice:
+    '代价是在有资格当选的副本回来之前，分区一直离线。如果它们都崩溃过，最后的 leader 即使丢了记录也会当选。',
   higherMinIsrPrice: (count) => `代价是同步副本少于 ${count} 个时，acks=all 的写入会被拒绝。`,
   lowerMinIsrPrice: (count) => `代价是已确认的记录可能只在 ${count} 个 broker 上，并随之丢失。`,
   lagTimePrice: (time) =>

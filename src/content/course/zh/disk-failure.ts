@@ -37,7 +37,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     restarted: {
       name: '重启之后恢复',
-      text: 'broker 2 重启，磁盘 1 重新上线。它的 orders-1 副本复制了“a”和“c”，重新加入 ISR。',
+      text: 'broker 2 重启，磁盘 1 重新上线。它的 orders-1 副本复制了“a”和“c”，重新加入 ISR。如果换了新磁盘，要先用 Kafka 的存储工具格式化，否则 broker 无法启动。',
     },
     halts: {
       name: '磁盘写满，broker 3 退出',
@@ -50,7 +50,8 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   tryIt: {
     question: '修复磁盘需要 20 秒。broker 该何时启动？',
-    explanation: 'broker 只在启动时才会重新检查故障的日志目录，所以要先修复，再重启。',
+    explanation:
+      'broker 只在启动时才会重新检查故障的日志目录，所以要先修复，再重启。新换的磁盘还要先用 Kafka 的存储工具格式化。',
     slider: 'broker 2 再次启动前等待',
     regions: [
       {
@@ -65,7 +66,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   conclusion: {
     takeaway:
-      '磁盘损坏或写满后，上面的副本会一直离线，直到你修好磁盘并重启 broker。如果这是唯一的磁盘，或者存放着元数据日志，broker 会直接退出。',
+      '磁盘损坏或写满后，上面的副本会一直离线，直到你修好磁盘并重启 broker。新换的磁盘要先运行 kafka-storage.sh format。如果故障的是唯一的磁盘或元数据日志所在的磁盘，broker 会直接退出。',
     task: 'broker 3 已经退出，磁盘仍然是满的。让它回到每个分区的 ISR。',
     hint: '带着写满的磁盘启动，broker 会再次退出。先从 broker 3 的菜单修复磁盘，再重启它。',
     success: '没有分区副本不足了。broker 3 两步都需要：先有一块能写入的磁盘，然后重启。',

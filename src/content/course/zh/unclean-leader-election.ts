@@ -24,7 +24,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     offline: {
       name: '分区离线',
-      text: 'controller 没有选出 leader，分区离线了。broker 3 可能缺少已提交的记录。默认情况下，Kafka 会一直等待拥有这些记录的副本，无论多久。',
+      text: 'controller 没有选出 leader，分区离线了。broker 3 可能缺少已提交的记录。默认情况下，Kafka 会等两个崩溃的 broker 都回来，再选出最后已知的 leader，即使它在崩溃中丢了记录。',
       question: {
         ask: 'broker 1 和 2 的会话过期之后，谁是 leader？',
         ifOnly: [null, 'unclean.leader.election.enable 为 true'],
@@ -50,7 +50,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   tryIt: {
     question: '离线 20 秒后，一个落后的副本就绪。选它，还是继续等？',
     explanation:
-      'broker 1 和 2 启动还需要约 3 秒。选 broker 3 可以结束中断，代价是它缺少的“b”和“c”。',
+      'broker 1 和 2 是正常关闭的，所以记录完整，启动还需要约 3 秒。选 broker 3 可以结束中断，代价是它缺少的“b”和“c”。',
     slider: 'broker 1 和 2 停机的时长',
     regions: [
       { name: '等待，不丢数据', headline: '分区离线 {outcome}，直到拥有全部记录的副本就绪。' },
@@ -62,7 +62,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   conclusion: {
     takeaway:
-      '只有宁可丢数据也不能等的时候，才强制进行 unclean 选举。即使用了 acks=all，它也可能丢失已提交的记录，所以默认是关闭的。',
+      '只有宁可丢数据也不能等的时候，才强制进行 unclean 选举。它默认是关闭的。崩溃之后，即使等待也可能丢失 acks=all 的记录，所以重启前先备份每个副本的日志。',
     task: '回到故障之前：broker 3 已停机，而且没有“b”。请在不丢失“b”的前提下让它成为 leader。',
     hint: '先重启 broker 3，让它复制“b”并重新加入 ISR。之后再停掉 broker 1 和 2。',
     success:

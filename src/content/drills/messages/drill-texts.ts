@@ -13,7 +13,7 @@ export const drillTexts = messages('drill-texts', {
   'leaders-have-moved.clue': (place: string) =>
     `OfflineLogDirectoryCount is 1 on ${place}, which keeps running. Only the replicas in that directory have left their ISRs.`,
   'leaders-have-moved.fix':
-    'Have the disk repaired, and then restart the broker. An offline log directory comes back only after a restart.',
+    'Have the disk repaired, and then restart the broker. An offline log directory comes back only after a restart. In KRaft, a replaced disk needs kafka-storage.sh format before the restart.',
 
   'many-short-isrs.title': 'Many ISRs have shrunk',
   'many-short-isrs.note': 'Some writes were slow for a few seconds.',
@@ -61,7 +61,7 @@ export const drillTexts = messages('drill-texts', {
   'one-topic-is-stuck.clue': (place: string) =>
     `The offline partition’s only eligible leader is ${place}, whose process has failed. The other replica is running again, but lacks the records that were acknowledged while it was down.`,
   'one-topic-is-stuck.fix':
-    'Start the broker that is listed under Elr. An unclean election is faster, but loses those records.',
+    'Start every broker that is listed under Elr or LastKnownElr. An unclean election is faster, but loses those records.',
 
   'writes-are-slow.title': 'Writes are slow',
   'writes-are-slow.note': 'Some writes have taken much longer than usual.',

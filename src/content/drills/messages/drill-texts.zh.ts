@@ -12,7 +12,8 @@ export const drillTexts: Translation<typeof english> = {
   'leaders-have-moved.note': '有些写入比平时慢得多。',
   'leaders-have-moved.clue': (place) =>
     `${place} 仍在运行，但它的 OfflineLogDirectoryCount 为 1。只有该目录中的副本离开了 ISR。`,
-  'leaders-have-moved.fix': '先报修磁盘，再重启 broker。Broker 只在启动时才会重新使用日志目录。',
+  'leaders-have-moved.fix':
+    '先报修磁盘，再重启 broker。Broker 只在启动时才会重新使用日志目录。在 KRaft 中，更换过的磁盘要在重启之前用 kafka-storage.sh format 格式化。',
 
   'many-short-isrs.title': '许多 ISR 不完整',
   'many-short-isrs.note': '有些写入慢了几秒钟。',
@@ -56,7 +57,8 @@ export const drillTexts: Translation<typeof english> = {
   'one-topic-is-stuck.note': '有一个服务的部分记录写不进去。',
   'one-topic-is-stuck.clue': (place) =>
     `离线分区唯一有资格当 leader 的是 ${place}，而它的进程已失败。另一个副本已恢复运行，但缺少它停机期间确认的记录。`,
-  'one-topic-is-stuck.fix': '启动 Elr 中列出的 broker。Unclean 选举更快，但会丢失那些记录。',
+  'one-topic-is-stuck.fix':
+    '启动 Elr 和 LastKnownElr 中列出的每一个 broker。Unclean 选举更快，但会丢失那些记录。',
 
   'writes-are-slow.title': '写入很慢',
   'writes-are-slow.note': '有些写入比平时慢得多。',

@@ -152,7 +152,7 @@ export const scenario = defineScenario({
       beat: {
         label: '1 leads',
         name: 'Broker 1 is elected again',
-        text: 'Broker 1 restarts and becomes the leader again in epoch 2. The followers replicate “b”. No record is lost, because the partition waited for its last leader.',
+        text: 'Broker 1 restarts and becomes the leader again in epoch 2. The followers replicate “b”. No record is lost, because the partition waited for its last leader, which had shut down cleanly.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },

@@ -166,7 +166,7 @@ export const talks = messages('talks', {
   uncleanOutage:
     'Two failures at once sound unlikely, until both brokers share a rack or a power supply. This is the reason to set broker.rack.',
   uncleanOffline:
-    'Ask for a show of hands: who would wait, and who would bring the partition back now? The answer may differ between payments and click tracking.',
+    'Ask for a show of hands: who would wait, and who would bring the partition back now? The answer may differ between payments and click tracking. Waiting is no guarantee: a crashed broker leaves the ELR when it returns, and the last known leader may have lost records.',
   uncleanElected:
     'This is a business decision, so make it for each topic before the outage. Once the new leader is elected, it cannot be taken back.',
   uncleanReused:
@@ -192,7 +192,7 @@ export const talks = messages('talks', {
   clusterTitle: 'Running a Kafka cluster',
   clusterSubtitle: 'Crashes, restarts, disks and reassignments',
   clusterSummary:
-    'Alert on offline and under-replicated partitions, and on free disk space.\nRestart the next broker only when no partition is under-replicated.\nAfter restarts, elect the preferred leaders.\nAfter repairing a disk, restart its broker.\nThrottle a reassignment, and remove the throttle afterwards.',
+    'Alert on offline and under-replicated partitions, and on free disk space.\nRestart the next broker only when no partition is under-replicated.\nAfter restarts, elect the preferred leaders.\nRepair a disk, or format its replacement, then restart the broker.\nThrottle a reassignment, and remove the throttle afterwards.',
   clusterClosing:
     'Close with the checklist. In each case, a running broker was not enough: what mattered was the ISR of each partition. A drill follows.',
   topicSection: 'Topics and partitions',
@@ -265,7 +265,8 @@ export const talks = messages('talks', {
     'The broker is still up, so a process check sees nothing. Alert on OfflineLogDirectoryCount.',
   diskOthers:
     'This is the benefit of several directories. Only one disk’s replicas have to be recovered, instead of the whole broker’s.',
-  diskRepaired: 'Put the restart in the runbook. Until then, this partition has one copy fewer.',
+  diskRepaired:
+    'Put the restart in the runbook. Until then, this partition has one copy fewer. In KRaft, a replaced disk needs kafka-storage.sh format before the restart.',
   diskRestarted:
     'The restart takes the healthy replicas out of their ISRs too. Treat it like one step of a rolling restart.',
   diskHalts:

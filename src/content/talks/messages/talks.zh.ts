@@ -159,7 +159,8 @@ export const talks: Translation<typeof english> = {
     'acks=all 也会丢数据吗？先交代背景：生产者没有做错任何事，记录已在两个 broker 上提交。',
   uncleanOutage:
     '两个故障同时发生听起来不太可能，除非这两个 broker 在同一个机架上或共用电源。这就是要设置 broker.rack 的原因。',
-  uncleanOffline: '请大家举手：谁会继续等，谁会马上恢复分区？支付数据和点击统计的答案可能不一样。',
+  uncleanOffline:
+    '请大家举手：谁会继续等，谁会马上恢复分区？支付数据和点击统计的答案可能不一样。等待也不是保证：崩溃过的 broker 回来时会被移出 ELR，而最后已知的 leader 可能已经丢了记录。',
   uncleanElected: '这是业务决策，所以要在故障发生之前按主题定好。新 leader 一旦选出，就无法撤回。',
   uncleanReused: '损害不止于 Kafka。任何保存过这个偏移量的系统，现在指向的都是另一条记录。',
   uncleanTruncated:
@@ -182,7 +183,7 @@ export const talks: Translation<typeof english> = {
   clusterTitle: '运维 Kafka 集群',
   clusterSubtitle: '崩溃、重启、磁盘与重新分配',
   clusterSummary:
-    '对离线分区、副本不足的分区和磁盘剩余空间设置告警。\n没有分区副本不足时，才重启下一个 broker。\n重启之后，选举首选 leader。\n修好磁盘之后，重启它的 broker。\n给重新分配限流，完成后移除限流。',
+    '对离线分区、副本不足的分区和磁盘剩余空间设置告警。\n没有分区副本不足时，才重启下一个 broker。\n重启之后，选举首选 leader。\n修好磁盘或格式化新磁盘之后，重启它的 broker。\n给重新分配限流，完成后移除限流。',
   clusterClosing:
     '用这份清单收尾。在每个例子里，broker 在运行都还不够，关键是每个分区的 ISR。接下来是一次演练。',
   topicSection: '主题与分区',
@@ -241,7 +242,8 @@ export const talks: Translation<typeof english> = {
   diskOffline:
     'broker 仍在运行，所以进程检查发现不了问题。要对 OfflineLogDirectoryCount 设置告警。',
   diskOthers: '这就是多个目录的好处：需要恢复的只是一块盘上的副本，而不是整个 broker 的副本。',
-  diskRepaired: '把重启写进操作手册。在重启之前，这个分区一直少一份拷贝。',
+  diskRepaired:
+    '把重启写进操作手册。在重启之前，这个分区一直少一份拷贝。在 KRaft 中，更换过的磁盘要在重启之前用 kafka-storage.sh format 格式化。',
   diskRestarted: '重启也会让健康的副本掉出 ISR。要把它当作滚动重启中的一步来对待。',
   diskHalts: '各个副本增长得一样快，所以其他 broker 可能也快满了。要远在这之前就对剩余空间告警。',
   zonesSection: '从 follower 读取',

@@ -1,0 +1,59 @@
+import { describe, expect, test } from 'vitest';
+import { defined } from '../core/testing/defined';
+import { leftOfflineBy, logsKeptBy, offlineAfter, started } from '../models/kafka/testing/outages';
+import { scenario as election } from './course/k0-09-unclean-leader-election';
+import { scenario as disk } from './course/k0-15-disk-failure';
+import { texts as diskZh } from './course/zh/disk-failure';
+import { texts as electionZh } from './course/zh/unclean-leader-election';
+import { questionGroups } from './questions';
+
+describe.each([
+  [1, 2],
+  [2, 1],
+])('after two crashes, if broker %i returns before broker %i', (first, second) => {
+  const crashed = () => offlineAfter({ hasElr: true, follower: 'crash', hasLeaderReturned: false });
+
+  test('the last known leader is elected without its lost record, as lesson 9 says', () => {
+    const run = crashed();
+    expect([run.log(1), run.log(2)]).toEqual(['a0', 'a0 b0']);
+    expect(started(run, [first]).registered).toMatchObject({ leader: null, elr: [second] });
+    expect(started(run, [second]).registered.leader).toBe(1);
+
+    const caption = election.steps.find(({ beat }) => beat?.label === 'offline')?.beat?.text;
+    expect(caption).toMatch(/waits for both.*last known leader, even if.*lost records/);
+    expect(electionZh.beats.offline.text).toMatch(/都回来.*最后已知的 leader，即使.*丢了记录/);
+  });
+
+  test('waiting loses an acknowledged record, which the takeaway of lesson 9 saves', () => {
+    const keptBy = (advice: string) => logsKeptBy(advice, crashed(), [first, second]);
+    expect(keptBy('Wait for a replica that has the records.')).toEqual(['a0', 'a0']);
+    for (const { conclusion } of [election, electionZh])
+      expect(keptBy(defined(conclusion).takeaway)).toContain('a0 b0');
+  });
+});
+
+describe('an offline partition', () => {
+  test.each([
+    'Start a broker that is listed in Isr or Elr.',
+    'Start every broker that is listed in Isr or Elr.',
+    'Start a broker that is listed in Isr, Elr or LastKnownElr.',
+  ])('can stay offline after “%s”', (advice) => {
+    expect(leftOfflineBy(advice)).not.toEqual([]);
+  });
+
+  test('gets a leader by the advice of the questions', () => {
+    const sections = questionGroups
+      .flatMap(({ questions }) => questions)
+      .flatMap((question) => question.sections ?? [])
+      .filter(({ text }) => text.includes('--unavailable-partitions'));
+    expect(sections).not.toEqual([]);
+    for (const { text } of sections) expect(leftOfflineBy(text), text).toEqual([]);
+  });
+});
+
+test('lesson 15 says to format a replaced disk', () => {
+  for (const { conclusion, tryIt } of [disk, diskZh]) {
+    expect(conclusion?.takeaway).toContain('kafka-storage.sh format');
+    expect(tryIt?.explanation).toMatch(/formatted|格式化/);
+  }
+});
