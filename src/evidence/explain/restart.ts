@@ -5,6 +5,7 @@ import { describeTopicConfigs, describeTopics, has, SINCE } from '../../input/ka
 import type { Cluster } from '../cluster/cluster';
 import { isJudgeable, type Layout, type LayoutPartition } from '../cluster/layout';
 import { awaitsLastKnownLeader, outdatedIn } from '../cluster/start-risks';
+import { lastKnownLeaderWarning } from '../cluster/story/last-known-leader';
 import { answerOf, whatIf, type Answer, type Objection, type WhatIf } from '../cluster/what-if';
 import type { Brokers, OutputSource } from '../evidence';
 import { dismissalText } from './doubts';
@@ -162,6 +163,7 @@ function wordsFor(stop: WhatIf, cluster: Cluster, broker: number) {
   );
   const startWarnings = [
     ...sayOf(outdated, t().disableUncleanFirst),
+    ...lastKnownLeaderWarning(objections.awaited),
     ...sayOf(objections.awaited.filter(awaitsLastKnownLeader), t().awaitsLastKnownLeader),
   ];
   const words = (verdict: Verdict, answer: string, ...reasons: string[]) => ({

@@ -10,6 +10,7 @@ import { awaitedBy, type LayoutPartition } from '../layout';
 import type { RestartPlan } from '../restart-plan';
 import { awaitsLastKnownLeader, outdatedIn } from '../start-risks';
 import { someBrokers } from './factors';
+import { lastKnownLeaderWarning } from './last-known-leader';
 import { clusterStops as t } from './messages/cluster-stops';
 import { STEPS, stepsOf, type Step } from './steps';
 import { asOf, scopeOf } from './stop';
@@ -130,6 +131,7 @@ export function startWarnings(cluster: Cluster): string[] {
   const offline = cluster.layout.partitions.filter(({ leader }) => leader === NO_LEADER);
   return [
     ...startOrder(cluster, offline),
+    ...lastKnownLeaderWarning(offline),
     ...sayOf(offline.filter(awaitsLastKnownLeader), logOverview().awaitsLastKnownLeader),
   ];
 }

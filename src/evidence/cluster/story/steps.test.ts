@@ -338,8 +338,8 @@ describe('commands', () => {
     const steps = everyStep(null);
     expect(steps.length).toBeGreaterThan(5);
     for (const { command, purpose, note } of steps) {
-      // These search for text that no version of Kafka has changed, or that it does not write.
-      if (/gc\.log|dmesg|below high watermark/.test(command)) continue;
+      // These search for the wording of every version of Kafka, or for text that it does not write.
+      if (/gc\.log|dmesg|Truncating to offset/.test(command)) continue;
       expect(note).toMatch(/Kafka \d/);
       if (command.includes('leader-election'))
         expect(purpose).toMatch(/--admin.config.*4.2.*--command-config/);

@@ -163,7 +163,10 @@ export const STEPS = {
   outOfMemory:
     (brokers: Brokers): Suggestion =>
     () => [local(t().outOfMemory(brokersNamed(brokers)), "dmesg -T | grep -i 'killed process'")],
-  truncatedLines: (): Suggestion => () => [grep(t().truncatedLines, "'below high watermark'")],
+  /** The second wording is that of old releases. */
+  truncatedLines: (): Suggestion => () => [
+    grep(t().truncatedLines, "-E 'Truncating to offset|Truncating log .* to offset'"),
+  ],
   fetcherLines: (follower: number, leader: number) => {
     const purpose = t().fetcherLines(follower, leader);
     return since(

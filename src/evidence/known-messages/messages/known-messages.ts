@@ -1,5 +1,10 @@
 import { messages } from '../../../i18n/messages';
 
+const START_CANDIDATES =
+  'Run kafka-topics.sh --describe --unavailable-partitions, and start every broker that is listed in Isr, Elr or LastKnownElr. After crashes, first copy the partition’s directory on every replica, because the last leader can be elected even if it has lost records.';
+const REPLACE_DISK =
+  'Replace a disk only if its partitions have leaders on other brokers. In KRaft, format the new disk before the restart, or the broker exits: run kafka-storage.sh format --cluster-id ID --config server.properties --ignore-formatted, with the existing cluster’s ID. If the node is also a controller, first check that the other controllers are caught up, and add --no-initial-controllers unless controller.quorum.voters is set.';
+
 /** For each entry of the table: what it means, why or when it is harmless, and what to check first. */
 export const knownMessages = messages('known-messages', {
   'NOT_ENOUGH_REPLICAS.meaning':
@@ -27,8 +32,7 @@ export const knownMessages = messages('known-messages', {
     'The broker that the client asked knows no live leader for the partition.',
   'LEADER_NOT_AVAILABLE.harm':
     'It is harmless for a moment while a topic is created or a leader is elected. If the error lasts, the partition is offline.',
-  'LEADER_NOT_AVAILABLE.check':
-    'Run kafka-topics.sh --describe --unavailable-partitions, and start the brokers that were last in the ISR.',
+  'LEADER_NOT_AVAILABLE.check': START_CANDIDATES,
 
   'REQUEST_TIMED_OUT.meaning':
     'The request did not complete in time. For an acks=all write or an offset commit, either an ISR member did not fetch the record, or the leader did not respond.',
@@ -263,7 +267,7 @@ export const knownMessages = messages('known-messages', {
   'TRUNCATING_PARTITION.harm':
     'After a clean election, only uncommitted records are removed. They can still include records that were acknowledged with acks=1.',
   'TRUNCATING_PARTITION.check':
-    'Check whether “has no effect” follows, which means that nothing was removed, or “below high watermark”, which means that committed records were.',
+    'Search for “Truncating to offset”, which means that records were removed, while “has no effect” means that none were. If some were, look for an unclean election or a leader that crashed. A missing “below high watermark” warning proves nothing, because a broker that crashed knows only its last checkpoint of the high watermark.',
 
   'TRUNCATION_HAS_NO_EFFECT.meaning':
     'A follower was about to truncate its log, and had no records at or after that offset. A largest offset of -1 means that the log is empty.',
@@ -283,7 +287,7 @@ export const knownMessages = messages('known-messages', {
   'NON_MONOTONIC_HIGH_WATERMARK.harm':
     'It is harmless after a clean election, because no record is removed and the high watermark advances again.',
   'NON_MONOTONIC_HIGH_WATERMARK.check':
-    'Check that the same partition has no unclean election and no truncation below the high watermark at that time.',
+    'Check that the same partition has no unclean election at that time, and search its replicas’ logs for “Truncating to offset”. A missing “below high watermark” warning proves nothing, because a broker that crashed knows only its last checkpoint of the high watermark.',
 
   'RESET_FETCH_OFFSET.meaning':
     'A follower asked for an offset outside the leader’s log, and continues from an offset that the leader has.',
@@ -303,22 +307,20 @@ export const knownMessages = messages('known-messages', {
     'An I/O error made the broker take a whole log directory offline, with every replica in it. The broker’s other directories keep working.',
   'LOG_DIRECTORY_FAILED.harm':
     'Those replicas stay offline until the broker restarts, even after a repair. A broker without a working directory stops.',
-  'LOG_DIRECTORY_FAILED.check':
-    'Read the IOException below the first error, which tells a full disk from a broken one. Repair the directory, and restart the broker.',
+  'LOG_DIRECTORY_FAILED.check': `Read the IOException below the first error, which tells a full disk from a broken one. Repair the directory, and restart the broker. ${REPLACE_DISK}`,
 
   'NO_SPACE_LEFT_ON_DEVICE.meaning':
     'The disk is full. If it holds a log directory, the broker treats that directory as failed, which takes its replicas offline.',
   'NO_SPACE_LEFT_ON_DEVICE.harm':
     'Retention does not run in an offline directory, so the space is not freed by itself. A broker without a working directory stops.',
   'NO_SPACE_LEFT_ON_DEVICE.check':
-    'Check the free space and inodes of each path in log.dirs, on the other brokers too. Add space, and restart the broker.',
+    'Check the free space and inodes of each path in log.dirs, on the other brokers too. Add space, and restart the broker. In KRaft, a new log directory first needs kafka-storage.sh format with --ignore-formatted.',
 
   'ALL_LOG_DIRECTORIES_FAILED.meaning':
     'The broker halts because it has no working log directory, or has lost one that it cannot run without.',
   'ALL_LOG_DIRECTORIES_FAILED.harm':
     'There is no controlled shutdown, so the partitions that this broker led are unavailable until the controller notices.',
-  'ALL_LOG_DIRECTORIES_FAILED.check':
-    'Read the first IOException before this line. Check the directory’s free space, mount and permissions.',
+  'ALL_LOG_DIRECTORIES_FAILED.check': `Read the first IOException before this line. Check the directory’s free space, mount and permissions. ${REPLACE_DISK}`,
 
   'REPLICA_IN_OFFLINE_DIRECTORY.meaning':
     'The broker cannot lead or follow this partition, because its replica is in a log directory that failed earlier.',
@@ -378,7 +380,7 @@ export const knownMessages = messages('known-messages', {
   'CONTROLLED_SHUTDOWN.harm':
     'It is harmless if every partition keeps at least min.insync.replicas other members in its ISR. The controller does not check that.',
   'CONTROLLED_SHUTDOWN.check':
-    'Before each shutdown, check that kafka-topics.sh --describe --at-min-isr-partitions lists no partition of that broker.',
+    'Before each shutdown, run kafka-topics.sh --describe with --under-min-isr-partitions, which must list nothing, and with --at-min-isr-partitions, which must list no partition of that broker. The second filter omits partitions that are already below the minimum.',
 
   'HEARTBEAT_TIMED_OUT.meaning':
     'The broker could not get a heartbeat through to the active controller in time.',
@@ -418,7 +420,7 @@ export const knownMessages = messages('known-messages', {
   'UNCLEAN_LEADER_ELECTION.harm':
     'Any committed records that the new leader lacks are lost. The other replicas truncate them when they return.',
   'UNCLEAN_LEADER_ELECTION.check':
-    'Copy the former leader’s log of the partition before you start that broker. Then check unclean.leader.election.enable, and whether someone forced the election.',
+    'Copy the partition’s directory on every replica that is still down before you start its broker. Then check unclean.leader.election.enable, and whether someone forced the election. After crashes, Kafka can elect the last known leader without either.',
 
   'ELECTED_FROM_ELR.meaning':
     'The ISR had no member left that could lead, so the controller elected an eligible leader replica. Such a replica has every committed record.',
@@ -518,8 +520,7 @@ export const knownMessages = messages('known-messages', {
   'ELIGIBLE_LEADERS_NOT_AVAILABLE.meaning':
     'An unclean election was requested, but no replica of the partition is on a usable broker.',
   'ELIGIBLE_LEADERS_NOT_AVAILABLE.harm': 'The partition stays offline.',
-  'ELIGIBLE_LEADERS_NOT_AVAILABLE.check':
-    'Start a broker that has a replica, if possible the last leader.',
+  'ELIGIBLE_LEADERS_NOT_AVAILABLE.check': START_CANDIDATES,
 
   'ELECTION_NOT_NEEDED.meaning':
     'The preferred replica already leads, or an unclean election was requested for a partition that has a leader.',
@@ -546,14 +547,13 @@ export const knownMessages = messages('known-messages', {
   'AT_MIN_ISR.harm':
     'Writes still succeed, but one more failure blocks them. A topic whose replication factor equals its minimum is always counted.',
   'AT_MIN_ISR.check':
-    'Run kafka-topics.sh --describe --at-min-isr-partitions, and do not stop any broker in those ISRs.',
+    'Run kafka-topics.sh --describe --at-min-isr-partitions, and do not stop any broker in those ISRs. That filter omits partitions below the minimum, so --under-min-isr-partitions must also list nothing before you stop a broker.',
 
   'OFFLINE_PARTITIONS.meaning':
     'This metric counts the partitions that have no leader, because no replica that is safe to elect is available.',
   'OFFLINE_PARTITIONS.harm':
     'Above 0, those partitions accept no writes, and consumers cannot read from a leader.',
-  'OFFLINE_PARTITIONS.check':
-    'Run kafka-topics.sh --describe --unavailable-partitions, and start a broker that is listed in Isr or Elr. An unclean election can lose records.',
+  'OFFLINE_PARTITIONS.check': `${START_CANDIDATES} An unclean election can lose records.`,
 
   'ISR_SHRINK_RATE.meaning':
     'This metric counts the shrinks that the broker proposed as a leader, and IsrExpandsPerSec its expansions. A removal by the controller is not counted.',
@@ -566,8 +566,7 @@ export const knownMessages = messages('known-messages', {
     'This metric counts the broker’s log directories that failed with an I/O error. OfflineReplicaCount counts its offline replicas.',
   'OFFLINE_LOG_DIRECTORIES.harm':
     'Above 0, the broker looks healthy, but the replicas in those directories stay offline until it restarts.',
-  'OFFLINE_LOG_DIRECTORIES.check':
-    'Run kafka-log-dirs.sh --describe to find the directory, repair it, and restart the broker.',
+  'OFFLINE_LOG_DIRECTORIES.check': `Run kafka-log-dirs.sh --describe to find the directory, repair it, and restart the broker. ${REPLACE_DISK}`,
 
   'ACTIVE_CONTROLLER_COUNT.meaning':
     'This metric is 1 on the active controller, and 0 on the other nodes. Its sum over the cluster should be 1.',

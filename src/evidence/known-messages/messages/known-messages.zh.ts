@@ -1,6 +1,11 @@
 import type { Translation } from '../../../i18n/messages';
 import type { knownMessages as english } from './known-messages';
 
+const START_CANDIDATES =
+  '运行 kafka-topics.sh --describe --unavailable-partitions，并启动 Isr、Elr 和 LastKnownElr 中列出的每一个 broker。如果发生过崩溃，请先备份每个副本上该分区的目录，因为最后的 leader 即使丢了记录也可能当选。';
+const REPLACE_DISK =
+  '只有磁盘上的分区在其他 broker 上都有 leader 时，才可以更换磁盘。在 KRaft 中，重启之前必须先格式化新磁盘，否则 broker 会退出：用现有集群的 ID 运行 kafka-storage.sh format --cluster-id ID --config server.properties --ignore-formatted。如果该节点同时是 controller，请先确认其他 controller 都已追上；若没有设置 controller.quorum.voters，还要加上 --no-initial-controllers。';
+
 export const knownMessages: Translation<typeof english> = {
   'NOT_ENOUGH_REPLICAS.meaning':
     'leader 拒绝了一次 acks=all 写入，因为 ISR 的成员数少于 min.insync.replicas。这次尝试没有追加任何记录。',
@@ -26,8 +31,7 @@ export const knownMessages: Translation<typeof english> = {
   'LEADER_NOT_AVAILABLE.meaning': '客户端询问的 broker 不知道该分区有任何存活的 leader。',
   'LEADER_NOT_AVAILABLE.harm':
     '在创建主题或选举 leader 时短暂出现是无害的。如果错误持续出现，说明分区已离线。',
-  'LEADER_NOT_AVAILABLE.check':
-    '运行 kafka-topics.sh --describe --unavailable-partitions，并启动最后留在 ISR 中的 broker。',
+  'LEADER_NOT_AVAILABLE.check': START_CANDIDATES,
 
   'REQUEST_TIMED_OUT.meaning':
     '请求没有按时完成。对于 acks=all 写入或偏移量提交，要么是某个 ISR 成员没有拉取到记录，要么是 leader 没有响应。',
@@ -235,7 +239,7 @@ export const knownMessages: Translation<typeof english> = {
   'TRUNCATING_PARTITION.harm':
     '在正常选举之后，只会删除未提交的记录。但其中仍可能有以 acks=1 确认过的记录。',
   'TRUNCATING_PARTITION.check':
-    '看随后是否出现“has no effect”（表示没有删除任何内容），或“below high watermark”（表示删除了已提交的记录）。',
+    '搜索“Truncating to offset”，它表示删除了记录，而“has no effect”表示没有删除。如果有删除，请查找是否有 unclean 选举或崩溃过的 leader。没有“below high watermark”警告并不能说明没有丢失，因为崩溃过的 broker 只知道上一个检查点中的高水位。',
 
   'TRUNCATION_HAS_NO_EFFECT.meaning':
     'follower 准备截断日志，但在该偏移量及其之后没有记录。最大偏移量为 -1 表示日志是空的。',
@@ -254,7 +258,7 @@ export const knownMessages: Translation<typeof english> = {
   'NON_MONOTONIC_HIGH_WATERMARK.harm':
     '在正常选举之后是无害的，因为没有记录被删除，高水位也会再次前进。',
   'NON_MONOTONIC_HIGH_WATERMARK.check':
-    '确认同一分区当时没有 unclean 选举，也没有截断到高水位以下。',
+    '确认同一分区当时没有 unclean 选举，并在其各副本的日志中搜索“Truncating to offset”。没有“below high watermark”警告并不能说明没有丢失，因为崩溃过的 broker 只知道上一个检查点中的高水位。',
 
   'RESET_FETCH_OFFSET.meaning':
     'follower 请求的偏移量不在 leader 的日志范围内，于是改从 leader 拥有的偏移量继续。',
@@ -272,22 +276,20 @@ export const knownMessages: Translation<typeof english> = {
     '一次 I/O 错误让 broker 把整个日志目录连同其中所有副本都置为离线。该 broker 的其他目录继续工作。',
   'LOG_DIRECTORY_FAILED.harm':
     '即使已经修复，这些副本也会一直离线，直到 broker 重启。没有可用目录的 broker 会停止。',
-  'LOG_DIRECTORY_FAILED.check':
-    '查看第一个错误下方的 IOException，它能区分磁盘是写满还是损坏。修复该目录，然后重启 broker。',
+  'LOG_DIRECTORY_FAILED.check': `查看第一个错误下方的 IOException，它能区分磁盘是写满还是损坏。修复该目录，然后重启 broker。${REPLACE_DISK}`,
 
   'NO_SPACE_LEFT_ON_DEVICE.meaning':
     '磁盘已满。如果日志目录在这块磁盘上，broker 会把该目录视为故障，其中的副本随之离线。',
   'NO_SPACE_LEFT_ON_DEVICE.harm':
     '保留策略不会在离线目录中执行，因此空间不会自行释放。没有可用目录的 broker 会停止。',
   'NO_SPACE_LEFT_ON_DEVICE.check':
-    '检查 log.dirs 中每个路径的剩余空间和 inode，其他 broker 也要检查。扩充空间，然后重启 broker。',
+    '检查 log.dirs 中每个路径的剩余空间和 inode，其他 broker 也要检查。扩充空间，然后重启 broker。在 KRaft 中，新的日志目录要先用 kafka-storage.sh format 加 --ignore-formatted 格式化。',
 
   'ALL_LOG_DIRECTORIES_FAILED.meaning':
     'broker 因为没有可用的日志目录，或失去了一个不可或缺的目录而停止。',
   'ALL_LOG_DIRECTORIES_FAILED.harm':
     '没有受控关闭，因此在 controller 察觉之前，该 broker 担任 leader 的分区都不可用。',
-  'ALL_LOG_DIRECTORIES_FAILED.check':
-    '查看这一行之前的第一个 IOException。检查该目录的剩余空间、挂载和权限。',
+  'ALL_LOG_DIRECTORIES_FAILED.check': `查看这一行之前的第一个 IOException。检查该目录的剩余空间、挂载和权限。${REPLACE_DISK}`,
 
   'REPLICA_IN_OFFLINE_DIRECTORY.meaning':
     '该 broker 无法担任这个分区的 leader 或 follower，因为它的副本位于此前已故障的日志目录中。',
@@ -341,7 +343,7 @@ export const knownMessages: Translation<typeof english> = {
   'CONTROLLED_SHUTDOWN.harm':
     '如果每个分区的 ISR 中仍有至少 min.insync.replicas 个其他成员，则无害。controller 不会检查这一点。',
   'CONTROLLED_SHUTDOWN.check':
-    '每次关闭之前，确认 kafka-topics.sh --describe --at-min-isr-partitions 没有列出该 broker 的分区。',
+    '每次关闭之前，运行 kafka-topics.sh --describe：加 --under-min-isr-partitions 时不应列出任何分区，加 --at-min-isr-partitions 时不应列出该 broker 的分区。后一个选项不会列出已经低于最小值的分区。',
 
   'HEARTBEAT_TIMED_OUT.meaning': '该 broker 没能及时把心跳送达活跃的 controller。',
   'HEARTBEAT_TIMED_OUT.harm':
@@ -379,7 +381,7 @@ export const knownMessages: Translation<typeof english> = {
   'UNCLEAN_LEADER_ELECTION.harm':
     '新 leader 缺少的已提交记录都会丢失。其他副本回来时会把这些记录截断。',
   'UNCLEAN_LEADER_ELECTION.check':
-    '启动原 leader 的 broker 之前，先复制它上面该分区的日志。然后检查 unclean.leader.election.enable，以及是否有人强制发起了选举。',
+    '对于仍未启动的每个副本，先备份该分区的目录再启动它的 broker。然后检查 unclean.leader.election.enable，以及是否有人强制发起了选举。崩溃之后，即使两者都没有，Kafka 也可能选出最后已知的 leader。',
 
   'ELECTED_FROM_ELR.meaning':
     'ISR 中已没有可以担任 leader 的成员，因此 controller 选出了一个 ELR 中的副本。这样的副本拥有所有已提交的记录。',
@@ -473,7 +475,7 @@ export const knownMessages: Translation<typeof english> = {
   'ELIGIBLE_LEADERS_NOT_AVAILABLE.meaning':
     '请求了 unclean 选举，但该分区没有任何副本位于可用的 broker 上。',
   'ELIGIBLE_LEADERS_NOT_AVAILABLE.harm': '该分区仍然离线。',
-  'ELIGIBLE_LEADERS_NOT_AVAILABLE.check': '启动一个拥有副本的 broker，最好是最后的 leader。',
+  'ELIGIBLE_LEADERS_NOT_AVAILABLE.check': START_CANDIDATES,
 
   'ELECTION_NOT_NEEDED.meaning':
     '首选副本已经是 leader，或者对一个已有 leader 的分区请求了 unclean 选举。',
@@ -499,12 +501,11 @@ export const knownMessages: Translation<typeof english> = {
     '该指标统计由此 broker 担任 leader、且 ISR 成员数恰好等于 min.insync.replicas 的分区。',
   'AT_MIN_ISR.harm': '写入仍能成功，但再出一次故障就会受阻。副本因子等于该最小值的主题总会被计入。',
   'AT_MIN_ISR.check':
-    '运行 kafka-topics.sh --describe --at-min-isr-partitions，不要停止这些 ISR 中的任何 broker。',
+    '运行 kafka-topics.sh --describe --at-min-isr-partitions，不要停止这些 ISR 中的任何 broker。该选项不会列出低于最小值的分区，所以停止 broker 之前，还要确认 --under-min-isr-partitions 没有列出任何分区。',
 
   'OFFLINE_PARTITIONS.meaning': '该指标统计没有 leader 的分区，原因是没有可以安全当选的可用副本。',
   'OFFLINE_PARTITIONS.harm': '大于 0 时，这些分区不接受写入，消费者也无法从 leader 读取。',
-  'OFFLINE_PARTITIONS.check':
-    '运行 kafka-topics.sh --describe --unavailable-partitions，并启动 Isr 或 Elr 中列出的 broker。unclean 选举可能丢失记录。',
+  'OFFLINE_PARTITIONS.check': `${START_CANDIDATES}unclean 选举可能丢失记录。`,
 
   'ISR_SHRINK_RATE.meaning':
     '该指标统计此 broker 作为 leader 提议的收缩，IsrExpandsPerSec 则统计扩张。由 controller 执行的移除不计入。',
@@ -517,8 +518,7 @@ export const knownMessages: Translation<typeof english> = {
     '该指标统计此 broker 上因 I/O 错误而故障的日志目录。OfflineReplicaCount 统计它的离线副本。',
   'OFFLINE_LOG_DIRECTORIES.harm':
     '大于 0 时，broker 看起来正常，但这些目录中的副本会一直离线，直到它重启。',
-  'OFFLINE_LOG_DIRECTORIES.check':
-    '运行 kafka-log-dirs.sh --describe 找到该目录，修复后重启 broker。',
+  'OFFLINE_LOG_DIRECTORIES.check': `运行 kafka-log-dirs.sh --describe 找到该目录，修复后重启 broker。${REPLACE_DISK}`,
 
   'ACTIVE_CONTROLLER_COUNT.meaning':
     '该指标在活跃的 controller 上为 1，在其他节点上为 0。整个集群的总和应为 1。',

@@ -29,7 +29,7 @@ export const clusterFindings = messages('cluster-findings', {
   awaitedIsUp: (brokers: string) =>
     `The election waits for ${brokers}, last seen in sync for other partitions. Check for an outage or a failed log directory. If there is neither, this finding is outdated.`,
   startLastLeader:
-    'Bring back the brokers that are down first. A partition waits for one that was last in sync.',
+    'Bring back the brokers that are down first. A partition waits for one that was last in sync or, after crashes, for its last leader, which may have lost records.',
   belowMinIsr: (count: number, isNow: boolean) =>
     `${partitionsAre(count, isNow)} below min.insync.replicas${when(isNow)}`,
   belowMinIsrMeans:

@@ -20,7 +20,8 @@ export const clusterFindings: Translation<typeof english> = {
     `${brokers} 上有日志目录发生过故障。修复该目录时请不要删除其中的数据，它可能是唯一完整的副本。`,
   awaitedIsUp: (brokers) =>
     `选举在等待 ${brokers}，而它最后在其他分区中是同步的。请检查是否宕机或有日志目录故障。如果都没有，这条结论已经过时。`,
-  startLastLeader: '请先恢复已宕机的 broker。分区在等待最后处于同步状态的 broker。',
+  startLastLeader:
+    '请先恢复所有已宕机的 broker。分区在等待最后处于同步状态的 broker；崩溃之后则等待最后的 leader，而它可能已经丢了记录。',
   belowMinIsr: (count, isNow) =>
     `${when(isNow)}${number(count)} 个分区的 ISR 小于 min.insync.replicas`,
   belowMinIsrMeans: '在 ISR 达到最小值之前，acks=all 的生产者会收到 NOT_ENOUGH_REPLICAS。',

@@ -90,6 +90,8 @@ export const clusterStops = messages('cluster-stops', {
     'The plan considers only partitions. Check that the other brokers can take the load, and that no batch holds a majority of the KRaft controllers or ZooKeeper servers.',
   startOrder: (partitions: string, brokers: string) =>
     `For ${partitions}, start ${brokers} before any other replica, and wait until there is a leader. If unclean elections are enabled, a replica that starts earlier takes over, and acknowledged records can be lost.`,
+  startLastKnownLeader: (partitions: string, brokers: string) =>
+    `Start every eligible leader replica of ${partitions}. If they all crashed, that empties the ELR. The last known leader (${brokers}) must then run too, and is elected even if it has lost records. After crashes, first copy the partition’s directory on every replica.`,
   startConflict: (brokers: string) =>
     `Before you start any broker, make sure that unclean.leader.election.enable is false for every topic with an offline partition. Otherwise, starting ${brokers} for one partition can give another an out-of-sync leader, and acknowledged records can be lost.`,
   recoverFirst:

@@ -12,7 +12,7 @@ export const commonFactors = messages('common-factors', {
   absentInLogs: (brokers: string) =>
     `The missing replicas are on ${brokers}, and no line shows a return after the fencing or shutdown.`,
   missingAfterDiskFailure: (brokers: string) =>
-    `The missing replicas are on ${brokers}, where a log directory failed. Repair the directory, and restart the broker once that is safe for its other partitions.`,
+    `The missing replicas are on ${brokers}, where a log directory failed. Repair the directory, and restart the broker once that is safe for its other partitions. In KRaft, a replaced disk needs kafka-storage.sh format before the restart.`,
   listedAsFailed: (directory: string, broker: number) =>
     `kafka-log-dirs reports an error for ${directory} on broker ${broker}.`,
   absentInZone: (zone: string) =>

@@ -10,7 +10,7 @@ export const commonFactors: Translation<typeof english> = {
   absent: (brokers) => `在所有有 leader 的分区中，${brokers} 都不在 ISR 里。`,
   absentInLogs: (brokers) => `缺失的副本在 ${brokers} 上，日志中没有隔离或关闭之后恢复的记录。`,
   missingAfterDiskFailure: (brokers) =>
-    `缺失的副本在 ${brokers} 上，那里有日志目录发生了故障。请先修复，等该 broker 的其他分区可以暂时离开它时再重启。`,
+    `缺失的副本在 ${brokers} 上，那里有日志目录发生了故障。请先修复，等该 broker 的其他分区可以暂时离开它时再重启。在 KRaft 中，更换过的磁盘要在重启之前用 kafka-storage.sh format 格式化。`,
   listedAsFailed: (directory, broker) =>
     `kafka-log-dirs 报告 broker ${broker} 上的 ${directory} 有错误。`,
   absentInZone: (zone) => `这些 broker 都在可用区 ${zone}，可能是该可用区或其网络发生了故障。`,
