@@ -1,12 +1,18 @@
+import { createHash } from 'node:crypto';
+import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { cli } from '../src/cli/testing/terminal';
 import { defined } from '../src/core/testing/defined';
+import { simulate, type RunFile, type SimulatedEvent } from '../src/simulate';
 import { sampled } from '../src/testing/sweep';
-import { distinct, RELEASE_0_3, RELEASES_SINCE_0_2, type Release } from './release';
+import { expectCsv, schemaOf, type Shape } from './output';
+import { distinct, RELEASE_0_3, RELEASE_0_4, RELEASES_SINCE_0_2, type Release } from './release';
 
 interface Printed {
   readonly frames: number;
   readonly end: object;
+  /** A hash of the frames' times and types, recorded since 0.4.0. */
+  readonly events?: string;
 }
 
 const printedBy = (release: Release) =>
@@ -15,30 +21,34 @@ const printedBy = (release: Release) =>
     links: readonly { file: string; runs: readonly Printed[] }[];
     scenarios: readonly ({ id: string } & Printed)[];
     read: { file: string; output: object };
-    commands?: readonly {
-      args: readonly string[];
-      exitCode: number;
-      output?: object | null;
-      warnings?: number;
-    }[];
     check: { options: readonly string[]; output: { rows: readonly Record<string, unknown>[] } };
   };
 
-const EVENT_FIELDS = ['frame', 'step', 'timeMs', 'type', 'sentence', 'event'];
+const { shapes, library } = RELEASE_0_4.json('cli.json') as {
+  shapes: Record<string, Shape>;
+  library: { input: RunFile; output: object };
+};
+
+function expectShape(name: string, values: readonly unknown[]): void {
+  const { issues = [] } = v.safeParse(v.array(schemaOf(defined(shapes[name]))), values);
+  expect(issues.map((issue) => [v.getDotPath(issue), issue.message])).toEqual([]);
+}
 
 /** Each run that `isrscope run --json` prints: its event lines, and then its end state. */
 async function runsOf(name: string): Promise<readonly Printed[]> {
   const { code, stderr, lines } = await cli(['run', '--json', name]);
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
   const runs: Printed[] = [];
-  let frames = 0;
+  let frames: SimulatedEvent[] = [];
   for (const line of lines.map((text) => JSON.parse(text) as object)) {
     if ('frame' in line) {
-      expect(EVENT_FIELDS.filter((field) => !(field in line))).toEqual([]);
-      frames += 1;
+      frames.push(line as SimulatedEvent);
     } else {
-      runs.push({ frames, end: line });
-      frames = 0;
+      expectShape('frame', frames);
+      const timeline = frames.map(({ timeMs, type }) => `${timeMs} ${type}`).join(',');
+      const events = createHash('sha256').update(timeline).digest('hex').slice(0, 12);
+      runs.push({ frames: frames.length, end: line, events });
+      frames = [];
     }
   }
   return runs;
@@ -98,7 +108,7 @@ describe.each(RELEASES_SINCE_0_2)('as in $commit', (release) => {
     expect(code).toBe(0);
     // How many runs the search needs is not promised.
     const rows = output.rows.map((row) => ({ ...row, runsTried: expect.any(Number) as number }));
-    expect(JSON.parse(stdout)).toMatchObject({ rows });
+    expect(JSON.parse(stdout)).toMatchObject({ ...output, rows });
   });
 });
 
@@ -106,30 +116,48 @@ describe.each(RELEASES_SINCE_0_2)('as in $commit', (release) => {
  * Since 0.4.0, a step that can lose data needs current describe output. In the released incident, the logs may be newer
  * than that output, so its first finding no longer lowers min.insync.replicas.
  */
-function corrected(args: readonly string[], output: object): object {
-  if (args[0] !== 'read' || !args[1]?.includes('incident')) return output;
+function corrected(release: Release, args: readonly string[], output: object): object {
+  if (release !== RELEASE_0_3 || args[0] !== 'read' || !args[1]?.includes('incident'))
+    return output;
   const copy = structuredClone(output) as { story: { findings: { steps: { risk: string }[] }[] } };
   expect(copy.story.findings[0]?.steps.pop()).toMatchObject({ risk: 'losesData' });
   return copy;
 }
 
-/** `check` takes a link as an argument, and the other commands take files. */
-function argumentOf(arg: string, command: string | undefined): string {
-  if (command === 'check' && arg === 'check.link.txt')
-    return `https://example.org/${RELEASE_0_3.link('check')}`;
-  return /\.[a-z]+$/.test(arg) ? RELEASE_0_3.path(arg) : arg;
+/** `check` and `run` take a link as an argument, and the other commands take files. */
+function argumentOf(release: Release, arg: string, command: string | undefined): string {
+  if ((command === 'check' || command === 'run') && arg.endsWith('.link.txt'))
+    return `https://example.org/${release.text(arg).trim()}`;
+  return /\.[a-z]+$/.test(arg) ? release.path(arg) : arg;
 }
 
-test.each(
-  defined(printedBy(RELEASE_0_3).commands).map((each) => [each.args.join(' '), each] as const),
-)(
-  'isrscope %s prints and exits as in a3a0c9c4',
-  async (_line, { args, exitCode, output, warnings }) => {
-    const { code, stdout } = await cli(args.map((arg) => argumentOf(arg, args[0])));
-    expect(code).toBe(exitCode);
-    if (!output) return;
-    const printed = JSON.parse(stdout) as { warnings?: readonly string[] };
-    expect(printed).toMatchObject(corrected(args, output));
-    if (warnings !== undefined) expect(printed.warnings).toHaveLength(warnings);
-  },
-);
+describe.each([RELEASE_0_3, RELEASE_0_4])('as in $commit', (release) => {
+  // `record` needs a browser, so e2e/compatibility.spec.ts runs it.
+  const commands = release.commands().filter(({ args }) => args[0] !== 'record');
+
+  test.each(commands.map((each) => [each.args.join(' '), each] as const))(
+    'isrscope %s prints and exits',
+    async (_line, recorded) => {
+      const { args, exitCode, output, lastLine, shape, warnings, csv } = recorded;
+      const { code, stdout, lines } = await cli(
+        args.map((arg) => argumentOf(release, arg, args[0])),
+      );
+      expect(code).toBe(exitCode);
+      for (const line of recorded.lines ?? []) expect(lines).toContain(line);
+      if (csv !== undefined) expectCsv(stdout, release.text(csv));
+      if (!output) return;
+      const printed = JSON.parse(lastLine === true ? defined(lines.at(-1)) : stdout) as {
+        warnings?: readonly string[];
+      };
+      expect(printed).toMatchObject(corrected(release, args, output));
+      if (shape !== undefined) expectShape(shape, [printed]);
+      if (warnings !== undefined) expect(printed.warnings).toHaveLength(warnings);
+    },
+  );
+});
+
+test('simulate() returns what it did in 11978bbb', () => {
+  const result = simulate(library.input);
+  expect(result).toMatchObject(library.output);
+  expectShape('frame', result.events);
+});

@@ -22,6 +22,11 @@ test.each([
   ['&autoplay=0', { autoplay: false }],
   ['&autoplay=1', { autoplay: true }],
   ['&origin=https://school.example', { origin: 'https://school.example' }],
+  ['', { asksQuestions: false, offersTryIt: false, resizes: false }],
+  ['&questions=1', { asksQuestions: true }],
+  ['&try=1', { offersTryIt: true }],
+  ['&resize=1', { resizes: true }],
+  ['&beat=try', { place: { at: 'try' } }],
   ['&store=0', { stores: false }],
   ['&store=1', { stores: true }],
 ])('?embed=1%s means %j', (query, meaning) => {

@@ -3,7 +3,7 @@ import { incidentOfCode } from '../src/app/features/incident/incident-link';
 import { defined } from '../src/core/testing/defined';
 import { explainPartition } from '../src/evidence/explain/explain';
 import { readAs } from '../src/files/read-file';
-import { RELEASE_0_2 as release } from './release';
+import { RELEASE_0_2 as release, RELEASE_0_4 } from './release';
 
 const { file, findings, frames } = release.expected.incident;
 const { read } = release.json('cli.json') as {
@@ -30,4 +30,17 @@ test.each([
     'neutral',
     'warning',
   ]);
+});
+
+test('the incident link of 11978bbb has the released states, and the same evidence as the file', async () => {
+  const name = RELEASE_0_4.expected.incident.file;
+  const printed = RELEASE_0_4.json('cli.json') as { read: { output: { partitions: object[] } } };
+  const evidence = await incidentOfCode(RELEASE_0_4.link('incident').replace('#/logs/', ''));
+  expect(evidence).toEqual(readAs('incident', { text: RELEASE_0_4.text(name), name }));
+  const byName = evidence.partitions.toSorted(
+    (a, b) => a.topic.localeCompare(b.topic) || a.partition - b.partition,
+  );
+  expect(byName).toMatchObject(
+    printed.read.output.partitions.map((partition) => ({ ...partition, hadTopicId: true })),
+  );
 });

@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from 'vitest';
 const RELEASED_SCRIPTS = [
   ...['start', 'dev', 'build', 'test', 'lint', 'check', 'unit', 'size', 'e2e', 'unused'],
   ...['bench', 'record', 'package', 'pictures', 'oracle', 'walks', 'format'],
-  ...['cli', 'test:full', 'test:package', 'recordings', 'rules'],
+  ...['cli', 'test:full', 'test:package', 'recordings', 'rules', 'reference', 'lint:quick'],
 ];
 
 const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as {
@@ -34,6 +34,7 @@ test.each([
   'slow-follower --model kafka --size 3840x2160 --fps 60 --theme dark --pace 0.5 --format mp4 --out videos ' +
     '--seconds 5 --built dist --check --update --pictures screenshots',
   '--live a.mjs --live b.ts --size 1920x1080 --theme light --format gif',
+  'leader-failover --script --audio recordings --link https://example.org --vertical --lang zh',
 ])('npm run record accepts %s @full', (flags) => {
   const { status, output } = npmRun('record', ...flags.split(' '), '--help');
   expect(status, output).toBe(0);

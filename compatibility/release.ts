@@ -15,7 +15,9 @@ export interface ReleasedRun {
   readonly runId: string;
   readonly address: string;
   readonly title: string;
-  readonly steps: number;
+  /** Recorded up to 0.3.0. See {@link Release.stepsOf}. */
+  readonly steps?: number;
+  readonly ending?: { readonly solvedAt: number };
   readonly frames: number;
   readonly end: {
     readonly leader: number;
@@ -32,7 +34,7 @@ export interface ReleasedPlaylist {
   readonly address: string;
   readonly link: string;
   readonly title: string;
-  /** Of its second item. */
+  /** Of one of its items. */
   readonly note: string;
   readonly items: number;
 }
@@ -56,7 +58,59 @@ interface ExpectedWithLessons<Incident = object> extends Expected {
   };
   readonly course: { readonly finished: readonly string[]; readonly solved: readonly string[] };
   readonly incident: Incident & { readonly file: string };
-  readonly comparison: { readonly summaries: readonly string[]; readonly title: string };
+  readonly comparison?: { readonly summaries: readonly string[]; readonly title: string };
+}
+
+/** Where a link led. */
+export interface ReleasedPosition {
+  readonly frame: number;
+  readonly frames: number;
+  readonly tryIt?: {
+    readonly value: number;
+    readonly option: string | null;
+    readonly outcome: number;
+  };
+}
+
+interface ShownTexts {
+  readonly shows: readonly string[];
+}
+
+/** What the page has also shown since 0.4.0. */
+interface ExpectedWithDrills {
+  readonly lesson: {
+    readonly ending: Readonly<Record<string, string | number>>;
+    readonly try: ReleasedPosition & { readonly at: string; readonly question: string };
+  };
+  readonly playlist: {
+    readonly slide: ShownTexts & { readonly alt: string; readonly width: number };
+  };
+  /** The lessons or drills that a page marks as started or finished. */
+  readonly marks: readonly { readonly address: string; readonly ids: readonly string[] }[];
+  readonly drill: ShownTexts & { readonly address: string };
+  /** Tasks count from 1. */
+  readonly homework: {
+    readonly unfinished: ShownTexts & { readonly task: number };
+    readonly replay: { readonly task: number; readonly frames: number };
+  };
+  readonly places: readonly (ReleasedPosition &
+    ({ readonly link: string } | { readonly file: string }))[];
+}
+
+/** A command line in `cli.json`, with what it printed. */
+export interface ReleasedCommand {
+  readonly args: readonly string[];
+  readonly exitCode: number;
+  /** A part of its JSON, or with `lastLine` of the JSON in its last line. */
+  readonly output?: object | null;
+  readonly lastLine?: boolean;
+  /** A key of `shapes`. */
+  readonly shape?: string;
+  readonly warnings?: number;
+  readonly lines?: readonly string[];
+  /** The file that has the same rows. */
+  readonly csv?: string;
+  readonly audioFiles?: readonly string[];
 }
 
 interface PartitionIncident {
@@ -110,6 +164,14 @@ export class Release<Shown extends Expected = Expected> {
     return JSON.parse(this.text(file));
   }
 
+  stepsOf({ steps, file }: ReleasedRun): number {
+    return steps ?? (this.json(file) as { commands: readonly unknown[] }).commands.length;
+  }
+
+  commands(): readonly ReleasedCommand[] {
+    return (this.json('cli.json') as { commands?: readonly ReleasedCommand[] }).commands ?? [];
+  }
+
   /** The URL hash in `NAME.link.txt`. */
   link(name: string): string {
     return this.text(`${name}.link.txt`).trim();
@@ -119,10 +181,14 @@ export class Release<Shown extends Expected = Expected> {
 export const RELEASE_0_1 = new Release('6bab38c');
 export const RELEASE_0_2 = new Release<ExpectedWithLessons<PartitionIncident>>('c38ea4c4');
 export const RELEASE_0_3 = new Release<ExpectedWithLessons<ClusterIncident>>('a3a0c9c4');
+export const RELEASE_0_4 = new Release<ExpectedWithLessons<ShownTexts> & ExpectedWithDrills>(
+  '11978bbb',
+);
 /** The releases that have own lessons, share links and the command line. */
 export const RELEASES_SINCE_0_2: readonly Release<ExpectedWithLessons>[] = [
   RELEASE_0_2,
   RELEASE_0_3,
+  RELEASE_0_4,
 ];
 export const RELEASES: readonly Release[] = [RELEASE_0_1, ...RELEASES_SINCE_0_2];
 

@@ -35,7 +35,9 @@ test.each(released)(
 );
 
 test.each(
-  RELEASES.flatMap(({ scenarios }) => scenarios).filter(({ alias }) => alias !== undefined),
+  distinct(RELEASES.flatMap(({ scenarios }) => scenarios)).filter(
+    ({ alias }) => alias !== undefined,
+  ),
 )('the alias $alias leads to $id', ({ modelId, id, alias = '' }) => {
   expect(parseRoute(`#/${modelId}/${alias}/3`)).toEqual({
     kind: 'scenario',
@@ -48,6 +50,7 @@ test.each(
 test.each([
   ...['kips', 'questions', 'fidelity', 'glossary', 'transcript', 'playlists'],
   ...['library', 'chapter', 'check', 'logs', 'versus', 'compare', 'handout', 'rules', 'recap'],
+  ...['drills', 'homework', 'grade'],
 ])('#/%s is a page', (page) => {
   expect(parseRoute(`#/${page}`)).toMatchObject({ place: { page, id: null } });
 });

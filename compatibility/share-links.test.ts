@@ -8,7 +8,7 @@ import { defined } from '../src/core/testing/defined';
 import { scenarios } from '../src/content/catalogue';
 import { openTab } from '../src/worker/testing/worlds';
 import { endState } from './end-state';
-import { RELEASE_0_2, RELEASE_0_3 } from './release';
+import { RELEASE_0_2, RELEASE_0_3, RELEASE_0_4 } from './release';
 
 test.each([
   ['kafka-run', { frame: 30, run: { modelId: 'kafka', isOwn: true } }],
@@ -38,6 +38,11 @@ describe.each([
     runLinks: [{ link: 'run', name: 'cluster', at: 494, partition: 'orders-1' }],
     lessonFrame: 0,
   },
+  {
+    release: RELEASE_0_4,
+    runLinks: [{ link: 'run', name: 'dragged', at: 273, partition: null }],
+    lessonFrame: 0,
+  },
 ])('a link of $release.commit', ({ release, runLinks, lessonFrame }) => {
   const { runs, lesson } = release.expected;
 
@@ -46,12 +51,6 @@ describe.each([
     const opened = await tab.ask(defined(requestOf(readRoute(release.link(name)).route)));
     expect(opened).not.toHaveProperty('warning');
     return { tab, ...opened };
-  }
-
-  function pageOf(name: string): ContentRoute {
-    const route = parseRoute(release.link(name));
-    if (route.kind !== 'learn') throw new Error(`The ${name} link does not lead to a page.`);
-    return route.place;
   }
 
   test.each<{ link: string; name: string; at: number; partition: string | null }>(runLinks)(
@@ -70,15 +69,26 @@ describe.each([
     expect(run).toMatchObject({ title: lesson.title, frames: lesson.frames });
     expect(frame).toBe(lessonFrame);
     expect(run.beats).toContainEqual(
-      expect.objectContaining({ frame: lesson.captionFrame, text: lesson.caption }),
+      expect.objectContaining({
+        frame: lesson.captionFrame,
+        text: expect.stringContaining(lesson.caption) as string,
+      }),
     );
   });
+});
+
+describe.each([RELEASE_0_2, RELEASE_0_3])('a link of $commit', (release) => {
+  function pageOf(name: string): ContentRoute {
+    const route = parseRoute(release.link(name));
+    if (route.kind !== 'learn') throw new Error(`The ${name} link does not lead to a page.`);
+    return route.place;
+  }
 
   test('opens the comparison, with the same outcomes', async () => {
     const source = defined(sourceOf(pageOf('comparison')));
     const { comparison } = await openTab({ scenarios }).ask({ type: 'openComparison', source });
     expect(comparison.differsFromLink).toBe(false);
-    for (const [side, summary] of release.expected.comparison.summaries.entries()) {
+    for (const [side, summary] of defined(release.expected.comparison).summaries.entries()) {
       const { withoutWritesMs, ...counts } = defined(comparison.sides[side]?.scoreboard);
       const numberBefore = (words: string) =>
         defined(new RegExp(`([\\d.]+) ${words}\\b`).exec(summary)?.[1]);

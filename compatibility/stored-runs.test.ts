@@ -10,6 +10,7 @@ import {
   RELEASE_0_1,
   RELEASE_0_2,
   RELEASE_0_3,
+  RELEASE_0_4,
   RELEASES,
   RELEASES_SINCE_0_2,
   restoreDatabases,
@@ -59,11 +60,12 @@ describe.each(RELEASES)('the IndexedDB database of $commit', (release) => {
   });
 
   test.each(expected.runs)('opens $name at its playhead, complete', async (released) => {
-    const { runId, title, steps, frames, end } = released;
+    const { runId, title, frames, end, ending } = released;
     const { run, frame } = await tab.ask({ type: 'openRun', runId, frame: null });
     expect(run).toMatchObject({
       title,
-      steps,
+      steps: release.stepsOf(released),
+      ...(ending && { conclusion: ending }),
       frames,
       storage: { kind: 'indexeddb', trouble: null },
     });
@@ -76,14 +78,15 @@ describe.each(RELEASES)('the IndexedDB database of $commit', (release) => {
     expect(JSON.parse(text)).toEqual(JSON.parse(release.text(file)));
   });
 
-  test.each(expected.runs)('stores a new command in $name', async ({ runId, steps, frames }) => {
+  test.each(expected.runs)('stores a new command in $name', async (released) => {
+    const { runId, frames } = released;
     await tab.ask({ type: 'openRun', runId, frame: null });
     const command = { type: 'produce', acks: '1', values: ['new'] } as const;
     const extended = await tab.ask({ type: 'perform', command, after: frames - 1 });
     const { run } = await openStoredTab().ask({ type: 'openLast' });
     expect(run).toMatchObject({
       runId: extended.run.runId,
-      steps: steps + 1,
+      steps: release.stepsOf(released) + 1,
       storage: { trouble: null },
     });
   });
@@ -133,7 +136,10 @@ describe.each(RELEASES_SINCE_0_2)('the database of $commit', (release) => {
     const { run } = await tab.ask({ type: 'openScenario', scenarioId: id, at: 0 });
     expect(run).toMatchObject({ frames: lesson.frames, storage: { trouble: null } });
     expect(run.beats).toContainEqual(
-      expect.objectContaining({ frame: lesson.captionFrame, text: lesson.caption }),
+      expect.objectContaining({
+        frame: lesson.captionFrame,
+        text: expect.stringContaining(lesson.caption) as string,
+      }),
     );
     const { text } = await tab.ask({ type: 'exportLesson', id });
     expect(JSON.parse(text)).toEqual(release.json(lesson.file));
@@ -143,6 +149,7 @@ describe.each(RELEASES_SINCE_0_2)('the database of $commit', (release) => {
 test.each([
   { release: RELEASE_0_2, lesson: 'deposed-leader-is-fenced', runId: 'run-f267f52e' },
   { release: RELEASE_0_3, lesson: 'disk-failure', runId: 'run-0f1aa6ad' },
+  { release: RELEASE_0_4, lesson: 'leader-failover', runId: 'run-05aaf9d0' },
 ])(
   'the database of $release.commit has the solved challenge, attached to its lesson',
   async ({ release, lesson, runId }) => {
@@ -157,12 +164,14 @@ test.each([
 
 describe.each(RELEASES)('the exported runs of $commit', (release) => {
   test.each(release.expected.runs)('$name imports, complete', async (released) => {
-    const { file, title, steps, frames, end } = released;
+    const { file, title, frames, end } = released;
     const tab = openTab({ scenarios });
     const { run } = await tab.ask({ type: 'importRun', text: release.text(file) });
-    expect(run).toMatchObject({ title, steps, frames });
+    expect(run).toMatchObject({ title, steps: release.stepsOf(released), frames });
     expect(await endState(tab, frames)).toEqual(end);
     const { text } = await tab.ask({ type: 'exportRun', runId: run.runId });
-    expect(JSON.parse(text)).toEqual(JSON.parse(release.text(file)));
+    // An empty browser lacks the own lesson that this run branched from.
+    const detached = released.name === 'own-challenge' ? { scenarioId: null } : {};
+    expect(JSON.parse(text)).toEqual({ ...(release.json(file) as object), ...detached });
   });
 });

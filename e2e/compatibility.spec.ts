@@ -1,13 +1,19 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { expectCsv } from '../compatibility/output';
 import {
   RELEASE_0_1,
   RELEASE_0_2,
   RELEASE_0_3,
+  RELEASE_0_4,
   RELEASES_SINCE_0_2,
   restoreDatabases,
   type Release,
 } from '../compatibility/release';
 import { defined } from '../src/core/testing/defined';
+import { readSubmission } from '../src/files/homework-format';
 import { HostPage, hostHtml, hostServer, iframeHtml } from './embed-host';
+import { record } from './recorder';
+import { savedFile } from './saved-file';
 import { expect, test, type SimulatorPage } from './simulator-page';
 
 // See compatibility/README.md. The methods of `tour` are checked in record-live.spec.ts.
@@ -42,17 +48,18 @@ async function expectRunsAndPlaylist(simulator: SimulatorPage, release: Release)
 
   const { address, link, file, title, note, items } = expected.playlist;
   const listed = page.getByTestId('playlist-items').locator('> li');
+  const withNote = listed.nth(release === RELEASE_0_4 ? 2 : 1);
   const expectEditor = async (): Promise<void> => {
-    await expect(page.getByLabel('Title')).toHaveValue(title);
+    await expect(page.getByLabel('Title', { exact: true })).toHaveValue(title);
     await expect(listed).toHaveCount(items);
-    await expect(listed.nth(1).getByRole('textbox')).toHaveValue(note);
+    await expect(withNote.getByRole('textbox')).toHaveValue(note);
   };
   await simulator.open(address);
   await expectEditor();
   await simulator.open(link);
   await expect(page.getByTestId('playlist-title')).toHaveText(title);
   await expect(listed).toHaveCount(items);
-  await expect(listed.nth(1)).toContainText(note);
+  await expect(withNote).toContainText(note);
   await simulator.open('#/playlists');
   await page.getByLabel('Open a playlist file').setInputFiles(release.path(file));
   await expectEditor();
@@ -72,7 +79,7 @@ test('the runs, progress and playlist that 6bab38c stored open', async ({ simula
 });
 
 for (const release of RELEASES_SINCE_0_2) {
-  test(`the runs, lesson, progress and playlist that ${release.commit} stored open${release === RELEASE_0_3 ? ' @quick' : ''}`, async ({
+  test(`the runs, lesson, progress and playlist that ${release.commit} stored open${release !== RELEASE_0_2 ? ' @quick' : ''}`, async ({
     simulator,
     page,
   }) => {
@@ -200,4 +207,152 @@ test('an embed sends its host the released messages @quick', async ({ page, base
     { isrscope: 1, type: 'error', field: 'beat', reason: text },
   ]);
   await server.close();
+});
+
+test('an embedded drill sends its host the messages of 11978bbb @quick', async ({
+  page,
+  baseURL,
+}) => {
+  const server = await hostServer();
+  server.html = hostHtml(
+    iframeHtml(`${baseURL ?? ''}?embed=1&resize=1&origin=${server.origin}#/drills/paged-again/4`),
+  );
+  await page.goto(server.origin);
+  const host = new HostPage(page);
+  await host.frame.getByRole('button', { name: 'Nothing is wrong' }).click();
+  await host.frame.getByRole('button', { name: 'Show what happened' }).click();
+  const about = { isrscope: 1, task: 'paged-again', part: '4' };
+  for (const message of [
+    { isrscope: 1, type: 'height', height: expect.any(Number) },
+    { ...about, type: 'answer', answer: 'nothing', brokers: [] },
+    { ...about, type: 'verdict', solved: true, attempts: 1, hints: 0 },
+  ])
+    expect((await host.waitForMessage({ type: message.type })).data).toMatchObject(message);
+  await server.close();
+});
+
+test.describe('11978bbb', () => {
+  const release = RELEASE_0_4;
+  const { drill, homework, incident, marks, places, playlist } = release.expected;
+  const markedAt = (address: string) => defined(marks.find((each) => each.address === address)).ids;
+
+  test('its stored progress, slides and drills are kept @quick', async ({ simulator, page }) => {
+    await restore(simulator, release);
+    await simulator.open('#/recap');
+    const recap = page.getByTestId('recap');
+    await expect(recap).toContainText(/finished 2 of \d+ lessons and solved 1 of/);
+    const lessons = markedAt('#/recap').map((id) => `li:has(a[href*="/${id}"]) .status`);
+    await expect(recap.locator(lessons.join(','))).toHaveText([
+      /^Finished/,
+      /^Not finished/,
+      /^Finished/,
+    ]);
+
+    await simulator.open(playlist.address);
+    await page.getByRole('button', { name: 'Handout', exact: true }).click();
+    const slides = page.locator('article').getByTestId('slide');
+    await expect(slides.getByAltText(playlist.slide.alt)).toHaveJSProperty(
+      'naturalWidth',
+      playlist.slide.width,
+    );
+    for (const hasText of playlist.slide.shows)
+      await expect(slides.filter({ hasText })).toHaveCount(1);
+
+    await page.goto('#/drills');
+    const marked = markedAt('#/drills').map((id) => `li a[href*="/${id}"]`);
+    await expect(page.locator(marked.join(','))).toContainText(['Solved', 'Started']);
+    await page.goto(drill.address);
+    for (const text of drill.shows) await expect(page.getByRole('log')).toContainText(text);
+    await expect(page.getByRole('button', { pressed: true })).toContainText([
+      'A disk is slow',
+      '2',
+    ]);
+    await expect(page.getByTestId('hints').getByRole('listitem')).toHaveCount(1);
+    await expect(page.getByTestId('chart').first()).toContainText('AtMinIsrPartitionCount');
+    await expect(page.getByTestId('failure')).toBeHidden();
+  });
+
+  test('its stored homework hands in the same work, and its draft is kept @quick', async ({
+    simulator,
+    page,
+  }) => {
+    const workIn = (link: string) => readSubmission(link.replace(/.*#\/submission\//, ''));
+    const handedIn = await workIn(release.link('submission'));
+    await restore(simulator, release);
+    await simulator.open(
+      defined(release.expected.runs.find(({ name }) => name === 'challenge')).address,
+    );
+    await expect(page.getByTestId('homework-banner')).toContainText('Solved');
+    await page.goto(release.link('homework'));
+    expect(await workIn(await page.getByLabel('The link to hand in').inputValue())).toEqual(
+      handedIn,
+    );
+    await page.goto(`${release.link('homework')}/${homework.unfinished.task}`);
+    for (const text of homework.unfinished.shows)
+      await expect(page.getByRole('log')).toContainText(text);
+
+    await page.goto('#/homework');
+    await expect(page.getByLabel('Title', { exact: true })).toHaveValue(handedIn.title);
+    for (const { id } of handedIn.work)
+      await expect(page.locator(`input[value="${id}"]`)).toBeChecked();
+    await expect(page.getByTestId('failure')).toBeHidden();
+  });
+
+  test('its links open in an empty browser @quick', async ({ simulator, page }) => {
+    await page.goto(release.link('homework'));
+    await expect(page.getByRole('heading', { name: 'Week 3, “ISR” 副本' })).toBeVisible();
+    await page.goto(`${release.link('submission')}/${homework.replay.task}`);
+    await expect(page.getByTestId('replay').getByRole('slider')).toHaveAttribute(
+      'aria-valuemax',
+      String(homework.replay.frames - 1),
+    );
+    await simulator.open(release.link('incident'));
+    await expect(page.getByTestId('episodes').locator('> li')).toContainText([...incident.shows]);
+    for (const { link, frame, frames } of places.filter((place) => 'link' in place)) {
+      await page.goto(link);
+      await expect(simulator.timeline).toHaveAttribute('aria-valuemax', String(frames - 1));
+      await expect(simulator.timeline).toHaveAttribute('aria-valuenow', String(frame));
+    }
+  });
+
+  test('the built site has its pages, files and anchors @quick', () => {
+    const { pages, files, anchors } = release.json('pages.json') as {
+      pages: string[];
+      files: string[];
+      anchors: Record<string, string[]>;
+    };
+    // The preview server responds to a missing path with the home page, so only the folder shows what exists.
+    const paths = [...pages.map((path) => `${path}index.html`), ...files];
+    expect(paths.filter((path) => !existsSync(`dist/${path}`))).toEqual([]);
+    for (const [path, ids] of Object.entries(anchors)) {
+      const html = readFileSync(`dist/${path}index.html`, 'utf8');
+      expect(
+        ids.filter((id) => !html.includes(` id="${id}"`)),
+        path,
+      ).toEqual([]);
+    }
+  });
+
+  test('the page saves the same grades for its class', async ({ page }) => {
+    await page.goto('#/grade');
+    await page.getByLabel('Your students’ links').fill(release.text('class.csv'));
+    await page.getByRole('button', { name: 'Grade', exact: true }).click();
+    const saved = await savedFile(page, () =>
+      page.getByRole('button', { name: 'Download the CSV' }).click(),
+    );
+    expectCsv(saved, release.text('grades.csv'));
+  });
+
+  test('record --script prints the same audio file names for its lesson', async () => {
+    test.slow();
+    const { exitCode, audioFiles } = defined(
+      release.commands().find(({ args }) => args[0] === 'record'),
+    );
+    const { code, text } = await record(test.info().outputPath(), [
+      release.path(release.expected.lesson.file),
+      '--script',
+    ]);
+    expect(code, text).toBe(exitCode);
+    expect(text.match(/^\S+\.wav$/gm)).toEqual(audioFiles);
+  });
 });

@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest';
+import { readRoute, requestOf } from '../src/app/ui/routes/route';
+import { scenarios } from '../src/content/catalogue';
+import { defined } from '../src/core/testing/defined';
+import { openTab } from '../src/worker/testing/worlds';
+import { RELEASE_0_4 as release, type ReleasedPosition } from './release';
+
+const { lesson, places } = release.expected;
+const tryIts = release.json('try-its.json') as readonly (ReleasedPosition & {
+  link: string;
+  /** The slider's values, and then the switch's options. */
+  positions: (number | string)[];
+})[];
+
+async function expectPosition(
+  hash: string,
+  released: ReleasedPosition,
+  tab = openTab({ scenarios }),
+) {
+  const opened = await tab.ask(defined(requestOf(readRoute(hash).route)));
+  expect(opened).not.toHaveProperty('warning');
+  expect(opened).toMatchObject({ frame: released.frame, run: { frames: released.frames } });
+  const tryIt = defined(opened.run.tryIt);
+  const { value, option, result } = tryIt;
+  expect({ value, option, outcome: result.outcome }).toEqual(released.tryIt);
+  return tryIt;
+}
+
+test.each(tryIts)('$link keeps its frame, its outcome and every position', async (released) => {
+  const tryIt = await expectPosition(released.link, released);
+  const options = tryIt.switch?.options.map(({ value }) => value) ?? [];
+  expect([...tryIt.slider.values, ...options]).toEqual(expect.arrayContaining(released.positions));
+});
+
+// e2e/compatibility.spec.ts follows the redirect from an article to the player.
+test.each(places.filter(({ tryIt }) => tryIt !== undefined))(
+  'a shared Try it opens at frame $frame',
+  async (place) => {
+    const hash =
+      'file' in place
+        ? release.text(place.file).trim()
+        : place.link.replace(/^learn\/(.+)#/, '#/kafka/$1');
+    await expectPosition(hash, place);
+  },
+);
+
+test('the lesson file keeps its Try it, its takeaway and its challenge', async () => {
+  const tab = openTab({ scenarios });
+  const text = release.text(lesson.file);
+  const { id } = await tab.ask({ type: 'addLesson', text, name: lesson.file, keep: true });
+  const { run } = await tab.ask({ type: 'openScenario', scenarioId: id, at: 0 });
+  expect(run.conclusion).toMatchObject(lesson.ending);
+  const { question } = await expectPosition(`#/kafka/${id}/${lesson.try.at}`, lesson.try, tab);
+  expect(question).toBe(lesson.try.question);
+});
