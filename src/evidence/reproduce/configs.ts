@@ -5,7 +5,7 @@ import { kafkaDefinition } from '../../models/kafka/definition';
 import { sorted } from '../../models/kafka/state';
 import { generationOf, GENERATIONS } from '../../models/kafka/versions';
 import { NO_LEADER, type Brokers } from '../evidence';
-import { versionOfRun } from '../log-lines/line';
+import { versionOfRun } from '../../models/kafka/log-lines/line';
 import type { Goal, KnownValue } from './goal';
 import { brokersOf, isElectedFromOutside } from './targets';
 

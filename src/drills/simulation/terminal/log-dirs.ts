@@ -2,7 +2,7 @@
 import type { BrokerId } from '../../../core/ids';
 import { THROTTLED_RECORD_BYTES } from '../../../core/throttle-view';
 import { brokerOf } from '../../../core/view';
-import { logDirPath } from '../../../evidence/log-lines/line';
+import { logDirPath } from '../../../models/kafka/log-lines/line';
 import type { PartitionSnapshot } from '../snapshot';
 import { brokerCalled, connect, oneOf, readFlags, TerminalError, type Program } from './program';
 

@@ -1,11 +1,11 @@
-import type { ClusterConfig } from '../../core/config';
-import type { SimulationEvent } from '../../core/event';
-import type { BrokerId, EndPoint, Ms } from '../../core/ids';
-import type { ClusterView } from '../../core/view';
-import { splitPartitionName } from '../../core/partition-name';
-import type { KafkaBehaviour } from '../../models/kafka/config-schema';
-import { settingsOf } from '../../models/kafka/defaults';
-import { GENERATION_NAMES, GENERATIONS, type GenerationName } from '../../models/kafka/versions';
+import type { ClusterConfig } from '../../../core/config';
+import type { SimulationEvent } from '../../../core/event';
+import type { BrokerId, EndPoint, Ms } from '../../../core/ids';
+import type { ClusterView } from '../../../core/view';
+import { splitPartitionName } from '../../../core/partition-name';
+import type { KafkaBehaviour } from '../config-schema';
+import { settingsOf } from '../defaults';
+import { GENERATION_NAMES, GENERATIONS, type GenerationName } from '../versions';
 
 /** A simulated event, and what is needed to word it as Kafka would. */
 export interface Scene {

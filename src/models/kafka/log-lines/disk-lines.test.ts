@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Command } from '../../core/command';
-import { configOf } from '../../models/kafka/testing/options';
-import { clock, link, produce } from '../../models/kafka/testing/play';
+import type { Command } from '../../../core/command';
+import { configOf } from '../testing/options';
+import { clock, link, produce } from '../testing/play';
 import { runLog } from './testing/run-log';
 
 const config = configOf({

@@ -1,15 +1,15 @@
-import type { Command } from '../../../core/command';
-import type { Registration } from '../../../core/controller-view';
-import { viewOfPartition } from '../../../core/model';
-import { takeStep } from '../../../core/step';
-import { defined } from '../../../core/testing/defined';
-import { concerns } from '../../../engine/situations';
-import type { KafkaConfig } from '../../../models/kafka/config-schema';
-import { SETTLE_MS } from '../../../models/kafka/create';
-import { kafka } from '../../../models/kafka/model';
+import type { Command } from '../../../../core/command';
+import type { Registration } from '../../../../core/controller-view';
+import { viewOfPartition } from '../../../../core/model';
+import { takeStep } from '../../../../core/step';
+import { defined } from '../../../../core/testing/defined';
+import { concerns } from '../../../../engine/situations';
+import type { KafkaConfig } from '../../config-schema';
+import { SETTLE_MS } from '../../create';
+import { kafka } from '../../model';
 import { textOf, versionOfRun, type Remark } from '../line';
 import { logLinesOf } from '../log-lines';
-import { partitionOf } from '../../../models/kafka/topics/scope';
+import { partitionOf } from '../../topics/scope';
 
 export interface RunLog {
   /** In the order of the frames. `file` is a path such as `1/server.log`. */
