@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { cli } from '../src/cli/testing/terminal';
-import { drillById } from '../src/content/drills/drills';
+import { drillById } from '../src/tools/drills/content/drills';
 import { defined } from '../src/core/testing/defined';
-import { faultOf } from '../src/drills/drill';
-import { partitionsOf, variantOf } from '../src/drills/variant';
+import { faultOf } from '../src/tools/drills/drill';
+import { partitionsOf, variantOf } from '../src/tools/drills/variant';
 import { sampled } from '../src/testing/sweep';
 import { RELEASE_0_4 as release } from './release';
 

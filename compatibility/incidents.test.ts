@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { incidentOfCode } from '../src/app/features/incident/incident-link';
+import { incidentOfCode } from '../src/tools/logs/page/incident-link';
 import { defined } from '../src/core/testing/defined';
-import { explainPartition } from '../src/evidence/explain/explain';
+import { explainPartition } from '../src/tools/logs/explain/explain';
 import { readAs } from '../src/files/read-file';
 import { RELEASE_0_2 as release, RELEASE_0_4 } from './release';
 

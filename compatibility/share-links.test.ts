@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { parseQuery } from '../src/app/features/check/settings-query';
+import { parseQuery } from '../src/tools/check/page/settings-query';
 import { sourceOf } from '../src/app/ui/routes/comparison-route';
 import type { ContentRoute } from '../src/app/ui/routes/content-route';
 import { parseRoute, readRoute, requestOf } from '../src/app/ui/routes/route';

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { COURSE } from '../src/content/course/order';
-import { MESSAGE_KEYWORDS } from '../src/evidence/known-messages/match';
+import { MESSAGE_KEYWORDS } from '../src/tools/logs/known-messages/match';
 import { violationsInBothThemes } from './axe';
 import { expect, test } from './simulator-page';
 

@@ -10,7 +10,7 @@ import {
   type Release,
 } from '../compatibility/release';
 import { defined } from '../src/core/testing/defined';
-import { readSubmission } from '../src/files/homework-format';
+import { readSubmission } from '../src/tools/drills/homework/homework-format';
 import { HostPage, hostHtml, hostServer, iframeHtml } from './embed-host';
 import { record } from './recorder';
 import { savedFile } from './saved-file';

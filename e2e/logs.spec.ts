@@ -5,7 +5,7 @@ import { violations, violationsInBothThemes } from './axe';
 import { goBack } from './history';
 import { expect, test } from './simulator-page';
 
-const SAMPLES = 'src/evidence/samples';
+const SAMPLES = 'src/tools/logs/samples';
 const sample = (name: string) => readFileSync(`${SAMPLES}/pasted/${name}.txt`, 'utf8');
 
 async function read(page: Page, text: string) {

@@ -237,7 +237,7 @@ async function debriefReport() {
 }
 
 async function drillsReport() {
-  const { drillsTable } = await importTypeScript('src/bench/drills.ts');
+  const { drillsTable } = await importTypeScript('src/tools/drills/bench/drills.ts');
   const [head, ...rows] = await drillsTable(size.simulation.rounds, options.tiny ? 1 : 6);
   return table(head, rows);
 }
@@ -275,10 +275,12 @@ function readOptions() {
     if (second !== undefined) throw new Error(`--${part} cannot be combined with --${second}.`);
     if (values.against.length > 0 && ![undefined, 'check', 'try', 'recorder'].includes(part))
       throw new Error(`--${part} cannot be combined with --against.`);
-    const noCheckout = values.against.find((folder) => !existsSync(join(folder, 'src/check')));
+    const noCheckout = values.against.find(
+      (folder) => !existsSync(join(folder, 'src/tools/check')),
+    );
     if (values.check && noCheckout !== undefined)
       throw new Error(
-        `With --check, --against needs a checkout, but ${noCheckout} has no src/check.`,
+        `With --check, --against needs a checkout, but ${noCheckout} has no src/tools/check.`,
       );
     const missing = [values.built ?? [], values.check ? [] : values.against]
       .flat()

@@ -9,9 +9,9 @@ import { buildCommandLine, WORKER_ENTRIES } from '../package/build.mjs';
 
 const SAMPLE = fileURLToPath(new URL('check-sample.mjs', import.meta.url));
 const ENTRIES = {
-  jobs: 'src/cli/check-jobs.ts',
-  settings: 'src/check/settings.ts',
-  baseline: 'src/bench/check-baseline.ts',
+  jobs: 'src/tools/check/cli/check-jobs.ts',
+  settings: 'src/tools/check/settings.ts',
+  baseline: 'src/tools/check/bench/check-baseline.ts',
   ...WORKER_ENTRIES,
 };
 

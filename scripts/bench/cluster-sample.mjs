@@ -6,7 +6,7 @@ import { peakMegabytes } from './peak-memory.mjs';
 
 const [bundle, zone, ...files] = process.argv.slice(2);
 const { timeCluster } = await import(pathToFileURL(bundle).href);
-// As in src/cli/read-cluster.ts.
+// As in src/tools/logs/cli/read-cluster.ts.
 setFlagsFromString('--heap-growing-percent=50');
 const inputs = files.map((name) => ({ name, chunks: () => createReadStream(name) }));
 const times = await timeCluster(inputs, zone.split(',').map(Number));

@@ -8,7 +8,10 @@ import { wholeClusterTable } from './report.mjs';
 
 const ROUNDS = 3;
 const SAMPLE = fileURLToPath(new URL('cluster-sample.mjs', import.meta.url));
-const ENTRIES = { inputs: 'src/bench/cluster-inputs.ts', bench: 'src/bench/cluster-bench.ts' };
+const ENTRIES = {
+  inputs: 'src/tools/logs/bench/cluster-inputs.ts',
+  bench: 'src/tools/logs/bench/cluster-bench.ts',
+};
 
 /** A Markdown table that compares reading a whole cluster with a tenth of it, and with the questions about it. */
 export async function clusterReport({ cluster: { brokers, partitions }, roundsMax }) {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 
 const recorded = ['server.log', 'state-change.log']
-  .map((name) => `../../src/evidence/samples/clusters/lag-shrink/broker-1/${name}`)
+  .map((name) => `../../src/tools/logs/samples/clusters/lag-shrink/broker-1/${name}`)
   .map((path) => readFileSync(new URL(path, import.meta.url), 'utf8'))
   .join('');
 

@@ -21,8 +21,8 @@ export async function logsReport(megabytes, { roundsMax }) {
       const out = join(folder, String(builds.length));
       await buildCommandLine(
         {
-          reader: join(checkout, 'src/evidence/read-streams.ts'),
-          packer: join(checkout, 'src/app/features/incident/reading/pack-reading.ts'),
+          reader: join(checkout, 'src/tools/logs/read-streams.ts'),
+          packer: join(checkout, 'src/tools/logs/page/reading/pack-reading.ts'),
         },
         out,
       );

@@ -8,7 +8,7 @@ import { importTypeScript } from '../typescript.mjs';
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
 /** The worker threads of the command line, which are entries of their own. */
-export const WORKER_ENTRIES = { 'check-worker': 'src/cli/check.worker.ts' };
+export const WORKER_ENTRIES = { 'check-worker': 'src/tools/check/cli/check.worker.ts' };
 
 export async function buildPackage() {
   const lib = join(root, 'lib');

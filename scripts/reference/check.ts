@@ -1,8 +1,8 @@
-import { failureDescription } from '../../src/app/features/check/row-texts';
-import { ROWS } from '../../src/check/failures';
-import { limitsOf } from '../../src/check/limits';
-import { ROW_IDS } from '../../src/check/result';
-import { PRODUCTS, SECTIONS } from '../../src/check/settings-text/products';
+import { failureDescription } from '../../src/tools/check/page/row-texts';
+import { ROWS } from '../../src/tools/check/failures';
+import { limitsOf } from '../../src/tools/check/limits';
+import { ROW_IDS } from '../../src/tools/check/result';
+import { PRODUCTS, SECTIONS } from '../../src/tools/check/settings-text/products';
 import { BROKERS_MAX } from '../../src/core/limits';
 import { code, page, table } from './markdown';
 

@@ -36,10 +36,10 @@ async function helpOf(...command: readonly string[]): Promise<string> {
 /** The functions that build each command's JSON. Their commented fields are listed. */
 const JSON_WRITERS: Readonly<Record<string, readonly (readonly [path: string, name: string])[]>> = {
   check: [
-    ['src/cli/check-output.ts', 'jsonOf'],
-    ['src/cli/check-settings-output.ts', 'settingsJson'],
+    ['src/tools/check/cli/check-output.ts', 'jsonOf'],
+    ['src/tools/check/cli/check-settings-output.ts', 'settingsJson'],
   ],
-  read: [['src/cli/read-json.ts', 'storyFields']],
+  read: [['src/tools/logs/cli/read-json.ts', 'storyFields']],
 };
 
 function jsonBlocks(command: string): readonly string[] {

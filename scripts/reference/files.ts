@@ -1,4 +1,4 @@
-import { incidentSchema } from '../../src/evidence/incident/schema';
+import { incidentSchema } from '../../src/tools/logs/incident/schema';
 import { KIND_LIST } from '../../src/files/kinds';
 import { LESSON_PARTS, lessonSchema } from '../../src/lessons/lesson-schema';
 import { code, codeList, count, meanings, page, table } from './markdown';
@@ -7,7 +7,7 @@ import { declaration, membersOf, variantsOf } from './source';
 
 const SCENARIO = 'src/lessons/scenario.ts';
 const PLAYLIST = 'src/lessons/playlist.ts';
-const INCIDENT = 'src/evidence/incident/schema.ts';
+const INCIDENT = 'src/tools/logs/incident/schema.ts';
 
 export function filesPage(): string {
   return page('Fields of files', [

@@ -23,21 +23,21 @@ const sections = (): Readonly<Record<string, readonly Definition[]>> => ({
     ...constants('src/app/features/video/export/plan.ts', 'VIDEO_MS_MAX', 'GIF_MS_MAX'),
   ],
   'Drills and homework': [
-    ...membersOf(declaration('src/drills/attempt.ts', 'DRILL_LIMITS')),
-    ...membersOf(declaration('src/files/homework-format.ts', 'HOMEWORK_LIMITS')),
+    ...membersOf(declaration('src/tools/drills/attempt.ts', 'DRILL_LIMITS')),
+    ...membersOf(declaration('src/tools/drills/homework/homework-format.ts', 'HOMEWORK_LIMITS')),
   ],
   'Reading logs': [
-    ...membersOf(declaration('src/evidence/limits.ts', 'LIMITS')),
-    ...constants('src/cli/read-text.ts', 'RANKED_PARTITIONS'),
-    ...constants('src/evidence/reproduce/reproduction.ts', 'STATES_MAX'),
+    ...membersOf(declaration('src/tools/logs/limits.ts', 'LIMITS')),
+    ...constants('src/tools/logs/cli/read-text.ts', 'RANKED_PARTITIONS'),
+    ...constants('src/tools/logs/reproduce/reproduction.ts', 'STATES_MAX'),
   ],
   'Reading settings': membersOf(
-    declaration('src/check/settings-text/limits.ts', 'SETTINGS_LIMITS'),
+    declaration('src/tools/check/settings-text/limits.ts', 'SETTINGS_LIMITS'),
   ),
   'Checking a configuration': [
-    ...constants('src/check/limits.ts', 'RECORDS', 'STATES_MAX'),
-    ...constants('src/check/explore.ts', 'QUEUED_MAX'),
-    ...constants('src/check/search-dependence.ts', 'COMBINATIONS_MAX'),
+    ...constants('src/tools/check/limits.ts', 'RECORDS', 'STATES_MAX'),
+    ...constants('src/tools/check/explore.ts', 'QUEUED_MAX'),
+    ...constants('src/tools/check/search-dependence.ts', 'COMBINATIONS_MAX'),
   ],
 });
 

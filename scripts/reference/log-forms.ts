@@ -1,8 +1,8 @@
-import { FAMILY_OF_FORM } from '../../src/evidence/evidence';
+import { FAMILY_OF_FORM } from '../../src/tools/logs/evidence';
 import { meanings, page } from './markdown';
 import { declaration, membersOf, variantsOf } from './source';
 
-const EVIDENCE = 'src/evidence/evidence.ts';
+const EVIDENCE = 'src/tools/logs/evidence.ts';
 
 export function logFormsPage(): string {
   const forms = membersOf(declaration(EVIDENCE, 'FAMILY_OF_FORM'));

@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { RELEASE_0_2 as release } from '../../compatibility/release';
-import { settingsFrom } from './check-settings';
+import { settingsFrom } from '../tools/check/cli/check-settings';
 import { runCli } from './main';
 import { cli, terminal } from './testing/terminal';
 

@@ -1,5 +1,5 @@
 import { PLAYLIST_BYTES_MAX, RUN_FILE_BYTES_MAX } from '../core/limits';
-import { INCIDENT_BYTES_MAX, readIncident } from '../evidence/incident/incident-file';
+import { INCIDENT_BYTES_MAX, readIncident } from '../tools/logs/incident/incident-file';
 import { LESSON_BYTES_MAX } from '../lessons/lesson-limits';
 import type { Fields } from './json';
 import { readLesson } from './lesson-format';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { scenarios } from '../content/catalogue';
-import { METHOD_STEPS, textsOf } from '../drills/method';
+import { METHOD_STEPS, textsOf } from '../tools/drills/method';
 import { METHOD_QUESTION } from '../core/method-question';
 import { loadLanguage } from '../i18n/load';
 import { readChosenFrom } from '../i18n/messages';

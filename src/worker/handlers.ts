@@ -58,7 +58,7 @@ type Handlers = {
 // A lesson's first frame needs none of these.
 const lessons = () => loaded(import('./lessons/requests'));
 const faultEdits = () => loaded(import('./runs/edit-fault'));
-const drills = () => loaded(import('./drills/requests'));
+const drills = () => loaded(import('../tools/drills/worker/requests'));
 const home = () => loaded(import('./home/requests'));
 const links = () => loaded(import('./links/requests'));
 export const tryIts = () => loaded(import('./try-it/requests'));

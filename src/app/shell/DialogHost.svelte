@@ -14,7 +14,7 @@
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
-  import type { ActiveExercise } from '../features/lesson/active-exercise.svelte';
+  import type { ActiveExercise } from '../run/active-exercise.svelte';
   import { videoExport, type VideoExport } from '../features/video/export/chunk';
 
   interface Props {

@@ -6,8 +6,8 @@
   import DebriefPanel from '../features/debrief/DebriefPanel.svelte';
   import { editing } from '../features/editor/editing.svelte';
   import { editorMenu } from '../features/editor/messages/editor-menu';
-  import ReproductionNotice from '../features/incident/reproduce/ReproductionNotice.svelte';
-  import type { ActiveExercise } from '../features/lesson/active-exercise.svelte';
+  import ReproductionNotice from '../../tools/logs/page/reproduce/ReproductionNotice.svelte';
+  import type { ActiveExercise } from '../run/active-exercise.svelte';
   import ExerciseTask from '../features/lesson/ExerciseTask.svelte';
   import { LessonEnding } from '../features/lesson/lesson-ending.svelte';
   import LessonConclusion from '../features/lesson/LessonConclusion.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { COURSE } from '../../content/course/order';
   import { modelOf } from '../../models';
-  import { visit } from '../features/check/visit';
+  import { visit } from '../../tools/check/page/visit';
   import { shareRun } from '../features/share/share';
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';

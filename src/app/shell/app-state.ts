@@ -1,5 +1,5 @@
 import { editing } from '../features/editor/editing.svelte';
-import { ActiveExercise } from '../features/lesson/active-exercise.svelte';
+import { ActiveExercise } from '../run/active-exercise.svelte';
 import { LessonProgress } from '../features/library/progress.svelte';
 import { PresentationMode } from '../features/present/mode.svelte';
 import { TourState } from '../features/tour/tour-state.svelte';

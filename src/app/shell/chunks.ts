@@ -18,14 +18,16 @@ type PageChunk = Chunk<{ default: Component<SitePageProps> }>;
 
 const contentPage: PageChunk = new Chunk(() => import('./ContentPage.svelte'));
 
-const homeworkPage: PageChunk = new Chunk(() => import('./HomeworkPage.svelte'));
+const homeworkPage: PageChunk = new Chunk(
+  () => import('../../tools/drills/page/homework/HomeworkPage.svelte'),
+);
 
 const sitePages: Partial<Record<ContentRoute['page'], PageChunk>> = {
   home: new Chunk(() => import('./HomePage.svelte')),
   library: new Chunk(() => import('./LibraryPage.svelte')),
-  check: new Chunk(() => import('./CheckPage.svelte')),
-  logs: new Chunk(() => import('./LogsPage.svelte')),
-  drills: new Chunk(() => import('./DrillsPage.svelte')),
+  check: new Chunk(() => import('../../tools/check/page/CheckPage.svelte')),
+  logs: new Chunk(() => import('../../tools/logs/page/LogsPage.svelte')),
+  drills: new Chunk(() => import('../../tools/drills/page/DrillsPage.svelte')),
   homework: homeworkPage,
   submission: homeworkPage,
   grade: homeworkPage,
@@ -42,7 +44,9 @@ export function chunkOfPage(page: ContentRoute['page']): PageChunk {
 
 export const lessonEditor = new Chunk(() => import('../features/editor/EditorPanel.svelte'));
 
-export const homeworkBanner = new Chunk(() => import('../features/homework/HomeworkBanner.svelte'));
+export const homeworkBanner = new Chunk(
+  () => import('../../tools/drills/page/homework/HomeworkBanner.svelte'),
+);
 
 export const tryPanel = new Chunk(() => import('../features/try-it/TryPanel.svelte'));
 

@@ -1,4 +1,4 @@
-import type { ActiveExercise } from '../features/lesson/active-exercise.svelte';
+import type { ActiveExercise } from '../run/active-exercise.svelte';
 import type { LessonProgress } from '../features/library/progress.svelte';
 import type { PlaylistPosition } from '../../lessons/playlist';
 import type { ContentRoute } from '../ui/routes/content-route';

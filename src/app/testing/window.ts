@@ -5,7 +5,7 @@ import { mount, tick, unmount } from 'svelte';
 import { vi } from 'vitest';
 import { editing } from '../features/editor/editing.svelte';
 import { parseEmbedUrl } from '../features/embed/url';
-import { logs } from '../features/incident/logs.svelte';
+import { logs } from '../../tools/logs/page/logs.svelte';
 import { playlistStore } from '../features/playlists/store.svelte';
 import App from '../shell/App.svelte';
 import Embed from '../shell/embed/Embed.svelte';

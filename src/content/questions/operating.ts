@@ -1,5 +1,5 @@
-import { drillMethod as t } from '../../drills/messages/drill-method';
-import { METHOD_STEPS, textsOf, type MethodStep } from '../../drills/method';
+import { drillMethod as t } from '../../tools/drills/messages/drill-method';
+import { METHOD_STEPS, textsOf, type MethodStep } from '../../tools/drills/method';
 import { METHOD_QUESTION } from '../../core/method-question';
 import {
   beat,

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { METHOD_STEPS, textsOf } from '../../drills/method';
-import { KEYWORDS } from '../../evidence/known-messages/keywords';
+import { METHOD_STEPS, textsOf } from '../../tools/drills/method';
+import { KEYWORDS } from '../../tools/logs/known-messages/keywords';
 import { loadLanguage } from '../../i18n/load';
 import { choose, ENGLISH } from '../../i18n/messages';
 import { METHOD_QUESTION } from '../../core/method-question';

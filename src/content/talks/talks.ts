@@ -1,5 +1,5 @@
 import type { COURSE } from '../course/order';
-import { drillSlide, type TalkDrill } from './drill-slide';
+import { drillSlide, type TalkDrill } from '../../tools/drills/content/drill-slide';
 import { talks as t } from './messages/talks';
 import type { Playlist, PlaylistItem, PlaylistSlide } from '../../lessons/playlist';
 

@@ -4,7 +4,7 @@
   import { common } from '../../app/ui/messages/common';
   import { contentTitle } from '../../app/ui/routes/content-pages';
   import { COURSE_PARTS, partOf } from '../../content/course/order';
-  import { drillMethod } from '../../drills/messages/drill-method';
+  import { drillMethod } from '../../tools/drills/messages/drill-method';
   import { METHOD_QUESTION } from '../../core/method-question';
   import { questionPath } from '../../input/article-path';
   import type { LibraryEntry } from '../../worker/protocol/library';

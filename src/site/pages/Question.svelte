@@ -3,7 +3,7 @@
   import BreakableName from '../../app/ui/BreakableName.svelte';
   import { contentTitle } from '../../app/ui/routes/content-pages';
   import type { AskedQuestion } from '../../content/questions/entry';
-  import { allAnswers } from '../../evidence/known-messages/answer';
+  import { allAnswers } from '../../tools/logs/known-messages/answer';
   import { questionPath } from '../../input/article-path';
   import type { Excerpt } from '../excerpt';
   import { messageAt } from '../links';

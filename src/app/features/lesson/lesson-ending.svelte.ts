@@ -4,7 +4,7 @@ import { isUserLessonId } from '../../../lessons/user-lesson';
 import type { ConclusionInfo } from '../../../worker/protocol';
 import type { RunContext } from '../../run/context';
 import type { CaptionButton } from '../../drawing';
-import type { ActiveExercise } from './active-exercise.svelte';
+import type { ActiveExercise } from '../../run/active-exercise.svelte';
 import { lessonEnding as t } from '../../ui/messages/lesson-ending';
 
 /** What follows the last step of a lesson: its Try it, the takeaway, the challenge, and then the next lesson. */

@@ -1,7 +1,7 @@
 <script lang="ts" module>
   import { Chunk } from '../../ui/chunk.svelte';
 
-  const knownMessages = new Chunk(() => import('./search/known-message'));
+  const knownMessages = new Chunk(() => import('../../../tools/logs/page/known-message'));
 </script>
 
 <script lang="ts">

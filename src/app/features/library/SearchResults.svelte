@@ -2,14 +2,14 @@
   import { foreign } from '../../../i18n/format';
   import { chosen } from '../../../i18n/messages';
   import { messagePath, questionPath } from '../../../input/article-path';
-  import KnownMessageAnswer from '../../ui/KnownMessageAnswer.svelte';
+  import KnownMessageAnswer from '../../../tools/logs/page/KnownMessageAnswer.svelte';
   import InlineText from '../../ui/documents/InlineText.svelte';
   import { formatContentRoute } from '../../ui/routes/content-route';
   import AnswerRow from './AnswerRow.svelte';
   import { library as t } from './messages/library';
   import type { LessonProgress } from './progress.svelte';
   import ScenarioRow from './ScenarioRow.svelte';
-  import type { FoundMessage } from './search/known-message';
+  import type { FoundMessage } from '../../../tools/logs/page/known-message';
   import { LEFT_OUT_HEADING } from './search/left-out';
   import type { SearchResult } from './search/search';
   import { MarkList } from '../../drawing';

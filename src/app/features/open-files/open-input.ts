@@ -6,11 +6,11 @@ import { files as t } from '../../../files/messages/files';
 import { checkSize, identify, looksLikeOurs, readAs, type Source } from '../../../files/read-file';
 import type { RunContext } from '../../run/context';
 import { editing } from '../editor/editing.svelte';
-import { logs } from '../incident/logs.svelte';
-import { openLogs } from '../incident/open-logs';
+import { logs } from '../../../tools/logs/page/logs.svelte';
+import { openLogs } from '../../../tools/logs/page/open-logs';
 import { adoptPlaylist } from '../playlists/carried-lessons';
 import { playlistStore } from '../playlists/store.svelte';
-import { isLog } from './is-log';
+import { isLog } from '../../../tools/logs/page/is-log';
 import type { Input } from '../../ui/file-opener';
 
 /** How the page opens each kind of file. Each resolves with whether it did, and may reject with a FileError. */

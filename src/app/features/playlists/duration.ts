@@ -1,4 +1,4 @@
-import { DRILL_MINUTES } from '../../../content/talks/drill-slide';
+import { DRILL_MINUTES } from '../../../tools/drills/content/drill-slide';
 import { charactersOf } from '../../../i18n/characters';
 import type { Catalogue } from '../../../worker/protocol';
 import { scenarioOf } from '../../run/scenario-of';

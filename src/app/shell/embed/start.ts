@@ -14,7 +14,8 @@ export async function start(target: HTMLElement): Promise<void> {
   const given = parseEmbedUrl(search, hash);
   const { route } = readRoute(hash);
   if (route.kind === 'learn' && route.place.page === 'drills' && route.place.id !== null) {
-    const { default: EmbeddedDrill } = await import('./EmbeddedDrill.svelte');
+    const { default: EmbeddedDrill } =
+      await import('../../../tools/drills/page/EmbeddedDrill.svelte');
     mount(EmbeddedDrill, { target, props: { given, route: route.place } });
   } else mount(Embed, { target, props: { given } });
 }

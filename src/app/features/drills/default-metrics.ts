@@ -1,8 +1,0 @@
-import type { Drill } from '../../../drills/drill';
-import type { MetricName } from '../../../drills/metrics';
-
-/** The charts that a drill opens with. Only the alert decides them, so that they give nothing away. */
-export function defaultMetrics({ alert }: Drill): readonly MetricName[] {
-  const usual = 'UnderReplicatedPartitions';
-  return [alert, alert === usual ? 'IsrShrinksPerSec' : usual, 'maxLatencyMs', 'retried'];
-}

@@ -1,0 +1,100 @@
+import type { Command } from '../../core/command';
+import type { SimulationEvent } from '../../core/event';
+import type { BrokerId, Ms } from '../../core/ids';
+import type { KafkaConfig } from '../../models/kafka/config-schema';
+import { create, open } from '../../models/kafka/create';
+import { decide } from '../../models/kafka/decide';
+import { kafkaDefaults } from '../../models/kafka/defaults';
+import { happenNext } from '../../models/kafka/rules/clock';
+import { kafkaCluster } from '../../models/kafka/scenario-config';
+import { Sim } from '../../models/kafka/sim';
+import type { KafkaState } from '../../models/kafka/state';
+import { generationOf } from '../../models/kafka/versions';
+import { roundRobinPlacement } from '../../models/kafka/zones/placement';
+import { hasElr, isIdempotent, type CheckSettings } from './settings';
+
+export const PRODUCER = 'producer';
+
+/** The brokers are numbered from 1, and broker 1 leads at the start. */
+export function brokersOf({ replicas }: CheckSettings): readonly BrokerId[] {
+  return Array.from({ length: replicas }, (_, index) => index + 1);
+}
+
+/** The run configuration of the settings. Everything that they leave open has Kafka's default. */
+export function configOf(settings: CheckSettings): KafkaConfig {
+  const brokers = brokersOf(settings);
+  const producerConfig = {
+    acks: settings.acks,
+    'enable.idempotence': isIdempotent(settings),
+    // The search chooses the moment at which a request leaves, which lingering would only shift.
+    'linger.ms': 0,
+  };
+  return {
+    ...kafkaCluster({ brokers, minIsr: settings.minIsr }),
+    kafka: {
+      ...kafkaDefaults(brokers),
+      ...roundRobinPlacement(brokers, settings.zones, settings.controllers),
+      startAtRest: true,
+      uncleanLeaderElection: settings.unclean,
+      // The KRaft controller ignores the setting before 3.9, but a cluster of that age on ZooKeeper heeds it.
+      behaviour: {
+        ...generationOf(settings.kafka),
+        eligibleLeaderReplicas: hasElr(settings),
+        ...(settings.unclean ? { uncleanElectionSetting: true } : {}),
+      },
+    },
+    clients: { producers: [{ client: PRODUCER, config: producerConfig }], consumers: [] },
+  };
+}
+
+/** The state of a run's first frame. */
+export function openedState(config: KafkaConfig): KafkaState {
+  let state = create(config);
+  open({
+    get state() {
+      return state;
+    },
+    step: 0,
+    write: (written) => (state = written),
+    emit: ignore,
+  });
+  return state;
+}
+
+function ignore(): void {
+  // The search reads states, not frames.
+}
+
+/** The Kafka model, run from any state without the engine's frames. States are immutable, so a fork costs nothing. */
+export class Cluster {
+  readonly #sim: Sim;
+  /** How many messages and timers were handled. */
+  steps = 0;
+
+  constructor(state: KafkaState, emit: (event: SimulationEvent) => void = ignore) {
+    this.#sim = new Sim({ state, step: 1, write: ignore, emit });
+  }
+
+  get state(): KafkaState {
+    return this.#sim.state;
+  }
+
+  /** How many events have happened, background traffic aside. */
+  get events(): number {
+    return this.#sim.facts;
+  }
+
+  apply(commands: readonly Command[]): void {
+    for (const command of commands) decide(this.#sim, command);
+  }
+
+  /** Handles the next message or timer. If none is due by `untilMs`, it sets the clock to that time and returns false. */
+  step(untilMs: Ms): boolean {
+    if (happenNext(this.#sim, untilMs)) {
+      this.steps += 1;
+      return true;
+    }
+    this.#sim.update({ nowMs: untilMs });
+    return false;
+  }
+}

@@ -1,0 +1,73 @@
+<script lang="ts">
+  import { CONTINUE_LIMIT_MS } from '../result';
+  import { number } from '../../../i18n/format';
+  import { roundedDuration } from '../../../i18n/words';
+  import { contentTitle } from '../../../app/ui/routes/content-pages';
+  import type { Row } from './check-search.svelte';
+  import { checkPage as t } from './messages/check-page';
+  import { failureDescription, failureName, triesFewerTimings } from './row-texts';
+
+  /** What the search covers, and with it what "No loss was found" means. */
+  const { rows, hasAssumptions }: { rows: readonly Row[]; hasAssumptions: boolean } = $props();
+  const hasFewerTimings = $derived(
+    rows.some(({ result }) => result?.verdict === 'no-loss' && triesFewerTimings(result.bounds)),
+  );
+</script>
+
+<div>
+  {#if hasAssumptions}<p>{t().assumedValues}</p>{/if}
+  <p>{t().method} {hasFewerTimings ? t().methodLimited : ''}</p>
+  <details>
+    <summary>{t().boundsSummary}</summary>
+    <dl>
+      {#each rows as { id, result } (id)}
+        <dt>{failureName(id)}</dt>
+        <dd>
+          {failureDescription(id)}
+          {#if result !== null && result.verdict !== 'not-applicable'}
+            {@const { records, faults, choices, waitMs, interruptions, repairsAnywhere } =
+              result.bounds}
+            {t().bounds(records, faults, roundedDuration(waitMs))}
+            {#if choices > 1}{t().choices(number(choices))}{/if}
+            {#if interruptions !== null}{t().limitedInterruptions(interruptions)}{/if}
+            {#if !repairsAnywhere}{t().lateRepairs}{/if}
+            {t().effort(number(result.runsTried), number(result.states))}
+          {/if}
+        </dd>
+      {/each}
+    </dl>
+    <p>{t().meaning(roundedDuration(CONTINUE_LIMIT_MS))}</p>
+    <p>{t().modelLimits} <a href="#/fidelity">{contentTitle('fidelity')}</a></p>
+  </details>
+</div>
+
+<style>
+  div {
+    font-size: 14px;
+    color: var(--ink2);
+  }
+  p {
+    margin: 0 0 6px;
+  }
+  summary {
+    width: fit-content;
+    align-content: center;
+    color: var(--accent);
+    font-weight: 500;
+    cursor: pointer;
+  }
+  a {
+    color: var(--accent);
+  }
+  details {
+    max-width: 920px;
+  }
+  dt {
+    margin-top: 10px;
+    color: var(--ink);
+    font-weight: 600;
+  }
+  dd {
+    margin: 0;
+  }
+</style>

@@ -1,0 +1,181 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { readQuery } from '../link-settings';
+  import {
+    hasTwoVoters,
+    rejectsEveryWrite,
+    withChange,
+    type Alternatives,
+    type CheckSettings,
+  } from '../settings';
+  import type { Finding } from '../settings-text/findings';
+  import { settingsText } from '../settings-text/messages/settings-text';
+  import { resolveSettings, type Choices } from '../settings-text/read-settings';
+  import { uncertainNames } from '../uncertainty';
+  import { keepFocus } from '../../../app/ui/keep-focus';
+  import BoundsNote from './BoundsNote.svelte';
+  import { checkPage as t } from './messages/check-page';
+  import Notices from './Notices.svelte';
+  import {
+    pastedTexts,
+    saveAlternatives,
+    savedAlternatives,
+    withChoices,
+    withPersistentStorage,
+    type Pasted,
+  } from './pasted';
+  import PasteSettings from './PasteSettings.svelte';
+  import Questions from './Questions.svelte';
+  import ResultTable from './ResultTable.svelte';
+  import ScopeChoice from './ScopeChoice.svelte';
+  import { keepTable, runOnly, searchOf } from './searches';
+  import SearchStatus from './SearchStatus.svelte';
+  import SettingControls from './SettingControls.svelte';
+  import { checkHash, parseQuery, queryOf } from './settings-query';
+  import SkippedKeys from './SkippedKeys.svelte';
+  import { visit } from './visit';
+
+  /** The configuration check. Its settings are the URL's query. */
+  const { query }: { query: string } = $props();
+  const { settings, problems } = $derived(parseQuery(query));
+  let pasted = $derived(pastedTexts.get(query) ?? null);
+  const reading = $derived(
+    pasted === null ? null : resolveSettings(pasted.findings, pasted.choices),
+  );
+  let saved = $derived({ ...savedAlternatives(query), ...readQuery(query).storage });
+  const alternatives = $derived(reading?.alternatives ?? saved);
+  const search = $derived(untrackedSearch(settings, alternatives));
+  const hasAllResults = $derived(search.rows.every(({ result }) => result !== null));
+  const isFinished = $derived(search.status === 'finished');
+  const acceptsNothing = $derived(rejectsEveryWrite(settings));
+  const warnings = $derived([
+    ...(reading?.problems.map(({ message }) => message) ?? []),
+    ...(settings.minIsr > settings.replicas &&
+    !acceptsNothing &&
+    alternatives.replicas === undefined
+      ? [t().minIsrAboveReplicas]
+      : []),
+    ...(hasTwoVoters(settings) && reading?.origins.controllers.kind !== 'uncertain'
+      ? [settingsText().twoVoters]
+      : []),
+  ]);
+
+  /** A new search copies rows from an older one, which it must not go on following. */
+  function untrackedSearch(...of: Parameters<typeof searchOf>) {
+    return untrack(() => searchOf(...of));
+  }
+
+  function show(next: CheckSettings, open: Alternatives, source: Pasted | null): void {
+    const nextQuery = queryOf(next, open);
+    saveAlternatives(nextQuery, open);
+    if (source === null) pastedTexts.delete(nextQuery);
+    else pastedTexts.set(nextQuery, source);
+    if (nextQuery === query) [pasted, saved] = [source, open];
+    else location.hash = checkHash(nextQuery);
+  }
+
+  function showText(findings: readonly Finding[], choices: Choices = {}): void {
+    const next = resolveSettings(findings, choices);
+    show(next.settings, next.alternatives, { findings, choices });
+  }
+
+  function choose(choices: Choices): void {
+    if (pasted !== null) showText(pasted.findings, withChoices(pasted.choices, choices));
+  }
+
+  /** A value that the user gives is certain. */
+  function change(given: Partial<CheckSettings>): void {
+    if (pasted === null) {
+      const open = Object.entries(alternatives).filter(([name]) => !(name in given));
+      show(withChange(settings, given), Object.fromEntries(open), null);
+    } else choose({ given });
+  }
+
+  function usePersistentStorage(): void {
+    if (pasted === null) {
+      const open = Object.entries(alternatives).filter(([name]) => name !== 'isEphemeral');
+      show(settings, Object.fromEntries(open), null);
+    } else showText(withPersistentStorage(pasted.findings), pasted.choices);
+  }
+
+  function run(): () => void {
+    const current = search;
+    return untrack(() => runOnly(current));
+  }
+
+  /** Saves the table once it has its results, and again when the searches that follow them have ended. */
+  function keep(): void {
+    const current = search;
+    if (isFinished || hasAllResults)
+      untrack(() => {
+        keepTable(current);
+      });
+  }
+
+  function remember(): void {
+    visit.query = query;
+  }
+</script>
+
+<div
+  class="check"
+  tabindex="-1"
+  {@attach run}
+  {@attach keep}
+  {@attach remember}
+  {@attach keepFocus}
+>
+  <header>
+    <h1 tabindex="-1">{t().heading}</h1>
+    <PasteSettings onread={showText} />
+  </header>
+  <Notices
+    errors={acceptsNothing
+      ? [t().noWriteSucceeds(settings.minIsr, settings.replicas, settings.kafka), ...problems]
+      : problems}
+    {warnings}
+  />
+  {#if reading !== null}<ScopeChoice {reading} onchoose={choose} />{/if}
+  <SettingControls {settings} {alternatives} {reading} onchange={change} />
+  <Questions {search} {reading} onanswer={change} />
+  <SearchStatus {search} />
+  {#if alternatives.isEphemeral}
+    <div>
+      <button type="button" onclick={usePersistentStorage}>{t().usePersistentStorage}</button>
+    </div>
+  {/if}
+  <ResultTable {search} onapply={change} />
+  <BoundsNote rows={search.rows} hasAssumptions={uncertainNames(alternatives).length > 0} />
+  {#if reading !== null}<SkippedKeys keys={reading.skipped} />{/if}
+</div>
+
+<style>
+  .check {
+    display: grid;
+    grid-template-columns: 100%;
+    gap: 10px;
+    margin-top: -8px;
+    outline: none;
+  }
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: 10px 24px;
+  }
+  h1 {
+    margin: 0;
+    font-size: 28px;
+    line-height: 1.25;
+    letter-spacing: -0.01em;
+  }
+  @media (width < 700px) {
+    .check {
+      margin-top: 0;
+    }
+    h1 {
+      font-size: 22px;
+    }
+  }
+</style>

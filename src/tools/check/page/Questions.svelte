@@ -1,0 +1,130 @@
+<script lang="ts">
+  import { CHOICES } from '../link-settings';
+  import type { CheckSettings, SettingName } from '../settings';
+  import type { SettingsReading } from '../settings-text/read-settings';
+  import { decidingNames, SETTLING_COMMANDS, uncertainNames } from '../uncertainty';
+  import { keepFocus } from '../../../app/ui/keep-focus';
+  import type { CheckSearch } from './check-search.svelte';
+  import { checkQuestions as t } from './messages/check-questions';
+  import { choiceTitle } from './setting-choices';
+
+  /** Asks about the uncertain settings that can change a verdict, one at a time. */
+  interface Props {
+    readonly search: CheckSearch;
+    /** Null after a reload, which keeps the doubts but not their reasons. */
+    readonly reading: SettingsReading | null;
+    readonly onanswer: (given: Partial<CheckSettings>) => void;
+  }
+  const { search, reading, onanswer }: Props = $props();
+  const { settings, alternatives, rows, status } = $derived(search);
+  const id = $props.id();
+  const names = $derived(
+    // A search that has stopped cannot tell which settings matter.
+    status === 'cancelled' || status === 'failed'
+      ? uncertainNames(alternatives)
+      : decidingNames(settings, alternatives, rows),
+  );
+  /** The question that the user has turned to, which a row that finishes later must not replace. */
+  let shown = $state<SettingName>();
+  const name = $derived(names.find((each) => each === shown) ?? names[0]);
+  const hold = () => (shown = name);
+  const USUAL_ANSWERS = 3;
+
+  /** The likely values and the usual ones. The control above has the rest. */
+  function answersTo(asked: SettingName) {
+    const usual = asked === 'kafka' ? [] : CHOICES[asked].slice(0, USUAL_ANSWERS);
+    return [...new Set([...usual, settings[asked], ...(alternatives[asked] ?? [])])];
+  }
+</script>
+
+{#if name !== undefined}
+  {@const origin = reading?.origins[name]}
+  {@const answers = answersTo(name)}
+  <section aria-labelledby={id} data-testid="check-question" tabindex="-1" {@attach keepFocus}>
+    <div aria-live="polite">
+      <h2 {id}>{t()[`${name}Question`]}</h2>
+      <p>
+        {origin?.kind === 'uncertain' ? origin.reason : t().notShown}
+        {answers.length < CHOICES[name].length ? t().otherValues : ''}
+      </p>
+      <p>{t().findOut} <code>{SETTLING_COMMANDS[name](settings.kafka)}</code></p>
+    </div>
+    <div class="answers">
+      {#each answers as value (`${name} ${value}`)}
+        <button
+          type="button"
+          onpointerenter={hold}
+          onfocus={hold}
+          onclick={({ detail }) => {
+            // A double click must not answer the next question too.
+            if (detail <= 1) onanswer({ [name]: value });
+          }}
+        >
+          {choiceTitle(name, value)}
+        </button>
+      {/each}
+      {#if names.length > 1}
+        <button
+          type="button"
+          class="skip"
+          onclick={() => (shown = names[(names.indexOf(name) + 1) % names.length])}
+        >
+          {t().skip(names.length - 1)}
+        </button>
+      {/if}
+    </div>
+    <small>{t().answerBeforeSharing}</small>
+  </section>
+{/if}
+
+<style>
+  section {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 8px 24px;
+    padding: 10px 14px;
+    border-left: 3px solid var(--warn);
+    border-radius: 6px;
+    background: var(--warn-bg);
+    outline: none;
+  }
+  [aria-live] {
+    flex: 1 1 420px;
+    min-width: 0;
+  }
+  h2 {
+    margin: 0;
+    font-size: 16px;
+  }
+  p {
+    margin: 2px 0 0;
+    font-size: 14px;
+    overflow-wrap: anywhere;
+  }
+  small {
+    flex: 100%;
+    margin-top: -4px;
+    font-size: 13px;
+  }
+  code {
+    font: 13px var(--mono);
+    user-select: all;
+  }
+  .answers {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+  button {
+    padding: 7px 14px;
+    font-size: 14px;
+    font-weight: 600;
+  }
+  .skip {
+    border-color: transparent;
+    background: none;
+    font-weight: 400;
+    text-decoration: underline;
+  }
+</style>

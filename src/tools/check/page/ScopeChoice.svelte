@@ -1,0 +1,56 @@
+<script lang="ts">
+  import type { Choices, SettingsReading } from '../settings-text/read-settings';
+  import { checkQuestions as t } from './messages/check-questions';
+
+  /** Names the topic and the producer that are checked, where a text has several. */
+  interface Props {
+    readonly reading: SettingsReading;
+    readonly onchoose: (choices: Choices) => void;
+  }
+  const { reading, onchoose }: Props = $props();
+  const kinds = $derived(
+    (['topic', 'producer'] as const).filter((kind) => reading[`${kind}s`].names.length > 1),
+  );
+</script>
+
+{#if kinds.length > 0}
+  <div>
+    {#each kinds as kind (kind)}
+      {@const { names, chosen } = reading[`${kind}s`]}
+      <label>
+        {t()[`${kind}Checked`]}
+        <select
+          value={chosen}
+          onchange={({ currentTarget }) => {
+            onchoose({ [kind]: currentTarget.value });
+          }}
+        >
+          {#each names as name, index (name)}
+            <option value={name}>{index === 0 ? t().leastSafe(name, names.length) : name}</option>
+          {/each}
+        </select>
+      </label>
+    {/each}
+  </div>
+{/if}
+
+<style>
+  div,
+  label {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 8px;
+    max-width: 100%;
+    font-size: 14px;
+  }
+  div {
+    column-gap: 24px;
+  }
+  select {
+    max-width: 100%;
+    height: 36px;
+    border-radius: 8px;
+    font-size: 14px;
+  }
+</style>

@@ -1,0 +1,89 @@
+<script lang="ts">
+  import { CHOICES, parseSetting, SETTING_NAMES } from '../link-settings';
+  import { effective, type Alternatives, type CheckSettings } from '../settings';
+  import type { SettingsReading } from '../settings-text/read-settings';
+  import { checkSettings as t } from './messages/check-settings';
+  import { choiceTitle, originText } from './setting-choices';
+
+  interface Props {
+    readonly settings: CheckSettings;
+    readonly alternatives: Alternatives;
+    /** What was pasted, if the settings came from a text. */
+    readonly reading: SettingsReading | null;
+    readonly onchange: (given: Partial<CheckSettings>) => void;
+  }
+  const { settings, alternatives, reading, onchange }: Props = $props();
+  const id = $props.id();
+  const shown = $derived(effective(settings));
+  const possible = $derived(effective({ ...settings, idempotence: true, elr: true }));
+  const UNCERTAIN = { kind: 'uncertain', reason: '' } as const;
+</script>
+
+<div class="controls" role="group" aria-label={t().group}>
+  {#each SETTING_NAMES.filter((name) => name !== 'elr' || possible.elr) as name (name)}
+    {@const obstacle =
+      name === 'idempotence' && !possible[name] ? t().idempotenceUnavailable : null}
+    {@const origin = name in alternatives ? UNCERTAIN : reading?.origins[name]}
+    <div class={['control', origin?.kind]}>
+      <select
+        aria-label={t()[`${name}Label`]}
+        aria-describedby={origin === undefined ? undefined : `${id}-${name}`}
+        title={obstacle ?? t()[`${name}Hint`]}
+        disabled={obstacle !== null}
+        value={String(shown[name])}
+        onchange={({ currentTarget }) => {
+          onchange(parseSetting(name, currentTarget.value) ?? {});
+        }}
+      >
+        <!-- A version can be newer than any in the list. -->
+        {#each new Set([...CHOICES[name], shown[name]]) as value (value)}
+          <option value={String(value)}>{choiceTitle(name, value)}</option>
+        {/each}
+      </select>
+      {#if origin !== undefined}<span id={`${id}-${name}`}>{originText(origin)}</span>{/if}
+    </div>
+  {/each}
+</div>
+
+<style>
+  .controls {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+  .control {
+    display: grid;
+    align-content: start;
+    gap: 2px;
+  }
+  select {
+    height: 36px;
+    padding-inline: 8px 4px;
+    border-radius: 8px;
+    font-size: 14px;
+    font-weight: 500;
+    cursor: pointer;
+  }
+  select:disabled {
+    border-style: dashed;
+    color: var(--ink2);
+    cursor: not-allowed;
+  }
+  span {
+    padding-left: 4px;
+    color: var(--ink2);
+    font-size: 13px;
+  }
+  .uncertain select {
+    border-color: var(--warn);
+  }
+  .uncertain span {
+    color: var(--warn);
+    font-weight: 600;
+  }
+  @media (width < 700px) {
+    .control {
+      flex: 1 1 auto;
+    }
+  }
+</style>

@@ -1,0 +1,114 @@
+import { isAtLeast, SETTING_MAX, type SettingName } from '../../settings';
+import { OFFSETS_KEY, type Fact, type Finding, type Statement } from '../facts';
+import { groupBy } from '../../../../core/group-by';
+import { settingsText as t } from '../messages/settings-text';
+import { allRead, placeText, possible, statementsOn, type Values } from './value';
+import { number } from '../../../../i18n/format';
+import { SETTINGS_LIMITS } from '../limits';
+
+export interface SettingsProblem {
+  /** After an `error` the settings must not be used. A `warning` says what was chosen, and why. */
+  readonly severity: 'error' | 'warning';
+  /** Null if the problem is with the whole text. */
+  readonly setting: SettingName | null;
+  /** Whole sentences in the chosen language, which quote nothing but valid values of known keys. */
+  readonly message: string;
+}
+
+/** For each setting and severity. */
+const PROBLEMS_MAX = 5;
+
+const CHECKED: Partial<
+  Record<Fact, readonly [SettingName, (key: string, place: string) => string]>
+> = {
+  kafka: ['kafka', (key, place) => t().invalidVersion(key, place)],
+  protocol: ['kafka', (key, place) => t().invalidVersion(key, place)],
+  replicas: ['replicas', (key, place) => t().invalidCount(key, place, SETTING_MAX.replicas)],
+  minIsr: ['minIsr', (key, place) => t().invalidCount(key, place, SETTING_MAX.minIsr)],
+  rack: ['zones', (key, place) => t().variable(key, place)],
+  roles: ['controllers', (key, place) => t().invalidRoles(key, place)],
+  acks: ['acks', (_key, place) => t().invalidAcks(place)],
+  idempotence: ['idempotence', (key, place) => t().invalidFlag(key, place)],
+  unclean: ['unclean', (key, place) => t().invalidFlag(key, place)],
+};
+
+export function textError(message: string): SettingsProblem {
+  return { severity: 'error', setting: null, message };
+}
+
+/** What is wrong with the text itself. */
+export function problemsIn(findings: readonly Finding[]): SettingsProblem[] {
+  if (findings.some(({ scope }) => scope === 'unreadable')) {
+    const { lines, keys, units, depth, expandedCharacters: expanded } = SETTINGS_LIMITS;
+    return [
+      textError(
+        t().unreadable(number(lines), number(keys), number(units), depth, number(expanded)),
+      ),
+    ];
+  }
+  const saysSomething = ({ scope, statements, isFile, product }: Finding) =>
+    statements.length > 0 ||
+    scope === 'producer' ||
+    (scope === 'node' && isFile === false) ||
+    (scope === 'shared' && product !== undefined);
+  if (!findings.some(saysSomething)) return [textError(t().nothingFound)];
+  const all = findings.flatMap((finding) => [
+    ...finding.statements.flatMap((statement) => flawProblem(statement, finding.file)),
+    ...repetitions(finding),
+    ...(['ephemeral', 'unconfigured'] as const).flatMap((fact) =>
+      statementsOn(finding, fact).map(({ line }): SettingsProblem => ({
+        severity: 'warning',
+        setting: null,
+        message: t()[fact](placeText({ file: finding.file, line })),
+      })),
+    ),
+  ]);
+  const unique = [...new Map(all.map((problem) => [problem.message, problem])).values()];
+  return [...groupBy(unique, ({ severity, setting }) => `${severity} ${setting}`).values()].flatMap(
+    (group) => group.slice(0, PROBLEMS_MAX),
+  );
+}
+
+/** The topic has the brokers' minimum unless it sets its own, and coordinators write to it with acks=all. */
+export function offsetsWarning(
+  findings: readonly Finding[],
+  { kafka, replicas, minIsr }: Values,
+): SettingsProblem[] {
+  const all = allRead(findings, 'offsetsReplicas');
+  // The brokers' key only applies when the topic is created.
+  const ofTopic = all.filter(({ origin }) => origin.kind === 'read' && origin.key !== OFFSETS_KEY);
+  const [fewest] = (ofTopic.length > 0 ? ofTopic : all).toSorted((a, b) => a.value - b.value);
+  if (fewest?.origin.kind !== 'read') return [];
+  const place = placeText(fewest.origin.place);
+  const minimum = (allRead(findings, 'offsetsMinIsr').at(-1) ?? minIsr).value;
+  const warning = (message: string) => [{ severity: 'warning', setting: null, message } as const];
+  if (fewest.value < minimum && possible(kafka).some((version) => !isAtLeast(version, '3.7')))
+    return warning(t().consumersBlocked(place, fewest.value, minimum));
+  return fewest.value === 1 && Math.max(replicas.value, minimum) > 1
+    ? warning(t().oneOffsetsReplica(place))
+    : [];
+}
+
+function flawProblem({ fact, key, line, flaw }: Statement, file: string | null): SettingsProblem[] {
+  const checked = CHECKED[fact];
+  if (checked === undefined || flaw === undefined || flaw === 'variable' || flaw === 'similar')
+    return [];
+  const [setting, invalid] = checked;
+  const message = (flaw === 'invalid' ? invalid : t()[flaw])(key, placeText({ file, line }));
+  return [{ severity: flaw === 'invalid' ? 'error' : 'warning', setting, message }];
+}
+
+function repetitions(finding: Finding): SettingsProblem[] {
+  return (['replicas', 'minIsr', 'unclean', 'acks', 'idempotence'] as const).flatMap((setting) => {
+    const statements = statementsOn(finding, setting);
+    const last = statements.at(-1);
+    const other = statements.find(({ value }) => value !== undefined && value !== last?.value);
+    if (last?.value === undefined || other === undefined) return [];
+    const at = ({ line }: Statement) => placeText({ file: finding.file, line });
+    return {
+      severity: 'warning',
+      setting,
+      message: t().repeated(last.key, String(last.value), at(last), String(other.value), at(other)),
+    };
+  });
+}

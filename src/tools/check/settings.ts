@@ -1,0 +1,134 @@
+import * as v from 'valibot';
+import { BROKERS_MAX } from '../../core/limits';
+import { whole } from '../../input/schemas';
+
+const minors = (major: number, last: number) =>
+  Array.from({ length: last + 1 }, (_, minor) => `${major}.${minor}`);
+
+/** The versions to choose from, oldest first. A newer one is checked with the rules of the last. */
+export const KAFKA_VERSIONS: readonly string[] = [
+  '0.10',
+  '0.11',
+  ...minors(1, 1),
+  ...minors(2, 8),
+  ...minors(3, 9),
+  ...minors(4, 4),
+];
+export const CONTROLLER_PLACEMENTS = ['dedicated', 'combined'] as const;
+export const ACKS = ['0', '1', 'all'] as const;
+
+/** The largest value of each numeric setting. The smallest is 1. */
+export const SETTING_MAX = {
+  replicas: BROKERS_MAX,
+  zones: BROKERS_MAX,
+  minIsr: BROKERS_MAX,
+} as const;
+
+export const checkSettingsSchema = v.strictObject({
+  /** The major and minor version, such as `3.9`. */
+  kafka: v.pipe(
+    v.string(),
+    v.check((text) => kafkaVersionOf(text) === text),
+  ),
+  /** The replication factor. The cluster has one broker for each replica. */
+  replicas: whole(1, SETTING_MAX.replicas),
+  /** Brokers and controller voters go round-robin over the zones. */
+  zones: whole(1, SETTING_MAX.zones),
+  controllers: v.picklist(CONTROLLER_PLACEMENTS),
+  /** min.insync.replicas. It may exceed the number of replicas, as it may in Kafka. */
+  minIsr: whole(1, SETTING_MAX.minIsr),
+  acks: v.picklist(ACKS),
+  /** enable.idempotence. It takes effect only with acks=all; see {@link isIdempotent}. */
+  idempotence: v.boolean(),
+  /** unclean.leader.election.enable. */
+  unclean: v.boolean(),
+  /** Eligible Leader Replicas. They exist only from Kafka 4.0 on; see {@link hasElr}. */
+  elr: v.boolean(),
+});
+
+/** The configuration whose failures are searched. */
+export type CheckSettings = Readonly<v.InferOutput<typeof checkSettingsSchema>>;
+
+export type SettingName = keyof CheckSettings;
+
+/** For each uncertain setting, the values that it may have instead of the one that is assumed. */
+export type Alternatives = { readonly [Name in SettingName]?: readonly CheckSettings[Name][] } & {
+  /** The search assumes that a disk survives its process, and the text says that it may not. */
+  readonly isEphemeral?: true;
+};
+
+export const DEFAULT_SETTINGS: CheckSettings = {
+  kafka: '4.4',
+  replicas: 3,
+  zones: 3,
+  controllers: 'dedicated',
+  minIsr: 2,
+  acks: 'all',
+  idempotence: true,
+  unclean: false,
+  elr: true,
+};
+
+/** Whether the producer is idempotent. That needs acks=all and Kafka 0.11 or later. */
+export function isIdempotent({ idempotence, acks, kafka }: CheckSettings): boolean {
+  return idempotence && acks === 'all' && kafka !== '0.10';
+}
+
+export function hasElr({ elr, kafka }: CheckSettings): boolean {
+  return elr && isAtLeast(kafka, '4.0');
+}
+
+/** Whether making the change on a running cluster clears its ELRs (ELR-6). */
+export function clearsElr(settings: CheckSettings, { minIsr }: Partial<CheckSettings>): boolean {
+  return hasElr(settings) && minIsr !== undefined;
+}
+
+/** Changed settings. Another version has ELR as a new cluster does, on from 4.1, unless it had been turned off. */
+export function withChange(settings: CheckSettings, change: Partial<CheckSettings>): CheckSettings {
+  if (change.kafka === undefined) return { ...settings, ...change };
+  const isTurnedOff = isAtLeast(settings.kafka, '4.1') && !settings.elr;
+  return { ...settings, elr: isAtLeast(change.kafka, '4.1') && !isTurnedOff, ...change };
+}
+
+/** Before 3.7 (KAFKA-15583), min.insync.replicas is not capped at the number of replicas. */
+export function rejectsEveryWrite({ acks, minIsr, replicas, kafka }: CheckSettings): boolean {
+  return acks === 'all' && minIsr > replicas && !isAtLeast(kafka, '3.7');
+}
+
+/** Such a quorum elects no leader while one node is away, unlike that of a larger cluster with the same topic. */
+export function hasTwoVoters({ controllers, replicas }: CheckSettings): boolean {
+  return controllers === 'combined' && replicas === 2;
+}
+
+/** The settings as they take effect. */
+export function effective(settings: CheckSettings): CheckSettings {
+  return { ...settings, idempotence: isIdempotent(settings), elr: hasElr(settings) };
+}
+
+/** Whether a change makes writes need every replica, so that they stop whenever one broker is down. */
+export function makesWritesNeedAll(
+  settings: CheckSettings,
+  change: Partial<CheckSettings>,
+): boolean {
+  const needsAll = ({ acks, minIsr, replicas }: CheckSettings) =>
+    acks === 'all' && replicas > 1 && minIsr >= replicas;
+  return needsAll({ ...settings, ...change }) && !needsAll(settings);
+}
+
+/** The major and minor version of a release such as `3.7.1`. Null if the text is no version from 0.10 on. */
+export function kafkaVersionOf(release: string): string | null {
+  const match = /^v?(\d{1,2})(?:\.(\d{1,2}))?(?:\.\d+){0,2}$/.exec(release.trim());
+  if (match === null) return null;
+  const version = `${Number(match[1])}.${Number(match[2] ?? 0)}`;
+  return isAtLeast(version, '0.10') ? version : null;
+}
+
+/** Orders releases by their first two numbers. */
+export function releaseRank(release: string): number {
+  const [major = 0, minor = 0] = release.split('.').map(Number);
+  return major * 100 + minor;
+}
+
+export function isAtLeast(release: string, first: string): boolean {
+  return releaseRank(release) >= releaseRank(first);
+}

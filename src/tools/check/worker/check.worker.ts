@@ -1,0 +1,8 @@
+/// <reference lib="webworker" />
+import { serve } from '../../../rpc/serve';
+import { checkHandlers } from './check-handlers';
+import type { CheckCalls } from './protocol';
+
+declare const self: DedicatedWorkerGlobalScope;
+
+serve<CheckCalls>(self, checkHandlers);

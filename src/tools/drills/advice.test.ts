@@ -1,0 +1,28 @@
+import { afterEach, expect, test } from 'vitest';
+import { drillTexts } from './content/messages/drill-texts';
+import { loadLanguage } from '../../i18n/load';
+import { choose, ENGLISH } from '../../i18n/messages';
+import { leftOfflineBy, OUTAGES } from '../../models/kafka/testing/outages';
+import { drillMethod } from './messages/drill-method';
+
+afterEach(() => {
+  choose(ENGLISH);
+});
+
+test.each(['en', 'zh'] as const)(
+  'the fix for an offline partition works after crashes (%s)',
+  async (language) => {
+    choose(await loadLanguage(language));
+    const withElr = OUTAGES.filter(({ hasElr }) => hasElr);
+    expect(leftOfflineBy(drillTexts()['one-topic-is-stuck.fix'], withElr)).toEqual([]);
+  },
+);
+
+test.each(['en', 'zh'] as const)(
+  'a replaced disk is formatted before the restart (%s)',
+  async (language) => {
+    choose(await loadLanguage(language));
+    expect(drillTexts()['leaders-have-moved.fix']).toContain('kafka-storage.sh format');
+    expect(drillMethod().directoryAdvice).toContain('kafka-storage.sh format');
+  },
+);

@@ -1,0 +1,93 @@
+/** A teacher's homework and a student's submission. Each travels in a link, as `z1.DATA.DIGEST`. */
+import * as v from 'valibot';
+import { TITLE_LENGTH_MAX } from '../../../core/limits';
+import { InputError } from '../../../core/model';
+import { shortHash } from '../../../core/short-hash';
+import { countSchema, diagnosisSchema, inputsSchema, nameSchema } from '../attempt';
+import { compress, decompress } from '../../../files/link-code';
+import { LinkError } from '../../../files/share-code';
+
+export const HOMEWORK_LIMITS = {
+  /** Drills and challenges of one homework. */
+  tasks: 40,
+  /** Commands of one attempt at a challenge, including those that run the clock. Later ones are not handed in. */
+  moves: 200,
+  /** Bytes that a link may decompress to. */
+  bytes: 1_000_000,
+  /** Submissions that are graded at once. */
+  submissions: 1_000,
+  /** Characters of the text that holds them. */
+  classCharacters: 20_000_000,
+} as const;
+
+const id = v.pipe(v.string(), v.regex(/^[\w-]{1,80}$/));
+const title = v.pipe(v.string(), v.maxLength(TITLE_LENGTH_MAX));
+const listOf = <Item extends v.GenericSchema>(item: Item) =>
+  v.pipe(v.array(item), v.minLength(1), v.maxLength(HOMEWORK_LIMITS.tasks), v.readonly());
+
+const homeworkSchema = v.object({
+  format: v.literal('isrscope-homework/1'),
+  title,
+  /** A challenge has the id of its lesson. */
+  tasks: listOf(v.object({ kind: v.picklist(['drill', 'challenge']), id })),
+});
+
+/** The student's own page counts these. */
+const reported = { id, attempts: countSchema, hints: countSchema };
+
+const workSchema = v.variant('kind', [
+  v.object({
+    ...reported,
+    kind: v.literal('drill'),
+    variant: nameSchema,
+    inputs: inputsSchema,
+    diagnosis: v.nullable(diagnosisSchema),
+  }),
+  v.object({
+    ...reported,
+    kind: v.literal('challenge'),
+    /** The commands after the challenge's start. They are validated when they are replayed. */
+    moves: v.pipe(v.array(v.unknown()), v.maxLength(HOMEWORK_LIMITS.moves), v.readonly()),
+  }),
+]);
+
+const submissionSchema = v.object({
+  format: v.literal('isrscope-submission/1'),
+  title,
+  name: nameSchema,
+  /** One for each task, with no attempts if it was not begun. It holds no verdict. */
+  work: listOf(workSchema),
+});
+
+export type Homework = v.InferOutput<typeof homeworkSchema>;
+export type Task = Homework['tasks'][number];
+export type Work = v.InferOutput<typeof workSchema>;
+export type Submission = v.InferOutput<typeof submissionSchema>;
+
+export async function codeOf(content: Homework | Submission): Promise<string> {
+  const body = `z1.${await compress(JSON.stringify(content))}`;
+  return `${body}.${shortHash(body)}`;
+}
+
+/** Rejects with a LinkError. */
+export function readHomework(code: string): Promise<Homework> {
+  return read(code, homeworkSchema);
+}
+
+/** Rejects with a LinkError. */
+export function readSubmission(code: string): Promise<Submission> {
+  return read(code, submissionSchema);
+}
+
+async function read<Content>(code: string, schema: v.GenericSchema<unknown, Content>) {
+  const [mark = '', data, digest = '', ...rest] = code.split('.');
+  if (Number(mark.slice(1)) > 1) throw new LinkError('newer');
+  if (data === undefined || digest.length < 8) throw new LinkError('cutShort');
+  if (rest.length > 0 || digest !== shortHash(`${mark}.${data}`)) throw new LinkError('altered');
+  const text = await decompress(data, HOMEWORK_LIMITS.bytes).catch((error: unknown) => {
+    throw error instanceof InputError ? new LinkError('altered') : error;
+  });
+  const result = v.safeParse(v.pipe(v.string(), v.parseJson(), schema), text);
+  if (!result.success) throw new LinkError('altered');
+  return result.output;
+}

@@ -1,0 +1,129 @@
+<script lang="ts">
+  import type { BrokerId } from '../../../core/ids';
+  import { FAULT_NAMES, FAULTS, type Fault } from '../drill';
+  import { METHOD_STEPS } from '../method';
+  import type { Findings } from '../report';
+  import { BROKERS, zoneOf, type Variant } from '../variant';
+  import type { DrillRecord } from './drill-record.svelte';
+  import Hints from './Hints.svelte';
+  import { drills as t } from './messages/drills';
+
+  interface Props {
+    readonly record: DrillRecord;
+    readonly variant: Variant;
+    readonly findings: Findings | null;
+    readonly onanswer: () => void;
+  }
+  const { record, variant, findings, onanswer }: Props = $props();
+  const { choice, hints } = $derived(record.saved);
+  const needed = $derived(choice === null ? 0 : FAULTS[choice.fault]);
+  const missing = $derived.by(() => {
+    if (choice === null) return t().chooseFault;
+    if (choice.brokers.length === needed) return '';
+    if (choice.fault === 'throttle') return t().chooseReceiver;
+    return needed === 1 ? t().chooseOne : t().chooseTwo;
+  });
+  const hintLabel = $derived.by(() => {
+    if (hints === 0) return t().hint;
+    return hints < METHOD_STEPS.length ? t().nextHint : t().lastHint;
+  });
+
+  /** Keeps as many brokers as the fault names, among them the one that was chosen last. */
+  function choose(fault: Fault, chosen: readonly BrokerId[]): void {
+    const brokers = chosen.slice(Math.max(0, chosen.length - FAULTS[fault])).sort();
+    record.update({ choice: { fault, brokers } });
+  }
+
+  function toggle(id: BrokerId): void {
+    if (choice === null) return;
+    const { fault, brokers } = choice;
+    choose(fault, brokers.includes(id) ? brokers.filter((one) => one !== id) : [...brokers, id]);
+  }
+</script>
+
+<section aria-labelledby="drill-question">
+  <div class="row">
+    <h2 id="drill-question">{t().question}</h2>
+    <p>{t().instruction}</p>
+  </div>
+  <div class="row chips" role="group" aria-labelledby="drill-question">
+    {#each FAULT_NAMES as fault (fault)}
+      <button
+        type="button"
+        aria-pressed={choice?.fault === fault}
+        onclick={() => {
+          choose(fault, choice?.brokers ?? []);
+        }}
+      >
+        {t()[fault]}
+      </button>
+    {/each}
+  </div>
+  <div class="row">
+    <div class="row chips" role="group" aria-label={t().place}>
+      {#each BROKERS as id (id)}
+        <button
+          type="button"
+          disabled={needed === 0}
+          aria-pressed={choice?.brokers.includes(id) === true}
+          onclick={() => {
+            toggle(id);
+          }}
+        >
+          {t().brokerInZone(id, zoneOf(variant, id))}
+        </button>
+      {/each}
+    </div>
+    <p class="missing" role="status">{missing}</p>
+    <button
+      type="button"
+      disabled={findings === null || hints > METHOD_STEPS.length}
+      onclick={() => {
+        record.update({ hints: hints + 1 });
+      }}
+    >
+      {hintLabel}
+    </button>
+    <button type="button" class="primary" disabled={missing !== ''} onclick={onanswer}>
+      {t().reveal}
+    </button>
+  </div>
+  {#if findings !== null}<Hints count={hints} {findings} />{/if}
+</section>
+
+<style>
+  section {
+    display: grid;
+    gap: 8px;
+  }
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 6px;
+  }
+  h2 {
+    margin: 0 10px 0 0;
+    font-size: 19px;
+  }
+  p {
+    margin: 0;
+    color: var(--ink2);
+    font-size: 14px;
+  }
+  .missing {
+    flex: 1 1 auto;
+  }
+  button {
+    padding: 8px 16px;
+  }
+  .chips button {
+    padding-inline: 9px;
+    border-radius: 22px;
+  }
+  [aria-pressed='true'] {
+    border-color: var(--ink);
+    background: var(--ink);
+    color: var(--surface);
+  }
+</style>

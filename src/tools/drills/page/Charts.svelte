@@ -1,0 +1,81 @@
+<script lang="ts">
+  import type { Ms } from '../../../core/ids';
+  import { METRIC_NAMES, METRICS, type MetricName } from '../metrics';
+  import type { DrillScreen } from '../report';
+  import { titleOf } from './chart-lines';
+  import { drills as t } from './messages/drills';
+  import MetricChart from './MetricChart.svelte';
+
+  interface Props {
+    readonly screen: DrillScreen;
+    readonly metrics: readonly MetricName[];
+    readonly cursorMs?: Ms | null;
+    readonly onchange: (metrics: readonly MetricName[]) => void;
+  }
+  const { screen, metrics, cursorMs = null, onchange }: Props = $props();
+  let chooser = $state<HTMLSelectElement>();
+
+  const others = $derived(
+    METRIC_NAMES.filter(
+      (name) => !metrics.includes(name) && screen.series.some(({ metric }) => metric === name),
+    ),
+  );
+
+  function add({ currentTarget: select }: { currentTarget: HTMLSelectElement }): void {
+    onchange([...others.filter((name) => name === select.value), ...metrics]);
+    select.value = '';
+  }
+
+  function remove(metric: MetricName): void {
+    onchange(metrics.filter((name) => name !== metric));
+    chooser?.focus();
+  }
+</script>
+
+<section aria-label={t().charts}>
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div tabindex="0" role="group" aria-label={t().charts}>
+    {#each metrics as metric (metric)}
+      <MetricChart
+        {metric}
+        {screen}
+        {cursorMs}
+        onremove={() => {
+          remove(metric);
+        }}
+      />
+    {/each}
+  </div>
+  <select aria-label={t().addMetric} bind:this={chooser} onchange={add}>
+    <option value="">{t().addMetric}</option>
+    {#each ['broker', 'controller', 'producer'] as const as reporter (reporter)}
+      <optgroup label={t()[reporter]}>
+        {#each others.filter((name) => METRICS[name] === reporter) as name (name)}
+          <option value={name}>{titleOf(name)}</option>
+        {/each}
+      </optgroup>
+    {/each}
+  </select>
+</section>
+
+<style>
+  section {
+    display: flex;
+    flex-direction: column;
+    gap: 6px;
+    min-width: 0;
+    min-height: 0;
+  }
+  div {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 300px), 1fr));
+    gap: 10px;
+    overflow-y: auto;
+  }
+  select {
+    flex: none;
+    width: 170px;
+    color: var(--accent);
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,64 @@
+<script lang="ts">
+  import type { DrillScreen } from '../report';
+  import Logs from './Logs.svelte';
+  import { drills as t } from './messages/drills';
+  import Terminal from './Terminal.svelte';
+
+  interface Props {
+    readonly screen: DrillScreen;
+    readonly topics: readonly string[];
+    readonly onenter: (line: string) => void;
+  }
+  const { screen, topics, onenter }: Props = $props();
+  const VIEWS = ['terminal', 'brokerLogs', 'clientLogs'] as const;
+  let shown = $state<(typeof VIEWS)[number]>('terminal');
+  const lines = $derived(
+    screen.logs.filter(({ file }) => file.startsWith('clients/') === (shown === 'clientLogs')),
+  );
+</script>
+
+<section data-theme="dark" aria-label={t().tools}>
+  <div>
+    {#each VIEWS as view (view)}
+      <button type="button" aria-pressed={shown === view} onclick={() => (shown = view)}>
+        {t()[view]}
+      </button>
+    {/each}
+  </div>
+  {#if shown === 'terminal'}
+    <Terminal {screen} {topics} {onenter} />
+  {:else}
+    {#key shown}<Logs {lines} label={t()[shown]} />{/key}
+  {/if}
+</section>
+
+<style>
+  section {
+    display: flex;
+    flex-direction: column;
+    gap: 8px;
+    min-width: 0;
+    min-height: 0;
+    padding: 8px 14px 12px;
+    border: 1px solid var(--line2);
+    border-radius: 10px;
+    background: var(--surface);
+    color: var(--ink);
+  }
+  button {
+    border-color: transparent;
+    color: var(--ink2);
+    font-size: 14px;
+  }
+  [aria-pressed='true'] {
+    color: var(--ink);
+    font-weight: 600;
+    text-decoration: underline 2px;
+    text-underline-offset: 7px;
+  }
+  @media (width < 1024px) {
+    section {
+      height: 560px;
+    }
+  }
+</style>

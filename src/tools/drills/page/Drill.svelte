@@ -1,0 +1,68 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { KnownDrill } from './known-drill';
+  import type { Diagnosis } from '../drill';
+  import type { DrillVerdict } from '../report';
+  import { defaultMetrics } from './default-metrics';
+  import type { DrillRecord } from './drill-record.svelte';
+  import Investigation from './Investigation.svelte';
+  import { drillReveal as t } from './messages/drill-reveal';
+  import Reveal from './Reveal.svelte';
+
+  /** One variant of a drill, from the alert to the reveal. Another variant needs a new instance. */
+  interface Props {
+    readonly drill: KnownDrill;
+    readonly record: DrillRecord;
+    readonly onanswer?: (diagnosis: Diagnosis) => void;
+    readonly onverdict?: (isSolved: boolean) => void;
+    /** Where to go on after the reveal. */
+    readonly children?: Snippet;
+  }
+  const { drill, record, onanswer, onverdict, children }: Props = $props();
+  const metrics = $derived(record.saved.metrics ?? defaultMetrics(drill));
+
+  function answer(): void {
+    record.update({ isAnswered: true });
+    if (record.diagnosis !== null) onanswer?.(record.diagnosis);
+  }
+
+  function judged({ shortfalls, screen: { wrongRequests } }: DrillVerdict): void {
+    const { diagnosis, saved } = record;
+    if (diagnosis === null) return;
+    const isSolved = shortfalls.length === 0;
+    record.update({ wrongRequests });
+    if (isSolved && saved.solution === null)
+      record.update({ solution: { inputs: saved.inputs, diagnosis, ...record.counts } });
+    onverdict?.(isSolved);
+  }
+
+  function tryAgain({ currentTarget }: { currentTarget: HTMLElement }): void {
+    currentTarget.closest('main')?.querySelector('h1')?.focus();
+    record.tryAgain();
+  }
+</script>
+
+<svelte:window onstorage={record.follow} />
+
+{#if record.diagnosis === null}
+  <Investigation {drill} {record} {metrics} onanswer={answer} />
+{:else}
+  <Reveal
+    {drill}
+    attempt={{ ...record.attempt, diagnosis: record.diagnosis }}
+    {metrics}
+    onverdict={judged}
+  >
+    <p>{t().counts(record.counts.attempts, record.counts.hints)}</p>
+    <button type="button" onclick={tryAgain}>{t().tryAgain}</button>
+    {@render children?.()}
+  </Reveal>
+{/if}
+
+<style>
+  p {
+    flex-basis: 100%;
+    margin: 0;
+    color: var(--ink2);
+  }
+</style>

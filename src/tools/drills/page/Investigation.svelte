@@ -1,0 +1,87 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { KnownDrill } from './known-drill';
+  import { drillTexts } from '../content/messages/drill-texts';
+  import { DRILL_LIMITS } from '../attempt';
+  import type { MetricName } from '../metrics';
+  import type { DrillScreen } from '../report';
+  import { variantOf } from '../variant';
+  import { getRunContext } from '../../../app/run/context';
+  import { pageLanguage } from '../../../app/ui/language.svelte';
+  import AlertBar from './AlertBar.svelte';
+  import AnswerForm from './AnswerForm.svelte';
+  import Charts from './Charts.svelte';
+  import Console from './Console.svelte';
+  import type { DrillRecord } from './drill-record.svelte';
+  import { drills as t } from './messages/drills';
+  import { WAIT } from './ready-commands';
+
+  /** A drill before its answer: only what an operator would see. */
+  interface Props {
+    readonly drill: KnownDrill;
+    readonly record: DrillRecord;
+    readonly metrics: readonly MetricName[];
+    readonly onanswer: () => void;
+  }
+  const { drill, record, metrics, onanswer }: Props = $props();
+  const { session } = getRunContext();
+  const variant = $derived(variantOf(drill.id, record.variant));
+  const inputs = $derived(record.saved.inputs);
+  let screen = $state.raw<DrillScreen | null>(null);
+
+  function load(): void {
+    const [wanted, language] = [inputs, pageLanguage.current];
+    void untrack(() =>
+      session.attempt(async () => {
+        await session.request({ type: 'language', language });
+        const response = await session.request({ type: 'drillScreen', ...record.attempt });
+        if (wanted !== record.saved.inputs) return;
+        ({ screen } = response);
+        record.update({ wrongRequests: screen.wrongRequests });
+      }),
+    );
+  }
+
+  function show(chosen: readonly MetricName[]): void {
+    record.update({ metrics: chosen });
+  }
+
+  function enter(line: string): void {
+    if (inputs.length < DRILL_LIMITS.inputs) record.update({ inputs: [...inputs, line] });
+  }
+</script>
+
+<div class="investigation" {@attach load}>
+  <AlertBar
+    metric={drill.alert}
+    note={drillTexts()[`${drill.id}.note`]}
+    {screen}
+    onwait={() => {
+      enter(WAIT);
+    }}
+  />
+  <div class="tools">
+    {#if screen === null}
+      <p role="status">{t().loading}</p>
+    {:else}
+      <Charts {screen} {metrics} onchange={show} />
+      <Console {screen} topics={[variant.main.name, variant.side.name]} onenter={enter} />
+    {/if}
+  </div>
+  <AnswerForm {record} {variant} findings={screen?.findings ?? null} {onanswer} />
+</div>
+
+<style>
+  .investigation,
+  .tools {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 10px;
+  }
+  @media (width >= 1024px) {
+    .tools {
+      grid-template: minmax(0, 1fr) / minmax(0, 1fr) minmax(0, 1fr);
+      height: var(--drill-tools-height, max(430px, 100dvh - 320px));
+    }
+  }
+</style>

@@ -1,0 +1,142 @@
+<script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
+  import type { Ms } from '../../../core/ids';
+  import { clockOf, SAMPLE_MS, type MetricName } from '../metrics';
+  import type { DrillScreen } from '../report';
+  import { paragraph } from '../../../i18n/words';
+  import { linesOf, titleOf, valueText, type ChartLine } from './chart-lines';
+  import { highestOf, layoutChart } from './layout/chart';
+  import { drills as t } from './messages/drills';
+
+  interface Props {
+    readonly metric: MetricName;
+    readonly screen: DrillScreen;
+    /** The time that the stage shows. */
+    readonly cursorMs: Ms | null;
+    readonly onremove: () => void;
+  }
+  const { metric, screen, cursorMs, onremove }: Props = $props();
+
+  const TIMES_HEIGHT = 22;
+  const tallScreen = new MediaQuery('height >= 1000px');
+  // The reveal needs that room for its stage.
+  const height = $derived(cursorMs !== null ? 88 : tallScreen.current ? 260 : 128);
+  let width = $state(320);
+
+  const lines = $derived(linesOf(metric, screen.series));
+  const { highest, left, right, x, rows } = $derived(
+    layoutChart(lines, screen.nowMs / SAMPLE_MS, { width, height }),
+  );
+  const summary = $derived(
+    paragraph(
+      lines.flatMap((one) => [
+        t().lineSummary(one.name, latestOf(one), valueText(metric, highestOf(one))),
+        ...one.gaps.map(([from, to]) =>
+          t().gapSummary(clockOf(from * SAMPLE_MS), clockOf(to * SAMPLE_MS)),
+        ),
+      ]),
+    ),
+  );
+
+  function latestOf({ values }: ChartLine, untilMs = Infinity): string {
+    const last = values[Math.min(values.length - 1, Math.floor(untilMs / SAMPLE_MS))] ?? null;
+    return last === null ? t().noData : valueText(metric, last);
+  }
+</script>
+
+<figure data-testid="chart">
+  <figcaption>
+    <b>{titleOf(metric)}</b>
+    <button type="button" aria-label={t().removeChart(titleOf(metric))} onclick={onremove}>
+      ×
+    </button>
+  </figcaption>
+  <div bind:clientWidth={width}>
+    <svg {width} height={height + TIMES_HEIGHT} role="img" aria-label={summary}>
+      {#each rows as row (row.name)}
+        {@const { name, gaps, bottom, fill, outline } = row}
+        <text class="name" x={left - 6} y={bottom} text-anchor="end">{name}</text>
+        <path class="fill" d={fill} />
+        <path class="line" class:isZero={highestOf(row) === 0} d={outline} />
+        {#each gaps as [from, to] (from)}
+          <rect x={x(from - 1)} y={bottom - 5} width={x(to + 1) - x(from - 1)} height="7" />
+        {/each}
+        <text class="name" x={right + 6} y={bottom}>{latestOf(row, cursorMs ?? Infinity)}</text>
+      {/each}
+      {#if lines.some(({ gaps }) => gaps.length > 0)}
+        <rect x={(left + right) / 2 - 28} y={height + 9} width="11" height="7" />
+        <text x={(left + right) / 2 - 14} y={height + 17}>{t().noData}</text>
+      {/if}
+      {#if highest > 0}
+        <text x={left - 10} y={height + 17} text-anchor="end">
+          {t().peak(valueText(metric, highest))}
+        </text>
+      {/if}
+      <text x={left} y={height + 17}>{clockOf(0)}</text>
+      <text x={right} y={height + 17} text-anchor="end">{clockOf(screen.nowMs)}</text>
+      {#if cursorMs !== null}
+        <path class="cursor" d="M{x(cursorMs / SAMPLE_MS)},0V{height}" />
+      {/if}
+    </svg>
+  </div>
+</figure>
+
+<style>
+  figure {
+    min-width: 0;
+    margin: 0;
+    padding: 4px 4px 4px 0;
+    border: 1px solid var(--line2);
+    border-radius: 10px;
+    background: var(--surface);
+  }
+  figcaption {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    padding-left: 14px;
+    overflow-wrap: anywhere;
+  }
+  button {
+    border-color: transparent;
+    color: var(--ink2);
+  }
+  div {
+    overflow: hidden;
+  }
+  svg {
+    display: block;
+  }
+  text {
+    color: var(--ink2);
+    fill: currentcolor;
+    font-size: 12px;
+  }
+  .name {
+    color: var(--ink);
+    font-weight: 600;
+  }
+  rect {
+    fill: var(--line);
+    stroke: var(--ink3);
+    stroke-dasharray: 2 2;
+  }
+  .cursor {
+    stroke: var(--accent);
+    stroke-width: 2;
+  }
+  .fill {
+    fill: var(--e1);
+    opacity: 0.2;
+  }
+  .line {
+    fill: none;
+    stroke: var(--e1);
+    stroke-width: 2;
+    stroke-linejoin: round;
+  }
+  .isZero {
+    stroke: var(--ink3);
+    stroke-width: 1.5;
+  }
+</style>

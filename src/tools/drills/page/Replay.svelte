@@ -1,0 +1,113 @@
+<script lang="ts">
+  import { onDestroy, untrack, type Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import type { Ms } from '../../../core/ids';
+  import type { OpeningRequest } from '../../../worker/protocol';
+  import { phoneStageHeight, stageColumns } from '../../../app/drawing/layout';
+  import { RunTimeline, Stage } from '../../../app/drawing';
+  import { createRunContext, getRunContext, setRunContext } from '../../../app/run/context';
+  import { getUiContext } from '../../../app/ui/context';
+  import { dependOn } from '../../../app/ui/depend-on';
+  import { pageLanguage } from '../../../app/ui/language.svelte';
+  import { drillReveal as t } from './messages/drill-reveal';
+
+  /** Plays a run of its own, so that the run behind the page stays as it is. */
+  interface Props {
+    readonly request: OpeningRequest;
+    /** Gets the time since the first frame, and a way to play from another. */
+    readonly children?: Snippet<[Ms, (elapsedMs: Ms) => void]>;
+  }
+  const { request, children }: Props = $props();
+  const reducedMotion = new MediaQuery('prefers-reduced-motion: reduce');
+  const { session, player, selector, caption } = setRunContext(
+    createRunContext({
+      simulator: getRunContext().simulator,
+      ui: getUiContext(),
+      reducedMotion: () => reducedMotion.current,
+      asksQuestions: () => false,
+    }),
+  );
+  player.allowsLive = false;
+  const { run, moment, overview } = $derived(session);
+  const PHONE_WIDTH = 688;
+  let width = $state(0);
+  const phone = $derived(width < PHONE_WIDTH);
+  const height = $derived(
+    phone ? phoneStageHeight(run?.config.brokers.length ?? 3, [], run?.partitions) : 390,
+  );
+  const elapsedMs = $derived((moment?.frame.view.nowMs ?? 0) - (overview?.startMs ?? 0));
+
+  function open(): void {
+    dependOn(pageLanguage.current);
+    void untrack(async () => {
+      player.stop();
+      if ((await session.open(request)) && !reducedMotion.current) player.playOn();
+    });
+  }
+
+  function fit(): void {
+    const room = { width, height, phone };
+    if (width > 0) void untrack(() => session.fit((brokers) => stageColumns({ ...room, brokers })));
+  }
+
+  function show(timeMs: Ms): void {
+    void session.attempt(async () => {
+      player.seek((await session.request({ type: 'frameAtTime', elapsedMs: timeMs })).frame);
+    });
+  }
+
+  onDestroy(() => {
+    player.stop();
+    void session.close();
+  });
+</script>
+
+<section
+  aria-label={t().replay}
+  data-testid="replay"
+  bind:clientWidth={width}
+  {@attach open}
+  {@attach fit}
+>
+  {#if session.failure !== null}<p role="alert">{session.failure.reason}</p>{/if}
+  <div class="stage" style:height="{height}px">
+    {#if moment !== null && width > 0}
+      <Stage
+        {moment}
+        {width}
+        {height}
+        {phone}
+        internals={[]}
+        isStepping={!player.playing && !player.isPaused}
+        selection={selector.highlighted}
+        onselect={selector.activate}
+        onwindow={session.holdWindow}
+        onpartition={(name: string | null) => void session.openPartition(name)}
+      />
+    {/if}
+  </div>
+  <p class="caption">{caption.text}</p>
+  {#if run !== null && overview !== null && width > 0}
+    <RunTimeline {run} {overview} {width} {phone} />
+  {/if}
+</section>
+{@render children?.(elapsedMs, show)}
+
+<style>
+  section {
+    overflow: hidden;
+    border-radius: 10px;
+    outline: 1px solid var(--line2);
+    background: var(--surface);
+  }
+  .stage {
+    position: relative;
+    background: var(--bg);
+  }
+  p {
+    margin: 8px 14px;
+  }
+  .caption {
+    min-height: 2.9em;
+  }
+</style>

@@ -1,0 +1,116 @@
+<script lang="ts">
+  import { untrack, type Snippet } from 'svelte';
+  import type { KnownDrill } from './known-drill';
+  import type { Attempt } from '../attempt';
+  import type { Diagnosis } from '../drill';
+  import { clockOf, type MetricName } from '../metrics';
+  import type { DrillVerdict } from '../report';
+  import { getRunContext } from '../../../app/run/context';
+  import { requestLocalized } from '../../../app/features/library/entries.svelte';
+  import Charts from './Charts.svelte';
+  import { drillReveal as t } from './messages/drill-reveal';
+  import Replay from './Replay.svelte';
+  import Verdict from './Verdict.svelte';
+
+  /** The verdict on one attempt, beside the truth on the stage and the charts. Another attempt needs a new instance. */
+  interface Props {
+    readonly drill: KnownDrill;
+    readonly attempt: Attempt & { readonly diagnosis: Diagnosis };
+    /** The charts that were open. */
+    readonly metrics: readonly MetricName[];
+    readonly onverdict?: (verdict: DrillVerdict) => void;
+    /** Where to go on. */
+    readonly children?: Snippet;
+  }
+  const { drill, attempt: given, metrics: seen, onverdict, children: links }: Props = $props();
+  const attempt = untrack(() => given);
+  const { session } = getRunContext();
+  let metrics: readonly MetricName[] = $derived([
+    drill.clueMetric,
+    ...seen.filter((name) => name !== drill.clueMetric),
+  ]);
+  const judged = requestLocalized(session, async () => {
+    const { verdict } = await session.request({ type: 'drillVerdict', ...attempt });
+    onverdict?.(verdict);
+    return verdict;
+  });
+</script>
+
+<div class="reveal" {@attach judged.load}>
+  <div>
+    {#if judged.value === null}
+      <p role="status">{t().judging}</p>
+    {:else}
+      <Verdict {drill} diagnosis={attempt.diagnosis} verdict={judged.value} />
+    {/if}
+    {#if judged.value !== null || session.failure !== null}<div class="row links">
+        {@render links?.()}
+      </div>{/if}
+  </div>
+  {#if judged.value !== null}
+    {@const { screen, faultAtMs, actions } = judged.value}
+    {@const moments = [
+      { atMs: faultAtMs, label: t().faultMoment(clockOf(faultAtMs)) },
+      { atMs: screen.alertAtMs, label: t().alertMoment(clockOf(screen.alertAtMs)) },
+      ...actions.map(({ atMs, input }) => ({ atMs, label: `${clockOf(atMs)} ${input}` })),
+    ]}
+    <div class="truth">
+      <Replay request={{ type: 'openDrillRun', ...attempt }}>
+        {#snippet children(cursorMs, show)}
+          <div class="row">
+            <code>{clockOf(cursorMs)}</code>
+            {#each moments as { atMs, label }, at (at)}
+              <button
+                type="button"
+                onclick={() => {
+                  show(atMs);
+                }}
+              >
+                {label}
+              </button>
+            {/each}
+          </div>
+          <Charts
+            {screen}
+            {cursorMs}
+            {metrics}
+            onchange={(chosen: readonly MetricName[]) => (metrics = chosen)}
+          />
+        {/snippet}
+      </Replay>
+    </div>
+  {/if}
+</div>
+
+<style>
+  .reveal,
+  .truth {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-items: start;
+    gap: 10px 20px;
+  }
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 8px 10px;
+  }
+  .links {
+    margin-top: 14px;
+  }
+  code {
+    font: 600 15px var(--mono);
+  }
+  button {
+    max-width: 260px;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  @media (width >= 1100px) {
+    .reveal {
+      grid-template-columns: 350px minmax(0, 1fr);
+    }
+  }
+</style>

@@ -1,0 +1,152 @@
+<script lang="ts">
+  import { DRILL_LIMITS } from '../attempt';
+  import type { DrillScreen } from '../report';
+  import { drills as t } from './messages/drills';
+  import { actions, queries } from './ready-commands';
+  import { scrollToEnd } from './scroll-to-end';
+
+  interface Props {
+    readonly screen: DrillScreen;
+    readonly topics: readonly string[];
+    readonly onenter: (line: string) => void;
+  }
+  const { screen, topics, onenter }: Props = $props();
+  const { transcript } = $derived(screen);
+  let line = $state('');
+  let field = $state<HTMLInputElement>();
+  /** How many lines the arrow keys have gone back. */
+  let recalled = 0;
+
+  function submit(event: SubmitEvent): void {
+    event.preventDefault();
+    if (line.trim() !== '') onenter(line.trim());
+    line = '';
+    recalled = 0;
+  }
+
+  function recall(event: KeyboardEvent): void {
+    const step = { ArrowUp: 1, ArrowDown: -1 }[event.key];
+    if (step === undefined) return;
+    event.preventDefault();
+    recalled = Math.max(0, Math.min(transcript.length, recalled + step));
+    line = transcript[transcript.length - recalled]?.input ?? '';
+  }
+
+  function prepare({ currentTarget: select }: { currentTarget: HTMLSelectElement }): void {
+    line = select.value;
+    select.value = '';
+    field?.focus();
+  }
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<div
+  class="output"
+  role="log"
+  aria-label={t().terminal}
+  tabindex="0"
+  {@attach scrollToEnd(transcript)}
+>
+  <p>{t().terminalHelp}</p>
+  {#each transcript as { input, output, isError }, at (at)}
+    <pre class="input">$ {input}</pre>
+    <pre class:isError>{output}</pre>
+  {/each}
+  {#if transcript.length >= DRILL_LIMITS.inputs}<p>{t().full(DRILL_LIMITS.inputs)}</p>{/if}
+</div>
+<form onsubmit={submit}>
+  <span aria-hidden="true">$</span>
+  <input
+    aria-label={t().command}
+    autocomplete="off"
+    autocapitalize="off"
+    spellcheck="false"
+    maxlength={DRILL_LIMITS.inputCharacters}
+    bind:value={line}
+    bind:this={field}
+    onkeydown={recall}
+  />
+  <button type="submit">{t().run}</button>
+</form>
+<div class="ready">
+  {#each queries() as query (query.line)}
+    <button
+      type="button"
+      onclick={() => {
+        onenter(query.line);
+      }}
+    >
+      {query.label}
+    </button>
+  {/each}
+  <select aria-label={t().actionLabel} onchange={prepare}>
+    <option value="">{t().chooseAction}</option>
+    {#each actions(topics, screen.files) as [label, group] (label)}
+      <optgroup {label}>
+        {#each group as action (action.line)}
+          <option value={action.line}>{action.label}</option>
+        {/each}
+      </optgroup>
+    {/each}
+  </select>
+</div>
+
+<style>
+  .output {
+    flex: 1;
+    min-height: 0;
+    overflow: auto;
+  }
+  p {
+    margin: 0;
+    color: var(--ink2);
+  }
+  pre,
+  input {
+    font: 12.5px/1.55 var(--mono);
+  }
+  pre {
+    margin: 0;
+    tab-size: 2;
+  }
+  .input,
+  .isError {
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+  .input {
+    margin-top: 10px;
+  }
+  .input,
+  span {
+    color: var(--ok);
+  }
+  .isError {
+    color: var(--bad);
+  }
+  form,
+  .ready {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+  }
+  input {
+    flex: 1;
+  }
+  .ready {
+    flex-wrap: wrap;
+  }
+  .ready > * {
+    border-radius: 22px;
+  }
+  select {
+    width: 180px;
+  }
+  /* A narrow screen would hide the ISR, which comes last. */
+  @media (width < 700px) {
+    pre {
+      white-space: pre-wrap;
+      overflow-wrap: anywhere;
+    }
+  }
+</style>

@@ -1,0 +1,9 @@
+import { FAULTS, type Diagnosis } from '../drill';
+import { brokersNamed } from '../../../i18n/words';
+import { drillReveal } from './messages/drill-reveal';
+import { drills as t } from './messages/drills';
+
+/** As in "A disk is slow: broker 2". */
+export function diagnosisText({ fault, brokers }: Diagnosis): string {
+  return FAULTS[fault] === 0 ? t()[fault] : drillReveal().placed(t()[fault], brokersNamed(brokers));
+}

@@ -1,0 +1,146 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { codeOf, readSubmission } from '../homework/homework-format';
+import {
+  act,
+  all,
+  button,
+  byRole,
+  click,
+  expectAbsent,
+  expectText,
+  field,
+  fill,
+  find,
+  link,
+  open,
+  press,
+  reload,
+  savedFile,
+  textOf,
+  valueOf,
+} from '../../../app/testing/user';
+
+async function enter(line: string): Promise<void> {
+  await fill(field('Command'), line);
+  await click(button('Run'));
+}
+
+const hashIn = async (label: string) => new URL(await valueOf(field(label))).hash;
+
+test('a drill hides the truth, survives a reload, and judges the answer and the actions', async () => {
+  await open('#/drills/under-replicated-at-night/3');
+  await click(button('Brokers'));
+  const [, broker = ''] = /kafka@(\d) zone \w failed/.exec(textOf(await byRole('log'))) ?? [];
+  await enter(`repair disk ${broker}`);
+  await click(button('Hint'));
+  await click(button('Next hint'));
+  await expectText('hints', `roker ${broker}`);
+  await click(button('A broker is paused'));
+  expect(await button('Show what happened')).toBeDisabled();
+  await click(button(new RegExp(`^Broker ${broker}`)));
+  await fill(field('+ Add a metric'), 'MaxLag');
+  await expectAbsent('replay');
+
+  await reload();
+  await expectText('chart', 'MaxLag');
+  await expectText(byRole('log'), `$ repair disk ${broker}`);
+  await click(button('Show what happened'));
+  await expectText('drill-verdict', /Not solved.*diagnosis is wrong.*still unhealthy/);
+  await expectText('drill-verdict', `A broker has crashed: broker ${broker}`);
+  await expectText('drill-verdict', 'this counts as an attempt');
+  await expectText('drill-verdict', `no metrics came from broker ${broker}`);
+  await expectText('drills', 'Attempts: 2. Hints: 2.');
+  await expectText('replay', `Broker ${broker}`);
+
+  await click(button('Try again'));
+  await enter(`systemctl start kafka@${broker}`);
+  await click(button('A broker has crashed'));
+  await click(button(new RegExp(`^Broker ${broker}`)));
+  await click(button('Show what happened'));
+  await expectText('drill-verdict', '✓ Solved');
+  await open('#/drills/no-such-drill');
+  await expectText(byRole('alert'), 'There is no drill “no-such-drill”');
+  await expectText(link(/^Drill 1 /), 'Solved');
+});
+
+test('homework goes from a teacher to a student and back', async () => {
+  await open('#/homework');
+  await click(byRole('checkbox', /Paged again/));
+  await reload();
+  await click(byRole('checkbox', /How a record gets committed/));
+  const before = await hashIn('The link for your class');
+  await click(byRole('checkbox', /Leader failover/));
+  await expect.poll(() => hashIn('The link for your class')).not.toBe(before);
+  const homework = await hashIn('The link for your class');
+  await open(homework);
+  await fill(field(/^Your name/), '=Ana');
+  await click(button('Begin'));
+
+  await click(link('Paged again'));
+  await click(button('Nothing is wrong'));
+  await click(button('Show what happened'));
+  await find('drill-verdict');
+  await click(button('Try again'));
+  await click(button('Hint'));
+  await click(link('Back to the homework'));
+
+  await click(button('How a record gets committed'));
+  await find('homework-banner');
+  await click(button(/^Show a hint/, 'caption'));
+  await act('broker-2', /^Pause/);
+  await click(link('Back to the homework'));
+  const attempt = (await link(/Back to Lesson 2/)).getAttribute('href') ?? '';
+  await click(button('Leader failover'));
+  await find('homework-banner');
+  const tasks = [{ kind: 'challenge', id: 'how-a-record-is-committed' }] as const;
+  await open(
+    `#/homework/${await codeOf({ format: 'isrscope-homework/1', title: 'Other', tasks })}`,
+  );
+  await fill(field(/^Your name/), 'Ana');
+  await click(button('Begin'));
+  await open(attempt);
+  await find('conclusion');
+  await act('producer-card', /acks=all$/);
+  await act('broker-2', /^Resume/);
+  await press('End');
+  await expectText('homework-banner', 'Solved.');
+  await open(homework);
+  const handedIn = await hashIn('The link to hand in');
+
+  await open(handedIn);
+  await expectText('submission', /=Ana.*✓ Solved.*Nothing is wrong.*✓ Solved.*Hints: 1.*[Pp]ause/);
+  await open(`${handedIn}/2`);
+  await expectText('replay', 'Broker 2');
+  expect(all('drill-verdict')).toEqual([]);
+
+  await open('#/grade');
+  const url = `https://example.org/${handedIn}`;
+  await fill(field('Your students’ links'), `${url.slice(0, -20)}\n\n${url}`);
+  await click(button('Grade'));
+  expect((await savedFile(button('Download the CSV file'))).trim().split('\n')).toEqual([
+    'name,task,solved,attempts,hints',
+    ',,damaged,,',
+    "'=Ana,paged-again,yes,1,0",
+    "'=Ana,how-a-record-is-committed,yes,1,1",
+    "'=Ana,leader-failover,no,0,0",
+  ]);
+});
+
+test('work that the browser does not save is still handed in, with a warning', async () => {
+  const tasks = [{ kind: 'drill', id: 'paged-again' }] as const;
+  await open(`#/homework/${await codeOf({ format: 'isrscope-homework/1', title: '', tasks })}`);
+  const storage = localStorage;
+  const setItem = () => {
+    throw new Error('The storage is full.');
+  };
+  vi.stubGlobal('localStorage', { getItem: () => null, setItem, clear: () => undefined });
+  onTestFinished(() => void vi.stubGlobal('localStorage', storage));
+  await fill(field(/^Your name/), 'Bo');
+  await click(button('Begin'));
+  await expectText(byRole('alert'), 'not saving your work');
+  await click(link('Paged again'));
+  await click(button('Hint'));
+  await click(link('Back to the homework'));
+  const [, , code = ''] = (await hashIn('The link to hand in')).split('/');
+  expect(await readSubmission(code)).toMatchObject({ name: 'Bo', work: [{ hints: 1 }] });
+});

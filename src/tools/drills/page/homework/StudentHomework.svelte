@@ -1,0 +1,107 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { drillById } from '../../content/drills';
+  import { drillTexts } from '../../content/messages/drill-texts';
+  import { DRILL_LIMITS } from '../../attempt';
+  import type { Homework } from '../../homework/homework-format';
+  import { contentTitle } from '../../../../app/ui/routes/content-pages';
+  import Drill from '../Drill.svelte';
+  import DrillFrame from '../DrillFrame.svelte';
+  import { drills } from '../messages/drills';
+  import { hasUnsavedWork } from '../../../../app/ui/saved-work.svelte';
+  import type { ActiveExercise } from '../../../../app/run/active-exercise.svelte';
+  import { homework as t } from './messages/homework';
+  import { Student } from './student';
+  import TaskList from './TaskList.svelte';
+  import TextPage from './TextPage.svelte';
+
+  /** One homework. Another needs a new instance. */
+  interface Props {
+    readonly code: string;
+    readonly homework: Homework;
+    /** The open task, from 1. */
+    readonly number: number | null;
+    readonly exercise: ActiveExercise;
+    readonly onchallenge: (id: string) => void;
+  }
+  const { code, homework, number, exercise, onchallenge }: Props = $props();
+  const student = untrack(() => new Student(code));
+  let name = $state(student.readName());
+  let typed = $state(student.readName());
+  /** Counts the changes that other tabs have made. */
+  let revision = $state(0);
+  const hash = $derived(`#/homework/${code}`);
+  const task = $derived(homework.tasks[(number ?? 0) - 1]);
+  const drill = $derived(task?.kind === 'drill' ? drillById(task.id) : undefined);
+
+  function begin(event: SubmitEvent): void {
+    event.preventDefault();
+    name = typed.trim();
+    student.saveName(name);
+  }
+
+  function assignChallenges(): void {
+    if (name === '') return;
+    untrack(() => {
+      for (const { kind, id } of homework.tasks)
+        if (kind === 'challenge') exercise.assign(id, code);
+    });
+  }
+
+  function follow({ key }: StorageEvent): void {
+    if (key === null || !student.owns(key)) return;
+    name = student.readName();
+    revision += 1;
+  }
+</script>
+
+<svelte:window onstorage={follow} {@attach assignChallenges} />
+
+{#if hasUnsavedWork()}<p class="unsaved" role="alert">{t().unsaved}</p>{/if}
+
+{#if drill !== undefined && name !== ''}
+  {#key drill}
+    <DrillFrame
+      title={drillTexts()[`${drill.id}.title`]}
+      detail={drills().version(drill.version)}
+      back={{ href: hash, label: t().back }}
+    >
+      <Drill {drill} record={student.drill(drill.id, name)}><a href={hash}>{t().back}</a></Drill>
+    </DrillFrame>
+  {/key}
+{:else}
+  {#key name}
+    <TextPage title={homework.title || contentTitle('homework')}>
+      {#if name === ''}
+        <form onsubmit={begin}>
+          <label class="field">
+            {t().nameLabel}
+            <input
+              required
+              pattern=".*\S.*"
+              autocomplete="name"
+              maxlength={DRILL_LIMITS.nameCharacters}
+              bind:value={typed}
+            />
+          </label>
+          <p class="note">{t().nameText}</p>
+          <button type="submit" class="primary">{t().begin}</button>
+        </form>
+      {:else}
+        <p>
+          {t().workingAs(name)}
+          <button type="button" onclick={() => (name = '')}>{t().changeName}</button>
+        </p>
+        {#key revision}<TaskList {homework} {student} {name} {hash} {onchallenge} />{/key}
+      {/if}
+    </TextPage>
+  {/key}
+{/if}
+
+<style>
+  .unsaved {
+    margin: 0;
+    padding: 8px 24px;
+    background: var(--warn-bg);
+  }
+</style>

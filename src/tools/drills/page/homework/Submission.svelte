@@ -1,0 +1,93 @@
+<script lang="ts">
+  import { onDestroy } from 'svelte';
+  import { drillById } from '../../content/drills';
+  import { paragraph } from '../../../../i18n/words';
+  import { getRunContext } from '../../../../app/run/context';
+  import { contentTitle } from '../../../../app/ui/routes/content-pages';
+  import { defaultMetrics } from '../default-metrics';
+  import { diagnosisText } from '../diagnosis-text';
+  import DrillFrame from '../DrillFrame.svelte';
+  import { drillReveal } from '../messages/drill-reveal';
+  import Replay from '../Replay.svelte';
+  import Reveal from '../Reveal.svelte';
+  import { graded } from './graded.svelte';
+  import { homework as t } from './messages/homework';
+  import TextPage from './TextPage.svelte';
+
+  /** What one student handed in. `number` is the task whose replay is open, from 1. Another code needs a new instance. */
+  const { code, number }: { code: string; number: number | null } = $props();
+  const { session, clearInputFailure } = getRunContext();
+  onDestroy(clearInputFailure);
+  const submission = graded(session, () => code);
+  const { name, title, tasks } = $derived(submission.value ?? { name: '', title: '', tasks: [] });
+  const hash = $derived(`#/submission/${code}`);
+  const replayable = $derived(
+    tasks.filter(
+      ({ work, solved }) =>
+        solved !== 'damaged' &&
+        (work.kind === 'drill' ? work.diagnosis !== null : work.moves.length > 0),
+    ),
+  );
+  const open = $derived(replayable.find((task) => task === tasks[(number ?? 0) - 1]));
+</script>
+
+<svelte:body {@attach submission.load} />
+
+{#if open !== undefined}
+  {@const { work } = open}
+  {@const drill = drillById(work.id)}
+  {#key open}
+    <DrillFrame title={open.title} detail={name} back={{ href: hash, label: t().allTasks }}>
+      {#if work.kind === 'challenge'}
+        <Replay request={{ type: 'openChallengeRun', id: work.id, moves: work.moves }} />
+      {:else if drill !== undefined && work.diagnosis !== null}
+        {@const { variant, inputs, diagnosis } = work}
+        <Reveal
+          {drill}
+          attempt={{ drill: drill.id, variant, inputs, diagnosis }}
+          metrics={defaultMetrics(drill)}
+        />
+      {/if}
+    </DrillFrame>
+  {/key}
+{:else}
+  <TextPage title={[title || contentTitle('submission'), name].filter(Boolean).join(' · ')}>
+    <ol class="tasks">
+      {#each tasks as task, at (at)}
+        {@const { work, solved, shortfalls, moves } = task}
+        <li>
+          <h2>{t()[work.kind]} · {task.title}</h2>
+          {#if task.task !== ''}<p class="note">{task.task}</p>{/if}
+          <p>
+            <b>{solved === 'no' && work.attempts === 0 ? t().notBegun : t()[solved]}</b> ·
+            {paragraph([
+              ...shortfalls.map((one) => drillReveal()[one]),
+              drillReveal().counts(work.attempts, work.hints),
+            ])}
+          </p>
+          {#if work.kind === 'drill'}
+            <p>
+              {work.diagnosis === null ? t().noAnswer : t().answer(diagnosisText(work.diagnosis))}
+            </p>
+          {/if}
+          {#if moves.length > 0}<pre>{moves.join('\n')}</pre>{/if}
+          {#if replayable.includes(task)}<p><a href="{hash}/{at + 1}">{t().watch}</a></p>{/if}
+        </li>
+      {:else}
+        {#if session.failure === null}<li>{t().checking}</li>{/if}
+      {/each}
+    </ol>
+    <p class="note">{t().trust}</p>
+    <a href="#/grade">{t().gradeLink}</a>
+  </TextPage>
+{/if}
+
+<style>
+  pre {
+    margin: 6px 0;
+    padding-left: 10px;
+    border-left: 3px solid var(--line2);
+    font: 12.5px/1.5 var(--mono);
+    white-space: pre-wrap;
+  }
+</style>

@@ -1,0 +1,68 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { Homework } from '../../homework/homework-format';
+  import type { GradedWork } from '../../../../worker/protocol';
+  import { getRunContext } from '../../../../app/run/context';
+  import { graded } from './graded.svelte';
+  import LinkField from './LinkField.svelte';
+  import { homework as t } from './messages/homework';
+  import type { Student } from './student';
+
+  /** A student's tasks, judged as the teacher's page will judge them, and the link to hand in. */
+  interface Props {
+    readonly homework: Homework;
+    readonly student: Student;
+    readonly name: string;
+    readonly hash: string;
+    readonly onchallenge: (id: string) => void;
+  }
+  const { homework, student, name, hash, onchallenge }: Props = $props();
+  const code = untrack(() => student.submissionCode(homework, name));
+  const submission = graded(getRunContext().session, () => code);
+
+  function statusOf({ work, solved }: GradedWork): string {
+    if (solved === 'damaged') return t().unknownTask;
+    if (work.attempts === 0) return work.hints === 0 ? t().notBegun : t().begun;
+    return work.kind === 'drill' && work.diagnosis === null ? t().begun : t()[solved];
+  }
+</script>
+
+<ol class="tasks" {@attach submission.load}>
+  {#each submission.value?.tasks ?? [] as task, at (at)}
+    {@const { kind, id } = task.work}
+    <li>
+      <h2>
+        {#if kind === 'drill'}
+          <a href="{hash}/{at + 1}">{task.title}</a>
+        {:else}
+          <button
+            type="button"
+            onclick={() => {
+              onchallenge(id);
+            }}
+          >
+            {task.title}
+          </button>
+        {/if}
+      </h2>
+      <p>{t()[kind]} · {statusOf(task)}</p>
+    </li>
+  {:else}
+    <li>{t().checking}</li>
+  {/each}
+</ol>
+{#await code then written}
+  <LinkField label={t().handIn} hash="#/submission/{written}" />
+{/await}
+<p class="note">{t().handInText}</p>
+
+<style>
+  .tasks h2 button {
+    padding: 0;
+    border: 0;
+    color: var(--accent);
+    font: inherit;
+    text-align: start;
+    text-decoration: underline;
+  }
+</style>

@@ -1,0 +1,11 @@
+import type { GradedSubmission } from '../../../../worker/protocol';
+import type { Session } from '../../../../app/run/session.svelte';
+import { requestLocalized } from '../../../../app/features/library/entries.svelte';
+
+/** A submission as its replay judges it. */
+export function graded(session: Session, code: () => string | Promise<string>) {
+  return requestLocalized<GradedSubmission>(
+    session,
+    async () => (await session.request({ type: 'submission', code: await code() })).submission,
+  );
+}

@@ -1,0 +1,142 @@
+/** Grades submissions by replaying them. */
+import { drillById } from '../content/drills';
+import { drillTexts } from '../content/messages/drill-texts';
+import type { Command } from '../../../core/command';
+import { normalizedName } from '../variant';
+import type { Collected, Grade } from '../homework/class-list';
+import { HOMEWORK_LIMITS, readSubmission, type Work } from '../homework/homework-format';
+import { LinkError } from '../../../files/share-code';
+import { stepOfLabel } from '../../../lessons/check';
+import type { Scenario } from '../../../lessons/scenario';
+import { isUserLessonId } from '../../../lessons/user-lesson';
+import { commandSentence } from '../../../models';
+import { libraryEntryOf } from '../../../worker/library/library';
+import { drillWork as t } from './messages/drill-work';
+import type { GradedSubmission, GradedWork, Progress } from '../../../worker/protocol';
+import { replayInput } from '../../../worker/runs/replay';
+import { conclusionOf, progressOf } from '../../../worker/scenarios/conclusion';
+import type { Scenarios } from '../../../worker/scenarios/scenarios';
+import { scenarioRun } from '../../../worker/storage/run';
+import { isPauseDue, pause, withoutPauses } from '../../../worker/tasks/long-task';
+import { checkCommand } from '../../../worker/validation/check-input';
+import { notFound, wrongInput } from '../../../worker/validation/rejection';
+import { judgedAttempt } from './replay-attempt';
+
+type Of<Kind> = Extract<Work, { kind: Kind }>;
+
+/** Rejects with a LinkError if the code cannot be read. */
+export async function gradeSubmission(
+  scenarios: Scenarios,
+  code: string,
+): Promise<GradedSubmission> {
+  const { title, name, work: all } = await readSubmission(code);
+  const tasks: GradedWork[] = [];
+  for (const [index, work] of all.entries()) {
+    const progress = { activity: t().replaying, share: index / all.length };
+    tasks.push(await gradeWork(scenarios, { work, name }, progress));
+  }
+  return { title, name, tasks };
+}
+
+/** A row for each task of each link, and one for each link that cannot be read. */
+export async function gradeClass(
+  scenarios: Scenarios,
+  all: readonly Collected[],
+): Promise<Grade[]> {
+  const { submissions } = HOMEWORK_LIMITS;
+  if (all.length > submissions) throw wrongInput('links', () => t().tooManyLinks(submissions));
+  if (all.length === 0) throw wrongInput('links', () => t().noLinks);
+  const grades: Grade[] = [];
+  for (const [index, { code, name: listed }] of all.entries()) {
+    const submission = await readSubmission(code ?? '').catch((error: unknown) => {
+      if (error instanceof LinkError) return null;
+      throw error;
+    });
+    const name = listed ?? submission?.name ?? '';
+    if (submission === null) {
+      grades.push({ name, task: '', solved: 'damaged', attempts: null, hints: null });
+      continue;
+    }
+    const isOwn = normalizedName(name) === normalizedName(submission.name);
+    const activity = t().grading(index + 1, all.length);
+    for (const [at, work] of submission.work.entries()) {
+      const share = (index + at / submission.work.length) / all.length;
+      const solved = isOwn
+        ? (await gradeWork(scenarios, { work, name }, { activity, share })).solved
+        : 'wrong-name';
+      grades.push({ name, task: work.id, solved, attempts: work.attempts, hints: work.hints });
+    }
+  }
+  return grades;
+}
+
+/** A task that cannot be replayed is damaged. A lesson that cannot be loaded is no fault of the student's, and rejects. */
+async function gradeWork(
+  scenarios: Scenarios,
+  { work, name }: { work: Work; name: string },
+  progress: Progress,
+): Promise<GradedWork> {
+  if (isPauseDue()) await pause(progress);
+  if (work.kind === 'challenge') await lessonOf(scenarios, work.id);
+  try {
+    return await withoutPauses(() =>
+      work.kind === 'drill' ? gradeDrill(work, name) : gradeChallenge(scenarios, work),
+    );
+  } catch {
+    return { work, title: work.id, task: '', solved: 'damaged', shortfalls: [], moves: [] };
+  }
+}
+
+async function gradeDrill(work: Of<'drill'>, name: string): Promise<GradedWork> {
+  const { id, variant, inputs, diagnosis } = work;
+  const drill = drillById(id);
+  if (drill === undefined) throw wrongInput('drill', () => t().unknownDrill(id));
+  const shown = {
+    work,
+    title: drillTexts()[`${drill.id}.title`],
+    task: drillTexts()[`${drill.id}.note`],
+    shortfalls: [],
+    moves: inputs,
+  };
+  if (normalizedName(variant) !== normalizedName(name)) return { ...shown, solved: 'wrong-name' };
+  if (diagnosis === null) return { ...shown, solved: 'no' };
+  const { shortfalls } = (await judgedAttempt({ drill: id, variant, inputs }, diagnosis)).verdict;
+  return { ...shown, shortfalls, solved: shortfalls.length === 0 ? 'yes' : 'no' };
+}
+
+async function gradeChallenge(scenarios: Scenarios, work: Of<'challenge'>): Promise<GradedWork> {
+  const { lesson, track, moves } = await replayChallenge(scenarios, work);
+  const isSolved = (progressOf(lesson, track)?.solvedAt ?? null) !== null;
+  return {
+    work,
+    title: libraryEntryOf(lesson).title,
+    task: conclusionOf(lesson, track)?.task ?? '',
+    solved: isSolved ? 'yes' : 'no',
+    shortfalls: [],
+    moves: moves.filter(({ type }) => type !== 'runUntil').map((move) => commandSentence(move)),
+  };
+}
+
+/** How many of a lesson's commands come before its challenge. */
+export function startOfChallenge(lesson: Scenario): number {
+  const from = lesson.conclusion?.challenge?.from;
+  return (from === undefined ? undefined : stepOfLabel(lesson)(from)) ?? lesson.steps.length;
+}
+
+export async function replayChallenge(
+  scenarios: Scenarios,
+  work: Pick<Of<'challenge'>, 'id' | 'moves'>,
+) {
+  const lesson = await lessonOf(scenarios, work.id);
+  if (lesson?.conclusion === undefined) throw notFound('scenario', work.id);
+  const moves = work.moves.map((move, at): Command => checkCommand(move, `moves[${at}]`));
+  const { run, commands } = scenarioRun(lesson);
+  const start = startOfChallenge(lesson);
+  const track = await replayInput({ run, commands: [...commands.slice(0, start), ...moves] });
+  return { lesson, run, track, moves, start };
+}
+
+/** Only built-in lessons are the same for the student and the teacher. */
+async function lessonOf(scenarios: Scenarios, id: string): Promise<Scenario | null> {
+  return isUserLessonId(id) ? null : await scenarios.find(id);
+}

@@ -1,0 +1,105 @@
+/** The requests about drills and homework. Their runs are never stored, because the page keeps what was typed. */
+import { drillTexts } from '../content/messages/drill-texts';
+import { drillById } from '../content/drills';
+import { firstIndex } from '../../../core/first-index';
+import type { FrameIndex, Ms } from '../../../core/ids';
+import type { Attempt } from '../attempt';
+import type { Diagnosis } from '../drill';
+import { commandsOf } from '../simulation/cluster';
+import type { TrackHandle } from '../../../engine/track-handle';
+import { submissionsIn } from '../homework/class-list';
+import { HOMEWORK_LIMITS } from '../homework/homework-format';
+import { drillWork as t } from './messages/drill-work';
+import { LinkError } from '../../../files/share-code';
+import { unstoredRun } from '../../../worker/links/write-link';
+import type { OfRun } from '../../../worker/protocol';
+import { newRun } from '../../../worker/runs/load-run';
+import type { ActiveRun } from '../../../worker/runs/open-run';
+import { replay } from '../../../worker/runs/replay';
+import type { RunContext } from '../../../worker/runs/run-context';
+import { progressOf } from '../../../worker/scenarios/conclusion';
+import type { Run } from '../../../worker/storage/run';
+import { Rejection, wrongInput } from '../../../worker/validation/rejection';
+import { gradeClass, gradeSubmission, replayChallenge, startOfChallenge } from './grade';
+import { incidentOf, judgedAttempt } from './replay-attempt';
+
+type Diagnosed = Attempt & { readonly diagnosis: Diagnosis };
+
+export async function drillScreen(_context: RunContext, attempt: Attempt) {
+  return { type: 'drillScreen', screen: (await incidentOf(attempt)).screen() } as const;
+}
+
+export async function drillVerdict(_context: RunContext, attempt: Diagnosed) {
+  const { verdict } = await judgedAttempt(attempt, attempt.diagnosis);
+  return { type: 'drillVerdict', verdict } as const;
+}
+
+export async function openDrillRun(context: RunContext, attempt: Diagnosed): Promise<ActiveRun> {
+  const { incident, verdict } = await judgedAttempt(attempt, attempt.diagnosis);
+  const id = drillById(attempt.drill)?.id;
+  const source = unstoredRun({
+    title: id === undefined ? '' : drillTexts()[`${id}.title`],
+    scenarioId: null,
+    modelId: 'kafka',
+    config: incident.config,
+    commands: commandsOf(incident.cluster),
+  });
+  const track = await replay(source);
+  return opened(context, source.run, track, frameAfter(track, verdict.faultAtMs));
+}
+
+export function frameAtTime({ runs }: RunContext, { runId, elapsedMs }: OfRun & { elapsedMs: Ms }) {
+  return { type: 'frameAtTime', frame: frameAfter(runs.get(runId).open.track, elapsedMs) } as const;
+}
+
+export function challengeMoves({ runs, scenarios }: RunContext, { runId }: OfRun) {
+  const { run, track } = runs.get(runId).open;
+  const lesson = scenarios.cached(run.scenarioId);
+  // A branch that left the lesson before its challenge is no attempt, and the lesson's own later steps are none either.
+  const isAttempt =
+    lesson !== null && run.kind !== 'scenario' && progressOf(lesson, track) !== null;
+  // More would make the whole submission unreadable.
+  const moves = isAttempt
+    ? track.commands.slice(startOfChallenge(lesson)).slice(0, HOMEWORK_LIMITS.moves)
+    : [];
+  return { type: 'challengeMoves', moves } as const;
+}
+
+export async function openChallengeRun(
+  context: RunContext,
+  work: { id: string; moves: readonly unknown[] },
+): Promise<ActiveRun> {
+  const { run, track, start } = await replayChallenge(context.scenarios, work);
+  return opened(context, { ...run, kind: 'own' }, track, track.lastFrameOf(start));
+}
+
+export async function submission({ scenarios }: RunContext, { code }: { code: string }) {
+  try {
+    return { type: 'submission', submission: await gradeSubmission(scenarios, code) } as const;
+  } catch (error) {
+    if (!(error instanceof LinkError)) throw error;
+    const { reason } = error;
+    throw new Rejection({ kind: 'input', field: 'link' }, () => ({
+      reason,
+      sentence: reason,
+      advice: '',
+    }));
+  }
+}
+
+export async function grades({ scenarios }: RunContext, { text }: { text: string }) {
+  if (text.length > HOMEWORK_LIMITS.classCharacters)
+    throw wrongInput('links', () => t().tooManyLinks(HOMEWORK_LIMITS.submissions));
+  return { type: 'grades', grades: await gradeClass(scenarios, submissionsIn(text)) } as const;
+}
+
+function opened(context: RunContext, run: Run, track: TrackHandle, playhead: FrameIndex) {
+  const open = newRun(context.repository, { ...run, runId: `replay-${context.newId()}` }, track);
+  return context.runs.addUnstored({ ...open, playhead, isEphemeral: true });
+}
+
+/** The last frame up to a time since the first. */
+function frameAfter({ rows: { nowMs }, frameCount }: TrackHandle, elapsedMs: Ms): FrameIndex {
+  const untilMs = (nowMs[0] ?? 0) + elapsedMs;
+  return Math.max(0, firstIndex(0, frameCount, (frame) => (nowMs[frame] ?? 0) > untilMs) - 1);
+}

@@ -1,0 +1,34 @@
+import { DRILLS } from '../../content/drills';
+import { faultOf, type Drill } from '../../drill';
+import { variantOf } from '../../variant';
+import { codeOf, type Work } from '../../homework/homework-format';
+
+export const DRILL: Drill = DRILLS[0];
+export const LESSON = 'leader-failover';
+const WAIT = { type: 'advanceClock', ms: 15_000 } as const;
+export const SOLUTION = [
+  { type: 'crash', node: 1 },
+  WAIT,
+  { type: 'crash', node: 2 },
+  WAIT,
+] as const;
+
+/** The intended solution of one variant. */
+export function drillWork(variant: string) {
+  const { brokers, fix } = DRILL.script(variantOf(DRILL.id, variant));
+  const diagnosis = { fault: faultOf(DRILL), brokers };
+  const reported = { attempts: 2, hints: 1 };
+  return { kind: 'drill', id: DRILL.id, ...reported, variant, inputs: fix, diagnosis } as const;
+}
+
+export function challengeWork(moves: readonly unknown[]) {
+  return { kind: 'challenge', id: LESSON, attempts: 1, hints: 0, moves } as const;
+}
+
+export function submissionCode(name: string, ...work: Work[]): Promise<string> {
+  return codeOf({ format: 'isrscope-submission/1', title: 'Week 1', name, work });
+}
+
+export async function submissionLink(name: string, ...work: Work[]): Promise<string> {
+  return `https://school.example/#/submission/${await submissionCode(name, ...work)}`;
+}

@@ -1,0 +1,29 @@
+/** The answers to known messages, for a terminal. */
+import type { LineAnswer } from '../cluster/story/answers';
+import { lineAnswers as t } from '../cluster/story/messages/line-answers';
+import { oneLine } from '../../../i18n/user-text';
+import { paragraph } from '../../../i18n/words';
+import { messagePath } from '../../../input/article-path';
+import { DEFAULT_PAGE_URL } from '../../../cli/serve';
+import { stepLines } from './story-text';
+
+const VERDICTS = { yes: 'Harmless', no: 'Not harmless', when: 'Sometimes harmless' };
+
+export function* answerLines(answers: readonly LineAnswer[]): Generator<string> {
+  for (const { answer, line, partitions, ties, step } of answers) {
+    yield `\n${answer.title}${partitions.length > 0 ? ` (${partitions.join(', ')})` : ''}`;
+    yield `  ${paragraph([answer.meaning, ...ties])} From ${oneLine(line.file)}:${line.line}`;
+    yield `  ${VERDICTS[answer.harmless]}: ${answer.harm}`;
+    yield `  Check first: ${answer.check}`;
+    if (step !== null) yield* stepLines(step, '  ');
+    yield `  Source: ${answer.source.url}`;
+    yield `  More: ${DEFAULT_PAGE_URL}${messagePath(answer.name, 'en')}`;
+  }
+}
+
+/** One line for each. */
+export function* answerList(answers: readonly LineAnswer[]): Generator<string> {
+  if (answers.length > 0) yield `\n${t().folded(answers.length)}`;
+  for (const { answer, line } of answers)
+    yield `  ${answer.title}: ${answer.meaning} From ${oneLine(line.file)}:${line.line}`;
+}

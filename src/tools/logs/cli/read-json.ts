@@ -1,0 +1,94 @@
+import { answersIn, type LineAnswer } from '../cluster/story/answers';
+import { sentencesOf, type Item } from '../cluster/story/item';
+import { storyOf } from '../cluster/story/story';
+import type { Brokers } from '../evidence';
+import { lessonHash } from '../explain/lessons';
+import { adviceOn, safeToRestart } from '../explain/restart';
+import type { ClusterInput } from './read-cluster';
+
+/** One JSON object, with a line for each state. */
+export function* jsonLines(input: ClusterInput): Generator<string> {
+  yield '{"partitions": [';
+  let isFirst = true;
+  for (const { topic, partition, replicas, states } of input.source.summaries()) {
+    if (!isFirst) yield '  ]},';
+    isFirst = false;
+    yield `  {"topic": ${JSON.stringify(topic)}, "partition": ${partition}, "replicas": ${list(replicas)}, "states": [`;
+    let previous = '';
+    for (const { leader, leaderEpoch, isr } of states) {
+      if (previous !== '') yield `${previous},`;
+      previous = `    {"leader": ${String(leader)}, "leaderEpoch": ${String(leaderEpoch)}, "isr": ${list(isr)}}`;
+    }
+    yield previous;
+  }
+  if (!isFirst) yield '  ]}';
+  const { story, brokers } = storyFields(input);
+  yield `], "safeToRestart": ${list(safeToRestart(adviceOn(input.cluster)))},`;
+  if (input.cluster.dismissed !== null) yield '"ignoredUnknown": true,';
+  yield `"messages": ${JSON.stringify(answersIn(input.cluster, input.history).map(messageFields))},`;
+  yield `"story": ${JSON.stringify(story)},`;
+  yield `"brokers": ${JSON.stringify(brokers)}}`;
+}
+
+function storyFields({ cluster, history, zones }: ClusterInput) {
+  if (cluster.layout.partitions.length + history.episodes.length === 0)
+    return { story: null, brokers: [] };
+  const story = storyOf(cluster, history, { zones, episodesMax: Infinity });
+  return {
+    /** Null without a partition or an episode. */
+    story: {
+      headline: story.headline,
+      /** The present state, or null if the headline has it. */
+      present: story.present,
+      /** The most likely cause, with its `text` and the next `step`. */
+      cause: story.cause && { text: story.cause.text, step: story.cause.step },
+      /** The counts of the story's chart over time, as last seen. Where partitions may have recovered, `proven` leaves them out. */
+      series: story.series,
+      /**
+       * Each has a `kind`, `title`, `details`, an `example` partition, `steps`, a `lesson`, and its `time`, `brokers`
+       * and `counts`.
+       */
+      episodes: history.episodes.map(({ brokers, time, counts }, index) => ({
+        ...itemFields(story.episodes[index]),
+        time,
+        brokers,
+        counts,
+      })),
+      /** Each has the same fields, except the last three. */
+      findings: story.findings.map(itemFields),
+      caveats: [...story.historyCaveats, ...story.caveats],
+    },
+    /** Each broker's `id`, `zone`, `status`, `replicas`, `leaders`, `preferredLeaders` and `missingFromIsrs`. */
+    brokers: story.brokers.map(({ broker, status, replicas, leaders, ...row }) => ({
+      id: broker,
+      zone: zones.get(broker) ?? null,
+      status,
+      replicas,
+      leaders,
+      preferredLeaders: row.preferredLeaders,
+      missingFromIsrs: row.missingFrom.length,
+    })),
+  };
+}
+
+function messageFields({ answer, partitions }: LineAnswer) {
+  const { name, meaning, harmless, harm, check, source } = answer;
+  return { name, partitions, meaning, harmless, harm, check, source: source.url };
+}
+
+function itemFields(item: Item | undefined) {
+  if (item === undefined) return {};
+  const { kind, title, example, steps, lesson } = item;
+  return {
+    kind,
+    title,
+    details: sentencesOf(item),
+    example: example && { topic: example.topic, partition: example.partition },
+    steps,
+    lesson: lessonHash(lesson),
+  };
+}
+
+function list(brokers: Brokers | null): string {
+  return brokers === null ? 'null' : `[${brokers.join(', ')}]`;
+}

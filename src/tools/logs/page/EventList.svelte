@@ -1,0 +1,85 @@
+<script lang="ts">
+  import type { ExplainedEvent } from '../explain/explanation';
+  import { timeParts } from '../explain/time';
+  import type { Player } from '../../../app/run/player.svelte';
+  import { incidentPage as t } from './messages/incident-page';
+  import ToneMark from './ToneMark.svelte';
+
+  /** The events in order. A long history is listed one page at a time, which follows the playhead. */
+  const { events, player }: { events: readonly ExplainedEvent[]; player: Player } = $props();
+
+  const PAGE = 200;
+  const from = $derived(player.index - (player.index % PAGE));
+
+  function reveal(node: HTMLElement): void {
+    if (matchMedia('(width >= 1024px)').matches) node.scrollIntoView({ block: 'nearest' });
+  }
+</script>
+
+{#snippet jump(frame: number, name: string)}
+  <button
+    type="button"
+    class="jump"
+    onclick={() => {
+      player.seek(frame);
+    }}
+  >
+    {name}
+  </button>
+{/snippet}
+
+{#if from > 0}{@render jump(from - 1, t().earlierButton)}{/if}
+<ol data-testid="event-list">
+  {#each events.slice(from, from + PAGE) as { time, timeInherited, tone, headline }, place (from + place)}
+    {@const isCurrent = from + place === player.index}
+    <li>
+      <button
+        type="button"
+        aria-current={isCurrent ? 'true' : undefined}
+        {@attach isCurrent ? reveal : null}
+        onclick={() => {
+          player.seek(from + place);
+        }}
+      >
+        <span class="time">
+          {time === null || timeInherited ? '–' : timeParts(time).clock.slice(0, 8)}
+        </span>
+        <ToneMark {tone} />
+        <span>{headline}</span>
+      </button>
+    </li>
+  {/each}
+</ol>
+{#if from + PAGE < events.length}{@render jump(from + PAGE, t().laterButton)}{/if}
+
+<style>
+  ol {
+    margin: 0 -8px;
+    padding: 0;
+    list-style: none;
+  }
+  li button {
+    display: grid;
+    grid-template-columns: 8ch auto 1fr;
+    align-items: baseline;
+    gap: 8px;
+    width: 100%;
+    padding: 5px 8px;
+    border-color: transparent;
+    background: none;
+    font-size: 14px;
+    text-align: left;
+    outline-offset: -2px;
+  }
+  li button[aria-current] {
+    border-color: var(--accent);
+    background: var(--isr);
+  }
+  .time {
+    color: var(--ink2);
+    font: 13px var(--mono);
+  }
+  .jump {
+    margin-block: 6px;
+  }
+</style>

@@ -1,0 +1,73 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Dialog from '../../../app/ui/Dialog.svelte';
+  import type { Incident } from './incident.svelte';
+  import LogInput from './LogInput.svelte';
+  import { logs } from './logs.svelte';
+  import { incidentPage as t } from './messages/incident-page';
+  import { logInput } from './messages/log-input';
+  import ShareDialog from './ShareDialog.svelte';
+  import UsableOutput from './UsableOutput.svelte';
+
+  interface Props {
+    readonly incident: Incident;
+    /** The positions of the partitions that Share offers. */
+    readonly shared: readonly number[];
+    /** Further buttons. */
+    readonly children?: Snippet;
+  }
+  const { incident, shared, children }: Props = $props();
+
+  let dialog = $state<'add' | 'share' | null>(null);
+  const close = (): void => {
+    dialog = null;
+  };
+</script>
+
+<div class="actions">
+  {#if incident.origin === 'own'}
+    <button type="button" onclick={() => (dialog = 'add')}>{t().addButton}</button>
+    <button type="button" onclick={logs.clear}>{logInput().clearButton}</button>
+  {:else}
+    <a href="#/logs">{t().ownLogsLink}</a>
+  {/if}
+  {@render children?.()}
+  <button type="button" disabled={shared.length === 0} onclick={() => (dialog = 'share')}>
+    {t().shareButton}
+  </button>
+</div>
+{#if dialog === 'add'}
+  <Dialog title={t().addButton} onclose={close}>
+    <LogInput onsubmit={close} />
+    <UsableOutput />
+  </Dialog>
+{:else if dialog === 'share'}
+  <ShareDialog {incident} positions={shared} onclose={close} />
+{/if}
+
+<style>
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 8px;
+  }
+  .actions > :global(button) {
+    padding: 6px 14px;
+    font-size: 14px;
+  }
+  a {
+    padding: 6px;
+    color: var(--accent);
+    font-size: 14px;
+  }
+  @media (width < 700px) {
+    .actions {
+      gap: 6px;
+    }
+    .actions > :global(button) {
+      flex: auto;
+      padding-inline: 7px;
+    }
+  }
+</style>

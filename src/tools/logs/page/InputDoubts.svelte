@@ -1,0 +1,72 @@
+<script lang="ts">
+  import { dismissalText } from '../explain/doubts';
+  import { requestForOutput, type RestartAdvice } from '../explain/restart';
+  import { paragraph } from '../../../i18n/words';
+  import type { Incident } from './incident.svelte';
+  import { incidentPage as t } from './messages/incident-page';
+  import WithCommands from './WithCommands.svelte';
+
+  /** What keeps the input from proving the present state, and how to settle it. `advice` is null without an output. */
+  const { advice, incident }: { advice: RestartAdvice | null; incident: Incident } = $props();
+  const isOwn = $derived(incident.origin === 'own');
+  const { cluster } = $derived(incident);
+  const { doubts, unrecognisedSample } = $derived(cluster.evidence);
+  const quoted = $derived(
+    unrecognisedSample.filter(({ file, line }) =>
+      doubts.some(({ position }) => position?.file === file && position.line === line),
+    ),
+  );
+</script>
+
+{#if advice === null}
+  {#each requestForOutput(cluster) as text (text)}<p><WithCommands {text} /></p>{/each}
+{:else}
+  {#if advice.doubts.length > 0}
+    <div class="doubts" data-testid="restart-doubts">
+      <div>{paragraph(advice.doubts)}</div>
+      {#each quoted as { text }, index (index)}<blockquote>{text}</blockquote>{/each}
+      <div>
+        <WithCommands text={paragraph([advice.remedy, ...(isOwn ? [t().startOverHint] : [])])} />
+      </div>
+    </div>
+  {/if}
+  {#if cluster.hasUnknownLines || cluster.dismissed !== null}
+    <div class="unknown">
+      <p role="status">{paragraph(dismissalText(cluster))}</p>
+      <button type="button" onclick={() => (incident.ignoresUnknown = !incident.ignoresUnknown)}>
+        {incident.ignoresUnknown ? t().doubtUnknownButton : t().ignoreUnknownButton}
+      </button>
+    </div>
+  {/if}
+  {#if advice.minIsrAdvice.length > 0}
+    <p><WithCommands text={paragraph(advice.minIsrAdvice)} /></p>
+  {/if}
+{/if}
+
+<style>
+  p {
+    margin: 0;
+    color: var(--ink2);
+    font-size: 13px;
+  }
+  blockquote {
+    margin: 0;
+    padding-left: 10px;
+    border-left: 3px solid var(--warn);
+    font: 13px/1.5 var(--mono);
+  }
+  .unknown p:not(:empty) {
+    margin-bottom: 6px;
+    overflow-wrap: anywhere;
+  }
+  .doubts {
+    display: grid;
+    gap: 6px;
+    padding: 8px 12px;
+    border-radius: 10px;
+    background: var(--warn-bg);
+    color: var(--ink);
+    font-size: 14px;
+    overflow-wrap: anywhere;
+  }
+</style>

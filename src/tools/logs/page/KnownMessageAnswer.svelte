@@ -1,0 +1,112 @@
+<script lang="ts">
+  import type { MessageAnswer } from '../known-messages/answer';
+  import { METHOD_QUESTION } from '../../../core/method-question';
+  import { questionPath } from '../../../input/article-path';
+  import { messageAnswer as t } from './messages/message-answer';
+  import { scenarioHash } from '../../../app/ui/routes/route';
+
+  /** What a known message means and what to do about it. Its parent shows the title. */
+  interface Props {
+    readonly answer: MessageAnswer;
+    /** The partition that the user's line names. */
+    readonly partition?: string | null;
+    /** The way from this page to the site's root. */
+    readonly root?: string;
+  }
+  const { answer, partition = null, root = './' }: Props = $props();
+  const { harmless, source, shownIn } = $derived(answer);
+  const verdict = $derived(
+    { yes: t().harmlessYes, no: t().harmlessNo, when: t().harmlessWhen }[harmless],
+  );
+</script>
+
+<dl>
+  {#if partition !== null}
+    <dt>{t().partitionLabel}</dt>
+    <dd><code>{partition}</code></dd>
+  {/if}
+  <dt>{t().meaningLabel}</dt>
+  <dd>{answer.meaning}</dd>
+  <dt>{t().harmlessLabel}</dt>
+  <dd><b class={harmless}>{verdict}</b> {answer.harm}</dd>
+  <dt>{t().checkLabel}</dt>
+  <dd>
+    <!-- A line break after its dashes would make an option look like two words. -->
+    {#each answer.check.split(/(--[a-z-]+)/) as part, at (at)}
+      {#if at % 2 === 0}{part}{:else}<span>{part}</span>{/if}
+    {/each}
+  </dd>
+  {#if answer.group === 'alert'}
+    <dt>{t().methodLabel}</dt>
+    <dd><a href={root + questionPath(METHOD_QUESTION)}>{t().methodLink}</a></dd>
+  {/if}
+  {#if shownIn !== null}
+    <dt>{t().scenarioLabel}</dt>
+    <dd>
+      <a
+        href={scenarioHash({ modelId: 'kafka', scenarioId: shownIn.scenarioId, at: shownIn.step })}
+      >
+        {t().scenarioLink}
+      </a>
+    </dd>
+  {/if}
+  <dt>{t().sourceLabel}</dt>
+  <dd>
+    <a href={source.url} title={source.path} rel="noreferrer">
+      {t().sourceLink(source.path.replace(/.*\//, ''), source.version)}
+    </a>
+  </dd>
+</dl>
+
+<style>
+  dl {
+    display: grid;
+    grid-template-columns: max-content minmax(0, 1fr);
+    align-items: baseline;
+    gap: 0.5em 1.2em;
+    margin: 0.4em 0 0;
+    overflow-wrap: anywhere;
+  }
+  dt {
+    color: var(--ink2);
+  }
+  dd {
+    margin: 0;
+  }
+  b {
+    font-weight: 600;
+  }
+  .yes {
+    color: var(--ok);
+  }
+  .no {
+    color: var(--bad);
+  }
+  span {
+    white-space: nowrap;
+  }
+  code {
+    font-family: var(--mono);
+  }
+  a {
+    display: inline-block;
+    min-height: 24px;
+    color: var(--accent);
+  }
+  @container (width < 520px) {
+    dl {
+      display: block;
+    }
+    dd {
+      margin-bottom: 0.6em;
+    }
+  }
+  @media (width < 760px) {
+    dl {
+      display: block;
+    }
+    dd {
+      margin-bottom: 0.6em;
+    }
+  }
+</style>

@@ -1,0 +1,91 @@
+<script lang="ts">
+  import { answersIn, isQuestion } from '../cluster/story/answers';
+  import { lineAnswers as t } from '../cluster/story/messages/line-answers';
+  import { paragraph } from '../../../i18n/words';
+  import KnownMessageAnswer from './KnownMessageAnswer.svelte';
+  import { clusterPage } from './cluster/messages/cluster-page';
+  import NextSteps from './cluster/NextSteps.svelte';
+  import PartitionLink from './cluster/PartitionLink.svelte';
+  import type { Incident } from './incident.svelte';
+  import SourceLines from './SourceLines.svelte';
+
+  /** The known messages of an input. Those of whole logs are folded. */
+  const { incident }: { incident: Incident } = $props();
+  const answers = $derived(answersIn(incident.cluster, incident.history));
+  const isAsked = $derived(isQuestion(incident.cluster));
+  const id = $props.id();
+</script>
+
+{#snippet list()}
+  {#each answers as { answer, line, partitions, ties, example, step }, at (answer.name)}
+    <details class="answer" open={isAsked && at === 0} data-testid="answer">
+      <summary><h3 id="{id}-{at}" lang="en">{answer.title}</h3></summary>
+      <div>
+        {#if ties.length > 0}
+          <p>
+            {paragraph(ties)}
+            {#if example !== null && incident.partitions.ids.length > 1}
+              <PartitionLink {incident} partition={example} describedBy="{id}-{at}">
+                {clusterPage().showOneLink} <span aria-hidden="true">›</span>
+              </PartitionLink>
+            {/if}
+          </p>
+        {/if}
+        <KnownMessageAnswer {answer} partition={partitions.join(', ') || null} />
+        {#if step !== null}<NextSteps steps={[step]} />{/if}
+        <SourceLines lines={[line]} />
+      </div>
+    </details>
+  {/each}
+{/snippet}
+
+{#if answers.length > 0}
+  <section>
+    {#if isAsked}
+      <h2>{t().title}</h2>
+      {@render list()}
+    {:else}
+      <details>
+        <summary><h2>{t().folded(answers.length)}</h2></summary>
+        {@render list()}
+      </details>
+    {/if}
+  </section>
+{/if}
+
+<style>
+  h2,
+  h3 {
+    display: inline;
+    margin: 0;
+    font-size: 17px;
+    overflow-wrap: anywhere;
+  }
+  h3 {
+    font-size: 16px;
+    font-weight: 600;
+  }
+  summary {
+    padding-block: 6px;
+    cursor: pointer;
+  }
+  .answer {
+    margin-top: 8px;
+    padding: 6px 16px;
+    border: 1px solid var(--line);
+    border-radius: 12px;
+    background: var(--surface);
+  }
+  div {
+    container-type: inline-size;
+    display: grid;
+    grid-template-columns: 100%;
+    gap: 10px;
+    padding-bottom: 10px;
+  }
+  p {
+    margin: 0;
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,56 @@
+<script lang="ts">
+  import type { ClusterEvidence } from '../evidence';
+  import { damageText } from '../explain/doubts';
+  import { number } from '../../../i18n/format';
+  import { logInput as t } from './messages/log-input';
+  import UnrecognisedLines from './UnrecognisedLines.svelte';
+
+  /** How much of the input was understood, and what was left out. */
+  const { evidence }: { evidence: ClusterEvidence } = $props();
+  const { recognisedLines, unrecognisedLines, skipped, limitsReached } = $derived(evidence);
+
+  const FILES_LISTED = 50;
+</script>
+
+<div data-testid="read-counts">
+  {t().counts(number(recognisedLines), number(unrecognisedLines))}
+  {#if evidence.unrecognisedSample.length > 0}<UnrecognisedLines
+      lines={evidence.unrecognisedSample}
+      total={unrecognisedLines}
+    />{/if}
+  {#each evidence.damaged as lines (lines.damage)}<p class="warning">{damageText(lines)}</p>{/each}
+  {#each limitsReached as limit (limit)}<p class="warning">{t()[`${limit}Limit`]}</p>{/each}
+  {#if skipped.length > 0}
+    <details open={recognisedLines === 0}>
+      <summary class="warning">{t().skippedFiles(skipped.length)}</summary>
+      <ul>
+        {#each skipped.slice(0, FILES_LISTED) as { file, reason }, index (index)}
+          <li>{t()[reason](file)}</li>
+        {/each}
+        {#if skipped.length > FILES_LISTED}<li>
+            {t().moreSkipped(skipped.length - FILES_LISTED)}
+          </li>{/if}
+      </ul>
+    </details>
+  {/if}
+</div>
+
+<style>
+  div {
+    color: var(--ink2);
+    font-size: 14px;
+    overflow-wrap: anywhere;
+  }
+  p,
+  ul {
+    margin: 0;
+  }
+  summary {
+    width: fit-content;
+    padding: 3px 0;
+    cursor: pointer;
+  }
+  .warning {
+    color: var(--warn);
+  }
+</style>

@@ -1,0 +1,69 @@
+<script lang="ts">
+  import { common } from '../../../app/ui/messages/common';
+  import { logs } from './logs.svelte';
+  import { logInput as t } from './messages/log-input';
+  import ReadCounts from './ReadCounts.svelte';
+
+  /** The progress of reading, or why the last input led nowhere. */
+  const { progress, problem, unrecognised } = $derived(logs);
+
+  function reveal(node: HTMLElement): void {
+    node.scrollIntoView({ block: 'nearest' });
+  }
+</script>
+
+{#if progress !== null}
+  {@const { bytesRead, totalBytes, name } = progress}
+  <div class="bar" data-testid="reading" {@attach reveal}>
+    <span role="status">{t().reading}</span>
+    <progress aria-label={t().reading} value={totalBytes === 0 ? undefined : bytesRead / totalBytes}
+    ></progress>
+    <span class="name">{name}</span>
+    <button type="button" onclick={logs.cancel}>{t().cancelButton}</button>
+  </div>
+{:else if problem !== null || unrecognised !== null}
+  <div class="bar problem" {@attach reveal}>
+    <div role="alert">
+      {problem?.() ??
+        (unrecognised?.damaged[0] === undefined ? t().nothingRecognised : t().onlyDamaged)}
+      {#if problem === null && unrecognised !== null}<ReadCounts evidence={unrecognised} />{/if}
+    </div>
+    <button type="button" aria-label={common().close} onclick={logs.dismiss}>×</button>
+  </div>
+{/if}
+
+<style>
+  .bar {
+    flex: none;
+    display: flex;
+    align-items: center;
+    gap: 12px;
+    padding: 8px 14px;
+    border-radius: 10px;
+    background: var(--isr);
+    font-size: 15px;
+  }
+  .problem {
+    align-items: start;
+    background: var(--warn-bg);
+  }
+  [role='alert'],
+  .name {
+    flex: 1;
+    min-width: 0;
+  }
+  [role='alert'] {
+    padding-top: 3px;
+  }
+  .name {
+    overflow: hidden;
+    color: var(--ink2);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  progress {
+    flex: 0 1 260px;
+    min-width: 0;
+    accent-color: var(--accent);
+  }
+</style>

@@ -1,0 +1,73 @@
+<script lang="ts">
+  import { storyOf } from '../cluster/story/story';
+  import { contentTitle } from '../../../app/ui/routes/content-pages';
+  import CauseCard from './cluster/CauseCard.svelte';
+  import Findings from './Findings.svelte';
+  import type { Incident } from './incident.svelte';
+  import LineAnswers from './LineAnswers.svelte';
+  import LogInput from './LogInput.svelte';
+  import { logs } from './logs.svelte';
+  import { logInput as t } from './messages/log-input';
+  import ReadCounts from './ReadCounts.svelte';
+  import ReadStatus from './ReadStatus.svelte';
+  import UsableOutput from './UsableOutput.svelte';
+
+  /** `incident` is what was read so far, if that names no partition. */
+  const { incident }: { incident: Incident | null } = $props();
+
+  const story = $derived(incident && storyOf(incident.cluster, incident.history));
+  const findings = $derived(
+    story?.episodes.map(({ tone, title, lesson }) => ({ tone, text: title, lesson })) ?? [],
+  );
+</script>
+
+<div class="start">
+  <header>
+    <h1 tabindex="-1">{contentTitle('logs')}</h1>
+    <p>{t().intro}</p>
+  </header>
+  <ReadStatus />
+  {#if incident !== null}
+    <LineAnswers {incident} />
+    {#if story?.cause}<CauseCard cause={story.cause} />{/if}
+    {#if findings.length > (story?.cause ? 1 : 0)}<Findings {findings} />{/if}
+    <div class="partial">
+      <div role="status">{t().noPartitions}<ReadCounts evidence={incident.evidence} /></div>
+      <button type="button" onclick={logs.clear}>{t().clearButton}</button>
+    </div>
+  {/if}
+  <LogInput offersExample />
+  <UsableOutput open={incident?.evidence.knownLines.length === 0 || logs.unrecognised !== null} />
+</div>
+
+<style>
+  .start {
+    display: grid;
+    grid-template-columns: 100%;
+    gap: 16px;
+    max-width: 920px;
+    margin-inline: auto;
+  }
+  h1 {
+    margin: 0;
+    font-size: 30px;
+    letter-spacing: -0.01em;
+  }
+  p {
+    margin: 4px 0 0;
+    color: var(--ink2);
+    font-size: 17px;
+  }
+  .partial {
+    display: flex;
+    align-items: start;
+    justify-content: space-between;
+    gap: 12px;
+    padding: 10px 14px;
+    border-radius: 10px;
+    background: var(--warn-bg);
+  }
+  button {
+    flex: none;
+  }
+</style>

@@ -1,0 +1,45 @@
+<script lang="ts">
+  import { clusterReport as t } from '../../cluster/story/messages/cluster-report';
+  import type { Cause } from '../../cluster/story/story';
+  import SourceLines from '../SourceLines.svelte';
+  import NextSteps from './NextSteps.svelte';
+
+  const { cause }: { cause: Cause } = $props();
+</script>
+
+<section data-testid="cause">
+  <h2>{t().causeTitle}</h2>
+  <p>{cause.text}</p>
+  {#if cause.line !== null}<SourceLines lines={[cause.line]} />{/if}
+  {#if cause.step !== null}
+    <h2>{t().nextStepTitle}</h2>
+    <NextSteps steps={[cause.step]} />
+  {/if}
+</section>
+
+<style>
+  section {
+    display: grid;
+    grid-template-columns: 100%;
+    gap: 8px;
+    padding: 14px 20px 16px;
+    border: 1px solid var(--accent);
+    border-radius: 12px;
+    background: var(--surface);
+    overflow-wrap: anywhere;
+  }
+  h2 {
+    margin: 0;
+    color: var(--ink2);
+    font-size: 14px;
+  }
+  p {
+    margin: 0;
+    font-size: 17px;
+  }
+  @media (width < 700px) {
+    section {
+      padding-inline: 14px;
+    }
+  }
+</style>

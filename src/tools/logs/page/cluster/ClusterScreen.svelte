@@ -1,0 +1,168 @@
+<script lang="ts">
+  import { flushSync } from 'svelte';
+  import { reportOf } from '../../cluster/story/report';
+  import { storyOf } from '../../cluster/story/story';
+  import { adviceOn } from '../../explain/restart';
+  import { saveFile } from '../../../../app/run/run-files';
+  import SegmentedSwitch from '../../../../app/ui/SegmentedSwitch.svelte';
+  import type { Incident } from '../incident.svelte';
+  import IncidentActions from '../IncidentActions.svelte';
+  import { matching } from '../layout/partition-rows';
+  import { incidentPage } from '../messages/incident-page';
+  import NewestOutput from '../NewestOutput.svelte';
+  import PartitionList from '../PartitionList.svelte';
+  import Provenance from '../Provenance.svelte';
+  import ReadStatus from '../ReadStatus.svelte';
+  import BrokersView from './BrokersView.svelte';
+  import type { ClusterTab } from './choices.svelte';
+  import { clusterPage as t } from './messages/cluster-page';
+  import PlanView from './PlanView.svelte';
+  import StoryView from './StoryView.svelte';
+  import WhatIfCard from './WhatIfCard.svelte';
+
+  const { incident }: { incident: Incident } = $props();
+
+  const { partitions, cluster, history, choices } = $derived(incident);
+  const story = $derived(
+    storyOf(cluster, history, {
+      zones: choices.zones,
+      ...(choices.showsAllEpisodes ? { episodesMax: Infinity } : {}),
+    }),
+  );
+  const advice = $derived(adviceOn(cluster));
+  const isInDoubt = $derived(advice === null || advice.doubts.length > 0);
+  const matches = $derived(
+    matching(partitions.ids, choices.tab === 'partitions' ? incident.query : ''),
+  );
+  const tabs = $derived<{ value: ClusterTab; name: string }[]>([
+    { value: 'story', name: t().storyTab },
+    { value: 'brokers', name: t().brokersTab },
+    { value: 'plan', name: t().planTab },
+    { value: 'partitions', name: incidentPage().allPartitionsLink(partitions.ids.length) },
+  ]);
+  let switcher = $state<HTMLElement>();
+  let brokersView = $state<{ focusZoneForm(): void }>();
+
+  // The buttons that call these two disappear with their view, so the focus needs a new place.
+  function showPlan(): void {
+    choices.tab = 'plan';
+    switcher?.querySelectorAll('button')[tabs.findIndex(({ value }) => value === 'plan')]?.focus();
+  }
+
+  function showZoneForm(): void {
+    choices.tab = 'brokers';
+    flushSync();
+    brokersView?.focusZoneForm();
+  }
+
+  function saveReport(): void {
+    const pageUrl = location.href.replace(/[?#].*/, '');
+    const report = reportOf(cluster, history, { zones: choices.zones, pageUrl });
+    saveFile('incident-report.md', new Blob([report], { type: 'text/markdown' }));
+  }
+</script>
+
+<div class="cluster">
+  <header>
+    <h1 tabindex="-1">{story.headline}</h1>
+    <div class="scope">
+      {#if story.present !== null}<p data-testid="present">{story.present}</p>{/if}
+      <p>
+        {#each story.scope.split(/(?<=· )/) as part, index (index)}<span>{part}</span>{/each}
+      </p>
+      <Provenance {incident} />
+    </div>
+  </header>
+  <div class="bar">
+    <div class="tabs" bind:this={switcher}>
+      <SegmentedSwitch label={t().tabsName} options={tabs} bind:value={choices.tab} />
+    </div>
+    <IncidentActions {incident} shared={matches}>
+      <button type="button" onclick={saveReport}>{t().reportButton}</button>
+    </IncidentActions>
+  </div>
+  <ReadStatus />
+  {#if advice !== null && incident.origin === 'own'}<NewestOutput rivals={advice.rivals} />{/if}
+  {#if choices.tab === 'story'}
+    <div class="columns">
+      <StoryView {story} {incident} {isInDoubt} />
+      <WhatIfCard {incident} {advice} onassignzones={showZoneForm} onplan={showPlan} />
+    </div>
+  {:else if choices.tab === 'brokers'}
+    <BrokersView bind:this={brokersView} {story} {incident} {isInDoubt} />
+  {:else if choices.tab === 'plan'}
+    <PlanView {incident} {advice} />
+  {:else}
+    <PartitionList {incident} {matches} isInDoubt={(advice?.doubts.length ?? 0) > 0} />
+  {/if}
+</div>
+
+<style>
+  .cluster {
+    display: grid;
+    grid-template-columns: 100%;
+    gap: 14px;
+  }
+  h1 {
+    margin: 0 0 4px;
+    font-size: 24px;
+    letter-spacing: -0.01em;
+    line-height: 1.25;
+    overflow-wrap: anywhere;
+  }
+  .scope {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 20px;
+  }
+  p {
+    margin: 0;
+    color: var(--ink2);
+  }
+  p span {
+    display: inline-block;
+    white-space: pre-wrap;
+  }
+  .bar {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: 10px;
+  }
+  .columns {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) 450px;
+    align-items: start;
+    gap: 20px;
+  }
+  .cluster :global(.card) {
+    padding: 14px 20px 16px;
+    border: 1px solid var(--line2);
+    border-radius: 12px;
+    background: var(--surface);
+    overflow-wrap: anywhere;
+  }
+  @media (width < 1024px) {
+    .columns {
+      grid-template-columns: 100%;
+    }
+  }
+  @media (width < 700px) {
+    h1 {
+      font-size: 21px;
+    }
+    .tabs {
+      flex: 100%;
+    }
+    .tabs :global(button) {
+      flex: auto;
+      padding-inline: 6px;
+      white-space: normal;
+    }
+    .cluster :global(.card) {
+      padding-inline: 14px;
+    }
+  }
+</style>

@@ -1,0 +1,44 @@
+<script lang="ts">
+  import type { PartitionId } from '../../explain/partition';
+  import { number } from '../../../../i18n/format';
+  import type { Incident } from '../incident.svelte';
+  import { partitionList as t } from '../messages/partition-list';
+  import PartitionLink from './PartitionLink.svelte';
+
+  /** Names partitions, a page at a time. */
+  const { incident, partitions }: { incident: Incident; partitions: readonly PartitionId[] } =
+    $props();
+
+  const FIRST_PAGE = 20;
+  const PAGE = 200;
+  let shown = $derived(Math.min(FIRST_PAGE, partitions.length));
+</script>
+
+<ul>
+  {#each partitions.slice(0, shown) as partition (partition)}
+    <li><PartitionLink {incident} {partition} /></li>
+  {/each}
+</ul>
+{#if shown < partitions.length}
+  <p>
+    {t().shown(number(shown), number(partitions.length))}
+    <button type="button" onclick={() => (shown += PAGE)}>{t().moreButton}</button>
+  </p>
+{/if}
+
+<style>
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 2px 14px;
+    margin: 2px 0 4px;
+    padding: 0;
+    font-size: 14px;
+    list-style: none;
+  }
+  p {
+    margin: 0 0 6px;
+    color: var(--ink2);
+    font-size: 14px;
+  }
+</style>

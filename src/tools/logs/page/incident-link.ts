@@ -1,0 +1,13 @@
+import type { Evidence } from '../evidence';
+import { linkCode, textOfCode } from '../../../files/link-code';
+import { readAs } from '../../../files/read-file';
+
+/** The URL that carries the text of an incident file. */
+export async function incidentLink(text: string): Promise<string> {
+  return new URL(`#/logs/${await linkCode(text)}`, location.href).href;
+}
+
+/** Throws InputError for a code that is incomplete or holds something else. */
+export async function incidentOfCode(code: string): Promise<Evidence> {
+  return readAs('incident', { text: await textOfCode(code), name: null });
+}

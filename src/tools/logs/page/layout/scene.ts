@@ -1,0 +1,338 @@
+/** Lays out an event of a real partition as the stage's own shapes. What the lines do not prove says “unknown”. */
+import { NO_LEADER, type Brokers } from '../../evidence';
+import { lacksReplica, type ExplainedEvent, type Situation } from '../../explain/explanation';
+import { ended, paragraph, series } from '../../../../i18n/words';
+import { grow, middleOf, phase, rightOf, bottomOf } from '../../../../app/ui/layout/geometry';
+import { stageLayout, type StageLayout } from '../../../../app/drawing/layout';
+import {
+  listCard,
+  stripCard,
+  plainRow,
+  enclosureCorners,
+  enclosurePadding,
+  roundedPath,
+  placeLabels,
+  textBox,
+  laneHead,
+  labelPadding,
+  annotationMessages as annotations,
+  cardMessages as cards,
+  stageMessages as stage,
+  type Card,
+  type Row,
+  type LabelRequest,
+  type Line,
+  type Tone,
+  type Icon,
+  type LaneMark,
+  type Lane,
+  type Sliding,
+  type Still,
+} from '../../../../app/drawing/parts';
+import { incidentStage as t } from '../messages/incident-stage';
+import { offsetMarks, type OffsetMarks } from './offsets';
+
+export interface Scene extends OffsetMarks {
+  readonly still: Still;
+  readonly description: string;
+}
+
+export function incidentLayout(size: {
+  width: number;
+  height: number;
+  brokers: Brokers;
+  phone: boolean;
+}): StageLayout {
+  // The internal only makes the card large enough for the partition's rows.
+  return stageLayout({ ...size, hasClients: false, internals: ['eligibleLeaderReplicas'] });
+}
+
+/** The least height in px at which the stage shows this many brokers in readable type. */
+export function leastStageHeight(brokers: number, phone: boolean): number {
+  return phone ? 130 + 80 * brokers : Math.max(260, 58 + 48 * brokers);
+}
+
+export function sceneOf(event: ExplainedEvent, layout: StageLayout): Scene {
+  const offsets = offsetMarks(event, layout);
+  const lanes = layout.lanes.map((lane) => laneMark(event, lane, layout));
+  const card = partitionCard(event, layout);
+  const obstacles = [
+    ...lanes
+      .flatMap(({ head, elsewhere }) => (elsewhere === null ? head : [...head, elsewhere]))
+      .map(textBox),
+    ...lanes.flatMap(({ badge }) =>
+      badge === null ? [] : grow({ ...badge, width: 0, height: 0 }, 20),
+    ),
+    ...offsets.bars.flatMap(({ box, texts }) => [box, ...texts.map(textBox)]),
+    ...offsets.watermarks.flatMap(({ flag }) => flag?.box ?? []),
+    ...card.map(({ box }) => box),
+  ];
+  const labels = placeLabels(
+    [
+      ...(event.situation.isDeleted
+        ? []
+        : [isrLabel(event.situation, layout), minIsrLabel(event.situation, layout)]),
+      ...layout.lanes.flatMap((lane) => noteOn(lane, event, layout)),
+    ],
+    { ...layout, obstacles, padding: labelPadding(layout) },
+  );
+  const pending = layout.lanes.filter(
+    ({ brokerId }) => event.kind === 'proposal' && event.proposed.includes(brokerId),
+  );
+  return {
+    ...offsets,
+    still: {
+      ruler: [],
+      miniMap: null,
+      lanes,
+      cards: card,
+      links: [],
+      pending: pending.map(({ box }) => box),
+      formerWatermark: null,
+      labels,
+      isIsrReceded: false,
+    },
+    description: paragraph([event.headline, ...lanes.map(({ description }) => description)]),
+  };
+}
+
+/** The scene while the ISR's outline slides from the event before; `progress` runs from 0 to 1. */
+export function movingScene(
+  scene: Scene,
+  {
+    from,
+    to,
+    progress,
+    layout,
+  }: { from: Situation; to: Situation; progress: number; layout: StageLayout },
+): Sliding {
+  const members = ({ isr }: Situation) => ({ open: true, partition: { isr: isr ?? [] } });
+  const change = phase(progress, { from: 0, to: 1 });
+  const corners = enclosureCorners({ from: members(from), to: members(to), change, layout });
+  return {
+    enclosure: roundedPath(corners, layout.spacious ? 18 : 12),
+    watermarks: scene.watermarks,
+    scroll: 0,
+    pins: [],
+  };
+}
+
+function laneMark(
+  { situation, offsets }: ExplainedEvent,
+  lane: Lane,
+  layout: StageLayout,
+): LaneMark {
+  const { brokerId, box } = lane;
+  const { leader, leaderEpoch, isr, believed, statuses } = situation;
+  const leads = leader === brokerId;
+  const inIsr = isr?.includes(brokerId) === true;
+  const status = statusLine(situation, brokerId);
+  const epoch: Line = {
+    text: leaderEpoch === null ? t().epochUnknown : stage().epoch(leaderEpoch),
+    tone: 'ink2',
+  };
+  const isAway = statuses.has(brokerId);
+  const icon: Icon = believed || isAway ? 'hollow-crown' : 'crown';
+  const own = offsets.find(({ broker }) => broker === brokerId);
+  const isEmpty = lacksReplica(situation, brokerId) && own === undefined;
+  const ofReplica = [
+    ...(leads ? [epoch.text] : []),
+    isr === null ? t().membershipUnknown : inIsr ? t().inIsr : t().notInIsr,
+    ...(own === undefined
+      ? [t().offsetsUnknown]
+      : own.endOffset === null
+        ? []
+        : [t().logEnd(own.endOffset)]),
+  ];
+  return {
+    brokerId,
+    box,
+    role: leads && !isAway ? 'leader' : 'follower',
+    inIsr,
+    down: isAway,
+    receded: false,
+    unflushed: null,
+    ...laneHead(lane, layout, {
+      status,
+      epoch: leads && layout.head !== 'two-lines' ? epoch : null,
+      icon: leads ? icon : undefined,
+    }),
+    cells: [],
+    slot: null,
+    elsewhere:
+      own === undefined && !isEmpty
+        ? { text: t().offsetsUnknown, tone: 'ink2', x: layout.log.x + 4, y: middleOf(box) }
+        : null,
+    details: [],
+    description: ended(
+      series([stage().broker(brokerId), status.text, ...(isEmpty ? [] : ofReplica)]),
+    ),
+  };
+}
+
+function statusLine(situation: Situation, broker: number): Line {
+  const { leader, isr, observers, believed, unprovenReplicas, statuses } = situation;
+  const status = statuses.get(broker);
+  if (status !== undefined) return { text: t()[status], tone: 'warn', bold: true };
+  if (leader === broker)
+    return { text: believed ? stage().deposed : stage().leader, tone: 'accent', bold: true };
+  const plain = (text: string): Line => ({ text, tone: 'ink2' });
+  if (lacksReplica(situation, broker)) return plain(stage().noReplica);
+  if (unprovenReplicas.includes(broker)) return plain(t().roleUnknown);
+  if (observers?.includes(broker) === true) return plain(t().observer);
+  if (isr?.includes(broker) === false) return plain(t().outOfSync);
+  if (isr === null || leader === null) return plain(t().roleUnknown);
+  return plain(leader === NO_LEADER ? t().lastInIsr : stage().follower);
+}
+
+function brokerList(brokers: Brokers | null): string {
+  return brokers === null ? t().unknown : series(brokers) || stage().none;
+}
+
+function partitionCard(
+  { situation, stateIndex, kind }: ExplainedEvent,
+  layout: StageLayout,
+): readonly Card[] {
+  const { leader, leaderEpoch, partitionEpoch, isr, replicas, elr } = situation;
+  if (layout.controller === null || !layout.hasCards || situation.isDeleted) return [];
+  const row = (
+    key: string,
+    name: string,
+    value: string | number | null,
+    tooltip = name,
+    tone: Tone = 'ink',
+  ): Row =>
+    plainRow(key, name, value ?? t().unknown, { tooltip, tone: value === null ? 'ink2' : tone });
+  const leaderText =
+    leader === null ? null : leader === NO_LEADER ? stage().none : cards().broker(leader);
+  const rows = [
+    row(
+      'leader',
+      cards().leader,
+      leaderText,
+      cards().leaderTooltip,
+      leader === NO_LEADER ? 'bad' : 'ink',
+    ),
+    row('leader-epoch', cards().leaderEpoch, leaderEpoch, cards().leaderEpochTooltip),
+    row('isr', 'ISR', isr === null ? null : brokerList(isr), cards().isrTooltip),
+    row('replicas', t().replicas, replicas === null ? null : brokerList(replicas)),
+    ...(elr === null || elr.length === 0
+      ? []
+      : [row('elr', cards().eligible, brokerList(elr), cards().eligibleTooltip)]),
+    ...(partitionEpoch === null
+      ? []
+      : [
+          row(
+            'partition-epoch',
+            cards().partitionEpoch,
+            partitionEpoch,
+            cards().partitionEpochTooltip,
+          ),
+        ]),
+  ];
+  const content = {
+    name: 'controller',
+    title: t().partition,
+    subtitle:
+      stateIndex === null && kind !== 'gap'
+        ? ({ text: t().lastSeen, tone: 'ink2' } as const)
+        : null,
+    description: series(rows.map(({ name, value }) => cards().field(name.text, value?.text ?? ''))),
+    selection: { kind: 'frame' },
+    rows,
+  } as const;
+  return [
+    layout.stacked
+      ? stripCard(content, layout.controller)
+      : listCard(content, layout.controller, true),
+  ];
+}
+
+function isrLabel({ isr, belowMinIsr, leader }: Situation, layout: StageLayout): LabelRequest {
+  const first = layout.lanes.find(({ brokerId }) => isr?.includes(brokerId)) ?? layout.lanes[0];
+  const tone =
+    belowMinIsr === true || leader === NO_LEADER ? 'bad' : isr === null ? 'ink2' : 'accent';
+  const { inSyncReplicas, isr: short, brokerCount } = annotations();
+  const texts = [inSyncReplicas(brokerList(isr)), short(brokerList(isr))];
+  return {
+    key: 'isr',
+    testId: 'isr-label',
+    tone,
+    look: 'tag',
+    tooltip: inSyncReplicas(brokerList(isr)),
+    wordings: [
+      ...texts,
+      ...(isr !== null && isr.length > 3 ? [short(brokerCount(isr.length))] : []),
+    ].map((text) => [{ text, tone, bold: true }]),
+    x: layout.cluster.x - (layout.head === 'badge' ? 2 : 6),
+    rows: [(first?.box.y ?? 0) - Math.max(9, enclosurePadding(layout))],
+    within: { min: layout.cluster.x - 12, max: rightOf(layout.cluster) },
+  };
+}
+
+function minIsrLabel({ minIsr, belowMinIsr }: Situation, layout: StageLayout): LabelRequest {
+  const isShort = belowMinIsr === true;
+  const tone = isShort ? 'bad' : 'ink2';
+  const text =
+    minIsr === null
+      ? isShort
+        ? t().belowMinIsr
+        : t().minIsrUnknown
+      : minIsr.certain
+        ? `min.insync.replicas = ${minIsr.value}`
+        : t().minIsrAssumed(minIsr.value);
+  return {
+    key: 'min-isr',
+    testId: 'min-isr',
+    tone,
+    look: 'plain',
+    tooltip: minIsr === null ? text : annotations().minIsrTooltip(minIsr.value),
+    wordings: [[{ text: isShort ? `✗ ${text}` : text, tone, bold: isShort }]],
+    x: layout.cluster.x - 12,
+    rows: [layout.rulerY - 4],
+  };
+}
+
+/** What this event did to a broker. */
+function noteOn(
+  { brokerId, box }: Lane,
+  event: ExplainedEvent,
+  layout: StageLayout,
+): readonly LabelRequest[] {
+  const note = noteText(brokerId, event);
+  if (note === null) return [];
+  const [tone, ...texts] = note;
+  return [
+    {
+      key: `note ${brokerId}`,
+      testId: 'note',
+      tone,
+      look: 'note',
+      tooltip: event.headline,
+      wordings: texts.map((text) => [{ text, tone, bold: true }]),
+      x: rightOf(box) - 12,
+      align: 1,
+      rows: [middleOf(box), bottomOf(box), box.y],
+      within: { min: layout.log.x - 20, max: rightOf(box) - 4 },
+    },
+  ];
+}
+
+function noteText(
+  broker: number,
+  { kind, situation, removed, added, proposed, offsets }: ExplainedEvent,
+): readonly [Tone, ...string[]] | null {
+  const words = annotations();
+  if (situation.leader === broker) {
+    if (kind === 'uncleanElection') return ['bad', t().uncleanElection];
+    if (kind === 'cleanElection' || kind === 'eligibleElection' || kind === 'election')
+      return ['accent', t().newLeader];
+    if (kind === 'rejectedWrite') return ['bad', 'NOT_ENOUGH_REPLICAS'];
+  }
+  if (removed.includes(broker)) return ['warn', words.removedShort, words.removedWord];
+  if (added.includes(broker)) return ['accent', words.addedShort, words.addedWord];
+  if (proposed.includes(broker))
+    return ['warn', kind === 'proposal' ? t().changeProposed : t().changeRejected];
+  if (kind === 'truncation' && offsets[0]?.broker === broker) return ['warn', words.truncated];
+  return situation.elr?.includes(broker) === true ? ['ink2', t().eligible] : null;
+}

@@ -1,0 +1,179 @@
+/** Lays out the events of a real partition as the timeline's own bands and markers, one frame for each event. */
+import type { Brokers } from '../../evidence';
+import {
+  lacksReplica,
+  type EventKind,
+  type ExplainedEvent,
+  type Situation,
+} from '../../explain/explanation';
+import { lengthText, msBetween } from '../../explain/time';
+import { timelineMessages as timeline } from '../../../../app/drawing/layout';
+import {
+  PADDING,
+  thinned,
+  idleMarks,
+  firstThatFits,
+  layoutOf,
+  frameScale,
+  type Segment,
+  type FrameScale,
+  type Marker,
+  type Drawn,
+} from '../../../../app/drawing/parts';
+import { eventLabels } from '../messages/event-labels';
+import { incidentStage as t } from '../messages/incident-stage';
+
+/** The events that get a label first. */
+const KEY_EVENTS: readonly EventKind[] = [
+  'uncleanElection',
+  'noLeader',
+  'eligibleElection',
+  'cleanElection',
+  'election',
+  'contradiction',
+  'gap',
+  'leaderShrink',
+  'controllerRemoval',
+  'shrink',
+  'rejoin',
+  'rejectedWrite',
+];
+const TONES = { neutral: 'accent', good: 'accent', warning: 'warning', bad: 'bad' } as const;
+/** A longer time between two events gets a mark. */
+const LONG_MS = 60_000;
+
+export function tracksOf(
+  events: readonly ExplainedEvent[],
+  { brokers, width, touch }: { brokers: Brokers; width: number; touch: boolean },
+): Omit<Drawn, 'labels'> & { readonly names: readonly string[] } {
+  const names = brokers.map((broker) => timeline().brokerRow(broker));
+  const layout = layoutOf({ width, names, detailed: false, touch });
+  const scale = frameScale({ left: layout.left, width: layout.width, frames: events.length });
+  const gaps = events.flatMap((event, frame) => {
+    const ms = msBetween(events[frame - 1] ?? event, event) ?? 0;
+    return ms > LONG_MS ? { frame, ms } : [];
+  });
+  return {
+    names,
+    layout,
+    scale,
+    until: events.length,
+    bands: brokers.map((broker) => bandOf(events, broker, scale)),
+    idle: idleMarks(gaps, scale).map((mark) => ({
+      ...mark,
+      description: t().timePasses(lengthText(mark.ms)),
+    })),
+    markers: events.map(({ kind, tone }, frame): Marker => {
+      const rank = KEY_EVENTS.indexOf(kind);
+      const name = eventLabels()[kind];
+      return {
+        frame,
+        x: scale.center(frame),
+        kind: 'event',
+        name,
+        tone: TONES[tone],
+        hasQuestion: false,
+        rank: rank < 0 ? KEY_EVENTS.length : rank,
+      };
+    }),
+  };
+}
+
+type Standing = Pick<Segment, 'state' | 'role' | 'leaderEpoch'> & {
+  readonly wordings: readonly [string, ...string[]];
+};
+
+function bandOf(
+  events: readonly ExplainedEvent[],
+  broker: number,
+  scale: FrameScale,
+): readonly Segment[] {
+  const standings = events.map(({ situation }) => standingOf(situation, broker));
+  const changes = standings.flatMap(({ wordings }, frame) =>
+    wordings[0] === standings[frame - 1]?.wordings[0] ? [] : frame,
+  );
+  const starts = thinned(changes, scale, (frame) => standings[frame]?.state !== 'leader');
+  let previousLabel: string | null = null;
+  return starts.flatMap((from, index) => {
+    const to = starts[index + 1] ?? events.length;
+    // Where changes were merged, the band alternates between the two sides instead of showing only one of them.
+    const own = standings.slice(from, to);
+    const isMerged = own.some(({ wordings }) => wordings[0] !== own[0]?.wordings[0]);
+    const standing =
+      (isMerged
+        ? own.find(({ state }) => (state === 'in-sync') === (index % 2 === 0))
+        : undefined) ?? own[0];
+    if (standing === undefined) return [];
+    const { wordings, ...look } = standing;
+    const x = scale.start(from);
+    const width = scale.start(to) - x;
+    const fitting = firstThatFits(wordings, width - PADDING);
+    const label = look.state === 'fenced' && fitting === previousLabel ? null : fitting;
+    previousLabel = fitting;
+    const description = timeline().bandDescription(
+      broker,
+      from,
+      isMerged ? t().severalChanges : wordings[0],
+    );
+    return {
+      ...look,
+      from,
+      to,
+      x,
+      width,
+      label,
+      description,
+    };
+  });
+}
+
+function standingOf(situation: Situation, broker: number): Standing {
+  const { leader, leaderEpoch, isr, unprovenReplicas, statuses } = situation;
+  const isUnassigned = lacksReplica(situation, broker);
+  const words = timeline();
+  const status = statuses.get(broker);
+  const role =
+    leader === broker
+      ? 'leader'
+      : !isUnassigned && (isr === null || unprovenReplicas.includes(broker))
+        ? 'unknown'
+        : isr?.includes(broker) === true
+          ? 'in-sync'
+          : 'out-of-sync';
+  const common = { role, leaderEpoch: role === 'leader' ? leaderEpoch : null } as const;
+  if (status !== undefined) {
+    const word = t()[status].toLowerCase();
+    const full =
+      role === 'leader'
+        ? words.stillLeader(word)
+        : role === 'in-sync'
+          ? words.stillInIsr(word)
+          : word;
+    return { ...common, state: 'fenced', wordings: [full, word] };
+  }
+  switch (role) {
+    case 'leader':
+      return {
+        ...common,
+        state: role,
+        wordings: [
+          leaderEpoch === null ? t().leaderOfUnknownEpoch : words.leaderInEpoch(leaderEpoch),
+          words.leader,
+        ],
+      };
+    case 'in-sync':
+      return {
+        ...common,
+        state: role,
+        wordings: [leader !== null && leader < 0 ? t().lastInIsr : words.inSync],
+      };
+    case 'out-of-sync':
+      return {
+        ...common,
+        state: role,
+        wordings: [isUnassigned ? t().noReplica : words.outOfSync],
+      };
+    case 'unknown':
+      return { ...common, state: role, wordings: [t().unknown, '?'] };
+  }
+}

@@ -1,0 +1,92 @@
+import fc from 'fast-check';
+import { describe, expect, it, vi } from 'vitest';
+import type { Registration } from '../../core/controller-view';
+import { defined } from '../../core/testing/defined';
+import { scenarios } from '../../content/catalogue';
+import { settingsOf } from '../../models/kafka/defaults';
+import { anyWalk, walk } from '../../models/kafka/testing/walk';
+import { wholeOption } from '../../models/kafka/testing/whole-option';
+import { GENERATION_NAMES, GENERATIONS } from '../../models/kafka/versions';
+import { sampled } from '../../testing/sweep';
+import type { PartitionState } from './evidence';
+import { readEvidence } from './read-evidence';
+import { runLog, type RunLog } from '../../models/kafka/log-lines/testing/run-log';
+
+vi.setConfig({ testTimeout: 600_000 });
+
+const WALKS = wholeOption('LOG_WALKS', process.env.LOG_WALKS ?? '5', 1);
+const KAFKA_SCENARIOS = scenarios.filter(({ modelId }) => modelId === 'kafka');
+
+function statesIn({ lines }: RunLog): readonly PartitionState[] {
+  const { partitions } = readEvidence(lines.map(({ text }) => text).join('\n'));
+  expect(partitions).toHaveLength(1);
+  return defined(partitions[0]).states;
+}
+
+function agrees(read: PartitionState, actual: Registration): boolean {
+  return (
+    (read.leader === null || read.leader === (actual.leader ?? -1)) &&
+    (read.leaderEpoch === null || read.leaderEpoch === actual.leaderEpoch) &&
+    (read.isr === null || read.isr.join() === actual.isr.join())
+  );
+}
+
+/** The first state that was read but that the run does not have at that place in its order. */
+function disagreement(log: RunLog, { inOrder = true } = {}): string | null {
+  let from = 0;
+  for (const state of statesIn(log)) {
+    from = log.registrations.findIndex(
+      (actual, index) => (!inOrder || index >= from) && agrees(state, actual),
+    );
+    if (from < 0)
+      return `leader ${state.leader}, epoch ${state.leaderEpoch}, ISR ${String(state.isr)}: ${state.lines[0]?.text}`;
+  }
+  return null;
+}
+
+function scenarioLog(id: string): RunLog {
+  const { config, steps } = defined(KAFKA_SCENARIOS.find((scenario) => scenario.id === id));
+  return runLog(
+    config,
+    steps.map(({ command }) => command),
+  );
+}
+
+describe('reading the lines back gives states of the run, in order', () => {
+  it.each(sampled(KAFKA_SCENARIOS, 8, 2).map(({ id }) => id))('%s', (id) => {
+    const log = scenarioLog(id);
+    expect(disagreement(log)).toBeNull();
+    // Agreeing is not enough: what the last leader applied must be found.
+    const last = log.registrations.findLast(({ partitionEpoch }) =>
+      log.appliedByLeader.has(partitionEpoch),
+    );
+    const found = statesIn(log).filter((state) => state.isr !== null && state.leader !== null);
+    expect(found.some((state) => agrees(state, last ?? defined(log.registrations[0])))).toBe(true);
+  });
+
+  it.each(sampled(GENERATION_NAMES, 3))('random walks through Kafka %s', (version) => {
+    fc.assert(
+      fc.property(anyWalk(30), ({ config: plain, wishes }) => {
+        const config = {
+          ...plain,
+          kafka: { ...settingsOf(plain), behaviour: GENERATIONS[version] },
+        };
+        const { commands } = walk(config, wishes, () => false);
+        // ZooKeeper-era lines often lack the epochs by which a reader could tell that a slow broker reports an old state.
+        const inOrder = Number.parseInt(version) >= 3;
+        expect(disagreement(runLog(config, commands), { inOrder })).toBeNull();
+      }),
+      { numRuns: WALKS, seed: 1 + GENERATION_NAMES.indexOf(version), endOnFailure: true },
+    );
+  });
+});
+
+it.each([
+  ['ISR', 'ISR [2,3]', 'ISR [1,2]'],
+  ['leader epoch', 'starts at leader epoch 1', 'starts at leader epoch 7'],
+])('a wrong %s in a line is noticed', (_, right, wrong) => {
+  const log = scenarioLog('leader-crash');
+  const lines = log.lines.map((line) => ({ ...line, text: line.text.replace(right, wrong) }));
+  expect(lines).not.toEqual(log.lines);
+  expect(disagreement({ ...log, lines })).not.toBeNull();
+});

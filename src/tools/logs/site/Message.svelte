@@ -1,0 +1,43 @@
+<script lang="ts">
+  import BreakableName from '../../../app/ui/BreakableName.svelte';
+  import KnownMessageAnswer from '../page/KnownMessageAnswer.svelte';
+  import type { MessageAnswer } from '../known-messages/answer';
+  import { foreign } from '../../../i18n/format';
+  import type { Excerpt } from '../../../site/excerpt';
+  import { messageAt } from '../../../site/links';
+  import { site as t } from '../../../site/messages/site';
+  import AnswerLayout from '../../../site/pages/AnswerLayout.svelte';
+  import ArticleExcerpt from '../../../site/pages/ArticleExcerpt.svelte';
+
+  /** One known message with its answer. */
+  interface Props {
+    readonly root: string;
+    readonly translation: string | null;
+    readonly answer: MessageAnswer;
+    readonly excerpt: Excerpt | null;
+  }
+  const { root, translation, answer, excerpt }: Props = $props();
+</script>
+
+<AnswerLayout {root} {translation} parent={{ path: messageAt(null), title: t().messagesTitle }}>
+  <h1 lang={foreign('en')}><BreakableName text={answer.title} /></h1>
+  <p>
+    <span class="visually-hidden">{t().exampleHeading}</span>
+    <samp lang={foreign('en')}>{answer.example}</samp>
+  </p>
+  <KnownMessageAnswer {answer} {root} />
+  {#if excerpt !== null}<ArticleExcerpt {root} {excerpt} />{/if}
+</AnswerLayout>
+
+<style>
+  samp {
+    display: block;
+    margin-block: 16px 20px;
+    padding: 10px 14px;
+    border: 1px solid var(--line);
+    border-radius: 10px;
+    background: var(--bg);
+    font: 14px/1.5 var(--mono);
+    overflow-wrap: anywhere;
+  }
+</style>

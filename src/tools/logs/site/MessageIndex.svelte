@@ -1,0 +1,47 @@
+<script lang="ts">
+  import BreakableName from '../../../app/ui/BreakableName.svelte';
+  import { allAnswers } from '../known-messages/answer';
+  import { MESSAGE_GROUPS } from '../known-messages/table';
+  import { foreign } from '../../../i18n/format';
+  import { contents, messageAt } from '../../../site/links';
+  import { site as t } from '../../../site/messages/site';
+  import AnswerLayout from '../../../site/pages/AnswerLayout.svelte';
+
+  /** Every known message, by where people meet it. */
+  const { root, translation }: { root: string; translation: string | null } = $props();
+  const answers = allAnswers();
+  const headings = {
+    client: t().clientGroup,
+    broker: t().brokerGroup,
+    kraft: t().kraftGroup,
+    zookeeper: t().zookeeperGroup,
+    tool: t().toolGroup,
+    alert: t().alertGroup,
+  };
+</script>
+
+<AnswerLayout {root} {translation} parent={{ path: contents(), title: t().bookTitle }}>
+  <h1>{t().messagesTitle}</h1>
+  <p>{t().messagesDescription}</p>
+  <p><a href="#/library">{t().searchForLine}</a></p>
+  {#each MESSAGE_GROUPS as group (group)}
+    <h2>{headings[group]}</h2>
+    <ul>
+      {#each answers.filter((answer) => answer.group === group) as { name, title, meaning } (name)}
+        <li>
+          <a href={root + messageAt(name)} lang={foreign('en')}><BreakableName text={title} /></a>
+          <span>{meaning}</span>
+        </li>
+      {/each}
+    </ul>
+  {/each}
+</AnswerLayout>
+
+<style>
+  span {
+    display: block;
+    color: var(--ink2);
+    font-size: 15px;
+    line-height: 1.45;
+  }
+</style>

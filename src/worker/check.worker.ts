@@ -1,8 +1,0 @@
-/// <reference lib="webworker" />
-import { serve } from '../rpc/serve';
-import { checkHandlers } from './check-handlers';
-import type { CheckCalls } from './protocol/check';
-
-declare const self: DedicatedWorkerGlobalScope;
-
-serve<CheckCalls>(self, checkHandlers);
