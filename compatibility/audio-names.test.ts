@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { recordingName } from '../scripts/record/speech/recordings';
-import { linesOf } from '../src/app/features/video/layout/captions';
-import { shotsOf } from '../src/app/features/video/layout/plan';
-import { scriptOfRun } from '../src/app/features/video/script-of-run';
-import { sweepOf } from '../src/app/features/video/try-sweep';
+import { linesOf } from '../src/video/layout/captions';
+import { shotsOf } from '../src/video/layout/plan';
+import { scriptOfRun } from '../src/video/script-of-run';
+import { sweepOf } from '../src/video/try-sweep';
 import { Session } from '../src/app/run/session.svelte';
 import { realSimulator } from '../src/app/run/testing/real-simulator';
 import { scenarios } from '../src/content/catalogue';

@@ -4,7 +4,7 @@ import { writeLesson } from '../src/files/lesson-format';
 import { textOfCode } from '../src/files/link-code';
 import { readAs } from '../src/files/read-file';
 import { scenarios } from '../src/content/catalogue';
-import { readPlaylist } from '../src/app/features/playlists/playlist-file';
+import { readPlaylist } from '../src/present/playlists/playlist-file';
 import { problemOf } from '../src/files/playlist-problem';
 import { writePlaylist } from '../src/files/write-playlist';
 import { openTab } from '../src/worker/testing/worlds';

@@ -15,7 +15,7 @@ const VIEW = { width: 1200, height: 460, theme: 'light' };
 const FPS = 1_000 / 60;
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const { stillsOf } = await importTypeScript('src/app/features/video/layout/plan.ts');
+const { stillsOf } = await importTypeScript('src/video/layout/plan.ts');
 const { takeScreenshots } = await importTypeScript('scripts/pictures/screenshots.ts');
 const site = await openSite(root, 'dist');
 try {

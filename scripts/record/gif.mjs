@@ -9,7 +9,7 @@ const LEAST_MS = 20;
 
 /** As `openEncoder` of encoder.mjs, for a GIF. Times are in hundredths of a second; what is over goes to the next. */
 export async function openGif({ file, fps }) {
-  const { gifFrame } = await importTypeScript('src/app/features/video/encoder/gif-frame.ts');
+  const { gifFrame } = await importTypeScript('src/video/encoder/gif-frame.ts');
   const gif = gifenc.GIFEncoder();
   let before = null;
   const part = `${file}.part`;

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { beginningOf } from '../../src/app/features/video/layout/frames';
-import { shotsOf } from '../../src/app/features/video/layout/pacing';
-import { SCRIPT } from '../../src/app/features/video/layout/testing/script';
+import { beginningOf } from '../../src/video/layout/frames';
+import { shotsOf } from '../../src/video/layout/pacing';
+import { SCRIPT } from '../../src/video/layout/testing/script';
 import { writeJoinedVideo, type Join } from './join';
 import type { JoinTask } from './join-videos';
 

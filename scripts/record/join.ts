@@ -1,10 +1,10 @@
 /** `--join`: one video of all that were just recorded, with its captions, chapters, poster and transcript. */
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { chapterListOf, vttOf } from '../../src/app/features/video/layout/captions';
-import { printable } from '../../src/app/features/video/layout/file-text';
-import { joinedTextsOf, type JoinedPart } from '../../src/app/features/video/layout/joined';
-import { clock } from '../../src/app/features/video/layout/transcript';
+import { chapterListOf, vttOf } from '../../src/video/layout/captions';
+import { printable } from '../../src/video/layout/file-text';
+import { joinedTextsOf, type JoinedPart } from '../../src/video/layout/joined';
+import { clock } from '../../src/video/layout/transcript';
 import { joinVideos, type JoinTask } from './join-videos';
 
 export interface Join extends Pick<JoinTask, 'format' | 'fps' | 'signal' | 'onProgress'> {

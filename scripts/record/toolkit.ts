@@ -1,9 +1,9 @@
 /** The TypeScript that video.mjs uses. It is loaded as one bundle, so that all of it shares the chosen language. */
-export * from '../../src/app/features/video/layout/plan';
-export { linesOf } from '../../src/app/features/video/layout/captions';
-export { cardOf, playlistCard, publicLink } from '../../src/app/features/video/layout/cards';
-export { shotsOfCard } from '../../src/app/features/video/layout/pacing';
-export { videoCaptions } from '../../src/app/features/video/messages/video-captions';
+export * from '../../src/video/layout/plan';
+export { linesOf } from '../../src/video/layout/captions';
+export { cardOf, playlistCard, publicLink } from '../../src/video/layout/cards';
+export { shotsOfCard } from '../../src/video/layout/pacing';
+export { videoCaptions } from '../../src/video/messages/video-captions';
 export { linkProblem } from '../../src/files/slide-link';
 export { loadLanguage } from '../../src/i18n/load';
 export { choose } from '../../src/i18n/messages';

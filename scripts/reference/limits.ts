@@ -20,7 +20,7 @@ const sections = (): Readonly<Record<string, readonly Definition[]>> => ({
   'Files, links and videos': [
     ...constants('src/files/json.ts', 'DEPTH_MAX'),
     ...constants('src/files/share-code.ts', 'SHARE_CODE_MAX', 'SHARED_BYTES_MAX'),
-    ...constants('src/app/features/video/export/plan.ts', 'VIDEO_MS_MAX', 'GIF_MS_MAX'),
+    ...constants('src/video/export/plan.ts', 'VIDEO_MS_MAX', 'GIF_MS_MAX'),
   ],
   'Drills and homework': [
     ...membersOf(declaration('src/tools/drills/attempt.ts', 'DRILL_LIMITS')),

@@ -21,7 +21,7 @@ const LAST_MS = 1_500;
  * fails; nothing of its film is left then.
  */
 export async function recordLive(site, options, signal) {
-  const plan = await importTypeScript('src/app/features/video/layout/plan.ts');
+  const plan = await importTypeScript('src/video/layout/plan.ts');
   const out = resolve(options.out);
   mkdirSync(out, { recursive: true });
   for (const file of options.live) {

@@ -2,8 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser } from 'playwright';
-import { printable } from '../../../src/app/features/video/layout/file-text';
-import type { Line } from '../../../src/app/features/video/layout/script';
+import { printable } from '../../../src/video/layout/file-text';
+import type { Line } from '../../../src/video/layout/script';
 import { decodeSound } from './decode';
 import { findRecording, recordingName } from './recordings';
 import { SAMPLE_BYTES, SAMPLE_RATE, type Speech } from './soundtrack';

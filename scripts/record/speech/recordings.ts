@@ -1,7 +1,7 @@
 /** `--audio` and `--script`: the names of a teacher's own recordings. */
 import { readdirSync, statSync } from 'node:fs';
 import { join, parse } from 'node:path';
-import type { Line } from '../../../src/app/features/video/layout/script';
+import type { Line } from '../../../src/video/layout/script';
 import { fileNameOf } from '../../../src/i18n/file-name';
 
 /** In the order of preference. */

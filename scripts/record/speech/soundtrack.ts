@@ -1,7 +1,7 @@
 /** A video's sound: one channel of 16-bit samples, which are read from disk a second at a time. */
 import { closeSync, openSync, readSync } from 'node:fs';
-import { linesOf } from '../../../src/app/features/video/layout/captions';
-import type { Shot } from '../../../src/app/features/video/layout/script';
+import { linesOf } from '../../../src/video/layout/captions';
+import type { Shot } from '../../../src/video/layout/script';
 
 export const SAMPLE_RATE = 48_000;
 export const SAMPLE_BYTES = 2;

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { rmSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { printable } from '../../../src/app/features/video/layout/file-text';
+import { printable } from '../../../src/video/layout/file-text';
 
 const TIMEOUT_MINUTES = 2;
 /** How much of the end of the program's error output is reported, in characters. */

@@ -15,7 +15,7 @@
   import { getUiContext } from '../ui/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
   import type { ActiveExercise } from '../run/active-exercise.svelte';
-  import { videoExport, type VideoExport } from '../features/video/export/chunk';
+  import { videoExport, type VideoExport } from '../../video/export/chunk';
 
   interface Props {
     readonly exercise: ActiveExercise;

@@ -8,7 +8,7 @@
   import { contentTitle } from '../ui/routes/content-pages';
   import { formatContentRoute } from '../ui/routes/content-route';
   import { openPicture, openSandbox } from './actions';
-  import type { PresentationMode } from '../features/present/mode.svelte';
+  import type { PresentationMode } from '../../present/mode.svelte';
   import { shell as t } from './messages/shell';
   import Bar from './Bar.svelte';
   import MoreMenu from './MoreMenu.svelte';

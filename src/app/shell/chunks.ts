@@ -1,5 +1,5 @@
 import type { Component } from 'svelte';
-import type { WindowProps } from '../features/present/window-props';
+import type { WindowProps } from '../../present/window-props';
 import { Chunk } from '../ui/chunk.svelte';
 import type { ContentRoute } from '../ui/routes/content-route';
 import type { SitePageProps } from './site-page-props';
@@ -9,9 +9,9 @@ export const presentationViews: Record<
   'audience' | 'presenter' | 'recording',
   Chunk<{ default: Component<WindowProps> | Component }>
 > = {
-  audience: new Chunk(() => import('../features/present/AudienceView.svelte')),
-  presenter: new Chunk(() => import('../features/present/Presenter.svelte')),
-  recording: new Chunk(() => import('../features/video/RecordingView.svelte')),
+  audience: new Chunk(() => import('../../present/AudienceView.svelte')),
+  presenter: new Chunk(() => import('../../present/Presenter.svelte')),
+  recording: new Chunk(() => import('../../video/RecordingView.svelte')),
 };
 
 type PageChunk = Chunk<{ default: Component<SitePageProps> }>;

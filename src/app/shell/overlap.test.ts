@@ -14,7 +14,7 @@ import type { FrameData } from '../../worker/protocol';
 import type { Moment } from '../run/moment';
 import { slideLayout } from '../features/compare/layout/slide';
 import { SLIDE_STAGE } from '../features/pictures/slide-moments';
-import { presentationScale, PROJECTOR_STAGE } from '../features/present/layout/audience-view';
+import { presentationScale, PROJECTOR_STAGE } from '../../present/layout/audience-view';
 import { clusterPictureOf } from '../drawing/cluster/layout/testing/pictures';
 import { clusterProblemsOf, clusterWordsOn } from '../drawing/cluster/layout/testing/problems';
 import { SMALLEST_TYPE } from '../drawing/stage/layout/labels';

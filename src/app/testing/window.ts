@@ -6,7 +6,7 @@ import { vi } from 'vitest';
 import { editing } from '../features/editor/editing.svelte';
 import { parseEmbedUrl } from '../features/embed/url';
 import { logs } from '../../tools/logs/page/logs.svelte';
-import { playlistStore } from '../features/playlists/store.svelte';
+import { playlistStore } from '../../present/playlists/store.svelte';
 import App from '../shell/App.svelte';
 import Embed from '../shell/embed/Embed.svelte';
 import { InlineWorker } from './inline-worker';

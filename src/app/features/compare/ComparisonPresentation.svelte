@@ -3,8 +3,8 @@
   import type { ComparisonInfo } from '../../../worker/protocol';
   import { pressOf } from '../../ui/keys';
   import { observeSize } from '../../ui/observe-size';
-  import { presentActionOf } from '../present/keys';
-  import { enterFullscreen, keepAwake, toggleFullscreen } from '../present/screen';
+  import { presentActionOf } from '../../../present/keys';
+  import { enterFullscreen, keepAwake, toggleFullscreen } from '../../../present/screen';
   import type { ComparedMoment } from './compared-moments';
   import ComparisonSlide from './ComparisonSlide.svelte';
   import { columnsFor, slideLayout } from './layout/slide';

@@ -14,7 +14,7 @@
   import { glossaryText } from '../../ui/glossary/glossary-text';
   import { pageLanguage } from '../../ui/language.svelte';
   import { contentTitle } from '../../ui/routes/content-pages';
-  import TalkList from '../playlists/TalkList.svelte';
+  import TalkList from '../../../present/playlists/TalkList.svelte';
   import type { PlaylistPosition } from '../../../lessons/playlist';
   import { libraryEntries, requestLocalized } from './entries.svelte';
   import LibraryGroups from './LibraryGroups.svelte';

@@ -8,8 +8,8 @@ import type { RunContext } from '../../run/context';
 import { editing } from '../editor/editing.svelte';
 import { logs } from '../../../tools/logs/page/logs.svelte';
 import { openLogs } from '../../../tools/logs/page/open-logs';
-import { adoptPlaylist } from '../playlists/carried-lessons';
-import { playlistStore } from '../playlists/store.svelte';
+import { adoptPlaylist } from '../../../present/playlists/carried-lessons';
+import { playlistStore } from '../../../present/playlists/store.svelte';
 import { isLog } from '../../../tools/logs/page/is-log';
 import type { Input } from '../../ui/file-opener';
 

@@ -4,7 +4,7 @@
   import type { Language } from '../../../i18n/messages';
   import { paragraph } from '../../../i18n/words';
   import { captionText, clockText } from '../../drawing/layout';
-  import { answerLine } from '../present/stops';
+  import { answerLine } from '../../../present/stops';
   import Slide from './Slide.svelte';
   import type { LoadedFigure } from './slide-moments';
 

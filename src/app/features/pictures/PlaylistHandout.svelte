@@ -13,7 +13,7 @@
   import { getRunContext } from '../../run/context';
   import { Session } from '../../run/session.svelte';
   import { slideUrl } from '../../../files/slide-link';
-  import SlideLink from '../present/SlideLink.svelte';
+  import SlideLink from '../../../present/SlideLink.svelte';
   import HandoutFigure from './HandoutFigure.svelte';
   import HandoutHeader from './HandoutHeader.svelte';
   import { loadFigure, slideMoments, type LoadedFigure } from './slide-moments';

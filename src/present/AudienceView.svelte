@@ -1,0 +1,253 @@
+<script lang="ts">
+  import { present as t } from './messages/present';
+  import { onMount } from 'svelte';
+  import { STAGE_SHARE } from './layout/audience-view';
+  import type { PresentAction } from './keys';
+  import { enterFullscreen, keepAwake, openPresenter, toggleFullscreen } from './screen';
+  import { SmallScreen } from './small-screen.svelte';
+  import { answerLine, letterOf } from './stops';
+  import { Presentation } from './presentation.svelte';
+  import ProgressBar from './ProgressBar.svelte';
+  import AudienceControls from './AudienceControls.svelte';
+  import AudienceQuestion from './AudienceQuestion.svelte';
+  import CaptionBand from './CaptionBand.svelte';
+  import Narration from './Narration.svelte';
+  import PresentationKeys from './PresentationKeys.svelte';
+  import PresentationScreen from './PresentationScreen.svelte';
+  import TextSlide from './TextSlide.svelte';
+  import WhatIfDialog from './WhatIfDialog.svelte';
+  import type { WindowProps } from './window-props';
+  import { reproducedRuns } from '../app/run/reproduced-runs.svelte';
+  import { frameHash } from '../app/ui/routes/route';
+  import { getRunContext } from '../app/run/context';
+  import { getUiContext } from '../app/ui/context';
+  import { common } from '../app/ui/messages/common';
+
+  /** The audience view: the stage above its caption and the progress bar, or a slide. */
+  const { mode, onescape }: WindowProps = $props();
+  const context = getRunContext();
+  const ui = getUiContext();
+  const { session, view, caption } = context;
+  const { theme, toast } = ui;
+  // svelte-ignore state_referenced_locally
+  const presentation = new Presentation(context, ui, 'room', mode.takePlaylist());
+
+  const IDLE_MS = 3_000;
+  let awake = $state(true);
+  let idleTimer = 0;
+  /** Whether the laser's key is held. */
+  let pointing = $state(false);
+  /** The presenter's window could not be opened: the next try shows the notes here. */
+  let refused = false;
+
+  const { navigation } = presentation;
+  const notes = $derived(presentation.notes ? presentation.spoken : null);
+  const words = $derived(notes ?? presentation.sentence);
+  const { slide } = $derived(presentation);
+  const showsOnlySlide = $derived(slide !== null && notes === null);
+  const answered = $derived(notes === null ? navigation.answered : null);
+  const lead = $derived.by(() => {
+    if (presentation.whatIf !== null)
+      return words.startsWith(presentation.whatIf) ? '' : presentation.whatIf;
+    if (answered !== null) return answerLine(answered);
+    // The audience must not take a run that was made from logs for what happened.
+    const origin = reproducedRuns.get(session.run?.runId)?.label();
+    if (notes !== null || caption.step === null) return origin ?? null;
+    return caption.isAhead ? common().endOfStepLabel : (origin ?? '');
+  });
+
+  /** Letters keep a least size, and the parts share the window by what they need. */
+  const small = new SmallScreen();
+
+  function wake(): void {
+    awake = true;
+    clearTimeout(idleTimer);
+    idleTimer = window.setTimeout(() => {
+      awake = false;
+    }, IDLE_MS);
+  }
+
+  onMount(() => {
+    const letScreenGo = enterFullscreen();
+    const letSleep = keepAwake();
+    wake();
+    presentation.begin();
+    return () => {
+      clearTimeout(idleTimer);
+      presentation.end();
+      letScreenGo();
+      letSleep();
+      small.end();
+    };
+  });
+
+  function openWindow(): void {
+    const { run } = session;
+    // Until the first run is open, the URL is still the playlist's page. The window follows this one anyway.
+    const hash = run === null || run.whatIf ? '' : frameHash(run, session.index, view.display);
+    if (!refused && openPresenter(presentation.link.room ?? '', hash)) return;
+    if (refused) presentation.notes = !presentation.notes;
+    else toast.show(t().popupBlocked);
+    refused = true;
+  }
+
+  function performKeyAction(action: PresentAction): void {
+    if (action.do === 'window') openWindow();
+    else if (action.do === 'full') toggleFullscreen();
+    else if (action.do === 'leave') presentation.leave(mode.stop);
+    else if (!presentation.act(action)) onescape();
+  }
+</script>
+
+<svelte:window onpointermove={wake} onpointerdown={wake} />
+<PresentationKeys
+  {presentation}
+  onact={performKeyAction}
+  onlaser={(held: boolean) => {
+    pointing = held;
+  }}
+  ontab={wake}
+/>
+
+<main
+  class:asleep={!awake}
+  class:small={small.current}
+  class:slide={showsOnlySlide}
+  {@attach presentation.prepareAhead}
+  style:--stage-height={`${STAGE_SHARE * 100}%`}
+  data-theme={theme.current === 'system' ? 'light' : theme.current}
+>
+  <div class="upper">
+    {#if slide === null}
+      <PresentationScreen
+        {presentation}
+        {pointing}
+        phone={small.current}
+        onpoint={presentation.point}
+      />
+    {:else}
+      <TextSlide {slide} tag="h1" />
+    {/if}
+    <AudienceControls {awake} isColumn={!small.current} onact={performKeyAction} />
+  </div>
+  {#if showsOnlySlide}
+    {#if presentation.whatIf !== null}<p class="what-if">{presentation.whatIf}</p>{/if}
+  {:else}
+    <!-- On a small screen a question may scroll, and it contains nothing else that is focusable. -->
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <div
+      class="lower"
+      data-scrolls={small.current ? '' : undefined}
+      role={small.current ? 'group' : undefined}
+      aria-label={small.current ? t().captionAndStepsName : undefined}
+      tabindex={small.current ? 0 : undefined}
+    >
+      {#if navigation.question !== null}
+        <AudienceQuestion question={navigation.question} />
+      {:else}
+        <CaptionBand moment={small.current || slide !== null ? null : session.moment}>
+          <Narration
+            text={words}
+            letter={answered === null ? null : letterOf(answered.right)}
+            {lead}
+            tag={slide === null ? 'h1' : 'p'}
+            isQuiet={notes !== null}
+          />
+          {#snippet steps()}<ProgressBar
+              beats={navigation.beats}
+              at={navigation.at}
+              askedFor={navigation.askedFor}
+              most={small.current ? 1 : 9}
+              onjump={presentation.jump}
+            />{/snippet}
+        </CaptionBand>
+      {/if}
+    </div>
+  {/if}
+  {#if presentation.black}
+    <button
+      type="button"
+      class="black"
+      aria-label={t().endBlackoutButton}
+      onclick={() => presentation.act({ do: 'black' })}
+    ></button>
+  {/if}
+  {#if presentation.isChoosing && session.moment !== null}
+    <WhatIfDialog {presentation} frame={session.moment.frame} />
+  {/if}
+</main>
+
+<style>
+  main {
+    --u: min(100vw / 1280, 100vh / 720);
+    --toolbar-width: max(26px, 28 * var(--u));
+    flex: 1;
+    display: grid;
+    grid-template: var(--stage-height) minmax(0, 1fr) / minmax(0, 1fr);
+    min-height: 0;
+    background: var(--bg);
+    color: var(--ink);
+  }
+  .small {
+    --u: 0.6px;
+    --least: 16px;
+    --progress-min-font: 14px;
+    --target: 44px;
+    --choices: column;
+    --choice-basis: auto;
+    --choice-least: 0;
+    --choice-wrap: anywhere;
+    --shrink: 0;
+    --caption-padding: 8px;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+  }
+  .small .lower {
+    max-height: 50vh;
+    overflow-wrap: anywhere;
+    overflow-y: auto;
+  }
+  .small .upper {
+    display: grid;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+  }
+  /* A wide window has no height to give away: the words stand beside the stage. */
+  @media (orientation: landscape) {
+    .small {
+      grid-template: minmax(0, 1fr) / minmax(0, 3fr) minmax(0, 2fr);
+    }
+    .small .lower {
+      max-height: none;
+      border-left: 1px solid var(--line2);
+    }
+  }
+  main.slide {
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+  }
+  .what-if {
+    margin: 0;
+    padding: calc(14 * var(--u)) 8%;
+    background: var(--accent);
+    color: var(--on-accent);
+    font-size: max(var(--least, 0px), 26 * var(--u));
+    font-weight: 700;
+  }
+  .asleep {
+    cursor: none;
+  }
+  .upper {
+    position: relative;
+    min-height: 0;
+  }
+  .lower {
+    min-height: 0;
+  }
+  .black {
+    position: fixed;
+    inset: 0;
+    z-index: 9;
+    border: 0;
+    border-radius: 0;
+    background: #000;
+    cursor: none;
+  }
+</style>

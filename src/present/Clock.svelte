@@ -1,0 +1,30 @@
+<script lang="ts">
+  import type { Moment } from '../app/run/moment';
+  import { motionOf } from '../app/run/motion';
+  import { clockText, timelineMessages as t } from '../app/drawing/layout';
+
+  /** The time since the start of the run, and whether it passes in slow motion or fast-forward. */
+  const { moment }: { moment: Moment } = $props();
+  const { elapsedMs, pace } = $derived(motionOf(moment));
+</script>
+
+<p data-testid="clock">
+  <b>{clockText(elapsedMs, false)}</b>
+  {#if pace === 'slow-motion'}{t().slowMotion}{:else if pace === 'fast-forward'}{t()
+      .fastForward}{/if}
+</p>
+
+<style>
+  p {
+    margin: 0;
+    color: var(--ink2);
+    font-size: calc(20 * var(--u));
+    line-height: 1.2;
+    white-space: nowrap;
+  }
+  b {
+    display: block;
+    color: var(--ink);
+    font: 700 1em / calc(34 * var(--u)) var(--mono);
+  }
+</style>

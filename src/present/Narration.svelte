@@ -1,0 +1,101 @@
+<script lang="ts">
+  import { captionText, withUnitsJoined } from '../app/drawing/layout';
+  import { captionStyle } from './layout/caption';
+
+  /** The caption of a presentation or video: a headline and its explanation. */
+  interface Props {
+    readonly text: string;
+    /** The headline. By default it is the first sentence of the text. */
+    readonly title?: string;
+    /** The letter of the choice that the caption proves right, or null. */
+    readonly letter: string | null;
+    /** A line above the text. An empty one keeps its space, so that the text does not move; null takes none. */
+    readonly lead: string | null;
+    readonly tag: 'h1' | 'p';
+    /** Speaker notes have no bold headline. */
+    readonly isQuiet?: boolean;
+  }
+  const { text, title, letter, lead, tag, isQuiet = false }: Props = $props();
+  const headline = $derived(title ?? captionText(text).headline);
+  const explanation = $derived(title === undefined ? text.slice(headline.length) : ` ${text}`);
+  const style = $derived(
+    captionStyle({ headline, explanation }, { hasLetter: letter !== null, hasLead: lead !== null }),
+  );
+</script>
+
+<div class="caption">
+  {#if letter !== null}<b class="letter" data-testid="answer">{letter}</b>{/if}
+  <div>
+    {#if lead !== null}<p class="lead" data-testid="lead">{lead}</p>{/if}
+    <svelte:element
+      this={tag}
+      class={['text', isQuiet && 'quiet', style.runIn && 'run-in']}
+      data-testid="room-sentence"
+    >
+      <span class="headline" style:--size={style.headline}>{withUnitsJoined(headline)}</span><span
+        class="explanation"
+        style:--size={style.explanation}
+      >
+        {withUnitsJoined(explanation)}
+      </span>
+    </svelte:element>
+  </div>
+</div>
+
+<style>
+  .caption {
+    flex: 1 var(--shrink, 1) var(--choice-basis, 0%);
+    display: flex;
+    align-items: center;
+    gap: calc(20 * var(--u));
+    min-height: 0;
+    padding: var(--caption-padding, 0) calc(32 * var(--u));
+  }
+  .lead {
+    min-height: 1.2em;
+    margin: 0;
+    color: var(--accent);
+    font-size: max(var(--least, 0px), 20 * var(--u));
+    font-weight: 700;
+    line-height: 1.2;
+  }
+  .text {
+    margin: 0;
+    font-size: max(var(--least, 0px), 20 * var(--u));
+    font-weight: 400;
+    line-height: 1.2;
+    text-wrap: pretty;
+  }
+  span {
+    display: block;
+    font-size: max(var(--least, 0px), var(--size) * var(--u));
+  }
+  .run-in span {
+    display: inline;
+  }
+  .headline {
+    font-weight: 600;
+    line-height: 1.15;
+  }
+  .quiet {
+    white-space: pre-line;
+  }
+  .quiet .headline {
+    font-weight: 400;
+  }
+  .explanation {
+    color: var(--ink2);
+  }
+  .letter {
+    flex: none;
+    display: grid;
+    place-items: center;
+    width: calc(56 * var(--u));
+    height: calc(56 * var(--u));
+    border-radius: 50%;
+    background: var(--accent);
+    color: var(--on-accent);
+    font-size: calc(32 * var(--u));
+    forced-color-adjust: none;
+  }
+</style>

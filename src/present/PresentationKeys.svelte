@@ -1,0 +1,53 @@
+<script lang="ts">
+  import { presentActionOf, type PresentAction } from './keys';
+  import { pressOf } from '../app/ui/keys';
+  import type { Presentation } from './presentation.svelte';
+  import { getUiContext } from '../app/ui/context';
+
+  /** The keys of both windows of a presentation, and its end when the window goes. */
+  const {
+    presentation,
+    onact,
+    onlaser,
+    ontab = () => undefined,
+  }: {
+    presentation: Presentation;
+    onact: (action: PresentAction) => void;
+    /** The laser's key is held, or let go. */
+    onlaser: (held: boolean) => void;
+    ontab?: () => void;
+  } = $props();
+  const { dialogs, toast } = getUiContext();
+
+  /**
+   * These shortcuts open dialogs, other pages or the main layout, or run the clock, which would surprise the audience.
+   */
+  const NEVER = ['/', 'v', 'c', 'r', 'e', 'u', 'w', 'p', 'n'];
+
+  function keydown(event: KeyboardEvent): void {
+    if (event.key === 'Tab') ontab();
+    if (dialogs.current !== null) return;
+    // Among marks, and in what scrolls, the vertical arrows have a meaning of their own.
+    const keepsArrows =
+      event.target instanceof Element && event.target.closest('.stage, [data-scrolls]') !== null;
+    const press = pressOf(event);
+    const action = presentActionOf(press, keepsArrows);
+    const isKept =
+      NEVER.includes(event.key.toLowerCase()) && !press.typing && !press.modified && !press.control;
+    if (action === null && !isKept) return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (action === null || (event.repeat && action.do !== 'go')) return;
+    toast.dismiss();
+    if (action.do === 'laser') onlaser(true);
+    else onact(action);
+  }
+
+  function keyup(event: KeyboardEvent): void {
+    if (event.key.toLowerCase() !== 'l') return;
+    onlaser(false);
+    presentation.point(null);
+  }
+</script>
+
+<svelte:window onkeydowncapture={keydown} onkeyup={keyup} onpagehide={presentation.link.end} />

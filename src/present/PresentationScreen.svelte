@@ -1,0 +1,55 @@
+<script lang="ts">
+  import type { ComponentProps } from 'svelte';
+  import { getRunContext } from '../app/run/context';
+  import { observeSize } from '../app/ui/observe-size';
+  import TryPanel from '../app/features/try-it/TryPanel.svelte';
+  import { presentationScale, PROJECTOR_STAGE } from './layout/audience-view';
+  import PresentationStage from './PresentationStage.svelte';
+
+  /** The stage, and beside it the chart of a Try it, both at the scale of the whole screen. */
+  const {
+    phone = false,
+    ...stage
+  }: Omit<ComponentProps<typeof PresentationStage>, 'scale'> = $props();
+  const { session } = getRunContext();
+  const tryIt = $derived(session.run?.tryIt ?? null);
+  let size = $state.raw<{ width: number; height: number }>(PROJECTOR_STAGE);
+  const scale = $derived(presentationScale({ ...size, phone }));
+</script>
+
+<div class="screen" class:phone {@attach observeSize((next) => (size = next))}>
+  <PresentationStage {...stage} {phone} {scale} />
+  {#if tryIt !== null}
+    <div class="try"><div style:--scale={scale}><TryPanel {tryIt} isCompact /></div></div>
+  {/if}
+</div>
+
+<style>
+  .screen {
+    display: grid;
+    grid: 100% / minmax(0, 1fr);
+    grid-auto-flow: column;
+    grid-auto-columns: 46%;
+    height: 100%;
+    min-height: 0;
+  }
+  .phone {
+    grid: minmax(0, 1fr) / 100%;
+    grid-auto-rows: min(310px, 60%);
+  }
+  .try {
+    contain: strict;
+    border-left: 1px solid var(--line2);
+    background: var(--surface);
+  }
+  .try div {
+    display: grid;
+    grid-template-columns: 100%;
+    width: calc(100% / var(--scale));
+    height: calc(100% / var(--scale));
+    padding: 8px 14px;
+    overflow-y: auto;
+    scale: var(--scale);
+    transform-origin: 0 0;
+  }
+</style>

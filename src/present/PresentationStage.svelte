@@ -1,0 +1,170 @@
+<script lang="ts">
+  import { brokerZoom, PROJECTOR_STAGE } from './layout/audience-view';
+  import { Stage } from '../app/drawing';
+  import { contentsOf, phoneStageHeight, stageColumns } from '../app/drawing/layout';
+  import type { StagePoint } from './window-messages';
+  import type { Presentation } from './presentation.svelte';
+  import { observeSize } from '../app/ui/observe-size';
+  import { getRunContext } from '../app/run/context';
+
+  /** The stage of a presentation: the whole of it or one broker, with the laser's dot. */
+  const {
+    presentation,
+    pointing,
+    phone = false,
+    scale,
+    onpoint,
+  }: {
+    presentation: Presentation;
+    /** Whether the pointer's place is shown: a key or button is held. */
+    pointing: boolean;
+    /** Uses the phone layout, for a small screen. */
+    phone?: boolean;
+    scale: number;
+    onpoint: (at: StagePoint | null) => void;
+  } = $props();
+  const { session, detail } = getRunContext();
+  const { moment } = $derived(session);
+  let width = $state<number>(PROJECTOR_STAGE.width);
+  let height = $state<number>(PROJECTOR_STAGE.height);
+  /** Lanes keep their height in the phone layout, and scroll if the screen is too short. */
+  const stageHeight = $derived(
+    phone
+      ? Math.max(
+          height,
+          phoneStageHeight(
+            moment?.frame.view.brokers.length ?? 0,
+            detail.internals,
+            session.run?.partitions,
+          ),
+        )
+      : height,
+  );
+  /** Beside a chart, the cards would make the type too small for a room. */
+  const keepsScale = $derived(!phone && (session.run?.tryIt ?? null) !== null);
+  const zoom = $derived(
+    brokerZoom({
+      width,
+      height: stageHeight,
+      seen: height,
+      scale,
+      keepsScale,
+      phone,
+      ...(moment === null ? { brokers: [] } : contentsOf(moment.frame, detail.internals)),
+      broker: moment?.frame.cluster === undefined ? presentation.zoom : null,
+    }),
+  );
+  /** A press that was held points; it does not select what it ends on. */
+  const HELD_MS = 250;
+  let pressedAt = 0;
+
+  function resized(size: { readonly width: number; readonly height: number }): void {
+    ({ width, height } = size);
+    const room = { width, height, phone, scale };
+    void session.fit((brokers) => stageColumns({ ...room, brokers }));
+  }
+
+  function placeOf(event: PointerEvent & { currentTarget: HTMLElement }): StagePoint {
+    const box = event.currentTarget.getBoundingClientRect();
+    return { x: (event.clientX - box.x) / box.width, y: (event.clientY - box.y) / box.height };
+  }
+</script>
+
+<!-- svelte-ignore a11y_no_static_element_interactions -->
+<div
+  class="stage"
+  data-testid="stage"
+  {@attach observeSize(resized)}
+  onmousedown={(event) => {
+    // Pointing must not move the focus: the next key press would show the audience a focus ring on a broker.
+    event.preventDefault();
+    if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
+  }}
+  onpointerdown={(event) => {
+    if (event.button !== 0) return;
+    pressedAt = event.timeStamp;
+    onpoint(placeOf(event));
+  }}
+  onpointermove={(event) => {
+    if (pointing || (event.buttons & 1) === 1) onpoint(placeOf(event));
+  }}
+  onpointerup={() => {
+    if (!pointing) onpoint(null);
+  }}
+  onpointerleave={() => {
+    onpoint(null);
+  }}
+  onclickcapture={(event) => {
+    if (event.detail > 0 && event.timeStamp - pressedAt > HELD_MS) event.stopPropagation();
+  }}
+>
+  <div class="part" class:scrolls={phone && presentation.zoom === null}>
+    {#if moment !== null}
+      <div
+        class="picture"
+        style:transform={`translate(${zoom.x}px, ${zoom.y}px) scale(${zoom.times})`}
+      >
+        <Stage
+          {moment}
+          {width}
+          height={stageHeight}
+          {scale}
+          {keepsScale}
+          {phone}
+          internals={detail.internals}
+          selection={session.selection}
+          onselect={presentation.select}
+          onpartition={presentation.openPartition}
+        />
+      </div>
+    {/if}
+  </div>
+  {#if presentation.laser !== null}
+    <div
+      class="laser"
+      data-testid="laser"
+      style:left={`${presentation.laser.x * 100}%`}
+      style:top={`${presentation.laser.y * 100}%`}
+    ></div>
+  {/if}
+</div>
+
+<style>
+  .stage {
+    position: relative;
+    width: 100%;
+    height: 100%;
+    min-height: 0;
+    touch-action: none;
+  }
+  .part {
+    width: 100%;
+    height: 100%;
+    /* Not hidden: a zoom begins at the top, wherever the stage was scrolled. */
+    overflow: clip;
+  }
+  .scrolls {
+    overflow: hidden auto;
+    touch-action: pan-y;
+  }
+  .picture {
+    transform-origin: 0 0;
+    transition: transform 300ms ease-out;
+  }
+  @media (prefers-reduced-motion: reduce) {
+    .picture {
+      transition: none;
+    }
+  }
+  .laser {
+    position: absolute;
+    pointer-events: none;
+    width: calc(22 * var(--u));
+    height: calc(22 * var(--u));
+    transform: translate(-50%, -50%);
+    border: 2px solid white;
+    border-radius: 50%;
+    background: #e0002d;
+    box-shadow: 0 0 calc(18 * var(--u)) calc(4 * var(--u)) rgb(224 0 45 / 55%);
+  }
+</style>

@@ -1,0 +1,48 @@
+<script lang="ts">
+  import { Stage } from '../app/drawing';
+  import { getRunContext } from '../app/run/context';
+  import { presentationScale, PROJECTOR_STAGE } from './layout/audience-view';
+  import { present as t } from './messages/present';
+  import Miniature from './Miniature.svelte';
+  import PresenterPane from './PresenterPane.svelte';
+  import type { Preview } from './preview';
+  import TextSlide from './TextSlide.svelte';
+
+  /** The picture and the caption of the next step, or a sentence on why there is none. */
+  const { preview }: { preview: Preview | string } = $props();
+  const { detail } = getRunContext();
+</script>
+
+<PresenterPane label={t().next}>
+  {#snippet head()}
+    <b class="to-come">{t().nextHeading}</b>
+    {typeof preview === 'string' ? '' : preview.name}
+  {/snippet}
+  {#if typeof preview === 'string'}
+    <p class="body">{preview}</p>
+  {:else}
+    <Miniature isSlide={'slide' in preview}>
+      <div inert data-testid="next-picture">
+        {#if 'slide' in preview}
+          <TextSlide slide={preview.slide} tag="h2" />
+        {:else}
+          <Stage
+            moment={preview.moment}
+            {...PROJECTOR_STAGE}
+            scale={presentationScale(PROJECTOR_STAGE)}
+            internals={detail.internals}
+          />
+        {/if}
+      </div>
+    </Miniature>
+    {#if 'caption' in preview}<p class="caption" data-testid="next-sentence">
+        {preview.caption}
+      </p>{/if}
+  {/if}
+</PresenterPane>
+
+<style>
+  div {
+    height: 100%;
+  }
+</style>

@@ -1,0 +1,208 @@
+<script lang="ts">
+  import { capitalized } from '../i18n/words';
+  import { present as t } from './messages/present';
+  import { progressBarSpace, progressBarWindow } from './layout/text-size';
+  import type { AgendaStep } from './agenda';
+
+  /**
+   * The past, current and upcoming steps of a presentation. A diamond marks a question, and dashes lead to another
+   * scenario. Long presentations show only some of their steps.
+   */
+  const {
+    beats,
+    at,
+    askedFor,
+    most = 9,
+    onjump,
+  }: {
+    beats: readonly AgendaStep[];
+    /** The index of the current step. */
+    at: number;
+    /** The step whose question is on screen, or null. */
+    askedFor: number | null;
+    /** The maximum number of steps shown. */
+    most?: number;
+    onjump: (beat: number, to: 'beat' | 'question') => void;
+  } = $props();
+
+  const names = $derived(beats.map(({ name }) => name));
+  const room = $derived(Math.min(most, progressBarSpace(names)));
+  const part = $derived(progressBarWindow({ total: beats.length, current: at, room }));
+  const shown = $derived(
+    beats
+      .slice(part.from, part.to)
+      .map((beat, place) => ({ ...beat, index: part.from + place, number: part.from + place + 1 })),
+  );
+
+  /** Whether a step has been shown to its end. */
+  function isPassed(index: number): boolean {
+    return index < at || (index === at && askedFor !== null && askedFor > at);
+  }
+</script>
+
+<ol aria-label={t().stepsName} class:more={part.to < beats.length} class:before={part.from > 0}>
+  {#each shown as { key, index, number, name, isAsked, begins } (key)}
+    <li class:passed={index <= at && index > 0} class:begins={begins !== null && index > 0}>
+      {#if isAsked}
+        {@const on = askedFor === index}
+        <button
+          type="button"
+          class="question"
+          class:passed={index <= at || on}
+          class:on
+          aria-label={t().questionBeforeStep(number)}
+          aria-current={on ? 'step' : undefined}
+          onclick={() => {
+            onjump(index, 'question');
+          }}
+        >
+          <i></i><b aria-hidden="true">?</b>
+        </button>
+      {/if}
+      <button
+        type="button"
+        class="beat"
+        class:passed={isPassed(index)}
+        aria-current={index === at && askedFor === null ? 'step' : undefined}
+        title={begins ?? undefined}
+        onclick={() => {
+          onjump(index, 'beat');
+        }}
+      >
+        <i></i><span>
+          {isAsked && index > at ? capitalized(t().answer) : name}
+        </span>
+      </button>
+    </li>
+  {/each}
+</ol>
+
+<style>
+  ol {
+    list-style: none;
+    display: flex;
+    margin: 0;
+    padding: 0;
+    --dot: calc(16 * var(--u));
+  }
+  li {
+    position: relative;
+    flex: 1 1 0;
+    min-width: 0;
+  }
+  /* The segment of the progress bar that leads to this step. */
+  li::before {
+    content: '';
+    position: absolute;
+    left: -50%;
+    width: 100%;
+    top: calc(17 * var(--u));
+    border-top: calc(4 * var(--u)) solid var(--line2);
+    transform: translateY(-50%);
+  }
+  li.passed::before {
+    border-color: var(--accent);
+  }
+  li.begins::before {
+    border-top-style: dashed;
+  }
+  li:first-child::before {
+    left: 0;
+    width: 50%;
+    border-color: transparent;
+  }
+  .before li:first-child::before {
+    border-color: var(--accent);
+    border-top-style: dotted;
+  }
+  .more li:last-child::after {
+    content: '';
+    position: absolute;
+    left: 50%;
+    width: 50%;
+    top: calc(17 * var(--u));
+    border-top: calc(4 * var(--u)) dotted var(--line2);
+    transform: translateY(-50%);
+  }
+  button {
+    border: 0;
+    background: none;
+    padding: 0;
+    min-height: 0;
+    color: var(--ink2);
+    font-size: max(var(--progress-min-font, 0px), 20 * var(--u));
+    line-height: 1.2;
+  }
+  .beat {
+    position: relative;
+    z-index: 1;
+    display: flex;
+    flex-direction: column;
+    align-items: center;
+    width: 100%;
+    white-space: nowrap;
+  }
+  .beat i {
+    width: var(--dot);
+    height: var(--dot);
+    margin: calc(9 * var(--u)) 0;
+    border: calc(2.5 * var(--u)) solid var(--ink3);
+    border-radius: 50%;
+    background: var(--surface);
+  }
+  .beat.passed i {
+    border-color: var(--accent);
+    background: var(--accent);
+  }
+  .beat[aria-current] i {
+    width: calc(26 * var(--u));
+    height: calc(26 * var(--u));
+    margin: calc(4 * var(--u)) 0;
+    border: calc(5 * var(--u)) solid var(--accent);
+    background: radial-gradient(var(--accent) 38%, var(--surface) 42%);
+  }
+  .beat[aria-current] span {
+    color: var(--accent);
+    font-weight: 700;
+  }
+  .question {
+    position: absolute;
+    z-index: 2;
+    left: 0;
+    top: calc(17 * var(--u));
+    width: max(24px, 30 * var(--u));
+    height: max(24px, 30 * var(--u));
+    transform: translate(-50%, -50%);
+    display: grid;
+    place-items: center;
+  }
+  /* The first step has no segment before it. */
+  li:first-child .question {
+    left: calc(20 * var(--u));
+  }
+  .question i {
+    position: absolute;
+    width: calc(21 * var(--u));
+    height: calc(21 * var(--u));
+    transform: rotate(45deg);
+    border: calc(2.5 * var(--u)) solid var(--ink3);
+    background: var(--surface);
+  }
+  .question b {
+    position: relative;
+    font-size: max(var(--progress-min-font, 0px), 20 * var(--u));
+    line-height: 1;
+  }
+  .question.passed i {
+    border-color: var(--accent);
+  }
+  .question.passed b {
+    color: var(--accent);
+  }
+  .question.on i {
+    background: var(--accent);
+  }
+  .question.on b {
+    color: var(--on-accent);
+  }
+</style>

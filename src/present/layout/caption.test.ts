@@ -1,0 +1,38 @@
+import { afterEach, expect, test } from 'vitest';
+import { scenarios } from '../../content/catalogue';
+import { choose, ENGLISH } from '../../i18n/messages';
+import { localizeScenario } from '../../lessons/localize';
+import { loadLanguageAndLessons } from '../../content/load-language';
+import { captionText } from '../../app/drawing/caption/layout/caption-text';
+import { CAPTION_STYLE, captionStyle } from './caption';
+
+afterEach(() => {
+  choose(ENGLISH);
+});
+
+test.each(['en', 'zh'] as const)(
+  'in %s, every built-in caption fits at the one size',
+  async (language) => {
+    choose(await loadLanguageAndLessons(language));
+    expect(scenarios.map((scenario) => localizeScenario(scenario).language)).toContain(language);
+    const shrunk = scenarios.flatMap((scenario) => {
+      const localized = localizeScenario(scenario);
+      return [scenario.start, ...scenario.steps.flatMap(({ beat }) => beat ?? [])]
+        .map((beat) => localized.beat(beat).text)
+        .filter(
+          (text) =>
+            captionStyle(captionText(text), { hasLetter: true, hasLead: true }) !== CAPTION_STYLE,
+        );
+    });
+    expect(shrunk).toEqual([]);
+  },
+);
+
+test('a user’s caption that would not fit gets smaller type, but not less than 20 px', () => {
+  const text = captionText('The leader appends the record. '.repeat(30));
+  expect(captionStyle(text, { hasLetter: false, hasLead: false })).toEqual({
+    headline: 20,
+    explanation: 20,
+    runIn: true,
+  });
+});

@@ -1,0 +1,37 @@
+import { textWidth } from '../../app/ui/layout/text';
+import type { CaptionText } from '../../app/drawing/layout';
+
+/** Font sizes in a caption, in pixels at 1280x720. */
+export interface CaptionStyle {
+  readonly headline: number;
+  readonly explanation: number;
+  /** Whether the explanation continues the headline's last line to save room. */
+  readonly runIn: boolean;
+}
+
+/** The style of every built-in caption. Two lines of each part fit under the line that gives an answer. */
+export const CAPTION_STYLE: CaptionStyle = { headline: 26, explanation: 22, runIn: false };
+/** For a user's caption or note that would not fit otherwise. */
+const DENSE_STYLE: CaptionStyle = { headline: 20, explanation: 20, runIn: true };
+
+const LINE_HEIGHT = { headline: 1.15, explanation: 1.2 };
+const AREA = { width: 1216, height: 138 };
+/** What the letter of an answer takes from the width, and the line above the text from the height. */
+const LETTER_WIDTH = 76;
+const LEAD_HEIGHT = 24;
+/** The share of a line that wrapping fills on average. */
+const WRAPPED = 0.95;
+
+export function captionStyle(
+  text: CaptionText,
+  { hasLetter, hasLead }: { hasLetter: boolean; hasLead: boolean },
+): CaptionStyle {
+  const width = (AREA.width - (hasLetter ? LETTER_WIDTH : 0)) * WRAPPED;
+  const heightOf = (part: keyof CaptionText): number => {
+    const size = CAPTION_STYLE[part];
+    const font = { size, bold: part === 'headline', snug: true };
+    return Math.ceil(textWidth(text[part], font) / width) * size * LINE_HEIGHT[part];
+  };
+  const height = heightOf('headline') + heightOf('explanation') + (hasLead ? LEAD_HEIGHT : 0);
+  return height <= AREA.height ? CAPTION_STYLE : DENSE_STYLE;
+}

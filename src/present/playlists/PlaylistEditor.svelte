@@ -1,0 +1,208 @@
+<script lang="ts">
+  import { playlist as t } from './messages/playlist';
+  import { tick } from 'svelte';
+  import {
+    SLIDE_KINDS,
+    type Playlist,
+    type PlaylistItem,
+    type PlaylistPosition,
+    type PlaylistSlide,
+  } from '../../lessons/playlist';
+  import { lastingItems, portablePlaylist } from './carried-lessons';
+  import { PLAYLIST_ITEMS_MAX, TITLE_LENGTH_MAX } from './limits';
+  import { fileNameOf } from '../../i18n/file-name';
+  import { paragraph } from '../../i18n/words';
+  import type { Catalogue } from '../../worker/protocol';
+  import { copyToClipboard } from '../../app/ui/clipboard';
+  import { titled, withItems, withNewSlide } from './edit';
+  import { lengthText, slideKindName } from './labels';
+  import { linkCode, LONG_LINK } from '../../files/link-code';
+  import { playlistStore } from './store.svelte';
+  import { saveFile } from '../../app/run/run-files';
+  import PlaylistAdd from './PlaylistAdd.svelte';
+  import PlaylistItems from './PlaylistItems.svelte';
+  import PresentPlaylist from './PresentPlaylist.svelte';
+  import { getRunContext } from '../../app/run/context';
+
+  /** A playlist of this browser; each change is kept at once. */
+  const {
+    onpresent,
+    catalogue,
+    id,
+    playlist,
+  }: {
+    onpresent: (from: PlaylistPosition) => void;
+    catalogue: Catalogue;
+    id: string;
+    playlist: Playlist;
+  } = $props();
+  const { session, notify } = getRunContext();
+  const { run } = $derived(session);
+  /** Deleting asks once more, in its own place. */
+  let deleting = $state(false);
+  /** The link, where the browser did not let it be copied. */
+  let link = $state<string | null>(null);
+
+  function change(next: Playlist): void {
+    link = null;
+    playlistStore.put(id, next);
+  }
+
+  let list = $state<HTMLElement>();
+  const isFull = $derived(playlist.items.length >= PLAYLIST_ITEMS_MAX);
+
+  /** The new slide's heading gets the focus, so that one can type over it. */
+  async function addSlide(kind: PlaylistSlide['slide']): Promise<void> {
+    const heading = kind === 'summary' ? t().newSummaryHeading : t().newSectionHeading;
+    change(withNewSlide(playlist, kind, heading));
+    await tick();
+    const input = [...(list?.querySelectorAll<HTMLInputElement>('.slide-heading') ?? [])].at(
+      kind === 'title' ? 0 : -1,
+    );
+    input?.focus();
+    input?.select();
+  }
+
+  async function download(): Promise<void> {
+    saveFile(
+      fileNameOf(playlist.title, 'playlist.json'),
+      await portablePlaylist(session, playlist, 'file'),
+    );
+    playlistStore.markDownloaded(id);
+  }
+
+  async function copyLink(): Promise<void> {
+    const code = await linkCode(await portablePlaylist(session, playlist, 'link'));
+    const url = new URL(`#/playlists/${code}`, location.href).href;
+    const isCopied = await copyToClipboard(url);
+    const warning = url.length > LONG_LINK ? [t().longLinkWarning] : [];
+    link = isCopied ? null : url;
+    notify(paragraph([isCopied ? t().linkCopied : t().copyLinkManually, ...warning]));
+  }
+</script>
+
+<p class="way"><a href="#/playlists">{t().allPlaylists}</a></p>
+<label class="title">
+  {t().title}
+  <input
+    value={playlist.title}
+    maxlength={TITLE_LENGTH_MAX}
+    onchange={(event) => {
+      change(titled(playlist, event.currentTarget.value));
+      event.currentTarget.value = playlist.title;
+    }}
+  />
+</label>
+{#if playlistStore.find(id)?.isUnsaved}
+  <p class="bad" role="alert">
+    {t().saveFailed}
+  </p>
+{/if}
+<p class="actions">
+  <PresentPlaylist {id} {onpresent} {catalogue} {playlist} />
+  <button type="button" onclick={() => session.attempt(copyLink)}>{t().copyLink}</button>
+  <button type="button" onclick={() => session.attempt(download)}>{t().saveAsFile}</button>
+  {#if deleting}
+    <button
+      type="button"
+      onclick={() => {
+        location.hash = '#/playlists';
+        playlistStore.remove(id);
+      }}
+    >
+      {t().confirmDelete}
+    </button>
+    <button
+      type="button"
+      onclick={() => {
+        deleting = false;
+      }}
+    >
+      {t().cancelDelete}
+    </button>
+  {:else}
+    <button
+      type="button"
+      onclick={() => {
+        deleting = true;
+      }}
+    >
+      {t().askToDelete}
+    </button>
+  {/if}
+</p>
+{#if link !== null}
+  <p><input class="link" aria-label={t().linkLabel} readonly value={link} /></p>
+{/if}
+<p class="count">{lengthText(catalogue, playlist)}</p>
+<div bind:this={list}>
+  {#key id}<PlaylistItems {onpresent} {catalogue} {playlist} onchange={change} />{/key}
+</div>
+<p class="actions slides" role="group" aria-labelledby="add-slide">
+  <b id="add-slide">{t().addSlide}</b>
+  {#each SLIDE_KINDS as kind (kind)}
+    <button type="button" disabled={isFull} onclick={() => void addSlide(kind)}>
+      {slideKindName(kind)}
+    </button>
+  {/each}
+</p>
+<PlaylistAdd
+  {catalogue}
+  start={run?.scenarioId ?? null}
+  room={PLAYLIST_ITEMS_MAX - playlist.items.length}
+  onadd={(items: readonly PlaylistItem[]) => {
+    void session.attempt(async () => {
+      const added = await lastingItems(session, items);
+      change(withItems(playlist, added));
+    });
+  }}
+/>
+
+<style>
+  a {
+    display: inline-block;
+    padding-block: 6px;
+    color: var(--accent);
+  }
+  .way {
+    margin-block: 0 6px;
+  }
+  .title {
+    display: block;
+    font-size: 13px;
+  }
+  .title input {
+    display: block;
+    width: 100%;
+    margin-top: 2px;
+    font-size: 17px;
+    font-weight: 700;
+  }
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+  .slides {
+    align-items: center;
+  }
+  .link {
+    width: 100%;
+  }
+  .count {
+    margin-block: 0;
+    color: var(--ink2);
+    font-size: 13px;
+  }
+  /* The change that failed may be far down the list. */
+  .bad {
+    position: sticky;
+    top: 0;
+    z-index: 1;
+    padding: 8px 14px;
+    border: 1px solid;
+    border-radius: 10px;
+    background: var(--surface);
+    color: var(--bad);
+  }
+</style>

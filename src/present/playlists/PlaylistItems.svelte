@@ -1,0 +1,283 @@
+<script lang="ts">
+  import { playlist as t } from './messages/playlist';
+  import { tick } from 'svelte';
+  import {
+    hasMoreThanText,
+    isSlide,
+    type Playlist,
+    type PlaylistItem,
+    type PlaylistPosition,
+    type PlaylistSlide,
+  } from '../../lessons/playlist';
+  import { PLAYLIST_ITEMS_MAX, PLAYLIST_NOTE_MAX } from './limits';
+  import type { Catalogue } from '../../worker/protocol';
+  import { fitsFile, inserted, moved, noted, without, withSlide } from './edit';
+  import { itemName, itemProblem, playlistProblem, itemOrigin } from './labels';
+  import { isLocalLink } from '../../files/slide-link';
+  import SlideFields from './SlideFields.svelte';
+  import SlidePreview from './SlidePreview.svelte';
+
+  /** The items of a playlist in their order; with `onchange` they can be changed. */
+  const {
+    onpresent,
+    catalogue,
+    playlist,
+    onchange = null,
+  }: {
+    onpresent: (from: PlaylistPosition) => void;
+    catalogue: Catalogue;
+    playlist: Playlist;
+    onchange?: ((playlist: Playlist) => void) | null;
+  } = $props();
+  const { items } = $derived(playlist);
+  const isWhole = $derived(playlistProblem(catalogue, playlist) === null);
+  const localLinkAt = $derived(
+    items.findIndex((item) => isSlide(item) && isLocalLink(item.link, location.href)),
+  );
+  let list = $state<HTMLElement | null>(null);
+
+  /** The button that moved an item goes along with it, so that one can press it again. */
+  async function move(at: number, by: -1 | 1): Promise<void> {
+    onchange?.(moved(playlist, at, by));
+    await tick();
+    const buttons = rowAt(at + by)?.querySelectorAll<HTMLButtonElement>('.move');
+    const [earlier, later] = buttons ?? [];
+    const wanted = by === -1 ? earlier : later;
+    (wanted?.disabled === true ? (by === -1 ? later : earlier) : wanted)?.focus();
+  }
+
+  /** The items removed so far, oldest first. The newest leaves a row with an Undo button in its place. */
+  let removed = $state.raw<readonly { at: number; item: PlaylistItem }[]>([]);
+  const lastRemoved = $derived(removed.at(-1));
+  const undoRowAt = $derived(lastRemoved && Math.min(lastRemoved.at, items.length));
+  const isFull = $derived(items.length >= PLAYLIST_ITEMS_MAX);
+
+  function rowAt(at: number): Element | undefined {
+    return list?.querySelectorAll('.item')[at];
+  }
+
+  async function remove(at: number, item: PlaylistItem): Promise<void> {
+    removed = [...removed, { at, item }];
+    onchange?.(without(playlist, at));
+    await tick();
+    list?.querySelector<HTMLElement>('.undo')?.focus();
+  }
+
+  async function undo(at: number, item: PlaylistItem): Promise<void> {
+    if (isFull) return;
+    removed = removed.slice(0, -1);
+    onchange?.(inserted(playlist, at, item));
+    await tick();
+    rowAt(at)?.querySelector<HTMLElement>('.remove')?.focus();
+  }
+</script>
+
+{#snippet undoRow(at: number)}
+  {#if lastRemoved !== undefined && undoRowAt === at}
+    {@const { item } = lastRemoved}
+    {@const name = itemName(catalogue, item)}
+    <li class="none">
+      {isSlide(item) ? t().slideRemoved(name) : t().itemRemoved(name)}
+      <button
+        type="button"
+        class="undo"
+        aria-label={t().undoRemovalOf(name)}
+        aria-disabled={isFull}
+        onclick={() => void undo(at, item)}
+      >
+        {t().undoRemoval}
+      </button>
+    </li>
+  {/if}
+{/snippet}
+
+{#if localLinkAt >= 0}<p class="hint">{t().localLink(localLinkAt + 1)}</p>{/if}
+<ol bind:this={list} data-testid="playlist-items">
+  {#each items as item, at (at)}
+    {@const problem = itemProblem(catalogue, item)}
+    {@const beat = itemName(catalogue, item)}
+    {@const name = t().item(at + 1, beat)}
+    {@render undoRow(at)}
+    <li class="item" class:slide={isSlide(item)}>
+      <span class="number">{at + 1}</span>
+      <span class="what">
+        <b>{beat}</b>
+        <span>{itemOrigin(catalogue, item)}</span>
+        {#if problem !== null}<span class="bad">{problem}</span>{/if}
+      </span>
+      <span class="tools">
+        {#if onchange !== null}
+          <button
+            type="button"
+            class="move"
+            disabled={at === 0}
+            aria-label={t().moveUp(name)}
+            onclick={() => void move(at, -1)}
+          >
+            ↑
+          </button>
+          <button
+            type="button"
+            class="move"
+            disabled={at === items.length - 1}
+            aria-label={t().moveDown(name)}
+            onclick={() => void move(at, 1)}
+          >
+            ↓
+          </button>
+          <button
+            type="button"
+            class="remove"
+            aria-label={t().remove(name)}
+            onclick={() => void remove(at, item)}
+          >
+            ×
+          </button>
+        {/if}
+        <button
+          type="button"
+          disabled={!isWhole}
+          aria-label={t().presentFrom(name)}
+          title={t().presentFromHere}
+          onclick={() => {
+            onpresent({ playlist, item: at });
+          }}
+        >
+          ▸
+        </button>
+      </span>
+      {#if isSlide(item) && onchange !== null}
+        <div class="wide">
+          <SlideFields
+            slide={item}
+            number={at + 1}
+            fits={(slide: PlaylistSlide) => fitsFile(withSlide(playlist, at, slide))}
+            onchange={(slide: PlaylistSlide) => {
+              onchange(withSlide(playlist, at, slide));
+            }}
+          />
+        </div>
+        <small aria-hidden="true">{t().noteField}</small>
+      {:else if isSlide(item)}
+        {#if item.text !== ''}<p class="text">{item.text}</p>{/if}
+        {#if hasMoreThanText(item)}<div class="wide"><SlidePreview slide={item} /></div>{/if}
+      {/if}
+      {#if onchange !== null}
+        <textarea
+          rows="2"
+          maxlength={PLAYLIST_NOTE_MAX}
+          aria-label={t().noteLabel(name)}
+          placeholder={isSlide(item) ? t().slideNotePlaceholder : t().notePlaceholder}
+          value={item.note}
+          oninput={(event) => {
+            onchange(noted(playlist, at, event.currentTarget.value));
+          }}></textarea>
+      {:else if item.note !== ''}
+        <p>{item.note}</p>
+      {/if}
+    </li>
+  {:else}
+    <li class="none">{t().emptyPlaylist}</li>
+  {/each}
+  {@render undoRow(items.length)}
+</ol>
+
+<style>
+  ol {
+    list-style: none;
+    margin: 16px auto;
+    padding: 0;
+  }
+  li {
+    display: grid;
+    grid-template-columns: 28px minmax(0, 1fr) auto;
+    gap: 4px 10px;
+    align-items: center;
+    padding: 8px 14px;
+    margin-bottom: 6px;
+    border: 1px solid var(--line);
+    border-radius: 10px;
+    background: var(--surface);
+  }
+  .slide {
+    border-left: 4px solid var(--accent);
+    padding-left: 11px;
+  }
+  small {
+    grid-column: 2 / -1;
+    margin-bottom: -3px;
+    color: var(--ink2);
+    font-size: 13px;
+  }
+  .text {
+    font-weight: 600;
+  }
+  .none {
+    display: block;
+    color: var(--ink2);
+  }
+  .number {
+    font: 13px var(--mono);
+    color: var(--ink2);
+  }
+  .what {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 10px;
+    overflow-wrap: anywhere;
+  }
+  .what > span {
+    color: var(--ink2);
+    font-size: 13px;
+  }
+  .what > .bad {
+    color: var(--bad);
+  }
+  .tools {
+    display: flex;
+    gap: 4px;
+  }
+  .tools button {
+    min-width: 32px;
+    padding: 0;
+  }
+  .wide,
+  textarea,
+  li p {
+    grid-column: 2 / -1;
+    width: 100%;
+    margin: 0;
+  }
+  /* These also style the fields of a slide. */
+  li :global(:where(input, textarea)) {
+    width: 100%;
+    font: inherit;
+    font-size: 13px;
+    color: var(--ink);
+    background: var(--bg);
+    border: 1px solid var(--ink3);
+    border-radius: 7px;
+    padding: 4px 8px;
+    resize: vertical;
+  }
+  li :global(::placeholder) {
+    color: var(--ink2);
+    opacity: 1;
+  }
+  p {
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+    font-size: 13px;
+  }
+  @media (width < 1024px) {
+    .tools button {
+      min-width: 44px;
+    }
+  }
+  @media (width < 600px) {
+    .tools {
+      grid-column: 2 / -1;
+    }
+  }
+</style>

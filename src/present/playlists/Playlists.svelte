@@ -1,0 +1,179 @@
+<script lang="ts">
+  import { playlist as t } from './messages/playlist';
+  import { isLinkCode } from '../../files/link-code';
+  import { ACCEPTED_FILES, getFileOpener } from '../../app/ui/file-opener';
+  import { playlistStore, type SavedPlaylist } from './store.svelte';
+  import { lengthText, problemText } from './labels';
+  import { saveFile } from '../../app/run/run-files';
+  import PlaylistEditor from './PlaylistEditor.svelte';
+  import SharedPlaylist from './SharedPlaylist.svelte';
+  import ReadyMadeTalk from './ReadyMadeTalk.svelte';
+  import TalkList from './TalkList.svelte';
+  import { readyMadeTalks } from '../../content/talks/talks';
+  import type { PlaylistPosition } from '../../lessons/playlist';
+  import { getRunContext } from '../../app/run/context';
+
+  /** The ready-made talks and the user's playlists, or one of them, or a playlist from a link. */
+  const {
+    onpresent,
+    id,
+  }: {
+    onpresent: (from: PlaylistPosition) => void;
+    /** The id of a talk or a saved playlist, or the code of a link. */ id: string | null;
+  } = $props();
+  const { session } = getRunContext();
+  const openFiles = getFileOpener();
+  const { catalogue } = $derived(session);
+  const open = $derived(id === null ? null : playlistStore.find(id));
+  const talk = $derived(readyMadeTalks().find((each) => each.id === id));
+
+  function goTo(next: string): void {
+    location.hash = `#/playlists/${next}`;
+  }
+
+  /** A name that tells them apart, until they have their own. */
+  function freeTitle(): string {
+    const titles = new Set(playlistStore.kept.map(({ playlist }) => playlist?.title));
+    for (let number = 1; ; number += 1) {
+      const title = t().newTitle(number);
+      if (!titles.has(title)) return title;
+    }
+  }
+
+  function nameOf({ id: kept, playlist }: SavedPlaylist): string {
+    return playlist?.title ?? kept;
+  }
+</script>
+
+<svelte:window onstorage={playlistStore.onStorage} />
+
+{#if catalogue === null}
+  <p role="status">{t().loading}</p>
+{:else if talk !== undefined}
+  <ReadyMadeTalk {talk} {catalogue} {onpresent} oncopied={goTo} />
+{:else if id !== null && isLinkCode(id)}
+  {#key id}
+    <SharedPlaylist {onpresent} {catalogue} code={id} onkept={goTo} />
+  {/key}
+{:else if open !== null && open.playlist !== null}
+  {#key open.id}
+    <PlaylistEditor {onpresent} {catalogue} id={open.id} playlist={open.playlist} />
+  {/key}
+{:else}
+  {#if id !== null && open === null}
+    <p class="bad" role="alert">
+      {t().notFound(id)}
+    </p>
+  {/if}
+  <TalkList {catalogue} {onpresent} />
+  <h2>{t().ownHeading}</h2>
+  <p>
+    {t().introduction}
+  </p>
+  <ul>
+    {#each playlistStore.kept as kept (kept.id)}
+      <li>
+        {#if kept.playlist !== null}
+          <a href={`#/playlists/${kept.id}`}>{nameOf(kept)}</a>
+          <span>{lengthText(catalogue, kept.playlist)}</span>
+          {#if kept.isUnsaved}<span class="bad">{t().unsaved}</span>{/if}
+        {:else if kept.problem !== null}
+          <span class="bad">{t().unreadable(nameOf(kept), problemText(kept.problem))}</span>
+          <button
+            type="button"
+            onclick={() => {
+              saveFile(`${kept.id}.json`, kept.text);
+            }}
+          >
+            {t().saveAsFile}
+          </button>
+          <button
+            type="button"
+            onclick={() => {
+              playlistStore.remove(kept.id);
+            }}
+          >
+            {t().delete}
+          </button>
+        {/if}
+      </li>
+    {:else}
+      <li>{t().noPlaylists}</li>
+    {/each}
+  </ul>
+  <p class="make">
+    <button
+      type="button"
+      class="primary"
+      onclick={() => {
+        goTo(playlistStore.add({ title: freeTitle(), items: [] }));
+      }}
+    >
+      {t().newPlaylist}
+    </button>
+    <label>
+      {t().openFile}
+      <input
+        type="file"
+        accept={ACCEPTED_FILES}
+        onchange={(event) => {
+          openFiles([...(event.currentTarget.files ?? [])]);
+          event.currentTarget.value = '';
+        }}
+      />
+    </label>
+  </p>
+{/if}
+
+<style>
+  h2 {
+    margin-block: 28px 0;
+    font-size: 16px;
+  }
+  p {
+    margin-block: 6px;
+  }
+  ul {
+    list-style: none;
+    margin: 16px auto;
+    padding: 0;
+  }
+  li {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 12px;
+    min-height: 44px;
+    padding: 6px 14px;
+    margin-bottom: 6px;
+    border: 1px solid var(--line);
+    border-radius: 10px;
+    background: var(--surface);
+  }
+  a {
+    flex: 1 1 auto;
+    padding-block: 8px;
+    color: var(--accent);
+    font-weight: 700;
+  }
+  span {
+    color: var(--ink2);
+    overflow-wrap: anywhere;
+  }
+  .bad {
+    color: var(--bad);
+  }
+  .make {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 10px 24px;
+  }
+  label {
+    font-size: 13px;
+    color: var(--ink2);
+  }
+  input {
+    max-width: 100%;
+  }
+</style>

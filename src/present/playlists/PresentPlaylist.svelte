@@ -1,0 +1,45 @@
+<script lang="ts">
+  import { playlist as t } from './messages/playlist';
+  import type { Playlist, PlaylistPosition } from '../../lessons/playlist';
+  import type { Catalogue } from '../../worker/protocol';
+  import { playlistProblem } from './labels';
+
+  /** Presents a playlist from its start, and leads to its handout. `id` names the playlist in URLs. */
+  interface Props {
+    readonly onpresent: (from: PlaylistPosition) => void;
+    readonly catalogue: Catalogue;
+    readonly playlist: Playlist;
+    readonly id: string;
+  }
+  const { onpresent, catalogue, playlist, id }: Props = $props();
+  const problem = $derived(playlistProblem(catalogue, playlist));
+</script>
+
+<button
+  type="button"
+  class="primary"
+  disabled={problem !== null}
+  onclick={() => {
+    onpresent({ playlist, item: 0 });
+  }}
+>
+  {t().present}
+</button>
+{#if problem === null}
+  <button
+    type="button"
+    onclick={() => {
+      location.hash = `#/handout/${id}`;
+    }}
+  >
+    {t().handout}
+  </button>
+{:else}<span>{problem}</span>{/if}
+
+<style>
+  span {
+    align-self: center;
+    color: var(--ink2);
+    font-size: 13px;
+  }
+</style>

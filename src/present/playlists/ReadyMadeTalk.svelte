@@ -1,0 +1,64 @@
+<script lang="ts">
+  import type { Catalogue } from '../../worker/protocol';
+  import type { PlaylistPosition } from '../../lessons/playlist';
+  import { lengthText } from './labels';
+  import { playlist as t } from './messages/playlist';
+  import PlaylistItems from './PlaylistItems.svelte';
+  import PresentPlaylist from './PresentPlaylist.svelte';
+  import { playlistStore } from './store.svelte';
+  import type { Talk } from '../../content/talks/talks';
+
+  interface Props {
+    readonly talk: Talk;
+    readonly catalogue: Catalogue;
+    readonly onpresent: (from: PlaylistPosition) => void;
+    readonly oncopied: (id: string) => void;
+  }
+  const { talk, catalogue, onpresent, oncopied }: Props = $props();
+  const { id, playlist, minutes } = $derived(talk);
+
+  function present(from: PlaylistPosition): void {
+    onpresent({ ...from, minutes });
+  }
+</script>
+
+<p><a href="#/playlists">{t().allPlaylists}</a></p>
+<h2 {id} tabindex="-1" data-testid="playlist-title">{playlist.title}</h2>
+<p>{lengthText(catalogue, playlist)}</p>
+<p class="actions">
+  <PresentPlaylist {id} onpresent={present} {catalogue} {playlist} />
+  <button
+    type="button"
+    onclick={() => {
+      oncopied(playlistStore.add({ ...playlist, title: t().copyTitle(playlist.title) }));
+    }}
+  >
+    {t().copyAndEdit}
+  </button>
+</p>
+<p class="hint">{t().notesHint}</p>
+<PlaylistItems onpresent={present} {catalogue} {playlist} />
+
+<style>
+  h2 {
+    margin-block: 0;
+    font-size: 18px;
+    outline: none;
+  }
+  p {
+    margin-block: 6px;
+  }
+  a {
+    display: inline-block;
+    padding-block: 6px;
+    color: var(--accent);
+  }
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+  .hint {
+    color: var(--ink2);
+  }
+</style>

@@ -1,0 +1,67 @@
+<script lang="ts">
+  import { playlist as t } from './messages/playlist';
+  import type { Catalogue } from '../../worker/protocol';
+  import { getRunContext } from '../../app/run/context';
+  import { linkedPlaylist } from './linked-playlist';
+  import { playlistStore } from './store.svelte';
+  import { lengthText, problemText } from './labels';
+  import PlaylistItems from './PlaylistItems.svelte';
+  import PresentPlaylist from './PresentPlaylist.svelte';
+  import type { PlaylistPosition } from '../../lessons/playlist';
+
+  /** A playlist that came with a link: it can be presented, and is kept only when one wants it. */
+  const {
+    onpresent,
+    catalogue,
+    code,
+    onkept,
+  }: {
+    onpresent: (from: PlaylistPosition) => void;
+    catalogue: Catalogue;
+    code: string;
+    onkept: (id: string) => void;
+  } = $props();
+  const { session } = getRunContext();
+
+  async function save(): Promise<void> {
+    const { playlist } = await linkedPlaylist(session, code, { keep: true });
+    if (playlist !== null) onkept(playlistStore.add(playlist));
+  }
+</script>
+
+{#await linkedPlaylist(session, code, { keep: false }) then { playlist, problem }}
+  {#if playlist === null}
+    <p class="bad" role="alert">
+      {t().linkInvalid(problem === null ? '' : problemText(problem))}
+    </p>
+    <p><a href="#/playlists">{t().ownPlaylistsLink}</a></p>
+  {:else}
+    <h2 data-testid="playlist-title">{playlist.title}</h2>
+    <p>{lengthText(catalogue, playlist)}</p>
+    <p>{t().fromLink}</p>
+    <p class="actions">
+      <PresentPlaylist id={code} {onpresent} {catalogue} {playlist} />
+      <button type="button" onclick={save}>{t().saveInBrowser}</button>
+    </p>
+    <PlaylistItems {onpresent} {catalogue} {playlist} />
+  {/if}
+{/await}
+
+<style>
+  h2 {
+    margin: 0 auto;
+    font-size: 18px;
+  }
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+  .bad {
+    color: var(--bad);
+    overflow-wrap: anywhere;
+  }
+  a {
+    color: var(--accent);
+  }
+</style>

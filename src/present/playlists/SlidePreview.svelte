@@ -1,0 +1,22 @@
+<script lang="ts">
+  import type { PlaylistSlide } from '../../lessons/playlist';
+  import Miniature from '../Miniature.svelte';
+  import TextSlide from '../TextSlide.svelte';
+
+  /** A slide as the audience will see it. Make it `inert` where it repeats the fields beside it. */
+  const { slide, inert = false }: { slide: PlaylistSlide; inert?: boolean } = $props();
+</script>
+
+<div class="preview" {inert} data-testid="slide-preview">
+  <Miniature isSlide><TextSlide {slide} tag="h2" /></Miniature>
+</div>
+
+<style>
+  .preview {
+    width: 100%;
+    max-width: 420px;
+    overflow: hidden;
+    border: 1px solid var(--line2);
+    border-radius: 7px;
+  }
+</style>

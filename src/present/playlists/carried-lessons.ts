@@ -1,0 +1,94 @@
+import { LINK_BYTES_MAX, PLAYLIST_BYTES_MAX } from '../../core/limits';
+import { writeLesson } from '../../files/lesson-format';
+import type { Content } from '../../files/kinds';
+import { PLAYLIST_LESSONS_MAX } from '../../lessons/lesson-limits';
+import { GUEST_PREFIX, isUserLessonId } from '../../lessons/user-lesson';
+import { scenarioOf } from '../../app/run/scenario-of';
+import type { Session } from '../../app/run/session.svelte';
+import { RejectedRequest } from '../../app/run/simulator';
+import { playlist as t } from './messages/playlist';
+import { isSlide, isStep, type Playlist, type PlaylistItem } from '../../lessons/playlist';
+import { writePlaylist } from '../../files/write-playlist';
+
+/** In this browser, a playlist names the user's lessons by id. In a file or a link, it carries them along. */
+
+/** The text of a playlist's file or link. Rejects with RejectedRequest. */
+export async function portablePlaylist(
+  session: Session,
+  playlist: Playlist,
+  target: 'file' | 'link',
+): Promise<string> {
+  const ids = new Set(playlist.items.filter(isStep).map(({ scenarioId }) => scenarioId));
+  // The item of a deleted lesson stays, and is marked wherever the playlist is opened.
+  const carried = [...ids].filter((id) => isUserLessonId(id) && scenarioOf(session.catalogue, id));
+  const files = await Promise.all(
+    carried.map((id) => session.request({ type: 'exportLesson', id })),
+  );
+  const text = writePlaylist(
+    playlist,
+    files.map((file) => file.text),
+  );
+  const rejection = (reason: string, advice: string) =>
+    new RejectedRequest({ kind: 'input', field: null, reason, advice });
+  if (files.length > PLAYLIST_LESSONS_MAX || text.length > PLAYLIST_BYTES_MAX) {
+    throw rejection(
+      t().tooLargeForFile(PLAYLIST_LESSONS_MAX, PLAYLIST_BYTES_MAX / 2 ** 20),
+      t().splitPlaylist,
+    );
+  }
+  if (target === 'link' && new Blob([text]).size > LINK_BYTES_MAX) {
+    throw rejection(t().tooLargeForLink(LINK_BYTES_MAX / 2 ** 20), t().sendFile);
+  }
+  return text;
+}
+
+/**
+ * Gives the worker the lessons that a playlist carries, and returns the playlist with the ids that they have here. With
+ * `keep` they enter the library. Rejects with RejectedRequest.
+ */
+export async function adoptPlaylist(
+  session: Session,
+  { title, items, lessons }: Content<'playlist'>,
+  { keep }: { keep: boolean },
+): Promise<Playlist> {
+  const ids = new Map<string, string>();
+  for (const lesson of lessons) {
+    const text = writeLesson(lesson);
+    ids.set(lesson.id, (await session.request({ type: 'addLesson', text, name: null, keep })).id);
+  }
+  return { title, items: await withIds(session, items, ids) };
+}
+
+/**
+ * Items for a stored playlist. A lesson that came with a link is deleted after a while, so it enters the library first.
+ * Rejects with RejectedRequest.
+ */
+export async function lastingItems(
+  session: Session,
+  items: readonly PlaylistItem[],
+): Promise<readonly PlaylistItem[]> {
+  const ids = new Map<string, string>();
+  for (const { scenarioId: id } of items.filter(isStep)) {
+    if (!id.startsWith(GUEST_PREFIX) || ids.has(id)) continue;
+    const { text } = await session.request({ type: 'exportLesson', id });
+    ids.set(id, (await session.request({ type: 'addLesson', text, name: null, keep: true })).id);
+  }
+  return await withIds(session, items, ids);
+}
+
+/** Items with the new ids of lessons that have just been added. */
+async function withIds(
+  session: Session,
+  items: readonly PlaylistItem[],
+  ids: ReadonlyMap<string, string>,
+): Promise<readonly PlaylistItem[]> {
+  if (ids.size > 0) await session.refreshCatalogue();
+  return items.map((item) =>
+    isSlide(item)
+      ? item
+      : {
+          ...item,
+          scenarioId: ids.get(item.scenarioId) ?? item.scenarioId,
+        },
+  );
+}

@@ -1,0 +1,27 @@
+import { DRILL_MINUTES } from '../../tools/drills/content/drill-slide';
+import { charactersOf } from '../../i18n/characters';
+import type { Catalogue } from '../../worker/protocol';
+import { scenarioOf } from '../../app/run/scenario-of';
+import { isSlide, type Playlist } from '../../lessons/playlist';
+
+/** About 140 spoken words a minute. */
+const CHARACTERS_PER_SECOND = 14;
+/** Watching the animation that leads to a step. */
+const STEP_SECONDS = 7;
+/** Letting the audience think about a question and vote. */
+const QUESTION_SECONDS = 30;
+
+/** An estimate of how long it takes to present a playlist, saying every caption and note and asking every question. */
+export function playlistMinutes(catalogue: Catalogue, { items }: Playlist): number {
+  const seconds = items.map((item) => {
+    if (isSlide(item)) {
+      const working = item.link?.includes('#/drills/') === true ? DRILL_MINUTES * 60 : 0;
+      return charactersOf(item.heading + item.text + item.note) / CHARACTERS_PER_SECOND + working;
+    }
+    const { scenarioId, beat, note } = item;
+    const step = scenarioOf(catalogue, scenarioId)?.beats.find(({ label }) => label === beat);
+    const speaking = ((step?.letters ?? 0) + charactersOf(note)) / CHARACTERS_PER_SECOND;
+    return speaking + STEP_SECONDS + (step?.isAsked === true ? QUESTION_SECONDS : 0);
+  });
+  return Math.max(1, Math.round(seconds.reduce((sum, each) => sum + each, 0) / 60));
+}

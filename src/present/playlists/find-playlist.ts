@@ -1,0 +1,24 @@
+import { readyMadeTalks } from '../../content/talks/talks';
+import { isLinkCode } from '../../files/link-code';
+import type { Playlist } from '../../lessons/playlist';
+import type { Session } from '../../app/run/session.svelte';
+import { playlistProblem, problemText } from './labels';
+import { linkedPlaylist } from './linked-playlist';
+import { playlist as t } from './messages/playlist';
+import { playlistStore } from './store.svelte';
+
+/** The talk, the saved playlist or the link's playlist that a URL names; or a sentence on why it cannot be shown. */
+export async function playlistToShow(session: Session, id: string): Promise<Playlist | string> {
+  // Leaves the caller's effect, which would otherwise run again whenever the catalogue is refreshed.
+  await Promise.resolve();
+  const found = isLinkCode(id)
+    ? await linkedPlaylist(session, id, { keep: false })
+    : (readyMadeTalks().find((talk) => talk.id === id) ?? playlistStore.find(id));
+  if (found === null) return t().notFound(id);
+  const { playlist } = found;
+  if (playlist === null) {
+    const problem = 'problem' in found && found.problem !== null ? problemText(found.problem) : '';
+    return isLinkCode(id) ? t().linkInvalid(problem) : t().unreadable(id, problem);
+  }
+  return (session.catalogue && playlistProblem(session.catalogue, playlist)) ?? playlist;
+}

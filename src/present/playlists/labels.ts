@@ -1,0 +1,62 @@
+import { playlistMinutes } from './duration';
+import { capitalized } from '../../i18n/words';
+import {
+  isSlide,
+  isStep,
+  type Playlist,
+  type PlaylistItem,
+  type PlaylistSlide,
+} from '../../lessons/playlist';
+import { problemOf } from '../../files/playlist-problem';
+import { playlist as t } from './messages/playlist';
+import type { Catalogue } from '../../worker/protocol';
+import { scenarioOf } from '../../app/run/scenario-of';
+
+/** What is wrong with a field of an input, as one text: the field and the reason. */
+export function problemText({ field, reason }: { field: string; reason: string }): string {
+  return field === 'link' ? capitalized(reason) : t().problem(field, reason);
+}
+
+export function slideKindName(kind: PlaylistSlide['slide']): string {
+  return t()[`${kind}Slide`];
+}
+
+/** The kind of a slide, or the number and title of a step's scenario (its id if this version does not have it). */
+export function itemOrigin(catalogue: Catalogue, item: PlaylistItem): string {
+  if (isSlide(item)) return slideKindName(item.slide);
+  const { scenarioId } = item;
+  const scenario = scenarioOf(catalogue, scenarioId);
+  return scenario === null ? scenarioId : `${scenario.number} ${scenario.title}`.trim();
+}
+
+/** The heading of a slide, or the name of a step (its label if this version does not have it). */
+export function itemName(catalogue: Catalogue, item: PlaylistItem): string {
+  if (isSlide(item)) return item.heading.trim() || slideKindName(item.slide);
+  const { scenarioId, beat } = item;
+  const beats = scenarioOf(catalogue, scenarioId)?.beats ?? [];
+  return beats.find(({ label }) => label === beat)?.name ?? beat;
+}
+
+/** What this version does not have of an item, as a sentence that names the field; null: nothing. */
+export function itemProblem(catalogue: Catalogue, item: PlaylistItem): string | null {
+  const known = catalogue.chapters.flatMap(({ scenarios }) => scenarios);
+  const problem = problemOf(item, known);
+  return problem === null ? null : t().problem(problem.field, problem.reason);
+}
+
+/** Why a playlist cannot be presented, as a sentence; null if it can. */
+export function playlistProblem(catalogue: Catalogue, { items }: Playlist): string | null {
+  if (!items.some(isStep)) return t().addStepFirst;
+  for (const [at, item] of items.entries()) {
+    const problem = itemProblem(catalogue, item);
+    if (problem === null) continue;
+    return (isSlide(item) ? t().fixSlideFirst : t().fixStepFirst)(at + 1, problem);
+  }
+  return null;
+}
+
+/** The number of steps and the estimated time to present them. */
+export function lengthText(catalogue: Catalogue, playlist: Playlist): string {
+  const { length } = playlist.items;
+  return length === 0 ? t().noSteps : t().length(length, playlistMinutes(catalogue, playlist));
+}

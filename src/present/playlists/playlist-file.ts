@@ -1,0 +1,33 @@
+import * as v from 'valibot';
+import { PLAYLIST_BYTES_MAX, TITLE_LENGTH_MAX } from '../../core/limits';
+import { InputError } from '../../core/model';
+import { playlistItems } from '../../files/playlist-schema';
+import { FORMAT, NEWEST_FORMAT, FORMAT_WITH_SLIDES } from '../../files/write-playlist';
+import { checks as t } from '../../input/messages/checks';
+import { text } from '../../input/schemas';
+import { validate, parseJson } from '../../input/validate';
+import type { Playlist } from '../../lessons/playlist';
+
+const KIND = /^isrscope-playlist\//;
+const FORMATS = [FORMAT, FORMAT_WITH_SLIDES, NEWEST_FORMAT];
+
+const playlistFile = v.strictObject({
+  format: v.picklist(FORMATS),
+  title: text(TITLE_LENGTH_MAX, 1),
+  items: playlistItems,
+});
+
+/** Reads a playlist that this page wrote, from localStorage or a link. Throws InputError naming the field (`items[3].beat`) and the reason. */
+export function readPlaylist(text: string): Playlist {
+  if (text.length > PLAYLIST_BYTES_MAX) {
+    throw new InputError('file', t().largerThan(PLAYLIST_BYTES_MAX));
+  }
+  const value = parseJson(text, 'file');
+  const format =
+    typeof value === 'object' && value !== null && 'format' in value ? value.format : null;
+  if (typeof format === 'string' && !FORMATS.includes(format) && KIND.test(format)) {
+    throw new InputError('format', t().newerPlaylist(format.slice(0, 40), NEWEST_FORMAT));
+  }
+  const { title, items } = validate(playlistFile, value, '');
+  return { title, items };
+}

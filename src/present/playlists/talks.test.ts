@@ -1,0 +1,61 @@
+import { afterEach, expect, test } from 'vitest';
+import { choose, ENGLISH } from '../../i18n/messages';
+import { scenarios } from '../../content/catalogue';
+import { openTab } from '../../worker/testing/worlds';
+import { isSlide, isStep } from '../../lessons/playlist';
+import { playlistMinutes } from './duration';
+import { playlistProblem } from './labels';
+import { readPlaylist } from './playlist-file';
+import { writePlaylist } from '../../files/write-playlist';
+import { readyMadeTalks } from '../../content/talks/talks';
+
+afterEach(() => {
+  choose(ENGLISH);
+});
+
+test.each(['en', 'zh'] as const)(
+  'in %s, every talk can be presented and fits its time slot',
+  async (language) => {
+    const tab = openTab({ scenarios });
+    await tab.ask({ type: 'language', language });
+    const { catalogue } = await tab.ask({ type: 'catalogue' });
+    const talks = readyMadeTalks();
+    expect(talks.map(({ minutes }) => minutes)).toEqual([5, 15, 30, 45]);
+    for (const { id, minutes, playlist } of talks) {
+      expect(playlistProblem(catalogue, playlist), id).toBeNull();
+      expect(Math.abs(playlistMinutes(catalogue, playlist) - minutes), id).toBeLessThanOrEqual(
+        minutes * 0.1,
+      );
+      // A copy is stored as a file, so a talk must be within the limits of one.
+      expect(readPlaylist(writePlaylist(playlist))).toEqual(playlist);
+    }
+  },
+);
+
+test('no talk goes backwards within a lesson', () => {
+  for (const { playlist } of readyMadeTalks()) {
+    for (const { id, start, steps } of scenarios) {
+      const used = playlist.items
+        .filter(isStep)
+        .filter(({ scenarioId }) => scenarioId === id)
+        .map(({ beat }) => beat);
+      const labels = [start, ...steps.flatMap(({ beat }) => beat ?? [])].map(({ label }) => label);
+      expect(used).toEqual([...labels, 'try'].filter((label) => used.includes(label)));
+    }
+  }
+});
+
+test('a talk has a title, a section heading before each new cluster, and a summary', () => {
+  for (const { minutes, playlist } of readyMadeTalks()) {
+    const kinds = playlist.items.map((item) => (isSlide(item) ? item.slide : item.scenarioId));
+    const parts = kinds.filter((kind, at) => kind !== kinds[at - 1]);
+    const lessons = [...new Set(playlist.items.filter(isStep).map(({ scenarioId }) => scenarioId))];
+    expect(parts).toEqual([
+      'title',
+      ...lessons.flatMap((id) => ['section', id]),
+      'summary',
+      ...(minutes >= 30 ? ['section'] : []),
+    ]);
+    expect(playlist.items.filter(isStep).map(({ beat }) => beat)).toContain('try');
+  }
+});

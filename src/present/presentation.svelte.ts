@@ -1,0 +1,350 @@
+import { untrack } from 'svelte';
+import type { WhatIf } from '../lessons/what-if';
+import { whatIfId } from '../lessons/what-if-id';
+import type { Selection } from '../core/model';
+import type { Language } from '../i18n/messages';
+import { firstSentence } from '../i18n/words';
+import type { OpeningRequest, RunInfo } from '../worker/protocol';
+import { pageLanguage } from '../app/ui/language.svelte';
+import { writeSaved, readSaved } from '../app/ui/local-storage';
+import { presenterUrl, presentationIdOfUrl } from '../app/ui/routes/window-url';
+import { Lookahead } from './lookahead';
+import { PresentationNavigator } from './navigator.svelte';
+import type { PresentAction } from './keys';
+import { WindowLink, windowChannel } from './window-link.svelte';
+import { savePresentationId, newId, ownPresentationId } from './presentation-id';
+import type { PlaylistPosition, PlaylistSlide } from '../lessons/playlist';
+import { TRY_LABEL } from '../input/try-position';
+import type { RunReference, StagePoint, WindowRole, PresentationState } from './window-messages';
+import { present as t } from './messages/present';
+import type { RunContext } from '../app/run/context';
+import type { UiContext } from '../app/ui/context';
+
+const TARGET_KEY = 'isrscope.talk-minutes';
+const TARGET_MINUTES = 20;
+
+/** A presentation as one of its two windows holds it: its position, and the state that both windows share. */
+export class Presentation {
+  black = $state(false);
+  zoom = $state<number | null>(null);
+  /** Whether this window shows the speaker notes. The other window does not follow. */
+  notes = $state(false);
+  /** Whether this window shows the list of what-ifs. */
+  isChoosing = $state(false);
+  laser = $state.raw<StagePoint | null>(null);
+  startedAt = $state(Date.now());
+  targetMinutes = $state(Number(readSaved(TARGET_KEY)) || TARGET_MINUTES);
+  private origin = $state.raw<PresentationState['origin']>(null);
+  readonly link: WindowLink;
+  readonly lookahead: Lookahead;
+  readonly navigation: PresentationNavigator;
+
+  /** The slide in the audience view. */
+  readonly slide: PlaylistSlide | null = $derived.by(() => this.navigation.slide);
+  /** The caption in the audience view. There is no inspector here, so it also says what a selected thing waits for. */
+  readonly sentence: string = $derived.by(() => {
+    const { session, player, caption } = this.context;
+    return (player.playing ? undefined : session.selectedAnswer?.whyNot) ?? caption.text;
+  });
+  /** The speaker notes: a what-if's answer, the playlist's note, or else the text of the slide or of the step. */
+  readonly spoken: string = $derived.by(() => {
+    const { session, caption, narrative } = this.context;
+    const { whatIf } = session.run ?? {};
+    if (whatIf) return [firstSentence(whatIf.outcome), ...whatIf.causes].join('\n');
+    const text = this.slide?.text ?? (caption.step ?? narrative.reachedStep)?.text ?? '';
+    return this.navigation.note || text || t().noNotes;
+  });
+  /** The question from the audience that is being answered. */
+  readonly whatIf: string | null = $derived.by(
+    () => this.context.session.run?.whatIf?.question ?? null,
+  );
+
+  constructor(
+    private readonly context: Pick<RunContext, 'session' | 'player' | 'narrative' | 'caption'>,
+    private readonly ui: UiContext,
+    role: WindowRole,
+    playlist: PlaylistPosition | null = null,
+  ) {
+    context.session.followsWriter = false;
+    this.targetMinutes = playlist?.minutes ?? this.targetMinutes;
+    this.lookahead = new Lookahead(context.session);
+    this.navigation = new PresentationNavigator(context, ui.toast, this.lookahead, playlist);
+    this.link = new WindowLink({
+      role,
+      room: role === 'room' ? ownPresentationId() : presentationIdOfUrl(location.search),
+      presentation: this,
+      channel: windowChannel(),
+      id: newId(),
+      rename: (room) => (room === null ? savePresentationId(newId()) : joined(room)),
+    });
+  }
+
+  /** Ends the presentation and notifies the other window. */
+  readonly end = (): void => {
+    this.context.session.followsWriter = true;
+    this.link.end();
+    this.lookahead.end();
+  };
+
+  /** Calls `done` once the run of the talk is on screen again, because a what-if exists only in a presentation. */
+  leave(done: () => void): void {
+    this.endWhatIf();
+    this.navigation.inTurn(this.link.tell);
+    this.navigation.inTurn(done);
+  }
+
+  /** Attach this to the window's view. The worker prepares later steps while the picture is at rest. */
+  readonly prepareAhead = (): void => {
+    const { stepsAhead } = this.navigation;
+    if (!this.context.player.playing) untrack(() => void this.lookahead.prepare(stepsAhead));
+  };
+
+  /** Opens the first item if the presentation follows a playlist. */
+  readonly begin = (): void => {
+    this.navigation.begin();
+  };
+
+  /** Moves one stop forward or back. Either end of a what-if returns to the talk. */
+  readonly go = (direction: -1 | 1): void => {
+    this.black = false;
+    const { navigation } = this;
+    navigation.inTurn(() => {
+      if (this.whatIf !== null && navigation.leavesRun(direction)) this.endWhatIf();
+      else navigation.go(direction);
+      this.link.tell();
+    });
+  };
+
+  /** Jumps to a step or to the question before it. */
+  readonly jump = (at: number, to: 'beat' | 'question' = 'beat'): void => {
+    this.navigation.inTurn(() => {
+      this.navigation.jump(at, to);
+      this.link.tell();
+    });
+  };
+
+  /** Answers a question about the requested step, even if its frames have not arrived yet. */
+  readonly ask = (whatIf: WhatIf): void => {
+    const { navigation } = this;
+    const { session, player } = this.context;
+    this.isChoosing = false;
+    navigation.inTurn(() => {
+      const { run, partition } = session;
+      if (run === null) return;
+      const frame = Math.ceil(player.target);
+      const { asking, concluded } = navigation.state();
+      if (!run.whatIf) this.origin = { run: placeOfRun(run), frame, asking, concluded, partition };
+      player.seek(frame);
+      const runId = whatIfId({ ...whatIf, runId: run.runId, frame });
+      void navigation
+        .hold(async () => {
+          if (await session.open({ type: 'openRun', runId, frame: null })) {
+            navigation.asking = this.black = false;
+            this.zoom = null;
+          } else this.ui.toast.show(session.failure?.reason ?? t().openFailed);
+        })
+        .then(this.link.tell);
+    });
+  };
+
+  readonly endWhatIf = (): void => {
+    this.navigation.inTurn(() => {
+      const [{ origin }, state] = [this, this.state()];
+      if (origin === null || state === null || this.whatIf === null) return;
+      void this.navigation
+        .hold(async () => {
+          await this.take({ ...state, ...origin, zoom: null, origin: null });
+          if (this.whatIf === null) return;
+          this.origin = origin;
+          this.ui.toast.show(this.context.session.failure?.reason ?? t().openFailed);
+        })
+        .then(this.link.tell);
+    });
+  };
+
+  /** Performs the action of a key or button. Returns false if the window must handle it. */
+  act(action: PresentAction): boolean {
+    switch (action.do) {
+      case 'go':
+        this.go(action.direction);
+        return true;
+      case 'black':
+        this.black = !this.black;
+        break;
+      case 'zoom':
+        this.zoom = this.zoom === null && this.canZoom ? this.brokerInFocus() : null;
+        break;
+      case 'broker':
+        this.zoomTo(action.broker);
+        break;
+      case 'notes':
+        this.notes = !this.notes;
+        return true;
+      case 'whatIf':
+        this.isChoosing = true;
+        return true;
+      case 'escape':
+        return this.escape();
+      default:
+        return false;
+    }
+    this.link.tell();
+    return true;
+  }
+
+  /** Selecting a broker zooms to it, and selecting it again zooms out. */
+  readonly select = (selection: Selection): void => {
+    if (selection.kind === 'broker') this.zoomTo(selection.broker);
+    void this.context.session.select(selection);
+    this.link.tell();
+  };
+
+  /** Opens a partition in both windows, or with null returns to the cluster view. */
+  readonly openPartition = (name: string | null): void => {
+    this.zoom = null;
+    void this.context.session.openPartition(name).then(() => {
+      this.link.tell();
+    });
+  };
+
+  readonly point = (at: StagePoint | null): void => {
+    this.laser = at;
+    this.link.point(at);
+  };
+
+  /** Restarts the presentation's timer. */
+  readonly restart = (): void => {
+    this.startedAt = Date.now();
+    this.link.tell();
+  };
+
+  /** Sets the planned duration, from 1 to 600 minutes. */
+  readonly setTarget = (minutes: number): void => {
+    if (!Number.isFinite(minutes)) return;
+    this.targetMinutes = Math.min(600, Math.max(1, Math.round(minutes)));
+    writeSaved(TARGET_KEY, String(this.targetMinutes));
+    this.link.tell();
+  };
+
+  /** The state to send to the other window, or null while this window is changing its run. */
+  readonly state = (): PresentationState | null => {
+    const { run } = this.context.session;
+    if (run === null || this.navigation.isOpening) return null;
+    const { black, zoom, startedAt, targetMinutes, origin } = this;
+    return {
+      run: placeOfRun(run),
+      frame: this.context.player.target,
+      ...this.navigation.state(),
+      black,
+      zoom,
+      partition: this.context.session.partition,
+      startedAt,
+      targetMinutes,
+      origin,
+    };
+  };
+
+  get language(): Language {
+    return pageLanguage.current;
+  }
+
+  /** Switches to the audience view's language. That reopens the run, so it is queued like a navigation. */
+  readonly hearLanguage = (language: Language): void => {
+    if (language === this.language) return;
+    this.navigation.inTurn(() => {
+      if (language === this.language) return;
+      // A failed load is retried with the next message from the audience view.
+      void this.navigation.hold(() => this.speak(language).catch(() => undefined));
+    });
+  };
+
+  private async speak(language: Language): Promise<void> {
+    await pageLanguage.show(language);
+    await this.context.session.changeLanguage(language);
+  }
+
+  /** Applies the other window's state after this window's pending navigation. */
+  readonly follow = async (state: PresentationState): Promise<void> => {
+    await new Promise<void>((done, failed) => {
+      this.navigation.inTurn(() => {
+        this.take(state).then(done, failed);
+      });
+    });
+  };
+
+  private async take(state: PresentationState): Promise<void> {
+    this.black = state.black;
+    this.zoom = state.zoom;
+    this.startedAt = state.startedAt;
+    this.targetMinutes = state.targetMinutes;
+    this.origin = state.origin;
+    const follow = (): void => {
+      this.navigation.follow(state);
+    };
+    // The slide that ends a what-if stays until the talk's run is on screen. Any other covers the change of run.
+    if (this.whatIf === null) follow();
+    await this.show(state.run, state.frame, follow);
+    await this.context.session.openPartition(state.partition ?? null);
+  }
+
+  private async show(run: RunReference, frame: number, onshown: () => void): Promise<void> {
+    const { session, player } = this.context;
+    const isOpen = session.run?.runId === run.runId;
+    if (isOpen) {
+      onshown();
+      await this.navigation.moveTo(frame);
+      return;
+    }
+    player.stop();
+    const { scenarioId, runId, isOwn } = run;
+    const request: OpeningRequest =
+      isOwn || scenarioId === null || runId.startsWith(`${scenarioId}@${TRY_LABEL}`)
+        ? { type: 'openRun', runId, frame, ignoresSize: true }
+        : { type: 'openScenario', scenarioId, at: frame };
+    await this.navigation.hold(() => session.open(request, { onshown }));
+  }
+
+  /** A row of the cluster view is as wide as the screen already. */
+  private get canZoom(): boolean {
+    return this.context.session.moment?.frame.cluster === undefined;
+  }
+
+  private zoomTo(broker: number): void {
+    const brokers = this.context.session.run?.config.brokers ?? [];
+    if (!brokers.includes(broker) || !this.canZoom) return;
+    this.zoom = this.zoom === broker ? null : broker;
+  }
+
+  /** The selected broker, else the leader, else the first. */
+  private brokerInFocus(): number | null {
+    const { selection, moment, run } = this.context.session;
+    if (selection.kind === 'broker') return selection.broker;
+    const view = moment?.frame.view;
+    return view?.partition.leader ?? run?.config.brokers[0] ?? null;
+  }
+
+  private escape(): boolean {
+    const { session } = this.context;
+    if (this.ui.dialogs.current !== null) return false;
+    if (this.black) this.black = false;
+    else if (this.zoom !== null) {
+      this.zoom = null;
+      if (session.selection.kind === 'broker') void session.select({ kind: 'frame' });
+    } else if (session.partition !== null) this.openPartition(null);
+    else if (this.notes) this.notes = false;
+    else if (this.whatIf !== null) this.endWhatIf();
+    else return false;
+    this.link.tell();
+    return true;
+  }
+}
+
+/** Writes the presentation's id into the presenter window's URL. */
+function joined(room: string): string {
+  history.replaceState(history.state, '', presenterUrl(room, location.hash));
+  return room;
+}
+
+function placeOfRun({ runId, scenarioId, isOwn }: RunInfo): RunReference {
+  return { runId, scenarioId, isOwn };
+}

@@ -1,0 +1,312 @@
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
+import type { Request } from '../worker/protocol';
+import { breaking, lesson } from '../worker/testing/lesson';
+import { realSimulator } from '../app/run/testing/real-simulator';
+import { Presentation } from './presentation.svelte';
+import { previewOf } from './preview';
+import { createRunContext } from '../app/run/context';
+import { createUiContext } from '../app/ui/context';
+import { scenarios } from '../content/catalogue';
+import { readyMadeTalks } from '../content/talks/talks';
+import { isSlide, type PlaylistPosition } from '../lessons/playlist';
+
+const presentations: Presentation[] = [];
+
+afterEach(() => {
+  for (const presentation of presentations.splice(0)) presentation.end();
+});
+
+/** An audience view on a real simulation, at the step “append”. Responses to `slow` requests take a few ms. */
+async function room({ reducedMotion = true } = {}) {
+  const slow = new Set<Request['type']>();
+  const refused = new Set<Request['type']>();
+  const { simulator, notify: notice } = realSimulator(async ({ type }) => {
+    if (refused.has(type)) throw new Error('the worker is gone');
+    if (slow.has(type)) await new Promise((done) => setTimeout(done, 15));
+  });
+  const ui = createUiContext();
+  const context = createRunContext({
+    simulator,
+    ui,
+    reducedMotion: () => reducedMotion,
+    asksQuestions: () => false,
+  });
+  await context.session.start({ type: 'openScenario', scenarioId: lesson.id, at: 'append' });
+  const presentation = new Presentation(context, ui, 'room');
+  presentations.push(presentation);
+  const shows = () => [
+    context.session.run?.scenarioId,
+    context.narrative.reachedStep?.label,
+    presentation.navigation.question?.ask,
+  ];
+  return { context, presentation, slow, refused, shows, notice };
+}
+
+const settled = async (presentation: Presentation) => {
+  await expect.poll(() => presentation.state()).not.toBe(null);
+  await new Promise((done) => setTimeout(done, 40));
+};
+
+test('the next stop is played to, and a press on the way counts from that stop', async () => {
+  // No paint ever comes, so playback stays where it starts.
+  vi.stubGlobal('requestAnimationFrame', () => 0);
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const { context, presentation, notice } = await room({ reducedMotion: false });
+  const { session, player } = context;
+  const [first, second] = session.run?.beats ?? [];
+  presentation.jump(0);
+  await settled(presentation);
+  expect(player.playing).toBe(false);
+
+  presentation.go(1);
+  await settled(presentation);
+  expect(player.playing).toBe(true);
+  expect(session.position).toBeCloseTo(first?.frame ?? NaN);
+  // The other window is told the destination, and its echo does not interrupt the motion.
+  const state = presentation.state();
+  if (state === null) throw new Error('no state');
+  expect(state.frame).toBe(second?.frame);
+  await presentation.follow(state);
+  expect(player.playing).toBe(true);
+
+  // Nor does the other window's saved playhead.
+  if (session.run === null) throw new Error('no run');
+  notice({ type: 'runChanged', run: structuredClone(session.run), frame: 0 });
+  await settled(presentation);
+  expect(presentation.state()?.frame).toBe(second?.frame);
+  expect(session.position).toBeCloseTo(first?.frame ?? NaN);
+
+  presentation.go(-1);
+  await settled(presentation);
+  expect([player.playing, session.position]).toEqual([false, first?.frame]);
+});
+
+test('a fault applies at the requested step even while its frames are loading', async () => {
+  const { context, presentation, slow } = await room();
+  for (let more = 0; more < 40; more += 1) await context.session.perform({ type: 'refreshIsr' });
+  slow.add('frames');
+  presentation.jump(1);
+  const { wanted } = context.session;
+  expect(context.session.index).not.toBe(wanted);
+  presentation.ask({ fault: 'crash', target: 'cluster' });
+  await settled(presentation);
+  expect(presentation.whatIf).toBe('What if the cluster crashes?');
+  expect(presentation.state()?.origin?.frame).toBe(wanted);
+});
+
+test('what is pressed while a fault is tried comes after it, in its order', async () => {
+  const { context, presentation, slow, shows } = await room();
+  slow.add('openRun');
+  slow.add('openScenario');
+  presentation.ask({ fault: 'crash', target: 'cluster' });
+  presentation.go(-1); // Back to the beat.
+  presentation.go(1); // The question of the next.
+  expect(context.session.run?.isOwn).toBe(false);
+  await settled(presentation);
+  expect(context.session.run?.isOwn).toBe(false);
+  expect(presentation.whatIf).toBeNull();
+  expect(shows()).toEqual(['lesson', 'append', 'Who is in the ISR?']);
+});
+
+test('what the other window shows waits for the run that is being opened', async () => {
+  const { presentation, slow, shows } = await room();
+  const before = presentation.state();
+  if (before === null) throw new Error('no state');
+  slow.add('openScenario');
+  const other = { runId: 'elsewhere', scenarioId: breaking.id, isOwn: false };
+  const first = presentation.follow({ ...before, run: other, frame: 0 });
+  const second = presentation.follow(before);
+  await first;
+  await second;
+  await settled(presentation);
+  expect(shows()[0]).toBe('lesson');
+});
+
+test('a state that cannot be followed is a failure, and the presentation goes on', async () => {
+  const { presentation, refused } = await room();
+  const before = presentation.state();
+  if (before === null) throw new Error('no state');
+  refused.add('openScenario');
+  const other = { runId: 'elsewhere', scenarioId: breaking.id, isOwn: false };
+  await expect(presentation.follow({ ...before, run: other, frame: 0 })).rejects.toThrow('is gone');
+  refused.clear();
+  presentation.go(1);
+  await settled(presentation);
+  expect(presentation.navigation.question?.ask).toBe('Who is in the ISR?');
+});
+
+test('where another tab keeps its place moves no window of a presentation; after the presentation it does again', async () => {
+  const { context, presentation, notice } = await room();
+  const { run, index } = context.session;
+  if (run === null) throw new Error('no run');
+  notice({ type: 'runChanged', run, frame: 0 });
+  await settled(presentation);
+  expect(context.session.index).toBe(index);
+  for (const one of presentations.splice(0)) one.end();
+  notice({ type: 'runChanged', run, frame: 0 });
+  await expect.poll(() => context.session.index).toBe(0);
+});
+
+/** A presentation of built-in scenarios, from the last step of lesson 4 unless it follows a playlist. */
+async function course(playlist: PlaylistPosition | null) {
+  const ui = createUiContext();
+  const { simulator } = realSimulator(undefined, { scenarios });
+  const context = createRunContext({
+    simulator,
+    ui,
+    reducedMotion: () => true,
+    asksQuestions: () => false,
+  });
+  const { session } = context;
+  await session.start({
+    type: 'openScenario',
+    scenarioId: 'follower-leaves-the-isr',
+    at: 'metrics',
+  });
+  const presentation = new Presentation(context, ui, 'room', playlist);
+  presentations.push(presentation);
+  const arrived = () =>
+    vi.waitUntil(() => !presentation.navigation.isOpening && session.position === session.wanted, {
+      interval: 1,
+      timeout: 20_000,
+    });
+  presentation.begin();
+  await arrived();
+  const go = async (direction: -1 | 1) => {
+    presentation.go(direction);
+    await arrived();
+  };
+  return { session, presentation, go, arrived };
+}
+
+test('a talk shows each of its slides, and each step with its whole narration, in both directions', async () => {
+  const playlist = readyMadeTalks()[0]?.playlist ?? { title: '', items: [] };
+  const { session, presentation, go } = await course({ playlist, item: 0 });
+  const { navigation } = presentation;
+  for (const direction of [1, -1] as const) {
+    for (const item of direction === 1 ? playlist.items : playlist.items.toReversed()) {
+      if (navigation.question !== null) await go(direction);
+      if (isSlide(item)) expect(presentation.slide).toBe(item);
+      else {
+        const step = session.run?.beats.find(({ label }) => label === item.beat);
+        expect([presentation.slide, session.run?.scenarioId, presentation.sentence]).toEqual([
+          null,
+          item.scenarioId,
+          step?.text,
+        ]);
+      }
+      expect(presentation.spoken).toBe(item.note);
+      while ((await navigation.tryStopFrom(direction)) !== null) await go(direction);
+      await go(direction);
+    }
+  }
+});
+
+test('a lesson’s takeaway is a slide after its last step, in both windows', async () => {
+  const { session, presentation, go } = await course(null);
+  presentation.jump((session.run?.beats.length ?? 0) - 1);
+  await expect.poll(() => presentation.sentence).toBe(session.run?.beats.at(-1)?.text);
+  const before = presentation.state();
+  await go(1);
+  expect(presentation.slide?.text).toBe(session.run?.conclusion?.takeaway);
+  await go(1);
+  expect([presentation.slide, presentation.navigation.nextStep]).toEqual([null, null]);
+  expect(presentation.sentence).toContain('The producer waits 4 s');
+  await go(-1);
+  const concluded = presentation.state();
+  await go(-1);
+  expect([presentation.slide, presentation.state()]).toEqual([null, before]);
+  if (concluded !== null) await presentation.follow(concluded);
+  expect(presentation.slide?.heading).toBe('Takeaway');
+
+  await session.start({ type: 'openScenario', scenarioId: 'leader-failover', at: 'start' });
+  await session.seek(session.lastFrame);
+  expect([session.run?.scenarioId, session.position]).toEqual([
+    'leader-failover',
+    session.lastFrame,
+  ]);
+  expect(presentation.slide).toBeNull();
+});
+
+function stepsOf(scenarioId: string, ...beats: string[]) {
+  return beats.map((beat) => ({ modelId: 'kafka', scenarioId, beat, note: '' }));
+}
+
+test('a clicker moves a Try it through every region, and the presenter sees each caption ahead', async () => {
+  const items = stepsOf('follower-leaves-the-isr', 'metrics', 'try', 'healthy');
+  const { session, presentation, go } = await course({ playlist: { title: '', items }, item: 0 });
+  const regions = [];
+  let count = 0;
+  while (presentation.navigation.at < 2) {
+    const preview = await previewOf(presentation, session);
+    await go(1);
+    expect(preview).toMatchObject({ caption: presentation.sentence });
+    regions.push(session.run?.tryIt?.result.region ?? []);
+    count ||= session.run?.tryIt?.regions.length ?? 0;
+  }
+  expect(count).toBeGreaterThan(1);
+  expect(new Set(regions.flat()).size).toBe(count);
+  const seen = [];
+  for (const direction of [-1, -1] as const) {
+    await go(direction);
+    seen.push(session.run?.beats.find(({ text }) => text === presentation.sentence)?.label);
+  }
+  expect(seen).toEqual(['try', 'metrics']);
+});
+
+test('the presenter sees a question of the next scenario with its answer', async () => {
+  const asked = scenarios
+    .find(({ id }) => id === 'leader-failover')
+    ?.steps.find(({ question, beat }) => question && beat);
+  const items = [
+    ...stepsOf('follower-leaves-the-isr', 'healthy'),
+    ...stepsOf('leader-failover', asked?.beat?.label ?? ''),
+  ];
+  const { session, presentation, go } = await course({ playlist: { title: '', items }, item: 0 });
+  const preview = await previewOf(presentation, session);
+  await go(1);
+  expect(presentation.navigation.question?.ask).toBe(asked?.question?.ask);
+  expect(preview).toMatchObject({ question: presentation.navigation.question });
+});
+
+test('a what-if plays to its outcome and its causes in both windows, and then the talk goes on', async () => {
+  const playlist = { title: '', items: stepsOf('follower-leaves-the-isr', 'healthy', 'metrics') };
+  const { session, presentation, go, arrived } = await course({ playlist, item: 0 });
+  const other = await course(null);
+  const before = presentation.state();
+  presentation.ask({ fault: 'crash', target: 1 });
+  await arrived();
+  for (const caption of [
+    /producer keeps writing/,
+    /^Broker 1 crashes/,
+    /^Broker 2.* becomes the leader/,
+    /^Writes paused/,
+  ]) {
+    await other.presentation.follow(presentation.state() ?? expect.unreachable());
+    for (const { whatIf, sentence } of [presentation, other.presentation]) {
+      expect(whatIf).toBe('What if broker 1 crashes?');
+      expect(sentence).toMatch(caption);
+    }
+    await go(1);
+  }
+  expect(presentation.slide?.text).toContain('because broker 1’s session has expired');
+
+  presentation.ask({ fault: 'crash', target: 2 });
+  await arrived();
+  expect(presentation.spoken).toMatch(/^No write has succeeded[^]*min.insync.replicas is 2/);
+  // No press waits for the one before it.
+  presentation.navigation.beats.forEach(() => {
+    presentation.go(1);
+  });
+  await arrived();
+  expect(presentation.state()).toEqual(before);
+  expect(session.catalogue?.runs).toEqual([]);
+});
+
+test('preparing a lesson keeps the place at which it was left', async () => {
+  const { context, presentation } = await room();
+  const { runId } = await presentation.lookahead.runOf({ scenarioId: lesson.id, beat: 'append' });
+  const { frame } = await context.session.request({ type: 'openRun', runId, frame: null });
+  expect(frame).toBeGreaterThan(0);
+  expect(frame).toBe(context.session.index);
+});

@@ -1,0 +1,218 @@
+import type { Language } from '../i18n/messages';
+import {
+  isWindowMessage,
+  type StagePoint,
+  type WindowGreeting,
+  type WindowMessage,
+  type WindowRole,
+  type PresentationState,
+} from './window-messages';
+
+const NAME = 'isrscope-talk/4';
+/** How often a window looks whether it has something to say, in ms. */
+const LOOK_MS = 200;
+/** How often it asks whether the other is there, and after which silence the other is gone, in ms. */
+const ASK_MS = 1_000;
+const GONE_MS = 3_500;
+
+/** What the link needs of a presentation. */
+export interface LinkedPresentation {
+  /** What this window shows; null while it may not speak (no run is open, or it follows the other just now). */
+  state(): PresentationState | null;
+  follow(state: PresentationState): Promise<void>;
+  laser: StagePoint | null;
+  readonly language: Language;
+  /** The audience view's language, sent repeatedly so that the presenter view follows it. */
+  hearLanguage(language: Language): void;
+}
+
+/** A message without what every message says of its speaker. */
+type Said<Message> = Message extends WindowMessage
+  ? Omit<Message, 'from' | 'role' | 'room'>
+  : never;
+
+/** The part of a BroadcastChannel that the link needs; tests bring their own. */
+export interface WindowChannel {
+  postMessage(message: WindowMessage): void;
+  onmessage: ((event: MessageEvent<unknown>) => void) | null;
+  close(): void;
+}
+
+/**
+ * Keeps the two windows of a presentation in sync. Either can change the state, and the newest change wins. A window
+ * also works alone. Every message carries its session id, because all sessions in a browser share the channel.
+ */
+export class WindowLink {
+  /** Whether a window of the other role answers. */
+  connected = $state(false);
+  /** This presentation's session id; null while a presenter view is looking for one. */
+  room: string | null;
+  private readonly id: string;
+  private readonly role: WindowRole;
+  private readonly presentation: LinkedPresentation;
+  private readonly channel: WindowChannel;
+  private readonly rename: (room: string | null) => string;
+  private readonly timers: ReturnType<typeof setInterval>[];
+  private revision = 0;
+  private lastSent = '';
+  /** States of the other window that are being followed. */
+  private taking = 0;
+  private hasEnded = false;
+  private heardAt = 0;
+  private readonly since = Date.now();
+  /** A presenter view sends no state until it has heard from the audience view or has been used. */
+  private quiet: boolean;
+
+  /**
+   * `rename` receives the session that a presenter view has joined, or null if this tab was duplicated and needs its
+   * own session id. It returns the id to use.
+   */
+  constructor(given: {
+    role: WindowRole;
+    room: string | null;
+    presentation: LinkedPresentation;
+    channel: WindowChannel;
+    id: string;
+    rename: (room: string | null) => string;
+  }) {
+    this.role = given.role;
+    this.room = given.room;
+    this.rename = given.rename;
+    this.presentation = given.presentation;
+    this.channel = given.channel;
+    this.id = given.id;
+    this.channel.onmessage = ({ data }) => {
+      if (isWindowMessage(data) && data.from !== this.id && this.isOurs(data)) this.hear(data);
+    };
+    this.quiet = given.role === 'presenter';
+    this.greet('hello');
+    this.timers = [setInterval(this.look, LOOK_MS), setInterval(this.ask, ASK_MS)];
+  }
+
+  /** Tells what is new here, if anything is. */
+  readonly tell = (): void => {
+    const state = this.presentation.state();
+    if (state === null) return;
+    this.quiet = false;
+    const text = textOf(state);
+    if (text === this.lastSent) return;
+    this.lastSent = text;
+    this.revision += 1;
+    this.say({ type: 'state', revision: this.revision, state });
+  };
+
+  /** Shows the laser's dot in the other window too. */
+  point(at: StagePoint | null): void {
+    this.say({ type: 'laser', at });
+  }
+
+  /** Ends the link and says so. */
+  readonly end = (): void => {
+    for (const timer of this.timers) clearInterval(timer);
+    this.greet('bye');
+    this.hasEnded = true;
+    this.channel.close();
+  };
+
+  /** Also sends what the presentation did not do itself: playing, another scenario, a command. */
+  private readonly look = (): void => {
+    // What is half followed is no news: sent back, it would undo what the other does meanwhile.
+    if (!this.quiet && this.taking === 0) this.tell();
+  };
+
+  private readonly ask = (): void => {
+    this.greet('hello');
+    if (Date.now() - this.heardAt > GONE_MS) this.connected = false;
+  };
+
+  private greet(type: 'hello' | 'here' | 'bye'): void {
+    const { since, revision } = this;
+    this.say({ type, since, revision, runId: this.runId(), language: this.presentation.language });
+  }
+
+  private say(message: Said<WindowMessage>): void {
+    const { id: from, role, room } = this;
+    if (!this.hasEnded) this.channel.postMessage({ ...message, from, role, room });
+  }
+
+  /** Whether a message is of this presentation. */
+  private isOurs(message: WindowMessage): boolean {
+    if (this.role === 'room' && message.role === 'room') {
+      // A duplicated tab has the same session id, so the newer tab takes a new one.
+      const isTwin = message.type === 'hello' && message.room === this.room;
+      if (isTwin && message.since <= this.since) this.room = this.rename(null);
+      return false;
+    }
+    if (this.role === 'presenter' && this.room === null && message.role === 'room') {
+      this.room = message.room === null ? null : this.rename(message.room);
+      return this.room !== null;
+    }
+    // A window that is looking for a session only gets a response; its state is ignored.
+    return message.room === this.room || (message.room === null && message.type === 'hello');
+  }
+
+  private hear(message: WindowMessage): void {
+    switch (message.type) {
+      case 'hello':
+      case 'here':
+        if (message.role === this.role) return;
+        if (message.type === 'hello') this.greet('here');
+        if (message.room === null) return;
+        this.heardAt = Date.now();
+        if (this.role === 'presenter') this.presentation.hearLanguage(message.language);
+        this.revision = Math.max(this.revision, message.revision);
+        if (!this.connected && this.speaksFirst(message)) this.repeat();
+        this.connected = true;
+        return;
+      case 'bye':
+        if (message.role === this.role) return;
+        this.connected = false;
+        this.presentation.laser = null;
+        return;
+      case 'laser':
+        this.presentation.laser = message.at;
+        return;
+      case 'state':
+        if (message.revision < this.revision) return;
+        if (message.revision === this.revision && message.from < this.id) return;
+        this.revision = message.revision;
+        this.quiet = false;
+        this.taking += 1;
+        void this.presentation.follow(message.state).finally(() => {
+          // What could not be followed is not sent back: it would take the other along.
+          this.lastSent = textOf(this.presentation.state());
+          this.taking -= 1;
+        });
+        return;
+      default:
+        message satisfies never;
+    }
+  }
+
+  /** If both windows have the same run, the older one's state wins. Otherwise the audience view starts afresh. */
+  private speaksFirst(other: WindowGreeting): boolean {
+    return this.runId() === other.runId ? this.since < other.since : this.role === 'room';
+  }
+
+  private runId(): string | null {
+    return this.presentation.state()?.run.runId ?? null;
+  }
+
+  private repeat(): void {
+    this.lastSent = '';
+    this.tell();
+  }
+}
+
+/** A channel to the other windows of this browser, or one that nobody hears where there are none. */
+export function windowChannel(): WindowChannel {
+  if (typeof BroadcastChannel !== 'undefined') return new BroadcastChannel(NAME);
+  return { postMessage: () => undefined, onmessage: null, close: () => undefined };
+}
+
+/** For comparing states five times a second, which must not copy a playlist's megabytes of pictures. */
+function textOf(state: PresentationState | null): string {
+  return JSON.stringify(state, (key, value: unknown) =>
+    key === 'data' && typeof value === 'string' ? value.length : value,
+  );
+}

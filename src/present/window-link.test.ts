@@ -1,0 +1,185 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { WindowLink, type WindowChannel } from './window-link.svelte';
+import type { Language } from '../i18n/messages';
+import type { WindowMessage, WindowRole, PresentationState } from './window-messages';
+
+const START: PresentationState = {
+  run: { runId: 'a', scenarioId: 'a', isOwn: false },
+  frame: 3,
+  asking: false,
+  concluded: null,
+  following: null,
+  black: false,
+  zoom: null,
+  asked: [],
+  startedAt: 0,
+  targetMinutes: 20,
+  origin: null,
+};
+
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+/** Windows that hear each other at once. */
+function world() {
+  vi.useFakeTimers();
+  const channels = new Set<WindowChannel>();
+  const open = (
+    role: WindowRole,
+    frame: number,
+    { runId = 'a', room = 'one' }: { runId?: string; room?: string | null } = {},
+  ) => {
+    const channel: WindowChannel = {
+      onmessage: null,
+      postMessage(data: WindowMessage) {
+        const others = [...channels].filter((other) => other !== channel);
+        for (const other of others) other.onmessage?.(new MessageEvent('message', { data }));
+      },
+      close: () => channels.delete(channel),
+    };
+    channels.add(channel);
+    const presentation = {
+      language: 'en' as Language,
+      hearLanguage(language: Language) {
+        presentation.language = language;
+      },
+      shown: { ...START, frame, run: { ...START.run, runId } },
+      laser: null,
+      state: () => presentation.shown,
+      follow(state: PresentationState) {
+        presentation.shown = state;
+        return Promise.resolve();
+      },
+    };
+    const id = `${role} ${channels.size}`;
+    const rename = (joined: string | null): string => joined ?? `${room ?? ''} again`;
+    return {
+      presentation,
+      link: new WindowLink({ role, room, presentation, channel, id, rename }),
+    };
+  };
+  const wait = (ms: number) => vi.advanceTimersByTimeAsync(ms);
+  return { open, wait };
+}
+
+test('a window that joins mirrors the audience view, and then each controls the other', async () => {
+  const { open, wait } = world();
+  const room = open('room', 5);
+  await wait(500);
+  const presenter = open('presenter', 0);
+  await wait(1_500);
+  expect([room.presentation.shown.frame, presenter.presentation.shown.frame]).toEqual([5, 5]);
+  presenter.presentation.shown = { ...presenter.presentation.shown, frame: 6 };
+  presenter.link.tell();
+  await wait(0);
+  expect(room.presentation.shown.frame).toBe(6);
+  room.presentation.shown = { ...room.presentation.shown, black: true };
+  await wait(300);
+  expect(presenter.presentation.shown.black).toBe(true);
+});
+
+test('what is half followed is not sent back', async () => {
+  const { open, wait } = world();
+  const room = open('room', 5);
+  await wait(500);
+  const presenter = open('presenter', 5);
+  await wait(1_500);
+  let resolve = (): void => undefined;
+  const promise = new Promise<void>((done) => {
+    resolve = done;
+  });
+  presenter.presentation.follow = async (state) => {
+    presenter.presentation.shown = { ...state, frame: 5 };
+    await promise;
+    presenter.presentation.shown = state;
+  };
+  room.presentation.shown = { ...room.presentation.shown, frame: 8, black: true };
+  room.link.tell();
+  await wait(1_000);
+  expect(presenter.presentation.shown.black).toBe(true);
+  expect(room.presentation.shown.frame).toBe(8);
+  resolve();
+  await wait(1_000);
+  expect([room.presentation.shown.frame, presenter.presentation.shown.frame]).toEqual([8, 8]);
+});
+
+test('a reopened audience view resumes at the presenter’s position, unless it has another run', async () => {
+  const { open, wait } = world();
+  const room = open('room', 5);
+  await wait(500);
+  const presenter = open('presenter', 5);
+  await wait(1_500);
+  room.link.end();
+  expect(presenter.link.connected).toBe(false);
+  presenter.presentation.shown = { ...presenter.presentation.shown, frame: 8 };
+  await wait(1_000);
+  const back = open('room', 5);
+  await wait(1_500);
+  expect([back.presentation.shown.frame, presenter.presentation.shown.frame]).toEqual([8, 8]);
+  back.link.end();
+  open('room', 1, { runId: 'b' });
+  await wait(1_500);
+  expect(presenter.presentation.shown).toMatchObject({ frame: 1, run: { runId: 'b' } });
+});
+
+test('a window that falls silent counts as gone, and nothing stops', async () => {
+  const { open, wait } = world();
+  const room = open('room', 5);
+  const presenter = open('presenter', 5);
+  await wait(1_500);
+  expect(room.link.connected).toBe(true);
+  presenter.link.end();
+  room.presentation.shown = { ...room.presentation.shown, frame: 6 };
+  await wait(5_000);
+  expect([room.link.connected, room.presentation.shown.frame]).toEqual([false, 6]);
+});
+
+test('two rooms of one browser do not follow each other, and each has a presenter of its own', async () => {
+  const { open, wait } = world();
+  const one = open('room', 5);
+  const two = open('room', 7, { room: 'two' });
+  const presenter = open('presenter', 0, { room: 'two' });
+  await wait(1_500);
+  expect([one.presentation.shown.frame, two.presentation.shown.frame]).toEqual([5, 7]);
+  expect(presenter.presentation.shown.frame).toBe(7);
+  expect([one.link.connected, two.link.connected]).toEqual([false, true]);
+  presenter.presentation.shown = { ...presenter.presentation.shown, frame: 9 };
+  presenter.link.tell();
+  await wait(500);
+  expect([one.presentation.shown.frame, two.presentation.shown.frame]).toEqual([5, 9]);
+});
+
+test('a manually opened window joins the audience view that responds', async () => {
+  const { open, wait } = world();
+  const room = open('room', 5);
+  await wait(300);
+  const presenter = open('presenter', 0, { room: null });
+  await wait(1_500);
+  expect([presenter.link.room, presenter.link.connected]).toEqual(['one', true]);
+  expect(presenter.presentation.shown.frame).toBe(5);
+  expect(room.link.connected).toBe(true);
+});
+
+test('a duplicated tab gets its own session id', async () => {
+  const { open, wait } = world();
+  const one = open('room', 5);
+  await wait(1_500);
+  const copy = open('room', 8);
+  await wait(1_500);
+  expect([one.link.room, copy.link.room]).toEqual(['one', 'one again']);
+  expect([one.presentation.shown.frame, copy.presentation.shown.frame]).toEqual([5, 8]);
+});
+
+test('the presenter view uses the audience view’s language, even if that view opens later', async () => {
+  const { open, wait } = world();
+  const room = open('room', 5);
+  const presenter = open('presenter', 5);
+  room.presentation.language = 'zh';
+  await wait(1_500);
+  expect([room.presentation.language, presenter.presentation.language]).toEqual(['zh', 'zh']);
+  room.link.end();
+  const next = open('room', 5);
+  await wait(1_500);
+  expect([next.presentation.language, presenter.presentation.language]).toEqual(['en', 'en']);
+});

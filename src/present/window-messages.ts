@@ -1,0 +1,92 @@
+import type { PlaylistPosition } from '../lessons/playlist';
+import type { FrameIndex } from '../core/ids';
+import type { Language } from '../i18n/messages';
+
+/** A run by what opens it in another window: a scenario's own run has none of its own. */
+export interface RunReference {
+  readonly runId: string;
+  readonly scenarioId: string | null;
+  readonly isOwn: boolean;
+}
+
+/** A point of the stage, as fractions of its width and height. */
+export interface StagePoint {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** What both windows of a presentation show alike. */
+export interface PresentationState {
+  readonly run: RunReference;
+  readonly frame: FrameIndex;
+  readonly asking: boolean;
+  /** The run whose takeaway is on screen, or null. */
+  readonly concluded: string | null;
+  /** The playlist that the presentation follows; null: the run alone. */
+  readonly following: PlaylistPosition | null;
+  readonly black: boolean;
+  /** Broker that the stage is zoomed to; null: the whole stage. */
+  readonly zoom: number | null;
+  /** The one of several partitions that is open. */
+  readonly partition?: string | null;
+  /** The questions that the audience has seen, by run and step. */
+  readonly asked: readonly string[];
+  /** When the presentation began, in ms of this computer's clock, and how long it may take. */
+  readonly startedAt: number;
+  readonly targetMinutes: number;
+  /** Where the talk goes on after the what-if on screen; null without one. */
+  readonly origin: Pick<
+    PresentationState,
+    'run' | 'frame' | 'asking' | 'concluded' | 'partition'
+  > | null;
+}
+
+/** The audience view or the presenter view. */
+export type WindowRole = 'room' | 'presenter';
+
+/** Who says something. Two rooms of one browser do not hear each other. */
+interface Speaker {
+  readonly from: string;
+  readonly role: WindowRole;
+  /** Null for a presenter view that has not found its audience view. */
+  readonly room: string | null;
+}
+
+/** Hello asks for a here. `since`: when the window joined the presentation, in ms of this computer's clock. */
+export interface WindowGreeting extends Speaker {
+  readonly type: 'hello' | 'here' | 'bye';
+  readonly since: number;
+  readonly revision: number;
+  /** The open run; null before there is one. */
+  readonly runId: string | null;
+  readonly language: Language;
+}
+
+/** What one window says to the other. `revision` decides between two that spoke at once: the higher one counts. */
+export type WindowMessage =
+  | WindowGreeting
+  | (Speaker & {
+      readonly type: 'state';
+      readonly revision: number;
+      readonly state: PresentationState;
+    })
+  | (Speaker & { readonly type: 'laser'; readonly at: StagePoint | null });
+
+/** Whether something heard is a message; another version of the page may speak another language. */
+export function isWindowMessage(data: unknown): data is WindowMessage {
+  if (typeof data !== 'object' || data === null || !('type' in data)) return false;
+  if (!('from' in data && 'role' in data && 'room' in data)) return false;
+  if (typeof data.from !== 'string') return false;
+  if (data.type === 'hello' || data.type === 'here' || data.type === 'bye') {
+    return 'since' in data && 'revision' in data && 'runId' in data && 'language' in data;
+  }
+  if (data.type === 'laser') return 'at' in data;
+  return data.type === 'state' && 'revision' in data && 'state' in data && isState(data.state);
+}
+
+function isState(state: unknown): boolean {
+  if (typeof state !== 'object' || state === null) return false;
+  const named = ['run', 'frame', 'asking', 'following', 'black', 'zoom', 'asked', 'origin'];
+  const timed = ['startedAt', 'targetMinutes'];
+  return [...named, ...timed].every((name) => name in state);
+}

@@ -1,0 +1,222 @@
+<script lang="ts">
+  import { video as t } from './messages/video';
+  import { reachedStep } from '../engine/reached-step';
+  import type { RunInfo } from '../worker/protocol';
+  import type { VideoFrameState } from './layout/frames';
+  import type { VideoScript } from './layout/script';
+  import type { Moment } from '../app/run/moment';
+  import { stageArea } from './layout/stage-area';
+  import { Stage } from '../app/drawing';
+  import { agendaOfStops } from '../present/agenda';
+  import { stopsOf } from '../present/stops';
+  import ProgressBar from '../present/ProgressBar.svelte';
+  import AudienceQuestion from '../present/AudienceQuestion.svelte';
+  import CaptionBand from '../present/CaptionBand.svelte';
+  import Narration from '../present/Narration.svelte';
+  import type { ChartedTry } from '../app/features/try-it/figure-data';
+  import TryFigure from '../app/features/try-it/TryFigure.svelte';
+  import { FIGURE, FIGURE_STAGE } from '../app/features/try-it/layout/figure';
+  import { captionHeadingOf } from './caption-heading';
+  import VideoCard from './VideoCard.svelte';
+
+  /**
+   * One video frame: the stage, the caption and the steps, without controls. It depends only on its props and not on
+   * the window size, because it is both captured in a window and rendered without one.
+   */
+  interface Props {
+    readonly run: RunInfo | null;
+    /** Null before the run is open. */
+    readonly moment: Moment | null;
+    readonly charted?: ChartedTry | undefined;
+    readonly shown: VideoFrameState;
+    readonly scenario: VideoScript['scenario'] | null;
+    /** Size of the whole picture in px. */
+    readonly width: number;
+    readonly height: number;
+  }
+  const { run, moment, charted, shown, scenario, width, height }: Props = $props();
+
+  const { words } = $derived(shown);
+  const room = $derived(stageArea({ width, height }, run));
+  /** In a vertical frame, a Try it's chart is below the stage. */
+  const chartHeight = $derived(room.phone && charted !== undefined ? Math.round(height / 3) : 0);
+  const PANEL_WIDTH = FIGURE.width - FIGURE_STAGE.width;
+  const index = $derived(moment?.frame.index ?? 0);
+  const stops = $derived(stopsOf(run).filter(({ asks }) => asks === null));
+  const beats = $derived(agendaOfStops(stops));
+  // The progress bar names the step whose caption is shown, also on the way to it.
+  const at = $derived(
+    reachedStep(stops, Math.max(index, words.kind === 'text' ? words.at : 0)) ?? 0,
+  );
+  const question = $derived(
+    words.kind === 'question'
+      ? (run?.questions.find(({ askedAt }) => askedAt === words.at) ?? null)
+      : null,
+  );
+  const head = $derived(
+    [scenario?.number ?? '', run?.modelTitle ?? ''].filter(Boolean).join(' · '),
+  );
+  const text = $derived(
+    charted?.tryIt.result.headline ?? (words.kind === 'text' ? words.text : ''),
+  );
+  const letter = $derived(words.kind === 'text' ? words.letter : null);
+  const lead = $derived(captionHeadingOf(words, shown.position, run?.questions ?? []));
+</script>
+
+{#if words.kind === 'card'}
+  <VideoCard slide={words.slide} {width} {height} />
+{:else}
+  <div
+    class="picture"
+    class:vertical={room.phone}
+    style:--u={`${room.unit}px`}
+    style:width={`${width}px`}
+    style:height={`${height}px`}
+    style:grid-template-rows={`${room.height + chartHeight}px minmax(0, 1fr)`}
+  >
+    <div class="upper">
+      {#if moment !== null && charted !== undefined && !room.phone}
+        <svg viewBox="0 0 {FIGURE.width} {FIGURE.height}" width={room.width} height={room.height}>
+          <TryFigure {...charted} {moment} internals={run?.internals ?? []} />
+        </svg>
+      {:else if moment !== null}
+        <Stage
+          {moment}
+          width={room.width}
+          height={room.height}
+          scale={room.scale}
+          phone={room.phone}
+          internals={run?.internals ?? []}
+          selection={{ kind: 'frame' }}
+          onselect={() => undefined}
+        />
+        {#if charted !== undefined}
+          <div class="chart">
+            <svg
+              viewBox="{FIGURE_STAGE.width + 1} 0 {PANEL_WIDTH} {FIGURE.height}"
+              width={(chartHeight * PANEL_WIDTH) / FIGURE.height}
+              height={chartHeight}
+            >
+              <TryFigure {...charted} {moment} internals={run?.internals ?? []} />
+            </svg>
+          </div>
+        {/if}
+      {/if}
+    </div>
+    <div
+      class="lower"
+      class:asking={question !== null}
+      style:--u={room.phone && question !== null ? `${room.unit * 0.8}px` : null}
+    >
+      {#if words.kind === 'thumbnail'}
+        <p class="thumbnail" class:long={(scenario?.title.length ?? 0) > 50}>{scenario?.title}</p>
+      {:else if question !== null}
+        <AudienceQuestion {question} />
+        {#if words.kind === 'question' && words.left !== null}
+          <p class="left" aria-label={t().secondsLeft(words.left)}>{words.left}</p>
+        {/if}
+      {:else}
+        <CaptionBand {moment}>
+          {#if words.kind === 'title'}
+            <Narration
+              text={scenario?.summary ?? ''}
+              title={scenario?.title ?? ''}
+              letter={null}
+              lead={head}
+              tag="p"
+            />
+          {:else}
+            <Narration {text} {letter} {lead} tag="p" />
+          {/if}
+          {#snippet steps()}
+            {#if charted === undefined}
+              <!-- The names of later steps could give an answer away. -->
+              <ProgressBar
+                {beats}
+                {at}
+                most={room.phone ? 1 : 3}
+                askedFor={null}
+                onjump={() => undefined}
+              />
+            {/if}
+          {/snippet}
+        </CaptionBand>
+      {/if}
+    </div>
+  </div>
+{/if}
+
+<style>
+  .picture {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    overflow: hidden;
+    background: var(--bg);
+    color: var(--ink);
+    font: 14px/1.42 var(--sans);
+  }
+  .upper {
+    position: relative;
+    min-height: 0;
+    overflow: hidden;
+  }
+  .lower {
+    position: relative;
+    min-height: 0;
+  }
+  .left {
+    position: absolute;
+    right: calc(40 * var(--u));
+    top: calc(-30 * var(--u));
+    width: calc(60 * var(--u));
+    height: calc(60 * var(--u));
+    display: grid;
+    place-items: center;
+    margin: 0;
+    border-radius: 50%;
+    background: var(--accent);
+    color: var(--on-accent);
+    font-size: calc(32 * var(--u));
+    font-weight: 700;
+  }
+  .thumbnail {
+    display: grid;
+    align-items: center;
+    height: 100%;
+    margin: 0;
+    padding-inline: calc(40 * var(--u));
+    background: var(--accent);
+    color: var(--on-accent);
+    font: 700 calc(72 * var(--u)) / 1.1 var(--sans);
+    overflow-wrap: anywhere;
+  }
+  .long {
+    font-size: calc(46 * var(--u));
+  }
+  .vertical {
+    --choices: column;
+    --choice-basis: auto;
+    --choice-least: 0;
+    --choice-wrap: anywhere;
+    overflow-wrap: anywhere;
+  }
+  .vertical .left {
+    top: calc(12 * var(--u));
+    right: calc(12 * var(--u));
+  }
+  .vertical .asking {
+    --least: calc(28 * var(--u));
+  }
+  /* Room for the countdown. */
+  .vertical .asking :global(h1) {
+    min-height: calc(60 * var(--u));
+    padding-right: calc(48 * var(--u));
+  }
+  .chart {
+    position: absolute;
+    inset: auto 0 0;
+    display: grid;
+    justify-content: center;
+    background: var(--surface);
+  }
+</style>

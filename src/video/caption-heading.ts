@@ -1,0 +1,21 @@
+import { common as t } from '../app/ui/messages/common';
+import type { QuestionInfo } from '../worker/protocol';
+import type { Caption } from './layout/script';
+import { answerLine } from '../present/stops';
+
+/** The heading above a video caption: the answer, a note that the caption is ahead of the stage, or nothing. */
+export function captionHeadingOf(
+  words: Caption,
+  position: number,
+  questions: readonly QuestionInfo[],
+): string {
+  if (words.kind !== 'text') return '';
+  const answered = questions.find(({ answeredAt }) => answeredAt === words.at);
+  if (answered !== undefined && words.letter !== null) {
+    // A question that no step answers has its right choice as the caption.
+    return words.text === answered.choices[answered.right]?.label
+      ? answered.ask
+      : answerLine(answered);
+  }
+  return position < words.at ? t().endOfStepLabel : '';
+}

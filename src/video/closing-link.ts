@@ -1,0 +1,19 @@
+import { partOf } from '../content/course/order';
+import { articlePath } from '../input/article-path';
+import { isUserLessonId } from '../lessons/user-lesson';
+import type { RunInfo } from '../worker/protocol';
+import { publicLink } from './layout/cards';
+import type { VideoScript } from './layout/script';
+
+/** The article of a built-in scenario. Only the course's lessons have one in other languages than English. */
+export function pathOfRun({ isOwn, modelId, scenarioId, language }: RunInfo): string | undefined {
+  if (isOwn || scenarioId === null || isUserLessonId(scenarioId)) return undefined;
+  return articlePath({ modelId, scenarioId }, partOf(scenarioId) === undefined ? 'en' : language);
+}
+
+/** Where a closing card leads. A build with `SITE_URL` has that URL as its canonical link. */
+export function closingLink(path: string | undefined): Pick<VideoScript, 'path' | 'link'> {
+  if (typeof document === 'undefined') return { path };
+  const canonical = document.querySelector<HTMLLinkElement>('link[rel="canonical"]');
+  return { path, link: publicLink(canonical?.href ?? location.href, path) };
+}

@@ -1,0 +1,108 @@
+// A page cannot take screenshots of itself, so each frame is serialized into an SVG foreignObject with its styles and
+// fonts. The SVG must be a data: URL, because Chromium taints the canvas for a blob: URL.
+
+import { flushSync, mount, unmount, type Component } from 'svelte';
+import { stylesheetText } from '../../app/ui/stylesheet';
+import { writableAsXml } from '../../app/ui/xml';
+import type { Caption } from '../layout/script';
+import { collectGarbageSoon } from './collect-garbage';
+
+/** What a drawing is made for. */
+export interface RenderOptions {
+  /** Size of a picture in px. */
+  readonly width: number;
+  readonly height: number;
+  readonly theme: 'light' | 'dark';
+}
+
+/** The stage is laid out for at least so many px; smaller pictures are scaled down. */
+const SMALLEST_WIDTH = 960;
+
+/** Size in px for which a picture of some size is laid out: it has the same form. */
+export function layoutSize({
+  width,
+  height,
+}: {
+  readonly width: number;
+  readonly height: number;
+}): {
+  readonly width: number;
+  readonly height: number;
+} {
+  const times = Math.max(1, SMALLEST_WIDTH / width);
+  return { width: width * times, height: height * times };
+}
+
+/**
+ * Renders video frames. The component is mounted invisibly and the browser paints it onto a canvas with the page's
+ * own styles, so there is no second drawing path.
+ */
+export class FrameRenderer<Props extends object> {
+  private readonly host = document.createElement('div');
+  private readonly canvas: OffscreenCanvas;
+  private readonly context: OffscreenCanvasRenderingContext2D;
+  private component: Record<string, unknown> | null = null;
+  private props = $state.raw<Props>();
+  private head = '';
+
+  /** Throws when the browser gives no canvas. */
+  constructor(
+    private readonly frame: Component<Props>,
+    private readonly options: RenderOptions,
+  ) {
+    const { width, height, theme } = options;
+    this.canvas = new OffscreenCanvas(width, height);
+    const context = this.canvas.getContext('2d', { alpha: false });
+    if (context === null) throw new Error('The browser gives no canvas to draw on.');
+    this.context = context;
+    this.host.hidden = true;
+    this.host.style.cssText = 'position: fixed; top: 0; visibility: hidden';
+    this.host.dataset['theme'] = theme;
+    document.body.append(this.host);
+  }
+
+  /** The picture of the component with these props; it belongs to the caller, who closes it. Throws when the browser cannot paint it. */
+  async picture(props: Props, { kind }: Caption): Promise<ImageBitmap> {
+    // A card measures its text to fit it. No other frame needs a layout in this document.
+    this.host.hidden = kind !== 'card';
+    const { width, height } = this.options;
+    this.props = props;
+    this.component ??= mount(this.frame, {
+      target: this.host,
+      props: new Proxy({ ...props }, { get: (_, name) => Reflect.get(this.props ?? props, name) }),
+    });
+    flushSync();
+    if (this.head === '') this.head = await this.begin();
+    const image = new Image(width, height);
+    image.src = this.head + encodeURIComponent(`${this.body()}</foreignObject></svg>`);
+    await image.decode();
+    this.context.drawImage(image, 0, 0, width, height);
+    collectGarbageSoon();
+    return this.canvas.transferToImageBitmap();
+  }
+
+  /** Takes away what was put into the document. */
+  end(): void {
+    if (this.component !== null) void unmount(this.component);
+    this.host.remove();
+  }
+
+  private body(): string {
+    const picture = this.host.firstElementChild;
+    if (picture === null) throw new Error('There is no picture.');
+    return writableAsXml(new XMLSerializer().serializeToString(picture));
+  }
+
+  /** The text that every frame's image begins with, which includes the page's styles. */
+  private async begin(): Promise<string> {
+    const { theme } = this.options;
+    // No viewBox: Safari does not apply its scale to positioned elements in a foreignObject. The canvas scales instead.
+    const { width, height } = layoutSize(this.options);
+    const style = (await stylesheetText()).replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+    return `data:image/svg+xml,${encodeURIComponent(
+      `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" ` +
+        `data-theme="${theme}">` +
+        `<style>${style}</style><foreignObject width="100%" height="100%">`,
+    )}`;
+  }
+}

@@ -1,0 +1,59 @@
+/** The slides of a video: its title card, its closing card and a playlist's own slides. */
+import { ended, paragraph } from '../../i18n/words';
+import { videoCaptions as t } from '../messages/video-captions';
+import type { Caption, Slide, VideoScript } from './script';
+
+export type Card = Extract<Caption, { kind: 'card' }>;
+
+/** Joins texts so that a voice pauses between them. */
+export function asSentences(texts: readonly string[]): string {
+  return paragraph(
+    texts
+      .map((text) => text.trim())
+      .filter((text) => text !== '')
+      .map((text) => (/[.!?:;,…。！？：；，][”"’)]?$/.test(text) ? text : ended(text))),
+  );
+}
+
+/** A slide's note is for the speaker alone, so a video leaves it out. */
+export function cardOf(slide: Slide): Card {
+  return { kind: 'card', slide, text: asSentences([slide.heading, ...slide.text.split('\n')]) };
+}
+
+export function titleCard({ scenario, problem = scenario.summary }: VideoScript): Card {
+  return cardOf({ slide: 'title', heading: scenario.title, text: problem, note: '' });
+}
+
+export function closingCard({ scenario, takeaway, link, path }: VideoScript): Card {
+  const heading = takeaway === undefined ? scenario.title : t().takeaway;
+  const slide = {
+    slide: 'section',
+    heading,
+    text: takeaway ?? scenario.summary,
+    note: '',
+  } as const;
+  return { ...cardOf(slide), slide: withLink(slide, link, path) };
+}
+
+/** A playlist's slide. A link to a route needs the site's URL, because the recorder's own is of no use to viewers. */
+export function playlistCard({ link, ...slide }: Slide, siteUrl: string | null): Card {
+  const route = link?.trim().startsWith('#/') ? link.trim() : undefined;
+  const url =
+    route === undefined ? link : siteUrl === null ? undefined : publicLink(siteUrl, route);
+  return { ...cardOf(slide), slide: withLink(slide, url, route) };
+}
+
+/** Without a public URL, a slide names the path that any copy of the site has. Neither is read aloud. */
+function withLink(slide: Slide, link: string | undefined, path: string | undefined): Slide {
+  if (link !== undefined) return { ...slide, link };
+  return path === undefined ? slide : { ...slide, text: `${slide.text}\n${t().openPath(path)}` };
+}
+
+/** The URL of `path` on a site; undefined if only this computer could open it. */
+export function publicLink(siteUrl: string, path = ''): string | undefined {
+  const { protocol, hostname, host, pathname, hash } = new URL(`./${path}`, siteUrl);
+  const isLocal = /^(127(\.\d+){3}|0\.0\.0\.0|\[::1?\]|(.+\.)?localhost)$/.test(hostname);
+  return isLocal || !/^https?:$/.test(protocol)
+    ? undefined
+    : `${protocol}//${host}${pathname}${hash}`;
+}

@@ -1,0 +1,124 @@
+import type { FrameIndex, Ms } from '../../core/ids';
+import type { VideoScript, Shot, Caption } from './script';
+
+/** What a video frame shows; equal values give identical images. */
+export interface VideoFrameState {
+  /** Position of the playhead: frames, with the fraction of the motion. */
+  readonly position: number;
+  readonly words: Caption;
+}
+
+/** One picture and for how many video frames in a row it stands. */
+export interface VideoStill {
+  readonly shown: VideoFrameState;
+  readonly count: number;
+}
+
+/** Positions are told apart to so many decimals: the same on every machine. */
+const DECIMALS = 1e4;
+
+/** The length of a video in ms. */
+export function videoMs(shots: readonly Pick<Shot, 'ms'>[]): Ms {
+  return shots.reduce((sum, { ms }) => sum + ms, 0);
+}
+
+/** The shots in the first `ms` of a video, with the last one cut off. */
+export function beginningOf(shots: readonly Shot[], ms: Ms): readonly Shot[] {
+  return splitShots(shots, ms)[0];
+}
+
+type Motion = Pick<Shot, 'ms' | 'moves' | 'progress'>;
+
+/** The shots before and after a time. A shot that spans it is divided, and keeps its speed. */
+export function splitShots<One extends Motion>(shots: readonly One[], atMs: Ms): [One[], One[]] {
+  const before: One[] = [];
+  const after: One[] = [];
+  let startMs = 0;
+  for (const shot of shots) {
+    const piece = (fromMs: Ms, toMs: Ms): One => ({
+      ...shot,
+      ms: toMs - fromMs,
+      ...(shot.moves && { progress: [progressAt(shot, fromMs), progressAt(shot, toMs)] }),
+    });
+    if (startMs >= atMs) after.push(shot);
+    else if (startMs + shot.ms <= atMs) before.push(shot);
+    else {
+      before.push(piece(0, atMs - startMs));
+      after.push(piece(atMs - startMs, shot.ms));
+    }
+    startMs += shot.ms;
+  }
+  return [before, after];
+}
+
+/** The last frame of the run that a video shows. */
+export function lastFrameOf(shots: readonly Shot[]): FrameIndex {
+  return shots.at(-1)?.frame ?? 0;
+}
+
+/**
+ * The poster of a video: its title over the first answer or the middle frame, or over the last frame if the video
+ * ends earlier.
+ */
+export function posterOf(
+  { questions, beats, frames }: VideoScript,
+  shots: readonly Shot[],
+): VideoFrameState {
+  const middle = beats[Math.floor(beats.length / 2)]?.frame ?? frames.length - 1;
+  const position = questions[0]?.answeredAt ?? middle;
+  return {
+    position: Math.min(position, lastFrameOf(shots)),
+    words: { kind: 'title' },
+  };
+}
+
+/** The thumbnail of a video: its title in large type, with the frame of the first question or else the poster's. */
+export function thumbnailOf(script: VideoScript, shots: readonly Shot[]): VideoFrameState {
+  const asked = script.questions.find(({ askedAt }) => askedAt > 0)?.askedAt ?? Infinity;
+  return {
+    position: Math.min(asked, posterOf(script, shots).position),
+    words: { kind: 'thumbnail' },
+  };
+}
+
+/**
+ * The images of a video. Video frame i shows the time i / fps, and identical consecutive frames share one image.
+ * There is at least one frame, and the counts add up to the video's length, rounded to whole frames.
+ */
+export function stillsOf(shots: readonly Shot[], fps: number): readonly VideoStill[] {
+  const total = Math.max(1, Math.round((videoMs(shots) * fps) / 1_000));
+  const pictures: { shown: VideoFrameState; count: number }[] = [];
+  let key = '';
+  let at = 0;
+  let start = 0;
+  for (let index = 0; index < total; index += 1) {
+    const ms = (index * 1_000) / fps;
+    while (at < shots.length - 1 && ms >= start + (shots[at]?.ms ?? 0)) {
+      start += shots[at]?.ms ?? 0;
+      at += 1;
+    }
+    const shot = shots[at];
+    if (shot === undefined) break;
+    const shown = shownIn(shot, ms - start);
+    const last = pictures.at(-1);
+    // A card can hold a large picture, and never changes during its shot.
+    const now = shot.words.kind === 'card' ? `card ${at}` : JSON.stringify(shown);
+    if (last !== undefined && now === key) last.count += 1;
+    else pictures.push({ shown, count: 1 });
+    key = now;
+  }
+  return pictures;
+}
+
+/** What a shot shows so many ms after its beginning. */
+function shownIn(shot: Shot, sinceMs: Ms): VideoFrameState {
+  const { frame, moves, words } = shot;
+  // Never quite the frame before: at its place the neighbour's motion would be drawn.
+  const progress = moves ? Math.max(0.001, progressAt(shot, sinceMs)) : 1;
+  const position = Math.round((frame - 1 + progress) * DECIMALS) / DECIMALS;
+  return { position, words };
+}
+
+function progressAt({ ms, progress: [from, to] = [0, 1] }: Motion, sinceMs: Ms): number {
+  return from + (to - from) * Math.min(1, sinceMs / ms);
+}

@@ -1,0 +1,169 @@
+import { expect, test } from 'vitest';
+import { cuesOf, linesOf } from './captions';
+import { questionText, readingMs, shotsOf } from './pacing';
+import { beginningOf, videoMs, stillsOf, posterOf } from './frames';
+import type { Shot } from './script';
+import { SCRIPT } from './testing/script';
+import { IMPORTANCE } from '../../engine/importance';
+
+const shots = shotsOf(SCRIPT, 1);
+const shotsWith = (text: string): readonly Shot[] =>
+  shots.filter(({ words }) => words.kind === 'text' && words.text === text);
+const sum = (some: readonly Shot[]): number => some.reduce((ms, shot) => ms + shot.ms, 0);
+const near = (value: number): number => Math.round(value);
+
+test('every frame is reached once, in order, and only frame 0 stands from the start', () => {
+  const reached = shots.filter(({ moves }) => moves).map(({ frame }) => frame);
+  expect([...new Set(reached)]).toEqual([1, 2, 3, 4, 5, 6, 7]);
+  for (const [at, { frame }] of shots.entries())
+    expect(frame - (shots[at - 1]?.frame ?? 0)).toBeOneOf([0, 1]);
+});
+
+test('a text stands as long as it takes to read, motion included, and never shorter', () => {
+  for (const { text } of SCRIPT.beats)
+    expect(near(sum(shotsWith(text ?? '')))).toBeGreaterThanOrEqual(near(readingMs(text ?? '')));
+  expect(near(sum(shotsWith('Sentence of frame 3.')))).toBe(
+    near(readingMs('Sentence of frame 3.')),
+  );
+});
+
+test('a step moves while its caption is read, and then holds its still', () => {
+  const text = 'A record is copied. '.repeat(5);
+  const beats = SCRIPT.beats.map((beat) => (beat.frame === 2 ? { ...beat, text } : beat));
+  const step = shotsOf({ ...SCRIPT, beats }, 1).filter(({ frame }) => frame === 1 || frame === 2);
+  expect(step.every(({ words }) => words.kind === 'text' && words.text === text)).toBe(true);
+  expect(sum(step.filter(({ moves }) => moves))).toBeCloseTo(readingMs(text));
+  expect(step.at(-1)).toMatchObject({ frame: 2, moves: false, ms: 2_000 });
+});
+
+test('motion slows down only so far', () => {
+  const step = shotsWith(SCRIPT.beats[1]?.text ?? '');
+  expect(step.map(({ ms }) => ms)).toEqual([11_200, 560, 400, 2_000]);
+});
+
+test('motion is never faster than on the page, and a wait without a countdown is short', () => {
+  const unasked = shotsOf({ ...SCRIPT, questions: [] }, 1);
+  expect(unasked.filter(({ frame, moves }) => moves && frame === 4)).toMatchObject([
+    { ms: 200, progress: [0, 640 / 1_060] },
+    { ms: 400, progress: [640 / 1_060, 1_040 / 1_060] },
+    { ms: 20, progress: [1_040 / 1_060, 1] },
+  ]);
+});
+
+test('without spans, a frame is reached in the time that the page plays it in', () => {
+  const plain = shotsOf({ ...SCRIPT, spans: [] }, 1).filter(({ moves }) => moves);
+  expect(plain.map(({ ms }) => ms)).toEqual(SCRIPT.durations.slice(1));
+});
+
+test('within a step, playback pauses only after a fault', () => {
+  const stills = (faults: readonly number[]): readonly Shot[] =>
+    shotsOf({ ...SCRIPT, faults }, 1).filter(({ frame, moves }) => frame === 1 && !moves);
+  expect(stills([])).toEqual([]);
+  expect(stills([1])).toMatchObject([{ ms: 900 }]);
+  expect(stills([1, 2])).toEqual([]);
+});
+
+test('frames in which only time passes keep the caption before them', () => {
+  const frames = SCRIPT.frames.map((row) => ({ ...row, importance: IMPORTANCE.idle }));
+  const third = shotsOf({ ...SCRIPT, frames }, 1).find(({ frame }) => frame === 3);
+  expect(third?.words).toMatchObject({ text: SCRIPT.beats[1]?.text });
+});
+
+test('a question is read, then counted down for five seconds at any pace, then answered by the motion', () => {
+  for (const pace of [0.5, 1, 4]) {
+    const asked = shotsOf(SCRIPT, pace).filter(
+      ({ words, frame }) => words.kind === 'question' && frame === 3,
+    );
+    const [read, ...pause] = asked;
+    expect(read?.ms).toBe(readingMs(questionText(SCRIPT.questions[0] as never)) / pace);
+    expect(pause.map(({ ms, words }) => [ms, words.kind === 'question' && words.left])).toEqual([
+      [1_000, 5],
+      [1_000, 4],
+      [1_000, 3],
+      [1_000, 2],
+      [1_000, 1],
+    ]);
+  }
+  const answer = shots.findIndex(({ words }) => words.kind === 'text' && words.letter === 'B');
+  expect(shots.slice(answer - 2, answer + 1)).toMatchObject([
+    { frame: 5, moves: true, words: { kind: 'question' }, chapter: 'crash' },
+    { frame: 5, moves: false, words: { kind: 'question' }, chapter: 'crash' },
+    { frame: 5, moves: false, chapter: 'answer' },
+  ]);
+});
+
+test.each([
+  [3_000, 1, 1],
+  [40_000, 1, 1],
+  [9_000, 2, 1],
+  [3_000, 1, 100],
+])(
+  'speech of %i ms at pace %i sets its caption’s length, with %ix the motion',
+  (ms, pace, factor) => {
+    const spans =
+      SCRIPT.spans?.map((all) => all.map((span) => ({ ...span, ms: span.ms * factor }))) ?? [];
+    const lesson = { ...SCRIPT, spans, isLesson: true };
+    const speech = new Map(linesOf(shotsOf(lesson, pace)).map(({ id }) => [id, { ms }]));
+    const spoken = shotsOf(lesson, pace, { speech });
+    const [lines, cues] = [linesOf(spoken), cuesOf(lesson, spoken)];
+    expect(lines.map(({ label }) => label)).toEqual([
+      'title',
+      'start',
+      'crash',
+      'question',
+      'answer',
+      'closing',
+    ]);
+    expect(lines.map(({ fromMs }) => fromMs)).toEqual(cues.map(({ fromMs }) => fromMs));
+    const silences = cues.map(({ fromMs, toMs }) => near((toMs - fromMs - ms) * pace));
+    expect(silences.toSpliced(3, 1)).toEqual([600, 600, 600, 600, 2_100]);
+    expect(silences[3]).toBeGreaterThan(5_000);
+    expect(silences[3]).toBeLessThan(5_000 * pace + 7_500);
+  },
+);
+
+test('the pace scales everything except the pause, and must be positive', () => {
+  const pauses = 5_000;
+  expect(videoMs(shotsOf(SCRIPT, 2)) - pauses).toBeCloseTo((videoMs(shots) - pauses) / 2);
+  expect(() => shotsOf(SCRIPT, 0)).toThrow(RangeError);
+  expect(() => shotsOf(SCRIPT, Number.NaN)).toThrow(RangeError);
+});
+
+test('frames fill the video exactly, and a new one starts only when something changes', () => {
+  for (const fps of [1, 24, 30, 60]) {
+    const pictures = stillsOf(shots, fps);
+    const count = pictures.reduce((frames, picture) => frames + picture.count, 0);
+    expect(count).toBe(Math.round((videoMs(shots) * fps) / 1_000));
+    const keys = pictures.map(({ shown }) => JSON.stringify(shown));
+    expect(keys.filter((key, at) => key === keys[at - 1])).toEqual([]);
+    const positions = pictures.map(({ shown }) => shown.position);
+    expect(positions).toEqual(positions.toSorted((one, other) => one - other));
+  }
+  // Frame 1 is at rest once its 11,760 ms of motion are over, and each video frame until then is new.
+  const moving = stillsOf(shots, 30).filter(
+    ({ shown }) => shown.position > 0 && shown.position < 1,
+  );
+  expect(moving.length).toBeGreaterThanOrEqual(352);
+});
+
+test('a beginning is as long as asked, or the whole', () => {
+  expect(videoMs(beginningOf(shots, 4_321))).toBeCloseTo(4_321);
+  expect(beginningOf(shots, Infinity)).toEqual(shots);
+});
+
+test('a beginning that ends during a motion does not speed it up', () => {
+  const ms = sum(shots.filter(({ frame }) => frame === 0)) + 2_000;
+  const cut = stillsOf(beginningOf(shots, ms), 10);
+  expect(cut.at(-1)?.shown.position).toBeGreaterThan(0.1);
+  expect(cut).toEqual(stillsOf(shots, 10).slice(0, cut.length));
+});
+
+test('the poster shows the first answer, else the middle', () => {
+  expect(posterOf(SCRIPT, shots)).toMatchObject({ position: 5, words: { kind: 'title' } });
+  expect(posterOf({ ...SCRIPT, questions: [] }, shots).position).toBe(2);
+});
+
+test('the poster of a shortened video shows nothing from after its end', () => {
+  const at = shots.findIndex(({ frame }) => frame === 2);
+  expect(posterOf(SCRIPT, shots.slice(0, at)).position).toBe(1);
+});
