@@ -1,4 +1,5 @@
-// Who may import whom. A folder may always import itself; tests may cross folders.
+// Who may import whom. A folder may always import itself; tests may cross folders. An import must pass every
+// rule, so a row of the table that names a tool's files allows them only within that tool.
 const TEST = '[.](test|spec)[.]ts$|/testing/';
 const npm = (name) => `(^|/)node_modules/(@types/)?${name}/`;
 const src = (...folders) => `^src/(${folders.join('|')})/`;
@@ -7,7 +8,7 @@ const any = (patterns) => patterns.join('|');
 const SVELTE = [npm('svelte'), '[.]css$'];
 const D3 = npm('d3[a-z-]*');
 const MODEL_TABLE = '^src/models/index[.]ts$';
-const CLUSTER_INPUTS = '^src/bench/cluster-inputs[.]ts$';
+const CLUSTER_INPUTS = '^src/tools/logs/bench/cluster-inputs[.]ts$';
 const PROTOCOL = '^src/worker/protocol/';
 const MOTION = '^src/app/run/motion[.]ts$';
 /** Data that a plugin in vite/ makes when the page is built. */
@@ -18,48 +19,77 @@ const MODEL_RULES = '^src/models/(load[.]ts$|[^/]+/(rules/|explain|(model|decide
 /** What the page may know of the models: their table, and what describes commands and words events. */
 const MODEL_FRONT = [
   MODEL_TABLE,
-  '^src/models/(common/|(rule-references|config-forms)[.]ts$|[^/]+/(commands|messages|narration)/)',
+  '^src/models/(common/|(rule-references|config-forms)[.]ts$|[^/]+/(commands|messages|narration|log-lines)/)',
 ];
 /** What the page may know of the configuration check. The search itself brings the model's rules along. */
-const CHECK_FRONT = '^src/check/((link-)?settings[.]ts$|(result|uncertainty)[.]ts$|settings-text/)';
+const CHECK_FRONT =
+  '^src/tools/check/(messages/|tool[.]ts$|(link-)?settings[.]ts$|(result|uncertainty)[.]ts$|settings-text/)';
 /** What the page may know of drills. Their simulation brings the model's rules along. */
-const DRILLS_FRONT = '^src/drills/(?!simulation/)';
+const DRILLS_FRONT = '^src/tools/drills/(?!(simulation|page|worker|cli|bench)/)';
+/** What the page may know of the log reader. A reproduction brings the model's rules along. */
+const LOGS_FRONT =
+  '^src/tools/logs/(?!(reproduce/(?!(goal|reproduction|sample)[.]ts$)|(page|worker|cli|site|bench)/))';
 /** What the log reader uses of the settings reader: whole files, and single lines of a log. */
 const SETTINGS_READER =
-  '^src/check/settings-text/(findings|configured|syntax/(assignments|targets))[.]ts$';
+  '^src/tools/check/settings-text/(findings|configured|syntax/(assignments|targets))[.]ts$';
 /** The public interface of the drawing layer. Pure code may use only the part without components. */
 const DRAWING = '^src/app/drawing/(index|layout|parts)[.]ts$';
 const PURE_DRAWING = '^src/app/drawing/(layout|parts)[.]ts$';
 const BASE = [src('core', 'i18n', 'input'), npm('valibot')];
-const PAGE = [
-  ...BASE,
-  src('rpc', 'engine', 'lessons', 'files', 'evidence'),
-  ...MODEL_FRONT,
-  DRILLS_FRONT,
-  ...SVELTE,
-];
+const PAGE = [...BASE, src('rpc', 'engine', 'lessons', 'files'), ...MODEL_FRONT, ...SVELTE];
 /** Pure functions from data to what is drawn may import no Svelte and no state. */
-const PURE = [
-  src('core', 'engine', 'i18n', 'evidence', 'app/ui/layout'),
-  ...MODEL_FRONT,
-  DRILLS_FRONT,
-  MESSAGES,
-  D3,
-  MOTION,
-];
+const PURE = [src('core', 'engine', 'i18n', 'app/ui/layout'), ...MODEL_FRONT, MESSAGES, D3, MOTION];
 const PURE_TYPES = [PROTOCOL, '^src/app/run/(moment|motion)[.]ts$'];
+
+/** Each entry point, and its list of tools. */
+const TOOL_LISTS = {
+  '^src/main[.]ts$': '^src/app/tools[.]ts$',
+  '^src/worker/simulator[.]worker[.]ts$': '^src/worker/tools[.]ts$',
+  '^src/cli/main[.]ts$': '^src/cli/tools[.]ts$',
+  '^src/site/site[.]worker[.]ts$': '^src/site/tools[.]ts$',
+};
+const TOOL_LIST = any(Object.values(TOOL_LISTS));
+/** These folders of a tool follow the rules of the entry point that loads them. The rest of a tool is its logic. */
+const TOOL_PARTS = 'page|worker|cli|site|bench';
+const toolPart = (part) => `^src/tools/[^/]+/(${part})/`;
+const TOOL_LOGIC = `^src/tools/[^/]+/(?!(${TOOL_PARTS})/)`;
+const TOOL_FRONT = [CHECK_FRONT, DRILLS_FRONT, LOGS_FRONT];
+
+/** The features that are not in app/features. */
+const FEATURE_PATHS = {
+  present: '^src/present/(?!playlists/)',
+  playlists: src('present/playlists'),
+  video: src('video'),
+  check: src('tools/check/page'),
+  logs: src('tools/logs/page'),
+  drills: '^src/tools/drills/page/(?!homework/|register)',
+  homework: '^src/tools/drills/page/(homework/|register)',
+};
+const pathOf = (feature) => FEATURE_PATHS[feature] ?? src(`app/features/${feature}`);
+const FEATURES = any([src('app/features'), ...Object.values(FEATURE_PATHS)]);
+const FEATURE_LAYOUT = '^src/(app/features/[^/]+|present|video|tools/[^/]+/page)/layout/';
+const FEATURE = [
+  ...PAGE,
+  FEATURES,
+  src('content', 'app/ui', 'app/run'),
+  DRAWING,
+  VIRTUAL,
+  npm('(fflate|uqr)'),
+];
 
 /** The only features that may import others, each with those that it may import. They must not form a circle. */
 const FEATURE_EDGES = {
   article: ['try-it'],
   chapter: ['library'],
+  check: [],
   compare: ['configuration', 'present', 'reference', 'share'],
-  drills: ['library'],
+  drills: ['embed', 'library'],
   editor: ['configuration', 'sandbox'],
   home: ['library'],
-  homework: ['drills', 'lesson', 'library'],
+  homework: ['drills', 'library'],
   library: ['editor', 'playlists'],
-  'open-files': ['editor', 'incident', 'playlists'],
+  logs: ['library'],
+  'open-files': ['editor', 'playlists'],
   pictures: ['playlists', 'present', 'try-it'],
   playlists: ['present'],
   present: ['try-it'],
@@ -92,7 +122,6 @@ const WORKER_FOLDERS = [
   'lessons',
   'links',
   'compare',
-  'drills',
 ];
 
 // path: who; except: part of it that has another row; self: what counts as its own, if not `path`;
@@ -114,58 +143,58 @@ const TABLE = [
   {
     name: 'content',
     path: src('content'),
-    may: [src('core', 'i18n', 'models', 'lessons'), DRILLS_FRONT],
+    may: [src('core', 'i18n', 'models', 'lessons')],
   },
   {
     name: 'drills',
-    path: src('drills'),
-    may: [...BASE, src('models/kafka', 'evidence/log-lines'), npm('re2js')],
+    path: src('tools/drills'),
+    except: toolPart(TOOL_PARTS),
+    self: TOOL_LOGIC,
+    may: [...BASE, src('models/kafka', 'lessons', 'content', 'files'), D3, npm('re2js')],
   },
   {
     name: 'files',
     path: src('files'),
-    may: [
-      ...BASE,
-      src('models', 'lessons', 'evidence'),
-      DRILLS_FRONT,
-      D3,
-      npm('(jsonc-parser|image-dimensions)'),
-    ],
+    may: [...BASE, src('models', 'lessons'), D3, npm('(jsonc-parser|image-dimensions)')],
   },
   {
     name: 'check',
-    path: src('check'),
+    path: src('tools/check'),
+    except: toolPart(TOOL_PARTS),
+    self: TOOL_LOGIC,
     may: [...BASE, src('engine', 'models'), npm('(yaml|jsonc-parser|dot-properties)')],
   },
   {
-    name: 'evidence',
-    path: src('evidence'),
-    except: src('evidence/reproduce', 'evidence/log-lines'),
-    may: [...BASE, SETTINGS_READER, D3, npm('fflate')],
+    name: 'logs',
+    path: src('tools/logs'),
+    except: toolPart(`${TOOL_PARTS}|reproduce`),
+    self: TOOL_LOGIC,
+    may: [...BASE, '^src/files/read-file[.]ts$', D3, npm('fflate')],
   },
   {
-    name: 'evidence-and-kafka',
-    path: src('evidence/reproduce', 'evidence/log-lines'),
-    may: [...BASE, src('evidence', 'engine', 'models/kafka')],
+    name: 'reproduction',
+    path: src('tools/logs/reproduce'),
+    may: [...BASE, TOOL_LOGIC, src('engine', 'models/kafka')],
   },
   {
     name: 'worker',
-    path: src('worker'),
+    path: any([src('worker'), toolPart('worker')]),
     may: [
       ...BASE,
-      src('rpc', 'engine', 'lessons', 'content', 'files', 'check', 'drills'),
-      src('evidence/reproduce', 'models/common'),
+      src('rpc', 'engine', 'lessons', 'content', 'files', 'models/common'),
+      TOOL_LOGIC,
       '^src/models/(index|load|config-forms|command-schema)[.]ts$',
       npm('idb-keyval'),
     ],
   },
   {
     name: 'cli',
-    path: src('cli'),
+    path: any([src('cli'), toolPart('cli')]),
     may: [
       ...BASE,
-      src('engine', 'models', 'lessons', 'content', 'files', 'evidence', 'check', 'worker'),
-      src('rpc', 'simulate', 'drills'),
+      src('engine', 'models', 'lessons', 'content', 'files', 'worker', 'rpc', 'simulate'),
+      TOOL_LOGIC,
+      toolPart('worker'),
     ],
     node: true,
   },
@@ -176,9 +205,11 @@ const TABLE = [
   },
   {
     name: 'bench',
-    path: src('bench'),
+    path: any([src('bench'), toolPart('bench')]),
     may: [
-      src('core', 'engine', 'models', 'evidence', 'check', 'worker', 'content', 'drills', 'files'),
+      src('core', 'engine', 'models', 'worker', 'content', 'files'),
+      TOOL_LOGIC,
+      toolPart('worker'),
     ],
   },
   { name: 'offline', path: src('offline'), may: [] },
@@ -186,7 +217,7 @@ const TABLE = [
     name: 'ui',
     path: src('app/ui'),
     may: [...BASE, ...SVELTE, VIRTUAL],
-    types: [PROTOCOL, '^src/evidence/known-messages/answer[.]ts$'],
+    types: [PROTOCOL],
   },
   { name: 'run', path: src('app/run'), may: [...PAGE, src('app/ui'), PROTOCOL, VIRTUAL] },
   {
@@ -199,41 +230,48 @@ const TABLE = [
   { name: 'drawing-layout', path: '^src/app/drawing/[^/]+/layout/', may: PURE, types: PURE_TYPES },
   {
     name: 'feature',
-    path: src('app/features'),
-    except: '^src/app/features/([^/]+/layout|video/encoder)/',
-    may: [
-      ...PAGE,
-      src('content', 'app/ui', 'app/run'),
-      DRAWING,
-      CHECK_FRONT,
-      VIRTUAL,
-      npm('(fflate|uqr)'),
-    ],
+    path: src('app/features', 'present', 'video'),
+    except: any([FEATURE_LAYOUT, src('video/encoder')]),
+    may: FEATURE,
     types: [PROTOCOL],
   },
   {
+    name: 'tool-page',
+    path: toolPart('page'),
+    except: FEATURE_LAYOUT,
+    may: [...FEATURE, ...TOOL_FRONT, '^src/app/shell/(SitePage|ProgressHost)[.]svelte$'],
+    types: [PROTOCOL, '/worker/protocol[.]ts$'],
+  },
+  {
     name: 'feature-layout',
-    path: '^src/app/features/[^/]+/layout/',
-    may: [...PURE, PURE_DRAWING],
+    path: FEATURE_LAYOUT,
+    may: [...PURE, ...TOOL_FRONT, PURE_DRAWING],
     types: [...PURE_TYPES, '/encoder/protocol[.]ts$'],
   },
   {
     name: 'video-encoder',
-    path: src('app/features/video/encoder'),
+    path: src('video/encoder'),
     may: [src('rpc'), npm('mediabunny'), npm('gifenc')],
   },
   {
     name: 'shell',
     path: src('app/shell'),
-    may: [...PAGE, src('content', 'app/(ui|run|features)'), DRAWING],
+    may: [...PAGE, src('content', 'app/(ui|run)'), FEATURES, DRAWING],
     types: [PROTOCOL],
   },
   {
     name: 'site',
-    path: src('site'),
-    may: [...PAGE, src('content', 'worker', 'app/(ui|run|features|shell)'), DRAWING],
+    path: any([src('site'), toolPart('site')]),
+    may: [
+      ...PAGE,
+      src('content', 'worker', 'app/(ui|run|shell)'),
+      FEATURES,
+      ...TOOL_FRONT,
+      DRAWING,
+    ],
     node: true,
   },
+  { name: 'page-tools', path: '^src/app/tools[.]ts$', may: [src('app/run'), toolPart('page')] },
   { name: 'main', path: '^src/main[.]ts$', may: [src('app', 'i18n'), ...SVELTE] },
 ];
 
@@ -277,6 +315,28 @@ const workerRules = [
   },
 ];
 
+const toolRules = [
+  {
+    name: 'only-lists-import-tools',
+    comment: 'Let the tool register what you need. This holds for tests too.',
+    severity: 'error',
+    from: { path: '^src/', pathNot: any([src('tools'), TOOL_LIST]) },
+    to: { path: src('tools') },
+  },
+  ...Object.entries(TOOL_LISTS).map(([entry, list]) => ({
+    name: 'only-its-entry-point-imports-a-list',
+    severity: 'error',
+    from: { path: '^src/', pathNot: any([TEST, entry]) },
+    to: { path: list },
+  })),
+  {
+    name: 'tools-stay-apart',
+    severity: 'error',
+    from: { path: '^src/tools/([^/]+)/', pathNot: TEST },
+    to: { path: src('tools'), pathNot: any(['^src/tools/$1/', SETTINGS_READER]) },
+  },
+];
+
 const featureRules = [
   {
     name: 'features-stay-apart',
@@ -287,13 +347,13 @@ const featureRules = [
       path: '^src/app/features/([^/]+)/',
       pathNot: any([TEST, src(`app/features/(${any(Object.keys(FEATURE_EDGES))})`)]),
     },
-    to: { path: src('app/features'), pathNot: '^src/app/features/$1/' },
+    to: { path: FEATURES, pathNot: '^src/app/features/$1/' },
   },
   ...Object.entries(FEATURE_EDGES).map(([feature, others]) => ({
     name: `${feature}-imports-listed-features`,
     severity: 'error',
-    from: { path: src(`app/features/${feature}`), pathNot: TEST },
-    to: { path: src('app/features'), pathNot: src(`app/features/(${any([feature, ...others])})`) },
+    from: { path: pathOf(feature), pathNot: TEST },
+    to: { path: FEATURES, pathNot: any([feature, ...others].map(pathOf)) },
   })),
 ];
 
@@ -329,7 +389,7 @@ module.exports = {
       from: {
         path: any([
           ...MODEL_FRONT,
-          src('lessons', 'content', 'files'),
+          src('lessons', 'content', 'files', 'tools/drills/(content|homework)'),
           '^src/models/[^/]+/(definition|commands|config-|defaults|metrics)',
         ]),
         pathNot: TEST,
@@ -337,18 +397,12 @@ module.exports = {
       to: { path: MODEL_RULES },
     },
     {
-      name: 'reproduction-stays-in-its-worker',
-      severity: 'error',
-      from: { path: src('app'), pathNot: TEST },
-      to: { path: '^src/evidence/reproduce/(?!(goal|reproduction|sample)[.]ts$)' },
-    },
-    {
       name: 'sample-needs-no-model',
       comment: 'The page calls it directly.',
       severity: 'error',
-      from: { path: '^src/evidence/reproduce/sample(-choice)?[.]ts$' },
+      from: { path: '^src/tools/logs/reproduce/sample(-choice)?[.]ts$' },
       to: {
-        path: src('models', 'engine', 'evidence/reproduce', 'evidence/log-lines'),
+        path: src('models', 'engine', 'tools/logs/reproduce'),
         pathNot: '/sample-choice[.]ts$',
         dependencyTypesNot: ['type-only'],
       },
@@ -370,7 +424,7 @@ module.exports = {
       comment: 'The benchmark writes its clusters with the generators that the tests use.',
       severity: 'error',
       from: { path: CLUSTER_INPUTS },
-      to: { path: TEST, pathNot: '^src/evidence/testing/(cluster|incident)-text[.]ts$' },
+      to: { path: TEST, pathNot: '^src/tools/logs/testing/(cluster|incident)-text[.]ts$' },
     },
     {
       name: 'known-folders-only',
@@ -390,8 +444,9 @@ module.exports = {
       name: 'drawing-knows-no-feature',
       severity: 'error',
       from: { path: src('app/drawing') },
-      to: { path: src('app/features', 'app/shell') },
+      to: { path: any([FEATURES, src('app/shell')]) },
     },
+    ...toolRules,
     ...folderRules,
     ...workerRules,
     ...featureRules,

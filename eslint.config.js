@@ -12,9 +12,11 @@ if (process.env.FULL !== undefined)
 const { default: svelte } = await import('eslint-plugin-svelte');
 
 // What the same input must give the same output in: no clock, no chance, no browser.
-const deterministic = ['core', 'engine', 'models', 'lessons', 'content', 'evidence', 'check'].map(
-  (folder) => `src/${folder}/**/*.ts`,
-);
+const deterministic = [
+  'src/{core,engine,models,lessons,content}/**/*.ts',
+  ['src/tools/*/**/*.ts', '!src/tools/*/{page,worker,cli,site,bench}/**'],
+];
+const page = ['src/{app,present,video}/**', 'src/tools/*/page/**'];
 
 // Oxlint applies the slow rules, mostly those that need types, to .ts files. A rule that needs types and is missing
 // from Oxlint's list stops ESLint.
@@ -100,12 +102,12 @@ export default defineConfig(
     rules: { 'id-denylist': ['error', 'ledger', 'claim', 'told', 'saying', 'reel', 'film'] },
   },
   {
-    files: ['src/app/**'],
+    files: page,
     ignores: ['src/app/shell/App.svelte', 'src/app/shell/embed/Embed.svelte'],
     rules: { 'no-restricted-syntax': ['error', ENUM, EFFECT] },
   },
   {
-    files: ['src/app/**'],
+    files: page,
     rules: {
       'no-restricted-imports': [
         'error',

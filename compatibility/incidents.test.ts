@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { readIncident } from '../src/tools/logs/incident/incident-file';
 import { incidentOfCode } from '../src/tools/logs/page/incident-link';
 import { defined } from '../src/core/testing/defined';
 import { explainPartition } from '../src/tools/logs/explain/explain';
-import { readAs } from '../src/files/read-file';
 import { RELEASE_0_2 as release, RELEASE_0_4 } from './release';
 
 const { file, findings, frames } = release.expected.incident;
@@ -11,7 +11,7 @@ const { read } = release.json('cli.json') as {
 };
 
 test.each([
-  ['file', () => Promise.resolve(readAs('incident', { text: release.text(file), name: file }))],
+  ['file', () => Promise.resolve(readIncident({ text: release.text(file), name: file }))],
   ['link', () => incidentOfCode(release.link('incident').replace('#/logs/', ''))],
 ])('the incident %s has the released states and findings', async (_kind, open) => {
   const evidence = await open();
@@ -36,7 +36,7 @@ test('the incident link of 11978bbb has the released states, and the same eviden
   const name = RELEASE_0_4.expected.incident.file;
   const printed = RELEASE_0_4.json('cli.json') as { read: { output: { partitions: object[] } } };
   const evidence = await incidentOfCode(RELEASE_0_4.link('incident').replace('#/logs/', ''));
-  expect(evidence).toEqual(readAs('incident', { text: RELEASE_0_4.text(name), name }));
+  expect(evidence).toEqual(readIncident({ text: RELEASE_0_4.text(name), name }));
   const byName = evidence.partitions.toSorted(
     (a, b) => a.topic.localeCompare(b.topic) || a.partition - b.partition,
   );

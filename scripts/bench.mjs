@@ -275,12 +275,10 @@ function readOptions() {
     if (second !== undefined) throw new Error(`--${part} cannot be combined with --${second}.`);
     if (values.against.length > 0 && ![undefined, 'check', 'try', 'recorder'].includes(part))
       throw new Error(`--${part} cannot be combined with --against.`);
-    const noCheckout = values.against.find(
-      (folder) => !existsSync(join(folder, 'src/tools/check')),
-    );
+    const noCheckout = values.against.find((folder) => !existsSync(join(folder, 'src/cli')));
     if (values.check && noCheckout !== undefined)
       throw new Error(
-        `With --check, --against needs a checkout, but ${noCheckout} has no src/tools/check.`,
+        `With --check, --against needs a checkout, but ${noCheckout} has no src/cli.`,
       );
     const missing = [values.built ?? [], values.check ? [] : values.against]
       .flat()

@@ -1,10 +1,14 @@
 import { mount } from 'svelte';
+import { registerPageTools } from './app/run/page-tool';
 import './app/shell/app.css';
 import './app/shell/fonts.css';
 import { failWantedFigures } from './app/features/article/figure-state';
 import App from './app/shell/App.svelte';
+import { PAGE_TOOLS } from './app/tools';
 import { pageLanguage } from './app/ui/language.svelte';
 import { common as t } from './app/ui/messages/common';
+
+registerPageTools(PAGE_TOOLS);
 
 const target = document.getElementById('app');
 if (target === null) {

@@ -1,7 +1,9 @@
 // Runs before each unit test file.
 import fc from 'fast-check';
 import { afterAll, vi } from 'vitest';
+import { CLI_TOOLS } from '../src/cli/tools';
 import { choose, chosen, ENGLISH } from '../src/i18n/messages';
+import { registerTools } from '../src/input/tool';
 
 /**
  * Property tests use a fixed seed in CI, so that a build fails only because of a change. Elsewhere they use a new
@@ -12,6 +14,9 @@ if (seed !== undefined) {
   if (!/^-?\d+$/.test(seed)) throw new Error(`SEED must be a whole number, but it is “${seed}”.`);
   fc.configureGlobal({ seed: Number(seed) });
 }
+
+// Links and files are read as in the product, which has tools.
+registerTools(CLI_TOOLS);
 
 // Node does not paint, like a hidden tab. A test that needs paints calls `stubPaints`.
 globalThis.requestAnimationFrame = () => 0;

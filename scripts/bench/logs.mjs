@@ -15,14 +15,14 @@ const SAMPLE = fileURLToPath(new URL('log-sample.mjs', import.meta.url));
 export async function logsReport(megabytes, { roundsMax }) {
   const folder = mkdtempSync(join(tmpdir(), 'isrscope-logs-'));
   try {
-    const { RELEASE, releaseIn } = await importTypeScript('scripts/bench/release.ts');
+    const { pathIn, RELEASE, releaseIn } = await importTypeScript('scripts/bench/release.ts');
     const builds = [];
     for (const checkout of [ROOT, ...releaseIn(ROOT, join(folder, 'release'))]) {
       const out = join(folder, String(builds.length));
       await buildCommandLine(
         {
-          reader: join(checkout, 'src/tools/logs/read-streams.ts'),
-          packer: join(checkout, 'src/tools/logs/page/reading/pack-reading.ts'),
+          reader: pathIn(checkout, 'src/tools/logs/read-streams.ts'),
+          packer: pathIn(checkout, 'src/tools/logs/page/reading/pack-reading.ts'),
         },
         out,
       );

@@ -18,6 +18,12 @@ test.each([
   ['features/why/A.svelte', '../tour/tour-steps', 'why-imports-listed-features'],
   ['features/why/A.svelte', '../../drawing/stage/layout/layout', 'drawing-has-one-interface'],
   ['drawing/stage/A.svelte', '../../features/tour/tour-steps', 'drawing-knows-no-feature'],
+  ['shell/A.svelte', '../../tools/logs/evidence', 'only-lists-import-tools'],
+  ['../present/A.svelte', '../tools/drills/tool', 'only-lists-import-tools'],
+  ['shell/A.svelte', '../tools', 'only-its-entry-point-imports-a-list'],
+  ['../tools/drills/page/A.svelte', '../../logs/evidence', 'tools-stay-apart'],
+  ['../tools/logs/page/A.svelte', '../reproduce/reproduce', 'tool-page-imports'],
+  ['../present/A.svelte', '../video/layout/plan', 'present-imports-listed-features'],
 ])('%s may not import a type from %s', (component, specifier, rule) => {
   expect(violated(component, specifier)).toContain(rule);
 });
@@ -26,6 +32,7 @@ test.each([
   ['features/tour/A.svelte', './tour-steps'],
   ['features/home/A.svelte', '../library/progress.svelte'],
   ['features/why/A.svelte', '../../../worker/protocol'],
+  ['../tools/logs/page/A.svelte', '../evidence'],
 ])('%s may import a type from %s', (component, specifier) => {
   expect(violated(component, specifier)).toEqual([]);
 });

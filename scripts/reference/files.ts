@@ -1,5 +1,5 @@
 import { incidentSchema } from '../../src/tools/logs/incident/schema';
-import { KIND_LIST } from '../../src/files/kinds';
+import { fileKinds } from '../../src/files/kinds';
 import { LESSON_PARTS, lessonSchema } from '../../src/lessons/lesson-schema';
 import { code, codeList, count, meanings, page, table } from './markdown';
 import { fieldTable, schemaAt, type Schema } from './schema';
@@ -14,7 +14,7 @@ export function filesPage(): string {
     '[Links and files](../formats.md) has examples. `format` is `isrscope-KIND/VERSION`, and `?` marks an optional field.',
     table(
       ['Kind', 'Versions', 'Recognized without `format` by', 'Largest size in characters'],
-      KIND_LIST.map(({ kind, versions, identifiedBy, bytesMax }) => [
+      fileKinds().map(({ kind, versions, identifiedBy, bytesMax }) => [
         code(kind),
         versions.join(', '),
         code(identifiedBy),

@@ -1,6 +1,8 @@
 import { keyTable } from '../../src/app/shell/key-table';
 import { readRoute } from '../../src/app/ui/routes/route';
+import { CLI_TOOLS } from '../../src/cli/tools';
 import { SCENARIO_ALIASES } from '../../src/input/scenario-aliases';
+import type { Tool } from '../../src/input/tool';
 import { code, codeList, meanings, page, table } from './markdown';
 import { declaration, membersOf, named, variantsOf, type Definition } from './source';
 
@@ -27,6 +29,8 @@ export function urlsPage(): string {
     ]),
     '## Other pages',
     routeTable(variantsOf(named(membersOf(contentRoute), 'page'))),
+    '## Tools',
+    routeTable(CLI_TOOLS.flatMap(routesOf)),
     '## Articles',
     'These are folders of the site, and need no JavaScript. The course, the glossary, the legend and the known messages are also under `zh/`.',
     table(
@@ -57,6 +61,11 @@ export function urlsPage(): string {
       [...SCENARIO_ALIASES].map((names) => names.map(code)),
     ),
   ]);
+}
+
+/** The pages that a tool declares. Its folder has the name of its main page. */
+function routesOf({ routes: [{ page: folder }] }: Tool): readonly Definition[] {
+  return membersOf(declaration(`src/tools/${folder}/tool.ts`, "'../../input/tool'"));
 }
 
 /** A route's comment begins with its examples, which the page must be able to read. */

@@ -1,7 +1,7 @@
 import { compile } from 'svelte/compiler';
 import { expect, test } from 'vitest';
 
-const components = import.meta.glob<string>('./**/*.svelte', {
+const components = import.meta.glob<string>('../**/*.svelte', {
   eager: true,
   query: '?raw',
   import: 'default',

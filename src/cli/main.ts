@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { likelyName } from '../files/names';
+import { registerTools } from '../input/tool';
 import {
   CliError,
   codeOf,
@@ -7,19 +8,14 @@ import {
   UsageError,
   type Context,
   type Installation,
-  type Subcommand,
+  type SubcommandRow,
 } from './subcommand';
+import { CLI_TOOLS } from './tools';
 
-interface Row {
-  readonly usage: string;
-  readonly summary: string;
-  /** Its exit code is a verdict, so it runs to its end even if nobody reads the output. */
-  readonly hasVerdict?: true;
-  load(): Promise<{ readonly subcommand: Subcommand }>;
-}
+registerTools(CLI_TOOLS);
 
 /** Every subcommand of `isrscope`. To add one, add a row and its file. */
-const SUBCOMMANDS: Readonly<Record<string, Row>> = {
+const SUBCOMMANDS: Readonly<Record<string, SubcommandRow>> = {
   serve: {
     usage: '[--port N]',
     summary: 'Serve the page on 127.0.0.1',
@@ -36,39 +32,7 @@ const SUBCOMMANDS: Readonly<Record<string, Row>> = {
     summary: 'Print a link that carries a run, a lesson or a playlist',
     load: () => import('./link'),
   },
-  check: {
-    usage: '[FILE...] [options]',
-    summary: 'Search for failures in which a configuration loses data',
-    hasVerdict: true,
-    load: () => import('../tools/check/cli/check'),
-  },
-  read: {
-    usage: 'FILE|DIR... [options]',
-    summary: 'Read a real cluster’s logs and print what happened',
-    load: () => import('../tools/logs/cli/read'),
-  },
-  'what-if': {
-    usage: 'FILE... --stop ID,... [options]',
-    summary: 'Say what stopping some of its brokers would do',
-    hasVerdict: true,
-    load: () => import('../tools/logs/cli/what-if'),
-  },
-  'restart-plan': {
-    usage: 'FILE... [options]',
-    summary: 'Group its brokers into batches for a rolling restart',
-    hasVerdict: true,
-    load: () => import('../tools/logs/cli/restart-plan'),
-  },
-  drill: {
-    usage: '--list | ID --out DIR [options]',
-    summary: 'Write the logs and metrics of an on-call drill',
-    load: () => import('../tools/drills/cli/drill'),
-  },
-  grade: {
-    usage: 'FILE...',
-    summary: 'Replay a class’s homework links and print a CSV',
-    load: () => import('../tools/drills/cli/grade'),
-  },
+  ...Object.fromEntries(CLI_TOOLS.flatMap(({ subcommands }) => Object.entries(subcommands))),
   record: {
     usage: '[FILE|LINK|SCENARIO...] [options]',
     summary: 'Record videos',

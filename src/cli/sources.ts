@@ -2,7 +2,7 @@ import { createReadStream, existsSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { InputError } from '../core/model';
 import type { TrackHandle } from '../engine/track-handle';
-import type { Kind } from '../files/kinds';
+import { isOwnKind, type Kind } from '../files/kinds';
 import { writeLesson } from '../files/lesson-format';
 import { linkRouteOf } from '../files/link-route';
 import { likelyName, matchingName } from '../files/names';
@@ -19,6 +19,7 @@ import {
 import type { RunFile } from '../files/run-format';
 import { readShareCode, type Shared } from '../files/share-code';
 import { SCENARIO_ALIASES, scenarioIdOf } from '../input/scenario-aliases';
+import { toolFileKinds } from '../input/tool';
 import { isSlide, isStep, type PlaylistItem } from '../lessons/playlist';
 import type { Scenario } from '../lessons/scenario';
 import { scenarioLoaders } from '../content/scenario-loaders';
@@ -61,13 +62,6 @@ const PLAYABLES: Record<
 > = {
   run: (source, label) => Promise.resolve([{ run: readAs('run', source), source, label }]),
   lesson: (source, label) => Promise.resolve([{ lesson: readAs('lesson', source), source, label }]),
-  incident: () =>
-    Promise.reject(
-      new InputError(
-        'file',
-        'it is an incident, not a run. Use isrscope read, or drop it on the page “Read your logs”',
-      ),
-    ),
   async playlist(source, label, context) {
     const { items, lessons } = readAs('playlist', source);
     const ids = items.map((item) => (isSlide(item) ? null : item.scenarioId));
@@ -140,6 +134,10 @@ export async function playablesIn(
   if ('scenario' in input) return [input];
   const { source, label } = input;
   try {
+    if (!isOwnKind(source.kind)) {
+      const ofTool = toolFileKinds().find(({ kind }) => kind === source.kind);
+      throw new InputError('file', ofTool?.advice ?? 'it is not a run');
+    }
     const playables = await PLAYABLES[source.kind](source, label, context);
     const route = linkRouteOf(source.route ?? '');
     if (route?.kind !== 'shared') return playables;
@@ -156,7 +154,7 @@ export async function inputOf(
   context: Context,
 ): Promise<FileInput | { readonly scenario: Scenario }> {
   const route = linkRouteOf(arg);
-  if (route !== null && ['comparison', 'check', 'page'].includes(route.kind)) {
+  if (route !== null && ['comparison', 'toolSettings', 'page'].includes(route.kind)) {
     throw wrongLinkError(route);
   }
   const isFile = route === null && existsSync(arg) && !statSync(arg).isDirectory();

@@ -1,5 +1,20 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util';
+import type { Tool } from '../input/tool';
 import type { PlaylistSlide } from '../lessons/playlist';
+
+/** A subcommand before it is loaded. */
+export interface SubcommandRow {
+  readonly usage: string;
+  readonly summary: string;
+  /** Its exit code is a verdict, so it runs to its end even if nobody reads the output. */
+  readonly hasVerdict?: true;
+  load(): Promise<{ readonly subcommand: Subcommand }>;
+}
+
+/** What a tool adds to the command line. */
+export interface CliTool extends Tool {
+  readonly subcommands: Readonly<Record<string, SubcommandRow>>;
+}
 
 /** What differs between a checkout and an installed package. */
 export interface Installation {

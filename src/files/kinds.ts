@@ -1,24 +1,20 @@
 import { PLAYLIST_BYTES_MAX, RUN_FILE_BYTES_MAX } from '../core/limits';
-import { INCIDENT_BYTES_MAX, readIncident } from '../tools/logs/incident/incident-file';
+import { toolFileKinds, type FileKind } from '../input/tool';
 import { LESSON_BYTES_MAX } from '../lessons/lesson-limits';
 import type { Fields } from './json';
 import { readLesson } from './lesson-format';
 import { readPlaylistFields } from './playlist-format';
 import { readRun } from './run-format';
 
-interface KindDefinition {
-  /** The versions that can be read. A file's `format` is `isrscope-KIND/VERSION`. */
-  readonly versions: readonly number[];
-  /** The field that identifies a file of this kind that has no `format`. */
-  readonly identifiedBy: string;
-  /** Compared with the characters of the decoded text, so a file that is not ASCII may have more bytes. */
-  readonly bytesMax: number;
-  /** Reads the fields other than `format`. Throws InputError. */
-  read(fields: Fields, fileName: string | null, version: number): unknown;
-}
+/** Reads the fields other than `format`. Throws InputError. */
+export type FieldReader<Result> = (
+  fields: Fields,
+  fileName: string | null,
+  version: number,
+) => Result;
 
 /**
- * Every kind of file that isrscope opens. After you add a row, the compiler asks for its row in the page's
+ * The simulator's own kinds of file. After you add a row, the compiler asks for its row in the page's
  * `open-input.ts` and in the command line's `sources.ts`.
  */
 export const KINDS = {
@@ -40,19 +36,18 @@ export const KINDS = {
     bytesMax: LESSON_BYTES_MAX,
     read: readLesson,
   },
-  incident: {
-    versions: [1],
-    identifiedBy: 'brokerEvents',
-    bytesMax: INCIDENT_BYTES_MAX,
-    read: readIncident,
-  },
-} satisfies Readonly<Record<string, KindDefinition>>;
+} satisfies Readonly<Record<string, Omit<FileKind, 'kind'> & { read: FieldReader<unknown> }>>;
 
 export type Kind = keyof typeof KINDS;
 
 /** What a file of a kind holds. */
 export type Content<Of extends Kind> = ReturnType<(typeof KINDS)[Of]['read']>;
 
-export const KIND_LIST = Object.entries(KINDS).map(
-  ([kind, definition]: [string, KindDefinition]) => ({ kind: kind as Kind, ...definition }),
-);
+export function isOwnKind(kind: string): kind is Kind {
+  return Object.hasOwn(KINDS, kind);
+}
+
+/** Every kind of file that isrscope opens, including those of the tools. */
+export function fileKinds(): readonly FileKind[] {
+  return [...Object.entries(KINDS).map(([kind, row]) => ({ kind, ...row })), ...toolFileKinds()];
+}

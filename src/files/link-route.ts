@@ -1,6 +1,7 @@
-import { CONTENT_PAGE } from '../input/content-page';
+import { namesContentPage } from '../input/content-page';
 import { readLink } from '../input/link';
 import { isShareCode } from '../input/share-code';
+import { toolRoute } from '../input/tool';
 import { MODELS } from '../models';
 
 /** A link to isrscope that someone pasted or gave to the command line. */
@@ -10,8 +11,17 @@ export interface LinkRoute {
   /** The same with its position unchanged, for the page, which knows the labels of the steps. */
   readonly given: string;
   /** `page` is anything that only the page can show, such as a search or a run that a browser has stored. */
-  readonly kind: 'scenario' | 'shared' | 'playlist' | 'comparison' | 'incident' | 'check' | 'page';
-  /** A scenario's id, a code, or the check's query string. */
+  readonly kind:
+    | 'scenario'
+    | 'shared'
+    | 'playlist'
+    | 'comparison'
+    | 'toolFile'
+    | 'toolSettings'
+    | 'page';
+  /** The first part of the hash: a page's name or a model's id. */
+  readonly page: string;
+  /** A scenario's id, a code, or a query string of settings. */
   readonly id: string;
 }
 
@@ -23,15 +33,16 @@ export function linkRouteOf(text: string): LinkRoute | null {
   const hash = hashes.at(-1) ?? given;
   const [, page = '', id = ''] = hash.split(/[/?]/);
   const kind = kindOf(page, id);
-  return kind === null ? null : { hash, given, kind, id };
+  return kind === null ? null : { hash, given, kind, page, id };
 }
 
 function kindOf(page: string, id: string): LinkRoute['kind'] | null {
-  if (page === 'check') return 'check';
+  const carried = toolRoute(page)?.link?.carries;
+  if (carried === 'settings') return 'toolSettings';
   if (page === 'playlists' && /^\w\./.test(id)) return 'playlist';
-  if (page === 'logs' && /^\w\./.test(id)) return 'incident';
+  if (carried === 'file' && /^\w\./.test(id)) return 'toolFile';
   if (['kips', 'versus', 'compare'].includes(page) && id !== '') return 'comparison';
-  if (CONTENT_PAGE.test(page) || page === 'sandbox' || page === 'run') return 'page';
+  if (namesContentPage(page) || page === 'sandbox' || page === 'run') return 'page';
   if (id === '' || !MODELS.some((model) => model.id === page)) return null;
   return isShareCode(id) ? 'shared' : 'scenario';
 }

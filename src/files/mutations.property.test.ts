@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { MemoryKeyValue } from '../worker/storage/memory-key-value';
 import { FailingKeyValue, testSimulation } from '../worker/testing/worlds';
 import { FileError } from './file-error';
+import type { Kind } from './kinds';
 import { linkCode } from './link-code';
 import { identify, readAs } from './read-file';
 import { EXPORTED_RUN, PLAYLIST, TYPED_RUN } from './testing/samples';
@@ -62,7 +63,7 @@ async function check(inputs: fc.Arbitrary<string | Uint8Array | Promise<string>>
   async function opens(input: string | Uint8Array) {
     try {
       const source = await identify(input, 'mutated.json');
-      if (source.kind !== 'run') return Boolean(readAs(source.kind, source));
+      if (source.kind !== 'run') return Boolean(readAs(source.kind as Kind, source));
       const response = await simulation.handle({ type: 'importRun', text: source.text });
       if (response.type !== 'failed') return true;
       expect(response.failure.kind, response.failure.reason).toMatch(/^(input|version)$/);

@@ -6,13 +6,14 @@ import { GENERATIONS } from '../models/kafka/versions';
 import { scenarioRun } from '../worker/storage/run';
 import { writeRunFile } from '../worker/runs/run-file';
 import { FileError } from './file-error';
+import type { Kind } from './kinds';
 import { linkCode } from './link-code';
 import { identify, looksLikeOurs, readAs } from './read-file';
 import { EXPORTED_RUN, PLAYLIST, TYPED_RUN } from './testing/samples';
 
 async function read(input: string | Uint8Array, name: string | null = 'mine.isrscope.json') {
   const source = await identify(input, name);
-  return readAs(source.kind, source);
+  return readAs(source.kind as Kind, source);
 }
 
 async function messageFor(input: string | Uint8Array) {

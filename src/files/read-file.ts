@@ -9,7 +9,7 @@ import {
   positionOfField,
   type Fields,
 } from './json';
-import { KIND_LIST, type Content, type Kind } from './kinds';
+import { fileKinds, KINDS, type Content, type FieldReader, type Kind } from './kinds';
 import { textOfCode } from './link-code';
 import { linkRouteOf, type LinkRoute } from './link-route';
 import { files as t } from './messages/files';
@@ -30,13 +30,14 @@ export interface Source {
 }
 
 export interface IdentifiedSource extends Source {
-  readonly kind: Kind;
+  /** One of the simulator's own kinds, or a tool's. */
+  readonly kind: string;
   /** If the input was a link, its part from `#` on. */
   readonly route: string | null;
 }
 
 /** Bytes of any file that is loaded whole, which includes the settings that `isrscope check` reads. */
-export const BYTES_MAX = Math.max(...KIND_LIST.map(({ bytesMax }) => bytesMax));
+export const BYTES_MAX = Math.max(...Object.values(KINDS).map(({ bytesMax }) => bytesMax));
 
 /** Throws FileError for a size that no kind of file may have. Call it before loading a file into memory. */
 export function checkSize(bytes: number, bytesMax = BYTES_MAX): void {
@@ -56,13 +57,22 @@ export async function identify(
 }
 
 /** The kind of file that a text is. Throws FileError. */
-export function kindOf(text: string): Kind {
+export function kindOf(text: string): string {
   const format = leadingFormat(text);
   return located(text, () => formatOf(format === null ? fieldsOf(text) : { format })).kind;
 }
 
 /** Reads a text that should be of this kind. Throws FileError. */
-export function readAs<Of extends Kind>(kind: Of, { text, name }: Source): Content<Of> {
+export function readAs<Of extends Kind>(kind: Of, source: Source): Content<Of> {
+  return readWith<unknown>(kind, KINDS[kind].read, source) as Content<Of>;
+}
+
+/** The same for a tool's kind, whose reader only that tool loads. */
+export function readWith<Result>(
+  kind: string,
+  read: FieldReader<Result>,
+  { text, name }: Source,
+): Result {
   checkSize(text.length);
   return located(text, () => {
     const fields = fieldsOf(text);
@@ -76,7 +86,7 @@ export function readAs<Of extends Kind>(kind: Of, { text, name }: Source): Conte
     checkSize(text.length, definition.bytesMax);
     // Editors use `$schema` for completion.
     const own = withoutField(withoutField(fields, 'format'), '$schema');
-    return definition.read(own, name, version) as Content<Of>;
+    return read(own, name, version);
   });
 }
 
@@ -88,7 +98,7 @@ export function locate(error: InputError, text: string): FileError {
 
 /** Whether a pasted text is meant for isrscope, so that other pastes can be ignored without an error. */
 export function looksLikeOurs(text: string): boolean {
-  const names = ['isrscope-', ...KIND_LIST.map(({ identifiedBy }) => identifiedBy)];
+  const names = ['isrscope-', ...fileKinds().map(({ identifiedBy }) => identifiedBy)];
   const lowerCase = text.toLowerCase();
   const isJson = text.includes('{') && names.some((name) => lowerCase.includes(name));
   return isJson || linkRouteOf(text) !== null;
@@ -104,7 +114,7 @@ function located<Result>(text: string, read: () => Result): Result {
 
 async function textOfLink({ kind, id }: LinkRoute): Promise<string> {
   if (kind === 'shared') return (await readShareCode(id)).text;
-  if (kind !== 'playlist' && kind !== 'incident') throw new FileError('file', t().unknownKind);
+  if (kind !== 'playlist' && kind !== 'toolFile') throw new FileError('file', t().unknownKind);
   try {
     return await textOfCode(id);
   } catch (error) {
@@ -130,7 +140,7 @@ function fieldsOf(text: string): Fields {
 function formatOf(fields: Fields) {
   const format = fieldOf(fields, 'format') ?? '';
   if (format === '') {
-    const definition = KIND_LIST.find(
+    const definition = fileKinds().find(
       ({ identifiedBy }) => fieldOf(fields, identifiedBy) !== undefined,
     );
     if (definition === undefined) throw new FileError('file', t().unknownKind);
@@ -138,13 +148,13 @@ function formatOf(fields: Fields) {
   }
   const shown = (typeof format === 'string' ? format : JSON.stringify(format)).slice(0, 40);
   const [, name = '', version = '1'] = /^([^/]*)(?:\/(.*))?$/.exec(shown.trim()) ?? [];
-  const definition = KIND_LIST.find(({ kind }) => foldName(name) === `isrscope${kind}`);
+  const definition = fileKinds().find(({ kind }) => foldName(name) === `isrscope${kind}`);
   if (definition?.versions.includes(Number(version))) {
     return { kind: definition.kind, definition, version: Number(version) };
   }
-  const known = KIND_LIST.flatMap(({ kind, versions }) =>
-    versions.map((each) => `isrscope-${kind}/${each}`),
-  ).join(', ');
+  const known = fileKinds()
+    .flatMap(({ kind, versions }) => versions.map((each) => `isrscope-${kind}/${each}`))
+    .join(', ');
   if (definition !== undefined) {
     throw new FormatVersionError('format', t().newerFormat(shown, known));
   }

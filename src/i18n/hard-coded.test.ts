@@ -1,11 +1,14 @@
 import { parse } from 'svelte/compiler';
 import { describe, expect, test } from 'vitest';
 
-const components = import.meta.glob<string>(['../app/**/*.svelte', '!../app/testing/**'], {
-  eager: true,
-  query: '?raw',
-  import: 'default',
-});
+const components = import.meta.glob<string>(
+  ['../{app,present,video}/**/*.svelte', '../tools/*/page/**/*.svelte', '!../app/testing/**'],
+  {
+    eager: true,
+    query: '?raw',
+    import: 'default',
+  },
+);
 
 /** What is the same in every language. */
 const SAME = /\b(?:LEO|HW|ISR|ELR|acks|all|ms|isrscope|NOW|Esc|PgUp|PgDn)\b/g;

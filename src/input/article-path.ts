@@ -17,12 +17,6 @@ export function articlePath(
   return `${contentsPath(language)}${model}${linkNameOf(scenarioId)}/`;
 }
 
-/** The page of a known message, such as NOT_ENOUGH_REPLICAS. Null gives their index. */
-export function messagePath(name: string | null, language: Language): string {
-  const index = language === 'en' ? 'messages/' : `${language}/messages/`;
-  return name === null ? index : `${index}${name}/`;
-}
-
 /** The page of a question with a longer answer. Only the method's follows the chosen language. Null gives the list of all questions. */
 export function questionPath(id: string | null): string {
   const language = id === METHOD_QUESTION ? chosen().language : 'en';

@@ -1,3 +1,9 @@
-/** The first part of a hash that names a page other than a run. */
-export const CONTENT_PAGE =
-  /^(library|chapter|recap|check|logs|kips|versus|compare|questions|fidelity|glossary|transcript|handout|playlists|rules|drills|homework|submission|grade)$/;
+import { toolRoute } from './tool';
+
+const OWN_PAGE =
+  /^(library|chapter|recap|kips|versus|compare|questions|fidelity|glossary|transcript|handout|playlists|rules)$/;
+
+/** Whether the first part of a hash names a page other than a run. */
+export function namesContentPage(name: string): boolean {
+  return OWN_PAGE.test(name) || toolRoute(name) !== undefined;
+}

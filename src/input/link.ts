@@ -10,6 +10,7 @@
  * It removes only what cannot be a part of a link. Anything else stays, so that whoever opens the link reports it.
  */
 import { hashOfArticle } from './article-link';
+import { carriesSettings } from './tool';
 
 /** A link can be encoded by a chat program, and again by each scanner that redirects it. */
 const ENCODINGS_MAX = 3;
@@ -129,8 +130,8 @@ export function readHash(hash: string): readonly [string, ...string[]] {
   for (let count = 0; count < ENCODINGS_MAX; count += 1) {
     if (/^\w*%(25)*[23]F|^\w+\?\w+%(25)*3D/i.test(route)) route = decoded(route).replace(/^\//, '');
   }
-  const [, page, query] = /^(check|library)\/?\?(.*)/s.exec(route) ?? [];
-  if (page !== undefined) return [`#/${page}?${queryOf(page, query ?? '')}`];
+  const [, page = '', query = ''] = /^(\w+)\/?\?(.*)/s.exec(route) ?? [];
+  if (page === 'library' || carriesSettings(page)) return [`#/${page}?${queryOf(page, query)}`];
 
   const partition = PARTITION.exec(route)?.[1] ?? null;
   route = route.replace(PARTITION, '');

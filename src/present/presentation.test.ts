@@ -180,7 +180,7 @@ async function course(playlist: PlaylistPosition | null) {
 }
 
 test('a talk shows each of its slides, and each step with its whole narration, in both directions', async () => {
-  const playlist = readyMadeTalks()[0]?.playlist ?? { title: '', items: [] };
+  const playlist = readyMadeTalks(() => [])[0]?.playlist ?? { title: '', items: [] };
   const { session, presentation, go } = await course({ playlist, item: 0 });
   const { navigation } = presentation;
   for (const direction of [1, -1] as const) {

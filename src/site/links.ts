@@ -3,15 +3,10 @@ import { articleOf } from '../app/features/share/article-link';
 import { scenarioHash, parseRoute } from '../app/ui/routes/route';
 import { chosen } from '../i18n/messages';
 import { stepSection } from '../input/article-link';
-import { contentsPath, messagePath, questionPath } from '../input/article-path';
+import { contentsPath, questionPath } from '../input/article-path';
 
 export function contents(): string {
   return contentsPath(chosen().language);
-}
-
-/** A known message's page in the chosen language. Null gives their index. */
-export function messageAt(name: string | null): string {
-  return messagePath(name, chosen().language);
 }
 
 export function articleOfEntry({ modelId, id }: { modelId: string; id: string }): string {

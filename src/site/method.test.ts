@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { scenarios } from '../content/catalogue';
-import { METHOD_STEPS, textsOf } from '../tools/drills/method';
+import { METHOD_STEPS, textsOf } from '../content/questions/method';
 import { METHOD_QUESTION } from '../core/method-question';
 import { loadLanguage } from '../i18n/load';
 import { readChosenFrom } from '../i18n/messages';
@@ -8,7 +8,10 @@ import { readChosenFrom } from '../i18n/messages';
 /** The pages that have a figure of the same lesson as the method. Compiling the site's components is what takes long. */
 async function pagesOfLesson() {
   const { siteJobs } = await import('./site-jobs');
-  const job = (await siteJobs())[scenarios.findIndex(({ id }) => id === 'follower-leaves-the-isr')];
+  const { SITE_TOOLS } = await import('./tools');
+  const job = (await siteJobs(SITE_TOOLS))[
+    scenarios.findIndex(({ id }) => id === 'follower-leaves-the-isr')
+  ];
   return (await job?.())?.pages ?? [];
 }
 

@@ -1,61 +1,53 @@
 /** Every page of the site, from the scenarios and the application's own components. */
 import '../app/shell/app.css';
 import '../app/shell/fonts.css';
-import type { Component } from 'svelte';
-import { shell } from '../app/shell/messages/shell';
 import { glossaryParts, termFinder, type TermPart } from '../app/ui/glossary/glossary';
 import { glossaryText } from '../app/ui/glossary/glossary-text';
 import { common } from '../app/ui/messages/common';
 import { contentTitle } from '../app/ui/routes/content-pages';
 import { COURSE } from '../content/course/order';
 import { questionGroups } from '../content/questions';
-import { allAnswers, type MessageAnswer } from '../tools/logs/known-messages/answer';
-import { languageTag } from '../i18n/format';
 import { chosen, type Language } from '../i18n/messages';
 import { questionPath } from '../input/article-path';
+import { registerTools } from '../input/tool';
 import type { LibraryEntry } from '../worker/protocol/library';
 import type { Excerpt } from './excerpt';
-import { articleOfEntry, contents, messageAt, playerAt } from './links';
+import { articleOfEntry, contents, playerAt } from './links';
 import { site as t } from './messages/site';
-import { rootOf, type Page, type SitePart } from './page';
+import { type Page, type SitePart } from './page';
 import Article from './pages/Article.svelte';
 import Contents from './pages/Contents.svelte';
-import Message from '../tools/logs/site/Message.svelte';
-import MessageIndex from '../tools/logs/site/MessageIndex.svelte';
 import Preview from './pages/Preview.svelte';
 import Question from './pages/Question.svelte';
 import Reference from './pages/Reference.svelte';
 import StillHome from './pages/StillHome.svelte';
 import { Reader, type ArticleContent } from './reader';
 import type { ReferenceContent } from './reference-content';
+import { pageOf, playing, previewOf, SHARED_PREVIEW } from './render-page';
+import type { SiteTool } from './site-tool';
 import { stillMarkup } from './still-markup';
 
-const previewOf = (name: string): string => `learn/previews/${name}.png`;
-const SHARED_PREVIEW = previewOf('isrscope');
 const SHARED_PREVIEW_LESSON = 'follower-leaves-the-isr';
 
-type Heading = Pick<Page, 'path' | 'title' | 'description'> &
-  Partial<Pick<Page, 'preview' | 'scenario'>> & { readonly isTranslated: boolean };
-
-/** What every page's component gets. */
-interface Placed {
-  readonly root: string;
-  /** The path of the page in the other language; null if there is none. */
-  readonly translation: string | null;
-}
-
-/** One language's texts that many pages need. */
+/** What many pages of one language need. */
 interface Edition {
   readonly language: Language;
   readonly entries: readonly LibraryEntry[];
   readonly glossary: readonly TermPart[];
   readonly findTerms: ReturnType<typeof termFinder>;
+  readonly tools: readonly SiteTool[];
 }
 
-/** The site as jobs that can be done in any order, one at a time. Only the course, the method, the glossary, the legend and the known messages are translated. */
-export async function siteJobs(): Promise<readonly (() => Promise<SitePart>)[]> {
+/** The site as jobs that can be done in any order, one at a time. Only the course, the method, the glossary, the legend and the tools' pages are translated. */
+export async function siteJobs(
+  tools: readonly SiteTool[],
+): Promise<readonly (() => Promise<SitePart>)[]> {
+  registerTools(tools);
   const reader = new Reader();
-  const [chinese, english] = [await editionIn('zh', reader), await editionIn('en', reader)];
+  const [chinese, english] = [
+    await editionIn('zh', reader, tools),
+    await editionIn('en', reader, tools),
+  ];
   return [
     ...english.entries.map(
       ({ id }) =>
@@ -66,11 +58,15 @@ export async function siteJobs(): Promise<readonly (() => Promise<SitePart>)[]> 
   ];
 }
 
-async function editionIn(language: Language, reader: Reader): Promise<Edition> {
+async function editionIn(
+  language: Language,
+  reader: Reader,
+  tools: readonly SiteTool[],
+): Promise<Edition> {
   await reader.choose(language);
   const { entries } = await reader.ask({ type: 'library', ids: null });
   const glossary = glossaryParts(await glossaryText(language));
-  return { language, entries, glossary, findTerms: termFinder(glossary) };
+  return { language, entries, glossary, findTerms: termFinder(glossary), tools };
 }
 
 /** A scenario's articles, and the pages that show one of their figures. English comes first among the editions. */
@@ -99,11 +95,8 @@ async function scenarioPages(
       const text = content.steps.find((step) => step.label === label)?.text ?? '';
       return { article, label, text };
     };
-    for (const answer of allAnswers()) {
-      const { shownIn } = answer;
-      if (shownIn?.scenarioId === id) pages.push(messagePage(answer, excerptAt(shownIn.step)));
-    }
-    pages.push(...(await questionPages(reader, id, excerptAt)));
+    pages.push(...edition.tools.flatMap(({ pagesShowing }) => pagesShowing?.(id, excerptAt) ?? []));
+    pages.push(...(await questionPages(reader, id, excerptAt, edition)));
   }
   await reader.release();
   return { pages, previews };
@@ -112,7 +105,7 @@ async function scenarioPages(
 function articlePage(
   entry: LibraryEntry,
   content: ArticleContent,
-  { entries, findTerms }: Edition,
+  { entries, findTerms, tools }: Edition,
 ): Page {
   const isLesson = entry.group === 'course';
   const heading = {
@@ -123,18 +116,7 @@ function articlePage(
     scenario: { id: entry.id, player: playerAt(entry, null) },
     isTranslated: isLesson,
   };
-  return pageOf(heading, Article, { entry, entries, content, findTerms });
-}
-
-function messagePage(answer: MessageAnswer, excerpt: Excerpt | null): Page {
-  const heading = {
-    path: messageAt(answer.name),
-    title: t().messageTitle(answer.title),
-    description: answer.meaning,
-    ...playing(excerpt),
-    isTranslated: true,
-  };
-  return pageOf(heading, Message, { answer, excerpt });
+  return pageOf(heading, Article, { entry, entries, content, findTerms, tools });
 }
 
 /** The pages of the questions whose figure is from this scenario. */
@@ -142,6 +124,7 @@ async function questionPages(
   reader: Reader,
   scenarioId: string,
   excerptAt: (label: string) => Excerpt,
+  { tools }: Edition,
 ): Promise<readonly Page[]> {
   const pages: Page[] = [];
   for (const question of questionGroups.flatMap(({ questions }) => questions)) {
@@ -157,15 +140,11 @@ async function questionPages(
       ...playing(excerpt),
       isTranslated,
     };
-    pages.push(pageOf(heading, Question, { question, known: await reader.known(), excerpt }));
+    pages.push(
+      pageOf(heading, Question, { question, known: await reader.known(), excerpt, tools }),
+    );
   }
   return pages;
-}
-
-/** What a page needs to play an excerpt's figure. */
-function playing(excerpt: Excerpt | null): Pick<Page, 'scenario'> {
-  const scenario = excerpt?.article.scenario;
-  return scenario === undefined ? {} : { scenario };
 }
 
 /** A lesson's key step is the one that answers its first question. */
@@ -182,22 +161,15 @@ function previewsOf({ id, number, title }: LibraryEntry, { run, steps }: Article
 
 async function otherPages(reader: Reader, editions: readonly Edition[]): Promise<SitePart> {
   const pages: Page[] = [];
-  for (const { language, entries, glossary } of editions) {
+  for (const { language, entries, glossary, tools } of editions) {
     await reader.choose(language);
     const lessons = entries.filter(({ group }) => group === 'course');
     const book = { path: contents(), title: t().bookTitle, description: t().bookLead };
-    const index = {
-      path: messageAt(null),
-      title: t().messagesTitle,
-      description: t().messagesDescription,
-    };
     pages.push(
-      pageOf({ ...index, isTranslated: true }, MessageIndex, {}),
-      ...allAnswers()
-        .filter(({ shownIn }) => shownIn === null)
-        .map((answer) => messagePage(answer, null)),
+      ...tools.flatMap((tool) => tool.pages?.() ?? []),
       pageOf({ ...book, isTranslated: true }, Contents, {
         entries: language === 'en' ? entries : lessons,
+        tools,
       }),
       referencePage('glossary', t().glossaryDescription, { glossary }),
       referencePage('legend', t().legendDescription, 'legend'),
@@ -222,23 +194,4 @@ function referencePage(
   const path = `${contents()}${name}/`;
   const heading = { path, title, description, isTranslated: name !== 'questions' };
   return pageOf(heading, Reference, { title, content });
-}
-
-function pageOf<Props extends object>(
-  { isTranslated, ...heading }: Heading,
-  component: Component<Props & Placed>,
-  props: NoInfer<Omit<Props, keyof Placed>>,
-): Page {
-  const { path } = heading;
-  const { language } = chosen();
-  const root = rootOf(path);
-  const other = language === 'en' ? `zh/${path}` : path.replace('zh/', '');
-  const placed = { ...props, root, translation: isTranslated ? other : null } as Props & Placed;
-  return {
-    preview: SHARED_PREVIEW,
-    ...heading,
-    languageTag: languageTag(),
-    translations: isTranslated ? { [shell().otherLanguageTag]: other } : {},
-    body: stillMarkup(component, placed, root),
-  };
 }

@@ -1,7 +1,8 @@
 /** One of the processes that render the site. It responds to a job's number with its result, or with null past the last. */
 import { siteJobs } from './site-jobs';
+import { SITE_TOOLS } from './tools';
 
-const jobs = siteJobs();
+const jobs = siteJobs(SITE_TOOLS);
 
 process.on('message', (index: number) => {
   // A rejection ends the process, and so the build.

@@ -1,10 +1,7 @@
 import { loadLanguageAndLessons } from '../content/load-language';
 import { partitionNamed } from '../engine/partitions/each-partition';
-import type { TrackHandle } from '../engine/track-handle';
 import { choose, chosen } from '../i18n/messages';
 import { isShareCode } from '../input/share-code';
-import type { Exercise } from '../lessons/exercise';
-import type { ComparisonRunner } from './compare/comparison-runner';
 import { debriefResponse } from './debrief/request';
 import { nextEventResponse, outcomeResponse } from './frames/outcome';
 import { previewResponse } from './frames/preview';
@@ -19,46 +16,33 @@ import {
   sentencesResponse,
   spaceTimeResponse,
 } from './frames/queries';
+import {
+  lazy,
+  opened,
+  opening,
+  partitionQuery,
+  query,
+  queued,
+  whenIdle,
+  type Handlers,
+  type WorkerContext,
+} from './handler';
 import { catalogueOf } from './library/catalogue';
 import { lastVisit } from './library/last-visit';
 import { libraryEntryOf } from './library/library';
-import type { OfPartition, OfRun, Opened, Requests, RequestType, ResponseTo } from './protocol';
+import type { SimulatorRequests } from './protocol';
 import { advanceLive, skipAheadResponse, trimLive } from './runs/live-play';
-import type { ActiveRun } from './runs/open-run';
-import type { RunContext } from './runs/run-context';
-import type { RunManagement } from './runs/run-management';
 import { runExperiment } from './runs/sandbox-requests';
-import type { Caller } from './tasks/long-task';
 import { scriptOf } from './frames/subject/script';
 import { sharedSteps } from './scenarios/lesson';
 import { clockAfterAction } from './scenarios/attempt';
 import { verdictOf } from './scenarios/verdict';
-import type { RequestQueue } from './tasks/request-queue';
 import { checkFrame } from './validation/check-frame';
 import { loaded } from './validation/rejection';
-
-/** The parts of the worker that request handlers use. */
-export interface WorkerContext extends RunContext {
-  readonly queue: RequestQueue;
-  readonly exercises: readonly Exercise[];
-  readonly management: RunManagement;
-  loadComparisons(): Promise<ComparisonRunner>;
-}
-
-type Handler<Params, Response> = (
-  context: WorkerContext,
-  params: Params,
-  caller?: Caller,
-) => Promise<Response>;
-
-type Handlers = {
-  readonly [Type in RequestType]: Handler<Requests[Type]['params'], ResponseTo<Type>>;
-};
 
 // A lesson's first frame needs none of these.
 const lessons = () => loaded(import('./lessons/requests'));
 const faultEdits = () => loaded(import('./runs/edit-fault'));
-const drills = () => loaded(import('../tools/drills/worker/requests'));
 const home = () => loaded(import('./home/requests'));
 const links = () => loaded(import('./links/requests'));
 export const tryIts = () => loaded(import('./try-it/requests'));
@@ -66,7 +50,7 @@ export const tryIts = () => loaded(import('./try-it/requests'));
 const DONE = { type: 'done' } as const;
 
 /** A handler for each request that protocol/requests.ts declares and describes. */
-export const handlers: Handlers = {
+export const handlers: Handlers<keyof SimulatorRequests> = {
   language: queued(async (_context, { language }) => {
     if (language !== chosen().language) choose(await loadLanguageAndLessons(language));
     return DONE;
@@ -192,16 +176,6 @@ export const handlers: Handlers = {
   preview: whenIdle(query(previewResponse)),
   outcome: query(outcomeResponse),
   nextEvent: query(nextEventResponse),
-  drillScreen: lazy(async () => (await drills()).drillScreen),
-  drillVerdict: lazy(async () => (await drills()).drillVerdict),
-  openDrillRun: opening(async (context, params) => (await drills()).openDrillRun(context, params)),
-  frameAtTime: lazy(async () => (await drills()).frameAtTime),
-  challengeMoves: lazy(async () => (await drills()).challengeMoves),
-  openChallengeRun: opening(async (context, params) =>
-    (await drills()).openChallengeRun(context, params),
-  ),
-  submission: lazy(async () => (await drills()).submission),
-  grades: lazy(async () => (await drills()).grades),
   comparisons: queued(async (context) => (await context.loadComparisons()).list()),
   openComparison: queued(async (context, params) => (await context.loadComparisons()).open(params)),
   comparedHighlights: queued(async (context, params) =>
@@ -216,60 +190,4 @@ export const handlers: Handlers = {
 function lessonRun({ runs, scenarios }: WorkerContext, runId: string) {
   const { run, track } = runs.get(runId).open;
   return [scenarios.cached(run.scenarioId), track] as const;
-}
-
-/** A handler that runs after all earlier requests. */
-function queued<Params, Response>(
-  handle: (context: WorkerContext, params: Params) => Response | Promise<Response>,
-): Handler<Params, Response> {
-  return (context, params, caller) => context.queue.run(() => handle(context, params), caller);
-}
-
-/** A handler that reads from an open run and changes nothing. */
-function query<Params, Response>(
-  read: (track: TrackHandle, params: Params) => Response | Promise<Response>,
-): Handler<OfRun & Params, Response> {
-  return queued(({ runs }, params) => read(runs.get(params.runId).open.track, params));
-}
-
-/** A queued handler whose code is loaded when it is first needed. */
-function lazy<Params, Response>(
-  load: () => Promise<(context: WorkerContext, params: Params) => Response | Promise<Response>>,
-): Handler<Params, Response> {
-  return queued(async (context, params: Params) => await (await load())(context, params));
-}
-
-/** A query that can be about one partition. */
-function partitionQuery<Params, Response>(
-  read: (track: TrackHandle, params: Params) => Response | Promise<Response>,
-): Handler<OfPartition & Params, Response> {
-  return query((track, params: OfPartition & Params) =>
-    read(partitionNamed(track, params.partition), params),
-  );
-}
-
-/** A handler that opens or changes a run, and hands the page a reference to the resulting run. */
-function opening<Params>(
-  open: (context: WorkerContext, params: Params) => Promise<ActiveRun>,
-): Handler<Params, Opened> {
-  return queued(async (context, params) => await opened(context, await open(context, params)));
-}
-
-async function opened(context: WorkerContext, active: ActiveRun): Promise<Opened> {
-  context.runs.retain(active);
-  try {
-    return { type: 'opened', ...(await context.snapshot(active)), frame: active.open.playhead };
-  } catch (error) {
-    // The page gets no reference that it could release.
-    context.runs.release(active);
-    throw error;
-  }
-}
-
-/** Delays a slow handler until the queue is empty, so that frames do not wait for it. */
-function whenIdle<Params, Response>(handle: Handler<Params, Response>): Handler<Params, Response> {
-  return async (context, params, caller) => {
-    await context.queue.idle();
-    return await handle(context, params, caller);
-  };
 }

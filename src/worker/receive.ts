@@ -1,16 +1,13 @@
 import type { Handlers } from '../rpc/serve';
-import { handlers } from './handlers';
 import { rejections } from './messages/rejections';
 import { PROTOCOL_VERSION, type Failure, type SimulatorCalls } from './protocol';
 import type { Simulation } from './simulation';
 
 /** The simulation handles the known requests of this protocol version, and all else gets `failed`. */
-export function simulatorHandlers(
-  simulation: Pick<Simulation, 'handle'>,
-): Handlers<SimulatorCalls> {
+export function simulatorHandlers(simulation: Simulation): Handlers<SimulatorCalls> {
   return {
     request(envelope, caller) {
-      const failure = problemOf(envelope);
+      const failure = problemOf(envelope, simulation);
       // Each handler checks its own parameters.
       return failure === null
         ? simulation.handle(envelope.request, caller)
@@ -24,7 +21,7 @@ function fieldOf(value: unknown, name: string): unknown {
   return Object.getOwnPropertyDescriptor(value, name)?.value;
 }
 
-function problemOf(message: unknown): Failure | null {
+function problemOf(message: unknown, simulation: Simulation): Failure | null {
   const version = fieldOf(message, 'version');
   if (version !== PROTOCOL_VERSION) {
     const t = rejections();
@@ -36,7 +33,7 @@ function problemOf(message: unknown): Failure | null {
     };
   }
   const type = fieldOf(fieldOf(message, 'request'), 'type');
-  if (typeof type === 'string' && Object.hasOwn(handlers, type)) return null;
+  if (typeof type === 'string' && simulation.knows(type)) return null;
   const t = rejections();
   return {
     kind: 'input',

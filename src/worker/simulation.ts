@@ -3,7 +3,8 @@ import type { Exercise } from '../lessons/exercise';
 import type { Grader } from '../lessons/grading';
 import { ActiveRuns } from './runs/active-runs';
 import type { ComparisonRunner } from './compare/comparison-runner';
-import { handlers, tryIts, type WorkerContext } from './handlers';
+import type { Handler, WorkerContext, WorkerTool } from './handler';
+import { handlers, tryIts } from './handlers';
 import type { ActiveRun } from './runs/open-run';
 import type { Failed, Notice, Request, RunSnapshot, WorkerResponse } from './protocol';
 import { failureOf, loaded } from './validation/rejection';
@@ -23,6 +24,7 @@ export interface SimulationOptions {
   readonly scenarios: ScenarioLoaders;
   readonly exercises: readonly Exercise[];
   readonly grade: Grader;
+  readonly tools?: readonly WorkerTool[];
   /** Rejects when the browser denies storage. */
   openStore(): Promise<KeyValue>;
   readonly tabs: TabCoordinator;
@@ -39,11 +41,13 @@ export interface SimulationOptions {
  */
 export class Simulation {
   private readonly context: WorkerContext;
+  private readonly handlers: ReadonlyMap<string, Handler<never, WorkerResponse>>;
   private comparisons: ComparisonRunner | null = null;
   private revision = 0;
 
   constructor(private readonly options: SimulationOptions) {
-    const { tabs, exercises } = options;
+    const { tabs, exercises, tools = [] } = options;
+    this.handlers = new Map([handlers, ...tools].flatMap((table) => Object.entries(table)));
     const scenarios = new Scenarios(options.scenarios, () => repository.store?.keyValue ?? null);
     const repository: RunRepository = new RunRepository(scenarios);
     const exerciseIds = exercises.map(({ id }) => id);
@@ -85,11 +89,18 @@ export class Simulation {
     });
   }
 
+  /** Whether the simulator or one of its tools has a request of this type. */
+  knows(type: string): boolean {
+    return this.handlers.has(type);
+  }
+
   /** The response to one request. Never rejects. */
   async handle(request: Request, caller?: Caller): Promise<WorkerResponse> {
     try {
+      const handler = this.handlers.get(request.type);
+      if (handler === undefined) throw new Error(`No tool handles the request ${request.type}.`);
       // `Request` pairs each type with its handler's parameters, but TypeScript cannot follow that through a union.
-      return await handlers[request.type](this.context, request as never, caller);
+      return await handler(this.context, request as never, caller);
     } catch (error) {
       return this.fail(error, 'runId' in request ? request.runId : undefined);
     }

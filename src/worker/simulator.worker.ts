@@ -9,6 +9,7 @@ import { Simulation } from './simulation';
 import { IndexedDbKeyValue } from './storage/indexed-db';
 import { MemoryKeyValue } from './storage/memory-key-value';
 import { browserTabs, OnlyTab } from './tabs/tabs';
+import { WORKER_TOOLS } from './tools';
 
 declare const self: DedicatedWorkerGlobalScope;
 
@@ -19,6 +20,7 @@ const simulation = new Simulation({
   scenarios: scenarioLoaders,
   exercises,
   grade: gradeQuestions,
+  tools: WORKER_TOOLS,
   openStore: async () => (stores ? await IndexedDbKeyValue.open() : new MemoryKeyValue()),
   tabs: stores ? browserTabs() : new OnlyTab(),
   notify: (notice) => {

@@ -3,6 +3,7 @@
   import DropAndPaste from '../features/open-files/DropAndPaste.svelte';
   import { openFiles } from '../features/open-files/open';
   import type { PlaylistPosition } from '../../lessons/playlist';
+  import { pageTools } from '../run/page-tool';
   import { startSimulator } from '../run/worker-client';
   import { setRunContext } from '../run/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
@@ -14,14 +15,7 @@
   import { AddressBar } from './address-bar.svelte';
   import { createAppState } from './app-state';
   import Banners from './Banners.svelte';
-  import {
-    chunkOfPage,
-    dialogHost,
-    homeworkBanner,
-    prefetched,
-    presentationViews,
-    spaceTimeView,
-  } from './chunks';
+  import { chunkOfPage, dialogHost, prefetched, presentationViews, spaceTimeView } from './chunks';
   import { performKeyAction } from './key-actions';
   import LiveRegion from './LiveRegion.svelte';
   import MainLayout from './MainLayout.svelte';
@@ -51,11 +45,6 @@
     prefetched.every(({ settled }) => settled) &&
       (app.run.view.current !== 'space-time' || spaceTimeView.settled),
   );
-  const homework = $derived.by(() => {
-    const { scenarioId: id = null, isOwn = false } = session.run ?? {};
-    const codes = id !== null && (isOwn || id === exercise.id) ? exercise.homeworkOf(id) : [];
-    return id === null || codes.length === 0 ? null : { id, codes };
-  });
   const idle = $derived(
     session.pending === 0 &&
       (!player.moving || player.isLive) &&
@@ -179,11 +168,7 @@
   {:else}
     <TopBar {router} {presentation} ontour={tour.start} />
     <Banners {updates} />
-    {#if homework !== null}
-      <ChunkOutlet chunk={homeworkBanner}>
-        {#snippet children({ default: Banner })}<Banner {exercise} {...homework} />{/snippet}
-      </ChunkOutlet>
-    {/if}
+    {#each pageTools() as { Banner }, index (index)}<Banner {exercise} />{/each}
     <MainLayout {inspector} {tour} {exercise} />
   {/if}
   {#if dialogs.current !== null}

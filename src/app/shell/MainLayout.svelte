@@ -6,7 +6,6 @@
   import DebriefPanel from '../features/debrief/DebriefPanel.svelte';
   import { editing } from '../features/editor/editing.svelte';
   import { editorMenu } from '../features/editor/messages/editor-menu';
-  import ReproductionNotice from '../../tools/logs/page/reproduce/ReproductionNotice.svelte';
   import type { ActiveExercise } from '../run/active-exercise.svelte';
   import ExerciseTask from '../features/lesson/ExerciseTask.svelte';
   import { LessonEnding } from '../features/lesson/lesson-ending.svelte';
@@ -19,6 +18,7 @@
   import type { TourState } from '../features/tour/tour-state.svelte';
   import UpcomingBar from '../features/upcoming/UpcomingBar.svelte';
   import { getRunContext } from '../run/context';
+  import { pageTools } from '../run/page-tool';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
   import { keepFocus } from '../ui/keep-focus';
   import { observeSize } from '../ui/observe-size';
@@ -200,7 +200,7 @@
   {@attach ending.resetWhenLeft}
 >
   <div class="top" {@attach observeSize((size) => (topHeight = size.height))}>
-    <ReproductionNotice />
+    {#each pageTools() as { StageNotice }, index (index)}<StageNotice />{/each}
     {#if !stacked.current}{@render sandbox()}{/if}
   </div>
   <section

@@ -2,11 +2,12 @@
   import { MediaQuery } from 'svelte/reactivity';
   import { chosen } from '../../i18n/messages';
   import { contentsPath } from '../../input/article-path';
+  import { toolLinks } from '../../input/tool';
   import { editActionName, startEditing } from '../features/editor/start-editing';
   import { currentSectionLink } from '../features/share/article-link';
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
-  import { contentPages, contentTitle } from '../ui/routes/content-pages';
+  import { contentPages } from '../ui/routes/content-pages';
   import { common } from '../ui/messages/common';
   import { openVideoExport, switchLanguage } from './actions';
   import { shell as t } from './messages/shell';
@@ -33,9 +34,7 @@
   const { dialogs, theme } = ui;
   const phone = new MediaQuery('width < 700px');
   const narrow = new MediaQuery('width < 1360px');
-  const tools = $derived(
-    narrow.current ? (['check', 'logs', 'drills'] as const) : (['drills'] as const),
-  );
+  const tools = $derived(narrow.current ? toolLinks() : toolLinks('practice'));
   const article = $derived(currentSectionLink(context));
 
   let isOpen = $state(false);
@@ -138,8 +137,8 @@
         </div>
       {/if}
       <div class="group">
-        {#each tools as page (page)}
-          <a href={`#/${page}`} onclick={close}>{contentTitle(page)}</a>
+        {#each tools as { page, title } (page)}
+          <a href={`#/${page}`} onclick={close}>{title}</a>
         {/each}
         <a href={contentsPath(chosen().language)} onclick={close}>{t().allArticles}</a>
         {#each contentPages() as { page, title } (page)}

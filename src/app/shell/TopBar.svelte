@@ -1,9 +1,10 @@
 <script lang="ts">
   import { COURSE } from '../../content/course/order';
+  import { toolLinks } from '../../input/tool';
   import { modelOf } from '../../models';
-  import { visit } from '../../tools/check/page/visit';
   import { shareRun } from '../features/share/share';
   import { getRunContext } from '../run/context';
+  import { pageTools } from '../run/page-tool';
   import { getUiContext } from '../ui/context';
   import { contentTitle } from '../ui/routes/content-pages';
   import { formatContentRoute } from '../ui/routes/content-route';
@@ -40,14 +41,13 @@
       ? run.modelTitle.replace(name, '').trim()
       : run.modelTitle;
   });
-  /** A page links back to the open run, or to the check if a comparison was opened from there. */
+  /** A page links back to the open run, or to the tool from which it was opened. */
   const back = $derived.by(() => {
     const { content, runHash } = router;
     if (content === null || content.page === 'home') return null;
-    if (formatContentRoute({ ...content, at: null }) !== visit.comparison)
-      return runHash === null ? null : { href: runHash, title };
-    const href = formatContentRoute({ page: 'check', id: null, at: null, query: visit.query });
-    return { href, title: contentTitle('check') };
+    const [origin] = pageTools().flatMap(({ originOf }) => originOf?.(content) ?? []);
+    if (origin === undefined) return runHash === null ? null : { href: runHash, title };
+    return { href: formatContentRoute(origin), title: contentTitle(origin.page) };
   });
 
   const picture = $derived({ name: t().picture, perform: openPicture.bind(null, context, ui) });
@@ -75,14 +75,14 @@
     <a href="#/library" aria-current={page === 'library' ? 'page' : undefined}>
       {contentTitle('library')}
     </a>
-    {#each ['check', 'logs'] as const as tool (tool)}
+    {#each toolLinks('cluster') as tool (tool.page)}
       <a
         class="tool"
         class:beside-run={showsRun}
-        href={`#/${tool}`}
-        aria-current={page === tool ? 'page' : undefined}
+        href={`#/${tool.page}`}
+        aria-current={page === tool.page ? 'page' : undefined}
       >
-        {contentTitle(tool)}
+        {tool.title}
       </a>
     {/each}
   {/snippet}

@@ -1,5 +1,7 @@
 import type { Component } from 'svelte';
+import { withTalkEndings } from '../../present/playlists/talk-endings';
 import type { WindowProps } from '../../present/window-props';
+import { pageTools } from '../run/page-tool';
 import { Chunk } from '../ui/chunk.svelte';
 import type { ContentRoute } from '../ui/routes/content-route';
 import type { SitePageProps } from './site-page-props';
@@ -16,37 +18,24 @@ export const presentationViews: Record<
 
 type PageChunk = Chunk<{ default: Component<SitePageProps> }>;
 
-const contentPage: PageChunk = new Chunk(() => import('./ContentPage.svelte'));
-
-const homeworkPage: PageChunk = new Chunk(
-  () => import('../../tools/drills/page/homework/HomeworkPage.svelte'),
-);
+const contentPage: PageChunk = new Chunk(() => withTalkEndings(import('./ContentPage.svelte')));
 
 const sitePages: Partial<Record<ContentRoute['page'], PageChunk>> = {
   home: new Chunk(() => import('./HomePage.svelte')),
-  library: new Chunk(() => import('./LibraryPage.svelte')),
-  check: new Chunk(() => import('../../tools/check/page/CheckPage.svelte')),
-  logs: new Chunk(() => import('../../tools/logs/page/LogsPage.svelte')),
-  drills: new Chunk(() => import('../../tools/drills/page/DrillsPage.svelte')),
-  homework: homeworkPage,
-  submission: homeworkPage,
-  grade: homeworkPage,
+  library: new Chunk(() => withTalkEndings(import('./LibraryPage.svelte'))),
   recap: new Chunk(() => import('./RecapPage.svelte')),
   chapter: new Chunk(() => import('./ChapterPage.svelte')),
 };
 
 /** The chunk of a page under the top bar. The reference pages and comparisons share one. */
 export function chunkOfPage(page: ContentRoute['page']): PageChunk {
-  return sitePages[page] ?? contentPage;
+  const [ofTool] = pageTools().flatMap(({ pages }) => pages[page] ?? []);
+  return sitePages[page] ?? ofTool ?? contentPage;
 }
 
-// The tools that open on request beside a run. Together they would take the first frame past the size alarm.
+// The panels that open on request beside a run. Together they would take the first frame past the size alarm.
 
 export const lessonEditor = new Chunk(() => import('../features/editor/EditorPanel.svelte'));
-
-export const homeworkBanner = new Chunk(
-  () => import('../../tools/drills/page/homework/HomeworkBanner.svelte'),
-);
 
 export const tryPanel = new Chunk(() => import('../features/try-it/TryPanel.svelte'));
 

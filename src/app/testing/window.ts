@@ -5,14 +5,20 @@ import { mount, tick, unmount } from 'svelte';
 import { vi } from 'vitest';
 import { editing } from '../features/editor/editing.svelte';
 import { parseEmbedUrl } from '../features/embed/url';
-import { logs } from '../../tools/logs/page/logs.svelte';
 import { playlistStore } from '../../present/playlists/store.svelte';
+import { registerPageTools } from '../run/page-tool';
 import App from '../shell/App.svelte';
 import Embed from '../shell/embed/Embed.svelte';
+import { PAGE_TOOLS } from '../tools';
 import { InlineWorker } from './inline-worker';
 import { clearTimers, trackTimers } from './timers';
 
+registerPageTools(PAGE_TOOLS);
+
 let mounted: object | null = null;
+
+/** Modules outlive the page here, so a tool's tests add what resets their state when the page closes. */
+export const onClose = new Set<() => void>();
 
 /** Loads a URL as a new document, such as `#/kafka/slow-follower/5` or `?embed=1#/kafka/slow-follower`. */
 export async function load(url: string): Promise<void> {
@@ -72,7 +78,6 @@ async function close(): Promise<void> {
   mounted = null;
   for (const worker of InlineWorker.running) worker.terminate();
   clearTimers();
-  logs.clear();
-  logs.draft = '';
+  for (const forget of onClose) forget();
   document.body.replaceChildren();
 }

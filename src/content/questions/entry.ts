@@ -24,8 +24,8 @@ export interface AskedQuestion {
   readonly shown: readonly Shown[];
   /** A longer answer. It gives the question a page of its own, with the figure of the first step in `shown`. */
   readonly sections?: readonly AnswerSection[];
-  /** Where its page leads after the sections. */
-  readonly next?: { readonly hash: string; readonly text: string };
+  /** The tool's page to which its page leads after the sections, if the site has that tool. */
+  readonly next?: { readonly page: string; readonly text: string };
   /** Whether its texts follow the chosen language. Those of other questions are in English. */
   readonly isTranslated?: true;
 }

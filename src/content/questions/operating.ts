@@ -1,5 +1,4 @@
-import { drillMethod as t } from '../../tools/drills/messages/drill-method';
-import { METHOD_STEPS, textsOf, type MethodStep } from '../../tools/drills/method';
+import { alertMethod as t } from './messages/alert-method';
 import { METHOD_QUESTION } from '../../core/method-question';
 import {
   beat,
@@ -8,6 +7,7 @@ import {
   type AskedQuestion,
   type QuestionGroup,
 } from './entry';
+import { METHOD_STEPS, textsOf, type MethodStep } from './method';
 
 const LINKS_OF_STEP: Record<MethodStep, Pick<AnswerSection, 'messages' | 'shown'>> = {
   silent: {
@@ -60,7 +60,7 @@ const method: AskedQuestion = {
     });
   },
   get next() {
-    return { hash: '#/drills', text: t().practice };
+    return { page: 'drills', text: t().practice };
   },
 };
 

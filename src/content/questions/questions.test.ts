@@ -1,6 +1,4 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { METHOD_STEPS, textsOf } from '../../tools/drills/method';
-import { KEYWORDS } from '../../tools/logs/known-messages/keywords';
 import { loadLanguage } from '../../i18n/load';
 import { choose, ENGLISH } from '../../i18n/messages';
 import { METHOD_QUESTION } from '../../core/method-question';
@@ -11,6 +9,7 @@ import { lessonStepsOf } from '../../lessons/check';
 import { comparisons } from '../comparisons';
 import { scenarios } from '../catalogue';
 import { questionGroups } from './index';
+import { METHOD_STEPS, textsOf } from './method';
 
 const questions = questionGroups.flatMap((group) => group.questions);
 const sections = questions.flatMap((question) => question.sections ?? []);
@@ -31,12 +30,6 @@ describe('the questions', () => {
       }
     },
   );
-
-  it('name only known messages', () => {
-    const names = sections.flatMap(({ messages }) => messages);
-    expect(names).toContain('UNDER_MIN_ISR');
-    expect(names.filter((name) => !(name in KEYWORDS))).toEqual([]);
-  });
 
   it('cover every common belief, 1 to 14 and a to h', () => {
     const covers = new Set(questions.flatMap((question) => question.covers));

@@ -1,5 +1,4 @@
 import type { COURSE } from '../course/order';
-import { drillSlide, type TalkDrill } from '../../tools/drills/content/drill-slide';
 import { talks as t } from './messages/talks';
 import type { Playlist, PlaylistItem, PlaylistSlide } from '../../lessons/playlist';
 
@@ -13,8 +12,6 @@ interface Outline {
   readonly name: 'overview' | 'isr' | 'cluster' | 'course';
   /** The speaker note for each step, by lesson and step label, in the order of the talk. */
   readonly notes: Partial<Record<Lesson, Readonly<Record<string, Text>>>>;
-  /** A drill after the summary, about a fault that the talk has shown. */
-  readonly drill?: TalkDrill;
 }
 
 /** Starts the names of the texts on the section slide before each lesson. */
@@ -105,7 +102,6 @@ const OUTLINES: readonly Outline[] = [
   {
     minutes: 30,
     name: 'cluster',
-    drill: 'leaders-have-moved',
     notes: {
       'topic-across-brokers': {
         start: 'topicStart',
@@ -171,7 +167,6 @@ const OUTLINES: readonly Outline[] = [
   {
     minutes: 45,
     name: 'course',
-    drill: 'under-replicated-at-night',
     notes: {
       'leader-and-followers': {
         start: 'replicasStart',
@@ -263,9 +258,12 @@ const OUTLINES: readonly Outline[] = [
   },
 ];
 
-/** The ready-made talks in the current language, shortest first. */
-export function readyMadeTalks(): readonly Talk[] {
-  return OUTLINES.map(({ minutes, name, notes, drill }) => {
+/** The ready-made talks in the current language, shortest first. `endingOf` gives the slides after a talk's summary. */
+export function readyMadeTalks(
+  endingOf: (talkId: string) => readonly PlaylistSlide[],
+): readonly Talk[] {
+  return OUTLINES.map(({ minutes, name, notes }) => {
+    const id = `talk-${minutes}`;
     const title = t()[`${name}Title`];
     const items: PlaylistItem[] = [
       { slide: 'title', heading: title, text: t()[`${name}Subtitle`], note: t().welcome },
@@ -284,9 +282,9 @@ export function readyMadeTalks(): readonly Talk[] {
         text: t()[`${name}Summary`],
         note: t()[`${name}Closing`],
       },
-      ...(drill === undefined ? [] : [drillSlide(drill)]),
+      ...endingOf(id),
     ];
-    return { id: `talk-${minutes}`, minutes, playlist: { title, items } };
+    return { id, minutes, playlist: { title, items } };
   });
 }
 

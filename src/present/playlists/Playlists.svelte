@@ -12,6 +12,7 @@
   import { readyMadeTalks } from '../../content/talks/talks';
   import type { PlaylistPosition } from '../../lessons/playlist';
   import { getRunContext } from '../../app/run/context';
+  import { toolSlides } from './talk-endings';
 
   /** The ready-made talks and the user's playlists, or one of them, or a playlist from a link. */
   const {
@@ -25,7 +26,7 @@
   const openFiles = getFileOpener();
   const { catalogue } = $derived(session);
   const open = $derived(id === null ? null : playlistStore.find(id));
-  const talk = $derived(readyMadeTalks().find((each) => each.id === id));
+  const talk = $derived(readyMadeTalks(toolSlides).find((each) => each.id === id));
 
   function goTo(next: string): void {
     location.hash = `#/playlists/${next}`;

@@ -4,6 +4,7 @@
   import { lengthText, playlistProblem } from './labels';
   import { playlist as t } from './messages/playlist';
   import { readyMadeTalks } from '../../content/talks/talks';
+  import { toolSlides } from './talk-endings';
 
   const {
     catalogue,
@@ -14,7 +15,7 @@
 <section aria-labelledby="talks-heading" data-testid="talks">
   <h2 id="talks-heading">{t().talksHeading}</h2>
   <ul>
-    {#each readyMadeTalks() as { id, minutes, playlist } (id)}
+    {#each readyMadeTalks(toolSlides) as { id, minutes, playlist } (id)}
       <li>
         <a href="#/playlists/{id}">
           <span>{t().talkName(minutes)}</span>

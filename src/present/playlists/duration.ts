@@ -1,5 +1,5 @@
-import { DRILL_MINUTES } from '../../tools/drills/content/drill-slide';
 import { charactersOf } from '../../i18n/characters';
+import { toolRoute } from '../../input/tool';
 import type { Catalogue } from '../../worker/protocol';
 import { scenarioOf } from '../../app/run/scenario-of';
 import { isSlide, type Playlist } from '../../lessons/playlist';
@@ -15,7 +15,8 @@ const QUESTION_SECONDS = 30;
 export function playlistMinutes(catalogue: Catalogue, { items }: Playlist): number {
   const seconds = items.map((item) => {
     if (isSlide(item)) {
-      const working = item.link?.includes('#/drills/') === true ? DRILL_MINUTES * 60 : 0;
+      const [, page = ''] = /#\/(\w+)\//.exec(item.link ?? '') ?? [];
+      const working = (toolRoute(page)?.minutesInTalk ?? 0) * 60;
       return charactersOf(item.heading + item.text + item.note) / CHARACTERS_PER_SECOND + working;
     }
     const { scenarioId, beat, note } = item;

@@ -6,6 +6,7 @@ import { playlistProblem, problemText } from './labels';
 import { linkedPlaylist } from './linked-playlist';
 import { playlist as t } from './messages/playlist';
 import { playlistStore } from './store.svelte';
+import { toolSlides } from './talk-endings';
 
 /** The talk, the saved playlist or the link's playlist that a URL names; or a sentence on why it cannot be shown. */
 export async function playlistToShow(session: Session, id: string): Promise<Playlist | string> {
@@ -13,7 +14,7 @@ export async function playlistToShow(session: Session, id: string): Promise<Play
   await Promise.resolve();
   const found = isLinkCode(id)
     ? await linkedPlaylist(session, id, { keep: false })
-    : (readyMadeTalks().find((talk) => talk.id === id) ?? playlistStore.find(id));
+    : (readyMadeTalks(toolSlides).find((talk) => talk.id === id) ?? playlistStore.find(id));
   if (found === null) return t().notFound(id);
   const { playlist } = found;
   if (playlist === null) {

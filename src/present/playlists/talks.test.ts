@@ -1,4 +1,6 @@
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, beforeAll, expect, test } from 'vitest';
+import { registerPageTools } from '../../app/run/page-tool';
+import { PAGE_TOOLS } from '../../app/tools';
 import { choose, ENGLISH } from '../../i18n/messages';
 import { scenarios } from '../../content/catalogue';
 import { openTab } from '../../worker/testing/worlds';
@@ -8,6 +10,12 @@ import { playlistProblem } from './labels';
 import { readPlaylist } from './playlist-file';
 import { writePlaylist } from '../../files/write-playlist';
 import { readyMadeTalks } from '../../content/talks/talks';
+import { toolSlides, withTalkEndings } from './talk-endings';
+
+beforeAll(async () => {
+  registerPageTools(PAGE_TOOLS);
+  await withTalkEndings(Promise.resolve());
+});
 
 afterEach(() => {
   choose(ENGLISH);
@@ -19,7 +27,7 @@ test.each(['en', 'zh'] as const)(
     const tab = openTab({ scenarios });
     await tab.ask({ type: 'language', language });
     const { catalogue } = await tab.ask({ type: 'catalogue' });
-    const talks = readyMadeTalks();
+    const talks = readyMadeTalks(toolSlides);
     expect(talks.map(({ minutes }) => minutes)).toEqual([5, 15, 30, 45]);
     for (const { id, minutes, playlist } of talks) {
       expect(playlistProblem(catalogue, playlist), id).toBeNull();
@@ -33,7 +41,7 @@ test.each(['en', 'zh'] as const)(
 );
 
 test('no talk goes backwards within a lesson', () => {
-  for (const { playlist } of readyMadeTalks()) {
+  for (const { playlist } of readyMadeTalks(toolSlides)) {
     for (const { id, start, steps } of scenarios) {
       const used = playlist.items
         .filter(isStep)
@@ -46,7 +54,7 @@ test('no talk goes backwards within a lesson', () => {
 });
 
 test('a talk has a title, a section heading before each new cluster, and a summary', () => {
-  for (const { minutes, playlist } of readyMadeTalks()) {
+  for (const { minutes, playlist } of readyMadeTalks(toolSlides)) {
     const kinds = playlist.items.map((item) => (isSlide(item) ? item.slide : item.scenarioId));
     const parts = kinds.filter((kind, at) => kind !== kinds[at - 1]);
     const lessons = [...new Set(playlist.items.filter(isStep).map(({ scenarioId }) => scenarioId))];

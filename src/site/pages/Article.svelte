@@ -1,6 +1,5 @@
 <script lang="ts">
   import { withUnitsJoined } from '../../app/drawing/layout';
-  import { home } from '../../app/features/home/messages/home';
   import { library } from '../../app/features/library/messages/library';
   import type { Marked } from '../../app/ui/glossary/glossary';
   import { lessonEnding } from '../../app/ui/messages/lesson-ending';
@@ -14,6 +13,7 @@
   import { transitions } from '../messages/transitions';
   import type { ArticleContent } from '../reader';
   import { firstMentions } from '../first-mentions';
+  import type { SiteTool } from '../site-tool';
   import FoldedPrediction from './FoldedPrediction.svelte';
   import Layout from './Layout.svelte';
   import Neighbours from './Neighbours.svelte';
@@ -30,8 +30,9 @@
     readonly entries: readonly LibraryEntry[];
     readonly content: ArticleContent;
     readonly findTerms: (text: string) => readonly Marked[];
+    readonly tools: readonly SiteTool[];
   }
-  const { root, translation, entry, entries, content, findTerms }: Props = $props();
+  const { root, translation, entry, entries, content, findTerms, tools }: Props = $props();
   const { run, steps, tryIt } = $derived(content);
   const lessonId = $derived(COURSE.find((id) => id === entry.id));
   const group = $derived(entries.filter((each) => each.group === entry.group));
@@ -97,7 +98,11 @@
   {/if}
   {#if lessonId !== undefined}
     <p class="after">{transitions()[lessonId]}</p>
-    {#if next === undefined}<p><a href="#/check">{home().checkLink}</a></p>{/if}
+    {#if next === undefined}
+      {#each tools.filter(({ endsCourse }) => endsCourse) as { routes, texts } (routes)}
+        <p><a href="#/{routes[0].page}">{texts().invitation}</a></p>
+      {/each}
+    {/if}
   {/if}
   <Neighbours {root} previous={group[group.indexOf(entry) - 1]} {next} />
 

@@ -4,12 +4,13 @@
   import { common } from '../../app/ui/messages/common';
   import { contentTitle } from '../../app/ui/routes/content-pages';
   import { COURSE_PARTS, partOf } from '../../content/course/order';
-  import { drillMethod } from '../../tools/drills/messages/drill-method';
+  import { alertMethod } from '../../content/questions/messages/alert-method';
   import { METHOD_QUESTION } from '../../core/method-question';
   import { questionPath } from '../../input/article-path';
   import type { LibraryEntry } from '../../worker/protocol/library';
-  import { articleOfEntry, messageAt } from '../links';
+  import { articleOfEntry } from '../links';
   import { site as t } from '../messages/site';
+  import type { SiteTool } from '../site-tool';
   import Layout from './Layout.svelte';
 
   /** The course's table of contents, and every other article in its language. */
@@ -17,8 +18,9 @@
     readonly root: string;
     readonly translation: string | null;
     readonly entries: readonly LibraryEntry[];
+    readonly tools: readonly SiteTool[];
   }
-  const { root, translation, entries }: Props = $props();
+  const { root, translation, entries, tools }: Props = $props();
   const GROUPS = ['kafka', 'minikafka', 'history'] as const;
 </script>
 
@@ -43,8 +45,10 @@
     <li><a href="#/glossary">{contentTitle('glossary')}</a></li>
     <li><a href="#/legend">{common().legend}</a></li>
     <li><a href="#/questions">{contentTitle('questions')}</a></li>
-    <li><a href={root + questionPath(METHOD_QUESTION)}>{drillMethod().title}</a></li>
-    <li><a href={root + messageAt(null)}>{t().messagesTitle}</a></li>
+    <li><a href={root + questionPath(METHOD_QUESTION)}>{alertMethod().title}</a></li>
+    {#each tools.flatMap(({ index }) => index?.() ?? []) as { path, title } (path)}
+      <li><a href={root + path}>{title}</a></li>
+    {/each}
   </ul>
 
   {#each GROUPS as group (group)}

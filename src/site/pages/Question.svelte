@@ -3,11 +3,11 @@
   import BreakableName from '../../app/ui/BreakableName.svelte';
   import { contentTitle } from '../../app/ui/routes/content-pages';
   import type { AskedQuestion } from '../../content/questions/entry';
-  import { allAnswers } from '../../tools/logs/known-messages/answer';
   import { questionPath } from '../../input/article-path';
+  import { toolRoute } from '../../input/tool';
   import type { Excerpt } from '../excerpt';
-  import { messageAt } from '../links';
   import { site as t } from '../messages/site';
+  import type { SiteTool } from '../site-tool';
   import AnswerLayout from './AnswerLayout.svelte';
   import ArticleExcerpt from './ArticleExcerpt.svelte';
 
@@ -18,9 +18,9 @@
     readonly question: AskedQuestion;
     readonly known: Known;
     readonly excerpt: Excerpt;
+    readonly tools: readonly SiteTool[];
   }
-  const { root, translation, question, known, excerpt }: Props = $props();
-  const answers = allAnswers();
+  const { root, translation, question, known, excerpt, tools }: Props = $props();
 </script>
 
 <AnswerLayout
@@ -30,13 +30,15 @@
 >
   <h1><BreakableName text={question.ask} /></h1>
   <p class="answer">{question.exact}</p>
-  {#each question.sections ?? [] as { title, text, messages, shown } (title)}
+  {#each question.sections ?? [] as section (section.title)}
+    {@const { title, text, shown } = section}
+    {@const messages = tools.flatMap(({ messageLinks }) => messageLinks?.(section) ?? [])}
     <h2>{title}</h2>
     <p>{text}</p>
     {#if messages.length + shown.length > 0}
       <ul>
-        {#each answers.filter(({ name }) => messages.includes(name)) as answer (answer.name)}
-          <li>{t().messageLinkLabel} <a href={root + messageAt(answer.name)}>{answer.title}</a></li>
+        {#each messages as message (message.path)}
+          <li>{t().messageLinkLabel} <a href={root + message.path}>{message.title}</a></li>
         {/each}
         {#each shown.flatMap((place) => shownLink(place, known) ?? []) as link (link.href)}
           <li>{t().scenarioLinkLabel} <a href={link.href}>{link.text}</a></li>
@@ -44,8 +46,8 @@
       </ul>
     {/if}
   {/each}
-  {#if question.next !== undefined}
-    <p class="next"><a href={question.next.hash}>{question.next.text}</a></p>
+  {#if question.next !== undefined && toolRoute(question.next.page) !== undefined}
+    <p class="next"><a href="#/{question.next.page}">{question.next.text}</a></p>
   {/if}
   <ArticleExcerpt {root} {excerpt} />
 </AnswerLayout>

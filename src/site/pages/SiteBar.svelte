@@ -3,6 +3,7 @@
   import { shell as t } from '../../app/shell/messages/shell';
   import { contentTitle } from '../../app/ui/routes/content-pages';
   import { SANDBOX_HASH } from '../../app/ui/routes/route';
+  import { toolLinks } from '../../input/tool';
   import { contents, inPlayer } from '../links';
 
   /** The top bar of a page that works without a script. */
@@ -14,8 +15,9 @@
     <a href={root + contents()} aria-current="true">{t().learn}</a>
     <a href={SANDBOX_HASH}>{t().sandbox}</a>
     <a href="#/library">{contentTitle('library')}</a>
-    <a class="tool" href="#/check">{contentTitle('check')}</a>
-    <a class="tool" href="#/logs">{contentTitle('logs')}</a>
+    {#each toolLinks('cluster') as { page, title } (page)}
+      <a class="tool" href="#/{page}">{title}</a>
+    {/each}
   {/snippet}
   {#if translation !== null}
     {@const tag = t().otherLanguageTag}

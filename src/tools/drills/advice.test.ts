@@ -1,9 +1,9 @@
 import { afterEach, expect, test } from 'vitest';
+import { alertMethod } from '../../content/questions/messages/alert-method';
 import { drillTexts } from './content/messages/drill-texts';
 import { loadLanguage } from '../../i18n/load';
 import { choose, ENGLISH } from '../../i18n/messages';
 import { leftOfflineBy, OUTAGES } from '../../models/kafka/testing/outages';
-import { drillMethod } from './messages/drill-method';
 
 afterEach(() => {
   choose(ENGLISH);
@@ -23,6 +23,6 @@ test.each(['en', 'zh'] as const)(
   async (language) => {
     choose(await loadLanguage(language));
     expect(drillTexts()['leaders-have-moved.fix']).toContain('kafka-storage.sh format');
-    expect(drillMethod().directoryAdvice).toContain('kafka-storage.sh format');
+    expect(alertMethod().directoryAdvice).toContain('kafka-storage.sh format');
   },
 );

@@ -1,14 +1,11 @@
-/** The questions that lead from an alert to its cause, in their order. */
+/** Applies the method “From an alert to its cause” to a drill's run. */
+import { METHOD_STEPS, type MethodStep } from '../../content/questions/method';
 import { groupBy } from '../../core/group-by';
 import type { BrokerId } from '../../core/ids';
 import { brokersNamed, paragraph, series } from '../../i18n/words';
 import type { Fault } from './drill';
 import { drillMethod as t } from './messages/drill-method';
 import type { Findings } from './report';
-
-export const METHOD_STEPS = ['silent', 'restarted', 'directory', 'missing', 'settings'] as const;
-
-export type MethodStep = (typeof METHOD_STEPS)[number];
 
 /** The question whose answer shows each fault. */
 const STEP_OF_FAULT: Readonly<Record<Fault, MethodStep>> = {
@@ -23,10 +20,6 @@ const STEP_OF_FAULT: Readonly<Record<Fault, MethodStep>> = {
   throttle: 'settings',
   'min-isr': 'settings',
 };
-
-export function textsOf(step: MethodStep): { readonly question: string; readonly advice: string } {
-  return { question: t()[`${step}Question`], advice: t()[`${step}Advice`] };
-}
 
 /** What one run answers to a question. */
 export function answerTo(step: MethodStep, findings: Findings): string {

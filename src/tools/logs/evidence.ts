@@ -3,7 +3,7 @@
 // Entry points:
 //   readEvidence(text | [{ name, text }])   in read-evidence.ts, for text that is already in memory
 //   readStreams(inputs, options)            in read-streams.ts, for bytes of any size, encoding and compression
-//   read(inputs, onProgress, signal)        in app/features/incident/reading/read.ts, which does so in a worker
+//   read(inputs, onProgress, signal)        in page/reading/read.ts, which does so in a worker
 //
 // `null` always means unknown. Times are milliseconds since 1970, and a time without a zone is read as UTC, so
 // formatting it as UTC gives back what the log printed. Equal lists of brokers may be one shared array.

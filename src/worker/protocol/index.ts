@@ -8,7 +8,6 @@ export type * from './challenge';
 export type * from './cluster';
 export type * from './comparison';
 export type * from './debrief';
-export type * from '../../tools/drills/worker/protocol';
 export type * from './failure';
 export type * from './faults';
 export type * from './requests';

@@ -2,11 +2,6 @@ import type { Command } from '../../core/command';
 import type { Experiment } from '../../core/experiment';
 import type { FrameIndex, Ms, StepNumber } from '../../core/ids';
 import type { Selection } from '../../core/model';
-import type { Attempt } from '../../tools/drills/attempt';
-import type { Diagnosis } from '../../tools/drills/drill';
-import type { DrillScreen, DrillVerdict } from '../../tools/drills/report';
-import type { Grade } from '../../tools/drills/homework/class-list';
-import type { GradedSubmission } from '../../tools/drills/worker/protocol';
 import type { Pair } from '../../engine/comparison/axis';
 import type { Language } from '../../i18n/messages';
 import type { AwaitedRecord } from '../../lessons/awaited-record';
@@ -68,7 +63,7 @@ interface CommandAt {
   readonly after: FrameIndex;
 }
 
-type Tagged<Type extends string, Fields> = Readonly<{ type: Type } & Fields>;
+export type Tagged<Type extends string, Fields> = Readonly<{ type: Type } & Fields>;
 
 type Done = Tagged<'done', unknown>;
 
@@ -78,7 +73,7 @@ export type TextFile = Tagged<'file', { name: string; text: string }>;
  * Every request that the simulator understands, by its `type`, with its other fields and its response. To add one, add
  * an entry here and its handler in handlers.ts.
  */
-export interface Requests {
+export interface SimulatorRequests {
   /** Sets the language of all later responses. */
   language: Call<{ language: Language }, Done>;
 
@@ -249,29 +244,6 @@ export interface Requests {
   /** How long the clock must run after frame `after` until the next event that has a frame. */
   nextEvent: Call<OfRun & { after: FrameIndex }, Tagged<'nextEvent', { ms: Ms | null }>>;
 
-  /** What the operator of a drill sees after some lines in its terminal. */
-  drillScreen: Call<Attempt, Tagged<'drillScreen', { screen: DrillScreen }>>;
-
-  /** Lets the cluster of a drill recover, and judges the attempt. */
-  drillVerdict: Call<
-    Attempt & { diagnosis: Diagnosis },
-    Tagged<'drillVerdict', { verdict: DrillVerdict }>
-  >;
-
-  /** Opens the same attempt as a run that is never stored, at the beginning of its fault. */
-  openDrillRun: Call<Attempt & { diagnosis: Diagnosis }, Opened>;
-
-  /** The last frame up to a time since the run's first. */
-  frameAtTime: Call<OfRun & { elapsedMs: Ms }, Tagged<'frameAtTime', { frame: FrameIndex }>>;
-
-  /** The commands of an attempt at a lesson's challenge, and a run that is never stored from such commands. */
-  challengeMoves: Call<OfRun, Tagged<'challengeMoves', { moves: readonly Command[] }>>;
-  openChallengeRun: Call<{ id: string; moves: readonly unknown[] }, Opened>;
-
-  /** Grades the code of one submission, or every link in a text. */
-  submission: Call<{ code: string }, Tagged<'submission', { submission: GradedSubmission }>>;
-  grades: Call<{ text: string }, Tagged<'grades', { grades: readonly Grade[] }>>;
-
   /** Lists the comparisons: the same commands before and after a change to Kafka. */
   comparisons: Call<unknown, Tagged<'comparisons', { comparisons: readonly ComparisonSummary[] }>>;
 
@@ -299,3 +271,7 @@ export interface Requests {
     >
   >;
 }
+
+/** Those, and the requests that tools add by declaration merging. */
+// eslint-disable-next-line @typescript-eslint/no-empty-object-type -- filled in by the tools
+export interface Requests extends SimulatorRequests {}

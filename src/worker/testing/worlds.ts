@@ -20,6 +20,7 @@ import type { ScenarioLoaders } from '../scenarios/scenarios';
 import { Simulation, type SimulationOptions } from '../simulation';
 import type { TabMessage } from '../tabs/tab-message';
 import { OnlyTab, type RunLock, type TabCoordinator } from '../tabs/tabs';
+import { WORKER_TOOLS } from '../tools';
 import { breaking, exercise, lesson } from './lesson';
 
 /** A simulation with one session. Like a session, it adds the run id to requests and closes the run that it leaves. */
@@ -53,6 +54,7 @@ export function testSimulation(options: TestOptions = {}): Simulation {
     scenarios: loaders ?? new Map(scenarios.map((one) => [one.id, () => Promise.resolve(one)])),
     exercises: [exercise],
     grade: gradeQuestions,
+    tools: WORKER_TOOLS,
     openStore: () => Promise.resolve(keyValue),
     tabs: new OnlyTab(),
     notify: () => undefined,

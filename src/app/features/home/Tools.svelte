@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { toolLinks } from '../../../input/tool';
   import { home as t } from './messages/home';
 
   const { onsandbox }: { onsandbox: () => void } = $props();
@@ -12,18 +13,12 @@
       <p>{t().sandboxText}</p>
       <button type="button" onclick={onsandbox}>{t().openSandbox}</button>
     </li>
-    <li>
-      <h3>{t().checkQuestion}</h3>
-      <a href="#/check">{t().checkLink}</a>
-    </li>
-    <li>
-      <h3>{t().logsQuestion}</h3>
-      <a href="#/logs">{t().logsLink}</a>
-    </li>
-    <li>
-      <h3>{t().drillsQuestion}</h3>
-      <a href="#/drills">{t().drillsLink}</a>
-    </li>
+    {#each toolLinks() as { page, question, invitation } (page)}
+      <li>
+        <h3>{question}</h3>
+        <a href="#/{page}">{invitation}</a>
+      </li>
+    {/each}
     <li>
       <h3>{t().teachingQuestion}</h3>
       <a href="#/playlists">{t().talksLink}</a>

@@ -1,14 +1,8 @@
-<script lang="ts" module>
-  import { Chunk } from '../../ui/chunk.svelte';
-
-  const knownMessages = new Chunk(() => import('../../../tools/logs/page/known-message'));
-</script>
-
 <script lang="ts">
   import fidelity from 'virtual:fidelity';
   import { questionGroups } from '../../../content/questions';
-  import { messagePath } from '../../../input/article-path';
   import { getRunContext } from '../../run/context';
+  import { pageTools } from '../../run/page-tool';
   import { getUiContext } from '../../ui/context';
   import { glossaryParts } from '../../ui/glossary/glossary';
   import { glossaryText } from '../../ui/glossary/glossary-text';
@@ -58,15 +52,16 @@
   );
   const wanted = $derived(query.slice(0, RANKED_LENGTH_MAX).trim());
   const results = $derived(wanted === '' ? null : search.find(wanted));
-  const message = $derived(
-    wanted === '' ? null : (knownMessages.load().module?.knownMessageFor(query) ?? null),
-  );
-  const count = $derived((results?.length ?? 0) + (message === null ? 0 : 1));
-  // Results would change places under the pointer if the glossary or the known messages arrived after them.
+  // The tools' entries are loaded with the first query.
+  const chunks = pageTools().flatMap((tool) => tool.search ?? []);
+  const tools = $derived(wanted === '' ? [] : chunks.flatMap((chunk) => chunk.load().module ?? []));
+  const answering = $derived(tools.filter(({ hasAnswer }) => hasAnswer(query)));
+  const count = $derived((results?.length ?? 0) + answering.length);
+  // Results would change places under the pointer if the glossary or the tools' entries arrived after them.
   const isLoading = $derived(
     entries.value === null ||
       (wanted !== '' && glossary.value === null && session.failure === null) ||
-      (wanted !== '' && message === null && !knownMessages.settled),
+      (wanted !== '' && tools.length < chunks.length && chunks.some(({ settled }) => !settled)),
   );
   const examples = $derived([
     t().exampleQuestion,
@@ -117,7 +112,7 @@
         {#if !hasOwn}<MyLessons list={own} />{/if}
       {:else if count > 0}
         <div class="card" data-testid="search-results">
-          <SearchResults {message} {results} {progress} />
+          <SearchResults {query} tools={answering} {results} {progress} />
         </div>
       {:else}
         <p>{t().noResultsAdvice}</p>
@@ -125,7 +120,9 @@
           {#each ['glossary', 'questions', 'kips', 'fidelity'] as const as page (page)}
             <li><a href="#/{page}">{contentTitle(page)}</a></li>
           {/each}
-          <li><a href="./{messagePath(null, pageLanguage.current)}">{t().allMessages}</a></li>
+          {#each tools.map(({ index }) => index()) as { href, title } (href)}
+            <li><a {href}>{title}</a></li>
+          {/each}
         </ul>
         <button type="button" onclick={searchFor.bind(null, '')}>{t().clearSearch}</button>
       {/if}

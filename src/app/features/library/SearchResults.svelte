@@ -1,43 +1,32 @@
 <script lang="ts">
   import { foreign } from '../../../i18n/format';
-  import { chosen } from '../../../i18n/messages';
-  import { messagePath, questionPath } from '../../../input/article-path';
-  import KnownMessageAnswer from '../../../tools/logs/page/KnownMessageAnswer.svelte';
+  import { questionPath } from '../../../input/article-path';
+  import type { ToolSearch } from '../../run/page-tool';
   import InlineText from '../../ui/documents/InlineText.svelte';
   import { formatContentRoute } from '../../ui/routes/content-route';
   import AnswerRow from './AnswerRow.svelte';
   import { library as t } from './messages/library';
   import type { LessonProgress } from './progress.svelte';
   import ScenarioRow from './ScenarioRow.svelte';
-  import type { FoundMessage } from '../../../tools/logs/page/known-message';
   import { LEFT_OUT_HEADING } from './search/left-out';
   import type { SearchResult } from './search/search';
   import { MarkList } from '../../drawing';
   import { common } from '../../ui/messages/common';
 
   interface Props {
-    readonly message: FoundMessage | null;
+    readonly query: string;
+    /** Those that have an answer to the query. */
+    readonly tools: readonly ToolSearch[];
     readonly results: readonly SearchResult[];
     readonly progress: LessonProgress;
   }
-  const { message, results, progress }: Props = $props();
+  const { query, tools, results, progress }: Props = $props();
   const hashOf = (page: 'glossary' | 'questions' | 'fidelity', id: string) =>
     formatContentRoute({ page, id, at: null });
 </script>
 
 <ol>
-  {#if message !== null}
-    <li>
-      <AnswerRow
-        label={t().messageLabel}
-        title={message.answer.title}
-        lang={foreign('en')}
-        href="./{messagePath(message.answer.name, chosen().language)}"
-      >
-        <KnownMessageAnswer {...message} />
-      </AnswerRow>
-    </li>
-  {/if}
+  {#each tools as { Answer } (Answer)}<li><Answer {query} /></li>{/each}
   {#each results as result, position (position)}
     <li>
       {#if result.kind === 'scenario'}

@@ -1,16 +1,14 @@
 import { decodeText } from '../../../files/decode';
 import { FileError } from '../../../files/file-error';
-import type { Kind } from '../../../files/kinds';
+import { isOwnKind, type Kind } from '../../../files/kinds';
 import { linkRouteOf } from '../../../files/link-route';
 import { files as t } from '../../../files/messages/files';
 import { checkSize, identify, looksLikeOurs, readAs, type Source } from '../../../files/read-file';
 import type { RunContext } from '../../run/context';
+import type { ToolOpener } from '../../run/page-tool';
 import { editing } from '../editor/editing.svelte';
-import { logs } from '../../../tools/logs/page/logs.svelte';
-import { openLogs } from '../../../tools/logs/page/open-logs';
 import { adoptPlaylist } from '../../../present/playlists/carried-lessons';
 import { playlistStore } from '../../../present/playlists/store.svelte';
-import { isLog } from '../../../tools/logs/page/is-log';
 import type { Input } from '../../ui/file-opener';
 
 /** How the page opens each kind of file. Each resolves with whether it did, and may reject with a FileError. */
@@ -30,43 +28,38 @@ const OPENERS: Record<Kind, (source: Source, context: RunContext) => Promise<boo
       if (problems > 0) editing.open(id);
       runs.openScenario(id);
     }),
-  incident(source) {
-    logs.openShared(readAs('incident', source));
-    return Promise.resolve(true);
-  },
 };
 
 /**
  * Opens files in order, and stops at the first that fails so that its error stays on screen. A string is pasted text,
  * which is ignored unless it is meant for isrscope. `beforeOpen` is called for each input that is not ignored.
- * Folders, and inputs among which there is a Kafka log, all go to “Read your logs”.
+ * A tool that accepts the inputs gets them all.
  */
 export async function openInputs(
   inputs: readonly Input[],
   context: RunContext,
+  tools: readonly ToolOpener[],
   beforeOpen: () => void,
 ): Promise<void> {
-  const plain = inputs.filter((input) => typeof input === 'string' || input instanceof File);
-  if (plain.length < inputs.length || (await hasLog(plain))) {
+  for (const tool of tools) {
+    if (!(await tool.accepts(inputs))) continue;
     beforeOpen();
     context.session.failure = null;
-    return openLogs(inputs);
+    return tool.openInputs(inputs);
   }
-  for (const input of plain) {
+  for (const input of inputs.filter((each) => typeof each === 'string' || each instanceof File)) {
     if (typeof input === 'string' && !looksLikeOurs(input)) continue;
     beforeOpen();
     context.session.failure = null;
-    if (!(await openInput(input, context))) return;
+    if (!(await openInput(input, context, tools))) return;
   }
 }
 
-async function hasLog(inputs: readonly (File | string)[]): Promise<boolean> {
-  for (const input of inputs)
-    if (await isLog(input, location.hash.startsWith('#/logs'))) return true;
-  return false;
-}
-
-async function openInput(input: File | string, context: RunContext): Promise<boolean> {
+async function openInput(
+  input: File | string,
+  context: RunContext,
+  tools: readonly ToolOpener[],
+): Promise<boolean> {
   const name = typeof input === 'string' ? null : input.name;
   try {
     const text = typeof input === 'string' ? input : decodeText(await bytesOf(input));
@@ -77,7 +70,11 @@ async function openInput(input: File | string, context: RunContext): Promise<boo
       return true;
     }
     const source = await identify(text, name);
-    return await OPENERS[source.kind](source, context);
+    if (isOwnKind(source.kind)) return await OPENERS[source.kind](source, context);
+    const [open] = tools.flatMap(({ files }) => files[source.kind] ?? []);
+    if (open === undefined) throw new FileError('file', t().unknownKind);
+    open(source);
+    return true;
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     const { field, reason } = error;

@@ -1,4 +1,5 @@
 import type { RunContext } from '../../run/context';
+import { pageTools } from '../../run/page-tool';
 import type { Input } from '../../ui/file-opener';
 import { openFiles as t } from './messages/open-files';
 
@@ -8,8 +9,11 @@ export async function openFiles(
   context: RunContext,
   beforeOpen: () => void = () => undefined,
 ): Promise<void> {
-  const reader = await import('./open-input').catch(() => null);
-  if (reader !== null) return reader.openInputs(inputs, context, beforeOpen);
+  const [reader, ...tools] = await Promise.all([
+    import('./open-input'),
+    ...pageTools().flatMap(({ loadOpener }) => loadOpener?.() ?? []),
+  ]).catch(() => [null] as const);
+  if (reader !== null) return reader.openInputs(inputs, context, tools, beforeOpen);
   const reason = t().notLoaded;
   context.session.failure = {
     kind: 'not-found',

@@ -1,16 +1,23 @@
 <script lang="ts">
+  import { toolLinks } from '../../../input/tool';
   import { contentTitle } from '../../ui/routes/content-pages';
   import { recap as t } from './messages/recap';
 
-  const PAGES = ['drills', 'sandbox', 'check', 'logs', 'library', 'playlists'] as const;
+  const links = $derived([
+    ...toolLinks('practice'),
+    { page: 'sandbox', title: t().sandboxTitle, summary: t().sandbox },
+    ...toolLinks('cluster'),
+    { page: 'library', title: contentTitle('library'), summary: t().library },
+    { page: 'playlists', title: contentTitle('playlists'), summary: t().playlists },
+  ]);
 </script>
 
 <ul data-testid="next-steps">
-  {#each PAGES as page (page)}
+  {#each links as { page, title, summary } (page)}
     <li>
       <a href={`#/${page}`}>
-        <b>{page === 'sandbox' ? t().sandboxTitle : contentTitle(page)}</b>
-        {t()[page]}
+        <b>{title}</b>
+        {summary}
       </a>
     </li>
   {/each}

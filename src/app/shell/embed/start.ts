@@ -1,4 +1,5 @@
 import { mount } from 'svelte';
+import { pageTools } from '../../run/page-tool';
 import { disableStorage } from '../../ui/local-storage';
 import { pageLanguage } from '../../ui/language.svelte';
 import { parseEmbedUrl } from '../../features/embed/url';
@@ -11,11 +12,13 @@ export async function start(target: HTMLElement): Promise<void> {
   // This comes first, because even the language saved by the full application must not apply.
   if (!parseEmbedUrl(search, hash).stores) disableStorage();
   await pageLanguage.start();
-  const given = parseEmbedUrl(search, hash);
   const { route } = readRoute(hash);
-  if (route.kind === 'learn' && route.place.page === 'drills' && route.place.id !== null) {
-    const { default: EmbeddedDrill } =
-      await import('../../../tools/drills/page/EmbeddedDrill.svelte');
-    mount(EmbeddedDrill, { target, props: { given, route: route.place } });
-  } else mount(Embed, { target, props: { given } });
+  if (route.kind === 'learn') {
+    const [ofTool] = pageTools().flatMap(({ loadEmbed }) => loadEmbed?.(route.place) ?? []);
+    if (ofTool !== undefined) {
+      mount((await ofTool).default, { target, props: { route: route.place } });
+      return;
+    }
+  }
+  mount(Embed, { target, props: { given: parseEmbedUrl(search, hash) } });
 }

@@ -19,11 +19,5 @@ export const routes = messages('routes', {
   home: 'See how Kafka replication works',
   library: 'Library',
   recap: 'Course recap',
-  check: 'Check a config',
-  logs: 'Read your logs',
-  drills: 'On-call drills',
-  homework: 'Homework',
-  submission: 'Handed-in homework',
-  grade: 'Grade homework',
   chapter: 'MiniKafka, chapter 6: ISR and fencing',
 });

@@ -19,11 +19,5 @@ export const routes: Translation<typeof english> = {
   home: '看懂 Kafka 的副本复制',
   library: '场景库',
   recap: '课程回顾',
-  check: '检查配置',
-  logs: '解读日志',
-  drills: '值班演练',
-  homework: '作业',
-  submission: '提交的作业',
-  grade: '批改作业',
   chapter: 'MiniKafka 第 6 章：ISR 与隔离',
 };

@@ -1,3 +1,4 @@
+import { toolRoute, type ToolPages } from '../../../input/tool';
 import type { ContentRoute } from './content-route';
 import { routes as t } from '../messages/routes';
 
@@ -16,5 +17,5 @@ export const contentPages = () =>
 
 /** The title of a page. */
 export function contentTitle(name: ContentRoute['page']): string {
-  return t()[name];
+  return toolRoute(name)?.title() ?? t()[name as Exclude<typeof name, keyof ToolPages>];
 }

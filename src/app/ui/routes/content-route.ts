@@ -1,4 +1,5 @@
-import { CONTENT_PAGE } from '../../../input/content-page';
+import { namesContentPage } from '../../../input/content-page';
+import { carriesSettings, type ToolPages } from '../../../input/tool';
 
 /**
  * A content page and a part of it: a comparison (at an instant), a question, a heading, a term, or a playlist by
@@ -13,21 +14,6 @@ export interface ContentRoute {
     | 'chapter'
     /** `#/recap`, `#/recap/2`: The recap of a part of the course. */
     | 'recap'
-    /** `#/check`, `#/check?replicas=3&acks=1`: Check a config, with settings named as the options of `isrscope check`. `storage=ephemeral` says that disks do not survive a crash. */
-    | 'check'
-    /**
-     * `#/logs`, `#/logs/example`, `#/logs/cluster-example`, `#/logs/z.CODE`: Read your logs, its examples, and a
-     * shared incident.
-     */
-    | 'logs'
-    /** `#/drills`, `#/drills/writes-are-slow`, `#/drills/writes-are-slow/7`: The drills, one of them, and a numbered variant. */
-    | 'drills'
-    /** `#/homework`, `#/homework/z1.CODE`, `#/homework/z1.CODE/2`: Set homework, do it, and one of its drills. */
-    | 'homework'
-    /** `#/submission/z1.CODE`, `#/submission/z1.CODE/2`: What a student handed in, and the replay of one task. */
-    | 'submission'
-    /** `#/grade`: Grade the links of a class. */
-    | 'grade'
     /** `#/kips`, `#/kips/lost-record/35`: What each KIP changed, or one of its comparisons at a position. */
     | 'kips'
     /** `#/versus`, `#/versus/promotion`: Where MiniKafka and Kafka differ. */
@@ -54,10 +40,11 @@ export interface ContentRoute {
      */
     | 'playlists'
     /** `#/rules`, `#/rules/SH-3`: The rules of both models. */
-    | 'rules';
+    | 'rules'
+    | keyof ToolPages;
   readonly id: string | null;
   readonly at: number | null;
-  /** The library's search, or the whole query string of the configuration check. */
+  /** The library's search, or the whole query string of a route that carries settings. */
   readonly query?: string;
 }
 
@@ -65,13 +52,13 @@ export const HOME: ContentRoute = { page: 'home', id: null, at: null };
 
 /** Whether the first part of a hash names a content page. */
 export function isContentPage(name: string): name is ContentRoute['page'] {
-  return CONTENT_PAGE.test(name);
+  return namesContentPage(name);
 }
 
 /** The hash of a page: `#/`, `#/kips/lost-record/35`, `#/library?q=data+loss`. */
 export function formatContentRoute({ page, id, at, query = '' }: ContentRoute): string {
   if (page === 'home') return '#/';
-  if (page === 'check' && query !== '') return `#/check?${query}`;
+  if (carriesSettings(page) && query !== '') return `#/${page}?${query}`;
   if (query !== '') return `#/${page}?${new URLSearchParams({ q: query }).toString()}`;
   return ['#', page, id, at].filter((part) => part !== null).join('/');
 }

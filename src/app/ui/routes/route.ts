@@ -1,6 +1,7 @@
 import { displayQuery, PARTITION, readHash } from '../../../input/link';
 import { linkNameOf, scenarioIdOf } from '../../../input/scenario-aliases';
 import { isShareCode } from '../../../input/share-code';
+import { carriesSettings } from '../../../input/tool';
 import { tryLabelAt } from '../../../input/try-position';
 import type { OpeningRequest, RunInfo } from '../../../worker/protocol';
 import { isContentPage, type ContentRoute } from './content-route';
@@ -66,10 +67,9 @@ export function parseRoute(hash: string): Route {
     const query = new URLSearchParams(text.slice(text.indexOf('?'))).get('q') ?? '';
     return { kind: 'learn', place: { page: 'library', id: null, at: null, query } };
   }
-  if (text.startsWith('check?')) {
-    const query = text.slice(text.indexOf('?') + 1);
-    return { kind: 'learn', place: { page: 'check', id: null, at: null, query } };
-  }
+  const [, queried = '', query = ''] = /^(\w+)\?(.*)/s.exec(text) ?? [];
+  if (isContentPage(queried) && carriesSettings(queried))
+    return { kind: 'learn', place: { page: queried, id: null, at: null, query } };
   let parts: readonly string[];
   try {
     parts = text.split('/').map(decodeURIComponent);

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages } from '../../../i18n/messages';
 
 /** The slides and speaker notes of the ready-made talks. */
 export const talks = messages('talks', {
@@ -32,13 +32,6 @@ export const talks = messages('talks', {
     'Ask how long people’s restart scripts wait, and then move the slider. The next stop is safe only once broker 1 is back in every ISR.',
   moveTry:
     'Ask whether a lower throttle is always safer, and then move the slider. If the throttle is too low, the new replica does not catch up.',
-  drillHeading: 'Your turn: you are on call',
-  drillTask: 'Scan the code. What is wrong, and on which broker?',
-  drillAlert: (metric: Value) => `ALERT: ${metric} > 0`,
-  drillNote: (minutes: Value) =>
-    `Give people ${minutes} minutes in pairs, and then take a vote. Without phones, click the link and solve it together.`,
-  drillAnswer: (clue: Value) => `Answer: ${clue}`,
-  drillCommands: (commands: Value) => `The fix in the terminal: ${commands}`,
   replicasSection: 'Leader and followers',
   replicasQuestion: 'How does a record reach every replica?',
   commitSection: 'Committing a record',

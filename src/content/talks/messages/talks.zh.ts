@@ -29,13 +29,6 @@ export const talks: Translation<typeof english> = {
   restartTry:
     '先问大家的重启脚本会等多久，再移动滑块。只有 broker 1 回到每个 ISR 之后，停下一个才安全。',
   moveTry: '先问限流值是否越低越安全，再移动滑块。限流值太低，新副本就追不上。',
-  drillHeading: '轮到你值班了',
-  drillTask: '请扫码。出了什么问题？在哪个 broker 上？',
-  drillAlert: (metric) => `告警：${metric} > 0`,
-  drillNote: (minutes) =>
-    `让大家两人一组排查 ${minutes} 分钟，然后投票。如果不能用手机，就点击链接，大家一起排查。`,
-  drillAnswer: (clue) => `答案：${clue}`,
-  drillCommands: (commands) => `在终端中修复：${commands}`,
   replicasSection: 'Leader 与 follower',
   replicasQuestion: '一条记录如何到达每个副本？',
   commitSection: '提交一条记录',

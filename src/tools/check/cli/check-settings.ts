@@ -60,7 +60,7 @@ export async function settingsFrom(
   const { topic, producer } = values;
   const [file, ...others] = files;
   const link = file === undefined || others.length > 0 ? null : linkRouteOf(file);
-  if (file === undefined || link?.kind === 'check') {
+  if (file === undefined || link?.page === 'check') {
     if ((topic ?? producer) !== undefined)
       throw new UsageError('--topic and --producer choose among those of a file. Name the file.');
     const settings = withChange(DEFAULT_SETTINGS, {

@@ -1,11 +1,11 @@
 <script lang="ts">
   import Check from './Check.svelte';
   import { visit } from './visit';
-  import type { SitePageProps } from '../../../app/shell/site-page-props';
+  import type { ToolPageProps } from '../../../app/run/page-tool';
   import SitePage from '../../../app/shell/SitePage.svelte';
   import { untrack } from 'svelte';
 
-  const { router }: SitePageProps = $props();
+  const { router }: ToolPageProps = $props();
 
   // Without settings, the URL continues with those that were shown last.
   untrack(() => {

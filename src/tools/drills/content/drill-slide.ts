@@ -1,17 +1,27 @@
+import { DRILL_MINUTES } from '../tool';
 import { variantOf } from '../variant';
 import { paragraph } from '../../../i18n/words';
 import type { PlaylistSlide } from '../../../lessons/playlist';
 import { drillById } from './drills';
+import { drillSlide as t } from './messages/drill-slide';
 import { drillTexts } from './messages/drill-texts';
-import { talks as t } from '../../../content/talks/messages/talks';
 
 /** The drills that end a talk. Each has its fault on one broker. */
-export type TalkDrill = 'leaders-have-moved' | 'under-replicated-at-night';
+type TalkDrill = 'leaders-have-moved' | 'under-replicated-at-night';
 
 /** Everyone gets the same variant. It is not the first, which some will have solved already. */
 const VARIANT = '7';
-/** How long an audience works on a drill. */
-export const DRILL_MINUTES = 3;
+
+/** Each drill is about a fault that its talk has shown. */
+const DRILL_OF_TALK: Readonly<Record<string, TalkDrill>> = {
+  'talk-30': 'leaders-have-moved',
+  'talk-45': 'under-replicated-at-night',
+};
+
+export function drillSlides(talkId: string): readonly PlaylistSlide[] {
+  const id = DRILL_OF_TALK[talkId];
+  return id === undefined ? [] : [drillSlide(id)];
+}
 
 /** A slide with a drill's alert and its link. Only the speaker's note has the answer. */
 export function drillSlide(id: TalkDrill): PlaylistSlide {

@@ -1,28 +1,7 @@
 import { messages, type Value } from '../../../i18n/messages';
 
-/** The method that leads from an alert to its cause, for the hints and for its page. */
+/** What a drill's run answers to the method's questions. */
 export const drillMethod = messages('drill-method', {
-  title: 'From an alert to its cause',
-  belief: 'The broker that raises the alert is the one at fault.',
-  summary:
-    'Leaders report the followers that are missing from their ISRs, so an alert often comes from a healthy broker. Before you restart anything, look for a silent broker, a recent restart, an offline log directory, a pattern in the under-replicated partitions, and then a setting.',
-  practice: 'Practise the method in the on-call drills',
-  silentQuestion: 'Does every broker report metrics?',
-  silentAdvice:
-    'Look for a gap in Uptime. A broker that is down or paused reports nothing, so the alert always comes from the others. Then run systemctl status. The status “failed” means a crash. A process that is inactive was stopped on purpose, so ask what else has been restarted. One that is running but silent is paused, and usually resumes by itself. If no machine of a zone can be reached, the zone is down.',
-  restartedQuestion: 'Has a broker restarted in the last minute?',
-  restartedAdvice:
-    'Only a restart resets Uptime. One broker that shut down cleanly and is starting again needs nothing but time. Several such brokers, with FencedBrokerCount above 1, are a rolling restart that did not wait.',
-  directoryQuestion: 'Is a log directory offline?',
-  directoryAdvice:
-    'Look at OfflineLogDirectoryCount, or run kafka-log-dirs.sh --describe. A broker with a failed disk can keep running, and then leaves only some of its ISRs. It needs a repair, and then a restart. In KRaft, a replaced disk needs kafka-storage.sh format before the restart.',
-  missingQuestion: 'What do the under-replicated partitions have in common?',
-  missingAdvice:
-    'Run kafka-topics.sh --describe --under-replicated-partitions. If one running follower is missing from the ISRs of several leaders, that follower is slow. If all the followers of one leader are missing, that leader is slow. If only one follower of only one leader is missing, suspect the link between them. MaxLag stays at 0 on a follower that cannot fetch at all.',
-  settingsQuestion: 'If every ISR is complete, is a setting to blame?',
-  settingsAdvice:
-    'Compare min.insync.replicas with the replication factor in kafka-topics.sh --describe. Before Kafka 3.7, a higher minimum rejects every acks=all write. Then run kafka-reassign-partitions.sh --list. A replica that moves under too low a throttle never catches up.',
-
   foundEarlier: 'An earlier question of the method already points to another cause.',
   allReport: 'At the time of the alert, every broker reported metrics.',
   someSilent: (brokers: string) => `At the time of the alert, no metrics came from ${brokers}.`,

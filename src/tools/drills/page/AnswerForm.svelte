@@ -1,7 +1,7 @@
 <script lang="ts">
+  import { METHOD_STEPS } from '../../../content/questions/method';
   import type { BrokerId } from '../../../core/ids';
   import { FAULT_NAMES, FAULTS, type Fault } from '../drill';
-  import { METHOD_STEPS } from '../method';
   import type { Findings } from '../report';
   import { BROKERS, zoneOf, type Variant } from '../variant';
   import type { DrillRecord } from './drill-record.svelte';

@@ -3,10 +3,10 @@
   import { FIRST_VARIANT } from './drill-links';
   import DrillList from './DrillList.svelte';
   import Practice from './Practice.svelte';
-  import type { SitePageProps } from '../../../app/shell/site-page-props';
+  import type { ToolPageProps } from '../../../app/run/page-tool';
   import SitePage from '../../../app/shell/SitePage.svelte';
 
-  const { route }: SitePageProps = $props();
+  const { route }: ToolPageProps = $props();
   const drill = $derived(drillById(route.id ?? ''));
   const variant = $derived(route.at ?? FIRST_VARIANT);
 </script>

@@ -10,7 +10,7 @@
   import { drills as t } from './messages/drills';
   import { urlReason } from '../../../app/features/embed/error-reasons';
   import { hostOf } from '../../../app/features/embed/host';
-  import type { EmbedUrl } from '../../../app/features/embed/url';
+  import { parseEmbedUrl } from '../../../app/features/embed/url';
   import { createRunContext, setRunContext } from '../../../app/run/context';
   import { startSimulator } from '../../../app/run/worker-client';
   import { createUiContext, setUiContext } from '../../../app/ui/context';
@@ -19,8 +19,9 @@
   import ProgressHost from '../../../app/shell/ProgressHost.svelte';
 
   /** The root of an embed that shows one drill, and reports its answers and verdicts. */
-  const props: { given: EmbedUrl; route: ContentRoute } = $props();
-  const { given, route } = untrack(() => props);
+  const props: { route: ContentRoute } = $props();
+  const { route } = untrack(() => props);
+  const given = parseEmbedUrl(location.search, location.hash);
   const host = hostOf(given.origin);
   const { session } = setRunContext(
     createRunContext({

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { answerTo, METHOD_STEPS, textsOf } from '../method';
+  import { METHOD_STEPS, textsOf } from '../../../content/questions/method';
+  import { answerTo } from '../method';
   import type { Findings } from '../report';
 
   /** Each hint answers the last question of the method, for the time of the alert, and asks the next. */

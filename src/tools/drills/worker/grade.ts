@@ -12,7 +12,7 @@ import { isUserLessonId } from '../../../lessons/user-lesson';
 import { commandSentence } from '../../../models';
 import { libraryEntryOf } from '../../../worker/library/library';
 import { drillWork as t } from './messages/drill-work';
-import type { GradedSubmission, GradedWork, Progress } from '../../../worker/protocol';
+import type { Progress } from '../../../worker/protocol';
 import { replayInput } from '../../../worker/runs/replay';
 import { conclusionOf, progressOf } from '../../../worker/scenarios/conclusion';
 import type { Scenarios } from '../../../worker/scenarios/scenarios';
@@ -20,6 +20,7 @@ import { scenarioRun } from '../../../worker/storage/run';
 import { isPauseDue, pause, withoutPauses } from '../../../worker/tasks/long-task';
 import { checkCommand } from '../../../worker/validation/check-input';
 import { notFound, wrongInput } from '../../../worker/validation/rejection';
+import type { GradedSubmission, GradedWork } from './protocol';
 import { judgedAttempt } from './replay-attempt';
 
 type Of<Kind> = Extract<Work, { kind: Kind }>;

@@ -1,5 +1,11 @@
-import type { DrillVerdict } from '../report';
-import type { Solved } from '../homework/class-list';
+import type { Command } from '../../../core/command';
+import type { FrameIndex, Ms } from '../../../core/ids';
+import type { Call } from '../../../rpc/call';
+import type { OfRun, Opened, Tagged } from '../../../worker/protocol';
+import type { Attempt } from '../attempt';
+import type { Diagnosis } from '../drill';
+import type { DrillScreen, DrillVerdict } from '../report';
+import type { Grade, Solved } from '../homework/class-list';
 import type { Work } from '../homework/homework-format';
 
 /** One task of a submission, as its replay judges it. */
@@ -19,4 +25,34 @@ export interface GradedSubmission {
   readonly title: string;
   readonly name: string;
   readonly tasks: readonly GradedWork[];
+}
+
+export interface DrillRequests {
+  /** What the operator of a drill sees after some lines in its terminal. */
+  drillScreen: Call<Attempt, Tagged<'drillScreen', { screen: DrillScreen }>>;
+
+  /** Lets the cluster of a drill recover, and judges the attempt. */
+  drillVerdict: Call<
+    Attempt & { diagnosis: Diagnosis },
+    Tagged<'drillVerdict', { verdict: DrillVerdict }>
+  >;
+
+  /** Opens the same attempt as a run that is never stored, at the beginning of its fault. */
+  openDrillRun: Call<Attempt & { diagnosis: Diagnosis }, Opened>;
+
+  /** The last frame up to a time since the run's first. */
+  frameAtTime: Call<OfRun & { elapsedMs: Ms }, Tagged<'frameAtTime', { frame: FrameIndex }>>;
+
+  /** The commands of an attempt at a lesson's challenge, and a run that is never stored from such commands. */
+  challengeMoves: Call<OfRun, Tagged<'challengeMoves', { moves: readonly Command[] }>>;
+  openChallengeRun: Call<{ id: string; moves: readonly unknown[] }, Opened>;
+
+  /** Grades the code of one submission, or every link in a text. */
+  submission: Call<{ code: string }, Tagged<'submission', { submission: GradedSubmission }>>;
+  grades: Call<{ text: string }, Tagged<'grades', { grades: readonly Grade[] }>>;
+}
+
+declare module '../../../worker/protocol/requests' {
+  // eslint-disable-next-line @typescript-eslint/no-empty-object-type -- merges the two
+  interface Requests extends DrillRequests {}
 }

@@ -3,8 +3,8 @@ import type { LineAnswer } from '../cluster/story/answers';
 import { lineAnswers as t } from '../cluster/story/messages/line-answers';
 import { oneLine } from '../../../i18n/user-text';
 import { paragraph } from '../../../i18n/words';
-import { messagePath } from '../../../input/article-path';
 import { DEFAULT_PAGE_URL } from '../../../cli/serve';
+import { messagePath } from '../known-messages/path';
 import { stepLines } from './story-text';
 
 const VERDICTS = { yes: 'Harmless', no: 'Not harmless', when: 'Sometimes harmless' };

@@ -2,10 +2,11 @@ import { Readable } from 'node:stream';
 import { constants, createGunzip, gunzipSync } from 'node:zlib';
 import { contentOf, isBundle } from '../bytes/sniff';
 import type { Evidence } from '../evidence';
+import { readIncident } from '../incident/incident-file';
 import type { StreamInput } from '../read-streams';
 import type { Reading } from '../reading';
 import { linkRouteOf } from '../../../files/link-route';
-import { checkSize, identify, readAs } from '../../../files/read-file';
+import { checkSize, identify } from '../../../files/read-file';
 import { oneLine } from '../../../i18n/user-text';
 import { bytesOf, fileError } from '../../../cli/sources';
 
@@ -56,7 +57,7 @@ function isIncident(firstChunk: Uint8Array): boolean {
   // Without its zero bytes and its byte order mark, ASCII in UTF-16 is ASCII.
   const head = new TextDecoder().decode(bytes).replaceAll(/[\0\ufffd]/g, '');
   const isJson = /^\s*[{/`]/.test(head) && INCIDENT_FIELD.test(head);
-  return isJson || linkRouteOf(head)?.kind === 'incident';
+  return isJson || linkRouteOf(head)?.kind === 'toolFile';
 }
 
 function isGzip(bytes: Uint8Array): boolean {
@@ -83,7 +84,7 @@ export async function printableOf({ name, content }: SharedIncident): Promise<Pr
       : given;
     const source = await identify(bytes, null);
     ({ text } = source);
-    return asPrintable(readAs('incident', source));
+    return asPrintable(readIncident(source));
   } catch (error) {
     throw fileError(error, { text, label: oneLine(name) });
   }

@@ -57,7 +57,7 @@ export function inputsOf(paths: readonly string[], context: Context): StreamInpu
     if (path === '-') return [{ name: 'stdin', chunks: () => context.stdin }];
     const link = linkRouteOf(path);
     if (link === null || existsSync(path)) return below(path, true);
-    if (link.kind !== 'incident') throw wrongLinkError(link);
+    if (link.kind !== 'toolFile') throw wrongLinkError(link);
     return [{ name: 'the link', chunks: () => [Buffer.from(path)] }];
   });
 }

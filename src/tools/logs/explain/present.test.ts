@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { defined } from '../../../core/testing/defined';
-import { readAs } from '../../../files/read-file';
-import { writeIncident } from '../incident/incident-file';
+import { readIncident, writeIncident } from '../incident/incident-file';
 import { readEvidence } from '../read-evidence';
 import { filesOfSample } from '../testing/sample-files';
 import { at, leads, record, row, shrinking, updated } from '../testing/short-states';
@@ -57,7 +56,7 @@ describe('the present state', () => {
     expect(verdicts).toEqual(['1 offline', '2,3 needed']);
     for (const text of [advice?.doubts[0], summary, cluster]) expect(text).toContain('the worse');
     const text = writeIncident(evidence.partitions, evidence);
-    expect(adviseRestart(readAs('incident', { text, name: null }))).toEqual({
+    expect(adviseRestart(readIncident({ text, name: null }))).toEqual({
       ...advice,
       doubts: advice?.doubts.map((doubt) => doubt.replace(/ See line \d of “\d”\.$/, '')),
     });

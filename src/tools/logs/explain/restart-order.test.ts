@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
-import { readAs } from '../../../files/read-file';
 import type { OutputOrder } from '../evidence';
-import { writeIncident } from '../incident/incident-file';
+import { readIncident, writeIncident } from '../incident/incident-file';
 import { readEvidence } from '../read-evidence';
 import { at, described, updated } from '../testing/short-states';
 import { explainPartition } from './explain';
@@ -24,7 +23,7 @@ const rejected = (minimum: number) =>
 function expectSafe(text: string, brokers: number[], order?: OutputOrder): void {
   const evidence = readEvidence(text, order);
   const file = { text: writeIncident(evidence.partitions, evidence), name: null };
-  for (const each of [evidence, readAs('incident', file)])
+  for (const each of [evidence, readIncident(file)])
     expect(safeToRestart(adviseRestart(each))).toEqual(brokers);
 }
 

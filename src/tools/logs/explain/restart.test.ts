@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
-import { readAs } from '../../../files/read-file';
 import type { Evidence, OutputOrder } from '../evidence';
-import { neutralNames, writeIncident } from '../incident/incident-file';
+import { neutralNames, readIncident, writeIncident } from '../incident/incident-file';
 import { readEvidence } from '../read-evidence';
 import { filesOfSample, SAMPLE_NAMES } from '../testing/sample-files';
 import { at, described, row, shrinking, updated } from '../testing/short-states';
@@ -33,7 +32,7 @@ const read = (texts: string[], order?: OutputOrder) =>
     order,
   );
 const safe = (evidence: Evidence) => safeToRestart(adviseRestart(evidence));
-const opened = (text: string) => readAs('incident', { text, name: null });
+const opened = (text: string) => readIncident({ text, name: null });
 const shared = (evidence: Evidence) =>
   opened(writeIncident([...evidence.partitions, ...evidence.statelessPartitions], evidence));
 

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { linkCode } from '../../../files/link-code';
-import { identify, readAs } from '../../../files/read-file';
+import { identify } from '../../../files/read-file';
 import type { Evidence } from '../evidence';
 import { explainPartition } from '../explain/explain';
 import { adviseRestart } from '../testing/cluster-of';
 import { readEvidence } from '../read-evidence';
 import { filesOfSample, inExpectedShape, SAMPLE_NAMES } from '../testing/sample-files';
-import { neutralNames, writeIncident } from './incident-file';
+import { neutralNames, readIncident, writeIncident } from './incident-file';
 
 const all = (evidence: Evidence) => [...evidence.partitions, ...evidence.statelessPartitions];
-const open = (text: string) => readAs('incident', { text, name: null });
+const open = (text: string) => readIncident({ text, name: null });
 
 function explained(evidence: Evidence) {
   return all(evidence).map((partition) => {

@@ -1,4 +1,5 @@
 /** An incident to share: the states that were read from logs, without the logs. */
+import { readWith, type Source } from '../../../files/read-file';
 import { validate } from '../../../input/validate';
 import {
   FAMILY_OF_FORM,
@@ -13,9 +14,8 @@ import {
 } from '../evidence';
 import { brokersOf, type PartitionId } from '../explain/partition';
 import { Zones } from '../store/zones';
+import { INCIDENT_FILE } from '../tool';
 import { incidentSchema } from './schema';
-
-export const INCIDENT_BYTES_MAX = 32 * 1024 * 1024;
 
 interface Shared {
   readonly time: number | null;
@@ -56,8 +56,12 @@ export function writeIncident(
   );
 }
 
-/** Reads the fields of an incident file other than `format`. Throws InputError. */
-export function readIncident(fields: unknown): Evidence {
+/** Throws FileError. */
+export function readIncident(source: Source): Evidence {
+  return readWith(INCIDENT_FILE.kind, readFields, source);
+}
+
+function readFields(fields: unknown): Evidence {
   const file = validate(incidentSchema, fields, '');
   const all = file.partitions.map((partition): PartitionEvidence => ({
     ...partition,

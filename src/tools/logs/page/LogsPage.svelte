@@ -4,10 +4,10 @@
   import { logs } from './logs.svelte';
   import PartitionScreen from './PartitionScreen.svelte';
   import StartScreen from './StartScreen.svelte';
-  import type { SitePageProps } from '../../../app/shell/site-page-props';
+  import type { ToolPageProps } from '../../../app/run/page-tool';
   import SitePage from '../../../app/shell/SitePage.svelte';
 
-  const { router }: SitePageProps = $props();
+  const { router }: ToolPageProps = $props();
 
   const id = $derived(router.content?.page === 'logs' ? router.content.id : null);
   const incident = $derived(logs.incidentAt(id));

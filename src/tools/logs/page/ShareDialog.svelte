@@ -1,12 +1,13 @@
 <script lang="ts">
   import { LINK_BYTES_MAX } from '../../../core/limits';
-  import { INCIDENT_BYTES_MAX, neutralNames, writeIncident } from '../incident/incident-file';
+  import { neutralNames, writeIncident } from '../incident/incident-file';
   import { TOPIC_LENGTH_MAX } from '../incident/schema';
   import { LONG_LINK } from '../../../files/link-code';
   import { number } from '../../../i18n/format';
   import { saveFile } from '../../../app/run/run-files';
   import { copyToClipboard } from '../../../app/ui/clipboard';
   import Dialog from '../../../app/ui/Dialog.svelte';
+  import { INCIDENT_FILE } from '../tool';
   import type { Incident } from './incident.svelte';
   import { incidentLink } from './incident-link';
   import { incidentShare as t } from './messages/incident-share';
@@ -77,7 +78,7 @@
   }
 
   function download(): void {
-    const text = write(INCIDENT_BYTES_MAX);
+    const text = write(INCIDENT_FILE.bytesMax);
     if (text !== null) saveFile('incident.isrscope.json', text);
     status = text === null ? t().tooLargeForFile : t().downloaded;
   }

@@ -18,6 +18,7 @@ import {
   textOf,
   upload,
 } from '../../../app/testing/user';
+import './testing/forget-logs';
 
 test('an episode opens a partition that no line shows offline at the fencing', async () => {
   const log = [

@@ -1,6 +1,6 @@
 import type { Evidence } from '../evidence';
 import { linkCode, textOfCode } from '../../../files/link-code';
-import { readAs } from '../../../files/read-file';
+import { readIncident } from '../incident/incident-file';
 
 /** The URL that carries the text of an incident file. */
 export async function incidentLink(text: string): Promise<string> {
@@ -9,5 +9,5 @@ export async function incidentLink(text: string): Promise<string> {
 
 /** Throws InputError for a code that is incomplete or holds something else. */
 export async function incidentOfCode(code: string): Promise<Evidence> {
-  return readAs('incident', { text: await textOfCode(code), name: null });
+  return readIncident({ text: await textOfCode(code), name: null });
 }

@@ -2,7 +2,7 @@
 import { allAnswers, answerOf, type MessageAnswer } from '../known-messages/answer';
 import { messageIn } from '../known-messages/match';
 
-export interface FoundMessage {
+interface FoundMessage {
   readonly answer: MessageAnswer;
   readonly partition: string | null;
 }

@@ -22,6 +22,7 @@ import {
   upload,
   valueOf,
 } from '../../../app/testing/user';
+import './testing/forget-logs';
 
 const describeRow = (leader: number, isr: string, topic = 't', partition = 0) =>
   `Topic: ${topic} Partition: ${partition} Leader: ${leader} Replicas: 1,2,3 Isr: ${isr}`;

@@ -1,13 +1,13 @@
 <script lang="ts">
   import BreakableName from '../../../app/ui/BreakableName.svelte';
+  import { messagePath } from '../known-messages/path';
   import KnownMessageAnswer from '../page/KnownMessageAnswer.svelte';
   import type { MessageAnswer } from '../known-messages/answer';
   import { foreign } from '../../../i18n/format';
   import type { Excerpt } from '../../../site/excerpt';
-  import { messageAt } from '../../../site/links';
-  import { site as t } from '../../../site/messages/site';
   import AnswerLayout from '../../../site/pages/AnswerLayout.svelte';
   import ArticleExcerpt from '../../../site/pages/ArticleExcerpt.svelte';
+  import { messagePages as t } from './messages/message-pages';
 
   /** One known message with its answer. */
   interface Props {
@@ -19,7 +19,7 @@
   const { root, translation, answer, excerpt }: Props = $props();
 </script>
 
-<AnswerLayout {root} {translation} parent={{ path: messageAt(null), title: t().messagesTitle }}>
+<AnswerLayout {root} {translation} parent={{ path: messagePath(null), title: t().messagesTitle }}>
   <h1 lang={foreign('en')}><BreakableName text={answer.title} /></h1>
   <p>
     <span class="visually-hidden">{t().exampleHeading}</span>

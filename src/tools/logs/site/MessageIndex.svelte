@@ -1,11 +1,13 @@
 <script lang="ts">
   import BreakableName from '../../../app/ui/BreakableName.svelte';
+  import { site } from '../../../site/messages/site';
   import { allAnswers } from '../known-messages/answer';
+  import { messagePath } from '../known-messages/path';
   import { MESSAGE_GROUPS } from '../known-messages/table';
   import { foreign } from '../../../i18n/format';
-  import { contents, messageAt } from '../../../site/links';
-  import { site as t } from '../../../site/messages/site';
+  import { contents } from '../../../site/links';
   import AnswerLayout from '../../../site/pages/AnswerLayout.svelte';
+  import { messagePages as t } from './messages/message-pages';
 
   /** Every known message, by where people meet it. */
   const { root, translation }: { root: string; translation: string | null } = $props();
@@ -20,7 +22,7 @@
   };
 </script>
 
-<AnswerLayout {root} {translation} parent={{ path: contents(), title: t().bookTitle }}>
+<AnswerLayout {root} {translation} parent={{ path: contents(), title: site().bookTitle }}>
   <h1>{t().messagesTitle}</h1>
   <p>{t().messagesDescription}</p>
   <p><a href="#/library">{t().searchForLine}</a></p>
@@ -29,7 +31,7 @@
     <ul>
       {#each answers.filter((answer) => answer.group === group) as { name, title, meaning } (name)}
         <li>
-          <a href={root + messageAt(name)} lang={foreign('en')}><BreakableName text={title} /></a>
+          <a href={root + messagePath(name)} lang={foreign('en')}><BreakableName text={title} /></a>
           <span>{meaning}</span>
         </li>
       {/each}

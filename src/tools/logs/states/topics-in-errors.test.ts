@@ -38,10 +38,9 @@ describe.each([
       expect(advice(evidence)?.doubts).toEqual([
         expect.stringContaining(`describes. See line ${before ? 151 : 1} of “producer.log”.`),
       ]);
-      const file = JSON.parse(writeIncident(evidence.partitions, evidence)) as { format?: string };
-      delete file.format;
-      expect(JSON.stringify(file)).not.toContain('pay-outs');
-      for (const each of [evidence, readIncident(file)])
+      const text = writeIncident(evidence.partitions, evidence);
+      expect(text).not.toContain('pay-outs');
+      for (const each of [evidence, readIncident({ text, name: null })])
         expect(safeToRestart(advice(each))).toEqual([]);
     }
   });

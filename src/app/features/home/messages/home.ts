@@ -39,12 +39,6 @@ export const home = messages('home', {
   sandboxHeading: 'Break a cluster',
   sandboxText:
     'Crash, pause or disconnect any broker of a running cluster, and see what follows and why.',
-  checkQuestion: 'Running Kafka?',
-  checkLink: 'Check whether your configuration can lose data',
-  logsQuestion: 'Had an incident?',
-  logsLink: 'See what your broker logs say happened',
-  drillsQuestion: 'Going on call?',
-  drillsLink: 'Find the hidden fault in an on-call drill',
   bookQuestion: 'Reading the MiniKafka book?',
   bookText:
     'MiniKafka is a small version of Kafka for teaching, with simpler rules and a book that explains them.',

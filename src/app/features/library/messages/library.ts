@@ -14,8 +14,6 @@ export const library = messages('library', {
   clearSearch: 'Show all scenarios',
   excerpt: (text: Value) => `Matches: ${text}`,
   definitionLabel: 'Definition',
-  messageLabel: 'Kafka message',
-  allMessages: 'Errors, log messages and alerts',
   questionLabel: 'Question',
   incompleteBeliefLabel: 'Often said, but incomplete:',
   wrongBeliefLabel: 'Often said, but not true in Kafka 4:',

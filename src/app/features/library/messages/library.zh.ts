@@ -14,8 +14,6 @@ export const library: Translation<typeof english> = {
   clearSearch: '显示全部场景',
   excerpt: (text) => `匹配：${text}`,
   definitionLabel: '定义',
-  messageLabel: 'Kafka 消息',
-  allMessages: '错误、日志消息和告警',
   questionLabel: '问题',
   incompleteBeliefLabel: '通常的说法（不完整）：',
   wrongBeliefLabel: '通常的说法（在 Kafka 4 中并非如此）：',

@@ -22,9 +22,6 @@ export const recap = messages('recap', {
   nextHeading: 'Where to go next',
   sandboxTitle: 'Sandbox',
   sandbox: 'Break a running cluster and see what survives.',
-  check: 'Find out whether your own settings can lose data.',
-  drills: 'An alert fires, and the fault is hidden. Find it and fix it.',
-  logs: 'See what your broker logs say happened in an incident.',
   library: 'Study harder cases and bugs of earlier Kafka releases.',
   playlists: 'Teach replication to your team with a ready-made talk.',
 });

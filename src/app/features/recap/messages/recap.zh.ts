@@ -22,9 +22,6 @@ export const recap: Translation<typeof english> = {
   nextHeading: '接下来去哪里',
   sandboxTitle: '沙盒',
   sandbox: '给运行中的集群制造故障，看看哪些数据能保住。',
-  check: '看看你自己的配置会不会丢数据。',
-  drills: '告警响了，故障却看不见。找到它并修复。',
-  logs: '从 broker 日志看看故障中发生了什么。',
   library: '研究更难的场景，以及 Kafka 早期版本的缺陷。',
   playlists: '用现成的讲座给团队讲解副本复制。',
 };

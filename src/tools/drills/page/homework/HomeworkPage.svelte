@@ -8,10 +8,10 @@
   import TextPage from './TextPage.svelte';
   import { getRunContext } from '../../../../app/run/context';
   import { contentTitle } from '../../../../app/ui/routes/content-pages';
-  import type { SitePageProps } from '../../../../app/shell/site-page-props';
+  import type { ToolPageProps } from '../../../../app/run/page-tool';
   import SitePage from '../../../../app/shell/SitePage.svelte';
 
-  const { route, router, exercise }: SitePageProps = $props();
+  const { route, router, exercise }: ToolPageProps = $props();
   const { session } = getRunContext();
   const page = $derived(route.page);
   const code = $derived(route.id);
@@ -47,7 +47,6 @@
           {homework}
           number={route.at}
           onchallenge={(id: string) => void openChallenge(id)}
-          {exercise}
         />
       {:catch error}
         <TextPage title={contentTitle('homework')}><p role="alert">{reasonOf(error)}</p></TextPage>

@@ -9,7 +9,7 @@
   import DrillFrame from '../DrillFrame.svelte';
   import { drills } from '../messages/drills';
   import { hasUnsavedWork } from '../../../../app/ui/saved-work.svelte';
-  import type { ActiveExercise } from '../../../../app/run/active-exercise.svelte';
+  import { assign } from './assignments';
   import { homework as t } from './messages/homework';
   import { Student } from './student';
   import TaskList from './TaskList.svelte';
@@ -21,10 +21,9 @@
     readonly homework: Homework;
     /** The open task, from 1. */
     readonly number: number | null;
-    readonly exercise: ActiveExercise;
     readonly onchallenge: (id: string) => void;
   }
-  const { code, homework, number, exercise, onchallenge }: Props = $props();
+  const { code, homework, number, onchallenge }: Props = $props();
   const student = untrack(() => new Student(code));
   let name = $state(student.readName());
   let typed = $state(student.readName());
@@ -43,8 +42,7 @@
   function assignChallenges(): void {
     if (name === '') return;
     untrack(() => {
-      for (const { kind, id } of homework.tasks)
-        if (kind === 'challenge') exercise.assign(id, code);
+      for (const { kind, id } of homework.tasks) if (kind === 'challenge') assign(id, code);
     });
   }
 

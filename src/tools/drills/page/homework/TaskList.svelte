@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Homework } from '../../homework/homework-format';
-  import type { GradedWork } from '../../../../worker/protocol';
   import { getRunContext } from '../../../../app/run/context';
+  import type { GradedWork } from '../../worker/protocol';
   import { graded } from './graded.svelte';
   import LinkField from './LinkField.svelte';
   import { homework as t } from './messages/homework';

@@ -1,6 +1,6 @@
-import type { GradedSubmission } from '../../../../worker/protocol';
 import type { Session } from '../../../../app/run/session.svelte';
 import { requestLocalized } from '../../../../app/features/library/entries.svelte';
+import type { GradedSubmission } from '../../worker/protocol';
 
 /** A submission as its replay judges it. */
 export function graded(session: Session, code: () => string | Promise<string>) {

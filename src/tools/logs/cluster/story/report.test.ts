@@ -49,8 +49,8 @@ test('is complete in Chinese', async () => {
 
 test('keeps a topic’s name as text', () => {
   const names = new Map([['topic-0', HOSTILE]]);
-  const file = JSON.parse(writeIncident(evidence.partitions, evidence, names)) as object;
-  const markdown = report(readIncident(file));
+  const text = writeIncident(evidence.partitions, evidence, names);
+  const markdown = report(readIncident({ text, name: null }));
   const prose = markdown.replaceAll(/^(`{3,})\w+\n[^]*?^\1$/gm, '');
   expect(prose).toContain(String.raw`\<img src=x\> \[a\](b)`);
   expect(prose).not.toMatch(/(?<!\\)(?:<img|\[a\]|`|\*x)|^# y|kafka-topics/m);

@@ -1,0 +1,63 @@
+import type { Component } from 'svelte';
+import type { Source } from '../../files/read-file';
+import { registerTools, type Tool } from '../../input/tool';
+import type { PlaylistSlide } from '../../lessons/playlist';
+import type { Chunk } from '../ui/chunk.svelte';
+import type { Input } from '../ui/file-opener';
+import type { ContentRoute } from '../ui/routes/content-route';
+import type { ActiveExercise } from './active-exercise.svelte';
+
+/** What a tool adds to the page. A lesson's first frame loads this object, so its large parts are loaded on request. */
+export interface PageTool extends Tool {
+  /** The page of each of its routes. */
+  readonly pages: Readonly<Record<string, Chunk<{ default: Component<ToolPageProps> }>>>;
+  /** Shown under the top bar while a run is open. */
+  readonly Banner?: Component<{ exercise: ActiveExercise }>;
+  /** Shown directly above the stage. */
+  readonly StageNotice?: Component;
+  readonly search?: Chunk<ToolSearch>;
+  readonly loadOpener?: () => Promise<ToolOpener>;
+  readonly loadTalkEnding?: () => Promise<TalkEnding>;
+  /** Loads the root of an embed of this route; null if the tool has none. */
+  readonly loadEmbed?: (
+    route: ContentRoute,
+  ) => Promise<{ default: Component<{ route: ContentRoute }> }> | null;
+  /** The tool's page from which the user opened this one; null if they came another way. */
+  readonly originOf?: (route: ContentRoute) => ContentRoute | null;
+}
+
+export interface ToolPageProps {
+  readonly route: ContentRoute;
+  readonly router: { content: ContentRoute | null; leaveContent(): void };
+  readonly exercise: ActiveExercise;
+}
+
+/** A tool's entries in the library's search. Its answer comes before all other results. */
+export interface ToolSearch {
+  readonly hasAnswer: (query: string) => boolean;
+  readonly Answer: Component<{ query: string }>;
+  /** The page that lists all of its entries. */
+  readonly index: () => { readonly href: string; readonly title: string };
+}
+
+export interface ToolOpener {
+  /** Whether these inputs, which are not isrscope's own files, are all for this tool. */
+  readonly accepts: (inputs: readonly Input[]) => Promise<boolean>;
+  readonly openInputs: (inputs: readonly Input[]) => Promise<void>;
+  /** How it opens each of its `fileKinds`. Each may throw FileError. */
+  readonly files: Readonly<Record<string, (source: Source) => void>>;
+}
+
+/** The slides that follow the summary of a ready-made talk. */
+export type TalkEnding = (talkId: string) => readonly PlaylistSlide[];
+
+let registered: readonly PageTool[] = [];
+
+export function registerPageTools(tools: readonly PageTool[]): void {
+  registerTools(tools);
+  registered = tools;
+}
+
+export function pageTools(): readonly PageTool[] {
+  return registered;
+}

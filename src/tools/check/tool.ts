@@ -1,0 +1,21 @@
+import type { Tool } from '../../input/tool';
+import { checkTool as t } from './messages/check-tool';
+
+declare module '../../input/tool' {
+  interface ToolPages {
+    /** `#/check`, `#/check?replicas=3&acks=1`: Check a config, with settings named as the options of `isrscope check`. `storage=ephemeral` says that disks do not survive a crash. */
+    check: true;
+  }
+}
+
+export const tool: Tool = {
+  routes: [
+    {
+      page: 'check',
+      title: () => t().title,
+      link: { carries: 'settings', advice: 'This link has settings to check. Use isrscope check.' },
+    },
+  ],
+  purpose: 'cluster',
+  texts: t,
+};

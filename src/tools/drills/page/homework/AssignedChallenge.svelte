@@ -1,0 +1,27 @@
+<script lang="ts" module>
+  import { Chunk } from '../../../../app/ui/chunk.svelte';
+
+  const homeworkBanner = new Chunk(() => import('./HomeworkBanner.svelte'));
+</script>
+
+<script lang="ts">
+  import type { ActiveExercise } from '../../../../app/run/active-exercise.svelte';
+  import { getRunContext } from '../../../../app/run/context';
+  import ChunkOutlet from '../../../../app/ui/ChunkOutlet.svelte';
+  import { homeworkOf } from './assignments';
+
+  /** Loads the banner if the open challenge counts for some homework. */
+  const { exercise }: { exercise: ActiveExercise } = $props();
+  const { session } = getRunContext();
+  const homework = $derived.by(() => {
+    const { scenarioId: id = null, isOwn = false } = session.run ?? {};
+    const codes = id !== null && (isOwn || id === exercise.id) ? homeworkOf(id) : [];
+    return id === null || codes.length === 0 ? null : { id, codes };
+  });
+</script>
+
+{#if homework !== null}
+  <ChunkOutlet chunk={homeworkBanner}>
+    {#snippet children({ default: Banner })}<Banner {exercise} {...homework} />{/snippet}
+  </ChunkOutlet>
+{/if}

@@ -1,0 +1,22 @@
+<script lang="ts">
+  import AnswerRow from '../../../app/features/library/AnswerRow.svelte';
+  import { foreign } from '../../../i18n/format';
+  import { messagePath } from '../known-messages/path';
+  import { knownMessageFor } from './known-message';
+  import KnownMessageAnswer from './KnownMessageAnswer.svelte';
+  import { messageSearch as t } from './messages/message-search';
+
+  const { query }: { query: string } = $props();
+  const message = $derived(knownMessageFor(query));
+</script>
+
+{#if message !== null}
+  <AnswerRow
+    label={t().messageLabel}
+    title={message.answer.title}
+    lang={foreign('en')}
+    href="./{messagePath(message.answer.name)}"
+  >
+    <KnownMessageAnswer {...message} />
+  </AnswerRow>
+{/if}

@@ -1,0 +1,7 @@
+import type { Translation } from '../../../../i18n/messages';
+import type { messageSearch as english } from './message-search';
+
+export const messageSearch: Translation<typeof english> = {
+  messageLabel: 'Kafka 消息',
+  allMessages: '错误、日志消息和告警',
+};
