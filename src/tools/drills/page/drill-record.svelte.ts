@@ -5,7 +5,7 @@ import { METRIC_NAMES } from '../metrics';
 import { normalizedName } from '../variant';
 import type { Work } from '../homework/homework-format';
 import { savedNames } from '../../../app/ui/local-storage';
-import { readWork, writeWork } from '../../../app/ui/saved-work.svelte';
+import { readWork, writeWork } from './saved-work.svelte';
 
 const FORMAT = 'isrscope.drill/1';
 

@@ -7,7 +7,7 @@
   import { TITLE_LENGTH_MAX } from '../../../../core/limits';
   import { codeOf } from '../../homework/homework-format';
   import { getRunContext } from '../../../../app/run/context';
-  import { readWork, writeWork } from '../../../../app/ui/saved-work.svelte';
+  import { readWork, writeWork } from '../saved-work.svelte';
   import { libraryEntries } from '../../../../app/features/library/entries.svelte';
   import LinkField from './LinkField.svelte';
   import { homework as t } from './messages/homework';

@@ -8,7 +8,7 @@
   import Drill from '../Drill.svelte';
   import DrillFrame from '../DrillFrame.svelte';
   import { drills } from '../messages/drills';
-  import { hasUnsavedWork } from '../../../../app/ui/saved-work.svelte';
+  import { hasUnsavedWork } from '../saved-work.svelte';
   import { assign } from './assignments';
   import { homework as t } from './messages/homework';
   import { Student } from './student';

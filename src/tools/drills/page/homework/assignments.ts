@@ -1,4 +1,4 @@
-import { readWorkText, writeWorkText } from '../../../../app/ui/saved-work.svelte';
+import { readWorkText, writeWorkText } from '../saved-work.svelte';
 
 const KEY = 'isrscope.exercise-homework';
 

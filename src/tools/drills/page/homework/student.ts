@@ -4,7 +4,7 @@ import { countSchema, nameSchema } from '../../attempt';
 import { normalizedName } from '../../variant';
 import { codeOf, type Homework, type Task, type Work } from '../../homework/homework-format';
 import { DrillRecord } from '../drill-record.svelte';
-import { readWork, writeWork } from '../../../../app/ui/saved-work.svelte';
+import { readWork, writeWork } from '../saved-work.svelte';
 
 const FORMAT = 'isrscope.homework/1';
 

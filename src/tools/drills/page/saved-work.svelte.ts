@@ -2,7 +2,7 @@
 import { SvelteMap } from 'svelte/reactivity';
 import { untrack } from 'svelte';
 import * as v from 'valibot';
-import { readSaved, writeSaved } from './local-storage';
+import { readSaved, writeSaved } from '../../../app/ui/local-storage';
 
 const unsaved = new SvelteMap<string, string>();
 
