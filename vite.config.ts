@@ -41,8 +41,9 @@ const oneChunkPerEntry = {
  */
 const scenariosByChapter = {
   name: (id: string) => {
-    const [file, model = 'kafka', chapter = ''] =
-      /content[\\/](?:course|library[\\/](\w+))[\\/]([a-z]+\d+-)?\d[^\\/]*$/.exec(id) ?? [];
+    if (/course[\\/][^\\/]+[\\/]lesson\.ts$/.test(id)) return 'kafka-course-scenarios';
+    const [file, model = '', chapter = ''] =
+      /content[\\/]library[\\/](\w+)[\\/]([a-z]+\d+-)?\d[^\\/]*$/.exec(id) ?? [];
     return file === undefined ? null : `${model}-${chapter}scenarios`;
   },
   debugName: 'scenarios',

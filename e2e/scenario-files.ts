@@ -1,15 +1,17 @@
 import { readdirSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Scenario } from '../src/lessons/scenario';
 
 const CONTENT = fileURLToPath(new URL('../src/content/', import.meta.url));
 
-/** Every scenario as it is in its file, in catalogue order; the page has them from its worker. */
+/** Every scenario as it is in its file; the page has them from its worker. */
 async function allScenarios(): Promise<readonly Scenario[]> {
   const files = readdirSync(CONTENT, { recursive: true, encoding: 'utf8' })
-    .filter((file) => /^(course|library[\\/]\w+)[\\/]k?\d[\w-]+\.ts$/.test(file))
-    .sort((one, other) => (basename(one) < basename(other) ? -1 : 1));
+    .filter((file) =>
+      /^(course[\\/][\w-]+[\\/]lesson|library[\\/]\w+[\\/]k?\d[\w-]+)\.ts$/.test(file),
+    )
+    .sort();
   const modules = await Promise.all(
     files.map(
       (file) => import(pathToFileURL(join(CONTENT, file)).href) as Promise<{ scenario: Scenario }>,

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { defined } from '../core/testing/defined';
 import { leftOfflineBy, logsKeptBy, offlineAfter, started } from '../models/kafka/testing/outages';
-import { scenario as election } from './course/k0-09-unclean-leader-election';
-import { scenario as disk } from './course/k0-15-disk-failure';
-import { texts as diskZh } from './course/zh/disk-failure';
-import { texts as electionZh } from './course/zh/unclean-leader-election';
+import { scenario as election } from './course/09-unclean-leader-election/lesson';
+import { scenario as disk } from './course/15-disk-failure/lesson';
+import { texts as diskZh } from './course/15-disk-failure/lesson.zh';
+import { texts as electionZh } from './course/09-unclean-leader-election/lesson.zh';
 import { questionGroups } from './questions';
 
 describe.each([

@@ -7,6 +7,6 @@ test('every scenario file is named after the id of its scenario', () => {
 });
 
 test('no two scenario files have the same id', () => {
-  const files = Object.keys(import.meta.glob(['./course/k0-*.ts', './library/*/*.ts']));
+  const files = Object.keys(import.meta.glob(['./course/*/lesson.ts', './library/*/*.ts']));
   expect(scenarioLoaders.size).toBe(files.length);
 });

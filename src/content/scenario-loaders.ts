@@ -1,21 +1,21 @@
 import type { Scenario } from '../lessons/scenario';
 
-const files = import.meta.glob<Scenario>(['./course/k0-*.ts', './library/*/*.ts'], {
+const files = import.meta.glob<Scenario>(['./course/*/lesson.ts', './library/*/*.ts'], {
   import: 'scenario',
 });
 
-const fileName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+const nameOf = (path: string): string => path.replace(/(\/lesson)?\.ts$/, '').replace(/.*\//, '');
 
-/** The course, whose files start with `k0-`, comes before everything else. */
-const sortKey = (name: string): string => name.replace(/^k0-/, '00-');
+/** The course comes before everything else. */
+const sortKey = (path: string): string =>
+  (path.startsWith('./course/') ? '00-' : '') + nameOf(path);
 
 /**
- * A loader for every scenario, by id, in the order of the list. A scenario's file is named `POSITION-ID.ts`, such as
- * `k2-02-slow-follower.ts` or `04-captured-set.ts`, so both are known without loading the file.
+ * A loader for every scenario, by id, in the order of the list. A lesson's folder and any other scenario's file are
+ * named `POSITION-ID`, such as `06-leader-failover/` or `k2-02-slow-follower.ts`, so both are known without loading it.
  */
 export const scenarioLoaders: ReadonlyMap<string, () => Promise<Scenario>> = new Map(
   Object.entries(files)
-    .map(([path, load]) => ({ name: fileName(path), load }))
-    .sort((one, other) => (sortKey(one.name) < sortKey(other.name) ? -1 : 1))
-    .map(({ name, load }) => [name.replace(/^([a-z]+\d+-)?\d+-|\.ts$/g, ''), load]),
+    .sort(([one], [other]) => (sortKey(one) < sortKey(other) ? -1 : 1))
+    .map(([path, load]) => [nameOf(path).replace(/^([a-z]+\d+-)?\d+-/, ''), load]),
 );

@@ -54,9 +54,9 @@ function play(scenario: Scenario): Played {
   }
 }
 
-/** `6.1`, `K2.1` and lesson `4` as the files begin: 01, k2-01, k0-04. */
+/** `6.1`, `K2.1` and lesson `4` as the files begin: 01, k2-01, 04. */
 function filePrefix(number: string): string {
-  if (!number.includes('.')) return filePrefix(`K0.${number}`);
+  if (!number.includes('.')) return number.padStart(2, '0');
   const [chapter = '', place = ''] = number.split('.');
   const padded = place.padStart(2, '0');
   return chapter.startsWith('K') ? `${chapter.toLowerCase()}-${padded}` : padded;
@@ -201,17 +201,16 @@ describe('golden text', () => {
   it.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
     'of %s is as committed',
     (_id, scenario) => {
-      const isInCourse = scenario.chapter === 'The course';
-      const folder = new URL(
-        `${isInCourse ? 'course' : `library/${scenario.modelId}`}/golden/`,
-        import.meta.url,
-      );
-      const number = filePrefix(scenario.number);
-      const file = new URL(`${number}-${scenario.id}.${scenario.modelId}.txt`, folder);
+      const name = `${filePrefix(scenario.number)}-${scenario.id}`;
+      const path =
+        scenario.chapter === 'The course'
+          ? `course/${name}/testing/golden.txt`
+          : `library/${scenario.modelId}/golden/${name}.${scenario.modelId}.txt`;
+      const file = new URL(path, import.meta.url);
       const { frames, sentenceOf } = play(scenario);
       const text = `${scenario.number} ${scenario.id}\n${frames.map((frame) => goldenLine(frame, sentenceOf)).join('\n')}\n`;
       if (!existsSync(file) && process.env.CI === undefined) {
-        mkdirSync(folder, { recursive: true });
+        mkdirSync(new URL('.', file), { recursive: true });
         writeFileSync(file, text);
       }
       expect(text).toBe(readFileSync(file, 'utf8'));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { scenario } from '../../content/course/k0-04-follower-leaves-the-isr';
+import { scenario } from '../../content/course/04-follower-leaves-the-isr/lesson';
 import { defined } from '../../core/testing/defined';
 import { writeLesson } from '../../files/lesson-format';
 import { readAs } from '../../files/read-file';

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { scenario as lesson } from '../../../content/course/k0-04-follower-leaves-the-isr';
+import { scenario as lesson } from '../../../content/course/04-follower-leaves-the-isr/lesson';
 import { RunPlayer } from '../../run/run-player.svelte';
 import { Session } from '../../run/session.svelte';
 import { realSimulator } from '../../run/testing/real-simulator';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { scenario as twoTopics } from '../../../../content/course/k0-11-topic-across-brokers';
+import { scenario as twoTopics } from '../../../../content/course/11-topic-across-brokers/lesson';
 import { eachPartition } from '../../../../engine/partitions/each-partition';
 import type { TrackHandle } from '../../../../engine/track-handle';
 import { newRunSettings } from '../../../../models/kafka/defaults';
