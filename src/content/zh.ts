@@ -1,23 +1,7 @@
 import type { Chapter } from '../lessons/scenario';
-import type { LessonTexts } from '../i18n/lesson-texts';
+import type { LessonTexts, ScenarioTexts } from '../i18n/lesson-texts';
+import { byLesson } from './course/by-lesson';
 import { exercises } from './exercises.zh';
-import { texts as acksAndMinIsr } from './course/03-acks-and-min-isr/lesson.zh';
-import { texts as deposedLeaderIsFenced } from './course/07-deposed-leader-is-fenced/lesson.zh';
-import { texts as diskFailure } from './course/15-disk-failure/lesson.zh';
-import { texts as followerLeavesTheIsr } from './course/04-follower-leaves-the-isr/lesson.zh';
-import { texts as followerRejoinsTheIsr } from './course/05-follower-rejoins-the-isr/lesson.zh';
-import { texts as howARecordIsCommitted } from './course/02-how-a-record-is-committed/lesson.zh';
-import { texts as leaderAndFollowers } from './course/01-leader-and-followers/lesson.zh';
-import { texts as leaderFailover } from './course/06-leader-failover/lesson.zh';
-import { texts as leaderImbalance } from './course/14-leader-imbalance/lesson.zh';
-import { texts as logTruncation } from './course/08-log-truncation/lesson.zh';
-import { texts as movingAReplica } from './course/17-moving-a-replica/lesson.zh';
-import { texts as oneCrashManyPartitions } from './course/12-one-crash-many-partitions/lesson.zh';
-import { texts as readingFromAFollower } from './course/16-reading-from-a-follower/lesson.zh';
-import { texts as restartingACluster } from './course/13-restarting-a-cluster/lesson.zh';
-import { texts as retriesAndIdempotence } from './course/10-retries-and-idempotence/lesson.zh';
-import { texts as topicAcrossBrokers } from './course/11-topic-across-brokers/lesson.zh';
-import { texts as uncleanLeaderElection } from './course/09-unclean-leader-election/lesson.zh';
 import { texts as failedLogDirStallsWrites } from './library/kafka/zh/failed-log-dir-stalls-writes';
 import { texts as slowLeaderDisk } from './library/kafka/zh/slow-leader-disk';
 import { texts as slowDiskFlapping } from './library/kafka/zh/slow-disk-flapping';
@@ -29,6 +13,11 @@ import { texts as minInsync } from './library/minikafka/zh/min-insync';
 import { texts as shrinkRecoverFence } from './library/minikafka/zh/shrink-recover-fence';
 import { texts as threePredicates } from './library/minikafka/zh/three-predicates';
 import { texts as twoWays } from './library/minikafka/zh/two-ways-acks-all-fails';
+
+const course = import.meta.glob<ScenarioTexts>('./course/*/lesson.zh.ts', {
+  eager: true,
+  import: 'texts',
+});
 
 const chapters: Readonly<Record<Chapter, string>> = {
   Templates: '模板',
@@ -51,23 +40,7 @@ export const lessons: LessonTexts = {
   chapters,
   exercises,
   scenarios: {
-    'leader-and-followers': leaderAndFollowers,
-    'how-a-record-is-committed': howARecordIsCommitted,
-    'acks-and-min-isr': acksAndMinIsr,
-    'follower-leaves-the-isr': followerLeavesTheIsr,
-    'follower-rejoins-the-isr': followerRejoinsTheIsr,
-    'leader-failover': leaderFailover,
-    'deposed-leader-is-fenced': deposedLeaderIsFenced,
-    'log-truncation': logTruncation,
-    'unclean-leader-election': uncleanLeaderElection,
-    'retries-and-idempotence': retriesAndIdempotence,
-    'topic-across-brokers': topicAcrossBrokers,
-    'one-crash-many-partitions': oneCrashManyPartitions,
-    'restarting-a-cluster': restartingACluster,
-    'leader-imbalance': leaderImbalance,
-    'disk-failure': diskFailure,
-    'reading-from-a-follower': readingFromAFollower,
-    'moving-a-replica': movingAReplica,
+    ...Object.fromEntries(byLesson(course)),
     'shrink-recover-fence': shrinkRecoverFence,
     'three-predicates': threePredicates,
     'two-ways-acks-all-fails': twoWays,

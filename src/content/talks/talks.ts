@@ -4,7 +4,7 @@ import type { Playlist, PlaylistItem, PlaylistSlide } from '../../lessons/playli
 
 type Texts = ReturnType<typeof t>;
 type Text = { [Key in keyof Texts]: Texts[Key] extends string ? Key : never }[keyof Texts];
-type Lesson = (typeof COURSE)[number];
+type Lesson = keyof typeof SECTIONS;
 
 interface Outline {
   readonly minutes: number;
@@ -14,7 +14,7 @@ interface Outline {
   readonly notes: Partial<Record<Lesson, Readonly<Record<string, Text>>>>;
 }
 
-/** Starts the names of the texts on the section slide before each lesson. */
+/** Starts the names of the texts on the section slide before each lesson that a talk shows. */
 const SECTIONS = {
   'leader-and-followers': 'replicas',
   'how-a-record-is-committed': 'commit',
@@ -33,7 +33,7 @@ const SECTIONS = {
   'disk-failure': 'disk',
   'reading-from-a-follower': 'zones',
   'moving-a-replica': 'move',
-} as const satisfies Record<Lesson, string>;
+} as const satisfies Partial<Record<(typeof COURSE)[number], string>>;
 
 /** A playlist that comes with the application. */
 export interface Talk {

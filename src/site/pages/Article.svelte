@@ -3,6 +3,7 @@
   import { library } from '../../app/features/library/messages/library';
   import type { Marked } from '../../app/ui/glossary/glossary';
   import { lessonEnding } from '../../app/ui/messages/lesson-ending';
+  import { transitionOf } from '../../content/course/guides';
   import { COURSE } from '../../content/course/order';
   import { foreign } from '../../i18n/format';
   import { stepSection, TRY_SECTION } from '../../input/article-link';
@@ -10,7 +11,6 @@
   import type { LibraryEntry } from '../../worker/protocol/library';
   import { articleOfEntry, contents, playerAt } from '../links';
   import { site as t } from '../messages/site';
-  import { transitions } from '../messages/transitions';
   import type { ArticleContent } from '../reader';
   import { firstMentions } from '../first-mentions';
   import type { SiteTool } from '../site-tool';
@@ -97,7 +97,7 @@
     </section>
   {/if}
   {#if lessonId !== undefined}
-    <p class="after">{transitions()[lessonId]}</p>
+    <p class="after">{transitionOf(lessonId)}</p>
     {#if next === undefined}
       {#each tools.filter(({ endsCourse }) => endsCourse) as { routes, texts } (routes)}
         <p><a href="#/{routes[0].page}">{texts().invitation}</a></p>

@@ -1,4 +1,4 @@
-import { guidesOf } from '../../content/course/challenge-guides';
+import { guidesOf } from '../../content/course/guides';
 import type { FrameIndex, StepNumber } from '../../core/ids';
 import type { TrackHandle } from '../../engine/track-handle';
 import { lessonStepsOf, stepOfLabel } from '../../lessons/check';

@@ -1,7 +1,8 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { scenarios } from '../../../content/catalogue';
-import { guidesOf } from '../../../content/course/challenge-guides';
+import { guidesOf } from '../../../content/course/guides';
 import { COURSE } from '../../../content/course/order';
+import { attemptsOf } from '../../../content/course/testing/lesson-data';
 import { loadLanguageAndLessons } from '../../../content/load-language';
 import type { Command } from '../../../core/command';
 import { defined } from '../../../core/testing/defined';
@@ -14,7 +15,6 @@ import { sampled } from '../../../testing/sweep';
 import { afterActions, obstacleOf } from '../../../worker/scenarios/attempt';
 import { conclusionOf } from '../../../worker/scenarios/conclusion';
 import { verdictOf } from '../../../worker/scenarios/verdict';
-import { ATTEMPTS } from './testing/attempts';
 
 /** The verbs of the stage's menus. */
 const MOVE =
@@ -54,7 +54,7 @@ afterEach(() => {
 
 describe.each(sampled(COURSE, 4, 3))('in the challenge of %s', (id) => {
   const lesson = lessonOf(id);
-  const { right, neutral, setback } = ATTEMPTS[id];
+  const { right, neutral, setback } = attemptsOf(id);
 
   test('every move of every known solution is called right', () => {
     for (const moves of [solutionOf(id), ...right]) {

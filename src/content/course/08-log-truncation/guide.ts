@@ -1,0 +1,12 @@
+import { isolate, WRITE, type LessonGuide } from '../guide';
+import { texts as t } from './messages/log-truncation';
+
+export const guide = (): LessonGuide => ({
+  challenge: [
+    {
+      nudge: t().truncateNudge,
+      moves: [isolate(2), { ...WRITE, broker: 2 }, { type: 'reconnect', node: 2 }],
+    },
+  ],
+  transition: t().transition,
+});

@@ -1,0 +1,7 @@
+import { crash, start, type LessonGuide } from '../guide';
+import { texts as t } from './messages/unclean-leader-election';
+
+export const guide = (): LessonGuide => ({
+  challenge: [{ nudge: t().electWithoutLossNudge, moves: [start(3), crash(1), crash(2)] }],
+  transition: t().transition,
+});

@@ -1,0 +1,7 @@
+import { crash, type LessonGuide } from '../guide';
+import { texts as t } from './messages/retries-and-idempotence';
+
+export const guide = (): LessonGuide => ({
+  challenge: [{ nudge: t().retryElsewhereNudge, moves: [crash(1)] }],
+  transition: t().transition,
+});

@@ -1,0 +1,7 @@
+import { start, type LessonGuide } from '../guide';
+import { texts as t } from './messages/disk-failure';
+
+export const guide = (): LessonGuide => ({
+  challenge: [{ nudge: t().diskBackNudge, moves: [{ type: 'repairLogDir', broker: 3 }, start(3)] }],
+  transition: t().transition,
+});
