@@ -1,9 +1,11 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, type Plugin } from 'vite';
+import { buildStamp } from './vite/build-stamp.ts';
 import { documents } from './vite/documents.ts';
 import { collectLicences, licences } from './vite/licences.ts';
 import { offline } from './vite/offline.ts';
 import { portableNames } from './vite/portable-names.ts';
+import { buildProgress } from './vite/progress.ts';
 import { site, siteOnRequest } from './vite/site.ts';
 import { workerEntry } from './vite/worker-entry.ts';
 
@@ -51,7 +53,7 @@ const scenariosByChapter = {
   includeDependenciesRecursively: false,
 };
 
-const port = process.env['PORT'];
+const progress = buildProgress();
 
 export default defineConfig({
   // Relative, so that dist works from any sub-path.
@@ -62,16 +64,17 @@ export default defineConfig({
     contentSecurityPolicy(),
     portableNames(),
     licences(),
-    site(CONTENT_SECURITY_POLICY),
+    site(CONTENT_SECURITY_POLICY, progress.onRendered),
     siteOnRequest(),
     offline(),
+    buildStamp(),
+    progress.plugin,
   ],
-  // PORT is strict. Without it, the server takes the first free port from 4173 on.
-  preview: port ? { port: Number(port), strictPort: true } : {},
   worker: {
     format: 'es',
     plugins: () => [workerEntry(), portableNames(), collectLicences()],
     rolldownOptions: {
+      checks: { bundlerTimings: false },
       output: {
         codeSplitting: { groups: [scenariosByChapter] },
         chunkFileNames: ({ facadeModuleId, moduleIds }) =>
@@ -87,6 +90,8 @@ export default defineConfig({
     reportCompressedSize: false,
     modulePreload: { polyfill: false },
     rolldownOptions: {
+      // Most of the build is a plugin that waits for the articles, which needs no warning.
+      checks: { bundlerTimings: false },
       output: { codeSplitting: oneChunkPerEntry },
     },
   },

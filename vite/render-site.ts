@@ -23,7 +23,10 @@ export interface RenderedSite {
 const PROCESSES_MAX = 4;
 
 /** Bundles `src/site` for Node, and runs it. */
-export async function renderSite(root: string): Promise<RenderedSite> {
+export async function renderSite(
+  root: string,
+  onprogress?: (share: number) => void,
+): Promise<RenderedSite> {
   const folder = await mkdtemp(join(tmpdir(), 'isrscope-site-'));
   try {
     const files = new Map<string, string | Uint8Array>();
@@ -36,7 +39,8 @@ export async function renderSite(root: string): Promise<RenderedSite> {
     }
     const pages: Page[] = [];
     const [script, paint] = await Promise.all([bundlePageScript(root), previewPainter(css)]);
-    await runJobs(join(folder, 'site.worker.mjs'), (part) => {
+    await runJobs(join(folder, 'site.worker.mjs'), (part, share) => {
+      onprogress?.(share);
       pages.push(...part.pages);
       for (const [path, svg] of Object.entries(part.previews)) files.set(path, paint(svg));
     });
@@ -56,18 +60,22 @@ export async function renderSite(root: string): Promise<RenderedSite> {
 }
 
 /** Shares the site's jobs among a process for each core. */
-async function runJobs(program: string, onresult: (part: SitePart) => void): Promise<void> {
+async function runJobs(
+  program: string,
+  onresult: (part: SitePart, shareDone: number) => void,
+): Promise<void> {
   const children = Array.from({ length: Math.min(PROCESSES_MAX, availableParallelism()) }, () =>
     fork(program, { execArgv: V8_FLAGS, serialization: 'advanced' }),
   );
   let next = 0;
+  let done = 0;
   const work = async (child: ChildProcess): Promise<void> => {
     child.send(next++);
     for await (const message of on(child, 'message', { close: ['exit'] })) {
-      const [part] = message as [SitePart | null];
+      const [{ part, jobs }] = message as [{ part: SitePart | null; jobs: number }];
       if (part === null) return;
       child.send(next++);
-      onresult(part);
+      onresult(part, ++done / jobs);
     }
     throw new Error('A page of the site could not be rendered. The reason is above.');
   };
@@ -116,6 +124,7 @@ async function bundlePageScript(root: string): Promise<string> {
   const [chunk] = await bundle(root, {
     build: {
       write: false,
+      rolldownOptions: { checks: { bundlerTimings: false } },
       target: 'es2020',
       lib: { entry: 'src/site/page-script.ts', formats: ['iife'], name: 'page' },
     },

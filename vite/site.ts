@@ -4,8 +4,8 @@ import { documentOf, headOf, sitemapOf, siteUrlOf, type Deployment } from '../sr
 import type { RenderedSite } from './render-site.ts';
 
 /** Loaded on demand, so that the development server and the tests start without it. */
-async function rendered(root: string): Promise<RenderedSite> {
-  return await (await import('./render-site.ts')).renderSite(root);
+async function rendered(root: string, onprogress?: (share: number) => void): Promise<RenderedSite> {
+  return await (await import('./render-site.ts')).renderSite(root, onprogress);
 }
 
 function filesOf(site: RenderedSite, given: Omit<Deployment, 'stylesheet' | 'pageScript'>) {
@@ -18,7 +18,7 @@ function filesOf(site: RenderedSite, given: Omit<Deployment, 'stylesheet' | 'pag
 }
 
 /** Writes the articles, and puts the home page into `index.html`. A build for recording videos needs neither. */
-export function site(securityPolicy: string): Plugin {
+export function site(securityPolicy: string, onprogress: (share: number) => void): Plugin {
   let root = '';
   let url: string | null = null;
   let rendering: Promise<RenderedSite>;
@@ -31,7 +31,7 @@ export function site(securityPolicy: string): Plugin {
       url = siteUrlOf(process.env['SITE_URL']);
     },
     buildStart() {
-      rendering = rendered(root);
+      rendering = rendered(root, onprogress);
       // The failure is reported where the result is awaited.
       rendering.catch(() => undefined);
     },

@@ -1,22 +1,11 @@
 // Runs the command line from the sources. Its bundle and the page are built when needed, and cached.
-import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { fingerprint } from './fingerprint.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const cache = join(root, 'node_modules/.cache/isrscope/cli');
-/** What the builds read. */
-const SOURCES = [
-  'src',
-  'public',
-  'docs',
-  'vite',
-  'scripts/package',
-  'index.html',
-  'vite.config.ts',
-  'package-lock.json',
-];
 /** An older build may still be in use by a running server, so it is deleted only after this long. */
 const KEEP_MS = 24 * 60 * 60 * 1_000;
 
@@ -45,7 +34,7 @@ export async function runInCheckout(args) {
 
 /** The folder of a build of the current sources. It appears complete or not at all, since processes run in parallel. */
 async function cached(name, build) {
-  const folder = join(cache, `${name}-${fingerprint()}`);
+  const folder = join(cache, `${name}-${fingerprint(root)}`);
   if (existsSync(folder)) return folder;
   const partial = `${folder}-${process.pid}`;
   const cwd = process.cwd();
@@ -65,15 +54,4 @@ async function cached(name, build) {
     if (Date.now() - builtMs > KEEP_MS) rmSync(old, { recursive: true, force: true });
   }
   return folder;
-}
-
-function fingerprint() {
-  const hash = createHash('sha256');
-  const add = (path) => {
-    const stats = statSync(path);
-    if (stats.isDirectory()) for (const name of readdirSync(path)) add(join(path, name));
-    else hash.update(`${path} ${stats.size} ${stats.mtimeMs}\n`);
-  };
-  for (const source of SOURCES) add(join(root, source));
-  return hash.digest('hex').slice(0, 12);
 }

@@ -1,4 +1,4 @@
-/** One of the processes that render the site. It responds to a job's number with its result, or with null past the last. */
+/** One of the processes that render the site. It responds to a job's number with its result, which is null past the last, and the number of jobs. */
 import { siteJobs } from './site-jobs';
 import { SITE_TOOLS } from './tools';
 
@@ -6,5 +6,7 @@ const jobs = siteJobs(SITE_TOOLS);
 
 process.on('message', (index: number) => {
   // A rejection ends the process, and so the build.
-  void jobs.then(async (all) => process.send?.((await all[index]?.()) ?? null));
+  void jobs.then(async (all) =>
+    process.send?.({ part: (await all[index]?.()) ?? null, jobs: all.length }),
+  );
 });
