@@ -20,8 +20,8 @@ describe.each([
     expect(started(run, [second]).registered.leader).toBe(1);
 
     const caption = election.steps.find(({ beat }) => beat?.label === 'offline')?.beat?.text;
-    expect(caption).toMatch(/waits for both.*last known leader, even if.*lost records/);
-    expect(electionZh.beats.offline.text).toMatch(/都回来.*最后已知的 leader，即使.*丢了记录/);
+    expect(caption).toMatch(/waits for both.*last leader, even if.*lost records/);
+    expect(electionZh.beats.offline.text).toMatch(/都回来.*最后一任 leader，即使.*丢了记录/);
   });
 
   test('waiting loses an acknowledged record, which the takeaway of lesson 9 saves', () => {

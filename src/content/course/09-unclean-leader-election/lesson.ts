@@ -67,7 +67,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'offline',
         name: 'The partition is offline',
-        text: 'The controller elects no leader, and the partition goes offline. Broker 3 may be missing committed records. By default, Kafka waits for both crashed brokers, and then elects the last known leader, even if its crash lost records.',
+        text: 'The controller elects no leader, and the partition goes offline. Broker 3 may be missing committed records. By default, Kafka waits for both crashed brokers, and then elects the last leader, even if its crash lost records.',
         subject: { topics: ['controller', 'isr'], brokers: [3] },
       },
       question: {

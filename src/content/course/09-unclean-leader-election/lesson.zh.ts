@@ -24,7 +24,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     offline: {
       name: '分区离线',
-      text: 'controller 没有选出 leader，分区离线了。broker 3 可能缺少已提交的记录。默认情况下，Kafka 会等两个崩溃的 broker 都回来，再选出最后已知的 leader，即使它在崩溃中丢了记录。',
+      text: 'controller 没有选出 leader，分区离线了。broker 3 可能缺少已提交的记录。默认情况下，Kafka 会等两个崩溃的 broker 都回来，再选出最后一任 leader，即使它在崩溃中丢了记录。',
       question: {
         ask: 'broker 1 和 2 的会话过期之后，谁是 leader？',
         ifOnly: [null, 'unclean.leader.election.enable 为 true'],
