@@ -1,11 +1,12 @@
 import ts from 'typescript';
+import { SUBCOMMANDS } from '../../src/cli/main';
 import { cli } from '../../src/cli/testing/terminal';
 import { OPTIONS_HELP } from '../record/options.mjs';
 import { code, meanings, page } from './markdown';
 import { declaration, membersOf, type Definition } from './source';
 
 export async function commandLinePage(): Promise<string> {
-  const names = membersOf(declaration('src/cli/main.ts', 'SUBCOMMANDS')).map(({ name }) => name);
+  const names = Object.keys(SUBCOMMANDS);
   const sections = await Promise.all(
     names.map(async (name) => [`## ${name}`, await helpOf(name), ...jsonBlocks(name)]),
   );

@@ -15,7 +15,7 @@ import { CLI_TOOLS } from './tools';
 registerTools(CLI_TOOLS);
 
 /** Every subcommand of `isrscope`. To add one, add a row and its file. */
-const SUBCOMMANDS: Readonly<Record<string, SubcommandRow>> = {
+export const SUBCOMMANDS: Readonly<Record<string, SubcommandRow>> = {
   serve: {
     usage: '[--port N]',
     summary: 'Serve the page on 127.0.0.1',

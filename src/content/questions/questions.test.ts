@@ -70,7 +70,7 @@ describe('the questions', () => {
     expect(questions.find(({ id }) => id === METHOD_QUESTION)).toMatchObject({
       ask: title,
       sections: METHOD_STEPS.map((step) => ({ text: textsOf(step).advice })),
-      next: { hash: '#/drills' },
+      next: { page: 'drills' },
     });
     expect(questionPath(METHOD_QUESTION)).toBe(`${book}questions/${METHOD_QUESTION}/`);
   });

@@ -120,7 +120,7 @@ test('the length of blocked writes is only a bound if the minimum was lowered in
 
 test('a shared incident and a reproduction do not take the latest minimum for the earlier one', () => {
   const evidence = evidenceWith('1,2', at(1, sets(1)), at(30, sets(2)));
-  const shared = readIncident(JSON.parse(writeIncident(evidence.partitions, evidence)));
+  const shared = readIncident({ text: writeIncident(evidence.partitions, evidence), name: null });
   expect(minimumsIn(shared)).toEqual([null, null, null]);
   expect(goalOf(defined(evidence.partitions[0]), evidence).minIsr).toBeNull();
 });
