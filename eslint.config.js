@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import js from '@eslint/js';
 import { defineConfig, globalIgnores } from 'eslint/config';
 import globals from 'globals';
@@ -11,24 +11,16 @@ if (process.env.FULL !== undefined)
   process.env.SVELTE_ESLINT_PARSER_EXPERIMENTAL_TS_SYS_HOOK ??= '1';
 const { default: svelte } = await import('eslint-plugin-svelte');
 
-// What the same input must give the same output in: no clock, no chance, no browser.
-const deterministic = [
-  'src/{core,engine,models,lessons,content}/**/*.ts',
-  ['src/tools/*/**/*.ts', '!src/tools/*/{page,worker,cli,site,bench}/**'],
-];
-const page = ['src/{app,present,video}/**', 'src/tools/*/page/**'];
+// Oxlint is many times as fast, so it lints the .ts files. ESLint lints components and JavaScript, and applies to .ts
+// files only the rules that Oxlint lacks. scripts/lint/rules.test.ts checks that each rule runs exactly once.
+const oxlint = JSON.parse(readFileSync(new URL('.oxlintrc.json', import.meta.url), 'utf8'));
+const page = oxlint.overrides.find(({ rules }) => 'no-restricted-imports' in rules);
+const JAVASCRIPT = '**/*.{js,mjs,cjs}';
 
-// Oxlint applies the slow rules, mostly those that need types, to .ts files. A rule that needs types and is missing
-// from Oxlint's list stops ESLint.
-const { rules: oxlintRules } = JSON.parse(
-  readFileSync(new URL('.oxlintrc.json', import.meta.url), 'utf8'),
-);
-const leftToOxlint = Object.fromEntries(
-  Object.keys(oxlintRules).map((rule) => [
-    `@typescript-eslint/${rule.replace('typescript/', '')}`,
-    'off',
-  ]),
-);
+/** Parsing is what takes long, so ESLint skips a .ts file that cannot have the syntax that it bans. */
+const mayHaveBannedSyntax = (path) =>
+  /\.m?ts$/.test(path) &&
+  (!existsSync(path) || /\benum\s|\$effect/.test(readFileSync(path, 'utf8')));
 
 // Oxlint cannot read a component, and ESLint takes minutes to learn their types, so only `npm run test:full` does.
 const componentTypes =
@@ -68,9 +60,9 @@ export default defineConfig(
     'playwright-report/',
     'test-results/',
   ]),
-  js.configs.recommended,
-  ts.configs.strictTypeChecked,
   {
+    files: ['**/*.svelte', JAVASCRIPT],
+    extends: [js.configs.recommended, ts.configs.strictTypeChecked],
     languageOptions: { globals: globals.browser },
     rules: {
       eqeqeq: 'error',
@@ -80,7 +72,13 @@ export default defineConfig(
       'no-restricted-syntax': ['error', ENUM],
     },
   },
-  { files: ['**/*.ts', '**/*.mts'], rules: leftToOxlint },
+  {
+    files: [mayHaveBannedSyntax, '**/*.svelte.ts'],
+    extends: [ts.configs.base],
+    // The comments in these files that disable a rule are for Oxlint.
+    linterOptions: { reportUnusedDisableDirectives: 'off' },
+    rules: { 'no-restricted-syntax': ['error', ENUM] },
+  },
   { files: ['**/*.svelte'], ...componentTypes },
   {
     files: ['**/*.svelte', '**/*.svelte.ts'],
@@ -97,57 +95,18 @@ export default defineConfig(
     settings: { importRules },
   },
   {
-    files: ['**/*.ts', '**/*.svelte'],
+    files: ['**/*.svelte'],
     // These have standard terms: produce requests, invariant, localized, message summary, frame recorder and video.
-    rules: { 'id-denylist': ['error', 'ledger', 'claim', 'told', 'saying', 'reel', 'film'] },
+    rules: { 'id-denylist': oxlint.rules['id-denylist'] },
   },
   {
-    files: page,
+    files: page.files,
     ignores: ['src/app/shell/App.svelte', 'src/app/shell/embed/Embed.svelte'],
     rules: { 'no-restricted-syntax': ['error', ENUM, EFFECT] },
   },
+  { files: page.files, ignores: ['**/*.ts'], rules: page.rules },
   {
-    files: page,
-    rules: {
-      'no-restricted-imports': [
-        'error',
-        {
-          patterns: [
-            {
-              regex: '^d3$',
-              importNamePattern:
-                '^(select|create$|pointer|transition|active$|axis|brush|drag|zoom)',
-              message: 'd3 computes; Svelte owns every node. No selection, transition or axis.',
-            },
-          ],
-        },
-      ],
-    },
-  },
-  {
-    files: deterministic,
-    rules: {
-      'no-restricted-properties': [
-        'error',
-        { object: 'Math', property: 'random', message: 'Chance comes as a seeded Random.' },
-        { object: 'Date', property: 'now', message: 'Time comes as nowMs in the state.' },
-      ],
-    },
-  },
-  {
-    files: deterministic,
-    ignores: ['**/*.test.ts'],
-    rules: {
-      'no-restricted-globals': [
-        'error',
-        ...['Date', 'performance', 'setTimeout', 'setInterval', 'requestAnimationFrame'],
-        ...['window', 'document', 'self', 'globalThis', 'navigator', 'localStorage'],
-        ...['fetch', 'indexedDB', 'crypto', 'process', 'Buffer'],
-      ],
-    },
-  },
-  {
-    files: ['**/*.js', '**/*.mjs', '**/*.cjs'],
+    files: [JAVASCRIPT],
     extends: [ts.configs.disableTypeChecked],
     languageOptions: { globals: globals.node },
   },

@@ -18,7 +18,7 @@ function copyByCommand(text: string): boolean {
     isCopied = true;
   };
   document.addEventListener('copy', fill);
-  // oxlint-disable-next-line typescript/no-deprecated -- nothing else works on plain HTTP
+  // This is deprecated, but nothing else works on plain HTTP
   document.execCommand('copy');
   document.removeEventListener('copy', fill);
   return isCopied;

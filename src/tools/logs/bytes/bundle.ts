@@ -83,7 +83,7 @@ export class Bundle {
   push(bytes: Uint8Array): void {
     const member = this.holding;
     if (member === null) {
-      this.wantsMore &&= this.reading.push(bytes);
+      if (this.wantsMore) this.wantsMore = this.reading.push(bytes);
       return;
     }
     if (bytes.length === 0) return;

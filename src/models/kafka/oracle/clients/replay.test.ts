@@ -1,4 +1,3 @@
-/* oxlint-disable typescript/no-unsafe-member-access, typescript/no-unsafe-call, typescript/no-unsafe-return, typescript/restrict-plus-operands -- the tests damage raw JSON */
 import { describe, expect, it } from 'vitest';
 import { main } from '../../../../cli/oracle';
 import { listRecordings, recordingsFolder } from '../../../../cli/recordings';
