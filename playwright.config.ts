@@ -1,8 +1,8 @@
 import { defineConfig, devices } from '@playwright/test';
 import { INSECURE_HOST } from './e2e/insecure-host';
-import { SLOW_MS } from './e2e/slow';
 import { findChromium, findFirefox } from './scripts/browsers.mjs';
 import { FRUGAL_CHROMIUM } from './scripts/tests/frugal.mjs';
+import { BROWSER_TEST_MS, WAIT_MS } from './src/testing/time-limits';
 
 // Worker processes load this file again without the command line, so the choice travels in the environment.
 if (process.argv.some((arg) => /^--(headed|debug|ui)/.test(arg))) process.env['HEADED'] = '1';
@@ -10,7 +10,6 @@ if (process.argv.some((arg) => /^--(headed|debug|ui)/.test(arg))) process.env['H
 const chromiumPath = findChromium({ headlessShell: !process.env['HEADED'] });
 const firefoxPath = findFirefox();
 const port = Number(process.env['PORT'] ?? 4183);
-const slowly = SLOW_MS > 0;
 const WEBKIT_TESTS = 'webkit/*.spec.ts';
 const BENCHMARK_TEST = 'bench.spec.ts';
 const viewport = { width: 1280, height: 720 };
@@ -23,14 +22,14 @@ export default defineConfig({
   // Tests spend a part of their time waiting, so four keep two cores busy.
   workers: 4,
   forbidOnly: Boolean(process.env['CI']),
-  // Generous on purpose: on two busy cores a first visit can take more than 5 s.
-  timeout: slowly ? 120_000 : 60_000,
-  expect: { timeout: slowly ? 30_000 : 15_000 },
+  timeout: BROWSER_TEST_MS,
+  expect: { timeout: WAIT_MS },
   // scripts/test.mjs sums the JSON reports.
   reporter: [['list'], ['json', { outputFile: 'reports/e2e.json' }]],
   use: {
     baseURL: `http://127.0.0.1:${port}/`,
     viewport,
+    actionTimeout: WAIT_MS,
     // Tracing every test costs too much CPU. `npm test` retries a failed test, and that run is traced.
     trace: 'on-first-retry',
     // Every test begins as a first visit; offline.spec.ts is about later ones.
@@ -59,9 +58,6 @@ export default defineConfig({
     {
       name: 'firefox',
       testIgnore: [WEBKIT_TESTS, BENCHMARK_TEST],
-      // Every step over WebDriver BiDi takes several times as long.
-      timeout: 180_000,
-      expect: { timeout: 40_000 },
       use: {
         browserName: 'firefox',
         // Debian's Firefox cannot be driven by Playwright's own protocol, only over WebDriver BiDi.
@@ -77,14 +73,15 @@ export default defineConfig({
       },
     },
     // Its tests start the browser themselves. One at a time, because two displays can race for the same number.
-    { name: 'webkitgtk', testMatch: WEBKIT_TESTS, workers: 1, timeout: 180_000 },
+    { name: 'webkitgtk', testMatch: WEBKIT_TESTS, workers: 1 },
     // It needs the machine to itself, because a starved page paints no frames to measure. The dependency makes it run
     // after all other projects, and `--no-deps` runs it alone.
-    { name: 'benchmark', testMatch: BENCHMARK_TEST, dependencies: ['chromium'], timeout: 400_000 },
+    { name: 'benchmark', testMatch: BENCHMARK_TEST, dependencies: ['chromium'] },
   ],
   webServer: {
     command: `node node_modules/vite/bin/vite.js preview --config e2e/preview.config.ts --host 127.0.0.1 --port ${port} --strictPort`,
     url: `http://127.0.0.1:${port}/`,
+    timeout: WAIT_MS,
     // A server that already runs may show another working tree.
     reuseExistingServer: false,
   },

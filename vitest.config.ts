@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
 import { IS_FULL } from './src/testing/sweep.ts';
+import { TEST_MS, WAIT_MS } from './src/testing/time-limits.ts';
 import page from './vite.config.ts';
 import { documents } from './vite/documents.ts';
 import { plainExports } from './vite/plain-exports.ts';
@@ -14,9 +15,9 @@ const SHARED = {
   // Loading the models and scenarios again for each file would take as long as the tests themselves.
   isolate: false,
   execArgv: V8_FLAGS,
-  // Random walks differ much in length, and no test is about time.
-  testTimeout: 120_000,
-  hookTimeout: 120_000,
+  testTimeout: TEST_MS,
+  hookTimeout: TEST_MS,
+  expect: { poll: { interval: 20, timeout: WAIT_MS } },
 };
 
 export default defineConfig({
@@ -57,7 +58,6 @@ export default defineConfig({
           deps: { optimizer: { client: { enabled: true } } },
           include: [PAGE_TESTS],
           setupFiles: ['src/app/testing/setup.ts'],
-          expect: { poll: { interval: 20, timeout: 30_000 } },
         },
       },
     ],

@@ -12,7 +12,6 @@ test('axe finds nothing at a question, on the stage, on any tab or in the dialog
   simulator,
   page,
 }) => {
-  test.slow();
   await simulator.open(`${EXPERIMENT}/refuse`);
   await simulator.tab('Why');
   expect(await violationsInBothThemes(page), 'question').toEqual([]);

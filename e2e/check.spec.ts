@@ -7,14 +7,13 @@ const row = (page: Page, id: string) => page.locator(`[data-row="${id}"]`);
 const status = (page: Page) => page.getByTestId('check-status');
 
 async function finished(page: Page): Promise<void> {
-  await expect(status(page)).toHaveAttribute('data-status', 'finished', { timeout: 120_000 });
+  await expect(status(page)).toHaveAttribute('data-status', 'finished');
 }
 
 test('settings are checked, compared with their fix, and explained in either language @quick', async ({
   simulator,
   page,
 }) => {
-  test.slow();
   await test.step('pasted settings are checked, a loss opens as a run, and its fix applies', async () => {
     await simulator.open('#/check?replicas=1');
     await page.getByRole('button', { name: 'Paste your settings…' }).click();
@@ -46,9 +45,7 @@ test('settings are checked, compared with their fix, and explained in either lan
     expect(await status(page).getAttribute('data-status')).toBe('finished');
     await expect(crash.getByTestId('fix')).toContainText('acks=all');
     await crash.getByRole('button', { name: 'Apply' }).click();
-    await expect(crash).toContainText(/No loss was found\s+[\d,]+ runs · \d records/, {
-      timeout: 120_000,
-    });
+    await expect(crash).toContainText(/No loss was found\s+[\d,]+ runs · \d records/);
     await expect(page.getByLabel('Idempotence')).toHaveValue('true');
     await expect(page.getByLabel('Producer acks')).toHaveAccessibleDescription('Your choice');
     await goBack(page);
@@ -97,10 +94,10 @@ test('settings are checked, compared with their fix, and explained in either lan
 test('a link keeps ephemeral storage through a change of settings', async ({ simulator, page }) => {
   await simulator.open('#/check?replicas=1&acks=0&storage=ephemeral');
   const crash = page.locator('[data-row="one-crash"]');
-  await expect(crash).toContainText('That also requires persistent storage.', { timeout: 60_000 });
+  await expect(crash).toContainText('That also requires persistent storage.');
   await crash.getByRole('button', { name: 'Apply' }).click();
-  await expect(crash).toHaveAttribute('data-verdict', 'ephemeral', { timeout: 60_000 });
+  await expect(crash).toHaveAttribute('data-verdict', 'ephemeral');
   expect(page.url()).toContain('storage=ephemeral');
   await page.getByRole('button', { name: 'Check with persistent storage' }).click();
-  await expect(crash).toHaveAttribute('data-verdict', 'no-loss', { timeout: 60_000 });
+  await expect(crash).toHaveAttribute('data-verdict', 'no-loss');
 });

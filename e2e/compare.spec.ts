@@ -21,23 +21,19 @@ function partsOf(page: Page) {
 
 test('a comparison is exported from the page', async ({ simulator, page, browserName }) => {
   test.skip(browserName !== 'chromium', 'other encoders are slow');
-  test.setTimeout(90_000);
   await simulator.open('#/versus/retry');
   await page.getByRole('button', { name: 'Export video' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Size').selectOption('360');
   await dialog.getByLabel('First frame').fill('9');
   await dialog.getByRole('button', { name: 'Export' }).click();
-  await expect(dialog.locator('a[download="versus-retry-9-9.vtt"]')).toBeVisible({
-    timeout: 80_000,
-  });
+  await expect(dialog.locator('a[download="versus-retry-9-9.vtt"]')).toBeVisible();
 });
 
 test('a comparison is recorded with its difference in the captions', async ({
   browserName,
 }, info) => {
   test.skip(browserName !== 'chromium', 'the recorder has its own browser');
-  test.setTimeout(120_000);
   const folder = info.outputPath();
   expectSuccess(await record(folder, ['versus/retry', '--fps', '2', '--pace', '4']));
   expect(statSync(join(folder, 'versus-retry.webm')).size).toBeGreaterThan(10_000);
@@ -88,7 +84,7 @@ test('two runs are compared, played and shown on a phone @quick', async ({ simul
     await simulator.open('#/kips/lost-record/33');
     await simulator.enableAnimation();
     await page.getByRole('button', { name: 'Play' }).click();
-    await expect(partsOf(page).caption).toContainText('First difference', { timeout: 30_000 });
+    await expect(partsOf(page).caption).toContainText('First difference');
     await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
     await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '35');
   });

@@ -344,7 +344,6 @@ test.describe('11978bbb', () => {
   });
 
   test('record --script prints the same audio file names for its lesson', async () => {
-    test.slow();
     const { exitCode, audioFiles } = defined(
       release.commands().find(({ args }) => args[0] === 'record'),
     );

@@ -3,7 +3,6 @@ import { openMenuOf } from './sandbox-controls';
 import { expect, test } from './simulator-page';
 
 test('a fault follows the pointer, and the run follows the fault', async ({ simulator, page }) => {
-  test.slow();
   await page.setViewportSize({ width: 1366, height: 768 });
   await simulator.open('#/sandbox');
   await simulator.press('5');

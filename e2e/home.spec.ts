@@ -107,13 +107,13 @@ test('a visitor loses an order and then saves it, with one key', async ({ simula
   const order = page.getByTestId('order');
   await expect(order).toContainText('is saved');
   await page.getByRole('button', { name: 'Crash the leader' }).press('Enter');
-  await expect(order).toContainText(/is lost\s+No copy is left/, { timeout: 30_000 });
+  await expect(order).toContainText(/is lost\s+No copy is left/);
   await expect(page.getByRole('img', { name: 'Broker 1 has the orders a, b, c.' })).toBeVisible();
   await page.keyboard.press('Enter');
   await expect(page.getByRole('radio', { name: 'every copy' })).toBeChecked();
   await expect(order).toContainText('is not confirmed yet');
   await page.keyboard.press('Enter');
-  await expect(order).toContainText(/is saved\s+The retry/, { timeout: 30_000 });
+  await expect(order).toContainText(/is saved\s+The retry/);
   await page.getByRole('radio', { name: 'the leader' }).check();
   await expect(order).toContainText(/is saved\s+Only broker 1/);
   await expectAtRest(page);

@@ -86,7 +86,6 @@ test('a missing optional file does not prevent offline use', async ({ page }) =>
 test('visited articles open offline, also after an update, and the others lead to the player', async ({
   page,
 }) => {
-  test.slow();
   host = await staticHost('/some/deep/path/');
   const simulator = new SimulatorPage(page, host.url);
   const [first, second] = ['learn/leader-failover/', 'learn/log-truncation/'];
@@ -170,7 +169,6 @@ test.describe('on plain HTTP', () => {
     page,
     context,
   }) => {
-    test.slow();
     const first = insecure(page);
     await first.open('#/playlists');
     expect(await page.evaluate(() => isSecureContext)).toBe(false);

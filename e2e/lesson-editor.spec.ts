@@ -13,7 +13,6 @@ test('a lesson is written, reloaded, shared, presented and carried by a playlist
   simulator,
   browser,
 }) => {
-  test.slow();
   const { page } = simulator;
   const editor = page.getByTestId('editor');
   const button = (name: string) => editor.getByRole('button', { name, exact: true });
@@ -88,7 +87,6 @@ test('the text of a lesson file stays text in the page, the captions and the gal
   browserName,
 }, testInfo) => {
   test.skip(browserName !== 'chromium', 'the recorder brings its own Chromium');
-  test.setTimeout(120_000);
   const { page } = simulator;
   const markup = '<u>x</u>';
   const file = testInfo.outputPath('markup.lesson.json');
@@ -126,7 +124,6 @@ test('a sandbox run becomes a lesson that is shared, presented, embedded and rec
   browserName,
 }, testInfo) => {
   test.skip(browserName !== 'chromium', 'the recorder brings its own Chromium');
-  test.setTimeout(180_000);
   const { page } = simulator;
   const editor = page.getByTestId('editor');
   await simulator.open('#/sandbox');

@@ -16,7 +16,6 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
   page,
   browser,
 }) => {
-  test.setTimeout(240_000);
   const editor = page.getByTestId('editor');
   const button = (name: string) => editor.getByRole('button', { name, exact: true });
   // In a lower window, a field that is half under the sticky footer counts as a target that is too small.
@@ -24,7 +23,7 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
   await simulator.open('#/sandbox/cluster');
   await expect.poll(() => simulator.frame()).toBeGreaterThan(8);
   await crash(simulator, 1);
-  await expect(simulator.caption).toContainText('is fenced', { timeout: 90_000 });
+  await expect(simulator.caption).toContainText('is fenced');
   await simulator.more('Turn into a lesson');
   await expect(page.getByTestId('timeline-area')).toContainText('Crash');
   await editor.getByRole('button', { name: /Election/ }).click();
@@ -40,9 +39,7 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
   await button('Ending').click();
   await editor.getByLabel('Takeaway').fill('Leadership moves once the broker is fenced.');
   await button('Make this state the goal').click();
-  await expect(editor.getByTestId('editor-goal')).toContainText('is the leader', {
-    timeout: 60_000,
-  });
+  await expect(editor.getByTestId('editor-goal')).toContainText('is the leader');
   await expect(editor.getByLabel('Solution')).toHaveValue('Crash broker 1.');
   expect(await violationsInBothThemes(page)).toEqual([]);
   await button('Details').click();
@@ -64,7 +61,7 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
   await choose('Try the challenge');
   await expect(conclusion).toContainText('Challenge:');
   await crash(learner, 2);
-  await expect(conclusion).toContainText('because', { timeout: 90_000 });
+  await expect(conclusion).toContainText('because');
   await choose('Show a hint');
   await choose('Show the solution');
   await expect(learner.page.getByTestId('hint')).toContainText(/start broker 2/i);
@@ -72,7 +69,7 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
   await choose('Try again');
   await learner.idle();
   await crash(learner, 1);
-  await expect(conclusion).toContainText('Solved', { timeout: 60_000 });
+  await expect(conclusion).toContainText('Solved');
   await choose('Finish');
   await expect(learner.page.getByTestId('library')).toBeVisible();
   await learner.page.close();
@@ -82,7 +79,6 @@ test('a MiniKafka lesson ends on its takeaway, and then gets a challenge', async
   simulator,
   page,
 }) => {
-  test.setTimeout(240_000);
   const editor = page.getByTestId('editor');
   const button = (name: string) => editor.getByRole('button', { name, exact: true });
   const choice = (name: string) => simulator.caption.getByRole('button', { name });

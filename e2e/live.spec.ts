@@ -34,7 +34,7 @@ test('two clicks crash the leader of a live cluster, and the failover survives a
   await expect.poll(() => simulator.frame()).toBeGreaterThan(opened);
   await page.getByRole('menuitem', { name: 'Crash broker 1', exact: true }).click();
   const newLeader = page.locator('[data-timeline]').getByLabel(/^Broker 2, from frame \d+: leader/);
-  await expect(newLeader.first()).toBeAttached({ timeout: 60_000 });
+  await expect(newLeader.first()).toBeAttached();
   await expect(page.getByTestId('live')).toHaveText('Live');
   await expect(simulator.title).toHaveText(RUN.title);
 

@@ -107,7 +107,7 @@ test('50,000 partitions are listed a page at a time, and can be searched', async
     mimeType: 'text/plain',
     buffer: Buffer.from(rows.join('\n')),
   });
-  await page.getByRole('button', { name: 'All 50,000 partitions' }).click({ timeout: 60_000 });
+  await page.getByRole('button', { name: 'All 50,000 partitions' }).click();
   const links = page.getByTestId('partitions').getByRole('link');
   await expect(links).toHaveCount(50);
   await expect(links.first()).toHaveText('t312-34');

@@ -8,9 +8,6 @@ test.skip(
   'going offline is Chromium’s own switch',
 );
 
-// A version is fetched whole before it is offered.
-const offered = expect.configure({ timeout: 20_000 });
-
 let host: StaticHost;
 
 test.afterEach(async () => {
@@ -31,7 +28,6 @@ test('after the first visit, every feature works offline under any path @quick',
   page,
   context,
 }) => {
-  test.slow();
   // This host drops an optional file, and names that start with _ or a dot.
   host = await staticHost('/some/deep/path/', { drops: /\/[_.]|licences\/inter/ });
   const simulator = new SimulatorPage(page, host.url);
@@ -52,9 +48,7 @@ test('after the first visit, every feature works offline under any path @quick',
   await page.goto(`${host.url}index.html?x=1#/glossary`);
   await expect(page.getByRole('main')).toContainText('high watermark');
   await page.goto(`${host.url}index.html?x=1#/check?replicas=1`);
-  await expect(page.getByTestId('check-status')).toHaveAttribute('data-status', 'finished', {
-    timeout: 120_000,
-  });
+  await expect(page.getByTestId('check-status')).toHaveAttribute('data-status', 'finished');
   await page.goto(`${host.url}?embed=1&frame=12&parts=timeline,panel#/kafka/slow-follower`);
   await expect(page.getByTestId('why')).toBeVisible();
   expect(await simulator.frame()).toBe(12);
@@ -79,7 +73,6 @@ test('an update is offered when it is complete, waits to be accepted, and leaves
   page,
   context,
 }) => {
-  test.slow();
   host = await staticHost('/some/deep/path/', { redirectsIndex: true, altersHtml: true });
   const simulator = new SimulatorPage(page, host.url);
   const [body, offer] = [page.locator('body'), page.getByTestId('update')];
@@ -120,7 +113,7 @@ test('an update is offered when it is complete, waits to be accepted, and leaves
     expect(await isAsked()).toBe(false);
     await simulator.press('Escape');
     await comeBack();
-    await offered(offer).toContainText('A new version of isrscope is ready');
+    await expect(offer).toContainText('A new version of isrscope is ready');
   });
 
   await test.step('nothing changes by a reload, and no update is offered during a presentation', async () => {

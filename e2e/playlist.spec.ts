@@ -38,7 +38,6 @@ async function add(page: Page, scenarioId: string, names: readonly string[]): Pr
 test('the audience view and the presenter window follow a playlist across scenarios @quick', async ({
   simulator,
 }) => {
-  test.slow();
   const { page } = simulator;
   await make(simulator);
   await page.getByRole('button', { name: 'Present', exact: true }).click();

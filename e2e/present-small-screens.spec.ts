@@ -32,7 +32,6 @@ for (const size of SIZES) {
   test(`every step and question is readable at ${size.width}x${size.height}`, async ({
     simulator,
   }) => {
-    test.setTimeout(180_000);
     const { page } = simulator;
     await page.setViewportSize(size);
     await page.emulateMedia({ reducedMotion: 'reduce' });

@@ -30,7 +30,7 @@ test('the next step is played in both windows', async ({ simulator }) => {
   );
   await presenter.page.keyboard.press('PageDown');
   await Promise.all(flights);
-  await expect(currentStep(page)).toHaveText('“a” is committed', { timeout: 20_000 });
+  await expect(currentStep(page)).toHaveText('“a” is committed');
   await expect(presenter.page.getByTestId('beat-number')).toContainText('Step 2 of');
 });
 

@@ -9,7 +9,6 @@ test.skip(
   ({ browserName }) => browserName === 'firefox',
   'too slow; small screens are checked in it',
 );
-test.setTimeout(600_000);
 // A trace of hundreds of steps takes longer than the steps.
 test.use({ trace: 'off' });
 

@@ -7,8 +7,6 @@ import { expect, test } from './simulator-page';
 test.skip(({ browserName }) => browserName !== 'chromium', 'the recorder brings its own Chromium');
 test.use({ trace: 'off' });
 test.describe.configure({ mode: 'default' });
-// A busy machine takes several times as long.
-test.setTimeout(240_000);
 
 let folder: string;
 

@@ -9,7 +9,6 @@ import { expect, test } from './simulator-page';
 test.skip(({ browserName }) => browserName !== 'chromium', 'the recorder brings its own Chromium');
 test.use({ trace: 'off' });
 test.describe.configure({ mode: 'default' });
-test.setTimeout(180_000);
 
 const SMALL = ['--size', '320x180', '--fps', '3'];
 const LESSON = {

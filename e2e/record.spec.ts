@@ -11,7 +11,6 @@ test.skip(({ browserName }) => browserName !== 'chromium', 'the recorder brings 
 test.use({ trace: 'off' });
 // One after the other: each has a browser of its own, and two write to one folder of reports.
 test.describe.configure({ mode: 'default' });
-test.setTimeout(120_000);
 
 let folder: string;
 
@@ -242,7 +241,6 @@ test('a wrong name or option is explained', async () => {
 });
 
 test('the stage matches its reference screenshots @quick', async () => {
-  test.setTimeout(300_000);
   expectSuccess(await record(['--check']));
 });
 

@@ -26,7 +26,6 @@ test('each reference page opens by URL and by link, is accessible, and Back retu
   simulator,
   page,
 }) => {
-  test.slow();
   const heading = page.getByRole('heading', { level: 1 });
   for (const [hash, title] of PAGES) {
     await read(simulator, hash);

@@ -20,7 +20,6 @@ test('the example plays, and is reproduced in the sandbox, where an event shows 
   simulator,
   page,
 }) => {
-  test.slow();
   await simulator.open('#/logs');
   await page.getByText('Example: one partition').click();
   await expect(simulator.stage).toBeVisible();
@@ -29,11 +28,11 @@ test('the example plays, and is reproduced in the sandbox, where an event shows 
   await expect(simulator.caption).not.toContainText('Broker 1 rejoins the ISR.');
   await page.keyboard.press('5');
   await page.keyboard.press('Space');
-  await expect(simulator.caption).toContainText('Broker 1 rejoins the ISR.', { timeout: 60_000 });
+  await expect(simulator.caption).toContainText('Broker 1 rejoins the ISR.');
   await button(page, 'Reproduce in the sandbox').click();
 
   const notice = page.getByTestId('reproduction-notice');
-  await notice.getByText('One possible history.').click({ timeout: 60_000 });
+  await notice.getByText('One possible history.').click();
   await expect(notice).toContainText('passes through all 7 states');
   expect(
     await violationsInBothThemes(page, { within: '[data-testid="reproduction-notice"]' }),

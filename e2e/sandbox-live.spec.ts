@@ -5,7 +5,6 @@ test('the sandbox is calm, and an experiment ends with a debrief that leads to a
   simulator,
   page,
 }) => {
-  test.slow();
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const choose = async (menu: string, item: string): Promise<void> => {
     await button(menu).click();
@@ -24,7 +23,7 @@ test('the sandbox is calm, and an experiment ends with a debrief that leads to a
   await expect(page).toHaveURL(/#\/run\//);
   await choose('Experiments', 'Crash at the worst moment');
   const debrief = page.getByTestId('debrief');
-  await expect(debrief).toContainText('was acknowledged and then lost.', { timeout: 60_000 });
+  await expect(debrief).toContainText('was acknowledged and then lost.');
   await expect(debrief).toBeFocused();
   await expect(button('Play (Space)')).toBeVisible();
   await expect(

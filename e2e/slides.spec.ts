@@ -46,7 +46,6 @@ async function fill(page: Page, fields: Readonly<Record<string, string>>): Promi
 test('a picture, code and a link survive a reload, and appear in the handout', async ({
   simulator,
 }) => {
-  test.slow();
   const { page } = simulator;
   await editFirstSlide(simulator);
   for (const [file, reason] of [
@@ -73,7 +72,6 @@ test('a picture, code and a link survive a reload, and appear in the handout', a
 });
 
 test('a slide at every limit fits the screen, and its QR code scans', async ({ simulator }) => {
-  test.slow();
   const { page } = simulator;
   const lines = (count: number, length: number): string =>
     '分\n'.repeat(count - 1).padEnd(length, '分');
@@ -114,7 +112,6 @@ test('a slide at every limit fits the screen, and its QR code scans', async ({ s
 test('the last slide of a long talk scans in the dark theme, and leads to its drill', async ({
   simulator,
 }) => {
-  test.slow();
   const { page } = simulator;
   await page.addInitScript(() => {
     // Firefox also runs this on its first, blank page.

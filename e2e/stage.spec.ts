@@ -3,7 +3,6 @@ import { PARTS, scenariosOfPart } from './scenario-files';
 import { expect, test, type SimulatorPage } from './simulator-page';
 import { walkStage } from './stage-walk';
 
-test.setTimeout(600_000);
 // A trace of hundreds of frames takes longer than the frames.
 test.use({ trace: 'off' });
 

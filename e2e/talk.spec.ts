@@ -44,7 +44,6 @@ test('a whole talk has complete notes, a next picture, and nothing but its slide
   simulator,
   page,
 }) => {
-  test.setTimeout(300_000);
   await simulator.open('#/playlists');
   await page.getByRole('link', { name: /The ISR: shrinking/ }).click();
   await page.getByRole('button', { name: 'Present', exact: true }).click();

@@ -40,7 +40,6 @@ for (const size of [
     simulator,
     page,
   }) => {
-    test.slow();
     await page.setViewportSize(size);
     const slider = page.getByTestId('try-it').getByRole('slider');
     const places = () => Promise.all([slider.boundingBox(), simulator.stage.boundingBox()]);

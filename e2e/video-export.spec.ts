@@ -8,9 +8,6 @@ test.skip(
   'other encoders are slow; drawing is the same',
 );
 
-// Encoding takes both cores of a small machine.
-test.setTimeout(90_000);
-
 /** Opens the dialog at a frame. */
 async function dialogAt(simulator: SimulatorPage, hash: string): Promise<Locator> {
   await simulator.open(hash);
@@ -150,7 +147,7 @@ test('part of a run exports as a video that plays, seeks and shows the page’s 
   const planned = (await dialog.getByTestId('export-plan').textContent()) ?? '';
   await dialog.getByRole('button', { name: 'Export' }).click();
   const save = dialog.getByRole('link', { name: 'Save video' });
-  await expect(save).toBeFocused({ timeout: 40_000 });
+  await expect(save).toBeFocused();
   await expectProgressOfEncodedFrames(page);
   const at = 1.9;
   const { size, duration, png } = await played(page, at);
@@ -196,7 +193,7 @@ test('a browser without an encoder says so, and makes a GIF of a comparison', as
   await dialog.getByRole('radio', { name: 'GIF' }).check();
   await choose(dialog, '360', 9, 9);
   await dialog.getByRole('button', { name: 'Export' }).click();
-  await expect(dialog.getByRole('link', { name: 'Save GIF' })).toBeVisible({ timeout: 20_000 });
+  await expect(dialog.getByRole('link', { name: 'Save GIF' })).toBeVisible();
   const gif = await page.evaluate(async () => {
     const address = document.querySelector('dialog img')?.getAttribute('src') ?? '';
     const image = new Image();

@@ -2,8 +2,6 @@ import { expectProgressOfEncodedFrames, watchProgress } from './export-progress'
 import { expect, test } from './simulator-page';
 
 test('the progress of an export counts encoded frames', async ({ simulator, page }) => {
-  // Firefox encodes WebM at only a few frames a second.
-  test.slow();
   await watchProgress(page);
   await simulator.open('#/minikafka/shrink-recover-fence/9');
   await page.keyboard.press('v');
@@ -14,6 +12,6 @@ test('the progress of an export counts encoded frames', async ({ simulator, page
   await dialog.getByLabel('First frame').fill('8');
   await dialog.getByLabel('Last frame').fill('9');
   await dialog.getByRole('button', { name: 'Export' }).click();
-  await expect(dialog.locator('video')).toBeVisible({ timeout: test.info().timeout });
+  await expect(dialog.locator('video')).toBeVisible();
   await expectProgressOfEncodedFrames(page);
 });

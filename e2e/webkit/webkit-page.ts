@@ -5,8 +5,7 @@ import { Builder, By, until, type WebDriver } from 'selenium-webdriver';
 
 import { freePort } from '../../scripts/tests/free-port.mjs';
 import { findWebKit } from '../../scripts/webkit.mjs';
-
-const WAIT_MS = 30_000;
+import { WAIT_MS } from '../../src/testing/time-limits';
 
 /** The page in WebKitGTK. Playwright cannot drive that browser, so this speaks WebDriver. */
 export class WebKitPage {

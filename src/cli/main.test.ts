@@ -337,4 +337,4 @@ test('a loss fails the check even if nobody reads its output @full', async () =>
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'ignore'] });
   child.stdout.destroy();
   expect(await once(child, 'exit')).toEqual([1, null]);
-}, 120_000);
+});

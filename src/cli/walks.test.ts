@@ -29,11 +29,11 @@ test('a find is printed shrunk, and a search without one fails and says so @full
     lines: [{ walks: null }],
     errors: ['maximalIsr: no walk broke quorumSuperset'],
   });
-}, 60_000);
+});
 
 test('with --partitions, the failure is found in a cluster with topics @full', () => {
   expect(walks('strictMinIsr --seeds 1 --partitions')).toMatchObject({
     code: 0,
     lines: [{ config: { kafka: { topics: [{ name: 'a' }, { name: 'b' }] } } }],
   });
-}, 60_000);
+});

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Command } from '../core/command';
 import { KAFKA_METRICS } from '../models/kafka/metrics/metrics';
 import { listMetrics, readingOf, type MetricSet, type Reading } from '../core/metric';
@@ -13,9 +13,6 @@ import { sampleSize } from '../testing/sweep';
 import { openTrackOf, type TrackHandle } from './track-handle';
 import type { Frame } from './frame';
 import type { TimelineModel } from './timeline-model';
-
-// Random runs take their time on a busy machine.
-vi.setConfig({ testTimeout: 120_000 });
 
 function play<State>(
   model: TimelineModel<State>,

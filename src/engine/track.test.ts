@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { defined } from '../core/testing/defined';
 import type { Command } from '../core/command';
 import type { ClusterConfig } from '../core/model';
@@ -23,9 +23,6 @@ import {
   type Track,
 } from './track';
 import type { Frame } from './frame';
-
-// Random runs take their time on a busy machine.
-vi.setConfig({ testTimeout: 60_000 });
 
 /** Longer than two checkpoints, so that frames are replayed from one. */
 const LONG = 2 * CHECKPOINT_STEPS + 20;

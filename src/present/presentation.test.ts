@@ -1,4 +1,6 @@
+import { setTimeout as nextTask } from 'node:timers/promises';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
+import { waitUntil } from '../testing/wait-until';
 import type { Request } from '../worker/protocol';
 import { breaking, lesson } from '../worker/testing/lesson';
 import { realSimulator } from '../app/run/testing/real-simulator';
@@ -11,6 +13,7 @@ import { readyMadeTalks } from '../content/talks/talks';
 import { isSlide, type PlaylistPosition } from '../lessons/playlist';
 
 const presentations: Presentation[] = [];
+let unanswered = 0;
 
 afterEach(() => {
   for (const presentation of presentations.splice(0)) presentation.end();
@@ -26,7 +29,13 @@ async function room({ reducedMotion = true } = {}) {
   });
   const ui = createUiContext();
   const context = createRunContext({
-    simulator,
+    simulator: {
+      onNotice: (listener) => simulator.onNotice(listener),
+      ask(request) {
+        unanswered += 1;
+        return simulator.ask(request).finally(() => (unanswered -= 1));
+      },
+    },
     ui,
     reducedMotion: () => reducedMotion,
     asksQuestions: () => false,
@@ -42,10 +51,12 @@ async function room({ reducedMotion = true } = {}) {
   return { context, presentation, slow, refused, shows, notice };
 }
 
-const settled = async (presentation: Presentation) => {
-  await expect.poll(() => presentation.state()).not.toBe(null);
-  await new Promise((done) => setTimeout(done, 40));
-};
+/** Waits until every request has its response, and what follows from the last one has happened. */
+const settled = (presentation: Presentation) =>
+  waitUntil(async () => {
+    await nextTask();
+    return unanswered === 0 && presentation.state() !== null;
+  });
 
 test('the next stop is played to, and a press on the way counts from that stop', async () => {
   // No paint ever comes, so playback stays where it starts.
@@ -166,10 +177,7 @@ async function course(playlist: PlaylistPosition | null) {
   const presentation = new Presentation(context, ui, 'room', playlist);
   presentations.push(presentation);
   const arrived = () =>
-    vi.waitUntil(() => !presentation.navigation.isOpening && session.position === session.wanted, {
-      interval: 1,
-      timeout: 20_000,
-    });
+    waitUntil(() => !presentation.navigation.isOpening && session.position === session.wanted);
   presentation.begin();
   await arrived();
   const go = async (direction: -1 | 1) => {

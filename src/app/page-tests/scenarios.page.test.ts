@@ -47,4 +47,4 @@ test('at every check of every scenario, the stage describes the expected state',
         .toEqual([]);
     }
   }
-}, 600_000);
+});

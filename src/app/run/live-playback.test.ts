@@ -51,21 +51,17 @@ test.each([
   ['one record a second', busyKafka(1_000), 'kafka'],
   ['fifty records a second', busyKafka(20), 'kafka'],
   ['MiniKafka', modelOf('minikafka').defaultConfig, 'minikafka'],
-])(
-  'the clock of %s keeps running, never goes back, and keeps up',
-  async (_, config, modelId) => {
-    const { session, player, shownMs } = await playing(config, { modelId });
-    const times = [];
-    for (let paint = 0; paint < 400; paint += 1) {
-      await pass(PAINT_MS);
-      times.push(shownMs());
-    }
-    expect(times).toEqual(times.toSorted((one, other) => one - other));
-    expect(shownMs()).toBeGreaterThan(5_000);
-    expect([player.isLive, session.run?.steps, session.failure]).toEqual([true, 1, null]);
-  },
-  30_000,
-);
+])('the clock of %s keeps running, never goes back, and keeps up', async (_, config, modelId) => {
+  const { session, player, shownMs } = await playing(config, { modelId });
+  const times = [];
+  for (let paint = 0; paint < 400; paint += 1) {
+    await pass(PAINT_MS);
+    times.push(shownMs());
+  }
+  expect(times).toEqual(times.toSorted((one, other) => one - other));
+  expect(shownMs()).toBeGreaterThan(5_000);
+  expect([player.isLive, session.run?.steps, session.failure]).toEqual([true, 1, null]);
+});
 
 test.each(sampled([false, true], 2))(
   'an action applies at the moment shown, and play goes on (reduced motion: %s)',
@@ -147,4 +143,4 @@ test('an experiment reaches its debrief even if playback has to skip frames @ful
   expect(player.playing).toBe(true);
   await pass(30_000);
   expect([player.playing, session.failure]).toEqual([false, null]);
-}, 60_000);
+});

@@ -118,9 +118,8 @@ test('a move ends when another run comes on the page', async () => {
   const { run } = session;
   if (run === null) throw new Error('no run');
   tell({ type: 'runChanged', run, frame: 0 });
-  await new Promise((done) => setTimeout(done, 20));
-  expect(session.index).toBe(0);
-  await expect.poll(() => player.playing, { timeout: 5000 }).toBe(false);
+  await expect.poll(() => session.index).toBe(0);
+  await expect.poll(() => player.playing).toBe(false);
   expect(session.moment?.frame.index).toBe(0);
 });
 

@@ -1,6 +1,7 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Command } from '../../core/command';
 import { scenarios } from '../../content/catalogue';
+import { waitUntil } from '../../testing/wait-until';
 import type { Request } from '../../worker/protocol';
 import { MemoryKeyValue } from '../../worker/storage/memory-key-value';
 import { lesson } from '../../worker/testing/lesson';
@@ -34,7 +35,7 @@ function setUp() {
     async delay(type: Request['type'], action: () => Promise<unknown>) {
       isDelayed = (request) => request.type === type;
       const done = action();
-      await vi.waitUntil(() => delayed.length > 0);
+      await waitUntil(() => delayed.length > 0);
       isDelayed = () => false;
       return async () => {
         for (const deliver of delayed.splice(0)) deliver();
@@ -49,7 +50,7 @@ const runIdOf = (session: Session): string => session.run?.runId ?? '';
 /** Resolves when the worker has handled all earlier requests and the session has shown their results. */
 async function settled(session: Session): Promise<void> {
   await session.refreshCatalogue();
-  await vi.waitUntil(() => session.pending === 0);
+  await waitUntil(() => session.pending === 0);
 }
 
 describe('two sessions with runs of different models', () => {

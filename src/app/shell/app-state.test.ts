@@ -1,4 +1,5 @@
 import { expect, test, vi } from 'vitest';
+import { waitUntil } from '../../testing/wait-until';
 import { breaking, lesson } from '../../worker/testing/lesson';
 import { realSimulator } from '../run/testing/real-simulator';
 import { createAppState, type AppState } from './app-state';
@@ -88,7 +89,7 @@ test('the stage and the caption follow a drag together', async () => {
   player.drag(true);
   for (const frame of [1, 2, 4, 3]) {
     player.seek(frame);
-    await vi.waitUntil(() => session.index === frame);
+    await waitUntil(() => session.index === frame);
     expect(narrative.index).toBe(frame);
   }
   expect(player.dragging).toBe(true);

@@ -1,4 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { waitUntil } from '../../testing/wait-until';
 import type { RunContext } from '../run/context';
 import { realSimulator } from '../run/testing/real-simulator';
 import { createAppState, type AppState } from './app-state';
@@ -21,9 +22,7 @@ test('quick presses add time at the end; stopped inside the clock, a command wou
   app.run.commands.perform({ type: 'produce', acks: 'all', values: ['a'] });
   app.run.commands.runClock(3);
   app.run.commands.runClock(1_000);
-  await expect
-    .poll(() => session.run?.steps === 3 && player.playing, { timeout: 4_000 })
-    .toBe(true);
+  await expect.poll(() => session.run?.steps === 3 && player.playing).toBe(true);
   player.stop();
   expect(session.run?.title).toBe('Mine');
   expect(app.run.commands.continues).toBe(false);
@@ -38,7 +37,7 @@ test('commands and undo happen in the order of their presses, in one run', async
   app.run.commands.perform({ type: 'crash', node: 1 });
   app.run.commands.runClock(5);
   app.run.commands.undoOrRedo('undo');
-  await expect.poll(() => session.run?.redo, { timeout: 4_000 }).toBe('advance clock');
+  await expect.poll(() => session.run?.redo).toBe('advance clock');
   expect(session.run?.title).toBe('Mine');
   expect(session.run?.beats.map(({ label }) => label)).toEqual([
     'opening',
@@ -54,7 +53,7 @@ async function inDebrief() {
   const { commands, debriefing } = app.run;
   await session.perform({ type: 'configureProducer', client: 'producer', intervalMs: 2_000 });
   commands.runExperiment('worstMomentCrash');
-  await expect.poll(() => player.playing, { timeout: 30_000 }).toBe(true);
+  await expect.poll(() => player.playing).toBe(true);
   player.stop();
   await session.seek(session.lastFrame);
   debriefing.follow();
@@ -78,9 +77,7 @@ describe.each<[string, (run: RunContext) => void]>([
     const { commands, session, player } = run;
     before(run);
     commands.perform({ type: 'configureProducer', client: 'producer', config: { acks: '1' } });
-    await expect
-      .poll(() => session.run?.beats.at(-1)?.label, { timeout: 30_000 })
-      .toBe('configureProducer');
+    await expect.poll(() => session.run?.beats.at(-1)?.label).toBe('configureProducer');
     player.stop();
     expect([session.run?.title, session.moment?.frame.view.partition.isr.length]).toEqual([
       'Mine',
@@ -98,10 +95,8 @@ describe.each<[string, (run: RunContext) => void]>([
 /** The title of the run that the experiment ends up in. */
 async function runAfterSlowFollower({ commands, session, player }: RunContext) {
   commands.runExperiment('slowFollower');
-  await vi.waitUntil(() => session.run?.beats.some(({ label }) => label === 'setLink'), {
-    timeout: 30_000,
-  });
-  await vi.waitUntil(() => player.playing, { timeout: 30_000 });
+  await waitUntil(() => session.run?.beats.some(({ label }) => label === 'setLink'));
+  await waitUntil(() => player.playing);
   player.stop();
   return session.run?.title;
 }
@@ -134,7 +129,7 @@ test('a press that still waits does not follow into another run', async () => {
     title: 'Other',
   });
   app.run.commands.perform({ type: 'crash', node: 1 });
-  await expect.poll(() => session.run?.undo, { timeout: 4_000 }).toBe('crash');
+  await expect.poll(() => session.run?.undo).toBe('crash');
   expect(session.run).toMatchObject({ title: 'Other', steps: 1 });
   app.run.player.stop();
 });
@@ -148,7 +143,7 @@ async function replaying(writes = 1, reducedMotion = true) {
     await session.perform({ type: 'produce', acks: 'all', values: ['a'] });
   }
   app.run.commands.runClock(1_000);
-  await vi.waitUntil(() => player.playing, { timeout: 4_000 });
+  await waitUntil(() => player.playing);
   expect(session.index).toBeLessThan(session.lastFrame - 5);
   return { app, session, player };
 }
@@ -217,7 +212,7 @@ test.each<[string, (app: AppState) => void, boolean]>([
       : 'A waiting write is acknowledged.',
   );
   app.run.commands.perform(crash);
-  await vi.waitUntil(() => session.run?.undo === 'crash', { timeout: 4_000 });
+  await waitUntil(() => session.run?.undo === 'crash');
   expect(session.run).toMatchObject({ title: continues ? 'Mine' : 'Branch 1 of Mine', steps: 3 });
 });
 
@@ -263,7 +258,7 @@ test('a command is given up when another run is opened on its way to the end', a
     });
   });
   app.run.commands.perform({ type: 'crash', node: 1 });
-  await vi.waitUntil(() => session.run?.title === 'Other' && session.pending === 0);
+  await waitUntil(() => session.run?.title === 'Other' && session.pending === 0);
   await vi.advanceTimersByTimeAsync(100);
   expect(perform).not.toHaveBeenCalled();
 });
@@ -277,7 +272,7 @@ test('a selected message that is gone is let go with the next command', async ()
   await expect.poll(() => session.run?.steps).toBe(2);
   expect(session.selection.kind).toBe('message');
   app.run.commands.runClock(1);
-  await expect.poll(() => session.run?.steps, { timeout: 4_000 }).toBe(3);
+  await expect.poll(() => session.run?.steps).toBe(3);
   expect(session.selection.kind).toBe('frame');
   player.stop();
 });

@@ -4,6 +4,7 @@ import 'fake-indexeddb/auto';
 import { Blob, File } from 'node:buffer';
 import { configure } from '@testing-library/dom';
 import { afterAll, afterEach, beforeEach, expect, vi } from 'vitest';
+import { WAIT_MS } from '../../testing/time-limits';
 import { InlineWorker } from './inline-worker';
 import './quiet-history';
 import { emptyProfile } from './window';
@@ -15,7 +16,7 @@ const SIZE = { width: 1280, height: 520 };
 Object.defineProperty(navigator, 'locks', { value: undefined });
 
 configure({
-  asyncUtilTimeout: 30_000,
+  asyncUtilTimeout: WAIT_MS,
   // No style sheet is loaded, so asking whether an element is visible would only cost time.
   defaultHidden: true,
   getElementError: (message) => new Error(message?.slice(0, 1_000)),

@@ -2,6 +2,7 @@
 import { fireEvent, screen, waitFor, within, type ByRoleMatcher } from '@testing-library/dom';
 import { userEvent } from '@testing-library/user-event';
 import { expect, vi } from 'vitest';
+import { waitUntil } from '../../testing/wait-until';
 import { idle } from './window';
 
 export { emptyProfile, idle, load, open, reload } from './window';
@@ -128,7 +129,7 @@ export async function savedFile(part: Part): Promise<string> {
   const saved = vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:saved');
   const followed = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
   await click(part);
-  const blob = await vi.waitUntil(() => saved.mock.lastCall?.[0] as Blob, { timeout: 30_000 });
+  const blob = await waitUntil(() => saved.mock.lastCall?.[0] as Blob);
   for (const spy of [saved, followed]) spy.mockRestore();
   return await blob.text();
 }

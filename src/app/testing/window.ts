@@ -2,7 +2,7 @@
 import { setTimeout as nextTask } from 'node:timers/promises';
 import { IDBFactory } from 'fake-indexeddb';
 import { mount, tick, unmount } from 'svelte';
-import { vi } from 'vitest';
+import { waitUntil } from '../../testing/wait-until';
 import { editing } from '../features/editor/editing.svelte';
 import { parseEmbedUrl } from '../features/embed/url';
 import { playlistStore } from '../../present/playlists/store.svelte';
@@ -58,10 +58,7 @@ export async function idle(): Promise<void> {
   await tick();
   // The first start of a worker compiles its modules, which must not count against the limit below.
   await Promise.all(InlineWorker.starts);
-  await vi.waitUntil(() => document.querySelector('[data-idle="true"]'), {
-    interval: 5,
-    timeout: 60_000,
-  });
+  await waitUntil(() => document.querySelector('[data-idle="true"]'));
 }
 
 /** Closes the page and deletes what it has stored. The next visit is that of another person. */

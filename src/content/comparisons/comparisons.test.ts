@@ -155,7 +155,7 @@ describe('what real clusters did', () => {
     expect(generationsLike('visible-below-minimum', 'before')).toEqual(before('3.7'));
     expect(generationsLike('visible-below-minimum', 'after')).toEqual(since('3.7'));
     expect(generationsLike('paused-leader', 'before')).toEqual(GENERATION_NAMES);
-  }, 60_000);
+  });
 
   it('an epoch without records is unknown to its leader before 2.0.1, and ends at its log end after', () => {
     const one = comparison('epoch-before-its-records');

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { lacksQuorum } from '../../core/zone-view';
 import { sampleSize } from '../../testing/sweep';
 import { COMMAND_GROUPS } from './commands/index';
@@ -18,8 +18,6 @@ import {
 } from './testing/walk';
 import { wholeOption } from './testing/whole-option';
 import { roundRobinPlacement } from './zones/placement';
-
-vi.setConfig({ testTimeout: 3_600_000 });
 
 /** How many walks: `KAFKA_WALKS=20000 npx vitest run src/models/kafka/random-walk.test.ts` for a long search. */
 const RUNS = wholeOption('KAFKA_WALKS', process.env.KAFKA_WALKS ?? String(sampleSize(120)), 1);

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { sampleSize } from '../../testing/sweep';
 import { miniKafka } from './model';
 import { anyRun } from './testing/arbitrary';
@@ -13,9 +13,6 @@ import type { ClusterConfig } from '../../core/model';
 import { at, slice } from '../../core/vector';
 import { brokerOf, type ClusterView } from '../../core/view';
 import type { MiniKafkaHistory } from './history';
-
-// Random runs take their time on a busy machine.
-vi.setConfig({ testTimeout: 60_000 });
 
 function play(config: ClusterConfig, commands: readonly Command[]) {
   const track = createTrack(miniKafka, config);

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Registration } from '../../core/controller-view';
 import { defined } from '../../core/testing/defined';
 import { scenarios } from '../../content/catalogue';
@@ -11,8 +11,6 @@ import { sampled } from '../../testing/sweep';
 import type { PartitionState } from './evidence';
 import { readEvidence } from './read-evidence';
 import { runLog, type RunLog } from '../../models/kafka/log-lines/testing/run-log';
-
-vi.setConfig({ testTimeout: 600_000 });
 
 const WALKS = wholeOption('LOG_WALKS', process.env.LOG_WALKS ?? '5', 1);
 const KAFKA_SCENARIOS = scenarios.filter(({ modelId }) => modelId === 'kafka');

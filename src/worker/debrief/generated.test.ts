@@ -143,4 +143,4 @@ test('the messes have every kind of outcome, with one cause and with several, an
   );
   expect(verdicts.map(({ causes }) => causes.length)).toEqual(expect.arrayContaining([1, 2, 3]));
   expect(verdicts.filter(({ bystanders }) => bystanders.length > 0).length).toBeGreaterThan(10);
-}, 300_000);
+});

@@ -124,7 +124,7 @@ test('in generated runs, a partition that is called writable acknowledges a writ
     }),
     { numRuns: 30, endOnFailure: true },
   );
-}, 120_000);
+});
 
 test('the controller’s belief fails the same check', async () => {
   expect(brokenPromises(await after({ type: 'crash', node: 2 }), healthOf)).toEqual([

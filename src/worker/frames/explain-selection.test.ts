@@ -88,7 +88,6 @@ test.each(sampled(KAFKA_IDS, 24, 3))(
       expect(operands.filter(({ value }) => Number(value) < 0)).toEqual([]);
     }
   },
-  60_000,
 );
 
 test('an answer that has arrived tells what it carried and what came of it', async () => {

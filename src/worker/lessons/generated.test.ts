@@ -137,5 +137,4 @@ test.each([
   async (_, runOf) => {
     await expectLessons(runOf, SEEDS);
   },
-  600_000,
 );

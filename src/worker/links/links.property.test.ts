@@ -37,44 +37,40 @@ const RUNS: [string, fc.Arbitrary<RandomRun>][] = [
   ],
 ];
 
-test.each(RUNS)(
-  'any run of %s survives its file and its link',
-  async (modelId, runs) => {
-    const titles = fc.string({ unit: 'grapheme', maxLength: 10 }).map((text) => `Run ${text}.`);
-    const property = fc.asyncProperty(runs, titles, fc.nat(), async (random, title, position) => {
-      const sender = openTab();
-      const { config, commands } = random;
-      let { run } = await sender.ask({
-        type: 'createRun',
-        title,
-        modelId,
-        config,
-        scenarioId: null,
-      });
-      for (const command of commands) {
-        ({ run } = await sender.ask({ type: 'perform', command, after: run.frames - 1 }));
-      }
-      const frame = position % run.frames;
-      const { text } = await sender.ask({ type: 'exportRun' });
-      const { id } = await sender.ask({ type: 'portableId', id: run.runId, frame });
-      const [byFile, byLink] = [openTab(), openTab()];
-      await byFile.ask({ type: 'importRun', text });
-      const opened = await byLink.ask({ type: 'openScenario', scenarioId: defined(id), at: null });
-      expect([opened.frame, opened.run.frames, opened.warning]).toEqual([
-        frame,
-        run.frames,
-        undefined,
-      ]);
-      const frames = JSON.stringify(await allFrames(sender, run.frames));
-      for (const recipient of [byFile, byLink]) {
-        expect((await recipient.ask({ type: 'exportRun' })).text).toBe(text);
-        expect(JSON.stringify(await allFrames(recipient, run.frames))).toBe(frames);
-      }
+test.each(RUNS)('any run of %s survives its file and its link', async (modelId, runs) => {
+  const titles = fc.string({ unit: 'grapheme', maxLength: 10 }).map((text) => `Run ${text}.`);
+  const property = fc.asyncProperty(runs, titles, fc.nat(), async (random, title, position) => {
+    const sender = openTab();
+    const { config, commands } = random;
+    let { run } = await sender.ask({
+      type: 'createRun',
+      title,
+      modelId,
+      config,
+      scenarioId: null,
     });
-    await fc.assert(property, { seed: SEED, numRuns: sampleSize(20), endOnFailure: true });
-  },
-  120_000,
-);
+    for (const command of commands) {
+      ({ run } = await sender.ask({ type: 'perform', command, after: run.frames - 1 }));
+    }
+    const frame = position % run.frames;
+    const { text } = await sender.ask({ type: 'exportRun' });
+    const { id } = await sender.ask({ type: 'portableId', id: run.runId, frame });
+    const [byFile, byLink] = [openTab(), openTab()];
+    await byFile.ask({ type: 'importRun', text });
+    const opened = await byLink.ask({ type: 'openScenario', scenarioId: defined(id), at: null });
+    expect([opened.frame, opened.run.frames, opened.warning]).toEqual([
+      frame,
+      run.frames,
+      undefined,
+    ]);
+    const frames = JSON.stringify(await allFrames(sender, run.frames));
+    for (const recipient of [byFile, byLink]) {
+      expect((await recipient.ask({ type: 'exportRun' })).text).toBe(text);
+      expect(JSON.stringify(await allFrames(recipient, run.frames))).toBe(frames);
+    }
+  });
+  await fc.assert(property, { seed: SEED, numRuns: sampleSize(20), endOnFailure: true });
+});
 
 /** A text with up to three short pieces replaced. */
 function mutated(text: string) {

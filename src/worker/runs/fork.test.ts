@@ -44,7 +44,7 @@ test('a fork has the frames of its run up to the one shown, and left alone the s
   });
   // A fixed seed: a rare walk piles up thousands of messages on a held link, and settling it takes very long.
   fc.assert(property, { seed: 2, numRuns: sampleSize(100), endOnFailure: true });
-}, 180_000);
+});
 
 test('preview and next event start from the frame shown', async () => {
   const { tab } = await openScenario('frozen-leader');

@@ -81,7 +81,7 @@ test('the stored form does not depend on ticks or on what was trimmed, and reope
     expect(reopened.frame).toBe(last.frames - 1);
   }
   expect(new Set(stored).size).toBe(1);
-}, 30_000);
+});
 
 test('an action in the past starts a branch, and the live run keeps its future', async () => {
   const { tab, run, startMs } = await sandbox();
@@ -179,7 +179,7 @@ test('live play stops at its limit, and a file that goes beyond it is rejected @
   expect(run.live.isFull).toBe(false);
   const full = await tab.ask({ type: 'advanceLive', untilMs: run.live.endMs + 60_000 });
   expect(full.run.live).toMatchObject({ isFull: true, endMs: run.live.endMs + 1_000 });
-}, 60_000);
+});
 
 test('after a crash of the browser, a live run reopens at the frame that was shown', async () => {
   const { tab, newTab, run, startMs } = await sandbox();

@@ -83,4 +83,4 @@ test('a stored run is replayed to the same frames, whatever was done in it and i
     ),
     { numRuns: sampleSize(60) },
   );
-}, 60_000);
+});

@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Command } from '../../core/command';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import type { Notice } from '../protocol';
@@ -259,8 +259,7 @@ describe('tabs of a browser', () => {
     expect([first.role, second.role]).toEqual(['writer', 'reader']);
     expect((await other.lock('s', () => undefined)).role).toBe('writer');
     first.release();
-    await new Promise((resolve) => setTimeout(resolve, 5));
-    expect(promotions).toBe(1);
+    await expect.poll(() => promotions).toBe(1);
     expect((await one.lock('r', () => undefined)).role).toBe('reader');
   });
 
@@ -283,9 +282,7 @@ describe('tabs of a browser', () => {
     const message = { runId: 'r', steps: 1, frame: null };
     of.onmessage?.({ data: { hello: 1 } });
     of.onmessage?.({ data: message });
-    await vi.waitFor(() => {
-      expect(heard).toEqual([message]);
-    });
+    await expect.poll(() => heard).toEqual([message]);
     tabs.broadcast(message);
     expect(of.sent).toEqual([message]);
   });

@@ -161,6 +161,5 @@ describe('at every step of the course', () => {
         }
       }
     },
-    60_000,
   );
 });

@@ -200,6 +200,5 @@ describe.each(COURSE)('the challenge of %s', (id) => {
         expect(nonStandardWording(text), attempt).toEqual([]);
       }
     },
-    300_000,
   );
 });

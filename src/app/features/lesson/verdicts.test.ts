@@ -84,21 +84,17 @@ describe.each(sampled(COURSE, 4, 3))('in the challenge of %s', (id) => {
   });
 });
 
-test.each(sampled(COURSE, 17, 3))(
-  'the solution of %s is that of no other challenge',
-  (id) => {
-    const moves = solutionOf(id);
-    const fits = ({ config }: Scenario) =>
-      moves.every((move) => {
-        const node = 'node' in move ? move.node : 'broker' in move ? move.broker : undefined;
-        return typeof node !== 'number' || config.brokers.includes(node);
-      });
-    const lessons = COURSE.map(lessonOf).filter(fits);
-    const solved = lessons.filter((lesson) => isSolutionOf(lesson, moves));
-    expect(solved.map((lesson) => lesson.id)).toEqual([id]);
-  },
-  60_000,
-);
+test.each(sampled(COURSE, 17, 3))('the solution of %s is that of no other challenge', (id) => {
+  const moves = solutionOf(id);
+  const fits = ({ config }: Scenario) =>
+    moves.every((move) => {
+      const node = 'node' in move ? move.node : 'broker' in move ? move.broker : undefined;
+      return typeof node !== 'number' || config.brokers.includes(node);
+    });
+  const lessons = COURSE.map(lessonOf).filter(fits);
+  const solved = lessons.filter((lesson) => isSolutionOf(lesson, moves));
+  expect(solved.map((lesson) => lesson.id)).toEqual([id]);
+});
 
 test('no two solutions differ only in the numbers of their brokers', () => {
   const shapes = COURSE.map((id) => {

@@ -1,5 +1,6 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { scenario as lesson } from '../../../content/course/04-follower-leaves-the-isr/lesson';
+import { waitUntil } from '../../../testing/wait-until';
 import { RunPlayer } from '../../run/run-player.svelte';
 import { Session } from '../../run/session.svelte';
 import { realSimulator } from '../../run/testing/real-simulator';
@@ -20,7 +21,7 @@ test('a move is shown while a point of the chart is awaited, and the chart then 
   const controls = new TryControls({ session, player });
   const charted = () =>
     controls.chart?.series[0]?.points.flatMap((point, at) => (point ? at + 1 : []));
-  const computed = (points: number) => vi.waitUntil(() => held.length === points, 20_000);
+  const computed = (points: number) => waitUntil(() => held.length === points);
   const leave = controls.fillChart();
   await computed(1);
 

@@ -77,4 +77,4 @@ it('keeps a scoreboard that a recount of the leader’s log confirms, whatever f
     });
   });
   fc.assert(property, { numRuns: 25, seed: 1 });
-}, 60_000);
+});

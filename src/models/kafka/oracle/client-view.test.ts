@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import {
   consumerLines,
   type ConsumerResponse,
@@ -20,9 +20,6 @@ import { parseRecording, type Recording } from './recording';
 import { runRecording } from './replay';
 import { scheduleOf } from './schedule';
 import { messagesIn } from '../in-flight';
-
-// Random runs and recordings take their time on a busy machine.
-vi.setConfig({ testTimeout: 240_000 });
 
 /** What a broker answered a client, as it is recorded. */
 interface DescribeLine {

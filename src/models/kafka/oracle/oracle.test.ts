@@ -25,13 +25,9 @@ describe('Kafka, as recorded from real clusters', () => {
     expect(recordings).toHaveLength(121);
   });
 
-  it.each(recordings)(
-    'is reproduced in $name',
-    ({ read }) => {
-      expect(replayRun(parseRecording(read()))).toBeNull();
-    },
-    60_000,
-  );
+  it.each(recordings)('is reproduced in $name', ({ read }) => {
+    expect(replayRun(parseRecording(read()))).toBeNull();
+  });
 });
 
 describe('the comparison', () => {
@@ -64,14 +60,10 @@ describe('the comparison', () => {
       '"epochCache":[[0,0],[1,2]]',
       'state[0] of node 1: epochCache.1',
     ],
-  ])(
-    'finds %s that differs',
-    (_what, from, to, field) => {
-      const difference = replayRun(parseRecording(corrupted('named/follower-crash', from, to)));
-      expect(difference?.field).toBe(field);
-    },
-    60_000,
-  );
+  ])('finds %s that differs', (_what, from, to, field) => {
+    const difference = replayRun(parseRecording(corrupted('named/follower-crash', from, to)));
+    expect(difference?.field).toBe(field);
+  });
 
   it('finds a change at a time that no rule allows', () => {
     const text = recorded('named/follower-crash').replaceAll(
@@ -79,7 +71,7 @@ describe('the comparison', () => {
       (_line, t: string, rest: string) => `"t":${Number(t) - 4_000}${rest}`,
     );
     expect(replayRun(parseRecording(text))?.field).toBe('time of partition[2]');
-  }, 60_000);
+  });
 });
 
 describe('oracle kafka', () => {
@@ -109,7 +101,7 @@ describe('oracle kafka', () => {
       expect.stringMatching(/^ {2}frame {5}\d+ of ours: PartitionChanged by FN-3$/),
       '2 runs, 1 equal',
     ]);
-  }, 60_000);
+  });
 
   it('says what is wrong with a file that is not a run', () => {
     writeFileSync(join(folder, 'half.jsonl'), recorded('named/follower-crash').slice(0, 2_000));

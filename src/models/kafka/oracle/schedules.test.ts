@@ -67,7 +67,7 @@ describe('two sessions that expire in one check', () => {
       broker(5_100, 2),
     );
     expect(replayRun(run)?.field).toBe('partition[1].isr.1');
-  }, 60_000);
+  });
 });
 
 describe('a leader that crashes right after it acknowledged a write', () => {
@@ -92,15 +92,11 @@ describe('a leader that crashes right after it acknowledged a write', () => {
     [true, false],
     [false, true],
     [false, false],
-  ])(
-    'is reproduced with acks=1 (broker 2 has the record: %s, broker 3: %s)',
-    (two, three) => {
-      expect(replayRun(run(1, two, three))).toBeNull();
-    },
-    60_000,
-  );
+  ])('is reproduced with acks=1 (broker 2 has the record: %s, broker 3: %s)', (two, three) => {
+    expect(replayRun(run(1, two, three))).toBeNull();
+  });
 
   it('still differs if an acks=all write reached no follower', () => {
     expect(replayRun(run('all', false, false))).not.toBeNull();
-  }, 60_000);
+  });
 });

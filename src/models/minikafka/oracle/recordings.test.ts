@@ -6,4 +6,4 @@ it('reproduces all 407 recordings of MiniKafka, line by line', () => {
   const code = main(['minikafka'], (line) => lines.push(line));
   expect(lines).toEqual(['407 traces, 407 equal']);
   expect(code).toBe(0);
-}, 120_000);
+});

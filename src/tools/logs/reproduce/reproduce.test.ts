@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { defined } from '../../../core/testing/defined';
 import { openTrackOf } from '../../../engine/track-handle';
 import { readAs } from '../../../files/read-file';
@@ -11,8 +11,6 @@ import { reproduce } from './reproduce';
 import { anyGoal } from './testing/any-goal';
 import { changesOf, expectToPassThrough, reproduced, sequenceOf, states } from './testing/runs';
 import { verify } from './verify';
-
-vi.setConfig({ testTimeout: 3_600_000 });
 
 const RUNS = wholeOption('REPRODUCE_RUNS', process.env.REPRODUCE_RUNS ?? String(sampleSize(12)), 1);
 const SEED = wholeOption('REPRODUCE_SEED', process.env.REPRODUCE_SEED ?? '1');

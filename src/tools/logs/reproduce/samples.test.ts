@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { defined } from '../../../core/testing/defined';
 import { openTrackOf } from '../../../engine/track-handle';
 import { kafka } from '../../../models/kafka/model';
@@ -8,8 +8,6 @@ import { filesOfSample, SAMPLE_NAMES } from '../testing/sample-files';
 import { updated } from '../testing/short-states';
 import { goalOf } from './goal';
 import { changesOf, expectToPassThrough, reproduced } from './testing/runs';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 describe.each([
   ['the whole folder', ''],

@@ -54,7 +54,6 @@ test.each(LESSONS)(
     );
     expect([...new Set(problems)]).toEqual([]);
   },
-  60_000,
 );
 
 test('no heading changes while a healthy cluster takes writes @full', async () => {

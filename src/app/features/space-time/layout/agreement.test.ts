@@ -127,7 +127,7 @@ describe.each([
         });
       }
     }
-  }, 20_000);
+  });
 });
 
 it('shows the first high watermark and each that follows', async () => {
