@@ -69,7 +69,7 @@ export function ratioTable(title, field, figures) {
   );
 }
 
-export function sideBySideTable(samples) {
+function sideBySideTable(samples) {
   const [one, two] = samples.map((list) => median(list.map(({ cpu }) => cpu)));
   return table(
     ['Main-thread CPU time (median)', 'One run', 'Two runs', 'Factor (at most 2.2×)'],

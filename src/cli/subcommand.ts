@@ -28,7 +28,7 @@ export interface Installation {
 }
 
 /** The video recorder. */
-export interface Recorder {
+interface Recorder {
   /** The description of its options. */
   readonly OPTIONS_HELP: string;
   /** Resolves with the exit code. `resolveNames` turns its positional arguments into what is recorded. */

@@ -7,6 +7,8 @@
  *         example: { config: ExampleConfig; command: ExampleCommand; event: ExampleEvent };
  *       }
  *     }
+ *
+ * @public Only declaration merging uses the export, which knip does not see.
  */
 // eslint-disable-next-line @typescript-eslint/no-empty-object-type -- filled in by the models
 export interface ModelTypes {}

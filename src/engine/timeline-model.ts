@@ -30,7 +30,7 @@ export interface TimelineModel<State, Config = ClusterConfig, Past extends Histo
 }
 
 /** A model's answers to Why. */
-export interface Explainer<State> {
+interface Explainer<State> {
   /** Why the selected thing is as it is, or why it did not change; null when there is no such thing. */
   explain(state: State, selection: Selection): Explanation | null;
   /** What the selected thing is waiting for; null if it is as it should be. */

@@ -40,7 +40,7 @@ export interface Track<State> extends Recorded {
 }
 
 /** A checkpoint before a step, or inside a long one. Its view and history are those of the frame before it. */
-export interface StepCheckpoint<State> extends Checkpoint<State> {
+interface StepCheckpoint<State> extends Checkpoint<State> {
   readonly step: StepNumber;
   /** The state before that step; null if the checkpoint is before it too. */
   readonly start: State | null;

@@ -15,9 +15,9 @@ const VERSION = 1;
  * Characters of a share code that is written, since chat programs and the Windows command line truncate longer links.
  * Share offers a file instead.
  */
-export const SHARE_CODE_MAX = 32_000;
+const SHARE_CODE_MAX = 32_000;
 /** Bytes that each file in a code may decompress to. */
-export const SHARED_BYTES_MAX = 4 * 1024 * 1024;
+const SHARED_BYTES_MAX = 4 * 1024 * 1024;
 
 const HASH = /^[0-9a-f]{8}$/;
 

@@ -23,7 +23,7 @@ export interface ScenarioTexts<Label extends string = string> {
 }
 
 /** The texts of a lesson's Try it. Lists are in the order of the English ones. */
-export interface TryItTexts {
+interface TryItTexts {
   readonly question: string;
   readonly explanation?: string;
   readonly outcomeLabel?: string;

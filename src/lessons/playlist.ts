@@ -13,7 +13,7 @@ export interface PlaylistStep {
 export const SLIDE_KINDS = ['title', 'section', 'summary'] as const;
 
 /** A picture that is embedded in its slide, so that showing it makes no request. */
-export interface SlidePicture {
+interface SlidePicture {
   /** A PNG, JPEG, GIF, WebP or SVG file as a data URL, such as `data:image/png;base64,…`. */
   readonly data: string;
   /** What the picture shows, for screen readers. Without it, the playlist opens but cannot be presented. */

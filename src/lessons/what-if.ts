@@ -20,7 +20,7 @@ export const WHAT_IF_FAULTS = [
   'recovery',
 ] as const;
 
-export type WhatIfFault = (typeof WHAT_IF_FAULTS)[number];
+type WhatIfFault = (typeof WHAT_IF_FAULTS)[number];
 
 export interface WhatIf {
   readonly fault: WhatIfFault;

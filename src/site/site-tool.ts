@@ -3,7 +3,7 @@ import type { Tool } from '../input/tool';
 import type { Excerpt } from './excerpt';
 import type { Page } from './page';
 
-export interface SiteLink {
+interface SiteLink {
   /** Relative to the site's root. */
   readonly path: string;
   readonly title: string;

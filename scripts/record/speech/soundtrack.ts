@@ -9,7 +9,7 @@ export const SAMPLE_BYTES = 2;
 /** For each line of a video by its id, the file with its samples and its length. */
 export type Speech = ReadonlyMap<string, { readonly file: string; readonly ms: number }>;
 
-export interface Soundtrack {
+interface Soundtrack {
   readonly sampleRate: number;
   /** Each item is one second long, and the last one ends with the picture. */
   readonly seconds: Iterable<Buffer>;

@@ -3,7 +3,7 @@ import type { Phase } from '../../engine/playback/transition';
 import type { FrameData } from '../../worker/protocol';
 import type { Moment } from './moment';
 
-export type { Flight, Rejection } from '../../core/flight';
+export type { Flight } from '../../core/flight';
 
 /** How the cluster's clock runs on screen. It is still at a frame. */
 export type Pace = Phase['pace'] | 'still';

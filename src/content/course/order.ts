@@ -1,5 +1,5 @@
 /** The ids of the lessons on how one partition is replicated, in order. */
-export const PART_ONE = [
+const PART_ONE = [
   'leader-and-followers',
   'how-a-record-is-committed',
   'acks-and-min-isr',

@@ -33,7 +33,7 @@ export type Difference =
   | { readonly kind: 'response'; readonly sides: Pair<ConsumerResponse | null> };
 
 /** What a log has at an offset. It is `truncated` only if the other run has kept its record there. */
-export type LogEntry = { readonly value: RecordValue } | 'truncated' | 'nothing';
+type LogEntry = { readonly value: RecordValue } | 'truncated' | 'nothing';
 
 /** Describes two facts with the same key. Null if they cannot be compared, such as the log of a broker that one run lacks. */
 export function differenceOf(facts: Pair<Fact | undefined>): Difference | null {

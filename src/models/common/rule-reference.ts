@@ -9,7 +9,7 @@ export interface RuleEntry {
 }
 
 /** A model's rules by topic and id. Ids must be unique across all models, because they appear in URLs. */
-export type RuleTopics = Readonly<Record<string, Readonly<Record<string, RuleEntry>>>>;
+type RuleTopics = Readonly<Record<string, Readonly<Record<string, RuleEntry>>>>;
 
 /** One model's part of the rules reference. */
 export interface RuleReference {

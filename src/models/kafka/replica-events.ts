@@ -18,7 +18,7 @@ export interface ReassignmentAnswered {
 }
 
 /** A broker learned that it is no longer a replica, and deleted its log (RA-6). */
-export interface ReplicaDeleted {
+interface ReplicaDeleted {
   readonly type: 'ReplicaDeleted';
   readonly broker: BrokerId;
   /** Where the deleted log ended. */

@@ -93,7 +93,7 @@ function askBeforeLeaving(event: Event): void {
 export const playlistStore = new Shelf();
 
 /** Reads a playlist's text; what is wrong comes as field and reason. */
-export function savedPlaylist(id: string, text: string): SavedPlaylist {
+function savedPlaylist(id: string, text: string): SavedPlaylist {
   try {
     return { id, text, playlist: readPlaylist(text), problem: null };
   } catch (error) {

@@ -75,7 +75,7 @@ interface Point {
  * Queued points at which it gives up too. Each keeps about 3 kB of its state alive, and a visited state only its
  * fingerprint.
  */
-export const QUEUED_MAX = 40_000;
+const QUEUED_MAX = 40_000;
 /** How many runs are tried between two yields. */
 const RUNS_PER_YIELD = 100;
 /** A run replaces the worst case for writes only if it waits noticeably longer, since earlier runs are simpler. */

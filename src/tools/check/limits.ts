@@ -4,7 +4,7 @@ import type { RowId } from './result';
 /** Records that one run of the search writes. */
 const RECORDS = 2;
 /** States at which the search of a row gives up. Its verdict is then not known. */
-export const STATES_MAX = 300_000;
+const STATES_MAX = 300_000;
 /** Up to this many replicas, every row places every action at every point. */
 const UNLIMITED_REPLICAS = 3;
 

@@ -163,7 +163,7 @@ export interface SearchedRow {
 }
 
 /** A failure that needs more brokers than the settings have, such as two crashes with one replica. */
-export interface InapplicableRow {
+interface InapplicableRow {
   readonly id: RowId;
   readonly verdict: 'not-applicable';
   readonly replicasNeeded: number;

@@ -10,7 +10,7 @@ type Change = Partial<CheckSettings>;
  * Combinations of uncertain settings, each of which is a whole search of the row. With more, a row without a loss is
  * not known.
  */
-export const COMBINATIONS_MAX = 24;
+const COMBINATIONS_MAX = 24;
 
 export interface DependenceJob {
   readonly id: RowId;

@@ -24,7 +24,7 @@ export const SETTING_MAX = {
   minIsr: BROKERS_MAX,
 } as const;
 
-export const checkSettingsSchema = v.strictObject({
+const checkSettingsSchema = v.strictObject({
   /** The major and minor version, such as `3.9`. */
   kafka: v.pipe(
     v.string(),

@@ -70,7 +70,7 @@ function handoverMs(state: KafkaState): Ms | null {
 }
 
 /** Whether nothing is left to do, so that waiting for {@link QUIET_MS} can be skipped. When in doubt, it says no. */
-export function isAtRest(state: KafkaState, newsMs: Ms): boolean {
+function isAtRest(state: KafkaState, newsMs: Ms): boolean {
   const { controller, brokers, clients, nowMs } = state;
   if (clients?.tallies[0]?.pending !== 0 && nowMs - newsMs < RETRY_QUIET_MS) return false;
   if (controller.process !== 'running' || clients?.unconfirmed.length !== 0) return false;

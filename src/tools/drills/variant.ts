@@ -20,7 +20,7 @@ const SIDE_TOPICS = ['shipments', 'sessions', 'reviews'] as const;
 const DISTRACTIONS = ['restart', 'pause', 'link'] as const;
 const HOUR_MS = 3_600_000;
 
-export interface VariantTopic {
+interface VariantTopic {
   readonly name: string;
   readonly minInsyncReplicas: number;
   readonly replicas: readonly (readonly BrokerId[])[];

@@ -244,7 +244,7 @@ export interface OutputSource extends Pick<SourceLine, 'file' | 'line'> {
   readonly id: number;
 }
 
-export interface ReplicaOffsets {
+interface ReplicaOffsets {
   readonly broker: number;
   readonly endOffset: number;
   readonly highWatermark: number | null;

@@ -10,9 +10,9 @@ import { estimatedBytes } from '../layout/size';
 import type { ExportChoices } from './export-choices';
 
 /** Length of a video that the page exports, in ms. It is encoded in memory. */
-export const VIDEO_MS_MAX = 30 * 60_000;
+const VIDEO_MS_MAX = 30 * 60_000;
 /** Length of such a GIF, in ms. */
-export const GIF_MS_MAX = 60_000;
+const GIF_MS_MAX = 60_000;
 
 /** How long the frame before a single step is shown, in ms at pace 1. */
 const BEFORE_MS = 1_500;

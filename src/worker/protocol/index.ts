@@ -29,7 +29,7 @@ export const NO_STORE = 'memory';
 export type RequestType = keyof Requests;
 
 /** A request of the given type: its name and its parameters. */
-export type RequestOf<Type extends RequestType> = {
+type RequestOf<Type extends RequestType> = {
   [Name in Type]: { readonly type: Name } & Requests[Name]['params'];
 }[Type];
 
@@ -61,7 +61,7 @@ export interface Failed {
 export type WorkerResponse = ResponseTo<RequestType> | Failed;
 
 /** A request as it is posted to the worker. */
-export interface Envelope {
+interface Envelope {
   readonly version: number;
   readonly request: Request;
 }
@@ -97,7 +97,7 @@ export interface Progress {
 }
 
 /** This tab got the lock of a run that it was following. The page responds with a `takeOver` request. */
-export interface Promoted {
+interface Promoted {
   readonly type: 'promoted';
   readonly runId: string;
 }

@@ -296,7 +296,7 @@ interface Broken {
 }
 
 /** Where the run is stored. With `trouble`, the run continues in memory. */
-export interface StorageInfo {
+interface StorageInfo {
   readonly kind: 'indexeddb' | 'memory';
   readonly trouble: StorageTrouble | null;
 }

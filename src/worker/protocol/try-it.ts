@@ -29,7 +29,7 @@ export interface TryItInfo {
   readonly hasConclusion: boolean;
 }
 
-export interface ChartPoint {
+interface ChartPoint {
   readonly outcome: number;
   /** The outcome is only a lower bound. */
   readonly isUnfinished?: boolean;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import * as edit from '../../../lessons/edit';
+  import { discardUnplaced, place, splitAt, withQuestion, without } from '../../../lessons/edit';
   import type { LessonProblem } from '../../../lessons/problems';
   import { stepOfLabel } from '../../../lessons/check';
   import type { Scenario } from '../../../lessons/scenario';
@@ -24,16 +24,16 @@
     if (question === undefined) return { lesson };
     const answers = await editor.answers(index + 1, question.about);
     return {
-      lesson: edit.withQuestion(editor.lesson, index + 1, withNextAnswer(question, answers)),
+      lesson: withQuestion(editor.lesson, index + 1, withNextAnswer(question, answers)),
     };
   }
 
   async function placeAtPlayhead(lesson: Scenario): Promise<Edit> {
     const { cut } = await editor.cutAtPlayhead();
-    const split = edit.splitAt(editor.lesson, cut);
+    const split = splitAt(editor.lesson, cut);
     const target = split.steps[cut.step - 1];
     if (target !== undefined && target.beat === undefined && target.question === undefined) {
-      return { lesson: edit.place(split, index, cut.step), step: cut.step };
+      return { lesson: place(split, index, cut.step), step: cut.step };
     }
     notify(t().momentIsTaken);
     return { lesson };
@@ -44,7 +44,7 @@
     if (kind === 'opensAt' || conclusion?.challenge === undefined) {
       return { ...lesson, opensAt: lesson.start.label };
     }
-    const challenge = edit.without(conclusion.challenge, 'from');
+    const challenge = without(conclusion.challenge, 'from');
     return { ...lesson, conclusion: { ...conclusion, challenge } };
   }
 </script>
@@ -65,7 +65,7 @@
       }))}
     {:else if kind === 'unplaced'}
       {@render fix(t().placeAtPlayhead, placeAtPlayhead)}
-      {@render fix(t().discard, (lesson) => ({ lesson: edit.discardUnplaced(lesson, index) }))}
+      {@render fix(t().discard, (lesson) => ({ lesson: discardUnplaced(lesson, index) }))}
     {:else if kind !== 'goal'}
       {@render fix(kind === 'opensAt' ? t().useFirstStep : t().useLastStep, (lesson) => ({
         lesson: withoutReference(lesson),

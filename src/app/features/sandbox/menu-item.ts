@@ -3,7 +3,7 @@ import type { BrokerView } from '../../../core/view';
 import type { FieldValues } from '../../../models/common/command-definition';
 
 /** What choosing an item does. */
-export type MenuAction =
+type MenuAction =
   | { readonly kind: 'command'; readonly command: Command }
   /** Opens a command's form, with some inputs filled in. */
   | { readonly kind: 'form'; readonly type: CommandType; readonly values: FieldValues }

@@ -29,7 +29,7 @@ export interface LogDirWentOffline extends AboutLogDir {
 }
 
 /** A follower's append or a leader's read has begun in a slow directory. */
-export interface SlowIoStarted {
+interface SlowIoStarted {
   readonly type: 'SlowIoStarted';
   readonly broker: BrokerId;
   readonly operation: 'append' | 'read';

@@ -19,7 +19,7 @@ export interface Scene {
   readonly partition?: string | undefined;
 }
 
-export type View = ClusterView<{ readonly endOffset: number }>;
+type View = ClusterView<{ readonly endOffset: number }>;
 
 export interface LogLine {
   readonly node: EndPoint;

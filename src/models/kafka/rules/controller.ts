@@ -101,7 +101,7 @@ export function registeredPartition(sim: Sim): Registration {
 }
 
 /** The inputs that the controller needs for any change to the partition. */
-export function changeContext(
+function changeContext(
   sim: Sim,
 ): Pick<
   ChangeRequest,

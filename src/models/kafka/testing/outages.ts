@@ -34,7 +34,7 @@ export function started(run: Run, brokers: readonly BrokerId[]): Run {
 }
 
 /** The brokers that an English or Chinese text says to start, by the columns of describe output that it names. */
-export function brokersToStart(advice: string, { registered }: Run): BrokerId[] {
+function brokersToStart(advice: string, { registered }: Run): BrokerId[] {
   const { isr, elr, lastKnownLeader } = registered;
   const listed = [
     ...(/\bIsr\b/.test(advice) ? isr : []),

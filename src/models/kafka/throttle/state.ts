@@ -7,7 +7,7 @@ export interface Throttle {
 }
 
 /** One partition's entries in leader.replication.throttled.replicas and follower.replication.throttled.replicas. */
-export interface ThrottledPartition {
+interface ThrottledPartition {
   readonly partition: PartitionIndex;
   readonly leaders: readonly BrokerId[];
   readonly followers: readonly BrokerId[];

@@ -16,7 +16,7 @@ export interface ZoneChanged {
 }
 
 /** A dedicated voter crashed or started. */
-export interface VoterChanged {
+interface VoterChanged {
   readonly type: 'VoterChanged';
   readonly voter: number;
   readonly change: 'crashed' | 'started';

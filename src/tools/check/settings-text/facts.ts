@@ -35,7 +35,7 @@ export interface Place {
 }
 
 /** Why a value cannot be used. The value itself is dropped, because a mistyped line may hold anything. */
-export type Flaw = 'invalid' | 'variable' | 'similar' | 'misspelled' | 'ignored';
+type Flaw = 'invalid' | 'variable' | 'similar' | 'misspelled' | 'ignored';
 
 export interface Statement<Name extends Fact = Fact> {
   readonly fact: Name;

@@ -16,7 +16,7 @@ import { statementsOf } from './syntax/lines';
 import { partsOf, type Part } from './syntax/parts';
 import { SETTINGS_LIMITS } from './limits';
 
-export type { Finding, Place } from './facts';
+export type { Finding } from './facts';
 
 /** All that a text says about the checked settings. Of its other keys, only the names are kept. */
 export function findSettings(text: string, file: string | null = null): Finding[] {

@@ -28,7 +28,7 @@ import {
   type Values,
 } from './resolve/value';
 
-export { placeText, type Origin, type SettingsProblem };
+export { placeText, type Origin };
 
 export interface Choices {
   /** Options and answers. They win over the text, and what depends on them is worked out again. */
@@ -37,7 +37,7 @@ export interface Choices {
   readonly producer?: string;
 }
 
-export interface Candidates {
+interface Candidates {
   /** Unique, and the least safe first. */
   readonly names: readonly string[];
   readonly chosen: string | null;

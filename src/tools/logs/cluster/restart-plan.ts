@@ -14,7 +14,7 @@ import type { LayoutPartition } from './layout';
 import type { Reassignment } from './reassignment';
 import { answerOf, isUnprotected, whatIf, type WhatIf } from './what-if';
 
-export interface BlockedBroker {
+interface BlockedBroker {
   readonly broker: number;
   /** The worst condition of a partition that objects to the stop. */
   readonly reason: 'offline' | 'belowMinIsr' | 'atMinIsr' | 'inDoubt' | 'unprovenMinIsr';

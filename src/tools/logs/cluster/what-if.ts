@@ -19,7 +19,7 @@ export interface Counts {
 }
 
 /** The partitions that get into each condition, and are not in it already. */
-export type Affected = Readonly<Record<keyof Counts | 'newLeader', readonly LayoutPartition[]>>;
+type Affected = Readonly<Record<keyof Counts | 'newLeader', readonly LayoutPartition[]>>;
 
 /** What speaks against a stop in one state of a partition. */
 export type Objection =

@@ -19,7 +19,7 @@ const VISITS_MAX = 1_000_000;
  * A run keeps a running follower out of an ISR by holding its link to the leader, which affects every partition that the
  * two brokers share. The link of an ELR member is held later than the others, because the ELR has those that left last.
  */
-export interface Link {
+interface Link {
   readonly follower: number;
   readonly leader: number;
   readonly state: 'open' | 'held' | 'heldLast';

@@ -15,7 +15,7 @@ import { choosePartitions, topicKeyOf, type Column, type Effect } from './sample
 export type { Effect } from './sample-choice';
 
 /** As a run file may give it: the reader of the file adds Kafka's defaults for the rest. */
-export type SampleConfig = Pick<KafkaConfig, 'brokers' | 'replicaLagTimeMaxMs' | 'clients'> & {
+type SampleConfig = Pick<KafkaConfig, 'brokers' | 'replicaLagTimeMaxMs' | 'clients'> & {
   readonly kafka: Pick<KafkaSettings, 'topics' | 'zones'> & { readonly version: GenerationName };
 };
 

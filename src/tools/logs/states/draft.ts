@@ -14,7 +14,7 @@ interface Cited {
 
 export type StateDraft = Mutable<Omit<PartitionState, keyof Cited>> & Cited;
 
-export interface FactDraft extends Cited {
+interface FactDraft extends Cited {
   details: PartitionFactDetails;
   /** Counts omitted states too. */
   afterState: number;

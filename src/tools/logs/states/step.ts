@@ -8,7 +8,7 @@ export interface StateSummary {
   isr: Brokers | null;
 }
 
-export type StaleReason = Extract<PartitionFactDetails, { kind: 'stale' }>['reason'];
+type StaleReason = Extract<PartitionFactDetails, { kind: 'stale' }>['reason'];
 
 /** What one observation did to a partition's states. */
 export interface Step {

@@ -31,7 +31,7 @@ type Random = (bound: number) => number;
 type Racks = readonly (readonly number[])[];
 
 /** The lines of the output, without line ends. */
-export function* clusterLines(shape: ClusterShape): Generator<string> {
+function* clusterLines(shape: ClusterShape): Generator<string> {
   let number = 0;
   for (const topic of placedTopics(shape)) {
     const rows = topic.map((replicas) => ({ replicas }));

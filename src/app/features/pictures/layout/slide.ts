@@ -3,7 +3,7 @@ import { captionText } from '../../../drawing/layout';
 import { PROJECTOR_STAGE } from '../../../../present/layout/audience-view';
 import { CAPTION_STYLE } from '../../../../present/layout/caption';
 
-export interface CaptionLine {
+interface CaptionLine {
   readonly text: string;
   readonly x: number;
   /** The baseline. */

@@ -9,7 +9,7 @@ export interface WhyTable {
 }
 
 /** `title` names the comparison; each cell holds its numbers for one subject, or for none. */
-export interface WhyRow {
+interface WhyRow {
   readonly title: string;
   readonly cells: readonly WhyCell[];
 }
