@@ -19,14 +19,14 @@ jobs:
       # Firefox does not start as root in a home folder that belongs to another user.
       HOME: /root
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           # The benchmark builds the last release from the history.
           fetch-depth: 0
       # The package is also installed from this repository, which belongs to another user.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: npm run test:full
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: test-results

@@ -20,21 +20,21 @@ jobs:
     runs-on: ubuntu-latest
     # The reference screenshots are those of Debian's Chromium, which the tests install.
     container: node:24-bookworm
-    timeout-minutes: 30
+    timeout-minutes: 60
     permissions:
       contents: read
       # configure-pages asks for the site's URL.
       pages: read
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       # This builds dist, so the page that is published is the one that was tested.
-      - run: npm test
+      - run: .ci/run
         env:
           # For canonical links, previews and the sitemap. base_url has no trailing slash.
           SITE_URL: ${{ steps.pages.outputs.base_url }}/
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
 
@@ -49,4 +49,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
