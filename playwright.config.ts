@@ -14,8 +14,8 @@ const WEBKIT_TESTS = 'webkit/*.spec.ts';
 const BENCHMARK_TEST = 'bench.spec.ts';
 const viewport = { width: 1280, height: 720 };
 
-// `npm run test:full` runs every test. `npm test` runs only the journeys whose title ends with `@quick`: about 30, one
-// for each use of the product and for each promise.
+// `npm test` runs the journeys whose title ends with `@quick`: those for each use, each tool and each promise.
+// `npm run test:rest` runs those with `@rest`, and `npm run test:full` every test.
 export default defineConfig({
   testDir: 'e2e',
   fullyParallel: true,

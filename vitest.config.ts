@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
+import { filesOf } from './scripts/tests/suites.ts';
 import { IS_FULL } from './src/testing/sweep.ts';
 import { TEST_MS, WAIT_MS } from './src/testing/time-limits.ts';
 import page from './vite.config.ts';
@@ -9,7 +10,7 @@ import { plainExports } from './vite/plain-exports.ts';
 import { V8_FLAGS } from './vite/v8-flags.ts';
 import { workerScopes } from './vite/worker-scopes.ts';
 
-const PAGE_TESTS = 'src/**/*.page.test.ts';
+const files = filesOf(process.env['SUITE']);
 const SVELTE_ENV = fileURLToPath(new URL('src/app/testing/svelte-env.ts', import.meta.url));
 const SHARED = {
   // Loading the models and scenarios again for each file would take as long as the tests themselves.
@@ -29,8 +30,7 @@ export default defineConfig({
         test: {
           ...SHARED,
           name: 'node',
-          include: ['src/**/*.test.ts', 'compatibility/*.test.ts', '{scripts,vite}/**/*.test.ts'],
-          exclude: [PAGE_TESTS],
+          ...files.node,
           setupFiles: ['vite/test-setup.ts'],
         },
       },
@@ -56,7 +56,7 @@ export default defineConfig({
           environment: 'happy-dom',
           environmentOptions: { happyDOM: { width: 1280, height: 720 } },
           deps: { optimizer: { client: { enabled: true } } },
-          include: [PAGE_TESTS],
+          ...files.page,
           setupFiles: ['src/app/testing/setup.ts'],
         },
       },

@@ -67,7 +67,7 @@ test('without scripts, every page is reached from the home page, and is small an
   );
 });
 
-test('a lesson’s figures have their epochs on a phone too @quick', () => {
+test('a lesson’s figures have their epochs on a phone too @rest', () => {
   const labelled = COURSE.flatMap((id) =>
     allOf(fileAt(`learn/${id}/`).toString(), /(<figure.*?<\/figure>)/gs).flatMap((figure, at) => {
       const [wide, narrow] = allOf(figure, /(<svg [^>]*class="stage.*?<\/svg>)/gs).map((svg) =>
@@ -88,7 +88,7 @@ const positionsIn = (page: Page) =>
       all.map((each) => Math.round(each.getBoundingClientRect().top + scrollY)),
     );
 
-test('a figure plays and the Try it works in place, with one worker and no shift @quick', async ({
+test('a figure plays and the Try it works in place, with one worker and no shift @rest', async ({
   simulator,
   page,
 }) => {

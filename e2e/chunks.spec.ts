@@ -3,7 +3,7 @@ import { expect, test } from './simulator-page';
 
 const LESSON = '#/kafka/slow-follower';
 
-test('the first frame waits neither for fonts nor for the tools @quick', async ({ page }) => {
+test('the first frame waits neither for fonts nor for the tools @rest', async ({ page }) => {
   await page.route(/\.woff2$|\/(InspectorPanel|DialogHost|SandboxControls)-/, () => undefined);
   await page.goto(`./${LESSON}`, { waitUntil: 'commit' });
   await expect(page.getByTestId('stage').getByRole('button').first()).toBeVisible();

@@ -333,7 +333,7 @@ test.describe('11978bbb', () => {
     }
   });
 
-  test('the page saves the same grades for its class', async ({ page }) => {
+  test('the page saves the same grades for its class @rest', async ({ page }) => {
     await page.goto('#/grade');
     await page.getByLabel('Your students’ links').fill(release.text('class.csv'));
     await page.getByRole('button', { name: 'Grade', exact: true }).click();
@@ -343,7 +343,7 @@ test.describe('11978bbb', () => {
     expectCsv(saved, release.text('grades.csv'));
   });
 
-  test('record --script prints the same audio file names for its lesson', async () => {
+  test('record --script prints the same audio file names for its lesson @rest', async () => {
     const { exitCode, audioFiles } = defined(
       release.commands().find(({ args }) => args[0] === 'record'),
     );

@@ -29,7 +29,7 @@ async function paste(page: Page, selector: string, text: string) {
     }, text);
 }
 
-test('any kind of file opens by drop, paste and either picker @quick', async ({ simulator }) => {
+test('any kind of file opens by drop, paste and either picker @rest', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.open('#/kafka/slow-follower');
   const run = Buffer.from(`\ufeff${TYPED_RUN}`, 'utf16le');

@@ -119,7 +119,7 @@ test('a visitor loses an order and then saves it, with one key', async ({ simula
   await expectAtRest(page);
 });
 
-test('the first screen has the whole experiment and at most 70 words @quick', async ({
+test('the first screen has the whole experiment and at most 70 words @rest', async ({
   simulator,
   page,
 }) => {

@@ -161,7 +161,7 @@ test('a sandbox run becomes a lesson that is shared, presented, embedded and rec
   );
 });
 
-test('the editor is accessible, and stays open over a reload @quick', async ({
+test('the editor is accessible, and stays open over a reload @rest', async ({
   simulator,
   page,
 }) => {

@@ -23,7 +23,7 @@ async function goLive(simulator: SimulatorPage): Promise<void> {
   await expect(page.getByTestId('live')).toHaveText('Live');
 }
 
-test('two clicks crash the leader of a live cluster, and the failover survives a reload @quick', async ({
+test('two clicks crash the leader of a live cluster, and the failover survives a reload @rest', async ({
   simulator,
   page,
 }) => {

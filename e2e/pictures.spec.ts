@@ -5,7 +5,7 @@ import { savedFile } from './saved-file';
 import { goBack } from './history';
 import { expect, test } from './simulator-page';
 
-test('a frame is downloaded and copied as PNG @quick', async ({ simulator, page, browserName }) => {
+test('a frame is downloaded and copied as PNG @rest', async ({ simulator, page, browserName }) => {
   test.skip(browserName === 'firefox', 'Playwright sees neither its downloads nor its clipboard.');
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await simulator.open('#/kafka/dead-follower/20');

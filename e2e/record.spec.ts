@@ -76,7 +76,9 @@ test('a playlist is joined into one video that plays, the same every time', asyn
   expect(await video.evaluate((one: HTMLVideoElement) => one.duration)).toBeCloseTo(11, 1);
 });
 
-test('a recorded video plays in the gallery, with captions and chapters', async ({ page }) => {
+test('a recorded video plays in the gallery, with captions and chapters @rest', async ({
+  page,
+}) => {
   expectSuccess(await record(OPENING));
   expect(readFileSync(join(folder, 'shrink-recover-fence.webm')).length).toBeGreaterThan(10_000);
   expect(readdirSync(folder).sort()).toEqual([
@@ -240,7 +242,7 @@ test('a wrong name or option is explained', async () => {
   expect(size.text).toContain('width is 641; it has to be even');
 });
 
-test('the stage matches its reference screenshots @quick', async () => {
+test('the stage matches its reference screenshots @rest', async () => {
   expectSuccess(await record(['--check']));
 });
 

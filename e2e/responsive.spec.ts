@@ -29,7 +29,7 @@ for (const width of [1024, 1100, 1280]) {
   });
 }
 
-test('on a phone the stage, the menu and the branches fit @quick', async ({ simulator, page }) => {
+test('on a phone the stage, the menu and the branches fit @rest', async ({ simulator, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
 
   await test.step('a phone keeps the pins, the lag ring and the controller', async () => {

@@ -1,7 +1,7 @@
 import { violationsInBothThemes } from './axe';
 import { expect, test } from './simulator-page';
 
-test('the sandbox is calm, and an experiment ends with a debrief that leads to a comparison @quick', async ({
+test('the sandbox is calm, and an experiment ends with a debrief that leads to a comparison @rest', async ({
   simulator,
   page,
 }) => {

@@ -4,7 +4,7 @@ import { expect, test } from './simulator-page';
 
 const TRY_IT = '#/kafka/follower-leaves-the-isr/try';
 
-test('a Try it follows the keyboard, and a drag on its chart @quick', async ({
+test('a Try it follows the keyboard, and a drag on its chart @rest', async ({
   simulator,
   page,
 }) => {

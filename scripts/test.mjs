@@ -1,5 +1,5 @@
-// Runs everything that CI runs. The last line sums the unit and browser tests.
-// With --full, nothing is left out: whole sweeps, unit tests marked @full, browser tests not marked @quick, and the lint
+// Runs the quick suite, or with --rest all else that CI runs. The last line sums the unit and browser tests.
+// With --full, nothing is left out: whole sweeps, unit tests marked @full, browser tests without a mark, and the lint
 // rules that need types. The browser tests run in Firefox and WebKit too, and fail if they need a second try. The package
 // is also installed from a tarball and from a git URL.
 import { spawn } from 'node:child_process';
@@ -10,11 +10,18 @@ import { fileURLToPath } from 'node:url';
 import { findFirefox } from './browsers.mjs';
 import { freePort } from './tests/free-port.mjs';
 import { slowestFiles, specsOf } from './tests/slowest-files.mjs';
+import { importTypeScript } from './typescript.mjs';
 import { findWebKit } from './webkit.mjs';
 
 const REPORTS = { unit: 'reports/unit.json', e2e: 'reports/e2e.json' };
+const CHECKS = {
+  quick: ['size', 'check', 'lint:quick'],
+  rest: ['unused', 'lint:typed'],
+  full: ['size', 'check', 'lint', 'unused', 'test:package'],
+};
 const root = fileURLToPath(new URL('..', import.meta.url));
 const isFull = process.argv.includes('--full');
+const suite = isFull ? 'full' : process.argv.includes('--rest') ? 'rest' : 'quick';
 
 // A report of an earlier run must not be counted.
 rmSync(`${root}reports`, { recursive: true, force: true });
@@ -25,6 +32,7 @@ const env = {
   GOGC: '400',
   ...process.env,
   PORT: process.env.PORT ?? String(await freePort()),
+  SUITE: suite,
   ...(isFull ? { FULL: '1' } : {}),
 };
 const failures = [];
@@ -33,7 +41,7 @@ const durations = [];
 // Vitest would leave one core free, which would then be idle once the lint has ended.
 await Promise.all([
   runScript('unit', { args: [`--maxWorkers=${Math.min(4, availableParallelism())}`] }),
-  runInOrder('build', 'size', 'check', ...(isFull ? ['lint', 'test:package'] : ['lint:quick'])),
+  runInOrder(...((await isBuilt()) ? [] : ['build']), ...CHECKS[suite]),
 ]);
 if (failures.length === 0) await runScript('e2e', { args: await browserArguments(), live: true });
 
@@ -46,6 +54,10 @@ console.log(['Slowest files:', ...slowestFiles(reports, { root, count: 10 })].jo
 const [unit, browser] = [vitestCounts(), playwrightCounts()];
 console.log(`\n${unit.passed + browser.passed} passed, ${unit.failed + browser.failed} failed`);
 process.exitCode = failures.length === 0 ? 0 : 1;
+
+async function isBuilt() {
+  return (await importTypeScript('vite/build-stamp.ts')).isBuilt(root);
+}
 
 /** Runs npm scripts one after the other, until any script has failed. */
 async function runInOrder(...names) {
@@ -75,7 +87,7 @@ async function runScript(name, { args = [], live = false } = {}) {
 
 async function browserArguments() {
   const args = ['--retries=1', '--project=chromium'];
-  if (!isFull) return [...args, '--grep=@quick'];
+  if (!isFull) return [...args, `--grep=@${suite}`];
   // In CI, a missing browser fails its tests instead of being skipped.
   const isRequired = Boolean(process.env.CI);
   if (isRequired || process.env.FIREFOX_PATH || (await canDrive(findFirefox())))

@@ -1,4 +1,4 @@
-// `npm test` checks a sample of each long sweep, and `npm run test:full` checks all of it.
+// CI checks a sample of each long sweep, and `npm run test:full` checks all of it.
 
 /** Whether the whole sweeps run. A slow test that has no cheaper form ends its title with `@full` instead. */
 export const IS_FULL = process.env['FULL'] !== undefined;

@@ -135,7 +135,7 @@ describe.each(DRILLS.map((drill, index) => [drill.id, drill, index] as const))(
 describe('a plausible mistake', () => {
   const cases = DRILLS.flatMap((drill) => NAMES.map((name) => [drill.id, name, drill] as const));
 
-  // A cluster that stays unhealthy runs for minutes, so `npm test` tries only every fourth drill.
+  // A cluster that stays unhealthy runs for minutes, so CI tries only every fourth drill.
   it.each(sampled(cases, 4 * NAMES.length + 1, NAMES.length))(
     'does not pass %s: variant %s',
     (id, name, drill) => {

@@ -19,7 +19,7 @@ const LAPTOP = { width: 1280, height: 443 };
 const PROJECTOR = { width: 1280, height: 520, scale: 20 / 14 };
 const PHONE = { width: 390, height: phoneStageHeight(3), phone: true };
 const SIZES = Object.entries({ laptop: LAPTOP, projector: PROJECTOR, phone: PHONE });
-/** The lesson that `npm test` plays at each size, from 0. */
+/** The lesson that CI plays at each size, from 0. */
 const SAMPLES: Record<string, number> = { laptop: 3, projector: 6, phone: 7 };
 const course = scenarios.filter(({ chapter }) => chapter === 'The course').map(({ id }) => id);
 const partOne = course.slice(0, 10);

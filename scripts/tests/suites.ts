@@ -1,0 +1,26 @@
+/**
+ * `npm test` runs the quick suite, and `npm run test:rest` every other unit and page test. scripts/test.mjs names the
+ * suite in `SUITE`. Without it, Vitest runs both.
+ */
+
+const PAGE_TESTS = 'src/**/*.page.test.ts';
+const ALL = ['src/**/*.test.ts', 'compatibility/*.test.ts', '{scripts,vite}/**/*.test.ts'];
+
+/** The simulator with its recordings and storage, what it teaches, and both promises. */
+const QUICK = [
+  'src/{core,engine,models,lessons,content,input,rpc,testing}/**/*.test.ts',
+  'src/worker/storage/*.test.ts',
+  'src/tools/**/recordings.test.ts',
+  'compatibility/*.test.ts',
+];
+
+/** The files of Vitest's two projects. */
+export function filesOf(suite: string | undefined) {
+  return {
+    node: {
+      include: suite === 'quick' ? QUICK : ALL,
+      exclude: suite === 'rest' ? [PAGE_TESTS, ...QUICK] : [PAGE_TESTS],
+    },
+    page: { include: suite === 'quick' ? [] : [PAGE_TESTS] },
+  };
+}
