@@ -15,8 +15,8 @@ import { findWebKit } from './webkit.mjs';
 
 const REPORTS = { unit: 'reports/unit.json', e2e: 'reports/e2e.json' };
 const CHECKS = {
-  quick: ['size', 'check', 'lint:quick'],
-  rest: ['unused', 'lint:typed'],
+  quick: ['check', 'lint:quick'],
+  rest: ['size', 'unused', 'lint:typed'],
   full: ['size', 'check', 'lint', 'unused', 'test:package'],
 };
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -30,6 +30,7 @@ rmSync(`${root}.svelte-check`, { recursive: true, force: true });
 const env = {
   // The type checker is a Go program, and fewer garbage collections save a quarter of its CPU time.
   GOGC: '400',
+  NODE_OPTIONS: '--max-semi-space-size=64',
   ...process.env,
   PORT: process.env.PORT ?? String(await freePort()),
   SUITE: suite,

@@ -8,7 +8,8 @@ const ALL = ['src/**/*.test.ts', 'compatibility/*.test.ts', '{scripts,vite}/**/*
 
 /** The simulator with its recordings and storage, what it teaches, and both promises. */
 const QUICK = [
-  'src/{core,engine,models,lessons,content,input,rpc,testing}/**/*.test.ts',
+  // Random walks are long, and the run hashes replay some of them.
+  'src/{core,engine,models,lessons,content,input,rpc,testing}/**/!(*random*|*walks*|shortcuts*).test.ts',
   'src/worker/storage/*.test.ts',
   'src/tools/**/recordings.test.ts',
   'compatibility/*.test.ts',
