@@ -214,3 +214,8 @@ export async function restoreDatabases(databases: readonly DatabaseDump[]): Prom
     request.result.close();
   }
 }
+
+/** The whole caption of the own lesson's step. For 0.4.0, expected.json has it without its headline. */
+export function captionOf(release: (typeof RELEASES_SINCE_0_2)[number]): string {
+  return (release === RELEASE_0_4 ? 'Who leads now? ' : '') + release.expected.lesson.caption;
+}

@@ -8,7 +8,7 @@ import { defined } from '../src/core/testing/defined';
 import { scenarios } from '../src/content/catalogue';
 import { openTab } from '../src/worker/testing/worlds';
 import { endState } from './end-state';
-import { RELEASE_0_2, RELEASE_0_3, RELEASE_0_4 } from './release';
+import { captionOf, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4 } from './release';
 
 test.each([
   ['kafka-run', { frame: 30, run: { modelId: 'kafka', isOwn: true } }],
@@ -71,7 +71,7 @@ describe.each([
     expect(run.beats).toContainEqual(
       expect.objectContaining({
         frame: lesson.captionFrame,
-        text: expect.stringContaining(lesson.caption) as string,
+        text: captionOf(release),
       }),
     );
   });

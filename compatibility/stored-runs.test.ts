@@ -7,6 +7,7 @@ import { contents } from '../src/worker/testing/stored';
 import { openTab, type Tab } from '../src/worker/testing/worlds';
 import { endState } from './end-state';
 import {
+  captionOf,
   RELEASE_0_1,
   RELEASE_0_2,
   RELEASE_0_3,
@@ -138,7 +139,7 @@ describe.each(RELEASES_SINCE_0_2)('the database of $commit', (release) => {
     expect(run.beats).toContainEqual(
       expect.objectContaining({
         frame: lesson.captionFrame,
-        text: expect.stringContaining(lesson.caption) as string,
+        text: captionOf(release),
       }),
     );
     const { text } = await tab.ask({ type: 'exportLesson', id });
