@@ -96,7 +96,7 @@ export const operatingQuestions: readonly QuestionGroup[] = [
           },
           {
             title: 'The partition has no leader',
-            text: 'Producers fail too, and only the offline partitions are affected. Run kafka-topics.sh --describe --unavailable-partitions, and start every broker that is listed in Isr, Elr or LastKnownElr. After crashes, first copy the partition’s directory on every replica, because the last leader can be elected even if it has lost records.',
+            text: 'Producers fail too, and only the offline partitions are affected. Run kafka-topics.sh --describe --unavailable-partitions. After crashes, copy the partition’s directory on every replica, because the last leader can be elected even if it has lost records. Then start every broker that is listed in Isr, Elr or LastKnownElr, in that order.',
             messages: ['OFFLINE_PARTITIONS', 'LEADER_NOT_AVAILABLE'],
             shown: [beat('unclean-leader-election', 'offline')],
           },

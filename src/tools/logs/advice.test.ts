@@ -10,7 +10,9 @@ import {
   started,
 } from '../../models/kafka/testing/outages';
 import { Run } from '../../models/kafka/testing/play';
+import { startWarnings } from './cluster/story/plan';
 import { STEPS, stepsOf } from './cluster/story/steps';
+import { adviceOn } from './explain/restart';
 import { allAnswers, answerOf } from './known-messages/answer';
 import { readEvidence } from './read-evidence';
 import { topicText } from './testing/cluster-text';
@@ -81,6 +83,31 @@ describe.each(['en', 'zh'] as const)('advice in %s', (language) => {
     const named = /(?:last known leader \(|最后已知的 leader（)broker (\d)/i.exec(text);
     expect(started(run, elr).registered.leader).toBeNull();
     expect(started(run, [Number(defined(named)[1])]).registered.leader).toBe(1);
+  });
+
+  const crashes = [true, false].flatMap((hasElr) =>
+    [[], [2], ...(hasElr ? [[1]] : [])].map((returned) => ({ hasElr, returned })),
+  );
+
+  test.each(crashes)('on describe output saves every record before any start: %j', (outage) => {
+    const crashed = () =>
+      started(
+        offlineAfter({ ...outage, follower: 'crash', hasLeaderReturned: false }),
+        outage.returned,
+      );
+    const { replicas, isr, elr, lastKnownLeader } = crashed().registered;
+    // The ELR is also empty once each of its members has returned and stopped again.
+    for (const listed of [elr, []]) {
+      const text = topicText('t', 2, [{ replicas, isr, elr: listed }])
+        .replace(/Leader: \S+/, 'Leader: none')
+        .replace('LastKnownElr: ', `LastKnownElr: ${lastKnownLeader ?? ''}`);
+      const [first = ''] = startWarnings(storyOfText(text).cluster);
+      expect(storyOfText(text).text).toContain(first);
+      const { rows } = defined(adviceOn(storyOfText(text).cluster));
+      const down = [2, 1].filter((broker) => !outage.returned.includes(broker));
+      for (const advice of [first, ...rows.map(({ reason }) => reason)])
+        expect(logsKeptBy(advice, crashed(), down), advice).toContain('a0 b0');
+    }
   });
 
   test.each([

@@ -161,12 +161,13 @@ describe('restart-plan', () => {
     const { stdout, stderr } = await cli(['restart-plan', '-', '--json'], input);
     const { warnings = [], startWarnings } = JSON.parse(stdout) as Record<string, string[]>;
     expect(warnings).toEqual([
+      expect.stringMatching(/^After crashes, copy the log of t-0/),
       expect.stringMatching(/^For t-0, start broker 1 before .* acknowledged records can be lost/),
       expect.stringMatching(/^Do not begin the batches/),
       expect.stringMatching(/^There is no leader for t-0/),
     ]);
-    expect(startWarnings).toEqual(warnings.slice(0, 2));
-    for (const warning of warnings.slice(0, 2)) expect(stderr).toContain(warning);
+    expect(startWarnings).toEqual(warnings.slice(0, 3));
+    for (const warning of warnings.slice(0, 3)) expect(stderr).toContain(warning);
   });
 
   test('blocks all brokers for incomplete output', async () => {

@@ -5,7 +5,7 @@ import { describeTopicConfigs, describeTopics, has, SINCE } from '../../../input
 import type { Cluster } from '../cluster/cluster';
 import { isJudgeable, type Layout, type LayoutPartition } from '../cluster/layout';
 import { awaitsLastKnownLeader, outdatedIn } from '../cluster/start-risks';
-import { lastKnownLeaderWarning } from '../cluster/story/last-known-leader';
+import { copyAdvice, lastKnownLeaderWarning } from '../cluster/story/last-known-leader';
 import { answerOf, whatIf, type Answer, type Objection, type WhatIf } from '../cluster/what-if';
 import type { Brokers, OutputSource } from '../evidence';
 import { dismissalText } from './doubts';
@@ -162,6 +162,7 @@ function wordsFor(stop: WhatIf, cluster: Cluster, broker: number) {
     outdatedIn(each, cluster).includes(broker),
   );
   const startWarnings = [
+    ...copyAdvice([...objections.awaited, ...outdated]),
     ...sayOf(outdated, t().disableUncleanFirst),
     ...lastKnownLeaderWarning(objections.awaited),
     ...sayOf(objections.awaited.filter(awaitsLastKnownLeader), t().awaitsLastKnownLeader),

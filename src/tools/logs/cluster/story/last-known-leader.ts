@@ -14,3 +14,11 @@ export function lastKnownLeaderWarning(offline: readonly LayoutPartition[]): str
     t().startLastKnownLeader(partitions, someBrokers(leaders)),
   );
 }
+
+/** A broker that crashed can be elected without its last records, and the other replicas then truncate theirs. */
+export function copyAdvice(offline: readonly LayoutPartition[]): string[] {
+  return sayOf(
+    offline.filter((each) => holdersOf(each).length > 1),
+    t().copyBeforeStart,
+  );
+}

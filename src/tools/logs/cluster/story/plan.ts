@@ -10,7 +10,7 @@ import { awaitedBy, type LayoutPartition } from '../layout';
 import type { RestartPlan } from '../restart-plan';
 import { awaitsLastKnownLeader, outdatedIn } from '../start-risks';
 import { someBrokers } from './factors';
-import { lastKnownLeaderWarning } from './last-known-leader';
+import { copyAdvice, lastKnownLeaderWarning } from './last-known-leader';
 import { clusterStops as t } from './messages/cluster-stops';
 import { STEPS, stepsOf, type Step } from './steps';
 import { asOf, scopeOf } from './stop';
@@ -43,7 +43,8 @@ export function describePlan(cluster: Cluster, plan: RestartPlan, zones: Zones):
   // Kafka's filter does not count the replicas that are being added, so it can be empty before a batch is back.
   const isReassigning = cluster.layout.reassignments.length > 0;
   const check = isReassigning ? STEPS.describeAll() : STEPS.underReplicated();
-  const risks = startWarnings(cluster);
+  // Any warning here means that the batches must wait, which the advice to copy alone does not.
+  const risks = startRisks(cluster).length > 0 ? startWarnings(cluster) : [];
   const mustWait = risks.length > 0 && batches.length > 0;
   const reasons = groupBy(blocked, ({ reason, partitions }) =>
     reason === 'inDoubt' ? t().inDoubtReason : t()[`${reason}Reason`](partitionsNamed(partitions)),
@@ -123,12 +124,21 @@ function summaryOf({ brokers }: Cluster, plan: RestartPlan): string {
 /** Neither “restart it” nor “do not stop it” is advice for a broker that has stopped already. Where a start has a risk, its warning is the only advice. */
 export function mayBeDown(cluster: Cluster, brokers: Brokers): string[] {
   const idle = brokers.filter((broker) => !cluster.serving.has(broker));
-  if (idle.length === 0 || startWarnings(cluster).length > 0) return [];
+  if (idle.length === 0 || startRisks(cluster).length > 0) return [];
   return [t().mayBeDown(capitalized(someBrokers(idle)), idle.length)];
 }
 
+function offlineIn({ layout }: Cluster): readonly LayoutPartition[] {
+  return layout.partitions.filter(({ leader }) => leader === NO_LEADER);
+}
+
+/** What to do before any start comes first. */
 export function startWarnings(cluster: Cluster): string[] {
-  const offline = cluster.layout.partitions.filter(({ leader }) => leader === NO_LEADER);
+  return [...copyAdvice(offlineIn(cluster)), ...startRisks(cluster)];
+}
+
+function startRisks(cluster: Cluster): string[] {
+  const offline = offlineIn(cluster);
   return [
     ...startOrder(cluster, offline),
     ...lastKnownLeaderWarning(offline),

@@ -1,7 +1,7 @@
 import { messages } from '../../../../i18n/messages';
 
 const START_CANDIDATES =
-  'Run kafka-topics.sh --describe --unavailable-partitions, and start every broker that is listed in Isr, Elr or LastKnownElr. After crashes, first copy the partition’s directory on every replica, because the last leader can be elected even if it has lost records.';
+  'Run kafka-topics.sh --describe --unavailable-partitions. After crashes, copy the partition’s directory on every replica, because the last leader can be elected even if it has lost records. Then start every broker that is listed in Isr, Elr or LastKnownElr, in that order.';
 const REPLACE_DISK =
   'Replace a disk only if its partitions have leaders on other brokers. In KRaft, format the new disk before the restart, or the broker exits: run kafka-storage.sh format --cluster-id ID --config server.properties --ignore-formatted, with the existing cluster’s ID. If the node is also a controller, first check that the other controllers are caught up, and add --no-initial-controllers unless controller.quorum.voters is set.';
 
@@ -108,7 +108,7 @@ export const knownMessages = messages('known-messages', {
   'TRUNCATION_DETECTED.harm':
     'Committed records were lost, and their offsets are reused for other records.',
   'TRUNCATION_DETECTED.check':
-    'Look for an unclean election in the controller’s log. The two offsets in the line give the range that was lost.',
+    'Look for an unclean election in the controller’s log, or for a leader that crashed and was elected again. The two offsets in the line give the range that was lost.',
 
   'OFFSET_NOT_AVAILABLE.meaning':
     'A new leader does not report the latest offset until its high watermark reaches the start of its leader epoch. Responding sooner could make the offset go backwards.',

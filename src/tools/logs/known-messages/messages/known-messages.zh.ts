@@ -2,7 +2,7 @@ import type { Translation } from '../../../../i18n/messages';
 import type { knownMessages as english } from './known-messages';
 
 const START_CANDIDATES =
-  '运行 kafka-topics.sh --describe --unavailable-partitions，并启动 Isr、Elr 和 LastKnownElr 中列出的每一个 broker。如果发生过崩溃，请先备份每个副本上该分区的目录，因为最后的 leader 即使丢了记录也可能当选。';
+  '运行 kafka-topics.sh --describe --unavailable-partitions。如果发生过崩溃，先备份每个副本上该分区的目录，因为最后的 leader 即使丢了记录也可能当选。然后按 Isr、Elr、LastKnownElr 的顺序，启动其中列出的每一个 broker。';
 const REPLACE_DISK =
   '只有磁盘上的分区在其他 broker 上都有 leader 时，才可以更换磁盘。在 KRaft 中，重启之前必须先格式化新磁盘，否则 broker 会退出：用现有集群的 ID 运行 kafka-storage.sh format --cluster-id ID --config server.properties --ignore-formatted。如果该节点同时是 controller，请先确认其他 controller 都已追上；若没有设置 controller.quorum.voters，还要加上 --no-initial-controllers。';
 
@@ -98,7 +98,7 @@ export const knownMessages: Translation<typeof english> = {
     '消费者读到过新 leader 上没有的记录。如果配置了重置策略，它会回到两份日志开始分叉的偏移量。',
   'TRUNCATION_DETECTED.harm': '已提交的记录丢失了，它们的偏移量会被其他记录重新使用。',
   'TRUNCATION_DETECTED.check':
-    '在 controller 的日志中查找 unclean 选举。这一行中的两个偏移量给出了丢失的范围。',
+    '在 controller 的日志中查找 unclean 选举，或崩溃后再次当选的 leader。这一行中的两个偏移量给出了丢失的范围。',
 
   'OFFSET_NOT_AVAILABLE.meaning':
     '在高水位到达本 leader epoch 的起点之前，新 leader 不会报告最新偏移量。过早响应可能让偏移量倒退。',

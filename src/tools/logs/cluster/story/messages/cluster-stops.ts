@@ -91,7 +91,9 @@ export const clusterStops = messages('cluster-stops', {
   startOrder: (partitions: string, brokers: string) =>
     `For ${partitions}, start ${brokers} before any other replica, and wait until there is a leader. If unclean elections are enabled, a replica that starts earlier takes over, and acknowledged records can be lost.`,
   startLastKnownLeader: (partitions: string, brokers: string) =>
-    `Start every eligible leader replica of ${partitions}. If they all crashed, that empties the ELR. The last known leader (${brokers}) must then run too, and is elected even if it has lost records. After crashes, first copy the partition’s directory on every replica.`,
+    `If there is still no leader for ${partitions} once every eligible leader replica runs, they all crashed and have left the ELR. Then start the last known leader (${brokers}), which is elected even if it has lost records.`,
+  copyBeforeStart: (partitions: string) =>
+    `After crashes, copy the log of ${partitions} on every replica before you start any broker.`,
   startConflict: (brokers: string) =>
     `Before you start any broker, make sure that unclean.leader.election.enable is false for every topic with an offline partition. Otherwise, starting ${brokers} for one partition can give another an out-of-sync leader, and acknowledged records can be lost.`,
   recoverFirst:

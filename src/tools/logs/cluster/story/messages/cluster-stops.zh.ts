@@ -76,7 +76,9 @@ export const clusterStops: Translation<typeof english> = {
   startOrder: (partitions, brokers) =>
     `对于 ${partitions}，请先启动 ${brokers}，等到有了 leader 再启动其他副本。如果启用了 unclean 选举，先启动的副本会接管，已确认的记录可能丢失。`,
   startLastKnownLeader: (partitions, brokers) =>
-    `请启动 ${partitions} 的每一个 ELR 成员。如果它们都崩溃过，ELR 会因此清空。这时最后已知的 leader（${brokers}）也必须运行，而且它即使丢了记录也会当选。如果发生过崩溃，请先备份每个副本上该分区的目录。`,
+    `如果每一个 ELR 成员都已运行，${partitions} 却仍没有 leader，说明它们都崩溃过，已经离开 ELR。这时请启动最后已知的 leader（${brokers}），它即使丢了记录也会当选。`,
+  copyBeforeStart: (partitions) =>
+    `如果发生过崩溃，请在启动任何 broker 之前备份每个副本上 ${partitions} 的日志。`,
   startConflict: (brokers) =>
     `启动任何 broker 之前，请确认所有含离线分区的 topic 的 unclean.leader.election.enable 为 false。否则，为一个分区启动 ${brokers} 可能让另一个分区得到落后的 leader，已确认的记录可能丢失。`,
   recoverFirst: '不要开始按批次重启。请先恢复离线分区，再重新制定计划。',
