@@ -109,7 +109,7 @@ test('a slide at every limit fits the screen, and its QR code scans', async ({ s
   }
 });
 
-test('the last slide of a long talk scans in the dark theme, and leads to its drill', async ({
+test('the last slide of a long talk scans in the dark theme, and leads to its drill @rest', async ({
   simulator,
 }) => {
   const { page } = simulator;

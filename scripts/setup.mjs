@@ -53,15 +53,7 @@ function installPackages() {
   const stamp = createHash('sha256').update(lock).update(process.version).digest('hex');
   if (existsSync(stampFile) && readFileSync(stampFile, 'utf8') === stamp) return;
   say('installing packages (npm ci) ...');
-  if (
-    !run('npm', [
-      'ci',
-      '--no-audit',
-      '--no-fund',
-      '--no-update-notifier',
-      '--foreground-scripts=false',
-    ])
-  ) {
+  if (!run('npm', ['ci', '--no-audit', '--no-fund', '--no-update-notifier'])) {
     fail(
       'npm ci failed; its message is above.',
       'Check that the npm registry can be reached (`npm ping`), then run `npm ci` yourself.',

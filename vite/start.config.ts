@@ -1,13 +1,34 @@
 // `npm start` is Vite's preview server with this configuration, which first builds the page if anything has changed.
 import { spawnSync } from 'node:child_process';
-import { defineConfig, type Plugin } from 'vite';
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import { defineConfig, type Plugin, type ResolvedPreviewOptions } from 'vite';
 import { isBuilt } from './build-stamp.ts';
 
-const port = process.env['PORT'];
+const chosenPort = process.env['PORT'];
+
+/** A port that the user insists on is tried before the build, so that nobody waits for a server that cannot start. */
+async function checkPort({ port, host, strictPort }: ResolvedPreviewOptions): Promise<void> {
+  if (!strictPort) return;
+  const probe = createServer();
+  try {
+    await once(probe.listen(port, typeof host === 'string' ? host : undefined), 'listening');
+    await once(probe.close(), 'close');
+  } catch (error) {
+    const isInUse = (error as NodeJS.ErrnoException).code === 'EADDRINUSE';
+    console.error(
+      isInUse
+        ? `Port ${port} is already in use. Stop the program that uses it, or set PORT to another number.`
+        : `Cannot listen on port “${chosenPort ?? port}”. Set PORT to a number from 1024 to 65535.`,
+    );
+    process.exit(1);
+  }
+}
 
 const start: Plugin = {
   name: 'start',
-  configResolved({ root }) {
+  async configResolved({ root, preview }) {
+    await checkPort(preview);
     if (isBuilt(root)) {
       console.log('Nothing has changed since the last build.');
       return;
@@ -37,5 +58,5 @@ export default defineConfig({
   clearScreen: false,
   plugins: [start],
   // PORT is strict. Without it, the server takes the first free port from 4173 on.
-  preview: port ? { port: Number(port), strictPort: true } : {},
+  preview: chosenPort ? { port: Number(chosenPort), strictPort: true } : {},
 });

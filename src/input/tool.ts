@@ -1,6 +1,7 @@
 /**
- * What every entry point knows of a tool: its routes and its kinds of file. Each entry point registers its list of tools
- * before it reads a link or a file. `PageTool`, `SiteTool` and `CliTool` add what only one entry point needs.
+ * A tool's routes and kinds of file. The page, the site and the command line register their tools before they read a link
+ * or a file, and `PageTool`, `SiteTool` and `CliTool` add what only one of them needs. The worker and the library read
+ * only the simulator's own files, and register nothing.
  */
 
 /** The first parts of the tools' hashes. Each tool adds its own by declaration merging. */
