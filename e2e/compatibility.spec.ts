@@ -236,7 +236,7 @@ test.describe('11978bbb', () => {
   const { drill, homework, incident, marks, places, playlist } = release.expected;
   const markedAt = (address: string) => defined(marks.find((each) => each.address === address)).ids;
 
-  test('its stored progress, slides and drills are kept @quick', async ({ simulator, page }) => {
+  test('its stored progress, slides and drills are kept @rest', async ({ simulator, page }) => {
     await restore(simulator, release);
     await simulator.open('#/recap');
     const recap = page.getByTestId('recap');
@@ -272,7 +272,7 @@ test.describe('11978bbb', () => {
     await expect(page.getByTestId('failure')).toBeHidden();
   });
 
-  test('its stored homework hands in the same work, and its draft is kept @quick', async ({
+  test('its stored homework hands in the same work, and its draft is kept @rest', async ({
     simulator,
     page,
   }) => {
@@ -298,7 +298,7 @@ test.describe('11978bbb', () => {
     await expect(page.getByTestId('failure')).toBeHidden();
   });
 
-  test('its links open in an empty browser @quick', async ({ simulator, page }) => {
+  test('its links open in an empty browser @rest', async ({ simulator, page }) => {
     await page.goto(release.link('homework'));
     await expect(page.getByRole('heading', { name: 'Week 3, “ISR” 副本' })).toBeVisible();
     await page.goto(`${release.link('submission')}/${homework.replay.task}`);

@@ -4,7 +4,7 @@ import { goBack, goForward } from './history';
 import { expectAtRest, watchScheduling } from './scheduling';
 import { expect, test } from './simulator-page';
 
-test('a newcomer starts the course, and is offered the same step on the next visit @quick', async ({
+test('a newcomer starts the course, and is offered the same step on the next visit @rest', async ({
   simulator,
   page,
 }) => {

@@ -6,10 +6,11 @@
 const PAGE_TESTS = 'src/**/*.page.test.ts';
 const ALL = ['src/**/*.test.ts', 'compatibility/*.test.ts', '{scripts,vite}/**/*.test.ts'];
 
-/** The simulator with its recordings and storage, what it teaches, and both promises. */
+/** The models with their recordings, the scenarios, the storage, and both promises. */
 const QUICK = [
   // Random walks are long, and the run hashes replay some of them.
-  'src/{core,engine,models,lessons,content,input,rpc,testing}/**/!(*random*|*walks*|shortcuts*).test.ts',
+  'src/{core,models,lessons,input,rpc,testing}/**/!(*random*|shortcuts*).test.ts',
+  'src/content/{scenarios,advice,comparisons/comparisons}.test.ts',
   'src/worker/storage/*.test.ts',
   'src/tools/**/recordings.test.ts',
   'compatibility/*.test.ts',
