@@ -8,6 +8,8 @@ export interface ClientsView {
   readonly consumers: readonly ConsumerClientView[];
   /** Where one of several partitions is shown: the consumers that `consumers` leaves out, if any. */
   readonly otherConsumers?: readonly ConsumerClientView[];
+  /** The consumers' fetches that wait at a broker for records of this partition. */
+  readonly parkedFetches?: readonly { client: string; broker: BrokerId; offset: Offset }[];
   readonly scoreboard: Scoreboard;
   /** Whether the scoreboard counts records that no broker acknowledged, even if acks has changed since. */
   readonly includesAcksZero: boolean;

@@ -1,30 +1,41 @@
-import type { FrameIndex, LeaderEpoch } from './ids';
+import type { EndPoint, FrameIndex } from './ids';
 import type { MessageView } from './view';
+import type { Comparison, Why } from './why';
 
-/** The request that an error response rejects. */
-export interface Rejection {
-  /** The request's kind, such as `Fetch`, `Produce` or `AlterPartition`. */
-  readonly request: string;
-  /** The leader epoch that the request carried; null if it carried none. */
-  readonly leaderEpoch: LeaderEpoch | null;
-  /** Kafka's name of the error. */
-  readonly error: string;
+/** A request and then its response, which the stage draws as one object. */
+export interface Flight {
+  /** The same for a request and its response, and for all fetches of a follower from one leader. */
+  readonly key: string;
+  /** The request or the response. A negative id is that of no real message. */
+  readonly message: MessageView;
+  readonly state: FlightState;
+  /** While it moves: from 0, when it has just been sent, to 1 in front of its receiver. */
+  readonly progress: number;
+  /** Null unless the check of the request is shown. */
+  readonly check: Check | null;
 }
 
-/** A message in flight, as it is drawn. */
-export interface Flight {
-  readonly message: MessageView;
-  /** From 0 at the sender to 1 at the receiver, without easing. */
-  readonly progress: number;
-  /** Whether it stands still: held by the user or by its link, or waiting at a paused receiver. */
-  readonly held: boolean;
-  /** Whether it is being lost. It stops short of the receiver. */
-  readonly lost: boolean;
-  /**
-   * Set on an error response, which travels from the process that rejected the request back to the requester. It stays
-   * there, at progress 1, for a moment of cluster time, so that the frame of its arrival shows it.
-   */
-  readonly rejection: Rejection | null;
+type FlightState =
+  | 'moving'
+  /** By the user, by its link, or by a paused receiver. */
+  | 'held'
+  | 'lost'
+  /** A fetch that is at its receiver, and has no response yet. */
+  | 'waiting'
+  /** A request in front of its receiver, before and after the result of its check is shown. */
+  | 'checking'
+  | 'checked'
+  /** The receiver takes it in. No whole frame shows this. */
+  | 'delivered'
+  /** An error response that has arrived, and stays for the rest of the step. */
+  | 'failed';
+
+/** How a receiver decided on a request. */
+export interface Check {
+  /** Null if the rule compared no numbers. */
+  readonly comparison: Comparison | null;
+  /** Kafka's name of the error; null if the request was accepted. */
+  readonly error: string | null;
 }
 
 /**
@@ -44,12 +55,48 @@ export function isResponse({ kind }: MessageView): boolean {
   return kind.endsWith('Reply');
 }
 
-/** What a message rejects; null unless it is an error response. A lost connection is not a rejection. */
-export function rejectionOf({ kind, summary, requestLeaderEpoch }: MessageView): Rejection | null {
-  if (summary.says !== 'error' || summary.error === 'CONNECTION_LOST') return null;
-  return {
-    request: kind === 'ClientReply' ? 'ClientRequest' : kind.replace(/Reply$/, ''),
-    leaderEpoch: requestLeaderEpoch ?? null,
-    error: summary.error,
-  };
+/** The kind of a request, or of the request that a response belongs to. */
+export function requestKindOf({ kind }: MessageView): string {
+  return kind === 'ClientReply' ? 'ClientRequest' : kind.replace('Reply', '');
+}
+
+/** Whether a message is a follower's or a consumer's fetch, or the response to one. */
+export function isFetch({ kind, summary, handling }: MessageView): boolean {
+  return kind.startsWith('Fetch') || (handling?.request ?? summary).says === 'readFrom';
+}
+
+export function endsOf(message: MessageView): { requester: EndPoint; receiver: EndPoint } {
+  const { from, to } = message;
+  return isResponse(message)
+    ? { requester: to, receiver: from }
+    : { requester: from, receiver: to };
+}
+
+/** The error in a response, or null. */
+export function errorIn({ summary }: MessageView): string | null {
+  return summary.says === 'error' ? summary.error : null;
+}
+
+/** A producer can have several requests in flight, which differ in their records. */
+export function flightKeyOf(message: MessageView): string {
+  const { requester, receiver } = endsOf(message);
+  const kind = isFetch(message) ? 'Fetch' : requestKindOf(message);
+  const key = `${kind} ${requester} ${receiver} ${message.client ?? ''}`;
+  return kind === 'Produce' ? `${key} ${message.records[0]?.value}` : key;
+}
+
+/** A rejection shows the comparison that failed. An accepting rule compares the leader epoch first. */
+export function checkBy({ compared }: Why, error: string | null): Check {
+  const numbers = compared.filter(({ left, right }) =>
+    [left, right].every(({ value }) => typeof value === 'number'),
+  );
+  return { comparison: numbers.find(({ holds }) => error === null || !holds) ?? null, error };
+}
+
+/** The check that a message tells of, or null. */
+export function checkIn(message: MessageView): Check | null {
+  const why = message.handling?.why;
+  const error = errorIn(message);
+  // The controller has accepted that proposal, and it has completed a reassignment.
+  return why === undefined ? null : checkBy(why, error === 'NEW_LEADER_ELECTED' ? null : error);
 }

@@ -13,6 +13,7 @@ import type {
 import type { MessageSummary } from './message-summary';
 import type { Batch, Log, LogRecord, RecordSequence, RecordValue } from './log';
 import type { Capabilities } from './capabilities';
+import type { Why } from './why';
 import type { QuorumView, ZoneView } from './zone-view';
 import type { LogDirView, SlowIoView } from './log-dir-view';
 import type { ThrottleView } from './throttle-view';
@@ -190,6 +191,8 @@ export interface BrokerInternals {
   readonly fetchFailed: boolean;
   /** It has sent a fetch, and has no response yet. */
   readonly awaitsFetchResponse?: boolean;
+  /** Where it has sent a fetch for this partition, until the response arrives or the request times out. */
+  readonly fetchSentTo?: BrokerId | undefined;
   /** Producer ids of which the replica's log holds a state. */
   readonly producerIds: number;
 }
@@ -248,6 +251,7 @@ export interface MessageView {
   readonly records: readonly CarriedRecord[];
   /** The leader epoch in the request, or in the request that it answers; null or absent if that has none. */
   readonly requestLeaderEpoch?: LeaderEpoch | null;
+  readonly handling?: Handling | undefined;
   /** The name of the producer or consumer at the `client` end; absent for a hand-made request. */
   readonly client?: string;
   /** Set on what a client repeats while nothing happens: metadata, fetches and empty responses. */
@@ -259,8 +263,20 @@ export interface MessageView {
   readonly parts?: readonly MessagePart[];
 }
 
+/** How the request of a response was handled. Kafka sends none of this: it is only shown. */
+export interface Handling {
+  /** What an AlterPartition request or a consumer's fetch said. */
+  readonly request?: MessageSummary | undefined;
+  /** The rule that rejected the request, or that accepted its leader epoch. */
+  readonly why?: Why | undefined;
+  /** Where a produce request that has failed after its append is stored. */
+  readonly appendedAt?: Offset;
+  /** How many records a consumer gets, or a rejected produce request had. */
+  readonly recordCount?: number;
+}
+
 /** What a message says about one partition. */
-export interface MessagePart extends Pick<MessageView, 'summary' | 'records'> {
+export interface MessagePart extends Pick<MessageView, 'summary' | 'records' | 'handling'> {
   readonly partition: PartitionIndex;
   readonly requestLeaderEpoch: LeaderEpoch | null;
 }

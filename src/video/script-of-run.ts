@@ -46,7 +46,7 @@ export async function scriptOfRun(session: Session): Promise<VideoScript | null>
     modelTitle: run.modelTitle,
     frames: sentences,
     durations,
-    spans: frames.map((frame, index) => spansOf(frames[index - 1] ?? frame, frame)),
+    spans: frames.map(spansOf),
     beats: run.beats,
     questions: run.questions,
     faults: overview.marks.filter(({ mark }) => GLYPHS[mark].isFault).map(({ frame }) => frame),

@@ -1,5 +1,6 @@
 import { loadLanguageAndLessons } from '../content/load-language';
 import { partitionNamed } from '../engine/partitions/each-partition';
+import type { TrackHandle } from '../engine/track-handle';
 import { choose, chosen } from '../i18n/messages';
 import { isShareCode } from '../input/share-code';
 import { debriefResponse } from './debrief/request';
@@ -24,16 +25,17 @@ import {
   query,
   queued,
   whenIdle,
+  type Handler,
   type Handlers,
   type WorkerContext,
 } from './handler';
 import { catalogueOf } from './library/catalogue';
 import { lastVisit } from './library/last-visit';
 import { libraryEntryOf } from './library/library';
-import type { SimulatorRequests } from './protocol';
+import type { OfPartition, SimulatorRequests } from './protocol';
 import { advanceLive, skipAheadResponse, trimLive } from './runs/live-play';
 import { runExperiment } from './runs/sandbox-requests';
-import { scriptOf } from './frames/subject/script';
+import { scriptOf, type Script } from './frames/subject/script';
 import { sharedSteps } from './scenarios/lesson';
 import { clockAfterAction } from './scenarios/attempt';
 import { verdictOf } from './scenarios/verdict';
@@ -158,19 +160,13 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   lessonChallenge: lazy(async () => (await lessons()).lessonChallenge),
   lessonAwaited: lazy(async () => (await lessons()).lessonAwaited),
   lessonAnswers: lazy(async () => (await lessons()).lessonAnswers),
-  frames: queued((context, params) => {
-    const [scenario, track] = lessonRun(context, params.runId);
-    const script =
-      context.runs.get(params.runId).open.narration?.script ??
-      scriptOf(scenario, track, sharedSteps(scenario, track));
-    return framesResponse(partitionNamed(track, params.partition), params, script);
-  }),
+  frames: scriptedQuery(framesResponse),
   notableFrames: query(notableFramesResponse),
   overview: partitionQuery(overviewResponse),
   spaceTime: partitionQuery(spaceTimeResponse),
   sentences: partitionQuery(sentencesResponse),
   highlight: partitionQuery(highlightResponse),
-  durations: partitionQuery(durationsResponse),
+  durations: scriptedQuery(durationsResponse),
   explain: partitionQuery(explainResponse),
   metricChanges: partitionQuery(metricChangesResponse),
   preview: whenIdle(query(previewResponse)),
@@ -190,4 +186,17 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
 function lessonRun({ runs, scenarios }: WorkerContext, runId: string) {
   const { run, track } = runs.get(runId).open;
   return [scenarios.cached(run.scenarioId), track] as const;
+}
+
+/** A query about one partition that depends on what the run's lesson says about its pictures. */
+function scriptedQuery<Params, Response>(
+  read: (track: TrackHandle, params: Params, script: Script) => Response,
+): Handler<OfPartition & Params, Response> {
+  return queued((context, params: OfPartition & Params) => {
+    const [scenario, track] = lessonRun(context, params.runId);
+    const script =
+      context.runs.get(params.runId).open.narration?.script ??
+      scriptOf(scenario, track, sharedSteps(scenario, track));
+    return read(partitionNamed(track, params.partition), params, script);
+  });
 }

@@ -1,8 +1,9 @@
 // The shapes that a drawing is built from, for drawing something other than a run.
 export { listCard, stripCard, type Card, type Row } from './stage/layout/cards';
 export { plainRow } from './stage/layout/clients';
-export { enclosureCorners, enclosurePadding, roundedPath } from './stage/layout/enclosure';
+export { enclosurePadding, enclosurePath } from './stage/layout/enclosure';
 export {
+  labelPadding,
   labelSize,
   widthOf,
   placeLabels,
@@ -15,8 +16,8 @@ export {
 export { laneHead, type Icon, type LaneMark } from './stage/layout/lanes';
 export type { Lane } from './stage/layout/layout';
 export { linePath, polygonPath } from './stage/layout/paths';
-export type { Sliding, Still } from './stage/layout/scene';
-export { labelPadding, type Watermark } from './stage/layout/watermarks';
+export { EMPTY_PICTURE, type Picture } from './stage/layout/picture';
+export type { Watermark } from './stage/layout/watermarks';
 export { annotations as annotationMessages } from './stage/messages/annotations';
 export { cards as cardMessages } from './stage/messages/cards';
 export { descriptions as descriptionMessages } from './stage/messages/descriptions';

@@ -3,8 +3,6 @@ import type { Phase } from '../../engine/playback/transition';
 import type { FrameData } from '../../worker/protocol';
 import type { Moment } from './moment';
 
-export type { Flight } from '../../core/flight';
-
 /** How the cluster's clock runs on screen. It is still at a frame. */
 export type Pace = Phase['pace'] | 'still';
 
@@ -15,13 +13,8 @@ export interface Motion {
   /** The same time, counted from the start of the run. */
   readonly elapsedMs: Ms;
   readonly pace: Pace;
-  /** How much of the phase has passed, from 0 to 1. Its flights move evenly with this. */
+  /** How much of the phase has passed, from 0 to 1. */
   readonly share: number;
-  /**
-   * From 0 (the state of `moment.before`) to 1 (that of `moment.frame`), without easing. It stays 0 until the clock has
-   * reached the frame. A message that causes the change stays in flight, at progress 1, until the change is complete.
-   */
-  readonly change: number;
 }
 
 /** The index of the transition's phase at a moment; the number of phases once the frame is at rest. */
@@ -58,7 +51,6 @@ export function motionOf(moment: Moment): Motion {
       elapsedMs: nowMs - startMs,
       pace: 'still',
       share,
-      change: 1,
     };
   }
   const nowMs = phase.fromMs + (phase.toMs - phase.fromMs) * share;
@@ -67,6 +59,5 @@ export function motionOf(moment: Moment): Motion {
     elapsedMs: nowMs - startMs,
     pace: phase.pace,
     share,
-    change: phase === transition.phases.at(-1) ? share : 0,
   };
 }

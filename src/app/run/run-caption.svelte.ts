@@ -1,5 +1,5 @@
 import type { Answer, FrameData, RunInfo, StepInfo, Summary } from '../../worker/protocol';
-import { shownFrame } from './motion';
+import { phaseOf, shownFrame } from './motion';
 import { PacedCaption } from './paced-caption.svelte';
 import type { RunPlayer } from './run-player.svelte';
 import type { Selector } from './selector.svelte';
@@ -17,16 +17,17 @@ interface Words {
  * - A lesson that plays shows the narration of the step that it is heading for.
  * - Free play shows its most important events at a reader's pace, and between them the state of the cluster.
  * - At rest after a command, it tells the most important thing that the command did.
- * - Stepping and scrubbing show each event once it is in the picture, or the narration of a step that ends with it.
+ * - Stepping names an event before its movement begins, and scrubbing once it is in the picture. A step's narration replaces its last event.
  * - A selected message is the subject of the picture, and so of the caption.
  */
 export class RunCaption {
   private readonly paced: PacedCaption<Words>;
 
-  /** The last frame whose event is in the picture. While its cause is in flight, that is still the frame before. */
+  /** The last frame whose event is in the picture, or the one that the user steps to. */
   private readonly pictured: FrameData | null = $derived.by(() => {
     const { moment } = this.session;
-    return moment === null ? null : shownFrame(moment);
+    if (moment === null) return null;
+    return this.player().hasSteppedTo(moment.frame.index) ? moment.frame : shownFrame(moment);
   });
   /** Null at a frame that speaks for itself. */
   readonly summary: Summary | null = $derived.by(() => {
@@ -35,11 +36,18 @@ export class RunCaption {
       ? null
       : pictured.summary;
   });
+  /** A lead-in belongs to the lesson's first words. */
+  private readonly isLeadingIn: boolean = $derived.by(() => {
+    const { moment } = this.session;
+    return moment?.frame.transition.phases[phaseOf(moment)]?.kind === 'lead-in';
+  });
+
   private readonly narration: Words | null = $derived.by(() => {
     const { run, index } = this.session;
     const { playing, isPaused } = this.player();
     if (run === null) return null;
-    if (playing || (isPaused && this.session.restsAt === null)) return wordsOnTheWay(run, index);
+    if (playing || (isPaused && this.session.restsAt === null))
+      return wordsOnTheWay(run, this.isLeadingIn ? 0 : index);
     return narrationOf(
       run.beats.find(({ frame, text }) => frame === this.pictured?.index && text !== null),
     );

@@ -1,5 +1,5 @@
 // Lays out the still at every step of the scenarios, in each place where a stage is drawn. Nothing may be clipped or
-// overlap, no arrow or fault sign may cross a text, and a step of the course may have at most 60 words on the stage.
+// overlap, no message, gate or fault sign may cover a text, and a step of the course may have at most 60 words on the stage.
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { scenarios } from '../../content/catalogue';
@@ -27,7 +27,7 @@ import {
   pictureOf,
   type Size,
 } from '../drawing/stage/layout/testing/pictures';
-import { problemsOf, wordsOn } from '../drawing/stage/layout/testing/problems';
+import { missingFrom, problemsOf, wordsOn } from '../drawing/stage/layout/testing/problems';
 
 const SIX_BROKERS = [1, 2, 3, 40, 500, 999];
 const PRESENTATION = { ...PROJECTOR_STAGE, scale: presentationScale(PROJECTOR_STAGE) };
@@ -84,10 +84,10 @@ function stillOf(moment: Moment, size: Size, name: string): Still {
   }
   const picture = pictureOf(moment, size);
   return {
-    problems: problemsOf(picture, name.endsWith('Internals') ? Infinity : 1),
+    problems: problemsOf(picture, name.endsWith('Internals') ? Infinity : 2),
     words: wordsOn(picture),
     shortages: [
-      ...picture.unplaced.map((words) => `no room for “${words}”`),
+      ...missingFrom(picture, moment.frame),
       ...(picture.miniMap === null ? [] : ['the log scrolls']),
     ],
     cards: picture.cards,
@@ -253,10 +253,10 @@ describe('in a still, nothing covers or crosses text', () => {
     const note = defined(picture.labels.at(-1));
     const problemsAt = (place: { x: number; y: number }) =>
       problemsOf({ ...picture, labels: [{ ...note, box: { ...note.box, ...place } }] }).join();
-    const { tip, label } = defined(picture.flights[0]);
+    const [request, gate] = [defined(picture.requests[0]), defined(picture.gates[0])];
     expect(problemsAt({ x: -5, y: 0 })).toContain('clipped');
-    expect(problemsAt(defined(label).box)).toContain('overlaps');
-    expect(problemsAt({ x: tip.x - 20, y: tip.y - 10 })).toContain('crosses');
+    expect(problemsAt({ x: request.x, y: request.y })).toContain('overlaps');
+    expect(problemsAt({ x: gate.x - 20, y: gate.y - 10 })).toContain('crosses');
   });
 });
 

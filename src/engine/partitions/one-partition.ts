@@ -95,8 +95,8 @@ export class OnePartition {
       if (parts === undefined) return message;
       const part = parts.find(({ partition }) => partition === this.partition);
       if (part === undefined) return [];
-      const { summary, records, requestLeaderEpoch } = part;
-      return { ...message, summary, records, requestLeaderEpoch };
+      const { summary, records, requestLeaderEpoch, handling } = part;
+      return { ...message, summary, records, requestLeaderEpoch, handling };
     });
   }
 }

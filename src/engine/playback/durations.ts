@@ -1,70 +1,158 @@
-import { rejectionOf } from '../../core/flight';
+/** How long things take on screen. All results are playing time in ms at normal speed. */
+import { isResponse, type Flight } from '../../core/flight';
 import type { Ms } from '../../core/ids';
+import type { Topic } from '../../core/subject';
+import { lagsOf, silencesOf } from '../../core/timeouts';
 import type { BrokerView, ClusterView, MessageView } from '../../core/view';
 
-/** How long things take on screen. All results are playing time in ms at normal speed. */
+export const PAUSE_MS = { leadIn: 1_400, afterLeadIn: 900, afterCaption: 300, afterEvent: 120 };
+export const COMPARISON_MS = { meet: 550, stay: 650, result: 450 };
+/** A frame that changes nothing visible. */
+export const UNSEEN_CHANGE_MS = 20;
 
-/** A record's journey is four flights (produce, response, fetch, acknowledgement) and the changes that they cause. */
-const FLIGHT_MS = 700;
-/** A rejection's way back, long enough to read the name of the error. */
-const REJECTION_MS = 1_600;
+const FLIGHT_MS = { usual: 750, proposal: 1_100 };
+/** A message appears, or a copy of a record drops into a fetch. Any other movement takes at least `LEAST_MS`. */
+const APPEAR_MS = 400;
+const LEAST_MS = 180;
+const CHANGE_MS = { leadership: 1_300, highWatermark: 900, fault: 450, follower: 400, log: 260 };
+/** In a step about something else, a record's journey takes this share of the time. */
+const ROUTINE_SHARE = 0.6;
+const REPLICATION: readonly Topic[] = [
+  'fetch',
+  'fetchResponse',
+  'highWatermark',
+  'uncommitted',
+  'produce',
+  'read',
+];
 /** A message that is slower than this in cluster time is slower on screen too, by SLOWER_MS for every factor of ten. */
 const USUAL_DELAY_MS = 2;
-const SLOWER_MS = 300;
+const SLOWER_MS = 250;
 /** A wait takes WAIT_MS longer whenever it doubles, and never more than half of its cluster time. */
 const WAIT_MS = 250;
 const WAIT_UNIT_MS = 500;
+/** In this time, a ring fills from empty to full. */
+const RING_MS = 6_000;
 const LIVE_FAST_FORWARD = 4;
 
-/** A frame that changes nothing visible. */
-export const UNSEEN_CHANGE_MS = 20;
-const SMALL_CHANGE_MS = 140;
-const MEDIUM_CHANGE_MS = 400;
-const LARGE_CHANGE_MS = 800;
-
-/** The whole way of a message. */
-export function flightMs(message: MessageView): number {
-  const delayMs = Math.max(USUAL_DELAY_MS, (message.dueMs ?? 0) - message.sentMs);
-  const least = rejectionOf(message) === null ? FLIGHT_MS : REJECTION_MS;
-  return Math.max(least, FLIGHT_MS + Math.round(SLOWER_MS * Math.log10(delayMs / USUAL_DELAY_MS)));
+function shareFor(topics: readonly Topic[]): number {
+  return topics.length === 0 || topics.some((topic) => REPLICATION.includes(topic))
+    ? 1
+    : ROUTINE_SHARE;
 }
 
-/** Cluster time in which only timers run. */
-export function waitMs(clusterMs: Ms): number {
-  return Math.min(clusterMs / 2, Math.round(WAIT_MS * Math.log2(1 + clusterMs / WAIT_UNIT_MS)));
+function flightMs({ kind, sentMs, dueMs }: MessageView, topics: readonly Topic[]): number {
+  if (kind.startsWith('AlterPartition')) return FLIGHT_MS.proposal;
+  const delayMs = Math.max(USUAL_DELAY_MS, (dueMs ?? 0) - sentMs);
+  return FLIGHT_MS.usual * shareFor(topics) + SLOWER_MS * Math.log10(delayMs / USUAL_DELAY_MS);
 }
 
-/** The same in live play. It is proportional, so that a wait keeps its pace while it grows. */
-export function liveWaitMs(clusterMs: Ms): number {
-  return clusterMs / LIVE_FAST_FORWARD;
+/** From 0 at the requester to 1 at the receiver. */
+function reachOf({ message, state, progress }: Flight): number {
+  return state !== 'waiting' && isResponse(message) ? 1 - progress : progress;
 }
 
-/** The playing time of a wait. */
-export type WaitDuration = (clusterMs: Ms) => number;
+/** The time that the longest movement between two sets of flights needs; 0 if they look alike. */
+export function movementMs(given: {
+  from: readonly Flight[];
+  to: readonly Flight[];
+  topics: readonly Topic[];
+}): number {
+  const { from, to, topics } = given;
+  const left = new Map(from.map((flight) => [flight.key, flight]));
+  let most = 0;
+  for (const flight of to) {
+    const { key, message, state, progress } = flight;
+    const was = left.get(key);
+    left.delete(key);
+    const way = was === undefined ? progress : Math.abs(reachOf(flight) - reachOf(was));
+    const isSame = was?.message.id === message.id;
+    if (way === 0 && was?.state === state && (isSame || state === 'waiting')) continue;
+    const isNew = !isSame || was.state !== state;
+    most = Math.max(
+      most,
+      isNew ? APPEAR_MS * shareFor(topics) : LEAST_MS,
+      way * flightMs(message, topics),
+    );
+  }
+  for (const { state } of left.values())
+    most = Math.max(most, state === 'delivered' ? LEAST_MS : APPEAR_MS);
+  return Math.round(most);
+}
+
+/**
+ * How much of a ring fills between two times on the way from one frame to the next. It is 0 if only seconds count, as for
+ * a paused broker, and null if nothing does.
+ */
+export function countdownOf(wait: {
+  before: ClusterView;
+  after: ClusterView;
+  fromMs: Ms;
+  toMs: Ms;
+}): number | null {
+  const { before, after, fromMs, toMs } = wait;
+  if (toMs - fromMs < 100) return null;
+  const running = [
+    ...lagsOf(before, { later: after, nowMs: toMs }),
+    ...silencesOf(before, { later: after, nowMs: toMs }),
+  ];
+  const shares = running.map(({ elapsedMs, limitMs, isDecisive }) => {
+    const filledMs = Math.min(limitMs, elapsedMs) - Math.max(0, elapsedMs - (toMs - fromMs));
+    return isDecisive ? Math.max(0, filledMs) / Math.max(1, limitMs) : 0;
+  });
+  const counts = before.brokers.some(
+    ({ state, slowIo }) => state === 'paused' || slowIo !== undefined,
+  );
+  return counts || shares.length > 0 ? Math.max(0, ...shares) : null;
+}
+
+/** Cluster time in which only timers run, and `share` of a ring fills. A live wait is proportional, so that it keeps its pace as it grows. */
+export function waitMs(
+  clusterMs: Ms,
+  { isLivePlay, share }: { isLivePlay: boolean; share: number },
+): number {
+  if (isLivePlay) return clusterMs / LIVE_FAST_FORWARD;
+  const idleMs = Math.min(
+    clusterMs / 2,
+    Math.round(WAIT_MS * Math.log2(1 + clusterMs / WAIT_UNIT_MS)),
+  );
+  return Math.max(idleMs, Math.round(share * RING_MS));
+}
 
 /** The change from one state to the next: the more it matters, the longer. */
-export function changeMs(before: ClusterView, after: ClusterView): number {
+export function changeMs(
+  before: ClusterView,
+  after: ClusterView,
+  topics: readonly Topic[] = [],
+): number {
   const differs = (read: (view: ClusterView) => unknown): boolean =>
     JSON.stringify(read(before)) !== JSON.stringify(read(after));
   const isTruncated = after.brokers.some(
     ({ log }, index) => log.endOffset < (before.brokers[index]?.log.endOffset ?? 0),
   );
-  if (isTruncated || differs(leadership)) return LARGE_CHANGE_MS;
-  if (differs(leaderWatermarks) || differs(faultsAndProposals)) return MEDIUM_CHANGE_MS;
-  return differs(offsets) ? SMALL_CHANGE_MS : UNSEEN_CHANGE_MS;
+  if (isTruncated || differs(leadership)) return CHANGE_MS.leadership;
+  if (differs(leadersIsr)) return CHANGE_MS.highWatermark;
+  if (differs(leaderWatermarks)) return CHANGE_MS.highWatermark * shareFor(topics);
+  if (differs(faultsAndBeliefs)) return CHANGE_MS.fault;
+  if (differs(followers)) return CHANGE_MS.follower * shareFor(topics);
+  return differs(logs) ? CHANGE_MS.log : 0;
 }
 
-function leadership({ partition, brokers }: ClusterView): unknown {
-  return [partition.leader, partition.isr, brokers.filter(leads).map((one) => one.internals?.isr)];
+function leadership({ partition, open }: ClusterView): unknown {
+  return [partition.leader, partition.isr, open];
 }
 
-function faultsAndProposals({ partition, brokers, controller, links, settings }: ClusterView) {
+function leadersIsr({ brokers }: ClusterView): unknown {
+  return brokers.filter(leads).map((one) => one.internals?.isr);
+}
+
+function faultsAndBeliefs({ partition, brokers, controller, links, settings }: ClusterView) {
   return [
     partition.leaderEpoch,
     settings.minInsyncReplicas,
     controller?.state,
     links,
-    brokers.map(({ state, internals }) => [state, internals?.proposal]),
+    brokers.map(({ state, believes, internals }) => [state, believes, internals?.proposal]),
   ];
 }
 
@@ -72,13 +160,15 @@ function leaderWatermarks({ partition, brokers }: ClusterView): unknown {
   return [partition.highWatermark, brokers.filter(leads).map((broker) => broker.highWatermark)];
 }
 
-function offsets({ brokers }: ClusterView): unknown {
-  return brokers.map(({ log, highWatermark, believes, internals }) => [
-    log.endOffset,
+function followers({ brokers }: ClusterView): unknown {
+  return brokers.map(({ highWatermark, internals, log }) => [
     highWatermark,
-    believes,
-    internals?.followers.map(({ logEndOffset }) => logEndOffset),
+    internals?.followers.map(({ logEndOffset }) => logEndOffset) ?? log.endOffset,
   ]);
+}
+
+function logs({ brokers }: ClusterView): unknown {
+  return brokers.map(({ log }) => log.endOffset);
 }
 
 function leads({ internals }: BrokerView): boolean {

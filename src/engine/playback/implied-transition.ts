@@ -1,44 +1,56 @@
-import { isResponse, rejectionOf, type ImpliedMessage } from '../../core/flight';
+import { checkIn, errorIn, flightKeyOf, isFetch, isResponse, type Flight } from '../../core/flight';
+import type { FrameIndex } from '../../core/ids';
 import type { Frame } from '../frame';
-import type { WaitDuration } from './durations';
-import { changePhase, instantPhase, standing, transitionWith } from './phases';
+import type { TrackHandle } from '../track-handle';
+import { PhaseList } from './phase-list';
 import { flightOf } from './route';
-import type { FlightLeg, Phase, Transition } from './transition';
+import { transitionWith, type Direction, type Transition } from './transition';
 
 /** The transition to a frame of a model without a network, from the messages that the events of its step imply. */
 export function impliedTransition(
+  track: TrackHandle,
   frame: Frame,
-  implied: readonly ImpliedMessage[],
-  waitMs: WaitDuration,
+  direction: Direction,
 ): Transition {
-  const { index } = frame;
+  const { index, event, after } = frame;
   if (index === 0) return transitionWith([], []);
-  const fromMs = frame.before.view.nowMs;
-  const toMs = frame.after.view.nowMs;
-  const arrived = (some: readonly ImpliedMessage[]) =>
-    some.map(({ message }) => flightOf(message, 1));
-  // A rejection stays at the requester for the rest of the step.
-  const lastsUntil = (wanted: number) => (one: ImpliedMessage) =>
-    one.travelsAt <= index && (one.landsAt >= wanted || rejectionOf(one.message) !== null);
-  const present = implied.filter(lastsUntil(index));
-  const waiting = arrived(present.filter(({ travelsAt }) => travelsAt < index)).map(standing);
-  const travelling = present.filter(({ travelsAt }) => travelsAt === index);
-  const requests = travelling.filter(({ message }) => !isResponse(message));
-  const responses = travelling.filter(({ message }) => isResponse(message));
+  const list = new PhaseList(track, frame, direction, flightsAt(track, index - 1));
+  const messages = track
+    .impliedMessages(index)
+    .flatMap(({ message, travelsAt }) => (travelsAt === index ? message : []));
+  const responses = messages.filter(isResponse);
+  const requests = messages
+    .filter((message) => !isResponse(message))
+    .map((message) => {
+      const response = responses.find((each) => flightKeyOf(each) === flightKeyOf(message));
+      return { message, check: checkIn(response ?? message) };
+    });
+  const isAppended = event.type === 'RecordsAppended';
 
-  const phases: Phase[] = [];
-  if (toMs > fromMs) {
-    const durationMs = waitMs(toMs - fromMs);
-    phases.push({ durationMs, fromMs, toMs, pace: 'fast-forward', flights: waiting });
+  list.advanceTo(after.view.nowMs);
+  for (const { message } of requests) list.set(flightOf(message, 'moving', 0));
+  list.end('travel');
+  for (const { message, check } of requests)
+    list.set(flightOf(message, isAppended && check === null ? 'delivered' : 'moving'));
+  list.end('travel');
+  for (const { message, check } of requests) {
+    if (check !== null) list.check(flightOf(message, 'moving'), check);
+    if (isAppended && !isFetch(message)) list.arrive(flightOf(message, 'delivered'));
   }
-  for (const wave of [requests, responses]) {
-    const legs = wave.map(({ message }): FlightLeg => ({
-      ...flightOf(message, 0),
-      endProgress: 1,
-    }));
-    if (legs.length > 0) phases.push(instantPhase(toMs, [...waiting, ...legs]));
-  }
-  const landing = arrived(responses.length > 0 ? responses : requests).map(standing);
-  phases.push(changePhase(frame, [...waiting, ...landing]));
-  return transitionWith(phases, arrived(implied.filter(lastsUntil(index + 1))));
+  for (const message of responses) list.set(flightOf(message, 'moving', 0));
+  list.end('handle');
+  for (const message of responses)
+    list.set(flightOf(message, errorIn(message) === null ? 'delivered' : 'failed'));
+  list.end('travel');
+  return list.finish(flightsAt(track, index));
+}
+
+/** An error stays for the rest of the step, and any other response until the frame that shows its effect. */
+function flightsAt(track: TrackHandle, index: FrameIndex): readonly Flight[] {
+  const flights = track.impliedMessages(index).flatMap(({ message, travelsAt, landsAt }) => {
+    if (travelsAt > index) return [];
+    if (errorIn(message) !== null) return flightOf(message, 'failed');
+    return landsAt > index ? flightOf(message, 'moving') : [];
+  });
+  return [...new Map(flights.map((flight) => [flight.key, flight])).values()];
 }

@@ -1,146 +1,137 @@
-import { firstIndex } from '../../core/first-index';
-import { rejectionOf, type Flight } from '../../core/flight';
+import { errorIn, flightKeyOf, isFetch, isResponse } from '../../core/flight';
 import type { Ms } from '../../core/ids';
-import type { FramedTransition } from '../../core/message-transition';
 import type { MessageView } from '../../core/view';
 import type { Frame } from '../frame';
 import type { TrackHandle } from '../track-handle';
-import type { WaitDuration } from './durations';
-import { foregroundOf, type Prominence } from './foreground';
-import { changePhase, instantPhase, legsMs, standing, transitionWith } from './phases';
-import { faultyLinkOf, flightAt, flightAtRest, flightOf, MIDWAY, stopMsOf } from './route';
-import type { FlightLeg, Phase, Transition } from './transition';
+import { PhaseList } from './phase-list';
+import {
+  attemptOf,
+  checkOnArrival,
+  directed,
+  firstAt,
+  hasEffect,
+  isObstructed,
+  hasNews,
+  showsWholeCluster,
+  restingFlights,
+} from './resting-flights';
+import { flightAt, flightOf } from './route';
+import { transitionWith, type Direction, type Transition } from './transition';
 
-/** How long a rejection stays at the requester, in cluster time and within its step. */
-const REJECTION_STAYS_MS = 100;
-/** Playing time in which a message that a command drops is seen to be lost. */
-const LOSS_MS = 600;
-
-/** The transition to a frame of a model with a network, from what happened to its messages. */
+/**
+ * The transition to a frame of a model with a network. It follows what happened to the messages, and ends a phase whenever
+ * one that is shown leaves, stops or arrives. Only commands change faults, and each has a frame, so the faults of the frame
+ * before hold until the last phase.
+ */
 export function networkTransition(
   track: TrackHandle,
   frame: Frame,
-  waitMs: WaitDuration,
+  direction: Direction,
 ): Transition {
-  const { index, before, after } = frame;
-  const { travels, effects } = track.traffic({ from: index, to: index + 1 });
-  const firstAt = (wanted: number): number =>
-    firstIndex(0, travels.length, (at) => (travels[at]?.frame ?? 0) >= wanted);
-  const start = firstAt(index);
-  const own = index === 0 ? [] : travels.slice(start, firstAt(index + 1));
-  const shown = foregroundOf(track, frame, own);
-
-  const stepStart = firstAt(track.stepStarts[frame.step] ?? 0);
-  const recent = firstIndex(
-    stepStart,
-    start,
-    (at) => (travels[at]?.nowMs ?? 0) >= after.view.nowMs - REJECTION_STAYS_MS,
+  const {
+    index,
+    event,
+    before: { view },
+    after,
+  } = frame;
+  const place = { track, index, view: after.view, direction };
+  const resting = restingFlights(place);
+  if (index === 0) return transitionWith([], resting);
+  const list = new PhaseList(
+    track,
+    frame,
+    direction,
+    restingFlights({ ...place, index: index - 1, view }),
   );
-  const rejectionsIn = (some: readonly FramedTransition[]): readonly Flight[] =>
-    some
-      .filter(({ change, message }) => change === 'arrived' && rejectionOf(message) !== null)
-      .filter(({ message }) => effects.get(message.id) === true)
-      .map(({ message }) => flightOf(message, 1));
-  const earlier = rejectionsIn(travels.slice(recent, start));
+  const { travels } = track.traffic({ from: index, to: index + 1 });
+  const routes = new Set<string>();
+  let hasResponded = false;
 
-  const flights = [
-    ...after.view.messages
-      .filter(({ id }) => shown.has(id))
-      .map((message) => flightAtRest(message, after.view)),
-    ...earlier,
-    ...rejectionsIn(own),
-  ];
-  if (index === 0) return transitionWith([], flights);
-
-  const builder = new PhaseBuilder(frame, shown, earlier.map(standing), waitMs);
-  for (const message of before.view.messages) if (shown.has(message.id)) builder.add(message);
-  for (const travel of own) if (shown.has(travel.message.id)) builder.follow(travel);
-  return transitionWith(builder.finish(), flights);
-}
-
-/**
- * Walks from one frame to the next and starts a phase whenever a message leaves, stops or arrives. Only commands change
- * faults, and each has a frame, so the faults of the frame before hold until the last phase.
- */
-class PhaseBuilder {
-  private readonly phases: Phase[] = [];
-  private readonly inFlight = new Map<number, MessageView>();
-  /** Messages that ended at the frame's own time. They stay while the state changes. */
-  private readonly landed: FlightLeg[] = [];
-  private nowMs: Ms;
-
-  constructor(
-    private readonly frame: Frame,
-    private readonly shown: ReadonlyMap<number, Prominence>,
-    private readonly staying: readonly FlightLeg[],
-    private readonly waitMs: WaitDuration,
-  ) {
-    this.nowMs = frame.before.view.nowMs;
+  /** A long wait can hold thousands of messages. Of those without an effect, a retry adds nothing to the first. */
+  function isShown(message: MessageView): boolean {
+    const stays = resting.some(
+      (each) => each.message.id === message.id && each.state !== 'waiting',
+    );
+    if (stays || hasEffect(place, message)) return true;
+    const key = flightKeyOf(message);
+    const setsOut =
+      isFetch(message) &&
+      !isResponse(message) &&
+      !showsWholeCluster(track) &&
+      list.flights.get(key)?.state !== 'waiting';
+    if (!hasNews(place, message) && !setsOut && !isObstructed(message, view)) return false;
+    const route = `${message.kind} ${message.from} ${message.to}`;
+    return routes.size < routes.add(route).size;
   }
 
-  add(message: MessageView): void {
-    this.inFlight.set(message.id, message);
+  /** Responses appear together, before any of them leaves. */
+  function showResponses(): void {
+    if (hasResponded) list.end('handle');
+    hasResponded = false;
   }
 
-  follow({ message, change, nowMs }: FramedTransition): void {
-    if (change === 'retimed' || change === 'handled') return;
-    this.advanceTo(nowMs);
-    if (change === 'sent') this.add(message);
-    else this.end(message, change === 'lost');
-  }
-
-  finish(): readonly Phase[] {
-    const { before, after } = this.frame;
-    this.advanceTo(after.view.nowMs);
-    const wasInFlight = new Set(before.view.messages.map(({ id }) => id));
-    // A new fault, or the end of one, slides a message to its new place.
-    const legs = after.view.messages.flatMap((message): FlightLeg[] => {
-      const known = this.inFlight.get(message.id);
-      const isNew = message.sentMs === this.nowMs && !wasInFlight.has(message.id);
-      if (known === undefined || isNew) return [];
-      const end = flightAt(message, after.view, this.nowMs);
-      return [{ ...end, progress: this.flight(known).progress, endProgress: end.progress }];
+  function advanceTo(toMs: Ms): void {
+    if (toMs <= list.nowMs) return;
+    showResponses();
+    list.remove(
+      ({ state, message }) => state === 'checked' || (state === 'lost' && !isFetch(message)),
+    );
+    list.advanceTo(toMs, (nowMs) => {
+      for (const { state, message, check } of list.flights.values())
+        if (state === 'moving') list.set({ ...flightAt(message, view, nowMs), check });
     });
-    const isDropped = this.landed.some(({ lost, message }) => lost && wasInFlight.has(message.id));
-    const all = [...legs, ...this.staying, ...this.landed];
-    return [...this.phases, changePhase(this.frame, all, isDropped ? LOSS_MS : 0)];
   }
 
-  private flight(message: MessageView, nowMs = this.nowMs): Flight {
-    return flightAt(message, this.frame.before.view, nowMs);
-  }
-
-  private end(message: MessageView, lost: boolean): void {
-    const { before, after } = this.frame;
-    const { progress } = this.flight(this.inFlight.get(message.id) ?? message);
-    this.inFlight.delete(message.id);
-    const isCut = faultyLinkOf(message, before.view)?.state === 'cut';
-    const lostAt = isCut ? MIDWAY : progress;
-    const leg = { ...flightOf(message, progress), lost, endProgress: lost ? lostAt : 1 };
-    // The rest of the way takes no cluster time: the link has no delay or is disconnected, or the user delivered it.
-    if (leg.endProgress > progress && this.shown.get(message.id) === 'pacing') {
-      const others = [...this.inFlight.values()].map((other) => standing(this.flight(other)));
-      this.phases.push(instantPhase(this.nowMs, [...others, ...this.staying, ...this.landed, leg]));
+  function send(message: MessageView): void {
+    const flight = directed(flightOf(message, 'moving', 0), place);
+    const known = list.flights.get(flight.key);
+    if (isResponse(message)) {
+      if (flight.check !== null && known?.state === 'waiting') list.check(known, flight.check);
+      hasResponded = true;
+    } else {
+      list.remove(
+        (each) => each.state === 'failed' && attemptOf(each.message) === attemptOf(message),
+      );
+      // The follower's previous fetch goes home first.
+      if (isFetch(message) && list.flights.delete(flight.key)) list.end('travel');
     }
-    if (this.nowMs === after.view.nowMs) this.landed.push({ ...leg, progress: leg.endProgress });
+    list.set(flight);
   }
 
-  private advanceTo(untilMs: Ms): void {
-    if (untilMs <= this.nowMs) return;
-    const messages = [...this.inFlight.values()];
-    const stops = messages.map((message) => stopMsOf(message, this.frame.before.view));
-    while (this.nowMs < untilMs) {
-      const fromMs = this.nowMs;
-      const toMs = stops.reduce((ms, stop) => (stop > fromMs ? Math.min(ms, stop) : ms), untilMs);
-      const legs = messages.map((message) => ({
-        ...this.flight(message),
-        endProgress: this.flight(message, toMs).progress,
-      }));
-      const pacing = legs.filter(({ message }) => this.shown.get(message.id) === 'pacing');
-      const durationMs = Math.max(legsMs(pacing), this.waitMs(toMs - fromMs));
-      const pace = durationMs > toMs - fromMs ? 'slow-motion' : 'fast-forward';
-      this.phases.push({ durationMs, fromMs, toMs, pace, flights: [...legs, ...this.staying] });
-      this.nowMs = toMs;
-    }
+  function arrive(message: MessageView, at: number): void {
+    const check = checkOnArrival(place, travels, at);
+    const stays = resting.find((each) => each.message.id === message.id && each.state === 'failed');
+    const isAppended = event.type === 'RecordsAppended' && list.nowMs === after.view.nowMs;
+    if (check !== null) list.check(flightOf(message, 'moving'), check);
+    else if (errorIn(message) !== null && stays !== undefined) list.arrive(stays);
+    else if (isFetch(message) && !isResponse(message) && !showsWholeCluster(track))
+      list.arrive(flightOf(message, 'waiting'));
+    // A duplicate, or a request that has to queue, does not enter the log.
+    else if (message.kind === 'Produce' && !isAppended) list.arrive(flightOf(message, 'checked'));
+    else list.arrive(directed(flightOf(message, 'delivered'), place));
   }
+
+  // Metadata that is under way comes and goes with the subject of the step.
+  for (const message of view.messages) {
+    if (message.kind !== 'Metadata' || index !== direction.stepAt(index)?.firstFrame) continue;
+    if (hasNews(place, message)) list.set(flightAt(message, view, view.nowMs));
+    else if (!hasEffect(place, message)) list.remove((each) => each.message.id === message.id);
+  }
+  const start = firstAt(travels, index);
+  travels.slice(start, firstAt(travels, index + 1)).forEach(({ message, change, nowMs }, at) => {
+    if (change === 'retimed' || change === 'handled') return;
+    const known = list.flights.get(flightKeyOf(message));
+    const isFollowed = known?.message.id === message.id && known.state !== 'waiting';
+    if (change === 'sent' ? !isShown(message) : !isFollowed) return;
+    advanceTo(nowMs);
+    if (change !== 'sent') showResponses();
+    if (change === 'sent') send(message);
+    else if (change === 'arrived') arrive(message, start + at);
+    else list.arrive(directed(flightOf(message, 'lost'), place));
+  });
+  advanceTo(after.view.nowMs);
+  // A response that is held at once is seen to be made before it moves to where it stops.
+  if (resting.some(({ key, state }) => state === 'held' && list.flights.get(key)?.progress === 0))
+    showResponses();
+  return list.finish(resting);
 }

@@ -1,15 +1,14 @@
 import type { Flight } from '../../core/flight';
-import type { Ms } from '../../core/ids';
+import type { FrameIndex, Ms } from '../../core/ids';
+import type { Topic } from '../../core/subject';
 
 /**
- * How playback gets from the frame before to a frame. Between two frames there can be a long wait and several short
- * flights, so a transition is a list of phases, and within a phase everything is linear:
+ * How playback gets from the frame before to a frame: a list of phases, each with one movement. A phase says only where
+ * the messages are at its end. It begins where the phase before it ended, or at the frame before, so nothing can jump.
  *
- *     cluster time    500 ms wait     2 ms    2 ms    no time
- *                   |--------------|--------|--------|------|
- *     phase          fast-forward    Fetch    reply   change
- *                   |-----|------------|------------|-------|
- *     playing time   250 ms   700 ms       700 ms     400 ms
+ *     cluster time   500 ms        2 ms       none       none       none
+ *                  |---------|-------------|---------|----------|----------|
+ *     phase           wait       travel      compare     pause     change
  *
  * The fraction of a position is the share of the playing time that has passed.
  */
@@ -18,29 +17,47 @@ export interface Transition {
   readonly durationMs: number;
   /** The last phase changes the state, and no other does. The first frame has no phases. */
   readonly phases: readonly Phase[];
-  /**
-   * What is in flight at the frame itself. Here and in the phases, heartbeats and empty fetches are left out, unless
-   * they cause a frame or something holds them up.
-   */
+  /** What travels or waits at the frame itself, without background traffic. */
   readonly flights: readonly Flight[];
 }
 
 export interface Phase {
+  readonly kind:
+    /** The fetches that wait in a lesson's first frame arrive. */
+    | 'lead-in'
+    | 'travel'
+    /** A response takes its request's place, or a check shows its values or its result. */
+    | 'handle'
+    | 'pause'
+    /** Time passes. During a countdown, a ring fills meanwhile. */
+    | 'wait'
+    | 'countdown'
+    | 'change';
   /** Playing time at normal speed; more than 0. */
   readonly durationMs: number;
   /** Cluster time at its start and at its end. */
   readonly fromMs: Ms;
   readonly toMs: Ms;
   readonly pace: 'slow-motion' | 'fast-forward';
-  readonly flights: readonly FlightLeg[];
+  /** At its end. */
+  readonly flights: readonly Flight[];
 }
 
-/** The part of a flight that lies in one phase: from `progress` to `endProgress`. */
-export interface FlightLeg extends Flight {
-  readonly endProgress: number;
+/** What a lesson says about its playback. */
+export interface Direction {
+  readonly hasLeadIn: boolean;
+  /** Until leader epochs are introduced, the controller accepts a proposal without showing them. */
+  readonly showsEpochs: boolean;
+  /** The step that a frame leads to. Without topics, everything is its subject. */
+  stepAt(frame: FrameIndex): { firstFrame: FrameIndex; topics: readonly Topic[] } | undefined;
 }
 
-/** How far a flight gets in its phase. One that belongs to a frame at rest stays where it is. */
-export function endProgressOf(flight: Flight | FlightLeg): number {
-  return 'endProgress' in flight ? flight.endProgress : flight.progress;
+export const NO_DIRECTION: Direction = {
+  hasLeadIn: false,
+  showsEpochs: true,
+  stepAt: () => undefined,
+};
+
+export function transitionWith(phases: readonly Phase[], flights: readonly Flight[]): Transition {
+  return { durationMs: phases.reduce((sum, phase) => sum + phase.durationMs, 0), phases, flights };
 }

@@ -1,5 +1,5 @@
 import type { LeaderEpoch } from '../../core/ids';
-import type { MessagePart, MessageView } from '../../core/view';
+import type { Handling, MessagePart, MessageView } from '../../core/view';
 import { recordsOf } from './message-records';
 import { summaryOf } from './message-summary';
 import { clientNameOf, partsOf, type Content, type Message } from './protocol';
@@ -10,7 +10,19 @@ export function messageView({ id, from, to, sentMs, dueMs, content }: Message): 
   const records = recordsOf(content);
   const requestLeaderEpoch = requestLeaderEpochOf(content);
   const { kind } = content;
-  const view = { id, kind, from, to, sentMs, dueMs, summary, records, requestLeaderEpoch };
+  const handling = handlingOf(content);
+  const view = {
+    id,
+    kind,
+    from,
+    to,
+    sentMs,
+    dueMs,
+    summary,
+    records,
+    requestLeaderEpoch,
+    handling,
+  };
   const client = clientNameOf(content);
   return client === undefined ? view : { ...view, client, background: isBackground(content) };
 }
@@ -25,6 +37,7 @@ export function sharedMessageView(message: Message): MessageView {
       summary: summaryOf(content),
       records: recordsOf(content),
       requestLeaderEpoch: requestLeaderEpochOf(content),
+      handling: handlingOf(content),
     };
     const weight = weightOf(part);
     if (weight > main.weight) main = { content, weight };
@@ -69,12 +82,29 @@ function isBackground(content: Content): boolean {
   );
 }
 
+function handlingOf(content: Content): Handling | undefined {
+  if (content.kind === 'FetchReply') return content.reply.error ? { why: content.why } : undefined;
+  if (content.kind === 'ProduceReply' && content.error !== null)
+    return content.baseOffset === null
+      ? { why: content.why, recordCount: content.values.length }
+      : { appendedAt: content.baseOffset };
+  if (content.kind === 'AlterPartitionReply' && content.decided !== undefined)
+    return { request: summaryOf(content.decided.request), why: content.decided.why };
+  if (content.kind !== 'ClientReply') return undefined;
+  const { api, error, values } = content.answer;
+  return {
+    request:
+      api === 'Fetch' ? { says: 'readFrom', offset: content.requestOffset } : { says: 'ask', api },
+    why: error === null ? undefined : content.why,
+    recordCount: Math.max(values.length, content.records.length),
+  };
+}
+
 function requestLeaderEpochOf(content: Content): LeaderEpoch | null {
   if (content.kind === 'AlterPartition') return content.leaderEpoch;
   if (content.kind === 'ClientRequest') return content.currentLeaderEpoch;
-  if (content.kind === 'AlterPartitionReply' || content.kind === 'ClientReply') {
-    return content.requestLeaderEpoch ?? null;
-  }
+  if (content.kind === 'AlterPartitionReply') return content.decided?.request.leaderEpoch ?? null;
+  if (content.kind === 'ClientReply') return content.requestLeaderEpoch;
   return 'request' in content && typeof content.request === 'object'
     ? content.request.leaderEpoch
     : null;

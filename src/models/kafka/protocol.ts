@@ -238,8 +238,8 @@ export interface AlterPartitionResponseContent {
   readonly topLevel: boolean;
   readonly error: ErrorCode | null;
   readonly registration: Registration | null;
-  /** On a rejection: the leader epoch in the request. Kafka does not send it; it is only shown. */
-  readonly requestLeaderEpoch?: LeaderEpoch;
+  /** The request, and the rule that decided it. Kafka sends neither; they are only shown. */
+  readonly decided?: { readonly request: AlterPartitionContent; readonly why: Why };
 }
 
 /** A broker's sign of life (FN-1). */
@@ -309,8 +309,9 @@ export interface ClientResponseContent {
   readonly kind: 'ClientReply';
   readonly answer: ClientAnswered;
   readonly why: Why;
-  /** The leader epoch in the request. Kafka does not send it back; the client remembers it. */
+  /** The leader epoch and the offset in the request. Kafka does not send them back; the client remembers them. */
   readonly requestLeaderEpoch: LeaderEpoch | null;
+  readonly requestOffset: Offset;
   /** All records for a simulated consumer, and otherwise only those that are shown. */
   readonly records: readonly LogRecord[];
   /** Only for a simulated consumer. */

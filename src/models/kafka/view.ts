@@ -123,6 +123,7 @@ function brokerView(
   const { disk, leading, fetcher, leader, leaderEpoch, partitionEpoch, highWatermark } = replica;
   const role = leading !== null ? 'leader' : fetcher !== null ? 'follower' : 'none';
   const { proposal } = leading ?? { proposal: null };
+  const fetch = fetcher?.inFlight ?? null;
   const storage = broker.storage && storageView(state, broker.storage, disk);
   const view: BrokerView = {
     brokerId,
@@ -160,7 +161,8 @@ function brokerView(
       waiting: leading?.waiters.size ?? 0,
       fetchLag: fetcher?.lag ?? null,
       fetchFailed: fetcher?.failed ?? false,
-      awaitsFetchResponse: (fetcher?.inFlight ?? null) !== null,
+      awaitsFetchResponse: fetch !== null,
+      fetchSentTo: fetch === null || fetch.isInherited || fetch.isAnswered ? undefined : fetch.to,
       producerIds: disk.producers.length,
     },
   };

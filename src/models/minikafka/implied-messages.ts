@@ -8,7 +8,10 @@ import type { MessageSummary } from '../../core/message-summary';
 import { brokerOf, type CarriedRecord, type ClusterView, type MessageView } from '../../core/view';
 import type { Frame } from '../../engine/frame';
 
-type Content = Pick<MessageView, 'kind' | 'from' | 'to' | 'summary' | 'requestLeaderEpoch'> & {
+type Content = Pick<
+  MessageView,
+  'kind' | 'from' | 'to' | 'summary' | 'requestLeaderEpoch' | 'handling'
+> & {
   readonly records?: readonly CarriedRecord[];
 };
 
@@ -23,11 +26,12 @@ export function impliedMessages(
   const implied: ImpliedMessage[] = [];
   let group = { name: '', first: 0 };
   for (const [place, { index, event, before }] of step.entries()) {
-    const { nowMs, partition } = before.view;
+    const { nowMs, partition, waiters } = before.view;
     const stamp = stampOf(event, before.view, command);
     const contents = contentsOf(event, {
       leaderEpoch: partition.leaderEpoch,
       startsStep: place === 0,
+      waiters,
       stamp,
     });
     const name = contents.map(({ kind }) => kind).join();
@@ -60,16 +64,21 @@ function stampOf(
 interface EventContext {
   readonly leaderEpoch: LeaderEpoch;
   readonly startsStep: boolean;
+  readonly waiters: ClusterView['waiters'];
   readonly stamp: ProducerStamp | null;
 }
 
 /** A request, a response, or a request and its response. */
 function contentsOf(
   event: SimulationEvent,
-  { leaderEpoch, startsStep, stamp }: EventContext,
+  { leaderEpoch, startsStep, stamp, waiters }: EventContext,
 ): readonly Content[] {
   if (event.type === 'RecordsAppended') {
-    return [produce(event, event.batch.values, stamp, event.requestLeaderEpoch)];
+    const request = produce(event, event.batch.values, stamp, event.requestLeaderEpoch);
+    // The response can come in a later step, so the request itself tells that its epoch was accepted.
+    return [
+      event.requestLeaderEpoch === null ? request : { ...request, handling: { why: event.why } },
+    ];
   }
   if (event.type === 'ProduceAcknowledged') {
     const summary = { says: 'appended', offset: event.baseOffset } as const;
@@ -85,10 +94,20 @@ function contentsOf(
     const response = toClient('ProduceReply', event, errorOf(event));
     return [
       produce(event, values, stamp, requestLeaderEpoch),
-      { ...response, records: unstored(values, stamp), requestLeaderEpoch },
+      {
+        ...response,
+        records: unstored(values, stamp),
+        requestLeaderEpoch,
+        handling: { why: event.why, recordCount: values.length },
+      },
     ];
   }
-  if (event.type === 'ProduceFailed') return [toClient('ProduceReply', event, errorOf(event))];
+  if (event.type === 'ProduceFailed') {
+    const { target = 1 } = waiters.find(({ request }) => request === event.request) ?? {};
+    return [
+      { ...toClient('ProduceReply', event, errorOf(event)), handling: { appendedAt: target - 1 } },
+    ];
+  }
   if (event.type === 'FollowerFetched' || event.type === 'FetchRejected') {
     return fetch(event, leaderEpoch);
   }
@@ -107,14 +126,15 @@ function produce(
 }
 
 function fetch(
-  event: EventOf<'FollowerFetched' | 'FetchRejected'>,
+  event: SimulationEvent & EventOf<'FollowerFetched' | 'FetchRejected'>,
   leaderEpoch: LeaderEpoch,
 ): readonly Content[] {
   const { broker, leader, fetchOffset } = event;
   const summary = { says: 'fetchFrom', offset: fetchOffset, leaderEpoch } as const;
   const request = { kind: 'Fetch', from: broker, to: leader, summary };
   const response = { kind: 'FetchReply', from: leader, to: broker };
-  if (event.type === 'FetchRejected') return [request, { ...response, summary: errorOf(event) }];
+  if (event.type === 'FetchRejected')
+    return [request, { ...response, summary: errorOf(event), handling: { why: event.why } }];
   const { batches, highWatermark } = event;
   const count = batches.reduce((sum, { values }) => sum + values.length, 0);
   const records = batches
@@ -131,16 +151,31 @@ function fetch(
   return [request, { ...response, summary: { says: 'reply', count, highWatermark }, records }];
 }
 
-function read(event: EventOf<'RecordsRead' | 'ReadRejected'>): readonly Content[] {
+function read(
+  event: SimulationEvent & EventOf<'RecordsRead' | 'ReadRejected'>,
+): readonly Content[] {
   const offset = event.type === 'RecordsRead' ? event.offset : event.range.requested;
   const from: EndPoint = 'client';
   const summary = { says: 'readFrom', offset } as const;
   const request = { kind: 'ClientRequest', from, to: event.broker, summary };
   if (event.type === 'ReadRejected') {
-    return [request, toClient('ClientReply', event, errorOf(event))];
+    return [
+      request,
+      {
+        ...toClient('ClientReply', event, errorOf(event)),
+        handling: { request: summary, why: event.why },
+      },
+    ];
   }
   const records = event.records.slice(0, MESSAGE_RECORDS_SHOWN);
-  return [request, { ...toClient('ClientReply', event, { says: 'answer' }), records }];
+  return [
+    request,
+    {
+      ...toClient('ClientReply', event, { says: 'answer' }),
+      records,
+      handling: { request: summary, recordCount: event.records.length },
+    },
+  ];
 }
 
 function toClient(

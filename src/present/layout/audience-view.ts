@@ -8,7 +8,7 @@ export const PROJECTOR_STAGE = { width: 1280, height: 520 } as const;
 export const STAGE_SHARE = PROJECTOR_STAGE.height / 720;
 /** Enlarges the stage's smallest type from 14 px to 20 px. */
 const PROJECTOR_SCALE = 20 / 14;
-/** What a zoom shows around a lane, in the stage's units: its flag, pins and labels. */
+/** What a zoom shows around a lane, in the stage's units: its flag and its labels. */
 const ZOOM_MARGIN = 32;
 
 /** The scale of a stage of this size in pixels. It has no limits, so that all screens of one shape look alike. */

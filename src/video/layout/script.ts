@@ -33,10 +33,10 @@ export interface Span {
   /** Playing time on the page at normal speed. */
   readonly ms: Ms;
   /**
-   * A message flies, a mark slides, a countdown runs, the state changes at once, or nothing is seen to happen. An
+   * A message flies, a mark slides, a countdown runs, the picture pauses before an effect, or nothing is seen to happen. An
    * `unknown` span plays as on the page.
    */
-  readonly kind: 'flight' | 'slide' | 'countdown' | 'jump' | 'wait' | 'unknown';
+  readonly kind: 'flight' | 'slide' | 'countdown' | 'pause' | 'wait' | 'unknown';
 }
 
 /** A slide as a playlist has it. */

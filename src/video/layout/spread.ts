@@ -2,8 +2,8 @@
  * Spreads a step's motion over the time that its caption takes to read. Everything that moves slows down by one
  * factor, up to a limit for its kind. Whatever does not move is kept short:
  *
- *     page    | wait      | flight | jump | flight | slide |
- *     video   |wait| flight                   | jump | flight                   | slide            |
+ *     page    | wait      | flight | pause| flight | slide |
+ *     video   |wait| flight                   | pause| flight                   | slide            |
  */
 import type { Ms } from '../../core/ids';
 import type { Span } from './script';
@@ -15,10 +15,10 @@ const SLOWDOWN_MAX = new Map<Span['kind'], number>([
   ['countdown', 10],
   ['flight', 16],
 ]);
-/** How long the stage stands still at most. After a jump, that is enough to notice it. */
+/** How long the stage stands still at most. A pause keeps two compared values on screen for a second. */
 const STILL_MS_MAX = new Map<Span['kind'], Ms>([
   ['wait', 200],
-  ['jump', 400],
+  ['pause', 700],
 ]);
 
 /**

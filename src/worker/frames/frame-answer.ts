@@ -1,10 +1,11 @@
 import type { SimulationEvent } from '../../core/event';
 import type { FrameIndex } from '../../core/ids';
 import type { Frame } from '../../engine/frame';
+import { showsWholeCluster } from '../../engine/playback/resting-flights';
 import type { TrackHandle } from '../../engine/track-handle';
 import { localizeWhy } from '../../models/common/operand-name';
 import type { Answer } from '../protocol';
-import { showsWholeCluster, groupSentence } from './whole-cluster';
+import { groupSentence } from './whole-cluster';
 
 /** The frame in one sentence. */
 export function sentenceOfFrame(track: TrackHandle, { event, before, after }: Frame): string {

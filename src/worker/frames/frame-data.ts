@@ -8,8 +8,9 @@ import type { ClusterView } from '../../core/view';
 import { partitionNameOf } from '../../engine/partitions/each-partition';
 import { groupAround } from '../../engine/partitions/frame-group';
 import { metricTotalsAt } from '../../engine/partitions/metric-totals';
+import { showsWholeCluster } from '../../engine/playback/resting-flights';
 import { modelOf } from '../../models';
-import type { Transition } from '../../engine/playback/transition';
+import type { Direction, Transition } from '../../engine/playback/transition';
 import { transitionTo } from '../../engine/playback/transition-to';
 import type { Frame } from '../../engine/frame';
 import type { TrackHandle } from '../../engine/track-handle';
@@ -19,7 +20,7 @@ import { liveTopicsOf } from './live-topics';
 import { metricTiles } from './subject/metric-tiles';
 import { NO_SCRIPT, type Script } from './subject/script';
 import { subjectOf } from './subject/subject';
-import { groupTransition, mainFrameOf, showsWholeCluster, wholeClusterOf } from './whole-cluster';
+import { groupTransition, mainFrameOf, wholeClusterOf } from './whole-cluster';
 import { IMPORTANCE } from '../../engine/importance';
 import { captionOf, errorOf, frameAnswer, sentenceOfFrame, startMsOf } from './frame-answer';
 import { headlineAt, reasonFor } from './headline';
@@ -86,7 +87,7 @@ export function frameData(
     lastRead: history.lastRead,
     pausedAtMs: history.pausedAtMs,
     startMs: startMsOf(track),
-    transition: shownTransition(track, frame),
+    transition: shownTransition(track, frame, script.direction),
     subject: lightSubject(subject),
     staging: script.stagingAt(frame.index),
     tiles: metricTiles(track, frame, { named: step?.named.metrics ?? [], pinned: pinnedMetrics }),
@@ -122,8 +123,14 @@ function withClientsOf(index: PartitionIndex, view: FrameData['view']): FrameDat
 }
 
 /** How playback reaches a frame's picture. */
-export function shownTransition(track: TrackHandle, frame: Frame): Transition {
-  return showsWholeCluster(track) ? groupTransition(track, frame) : transitionTo(track, frame);
+export function shownTransition(
+  track: TrackHandle,
+  frame: Frame,
+  direction?: Direction,
+): Transition {
+  return showsWholeCluster(track)
+    ? groupTransition(track, frame, direction)
+    : transitionTo(track, frame, direction);
 }
 
 /** A line of the Events list. */

@@ -5,6 +5,7 @@ import type { Command } from '../../core/command';
 import type { ClusterConfig } from '../../core/config';
 import { defined } from '../../core/testing/defined';
 import { IMPORTANCE } from '../../engine/importance';
+import { showsWholeCluster } from '../../engine/playback/resting-flights';
 import { openTrackOf, type TrackHandle } from '../../engine/track-handle';
 import { kafka } from '../../models/kafka/model';
 import { crash, produce, wait } from '../../models/kafka/testing/commands';
@@ -16,7 +17,6 @@ import { clusterStateAt } from './cluster-state';
 import { frameData } from './frame-data';
 import { headlineAt } from './headline';
 import { scriptOf } from './subject/script';
-import { showsWholeCluster } from './whole-cluster';
 
 const ONLY_TIME = /^([\d.,]+ \w+ )+pass(es)?\.|^The clock stays/;
 

@@ -2,6 +2,7 @@ import type { FrameIndex } from '../../core/ids';
 import type { Frame } from '../../engine/frame';
 import { mostImportant } from '../../engine/importance';
 import { situationsOf } from '../../engine/partitions/totals';
+import { showsWholeCluster } from '../../engine/playback/resting-flights';
 import { type Stretch, isLiveAt, stretchTo, stillTrueIn } from '../../engine/stretch';
 import type { TrackHandle } from '../../engine/track-handle';
 import { firstSentence, paragraph, roundedDuration } from '../../i18n/words';
@@ -10,7 +11,6 @@ import type { Answer } from '../protocol';
 import { type ClusterState, clusterStateAt } from './cluster-state';
 import { explainSelection } from './explain-selection';
 import { captionOf, frameAnswer } from './frame-answer';
-import { showsWholeCluster } from './whole-cluster';
 
 /** The caption of a stretch: its most important event, or else the state that the cluster is in. */
 export type Headline =

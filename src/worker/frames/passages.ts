@@ -1,4 +1,4 @@
-/** A lesson's motion shows only what the stills at its two ends show, so each frame is sent with those stills. */
+/** On the way to a lesson's step, the picture has that step's subject, so each frame is sent with the steps around it. */
 import type { FrameIndex } from '../../core/ids';
 import type { Frame } from '../../engine/frame';
 import type { TrackHandle } from '../../engine/track-handle';
@@ -27,11 +27,11 @@ export function framesWithPassages(
     const [from, to] = [steps[next - 1], steps[next]];
     if (from === undefined || to === undefined || data.staging.use !== 'lesson') return data;
     const end = dataAt(to.frame);
-    const { events, arrivals } = lightSubject(subjectOf(track, frame, to));
+    const { events } = lightSubject(subjectOf(track, frame, to));
     // Before a question, the brokers of the next step could give the answer away.
     const isAsked = askedAt.some((asked) => asked >= frame.index && asked < to.frame);
     const brokers = isAsked ? track.rows.brokers : end.subject.brokers;
-    const subject = { ...end.subject, brokers, events, arrivals };
+    const subject = { ...end.subject, brokers, events };
     return { ...data, passage: { from: dataAt(from.frame), to: end, subject, isAsked } };
   });
 }

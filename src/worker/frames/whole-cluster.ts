@@ -11,9 +11,8 @@ import { mostImportant } from '../../engine/importance';
 import type { Frame } from '../../engine/frame';
 import { groupAround, type FrameGroup } from '../../engine/partitions/frame-group';
 import { situationsOf, totalScoreboard } from '../../engine/partitions/totals';
-import { changeMs } from '../../engine/playback/durations';
-import { standing, transitionWith } from '../../engine/playback/phases';
-import type { Transition } from '../../engine/playback/transition';
+import { changeMs, movementMs } from '../../engine/playback/durations';
+import { transitionWith, type Direction, type Transition } from '../../engine/playback/transition';
 import { transitionTo } from '../../engine/playback/transition-to';
 import type { TrackHandle } from '../../engine/track-handle';
 import { cutLog, produceWindow } from '../../engine/window';
@@ -28,10 +27,6 @@ const RECORDS_SHOWN = 6;
 const PASSING_MS = 1;
 /** The playing time of a crown's way to the new leader. */
 const HANDOVER_MS = 1_800;
-
-export function showsWholeCluster({ partitionNames, partition }: TrackHandle): boolean {
-  return partitionNames.length > 0 && partition === null;
-}
 
 function framesOf(track: TrackHandle, { first, last }: FrameGroup): readonly Frame[] {
   return track.frames({ from: first, to: last + 1 });
@@ -162,19 +157,21 @@ function changesLeader({ before, after }: Frame): boolean {
 }
 
 /** The first frame of a group makes all its changes, and playback passes the others. */
-export function groupTransition(track: TrackHandle, frame: Frame): Transition {
+export function groupTransition(
+  track: TrackHandle,
+  frame: Frame,
+  direction?: Direction,
+): Transition {
   const group = groupAround(track, frame.index);
-  if (group.first === group.last && !changesLeader(frame)) return transitionTo(track, frame);
-  const { flights } = transitionTo(track, track.frame(group.last));
+  if (group.first === group.last && !changesLeader(frame))
+    return transitionTo(track, frame, direction);
+  const { flights } = transitionTo(track, track.frame(group.last), direction);
   if (frame.index > group.first) {
     const { nowMs } = frame.after.view;
     const phase = { durationMs: PASSING_MS, fromMs: nowMs, toMs: nowMs };
-    return transitionWith(
-      [{ ...phase, pace: 'slow-motion', flights: flights.map(standing) }],
-      flights,
-    );
+    return transitionWith([{ ...phase, kind: 'change', pace: 'slow-motion', flights }], flights);
   }
-  const { phases } = transitionTo(track, frame);
+  const { phases } = transitionTo(track, frame, direction);
   const durationMs = Math.max(
     ...framesOf(track, group).map((each) =>
       changesLeader(each) ? HANDOVER_MS : changeMs(each.before.view, each.after.view),
@@ -182,7 +179,17 @@ export function groupTransition(track: TrackHandle, frame: Frame): Transition {
   );
   return transitionWith(
     phases.map((phase) =>
-      phase === phases.at(-1) && phase.durationMs < durationMs ? { ...phase, durationMs } : phase,
+      phase.kind === 'change'
+        ? {
+            ...phase,
+            flights,
+            durationMs: Math.max(
+              phase.durationMs,
+              durationMs,
+              movementMs({ from: phase.flights, to: flights, topics: [] }),
+            ),
+          }
+        : phase,
     ),
     flights,
   );

@@ -2,18 +2,15 @@ import type { SimulationEvent } from '../../core/event';
 import type { BrokerId } from '../../core/ids';
 import type { MetricKind, MetricValue } from '../../core/metric';
 import type { Topic } from '../../core/subject';
-import type { MessageView } from '../../core/view';
 
 /** What the still of a frame is about. */
 export interface Subject {
   readonly topics: readonly Topic[];
   readonly brokers: readonly BrokerId[];
-  /** An author has named the topics, so even the marks that could be in grey are left out. */
+  /** An author has named the topics, so notes on anything else are left out. */
   readonly isNamed: boolean;
   /** What has just happened, oldest first: the frame's event, or at the end of a step the latest of each kind. */
   readonly events: readonly SimulationEvent[];
-  /** The messages that arrived meanwhile, oldest first: the latest of each kind on each path. */
-  readonly arrivals: readonly MessageView[];
 }
 
 export type CardName = 'producer' | 'consumer' | 'controller';
@@ -33,7 +30,7 @@ export interface Staging {
   readonly longestLog: number | null;
   /** The topics that any of its steps names. */
   readonly lessonTopics: readonly Topic[];
-  /** Whether the run is about leader epochs, so that each has a colour of its own. */
+  /** Whether leader epochs are drawn, each in its colour. A lesson leaves them out unless it is about them. */
   readonly coloursEpochs: boolean;
 }
 

@@ -1,14 +1,20 @@
 <script lang="ts">
   import { modelOf } from '../../../models';
   import Terms from '../../ui/glossary/Terms.svelte';
-  import type { Label as LabelMark } from './layout/labels';
-  import type { Pin as PinMark } from './layout/watermarks';
+  import type { FetchMark } from './layout/fetches';
+  import { epochText, type Label as LabelMark } from './layout/labels';
+  import { ENVELOPE } from './layout/requests';
   import Cell from './marks/Cell.svelte';
+  import Fetch from './marks/Fetch.svelte';
+  import FetchLine from './marks/FetchLine.svelte';
+  import FollowerProgress from './marks/FollowerProgress.svelte';
+  import Gate from './marks/Gate.svelte';
+  import Request from './marks/Request.svelte';
+  import Texts from './marks/Texts.svelte';
   import { setStage } from './marks/context';
   import Hatches from './marks/Hatches.svelte';
   import Icon from './marks/Icon.svelte';
   import Label from './marks/Label.svelte';
-  import Pin from './marks/Pin.svelte';
   import { legend as t } from './messages/legend';
   import { EPOCH_HUES } from '../../ui/layout/epoch-look';
 
@@ -31,7 +37,7 @@
     'unflushed',
     'deposed',
     'pending',
-    'waitingPin',
+    'watermarkResponse',
     'disconnected',
     'held',
     'aside',
@@ -50,19 +56,31 @@
   const wide = { x: 2, y: 9, width: 60, height: 24 };
   const cell = { box, text: 'a', fontSize: 16, epoch: 0, corner: null };
 
-  function pin(state: PinMark['state'], hollow = false): PinMark {
-    const head = { x: 20, y: 14, width: 24, height: 24 };
-    const tip = { x: 32, y: 4 };
+  const BARS = { progress: 'in-sync', slowest: 'slowest', outside: 'outside' } as const;
+  const common = {
+    key: '',
+    tone: 'ink',
+    selection: null,
+    description: '',
+    state: 'moving',
+  } as const;
+  const request = { ...ENVELOPE, ...common, x: 32, y: 21, scale: 1, angle: 0 };
+  const word = (text: string) => [{ text, x: 0, y: 0, anchor: 'middle', bold: true } as const];
+
+  function fetchMark(hasWatermark: boolean): FetchMark {
+    const line = [
+      { x: 8, y: 34 },
+      { x: 42, y: 18 },
+    ];
     return {
-      follower: 2,
-      leader: 1,
-      offset: 0,
-      state,
-      hollow,
-      receded: false,
-      tip,
-      box: head,
-      description: '',
+      ...common,
+      line,
+      reach: 1,
+      width: 32,
+      height: 28,
+      batch: null,
+      texts: hasWatermark ? [] : word('?'),
+      hasWatermark,
     };
   }
 
@@ -92,14 +110,14 @@
           {:else if name === 'epochs'}
             {#each EPOCH_HUES as hue, epoch (hue)}
               {@const small = { x: 1 + 22 * epoch, y: 9, width: 18, height: 24 }}
-              <Cell cell={{ ...cell, box: small, text: String(epoch), epoch }} solid />
+              <Cell cell={{ ...cell, box: small, text: String(epoch), epoch }} solid={1} />
             {/each}
           {:else if name === 'committed'}
-            <Cell cell={{ ...cell, corner: 'e0' }} solid />
+            <Cell cell={{ ...cell, corner: 'e0' }} solid={1} />
           {:else if name === 'uncommitted' || name === 'truncated'}
-            <Cell {cell} solid={false} truncated={name === 'truncated'} />
+            <Cell {cell} solid={0} truncated={name === 'truncated'} />
           {:else if name === 'stored'}
-            <Cell {cell} solid={false} down />
+            <Cell {cell} solid={0} down />
           {:else if name === 'unflushed'}
             <rect
               {...wide}
@@ -127,18 +145,45 @@
           {:else if name === 'flag'}
             <path
               d="M32 16v24M14 6h36v8H14z"
-              fill="var(--accent)"
-              stroke="var(--accent)"
+              fill="var(--ink)"
+              stroke="var(--ink)"
               stroke-width="4"
             />
-          {:else if name === 'pin' || name === 'waitingPin'}
-            <Pin pin={pin('in-sync', name === 'waitingPin')} lit={false} />
-          {:else if name === 'slowestPin' || name === 'outsidePin'}
-            <Pin pin={pin(name === 'slowestPin' ? 'slowest' : 'outside')} lit={false} />
+          {:else if name === 'fetch' || name === 'watermarkResponse'}
+            {@const fetch = fetchMark(name !== 'fetch')}
+            <FetchLine {fetch} /><Fetch {fetch} />
+          {:else if name === 'progress' || name === 'slowest' || name === 'outside'}
+            <FollowerProgress
+              progress={{
+                ...common,
+                leader: 1,
+                follower: 2,
+                state: BARS[name],
+                box: { x: 23, y: 16, width: name === 'progress' ? 38 : 22, height: 10 },
+                texts: [{ text: '2', shape: 'brokers', x: 2, y: 21 }],
+              }}
+            />
+          {:else if name === 'leaderEpoch'}
+            <Texts
+              texts={[0, 1].map((epoch) => epochText(epoch, { x: 17 + 30 * epoch, y: 21 }, 17))}
+            />
+          {:else if name === 'halo'}
+            <rect
+              {...wide}
+              x="8"
+              width="48"
+              rx="9"
+              fill="none"
+              stroke="var(--accent)"
+              stroke-opacity="0.25"
+              stroke-width="8"
+            />
           {:else if name === 'lag'}
             <Label label={{ ...label('6 s', 'note', 'warn'), ring: 0.6 }} />
           {:else if name === 'message'}
-            <Label label={label('Fetch', 'message', 'ink')} />
+            <Request
+              request={{ ...request, form: 'card', width: 54, height: 28, texts: word('ISR') }}
+            />
           {:else if name === 'dots'}
             <circle cx="22" cy="21" r="5" fill="var(--accent)" />
             <circle cx="42" cy="21" r="4" fill="none" stroke="var(--ink3)" stroke-width="1.5" />
@@ -154,24 +199,39 @@
               stroke-width="1.5"
             />
           {:else if name === 'zone'}
-            <rect {...wide} rx="8" fill="var(--line)" />
-            <rect x="16" y="13" width="42" height="16" rx="5" fill="var(--surface)" />
+            <rect {...wide} rx="8" fill="none" stroke="var(--ink3)" stroke-dasharray="9 4" />
+            <rect
+              x="16"
+              y="13"
+              width="42"
+              height="16"
+              rx="5"
+              fill="var(--surface)"
+              stroke="var(--line2)"
+            />
           {:else if name === 'load'}
             <path d="M8 21h48" stroke="var(--line)" stroke-width="8" />
             <path d="M8 21h28" stroke="var(--accent)" stroke-width="8" />
           {:else if name === 'health'}
             <Label label={label('!', 'note', 'warn')} />
           {:else if name === 'rejection'}
-            <path d="M6 13h42l-7-4v8l7-4" fill="var(--ink)" stroke="var(--ink)" stroke-width="2" />
-            <path
-              d="M48 29H6l7-4v8l-7-4M54 5h4v32h-4z"
-              fill="var(--bad)"
-              stroke="var(--bad)"
-              stroke-width="2"
+            <Request
+              request={{
+                ...request,
+                form: 'card',
+                x: 29,
+                y: 23,
+                width: 40,
+                height: 22,
+                tone: 'bad',
+                texts: word('0<1'),
+              }}
+            />
+            <Gate
+              gate={{ key: '', x: 59, y: 21, size: 32, isUpright: true, open: 0, tone: 'bad' }}
             />
           {:else if name === 'aside'}
-            <path d="M4 21h56" stroke="var(--ink3)" stroke-dasharray="5 4" />
-            <circle cx="32" cy="21" r="4.5" fill="var(--ink2)" />
+            <Request {request} />
           {:else}
             <path
               d="M4 21h16m24 0h16"

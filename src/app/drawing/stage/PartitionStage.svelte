@@ -1,26 +1,15 @@
 <script lang="ts">
-  import { brokerOf } from '../../../core/view';
-  import { motionOf, phaseOf, shownFrame } from '../../run/motion';
+  import { range } from 'd3';
+  import { prefersReducedMotion } from 'svelte/motion';
+  import { motionOf, phaseOf } from '../../run/motion';
   import { shareUnchanged } from '../../ui/layout/structural-sharing';
-  import { phase as eased } from '../../ui/layout/geometry';
   import PartitionBar from '../cluster/marks/PartitionBar.svelte';
   import Widening from '../cluster/marks/Widening.svelte';
-  import { countdownMs, hasCountdown } from './layout/countdown';
   import { describeStage } from './layout/describe';
-  import { emphasisOf } from './layout/emphasis';
+  import { keyframeAt, remembering } from './layout/keyframe';
   import { stageLayout } from './layout/layout';
-  import { interrupted } from './layout/links';
-  import { drawnFrame, withEnds } from './layout/passage';
-  import {
-    contentsOf,
-    NO_TRAVEL,
-    sceneOf,
-    slides,
-    slidingOf,
-    sweptBy,
-    travellingOf,
-  } from './layout/scene';
-  import { trafficOf } from './layout/traffic';
+  import { contentsOf, motionBetween, sceneOf } from './layout/scene';
+  import { trailsOf } from './layout/trails';
   import type { PartitionSwitch, StageProps } from './stage-props';
   import StageDrawing from './StageDrawing.svelte';
 
@@ -48,69 +37,50 @@
   const keep = shareUnchanged();
 
   const frame = $derived(moment.frame);
-  const before = $derived(moment.before);
   const contents = $derived(keep('contents', contentsOf(frame, internals)));
   const layout = $derived(stageLayout({ width, height, scale, keepsScale, phone, ...contents }));
-  // Only what moves reads `motion`, which changes with every paint. The rest follows the phase.
-  const motion = $derived(motionOf(moment));
-  const phase = $derived(phaseOf(moment));
-  const isAtRest = $derived(phase === frame.transition.phases.length);
-  const legs = $derived((frame.transition.phases[phase] ?? frame.transition).flights);
-  const shown = $derived(shownFrame(moment));
-  const isCounting = $derived(shown !== frame && hasCountdown(shown, frame));
-  const nowMs = $derived(isCounting ? countdownMs(shown, frame, motion.nowMs) : null);
   const selected = $derived(selection.kind === 'message' ? selection.message : null);
-  const emphasis = $derived(
-    keep(
-      'emphasis',
-      withEnds(
-        emphasisOf({ frame, shown, internals, isAtRest, isStepping, isOverview, selected }),
-        frame,
-        layout,
-      ),
-    ),
-  );
-  const { isPassing, coloursEpochs } = $derived(emphasis);
-  const drawn = $derived(drawnFrame({ frame, shown, nowMs, isPassing }));
-  const scene = $derived(keep('scene', sceneOf(drawn, layout, emphasis)));
-  const { still, columns, ground, lines } = $derived(scene);
-  const previous = $derived(shown === frame && !isAtRest ? before : null);
-  const change = $derived(previous === null ? 1 : eased(motion.change, { from: 0, to: 1 }));
-  const stateChange = $derived({ shown, previous, layout, columns, emphasis });
-  const isSliding = $derived(slides(stateChange));
-  const sliding = $derived(keep('sliding', slidingOf(stateChange, isSliding ? change : 1)));
-  const swept = $derived(isSliding ? sweptBy(stateChange) : []);
-  const traffic = $derived(
-    trafficOf({ frame, shown: drawn, flights: legs, emphasis, ground, lines, swept }),
-  );
-  const travelling = $derived(
-    traffic.ways.length === 0
-      ? NO_TRAVEL
-      : keep('travelling', travellingOf(traffic, { before, frame, phase, coloursEpochs })),
-  );
+  const attention = $derived(keep('attention', { isOverview, selected }));
+  const sceneAt = $derived.by(() => {
+    const given = [layout, attention] as const;
+    return remembering((keyframe) => {
+      const made = sceneOf(keyframe, ...given);
+      return { ...made, picture: keep('picture', made.picture) };
+    });
+  });
 
-  /** Records turn solid as the sliding watermark passes them. */
-  function solidBelow(brokerId: number): number {
-    if (emphasis.withheld.includes('uncommitted')) return Infinity;
-    const own = sliding.watermarks.find((each) => each.brokerId === brokerId);
-    return Math.round(own?.offset ?? brokerOf(shown.view, brokerId)?.highWatermark ?? 0);
-  }
+  const phase = $derived(phaseOf(moment));
+  const kind = $derived(frame.transition.phases[phase]?.kind);
+  const { scene, pictureAt } = $derived.by(() => {
+    const from = kind === undefined ? null : sceneAt(moment, phase - 1, isStepping);
+    const to = sceneAt(moment, phase, isStepping);
+    return {
+      scene: to,
+      pictureAt: from && motionBetween({ from, to, isLinear: kind === 'countdown' }),
+    };
+  });
+  // Only this changes with every paint.
+  const picture = $derived(pictureAt?.(motionOf(moment).share) ?? scene.picture);
+  const trails = $derived.by(() => {
+    if (!prefersReducedMotion.current || kind !== undefined || onselect === undefined) return [];
+    const phases = range(-1, phase - 1).filter(
+      (each) => frame.transition.phases[each]?.kind !== 'countdown',
+    );
+    return trailsOf(
+      phases.map((each) => sceneOf(keyframeAt(moment, each, false), layout).picture),
+      scene.picture,
+    );
+  });
 </script>
 
 <StageDrawing
   {layout}
-  {still}
-  links={interrupted(still.links, traffic.ways)}
-  {sliding}
-  obstacles={ground.solids}
-  {change}
-  {travelling}
-  share={motion.share}
-  description={describeStage(frame, still.cards)}
+  {picture}
+  {trails}
+  description={describeStage(frame, scene.cards)}
   {width}
   {height}
   {phone}
-  {solidBelow}
   {selection}
   {onselect}
   {onwindow}

@@ -1,9 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { brokerOf } from '../../../core/view';
   import type { FrameData } from '../../../worker/protocol';
   import { plainScene, type PlainScene } from './layout/plain';
-  import { slidingOf } from './layout/scene';
+  import { motionBetween } from './layout/scene';
   import StageDrawing from './StageDrawing.svelte';
 
   /** Only the brokers and their logs, on the way between any two frames of a run. */
@@ -19,16 +18,15 @@
   const { frame, previous = null, change = 1, width, height, marks }: Props = $props();
 
   const scene = $derived(plainScene(frame, { width, height }));
+  const from = $derived(previous === null ? scene : plainScene(previous, { width, height }));
+  const pictureAt = $derived(motionBetween({ from, to: scene, isLinear: true }));
 </script>
 
 <StageDrawing
   layout={scene.layout}
-  still={scene.still}
-  sliding={slidingOf({ ...scene, shown: frame, previous }, change)}
-  solidBelow={(brokerId: number) => brokerOf(frame.view, brokerId)?.highWatermark ?? 0}
+  picture={pictureAt(change)}
   description={frame.sentence}
   phone={false}
-  {change}
   {width}
   {height}
 >

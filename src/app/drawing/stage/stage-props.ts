@@ -18,9 +18,9 @@ export interface StageProps {
   readonly phone?: boolean;
   /** The internals to draw; none at the Basic level, unless the scenario is about them. */
   readonly internals?: readonly Internal[];
-  /** The user steps from frame to frame, so the picture keeps to its subject also on the way to a frame. */
+  /** The user steps from frame to frame, so each frame points at its subject. */
   readonly isStepping?: boolean;
-  /** Nothing recedes, as under a lesson's takeaway or a challenge's task. */
+  /** Nothing is pointed at, as under a lesson's takeaway or a challenge's task. */
   readonly isOverview?: boolean;
   /** More marks, drawn on the lanes and under the labels. */
   readonly marks?: Snippet<[Scene]>;

@@ -107,7 +107,7 @@ function frameFrom(picture: StageSnapshot): FrameData {
     lastRead: null,
     pausedAtMs: {},
     startMs: 0,
-    subject: { topics: [], brokers: ids, isNamed: false, events: [], arrivals: [] },
+    subject: { topics: [], brokers: ids, isNamed: false, events: [] },
     staging: {
       use: 'free play',
       named: [],

@@ -48,7 +48,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'tracked',
         name: 'The leader tracks progress',
-        text: 'The leader notes that broker 2 has reached offset 2. The numbered pins show each follower’s progress. The flag is the high watermark: records before it are committed. It follows the slowest ISR member.',
+        text: 'The leader notes that broker 2 has reached offset 2. The bars show each follower’s progress. The line is the high watermark: records before it are committed. It stays at the shortest bar in the ISR.',
         subject: { topics: ['highWatermark'] },
       },
     },

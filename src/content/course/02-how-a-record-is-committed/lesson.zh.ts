@@ -20,7 +20,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     tracked: {
       name: 'leader 记下进度',
-      text: 'leader 记下 broker 2 已到达偏移量 2。带编号的图钉表示各 follower 的进度。旗标是高水位，它之前的记录都已提交。高水位跟随 ISR 中最慢的成员。',
+      text: 'leader 记下 broker 2 已到达偏移量 2。进度条表示各 follower 的进度。竖线是高水位，它之前的记录都已提交。高水位停在 ISR 中最短的进度条末端。',
     },
     invisible: {
       name: '消费者读不到',

@@ -72,7 +72,7 @@ export const talks = messages('talks', {
   commitStored:
     'Point at the offset in the fetch request. One number does two jobs: it asks for the next record, and it confirms everything before it.',
   commitTracked:
-    'Show the two pins and the flag. The flag never passes the slowest pin of an ISR member.',
+    'Show the two bars and the high watermark, which never advances past the shortest bar of an ISR member.',
   commitInvisible:
     'Anyone who knows Raft will expect two of three to be enough. Kafka waits for the whole ISR instead. That is why any single member can take over later.',
   commitCommitted:
@@ -271,7 +271,7 @@ export const talks = messages('talks', {
   zonesRedirected:
     'The reason is usually the bill for traffic between zones. Producers still write to the leader.',
   zonesNotYet:
-    'Compare the leader’s flag with broker 3’s pin. The consumer never sees an uncommitted record, but it sees committed ones later.',
+    'Compare the leader’s high watermark with broker 3’s thin line. The consumer never sees an uncommitted record, but it sees committed ones later.',
   zonesVisible:
     'Half a second is nothing for analytics, but it may matter for a request that waits for a response. Decide for each consumer.',
   moveSection: 'Moving a replica',

@@ -68,8 +68,7 @@ export const talks: Translation<typeof english> = {
     '把两种填充解释一次：斜线表示已写入，实心表示已提交。通往 broker 3 的链路是故意放慢的，这样我们可以停在中间观察。',
   commitStored:
     '指一下拉取请求里的偏移量。一个数字起两个作用：既请求下一条记录，也确认它之前的所有记录。',
-  commitTracked:
-    '指出两个标记和那面旗子。请大家一直留意它们：旗子永远不会越过 ISR 成员中最慢的那个标记。',
+  commitTracked: '指出两根进度条和高水位。高水位不会越过 ISR 成员中最短的进度条。',
   commitInvisible:
     '熟悉 Raft 的人会以为三个里有两个就够了。Kafka 等的却是整个 ISR。正因为如此，之后任何一个成员都能单独接任。',
   commitCommitted:
@@ -244,7 +243,7 @@ export const talks: Translation<typeof english> = {
   zonesLeader: '指出三个可用区。leader 均匀分布时，大约三分之二的读取都要跨可用区。',
   zonesRedirected: '这样做通常是为了跨可用区流量的账单。生产者仍然写入 leader。',
   zonesNotYet:
-    '对比 leader 的旗子和 broker 3 的图钉。消费者绝不会看到未提交的记录，但看到已提交的记录会晚一些。',
+    '对比 leader 的高水位和 broker 3 的细线。消费者绝不会看到未提交的记录，但看到已提交的记录会晚一些。',
   zonesVisible:
     '半秒对数据分析来说不算什么，但对等待响应的请求可能很重要。要为每个消费者分别决定。',
   moveSection: '迁移副本',

@@ -51,7 +51,14 @@ export function clientsView(clients: ClientsState, state: KafkaState): ClientsVi
     };
   }
   const { producers, consumers } = known;
-  const view = Object.assign(clientsOutline(clients, state), { producers, consumers });
+  const parkedFetches = clients.parkedFetches
+    .filter(({ partition }) => partition === scope)
+    .map(({ broker, content: { client = '', offset } }) => ({ client, broker, offset }));
+  const view = Object.assign(clientsOutline(clients, state), {
+    producers,
+    consumers,
+    parkedFetches,
+  });
   const blocked = blockedConnection(state);
   return blocked === null ? view : Object.assign(view, { blocked });
 }

@@ -151,7 +151,7 @@ export function serveAlterPartition(sim: Sim, content: AlterPartitionContent): v
       topLevel,
       error,
       registration: null,
-      requestLeaderEpoch: content.leaderEpoch,
+      decided: { request: content, why },
     });
     sim.emit({ type: 'AlterPartitionAnswered', leader: broker, proposed, error }, why);
     return;
@@ -184,6 +184,7 @@ export function serveAlterPartition(sim: Sim, content: AlterPartitionContent): v
     topLevel: false,
     error: moved ? 'NEW_LEADER_ELECTED' : null,
     registration: after ?? before,
+    decided: { request: content, why },
   } as const;
   const { committedMs } = sim.state.controller;
   sim.send('controller', broker, answer, after === null ? sim.nowMs : committedMs);

@@ -62,6 +62,7 @@ export function clientResponse(
     answer: { type: 'ClientAnswered', request, api, broker, ...answer },
     why,
     requestLeaderEpoch: content.currentLeaderEpoch,
+    requestOffset: from,
     records: to > from ? recordsBetween(replica.disk.log, { from, to }) : [],
   };
 }

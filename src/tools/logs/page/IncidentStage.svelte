@@ -35,14 +35,7 @@
 >
   {#if size.width > 0}
     <div class="drawing">
-      <StageDrawing
-        {layout}
-        still={scene.still}
-        sliding={moving}
-        description={scene.description}
-        {...size}
-        {phone}
-      >
+      <StageDrawing {layout} picture={moving} description={scene.description} {...size} {phone}>
         <OffsetBars bars={scene.bars} />
       </StageDrawing>
     </div>

@@ -53,19 +53,19 @@ export const SCRIPT: VideoScript = {
       { ms: 700, kind: 'flight' },
       { ms: 140, kind: 'slide' },
     ],
-    [{ ms: 800, kind: 'jump' }],
-    [{ ms: 20, kind: 'jump' }],
+    [{ ms: 800, kind: 'pause' }],
+    [{ ms: 20, kind: 'pause' }],
     [
       { ms: 640, kind: 'wait' },
       { ms: 400, kind: 'countdown' },
-      { ms: 20, kind: 'jump' },
+      { ms: 20, kind: 'pause' },
     ],
     [
       { ms: 1_400, kind: 'flight' },
       { ms: 140, kind: 'slide' },
     ],
     [{ ms: 140, kind: 'slide' }],
-    [{ ms: 20, kind: 'jump' }],
+    [{ ms: 20, kind: 'pause' }],
   ],
   beats: [
     beat('start', 0, 0, 'Three brokers.'),

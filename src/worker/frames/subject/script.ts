@@ -3,6 +3,7 @@ import type { EventType } from '../../../core/event';
 import type { FrameIndex } from '../../../core/ids';
 import { jmxNamesOf } from '../../../core/metric-name';
 import type { NamedSubject, Topic } from '../../../core/subject';
+import { NO_DIRECTION, type Direction } from '../../../engine/playback/transition';
 import type { TrackHandle } from '../../../engine/track-handle';
 import type { Scenario } from '../../../lessons/scenario';
 import { modelOf } from '../../../models';
@@ -18,6 +19,7 @@ interface Stop extends EndingStep {
 }
 
 export interface Script {
+  readonly direction: Direction;
   /** In the order of their frames, as far as the run follows its scenario. */
   readonly stops: readonly Stop[];
   /** The frames at which a question is asked. */
@@ -34,18 +36,19 @@ const UNSTAGED: Staging = {
   hasTiles: false,
   longestLog: null,
   lessonTopics: [],
-  coloursEpochs: false,
+  coloursEpochs: true,
 };
 
 /** The script of a run without a scenario. */
 export const NO_SCRIPT: Script = {
+  direction: NO_DIRECTION,
   stops: [],
   askedAt: [],
   stagingAt: () => UNSTAGED,
   stepEndingAt: () => undefined,
 };
 
-const COMPARED: Staging = { ...UNSTAGED, use: 'comparison', coloursEpochs: true };
+const COMPARED: Staging = { ...UNSTAGED, use: 'comparison' };
 
 export const COMPARISON_SCRIPT: Script = { ...NO_SCRIPT, stagingAt: () => COMPARED };
 
@@ -95,12 +98,26 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
   const beats = [scenario.start, ...scenario.steps.flatMap(({ beat }) => beat ?? [])];
   const lessonTopics = [...new Set(beats.flatMap(({ subject }) => subject?.topics ?? []))];
   const coloursEpochs =
+    !keepsStage ||
+    lessonTopics.length === 0 ||
     beats.some(({ text }) => /epoch/i.test(text)) ||
     lessonTopics.some((topic) => topic === 'truncation' || topic === 'leaderEpoch');
   const longestLog = track.rows.logEndOffsets
     .flatMap((ends) => ends.slice(0, lastShared + 1))
     .reduce((most, end) => Math.max(most, end), 0);
+  const direction: Direction = {
+    hasLeadIn:
+      track.rows.capabilities.network &&
+      track.partitionNames.length === 0 &&
+      steps.slice(0, 3).some(({ named }) => named.topics?.includes('fetch')),
+    showsEpochs: coloursEpochs,
+    stepAt(frame) {
+      const step = steps.find((each) => each.frame >= frame);
+      return step && { firstFrame: step.firstFrame, topics: step.named.topics ?? [] };
+    },
+  };
   return {
+    direction,
     stops,
     askedAt: scenario.steps
       .slice(0, shared)

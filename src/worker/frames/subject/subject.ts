@@ -3,13 +3,10 @@
  * command, and one that only moves the clock, are about the most important event that led to them.
  */
 import type { SimulationEvent } from '../../../core/event';
-import { firstIndex } from '../../../core/first-index';
-import { rejectionOf } from '../../../core/flight';
 import type { FrameIndex } from '../../../core/ids';
 import type { NamedSubject, Topic } from '../../../core/subject';
-import type { ClusterView, MessageView } from '../../../core/view';
+import type { ClusterView } from '../../../core/view';
 import type { Frame } from '../../../engine/frame';
-import { isRoutine } from '../../../engine/playback/foreground';
 import type { TrackHandle } from '../../../engine/track-handle';
 import type { Subject } from '../../protocol';
 import { brokersOf, errorTopics } from './event-subject';
@@ -72,9 +69,6 @@ export function subjectOf(track: TrackHandle, frame: Frame, step?: EndingStep): 
     events: latestOfEach(frames, ({ index: at }) => `${kinds[at]} ${subjects[at]} ${marks[at]}`)
       .map(({ event }) => event)
       .filter((event) => track.subjectOf(event).isNoted || isRejection(event)),
-    arrivals: latestOfEach(arrivalsIn(track, from, index), (message) =>
-      [message.kind, message.from, message.to].join(),
-    ),
   };
 }
 
@@ -97,8 +91,9 @@ function firstRelevant(
   return endsCommand || isIdle ? stretchTo(track, index).from : index;
 }
 
-/** Whether the stage draws an event as a rejection or a duplicate. */
+/** Whether a request was rejected, recognized as a duplicate, or told where its log diverges. */
 function isRejection(event: SimulationEvent): boolean {
+  if (event.type === 'FetchAnswered' && event.diverging !== null) return true;
   return ('error' in event && event.error !== null) || ('duplicate' in event && event.duplicate);
 }
 
@@ -110,31 +105,4 @@ function latestOfEach<Item>(items: readonly Item[], keyOf: (item: Item) => strin
     latest.set(key, item);
   }
   return [...latest.values()];
-}
-
-/** The messages with news that arrived on the way to frames `from` to `to`, both inclusive. */
-function arrivalsIn(track: TrackHandle, from: FrameIndex, to: FrameIndex): readonly MessageView[] {
-  if (to === 0) return [];
-  if (!track.rows.capabilities.network) {
-    return track
-      .impliedMessages(to)
-      .filter(({ landsAt }) => landsAt >= from && landsAt <= to)
-      .map(({ message }) => message);
-  }
-  const { travels, effects } = track.traffic({ from, to: to + 1 });
-  const firstAt = (wanted: FrameIndex): number =>
-    firstIndex(0, travels.length, (at) => (travels[at]?.frame ?? 0) >= wanted);
-  return travels
-    .slice(firstAt(from), firstAt(to + 1))
-    .flatMap(({ change, message }) =>
-      change === 'arrived' &&
-      (!isRoutine(message) || rejectionOf(message) !== null || hasEffect(message))
-        ? message
-        : [],
-    );
-
-  /** An empty response that only brings the high watermark must not replace the one with the records. */
-  function hasEffect({ id, kind }: MessageView): boolean {
-    return effects.get(id) === true && (from === to || kind !== 'FetchReply');
-  }
 }

@@ -2,6 +2,7 @@
 import type { PartitionHealth } from '../../../../core/partition-health';
 import { splitPartitionName } from '../../../../core/partition-name';
 import { isOutpaced } from '../../../../core/throttle-view';
+import { silencesOf } from '../../../../core/timeouts';
 import { byteRate, capitalized, ended, paragraph } from '../../../../i18n/words';
 import type { FrameData, PartitionSummary } from '../../../../worker/protocol';
 import { bottomOf, clamp, type Box } from '../../../ui/layout/geometry';
@@ -190,10 +191,31 @@ function unnoticedRows({ controller, brokers, nowMs }: View): readonly Row[] {
   );
 }
 
+function silenceRows(view: FrameData['view']): readonly Row[] {
+  return silencesOf(view).map(({ brokerId, elapsedMs, limitMs }) => {
+    const text = cards().noHeartbeat(
+      stage().broker(brokerId),
+      seconds(elapsedMs),
+      seconds(limitMs),
+    );
+    return {
+      key: `session-${brokerId}`,
+      name: { text, tone: 'warn', bold: true },
+      bar: elapsedMs / limitMs,
+      tooltip: text,
+    };
+  });
+}
+
 function controllerOf(frame: FrameData, partitions: Partitions, grid: Grid): CardContent {
   const { view } = frame;
   const isStrip = grid.arrangement === 'stacked';
-  const base = controllerContent(view, { internals: [], added: [], compact: isStrip });
+  const base = controllerContent(view, {
+    internals: [],
+    added: [],
+    showsEpoch: false,
+    compact: isStrip,
+  });
   const count = (health: Exclude<PartitionHealth, 'healthy'>) => {
     const counted = partitions.filter((partition) =>
       health === 'underReplicated' ? partition.isUnderReplicated : partition.health === health,
@@ -213,9 +235,7 @@ function controllerOf(frame: FrameData, partitions: Partitions, grid: Grid): Car
   const unnoticed = unnoticedRows(view);
   const countdowns = [
     ...unnoticed,
-    ...base.rows.filter(
-      ({ key, bar }) => bar !== undefined && !unnoticed.some((row) => row.key === key),
-    ),
+    ...silenceRows(view).filter(({ key }) => !unnoticed.some((row) => row.key === key)),
   ];
   const belief = unnoticed.slice(0, 1).map(({ tooltip }): Row => ({
     key: 'unnoticed',

@@ -5,7 +5,6 @@ import { splitPartitionName } from '../../../../core/partition-name';
 import { series } from '../../../../i18n/words';
 import type { PartitionSummary } from '../../../../worker/protocol';
 import { rightOf, type Box } from '../../../ui/layout/geometry';
-import { greyed } from '../../stage/layout/emphasis';
 import { fontOf, LINE_HEIGHT, widthOf, type Line, type Text } from '../../stage/layout/labels';
 import { shortenValue } from '../../stage/layout/shorten-value';
 import { cluster as t } from '../messages/cluster';
@@ -89,17 +88,10 @@ function replicaListLine({ replicas }: PartitionSummary, pitch: number): Line | 
     .find((line) => widthOf(line) <= pitch - PADDING);
 }
 
-/** The state of a receded column keeps its colour, so that a fault stays in sight. */
 export function headingOf(
   partition: PartitionSummary,
   column: Box,
-  {
-    nameSize,
-    hasWords,
-    hasReplicaLists,
-    lineHeight,
-    isReceded,
-  }: HeadingStyle & { readonly isReceded: boolean },
+  { nameSize, hasWords, hasReplicaLists, lineHeight }: HeadingStyle,
 ): readonly Text[] {
   const { name, experience } = partition;
   const list = hasReplicaLists ? replicaListLine(partition, column.width) : undefined;
@@ -115,7 +107,7 @@ export function headingOf(
     ...(list === undefined ? [] : [list]),
   ];
   const lines = [
-    ...(isReceded ? facts.map(greyed) : facts),
+    ...facts,
     ...state.map((text) => ({ text, tone, size, bold: experience !== 'healthy' })),
   ];
   return lines.map((line, index) => ({

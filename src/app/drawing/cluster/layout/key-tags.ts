@@ -7,7 +7,6 @@
 import { clamp, rightOf, type Box } from '../../../ui/layout/geometry';
 import { listCard, type Card, type CardContent, type PlacedRow } from '../../stage/layout/cards';
 import { fitted, textBox, widthOf, type Line, type Text } from '../../stage/layout/labels';
-import { arrowOf, type Arrow } from '../../stage/layout/paths';
 import { cluster as t } from '../messages/cluster';
 
 export interface KeyRoute {
@@ -18,7 +17,8 @@ export interface KeyRoute {
 export interface KeyTag {
   readonly box: Box;
   readonly text: Text;
-  readonly arrow: Arrow;
+  /** The SVG path of its arrow. */
+  readonly arrow: string;
 }
 
 export interface KeyedCard extends Card {
@@ -46,10 +46,7 @@ function tagOf(key: string, x: number, partition: Text): KeyTag {
   return {
     box,
     text,
-    arrow: arrowOf([
-      { x: rightOf(box), y },
-      { x: end - 3, y },
-    ]),
+    arrow: `M${rightOf(box)} ${y}H${end - 4}m-6-4l6 4-6 4`,
   };
 }
 
@@ -115,5 +112,5 @@ export function keyedStrip(content: CardContent, routes: Routes, box: Box): Keye
       return { ...row, texts: [...texts, partition], tooltip: described(tooltip, route) };
     });
   const heading = [{ text: title, bold: true, x: box.x + 10, y: lineY(0) }];
-  return { name, description, selection, box, heading, rows, tags };
+  return { key: name, name, description, selection, box, heading, rows, tags };
 }

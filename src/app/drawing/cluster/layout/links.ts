@@ -1,13 +1,40 @@
 /** Faults of the network, as on the stage: a sign at the broker that is cut off, and a broken line to the other end. */
-import { nodeNamed } from '../../../../i18n/words';
-import { bottomOf, grow, rightOf, type Box } from '../../../ui/layout/geometry';
-import { faultsOf, SIGN_RADIUS, type Fault, type LinkMark } from '../../stage/layout/links';
-import { arrowOf, type Path } from '../../stage/layout/paths';
+import { bottomOf, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
+import {
+  describeFault,
+  faultsOf,
+  SIGN_RADIUS,
+  type Fault,
+  type LinkMark,
+} from '../../stage/layout/links';
+import { bracket, pathOf, type Path } from '../../stage/layout/paths';
 import type { View } from '../../stage/layout/replicas';
-import { bracket } from '../../stage/layout/routes';
-import { traffic } from '../../stage/messages/traffic';
 import { rowOf, type Grid } from './grid';
-import { cardToMargin, marginOf } from './routes';
+
+type CardName = 'producer' | 'consumer' | 'controller';
+
+/** The margin that a card is reached by. */
+function marginOf({ arrangement, margins }: Grid, card: CardName): number {
+  const isRight =
+    arrangement === 'wide' ? card === 'controller' : arrangement !== 'side' && card !== 'producer';
+  return isRight ? margins.right : margins.left;
+}
+
+/** From the edge of a card into a margin. */
+function exitOf(grid: Grid, card: CardName, x: number): Point[] {
+  const box = grid[card];
+  if (x > box.x && x < rightOf(box)) return [{ x, y: box.y < grid.area.y ? bottomOf(box) : box.y }];
+  const y = box.y + 22;
+  return [
+    { x: x < box.x ? box.x : rightOf(box), y },
+    { x, y },
+  ];
+}
+
+/** From a card to a height in a margin. */
+function cardToMargin(grid: Grid, card: CardName, to: Point): Path {
+  return pathOf(...exitOf(grid, card, to.x), to);
+}
 
 function signY(row: Box, place: number): number {
   return Math.min(row.y + 11 + place * (2 * SIGN_RADIUS + 2), bottomOf(row) - 6);
@@ -33,27 +60,19 @@ function lineOf({ owner, peer }: Fault, place: number, grid: Grid): Path {
 
 export function linkMarks(view: View, grid: Grid): readonly LinkMark[] {
   const faults = faultsOf(view);
-  const lines = faults.map((fault) => {
-    const own = faults.filter(({ owner }) => owner === fault.owner);
-    const place = [...new Set(own.map(({ state }) => state))].indexOf(fault.state);
-    const line = lineOf(fault, place, grid);
-    return { fault, line, sign: line[0] ?? { x: 0, y: 0 } };
-  });
-  const signs = lines.map(({ sign }) => grow({ ...sign, width: 0, height: 0 }, SIGN_RADIUS));
-  return lines.map(({ fault, line, sign }) => {
-    const { from, to, owner, state, oneWay, words } = fault;
-    const describe = oneWay ? traffic().oneWayLink : traffic().link;
+  return faults.map((fault) => {
+    const { from, to, owner, state } = fault;
+    const states = new Set(faults.flatMap((each) => (each.owner === owner ? each.state : [])));
+    const line = lineOf(fault, [...states].indexOf(state), grid);
+    const [sign = { x: 0, y: 0 }] = line;
     return {
       key: `${from} ${to}`,
       from,
       to,
       state,
-      oneWay: oneWay && owner === from,
-      arrow: arrowOf(line, signs),
-      sign,
-      end: line.at(-1) ?? sign,
-      receded: false,
-      description: describe(nodeNamed(from), nodeNamed(to), words),
+      line,
+      ...sign,
+      description: describeFault(fault),
     };
   });
 }

@@ -1,24 +1,16 @@
-/** What moving things keep clear of in the cluster view. */
+/** What a message at rest keeps clear of in the cluster view. */
 import { grow, type Box, type Point } from '../../../ui/layout/geometry';
 import { textBox } from '../../stage/layout/labels';
 import { SIGN_RADIUS } from '../../stage/layout/links';
 import { BADGE_RADIUS } from './broker-rows';
 import type { ClusterScene } from './scene';
 
-export function around(point: Point, radius: number): Box {
+function around(point: Point, radius: number): Box {
   return grow({ x: point.x, y: point.y, width: 0, height: 0 }, radius);
 }
 
-const contents = new WeakMap<ClusterScene, readonly Box[]>();
-
-/** Every text and stored record. It is measured once for a scene. */
-export function contentsOf(scene: ClusterScene): readonly Box[] {
-  const boxes = contents.get(scene) ?? measure(scene);
-  contents.set(scene, boxes);
-  return boxes;
-}
-
-function measure({
+/** Every text and stored record. */
+function contentsOf({
   rows,
   zones,
   topics,
@@ -43,7 +35,6 @@ function measure({
   ];
 }
 
-/** A label, which stays for longer than a passing record, also keeps off the other marks. */
 export function obstaclesOf(scene: ClusterScene): readonly Box[] {
   const { rows, columns, cards, links, isrKey } = scene;
   return [
@@ -57,6 +48,6 @@ export function obstaclesOf(scene: ClusterScene): readonly Box[] {
       replicas.flatMap(({ sign }) => (sign === null ? [] : around(sign, 7))),
     ),
     ...cards.map(({ box }) => grow(box, -3)),
-    ...links.map(({ sign }) => around(sign, SIGN_RADIUS)),
+    ...links.map((link) => around(link, SIGN_RADIUS)),
   ];
 }

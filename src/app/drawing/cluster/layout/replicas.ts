@@ -11,7 +11,6 @@ import {
   type Box,
   type Point,
 } from '../../../ui/layout/geometry';
-import { greyed } from '../../stage/layout/emphasis';
 import { centerOf, widthOf, type Line, type Text, type Tone } from '../../stage/layout/labels';
 import { cellText, type Cell } from '../../stage/layout/lanes';
 import { slowIoWordings, troubleIn, troublesOf } from '../../stage/layout/log-dirs';
@@ -109,7 +108,6 @@ interface ColumnContext {
   readonly showsUncommitted: boolean;
   readonly showsPreferred: boolean;
   readonly coloursEpochs: boolean;
-  readonly isReceded: boolean;
   /** The most records that a log will have, if that is known. */
   readonly longestLog: number | undefined;
   /** Otherwise only a broker with a disk fault shows them. */
@@ -168,7 +166,7 @@ export function replicaMarks(
   given: ColumnContext,
 ): readonly ReplicaMark[] {
   const { grid, column, view, showsUncommitted, showsLogDirs, readReplicas } = given;
-  const { coloursEpochs, isReceded, longestLog = CELLS_WANTED } = given;
+  const { coloursEpochs, longestLog = CELLS_WANTED } = given;
   const { replicas } = partition;
   const values = replicas.flatMap(({ records }) => records.map(({ value }) => value ?? 'null'));
   const widest = Math.max(0, ...values.map((text) => widthOf({ text, mono: true }))) + 6;
@@ -192,7 +190,7 @@ export function replicaMarks(
       broker,
       isPreferred: isPreferred && given.showsPreferred,
       isRead: readReplicas.includes(brokerId),
-    }).map((line) => (down || (isReceded && line.tone === 'accent') ? greyed(line) : line));
+    }).map((line): Line => (down ? { ...line, tone: 'ink2', bold: false } : line));
     const seat = seatOf(grid, box, log);
     const matters =
       grid.look === 'log' &&

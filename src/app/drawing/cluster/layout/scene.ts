@@ -1,4 +1,4 @@
-/** What the cluster view shows of one frame. It is computed once per frame; transitions.ts and flights.ts have what moves. */
+/** What the cluster view shows of one frame. It is computed once per frame; transitions.ts and requests.ts have what moves. */
 import type { BrokerId } from '../../../../core/ids';
 import type { FrameData, PartitionSummary, WholeCluster } from '../../../../worker/protocol';
 import { bottomOf, grow, type Box } from '../../../ui/layout/geometry';
@@ -30,7 +30,8 @@ export interface Column {
   readonly isr: readonly BrokerId[];
   /** Null without a leader. It is hollow while the leader cannot work. */
   readonly crown: (Box & { readonly isHollow: boolean }) | null;
-  readonly strength: 'subject' | 'plain' | 'receded';
+  /** Its heading has a halo. */
+  readonly isSubject: boolean;
   readonly description: string;
 }
 
@@ -47,9 +48,8 @@ export interface ClusterScene {
   readonly hint: readonly Text[];
 }
 
-export interface SceneLook {
-  readonly isAtRest: boolean;
-  /** The columns that stand out. In a lesson, the others recede. */
+interface SceneLook {
+  /** The columns that stand out. */
   readonly changed: readonly number[];
   readonly coloursEpochs: boolean;
 }
@@ -113,8 +113,7 @@ function columnsOf(
     const column = grid.columns[index];
     if (column === undefined) return [];
     const isSubject = changed.includes(index);
-    const isReceded = staging.use === 'lesson' && changed.length > 0 && !isSubject;
-    const heading = headingOf(partition, column, { ...grid.heading, isReceded });
+    const heading = headingOf(partition, column, grid.heading);
     const y = (heading[0]?.y ?? column.y) - grid.heading.lineHeight / 2 - 2;
     const readReplicas = (view.clients?.consumers ?? []).flatMap((consumer) =>
       consumer.partition === index ? (consumer.readReplica ?? []) : [],
@@ -127,7 +126,6 @@ function columnsOf(
       showsLogDirs,
       readReplicas,
       coloursEpochs,
-      isReceded,
       showsPreferred: staging.use !== 'lesson' || grid.heading.hasReplicaLists,
       longestLog: clusterOf(frame).plan?.longestLog,
     });
@@ -144,26 +142,17 @@ function columnsOf(
         leader === undefined
           ? null
           : { ...leader.seat, isHollow: leader.down || leader.role === 'offline' },
-      strength: isSubject ? 'subject' : isReceded ? 'receded' : 'plain',
+      isSubject,
       description: describePartition(partition),
     };
   });
 }
 
-/** What a change of state slides from: the partitions as they were, beside the brokers and the controller that now change them. */
-export function formerScene(
-  before: FrameData,
-  { view }: FrameData,
-  grid: Grid,
-  look: SceneLook,
-): ClusterScene {
-  return clusterScene({ ...before, view }, grid, look);
-}
-
-export function clusterScene(frame: FrameData, grid: Grid, look: SceneLook): ClusterScene {
+export function clusterScene(frame: FrameData, grid: Grid, emphasis: Emphasis): ClusterScene {
+  const look = { changed: changedColumns(frame, emphasis), coloursEpochs: emphasis.coloursEpochs };
   const { view } = frame;
   const { partitions } = clusterOf(frame);
-  const cards = cardsOf(withAllClients(frame), { partitions, grid, isAtRest: look.isAtRest });
+  const cards = cardsOf(withAllClients(frame), { partitions, grid, isAtRest: emphasis.isStop });
   const names = partitions.map(({ name }) => name);
   return {
     rows: view.brokers.flatMap((broker) => {
@@ -204,26 +193,13 @@ function electionsOnTheWay({ passage }: FrameData): readonly number[] {
 
 /**
  * The columns that stand out. On the way to a lesson's still they are those of that still, so they stand out before they
- * change. Up to a question they stay those of the last still.
- * During any other playback none does, or the picture would flicker.
+ * change. None does up to a question, which can be about any of them, or during any other playback.
  */
-export function changedColumns(
-  frame: FrameData,
-  {
-    isAtRest,
-    isStepping,
-    isOverview,
-  }: Pick<Emphasis, 'isAtRest'> & Record<'isStepping' | 'isOverview', boolean>,
-): readonly number[] {
+function changedColumns(frame: FrameData, { isStop, isFocused }: Emphasis): readonly number[] {
   const { passage } = frame;
-  const isAsked = passage?.isAsked === true;
-  const { partitions, ...still } = clusterOf((isAsked ? passage.from : passage?.to) ?? frame);
-  const elected =
-    !isAsked && frame.staging.named.includes('replicaList') ? electionsOnTheWay(frame) : [];
+  if (passage?.isAsked === true || (isStop ? !isFocused : passage === undefined)) return [];
+  const { partitions, ...still } = clusterOf(passage?.to ?? frame);
+  const elected = frame.staging.named.includes('replicaList') ? electionsOnTheWay(frame) : [];
   const changed = elected.length > 0 ? elected : still.changed;
-  return (isAtRest || isStepping || frame.passage !== undefined) &&
-    !isOverview &&
-    changed.length < partitions.length
-    ? changed
-    : [];
+  return changed.length < partitions.length ? changed : [];
 }

@@ -1,14 +1,12 @@
 /** What slides from one frame to the next: an ISR closes or opens, a crown travels along its lane, and the load follows it. */
-import type { FrameData } from '../../../../worker/protocol';
 import { grow, type Box } from '../../../ui/layout/geometry';
-import { squeezed } from '../../stage/layout/aisles';
 import { between } from '../../stage/layout/between';
 import { cornersAround, roundedPath } from '../../stage/layout/enclosure';
+import { boxAt } from '../../stage/layout/free-space';
 import { centerOf } from '../../stage/layout/labels';
 import { pathOf, pointAlong, type Path } from '../../stage/layout/paths';
 import { replicaBox, type Grid } from './grid';
-import { contentsOf } from './obstacles';
-import { clusterOf, type ClusterScene, type Column } from './scene';
+import { type ClusterScene, type Column } from './scene';
 
 export interface Slide {
   readonly scene: ClusterScene;
@@ -25,15 +23,6 @@ export interface Sliding {
   readonly loads: readonly number[];
 }
 
-/** Whether any leader or ISR differs. */
-export function slides(before: FrameData, frame: FrameData): boolean {
-  const former = clusterOf(before).partitions;
-  return clusterOf(frame).partitions.some(
-    ({ leader, isr }, index) =>
-      leader !== former[index]?.leader || isr.join() !== former[index].isr.join(),
-  );
-}
-
 /** The words change when the crowns are half-way, so that they never run ahead of the picture. */
 export function wordsAt({ scene, former }: Slide, change: number): ClusterScene {
   return former !== null && change < 0.5 ? former : scene;
@@ -46,18 +35,13 @@ export function crownPath({ crown, lane }: Column, former: Column | undefined): 
   return pathOf(from, { x: lane, y: from.y }, { x: lane, y: to.y }, to);
 }
 
-function crownAt(
-  column: Column,
-  former: Column,
-  change: number,
-  near: () => readonly Box[],
-): Box | null {
+function crownAt(column: Column, former: Column, change: number): Box | null {
   const box = column.crown ?? former.crown;
   if (box === null) return null;
   const path = crownPath(column, former);
   if (path.length > 0) {
     const lifted = grow(box, 8 * Math.sin(Math.PI * change));
-    return squeezed(pointAlong(path, change), lifted, near());
+    return boxAt(pointAlong(path, change), lifted);
   }
   const size = between(
     { from: Number(former.crown !== null), to: Number(column.crown !== null) },
@@ -86,10 +70,9 @@ export function slidingOf(slide: Slide, change: number): Sliding {
   const pairs = scene.columns.map(
     (column, index) => [column, former?.columns[index] ?? column] as const,
   );
-  const near = () => contentsOf(wordsAt(slide, change));
   return {
     enclosures: pairs.map((pair) => enclosureOf(...pair, change, grid)),
-    crowns: pairs.map((pair) => crownAt(...pair, change, near)),
+    crowns: pairs.map((pair) => crownAt(...pair, change)),
     loads: scene.rows.map(({ load }, index) => {
       const to = load?.share ?? 0;
       return between({ from: former?.rows[index]?.load?.share ?? to, to }, change);

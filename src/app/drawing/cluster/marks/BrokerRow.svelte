@@ -24,9 +24,8 @@
   <rect
     {...box}
     rx={Math.min(12, box.height / 5)}
-    fill="var(--{isDown ? 'bg' : 'surface'})"
+    fill="var(--{isDown ? 'down' : 'surface'})"
     stroke="var(--{process === 'crashed' ? 'bad' : isDown ? 'ink3' : 'line2'})"
-    stroke-dasharray={isDown ? '6 5' : undefined}
   />
   {#if badge !== null}
     <circle

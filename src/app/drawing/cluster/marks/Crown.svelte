@@ -11,9 +11,8 @@
     /** Empty unless it is on its way to a new leader. */
     readonly way: Path;
     readonly isHollow: boolean;
-    readonly isReceded: boolean;
   }
-  const { box, way, isHollow, isReceded }: Props = $props();
+  const { box, way, isHollow }: Props = $props();
 
   const ICON_WIDTH = 18;
 
@@ -32,5 +31,5 @@
   />
 {/if}
 <g transform="translate({x} {y}) scale({box.width / ICON_WIDTH})" data-testid="crown">
-  <Icon name={isHollow && !travels ? 'hollow-crown' : 'crown'} x={0} y={1} receded={isReceded} />
+  <Icon name={isHollow && !travels ? 'hollow-crown' : 'crown'} x={0} y={1} />
 </g>

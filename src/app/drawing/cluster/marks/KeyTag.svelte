@@ -14,8 +14,7 @@
   <g fill="none" stroke="var(--ink2)" stroke-width="1.5">
     <rect {...box} rx={box.height / 2} fill="var(--bg)" stroke-width="1" />
     <path d={KEY} transform="translate({box.x + 11} {text.y})" />
-    <path d={arrow.line} />
+    <path d={arrow} />
   </g>
-  <path d={arrow.head} fill="var(--ink2)" />
   <Texts texts={[text]} />
 </g>

@@ -8,7 +8,7 @@
   import Texts from '../../stage/marks/Texts.svelte';
   import type { ReplicaMark } from '../layout/replicas';
 
-  const { replica, isReceded }: { replica: ReplicaMark; isReceded: boolean } = $props();
+  const { replica }: { replica: ReplicaMark } = $props();
 
   const { id } = getStage();
   const { box, role, sign, disk, down, trouble, slot } = $derived(replica);
@@ -23,7 +23,7 @@
   const edge = $derived(down ? 'ink3' : EDGES[role]);
   const isUnusable = $derived(down || role === 'offline');
   const fill = $derived(
-    trouble === null ? (down ? 'var(--bg)' : 'transparent') : `var(--${trouble}-bg)`,
+    trouble === null ? (down ? 'var(--down)' : 'transparent') : `var(--${trouble}-bg)`,
   );
 </script>
 
@@ -57,5 +57,5 @@
 {#if disk !== null}<Icon name="disk" {...disk} />{/if}
 <Texts texts={replica.texts} />
 {#each replica.cells as cell, index (index)}
-  <Cell {cell} solid={cell.solid} down={isUnusable} receded={isUnusable || isReceded} />
+  <Cell {cell} solid={Number(cell.solid)} down={isUnusable} />
 {/each}

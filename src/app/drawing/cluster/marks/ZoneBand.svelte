@@ -14,8 +14,9 @@
   <rect
     {...box}
     rx="12"
-    fill="var(--{hasFailed ? 'bad-bg' : 'line'})"
-    stroke={hasFailed ? 'var(--bad)' : undefined}
+    fill={hasFailed ? 'var(--bad-bg)' : 'none'}
+    stroke="var(--{hasFailed ? 'bad' : 'ink3'})"
+    stroke-dasharray="9 4"
   />
   {#if name !== null}
     {@const { x, y } = centerOf(name.box)}

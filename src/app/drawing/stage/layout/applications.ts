@@ -125,10 +125,6 @@ export function withProducers(
         key: `record-${record.id}`,
         name: { text: valuesText([record.value]), mono: true, bold: true, size: 15 },
         value: outcomeIn?.(stateOf(record), record.partition) ?? stateOf(record),
-        isPast:
-          record.state === 'acknowledged' &&
-          record.id !== subject?.id &&
-          records.some(({ id }) => id > record.id),
         notes: error(record.exception, 'bad'),
         tooltip,
       },

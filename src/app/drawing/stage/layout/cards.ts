@@ -12,6 +12,7 @@ import {
   type Line,
   type Text,
 } from './labels';
+import type { Tweened } from './tween';
 
 /** A name on the left and its value on the right. They take a line each if they do not fit on one. */
 export interface Row {
@@ -22,8 +23,6 @@ export interface Row {
   readonly notes?: readonly Line[];
   /** The name only introduces the notes, so the row is left out with them. */
   readonly isOnlyNotes?: boolean;
-  /** A request whose outcome is no longer news. */
-  readonly isPast?: boolean;
   /** Highlighted as the latest entry. */
   readonly isNew?: boolean;
   /** How full the bar under the row is, from 0 to 1. */
@@ -42,25 +41,25 @@ export interface CardContent {
   readonly rows: readonly Row[];
   /** The keys of the rows to keep first if not all fit; by default the top ones. */
   readonly priority?: readonly string[];
-  readonly isReceded?: boolean;
 }
 
-export interface PlacedRow extends Omit<Row, 'name' | 'value' | 'notes'> {
+export interface PlacedRow extends Omit<Row, 'name' | 'value' | 'notes'>, Tweened {
   readonly box: Box;
   readonly texts: readonly Text[];
 }
 
-export interface Card extends Pick<CardContent, 'description' | 'selection'> {
+export interface Card extends Pick<CardContent, 'description' | 'selection'>, Tweened {
+  readonly key: string;
   readonly name: string;
-  /** The colour of its edge, from the faintest; `line2` by default. */
-  readonly outline?: 'line' | 'line2' | 'accent' | 'warn';
+  /** The colour of its edge; `line2` by default. */
+  readonly outline?: 'line2' | 'accent' | 'warn';
   readonly box: Box;
   readonly heading: readonly Text[];
   readonly rows: readonly PlacedRow[];
 }
 
-function titleOf({ title, isReceded = false }: CardContent): Line {
-  return { text: title, bold: true, tone: isReceded ? 'ink2' : 'ink' };
+function titleOf({ title }: CardContent): Line {
+  return { text: title, bold: true };
 }
 
 /** A card with its rows under one another. With `shrink`, it is only as tall as they are. */
@@ -91,8 +90,7 @@ export function listCard(content: CardContent, box: Box, shrink = false): Card {
   const byPriority = content.priority?.flatMap((key) => content.rows.filter((r) => r.key === key));
   for (const row of byPriority ?? content.rows) {
     const { main, notes } = linesOf(row, inner);
-    const barHeight = row.bar === undefined ? 0 : 5;
-    const heightOf = (lines: Text[][]): number => lines.length * LINE_HEIGHT + barHeight;
+    const heightOf = (lines: Text[][]): number => lines.length * LINE_HEIGHT + extraHeight(row);
     const lines = [[...main, ...notes], main].find((each) => heightOf(each) <= room);
     if (lines === undefined) break;
     if (lines === main && row.isOnlyNotes === true) continue;
@@ -104,10 +102,13 @@ export function listCard(content: CardContent, box: Box, shrink = false): Card {
     const lines = kept.get(row);
     if (lines === undefined) return [];
     const top = y + spacing / 2;
-    const height = lines.length * LINE_HEIGHT + (row.bar === undefined ? 0 : 5);
+    const height = lines.length * LINE_HEIGHT + extraHeight(row);
     y += height + spacing;
     const texts = lines.flatMap((line, index) =>
-      line.map((text) => ({ ...text, y: top + (index + 0.5) * LINE_HEIGHT })),
+      line.map((text) => ({
+        ...text,
+        y: top + (index + 0.5) * LINE_HEIGHT + (row.value?.shape ? extraHeight(row) / 2 : 0),
+      })),
     );
     const { selection: own, ...rest } = row;
     // The rows of a small card are too small to tap, so the whole card is one target.
@@ -123,7 +124,11 @@ export function listCard(content: CardContent, box: Box, shrink = false): Card {
   const height = shrink
     ? Math.min(box.height, y + (rows.length === 0 ? 7 : 10) - box.y)
     : box.height;
-  return { name, description, selection, box: { ...box, height }, heading, rows };
+  return { key: name, name, description, selection, box: { ...box, height }, heading, rows };
+}
+
+function extraHeight({ bar, value }: Row): number {
+  return bar !== undefined ? 5 : value?.shape === 'epoch' ? 12 : 0;
 }
 
 function linesOf(
@@ -175,6 +180,7 @@ export function stripCard(content: CardContent, box: Box): Card {
   const x = box.x + 10;
   const texts = flow(phrases, { ...box, x, width: rightOf(box) - 10 - x });
   return {
+    key: name,
     name,
     description,
     selection,
@@ -184,7 +190,16 @@ export function stripCard(content: CardContent, box: Box): Card {
     rows: texts.flatMap(({ row, ...text }) =>
       row === undefined
         ? []
-        : [{ key: row.key, tooltip: row.tooltip, box: textBox(text), texts: [text] }],
+        : [{ key: row.key, tooltip: row.tooltip, box: textBox(text), texts: withShape(text, row) }],
     ),
   };
+}
+
+/** A phrase whose value is a leader epoch, with that value in its hexagon. */
+function withShape(text: Text, { name, value }: Row): readonly Text[] {
+  if (value?.shape !== 'epoch') return [text];
+  return [
+    { ...text, text: name.text },
+    { ...value, size: 14, x: text.x + widthOf(name) + 3, y: text.y },
+  ];
 }

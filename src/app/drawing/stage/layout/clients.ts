@@ -77,7 +77,6 @@ export function producerContent(
       key: `${request}`,
       name: { text: valuesText(values), mono: true, bold: true, size: 15 },
       value: outcome,
-      isPast: produce !== latest && produce.status !== 'pending' && produce.status !== 'lost',
       notes: [
         ...(error === null || !namesError || (produce !== latest && !isDetailed)
           ? []

@@ -13,7 +13,7 @@ import { truncatedIn } from './truncation';
 
 /** The offsets that are shown. An offset has the same x in every lane. */
 export interface Columns {
-  /** The first offset and the exclusive end. `first` is fractional while the window scrolls. */
+  /** The first offset and the exclusive end. */
   readonly first: number;
   readonly end: Offset;
   /** How many offsets there are in all, including the longest log's empty slot. */
@@ -27,12 +27,11 @@ export interface Columns {
 /** Cells get wider for long values, but not if fewer than this many would fit. */
 const FEWEST_COLUMNS = 4;
 const WIDEST_CELL = 104;
-/** The room that a log leaves for a note once it has to scroll anyway, in a lane that is too low for one under it. */
+/** The room that a log leaves for fetches and notes, unless a lesson's log fits without scrolling. */
 const NOTE_ROOM = 110;
-const LOW_LANE = 84;
 
-function gapOf({ cellSize }: StageLayout): number {
-  return cellSize >= 46 ? 8 : 6;
+function gapOf({ cellSize, rows, log }: StageLayout): number {
+  return cellSize < 46 ? 6 : rows !== null && log.width >= 330 ? 14 : 8;
 }
 
 function columnCount(layout: StageLayout, cellWidth: number, spared = 0): number {
@@ -46,11 +45,11 @@ function fittedWidth(layout: StageLayout, total: number): number {
   if (longestLog === null) return 0;
   const count = Math.max(total, longestLog + 1);
   const shareOf = (room: number, cells: number): number => room / cells - gapOf(layout);
-  const roomy = Math.min(cellSize * 1.7, shareOf(log.width - ROOM_BESIDE_LOG, count));
+  const roomy = Math.min(cellSize * 1.2, shareOf(log.width - ROOM_BESIDE_LOG, count));
   if (stacked) return Math.floor(roomy);
   // In a short row, a note goes under the log or takes the empty slot's place.
   const tight = Math.min(
-    cellSize * 1.35,
+    cellSize * 1.2,
     shareOf(log.width - NOTE_ROOM, Math.max(1, count - 1)),
     shareOf(log.width, count),
   );
@@ -83,9 +82,11 @@ export function columnsOf(frame: FrameData, layout: StageLayout): Columns {
     fittedWidth(layout, total),
   );
   const fitting = columnCount(layout, cellWidth);
-  const isLow = (layout.lanes[0]?.box.height ?? 0) < LOW_LANE;
   const fewer = Math.max(FEWEST_COLUMNS + 1, columnCount(layout, cellWidth, NOTE_ROOM));
-  const count = total > fitting && isLow ? Math.min(fitting, fewer) : fitting;
+  const count =
+    layout.rows !== null && (total > fitting || layout.longestLog === null)
+      ? Math.min(fitting, fewer)
+      : fitting;
   const first = Math.max(windowFrom, Math.min(held?.from ?? total, total - count));
   return {
     first,

@@ -13,9 +13,6 @@ import { describeController } from './describe';
 import { seconds, type View } from './replicas';
 import { voterRows } from './zones';
 
-/** Heartbeats come four or five times per session, so a third of a session without one means that one was missed. */
-const SILENT_SHARE = 1 / 3;
-
 /** How long the controller has not heard from a broker; null if the broker has no session. */
 function silenceMs(controller: ControllerView, brokerId: BrokerId, nowMs: Ms): Ms | null {
   const broker = controller.brokers.find((each) => each.brokerId === brokerId);
@@ -23,23 +20,20 @@ function silenceMs(controller: ControllerView, brokerId: BrokerId, nowMs: Ms): M
   return Math.max(0, controller.sessionTimeoutMs - (broker.sessionEndsMs - nowMs));
 }
 
-/** The brokers that have missed a heartbeat. */
-export function silentBrokers({ controller, nowMs }: View): readonly BrokerId[] {
-  if (controller?.state !== 'running') return [];
-  const limit = controller.sessionTimeoutMs * SILENT_SHARE;
-  return controller.brokers
-    .map(({ brokerId }) => brokerId)
-    .filter((brokerId) => (silenceMs(controller, brokerId, nowMs) ?? 0) >= limit);
-}
-
-/** A `compact` card drops its last rows first, so it lists the voters after the warnings. */
+/** A `compact` card drops its last rows first, so it lists the voters last. */
 export function controllerContent(
   view: View,
   {
     internals,
     added,
+    showsEpoch,
     compact,
-  }: { internals: readonly Internal[]; added: readonly Topic[]; compact: boolean },
+  }: {
+    internals: readonly Internal[];
+    added: readonly Topic[];
+    showsEpoch: boolean;
+    compact: boolean;
+  },
 ): CardContent {
   const { controller, partition } = view;
   const producers = internals.includes('producerState') ? producerRows(view) : [];
@@ -59,7 +53,8 @@ export function controllerContent(
   ];
   const latest = showsChanges ? latestChange(controller, view.nowMs) : null;
   const rows = state
-    .filter(({ key }) => key !== 'leader-epoch' || added.includes('leaderEpoch'))
+    .filter(({ key }) => key !== 'leader-epoch' || showsEpoch)
+    .map(withShape)
     .map((row): Row => (row.key === latest?.key ? { ...row, isNew: true } : row));
   if (partition.recovering === true && internals.length > 0)
     rows.push(plainRow('recovering', t().leaderState, t().recovering, { tone: 'warn' }));
@@ -77,7 +72,6 @@ export function controllerContent(
       plainRow('last-leader', t().lastKnownLeader, partition.lastKnownLeader ?? none),
     );
   const sessions = sessionRows(view, controller, internals);
-  const warnings = sessions.filter(({ bar }) => bar !== undefined);
   const log = internals.includes('metadataLog') ? metadataRows(controller) : (latest?.rows ?? []);
   const voters = voterRows(view);
   return {
@@ -102,16 +96,23 @@ export function controllerContent(
       ...log,
     ],
     priority: [
-      ...new Set([
-        ...rows,
-        ...warnings,
-        ...voters,
-        ...log.slice(0, 3),
-        ...sessions,
-        ...producers,
-        ...log,
-      ]),
+      ...new Set([...rows, ...voters, ...log.slice(0, 3), ...sessions, ...producers, ...log]),
     ].map(({ key }) => key),
+  };
+}
+
+function withShape(row: Row): Row {
+  const { key, value } = row;
+  if (
+    value === undefined ||
+    key === 'leader' ||
+    value.text === stage().none ||
+    value.text.length > 16
+  )
+    return row;
+  return {
+    ...row,
+    value: key === 'isr' ? { ...value, shape: 'brokers' } : { ...value, shape: 'epoch', size: 17 },
   };
 }
 
@@ -121,7 +122,6 @@ function sessionRows(
   internals: readonly Internal[],
 ): readonly Row[] {
   const { sessionTimeoutMs } = controller;
-  const silent = silentBrokers(view);
   const showsSessions = internals.includes('sessions');
   const showsEpochs = internals.includes('brokerEpochs');
   const rows = controller.brokers.flatMap(
@@ -132,15 +132,6 @@ function sessionRows(
         ? t().brokerWithEpoch(brokerId, brokerEpoch)
         : stage().broker(brokerId);
       const tooltip = t().sessionTooltip(brokerId, brokerEpoch, seconds(sessionTimeoutMs));
-      if (silence !== null && silent.includes(brokerId)) {
-        const text = t().noHeartbeat(
-          name,
-          seconds(Math.min(silence, sessionTimeoutMs)),
-          seconds(sessionTimeoutMs),
-        );
-        const bar = Math.min(1, silence / sessionTimeoutMs);
-        return [{ key, name: { text, tone: 'warn', bold: true }, bar, tooltip }];
-      }
       if (!showsSessions && !showsEpochs) return [];
       if (fenced) return [plainRow(key, name, t().isFenced, { tone: 'warn', tooltip })];
       const left = silence === null ? t().noSession : `${seconds(sessionTimeoutMs - silence)} s`;

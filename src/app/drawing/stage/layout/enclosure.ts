@@ -16,15 +16,9 @@ import { bottomOf, rightOf, type Box, type Point } from '../../../ui/layout/geom
 import { between } from './between';
 import type { StageLayout } from './layout';
 
-/** What the outline needs of a view. */
-interface Members {
-  readonly open: boolean;
-  readonly partition: { readonly isr: readonly BrokerId[] };
-}
-
 /** The space between a member's lane and the outline. */
 export function enclosurePadding({ spacious }: StageLayout): number {
-  return spacious ? 11 : 5;
+  return spacious ? 10 : 4;
 }
 
 /** Where an outline can run. */
@@ -67,27 +61,29 @@ function collapsed({ top, bottom, reach }: Extent): Extent {
 }
 
 /** The outline around the lanes of the stage. */
-export function enclosureCorners(slide: {
-  from: Members;
-  to: Members;
-  change: number;
-  layout: StageLayout;
-}): readonly Point[] {
-  const { layout, change } = slide;
-  const { lanes, cluster } = layout;
+export function enclosurePath(layout: StageLayout, lanes: Bounds['lanes'], slide: Slide): string {
+  const { cluster, spacious } = layout;
   const padding = enclosurePadding(layout);
-  const isrOf = ({ open, partition }: Members) => (open ? partition.isr : []);
-  return cornersAround(
-    { lanes, left: cluster.x - 11, right: rightOf(cluster) + padding, spine: 6, padding },
-    { from: isrOf(slide.from), to: isrOf(slide.to), change },
-  );
+  const bounds = {
+    lanes,
+    left: cluster.x - 11,
+    right: rightOf(cluster) + padding,
+    spine: 6,
+    padding,
+  };
+  const corners = cornersAround(bounds, slide);
+  return corners.length === 0 ? '' : roundedPath(corners, spacious ? 18 : 12);
+}
+
+/** Two ISRs, and how far the outline is from one to the other. */
+interface Slide {
+  readonly from: readonly BrokerId[];
+  readonly to: readonly BrokerId[];
+  readonly change: number;
 }
 
 /** The outline's corners, clockwise from the top left; none while the ISR is empty. */
-export function cornersAround(
-  bounds: Bounds,
-  slide: { from: readonly BrokerId[]; to: readonly BrokerId[]; change: number },
-): readonly Point[] {
+export function cornersAround(bounds: Bounds, slide: Slide): readonly Point[] {
   const { lanes, left, right, spine, padding } = bounds;
   const { change } = slide;
   const before = extentOf(slide.from, bounds);

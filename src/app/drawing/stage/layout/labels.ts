@@ -1,5 +1,6 @@
 import { clamp, grow, type Box, type Limits, type Point } from '../../../ui/layout/geometry';
 import { shortenText, textWidth, type Font } from '../../../ui/layout/text';
+import type { Tweened } from './tween';
 
 /** The name of a colour in theme.css. `bad` is only for failure and loss. */
 export type Tone = 'ink' | 'ink2' | 'accent' | 'ok' | 'warn' | 'bad';
@@ -10,22 +11,25 @@ export interface Line {
   readonly bold?: boolean;
   readonly mono?: boolean;
   readonly size?: number;
+  /** A leader epoch is in a hexagon, and each broker's number in a circle. */
+  readonly shape?: 'epoch' | 'brokers';
 }
 
 /** A line at its place; `y` is its middle. */
-export interface Text extends Line, Point {
+export interface Text extends Line, Point, Tweened {
+  readonly key?: string;
   readonly anchor?: 'middle' | 'end';
 }
 
 /** Lines in a rounded box. */
-export interface Label {
+export interface Label extends Tweened {
   readonly key: string;
   readonly testId: string;
   readonly box: Box;
   readonly lines: readonly Line[];
   readonly tone: Tone;
-  /** A message has an outline and a shadow, a tag an outline, a note a tint; a flag is filled. */
-  readonly look: 'message' | 'tag' | 'note' | 'flag' | 'plain';
+  /** A tag has an outline, a note a tint, and a flag is filled. */
+  readonly look: 'tag' | 'note' | 'flag' | 'plain';
   readonly tooltip: string;
   /** How full the ring before the text is, from 0 to 1. */
   readonly ring?: number;
@@ -33,14 +37,37 @@ export interface Label {
 
 export const SMALLEST_TYPE = 14;
 export const LINE_HEIGHT = 17;
-export const RING_WIDTH = 28;
+
+/** The room of the ring in a label of this height. */
+export function ringWidth(height: number): number {
+  return Math.max(24, height) + 2;
+}
+
+export function epochText(epoch: number, { x, y }: Point, size = SMALLEST_TYPE): Text {
+  return { key: 'epoch', text: `${epoch}`, shape: 'epoch', anchor: 'middle', x, y, size };
+}
+
+/** The numbers of a line with a shape. Each `x` is the middle of a shape, from the line's left end. */
+export function shapesOf({ text, shape, size = SMALLEST_TYPE }: Line) {
+  const height = size * (shape !== 'epoch' ? 1.25 : size > SMALLEST_TYPE ? 1.7 : 1.42);
+  let right = -3;
+  return (text.match(/-?\d+/g) ?? []).map((number) => {
+    const width = Math.max(
+      height * (shape === 'epoch' ? 0.92 : 1),
+      size * (0.65 * number.length + 0.5),
+    );
+    right += width + 3;
+    return { number, x: right - width / 2, width, height };
+  });
+}
 
 export function fontOf({ size, bold, mono }: Omit<Line, 'text'>): Font {
   return { size: size ?? SMALLEST_TYPE, bold: bold === true, mono: mono === true, snug: true };
 }
 
 export function widthOf(line: Line): number {
-  return textWidth(line.text, fontOf(line));
+  const last = line.shape && shapesOf(line).at(-1);
+  return last ? last.x + last.width / 2 : textWidth(line.text, fontOf(line));
 }
 
 /** The line, shortened with an ellipsis if it is wider than `room`. */
@@ -50,7 +77,7 @@ export function fitted<Given extends Line>(line: Given, room: number): Given {
 
 export function textBox(text: Text): Box {
   const width = widthOf(text);
-  const height = text.size ?? SMALLEST_TYPE;
+  const height = (text.shape && shapesOf(text)[0]?.height) ?? text.size ?? SMALLEST_TYPE;
   const before = text.anchor === undefined ? 0 : text.anchor === 'middle' ? width / 2 : width;
   return { x: text.x - before, y: text.y - height / 2, width, height };
 }
@@ -74,14 +101,21 @@ export function intersects(one: Box, other: Box): boolean {
   );
 }
 
+export function labelPadding({ spacious }: { spacious: boolean }): number {
+  return spacious ? 9 : 2;
+}
+
 /** The size of a label. `padding` is the space above and below its lines, in all. */
 export function labelSize(
   lines: readonly Line[],
   { padding, hasRing = false }: { padding: number; hasRing?: boolean },
 ): Pick<Box, 'width' | 'height'> {
+  const height = lines.length * LINE_HEIGHT + padding;
+  const words = Math.max(...lines.map(widthOf));
   return {
-    width: Math.max(...lines.map(widthOf)) + 12 + padding + (hasRing ? RING_WIDTH : 0),
-    height: lines.length * LINE_HEIGHT + padding,
+    width:
+      (words === 0 ? 0 : words + 12 + Math.min(9, padding)) + (hasRing ? ringWidth(height) : 0),
+    height,
   };
 }
 

@@ -1,10 +1,10 @@
-import { greatest, range } from 'd3';
+import { range } from 'd3';
 import type { BrokerId, LeaderEpoch, Offset } from '../../../../core/ids';
 import type { LogRecord, RecordValue } from '../../../../core/log';
 import { hasHalted } from '../../../../core/log-dir-view';
 import type { FrameData } from '../../../../worker/protocol';
 import { epochLook } from '../../../ui/layout/epoch-look';
-import { grow, middleOf, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
+import { grow, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { descriptions as d } from '../messages/descriptions';
 import { logDirs } from '../messages/log-dirs';
 import { stage as t } from '../messages/stage';
@@ -12,8 +12,8 @@ import { cellBox, isInWindow, type Columns } from './columns';
 import { crownPlace } from './crown';
 import { describeBroker } from './describe';
 import { brokerDetails } from './details';
-import { brokerRecedes, greyed, isAbout, isInAStill, type Emphasis } from './emphasis';
-import { centerOf, flow, widthOf, type Line, type Text, type Tone } from './labels';
+import { isAbout, type Emphasis } from './emphasis';
+import { centerOf, epochText, flow, widthOf, type Line, type Text, type Tone } from './labels';
 import type { Lane, StageLayout } from './layout';
 import { replicaTrouble } from './log-dirs';
 import {
@@ -28,6 +28,7 @@ import {
 } from './replicas';
 import { shortenValue } from './shorten-value';
 import { droppedBox, truncatedIn } from './truncation';
+import type { Tweened } from './tween';
 import { withZone } from './zones';
 
 /** A record, in a log or in flight. */
@@ -41,15 +42,15 @@ export interface Cell {
   readonly corner: string | null;
 }
 
-interface LogCell extends Cell {
+interface LogCell extends Cell, Tweened<Cell> {
+  readonly key: string;
+  /** 1 below its replica's high watermark, and 0 above. */
+  readonly solid: number;
   readonly offset: Offset;
   /** Removed in this frame. */
   readonly truncated: boolean;
-  /** Its slot, in the frame that truncates it. */
-  readonly dropsFrom?: Box;
   /** Below the log start offset. */
   readonly deleted: boolean;
-  readonly receded: boolean;
   readonly description: string;
 }
 
@@ -61,14 +62,11 @@ export interface LaneMark {
   readonly role: Role;
   readonly inIsr: boolean;
   readonly down: boolean;
-  readonly receded: boolean;
   /** The outline around the records that are not flushed to disk. */
   readonly unflushed: Box | null;
   readonly badge: Point | null;
-  readonly icon: (Point & { readonly name: Icon }) | null;
+  readonly icon: (Point & Tweened & { readonly name: Icon }) | null;
   readonly head: readonly Text[];
-  /** Whether the head names a leader epoch. */
-  readonly hasEpoch?: boolean;
   readonly cells: readonly LogCell[];
   /** The empty slot at the log end. */
   readonly slot: Box | null;
@@ -79,7 +77,7 @@ export interface LaneMark {
 }
 
 /** A smaller cell has no corner to spare; its tooltip still names the epoch. */
-const CORNER_CELL = 34;
+const CORNER_CELL = 32;
 
 const ROLE_TONES: Partial<Record<Role, Tone>> = {
   leader: 'accent',
@@ -114,26 +112,21 @@ export function laneMark(given: LaneContext): LaneMark {
     !isUnusable(broker) &&
     hasReplica;
   const details = brokerDetails(view, broker, layout.internals);
-  const receded = brokerRecedes(emphasis, brokerId);
-  const shade = (texts: readonly Text[]) => (receded ? texts.map(greyed) : texts);
-  const { badge, icon, head, hasEpoch } = headOf(given);
   return {
     brokerId,
     box: lane.box,
     role: roleOf(view, broker),
     inIsr: view.open && view.partition.isr.includes(brokerId),
     down: isUnusable(broker),
-    receded,
-    badge,
-    icon,
-    head: shade(head),
-    hasEpoch,
+    ...headOf(given),
     cells,
     unflushed:
-      isAbout(emphasis, 'disk') && !receded && !isDown(broker) ? unflushedBox(cells, broker) : null,
+      isAbout(emphasis, 'disk') && emphasis.brokers.includes(brokerId) && !isDown(broker)
+        ? unflushedBox(cells, broker)
+        : null,
     slot: hasSlot ? cellBox(columns, lane, log.endOffset) : null,
     elsewhere: hasReplica || broker.log.endOffset > 0 ? elsewhereText(given, cells) : null,
-    details: lane.details === null ? [] : shade(flow(details, lane.details)),
+    details: lane.details === null ? [] : flow(details, lane.details),
     description: describeBroker(view, broker, details),
   };
 }
@@ -146,20 +139,15 @@ function cellsOf({
   broker,
   emphasis,
 }: LaneContext): readonly LogCell[] {
-  const { event } = frame;
-  const isDropping = event.type === 'LogTruncated' && event.broker === broker.brokerId;
   const slotOf = ({ offset }: LogRecord): Box => cellBox(columns, lane, offset);
   const kept = broker.log.records.map((record) => ({
     record,
     box: slotOf(record),
     truncated: false,
   }));
-  // A leader has its pins under its log.
-  const hasRoom = roleOf(frame.view, broker) !== 'leader';
+  const hasRoom = lane.progress === null;
   const removed = truncatedIn(frame, broker).flatMap((record) => {
-    const dropped = hasRoom
-      ? droppedBox(slotOf(record), lane, layout, frame.view.partition.leader)
-      : null;
+    const dropped = hasRoom ? droppedBox(slotOf(record), lane, layout) : null;
     if (dropped === null && record.offset < broker.log.endOffset) return [];
     return { record, box: dropped ?? slotOf(record), truncated: true };
   });
@@ -169,11 +157,8 @@ function cellsOf({
   const showsSequences = emphasis.isComplete
     ? isAbout(emphasis, 'sequenceNumbers')
     : emphasis.added.includes('sequenceNumbers');
-  const showsEpochs = emphasis.added.includes('leaderEpoch');
+  const showsEpochs = emphasis.coloursEpochs;
   const comparesLogs = emphasis.lessonTopics.includes('truncation');
-  const receded =
-    brokerRecedes(emphasis, broker.brokerId) ||
-    (isUnusable(broker) && !isAbout(emphasis, 'truncation', 'disk'));
   return shown.map(({ record, box, truncated }, index): LogCell => {
     const { offset, value, leaderEpoch } = record;
     const deleted = offset < (broker.logStartOffset ?? 0);
@@ -186,12 +171,13 @@ function cellsOf({
       offset,
       box,
       ...cellText(value, { box, others: () => valuesIn(frame.view) }),
-      ...(truncated && isDropping && { dropsFrom: slotOf(record) }),
+      key: `${offset} ${leaderEpoch}${truncated && offset < broker.log.endOffset ? ' replaced' : ''}`,
+      solid: Number(offset < broker.highWatermark || emphasis.withheld.includes('uncommitted')),
+      enters: truncated ? {} : { box: grow(box, -box.height / 4), fontSize: 14 },
       epoch: emphasis.coloursEpochs ? leaderEpoch : 0,
       corner: deleted || truncated || box.height < CORNER_CELL ? null : corner,
       truncated,
       deleted,
-      receded,
       description: describeRecord(record, broker, truncated),
     };
   });
@@ -211,13 +197,17 @@ function unflushedBox(cells: readonly LogCell[], { flushedOffset = 0 }: Broker):
 
 /** A broker whose records have all scrolled out of view says so. */
 function elsewhereText(
-  { broker: { log }, columns, lane }: LaneContext,
+  { broker: { log }, columns, lane, layout }: LaneContext,
   cells: readonly LogCell[],
 ): Text | null {
   if (log.endOffset > columns.first || cells.length > 0 || columns.first === 0) return null;
   // The empty slot can still be in view.
   const indent = log.endOffset === columns.first ? columns.pitch : 0;
-  const text = t().logEndsEarlier(log.endOffset);
+  const words = t().logEndsEarlier(log.endOffset);
+  const text =
+    indent + widthOf({ text: words }) + columns.pitch < layout.log.width
+      ? words
+      : `← ${log.endOffset}`;
   return { text, tone: 'ink2', x: columns.x + indent + 4, y: lane.cellY + columns.cellHeight / 2 };
 }
 
@@ -245,32 +235,47 @@ function describeRecord(record: LogRecord, broker: Broker, truncated: boolean): 
   return d().record(value ?? 'null', offset, broker.brokerId, leaderEpoch, state);
 }
 
-function headOf(
-  given: LaneContext,
-): Required<Pick<LaneMark, 'badge' | 'icon' | 'head' | 'hasEpoch'>> {
-  const { frame, broker, lane, layout, emphasis } = given;
+function headOf({
+  frame,
+  broker,
+  lane,
+  layout,
+  emphasis,
+}: LaneContext): Pick<LaneMark, 'badge' | 'icon' | 'head'> {
   const { view } = frame;
-  const showsEpoch = emphasis.added.includes('leaderEpoch');
-  const epoch =
-    showsEpoch && isInAStill(emphasis, `epoch ${broker.brokerId}`)
-      ? epochLine(view, broker, emphasis)
-      : null;
+  const role = roleOf(view, broker);
   const placed = laneHead(lane, layout, {
     status:
       processStatus(
         frame,
         broker,
-        roleOf(view, broker) !== 'deposed' && !emphasis.withheld.includes('heartbeats'),
+        role !== 'deposed' && !emphasis.withheld.includes('heartbeats'),
       ) ?? replicaStatus(view, broker),
-    epoch,
-    keepsRoom: showsEpoch,
-    icon: broker.state === 'paused' ? 'pause' : ROLE_ICONS[roleOf(view, broker)],
+    epoch: null,
+    icon: broker.state === 'paused' ? 'pause' : ROLE_ICONS[role],
     zones: view.zones,
   });
-  return { ...placed, hasEpoch: epoch !== null };
+  const epoch = emphasis.coloursEpochs && !isUnusable(broker) ? epochKnownBy(view, broker) : null;
+  if (epoch === null) return placed;
+  const { head } = placed;
+  if (!layout.hasEpochColumn)
+    return {
+      ...placed,
+      head: [...head, epochText(epoch, { x: layout.log.x - 18, y: head[0]?.y ?? 0 })],
+    };
+  const place = { x: rightOf(lane.box) - 29, y: lane.cellY + layout.cellSize / 2 - 6 };
+  const word: Text = {
+    key: 'epoch-word',
+    text: t().epochWord,
+    tone: 'ink2',
+    anchor: 'middle',
+    ...place,
+    y: place.y + 27,
+  };
+  return { ...placed, head: [...head, epochText(epoch, place, 21), word] };
 }
 
-/** Places a broker's name, status, epoch and icon at the left end of its lane. With `keepsRoom`, they stay where they are as an epoch comes and goes. */
+/** Places a broker's name, status, epoch and icon at the left end of its lane. */
 export function laneHead(
   lane: Lane,
   layout: StageLayout,
@@ -279,19 +284,16 @@ export function laneHead(
     epoch,
     icon,
     zones = [],
-    keepsRoom = false,
   }: {
     status: Line;
     epoch: Line | null;
     icon: Icon | undefined;
     zones?: View['zones'];
-    keepsRoom?: boolean;
   },
 ): Pick<LaneMark, 'badge' | 'icon' | 'head'> {
   const hasBadge = layout.head === 'badge';
   const x = lane.box.x + (hasBadge ? 66 : 15);
-  const y =
-    layout.stacked && lane.details !== null ? lane.cellY + layout.cellSize / 2 : middleOf(lane.box);
+  const y = lane.cellY + layout.cellSize / 2;
   const name: Line = { text: t().broker(lane.brokerId), bold: true, size: hasBadge ? 17 : 15 };
   const maxLines = layout.head === 'two-lines' ? 2 : 3;
   const lines = withZone(
@@ -308,11 +310,11 @@ export function laneHead(
     phrases.map(({ indent = 0, ...phrase }): Text => ({
       ...phrase,
       x: x + indent,
-      y: y + (index - ((keepsRoom ? maxLines : lines.length) - 1) / 2) * spacing,
+      y: y + (index - (lines.length - 1) / 2) * spacing,
     })),
   );
-  const badge = hasBadge ? { x: lane.box.x + 36, y: y + 2 } : null;
-  const afterName = { x: x + widthOf(name) + 13, y: head[0]?.y ?? y };
+  const badge = hasBadge ? { x: lane.box.x + 36, y: y + 6 } : null;
+  const afterName = { x: x + widthOf(name) + 10, y: head[0]?.y ?? y };
   if (epoch !== null && layout.head === 'two-lines')
     head.push({ ...epoch, x: afterName.x + (icon === undefined ? -5 : 13), y: afterName.y });
   const iconAt =
@@ -364,17 +366,6 @@ function roleLine(role: Role): Line {
   return { text: t()[role], tone: tone ?? 'ink2', bold: tone !== undefined };
 }
 
-/** A follower's epoch matters only while it is out of date. */
-function epochLine(view: View, broker: Broker, { isComplete }: Emphasis): Line | null {
-  const epoch = epochKnownBy(view, broker);
-  if (epoch === null || isUnusable(broker)) return null;
-  const isCurrent = epoch === view.partition.leaderEpoch;
-  const role = roleOf(view, broker);
-  const matters = role === 'leader' || (!isCurrent && role !== 'elected');
-  if (!matters && !isComplete) return null;
-  return { text: t().epoch(epoch), tone: isCurrent ? 'ink2' : 'warn' };
-}
-
 /** The offsets above the columns. */
 export function ruler(columns: Columns, layout: StageLayout): readonly Text[] {
   const [lane] = layout.lanes;
@@ -382,19 +373,10 @@ export function ruler(columns: Columns, layout: StageLayout): readonly Text[] {
   const common = { y: layout.rulerY, tone: 'ink2' } as const;
   return range(columns.first, Math.min(columns.end, columns.total)).map((offset) => ({
     ...common,
+    key: `${offset}`,
     text: `${offset}`,
     x: centerOf(cellBox(columns, lane, offset)).x,
     anchor: 'middle',
     mono: true,
   }));
-}
-
-/** The x at which a lane's free space begins. */
-export function logRight({ cells, slot, elsewhere }: LaneMark, columns: Columns): number {
-  if (elsewhere !== null) return elsewhere.x + widthOf(elsewhere);
-  const last = greatest(
-    [...cells.map(({ box }) => box), ...(slot === null ? [] : [slot])],
-    rightOf,
-  );
-  return last === undefined ? columns.x : rightOf(last);
 }

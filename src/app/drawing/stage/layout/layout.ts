@@ -1,5 +1,5 @@
 /**
- * Divides the stage into regions. They depend on its size and the brokers, never on the frame, so nothing jumps.
+ * Divides the stage into regions. They depend on its size and the brokers, never on the frame. rows.ts then places the lanes.
  *
  *   wide                                                                   stacked (phones, small embeds)
  *                 min.insync.replicas  offset 0  1  2                      [Producer] [Consumer]
@@ -48,6 +48,8 @@ export interface Lane {
   readonly box: Box;
   /** The top of its cells. */
   readonly cellY: number;
+  /** Under a leader's log, the room for its followers' progress and their fetches. */
+  readonly progress: Box | null;
   /** Where its internals are listed; null if none are shown. */
   readonly details: Box | null;
 }
@@ -70,7 +72,10 @@ export interface StageLayout {
   readonly log: { readonly x: number; readonly width: number };
   readonly cellSize: number;
   readonly longestLog: number | null;
-  readonly pinRadius: number;
+  /** The measures by which rows.ts places the lanes of a state; null where all lanes stay alike. */
+  readonly rows: Readonly<Record<'height' | 'logHeight' | 'progress' | 'apart', number>> | null;
+  /** Whether a broker's leader epoch is at the right end of its row, and not beside its name. */
+  readonly hasEpochColumn: boolean;
   /** The middle of the row of offsets. */
   readonly rulerY: number;
   /** False on a stage so small that only the lanes are drawn. Messages still start at the cards' places. */
@@ -91,13 +96,18 @@ const WIDE_MIN_WIDTH = 860;
 const STACKED_MIN_WIDTH = 350;
 const LANES_MIN_WIDTH = 380;
 const SMALLEST_SCALE_WITH_CARDS = 0.7;
-const HEAD_WIDTH = { badge: 196, 'three-lines': 126, 'two-lines': 178 };
+const HEAD_WIDTH = { badge: 196, 'three-lines': 126, 'two-lines': 126 };
+const EPOCH_COLUMN = 40;
+/** The least gap above a row, and above one with a flag or the ISR's label. */
+export const ROW_GAP = { least: 5, labelled: 19 };
+/** On a phone, a request to the controller is checked between the rows and the controller's card. */
+const CHECK_HEIGHT = 54;
 /** What a lesson would like to have for each offset, and beside its longest log for notes and messages. */
-const LESSON_PITCH = 84;
-export const ROOM_BESIDE_LOG = 190;
+const LESSON_PITCH = 76;
+export const ROOM_BESIDE_LOG = 160;
 /** The room that the cards and their margins take where there is plenty. */
 const ROOMY_SIDES = 560;
-/** The least height of a lane and of the gap under it, which holds pins and labels. */
+/** The least height of a lane and of the gap under it, on average. */
 const WIDE_ROW = { lane: 34, gap: 19 };
 const STACKED_ROW = { lane: 54, gap: 22 };
 /** The page puts its Internals button into the bottom right corner. A presentation, which sets the scale, has none. */
@@ -184,16 +194,19 @@ export function phoneStageHeight(
   internals: readonly Internal[] = [],
   partitions: readonly string[] = [],
 ): number {
-  return stackedHeight({
-    count: Math.max(1, brokers),
-    hasController: true,
-    hasClients: true,
-    internals,
-    pinnedTiles: 0,
-    hasTiles: false,
-    longestLog: null,
-    bar: partitions.length > 0 ? BAR_HEIGHT : 0,
-  });
+  return (
+    CHECK_HEIGHT +
+    stackedHeight({
+      count: Math.max(1, brokers),
+      hasController: true,
+      hasClients: true,
+      internals,
+      pinnedTiles: 0,
+      hasTiles: false,
+      longestLog: null,
+      bar: partitions.length > 0 ? BAR_HEIGHT : 0,
+    })
+  );
 }
 
 /** The scale for a size in pixels: 1 on a laptop, up to 1.5 on a large screen. */
@@ -257,22 +270,40 @@ export function stageLayout(size: StageSize): StageLayout {
 
   const laneHeight = (cluster.height + gap) / contents.count - gap;
   const detailsHeight = stacked ? extras.details : 0;
-  const logHeight = laneHeight - detailsHeight;
+  const { gap: rowGap, ...measured } = rowMeasures(cluster.height, contents, {
+    details: detailsHeight,
+    stacked,
+  });
+  const measures = isPlain || !hasClients ? null : measured;
+  const logHeight = measures?.logHeight ?? laneHeight - detailsHeight;
   const needed = Math.max(...internals.map((name) => DETAIL_WIDTHS[name] ?? 0));
   const share = internals.length > 3 && hasController ? cluster.width * 0.42 : needed;
   const detailsWidth =
     stacked || !hasDetails(contents)
       ? 0
       : clamp(share, { min: Math.min(needed, 170), max: Math.min(400, cluster.width * 0.42) });
-  const roomy = logHeight >= 84 && cluster.width - detailsWidth >= (isPlain ? 480 : 640);
+  const roomy =
+    logHeight >= (measures ? 68 : 84) && cluster.width - detailsWidth >= (isPlain ? 480 : 580);
   const head = roomy ? 'badge' : logHeight >= 53.5 ? 'three-lines' : 'two-lines';
-  const logX = cluster.x + HEAD_WIDTH[head];
+  const hasEpochColumn = roomy && measures !== null && detailsWidth === 0;
+  const digits = Math.min(4, Math.max(1, ...brokers.map((id) => `${id}`.length)));
+  const logX =
+    cluster.x + HEAD_WIDTH[head] + (hasClients ? 9 * (digits - 1) : head === 'two-lines' ? 52 : 0);
   const log = {
     x: logX,
-    width: cluster.x + cluster.width - detailsWidth - (stacked ? 6 : 14) - logX,
+    width:
+      cluster.x +
+      cluster.width -
+      detailsWidth -
+      (stacked ? 6 : 14) -
+      (hasEpochColumn ? EPOCH_COLUMN : 0) -
+      logX,
   };
   const cellSize = Math.round(
-    clamp(Math.min(logHeight * 0.47 + 12, logHeight - 6, log.width / 5 - 7), { min: 28, max: 56 }),
+    clamp(Math.min(logHeight * (measures ? 0.58 : 0.47) + 12, logHeight - 6, log.width / 5 - 7), {
+      min: 28,
+      max: 56,
+    }),
   );
   const linesHeight = Math.max(WIDE_ROW.lane, laneHeight - 6);
   const rows = scaleBand(brokers, [cluster.y, cluster.y + cluster.height])
@@ -294,18 +325,17 @@ export function stageLayout(size: StageSize): StageLayout {
       brokerId,
       index,
       box,
-      // Cells sit above the middle where that leaves room for the pins.
-      cellY: y + spare / 2 - clamp((spare - 24) / 4, { min: 0, max: isPlain ? 0 : 8 }),
+      cellY: y + spare / 2,
+      progress: null,
       details: detailsWidth + detailsHeight > 0 ? details : null,
     };
   });
-  // A record must be able to pass under the pins.
-  const pinRadius = cellSize >= 46 && laneHeight + gap - cellSize >= 64 ? 12 : 9;
   const barX = stacked ? 6 : regions.producer.x;
   const barWidth = (stacked ? area.width - 6 : logX - 90) - barX;
   return {
     ...area,
     ...regions,
+    gap: measures === null ? gap : rowGap,
     scale,
     stacked,
     hasCards,
@@ -335,8 +365,31 @@ export function stageLayout(size: StageSize): StageLayout {
     log,
     cellSize,
     longestLog,
-    pinRadius,
+    rows: measures,
+    hasEpochColumn,
   };
+}
+
+/** Rows share `height` so that two brokers can think that they lead, as far as that leaves a row its least height. */
+function rowMeasures(
+  height: number,
+  { count, hasController }: Contents,
+  { details, stacked }: { details: number; stacked: boolean },
+) {
+  const room = height - count * details;
+  const progress =
+    room / count >= 120 ? 42 : room / count >= 88 || (room >= 390 && !stacked) ? 38 : 24;
+  const leaders = hasController && count > 1 ? 2 : 1;
+  const apart = progress > 38 ? 18 : 10;
+  const gaps =
+    (count - 1) * clamp((room / count) * 0.25, { min: 10, max: 30 }) +
+    (leaders > 1 ? 5 : 2 * apart);
+  const logHeight = Math.floor(
+    clamp((room - leaders * progress - gaps) / count, { min: WIDE_ROW.lane, max: 86 }),
+  );
+  const left = room - count * logHeight - progress - 2 * apart;
+  const gap = clamp(left / Math.max(1, count - 1), { min: ROW_GAP.least, max: 38 });
+  return { height: logHeight + details, logHeight, progress, apart, gap };
 }
 
 type Area = Pick<Box, 'width' | 'height'>;
@@ -353,23 +406,24 @@ function wideRegions({ width, height }: Area, contents: Contents, cornerHeight: 
       : HEAD_WIDTH.badge + (longestLog + 1) * LESSON_PITCH + ROOM_BESIDE_LOG + 14;
   const roomy = width >= Math.max(1200, Math.min(1500, wanted + ROOMY_SIDES));
   const isCrowded = internals.length > 3;
-  const margin = roomy ? 24 : 8;
+  const margin = roomy ? 14 : 8;
   const gutter = roomy && !isCrowded ? 64 : 46;
-  const clientWidth = roomy && !isCrowded ? 190 : hasDetails(contents) ? 156 : 172;
+  const clientWidth = roomy && !isCrowded ? 180 : hasDetails(contents) ? 156 : 172;
   const hasLongRows = pinnedTiles > 0 || internals.some((name) => LONG_ROWS.includes(name));
-  const cardWidth = (roomy ? 196 : 156) + (hasLongRows ? (roomy ? 32 : 44) : 0);
+  const cardWidth =
+    (roomy && !contents.hasTiles ? 166 : roomy ? 196 : 156) + (hasLongRows ? (roomy ? 54 : 44) : 0);
   const hasColumn = hasThirdCard(contents) || pinnedTiles > 0 || contents.hasTiles;
   // Traffic with the controller has its own lane, as wide as the logs can spare.
   const spare = width - (hasDetails(contents) ? 1260 : 1040);
   const unwanted = width - 2 * margin - clientWidth - gutter - cardWidth - wanted;
   const trafficLane =
     contents.hasController && contents.hasClients
-      ? clamp(Math.min(spare / 2, unwanted), { min: 52, max: 160 })
+      ? clamp(Math.min(spare * 0.76, unwanted), { min: 52, max: 270 })
       : 40;
   // Rows are as long as the lesson's logs need, and the clients' messages get the rest.
   const rest = longestLog === null || hasDetails(contents) ? 0 : unwanted - trafficLane;
   const x = contents.hasClients
-    ? margin + clientWidth + gutter + clamp(rest, { min: 0, max: 110 })
+    ? margin + clientWidth + gutter + clamp(rest - 60, { min: 0, max: 110 })
     : 34;
   const isCornerTaken = cornerHeight === SWITCH_HEIGHT;
   const right = width - margin - (hasColumn || isCornerTaken ? cardWidth + trafficLane : 30);
@@ -378,7 +432,7 @@ function wideRegions({ width, height }: Area, contents: Contents, cornerHeight: 
   const top = tight ? 46 : 60;
   const available = height - top - (tight ? 18 : 22);
   const gap = clamp((available / count) * 0.4 - 16, { min: WIDE_ROW.gap, max: 46 });
-  const laneHeight = Math.min(124, (available + gap) / count - gap);
+  const laneHeight = Math.min(count === 1 ? 150 : 132, (available + gap) / count - gap);
   const cardsY = top - 12;
   const controllerY = internals.length > 1 && height < 470 ? 6 : cardsY;
   const cardsHeight = height - cardsY - 10;
@@ -442,12 +496,16 @@ function stackedRegions(
 ): Regions {
   const { count, pinnedTiles, bar } = contents;
   const top = stackedTop(contents);
-  const available = height - stackedRest(contents) - card;
+  const room = height - stackedRest(contents) - card;
+  const spare = room - rowsHeight(count, STACKED_ROW) - count * details;
+  const check =
+    contents.hasController && contents.hasClients ? clamp(spare, { min: 0, max: CHECK_HEIGHT }) : 0;
+  const available = room - check;
   const gap = clamp((available / count - details) * 0.3, { min: STACKED_ROW.gap, max: 32 });
   const laneHeight = Math.min(110 + details, (available + gap) / count - gap);
   const clusterHeight = rowsHeight(count, { lane: laneHeight, gap });
   const producerWidth = (width - 20) * 0.6;
-  const bottom = { x: 6, y: top + clusterHeight + 22, width: width - 12 };
+  const bottom = { x: 6, y: top + clusterHeight + 22 + check, width: width - 12 };
   return {
     cluster: { ...stackedSpan(width), y: top, height: clusterHeight },
     gap,

@@ -1,45 +1,38 @@
-/**
- * Faults of the network. Each is a broken line with a sign, in the margins, for as long as it lasts.
- */
+/** Faults of the network. Each is one sign on the path that is broken, where its messages stop. */
 import { groups } from 'd3';
+import { rightOf, type Point } from '../../../ui/layout/geometry';
 import type { BrokerId, EndPoint } from '../../../../core/ids';
+import { silencesOf } from '../../../../core/timeouts';
 import type { LinkView } from '../../../../core/view';
-import { capitalized, listed, nodeNamed } from '../../../../i18n/words';
-import type { FrameData } from '../../../../worker/protocol';
-import { bottomOf, grow, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
+import { capitalized, listed, nodeNamed, paragraph } from '../../../../i18n/words';
 import { traffic as t } from '../messages/traffic';
-import { recedes, type Emphasis } from './emphasis';
-import { laneOf, type Lane, type StageLayout } from './layout';
-import { arrowOf, pathOf, type Arrow, type Path } from './paths';
+import type { FetchPath } from './fetches';
+import { boxAt, square } from './free-space';
+import { portOf, type Ground } from './ground';
+import { centerOf } from './labels';
+import { bracket, pointAlong, type Path } from './paths';
 import { seconds, type View } from './replicas';
-import { bracket, marginX, routeOf, type Ground } from './routes';
+import type { Tweened } from './tween';
 
-type State = 'open' | 'cut' | 'held' | 'slow';
-
-/** A connection with a fault, or a client's healthy connection to the leader. */
-export interface LinkMark {
+/** A connection with a fault, a client's healthy one, or a broker's heartbeats. Its point is that of its sign. */
+export interface LinkMark extends Point, Tweened {
   readonly key: string;
   readonly from: EndPoint;
   readonly to: EndPoint;
-  readonly state: State;
-  /** Only one direction is affected, and the arrowhead is drawn. */
-  readonly oneWay: boolean;
-  readonly arrow: Arrow;
-  readonly sign: Point;
-  /** The far end of the line. */
-  readonly end: Point;
-  readonly receded: boolean;
+  readonly state: 'open' | 'cut' | 'held' | 'slow' | 'heartbeat';
+  readonly line: Path;
   readonly description: string;
 }
 
-export interface Fault extends Pick<LinkMark, 'from' | 'to' | 'state' | 'oneWay'> {
+export interface Fault extends Pick<LinkMark, 'from' | 'to' | 'state'> {
+  readonly oneWay: boolean;
   /** The end that is cut off, and the other one. */
   readonly owner: EndPoint;
   readonly peer: EndPoint;
   readonly words: string;
 }
 
-export const SIGN_RADIUS = 9;
+export const SIGN_RADIUS = 10;
 
 export function faultsOf({ links }: View): readonly Fault[] {
   // The end with more faulty links is the one that is cut off; of two equal ends, the later broker, so that no election moves the words.
@@ -94,125 +87,104 @@ export function faultWordings(view: View, brokerId: BrokerId): readonly (readonl
   ];
 }
 
-/** On a phone the margin is the messages' only route, so the signs are on the edge of the lanes. */
-function linkX(layout: StageLayout): number {
-  return layout.stacked ? rightOf(layout.cluster) : marginX(layout);
+export function describeFault({ from, to, oneWay, words }: Fault): string {
+  return (oneWay ? t().oneWayLink : t().link)(nodeNamed(from), nodeNamed(to), words);
 }
 
-/** The height at which a lane's links begin: above its messages, and lower for each further kind of fault. */
-function linkY({ box }: Lane, { stacked }: StageLayout, place = 0): number {
-  return Math.min(box.y + (stacked ? 3 : 13) + place * (2 * SIGN_RADIUS + 3), bottomOf(box) + 4);
-}
-
-/** Between two brokers, the sign is in the gap beside the one that is cut off. Neighbours share that gap. */
-function signBetween({ owner, peer, state }: Fault, { layout }: Ground): Point | undefined {
-  const [one, other] = [laneOf(layout, owner), laneOf(layout, peer)];
-  if (one === undefined || other === undefined) return undefined;
-  const gapTop = other.index < one.index ? one.box.y - layout.gap : bottomOf(one.box);
-  const y = gapTop + (layout.stacked ? 0 : layout.gap / 2);
-  return { x: linkX(layout), y: state === 'cut' ? y : y - 2 * SIGN_RADIUS };
-}
-
-/** From the end that is cut off to the other one. */
-function lineOf({ owner, peer }: Fault, place: number, { layout, cards }: Ground): Path {
-  const lane = laneOf(layout, owner);
-  const { controller, producer } = cards;
-  const x = linkX(layout);
-  if (lane === undefined) {
-    const y = layout.stacked ? controller.y - 12 : controller.y + 14;
-    return layout.stacked
-      ? pathOf({ x, y }, { x, y: controller.y })
-      : pathOf({ x: controller.x - 24, y }, { x: controller.x, y });
-  }
-  const sign = { x, y: linkY(lane, layout, place) };
-  const other = laneOf(layout, peer);
-  if (other !== undefined)
-    return bracket({ x: rightOf(lane.box), y: linkY(lane, layout) }, x, {
-      x: rightOf(other.box),
-      y: linkY(other, layout),
-    });
-  if (layout.stacked)
-    return pathOf(sign, { x, y: peer === 'client' ? bottomOf(producer) : controller.y });
-  if (peer === 'controller')
-    return bracket(sign, controller.x - 14, { x: controller.x, y: controller.y + 20 });
-  const left = { x: lane.box.x - 24, y: sign.y + 6 };
-  return bracket(left, left.x, { x: rightOf(producer), y: producer.y + 20 });
-}
-
-export function linkMarks(
-  { view }: FrameData,
+/** From a row or a card to another one, with the place for a sign near the first. */
+function lineBetween(
+  { owner, peer }: Pick<Fault, 'owner' | 'peer'>,
   ground: Ground,
-  emphasis: Emphasis,
-): readonly LinkMark[] {
+): { line: Path; sign: Point } {
+  const { stacked, cluster } = ground.layout;
+  const [{ x, y }, end] = [
+    portOf({ end: owner, peer }, ground),
+    portOf({ end: peer, peer: owner }, ground),
+  ];
+  const to = { x: end.x, y: end.y };
+  const margin = rightOf(cluster) + (stacked ? 14 : 24);
+  if (typeof peer === 'number') {
+    const line = bracket({ x, y }, margin, to);
+    return { line, sign: pointAlong(line, 0.5) };
+  }
+  if (stacked)
+    return { line: bracket({ x: rightOf(cluster), y }, margin, to), sign: { x: margin, y } };
+  const sign = { x: x + Math.sign(to.x - x) * Math.min(24, Math.abs(to.x - x) / 3), y };
+  return { line: [{ x, y }, sign, to], sign };
+}
+
+export function linkMarks(paths: readonly FetchPath[], ground: Ground): readonly LinkMark[] {
+  const { view, emphasis, space } = ground;
   const faults = faultsOf(view);
-  const marks = faults.map((fault): LinkMark => {
-    const { from, to, owner, state, oneWay, words } = fault;
-    const states = new Set(
-      faults.flatMap((each) =>
-        each.owner === owner && typeof each.peer !== 'number' ? each.state : [],
-      ),
+  const pathOf = ({ from, to }: Fault) =>
+    paths.find(
+      ({ requester, broker, sign }) =>
+        sign !== null && [from, to].every((end) => end === requester || end === broker),
     );
-    const line = lineOf(fault, [...states].indexOf(state), ground);
-    const sign = signBetween(fault, ground) ?? line[0] ?? { x: 0, y: 0 };
-    return {
-      key: `${from} ${to}`,
-      from,
-      to,
-      state,
-      oneWay: oneWay && owner === from,
-      arrow: arrowOf(line),
-      sign,
-      end: line.at(-1) ?? sign,
-      receded: recedes(emphasis, 'network'),
-      description: (oneWay ? t().oneWayLink : t().link)(nodeNamed(from), nodeNamed(to), words),
-    };
+  const signed = (mark: Omit<LinkMark, 'x' | 'y'>, sign: Point): LinkMark[] => {
+    const placed = space.place([{ box: boxAt(sign, square(2 * SIGN_RADIUS + 2)) }]);
+    return placed === null ? [] : [{ ...mark, ...centerOf(placed.box) }];
+  };
+  const marked = new Set(
+    faults.flatMap((fault) => (pathOf(fault) || fault.peer === 'controller' ? fault.owner : [])),
+  );
+  const marks = groups(faults, ({ owner, peer }) => `${owner} ${peer}`).flatMap(([key, both]) => {
+    const fault = both.find(({ state }) => state === 'cut') ?? both[0];
+    if (fault === undefined) return [];
+    const { from, to, state, owner, peer } = fault;
+    const path = pathOf(fault);
+    // Nothing travels between these two, and the broker is seen to be cut off already.
+    if (path === undefined && typeof peer === 'number' && marked.size === marked.add(owner).size)
+      return [];
+    const { line, sign } = path ?? lineBetween(fault, ground);
+    const description = paragraph(both.map(describeFault));
+    return sign === null
+      ? []
+      : signed({ key: `${key} ${line.length}`, from, to, state, line, description }, sign);
   });
-  return emphasis.use !== 'free play'
-    ? marks
-    : [
-        ...healthyLinks(view, faults, ground).filter(
-          ({ key }) => !emphasis.unusedCards.some((card) => card === key),
-        ),
-        ...marks,
-      ];
+  const heartbeats = (emphasis.added.includes('heartbeats') ? beatingBrokers(view) : []).flatMap(
+    (from) => {
+      const { line, sign } = lineBetween({ owner: from, peer: 'controller' }, ground);
+      const description = t().oneWayLink(nodeNamed(from), nodeNamed('controller'), t().heartbeat);
+      return signed(
+        { key: `heartbeat ${from}`, from, to: 'controller', state: 'heartbeat', line, description },
+        sign,
+      );
+    },
+  );
+  return [...clientLinks(faults, ground), ...marks, ...heartbeats];
 }
 
-/** The links with their lines interrupted at the labels and records of messages, as those messages' own arrows are. */
-export function interrupted(
-  links: readonly LinkMark[],
-  ways: readonly { label: { box: Box } | null; cargoBox: Box | null; run: readonly Box[] }[],
-): readonly LinkMark[] {
-  if (links.every(({ state }) => state === 'open')) return links;
-  const gaps = ways
-    .flatMap(({ label, cargoBox, run }) => (run.length > 1 ? [] : [label?.box, cargoBox]))
-    .flatMap((box) => (box ? grow(box, 2) : []));
-  return links.map((link) => ({
-    ...link,
-    arrow: arrowOf(link.arrow.parts.flat(), gaps),
-  }));
+/** Heartbeats are too frequent and too brief to be caught in flight, so each broker's are one sign. */
+function beatingBrokers(view: View): readonly BrokerId[] {
+  const silent = silencesOf(view).map(({ brokerId }) => brokerId);
+  return view.brokers.flatMap(({ brokerId, state }) => {
+    const isFaulty = view.links.some(({ from, to }) => from === brokerId && to === 'controller');
+    return view.controller === null || state !== 'running' || isFaulty || silent.includes(brokerId)
+      ? []
+      : brokerId;
+  });
 }
 
-/** Each client's connection to the broker that it writes to or reads from. The user can click it to break it. */
-function healthyLinks(view: View, faults: readonly Fault[], ground: Ground): readonly LinkMark[] {
-  if (ground.layout.stacked) return [];
-  return (['producer', 'consumer'] as const).flatMap((client): LinkMark | [] => {
-    const known = view.clients?.[`${client}s`][0] ?? view.partition;
-    const broker = 'readReplica' in known ? known.readReplica : known.leader;
-    if (broker === null) return [];
-    if (faults.some(({ owner, peer }) => owner === broker && peer === 'client')) return [];
-    const path = routeOf({ from: 'client', to: broker, client, side: 0, isShared: false }, ground);
-    const [start = { x: 0, y: 0 }] = path;
-    return {
-      key: client,
+/** The producer's connection to the broker that it writes to. The user can click it to break it. */
+function clientLinks(faults: readonly Fault[], ground: Ground): readonly LinkMark[] {
+  const { view, layout, emphasis } = ground;
+  const { leader } = view.clients?.producers[0] ?? view.partition;
+  if (layout.stacked || emphasis.use !== 'free play' || emphasis.unusedCards.includes('producer'))
+    return [];
+  if (leader === null || faults.some(({ owner, peer }) => owner === leader && peer === 'client'))
+    return [];
+  const { line } = lineBetween({ owner: leader, peer: 'client' }, ground);
+  const description = capitalized(t().link(nodeNamed('client'), nodeNamed(leader), t().connected));
+  return [
+    {
+      key: 'producer',
       from: 'client',
-      to: broker,
+      to: leader,
       state: 'open',
-      oneWay: false,
-      arrow: arrowOf(path),
-      sign: { x: start.x + 12, y: start.y },
-      end: path.at(-1) ?? start,
-      receded: true,
-      description: capitalized(t().link(nodeNamed('client'), nodeNamed(broker), t().connected)),
-    };
-  });
+      line,
+      ...pointAlong(line, 0.5),
+      description,
+    },
+  ];
 }

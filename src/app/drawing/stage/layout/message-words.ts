@@ -1,52 +1,71 @@
-/** What a message's label says: its meaning, not its number. */
+/** What is said about a message: its meaning, not its number. */
 import type { MetadataRecord } from '../../../../core/controller-view';
+import { endsOf, errorIn, requestKindOf, type Flight } from '../../../../core/flight';
+import type { Selection } from '../../../../core/model';
 import type { MessageView } from '../../../../core/view';
-import { quoted, series } from '../../../../i18n/words';
+import { capitalized, messageNamed, nodeNamed, quoted, series } from '../../../../i18n/words';
 import { labelText } from '../../../../models/kafka/narration/message-label';
 import { stage } from '../messages/stage';
 import { traffic as t } from '../messages/traffic';
+import { isAbout, type Emphasis } from './emphasis';
+import type { Tone } from './labels';
 import type { View } from './replicas';
 
-export interface WordContext {
-  readonly view: View;
-  /** Adds the epoch of a fetch, and the high watermark of its response. */
-  readonly isDetailed: boolean;
-  readonly showsSequences: boolean;
-  /** A fetch then names the epoch of the follower's last record, if that is an older one. */
-  readonly isAboutEpochs: boolean;
-  /** Whether its records are drawn beside the label. */
-  readonly hasCargo: boolean;
-  readonly hasArrived: boolean;
-  /** Whether the consumer's latest read returned nothing. */
-  readonly readNothing: boolean;
-  /** How many messages share the label. */
-  readonly count: number;
+export function clientOf(
+  { kind, client }: MessageView,
+  { clients }: View,
+): 'producer' | 'consumer' {
+  const isProducers = clients?.producers.some(({ name }) => name === client) === true;
+  return isProducers || !kind.startsWith('Client') ? 'producer' : 'consumer';
+}
+
+export function toneOf({ message, state, check }: Flight): Tone {
+  if (state === 'checking') return 'ink';
+  if (state === 'lost' || (check === null ? errorIn(message) : check.error) !== null) return 'bad';
+  if (check !== null || message.summary.says === 'appended') return 'ok';
+  return state === 'held' ? 'warn' : 'ink';
+}
+
+/** Only a message that is in flight at the frame can be selected. */
+export function selectionOf({ message: { id } }: Flight, { messages }: View): Selection | null {
+  return messages.some((each) => each.id === id) ? { kind: 'message', message: id } : null;
+}
+
+/** `offset` is the one that a waiting fetch asks for. */
+export function describeFlight({ message, state, check }: Flight, offset = 0): string {
+  const { kind, from, to, summary } = message;
+  const ends = endsOf(message);
+  const [requester, receiver] = [nodeNamed(ends.requester), nodeNamed(ends.receiver)];
+  if (state === 'waiting') return t().waitingFetch(requester, receiver, offset);
+  if (check?.error != null && state !== 'checking')
+    return capitalized(
+      t().rejection(receiver, requester, messageNamed(requestKindOf(message)), check.error),
+    );
+  const content = [
+    labelText(summary),
+    ...(state === 'held' || state === 'lost' ? [t()[state]] : []),
+  ];
+  return t().message(messageNamed(kind), nodeNamed(from), nodeNamed(to), series(content));
 }
 
 /** The lines of a message's label. Where there is little room, only the first is shown. */
-export function wordsOf(message: MessageView, context: WordContext): readonly string[] {
-  const { view, isDetailed, showsSequences, hasCargo, hasArrived, readNothing, count } = context;
+export function wordsOf(message: MessageView, emphasis: Emphasis, view: View): readonly string[] {
+  const isDetailed = emphasis.isComplete;
+  const showsSequences = emphasis.added.includes('sequenceNumbers');
   const { kind, summary, records } = message;
   const values = quoted(records.slice(0, 4).map(({ value }) => value));
-  const total = 'count' in summary ? summary.count : records.length;
-  const contents = total > (hasCargo ? 1 : 3) ? [t().recordCount(total)] : hasCargo ? [] : [values];
   const stamp = showsSequences ? records[0]?.producer : undefined;
   const sequence = stamp === undefined ? [] : [t().sequence(stamp.sequence)];
   switch (summary.says) {
     case 'fetchFrom': {
-      const showsEpoch = isDetailed || summary.leaderEpoch !== view.partition.leaderEpoch;
       const lastEpoch = summary.lastFetchedEpoch ?? summary.leaderEpoch;
-      const showsLast = context.isAboutEpochs && lastEpoch < summary.leaderEpoch;
-      return [
-        t().fetch(summary.offset),
-        ...(showsEpoch ? [t().leaderEpoch(summary.leaderEpoch)] : []),
-        ...(showsLast ? [t().lastFetchedEpoch(lastEpoch)] : []),
-      ];
+      const showsLast =
+        isAbout(emphasis, 'leaderEpoch', 'truncation') && lastEpoch < summary.leaderEpoch;
+      return [t().fetch(summary.offset), ...(showsLast ? [t().lastFetchedEpoch(lastEpoch)] : [])];
     }
     case 'reply': {
       const watermark = summary.highWatermark < 0 ? [] : [t().highWatermark(summary.highWatermark)];
-      if (summary.count > 0)
-        return [t().fetchResponse, ...contents, ...(isDetailed ? watermark : [])];
+      if (summary.count > 0) return [t().fetchResponse, ...(isDetailed ? watermark : [])];
       return [t().emptyFetchResponse, ...(view.capabilities.network ? watermark : [])];
     }
     case 'diverging': {
@@ -54,31 +73,21 @@ export function wordsOf(message: MessageView, context: WordContext): readonly st
       return [epoch === null ? t().diverges(offset) : t().epochEnds(epoch, offset)];
     }
     case 'records':
-      return [t().produceValues(contents.join('')).trim(), ...sequence];
+      return [t().produce, ...sequence];
     case 'appended':
       return summary.offset === null || !(isDetailed || showsSequences)
         ? [t().acknowledged]
         : [t().acknowledged, t().appended(values, summary.offset)];
-    case 'proposedIsr':
-      return ['AlterPartition', t().proposedIsr(series(summary.isr))];
-    case 'registeredIsr':
-      return [t().isrAccepted(series(summary.isr))];
     case 'readFrom':
       return [t().read(summary.offset)];
     case 'metadata':
-      return [
-        metadataWords(summary.end, message, view),
-        ...(count > 1 ? [hasArrived ? t().metadataRead : t().metadataOnTheWay] : []),
-      ];
+      return [metadataWords(summary.end, message, view)];
     case 'error':
-      return [summary.error === 'CONNECTION_LOST' ? t().connectionLost : summary.error];
+      return [t().responseTo(requestKindOf(message))];
     case 'ask':
       return [summary.api];
     case 'answer':
-      return [
-        t().response,
-        ...(records.length > 0 ? contents : readNothing ? [t().noRecords] : []),
-      ];
+      return [t().response];
     case 'preferred':
     case 'unclean':
       return [t()[`${summary.says}Election`], t().byOperator];

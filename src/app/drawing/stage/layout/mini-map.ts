@@ -5,9 +5,11 @@ import { descriptions as t } from '../messages/descriptions';
 import type { Columns } from './columns';
 import type { StageLayout } from './layout';
 import type { View } from './replicas';
+import type { Tweened } from './tween';
 
 /** The whole log as a bar above the offsets, with the part that is shown. */
-export interface MiniMap {
+export interface MiniMap extends Tweened {
+  readonly key: string;
   readonly bar: Box;
   readonly thumb: Box;
   readonly highWatermarkX: number;
@@ -29,6 +31,7 @@ export function miniMapOf(view: View, columns: Columns, layout: StageLayout): Mi
   const x = scaleLinear([0, Math.max(1, total)], [bar.x, rightOf(bar)]).clamp(true);
   const width = Math.max(SMALLEST_THUMB, x(end) - x(first));
   return {
+    key: 'mini-map',
     bar,
     thumb: { ...bar, x: Math.min(x(first), rightOf(bar) - width), width },
     highWatermarkX: x(view.partition.highWatermark),

@@ -12,7 +12,7 @@ export interface Note {
   readonly wordings: readonly (readonly string[])[];
   /**
    * When it is shown while its topic is not the subject. `moving`: during playback. `quiet`: also in a still whose
-   * subject no author has named, in grey. `always`: in any still, in grey.
+   * subject no author has named. `always`: in any picture.
    */
   readonly lasts?: 'moving' | 'quiet' | 'always';
   /** How full its ring is, from 0 to 1. */

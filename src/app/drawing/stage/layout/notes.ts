@@ -1,11 +1,13 @@
 /** What can be said about each broker: what has just changed, and what is the case for a while. row-notes.ts places it. */
 import type { SimulationEvent } from '../../../../core/event';
 import type { BrokerId } from '../../../../core/ids';
-import { brokerOf, effectiveMinIsrOf } from '../../../../core/view';
-import { quoted } from '../../../../i18n/words';
+import { lagsOf } from '../../../../core/timeouts';
+import { brokerOf } from '../../../../core/view';
+import { quoted, series } from '../../../../i18n/words';
 import type { FrameData } from '../../../../worker/protocol';
 import { annotations as t } from '../messages/annotations';
 import { stage } from '../messages/stage';
+import { traffic } from '../messages/traffic';
 import { faultWordings } from './links';
 import { logDirNotes } from './log-dirs';
 import { note, type Note } from './note';
@@ -14,7 +16,6 @@ import {
   actingLeader,
   followersOf,
   isDown,
-  lagMsOf,
   pendingChanges,
   seconds,
   slowestFollowers,
@@ -38,6 +39,7 @@ export function notesOf(frame: FrameData): readonly Note[] {
     ...view.brokers.flatMap(({ brokerId }) => faultNote(view, brokerId)),
     ...watermarkNotes(view),
     ...logNotes(view),
+    ...metadataNotes(view),
   ];
 }
 
@@ -103,6 +105,18 @@ function eventNotes(event: SimulationEvent, view: View): readonly Note[] {
       : [(isReplaced ? t().truncatedFrom : t().truncatedTo)(event.to), t().truncated];
     notes.push(note(event.broker, kind, ...words));
   }
+  if (event.type === 'FetchAnswered' && event.diverging?.epoch != null) {
+    const kind = { testId: 'epoch-end', topic: 'truncation', tone: 'accent' } as const;
+    const isUnderWay = view.messages.some(({ summary }) => summary.says === 'diverging');
+    if (!isUnderWay)
+      notes.push(
+        note(
+          event.leader,
+          kind,
+          traffic().epochEnds(event.diverging.epoch, event.diverging.endOffset),
+        ),
+      );
+  }
   if (event.type === 'ReplicaDeleted') {
     const kind = {
       testId: 'replica-deleted',
@@ -111,22 +125,6 @@ function eventNotes(event: SimulationEvent, view: View): readonly Note[] {
       lasts: 'always',
     } as const;
     notes.push(note(event.broker, kind, [t().deletedLog, t().noLongerReplica], t().deletedLog));
-  }
-  if (
-    event.type === 'HighWatermarkAdvanced' &&
-    (event.broker ?? leader) === leader &&
-    leader !== null
-  ) {
-    const kind = { testId: 'watermark-change', topic: 'highWatermark', tone: 'accent' } as const;
-    const { from, to } = event;
-    notes.push(
-      note(
-        leader,
-        kind,
-        [t().watermarkAdvanced, t().fromTo(from, to)],
-        [t().advanced, t().fromTo(from, to)],
-      ),
-    );
   }
   if (event.type === 'RecordsLost') {
     const kind = { testId: 'lost-records', topic: 'truncation', tone: 'bad' } as const;
@@ -205,21 +203,22 @@ function isrNotes(view: View, isAnnounced: boolean): readonly Note[] {
 
 function lagNotes(view: View): readonly Note[] {
   const { replicaLagTimeMaxMs: limitMs, replicaLagMaxOffsets: cap } = view.settings;
+  const lags = lagsOf(view);
   const leaderEnd = actingLeader(view)?.log.endOffset ?? 0;
   return followersOf(view).flatMap((follower): Note[] => {
     const { brokerId, counts, offset } = follower;
     const broker = brokerOf(view, brokerId);
     if (broker === undefined || (!counts && isDown(broker))) return [];
     const notes: Note[] = [];
-    const lagMs = lagMsOf(view, follower, view.nowMs);
-    if (lagMs !== null) {
+    const lagMs = lags.find((each) => each.brokerId === brokerId)?.elapsedMs;
+    if (lagMs !== undefined) {
       const [lag, limit] = [seconds(lagMs), seconds(limitMs)];
       const first = view.capabilities.network ? t().lagging(lag) : t().noFetchFor(lag);
       const kind = {
         testId: 'lag',
         topic: 'lag',
-        tone: counts ? 'warn' : 'ink2',
-        lasts: 'quiet',
+        tone: lagMs >= limitMs ? 'bad' : 'warn',
+        lasts: counts && lagMs > limitMs / 4 ? 'always' : 'quiet',
         ring: limitMs === 0 ? 1 : Math.min(1, lagMs / limitMs),
         tooltip: t().lagTooltip(brokerId, limit),
       } as const;
@@ -229,6 +228,7 @@ function lagNotes(view: View): readonly Note[] {
           kind,
           [first, t().lagLimit(limit)],
           counts || lagMs <= limitMs ? t().lagOfLimit(lag, limit) : first,
+          [t().lagShort(lag), t().limitShort(limit)],
           t().seconds(lag),
           '',
         ),
@@ -305,19 +305,24 @@ function faultNote(view: View, brokerId: BrokerId): readonly Note[] {
   return wordings.length === 0 ? [] : [note(brokerId, kind, ...wordings)];
 }
 
+/** The brokers whose metadata has the current ISR. */
+function metadataNotes({ brokers, partition }: View): readonly Note[] {
+  return brokers.flatMap((broker) => {
+    const known = broker.internals?.applied?.partition?.isr;
+    if (known === undefined || isDown(broker) || series(known) !== series(partition.isr)) return [];
+    const kind = { testId: 'metadata-applied', topic: 'metadata', tone: 'accent' } as const;
+    return note(broker.brokerId, kind, t().knowsIsr(series(known) || stage().none));
+  });
+}
+
 /** Why the high watermark does not move. */
 function watermarkNotes(view: View): readonly Note[] {
   const leader = actingLeader(view);
   if (leader === undefined || leader.highWatermark >= leader.log.endOffset) return [];
   const kind = { testId: 'held-back', topic: 'highWatermark', tone: 'warn' } as const;
-  const isBlocked =
-    view.capabilities.controller && view.partition.isr.length < effectiveMinIsrOf(view);
   const uncommitted = { testId: 'uncommitted', topic: 'uncommitted', tone: 'warn' } as const;
   return [
     ...slowestFollowers(view).map((id) => note(id, kind, t().holdsBack, t().holdsBackShort)),
-    ...(isBlocked
-      ? [note(leader.brokerId, kind, t().tooFewReplicas, t().tooFewReplicasShort)]
-      : []),
     note(leader.brokerId, uncommitted, t().notCommitted),
   ];
 }

@@ -1,5 +1,5 @@
-import { arc, curveLinearClosed, line, pairs, pathRound } from 'd3';
-import { bottomOf, clamp, grow, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
+import { arc, curveLinearClosed, line, range } from 'd3';
+import { type Point } from '../../../ui/layout/geometry';
 
 const openLine = line<Point>(
   ({ x }) => x,
@@ -29,7 +29,7 @@ export function ringPath(ring: { radius: number; thickness: number; share: numbe
   return arc()({ innerRadius, outerRadius, startAngle: 0, endAngle: 2 * Math.PI * share }) ?? '';
 }
 
-/** The corners of a line that runs only horizontally and vertically. */
+/** The corners of a line. */
 export type Path = readonly Point[];
 
 function distance(one: Point, other: Point): number {
@@ -77,66 +77,28 @@ export function pointAlong(path: Path, share: number): Point {
   return placeOn(path, share).point;
 }
 
-export function boxAround(points: readonly Point[]): Box {
-  const [xs, ys] = [points.map(({ x }) => x), points.map(({ y }) => y)];
-  const [x, y] = [Math.min(...xs), Math.min(...ys)];
-  return { x, y, width: Math.max(...xs) - x, height: Math.max(...ys) - y };
-}
-
-/** The room that each stretch of a path takes, with `clearance` on all sides. */
-export function corridorOf(path: Path, clearance: number): readonly Box[] {
-  return pairs(path, (from, to) => grow(boxAround([from, to]), clearance));
-}
-
-/** The parts of a path that lie outside a box. */
-function outside(path: Path, box: Box): readonly Path[] {
-  const parts: Point[][] = [path.slice(0, 1)];
-  const nearest = ({ x, y }: Point): Point => ({
-    x: clamp(x, { min: box.x, max: rightOf(box) }),
-    y: clamp(y, { min: box.y, max: bottomOf(box) }),
+/** `count` points of a Bézier curve, without its start. Paths with as many points can turn into each other. */
+export function curve(given: {
+  from: Point;
+  controls: readonly [Point, Point];
+  to: Point;
+  count: number;
+}): Path {
+  const {
+    from,
+    controls: [one, two],
+    to,
+    count,
+  } = given;
+  return range(1, count + 1).map((step) => {
+    const [t, s] = [step / count, 1 - step / count];
+    const at = (axis: 'x' | 'y'): number =>
+      s * s * s * from[axis] + 3 * s * t * (s * one[axis] + t * two[axis]) + t * t * t * to[axis];
+    return { x: at('x'), y: at('y') };
   });
-  for (const [from, to] of pairs(path)) {
-    const [entry, exit] = [nearest(from), nearest(to)];
-    const staysOnLine = from.x === to.x ? entry.x === from.x : entry.y === from.y;
-    if (staysOnLine && distance(entry, exit) > 0) {
-      parts.at(-1)?.push(entry);
-      parts.push([exit]);
-    }
-    parts.at(-1)?.push(to);
-  }
-  return parts.map((part) => pathOf(...part)).filter((part) => part.length > 1);
 }
 
-/** A path as it is drawn: the line, which can have gaps, and the arrowhead at its end. */
-export interface Arrow {
-  readonly parts: readonly Path[];
-  readonly line: string;
-  readonly head: string;
-}
-
-const CORNER_RADIUS = 10;
-export const HEAD_LENGTH = 11;
-
-/** The line is interrupted where it passes under one of `gaps`. */
-export function arrowOf(path: Path, gaps: readonly Box[] = []): Arrow {
-  const parts = gaps.reduce((left, gap) => left.flatMap((part) => outside(part, gap)), [path]);
-  const drawn = pathRound(1);
-  for (const part of parts) {
-    part.forEach((corner, index) => {
-      const [previous, next] = [part[index - 1], part[index + 1]];
-      if (previous === undefined) drawn.moveTo(corner.x, corner.y);
-      else if (next === undefined) drawn.lineTo(corner.x, corner.y);
-      else {
-        const room = Math.min(distance(previous, corner), distance(corner, next)) / 2;
-        drawn.arcTo(corner.x, corner.y, next.x, next.y, Math.min(CORNER_RADIUS, room));
-      }
-    });
-  }
-  const [tip = { x: 0, y: 0 }, behind = tip] = path.toReversed();
-  const angle = Math.atan2(behind.y - tip.y, behind.x - tip.x);
-  const barbs = [angle - 0.45, angle + 0.45].map((each) => ({
-    x: Math.round(tip.x + HEAD_LENGTH * Math.cos(each)),
-    y: Math.round(tip.y + HEAD_LENGTH * Math.sin(each)),
-  }));
-  return { parts, line: drawn.toString(), head: polygonPath([tip, ...barbs]) };
+/** From one point sideways to `x`, along it, and sideways to the other. */
+export function bracket(from: Point, x: number, to: Point): Path {
+  return [from, { x, y: from.y }, { x, y: to.y }, to];
 }

@@ -1,17 +1,20 @@
 /** The stage for a reader who knows no Kafka term: the lanes fill it, and nothing is labelled but the brokers. */
 import type { FrameData } from '../../../../worker/protocol';
 import { columnsOf } from './columns';
+import { crownOf } from './crown';
 import { emphasisOf } from './emphasis';
+import { enclosurePath } from './enclosure';
 import { laneMark } from './lanes';
 import { laneOf, stageLayout, type StageSize } from './layout';
-import type { Still } from './scene';
+import { EMPTY_PICTURE } from './picture';
 
 export function plainScene(frame: FrameData, size: Pick<StageSize, 'width' | 'height'>) {
   const brokers = frame.view.brokers.map(({ brokerId }) => brokerId);
   const layout = stageLayout({ ...size, brokers, isPlain: true });
   const columns = columnsOf(frame, layout);
   const emphasis = {
-    ...emphasisOf({ frame, shown: frame, internals: [], isAtRest: true, isOverview: true }),
+    ...emphasisOf({ frame, flights: [], isStop: false, isLeadIn: false }, []),
+    coloursEpochs: false,
     added: [],
     withheld: ['highWatermark', 'heartbeats'] as const,
   };
@@ -20,18 +23,10 @@ export function plainScene(frame: FrameData, size: Pick<StageSize, 'width' | 'he
     if (lane === undefined) return [];
     return { ...laneMark({ frame, layout, columns, lane, broker, emphasis }), slot: null };
   });
-  const still: Still = {
-    lanes,
-    ruler: [],
-    miniMap: null,
-    cards: [],
-    links: [],
-    pending: [],
-    formerWatermark: null,
-    labels: [],
-    isIsrReceded: false,
-  };
-  return { layout, columns, emphasis, still };
+  const { isr } = frame.view.partition;
+  const enclosure = enclosurePath(layout, lanes, { from: isr, to: isr, change: 1 });
+  const picture = { ...EMPTY_PICTURE, enclosure, lanes, crown: crownOf(frame.view, layout) };
+  return { layout, columns, isr, picture };
 }
 
 export type PlainScene = ReturnType<typeof plainScene>;

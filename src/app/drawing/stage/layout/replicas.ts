@@ -1,12 +1,7 @@
 /** What a view says about each replica, in the same terms for both models. No geometry. */
 import type { BrokerId, LeaderEpoch, Ms, Offset } from '../../../../core/ids';
-import {
-  brokerOf,
-  type BrokerView,
-  type ClusterView,
-  type LogWindow,
-  type ParkedFetchView,
-} from '../../../../core/view';
+import { lagsOf } from '../../../../core/timeouts';
+import { brokerOf, type BrokerView, type ClusterView, type LogWindow } from '../../../../core/view';
 import { isReplicaOffline } from '../../../../core/log-dir-view';
 
 export type View = ClusterView<LogWindow>;
@@ -67,18 +62,15 @@ export interface Follower {
   readonly offset: Offset | null;
   /** Whether the high watermark waits for it: it is in the ISR, its removal or return is pending, or SF-6 applies. */
   readonly counts: boolean;
-  readonly isBehind: boolean;
   /** The time from which its lag is counted; null if it is unknown. */
   readonly lagSinceMs: Ms | null;
-  readonly waitingFetch: ParkedFetchView | null;
 }
 
-/** The acting leader's followers. Without a network, the leader sees their logs directly. */
-export function followersOf(view: View): readonly Follower[] {
-  const leader = actingLeader(view);
+/** The followers of the acting leader, or of a deposed one. Without a network, the leader sees their logs directly. */
+export function followersOf(view: View, leader = actingLeader(view)): readonly Follower[] {
   if (leader === undefined) return [];
   const { internals } = leader;
-  const isr = view.partition.maximalIsr ?? view.partition.isr;
+  const isr = internals?.maximalIsr ?? view.partition.isr;
   return view.brokers
     .filter(({ brokerId }) => brokerId !== leader.brokerId)
     .filter(({ brokerId }) => view.partition.replicas.includes(brokerId))
@@ -91,9 +83,7 @@ export function followersOf(view: View): readonly Follower[] {
         brokerId,
         offset,
         counts: isr.includes(brokerId) || (isBehind && isStillAwaited(view, brokerId, caughtUpMs)),
-        isBehind,
         lagSinceMs: internals === null ? lastFetchMs : caughtUpMs > 0 ? caughtUpMs : null,
-        waitingFetch: internals?.parked.find(({ follower }) => follower === brokerId) ?? null,
       };
     });
 }
@@ -106,30 +96,20 @@ function isStillAwaited(view: View, brokerId: BrokerId, caughtUpMs: Ms): boolean
   return isActive && view.nowMs - caughtUpMs <= view.settings.replicaLagTimeMaxMs;
 }
 
-/** A healthy follower's fetch waits for up to half a second, so less than this is not lag. */
-const NOTICEABLE_LAG_MS = 1000;
-
-/** How long a follower has lagged at `nowMs`; null if it does not lag noticeably. */
-export function lagMsOf(view: View, follower: Follower, nowMs: Ms): Ms | null {
-  const { lagSinceMs, isBehind } = follower;
-  // Kafka never removes a follower that has the whole log. MiniKafka looks at the time alone.
-  if (lagSinceMs === null || (view.capabilities.network && !isBehind)) return null;
-  const lagMs = nowMs - lagSinceMs;
-  const threshold = Math.min(NOTICEABLE_LAG_MS, view.settings.replicaLagTimeMaxMs / 2);
-  return lagMs > 0 && lagMs >= threshold ? lagMs : null;
-}
-
 /**
  * The followers that hold the high watermark back: the slowest of those that count. While all of them are equally
  * far and none lags, a new record is simply on its way, and nobody is singled out.
  */
-export function slowestFollowers(view: View): readonly BrokerId[] {
-  const leader = actingLeader(view);
+export function slowestFollowers(view: View, leader = actingLeader(view)): readonly BrokerId[] {
   if (leader === undefined || leader.highWatermark >= leader.log.endOffset) return [];
-  const counting = followersOf(view).filter(({ counts }) => counts);
+  const counting = followersOf(view, leader).filter(({ counts }) => counts);
   const slowest = counting.filter(({ offset }) => (offset ?? 0) <= leader.highWatermark);
   return slowest
-    .filter((each) => slowest.length < counting.length || lagMsOf(view, each, view.nowMs) !== null)
+    .filter(
+      (each) =>
+        slowest.length < counting.length ||
+        lagsOf(view).some(({ brokerId }) => brokerId === each.brokerId),
+    )
     .map(({ brokerId }) => brokerId);
 }
 

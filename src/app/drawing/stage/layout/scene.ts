@@ -1,43 +1,40 @@
 /**
- * The whole picture, in three parts. A `Still` is what a frame shows of the cluster; it is computed once per frame. The
- * `Traffic` gives the messages their paths and `Travelling` their marks, once per phase of a transition. `Sliding` and
- * the places of those marks are the little that is computed for every paint in between.
- *
- * Each part takes only the room that the earlier ones have left, which is why nothing covers text:
- * lanes and cards, then the ISR's label, then one note per row, then arrows, and last their labels.
+ * Lays out one keyframe. Each thing takes only the room that the earlier ones have left: rows and cards, the ISR's labels,
+ * the signs of faults, fetches, rings, other requests, their checks and names, and last the notes.
  */
-import type { Internal } from '../../../../core/internals';
-import { endProgressOf } from '../../../../engine/playback/transition';
-import type { FrameData } from '../../../../worker/protocol';
-import type { Flight } from '../../../run/motion';
-import { isEqual } from '../../../ui/layout/structural-sharing';
 import { grow, rightOf, type Box } from '../../../ui/layout/geometry';
+import { isFetch } from '../../../../core/flight';
+import type { BrokerId } from '../../../../core/ids';
+import type { Internal } from '../../../../core/internals';
+import type { FrameData } from '../../../../worker/protocol';
 import { stage as t } from '../messages/stage';
-import { wallsOf } from './aisles';
-import { between } from './between';
-import type { Card } from './cards';
-import { boundaryX, columnsOf, type Columns } from './columns';
-import { CROWN_RADIUS, crownBox, crownOf, type Crown } from './crown';
-import { brokerRecedes, isAbout, isComplete, isInAStill, recedes, type Emphasis } from './emphasis';
-import { enclosureCorners, roundedPath } from './enclosure';
+import { comparisonsOf, controllerGate, gateBox, gatesOf, requestLabels } from './checks';
+import { columnsOf } from './columns';
+import { crownOf } from './crown';
+import { emphasisOf, isComplete, type Attention } from './emphasis';
+import { enclosurePath } from './enclosure';
+import { fetchesOf, fetchPaths } from './fetches';
+import { boxAt, FreeSpace, square } from './free-space';
+import type { Ground } from './ground';
+import { halosOf } from './halo';
 import { isrLabels } from './isr-labels';
-import { intersects, placeLabels, textBox, type Label, type Text } from './labels';
-import { laneMark, logRight, ruler, type LaneMark } from './lanes';
+import { flightsWith, type Keyframe } from './keyframe';
+import { intersects, labelPadding, placeLabels, textBox, type Text } from './labels';
+import { laneMark, ruler, type LaneMark } from './lanes';
 import { laneOf, type StageLayout, type StageSize } from './layout';
-import { linkMarks, SIGN_RADIUS, type LinkMark } from './links';
-import { miniMapOf, type MiniMap } from './mini-map';
+import { linkMarks } from './links';
+import { miniMapOf } from './mini-map';
 import { notesOf } from './notes';
 import { partitionBar, type PartitionBar } from './partition-bar';
-import { corridorOf } from './paths';
+import type { Picture } from './picture';
 import { pendingChanges } from './replicas';
-import type { Ground } from './routes';
+import { requestsOf } from './requests';
 import { rowNotes } from './row-notes';
-import { isFree } from './spots';
+import { withRows } from './rows';
+import { sessionRings } from './sessions';
 import { cardsOf } from './stage-cards';
-import type { Traffic } from './traffic';
-import { labelPointOn } from './trajectory';
-import { flightMarks, type FlightMark, type Travel } from './travel';
-import { labelPadding, pinsOf, watermarksOf, type Pin, type Watermark } from './watermarks';
+import { tween } from './tween';
+import { followerProgressOf, watermarksOf } from './watermarks';
 import { zoneBands } from './zones';
 
 /** What a frame needs of the layout. It is the same for all frames of a run. */
@@ -68,60 +65,48 @@ export function contentsOf(
   };
 }
 
-export interface Still {
-  readonly ruler: readonly Text[];
-  readonly miniMap: MiniMap | null;
-  readonly lanes: readonly LaneMark[];
-  readonly zoneBands?: readonly Box[];
-  readonly cards: readonly Card[];
-  readonly links: readonly LinkMark[];
-  /** Dotted outlines around the brokers whose ISR membership is about to change. */
-  readonly pending: readonly Box[];
-  /** Where the high watermark was before this frame moved it. */
-  readonly formerWatermark: Box | null;
-  readonly labels: readonly Label[];
-  readonly isIsrReceded: boolean;
-}
-
-/** A still, and what the traffic and the motion need to know of it. */
-export interface Scene {
-  readonly still: Still;
+/** A keyframe's picture, and what is needed to draw more on it. */
+export interface Scene extends Pick<Ground, 'layout' | 'columns' | 'cards'> {
+  readonly picture: Picture;
+  /** The brokers in the enclosure. */
+  readonly isr: readonly BrokerId[];
   /** Null unless this is one of several partitions. */
   readonly bar: PartitionBar | null;
-  readonly columns: Columns;
-  readonly ground: Ground;
-  /** The signs of faulty links, and their lines unless these recede. */
-  readonly lines: readonly Box[];
 }
 
-export function sceneOf(frame: FrameData, layout: StageLayout, emphasis: Emphasis): Scene {
+export function sceneOf(keyframe: Keyframe, regions: StageLayout, attention?: Attention): Scene {
+  const { frame } = keyframe;
   const { view } = frame;
+  const layout = withRows(regions, view);
+  const emphasis = emphasisOf(keyframe, layout.internals, attention);
+  const flights = flightsWith(keyframe, emphasis.selected);
   const columns = columnsOf(frame, layout);
   const lanes = view.brokers.flatMap((broker) => {
     const lane = laneOf(layout, broker.brokerId);
     return lane === undefined ? [] : [laneMark({ frame, layout, columns, lane, broker, emphasis })];
   });
-  const rest = { from: view, to: view, change: 1, layout, columns, emphasis };
-  const cards = cardsOf(frame, layout, emphasis);
+  const cards = cardsOf(frame, layout, emphasis, flights);
+  const watermarks = watermarksOf({ view, layout, columns, emphasis });
+  const progress = followerProgressOf({ view, layout, columns, emphasis });
   const offsets = ruler(columns, layout);
+  const crown = crownOf(view, layout);
   const bar =
     frame.partition === undefined || layout.partitionBar === null
       ? null
       : partitionBar(frame.partition, layout.partitionBar);
-  const crown = crownOf(rest);
-  const obstacles = [
-    ...(crown === null
-      ? []
-      : [grow({ x: crown.x, y: crown.y, width: 0, height: 0 }, CROWN_RADIUS)]),
-    ...(bar === null ? [] : [bar.button, textBox(bar.name)]),
+
+  const space = new FreeSpace(layout);
+  space.take(
     ...lanes.flatMap(occupiedIn),
-    ...pinsOf(rest).map(({ box }) => box),
-    ...watermarksOf(rest).flatMap(({ flag }) => (flag === null ? [] : [flag.box])),
     ...cards.map(({ box }) => box),
-    ...offsets.map(textBox),
-  ];
-  const padding = labelPadding(layout);
+    ...watermarks.flatMap(({ flag }) => flag?.box ?? []),
+    ...[...offsets, ...progress.flatMap(({ texts }) => texts)].map(textBox),
+    ...(crown === null ? [] : [boxAt(crown, square(16))]),
+    ...(bar === null ? [] : [bar.button, textBox(bar.name)]),
+    ...(layout.corner === null ? [] : [layout.corner]),
+  );
   const caption: Text = {
+    key: 'caption',
     text: t().offset,
     x: columns.x - 6,
     y: layout.rulerY,
@@ -131,91 +116,87 @@ export function sceneOf(frame: FrameData, layout: StageLayout, emphasis: Emphasi
   const tags = placeLabels(isrLabels(view, layout, emphasis), {
     ...layout,
     // A partition's name pushes the labels to the right, where the offsets would read as a part of them.
-    obstacles: bar === null ? obstacles : [...obstacles, textBox(caption)],
-    padding,
+    obstacles: bar === null ? space.obstacles : [...space.obstacles, textBox(caption)],
+    padding: Math.min(7, labelPadding(layout)),
   });
   const captions = tags.some(({ box }) => intersects(box, textBox(caption))) ? [] : [caption];
-  obstacles.push(...tags.map(({ box }) => box), ...captions.map(textBox));
-  const logEnds = lanes.map((lane) => logRight(lane, columns));
-  const notes = rowNotes(notesOf(frame), {
-    layout,
-    emphasis,
-    logEnds,
-    slots: lanes.map(({ slot }) => slot),
-    obstacles,
-  });
-  obstacles.push(...notes.map(({ box }) => box));
+  space.take(...tags.map(({ box }) => box), ...captions.map(textBox));
 
-  const boxOf = (name: string, otherwise: Box): Box =>
-    cards.find((card) => card.name === name)?.box ?? otherwise;
-  const edge = layout.stacked
-    ? { x: 0, y: layout.height }
-    : { x: layout.width, y: layout.cluster.y };
-  const ground: Ground = {
-    layout,
-    columns,
-    logEnds,
-    obstacles,
-    solids: [
-      ...obstacles.filter((box) => !lanes.some(({ slot }) => slot === box)),
-      ...wallsOf(layout),
-    ],
-    cards: {
-      producer: boxOf('producer', layout.producer),
-      consumer: boxOf('consumer', layout.consumer),
-      controller: boxOf('controller', layout.controller ?? { ...edge, width: 0, height: 60 }),
-    },
-  };
-  const links = linkMarks(frame, ground, emphasis);
-  const isPendingShown = !recedes(emphasis, 'isr');
-  return {
-    bar,
-    columns,
+  const slots = [
+    ...lanes.flatMap(({ slot }) => slot ?? []),
+    ...progress.map(({ box }) => box),
+    ...watermarks.map(({ x, top, bottom }) => ({
+      x: x - 2,
+      y: top,
+      width: 4,
+      height: bottom - top,
+    })),
+  ];
+  const lines: Box[] = [];
+  const ground: Ground = { view, layout, columns, emphasis, lanes, cards, space, slots, lines };
+  if (layout.hasThirdCard) space.take(gateBox(controllerGate(ground)));
+  const paths = fetchPaths(
+    flights.filter(({ message }) => isFetch(message)),
     ground,
-    lines: links
-      .filter(({ state }) => state !== 'open')
-      .flatMap(({ sign, arrow, receded }) => [
-        grow({ ...sign, width: 0, height: 0 }, SIGN_RADIUS),
-        ...(receded ? [] : arrow.parts).flatMap((part) => corridorOf(part, 1)),
-      ]),
-    still: {
-      ruler: [...offsets, ...captions],
-      miniMap: miniMapOf(view, columns, layout),
-      lanes: lanes.map((lane) =>
-        lane.slot === null ||
-        isFree(
-          lane.slot,
-          notes.map(({ box }) => box),
-        )
-          ? lane
-          : { ...lane, slot: null },
-      ),
-      zoneBands: zoneBands(view, layout, cards.find(({ name }) => name === 'consumer')?.box),
-      cards,
-      links,
-      pending: pendingChanges(view).flatMap(({ brokerId, change }) =>
-        isPendingShown &&
-        isInAStill(emphasis, `pending ${brokerId}`) &&
-        (change !== 'removed' || !emphasis.isFocused) &&
-        !brokerRecedes(emphasis, brokerId)
-          ? (laneOf(layout, brokerId)?.box ?? [])
-          : [],
-      ),
-      formerWatermark:
-        !emphasis.isPassing &&
-        isAbout(emphasis, 'highWatermark') &&
-        !emphasis.withheld.includes('highWatermark')
-          ? formerWatermark(frame, layout, columns)
-          : null,
-      labels: [...tags, ...notes],
-      isIsrReceded: recedes(emphasis, 'isr'),
-    },
+  );
+  for (const { line } of paths)
+    lines.push(...line.flatMap((point, at) => (at % 2 === 0 ? [] : boxAt(point, square(8)))));
+  const links = linkMarks(paths, ground);
+  const fetches = fetchesOf(paths, ground);
+  const notes = notesOf(frame);
+
+  const rings = rowNotes(
+    notes.filter(({ ring }) => ring !== undefined),
+    ground,
+  );
+  const requests = requestsOf(
+    flights.filter(({ message }) => !isFetch(message)),
+    links,
+    ground,
+  );
+  const all = [...requests, ...fetches];
+  const comparisons = comparisonsOf(all, ground);
+  const labels = [
+    ...tags,
+    ...rings,
+    ...requestLabels(all, ground),
+    ...sessionRings(ground),
+    ...rowNotes(
+      notes.filter(({ ring }) => ring === undefined),
+      ground,
+    ),
+  ];
+  const isr = view.open && !emphasis.withheld.includes('isr') ? view.partition.isr : [];
+  const picture: Picture = {
+    enclosure: enclosurePath(layout, lanes, { from: isr, to: isr, change: 1 }),
+    ruler: [...captions, ...offsets],
+    miniMap: miniMapOf(view, columns, layout),
+    zoneBands: zoneBands(view, layout, cards.find(({ name }) => name === 'consumer')?.box),
+    lanes,
+    cards,
+    crown,
+    watermarks,
+    progress,
+    links,
+    labels,
+    comparisons,
+    pending: pendingChanges(view).flatMap(({ brokerId, change }) => {
+      const lane = laneOf(layout, brokerId);
+      return lane === undefined || change === 'removed'
+        ? []
+        : { key: `${brokerId}`, box: lane.box };
+    }),
+    fetches: fetches.map(({ mark }) => mark),
+    requests: requests.map(({ mark }) => mark).sort((one, other) => (one.key < other.key ? -1 : 1)),
+    gates: gatesOf(all, ground),
+    halos: halosOf({ requests: all, comparisons, labels, watermarks }, ground),
   };
+  return { layout, columns, cards, picture, isr, bar };
 }
 
 /** The parts of a lane that are not empty. */
 function occupiedIn(lane: LaneMark): readonly Box[] {
-  const { head, badge, icon, cells, slot, details, elsewhere } = lane;
+  const { head, badge, icon, cells, details, elsewhere } = lane;
   const boxes = cells.flatMap(({ box, truncated }) => (truncated ? [] : box));
   const [first] = boxes;
   return [
@@ -225,116 +206,20 @@ function occupiedIn(lane: LaneMark): readonly Box[] {
     ...(first === undefined
       ? []
       : [{ ...first, width: Math.max(...boxes.map(rightOf)) - first.x }]),
-    ...(slot === null ? [] : [slot]),
     ...cells.flatMap(({ box, truncated }) => (truncated ? box : [])),
   ];
 }
 
-function formerWatermark(
-  { event, view }: FrameData,
-  layout: StageLayout,
-  columns: Columns,
-): Box | null {
-  if (event.type !== 'HighWatermarkAdvanced') return null;
-  const lane = laneOf(layout, event.broker ?? view.partition.leader);
-  if (lane === undefined) return null;
-  const x = boundaryX(columns, event.from);
-  const width = boundaryX(columns, event.to) - x;
-  return width > 0 ? { x, y: lane.cellY - 3, width, height: columns.cellHeight + 6 } : null;
-}
-
-export interface Sliding {
-  /** How far the logs are from their place while the window scrolls. */
-  readonly scroll: number;
-  readonly enclosure: string;
-  /** How far the enclosure's top edge is from where it comes to rest. */
-  readonly enclosureShift?: number;
-  readonly watermarks: readonly Watermark[];
-  readonly pins: readonly Pin[];
-  readonly crown?: Crown | null;
-}
-
-interface StateChange {
-  /** The frame whose state is drawn, and the one that it changes from; null unless it is changing. */
-  readonly shown: FrameData;
-  readonly previous: FrameData | null;
-  readonly layout: StageLayout;
-  readonly columns: Columns;
-  readonly emphasis: Emphasis;
-}
-
-/** Many changes of state move no mark, and then a paint has nothing to compute. */
-export function slides(given: StateChange): boolean {
-  return given.previous !== null && !isEqual(slidingOf(given, 0), slidingOf(given, 1));
-}
-
-/** The marks that slide while the state changes, with `change` from 0 to 1. They stand still for the rest of a transition. */
-export function slidingOf(given: StateChange, change: number): Sliding {
-  const { shown, previous, layout, emphasis, columns: resting } = given;
-  const { view } = shown;
-  const earlier = previous === null ? resting : columnsOf(previous, layout);
-  const first = between({ from: earlier.first, to: resting.first }, change);
-  const columns = { ...resting, first, end: first + resting.end - resting.first };
-  const slide = { from: previous?.view ?? view, to: view, change, layout, columns, emphasis };
-  const corners = emphasis.withheld.includes('isr') ? [] : enclosureCorners(slide);
-  const [top] = corners;
-  const [restingTop] = change < 1 ? enclosureCorners({ ...slide, change: 1 }) : corners;
-  return {
-    enclosureShift: top && restingTop ? top.y - restingTop.y : 0,
-    scroll: (resting.first - first) * columns.pitch,
-    enclosure: corners.length === 0 ? '' : roundedPath(corners, layout.spacious ? 18 : 12),
-    watermarks: watermarksOf(slide),
-    pins: pinsOf(slide),
-    crown: crownOf(slide),
+/** The pictures between two scenes. The ISR's outline follows the rows as they move. */
+export function motionBetween(
+  given: Record<'from' | 'to', Pick<Scene, 'picture' | 'isr' | 'layout'>> & { isLinear?: boolean },
+): (share: number) => Picture {
+  const { from, to, isLinear = false } = given;
+  const pictures = tween({ from: from.picture, to: to.picture, isLinear });
+  return (share) => {
+    const picture = pictures.at(share);
+    if (from.picture.enclosure === to.picture.enclosure) return picture;
+    const slide = { from: from.isr, to: to.isr, change: pictures.moved(share) };
+    return { ...picture, enclosure: enclosurePath(to.layout, picture.lanes, slide) };
   };
-}
-
-/** The room that the flag, the pins and the crown pass through while the state changes, which messages must leave free. */
-export function sweptBy(given: StateChange): readonly Box[] {
-  return [0, 0.2, 0.4, 0.6, 0.8].flatMap((change) => {
-    const { watermarks, pins, crown } = slidingOf(given, change);
-    return [
-      ...watermarks.flatMap(({ flag }) => flag?.box ?? []),
-      ...pins.map(({ box }) => box),
-      ...(crown ? [crownBox(crown)] : []),
-    ];
-  });
-}
-
-export interface Travelling {
-  /** The responses to fetches, whose followers' pins light up as they set out. */
-  readonly responses: readonly Flight[];
-  readonly flights: readonly FlightMark[];
-  /** What they must not cover. */
-  readonly solids: readonly Box[];
-}
-
-export const NO_TRAVEL: Travelling = { responses: [], flights: [], solids: [] };
-
-/** The messages of one phase. */
-export function travellingOf({ ways, solids }: Traffic, travel: Travel): Travelling {
-  const phase = travel.frame.transition.phases[travel.phase];
-  return {
-    responses: (phase?.flights ?? ways.flatMap(({ flight }) => flight ?? [])).filter(
-      (flight) =>
-        flight.message.kind === 'FetchReply' &&
-        flight.rejection === null &&
-        isSettingOut(flight, 0),
-    ),
-    flights: flightMarks(ways, travel),
-    solids,
-  };
-}
-
-/** What dots and records must not cover when `share` of the phase has passed, which includes the labels that slide. */
-export function solidsAt({ flights, solids }: Travelling, share: number): readonly Box[] {
-  const labels = flights.flatMap(({ label, trajectory }) =>
-    label === null ? [] : { ...label.box, ...(trajectory && labelPointOn(trajectory, share)) },
-  );
-  return labels.length === 0 ? solids : [...solids, ...labels];
-}
-
-/** Whether a flight is still near its sender when `share` of the phase has passed. */
-export function isSettingOut(flight: Flight, share: number): boolean {
-  return between({ from: flight.progress, to: endProgressOf(flight) }, share) < 0.3;
 }

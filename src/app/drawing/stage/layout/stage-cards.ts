@@ -1,4 +1,5 @@
-/** Chooses the cards and tiles of a picture, and which of them recede. */
+/** Chooses the cards and tiles of a picture. */
+import type { Flight } from '../../../../core/flight';
 import type { Topic } from '../../../../core/subject';
 import type { CardName, FrameData } from '../../../../worker/protocol';
 import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
@@ -6,7 +7,7 @@ import { withConsumers, withProducers } from './applications';
 import { listCard, stripCard, type Card, type CardContent, type Row } from './cards';
 import { consumerContent, producerContent } from './clients';
 import { controllerContent } from './controller';
-import { greyed, isAbout, isInAStill, recedes, type Emphasis } from './emphasis';
+import { isAbout, type Emphasis } from './emphasis';
 import type { StageLayout } from './layout';
 import { leastTilesHeight, TILE_ROW, tileCards } from './tiles';
 import { consumerPlace } from './zones';
@@ -19,8 +20,6 @@ const TOPICS_OF: Readonly<Record<CardName, readonly Topic[]>> = {
 
 /** In a lesson, the controller's card has these rows only if a step is about them. */
 const ROW_TOPICS: Readonly<Record<string, readonly Topic[]>> = {
-  'leader-epoch': ['leaderEpoch'],
-  isr: ['controller', 'metadata', 'alterPartition'],
   fenced: ['heartbeats', 'leaderEpoch'],
 };
 
@@ -28,6 +27,7 @@ export function cardsOf(
   frame: FrameData,
   layout: StageLayout,
   emphasis: Emphasis,
+  flights: readonly Flight[],
 ): readonly Card[] {
   if (!layout.hasCards) return [];
   const { view } = frame;
@@ -35,26 +35,20 @@ export function cardsOf(
   const draw = (name: CardName, place: Box, contentOf: () => CardContent): Card[] => {
     const isTrimmed = name !== 'controller' || internals.length === 0;
     if (emphasis.unusedCards.includes(name) && isTrimmed) return [];
-    const isReceded = recedes(emphasis, ...TOPICS_OF[name]);
-    const whole = isTrimmed ? trimmed(name, contentOf(), emphasis) : contentOf();
-    if (!isInAStill(emphasis, whole.name)) return [];
-    const rows = whole.rows.filter(({ key }) => isInAStill(emphasis, rowMark(whole.name, key)));
-    const content = { ...whole, rows };
-    const shown = isReceded
-      ? receded(content)
-      : emphasis.isFocused
-        ? withPastReceded(content)
-        : content;
-    const card =
+    const content = isTrimmed ? trimmed(name, contentOf(), emphasis) : contentOf();
+    return [
       stacked && name === 'controller'
-        ? stripCard(shown, place)
-        : listCard(shown, place, place.height > 80);
-    return [{ ...card, outline: isReceded ? 'line' : emphasis.isFocused ? 'accent' : 'line2' }];
+        ? stripCard(content, place)
+        : listCard(content, place, place.height > 80),
+    ];
   };
 
   const wholeRow = { ...layout.producer, width: rightOf(layout.consumer) - layout.producer.x };
-  const namesError = !showsProduceError(frame, emphasis);
-  const event = emphasis.isAtRest ? frame.event : null;
+  // The card need not repeat an error that is in the picture.
+  const namesError = !flights.some(
+    ({ message, state }) => state === 'failed' && message.kind.startsWith('Produce'),
+  );
+  const event = emphasis.isStop ? frame.event : null;
   const isAlone = stacked && emphasis.unusedCards.includes('consumer');
   const clients = [
     ...draw('producer', isAlone ? wholeRow : layout.producer, () =>
@@ -68,10 +62,15 @@ export function cardsOf(
     place === null || !layout.hasThirdCard
       ? []
       : draw('controller', place, () =>
-          controllerContent(view, { internals, added: emphasis.added, compact: stacked }),
+          controllerContent(view, {
+            internals,
+            added: emphasis.added,
+            showsEpoch: emphasis.coloursEpochs,
+            compact: stacked,
+          }),
         );
 
-  const tiles = frame.tiles.filter(({ isPinned }) => isPinned || emphasis.isAtRest);
+  const tiles = frame.tiles.filter(({ isPinned }) => isPinned || emphasis.isStop);
   if (tiles.length === 0) return [...clients, ...thirdIn(box)];
   if (stacked) {
     // A step's tiles take the place of the cards that it is not about.
@@ -103,11 +102,6 @@ export function cardsOf(
   ];
 }
 
-/** Rows that take each other's place are one mark: the entries of a list, and a session that ends in a fencing. */
-export function rowMark(card: string, key: string): string {
-  return `${card} ${key.replace(/^session-\d+$/, 'fenced').replace(/^((record-)?\d+|empty)$/, 'entry')}`;
-}
-
 /** A card without what a whole lesson can do without. */
 function trimmed(
   name: CardName,
@@ -121,40 +115,4 @@ function trimmed(
       ? key !== 'readable' || !hasRead
       : (ROW_TOPICS[key]?.some((topic) => lessonTopics.includes(topic)) ?? true);
   return { ...content, rows: content.rows.filter(matters) };
-}
-
-/** Whether the picture has the error response itself, so that the card need not repeat its name. */
-function showsProduceError({ subject, transition }: FrameData, emphasis: Emphasis): boolean {
-  const last = [...subject.arrivals, ...transition.flights.map(({ message }) => message)].findLast(
-    ({ kind }) => kind.startsWith('Produce'),
-  );
-  return emphasis.isFocused && isAbout(emphasis, 'produce') && last?.summary.says === 'error';
-}
-
-function recededRow(row: Row): Row {
-  return {
-    ...row,
-    name: greyed(row.name),
-    ...(row.value && { value: greyed(row.value) }),
-    notes: [],
-    isNew: false,
-  };
-}
-
-/** A receded card is grey and has no details. */
-function receded(content: CardContent): CardContent {
-  const rows = content.rows.filter(({ isOnlyNotes }) => isOnlyNotes !== true).map(recededRow);
-  return {
-    ...content,
-    isReceded: true,
-    subtitle: content.subtitle && greyed(content.subtitle),
-    rows,
-  };
-}
-
-function withPastReceded(content: CardContent): CardContent {
-  return {
-    ...content,
-    rows: content.rows.map((row) => (row.isPast === true ? recededRow(row) : row)),
-  };
 }

@@ -50,6 +50,7 @@ function cardOf(tile: MetricTile, box: Box, heading: readonly Text[]): Card {
     ? t().changed(valueText(former), valueText(value))
     : valueText(value);
   return {
+    key: `metric-${name}`,
     name: `metric-${name}`,
     description: t().metric(name, ownerOf(tile), values),
     selection: broker === null ? { kind: 'controller' } : { kind: 'broker', broker },

@@ -1,197 +1,222 @@
-import type { BrokerId, Offset } from '../../../../core/ids';
-import { brokerOf } from '../../../../core/view';
-import { clamp, type Box, type Point } from '../../../ui/layout/geometry';
+/**
+ * The high watermark as a minimum. Under a leader's log, one bar for each follower ends at the offset of its last fetch, and
+ * the line stands at the end of the shortest bar that counts.
+ *
+ *              [High watermark 1]
+ *               a  |  b    _
+ *     broker 2 ====|=====
+ *     broker 3 ====|
+ */
+import { bottomOf, clamp, type Box } from '../../../ui/layout/geometry';
+import type { BrokerId } from '../../../../core/ids';
+import { effectiveMinIsrOf } from '../../../../core/view';
+import { paragraph } from '../../../../i18n/words';
 import { descriptions as d } from '../messages/descriptions';
 import { stage as t } from '../messages/stage';
-import { between } from './between';
-import { boundaryX, type Columns } from './columns';
-import { brokerRecedes, isLeftOut, recedes, type Emphasis } from './emphasis';
-import { labelSize, type Label } from './labels';
-import { laneOf, type StageLayout } from './layout';
-import { actingLeader, followersOf, isUnusable, slowestFollowers, type View } from './replicas';
+import { boundaryX } from './columns';
+import type { Ground } from './ground';
+import { labelPadding, labelSize, widthOf, type Label, type Text } from './labels';
+import { laneOf, type Lane } from './layout';
+import {
+  followersOf,
+  isUnusable,
+  roleOf,
+  slowestFollowers,
+  type Broker,
+  type View,
+} from './replicas';
+import type { Tweened } from './tween';
 
-/** A replica's high watermark: a pole with a flag on the leader, a thin tick elsewhere. */
-export interface Watermark {
+/** A replica's high watermark: a line with a flag on a leader, and a thin tick elsewhere. */
+export interface Watermark extends Tweened {
+  readonly key: string;
   readonly brokerId: BrokerId;
-  /** Fractional while it slides. */
-  readonly offset: number;
   readonly x: number;
   readonly top: number;
   readonly bottom: number;
   readonly flag: Label | null;
-  readonly receded: boolean;
   readonly tooltip: string;
 }
 
-/** The leader's view of a follower, under the leader's log. */
-export interface Pin {
-  readonly follower: BrokerId;
+/** What a leader knows of one follower. */
+export interface FollowerProgress extends Tweened {
+  readonly key: string;
   readonly leader: BrokerId;
-  readonly offset: Offset;
+  readonly follower: BrokerId;
   readonly state: 'in-sync' | 'slowest' | 'outside';
-  /** Its fetch waits at the leader for data. */
-  readonly hollow: boolean;
-  readonly receded: boolean;
-  /** The point at its offset, and its head, which makes way for other pins. */
-  readonly tip: Point;
   readonly box: Box;
+  readonly texts: readonly Text[];
   readonly description: string;
 }
 
-/** Two states of the cluster and how far the picture is from one to the other. */
-export interface Slide {
-  readonly from: View;
-  readonly to: View;
-  readonly change: number;
-  readonly layout: StageLayout;
-  readonly columns: Columns;
-  readonly emphasis: Emphasis;
-}
+type Given = Pick<Ground, 'view' | 'layout' | 'columns' | 'emphasis'>;
 
-const FLAG = { tone: 'accent', look: 'flag' } as const;
-const RECEDED_FLAG = { tone: 'ink2', look: 'tag' } as const;
+/** A bar at offset 0 is this long, so that it can be seen. */
+const STUB = 10;
+const LABELLED_PITCH = 18;
 
-export function labelPadding({ spacious }: StageLayout): number {
-  return spacious ? 9 : 2;
-}
-
-function isHidden(emphasis: Emphasis): boolean {
-  return emphasis.withheld.includes('highWatermark') || isLeftOut(emphasis, 'highWatermark', 'lag');
-}
-
-export function watermarksOf({
-  from,
-  to,
-  change,
+function replicasOf({
+  view,
   layout,
-  columns,
   emphasis,
-}: Slide): readonly Watermark[] {
-  if (isHidden(emphasis)) return [];
-  const leader = actingLeader(to);
-  return to.brokers.flatMap((broker) => {
-    const { brokerId, highWatermark } = broker;
-    const lane = laneOf(layout, brokerId);
-    if (lane === undefined || isUnusable(broker) || !to.partition.replicas.includes(brokerId))
+}: Given): readonly { broker: Broker; lane: Lane; room: Box | null }[] {
+  if (emphasis.withheld.includes('highWatermark')) return [];
+  return view.brokers.flatMap((broker) => {
+    const lane = laneOf(layout, broker.brokerId);
+    if (
+      lane === undefined ||
+      isUnusable(broker) ||
+      !view.partition.replicas.includes(broker.brokerId)
+    )
       return [];
-    const previous = brokerOf(from, brokerId)?.highWatermark ?? highWatermark;
-    const offset = between({ from: previous, to: highWatermark }, change);
-    const x = boundaryX(columns, offset);
-    // While it passes a record, it runs along that record's top.
-    const isLifted = !Number.isInteger(offset);
-    const bottom = lane.cellY + (isLifted ? -2 : columns.cellHeight + 2);
-    const receded =
-      recedes(emphasis, 'highWatermark') ||
-      (broker !== leader && brokerRecedes(emphasis, brokerId));
-    const common = { brokerId, offset, x, bottom, receded };
-    if (broker !== leader) {
-      const tooltip = d().replicaWatermark(brokerId, highWatermark);
-      return { ...common, top: lane.cellY - (isLifted ? 9 : 3), flag: null, tooltip };
+    return {
+      broker,
+      lane,
+      room: ['leader', 'deposed'].includes(roleOf(view, broker)) ? lane.progress : null,
+    };
+  });
+}
+
+/** Whether min.insync.replicas keeps the high watermark behind every bar that counts. */
+function isHeldByMinIsr(view: View, leader: Broker): boolean {
+  const { internals, highWatermark, log } = leader;
+  return (
+    (internals?.isr.length ?? Infinity) < effectiveMinIsrOf(view) &&
+    highWatermark < log.endOffset &&
+    followersOf(view, leader).every(
+      ({ counts, offset }) => !counts || (offset ?? 0) > highWatermark,
+    )
+  );
+}
+
+export function watermarksOf(given: Given): readonly Watermark[] {
+  const { view, layout, columns } = given;
+  return replicasOf(given).map(({ broker, lane, room }): Watermark => {
+    const { brokerId, highWatermark } = broker;
+    const x = boundaryX(columns, highWatermark);
+    const local = d().replicaWatermark(brokerId, highWatermark);
+    if (room === null) {
+      const bottom = lane.cellY + columns.cellHeight + 2;
+      return {
+        key: `tick ${brokerId}`,
+        brokerId,
+        x,
+        top: lane.cellY - 3,
+        bottom,
+        flag: null,
+        tooltip: local,
+      };
     }
-    const words = t().highWatermark(change < 0.5 ? previous : highWatermark);
+    const isHeld = isHeldByMinIsr(view, broker);
+    const words = isHeld
+      ? t().highWatermarkHeld(
+          highWatermark,
+          broker.internals?.isr.length ?? 0,
+          effectiveMinIsrOf(view),
+        )
+      : t().highWatermark(highWatermark);
     const text =
-      highWatermark < columns.first - 1
+      highWatermark < columns.first
         ? `← ${words}`
         : highWatermark > columns.end
           ? `${words} →`
           : words;
-    const lines = [{ text, bold: !receded, tone: 'ink2' } as const];
-    const size = labelSize([{ text, bold: true }], { padding: Math.min(7, labelPadding(layout)) });
-    // The flag leaves the space above the broker's name to the ISR's label, and on a phone the right edge to the signs of faults.
-    const max = layout.log.x + layout.log.width + (layout.stacked ? -4 : 8) - size.width;
-    const limits = { min: Math.min(columns.x - 7, max), max };
-    const y = Math.min(lane.box.y - size.height + 7, lane.cellY - size.height - 5);
-    const tooltip = d().leaderWatermark(highWatermark);
-    const box = { x: clamp(x - size.width / 2, limits), y, ...size };
+    const lines = [{ text, bold: true }];
+    const size = labelSize(lines, { padding: Math.min(7, labelPadding(layout)) });
+    // The flag leaves the space above the broker's name to the ISR's label.
+    const max = layout.log.x + layout.log.width + 8 - size.width;
+    const y = Math.min(
+      lane.box.y - size.height + (layout.head === 'badge' ? 6 : 0),
+      lane.cellY - size.height - 3,
+    );
+    const box = {
+      x: clamp(x - size.width / 2, { min: Math.min(columns.x - 12, max), max }),
+      y,
+      ...size,
+    };
+    const isDeposed = roleOf(view, broker) === 'deposed';
+    const tooltip = isDeposed
+      ? local
+      : paragraph([d().leaderWatermark(highWatermark), ...(isHeld ? [d().heldByMinIsr] : [])]);
     return {
-      ...common,
-      top: y + size.height - 1,
+      key: `flag ${brokerId}`,
+      brokerId,
+      x,
+      top: bottomOf(box) - 1,
+      bottom: bottomOf(room),
       flag: {
         key: 'flag',
         testId: 'flag',
         box,
         lines,
         tooltip,
-        ...(receded ? RECEDED_FLAG : FLAG),
+        tone: isHeld ? 'warn' : 'ink',
+        look: isDeposed ? 'tag' : 'flag',
       },
       tooltip,
     };
   });
 }
 
-export function pinsOf({ from, to, change, layout, columns, emphasis }: Slide): readonly Pin[] {
-  const receded = recedes(emphasis, 'highWatermark');
-  if (isHidden(emphasis)) return [];
-  const pins = restingPins(to, layout, columns).map((pin) => ({ ...pin, receded }));
-  if (change === 1) return pins;
-  const earlier = restingPins(from, layout, columns);
-  return pins.map((pin) => {
-    const was = earlier.find((each) => each.follower === pin.follower);
-    if (was?.leader !== pin.leader) return pin;
-    return {
-      ...pin,
-      tip: { ...pin.tip, x: between({ from: was.tip.x, to: pin.tip.x }, change) },
-      box: { ...pin.box, x: between({ from: was.box.x, to: pin.box.x }, change) },
-    };
+export function followerProgressOf(given: Given): readonly FollowerProgress[] {
+  const { view, layout, columns } = given;
+  const x = boundaryX(columns, 0) - STUB;
+  return replicasOf(given).flatMap(({ broker, room }) => {
+    if (room === null) return [];
+    const followers = followersOf(view, broker);
+    const slowest = slowestFollowers(view, broker);
+    const pitch = Math.min(21, room.height / followers.length);
+    const height = Math.min(11, pitch * 0.65);
+    const top = room.y + (room.height - pitch * followers.length) / 2;
+    const widest = Math.max(
+      ...followers.map(({ brokerId }) => widthOf({ text: `${brokerId}`, shape: 'brokers' })),
+    );
+    const isStaggered =
+      !layout.stacked && pitch < LABELLED_PITCH && pitch >= 12 && room.height > 30;
+    const matters = slowest[0] ?? followers.find(({ counts }) => !counts)?.brokerId;
+    return followers.map(({ brokerId, offset, counts }, index): FollowerProgress => {
+      const state = slowest.includes(brokerId) ? 'slowest' : counts ? 'in-sync' : 'outside';
+      const y = top + (index + 0.5) * pitch;
+      const place = {
+        anchor: 'end',
+        y: clamp(y, { min: room.y + 9.5, max: bottomOf(room) - 7 }),
+      } as const;
+      const number: Text = { ...place, text: `${brokerId}`, shape: 'brokers', x: x - 4 };
+      // Two columns have room for twice as many numbers.
+      const staggered = { ...number, y, x: number.x - ((index + 1) % 2) * (widest + 2) };
+      const name: Text = {
+        ...place,
+        text: t().brokerWord,
+        tone: 'ink2',
+        x: x - 8 - widthOf(number),
+      };
+      const meaning = { slowest: [d().holdsBack], outside: [d().doesNotCount], 'in-sync': [] }[
+        state
+      ];
+      return {
+        key: `${broker.brokerId} ${brokerId}`,
+        leader: broker.brokerId,
+        follower: brokerId,
+        state,
+        box: { x, y: y - height / 2, width: boundaryX(columns, offset ?? 0) - x, height },
+        texts: isStaggered
+          ? [staggered]
+          : pitch >= LABELLED_PITCH || brokerId === matters
+            ? [
+                number,
+                name,
+                ...(offset === null && pitch >= LABELLED_PITCH
+                  ? [{ text: '?', bold: true, x: x + STUB + 4, y }]
+                  : []),
+              ]
+            : [],
+        description: paragraph([
+          offset === null
+            ? d().noProgress(broker.brokerId, brokerId)
+            : d().progress(broker.brokerId, brokerId, offset),
+          ...meaning,
+        ]),
+      };
+    });
   });
-}
-
-function restingPins(
-  view: View,
-  layout: StageLayout,
-  columns: Columns,
-): readonly Omit<Pin, 'receded'>[] {
-  const lane = laneOf(layout, view.partition.leader);
-  if (lane === undefined) return [];
-  const slowest = slowestFollowers(view);
-  const followers = followersOf(view)
-    .flatMap(({ offset, ...rest }) => (offset === null ? [] : [{ ...rest, offset }]))
-    .sort((one, other) => one.offset - other.offset);
-  const height = 2 * layout.pinRadius;
-  const digits = Math.max(...followers.map(({ brokerId }) => `${brokerId}`.length));
-  const width = Math.max(height, digits * 9 + 6);
-  const tips = followers.map(({ offset }) => boundaryX(columns, offset));
-  const heads = spread(tips, {
-    distance: width + 2,
-    min: columns.x - (view.zones === undefined ? 26 : 0),
-    max: layout.width - width / 2 - 2,
-  });
-  const y = lane.cellY + columns.cellHeight;
-  return followers.map(({ brokerId, offset, counts, waitingFetch }, index) => {
-    const state = slowest.includes(brokerId) ? 'slowest' : counts ? 'in-sync' : 'outside';
-    const meaning = { slowest: d().pinSlowest, outside: d().pinOutside, 'in-sync': '' }[state];
-    const waiting = waitingFetch === null ? '' : d().pinWaiting(waitingFetch.leaderEpoch);
-    return {
-      follower: brokerId,
-      leader: lane.brokerId,
-      offset,
-      state,
-      hollow: waitingFetch !== null,
-      tip: { x: tips[index] ?? 0, y: y + 1 },
-      box: { x: (heads[index] ?? 0) - width / 2, y: y + (height > 20 ? 9 : 3), width, height },
-      description: [d().pin(brokerId, offset), waiting, meaning].filter(Boolean).join(' '),
-    };
-  });
-}
-
-/** Moves ascending positions at least `distance` apart. Each crowd stays centred on where its members want to be. */
-function spread(
-  wanted: readonly number[],
-  { distance, min, max }: { distance: number; min: number; max: number },
-): readonly number[] {
-  const crowds: { count: number; sum: number }[] = [];
-  const startOf = ({ count, sum }: (typeof crowds)[number]): number =>
-    clamp(sum / count - ((count - 1) * distance) / 2, { min, max: max - (count - 1) * distance });
-  for (const position of wanted) {
-    let crowd = { count: 1, sum: position };
-    for (let last = crowds.at(-1); last !== undefined; last = crowds.at(-1)) {
-      if (startOf(last) + last.count * distance <= startOf(crowd)) break;
-      crowds.pop();
-      crowd = { count: last.count + crowd.count, sum: last.sum + crowd.sum };
-    }
-    crowds.push(crowd);
-  }
-  return crowds.flatMap((crowd) =>
-    Array.from({ length: crowd.count }, (_, index) => startOf(crowd) + index * distance),
-  );
 }

@@ -57,7 +57,7 @@ export function zoneBands(
 ): readonly Box[] {
   const { lanes, cluster, stacked, gap } = layout;
   const zones = lanes.map(({ brokerId }) => zoneOfBroker(view, brokerId));
-  const [above, beside] = [Math.min(16, gap / 2 - 3), stacked ? 14 : 36];
+  const [above, beside] = [Math.min(9, gap / 2 - 1), stacked ? 14 : 36];
   return lanes.flatMap(({ box, index }) => {
     const zone = zones[index];
     if (zone === undefined || zone === zones[index - 1]) return [];

@@ -43,12 +43,12 @@
       width={box.width * bar}
       height="4"
       rx="2"
-      fill="var(--{outline === 'line' ? 'ink3' : 'warn'})"
+      fill="var(--warn)"
     />
   {/if}
 {/snippet}
 
-<g data-walk>
+<g data-walk opacity={card.opacity}>
   <Selectable
     selection={card.selection}
     description={card.description}
@@ -61,13 +61,15 @@
       width={card.box.width}
       height={card.box.height}
       rx={Math.min(12, card.box.height / 4)}
-      fill="var(--{outline === 'line' ? 'bg' : 'surface'})"
+      fill="var(--surface)"
       stroke="var(--{outline})"
       stroke-width={outline.startsWith('line') ? 1 : 2}
     />
     <Texts texts={card.heading} />
     {#each plainRows as row, index (index)}
-      <g data-testid="row-{row.key}"><title>{row.tooltip}</title>{@render contents(row)}</g>
+      <g data-testid="row-{row.key}" opacity={row.opacity}>
+        <title>{row.tooltip}</title>{@render contents(row)}
+      </g>
     {/each}
   </Selectable>
   {#each selectableRows as { row, selection }, place (keys[place])}
@@ -76,6 +78,7 @@
       description={row.tooltip}
       testId="{selection.kind}-row"
       box={row.box}
+      opacity={row.opacity}
       tabindex={-1}
     >
       {@render contents(row)}

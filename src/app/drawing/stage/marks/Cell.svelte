@@ -3,35 +3,41 @@
 <script lang="ts">
   import { epochLook } from '../../../ui/layout/epoch-look';
   import type { Cell } from '../layout/lanes';
+  import type { Tweened } from '../layout/tween';
   import { getStage } from './context';
 
   interface Props {
-    readonly cell: Cell;
-    readonly solid: boolean;
+    readonly cell: Cell & Tweened;
+    /** From 0, hatched, to 1. */
+    readonly solid: number;
     /** A broker that is down has no high watermark, so its records are neither solid nor hatched. */
     readonly down?: boolean;
     readonly truncated?: boolean;
     readonly deleted?: boolean;
-    readonly receded?: boolean;
   }
-  const {
-    cell,
-    solid,
-    down = false,
-    truncated = false,
-    deleted = false,
-    receded = false,
-  }: Props = $props();
+  const { cell, solid, down = false, truncated = false, deleted = false }: Props = $props();
 
   const CORNER_HEIGHT = 14;
 
   const { id } = getStage();
-  const hue = $derived(cell.epoch === null || deleted ? 'ink3' : epochLook(cell.epoch).hue);
-  const look = $derived(
-    truncated ? 'truncated' : deleted ? 'deleted' : down ? 'stored' : solid ? 'solid' : 'hatched',
+  const hue = $derived(
+    down || deleted ? 'ink3' : cell.epoch === null ? 'ink' : epochLook(cell.epoch).hue,
   );
-  const onSolid = $derived(hue === 'ink3' ? 'ink' : `on-${hue}`);
-  const ink = $derived(receded ? 'ink2' : look === 'solid' ? onSolid : 'ink');
+  const look = $derived(
+    truncated
+      ? 'truncated'
+      : deleted
+        ? 'deleted'
+        : down
+          ? 'stored'
+          : cell.epoch === null
+            ? 'unstored'
+            : solid === 1
+              ? 'solid'
+              : 'hatched',
+  );
+  const isTurning = $derived(look === 'hatched' && solid > 0);
+  const ink = $derived(look === 'solid' || (isTurning && solid > 0.5) ? `on-${hue}` : 'ink');
 
   function baselineOf({ box, fontSize, corner }: Cell): number {
     return (box.height + (corner === null ? 0 : CORNER_HEIGHT)) / 2 + fontSize * 0.35;
@@ -47,7 +53,8 @@
 
 <g
   transform="translate({cell.box.x} {cell.box.y})"
-  class="{look} {receded ? 'receded' : ''}"
+  class={look}
+  opacity={cell.opacity}
   fill="var(--{ink})"
 >
   <rect
@@ -57,6 +64,15 @@
     fill={look === 'hatched' ? `url(#${id}-${hue})` : `var(--${hue})`}
     stroke="var(--{hue})"
   />
+  {#if isTurning}
+    <rect
+      width={cell.box.width}
+      height={cell.box.height}
+      rx={cell.box.height * 0.15}
+      fill="var(--{hue})"
+      opacity={solid}
+    />
+  {/if}
   {#if cell.corner !== null}<text x="4" y="13.5" font-size="14">{cell.corner}</text>{/if}
   <text x={cell.box.width / 2} y={baselineOf(cell)} font-size={cell.fontSize} class="value mono">
     {cell.text}
@@ -90,13 +106,11 @@
     font-weight: 400;
     text-decoration: line-through;
   }
-  .receded rect {
-    fill-opacity: 0.55;
-    stroke-opacity: 0.5;
+  .unstored rect {
+    fill: var(--surface);
   }
-  .stored rect,
-  .receded.solid rect,
-  .receded.stored rect {
-    fill-opacity: 0.14;
+  .stored rect {
+    fill: var(--line2);
+    fill-opacity: 0.4;
   }
 </style>

@@ -5,10 +5,9 @@
   import { EPOCH_HUES } from '../../../ui/layout/epoch-look';
 
   const { id } = getStage();
-  const HUES = [...EPOCH_HUES, 'ink3'];
 </script>
 
-{#each HUES as hue (hue)}
+{#each EPOCH_HUES as hue (hue)}
   <pattern
     id="{id}-{hue}"
     width="8"

@@ -8,10 +8,9 @@
     readonly x: number;
     readonly y: number;
     readonly size?: number;
-    readonly receded?: boolean;
     readonly hasBadge?: boolean;
   }
-  const { name, x, y, size = 1, receded = false, hasBadge = false }: Props = $props();
+  const { name, x, y, size = 1, hasBadge = false }: Props = $props();
 
   const CROWN = 'M-8 5v-10l4.5 4L0-7l3.5 6L8-5V5z';
   const LOOKS = {
@@ -39,7 +38,7 @@
     cy={y}
     r={11 * size}
     fill="var(--surface)"
-    stroke="var(--{name === 'crown' && !receded ? 'accent' : 'ink3'})"
+    stroke="var(--{name === 'crown' ? 'accent' : 'ink3'})"
   />
 {/if}
 <path
@@ -47,8 +46,5 @@
   transform="translate({x} {y}) scale({hasBadge ? size * 0.8 : size})"
   stroke-linecap="round"
   stroke-linejoin="round"
-  {...receded
-    ? { stroke: 'var(--ink3)', fill: name === 'crown' ? 'var(--ink3)' : 'var(--surface)' }
-    : {}}
-  {...size > 1 ? { 'stroke-width': 3 / size } : {}}
+  {...size > 2 ? { 'stroke-width': 3 / size } : {}}
 />

@@ -1,58 +1,39 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import { grow } from '../../../ui/layout/geometry';
+  import { boxAt, square } from '../layout/free-space';
   import { SIGN_RADIUS, type LinkMark } from '../layout/links';
-  import Icon from './Icon.svelte';
-  import Selectable from './Selectable.svelte';
   import { linePath } from '../layout/paths';
+  import Selectable from './Selectable.svelte';
 
   const { link }: { link: LinkMark } = $props();
 
-  const COLORS = { open: 'line2', cut: 'bad', held: 'warn', slow: 'warn' };
-
-  const { from, to, state: status, arrow, sign, end, receded } = $derived(link);
-  const color = $derived(`var(--${COLORS[status]})`);
+  const SIGNS = {
+    cut: { tone: 'bad', d: 'M-4-4l8 8m0-8l-8 8' },
+    held: { tone: 'warn', d: 'M-2.5-4v8m5-8v8' },
+    slow: { tone: 'warn', d: 'M0-5v5l4 3' },
+    heartbeat: { tone: 'accent', d: 'M-7 0h3l2-5 4 10 2-5h3' },
+  };
+  const { from, to, state: status } = $derived(link);
 </script>
 
 <Selectable
   selection={{ kind: 'link', from, to }}
   description={link.description}
   testId="link-{status}"
-  box={grow({ ...sign, width: 0, height: 0 }, SIGN_RADIUS)}
-  tabindex={link.key === 'consumer' ? -1 : 0}
+  box={boxAt(link, square(2 * SIGN_RADIUS))}
+  opacity={link.opacity}
 >
-  <path d={arrow.line} fill="none" stroke="transparent" stroke-width="16" />
-  <path
-    d={arrow.line}
-    fill="none"
-    stroke={color}
-    stroke-width={receded && status !== 'open' ? 1 : 2}
-    stroke-dasharray="5 4"
-  />
-  {#if link.oneWay}
-    <path d={arrow.head} fill={color} />
-  {:else if status !== 'open'}
-    <circle cx={end.x} cy={end.y} r="4" fill={color} />
-  {/if}
-  {#if status !== 'open'}
-    <circle
-      cx={sign.x}
-      cy={sign.y}
-      r={SIGN_RADIUS}
-      fill="var(--surface)"
-      stroke={color}
-      stroke-width="1.5"
-    />
-    {#if status === 'slow'}
-      <path
-        d={linePath([{ x: sign.x, y: sign.y - 5 }, sign, { x: sign.x + 4, y: sign.y + 3 }])}
-        fill="none"
-        stroke={color}
-        stroke-width="2"
-      />
-    {:else}
-      <Icon name={status === 'cut' ? 'cross' : 'pause'} {...sign} size={0.75} />
-    {/if}
+  {#if status === 'open'}
+    <path d={linePath(link.line)} fill="none" stroke="transparent" stroke-width="16" />
+  {:else}
+    <g
+      transform="translate({link.x} {link.y})"
+      stroke="var(--{SIGNS[status].tone})"
+      stroke-width="2"
+    >
+      <circle r={SIGN_RADIUS} fill="var(--surface)" />
+      <path d={SIGNS[status].d} fill="none" stroke-linecap="round" stroke-linejoin="round" />
+    </g>
   {/if}
 </Selectable>

@@ -60,7 +60,7 @@
   }
 </script>
 
-<g data-testid="mini-map">
+<g opacity={map.opacity} data-testid="mini-map">
   <title>{map.description}</title>
   <rect {...map.bar} rx="3" fill="var(--line2)" />
   <rect {...map.thumb} rx="3" fill="var(--ink2)" />

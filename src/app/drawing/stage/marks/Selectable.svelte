@@ -8,7 +8,9 @@
   import { walk } from './focus';
 
   interface Props {
-    readonly selection: Selection;
+    /** Null for a mark that is only a picture for now. */
+    readonly selection: Selection | null;
+    readonly opacity?: number | undefined;
     /** The accessible name and the tooltip. */
     readonly description: string;
     readonly testId: string;
@@ -24,6 +26,7 @@
     selection,
     description,
     testId,
+    opacity,
     box,
     tabindex = 0,
     spare = 'around',
@@ -36,7 +39,8 @@
 
   const stage = getStage();
   const selected = $derived(
-    stage.selection.kind !== 'frame' &&
+    selection !== null &&
+      stage.selection.kind !== 'frame' &&
       Object.entries(selection).every(
         ([name, value]) => Reflect.get(stage.selection, name) === value,
       ),
@@ -46,7 +50,7 @@
 
   function onkeydown(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    if (event.key === 'Enter' || event.key === ' ') {
+    if (selection !== null && (event.key === 'Enter' || event.key === ' ')) {
       const { x, y, width, height } = event.currentTarget.getBoundingClientRect();
       stage.select?.(selection, { x: x + Math.min(width / 2, 120), y: y + height / 2 });
     } else if (!walk(event.key, event.currentTarget)) return;
@@ -55,8 +59,8 @@
   }
 </script>
 
-{#if stage.select === undefined}
-  <g role="img" aria-label={description} data-testid={testId}>
+{#if stage.select === undefined || selection === null}
+  <g role="img" aria-label={description} data-testid={testId} {opacity}>
     <title>{description}</title>{@render children()}
   </g>
 {:else}
@@ -66,6 +70,7 @@
     aria-label={description}
     aria-pressed={selected}
     data-testid={testId}
+    {opacity}
     onclick={({ clientX, clientY }) => {
       stage.select?.(selection, { x: clientX, y: clientY });
     }}

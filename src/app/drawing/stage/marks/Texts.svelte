@@ -2,23 +2,29 @@
 
 <script lang="ts">
   import { SMALLEST_TYPE, type Text } from '../layout/labels';
+  import Numbers from './Numbers.svelte';
 
   const { texts }: { texts: readonly Text[] } = $props();
 </script>
 
 <!-- Colours are classes, because the browser parses all of an element's presentation attributes again when one changes. -->
 {#each texts as text, index (index)}
-  <text
-    x={text.x}
-    y={text.y + (text.size ?? SMALLEST_TYPE) * 0.36}
-    font-size={text.size ?? SMALLEST_TYPE}
-    text-anchor={text.anchor}
-    class="{text.tone ?? 'ink'} {text.bold === true ? 'bold' : ''} {text.mono === true
-      ? 'mono'
-      : ''}"
-  >
-    {text.text}
-  </text>
+  {#if text.shape !== undefined}
+    <Numbers {text} />
+  {:else}
+    <text
+      x={text.x}
+      y={text.y + (text.size ?? SMALLEST_TYPE) * 0.36}
+      font-size={text.size ?? SMALLEST_TYPE}
+      text-anchor={text.anchor}
+      opacity={text.opacity}
+      class="{text.tone ?? 'ink'} {text.bold === true ? 'bold' : ''} {text.mono === true
+        ? 'mono'
+        : ''}"
+    >
+      {text.text}
+    </text>
+  {/if}
 {/each}
 
 <style>

@@ -8,13 +8,14 @@
 
   const { watermark }: { watermark: Watermark } = $props();
 
-  const { x, top, bottom, flag, tooltip, receded } = $derived(watermark);
+  const { x, top, bottom, flag, tooltip, opacity } = $derived(watermark);
 </script>
 
 {#if flag === null}
   <path
     d={verticalPath(x, top, bottom + 1)}
-    stroke="var(--{receded ? 'line2' : 'ink2'})"
+    stroke="var(--ink2)"
+    {opacity}
     stroke-width="2"
     data-testid="watermark-tick"
   >
@@ -25,13 +26,14 @@
     selection={{ kind: 'highWatermark' }}
     description={tooltip}
     testId="high-watermark"
+    {opacity}
     spare="above"
     box={flag.box}
   >
     <path
       d={verticalPath(x, top, bottom)}
-      stroke="var(--{receded ? 'ink3' : 'accent'})"
-      stroke-width={receded ? 2 : 4}
+      stroke="var(--{flag.tone})"
+      stroke-width={flag.look === 'flag' ? 4 : 2}
     />
     <Label label={flag} titled={false} />
   </Selectable>

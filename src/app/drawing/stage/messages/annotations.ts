@@ -13,6 +13,8 @@ export const annotations = messages('annotations', {
   noFetchFor: (seconds: string) => `No fetch for ${seconds} s`,
   lagLimit: (seconds: string) => `the limit is ${seconds} s`,
   lagOfLimit: (seconds: string, limit: string) => `Lag ${seconds} of ${limit} s`,
+  lagShort: (seconds: string) => `Lag ${seconds} s`,
+  limitShort: (seconds: string) => `limit ${seconds} s`,
   seconds: (seconds: string) => `${seconds} s`,
   lagTooltip: (broker: number, limit: string) =>
     `Broker ${broker} cannot stay in the ISR once it has lagged for more than replica.lag.time.max.ms, which is ${limit} s.`,
@@ -43,8 +45,6 @@ export const annotations = messages('annotations', {
   wasAcknowledged: 'despite the acknowledgement',
   diverges: (offset: number) => `Diverges from the leader at offset ${offset}`,
   divergesShort: (offset: number) => `Diverges at ${offset}`,
-  tooFewReplicas: 'The ISR is too small to commit records',
-  tooFewReplicasShort: 'ISR too small',
   removingShort: 'Leaving the ISR',
   addingShort: 'Joining the ISR',
   outOfIsr: 'Out of the ISR',
@@ -63,9 +63,6 @@ export const annotations = messages('annotations', {
   allOnDisk: 'Flushed to disk',
   producerId: (id: number) => `Producer ID ${id}`,
   lastSequence: (sequence: number) => `last sequence ${sequence}`,
-  fromTo: (from: number, to: number) => `from ${from} to ${to}`,
-  watermarkAdvanced: 'High watermark advanced',
-  advanced: 'Advanced',
   duplicate: 'Duplicate',
   copies: (value: string, count: number) =>
     `${value} is stored ${count === 2 ? 'twice' : `${count} times`}`,
@@ -74,4 +71,5 @@ export const annotations = messages('annotations', {
   sessionExpired: 'Session expired',
   soRemoved: 'removed from the ISR',
   notOnLeaderShort: 'Not on the leader',
+  knowsIsr: (members: string) => `Knows ISR ${members}`,
 });

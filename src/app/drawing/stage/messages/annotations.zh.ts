@@ -14,6 +14,8 @@ export const annotations: Translation<typeof english> = {
   noFetchFor: (seconds) => `${seconds} s 未拉取`,
   lagLimit: (seconds) => `上限为 ${seconds} s`,
   lagOfLimit: (seconds, limit) => `落后 ${seconds}/${limit} s`,
+  lagShort: (seconds) => `落后 ${seconds} s`,
+  limitShort: (seconds) => `上限 ${seconds} s`,
   seconds: (seconds) => `${seconds} s`,
   lagTooltip: (broker, limit) =>
     `Broker ${broker} 落后超过 replica.lag.time.max.ms（${limit} s）后就不能留在 ISR 中。`,
@@ -44,8 +46,6 @@ export const annotations: Translation<typeof english> = {
   wasAcknowledged: '尽管已经确认',
   diverges: (offset) => `在偏移量 ${offset} 与 leader 分叉`,
   divergesShort: (offset) => `在 ${offset} 分叉`,
-  tooFewReplicas: 'ISR 太小，无法提交记录',
-  tooFewReplicasShort: 'ISR 太小',
   removingShort: '正在移出 ISR',
   addingShort: '正在加入 ISR',
   outOfIsr: '不在 ISR 中',
@@ -64,9 +64,6 @@ export const annotations: Translation<typeof english> = {
   allOnDisk: '已刷盘',
   producerId: (id) => `生产者 ID ${id}`,
   lastSequence: (sequence) => `最新序列号 ${sequence}`,
-  fromTo: (from, to) => `从 ${from} 到 ${to}`,
-  watermarkAdvanced: '高水位已推进',
-  advanced: '已推进',
   duplicate: '重复',
   copies: (value, count) => `${value} 存了 ${count} 份`,
   retryRecognized: '识别出重试',
@@ -74,4 +71,5 @@ export const annotations: Translation<typeof english> = {
   sessionExpired: '会话已过期',
   soRemoved: '已移出 ISR',
   notOnLeaderShort: 'Leader 上没有',
+  knowsIsr: (members) => `已知 ISR ${members}`,
 };

@@ -96,4 +96,6 @@ export const cards = messages('cards', {
   partitionOffline: 'Partition offline',
   fencedTooltip: 'A fenced broker cannot lead or join an ISR.',
   logDirOfflineRecord: (id: number) => `broker ${id} directory offline`,
+  silent: 'no heartbeat',
+  secondsOf: (seconds: string, limit: string) => `for ${seconds} of ${limit} s`,
 });

@@ -89,4 +89,6 @@ export const cards: Translation<typeof english> = {
   partitionOffline: '分区离线',
   fencedTooltip: '被隔离的 broker 不能担任 leader，也不能加入 ISR。',
   logDirOfflineRecord: (id) => `broker ${id} 目录离线`,
+  silent: '没有心跳',
+  secondsOf: (seconds, limit) => `已 ${seconds} / ${limit} s`,
 };

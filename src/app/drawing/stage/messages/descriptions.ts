@@ -27,11 +27,6 @@ export const descriptions = messages('descriptions', {
   leaderWatermark: (offset: number) => `High watermark ${offset}: records below it are committed.`,
   replicaWatermark: (broker: number, offset: number) =>
     `Broker ${broker}’s local high watermark is ${offset}.`,
-  pin: (follower: number, offset: number) =>
-    `The leader knows that broker ${follower} has the records before offset ${offset}.`,
-  pinWaiting: (epoch: number) => `Its fetch in leader epoch ${epoch} waits for new records.`,
-  pinSlowest: 'This follower holds the high watermark back.',
-  pinOutside: 'This follower is not in the ISR.',
   controller: (state: string) => `The controller is ${state}.`,
   registration: (epoch: number, eligible: string, lastLeader: Value) =>
     `Partition epoch ${epoch}. Eligible leader replicas: ${eligible}. Last known leader: ${lastLeader}.`,
@@ -41,4 +36,11 @@ export const descriptions = messages('descriptions', {
   window: (first: number, last: number, count: number) =>
     `Offsets ${first} to ${last} of ${count} records`,
   noQuorum: 'The controller has no quorum.',
+  progress: (leader: number, follower: number, offset: number) =>
+    `Broker ${leader} knows that broker ${follower} has the records before offset ${offset}.`,
+  noProgress: (leader: number, follower: number) =>
+    `Broker ${leader} has had no fetch from broker ${follower} since it became the leader.`,
+  holdsBack: 'This follower holds the high watermark back.',
+  doesNotCount: 'The high watermark does not wait for this follower.',
+  heldByMinIsr: 'It cannot advance while the ISR is smaller than min.insync.replicas.',
 });

@@ -24,10 +24,6 @@ export const descriptions: Translation<typeof english> = {
   justTruncated: '已被截断',
   leaderWatermark: (offset) => `高水位 ${offset}：低于它的记录已提交。`,
   replicaWatermark: (broker, offset) => `Broker ${broker} 所知的高水位是 ${offset}。`,
-  pin: (follower, offset) => `Leader 知道 broker ${follower} 已有偏移量 ${offset} 之前的记录。`,
-  pinWaiting: (epoch) => `它在 leader epoch ${epoch} 的拉取正在等待新记录。`,
-  pinSlowest: '这个 follower 拖住了高水位。',
-  pinOutside: '这个 follower 不在 ISR 中。',
   controller: (state) => `Controller 状态：${state}。`,
   registration: (epoch, eligible, lastLeader) =>
     `分区 epoch ${epoch}。合格 leader 副本：${eligible}。最后已知 leader：${lastLeader}。`,
@@ -36,4 +32,11 @@ export const descriptions: Translation<typeof english> = {
   windowName: '日志窗口',
   window: (first, last, count) => `偏移量 ${first} 到 ${last}，共 ${count} 条记录`,
   noQuorum: 'controller 没有多数派。',
+  progress: (leader, follower, offset) =>
+    `Broker ${leader} 知道 broker ${follower} 已有偏移量 ${offset} 之前的记录。`,
+  noProgress: (leader, follower) =>
+    `Broker ${leader} 成为 leader 后还没有收到 broker ${follower} 的拉取。`,
+  holdsBack: '这个 follower 拖住了高水位。',
+  doesNotCount: '高水位不等待这个 follower。',
+  heldByMinIsr: 'ISR 小于 min.insync.replicas 时，高水位不能前进。',
 };

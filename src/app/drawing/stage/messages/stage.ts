@@ -25,4 +25,8 @@ export const stage = messages('stage', {
   zone: (name: string) => `Zone ${zoneName(name)}`,
   sequence: (sequence: number) => `seq ${sequence}`,
   offline: 'Replica offline',
+  brokerWord: 'broker',
+  epochWord: 'epoch',
+  highWatermarkHeld: (offset: number, size: number, minimum: number) =>
+    `High watermark ${offset}: ISR ${size} < min ${minimum}`,
 });

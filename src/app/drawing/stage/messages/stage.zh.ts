@@ -26,4 +26,7 @@ export const stage: Translation<typeof english> = {
   zone: (name) => `可用区 ${zoneName(name)}`,
   sequence: (sequence) => `序 ${sequence}`,
   offline: '副本离线',
+  brokerWord: 'broker',
+  epochWord: 'epoch',
+  highWatermarkHeld: (offset, size, minimum) => `高水位 ${offset}：ISR ${size} < 下限 ${minimum}`,
 };

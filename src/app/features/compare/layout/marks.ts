@@ -1,14 +1,14 @@
 import type { Difference } from '../../../../engine/comparison/difference';
 import type { PartitionView } from '../../../../core/view';
 import { grow, type Box } from '../../../ui/layout/geometry';
-import { boundaryX, cellBox, laneOf, type Scene } from '../../../drawing/layout';
+import { boundaryX, cardBox, cellBox, laneOf, type Scene } from '../../../drawing/layout';
 import type { Card } from '../../../drawing/parts';
 
 /** The parts of one run's stage that show a difference, in the stage's units. */
 export function differenceBoxes(
   difference: Difference,
   { leader, highWatermark }: PartitionView,
-  { columns, ground: { layout, cards } }: Scene,
+  { columns, layout, cards }: Scene,
 ): readonly Box[] {
   const headOf = (broker: number | null): readonly Box[] => {
     const box = laneOf(layout, broker)?.box;
@@ -19,7 +19,7 @@ export function differenceBoxes(
   switch (difference.kind) {
     case 'leader':
     case 'leaderEpoch':
-      return leader === null ? card(cards.controller) : headOf(leader);
+      return leader === null ? card(cardBox('controller', { layout, cards })) : headOf(leader);
     case 'isr': {
       const [a, b] = difference.sides;
       return [...a, ...b]
@@ -28,7 +28,7 @@ export function differenceBoxes(
     }
     case 'highWatermark': {
       const lane = laneOf(layout, leader);
-      if (lane === undefined) return card(cards.controller);
+      if (lane === undefined) return card(cardBox('controller', { layout, cards }));
       const x = boundaryX(columns, highWatermark);
       return [grow({ x, y: lane.cellY, width: 0, height: columns.cellHeight }, 7)];
     }
@@ -38,11 +38,11 @@ export function differenceBoxes(
     }
     case 'produce':
     case 'score':
-      return card(cards.producer);
+      return card(cardBox('producer', { layout, cards }));
     case 'health':
-      return card(cards.controller);
+      return card(cardBox('controller', { layout, cards }));
     case 'response':
-      return card(cards.consumer);
+      return card(cardBox('consumer', { layout, cards }));
   }
 }
 

@@ -7,7 +7,7 @@ const COLOUR =
   /\b(?:orange|amber|yellow|brown|green|red|blue|violet|purple|teal|turquoise|gr[ae]y|solid)\b/i;
 /** A colour alone can mean something else, as in “Red Hat” or “blue-green deployment”. */
 const OF_THE_STAGE =
-  /\b(?:box|square|cell|block|record|line|bar|circle|dot|ring|pin|flag|arrow|border|outline|label|mean|meaning)(?:e?s)?\b|^\W*\w+\W*$/i;
+  /\b(?:box|square|cell|block|record|line|bar|circle|dot|ring|hexagon|flag|arrow|border|outline|label|mean|meaning)(?:e?s)?\b|^\W*\w+\W*$/i;
 
 export function asksAboutAppearance(query: string): boolean {
   return (
@@ -23,23 +23,24 @@ const LOOKS = [
   [
     /\b(?:orange|amber|yellow|brown)\b/i,
     CHINESE_LOOK.amber,
-    ['warn', 'unflushed', 'pending', 'slowestPin'],
+    ['warn', 'unflushed', 'pending', 'slowest'],
   ],
   [/\bred\b/i, CHINESE_LOOK.red, ['bad', 'rejection', 'disconnected']],
   [/\bblue\b/i, CHINESE_LOOK.blue, ['epochs', 'enclosure', 'flag']],
   [/\b(?:violet|purple|teal|turquoise)\b/i, CHINESE_LOOK.violet, ['epochs']],
-  [/\bgr[ae]y\b/i, CHINESE_LOOK.grey, ['stored', 'outsidePin', 'aside', 'zone']],
+  [/\bgr[ae]y\b/i, CHINESE_LOOK.grey, ['stored']],
   [/\bsolid\b/i, CHINESE_LOOK.solid, ['committed']],
   [/\b(?:(?:cross)?hatch\w*|strip(?:ed|es|y)|shaded)\b/i, CHINESE_LOOK.hatched, ['uncommitted']],
   [
     /\b(?:dashed|dotted)\b/i,
     CHINESE_LOOK.dashed,
-    ['slot', 'unflushed', 'pending', 'disconnected', 'held', 'aside'],
+    ['slot', 'unflushed', 'pending', 'disconnected', 'held', 'outside', 'fetch', 'zone'],
   ],
-  [/\bhollow\b/i, CHINESE_LOOK.hollow, ['deposed', 'waitingPin', 'dots']],
+  [/\bhollow\b/i, CHINESE_LOOK.hollow, ['deposed', 'outside', 'dots']],
   [/\bcrowns?\b/i, CHINESE_LOOK.crown, ['leader', 'deposed']],
   [/\bcrossed[ -]out\b/i, CHINESE_LOOK.crossedOut, ['truncated']],
-  [/\bpins?\b/i, CHINESE_LOOK.pin, ['pin', 'waitingPin', 'slowestPin', 'outsidePin']],
+  [/\bbars?\b/i, CHINESE_LOOK.bar, ['progress', 'slowest', 'outside', 'load']],
+  [/\bhexagons?\b/i, CHINESE_LOOK.hexagon, ['leaderEpoch']],
   [/\brings?\b/i, CHINESE_LOOK.ring, ['lag']],
 ] as const;
 

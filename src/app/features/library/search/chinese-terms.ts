@@ -145,7 +145,7 @@ export const CHINESE_STOP_WORDS =
 
 /** Words for the colours and shapes that the legend explains. */
 export const CHINESE_LOOKS =
-  /图例|图标|[颜橙橘黄珀绿红蓝紫青灰][色框]|斜[线纹]|条纹|阴影|虚线|[实空]心|[皇王]冠|方[块框格]|划掉|图钉|圆环/;
+  /图例|图标|[颜橙橘黄珀绿红蓝紫青灰][色框]|斜[线纹]|条纹|阴影|虚线|[实空]心|[皇王]冠|方[块框格]|划掉|进度条|六边形|圆环/;
 
 /** The words for each of them. */
 export const CHINESE_LOOK = {
@@ -161,6 +161,7 @@ export const CHINESE_LOOK = {
   hollow: /空心/,
   crown: /[皇王]冠/,
   crossedOut: /划掉/,
-  pin: /图钉/,
+  bar: /进度条|横条/,
+  hexagon: /六边形/,
   ring: /圆环/,
 };

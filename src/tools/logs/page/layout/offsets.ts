@@ -65,9 +65,8 @@ export function offsetMarks(
 
     const x = log.x + lengthOf(highWatermark);
     const common = {
-      receded: false,
+      key: `${broker}`,
       brokerId: broker,
-      offset: highWatermark,
       x,
       bottom: box.y + height + 3,
     };
@@ -86,7 +85,7 @@ export function offsetMarks(
       testId: 'flag',
       box: flagBox,
       lines,
-      tone: 'accent',
+      tone: 'ink',
       look: 'flag',
       tooltip,
     } as const;

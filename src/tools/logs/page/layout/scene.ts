@@ -8,9 +8,9 @@ import {
   listCard,
   stripCard,
   plainRow,
-  enclosureCorners,
+  EMPTY_PICTURE,
+  enclosurePath,
   enclosurePadding,
-  roundedPath,
   placeLabels,
   textBox,
   laneHead,
@@ -26,14 +26,13 @@ import {
   type Icon,
   type LaneMark,
   type Lane,
-  type Sliding,
-  type Still,
+  type Picture,
 } from '../../../../app/drawing/parts';
 import { incidentStage as t } from '../messages/incident-stage';
 import { offsetMarks, type OffsetMarks } from './offsets';
 
 export interface Scene extends OffsetMarks {
-  readonly still: Still;
+  readonly still: Picture;
   readonly description: string;
 }
 
@@ -82,15 +81,12 @@ export function sceneOf(event: ExplainedEvent, layout: StageLayout): Scene {
   return {
     ...offsets,
     still: {
-      ruler: [],
-      miniMap: null,
+      ...EMPTY_PICTURE,
+      watermarks: offsets.watermarks,
       lanes,
       cards: card,
-      links: [],
-      pending: pending.map(({ box }) => box),
-      formerWatermark: null,
+      pending: pending.map(({ brokerId, box }) => ({ key: `${brokerId}`, box })),
       labels,
-      isIsrReceded: false,
     },
     description: paragraph([event.headline, ...lanes.map(({ description }) => description)]),
   };
@@ -105,16 +101,13 @@ export function movingScene(
     progress,
     layout,
   }: { from: Situation; to: Situation; progress: number; layout: StageLayout },
-): Sliding {
-  const members = ({ isr }: Situation) => ({ open: true, partition: { isr: isr ?? [] } });
-  const change = phase(progress, { from: 0, to: 1 });
-  const corners = enclosureCorners({ from: members(from), to: members(to), change, layout });
-  return {
-    enclosure: roundedPath(corners, layout.spacious ? 18 : 12),
-    watermarks: scene.watermarks,
-    scroll: 0,
-    pins: [],
+): Picture {
+  const slide = {
+    from: from.isr ?? [],
+    to: to.isr ?? [],
+    change: phase(progress, { from: 0, to: 1 }),
   };
+  return { ...scene.still, enclosure: enclosurePath(layout, layout.lanes, slide) };
 }
 
 function laneMark(
@@ -150,7 +143,6 @@ function laneMark(
     role: leads && !isAway ? 'leader' : 'follower',
     inIsr,
     down: isAway,
-    receded: false,
     unflushed: null,
     ...laneHead(lane, layout, {
       status,

@@ -8,21 +8,15 @@ import { openTrack } from '../../../../../models/load';
 import { frameData } from '../../../../../worker/frames/frame-data';
 import type { FrameData } from '../../../../../worker/protocol';
 import type { Moment } from '../../../../run/moment';
-import { motionOf, phaseOf, shownFrame } from '../../../../run/motion';
-import { phase as eased, type Box } from '../../../../ui/layout/geometry';
-import { countdownMs, frameAt, hasCountdown } from '../../../stage/layout/countdown';
+import { motionOf, phaseOf } from '../../../../run/motion';
 import { emphasisOf } from '../../../stage/layout/emphasis';
+import { keyframeAt } from '../../../stage/layout/keyframe';
 import { DESKTOP, type Size } from '../../../stage/layout/testing/pictures';
-import { placeOf, tokensOf, type Token } from '../flights';
+import { tween } from '../../../stage/layout/tween';
 import { gridOf, type Grid } from '../grid';
-import { crownPath, slides, slidingOf, wordsAt, type Sliding } from '../transitions';
-import {
-  changedColumns,
-  clusterScene,
-  formerScene,
-  gridContents,
-  type ClusterScene,
-} from '../scene';
+import { clusterRequests } from '../requests';
+import { slidingOf, wordsAt, type Sliding } from '../transitions';
+import { clusterScene, gridContents, type ClusterScene } from '../scene';
 
 export interface Setup {
   readonly brokers: readonly BrokerId[];
@@ -58,50 +52,24 @@ export async function clusterFrames(
   );
 }
 
-export interface ClusterPicture extends ClusterScene, Sliding {
+export interface ClusterPicture extends ClusterScene, Sliding, ReturnType<typeof clusterRequests> {
   readonly grid: Grid;
-  /** `box` is where a token is; null once it has landed. */
-  readonly tokens: readonly (Token & { readonly box: Box | null })[];
 }
 
 /** What the cluster view draws at a moment. */
 export function clusterPictureOf(moment: Moment, size: Size = DESKTOP): ClusterPicture {
-  const { before, frame } = moment;
-  const grid = gridOf({ ...size, ...gridContents(frame) });
-  const motion = motionOf(moment);
-  const [shown, isAtRest] = [shownFrame(moment), motion.pace === 'still'];
-  const nowMs =
-    shown !== frame && hasCountdown(shown, frame) ? countdownMs(shown, frame, motion.nowMs) : null;
-  const drawn = nowMs === null ? shown : frameAt({ before: shown, after: frame.view, nowMs });
-  const { coloursEpochs } = frame.staging;
-  const changed = changedColumns(frame, { isAtRest, isStepping: false, isOverview: false });
-  const look = { isAtRest, changed, coloursEpochs };
-  const former =
-    shown === frame && !isAtRest && before !== null && slides(before, frame)
-      ? formerScene(before, frame, grid, look)
-      : null;
-  const slide = { scene: clusterScene(drawn, grid, look), former, grid };
-  const change = eased(motion.change, { from: 0, to: 1 });
-  const scene = wordsAt(slide, change);
-  const tokens = tokensOf({
-    frame,
-    shown,
-    phase: phaseOf(moment),
-    emphasis: emphasisOf({ frame, shown, internals: [], isAtRest }),
-    coloursEpochs,
-    handovers: slide.scene.columns.map((column, index) =>
-      crownPath(column, former?.columns[index]),
-    ),
-    grid,
-    scene,
-  });
-  return {
-    ...scene,
-    ...slidingOf(slide, change),
-    grid,
-    tokens: tokens.map((token) => ({
-      ...token,
-      box: token.shape && placeOf(token, token.shape, motion.share),
-    })),
+  const grid = gridOf({ ...size, ...gridContents(moment.frame) });
+  const layOut = (phase: number) => {
+    const keyframe = keyframeAt(moment, phase, false);
+    const emphasis = emphasisOf(keyframe, []);
+    const scene = clusterScene(keyframe.frame, grid, emphasis);
+    return { scene, traffic: clusterRequests(keyframe, { scene, grid, emphasis }) };
   };
+  const { share, pace } = motionOf(moment);
+  const to = layOut(phaseOf(moment));
+  const from = pace === 'still' ? to : layOut(phaseOf(moment) - 1);
+  const travel = tween({ from: from.traffic, to: to.traffic });
+  const slide = { scene: to.scene, former: from.scene, grid };
+  const change = travel.moved(share);
+  return { ...wordsAt(slide, change), ...slidingOf(slide, change), ...travel.at(share), grid };
 }

@@ -1,8 +1,13 @@
 /** What makes a still of the cluster view hard to read. It looks only at the shapes. */
 import { grow } from '../../../../ui/layout/geometry';
 import { SIGN_RADIUS } from '../../../stage/layout/links';
-import { corridorOf } from '../../../stage/layout/paths';
-import { collisionsOf, textParts, type Part } from '../../../stage/layout/testing/problems';
+import {
+  collisionsOf,
+  labelPart,
+  requestPart,
+  textParts,
+  type Part,
+} from '../../../stage/layout/testing/problems';
 import type { ClusterPicture } from './pictures';
 
 /** The texts that count as words. Partition names and roles do not. */
@@ -10,7 +15,8 @@ function wordParts({
   rows,
   cards,
   hint,
-  tokens,
+  requests,
+  labels,
   columns,
   zones,
   isrKey,
@@ -32,16 +38,14 @@ function wordParts({
       name === null ? [] : { name: name.line.text, box: name.box, inside: box },
     ),
     ...textParts([...hint, isrKey.text]),
-    ...textParts(tokens.flatMap(({ operator }) => operator ?? []).slice(0, 1)),
-    ...tokens.flatMap(({ shape, box }) =>
-      shape?.kind === 'label' && box !== null ? { name: shape.line.text, box, inside: box } : [],
-    ),
+    ...requests.map(requestPart),
+    ...labels.map(labelPart),
   ];
 }
 
 /** Every text and record. */
 export function partsOf(picture: ClusterPicture): readonly Part[] {
-  const { topics, columns, tokens } = picture;
+  const { topics, columns } = picture;
   const replicas = columns.flatMap((column) => column.replicas);
   return [
     ...wordParts(picture),
@@ -51,31 +55,17 @@ export function partsOf(picture: ClusterPicture): readonly Part[] {
       ...textParts(texts, inside),
       ...cells.map(({ text, box }) => ({ name: `record ${text}`, box, inside })),
     ]),
-    ...tokens.flatMap(({ shape, box }) =>
-      shape?.kind === 'record' && box !== null
-        ? { name: `record ${shape.cell.text} in flight`, box, inside: box }
-        : [],
-    ),
   ];
 }
 
 export function clusterProblemsOf(picture: ClusterPicture): readonly string[] {
-  const { grid, rows, tokens, links, crowns } = picture;
-  const lines = [...tokens, ...links].flatMap(({ arrow, description: name }) =>
-    arrow.parts.flatMap((path) => corridorOf(path, 1)).map((box) => ({ name, box })),
-  );
-  const coveredBy = tokens.flatMap(({ box }) => box ?? []);
+  const { grid, rows, links, crowns } = picture;
   const marks: readonly Part[] = [
     ...crowns.flatMap((box) => (box === null ? [] : { name: 'a crown', box })),
     ...rows.flatMap(({ load }) => (load === null ? [] : { name: 'a load bar', box: load.box })),
-    // Arrows pass behind tokens.
-    ...lines.map((line) => ({ ...line, coveredBy })),
-    ...tokens.flatMap(({ shape, box, description: name }) =>
-      shape?.kind === 'dot' && box !== null ? { name, box } : [],
-    ),
-    ...links.map(({ sign, description: name }) => ({
+    ...links.map(({ x, y, description: name }) => ({
       name,
-      box: grow({ ...sign, width: 0, height: 0 }, SIGN_RADIUS - 2),
+      box: grow({ x, y, width: 0, height: 0 }, SIGN_RADIUS - 2),
     })),
   ];
   return collisionsOf(partsOf(picture), marks, {

@@ -1,5 +1,6 @@
 import type { Command } from '../../../../../core/command';
-import type { BrokerId, EndPoint } from '../../../../../core/ids';
+import type { ClusterConfig } from '../../../../../core/config';
+import type { BrokerId } from '../../../../../core/ids';
 import { scenarios } from '../../../../../content/catalogue';
 import { kafkaDefaults, settingsOf } from '../../../../../models/kafka/defaults';
 import type { Placement } from '../../../../../models/kafka/zones/placement';
@@ -10,32 +11,12 @@ import { sharedSteps } from '../../../../../worker/scenarios/lesson';
 import { subjectOf } from '../../../../../worker/frames/subject/subject';
 import type { FrameData, Subject } from '../../../../../worker/protocol';
 import type { Moment } from '../../../../run/moment';
-import { motionOf, phaseOf, shownFrame } from '../../../../run/motion';
-import { phase as eased } from '../../../../ui/layout/geometry';
-import { shareUnchanged } from '../../../../ui/layout/structural-sharing';
-import type { Columns } from '../columns';
-import { countdownMs, hasCountdown } from '../countdown';
-import { emphasisOf } from '../emphasis';
-import { slidingLabelBox } from '../isr-labels';
-import { stageLayout, type StageLayout, type StageSize } from '../layout';
-import { interrupted } from '../links';
-import { drawnFrame, withEnds } from '../passage';
-import {
-  contentsOf,
-  isSettingOut,
-  sceneOf,
-  slides,
-  slidingOf,
-  solidsAt,
-  sweptBy,
-  travellingOf,
-  type Scene,
-  type Sliding,
-  type Still,
-} from '../scene';
-import { trafficOf, type Traffic } from '../traffic';
-import { placesOf, type FlightMark, type Places } from '../travel';
-import { droppingBox } from '../truncation';
+import { motionOf, phaseOf } from '../../../../run/motion';
+import type { Attention } from '../emphasis';
+import { keyframeAt } from '../keyframe';
+import { stageLayout, type StageSize } from '../layout';
+import type { Picture } from '../picture';
+import { contentsOf, motionBetween, sceneOf, type Scene } from '../scene';
 
 export type Size = Omit<StageSize, 'brokers' | 'hasController'>;
 
@@ -50,9 +31,12 @@ export async function framesOf(
     placement,
     pinnedMetrics = [],
     isFreePlay = false,
+    partition,
   }: {
     pinnedMetrics?: readonly string[];
     isFreePlay?: boolean;
+    /** The one to open, if the run has several. */
+    partition?: number;
     brokers?: readonly BrokerId[];
     commands?: readonly Command[];
     placement?: Placement;
@@ -69,14 +53,29 @@ export async function framesOf(
       kafka: { ...settingsOf(config), replicas, metadataMs, ...placement },
     };
   }
-  const track = await openTrack(scenario.modelId, config);
+  let track = await openTrack(scenario.modelId, config);
   for (const command of commands ?? scenario.steps.map((step) => step.command))
     track.perform(command);
   const script = scriptOf(isFreePlay ? null : scenario, track, sharedSteps(scenario, track));
+  if (partition !== undefined && track.partitionNames.length > 0)
+    track = track.inPartition(partition);
   const all = track.frames({ from: 0, to: track.frameCount });
   const frames = framesWithPassages(track, all, { columns: 16, script, pinnedMetrics });
   for (const data of frames) derivations.set(data, () => subjectOf(track, track.frame(data.index)));
   return frames;
+}
+
+/** Every frame of a run without a scenario. */
+export async function framesOfRun(
+  modelId: string,
+  config: ClusterConfig,
+  commands: readonly Command[],
+): Promise<readonly FrameData[]> {
+  const track = await openTrack(modelId, config);
+  for (const command of commands) track.perform(command);
+  return framesWithPassages(track, track.frames({ from: 0, to: track.frameCount }), {
+    columns: 16,
+  });
 }
 
 const derivations = new WeakMap<FrameData, () => Subject>();
@@ -97,97 +96,34 @@ export function momentAt(
   return { before: frames[frame.index - 1] ?? null, frame, progress };
 }
 
-type PlacedFlight = Omit<FlightMark, 'dot'> & Pick<Places, 'dot'>;
+export type Drawn = Picture & Pick<Scene, 'bar' | 'layout' | 'columns'>;
 
-export type Picture = Still &
-  Sliding &
-  Pick<Scene, 'bar'> &
-  Pick<Traffic, 'unplaced'> & {
-    readonly flights: readonly PlacedFlight[];
-    readonly answered: readonly EndPoint[];
-    readonly layout: StageLayout;
-    readonly columns: Columns;
-  };
-
-/** As on the page, a layout stays the same object while it is the same. */
-const keep = shareUnchanged();
+/** What the stage draws while a phase passes, from 0 to 1. After the last phase, the frame is at rest. */
+export function picturesIn(
+  moment: Pick<Moment, 'before' | 'frame'> & { phase: number },
+  size: Size = DESKTOP,
+  { isStepping = false, ...attention }: Attention & { isStepping?: boolean } = {},
+): (share: number) => Drawn {
+  const { frame, phase } = moment;
+  const regions = stageLayout({ ...size, ...contentsOf(frame, size.internals ?? []) });
+  const sceneAt = (at: number) => sceneOf(keyframeAt(moment, at, isStepping), regions, attention);
+  const kind = frame.transition.phases[phase]?.kind;
+  const to = sceneAt(phase);
+  const pictureAt = motionBetween({
+    from: kind ? sceneAt(phase - 1) : to,
+    to,
+    isLinear: kind === 'countdown',
+  });
+  return (share) => ({ ...pictureAt(share), bar: to.bar, layout: to.layout, columns: to.columns });
+}
 
 /** What the stage draws at a moment. */
 export function pictureOf(
   moment: Moment,
   size: Size = DESKTOP,
   selected: number | null = null,
-): Picture {
-  const { before, frame } = moment;
-  const { internals = [] } = size;
-  const layout = keep('layout', stageLayout({ ...size, ...contentsOf(frame, internals) }));
-  const motion = motionOf(moment);
-  const { change, share } = motion;
-  const phase = phaseOf(moment);
-  const shown = shownFrame(moment);
-  const nowMs =
-    shown !== frame && hasCountdown(shown, frame) ? countdownMs(shown, frame, motion.nowMs) : null;
-  const isAtRest = motion.pace === 'still';
-  const emphasis = withEnds(
-    emphasisOf({ frame, shown, internals, isAtRest, selected }),
-    frame,
-    layout,
+): Drawn {
+  return picturesIn({ ...moment, phase: phaseOf(moment) }, size, { selected })(
+    motionOf(moment).share,
   );
-  const { isPassing, coloursEpochs } = emphasis;
-  const drawn = drawnFrame({ frame, shown, nowMs, isPassing });
-  const { still, bar, columns, ground, lines } = sceneOf(drawn, layout, emphasis);
-  const previous = shown === frame && change < 1 ? before : null;
-  const stateChange = { shown, previous, layout, columns, emphasis };
-  const changed = previous === null ? 1 : eased(change, { from: 0, to: 1 });
-  const swept = slides(stateChange) ? sweptBy(stateChange) : [];
-  const sliding = slidingOf(stateChange, changed);
-  const traffic = trafficOf({
-    frame,
-    shown: drawn,
-    flights: (frame.transition.phases[phase] ?? frame.transition).flights,
-    emphasis,
-    ground,
-    lines,
-    swept,
-  });
-  const travelling = travellingOf(traffic, {
-    before,
-    frame,
-    phase,
-    coloursEpochs,
-  });
-  const { flights, responses } = travelling;
-  const solids = solidsAt(travelling, share);
-  return {
-    ...still,
-    bar,
-    links: interrupted(still.links, traffic.ways),
-    lanes: still.lanes.map((lane) => ({
-      ...lane,
-      cells: lane.cells.map((cell) => ({ ...cell, box: droppingBox(cell, changed) })),
-    })),
-    ...sliding,
-    labels: still.labels.map((label) =>
-      label.key === 'isr'
-        ? { ...label, box: slidingLabelBox(label.box, sliding, ground.solids) }
-        : label,
-    ),
-    flights: flights.map((mark) => placed(mark, placesOf(mark, share, solids))),
-    answered: responses
-      .filter((each) => isSettingOut(each, share))
-      .map(({ message }) => message.to),
-    unplaced: traffic.unplaced,
-    layout,
-    columns,
-  };
-}
-
-function placed(mark: FlightMark, places: Places): PlacedFlight {
-  const { cargo, label } = mark;
-  return {
-    ...mark,
-    dot: places.dot,
-    cargo: cargo && { ...cargo, box: places.cargo ?? cargo.box },
-    label: label && { ...label, box: { ...label.box, ...places.label } },
-  };
 }

@@ -1,37 +1,49 @@
 /** What makes a still hard to read. It looks only at the shapes, and knows nothing of how they were placed. */
+import { endsOf, isFetch } from '../../../../../core/flight';
+import type { FrameData } from '../../../../../worker/protocol';
 import { grow, type Box } from '../../../../ui/layout/geometry';
-import { centerOf, intersects, overlapArea, textBox, type Label, type Text } from '../labels';
+import { boxAt, square } from '../free-space';
+import { intersects, overlapArea, textBox, type Label, type Text } from '../labels';
 import { SIGN_RADIUS } from '../links';
-import { corridorOf } from '../paths';
-import type { Picture } from './pictures';
+import { pointAlong } from '../paths';
+import type { RequestMark } from '../requests';
+import type { Drawn } from './pictures';
 
 export interface Part {
   readonly name: string;
   readonly box: Box;
   /** The box that it must stay in, if that is not just the stage. */
   readonly inside?: Box | undefined;
-  /** The boxes that are drawn over a mark, so that it does not cross what is in them. */
-  readonly coveredBy?: readonly Box[];
+  /** The broker that a note is about. */
+  readonly row?: number;
 }
 
 export function textParts(texts: readonly Text[], inside?: Box): readonly Part[] {
   return texts.map((text) => ({ name: text.text, box: textBox(text), inside }));
 }
 
-function labelPart({ lines, box }: Label): Part {
+function wordsIn(texts: readonly Text[]): string {
+  return texts.map(({ text }) => text).join(' ');
+}
+
+export function requestPart(request: RequestMark): Part {
+  return { name: wordsIn(request.texts) || '✉', box: boxAt(request, request) };
+}
+
+export function labelPart({ lines, box }: Label): Part {
   return { name: lines.map(({ text }) => text).join(' '), box };
 }
 
 /** The notes, each with the row that it belongs to. */
-function notesIn({ labels, lanes }: Picture): readonly Part[] {
+function notesIn({ labels, lanes }: Drawn): readonly Part[] {
   return labels.flatMap((label) => {
     const lane = lanes.find(({ brokerId }) => label.key === `${label.testId} ${brokerId}`);
-    return lane === undefined ? [] : { ...labelPart(label), inside: lane.box };
+    return lane === undefined ? [] : { ...labelPart(label), row: lane.brokerId };
   });
 }
 
 /** Everything with words. */
-export function wordParts(picture: Picture): readonly Part[] {
+export function wordParts(picture: Drawn): readonly Part[] {
   const notes = notesIn(picture);
   return [
     ...textParts(picture.ruler),
@@ -50,7 +62,9 @@ export function wordParts(picture: Picture): readonly Part[] {
     ...picture.watermarks.flatMap(({ flag }) => (flag === null ? [] : labelPart(flag))),
     ...picture.labels.map(labelPart).filter(({ box }) => !notes.some((note) => note.box === box)),
     ...notes,
-    ...picture.flights.flatMap(({ label }) => (label === null ? [] : labelPart(label))),
+    ...picture.progress.flatMap(({ texts }) => textParts(texts)),
+    ...picture.comparisons.map(({ box, texts }) => ({ name: wordsIn(texts), box })),
+    ...picture.requests.map(requestPart),
   ];
 }
 
@@ -68,15 +82,14 @@ export function collisionsOf(parts: readonly Part[], marks: readonly Part[], sta
     for (const other of parts.slice(index + 1))
       if (intersects(inner, other.box)) problems.push(`${one.name} overlaps ${other.name}`);
     for (const mark of marks)
-      if (intersects(inner, mark.box) && !mark.coveredBy?.some((box) => box === one.inside))
-        problems.push(`${mark.name} crosses ${one.name}`);
+      if (intersects(inner, mark.box)) problems.push(`${mark.name} crosses ${one.name}`);
   });
   return problems;
 }
 
-/** `notesMax` is the most notes that a row may have. */
-export function problemsOf(picture: Picture, notesMax = 1): readonly string[] {
-  const { layout, lanes, flights, links } = picture;
+/** `notesMax` is the most notes that a row may have: a ring, and one other. */
+export function problemsOf(picture: Drawn, notesMax = 2): readonly string[] {
+  const { layout, lanes, fetches, gates, links } = picture;
   const stage = { x: 0, y: 0, width: layout.width, height: layout.height };
   const parts: readonly Part[] = [
     ...wordParts(picture),
@@ -87,41 +100,61 @@ export function problemsOf(picture: Picture, notesMax = 1): readonly string[] {
         inside: truncated ? stage : inside,
       })),
     ),
-    ...picture.pins.map(({ follower, box }) => ({ name: `pin ${follower}`, box })),
-    ...flights.flatMap(({ cargo }) =>
-      cargo === null ? [] : { name: `record ${cargo.text} in flight`, box: cargo.box },
-    ),
+    ...fetches.map((fetch) => ({
+      name: fetch.key,
+      box: boxAt(pointAlong(fetch.line, fetch.reach), fetch),
+    })),
   ];
-  const around = (point: { x: number; y: number }, radius: number): Box =>
-    grow({ ...point, width: 0, height: 0 }, radius);
   const marks: readonly Part[] = [
-    ...flights.flatMap(({ arrow, bar, tip, dot, description: name }) =>
-      [
-        ...arrow.parts.flatMap((path) => corridorOf(path, 1)),
-        bar ?? around(tip, 1),
-        around(dot === null ? tip : centerOf(dot), 1),
-      ].map((box) => ({ name, box })),
+    ...links.flatMap((link) =>
+      link.state === 'open'
+        ? []
+        : { name: link.description, box: boxAt(link, square(2 * SIGN_RADIUS)) },
     ),
-    ...links
-      .filter(({ state }) => state !== 'open')
-      .flatMap(({ arrow, sign, description: name }) =>
-        [...arrow.parts.flatMap((path) => corridorOf(path, 1)), around(sign, SIGN_RADIUS - 2)].map(
-          (box) => ({ name, box }),
-        ),
+    ...gates.map((gate) => ({
+      name: 'a gate',
+      box: boxAt(
+        gate,
+        gate.isUpright ? { width: 2, height: gate.size } : { width: gate.size, height: 0 },
       ),
+    })),
   ];
   const problems = collisionsOf(parts, marks, stage);
   const notes = notesIn(picture);
-  for (const { brokerId, box } of lanes)
-    if (notes.filter(({ inside }) => inside === box).length > notesMax)
-      problems.push(`broker ${brokerId} has several notes`);
+  for (const { brokerId, box } of lanes) {
+    const own = notes.filter(({ row }) => row === brokerId);
+    if (own.length > notesMax) problems.push(`broker ${brokerId} has too many notes`);
+    for (const note of own)
+      if (!intersects(note.box, grow(box, 3))) problems.push(`${note.name} is not at its row`);
+  }
   return problems;
 }
 
 /** The words on the stage, without numbers and records. */
-export function wordsOn(picture: Picture): readonly string[] {
+export function wordsOn(picture: Drawn): readonly string[] {
   const values = new Set(picture.lanes.flatMap(({ cells }) => cells.map(({ text }) => text)));
   return wordParts(picture)
     .flatMap(({ name }) => name.replace(/“[^”]*”/g, '').split(' '))
     .filter((word) => /\p{L}/u.test(word) && !values.has(word));
+}
+
+/** The fetches, proposals and parts of a rejection that a frame has, and that found no room. */
+export function missingFrom(picture: Drawn, { transition, view }: FrameData): readonly string[] {
+  const drawn = [...picture.fetches, ...picture.requests.filter(({ form }) => form !== 'envelope')];
+  const errors = picture.labels.map(({ lines }) => lines.map(({ text }) => text).join(''));
+  return transition.flights.flatMap(({ key, message, check }) => {
+    const isDown = view.brokers.some(
+      ({ brokerId, state }) =>
+        brokerId === endsOf(message).requester && (state === 'crashed' || state === 'stopped'),
+    );
+    if (isFetch(message) && isDown) return [];
+    const matters = isFetch(message) || message.kind.startsWith('AlterPartition') || check !== null;
+    return [
+      ...(matters && !drawn.some((mark) => mark.key === key) ? [key] : []),
+      ...(check?.error && !errors.includes(check.error) ? [check.error] : []),
+      ...(check?.error && check.comparison && picture.comparisons.length === 0
+        ? ['a comparison']
+        : []),
+    ].map((name) => `no room for ${name}`);
+  });
 }

@@ -1,0 +1,45 @@
+/** The records in a message. Several are a stack that names their range. */
+import { clamp } from '../../../ui/layout/geometry';
+import type { MessageView } from '../../../../core/view';
+import { boxAt } from './free-space';
+import { widthOf } from './labels';
+import { cellText, type Cell } from './lanes';
+import type { Tweened } from './tween';
+
+export interface Batch extends Cell, Tweened<Cell> {
+  readonly isStack: boolean;
+  /** A consumer gets only committed records. */
+  readonly isCommitted: boolean;
+}
+
+/** Around the origin; null without records. */
+export function batchOf(
+  message: MessageView,
+  look: { size: number; coloursEpochs: boolean },
+): Batch | null {
+  const { records, summary, kind } = message;
+  const { size, coloursEpochs } = look;
+  const [first] = records;
+  if (first === undefined) return null;
+  const count =
+    'count' in summary ? summary.count : (message.handling?.recordCount ?? records.length);
+  const values = `${first.value}–${records.at(-1)?.value}`;
+  const offsets =
+    first.offset === null ? `×${count}` : `${first.offset}–${first.offset + count - 1}`;
+  const text =
+    count === 1
+      ? (first.value ?? 'null')
+      : count === records.length && values.length <= 5
+        ? values
+        : offsets;
+  const width = clamp(widthOf({ text, mono: true }) + 5, { min: size, max: count > 1 ? 120 : 66 });
+  const box = boxAt({ x: 0, y: 0 }, { width, height: size });
+  return {
+    box,
+    ...cellText(text, { box }),
+    epoch: coloursEpochs ? first.leaderEpoch : 0,
+    corner: null,
+    isStack: count > 1,
+    isCommitted: kind === 'ClientReply',
+  };
+}

@@ -1,0 +1,362 @@
+/**
+ * A fetch is a pull: an open box on a line that stays tied to the follower's empty slot. It goes out empty, waits under the
+ * same offset of the leader's log, and is pulled home with a copy of the records.
+ *
+ *     leader        a   _
+ *                      |?| |?|        reach 1
+ *                       |    \
+ *     follower      a   o     |       reach 0
+ *                            /
+ *     follower      a   o---'
+ *     cut off       o--|?|(x)         a faulty link has its sign in the follower's own row
+ */
+import { range, sort } from 'd3';
+import { bottomOf, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
+import { endsOf, errorIn, isResponse, type Flight } from '../../../../core/flight';
+import type { BrokerId, EndPoint, Offset } from '../../../../core/ids';
+import type { Selection } from '../../../../core/model';
+import { brokerOf } from '../../../../core/view';
+import { batchOf, type Batch } from './batch';
+import { placedGate, type Placed } from './checks';
+import { cellBox } from './columns';
+import { boxAt, type Size } from './free-space';
+import { portOf, slotOf, type Ground } from './ground';
+import { centerOf, epochText, intersects, textBox, type Text, type Tone } from './labels';
+import { laneOf, type Lane } from './layout';
+import { describeFlight, selectionOf, toneOf } from './message-words';
+import { curve, lengthOf, pointAlong, type Path } from './paths';
+import { isDown } from './replicas';
+import type { Tweened } from './tween';
+
+export interface FetchMark extends Size, Tweened<{ reach: number }> {
+  readonly key: string;
+  readonly line: Path;
+  /** Where it is on its line, from 0 at the requester to 1 at the broker. */
+  readonly reach: number;
+  readonly state: Flight['state'];
+  readonly tone: Tone;
+  /** These are placed around its middle. */
+  readonly batch: Batch | null;
+  readonly texts: readonly Text[];
+  /** Whether it is a response that brings only the high watermark. */
+  readonly hasWatermark: boolean;
+  readonly selection: Selection | null;
+  readonly description: string;
+}
+
+/** The way of a requester's fetches to one broker, whether or not one is under way. */
+export interface FetchPath {
+  readonly requester: EndPoint;
+  readonly broker: BrokerId;
+  readonly flight: Flight | undefined;
+  readonly offset: Offset;
+  readonly line: Path;
+  /** The place for the sign of a faulty link between two brokers. */
+  readonly sign: Point | null;
+}
+
+/** How far a request is drawn when it has just been sent, and when a paused broker holds it. */
+const REACH = { sent: 0.45, beforeBroker: 0.72 };
+/** How far a rejected one bounces back. */
+const BOUNCE = 46;
+const EPOCH_WIDTH = 17;
+const POINTS = 24;
+/** The line of a follower that is further behind than this runs under the longer logs. */
+const DETOUR_MAX = 180;
+/** Where else on its line a fetch can rest, the nearest first. */
+const DETOURS = range(1, 51).flatMap((step) => [-step / 50, step / 50]);
+
+function lookOf(flight: Flight | undefined, { layout, emphasis: { coloursEpochs } }: Ground) {
+  const height = Math.min(32, (layout.rows?.progress ?? 0) - 2);
+  const batch =
+    flight === undefined || flight.state === 'waiting'
+      ? null
+      : batchOf(flight.message, { size: height - 4, coloursEpochs });
+  const width = Math.max(height + 6, (batch?.box.width ?? 0) + 8);
+  // A small one has its leader epoch inside, and a large one at its side.
+  return {
+    batch,
+    width,
+    height,
+    beside:
+      coloursEpochs && height > 30 && layout.log.width > 70 * layout.lanes.length ? EPOCH_WIDTH : 0,
+  };
+}
+
+function offsetOf({ message }: Flight, { view }: Ground): Offset {
+  const asked = message.handling?.request ?? message.summary;
+  if (asked.says === 'fetchFrom' || asked.says === 'readFrom') return asked.offset;
+  return (
+    message.records[0]?.offset ??
+    view.brokers.find(({ brokerId }) => brokerId === message.to)?.log.endOffset ??
+    0
+  );
+}
+
+/** Every requester keeps its place at its broker while its fetch is away, so that the others need not move. */
+export function fetchPaths(flights: readonly Flight[], ground: Ground): readonly FetchPath[] {
+  const { view, layout, columns } = ground;
+  return layout.lanes.flatMap((lane) => {
+    const { brokerId: broker } = lane;
+    const sent = flights
+      .filter(({ message }) => endsOf(message).receiver === broker)
+      .map((flight) => ({
+        requester: endsOf(flight.message).requester,
+        flight,
+        offset: offsetOf(flight, ground),
+      }));
+    const idle = view.brokers
+      .filter(({ believes, internals }) =>
+        internals === null
+          ? view.partition.leader === broker
+          : internals.role === 'follower' && believes?.leader === broker,
+      )
+      .filter(
+        ({ brokerId }) =>
+          brokerId !== broker && !sent.some(({ requester }) => requester === brokerId),
+      )
+      .map(({ brokerId, log }) => ({
+        requester: brokerId,
+        flight: undefined,
+        offset: log.endOffset,
+      }));
+    const consumers = (view.clients?.consumers ?? [])
+      .filter(({ polling, leader, readReplica = leader }) => polling && readReplica === broker)
+      .filter(({ name }) => !sent.some(({ flight }) => flight.message.client === name))
+      .map(({ position }) => ({
+        requester: 'client' as const,
+        flight: undefined,
+        offset: position ?? 0,
+      }));
+    const rankOf = ({ requester }: { requester: EndPoint }): number => {
+      const rows = (laneOf(layout, requester)?.index ?? lane.index) - lane.index;
+      return rows === 0 && layout.stacked
+        ? Infinity
+        : rows >= 0
+          ? rows
+          : layout.lanes.length - rows;
+    };
+    let right = 0;
+    const places = sort([...sent, ...idle, ...consumers], ({ offset }) => offset, rankOf).map(
+      (each) => {
+        const { width, beside } = lookOf(each.flight, ground);
+        const left = Math.max(right, cellBox(columns, lane, each.offset).x);
+        right = left + width + beside + 4;
+        return { ...each, x: left + width / 2 };
+      },
+    );
+    const overflow = Math.max(0, right - Math.min(layout.width, rightOf(lane.box) + 40));
+    const y =
+      lane.progress === null
+        ? lane.cellY + layout.cellSize + lookOf(undefined, ground).height / 2 + 2
+        : centerOf(lane.progress).y + 1;
+    return places.map(({ x, ...each }) => ({
+      ...each,
+      broker,
+      ...lineOf(each.requester, lane, { x: x - overflow, y }, ground),
+    }));
+  });
+}
+
+function lineOf(
+  requester: EndPoint,
+  broker: Lane,
+  to: Point,
+  ground: Ground,
+): Pick<FetchPath, 'line' | 'sign'> {
+  const { view, layout, lanes } = ground;
+  const lane = laneOf(layout, requester);
+  if (lane === undefined) return { line: consumerLine(broker, to, ground), sign: null };
+  const { width, beside } = lookOf(undefined, ground);
+  const words = lanes[lane.index]?.elsewhere ?? null;
+  const slot =
+    words === null ? slotOf(lane, ground) : { ...slotOf(lane, ground), x: rightOf(textBox(words)) };
+  const home = centerOf(slot);
+  const ends: EndPoint[] = [requester, broker.brokerId];
+  const isFaulty = view.links.some((link) => ends.includes(link.from) && ends.includes(link.to));
+  const edge = layout.width - 15;
+  const sign = isFaulty
+    ? { x: Math.min(edge, rightOf(slot) + (layout.stacked ? 14 : width + beside + 18)), y: home.y }
+    : null;
+  const from = sign ?? home;
+  const rows = lane.index - broker.index;
+  // The line bends around the slots of the rows that it passes.
+  const passed = layout.lanes
+    .slice(Math.min(lane.index, broker.index + 1), Math.max(lane.index, broker.index) + 1)
+    .map((each) => rightOf(slotOf(each, ground)))
+    .filter((right) => right - rightOf(slot) < DETOUR_MAX);
+  const side = Math.min(
+    edge,
+    Math.max(Math.max(rightOf(slot), ...passed) + width / 2 + 6, from.x + 10, to.x) +
+      9 * Math.abs(rows),
+  );
+  const x = rows === 1 && sign === null ? (from.x + to.x) / 2 : (8 * side - from.x - to.x) / 6;
+  const rise = to.y - from.y;
+  const controls = [
+    { x, y: from.y + rise * (sign ? 0 : 0.2) },
+    { x, y: to.y - rise * (rows < 0 ? 0 : 0.3) },
+  ] as const;
+  return { line: [home, from, ...curve({ from, controls, to, count: POINTS })], sign };
+}
+
+/** Along the lower edge of the broker's row, or down the right margin. */
+function consumerLine(broker: Lane, to: Point, ground: Ground): Path {
+  const { stacked, width } = ground.layout;
+  const { x, y } = portOf({ end: 'client', peer: broker.brokerId, client: 'consumer' }, ground);
+  const from = { x, y };
+  if (stacked)
+    return [
+      from,
+      ...curve({
+        from,
+        controls: [
+          { x: width, y: to.y },
+          { x: width, y: to.y },
+        ],
+        to,
+        count: POINTS,
+      }),
+    ];
+  const corner = { x: broker.box.x, y: bottomOf(broker.box) + 1 };
+  const [middle, under] = [(x + corner.x) / 2, { x: to.x, y: corner.y + 3 }];
+  return [
+    from,
+    ...curve({
+      from,
+      controls: [
+        { x: middle, y },
+        { x: middle, y: corner.y },
+      ],
+      to: corner,
+      count: POINTS / 2,
+    }),
+    ...curve({ from: corner, controls: [under, under], to, count: POINTS / 2 }),
+  ];
+}
+
+function reachOf(
+  { message, state, progress, check }: Flight,
+  { line, sign }: FetchPath,
+  clearance: number,
+  ground: Ground,
+): number {
+  const isBack = isResponse(message);
+  if (state === 'waiting' || state === 'checking' || state === 'checked') return 1;
+  if (state === 'failed' || (check !== null && state !== 'delivered'))
+    return Math.max(0.3, 1 - BOUNCE / lengthOf(line));
+  if (state === 'held' || state === 'lost') {
+    if (sign !== null)
+      return Math.max(
+        0,
+        (lengthOf(line.slice(0, 2)) + (isBack ? clearance : -clearance)) / lengthOf(line),
+      );
+    // Any nearer, the records would look as if they were stored.
+    return isBack || state === 'lost'
+      ? Math.min(0.5, (ground.columns.cellWidth / 2 + clearance) / lengthOf(line))
+      : REACH.beforeBroker;
+  }
+  if (!isBack) return ground.emphasis.isLeadIn ? 0 : REACH.sent + (1 - REACH.sent) * progress;
+  return 1 - progress;
+}
+
+/** Those that wait at a broker get their places first. */
+export function fetchesOf(
+  paths: readonly FetchPath[],
+  ground: Ground,
+): readonly Placed<FetchMark>[] {
+  const placed = sort(paths, ({ flight }) => flight?.state !== 'waiting').flatMap(
+    (path) => fetchOn(path, ground) ?? [],
+  );
+  return sort(placed, ({ mark }) => mark.key);
+}
+
+function fetchOn(path: FetchPath, ground: Ground): Placed<FetchMark> | null {
+  const { view, layout, columns, lanes, space, emphasis } = ground;
+  const { flight, line, requester, broker, offset } = path;
+  const lane = laneOf(layout, broker);
+  const follower = typeof requester === 'number' ? brokerOf(view, requester) : undefined;
+  if (flight === undefined || lane === undefined || (follower && isDown(follower))) return null;
+  const { key, message, state } = flight;
+  const { batch, width, height, beside } = lookOf(flight, ground);
+  const isRequest = state === 'waiting' || !isResponse(message);
+  const error = errorIn(message);
+  const epoch =
+    emphasis.coloursEpochs && (isRequest || error !== null)
+      ? (message.requestLeaderEpoch ?? null)
+      : null;
+  const extra = epoch === null ? 0 : beside;
+  const boxOf = (reach: number): Box => ({
+    ...boxAt(pointAlong(line, reach), { width, height }),
+    width: width + extra,
+  });
+  const others = lanes.flatMap(({ brokerId, slot }) =>
+    brokerId === requester ? [] : (slot ?? []),
+  );
+  const wanted = reachOf(flight, path, width / 2 + extra + 13, ground);
+  const reach =
+    state === 'delivered'
+      ? wanted
+      : [0, ...DETOURS]
+          .map((detour) => wanted + detour)
+          .find((each) => {
+            const box = each >= 0 && each <= 1 && boxOf(each);
+            return box && space.isFree(box) && !others.some((slot) => intersects(slot, box));
+          });
+  if (reach === undefined) return null;
+  const [box, place, end] = [boxOf(reach), pointAlong(line, reach), pointAlong(line, 1)];
+  space.take(box);
+  const tone = toneOf(flight);
+  const sign =
+    error !== null ? '✗' : isRequest ? '?' : message.summary.says === 'diverging' ? '≠' : null;
+  const texts: Text[] = [];
+  if (sign !== null && (epoch === null || beside > 0))
+    texts.push({
+      key: sign,
+      text: sign,
+      tone,
+      bold: true,
+      anchor: 'middle',
+      x: 0,
+      y: 0,
+      size: Math.max(14, height * 0.6),
+    });
+  if (epoch !== null)
+    texts.push(epochText(epoch, beside > 0 ? { x: width / 2 + 6, y: -2 } : { x: 0, y: -1 }));
+  const source = cellBox(columns, lane, offset);
+  const selection: Selection | null =
+    state === 'waiting' && message.id < 0 && follower !== undefined
+      ? { kind: 'parkedFetch', broker, follower: follower.brokerId }
+      : selectionOf(flight, view);
+  const lid = { x: end.x, y: end.y - height / 2 - 1, facing: { x: 0, y: 1 }, size: width };
+  const gate = flight.check === null ? lid : placedGate(lid, ground);
+  return {
+    flight,
+    box,
+    gate,
+    atGate: boxOf(1),
+    mark: {
+      key,
+      line,
+      reach,
+      width,
+      height,
+      state,
+      tone,
+      texts,
+      // Small ones wait too close to each other for a finger.
+      selection: state === 'waiting' && layout.stacked ? null : selection,
+      batch: batch && {
+        ...batch,
+        enters: { box: { ...source, x: source.x - place.x, y: source.y - place.y } },
+      },
+      hasWatermark:
+        sign === null &&
+        batch === null &&
+        follower?.internals != null &&
+        !emphasis.withheld.includes('highWatermark'),
+      description: describeFlight(flight, offset),
+      enters: { reach: 0 },
+      leaves: { reach: state === 'waiting' ? 0 : reach },
+    },
+  };
+}

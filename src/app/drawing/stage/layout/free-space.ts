@@ -1,0 +1,87 @@
+import { bottomOf, clamp, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
+import { intersects } from './labels';
+
+export type Size = Pick<Box, 'width' | 'height'>;
+
+const CLEARANCE = 3;
+
+export function boxAt({ x, y }: Point, { width, height }: Size): Box {
+  return { x: x - width / 2, y: y - height / 2, width, height };
+}
+
+export function square(size: number): Size {
+  return { width: size, height: size };
+}
+
+/** The room that is left in a keyframe. Each mark takes its place in turn, which is why nothing covers text. */
+export class FreeSpace {
+  private readonly taken: Box[] = [];
+  readonly area: Box;
+
+  constructor({ width, height }: Size) {
+    this.area = { x: 1, y: 1, width: width - 2, height: height - 2 };
+  }
+
+  get obstacles(): readonly Box[] {
+    return this.taken;
+  }
+
+  take(...boxes: readonly Box[]): void {
+    this.taken.push(...boxes);
+  }
+
+  isFree(box: Box): boolean {
+    const { area } = this;
+    const isInside =
+      box.x >= 0 && box.y >= 0 && rightOf(box) <= rightOf(area) && bottomOf(box) <= bottomOf(area);
+    return isInside && !this.taken.some((other) => intersects(box, other));
+  }
+
+  /** The free place nearest to `wanted`, at most `reach` away; null if there is none. */
+  nearest(
+    wanted: Box,
+    limits: { reach?: number; within?: Box; avoids?: readonly Box[] } = {},
+  ): Box | null {
+    const { within = this.area, avoids = [] } = limits;
+    const { width, height } = wanted;
+    const xs = { min: within.x, max: rightOf(within) - width };
+    const ys = { min: within.y, max: bottomOf(within) - height };
+    if (xs.max < xs.min || ys.max < ys.min) return null;
+    const boxes = [...this.taken, ...avoids].filter((box) => intersects(box, within));
+    let distance = limits.reach ?? Infinity;
+    let best: Box | null = null;
+    // The nearest place is level with the wanted one or touches an obstacle, on each axis.
+    for (const top of [
+      wanted.y,
+      ...boxes.flatMap((box) => [bottomOf(box) + 1, box.y - height - 1]),
+    ]) {
+      const y = clamp(top, ys);
+      if (Math.abs(y - wanted.y) >= distance) continue;
+      const level = boxes.filter((box) => box.y < y + height && bottomOf(box) > y);
+      for (const left of [
+        wanted.x,
+        ...level.flatMap((box) => [rightOf(box) + CLEARANCE, box.x - width - CLEARANCE]),
+      ]) {
+        const x = clamp(left, xs);
+        const own = Math.hypot(x - wanted.x, y - wanted.y);
+        if (own >= distance || level.some((box) => box.x < x + width && rightOf(box) > x)) continue;
+        [best, distance] = [{ x, y, width, height }, own];
+      }
+    }
+    return best;
+  }
+
+  /** Takes a place for the first of some ever smaller forms that finds one. */
+  place<Form extends { readonly box: Box }>(
+    forms: readonly Form[],
+    limits?: Parameters<FreeSpace['nearest']>[1],
+  ): Form | null {
+    for (const form of forms) {
+      const box = this.nearest(form.box, limits);
+      if (box === null) continue;
+      this.take(box);
+      return { ...form, box };
+    }
+    return null;
+  }
+}

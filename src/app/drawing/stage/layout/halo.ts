@@ -1,0 +1,54 @@
+/** At rest, the subject gets one halo: the first thing in the picture that one of its topics stands for. */
+import type { Box } from '../../../ui/layout/geometry';
+import { topicOfMessage, type Topic } from '../../../../core/subject';
+import type { Placed } from './checks';
+import type { Ground } from './ground';
+import type { Outline, Picture } from './picture';
+
+/** The names of cards and the test ids of labels. */
+const MARKS: Partial<Record<Topic, readonly string[]>> = {
+  produce: ['duplicate', 'producer'],
+  producer: ['producer'],
+  read: ['consumer'],
+  consumer: ['consumer'],
+  controller: ['controller'],
+  metadata: ['controller'],
+  heartbeats: ['session', 'session-expired'],
+  leaderEpoch: ['election', 'stepped-down'],
+  isr: ['isr-label'],
+  minIsr: ['min-isr'],
+  highWatermark: ['flag'],
+  lag: ['lag'],
+  network: ['link-label'],
+  truncation: ['truncation', 'divergence', 'lost-records'],
+  throttle: ['outpaced', 'throttle'],
+};
+
+export function halosOf(
+  marks: Pick<Picture, 'comparisons' | 'labels' | 'watermarks'> & { requests: readonly Placed[] },
+  { emphasis, cards }: Ground,
+): readonly Outline[] {
+  const { isFocused, selected, topics, brokers } = emphasis;
+  if (!isFocused || selected !== null) return [];
+  const labels = [...marks.labels, ...marks.watermarks.flatMap(({ flag }) => flag ?? [])];
+  const boxesOf = (topic: Topic): Box[] => [
+    ...marks.requests.flatMap(({ flight: { key, message }, box }) => {
+      const isOwn = [message.from, message.to].every(
+        (end) => typeof end !== 'number' || brokers.includes(end),
+      );
+      const own = topicOfMessage(message);
+      const comparison = marks.comparisons.find((each) => each.key === key);
+      const isOnTopic = own === topic || (comparison !== undefined && own.startsWith(topic));
+      return isOwn && isOnTopic && topic !== 'metadata' ? (comparison?.box ?? box) : [];
+    }),
+    ...(MARKS[topic] ?? []).flatMap(
+      (name) =>
+        (cards.find((card) => card.name === name) ?? labels.find(({ testId }) => testId === name))
+          ?.box ?? [],
+    ),
+  ];
+  return topics
+    .flatMap(boxesOf)
+    .slice(0, 1)
+    .map((box) => ({ key: `${box.x} ${box.y}`, box }));
+}

@@ -1,0 +1,150 @@
+/**
+ * A keyframe is a moment at which everything has a place: a frame, or the end of a phase on the way to one. Only keyframes
+ * are laid out. The last phase of a transition ends in the frame itself, and the next transition begins there.
+ */
+import type { Flight } from '../../../../core/flight';
+import type { Ms } from '../../../../core/ids';
+import { flightAt } from '../../../../engine/playback/route';
+import type { FrameData } from '../../../../worker/protocol';
+import type { Moment } from '../../../run/moment';
+import type { View } from './replicas';
+
+export interface Keyframe {
+  /** The state that is drawn, with the subject that it has here. */
+  readonly frame: FrameData;
+  readonly flights: readonly Flight[];
+  /** A reader stays here, so the picture points at its subject and says more about it. */
+  readonly isStop: boolean;
+  readonly isLeadIn: boolean;
+}
+
+/** Countdowns show tenths of a second. */
+const NOTICEABLE_MS = 100;
+
+/**
+ * The keyframe at the end of a phase. Phase -1 ends in the frame before, and the one after the last is the frame at rest.
+ * While the user steps, every frame is a stop.
+ */
+export function keyframeAt(
+  { before, frame }: Pick<Moment, 'before' | 'frame'>,
+  phase: number,
+  isStepping: boolean,
+): Keyframe {
+  const { phases } = frame.transition;
+  const own = phases[phase];
+  if (before === null || phase >= phases.length - 1)
+    return wholeFrame(frame, isStepping || phase >= phases.length);
+  if (own === undefined) return wholeFrame(before, isStepping);
+  const { flights } = own;
+  if (own.kind === 'lead-in') return { frame: before, flights, isStop: false, isLeadIn: true };
+  const { passage, staging } = frame;
+  const drawn =
+    own.toMs - before.view.nowMs < NOTICEABLE_MS ? before : frameAt(before, frame.view, own.toMs);
+  const events = before.index === passage?.from.index ? [] : (before.passage?.subject.events ?? []);
+  const subject = passage === undefined ? drawn.subject : { ...passage.subject, events };
+  return {
+    frame: { ...drawn, staging, subject, ...(passage && { passage }) },
+    flights,
+    isStop: false,
+    isLeadIn: false,
+  };
+}
+
+/** Lays out keyframes, and remembers the last two, since each phase begins where the one before has ended. */
+export function remembering<Scene>(
+  layOut: (keyframe: Keyframe) => Scene,
+): (...place: Parameters<typeof keyframeAt>) => Scene {
+  let known: { source: unknown; isStop: boolean; scene: Scene }[] = [];
+  return (moment, phase, isStepping) => {
+    const { before, frame } = moment;
+    const keyframe = keyframeAt(moment, phase, isStepping);
+    const { phases } = frame.transition;
+    const source =
+      before === null || phase >= phases.length - 1 ? frame : (phases[phase] ?? before);
+    const { isStop } = keyframe;
+    const found = known.find((each) => each.source === source && each.isStop === isStop) ?? {
+      source,
+      isStop,
+      scene: layOut(keyframe),
+    };
+    known = [found, ...known.filter((each) => each !== found).slice(0, 1)];
+    return found.scene;
+  };
+}
+
+function wholeFrame(frame: FrameData, stays: boolean): Keyframe {
+  const {
+    index,
+    passage,
+    subject,
+    transition: { flights },
+  } = frame;
+  const isStop = stays || index === 0 || subject.isNamed || passage?.to.index === index;
+  return {
+    frame: isStop || passage === undefined ? frame : { ...frame, subject: passage.subject },
+    flights,
+    isStop,
+    isLeadIn:
+      index === 0 && flights.some(({ message, state }) => message.id < 0 && state === 'moving'),
+  };
+}
+
+/** A selected message is drawn even if it is background traffic. */
+export function flightsWith(
+  { frame: { view }, flights }: Keyframe,
+  selected: number | null,
+): readonly Flight[] {
+  const message = view.messages.find(({ id }) => id === selected);
+  if (message === undefined || flights.some((flight) => flight.message.id === selected))
+    return flights;
+  const added = flightAt(message, view, view.nowMs);
+  return [...flights.filter(({ key }) => key !== added.key), added];
+}
+
+/**
+ * The frame `before` as it is at a later time. Heartbeats and empty fetches make no frames, so a healthy broker's
+ * times in it are out of date. They are taken from `after`, and are never later than `nowMs`.
+ */
+function frameAt(before: FrameData, after: View, nowMs: Ms): FrameData {
+  const { view } = before;
+  const { controller } = view;
+  const latest = (was: Ms, is: Ms | null | undefined): Ms =>
+    Math.min(nowMs, Math.max(was, is ?? was));
+  const brokers = view.brokers.map((broker, index) => {
+    const { internals } = broker;
+    if (internals === null) return broker;
+    const later = after.brokers[index]?.internals?.followers ?? [];
+    const followers = internals.followers.map((follower) => {
+      const known = later.find(({ brokerId }) => brokerId === follower.brokerId);
+      if (follower.logEndOffset !== broker.log.endOffset && (known?.lastCaughtUpMs ?? 0) > nowMs)
+        return follower;
+      return {
+        ...follower,
+        lastCaughtUpMs: latest(follower.lastCaughtUpMs, known?.lastCaughtUpMs),
+      };
+    });
+    const lastFetchMs =
+      broker.lastFetchMs === null
+        ? null
+        : latest(broker.lastFetchMs, after.brokers[index]?.lastFetchMs);
+    return { ...broker, lastFetchMs, internals: { ...internals, followers } };
+  });
+  const sessions = controller?.brokers.map((broker) => {
+    if (broker.sessionEndsMs === null || broker.lastContactMs === null) return broker;
+    const known = after.controller?.brokers.find(({ brokerId }) => brokerId === broker.brokerId);
+    const contactMs = latest(broker.lastContactMs, known?.lastContactMs);
+    return { ...broker, sessionEndsMs: broker.sessionEndsMs + contactMs - broker.lastContactMs };
+  });
+  return {
+    ...before,
+    // What the frame's event changed is no longer news.
+    event: { type: 'ClockAdvanced', fromMs: view.nowMs, toMs: nowMs, why: before.event.why },
+    subject: { ...before.subject, events: [] },
+    view: {
+      ...view,
+      nowMs,
+      brokers,
+      controller: controller === null ? null : { ...controller, brokers: sessions ?? [] },
+    },
+  };
+}

@@ -1,0 +1,61 @@
+import type { Box } from '../../../ui/layout/geometry';
+import type { Card } from './cards';
+import type { ComparisonMark, GateMark } from './checks';
+import type { Crown } from './crown';
+import type { FetchMark } from './fetches';
+import type { Label, Text } from './labels';
+import type { LaneMark } from './lanes';
+import type { LinkMark } from './links';
+import type { MiniMap } from './mini-map';
+import type { RequestMark } from './requests';
+import type { Tweened } from './tween';
+import type { FollowerProgress, Watermark } from './watermarks';
+
+export interface Outline extends Tweened {
+  readonly key: string;
+  readonly box: Box;
+}
+
+/** Everything that the stage draws at one moment, as plain data. */
+export interface Picture {
+  /** The SVG path around the ISR. */
+  readonly enclosure: string;
+  readonly ruler: readonly Text[];
+  readonly miniMap: MiniMap | null;
+  readonly zoneBands: readonly Box[];
+  readonly lanes: readonly LaneMark[];
+  readonly cards: readonly Card[];
+  readonly crown: Crown | null;
+  readonly watermarks: readonly Watermark[];
+  readonly progress: readonly FollowerProgress[];
+  /** Around the brokers whose ISR membership is about to change. */
+  readonly pending: readonly Outline[];
+  readonly links: readonly LinkMark[];
+  readonly fetches: readonly FetchMark[];
+  readonly requests: readonly RequestMark[];
+  readonly gates: readonly GateMark[];
+  readonly comparisons: readonly ComparisonMark[];
+  readonly labels: readonly Label[];
+  /** At most one, except while it passes to another subject. */
+  readonly halos: readonly Outline[];
+}
+
+export const EMPTY_PICTURE: Picture = {
+  enclosure: '',
+  ruler: [],
+  miniMap: null,
+  zoneBands: [],
+  lanes: [],
+  cards: [],
+  crown: null,
+  watermarks: [],
+  progress: [],
+  pending: [],
+  links: [],
+  fetches: [],
+  requests: [],
+  gates: [],
+  comparisons: [],
+  labels: [],
+  halos: [],
+};

@@ -1,0 +1,24 @@
+<svelte:options namespace="svg" />
+
+<script lang="ts">
+  import type { Batch } from '../layout/batch';
+  import Cell from './Cell.svelte';
+
+  const { batch }: { batch: Batch } = $props();
+</script>
+
+{#if batch.isStack}
+  {@const { x, y, width, height } = batch.box}
+  <rect
+    x={x + 3}
+    y={y - 4}
+    width={width - 6}
+    {height}
+    rx="4"
+    opacity={batch.opacity}
+    fill="var(--surface)"
+    stroke="var(--ink2)"
+    stroke-width="1.5"
+  />
+{/if}
+<Cell cell={batch} solid={Number(batch.isCommitted)} />

@@ -1,0 +1,25 @@
+<svelte:options namespace="svg" />
+
+<script lang="ts">
+  import type { ComparisonMark } from '../layout/checks';
+  import Texts from './Texts.svelte';
+
+  const { comparison }: { comparison: ComparisonMark } = $props();
+</script>
+
+<g
+  role="img"
+  aria-label={comparison.description}
+  opacity={comparison.opacity}
+  data-testid="compared-values"
+>
+  <title>{comparison.description}</title>
+  <rect
+    {...comparison.box}
+    rx="16"
+    fill="var(--surface)"
+    stroke="var(--{comparison.tone})"
+    stroke-width="2"
+  />
+  <Texts texts={comparison.texts} />
+</g>

@@ -1,0 +1,42 @@
+<svelte:options namespace="svg" />
+
+<script lang="ts">
+  import type { FetchMark } from '../layout/fetches';
+  import { boxAt } from '../layout/free-space';
+  import { pointAlong } from '../layout/paths';
+  import Batch from './Batch.svelte';
+  import Selectable from './Selectable.svelte';
+  import Texts from './Texts.svelte';
+
+  const { fetch, tabindex = -1 }: { fetch: FetchMark; tabindex?: 0 | -1 } = $props();
+
+  const {
+    width,
+    height,
+    batch,
+    texts,
+    tone,
+    state: status,
+    selection,
+    description,
+    hasWatermark,
+  } = $derived(fetch);
+  const place = $derived(pointAlong(fetch.line, fetch.reach));
+  const box = $derived(boxAt({ x: 0, y: 0 }, { width, height }));
+</script>
+
+<g transform="translate({place.x} {place.y})" opacity={fetch.opacity} data-state={status}>
+  <Selectable {selection} {description} testId="fetch" {box} {tabindex}>
+    <path
+      d="M{box.x + 1.5} {box.y + 3}V{height / 2 - 1}H{width / 2 - 1.5}V{box.y + 3}"
+      fill="var(--surface)"
+      stroke="var(--{tone})"
+      stroke-width={height > 24 ? 3 : 2.2}
+      stroke-linejoin="round"
+      stroke-dasharray={status === 'lost' ? '5 3' : undefined}
+    />
+    <Texts {texts} />
+    {#if hasWatermark}<path d="M-7-8h14v5h-5.5v11h-3v-11h-5.5z" fill="var(--ink)" />{/if}
+    {#if batch !== null}<g transform="translate(0 -2)"><Batch {batch} /></g>{/if}
+  </Selectable>
+</g>

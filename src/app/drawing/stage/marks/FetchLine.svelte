@@ -1,0 +1,21 @@
+<svelte:options namespace="svg" />
+
+<script lang="ts">
+  import type { FetchMark } from '../layout/fetches';
+  import { linePath, pathUpTo } from '../layout/paths';
+
+  /** What ties a fetch to the one who asks. It runs under the records. */
+  const { fetch }: { fetch: FetchMark } = $props();
+
+  const { line, opacity } = $derived(fetch);
+</script>
+
+<path
+  d={linePath(pathUpTo(line, fetch.reach))}
+  {opacity}
+  fill="none"
+  stroke="var(--ink)"
+  stroke-width="2"
+  stroke-linejoin="round"
+/>
+<circle cx={line[0]?.x} cy={line[0]?.y} r="4.5" {opacity} fill="var(--ink)" />

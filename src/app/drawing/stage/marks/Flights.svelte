@@ -1,0 +1,31 @@
+<svelte:options namespace="svg" />
+
+<script lang="ts">
+  import { reusedKeys } from '../../../ui/layout/reused-keys';
+  import type { Picture } from '../layout/picture';
+  import { descriptions as t } from '../messages/descriptions';
+  import Fetch from './Fetch.svelte';
+  import { markHasFocus } from './focus';
+  import Request from './Request.svelte';
+
+  /** All messages are one tab stop, and the arrow keys reach the others. */
+  const { fetches, requests }: Pick<Picture, 'fetches' | 'requests'> = $props();
+
+  const [fetchKeysOf, requestKeysOf] = [reusedKeys(markHasFocus), reusedKeys(markHasFocus)];
+  const fetchKeys = $derived(fetchKeysOf(fetches.map(({ key }) => key)));
+  const requestKeys = $derived(requestKeysOf(requests.map(({ key }) => key)));
+  const first = $derived(
+    [...fetches, ...requests].find(({ selection }) => selection !== null)?.key,
+  );
+</script>
+
+<g role="group" aria-label={t().messagesInFlight} data-walk data-in-flight>
+  {#each fetches as fetch, place (fetchKeys[place])}<Fetch
+      {fetch}
+      tabindex={fetch.key === first ? 0 : -1}
+    />{/each}
+  {#each requests as request, place (requestKeys[place])}<Request
+      {request}
+      tabindex={request.key === first ? 0 : -1}
+    />{/each}
+</g>

@@ -1,0 +1,33 @@
+<svelte:options namespace="svg" />
+
+<script lang="ts">
+  import type { FollowerProgress } from '../layout/watermarks';
+  import Texts from './Texts.svelte';
+
+  /** Bars are too thin to be targets. Inspecting the follower gives the same facts. */
+  const { progress }: { progress: FollowerProgress } = $props();
+
+  const { box, state: status, texts, description } = $derived(progress);
+  const color = $derived(status === 'slowest' ? 'var(--amber)' : 'var(--accent)');
+</script>
+
+<g
+  role="img"
+  aria-label={description}
+  opacity={progress.opacity}
+  data-testid="progress-{progress.follower}"
+  data-state={status}
+  pointer-events="none"
+>
+  <rect
+    x={box.x}
+    y={box.y}
+    width={box.width}
+    height={box.height}
+    rx={Math.min(3, box.height / 2)}
+    fill={status === 'outside' ? 'var(--surface)' : color}
+    stroke={status === 'outside' ? color : undefined}
+    stroke-dasharray={status === 'outside' ? '3 3' : undefined}
+  />
+  <Texts {texts} />
+</g>

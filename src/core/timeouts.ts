@@ -1,0 +1,84 @@
+/** The lags and the sessions that run towards a limit. The stage draws each as a ring, and playback gives it time to fill. */
+import type { BrokerId, Ms, Offset } from './ids';
+import { brokerOf, type ClusterView } from './view';
+
+type View = ClusterView<{ readonly endOffset: Offset }>;
+
+export interface Timeout {
+  readonly brokerId: BrokerId;
+  readonly elapsedMs: Ms;
+  readonly limitMs: Ms;
+  /** False for a follower that is out of the ISR already. */
+  readonly isDecisive: boolean;
+}
+
+/** A time between a view and the next. Heartbeats and empty fetches make no frames, so only the later view has their times. */
+interface Between {
+  readonly later: View;
+  readonly nowMs: Ms;
+}
+
+/** A healthy follower's fetch waits for up to half a second, so less than this is not lag. */
+const NOTICEABLE_LAG_MS = 1_000;
+/** Heartbeats come four or five times per session, so a third of a session without one means that one was missed. */
+const SILENT_SHARE = 1 / 3;
+
+/** The followers that lag noticeably behind the registered leader. */
+export function lagsOf(
+  view: View,
+  { later, nowMs }: Between = { later: view, nowMs: view.nowMs },
+): readonly Timeout[] {
+  const { partition, settings, capabilities } = view;
+  const leader = brokerOf(view, partition.leader);
+  if (leader === undefined || (leader.internals?.role ?? 'leader') !== 'leader' || !view.open)
+    return [];
+  const limitMs = settings.replicaLagTimeMaxMs;
+  return view.brokers.flatMap(({ brokerId, lastFetchMs }) => {
+    if (brokerId === leader.brokerId || !partition.replicas.includes(brokerId)) return [];
+    const [known, next] = [view, later].map((each) =>
+      brokerOf(each, leader.brokerId)?.internals?.followers.find(
+        (one) => one.brokerId === brokerId,
+      ),
+    );
+    // Kafka never removes a follower that has the whole log. MiniKafka looks at the time alone.
+    const isTimed =
+      known !== undefined &&
+      known.lastCaughtUpMs > 0 &&
+      known.logEndOffset !== leader.log.endOffset;
+    if (capabilities.network && !isTimed) return [];
+    const sinceMs =
+      known === undefined ? lastFetchMs : latest(known.lastCaughtUpMs, next?.lastCaughtUpMs, nowMs);
+    const elapsedMs = nowMs - (sinceMs ?? nowMs);
+    if (elapsedMs <= 0 || elapsedMs < Math.min(NOTICEABLE_LAG_MS, limitMs / 2)) return [];
+    return {
+      brokerId,
+      elapsedMs,
+      limitMs,
+      isDecisive: (partition.maximalIsr ?? partition.isr).includes(brokerId),
+    };
+  });
+}
+
+function latest(wasMs: Ms, willBeMs: Ms | undefined, nowMs: Ms): Ms {
+  return willBeMs !== undefined && willBeMs <= nowMs ? Math.max(wasMs, willBeMs) : wasMs;
+}
+
+/** The brokers whose heartbeat the controller has missed. */
+export function silencesOf(
+  view: View,
+  { later, nowMs }: Between = { later: view, nowMs: view.nowMs },
+): readonly Timeout[] {
+  const { controller } = view;
+  if (controller?.state !== 'running') return [];
+  const limitMs = controller.sessionTimeoutMs;
+  return controller.brokers.flatMap(({ brokerId, fenced, sessionEndsMs }) => {
+    if (fenced || sessionEndsMs === null) return [];
+    const renewedMs = later.controller?.brokers.find(
+      (each) => each.brokerId === brokerId,
+    )?.sessionEndsMs;
+    const elapsedMs = Math.min(limitMs, limitMs - Math.max(sessionEndsMs, renewedMs ?? 0) + nowMs);
+    return elapsedMs < limitMs * SILENT_SHARE
+      ? []
+      : { brokerId, elapsedMs, limitMs, isDecisive: true };
+  });
+}

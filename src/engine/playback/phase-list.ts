@@ -1,0 +1,138 @@
+import { isLive } from '../../core/command';
+import type { Check, Flight } from '../../core/flight';
+import type { Ms } from '../../core/ids';
+import type { Frame } from '../frame';
+import type { TrackHandle } from '../track-handle';
+import {
+  changeMs,
+  COMPARISON_MS,
+  countdownOf,
+  movementMs,
+  PAUSE_MS,
+  UNSEEN_CHANGE_MS,
+  waitMs,
+} from './durations';
+import { transitionWith, type Direction, type Phase, type Transition } from './transition';
+
+/** The seconds beside a ring are worded anew for each phase, so a countdown has phases of about this playing time. */
+const COUNTDOWN_PHASE_MS = 200;
+
+/** Collects the phases on the way to a frame. A caller changes `flights`, and then ends a phase. */
+export class PhaseList {
+  readonly flights: Map<string, Flight>;
+  nowMs: Ms;
+  private readonly phases: Phase[] = [];
+  private readonly step: ReturnType<Direction['stepAt']>;
+
+  constructor(
+    private readonly track: TrackHandle,
+    private readonly frame: Frame,
+    private readonly direction: Direction,
+    private readonly start: readonly Flight[],
+  ) {
+    const { index, step, before } = frame;
+    this.flights = new Map(start.map((flight) => [flight.key, flight]));
+    this.nowMs = before.view.nowMs;
+    this.step = direction.stepAt(index);
+    if (index === 1 && direction.hasLeadIn) {
+      for (const flight of start) this.set({ ...flight, state: 'waiting', progress: 1 });
+      this.end('lead-in', PAUSE_MS.leadIn);
+      this.end('lead-in', PAUSE_MS.afterLeadIn);
+    }
+    if (index === (this.step?.firstFrame ?? track.stepStarts[step]))
+      this.remove(({ state }) => state === 'failed');
+    if (index === this.step?.firstFrame) this.end('pause', PAUSE_MS.afterCaption);
+  }
+
+  set(flight: Flight): void {
+    this.flights.set(flight.key, flight);
+  }
+
+  remove(matches: (flight: Flight) => boolean): void {
+    for (const flight of this.flights.values())
+      if (matches(flight)) this.flights.delete(flight.key);
+  }
+
+  /** Ends a phase that takes as long as its movement needs, and at least `leastMs`. One that needs no time is left out. */
+  end(kind: Phase['kind'], leastMs = 0, toMs = this.nowMs): void {
+    const flights = [...this.flights.values()];
+    const durationMs = Math.max(leastMs, this.movementMs(flights));
+    if (durationMs === 0) return;
+    const fromMs = this.nowMs;
+    const pace = durationMs > toMs - fromMs ? 'slow-motion' : 'fast-forward';
+    this.phases.push({ kind, durationMs, fromMs, toMs, pace, flights });
+    this.nowMs = toMs;
+  }
+
+  /** Lets a message arrive together with the others that have just travelled. */
+  arrive(flight: Flight): void {
+    const last = this.phases.at(-1);
+    const toMs = this.nowMs;
+    const joins =
+      last?.kind === 'travel' &&
+      last.flights.some(({ message }) => message.id === flight.message.id);
+    this.set(flight);
+    if (joins) {
+      this.phases.pop();
+      this.nowMs = last.fromMs;
+    }
+    this.end('travel', joins ? last.durationMs : 0, toMs);
+  }
+
+  /** The request stops, the values meet and stay, and then the result shows. */
+  check(request: Flight, check: Check): void {
+    this.arrive({
+      ...request,
+      state: 'checking',
+      progress: 1,
+      check: { ...check, comparison: null },
+    });
+    this.set({ ...request, state: 'checking', progress: 1, check });
+    if (check.comparison !== null && (check.error !== null || this.direction.showsEpochs)) {
+      this.end('handle', COMPARISON_MS.meet);
+      this.end('pause', COMPARISON_MS.stay);
+    }
+    this.set({ ...request, state: 'checked', progress: 1, check });
+    this.end('handle', COMPARISON_MS.result);
+  }
+
+  /** Runs the clock. `move` puts the messages where they are at a time. */
+  advanceTo(toMs: Ms, move: (nowMs: Ms) => void = () => undefined): void {
+    const fromMs = this.nowMs;
+    if (toMs <= fromMs) return;
+    const { before, after, step } = this.frame;
+    const isLivePlay = isLive(this.track.commands[step - 1]);
+    const countdown = countdownOf({ before: before.view, after: after.view, fromMs, toMs });
+    const totalMs = waitMs(toMs - fromMs, { isLivePlay, share: countdown ?? 0 });
+    const count = countdown === null ? 1 : Math.min(40, Math.ceil(totalMs / COUNTDOWN_PHASE_MS));
+    this.remove(({ state }) => state === 'delivered');
+    for (let part = 1; part <= count; part += 1) {
+      const nowMs = part === count ? toMs : fromMs + ((toMs - fromMs) * part) / count;
+      move(nowMs);
+      const moves = this.movementMs([...this.flights.values()]) > 0;
+      this.end(count > 1 ? 'countdown' : moves ? 'travel' : 'wait', totalMs / count, nowMs);
+    }
+  }
+
+  /** Adds the phase that changes the state, and that ends with the frame's own flights. */
+  finish(flights: readonly Flight[]): Transition {
+    const { index, step, event, before, after } = this.frame;
+    const { nowMs } = after.view;
+    const isSeen = event.type !== 'ClockAdvanced' || this.track.lastFrameOf(step) === index;
+    const durationMs = Math.max(
+      changeMs(before.view, after.view, this.step?.topics ?? []),
+      this.movementMs(flights),
+      isSeen ? PAUSE_MS.afterEvent : UNSEEN_CHANGE_MS,
+    );
+    // A frame that shows nothing must not make the clock's label flicker during a wait.
+    const pace =
+      (event.type === 'ClockAdvanced' ? this.phases.at(-1)?.pace : null) ?? 'slow-motion';
+    const change: Phase = { kind: 'change', durationMs, fromMs: nowMs, toMs: nowMs, pace, flights };
+    return transitionWith([...this.phases, change], flights);
+  }
+
+  private movementMs(to: readonly Flight[]): number {
+    const from = this.phases.at(-1)?.flights ?? this.start;
+    return movementMs({ from, to, topics: this.step?.topics ?? [] });
+  }
+}

@@ -1,0 +1,241 @@
+/**
+ * What a frame of a model with a network shows of its messages. Later entries replace earlier ones with the same key:
+ *
+ * 1. the errors that have arrived during the step;
+ * 2. the fetches that wait at a broker, or that were lost and have not timed out yet;
+ * 3. a request that its receiver is handling, since a frame can come before the response is sent;
+ * 4. the messages in flight. An idle fetch and its empty response count as one request that waits.
+ */
+import { firstIndex } from '../../core/first-index';
+import {
+  checkBy,
+  checkIn,
+  endsOf,
+  errorIn,
+  flightKeyOf,
+  isFetch,
+  isResponse,
+  requestKindOf,
+  type Check,
+  type Flight,
+} from '../../core/flight';
+import type { BrokerId, FrameIndex } from '../../core/ids';
+import type { FramedTransition } from '../../core/message-transition';
+import { topicOfMessage, type Topic } from '../../core/subject';
+import { brokerOf, type ClusterView, type MessageView } from '../../core/view';
+import type { TrackHandle } from '../track-handle';
+import { faultyLinkOf, flightAt, flightOf, stateOf } from './route';
+import type { Direction } from './transition';
+
+/** Requests that processes repeat for as long as they run, and their responses. */
+const ROUTINE = /^(Fetch|ListOffsets|Heartbeat|BrokerRegistration)(Reply)?$/;
+/** Outside a lesson, one step can last for hours, so an error stays for at most this much cluster time. */
+const ERROR_STAYS_MS = 3_000;
+/** Looking further back would replay more than a jump may cost. */
+const FRAMES_BACK_MAX = 60;
+
+/** A frame, with the cluster after it. */
+export interface Place {
+  readonly track: TrackHandle;
+  readonly index: FrameIndex;
+  readonly view: ClusterView;
+  readonly direction: Direction;
+}
+
+export function restingFlights(place: Place): readonly Flight[] {
+  const { track, index, view, direction } = place;
+  const flights = new Map<string, Flight>();
+  const add = (flight: Flight): void => void flights.set(flight.key, flight);
+  const { travels } = track.traffic({ from: index, to: index + 1 });
+  const end = firstAt(travels, index + 1);
+
+  stayingErrors(place).forEach(add);
+  if (!showsWholeCluster(track)) unansweredFetches(view).forEach(add);
+  // A broker that steps down has a frame between dropping its waiting fetches and answering them.
+  for (let at = end; travels[at]?.nowMs === view.nowMs; at += 1) {
+    const { message, change } = travels[at] ?? {};
+    const fetch =
+      message?.kind === 'FetchReply' && change === 'sent' && flights.get(flightKeyOf(message));
+    if (fetch && fetch.state === 'lost') add(flightOf(fetch.message, 'waiting'));
+  }
+  const arrival = arrivalInHand(travels, end);
+  const inHand = travels[arrival]?.message;
+  if (inHand !== undefined && !showsWholeCluster(track)) {
+    const check = checkOnArrival(place, travels, arrival);
+    if (check !== null) add({ ...flightOf(inHand, 'checked'), check });
+    else if (isFetch(inHand) && !isResponse(inHand)) add(flightOf(inHand, 'waiting'));
+    else if (flights.get(flightKeyOf(inHand))?.state === 'lost')
+      flights.delete(flightKeyOf(inHand));
+  }
+  for (const message of view.messages) {
+    if (hasNews(place, message) || isObstructed(message, view) || hasEffect(place, message))
+      add(directed(flightAt(message, view, view.nowMs), place));
+    else if (isFetch(message) && !showsWholeCluster(track)) add(flightOf(message, 'waiting'));
+  }
+  return [...flights.values()].map((flight) =>
+    index === 0 && direction.hasLeadIn && flight.state === 'waiting'
+      ? { ...flight, state: 'moving', progress: 0 }
+      : flight,
+  );
+}
+
+/** The cluster view has neither waiting fetches nor checks. */
+export function showsWholeCluster({ partitionNames, partition }: TrackHandle): boolean {
+  return partitionNames.length > 0 && partition === null;
+}
+
+/** The place of the first of `travels` that a frame shows. */
+export function firstAt(travels: readonly FramedTransition[], frame: FrameIndex): number {
+  return firstIndex(0, travels.length, (at) => (travels[at]?.frame ?? 0) >= frame);
+}
+
+/** The place of the arrival whose handling is not over before `end`, or -1. */
+function arrivalInHand(travels: readonly FramedTransition[], end: number): number {
+  for (let at = end - 1; at >= 0 && travels[at]?.change !== 'handled'; at -= 1)
+    if (travels[at]?.change === 'arrived') return at;
+  return -1;
+}
+
+/** The check of the request that arrives at a place in `travels`, which its response tells. */
+export function checkOnArrival(
+  place: Place,
+  travels: readonly FramedTransition[],
+  arrival: number,
+): Check | null {
+  const { message: request, frame = 0 } = travels[arrival] ?? {};
+  if (request === undefined || isResponse(request)) return null;
+  // With acks=0 there is no response.
+  if (request.summary.says === 'records' && request.summary.acks === '0') {
+    if (place.track.rows.kinds[frame] !== 'ProduceRejected') return null;
+    const { event } = place.track.frame(frame);
+    return event.type === 'ProduceRejected' ? checkBy(event.why, event.error) : null;
+  }
+  for (let at = arrival + 1; ; at += 1) {
+    const { message, change } = travels[at] ?? {};
+    if (message === undefined || change === 'handled') return null;
+    if (isResponse(message) && flightKeyOf(message) === flightKeyOf(request))
+      return showsCheck(message, place) ? checkIn(message) : null;
+  }
+}
+
+function isAbout(topics: readonly Topic[], message: MessageView): boolean {
+  const topic = topicOfMessage(message);
+  return (
+    topics.length === 0 ||
+    topics.includes(topic) ||
+    (topic === 'fetchResponse' && topics.includes('fetch'))
+  );
+}
+
+/** Most elections make the followers' fetches fail once, which would look like the subject of a step about something else. */
+function showsCheck(message: MessageView, { track, index, direction }: Place): boolean {
+  if (showsWholeCluster(track)) return false;
+  return !isFetch(message) || isAbout(direction.stepAt(index)?.topics ?? [], message);
+}
+
+/** A flight without a check that is not shown here. */
+export function directed(flight: Flight, place: Place): Flight {
+  return flight.check === null || showsCheck(flight.message, place)
+    ? flight
+    : { ...flight, check: null };
+}
+
+/** An error stays until the step ends, or until its requester tries again. */
+function stayingErrors(place: Place): readonly Flight[] {
+  const { track, index, view, direction } = place;
+  const step = direction.stepAt(index);
+  const first = step?.firstFrame ?? track.stepStarts[track.stepOf(index)] ?? 0;
+  const from = step === undefined ? index : Math.max(first, index - FRAMES_BACK_MAX);
+  const { travels } = track.traffic({ from, to: index + 1 });
+  const [start, end] = [firstAt(travels, first), firstAt(travels, index + 1)];
+  const sinceMs = step === undefined ? view.nowMs - ERROR_STAYS_MS : 0;
+  const recent = firstIndex(start, end, (at) => (travels[at]?.nowMs ?? 0) >= sinceMs);
+  const errors = new Map<string, Flight>();
+  travels.slice(recent, end).forEach(({ message, change }, at) => {
+    if (change === 'sent' && errors.size > 0 && !isResponse(message))
+      errors.delete(attemptOf(message));
+    if (change !== 'arrived' || !isAbout(step?.topics ?? [], message)) return;
+    const check = message.kind === 'Produce' ? checkOnArrival(place, travels, recent + at) : null;
+    if (check !== null) errors.set(attemptOf(message), { ...flightOf(message, 'failed'), check });
+    else if (errorIn(message) !== null)
+      errors.set(attemptOf(message), directed(flightOf(message, 'failed'), place));
+  });
+  return [...errors.values()];
+}
+
+/** The same for a request and its retry, even if that goes to another broker. */
+export function attemptOf(message: MessageView): string {
+  return `${requestKindOf(message)} ${endsOf(message).requester} ${message.client}`;
+}
+
+function unansweredFetches(view: ClusterView): readonly Flight[] {
+  const common = { id: -1, sentMs: 0, dueMs: 0, records: [] };
+  const ofFollowers = view.brokers.flatMap(({ brokerId: from, internals, log, believes }) => {
+    const to = internals?.fetchSentTo;
+    if (to === undefined) return [];
+    const parked = brokerOf(view, to)?.internals?.parked.findLast(
+      ({ follower }) => follower === from,
+    );
+    const { fetchOffset: offset = log.endOffset, leaderEpoch = believes?.leaderEpoch ?? 0 } =
+      parked ?? {};
+    const summary = { says: 'fetchFrom', offset, leaderEpoch } as const;
+    const message = {
+      ...common,
+      kind: 'Fetch',
+      from,
+      to,
+      summary,
+      requestLeaderEpoch: leaderEpoch,
+    };
+    return flightOf(message, parked !== undefined || hasSlowDisk(view, to) ? 'waiting' : 'lost');
+  });
+  const ofConsumers = (view.clients?.parkedFetches ?? []).map(({ client, broker, offset }) => {
+    const summary = { says: 'readFrom', offset } as const;
+    return flightOf(
+      { ...common, kind: 'ClientRequest', from: 'client', to: broker, summary, client },
+      'waiting',
+    );
+  });
+  return [...ofFollowers, ...ofConsumers];
+}
+
+/** A fetch that waits for a slow read is not parked. */
+function hasSlowDisk(view: ClusterView, brokerId: BrokerId): boolean {
+  return brokerOf(view, brokerId)?.slowIo?.operation === 'read';
+}
+
+/** Whether a message is of the kind that processes repeat while nothing happens. */
+function isRoutine({ kind, summary, background }: MessageView): boolean {
+  if (summary.says === 'error') return false;
+  if (background === true) return true;
+  const tells = summary.says === 'diverging' || (summary.says === 'reply' && summary.count > 0);
+  return ROUTINE.test(kind) && !tells;
+}
+
+/** Whether a message is worth showing even if no frame comes of it. Metadata is only where it is the subject. */
+export function hasNews({ direction, index }: Place, message: MessageView): boolean {
+  return message.kind === 'Metadata'
+    ? isAbout(direction.stepAt(index)?.topics ?? [], message)
+    : !isRoutine(message);
+}
+
+/** Whether a fault holds up a fetch, or the user any message. A session's ring stands for the heartbeats that are held up. */
+export function isObstructed(message: MessageView, view: ClusterView): boolean {
+  const isFaulty =
+    faultyLinkOf(message, view) !== undefined || stateOf(view, message.to) !== 'running';
+  return isFaulty ? isFetch(message) : message.dueMs === null;
+}
+
+/** Whether a frame comes of a message. A fetch that is still in flight at the end of the run may yet cause one. */
+export function hasEffect({ track, index }: Place, message: MessageView): boolean {
+  const { nowMs } = track.rows;
+  const dueMs = message.dueMs ?? 0;
+  const due = firstIndex(index, nowMs.length, (frame) => (nowMs[frame] ?? 0) >= dueMs);
+  const past = firstIndex(due, nowMs.length, (frame) => (nowMs[frame] ?? 0) > dueMs);
+  for (const frame of [index, due, past]) {
+    const from = Math.min(frame, nowMs.length - 1);
+    const known = track.traffic({ from, to: from + 1 }).effects.get(message.id);
+    if (known !== undefined) return known;
+  }
+  return message.summary.says === 'fetchFrom';
+}
