@@ -24,7 +24,7 @@ export const TOPICS = [
   'controller',
   'isr',
   'minIsr',
-  /** The flag and the followers' pins. */
+  /** The line and the followers' bars. */
   'highWatermark',
   /** The hatching of records above the high watermark. */
   'uncommitted',

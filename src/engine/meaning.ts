@@ -14,7 +14,7 @@ export interface Meaning<Event> {
   /** This and `mark` are read for every recorded frame, so they must be cheap. */
   readonly importance: Given<Event, Importance>;
   readonly mark: Given<Event, Mark>;
-  /** What the stage draws at full strength. */
+  /** What the stage points at. */
   readonly subject: Given<Event, readonly Topic[]>;
   /** Present if the stage words the event in a note. */
   readonly isNoted?: true;

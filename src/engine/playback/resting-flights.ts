@@ -154,7 +154,10 @@ function stayingErrors(place: Place): readonly Flight[] {
   travels.slice(recent, end).forEach(({ message, change }, at) => {
     if (change === 'sent' && errors.size > 0 && !isResponse(message))
       errors.delete(attemptOf(message));
-    if (change !== 'arrived' || !isAbout(step?.topics ?? [], message)) return;
+    const matters =
+      change === 'arrived' &&
+      (message.kind.startsWith('Produce') || isAbout(step?.topics ?? [], message));
+    if (!matters) return;
     const check = message.kind === 'Produce' ? checkOnArrival(place, travels, recent + at) : null;
     if (check !== null) errors.set(attemptOf(message), { ...flightOf(message, 'failed'), check });
     else if (errorIn(message) !== null)

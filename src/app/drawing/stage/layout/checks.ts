@@ -151,7 +151,7 @@ export function comparisonsOf(
       const wanted =
         gate.facing.x < 0
           ? { x: gate.x + gate.facing.x * (width / 2 + 6), y: atGate.y - height / 2 - 16 }
-          : { x: aside, y: centerOf(atGate).y };
+          : { x: aside, y: gate.facing.y < 0 ? gate.y - height / 2 - 2 : centerOf(atGate).y };
       return {
         size,
         shown,
@@ -281,7 +281,7 @@ export function requestLabels(
     });
     return (
       space.place(forms, {
-        reach: 110,
+        reach: error === null ? 110 : 200,
         avoids: [...slots, ...crossed, ...otherRows(message, { lanes })],
       }) ??
       space.place(forms, { reach: 80, avoids: slots }) ??

@@ -387,7 +387,7 @@ function rowMeasures(
   const logHeight = Math.floor(
     clamp((room - leaders * progress - gaps) / count, { min: WIDE_ROW.lane, max: 86 }),
   );
-  const left = room - count * logHeight - progress - 2 * apart;
+  const left = room - count * logHeight - progress - Math.min(3, count) * apart;
   const gap = clamp(left / Math.max(1, count - 1), { min: ROW_GAP.least, max: 38 });
   return { height: logHeight + details, logHeight, progress, apart, gap };
 }

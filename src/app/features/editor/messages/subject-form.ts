@@ -4,7 +4,7 @@ import { messages, type Value } from '../../../../i18n/messages';
 export const subjectForm = messages('subject-form', {
   subjectLabel: 'Subject of the picture:',
   automatic: 'Automatic',
-  subjectHint: 'The subject stands out, and the rest recedes. Two or three highlights are enough.',
+  subjectHint: 'The subject gets a halo and notes. Two or three highlights are enough.',
   topicsLabel: 'What to highlight',
   brokersLabel: 'Brokers',
   brokerName: (broker: Value) => `Broker ${broker}`,

@@ -4,7 +4,7 @@ import type { subjectForm as english } from './subject-form';
 export const subjectForm: Translation<typeof english> = {
   subjectLabel: '画面重点：',
   automatic: '自动',
-  subjectHint: '重点会突出，其余部分会淡化。选两三项即可。',
+  subjectHint: '重点会带有光晕和说明。选两三项即可。',
   topicsLabel: '要突出的内容',
   brokersLabel: '涉及的 broker',
   brokerName: (broker) => `Broker ${broker}`,
