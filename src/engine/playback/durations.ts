@@ -4,6 +4,7 @@ import type { Ms } from '../../core/ids';
 import type { Topic } from '../../core/subject';
 import { lagsOf, silencesOf } from '../../core/timeouts';
 import type { BrokerView, ClusterView, MessageView } from '../../core/view';
+import type { DirectedStep } from './transition';
 
 export const PAUSE_MS = { leadIn: 1_400, afterLeadIn: 900, afterCaption: 300, afterEvent: 120 };
 export const COMPARISON_MS = { meet: 550, stay: 650, result: 450 };
@@ -123,8 +124,8 @@ export function waitMs(
 export function changeMs(
   before: ClusterView,
   after: ClusterView,
-  topics: readonly Topic[] = [],
-): number {
+  step?: DirectedStep): number {
+  const share = step?.withheld.includes('highWatermark') === true ? 0 : shareFor(step?.topics ?? []);
   const differs = (read: (view: ClusterView) => unknown): boolean =>
     JSON.stringify(read(before)) !== JSON.stringify(read(after));
   const isTruncated = after.brokers.some(
@@ -132,9 +133,9 @@ export function changeMs(
   );
   if (isTruncated || differs(leadership)) return CHANGE_MS.leadership;
   if (differs(leadersIsr)) return CHANGE_MS.highWatermark;
-  if (differs(leaderWatermarks)) return CHANGE_MS.highWatermark * shareFor(topics);
+  if (share > 0 && differs(leaderWatermarks)) return CHANGE_MS.highWatermark * share;
   if (differs(faultsAndBeliefs)) return CHANGE_MS.fault;
-  if (differs(followers)) return CHANGE_MS.follower * shareFor(topics);
+  if (share > 0 && differs(followers)) return CHANGE_MS.follower * share;
   return differs(logs) ? CHANGE_MS.log : 0;
 }
 

@@ -12,7 +12,7 @@ import {
   UNSEEN_CHANGE_MS,
   waitMs,
 } from './durations';
-import { transitionWith, type Direction, type Phase, type Transition } from './transition';
+import { transitionWith, type DirectedStep, type Direction, type Phase, type Transition } from './transition';
 
 /** The seconds beside a ring are worded anew for each phase, so a countdown has phases of about this playing time. */
 const COUNTDOWN_PHASE_MS = 200;
@@ -22,7 +22,7 @@ export class PhaseList {
   readonly flights: Map<string, Flight>;
   nowMs: Ms;
   private readonly phases: Phase[] = [];
-  private readonly step: ReturnType<Direction['stepAt']>;
+  private readonly step: DirectedStep | undefined;
 
   constructor(
     private readonly track: TrackHandle,
@@ -120,7 +120,7 @@ export class PhaseList {
     const { nowMs } = after.view;
     const isSeen = event.type !== 'ClockAdvanced' || this.track.lastFrameOf(step) === index;
     const durationMs = Math.max(
-      changeMs(before.view, after.view, this.step?.topics ?? []),
+      changeMs(before.view, after.view, this.step),
       this.movementMs(flights),
       isSeen ? PAUSE_MS.afterEvent : UNSEEN_CHANGE_MS,
     );

@@ -3,7 +3,7 @@ import type { EndPoint, Ms } from '../../core/ids';
 import { holdsMessages } from '../../core/link';
 import type { ClusterView, LinkView, MessageView } from '../../core/view';
 
-/** Where a message is at a cluster time, given the faults of `view`. It moves evenly from its sending to its due time. */
+/** Where a message is at a cluster time, given the faults of `view`. It moves evenly from its sending to its due time, or spends a link's delay half-way. */
 export function flightAt(message: MessageView, view: ClusterView<unknown>, nowMs: Ms): Flight {
   const { sentMs, dueMs, to } = message;
   if (
@@ -13,7 +13,8 @@ export function flightAt(message: MessageView, view: ClusterView<unknown>, nowMs
   )
     return flightOf(message, 'held');
   // A message without a delay is still at its sender when it is sent.
-  return flightOf(message, 'moving', Math.min(1, (nowMs - sentMs) / Math.max(1, dueMs - sentMs)));
+  const progress = Math.min(1, (nowMs - sentMs) / Math.max(1, dueMs - sentMs));
+  return flightOf(message, 'moving', isOnSlowLink(message, view) && progress % 1 > 0 ? 0.5 : progress);
 }
 
 export function flightOf(
@@ -31,6 +32,10 @@ export function faultyLinkOf(
   view: Pick<ClusterView, 'links'>,
 ): LinkView | undefined {
   return view.links.find((link) => link.from === from && link.to === to);
+}
+
+export function isOnSlowLink(message: MessageView, view: Pick<ClusterView, 'links'>): boolean {
+  return (faultyLinkOf(message, view)?.delayMs ?? 0) > 0;
 }
 
 export function stateOf(view: ClusterView<unknown>, process: EndPoint): string {

@@ -48,8 +48,16 @@ export interface Direction {
   readonly hasLeadIn: boolean;
   /** Until leader epochs are introduced, the controller accepts a proposal without showing them. */
   readonly showsEpochs: boolean;
-  /** The step that a frame leads to. Without topics, everything is its subject. */
-  stepAt(frame: FrameIndex): { firstFrame: FrameIndex; topics: readonly Topic[] } | undefined;
+  /** The step that a frame leads to. */
+  stepAt(frame: FrameIndex): DirectedStep | undefined;
+}
+
+export interface DirectedStep {
+  readonly firstFrame: FrameIndex;
+  /** Without topics, everything is its subject. */
+  readonly topics: readonly Topic[];
+  /** What is not drawn yet takes no time to move. */
+  readonly withheld: readonly Topic[];
 }
 
 export const NO_DIRECTION: Direction = {

@@ -105,6 +105,8 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
   const longestLog = track.rows.logEndOffsets
     .flatMap((ends) => ends.slice(0, lastShared + 1))
     .reduce((most, end) => Math.max(most, end), 0);
+  const withheldAt = (frame: FrameIndex): readonly Topic[] =>
+    (scenario.withholds ?? []).filter((topic) => frame <= withholdsUpTo && !topicsUpTo(frame).includes(topic));
   const direction: Direction = {
     hasLeadIn:
       track.rows.capabilities.network &&
@@ -113,7 +115,7 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
     showsEpochs: coloursEpochs,
     stepAt(frame) {
       const step = steps.find((each) => each.frame >= frame);
-      return step && { firstFrame: step.firstFrame, topics: step.named.topics ?? [] };
+      return step && { firstFrame: step.firstFrame, topics: step.named.topics ?? [], withheld: withheldAt(frame) };
     },
   };
   return {
@@ -125,9 +127,7 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
     stagingAt: (frame) => ({
       use: isScripted ? 'lesson' : 'free play',
       named: steps.find((step) => step.frame >= frame)?.named.topics ?? [],
-      withheld: (scenario.withholds ?? []).filter(
-        (topic) => frame <= withholdsUpTo && !topicsUpTo(frame).includes(topic),
-      ),
+      withheld: withheldAt(frame),
       unusedCards,
       hasTiles,
       longestLog: keepsStage && track.partitionNames.length === 0 ? longestLog : null,

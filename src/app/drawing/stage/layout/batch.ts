@@ -1,6 +1,7 @@
 /** The records in a message. Several are a stack that names their range. */
 import { clamp } from '../../../ui/layout/geometry';
 import type { MessageView } from '../../../../core/view';
+import type { Emphasis } from './emphasis';
 import { boxAt } from './free-space';
 import { widthOf } from './labels';
 import { cellText, type Cell } from './lanes';
@@ -8,17 +9,17 @@ import type { Tweened } from './tween';
 
 export interface Batch extends Cell, Tweened<Cell> {
   readonly isStack: boolean;
-  /** A consumer gets only committed records. */
+  /** Whether its receiver will know that it is committed. */
   readonly isCommitted: boolean;
 }
 
 /** Around the origin; null without records. */
 export function batchOf(
   message: MessageView,
-  look: { size: number; coloursEpochs: boolean },
+  look: { size: number; emphasis: Emphasis },
 ): Batch | null {
   const { records, summary, kind } = message;
-  const { size, coloursEpochs } = look;
+  const { size, emphasis: { coloursEpochs, withheld } } = look;
   const [first] = records;
   if (first === undefined) return null;
   const count =
@@ -36,10 +37,10 @@ export function batchOf(
   const box = boxAt({ x: 0, y: 0 }, { width, height: size });
   return {
     box,
-    ...cellText(text, { box }),
-    epoch: coloursEpochs ? first.leaderEpoch : 0,
+    ...cellText(text, { box: { ...box, height: size * 1.3 } }),
+    epoch: coloursEpochs || first.leaderEpoch === null ? first.leaderEpoch : 0,
     corner: null,
     isStack: count > 1,
-    isCommitted: kind === 'ClientReply',
+    isCommitted: kind === 'ClientReply' || withheld.includes('uncommitted') || (summary.says === 'reply' && summary.highWatermark >= (first.offset ?? 0) + count),
   };
 }

@@ -162,8 +162,7 @@ export function comparisonsOf(
       };
     });
     const form =
-      space.place(forms.slice(0, -1), {
-        reach: 90,
+      space.place(forms.slice(0, 1), { reach: 90,
         avoids: [...slots, ...lines, grow(atGate, 6)],
       }) ??
       space.place(forms, { reach: 150, avoids: [...slots, grow(atGate, 6)] }) ??
@@ -281,7 +280,7 @@ export function requestLabels(
     });
     return (
       space.place(forms, {
-        reach: error === null ? 110 : 200,
+        reach: check !== null && endsOf(message).receiver === 'controller' ? 200 : 90,
         avoids: [...slots, ...crossed, ...otherRows(message, { lanes })],
       }) ??
       space.place(forms, { reach: 80, avoids: slots }) ??

@@ -11,6 +11,7 @@
  *     cut off       o--|?|(x)         a faulty link has its sign in the follower's own row
  */
 import { range, sort } from 'd3';
+import { isOnSlowLink } from '../../../../engine/playback/route';
 import { bottomOf, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { endsOf, errorIn, isResponse, type Flight } from '../../../../core/flight';
 import type { BrokerId, EndPoint, Offset } from '../../../../core/ids';
@@ -66,20 +67,19 @@ const DETOUR_MAX = 180;
 /** Where else on its line a fetch can rest, the nearest first. */
 const DETOURS = range(1, 51).flatMap((step) => [-step / 50, step / 50]);
 
-function lookOf(flight: Flight | undefined, { layout, emphasis: { coloursEpochs } }: Ground) {
+function lookOf(flight: Flight | undefined, { layout, emphasis }: Ground) {
   const height = Math.min(32, (layout.rows?.progress ?? 0) - 2);
   const batch =
     flight === undefined || flight.state === 'waiting'
       ? null
-      : batchOf(flight.message, { size: height - 4, coloursEpochs });
-  const width = Math.max(height + 6, (batch?.box.width ?? 0) + 8);
+      : batchOf(flight.message, { size: height - (height > 30 ? 7 : 4), emphasis });
+  const width = Math.max(height + 6, (batch?.box.width ?? 0) + (height > 30 ? 12 : 8));
   // A small one has its leader epoch inside, and a large one at its side.
   return {
     batch,
     width,
     height,
-    beside:
-      coloursEpochs && height > 30 && layout.log.width > 70 * layout.lanes.length ? EPOCH_WIDTH : 0,
+    beside: emphasis.coloursEpochs && height > 30 && layout.log.width > 70 * layout.lanes.length ? EPOCH_WIDTH : 0,
   };
 }
 
@@ -244,7 +244,7 @@ function reachOf(
   if (state === 'waiting' || state === 'checking' || state === 'checked') return 1;
   if (state === 'failed' || (check !== null && state !== 'delivered'))
     return Math.max(0.3, 1 - BOUNCE / lengthOf(line));
-  if (state === 'held' || state === 'lost') {
+  if (state === 'held' || state === 'lost' || (progress % 1 > 0 && isOnSlowLink(message, ground.view))) {
     if (sign !== null)
       return Math.max(
         0,
@@ -347,7 +347,7 @@ function fetchOn(path: FetchPath, ground: Ground): Placed<FetchMark> | null {
       selection: state === 'waiting' && layout.stacked ? null : selection,
       batch: batch && {
         ...batch,
-        enters: { box: { ...source, x: source.x - place.x, y: source.y - place.y } },
+        enters: { box: { ...source, x: source.x - place.x, y: source.y - place.y }, fontSize: batch.fontSize * Math.min(1.5, source.width / batch.box.width) },
       },
       hasWatermark:
         sign === null &&

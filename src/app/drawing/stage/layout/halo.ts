@@ -32,7 +32,7 @@ export function halosOf(
   if (!isFocused || selected !== null) return [];
   const labels = [...marks.labels, ...marks.watermarks.flatMap(({ flag }) => flag ?? [])];
   const boxesOf = (topic: Topic): Box[] => [
-    ...marks.requests.flatMap(({ flight: { key, message }, box }) => {
+    ...marks.requests.toSorted((one, other) => other.box.x - one.box.x).flatMap(({ flight: { key, message }, box }) => {
       const isOwn = [message.from, message.to].every(
         (end) => typeof end !== 'number' || brokers.includes(end),
       );

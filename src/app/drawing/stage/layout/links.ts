@@ -21,6 +21,8 @@ export interface LinkMark extends Point, Tweened {
   readonly to: EndPoint;
   readonly state: 'open' | 'cut' | 'held' | 'slow' | 'heartbeat';
   readonly line: Path;
+  /** Present if only the messages to the right (1) or to the left (-1) are affected. */
+  readonly direction?: number;
   readonly description: string;
 }
 
@@ -137,10 +139,11 @@ export function linkMarks(paths: readonly FetchPath[], ground: Ground): readonly
     if (path === undefined && typeof peer === 'number' && marked.size === marked.add(owner).size)
       return [];
     const { line, sign } = path ?? lineBetween(fault, ground);
+    const direction = (from === (path?.requester ?? owner) ? 1 : -1) * Math.sign((sign?.x ?? 0) - (line[0]?.x ?? 0));
     const description = paragraph(both.map(describeFault));
     return sign === null
       ? []
-      : signed({ key: `${key} ${line.length}`, from, to, state, line, description }, sign);
+      : signed({ key: `${key} ${line.length}`, from, to, state, line, description, ...(fault.oneWay && both.length === 1 && { direction }) }, sign);
   });
   const heartbeats = (emphasis.added.includes('heartbeats') ? beatingBrokers(view) : []).flatMap(
     (from) => {
@@ -152,7 +155,7 @@ export function linkMarks(paths: readonly FetchPath[], ground: Ground): readonly
       );
     },
   );
-  return [...clientLinks(faults, ground), ...marks, ...heartbeats];
+  return [...healthyLinks(faults, ground), ...marks, ...heartbeats];
 }
 
 /** Heartbeats are too frequent and too brief to be caught in flight, so each broker's are one sign. */
@@ -166,25 +169,22 @@ function beatingBrokers(view: View): readonly BrokerId[] {
   });
 }
 
-/** The producer's connection to the broker that it writes to. The user can click it to break it. */
-function clientLinks(faults: readonly Fault[], ground: Ground): readonly LinkMark[] {
+/** The way of a proposal while it is pending, and the producer's connection where the user can click it to break it. */
+function healthyLinks(faults: readonly Fault[], ground: Ground): readonly LinkMark[] {
   const { view, layout, emphasis } = ground;
   const { leader } = view.clients?.producers[0] ?? view.partition;
-  if (layout.stacked || emphasis.use !== 'free play' || emphasis.unusedCards.includes('producer'))
-    return [];
-  if (leader === null || faults.some(({ owner, peer }) => owner === leader && peer === 'client'))
-    return [];
-  const { line } = lineBetween({ owner: leader, peer: 'client' }, ground);
-  const description = capitalized(t().link(nodeNamed('client'), nodeNamed(leader), t().connected));
-  return [
-    {
-      key: 'producer',
-      from: 'client',
-      to: leader,
-      state: 'open',
-      line,
-      ...pointAlong(line, 0.5),
-      description,
-    },
+  const hasProducer = !layout.stacked && emphasis.use === 'free play' && !emphasis.unusedCards.includes('producer');
+  const links = [
+    ...(hasProducer && leader !== null ? [{ key: 'producer', owner: leader, peer: 'client' } as const] : []),
+    ...view.brokers.flatMap(({ brokerId: owner, internals }) =>
+      internals?.proposal ? ({ key: `proposal ${owner}`, owner, peer: 'controller' } as const) : [],
+    ),
   ];
+  return links
+    .filter((link) => !faults.some(({ owner, peer }) => owner === link.owner && peer === link.peer))
+    .map(({ key, owner, peer }) => {
+      const { line, sign } = lineBetween({ owner, peer }, ground);
+      const description = capitalized(t().link(nodeNamed(peer), nodeNamed(owner), t().connected));
+      return { key, from: peer, to: owner, state: 'open', line, ...sign, description };
+    });
 }

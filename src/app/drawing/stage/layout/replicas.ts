@@ -107,7 +107,7 @@ export function slowestFollowers(view: View, leader = actingLeader(view)): reado
   return slowest
     .filter(
       (each) =>
-        slowest.length < counting.length ||
+        slowest.length < counting.length || !view.capabilities.network ||
         lagsOf(view).some(({ brokerId }) => brokerId === each.brokerId),
     )
     .map(({ brokerId }) => brokerId);

@@ -7,7 +7,7 @@ import { wrapWords } from '../../../ui/layout/text';
 import { series } from '../../../../i18n/words';
 import { isAbout, type Emphasis } from './emphasis';
 import type { Ground } from './ground';
-import { fontOf, labelPadding, labelSize, type Label, type Line } from './labels';
+import { fontOf, intersects, labelPadding, labelSize, type Label, type Line } from './labels';
 import type { Lane } from './layout';
 import type { Note } from './note';
 
@@ -23,13 +23,13 @@ const NEWS = [
 ];
 const WRAPPED_WIDTH = 130;
 
-export function rowNotes(notes: readonly Note[], ground: Ground): readonly Label[] {
+export function rowNotes(notes: readonly Note[], ground: Ground, rings: readonly Label[] = []): readonly Label[] {
   const { layout, emphasis } = ground;
   return layout.lanes.flatMap((lane) => {
     const placed = new Map<Note['topic'], Label>();
     for (const note of candidates(notes, lane, emphasis)) {
       if (placed.has(note.topic) || (placed.size > 0 && !emphasis.isComplete)) continue;
-      const label = fit(note, lane, ground);
+      const label = fit(note, lane, ground, rings.some(({ box }) => intersects(box, lane.box)));
       if (label !== null) placed.set(note.topic, label);
     }
     return [...placed.values()];
@@ -57,8 +57,7 @@ function candidates(
 function fit(
   note: Note,
   lane: Lane,
-  { layout, space, slots, lines: crossed, emphasis: { coloursEpochs } }: Ground,
-): Label | null {
+  { layout, space, slots, lines: crossed, emphasis: { coloursEpochs } }: Ground, isSecond: boolean): Label | null {
   const { testId, ring, tone, wordings } = note;
   const right =
     (lane.details === null || layout.stacked ? rightOf(lane.box) : lane.details.x) -
@@ -96,6 +95,7 @@ function fit(
     width: right - layout.log.x,
     height: lane.box.height + 2,
   };
+  if (isSecond) return space.place(forms, { within: { ...row, y: middle - 22, height: 44 }, avoids: [...slots, ...crossed] });
   // Without room in the row, a note hangs from its lower edge.
   const floor = Math.min(
     bottomOf(lane.box) + 20,

@@ -162,9 +162,7 @@ export function sceneOf(keyframe: Keyframe, regions: StageLayout, attention?: At
     ...requestLabels(all, ground),
     ...sessionRings(ground),
     ...rowNotes(
-      notes.filter(({ ring }) => ring === undefined),
-      ground,
-    ),
+      notes.filter(({ ring }) => ring === undefined), ground, rings),
   ];
   const isr = view.open && !emphasis.withheld.includes('isr') ? view.partition.isr : [];
   const picture: Picture = {

@@ -52,7 +52,7 @@ export interface FollowerProgress extends Tweened {
 type Given = Pick<Ground, 'view' | 'layout' | 'columns' | 'emphasis'>;
 
 /** A bar at offset 0 is this long, so that it can be seen. */
-const STUB = 10;
+const STUB = 14;
 const LABELLED_PITCH = 18;
 
 function replicasOf({

@@ -33,7 +33,7 @@ export const legend = messages('legend', {
   rejection:
     'The receiver compares two values. It lets the request in, or rejects it with an error.',
   disconnected: 'A disconnected link. Its messages stop here.',
-  held: 'A link that holds its messages. A clock means that it delays them.',
+  held: 'A link that holds its messages. A clock means that it delays them, and a tip that only one direction is affected.',
   aside: 'A metadata update, or another small message',
   halo: 'What this step is about',
   dots: 'A small replica has a filled dot if it is in the ISR, and a hollow one if it is not. “-2” is two records behind.',

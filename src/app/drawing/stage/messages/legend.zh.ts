@@ -29,7 +29,7 @@ export const legend: Translation<typeof english> = {
   message: '请求，它作为响应返回',
   rejection: '接收方比较两个值，然后接受请求，或以错误拒绝它。',
   disconnected: '断开的链路。消息停在这里。',
-  held: '扣留消息的链路。时钟表示消息被延迟。',
+  held: '扣留消息的链路。时钟表示消息被延迟，尖角表示只影响一个方向。',
   aside: '元数据更新或其他小消息',
   halo: '这一步所讲的对象',
   dots: '较小的副本在 ISR 中时显示实心圆点，否则显示空心圆点。“-2”表示落后两条记录。',

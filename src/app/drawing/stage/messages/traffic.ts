@@ -50,7 +50,7 @@ export const traffic = messages('traffic', {
   readFromBroker: (id: number) => `Redirect to broker ${id}`,
   produce: 'Produce',
   leaderEpochs: 'leader epochs',
-  fetchWaits: 'Fetch waits for a record',
+  fetchWaits: 'Fetch waits for records',
   waitingFetch: (requester: string, broker: string, offset: number) =>
     `A fetch from ${requester} waits at ${broker} for offset ${offset}.`,
 });
