@@ -90,5 +90,5 @@ test('a wait counts as motion only while its countdown is on the stage', async (
   const kindsAt = (wanted: string) =>
     spans[beats.find(({ label }) => label === wanted)?.frame ?? 0]?.map(({ kind }) => kind);
   // The controller shows the session only once heartbeats have been missed.
-  expect(kindsAt('unavailable')).toEqual(['wait', 'countdown', 'pause']);
+  expect(kindsAt('unavailable')).toEqual(['pause', 'wait', 'flight', 'countdown', 'slide']);
 });

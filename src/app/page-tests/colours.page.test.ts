@@ -14,16 +14,16 @@ async function huesIn(part: string): Promise<readonly string[]> {
   return [...new Set((await find(part)).innerHTML.match(/(?<=var\(--)e\d/g))].toSorted();
 }
 
-test('after a failover in the sandbox, epochs have colours of their own only with Internals', async () => {
+test('after a failover in the sandbox, epochs have colours of their own with and without Internals', async () => {
   stayPausedAfterActions();
   await open('#/sandbox');
   await command('crash', { Process: '1' });
   await command('advance clock', { Milliseconds: '12000' });
   await press('End');
-  for (const hues of [['e0'], ['e0', 'e1']]) {
-    await expect.poll(() => huesIn('timeline-area')).toEqual(hues);
+  for (const level of ['Basic', 'Internals']) {
+    await expect.poll(() => huesIn('timeline-area'), { message: level }).toEqual(['e0', 'e1']);
     await more('Space-time view');
-    await expect.poll(async () => (await huesIn('stage')).at(-1)).toBe(hues.at(-1));
+    await expect.poll(async () => (await huesIn('stage')).at(-1)).toBe('e1');
     await click(button('Stage'));
     await click(button(/Internals/));
   }

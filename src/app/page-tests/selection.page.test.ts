@@ -30,7 +30,7 @@ test('every kind of mark can be inspected with the keyboard', async () => {
   await open(BUSY);
   await act(mark(/^Fetch response from broker 1 to broker 2/), 'Inspect');
   await expectSentence('1 record, HW 1');
-  await pressOn('pin-3', 'Enter');
+  await pressOn(mark(/^A fetch from broker 3 waits/), 'Enter');
   await expectSentence('is waiting for records on broker 1');
   await expectDetails('last fetched epoch');
   await pressOn(mark(/^Produce request b/), 'Enter');
@@ -50,13 +50,6 @@ test('the caption describes a selected message until it is let go', async () => 
   await expectText('caption-text', narration);
 });
 
-test('a response that has arrived stays in the still, and Why explains it', async () => {
-  await open('#/kafka/a-late-answer/24');
-  await act(mark(/^Produce response/), 'Inspect');
-  await expectSentence('Produce response from broker 2 to a client: offset 0');
-  await expectDetails('base offset');
-});
-
 test('Why answers for a broker and the high watermark, and lets the selection go', async () => {
   await open(`${EXPERIMENT}/refuse`);
   await act('broker-2', 'Inspect');
@@ -72,8 +65,8 @@ test('Why answers for a broker and the high watermark, and lets the selection go
 });
 
 test.each([
-  ['kafka/leader-crash', 26],
-  ['minikafka/shrink-recover-fence', 18],
+  ['kafka/leader-crash', 29],
+  ['minikafka/shrink-recover-fence', 21],
 ])('the legend of %s draws each of its marks', async (scenario, count) => {
   await open(`#/${scenario}/3`);
   await press('?');

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../core/command';
+import { requestKindOf, type Flight } from '../../core/flight';
 import type { ClusterConfig } from '../../core/model';
 import { defined } from '../../core/testing/defined';
 import type { Phase } from '../../engine/playback/transition';
@@ -11,8 +12,7 @@ import { openTrack } from '../../models/load';
 import { sampled } from '../../testing/sweep';
 import { frameData } from '../../worker/frames/frame-data';
 import type { FrameData } from '../../worker/protocol';
-import { countdownMs, hasCountdown } from '../drawing/stage/layout/countdown';
-import { motionOf, type Flight, type Motion } from './motion';
+import { motionOf, shownFrame, type Motion } from './motion';
 
 // Every duration in this file is playing time that the mapping computes. Nothing is measured with a clock.
 
@@ -46,13 +46,29 @@ const at = (frame: FrameData, progress: number): Motion =>
   motionOf({ before: null, frame, progress });
 const atEnd = (frames: readonly FrameData[]): readonly Flight[] =>
   frames.slice(-1).flatMap(({ transition }) => transition.flights);
-const phasesOf = (frames: readonly FrameData[]): readonly Phase[] =>
-  frames.flatMap(({ transition }) => transition.phases);
+
+/** A phase, with the messages that travel in it. */
+interface Played extends Phase {
+  readonly travelling: readonly Flight[];
+}
+
+function phasesOf(frames: readonly FrameData[]): readonly Played[] {
+  const phases = frames.flatMap(({ transition }) => transition.phases);
+  return phases.map((phase, place) => {
+    const former = (phases[place - 1] ?? frames[0]?.transition)?.flights ?? [];
+    const travelling = phase.flights.filter(({ key, message, state, progress }) => {
+      const was = former.find((each) => each.key === key);
+      if (was?.state === state && (state === 'waiting' || state === 'lost')) return false;
+      return progress !== (was?.message.id === message.id ? was.progress : 0);
+    });
+    return { ...phase, travelling };
+  });
+}
+
 const sumOf = (phases: readonly Phase[]): number =>
   phases.reduce((sum, { durationMs }) => sum + durationMs, 0);
 const nameOf = ({ message }: Flight): string => `${message.kind} ${message.from}>${message.to}`;
-const travelling = ({ flights }: Phase) =>
-  flights.filter((leg) => leg.endProgress !== leg.progress);
+const travelling = (phase: Played) => phase.travelling;
 
 /** What travels in each phase in which something does. */
 function wavesOf(frames: readonly FrameData[]): readonly string[] {
@@ -73,7 +89,7 @@ describe("one record's journey", () => {
       run: () => miniKafka([PRODUCE, { type: 'fetchFollowers' }]),
       between: ['Fetch 2>1, Fetch 3>1', 'FetchReply 1>2, FetchReply 1>3'],
     },
-  ])('takes about four seconds in $model, with both followers at once', async (given) => {
+  ])('takes about six seconds in $model, with both followers at once', async (given) => {
     const frames = await given.run();
     const acknowledged = frames.findIndex(({ event }) => event.type === 'ProduceAcknowledged');
     const journey = frames.slice(0, acknowledged + 1);
@@ -82,8 +98,8 @@ describe("one record's journey", () => {
       ...given.between,
       'ProduceReply 1>client',
     ]);
-    expect(sumOf(phasesOf(journey))).toBeGreaterThan(3_500);
-    expect(sumOf(phasesOf(journey))).toBeLessThan(4_500);
+    expect(sumOf(phasesOf(journey))).toBeGreaterThan(5_000);
+    expect(sumOf(phasesOf(journey))).toBeLessThan(7_000);
   });
 
   test('ends at a consumer, whose response carries the record', async () => {
@@ -116,9 +132,10 @@ describe("one record's journey", () => {
 });
 
 describe('background traffic', () => {
-  test('is not shown, and an idle minute is fast-forwarded in under two seconds', async () => {
+  test('is one waiting fetch for each follower, and an idle minute is fast-forwarded in under two seconds', async () => {
     const phases = phasesOf(await kafka([wait(60_000)]));
-    expect(phases.flatMap(({ flights }) => flights)).toEqual([]);
+    for (const { flights } of phases)
+      expect(flights.map(({ state }) => state)).toEqual(['waiting', 'waiting']);
     expect(new Set(phases.map(({ pace }) => pace))).toEqual(new Set(['fast-forward']));
     expect(sumOf(phases)).toBeLessThan(2_000);
   });
@@ -132,8 +149,10 @@ describe('background traffic', () => {
   test('a wait and a flight between the same two frames each have their own pace', async () => {
     const frames = await kafka([PRODUCE, wait(1_000)]);
     const frame = frames.find(({ event }) => event.type === 'FollowerHighWatermarkMoved');
-    const [waiting, flying] = frame?.transition.phases ?? [];
-    expect(waiting).toMatchObject({ pace: 'fast-forward', flights: [] });
+    const [waiting, flying] = defined(frame).transition.phases.filter(
+      ({ fromMs, toMs }) => toMs > fromMs,
+    );
+    expect(waiting).toMatchObject({ kind: 'wait', pace: 'fast-forward' });
     expect(flying).toMatchObject({ pace: 'slow-motion', toMs: (flying?.fromMs ?? 0) + 2 });
     expect(flying?.durationMs).toBeGreaterThan(waiting?.durationMs ?? Infinity);
   });
@@ -151,26 +170,24 @@ describe('a message that is held up', () => {
 
   test('stops midway on a held link, and goes on when that opens', async () => {
     const held = [link('held'), PRODUCE, wait(100)];
-    expect(response(atEnd(await kafka(held)))).toMatchObject({ progress: 0.5, held: true });
+    expect(response(atEnd(await kafka(held)))).toMatchObject({ progress: 0.5, state: 'held' });
     const opened = await kafka([...held, link('open')]);
-    expect(response(phasesOf(opened).at(-1)?.flights ?? [])).toMatchObject({
-      progress: 0.5,
-      endProgress: 1,
-      held: false,
+    expect(response(defined(phasesOf(opened).at(-1)).travelling)).toMatchObject({
+      progress: 1,
+      state: 'moving',
     });
   });
 
   test('waits half-way to a paused broker', async () => {
     const frames = await kafka([{ type: 'pause', node: 2 }, PRODUCE, wait(100)]);
-    expect(response(atEnd(frames))).toMatchObject({ progress: 0.5, held: true });
+    expect(response(atEnd(frames))).toMatchObject({ progress: 0.5, state: 'held' });
   });
 
   test('is lost midway on a disconnected link', async () => {
     const frames = await kafka([link('cut'), PRODUCE, wait(100)]);
     expect(response(phasesOf(frames).flatMap(travelling))).toMatchObject({
-      progress: 0,
-      endProgress: 0.5,
-      lost: true,
+      progress: 0.5,
+      state: 'lost',
     });
     expect(response(atEnd(frames))).toBeUndefined();
   });
@@ -178,7 +195,13 @@ describe('a message that is held up', () => {
 
 describe('a rejection names the request, its epoch and the error', () => {
   const rejectionsIn = (frames: readonly FrameData[]) =>
-    frames.flatMap(({ transition }) => transition.flights.map(({ rejection }) => rejection));
+    frames.flatMap(({ transition }) =>
+      transition.flights.map(({ message, check }) => ({
+        request: requestKindOf(message),
+        leaderEpoch: message.requestLeaderEpoch,
+        error: check?.error,
+      })),
+    );
   const error = 'FENCED_LEADER_EPOCH';
 
   test("of a deposed leader's AlterPartition", async () => {
@@ -228,13 +251,20 @@ function everyScenario() {
   return runs;
 }
 
-/** What the stage slides when it changes: the ISR, the high watermarks and the pins. A crash simply appears. */
+/** What the stage slides when it changes: the ISR, the high watermarks and the bars. A crash simply appears. */
 function slidingParts({ view }: FrameData): string {
   const brokers = view.brokers.map(({ highWatermark, internals, log }) => [
     highWatermark,
     internals?.followers.map(({ logEndOffset }) => logEndOffset) ?? log.endOffset,
   ]);
   return JSON.stringify([view.partition.isr, brokers]);
+}
+
+function placesOf(flights: readonly Flight[]): string {
+  return flights
+    .map(({ key, state, progress, check }) => JSON.stringify([key, state, progress, check]))
+    .sort()
+    .join();
 }
 
 /** A run's playing time, and the parts of it in which something moves, or else the stage shows a countdown. */
@@ -245,22 +275,14 @@ function playingTimeOf(frames: readonly FrameData[]) {
     if (before === undefined) continue;
     const slides =
       frame.event.type === 'LogTruncated' || slidingParts(before) !== slidingParts(frame);
-    let playedMs = 0;
-    for (const phase of frame.transition.phases) {
-      const progress = (playedMs + phase.durationMs / 2) / frame.transition.durationMs;
-      const moment = { before, frame, progress };
-      const motion = motionOf(moment);
-      if (travelling(phase).length > 0 || (slides && motion.change > 0)) {
-        time.moving += phase.durationMs;
-      } else if (
-        motion.change === 0 &&
-        hasCountdown(moment.before, moment.frame) &&
-        countdownMs(moment.before, moment.frame, motion.nowMs) !== null
-      )
-        time.counting += phase.durationMs;
-      playedMs += phase.durationMs;
+    let former = before.transition.flights;
+    for (const { kind, flights, durationMs } of frame.transition.phases) {
+      if (kind === 'countdown') time.counting += durationMs;
+      else if (placesOf(flights) !== placesOf(former) || (slides && kind === 'change'))
+        time.moving += durationMs;
+      time.total += durationMs;
+      former = flights;
     }
-    time.total += playedMs;
   }
   return time;
 }
@@ -288,16 +310,22 @@ describe('in every scenario', () => {
 
   test('a rejection that arrives has been on screen for at least 1.5 s', async () => {
     const faults = await faultsOf((frames) => {
-      const shownMs = new Map<number, number>();
-      const arrived = new Set<number>();
-      for (const { flights, durationMs } of phasesOf(frames)) {
-        for (const { message, rejection, endProgress } of flights) {
-          if (rejection === null) continue;
-          shownMs.set(message.id, (shownMs.get(message.id) ?? 0) + durationMs);
-          if (endProgress === 1) arrived.add(message.id);
+      const shownMs = new Map<string, number>();
+      const found: string[] = [];
+      let former: readonly Flight[] = [];
+      for (const { index, transition } of frames)
+        for (const { flights, durationMs } of transition.phases) {
+          const rejected = flights.filter(({ check }) => typeof check?.error === 'string');
+          for (const { key } of rejected) shownMs.set(key, (shownMs.get(key) ?? 0) + durationMs);
+          for (const { key, progress } of former) {
+            if (rejected.some((flight) => flight.key === key)) continue;
+            if (progress === 1 && defined(shownMs.get(key)) < 1_500)
+              found.push(`${key} at frame ${index}`);
+            shownMs.delete(key);
+          }
+          former = rejected;
         }
-      }
-      return [...arrived].filter((id) => (shownMs.get(id) ?? 0) < 1_500).map(String);
+      return found;
     });
     expect(faults).toEqual([]);
   });
@@ -305,10 +333,16 @@ describe('in every scenario', () => {
   test('the clock runs from frame to frame without a jump, and the state changes last', async () => {
     const faults = await faultsOf((frames) =>
       frames.slice(1).flatMap((frame, before) => {
-        const motions = [0, 0.1, 0.3, 0.5, 0.7, 0.9, 0.999, 1].map((share) => at(frame, share));
+        const motions = [0, 0.1, 0.3, 0.5, 0.7, 0.9, 0.999, 1].map((progress) => {
+          const moment = { before: defined(frames[before]), frame, progress };
+          return {
+            ...motionOf(moment),
+            change: Number(progress > 0 && shownFrame(moment) === frame),
+          };
+        });
         const isSound =
           motions[0]?.nowMs === frames[before]?.view.nowMs &&
-          motions[0]?.change === 0 &&
+          motions.at(-1)?.change === 1 &&
           motions.every(
             ({ nowMs, change }, place) =>
               nowMs >= (motions[place - 1]?.nowMs ?? 0) &&
@@ -321,24 +355,17 @@ describe('in every scenario', () => {
     expect(faults).toEqual([]);
   });
 
-  test('a message is drawn once, and does not jump between phases or across a frame', async () => {
-    const faults = await faultsOf((frames) => {
-      const found: string[] = [];
-      const places = new Map<number, number>();
-      for (const { index, transition } of frames) {
-        const rest = transition.flights.map((one) => ({ ...one, endProgress: one.progress }));
-        for (const legs of [...transition.phases.map(({ flights }) => flights), rest]) {
-          const ids = new Set(legs.map(({ message }) => message.id));
-          if (ids.size < legs.length) found.push(`twice at frame ${index}`);
-          for (const leg of legs) {
-            const jump = Math.abs(leg.progress - (places.get(leg.message.id) ?? leg.progress));
-            if (jump > 1e-6) found.push(`${nameOf(leg)} at frame ${index}`);
-            places.set(leg.message.id, leg.endProgress);
-          }
-        }
-      }
-      return found;
-    });
+  test('a message is drawn once, and the last phase leaves it where the frame has it', async () => {
+    const faults = await faultsOf((frames) =>
+      frames.slice(1).flatMap(({ index, transition: { phases, flights } }) => {
+        const isDoubled = phases.some((phase) => {
+          const ids = phase.flights.map(({ key, message: { id } }) => (id < 0 ? key : id));
+          return new Set(ids).size < ids.length;
+        });
+        const jumps = placesOf(defined(phases.at(-1)).flights) !== placesOf(flights);
+        return isDoubled || jumps ? [`frame ${index}`] : [];
+      }),
+    );
     expect(faults).toEqual([]);
   });
 
@@ -348,14 +375,14 @@ describe('in every scenario', () => {
         if (event.type !== 'FollowerProgressed') return [];
         const isSeen = phasesOf(frames.slice(0, index + 1))
           .flatMap(travelling)
-          .some(({ message, endProgress }) => {
+          .some(({ message, progress }) => {
             const part = message.parts?.find(({ partition }) => partition === event.partition);
             const { summary } = part ?? message;
             return (
               summary.says === 'fetchFrom' &&
               summary.offset === event.to &&
               message.from === event.follower &&
-              endProgress === 1
+              progress === 1
             );
           });
         return isSeen ? [] : [`frame ${index}`];

@@ -3,7 +3,7 @@ import { scenarios } from '../../content/catalogue';
 import { newSandbox } from '../features/sandbox/new-sandbox';
 import { createUiContext } from '../ui/context';
 import { createRunContext, type RunContext } from './context';
-import { motionOf } from './motion';
+import { shownFrame } from './motion';
 import { CAPTION_MS } from './pacing';
 import { fakeClock, PAINT_MS, pass, stubPaints } from './testing/paints';
 import { realSimulator } from './testing/real-simulator';
@@ -33,7 +33,7 @@ async function watch({ caption, session }: RunContext, goesOn: () => boolean) {
   do {
     await pass(PAINT_MS);
     if (caption.text === seen.at(-1)?.text || session.moment === null) continue;
-    const pictured = session.index - (motionOf(session.moment).change > 0 ? 0 : 1);
+    const pictured = shownFrame(session.moment).index;
     seen.push({ text: caption.text, at: performance.now(), pictured });
   } while (goesOn());
   return seen;
@@ -49,16 +49,17 @@ const shortestStay = (seen: readonly { at: number }[]): number =>
   Math.min(...seen.slice(2).map(({ at }, index) => at - (seen[index + 1]?.at ?? 0)));
 
 test.each([false, true])(
-  'Next shows only the caption of the step that it plays to (reduced motion: %s)',
+  'after the lead-in, Next shows only the caption of the step that it plays to (reduced motion: %s)',
   async (reducedMotion) => {
     const context = await open('leader-and-followers', { reducedMotion });
     const { player, run, session } = context;
     player.setSpeed(4);
     while (session.position < session.lastFrame) {
+      const leadIn = session.position === 0 && !reducedMotion ? [context.caption.text] : [];
       player.playToNextStop();
       const seen = await watch(context, () => player.playing);
       const step = run.beats.find(({ frame }) => frame === session.position);
-      if (step !== undefined) expect(seen.map(({ text }) => text)).toEqual([step.text]);
+      if (step !== undefined) expect(seen.map(({ text }) => text)).toEqual([...leadIn, step.text]);
     }
   },
 );
@@ -98,22 +99,22 @@ test('the way to a question shows neither the last caption nor the one that answ
   }
 });
 
-test('the arrow keys show every event, once it is in the picture', async () => {
+test('the arrow keys name every event before its movement, and keep that caption', async () => {
   const { player, session, caption, run } = await open('leader-and-followers', { at: 16 });
-  let waited = 0;
+  let ahead = 0;
   for (let frame = 17; frame < 24; frame += 1) {
-    const before = caption.text;
     player.step(1);
     await pass(PAINT_MS);
-    if (session.moment !== null && motionOf(session.moment).change === 0) {
-      expect(caption.text).toBe(before);
-      waited += 1;
+    const first = caption.text;
+    if (session.moment !== null && shownFrame(session.moment).index < frame) ahead += 1;
+    while (player.moving) {
+      await pass(100);
+      expect(caption.text).toBe(first);
     }
-    while (player.moving) await pass(100);
     const step = run.beats.find((beat) => beat.frame === frame);
     expect(caption.text).toBe(step?.text ?? session.moment?.frame.sentence);
   }
-  expect(waited).toBeGreaterThan(0);
+  expect(ahead).toBeGreaterThan(0);
 });
 
 test.each([2, 5] as const)(

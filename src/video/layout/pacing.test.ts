@@ -38,7 +38,7 @@ test('a step moves while its caption is read, and then holds its still', () => {
 
 test('motion slows down only so far', () => {
   const step = shotsWith(SCRIPT.beats[1]?.text ?? '');
-  expect(step.map(({ ms }) => ms)).toEqual([11_200, 560, 400, 2_000]);
+  expect(step.map(({ ms }) => ms)).toEqual([11_200, 560, 700, 2_000]);
 });
 
 test('motion is never faster than on the page, and a wait without a countdown is short', () => {

@@ -107,7 +107,7 @@ describe('the stage', () => {
   test('says that an offline replica outside the ISR holds the high watermark back', async () => {
     const { note, picture } = await stageOf(RUNS.offline, 'highWatermark');
     expect(note(3)).toBe('Holds the high watermark back');
-    expect(picture.pins.find(({ follower }) => follower === 3)?.state).toBe('slowest');
+    expect(picture.progress.find(({ follower }) => follower === 3)?.state).toBe('slowest');
   });
 
   test('tells a halt from a crash', async () => {

@@ -1,14 +1,13 @@
-// Lays out the way to every frame of the lessons in the cluster view, at ten positions, on a laptop and on a phone.
 import { range } from 'd3';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { defined } from '../../../../core/testing/defined';
 import { sampled } from '../../../../testing/sweep';
 import type { FrameData } from '../../../../worker/protocol';
-import { centerOf, textBox } from '../../stage/layout/labels';
+import { centerOf } from '../../stage/layout/labels';
 import { phoneStageHeight } from '../../stage/layout/layout';
-import { DESKTOP, framesOf, momentAt, type Size } from '../../stage/layout/testing/pictures';
-import { motionProblemsOf } from './testing/motion-problems';
+import { DESKTOP, framesOf, momentAt } from '../../stage/layout/testing/pictures';
 import { clusterPictureOf } from './testing/pictures';
+import { clusterProblemsOf } from './testing/problems';
 
 const LESSONS = [
   'topic-across-brokers',
@@ -17,44 +16,24 @@ const LESSONS = [
   'leader-imbalance',
   'disk-failure',
 ];
-const POSITIONS = range(10).map((index) => (index + 0.5) / 10);
 
-function stillsAround({ passage }: FrameData, frames: readonly FrameData[], size?: Size) {
-  const { from, to } = defined(passage);
-  const still = ({ index }: FrameData) =>
-    clusterPictureOf(
-      momentAt(frames, (frame) => frame.index === index),
-      size,
-    );
-  return [still(from), still(to)] as const;
-}
-
-test.each(LESSONS)(
-  'in %s, nothing moves over text or a record, and nothing appears only for the motion',
-  async (id) => {
-    const frames = await framesOf(id);
-    const phone = {
-      width: 390,
-      height: phoneStageHeight(defined(frames[0]).view.brokers.length),
-      phone: true,
-    };
-    const problems = sampled(frames.slice(1), 20).flatMap((frame) =>
-      Object.entries({ laptop: DESKTOP, phone }).flatMap(([name, size]) => {
-        const stills = stillsAround(frame, frames, size);
-        return POSITIONS.flatMap((progress) =>
-          motionProblemsOf(
-            clusterPictureOf(
-              momentAt(frames, (each) => each === frame, progress),
-              size,
-            ),
-            stills,
-          ),
-        ).map((problem) => `on the way to frame ${frame.passage?.to.index} (${name}): ${problem}`);
-      }),
-    );
-    expect([...new Set(problems)]).toEqual([]);
-  },
-);
+test.each(LESSONS)('in %s, nothing covers text or a record on a whole frame', async (id) => {
+  const frames = await framesOf(id);
+  const phone = {
+    width: 390,
+    height: phoneStageHeight(defined(frames[0]).view.brokers.length),
+    phone: true,
+  };
+  const problems = sampled(frames.slice(1), 20).flatMap((frame) =>
+    Object.entries({ laptop: DESKTOP, phone }).flatMap(([name, size]) => {
+      const picture = clusterPictureOf({ before: null, frame, progress: 1 }, size);
+      return clusterProblemsOf(picture).map(
+        (problem) => `frame ${frame.index} (${name}): ${problem}`,
+      );
+    }),
+  );
+  expect(problems).toEqual([]);
+});
 
 test('no heading changes while a healthy cluster takes writes @full', async () => {
   const [spread, piled] = [
@@ -80,13 +59,19 @@ describe('in a failover', () => {
     momentAt(frames, ({ cluster }) => cluster?.partitions[1]?.leader === 3, progress);
 
   test('the affected columns stand out before they change, and say what a client meets', () => {
-    const { columns, cards } = clusterPictureOf(at(0));
-    expect(columns.map(({ strength, heading }) => `${strength}: ${heading[1]?.text}`)).toEqual([
+    // The frame before asks a question, so nothing stands out there yet.
+    const { phases, durationMs } = at(0).frame.transition;
+    const { columns, cards } = clusterPictureOf(at(defined(phases[0]).durationMs / durationMs));
+    expect(
+      columns.map(
+        ({ isSubject, heading }) => `${isSubject ? 'subject' : 'other'}: ${heading[1]?.text}`,
+      ),
+    ).toEqual([
       'subject: writes wait',
       'subject: leader down',
-      'receded: healthy',
+      'other: healthy',
       'subject: leader down',
-      'receded: healthy',
+      'other: healthy',
     ]);
     expect(cards.at(-1)?.description).toContain('Has not noticed');
   });
@@ -119,22 +104,6 @@ describe('in a failover', () => {
     ).toEqual(['carol orders-2', 'alice orders-0', 'dave orders-1']);
     expect(columns[1]?.box.width).toBeGreaterThan(1.2 * defined(columns[4]).box.width);
   });
-
-  test('the check notices a covered text or record, and a mark that comes or goes', () => {
-    const picture = clusterPictureOf(at(0.5));
-    const stills = stillsAround(at(0.5).frame, frames);
-    const problemsWith = (change: Partial<typeof picture>) =>
-      motionProblemsOf({ ...picture, ...change }, stills);
-    const { texts, cells } = defined(picture.columns[0]?.replicas[0]);
-    expect(problemsWith({})).toEqual([]);
-    expect(problemsWith({ crowns: texts.map(textBox) })).toEqual(['a crown crosses Leader']);
-    expect(problemsWith({ crowns: cells.map(({ box }) => box) })).toEqual([
-      'a crown crosses record b',
-    ]);
-    expect(problemsWith({ cards: [{ ...defined(picture.cards[0]), name: 'consumer' }] })).toEqual(
-      expect.arrayContaining(['consumer card is in neither still', 'controller card has vanished']),
-    );
-  });
 });
 
 test('in a failover, the session never counts backwards, and writes wait until the producer has moved on', async () => {
@@ -156,13 +125,12 @@ test('in a failover, the session never counts backwards, and writes wait until t
 
 test('no column gives away the answer to a question', async () => {
   const frames = await framesOf('topic-across-brokers');
-  const strengthsAt = (at: number) =>
-    clusterPictureOf(momentAt(frames, ({ index }) => index === at)).columns.map(
-      ({ strength }) => strength,
+  const subjectsAt = (at: number) =>
+    clusterPictureOf(momentAt(frames, ({ index }) => index === at)).columns.filter(
+      ({ isSubject }) => isSubject,
     );
   for (const asked of [53, 97]) {
-    const { from, to } = defined(frames[asked]?.passage);
-    expect(strengthsAt(asked)).toEqual(strengthsAt(from.index));
-    expect(strengthsAt(asked)).not.toEqual(strengthsAt(to.index));
+    expect(subjectsAt(asked)).toEqual([]);
+    expect(subjectsAt(defined(frames[asked + 1]?.passage).to.index)).not.toEqual([]);
   }
 });

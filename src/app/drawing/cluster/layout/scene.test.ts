@@ -1,4 +1,4 @@
-import { range } from 'd3';
+import { cumsum, range } from 'd3';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Command } from '../../../../core/command';
 import { defined } from '../../../../core/testing/defined';
@@ -8,7 +8,9 @@ import { GENERATIONS } from '../../../../models/kafka/versions';
 import { roundRobinPlacement } from '../../../../models/kafka/zones/placement';
 import { sampled } from '../../../../testing/sweep';
 import type { FrameData } from '../../../../worker/protocol';
+import type { Moment } from '../../../run/moment';
 import type { Card } from '../../stage/layout/cards';
+import { emphasisOf } from '../../stage/layout/emphasis';
 import { centerOf, intersects, SMALLEST_TYPE, textBox } from '../../stage/layout/labels';
 import { phoneStageHeight } from '../../stage/layout/layout';
 import {
@@ -22,7 +24,7 @@ import { wordsOf } from '../../stage/layout/message-words';
 import { problemsOf } from '../../stage/layout/testing/problems';
 import { describeCluster } from './describe';
 import { gridOf } from './grid';
-import { changedColumns } from './scene';
+import { clusterScene } from './scene';
 import { clusterFrames, clusterPictureOf, type Setup } from './testing/pictures';
 import { clusterProblemsOf } from './testing/problems';
 
@@ -143,6 +145,18 @@ function linesOf(cards: readonly Card[], name: string): readonly string[] {
   return rows.map(({ texts }) => texts.map(({ text }) => text).join(' '));
 }
 
+const emphasisAt = (frame: FrameData, isStop = true) =>
+  emphasisOf({ frame, flights: [], isStop, isLeadIn: false }, []);
+
+/** The pictures at the end of each phase on the way to a frame. */
+function keyframesOf(moment: Moment) {
+  const { phases, durationMs } = moment.frame.transition;
+  return Array.from(
+    cumsum(phases, (phase) => phase.durationMs),
+    (ms) => clusterPictureOf({ ...moment, progress: (ms - 0.001) / durationMs }),
+  );
+}
+
 let frames: readonly FrameData[] = [];
 beforeAll(async () => {
   frames = await clusterFrames(SIX);
@@ -228,8 +242,12 @@ describe('a still', () => {
   });
 
   test('marks the partitions that changed, but not during playback', () => {
-    const changed = (isAtRest: boolean) =>
-      changedColumns(fencing().frame, { isAtRest, isStepping: false, isOverview: false });
+    const { frame } = fencing();
+    const { grid } = clusterPictureOf(fencing());
+    const changed = (isStop: boolean) =>
+      clusterScene(frame, grid, emphasisAt(frame, isStop)).columns.flatMap(({ isSubject }, index) =>
+        isSubject ? index : [],
+      );
     expect([changed(true), changed(false)]).toEqual([[0, 1, 3, 4], []]);
   });
 
@@ -262,10 +280,15 @@ describe('a still', () => {
       );
     expect(pictures[0]?.columns[0]?.replicas[0]?.texts[0]?.text).toBe('Follower, preferred leader');
     const labels = pictures
-      .flatMap(({ tokens }) => tokens.map(({ description }) => description))
+      .flatMap(({ requests }) =>
+        requests.flatMap(({ description, texts }) => [
+          description,
+          ...texts.map(({ text }) => text),
+        ]),
+      )
       .join();
     expect(labels).toContain('Preferred leader election');
-    expect(labels).toContain('ElectLeadersReply');
+    expect(labels).toContain('ElectLeaders response');
     expect(labels).not.toContain('ELECTION_NOT_NEEDED');
   });
 
@@ -293,8 +316,8 @@ describe('a still', () => {
     expect(rejected.cluster?.changed).toEqual([1]);
     const crash = await framesOf('one-crash-many-partitions');
     const recovered = crash.findLast(({ step }) => step === 11);
-    const { tokens, cards } = clusterPictureOf(momentAt(crash, (each) => each === recovered));
-    expect(tokens.map(({ tone }) => tone)).toEqual(['ok', 'ok']);
+    const { requests, cards } = clusterPictureOf(momentAt(crash, (each) => each === recovered));
+    expect(requests).toEqual([]);
     expect(linesOf(cards, 'controller')).toContain('Under-replicated 3 including 1 offline');
   });
 
@@ -314,15 +337,22 @@ describe('a still', () => {
     );
   });
 
-  test('names the operator at the end of an arrow, at every size @full', async () => {
+  test('names the operator on the request, at every size @full', async () => {
     const lesson = await framesOf('leader-imbalance');
-    const moment = momentAt(lesson, (each) => each === lesson.at(-1));
+    const moment = momentAt(lesson, ({ view }) =>
+      view.messages.some(({ kind }) => kind === 'ElectLeaders'),
+    );
     for (const [name, size] of sizesFor(3)) {
       const picture = clusterPictureOf(moment, size);
       expect(
-        picture.tokens.map(({ operator }) => operator?.text),
+        [
+          ...picture.requests.flatMap(({ texts }) => texts),
+          ...picture.labels.flatMap(({ lines }) => lines),
+        ]
+          .map(({ text }) => text)
+          .join(),
         name,
-      ).toEqual(['Operator']);
+      ).toMatch(/operator/i);
       expect(clusterProblemsOf(picture), name).toEqual([]);
     }
   });
@@ -351,10 +381,10 @@ describe('a still', () => {
     const run = await clusterFrames({ ...SIX, commands });
     const reading = run.filter(({ view }) => view.messages.some(({ from }) => from === 'client'));
     expect(reading).not.toEqual([]);
-    const tokens = reading.flatMap(
-      (frame) => clusterPictureOf(momentAt(run, (each) => each === frame)).tokens,
+    const requests = reading.flatMap(
+      (frame) => clusterPictureOf(momentAt(run, (each) => each === frame)).requests,
     );
-    expect(tokens).toEqual([]);
+    expect(requests).toEqual([]);
   });
 
   test('keeps the controller’s words clear of the Legend button beside an open inspector', () => {
@@ -390,57 +420,45 @@ describe('a still', () => {
 });
 
 describe('motion', () => {
-  test('a produced record stays readable in the margin of a phone', async () => {
+  test('a produced record stays readable on a phone', async () => {
     const phone = { width: 390, height: phoneStageHeight(4), phone: true };
     const sent = await clusterFrames({ ...SIX, commands: [clock(500), send('a', 3), clock(100)] });
     const moment = momentAt(sent, ({ event }) => event.type === 'RecordsAppended');
-    const widths = range(0, 1, 0.02).flatMap((progress) => {
-      const { tokens, grid } = clusterPictureOf({ ...moment, progress }, phone);
-      return tokens.flatMap(({ shape, box }) =>
-        shape?.kind === 'record' &&
-        box !== null &&
-        centerOf(box).x < grid.area.x &&
-        box.y > grid.area.y
-          ? box.width
-          : [],
-      );
-    });
+    const widths = range(0, 1, 0.02).flatMap((progress) =>
+      clusterPictureOf({ ...moment, progress }, phone).requests.flatMap(
+        ({ key, batch, scale, opacity = 1 }) =>
+          key.startsWith('Produce') && opacity === 1 ? (batch?.box.width ?? 0) * scale : [],
+      ),
+    );
     expect(widths).not.toEqual([]);
     expect(Math.min(...widths)).toBeGreaterThanOrEqual(20);
   });
 
-  test('a record travels down the lane to the slot where it lands', () => {
+  test('a record travels down to the slot where it lands', () => {
     const moment = momentAt(
       frames,
       ({ cluster }) => cluster?.partitions[0]?.replicas[1]?.endOffset === 1,
     );
-    const pictures = Array.from({ length: 40 }, (_, at) =>
-      clusterPictureOf({ ...moment, progress: at / 40 }),
-    );
-    const { lane, replicas } = defined(pictures.at(-1)?.columns[0]);
-    const tokens = pictures
-      .flatMap((picture) => picture.tokens)
-      .filter(
-        ({ shape, description }) => shape?.kind === 'record' && description.includes('to broker 3'),
-      );
-    const places = tokens.map(({ box }) => centerOf(defined(box)));
+    const pictures = range(40).map((at) => clusterPictureOf({ ...moment, progress: at / 40 }));
+    const places = pictures
+      .flatMap(({ requests }) => requests)
+      .filter(({ batch, description }) => batch !== null && description.includes('to broker 2'));
     const heights = places.map(({ y }) => y);
     expect(heights).toEqual(heights.toSorted((a, b) => a - b));
-    expect(places.filter(({ x }) => Math.abs(x - lane) < 0.01).length).toBeGreaterThan(2);
-    // Broker 3 stores it one frame after broker 2, so it waits in its slot.
-    expect(places.at(-1)).toEqual(replicas[2]?.next);
+    expect(new Set(heights).size).toBeGreaterThan(10);
+    const slot = defined(pictures[0]?.columns[0]?.replicas[1]).next;
+    expect(places.at(-1)?.x).toBeCloseTo(slot.x);
+    expect(places.at(-1)?.y).toBeCloseTo(slot.y);
   });
 
   test('one produce request carries a record to each of its partitions', async () => {
     const topics = [{ name: 'orders', minInsyncReplicas: 1, replicas: [[1], [1]] }];
     const commands = [clock(500), send('a', 0), send('b', 1), clock(100)];
     const run = await clusterFrames({ brokers: [1], topics, commands });
-    const { tokens, columns } = clusterPictureOf(
-      momentAt(run, ({ event }) => event.type === 'RecordsAppended', 0.3),
+    const { requests, columns } = defined(
+      keyframesOf(momentAt(run, ({ event }) => event.type === 'RecordsAppended')).at(-2),
     );
-    expect(
-      tokens.map(({ shape, path }) => [shape?.kind === 'record' && shape.cell.text, path.at(-1)]),
-    ).toEqual([
+    expect(requests.map(({ batch, x, y }) => [batch?.text, { x, y }])).toEqual([
       ['a', columns[0]?.replicas[0]?.next],
       ['b', columns[1]?.replicas[0]?.next],
     ]);
@@ -539,11 +557,10 @@ describe('an open partition', () => {
       { type: 'electLeader', election: 'preferred', topic: 'orders', partition: 1 },
       clock(10),
     ];
-    const { view } = defined((await clusterFrames({ ...SIX, commands }, 2)).at(-1));
+    const frame = defined((await clusterFrames({ ...SIX, commands }, 2)).at(-1));
+    const { view } = frame;
     const message = defined(view.messages.find(({ kind }) => kind === 'Metadata'));
-    expect(wordsOf(message, { view, count: 1 } as Parameters<typeof wordsOf>[1])).toEqual([
-      'New metadata',
-    ]);
+    expect(wordsOf(message, emphasisAt(frame), view)).toEqual(['New metadata']);
   });
 
   test('has nothing that covers text', () => {

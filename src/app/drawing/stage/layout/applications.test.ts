@@ -85,12 +85,16 @@ test('a phone’s card has the record that has just been acknowledged, although 
 
 test('records travel, and metadata requests are not drawn @full', async () => {
   const frames = await run({});
-  const flights = frames.flatMap((frame) =>
-    [0.3, 0.6, 1].flatMap((at) => pictureOf(momentAt(frames, (one) => one === frame, at)).flights),
+  const marks = frames
+    .flatMap((frame) =>
+      [0.3, 0.6, 1].map((at) => pictureOf(momentAt(frames, (one) => one === frame, at))),
+    )
+    .flatMap(({ requests, fetches }) => [...requests, ...fetches]);
+  expect(marks.some(({ key, batch }) => batch?.text === 'b' && key.startsWith('Produce'))).toBe(
+    true,
   );
-  expect(flights.some(({ cargo }) => cargo?.text === 'b' && cargo.epoch === null)).toBe(true);
-  expect(flights.some(({ cargo }) => cargo?.text === 'b' && cargo.committed)).toBe(true);
-  expect(flights.filter(({ description }) => description.includes('Metadata'))).toEqual([]);
+  expect(marks.some(({ batch }) => batch?.text === 'b' && batch.isCommitted)).toBe(true);
+  expect(marks.filter(({ description }) => description.includes('Metadata'))).toEqual([]);
 });
 
 test('a timeout shows the exception and the broker error that it hides', async () => {
@@ -111,10 +115,15 @@ test('a client’s line leads to the deposed leader for as long as the client ta
     { type: 'disconnect', node: 1 },
     { type: 'advanceClock', ms: 40_000 },
   );
-  const linesAt = (frame: FrameData | undefined) =>
-    pictureOf(momentAt(frames, (each) => each === frame))
-      .links.filter(({ state }) => state === 'open')
-      .map(({ key, to }) => `${key} ${to}`);
+  const linesAt = (frame: FrameData | undefined) => {
+    const { links, fetches } = pictureOf(momentAt(frames, (each) => each === frame));
+    return [
+      ...links.filter(({ state }) => state === 'open').map(({ key, to }) => `${key} ${to}`),
+      ...fetches
+        .flatMap(({ key }) => /^Fetch client (\d)/.exec(key)?.[1] ?? [])
+        .map((broker) => `consumer ${broker}`),
+    ];
+  };
   expect(linesAt(frames.find(({ view }) => view.partition.leader === 2))).toEqual([
     'producer 1',
     'consumer 1',

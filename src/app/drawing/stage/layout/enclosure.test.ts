@@ -1,8 +1,7 @@
 import { polygonContains } from 'd3';
 import { expect, test } from 'vitest';
-import { momentFrom } from '../../../run/testing/frames';
-import { bottomOf } from '../../../ui/layout/geometry';
-import { enclosureCorners } from './enclosure';
+import { bottomOf, rightOf } from '../../../ui/layout/geometry';
+import { cornersAround, enclosurePadding } from './enclosure';
 import { centerOf } from './labels';
 import { stageLayout } from './layout';
 import { DESKTOP } from './testing/pictures';
@@ -14,9 +13,10 @@ const EVERY_ISR = Array.from({ length: 16 }, (_, bits) =>
 );
 
 function cornersOf(from: readonly number[], to: readonly number[], change: number) {
-  const viewOf = (isr: readonly number[]) =>
-    momentFrom({ logs: { 1: '', 2: '', 3: '', 4: '' }, isr }).frame.view;
-  return enclosureCorners({ from: viewOf(from), to: viewOf(to), change, layout });
+  const { lanes, cluster } = layout;
+  const padding = enclosurePadding(layout);
+  const bounds = { lanes, left: cluster.x, right: rightOf(cluster), spine: 6, padding };
+  return cornersAround(bounds, { from, to, change });
 }
 
 function enclosed(from: readonly number[], to: readonly number[], change: number): number[] {

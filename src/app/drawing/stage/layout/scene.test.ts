@@ -4,9 +4,11 @@ import type { EventType } from '../../../../core/event';
 import { INTERNALS } from '../../../../core/internals';
 import type { FrameData } from '../../../../worker/protocol';
 import { bottomOf, rightOf } from '../../../ui/layout/geometry';
+import { boundaryX } from './columns';
+import { pointAlong } from './paths';
 import { centerOf, type Label } from './labels';
 import { firstAfterKey, firstAround } from './mini-map';
-import { DESKTOP, framesOf, momentAt, pictureOf, type Picture } from './testing/pictures';
+import { DESKTOP, framesOf, momentAt, pictureOf, picturesIn, type Drawn } from './testing/pictures';
 
 /** As if a user had played it, so that no step names its subject. */
 const slowFollower = await framesOf('slow-follower', { isFreePlay: true });
@@ -23,50 +25,53 @@ function wordsOf(labels: readonly (Label | null)[]): readonly string[] {
   return labels.flatMap((label) => label?.lines.map(({ text }) => text) ?? []);
 }
 
-function notesOf({ labels }: Picture, testId: string): readonly string[] {
-  return wordsOf(labels.filter((label) => label.testId === testId));
+function notesOf({ labels }: Drawn, testId: string): readonly string[] {
+  return labels
+    .filter((label) => label.testId === testId)
+    .map((label) => wordsOf([label]).join(' '));
 }
 
-function messageWords({ flights }: Picture): readonly string[] {
-  return wordsOf(flights.map(({ label }) => label));
+function selectable({ fetches, requests }: Drawn): readonly number[] {
+  return [...fetches, ...requests].flatMap(({ selection }) =>
+    selection?.kind === 'message' ? selection.message : [],
+  );
 }
 
-function cardText({ cards }: Picture, name: string): string {
+function cardText({ cards }: Drawn, name: string): string {
   const rows = cards.find((card) => card.name === name)?.rows ?? [];
   return rows.flatMap(({ texts }) => texts.map(({ text }) => text)).join(' ');
 }
 
-function pinsOf({ pins }: Picture): Record<number, string> {
+function barsOf({ progress, columns }: Drawn): Record<number, string> {
   return Object.fromEntries(
-    pins.map(({ follower, state, offset }) => [follower, `${state} at ${offset}`]),
+    progress.map(({ follower, state, box }) => [
+      follower,
+      `${state} at ${Math.round((rightOf(box) - boundaryX(columns, 0)) / columns.pitch)}`,
+    ]),
   );
 }
 
-describe('pins', () => {
-  test('are hollow while their fetches wait, and single nobody out', () => {
+describe('the followers’ bars', () => {
+  test('single nobody out right after an append', () => {
     const picture = pictureOf(momentAt(slowFollower, is('RecordsAppended')));
-    expect(pinsOf(picture)).toEqual({ 2: 'in-sync at 0', 3: 'in-sync at 0' });
-    expect(picture.pins.map(({ hollow }) => hollow)).toEqual([true, true]);
-  });
-
-  test('light up when their fetch is answered', () => {
-    expect(pictureOf(momentAt(slowFollower, is('FetchAnswered'))).answered).toEqual([2]);
+    expect(barsOf(picture)).toEqual({ 2: 'in-sync at 0', 3: 'in-sync at 0' });
+    expect(picture.fetches.map(({ state }) => state)).toEqual(['waiting', 'waiting']);
   });
 
   test('show which follower holds the high watermark back', () => {
     const picture = pictureOf(momentAt(slowFollower, is('IsrChangeProposed')));
-    expect(pinsOf(picture)).toEqual({ 2: 'in-sync at 3', 3: 'slowest at 1' });
-    expect(picture.pins[0]?.tip.x).toBe(picture.watermarks[0]?.x);
+    expect(barsOf(picture)).toEqual({ 2: 'in-sync at 3', 3: 'slowest at 1' });
+    expect(rightOf(defined(picture.progress[1]).box)).toBeCloseTo(defined(picture.watermarks[0]).x);
     const waiting = slowFollower.findLast(is('ProduceWaiting'));
     const { labels } = pictureOf(momentAt(slowFollower, (frame) => frame === waiting));
     expect(labels.at(-1)?.key).toBe('held-back 3');
   });
 
-  test('turn grey once the leader stops waiting for the follower', () => {
-    expect(pinsOf(pictureOf(momentAt(slowFollower, is('PartitionChanged'))))[3]).toBe(
+  test('turn hollow once the leader stops waiting for the follower', () => {
+    expect(barsOf(pictureOf(momentAt(slowFollower, is('PartitionChanged'))))[3]).toBe(
       'slowest at 1',
     );
-    expect(pinsOf(pictureOf(momentAt(slowFollower, is('IsrCommitted'))))[3]).toBe('outside at 1');
+    expect(barsOf(pictureOf(momentAt(slowFollower, is('IsrCommitted'))))[3]).toBe('outside at 1');
   });
 });
 
@@ -74,7 +79,7 @@ describe('a still says what has changed', () => {
   test('when an ISR change is pending', () => {
     const picture = pictureOf(momentAt(slowFollower, is('IsrChangeProposed')));
     expect(notesOf(picture, 'isr-pending')).toEqual(['Leaving the ISR']);
-    expect(picture.pending).toEqual([picture.lanes[2]?.box]);
+    expect(picture.pending.map(({ box }) => box)).toEqual([picture.lanes[2]?.box]);
   });
 
   test('when the ISR shrinks and expands', () => {
@@ -91,8 +96,13 @@ describe('a still says what has changed', () => {
   test('when the high watermark advances, which it does gradually', () => {
     const at = (progress: number) =>
       pictureOf(momentAt(slowFollower, is('HighWatermarkAdvanced'), progress));
-    expect(notesOf(at(1), 'watermark-change')).toEqual(['High watermark advanced', 'from 0 to 1']);
-    expect([0, 0.5, 1].map((progress) => at(progress).watermarks[0]?.offset)).toEqual([0, 0.5, 1]);
+    const flags = [0, 1].map((progress) => defined(at(progress).watermarks[0]?.flag));
+    expect(wordsOf(flags)).toEqual(['High watermark 0', 'High watermark 1']);
+    expect(at(1).halos.map(({ box }) => box)).toEqual([flags[1]?.box]);
+    const [start, middle, end] = [0, 0.3, 1].map((progress) => at(progress).watermarks[0]?.x);
+    expect([start, end]).toEqual([0, 1].map((offset) => boundaryX(at(1).columns, offset)));
+    expect(middle).toBeGreaterThan(defined(start));
+    expect(middle).toBeLessThan(defined(end));
   });
 
   test('when the metadata log has a new leader, and which of its records is the old one', async () => {
@@ -124,24 +134,22 @@ describe('a still says what has changed', () => {
 });
 
 describe('messages', () => {
-  test('a record is visibly on its way in the frame that sends it', () => {
-    const { flights, lanes } = pictureOf(momentAt(slowFollower, is('FetchAnswered')));
-    const [{ cargo, label } = { cargo: null, label: null }] = flights;
-    expect([cargo?.text, ...wordsOf([label])]).toEqual(['a', 'Fetch response']);
-    expect(cargo?.box.y).toBeGreaterThan(
-      bottomOf(lanes[0]?.cells[0]?.box ?? { x: 0, y: NaN, width: 0, height: 0 }),
-    );
-    expect(cargo?.box.x).toBeGreaterThan(rightOf(defined(lanes[1]?.slot)));
+  test('a record is visibly in the fetch in the frame that sends it', () => {
+    const picture = pictureOf(momentAt(slowFollower, is('FetchAnswered')));
+    const { batch, line, reach } = defined(picture.fetches[0]);
+    expect([batch?.text, ...notesOf(picture, 'message-label')]).toEqual(['a', 'Fetch response']);
+    const { y } = pointAlong(line, reach);
+    expect(y).toBeGreaterThan(bottomOf(defined(picture.lanes[0]?.cells[0]).box));
+    expect(y).toBeLessThan(defined(picture.lanes[1]?.slot).y);
   });
 
   test('a record lands in the slot that it will occupy', () => {
     const moment = momentAt(slowFollower, is('FollowerFetched'));
-    const { phases, durationMs } = moment.frame.transition;
-    const progress = 1 - (defined(phases.at(-1)).durationMs + 0.001) / durationMs;
-    const landing = defined(pictureOf({ ...moment, progress }).flights[0]?.cargo).box;
-    const { box } = defined(pictureOf(moment).lanes[1]?.cells[0]);
-    for (const side of ['x', 'y', 'width', 'height'] as const)
-      expect(landing[side]).toBeCloseTo(box[side]);
+    const phase = moment.frame.transition.phases.length - 2;
+    const { line, reach, batch } = defined(picturesIn({ ...moment, phase })(1).fetches[0]);
+    const { box, text } = defined(pictureOf(moment).lanes[1]?.cells[0]);
+    expect(batch?.text).toBe(text);
+    expect(pointAlong(line, reach)).toEqual(centerOf(box));
   });
 
   test('a selected message replaces the subject, and its label says whose it is', () => {
@@ -149,48 +157,51 @@ describe('messages', () => {
     const { id } = defined(
       moment.frame.view.messages.find(({ kind, from }) => kind === 'Fetch' && from === 3),
     );
-    const picture = pictureOf(moment, DESKTOP, id);
-    expect(picture.flights.map(({ messageId }) => messageId)).toEqual([id]);
-    expect(messageWords(picture)).toEqual(['Fetch offset 1', 'broker 3 to broker 1']);
-    expect(picture.lanes.map(({ receded }) => receded)).toEqual([false, true, false]);
+    const [plain, selected] = [pictureOf(moment), pictureOf(moment, DESKTOP, id)];
+    const named = ({ labels }: Drawn) =>
+      wordsOf(labels.filter(({ tooltip }) => tooltip.includes('broker 3 to broker 1')));
+    expect([named(plain), named(selected)]).toEqual([[], ['Fetch offset 1']]);
+    expect([plain.halos.length, selected.halos.length]).toEqual([1, 0]);
   });
 
-  test('the messages beside a selected one turn faint, and keep their order', async () => {
+  test('the messages beside a selected one stay selectable, and keep their order', async () => {
     const moment = momentAt(await framesOf('second-fetch'), ({ index }) => index === 5);
-    const [first = null, second = null] = pictureOf(moment).flights.map(
-      ({ messageId }) => messageId,
-    );
-    expect(pictureOf(moment, DESKTOP, second).flights).toMatchObject([
-      { messageId: first, isFaint: true, isSelectable: true },
-      { messageId: second, isFaint: false },
-    ]);
+    const [first, second] = selectable(pictureOf(moment));
+    expect(selectable(pictureOf(moment, DESKTOP, defined(second)))).toEqual([first, second]);
   });
 
-  test('the fetch that moved a pin stays in the still', () => {
-    const { flights } = pictureOf(momentAt(slowFollower, is('FollowerProgressed')));
-    expect(wordsOf(flights.map(({ label }) => label))).toContain('Fetch offset 1');
+  test('the fetch that made a bar grow waits at the leader', () => {
+    const { fetches } = pictureOf(momentAt(slowFollower, is('FollowerProgressed')));
+    expect(fetches[0]).toMatchObject({ state: 'waiting', reach: 1 });
+    expect(fetches[0]?.description).toContain('offset 1');
   });
 
-  test('metadata that is not the subject is drawn in full only at Internals', () => {
+  test('metadata that is not the subject is named only at Internals', () => {
     const moment = momentAt(slowFollower, is('IsrCommitted'));
-    const count = (picture: Picture) =>
-      picture.flights.filter(
-        ({ description, isFaint }) => description.startsWith('Metadata') && !isFaint,
-      ).length;
+    const count = ({ labels }: Drawn) =>
+      labels.filter(({ key }) => key.startsWith('Metadata')).length;
     expect(count(pictureOf(moment))).toBe(0);
     expect(count(pictureOf(moment, { ...DESKTOP, internals: INTERNALS }))).toBeGreaterThan(0);
   });
 });
 
 describe('a rejection names the error, the request and both epochs', () => {
-  const FENCED = ['FENCED_LEADER_EPOCH', 'Rejected: the epoch is now 1'];
+  function expectFenced(picture: Drawn, request: string): void {
+    expect(notesOf(picture, 'rejection-error').join().replaceAll('_ ', '_')).toBe(
+      'FENCED_LEADER_EPOCH',
+    );
+    const { key, texts } = defined(picture.comparisons[0]);
+    expect(texts.slice(0, 3).map(({ text }) => text)).toEqual(['0', '<', '1']);
+    const rejected = [...picture.fetches, ...picture.requests].find((mark) => mark.key === key);
+    expect(rejected?.description).toContain(request);
+    expect(rejected?.texts.find(({ shape }) => shape === 'epoch')?.text).toBe('0');
+  }
 
   test.each([
-    ['planned-move', 'Fetch offset 1'],
-    ['shrink-recover-fence', 'Produce “stale”'],
+    ['planned-move', 'Fetch'],
+    ['shrink-recover-fence', 'Produce'],
   ])('in %s', async (id, request) => {
-    const picture = pictureOf(momentAt(await framesOf(id), fails('FENCED_LEADER_EPOCH')));
-    expect(messageWords(picture)).toEqual([...FENCED, request, 'leader epoch 0']);
+    expectFenced(pictureOf(momentAt(await framesOf(id), fails('FENCED_LEADER_EPOCH'))), request);
   });
 
   test('when the controller fences a deposed leader', async () => {
@@ -217,28 +228,30 @@ describe('a rejection names the error, the request and both epochs', () => {
     ]);
 
     const picture = pictureOf(momentAt(frames, fails('FENCED_LEADER_EPOCH')));
-    expect(messageWords(picture)).toEqual([...FENCED, 'AlterPartition', 'leader epoch 0']);
-    const bars = picture.flights.flatMap(({ bar }) => (bar === null ? [] : rightOf(bar) + 1));
-    expect(bars).toEqual([picture.layout.controller?.x]);
+    expectFenced(picture, 'AlterPartition');
+    expect(picture.gates).toMatchObject([{ key: 'controller', open: 0, tone: 'bad' }]);
   });
 
   test('and a held link stops the response, not the request that has arrived', async () => {
     const frames = await framesOf('deposed-leader-is-fenced');
-    const states = frames.flatMap((frame) =>
-      pictureOf(momentAt(frames, (each) => each === frame)).flights.map(
-        ({ key, state }) => `${key}: ${state}`,
+    const { index } = defined(frames.find(is('AlterPartitionAnswered')));
+    const proposals = [index - 1, index + 1].flatMap((at) =>
+      pictureOf(momentAt(frames, (frame) => frame.index === at)).requests.filter(({ key }) =>
+        key.startsWith('AlterPartition'),
       ),
     );
-    expect(states).toContain('error 1 controller: held');
-    expect(states).toContain('request 1 controller: moving');
-    expect(states).not.toContain('request 1 controller: held');
+    expect(proposals).toMatchObject([
+      { state: 'moving', tone: 'ink' },
+      { state: 'held', tone: 'bad' },
+    ]);
   });
 
   test('but a timeout after the append is an ordinary response', async () => {
     const picture = pictureOf(
       momentAt(await framesOf('timed-out-and-read'), fails('REQUEST_TIMED_OUT')),
     );
-    expect(picture.flights.map(({ bar }) => bar)).toEqual([null]);
+    expect(picture.requests).toMatchObject([{ form: 'sign', tone: 'bad', angle: 0 }]);
+    expect(picture.gates.filter(({ tone }) => tone === 'bad')).toEqual([]);
     expect(cardText(picture, 'producer')).toContain('unknown');
   });
 });
@@ -272,8 +285,8 @@ describe('countdowns run while the clock fast-forwards', () => {
     expect(at(1).lanes[2]?.head[1]?.text).toBe('Paused 5 s');
     expect(at(0.4).lanes[2]?.head[1]?.text).toMatch(/^Paused [1-4]/);
     for (const progress of [0.6, 1])
-      expect(cardText(at(progress), 'controller').match(/Broker \d: no\sheartbeat/g)).toEqual([
-        'Broker 3: no\u00a0heartbeat',
+      expect(at(progress).labels.filter(({ testId }) => testId === 'session')).toMatchObject([
+        { key: 'session of 3' },
       ]);
   });
 });
@@ -289,7 +302,7 @@ test('the consumer keeps its last read', () => {
 
 test('Internals adds what Basic leaves out', () => {
   const moment = momentAt(slowFollower, is('PartitionChanged'));
-  const textOf = (picture: Picture): string =>
+  const textOf = (picture: Drawn): string =>
     [
       cardText(picture, 'controller'),
       ...picture.lanes.flatMap(({ details }) => details.map(({ text }) => text)),
@@ -389,5 +402,8 @@ test('records below the log start are deleted, and a reassignment marks its repl
   });
   expect(picture.lanes[0]?.cells.slice(0, 2).map(({ deleted }) => deleted)).toEqual([true, false]);
   expect(notesOf(picture, 'log-start')).toEqual(['Log start 1']);
-  expect(notesOf(picture, 'reassignment')).toEqual(['To be removed', 'Adding this replica']);
+  expect(notesOf(picture, 'reassignment')).toEqual([
+    'To be removed reassignment in progress',
+    'Adding this replica reassignment in progress',
+  ]);
 });

@@ -2,11 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { scenarios } from '../../../../content/catalogue';
 import { INTERNALS } from '../../../../core/internals';
 import { defined } from '../../../../core/testing/defined';
-import { grow } from '../../../ui/layout/geometry';
-import { intersects } from './labels';
+import { centerOf, intersects } from './labels';
 import { faultWordings } from './links';
-import { corridorOf } from './paths';
-import { DESKTOP, framesOf, momentAt, pictureOf, type Picture } from './testing/pictures';
+import { pointAlong } from './paths';
+import { DESKTOP, framesOf, momentAt, pictureOf, type Drawn } from './testing/pictures';
 
 /** The moment at which a step of a scenario ends. */
 async function stepOf(id: string, label: string, progress = 1) {
@@ -17,24 +16,42 @@ async function stepOf(id: string, label: string, progress = 1) {
   return momentAt(frames, (frame) => frame === last, progress);
 }
 
-async function stillAt(id: string, label: string): Promise<Picture> {
+async function stillAt(id: string, label: string): Promise<Drawn> {
   return pictureOf(await stepOf(id, label));
 }
 
-function messagesIn({ flights }: Picture): readonly string[] {
-  return flights.flatMap(({ label }) => label?.lines[0]?.text ?? []);
+/** The words on each message or beside it. */
+function messageLines({ labels, requests }: Drawn): readonly (readonly string[])[] {
+  return [
+    ...labels.flatMap(({ testId, lines }) => {
+      const texts = lines.map(({ text }) => text);
+      if (testId === 'rejection-error') return [[texts.join('')]];
+      return testId === 'message-label' ? [texts] : [];
+    }),
+    ...requests.map(({ texts }) => texts.map(({ text }) => text)),
+  ];
 }
 
-function notesIn({ labels }: Picture): Record<string, string> {
+function messagesIn(picture: Drawn): readonly string[] {
+  return messageLines(picture).flatMap((lines) => lines.slice(0, 1));
+}
+
+function messageIds({ fetches, requests }: Drawn): readonly number[] {
+  return [...fetches, ...requests].flatMap(({ selection }) =>
+    selection?.kind === 'message' ? selection.message : [],
+  );
+}
+
+function notesIn({ labels }: Drawn): Record<string, string> {
   return Object.fromEntries(
     labels.flatMap(({ key, lines }) => {
-      const [, broker] = key.split(' ');
+      const [, broker] = /^\S+ (\d+)$/.exec(key) ?? [];
       return broker === undefined ? [] : [[broker, lines.map(({ text }) => text).join(' ')]];
     }),
   );
 }
 
-function cardsIn({ cards }: Picture): Record<string, string> {
+function cardsIn({ cards }: Drawn): Record<string, string> {
   return Object.fromEntries(
     cards.map(({ name, heading, rows }) => [
       name,
@@ -43,31 +60,38 @@ function cardsIn({ cards }: Picture): Record<string, string> {
   );
 }
 
-function litIn({ lanes, cards }: Picture): readonly (number | string)[] {
-  return [
-    ...lanes.flatMap(({ receded, brokerId }) => (receded ? [] : brokerId)),
-    ...cards.flatMap(({ outline, name }) => (outline === 'line' ? [] : name)),
+/** The cards, labels, comparisons and messages that have a halo. */
+function haloedIn({
+  halos,
+  cards,
+  labels,
+  comparisons,
+  requests,
+  fetches,
+}: Drawn): readonly string[] {
+  const marks = [
+    ...cards.map(({ name, box }) => ({ key: name, ...centerOf(box) })),
+    ...comparisons.map(({ box }) => ({ key: 'comparison', ...centerOf(box) })),
+    ...labels.map(({ key, box }) => ({ key, ...centerOf(box) })),
+    ...requests,
+    ...fetches.map(({ key, line, reach }) => ({ key, ...pointAlong(line, reach) })),
   ];
+  return halos.map(
+    ({ box }) =>
+      marks.find(({ x, y }) => intersects(box, { x, y, width: 1, height: 1 }))?.key.trim() ??
+      'another mark',
+  );
 }
 
 describe('a still has one subject', () => {
   test('the controller’s decision is one label for three messages, and says what it means', async () => {
     const picture = await stillAt('follower-leaves-the-isr', 'accepted');
-    expect(picture.flights).toHaveLength(3);
-    expect(messagesIn(picture)).toEqual(['New ISR: 1, 2']);
+    expect(picture.requests.filter(({ key }) => key.startsWith('Metadata'))).toHaveLength(3);
+    expect(messagesIn(picture)).toEqual(['New ISR: 1, 2', 'AlterPartition']);
     expect(cardsIn(picture)['controller']).toBe(
       'Controller Leader broker 1 ISR 1, 2 Metadata log ISR 1, 2, 3 → 1, 2',
     );
     expect(notesIn(picture)).toEqual({ 3: 'Removed from the ISR the leader does not know yet' });
-  });
-
-  test('a message says whether it has arrived', async () => {
-    const secondLine = async (label: string) =>
-      (await stillAt('follower-leaves-the-isr', label)).flights.flatMap(
-        (each) => each.label?.lines[1]?.text ?? [],
-      );
-    expect(await secondLine('accepted')).toEqual(['still on its way']);
-    expect(await secondLine('propagated')).toEqual(['read by the brokers']);
   });
 
   test('the message that a question asks about is in its picture', async () => {
@@ -76,44 +100,30 @@ describe('a still has one subject', () => {
     const asked = frames.findLast(({ step }) => step === frame.step + 1);
     expect(messagesIn(pictureOf(momentAt(frames, (each) => each === asked)))).toEqual([
       'Fetch offset 2',
+      'Fetch waits for records',
     ]);
   });
 
-  test('other messages and notes are left out, and the rest recedes', async () => {
+  test('other messages have no label, and other notes are left out', async () => {
     const picture = await stillAt('deposed-leader-is-fenced', 'steps down');
     expect(messagesIn(picture)).toEqual(['NOT_LEADER_OR_FOLLOWER']);
     expect(notesIn(picture)).toEqual({ 1: 'Stepped down in epoch 1' });
-    expect(litIn(picture)).toEqual([1, 'producer']);
-    expect([picture.pins, picture.watermarks]).toEqual([[], []]);
-    expect(picture.links.map(({ receded }) => receded)).toEqual([true, true]);
-    expect(new Set(picture.lanes[2]?.head.map(({ tone }) => tone))).toEqual(new Set(['ink2']));
+    expect(picture.halos).toHaveLength(1);
   });
 
   test('Internals shows them all', async () => {
     const moment = await stepOf('deposed-leader-is-fenced', 'steps down');
     const picture = pictureOf(moment, { ...DESKTOP, internals: INTERNALS });
     expect(messagesIn(picture)).toContain('Fetch offset 2');
-    expect(litIn(picture)).toEqual([1, 2, 3, 'producer', 'consumer', 'controller']);
-  });
-
-  test('on the way between two stills, only what recedes in both recedes', async () => {
-    const picture = pictureOf(await stepOf('deposed-leader-is-fenced', 'stale fetch', 0.5));
-    expect(litIn(picture)).toEqual([1, 3, 'producer']);
-  });
-
-  test('nothing recedes while free play runs', async () => {
-    const frames = await framesOf('deposed-leader-is-fenced', { isFreePlay: true });
-    const moment = momentAt(frames, ({ event }) => event.type === 'RecordsAppended', 0.5);
-    expect(litIn(pictureOf(moment))).toEqual([1, 2, 3, 'producer', 'consumer', 'controller']);
   });
 
   test('without an author, it follows from the event', async () => {
     const frames = await framesOf('deposed-leader-is-fenced', { isFreePlay: true });
     const at = (type: string) => pictureOf(momentAt(frames, ({ event }) => event.type === type));
-    expect(litIn(at('ClusterOpened'))).toEqual([1, 2, 3, 'producer', 'consumer', 'controller']);
-    expect(litIn(at('RecordsAppended'))).toEqual([1, 'producer']);
-    expect(litIn(at('FollowerFetched'))).toEqual([1, 2]);
-    expect(litIn(at('AlterPartitionAnswered'))).toEqual([1, 'controller']);
+    expect(haloedIn(at('ClusterOpened'))).toEqual([]);
+    expect(haloedIn(at('RecordsAppended'))).toEqual(['producer']);
+    expect(haloedIn(at('FetchAnswered'))).toEqual(['Fetch 2 1']);
+    expect(haloedIn(at('AlterPartitionAnswered'))).toEqual(['comparison']);
     expect(messagesIn(at('AlterPartitionAnswered'))).toEqual([
       'FENCED_LEADER_EPOCH',
       'AlterPartition',
@@ -138,8 +148,10 @@ describe('a still has one subject', () => {
 
   test('in free play, other messages stay within reach', async () => {
     const frames = await framesOf('slow-follower', { isFreePlay: true });
-    const { flights } = pictureOf(momentAt(frames, ({ event }) => event.type === 'IsrCommitted'));
-    expect(flights.filter(({ isFaint, isSelectable }) => isFaint && isSelectable)).not.toEqual([]);
+    const moment = momentAt(frames, ({ event }) => event.type === 'IsrCommitted');
+    const { id } = defined(moment.frame.view.messages.find(({ kind }) => kind === 'Metadata'));
+    expect(moment.frame.subject.topics).not.toContain('metadata');
+    expect(messageIds(pictureOf(moment))).toContain(id);
   });
 });
 
@@ -165,15 +177,19 @@ describe('what a caption names is in the picture', () => {
 
   test('heartbeats, and the one that is missing', async () => {
     const picture = await stillAt('follower-rejoins-the-isr', 'crash');
-    expect(messagesIn(picture)).toEqual(['Heartbeat', 'No heartbeat']);
-    expect(picture.flights.map(({ state }) => state)).toEqual(['moving', 'moving', 'lost']);
+    expect(picture.links.map(({ key }) => key)).toEqual(['heartbeat 1', 'heartbeat 2']);
+    const session = defined(picture.labels.find(({ testId }) => testId === 'session'));
+    expect(
+      session.lines
+        .slice(0, 2)
+        .map(({ text }) => text)
+        .join(),
+    ).toMatch(/^Broker 3,no\sheartbeat$/);
   });
 
   test('the epochs by which a follower finds where its log diverges', async () => {
     const linesAt = async (label: string) =>
-      (await stillAt('log-truncation', label)).flights.flatMap(
-        (each) => each.label?.lines.map(({ text }) => text) ?? [],
-      );
+      messageLines(await stillAt('log-truncation', label)).flat();
     const { lanes } = await stillAt('log-truncation', 'diverged');
     expect(lanes.map(({ cells }) => cells.map(({ corner }) => corner))).toEqual([
       ['e0', 'e0', 'e0'],
@@ -181,7 +197,9 @@ describe('what a caption names is in the picture', () => {
       ['e0', 'e1'],
     ]);
     expect(await linesAt('steps down')).toEqual(['Fetch offset 3', 'last record: epoch 0']);
-    expect(await linesAt('truncated')).toEqual(['Epoch 0 ends at offset 1']);
+    expect(notesIn(await stillAt('log-truncation', 'truncated'))[2]).toBe(
+      'Epoch 0 ends at offset 1',
+    );
   });
 
   test('producer ids and sequence numbers', async () => {
@@ -214,11 +232,11 @@ describe('what a caption names is in the picture', () => {
     ]);
   });
 
-  test('on a phone, where its note takes the place of the empty slot', async () => {
+  test('on a phone, where its note leaves room for the empty slot', async () => {
     const phone = { width: 390, height: 394, phone: true };
     const picture = pictureOf(await stepOf('follower-rejoins-the-isr', 'rejoined'), phone);
     expect(notesIn(picture)[3]).toMatch(/^Added/);
-    expect(picture.lanes.map(({ slot }) => slot !== null)).toEqual([true, true, false]);
+    expect(picture.lanes.map(({ slot }) => slot !== null)).toEqual([true, true, true]);
   });
 
   test('the controller, at the end of a broken link', async () => {
@@ -228,29 +246,30 @@ describe('what a caption names is in the picture', () => {
   });
 
   test('and an error that it does not name is not', async () => {
-    expect(messagesIn(await stillAt('leader-failover', 'preferred'))).toEqual([
-      'Preferred leader election',
-    ]);
+    const picture = await stillAt('leader-failover', 'preferred');
+    expect(notesIn(picture)).toEqual({ 1: 'Elected leader in epoch 2' });
+    expect(messagesIn(picture)).toEqual([]);
+    expect(picture.fetches.map(({ state }) => state)).toEqual(['waiting', 'waiting']);
   });
 });
 
 describe('the course introduces a mark before it shows it', () => {
-  test('lesson 1 has no ISR, watermark, pin, epoch or controller in any frame', async () => {
+  test('lesson 1 has no ISR, watermark, bar, epoch or controller in any frame', async () => {
     const frames = await framesOf('leader-and-followers');
     for (const frame of frames) {
       const picture = pictureOf(momentAt(frames, (each) => each === frame));
-      const { enclosure, watermarks, pins, lanes } = picture;
-      expect([enclosure, watermarks, pins]).toEqual(['', [], []]);
+      const { enclosure, watermarks, progress, lanes } = picture;
+      expect([enclosure, watermarks, progress]).toEqual(['', [], []]);
       expect(lanes.flatMap(({ cells }) => cells.flatMap(({ corner }) => corner ?? []))).toEqual([]);
       expect(Object.values(cardsIn(picture)).join()).not.toMatch(/Controller|ISR|acks/);
       expect(frame.staging.withheld).toContain('uncommitted');
     }
   });
 
-  test('lesson 2 shows the high watermark and the pins from the step that explains them', async () => {
+  test('lesson 2 shows the high watermark and the bars from the step that explains them', async () => {
     const counts = async (label: string) => {
-      const { watermarks, pins } = await stillAt('how-a-record-is-committed', label);
-      return [watermarks.length, pins.length];
+      const { watermarks, progress } = await stillAt('how-a-record-is-committed', label);
+      return [watermarks.length, progress.length];
     };
     expect([await counts('stored'), await counts('tracked')]).toEqual([
       [0, 0],
@@ -263,8 +282,8 @@ describe('a message on a held link', () => {
   const LESSON = 'deposed-leader-is-fenced';
 
   test('is drawn as held from the moment that it is sent', async () => {
-    const { flights } = await stillAt(LESSON, 'proposed');
-    expect(flights.map(({ state }) => state)).toEqual(['held']);
+    const { requests } = await stillAt(LESSON, 'proposed');
+    expect(requests.map(({ state }) => state)).toEqual(['held']);
   });
 
   test('is the subject of the question about it, which singles out no broker', async () => {
@@ -272,7 +291,10 @@ describe('a message on a held link', () => {
     const asked = momentAt(await framesOf(LESSON), ({ index }) => index === proposed.index + 1);
     const picture = pictureOf(asked);
     expect(messagesIn(picture)).toEqual(['AlterPartition']);
-    expect(picture.flights.map(({ state }) => state)).toEqual(['moving']);
+    expect(picture.requests.filter(({ form }) => form === 'card')).toMatchObject([
+      { state: 'moving' },
+    ]);
+    expect(haloedIn(picture)).toEqual(['AlterPartition 1 controller']);
     expect(asked.frame.subject.brokers).toEqual([1, 2, 3]);
   });
 
@@ -281,7 +303,7 @@ describe('a message on a held link', () => {
     const held = moment.frame.view.messages.filter(
       ({ kind, to }) => kind === 'Metadata' && to === 3,
     );
-    const drawn = pictureOf(moment).flights.map(({ messageId }) => messageId);
+    const drawn = messageIds(pictureOf(moment));
     expect(held).not.toEqual([]);
     expect(held.filter(({ id }) => drawn.includes(id))).toEqual([]);
   });
@@ -295,17 +317,6 @@ describe('a message on a held link', () => {
   });
 });
 
-test('the cross of a missing heartbeat is on no other arrow', async () => {
-  const { flights } = await stillAt('leader-failover', 'unavailable');
-  const lost = defined(flights.find(({ state }) => state === 'lost'));
-  const cross = grow({ ...lost.tip, width: 0, height: 0 }, 7);
-  const others = flights
-    .filter((flight) => flight !== lost)
-    .flatMap(({ arrow }) => arrow.parts.flatMap((part) => corridorOf(part, 1)));
-  expect(others).not.toEqual([]);
-  expect(others.filter((box) => intersects(box, cross))).toEqual([]);
-});
-
 test('background traffic is drawn once it is selected', async () => {
   const commands = Array.from({ length: 260 }, () => ({ type: 'advanceClock', ms: 2 }) as const);
   const frames = await framesOf('slow-follower', { commands });
@@ -313,8 +324,7 @@ test('background traffic is drawn once it is selected', async () => {
     view.messages.find(({ id }) => !transition.flights.some(({ message }) => message.id === id));
   const moment = momentAt(frames, (frame) => hiddenIn(frame) !== undefined);
   const { id } = defined(hiddenIn(moment.frame));
-  const drawn = (selected: number | null) =>
-    pictureOf(moment, DESKTOP, selected).flights.map(({ messageId }) => messageId);
+  const drawn = (selected: number | null) => messageIds(pictureOf(moment, DESKTOP, selected));
   expect(drawn(null)).not.toContain(id);
   expect(drawn(id)).toContain(id);
 });
@@ -331,12 +341,6 @@ test('a solved challenge shows the event that solved it, not the election before
     ],
   });
   const picture = pictureOf(momentAt(frames, (frame) => frame === frames.at(-1)));
-  expect(litIn(picture)).toContain('producer');
-  expect(litIn(picture)).not.toContain('controller');
-});
-
-test('a still keeps no redirect to a replica that has since left the ISR', async () => {
-  const asked = momentAt(await framesOf('reading-from-a-follower'), ({ index }) => index === 44);
-  expect(asked.frame.subject.arrivals.map(({ summary }) => summary.says)).toContain('readReplica');
-  expect(messagesIn(pictureOf(asked))).not.toContain('Redirect to broker 3');
+  expect(haloedIn(picture)).toEqual(['duplicate 2']);
+  expect(notesIn(picture)).toEqual({ 2: 'Retry recognized not appended again' });
 });

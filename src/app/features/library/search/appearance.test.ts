@@ -26,7 +26,7 @@ test.each([
   ['hatched', ['uncommitted']],
   ['斜线是什么意思', ['uncommitted']],
   ['hollow crown', ['deposed']],
-  ['orange pins', ['slowestPin']],
+  ['orange bars', ['slowest']],
   ['coloured', []],
 ])('“%s” finds the entries %j', (query, entries) => {
   expect(legendEntriesFor(query)).toEqual(entries);
