@@ -87,7 +87,9 @@ export class RunCaption {
   ) {
     this.paced = new PacedCaption({
       isPlaying: () => player().playing,
-      reached: () => this.pictured?.index ?? 0,
+      // The way to a question has one caption, from before its movement begins.
+      reached: () =>
+        (session.run && questionAhead(session.run, session.index)) ?? this.pictured?.index ?? 0,
       generation: () => session.generation,
       narration: () => this.narrationToPace(),
       highlight: async (range) => {
@@ -127,10 +129,15 @@ function narrationOf(step: StepInfo | undefined): Words | null {
  * The narration while playing to a frame; null if its step has none. On the way to a question, the next narration would
  * give the answer away, and the last one may no longer be true, so the events speak for themselves.
  */
-function wordsOnTheWay({ beats, questions }: RunInfo, index: number): Words | null {
+function wordsOnTheWay(run: RunInfo, index: number): Words | null {
+  return questionAhead(run, index) === undefined
+    ? narrationOf(run.beats.find(({ frame }) => frame >= index))
+    : null;
+}
+
+/** The frame of a question that comes before the next step. */
+function questionAhead({ beats, questions }: RunInfo, index: number): number | undefined {
   const next = beats.find(({ frame }) => frame >= index);
-  const isAskedFirst = questions.some(
-    ({ askedAt }) => index <= askedAt && askedAt < (next?.frame ?? -1),
-  );
-  return isAskedFirst ? null : narrationOf(next);
+  return questions.find(({ askedAt }) => index <= askedAt && askedAt < (next?.frame ?? -1))
+    ?.askedAt;
 }

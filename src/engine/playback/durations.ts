@@ -11,13 +11,13 @@ export const COMPARISON_MS = { meet: 550, stay: 650, result: 450 };
 /** A frame that changes nothing visible. */
 export const UNSEEN_CHANGE_MS = 20;
 
-const FLIGHT_MS = { usual: 750, proposal: 1_100 };
+const FLIGHT_MS = { usual: 650, proposal: 1_100 };
 /** A message appears, or a copy of a record drops into a fetch. Any other movement takes at least `LEAST_MS`. */
-const APPEAR_MS = 400;
+const APPEAR_MS = 320;
 const LEAST_MS = 180;
-const CHANGE_MS = { leadership: 1_300, highWatermark: 900, fault: 450, follower: 400, log: 260 };
+const CHANGE_MS = { leadership: 1_300, highWatermark: 800, fault: 450, follower: 340, log: 220 };
 /** In a step about something else, a record's journey takes this share of the time. */
-const ROUTINE_SHARE = 0.6;
+const ROUTINE_SHARE = 0.7;
 const REPLICATION: readonly Topic[] = [
   'fetch',
   'fetchResponse',
@@ -121,11 +121,9 @@ export function waitMs(
 }
 
 /** The change from one state to the next: the more it matters, the longer. */
-export function changeMs(
-  before: ClusterView,
-  after: ClusterView,
-  step?: DirectedStep): number {
-  const share = step?.withheld.includes('highWatermark') === true ? 0 : shareFor(step?.topics ?? []);
+export function changeMs(before: ClusterView, after: ClusterView, step?: DirectedStep): number {
+  const share =
+    step?.withheld.includes('highWatermark') === true ? 0 : shareFor(step?.topics ?? []);
   const differs = (read: (view: ClusterView) => unknown): boolean =>
     JSON.stringify(read(before)) !== JSON.stringify(read(after));
   const isTruncated = after.brokers.some(

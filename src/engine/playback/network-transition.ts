@@ -73,6 +73,10 @@ export function networkTransition(
   function advanceTo(toMs: Ms): void {
     if (toMs <= list.nowMs) return;
     showResponses();
+    // With acks=0, a rejected request gets no response, and stays itself.
+    for (const flight of resting)
+      if (flight.state === 'failed' && list.flights.get(flight.key)?.state === 'checked')
+        list.set(flight);
     list.remove(
       ({ state, message }) => state === 'checked' || (state === 'lost' && !isFetch(message)),
     );
@@ -120,12 +124,15 @@ export function networkTransition(
   const start = firstAt(travels, index);
   travels.slice(start, firstAt(travels, index + 1)).forEach(({ message, change, nowMs }, at) => {
     if (change === 'retimed' || change === 'handled') return;
-    const known = list.flights.get(flightKeyOf(message));
-    const isFollowed = known?.message.id === message.id && known.state !== 'waiting';
-    if (change === 'sent' ? !isShown(message) : !isFollowed) return;
+    const known = [...list.flights.values()].find(
+      (each) => each.message.id === message.id && each.state !== 'waiting',
+    );
+    if (change === 'sent' ? !isShown(message) : known === undefined) return;
     advanceTo(nowMs);
     if (change !== 'sent') showResponses();
     if (change === 'sent') send(message);
+    else if (known && known.key !== flightKeyOf(message))
+      list.arrive({ ...known, state: 'delivered', progress: 1 });
     else if (change === 'arrived') arrive(message, start + at);
     else list.arrive(directed(flightOf(message, 'lost'), place));
   });

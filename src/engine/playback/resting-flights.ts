@@ -68,6 +68,10 @@ export function restingFlights(place: Place): readonly Flight[] {
       flights.delete(flightKeyOf(inHand));
   }
   for (const message of view.messages) {
+    // A fetch from before a restart or a timeout can still arrive, after its follower has sent another.
+    const earlier = message.kind === 'Fetch' ? flights.get(flightKeyOf(message)) : undefined;
+    if (earlier && view.messages.includes(earlier.message) && hasEffect(place, earlier.message))
+      add({ ...earlier, key: `${earlier.key} ${earlier.message.id}` });
     if (hasNews(place, message) || isObstructed(message, view) || hasEffect(place, message))
       add(directed(flightAt(message, view, view.nowMs), place));
     else if (isFetch(message) && !showsWholeCluster(track)) add(flightOf(message, 'waiting'));

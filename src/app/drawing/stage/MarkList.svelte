@@ -80,7 +80,7 @@
       height: 28,
       batch: null,
       texts: hasWatermark ? [] : word('?'),
-      hasWatermark,
+      highWatermark: hasWatermark ? 1 : null,
     };
   }
 

@@ -51,16 +51,26 @@
 
   const phase = $derived(phaseOf(moment));
   const kind = $derived(frame.transition.phases[phase]?.kind);
-  const { scene, pictureAt } = $derived.by(() => {
-    const from = kind === undefined ? null : sceneAt(moment, phase - 1, isStepping);
-    const to = sceneAt(moment, phase, isStepping);
-    return {
-      scene: to,
-      pictureAt: from && motionBetween({ from, to, isLinear: kind === 'countdown' }),
-    };
+  const { from, scene } = $derived({
+    from: kind === undefined ? null : sceneAt(moment, phase - 1, isStepping),
+    scene: sceneAt(moment, phase, isStepping),
   });
-  // Only this changes with every paint.
-  const picture = $derived(pictureAt?.(motionOf(moment).share) ?? scene.picture);
+  const pictureAt = $derived(
+    from && motionBetween({ from, to: scene, isLinear: kind === 'countdown' }),
+  );
+  const moving = $derived(pictureAt?.(motionOf(moment).share));
+  // `moving` changes with every paint, and Svelte then visits all that depends on it. So only the parts that differ read it.
+  const picture = $derived.by(() => {
+    const parts = { ...scene.picture };
+    for (const name of Object.keys(parts) as (keyof typeof parts)[]) {
+      const last = parts[name];
+      if (from !== null && from.picture[name] !== last)
+        Object.defineProperty(parts, name, {
+          get: () => (moving === undefined ? last : moving[name]),
+        });
+    }
+    return parts;
+  });
   const trails = $derived.by(() => {
     if (!prefersReducedMotion.current || kind !== undefined || onselect === undefined) return [];
     const phases = range(-1, phase - 1).filter(

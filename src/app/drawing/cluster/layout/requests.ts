@@ -16,6 +16,7 @@ import { centerOf } from '../../stage/layout/labels';
 import { clientOf, describeFlight, selectionOf, toneOf } from '../../stage/layout/message-words';
 import type { Picture } from '../../stage/layout/picture';
 import { chosenRequests, ENVELOPE, shapeOf, type RequestMark } from '../../stage/layout/requests';
+import { hasConsumer } from './cards';
 import { rowOf, type Grid } from './grid';
 import { obstaclesOf } from './obstacles';
 import { replicaOn } from './replicas';
@@ -62,6 +63,8 @@ export function clusterRequests(
   const { changed, partitions } = clusterOf(keyframe.frame);
   const parts = chosenRequests(flightsWith(keyframe, emphasis.selected), emphasis)
     .flatMap((flight) => partsOf(flight, changed))
+    // A hand-made read has no card to come from in a run without consumers.
+    .filter(({ message }) => clientOf(message, view) === 'producer' || hasConsumer(keyframe.frame))
     // Every election makes the followers' fetches fail once, which would look like a fault of its own.
     .filter(
       ({ message }) => emphasis.use !== 'lesson' || !isFetch(message) || errorIn(message) === null,
@@ -94,7 +97,10 @@ export function clusterRequests(
       shape,
       box: boxAt(point, shape),
     }));
-    const form = isDelivered ? forms[0] : space.place(forms, { reach: 120 });
+    const form = isDelivered
+      ? forms[0]
+      : (space.place(forms.slice(0, 1), { reach: partition === null ? 320 : 120 }) ??
+        space.place(forms, { reach: 120 }));
     if (!form) return [];
     const mark: RequestMark = {
       ...form.shape,

@@ -31,7 +31,6 @@ export const cluster = messages('cluster', {
   stopping: 'Stopping',
   leads: (count: number) => `Leads ${count}`,
   behind: (count: number) => `${count} behind`,
-  operator: 'Operator',
   partitions: 'Partitions',
   includingOffline: (count: number) => `including ${count} offline`,
   underReplicatedTooltip:

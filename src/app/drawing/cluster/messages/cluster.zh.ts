@@ -32,7 +32,6 @@ export const cluster: Translation<typeof english> = {
   stopping: '关闭中',
   leads: (count) => `${count} 个 leader`,
   behind: (count) => `落后 ${count} 条`,
-  operator: '运维人员',
   partitions: '分区',
   includingOffline: (count) => `其中 ${count} 个离线`,
   underReplicatedTooltip:

@@ -207,7 +207,7 @@ describe('the high watermark is a minimum', () => {
     const hasMoved = (each: Drawn) =>
       each.watermarks.find(({ brokerId }) => brokerId === 2)?.x !== boundaryX(each.columns, 0);
     expect(fetchOf(defined(pictures[pictures.findIndex(hasMoved) - 1]), 2)).toMatchObject({
-      hasWatermark: true,
+      highWatermark: 1,
       reach: 0,
     });
   });

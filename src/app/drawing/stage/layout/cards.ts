@@ -178,7 +178,12 @@ export function stripCard(content: CardContent, box: Box): Card {
       })),
   ];
   const x = box.x + 10;
-  const texts = flow(phrases, { ...box, x, width: rightOf(box) - 10 - x });
+  const texts = flow(phrases, {
+    y: box.y + 1.5,
+    height: box.height - 3,
+    x,
+    width: rightOf(box) - 10 - x,
+  });
   return {
     key: name,
     name,

@@ -39,8 +39,8 @@ export interface FetchMark extends Size, Tweened<{ reach: number }> {
   /** These are placed around its middle. */
   readonly batch: Batch | null;
   readonly texts: readonly Text[];
-  /** Whether it is a response that brings only the high watermark. */
-  readonly hasWatermark: boolean;
+  /** The high watermark, in a response that brings nothing else. */
+  readonly highWatermark: Offset | null;
   readonly selection: Selection | null;
   readonly description: string;
 }
@@ -79,7 +79,10 @@ function lookOf(flight: Flight | undefined, { layout, emphasis }: Ground) {
     batch,
     width,
     height,
-    beside: emphasis.coloursEpochs && height > 30 && layout.log.width > 70 * layout.lanes.length ? EPOCH_WIDTH : 0,
+    beside:
+      emphasis.coloursEpochs && height > 30 && layout.log.width > 70 * layout.lanes.length
+        ? EPOCH_WIDTH
+        : 0,
   };
 }
 
@@ -244,7 +247,11 @@ function reachOf(
   if (state === 'waiting' || state === 'checking' || state === 'checked') return 1;
   if (state === 'failed' || (check !== null && state !== 'delivered'))
     return Math.max(0.3, 1 - BOUNCE / lengthOf(line));
-  if (state === 'held' || state === 'lost' || (progress % 1 > 0 && isOnSlowLink(message, ground.view))) {
+  if (
+    state === 'held' ||
+    state === 'lost' ||
+    (progress % 1 > 0 && isOnSlowLink(message, ground.view))
+  ) {
     if (sign !== null)
       return Math.max(
         0,
@@ -275,8 +282,10 @@ function fetchOn(path: FetchPath, ground: Ground): Placed<FetchMark> | null {
   const { flight, line, requester, broker, offset } = path;
   const lane = laneOf(layout, broker);
   const follower = typeof requester === 'number' ? brokerOf(view, requester) : undefined;
-  if (flight === undefined || lane === undefined || (follower && isDown(follower))) return null;
+  if (flight === undefined || lane === undefined) return null;
   const { key, message, state } = flight;
+  // Only a request that is still under way outlasts its follower.
+  if (follower && isDown(follower) && (state === 'waiting' || isResponse(message))) return null;
   const { batch, width, height, beside } = lookOf(flight, ground);
   const isRequest = state === 'waiting' || !isResponse(message);
   const error = errorIn(message);
@@ -322,6 +331,9 @@ function fetchOn(path: FetchPath, ground: Ground): Placed<FetchMark> | null {
     });
   if (epoch !== null)
     texts.push(epochText(epoch, beside > 0 ? { x: width / 2 + 6, y: -2 } : { x: 0, y: -1 }));
+  const { summary } = message;
+  const isEmpty = sign === null && batch === null;
+  const showsWatermark = view.capabilities.network && !emphasis.withheld.includes('highWatermark');
   const source = cellBox(columns, lane, offset);
   const selection: Selection | null =
     state === 'waiting' && message.id < 0 && follower !== undefined
@@ -347,13 +359,15 @@ function fetchOn(path: FetchPath, ground: Ground): Placed<FetchMark> | null {
       selection: state === 'waiting' && layout.stacked ? null : selection,
       batch: batch && {
         ...batch,
-        enters: { box: { ...source, x: source.x - place.x, y: source.y - place.y }, fontSize: batch.fontSize * Math.min(1.5, source.width / batch.box.width) },
+        enters: {
+          box: { ...source, x: source.x - place.x, y: source.y - place.y },
+          fontSize: batch.fontSize * Math.min(1.5, source.width / batch.box.width),
+        },
       },
-      hasWatermark:
-        sign === null &&
-        batch === null &&
-        follower?.internals != null &&
-        !emphasis.withheld.includes('highWatermark'),
+      highWatermark:
+        summary.says === 'reply' && summary.highWatermark >= 0 && isEmpty && showsWatermark
+          ? summary.highWatermark
+          : null,
       description: describeFlight(flight, offset),
       enters: { reach: 0 },
       leaves: { reach: state === 'waiting' ? 0 : reach },

@@ -30,7 +30,7 @@ function isrLabel(view: View, layout: StageLayout, emphasis: Emphasis): LabelReq
   const { isr } = view.partition;
   const first = layout.lanes.find(({ brokerId }) => isr.includes(brokerId)) ?? layout.lanes[0];
   const members = view.open ? series(isr) || stage().none : t().notSaved;
-  const counted = isr.length > 3 ? [t().isr(t().brokerCount(isr.length)), 'ISR'] : [];
+  const counted = isr.length > 3 ? [t().isr(t().brokerCount(isr.length))] : [];
   const tone = isTooSmall(view) ? 'bad' : 'accent';
   return {
     key: 'isr',
@@ -42,6 +42,8 @@ function isrLabel(view: View, layout: StageLayout, emphasis: Emphasis): LabelReq
       ...(isSpelledOut ? [t().inSyncReplicas(members)] : []),
       ...(isr.length > 4 ? [] : [t().isr(members)]),
       ...counted,
+      ...(isr.length > 4 || isr.length === 0 ? [] : [`ISR ${isr.join(', ')}`]),
+      'ISR',
     ].map((text) => [{ text, tone, bold: true }]),
     x: layout.cluster.x + (layout.head === 'badge' ? 58 : 12),
     rows: [(first?.box.y ?? 0) - Math.max(10, enclosurePadding(layout) + 1)],

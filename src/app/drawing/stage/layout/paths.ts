@@ -47,34 +47,21 @@ export function lengthOf(path: Path): number {
   return path.reduce((sum, point, index) => sum + distance(path[index - 1] ?? point, point), 0);
 }
 
-/** The point at a share of a path's length, and the index of the next corner. */
-function placeOn(path: Path, share: number): { point: Point; next: number } {
+/** The point at a share of a path's length. */
+export function pointAlong(path: Path, share: number): Point {
   let left = share * lengthOf(path);
   let from = path[0] ?? { x: 0, y: 0 };
-  for (let next = 1; next < path.length; next += 1) {
-    const to = path[next] ?? from;
+  for (const to of path) {
     const length = distance(from, to);
-    if (left < length) {
-      const part = left / length;
+    if (left < length)
       return {
-        point: { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part },
-        next,
+        x: from.x + ((to.x - from.x) * left) / length,
+        y: from.y + ((to.y - from.y) * left) / length,
       };
-    }
     left -= length;
     from = to;
   }
-  return { point: from, next: path.length - 1 };
-}
-
-/** The beginning of a path, up to a share of its length. */
-export function pathUpTo(path: Path, share: number): Path {
-  const { point, next } = placeOn(path, share);
-  return [...path.slice(0, next), point];
-}
-
-export function pointAlong(path: Path, share: number): Point {
-  return placeOn(path, share).point;
+  return from;
 }
 
 /** `count` points of a Bézier curve, without its start. Paths with as many points can turn into each other. */

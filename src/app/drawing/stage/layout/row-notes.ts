@@ -7,7 +7,7 @@ import { wrapWords } from '../../../ui/layout/text';
 import { series } from '../../../../i18n/words';
 import { isAbout, type Emphasis } from './emphasis';
 import type { Ground } from './ground';
-import { fontOf, intersects, labelPadding, labelSize, type Label, type Line } from './labels';
+import { fontOf, labelPadding, labelSize, LINE_HEIGHT, type Label, type Line } from './labels';
 import type { Lane } from './layout';
 import type { Note } from './note';
 
@@ -23,13 +23,13 @@ const NEWS = [
 ];
 const WRAPPED_WIDTH = 130;
 
-export function rowNotes(notes: readonly Note[], ground: Ground, rings: readonly Label[] = []): readonly Label[] {
+export function rowNotes(notes: readonly Note[], ground: Ground): readonly Label[] {
   const { layout, emphasis } = ground;
   return layout.lanes.flatMap((lane) => {
     const placed = new Map<Note['topic'], Label>();
     for (const note of candidates(notes, lane, emphasis)) {
       if (placed.has(note.topic) || (placed.size > 0 && !emphasis.isComplete)) continue;
-      const label = fit(note, lane, ground, rings.some(({ box }) => intersects(box, lane.box)));
+      const label = fit(note, lane, ground);
       if (label !== null) placed.set(note.topic, label);
     }
     return [...placed.values()];
@@ -54,17 +54,39 @@ function candidates(
   return [...new Set([...main, ...lasting])];
 }
 
+/** Each wording is tried beside the log, and then in one line on the row's lower edge. */
 function fit(
   note: Note,
   lane: Lane,
-  { layout, space, slots, lines: crossed, emphasis: { coloursEpochs } }: Ground, isSecond: boolean): Label | null {
+  { layout, space, slots, lines: crossed, emphasis }: Ground,
+): Label | null {
   const { testId, ring, tone, wordings } = note;
-  const right =
-    (lane.details === null || layout.stacked ? rightOf(lane.box) : lane.details.x) -
-    (layout.hasEpochColumn && coloursEpochs ? 54 : 6);
+  const right = rightOf(lane.box) - (layout.hasEpochColumn && emphasis.coloursEpochs ? 54 : 6);
   const middle = lane.cellY + layout.cellSize / 2;
   const hasRing = ring !== undefined;
-  const forms = wordings.flatMap((texts) => {
+  const formOf = (lines: readonly Line[], y: number, padding: number): Label => {
+    const size = labelSize(lines, { padding, hasRing });
+    return {
+      key: `${testId} ${lane.brokerId}`,
+      testId,
+      box: { x: right - size.width, y: y - size.height / 2, ...size },
+      lines,
+      tone,
+      look: 'note',
+      tooltip: note.tooltip ?? series(wordings[0] ?? []),
+      ...(hasRing && { ring }),
+    };
+  };
+  const row = { x: layout.log.x, y: middle - 28, width: right - layout.log.x, height: 56 };
+  const bottom = bottomOf(lane.box);
+  const floor = Math.min(bottom + 18, (layout.lanes[lane.index + 1]?.box.y ?? layout.height) - 1);
+  const edge = {
+    ...row,
+    y: bottom - 24,
+    width: row.width + (layout.stacked ? 24 : 0),
+    height: floor - bottom + 24,
+  };
+  for (const texts of wordings) {
     const lines = texts.map((text, index): Line => ({ text, tone, bold: index === 0 }));
     const wrapped = lines.flatMap((line) =>
       wrapWords(line.text.split(' '), { room: WRAPPED_WIDTH, font: fontOf(line) }).map((text) => ({
@@ -72,42 +94,24 @@ function fit(
         text,
       })),
     );
-    return (wrapped.length > lines.length ? [lines, wrapped] : [lines]).map((each): Label => {
-      const padding = hasRing
-        ? Math.max(0, Math.min(50, layout.cellSize) - 17 * each.length)
-        : labelPadding(layout);
-      const size = labelSize(each, { padding, hasRing });
-      return {
-        key: `${testId} ${lane.brokerId}`,
-        testId,
-        box: { x: right - size.width, y: middle - size.height / 2, ...size },
-        lines: each,
-        tone,
-        look: 'note',
-        tooltip: note.tooltip ?? series(wordings[0] ?? []),
-        ...(hasRing && { ring }),
-      };
-    });
-  });
-  const row = {
-    x: layout.log.x,
-    y: lane.box.y - 1,
-    width: right - layout.log.x,
-    height: lane.box.height + 2,
-  };
-  if (isSecond) return space.place(forms, { within: { ...row, y: middle - 22, height: 44 }, avoids: [...slots, ...crossed] });
-  // Without room in the row, a note hangs from its lower edge.
-  const floor = Math.min(
-    bottomOf(lane.box) + 20,
-    layout.lanes[lane.index + 1]?.box.y ?? layout.height,
-  );
-  const wider = { ...row, width: row.width + (layout.stacked ? 30 : 14), height: floor - row.y };
-  return (
-    space.place(
-      forms.filter(({ lines }) => lines[0]?.text !== ''),
-      { within: row, avoids: [...slots, ...crossed] },
-    ) ??
-    space.place(forms, { within: row, avoids: slots }) ??
-    space.place(forms, { within: wider, avoids: slots, reach: 90 })
-  );
+    const forms = (wrapped.length > lines.length ? [lines, wrapped] : [lines])
+      .map((each) =>
+        formOf(
+          each,
+          middle,
+          hasRing
+            ? Math.max(0, Math.min(50, layout.cellSize) - LINE_HEIGHT * each.length)
+            : labelPadding(layout),
+        ),
+      )
+      .filter(({ box }) => box.height <= lane.box.height + 2);
+    const inOne = hasRing ? [] : [formOf([{ text: series(texts), tone, bold: true }], bottom, 2)];
+    const isLast = texts === wordings.at(-1) || (hasRing && texts === wordings.at(-2));
+    const placed =
+      space.place(forms, { within: row, avoids: [...slots, ...crossed] }) ??
+      space.place(inOne, { within: edge, avoids: [...slots, ...(isLast ? [] : crossed)] }) ??
+      (isLast ? space.place(forms, { within: row, avoids: slots }) : null);
+    if (placed !== null) return placed;
+  }
+  return null;
 }

@@ -139,10 +139,13 @@ export function sceneOf(keyframe: Keyframe, regions: StageLayout, attention?: At
     flights.filter(({ message }) => isFetch(message)),
     ground,
   );
-  for (const { line } of paths)
-    lines.push(...line.flatMap((point, at) => (at % 2 === 0 ? [] : boxAt(point, square(8)))));
+
   const links = linkMarks(paths, ground);
   const fetches = fetchesOf(paths, ground);
+  // A waiting fetch comes and goes, and a note must not move for that. A line to a fault is only dotted.
+  for (const { line, sign } of paths)
+    if (sign === null)
+      lines.push(...line.flatMap((point, at) => (at % 2 === 0 ? [] : boxAt(point, square(8)))));
   const notes = notesOf(frame);
 
   const rings = rowNotes(
@@ -162,7 +165,9 @@ export function sceneOf(keyframe: Keyframe, regions: StageLayout, attention?: At
     ...requestLabels(all, ground),
     ...sessionRings(ground),
     ...rowNotes(
-      notes.filter(({ ring }) => ring === undefined), ground, rings),
+      notes.filter(({ ring }) => ring === undefined),
+      ground,
+    ),
   ];
   const isr = view.open && !emphasis.withheld.includes('isr') ? view.partition.isr : [];
   const picture: Picture = {

@@ -91,7 +91,7 @@ describe('a still has one subject', () => {
     expect(cardsIn(picture)['controller']).toBe(
       'Controller Leader broker 1 ISR 1, 2 Metadata log ISR 1, 2, 3 → 1, 2',
     );
-    expect(notesIn(picture)).toEqual({ 3: 'Removed from the ISR the leader does not know yet' });
+    expect(notesIn(picture)).toEqual({ 3: 'Removed from the ISR, the leader does not know yet' });
   });
 
   test('the message that a question asks about is in its picture', async () => {
@@ -107,7 +107,7 @@ describe('a still has one subject', () => {
   test('other messages have no label, and other notes are left out', async () => {
     const picture = await stillAt('deposed-leader-is-fenced', 'steps down');
     expect(messagesIn(picture)).toEqual(['NOT_LEADER_OR_FOLLOWER']);
-    expect(notesIn(picture)).toEqual({ 1: 'Stepped down in epoch 1' });
+    expect(notesIn(picture)).toEqual({ 1: 'Stepped down, in epoch 1' });
     expect(picture.halos).toHaveLength(1);
   });
 
@@ -220,7 +220,7 @@ describe('what a caption names is in the picture', () => {
   test('records that are not flushed', async () => {
     const picture = await stillAt('not-on-disk', 'acked');
     expect(picture.lanes.map(({ unflushed }) => unflushed !== null)).toEqual([true, true, true]);
-    expect(notesIn(picture)[2]).toBe('3 only in memory 0 flushed to disk');
+    expect(notesIn(picture)[2]).toBe('3 only in memory, 0 flushed to disk');
   });
 
   test('a truncated record, after another has taken its place', async () => {

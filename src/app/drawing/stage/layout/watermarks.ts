@@ -93,7 +93,11 @@ export function watermarksOf(given: Given): readonly Watermark[] {
   const { view, layout, columns } = given;
   return replicasOf(given).map(({ broker, lane, room }): Watermark => {
     const { brokerId, highWatermark } = broker;
-    const x = boundaryX(columns, highWatermark);
+    // MiniKafka's replicas share one high watermark, which can be beyond a follower's log.
+    const x = boundaryX(
+      columns,
+      room === null ? Math.min(highWatermark, broker.log.endOffset) : highWatermark,
+    );
     const local = d().replicaWatermark(brokerId, highWatermark);
     if (room === null) {
       const bottom = lane.cellY + columns.cellHeight + 2;

@@ -19,7 +19,7 @@
     state: status,
     selection,
     description,
-    hasWatermark,
+    highWatermark,
   } = $derived(fetch);
   const place = $derived(pointAlong(fetch.line, fetch.reach));
   const box = $derived(boxAt({ x: 0, y: 0 }, { width, height }));
@@ -36,7 +36,18 @@
       stroke-dasharray={status === 'lost' ? '5 3' : undefined}
     />
     <Texts {texts} />
-    {#if hasWatermark}<path d="M-7-8h14v5h-5.5v11h-3v-11h-5.5z" fill="var(--ink)" />{/if}
+    {#if highWatermark !== null}
+      <path d="M-10 {box.y}h20v16h-8.5V{height / 2 - 4}h-3V{box.y + 16}h-8.5z" fill="var(--ink)" />
+      <text
+        y={box.y + 13}
+        font-size="14"
+        font-weight="700"
+        text-anchor="middle"
+        fill="var(--surface)"
+      >
+        {highWatermark > 99 ? '' : highWatermark}
+      </text>
+    {/if}
     {#if batch !== null}<g transform="translate(0 -2)"><Batch {batch} /></g>{/if}
   </Selectable>
 </g>

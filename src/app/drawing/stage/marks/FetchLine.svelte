@@ -2,16 +2,19 @@
 
 <script lang="ts">
   import type { FetchMark } from '../layout/fetches';
-  import { linePath, pathUpTo } from '../layout/paths';
+  import { lengthOf, linePath } from '../layout/paths';
 
   /** What ties a fetch to the one who asks. It runs under the records. */
   const { fetch }: { fetch: FetchMark } = $props();
 
   const { line, opacity } = $derived(fetch);
+  const d = $derived(linePath(line));
+  const length = $derived(lengthOf(line));
 </script>
 
 <path
-  d={linePath(pathUpTo(line, fetch.reach))}
+  {d}
+  stroke-dasharray="{fetch.reach * length} {length + 1}"
   {opacity}
   fill="none"
   stroke="var(--ink)"

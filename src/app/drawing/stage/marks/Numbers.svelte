@@ -8,19 +8,17 @@
   const { text }: { text: Text } = $props();
 
   const size = $derived(text.size ?? SMALLEST_TYPE);
+  const left = $derived(textBox(text).x);
   const look = $derived(text.shape === 'epoch' ? epochLook(Number(text.text)) : null);
 </script>
 
-<g
-  transform="translate({textBox(text).x} {text.y})"
-  opacity={text.opacity}
-  data-testid={text.shape}
->
+<!-- Each transform adds to the cost of every paint, so a mark that mostly stands has none. -->
+<g opacity={text.opacity} data-testid={text.shape}>
   {#each shapesOf(text) as { number, x, width, height }, index (index)}
     {#if look === null}
       <rect
-        x={x - width / 2}
-        y={-height / 2}
+        x={left + x - width / 2}
+        y={text.y - height / 2}
         {width}
         {height}
         rx={height / 2}
@@ -29,16 +27,16 @@
         stroke-width="1.2"
       />
     {:else}
+      {@const side = height / 4}
       <path
-        d="M{x} {-height / 2}L{width} {-height / 4}V{height / 4}L{x} {height / 2}L0 {height /
-          4}V{-height / 4}z"
+        d="M{left} {text.y - side}l{x} {-side} {x} {side}v{2 * side}l{-x} {side} {-x} {-side}z"
         fill={look.fill}
         stroke="var(--surface)"
       />
     {/if}
     <text
-      {x}
-      y={size * 0.36}
+      x={left + x}
+      y={text.y + size * 0.36}
       font-size={size}
       font-weight="700"
       text-anchor="middle"
